@@ -16,6 +16,7 @@ export interface FuzzCase {
 }
 
 const SECOND = 1_000_000
+const RECOVERY_WINDOW = 200 * SECOND
 
 export function generateFuzzCase(seed: number, duration = 1_200 * SECOND): FuzzCase {
   const base = generatePlatform(createSampler(seed, 'platform'), createSampler(seed, 'large').chance(0.01))
@@ -171,11 +172,14 @@ function generateDisasterRecovery(
   until: number,
 ): readonly TimedAction[] {
   if (random.chance(0.7)) return []
-  const lost = random.between(1, until - 200 * SECOND)
+  // The recovery needs 200 s after the loss. A shorter case compresses it into half of its duration.
+  const recoveryWindow = until > RECOVERY_WINDOW ? RECOVERY_WINDOW : Math.floor(until / 2)
+  const timeScale = recoveryWindow / RECOVERY_WINDOW
+  const lost = random.between(1, until - recoveryWindow)
   const starts = vms
     .filter(vm => vm.role !== 'node' && random.chance(0.7))
     .map((vm): TimedAction => ({
-      at: lost + random.between(1, 150) * SECOND,
+      at: lost + Math.ceil(random.between(1, 150) * SECOND * timeScale),
       action: { type: random.pick(['fail-over', 'restore-backup', 'revert-snapshot']), vm: vm.name },
     }))
   const snapshots = vms

@@ -32,6 +32,14 @@ describe('the fuzz case generator', () => {
     expect(drawn(s => s.description.workloads?.[0].spread)).toEqual(new Set([undefined, 'hard', 'honor', 'soft']))
   })
 
+  it.each([1, 60, 200, 201])('schedules every action within a case of %i s', seconds => {
+    for (let seed = 1; seed <= 50; seed++) {
+      const { actions, until } = generateFuzzCase(seed, seconds * 1_000_000)
+      const actionsOutOfRange = actions.filter(({ at }) => at <= 0 || at >= until)
+      expect(actionsOutOfRange, `seed ${seed}`).toEqual([])
+    }
+  })
+
   it('uses every kind of action', () => {
     expect(new Set(fuzzCases.flatMap(s => s.actions.map(a => a.action.type)))).toEqual(
       new Set([
