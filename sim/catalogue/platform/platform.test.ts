@@ -13,7 +13,9 @@ const SECOND = 1_000_000
 const HOUR = 3_600 * SECOND
 
 function playScenario(id: string) {
-  const run = openRun(platform, scenarios.find(s => s.id === id) ?? scenarios[0])
+  const scenario = scenarios.find(candidate => candidate.id === id)
+  if (scenario === undefined) throw new Error(`Unknown platform scenario "${id}"`)
+  const run = openRun(platform, scenario)
   const end = playStory(run)
   const {
     kernel: { trace },
