@@ -19,7 +19,7 @@ import { listMachines } from './form.ts'
 import type { Form } from './form.ts'
 import type { Replay, ReplayStep } from './replay.ts'
 import type { WorkloadReport } from './types.ts'
-import { explain, outcomeOfSurvivor } from './verdict.ts'
+import { appendCaveats, outcomeOfSurvivor } from './verdict.ts'
 import { durationText } from './wording.ts'
 
 const LOSS_AT = 30 * SECOND
@@ -34,14 +34,17 @@ interface Application {
   readonly machines: readonly { readonly site: string }[]
   readonly caveats: readonly Caveat[]
   /** Why writes cannot be relied on, if they cannot. */
-  obstacleIn(view: unknown): Cause | undefined
+  findWriteBlocker(view: unknown): Cause | undefined
 }
 
 export function auditApplications(form: Form, site: string): { line: WorkloadReport; replay: Replay }[] {
   const outageOf = ({ line }: { line: WorkloadReport }) => line.outageSeconds ?? DURATION_SECONDS + 1
   return [describeKafka(form, site), describeElasticsearch(form)]
     .filter(application => application.machines.length > 0)
-    .map(application => SEEDS.map(seed => play(application, site, seed)).sort((a, b) => outageOf(b) - outageOf(a))[0])
+    .map(
+      application =>
+        SEEDS.map(seed => simulateApplication(application, site, seed)).sort((a, b) => outageOf(b) - outageOf(a))[0],
+    )
 }
 
 function describeKafka(form: Form, lostSite: string): Application {
@@ -60,7 +63,7 @@ function describeKafka(form: Form, lostSite: string): Application {
     caveats: caveatsWhere({
       acks: Math.min(lostBrokers, Math.max(1, replicationFactor - otherRacks)) >= minInsyncReplicas,
     }),
-    obstacleIn(view: KafkaView) {
+    findWriteBlocker(view: KafkaView) {
       if (view.quorums.some(quorum => quorum.active === '' || quorum.up < quorum.needed)) return 'kafka-quorum'
       // With acks=all, a write waits for a lost broker until it leaves the ISR. `led`: the leader is running.
       const isUp = (name: string) => view.brokers.some(broker => broker.name === name && broker.status === 'up')
@@ -86,14 +89,18 @@ function describeElasticsearch(form: Form): Application {
     description: { sites: form.sites, links: [], nodes, indices, clients: [], settings: { awareness: form.awareness } },
     machines: nodes,
     caveats: caveatsWhere({ awareness: !form.awareness }),
-    obstacleIn({ masters }: ElasticView) {
+    findWriteBlocker({ masters }: ElasticView) {
       if (masters.length !== 1) return 'elastic-quorum'
       return masters[0].health === 'red' ? 'elastic-shards' : undefined
     },
   }
 }
 
-function play(application: Application, site: string, seed: number): { line: WorkloadReport; replay: Replay } {
+function simulateApplication(
+  application: Application,
+  site: string,
+  seed: number,
+): { line: WorkloadReport; replay: Replay } {
   const { name, world, description, machines, caveats } = application
   const engine = createEngine(world, description, { seed })
   const { state, kernel } = engine
@@ -110,7 +117,7 @@ function play(application: Application, site: string, seed: number): { line: Wor
   let obstacle: Cause | undefined
   let outageSeconds = 0
   for (let second = 1; second <= DURATION_SECONDS; second++) {
-    obstacle = application.obstacleIn(world.view(state, kernel))
+    obstacle = application.findWriteBlocker(world.view(state, kernel))
     if (obstacle) outageSeconds = second
     runUntil(engine, LOSS_AT + second * SECOND)
   }
@@ -132,7 +139,7 @@ function play(application: Application, site: string, seed: number): { line: Wor
     outageSeconds: obstacle ? null : outageSeconds,
     cause: obstacle ?? (outageSeconds > 0 ? 'election' : 'none'),
     caveats,
-    reason: explain(obstacle ? 'Les écritures ne sont plus assurées.' : recovery, caveats),
+    reason: appendCaveats(obstacle ? 'Les écritures ne sont plus assurées.' : recovery, caveats),
   }
   return { line, replay: { world: world.id, steps } }
 }

@@ -25,10 +25,12 @@ const setupOf = (objects: object[], answers: Answers = {}, fixes: Fix[] = []) =>
 })
 const web = (spec = {}, nodes = ['a', 'b']) => createWorkload('Deployment', 'web', nodes, spec)
 const requesting = (requests: object) => ({ containers: [{ resources: { requests } }] })
-const edit = (objects: object[], from: string, to: string) =>
+const replaceInJson = (objects: object[], from: string, to: string) =>
   JSON.parse(JSON.stringify(objects).replaceAll(from, to)) as object[]
-const loseA = (objects: object[], answers?: Answers, fixes?: Fix[]) =>
-  auditSite(setupOf([...NODES, ...objects], answers, fixes), 'A').workloads.find(line => line.name.startsWith('web'))!
+const auditWebWithoutSiteA = (objects: object[], answers?: Answers, fixes?: Fix[]) =>
+  auditSite(setupOf([...NODES, ...objects], answers, fixes), 'A').workloads.find(report =>
+    report.name.startsWith('web'),
+  )!
 
 describe('the control plane', () => {
   it.each<[string, Answers, string]>([
@@ -52,7 +54,7 @@ describe('the control plane', () => {
 
   it('is unknown when API server pods run without etcd pods', () => {
     const [, pod] = createWorkload('Node', 'cp0', ['cp0'])
-    const apiServer = edit(edit([pod], 'cp0-0', 'kube-apiserver-cp0'), 'production', 'kube-system')
+    const apiServer = replaceInJson(replaceInJson([pod], 'cp0-0', 'kube-apiserver-cp0'), 'production', 'kube-system')
     expect(auditSite(setupOf([...NODES, ...apiServer]), 'A').api).toBe('unknown')
   })
 
@@ -79,12 +81,12 @@ describe('a workload', () => {
     ['manual', 'fencing', 0, [...web(mountClaim('data'), ['a']), ...createVolume('data')]],
     ['down', 'volume-zone', 0, [...statefulSet(mountClaim('data')), ...createVolume('data', ['A'])]],
   ])('is %s because of %s, with %i pods', (outcome, cause, readyAtEnd, objects) => {
-    expect(loseA(objects)).toMatchObject({ outcome, cause, readyAtEnd })
+    expect(auditWebWithoutSiteA(objects)).toMatchObject({ outcome, cause, readyAtEnd })
   })
 
   it('returns after the grace period and its toleration', () => {
     const tolerations = [{ operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 900 }]
-    expect(loseA(web({ tolerations }, ['a'])).outageSeconds).toBeCloseTo(980, -2)
+    expect(auditWebWithoutSiteA(web({ tolerations }, ['a'])).outageSeconds).toBeCloseTo(980, -2)
   })
 })
 
@@ -115,11 +117,11 @@ describe('no false all-clear', () => {
     ['preemption', [...web(requesting({ cpu: 9 }), ['b']), ...other({ ...requesting({ cpu: 9 }), priority: 10 })]],
     ['order', [...web(requesting({ cpu: 9 }), ['a']), ...other(requesting({ cpu: 9 }))]],
     ['contention', [...web(requesting({ cpu: 9 }), ['a']), ...other(requesting({ cpu: 1 }))]],
-    ['dns', [...web(), ...edit(other({}), '"app":"other"', '"k8s-app":"kube-dns"')]],
+    ['dns', [...web(), ...replaceInJson(other({}), '"app":"other"', '"k8s-app":"kube-dns"')]],
   ])('flags %s', (caveat, objects) => {
-    const line = loseA(objects)
-    expect(line.caveats).toContain(caveat)
-    expect(isSafe(line)).toBe(false)
+    const report = auditWebWithoutSiteA(objects)
+    expect(report.caveats).toContain(caveat)
+    expect(isSafe(report)).toBe(false)
   })
 
   it('clears a cluster only when its pods and sites are known', () => {
@@ -136,15 +138,15 @@ it.each<[Fix[], string, number]>([
 ])('replays the example with the fixes %j as it reports it', (fixes, api, pods) => {
   const setup = setupOf(createExample(), {}, fixes)
   const zone = auditSite(setup, 'Paris')
-  const line = zone.workloads.find(({ name }) => name === 'boutique')!
-  const view = replayLoss(setup, 'Paris', line).steps.at(-1)!.view as PlatformView
-  expect([zone.api, line.readyAtEnd, view.workloads[0].alive]).toEqual([api, pods, pods])
+  const report = zone.workloads.find(({ name }) => name === 'boutique')!
+  const view = replayLoss(setup, 'Paris', report).steps.at(-1)!.view as PlatformView
+  expect([zone.api, report.readyAtEnd, view.workloads[0].alive]).toEqual([api, pods, pods])
 })
 
 it('runs each part of the form in its world', () => {
   const causesOf = (site: string, settings = {}) => {
     const { workloads } = auditSite({ cluster: importForm({ ...createForm(), ...settings }), answers: {} }, site)
-    return Object.fromEntries(workloads.map(line => [line.name, line.cause]))
+    return Object.fromEntries(workloads.map(report => [report.name, report.cause]))
   }
   expect(causesOf('A')).toMatchObject({ base: 'api', Kafka: 'kafka-quorum', Elasticsearch: 'elastic-quorum' })
   expect(causesOf('B')).toMatchObject({ web: 'none', base: 'volume-zone', Kafka: 'election' })

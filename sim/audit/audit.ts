@@ -13,7 +13,7 @@ import { platform } from '../worlds/platform/world.ts'
 import { auditApplications } from './applications.ts'
 import { caveatsWhere } from './caveats.ts'
 import type { Caveat } from './caveats.ts'
-import { findCompetition, findObstacles } from './diagnosis.ts'
+import { findContentionCaveats, findObstacles } from './diagnosis.ts'
 import {
   apiServers,
   describeInfrastructure,
@@ -25,10 +25,10 @@ import {
 } from './infrastructure.ts'
 import { checkCount, LIMITS } from './input/limits.ts'
 import { listNotes } from './notes.ts'
-import { countOrders, playFencing, playLoss, startTrial } from './site-loss.ts'
+import { countEvictionOrders, simulateFencing, simulateLoss, startSimulation } from './site-loss.ts'
 import type { CutReport, Report, Setup, Workload, ZoneReport } from './types.ts'
-import { judgeWorkload } from './verdict.ts'
-import type { Result } from './verdict.ts'
+import { buildWorkloadReport } from './verdict.ts'
+import type { SimulationResult } from './verdict.ts'
 import { durationText, isSafe, isStopped, sortWorstFirst } from './wording.ts'
 
 /** @param onProgress receives the share of the simulations done so far */
@@ -48,13 +48,13 @@ export function auditCluster(setup: Setup, onProgress?: (share: number) => void)
 
 export function auditSite(setup: Setup, site: string, onProgress?: (share: number) => void): ZoneReport {
   const { nodes, workloads, database, form } = setup.cluster
-  const orders = countOrders(setup)
+  const orders = countEvictionOrders(setup)
   const runs = Array.from({ length: orders }, (_, order) => {
     onProgress?.(order / orders)
-    return playOrder(setup, site, order)
+    return simulateEvictionOrder(setup, site, order)
   })
   const { api, apiReason } = runs[0]
-  const shared = caveatsWhere({
+  const clusterCaveats = caveatsWhere({
     'no-site': nodesWithoutSite(setup).length > 0,
     'api-unknown': api === 'unknown',
     'api-down': api === 'down',
@@ -63,41 +63,41 @@ export function auditSite(setup: Setup, site: string, onProgress?: (share: numbe
   const losesDns = workloads.some((workload, i) => isDns(workload) && runs[0].results[i].afterLoss === 0)
   const lostNodes = new Set(nodes.filter(node => siteOfNode(setup, node) === site).map(node => node.name))
   const caveatsOf = createCaveatFinder(setup, lostNodes)
-  const lines = workloads.map((workload, i) =>
-    judgeWorkload(
+  const workloadReports = workloads.map((workload, i) =>
+    buildWorkloadReport(
       workload,
       runs.map(run => run.results[i]),
       {
-        caveats: [...caveatsOf(workload), ...shared, ...caveatsWhere({ dns: losesDns && !isDns(workload) })],
+        caveats: [...caveatsOf(workload), ...clusterCaveats, ...caveatsWhere({ dns: losesDns && !isDns(workload) })],
         lostPods: workload.model.on.filter(node => lostNodes.has(node)).length,
         isDatabase: workload.name === database?.workload,
       },
     ),
   )
   const applications = form ? auditApplications(form, site).map(({ line }) => line) : []
-  return { zone: site, api, apiReason, workloads: sortWorstFirst([...lines, ...applications]) }
+  return { zone: site, api, apiReason, workloads: sortWorstFirst([...workloadReports, ...applications]) }
 }
 
 const isDns = ({ model }: Workload) => model.labels?.['k8s-app'] === 'kube-dns'
 
-function playOrder(setup: Setup, site: string, order: number) {
-  const trial = startTrial(setup, site, order)
-  const measures = playLoss(trial)
-  const obstacles = findObstacles(trial)
-  const competition = findCompetition(trial, setup.cluster.workloads, measures)
-  const afterFencing = playFencing(trial)
-  const remaining = findObstacles(trial)
-  const results = measures.map((measure, i): Result => ({
-    ...measure,
+function simulateEvictionOrder(setup: Setup, site: string, order: number) {
+  const simulation = startSimulation(setup, site, order)
+  const podStats = simulateLoss(simulation)
+  const obstacles = findObstacles(simulation)
+  const competition = findContentionCaveats(simulation, setup.cluster.workloads, podStats)
+  const afterFencing = simulateFencing(simulation)
+  const remaining = findObstacles(simulation)
+  const results = podStats.map((stats, i): SimulationResult => ({
+    ...stats,
     obstacle: obstacles[i],
     afterFencing: afterFencing[i],
     obstacleAfterFencing: remaining[i],
     caveats: competition[i],
   }))
-  return { ...judgeApi(setup, trial.engine.state), results }
+  return { ...assessApi(setup, simulation.engine.state), results }
 }
 
-function judgeApi(setup: Setup, state: PlatformState): Pick<ZoneReport, 'api' | 'apiReason'> {
+function assessApi(setup: Setup, state: PlatformState): Pick<ZoneReport, 'api' | 'apiReason'> {
   const voters = controlPlanes(state)
   const votes = `Il reste ${voters.filter(isRunning).length} voix sur ${voters.length}, il en faut ${majority(voters.length)}.`
   if (!state.apiUp) return { api: 'down', apiReason: votes }
@@ -117,14 +117,14 @@ function judgeApi(setup: Setup, state: PlatformState): Pick<ZoneReport, 'api' | 
 /** Completes the importer's caveats with those that depend on the sites and on the answers about storage. */
 function createCaveatFinder(setup: Setup, lostNodes: ReadonlySet<string>): (workload: Workload) => Caveat[] {
   const nodes = setup.cluster.nodes.map(({ name, fields }) => ({ name, labels: toLabelMap(fields.labels ?? {}) }))
-  const sides = [true, false].map(isLost => nodes.filter(node => lostNodes.has(node.name) === isLost))
+  const lostAndSurvivingNodes = [true, false].map(isLost => nodes.filter(node => lostNodes.has(node.name) === isLost))
   return ({ caveats, volumeAffinities }) =>
     [
       ...caveats,
       ...caveatsWhere({
         // A volume that both sides can mount may still be stored on the lost one.
         'storage': volumeAffinities.some(affinity =>
-          sides.every(side => side.some(node => matchesNodeSelector(affinity, node))),
+          lostAndSurvivingNodes.every(nodeGroup => nodeGroup.some(node => matchesNodeSelector(affinity, node))),
         ),
         'moved-volume': failoverOf(setup) !== 'none' && volumeAffinities.length > 0,
       }),

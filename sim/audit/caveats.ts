@@ -6,37 +6,49 @@
 interface CaveatRule {
   readonly text: string
   /** The caveat matters only if the workload has a pod on the lost site. */
-  readonly onlyIfHit?: true
+  readonly onlyIfPodsLost?: true
   /** The simulated counts mean nothing, so none is reported. */
-  readonly unknown?: true
+  readonly makesOutcomeUnknown?: true
 }
 
 const RULES = {
-  'no-site': { unknown: true, text: 'Le site de certains nœuds est inconnu.' },
-  'no-pods': { unknown: true, text: 'Ses pods ou leurs nœuds manquent dans l’export.' },
-  'no-volume': { unknown: true, text: 'Ses PV ou ses PVC manquent dans l’export.' },
-  'mismatch': { unknown: true, text: 'Le modèle ne reproduit pas son état avant la panne.' },
-  'scheduler': { unknown: true, onlyIfHit: true, text: 'Un autre scheduler, ou un champ nodeName, place ses pods.' },
-  'owner': { unknown: true, onlyIfHit: true, text: 'Ses pods dépendent d’un opérateur ou d’un contrôleur non simulé.' },
-  'devices': { unknown: true, onlyIfHit: true, text: 'Ses pods demandent un port de l’hôte ou du matériel (GPU…).' },
+  'no-site': { makesOutcomeUnknown: true, text: 'Le site de certains nœuds est inconnu.' },
+  'no-pods': { makesOutcomeUnknown: true, text: 'Ses pods ou leurs nœuds manquent dans l’export.' },
+  'no-volume': { makesOutcomeUnknown: true, text: 'Ses PV ou ses PVC manquent dans l’export.' },
+  'mismatch': { makesOutcomeUnknown: true, text: 'Le modèle ne reproduit pas son état avant la panne.' },
+  'scheduler': {
+    makesOutcomeUnknown: true,
+    onlyIfPodsLost: true,
+    text: 'Un autre scheduler, ou un champ nodeName, place ses pods.',
+  },
+  'owner': {
+    makesOutcomeUnknown: true,
+    onlyIfPodsLost: true,
+    text: 'Ses pods dépendent d’un opérateur ou d’un contrôleur non simulé.',
+  },
+  'devices': {
+    makesOutcomeUnknown: true,
+    onlyIfPodsLost: true,
+    text: 'Ses pods demandent un port de l’hôte ou du matériel (GPU…).',
+  },
   'selector': {
-    unknown: true,
-    onlyIfHit: true,
+    makesOutcomeUnknown: true,
+    onlyIfPodsLost: true,
     text: 'Son placement dépend de labels de namespace ou propres à un pod.',
   },
   'operator': { text: 'Un opérateur ou un contrôleur externe peut intervenir sur ses pods.' },
   'mixed': {
-    onlyIfHit: true,
+    onlyIfPodsLost: true,
     text: 'Ses pods diffèrent entre eux ou de leur modèle : un déploiement est-il en cours ?',
   },
-  'quorum': { onlyIfHit: true, text: 'Son propre quorum, ou la bascule de son primaire, reste à vérifier.' },
+  'quorum': { onlyIfPodsLost: true, text: 'Son propre quorum, ou la bascule de son primaire, reste à vérifier.' },
   'local-disk': {
-    onlyIfHit: true,
+    onlyIfPodsLost: true,
     text: 'Ses pods utilisent le disque du nœud : contenu et place libre sont inconnus.',
   },
-  'capacity': { onlyIfHit: true, text: 'La capacité des nœuds est inconnue.' },
-  'contention': { onlyIfHit: true, text: 'D’autres pods peuvent prendre la place de ses remplaçants.' },
-  'moved-volume': { onlyIfHit: true, text: 'Son volume doit suivre la VM sur l’autre site.' },
+  'capacity': { onlyIfPodsLost: true, text: 'La capacité des nœuds est inconnue.' },
+  'contention': { onlyIfPodsLost: true, text: 'D’autres pods peuvent prendre la place de ses remplaçants.' },
+  'moved-volume': { onlyIfPodsLost: true, text: 'Son volume doit suivre la VM sur l’autre site.' },
   'no-controller': { text: 'Son contrôleur manque dans l’export : le nombre de pods voulu est déduit.' },
   'storage': { text: 'Rien ne dit que son stockage survit à la perte de ce site.' },
   'preemption': { text: 'La préemption, non simulée, peut évincer des pods au profit de pods prioritaires.' },

@@ -1,5 +1,5 @@
 /**
- * Inspects a simulated cluster after a site loss (a `Trial`): why each workload lacks pods, and which results are
+ * Inspects a simulated cluster after a site loss: why each workload lacks pods, and which results are
  * uncertain because pods compete for nodes. In the model, node indexes and timestamps are -1 when unset.
  */
 import { groupPods, PENDING_REASON_NAMES } from '../worlds/platform/kubernetes/api-objects.ts'
@@ -11,7 +11,7 @@ import type { PlatformState } from '../worlds/platform/state.ts'
 import type { Cause } from './causes.ts'
 import { caveatsWhere } from './caveats.ts'
 import type { Caveat } from './caveats.ts'
-import type { Measure, Trial } from './site-loss.ts'
+import type { ServingPodStats, SiteLossSimulation } from './site-loss.ts'
 import type { Workload } from './types.ts'
 
 const PENDING_CAUSES: Record<(typeof PENDING_REASON_NAMES)[number], Cause | undefined> = {
@@ -28,75 +28,79 @@ const PENDING_CAUSES: Record<(typeof PENDING_REASON_NAMES)[number], Cause | unde
   'pod-anti-affinity': 'affinity',
 }
 
-const podsByWorkload = ({ engine, indexes }: Trial) => [
-  ...groupPods(engine.state.objects, 'workload', indexes).values(),
+const podsByWorkload = ({ engine, workloadIndexes }: SiteLossSimulation) => [
+  ...groupPods(engine.state.objects, 'workload', workloadIndexes).values(),
 ]
 
 /** What blocks each workload, if anything does. */
-export function findObstacles(trial: Trial): (Cause | undefined)[] {
-  return podsByWorkload(trial).map(pods => obstacleOf(trial.engine.state, pods))
+export function findObstacles(simulation: SiteLossSimulation): (Cause | undefined)[] {
+  return podsByWorkload(simulation).map(pods => obstacleOf(simulation.engine.state, pods))
 }
 
 function obstacleOf(state: PlatformState, pods: readonly Pod[]): Cause | undefined {
   if (!state.apiUp) return 'api'
-  const stranded = pods.filter(pod => pod.node >= 0 && !isRunning(state.vms[state.nodes[pod.node]]))
-  const notEvicted = stranded.find(pod => pod.deletedAt < 0)
+  const podsOnStoppedNodes = pods.filter(pod => pod.node >= 0 && !isRunning(state.vms[state.nodes[pod.node]]))
+  const notEvicted = podsOnStoppedNodes.find(pod => pod.deletedAt < 0)
   if (notEvicted) return state.objects.nodes[notEvicted.node].taintedAt < 0 ? 'evictions-stopped' : 'toleration'
   const pending = pods.map(pod => PENDING_CAUSES[PENDING_REASON_NAMES[pod.pendingReason]]).find(Boolean)
-  return pending ?? (stranded.length > 0 ? 'fencing' : undefined)
+  return pending ?? (podsOnStoppedNodes.length > 0 ? 'fencing' : undefined)
 }
 
 /** A Pending pod may preempt the pods that keep it out, or could have been scheduled before their replacements. */
-export function findCompetition(
-  trial: Trial,
+export function findContentionCaveats(
+  simulation: SiteLossSimulation,
   workloads: readonly Workload[],
-  measures: readonly Measure[],
+  podStats: readonly ServingPodStats[],
 ): Caveat[][] {
-  const { state } = trial.engine
+  const { state } = simulation.engine
   const caveats = workloads.map((): Caveat[] => [])
-  const positions = new Map(trial.indexes.map((index, i) => [index, i]))
+  const positions = new Map(simulation.workloadIndexes.map((index, i) => [index, i]))
   const lowestPriority = Math.min(...workloads.map(workload => workload.priority))
-  const moved = new Set([...workloads.keys()].filter(i => measures[i].atEnd > measures[i].afterLoss))
+  const rescheduledWorkloads = new Set([...workloads.keys()].filter(i => podStats[i].atEnd > podStats[i].afterLoss))
   const flagRival = (rival: number, priority: number, competes: boolean) =>
     caveats[rival].push(
       ...caveatsWhere({
         preemption: workloads[rival].priority < priority,
-        contention: competes && moved.has(rival),
+        contention: competes && rescheduledWorkloads.has(rival),
       }),
     )
   /** The other workloads whose pods count in this one's placement rules. */
   function rivalsOf(i: number): number[] {
-    const { spread, podAffinity, podAntiAffinity, existingAntiAffinity } = state.podSpecs[trial.indexes[i]]
+    const { spread, podAffinity, podAntiAffinity, existingAntiAffinity } = state.podSpecs[simulation.workloadIndexes[i]]
     return [...spread, ...podAffinity, ...podAntiAffinity, ...existingAntiAffinity]
       .flatMap(term => term.workloads.flatMap(index => positions.get(index) ?? []))
       .filter(rival => rival !== i)
   }
-  let highestWithoutRoom = -Infinity
-  for (const [i, pods] of podsByWorkload(trial).entries()) {
+  let highestUnschedulablePriority = -Infinity
+  for (const [i, pods] of podsByWorkload(simulation).entries()) {
     const pending = pods.filter(pod => pod.node < 0)
-    if (!state.apiUp || pending.length === 0 || measures[i].afterLoss === measures[i].before) continue
+    if (!state.apiUp || pending.length === 0 || podStats[i].afterLoss === podStats[i].before) continue
     const { priority } = workloads[i]
     if (pending.some(pod => /Insufficient|Too many pods/.test(pod.schedulingError))) {
-      highestWithoutRoom = Math.max(highestWithoutRoom, priority)
+      highestUnschedulablePriority = Math.max(highestUnschedulablePriority, priority)
       if (priority > lowestPriority) caveats[i].push('preemption')
     }
     for (const rival of rivalsOf(i)) flagRival(rival, priority, true)
   }
-  for (const i of moved) if (rivalsOf(i).some(rival => moved.has(rival))) caveats[i].push('contention')
-  if (highestWithoutRoom > -Infinity) {
-    for (const [i, index] of trial.indexes.entries())
-      flagRival(i, highestWithoutRoom, state.podSpecs[index].milliCpu + state.podSpecs[index].memoryBytes > 0)
+  for (const i of rescheduledWorkloads)
+    if (rivalsOf(i).some(rival => rescheduledWorkloads.has(rival))) caveats[i].push('contention')
+  if (highestUnschedulablePriority > -Infinity) {
+    for (const [i, index] of simulation.workloadIndexes.entries())
+      flagRival(i, highestUnschedulablePriority, state.podSpecs[index].milliCpu + state.podSpecs[index].memoryBytes > 0)
   }
-  if (moved.size > 1 || highestWithoutRoom > -Infinity)
-    for (const i of findTightFits(trial, [...moved])) caveats[i].push('contention')
+  if (rescheduledWorkloads.size > 1 || highestUnschedulablePriority > -Infinity)
+    for (const i of findTightFits(simulation, [...rescheduledWorkloads])) caveats[i].push('contention')
   return caveats
 }
 
 /** The workloads for which no node has room left: their replacements might not fit if the others land elsewhere. */
-function findTightFits({ engine: { state }, indexes }: Trial, candidates: readonly number[]): number[] {
+function findTightFits(
+  { engine: { state }, workloadIndexes }: SiteLossSimulation,
+  candidates: readonly number[],
+): number[] {
   const snapshot = createSnapshot(state)
   return candidates.filter(i => {
-    const spec = { ...state.podSpecs[indexes[i]], spread: [], podAntiAffinity: [], existingAntiAffinity: [] }
-    return filterNodes(snapshot, { workload: indexes[i], spec, volumeSite: -1 }).feasible.length === 0
+    const spec = { ...state.podSpecs[workloadIndexes[i]], spread: [], podAntiAffinity: [], existingAntiAffinity: [] }
+    return filterNodes(snapshot, { workload: workloadIndexes[i], spec, volumeSite: -1 }).feasible.length === 0
   })
 }

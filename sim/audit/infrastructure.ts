@@ -77,7 +77,7 @@ export function describeInfrastructure(
   const { nodes, minor } = setup.cluster
   const failover = failoverOf(setup)
   const voters = chooseVoters(setup, lostSite)
-  const added = voters.filter(voter => !nodes.some(node => node.name === voter.name))
+  const extraVoters = voters.filter(voter => !nodes.some(node => node.name === voter.name))
   const hosts = new Map<string, string>()
   function toVm(name: string, site: string, ready: boolean): VmDescription {
     const isVoter = voters.some(voter => voter.name === name)
@@ -88,7 +88,7 @@ export function describeInfrastructure(
   }
   const vms = [
     ...nodes.map(node => ({ ...toVm(node.name, siteOfNode(setup, node), node.ready), ...node.fields })),
-    ...added.map(({ name, site }) => ({
+    ...extraVoters.map(({ name, site }) => ({
       ...toVm(name, site, true),
       labels: { [ZONE_LABEL]: site },
       allocatable: { pods: '0' },
@@ -96,7 +96,7 @@ export function describeInfrastructure(
   ]
   const sites = new Set([...listSites(setup), ...hosts.values(), ...(failover === 'none' ? [] : [WITNESS_SITE])])
   // Every voter of the model is a Node. Those that are not in reality must not count as topology domains.
-  const notNodes = setup.fixes?.includes('third-zone') && setup.answers.etcd !== 'managed' ? [] : added
+  const votersWithoutNode = setup.fixes?.includes('third-zone') && setup.answers.etcd !== 'managed' ? [] : extraVoters
   return {
     description: {
       sites: [...sites].map(name => ({ name })),
@@ -106,7 +106,7 @@ export function describeInfrastructure(
       settings: { zones: false, ha: failover !== 'none', leaseSpread: 0, ...(minor && { minor }) },
     },
     preparation: [
-      ...notNodes.map(({ name }) => ({ type: 'delete-node', node: name }) as const),
+      ...votersWithoutNode.map(({ name }) => ({ type: 'delete-node', node: name }) as const),
       ...[...hosts.keys()].filter(host => host.startsWith('down/')).map(host => ({ type: 'lose-host', host }) as const),
     ],
   }

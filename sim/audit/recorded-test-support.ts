@@ -27,7 +27,7 @@ export function compareWithRecording({ name, dump, lostNodes, statuses }: Record
   const answers = { sites: Object.fromEntries(lostNodes.map(node => [node, 'lost'])), storageSurvives: true }
   const { workloads } = auditSite({ cluster: importCluster(readDump(dump)), answers }, 'lost')
   return Object.entries(statuses).map(([workload, status]) => {
-    const line = workloads.find(each => each.name === (each.kind === 'Pod' ? `${workload}-1` : workload))
+    const line = workloads.find(report => report.name === (report.kind === 'Pod' ? `${workload}-1` : workload))
     const real = Number(/(\d+) Ready/.exec(status)?.[1] ?? 0)
     const isFalselySafe = line !== undefined && isSafe(line) && real < line.readyAtEnd!
     // `readyAtEnd` and `readyAtBest` are the worst and the best predicted counts.

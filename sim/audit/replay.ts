@@ -7,7 +7,7 @@ import { SECOND } from '../kernel/time.ts'
 import type { PlatformView } from '../worlds/platform/view.ts'
 import { platform } from '../worlds/platform/world.ts'
 import { auditApplications } from './applications.ts'
-import { compareMeasures, countOrders, LOSS_AT, playLoss, startTrial } from './site-loss.ts'
+import { compareWorstFirst, countEvictionOrders, LOSS_AT, simulateLoss, startSimulation } from './site-loss.ts'
 import type { Setup, WorkloadId } from './types.ts'
 import { isSameWorkload } from './wording.ts'
 
@@ -35,17 +35,19 @@ export function replayLoss(setup: Setup, site: string, target?: WorkloadId): Rep
   const index = workloads.findIndex(isTarget)
   if (form && target && index < 0) return auditApplications(form, site).find(({ line }) => isTarget(line))!.replay
 
-  const trial =
-    index < 0 ? startTrial(setup, site, 0) : startTrial(setup, site, findWorstOrder(setup, site, index), index)
-  const { state, kernel } = trial.engine
+  const simulation =
+    index < 0
+      ? startSimulation(setup, site, 0)
+      : startSimulation(setup, site, findWorstOrder(setup, site, index), index)
+  const { state, kernel } = simulation.engine
   const steps: ReplayStep<PlatformView>[] = []
   function capture(isLast = false): void {
-    const whole = platform.view(state, kernel)
+    const clusterView = platform.view(state, kernel)
     const view = {
-      ...whole,
+      ...clusterView,
       events: [],
-      workloads: whole.workloads.filter(({ name }) => name === target?.name),
-      pods: whole.pods.filter(({ workload }) => workload === target?.name),
+      workloads: clusterView.workloads.filter(({ name }) => name === target?.name),
+      pods: clusterView.pods.filter(({ workload }) => workload === target?.name),
     }
     const caption = describeView(view)
     const seconds = steps.length === 0 ? -1 : (kernel.now - LOSS_AT) / SECOND
@@ -53,18 +55,18 @@ export function replayLoss(setup: Setup, site: string, target?: WorkloadId): Rep
       steps.push({ seconds, at: kernel.now, caption, view })
   }
   capture()
-  playLoss(trial, capture)
+  simulateLoss(simulation, capture)
   capture(true)
   const usedNodes = new Set(steps.flatMap(step => step.view.pods.map(pod => pod.node)))
   return { world: platform.id, steps: steps.map(step => ({ ...step, view: keepNodes(step.view, usedNodes) })) }
 }
 
 function findWorstOrder(setup: Setup, site: string, workload: number): number {
-  const measures = Array.from(
-    { length: countOrders(setup) },
-    (_, order) => playLoss(startTrial(setup, site, order))[workload],
+  const podStats = Array.from(
+    { length: countEvictionOrders(setup) },
+    (_, order) => simulateLoss(startSimulation(setup, site, order))[workload],
   )
-  return measures.indexOf(measures.toSorted(compareMeasures)[0])
+  return podStats.indexOf(podStats.toSorted(compareWorstFirst)[0])
 }
 
 function keepNodes(view: PlatformView, names: ReadonlySet<string>): PlatformView {

@@ -18,15 +18,15 @@ const QUIET_PERIOD = 240 * SECOND
 const MAX_DURATION = 4 * 3_600 * SECOND
 const SMALL_CLUSTER_PODS = 300
 
-export interface Trial {
+export interface SiteLossSimulation {
   readonly engine: Engine<PlatformState>
   readonly site: string
   /** The model's index of each of the cluster's workloads. */
-  readonly indexes: readonly number[]
+  readonly workloadIndexes: readonly number[]
 }
 
 /** Counts of serving pods. Times are seconds after the loss. */
-export interface Measure {
+export interface ServingPodStats {
   readonly before: number
   readonly afterLoss: number
   atEnd: number
@@ -35,7 +35,7 @@ export interface Measure {
 }
 
 /** Kubernetes is not deterministic, so each loss is played in several orders; fewer in a large cluster. */
-export function countOrders({ cluster }: Setup): number {
+export function countEvictionOrders({ cluster }: Setup): number {
   const pods = cluster.workloads.reduce((sum, { desired }) => sum + desired, 0)
   return pods <= SMALL_CLUSTER_PODS ? 12 : 2
 }
@@ -44,9 +44,14 @@ export function countOrders({ cluster }: Setup): number {
  * Builds the cluster and runs it up to the loss.
  * @param order 0 keeps the dump's order of nodes and workloads, 1 reverses it, and others shuffle it. It also selects
  *   the outcome of the model's two eviction races.
- * @param served the index of a workload that gets users, for the scene
+ * @param workloadWithTraffic the index of a workload that gets users, for the scene
  */
-export function startTrial(setup: Setup, site: string, order: number, served?: number): Trial {
+export function startSimulation(
+  setup: Setup,
+  site: string,
+  order: number,
+  workloadWithTraffic?: number,
+): SiteLossSimulation {
   const { cluster } = setup
   const { description: infrastructure, preparation } = describeInfrastructure(setup, site)
   const random = streamOf(createRandom(order), 'audit')
@@ -55,8 +60,8 @@ export function startTrial(setup: Setup, site: string, order: number, served?: n
     return ranked.sort((a, b) => a.rank - b.rank).map(({ item }) => item)
   }
   const survivors = cluster.nodes.filter(node => siteOfNode(setup, node) !== site)
-  const servedName = served === undefined ? undefined : cluster.workloads[served].name
-  const models = [...cluster.workloads.map(({ model }) => adapt(setup, site, model)), ...cluster.otherPods].map(
+  const servedName = workloadWithTraffic === undefined ? undefined : cluster.workloads[workloadWithTraffic].name
+  const models = [...cluster.workloads.map(({ model }) => adaptWorkload(setup, site, model)), ...cluster.otherPods].map(
     (model, i) => {
       const { name, on = [] } = model
       // `on` and `prefer`: current and preferred nodes. Scoring is simplified, so the last orders add random ones.
@@ -65,7 +70,7 @@ export function startTrial(setup: Setup, site: string, order: number, served?: n
       // A service finds its workload by name, whatever the namespace.
       return {
         ...model,
-        name: name === servedName && i !== served ? `${name}/${i}` : name,
+        name: name === servedName && i !== workloadWithTraffic ? `${name}/${i}` : name,
         prefer: [...on, ...choices],
         evictionInterval: order % 4 >= 2 ? SECOND / 2 : 0,
       }
@@ -89,15 +94,15 @@ export function startTrial(setup: Setup, site: string, order: number, served?: n
   for (const action of preparation) platform.act(engine.state, engine.kernel, action)
   runUntil(engine, LOSS_AT)
   const positions = new Map(workloads.map((model, i) => [model, i]))
-  return { engine, site, indexes: cluster.workloads.map((_, i) => positions.get(models[i])!) }
+  return { engine, site, workloadIndexes: cluster.workloads.map((_, i) => positions.get(models[i])!) }
 }
 
 /** Loses the site and runs, with no human action, until nothing more can change. */
-export function playLoss(trial: Trial, onSample?: () => void): Measure[] {
-  const { state, kernel } = trial.engine
-  const before = countServing(trial)
-  platform.act(state, kernel, { type: 'lose-site', site: trial.site })
-  const measures = countServing(trial).map((afterLoss, i) => ({
+export function simulateLoss(simulation: SiteLossSimulation, onSample?: () => void): ServingPodStats[] {
+  const { state, kernel } = simulation.engine
+  const before = countServing(simulation)
+  platform.act(state, kernel, { type: 'lose-site', site: simulation.site })
+  const podStats = countServing(simulation).map((afterLoss, i) => ({
     before: before[i],
     afterLoss,
     atEnd: afterLoss,
@@ -105,49 +110,57 @@ export function playLoss(trial: Trial, onSample?: () => void): Measure[] {
     settledSeconds: 0,
   }))
   onSample?.()
-  settle(trial, counts => {
-    for (const [i, measure] of measures.entries()) {
-      if (measure.atEnd === 0) measure.outageSeconds += SAMPLE_PERIOD / SECOND
-      if (measure.atEnd !== counts[i]) measure.settledSeconds = (kernel.now - LOSS_AT) / SECOND
-      measure.atEnd = counts[i]
+  runUntilSettled(simulation, counts => {
+    for (const [i, stats] of podStats.entries()) {
+      if (stats.atEnd === 0) stats.outageSeconds += SAMPLE_PERIOD / SECOND
+      if (stats.atEnd !== counts[i]) stats.settledSeconds = (kernel.now - LOSS_AT) / SECOND
+      stats.atEnd = counts[i]
     }
     onSample?.()
   })
-  return measures
+  return podStats
 }
 
 /** Taints the stopped nodes out-of-service, as an operator would. Returns the settled counts. */
-export function playFencing(trial: Trial): number[] {
-  const { state, kernel } = trial.engine
+export function simulateFencing(simulation: SiteLossSimulation): number[] {
+  const { state, kernel } = simulation.engine
   for (const vm of state.vms) if (!isRunning(vm)) platform.act(state, kernel, { type: 'out-of-service', node: vm.name })
-  settle(trial)
-  return countServing(trial)
+  runUntilSettled(simulation)
+  return countServing(simulation)
 }
 
 /** Sorts the worst measure first. */
-export const compareMeasures = (a: Measure, b: Measure) =>
+export const compareWorstFirst = (a: ServingPodStats, b: ServingPodStats) =>
   a.atEnd - b.atEnd || b.outageSeconds - a.outageSeconds || b.settledSeconds - a.settledSeconds
 
-function adapt(setup: Setup, site: string, model: WorkloadDescription): WorkloadDescription {
+function adaptWorkload(setup: Setup, site: string, model: WorkloadDescription): WorkloadDescription {
   const { nodes, database } = setup.cluster
   if (model.name === database?.workload || model.name === database?.operator?.workload) {
     // The form does not say where the primary and its operator are, so they are put on the lost site if possible.
-    const lost = nodes.filter(node => !node.runsApiServer && siteOfNode(setup, node) === site).map(node => node.name)
-    if (model.kind !== 'statefulset') return lost.length > 0 ? { ...model, on: [lost[0]] } : model
-    return { ...model, on: model.on?.toSorted((a, b) => Number(lost.includes(b)) - Number(lost.includes(a))) }
+    const lostWorkers = nodes
+      .filter(node => !node.runsApiServer && siteOfNode(setup, node) === site)
+      .map(node => node.name)
+    if (model.kind !== 'statefulset') return lostWorkers.length > 0 ? { ...model, on: [lostWorkers[0]] } : model
+    return {
+      ...model,
+      on: model.on?.toSorted((a, b) => Number(lostWorkers.includes(b)) - Number(lostWorkers.includes(a))),
+    }
   }
   if (!setup.fixes?.includes('honor')) return model
   const constraints = model.topologySpreadConstraints ?? []
-  return { ...model, topologySpreadConstraints: constraints.map(each => ({ ...each, nodeTaintsPolicy: 'Honor' })) }
+  return {
+    ...model,
+    topologySpreadConstraints: constraints.map(constraint => ({ ...constraint, nodeTaintsPolicy: 'Honor' })),
+  }
 }
 
-function settle(trial: Trial, onSample?: (counts: readonly number[]) => void): void {
-  const { state, kernel } = trial.engine
+function runUntilSettled(simulation: SiteLossSimulation, onSample?: (counts: readonly number[]) => void): void {
+  const { state, kernel } = simulation.engine
   const deadline = kernel.now + MAX_DURATION
-  let previous = countServing(trial)
+  let previous = countServing(simulation)
   for (let activeAt = kernel.now; kernel.now < Math.min(deadline, activeAt + QUIET_PERIOD);) {
-    runUntil(trial.engine, kernel.now + SAMPLE_PERIOD)
-    const counts = countServing(trial)
+    runUntil(simulation.engine, kernel.now + SAMPLE_PERIOD)
+    const counts = countServing(simulation)
     if (isEvicting(state) || counts.some((count, i) => count !== previous[i])) activeAt = kernel.now
     previous = counts
     onSample?.(counts)
@@ -158,11 +171,11 @@ const isEvicting = ({ apiUp, controllerManager: { evictionDeadlines, taintQueues
   apiUp && (evictionDeadlines.size > 0 || taintQueues.some(queue => queue.interval !== null && queue.nodes.size > 0))
 
 /** Counts containers, because pods stay Ready in the API after their node is lost. A database needs its primary. */
-function countServing({ engine: { state }, indexes }: Trial): number[] {
+function countServing({ engine: { state }, workloadIndexes }: SiteLossSimulation): number[] {
   const counts = new Int32Array(state.workloads.length)
   for (const vm of state.vms) for (const container of vm.containers) if (container.ready) counts[container.workload]++
   const { database } = state.description
   if (database && findReadyContainer(state, state.objects.primaryPod) === null)
     counts[state.workloads.findIndex(({ name }) => name === database.workload)] = 0
-  return indexes.map(index => counts[index])
+  return workloadIndexes.map(index => counts[index])
 }

@@ -1,7 +1,7 @@
 /**
  * Actions on machines, links and sites have the same effects and refusals in the etcd, Kafka and Elasticsearch
- * simulations (worlds). In `WORLDS`, `machine` is the action field that names a machine, and `things` is the key of the
- * machine list in the world's view.
+ * simulations (worlds). In `WORLDS`, `machineField` is the action field that names a machine, and `viewKey` is the
+ * key of the machine list in the world's view.
  */
 import { expect, it } from 'vitest'
 import { elasticsearch } from '../worlds/elasticsearch/world.ts'
@@ -19,7 +19,7 @@ const machines = [
 ]
 const common = { sites, links: [], clients: [] }
 
-const WORLDS: readonly (readonly [world: AnyWorld, machine: string, things: string, description: object])[] = [
+const WORLDS: readonly (readonly [world: AnyWorld, machineField: string, viewKey: string, description: object])[] = [
   [etcd, 'member', 'members', { ...common, members: machines }],
   [
     kafka,
@@ -38,20 +38,20 @@ const WORLDS: readonly (readonly [world: AnyWorld, machine: string, things: stri
   [elasticsearch, 'node', 'nodes', { ...common, indices: [], nodes: machines.map(m => ({ ...m, roles: ['master'] })) }],
 ]
 
-/** Applied in order. `x` stands for the world's machine field. */
+/** Applied in order. `target` stands for the world's machine field. */
 const STEPS: readonly (readonly [type: string, rest: object, refused: string | null])[] = [
-  ['crash', { x: 'a' }, null],
-  ['crash', { x: 'a' }, 'already-down'],
-  ['pause', { x: 'a' }, 'already-down'],
-  ['restart', { x: 'b' }, 'already-up'],
-  ['pause', { x: 'b' }, null],
-  ['pause', { x: 'b' }, 'already-paused'],
-  ['resume', { x: 'c' }, 'not-paused'],
-  ['crash', { x: 'A' }, 'unknown'],
-  ['isolate', { x: 'c' }, null],
-  ['isolate', { x: 'c' }, 'already-isolated'],
-  ['rejoin', { x: 'c' }, null],
-  ['rejoin', { x: 'c' }, 'not-isolated'],
+  ['crash', { target: 'a' }, null],
+  ['crash', { target: 'a' }, 'already-down'],
+  ['pause', { target: 'a' }, 'already-down'],
+  ['restart', { target: 'b' }, 'already-up'],
+  ['pause', { target: 'b' }, null],
+  ['pause', { target: 'b' }, 'already-paused'],
+  ['resume', { target: 'c' }, 'not-paused'],
+  ['crash', { target: 'A' }, 'unknown'],
+  ['isolate', { target: 'c' }, null],
+  ['isolate', { target: 'c' }, 'already-isolated'],
+  ['rejoin', { target: 'c' }, null],
+  ['rejoin', { target: 'c' }, 'not-isolated'],
   ['cut', { from: 'A', to: 'B', oneWay: true }, null],
   ['cut', { from: 'A', to: 'B', oneWay: true }, 'already-cut'],
   ['heal', { from: 'a', to: 'c' }, 'not-cut'],
@@ -66,23 +66,27 @@ const STEPS: readonly (readonly [type: string, rest: object, refused: string | n
   ['reboot', {}, 'unknown-action'],
 ]
 
-it.each(WORLDS)('$id applies and refuses topology actions', (world, machine, things, description) => {
+it.each(WORLDS)('$id applies and refuses topology actions', (world, machineField, viewKey, description) => {
   expect(world.validateDescription(description)).toBeNull()
   const { state, kernel } = createEngine(world, description, { seed: 1 })
   runUntil({ world, state, kernel }, 1_000_000)
-  for (const [type, { x, ...rest }, refused] of STEPS as readonly [string, { x?: string }, string | null][]) {
-    const action = { type, ...rest, ...(x === undefined ? {} : { [machine]: x }) }
-    if (refused !== 'unknown-action') expect(world.validateAction(action), JSON.stringify(action)).toBeNull()
+  for (const [type, { target, ...rest }, expectedRefusal] of STEPS as readonly [
+    string,
+    { target?: string },
+    string | null,
+  ][]) {
+    const action = { type, ...rest, ...(target === undefined ? {} : { [machineField]: target }) }
+    if (expectedRefusal !== 'unknown-action') expect(world.validateAction(action), JSON.stringify(action)).toBeNull()
     const refusal = world.act(state, kernel, action)
     expect(refusal?.refused ?? null, JSON.stringify(action)).toBe(
-      refused === 'unknown' ? `unknown-${machine}` : refused,
+      expectedRefusal === 'unknown' ? `unknown-${machineField}` : expectedRefusal,
     )
     if (refusal) expect(world.explain(refusal)).not.toContain('Action impossible')
   }
   const view = world.view(state, kernel) as Record<string, readonly { readonly status: string }[]> & {
     readonly links: readonly LinkView[]
   }
-  expect(view[things].map(({ status }) => status)).toEqual(['down', 'paused', 'down'])
+  expect(view[viewKey].map(({ status }) => status)).toEqual(['down', 'paused', 'down'])
   expect(view.links[0]).toMatchObject({ from: 'A', to: 'B', cut: 'forward', latency: 30_000 })
   expect(view.links[0].normal).toBe(view.links[0].roundTrip - 30_000)
 })

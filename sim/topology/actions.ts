@@ -37,14 +37,14 @@ export function topologyActionFields(
   machine: string,
   name: v.GenericSchema,
 ): Readonly<Record<TopologyAction<string>['type'], v.ObjectEntries>> {
-  const [one, site, link] = [{ [machine]: name }, { site: name }, { from: name, to: name, oneWay: flag }]
+  const [machineFields, site, link] = [{ [machine]: name }, { site: name }, { from: name, to: name, oneWay: flag }]
   return {
-    'crash': one,
-    'restart': one,
-    'pause': one,
-    'resume': one,
-    'isolate': one,
-    'rejoin': one,
+    'crash': machineFields,
+    'restart': machineFields,
+    'pause': machineFields,
+    'resume': machineFields,
+    'isolate': machineFields,
+    'rejoin': machineFields,
     'lose-site': site,
     'restore-site': site,
     'cut': link,
@@ -74,14 +74,14 @@ export interface Topology<K extends string> {
   /** Values for the settings that a `delay` action omits. Default: no jitter and no loss. */
   readonly delayDefaults?: Partial<LinkSettings>
   /** Records a `delay` action. `pairs` holds the first affected pair of endpoints in each direction. */
-  readonly recordDelay: (pairs: readonly Pair[], latency: number, jitter: number) => void
+  readonly recordDelay: (pairs: readonly DirectedPair[], latency: number, jitter: number) => void
   /** Whether `delay` accepts machine names as well as sites. */
   readonly delaysMachines?: true
   /** Whether `cut` and `heal` accept client names. */
   readonly cutsClients?: true
 }
 
-type Pair = readonly [from: number, to: number]
+type DirectedPair = readonly [from: number, to: number]
 
 /** Applies the action, or returns a refusal and changes nothing. */
 export function applyTopologyAction<K extends string>(
@@ -172,31 +172,35 @@ function changeLink(topology: AnyTopology, { from, to, oneWay }: Link, cut: bool
   const { sites, endpoints } = topology.network
   if (from === to) return refuse('same-place', from)
   const areSites = sites.includes(from) && sites.includes(to)
-  const [a, b] = [from, to].map(name =>
+  const [fromIndex, toIndex] = [from, to].map(name =>
     areSites
       ? sites.indexOf(name)
       : topology.cutsClients
         ? endpoints.findIndex(e => e.name === name)
         : findMachine(topology, name),
   )
-  if (a < 0 || b < 0) return refuse('unknown-link', `${from}–${to}`)
-  const pairs: readonly Pair[] = oneWay
-    ? [[a, b]]
+  if (fromIndex < 0 || toIndex < 0) return refuse('unknown-link', `${from}–${to}`)
+  const pairs: readonly DirectedPair[] = oneWay
+    ? [[fromIndex, toIndex]]
     : [
-        [a, b],
-        [b, a],
+        [fromIndex, toIndex],
+        [toIndex, fromIndex],
       ]
   return (areSites ? cutSites : cutEndpoints)(topology, pairs, cut)
     ? null
     : refuse(cut ? 'already-cut' : 'not-cut', `${from}–${to}`)
 }
 
-type Sites = Pick<AnyTopology, 'kernel' | 'network'> & {
+type SiteTopology = Pick<AnyTopology, 'kernel' | 'network'> & {
   readonly codes: Pick<AnyTopology['codes'], 'SitesCut' | 'SitesHealed'>
 }
 
 /** Cuts or heals links between sites. Returns false if nothing changed. Usable without a full `Topology`. */
-export function cutSites({ kernel, network, codes }: Sites, pairs: readonly Pair[], cut: boolean): boolean {
+export function cutSites(
+  { kernel, network, codes }: SiteTopology,
+  pairs: readonly DirectedPair[],
+  cut: boolean,
+): boolean {
   const changed = pairs.filter(([from, to]) => (network.siteCuts[from * network.sites.length + to] === 1) !== cut)
   for (const [from, to] of changed) {
     setSiteCut(network, kernel.now, from, to, cut)
@@ -207,7 +211,7 @@ export function cutSites({ kernel, network, codes }: Sites, pairs: readonly Pair
 
 function setIsolated(topology: AnyTopology, machine: number, cut: boolean): Refusal | null {
   const others = [...topology.kernel.processes.keys()].filter(other => other !== machine)
-  const pairs = others.flatMap((other): Pair[] => [
+  const pairs = others.flatMap((other): DirectedPair[] => [
     [machine, other],
     [other, machine],
   ])
@@ -217,7 +221,11 @@ function setIsolated(topology: AnyTopology, machine: number, cut: boolean): Refu
 }
 
 /** Cuts or heals links between endpoints. Returns false if nothing changed. */
-function cutEndpoints({ kernel, network, codes, firstId }: AnyTopology, pairs: readonly Pair[], cut: boolean): boolean {
+function cutEndpoints(
+  { kernel, network, codes, firstId }: AnyTopology,
+  pairs: readonly DirectedPair[],
+  cut: boolean,
+): boolean {
   const changed = pairs.filter(
     ([from, to]) => (network.endpointCuts[from * network.endpoints.length + to] === 1) !== cut,
   )
@@ -242,18 +250,21 @@ function setDelay(
       : [...endpoints.keys()].filter(i => endpoints[i].site === site)
   }
   const targets = endpointsOf(to)
-  const pairs = endpointsOf(from).flatMap(x => targets.flatMap((y): Pair[] => (x === y ? [] : [[x, y]])))
+  const pairs = endpointsOf(from).flatMap(source =>
+    targets.flatMap((target): DirectedPair[] => (source === target ? [] : [[source, target]])),
+  )
   if (pairs.length === 0) return refuse('unknown-link', `${from}–${to}`)
-  const back = oneWay ? [] : pairs.map(([x, y]): Pair => [y, x])
+  const reversePairs = oneWay ? [] : pairs.map(([source, target]): DirectedPair => [target, source])
   const overrides = {
     ...delayDefaults,
     latency,
     ...(jitter === undefined ? {} : { jitter }),
     ...(loss === undefined ? {} : { loss }),
   }
-  for (const [x, y] of [...pairs, ...back]) setOwnLink(network, x, y, { ...settingsOf(network, x, y), ...overrides })
+  for (const [source, target] of [...pairs, ...reversePairs])
+    setOwnLink(network, source, target, { ...settingsOf(network, source, target), ...overrides })
   topology.recordDelay(
-    [pairs, back].flatMap(some => some.slice(0, 1)),
+    [pairs, reversePairs].flatMap(directionPairs => directionPairs.slice(0, 1)),
     latency,
     settingsOf(network, ...pairs[0]).jitter,
   )

@@ -23,25 +23,35 @@ export const statusOf = ({ processes }: Kernel, machine: number) => STATUSES[pro
 /** One link per pair of sites (measured between their first endpoints), then one per pair of machines. */
 export function linkViews(network: Network, machines = 0): LinkView[] {
   const { sites, siteCuts, links, endpoints } = network
-  const first = sites.map((_, site) => endpoints.findIndex(e => e.site === site))
-  const between = pairs(sites.length).map(([a, b]) => {
-    const [there, back] = [a * sites.length + b, b * sites.length + a]
+  const firstEndpoints = sites.map((_, site) => endpoints.findIndex(e => e.site === site))
+  const siteLinks = unorderedPairs(sites.length).map(([from, to]) => {
+    const [outbound, inbound] = [from * sites.length + to, to * sites.length + from]
     const settings =
-      first[a] < 0 || first[b] < 0
-        ? [links[there], links[back]]
-        : [settingsOf(network, first[a], first[b]), settingsOf(network, first[b], first[a])]
-    return linkView('site', sites[a], sites[b], [siteCuts[there] === 1, siteCuts[back] === 1], settings, links[there])
+      firstEndpoints[from] < 0 || firstEndpoints[to] < 0
+        ? [links[outbound], links[inbound]]
+        : [
+            settingsOf(network, firstEndpoints[from], firstEndpoints[to]),
+            settingsOf(network, firstEndpoints[to], firstEndpoints[from]),
+          ]
+    return linkView(
+      'site',
+      sites[from],
+      sites[to],
+      [siteCuts[outbound] === 1, siteCuts[inbound] === 1],
+      settings,
+      links[outbound],
+    )
   })
   return [
-    ...between,
-    ...pairs(machines).map(([a, b]) =>
+    ...siteLinks,
+    ...unorderedPairs(machines).map(([from, to]) =>
       linkView(
         'member',
-        endpoints[a].name,
-        endpoints[b].name,
-        [isCut(network, a, b), isCut(network, b, a)],
-        [settingsOf(network, a, b), settingsOf(network, b, a)],
-        links[endpoints[a].site * sites.length + endpoints[b].site],
+        endpoints[from].name,
+        endpoints[to].name,
+        [isCut(network, from, to), isCut(network, to, from)],
+        [settingsOf(network, from, to), settingsOf(network, to, from)],
+        links[endpoints[from].site * sites.length + endpoints[to].site],
       ),
     ),
   ]
@@ -52,13 +62,15 @@ function linkView(
   from: string,
   to: string,
   [forward, backward]: readonly boolean[],
-  [there, back]: readonly LinkSettings[],
+  [outbound, inbound]: readonly LinkSettings[],
   { latency: normal }: LinkSettings,
 ): LinkView {
   const cut = forward && backward ? 'both' : forward ? 'forward' : backward ? 'backward' : 'none'
-  return { kind, from, to, cut, latency: there.latency, normal, roundTrip: there.latency + back.latency }
+  return { kind, from, to, cut, latency: outbound.latency, normal, roundTrip: outbound.latency + inbound.latency }
 }
 
-/** All unordered pairs of indexes below `n`. */
-const pairs = (n: number) =>
-  Array.from({ length: n }, (_, a) => Array.from({ length: n - a - 1 }, (__, i) => [a, a + 1 + i] as const)).flat()
+/** All unordered pairs of indexes below `count`. */
+const unorderedPairs = (count: number) =>
+  Array.from({ length: count }, (_, from) =>
+    Array.from({ length: count - from - 1 }, (__, i) => [from, from + 1 + i] as const),
+  ).flat()

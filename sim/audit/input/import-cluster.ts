@@ -106,8 +106,8 @@ function ownerOf({ metadata: { namespace, name, labels, ownerReferences } }: Pod
   const suffix = `-${labels['pod-template-hash']}`
   if (owner.kind === 'ReplicaSet' && owner.name.endsWith(suffix))
     return { namespace, kind: 'Deployment', name: owner.name.slice(0, -suffix.length) }
-  const isHomonym = CONTROLLER_KINDS.some(kind => kind === owner.kind) && !owner.apiVersion.startsWith('apps/')
-  return { namespace, kind: isHomonym ? `${owner.kind}.${owner.apiVersion}` : owner.kind, name: owner.name }
+  const shadowsBuiltInKind = CONTROLLER_KINDS.some(kind => kind === owner.kind) && !owner.apiVersion.startsWith('apps/')
+  return { namespace, kind: shadowsBuiltInKind ? `${owner.kind}.${owner.apiVersion}` : owner.kind, name: owner.name }
 }
 
 function findPerPodLabels({ namespace, pods }: PodGroup): string[] {

@@ -25,11 +25,13 @@ export function toPodFields(pods: readonly Pod[]): PodFields {
     tolerations: spec.tolerations,
     affinity: { ...spec.affinity, podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: antiAffinity } },
     topologySpreadConstraints: spec.topologySpreadConstraints.map(({ matchLabelKeys = [], ...constraint }) => {
-      const own = Object.fromEntries(Object.entries(metadata.labels).filter(([key]) => matchLabelKeys.includes(key)))
+      const matchedLabels = Object.fromEntries(
+        Object.entries(metadata.labels).filter(([key]) => matchLabelKeys.includes(key)),
+      )
       const selector = constraint.labelSelector
       return {
         ...constraint,
-        labelSelector: selector && { ...selector, matchLabels: { ...selector.matchLabels, ...own } },
+        labelSelector: selector && { ...selector, matchLabels: { ...selector.matchLabels, ...matchedLabels } },
       }
     }),
   }
@@ -46,7 +48,7 @@ export function findPlacementCaveats(
 ): Caveat[] {
   const [{ metadata, spec }] = pods
   const specs = [...pods.map(pod => pod.spec), ...(template ? [template] : [])]
-  const containers = specs.flatMap(each => [...each.containers, ...each.initContainers])
+  const containers = specs.flatMap(podSpec => [...podSpec.containers, ...podSpec.initContainers])
   const resources = containers.flatMap(container => Object.keys(container.resources.requests))
   const terms: PodAffinityTerm[] = [
     ...termsOf(spec, 'podAffinity'),
@@ -58,10 +60,10 @@ export function findPlacementCaveats(
       [metadata.namespace, ...namespaces].some(namespace => perPodLabels.has(`${namespace}/${key}`)),
     )
   return caveatsWhere({
-    'scheduler': Boolean(template?.nodeName) || specs.some(each => each.schedulerName !== 'default-scheduler'),
-    'operator': specs.some(each => each.schedulingGates.length + each.readinessGates.length > 0),
+    'scheduler': Boolean(template?.nodeName) || specs.some(podSpec => podSpec.schedulerName !== 'default-scheduler'),
+    'operator': specs.some(podSpec => podSpec.schedulingGates.length + podSpec.readinessGates.length > 0),
     'devices':
-      specs.some(each => each.resourceClaims.length > 0) ||
+      specs.some(podSpec => podSpec.resourceClaims.length > 0) ||
       containers.some(container => container.ports.some(port => port.hostPort)) ||
       resources.some(name => !['cpu', 'memory', 'ephemeral-storage'].includes(name)),
     'local-disk': resources.includes('ephemeral-storage') || spec.volumes.some(({ type }) => type === 'hostPath'),

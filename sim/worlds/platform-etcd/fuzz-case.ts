@@ -23,7 +23,7 @@ export function generateFuzzCase(seed: number, duration = DEFAULT_DURATION): Fuz
   const hosts = sites.flatMap(site =>
     Array.from({ length: between(1, 2) }, (_, i) => ({ name: `h${site}${i + 1}`, site })),
   )
-  const planes = Array.from({ length: pick([1, 2, 3, 3, 3, 5]) }, (_, i) => ({
+  const controlPlanes = Array.from({ length: pick([1, 2, 3, 3, 3, 5]) }, (_, i) => ({
     name: `cp${i + 1}`,
     host: pick(hosts.filter(h => h.site === sites[i % sites.length])).name,
     role: 'control-plane' as const,
@@ -34,7 +34,7 @@ export function generateFuzzCase(seed: number, duration = DEFAULT_DURATION): Fuz
   const description: PlatformDescription = {
     sites: sites.map(name => ({ name })),
     hosts,
-    vms: [...planes, ...nodes],
+    vms: [...controlPlanes, ...nodes],
     storage: {
       every: 300 * SECOND,
       backup: { first: between(5, 30) * SECOND, every: 20 * SECOND, to: pick(sites), restore: SECOND },
@@ -49,34 +49,34 @@ export function generateFuzzCase(seed: number, duration = DEFAULT_DURATION): Fuz
     const from = pick(sites)
     return { from, to: pick(sites.filter(s => s !== from)) }
   }
-  const one = (draw: () => PlatformAction) => () => [draw()]
-  const kinds: readonly (() => readonly PlatformAction[])[] = [
-    one(() => ({ type: pick(['lose-site', 'restore-site', 'restore-site']), site: pick(sites) })),
-    one(() => ({ type: pick(['lose-host', 'restore-host', 'restore-host']), host: pick(hosts).name })),
-    one(() => ({ type: pick(['cut', 'heal', 'heal']), ...link() })),
+  const singleAction = (draw: () => PlatformAction) => () => [draw()]
+  const generators: readonly (() => readonly PlatformAction[])[] = [
+    singleAction(() => ({ type: pick(['lose-site', 'restore-site', 'restore-site']), site: pick(sites) })),
+    singleAction(() => ({ type: pick(['lose-host', 'restore-host', 'restore-host']), host: pick(hosts).name })),
+    singleAction(() => ({ type: pick(['cut', 'heal', 'heal']), ...link() })),
     () => {
-      const plane = pick(planes)
+      const controlPlane = pick(controlPlanes)
       return [
-        { type: 'lose-host', host: plane.host },
-        { type: pick(['fail-over', 'restore-backup', 'restore-backup']), vm: plane.name },
+        { type: 'lose-host', host: controlPlane.host },
+        { type: pick(['fail-over', 'restore-backup', 'restore-backup']), vm: controlPlane.name },
       ]
     },
     () => {
-      const { name: vm } = pick(planes)
+      const { name: vm } = pick(controlPlanes)
       return [
         { type: 'snapshot', vm },
         { type: 'revert-snapshot', vm },
       ]
     },
-    one(() => ({ type: 'migrate', vm: pick(planes).name, host: pick(hosts).name })),
-    one(() => ({ type: 'kubectl', client: 'admin', verb: 'scale', workload: 'web', replicas: between(0, 4) })),
+    singleAction(() => ({ type: 'migrate', vm: pick(controlPlanes).name, host: pick(hosts).name })),
+    singleAction(() => ({ type: 'kubectl', client: 'admin', verb: 'scale', workload: 'web', replicas: between(0, 4) })),
   ]
   // Each seed uses only a subset of the action kinds (swarm testing).
-  const drawn = kinds.filter(() => happens(stream, 0.6))
-  const used = drawn.length > 0 ? drawn : kinds
+  const sampledGenerators = generators.filter(() => happens(stream, 0.6))
+  const enabledGenerators = sampledGenerators.length > 0 ? sampledGenerators : generators
   const actions = Array.from({ length: between(3, 20) }, () => {
     const at = randomInt(stream, Math.max(SECOND, duration - 10 * SECOND))
-    return pick(used)().map((action, i) => ({ at: at + i * randomInt(stream, 10 * SECOND), action }))
+    return pick(enabledGenerators)().map((action, i) => ({ at: at + i * randomInt(stream, 10 * SECOND), action }))
   })
     .flat()
     .sort((a, b) => a.at - b.at)

@@ -13,10 +13,14 @@ describe('the fuzz case generator', () => {
   const fuzzCases = Array.from({ length: 300 }, (_, i) => generateFuzzCase(i + 1))
 
   it('covers one to five control planes, every disk type and every failure', () => {
-    const planes = fuzzCases.map(s => s.description.vms.filter(vm => vm.role === 'control-plane'))
-    expect(new Set(planes.map(p => p.length))).toEqual(new Set([1, 2, 3, 5]))
-    expect(new Set(planes.flat().map(vm => vm.disk))).toEqual(new Set(['local', 'site', 'replicated', 'stretched']))
-    expect(new Set(fuzzCases.flatMap(s => s.actions.map(a => a.action.type)))).toEqual(
+    const controlPlanesByCase = fuzzCases.map(fuzzCase =>
+      fuzzCase.description.vms.filter(vm => vm.role === 'control-plane'),
+    )
+    expect(new Set(controlPlanesByCase.map(p => p.length))).toEqual(new Set([1, 2, 3, 5]))
+    expect(new Set(controlPlanesByCase.flat().map(vm => vm.disk))).toEqual(
+      new Set(['local', 'site', 'replicated', 'stretched']),
+    )
+    expect(new Set(fuzzCases.flatMap(fuzzCase => fuzzCase.actions.map(a => a.action.type)))).toEqual(
       new Set([
         'lose-site',
         'restore-site',

@@ -14,21 +14,25 @@ import type { PlatformEtcdState } from './world.ts'
 /** Covers failure detection, a boot, an election and a Lease renewal with a margin, µs. */
 const RECOVERY_TIME = 45_000_000
 
-/** Returns the first failure, or null. `watch` advances the simulation to a time while checking the invariants. */
-export function fuzz(seed: number, { description, actions, until }: FuzzCase, watch: Watcher): FuzzFailure | null {
+/** Returns the first failure, or null. */
+export function fuzz(
+  seed: number,
+  { description, actions, until }: FuzzCase,
+  advanceAndCheck: Watcher,
+): FuzzFailure | null {
   const engine = createEngine(platformEtcd, description, { seed })
-  const restored = new Set<string>()
-  const failure = playWatched(engine, actions, until, watch, action => {
+  const restoredVms = new Set<string>()
+  const failure = playWatched(engine, actions, until, advanceAndCheck, action => {
     if (action.type === 'fail-over' || action.type === 'restore-backup' || action.type === 'revert-snapshot')
-      restored.add(action.vm)
+      restoredVms.add(action.vm)
   })
   if (failure) return failure
-  repair(engine)
-  return watch(engine, until + RECOVERY_TIME) ?? checkRecovery(engine, restored.size)
+  repairEverything(engine)
+  return advanceAndCheck(engine, until + RECOVERY_TIME) ?? checkRecovery(engine, restoredVms.size)
 }
 
 /** Restores every site, host and link. */
-function repair({ state, kernel }: Engine<PlatformEtcdState>): void {
+function repairEverything({ state, kernel }: Engine<PlatformEtcdState>): void {
   const { sites, hosts } = state.platform
   for (const site of sites) platformEtcd.act(state, kernel, { type: 'restore-site', site })
   for (const { name } of hosts) platformEtcd.act(state, kernel, { type: 'restore-host', host: name })
@@ -36,11 +40,11 @@ function repair({ state, kernel }: Engine<PlatformEtcdState>): void {
     for (const to of sites.slice(i + 1)) platformEtcd.act(state, kernel, { type: 'heal', from, to })
 }
 
-/** @param restored number of members started from an old disk, which may have panicked */
-function checkRecovery({ state, kernel }: Engine<PlatformEtcdState>, restored: number): FuzzFailure | null {
-  const failure = (property: string, sentence: string): FuzzFailure => ({ at: kernel.now, property, sentence })
+/** @param restoredCount number of members started from an old disk, which may have panicked */
+function checkRecovery({ state, kernel }: Engine<PlatformEtcdState>, restoredCount: number): FuzzFailure | null {
+  const failure = (property: string, message: string): FuzzFailure => ({ at: kernel.now, property, sentence: message })
   const { members, requests } = state.store
-  if (members.length - restored < majorityOf(members.length)) return null
+  if (members.length - restoredCount < majorityOf(members.length)) return null
   if (!state.platform.apiUp) return failure('api-returns', 'the API does not answer though all is repaired')
   const applied = Math.max(...members.map(m => m.store.revision))
   return requests.length > 0 && applied <= 1

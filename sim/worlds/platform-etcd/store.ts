@@ -1,6 +1,6 @@
 /**
  * Plugs the etcd simulation, with its default settings, into the Kubernetes one (the platform). As with kubeadm, each
- * API server talks only to the member on its own VM, so the index `plane` identifies a control plane, its etcd member
+ * API server talks only to the member on its own VM, so `memberIndex` identifies a control plane, its etcd member
  * and its etcd client. Every API write is one put, whatever object it changes.
  */
 import { startClient, stopClient } from '../etcd/clients/client-process.ts'
@@ -29,7 +29,7 @@ const NARRATED_EVENTS = new Set([
 /** The events for which playback slows down. */
 const PACED_EVENTS = new Set([Code.RoleChanged, Code.Panicked])
 /** The only etcd faults marked on the timeline; the platform already marks lost VMs and links. */
-const STOPPED = new Set([Code.Stopped, Code.Panicked])
+const MEMBER_STOP_EVENTS = new Set([Code.Stopped, Code.Panicked])
 
 const REGISTRY = '/registry'
 
@@ -51,7 +51,7 @@ export const store: ControlPlaneStore<EtcdState, DiskImage> = {
       mark.kind === 'repair' ||
       mark.kind === 'asked' ||
       mark.kind === 'ended' ||
-      (mark.kind === 'fault' && !STOPPED.has(code))
+      (mark.kind === 'fault' && !MEMBER_STOP_EVENTS.has(code))
       ? null
       : mark
   },
@@ -60,48 +60,53 @@ export const store: ControlPlaneStore<EtcdState, DiskImage> = {
     modelled: 'etcd (un membre par control plane : votes, élections, réplication, disques remis)',
     leftOut: 'le contenu des objets dans etcd, le kubelet qui relance un etcd arrêté en panique, la latence de l’API',
   },
-  build(sites, planes, kernel) {
-    const on = (site: number) => sites[site]
+  build(sites, placements, kernel) {
+    const siteName = (site: number) => sites[site]
     return etcd.build(
       {
         sites: sites.map(name => ({ name })),
         links: [],
-        members: planes.map(({ name, site }) => ({ name, site: on(site) })),
-        clients: planes.map(({ name, site }) => ({ name: `${name}/apiserver`, site: on(site), endpoints: [name] })),
+        members: placements.map(({ name, site }) => ({ name, site: siteName(site) })),
+        clients: placements.map(({ name, site }) => ({
+          name: `${name}/apiserver`,
+          site: siteName(site),
+          endpoints: [name],
+        })),
       } as never,
       kernel,
     )
   },
-  stop(state, kernel, plane) {
-    stopClient(state, kernel, state.clients[plane])
-    const member = state.members[plane]
+  stop(state, kernel, memberIndex) {
+    stopClient(state, kernel, state.clients[memberIndex])
+    const member = state.members[memberIndex]
     // A member that has panicked is already stopped.
     if (member.node !== null) crash(state, kernel, member)
   },
-  start(state, kernel, plane, disk) {
-    if (disk !== null) restoreDiskImage(kernel, state.members[plane], disk)
-    startMember(state, kernel, state.members[plane])
-    startClient(state, kernel, state.clients[plane])
+  start(state, kernel, memberIndex, disk) {
+    if (disk !== null) restoreDiskImage(kernel, state.members[memberIndex], disk)
+    startMember(state, kernel, state.members[memberIndex])
+    startClient(state, kernel, state.clients[memberIndex])
   },
-  move(state, plane, site) {
-    for (const endpoint of [plane, state.clients[plane].endpoint]) moveEndpoint(state.network, endpoint, site)
+  move(state, memberIndex, site) {
+    for (const endpoint of [memberIndex, state.clients[memberIndex].endpoint])
+      moveEndpoint(state.network, endpoint, site)
   },
-  setCut: ({ network }, kernel, a, b, cut) => setSiteCut(network, kernel.now, a, b, cut),
-  imageOf: (state, plane) => imageOf(state.members[plane]),
-  serves: (state, kernel, plane) => acknowledgesAt(state, kernel, state.members[plane]),
+  setCut: ({ network }, kernel, fromSite, toSite, cut) => setSiteCut(network, kernel.now, fromSite, toSite, cut),
+  imageOf: (state, memberIndex) => imageOf(state.members[memberIndex]),
+  canAcknowledgeWrite: (state, kernel, memberIndex) => acknowledgesAt(state, kernel, state.members[memberIndex]),
   // A leader knows all committed entries once it has applied one from its own term (Raft paper, §8).
-  revisionOf({ members }, plane) {
+  leaderRevisionOf({ members }, memberIndex) {
     const {
       node,
       appliedTerm,
       store: { revision },
-    } = members[plane]
+    } = members[memberIndex]
     return node?.role === Role.Leader && appliedTerm === node.term ? revision : -1
   },
-  appliedBy: ({ members }, plane) => members[plane].store.revision,
-  write(state, kernel, plane) {
+  appliedRevisionOf: ({ members }, memberIndex) => members[memberIndex].store.revision,
+  write(state, kernel, memberIndex) {
     if (state.requests.length < REQUEST_LIMIT)
-      sendRequest(state, kernel, state.clients[plane], {
+      sendRequest(state, kernel, state.clients[memberIndex], {
         kind: 'put',
         key: REGISTRY,
         value: String(state.requests.length + 1),
@@ -123,7 +128,7 @@ function viewOf({ members, clients }: EtcdState): StoreView {
     .filter(m => m.node?.role === Role.Leader)
     .reduce<Member | null>((best, m) => (best === null || termOf(m) > termOf(best) ? m : best), null)
   const term = leader === null ? Math.max(...members.map(termOf)) : termOf(leader)
-  const voters = newest(members).membership.members.filter(m => !m.learner)
+  const voters = mostUpToDateMember(members).membership.members.filter(m => !m.learner)
   return {
     name: 'etcd',
     leader: leader?.name ?? '',
@@ -138,5 +143,6 @@ function viewOf({ members, clients }: EtcdState): StoreView {
   }
 }
 
-const newest = (members: readonly Member[]) => members.reduce((best, m) => (m.applied > best.applied ? m : best))
+const mostUpToDateMember = (members: readonly Member[]) =>
+  members.reduce((best, m) => (m.applied > best.applied ? m : best))
 const termOf = ({ node }: Member) => node?.term ?? 0

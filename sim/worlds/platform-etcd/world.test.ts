@@ -11,10 +11,10 @@ import { platformEtcd } from './world.ts'
 const SECOND = 1_000_000
 
 /** A control plane on each of these sites, one host each, and a node on B. */
-function planesOn(
+function clusterWithControlPlanesOn(
   sites: readonly string[],
   disk: VmDescription['disk'] = 'local',
-  more: Partial<PlatformDescription> = {},
+  overrides: Partial<PlatformDescription> = {},
 ): PlatformDescription {
   return {
     sites: ['A', 'B', 'C'].map(name => ({ name })),
@@ -26,14 +26,14 @@ function planesOn(
     clients: [{ name: 'admin', site: 'B' }],
     workloads: [{ name: 'web', kind: 'deployment', replicas: 1 }],
     settings: { leaseSpread: 0 },
-    ...more,
+    ...overrides,
   }
 }
 
 function startRun(description: PlatformDescription, seed = 1) {
   const engine = createEngine(platformEtcd, description, { seed, keepTrace: true })
   const { state, kernel } = engine
-  const rows = () =>
+  const traceRows = () =>
     Array.from({ length: kernel.trace.count - firstKept(kernel.trace) }, (_, i) =>
       rowAt(kernel.trace, firstKept(kernel.trace) + i),
     )
@@ -47,18 +47,18 @@ function startRun(description: PlatformDescription, seed = 1) {
     view: () => platformEtcd.view(state, kernel),
     store: () => platformEtcd.view(state, kernel).store!,
     /** Times of the events with this name, µs. */
-    when: (name: string) =>
-      rows()
+    eventTimes: (name: string) =>
+      traceRows()
         .filter(r => platformEtcd.vocabulary[r.code].name === name)
         .map(r => r.at),
-    rows,
+    traceRows,
   }
 }
 
 describe('a control-plane VM is lost', () => {
   it('losing the leader stops the API for one to two election timeouts', () => {
     const outages = Array.from({ length: 40 }, (_, i) => {
-      const run = startRun(planesOn(['A', 'B', 'C']), i + 1)
+      const run = startRun(clusterWithControlPlanesOn(['A', 'B', 'C']), i + 1)
       run.at(20 + i / 100)
       const leader = run.store().leader
       run.at(20 + i / 100, { type: 'lose-host', host: `h${leader.slice(2)}` })
@@ -66,10 +66,10 @@ describe('a control-plane VM is lost', () => {
       run.at(30)
       expect(run.view().controlPlane.answers).toBe(true)
       expect(run.store()).toMatchObject({ term: 2, quorum: 2 })
-      expect(run.when('api-lost')).toHaveLength(1)
-      return run.when('api-restored')[1] - run.when('api-lost')[0]
+      expect(run.eventTimes('api-lost')).toHaveLength(1)
+      return run.eventTimes('api-restored')[1] - run.eventTimes('api-lost')[0]
     }).sort((a, b) => a - b)
-    const { heartbeatInterval, electionTicks } = startRun(planesOn(['A'])).state.store.settings
+    const { heartbeatInterval, electionTicks } = startRun(clusterWithControlPlanesOn(['A'])).state.store.settings
     const timeout = heartbeatInterval * electionTicks
     expect(outages[0]).toBeGreaterThan(timeout - heartbeatInterval)
     // A split vote costs another timeout.
@@ -79,12 +79,12 @@ describe('a control-plane VM is lost', () => {
   })
 
   it('losing a follower does not interrupt the API', () => {
-    const run = startRun(planesOn(['A', 'B', 'C']))
+    const run = startRun(clusterWithControlPlanesOn(['A', 'B', 'C']))
     run.at(20)
     const [follower] = run.store().members.filter(m => m.role === 'follower')
     run.at(20, { type: 'lose-host', host: `h${follower.name.slice(2)}` })
     run.at(200)
-    expect(run.when('api-lost')).toEqual([])
+    expect(run.eventTimes('api-lost')).toEqual([])
   })
 })
 
@@ -96,11 +96,11 @@ describe('the API survives a site loss only if a majority remains', () => {
     ['ABC', [true, true, true]],
     ['AABBC', [true, true, true]],
   ] as const)('with control planes on %s', (layout, survives) => {
-    survives.forEach((answers, i) => {
-      const run = startRun(planesOn([...layout]))
+    survives.forEach((isApiUp, i) => {
+      const run = startRun(clusterWithControlPlanesOn([...layout]))
       run.at(20, { type: 'lose-site', site: ['A', 'B', 'C'][i] })
       run.at(60)
-      expect(run.view().controlPlane.answers, `without ${['A', 'B', 'C'][i]}`).toBe(answers)
+      expect(run.view().controlPlane.answers, `without ${['A', 'B', 'C'][i]}`).toBe(isApiUp)
       run.at(60, { type: 'restore-site', site: ['A', 'B', 'C'][i] })
       run.at(200)
       expect(run.view().controlPlane.answers).toBe(true)
@@ -110,7 +110,7 @@ describe('the API survives a site loss only if a majority remains', () => {
 
 describe('a link is cut', () => {
   it('only the majority side serves the API, and a leader on the other side steps down', () => {
-    const run = startRun(planesOn(['A', 'B', 'B']))
+    const run = startRun(clusterWithControlPlanesOn(['A', 'B', 'B']))
     run.at(20, { type: 'cut', from: 'A', to: 'B' })
     run.at(25)
     const [cp1] = run.store().members
@@ -124,22 +124,24 @@ describe('a link is cut', () => {
 
 describe('a control-plane VM restarts on another site', () => {
   it('from its stretched disk, and its member catches up', () => {
-    const run = startRun(planesOn(['A', 'B', 'B'], 'stretched', { storage: { witness: 'C', preferred: 'A' } }))
+    const run = startRun(
+      clusterWithControlPlanesOn(['A', 'B', 'B'], 'stretched', { storage: { witness: 'C', preferred: 'A' } }),
+    )
     run.at(20, { type: 'lose-site', site: 'A' })
     run.at(200)
     expect(run.view().vms[0]).toMatchObject({ status: 'running', site: 'B' })
     const { network, members } = run.state.store
     expect(network.sites[network.endpoints[0].site]).toBe('B')
     expect(members[0].applied).toBe(Math.max(...members.map(m => m.applied)))
-    expect(run.when('etcd-panicked')).toEqual([])
+    expect(run.eventTimes('etcd-panicked')).toEqual([])
   })
 
   it('from a backup, and its member panics because it lacks entries it had acknowledged', () => {
-    const backed = planesOn(['A', 'B', 'B'], 'site', {
+    const clusterWithBackups = clusterWithControlPlanesOn(['A', 'B', 'B'], 'site', {
       storage: { backup: { every: 60 * SECOND, to: 'B', restore: SECOND } },
     })
     const run = [1, 2, 3, 4, 5]
-      .map(seed => startRun(backed, seed))
+      .map(seed => startRun(clusterWithBackups, seed))
       .find(r => {
         r.at(100)
         return r.store().leader !== 'cp1'
@@ -153,7 +155,7 @@ describe('a control-plane VM restarts on another site', () => {
       {
         fields: [, commit, last],
       },
-    ] = run.rows().filter(r => platformEtcd.vocabulary[r.code].name === 'etcd-panicked')
+    ] = run.traceRows().filter(r => platformEtcd.vocabulary[r.code].name === 'etcd-panicked')
     expect(last).toBeLessThan(commit)
     expect(run.view().controlPlane).toMatchObject({ answers: true, up: 2 })
     // The platform world without etcd refuses this restore.
@@ -163,7 +165,7 @@ describe('a control-plane VM restarts on another site', () => {
 
 describe('API writes', () => {
   it('become one etcd put per Lease renewal, and stop without quorum', () => {
-    const run = startRun(planesOn(['A', 'B', 'C']))
+    const run = startRun(clusterWithControlPlanesOn(['A', 'B', 'C']))
     run.at(95)
     const { members, requests } = run.state.store
     expect(requests.length).toBe(4 * 9)
@@ -179,7 +181,9 @@ describe('API writes', () => {
 describe('two of three members start from old disks', () => {
   const restoreTwoMembers = (seed: number) => {
     const run = startRun(
-      planesOn(['A', 'A', 'B'], 'site', { storage: { backup: { every: 60 * SECOND, to: 'B', restore: SECOND } } }),
+      clusterWithControlPlanesOn(['A', 'A', 'B'], 'site', {
+        storage: { backup: { every: 60 * SECOND, to: 'B', restore: SECOND } },
+      }),
       seed,
     )
     run.at(90, { type: 'kubectl', client: 'admin', verb: 'scale', workload: 'web', replicas: 4 })
@@ -198,7 +202,7 @@ describe('two of three members start from old disks', () => {
     expect(rolledBack.length).toBeGreaterThan(0)
     for (const run of rolledBack) {
       expect(run.view().workloads[0].replicas).toBe(1)
-      const [rollback] = run.rows().filter(r => platformEtcd.vocabulary[r.code].name === 'went-back')
+      const [rollback] = run.traceRows().filter(r => platformEtcd.vocabulary[r.code].name === 'went-back')
       expect(readFields(EVENTS['went-back'], rollback.fields).writes).toBeGreaterThan(0)
     }
   })
@@ -207,7 +211,7 @@ describe('two of three members start from old disks', () => {
     const intact = runs.filter(run => run.store().leader === 'cp3')
     expect(intact.length).toBeGreaterThan(0)
     for (const run of intact) {
-      expect(run.when('went-back')).toEqual([])
+      expect(run.eventTimes('went-back')).toEqual([])
       expect(run.view().workloads[0].replicas).toBe(4)
     }
   })
@@ -218,7 +222,7 @@ describe('a description', () => {
     [0, 'n’a pas de control plane'],
     [10, 'plus de 9 control planes'],
   ])('with %i control planes is refused', (count, message) => {
-    const description = planesOn(
+    const description = clusterWithControlPlanesOn(
       Array.from({ length: count }, () => 'A'),
       'local',
       { workloads: [] },
@@ -227,6 +231,8 @@ describe('a description', () => {
   })
 
   it('with nine control planes is accepted', () => {
-    expect(platformEtcd.validateDescription(planesOn(Array.from({ length: 9 }, () => 'A')))).toBeNull()
+    expect(
+      platformEtcd.validateDescription(clusterWithControlPlanesOn(Array.from({ length: 9 }, () => 'A'))),
+    ).toBeNull()
   })
 })

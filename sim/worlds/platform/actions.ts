@@ -2,20 +2,20 @@
 import { refuse } from '../../kernel/refusals.ts'
 import { record } from '../../kernel/trace.ts'
 import type { Kernel, Refusal } from '../../kernel/world.ts'
-import { takeCopy, markWritten, newestCopy } from './disk-copies.ts'
+import { takeCopy, recordApiWrite, newestCopy } from './disk-copies.ts'
 import { Code } from './events/index.ts'
 import {
-  boot,
-  checkStretched,
-  hostFor,
+  bootVm,
+  stopVmsWithoutStretchedStorage,
+  findRestartHost,
   isolateHost,
   loseHost,
-  migrate,
+  migrateVm,
   canReadDisk,
   rejoinHost,
   restoreHost,
-  retryStuck,
-  revert,
+  retryStuckVms,
+  revertToSnapshot,
 } from './hypervisor.ts'
 import { sendRequest } from './kubernetes/kubectl.ts'
 import { crashContainer } from './kubernetes/kubelet.ts'
@@ -28,7 +28,7 @@ import {
   siteOf,
   isStretchedStorageAvailable,
 } from './reachability.ts'
-import { Phase } from './state.ts'
+import { VmPhase } from './state.ts'
 import type { PlatformState, Resource } from './state.ts'
 import { RemovalCause } from './enums.ts'
 
@@ -81,7 +81,7 @@ export function act(state: PlatformState, kernel: Kernel, action: PlatformAction
       return changeHost(state, kernel, action)
     case 'isolate-host':
     case 'rejoin-host':
-      return changeNetwork(state, kernel, action)
+      return changeHostIsolation(state, kernel, action)
     case 'cut':
     case 'heal':
       return changeLink(state, kernel, action)
@@ -119,15 +119,15 @@ function changeSite(
   { type, site: name }: { readonly type: 'lose-site' | 'restore-site'; readonly site: string },
 ): Refusal | null {
   const site = state.sites.indexOf(name)
-  const lose = type === 'lose-site'
+  const isLoss = type === 'lose-site'
   if (site < 0) return refuse('unknown-site', name)
-  if (state.lost[site] === lose) return refuse(lose ? 'site-already-lost' : 'site-already-up', name)
-  state.lost[site] = lose
+  if (state.isSiteLost[site] === isLoss) return refuse(isLoss ? 'site-already-lost' : 'site-already-up', name)
+  state.isSiteLost[site] = isLoss
   state.needsRefresh = true
-  record(kernel.trace, kernel.now, lose ? Code.SiteLost : Code.SiteRestored, site)
+  record(kernel.trace, kernel.now, isLoss ? Code.SiteLost : Code.SiteRestored, site)
   for (const [i, host] of state.hosts.entries()) {
-    if (host.site !== site || host.up !== lose) continue
-    if (lose) loseHost(state, kernel, i)
+    if (host.site !== site || host.up !== isLoss) continue
+    if (isLoss) loseHost(state, kernel, i)
     else restoreHost(state, kernel, i)
   }
   reactToTopologyChange(state, kernel)
@@ -136,8 +136,8 @@ function changeSite(
 
 /** Lets stretched storage, stuck VMs and the control loops react to a failure or a repair. */
 function reactToTopologyChange(state: PlatformState, kernel: Kernel): void {
-  checkStretched(state, kernel)
-  retryStuck(state, kernel)
+  stopVmsWithoutStretchedStorage(state, kernel)
+  retryStuckVms(state, kernel)
   enqueueAll(state, kernel)
 }
 
@@ -147,18 +147,18 @@ function changeHost(
   { type, host: name }: { readonly type: 'lose-host' | 'restore-host'; readonly host: string },
 ): Refusal | null {
   const index = state.hosts.findIndex(h => h.name === name)
-  const lose = type === 'lose-host'
+  const isLoss = type === 'lose-host'
   if (index < 0) return refuse('unknown-host', name)
-  if (state.lost[state.hosts[index].site]) return refuse('site-down', state.sites[state.hosts[index].site])
-  if (state.hosts[index].up !== lose) return refuse(lose ? 'host-already-lost' : 'host-already-up', name)
+  if (state.isSiteLost[state.hosts[index].site]) return refuse('site-down', state.sites[state.hosts[index].site])
+  if (state.hosts[index].up !== isLoss) return refuse(isLoss ? 'host-already-lost' : 'host-already-up', name)
   state.needsRefresh = true
-  if (lose) loseHost(state, kernel, index)
+  if (isLoss) loseHost(state, kernel, index)
   else restoreHost(state, kernel, index)
   reactToTopologyChange(state, kernel)
   return null
 }
 
-function changeNetwork(
+function changeHostIsolation(
   state: PlatformState,
   kernel: Kernel,
   { type, host: name }: { readonly type: 'isolate-host' | 'rejoin-host'; readonly host: string },
@@ -182,36 +182,39 @@ function changeLink(
   kernel: Kernel,
   { type, from, to }: { readonly type: 'cut' | 'heal'; readonly from: string; readonly to: string },
 ): Refusal | null {
-  const [a, b] = [from, to].map(name => state.sites.indexOf(name))
-  if (a < 0 || b < 0 || a === b) return refuse('unknown-link', `${from}–${to}`)
+  const [fromSite, toSite] = [from, to].map(name => state.sites.indexOf(name))
+  if (fromSite < 0 || toSite < 0 || fromSite === toSite) return refuse('unknown-link', `${from}–${to}`)
   const cut = type === 'cut'
-  const n = state.sites.length
-  if ((state.cuts[a * n + b] === 1) === cut) return refuse(cut ? 'already-cut' : 'not-cut', `${from}–${to}`)
-  state.cuts[a * n + b] = state.cuts[b * n + a] = cut ? 1 : 0
+  const siteCount = state.sites.length
+  if ((state.linkCuts[fromSite * siteCount + toSite] === 1) === cut)
+    return refuse(cut ? 'already-cut' : 'not-cut', `${from}–${to}`)
+  state.linkCuts[fromSite * siteCount + toSite] = state.linkCuts[toSite * siteCount + fromSite] = cut ? 1 : 0
   state.needsRefresh = true
-  record(kernel.trace, kernel.now, cut ? Code.SitesCut : Code.SitesHealed, a, b)
+  record(kernel.trace, kernel.now, cut ? Code.SitesCut : Code.SitesHealed, fromSite, toSite)
   reactToTopologyChange(state, kernel)
   return null
 }
 
 function startFromCopy(state: PlatformState, kernel: Kernel, name: string, kind: 'replica' | 'backup'): Refusal | null {
-  const vm = state.vms.find(m => m.name === name)
+  const vm = state.vms.find(candidate => candidate.name === name)
   if (vm === undefined) return refuse('unknown-vm', name)
-  if (vm.phase === Phase.Running) return refuse('vm-runs', name)
-  if (vm.phase === Phase.Booting) return refuse('vm-boots', name)
+  if (vm.phase === VmPhase.Running) return refuse('vm-runs', name)
+  if (vm.phase === VmPhase.Booting) return refuse('vm-boots', name)
   if (vm.role === 'control-plane' && state.store === null && controlPlanes(state).length > 1)
     return refuse('member-of-quorum', name)
   const copy = newestCopy(state, vm, kind)
-  const usable = (site: number) => vm.disk !== 'stretched' || isStretchedStorageAvailable(state, site)
+  const hasStorage = (site: number) => vm.disk !== 'stretched' || isStretchedStorageAvailable(state, site)
   const host =
-    copy === undefined ? -1 : state.hosts.findIndex(h => h.site === copy.site && h.up && !h.isolated && usable(h.site))
+    copy === undefined
+      ? -1
+      : state.hosts.findIndex(h => h.site === copy.site && h.up && !h.isolated && hasStorage(h.site))
   if (copy === undefined || host < 0) return refuse(kind === 'replica' ? 'no-replica' : 'no-backup', name)
-  boot(state, kernel, vm, host, copy, kind === 'backup' ? state.description.storage?.backup?.restore : 0)
+  bootVm(state, kernel, vm, host, copy, kind === 'backup' ? state.description.storage?.backup?.restore : 0)
   return null
 }
 
 function takeSnapshot(state: PlatformState, kernel: Kernel, name: string): Refusal | null {
-  const vm = state.vms.find(m => m.name === name)
+  const vm = state.vms.find(candidate => candidate.name === name)
   if (vm === undefined) return refuse('unknown-vm', name)
   if (!isRunning(vm)) return refuse('vm-down', name)
   if (state.hosts[vm.host].isolated) return refuse('host-isolated', state.hosts[vm.host].name)
@@ -220,34 +223,34 @@ function takeSnapshot(state: PlatformState, kernel: Kernel, name: string): Refus
 }
 
 function revertSnapshot(state: PlatformState, kernel: Kernel, name: string): Refusal | null {
-  const vm = state.vms.find(m => m.name === name)
+  const vm = state.vms.find(candidate => candidate.name === name)
   if (vm === undefined) return refuse('unknown-vm', name)
-  if (vm.phase === Phase.Booting) return refuse('vm-boots', name)
+  if (vm.phase === VmPhase.Booting) return refuse('vm-boots', name)
   const snapshot = newestCopy(state, vm, 'snapshot')
   if (snapshot === undefined) return refuse('no-snapshot', name)
   if (vm.role === 'control-plane' && state.store === null && controlPlanes(state).length > 1)
     return refuse('member-of-quorum', name)
   if (state.hosts[vm.host].isolated && isRunning(vm)) return refuse('host-isolated', state.hosts[vm.host].name)
-  const host = isRunning(vm) ? vm.host : hostFor(state, vm, true)
+  const host = isRunning(vm) ? vm.host : findRestartHost(state, vm, true)
   if (host < 0) return refuse('snapshot-lost', name)
-  revert(state, kernel, vm, host, snapshot)
+  revertToSnapshot(state, kernel, vm, host, snapshot)
   return null
 }
 
 function moveVm(state: PlatformState, kernel: Kernel, name: string, to: string): Refusal | null {
-  const vm = state.vms.find(m => m.name === name)
+  const vm = state.vms.find(candidate => candidate.name === name)
   const host = state.hosts.findIndex(h => h.name === to)
   if (vm === undefined) return refuse('unknown-vm', name)
   if (host < 0) return refuse('unknown-host', to)
   if (!isRunning(vm)) return refuse('vm-stands', name)
   if (vm.host === host) return refuse('vm-there', `${name}, ${to}`)
   if (!state.hosts[host].up) return refuse('host-already-lost', to)
-  const cut = [host, vm.host].find(h => state.hosts[h].isolated)
-  if (cut !== undefined) return refuse('host-isolated', state.hosts[cut].name)
+  const isolatedHost = [host, vm.host].find(h => state.hosts[h].isolated)
+  if (isolatedHost !== undefined) return refuse('host-isolated', state.hosts[isolatedHost].name)
   if (!canReadDisk(state, vm, host)) return refuse('disk-elsewhere', `${name}, ${to}`)
   // A worker's zone label would become wrong on another site.
   if (vm.role === 'node' && state.hosts[host].site !== siteOf(state, vm)) return refuse('node-stays', name)
-  migrate(state, kernel, vm, host)
+  migrateVm(state, kernel, vm, host)
   return null
 }
 
@@ -270,26 +273,27 @@ function crashPod(state: PlatformState, kernel: Kernel, name: string): Refusal |
   return refuse('not-running', name)
 }
 
-const podOf = (state: PlatformState, name: string) => state.objects.pods.find(p => state.podNames[p.id] === name)
+const findPodByName = (state: PlatformState, name: string) =>
+  state.objects.pods.find(p => state.podNames[p.id] === name)
 
 function forceDelete(state: PlatformState, kernel: Kernel, name: string): Refusal | null {
   if (controlPlanesWithQuorum(state).length === 0) return refuse('no-api', name)
-  const pod = podOf(state, name)
+  const pod = findPodByName(state, name)
   if (pod === undefined) return refuse('unknown-pod', name)
   forceDeletePod(state, kernel, pod, RemovalCause.Forced)
-  markWritten(state, kernel)
+  recordApiWrite(state, kernel)
   return null
 }
 
-function setOutOfService(state: PlatformState, kernel: Kernel, name: string, out: boolean): Refusal | null {
+function setOutOfService(state: PlatformState, kernel: Kernel, name: string, isOutOfService: boolean): Refusal | null {
   if (controlPlanesWithQuorum(state).length === 0) return refuse('no-api', name)
   const node = findNode(state, name)
   if (node < 0) return refuse('unknown-node', name)
-  const object = state.objects.nodes[node]
-  if (object.outOfService === out) return refuse(out ? 'already-out' : 'not-out', name)
-  object.outOfService = out
-  record(kernel.trace, kernel.now, out ? Code.OutOfService : Code.InService, node)
-  markWritten(state, kernel)
+  const nodeObject = state.objects.nodes[node]
+  if (nodeObject.outOfService === isOutOfService) return refuse(isOutOfService ? 'already-out' : 'not-out', name)
+  nodeObject.outOfService = isOutOfService
+  record(kernel.trace, kernel.now, isOutOfService ? Code.OutOfService : Code.InService, node)
+  recordApiWrite(state, kernel)
   enqueueAll(state, kernel)
   return null
 }
@@ -299,12 +303,12 @@ function deleteNode(state: PlatformState, kernel: Kernel, name: string): Refusal
   if (controlPlanesWithQuorum(state).length === 0) return refuse('no-api', name)
   const node = findNode(state, name)
   if (node < 0) return refuse('unknown-node', name)
-  const object = state.objects.nodes[node]
-  object.registered = false
-  object.outOfService = false
-  object.taintedAt = -1
+  const nodeObject = state.objects.nodes[node]
+  nodeObject.registered = false
+  nodeObject.outOfService = false
+  nodeObject.taintedAt = -1
   record(kernel.trace, kernel.now, Code.NodeDeleted, node)
-  markWritten(state, kernel)
+  recordApiWrite(state, kernel)
   enqueueAll(state, kernel)
   return null
 }
@@ -321,7 +325,7 @@ function runKubectl(
   if (client < 0) return refuse('unknown-client', action.client)
   if (state.requests.length >= REQUEST_LIMIT) return refuse('too-many-requests', action.client)
   const site = state.description.clients?.[client].site ?? ''
-  if (state.lost[state.sites.indexOf(site)]) return refuse('site-down', site)
+  if (state.isSiteLost[state.sites.indexOf(site)]) return refuse('site-down', site)
   if (action.verb === 'get') {
     sendRequest(state, kernel, client, { verb: 'get', resource: action.resource ?? 'pods' })
     return null

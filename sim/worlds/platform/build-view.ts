@@ -1,6 +1,6 @@
 /** Converts the state of the simulated VMs and Kubernetes cluster into display data, documented in `view.ts`. */
 import type { Kernel } from '../../kernel/world.ts'
-import { hostFor } from './hypervisor.ts'
+import { findRestartHost } from './hypervisor.ts'
 import { ContainerStatus, PENDING_REASON_NAMES } from './kubernetes/api-objects.ts'
 import type { NodeObject, Pod } from './kubernetes/api-objects.ts'
 import { diagnoseApi, ERROR_SUMMARIES } from './kubernetes/kubectl-errors.ts'
@@ -16,7 +16,7 @@ import {
 } from './reachability.ts'
 import { majority } from './rules.ts'
 import { findReadyContainer } from './services.ts'
-import { Outcome, Phase } from './state.ts'
+import { RequestOutcome, VmPhase } from './state.ts'
 import type { PlatformState, Vm } from './state.ts'
 import type { NodeView, PlatformView, PodView, ServiceView, VmView } from './view.ts'
 
@@ -25,14 +25,14 @@ const UNKNOWN = { status: 'Unknown', reason: 'NodeStatusUnknown' } as const
 const STATUSES = ['running', 'booting', 'lost', 'stuck'] as const
 const OUTCOMES = ['waiting', 'ok', 'failed'] as const
 /** Number of recent requests per client in a frame. */
-const REQUESTS = 24
+const MAX_REQUESTS = 24
 /** Number of recent Kubernetes Events in a frame. */
-const EVENTS = 24
+const MAX_EVENTS = 24
 
 export function view(state: PlatformState, kernel: Kernel): PlatformView {
   const { sites, hosts, vms, description } = state
   const active = activeController(state)
-  const planes = controlPlanes(state)
+  const controlPlaneVms = controlPlanes(state)
   const readyContainers = vms.filter(isRunning).flatMap(vm => vm.containers.filter(container => container.ready))
   const alivePods = new Set(readyContainers.map(container => container.pod))
   const aliveCounts = state.workloads.map(() => 0)
@@ -42,46 +42,52 @@ export function view(state: PlatformState, kernel: Kernel): PlatformView {
   const podIds = new Set(state.objects.pods.map(p => p.id))
   return {
     startsAt: state.settings.startsAt ?? null,
-    sites: sites.map((name, i) => ({ name, lost: state.lost[i], witness: name === description.storage?.witness })),
+    sites: sites.map((name, i) => ({
+      name,
+      lost: state.isSiteLost[i],
+      witness: name === description.storage?.witness,
+    })),
     links: sites.flatMap((from, a) =>
-      sites.slice(a + 1).map((to, i) => ({ from, to, cut: state.cuts[a * sites.length + a + 1 + i] === 1 })),
+      sites.slice(a + 1).map((to, i) => ({ from, to, cut: state.linkCuts[a * sites.length + a + 1 + i] === 1 })),
     ),
     hosts: hosts.map(h => ({ name: h.name, site: sites[h.site], up: h.up, isolated: h.isolated })),
     vms: vms.map(vm => vmView(state, kernel, vm, vm === active)),
     nodes: nodesOf('node'),
     controlPlaneNodes: nodesOf('control-plane'),
-    workloads: state.workloads.map((w, i) => ({
-      name: w.name,
-      kind: w.kind,
+    workloads: state.workloads.map((workload, i) => ({
+      name: workload.name,
+      kind: workload.kind,
       replicas: state.objects.replicas[i],
-      pinned: w.pinned ?? '',
+      pinned: workload.pinned ?? '',
       alive: aliveCounts[i],
-      topologySpreadConstraints: podTemplateOf(w).topologySpreadConstraints,
+      topologySpreadConstraints: podTemplateOf(workload).topologySpreadConstraints,
     })),
     pods: state.objects.pods.map(p => podView(state, p, alivePods.has(p.id))),
-    events: state.objects.events.slice(-EVENTS).map(({ type, reason, object, message, count, firstAt, lastAt }) => ({
-      type,
-      reason,
-      object,
-      message,
-      count,
-      first: wholeSeconds(kernel.now - firstAt),
-      last: wholeSeconds(kernel.now - lastAt),
-    })),
+    events: state.objects.events
+      .slice(-MAX_EVENTS)
+      .map(({ type, reason, object, message, count, firstAt, lastAt }) => ({
+        type,
+        reason,
+        object,
+        message,
+        count,
+        first: wholeSeconds(kernel.now - firstAt),
+        last: wholeSeconds(kernel.now - lastAt),
+      })),
     // Containers that still run although their Pod object is gone.
     strays: vms
-      .filter(vm => vm.phase === Phase.Running)
+      .filter(vm => vm.phase === VmPhase.Running)
       .flatMap(vm =>
         vm.containers.filter(c => !podIds.has(c.pod)).map(c => ({ name: state.podNames[c.pod], node: vm.name })),
       ),
     controlPlane: {
-      members: planes.length,
-      up: planes.filter(vm => vm.phase === Phase.Running).length,
-      quorum: majority(planes.length),
+      members: controlPlaneVms.length,
+      up: controlPlaneVms.filter(vm => vm.phase === VmPhase.Running).length,
+      quorum: majority(controlPlaneVms.length),
       answers: controlPlanesWithQuorum(state).length > 0,
       downtime: apiDowntime(state, kernel),
       holder: active?.name ?? '',
-      error: controlPlanesWithQuorum(state).length > 0 ? '' : ERROR_SUMMARIES[diagnoseApi(planes, kernel.now)],
+      error: controlPlanesWithQuorum(state).length > 0 ? '' : ERROR_SUMMARIES[diagnoseApi(controlPlaneVms, kernel.now)],
     },
     store: null,
     service: serviceView(state, kernel),
@@ -90,28 +96,28 @@ export function view(state: PlatformState, kernel: Kernel): PlatformView {
     operator: description.database?.operator?.workload ?? '',
     operatorBlocked: state.operator.blocked,
     recoveries: state.recoveries
-      .filter(r => vms[r.vm].role !== 'node')
-      .map(r => ({ vm: vms[r.vm].name, kind: r.kind, rpo: r.rpo, rto: r.rto, at: r.at })),
+      .filter(entry => vms[entry.vm].role !== 'node')
+      .map(entry => ({ vm: vms[entry.vm].name, kind: entry.kind, rpo: entry.rpo, rto: entry.rto, at: entry.at })),
     clients: (description.clients ?? []).map((c, client) => ({
       name: c.name,
       site: c.site,
       requests: state.requests
-        .flatMap((r, id) =>
-          r.client === client
+        .flatMap((entry, id) =>
+          entry.client === client
             ? [
                 {
                   id,
-                  label: r.text,
-                  command: r.command,
-                  sentAt: r.sentAt,
-                  answeredAt: r.endedAt,
-                  outcome: OUTCOMES[r.outcome],
-                  error: r.outcome === Outcome.Failed ? r.error : '',
+                  label: entry.text,
+                  command: entry.command,
+                  sentAt: entry.sentAt,
+                  answeredAt: entry.endedAt,
+                  outcome: OUTCOMES[entry.outcome],
+                  error: entry.outcome === RequestOutcome.Failed ? entry.error : '',
                 },
               ]
             : [],
         )
-        .slice(-REQUESTS),
+        .slice(-MAX_REQUESTS),
     })),
   }
 }
@@ -125,9 +131,9 @@ function apiDowntime({ apiUp, apiLostAt, apiRestoredAt, vms }: PlatformState, ke
   return vms.some(vm => vm.lostAt > apiRestoredAt) ? 0 : apiRestoredAt - apiLostAt
 }
 
-function vmView(state: PlatformState, kernel: Kernel, vm: Vm, acts: boolean): VmView {
+function vmView(state: PlatformState, kernel: Kernel, vm: Vm, isActiveController: boolean): VmView {
   const newest = (['replica', 'backup', 'snapshot'] as const).flatMap(kind =>
-    vm.copies.filter(c => c.kind === kind).slice(-1),
+    vm.copies.filter(copy => copy.kind === kind).slice(-1),
   )
   return {
     name: vm.name,
@@ -136,22 +142,22 @@ function vmView(state: PlatformState, kernel: Kernel, vm: Vm, acts: boolean): Vm
     site: state.sites[siteOf(state, vm)],
     initialSite: state.description.hosts.find(host => host.name === state.description.vms[vm.index].host)!.site,
     status: STATUSES[vm.phase],
-    since: vm.since,
+    since: vm.phaseStartedAt,
     disk: vm.disk,
     isolated: state.hosts[vm.host].isolated,
     lostAt: vm.lostAt,
-    acts,
-    copies: newest.map(c => ({
-      kind: c.kind,
-      site: state.sites[c.kind === 'snapshot' ? siteOf(state, vm) : c.site],
-      age: wholeSeconds(kernel.now - c.takenAt),
-      takenAt: c.takenAt,
+    acts: isActiveController,
+    copies: newest.map(copy => ({
+      kind: copy.kind,
+      site: state.sites[copy.kind === 'snapshot' ? siteOf(state, vm) : copy.site],
+      age: wholeSeconds(kernel.now - copy.takenAt),
+      takenAt: copy.takenAt,
       usable:
-        c.kind !== 'snapshot'
-          ? !state.lost[c.site]
+        copy.kind !== 'snapshot'
+          ? !state.isSiteLost[copy.site]
           : isRunning(vm)
             ? !state.hosts[vm.host].isolated
-            : hostFor(state, vm, true) >= 0,
+            : findRestartHost(state, vm, true) >= 0,
     })),
   }
 }
@@ -170,7 +176,7 @@ function nodeView(state: PlatformState, kernel: Kernel, node: NodeObject): NodeV
     taintEffects: taints.map(taint => taint.effect),
     tainted: node.taintedAt >= 0,
     outOfService: node.outOfService,
-    silent: wholeSeconds(kernel.now - node.leaseAt),
+    silent: wholeSeconds(kernel.now - node.leaseRenewedAt),
     running: isRunning(vm),
   }
 }
@@ -203,11 +209,11 @@ function serviceView(state: PlatformState, kernel: Kernel): ServiceView | null {
     traffic,
   } = state
   if (service === undefined) return null
-  // `traffic.flow` is in 10⁻³ requests per second. Totals are in 10⁻⁹ requests, counted up to `settledAt`.
-  const elapsed = kernel.now - traffic.settledAt
+  // `traffic.flow` is in 10⁻³ requests per second. Totals are in 10⁻⁹ requests, counted up to `accumulatedUntil`.
+  const elapsed = kernel.now - traffic.accumulatedUntil
   const sum = (key: 'served' | 'degraded' | 'failed') => traffic.total[key] + traffic.flow[key] * elapsed
-  const all = sum('served') + sum('degraded') + sum('failed')
-  const running = traffic.downSince < 0 ? 0 : kernel.now - traffic.downSince
+  const totalRequests = sum('served') + sum('degraded') + sum('failed')
+  const currentOutage = traffic.downSince < 0 ? 0 : kernel.now - traffic.downSince
   return {
     name: service.name,
     rate: traffic.rate,
@@ -215,10 +221,10 @@ function serviceView(state: PlatformState, kernel: Kernel): ServiceView | null {
     degraded: traffic.flow.degraded / 1_000,
     failed: traffic.flow.failed / 1_000,
     endpoints: endpointViews(state),
-    availability: all === 0 ? 1 : (sum('served') + sum('degraded')) / all,
-    down: traffic.down + running,
-    longest: Math.max(traffic.longest, running),
-    lost: Math.round(traffic.lost / 1e9),
+    availability: totalRequests === 0 ? 1 : (sum('served') + sum('degraded')) / totalRequests,
+    down: traffic.totalDowntime + currentOutage,
+    longest: Math.max(traffic.longestOutage, currentOutage),
+    lost: Math.round(traffic.lostRequests / 1e9),
     loads: loadViews(state),
   }
 }
@@ -228,10 +234,12 @@ function endpointViews(state: PlatformState): ServiceView['endpoints'] {
   if (service?.vms !== undefined)
     return service.vms.map(name => ({
       name,
-      alive: state.vms.some(vm => vm.name === name && vm.phase === Phase.Running),
+      alive: state.vms.some(vm => vm.name === name && vm.phase === VmPhase.Running),
     }))
-  const named = [...new Set(state.routes.filter((_, site) => !state.lost[site]).flatMap(r => r.servicePods))]
-  return named.map(id => ({ name: state.podNames[id], alive: findReadyContainer(state, id) !== null }))
+  const routedPodIds = [
+    ...new Set(state.routes.filter((_, site) => !state.isSiteLost[site]).flatMap(r => r.servicePods)),
+  ]
+  return routedPodIds.map(id => ({ name: state.podNames[id], alive: findReadyContainer(state, id) !== null }))
 }
 
 /** Capacity and incoming load of each site that serves traffic. */
@@ -241,17 +249,22 @@ function loadViews(state: PlatformState): ServiceView['loads'] {
     traffic,
     description: { service },
   } = state
-  return state.sites.flatMap((site, s) => {
-    const here = traffic.servers.filter(({ id }) => {
-      if (service?.vms !== undefined) return hosts[id].site === s
+  return state.sites.flatMap((site, siteIndex) => {
+    const siteServers = traffic.servers.filter(({ id }) => {
+      if (service?.vms !== undefined) return hosts[id].site === siteIndex
       const location = findReadyContainer(state, id)
-      return location !== null && siteOf(state, location.vm) === s && areLinked(state, s, s)
+      return location !== null && siteOf(state, location.vm) === siteIndex && areLinked(state, siteIndex, siteIndex)
     })
-    if (here.length === 0) return []
-    const add = (of: (server: (typeof here)[number]) => number) =>
-      here.reduce((all, server) => all + of(server), 0) / 1_000
+    if (siteServers.length === 0) return []
+    const sumRates = (getRate: (server: (typeof siteServers)[number]) => number) =>
+      siteServers.reduce((all, server) => all + getRate(server), 0) / 1_000
     return [
-      { site, inflow: add(x => x.inflow), capacity: add(x => x.capacity), collapsed: here.some(x => x.collapsed) },
+      {
+        site,
+        inflow: sumRates(server => server.inflow),
+        capacity: sumRates(server => server.capacity),
+        collapsed: siteServers.some(server => server.isOverloaded),
+      },
     ]
   })
 }

@@ -14,7 +14,7 @@ import { createNodeSpec, UNLABELLED_ZONE } from './kubernetes/node-spec.ts'
 import { createPodSpecs } from './kubernetes/pod-spec.ts'
 import { bestPrimaryCandidate } from './primary-host.ts'
 import { dataSites, siteOf } from './reachability.ts'
-import { ScheduledKind, Phase } from './state.ts'
+import { ScheduledKind, VmPhase } from './state.ts'
 import type { PlatformState, Vm } from './state.ts'
 import { createTraffic, refreshTraffic } from './traffic.ts'
 
@@ -32,10 +32,10 @@ export function build(description: PlatformDescription, kernel: Kernel): Platfor
 function createState(description: PlatformDescription): PlatformState {
   const settings = settingsOf(description)
   const sites = description.sites.map(s => s.name)
-  const hosts = description.hosts.map(h => ({
-    name: h.name,
-    site: sites.indexOf(h.site),
-    capacity: h.capacity ?? 0,
+  const hosts = description.hosts.map(host => ({
+    name: host.name,
+    site: sites.indexOf(host.site),
+    capacity: host.capacity ?? 0,
     up: true,
     isolated: false,
     lastHeartbeatAt: -1,
@@ -47,12 +47,12 @@ function createState(description: PlatformDescription): PlatformState {
     name: vm.name,
     role: vm.role,
     disk: vm.disk ?? 'local',
-    boot: vm.boot ?? DEFAULT_BOOT,
-    host: description.hosts.findIndex(h => h.name === vm.host),
-    phase: Phase.Running,
-    since: 0,
+    bootDuration: vm.boot ?? DEFAULT_BOOT,
+    host: description.hosts.findIndex(host => host.name === vm.host),
+    phase: VmPhase.Running,
+    phaseStartedAt: 0,
     lostAt: -1,
-    data: { count: 0, writtenAt: 0 },
+    data: { writtenRequests: 0, writtenAt: 0 },
     copies: [],
     booting: null,
     containers: [],
@@ -66,8 +66,8 @@ function createState(description: PlatformDescription): PlatformState {
     settings,
     workloads,
     sites,
-    lost: sites.map(() => false),
-    cuts: new Array<number>(sites.length * sites.length).fill(0),
+    isSiteLost: sites.map(() => false),
+    linkCuts: new Array<number>(sites.length * sites.length).fill(0),
     hosts,
     primaryHost: { host: -1, electedAt: 0 },
     vms,
@@ -80,12 +80,19 @@ function createState(description: PlatformDescription): PlatformState {
     podNameCounters: new Map(),
     bindingCounts: workloads.map(() => 0),
     objects: {
-      nodes: nodes.map(vm => ({ vm, registered: true, ready: true, leaseAt: 0, taintedAt: -1, outOfService: false })),
+      nodes: nodes.map(vm => ({
+        vm,
+        registered: true,
+        ready: true,
+        leaseRenewedAt: 0,
+        taintedAt: -1,
+        outOfService: false,
+      })),
       pods: [],
       replicas: [],
       generations: workloads.map(() => 1),
       endpoints: [],
-      primary: 0,
+      primaryOrdinal: 0,
       primaryPod: -1,
       events: [],
     },
@@ -117,9 +124,10 @@ function createState(description: PlatformDescription): PlatformState {
 }
 
 function initializeEndpoints({ description: { service, database }, workloads, objects, routes }: PlatformState): void {
-  const of = (name: string | undefined) => objects.pods.filter(p => p.ready && workloads[p.workload].name === name)
-  objects.endpoints = of(service?.workload).map(p => p.id)
-  objects.primaryPod = of(database?.workload)[0]?.id ?? -1
+  const readyPodsOf = (name: string | undefined) =>
+    objects.pods.filter(p => p.ready && workloads[p.workload].name === name)
+  objects.endpoints = readyPodsOf(service?.workload).map(p => p.id)
+  objects.primaryPod = readyPodsOf(database?.workload)[0]?.id ?? -1
   for (const site of routes.keys()) routes[site] = { servicePods: objects.endpoints, databasePod: objects.primaryPod }
 }
 
@@ -146,6 +154,7 @@ function startTimers(state: PlatformState, kernel: Kernel): void {
     }
   }
   startLeaderElection(state, kernel)
-  if (database?.operator !== undefined) schedule(kernel, database.operator.every, ScheduledKind.Operator, NOBODY, null)
+  if (database?.operator !== undefined)
+    schedule(kernel, database.operator.every, ScheduledKind.OperatorCheck, NOBODY, null)
   schedule(kernel, settings.sample, ScheduledKind.Sample, NOBODY, null)
 }

@@ -9,12 +9,12 @@ import type { Kernel } from '../../kernel/world.ts'
 import { Code } from './events/index.ts'
 import type { ApiObjects } from './kubernetes/api-objects.ts'
 import { controlPlanes, dataSites, controlPlanesWithQuorum, areLinked, siteOf } from './reachability.ts'
-import { ScheduledKind, Phase } from './state.ts'
-import type { Copy, PlatformState, Vm } from './state.ts'
+import { ScheduledKind, VmPhase } from './state.ts'
+import type { DiskCopy, PlatformState, Vm } from './state.ts'
 import { BootSource } from './enums.ts'
 
 /** The copy of a sole control plane includes the API objects. With several, no single disk determines them. */
-export function createCopy(state: PlatformState, now: number, vm: Vm, kind: Copy['kind'], site: number): Copy {
+export function createCopy(state: PlatformState, now: number, vm: Vm, kind: DiskCopy['kind'], site: number): DiskCopy {
   return {
     kind,
     site,
@@ -25,26 +25,27 @@ export function createCopy(state: PlatformState, now: number, vm: Vm, kind: Copy
 }
 
 /** Records an API write on the disks of the control planes that have quorum. */
-export function markWritten(state: PlatformState, kernel: Kernel): void {
-  for (const vm of controlPlanesWithQuorum(state)) vm.data = { count: vm.data.count, writtenAt: kernel.now }
+export function recordApiWrite(state: PlatformState, kernel: Kernel): void {
+  for (const vm of controlPlanesWithQuorum(state))
+    vm.data = { writtenRequests: vm.data.writtenRequests, writtenAt: kernel.now }
 }
 
-export function cloneObjects(o: ApiObjects): ApiObjects {
+export function cloneObjects(objects: ApiObjects): ApiObjects {
   return {
-    ...o,
-    nodes: o.nodes.map(n => ({ ...n })),
-    pods: o.pods.map(p => ({ ...p })),
-    replicas: [...o.replicas],
-    generations: [...o.generations],
+    ...objects,
+    nodes: objects.nodes.map(n => ({ ...n })),
+    pods: objects.pods.map(p => ({ ...p })),
+    replicas: [...objects.replicas],
+    generations: [...objects.generations],
   }
 }
 
 /** The span of writes lost by starting from this copy, µs. */
-export const rpoOf = (vm: Vm, copy: Copy) => Math.max(0, vm.data.writtenAt - copy.takenAt)
+export const rpoOf = (vm: Vm, copy: DiskCopy) => Math.max(0, vm.data.writtenAt - copy.takenAt)
 
 /** Rolls the VM back to the copy, and counts later writes as lost. */
-export function restoreFromCopy(state: PlatformState, vm: Vm, copy: Copy): void {
-  state.traffic.lost += Math.max(0, vm.data.count - copy.data.count)
+export function restoreFromCopy(state: PlatformState, vm: Vm, copy: DiskCopy): void {
+  state.traffic.lostRequests += Math.max(0, vm.data.writtenRequests - copy.data.writtenRequests)
   vm.data = copy.data
   if (copy.objects !== null) state.objects = cloneObjects(copy.objects)
   // Snapshots belong to the old disk.
@@ -66,13 +67,13 @@ export function handleBackup(state: PlatformState, kernel: Kernel, vm: Vm): void
 }
 
 /** Replaces the previous copy of that kind: only the newest is ever used. */
-export function takeCopy(state: PlatformState, kernel: Kernel, vm: Vm, kind: Copy['kind'], site: number): void {
-  if (vm.phase !== Phase.Running || !areLinked(state, siteOf(state, vm), site)) return
+export function takeCopy(state: PlatformState, kernel: Kernel, vm: Vm, kind: DiskCopy['kind'], site: number): void {
+  if (vm.phase !== VmPhase.Running || !areLinked(state, siteOf(state, vm), site)) return
   vm.copies = [...vm.copies.filter(c => c.kind !== kind), createCopy(state, kernel.now, vm, kind, site)]
   record(kernel.trace, kernel.now, Code.Copied, vm.index, BootSource[kind], site)
 }
 
 /** The newest copy of that kind on a surviving site. For a snapshot, the caller checks that the disk is readable. */
-export function newestCopy(state: PlatformState, vm: Vm, kind: Copy['kind']): Copy | undefined {
-  return vm.copies.filter(c => c.kind === kind && (kind === 'snapshot' || !state.lost[c.site])).at(-1)
+export function newestCopy(state: PlatformState, vm: Vm, kind: DiskCopy['kind']): DiskCopy | undefined {
+  return vm.copies.filter(c => c.kind === kind && (kind === 'snapshot' || !state.isSiteLost[c.site])).at(-1)
 }

@@ -24,7 +24,7 @@ export interface Names {
   readonly request: (i: number) => string
   readonly requestError: (i: number) => string
   readonly defaultTolerationSeconds: number
-  readonly isOrdinal: (workload: number) => boolean
+  readonly isStatefulSet: (workload: number) => boolean
 }
 
 export function namesOf(state: PlatformState): Names {
@@ -41,7 +41,7 @@ export function namesOf(state: PlatformState): Names {
     request: i => state.requests[i].text,
     requestError: i => state.requests[i].error,
     defaultTolerationSeconds: state.settings.defaultUnreachableTolerationSeconds,
-    isOrdinal: i => state.workloads[i].kind === 'statefulset',
+    isStatefulSet: i => state.workloads[i].kind === 'statefulset',
   }
 }
 
@@ -76,38 +76,38 @@ export const STUCK_REASON_TEXTS: Readonly<Record<number, string>> = {
 }
 
 export const explain = createExplainer({
-  'unknown-host': s => `Il n’y a pas d’hôte « ${s} ».`,
-  'unknown-vm': s => `Il n’y a pas de machine « ${s} ».`,
-  'unknown-pod': s => `L’API ne connaît pas de pod « ${s} ».`,
-  'unknown-node': s => `Il n’y a pas de nœud « ${s} ».`,
-  'unknown-workload': s => `Il n’y a pas de charge « ${s} ».`,
-  'site-already-lost': s => `Le site ${s} est déjà perdu.`,
-  'site-down': s => `Le site ${s} est perdu.`,
-  'host-already-lost': s => `${s} est déjà arrêté.`,
-  'host-already-up': s => `${s} tourne déjà.`,
-  'host-isolated': s => `${s} est isolé : l’hyperviseur ne peut rien y faire.`,
-  'host-not-isolated': s => `${s} n’est pas isolé.`,
-  'vm-runs': s => `${s} tourne encore : en démarrer une copie en ferait deux.`,
-  'vm-boots': s => `${s} est déjà en train de démarrer.`,
-  'member-of-quorum': s =>
-    `${s} est un membre d’etcd parmi d’autres : un vieux disque l’arrêterait. On restaure une sauvegarde d’etcd, pas une machine.`,
-  'vm-stands': s => `${s} ne tourne pas : il n’y a rien à migrer.`,
-  'vm-there': s => `${s} : la machine y est déjà.`,
-  'disk-elsewhere': s => `${s} : cet hôte ne lit pas le disque de la machine.`,
-  'node-stays': s => `${s} est un nœud : l’étiquette de sa zone ne le suivrait pas sur l’autre site.`,
+  'unknown-host': subject => `Il n’y a pas d’hôte « ${subject} ».`,
+  'unknown-vm': subject => `Il n’y a pas de machine « ${subject} ».`,
+  'unknown-pod': subject => `L’API ne connaît pas de pod « ${subject} ».`,
+  'unknown-node': subject => `Il n’y a pas de nœud « ${subject} ».`,
+  'unknown-workload': subject => `Il n’y a pas de charge « ${subject} ».`,
+  'site-already-lost': subject => `Le site ${subject} est déjà perdu.`,
+  'site-down': subject => `Le site ${subject} est perdu.`,
+  'host-already-lost': subject => `${subject} est déjà arrêté.`,
+  'host-already-up': subject => `${subject} tourne déjà.`,
+  'host-isolated': subject => `${subject} est isolé : l’hyperviseur ne peut rien y faire.`,
+  'host-not-isolated': subject => `${subject} n’est pas isolé.`,
+  'vm-runs': subject => `${subject} tourne encore : en démarrer une copie en ferait deux.`,
+  'vm-boots': subject => `${subject} est déjà en train de démarrer.`,
+  'member-of-quorum': subject =>
+    `${subject} est un membre d’etcd parmi d’autres : un vieux disque l’arrêterait. On restaure une sauvegarde d’etcd, pas une machine.`,
+  'vm-stands': subject => `${subject} ne tourne pas : il n’y a rien à migrer.`,
+  'vm-there': subject => `${subject} : la machine y est déjà.`,
+  'disk-elsewhere': subject => `${subject} : cet hôte ne lit pas le disque de la machine.`,
+  'node-stays': subject => `${subject} est un nœud : l’étiquette de sa zone ne le suivrait pas sur l’autre site.`,
   'no-service': () => 'Il n’y a pas de service dont changer la charge.',
-  'same-rate': s => `La charge est déjà de ${s} requêtes par seconde.`,
-  'no-replica': s => `Aucun site debout n’a de réplique de ${s}.`,
-  'no-backup': s => `Aucun site debout n’a de sauvegarde de ${s}.`,
-  'vm-down': s => `${s} ne tourne pas : on n’en prend pas de snapshot.`,
-  'no-snapshot': s => `${s} n’a pas de snapshot.`,
-  'snapshot-lost': s => `Le snapshot de ${s} vit avec son disque, que plus aucun hôte ne lit.`,
-  'not-running': s => `Aucun conteneur de « ${s} » ne tourne.`,
+  'same-rate': subject => `La charge est déjà de ${subject} requêtes par seconde.`,
+  'no-replica': subject => `Aucun site debout n’a de réplique de ${subject}.`,
+  'no-backup': subject => `Aucun site debout n’a de sauvegarde de ${subject}.`,
+  'vm-down': subject => `${subject} ne tourne pas : on n’en prend pas de snapshot.`,
+  'no-snapshot': subject => `${subject} n’a pas de snapshot.`,
+  'snapshot-lost': subject => `Le snapshot de ${subject} vit avec son disque, que plus aucun hôte ne lit.`,
+  'not-running': subject => `Aucun conteneur de « ${subject} » ne tourne.`,
   'no-api': () => 'L’API ne répond pas : personne ne peut rien lui demander.',
-  'already-out': s => `${s} est déjà hors service.`,
-  'not-out': s => `${s} n’est pas hors service.`,
-  'not-scalable': s => `${s} n’est ni un Deployment ni un StatefulSet.`,
-  'not-a-deployment': s => `${s} n’est pas un Deployment.`,
+  'already-out': subject => `${subject} est déjà hors service.`,
+  'not-out': subject => `${subject} n’est pas hors service.`,
+  'not-scalable': subject => `${subject} n’est ni un Deployment ni un StatefulSet.`,
+  'not-a-deployment': subject => `${subject} n’est pas un Deployment.`,
   'too-many-requests': () => 'Cette simulation ne retient pas davantage de demandes.',
 })
 
@@ -121,7 +121,7 @@ const LEFT_OUT =
 export const modelLimits = `${MODELLED}. Laissé de côté : etcd (une majorité suffit ici), les messages, les élections, ${LEFT_OUT}`
 
 /** Narrates an etcd member that starts from a copy: it is behind, but the other members still have the data. */
-export const memberRecovered = (vm: string, event: EventFields<'rpo' | 'rto'>) =>
+export const narrateMemberRecovery = (vm: string, event: EventFields<'rpo' | 'rto'>) =>
   `${vm} tourne de nouveau, au bout de ${durationText(event.rto)} ; son disque a ${durationText(event.rpo)} de retard.`
 
 /** The note on model limits of a platform that has a simulated store. */

@@ -7,7 +7,7 @@ import type { Disk, PlatformDescription } from './description.ts'
 import { startRun } from './test-support.ts'
 
 /** One application VM, `shop`, on host a1 of site A. Site C is the storage witness. */
-const shop = (disk: Disk, more: Partial<PlatformDescription> = {}): PlatformDescription => ({
+const singleVmPlatform = (disk: Disk, overrides: Partial<PlatformDescription> = {}): PlatformDescription => ({
   sites: ['A', 'B', 'C'].map(name => ({ name })),
   hosts: [
     { name: 'a1', site: 'A', capacity: 100 },
@@ -17,14 +17,14 @@ const shop = (disk: Disk, more: Partial<PlatformDescription> = {}): PlatformDesc
   vms: [{ name: 'shop', host: 'a1', role: 'app', disk }],
   service: { name: 'shop', rate: 50, vms: ['shop'] },
   storage: { every: 300_000_000, witness: 'C', preferred: 'A' },
-  ...more,
+  ...overrides,
 })
-const statusAfter = (
+const runActions = (
   disk: Disk,
-  more: Partial<PlatformDescription>,
+  overrides: Partial<PlatformDescription>,
   ...actions: Parameters<ReturnType<typeof startRun>['at']>[]
 ) => {
-  const run = startRun(shop(disk, more))
+  const run = startRun(singleVmPlatform(disk, overrides))
   for (const [at, action] of actions) run.at(at, action)
   run.at(1_000)
   return { run, vm: run.view().vms[0] }
@@ -34,7 +34,7 @@ describe('a host is lost', () => {
   it.each(['site', 'replicated', 'stretched'] as const)(
     'a VM with a %s disk reboots on another host of the site after 18 s',
     disk => {
-      const { run, vm } = statusAfter(disk, {}, [30, { type: 'lose-host', host: 'a1' }])
+      const { run, vm } = runActions(disk, {}, [30, { type: 'lose-host', host: 'a1' }])
       expect(vm).toMatchObject({ status: 'running', site: 'A', host: 'a2' })
       expect(run.events('vm-booting')[0].at).toBe(48)
       expect(run.view().recoveries).toMatchObject([{ kind: 'restart', rpo: 0, rto: 138_000_000 }])
@@ -42,7 +42,7 @@ describe('a host is lost', () => {
   )
 
   it('a VM with a local disk waits for its host', () => {
-    const { run, vm } = statusAfter('local', {}, [30, { type: 'lose-host', host: 'a1' }])
+    const { run, vm } = runActions('local', {}, [30, { type: 'lose-host', host: 'a1' }])
     expect(vm).toMatchObject({ status: 'stuck', host: 'a1' })
     expect(run.events('vm-stuck')).toMatchObject([{ why: 'local-disk' }])
     run.at(1_000, { type: 'restore-host', host: 'a1' })
@@ -51,7 +51,7 @@ describe('a host is lost', () => {
   })
 
   it('without HA, a VM waits for its own host even if another can read its disk', () => {
-    const { run, vm } = statusAfter('site', { settings: { ha: false } }, [30, { type: 'lose-host', host: 'a1' }])
+    const { run, vm } = runActions('site', { settings: { ha: false } }, [30, { type: 'lose-host', host: 'a1' }])
     expect(vm).toMatchObject({ status: 'stuck', host: 'a1' })
     expect(run.events('vm-stuck')).toMatchObject([{ at: 45, why: 'no-failover' }])
     run.at(1_000, { type: 'restore-host', host: 'a1' })
@@ -60,7 +60,7 @@ describe('a host is lost', () => {
   })
 
   it('its VMs restart without further delay if it returns before being declared lost', () => {
-    const { run } = statusAfter(
+    const { run } = runActions(
       'site',
       {},
       [30, { type: 'lose-host', host: 'a1' }],
@@ -75,48 +75,48 @@ describe('a site is lost', () => {
     ['local', 'local-disk'],
     ['site', 'site-lost'],
     ['replicated', 'copy-needs-a-person'],
-  ] as const)('a VM with a %s disk is not restarted (%s)', (disk, why) => {
-    const { run, vm } = statusAfter(disk, {}, [30, { type: 'lose-site', site: 'A' }])
+  ] as const)('a VM with a %s disk is not restarted (%s)', (disk, reason) => {
+    const { run, vm } = runActions(disk, {}, [30, { type: 'lose-site', site: 'A' }])
     expect(vm.status).toBe('stuck')
-    expect(run.events('vm-stuck')).toMatchObject([{ why }])
+    expect(run.events('vm-stuck')).toMatchObject([{ why: reason }])
   })
 
   it('a VM with a stretched disk restarts on the other site, given HA and a witness', () => {
-    expect(statusAfter('stretched', {}, [30, { type: 'lose-site', site: 'A' }]).vm).toMatchObject({
+    expect(runActions('stretched', {}, [30, { type: 'lose-site', site: 'A' }]).vm).toMatchObject({
       status: 'running',
       site: 'B',
     })
-    const alone = statusAfter('stretched', { storage: {} }, [30, { type: 'lose-site', site: 'A' }])
-    expect(alone.vm.status).toBe('stuck')
-    expect(
-      statusAfter('stretched', { settings: { ha: false } }, [30, { type: 'lose-site', site: 'A' }]).vm.status,
-    ).toBe('stuck')
-    const noWitness = statusAfter(
+    const withoutWitness = runActions('stretched', { storage: {} }, [30, { type: 'lose-site', site: 'A' }])
+    expect(withoutWitness.vm.status).toBe('stuck')
+    expect(runActions('stretched', { settings: { ha: false } }, [30, { type: 'lose-site', site: 'A' }]).vm.status).toBe(
+      'stuck',
+    )
+    const witnessLost = runActions(
       'stretched',
       {},
       [30, { type: 'lose-site', site: 'C' }],
       [40, { type: 'lose-site', site: 'A' }],
     )
-    expect(noWitness.vm.status).toBe('stuck')
-    expect(noWitness.run.events('vm-stuck')).toMatchObject([{ why: 'no-witness' }])
+    expect(witnessLost.vm.status).toBe('stuck')
+    expect(witnessLost.run.events('vm-stuck')).toMatchObject([{ why: 'no-witness' }])
   })
 })
 
 describe('the link of stretched storage is cut', () => {
   it('the preferred site keeps its VMs and restarts those of the other site', () => {
-    const { run } = statusAfter('stretched', { vms: [{ name: 'shop', host: 'b1', role: 'app', disk: 'stretched' }] }, [
+    const { run } = runActions('stretched', { vms: [{ name: 'shop', host: 'b1', role: 'app', disk: 'stretched' }] }, [
       30,
       { type: 'cut', from: 'A', to: 'B' },
     ])
     expect(run.view().vms[0]).toMatchObject({ status: 'running', site: 'A' })
-    const kept = statusAfter('stretched', {}, [30, { type: 'cut', from: 'A', to: 'B' }])
-    expect(kept.run.events('vm-lost')).toEqual([])
+    const onPreferredSite = runActions('stretched', {}, [30, { type: 'cut', from: 'A', to: 'B' }])
+    expect(onPreferredSite.run.events('vm-lost')).toEqual([])
   })
 })
 
 describe('copies', () => {
   it('failing over to a replica loses the writes since the last replication', () => {
-    const run = startRun(shop('replicated'))
+    const run = startRun(singleVmPlatform('replicated'))
     run.at(899, { type: 'lose-site', site: 'A' })
     run.at(1_000, { type: 'fail-over', vm: 'shop' })
     run.at(1_200)
@@ -125,7 +125,7 @@ describe('copies', () => {
   })
 
   it('replication stops while the link is cut', () => {
-    const run = startRun(shop('replicated'))
+    const run = startRun(singleVmPlatform('replicated'))
     run.at(310, { type: 'cut', from: 'A', to: 'B' })
     run.at(1_000)
     expect(run.view().vms[0].copies).toMatchObject([{ kind: 'replica', site: 'B', age: 700_000_000 }])
@@ -135,7 +135,7 @@ describe('copies', () => {
     ['a machine that runs', 'fail-over', 10, 'vm-runs'],
     ['a machine without a replica', 'restore-backup', 40, 'no-backup'],
   ] as const)('%s: %s is refused', (_, type, at, refused) => {
-    const run = startRun(shop('replicated'))
+    const run = startRun(singleVmPlatform('replicated'))
     if (at > 30) run.at(30, { type: 'lose-site', site: 'A' })
     expect(run.at(at, { type, vm: 'shop' })?.refused).toBe(refused)
   })
@@ -147,7 +147,7 @@ describe('copies', () => {
       role: 'control-plane' as const,
       disk: 'replicated' as const,
     }))
-    const run = startRun({ ...shop('site'), vms: [...shop('site').vms, ...vms] })
+    const run = startRun({ ...singleVmPlatform('site'), vms: [...singleVmPlatform('site').vms, ...vms] })
     run.at(30, { type: 'lose-site', site: 'A' })
     expect(run.at(60, { type: 'fail-over', vm: 'cp0' })?.refused).toBe('member-of-quorum')
   })
@@ -156,7 +156,7 @@ describe('copies', () => {
 describe('live migration', () => {
   it('crosses sites without downtime, but only with a stretched disk', () => {
     for (const disk of ['stretched', 'replicated'] as const) {
-      const run = startRun(shop(disk))
+      const run = startRun(singleVmPlatform(disk))
       const refused = run.at(30, { type: 'migrate', vm: 'shop', host: 'b1' })
       run.at(60)
       expect(refused?.refused).toBe(disk === 'stretched' ? undefined : 'disk-elsewhere')
@@ -169,7 +169,7 @@ describe('live migration', () => {
   })
 
   it('is refused for a lost or unknown host, the current host or a stopped VM', () => {
-    const run = startRun(shop('stretched'))
+    const run = startRun(singleVmPlatform('stretched'))
     const refused = (vm: string, host: string) => run.at(30, { type: 'migrate', vm, host })?.refused
     expect([refused('shop', 'a1'), refused('shop', 'c1'), refused('x', 'b1')]).toEqual([
       'vm-there',
@@ -184,7 +184,7 @@ describe('live migration', () => {
 
   it('keeps a worker on the site of its zone label', () => {
     const run = startRun({
-      ...shop('stretched'),
+      ...singleVmPlatform('stretched'),
       vms: [{ name: 'n1', host: 'a1', role: 'node', disk: 'stretched' }],
       service: undefined,
     })
@@ -195,7 +195,9 @@ describe('live migration', () => {
 
 it('the first backup can be scheduled separately from the interval', () => {
   const run = startRun(
-    shop('site', { storage: { backup: { first: 100_000_000, every: 600_000_000, to: 'B', restore: 1_000_000 } } }),
+    singleVmPlatform('site', {
+      storage: { backup: { first: 100_000_000, every: 600_000_000, to: 'B', restore: 1_000_000 } },
+    }),
   )
   run.at(1_400)
   expect(run.events('copied').map(e => e.at)).toEqual([100, 700, 1_300])
@@ -203,7 +205,7 @@ it('the first backup can be scheduled separately from the interval', () => {
 
 describe('a snapshot', () => {
   it('shows its site and age, and reverting to it loses later writes', () => {
-    const run = startRun(shop('site'))
+    const run = startRun(singleVmPlatform('site'))
     run.at(100, { type: 'snapshot', vm: 'shop' })
     run.at(400)
     expect(run.view().vms[0].copies).toMatchObject([{ kind: 'snapshot', site: 'A', age: 300_000_000, usable: true }])
@@ -214,7 +216,7 @@ describe('a snapshot', () => {
   })
 
   it('is lost with its site and is not replicated', () => {
-    const run = startRun(shop('replicated'))
+    const run = startRun(singleVmPlatform('replicated'))
     run.at(100, { type: 'snapshot', vm: 'shop' })
     run.at(310, { type: 'lose-site', site: 'A' })
     expect(run.view().vms[0].copies).toMatchObject([
@@ -229,11 +231,11 @@ describe('a snapshot', () => {
   })
 
   it('survives on a stretched disk, and is lost with the host of a local disk', () => {
-    const stretched = startRun(shop('stretched'))
+    const stretched = startRun(singleVmPlatform('stretched'))
     stretched.at(100, { type: 'snapshot', vm: 'shop' })
     stretched.at(200, { type: 'lose-site', site: 'A' })
     expect(stretched.at(210, { type: 'revert-snapshot', vm: 'shop' })).toBeNull()
-    const local = startRun(shop('local'))
+    const local = startRun(singleVmPlatform('local'))
     local.at(100, { type: 'snapshot', vm: 'shop' })
     local.at(200, { type: 'lose-host', host: 'a1' })
     expect(local.at(210, { type: 'revert-snapshot', vm: 'shop' })?.refused).toBe('snapshot-lost')
@@ -241,7 +243,9 @@ describe('a snapshot', () => {
   })
 
   it('is discarded when a backup is restored, even on the same site', () => {
-    const run = startRun(shop('local', { storage: { backup: { every: 3_600_000_000, to: 'A', restore: 60_000_000 } } }))
+    const run = startRun(
+      singleVmPlatform('local', { storage: { backup: { every: 3_600_000_000, to: 'A', restore: 60_000_000 } } }),
+    )
     run.at(100, { type: 'snapshot', vm: 'shop' })
     run.at(200, { type: 'lose-host', host: 'a1' })
     run.at(300, { type: 'restore-backup', vm: 'shop' })
@@ -251,7 +255,7 @@ describe('a snapshot', () => {
 })
 
 it('a VM that loses its host while booting from a replica boots from that replica again', () => {
-  const base = shop('replicated')
+  const base = singleVmPlatform('replicated')
   const run = startRun({ ...base, hosts: [...base.hosts, { name: 'b2', site: 'B', capacity: 100 }] })
   run.at(400, { type: 'lose-site', site: 'A' })
   run.at(450, { type: 'fail-over', vm: 'shop' })
@@ -262,14 +266,14 @@ it('a VM that loses its host while booting from a replica boots from that replic
 
 describe('heartbeats', () => {
   it('are sent every second, and a host is declared lost 18 s after the last one', () => {
-    const { run } = statusAfter('site', {}, [30.7, { type: 'lose-host', host: 'a1' }])
+    const { run } = runActions('site', {}, [30.7, { type: 'lose-host', host: 'a1' }])
     expect(run.events('vm-booting').map(e => e.at)).toEqual([48])
   })
 })
 
 describe('an isolated host', () => {
-  const isolated = (disk: Disk) => {
-    const run = startRun(shop(disk))
+  const startWithIsolatedHost = (disk: Disk) => {
+    const run = startRun(singleVmPlatform(disk))
     run.at(30.4, { type: 'isolate-host', host: 'a1' })
     return run
   }
@@ -277,7 +281,7 @@ describe('an isolated host', () => {
   it.each(['site', 'stretched'] as const)(
     'keeps its VM on a %s disk: the primary finds it alive at 18 s, and it detects its isolation at 30 s',
     disk => {
-      const run = isolated(disk)
+      const run = startWithIsolatedHost(disk)
       run.at(300)
       expect(run.events('host-isolated')).toMatchObject([{ at: 60, host: 'a1' }])
       expect(run.events('lock-held')).toMatchObject([{ at: 48, vm: 'shop', host: 'a1' }])
@@ -290,17 +294,17 @@ describe('an isolated host', () => {
   )
 
   it('is not checked if it rejoins in time or has only local disks', () => {
-    const run = isolated('site')
+    const run = startWithIsolatedHost('site')
     run.at(40, { type: 'rejoin-host', host: 'a1' })
     run.at(300)
     expect([...run.events('host-isolated'), ...run.events('lock-held')]).toEqual([])
-    const local = isolated('local')
+    const local = startWithIsolatedHost('local')
     local.at(300)
     expect(local.events('lock-held')).toEqual([])
   })
 
   it('detects its isolation after 5 s if it was the primary, and keeps its VM', () => {
-    const run = startRun(shop('site', { vms: [{ name: 'shop', host: 'a2', role: 'app', disk: 'site' }] }))
+    const run = startRun(singleVmPlatform('site', { vms: [{ name: 'shop', host: 'a2', role: 'app', disk: 'site' }] }))
     run.at(30.4, { type: 'isolate-host', host: 'a2' })
     run.at(300)
     expect(run.events('host-isolated')).toMatchObject([{ at: 35, host: 'a2' }])
@@ -309,14 +313,14 @@ describe('an isolated host', () => {
   })
 
   it('that then fails has its VM restarted 15 s after its last datastore heartbeat', () => {
-    const run = isolated('site')
+    const run = startWithIsolatedHost('site')
     run.at(100, { type: 'lose-host', host: 'a1' })
     run.at(300)
     expect(run.events('vm-booting')).toMatchObject([{ at: 115, host: 'a2' }])
   })
 
   it('can neither receive nor hand over a VM', () => {
-    const run = isolated('site')
+    const run = startWithIsolatedHost('site')
     expect(run.at(60, { type: 'migrate', vm: 'shop', host: 'a2' })?.refused).toBe('host-isolated')
     expect(run.at(60, { type: 'snapshot', vm: 'shop' })?.refused).toBe('host-isolated')
     run.at(60, { type: 'rejoin-host', host: 'a1' })
@@ -330,7 +334,7 @@ describe('an isolated host', () => {
 })
 
 it('booting from a replica discards snapshots even if the boot is interrupted', () => {
-  const run = startRun(shop('replicated'))
+  const run = startRun(singleVmPlatform('replicated'))
   run.at(10, { type: 'snapshot', vm: 'shop' })
   run.at(30, { type: 'lose-site', site: 'A' })
   run.at(50, { type: 'fail-over', vm: 'shop' })
@@ -343,7 +347,7 @@ it('booting from a replica discards snapshots even if the boot is interrupted', 
 })
 
 it('without HA, isolation goes undetected and a snapshot can still be started manually on another host', () => {
-  const run = startRun(shop('site', { settings: { ha: false } }))
+  const run = startRun(singleVmPlatform('site', { settings: { ha: false } }))
   run.at(30, { type: 'snapshot', vm: 'shop' })
   run.at(40, { type: 'isolate-host', host: 'a1' })
   run.at(100)

@@ -11,11 +11,17 @@ import type { Kernel } from '../../kernel/world.ts'
 import { restoreFromCopy, rpoOf } from './disk-copies.ts'
 import { Code } from './events/index.ts'
 import { enqueueAll } from './kubernetes/work-queue.ts'
-import { declaredAt, handlePrimaryHost, startPrimaryElection } from './primary-host.ts'
-import { holdsLock, isRunning, siteOf, isStretchedStorageAvailable } from './reachability.ts'
-import { DECLARED_LOST, ISOLATION_DELAY, lastHeartbeat, PRIMARY_ISOLATION_DELAY, SUSPICION_DELAY } from './rules.ts'
-import { ScheduledKind, Phase } from './state.ts'
-import type { Copy, PlatformState, Vm } from './state.ts'
+import { hostDeclaredLostAt, finishPrimaryElection, startPrimaryElection } from './primary-host.ts'
+import { holdsDiskLock, isRunning, siteOf, isStretchedStorageAvailable } from './reachability.ts'
+import {
+  DECLARED_LOST,
+  ISOLATION_DELAY,
+  lastHeartbeat,
+  PRIMARY_ISOLATION_DELAY,
+  NETWORK_HEARTBEAT_TIMEOUT,
+} from './rules.ts'
+import { ScheduledKind, VmPhase } from './state.ts'
+import type { DiskCopy, PlatformState, Vm } from './state.ts'
 import { BootSource, StuckReason } from './enums.ts'
 
 export function loseHost(state: PlatformState, kernel: Kernel, index: number): void {
@@ -24,9 +30,12 @@ export function loseHost(state: PlatformState, kernel: Kernel, index: number): v
   if (host.lastHeartbeatAt < 0) host.lastHeartbeatAt = lastHeartbeat(kernel.now)
   // An isolated host sent datastore heartbeats until now, so it is declared lost 15 s after the last of those.
   else if (host.isolated)
-    host.lastHeartbeatAt = Math.max(host.lastHeartbeatAt, lastHeartbeat(kernel.now) - (DECLARED_LOST - SUSPICION_DELAY))
+    host.lastHeartbeatAt = Math.max(
+      host.lastHeartbeatAt,
+      lastHeartbeat(kernel.now) - (DECLARED_LOST - NETWORK_HEARTBEAT_TIMEOUT),
+    )
   record(kernel.trace, kernel.now, Code.HostLost, index)
-  const detectionDelay = Math.max(0, host.lastHeartbeatAt + SUSPICION_DELAY - kernel.now)
+  const detectionDelay = Math.max(0, host.lastHeartbeatAt + NETWORK_HEARTBEAT_TIMEOUT - kernel.now)
   for (const vm of state.vms) if (vm.host === index) loseVm(state, kernel, vm, detectionDelay)
   startPrimaryElection(state, kernel, host.lastHeartbeatAt)
 }
@@ -39,11 +48,11 @@ export function isolateHost(state: PlatformState, kernel: Kernel, index: number)
   if (host.lastHeartbeatAt < 0) host.lastHeartbeatAt = lastHeartbeat(kernel.now)
   record(kernel.trace, kernel.now, Code.HostCut, index)
   startPrimaryElection(state, kernel, host.lastHeartbeatAt)
-  schedule(kernel, host.lastHeartbeatAt + isolationDelay - kernel.now, ScheduledKind.Isolation, NOBODY, {
+  schedule(kernel, host.lastHeartbeatAt + isolationDelay - kernel.now, ScheduledKind.IsolationCheck, NOBODY, {
     host: index,
     lastHeartbeatAt: host.lastHeartbeatAt,
   })
-  schedule(kernel, host.lastHeartbeatAt + DECLARED_LOST - kernel.now, ScheduledKind.Suspect, NOBODY, {
+  schedule(kernel, host.lastHeartbeatAt + DECLARED_LOST - kernel.now, ScheduledKind.SilentHostCheck, NOBODY, {
     host: index,
     lastHeartbeatAt: host.lastHeartbeatAt,
   })
@@ -58,56 +67,57 @@ export function rejoinHost(state: PlatformState, kernel: Kernel, index: number):
 }
 
 /** A host whose heartbeats stopped. `lastHeartbeatAt` tells this outage from a later one, to ignore stale timers. */
-interface Silence {
+interface HeartbeatOutage {
   readonly host: number
   readonly lastHeartbeatAt: number
 }
-const isStillIsolated = ({ hosts }: PlatformState, { host, lastHeartbeatAt }: Silence) =>
+const isStillIsolated = ({ hosts }: PlatformState, { host, lastHeartbeatAt }: HeartbeatOutage) =>
   hosts[host].isolated && hosts[host].up && hosts[host].lastHeartbeatAt === lastHeartbeatAt
 
 /** The host detects its own isolation. It leaves its VMs running, since their disks are still available. */
-export function handleIsolation(state: PlatformState, kernel: Kernel, silence: Silence): void {
-  if (state.settings.ha && isStillIsolated(state, silence))
-    record(kernel.trace, kernel.now, Code.HostIsolated, silence.host)
+export function handleIsolation(state: PlatformState, kernel: Kernel, outage: HeartbeatOutage): void {
+  if (state.settings.ha && isStillIsolated(state, outage))
+    record(kernel.trace, kernel.now, Code.HostIsolated, outage.host)
 }
 
 /**
  * The primary host checks a silent host. Datastore heartbeats and file locks show that it is alive, so its VMs are not
  * restarted elsewhere.
  */
-export function handleSuspect(state: PlatformState, kernel: Kernel, silence: Silence): void {
-  if (!state.settings.ha || !isStillIsolated(state, silence)) return
-  const at = declaredAt(state, state.hosts[silence.host])
+export function checkSilentHost(state: PlatformState, kernel: Kernel, outage: HeartbeatOutage): void {
+  if (!state.settings.ha || !isStillIsolated(state, outage)) return
+  const declaredLostAt = hostDeclaredLostAt(state, state.hosts[outage.host])
   // There is no primary host; the next one will run this check.
-  if (at === null) return
-  if (at > kernel.now) return schedule(kernel, at - kernel.now, ScheduledKind.Suspect, NOBODY, silence)
-  for (const vm of state.vms.filter(v => v.host === silence.host && isRunning(v))) {
-    const host = hostFor(state, vm)
+  if (declaredLostAt === null) return
+  if (declaredLostAt > kernel.now)
+    return schedule(kernel, declaredLostAt - kernel.now, ScheduledKind.SilentHostCheck, NOBODY, outage)
+  for (const vm of state.vms.filter(v => v.host === outage.host && isRunning(v))) {
+    const host = findRestartHost(state, vm)
     if (host < 0) continue
-    if (holdsLock(state, vm)) record(kernel.trace, kernel.now, Code.LockHeld, vm.index, silence.host)
-    else boot(state, kernel, vm, host, null)
+    if (holdsDiskLock(state, vm)) record(kernel.trace, kernel.now, Code.LockHeld, vm.index, outage.host)
+    else bootVm(state, kernel, vm, host, null)
   }
 }
 
 /** Stops the VM at once, with its containers and its timers. */
-function loseVm(state: PlatformState, kernel: Kernel, vm: Vm, detectionDelay = SUSPICION_DELAY): void {
-  if (vm.phase === Phase.Lost || vm.phase === Phase.Stuck) return
+function loseVm(state: PlatformState, kernel: Kernel, vm: Vm, detectionDelay = NETWORK_HEARTBEAT_TIMEOUT): void {
+  if (vm.phase === VmPhase.Lost || vm.phase === VmPhase.Stuck) return
   if (vm.lostAt < 0) vm.lostAt = kernel.now
-  setPhase(state, kernel, vm, Phase.Lost)
+  setPhase(state, kernel, vm, VmPhase.Lost)
   vm.containers = []
   record(kernel.trace, kernel.now, Code.VmLost, vm.index, vm.host)
-  schedule(kernel, detectionDelay, ScheduledKind.HostDeclaredLost, NOBODY, { vm: vm.index, since: vm.since })
+  schedule(kernel, detectionDelay, ScheduledKind.HostDeclaredLost, NOBODY, { vm: vm.index, since: vm.phaseStartedAt })
 }
 
 /** Changes the VM's phase and keeps its kernel process in step. */
-function setPhase(state: PlatformState, kernel: Kernel, vm: Vm, phase: Phase): void {
+function setPhase(state: PlatformState, kernel: Kernel, vm: Vm, phase: VmPhase): void {
   const process = kernel.processes[vm.index]
   vm.phase = phase
-  vm.since = kernel.now
+  vm.phaseStartedAt = kernel.now
   state.needsRefresh = true
-  process.status = phase === Phase.Running ? ProcessStatus.Up : ProcessStatus.Down
+  process.status = phase === VmPhase.Running ? ProcessStatus.Up : ProcessStatus.Down
   // `life` counts boots. Timers set before this boot no longer fire.
-  if (phase === Phase.Booting) process.life++
+  if (phase === VmPhase.Booting) process.life++
 }
 
 export function restoreHost(state: PlatformState, kernel: Kernel, index: number): void {
@@ -119,36 +129,37 @@ export function restoreHost(state: PlatformState, kernel: Kernel, index: number)
 }
 
 /** Retries the VMs that could not be restarted, after a repair. */
-export function retryStuck(state: PlatformState, kernel: Kernel): void {
-  for (const vm of state.vms) if (vm.phase === Phase.Stuck) restartVm(state, kernel, vm)
+export function retryStuckVms(state: PlatformState, kernel: Kernel): void {
+  for (const vm of state.vms) if (vm.phase === VmPhase.Stuck) restartVm(state, kernel, vm)
 }
 
 /** Restarts a lost VM once its host is declared lost, or has come back. */
 export function handleHostDeclaredLost(
   state: PlatformState,
   kernel: Kernel,
-  due: { readonly vm: number; readonly since: number },
+  timer: { readonly vm: number; readonly since: number },
 ): void {
-  const vm = state.vms[due.vm]
-  if (vm.phase !== Phase.Lost || vm.since !== due.since) return
-  const at = state.settings.ha ? declaredAt(state, state.hosts[vm.host]) : kernel.now
-  if (at === null) return
-  if (at > kernel.now) schedule(kernel, at - kernel.now, ScheduledKind.HostDeclaredLost, NOBODY, due)
+  const vm = state.vms[timer.vm]
+  if (vm.phase !== VmPhase.Lost || vm.phaseStartedAt !== timer.since) return
+  const declaredLostAt = state.settings.ha ? hostDeclaredLostAt(state, state.hosts[vm.host]) : kernel.now
+  if (declaredLostAt === null) return
+  if (declaredLostAt > kernel.now)
+    schedule(kernel, declaredLostAt - kernel.now, ScheduledKind.HostDeclaredLost, NOBODY, timer)
   else restartVm(state, kernel, vm)
 }
 
 /** A newly elected primary host handles the pending restarts and silent hosts. */
-export function handleElected(state: PlatformState, kernel: Kernel, electedAt: number): void {
-  if (!handlePrimaryHost(state, kernel, electedAt)) return
-  for (const vm of state.vms) handleHostDeclaredLost(state, kernel, { vm: vm.index, since: vm.since })
-  state.hosts.forEach(({ lastHeartbeatAt }, host) => handleSuspect(state, kernel, { host, lastHeartbeatAt }))
+export function handlePrimaryElected(state: PlatformState, kernel: Kernel, electedAt: number): void {
+  if (!finishPrimaryElection(state, kernel, electedAt)) return
+  for (const vm of state.vms) handleHostDeclaredLost(state, kernel, { vm: vm.index, since: vm.phaseStartedAt })
+  state.hosts.forEach(({ lastHeartbeatAt }, host) => checkSilentHost(state, kernel, { host, lastHeartbeatAt }))
 }
 
 function restartVm(state: PlatformState, kernel: Kernel, vm: Vm): void {
-  const host = hostFor(state, vm)
-  if (host >= 0) return boot(state, kernel, vm, host, vm.booting)
-  if (vm.phase === Phase.Stuck) return
-  vm.phase = Phase.Stuck
+  const host = findRestartHost(state, vm)
+  if (host >= 0) return bootVm(state, kernel, vm, host, vm.booting)
+  if (vm.phase === VmPhase.Stuck) return
+  vm.phase = VmPhase.Stuck
   record(kernel.trace, kernel.now, Code.VmStuck, vm.index, stuckReason(state, vm))
 }
 
@@ -156,12 +167,12 @@ function restartVm(state: PlatformState, kernel: Kernel, vm: Vm): void {
  * The least loaded host that is up, connected and able to read the VM's disk; -1 if none. Without HA, only the VM's own
  * host qualifies, unless the restart is `manual`.
  */
-export function hostFor(state: PlatformState, vm: Vm, manual = false): number {
-  const load = (host: number) => state.vms.filter(v => v.host === host && v.phase !== Phase.Stuck).length
-  const ready = state.hosts.flatMap((host, i) =>
+export function findRestartHost(state: PlatformState, vm: Vm, manual = false): number {
+  const load = (host: number) => state.vms.filter(v => v.host === host && v.phase !== VmPhase.Stuck).length
+  const eligibleHosts = state.hosts.flatMap((host, i) =>
     host.up && !host.isolated && (manual || state.settings.ha || i === vm.host) && canReadDisk(state, vm, i) ? [i] : [],
   )
-  return ready.reduce((best, i) => (best < 0 || load(i) < load(best) ? i : best), -1)
+  return eligibleHosts.reduce((best, i) => (best < 0 || load(i) < load(best) ? i : best), -1)
 }
 
 export function canReadDisk(state: PlatformState, vm: Vm, host: number): boolean {
@@ -184,39 +195,46 @@ function stuckReason({ settings }: PlatformState, vm: Vm): number {
 }
 
 /** vMotion, simplified: copying memory takes no time. */
-export function migrate(state: PlatformState, kernel: Kernel, vm: Vm, host: number): void {
+export function migrateVm(state: PlatformState, kernel: Kernel, vm: Vm, host: number): void {
   vm.host = host
   state.needsRefresh = true
   record(kernel.trace, kernel.now, Code.Migrated, vm.index, host)
   enqueueAll(state, kernel)
 }
 
-/** @param from the copy to boot from, or null for the VM's own disk */
-export function boot(state: PlatformState, kernel: Kernel, vm: Vm, host: number, from: Copy | null, delay = 0): void {
+/** @param sourceCopy the copy to boot from, or null for the VM's own disk */
+export function bootVm(
+  state: PlatformState,
+  kernel: Kernel,
+  vm: Vm,
+  host: number,
+  sourceCopy: DiskCopy | null,
+  delay = 0,
+): void {
   vm.host = host
-  vm.booting = from
+  vm.booting = sourceCopy
   // Snapshots belong to the old disk, even if this boot never completes.
-  if (from !== null && from.kind !== 'snapshot') vm.copies = vm.copies.filter(c => c.kind !== 'snapshot')
-  setPhase(state, kernel, vm, Phase.Booting)
+  if (sourceCopy !== null && sourceCopy.kind !== 'snapshot') vm.copies = vm.copies.filter(c => c.kind !== 'snapshot')
+  setPhase(state, kernel, vm, VmPhase.Booting)
   record(
     kernel.trace,
     kernel.now,
     Code.VmBooting,
     vm.index,
     host,
-    from === null ? BootSource.Disk : BootSource[from.kind],
+    sourceCopy === null ? BootSource.Disk : BootSource[sourceCopy.kind],
   )
-  schedule(kernel, delay + vm.boot, ScheduledKind.Booted, NOBODY, {
+  schedule(kernel, delay + vm.bootDuration, ScheduledKind.Booted, NOBODY, {
     vm: vm.index,
     life: kernel.processes[vm.index].life,
   })
 }
 
 /** Powers the VM off and boots it from its snapshot. */
-export function revert(state: PlatformState, kernel: Kernel, vm: Vm, host: number, snapshot: Copy): void {
+export function revertToSnapshot(state: PlatformState, kernel: Kernel, vm: Vm, host: number, snapshot: DiskCopy): void {
   if (vm.lostAt < 0) vm.lostAt = kernel.now
   vm.containers = []
-  boot(state, kernel, vm, host, snapshot)
+  bootVm(state, kernel, vm, host, snapshot)
 }
 
 export function handleBooted(
@@ -225,15 +243,15 @@ export function handleBooted(
   { vm: index, life }: { vm: number; life: number },
 ): void {
   const vm = state.vms[index]
-  if (vm.phase !== Phase.Booting || kernel.processes[index].life !== life) return
+  if (vm.phase !== VmPhase.Booting || kernel.processes[index].life !== life) return
   const copy = vm.booting
-  const lost = copy === null ? 0 : rpoOf(vm, copy)
+  const rpo = copy === null ? 0 : rpoOf(vm, copy)
   if (copy !== null) restoreFromCopy(state, vm, copy)
-  setPhase(state, kernel, vm, Phase.Running)
+  setPhase(state, kernel, vm, VmPhase.Running)
   vm.booting = null
   record(kernel.trace, kernel.now, Code.VmStarted, index, vm.host)
   const rto = kernel.now - vm.lostAt
-  state.recoveries.push({ vm: index, kind: copy?.kind ?? 'restart', rpo: lost, rto, at: kernel.now })
+  state.recoveries.push({ vm: index, kind: copy?.kind ?? 'restart', rpo, rto, at: kernel.now })
   record(
     kernel.trace,
     kernel.now,
@@ -241,7 +259,7 @@ export function handleBooted(
     index,
     vm.host,
     copy === null ? BootSource.Disk : BootSource[copy.kind],
-    Math.round(lost / 1_000),
+    Math.round(rpo / 1_000),
     Math.round(rto / 1_000),
   )
   vm.lostAt = -1
@@ -250,11 +268,11 @@ export function handleBooted(
 }
 
 /** Stops the VMs of a site that has lost the stretched storage. HA then restarts them on the site that has it. */
-export function checkStretched(state: PlatformState, kernel: Kernel): void {
+export function stopVmsWithoutStretchedStorage(state: PlatformState, kernel: Kernel): void {
   for (const vm of state.vms) {
     if (
       vm.disk === 'stretched' &&
-      (vm.phase === Phase.Running || vm.phase === Phase.Booting) &&
+      (vm.phase === VmPhase.Running || vm.phase === VmPhase.Booting) &&
       !isStretchedStorageAvailable(state, siteOf(state, vm))
     )
       loseVm(state, kernel, vm)

@@ -11,7 +11,7 @@ import type { PlatformState, Vm } from './state.ts'
 import { view } from './build-view.ts'
 import type { PlatformView, PodView, VmView } from './view.ts'
 
-const pairs = (title: string, rows: InspectionSection['rows']): InspectionSection => ({
+const keyValueSection = (title: string, rows: InspectionSection['rows']): InspectionSection => ({
   title,
   columns: [],
   rows,
@@ -38,39 +38,45 @@ const OWNERS = {
   daemonset: 'DaemonSet',
   pod: 'rien ne le recrée',
 } as const
-const yesNo = (is: boolean) => (is ? 'oui' : 'non')
+const yesNo = (value: boolean) => (value ? 'oui' : 'non')
 
 export function inspect(state: PlatformState, kernel: Kernel, subject: Subject): Inspection | null {
   if (subject.kind === 'message') return null
-  const shown = view(state, kernel)
-  const pod = shown.pods.findIndex(p => p.name === subject.name)
-  if (pod >= 0) return inspectPod(state, kernel, state.objects.pods[pod], shown.pods[pod])
-  const vm = shown.vms.findIndex(v => v.name === subject.name)
-  return vm < 0 ? null : inspectVm(state, kernel, state.vms[vm], shown.vms[vm], shown)
+  const platformView = view(state, kernel)
+  const pod = platformView.pods.findIndex(p => p.name === subject.name)
+  if (pod >= 0) return inspectPod(state, kernel, state.objects.pods[pod], platformView.pods[pod])
+  const vm = platformView.vms.findIndex(v => v.name === subject.name)
+  return vm < 0 ? null : inspectVm(state, kernel, state.vms[vm], platformView.vms[vm], platformView)
 }
 
-function inspectVm(state: PlatformState, kernel: Kernel, vm: Vm, shown: VmView, all: PlatformView): Inspection {
+function inspectVm(
+  state: PlatformState,
+  kernel: Kernel,
+  vm: Vm,
+  vmView: VmView,
+  platformView: PlatformView,
+): Inspection {
   return {
-    title: `${shown.name} · ${ROLES[shown.role]}, ${STATUS_TITLES[shown.status]}`,
+    title: `${vmView.name} · ${ROLES[vmView.role]}, ${STATUS_TITLES[vmView.status]}`,
     sections: [
-      ...(shown.role === 'control-plane' ? [controlPlaneSection(kernel, state, shown, all)] : []),
-      ...(vm.node >= 0 ? nodeSections(state, kernel, vm, all) : []),
-      pairs('Machine', [
+      ...(vmView.role === 'control-plane' ? [controlPlaneSection(kernel, state, vmView, platformView)] : []),
+      ...(vm.node >= 0 ? nodeSections(state, kernel, vm, platformView) : []),
+      keyValueSection('Machine', [
         [
           'hôte',
-          shown.host,
-          `site ${shown.site}${shown.isolated ? ', isolé' : ''}${vm.host === state.primaryHost.host ? ', hôte primaire' : ''}`,
+          vmView.host,
+          `site ${vmView.site}${vmView.isolated ? ', isolé' : ''}${vm.host === state.primaryHost.host ? ', hôte primaire' : ''}`,
         ],
-        ['disque', shown.disk, DISKS[shown.disk]],
-        ['depuis', spanText(kernel.now - vm.since), STATUS_LABELS[shown.status]],
+        ['disque', vmView.disk, DISKS[vmView.disk]],
+        ['depuis', spanText(kernel.now - vm.phaseStartedAt), STATUS_LABELS[vmView.status]],
       ]),
-      ...(shown.role === 'node'
+      ...(vmView.role === 'node'
         ? []
         : [
             {
               title: 'Copies du disque',
               columns: ['copie', 'site', 'âge'],
-              rows: shown.copies.map(c => [COPIES[c.kind], c.site, spanText(c.age)]),
+              rows: vmView.copies.map(c => [COPIES[c.kind], c.site, spanText(c.age)]),
               empty: 'Aucune.',
             },
           ]),
@@ -85,16 +91,16 @@ function nodeSections(
   { nodes, controlPlaneNodes, pods }: PlatformView,
 ): readonly InspectionSection[] {
   const nodeView = [...nodes, ...controlPlaneNodes].find(n => n.name === name)
-  if (!nodeView?.registered) return [pairs('Nœud', [['Node', 'aucun', 'l’API ne le connaît pas']])]
+  if (!nodeView?.registered) return [keyValueSection('Nœud', [['Node', 'aucun', 'l’API ne le connaît pas']])]
   const { condition, outOfService } = nodeView
-  const { leaseAt, taintedAt } = state.objects.nodes[node]
+  const { leaseRenewedAt, taintedAt } = state.objects.nodes[node]
   const { nodeLeaseRenewInterval, nodeMonitorGracePeriod, defaultUnreachableTolerationSeconds } = state.settings
   return [
-    pairs('Nœud, vu de l’API', [
+    keyValueSection('Nœud, vu de l’API', [
       ['Ready', condition.status, `condition, raison ${condition.reason}`],
       [
         'Lease',
-        `il y a ${spanText(kernel.now - leaseAt)}`,
+        `il y a ${spanText(kernel.now - leaseRenewedAt)}`,
         `renouvelé toutes les ${spanText(nodeLeaseRenewInterval)} ; NotReady au bout de ${spanText(nodeMonitorGracePeriod)}`,
       ],
       [
@@ -116,14 +122,14 @@ function nodeSections(
 function controlPlaneSection(
   kernel: Kernel,
   { leaderLeases, settings }: PlatformState,
-  { acts }: VmView,
-  { controlPlane: { members, up, quorum, answers, holder } }: PlatformView,
+  { acts: isActiveController }: VmView,
+  { controlPlane: { members, up, quorum, answers: isApiUp, holder } }: PlatformView,
 ): InspectionSection {
-  return pairs('Control plane', [
-    ['API', answers ? 'répond' : 'muette', `${up} sur ${members} en marche, ${quorum} nécessaires`],
+  return keyValueSection('Control plane', [
+    ['API', isApiUp ? 'répond' : 'muette', `${up} sur ${members} en marche, ${quorum} nécessaires`],
     [
       'contrôleurs',
-      acts ? 'actifs ici' : holder === '' ? 'actifs nulle part' : `actifs sur ${holder}`,
+      isActiveController ? 'actifs ici' : holder === '' ? 'actifs nulle part' : `actifs sur ${holder}`,
       `un bail de ${spanText(settings.leaderElectLeaseDuration)} les tient`,
     ],
     ['renouvelé', `il y a ${spanText(kernel.now - leaderLeases[Component.ControllerManager].renewedAt)}`, 'ce bail'],
@@ -136,12 +142,12 @@ function inspectPod(
   { deletedAt, workload, pendingReason }: Pod,
   { name, node, status, ready, alive }: PodView,
 ): Inspection {
-  const { name: of, kind, volume = 'none', pinned } = state.workloads[workload]
+  const { name: workloadName, kind, volume = 'none', pinned } = state.workloads[workload]
   return {
     title: `${name} · ${status}${status === 'Running' && !alive ? ', arrêté en vrai' : ''}`,
     sections: [
-      pairs('Pod', [
-        ['Controlled By', kind === 'pod' ? 'aucun' : of, OWNERS[kind]],
+      keyValueSection('Pod', [
+        ['Controlled By', kind === 'pod' ? 'aucun' : workloadName, OWNERS[kind]],
         ['Node', node || 'aucun', PENDING_REASON_TEXTS[pendingReason] ?? ''],
         ['READY', ready, 'ce que son kubelet a dit en dernier'],
         ['STATUS', status, 'ce que dit l’API'],

@@ -4,7 +4,7 @@ import type { Disk, PlatformDescription } from './description.ts'
 import { startRun } from './test-support.ts'
 
 /** One application VM on host a1. Among equal hosts, the last one becomes the primary. */
-const shop = (
+const singleVmPlatform = (
   hosts: readonly (readonly [name: string, site: string])[],
   disk: Disk = 'stretched',
 ): PlatformDescription => ({
@@ -14,8 +14,8 @@ const shop = (
   storage: { witness: 'C', preferred: 'A' },
 })
 
-const lostSite = (hosts: Parameters<typeof shop>[0]) => {
-  const run = startRun(shop(hosts))
+const delaysAfterSiteLoss = (hosts: Parameters<typeof singleVmPlatform>[0]) => {
+  const run = startRun(singleVmPlatform(hosts))
   run.at(30, { type: 'lose-site', site: 'A' })
   run.at(300)
   return {
@@ -27,7 +27,7 @@ const lostSite = (hosts: Parameters<typeof shop>[0]) => {
 describe('the VMs of a lost site restart', () => {
   it('after 18 s if the primary host survives', () => {
     expect(
-      lostSite([
+      delaysAfterSiteLoss([
         ['a1', 'A'],
         ['b1', 'B'],
       ]),
@@ -36,13 +36,13 @@ describe('the VMs of a lost site restart', () => {
 
   it('after 50 s if the primary is lost: 25 s to elect another, 25 s for hosts to report', () => {
     expect(
-      lostSite([
+      delaysAfterSiteLoss([
         ['b1', 'B'],
         ['a1', 'A'],
       ]),
     ).toEqual({ booting: [50], elected: [['b1', 25]] })
     expect(
-      lostSite([
+      delaysAfterSiteLoss([
         ['b1', 'B'],
         ['a1', 'A'],
         ['a2', 'A'],
@@ -53,7 +53,7 @@ describe('the VMs of a lost site restart', () => {
 
 it('a second loss of the primary host takes the same 50 s', () => {
   const run = startRun(
-    shop(
+    singleVmPlatform(
       [
         ['a1', 'A'],
         ['a2', 'A'],
@@ -76,7 +76,7 @@ it('a second loss of the primary host takes the same 50 s', () => {
 
 it('after all hosts are lost, the first to return becomes primary and restarts its VMs', () => {
   const run = startRun(
-    shop(
+    singleVmPlatform(
       [
         ['a1', 'A'],
         ['b1', 'B'],

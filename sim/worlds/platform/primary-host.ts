@@ -9,7 +9,7 @@ import { record } from '../../kernel/trace.ts'
 import { schedule } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { Code } from './events/index.ts'
-import { DECLARED_LOST, PRIMARY_ELECTION_DELAY, SUSPICION_DELAY, HOST_REPORT_DELAY } from './rules.ts'
+import { DECLARED_LOST, PRIMARY_ELECTION_DELAY, NETWORK_HEARTBEAT_TIMEOUT, HOST_REPORT_DELAY } from './rules.ts'
 import { ScheduledKind } from './state.ts'
 import type { Host, PlatformState } from './state.ts'
 
@@ -19,19 +19,19 @@ const canLead = ({ up, isolated }: Host) => up && !isolated
  * Number of datastores shared by a site's hosts, including one that only holds copies. They carry datastore heartbeats,
  * which vSAN alone would not support.
  */
-function sharedDatastores({ vms, hosts, sites, description: { storage } }: PlatformState, site: number): number {
-  const own = vms.some(
+function countSharedDatastores({ vms, hosts, sites, description: { storage } }: PlatformState, site: number): number {
+  const hasSiteDatastore = vms.some(
     vm =>
       ((vm.disk === 'site' || vm.disk === 'replicated') && hosts[vm.host].site === site) ||
       vm.copies.some(c => c.kind !== 'snapshot' && c.site === site),
   )
-  const stretched = sites[site] !== storage?.witness && vms.some(vm => vm.disk === 'stretched')
-  return (own ? 1 : 0) + (stretched ? 1 : 0)
+  const hasStretchedDatastore = sites[site] !== storage?.witness && vms.some(vm => vm.disk === 'stretched')
+  return (hasSiteDatastore ? 1 : 0) + (hasStretchedDatastore ? 1 : 0)
 }
 
 /** The host that would win an election now; -1 if none is eligible. */
 export function bestPrimaryCandidate(state: PlatformState): number {
-  const counts = state.hosts.map(host => (canLead(host) ? sharedDatastores(state, host.site) : -1))
+  const counts = state.hosts.map(host => (canLead(host) ? countSharedDatastores(state, host.site) : -1))
   return counts.reduce((best, n, i) => (n >= 0 && (best < 0 || n >= counts[best]) ? i : best), -1)
 }
 
@@ -46,7 +46,7 @@ export function startPrimaryElection(state: PlatformState, kernel: Kernel, silen
 }
 
 /** Ends the election. Returns whether a new primary was elected. */
-export function handlePrimaryHost(state: PlatformState, kernel: Kernel, electedAt: number): boolean {
+export function finishPrimaryElection(state: PlatformState, kernel: Kernel, electedAt: number): boolean {
   if (state.primaryHost.host >= 0 || state.primaryHost.electedAt !== electedAt) return false
   const host = bestPrimaryCandidate(state)
   if (host < 0) return false
@@ -59,13 +59,13 @@ export function handlePrimaryHost(state: PlatformState, kernel: Kernel, electedA
  * When the primary may restart the VMs of a silent host; null while there is no primary. Checking datastore heartbeats
  * adds 3 s.
  */
-export function declaredAt(state: PlatformState, host: Host): number | null {
+export function hostDeclaredLostAt(state: PlatformState, host: Host): number | null {
   const { primaryHost: primary } = state
   if (primary.host < 0) return null
   if (host.lastHeartbeatAt < 0) return 0
-  const silence = sharedDatastores(state, host.site) > 0 ? DECLARED_LOST : SUSPICION_DELAY
+  const heartbeatTimeout = countSharedDatastores(state, host.site) > 0 ? DECLARED_LOST : NETWORK_HEARTBEAT_TIMEOUT
   return Math.max(
-    host.lastHeartbeatAt + silence,
+    host.lastHeartbeatAt + heartbeatTimeout,
     primary.electedAt > host.lastHeartbeatAt ? primary.electedAt + HOST_REPORT_DELAY : 0,
   )
 }

@@ -1,20 +1,20 @@
 /** Pure queries on connectivity: links between sites, control-plane quorum, and access to the API and to storage. */
 import { Component } from './kubernetes/controller-state.ts'
 import { majority } from './rules.ts'
-import { Phase } from './state.ts'
+import { VmPhase } from './state.ts'
 import type { PlatformState, Vm } from './state.ts'
 
 /** Whether both sites are up and the link between them is not cut. */
-export function areLinked({ sites, lost, cuts }: PlatformState, a: number, b: number): boolean {
-  return !lost[a] && !lost[b] && (a === b || cuts[a * sites.length + b] === 0)
+export function areLinked({ sites, isSiteLost, linkCuts }: PlatformState, from: number, to: number): boolean {
+  return !isSiteLost[from] && !isSiteLost[to] && (from === to || linkCuts[from * sites.length + to] === 0)
 }
 
 export const siteOf = ({ hosts }: PlatformState, vm: Vm) => hosts[vm.host].site
 
-export const isRunning = (vm: Vm) => vm.phase === Phase.Running
+export const isRunning = (vm: Vm) => vm.phase === VmPhase.Running
 
 /** A host keeps the lock on a running VM's disk even while it is isolated. */
-export const holdsLock = ({ hosts }: PlatformState, vm: Vm) => isRunning(vm) && hosts[vm.host].up
+export const holdsDiskLock = ({ hosts }: PlatformState, vm: Vm) => isRunning(vm) && hosts[vm.host].up
 
 export const controlPlanes = (state: PlatformState) => state.controlPlanes.map(index => state.vms[index])
 
@@ -23,12 +23,14 @@ export const controlPlanes = (state: PlatformState) => state.controlPlanes.map(i
  * majority of the control planes, themselves included.
  */
 export function controlPlanesWithQuorum(state: PlatformState): readonly Vm[] {
-  const all = controlPlanes(state)
+  const allControlPlanes = controlPlanes(state)
   const { store } = state
-  if (store !== null) return all.filter((cp, i) => isRunning(cp) && store.serving[i])
-  const up = all.filter(isRunning)
-  return up.filter(
-    cp => up.filter(other => areLinked(state, siteOf(state, cp), siteOf(state, other))).length >= majority(all.length),
+  if (store !== null) return allControlPlanes.filter((cp, i) => isRunning(cp) && store.serving[i])
+  const runningControlPlanes = allControlPlanes.filter(isRunning)
+  return runningControlPlanes.filter(
+    cp =>
+      runningControlPlanes.filter(other => areLinked(state, siteOf(state, cp), siteOf(state, other))).length >=
+      majority(allControlPlanes.length),
   )
 }
 
@@ -41,7 +43,7 @@ export function canReachApi(state: PlatformState, site: number): boolean {
 export function activeLeader(state: PlatformState, component: number): Vm | null {
   const { holder, renewedAt } = state.leaderLeases[component]
   // After a reboot, the process on the same VM is no longer the one that holds the Lease.
-  return controlPlanesWithQuorum(state).find(vm => vm.index === holder && vm.since <= renewedAt) ?? null
+  return controlPlanesWithQuorum(state).find(vm => vm.index === holder && vm.phaseStartedAt <= renewedAt) ?? null
 }
 
 export const activeController = (state: PlatformState) => activeLeader(state, Component.ControllerManager)
@@ -53,22 +55,22 @@ export const activeController = (state: PlatformState) => activeLeader(state, Co
 export function isStretchedStorageAvailable(state: PlatformState, site: number): boolean {
   const {
     sites,
-    lost,
+    isSiteLost,
     description: { storage },
   } = state
   const witness = sites.indexOf(storage?.witness ?? '')
-  if (lost[site] || site === witness) return false
+  if (isSiteLost[site] || site === witness) return false
   const other = dataSites(state).find(s => s !== site)
   if (other === undefined) return false
   if (areLinked(state, site, other)) return true
   if (witness < 0 || !areLinked(state, site, witness)) return false
-  const contested = areLinked(state, other, witness)
-  return !contested || preferredSite(state) === site
+  const otherReachesWitness = areLinked(state, other, witness)
+  return !otherReachesWitness || preferredSite(state) === site
 }
 
 const preferredSite = (state: PlatformState) => {
-  const named = state.sites.indexOf(state.description.storage?.preferred ?? '')
-  return named >= 0 ? named : dataSites(state)[0]
+  const configuredSite = state.sites.indexOf(state.description.storage?.preferred ?? '')
+  return configuredSite >= 0 ? configuredSite : dataSites(state)[0]
 }
 
 /** All sites except the witness's. */

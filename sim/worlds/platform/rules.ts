@@ -11,7 +11,7 @@ export const majority = (members: number) => Math.floor(members / 2) + 1
  * datastore heartbeats must be checked too.
  */
 const HEARTBEAT_INTERVAL = 1_000_000
-export const SUSPICION_DELAY = 15_000_000
+export const NETWORK_HEARTBEAT_TIMEOUT = 15_000_000
 export const DECLARED_LOST = 18_000_000
 /** Since vSphere 5, a host declares itself isolated after 30 s, or 5 s if it is the primary (Broadcom KB 322784). */
 export const ISOLATION_DELAY = 30_000_000
@@ -42,7 +42,7 @@ export const normalTaintInterval = ({ settings }: PlatformState): Micros =>
  * Time between two NoExecute taints in a zone. A zone that is entirely down is tainted at the normal rate. When at
  * least 3 nodes and 55% are down, but not all, evictions slow down in a large zone and stop (null) in a small one.
  */
-export function taintInterval(notReady: number, total: number, normal: Micros): Micros | null {
-  if (notReady <= 2 || notReady === total || notReady / total < UNHEALTHY_ZONE_SHARE) return normal
+export function taintInterval(notReady: number, total: number, normalInterval: Micros): Micros | null {
+  if (notReady <= 2 || notReady === total || notReady / total < UNHEALTHY_ZONE_SHARE) return normalInterval
   return total > LARGE_ZONE_SIZE ? SECONDARY_TAINT_INTERVAL : null
 }

@@ -1,6 +1,6 @@
 /**
  * Service endpoints, user traffic, rollouts and stateful workloads.
- * `threeSites(a, b)` has `a` workers on site A and `b` on B, named from n1; `run.at` advances to a time in seconds. A
+ * `threeSites` takes the worker counts of sites A and B (n1, n2…); `run.at` advances to a time in seconds. A
  * `single` volume is ReadWriteOnce and reachable from every site.
  */
 import { describe, expect, it } from 'vitest'
@@ -45,12 +45,12 @@ describe('users', () => {
     [100, 'served'],
     [199, 'served'],
     [201, 'degraded'],
-  ] as const)('%i requests a second over two pods of 100: %s', (rate, how) => {
+  ] as const)('%i requests a second over two pods of 100: %s', (rate, outcome) => {
     const run = startRun(
       threeSites(1, 1, { workloads: [{ ...web, replicas: 2, on: ['n1', 'n2'] }], service: service(rate) }),
     )
     run.at(1)
-    expect(run.view().service?.[how]).toBe(rate)
+    expect(run.view().service?.[outcome]).toBe(rate)
   })
 
   it('all fail once the queue exceeds their timeout, and recover after scaling up', () => {
@@ -62,17 +62,17 @@ describe('users', () => {
     expect(run.events('overloaded')[0].at).toBeCloseTo(50, 1)
     expect(run.view().service).toMatchObject({ served: 0, failed: 240 })
     expect(run.view().service?.availability).toBeCloseTo(50 / 200, 2)
-    const more = startRun(
+    const scaledRun = startRun(
       threeSites(1, 1, {
         workloads: [{ ...web, replicas: 2, on: ['n1', 'n2'] }],
         service: service(240),
         clients: [{ name: 'admin', site: 'B' }],
       }),
     )
-    more.at(200, { type: 'kubectl', client: 'admin', verb: 'scale', workload: 'web', replicas: 4 })
-    more.at(400)
-    expect(more.view().service).toMatchObject({ served: 240, failed: 0 })
-    expect(more.events('relieved').length).toBeGreaterThan(0)
+    scaledRun.at(200, { type: 'kubectl', client: 'admin', verb: 'scale', workload: 'web', replicas: 4 })
+    scaledRun.at(400)
+    expect(scaledRun.view().service).toMatchObject({ served: 240, failed: 0 })
+    expect(scaledRun.events('relieved').length).toBeGreaterThan(0)
   })
 })
 
@@ -126,7 +126,7 @@ describe('kubectl', () => {
 
 describe('a StatefulSet pod on a partitioned node', () => {
   const db = { name: 'db', kind: 'statefulset' as const, replicas: 1, on: ['n1'], volume: 'single' as const }
-  const cut = () => {
+  const partitionSiteA = () => {
     const run = startRun(threeSites(1, 1, { workloads: [db] }))
     for (const to of ['B', 'C']) run.at(FAILURE_AT, { type: 'cut', from: 'A', to })
     run.at(FAILURE_AT + 500)
@@ -134,18 +134,18 @@ describe('a StatefulSet pod on a partitioned node', () => {
   }
 
   it('stays Terminating while its container keeps running', () => {
-    expect(cut().view().pods).toMatchObject([{ name: 'db-0', status: 'Terminating', alive: true }])
+    expect(partitionSiteA().view().pods).toMatchObject([{ name: 'db-0', status: 'Terminating', alive: true }])
   })
 
   it('is recreated once its kubelet confirms the deletion', () => {
-    const run = cut()
+    const run = partitionSiteA()
     run.at(600, { type: 'heal', from: 'A', to: 'B' })
     run.at(700)
     expect(run.view().pods).toMatchObject([{ name: 'db-0', status: 'Running', alive: true }])
   })
 
   it('runs twice after a force delete, once its volume is detached six minutes later', () => {
-    const run = cut()
+    const run = partitionSiteA()
     expect(run.at(550, { type: 'force-delete', pod: 'db-0' })).toBeNull()
     run.at(900)
     expect(run.view().pods).toMatchObject([{ node: 'n2', why: 'volume-attached' }])
@@ -182,8 +182,8 @@ describe('a ReadWriteOnce volume', () => {
     run.at(60)
     expect(run.view().pods.map(p => p.node)).toEqual(['n1', 'n2'])
     expect([...run.state.volumes.values()]).toMatchObject([
-      { ordinal: 0, zone: 0 },
-      { ordinal: 1, zone: 1, attached: run.state.objects.pods[1].node },
+      { ordinal: 0, site: 0 },
+      { ordinal: 1, site: 1, attachedNode: run.state.objects.pods[1].node },
     ])
     run.at(70, { type: 'kubectl', client: 'admin', verb: 'scale', workload: 'db', replicas: 1 })
     run.at(90, { type: 'lose-host', host: 'hB' })
@@ -209,7 +209,7 @@ describe('a ReadWriteOnce volume', () => {
 
 it('every refusal has its own French message', () => {
   const run = startRun(threeSites(2, 2, { workloads: [web], clients: [{ name: 'admin', site: 'B' }] }))
-  const refused = [
+  const refusals = [
     run.at(1, { type: 'lose-site', site: 'Z' }),
     run.at(1, { type: 'restore-site', site: 'A' }),
     run.at(1, { type: 'lose-host', host: 'x' }),
@@ -227,7 +227,7 @@ it('every refusal has its own French message', () => {
     run.at(1, { type: 'kubectl', client: 'x', verb: 'get' }),
     run.at(1, { type: 'kubectl', client: 'admin', verb: 'deploy', workload: 'x' }),
   ]
-  for (const refusal of refused) {
+  for (const refusal of refusals) {
     expect(refusal).not.toBeNull()
     if (refusal) expect(explain(refusal), refusal.refused).toMatch(/^[A-ZÀ-Ý].*\.$|^\S+ .*\.$/)
     if (refusal) expect(explain(refusal)).not.toContain('Action refusée')

@@ -22,14 +22,14 @@ export function syncEndpoints(state: PlatformState, kernel: Kernel): void {
     workloads,
     description: { service, database },
   } = state
-  const ready = (workload: string | undefined) => {
+  const readyPodsOf = (workload: string | undefined) => {
     if (workload === undefined) return []
     const index = workloads.findIndex(w => w.name === workload)
-    return objects.pods.filter(p => p.workload === index && p.ready && p.deletedAt < 0)
+    return objects.pods.filter(pod => pod.workload === index && pod.ready && pod.deletedAt < 0)
   }
-  const endpoints = ready(service?.workload).map(p => p.id)
-  const primaryPod = ready(database?.workload).find(p => p.ordinal === objects.primary)?.id ?? -1
-  if (same(endpoints, objects.endpoints) && primaryPod === objects.primaryPod) return
+  const endpoints = readyPodsOf(service?.workload).map(pod => pod.id)
+  const primaryPod = readyPodsOf(database?.workload).find(pod => pod.ordinal === objects.primaryOrdinal)?.id ?? -1
+  if (areSameIds(endpoints, objects.endpoints) && primaryPod === objects.primaryPod) return
   objects.endpoints = endpoints
   objects.primaryPod = primaryPod
   record(
@@ -53,7 +53,8 @@ export function syncRoutes(state: PlatformState): void {
   }
 }
 
-const same = (a: readonly number[], b: readonly number[]) => a.length === b.length && a.every((x, i) => x === b[i])
+const areSameIds = (a: readonly number[], b: readonly number[]) =>
+  a.length === b.length && a.every((x, i) => x === b[i])
 
 /** The pod's VM and container if it is really running and ready, otherwise null. */
 export function findReadyContainer(
@@ -68,10 +69,10 @@ export function findReadyContainer(
 }
 
 /** The operator's periodic health check of the primary. */
-export function handleOperator(state: PlatformState, kernel: Kernel): void {
+export function runOperatorCheck(state: PlatformState, kernel: Kernel): void {
   const { database } = state.description
   if (database?.operator === undefined) return
-  schedule(kernel, database.operator.every, ScheduledKind.Operator, NOBODY, null)
+  schedule(kernel, database.operator.every, ScheduledKind.OperatorCheck, NOBODY, null)
   const operatorWorkload = state.workloads.findIndex(w => w.name === database.operator?.workload)
   const operatorVm = state.vms.find(
     vm => isRunning(vm) && vm.containers.some(c => c.workload === operatorWorkload && c.ready),
@@ -94,12 +95,12 @@ function promote(state: PlatformState, kernel: Kernel, site: number): void {
     return
   }
   const workload = state.workloads.findIndex(w => w.name === state.description.database?.workload)
-  const candidate = state.objects.pods.find(p => {
-    const location = p.workload === workload && p.deletedAt < 0 ? findReadyContainer(state, p.id) : null
+  const candidate = state.objects.pods.find(pod => {
+    const location = pod.workload === workload && pod.deletedAt < 0 ? findReadyContainer(state, pod.id) : null
     return location !== null && areLinked(state, site, siteOf(state, location.vm))
   })
   if (candidate === undefined) return
-  state.objects.primary = candidate.ordinal
+  state.objects.primaryOrdinal = candidate.ordinal
   state.operator = { failures: 0, blocked: false }
   record(kernel.trace, kernel.now, Code.PrimaryChanged, candidate.id, candidate.workload)
   enqueueAll(state, kernel)

@@ -25,13 +25,13 @@ export const ScheduledKind = {
   Reconcile: 9,
   ContainerReady: 10,
   Detach: 11,
-  Operator: 12,
-  Threshold: 13,
-  Answer: 14,
+  OperatorCheck: 12,
+  QueueThreshold: 13,
+  RequestAnswered: 14,
   Sample: 15,
-  /** A host checks whether it is isolated. With `Suspect`, the primary host checks on it. */
-  Isolation: 16,
-  Suspect: 17,
+  /** A host checks whether it is isolated. With `SilentHostCheck`, the primary host checks on it. */
+  IsolationCheck: 16,
+  SilentHostCheck: 17,
   RetryRequests: 18,
   /** The election of a primary host ends. */
   PrimaryHost: 19,
@@ -42,8 +42,8 @@ export const ScheduledKind = {
   RetryPendingPods: 23,
 } as const
 
-export const Phase = { Running: 0, Booting: 1, Lost: 2, Stuck: 3 } as const
-export type Phase = (typeof Phase)[keyof typeof Phase]
+export const VmPhase = { Running: 0, Booting: 1, Lost: 2, Stuck: 3 } as const
+export type VmPhase = (typeof VmPhase)[keyof typeof VmPhase]
 
 export interface Host {
   readonly name: string
@@ -58,11 +58,11 @@ export interface Host {
 
 /** The number of requests written, in units of 10⁻⁹, and the time of the last write. */
 export interface DiskContents {
-  readonly count: number
+  readonly writtenRequests: number
   readonly writtenAt: Micros
 }
 
-export interface Copy {
+export interface DiskCopy {
   /** A snapshot lives with the machine's own disk, and is lost with it. */
   readonly kind: 'replica' | 'backup' | 'snapshot'
   readonly site: number
@@ -88,17 +88,17 @@ export interface Vm {
   readonly name: string
   readonly role: 'control-plane' | 'node' | 'app'
   readonly disk: Disk
-  readonly boot: Micros
+  readonly bootDuration: Micros
   host: number
-  phase: Phase
+  phase: VmPhase
   /** When the VM entered its phase. */
-  since: Micros
+  phaseStartedAt: Micros
   /** Start of the current outage; -1 while the VM runs. */
   lostAt: Micros
   data: DiskContents
-  copies: Copy[]
+  copies: DiskCopy[]
   /** The copy being booted; null for the VM's own disk. */
-  booting: Copy | null
+  booting: DiskCopy | null
   containers: Container[]
 }
 
@@ -107,9 +107,9 @@ export interface Volume {
   readonly workload: number
   readonly ordinal: number
   /** The only site that can mount the volume; -1 for any. */
-  zone: number
+  site: number
   /** The node that the volume is attached to; -1 if none. */
-  attached: number
+  attachedNode: number
   /** When the controller first saw the attachment unused; -1 while a pod uses it. */
   releasedAt: Micros
 }
@@ -121,10 +121,10 @@ export interface Server {
   inflow: number
   backlog: number
   /** The wait in the queue exceeds the users' timeout, so every request fails. */
-  collapsed: boolean
+  isOverloaded: boolean
 }
 
-export interface Flow {
+export interface RequestCounts {
   readonly served: number
   readonly degraded: number
   readonly failed: number
@@ -135,19 +135,19 @@ export interface Traffic {
   rate: number
   servers: Server[]
   /** Current rates, in 10⁻³ requests per second. */
-  flow: Flow
-  /** Totals up to `settledAt`, in 10⁻⁹ requests. */
-  total: Flow
-  settledAt: Micros
+  flow: RequestCounts
+  /** Totals up to `accumulatedUntil`, in 10⁻⁹ requests. */
+  total: RequestCounts
+  accumulatedUntil: Micros
   /** Total duration of past outages. `downSince` is the start of the current one, or -1. */
-  down: Micros
+  totalDowntime: Micros
   downSince: Micros
   /** Duration of the longest past outage. */
-  longest: Micros
+  longestOutage: Micros
   /** Requests that were written and then lost with a disk, in units of 10⁻⁹. */
-  lost: number
+  lostRequests: number
   /** Id of the latest timer for a queue overloading or draining. Earlier timers are ignored. */
-  threshold: number
+  queueTimerId: number
 }
 
 export const RESOURCES = ['pods', 'nodes', 'events'] as const
@@ -168,11 +168,11 @@ export interface Request {
   endedAt: Micros
   outcome: number
 }
-export const Outcome = { Waiting: 0, Ok: 1, Failed: 2 } as const
+export const RequestOutcome = { Waiting: 0, Ok: 1, Failed: 2 } as const
 
 export interface Recovery {
   readonly vm: number
-  readonly kind: 'restart' | Copy['kind']
+  readonly kind: 'restart' | DiskCopy['kind']
   readonly rpo: Micros
   readonly rto: Micros
   readonly at: Micros
@@ -183,9 +183,9 @@ export interface PlatformState {
   readonly settings: PlatformSettings
   readonly workloads: readonly WorkloadDescription[]
   readonly sites: readonly string[]
-  lost: boolean[]
+  isSiteLost: boolean[]
   /** A symmetric site-by-site matrix, flattened; 1 where the link is cut. */
-  cuts: number[]
+  linkCuts: number[]
   hosts: Host[]
   /** vSphere HA's primary host (-1 if none), and when its election ended or will end. */
   primaryHost: { readonly host: number; readonly electedAt: Micros }
@@ -237,7 +237,7 @@ export interface PlatformState {
 }
 
 /** Immutable properties, which state snapshots share instead of copying. `name[]` means the items of `name`. */
-export const SHARED = [
+export const IMMUTABLE_PROPERTIES = [
   'description',
   'settings',
   'podNames[]',

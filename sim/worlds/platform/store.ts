@@ -31,18 +31,18 @@ export interface MemberPlacement {
   readonly site: number
 }
 
-type WorldMethods<S> = Pick<
-  World<never, S, never, unknown>,
+type WorldMethods<StoreState> = Pick<
+  World<never, StoreState, never, unknown>,
   'vocabulary' | 'words' | 'handle' | 'slowMotionOf' | 'importance' | 'narrate' | 'landmark' | 'shared'
 >
 
 /**
  * Members are numbered like the control planes, from 0. Methods must use the kernel they are passed, which is a nested
  * one (`sim/kernel/nest.ts`).
- * @typeParam S the store's state, plain data
- * @typeParam I an immutable image of a member's disk
+ * @typeParam StoreState the store's state, plain data
+ * @typeParam StoreDisk an immutable image of a member's disk
  */
-export interface ControlPlaneStore<S, I> extends WorldMethods<S> {
+export interface ControlPlaneStore<StoreState, StoreDisk> extends WorldMethods<StoreState> {
   readonly id: string
   readonly maxMembers: number
   /** The event that records a sent message (see `World.sent`). */
@@ -51,22 +51,22 @@ export interface ControlPlaneStore<S, I> extends WorldMethods<S> {
   readonly group: EventGroup
   /** French fragments to insert into the platform's note on model limits. */
   readonly modelLimits: { readonly modelled: string; readonly leftOut: string }
-  build(sites: readonly string[], planes: readonly MemberPlacement[], kernel: Kernel): S
+  build(sites: readonly string[], placements: readonly MemberPlacement[], kernel: Kernel): StoreState
   /** Called when the member's VM stops. `start` receives a restored disk image, or null for the member's own disk. */
-  stop(state: S, kernel: Kernel, plane: number): void
-  start(state: S, kernel: Kernel, plane: number, disk: I | null): void
+  stop(state: StoreState, kernel: Kernel, memberIndex: number): void
+  start(state: StoreState, kernel: Kernel, memberIndex: number, disk: StoreDisk | null): void
   /** Called when the member's VM moves to another site. */
-  move(state: S, plane: number, site: number): void
-  /** Cuts or heals the link from site `a` to site `b`. */
-  setCut(state: S, kernel: Kernel, a: number, b: number, cut: boolean): void
-  imageOf(state: S, plane: number): I
+  move(state: StoreState, memberIndex: number, site: number): void
+  /** Cuts or heals the link from site `fromSite` to site `toSite`. */
+  setCut(state: StoreState, kernel: Kernel, fromSite: number, toSite: number, cut: boolean): void
+  imageOf(state: StoreState, memberIndex: number): StoreDisk
   /** Whether a write sent to this member now would be acknowledged. */
-  serves(state: S, kernel: Kernel, plane: number): boolean
+  canAcknowledgeWrite(state: StoreState, kernel: Kernel, memberIndex: number): boolean
   /** The store's revision if this member leads and has applied all committed entries; otherwise -1. */
-  revisionOf(state: S, plane: number): number
+  leaderRevisionOf(state: StoreState, memberIndex: number): number
   /** The revision that this member has applied. */
-  appliedBy(state: S, plane: number): number
+  appliedRevisionOf(state: StoreState, memberIndex: number): number
   /** Sends a write from the API server on this member's VM. */
-  write(state: S, kernel: Kernel, plane: number): void
-  view(state: S, kernel: Kernel): StoreView
+  write(state: StoreState, kernel: Kernel, memberIndex: number): void
+  view(state: StoreState, kernel: Kernel): StoreView
 }

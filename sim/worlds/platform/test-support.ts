@@ -9,8 +9,12 @@ import { platform } from './world.ts'
 
 export const SECOND = 1_000_000
 
-/** Three control planes on three sites, `a` nodes on A and `b` on B, whose leases fall on the same instants. */
-export function threeSites(a: number, b: number, more: Partial<PlatformDescription> = {}): PlatformDescription {
+/** One control plane on each of sites A, B and C, plus workers. All nodes renew their Leases at the same time. */
+export function threeSites(
+  workersOnA: number,
+  workersOnB: number,
+  overrides: Partial<PlatformDescription> = {},
+): PlatformDescription {
   const nodes = (site: string, from: number, count: number) =>
     Array.from({ length: count }, (_, i) => ({ name: `n${from + i}`, host: `h${site}`, role: 'node' as const }))
   return {
@@ -22,11 +26,11 @@ export function threeSites(a: number, b: number, more: Partial<PlatformDescripti
         host: `h${site}`,
         role: 'control-plane' as const,
       })),
-      ...nodes('A', 1, a),
-      ...nodes('B', a + 1, b),
+      ...nodes('A', 1, workersOnA),
+      ...nodes('B', workersOnA + 1, workersOnB),
     ],
-    ...more,
-    settings: { leaseSpread: 0, ...more.settings },
+    ...overrides,
+    settings: { leaseSpread: 0, ...overrides.settings },
   }
 }
 
@@ -47,8 +51,8 @@ export const startRun = (description: PlatformDescription, seed = 1) => startWor
 export function playScenarioFile({ description, story }: ScenarioFile, world: PlatformWorld<unknown> = platform) {
   const run = startWorld(world, description as PlatformDescription, 1)
   let now = 0
-  for (const { plus, act } of story) {
-    now += plus
+  for (const { plus: delay, act } of story) {
+    now += delay
     const error = (act ? world.validateAction(act) : null) ?? run.at(now / SECOND, act as PlatformAction)?.refused
     if (error) throw new Error(error)
   }

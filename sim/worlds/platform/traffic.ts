@@ -13,25 +13,25 @@ import { Code } from './events/index.ts'
 import { isRunning, areLinked, siteOf } from './reachability.ts'
 import { findReadyContainer } from './services.ts'
 import { ScheduledKind } from './state.ts'
-import type { Flow, PlatformState, Server, Traffic } from './state.ts'
+import type { RequestCounts, PlatformState, Server, Traffic } from './state.ts'
 
 const MILLI = 1_000
 /** A queue holds at most 1.5 times the users' timeout of work; the excess is dropped. */
 const QUEUE_LIMIT_FACTOR = 1.5
 
 export function createTraffic(rate: number): Traffic {
-  const zero: Flow = { served: 0, degraded: 0, failed: 0 }
+  const zero: RequestCounts = { served: 0, degraded: 0, failed: 0 }
   return {
     rate,
     servers: [],
     flow: zero,
     total: zero,
-    settledAt: 0,
-    down: 0,
+    accumulatedUntil: 0,
+    totalDowntime: 0,
     downSince: -1,
-    longest: 0,
-    lost: 0,
-    threshold: 0,
+    longestOutage: 0,
+    lostRequests: 0,
+    queueTimerId: 0,
   }
 }
 
@@ -40,7 +40,7 @@ const requestTimeoutOf = ({ description: { service } }: PlatformState) => servic
 /** Updates totals and backlogs for the time elapsed since the last call. */
 export function accumulateTraffic(state: PlatformState, kernel: Kernel): void {
   const { traffic } = state
-  const elapsed = kernel.now - traffic.settledAt
+  const elapsed = kernel.now - traffic.accumulatedUntil
   if (elapsed === 0) return
   const { flow, total } = traffic
   traffic.total = {
@@ -53,7 +53,7 @@ export function accumulateTraffic(state: PlatformState, kernel: Kernel): void {
     const maxBacklog = server.capacity * requestTimeoutOf(state) * QUEUE_LIMIT_FACTOR
     server.backlog = Math.min(maxBacklog, Math.max(0, server.backlog + (server.inflow - server.capacity) * elapsed))
   }
-  traffic.settledAt = kernel.now
+  traffic.accumulatedUntil = kernel.now
 }
 
 /** Records served requests on the disks of the service's running VMs. */
@@ -61,7 +61,7 @@ function writeData(state: PlatformState, kernel: Kernel, written: number): void 
   if (written === 0) return
   for (const vm of appVms(state)) {
     // Machines on stretched storage share one volume.
-    if (isRunning(vm)) vm.data = { count: vm.data.count + written, writtenAt: kernel.now }
+    if (isRunning(vm)) vm.data = { writtenRequests: vm.data.writtenRequests + written, writtenAt: kernel.now }
   }
 }
 
@@ -74,7 +74,7 @@ export function refreshTraffic(state: PlatformState, kernel: Kernel): void {
   if (state.description.service === undefined) return
   accumulateTraffic(state, kernel)
   const before = state.traffic.flow
-  const failed = route(state)
+  const failed = routeRequests(state)
   updateOverload(state, kernel)
   const flow = flowOf(state, failed)
   if (flow.served === before.served && flow.degraded === before.degraded && flow.failed === before.failed) return
@@ -93,14 +93,15 @@ export function refreshTraffic(state: PlatformState, kernel: Kernel): void {
 const toRequestsPerSecond = (rate: number) => Math.round(rate / MILLI)
 
 /** Sets each server's inflow. Returns the rate of requests that reach no server. */
-function route(state: PlatformState): number {
+function routeRequests(state: PlatformState): number {
   const { traffic } = state
   const rate = traffic.rate * MILLI
-  const entries = [...state.sites.keys()].filter(site => state.hosts.some(h => h.site === site && h.up))
+  const entrySites = [...state.sites.keys()].filter(site => state.hosts.some(h => h.site === site && h.up))
   for (const server of traffic.servers) server.inflow = 0
-  if (entries.length === 0) return rate
+  if (entrySites.length === 0) return rate
   let failed = 0
-  for (const [i, site] of entries.entries()) failed += routeFromSite(state, site, portion(rate, entries.length, i))
+  for (const [i, site] of entrySites.entries())
+    failed += routeFromSite(state, site, portion(rate, entrySites.length, i))
   return failed
 }
 
@@ -130,7 +131,7 @@ function podTargets(state: PlatformState, site: number): readonly (Server | null
       !reachesDatabase(state, siteOf(state, location.vm))
     )
       return null
-    return serverOf(state, pod, (service?.capacity ?? 0) * MILLI)
+    return getOrCreateServer(state, pod, (service?.capacity ?? 0) * MILLI)
   })
 }
 
@@ -149,13 +150,13 @@ function hostTargets(state: PlatformState, site: number): readonly Server[] {
         .map(vm => vm.host),
     ),
   ]
-  return hosts.map(host => serverOf(state, host, state.hosts[host].capacity * MILLI))
+  return hosts.map(host => getOrCreateServer(state, host, state.hosts[host].capacity * MILLI))
 }
 
-function serverOf({ traffic: { servers } }: PlatformState, id: number, capacity: number): Server {
-  const known = servers.find(s => s.id === id)
-  if (known) return known
-  const server: Server = { id, capacity, inflow: 0, backlog: 0, collapsed: false }
+function getOrCreateServer({ traffic: { servers } }: PlatformState, id: number, capacity: number): Server {
+  const existing = servers.find(s => s.id === id)
+  if (existing) return existing
+  const server: Server = { id, capacity, inflow: 0, backlog: 0, isOverloaded: false }
   servers.push(server)
   return server
 }
@@ -164,27 +165,32 @@ function serverOf({ traffic: { servers } }: PlatformState, id: number, capacity:
 function updateOverload(state: PlatformState, kernel: Kernel): void {
   const { traffic } = state
   traffic.servers = traffic.servers.filter(s => s.inflow > 0)
-  let next = Infinity
-  const before = collapsedSites(state)
+  let nextThresholdDelay = Infinity
+  const before = overloadedSites(state)
   for (const server of traffic.servers) {
     const limit = server.capacity * requestTimeoutOf(state)
     const growth = server.inflow - server.capacity
-    const collapsed = server.backlog >= limit
-    server.collapsed = collapsed
-    if (!collapsed && growth > 0) next = Math.min(next, Math.ceil((limit - server.backlog) / growth))
+    const isOverloaded = server.backlog >= limit
+    server.isOverloaded = isOverloaded
+    if (!isOverloaded && growth > 0)
+      nextThresholdDelay = Math.min(nextThresholdDelay, Math.ceil((limit - server.backlog) / growth))
     if (growth < 0 && server.backlog > 0)
-      next = Math.min(next, Math.floor((server.backlog - (collapsed ? limit : 0)) / -growth) + 1)
+      nextThresholdDelay = Math.min(
+        nextThresholdDelay,
+        Math.floor((server.backlog - (isOverloaded ? limit : 0)) / -growth) + 1,
+      )
   }
-  const after = collapsedSites(state)
+  const after = overloadedSites(state)
   for (const site of after) if (!before.includes(site)) record(kernel.trace, kernel.now, Code.Overloaded, site)
   for (const site of before) if (!after.includes(site)) record(kernel.trace, kernel.now, Code.Relieved, site)
-  traffic.threshold++
-  if (next < Infinity) schedule(kernel, next, ScheduledKind.Threshold, NOBODY, traffic.threshold)
+  traffic.queueTimerId++
+  if (nextThresholdDelay < Infinity)
+    schedule(kernel, nextThresholdDelay, ScheduledKind.QueueThreshold, NOBODY, traffic.queueTimerId)
 }
 
 /** Sites with an overloaded server. */
-const collapsedSites = (state: PlatformState): readonly number[] => [
-  ...new Set(state.traffic.servers.filter(s => s.collapsed).map(s => siteOfServer(state, s))),
+const overloadedSites = (state: PlatformState): readonly number[] => [
+  ...new Set(state.traffic.servers.filter(s => s.isOverloaded).map(s => siteOfServer(state, s))),
 ]
 
 function siteOfServer(state: PlatformState, { id }: Server): number {
@@ -193,14 +199,14 @@ function siteOfServer(state: PlatformState, { id }: Server): number {
   return location === null ? 0 : siteOf(state, location.vm)
 }
 
-export function handleThreshold(state: PlatformState, threshold: number): void {
-  if (threshold === state.traffic.threshold) state.needsRefresh = true
+export function handleQueueThreshold(state: PlatformState, threshold: number): void {
+  if (threshold === state.traffic.queueTimerId) state.needsRefresh = true
 }
 
-function flowOf({ traffic: { servers } }: PlatformState, unrouted: number): Flow {
+function flowOf({ traffic: { servers } }: PlatformState, unrouted: number): RequestCounts {
   let [served, degraded, failed] = [0, 0, unrouted]
-  for (const { inflow, capacity, backlog, collapsed } of servers) {
-    if (collapsed) failed += inflow
+  for (const { inflow, capacity, backlog, isOverloaded } of servers) {
+    if (isOverloaded) failed += inflow
     else if (backlog > 0 || inflow > capacity) degraded += inflow
     else served += inflow
   }
@@ -214,8 +220,8 @@ function trackOutage(state: PlatformState, kernel: Kernel): void {
   if (isDown && traffic.downSince < 0) traffic.downSince = kernel.now
   if (isDown || traffic.downSince < 0) return
   const outageDuration = kernel.now - traffic.downSince
-  traffic.down += outageDuration
-  traffic.longest = Math.max(traffic.longest, outageDuration)
+  traffic.totalDowntime += outageDuration
+  traffic.longestOutage = Math.max(traffic.longestOutage, outageDuration)
   traffic.downSince = -1
   record(kernel.trace, kernel.now, Code.ServiceRestored, Math.round(outageDuration / 1_000))
 }

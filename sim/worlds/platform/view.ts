@@ -3,7 +3,7 @@ import type { Disk, WorkloadDescription } from './description.ts'
 import type { PENDING_REASON_NAMES } from './kubernetes/api-objects.ts'
 import type { KubeEvent } from './kubernetes/api-objects.ts'
 import type { TopologySpreadConstraint } from './kubernetes/api-types.ts'
-import type { Command, Copy } from './state.ts'
+import type { Command, DiskCopy } from './state.ts'
 import type { StoreView } from './store.ts'
 
 export interface SiteView {
@@ -38,7 +38,7 @@ export interface VmView {
   readonly isolated: boolean
   /** The newest copy of each kind. Ages are in µs, rounded down to the second. */
   readonly copies: readonly {
-    readonly kind: Copy['kind']
+    readonly kind: DiskCopy['kind']
     readonly site: string
     readonly age: number
     readonly takenAt: number
@@ -182,7 +182,7 @@ export interface PlatformView {
   readonly operatorBlocked: boolean
   readonly recoveries: readonly {
     readonly vm: string
-    readonly kind: 'restart' | Copy['kind']
+    readonly kind: 'restart' | DiskCopy['kind']
     readonly rpo: number
     readonly rto: number
     /** When the VM finished booting, µs. */ readonly at: number

@@ -16,11 +16,11 @@ import type { PlatformDescription } from './description.ts'
 import { cloneObjects } from './disk-copies.ts'
 import { Code, EVENTS } from './events/index.ts'
 import type { ApiObjects } from './kubernetes/api-objects.ts'
-import { modelLimitsWith, memberRecovered } from './french.ts'
+import { modelLimitsWith, narrateMemberRecovery } from './french.ts'
 import { enqueueAll } from './kubernetes/work-queue.ts'
 import { controlPlanes, isRunning, siteOf } from './reachability.ts'
-import { Phase } from './state.ts'
-import type { Copy, DiskContents, PlatformState } from './state.ts'
+import { VmPhase } from './state.ts'
+import type { DiskCopy, DiskContents, PlatformState } from './state.ts'
 import type { ControlPlaneStore, StoreView } from './store.ts'
 import { accumulateTraffic } from './traffic.ts'
 import type { PlatformView } from './view.ts'
@@ -28,8 +28,8 @@ import { BootSource } from './enums.ts'
 import { refreshAvailability, platform } from './world.ts'
 
 /** A copy of a control plane's disk: the member's data, and the API objects at that revision. */
-export interface Image<I> {
-  readonly disk: I
+export interface ControlPlaneImage<StoreDisk> {
+  readonly disk: StoreDisk
   readonly objects: ApiObjects
   readonly revision: number
 }
@@ -39,33 +39,36 @@ interface SyncedVm<I> {
   running: boolean
   site: number
   data: DiskContents
-  copies: readonly Copy[]
+  copies: readonly DiskCopy[]
   /** One image for each of `copies`. */
-  images: readonly Image<I>[]
+  images: readonly ControlPlaneImage<I>[]
   /** The image being booted; null for the VM's own disk. */
-  bootImage: Image<I> | null
+  bootImage: ControlPlaneImage<I> | null
 }
 
-export interface StateWithStore<S, I> {
+export interface StateWithStore<StoreState, I> {
   readonly platform: PlatformState
-  readonly store: S
+  readonly store: StoreState
   /** Offsets that keep the store's timer kinds, process ids and event codes apart from the platform's. */
-  readonly nest: Nest
-  readonly planes: SyncedVm<I>[]
-  /** The platform's `cuts` as last passed to the store. */
+  readonly storeOffsets: Nest
+  readonly syncedVms: SyncedVm<I>[]
+  /** The platform's `linkCuts` as last passed to the store. */
   cuts: readonly number[]
   /** Counts the events that may have changed the platform, so that invariants can skip the others. */
-  changes: number
+  platformChangeCount: number
   /** The latest revision reported by a leader. */
   revision: number
-  restoredImages: readonly Image<I>[]
+  restoredImages: readonly ControlPlaneImage<I>[]
 }
 
 type WorldWithStore<S, I> = World<PlatformDescription, StateWithStore<S, I>, PlatformAction, PlatformView>
 
 const PLATFORM_EVENT_COUNT = platform.vocabulary.length
 
-export function withStore<S, I>(id: string, store: ControlPlaneStore<S, I>): WorldWithStore<S, I> {
+export function withStore<StoreState, StoreDisk>(
+  id: string,
+  store: ControlPlaneStore<StoreState, StoreDisk>,
+): WorldWithStore<StoreState, StoreDisk> {
   const prefix = `${store.id}:`
   const isPlatformEvent = (code: number) => code < PLATFORM_EVENT_COUNT
   return {
@@ -89,10 +92,10 @@ export function withStore<S, I>(id: string, store: ControlPlaneStore<S, I>): Wor
     schemas: platform.schemas,
     build: (description, kernel) => build(store, description, kernel),
     act: (state, kernel, action) => act(store, state, kernel, action),
-    handle: (state, kernel, due) => handle(store, state, kernel, due),
-    hold: (_state, _kernel, due) => due,
+    handle: (state, kernel, timer) => handle(store, state, kernel, timer),
+    hold: (_state, _kernel, timer) => timer,
     view: (state, kernel) =>
-      viewOf(platform.view(state.platform, kernel), store.view(state.store, nestedKernel(kernel, state.nest))),
+      viewOf(platform.view(state.platform, kernel), store.view(state.store, nestedKernel(kernel, state.storeOffsets))),
     slowMotionOf: (code, fields) =>
       isPlatformEvent(code)
         ? platform.slowMotionOf(code, fields)
@@ -133,42 +136,42 @@ function narrateRecovery(platformState: PlatformState, fields: ArrayLike<number>
   const { name, role } = platformState.vms[event.vm]
   if (role !== 'control-plane' || event.from === BootSource.Disk || controlPlanes(platformState).length === 1)
     return platform.narrate(platformState, Code.Recovered, fields)
-  return memberRecovered(name, event)
+  return narrateMemberRecovery(name, event)
 }
 
 function validateControlPlanes({ vms }: PlatformDescription, maxMembers: number): string | null {
-  const planes = vms.filter(vm => vm.role === 'control-plane').length
-  if (planes === 0) return '« vms » n’a pas de control plane'
-  return planes > maxMembers ? `« vms » compte plus de ${maxMembers} control planes` : null
+  const controlPlaneCount = vms.filter(vm => vm.role === 'control-plane').length
+  if (controlPlaneCount === 0) return '« vms » n’a pas de control plane'
+  return controlPlaneCount > maxMembers ? `« vms » compte plus de ${maxMembers} control planes` : null
 }
 
 /** The platform starts in a steady state, but the store's members first have to elect a leader. */
-function build<S, I>(
-  store: ControlPlaneStore<S, I>,
+function build<StoreState, StoreDisk>(
+  store: ControlPlaneStore<StoreState, StoreDisk>,
   description: PlatformDescription,
   kernel: Kernel,
-): StateWithStore<S, I> {
+): StateWithStore<StoreState, StoreDisk> {
   const platformState = platform.build(description, kernel)
   const nest = createNest(kernel, PLATFORM_EVENT_COUNT)
-  const planes = controlPlanes(platformState)
-  const storeState = buildWithin(kernel, nest, k =>
+  const controlPlaneVms = controlPlanes(platformState)
+  const storeState = buildWithin(kernel, nest, storeKernel =>
     store.build(
       platformState.sites,
-      planes.map(vm => ({ name: vm.name, site: siteOf(platformState, vm) })),
-      k,
+      controlPlaneVms.map(vm => ({ name: vm.name, site: siteOf(platformState, vm) })),
+      storeKernel,
     ),
   )
-  platformState.store = { serving: planes.map(() => false) }
+  platformState.store = { serving: controlPlaneVms.map(() => false) }
   platformState.apiUp = false
   return {
     platform: platformState,
     store: storeState,
-    nest,
-    cuts: platformState.cuts.slice(),
-    changes: 0,
+    storeOffsets: nest,
+    cuts: platformState.linkCuts.slice(),
+    platformChangeCount: 0,
     revision: 0,
     restoredImages: [],
-    planes: planes.map((vm, i) => ({
+    syncedVms: controlPlaneVms.map((vm, i) => ({
       running: true,
       site: siteOf(platformState, vm),
       data: vm.data,
@@ -179,9 +182,9 @@ function build<S, I>(
   }
 }
 
-function act<S, I>(
-  store: ControlPlaneStore<S, I>,
-  state: StateWithStore<S, I>,
+function act<StoreState, StoreDisk>(
+  store: ControlPlaneStore<StoreState, StoreDisk>,
+  state: StateWithStore<StoreState, StoreDisk>,
   kernel: Kernel,
   action: PlatformAction,
 ): Refusal | null {
@@ -190,93 +193,101 @@ function act<S, I>(
   return refusal
 }
 
-function handle<S, I>(
-  store: ControlPlaneStore<S, I>,
-  state: StateWithStore<S, I>,
+function handle<StoreState, StoreDisk>(
+  store: ControlPlaneStore<StoreState, StoreDisk>,
+  state: StateWithStore<StoreState, StoreDisk>,
   kernel: Kernel,
-  due: Scheduled,
+  timer: Scheduled,
 ): void {
-  const storeTimer = dueWithin(state.nest, due)
+  const storeTimer = dueWithin(state.storeOffsets, timer)
   if (storeTimer !== null) {
-    within(kernel, state.nest, k => store.handle(state.store, k, storeTimer))
+    within(kernel, state.storeOffsets, storeKernel => store.handle(state.store, storeKernel, storeTimer))
     refreshServing(store, state, kernel)
   } else {
-    platform.handle(state.platform, kernel, due)
+    platform.handle(state.platform, kernel, timer)
     syncStore(store, state, kernel)
   }
 }
 
 /** Passes VM changes, link changes and API writes to the store after a platform event. */
-function syncStore<S, I>(store: ControlPlaneStore<S, I>, state: StateWithStore<S, I>, kernel: Kernel): void {
-  state.changes++
-  within(kernel, state.nest, k => {
-    syncLinks(store, state, k)
-    for (const plane of state.planes.keys()) syncVm(store, state, k, plane)
-    syncWrites(store, state, k)
+function syncStore<StoreState, StoreDisk>(
+  store: ControlPlaneStore<StoreState, StoreDisk>,
+  state: StateWithStore<StoreState, StoreDisk>,
+  kernel: Kernel,
+): void {
+  state.platformChangeCount++
+  within(kernel, state.storeOffsets, storeKernel => {
+    syncLinks(store, state, storeKernel)
+    for (const memberIndex of state.syncedVms.keys()) syncVm(store, state, storeKernel, memberIndex)
+    syncWrites(store, state, storeKernel)
   })
   refreshServing(store, state, kernel)
 }
 
-function syncLinks<S, I>(store: ControlPlaneStore<S, I>, state: StateWithStore<S, I>, kernel: Kernel): void {
+function syncLinks<StoreState, StoreDisk>(
+  store: ControlPlaneStore<StoreState, StoreDisk>,
+  state: StateWithStore<StoreState, StoreDisk>,
+  kernel: Kernel,
+): void {
   const {
-    platform: { cuts, sites },
+    platform: { linkCuts, sites },
   } = state
-  if (cuts.every((cut, i) => cut === state.cuts[i])) return
-  for (const [i, cut] of cuts.entries()) {
+  if (linkCuts.every((cut, i) => cut === state.cuts[i])) return
+  for (const [i, cut] of linkCuts.entries()) {
     if (cut !== state.cuts[i])
       store.setCut(state.store, kernel, Math.floor(i / sites.length), i % sites.length, cut === 1)
   }
-  state.cuts = cuts.slice()
+  state.cuts = linkCuts.slice()
 }
 
-const imageOf = <S, I>(
-  store: ControlPlaneStore<S, I>,
+const imageOf = <StoreState, StoreDisk>(
+  store: ControlPlaneStore<StoreState, StoreDisk>,
   platformState: PlatformState,
-  storeState: S,
-  plane: number,
-): Image<I> => ({
-  disk: store.imageOf(storeState, plane),
+  storeState: StoreState,
+  memberIndex: number,
+): ControlPlaneImage<StoreDisk> => ({
+  disk: store.imageOf(storeState, memberIndex),
   objects: cloneObjects(platformState.objects),
-  revision: store.appliedBy(storeState, plane),
+  revision: store.appliedRevisionOf(storeState, memberIndex),
 })
 
-function syncVm<S, I>(
-  store: ControlPlaneStore<S, I>,
-  state: StateWithStore<S, I>,
+function syncVm<StoreState, StoreDisk>(
+  store: ControlPlaneStore<StoreState, StoreDisk>,
+  state: StateWithStore<StoreState, StoreDisk>,
   kernel: Kernel,
-  plane: number,
+  memberIndex: number,
 ): void {
-  const { platform: platformState, store: storeState, planes } = state
-  const synced = planes[plane]
-  const vm = controlPlanes(platformState)[plane]
+  const { platform: platformState, store: storeState, syncedVms } = state
+  const synced = syncedVms[memberIndex]
+  const vm = controlPlanes(platformState)[memberIndex]
   if (vm.copies !== synced.copies) {
     synced.images = vm.copies.map(
-      copy => synced.images[synced.copies.indexOf(copy)] ?? imageOf(store, platformState, storeState, plane),
+      copy => synced.images[synced.copies.indexOf(copy)] ?? imageOf(store, platformState, storeState, memberIndex),
     )
     synced.copies = vm.copies
   }
-  if (synced.running && !isRunning(vm)) store.stop(storeState, kernel, plane)
+  if (synced.running && !isRunning(vm)) store.stop(storeState, kernel, memberIndex)
   if (siteOf(platformState, vm) !== synced.site)
-    store.move(storeState, plane, (synced.site = siteOf(platformState, vm)))
-  if (vm.phase === Phase.Booting)
+    store.move(storeState, memberIndex, (synced.site = siteOf(platformState, vm)))
+  if (vm.phase === VmPhase.Booting)
     synced.bootImage =
       vm.booting === null ? null : (synced.images[synced.copies.indexOf(vm.booting)] ?? synced.bootImage)
   if (!synced.running && isRunning(vm)) {
-    store.start(storeState, kernel, plane, synced.bootImage?.disk ?? null)
+    store.start(storeState, kernel, memberIndex, synced.bootImage?.disk ?? null)
     if (synced.bootImage !== null) state.restoredImages = [...state.restoredImages, synced.bootImage]
   }
   synced.running = isRunning(vm)
 }
 
-/** Sends an API write (`markWritten`) to the store through one control plane. */
-function syncWrites<S, I>(
-  store: ControlPlaneStore<S, I>,
-  { platform: platformState, store: storeState, planes }: StateWithStore<S, I>,
+/** Sends an API write (`recordApiWrite`) to the store through one control plane. */
+function syncWrites<StoreState, StoreDisk>(
+  store: ControlPlaneStore<StoreState, StoreDisk>,
+  { platform: platformState, store: storeState, syncedVms }: StateWithStore<StoreState, StoreDisk>,
   kernel: Kernel,
 ): void {
   const machines = controlPlanes(platformState)
-  const writer = machines.findIndex((vm, i) => vm.data !== planes[i].data && vm.data.writtenAt === kernel.now)
-  for (const [i, synced] of planes.entries()) synced.data = machines[i].data
+  const writer = machines.findIndex((vm, i) => vm.data !== syncedVms[i].data && vm.data.writtenAt === kernel.now)
+  for (const [i, synced] of syncedVms.entries()) synced.data = machines[i].data
   if (writer >= 0) store.write(storeState, kernel, writer)
 }
 
@@ -284,10 +295,14 @@ function syncWrites<S, I>(
  * If a majority of restored disks elects a leader, the store's revision goes back. The API objects then roll back to
  * the newest restored image that is not ahead of that revision.
  */
-function detectRollback<S, I>(store: ControlPlaneStore<S, I>, state: StateWithStore<S, I>, kernel: Kernel): void {
-  const { platform: platformState, store: storeState, restoredImages, planes } = state
+function detectRollback<StoreState, StoreDisk>(
+  store: ControlPlaneStore<StoreState, StoreDisk>,
+  state: StateWithStore<StoreState, StoreDisk>,
+  kernel: Kernel,
+): void {
+  const { platform: platformState, store: storeState, restoredImages, syncedVms } = state
   let revision = -1
-  for (let i = 0; i < planes.length; i++) revision = Math.max(revision, store.revisionOf(storeState, i))
+  for (let i = 0; i < syncedVms.length; i++) revision = Math.max(revision, store.leaderRevisionOf(storeState, i))
   if (revision < 0 || revision === state.revision) return
   const before = state.revision
   state.revision = revision
@@ -296,20 +311,24 @@ function detectRollback<S, I>(store: ControlPlaneStore<S, I>, state: StateWithSt
   if (oldest === undefined) return
   const restored = others.findLast(image => image.revision <= revision) ?? oldest
   platformState.objects = cloneObjects(restored.objects)
-  state.changes++
+  state.platformChangeCount++
   record(kernel.trace, kernel.now, Code.WentBack, before - revision)
   enqueueAll(platformState, kernel)
 }
 
 /** Updates which control planes can write. Runs after every event. */
-function refreshServing<S, I>(store: ControlPlaneStore<S, I>, state: StateWithStore<S, I>, kernel: Kernel): void {
-  const { platform: platformState, store: storeState, nest, planes } = state
-  const storeKernel = nestedKernel(kernel, nest)
+function refreshServing<StoreState, StoreDisk>(
+  store: ControlPlaneStore<StoreState, StoreDisk>,
+  state: StateWithStore<StoreState, StoreDisk>,
+  kernel: Kernel,
+): void {
+  const { platform: platformState, store: storeState, storeOffsets, syncedVms } = state
+  const storeKernel = nestedKernel(kernel, storeOffsets)
   const before = platformState.store?.serving ?? []
   detectRollback(store, state, kernel)
-  const serving = planes.map((_, i) => store.serves(storeState, storeKernel, i))
-  if (serving.every((can, i) => can === before[i])) return
-  state.changes++
+  const serving = syncedVms.map((_, i) => store.canAcknowledgeWrite(storeState, storeKernel, i))
+  if (serving.every((isServing, i) => isServing === before[i])) return
+  state.platformChangeCount++
   accumulateTraffic(platformState, kernel)
 
   platformState.store = { serving }

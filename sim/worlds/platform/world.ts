@@ -16,7 +16,13 @@ import { descriptionSchema, validateDescription } from './description-schema.ts'
 import type { PlatformDescription } from './description.ts'
 import { Code, GROUPS, eventMethods } from './events/index.ts'
 import { explain, modelLimits } from './french.ts'
-import { handleBooted, handleHostDeclaredLost, handleElected, handleIsolation, handleSuspect } from './hypervisor.ts'
+import {
+  handleBooted,
+  handleHostDeclaredLost,
+  handlePrimaryElected,
+  handleIsolation,
+  checkSilentHost,
+} from './hypervisor.ts'
 import { inspect } from './inspect.ts'
 import { tickNodeMonitor, tickPodGc } from './kubernetes/controller-manager.ts'
 import { recordKubeEvents } from './kubernetes/event-recorder.ts'
@@ -30,10 +36,10 @@ import { syncEvictions } from './kubernetes/taint-eviction.ts'
 import { enqueueAll } from './kubernetes/work-queue.ts'
 import { controlPlanes, controlPlanesWithQuorum } from './reachability.ts'
 import { majority } from './rules.ts'
-import { handleOperator } from './services.ts'
-import { ScheduledKind, Outcome, Phase, SHARED } from './state.ts'
+import { runOperatorCheck } from './services.ts'
+import { ScheduledKind, RequestOutcome, VmPhase, IMMUTABLE_PROPERTIES } from './state.ts'
 import type { PlatformState } from './state.ts'
-import { handleSample, handleThreshold, refreshTraffic, accumulateTraffic } from './traffic.ts'
+import { handleSample, handleQueueThreshold, refreshTraffic, accumulateTraffic } from './traffic.ts'
 import { view } from './build-view.ts'
 import type { PlatformView } from './view.ts'
 import { ENUM_NAMES } from './enums.ts'
@@ -43,7 +49,7 @@ export const platform: World<PlatformDescription, PlatformState, PlatformAction,
   // The event that is counted as one sent message.
   sent: 'request-sent',
   ...eventMethods,
-  words,
+  words: fieldValueNames,
   validateDescription,
   validateAction,
   schemas: { description: descriptionSchema, actions: actionSchemas },
@@ -51,7 +57,7 @@ export const platform: World<PlatformDescription, PlatformState, PlatformAction,
   act,
   handle,
   // An event that is due for a paused process is kept unchanged until it resumes.
-  hold: (_state, _kernel, due) => due,
+  hold: (_state, _kernel, timer) => timer,
   view,
   inspect,
   groups: GROUPS,
@@ -59,12 +65,12 @@ export const platform: World<PlatformDescription, PlatformState, PlatformAction,
   explain,
   stepTimeout: 3_600_000_000,
   // Immutable state properties, which snapshots need not copy.
-  shared: SHARED,
+  shared: IMMUTABLE_PROPERTIES,
 }
 export default platform
 
 /** Readable names for the integers in event fields of this kind, indexed by value; null for plain numbers. */
-function words(state: PlatformState, kind: string): readonly string[] | null {
+function fieldValueNames(state: PlatformState, kind: string): readonly string[] | null {
   switch (kind) {
     case 'site':
       return state.sites
@@ -95,9 +101,9 @@ function act(state: PlatformState, kernel: Kernel, action: PlatformAction): Refu
   return refusal
 }
 
-function handle(state: PlatformState, kernel: Kernel, due: Scheduled): void {
+function handle(state: PlatformState, kernel: Kernel, timer: Scheduled): void {
   accumulateTraffic(state, kernel)
-  handleDue(state, kernel, due)
+  dispatchTimer(state, kernel, timer)
   refreshAvailability(state, kernel)
   recordKubeEvents(state, kernel)
 }
@@ -106,24 +112,24 @@ function handle(state: PlatformState, kernel: Kernel, due: Scheduled): void {
 export function refreshAvailability(state: PlatformState, kernel: Kernel): void {
   if (!state.needsRefresh) return
   if (state.blockedRequests.size > 0) schedule(kernel, 0, ScheduledKind.RetryRequests, NOBODY, null)
-  const all = controlPlanes(state)
-  const up = controlPlanesWithQuorum(state).length > 0
-  if (up !== state.apiUp) {
-    state.apiUp = up
-    if (up) state.apiRestoredAt = kernel.now
+  const controlPlaneVms = controlPlanes(state)
+  const isApiUp = controlPlanesWithQuorum(state).length > 0
+  if (isApiUp !== state.apiUp) {
+    state.apiUp = isApiUp
+    if (isApiUp) state.apiRestoredAt = kernel.now
     else state.apiLostAt = kernel.now
     record(
       kernel.trace,
       kernel.now,
-      up ? Code.ApiRestored : Code.ApiLost,
-      all.filter(vm => vm.phase === Phase.Running).length,
-      majority(all.length),
+      isApiUp ? Code.ApiRestored : Code.ApiLost,
+      controlPlaneVms.filter(vm => vm.phase === VmPhase.Running).length,
+      majority(controlPlaneVms.length),
     )
   }
   refreshTraffic(state, kernel)
 }
 
-function handleDue(state: PlatformState, kernel: Kernel, { kind, owner, body }: Scheduled): void {
+function dispatchTimer(state: PlatformState, kernel: Kernel, { kind, owner, body }: Scheduled): void {
   switch (kind) {
     case ScheduledKind.HostDeclaredLost:
       return handleHostDeclaredLost(state, kernel, body as { vm: number; since: number })
@@ -150,22 +156,22 @@ function handleDue(state: PlatformState, kernel: Kernel, { kind, owner, body }: 
     case ScheduledKind.Detach:
     case ScheduledKind.RetryPendingPods:
       return enqueueAll(state, kernel)
-    case ScheduledKind.Operator:
-      return handleOperator(state, kernel)
-    case ScheduledKind.Threshold:
-      return handleThreshold(state, body as number)
-    case ScheduledKind.Answer:
-      return endRequest(state, kernel, body as number, Outcome.Ok)
-    case ScheduledKind.Isolation:
+    case ScheduledKind.OperatorCheck:
+      return runOperatorCheck(state, kernel)
+    case ScheduledKind.QueueThreshold:
+      return handleQueueThreshold(state, body as number)
+    case ScheduledKind.RequestAnswered:
+      return endRequest(state, kernel, body as number, RequestOutcome.Ok)
+    case ScheduledKind.IsolationCheck:
       return handleIsolation(state, kernel, body as { host: number; lastHeartbeatAt: number })
-    case ScheduledKind.Suspect:
-      return handleSuspect(state, kernel, body as { host: number; lastHeartbeatAt: number })
+    case ScheduledKind.SilentHostCheck:
+      return checkSilentHost(state, kernel, body as { host: number; lastHeartbeatAt: number })
     case ScheduledKind.RetryRequests:
       return retryBlockedRequests(state, kernel)
     case ScheduledKind.RequestTimeout:
       return timeOutRequest(state, kernel, body as number)
     case ScheduledKind.PrimaryHost:
-      return handleElected(state, kernel, body as number)
+      return handlePrimaryElected(state, kernel, body as number)
     case ScheduledKind.PodGc:
       return tickPodGc(state, kernel, body as number)
     case ScheduledKind.LeaderExit:

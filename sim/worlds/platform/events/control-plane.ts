@@ -6,7 +6,7 @@ import { defineEvents } from '../../../kernel/event-table.ts'
 import { plural } from '../../../kernel/plural.ts'
 import type { Names } from '../french.ts'
 import { Component } from '../kubernetes/controller-state.ts'
-import { Outcome } from '../state.ts'
+import { RequestOutcome } from '../state.ts'
 import { VM } from './fields.ts'
 
 /** Identifies the timeline bar that shows the active control plane. */
@@ -75,13 +75,13 @@ export const CONTROL_PLANE_EVENTS = defineEvents<Names>()({
     screenTime: 250,
     importance: 2,
     narrate: (event, names) =>
-      event.outcome === Outcome.Ok
+      event.outcome === RequestOutcome.Ok
         ? `${names.client(event.client)} a sa réponse.`
         : `${names.client(event.client)} reçoit une erreur : « ${names.requestError(event.request)} ».`,
     landmark: event => ({
       kind: 'ended',
       request: event.request,
-      outcome: event.outcome === Outcome.Ok ? 'ok' : 'failed',
+      outcome: event.outcome === RequestOutcome.Ok ? 'ok' : 'failed',
     }),
   },
   // etcd members restored from old disks elected a leader, so the API lost its latest `writes`.

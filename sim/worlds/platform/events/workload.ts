@@ -58,7 +58,7 @@ export const WORKLOAD_EVENTS = defineEvents<Names>()({
     screenTime: 500,
     importance: 3,
     narrate: (event, names) =>
-      `${names.pod(event.pod)} est évincé de ${names.node(event.node)}, muet depuis ${durationText(event.silent)}.${names.isOrdinal(event.workload) ? ' StatefulSet : rien ne prouve qu’il est mort, il n’est pas recréé.' : ''}`,
+      `${names.pod(event.pod)} est évincé de ${names.node(event.node)}, muet depuis ${durationText(event.silent)}.${names.isStatefulSet(event.workload) ? ' StatefulSet : rien ne prouve qu’il est mort, il n’est pas recréé.' : ''}`,
     landmark: (event, names) => fault(`${names.node(event.node)} évacué`),
   },
   'pod-created': {

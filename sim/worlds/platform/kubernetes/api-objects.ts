@@ -13,7 +13,7 @@ export interface ApiObjects {
   /** Ids of the service's ready pods. */
   endpoints: number[]
   /** Ordinal of the database's primary. */
-  primary: number
+  primaryOrdinal: number
   /** Id of the pod that receives database writes; -1 if none. */
   primaryPod: number
   events: readonly KubeEvent[]
@@ -25,7 +25,7 @@ export interface NodeObject {
   registered: boolean
   ready: boolean
   /** Last Lease renewal that reached the API. */
-  leaseAt: Micros
+  leaseRenewedAt: Micros
   /** When the unreachable:NoExecute taint was added; -1 without it. */
   taintedAt: Micros
   outOfService: boolean

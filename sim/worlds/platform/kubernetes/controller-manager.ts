@@ -24,7 +24,7 @@ const MONITOR_PASS_DURATION = 5_000
 export function startControllerManager(state: PlatformState, kernel: Kernel): void {
   state.controllerManager = {
     startedAt: kernel.now,
-    nodeLeases: state.objects.nodes.map(node => ({ renewedAt: node.leaseAt, observedAt: kernel.now })),
+    nodeLeases: state.objects.nodes.map(node => ({ renewedAt: node.leaseRenewedAt, observedAt: kernel.now })),
     taintQueues: state.zones.map(() => ({
       nodes: new Set(),
       nextAt: 0,

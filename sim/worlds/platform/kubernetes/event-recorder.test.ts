@@ -16,7 +16,7 @@ const db = { name: 'db', kind: 'statefulset' as const, replicas: 1, on: ['n1'], 
 const gpu = { name: 'gpu', kind: 'deployment' as const, replicas: 1, on: ['n2'], pinned: 'n2' }
 
 /** Loses site A, with workers n1 and n2 and one of three control planes, then runs for this many seconds. */
-function lost(seconds: number) {
+function runAfterSiteLoss(seconds: number) {
   const run = startRun(threeSites(2, 2, { workloads: [web, db, gpu], clients }))
   run.at(FAILURE_AT, { type: 'lose-site', site: 'A' })
   run.at(FAILURE_AT + seconds)
@@ -29,7 +29,7 @@ function lost(seconds: number) {
 
 describe('an unreachable node', () => {
   it('becomes Ready=Unknown after the grace period, with one Event for itself and one per pod', () => {
-    const { run, events } = lost(60)
+    const { run, events } = runAfterSiteLoss(60)
     expect(run.view().nodes.map(n => n.condition)).toEqual([
       ...Array.from({ length: 2 }, () => ({ status: 'Unknown', reason: 'NodeStatusUnknown' })),
       ...Array.from({ length: 2 }, () => ({ status: 'True', reason: 'KubeletReady' })),
@@ -45,7 +45,7 @@ describe('an unreachable node', () => {
   })
 
   it('keeps its pods Running 1/1, as its kubelet last reported', () => {
-    const { run } = lost(60)
+    const { run } = runAfterSiteLoss(60)
     expect(run.view().pods.find(p => p.name === 'web-1')).toMatchObject({
       status: 'Running',
       ready: '1/1',
@@ -59,7 +59,7 @@ describe('an unreachable node', () => {
   })
 
   it('has its pods evicted by the taint manager', () => {
-    expect(lost(362).events('TaintManagerEviction')[0]).toMatchObject({
+    expect(runAfterSiteLoss(362).events('TaintManagerEviction')[0]).toMatchObject({
       type: 'Normal',
       object: 'pod/web-1',
       message: 'Marking for deletion Pod default/web-1',
@@ -69,13 +69,13 @@ describe('an unreachable node', () => {
 })
 
 describe('FailedScheduling reports the first filter that rejects each node', () => {
-  const failed = (workload: string) =>
-    lost(500)
+  const schedulingErrorsOf = (workload: string) =>
+    runAfterSiteLoss(500)
       .events('FailedScheduling', `pod/${workload}`)
       .map(e => e.message)
 
   it('for a spread constraint that counts a lost zone', () => {
-    expect(failed('web')).toEqual(
+    expect(schedulingErrorsOf('web')).toEqual(
       Array.from(
         { length: 2 },
         () =>
@@ -106,13 +106,13 @@ describe('FailedScheduling reports the first filter that rejects each node', () 
   })
 
   it('for a pod pinned to a lost node', () => {
-    expect(failed('gpu')).toEqual([
+    expect(schedulingErrorsOf('gpu')).toEqual([
       `0/7 nodes are available: 2 node(s) didn't match Pod's node affinity/selector, 2 node(s) had untolerated taint {node.kubernetes.io/unreachable: }, ${CONTROL_PLANES}.`,
     ])
   })
 
   it('for a volume in the lost zone, then for the out-of-service taint', () => {
-    const { run, events } = lost(400)
+    const { run, events } = runAfterSiteLoss(400)
     run.at(FAILURE_AT + 400, { type: 'force-delete', pod: 'db-0' })
     run.at(FAILURE_AT + 410)
     const message = `0/7 nodes are available: 2 node(s) had untolerated taint {node.kubernetes.io/unreachable: }, 2 node(s) had volume node affinity conflict, ${CONTROL_PLANES}.`

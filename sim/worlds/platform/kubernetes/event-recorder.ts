@@ -96,7 +96,7 @@ export function recordKubeEvents(state: PlatformState, { now, trace }: Kernel): 
 
 function multiAttachError(state: PlatformState, waiting: Pod): string {
   const volume = volumeOf(state, waiting)
-  const users = state.objects.pods.filter(pod => pod.node === volume?.attached && volumeOf(state, pod) === volume)
+  const users = state.objects.pods.filter(pod => pod.node === volume?.attachedNode && volumeOf(state, pod) === volume)
   const detail =
     users.length > 0
       ? `Volume is already used by pod(s) ${users.map(pod => state.podNames[pod.id]).join(', ')}`

@@ -30,8 +30,10 @@ const STARTUP_TIMEOUT = 72_000_000
 export function diagnoseApi(reachable: readonly Vm[], now: Micros): ApiFailure {
   const running = reachable.filter(isRunning)
   if (running.length === 0) return 'unreachable'
-  const hadQuorumSinceBoot = (vm: Vm) => vm.data.writtenAt >= vm.since
-  return running.some(vm => hadQuorumSinceBoot(vm) || now - vm.since < STARTUP_TIMEOUT) ? 'no-quorum' : 'refused'
+  const hadQuorumSinceBoot = (vm: Vm) => vm.data.writtenAt >= vm.phaseStartedAt
+  return running.some(vm => hadQuorumSinceBoot(vm) || now - vm.phaseStartedAt < STARTUP_TIMEOUT)
+    ? 'no-quorum'
+    : 'refused'
 }
 
 export function errorText({ workloads }: PlatformState, failure: ApiFailure, command: Command): string {

@@ -3,10 +3,10 @@ import { NOBODY } from '../../../kernel/queue.ts'
 import { record } from '../../../kernel/trace.ts'
 import { schedule } from '../../../kernel/world.ts'
 import type { Kernel } from '../../../kernel/world.ts'
-import { markWritten } from '../disk-copies.ts'
+import { recordApiWrite } from '../disk-copies.ts'
 import { Code } from '../events/index.ts'
 import { canReachApi, controlPlanes, areLinked, siteOf } from '../reachability.ts'
-import { ScheduledKind, Outcome } from '../state.ts'
+import { ScheduledKind, RequestOutcome } from '../state.ts'
 import type { Command, PlatformState } from '../state.ts'
 import { diagnoseApi, errorText, FAILURE_DELAYS } from './kubectl-errors.ts'
 import { enqueueAll } from './work-queue.ts'
@@ -27,7 +27,7 @@ export function sendRequest(state: PlatformState, kernel: Kernel, client: number
     error,
     sentAt: kernel.now,
     endedAt: -1,
-    outcome: Outcome.Waiting,
+    outcome: RequestOutcome.Waiting,
   })
   record(kernel.trace, kernel.now, Code.RequestSent, client, id)
   if (failure === null) return execute(state, kernel, id, command)
@@ -44,7 +44,7 @@ export function retryBlockedRequests(state: PlatformState, kernel: Kernel): void
 }
 
 export function timeOutRequest(state: PlatformState, kernel: Kernel, id: number): void {
-  if (state.blockedRequests.delete(id)) endRequest(state, kernel, id, Outcome.Failed)
+  if (state.blockedRequests.delete(id)) endRequest(state, kernel, id, RequestOutcome.Failed)
 }
 
 export function endRequest(state: PlatformState, kernel: Kernel, id: number, outcome: number): void {
@@ -66,7 +66,7 @@ function commandLine(state: PlatformState, command: Command): string {
 }
 
 function execute(state: PlatformState, kernel: Kernel, id: number, command: Command): void {
-  schedule(kernel, RESPONSE_TIME, ScheduledKind.Answer, NOBODY, id)
+  schedule(kernel, RESPONSE_TIME, ScheduledKind.RequestAnswered, NOBODY, id)
   if (command.verb === 'get') return
   if (command.verb === 'scale') {
     state.objects.replicas[command.workload] = command.replicas
@@ -74,6 +74,6 @@ function execute(state: PlatformState, kernel: Kernel, id: number, command: Comm
   } else {
     state.objects.generations[command.workload]++
   }
-  markWritten(state, kernel)
+  recordApiWrite(state, kernel)
   enqueueAll(state, kernel)
 }

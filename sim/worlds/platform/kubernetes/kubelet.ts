@@ -5,7 +5,7 @@
 import { record } from '../../../kernel/trace.ts'
 import { schedule } from '../../../kernel/world.ts'
 import type { Kernel } from '../../../kernel/world.ts'
-import { markWritten } from '../disk-copies.ts'
+import { recordApiWrite } from '../disk-copies.ts'
 import { DEFAULT_START } from '../description.ts'
 import { Code } from '../events/index.ts'
 import { canReachApi, isRunning, siteOf } from '../reachability.ts'
@@ -24,15 +24,15 @@ export type ContainerStart = Pick<Container, 'pod' | 'starts'>
 export function renewNodeLease(state: PlatformState, kernel: Kernel, vm: Vm): void {
   schedule(kernel, state.settings.nodeLeaseRenewInterval, ScheduledKind.RenewNodeLease, vm.index, null)
   if (!canReachApi(state, siteOf(state, vm))) return
-  const object = state.objects.nodes[vm.node]
+  const nodeObject = state.objects.nodes[vm.node]
   // A kubelet registers its Node only when it starts: a deleted Node comes back after a reboot, not before.
-  const hasJustStarted = object.leaseAt < vm.since
-  if (!object.registered && !hasJustStarted) return
-  object.leaseAt = kernel.now
-  markWritten(state, kernel)
-  if (object.registered && object.ready) return
-  object.registered = true
-  object.ready = true
+  const hasJustStarted = nodeObject.leaseRenewedAt < vm.phaseStartedAt
+  if (!nodeObject.registered && !hasJustStarted) return
+  nodeObject.leaseRenewedAt = kernel.now
+  recordApiWrite(state, kernel)
+  if (nodeObject.registered && nodeObject.ready) return
+  nodeObject.registered = true
+  nodeObject.ready = true
   record(kernel.trace, kernel.now, Code.NodeReady, vm.node)
   enqueueAll(state, kernel)
 }
@@ -53,9 +53,9 @@ export function mountVolume(state: PlatformState, vm: Vm, pod: Pod): number {
   const volume = volumeOf(state, pod)
   if (volume === undefined) return PendingReason.None
   // A VM that the hypervisor restarted on another site no longer reaches the storage of the first.
-  if (volume.zone >= 0 && volume.zone !== siteOf(state, vm)) return PendingReason.VolumeZone
-  if (volume.attached >= 0 && volume.attached !== vm.node) return PendingReason.VolumeAttached
-  volume.attached = vm.node
+  if (volume.site >= 0 && volume.site !== siteOf(state, vm)) return PendingReason.VolumeZone
+  if (volume.attachedNode >= 0 && volume.attachedNode !== vm.node) return PendingReason.VolumeAttached
+  volume.attachedNode = vm.node
   return PendingReason.None
 }
 

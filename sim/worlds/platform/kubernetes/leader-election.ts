@@ -1,7 +1,7 @@
 /**
  * Leader election of the controller manager and the scheduler, as in client-go's leaderelection package. Each talks to
  * the API server on its own control plane. A leader that cannot renew its Lease exits, and restarts as a standby.
- * `lease.holder` is a VM index, or -1. For a running VM, `vm.since` is when it finished booting.
+ * `lease.holder` is a VM index, or -1. For a running VM, `vm.phaseStartedAt` is when it finished booting.
  */
 import { NOBODY } from '../../../kernel/queue.ts'
 import { record } from '../../../kernel/trace.ts'
@@ -40,7 +40,7 @@ function renewOrStepDown(state: PlatformState, kernel: Kernel, component: number
   const vm = state.vms[lease.holder]
   if (activeLeader(state, component) !== null) {
     lease.renewedAt = kernel.now
-  } else if (!isRunning(vm) || vm.since > lease.renewedAt) {
+  } else if (!isRunning(vm) || vm.phaseStartedAt > lease.renewedAt) {
     lease.holder = -1
   } else if (kernel.now - lease.renewedAt >= leaderElectRetryPeriod + leaderElectRenewDeadline) {
     lease.holder = -1
@@ -55,7 +55,7 @@ function renewOrStepDown(state: PlatformState, kernel: Kernel, component: number
 function tryAcquire(state: PlatformState, kernel: Kernel, component: number, vm: Vm): void {
   const { holder, renewedAt, observations } = state.leaderLeases[component]
   const last = observations.get(vm.index)
-  if (last === undefined || last.observedAt < vm.since || last.renewedAt !== renewedAt)
+  if (last === undefined || last.observedAt < vm.phaseStartedAt || last.renewedAt !== renewedAt)
     observations.set(vm.index, { renewedAt, observedAt: kernel.now })
   else if (holder < 0 && isLeaseExpired(state, kernel.now - last.observedAt)) becomeLeader(state, kernel, component, vm)
 }

@@ -4,7 +4,7 @@ import { taintInterval } from '../rules.ts'
 import { startRun, threeSites } from '../test-support.ts'
 
 /** A Deployment with one pod on each of the first `nodes` workers. */
-const oneEach = (nodes: number) => [
+const onePodPerWorker = (nodes: number) => [
   {
     name: 'app',
     kind: 'deployment' as const,
@@ -16,8 +16,8 @@ const oneEach = (nodes: number) => [
 const FAILURE_AT = 30.05
 
 /** Starts with `nodes` workers on each of sites A and B, and a control plane on A, B and C, then loses site A. */
-function lost(nodes: number, settings = {}) {
-  const run = startRun(threeSites(nodes, nodes, { workloads: oneEach(nodes), settings }))
+function startAndLoseSiteA(nodes: number, settings = {}) {
+  const run = startRun(threeSites(nodes, nodes, { workloads: onePodPerWorker(nodes), settings }))
   run.at(FAILURE_AT, { type: 'lose-site', site: 'A' })
   return run
 }
@@ -28,7 +28,7 @@ describe('a site is lost and the control plane keeps quorum', () => {
       [32, 50],
       [31, 40],
     ]) {
-      const run = lost(3, { minor })
+      const run = startAndLoseSiteA(3, { minor })
       run.at(300)
       expect(run.events('node-not-ready').map(e => Math.round(e.at - FAILURE_AT))).toEqual([
         seconds,
@@ -45,22 +45,22 @@ describe('a site is lost and the control plane keeps quorum', () => {
     [3, [360, 370, 380]],
     [10, [360, 370, 380, 390, 400, 410, 420, 430, 440, 450]],
   ])('%i nodes: evictions at %j s', (nodes, seconds) => {
-    const run = lost(nodes)
+    const run = startAndLoseSiteA(nodes)
     run.at(700)
     expect(run.events('pod-evicted').map(e => Math.round(e.at - FAILURE_AT))).toEqual(seconds)
   })
 
   it('the last of 20 workers is evicted at 550 s, and evictions start 10 s earlier before 1.32', () => {
-    const run = lost(20)
+    const run = startAndLoseSiteA(20)
     run.at(700)
     expect(Math.round(Number(run.events('pod-evicted').at(-1)?.at) - FAILURE_AT)).toBe(550)
-    const old = lost(1, { minor: 31 })
+    const old = startAndLoseSiteA(1, { minor: 31 })
     old.at(700)
     expect(Math.round(old.events('pod-evicted')[0].at - FAILURE_AT)).toBe(350)
   })
 
   it('nodes that come back in time keep their pods', () => {
-    const run = lost(3)
+    const run = startAndLoseSiteA(3)
     run.at(200, { type: 'restore-site', site: 'A' })
     run.at(1_000)
     expect(run.events('node-tainted')).toHaveLength(4)
@@ -69,7 +69,7 @@ describe('a site is lost and the control plane keeps quorum', () => {
   })
 
   it('a new controller manager restarts the grace period', () => {
-    const run = startRun(threeSites(2, 2, { workloads: oneEach(2) }))
+    const run = startRun(threeSites(2, 2, { workloads: onePodPerWorker(2) }))
     run.at(FAILURE_AT, { type: 'lose-site', site: 'A' })
     run.at(FAILURE_AT + 1, { type: 'lose-host', host: 'hB' })
     run.at(FAILURE_AT + 2, { type: 'restore-host', host: 'hB' })
@@ -103,7 +103,7 @@ describe('the leader’s host is lost', () => {
 
 describe('the 55 % rule', () => {
   const run = (labelled: boolean) => {
-    const platform = startRun(threeSites(6, 3, { workloads: oneEach(6), settings: { zones: labelled } }))
+    const platform = startRun(threeSites(6, 3, { workloads: onePodPerWorker(6), settings: { zones: labelled } }))
     platform.at(FAILURE_AT, { type: 'lose-site', site: 'A' })
     platform.at(900)
     return platform
@@ -150,7 +150,7 @@ describe('the 55 % rule', () => {
 
   /** The only control plane, on C, loses its links to all workers. */
   function isolateControlPlane(labels: Record<string, string>) {
-    const base = threeSites(3, 3, { workloads: oneEach(3) })
+    const base = threeSites(3, 3, { workloads: onePodPerWorker(3) })
     const workers = base.vms.filter(vm => vm.role === 'node')
     const run = startRun({ ...base, vms: [{ name: 'cp', host: 'hC', role: 'control-plane', labels }, ...workers] })
     for (const from of ['A', 'B']) run.at(FAILURE_AT, { type: 'cut', from, to: 'C' })

@@ -6,7 +6,7 @@ import { NOBODY } from '../../../kernel/queue.ts'
 import { record } from '../../../kernel/trace.ts'
 import { schedule } from '../../../kernel/world.ts'
 import type { Kernel } from '../../../kernel/world.ts'
-import { markWritten } from '../disk-copies.ts'
+import { recordApiWrite } from '../disk-copies.ts'
 import { Code } from '../events/index.ts'
 import { activeController } from '../reachability.ts'
 import { isGracePeriodOver, normalTaintInterval, taintInterval } from '../rules.ts'
@@ -19,15 +19,15 @@ const EXCLUDE_DISRUPTION_LABEL = 'node.kubernetes.io/exclude-disruption'
 
 export function monitorNodes(state: PlatformState, kernel: Kernel): void {
   const zones = state.zones.map(() => ({ total: 0, notReady: 0 }))
-  for (const [node, object] of state.objects.nodes.entries()) {
-    if (!object.registered) continue
+  for (const [node, nodeObject] of state.objects.nodes.entries()) {
+    if (!nodeObject.registered) continue
     const spec = state.nodeSpecs[node]
     const zone = state.zones.indexOf(spec.zone)
     updateNodeHealth(state, kernel, node)
     if (needsTaint(state, node)) state.controllerManager.taintQueues[zone].nodes.add(node)
     if (spec.labels.has(EXCLUDE_DISRUPTION_LABEL)) continue
     zones[zone].total++
-    if (!object.ready) zones[zone].notReady++
+    if (!nodeObject.ready) zones[zone].notReady++
   }
   updateEvictionRates(state, kernel, zones)
   taintQueuedNodes(state, kernel)
@@ -57,18 +57,18 @@ function needsTaint(state: PlatformState, node: number): boolean {
 }
 
 function updateNodeHealth(state: PlatformState, kernel: Kernel, node: number): void {
-  const object = state.objects.nodes[node]
+  const nodeObject = state.objects.nodes[node]
   const { nodeLeases } = state.controllerManager
-  if (object.leaseAt !== nodeLeases[node].renewedAt)
-    nodeLeases[node] = { renewedAt: object.leaseAt, observedAt: kernel.now }
-  if (!object.ready) return
-  object.taintedAt = -1
+  if (nodeObject.leaseRenewedAt !== nodeLeases[node].renewedAt)
+    nodeLeases[node] = { renewedAt: nodeObject.leaseRenewedAt, observedAt: kernel.now }
+  if (!nodeObject.ready) return
+  nodeObject.taintedAt = -1
   if (!isGracePeriodOver(state, kernel.now - nodeLeases[node].observedAt)) return
-  object.ready = false
+  nodeObject.ready = false
   record(kernel.trace, kernel.now, Code.NodeNotReady, node, millisSinceLease(state, kernel, node))
   // The pods leave the endpoints, although they may still be running.
   for (const pod of state.objects.pods) if (pod.node === node) pod.ready = false
-  markWritten(state, kernel)
+  recordApiWrite(state, kernel)
   enqueueAll(state, kernel)
 }
 

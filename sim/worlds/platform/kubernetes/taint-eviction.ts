@@ -30,7 +30,7 @@ export function syncEvictions(state: PlatformState, kernel: Kernel, nodes: reado
 }
 
 export const millisSinceLease = (state: PlatformState, kernel: Kernel, node: number) =>
-  Math.round((kernel.now - state.objects.nodes[node].leaseAt) / 1_000)
+  Math.round((kernel.now - state.objects.nodes[node].leaseRenewedAt) / 1_000)
 
 function updateDeadlines(state: PlatformState, kernel: Kernel, node: number, pods: readonly Pod[]): void {
   const deadlines = state.controllerManager.evictionDeadlines

@@ -1,6 +1,6 @@
 /**
  * When a ReadWriteOnce volume is detached from an unreachable node (kubernetes#65392, KEP-2268).
- * `threeSites(a, b)` has `a` workers on site A and `b` on B, named from n1; `run.at` advances to a time in seconds. A
+ * `threeSites` takes the worker counts of sites A and B (n1, n2…); `run.at` advances to a time in seconds. A
  * `single` volume is ReadWriteOnce and reachable from every site.
  */
 import { describe, expect, it } from 'vitest'
@@ -11,7 +11,7 @@ const FAILURE_AT = 30.05
 const HOUR = 3_600
 
 /** One pod with its volume on n1, whose host is lost; n2 on the other site could take it. */
-function wikiLost() {
+function startAndLoseVolumeHost() {
   const run = startRun(
     threeSites(1, 1, { workloads: [{ name: 'wiki', kind: 'deployment', replicas: 1, on: ['n1'], volume: 'single' }] }),
   )
@@ -22,7 +22,7 @@ const detachedAt = (run: ReturnType<typeof startRun>) => run.events('volume-deta
 
 describe('a ReadWriteOnce volume on a lost node', () => {
   it('stays attached for as long as the old pod is Terminating', () => {
-    const run = wikiLost()
+    const run = startAndLoseVolumeHost()
     run.at(6 * HOUR)
     expect(detachedAt(run)).toEqual([])
     expect(run.view().pods).toMatchObject([
@@ -32,7 +32,7 @@ describe('a ReadWriteOnce volume on a lost node', () => {
   })
 
   it('is detached six minutes after the old pod is force-deleted', () => {
-    const run = wikiLost()
+    const run = startAndLoseVolumeHost()
     run.at(HOUR, { type: 'force-delete', pod: 'wiki-1' })
     run.at(2 * HOUR)
     expect(run.events('volume-detached')).toMatchObject([{ forced: 1, node: 'n1' }])
@@ -50,7 +50,7 @@ describe('a ReadWriteOnce volume on a lost node', () => {
       ],
     ],
   ])('is detached by the out-of-service taint %s', (_, actions) => {
-    const run = wikiLost()
+    const run = startAndLoseVolumeHost()
     for (const [i, action] of actions.entries()) expect(run.at(HOUR + 60 * i, action)).toBeNull()
     run.at(HOUR + 60 * actions.length)
     expect(detachedAt(run)).toHaveLength(1)
@@ -58,7 +58,7 @@ describe('a ReadWriteOnce volume on a lost node', () => {
   })
 
   it('is detached normally when the node returns', () => {
-    const run = wikiLost()
+    const run = startAndLoseVolumeHost()
     run.at(HOUR, { type: 'restore-host', host: 'hA' })
     run.at(HOUR + 300)
     expect(run.events('volume-detached')).toMatchObject([{ forced: 0 }])
@@ -67,7 +67,7 @@ describe('a ReadWriteOnce volume on a lost node', () => {
 })
 
 it('a new controller manager restarts the six-minute detach timer', () => {
-  const run = wikiLost()
+  const run = startAndLoseVolumeHost()
   run.at(HOUR, { type: 'force-delete', pod: 'wiki-1' })
   // Reboot the leader's VM. With hA already lost, there is no quorum in the meantime.
   run.at(HOUR + 300, { type: 'lose-host', host: 'hB' })
@@ -79,7 +79,7 @@ it('a new controller manager restarts the six-minute detach timer', () => {
 })
 
 describe('the out-of-service taint', () => {
-  const base = () => {
+  const startStatefulSet = () => {
     const run = startRun(
       threeSites(1, 1, { workloads: [{ name: 'db', kind: 'statefulset', replicas: 1, on: ['n1'], volume: 'single' }] }),
     )
@@ -88,7 +88,7 @@ describe('the out-of-service taint', () => {
   }
 
   it('on a dead node frees its pod once the node is NotReady, without the five-minute wait', () => {
-    const run = base()
+    const run = startStatefulSet()
     run.at(FAILURE_AT, { type: 'lose-host', host: 'hA' })
     expect(run.at(FAILURE_AT + 10, { type: 'out-of-service', node: 'n1' })).toBeNull()
     run.at(FAILURE_AT + 45)
@@ -99,7 +99,7 @@ describe('the out-of-service taint', () => {
   })
 
   it('on a live node makes its kubelet stop the pod before the replacement starts', () => {
-    const run = base()
+    const run = startStatefulSet()
     run.at(FAILURE_AT + 10, { type: 'out-of-service', node: 'n1' })
     run.at(FAILURE_AT + 60)
     expect(run.view()).toMatchObject({ pods: [{ name: 'db-0', node: 'n2', alive: true }], strays: [] })

@@ -27,13 +27,13 @@ export const volumeOf = (state: PlatformState, pod: Claimant) => state.volumes.g
 export function claimVolume(state: PlatformState, pod: Pod): void {
   const { volume: type } = state.workloads[pod.workload]
   const existing = volumeOf(state, pod)
-  if (existing?.attached === pod.node) existing.releasedAt = -1
+  if (existing?.attachedNode === pod.node) existing.releasedAt = -1
   if (existing !== undefined || (type !== 'zone' && type !== 'single')) return
   state.volumes.set(claimKey(state, pod), {
     workload: pod.workload,
     ordinal: claimIndex(state, pod),
-    zone: type === 'zone' ? siteOf(state, state.vms[state.nodes[pod.node]]) : -1,
-    attached: -1,
+    site: type === 'zone' ? siteOf(state, state.vms[state.nodes[pod.node]]) : -1,
+    attachedNode: -1,
     releasedAt: -1,
   })
 }
@@ -46,14 +46,14 @@ export function claimVolume(state: PlatformState, pod: Pod): void {
 export function syncAttachments(state: PlatformState, kernel: Kernel): void {
   const { pods, nodes } = state.objects
   const inUse = new Set(
-    pods.filter(pod => volumeOf(state, pod)?.attached === pod.node).map(pod => volumeOf(state, pod)),
+    pods.filter(pod => volumeOf(state, pod)?.attachedNode === pod.node).map(pod => volumeOf(state, pod)),
   )
   for (const volume of state.volumes.values()) {
-    if (volume.attached < 0 || inUse.has(volume)) {
+    if (volume.attachedNode < 0 || inUse.has(volume)) {
       volume.releasedAt = -1
       continue
     }
-    const { ready, registered, outOfService } = nodes[volume.attached]
+    const { ready, registered, outOfService } = nodes[volume.attachedNode]
     if (isUnmounted(state, volume) || (outOfService && !ready)) {
       detachVolume(state, kernel, volume, false)
     } else if (volume.releasedAt < 0) {
@@ -72,17 +72,17 @@ export function detachVolume(state: PlatformState, kernel: Kernel, volume: Volum
     Code.VolumeDetached,
     volume.workload,
     volume.ordinal,
-    volume.attached,
+    volume.attachedNode,
     Number(forced),
   )
-  volume.attached = -1
+  volume.attachedNode = -1
   volume.releasedAt = -1
   enqueueAll(state, kernel)
 }
 
 /** Whether the node's kubelet reports that no container mounts the volume. */
 function isUnmounted(state: PlatformState, volume: Volume): boolean {
-  const vm = state.vms[state.nodes[volume.attached]]
+  const vm = state.vms[state.nodes[volume.attachedNode]]
   if (!isRunning(vm) || !canReachApi(state, siteOf(state, vm))) return false
   return !vm.containers.some(container => volumeOf(state, container) === volume)
 }

@@ -40,11 +40,13 @@ const noExtraPod = defineInvariant('no-extra-pod', () => {
 
 /** API objects change only if there is a quorum before or after the event. */
 const nothingWithoutApi = defineInvariant('nothing-without-api', () => {
-  let frozen: number | null = null
+  let hashWithoutQuorum: number | null = null
   return state => {
-    const previous = frozen
-    frozen = hasQuorum(state) ? null : fingerprint(state.objects)
-    return previous !== null && frozen !== null && frozen !== previous ? 'API objects changed without a quorum' : null
+    const previous = hashWithoutQuorum
+    hashWithoutQuorum = hasQuorum(state) ? null : fingerprint(state.objects)
+    return previous !== null && hashWithoutQuorum !== null && hashWithoutQuorum !== previous
+      ? 'API objects changed without a quorum'
+      : null
   }
 })
 
@@ -68,17 +70,17 @@ function fingerprint({ endpoints, primaryPod, replicas, pods, nodes }: ApiObject
 const routesNeedApi = defineInvariant('routes-need-api', () => {
   let previous: PlatformState['routes'] = []
   return state => {
-    const { routes, sites, cuts } = state
-    const changed = previous.findIndex(
+    const { routes, sites, linkCuts } = state
+    const changedSite = previous.findIndex(
       (route, site) => route.servicePods !== routes[site].servicePods || route.databasePod !== routes[site].databasePod,
     )
     previous = [...routes]
     if (
-      changed < 0 ||
-      sitesWithQuorum(state).some(site => site === changed || cuts[site * sites.length + changed] === 0)
+      changedSite < 0 ||
+      sitesWithQuorum(state).some(site => site === changedSite || linkCuts[site * sites.length + changedSite] === 0)
     )
       return null
-    return `site ${sites[changed]} learned new endpoints without reaching the API`
+    return `site ${sites[changedSite]} learned new endpoints without reaching the API`
   }
 })
 
@@ -90,7 +92,7 @@ const leaderWaitsForLease = defineInvariant('leader-waits-for-lease', () => {
     for (const [component, readElections] of readers.entries()) {
       const lease = state.leaderLeases[component]
       for (const { vm } of readElections(kernel)) {
-        const waited = kernel.now - Math.max(renewedAt[component], state.vms[vm].since)
+        const waited = kernel.now - Math.max(renewedAt[component], state.vms[vm].phaseStartedAt)
         if (lease.renewedAt > 0 && waited < state.settings.leaderElectLeaseDuration)
           return `${state.vms[vm].name} became leader after only ${waited / SECOND} s`
       }
@@ -111,7 +113,7 @@ const evictionNotEarly = defineInvariant('eviction-not-early', () => {
       if (otherTaints.some(taint => findToleration(tolerations, taint)?.tolerationSeconds)) continue
       const toleration = findToleration(tolerations, { ...UNREACHABLE_TAINT, effect: 'NoExecute' })
       const tolerated = toleration ? (toleration.tolerationSeconds ?? Infinity) : 0
-      const notReadyAt = state.objects.nodes[node].leaseAt + state.settings.nodeMonitorGracePeriod
+      const notReadyAt = state.objects.nodes[node].leaseRenewedAt + state.settings.nodeMonitorGracePeriod
       const waited = (kernel.now - Math.max(notReadyAt, state.controllerManager.startedAt)) / SECOND
       if (waited < tolerated) return `${state.podNames[pod]} tolerates ${tolerated} s but was evicted after ${waited} s`
     }
@@ -158,7 +160,8 @@ const orphansQuarantined = defineInvariant('orphans-quarantined', () => {
       for (const pod of state.objects.pods)
         if (pod.node === node && !orphanedAt.has(pod.id)) orphanedAt.set(pod.id, kernel.now)
     const early = readRemovals(kernel).find(
-      ({ pod, how }) => how === RemovalCause.NodeDeleted && kernel.now - (orphanedAt.get(pod) ?? 0) < 40 * SECOND,
+      ({ pod, how: cause }) =>
+        cause === RemovalCause.NodeDeleted && kernel.now - (orphanedAt.get(pod) ?? 0) < 40 * SECOND,
     )
     return early ? `${state.podNames[early.pod]} was removed less than 40 s after its Node` : null
   }

@@ -31,8 +31,8 @@ export function generateFuzzCase(seed: number, duration = 1_200 * SECOND): FuzzC
   return { description, actions: actions.sort((a, b) => a.at - b.at), until: duration }
 }
 
-/** @param large more than 50 unlabelled nodes, to reach the secondary eviction rate */
-function generatePlatform(random: Sampler, large: boolean): PlatformDescription {
+/** @param isLarge more than 50 unlabelled nodes, to reach the secondary eviction rate */
+function generatePlatform(random: Sampler, isLarge: boolean): PlatformDescription {
   const hasThirdSite = random.chance(0.6)
   const sites = hasThirdSite ? ['A', 'B', 'C'] : ['A', 'B']
   const hosts = sites.flatMap(site =>
@@ -42,38 +42,38 @@ function generatePlatform(random: Sampler, large: boolean): PlatformDescription 
       capacity: random.pick([100, 300, 500]),
     })),
   )
-  const on = (site: string) => random.pick(hosts.filter(h => h.site === site)).name
-  const planes = random.pick([1, 1, 2, 3, 3, 5])
+  const pickHostOn = (site: string) => random.pick(hosts.filter(h => h.site === site)).name
+  const controlPlaneCount = random.pick([1, 1, 2, 3, 3, 5])
   const workerCount = random.between(2, 8)
   const disk = (): Disk => random.pick(['local', 'site', 'replicated', 'stretched'])
   /** The witness's site cannot use the stretched storage. */
   const diskOn = (site: string): Disk => {
-    const drawn = disk()
-    return site === 'C' && drawn === 'stretched' ? 'site' : drawn
+    const diskType = disk()
+    return site === 'C' && diskType === 'stretched' ? 'site' : diskType
   }
   const vms: VmDescription[] = [
-    ...Array.from({ length: planes }, (_, i) => ({
+    ...Array.from({ length: controlPlaneCount }, (_, i) => ({
       name: `cp${i + 1}`,
-      host: on(sites[i % sites.length]),
+      host: pickHostOn(sites[i % sites.length]),
       role: 'control-plane' as const,
       disk: diskOn(sites[i % sites.length]),
       boot: random.between(20, 120) * SECOND,
     })),
-    ...Array.from({ length: large ? 52 : workerCount }, (_, i) => ({
+    ...Array.from({ length: isLarge ? 52 : workerCount }, (_, i) => ({
       name: `n${i + 1}`,
-      host: on(random.pick(large ? ['A', 'A', 'B'] : ['A', 'B'])),
+      host: pickHostOn(random.pick(isLarge ? ['A', 'A', 'B'] : ['A', 'B'])),
       role: 'node' as const,
       disk: random.chance(0.7) ? ('local' as const) : disk(),
     })),
     ...Array.from({ length: random.between(1, 2) }, (_, i) => ({
       name: `app${i + 1}`,
-      host: on(i === 0 ? 'A' : 'B'),
+      host: pickHostOn(i === 0 ? 'A' : 'B'),
       role: 'app' as const,
       disk: disk(),
     })),
   ]
   const nodes = vms.filter(vm => vm.role === 'node').map(vm => vm.name)
-  const byPods = random.chance(0.6)
+  const isServedByPods = random.chance(0.6)
   return {
     sites: sites.map(name => ({ name })),
     hosts,
@@ -84,7 +84,7 @@ function generatePlatform(random: Sampler, large: boolean): PlatformDescription 
       backup: { every: 600 * SECOND, to: random.pick(['A', 'B']), restore: 120 * SECOND },
       ...(hasThirdSite ? { witness: 'C' } : {}),
     },
-    service: byPods
+    service: isServedByPods
       ? { name: 'service', rate: random.pick([50, 200, 700]), workload: 'web', capacity: random.pick([50, 100, 200]) }
       : {
           name: 'service',
@@ -95,7 +95,7 @@ function generatePlatform(random: Sampler, large: boolean): PlatformDescription 
     clients: [{ name: 'admin', site: random.pick(['A', 'B']) }],
     settings: {
       minor: random.pick([31, 32]),
-      zones: random.chance(0.7) && !large,
+      zones: random.chance(0.7) && !isLarge,
       leaseSpread: random.pick([0, 10 * SECOND]),
       sample: 60 * SECOND,
       ha: random.chance(0.9),
@@ -121,15 +121,15 @@ function generateActions(
   { sites, hosts, vms }: PlatformDescription,
   until: number,
 ): readonly TimedAction[] {
-  const names = sites.map(s => s.name)
+  const siteNames = sites.map(s => s.name)
   const nodes = vms.filter(vm => vm.role === 'node').map(vm => vm.name)
   const workload = () => random.pick(['web', 'db', 'op'])
   const link = () => {
-    const from = random.pick(names)
-    return { from, to: random.pick(names.filter(n => n !== from)) }
+    const from = random.pick(siteNames)
+    return { from, to: random.pick(siteNames.filter(n => n !== from)) }
   }
-  const kinds: readonly (() => PlatformAction)[] = [
-    () => ({ type: random.pick(['lose-site', 'restore-site', 'restore-site']), site: random.pick(names) }),
+  const generators: readonly (() => PlatformAction)[] = [
+    () => ({ type: random.pick(['lose-site', 'restore-site', 'restore-site']), site: random.pick(siteNames) }),
     () => ({ type: random.pick(['lose-host', 'restore-host', 'restore-host']), host: random.pick(hosts).name }),
     () => ({ type: random.pick(['isolate-host', 'isolate-host', 'rejoin-host']), host: random.pick(hosts).name }),
     () => ({ type: random.pick(['cut', 'heal', 'heal']), ...link() }),
@@ -142,11 +142,11 @@ function generateActions(
     () => ({ type: 'kubectl', client: 'admin', verb: 'get', resource: random.pick(['pods', 'nodes', 'events']) }),
     () => ({ type: 'kubectl', client: 'admin', verb: 'deploy', workload: random.pick(['web', 'wiki']) }),
   ]
-  const used = kinds.filter(() => random.chance(0.6))
-  const drawn = used.length > 0 ? used : kinds.slice(0, 3)
+  const sampledGenerators = generators.filter(() => random.chance(0.6))
+  const enabledGenerators = sampledGenerators.length > 0 ? sampledGenerators : generators.slice(0, 3)
   return Array.from({ length: random.between(3, 25) }, () => ({
     at: random.between(1, Math.floor(until / SECOND)) * SECOND + random.between(0, 999_999),
-    action: random.pick(drawn)(),
+    action: random.pick(enabledGenerators)(),
   }))
     .filter(({ at }) => at < until)
     .sort((a, b) => a.at - b.at)
@@ -158,11 +158,14 @@ function generateMigrationsAndLoad(
   until: number,
 ): readonly TimedAction[] {
   if (random.chance(0.6)) return []
-  const drawn = (): PlatformAction =>
+  const randomAction = (): PlatformAction =>
     random.chance(0.4)
       ? { type: 'set-rate', rate: random.pick([1, 50, 300, 1_000]) }
       : { type: 'migrate', vm: random.pick(vms).name, host: random.pick(hosts).name }
-  return Array.from({ length: random.between(1, 8) }, () => ({ at: random.between(1, until - 1), action: drawn() }))
+  return Array.from({ length: random.between(1, 8) }, () => ({
+    at: random.between(1, until - 1),
+    action: randomAction(),
+  }))
 }
 
 /** Sometimes loses a site, then starts VMs from their replicas, backups or snapshots. */
@@ -175,17 +178,17 @@ function generateDisasterRecovery(
   // The recovery needs 200 s after the loss. A shorter case compresses it into half of its duration.
   const recoveryWindow = until > RECOVERY_WINDOW ? RECOVERY_WINDOW : Math.floor(until / 2)
   const timeScale = recoveryWindow / RECOVERY_WINDOW
-  const lost = random.between(1, until - recoveryWindow)
+  const siteLostAt = random.between(1, until - recoveryWindow)
   const starts = vms
     .filter(vm => vm.role !== 'node' && random.chance(0.7))
     .map((vm): TimedAction => ({
-      at: lost + Math.ceil(random.between(1, 150) * SECOND * timeScale),
+      at: siteLostAt + Math.ceil(random.between(1, 150) * SECOND * timeScale),
       action: { type: random.pick(['fail-over', 'restore-backup', 'revert-snapshot']), vm: vm.name },
     }))
   const snapshots = vms
     .filter(() => random.chance(0.3))
-    .map((vm): TimedAction => ({ at: random.between(1, lost), action: { type: 'snapshot', vm: vm.name } }))
-  return [{ at: lost, action: { type: 'lose-site', site: random.pick(['A', 'B']) } }, ...starts, ...snapshots]
+    .map((vm): TimedAction => ({ at: random.between(1, siteLostAt), action: { type: 'snapshot', vm: vm.name } }))
+  return [{ at: siteLostAt, action: { type: 'lose-site', site: random.pick(['A', 'B']) } }, ...starts, ...snapshots]
 }
 
 function generateNodeDeletions(random: Sampler, { vms }: PlatformDescription, until: number): readonly TimedAction[] {

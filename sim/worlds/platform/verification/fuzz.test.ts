@@ -19,17 +19,23 @@ describe('the fuzz case generator', () => {
   const fuzzCases = Array.from({ length: 300 }, (_, i) => generateFuzzCase(i + 1))
 
   it('covers disks, witnesses, versions, labels, and control planes from one to five', () => {
-    const drawn = <T>(of: (s: (typeof fuzzCases)[number]) => T) => new Set(fuzzCases.map(of))
-    expect(drawn(s => s.description.vms.filter(vm => vm.role === 'control-plane').length)).toEqual(
-      new Set([1, 2, 3, 5]),
+    const distinctValues = <T>(select: (fuzzCase: (typeof fuzzCases)[number]) => T) => new Set(fuzzCases.map(select))
+    expect(
+      distinctValues(fuzzCase => fuzzCase.description.vms.filter(vm => vm.role === 'control-plane').length),
+    ).toEqual(new Set([1, 2, 3, 5]))
+    expect(distinctValues(fuzzCase => fuzzCase.description.vms[0].disk)).toEqual(
+      new Set(['local', 'site', 'replicated', 'stretched']),
     )
-    expect(drawn(s => s.description.vms[0].disk)).toEqual(new Set(['local', 'site', 'replicated', 'stretched']))
-    expect(drawn(s => s.description.vms.filter(vm => vm.role === 'node').length > 50)).toEqual(new Set([true, false]))
-    expect(drawn(s => s.description.storage?.witness)).toEqual(new Set(['C', undefined]))
-    expect(drawn(s => s.description.settings?.minor)).toEqual(new Set([31, 32]))
-    expect(drawn(s => s.description.settings?.ha)).toEqual(new Set([true, false]))
-    expect(drawn(s => s.description.settings?.zones)).toEqual(new Set([true, false]))
-    expect(drawn(s => s.description.workloads?.[0].spread)).toEqual(new Set([undefined, 'hard', 'honor', 'soft']))
+    expect(distinctValues(fuzzCase => fuzzCase.description.vms.filter(vm => vm.role === 'node').length > 50)).toEqual(
+      new Set([true, false]),
+    )
+    expect(distinctValues(fuzzCase => fuzzCase.description.storage?.witness)).toEqual(new Set(['C', undefined]))
+    expect(distinctValues(fuzzCase => fuzzCase.description.settings?.minor)).toEqual(new Set([31, 32]))
+    expect(distinctValues(fuzzCase => fuzzCase.description.settings?.ha)).toEqual(new Set([true, false]))
+    expect(distinctValues(fuzzCase => fuzzCase.description.settings?.zones)).toEqual(new Set([true, false]))
+    expect(distinctValues(fuzzCase => fuzzCase.description.workloads?.[0].spread)).toEqual(
+      new Set([undefined, 'hard', 'honor', 'soft']),
+    )
   })
 
   it.each([1, 60, 200, 201])('schedules every action within a case of %i s', seconds => {
@@ -41,7 +47,7 @@ describe('the fuzz case generator', () => {
   })
 
   it('uses every kind of action', () => {
-    expect(new Set(fuzzCases.flatMap(s => s.actions.map(a => a.action.type)))).toEqual(
+    expect(new Set(fuzzCases.flatMap(fuzzCase => fuzzCase.actions.map(a => a.action.type)))).toEqual(
       new Set([
         'lose-site',
         'restore-site',

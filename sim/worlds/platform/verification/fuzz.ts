@@ -7,7 +7,7 @@ import { PendingReason } from '../kubernetes/api-objects.ts'
 import type { Pod } from '../kubernetes/api-objects.ts'
 import { volumeOf } from '../kubernetes/volumes.ts'
 import { controlPlanesWithQuorum } from '../reachability.ts'
-import { Phase } from '../state.ts'
+import { VmPhase } from '../state.ts'
 import type { PlatformState } from '../state.ts'
 import type { FuzzCase } from './fuzz-case.ts'
 import { platform } from '../world.ts'
@@ -15,22 +15,26 @@ import { platform } from '../world.ts'
 /** Covers the grace period, tolerations, forced detach and boots with a margin, µs. */
 const RECOVERY_TIME = 1_200_000_000
 
-/** Returns the first failure, or null. `watch` advances the simulation to a time while checking the invariants. */
-export function fuzz(seed: number, { description, actions, until }: FuzzCase, watch: Watcher): FuzzFailure | null {
+/** Returns the first failure, or null. */
+export function fuzz(
+  seed: number,
+  { description, actions, until }: FuzzCase,
+  advanceAndCheck: Watcher,
+): FuzzFailure | null {
   const engine = createEngine(platform, description, { seed })
-  const failure = playWatched(engine, actions, until, watch)
+  const failure = playWatched(engine, actions, until, advanceAndCheck)
   if (failure) return failure
-  repair(engine)
-  const recoveryFailure = watch(engine, until + RECOVERY_TIME / 2)
+  repairEverything(engine)
+  const recoveryFailure = advanceAndCheck(engine, until + RECOVERY_TIME / 2)
   if (recoveryFailure) return recoveryFailure
   // The API is back by now, so the out-of-service taints can be removed.
   for (const node of engine.state.nodes)
     platform.act(engine.state, engine.kernel, { type: 'in-service', node: engine.state.vms[node].name })
-  return watch(engine, until + RECOVERY_TIME) ?? checkRecovery(engine)
+  return advanceAndCheck(engine, until + RECOVERY_TIME) ?? checkRecovery(engine)
 }
 
 /** Restores every site, host and link. */
-function repair({ state, kernel }: Engine<PlatformState>): void {
+function repairEverything({ state, kernel }: Engine<PlatformState>): void {
   const { sites, hosts } = state
   for (const site of sites) platform.act(state, kernel, { type: 'restore-site', site })
   for (const { name } of hosts) platform.act(state, kernel, { type: 'restore-host', host: name })
@@ -41,8 +45,8 @@ function repair({ state, kernel }: Engine<PlatformState>): void {
 
 /** After repair, all VMs must run, the API must be up, and every workload that can run must do so. */
 function checkRecovery({ state, kernel }: Engine<PlatformState>): FuzzFailure | null {
-  const failure = (property: string, sentence: string): FuzzFailure => ({ at: kernel.now, property, sentence })
-  const down = state.vms.find(vm => vm.phase !== Phase.Running)
+  const failure = (property: string, message: string): FuzzFailure => ({ at: kernel.now, property, sentence: message })
+  const down = state.vms.find(vm => vm.phase !== VmPhase.Running)
   if (down) return failure('machines-return', `${down.name} does not run though everything has been repaired`)
   if (controlPlanesWithQuorum(state).length === 0)
     return failure('api-returns', 'no control plane has a majority though all run')
@@ -68,5 +72,5 @@ function isSettled(state: PlatformState, pod: Pod): boolean {
     return pod.ready || pod.pendingReason === PendingReason.VolumeZone
   // A rollout deadlocks when the old pod holds a ReadWriteOnce volume on another node.
   const volume = volumeOf(state, pod)
-  return state.objects.pods.some(other => other.node === volume?.attached && volumeOf(state, other) === volume)
+  return state.objects.pods.some(other => other.node === volume?.attachedNode && volumeOf(state, other) === volume)
 }

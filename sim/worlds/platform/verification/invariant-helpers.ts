@@ -4,7 +4,7 @@ import type { EventFields } from '../../../kernel/event-table.ts'
 import { codeAt, firstKept, rowAt } from '../../../kernel/trace.ts'
 import type { Invariant, Kernel } from '../../../kernel/world.ts'
 import { EVENTS } from '../events/index.ts'
-import { Phase } from '../state.ts'
+import { VmPhase } from '../state.ts'
 import type { PlatformState } from '../state.ts'
 
 /** @param start creates a checker with its own memory; the checker describes a violation or returns null */
@@ -27,13 +27,13 @@ export function createEventReader<Name extends keyof typeof EVENTS>(name: Name) 
 }
 
 /** Sites with a control plane that reaches a majority. Recomputed from hosts and links, independently of the model. */
-export function sitesWithQuorum({ hosts, vms, sites, cuts }: PlatformState): readonly number[] {
+export function sitesWithQuorum({ hosts, vms, sites, linkCuts }: PlatformState): readonly number[] {
   const controlPlanes = vms.filter(vm => vm.role === 'control-plane')
   const liveSites = controlPlanes
-    .filter(vm => vm.phase === Phase.Running && hosts[vm.host].up)
+    .filter(vm => vm.phase === VmPhase.Running && hosts[vm.host].up)
     .map(vm => hosts[vm.host].site)
   return liveSites.filter(
-    a => 2 * liveSites.filter(b => a === b || cuts[a * sites.length + b] === 0).length > controlPlanes.length,
+    a => 2 * liveSites.filter(b => a === b || linkCuts[a * sites.length + b] === 0).length > controlPlanes.length,
   )
 }
 

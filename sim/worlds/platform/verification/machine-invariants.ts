@@ -2,7 +2,7 @@
  * Invariants of VMs and of the traffic they serve.
  * Each checker runs after every simulated event, and returns a message for a violation or null.
  */
-import { Phase } from '../state.ts'
+import { VmPhase } from '../state.ts'
 import { defineInvariant } from './invariant-helpers.ts'
 
 /** Requests are served only by running pods or VMs, and on time only within their capacity. */
@@ -16,7 +16,7 @@ const servedWithinCapacity = defineInvariant('served-within-capacity', () => ({ 
   const withinCapacity = servers.reduce((sum, { inflow, capacity }) => sum + (inflow <= capacity ? inflow : 0), 0)
   if (flow.served > withinCapacity)
     return `${flow.served / 1_000} requests/s served on time, but only ${withinCapacity / 1_000} are within capacity`
-  const running = vms.filter(vm => vm.phase === Phase.Running && hosts[vm.host].up)
+  const running = vms.filter(vm => vm.phase === VmPhase.Running && hosts[vm.host].up)
   const isUp = (id: number) =>
     running.some(vm => (service.vms ? vm.host === id : vm.containers.some(({ pod, ready }) => pod === id && ready)))
   return servers.some(({ inflow, id }) => inflow > 0 && !isUp(id)) ? 'a stopped pod or VM serves requests' : null
@@ -28,9 +28,9 @@ const oneWriter = defineInvariant('one-writer', () => {
   let previousHosts: readonly number[] = []
   return ({ vms, hosts }) => {
     const previous = previousHosts
-    previousHosts = vms.map(vm => (vm.phase === Phase.Running ? vm.host : -1))
+    previousHosts = vms.map(vm => (vm.phase === VmPhase.Running ? vm.host : -1))
     const vm = vms.find(
-      ({ phase, host }, i) => phase === Phase.Booting && previous[i] !== host && hosts[previous[i]]?.up,
+      ({ phase, host }, i) => phase === VmPhase.Booting && previous[i] !== host && hosts[previous[i]]?.up,
     )
     return vm
       ? `${vm.name} is started on ${hosts[vm.host].name} while it runs on ${hosts[previous[vm.index]].name}`
@@ -40,7 +40,7 @@ const oneWriter = defineInvariant('one-writer', () => {
 
 const runsOnHosts = defineInvariant('runs-on-hosts', () => ({ vms, hosts }) => {
   const vm = vms.find(
-    ({ host, phase, containers }) => !hosts[host].up && (phase === Phase.Running || containers.length > 0),
+    ({ host, phase, containers }) => !hosts[host].up && (phase === VmPhase.Running || containers.length > 0),
   )
   return vm ? `${vm.name} runs on a host that is down` : null
 })

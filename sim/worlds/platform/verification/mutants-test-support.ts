@@ -18,8 +18,8 @@ import type * as rules from '../rules.ts'
 import type * as services from '../services.ts'
 import { RemovalCause } from '../enums.ts'
 
-const schedulerIgnores = (what: string, override: Partial<PodSpec>, seed: number): Mutant => ({
-  rule: `the scheduler ignores ${what}`,
+const schedulerIgnores = (constraintName: string, override: Partial<PodSpec>, seed: number): Mutant => ({
+  rule: `the scheduler ignores ${constraintName}`,
   module: '../kubernetes/scheduler/filters.ts',
   caughtBy: 'binding-passes-filters',
   seed,
@@ -132,8 +132,8 @@ export const mutants: readonly Mutant[] = [
     replace: (_: typeof services): Partial<typeof services> => ({
       syncRoutes(state) {
         const { endpoints, primaryPod } = state.objects
-        for (const [site, r] of state.routes.entries())
-          if (r.servicePods !== endpoints || r.databasePod !== primaryPod)
+        for (const [site, route] of state.routes.entries())
+          if (route.servicePods !== endpoints || route.databasePod !== primaryPod)
             state.routes[site] = { servicePods: endpoints, databasePod: primaryPod }
       },
     }),
@@ -188,9 +188,9 @@ export const mutants: readonly Mutant[] = [
     seed: 115,
     replace: (actual: typeof copies): Partial<typeof copies> => ({
       restoreFromCopy(state, vm, copy) {
-        const { lost } = state.traffic
+        const { lostRequests } = state.traffic
         actual.restoreFromCopy(state, vm, copy)
-        state.traffic.lost = lost
+        state.traffic.lostRequests = lostRequests
       },
     }),
   },
@@ -224,7 +224,7 @@ export const mutants: readonly Mutant[] = [
     replace: (actual: typeof volumes): Partial<typeof volumes> => ({
       claimVolume(state, pod) {
         actual.claimVolume(state, pod)
-        for (const volume of state.volumes.values()) volume.zone = -1
+        for (const volume of state.volumes.values()) volume.site = -1
       },
     }),
   },
@@ -237,7 +237,8 @@ export const mutants: readonly Mutant[] = [
       syncAttachments(state, kernel) {
         actual.syncAttachments(state, kernel)
         for (const volume of state.volumes.values())
-          if (state.objects.nodes[volume.attached]?.ready === false) actual.detachVolume(state, kernel, volume, true)
+          if (state.objects.nodes[volume.attachedNode]?.ready === false)
+            actual.detachVolume(state, kernel, volume, true)
       },
     }),
   },
@@ -247,7 +248,7 @@ export const mutants: readonly Mutant[] = [
     caughtBy: 'stretched-needs-two',
     seed: 11,
     replace: (_: typeof reach): Partial<typeof reach> => ({
-      isStretchedStorageAvailable: (state, site) => !state.lost[site],
+      isStretchedStorageAvailable: (state, site) => !state.isSiteLost[site],
     }),
   },
   {

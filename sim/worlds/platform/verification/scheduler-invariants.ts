@@ -30,14 +30,14 @@ const bindingPassesFilters = defineInvariant('binding-passes-filters', () => {
     // A pod that satisfied an affinity may have been removed later in the same pass.
     const somePodWasRemoved = readRemovals(kernel).length > 0
     for (const [i, pod] of bound.entries()) {
-      const broken = findBrokenRule(
+      const violatedRule = findBrokenRule(
         state,
         pod,
         pod.node,
         boundPods(state).filter(other => !bound.includes(other, i)),
       )
-      if (broken === undefined || (broken === 'pod affinity' && somePodWasRemoved)) continue
-      return `binding ${state.podNames[pod.id]} to ${state.nodeSpecs[pod.node].name} violates ${broken}`
+      if (violatedRule === undefined || (violatedRule === 'pod affinity' && somePodWasRemoved)) continue
+      return `binding ${state.podNames[pod.id]} to ${state.nodeSpecs[pod.node].name} violates ${violatedRule}`
     }
     return null
   }
@@ -96,12 +96,12 @@ function fitsResources({ state, spec, node, others }: Binding): boolean {
   const { allocatable } = state.nodeSpecs[node]
   const specs = [spec, ...others.filter(other => other.node === node).map(other => state.podSpecs[other.workload])]
   const fits = (resource: 'milliCpu' | 'memoryBytes') =>
-    spec[resource] === 0 || specs.reduce((sum, each) => sum + each[resource], 0) <= allocatable[resource]
+    spec[resource] === 0 || specs.reduce((sum, podSpec) => sum + podSpec[resource], 0) <= allocatable[resource]
   return specs.length <= allocatable.pods && fits('milliCpu') && fits('memoryBytes')
 }
 
 function reachesVolume({ state, pod, node }: Binding): boolean {
-  const site = volumeOf(state, pod)?.zone ?? -1
+  const site = volumeOf(state, pod)?.site ?? -1
   const affinity = state.workloads[pod.workload].persistentVolumes?.[claimIndex(state, pod)]?.nodeAffinity
   if (site >= 0 && site !== siteOf(state, state.vms[state.nodes[node]])) return false
   return affinity === undefined || matchesNodeSelector(affinity.required, state.nodeSpecs[node])

@@ -5,8 +5,8 @@
 import { SECOND } from '../../../kernel/time.ts'
 import { findPod } from '../kubernetes/api-objects.ts'
 import type { Pod } from '../kubernetes/api-objects.ts'
-import { Phase } from '../state.ts'
-import type { Copy, DiskContents, PlatformState, Recovery } from '../state.ts'
+import { VmPhase } from '../state.ts'
+import type { DiskCopy, DiskContents, PlatformState, Recovery } from '../state.ts'
 import { createEventReader, defineInvariant } from './invariant-helpers.ts'
 
 /** A VM's disk contents, and the site on which it last ran. */
@@ -15,7 +15,7 @@ interface DiskRecord {
   readonly site: number
 }
 
-interface CopyRecord extends DiskRecord, Pick<Copy, 'kind' | 'takenAt'> {
+interface CopyRecord extends DiskRecord, Pick<DiskCopy, 'kind' | 'takenAt'> {
   /** A control plane's API objects, as JSON. */
   readonly objects: string | null
 }
@@ -29,18 +29,24 @@ const rpoAsReplicated = defineInvariant('rpo-as-replicated', () => {
     const violation = state.recoveries
       .slice(recoveryCount)
       .map(recovery =>
-        checkRecovery(state, recovery, copies[recovery.vm], disks[recovery.vm], state.traffic.lost - lostRequests),
+        checkRecovery(
+          state,
+          recovery,
+          copies[recovery.vm],
+          disks[recovery.vm],
+          state.traffic.lostRequests - lostRequests,
+        ),
       )
       .find(message => message !== null)
     recoveryCount = state.recoveries.length
-    lostRequests = state.traffic.lost
+    lostRequests = state.traffic.lostRequests
     for (const vm of state.vms) {
       const { site } = state.hosts[vm.host]
-      disks[vm.index] = { data: vm.data, site: vm.phase === Phase.Running ? site : disks[vm.index].site }
+      disks[vm.index] = { data: vm.data, site: vm.phase === VmPhase.Running ? site : disks[vm.index].site }
       const recorded = (copies[vm.index] ??= [])
       for (const { kind, takenAt, data, objects } of vm.copies) {
         if (recorded.some(copy => copy.takenAt === takenAt && copy.kind === kind)) continue
-        if (data.count > vm.data.count) return `a copy of ${vm.name} holds more than the VM had`
+        if (data.writtenRequests > vm.data.writtenRequests) return `a copy of ${vm.name} holds more than the VM had`
         recorded.push({ kind, takenAt, site, data, objects: objects === null ? null : JSON.stringify(objects) })
       }
     }
@@ -63,13 +69,14 @@ function checkRecovery(
     copy =>
       copy.kind === kind &&
       (kind !== 'snapshot' || isReadable(copy)) &&
-      copy.data.count === data.count &&
+      copy.data.writtenRequests === data.writtenRequests &&
       copy.data.writtenAt === data.writtenAt,
   )
   if (sources.length === 0) return `${name} has data that was never copied`
   const actualRpo = Math.max(0, before.data.writtenAt - Math.max(...sources.map(copy => copy.takenAt)))
   if (rpo < actualRpo) return `${name} reports ${rpo / SECOND} s of lost writes instead of ${actualRpo / SECOND} s`
-  if (reportedLost < before.data.count - data.count) return `requests that ${name} had written are not counted as lost`
+  if (reportedLost < before.data.writtenRequests - data.writtenRequests)
+    return `requests that ${name} had written are not counted as lost`
   const objects = JSON.stringify(state.objects)
   return sources.some(copy => copy.objects === null || copy.objects === objects)
     ? null
@@ -124,11 +131,11 @@ const volumeKept = defineInvariant('volume-kept', () => {
 
 /** Stretched storage is used only on a site that reaches another, and never on both sides of a cut. */
 const stretchedNeedsTwo = defineInvariant('stretched-needs-two', () => state => {
-  const { vms, hosts, sites, lost, cuts } = state
-  const connected = (a: number, b: number) => !lost[a] && !lost[b] && cuts[a * sites.length + b] === 0
+  const { vms, hosts, sites, isSiteLost, linkCuts } = state
+  const connected = (a: number, b: number) => !isSiteLost[a] && !isSiteLost[b] && linkCuts[a * sites.length + b] === 0
   const sitesInUse = new Set<number>()
   for (const vm of vms) {
-    if (vm.disk !== 'stretched' || vm.phase !== Phase.Running) continue
+    if (vm.disk !== 'stretched' || vm.phase !== VmPhase.Running) continue
     const { site } = hosts[vm.host]
     sitesInUse.add(site)
     if (!sites.some((_, other) => other !== site && connected(site, other)))

@@ -5,6 +5,7 @@
 import { nestedKernel } from '../../../kernel/nest.ts'
 import type { BrokenInvariant, InvariantChecker, Invariant, Verification } from '../../../kernel/world.ts'
 import { invariants } from './invariants.ts'
+import { VmPhase } from '../state.ts'
 import type { StateWithStore } from '../with-store.ts'
 import type { ControlPlaneStore, StoreView } from '../store.ts'
 
@@ -23,9 +24,8 @@ const CROSS_CHECKS: Readonly<Record<string, CrossCheck>> = {
   /** A member runs exactly when its VM does, unless it has panicked. */
   'members-on-machines': ({ platform: { vms } }, { members }) => {
     const machines = vms.filter(vm => vm.role === 'control-plane')
-    // Phase 0 is `Phase.Running`.
     const invalid = members.findIndex(
-      ({ role, panicked }, i) => (machines[i].phase === 0) !== (role !== '' || panicked),
+      ({ role, panicked }, i) => (machines[i].phase === VmPhase.Running) !== (role !== '' || panicked),
     )
     return invalid < 0
       ? null
@@ -34,22 +34,22 @@ const CROSS_CHECKS: Readonly<Record<string, CrossCheck>> = {
 }
 
 /** @param verification the store's own invariants */
-export function createStoreVerification<S, I>(
-  store: ControlPlaneStore<S, I>,
-  verification: Verification<S>,
-): Verification<StateWithStore<S, I>> {
-  type Combined = Invariant<StateWithStore<S, I>>
+export function createStoreVerification<StoreState, StoreDisk>(
+  store: ControlPlaneStore<StoreState, StoreDisk>,
+  verification: Verification<StoreState>,
+): Verification<StateWithStore<StoreState, StoreDisk>> {
+  type CombinedInvariant = Invariant<StateWithStore<StoreState, StoreDisk>>
   // `nestedKernel` presents the shared simulator with the store's own process numbers.
-  const storeView = (state: StateWithStore<S, I>, kernel: Parameters<InvariantChecker<unknown>>[1]) =>
-    store.view(state.store, nestedKernel(kernel, state.nest))
+  const storeView = (state: StateWithStore<StoreState, StoreDisk>, kernel: Parameters<InvariantChecker<unknown>>[1]) =>
+    store.view(state.store, nestedKernel(kernel, state.storeOffsets))
   const crossInvariants = new Map(
-    Object.entries(CROSS_CHECKS).map(([id, holds]): [Combined, CrossCheck] => [
-      { id, start: () => (state, kernel) => holds(state, storeView(state, kernel)) },
-      holds,
+    Object.entries(CROSS_CHECKS).map(([id, findViolation]): [CombinedInvariant, CrossCheck] => [
+      { id, start: () => (state, kernel) => findViolation(state, storeView(state, kernel)) },
+      findViolation,
     ]),
   )
   const platformInvariants = new Map(
-    invariants.map((invariant): [Combined, typeof invariant] => [
+    invariants.map((invariant): [CombinedInvariant, typeof invariant] => [
       {
         id: invariant.id,
         start: () => {
@@ -61,12 +61,12 @@ export function createStoreVerification<S, I>(
     ]),
   )
   const storeInvariants = new Map(
-    verification.invariants.map((invariant): [Combined, typeof invariant] => [
+    verification.invariants.map((invariant): [CombinedInvariant, typeof invariant] => [
       {
         id: invariant.id,
         start: () => {
           const check = invariant.start()
-          return (state, kernel) => check(state.store, nestedKernel(kernel, state.nest))
+          return (state, kernel) => check(state.store, nestedKernel(kernel, state.storeOffsets))
         },
       },
       invariant,
@@ -76,29 +76,34 @@ export function createStoreVerification<S, I>(
     invariants: [...crossInvariants.keys(), ...platformInvariants.keys(), ...storeInvariants.keys()],
     // One checker for all the selected invariants, so that the store's view is built once per event.
     combineChecks: selected => {
-      const crossChecks = selected.flatMap(i =>
-        crossInvariants.has(i) ? [{ invariant: i.id, holds: crossInvariants.get(i) as CrossCheck }] : [],
+      const crossChecks = selected.flatMap(candidate =>
+        crossInvariants.has(candidate)
+          ? [{ invariant: candidate.id, findViolation: crossInvariants.get(candidate) as CrossCheck }]
+          : [],
       )
-      const ofPlatform = selected
-        .flatMap(i => platformInvariants.get(i) ?? [])
+      const platformChecks = selected
+        .flatMap(candidate => platformInvariants.get(candidate) ?? [])
         .map(({ id, start }) => ({ invariant: id, check: start() }))
-      const ofStore = selected.flatMap(i => storeInvariants.get(i) ?? [])
-      const inspect = ofStore.length > 0 ? verification.combineChecks?.(ofStore) : undefined
-      let changes = -1
+      const selectedStoreInvariants = selected.flatMap(candidate => storeInvariants.get(candidate) ?? [])
+      const checkStore =
+        selectedStoreInvariants.length > 0 ? verification.combineChecks?.(selectedStoreInvariants) : undefined
+      let lastChangeCount = -1
       return (state, kernel) => {
-        const broken: BrokenInvariant[] = []
-        const report = (invariant: string, sentence: string | null) => {
-          if (sentence !== null) broken.push({ invariant, sentence })
+        const violations: BrokenInvariant[] = []
+        const report = (invariant: string, message: string | null) => {
+          if (message !== null) violations.push({ invariant, sentence: message })
         }
         if (crossChecks.length > 0) {
           const view = storeView(state, kernel)
-          for (const { invariant, holds } of crossChecks) report(invariant, holds(state, view))
+          for (const { invariant, findViolation } of crossChecks) report(invariant, findViolation(state, view))
         }
         // Events internal to the store do not change the platform.
-        if (state.changes !== changes)
-          for (const { invariant, check } of ofPlatform) report(invariant, check(state.platform, kernel))
-        changes = state.changes
-        return inspect === undefined ? broken : [...broken, ...inspect(state.store, nestedKernel(kernel, state.nest))]
+        if (state.platformChangeCount !== lastChangeCount)
+          for (const { invariant, check } of platformChecks) report(invariant, check(state.platform, kernel))
+        lastChangeCount = state.platformChangeCount
+        return checkStore === undefined
+          ? violations
+          : [...violations, ...checkStore(state.store, nestedKernel(kernel, state.storeOffsets))]
       }
     },
   }

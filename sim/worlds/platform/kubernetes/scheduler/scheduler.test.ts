@@ -24,11 +24,11 @@ const placements = (...args: Parameters<typeof startCluster>) =>
     .view()
     .pods.map(pod => pod.node || pod.why)
 
-const zoneOf = (app: string) => ({ topologyKey: ZONE_LABEL, labelSelector: { matchLabels: { app } } })
-const near = (...terms: PodAffinityTerm[]) => ({
+const zoneTermFor = (app: string) => ({ topologyKey: ZONE_LABEL, labelSelector: { matchLabels: { app } } })
+const affinityTo = (...terms: PodAffinityTerm[]) => ({
   podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: terms },
 })
-const awayFrom = (term: PodAffinityTerm) => ({
+const antiAffinityTo = (term: PodAffinityTerm) => ({
   podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] },
 })
 
@@ -75,7 +75,7 @@ describe('topology spread', () => {
     [{ whenUnsatisfiable: 'ScheduleAnyway' }, {}, 6],
     [{ topologyKey: HOSTNAME_LABEL }, {}, 3],
     [{ topologyKey: 'toString' }, {}, 0],
-    [zoneOf('other'), {}, 6],
+    [zoneTermFor('other'), {}, 6],
     [{}, { nodeSelector }, 6],
     [{ nodeAffinityPolicy: 'Ignore' }, { nodeSelector }, 1],
   ])('with %j and %j runs %i pods of 6', (constraint, fields, running) => {
@@ -83,7 +83,7 @@ describe('topology spread', () => {
       {
         replicas: 6,
         topologySpreadConstraints: [
-          { ...zoneOf('web'), maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule', ...constraint },
+          { ...zoneTermFor('web'), maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule', ...constraint },
         ],
         ...fields,
       },
@@ -100,25 +100,29 @@ describe('pod affinity', () => {
     [{ namespaces: ['data'] }, 'n3'],
     [{ namespaceSelector: {} }, 'n3'],
   ])('to a pod of another namespace, with %j, gives %s', (term, result) => {
-    expect(placements([{ affinity: near({ ...zoneOf('db'), ...term }) }, { ...db, namespace: 'data' }])[0]).toBe(result)
+    expect(
+      placements([{ affinity: affinityTo({ ...zoneTermFor('db'), ...term }) }, { ...db, namespace: 'data' }])[0],
+    ).toBe(result)
   })
 
   it('needs one pod that matches all terms', () => {
-    expect(placements([{ affinity: near(zoneOf('db'), zoneOf('cache')) }, db, { ...db, name: 'cache' }])[0]).toBe(
-      'pod-affinity',
-    )
+    expect(
+      placements([{ affinity: affinityTo(zoneTermFor('db'), zoneTermFor('cache')) }, db, { ...db, name: 'cache' }])[0],
+    ).toBe('pod-affinity')
   })
 
   it('lets the first pod of a self-affine group start, and keeps the others with it', () => {
-    expect(placements([{ replicas: 2, affinity: near(zoneOf('web')) }])).toEqual(['n1', 'n2'])
+    expect(placements([{ replicas: 2, affinity: affinityTo(zoneTermFor('web')) }])).toEqual(['n1', 'n2'])
   })
 
   it('applies the anti-affinity of pods that are already there', () => {
-    expect(placements([{ pinned: 'n3' }, { ...db, affinity: awayFrom(zoneOf('web')) }])[0]).toBe('pod-anti-affinity')
+    expect(placements([{ pinned: 'n3' }, { ...db, affinity: antiAffinityTo(zoneTermFor('web')) }])[0]).toBe(
+      'pod-anti-affinity',
+    )
   })
 
   it('ties a replacement to the lost zone until the Terminating pod is removed', () => {
-    const run = startCluster([{ on: ['n1'], affinity: near(zoneOf('web')) }])
+    const run = startCluster([{ on: ['n1'], affinity: affinityTo(zoneTermFor('web')) }])
     run.at(10, { type: 'lose-site', site: 'A' })
     run.at(500)
     expect(run.view().pods[1].why).toBe('pod-affinity')

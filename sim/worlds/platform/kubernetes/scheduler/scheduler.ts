@@ -68,7 +68,7 @@ function toPodToSchedule(state: PlatformState, pod: Pod): PodToSchedule {
     workload: pod.workload,
     spec: state.podSpecs[pod.workload],
     targetNode: kind === 'daemonset' ? state.nodeSpecs[pod.ordinal].name : undefined,
-    volumeSite: volumeOf(state, pod)?.zone ?? -1,
+    volumeSite: volumeOf(state, pod)?.site ?? -1,
     volumeAffinity: persistentVolumes?.[claimIndex(state, pod)]?.nodeAffinity?.required,
   }
 }
