@@ -1,4 +1,5 @@
 /** Runs random Kubernetes clusters on VMs through random faults, and checks what the generated cases cover. */
+import { isDeepStrictEqual } from 'node:util'
 import { describe, expect, it } from 'vitest'
 import { describeFuzzCases } from '../../../../test-support/fuzz.ts'
 import { createWatcher } from '../../../commands/fuzz.ts'
@@ -8,12 +9,29 @@ import { platform } from './verification.ts'
 
 describeFuzzCases({ world: platform, seeds: 500, seconds: 1_200, generate: generateFuzzCase, fuzz })
 
-it.each([7_001_028, 7_002_623])(
-  'respects the eviction rate when a node’s VM restarts on another site (seed %i)',
-  seed => {
+describe('respects the eviction rate when a node’s VM restarts on another site', () => {
+  it('in a generated case', () => {
+    const seed = 7_002_623
     expect(fuzz(seed, generateFuzzCase(seed, 60_000_000), createWatcher(platform))).toBeNull()
-  },
-)
+  })
+
+  it('after a site loss at the very start', () => {
+    const seed = 7_001_028
+    const fuzzCase = generateFuzzCase(seed, 60_000_000)
+    // These actions are pinned to the times at which they exposed the bug.
+    const pinnedActions: typeof fuzzCase.actions = [
+      { at: 3_705, action: { type: 'snapshot', vm: 'cp2' } },
+      { at: 23_135, action: { type: 'lose-site', site: 'B' } },
+      { at: 13_023_135, action: { type: 'restore-backup', vm: 'cp3' } },
+      { at: 16_023_135, action: { type: 'revert-snapshot', vm: 'cp1' } },
+    ]
+    const otherActions = fuzzCase.actions.filter(
+      ({ action }) => !pinnedActions.some(pinned => isDeepStrictEqual(pinned.action, action)),
+    )
+    const actions = [...pinnedActions, ...otherActions].sort((a, b) => a.at - b.at)
+    expect(fuzz(seed, { ...fuzzCase, actions }, createWatcher(platform))).toBeNull()
+  })
+})
 
 describe('the fuzz case generator', () => {
   const fuzzCases = Array.from({ length: 300 }, (_, i) => generateFuzzCase(i + 1))
