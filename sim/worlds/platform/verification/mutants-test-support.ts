@@ -200,7 +200,7 @@ export const mutants: readonly Mutant[] = [
     caughtBy: 'rpo-as-replicated',
     seed: 79,
     replace: (_: typeof hypervisor): Partial<typeof hypervisor> => ({
-      hostFor: state => state.hosts.findIndex(h => h.up),
+      findRestartHost: state => state.hosts.findIndex(h => h.up),
     }),
   },
   {
@@ -268,7 +268,7 @@ export const mutants: readonly Mutant[] = [
     module: '../reachability.ts',
     caughtBy: 'one-writer',
     seed: 5,
-    replace: (_: typeof reach): Partial<typeof reach> => ({ holdsLock: () => false }),
+    replace: (_: typeof reach): Partial<typeof reach> => ({ holdsDiskLock: () => false }),
   },
   {
     rule: 'machines outlive their host',
