@@ -20,8 +20,8 @@ import { createInterface } from 'node:readline'
 import { checkSize } from './audit/input/limits.ts'
 import { scenarios } from './catalogue/index.ts'
 import { kolmogorovSmirnov, quantile } from './check/statistics.ts'
-import { commandsOf, typeLine } from './commands/console.ts'
-import type { Finding, RunnableFuzzCase } from './kernel/fuzz.ts'
+import { readCommands, typeLine } from './commands/console.ts'
+import type { FuzzFinding, RunnableFuzzCase } from './kernel/fuzz.ts'
 import { isWorldId, worldNames } from './run/worlds.ts'
 import type { EtcdState } from './worlds/etcd/state.ts'
 import { etcd } from './worlds/etcd/world.ts'
@@ -31,7 +31,7 @@ import { loadFuzzer, replayCommand, shrinkFuzzCase } from './commands/fuzz.ts'
 import { createEngine, runUntil } from './kernel/world.ts'
 import type { Engine } from './kernel/world.ts'
 import { loadWorldWithInvariants } from './commands/tooling.ts'
-import { reportOf } from './commands/report.ts'
+import { createRunReport } from './commands/report.ts'
 import { validateFileSize } from './formats/json.ts'
 import { openRun, playStory, recordTo } from './run/run.ts'
 import type { Run } from './run/run.ts'
@@ -43,57 +43,64 @@ import { decodeText } from './formats/text-file.ts'
 import { scenarioSchema } from './commands/json-schema.ts'
 
 /** The command prefix, which differs between a checkout and the installed package. */
-const SIM = import.meta.url.endsWith('.ts') ? 'npm run --silent sim --' : 'npx deux-sites-trois-voix sim'
+const COMMAND_PREFIX = import.meta.url.endsWith('.ts') ? 'npm run --silent sim --' : 'npx deux-sites-trois-voix sim'
 
-const USAGE = `usage: ${SIM} list
-       ${SIM} schema
-       ${SIM} run <id or file> [--seed N] [--until MS]
-       ${SIM} console <id or file> [--at MS] [--client NAME]
-       ${SIM} audit <file or -> [--json] [--site SITE=NODE,NODE] [--etcd stacked|managed|SITE,SITE]
+const USAGE = `usage: ${COMMAND_PREFIX} list
+       ${COMMAND_PREFIX} schema
+       ${COMMAND_PREFIX} run <id or file> [--seed N] [--until MS]
+       ${COMMAND_PREFIX} console <id or file> [--at MS] [--client NAME]
+       ${COMMAND_PREFIX} audit <file or -> [--json] [--site SITE=NODE,NODE] [--etcd stacked|managed|SITE,SITE]
            [--failover none|control-plane|all] [--storage-survives]
-       ${SIM} failover --runs N [--pre-vote true|false] [--json]
-       ${SIM} fuzz [--world NAME] --seeds A..B --seconds S [--json]`
+       ${COMMAND_PREFIX} failover --runs N [--pre-vote true|false] [--json]
+       ${COMMAND_PREFIX} fuzz [--world NAME] --seeds A..B --seconds S [--json]`
 
 /** Invalid arguments: printed without a stack trace, with exit code 2. */
 class UsageError extends Error {}
 
-function list(): void {
-  for (const s of scenarios) print({ id: s.id, world: s.world, seed: s.seed, cues: cuesOf(s).length, title: s.title })
+function listScenarios(): void {
+  for (const scenario of scenarios)
+    print({
+      id: scenario.id,
+      world: scenario.world,
+      seed: scenario.seed,
+      cues: cuesOf(scenario).length,
+      title: scenario.title,
+    })
 }
 
-async function run(args: readonly string[]): Promise<void> {
+async function runScenario(args: readonly string[]): Promise<void> {
   const { values, positionals } = parseArgs({
     args: [...args],
     allowPositionals: true,
     options: { seed: { type: 'string' }, until: { type: 'string' } },
   })
   if (positionals.length !== 1) throw new UsageError(USAGE)
-  const found = await scenarioOf(positionals[0])
-  const seed = parseInteger('--seed', values.seed, 0xffff_ffff) ?? found.seed
-  const world = await loadWorldWithInvariants(found.world)
-  const played = openRun(world, { ...found, seed })
+  const scenario = await loadScenario(positionals[0])
+  const seed = parseInteger('--seed', values.seed, 0xffff_ffff) ?? scenario.seed
+  const world = await loadWorldWithInvariants(scenario.world)
+  const simulation = openRun(world, { ...scenario, seed })
   const until = parseInteger('--until', values.until, 3_600_000)
-  const end = until === undefined ? playStory(played) : until * 1_000
-  recordTo(played, end)
-  report(played, end)
+  const end = until === undefined ? playStory(simulation) : until * 1_000
+  recordTo(simulation, end)
+  printReport(simulation, end)
 }
 
-async function scenarioOf(name: string): Promise<Scenario> {
-  const known = scenarios.find(s => s.id === name)
-  if (known) return known
+async function loadScenario(name: string): Promise<Scenario> {
+  const builtIn = scenarios.find(s => s.id === name)
+  if (builtIn) return builtIn
   if (!SCENARIO_FILE.test(name)) {
     throw new UsageError(`Scénario inconnu : « ${name} ». Connus : ${scenarios.map(s => s.id).join(', ')}.`)
   }
-  const read = await readFrom(name)
-  if (!read.ok) throw new UsageError(`« ${name} » ne se lit pas : ${read.error}.`)
-  return read.scenario
+  const result = await readScenarioFile(name)
+  if (!result.ok) throw new UsageError(`« ${name} » ne se lit pas : ${result.error}.`)
+  return result.scenario
 }
 
-async function readFrom(name: string): Promise<ReadScenario> {
+async function readScenarioFile(name: string): Promise<ReadScenario> {
   try {
-    const tooLong = validateFileSize((await stat(name)).size)
-    return tooLong
-      ? { ok: false, error: tooLong }
+    const sizeError = validateFileSize((await stat(name)).size)
+    return sizeError
+      ? { ok: false, error: sizeError }
       : await readScenario(decodeText(await readFile(name)), { fileName: name })
   } catch (error) {
     return { ok: false, error: (error as Error).message }
@@ -102,15 +109,15 @@ async function readFrom(name: string): Promise<ReadScenario> {
 
 function parseInteger(option: string, text: string | undefined, max: number): number | undefined {
   if (text === undefined) return undefined
-  const n = Number(text)
-  if (text === '' || !Number.isInteger(n) || n < 0 || n > max)
+  const value = Number(text)
+  if (text === '' || !Number.isInteger(value) || value < 0 || value > max)
     throw new UsageError(`${option} attend un entier de 0 à ${max}, pas « ${text} ».`)
-  return n
+  return value
 }
 
 /** Prints the run's events up to `end`, µs, then the summary. */
-function report(played: Run, end: number): void {
-  const { events, summary } = reportOf(played, end)
+function printReport(simulation: Run, end: number): void {
+  const { events, summary } = createRunReport(simulation, end)
   for (const event of events()) print(event)
   print(summary)
   if (summary.violations.length > 0) process.exitCode = 1
@@ -136,7 +143,7 @@ async function runConsole(args: readonly string[]): Promise<void> {
   const client = values.client ?? names[0]
   if (!names.includes(client))
     throw new UsageError(`Client inconnu : « ${client ?? ''} ». Connus : ${names.join(', ')}.`)
-  for await (const line of commandsOf(createInterface({ input: process.stdin }))) {
+  for await (const line of readCommands(createInterface({ input: process.stdin }))) {
     process.stdout.write(`[${engine.kernel.now / 1_000} ms] $ ${line}\n`)
     const { out, err, exit } = typeLine(engine, client, line)
     for (const text of [...out, ...err]) process.stdout.write(`${text}\n`)
@@ -144,12 +151,12 @@ async function runConsole(args: readonly string[]): Promise<void> {
   }
 }
 
-async function playUntil(name: string, at: number | undefined) {
-  const scenario = await scenarioOf(name)
+async function playUntil(name: string, untilMs: number | undefined) {
+  const scenario = await loadScenario(name)
   if (scenario.world !== etcd.id) throw new UsageError(`« ${name} » n’est pas un cluster etcd : il n’a pas de console.`)
   const world = await loadWorldWithInvariants(scenario.world)
   const run = openRun(world, scenario)
-  const end = at === undefined ? playStory(run) : at * 1_000
+  const end = untilMs === undefined ? playStory(run) : untilMs * 1_000
   recordTo(run, end)
   return { world, scenario, actions: run.actions, end }
 }
@@ -199,13 +206,13 @@ function failover(args: readonly string[]): void {
     return
   }
   const recorded = preVote ? withPreVote : withoutPreVote
-  for (const figure of ['firstCampaignMs', 'electedMs'] as const) {
-    const [simulated, measured] = [samples, recorded].map(list => list.map(sample => sample[figure]))
-    const { p } = kolmogorovSmirnov(simulated, measured)
-    const line = (name: string, list: readonly number[]) =>
+  for (const metric of ['firstCampaignMs', 'electedMs'] as const) {
+    const [simulated, measured] = [samples, recorded].map(list => list.map(sample => sample[metric]))
+    const { p: pValue } = kolmogorovSmirnov(simulated, measured)
+    const formatQuantiles = (name: string, list: readonly number[]) =>
       `${name.padEnd(12)}${[0.1, 0.5, 0.9, 0.99].map(q => `p${q * 100} ${Math.round(quantile(list, q))}`.padStart(10)).join('')}  n = ${list.length}`
     process.stdout.write(
-      `${figure}\n  ${line('simulated', simulated)}\n  ${line('recorded', measured)}\n  same distribution: p = ${p.toFixed(3)} (Kolmogorov–Smirnov)\n`,
+      `${metric}\n  ${formatQuantiles('simulated', simulated)}\n  ${formatQuantiles('recorded', measured)}\n  same distribution: p = ${pValue.toFixed(3)} (Kolmogorov–Smirnov)\n`,
     )
   }
   const retried = samples.filter(s => s.campaigns > 1).length
@@ -226,26 +233,26 @@ async function runFuzz(args: readonly string[]): Promise<void> {
     },
   })
   const { world, json } = values
-  const [, first, last] = /^(\d{1,9})\.\.(\d{1,9})$/.exec(values.seeds ?? '') ?? []
+  const [, firstSeed, lastSeed] = /^(\d{1,9})\.\.(\d{1,9})$/.exec(values.seeds ?? '') ?? []
   const seconds = parseInteger('--seconds', values.seconds, 3_600)
-  if (first === undefined || !seconds || Number(first) > Number(last)) throw new UsageError(USAGE)
+  if (firstSeed === undefined || !seconds || Number(firstSeed) > Number(lastSeed)) throw new UsageError(USAGE)
   if (!isWorldId(world)) throw new UsageError(`Monde inconnu : « ${world} ». Connus : ${worldNames.join(', ')}.`)
   const generate = await loadFuzzer(world)
   const violations = []
   let undecided = 0
-  for (let seed = Number(first); seed <= Number(last); seed++) {
+  for (let seed = Number(firstSeed); seed <= Number(lastSeed); seed++) {
     const fuzzCase = generate(seed, seconds)
-    const fuzzed = fuzzCase.play(fuzzCase.actions)
-    if (fuzzed.undecided) undecided++
-    if (fuzzed.finding) {
-      const { atMs, property } = fuzzed.finding
-      const replay = replayCommand(world, seed, seconds, SIM)
+    const result = fuzzCase.play(fuzzCase.actions)
+    if (result.undecided) undecided++
+    if (result.finding) {
+      const { atMs, property } = result.finding
+      const replay = replayCommand(world, seed, seconds, COMMAND_PREFIX)
       violations.push({ seed, atMs, property, replay })
-      if (!json) printFinding(fuzzCase, fuzzed.finding, replay)
+      if (!json) printFinding(fuzzCase, result.finding, replay)
     }
-    if (seed % FUZZ_PROGRESS === 0) process.stderr.write(`seed ${seed}, ${violations.length} violations\n`)
+    if (seed % FUZZ_PROGRESS_INTERVAL === 0) process.stderr.write(`seed ${seed}, ${violations.length} violations\n`)
   }
-  const seeds = Number(last) - Number(first) + 1
+  const seeds = Number(lastSeed) - Number(firstSeed) + 1
   if (undecided > 0) process.stderr.write(`${undecided} histories too hard to judge\n`)
   if (json) print({ seeds, virtualSeconds: seeds * seconds, violations })
   else process.stdout.write(`${seeds} seeds, ${seeds * seconds} virtual seconds, ${violations.length} violations\n`)
@@ -253,12 +260,12 @@ async function runFuzz(args: readonly string[]): Promise<void> {
 }
 
 /** Seeds between two progress lines on standard error. */
-const FUZZ_PROGRESS = 1_000
+const FUZZ_PROGRESS_INTERVAL = 1_000
 
-function printFinding(fuzzCase: RunnableFuzzCase, finding: Finding, replay: string): void {
-  const { seed, atMs, property, sentence } = finding
+function printFinding(fuzzCase: RunnableFuzzCase, finding: FuzzFinding, replay: string): void {
+  const { seed, atMs, property, sentence: message } = finding
   process.stdout.write(
-    `seed ${seed}, ${atMs} ms: ${property}\n  ${sentence}\n  ${replay}\n  actions needed to reproduce it:\n`,
+    `seed ${seed}, ${atMs} ms: ${property}\n  ${message}\n  ${replay}\n  actions needed to reproduce it:\n`,
   )
   for (const { at, action } of shrinkFuzzCase(fuzzCase, finding))
     process.stdout.write(`  ${String(at / 1_000).padStart(12)} ms ${JSON.stringify(action)}\n`)
@@ -276,10 +283,10 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
 
 try {
   const [command, ...rest] = process.argv.slice(2)
-  if (command === 'list' && rest.length === 0) list()
+  if (command === 'list' && rest.length === 0) listScenarios()
   else if (command === 'schema' && rest.length === 0)
     process.stdout.write(`${JSON.stringify(scenarioSchema(), null, 2)}\n`)
-  else if (command === 'run') await run(rest)
+  else if (command === 'run') await runScenario(rest)
   else if (command === 'console') await runConsole(rest)
   else if (command === 'audit') await audit(rest)
   else if (command === 'failover') failover(rest)

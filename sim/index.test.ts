@@ -22,7 +22,8 @@ it('returns the cues, frames and events of a built-in scenario', async () => {
 it('returns a new run for an action and leaves the original unchanged', async () => {
   const run = await openRun('replication')
   const crashed = run.act(2_000, { type: 'crash', member: 'm1' })
-  const statusOf = (of: typeof run) => of.frameAt<View>(2_500).view.members.find(({ name }) => name === 'm1')
+  const statusOf = (simulation: typeof run) =>
+    simulation.frameAt<View>(2_500).view.members.find(({ name }) => name === 'm1')
   expect(statusOf(crashed)).not.toEqual(statusOf(run))
   expect(() => crashed.act(2_400, { type: 'crash', member: 'm1' })).toThrow(/m1/)
 })

@@ -6,12 +6,20 @@
  */
 import { scenarios as catalogue } from './catalogue/index.ts'
 import { loadWorldWithInvariants } from './commands/tooling.ts'
-import { reportOf } from './commands/report.ts'
+import { createRunReport } from './commands/report.ts'
 import { validateForWorld, validateInstant } from './run/validate.ts'
-import { frameAt, openRun as open, playStory, recordTo, refusalOf, StoppedRun, withAction } from './run/run.ts'
+import {
+  frameAt,
+  openRun as openInternalRun,
+  playStory,
+  recordTo,
+  refusalOf,
+  StoppedRun,
+  withAction,
+} from './run/run.ts'
 import type { Run as InternalRun } from './run/run.ts'
 import { validateScenario } from './run/scenario.ts'
-import { scenarioSchema as schemaOf } from './commands/json-schema.ts'
+import { scenarioSchema as buildScenarioSchema } from './commands/json-schema.ts'
 import { toWorldId } from './run/worlds.ts'
 
 /** A system to simulate (`world`), a seed, and scripted steps (`story`). `scenarioSchema` gives the full format. */
@@ -113,17 +121,17 @@ export const scenarios: readonly Scenario[] = catalogue
  * @throws SimError `unknown-scenario`, `unknown-world` or `invalid-scenario`
  */
 export async function openRun(scenario: string | Scenario, options: { readonly seed?: number } = {}): Promise<Run> {
-  const found = typeof scenario === 'string' ? catalogue.find(({ id }) => id === scenario) : scenario
-  if (!found)
+  const resolved = typeof scenario === 'string' ? catalogue.find(({ id }) => id === scenario) : scenario
+  if (!resolved)
     throw new SimError(
       'unknown-scenario',
       `Scénario inconnu : « ${String(scenario)} ». Connus : ${catalogue.map(({ id }) => id).join(', ')}.`,
     )
-  const issue = validateScenario(found)
+  const issue = validateScenario(resolved)
   if (issue) throw new SimError('invalid-scenario', `${issue}.`)
-  const seeded = { ...(found as InternalRun['scenario']), seed: options.seed ?? found.seed }
-  const world = await loadWorldWithInvariants(withCode('unknown-world', Error, () => toWorldId(found.world)))
-  return toPublicRun(withCode('invalid-scenario', Error, () => open(world, seeded)))
+  const seeded = { ...(resolved as InternalRun['scenario']), seed: options.seed ?? resolved.seed }
+  const world = await loadWorldWithInvariants(withErrorCode('unknown-world', Error, () => toWorldId(resolved.world)))
+  return toPublicRun(withErrorCode('invalid-scenario', Error, () => openInternalRun(world, seeded)))
 }
 
 /** Validates a scenario. Resolves to a French error message, or null if it is valid. */
@@ -139,7 +147,7 @@ export async function rejectScenario(candidate: unknown): Promise<string | null>
 
 /** The JSON Schema (draft 2020-12) of a scenario, with the actions and settings of every world. */
 export function scenarioSchema(): object {
-  return schemaOf()
+  return buildScenarioSchema()
 }
 
 function toPublicRun(run: InternalRun): Run {
@@ -160,7 +168,7 @@ function toPublicRun(run: InternalRun): Run {
       const {
         events,
         summary: { hash, messages, violations },
-      } = reportOf(run, end)
+      } = createRunReport(run, end)
       return {
         events: [...events()],
         hash,
@@ -175,7 +183,9 @@ function toPublicRun(run: InternalRun): Run {
         const code = refusal.refused === 'malformed' ? 'invalid-action' : 'action-refused'
         throw new SimError(code, run.world.explain(refusal))
       }
-      return toPublicRun(open(run.world, run.scenario, withAction(run, { at, id: `${run.log.length}`, action })))
+      return toPublicRun(
+        openInternalRun(run.world, run.scenario, withAction(run, { at, id: `${run.log.length}`, action })),
+      )
     },
   }
 }
@@ -190,11 +200,11 @@ function toMicros(ms: number): number {
 
 /** Runs work that advances the simulation, which stops if a story step fails or the event limit is reached. */
 function simulate<T>(work: () => T): T {
-  return withCode('run-stopped', StoppedRun, work)
+  return withErrorCode('run-stopped', StoppedRun, work)
 }
 
 /** Rethrows errors of the expected class as a `SimError`. */
-function withCode<T>(code: ErrorCode, expected: new () => Error, work: () => T): T {
+function withErrorCode<T>(code: ErrorCode, expected: new () => Error, work: () => T): T {
   try {
     return work()
   } catch (error) {

@@ -1,7 +1,7 @@
 /**
  * Detects corrupted keyframes, the snapshots from which a simulation is rewound. A keyframe does not copy the
- * properties listed in `World.shared`, so the running engine must never mutate them. Each keyframe is compared later
- * with a deep copy taken at the same time.
+ * properties listed in `World.immutableProperties`, so the running engine must never mutate them. Each keyframe is
+ * compared later with a deep copy taken at the same time.
  */
 import { restoreKeyframe, runUntil, saveKeyframe } from '../kernel/world.ts'
 import type { AnyWorld, Engine, Keyframe, Kernel } from '../kernel/world.ts'
@@ -19,20 +19,20 @@ interface Snapshot {
 }
 
 /**
- * Plays the actions up to `until`, saving a keyframe before every `every`-th one, then resumes from each keyframe.
- * Returns the path of the first mutated property, or null.
+ * Plays the actions up to `until`, saving a keyframe every `actionsPerKeyframe` actions, then resumes from each
+ * keyframe. Returns the path of the first mutated property, or null.
  */
 export function findSharedMutation(
   engine: Engine,
   actions: readonly TimedAction[],
   until: Micros,
-  every = 4,
+  actionsPerKeyframe = 4,
 ): string | null {
   const { world, kernel, state } = engine
   const snapshots: Snapshot[] = []
   actions.forEach(({ at, action }, i) => {
     runUntil(engine, at)
-    if (i % every === 0) {
+    if (i % actionsPerKeyframe === 0) {
       snapshots.push({ keyframe: saveKeyframe(engine), copy: structuredClone({ kernel: withoutTrace(kernel), state }) })
     }
     world.act(state, kernel, action)
@@ -51,23 +51,27 @@ function withoutTrace({ trace, ...rest }: Kernel): unknown {
 function firstMutation(world: AnyWorld, snapshots: readonly Snapshot[]): string | null {
   for (const { keyframe, copy } of snapshots) {
     const { kernel, state } = restoreKeyframe(world, keyframe)
-    const difference = differenceOf({ kernel: withoutTrace(kernel), state }, copy)
+    const difference = firstDifferencePath({ kernel: withoutTrace(kernel), state }, copy)
     if (difference !== null) return `${difference} of the keyframe at ${keyframe.at} µs`
   }
   return null
 }
 
 /** Path of the first difference between two pieces of plain data, or null. */
-function differenceOf(a: unknown, b: unknown, path = ''): string | null {
-  if (Object.is(a, b)) return null
-  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return path
-  if (a instanceof Map && b instanceof Map) return differenceOf([...a], [...b], path)
-  if (a instanceof Set && b instanceof Set) return differenceOf([...a], [...b], path)
-  const [keys, others] = [Object.keys(a), Object.keys(b)]
-  if (keys.join() !== others.join()) return path
+function firstDifferencePath(actual: unknown, expected: unknown, path = ''): string | null {
+  if (Object.is(actual, expected)) return null
+  if (typeof actual !== 'object' || typeof expected !== 'object' || actual === null || expected === null) return path
+  if (actual instanceof Map && expected instanceof Map) return firstDifferencePath([...actual], [...expected], path)
+  if (actual instanceof Set && expected instanceof Set) return firstDifferencePath([...actual], [...expected], path)
+  const [keys, expectedKeys] = [Object.keys(actual), Object.keys(expected)]
+  if (keys.join() !== expectedKeys.join()) return path
   for (const key of keys) {
-    const found = differenceOf(a[key as never], b[key as never], path === '' ? key : `${path}.${key}`)
-    if (found !== null) return found
+    const difference = firstDifferencePath(
+      actual[key as never],
+      expected[key as never],
+      path === '' ? key : `${path}.${key}`,
+    )
+    if (difference !== null) return difference
   }
   return null
 }

@@ -31,7 +31,7 @@ const verdictOf = (history: readonly Op[]) => checkLinearizable(register, histor
 
 describe('a linearizable history of a register', () => {
   it.each<[string, Op[]]>([
-    ['nothing at all', []],
+    ['an empty history', []],
     ['one after the other', [write(1, 0, 1, 5), read(2, 2, 3, 5)]],
     ['a read during a write sees the old value', [write(1, 0, 10, 5), read(2, 2, 3, 0)]],
     ['a read during a write sees the new value', [write(1, 0, 10, 5), read(2, 2, 3, 5)]],
@@ -40,9 +40,9 @@ describe('a linearizable history of a register', () => {
     ['a call at the instant of a return is concurrent', [write(1, 0, 2, 5), read(2, 2, 3, 0)]],
     ['an unknown write never happened', [write(1, 0, Infinity, 5), read(2, 10, 11, 0)]],
     ['an unknown write happened at once', [write(1, 0, Infinity, 5), read(2, 10, 11, 5)]],
-    ['an unknown write shows later', [write(1, 0, Infinity, 5), read(2, 10, 11, 0), read(2, 12, 13, 5)]],
+    ['an unknown write becomes visible later', [write(1, 0, Infinity, 5), read(2, 10, 11, 0), read(2, 12, 13, 5)]],
     ['unknown writes only', [write(1, 0, Infinity, 5), write(2, 0, Infinity, 6)]],
-    ['Herlihy and Wing, in another order of records', [read(3, 11, 12, 6), write(2, 5, 8, 6), write(1, 0, 4, 5)]],
+    ['operations listed out of time order', [read(3, 11, 12, 6), write(2, 5, 8, 6), write(1, 0, 4, 5)]],
   ])('%s', (_, history) => {
     expect(verdictOf(history)).toBe('linearizable')
   })
@@ -58,9 +58,9 @@ describe('a history of a register that is not linearizable', () => {
       'two readers who disagree on the order of two writes',
       [write(1, 0, 9, 5), write(2, 0, 9, 6), read(3, 10, 11, 5), read(4, 12, 13, 6)],
     ],
-    ['an unknown write that shows before it was asked', [read(2, 0, 1, 5), write(1, 2, Infinity, 5)]],
+    ['an unknown write that is visible before its call', [read(2, 0, 1, 5), write(1, 2, Infinity, 5)]],
     [
-      'an unknown write that shows and then vanishes',
+      'an unknown write that is visible and then vanishes',
       [write(1, 0, Infinity, 5), read(2, 10, 11, 5), read(2, 12, 13, 0)],
     ],
     [
@@ -82,10 +82,12 @@ describe('the witness', () => {
   })
 
   it('is a valid order when the history is linearizable', () => {
-    const late = write(1, 0, Infinity, 5)
-    const never = write(1, 0, Infinity, 9)
+    const lateWrite = write(1, 0, Infinity, 5)
+    const lostWrite = write(1, 0, Infinity, 9)
     const [before, after] = [read(2, 10, 11, 0), read(2, 12, 13, 5)]
-    expect(checkLinearizable(register, [late, never, before, after])).toMatchObject({ orders: [[before, late, after]] })
+    expect(checkLinearizable(register, [lateWrite, lostWrite, before, after])).toMatchObject({
+      orders: [[before, lateWrite, after]],
+    })
   })
 })
 
@@ -93,8 +95,8 @@ describe('the search', () => {
   it('returns unknown when its budget runs out', () => {
     const writes = Array.from({ length: 12 }, (_, i) => write(i, 0, 100, i + 1))
     const impossible = [...writes, read(20, 101, 102, 99)]
-    const short = checkLinearizable(register, impossible, 50)
-    expect(short).toMatchObject({ verdict: 'unknown', steps: 50 })
+    const result = checkLinearizable(register, impossible, 50)
+    expect(result).toMatchObject({ verdict: 'unknown', steps: 50 })
     expect(checkLinearizable(register, impossible)).toMatchObject({ verdict: 'not linearizable' })
   })
 
@@ -105,16 +107,16 @@ describe('the search', () => {
 
   it('explores every outcome of a nondeterministic step', () => {
     // A coin toss has two possible results.
-    const coin: Model<string, 'throw' | 'read', string> = {
+    const coin: Model<string, 'toss' | 'read', string> = {
       initial: 'none',
-      step: (state, input, output) => (input === 'throw' ? ['heads', 'tails'] : state === output ? [state] : []),
+      step: (state, input, output) => (input === 'toss' ? ['heads', 'tails'] : state === output ? [state] : []),
       key: state => state,
     }
-    const thrown = { client: 1, call: 0, return: 1, input: 'throw', output: '' } as const
-    const shows = (call: number, side: string) =>
+    const toss = { client: 1, call: 0, return: 1, input: 'toss', output: '' } as const
+    const readSide = (call: number, side: string) =>
       ({ client: 1, call, return: call + 1, input: 'read', output: side }) as const
-    expect(checkLinearizable(coin, [thrown, shows(2, 'tails'), shows(4, 'tails')]).verdict).toBe('linearizable')
-    expect(checkLinearizable(coin, [thrown, shows(2, 'tails'), shows(4, 'heads')]).verdict).toBe('not linearizable')
+    expect(checkLinearizable(coin, [toss, readSide(2, 'tails'), readSide(4, 'tails')]).verdict).toBe('linearizable')
+    expect(checkLinearizable(coin, [toss, readSide(2, 'tails'), readSide(4, 'heads')]).verdict).toBe('not linearizable')
   })
 
   it('checks partitions independently and fails if any of them does', () => {
@@ -129,10 +131,10 @@ describe('the search', () => {
         return [...parts.values()]
       },
     }
-    const on = (key: string, { input, ...op }: Op) => ({ ...op, input: { key, value: input } })
-    const history = [on('a', write(1, 0, 1, 5)), on('b', write(1, 0, 1, 6)), on('a', read(2, 2, 3, 5))]
+    const onKey = (key: string, { input, ...op }: Op) => ({ ...op, input: { key, value: input } })
+    const history = [onKey('a', write(1, 0, 1, 5)), onKey('b', write(1, 0, 1, 6)), onKey('a', read(2, 2, 3, 5))]
     expect(checkLinearizable(keyed, history).verdict).toBe('linearizable')
-    expect(checkLinearizable(keyed, [...history, on('b', read(2, 2, 3, 5))]).verdict).toBe('not linearizable')
+    expect(checkLinearizable(keyed, [...history, onKey('b', read(2, 2, 3, 5))]).verdict).toBe('not linearizable')
   })
 
   it('refuses an operation that returns before its call', () => {
@@ -142,22 +144,22 @@ describe('the search', () => {
 
 /** Reference implementation that tries every order. */
 function bruteForce(history: readonly Op[]): boolean {
-  const place = (state: number, rest: readonly Op[]): boolean =>
-    rest.every(o => o.return === Infinity) ||
+  const canLinearize = (state: number, rest: readonly Op[]): boolean =>
+    rest.every(operation => operation.return === Infinity) ||
     rest.some(
-      o =>
-        rest.every(other => other.return >= o.call) &&
-        register.step(state, o.input, o.output).some(next =>
-          place(
+      operation =>
+        rest.every(other => other.return >= operation.call) &&
+        register.step(state, operation.input, operation.output).some(next =>
+          canLinearize(
             next,
-            rest.filter(other => other !== o),
+            rest.filter(other => other !== operation),
           ),
         ),
     )
-  return place(0, history)
+  return canLinearize(0, history)
 }
 
-const anyOp = fc
+const operationArbitrary = fc
   .tuple(fc.nat(12), fc.nat(6), fc.nat(3), fc.constantFrom('write', 'read', 'unknown'))
   .map(([call, length, value, kind]) =>
     kind === 'read'
@@ -168,20 +170,20 @@ const anyOp = fc
 it('agrees with brute force', () => {
   // The larger count is for `npm run test:long`.
   const HISTORIES = howMany(300, 2_000)
-  const seen = { true: 0, false: 0 }
+  const verdictCounts = { true: 0, false: 0 }
   fc.assert(
-    fc.property(fc.array(anyOp, { maxLength: 7 }), history => {
+    fc.property(fc.array(operationArbitrary, { maxLength: 7 }), history => {
       const expected = bruteForce(history)
-      seen[`${expected}`]++
+      verdictCounts[`${expected}`]++
       expect(verdictOf(history)).toBe(expected ? 'linearizable' : 'not linearizable')
     }),
     { numRuns: HISTORIES, seed: 7 },
   )
-  expect(Math.min(seen.true, seen.false)).toBeGreaterThan(HISTORIES / 7)
+  expect(Math.min(verdictCounts.true, verdictCounts.false)).toBeGreaterThan(HISTORIES / 7)
 })
 
-/** Generates a linearizable history of sequential clients. `share` is the fraction of unknown outcomes. */
-function randomHistory(seed: number, count: number, clients: number, share = 0.05): Op[] {
+/** Generates a linearizable history of sequential clients. `unknownRate` is the fraction of unknown outcomes. */
+function randomHistory(seed: number, count: number, clients: number, unknownRate = 0.05): Op[] {
   const stream = streamOf(createRandom(seed), 'history')
   const freeAt = Array.from({ length: clients }, () => 0)
   const planned = Array.from({ length: count }, (_, i) => {
@@ -189,36 +191,43 @@ function randomHistory(seed: number, count: number, clients: number, share = 0.0
     const call = freeAt[client] + 1 + randomInt(stream, 5)
     const effect = call + randomInt(stream, 10)
     freeAt[client] = effect + randomInt(stream, 10)
-    const unknown = happens(stream, share)
+    const unknown = happens(stream, unknownRate)
     // Half of the writes with an unknown outcome take effect.
     const at = unknown ? (happens(stream, 0.5) ? effect + randomInt(stream, 100) : Infinity) : effect
     return { client, call, end: freeAt[client], at, unknown, value: happens(stream, 0.5) || unknown ? i + 1 : null }
   })
   const answers = new Map<unknown, number>()
   let state = 0
-  for (const each of planned.toSorted((a, b) => a.at - b.at)) {
-    if (each.at < Infinity && each.value !== null) state = each.value
-    answers.set(each, state)
+  for (const plan of planned.toSorted((a, b) => a.at - b.at)) {
+    if (plan.at < Infinity && plan.value !== null) state = plan.value
+    answers.set(plan, state)
   }
-  return planned.map(each =>
-    each.value === null
-      ? read(each.client, each.call, each.end, answers.get(each) as number)
-      : write(each.client, each.call, each.unknown ? Infinity : each.end, each.value),
+  return planned.map(plan =>
+    plan.value === null
+      ? read(plan.client, plan.call, plan.end, answers.get(plan) as number)
+      : write(plan.client, plan.call, plan.unknown ? Infinity : plan.end, plan.value),
   )
 }
 
 it('accepts valid histories and detects one corrupted read', () => {
-  let caught = 0
+  let detectedCount = 0
   for (let seed = 1; seed <= 60; seed++) {
     const history = randomHistory(seed, 300, 1 + (seed % 5))
     expect(verdictOf(history)).toBe('linearizable')
-    const reads = history.filter(o => o.input === null)
-    const victim = reads[(seed * 7) % reads.length]
+    const reads = history.filter(operation => operation.input === null)
+    const corruptedRead = reads[(seed * 7) % reads.length]
     const other =
-      reads[(seed * 13) % reads.length].output === victim.output ? 1_000 : reads[(seed * 13) % reads.length].output
-    if (verdictOf(history.map(o => (o === victim ? { ...o, output: other } : o))) === 'not linearizable') caught++
+      reads[(seed * 13) % reads.length].output === corruptedRead.output
+        ? 1_000
+        : reads[(seed * 13) % reads.length].output
+    if (
+      verdictOf(
+        history.map(operation => (operation === corruptedRead ? { ...operation, output: other } : operation)),
+      ) === 'not linearizable'
+    )
+      detectedCount++
   }
-  expect(caught).toBeGreaterThanOrEqual(57)
+  expect(detectedCount).toBeGreaterThanOrEqual(57)
 })
 
 it('finishes long histories of a few clients within its budget', () => {

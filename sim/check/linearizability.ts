@@ -82,23 +82,23 @@ export function checkLinearizable<S, I, O>(
 interface SearchNode<S> {
   readonly state: S
   /** Bit set of the open-ended operations that have taken effect. */
-  readonly happened: Uint32Array
+  readonly appliedOpenEnded: Uint32Array
   /** The open-ended operation that led here and the parent node. Null right after a completed operation. */
-  readonly by: { readonly operation: number; readonly from: SearchNode<S> } | null
+  readonly reachedBy: { readonly operation: number; readonly parent: SearchNode<S> } | null
 }
 
 /** A backtracking frame: the nodes reachable after one sequence of completed operations, and a cursor over them. */
 interface Prefix<S> {
   /** Earliest return among the remaining completed operations. The next operation must be called by then. */
-  readonly bound: number
+  readonly earliestReturn: number
   /** Breadth-first order, because nodes with fewer open-ended operations let the search prune the others. */
   readonly nodes: SearchNode<S>[]
-  node: number
-  /** The completed operation being tried at the current node, or `Ring.end`. */
+  nodeIndex: number
+  /** The completed operation being tried at the current node, or `OperationList.sentinel`. */
   operation: number
-  /** States that this operation leads to. `tried` counts those already explored. */
+  /** States that this operation leads to. `exploredCount` counts those already explored. */
   states: readonly S[]
-  tried: number
+  exploredCount: number
 }
 
 function search<S, I, O>(
@@ -108,32 +108,32 @@ function search<S, I, O>(
 ): Linearizability<S, I, O> {
   const completed = part.filter(o => o.return < Infinity).sort((a, b) => a.call - b.call)
   const openEnded = part.filter(o => o.return === Infinity).sort((a, b) => a.call - b.call)
-  const ring = createRing(completed.length)
-  const tried = new Map<string, Uint32Array[]>()
+  const remaining = createOperationList(completed.length)
+  const visited = new Map<string, Uint32Array[]>()
   const prefixes: Prefix<S>[] = []
   let steps = 0
   let witness: Witness<S, I, O> | null = null
-  let fewestLeft = Infinity
+  let fewestRemaining = Infinity
 
-  const pushPrefix = (state: S, happened: Uint32Array): void => {
-    const bound = firstToReturn(ring, completed)?.return ?? Infinity
+  const pushPrefix = (state: S, appliedOpenEnded: Uint32Array): void => {
+    const earliestReturn = firstToReturn(remaining, completed)?.return ?? Infinity
     prefixes.push({
-      bound,
-      nodes: [{ state, happened, by: null }],
-      node: 0,
-      operation: ring.next[ring.end],
+      earliestReturn,
+      nodes: [{ state, appliedOpenEnded, reachedBy: null }],
+      nodeIndex: 0,
+      operation: remaining.next[remaining.sentinel],
       states: [],
-      tried: 0,
+      exploredCount: 0,
     })
   }
   /** Marks a search node as visited. Returns false if it can be pruned. */
-  const visit = (state: S, happened: Uint32Array): boolean => {
-    const key = `${model.key(state)}|${placedKey(ring)}`
-    const known = tried.get(key)
-    if (!known) tried.set(key, [happened])
+  const visit = (state: S, appliedOpenEnded: Uint32Array): boolean => {
+    const key = `${model.key(state)}|${removedSetKey(remaining)}`
+    const earlierVisits = visited.get(key)
+    if (!earlierVisits) visited.set(key, [appliedOpenEnded])
     // A visit that used a subset of these open-ended operations already covers every continuation.
-    else if (known.some(fewer => isSubset(fewer, happened))) return false
-    else known.push(happened)
+    else if (earlierVisits.some(earlier => isSubset(earlier, appliedOpenEnded))) return false
+    else earlierVisits.push(appliedOpenEnded)
     return true
   }
   const resultWith = (verdict: 'not linearizable' | 'unknown') => ({
@@ -141,54 +141,55 @@ function search<S, I, O>(
     steps,
     witness: witness as Witness<S, I, O>,
   })
-  const noteProgress = (state: S): void => {
-    if (ring.left >= fewestLeft) return
-    fewestLeft = ring.left
+  const updateWitness = (state: S): void => {
+    if (remaining.remainingCount >= fewestRemaining) return
+    fewestRemaining = remaining.remainingCount
     const linearized = orderOf(prefixes, completed, openEnded)
-    witness = { linearized, state, stuck: firstToReturn(ring, completed) as Operation<I, O> }
+    witness = { linearized, state, stuck: firstToReturn(remaining, completed) as Operation<I, O> }
   }
 
   pushPrefix(model.initial, new Uint32Array((openEnded.length + 31) >>> 5))
-  while (ring.left > 0) {
+  while (remaining.remainingCount > 0) {
     const prefix = prefixes[prefixes.length - 1]
-    const node = prefix.nodes[prefix.node]
+    const node = prefix.nodes[prefix.nodeIndex]
     if (steps >= budget) {
-      noteProgress(prefix.nodes[0].state)
+      updateWitness(prefix.nodes[0].state)
       return resultWith('unknown')
     }
-    if (prefix.tried < prefix.states.length) {
-      const state = prefix.states[prefix.tried++]
-      if (visit(state, node.happened)) pushPrefix(state, node.happened)
+    if (prefix.exploredCount < prefix.states.length) {
+      const state = prefix.states[prefix.exploredCount++]
+      if (visit(state, node.appliedOpenEnded)) pushPrefix(state, node.appliedOpenEnded)
     } else if (prefix.states.length > 0) {
-      relink(ring, prefix.operation)
+      relink(remaining, prefix.operation)
       prefix.states = []
-      prefix.tried = 0
-      prefix.operation = ring.next[prefix.operation]
-    } else if (prefix.operation !== ring.end && completed[prefix.operation].call <= prefix.bound) {
+      prefix.exploredCount = 0
+      prefix.operation = remaining.next[prefix.operation]
+    } else if (prefix.operation !== remaining.sentinel && completed[prefix.operation].call <= prefix.earliestReturn) {
       const { input, output } = completed[prefix.operation]
       steps++
       const states = model.step(node.state, input, output)
       if (states.length > 0) {
         prefix.states = states
-        unlink(ring, prefix.operation)
+        unlink(remaining, prefix.operation)
       } else {
-        prefix.operation = ring.next[prefix.operation]
+        prefix.operation = remaining.next[prefix.operation]
       }
     } else {
       // No completed operation fits here, so try applying one more open-ended operation.
-      for (let i = 0; i < openEnded.length && openEnded[i].call <= prefix.bound; i++) {
-        if ((node.happened[i >>> 5] >>> (i & 31)) & 1) continue
+      for (let i = 0; i < openEnded.length && openEnded[i].call <= prefix.earliestReturn; i++) {
+        if ((node.appliedOpenEnded[i >>> 5] >>> (i & 31)) & 1) continue
         steps++
-        const happened = node.happened.slice()
-        happened[i >>> 5] |= 1 << (i & 31)
+        const appliedOpenEnded = node.appliedOpenEnded.slice()
+        appliedOpenEnded[i >>> 5] |= 1 << (i & 31)
         for (const state of model.step(node.state, openEnded[i].input, openEnded[i].output)) {
-          if (visit(state, happened)) prefix.nodes.push({ state, happened, by: { operation: i, from: node } })
+          if (visit(state, appliedOpenEnded))
+            prefix.nodes.push({ state, appliedOpenEnded, reachedBy: { operation: i, parent: node } })
         }
       }
-      prefix.node++
-      prefix.operation = ring.next[ring.end]
-      if (prefix.node < prefix.nodes.length) continue
-      noteProgress(prefix.nodes[0].state)
+      prefix.nodeIndex++
+      prefix.operation = remaining.next[remaining.sentinel]
+      if (prefix.nodeIndex < prefix.nodes.length) continue
+      updateWitness(prefix.nodes[0].state)
       prefixes.pop()
       if (prefixes.length === 0) return resultWith('not linearizable')
     }
@@ -200,53 +201,57 @@ function search<S, I, O>(
 function orderOf<S, O>(prefixes: readonly Prefix<S>[], completed: readonly O[], openEnded: readonly O[]): O[] {
   return prefixes
     .filter(({ states }) => states.length > 0)
-    .flatMap(({ nodes, node, operation }) => {
-      const here: O[] = [completed[operation]]
-      for (let { by } = nodes[node]; by; by = by.from.by) here.unshift(openEnded[by.operation])
-      return here
+    .flatMap(({ nodes, nodeIndex, operation }) => {
+      const operations: O[] = [completed[operation]]
+      for (let { reachedBy } = nodes[nodeIndex]; reachedBy; reachedBy = reachedBy.parent.reachedBy)
+        operations.unshift(openEnded[reachedBy.operation])
+      return operations
     })
 }
 
 /** Circular doubly linked list of the remaining completed operations, in call order, with O(1) removal and undo. */
-interface Ring {
+interface OperationList {
   /** Index of the sentinel node. */
-  readonly end: number
+  readonly sentinel: number
   readonly next: Int32Array
   readonly previous: Int32Array
   /** Bit set of the removed operations. */
-  readonly placed: Uint32Array
-  left: number
+  readonly removed: Uint32Array
+  remainingCount: number
 }
 
-function createRing(count: number): Ring {
+function createOperationList(count: number): OperationList {
   return {
-    end: count,
+    sentinel: count,
     next: Int32Array.from({ length: count + 1 }, (_, i) => (i + 1) % (count + 1)),
     previous: Int32Array.from({ length: count + 1 }, (_, i) => (i + count) % (count + 1)),
-    placed: new Uint32Array((count >>> 5) + 1),
-    left: count,
+    removed: new Uint32Array((count >>> 5) + 1),
+    remainingCount: count,
   }
 }
 
-function unlink(ring: Ring, operation: number): void {
-  ring.next[ring.previous[operation]] = ring.next[operation]
-  ring.previous[ring.next[operation]] = ring.previous[operation]
-  ring.placed[operation >>> 5] ^= 1 << (operation & 31)
-  ring.left--
+function unlink(remaining: OperationList, operation: number): void {
+  remaining.next[remaining.previous[operation]] = remaining.next[operation]
+  remaining.previous[remaining.next[operation]] = remaining.previous[operation]
+  remaining.removed[operation >>> 5] ^= 1 << (operation & 31)
+  remaining.remainingCount--
 }
 
 /** Undoes the most recent `unlink`. */
-function relink(ring: Ring, operation: number): void {
-  ring.next[ring.previous[operation]] = operation
-  ring.previous[ring.next[operation]] = operation
-  ring.placed[operation >>> 5] ^= 1 << (operation & 31)
-  ring.left++
+function relink(remaining: OperationList, operation: number): void {
+  remaining.next[remaining.previous[operation]] = operation
+  remaining.previous[remaining.next[operation]] = operation
+  remaining.removed[operation >>> 5] ^= 1 << (operation & 31)
+  remaining.remainingCount++
 }
 
 /** The remaining operation that returns first, or null. */
-function firstToReturn<O extends Operation<unknown, unknown>>({ next, end }: Ring, completed: readonly O[]): O | null {
+function firstToReturn<O extends Operation<unknown, unknown>>(
+  { next, sentinel }: OperationList,
+  completed: readonly O[],
+): O | null {
   let first: O | null = null
-  for (let i = next[end]; i !== end; i = next[i]) {
+  for (let i = next[sentinel]; i !== sentinel; i = next[i]) {
     const operation = completed[i]
     // Operations are in call order, so the rest cannot return earlier.
     if (first && operation.call > first.return) break
@@ -256,11 +261,11 @@ function firstToReturn<O extends Operation<unknown, unknown>>({ next, end }: Rin
 }
 
 /** Cache key for the set of removed operations. Leading all-ones words are reduced to their count. */
-function placedKey({ placed }: Ring): string {
-  let full = 0
-  while (full < placed.length && placed[full] === 0xffffffff) full++
-  let key = String(full)
-  for (let i = full; i < placed.length; i++) if (placed[i] !== 0) key += `,${i}:${placed[i]}`
+function removedSetKey({ removed }: OperationList): string {
+  let fullWords = 0
+  while (fullWords < removed.length && removed[fullWords] === 0xffffffff) fullWords++
+  let key = String(fullWords)
+  for (let i = fullWords; i < removed.length; i++) if (removed[i] !== 0) key += `,${i}:${removed[i]}`
   return key
 }
 

@@ -5,7 +5,7 @@ import { createEngine } from '../kernel/world.ts'
 import type { Invariant, Verification, World } from '../kernel/world.ts'
 import { runChecked, createMonitor } from './properties.ts'
 
-interface Count {
+interface CounterState {
   value: number
 }
 
@@ -13,9 +13,9 @@ interface Count {
  * A minimal simulated system (`World`): it counts events scheduled at 10, 20, … µs, and any action adds 100. Apart from
  * `build`, `act` and `handle`, its methods are stubs.
  */
-function counting(
-  invariants: readonly Invariant<Count>[],
-): World<null, Count, { readonly type: string }, Count> & Verification<Count> {
+function counterWorld(
+  invariants: readonly Invariant<CounterState>[],
+): World<null, CounterState, { readonly type: string }, CounterState> & Verification<CounterState> {
   return {
     id: 'counting',
     vocabulary: [],
@@ -31,7 +31,7 @@ function counting(
       state.value += 100
       return null
     },
-    hold: (_state, _kernel, due) => due,
+    hold: (_state, _kernel, entry) => entry,
     modelLimits: '',
     handle(state) {
       state.value++
@@ -48,13 +48,13 @@ function counting(
 }
 
 /** An invariant's check returns null while it holds, and otherwise describes the violation. */
-const atMost = (id: string, most: number): Invariant<Count> => ({
+const atMost = (id: string, max: number): Invariant<CounterState> => ({
   id,
-  start: () => state => (state.value > most ? `${state.value} is more than ${most}` : null),
+  start: () => state => (state.value > max ? `${state.value} is more than ${max}` : null),
 })
 
 /** A stateful invariant: the counter never increases by more than one between checks. */
-const noJump: Invariant<Count> = {
+const noJump: Invariant<CounterState> = {
   id: 'no-jump',
   start() {
     let last = 0
@@ -66,7 +66,8 @@ const noJump: Invariant<Count> = {
   },
 }
 
-const engineWith = (...invariants: Invariant<Count>[]) => createEngine(counting(invariants), null, { seed: 1 })
+const engineWith = (...invariants: Invariant<CounterState>[]) =>
+  createEngine(counterWorld(invariants), null, { seed: 1 })
 
 describe('runChecked', () => {
   it('handles every event up to and including the end time, and advances the clock to it', () => {
@@ -110,7 +111,7 @@ describe('runChecked', () => {
   })
 
   it('creates a new monitor when none is passed', () => {
-    const world = counting([noJump])
+    const world = counterWorld([noJump])
     for (let i = 0; i < 2; i++) expect(runChecked(createEngine(world, null, { seed: 1 }), 100).violations).toEqual([])
   })
 })

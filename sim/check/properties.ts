@@ -31,7 +31,7 @@ interface InvariantMonitor {
 /** The world must have been loaded with its invariants. */
 export function createMonitor(world: AnyWorld | WorldWithInvariants): InvariantMonitor {
   if (!('invariants' in world))
-    throw new Error(`invariant check/proven: ${world.id} was loaded without what must hold of it`)
+    throw new Error(`invariant check/no-invariants: ${world.id} was loaded without its invariants`)
   return { findViolations: (world.combineChecks ?? combineInvariants)(world.invariants) }
 }
 
@@ -39,8 +39,8 @@ function combineInvariants(invariants: readonly Invariant<unknown>[]): Invariant
   const checks = invariants.map(({ id, start }) => ({ invariant: id, check: start() }))
   return (state, kernel) =>
     checks.flatMap(({ invariant, check }) => {
-      const sentence = check(state, kernel)
-      return sentence === null ? [] : [{ invariant, sentence }]
+      const message = check(state, kernel)
+      return message === null ? [] : [{ invariant, sentence: message }]
     })
 }
 
@@ -65,10 +65,10 @@ export function runChecked(
 }
 
 function checkNow({ state, kernel }: Engine, { findViolations }: InvariantMonitor): readonly Violation[] {
-  const found = findViolations(state, kernel)
-  return found.length === 0
-    ? NONE_FOUND
-    : found.map(({ invariant, sentence }) => ({ invariant, at: kernel.now, sentence }))
+  const violations = findViolations(state, kernel)
+  return violations.length === 0
+    ? NO_VIOLATIONS
+    : violations.map(({ invariant, sentence: message }) => ({ invariant, at: kernel.now, sentence: message }))
 }
 
-const NONE_FOUND: readonly Violation[] = Object.freeze([])
+const NO_VIOLATIONS: readonly Violation[] = Object.freeze([])

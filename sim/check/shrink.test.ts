@@ -2,9 +2,10 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { shrink } from './shrink.ts'
 
-const numbers = (count: number) => Array.from({ length: count }, (_, i) => i)
-/** A failure predicate: a list fails as long as it contains all the `wanted` items. */
-const holds = (wanted: readonly number[]) => (items: readonly number[]) => wanted.every(item => items.includes(item))
+const range = (count: number) => Array.from({ length: count }, (_, i) => i)
+/** A failure predicate: a list fails as long as it contains all the required items. */
+const containsAll = (requiredItems: readonly number[]) => (items: readonly number[]) =>
+  requiredItems.every(item => items.includes(item))
 
 describe('shrinking a failing list', () => {
   it.each([
@@ -12,12 +13,12 @@ describe('shrinking a failing list', () => {
     ['two neighbours', 100, [4, 5]],
     ['the first and the last', 64, [0, 63]],
     ['five far apart', 200, [3, 50, 99, 140, 198]],
-    ['everything', 9, numbers(9)],
+    ['everything', 9, range(9)],
     ['nothing at all', 50, []],
     ['the only item', 1, [0]],
-  ])('finds %s, in order', (_, count, wanted) => {
-    const { items, minimal } = shrink(numbers(count), holds(wanted))
-    expect({ items, minimal }).toEqual({ items: wanted, minimal: true })
+  ])('finds %s, in order', (_, count, requiredItems) => {
+    const { items, minimal } = shrink(range(count), containsAll(requiredItems))
+    expect({ items, minimal }).toEqual({ items: requiredItems, minimal: true })
   })
 
   it('returns a list from which no single item can be removed', () => {
@@ -39,27 +40,27 @@ describe('shrinking a failing list', () => {
   })
 
   it('finds a single culprit in about 2 log n trials', () => {
-    expect(shrink(numbers(1_024), holds([777])).trials).toBeLessThanOrEqual(22)
+    expect(shrink(range(1_024), containsAll([777])).trials).toBeLessThanOrEqual(22)
   })
 
   it('returns a result marked as not minimal when the trial limit is reached', () => {
-    let asked = 0
+    let callCount = 0
     const result = shrink(
-      numbers(1_000),
+      range(1_000),
       items => {
-        asked++
-        return holds([1, 500, 998])(items)
+        callCount++
+        return containsAll([1, 500, 998])(items)
       },
       25,
     )
-    expect(asked).toBe(25)
+    expect(callCount).toBe(25)
     expect(result).toMatchObject({ trials: 25, minimal: false })
-    expect(holds([1, 500, 998])(result.items)).toBe(true)
+    expect(containsAll([1, 500, 998])(result.items)).toBe(true)
     expect(result.items.length).toBeLessThan(1_000)
   })
 
   it('is deterministic', () => {
-    expect(shrink(numbers(300), holds([7, 200]))).toEqual(shrink(numbers(300), holds([7, 200])))
+    expect(shrink(range(300), containsAll([7, 200]))).toEqual(shrink(range(300), containsAll([7, 200])))
   })
 
   it('refuses a list that does not fail', () => {

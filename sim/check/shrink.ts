@@ -3,7 +3,7 @@
  * failure-inducing input”, 2002). It tries chunks and their complements, from halves down to single items.
  */
 
-interface Shrunk<T> {
+interface ShrinkResult<T> {
   /** Still fails; in the order of the original. */
   readonly items: readonly T[]
   /** Number of calls to the predicate. */
@@ -13,18 +13,22 @@ interface Shrunk<T> {
 }
 
 /**
- * Returns the smallest failing list found in `limit` trials. `fails` must be deterministic. Throws if the input does
- * not fail.
+ * Returns the smallest failing list found in `maxTrials` trials. `fails` must be deterministic. Throws if the input
+ * does not fail.
  */
-export function shrink<T>(items: readonly T[], fails: (items: readonly T[]) => boolean, limit = 1_000): Shrunk<T> {
+export function shrink<T>(
+  items: readonly T[],
+  fails: (items: readonly T[]) => boolean,
+  maxTrials = 1_000,
+): ShrinkResult<T> {
   if (!fails(items)) throw new Error('only a list that fails can be shrunk')
   let trials = 1
-  let rest = items
-  let pieces = Math.min(2, items.length)
-  while (rest.length > 0) {
+  let smallest = items
+  let chunkCount = Math.min(2, items.length)
+  while (smallest.length > 0) {
     let smaller: readonly T[] | null = null
-    for (const candidate of candidates(rest, pieces)) {
-      if (trials >= limit) return { items: rest, trials, minimal: false }
+    for (const candidate of candidates(smallest, chunkCount)) {
+      if (trials >= maxTrials) return { items: smallest, trials, minimal: false }
       trials++
       if (fails(candidate)) {
         smaller = candidate
@@ -33,23 +37,23 @@ export function shrink<T>(items: readonly T[], fails: (items: readonly T[]) => b
     }
     if (smaller) {
       // Restart from halves after reducing to a chunk. Keep the chunk size after reducing to a complement.
-      pieces = smaller.length <= Math.ceil(rest.length / pieces) ? 2 : Math.max(pieces - 1, 2)
-      pieces = Math.min(pieces, smaller.length)
-      rest = smaller
-    } else if (pieces === rest.length) {
-      return { items: rest, trials, minimal: true }
+      chunkCount = smaller.length <= Math.ceil(smallest.length / chunkCount) ? 2 : Math.max(chunkCount - 1, 2)
+      chunkCount = Math.min(chunkCount, smaller.length)
+      smallest = smaller
+    } else if (chunkCount === smallest.length) {
+      return { items: smallest, trials, minimal: true }
     } else {
-      pieces = Math.min(pieces * 2, rest.length)
+      chunkCount = Math.min(chunkCount * 2, smallest.length)
     }
   }
-  return { items: rest, trials, minimal: true }
+  return { items: smallest, trials, minimal: true }
 }
 
 /** Yields each chunk, then each complement. With two chunks, the complements would be duplicates. */
-function* candidates<T>(items: readonly T[], pieces: number): Generator<readonly T[]> {
-  const border = (piece: number) => Math.floor((piece * items.length) / pieces)
-  const single = pieces === items.length
-  for (let i = 0; i < pieces && !single; i++) yield items.slice(border(i), border(i + 1))
-  for (let i = 0; i < pieces && (pieces > 2 || single); i++)
-    yield [...items.slice(0, border(i)), ...items.slice(border(i + 1))]
+function* candidates<T>(items: readonly T[], chunkCount: number): Generator<readonly T[]> {
+  const chunkStart = (chunk: number) => Math.floor((chunk * items.length) / chunkCount)
+  const hasSingleItemChunks = chunkCount === items.length
+  for (let i = 0; i < chunkCount && !hasSingleItemChunks; i++) yield items.slice(chunkStart(i), chunkStart(i + 1))
+  for (let i = 0; i < chunkCount && (chunkCount > 2 || hasSingleItemChunks); i++)
+    yield [...items.slice(0, chunkStart(i)), ...items.slice(chunkStart(i + 1))]
 }

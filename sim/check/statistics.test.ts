@@ -33,15 +33,15 @@ describe('the Kolmogorov–Smirnov test', () => {
     // With large equal samples the correction vanishes, and λ = distance × √(n / 2).
     const n = 1_000_000
     const size = Math.sqrt(n / 2)
-    const shifted = (lambda: number) => {
+    const pValueAt = (lambda: number) => {
       const shift = Math.round((n * lambda) / (size + 0.12 + 0.11 / size))
       return kolmogorovSmirnov(
         Array.from({ length: n }, (_, i) => i),
         Array.from({ length: n }, (_, i) => i + shift),
       ).p
     }
-    expect(shifted(1.358)).toBeCloseTo(0.05, 3)
-    expect(shifted(1.628)).toBeCloseTo(0.01, 3)
+    expect(pValueAt(1.358)).toBeCloseTo(0.05, 3)
+    expect(pValueAt(1.628)).toBeCloseTo(0.01, 3)
   })
 })
 

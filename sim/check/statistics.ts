@@ -16,27 +16,27 @@ export function quantile(samples: readonly number[], q: number): number {
  * distribution (Numerical Recipes, §14.3, with Stephens' correction for small samples).
  */
 export function kolmogorovSmirnov(
-  a: readonly number[],
-  b: readonly number[],
+  sampleA: readonly number[],
+  sampleB: readonly number[],
 ): { readonly distance: number; readonly p: number } {
-  if (a.length === 0 || b.length === 0) throw new Error('the test needs two samples')
-  const x = [...a].sort((m, n) => m - n)
-  const y = [...b].sort((m, n) => m - n)
+  if (sampleA.length === 0 || sampleB.length === 0) throw new Error('the test needs two samples')
+  const sortedA = [...sampleA].sort((m, n) => m - n)
+  const sortedB = [...sampleB].sort((m, n) => m - n)
   let distance = 0
   let i = 0
   let j = 0
-  while (i < x.length && j < y.length) {
-    const value = Math.min(x[i], y[j])
-    while (i < x.length && x[i] <= value) i++
-    while (j < y.length && y[j] <= value) j++
-    distance = Math.max(distance, Math.abs(i / x.length - j / y.length))
+  while (i < sortedA.length && j < sortedB.length) {
+    const value = Math.min(sortedA[i], sortedB[j])
+    while (i < sortedA.length && sortedA[i] <= value) i++
+    while (j < sortedB.length && sortedB[j] <= value) j++
+    distance = Math.max(distance, Math.abs(i / sortedA.length - j / sortedB.length))
   }
-  const size = Math.sqrt((x.length * y.length) / (x.length + y.length))
-  return { distance, p: tail((size + 0.12 + 0.11 / size) * distance) }
+  const sqrtEffectiveSize = Math.sqrt((sortedA.length * sortedB.length) / (sortedA.length + sortedB.length))
+  return { distance, p: kolmogorovTailProbability((sqrtEffectiveSize + 0.12 + 0.11 / sqrtEffectiveSize) * distance) }
 }
 
 /** Kolmogorov's distribution: probability of exceeding λ. */
-function tail(lambda: number): number {
+function kolmogorovTailProbability(lambda: number): number {
   // The alternating series does not converge near 0, where the answer is 1.
   if (lambda < 0.2) return 1
   let sum = 0
@@ -67,8 +67,8 @@ function exponential(x: number): number {
 export function wilson(successes: number, trials: number): { readonly low: number; readonly high: number } {
   if (trials === 0) throw new Error('a share needs at least one case')
   const z = 1.959964
-  const share = successes / trials
-  const spread = z * Math.sqrt((share * (1 - share)) / trials + (z * z) / (4 * trials * trials))
-  const [centre, scale] = [share + (z * z) / (2 * trials), 1 + (z * z) / trials]
-  return { low: Math.max(0, (centre - spread) / scale), high: Math.min(1, (centre + spread) / scale) }
+  const proportion = successes / trials
+  const margin = z * Math.sqrt((proportion * (1 - proportion)) / trials + (z * z) / (4 * trials * trials))
+  const [centre, scale] = [proportion + (z * z) / (2 * trials), 1 + (z * z) / trials]
+  return { low: Math.max(0, (centre - margin) / scale), high: Math.min(1, (centre + margin) / scale) }
 }

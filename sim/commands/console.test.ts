@@ -1,25 +1,25 @@
 /** Tests shell lines typed as client c1 of a simulated etcd that has a leader. `kernel.now` is virtual time, µs. */
 import { describe, expect, it } from 'vitest'
-import { commandsOf, COMMAND_TIMEOUT, typeLine } from './console.ts'
+import { readCommands, COMMAND_TIMEOUT, typeLine } from './console.ts'
 import { leaderOf, stableCluster } from '../worlds/etcd/test-support.ts'
 
 describe('the console command', () => {
   it('runs commands, sleeps and JSON actions in sequence', () => {
     const engine = stableCluster()
-    const type = (line: string) => typeLine(engine, 'c1', line)
-    expect(type('etcdctl put a 1')).toEqual({ out: ['OK'], err: [], exit: 0 })
+    const runLine = (line: string) => typeLine(engine, 'c1', line)
+    expect(runLine('etcdctl put a 1')).toEqual({ out: ['OK'], err: [], exit: 0 })
     const before = engine.kernel.now
-    expect(type('sleep 1.5s').exit).toBe(0)
+    expect(runLine('sleep 1.5s').exit).toBe(0)
     expect(engine.kernel.now - before).toBe(1_500_000)
-    expect(type(`{"type":"crash","member":"${leaderOf(engine)?.name}"}`).exit).toBe(0)
-    expect(type('{"type":"crash","member":"m9"}')).toEqual({
+    expect(runLine(`{"type":"crash","member":"${leaderOf(engine)?.name}"}`).exit).toBe(0)
+    expect(runLine('{"type":"crash","member":"m9"}')).toEqual({
       out: [],
       err: ['Il n’y a pas de membre «\u00a0m9\u00a0».'],
       exit: 1,
     })
-    expect(type('{"type":"crash"}').err).toEqual(['«\u00a0member\u00a0» manque.'])
-    expect(type('{').exit).toBe(1)
-    expect(type('etcdctl get a').out).toEqual(['a', '1'])
+    expect(runLine('{"type":"crash"}').err).toEqual(['«\u00a0member\u00a0» manque.'])
+    expect(runLine('{').exit).toBe(1)
+    expect(runLine('etcdctl get a').out).toEqual(['a', '1'])
   })
 
   it('interrupts a command that does not end', () => {
@@ -30,15 +30,15 @@ describe('the console command', () => {
   })
 
   it('joins continued lines and skips comments', async () => {
-    async function* text() {
+    async function* inputLines() {
       yield* ['# why', 'etcdctl \\', '  get a', '', '$ sleep 1m', 'etcdctl get b \\']
     }
-    const read: string[] = []
-    for await (const typed of commandsOf(text())) read.push(typed)
-    expect(read).toEqual(['etcdctl \\\n  get a', '$ sleep 1m', 'etcdctl get b \\\n'])
+    const commands: string[] = []
+    for await (const command of readCommands(inputLines())) commands.push(command)
+    expect(commands).toEqual(['etcdctl \\\n  get a', '$ sleep 1m', 'etcdctl get b \\\n'])
     const engine = stableCluster()
     const before = engine.kernel.now
-    expect(typeLine(engine, 'c1', read[1]).exit).toBe(0)
+    expect(typeLine(engine, 'c1', commands[1]).exit).toBe(0)
     expect(engine.kernel.now - before).toBe(60_000_000)
     expect(typeLine(engine, 'c1', 'etcdctl put a 1\netcdctl get a')).toEqual({
       out: ['OK', 'a', '1'],

@@ -14,7 +14,7 @@ import { validateJsonLimits } from '../formats/json.ts'
 /** A command that does not end (watch, lease keep-alive) is interrupted after this long, µs. */
 export const COMMAND_TIMEOUT = 60_000_000
 /** Polling interval while a command runs, µs. */
-const STEP = 1_000
+const POLL_INTERVAL = 1_000
 
 export interface CommandResult {
   readonly out: readonly string[]
@@ -23,7 +23,7 @@ export interface CommandResult {
 }
 
 /** Yields commands from input lines, joining backslash continuations and skipping comments. */
-export async function* commandsOf(lines: AsyncIterable<string>): AsyncIterable<string> {
+export async function* readCommands(lines: AsyncIterable<string>): AsyncIterable<string> {
   let pending = ''
   for await (const line of lines) {
     pending += line
@@ -41,13 +41,13 @@ export async function* commandsOf(lines: AsyncIterable<string>): AsyncIterable<s
 export function typeLine(
   engine: Engine<EtcdState>,
   client: string,
-  typed: string,
+  input: string,
   timeout = COMMAND_TIMEOUT,
 ): CommandResult {
-  const line = typed.trim()
-  const slept = sleepOf(line)
-  if (slept !== null) {
-    runUntil(engine, engine.kernel.now + slept)
+  const line = input.trim()
+  const sleepMicros = sleepOf(line)
+  if (sleepMicros !== null) {
+    runUntil(engine, engine.kernel.now + sleepMicros)
     return { out: [], err: [], exit: 0 }
   }
   return line.startsWith('{') ? runJsonAction(engine, line) : runCommand(engine, client, line, timeout)
@@ -55,37 +55,37 @@ export function typeLine(
 
 function runJsonAction(engine: Engine<EtcdState>, line: string): CommandResult {
   const limitError = validateJsonLimits(line)
-  if (limitError) return refused(`${limitError}.`)
+  if (limitError) return errorResult(`${limitError}.`)
   let action: unknown
   try {
     action = JSON.parse(line)
   } catch (error) {
-    return refused((error as Error).message)
+    return errorResult((error as Error).message)
   }
   const issue = validateAction(action)
-  return issue === null ? applyAction(engine, action) : refused(`${issue}.`)
+  return issue === null ? applyAction(engine, action) : errorResult(`${issue}.`)
 }
 
-const refused = (text: string): CommandResult => ({ out: [], err: [text], exit: 1 })
+const errorResult = (text: string): CommandResult => ({ out: [], err: [text], exit: 1 })
 
 function applyAction(engine: Engine<EtcdState>, action: unknown): CommandResult {
   const refusal = etcd.act(engine.state, engine.kernel, action as never)
-  return refusal ? refused(etcd.explain(refusal)) : { out: [], err: [], exit: 0 }
+  return refusal ? errorResult(etcd.explain(refusal)) : { out: [], err: [], exit: 0 }
 }
 
 function runCommand(engine: Engine<EtcdState>, client: string, line: string, timeout: number): CommandResult {
   const { state, kernel } = engine
   const action = { type: 'etcdctl', client, line }
   const issue = validateAction(action)
-  if (issue !== null) return refused(`${issue}.`)
-  const first = state.commands.length
-  const began = applyAction(engine, action)
-  if (began.exit !== 0) return began
-  const end = kernel.now + timeout
+  if (issue !== null) return errorResult(`${issue}.`)
+  const firstCommandIndex = state.commands.length
+  const startResult = applyAction(engine, action)
+  if (startResult.exit !== 0) return startResult
+  const deadline = kernel.now + timeout
   // `endedAt` is -1 until the command ends.
-  const isRunning = () => state.commands.slice(first).some(c => c.endedAt < 0)
-  while (isRunning() && kernel.now < end) runUntil(engine, kernel.now + STEP)
+  const isRunning = () => state.commands.slice(firstCommandIndex).some(c => c.endedAt < 0)
+  while (isRunning() && kernel.now < deadline) runUntil(engine, kernel.now + POLL_INTERVAL)
   if (isRunning()) applyAction(engine, { type: 'interrupt', client })
-  const typed: readonly OperatorCommand[] = state.commands.slice(first)
-  return { out: typed.flatMap(c => c.out), err: typed.flatMap(c => c.err), exit: typed.at(-1)?.exit ?? 0 }
+  const commands: readonly OperatorCommand[] = state.commands.slice(firstCommandIndex)
+  return { out: commands.flatMap(c => c.out), err: commands.flatMap(c => c.err), exit: commands.at(-1)?.exit ?? 0 }
 }

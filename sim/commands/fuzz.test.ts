@@ -8,7 +8,9 @@ import { someOf } from '../../test-support/amount.ts'
 import { mutants } from '../worlds/etcd/verification/mutants-test-support.ts'
 import { worldNames } from '../run/worlds.ts'
 
-const { rule, replace: by } = mutants.find(s => s.caughtBy === 'leader-append-only') as (typeof mutants)[number]
+const { rule, replace: createOverrides } = mutants.find(
+  candidate => candidate.caughtBy === 'leader-append-only',
+) as (typeof mutants)[number]
 
 afterEach(() => {
   vi.doUnmock('../raft/node.ts')
@@ -19,7 +21,7 @@ it(`shrinks a failing case to fewer actions that violate the same property (${ru
   vi.resetModules()
   vi.doMock('../raft/node.ts', async original => {
     const actual = await original<object>()
-    return { ...actual, ...by(actual) }
+    return { ...actual, ...createOverrides(actual) }
   })
   const { loadFuzzer, shrinkFuzzCase } = await import('./fuzz.ts')
   const fuzzCase = (await loadFuzzer('etcd'))(3, 5)
@@ -48,13 +50,13 @@ it.each([
   ['noquorum', '../worlds/noquorum/member.ts', { receive: () => {} }, 'calm/one-primary'],
 ] as const)(
   'finds and shrinks a failure in a mutant of %s',
-  async (world, module, by, property) => {
+  async (world, module, overrides, property) => {
     vi.resetModules()
-    vi.doMock(module, async original => ({ ...(await original<object>()), ...by }))
+    vi.doMock(module, async original => ({ ...(await original<object>()), ...overrides }))
     const { loadFuzzer, shrinkFuzzCase } = await import('./fuzz.ts')
     const generate = await loadFuzzer(world)
     const fuzzCase = Array.from({ length: 250 }, (_, i) => generate(i + 1, 30)).find(
-      s => s.play(s.actions).finding?.property === property,
+      candidate => candidate.play(candidate.actions).finding?.property === property,
     )!
     const { finding } = fuzzCase.play(fuzzCase.actions)
     expect(finding!.atMs).toBeGreaterThan(0)
@@ -68,17 +70,20 @@ it.each([
 
 describe('the fuzz command', () => {
   const root = new URL('../..', import.meta.url)
-  /** Runs the CLI. `broken` replaces the source text `rule` with `by` in one module. */
-  function command(args: string, broken?: { readonly module: string; readonly rule: string; readonly by: string }) {
+  /** Runs the CLI. `mutation` replaces the source text `search` with `replacement` in one module. */
+  function runCli(
+    args: string,
+    mutation?: { readonly module: string; readonly search: string; readonly replacement: string },
+  ) {
     const hook =
-      broken &&
+      mutation &&
       `import { registerHooks } from 'node:module'
       registerHooks({ load(url, context, next) {
         const loaded = next(url, context)
-        if (!url.endsWith(${JSON.stringify(broken.module)})) return loaded
+        if (!url.endsWith(${JSON.stringify(mutation.module)})) return loaded
         const source = String(loaded.source)
-        if (!source.includes(${JSON.stringify(broken.rule)})) throw new Error('no such rule')
-        return { ...loaded, source: source.replace(${JSON.stringify(broken.rule)}, ${JSON.stringify(broken.by)}) }
+        if (!source.includes(${JSON.stringify(mutation.search)})) throw new Error('no such rule')
+        return { ...loaded, source: source.replace(${JSON.stringify(mutation.search)}, ${JSON.stringify(mutation.replacement)}) }
       } })`
     const { stdout, stderr, status } = spawnSync(
       process.execPath,
@@ -95,7 +100,7 @@ describe('the fuzz command', () => {
   it.each(someOf(worldNames, 3))(
     'fuzzes %s and prints JSON',
     world => {
-      expect(command(`fuzz --world ${world} --seeds 1..3 --seconds 10 --json`)).toEqual({
+      expect(runCli(`fuzz --world ${world} --seeds 1..3 --seconds 10 --json`)).toEqual({
         stdout: '{"seeds":3,"virtualSeconds":30,"violations":[]}\n',
         stderr: '',
         status: 0,
@@ -105,7 +110,7 @@ describe('the fuzz command', () => {
   )
 
   it('defaults to etcd', () => {
-    expect(command('fuzz --seeds 1..2 --seconds 5')).toEqual({
+    expect(runCli('fuzz --seeds 1..2 --seconds 5')).toEqual({
       stdout: '2 seeds, 10 virtual seconds, 0 violations\n',
       stderr: '',
       status: 0,
@@ -113,13 +118,17 @@ describe('the fuzz command', () => {
   })
 
   it('exits with 2 for an unknown world', () => {
-    expect(command('fuzz --world zeus --seeds 1..2 --seconds 5')).toMatchObject({ stdout: '', status: 2 })
+    expect(runCli('fuzz --world zeus --seeds 1..2 --seconds 5')).toMatchObject({ stdout: '', status: 2 })
   })
 
-  const laggards = { module: '/sim/worlds/kafka/isr.ts', rule: 'isr.includes(f.broker) && f.end !== end', by: 'false' }
+  const ignoreLaggingFollowers = {
+    module: '/sim/worlds/kafka/isr.ts',
+    search: 'isr.includes(f.broker) && f.end !== end',
+    replacement: 'false',
+  }
 
   it('exits with 1 on a violation and prints a command that reproduces it', () => {
-    const { stdout, status } = command('fuzz --world kafka --seeds 4..5 --seconds 25 --json', laggards)
+    const { stdout, status } = runCli('fuzz --world kafka --seeds 4..5 --seconds 25 --json', ignoreLaggingFollowers)
     expect(status).toBe(1)
     const { violations } = JSON.parse(stdout) as {
       violations: { seed: number; atMs: number; property: string; replay: string }[]
@@ -130,7 +139,7 @@ describe('the fuzz command', () => {
       property: 'isr-caught-up',
       replay: 'npm run --silent sim -- fuzz --world kafka --seeds 4..4 --seconds 25',
     })
-    const again = command(`${violations[0].replay.split(' -- ')[1]} --json`, laggards)
-    expect(JSON.parse(again.stdout)).toEqual({ seeds: 1, virtualSeconds: 25, violations: [violations[0]] })
+    const replayResult = runCli(`${violations[0].replay.split(' -- ')[1]} --json`, ignoreLaggingFollowers)
+    expect(JSON.parse(replayResult.stdout)).toEqual({ seeds: 1, virtualSeconds: 25, violations: [violations[0]] })
   }, 20_000)
 })

@@ -1,21 +1,23 @@
 /**
  * The `fuzz` command: applies seeded random faults and requests to a simulated system (a world) while checking its
- * invariants. On a violation (a `Finding`), it shrinks the actions to those needed to reproduce it.
+ * invariants. On a violation (a `FuzzFinding`), it shrinks the actions to those needed to reproduce it.
  */
 import { runChecked, createMonitor } from '../check/properties.ts'
 import { shrink } from '../check/shrink.ts'
-import type { Finding, FuzzAction, FuzzCaseGenerator, RunnableFuzzCase, Watcher } from '../kernel/fuzz.ts'
+import type { FuzzFinding, FuzzAction, FuzzCaseGenerator, RunnableFuzzCase, Watcher } from '../kernel/fuzz.ts'
 import type { WorldWithInvariants } from '../kernel/world.ts'
 import type { WorldId } from '../run/worlds.ts'
 import { loadWorldWithInvariants, TOOLING } from './tooling.ts'
 
-/** Checks all invariants, or `only` one, after every event. It is stateful: create one per fuzz case. */
-export function createWatcher(world: WorldWithInvariants, only?: string): Watcher {
-  const watch = createMonitor(
-    only === undefined ? world : { ...world, invariants: world.invariants.filter(({ id }) => id === only) },
+/** Checks all invariants, or only the given one, after every event. It is stateful: create one per fuzz case. */
+export function createWatcher(world: WorldWithInvariants, onlyInvariantId?: string): Watcher {
+  const monitor = createMonitor(
+    onlyInvariantId === undefined
+      ? world
+      : { ...world, invariants: world.invariants.filter(({ id }) => id === onlyInvariantId) },
   )
   return (engine, until) => {
-    const [violation] = runChecked(engine, until, watch).violations
+    const [violation] = runChecked(engine, until, monitor).violations
     return violation ? { at: violation.at, property: violation.invariant, sentence: violation.sentence } : null
   }
 }
@@ -25,34 +27,41 @@ export async function loadFuzzer(id: WorldId): Promise<FuzzCaseGenerator> {
 }
 
 /** The command that reproduces a fuzz case. etcd is the default world. */
-export function replayCommand(world: string, seed: number, seconds: number, sim = 'npm run --silent sim --'): string {
-  return `${sim} fuzz${world === 'etcd' ? '' : ` --world ${world}`} --seeds ${seed}..${seed} --seconds ${seconds}`
+export function replayCommand(
+  world: string,
+  seed: number,
+  seconds: number,
+  commandPrefix = 'npm run --silent sim --',
+): string {
+  return `${commandPrefix} fuzz${world === 'etcd' ? '' : ` --world ${world}`} --seeds ${seed}..${seed} --seconds ${seconds}`
 }
 
 /** Run budget for each shrinking pass: faults, then client requests. */
 const SHRINK_RUNS = 150
 
 /** etcd client requests are numerous, so they are shrunk last. */
-const isLoad = ({ action }: FuzzAction) => action.type === 'ask'
+const isClientRequest = ({ action }: FuzzAction) => action.type === 'ask'
 
 /** Removes the actions that are not needed to violate the same property, within the run budget. */
 export function shrinkFuzzCase(
   { actions, play }: RunnableFuzzCase,
-  { property, atMs }: Finding,
+  { property, atMs }: FuzzFinding,
 ): readonly FuzzAction[] {
   const fails = (subset: readonly FuzzAction[]) => play(subset).finding?.property === property
   const sortByTime = (subset: readonly FuzzAction[]) => subset.toSorted((a, b) => a.at - b.at)
-  const until = actions.filter(({ at }) => at <= atMs * 1_000)
+  const actionsUntilFailure = actions.filter(({ at }) => at <= atMs * 1_000)
   // Later actions may still matter: an assertion failure has no instant, and some checks run only at the end.
-  const before = fails(until) ? until : actions
-  const load = before.filter(isLoad)
+  const failingActions = fails(actionsUntilFailure) ? actionsUntilFailure : actions
+  const clientRequests = failingActions.filter(isClientRequest)
   const faults = shrink(
-    before.filter(each => !isLoad(each)),
-    subset => fails(sortByTime([...subset, ...load])),
+    failingActions.filter(action => !isClientRequest(action)),
+    subset => fails(sortByTime([...subset, ...clientRequests])),
     SHRINK_RUNS,
   ).items
   return sortByTime([
     ...faults,
-    ...(load.length === 0 ? [] : shrink(load, subset => fails(sortByTime([...faults, ...subset])), SHRINK_RUNS).items),
+    ...(clientRequests.length === 0
+      ? []
+      : shrink(clientRequests, subset => fails(sortByTime([...faults, ...subset])), SHRINK_RUNS).items),
   ])
 }

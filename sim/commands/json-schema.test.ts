@@ -13,7 +13,7 @@ const schema = scenarioSchema()
 /**
  * Randomly altered scenarios per simulated system (world): 200, or 2,000 in the long suite. etcd gets ten times more.
  */
-const MUTATED = howMany(200, 2_000)
+const MUTATION_COUNT = howMany(200, 2_000)
 const isValid = new Ajv2020({ strict: false, strictNumbers: true }).compile(schema)
 
 /** Error messages of the rules that JSON Schema cannot express. */
@@ -42,17 +42,19 @@ describe('the JSON Schema of a scenario', () => {
     'accepts every mutated scenario that %s accepts, and rejects most others',
     async name => {
       const [world, samples] = [await loadWorld(name), scenarios.filter(s => s.world === name)]
-      const draw = mutationStream(5)
-      const seen = { accepted: 0, refused: 0, inexpressible: 0 }
-      for (let i = 0; i < MUTATED; i++) {
-        const candidate = mutate(draw, samples[i % samples.length], { json: true })
+      const random = mutationStream(5)
+      const outcomeCounts = { accepted: 0, refused: 0, inexpressible: 0 }
+      for (let i = 0; i < MUTATION_COUNT; i++) {
+        const candidate = mutate(random, samples[i % samples.length], { json: true })
         const accepted = validateForWorld(world, candidate) === null
         const valid = isValid(candidate)
         if (accepted) expect(valid, `${JSON.stringify(candidate)} ${JSON.stringify(isValid.errors)}`).toBe(true)
-        seen[accepted ? 'accepted' : valid ? 'inexpressible' : 'refused']++
+        outcomeCounts[accepted ? 'accepted' : valid ? 'inexpressible' : 'refused']++
       }
-      expect(Math.min(seen.accepted, seen.refused), JSON.stringify(seen)).toBeGreaterThan(MUTATED / 20)
-      expect(seen.inexpressible, JSON.stringify(seen)).toBeLessThan(seen.refused)
+      expect(Math.min(outcomeCounts.accepted, outcomeCounts.refused), JSON.stringify(outcomeCounts)).toBeGreaterThan(
+        MUTATION_COUNT / 20,
+      )
+      expect(outcomeCounts.inexpressible, JSON.stringify(outcomeCounts)).toBeLessThan(outcomeCounts.refused)
     },
     60_000,
   )
@@ -74,22 +76,24 @@ describe('the JSON Schema of a scenario', () => {
   })
 
   it('agrees with the validator on mutated scenarios, except for rules it cannot express', () => {
-    const draw = mutationStream(4)
-    const seen = { both: 0, neither: 0, inexpressible: 0 }
-    for (let i = 0; i < 10 * MUTATED; i++) {
-      const candidate = mutate(draw, sampleScenario(draw), { json: true })
-      const sentence = validateForWorld(etcd, candidate)
+    const random = mutationStream(4)
+    const outcomeCounts = { both: 0, neither: 0, inexpressible: 0 }
+    for (let i = 0; i < 10 * MUTATION_COUNT; i++) {
+      const candidate = mutate(random, sampleScenario(random), { json: true })
+      const errorMessage = validateForWorld(etcd, candidate)
       const valid = isValid(candidate)
-      const inexpressible = sentence !== null && INEXPRESSIBLE.test(sentence)
+      const inexpressible = errorMessage !== null && INEXPRESSIBLE.test(errorMessage)
       // The validator stops at a description error, so check the actions separately.
       const expected = inexpressible
         ? actionsOf(candidate).every(action => etcd.validateAction(action) === null)
-        : sentence === null
-      expect(valid, `${sentence}: ${JSON.stringify(candidate)} ${JSON.stringify(isValid.errors)}`).toBe(expected)
-      seen[inexpressible ? 'inexpressible' : valid ? 'both' : 'neither']++
+        : errorMessage === null
+      expect(valid, `${errorMessage}: ${JSON.stringify(candidate)} ${JSON.stringify(isValid.errors)}`).toBe(expected)
+      outcomeCounts[inexpressible ? 'inexpressible' : valid ? 'both' : 'neither']++
     }
     // The test is meaningful only if every outcome occurs.
-    expect(Math.min(seen.both, seen.neither), JSON.stringify(seen)).toBeGreaterThan(MUTATED)
-    expect(seen.inexpressible, JSON.stringify(seen)).toBeGreaterThan(MUTATED / 10)
+    expect(Math.min(outcomeCounts.both, outcomeCounts.neither), JSON.stringify(outcomeCounts)).toBeGreaterThan(
+      MUTATION_COUNT,
+    )
+    expect(outcomeCounts.inexpressible, JSON.stringify(outcomeCounts)).toBeGreaterThan(MUTATION_COUNT / 10)
   }, 60_000)
 })

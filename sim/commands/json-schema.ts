@@ -27,7 +27,7 @@ export function scenarioSchema(): Json {
     properties: Record<string, Json>
   }
   const defs: Json = {}
-  const cases = worldNames.map(id => {
+  const worldConditions = worldNames.map(id => {
     const { description, actions } = TOOLING[id].schemas
     const descriptions = { ...FIELD_DESCRIPTIONS, ...TOOLING[id].fieldDescriptions }
     defs[`${id}-description`] = withoutDialect(convert(description, id, descriptions))
@@ -50,12 +50,12 @@ export function scenarioSchema(): Json {
     description: `A simulated world and the steps to play on it. All durations are whole µs of virtual time. Rules that this schema does not check: ${UNEXPRESSED_RULES.join(' ')}`,
     ...rest,
     properties: { ...properties, world: { ...properties.world, enum: [...worldNames] } },
-    allOf: cases,
+    allOf: worldConditions,
     $defs: defs,
   }
 }
 
-function convert(source: GenericSchema, owner: string, descriptions: FieldDescriptions): Json {
+function convert(source: GenericSchema, parentName: string, descriptions: FieldDescriptions): Json {
   const schema = toJsonSchema(source, {
     target: 'draft-2020-12',
     // The last schema in a pipe describes the value; earlier ones only reject arrays.
@@ -64,7 +64,7 @@ function convert(source: GenericSchema, owner: string, descriptions: FieldDescri
     overrideAction: ({ valibotAction: { type }, jsonSchema }) =>
       type === 'check' || type === 'finite' ? jsonSchema : undefined,
   }) as Json
-  describe(schema, owner, descriptions)
+  addDescriptions(schema, parentName, descriptions)
   return schema
 }
 
@@ -74,7 +74,7 @@ function withoutDialect({ $schema: _, ...schema }: Json): Json {
 }
 
 /** Adds a `description` to every property, recursively. */
-function describe(schema: unknown, owner: string, descriptions: FieldDescriptions): void {
+function addDescriptions(schema: unknown, parentName: string, descriptions: FieldDescriptions): void {
   if (typeof schema !== 'object' || schema === null) return
   const { properties, items, oneOf } = schema as {
     properties?: Record<string, Json>
@@ -82,9 +82,9 @@ function describe(schema: unknown, owner: string, descriptions: FieldDescription
     oneOf?: unknown[]
   }
   for (const [name, property] of Object.entries(properties ?? {})) {
-    property.description = descriptions[`${owner}.${name}`] ?? descriptions[name]
-    describe(property, name, descriptions)
+    property.description = descriptions[`${parentName}.${name}`] ?? descriptions[name]
+    addDescriptions(property, name, descriptions)
   }
-  describe(items, owner, descriptions)
-  for (const part of oneOf ?? []) describe(part, owner, descriptions)
+  addDescriptions(items, parentName, descriptions)
+  for (const part of oneOf ?? []) addDescriptions(part, parentName, descriptions)
 }

@@ -23,30 +23,29 @@ export interface Summary {
  * @param run must be recorded up to `end`
  * @param end instant to play to, µs; the replay stops at the first violation
  */
-export function reportOf(
+export function createRunReport(
   run: Run,
   end: Micros,
 ): { readonly events: () => Generator<LabelledEvent>; readonly summary: Summary } {
   const { world, scenario } = run
   const engine = createEngine(world, scenario.description, { seed: scenario.seed, keepTrace: true })
   // Checkers are stateful, so the same ones must cover the whole run.
-  const watch = createMonitor(world)
+  const monitor = createMonitor(world)
   const violations: Violation[] = []
   for (const { at, action } of run.actions) {
     if (at > end) break
-    if (violations.length === 0) violations.push(...runChecked(engine, at, watch).violations)
+    if (violations.length === 0) violations.push(...runChecked(engine, at, monitor).violations)
     world.act(engine.state, engine.kernel, action)
   }
-  if (violations.length === 0) violations.push(...runChecked(engine, end, watch).violations)
+  if (violations.length === 0) violations.push(...runChecked(engine, end, monitor).violations)
   const { trace } = engine.kernel
   let messages = 0
-  // `vocabulary` gives the name of each event code, and `world.sent` names the event of a sent message.
-  for (let no = 0; no < trace.count; no++) if (world.vocabulary[rowAt(trace, no).code].name === world.sent) messages++
+  for (let rowIndex = 0; rowIndex < trace.count; rowIndex++)
+    if (world.vocabulary[rowAt(trace, rowIndex).code].name === world.sent) messages++
   return {
     *events() {
-      for (let no = 0; no < trace.count; no++) yield labelEvent(engine, rowAt(trace, no))
+      for (let rowIndex = 0; rowIndex < trace.count; rowIndex++) yield labelEvent(engine, rowAt(trace, rowIndex))
     },
-    // `markOf` captures the trace's running hash, and `hashOf` formats it.
     summary: { type: 'summary', hash: hashOf(markOf(trace)), virtualMs: end / 1_000, messages, violations },
   }
 }

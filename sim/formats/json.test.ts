@@ -22,9 +22,9 @@ it('counts the same values and depth as the parsed data has', () => {
       let value: unknown = inner
       for (let i = 0; i < levels; i++) value = i % 2 === 0 ? [value] : { 'a': value, '["': '\\' }
       const { values, depth } = measure(value)
-      const written = JSON.stringify(value, null, indent)
-      expect(validateJsonLimits(written, values)).toBe(depth > 16 ? 'il est imbriqué à plus de 16 niveaux' : null)
-      if (depth <= 16) expect(validateJsonLimits(written, values - 1)).toContain('valeurs')
+      const json = JSON.stringify(value, null, indent)
+      expect(validateJsonLimits(json, values)).toBe(depth > 16 ? 'il est imbriqué à plus de 16 niveaux' : null)
+      if (depth <= 16) expect(validateJsonLimits(json, values - 1)).toContain('valeurs')
     }),
     { seed: 1, numRuns: 300 },
   )

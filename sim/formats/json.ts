@@ -22,20 +22,20 @@ export function validateFileSize(bytes: number): string | null {
 export function validateJsonLimits(text: string, maxValues = VALUE_LIMIT): string | null {
   if (text.length > FILE_LIMIT) return TOO_LONG
   let depth = 0
-  let values = 1
+  let valueCount = 1
   for (let i = 0; i < text.length; i++) {
     switch (text.charCodeAt(i)) {
       case QUOTE:
         i = endOfString(text, i)
         break
       case COMMA:
-        values++
+        valueCount++
         break
       case OPEN_LIST:
       case OPEN_OBJECT:
         if (++depth > DEPTH_LIMIT) return `il est imbriqué à plus de ${DEPTH_LIMIT} niveaux`
         while (isSpace(text.charCodeAt(i + 1))) i++
-        if (!isEnd(text.charCodeAt(i + 1))) values++
+        if (!isClosingBracket(text.charCodeAt(i + 1))) valueCount++
         break
       case CLOSE_LIST:
       case CLOSE_OBJECT:
@@ -44,7 +44,7 @@ export function validateJsonLimits(text: string, maxValues = VALUE_LIMIT): strin
       case SLASH:
         i = endOfComment(text, i)
     }
-    if (values > maxValues) return `il compte plus de ${groupDigits(maxValues)} valeurs`
+    if (valueCount > maxValues) return `il compte plus de ${groupDigits(maxValues)} valeurs`
   }
   return null
 }
@@ -58,20 +58,21 @@ const CLOSE_LIST = 0x5d
 const OPEN_OBJECT = 0x7b
 const CLOSE_OBJECT = 0x7d
 
-const isSpace = (c: number) => c === 0x20 || c === 0x0a || c === 0x0d || c === 0x09
-const isEnd = (c: number) => c === CLOSE_LIST || c === CLOSE_OBJECT
+const isSpace = (charCode: number) => charCode === 0x20 || charCode === 0x0a || charCode === 0x0d || charCode === 0x09
+const isClosingBracket = (charCode: number) => charCode === CLOSE_LIST || charCode === CLOSE_OBJECT
 
 /** Index of the closing quote of the string at `from`, or the end of the text. */
 function endOfString(text: string, from: number): number {
   let i = from + 1
-  for (let c = text.charCodeAt(i); i < text.length && c !== QUOTE; c = text.charCodeAt(i)) i += c === BACKSLASH ? 2 : 1
+  for (let charCode = text.charCodeAt(i); i < text.length && charCode !== QUOTE; charCode = text.charCodeAt(i))
+    i += charCode === BACKSLASH ? 2 : 1
   return i
 }
 
 /** Index of the last character of the comment at `from`, or `from` if no comment starts there. */
 function endOfComment(text: string, from: number): number {
-  const end = text[from + 1] === '/' ? '\n' : text[from + 1] === '*' ? '*/' : null
-  if (end === null) return from
-  const found = text.indexOf(end, from + 2)
-  return found < 0 ? text.length : found + end.length - 1
+  const terminator = text[from + 1] === '/' ? '\n' : text[from + 1] === '*' ? '*/' : null
+  if (terminator === null) return from
+  const terminatorIndex = text.indexOf(terminator, from + 2)
+  return terminatorIndex < 0 ? text.length : terminatorIndex + terminator.length - 1
 }

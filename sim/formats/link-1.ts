@@ -5,21 +5,21 @@
  * Fields, in order: engine version, scenario, seed, settings, displayed instant, cue, log of user actions. They are
  * encoded as in `link.ts`, except that the scenario is a single value: an id, or an inline scenario (`whole`).
  */
-import { takeNumber } from './bytes.ts'
-import type { Reader } from './bytes.ts'
+import { readVarint } from './bytes.ts'
+import type { ByteReader } from './bytes.ts'
 import { ACTION_SHAPES, OBJECT_SHAPES, SCENARIO_TEXTS, TEXTS } from './codebook-1.ts'
 import type { LinkPayload, UnreadableLink } from './link.ts'
-import { takeObject, takeValue } from './pack.ts'
-import { takeInstant, takeLog } from './pack-log.ts'
+import { readObject, readValue } from './pack.ts'
+import { readInstant, readLog } from './pack-log.ts'
 import type { LogTables } from './pack-log.ts'
 
-export function readFormat1(reader: Reader): LinkPayload | UnreadableLink {
-  const engine = takeNumber(reader)
-  const idOrScenario = takeValue(reader, { texts: [], shapes: [] })
-  if (reader.broken) return { error: 'Ce lien est illisible.', story: null }
+export function readFormat1(reader: ByteReader): LinkPayload | UnreadableLink {
+  const engine = readVarint(reader)
+  const idOrScenario = readValue(reader, { texts: [], shapes: [] })
+  if (reader.isMalformed) return { error: 'Ce lien est illisible.', story: null }
   const texts =
-    typeof idOrScenario !== 'string' ? textsOf(idOrScenario) : (codebookEntry(idOrScenario).slice(1) as string[])
-  const story =
+    typeof idOrScenario !== 'string' ? collectStrings(idOrScenario) : (codebookEntry(idOrScenario).slice(1) as string[])
+  const scenarioSource =
     typeof idOrScenario === 'string'
       ? { id: idOrScenario, revision: format1Revision(idOrScenario) }
       : { whole: idOrScenario }
@@ -28,19 +28,19 @@ export function readFormat1(reader: Reader): LinkPayload | UnreadableLink {
     shapes: [...OBJECT_SHAPES],
     actions: [...ACTION_SHAPES],
   }
-  const seed = takeNumber(reader)
-  const settings = takeObject(reader, tables)
-  const at = takeInstant(reader)
-  const cue = takeNumber(reader)
-  const log = takeLog(reader, tables, 0)
+  const seedPlusOne = readVarint(reader)
+  const settings = readObject(reader, tables)
+  const at = readInstant(reader)
+  const cuePlusOne = readVarint(reader)
+  const log = readLog(reader, tables, 0)
   return {
     engine,
-    story,
-    seed: seed === 0 ? null : seed - 1,
+    story: scenarioSource,
+    seed: seedPlusOne === 0 ? null : seedPlusOne - 1,
     settings,
     at,
     log,
-    ...(cue === 0 ? {} : { cue: cue - 1 }),
+    ...(cuePlusOne === 0 ? {} : { cue: cuePlusOne - 1 }),
   }
 }
 
@@ -50,7 +50,7 @@ const codebookEntry = (id: string) => (Object.hasOwn(SCENARIO_TEXTS, id) ? SCENA
 export const format1Revision = (id: string): number => codebookEntry(id)[0]
 
 /** The strings of an inline scenario's description and actions, in order of appearance. */
-function textsOf(scenario: unknown): readonly string[] {
+function collectStrings(scenario: unknown): readonly string[] {
   const { description, story } = (scenario ?? {}) as { readonly description?: unknown; readonly story?: unknown }
   const texts: string[] = []
   const collect = (value: unknown): void => {

@@ -11,12 +11,10 @@ import { etcd } from '../worlds/etcd/world.ts'
 import { randomInt } from '../kernel/random.ts'
 import { howMany } from '../../test-support/amount.ts'
 import { ACTIONS, mutationStream, pick } from '../../test-support/mutate.ts'
-import { checksum, fromBase64url, putNumber, takeNumber, toBase64url } from './bytes.ts'
-import { ACTION_SHAPES, OBJECT_SHAPES } from './codebook-2.ts'
+import { checksum, fromBase64url, toBase64url } from './bytes.ts'
 import { ENGINE_VERSION, LINK_LIMIT, LOG_LIMIT } from '../run/limits.ts'
 import { encodeLink, playedScenario } from './link.ts'
 import type { SharedRun } from './link.ts'
-import { takeValue } from './pack.ts'
 import { openRun, playStory, refusalOf, runHash, withAction } from '../run/run.ts'
 import type { TimedAction } from '../run/run.ts'
 import { cuesOf } from '../run/scenario.ts'
@@ -25,23 +23,23 @@ import { openLink } from './share.ts'
 
 fc.configureGlobal({ seed: 20_261_121 })
 
-const find = (id: string) => scenarios.find(s => s.id === id)
-const decode = (fragment: string) => decodeLink(fragment, find, etcd)
+const findScenario = (id: string) => scenarios.find(s => s.id === id)
+const decode = (fragment: string) => decodeLink(fragment, findScenario, etcd)
 const election = scenarios.find(s => s.id === 'election')!
 const baseRun: SharedRun = { scenario: election, seed: election.seed, settings: {}, log: [], at: 0 }
-const numbered = (log: readonly TimedAction[]) => log.map((entry, i) => ({ ...entry, id: `lien-${i + 1}` }))
-const log = (...actions: unknown[]) =>
+const withDecodedIds = (log: readonly TimedAction[]) => log.map((entry, i) => ({ ...entry, id: `lien-${i + 1}` }))
+const logOf = (...actions: unknown[]) =>
   actions.map((action, i) => ({ at: 1_000_000 * (i + 1), id: `a${i}`, action: action as TimedAction['action'] }))
 
 /** Builds a fragment with a valid checksum from arbitrary bytes. */
 function withChecksum(bytes: readonly number[]): string {
-  const check = checksum(bytes, bytes.length)
-  return `2${toBase64url([...bytes, check >> 8, check & 255])}`
+  const sum = checksum(bytes, bytes.length)
+  return `2${toBase64url([...bytes, sum >> 8, sum & 255])}`
 }
 /** Bytes of a fragment, without its checksum. */
 const bytesOf = (fragment: string) => [...(fromBase64url(fragment.slice(1)) as Uint8Array)].slice(0, -2)
 
-const action = fc.oneof(
+const actionArbitrary = fc.oneof(
   fc.constantFrom(...ACTIONS),
   // Arbitrary strings and numbers within the schemas.
   fc
@@ -70,7 +68,7 @@ const action = fc.oneof(
     initialCluster: fc.array(fc.constantFrom('m1', '007', 'A-1', '12'), { minLength: 1, maxLength: 20 }),
   }),
 )
-const sharedRun = fc
+const sharedRunArbitrary = fc
   .record({
     scenario: fc.constantFrom(...scenarios),
     seed: fc.option(fc.nat(0xffff_ffff)),
@@ -86,7 +84,7 @@ const sharedRun = fc
           fc.nat(60_000).map(ms => ms * 1_000),
           fc.nat(3_600_000_000),
         ),
-        action,
+        action: actionArbitrary,
       }),
       { maxLength: 30 },
     ),
@@ -103,8 +101,12 @@ const sharedRun = fc
 describe('a link', () => {
   it('round-trips scenario, seed, settings, log, instant and cue, and renumbers actions', () => {
     fc.assert(
-      fc.property(sharedRun, run => {
-        expect(decode(encodeLink(run))).toEqual({ ok: true, run: { ...run, log: numbered(run.log) }, notice: null })
+      fc.property(sharedRunArbitrary, run => {
+        expect(decode(encodeLink(run))).toEqual({
+          ok: true,
+          run: { ...run, log: withDecodedIds(run.log) },
+          notice: null,
+        })
       }),
       { numRuns: howMany(200, 1_000) },
     )
@@ -112,11 +114,15 @@ describe('a link', () => {
 
   it('inlines a scenario that is not in the catalogue', () => {
     fc.assert(
-      fc.property(sharedRun, run => {
-        const own = { ...run, scenario: { ...run.scenario, id: 'labo', title: 'Au labo' } }
-        const fragment = encodeLink(own, { whole: true })
-        expect(decode(fragment)).toEqual({ ok: true, run: { ...own, log: numbered(own.log) }, notice: null })
-        expect(encodeLink({ ...own, log: numbered(own.log) }, { whole: true })).toBe(fragment)
+      fc.property(sharedRunArbitrary, run => {
+        const customRun = { ...run, scenario: { ...run.scenario, id: 'labo', title: 'Au labo' } }
+        const fragment = encodeLink(customRun, { whole: true })
+        expect(decode(fragment)).toEqual({
+          ok: true,
+          run: { ...customRun, log: withDecodedIds(customRun.log) },
+          notice: null,
+        })
+        expect(encodeLink({ ...customRun, log: withDecodedIds(customRun.log) }, { whole: true })).toBe(fragment)
       }),
       { numRuns: 100 },
     )
@@ -124,7 +130,7 @@ describe('a link', () => {
 
   it('is made of letters, digits, - and _', () => {
     fc.assert(
-      fc.property(sharedRun, run => {
+      fc.property(sharedRunArbitrary, run => {
         expect(encodeLink(run)).toMatch(/^2[A-Za-z0-9_-]+$/)
       }),
       { numRuns: 100 },
@@ -163,58 +169,68 @@ describe('a link', () => {
   })
 
   it('loads its world when opened', async () => {
-    expect(await openLink(encodeLink(baseRun), find)).toEqual({ ok: true, run: baseRun, notice: null })
+    expect(await openLink(encodeLink(baseRun), findScenario)).toEqual({ ok: true, run: baseRun, notice: null })
     expect(
-      await openLink(encodeLink({ ...baseRun, scenario: { ...election, world: 'zoo' } }, { whole: true }), find),
+      await openLink(
+        encodeLink({ ...baseRun, scenario: { ...election, world: 'zoo' } }, { whole: true }),
+        findScenario,
+      ),
     ).toMatchObject({ ok: false, error: expect.stringContaining('Monde inconnu') })
-    expect(await openLink('', find)).toMatchObject({ ok: false })
+    expect(await openLink('', findScenario)).toMatchObject({ ok: false })
   })
 })
 
 describe('link length for a catalogue scenario', () => {
   /** Twenty random actions that the world accepts in sequence. */
-  function randomLog(scenario: Scenario, seed: number, unit: number): TimedAction[] {
-    const s = mutationStream(seed)
+  function randomLog(scenario: Scenario, seed: number, timeStepMicros: number): TimedAction[] {
+    const random = mutationStream(seed)
     const { members, sites, clients } = scenario.description as {
       members: { name: string }[]
       sites: { name: string }[]
       clients: { name: string }[]
     }
-    const name = (list: { name: string }[]) => pick(s, list).name
-    const member = () => name(members)
-    const any = (): TimedAction['action'] =>
-      pick<() => TimedAction['action']>(s, [
-        () => ({ type: pick(s, ['crash', 'restart', 'pause', 'resume', 'isolate', 'rejoin']), member: member() }),
+    const randomName = (list: { name: string }[]) => pick(random, list).name
+    const member = () => randomName(members)
+    const randomAction = (): TimedAction['action'] =>
+      pick<() => TimedAction['action']>(random, [
+        () => ({ type: pick(random, ['crash', 'restart', 'pause', 'resume', 'isolate', 'rejoin']), member: member() }),
         () => ({
-          type: pick(s, ['cut', 'heal']),
+          type: pick(random, ['cut', 'heal']),
           from: member(),
           to: member(),
-          ...(randomInt(s, 2) ? { oneWay: true } : {}),
+          ...(randomInt(random, 2) ? { oneWay: true } : {}),
         }),
-        () => ({ type: pick(s, ['cut', 'heal']), from: 'A', to: 'B', ...(randomInt(s, 2) ? { oneWay: true } : {}) }),
-        () => ({ type: pick(s, ['lose-site', 'restore-site']), site: name(sites) }),
+        () => ({
+          type: pick(random, ['cut', 'heal']),
+          from: 'A',
+          to: 'B',
+          ...(randomInt(random, 2) ? { oneWay: true } : {}),
+        }),
+        () => ({ type: pick(random, ['lose-site', 'restore-site']), site: randomName(sites) }),
         ...(clients.length === 0
           ? []
           : [1, 2, 3].map(() => () => ({
               type: 'write',
-              client: name(clients),
-              ...(randomInt(s, 3) ? { key: pick(s, ['x', 'y', 'clé']), value: String(randomInt(s, 8_000)) } : {}),
-              ...(randomInt(s, 3) ? {} : { member: member() }),
+              client: randomName(clients),
+              ...(randomInt(random, 3)
+                ? { key: pick(random, ['x', 'y', 'clé']), value: String(randomInt(random, 8_000)) }
+                : {}),
+              ...(randomInt(random, 3) ? {} : { member: member() }),
             }))),
       ])()
     let entries: readonly TimedAction[] = []
     let at = 1_000_000
     while (entries.length < 20) {
-      at += Math.max(1, randomInt(s, 3_000_000 / unit)) * unit
+      at += Math.max(1, randomInt(random, 3_000_000 / timeStepMicros)) * timeStepMicros
       const run = openRun(etcd, scenario, entries)
-      let entry = any()
-      while (refusalOf(run, at, entry) !== null) entry = any()
+      let entry = randomAction()
+      while (refusalOf(run, at, entry) !== null) entry = randomAction()
       entries = withAction(run, { at, id: `a${entries.length}`, action: entry })
     }
     return [...entries]
   }
-  const lengthOf = (scenario: Scenario, seed: number, unit: number) => {
-    const entries = randomLog(scenario, seed, unit)
+  const linkLength = (scenario: Scenario, seed: number, timeStepMicros: number) => {
+    const entries = randomLog(scenario, seed, timeStepMicros)
     const run: SharedRun = {
       scenario,
       seed: 4_000_000_000 + seed,
@@ -224,7 +240,7 @@ describe('link length for a catalogue scenario', () => {
       cue: 1,
     }
     const fragment = encodeLink(run)
-    expect(decode(fragment)).toEqual({ ok: true, run: { ...run, log: numbered(entries) }, notice: null })
+    expect(decode(fragment)).toEqual({ ok: true, run: { ...run, log: withDecodedIds(entries) }, notice: null })
     return fragment.length
   }
 
@@ -232,8 +248,8 @@ describe('link length for a catalogue scenario', () => {
     '$id: at most 350 characters with 20 actions and a changed seed and settings',
     scenario => {
       for (let seed = 1; seed <= howMany(1, 3); seed++) {
-        expect(lengthOf(scenario, seed, 1_000), 'at whole ms').toBeLessThanOrEqual(350)
-        expect(lengthOf(scenario, seed, 1), 'at any µs').toBeLessThanOrEqual(350)
+        expect(linkLength(scenario, seed, 1_000), 'at whole ms').toBeLessThanOrEqual(350)
+        expect(linkLength(scenario, seed, 1), 'at any µs').toBeLessThanOrEqual(350)
       }
     },
     60_000,
@@ -243,14 +259,14 @@ describe('link length for a catalogue scenario', () => {
   it('is at most 350 characters with 20 fully specified writes at whole ms', () => {
     for (const scenario of scenarios) {
       const { clients, members } = scenario.description as EtcdDescription
-      const [one = 'c1', other = 'c2'] = clients.map(c => c.name).reverse()
+      const [firstClient = 'c1', secondClient = 'c2'] = clients.map(c => c.name).reverse()
       const member = members.at(-1)!.name
       const entries = Array.from({ length: 20 }, (_, i) => ({
         at: 3_000_000 * (i + 1),
         id: `a${i}`,
         action: {
           type: 'write',
-          client: i % 2 ? other : one,
+          client: i % 2 ? secondClient : firstClient,
           key: i % 2 ? 'x' : 'clé',
           value: String(7_000 + i),
           member,
@@ -279,30 +295,27 @@ describe('an invalid link gives an error message', () => {
     const decoded = decode(fragment)
     return decoded.ok ? null : decoded.error
   }
-  const valid = encodeLink({
-    ...baseRun,
-    at: 5_000_000,
-    log: log({ type: 'crash', member: 'm1' }, { type: 'restart', member: 'm1' }),
-  })
+  const crashAndRestart = logOf({ type: 'crash', member: 'm1' }, { type: 'restart', member: 'm1' })
+  const validFragment = encodeLink({ ...baseRun, at: 5_000_000, log: crashAndRestart })
 
   it('when empty, too long, in an unknown format or not base64url', () => {
     expect(errorOf('')).toBe('Ce lien est vide.')
     expect(errorOf(`1${'A'.repeat(LINK_LIMIT)}`)).toBe(`Ce lien dépasse ${LINK_LIMIT} caractères.`)
-    expect(errorOf(`3${valid.slice(1)}`)).toBe(
+    expect(errorOf(`3${validFragment.slice(1)}`)).toBe(
       'Ce lien est du format «\u00a03\u00a0»\u202f; ici se lisent les formats «\u00a01\u00a0» et «\u00a02\u00a0».',
     )
-    expect(errorOf(`<script>${valid}`)).toBe(
+    expect(errorOf(`<script>${validFragment}`)).toBe(
       'Ce lien est d’un format inconnu\u202f; ici se lisent les formats «\u00a01\u00a0» et «\u00a02\u00a0».',
     )
-    expect(errorOf(`${valid.slice(0, -2)}=+`)).toBe('Ce lien est incomplet ou abîmé.')
+    expect(errorOf(`${validFragment.slice(0, -2)}=+`)).toBe('Ce lien est incomplet ou abîmé.')
     expect(errorOf(undefined as never)).toBe('Ce lien est vide.')
   })
 
   it('when truncated or with one character changed', () => {
-    for (let i = 1; i < valid.length; i++) {
-      expect(errorOf(valid.slice(0, i))).toBe('Ce lien est incomplet ou abîmé.')
+    for (let i = 1; i < validFragment.length; i++) {
+      expect(errorOf(validFragment.slice(0, i))).toBe('Ce lien est incomplet ou abîmé.')
       expect(
-        errorOf(`${valid.slice(0, i)}${valid[i] === 'A' ? 'B' : 'A'}${valid.slice(i + 1)}`),
+        errorOf(`${validFragment.slice(0, i)}${validFragment[i] === 'A' ? 'B' : 'A'}${validFragment.slice(i + 1)}`),
         `character ${i}`,
       ).toBe('Ce lien est incomplet ou abîmé.')
     }
@@ -337,20 +350,20 @@ describe('an invalid link gives an error message', () => {
     ],
     [
       'l’action 2 du journal\u00a0: «\u00a0member\u00a0» manque',
-      { log: log({ type: 'crash', member: 'm1' }, { type: 'crash' }) },
+      { log: logOf({ type: 'crash', member: 'm1' }, { type: 'crash' }) },
     ],
     [
       'l’action 1 du journal\u00a0: «\u00a0type\u00a0» n’est pas une action connue',
-      { log: log({ type: 'reboot', member: 'm1' }) },
+      { log: logOf({ type: 'reboot', member: 'm1' }) },
     ],
     [
       '«\u00a0log.0.action.__proto__\u00a0» n’est pas un champ connu',
-      { log: log(JSON.parse('{"type":"crash","member":"m1","__proto__":{"x":1}}')) },
+      { log: logOf(JSON.parse('{"type":"crash","member":"m1","__proto__":{"x":1}}')) },
     ],
-  ])('%s', (sentence, change) => {
+  ])('%s', (errorMessage, change) => {
     expect(decode(encodeLink({ ...baseRun, ...change }))).toEqual({
       ok: false,
-      error: `Ce lien n’est pas valable\u00a0: ${sentence}.`,
+      error: `Ce lien n’est pas valable\u00a0: ${errorMessage}.`,
       scenario: election,
     })
   })
@@ -376,70 +389,10 @@ describe('an invalid link gives an error message', () => {
   })
 
   it('with extra or missing bytes despite a valid checksum', () => {
-    const bytes = bytesOf(valid)
+    const bytes = bytesOf(validFragment)
     expect(errorOf(withChecksum(bytes))).toBeNull()
     expect(errorOf(withChecksum([...bytes, 0]))).toBe('Ce lien est illisible.')
     for (let i = 0; i < bytes.length; i++)
       expect(errorOf(withChecksum(bytes.slice(0, i))), `${i} bytes`).toMatch(/illisible/)
-  })
-})
-
-describe('link encodings', () => {
-  it('round-trips integers up to 2^53 − 1', () => {
-    fc.assert(
-      fc.property(fc.maxSafeNat(), n => {
-        const bytes: number[] = []
-        putNumber(bytes, n)
-        expect(takeNumber({ bytes: Uint8Array.from(bytes), at: 0, broken: false })).toBe(n)
-      }),
-    )
-  })
-
-  it.each<[what: string, bytes: number[]]>([
-    ['empty', []],
-    ['truncated', [128]],
-    ['padded with zero', [128, 0]],
-    ['unterminated', new Array(400).fill(128)],
-    ['400 bytes long', [...new Array(400).fill(128), 1]],
-    ['above 2^53 − 1', [...new Array(8).fill(255), 1]],
-  ])('rejects a varint that is %s', (_, bytes) => {
-    const reader = { bytes: Uint8Array.from(bytes), at: 0, broken: false }
-    expect(takeNumber(reader)).toBe(0)
-    expect(reader.broken).toBe(true)
-  })
-
-  it('matches Node’s base64url and rejects non-canonical input', () => {
-    fc.assert(
-      fc.property(fc.uint8Array({ maxLength: 100 }), bytes => {
-        const text = toBase64url([...bytes])
-        expect(text).toBe(Buffer.from(bytes).toString('base64url'))
-        expect(fromBase64url(text)).toEqual(Uint8Array.from(bytes))
-      }),
-    )
-    expect(fromBase64url('AAAAA')).toBeNull()
-    expect(fromBase64url('AB')).toBeNull()
-    expect(fromBase64url('A A=')).toBeNull()
-  })
-
-  it('flags bad indexes, excessive nesting and wrong counts without throwing', () => {
-    for (const bytes of [
-      [100],
-      [9, 255, 127],
-      new Array(60).fill(9).flatMap(n => [n, 1]),
-      [11, 50],
-      [11, 0, 1, 11, 1],
-      [13],
-      [7, 2, 255, 254],
-      [999],
-    ]) {
-      const reader = { bytes: Uint8Array.from(bytes), at: 0, broken: false }
-      takeValue(reader, { texts: [], shapes: [] })
-      expect(reader.broken, JSON.stringify(bytes)).toBe(true)
-    }
-  })
-
-  it('has no duplicate shape in the codebook', () => {
-    for (const list of [ACTION_SHAPES, OBJECT_SHAPES])
-      expect(new Set(list.map(shape => shape.join())).size).toBe(list.length)
   })
 })

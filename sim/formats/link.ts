@@ -2,9 +2,9 @@
  * Encodes a run in a URL fragment: format and engine versions, scenario, seed, settings, log and instant.
  *
  *     fragment := format ('2'), then in base64url:
- *                 engine · story · seed · settings · anchor · at · cue · log · checksum (2 bytes)
+ *                 engine · scenario · seed · settings · anchor · at · cue · log · checksum (2 bytes)
  *     engine   := number            version of the engine that wrote it
- *     story    := value, number     scenario id and revision (`revisions.ts`); or an inline scenario
+ *     scenario := value, number     scenario id and revision (`revisions.ts`); or an inline scenario
  *     seed     := number            0: the scenario's own; else seed + 1
  *     settings := object            overrides
  *     anchor   := number, instant   0: none; else cue + 1, and that cue's instant
@@ -23,13 +23,13 @@ import type { Micros } from '../kernel/time.ts'
 import type { AnyWorld } from '../kernel/world.ts'
 import * as v from 'valibot'
 import { validateInstant, validateRun } from '../run/validate.ts'
-import { checksum, fromBase64url, putNumber, takeNumber, toBase64url } from './bytes.ts'
-import type { Reader } from './bytes.ts'
+import { checksum, fromBase64url, writeVarint, readVarint, toBase64url } from './bytes.ts'
+import type { ByteReader } from './bytes.ts'
 import { ACTION_SHAPES, OBJECT_SHAPES, TEXTS } from './codebook-2.ts'
 import { ENGINE_VERSION, ID_LIMIT, LINK_LIMIT, LOG_LIMIT } from '../run/limits.ts'
 import { readFormat1 } from './link-1.ts'
-import { putObject, putValue, takeObject, takeValue } from './pack.ts'
-import { putAction, putInstant, takeInstant, takeLog } from './pack-log.ts'
+import { writeObject, writeValue, readObject, readValue } from './pack.ts'
+import { writeAction, writeInstant, readInstant, readLog } from './pack-log.ts'
 import type { LogTables } from './pack-log.ts'
 import type { TimedAction } from '../run/run.ts'
 import { cuesOf, validateScenario } from '../run/scenario.ts'
@@ -77,7 +77,7 @@ export interface LinkPayload extends Omit<SharedRun, 'scenario' | 'seed'> {
   readonly seed: number | null
 }
 
-/** `story` is set if decoding got that far. */
+/** The scenario source is set if decoding got that far. */
 export interface UnreadableLink {
   readonly error: string
   readonly story: LinkPayload['story'] | null
@@ -101,40 +101,40 @@ export function playedScenario({ scenario, seed, settings }: SharedRun): Scenari
 }
 
 /** Picks the anchor from the cue times; undefined before the first cue. */
-export function anchorOf(cues: readonly Micros[], log: readonly TimedAction[], at: Micros): Anchor | undefined {
-  const before = Math.min(at, log[0]?.at ?? at)
-  const cue = cues.findLastIndex(instant => instant <= before)
-  return cue < 0 ? undefined : { cue, at: cues[cue] }
+export function anchorOf(cueTimes: readonly Micros[], log: readonly TimedAction[], at: Micros): Anchor | undefined {
+  const latestTime = Math.min(at, log[0]?.at ?? at)
+  const cue = cueTimes.findLastIndex(instant => instant <= latestTime)
+  return cue < 0 ? undefined : { cue, at: cueTimes[cue] }
 }
 
 /**
  * Encodes a valid run. `whole` inlines the scenario, for one that is not in the catalogue. A fragment longer than
  * `LINK_LIMIT` cannot be opened.
  */
-export function encodeLink(run: SharedRun, { whole = false, engine = ENGINE_VERSION } = {}): string {
+export function encodeLink(run: SharedRun, { whole: inlineScenario = false, engine = ENGINE_VERSION } = {}): string {
   const { scenario, seed, settings, log, at, cue } = run
   // Instants are stored as non-negative offsets from the anchor.
   const anchor = run.anchor && run.anchor.at <= Math.min(at, log[0]?.at ?? at) ? run.anchor : undefined
   const tables = newTables()
   const bytes: number[] = []
-  putNumber(bytes, engine)
-  putValue(bytes, whole ? scenario : scenario.id, tables)
-  if (!whole) putNumber(bytes, revisionOf(scenario))
-  putNumber(bytes, seed === scenario.seed ? 0 : seed + 1)
-  putObject(bytes, settings, tables)
-  putNumber(bytes, anchor ? anchor.cue + 1 : 0)
-  if (anchor) putInstant(bytes, anchor.at)
-  putInstant(bytes, at - (anchor?.at ?? 0))
-  putNumber(bytes, cue === undefined ? 0 : cue + 1)
-  putNumber(bytes, log.length)
-  let before = anchor?.at ?? 0
+  writeVarint(bytes, engine)
+  writeValue(bytes, inlineScenario ? scenario : scenario.id, tables)
+  if (!inlineScenario) writeVarint(bytes, revisionOf(scenario))
+  writeVarint(bytes, seed === scenario.seed ? 0 : seed + 1)
+  writeObject(bytes, settings, tables)
+  writeVarint(bytes, anchor ? anchor.cue + 1 : 0)
+  if (anchor) writeInstant(bytes, anchor.at)
+  writeInstant(bytes, at - (anchor?.at ?? 0))
+  writeVarint(bytes, cue === undefined ? 0 : cue + 1)
+  writeVarint(bytes, log.length)
+  let previousTime = anchor?.at ?? 0
   for (const entry of log) {
-    putInstant(bytes, entry.at - before)
-    putAction(bytes, entry.action, tables)
-    before = entry.at
+    writeInstant(bytes, entry.at - previousTime)
+    writeAction(bytes, entry.action, tables)
+    previousTime = entry.at
   }
-  const check = checksum(bytes, bytes.length)
-  bytes.push(check >> 8, check & 255)
+  const sum = checksum(bytes, bytes.length)
+  bytes.push(sum >> 8, sum & 255)
   return LINK_FORMAT + toBase64url(bytes)
 }
 
@@ -143,8 +143,8 @@ export function readPayload(fragment: string): LinkPayload | UnreadableLink {
   const unreadable = (error: string): UnreadableLink => ({ error, story: null })
   if (typeof fragment !== 'string' || fragment === '') return unreadable('Ce lien est vide.')
   if (fragment.length > LINK_LIMIT) return unreadable(`Ce lien dépasse ${LINK_LIMIT} caractères.`)
-  const read = { 1: readFormat1, 2: readFormat2 }[fragment[0]]
-  if (read === undefined) {
+  const readFormat = { 1: readFormat1, 2: readFormat2 }[fragment[0]]
+  if (readFormat === undefined) {
     const format = /^[0-9a-z]/.test(fragment) ? `du format « ${fragment[0]} »` : 'd’un format inconnu'
     return unreadable(`Ce lien est ${format} ; ici se lisent les formats « 1 » et « ${LINK_FORMAT} ».`)
   }
@@ -156,39 +156,39 @@ export function readPayload(fragment: string): LinkPayload | UnreadableLink {
   ) {
     return unreadable('Ce lien est incomplet ou abîmé.')
   }
-  const reader: Reader = { bytes: bytes.subarray(0, -2), at: 0, broken: false }
-  const payload = read(reader)
+  const reader: ByteReader = { bytes: bytes.subarray(0, -2), offset: 0, isMalformed: false }
+  const payload = readFormat(reader)
   if ('error' in payload) return payload
   if (payload.log.length > LOG_LIMIT)
     return { error: `Le journal de ce lien compte plus de ${LOG_LIMIT} actions.`, story: payload.story }
-  return reader.broken || reader.at !== reader.bytes.length
+  return reader.isMalformed || reader.offset !== reader.bytes.length
     ? { error: 'Ce lien est illisible.', story: payload.story }
     : payload
 }
 
-function readFormat2(reader: Reader): LinkPayload | UnreadableLink {
+function readFormat2(reader: ByteReader): LinkPayload | UnreadableLink {
   const tables = newTables()
-  const engine = takeNumber(reader)
-  const idOrScenario = takeValue(reader, tables)
-  const story =
-    typeof idOrScenario === 'string' ? { id: idOrScenario, revision: takeNumber(reader) } : { whole: idOrScenario }
-  if (reader.broken) return { error: 'Ce lien est illisible.', story: null }
-  const seed = takeNumber(reader)
-  const settings = takeObject(reader, tables)
-  const anchored = takeNumber(reader)
-  const from = anchored === 0 ? 0 : takeInstant(reader)
-  const at = from + takeInstant(reader)
-  const cue = takeNumber(reader)
-  const log = takeLog(reader, tables, from)
+  const engine = readVarint(reader)
+  const idOrScenario = readValue(reader, tables)
+  const scenarioSource =
+    typeof idOrScenario === 'string' ? { id: idOrScenario, revision: readVarint(reader) } : { whole: idOrScenario }
+  if (reader.isMalformed) return { error: 'Ce lien est illisible.', story: null }
+  const seedPlusOne = readVarint(reader)
+  const settings = readObject(reader, tables)
+  const anchorCuePlusOne = readVarint(reader)
+  const anchorTime = anchorCuePlusOne === 0 ? 0 : readInstant(reader)
+  const at = anchorTime + readInstant(reader)
+  const cuePlusOne = readVarint(reader)
+  const log = readLog(reader, tables, anchorTime)
   return {
     engine,
-    story,
-    seed: seed === 0 ? null : seed - 1,
+    story: scenarioSource,
+    seed: seedPlusOne === 0 ? null : seedPlusOne - 1,
     settings,
     at,
     log,
-    ...(cue === 0 ? {} : { cue: cue - 1 }),
-    ...(anchored === 0 ? {} : { anchor: { cue: anchored - 1, at: from } }),
+    ...(cuePlusOne === 0 ? {} : { cue: cuePlusOne - 1 }),
+    ...(anchorCuePlusOne === 0 ? {} : { anchor: { cue: anchorCuePlusOne - 1, at: anchorTime } }),
   }
 }
 
@@ -197,12 +197,12 @@ function newTables(): LogTables {
 }
 
 /** Validates a link's scenario id or inline scenario. Returns an error message, or null. */
-export function validateScenarioRef(story: LinkPayload['story']): string | null {
-  if ('whole' in story) {
-    const error = validateScenario(story.whole)
+export function validateScenarioRef(scenarioSource: LinkPayload['story']): string | null {
+  if ('whole' in scenarioSource) {
+    const error = validateScenario(scenarioSource.whole)
     return error && `Le scénario de ce lien n’est pas valable : ${error}.`
   }
-  const issue = firstIssue(text(ID_LIMIT), story.id, 'le nom du scénario')
+  const issue = firstIssue(text(ID_LIMIT), scenarioSource.id, 'le nom du scénario')
   return issue && `Ce lien n’est pas valable : ${issue}.`
 }
 
@@ -213,19 +213,19 @@ export const settingsOverridesSchema = options(
 
 /** Combines a payload with its resolved scenario, or returns the error. */
 export function resolvePayload(payload: LinkPayload | UnreadableLink, scenario: Scenario | undefined): ReadLink {
-  const refused = (error: string): InvalidLink => ({ ok: false, error, scenario: scenario ?? null })
+  const invalidLink = (error: string): InvalidLink => ({ ok: false, error, scenario: scenario ?? null })
   const issue = payload.story && validateScenarioRef(payload.story)
-  if (issue) return refused(issue)
-  if ('error' in payload) return refused(payload.error)
-  if (!scenario) return refused(`Ce lien mène à un scénario inconnu, « ${(payload.story as ScenarioRef).id} ».`)
-  const { engine, story: _story, seed, ...rest } = payload
+  if (issue) return invalidLink(issue)
+  if ('error' in payload) return invalidLink(payload.error)
+  if (!scenario) return invalidLink(`Ce lien mène à un scénario inconnu, « ${(payload.story as ScenarioRef).id} ».`)
+  const { engine, story: _source, seed, ...rest } = payload
   return { ok: true, run: { ...rest, scenario, seed: seed ?? scenario.seed }, engine }
 }
 
 /** Validates a decoded run against its world, with the same rules as a file. */
-export function checkLink(read: ReadLink, world: AnyWorld): DecodedLink {
-  if (!read.ok) return read
-  const { run, engine } = read
+export function checkLink(link: ReadLink, world: AnyWorld): DecodedLink {
+  if (!link.ok) return link
+  const { run, engine } = link
   const notice =
     engine === ENGINE_VERSION
       ? null
@@ -245,11 +245,11 @@ export function checkLink(read: ReadLink, world: AnyWorld): DecodedLink {
 
 /** Validates a shared run's instant, cue and anchor. Returns an error message, or null. */
 export function validatePosition({ scenario, at, cue, anchor }: SharedRun): string | null {
-  const cues = cuesOf(scenario).length
-  const beyond = [cue, anchor?.cue].find(each => each !== undefined && each >= cues)
+  const cueCount = cuesOf(scenario).length
+  const missingCue = [cue, anchor?.cue].find(index => index !== undefined && index >= cueCount)
   return (
     validateInstant(at) ??
     validateInstant(anchor?.at ?? 0) ??
-    (beyond === undefined ? null : `il n’y a pas de repère ${beyond}`)
+    (missingCue === undefined ? null : `il n’y a pas de repère ${missingCue}`)
   )
 }

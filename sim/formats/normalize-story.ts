@@ -33,17 +33,17 @@ function normalizeWait<W extends Wait>(world: AnyWorld, state: unknown, wait: W)
     wait.event ?? '',
     world.vocabulary.map(kind => kind.name),
   )
-  const row = world.vocabulary.find(kind => kind.name === event)
-  if (!row) return wait
+  const eventType = world.vocabulary.find(kind => kind.name === event)
+  if (!eventType) return wait
   if (!where) return { ...wait, event }
-  const kinds = new Map(row.fields)
+  const kindByField = new Map(eventType.fields)
   const conditions = Object.fromEntries(
-    Object.entries(where).map(([typed, value]) => {
-      const field = matchName(typed, [...kinds.keys()])
-      const kind = kinds.get(field)
+    Object.entries(where).map(([inputName, value]) => {
+      const field = matchName(inputName, [...kindByField.keys()])
+      const kind = kindByField.get(field)
       if (kind === undefined || typeof value === 'number') return [field, value]
-      const words = world.words(state, kind)
-      return [field, words ? matchName(value, words) : (parseNumber(value) ?? value)]
+      const labels = world.words(state, kind)
+      return [field, labels ? matchName(value, labels) : (parseNumber(value) ?? value)]
     }),
   )
   // If a field is given in two spellings, keep both so that neither is silently dropped.

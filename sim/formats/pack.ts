@@ -9,8 +9,8 @@
  *     object := shape 0: count, names (values that are texts) (added to the table), or shape number;
  *               then its values
  */
-import { putNumber, takeNumber, takeText, putText } from './bytes.ts'
-import type { Reader } from './bytes.ts'
+import { writeVarint, readVarint, readString, writeString } from './bytes.ts'
+import type { ByteReader } from './bytes.ts'
 
 /** Dictionaries shared by the encoder and the decoder. A shape is the list of an object's field names. */
 export interface Tables {
@@ -18,7 +18,7 @@ export interface Tables {
   readonly shapes: (readonly string[])[]
 }
 
-const Code = {
+const TypeCode = {
   Null: 0,
   False: 1,
   True: 2,
@@ -32,118 +32,119 @@ const Code = {
 } as const
 
 /** Appends a value. It must be plain data without cycles; a field that is undefined is left out. */
-export function putValue(bytes: number[], value: unknown, tables: Tables): void {
-  const code = (c: number) => putNumber(bytes, 2 * c + 1)
+export function writeValue(bytes: number[], value: unknown, tables: Tables): void {
+  const writeTypeCode = (typeCode: number) => writeVarint(bytes, 2 * typeCode + 1)
   if (typeof value === 'string') {
-    const known = tables.texts.indexOf(value)
-    const digits = /^(?:0|[1-9]\d{0,14})$/.test(value) ? Number(value) : -1
-    if (known >= 0) putNumber(bytes, 2 * known)
-    else if (digits >= 0) code(Code.Digits + digits)
+    const tableIndex = tables.texts.indexOf(value)
+    const numericValue = /^(?:0|[1-9]\d{0,14})$/.test(value) ? Number(value) : -1
+    if (tableIndex >= 0) writeVarint(bytes, 2 * tableIndex)
+    else if (numericValue >= 0) writeTypeCode(TypeCode.Digits + numericValue)
     else {
-      code(Code.Text)
-      putText(bytes, value)
+      writeTypeCode(TypeCode.Text)
+      writeString(bytes, value)
       tables.texts.push(value)
     }
   } else if (typeof value === 'number') {
     const isInteger = Number.isSafeInteger(value) && !Object.is(value, -0)
-    code(!isInteger ? Code.Float : value < 0 ? Code.Negative : Code.Unsigned)
-    if (isInteger) putNumber(bytes, Math.abs(value))
-    else putText(bytes, Object.is(value, -0) ? '-0' : String(value))
+    writeTypeCode(!isInteger ? TypeCode.Float : value < 0 ? TypeCode.Negative : TypeCode.Unsigned)
+    if (isInteger) writeVarint(bytes, Math.abs(value))
+    else writeString(bytes, Object.is(value, -0) ? '-0' : String(value))
   } else if (Array.isArray(value)) {
-    code(Code.List)
-    putNumber(bytes, value.length)
-    for (const item of value) putValue(bytes, item, tables)
+    writeTypeCode(TypeCode.List)
+    writeVarint(bytes, value.length)
+    for (const item of value) writeValue(bytes, item, tables)
   } else if (typeof value === 'object' && value !== null) {
-    code(Code.Object)
-    putObject(bytes, value as Record<string, unknown>, tables)
+    writeTypeCode(TypeCode.Object)
+    writeObject(bytes, value as Record<string, unknown>, tables)
   } else {
-    code(value === true ? Code.True : value === false ? Code.False : Code.Null)
+    writeTypeCode(value === true ? TypeCode.True : value === false ? TypeCode.False : TypeCode.Null)
   }
 }
 
 /** Appends an object without a type code, for positions that always hold an object. */
-export function putObject(bytes: number[], value: Readonly<Record<string, unknown>>, tables: Tables): void {
+export function writeObject(bytes: number[], value: Readonly<Record<string, unknown>>, tables: Tables): void {
   const names = Object.keys(value).filter(name => value[name] !== undefined)
-  const known = tables.shapes.findIndex(
+  const tableIndex = tables.shapes.findIndex(
     shape => shape.length === names.length && shape.every(name => names.includes(name)),
   )
-  putNumber(bytes, known + 1)
-  if (known < 0) {
-    putNumber(bytes, names.length)
-    for (const name of names) putValue(bytes, name, tables)
+  writeVarint(bytes, tableIndex + 1)
+  if (tableIndex < 0) {
+    writeVarint(bytes, names.length)
+    for (const name of names) writeValue(bytes, name, tables)
     tables.shapes.push(names)
   }
-  for (const name of tables.shapes[known < 0 ? tables.shapes.length - 1 : known]) putValue(bytes, value[name], tables)
+  for (const name of tables.shapes[tableIndex < 0 ? tables.shapes.length - 1 : tableIndex])
+    writeValue(bytes, value[name], tables)
 }
 
 /** Deepest nesting that is read. */
 const DEPTH_LIMIT = 12
 
-export function takeValue(reader: Reader, tables: Tables, depth = 0): unknown {
-  const head = takeNumber(reader)
-  if (head % 2 === 0) return knownText(reader, tables, head / 2)
-  const code = (head - 1) / 2
+export function readValue(reader: ByteReader, tables: Tables, depth = 0): unknown {
+  const header = readVarint(reader)
+  if (header % 2 === 0) return lookUpText(reader, tables, header / 2)
+  const code = (header - 1) / 2
   switch (code) {
-    case Code.Null:
+    case TypeCode.Null:
       return null
-    case Code.False:
+    case TypeCode.False:
       return false
-    case Code.True:
+    case TypeCode.True:
       return true
-    case Code.Text: {
-      const text = takeText(reader)
+    case TypeCode.Text: {
+      const text = readString(reader)
       tables.texts.push(text)
       return text
     }
-    case Code.List:
-      return takeList(reader, tables, depth)
-    case Code.Object:
-      return takeObject(reader, tables, depth)
-    case Code.Unsigned:
-      return takeNumber(reader)
-    case Code.Negative:
-      return -takeNumber(reader)
-    case Code.Float:
-      return Number(takeText(reader))
+    case TypeCode.List:
+      return readList(reader, tables, depth)
+    case TypeCode.Object:
+      return readObject(reader, tables, depth)
+    case TypeCode.Unsigned:
+      return readVarint(reader)
+    case TypeCode.Negative:
+      return -readVarint(reader)
+    case TypeCode.Float:
+      return Number(readString(reader))
     default:
-      return String(code - Code.Digits)
+      return String(code - TypeCode.Digits)
   }
 }
 
-function knownText(reader: Reader, { texts }: Tables, index: number): string {
-  if (index >= texts.length) reader.broken = true
-  return reader.broken ? '' : texts[index]
+function lookUpText(reader: ByteReader, { texts }: Tables, index: number): string {
+  if (index >= texts.length) reader.isMalformed = true
+  return reader.isMalformed ? '' : texts[index]
 }
 
 /** Reads an item count. Each item takes at least a byte, so the count cannot exceed the remaining input. */
-function takeCount(reader: Reader, depth: number): number {
-  const count = takeNumber(reader)
-  if (depth >= DEPTH_LIMIT || count > reader.bytes.length - reader.at) reader.broken = true
-  return reader.broken ? 0 : count
+function readCount(reader: ByteReader, depth: number): number {
+  const count = readVarint(reader)
+  if (depth >= DEPTH_LIMIT || count > reader.bytes.length - reader.offset) reader.isMalformed = true
+  return reader.isMalformed ? 0 : count
 }
 
-function takeList(reader: Reader, tables: Tables, depth: number): unknown[] {
+function readList(reader: ByteReader, tables: Tables, depth: number): unknown[] {
   const list: unknown[] = []
-  for (let left = takeCount(reader, depth); left > 0 && !reader.broken; left--)
-    list.push(takeValue(reader, tables, depth + 1))
+  for (let remaining = readCount(reader, depth); remaining > 0 && !reader.isMalformed; remaining--)
+    list.push(readValue(reader, tables, depth + 1))
   return list
 }
 
 /** Names of an object's fields. */
-export function takeNames(reader: Reader, tables: Tables, depth: number): readonly string[] {
-  const names = takeList(reader, tables, depth)
-  if (!names.every(name => typeof name === 'string')) reader.broken = true
-  return reader.broken ? [] : (names as string[])
+export function readFieldNames(reader: ByteReader, tables: Tables, depth: number): readonly string[] {
+  const names = readList(reader, tables, depth)
+  if (!names.every(name => typeof name === 'string')) reader.isMalformed = true
+  return reader.isMalformed ? [] : (names as string[])
 }
 
-export function takeObject(reader: Reader, tables: Tables, depth = 0): Record<string, unknown> {
-  const number = takeNumber(reader)
-  if (number === 0) tables.shapes.push(takeNames(reader, tables, depth))
-  const shape = tables.shapes[number === 0 ? tables.shapes.length - 1 : number - 1]
-  if (shape === undefined || depth >= DEPTH_LIMIT) reader.broken = true
+export function readObject(reader: ByteReader, tables: Tables, depth = 0): Record<string, unknown> {
+  const shapeNumber = readVarint(reader)
+  if (shapeNumber === 0) tables.shapes.push(readFieldNames(reader, tables, depth))
+  const shape = tables.shapes[shapeNumber === 0 ? tables.shapes.length - 1 : shapeNumber - 1]
+  if (shape === undefined || depth >= DEPTH_LIMIT) reader.isMalformed = true
   const entries: [string, unknown][] = []
-  for (const name of reader.broken ? [] : shape) {
-    if (!reader.broken) entries.push([name, takeValue(reader, tables, depth + 1)])
+  for (const name of reader.isMalformed ? [] : shape) {
+    if (!reader.isMalformed) entries.push([name, readValue(reader, tables, depth + 1)])
   }
   // `fromEntries` creates even `__proto__` as an own property, which validation then rejects.
   return Object.fromEntries(entries)

@@ -24,12 +24,12 @@ export function revisionOf({ world, description, seed, story, tail }: Scenario):
     plus,
     act: 'act' in step ? step.act : undefined,
   }))
-  const bytes = new TextEncoder().encode(canonical({ world, description, seed, steps, tail }))
+  const bytes = new TextEncoder().encode(canonicalJson({ world, description, seed, steps, tail }))
   return checksum(bytes, bytes.length)
 }
 
 /** JSON with sorted keys. */
-function canonical(value: unknown): string {
+function canonicalJson(value: unknown): string {
   return JSON.stringify(value, (_, part: unknown) =>
     typeof part !== 'object' || part === null || Array.isArray(part)
       ? part
@@ -41,9 +41,9 @@ function canonical(value: unknown): string {
  * Replaces each step's wait with its archived instant, for when the awaited events no longer occur in this engine
  * version. `plus` is the delay since the previous step. Audience bets are dropped, because they depend on events.
  */
-export function withFixedTimes({ scenario, at }: Revision): Scenario {
+export function withFixedTimes({ scenario, at: stepTimes }: Revision): Scenario {
   const story = scenario.story.map((step, i): Step => {
-    const plus = at[i] - (at[i - 1] ?? 0)
+    const plus = stepTimes[i] - (stepTimes[i - 1] ?? 0)
     if ('act' in step) return { act: step.act, plus }
     return { cue: step.cue, plus, ...(step.focus ? { focus: step.focus } : {}) }
   })
@@ -54,8 +54,8 @@ let archive: readonly Revision[] = []
 
 /** Loads the archive on demand. Each scenario's revisions are listed oldest first. */
 export async function loadRevisions(): Promise<readonly Revision[]> {
-  const { default: entry } = await import('../catalogue/revisions.json', { with: { type: 'json' } })
-  return (archive = entry as unknown as readonly Revision[])
+  const { default: revisions } = await import('../catalogue/revisions.json', { with: { type: 'json' } })
+  return (archive = revisions as unknown as readonly Revision[])
 }
 
 /** Whether the scenario came from the archive, in which case a link can refer to it by id and revision. */

@@ -4,8 +4,8 @@ import { readScenario } from './scenario-file.ts'
 import { openShared, readTrace, verifyTrace } from './trace-file.ts'
 import { loadWorld } from '../run/worlds.ts'
 
-const find = (id: string) => scenarios.find(s => s.id === id)
-const valid = {
+const findScenario = (id: string) => scenarios.find(s => s.id === id)
+const validScenario = {
   id: 'mine',
   title: 'Le mien',
   world: 'etcd',
@@ -25,15 +25,15 @@ const valid = {
     { act: { type: 'crash', member: 'm1' }, plus: 1_000_000 },
   ],
 }
-const text = JSON.stringify(valid, null, 2)
+const validJson = JSON.stringify(validScenario, null, 2)
 const errorOf = async (file: string) => {
-  const read = await readScenario(file)
-  return read.ok ? null : read.error.replaceAll('\u00a0', ' ')
+  const result = await readScenario(file)
+  return result.ok ? null : result.error.replaceAll('\u00a0', ' ')
 }
 
 describe('a scenario written by hand', () => {
   it('is returned unchanged when valid', async () => {
-    expect(await readScenario(text)).toEqual({ ok: true, scenario: valid })
+    expect(await readScenario(validJson)).toEqual({ ok: true, scenario: validScenario })
     for (const scenario of scenarios)
       expect(await readScenario(JSON.stringify(scenario)), scenario.id).toEqual({
         ok: true,
@@ -69,11 +69,11 @@ describe('a scenario written by hand', () => {
     ['an action in capitals', ['"crash"', '"CRASH"']],
     ['a world in capitals', ['"etcd"', '"Etcd"']],
   ])('is normalized: %s', async (_, ...changes) => {
-    const changed = changes.reduce((all, [from, to]) => {
-      expect(all).toContain(from)
-      return all.replace(from, to)
-    }, text)
-    expect(await readScenario(changed)).toEqual({ ok: true, scenario: valid })
+    const changed = changes.reduce((json, [from, to]) => {
+      expect(json).toContain(from)
+      return json.replace(from, to)
+    }, validJson)
+    expect(await readScenario(changed)).toEqual({ ok: true, scenario: validScenario })
   })
 
   it.each([
@@ -87,38 +87,38 @@ describe('a scenario written by hand', () => {
     ['"type": "crash"', '"type": "crash", "force": 1', 'ligne 59, colonne 26 : « force » n’est pas un champ connu'],
     ['"crash"', '"reboot"', '« type » n’est pas une action connue'],
     ['"world": "etcd"', '"world": "zookeeper"', 'ligne 4, colonne 3 : Monde inconnu'],
-  ])('replacing %s with %s gives an error with its position', async (from, to, sentence) => {
-    expect(text).toContain(from)
-    expect(await errorOf(text.replace(from, to))).toContain(sentence)
+  ])('replacing %s with %s gives an error with its position', async (from, to, errorMessage) => {
+    expect(validJson).toContain(from)
+    expect(await errorOf(validJson.replace(from, to))).toContain(errorMessage)
   })
 
   it('ignores case in bet answers and enum values', async () => {
     const upperCased = (scenario: unknown) =>
       JSON.stringify(scenario).replace(/"where":\{[^}]*\}|"(?:event|failover)":"[^"]*"/g, part => part.toUpperCase())
-    for (const scenario of [scenarios.find(s => s.story.some(step => 'bet' in step)), find('edge-probe')]) {
+    for (const scenario of [scenarios.find(s => s.story.some(step => 'bet' in step)), findScenario('edge-probe')]) {
       expect(await readScenario(upperCased(scenario))).toEqual({ ok: true, scenario })
     }
   })
 
   it('leaves ambiguous names and duplicated fields unchanged', async () => {
     for (const file of [
-      text.replace('"2"', '"M1"').replace('"member": "m1"', '"member": "M-1"'),
-      text.replace('"index": 1', '"index": 1, "Index": 2'),
+      validJson.replace('"2"', '"M1"').replace('"member": "m1"', '"member": "M-1"'),
+      validJson.replace('"index": 1', '"index": 1, "Index": 2'),
     ]) {
       expect(await readScenario(file)).toEqual({ ok: true, scenario: JSON.parse(file) })
     }
   })
 
   it('is accepted by readTrace and opens at time 0', async () => {
-    const read = await readTrace(`// mine\n${text}`, find)
-    if (!read.ok) throw new Error(read.error)
-    expect(read).toMatchObject({
-      run: { scenario: valid, seed: 4, log: [], at: 0 },
+    const result = await readTrace(`// mine\n${validJson}`, findScenario)
+    if (!result.ok) throw new Error(result.error)
+    expect(result).toMatchObject({
+      run: { scenario: validScenario, seed: 4, log: [], at: 0 },
       hash: null,
       notice: expect.any(String),
     })
-    expect(verifyTrace(read, openShared(read.run, await loadWorld('etcd')))).toBeNull()
-    expect(await readTrace(text.replace('"seed": 4,', ''), find)).toEqual({
+    expect(verifyTrace(result, openShared(result.run, await loadWorld('etcd')))).toBeNull()
+    expect(await readTrace(validJson.replace('"seed": 4,', ''), findScenario)).toEqual({
       ok: false,
       error: expect.stringMatching(/^Ce scénario ne se lit pas.: ligne 1, colonne 1/),
     })

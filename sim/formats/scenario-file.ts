@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot'
 import { normalize } from '../kernel/normalize.ts'
-import { firstIssueWithPath } from '../kernel/schema.ts'
+import { firstValidationErrorWithPath } from '../kernel/schema.ts'
 import { createEngine } from '../kernel/world.ts'
 import type { AnyWorld } from '../kernel/world.ts'
 import { ID_LIMIT } from '../run/limits.ts'
@@ -81,10 +81,10 @@ function withDefaults(value: unknown, fileName?: string): unknown {
 
 /** @param prefix path of `value` in the file */
 function findSchemaIssue(schema: v.GenericSchema, value: unknown, subject: string, prefix: Path): Issue | null {
-  const issue = firstIssueWithPath(schema, value, subject)
+  const issue = firstValidationErrorWithPath(schema, value, subject)
   if (!issue) return null
-  const hint = issue.sentence.endsWith('de µs') ? ', ou une durée comme « 500ms », « 2s » ou « 5min »' : ''
-  return { path: [...prefix, ...issue.path.map(({ key }) => key as string | number)], cause: issue.sentence + hint }
+  const hint = issue.message.endsWith('de µs') ? ', ou une durée comme « 500ms », « 2s » ou « 5min »' : ''
+  return { path: [...prefix, ...issue.path.map(({ key }) => key as string | number)], cause: issue.message + hint }
 }
 
 function findDescriptionIssue(world: AnyWorld, description: unknown): Issue | null {
@@ -95,17 +95,17 @@ function findDescriptionIssue(world: AnyWorld, description: unknown): Issue | nu
   const cause = world.validateDescription(description)
   if (!cause) return null
   // Cross-reference errors have no path, but they quote names. The least used one is the likely typo.
-  const [rarest] = [...cause.matchAll(/«\s(.+?)\s»/g)]
+  const [rarestNamePaths] = [...cause.matchAll(/«\s(.+?)\s»/g)]
     .map(([, name]) => findPaths(description, name, ['description']))
     .filter(paths => paths.length > 0)
     .sort((a, b) => a.length - b.length)
-  return { path: rarest?.at(-1) ?? ['description'], cause }
+  return { path: rarestNamePaths?.at(-1) ?? ['description'], cause }
 }
 
-function findPaths(value: unknown, wanted: string, path: Path): Path[] {
-  if (typeof value !== 'object' || value === null) return value === wanted ? [path] : []
+function findPaths(value: unknown, searchedText: string, path: Path): Path[] {
+  if (typeof value !== 'object' || value === null) return value === searchedText ? [path] : []
   return Object.entries(value).flatMap(([key, child]) =>
-    findPaths(child, wanted, [...path, Array.isArray(value) ? Number(key) : key]),
+    findPaths(child, searchedText, [...path, Array.isArray(value) ? Number(key) : key]),
   )
 }
 
@@ -129,6 +129,6 @@ function findPlayIssue(world: AnyWorld, scenario: Scenario): Issue | null {
     playStory(run)
     return null
   } catch (error) {
-    return { path: ['story', run.step], cause: (error as Error).message }
+    return { path: ['story', run.stepIndex], cause: (error as Error).message }
   }
 }

@@ -1,6 +1,6 @@
 /**
  * Opens a share link or a trace file as it was when shared, even if the scenario or the simulation engine has changed
- * since. A link's `story` is its scenario: either an id and a revision, or an inline copy (`whole`).
+ * since. A link's scenario is either an id and a revision, or an inline copy (`whole`).
  */
 import type { Micros } from '../kernel/time.ts'
 import type { AnyWorld } from '../kernel/world.ts'
@@ -13,7 +13,7 @@ import { withFixedTimes, loadRevisions, revisionOf } from './revisions.ts'
 import type { Revision } from './revisions.ts'
 import { loadWorld } from '../run/worlds.ts'
 
-type Find = (id: string) => Scenario | undefined
+type ScenarioLookup = (id: string) => Scenario | undefined
 
 /** The scenario to play: the current one or an older revision. */
 export interface ResolvedScenario {
@@ -24,20 +24,21 @@ export interface ResolvedScenario {
   readonly notice: string | null
 }
 
-/** Never rejects: errors are returned as messages. `find` looks up a current scenario by id. */
-export async function openLink(fragment: string, find: Find): Promise<DecodedLink> {
+/** Never rejects: errors are returned as messages. `findScenario` looks up a current scenario by id. */
+export async function openLink(fragment: string, findScenario: ScenarioLookup): Promise<DecodedLink> {
   const payload = readPayload(fragment)
   const { story } = payload
   const isOtherEngine = 'engine' in payload && payload.engine !== ENGINE_VERSION
-  const found = story === null || validateScenarioRef(story) ? null : await resolveScenario(story, find, isOtherEngine)
-  const read = resolvePayload(payload, found?.scenario)
-  if (!read.ok) return read
+  const resolved =
+    story === null || validateScenarioRef(story) ? null : await resolveScenario(story, findScenario, isOtherEngine)
+  const link = resolvePayload(payload, resolved?.scenario)
+  if (!link.ok) return link
   try {
-    const world = await loadWorld(read.run.scenario.world)
-    const decoded = checkLink(read, world)
+    const world = await loadWorld(link.run.scenario.world)
+    const decoded = checkLink(link, world)
     if (!decoded.ok) return decoded
-    const run = isOtherEngine ? adaptToEngine(decoded.run, found!.archived, world) : decoded.run
-    return { ok: true, run, notice: [found!.notice, decoded.notice].filter(Boolean).join(' ') || null }
+    const run = isOtherEngine ? adaptToEngine(decoded.run, resolved!.archived, world) : decoded.run
+    return { ok: true, run, notice: [resolved!.notice, decoded.notice].filter(Boolean).join(' ') || null }
   } catch (error) {
     return { ok: false, error: (error as Error).message, scenario: null }
   }
@@ -50,21 +51,22 @@ export async function openLink(fragment: string, find: Find): Promise<DecodedLin
  * @param embedded the copy of the scenario in a trace file, if any
  */
 export async function resolveScenario(
-  story: LinkPayload['story'],
-  find: Find,
+  source: LinkPayload['story'],
+  findScenario: ScenarioLookup,
   isOtherEngine: boolean,
   embedded?: Scenario,
 ): Promise<ResolvedScenario | null> {
-  if ('whole' in story) return { scenario: story.whole as Scenario, archived: null, notice: null }
-  const current = find(story.id)
-  const isSame = current !== undefined && revisionOf(current) === story.revision
-  if (isSame && !isOtherEngine) return { scenario: current, archived: null, notice: null }
+  if ('whole' in source) return { scenario: source.whole as Scenario, archived: null, notice: null }
+  const current = findScenario(source.id)
+  const isSameRevision = current !== undefined && revisionOf(current) === source.revision
+  if (isSameRevision && !isOtherEngine) return { scenario: current, archived: null, notice: null }
   const archived =
     (await loadRevisions()).find(
-      ({ scenario }) => scenario.id === story.id && revisionOf(scenario) === story.revision,
+      ({ scenario }) => scenario.id === source.id && revisionOf(scenario) === source.revision,
     ) ?? null
   // Take only the instants from the archive, so that the current title and captions always win.
-  if (isSame) return { scenario: current, archived: archived && { ...archived, scenario: current }, notice: null }
+  if (isSameRevision)
+    return { scenario: current, archived: archived && { ...archived, scenario: current }, notice: null }
   // A scenario that was never in the catalogue, such as one built in the lab, needs no notice.
   if (!archived && !current && embedded) return { scenario: embedded, archived, notice: null }
   const original = archived?.scenario ?? embedded
@@ -95,27 +97,32 @@ export function adaptToEngine(run: SharedRun, archived: Revision | null, world: 
     (archived && seed === archived.scenario.seed && Object.keys(settings).length === 0
       ? archivedAnchor(archived, log[0]?.at ?? at, at)
       : null)
-  let story = scenario
-  const playing = openRun(world, playedScenario(run))
+  let playableScenario = scenario
+  const replay = openRun(world, playedScenario(run))
   try {
-    playStory(playing)
+    playStory(replay)
   } catch {
-    if (archived) story = withFixedTimes(archived)
+    if (archived) playableScenario = withFixedTimes(archived)
   }
-  if (!anchor || story !== scenario || playing.cues.length <= anchor.cue) return { ...run, scenario: story }
-  const now = cueInstant(playing, anchor.cue)
-  const shift = (instant: Micros) => Math.max(now, instant + now - anchor.at)
+  if (!anchor || playableScenario !== scenario || replay.cues.length <= anchor.cue)
+    return { ...run, scenario: playableScenario }
+  const newAnchorTime = cueInstant(replay, anchor.cue)
+  const shift = (instant: Micros) => Math.max(newAnchorTime, instant + newAnchorTime - anchor.at)
   return {
     ...run,
     at: shift(at),
     log: log.map(entry => ({ ...entry, at: shift(entry.at) })),
-    anchor: { cue: anchor.cue, at: now },
+    anchor: { cue: anchor.cue, at: newAnchorTime },
   }
 }
 
 /** Derives an anchor from the archived cue times, for links that store none. */
-function archivedAnchor({ scenario, at }: Revision, first: Micros, shown: Micros): Anchor | null {
-  const instants = at.filter((_, i) => 'cue' in scenario.story[i])
-  const cue = instants.findLastIndex(instant => instant <= Math.min(first, shown))
-  return cue < 0 ? null : { cue, at: instants[cue] }
+function archivedAnchor(
+  { scenario, at: stepTimes }: Revision,
+  firstActionAt: Micros,
+  displayedAt: Micros,
+): Anchor | null {
+  const cueTimes = stepTimes.filter((_, i) => 'cue' in scenario.story[i])
+  const cue = cueTimes.findLastIndex(instant => instant <= Math.min(firstActionAt, displayedAt))
+  return cue < 0 ? null : { cue, at: cueTimes[cue] }
 }

@@ -2,14 +2,14 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { formatPosition, parseJson, decodeText } from './text-file.ts'
 
-const read = (text: string) => {
-  const written = parseJson(text)
-  return written.ok ? written.value : written.error.replaceAll('\u00a0', ' ')
+const valueOrError = (text: string) => {
+  const parsed = parseJson(text)
+  return parsed.ok ? parsed.value : parsed.error.replaceAll('\u00a0', ' ')
 }
 
-const utf16 = (text: string, mark: boolean, swap: boolean) => {
-  const bytes = Buffer.from((mark ? '\ufeff' : '') + text, 'utf16le')
-  return swap ? bytes.swap16() : bytes
+const utf16 = (text: string, hasBom: boolean, isBigEndian: boolean) => {
+  const bytes = Buffer.from((hasBom ? '\ufeff' : '') + text, 'utf16le')
+  return isBigEndian ? bytes.swap16() : bytes
 }
 
 it('decodes every encoding that Windows tools write', () => {
@@ -37,7 +37,7 @@ it.each([
   ['{"a": True, "b": FALSE, "c": None}', { a: true, b: false, c: null }],
   ['\ufeff{\u00a0"a": "\u00a0"}', { a: '\u00a0' }],
 ])('accepts the non-standard JSON %s', (text, value) => {
-  expect(read(text)).toEqual(value)
+  expect(valueOrError(text)).toEqual(value)
 })
 
 it.each([
@@ -50,14 +50,14 @@ it.each([
   ['{"a": "x\n"}', 'ligne 1, colonne 7, ce texte n’est pas fermé sur sa ligne'],
   ['{"a": "C:\\dir"}', 'ligne 1, colonne 7, ce texte contient une barre « \\ » à doubler'],
   ['{}\n{}', 'ligne 2, colonne 1, le fichier continue après sa fin'],
-])('rejects %j with a position and a cause', (text, sentence) => {
-  expect(read(text)).toBe(`ce n’est pas du JSON : ${sentence}`)
+])('rejects %j with a position and a cause', (text, errorMessage) => {
+  expect(valueOrError(text)).toBe(`ce n’est pas du JSON : ${errorMessage}`)
 })
 
 it('locates a value, or its parent when it is missing', () => {
-  const written = parseJson('{\n  // why\n  "story": [\n    { "plus": 1, },\n    { "plus": 2 }\n  ]\n}')
-  if (!written.ok) throw new Error(written.error)
-  expect([['story', 1, 'plus'], ['story', 1, 'cue'], ['seed'], []].map(written.locate).map(formatPosition)).toEqual([
+  const parsed = parseJson('{\n  // why\n  "story": [\n    { "plus": 1, },\n    { "plus": 2 }\n  ]\n}')
+  if (!parsed.ok) throw new Error(parsed.error)
+  expect([['story', 1, 'plus'], ['story', 1, 'cue'], ['seed'], []].map(parsed.locate).map(formatPosition)).toEqual([
     'ligne 5, colonne 7',
     'ligne 5, colonne 5',
     'ligne 1, colonne 1',
@@ -72,13 +72,15 @@ it('agrees with JSON.parse when comments and trailing commas are added', () => {
       fc.jsonValue({ maxDepth: 4 }),
       fc.array(noise, { minLength: 1, maxLength: 8 }),
       fc.boolean(),
-      (value, noises, comma) => {
+      (value, noises, hasTrailingComma) => {
         let i = 0
         // Insert whitespace or a comment at the start of every line.
         const text = JSON.stringify(value, null, 1).replaceAll(/\n */g, () => `\n${noises[i++ % noises.length]}`)
-        expect(read(noises[0] + (comma ? text.replaceAll(/(["\d}\]el])(\n[^\n]*[\]}])$/g, '$1,$2') : text))).toEqual(
-          JSON.parse(JSON.stringify(value)),
-        )
+        expect(
+          valueOrError(
+            noises[0] + (hasTrailingComma ? text.replaceAll(/(["\d}\]el])(\n[^\n]*[\]}])$/g, '$1,$2') : text),
+          ),
+        ).toEqual(JSON.parse(JSON.stringify(value)))
       },
     ),
     { seed: 20, numRuns: 1_000 },
@@ -99,5 +101,5 @@ it('rejects huge malformed input without overflowing the stack', () => {
     '“'.repeat(100_000),
     '/*'.repeat(100_000),
   ])
-    expect(typeof read(text)).toBe('string')
+    expect(typeof valueOrError(text)).toBe('string')
 })

@@ -9,12 +9,12 @@ import { validateJsonLimits } from './json.ts'
 
 /** Decodes UTF-8, UTF-16 (written by PowerShell's `>`) or Windows-1252. */
 export function decodeText(bytes: Uint8Array): string {
-  const [a, b] = bytes
+  const [firstByte, secondByte] = bytes
   // Without a byte order mark, UTF-16 shows in the zero byte of the first ASCII character.
   const utf16 =
-    (a === 0xff && b === 0xfe) || (a !== 0 && b === 0)
+    (firstByte === 0xff && secondByte === 0xfe) || (firstByte !== 0 && secondByte === 0)
       ? 'utf-16le'
-      : (a === 0xfe && b === 0xff) || (a === 0 && b !== 0)
+      : (firstByte === 0xfe && secondByte === 0xff) || (firstByte === 0 && secondByte !== 0)
         ? 'utf-16be'
         : null
   if (utf16 && bytes.length > 1) return new TextDecoder(utf16).decode(bytes)
@@ -60,14 +60,14 @@ export function parseJson(text: string, maxValues = VALUE_LIMIT): ParsedFile {
   } catch {
     /* Not strict JSON: use the tolerant parser below. */
   }
-  const plain = toPlainJson(text)
-  const error = validateJsonLimits(plain, maxValues) ?? firstError(plain)
+  const normalized = toPlainJson(text)
+  const error = validateJsonLimits(normalized, maxValues) ?? firstError(normalized)
   if (typeof error === 'string') return { ok: false, error: error }
-  const root = error ? undefined : parseTree(plain, [], OPTIONS)
+  const root = error ? undefined : parseTree(normalized, [], OPTIONS)
   if (error || !root) {
-    const first = error ?? { code: 'ValueExpected', offset: 0 }
-    const position = positionAt(plain, first.offset)
-    const cause = causeOf(plain, first)
+    const issue = error ?? { code: 'ValueExpected', offset: 0 }
+    const position = positionAt(normalized, issue.offset)
+    const cause = causeOf(normalized, issue)
     return {
       ok: false,
       error: `ce n’est pas du JSON : ${formatPosition(position)}, ${cause}`,
@@ -75,7 +75,7 @@ export function parseJson(text: string, maxValues = VALUE_LIMIT): ParsedFile {
       cause,
     }
   }
-  return { ok: true, value: getNodeValue(root), locate: path => locateIn(plain, root, path) }
+  return { ok: true, value: getNodeValue(root), locate: path => locateIn(normalized, root, path) }
 }
 
 const OPTIONS = { allowTrailingComma: true }
@@ -87,22 +87,22 @@ interface SyntaxIssue {
 
 /** Aborts at the first error, because error recovery could recurse past the checked depth. */
 function firstError(text: string): SyntaxIssue | null {
-  const found: SyntaxIssue[] = []
+  const issues: SyntaxIssue[] = []
   try {
     visit(
       text,
       {
         onError(code, offset) {
-          found.push({ code: printParseErrorCode(code), offset })
+          issues.push({ code: printParseErrorCode(code), offset })
           throw new Error('stop')
         },
       },
       OPTIONS,
     )
   } catch (error) {
-    if (found.length === 0) throw error
+    if (issues.length === 0) throw error
   }
-  return found[0] ?? null
+  return issues[0] ?? null
 }
 
 function locateIn(text: string, root: Node | undefined, path: Path): Position {
@@ -154,7 +154,7 @@ const TOKENS =
 function toPlainJson(text: string): string {
   return text.replace(TOKENS, (token: string, ...groups: (string | undefined)[]) => {
     const quoted = groups.slice(0, 3).find(group => group !== undefined)
-    if (quoted !== undefined) return `"${quoted.replace(/\\'|"/g, found => (found === '"' ? '\\"' : "'"))}"`
+    if (quoted !== undefined) return `"${quoted.replace(/\\'|"/g, quote => (quote === '"' ? '\\"' : "'"))}"`
     if (/^[/"]/.test(token)) return token
     return /^\s/.test(token) ? ' '.repeat(token.length) : token.toLowerCase().replace('none', 'null')
   })

@@ -11,9 +11,9 @@ import { ENGINE_VERSION } from '../run/limits.ts'
 import type { SharedRun } from './link.ts'
 import { cueInstant, playStory, recordTo } from '../run/run.ts'
 import { eventsOf, hashAt, openShared, readTrace, TRACE_FORMAT, verifyTrace, writeTrace } from './trace-file.ts'
-import type { ReadTrace, TraceFile } from './trace-file.ts'
+import type { TraceReadResult, TraceFile } from './trace-file.ts'
 
-const find = (id: string) => scenarios.find(s => s.id === id)
+const findScenario = (id: string) => scenarios.find(s => s.id === id)
 const election = scenarios.find(s => s.id === 'election')!
 const withCrash: SharedRun = {
   scenario: election,
@@ -24,45 +24,45 @@ const withCrash: SharedRun = {
 }
 const storyOnly: SharedRun = { scenario: election, seed: election.seed, settings: {}, log: [], at: 2_000_000, cue: 1 }
 
-const write = (run: SharedRun) => writeTrace(run, openShared(run, etcd))
+const exportTrace = (run: SharedRun) => writeTrace(run, openShared(run, etcd))
 /** A trace file with some fields overridden. */
-const changed = (fields: object, run = withCrash) =>
-  JSON.stringify({ ...(JSON.parse(write(run)) as TraceFile), ...fields })
-async function read(file: string): Promise<Extract<ReadTrace, { ok: true }>> {
-  const trace = await readTrace(file, find)
+const editedTrace = (fields: object, run = withCrash) =>
+  JSON.stringify({ ...(JSON.parse(exportTrace(run)) as TraceFile), ...fields })
+async function importTrace(file: string): Promise<Extract<TraceReadResult, { ok: true }>> {
+  const trace = await readTrace(file, findScenario)
   if (!trace.ok) throw new Error(trace.error)
   return trace
 }
-const replayWarning = (trace: Extract<ReadTrace, { ok: true }>) => verifyTrace(trace, openShared(trace.run, etcd))
+const replayWarning = (trace: Extract<TraceReadResult, { ok: true }>) => verifyTrace(trace, openShared(trace.run, etcd))
 
 describe('a trace file', () => {
   it.each([
     ['a story', storyOnly],
     ['a run with a user action', withCrash],
   ])('round-trips %s and replays to the same hash', async (_, run) => {
-    const trace = await read(write(run))
+    const trace = await importTrace(exportTrace(run))
     expect(trace.run).toEqual(run)
     expect(trace.notice).toBeNull()
     expect(replayWarning(trace)).toBeNull()
   })
 
   it('opens when its scenario is not in the catalogue', async () => {
-    const own = { ...storyOnly, scenario: { ...election, id: 'mine', title: 'Le mien' } }
-    const trace = await read(write(own))
-    expect(trace).toMatchObject({ run: own, notice: null })
+    const customRun = { ...storyOnly, scenario: { ...election, id: 'mine', title: 'Le mien' } }
+    const trace = await importTrace(exportTrace(customRun))
+    expect(trace).toMatchObject({ run: customRun, notice: null })
     expect(replayWarning(trace)).toBeNull()
   })
 
   it('keeps a changed seed and changed settings', async () => {
     const run: SharedRun = { ...withCrash, seed: 99, settings: { preVote: true }, at: 1_500_000, log: [] }
-    const trace = await read(write(run))
+    const trace = await importTrace(exportTrace(run))
     expect(trace.run).toEqual(run)
     expect(replayWarning(trace)).toBeNull()
-    expect(trace.hash).not.toBe(JSON.parse(write({ ...run, seed: 98 })).hash)
+    expect(trace.hash).not.toBe(JSON.parse(exportTrace({ ...run, seed: 98 })).hash)
   })
 
   it('lists every event up to its instant by name, one per line', () => {
-    const text = write(storyOnly)
+    const text = exportTrace(storyOnly)
     const { events } = JSON.parse(text) as TraceFile
     expect(events!.length).toBeGreaterThan(10)
     expect(events!.every(event => Number(event.ms) * 1_000 <= storyOnly.at)).toBe(true)
@@ -78,10 +78,10 @@ it('the hash at an instant ignores events recorded after it', () => {
   const expected = hashOf(markOf(engine.kernel.trace))
   const fresh = openShared(storyOnly, etcd)
   expect(hashAt(fresh, at)).toBe(expected)
-  const far = openShared(storyOnly, etcd)
-  recordTo(far, playStory(far) + 5_000_000)
-  expect(hashAt(far, at)).toBe(expected)
-  expect(eventsOf(far, at)).toEqual(eventsOf(fresh, at))
+  const longerRun = openShared(storyOnly, etcd)
+  recordTo(longerRun, playStory(longerRun) + 5_000_000)
+  expect(hashAt(longerRun, at)).toBe(expected)
+  expect(eventsOf(longerRun, at)).toEqual(eventsOf(fresh, at))
 })
 
 describe('an edited trace file', () => {
@@ -91,17 +91,17 @@ describe('an edited trace file', () => {
     ['an action', { log: [{ at: 3_000_000, id: 'a1', action: { type: 'crash', member: 'm2' } }] }],
     ['its instant', { at: 5_000_000 }],
   ])('is detected on replay: %s', async (_, fields) => {
-    expect(replayWarning(await read(changed(fields)))).toMatch(
+    expect(replayWarning(await importTrace(editedTrace(fields)))).toMatch(
       /ne donne pas les mêmes événements : le fichier a été modifié/,
     )
   })
 
   it('passes if only its event list changed', async () => {
-    expect(replayWarning(await read(changed({ events: [{ event: 'anything' }] })))).toBeNull()
+    expect(replayWarning(await importTrace(editedTrace({ events: [{ event: 'anything' }] })))).toBeNull()
   })
 
   it('gives a notice for another engine version', async () => {
-    const trace = await read(changed({ engine: ENGINE_VERSION + 1, hash: '0' }))
+    const trace = await importTrace(editedTrace({ engine: ENGINE_VERSION + 1, hash: '0' }))
     expect(trace.notice).toBe(
       `Cette trace vient d’une autre version du simulateur (${ENGINE_VERSION + 1}, ici ${ENGINE_VERSION}).`,
     )
@@ -109,13 +109,16 @@ describe('an edited trace file', () => {
   })
 
   it('reports a story step that never occurs', async () => {
-    const never = {
+    const stuckScenario = {
       ...election,
       id: 'never',
       story: [{ event: 'role-changed', where: { member: 'm1' }, nth: 900, cue: 'Jamais.' }],
     }
-    const valid = JSON.parse(write(storyOnly)) as TraceFile
-    const trace = await readTrace(JSON.stringify({ ...valid, scenario: never, cue: 0, at: 70_000_000 }), find)
+    const valid = JSON.parse(exportTrace(storyOnly)) as TraceFile
+    const trace = await readTrace(
+      JSON.stringify({ ...valid, scenario: stuckScenario, cue: 0, at: 70_000_000 }),
+      findScenario,
+    )
     expect(trace.ok ? replayWarning(trace) : trace.error).toMatch(
       /^Scénario «.never.», étape 1.: .*n’arrive pas en 60.s\.$/,
     )
@@ -155,11 +158,11 @@ describe('an invalid trace file', () => {
     [JSON.stringify({ ...valid, more: 1 }), '« more » n’est pas un champ connu'],
     [`{"format":"${TRACE_FORMAT}","__proto__":{"x":1}}`, 'n’est pas un champ connu'],
     ['x'.repeat(20_000_001), 'millions de caractères'],
-  ])('is rejected with the cause: %.60s', async (file, why) => {
-    const trace = await readTrace(file, find)
+  ])('is rejected with the cause: %.60s', async (file, reason) => {
+    const trace = await readTrace(file, findScenario)
     expect(trace.ok).toBe(false)
     if (!trace.ok) {
-      expect(trace.error).toContain(why)
+      expect(trace.error).toContain(reason)
       expect(trace.error).toMatch(/^Cette trace ne se lit pas : .+\.$/)
     }
   })
@@ -167,33 +170,33 @@ describe('an invalid trace file', () => {
   it('is rejected before parsing if too deep or too large', async () => {
     const parse = vi.spyOn(JSON, 'parse')
     const files = ['['.repeat(2_000_000), `{"format":"${TRACE_FORMAT}","events":[${'0,'.repeat(2_000_000)}0]}`]
-    const results = await Promise.all(files.map(file => readTrace(file, find)))
+    const results = await Promise.all(files.map(file => readTrace(file, findScenario)))
     expect(parse).not.toHaveBeenCalled()
     parse.mockRestore()
     expect(results).toEqual(
-      ['il est imbriqué à plus de 16 niveaux', 'il compte plus de 1\u202f400\u202f000 valeurs'].map(why => ({
+      ['il est imbriqué à plus de 16 niveaux', 'il compte plus de 1\u202f400\u202f000 valeurs'].map(reason => ({
         ok: false,
-        error: `Cette trace ne se lit pas\u00a0: ${why}.`,
+        error: `Cette trace ne se lit pas\u00a0: ${reason}.`,
       })),
     )
   })
 
   it('is rejected for an unknown world', async () => {
-    const trace = await readTrace(JSON.stringify({ ...valid, scenario: { ...election, world: 'mars' } }), find)
+    const trace = await readTrace(JSON.stringify({ ...valid, scenario: { ...election, world: 'mars' } }), findScenario)
     expect(trace).toMatchObject({ ok: false, error: expect.stringContaining('Monde inconnu : « mars »') as string })
   })
 
   it('never throws when truncated or corrupted', async () => {
-    const file = write(withCrash)
-    let refused = 0
+    const file = exportTrace(withCrash)
+    let rejectedCount = 0
     for (let i = 0; i < 300; i++) {
       const at = (i * 7_919) % Math.min(file.length, 4_000)
-      const broken =
+      const corrupted =
         i % 3 === 0 ? file.slice(0, at) : file.slice(0, at) + (i % 3 === 1 ? '"' : '9') + file.slice(at + 1)
-      const trace = await readTrace(broken, find)
+      const trace = await readTrace(corrupted, findScenario)
       if (trace.ok) expect(typeof (replayWarning(trace) ?? '')).toBe('string')
-      else refused++
+      else rejectedCount++
     }
-    expect(refused).toBeGreaterThan(100)
+    expect(rejectedCount).toBeGreaterThan(100)
   })
 })

@@ -32,7 +32,7 @@ import { parseJson } from './text-file.ts'
 /** Value of the `format` key: file type and version. */
 export const TRACE_FORMAT = 'deux-sites-trois-voix/trace/2'
 /** Format 1 refers to a catalogue scenario by id without embedding it. */
-const FIRST_FORMAT = 'deux-sites-trois-voix/trace/1'
+const TRACE_FORMAT_1 = 'deux-sites-trois-voix/trace/1'
 /** A file lists at most this many events, the most recent ones. */
 const EXPORTED_EVENT_LIMIT = 100_000
 /** Maximum number of JSON values in an imported file. An event is one object and up to twelve fields. */
@@ -60,7 +60,7 @@ export interface TraceFile {
 }
 
 /** `notice` warns of a changed engine or scenario. `hash` is null when the file is a scenario and not a trace. */
-export type ReadTrace =
+export type TraceReadResult =
   | { readonly ok: true; readonly run: SharedRun; readonly hash: string | null; readonly notice: string | null }
   | { readonly ok: false; readonly error: string }
 
@@ -80,9 +80,9 @@ export function hashAt(run: Run, at: Micros): string {
  *
  * @param played the corresponding open run
  */
-export function writeTrace(shared: SharedRun, played: Run): string {
-  const { scenario, seed, settings, log, at, cue, anchor } = shared
-  const head: TraceFile = {
+export function writeTrace(sharedRun: SharedRun, simulation: Run): string {
+  const { scenario, seed, settings, log, at, cue, anchor } = sharedRun
+  const header: TraceFile = {
     format: TRACE_FORMAT,
     engine: ENGINE_VERSION,
     scenario: scenario.id,
@@ -92,11 +92,11 @@ export function writeTrace(shared: SharedRun, played: Run): string {
     at,
     ...(cue === undefined ? {} : { cue }),
     ...(anchor === undefined ? {} : { anchor }),
-    hash: hashAt(played, at),
+    hash: hashAt(simulation, at),
   }
   // One line for the scenario and one per event, so that the file is easy to search and diff.
-  const lines = eventsOf(played, at).map(event => `    ${JSON.stringify(event)}`)
-  return `${JSON.stringify(head, null, 2).slice(0, -2)},\n  "told": ${JSON.stringify(scenario)},\n  "events": [${lines.length > 0 ? `\n${lines.join(',\n')}\n  ` : ''}]\n}\n`
+  const lines = eventsOf(simulation, at).map(event => `    ${JSON.stringify(event)}`)
+  return `${JSON.stringify(header, null, 2).slice(0, -2)},\n  "told": ${JSON.stringify(scenario)},\n  "events": [${lines.length > 0 ? `\n${lines.join(',\n')}\n  ` : ''}]\n}\n`
 }
 
 /** The events up to an instant, with named and labelled fields. */
@@ -108,21 +108,22 @@ export function eventsOf(run: Run, at: Micros): Readonly<Record<string, unknown>
 
 /** Parses and validates a trace file or a scenario file. Never rejects: errors are returned as messages. */
 export async function readTrace(
-  file: string,
-  find: (id: string) => Scenario | undefined,
+  fileText: string,
+  findScenario: (id: string) => Scenario | undefined,
   fileName?: string,
-): Promise<ReadTrace> {
-  if (YAML_FILE.test(fileName ?? '')) return fromScenario(await readScenario(file, { fileName }))
-  const written = parseJson(file, TRACE_VALUE_LIMIT)
-  if (!written.ok) return refuse(written.error)
-  const candidate = written.value
-  if (isScenarioFile(candidate)) return fromScenario(await toScenario(written, { fileName }))
+): Promise<TraceReadResult> {
+  if (YAML_FILE.test(fileName ?? '')) return fromScenario(await readScenario(fileText, { fileName }))
+  const parsed = parseJson(fileText, TRACE_VALUE_LIMIT)
+  if (!parsed.ok) return unreadableTrace(parsed.error)
+  const candidate = parsed.value
+  if (isScenarioFile(candidate)) return fromScenario(await toScenario(parsed, { fileName }))
   const { format } = (candidate ?? {}) as { readonly format?: unknown }
-  if (format !== TRACE_FORMAT && format !== FIRST_FORMAT) return refuse(`son « format » n’est pas « ${TRACE_FORMAT} »`)
+  if (format !== TRACE_FORMAT && format !== TRACE_FORMAT_1)
+    return unreadableTrace(`son « format » n’est pas « ${TRACE_FORMAT} »`)
   // The events are only for external tools.
-  const { events: _events, ...head } = candidate as Record<string, unknown>
-  const error = firstIssue(traceSchema, head, 'la trace')
-  if (error) return refuse(error)
+  const { events: _events, ...header } = candidate as Record<string, unknown>
+  const error = firstIssue(traceSchema, header, 'la trace')
+  if (error) return unreadableTrace(error)
   const {
     format: _format,
     scenario: idOrScenario,
@@ -130,17 +131,17 @@ export async function readTrace(
     engine,
     hash,
     ...rest
-  } = head as unknown as TraceFile
-  const whole = typeof idOrScenario === 'string' ? savedScenario : idOrScenario
-  const issue = whole === undefined ? null : validateScenario(whole)
-  if (issue) return refuse(`son scénario : ${issue}`)
-  const story =
+  } = header as unknown as TraceFile
+  const embeddedScenario = typeof idOrScenario === 'string' ? savedScenario : idOrScenario
+  const issue = embeddedScenario === undefined ? null : validateScenario(embeddedScenario)
+  if (issue) return unreadableTrace(`son scénario : ${issue}`)
+  const scenarioSource =
     typeof idOrScenario === 'string'
       ? { id: idOrScenario, revision: savedScenario ? revisionOf(savedScenario) : format1Revision(idOrScenario) }
       : { whole: idOrScenario }
-  const found = await resolveScenario(story, find, engine !== ENGINE_VERSION, savedScenario)
-  if (!found) return refuse(`son scénario, « ${idOrScenario as string} », est inconnu`)
-  return validateAndAdapt({ ...rest, scenario: found.scenario }, found, hash, engine)
+  const resolved = await resolveScenario(scenarioSource, findScenario, engine !== ENGINE_VERSION, savedScenario)
+  if (!resolved) return unreadableTrace(`son scénario, « ${idOrScenario as string} », est inconnu`)
+  return validateAndAdapt({ ...rest, scenario: resolved.scenario }, resolved, hash, engine)
 }
 
 function isScenarioFile(candidate: unknown): boolean {
@@ -149,9 +150,9 @@ function isScenarioFile(candidate: unknown): boolean {
 }
 
 /** Wraps an imported scenario as a run at time 0. */
-function fromScenario(read: ReadScenario): ReadTrace {
-  if (!read.ok) return { ok: false, error: `Ce scénario ne se lit pas : ${read.error}.` }
-  const { scenario } = read
+function fromScenario(result: ReadScenario): TraceReadResult {
+  if (!result.ok) return { ok: false, error: `Ce scénario ne se lit pas : ${result.error}.` }
+  const { scenario } = result
   return {
     ok: true,
     run: { scenario, seed: scenario.seed, settings: {}, log: [], at: 0 },
@@ -162,10 +163,10 @@ function fromScenario(read: ReadScenario): ReadTrace {
 
 async function validateAndAdapt(
   run: SharedRun,
-  found: ResolvedScenario,
+  resolved: ResolvedScenario,
   hash: string,
   engine: number,
-): Promise<ReadTrace> {
+): Promise<TraceReadResult> {
   let world: AnyWorld
   try {
     world = await loadWorld(run.scenario.world)
@@ -173,14 +174,14 @@ async function validateAndAdapt(
     return { ok: false, error: (error as Error).message }
   }
   const issue = validateRun(world, playedScenario(run), run.log) ?? validatePosition(run)
-  if (issue) return refuse(issue)
+  if (issue) return unreadableTrace(issue)
   const sorted = { ...run, log: [...run.log].sort((a, b) => a.at - b.at) }
-  if (engine === ENGINE_VERSION) return { ok: true, run: sorted, hash, notice: found.notice }
+  if (engine === ENGINE_VERSION) return { ok: true, run: sorted, hash, notice: resolved.notice }
   return {
     ok: true,
-    run: adaptToEngine(sorted, found.archived, world),
+    run: adaptToEngine(sorted, resolved.archived, world),
     hash,
-    notice: [found.notice, otherEngineNotice(engine)].filter(Boolean).join(' '),
+    notice: [resolved.notice, otherEngineNotice(engine)].filter(Boolean).join(' '),
   }
 }
 
@@ -188,10 +189,13 @@ async function validateAndAdapt(
  * Replays a trace and returns a warning if its hash differs, or null. This blocks until the trace's instant is
  * recorded, so record a long run in slices first.
  */
-export function verifyTrace({ run, hash, notice }: Extract<ReadTrace, { ok: true }>, played: Run): string | null {
+export function verifyTrace(
+  { run, hash, notice }: Extract<TraceReadResult, { ok: true }>,
+  simulation: Run,
+): string | null {
   let replayedHash: string
   try {
-    replayedHash = hashAt(played, run.at)
+    replayedHash = hashAt(simulation, run.at)
   } catch (error) {
     return (error as Error).message
   }
@@ -209,7 +213,7 @@ const traceSchema = fields({
   settings: settingsOverridesSchema,
   // Actions and instants are validated later, once the world is loaded.
   log: list(v.unknown(), 0, LOG_LIMIT, {
-    what: 'est une liste d’actions',
+    typeMessage: 'est une liste d’actions',
     above: `compte plus de ${LOG_LIMIT} actions`,
   }),
   at: v.number('est un nombre entier de µs'),
@@ -223,6 +227,6 @@ function otherEngineNotice(engine: number): string {
   return `Cette trace vient d’une autre version du simulateur (${engine}, ici ${ENGINE_VERSION}).`
 }
 
-function refuse(why: string): ReadTrace {
-  return { ok: false, error: `Cette trace ne se lit pas : ${why}.` }
+function unreadableTrace(reason: string): TraceReadResult {
+  return { ok: false, error: `Cette trace ne se lit pas : ${reason}.` }
 }

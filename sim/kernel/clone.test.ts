@@ -5,7 +5,7 @@ import { cloneState } from './clone.ts'
 fc.configureGlobal({ seed: 20_261_120 })
 
 /** Arbitrary nested plain data. */
-const plain = fc.letrec(tie => ({
+const plainDataArbitrary = fc.letrec(tie => ({
   value: fc.oneof(
     { maxDepth: 4 },
     fc.integer(),
@@ -27,7 +27,7 @@ const plain = fc.letrec(tie => ({
 describe('cloneState', () => {
   it('matches structuredClone on plain data', () => {
     fc.assert(
-      fc.property(plain, state => {
+      fc.property(plainDataArbitrary, state => {
         expect(cloneState(state, [])).toStrictEqual(structuredClone(state))
       }),
       { numRuns: 300 },
@@ -42,7 +42,7 @@ describe('cloneState', () => {
       words: new Int32Array([1, 2]),
       deep: { er: { n: 1 } },
     }
-    const was = structuredClone(state)
+    const original = structuredClone(state)
     const copy = cloneState(state, [])
     state.list.push(3)
     ;(state.list[1] as number[]).push(4)
@@ -50,7 +50,7 @@ describe('cloneState', () => {
     state.set.add(6)
     state.words[0] = 7
     state.deep.er.n = 8
-    expect(copy).toEqual(was)
+    expect(copy).toEqual(original)
   })
 
   it('preserves shared references and cycles', () => {
@@ -64,8 +64,8 @@ describe('cloneState', () => {
   })
 
   it('shares only the listed properties', () => {
-    const [entry, message, open] = [{ term: 1 }, { to: 2 }, { done: false }]
-    const state = { entries: [entry], last: message, open: [open], store: new Map([['k', entry]]) }
+    const [entry, message, pending] = [{ term: 1 }, { to: 2 }, { done: false }]
+    const state = { entries: [entry], last: message, open: [pending], store: new Map([['k', entry]]) }
     const clone = cloneState(state, ['entries[]', 'last', 'store[]'])
     expect(clone).toEqual(state)
     expect([clone.entries[0] === entry, clone.last === message, clone.store.get('k') === entry]).toEqual([
@@ -73,7 +73,7 @@ describe('cloneState', () => {
       true,
       true,
     ])
-    expect([clone.entries === state.entries, clone.store === state.store, clone.open[0] === open]).toEqual([
+    expect([clone.entries === state.entries, clone.store === state.store, clone.open[0] === pending]).toEqual([
       false,
       false,
       false,
@@ -81,21 +81,21 @@ describe('cloneState', () => {
   })
 
   it('shares an item once its flag says that it is final', () => {
-    const [ended, open] = [
+    const [ended, pending] = [
       { outcome: 1, final: true },
       { outcome: 0, final: false },
     ]
     const clone = cloneState(
       {
-        requests: [ended, open],
+        requests: [ended, pending],
         byName: new Map([
           ['a', ended],
-          ['b', open],
+          ['b', pending],
         ]),
       },
       ['requests[final]', 'byName[final]'],
     )
-    expect([clone.requests[0] === ended, clone.byName.get('a') === ended, clone.requests[1] === open]).toEqual([
+    expect([clone.requests[0] === ended, clone.byName.get('a') === ended, clone.requests[1] === pending]).toEqual([
       true,
       true,
       false,
@@ -104,8 +104,8 @@ describe('cloneState', () => {
   })
 
   it('throws on functions, class instances and symbols', () => {
-    class Thing {}
-    for (const state of [{ f: () => 0 }, { thing: new Thing() }, [Symbol('s')]])
+    class SomeClass {}
+    for (const state of [{ f: () => 0 }, { thing: new SomeClass() }, [Symbol('s')]])
       expect(() => cloneState(state, [])).toThrow('invariant clone/')
   })
 })

@@ -9,12 +9,14 @@
 /** Names of properties: `x`, `x[]` or `x[flag]`. */
 export type SharedNames = readonly string[]
 
-type Plain = Record<string, unknown>
+type PlainObject = Record<string, unknown>
 
-export function cloneState<T>(state: T, shared: SharedNames): T {
-  const immutable = new Set(shared)
-  const flags = new Map(
-    shared.filter(name => name.endsWith(']')).map(name => name.slice(0, -1).split('[') as [string, string]),
+export function cloneState<T>(state: T, immutableProperties: SharedNames): T {
+  const immutable = new Set(immutableProperties)
+  const flagByProperty = new Map(
+    immutableProperties
+      .filter(name => name.endsWith(']'))
+      .map(name => name.slice(0, -1).split('[') as [string, string]),
   )
   const copies = new Map<object, unknown>()
 
@@ -23,32 +25,33 @@ export function cloneState<T>(state: T, shared: SharedNames): T {
     if (typeof value === 'function' || typeof value === 'symbol')
       throw new Error(`invariant clone/plain: a state holds a ${typeof value}`)
     if (typeof value !== 'object' || value === null) return value
-    const known = copies.get(value)
-    if (known !== undefined) return known
-    const register = <C extends object>(into: C): C => {
-      copies.set(value, into)
-      return into
+    const existingCopy = copies.get(value)
+    if (existingCopy !== undefined) return existingCopy
+    const register = <C extends object>(clone: C): C => {
+      copies.set(value, clone)
+      return clone
     }
-    const isFinal = (item: unknown) => flag === '' || (flag !== undefined && (item as Plain | null)?.[flag] === true)
+    const isImmutableItem = (item: unknown) =>
+      flag === '' || (flag !== undefined && (item as PlainObject | null)?.[flag] === true)
     if (Array.isArray(value)) {
       const list = register<unknown[]>(value.slice())
       for (let i = 0; flag !== '' && i < list.length; i++)
-        if (typeof list[i] !== 'number' && !isFinal(list[i])) list[i] = copy(list[i])
+        if (typeof list[i] !== 'number' && !isImmutableItem(list[i])) list[i] = copy(list[i])
       return list
     }
     if (value instanceof Map) {
       const map = register(new Map<unknown, unknown>())
-      for (const [key, item] of value) map.set(key, isFinal(item) ? item : copy(item))
+      for (const [key, item] of value) map.set(key, isImmutableItem(item) ? item : copy(item))
       return map
     }
     if (value instanceof Set) return register(new Set<unknown>(value))
     if (ArrayBuffer.isView(value)) return register((value as Int32Array).slice())
     if (Object.getPrototypeOf(value) !== Object.prototype)
       throw new Error('invariant clone/plain: a state holds an instance of a class')
-    const record = register({ ...value } as Plain)
+    const record = register({ ...value } as PlainObject)
     for (const name in record) {
       const field = record[name]
-      if (typeof field !== 'number' && !immutable.has(name)) record[name] = copy(field, flags.get(name))
+      if (typeof field !== 'number' && !immutable.has(name)) record[name] = copy(field, flagByProperty.get(name))
     }
     return record
   }

@@ -27,12 +27,12 @@ export function createDisk<R>(settings: DiskSettings, stream: Stream): Disk<R> {
 
 /** Begins a sync of all records written so far; returns how long it takes, µs. One at a time. */
 export function beginSync<R>(disk: Disk<R>): Micros {
-  if (disk.syncing >= 0) throwBusy()
+  if (disk.syncing >= 0) throwSyncInProgress()
   disk.syncing = disk.records.length
   return disk.settings.fsync + (disk.settings.jitter > 0 ? randomInt(disk.stream, disk.settings.jitter + 1) : 0)
 }
 
-function throwBusy(): never {
+function throwSyncInProgress(): never {
   throw new Error('invariant disk/one-sync: a sync is already under way')
 }
 

@@ -13,11 +13,12 @@ export function spanText(micros: Micros): string {
 
 /** Formats a minute or more, truncated to its two largest units. */
 export function longText(micros: Micros): string {
-  const s = Math.floor(micros / SECOND)
-  if (s < HOUR) return pair(Math.floor(s / MINUTE), 'min', s % MINUTE, '\u00A0s')
-  if (s < DAY) return pair(Math.floor(s / HOUR), 'h', Math.floor((s % HOUR) / MINUTE), '', 2)
-  return pair(Math.floor(s / DAY), 'j', Math.floor((s % DAY) / HOUR), '\u00A0h')
+  const seconds = Math.floor(micros / SECOND)
+  if (seconds < HOUR) return formatTwoUnits(Math.floor(seconds / MINUTE), 'min', seconds % MINUTE, '\u00A0s')
+  if (seconds < DAY)
+    return formatTwoUnits(Math.floor(seconds / HOUR), 'h', Math.floor((seconds % HOUR) / MINUTE), '', 2)
+  return formatTwoUnits(Math.floor(seconds / DAY), 'j', Math.floor((seconds % DAY) / HOUR), '\u00A0h')
 }
 
-const pair = (whole: number, unit: string, rest: number, of: string, digits = 1) =>
-  `${whole}\u00A0${unit}${rest === 0 ? '' : `\u00A0${String(rest).padStart(digits, '0')}${of}`}`
+const formatTwoUnits = (major: number, majorUnit: string, minor: number, minorSuffix: string, minorDigits = 1) =>
+  `${major}\u00A0${majorUnit}${minor === 0 ? '' : `\u00A0${String(minor).padStart(minorDigits, '0')}${minorSuffix}`}`

@@ -1,12 +1,12 @@
 /**
  * Tests what is derived from a table of event definitions. The methods take an event's code (its position in the table)
- * and its field values. Slow motion plays `span` simulated µs in `wall` real ms; a landmark is a timeline mark.
+ * and its field values. A landmark is a timeline mark.
  */
 import { expect, test } from 'vitest'
 import { codesOf, createEventMethods, defineEvents, readFields } from './event-table.ts'
 
 interface Names {
-  readonly who: (no: number) => string
+  readonly machineName: (index: number) => string
 }
 const EVENTS = defineEvents<Names>()({
   'stopped': {
@@ -14,8 +14,8 @@ const EVENTS = defineEvents<Names>()({
     group: 'failures',
     screenTime: 400,
     importance: 3,
-    narrate: (event, names) => `${names.who(event.machine)} s’arrête.`,
-    landmark: (event, names) => ({ kind: 'fault', text: names.who(event.machine) }),
+    narrate: (event, names) => `${names.machineName(event.machine)} s’arrête.`,
+    landmark: (event, names) => ({ kind: 'fault', text: names.machineName(event.machine) }),
   },
   'message-sent': {
     fields: [
@@ -29,7 +29,7 @@ const EVENTS = defineEvents<Names>()({
   },
   'ticked': { fields: [], group: 'copies' },
 })
-const eventMethods = createEventMethods(EVENTS, (names: readonly string[]) => ({ who: no => names[no] }))
+const eventMethods = createEventMethods(EVENTS, (names: readonly string[]) => ({ machineName: index => names[index] }))
 
 test('numbers events in table order, under PascalCase names', () => {
   expect(codesOf(EVENTS)).toEqual({ Stopped: 0, MessageSent: 1, Ticked: 2 })

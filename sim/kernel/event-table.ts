@@ -13,31 +13,35 @@ type ScreenTime = number | SlowMotion | null
 
 /** An event's field values by name. */
 export type EventFields<Name extends string> = { readonly [K in Name]: number }
-type FieldsOf<F extends FieldList> = EventFields<F[number][0]>
+type FieldsOf<Fields extends FieldList> = EventFields<Fields[number][0]>
 
-/** @typeParam N lookups from ids to display names, built from the world's state. */
-interface EventDefinition<N, F extends FieldList = FieldList> {
+/** @typeParam Names lookups from ids to display names, built from the world's state. */
+interface EventDefinition<Names, Fields extends FieldList = FieldList> {
   /** Name and kind of each field: at most ten, all 32-bit integers. */
-  readonly fields: F
+  readonly fields: Fields
   /** Id of the group that the journal filters by. */
-  readonly group: string | ((event: FieldsOf<F>) => string)
+  readonly group: string | ((event: FieldsOf<Fields>) => string)
   /** How long playback dwells on the event. Default: null. */
-  readonly screenTime?: ScreenTime | ((event: FieldsOf<F>) => ScreenTime)
+  readonly screenTime?: ScreenTime | ((event: FieldsOf<Fields>) => ScreenTime)
   /** Priority in the narration. Default: 0, never narrated. */
-  readonly importance?: Importance | ((event: FieldsOf<F>) => Importance)
+  readonly importance?: Importance | ((event: FieldsOf<Fields>) => Importance)
   /** A French sentence that gives the event and its cause. */
-  readonly narrate?: (event: FieldsOf<F>, names: N) => string | null
+  readonly narrate?: (event: FieldsOf<Fields>, names: Names) => string | null
   /** The event's mark on the timeline. */
-  readonly landmark?: (event: FieldsOf<F>, names: N) => Landmark | null
+  readonly landmark?: (event: FieldsOf<Fields>, names: Names) => Landmark | null
 }
 
 /** Definitions by event name. An event's position is its code, so new events go at the end. */
-type EventTable<N, T extends Record<string, FieldList>> = { readonly [Name in keyof T]: EventDefinition<N, T[Name]> }
+type EventTable<Names, T extends Record<string, FieldList>> = {
+  readonly [Name in keyof T]: EventDefinition<Names, T[Name]>
+}
 
-/** Types each event's callbacks from its `fields`. Curried so that `N` is explicit while the fields are inferred. */
+/**
+ * Types each event's callbacks from its `fields`. Curried so that `Names` is explicit while the fields are inferred.
+ */
 export const defineEvents =
-  <N>() =>
-  <const T extends Record<string, FieldList>>(events: EventTable<N, T>) =>
+  <Names>() =>
+  <const T extends Record<string, FieldList>>(events: EventTable<Names, T>) =>
     events
 
 type PascalCase<Name extends string> = Name extends `${infer Word}-${infer Rest}`
@@ -53,40 +57,50 @@ export function codesOf<Name extends string>(
 }
 
 /** Names the fields of a trace row: `readFields(EVENTS['pod-bound'], row.fields).node`. */
-export function readFields<F extends FieldList>({ fields }: { readonly fields: F }, packed: PackedFields): FieldsOf<F> {
+export function readFields<Fields extends FieldList>(
+  { fields }: { readonly fields: Fields },
+  fieldValues: PackedFields,
+): FieldsOf<Fields> {
   const event: Record<string, number> = {}
-  for (let i = 0; i < fields.length; i++) event[fields[i][0]] = packed[i]
-  return event as FieldsOf<F>
+  for (let i = 0; i < fields.length; i++) event[fields[i][0]] = fieldValues[i]
+  return event as FieldsOf<Fields>
 }
 
-type EventMethod = 'vocabulary' | 'group' | 'slowMotionOf' | 'importance' | 'narrate' | 'landmark'
+type EventMethods<S> = Required<
+  Pick<
+    World<unknown, S, unknown, unknown>,
+    'vocabulary' | 'group' | 'slowMotionOf' | 'importance' | 'narrate' | 'landmark'
+  >
+>
 
 /** Builds the members of `World` that describe events. Spread the result into the world. */
-export function createEventMethods<S, N, T extends Record<string, FieldList>>(
-  events: EventTable<N, T>,
-  namesOf: (state: S) => N,
-): Required<Pick<World<unknown, S, unknown, unknown>, EventMethod>> {
-  const definitions: EventDefinition<N>[] = Object.values(events)
+export function createEventMethods<S, Names, T extends Record<string, FieldList>>(
+  events: EventTable<Names, T>,
+  namesOf: (state: S) => Names,
+): EventMethods<S> {
+  const definitions: EventDefinition<Names>[] = Object.values(events)
   const views = definitions.map(({ fields }) => createFieldView(fields))
   const screenTimes = definitions.map(({ screenTime = null }) =>
     typeof screenTime === 'function' ? screenTime : toSlowMotion(screenTime),
   )
   return {
     vocabulary: Object.keys(events).map((name, code) => ({ name, fields: definitions[code].fields })),
-    group(code, packed) {
+    group(code, fieldValues) {
       const { group } = definitions[code]
-      return typeof group === 'function' ? group(views[code](packed)) : group
+      return typeof group === 'function' ? group(views[code](fieldValues)) : group
     },
-    slowMotionOf(code, packed) {
+    slowMotionOf(code, fieldValues) {
       const time = screenTimes[code]
-      return typeof time === 'function' ? toSlowMotion(time(views[code](packed))) : time
+      return typeof time === 'function' ? toSlowMotion(time(views[code](fieldValues))) : time
     },
-    importance(code, packed) {
+    importance(code, fieldValues) {
       const { importance = 0 } = definitions[code]
-      return typeof importance === 'function' ? importance(views[code](packed)) : importance
+      return typeof importance === 'function' ? importance(views[code](fieldValues)) : importance
     },
-    narrate: (state, code, packed) => definitions[code].narrate?.(views[code](packed), namesOf(state)) ?? null,
-    landmark: (state, code, packed) => definitions[code].landmark?.(views[code](packed), namesOf(state)) ?? null,
+    narrate: (state, code, fieldValues) =>
+      definitions[code].narrate?.(views[code](fieldValues), namesOf(state)) ?? null,
+    landmark: (state, code, fieldValues) =>
+      definitions[code].landmark?.(views[code](fieldValues), namesOf(state)) ?? null,
   }
 }
 
@@ -98,9 +112,9 @@ export const linkLabel = (a: string, b: string) => (a < b ? `${a}–${b}` : `${b
 type LinkFields = readonly [readonly ['from', string], readonly ['to', string]]
 
 /** The events for cutting and healing a link, between two processes and between two sites. */
-export function linkEvents<N extends { readonly site: (index: number) => string }>(
+export function linkEvents<Names extends { readonly site: (index: number) => string }>(
   processFields: LinkFields,
-  processName: (names: N, index: number) => string,
+  processName: (names: Names, index: number) => string,
   cutScreenTimeMs: number,
 ) {
   const siteFields: LinkFields = [
@@ -111,16 +125,16 @@ export function linkEvents<N extends { readonly site: (index: number) => string 
   const sites: typeof processes = { fields: siteFields, nameOf: (names, index) => names.site(index), importance: 3 }
   const define = (
     { fields, nameOf, importance }: typeof processes,
-    mark: (link: string) => Landmark,
+    toLandmark: (link: string) => Landmark,
     screenTime: ScreenTime,
-    sentence: (from: string, to: string) => string,
-  ): EventDefinition<N, LinkFields> => ({
+    describe: (from: string, to: string) => string,
+  ): EventDefinition<Names, LinkFields> => ({
     fields,
     group: 'failures',
     screenTime,
     importance,
-    narrate: ({ from, to }, names) => sentence(nameOf(names, from), nameOf(names, to)),
-    landmark: ({ from, to }, names) => mark(linkLabel(nameOf(names, from), nameOf(names, to))),
+    narrate: ({ from, to }, names) => describe(nameOf(names, from), nameOf(names, to)),
+    landmark: ({ from, to }, names) => toLandmark(linkLabel(nameOf(names, from), nameOf(names, to))),
   })
   const cut = (link: string) => fault(`${link} coupé`)
   const healed = (link: string) => repair(`${link} rétabli`)
@@ -136,14 +150,14 @@ export function linkEvents<N extends { readonly site: (index: number) => string 
  * Like `readFields`, without allocating: playback asks for the screen time of every message. The record is reused,
  * so a callback must not keep it.
  */
-function createFieldView(fields: FieldList): (packed: PackedFields) => EventFields<string> {
+function createFieldView(fields: FieldList): (fieldValues: PackedFields) => EventFields<string> {
   let current: PackedFields = []
   const view = {}
   // Its own prototype gives each view its own hidden class, which lets V8 inline the getters.
   Object.setPrototypeOf(view, {})
   fields.forEach(([name], i) => Object.defineProperty(view, name, { enumerable: true, get: () => current[i] }))
-  return packed => {
-    current = packed
+  return fieldValues => {
+    current = fieldValues
     return view
   }
 }

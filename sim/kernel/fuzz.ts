@@ -24,20 +24,20 @@ export function playWatched<A extends { readonly type: string }>(
   engine: Engine,
   actions: readonly { readonly at: Micros; readonly action: A }[],
   until: Micros,
-  watch: Watcher,
+  runAndCheck: Watcher,
   onApplied?: (action: A) => void,
 ): FuzzFailure | null {
   const { world, state, kernel } = engine
   for (const { at, action } of actions) {
-    const failure = watch(engine, at)
+    const failure = runAndCheck(engine, at)
     if (failure) return failure
     if (world.act(state, kernel, action) === null) onApplied?.(action)
   }
-  return watch(engine, until)
+  return runAndCheck(engine, until)
 }
 
 /** A failure as the CLI reports it. */
-export interface Finding {
+export interface FuzzFinding {
   readonly seed: number
   readonly atMs: number
   readonly property: string
@@ -45,7 +45,7 @@ export interface Finding {
 }
 
 export interface FuzzResult {
-  readonly finding: Finding | null
+  readonly finding: FuzzFinding | null
   /** The linearizability search ran out of budget: neither a pass nor a failure. */
   readonly undecided: boolean
 }
@@ -64,7 +64,7 @@ export interface RunnableFuzzCase {
 /** Generates a world's fuzz case from a seed and a duration in virtual seconds. */
 export type FuzzCaseGenerator = (seed: number, seconds: number) => RunnableFuzzCase
 
-/** Wraps `play` so that a failure or a thrown assertion becomes a `Finding`. */
+/** Wraps `play` so that a failure or a thrown assertion becomes a `FuzzFinding`. */
 export function runnableFuzzCase<A extends FuzzAction>(
   seed: number,
   actions: readonly A[],
@@ -73,15 +73,15 @@ export function runnableFuzzCase<A extends FuzzAction>(
   return {
     actions,
     play(subset) {
-      let found: FuzzFailure | null
+      let failure: FuzzFailure | null
       try {
-        found = play(subset as readonly A[])
+        failure = play(subset as readonly A[])
       } catch (error) {
         const { message, stack } = error as Error
-        found = { at: 0, property: `assertion: ${message}`, sentence: stack ?? message }
+        failure = { at: 0, property: `assertion: ${message}`, sentence: stack ?? message }
       }
-      if (found === null) return { finding: null, undecided: false }
-      const { at, property, sentence } = found
+      if (failure === null) return { finding: null, undecided: false }
+      const { at, property, sentence } = failure
       return { finding: { seed, atMs: at / 1_000, property, sentence }, undecided: false }
     },
   }

@@ -1,6 +1,7 @@
 /**
  * Converts a recorded event, stored as numbers, to the readable form that the CLI, the package API and trace files
- * output. `world.vocabulary` names the event and its fields; `world.words` labels their values (role 2 → "leader").
+ * output. `world.eventTypes` names the event and its fields; `world.valueLabels` labels their values (role 2 →
+ * "leader").
  */
 import type { TraceRow } from './trace.ts'
 import type { Engine } from './world.ts'

@@ -11,10 +11,10 @@ import type { Kernel } from './world.ts'
 /** Plain data, part of the outer world's state. */
 export interface Nest {
   /** Offsets of the inner world's entry kinds, event codes and process ids. */
-  readonly kinds: number
-  readonly codes: number
-  readonly owners: number
-  /** The inner world's processes: the same objects as the kernel's, from index `owners`. */
+  readonly kindOffset: number
+  readonly codeOffset: number
+  readonly ownerOffset: number
+  /** The inner world's processes: the same objects as the kernel's, from index `ownerOffset`. */
   readonly processes: Process[]
 }
 
@@ -24,51 +24,56 @@ const INNER_KIND_OFFSET = 1_000
 /**
  * Call after the outer world has created its processes.
  *
- * @param codes number of events in the outer world's vocabulary
+ * @param outerEventCount number of event types in the outer world
  */
-export function createNest(kernel: Kernel, codes: number): Nest {
-  return { kinds: INNER_KIND_OFFSET, codes, owners: kernel.processes.length, processes: [] }
+export function createNest(kernel: Kernel, outerEventCount: number): Nest {
+  return {
+    kindOffset: INNER_KIND_OFFSET,
+    codeOffset: outerEventCount,
+    ownerOffset: kernel.processes.length,
+    processes: [],
+  }
 }
 
 /** Builds the inner world and appends its processes to the kernel's. */
-export function buildWithin<S>(kernel: Kernel, nest: Nest, build: (inner: Kernel) => S): S {
-  const built = within(kernel, nest, build)
-  kernel.processes.push(...nest.processes)
-  return built
+export function buildWithin<S>(kernel: Kernel, context: Nest, build: (innerKernel: Kernel) => S): S {
+  const innerState = within(kernel, context, build)
+  kernel.processes.push(...context.processes)
+  return innerState
 }
 
 /** Runs `work` with a kernel that uses the inner world's numbering. */
-export function within<T>(kernel: Kernel, nest: Nest, work: (inner: Kernel) => T): T {
+export function within<T>(kernel: Kernel, context: Nest, work: (innerKernel: Kernel) => T): T {
   const { queue, trace } = kernel
-  queue.firstKind = nest.kinds
-  queue.firstOwner = nest.owners
-  trace.firstCode = nest.codes
+  queue.kindOffset = context.kindOffset
+  queue.ownerOffset = context.ownerOffset
+  trace.codeOffset = context.codeOffset
   try {
-    return work(nestedKernel(kernel, nest))
+    return work(nestedKernel(kernel, context))
   } finally {
-    queue.firstKind = 0
-    queue.firstOwner = 0
-    trace.firstCode = 0
+    queue.kindOffset = 0
+    queue.ownerOffset = 0
+    trace.codeOffset = 0
   }
 }
 
 /** A read-only view of the kernel for the inner world. Events that it does not own may affect any of its processes. */
 export function nestedKernel(
   { now, queue, random, activeProcess, trace }: Kernel,
-  { owners, processes }: Nest,
+  { ownerOffset, processes }: Nest,
 ): Kernel {
   return {
     now,
     queue,
     random,
     processes,
-    activeProcess: activeProcess >= owners ? activeProcess - owners : ANYONE,
+    activeProcess: activeProcess >= ownerOffset ? activeProcess - ownerOffset : ANYONE,
     trace,
   }
 }
 
 /** Converts a queue entry to the inner world's numbering; null if it belongs to the outer world. */
-export function dueWithin({ kinds, owners }: Nest, due: Scheduled): Scheduled | null {
-  if (due.kind < kinds) return null
-  return { ...due, kind: due.kind - kinds, owner: due.owner === NOBODY ? NOBODY : due.owner - owners }
+export function dueWithin({ kindOffset, ownerOffset }: Nest, entry: Scheduled): Scheduled | null {
+  if (entry.kind < kindOffset) return null
+  return { ...entry, kind: entry.kind - kindOffset, owner: entry.owner === NOBODY ? NOBODY : entry.owner - ownerOffset }
 }

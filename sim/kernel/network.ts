@@ -33,12 +33,12 @@ export interface Network {
   /** Settings per pair of sites, at index `from * sites.length + to`. */
   readonly links: LinkSettings[]
   /** Overrides per pair of endpoints; usually all null. */
-  readonly ownLinks: (LinkSettings | null)[]
+  readonly linkOverrides: (LinkSettings | null)[]
   /** Cuts per pair of endpoints and per pair of sites: 0 open, 1 cut. */
   readonly endpointCuts: number[]
   readonly siteCuts: number[]
   /** Derived from the fields above, per pair of endpoints: the settings in force, and 1 if the link is cut. */
-  readonly effective: LinkSettings[]
+  readonly effectiveSettings: LinkSettings[]
   readonly blocked: number[]
   /** Last instant at which the link (by pair of endpoints) was cut, or -1. */
   readonly cutAt: Micros[]
@@ -57,11 +57,12 @@ export function createNetwork(
   random: RandomSource,
   sites: readonly string[],
   endpoints: readonly Endpoint[],
-  link: (fromSite: number, toSite: number) => LinkSettings,
+  settingsBetween: (fromSite: number, toSite: number) => LinkSettings,
 ): Network {
   const links: LinkSettings[] = []
-  for (let a = 0; a < sites.length; a++) for (let b = 0; b < sites.length; b++) links.push(link(a, b))
-  const pairs = endpoints.length * endpoints.length
+  for (let fromSite = 0; fromSite < sites.length; fromSite++)
+    for (let toSite = 0; toSite < sites.length; toSite++) links.push(settingsBetween(fromSite, toSite))
+  const pairCount = endpoints.length * endpoints.length
   const streams: Stream[] = []
   for (const from of endpoints) {
     for (const to of endpoints) streams.push(streamOf(random, `link ${from.name}→${to.name}`))
@@ -71,35 +72,35 @@ export function createNetwork(
     endpoints,
     links,
     streams,
-    effective: [],
+    effectiveSettings: [],
     blocked: [],
-    ownLinks: new Array<LinkSettings | null>(pairs).fill(null),
-    endpointCuts: new Array<number>(pairs).fill(0),
+    linkOverrides: new Array<LinkSettings | null>(pairCount).fill(null),
+    endpointCuts: new Array<number>(pairCount).fill(0),
     siteCuts: new Array<number>(sites.length * sites.length).fill(0),
-    cutAt: new Array<number>(pairs).fill(-1),
-    openSince: new Array<number>(pairs).fill(0),
-    lastArrival: new Array<number>(pairs).fill(0),
+    cutAt: new Array<number>(pairCount).fill(-1),
+    openSince: new Array<number>(pairCount).fill(0),
+    lastArrival: new Array<number>(pairCount).fill(0),
   }
   refreshLinks(network)
   return network
 }
 
-/** Recomputes `effective` and `blocked`. */
+/** Recomputes `effectiveSettings` and `blocked`. */
 function refreshLinks({
   sites,
   endpoints,
   links,
-  ownLinks,
+  linkOverrides,
   endpointCuts,
   siteCuts,
-  effective,
+  effectiveSettings,
   blocked,
 }: Network): void {
   for (let from = 0, pair = 0; from < endpoints.length; from++) {
     for (let to = 0; to < endpoints.length; to++, pair++) {
-      const between = endpoints[from].site * sites.length + endpoints[to].site
-      effective[pair] = ownLinks[pair] ?? links[between]
-      blocked[pair] = endpointCuts[pair] | siteCuts[between]
+      const sitePair = endpoints[from].site * sites.length + endpoints[to].site
+      effectiveSettings[pair] = linkOverrides[pair] ?? links[sitePair]
+      blocked[pair] = endpointCuts[pair] | siteCuts[sitePair]
     }
   }
 }
@@ -118,7 +119,7 @@ export function setLink(network: Network, fromSite: number, toSite: number, sett
 
 /** Overrides the settings between two endpoints, in one direction. */
 export function setOwnLink(network: Network, from: number, to: number, settings: LinkSettings): void {
-  network.ownLinks[from * network.endpoints.length + to] = settings
+  network.linkOverrides[from * network.endpoints.length + to] = settings
   refreshLinks(network)
 }
 
@@ -135,31 +136,31 @@ export function isCut(network: Network, from: number, to: number): boolean {
 export function transmit(network: Network, now: Micros, from: number, to: number, inOrder = false): Micros {
   const link = from * network.endpoints.length + to
   if (network.blocked[link] === 1) return CUT
-  const settings = network.effective[link]
+  const settings = network.effectiveSettings[link]
   const stream = network.streams[link]
   if (happens(stream, settings.loss)) return LOST
-  let at = now + settings.latency
-  if (settings.jitter > 0) at += randomInt(stream, settings.jitter + 1)
-  if (!inOrder && happens(stream, settings.reorders)) return at + randomInt(stream, 4 * settings.latency + 1)
-  if (at < network.lastArrival[link]) at = network.lastArrival[link]
-  network.lastArrival[link] = at
-  return at
+  let arrivalTime = now + settings.latency
+  if (settings.jitter > 0) arrivalTime += randomInt(stream, settings.jitter + 1)
+  if (!inOrder && happens(stream, settings.reorders)) return arrivalTime + randomInt(stream, 4 * settings.latency + 1)
+  if (arrivalTime < network.lastArrival[link]) arrivalTime = network.lastArrival[link]
+  network.lastArrival[link] = arrivalTime
+  return arrivalTime
 }
 
 /** Whether the link can duplicate messages. Draws no random number. */
 export function mayDuplicate(network: Network, from: number, to: number): boolean {
-  return network.effective[from * network.endpoints.length + to].duplicates > 0
+  return network.effectiveSettings[from * network.endpoints.length + to].duplicates > 0
 }
 
 /** Draws whether this message is delivered twice. */
 export function duplicates(network: Network, from: number, to: number): boolean {
   const link = from * network.endpoints.length + to
-  return happens(network.streams[link], network.effective[link].duplicates)
+  return happens(network.streams[link], network.effectiveSettings[link].duplicates)
 }
 
 /** The settings in force from one endpoint to another. */
 export function settingsOf(network: Network, from: number, to: number): LinkSettings {
-  return network.effective[from * network.endpoints.length + to]
+  return network.effectiveSettings[from * network.endpoints.length + to]
 }
 
 /** True when a message sent at `sentAt` was on the wire while its link was cut. */
@@ -180,11 +181,11 @@ export function setEndpointCut(network: Network, now: Micros, from: number, to: 
 export function setSiteCut(network: Network, now: Micros, from: number, to: number, cut: boolean): void {
   const { endpoints, sites } = network
   network.siteCuts[from * sites.length + to] = cut ? 1 : 0
-  const instants = cut ? network.cutAt : network.openSince
-  for (let a = 0; a < endpoints.length; a++) {
-    if (endpoints[a].site !== from) continue
-    for (let b = 0; b < endpoints.length; b++) {
-      if (endpoints[b].site === to) instants[a * endpoints.length + b] = now
+  const changeTimes = cut ? network.cutAt : network.openSince
+  for (let sender = 0; sender < endpoints.length; sender++) {
+    if (endpoints[sender].site !== from) continue
+    for (let receiver = 0; receiver < endpoints.length; receiver++) {
+      if (endpoints[receiver].site === to) changeTimes[sender * endpoints.length + receiver] = now
     }
   }
   refreshLinks(network)

@@ -6,22 +6,22 @@
 import * as v from 'valibot'
 import { parseDuration } from './parse-duration.ts'
 
-interface Shape {
+interface SchemaNode {
   readonly type: string
   readonly isDuration?: boolean
-  readonly pipe?: readonly (Shape & { readonly kind: string })[]
-  readonly entries?: Readonly<Record<string, Shape>>
-  readonly item?: Shape
-  readonly items?: readonly Shape[]
-  readonly wrapped?: Shape
+  readonly pipe?: readonly (SchemaNode & { readonly kind: string })[]
+  readonly entries?: Readonly<Record<string, SchemaNode>>
+  readonly item?: SchemaNode
+  readonly items?: readonly SchemaNode[]
+  readonly wrapped?: SchemaNode
   readonly options?: readonly unknown[]
 }
 
 export function normalize(schema: v.GenericSchema, value: unknown): unknown {
-  return normalizeValue(schema as unknown as Shape, value)
+  return normalizeValue(schema as unknown as SchemaNode, value)
 }
 
-function normalizeValue(schema: Shape, value: unknown): unknown {
+function normalizeValue(schema: SchemaNode, value: unknown): unknown {
   // When a pipe holds several schemas, the last one describes the value.
   const inner = schema.pipe?.findLast(part => part.kind === 'schema')
   const shape = inner && inner.type !== schema.type ? inner : schema
@@ -30,9 +30,9 @@ function normalizeValue(schema: Shape, value: unknown): unknown {
   if (wrapped) return normalizeValue(wrapped, value)
   if (Array.isArray(value))
     return item
-      ? value.map(one => normalizeValue(item, one))
+      ? value.map(element => normalizeValue(item, element))
       : items
-        ? value.map((one, i) => (items[i] ? normalizeValue(items[i], one) : one))
+        ? value.map((element, i) => (items[i] ? normalizeValue(items[i], element) : element))
         : value
   if (typeof value === 'object') return entries ? normalizeFields(entries, value) : normalizeUnion(options, value)
   switch (shape.type) {
@@ -58,20 +58,23 @@ function normalizeValue(schema: Shape, value: unknown): unknown {
 }
 
 /** Ignores case and separators, so that "pre_vote" and "Pre-Vote" both match `preVote`. */
-const foldName = (name: string) => name.toLowerCase().replace(/[\s_-]/g, '')
+const canonicalName = (name: string) => name.toLowerCase().replace(/[\s_-]/g, '')
 
 /** Returns the only name that matches, ignoring case and separators; otherwise the input. */
-export function matchName(typed: string, names: readonly string[]): string {
-  const matches = names.filter(name => foldName(name) === foldName(typed))
-  return matches.length === 1 ? matches[0] : typed
+export function matchName(inputName: string, names: readonly string[]): string {
+  const matches = names.filter(name => canonicalName(name) === canonicalName(inputName))
+  return matches.length === 1 ? matches[0] : inputName
 }
 
-function normalizeFields(entries: Readonly<Record<string, Shape>>, value: object): unknown {
+function normalizeFields(entries: Readonly<Record<string, SchemaNode>>, value: object): unknown {
   return Object.fromEntries(
-    Object.entries(value).map(([typed, fieldValue]) => {
-      const name = matchName(typed, Object.keys(entries))
-      const known = Object.hasOwn(value, name) ? typed : name
-      return [known, Object.hasOwn(entries, known) ? normalizeValue(entries[known], fieldValue) : fieldValue]
+    Object.entries(value).map(([inputName, fieldValue]) => {
+      const name = matchName(inputName, Object.keys(entries))
+      const outputName = Object.hasOwn(value, name) ? inputName : name
+      return [
+        outputName,
+        Object.hasOwn(entries, outputName) ? normalizeValue(entries[outputName], fieldValue) : fieldValue,
+      ]
     }),
   )
 }
@@ -79,16 +82,17 @@ function normalizeFields(entries: Readonly<Record<string, Shape>>, value: object
 function normalizeUnion(options: readonly unknown[] | undefined, value: unknown): unknown {
   for (const option of options ?? []) {
     if (typeof option !== 'object' || option === null) continue
-    const normalized = normalizeValue(option as Shape, value)
+    const normalized = normalizeValue(option as SchemaNode, value)
     if (v.is(option as v.GenericSchema, normalized)) return normalized
   }
   return value
 }
 
 export function parseNumber(text: string): number | null {
-  const plain = text.trim().replace(/(\d)[\s_'’](?=\d{3}(?!\d))/g, '$1')
-  if (!/^[+-]?\d+(?:[.,]\d+)?(?:e[+-]?\d+)?$/i.test(plain) || /^[+-]?[1-9]\d{0,2}[.,]\d{3}$/.test(plain)) return null
-  return Number(plain.replace(',', '.'))
+  const ungrouped = text.trim().replace(/(\d)[\s_'’](?=\d{3}(?!\d))/g, '$1')
+  if (!/^[+-]?\d+(?:[.,]\d+)?(?:e[+-]?\d+)?$/i.test(ungrouped) || /^[+-]?[1-9]\d{0,2}[.,]\d{3}$/.test(ungrouped))
+    return null
+  return Number(ungrouped.replace(',', '.'))
 }
 
 function parseBoolean(value: unknown): boolean | null {

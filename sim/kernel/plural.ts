@@ -1,2 +1,3 @@
 /** A count with its French noun. Zero takes the singular: "0 entrée", "2 entrées". */
-export const plural = (count: number, one: string, many: string) => `${count} ${count > 1 ? many : one}`
+export const plural = (count: number, singular: string, pluralForm: string) =>
+  `${count} ${count > 1 ? pluralForm : singular}`

@@ -1,7 +1,7 @@
 /**
- * A process that can crash, restart, pause and resume. Each start increments `life`, which cancels earlier timers. A
- * paused process (SIGSTOP, a frozen VM) keeps its memory and connections; its timers and messages are deferred and
- * handled in order when it resumes.
+ * A process that can crash, restart, pause and resume. Each start increments `incarnation`, which cancels earlier
+ * timers. A paused process (SIGSTOP, a frozen VM) keeps its memory and connections; its timers and messages are
+ * deferred and handled in order when it resumes.
  */
 import type { Scheduled } from './queue.ts'
 
@@ -10,7 +10,7 @@ export type ProcessStatus = (typeof ProcessStatus)[keyof typeof ProcessStatus]
 
 export interface Process {
   status: ProcessStatus
-  /** Number of starts; a process that never started has life 0. */
+  /** Number of starts; 0 for a process that never started. */
   life: number
   /** Queue entries deferred while the process is paused. */
   waiting: Scheduled[]

@@ -7,7 +7,7 @@ import {
   enqueue,
   handledCount,
   pendingSince,
-  nextInstant,
+  nextDueTime,
   NOBODY,
   pendingEntries,
   withdraw,
@@ -16,11 +16,11 @@ import type { EventQueue, Scheduled } from './queue.ts'
 
 fc.configureGlobal({ seed: 20_261_120 })
 
-const put = (queue: EventQueue, at: number, body: unknown = null) => enqueue(queue, at, 0, NOBODY, ANY_LIFE, body)
-const take = (queue: EventQueue) => dequeue(queue) as Scheduled
+const enqueueAt = (queue: EventQueue, at: number, body: unknown = null) => enqueue(queue, at, 0, NOBODY, ANY_LIFE, body)
+const dequeueNext = (queue: EventQueue) => dequeue(queue) as Scheduled
 const drain = (queue: EventQueue) => {
   const all: Scheduled[] = []
-  while (nextInstant(queue) < Infinity) all.push(take(queue))
+  while (nextDueTime(queue) < Infinity) all.push(dequeueNext(queue))
   return all
 }
 
@@ -29,7 +29,7 @@ describe('the event queue', () => {
     fc.assert(
       fc.property(fc.array(fc.nat(50), { maxLength: 200 }), instants => {
         const queue = createQueue()
-        for (const at of instants) put(queue, at)
+        for (const at of instants) enqueueAt(queue, at)
         expect(drain(queue).map(e => e.at)).toEqual([...instants].sort((a, b) => a - b))
       }),
     )
@@ -39,7 +39,7 @@ describe('the event queue', () => {
     fc.assert(
       fc.property(fc.array(fc.nat(3), { maxLength: 200 }), instants => {
         const queue = createQueue()
-        instants.forEach((at, i) => put(queue, at, i))
+        instants.forEach((at, i) => enqueueAt(queue, at, i))
         const expected = instants.map((at, i) => ({ at, i })).sort((a, b) => a.at - b.at || a.i - b.i)
         expect(drain(queue).map(e => e.body)).toEqual(expected.map(e => e.i))
       }),
@@ -60,12 +60,12 @@ describe('the event queue', () => {
         for (const step of list) {
           if (step !== null) {
             model.push({ at: now + step, seq: queue.nextSeq })
-            put(queue, now + step)
+            enqueueAt(queue, now + step)
           } else if (model.length > 0) {
             const first = model.reduce((a, b) => (b.at < a.at || (b.at === a.at && b.seq < a.seq) ? b : a))
             model = model.filter(e => e !== first)
-            expect(nextInstant(queue)).toBe(first.at)
-            const { at, seq } = take(queue)
+            expect(nextDueTime(queue)).toBe(first.at)
+            const { at, seq } = dequeueNext(queue)
             expect({ at, seq }).toEqual(first)
             now = at
           }
@@ -77,7 +77,7 @@ describe('the event queue', () => {
 
   it('dequeues only entries due by the given instant', () => {
     const queue = createQueue()
-    for (const at of [30, 10, 20]) put(queue, at)
+    for (const at of [30, 10, 20]) enqueueAt(queue, at)
     expect([dequeue(queue, 9)?.at, dequeue(queue, 10)?.at, dequeue(queue, 19)?.at, handledCount(queue)]).toEqual([
       undefined,
       10,
@@ -89,27 +89,33 @@ describe('the event queue', () => {
 
   it('keeps the order of the other entries when one is withdrawn', () => {
     fc.assert(
-      fc.property(fc.array(fc.nat(20), { size: 'max', minLength: 1, maxLength: 200 }), fc.nat(), (instants, drawn) => {
-        const [queue, whole] = [createQueue(), createQueue()]
-        instants.forEach((at, i) => {
-          put(queue, at, i)
-          put(whole, at, i)
-        })
-        const gone = drawn % instants.length
-        for (const each of [queue, whole]) take(each)
-        withdraw(queue, gone)
-        expect(
-          pendingSince(queue, instants.length >> 1).every(due => due.seq >= instants.length >> 1 && due.seq !== gone),
-        ).toBe(true)
-        put(queue, 30, 'later')
-        put(whole, 30, 'later')
-        const order = (of: EventQueue) => drain(of).map(({ at, seq }) => ({ at, seq }))
-        expect(order(queue)).toEqual(order(whole).filter(({ seq }) => seq !== gone))
-      }),
+      fc.property(
+        fc.array(fc.nat(20), { size: 'max', minLength: 1, maxLength: 200 }),
+        fc.nat(),
+        (instants, randomIndex) => {
+          const [queue, referenceQueue] = [createQueue(), createQueue()]
+          instants.forEach((at, i) => {
+            enqueueAt(queue, at, i)
+            enqueueAt(referenceQueue, at, i)
+          })
+          const cancelledSeq = randomIndex % instants.length
+          for (const target of [queue, referenceQueue]) dequeueNext(target)
+          withdraw(queue, cancelledSeq)
+          expect(
+            pendingSince(queue, instants.length >> 1).every(
+              entry => entry.seq >= instants.length >> 1 && entry.seq !== cancelledSeq,
+            ),
+          ).toBe(true)
+          enqueueAt(queue, 30, 'later')
+          enqueueAt(referenceQueue, 30, 'later')
+          const drainOrder = (source: EventQueue) => drain(source).map(({ at, seq }) => ({ at, seq }))
+          expect(drainOrder(queue)).toEqual(drainOrder(referenceQueue).filter(({ seq }) => seq !== cancelledSeq))
+        },
+      ),
     )
   })
 
   it('has nothing due when empty', () => {
-    expect(nextInstant(createQueue())).toBe(Infinity)
+    expect(nextDueTime(createQueue())).toBe(Infinity)
   })
 })

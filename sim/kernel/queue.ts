@@ -10,7 +10,7 @@ export const NOBODY = -1
 /** Value of `Kernel.activeProcess` when an event may have affected any process. */
 export const ANYONE = -2
 
-/** The `life` of an entry that survives its owner's restarts, such as a message in flight. */
+/** The `incarnation` of an entry that survives its owner's restarts, such as a message in flight. */
 export const ANY_LIFE = -1
 
 export interface Scheduled {
@@ -21,7 +21,7 @@ export interface Scheduled {
   readonly kind: number
   /** Process the entry belongs to, or `NOBODY`. */
   readonly owner: number
-  /** The owner's `Process.life` when scheduled, or `ANY_LIFE`. Timers set before a restart never fire. */
+  /** The owner's `Process.incarnation` when scheduled, or `ANY_LIFE`. Timers set before a restart never fire. */
   readonly life: number
   readonly body: unknown
   /** For a message: the sender's id and the send time (µs). */
@@ -34,13 +34,13 @@ export interface EventQueue {
   nextSeq: number
   /** Sorted latest first. */
   readonly scheduled: Scheduled[]
-  /** Offsets added to `kind` and `owner`: 0 except inside a nested world (`nest.ts`). */
-  firstKind: number
-  firstOwner: number
+  /** Offsets added to `kind` and `owner`: 0 except inside a nested world (`nested-world.ts`). */
+  kindOffset: number
+  ownerOffset: number
 }
 
 export function createQueue(): EventQueue {
-  return { nextSeq: 0, scheduled: [], firstKind: 0, firstOwner: 0 }
+  return { nextSeq: 0, scheduled: [], kindOffset: 0, ownerOffset: 0 }
 }
 
 export function enqueue(
@@ -48,7 +48,7 @@ export function enqueue(
   at: Micros,
   kind: number,
   owner: number,
-  life: number,
+  incarnation: number,
   body: unknown,
   from = 0,
   sentAt: Micros = 0,
@@ -57,9 +57,9 @@ export function enqueue(
   const entry: Scheduled = {
     at,
     seq: queue.nextSeq++,
-    kind: kind + queue.firstKind,
-    owner: owner === NOBODY ? NOBODY : owner + queue.firstOwner,
-    life,
+    kind: kind + queue.kindOffset,
+    owner: owner === NOBODY ? NOBODY : owner + queue.ownerOffset,
+    life: incarnation,
     body,
     from,
     sentAt,
@@ -81,7 +81,7 @@ export function handledCount({ nextSeq, scheduled }: EventQueue): number {
 }
 
 /** Instant of the next entry, or Infinity when nothing is due any more. */
-export function nextInstant({ scheduled }: EventQueue): Micros {
+export function nextDueTime({ scheduled }: EventQueue): Micros {
   return scheduled.at(-1)?.at ?? Infinity
 }
 
@@ -90,13 +90,13 @@ export function pendingEntries({ scheduled }: EventQueue): readonly Scheduled[] 
   return scheduled.toSorted((a, b) => a.seq - b.seq)
 }
 
-/** Pending entries whose sequence number is at least `since`. */
-export function pendingSince(queue: EventQueue, since: number): readonly Scheduled[] {
-  return queue.nextSeq === since ? [] : pendingEntries(queue).filter(({ seq }) => seq >= since)
+/** Pending entries whose sequence number is at least `firstSeq`. */
+export function pendingSince(queue: EventQueue, firstSeq: number): readonly Scheduled[] {
+  return queue.nextSeq === firstSeq ? [] : pendingEntries(queue).filter(({ seq }) => seq >= firstSeq)
 }
 
 /** Cancels a pending entry. */
 export function withdraw({ scheduled }: EventQueue, seq: number): void {
-  const i = scheduled.findIndex(due => due.seq === seq)
+  const i = scheduled.findIndex(entry => entry.seq === seq)
   if (i >= 0) scheduled.splice(i, 1)
 }

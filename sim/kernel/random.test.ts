@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { randomInt, createRandom, happens, nextUint32, streamOf } from './random.ts'
 
-const draws = (seed: number, name: string, count: number) => {
+const firstValues = (seed: number, name: string, count: number) => {
   const stream = streamOf(createRandom(seed), name)
   return Array.from({ length: count }, () => nextUint32(stream))
 }
@@ -13,30 +13,30 @@ describe('random streams', () => {
     [1, 'm2/election', [598044303, 1239716031, 2561140366, 1582870577, 480617185]],
     [0xffff_ffff, 'link m1→m2', [1144395041, 4129248107, 986104105, 76023422, 639182393]],
   ])('start with pinned values for seed %i and name "%s"', (seed, name, values) => {
-    expect(draws(seed, name, 5)).toEqual(values)
+    expect(firstValues(seed, name, 5)).toEqual(values)
   })
 
   it('are independent of each other', () => {
     const random = createRandom(7)
-    const [a, b] = ['m1/election', 'm2/election'].map(name => streamOf(random, name))
-    const mixed: number[] = []
+    const [otherStream, stream] = ['m1/election', 'm2/election'].map(name => streamOf(random, name))
+    const interleavedValues: number[] = []
     for (let i = 0; i < 20; i++) {
-      for (let k = 0; k < i % 3; k++) nextUint32(a)
-      mixed.push(nextUint32(b))
+      for (let k = 0; k < i % 3; k++) nextUint32(otherStream)
+      interleavedValues.push(nextUint32(stream))
     }
-    expect(mixed).toEqual(draws(7, 'm2/election', 20))
+    expect(interleavedValues).toEqual(firstValues(7, 'm2/election', 20))
   })
 
   it('continue when requested again by name', () => {
     const random = createRandom(7)
     const first = nextUint32(streamOf(random, 'x'))
-    expect([first, nextUint32(streamOf(random, 'x'))]).toEqual(draws(7, 'x', 2))
+    expect([first, nextUint32(streamOf(random, 'x'))]).toEqual(firstValues(7, 'x', 2))
   })
 
   it('differ by name and by seed', () => {
     const names = Array.from({ length: 500 }, (_, i) => `m${i}/clock`)
-    expect(new Set(names.map(name => draws(1, name, 1)[0])).size).toBe(500)
-    expect(new Set(Array.from({ length: 500 }, (_, seed) => draws(seed, 'x', 1)[0])).size).toBe(500)
+    expect(new Set(names.map(name => firstValues(1, name, 1)[0])).size).toBe(500)
+    expect(new Set(Array.from({ length: 500 }, (_, seed) => firstValues(seed, 'x', 1)[0])).size).toBe(500)
   })
 
   it('give uniformly distributed integers', () => {

@@ -13,57 +13,57 @@ const PATH_LIMIT = 80
 
 /** The first error ("« story.2.plus » est un nombre entier de µs"), or null. `rootName` labels a top-level error. */
 export function firstIssue(schema: v.GenericSchema, candidate: unknown, rootName: string): string | null {
-  return firstIssueWithPath(schema, candidate, rootName)?.sentence ?? null
+  return firstValidationErrorWithPath(schema, candidate, rootName)?.message ?? null
 }
 
 /** Like `firstIssue`, with the path of the invalid value. */
-export function firstIssueWithPath(
+export function firstValidationErrorWithPath(
   schema: v.GenericSchema,
   candidate: unknown,
   rootName: string,
-): { readonly path: readonly { readonly key: unknown }[]; readonly sentence: string } | null {
-  const nonPlain = findNonPlain(candidate, [], { left: VALUE_LIMIT })
+): { readonly path: readonly { readonly key: unknown }[]; readonly message: string } | null {
+  const nonPlain = findNonPlain(candidate, [], { remaining: VALUE_LIMIT })
   if (nonPlain)
     return {
       path: nonPlain.path.map(key => ({ key })),
-      sentence: sentence(nonPlain.path.join('.'), nonPlain.what, rootName),
+      message: formatError(nonPlain.path.join('.'), nonPlain.problem, rootName),
     }
   const result = v.safeParse(schema, candidate, { abortEarly: true })
   if (result.success) return null
   const [issue] = result.issues
   // Missing and unknown fields carry the message of their parent object, which would mislead.
-  const what =
+  const problem =
     issue.received === 'undefined' ? 'manque' : issue.expected === 'never' ? 'n’est pas un champ connu' : issue.message
-  return { path: issue.path ?? [], sentence: sentence(v.getDotPath(issue) ?? '', what, rootName) }
+  return { path: issue.path ?? [], message: formatError(v.getDotPath(issue) ?? '', problem, rootName) }
 }
 
-function sentence(path: string, what: string, rootName: string): string {
-  const shown =
+function formatError(path: string, problem: string, rootName: string): string {
+  const printablePath =
     [...path.slice(0, PATH_LIMIT)].map(c => (PRINTABLE.test(c) ? c : '\ufffd')).join('') +
     (path.length > PATH_LIMIT ? '…' : '')
-  return `${shown === '' ? rootName : `« ${shown} »`} ${what}`
+  return `${printablePath === '' ? rootName : `« ${printablePath} »`} ${problem}`
 }
 
 interface NonPlainValue {
   readonly path: readonly string[]
-  readonly what: string
+  readonly problem: string
 }
 
 /** Keys that allow prototype pollution. */
-const RESERVED = ['__proto__', 'constructor', 'prototype']
+const RESERVED_KEYS = ['__proto__', 'constructor', 'prototype']
 
 /** Finds the first value that is not plain data. A cycle is reported as excessive nesting. */
-function findNonPlain(value: unknown, path: readonly string[], budget: { left: number }): NonPlainValue | null {
-  if (--budget.left < 0) return { path: [], what: `compte plus de ${VALUE_LIMIT} valeurs` }
+function findNonPlain(value: unknown, path: readonly string[], budget: { remaining: number }): NonPlainValue | null {
+  if (--budget.remaining < 0) return { path: [], problem: `compte plus de ${VALUE_LIMIT} valeurs` }
   if (typeof value === 'function' || typeof value === 'symbol' || typeof value === 'bigint')
-    return { path, what: 'n’est pas une donnée' }
+    return { path, problem: 'n’est pas une donnée' }
   if (typeof value !== 'object' || value === null) return null
-  if (path.length >= DEPTH_LIMIT) return { path, what: `est imbriqué à plus de ${DEPTH_LIMIT} niveaux` }
-  const list = Array.isArray(value)
+  if (path.length >= DEPTH_LIMIT) return { path, problem: `est imbriqué à plus de ${DEPTH_LIMIT} niveaux` }
+  const isArray = Array.isArray(value)
   const keys = Object.keys(value)
-  if (list ? keys.length !== value.length : !isPlain(value)) return { path, what: 'n’est pas une donnée simple' }
+  if (isArray ? keys.length !== value.length : !isPlain(value)) return { path, problem: 'n’est pas une donnée simple' }
   for (const key of keys) {
-    if (RESERVED.includes(key)) return { path: [...path, key], what: 'n’est pas un champ connu' }
+    if (RESERVED_KEYS.includes(key)) return { path: [...path, key], problem: 'n’est pas un champ connu' }
     const nonPlain = findNonPlain((value as Record<string, unknown>)[key], [...path, key], budget)
     if (nonPlain) return nonPlain
   }
@@ -87,21 +87,39 @@ export function text(max: number, min: 0 | 1 = 1, allowed = PRINTABLE) {
   return v.pipe(
     v.string('doit être un texte'),
     v.minLength(min, 'ne peut pas être vide'),
-    v.check(t => t.length <= max || (t.length <= 2 * max && [...t].length <= max), `dépasse ${max} caractères`),
-    v.check(t => allowed.test(t), 'contient un caractère invisible'),
+    v.check(
+      value => value.length <= max || (value.length <= 2 * max && [...value].length <= max),
+      `dépasse ${max} caractères`,
+    ),
+    v.check(value => allowed.test(value), 'contient un caractère invisible'),
     v.metadata({ maxLength: max, pattern: allowed.source }),
   )
 }
 
-/** An integer from `min` to `max`. `below` and `above` override the error messages. */
-export function integer(min: number, max: number, { unit = '', below = '', above = '' } = {}) {
-  const what = `est un nombre entier${unit === '' ? '' : ` de ${unit}`}`
-  const tooLow = min === 0 ? 'ne peut pas être négatif' : min === 1 ? 'doit être positif' : `est d’au moins ${min}`
+/** Overrides of a schema's French error messages. */
+interface ErrorWording {
+  /** Unit named when a number is expected, such as "µs". */
+  readonly unit?: string
+  /** For a value that is not an array. */
+  readonly typeMessage?: string
+  readonly below?: string
+  readonly above?: string
+}
+
+/** An integer from `min` to `max`. */
+export function integer(
+  min: number,
+  max: number,
+  { unit = '', below: minMessage = '', above: maxMessage = '' }: ErrorWording = {},
+) {
+  const typeMessage = `est un nombre entier${unit === '' ? '' : ` de ${unit}`}`
+  const defaultMinMessage =
+    min === 0 ? 'ne peut pas être négatif' : min === 1 ? 'doit être positif' : `est d’au moins ${min}`
   return v.pipe(
-    v.number(what),
-    v.integer(what),
-    v.minValue(min, below || tooLow),
-    v.maxValue(max, above || `dépasse ${groupDigits(max)}`),
+    v.number(typeMessage),
+    v.integer(typeMessage),
+    v.minValue(min, minMessage || defaultMinMessage),
+    v.maxValue(max, maxMessage || `dépasse ${groupDigits(max)}`),
   )
 }
 
@@ -116,18 +134,18 @@ export const HOUR = 3_600_000_000
 export const DAY = 24 * HOUR
 
 /** A duration or an instant in integer µs, at most an hour. */
-export function micros(min = 0, below = '') {
-  return duration(min, HOUR, below, 'dépasse une heure')
+export function micros(min = 0, minMessage = '') {
+  return duration(min, HOUR, minMessage, 'dépasse une heure')
 }
 
 /** A duration or an instant in integer µs, at most a day. */
-export function dayMicros(min = 0, below = '') {
-  return duration(min, DAY, below, 'dépasse un jour')
+export function dayMicros(min = 0, minMessage = '') {
+  return duration(min, DAY, minMessage, 'dépasse un jour')
 }
 
 /** `isDuration` tells `normalize` to accept a text with a unit, such as "500ms". */
-function duration(min: number, max: number, below: string, above: string) {
-  return Object.assign(integer(min, max, { unit: 'µs', below, above }), { isDuration: true })
+function duration(min: number, max: number, minMessage: string, maxMessage: string) {
+  return Object.assign(integer(min, max, { unit: 'µs', below: minMessage, above: maxMessage }), { isDuration: true })
 }
 
 /** A number from 0 to 1. */
@@ -140,16 +158,20 @@ export function list<F extends v.GenericSchema>(
   item: F,
   min: number,
   max: number,
-  { what = 'est une liste', below = 'est vide', above = '' } = {},
+  {
+    typeMessage: typeMessage = 'est une liste',
+    below: minMessage = 'est vide',
+    above: maxMessage = '',
+  }: ErrorWording = {},
 ) {
   return v.pipe(
-    v.array(item, what),
-    v.minLength(min, below),
-    v.maxLength(max, above || `compte plus de ${max} éléments`),
+    v.array(item, typeMessage),
+    v.minLength(min, minMessage),
+    v.maxLength(max, maxMessage || `compte plus de ${max} éléments`),
   )
 }
 
-/** An object with only these fields. If all of them are optional, wrap it in `options`. */
+/** An object with only these fields. If all of them are optional, wrap it in `rejectArrays`. */
 export function fields<E extends v.ObjectEntries>(entries: E) {
   return v.strictObject(entries, 'est un objet')
 }
@@ -166,9 +188,9 @@ export function options<F extends v.GenericSchema<object>>(schema: F) {
 export type ActionSchemas = Readonly<Record<string, v.GenericSchema>>
 
 /** Builds each action's schema from its fields other than `type`. */
-export function createActionSchemas(kinds: Readonly<Record<string, v.ObjectEntries>>): ActionSchemas {
+export function createActionSchemas(fieldsByType: Readonly<Record<string, v.ObjectEntries>>): ActionSchemas {
   return Object.fromEntries(
-    Object.entries(kinds).map(([type, entries]) => [type, fields({ type: v.literal(type), ...entries })]),
+    Object.entries(fieldsByType).map(([type, entries]) => [type, fields({ type: v.literal(type), ...entries })]),
   )
 }
 

@@ -17,6 +17,6 @@ export interface WorldTooling {
   loadWithInvariants(): Promise<{ readonly default: WorldWithInvariants }>
   loadFuzzer(
     world: WorldWithInvariants,
-    createWatcher: (world: WorldWithInvariants) => Watcher,
+    createCheckedRunner: (world: WorldWithInvariants) => Watcher,
   ): Promise<FuzzCaseGenerator>
 }

@@ -1,6 +1,6 @@
 /**
  * Tests the trace: a packed log with one row per event, and a running hash. `markOf` captures its position and hash
- * state (a mark), from which `traceFrom` resumes.
+ * state (a checkpoint), from which `resumeTrace` resumes.
  */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
@@ -10,11 +10,11 @@ import {
   firstKept,
   hashOf,
   markOf,
-  positionAfter,
+  firstRetainedRowAfter,
   record,
   recordLong,
   rowAt,
-  traceFrom,
+  resumeTrace,
 } from './trace.ts'
 import type { Trace } from './trace.ts'
 
@@ -28,26 +28,28 @@ function write(trace: Trace, at: number, code: number, fields: readonly number[]
   recordLong(trace, at, code, a, b, c, d, e, f, g, h, i, j)
 }
 
-function traceOf(rows: readonly Row[], keep = Infinity): Trace {
-  const trace = createTrace(keep)
+function traceOf(rows: readonly Row[], retainedRows = Infinity): Trace {
+  const trace = createTrace(retainedRows)
   for (const [at, code, ...fields] of rows) write(trace, at, code, fields)
   return trace
 }
 const hash = (rows: readonly Row[]) => hashOf(markOf(traceOf(rows)))
 
 const int32 = fc.integer({ min: -0x8000_0000, max: 0x7fff_ffff })
-const row: fc.Arbitrary<Row> = fc.tuple(
+const rowArbitrary: fc.Arbitrary<Row> = fc.tuple(
   fc.integer({ min: 0, max: 1e12 }),
   fc.nat(60),
   ...new Array<typeof int32>(10).fill(int32),
 )
 /** In order of time, as they are recorded. */
-const rows = fc.array(row, { minLength: 1, maxLength: 20 }).map(list => list.sort((a, b) => a[0] - b[0]))
+const rowsArbitrary = fc
+  .array(rowArbitrary, { minLength: 1, maxLength: 20 })
+  .map(list => list.sort((a, b) => a[0] - b[0]))
 
 describe('the trace’s hash', () => {
   it('is the same for the same rows', () => {
     fc.assert(
-      fc.property(rows, list => {
+      fc.property(rowsArbitrary, list => {
         expect(hash(list)).toBe(hash(structuredClone(list)))
       }),
     )
@@ -55,14 +57,23 @@ describe('the trace’s hash', () => {
 
   it('changes when any value of any row changes', () => {
     fc.assert(
-      fc.property(rows, fc.nat(19), fc.nat(11), fc.integer({ min: 1, max: 1000 }), (list, at, place, by) => {
-        const i = at % list.length
-        // Shift the later rows too, to keep time increasing.
-        const changed = list.map(
-          (r, k) => r.map((n, p) => (p === place && (k === i || (p === 0 && k > i)) ? n + by : n)) as unknown as Row,
-        )
-        expect(hash(changed)).not.toBe(hash(list))
-      }),
+      fc.property(
+        rowsArbitrary,
+        fc.nat(19),
+        fc.nat(11),
+        fc.integer({ min: 1, max: 1000 }),
+        (list, at, column, increment) => {
+          const i = at % list.length
+          // Shift the later rows too, to keep time increasing.
+          const changed = list.map(
+            (values, rowIndex) =>
+              values.map((n, position) =>
+                position === column && (rowIndex === i || (position === 0 && rowIndex > i)) ? n + increment : n,
+              ) as unknown as Row,
+          )
+          expect(hash(changed)).not.toBe(hash(list))
+        },
+      ),
       { numRuns: 500 },
     )
   })
@@ -77,7 +88,7 @@ describe('the trace’s hash', () => {
   })
 
   it('has no collision among 60,000 rows that differ little', () => {
-    const seen = new Set<string>()
+    const hashes = new Set<string>()
     const start = markOf(createTrace())
     for (let at = 0; at < 20; at++) {
       for (let code = 0; code < 30; code++) {
@@ -85,14 +96,14 @@ describe('the trace’s hash', () => {
           for (let value = 1; value <= 10; value++) {
             const fields = new Array<number>(10).fill(0)
             fields[field] = value
-            const trace = traceFrom(start)
+            const trace = resumeTrace(start)
             write(trace, at, code, fields)
-            seen.add(hashOf(markOf(trace)))
+            hashes.add(hashOf(markOf(trace)))
           }
         }
       }
     }
-    expect(seen.size).toBe(20 * 30 * 10 * 10)
+    expect(hashes.size).toBe(20 * 30 * 10 * 10)
   })
 
   it('covers instants beyond 32 bits', () => {
@@ -114,15 +125,15 @@ describe('a trace that keeps only the last rows', () => {
   it('has the same hash and count as one that keeps all, however many rows', () => {
     for (const count of [0, 1, 4095, 4096, 4097, 10_000]) {
       const list: Row[] = Array.from({ length: count }, (_, i) => [i * 3, i % 7, i, -i])
-      const [all, recent] = [traceOf(list), traceOf(list, 4096)]
-      expect(markOf(recent)).toEqual(markOf(all))
+      const [fullTrace, boundedTrace] = [traceOf(list), traceOf(list, 4096)]
+      expect(markOf(boundedTrace)).toEqual(markOf(fullTrace))
     }
   })
 
   it('still has the last 4,096', () => {
     const list: Row[] = Array.from({ length: 5000 }, (_, i) => [i, 1, i])
     const trace = traceOf(list, 4096)
-    expect(rowAt(trace, 4999)).toMatchObject({ no: 4999, at: 4999, fields: expect.arrayContaining([4999]) })
+    expect(rowAt(trace, 4999)).toMatchObject({ rowIndex: 4999, at: 4999, fields: expect.arrayContaining([4999]) })
     expect(rowAt(trace, 5000 - 4096).at).toBe(5000 - 4096)
     expect(firstKept(trace)).toBeLessThanOrEqual(5000 - 4096)
     expect(() => rowAt(trace, firstKept(trace) - 1)).toThrow('is not kept any more')
@@ -130,28 +141,30 @@ describe('a trace that keeps only the last rows', () => {
   })
 
   it('uses constant memory', () => {
-    const words = (count: number) => {
+    const allocatedWords = (count: number) => {
       const trace = traceOf(
         Array.from({ length: count }, (_, i) => [i, 1, i, i, i]),
         4096,
       )
-      return trace.pages.reduce((sum, page) => sum + page.words.length, trace.open.length)
+      return trace.pages.reduce((sum, page) => sum + page.words.length, trace.currentPage.length)
     }
-    expect(words(60_000)).toBe(words(6_000))
+    expect(allocatedWords(60_000)).toBe(allocatedWords(6_000))
   })
 })
 
 describe('a trace', () => {
   it('returns each row as written, padded with zeros', () => {
-    const short = row.chain(r => fc.integer({ min: 2, max: 12 }).map(n => r.slice(0, n) as unknown as Row))
+    const shortRowArbitrary = rowArbitrary.chain(values =>
+      fc.integer({ min: 2, max: 12 }).map(n => values.slice(0, n) as unknown as Row),
+    )
     fc.assert(
-      fc.property(fc.array(short, { minLength: 1, maxLength: 20 }), list => {
+      fc.property(fc.array(shortRowArbitrary, { minLength: 1, maxLength: 20 }), list => {
         list.sort((a, b) => a[0] - b[0])
         const trace = traceOf(list)
-        list.forEach(([at, code, ...fields], no) => {
-          const ten = Array.from({ length: 10 }, (_, i) => fields[i] ?? 0)
-          expect(rowAt(trace, no)).toEqual({ no, at, code, fields: ten })
-          expect(codeAt(trace, no)).toBe(code)
+        list.forEach(([at, code, ...fields], rowIndex) => {
+          const paddedFields = Array.from({ length: 10 }, (_, i) => fields[i] ?? 0)
+          expect(rowAt(trace, rowIndex)).toEqual({ rowIndex, at, code, fields: paddedFields })
+          expect(codeAt(trace, rowIndex)).toBe(code)
         })
       }),
     )
@@ -168,12 +181,12 @@ describe('a trace', () => {
 
   it('packs rows: few fields take few words', () => {
     const trace = traceOf(Array.from({ length: 512 }, (_, i) => [i, 1, 7, 0, 0]))
-    expect(trace.pages[0].used).toBe(512 * 2)
+    expect(trace.pages[0].usedWords).toBe(512 * 2)
   })
 
   it('retains all rows across pages when unbounded', () => {
     const trace = traceOf(Array.from({ length: 9000 }, (_, i) => [i, 2, i]))
-    expect([0, 4095, 4096, 8999].map(no => rowAt(trace, no).fields[0])).toEqual([0, 4095, 4096, 8999])
+    expect([0, 4095, 4096, 8999].map(rowIndex => rowAt(trace, rowIndex).fields[0])).toEqual([0, 4095, 4096, 8999])
   })
 
   it('finds the first row after an instant', () => {
@@ -183,23 +196,24 @@ describe('a trace', () => {
       [20, 1],
       [30, 0],
     ])
-    expect([0, 10, 19, 20, 25, 30, 99].map(at => positionAfter(trace, at))).toEqual([0, 1, 1, 3, 3, 4, 4])
+    expect([0, 10, 19, 20, 25, 30, 99].map(at => firstRetainedRowAfter(trace, at))).toEqual([0, 1, 1, 3, 3, 4, 4])
   })
 
-  it('resumes from a mark with the same row numbers and hash', () => {
+  it('resumes from a checkpoint with the same row numbers and hash', () => {
     const list: Row[] = Array.from({ length: 40 }, (_, i) => [i, i, i])
-    const later = traceFrom(markOf(traceOf(list.slice(0, 17))))
-    for (const [at, code, field] of list.slice(17)) record(later, at, code, field)
-    expect(markOf(later)).toEqual(markOf(traceOf(list)))
-    expect(rowAt(later, 20).at).toBe(20)
-    expect(positionAfter(later, 25)).toBe(26)
-    expect(() => rowAt(later, 16)).toThrow('is not kept any more')
+    const resumed = resumeTrace(markOf(traceOf(list.slice(0, 17))))
+    for (const [at, code, field] of list.slice(17)) record(resumed, at, code, field)
+    expect(markOf(resumed)).toEqual(markOf(traceOf(list)))
+    expect(rowAt(resumed, 20).at).toBe(20)
+    expect(firstRetainedRowAfter(resumed, 25)).toBe(26)
+    expect(() => rowAt(resumed, 16)).toThrow('is not kept any more')
   })
 
-  it('resumes from a mid-page mark across several pages', () => {
+  it('resumes from a mid-page checkpoint across several pages', () => {
     const list: Row[] = Array.from({ length: 3000 }, (_, i) => [i * 3, i % 60, i])
-    const later = traceFrom(markOf(traceOf(list.slice(0, 700))), Infinity)
-    for (const [at, code, field] of list.slice(700)) record(later, at, code, field)
-    for (let no = 700; no < 3000; no++) expect(rowAt(later, no)).toMatchObject({ no, at: no * 3, code: no % 60 })
+    const resumed = resumeTrace(markOf(traceOf(list.slice(0, 700))), Infinity)
+    for (const [at, code, field] of list.slice(700)) record(resumed, at, code, field)
+    for (let rowIndex = 700; rowIndex < 3000; rowIndex++)
+      expect(rowAt(resumed, rowIndex)).toMatchObject({ rowIndex, at: rowIndex * 3, code: rowIndex % 60 })
   })
 })

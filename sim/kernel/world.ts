@@ -15,8 +15,8 @@ import { ProcessStatus } from './process.ts'
 import type { Process } from './process.ts'
 import { cloneState } from './clone.ts'
 import type { SharedNames } from './clone.ts'
-import { createTrace, markOf, MAX_CODES, traceFrom } from './trace.ts'
-import type { Trace, TraceMark } from './trace.ts'
+import { createTrace, markOf, MAX_CODES, resumeTrace } from './trace.ts'
+import type { Trace, TraceCheckpoint } from './trace.ts'
 import type { Micros } from './time.ts'
 
 export interface Kernel {
@@ -26,7 +26,7 @@ export interface Kernel {
   readonly processes: Process[]
   /** The process affected by the last event, or `NOBODY` or `ANYONE`. The event's owner, unless its handler sets it. */
   activeProcess: number
-  /** Not copied into keyframes, which store only a `TraceMark`. */
+  /** Not copied into keyframes, which store only a `TraceCheckpoint`. */
   trace: Trace
 }
 
@@ -37,21 +37,21 @@ export interface Refusal {
 }
 
 /** A property that must hold after every event. */
-export interface Invariant<S> {
+export interface Invariant<State> {
   readonly id: string
   /** Creates a stateful checker, which returns a message for the first violation it sees, or null. */
-  start(): (state: S, kernel: Kernel) => string | null
+  start(): (state: State, kernel: Kernel) => string | null
 }
 
 /** Returns the invariants that are violated now. */
-export type InvariantChecker<S> = (state: S, kernel: Kernel) => readonly BrokenInvariant[]
+export type InvariantChecker<State> = (state: State, kernel: Kernel) => readonly BrokenInvariant[]
 export interface BrokenInvariant {
   readonly invariant: string
   readonly sentence: string
 }
 
 /**
- * An event's name and fields. Each field has a name and a kind; `World.words` maps the values of a kind to labels
+ * An event's name and fields. Each field has a name and a kind; `World.valueLabels` maps the values of a kind to labels
  * ("role" 2 → "leader").
  */
 export interface EventKind {
@@ -96,50 +96,48 @@ export interface Completion {
 }
 
 /**
- * @typeParam D description that the world is built from (plain data, part of a scenario)
- * @typeParam S state
- * @typeParam A actions
- * @typeParam V view: the frozen plain data that a frame exposes
+ * @typeParam Description the plain data that the world is built from, part of a scenario
+ * @typeParam View the frozen plain data that a frame exposes
  */
-export interface World<D, S, A, V> {
+export interface World<Description, State, Action, View> {
   readonly id: string
   /** Event codes are indexes into this list. */
   readonly vocabulary: readonly EventKind[]
   /** Labels for the values of a field kind, indexed by value; null for plain numbers. */
-  words(state: S, kind: string): readonly string[] | null
+  words(state: State, kind: string): readonly string[] | null
   /** Validates an untrusted description. Returns an error message, or null. */
   validateDescription(description: unknown): string | null
   /** Validates the shape of an untrusted action. Returns an error message, or null. */
   validateAction(action: unknown): string | null
   /** The schemas behind the two validators, also used to normalize hand-written files. */
   readonly schemas?: { readonly description: GenericSchema; readonly actions: ActionSchemas }
-  build(description: D, kernel: Kernel): S
+  build(description: Description, kernel: Kernel): State
   /** Applies an action now, or returns a refusal and changes nothing. */
-  act(state: S, kernel: Kernel, action: A): Refusal | null
-  handle(state: S, kernel: Kernel, due: Scheduled): void
+  act(state: State, kernel: Kernel, action: Action): Refusal | null
+  handle(state: State, kernel: Kernel, entry: Scheduled): void
   /** Called when an entry is due for a paused process. Returns the entry to handle on resume, or null to drop it. */
-  hold(state: S, kernel: Kernel, due: Scheduled): Scheduled | null
-  view(state: S, kernel: Kernel): V
+  hold(state: State, kernel: Kernel, entry: Scheduled): Scheduled | null
+  view(state: State, kernel: Kernel): View
   /** How much screen time an event gets; null for none. */
   slowMotionOf(code: number, fields: ArrayLike<number>): SlowMotion | null
   /** An event's priority in the narration, from 0 (never narrated) to 3 (a turning point). */
   importance(code: number, fields: ArrayLike<number>): Importance
   /** A French sentence that gives the event and its cause; null to leave it out of the journal. */
-  narrate(state: S, code: number, fields: ArrayLike<number>): string | null
+  narrate(state: State, code: number, fields: ArrayLike<number>): string | null
   /** The event's mark on the timeline; null for most events. */
-  landmark(state: S, code: number, fields: ArrayLike<number>): Landmark | null
+  landmark(state: State, code: number, fields: ArrayLike<number>): Landmark | null
   /**
    * Searches, by trial runs, for an action that achieves the goal within the simulated system's rules. Returns null if
    * there is none.
    */
-  actionForGoal?(engine: Engine<S>, goal: Goal): A | null
+  actionForGoal?(engine: Engine<State>, goal: Goal): Action | null
   /** The journal's filters. `group` returns the id of an event's group. */
   readonly groups?: readonly EventGroup[]
   group?(code: number, fields: ArrayLike<number>): string
   /** Details of a subject; null if it does not exist. More expensive than `view`, so called on demand. */
-  inspect?(state: S, kernel: Kernel, subject: Subject): Inspection | null
+  inspect?(state: State, kernel: Kernel, subject: Subject): Inspection | null
   /** Tab completion, for worlds that have a console. */
-  complete?(state: S, line: string): Completion
+  complete?(state: State, line: string): Completion
   /** Name of the event recorded when a message or request is sent, used to count messages. */
   readonly sent?: string
   /** What the world models and what it leaves out, in French, for the audience. */
@@ -156,17 +154,17 @@ export interface World<D, S, A, V> {
 }
 
 /** A world's invariants, for tests and the CLI. Separate from `World` so that browsers do not download them. */
-export interface Verification<S> {
-  readonly invariants: readonly Invariant<S>[]
+export interface Verification<State> {
+  readonly invariants: readonly Invariant<State>[]
   /**
    * Creates one combined checker, so that invariants can share expensive reads. Default: each is checked separately.
    */
-  readonly combineChecks?: (invariants: readonly Invariant<S>[]) => InvariantChecker<S>
+  readonly combineChecks?: (invariants: readonly Invariant<State>[]) => InvariantChecker<State>
 }
 
 export type Importance = 0 | 1 | 2 | 3
 
-/** Playback stretches the `span` µs of virtual time after an event over `wall` ms of real time. */
+/** Playback stretches this much virtual time after an event over this much real time. */
 export interface SlowMotion {
   readonly span: Micros
   readonly wall: number
@@ -177,7 +175,7 @@ export interface SlowMotion {
  * stops or starts another. Owner and request ids are world-specific. Texts are a few words of French.
  */
 export type Landmark =
-  /** `text`: the leader. `labels`: alternatives, longest first. `spoken`: screen reader text, if not `labels[0]`. */
+  /** `text`: the leader. `labels`: alternatives, longest first. `ariaLabel`: screen reader text, if not `labels[0]`. */
   | {
       readonly kind: 'leadership-started'
       readonly owner: number
@@ -200,10 +198,10 @@ export type AnyWorld = World<any, any, any, any>
 // eslint-disable-next-line @typescript-eslint/no-explicit-any
 export type WorldWithInvariants = AnyWorld & Verification<any>
 
-export interface Engine<S = unknown> {
+export interface Engine<State = unknown> {
   readonly world: AnyWorld
   readonly kernel: Kernel
-  readonly state: S
+  readonly state: State
 }
 
 interface EngineOptions {
@@ -214,11 +212,15 @@ interface EngineOptions {
 
 /** Schedules a timer for a process (or `NOBODY`). It does not fire if the process stops or restarts first. */
 export function schedule(kernel: Kernel, delay: Micros, kind: number, owner: number, body: unknown): void {
-  const life = owner === NOBODY ? ANY_LIFE : kernel.processes[owner].life
-  enqueue(kernel.queue, kernel.now + delay, kind, owner, life, body)
+  const incarnation = owner === NOBODY ? ANY_LIFE : kernel.processes[owner].life
+  enqueue(kernel.queue, kernel.now + delay, kind, owner, incarnation, body)
 }
 
-export function createEngine<D, S, A, V>(world: World<D, S, A, V>, description: D, options: EngineOptions): Engine<S> {
+export function createEngine<Description, State, Action, View>(
+  world: World<Description, State, Action, View>,
+  description: Description,
+  options: EngineOptions,
+): Engine<State> {
   if (world.vocabulary.length > MAX_CODES)
     throw new Error(`invariant world/vocabulary: ${world.id} names more than ${MAX_CODES} events`)
   const kernel: Kernel = {
@@ -235,21 +237,21 @@ export function createEngine<D, S, A, V>(world: World<D, S, A, V>, description: 
 /** Handles the next event, if one is due by `until` (µs); false when none is. */
 export function stepEngine(engine: Engine, until: Micros): boolean {
   const { kernel } = engine
-  const due = dequeue(kernel.queue, until)
-  if (due === undefined) return false
-  kernel.now = due.at
-  kernel.activeProcess = due.owner
-  if (due.owner === NOBODY || acceptOrDefer(engine, due)) engine.world.handle(engine.state, kernel, due)
+  const entry = dequeue(kernel.queue, until)
+  if (entry === undefined) return false
+  kernel.now = entry.at
+  kernel.activeProcess = entry.owner
+  if (entry.owner === NOBODY || acceptOrDefer(engine, entry)) engine.world.handle(engine.state, kernel, entry)
   return true
 }
 
 /** Whether the owner can handle the entry now. Drops it if the owner has stopped, and defers it if paused. */
-function acceptOrDefer({ world, state, kernel }: Engine, due: Scheduled): boolean {
-  const process = kernel.processes[due.owner]
-  if (due.life !== ANY_LIFE && (due.life !== process.life || process.status === ProcessStatus.Down)) return false
+function acceptOrDefer({ world, state, kernel }: Engine, entry: Scheduled): boolean {
+  const process = kernel.processes[entry.owner]
+  if (entry.life !== ANY_LIFE && (entry.life !== process.life || process.status === ProcessStatus.Down)) return false
   if (process.status !== ProcessStatus.Paused) return true
-  const held = world.hold(state, kernel, due)
-  if (held) process.waiting.push(held)
+  const deferred = world.hold(state, kernel, entry)
+  if (deferred) process.waiting.push(deferred)
   return false
 }
 
@@ -264,30 +266,30 @@ export function releaseWaiting(kernel: Kernel, owner: number): void {
   const process = kernel.processes[owner]
   const waiting = process.waiting
   process.waiting = []
-  for (const due of waiting)
-    enqueue(kernel.queue, kernel.now, due.kind, due.owner, due.life, due.body, due.from, due.sentAt)
+  for (const entry of waiting)
+    enqueue(kernel.queue, kernel.now, entry.kind, entry.owner, entry.life, entry.body, entry.from, entry.sentAt)
 }
 
 /** Queue entries are immutable. */
-const KERNEL_SHARED: SharedNames = ['waiting[]', 'scheduled[]']
+const KERNEL_IMMUTABLE_PROPERTIES: SharedNames = ['waiting[]', 'scheduled[]']
 
 /** A snapshot of an engine that a run can seek back to. */
 export interface Keyframe {
   readonly at: Micros
-  readonly mark: TraceMark
-  readonly saved: { readonly kernel: Omit<Kernel, 'trace'>; readonly state: unknown }
+  readonly mark: TraceCheckpoint
+  readonly snapshot: { readonly kernel: Omit<Kernel, 'trace'>; readonly state: unknown }
 }
 
 export function saveKeyframe({ world, kernel: { trace, ...kernel }, state }: Engine): Keyframe {
   return {
     at: kernel.now,
     mark: markOf(trace),
-    saved: cloneState({ kernel, state }, [...KERNEL_SHARED, ...world.shared]),
+    snapshot: cloneState({ kernel, state }, [...KERNEL_IMMUTABLE_PROPERTIES, ...world.shared]),
   }
 }
 
-/** Creates an engine from a keyframe. Its trace continues the row numbering and retains `rows` rows. */
-export function restoreKeyframe(world: AnyWorld, { saved, mark }: Keyframe, rows?: number): Engine {
-  const { kernel, state } = cloneState(saved, [...KERNEL_SHARED, ...world.shared])
-  return { world, kernel: { ...kernel, trace: traceFrom(mark, rows) }, state }
+/** Creates an engine from a keyframe. Its trace continues the row numbering and retains `retainedRows` rows. */
+export function restoreKeyframe(world: AnyWorld, { snapshot, mark }: Keyframe, retainedRows?: number): Engine {
+  const { kernel, state } = cloneState(snapshot, [...KERNEL_IMMUTABLE_PROPERTIES, ...world.shared])
+  return { world, kernel: { ...kernel, trace: resumeTrace(mark, retainedRows) }, state }
 }

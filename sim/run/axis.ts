@@ -1,6 +1,6 @@
 /**
- * Maps virtual time to a position on the timeline (a `share`, or fraction, of its width) and back. Positions follow
- * playback time, so moments played in slow motion get more room. A `Tempo` maps virtual time to playback (`wall`) time;
+ * Maps virtual time to a position on the timeline (a fraction of its width) and back. Positions follow
+ * playback time, so moments played in slow motion get more room. A `Tempo` maps virtual time to playback time;
  * it is computed in fixed windows so that extending a run only rescales the axis.
  */
 import type { Micros } from '../kernel/time.ts'
@@ -13,8 +13,11 @@ export interface Axis {
   readonly end: Micros
   /** Position from 0 to 1, clamped. */
   readonly shareOf: (at: Micros) => number
-  readonly instantAt: (share: number) => Micros
-  /** Tick marks at least `minGap` (a fraction of the width) apart: seconds, or larger units for a long run. */
+  readonly instantAt: (fraction: number) => Micros
+  /**
+   * Tick marks at least `minGap` (a fraction of the width) apart: seconds, or larger units for a long run. `share` is a
+   * tick's position, from 0 to 1.
+   */
   readonly seconds: (minGap: number) => readonly { readonly at: Micros; readonly share: number }[]
 }
 
@@ -24,7 +27,7 @@ export const TEMPO_LIMIT: Micros = 120_000_000
 
 const tempoCache = new WeakMap<Run, Map<string, Tempo>>()
 
-function windowOf(run: Run, from: Micros, to: Micros): Tempo {
+function cachedTempo(run: Run, from: Micros, to: Micros): Tempo {
   const windows = tempoCache.get(run) ?? new Map<string, Tempo>()
   tempoCache.set(run, windows)
   const key = `${from}-${to}`
@@ -37,39 +40,39 @@ function windowOf(run: Run, from: Micros, to: Micros): Tempo {
 export function axisOf(run: Run, end: Micros): Axis {
   if (end <= TEMPO_LIMIT) recordTo(run, end)
   const windows = end > TEMPO_LIMIT ? [] : windowsUntil(run, end)
-  const lengths = windows.map(tempoLength)
-  const total = lengths.reduce((a, b) => a + b, 0) || 1
-  const shareOf = (at: Micros): number => {
+  const durationsMs = windows.map(tempoLength)
+  const totalMs = durationsMs.reduce((a, b) => a + b, 0) || 1
+  const fractionAt = (at: Micros): number => {
     if (at <= 0) return 0
     if (at >= end) return 1
     if (windows.length === 0) return at / end
     const i = Math.floor(at / WINDOW)
-    const before = lengths.slice(0, i).reduce((a, b) => a + b, 0)
-    return (before + wallAt(windows[i], at)) / total
+    const earlierWindowsMs = durationsMs.slice(0, i).reduce((a, b) => a + b, 0)
+    return (earlierWindowsMs + wallAt(windows[i], at)) / totalMs
   }
-  const instantAt = (share: number): Micros => {
-    const within = Math.min(Math.max(share, 0), 1)
-    if (windows.length === 0) return Math.round(within * end)
-    let left = within * total
-    for (const [i, length] of lengths.entries()) {
-      if (left <= length || i === lengths.length - 1) return virtualAt(windows[i], left)
-      left -= length
+  const instantAt = (fraction: number): Micros => {
+    const clamped = Math.min(Math.max(fraction, 0), 1)
+    if (windows.length === 0) return Math.round(clamped * end)
+    let remainingMs = clamped * totalMs
+    for (const [i, durationMs] of durationsMs.entries()) {
+      if (remainingMs <= durationMs || i === durationsMs.length - 1) return virtualAt(windows[i], remainingMs)
+      remainingMs -= durationMs
     }
     return end
   }
-  return { end, shareOf, instantAt, seconds: minGap => ticksOf(shareOf, end, minGap) }
+  return { end, shareOf: fractionAt, instantAt, seconds: minGap => ticksOf(fractionAt, end, minGap) }
 }
 
 function windowsUntil(run: Run, end: Micros): Tempo[] {
   const windows: Tempo[] = []
-  for (let from = 0; from < end; from += WINDOW) windows.push(windowOf(run, from, Math.min(from + WINDOW, end)))
+  for (let from = 0; from < end; from += WINDOW) windows.push(cachedTempo(run, from, Math.min(from + WINDOW, end)))
   return windows
 }
 
 const MINUTE: Micros = 60_000_000
 const HOUR = 60 * MINUTE
 /** Tick intervals for a linear axis. */
-const STEPS: readonly Micros[] = [
+const TICK_INTERVALS: readonly Micros[] = [
   10_000_000,
   30_000_000,
   ...[1, 2, 5, 10, 15, 30].map(n => n * MINUTE),
@@ -78,21 +81,21 @@ const STEPS: readonly Micros[] = [
 const DAY = 24 * HOUR
 
 /** The interval between ticks, µs. `minGap` is a fraction of the width. */
-export function stepOf(end: Micros, minGap: number): Micros {
+export function tickIntervalFor(end: Micros, minGap: number): Micros {
   if (end <= TEMPO_LIMIT) return 1_000_000
-  return STEPS.find(step => step >= minGap * end) ?? Math.max(1, Math.ceil((minGap * end) / DAY)) * DAY
+  return TICK_INTERVALS.find(step => step >= minGap * end) ?? Math.max(1, Math.ceil((minGap * end) / DAY)) * DAY
 }
 
 /** Skips any tick closer than `minGap` to the previous one. */
-function ticksOf(shareOf: (at: Micros) => number, end: Micros, minGap: number) {
-  const found: { at: Micros; share: number }[] = []
-  const step = stepOf(end, minGap)
-  let last = -minGap
+function ticksOf(fractionAt: (at: Micros) => number, end: Micros, minGap: number) {
+  const ticks: { at: Micros; share: number }[] = []
+  const step = tickIntervalFor(end, minGap)
+  let previousFraction = -minGap
   for (let at = step; at < end; at += step) {
-    const share = shareOf(at)
-    if (share - last < minGap || share > 1 - minGap / 2) continue
-    found.push({ at, share })
-    last = share
+    const fraction = fractionAt(at)
+    if (fraction - previousFraction < minGap || fraction > 1 - minGap / 2) continue
+    ticks.push({ at, share: fraction })
+    previousFraction = fraction
   }
-  return found
+  return ticks
 }

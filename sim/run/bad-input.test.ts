@@ -18,17 +18,17 @@ import { ACTIONS, mutationStream, mutate, pick, sampleScenario } from '../../tes
 import { validateForWorld, validateLog, validateRun } from './validate.ts'
 import { checksum, fromBase64url, toBase64url } from '../formats/bytes.ts'
 import { encodeLink, playedScenario } from '../formats/link.ts'
-import { compile } from './match.ts'
+import { compileEventMatcher } from './match.ts'
 import { frameAt, openRun, refusalOf, withAction } from './run.ts'
 import type { Run, TimedAction } from './run.ts'
 import type { Scenario, Step } from './scenario.ts'
 
 /** A French message. An English one from valibot means that a rule lacks its own message. */
-const SENTENCE = /^(?!.*(?:Invalid|Expected|Received))\S[^\n]{5,500}$/u
-const find = (id: string) => scenarios.find(s => s.id === id)
+const FRENCH_MESSAGE = /^(?!.*(?:Invalid|Expected|Received))\S[^\n]{5,500}$/u
+const findScenario = (id: string) => scenarios.find(scenario => scenario.id === id)
 const counts: Record<string, Record<string, number>> = {}
-const count = (what: string, outcome: string) => {
-  ;(counts[what] ??= {})[outcome] = (counts[what][outcome] ?? 0) + 1
+const countOutcome = (inputKind: string, outcome: string) => {
+  ;(counts[inputKind] ??= {})[outcome] = (counts[inputKind][outcome] ?? 0) + 1
 }
 
 /** Runs at most that many events. */
@@ -37,10 +37,10 @@ function stepEvents(engine: Engine, events: number): void {
 }
 
 /** Builds the view and narrates every event, to check that neither fails. */
-function show({ world, state, kernel }: Engine): void {
+function expectRenderable({ world, state, kernel }: Engine): void {
   JSON.stringify(world.view(state, kernel))
-  for (let no = 0; no < kernel.trace.count; no++) {
-    const { code, fields } = rowAt(kernel.trace, no)
+  for (let rowIndex = 0; rowIndex < kernel.trace.count; rowIndex++) {
+    const { code, fields } = rowAt(kernel.trace, rowIndex)
     if (world.narrate(state, code, fields)?.includes('undefined'))
       throw new Error(`event ${code} has "undefined" in its sentence`)
   }
@@ -53,79 +53,82 @@ function playBriefly(scenario: Scenario, events: number): void {
     if (!('act' in step)) continue
     stepEvents(engine, events)
     const refusal = etcd.act(engine.state, engine.kernel, step.act as never)
-    if (refusal) expect(etcd.explain(refusal)).toMatch(SENTENCE)
+    if (refusal) expect(etcd.explain(refusal)).toMatch(FRENCH_MESSAGE)
   }
   stepEvents(engine, events)
-  show(engine)
+  expectRenderable(engine)
 }
 
 /** A step's condition must compile or throw a French message. */
 function tryCompile(engine: Engine, step: Step): void {
   if (step.event === undefined) return
   try {
-    compile(etcd, engine.state, step)
+    compileEventMatcher(etcd, engine.state, step)
   } catch (error) {
     expect((error as Error).message).toMatch(/^(?:l’événement|«)/)
   }
 }
 
-const SCENARIOS = howMany(1_200, 25_000)
-const DESCRIPTIONS = howMany(1_000, 20_000)
+const SCENARIO_COUNT = howMany(1_200, 25_000)
+const DESCRIPTION_COUNT = howMany(1_000, 20_000)
 const ACTION_COUNT = howMany(1_200, 25_000)
-const LINKS = howMany(1_500, 30_000)
-const ALL = SCENARIOS + DESCRIPTIONS + ACTION_COUNT + LINKS
+const LINK_COUNT = howMany(1_500, 30_000)
+const TOTAL_COUNT = SCENARIO_COUNT + DESCRIPTION_COUNT + ACTION_COUNT + LINK_COUNT
 
-describe(`${ALL} inputs`, () => {
+describe(`${TOTAL_COUNT} inputs`, () => {
   afterAll(() => expect(Object.keys(Object.prototype)).toEqual([]))
 
-  it(`${SCENARIOS} scenario files`, () => {
-    const s = mutationStream(1)
-    for (let i = 0; i < SCENARIOS; i++) {
-      const candidate = mutate(s, sampleScenario(s))
-      const sentence = validateForWorld(etcd, candidate)
-      count('scenarios', sentence === null ? 'accepted' : 'refused')
-      if (sentence !== null) expect(sentence).toMatch(SENTENCE)
+  it(`${SCENARIO_COUNT} scenario files`, () => {
+    const random = mutationStream(1)
+    for (let i = 0; i < SCENARIO_COUNT; i++) {
+      const candidate = mutate(random, sampleScenario(random))
+      const errorMessage = validateForWorld(etcd, candidate)
+      countOutcome('scenarios', errorMessage === null ? 'accepted' : 'refused')
+      if (errorMessage !== null) expect(errorMessage).toMatch(FRENCH_MESSAGE)
       else if (i % 6 === 0) playBriefly(candidate as Scenario, 60)
-      if (i % 15 === 0) expect(opened(candidate as Scenario, [])).toBe(sentence === null)
+      if (i % 15 === 0) expect(canOpenRun(candidate as Scenario, [])).toBe(errorMessage === null)
     }
   }, 60_000)
 
-  it(`${DESCRIPTIONS} descriptions`, () => {
-    const s = mutationStream(2)
-    for (let i = 0; i < DESCRIPTIONS; i++) {
-      const description = mutate(s, sampleScenario(s).description)
-      const sentence = etcd.validateDescription(description)
-      count('descriptions', sentence === null ? 'accepted' : 'refused')
-      if (sentence !== null) expect(sentence).toMatch(SENTENCE)
+  it(`${DESCRIPTION_COUNT} descriptions`, () => {
+    const random = mutationStream(2)
+    for (let i = 0; i < DESCRIPTION_COUNT; i++) {
+      const description = mutate(random, sampleScenario(random).description)
+      const errorMessage = etcd.validateDescription(description)
+      countOutcome('descriptions', errorMessage === null ? 'accepted' : 'refused')
+      if (errorMessage !== null) expect(errorMessage).toMatch(FRENCH_MESSAGE)
       else if (i % 4 === 0) {
         const engine = createEngine(etcd, description as EtcdDescription, { seed: i, keepTrace: true })
         stepEvents(engine, 150)
-        show(engine)
+        expectRenderable(engine)
       }
     }
   }, 60_000)
 
   it(`${ACTION_COUNT} actions on running worlds`, () => {
-    const s = mutationStream(3)
+    const random = mutationStream(3)
     const runs = scenarios.map(scenario => openRun(etcd, scenario))
     for (let i = 0; i < ACTION_COUNT; i++) {
-      const run = pick(s, runs)
-      const at = randomInt(s, 12) > 0 ? randomInt(s, 40) * 100_000 : pick<unknown>(s, ODD_INSTANTS)
-      const action = mutate(s, pick(s, ACTIONS)) as TimedAction['action']
+      const run = pick(random, runs)
+      const at = randomInt(random, 12) > 0 ? randomInt(random, 40) * 100_000 : pick<unknown>(random, INVALID_TIMES)
+      const action = mutate(random, pick(random, ACTIONS)) as TimedAction['action']
       const refusal = refusalOf(run, at as number, action)
-      count('actions', refusal === null ? 'accepted' : refusal.refused === 'malformed' ? 'malformed' : 'refused')
-      if (refusal) expect(etcd.explain(refusal)).toMatch(SENTENCE)
-      if (i % 40 === 0) tryFork(run, { at: at as number, id: pick(s, IDS) as string, action })
+      countOutcome('actions', refusal === null ? 'accepted' : refusal.refused === 'malformed' ? 'malformed' : 'refused')
+      if (refusal) expect(etcd.explain(refusal)).toMatch(FRENCH_MESSAGE)
+      if (i % 40 === 0) tryFork(run, { at: at as number, id: pick(random, IDS) as string, action })
     }
   }, 60_000)
 
-  it(`${LINKS} links`, () => {
-    const s = mutationStream(4)
-    for (let i = 0; i < LINKS; i++) {
-      const fragment = mutatedFragment(s)
-      const link = decodeLink(fragment, find, etcd)
-      count('links', link.ok ? 'accepted' : /incomplet|format|vide|dépasse/.test(link.error) ? 'damaged' : 'refused')
-      if (!link.ok) expect(link.error).toMatch(SENTENCE)
+  it(`${LINK_COUNT} links`, () => {
+    const random = mutationStream(4)
+    for (let i = 0; i < LINK_COUNT; i++) {
+      const fragment = mutatedFragment(random)
+      const link = decodeLink(fragment, findScenario, etcd)
+      countOutcome(
+        'links',
+        link.ok ? 'accepted' : /incomplet|format|vide|dépasse/.test(link.error) ? 'damaged' : 'refused',
+      )
+      if (!link.ok) expect(link.error).toMatch(FRENCH_MESSAGE)
       else {
         expect(validateRun(etcd, playedScenario(link.run), link.run.log)).toBeNull()
         if (i % 20 === 0) openRun(etcd, playedScenario(link.run), link.run.log)
@@ -134,13 +137,13 @@ describe(`${ALL} inputs`, () => {
   }, 60_000)
 
   it('cover every outcome for each kind of input', () => {
-    const seen = Object.values(counts).flatMap(outcomes => Object.values(outcomes))
+    const outcomeCounts = Object.values(counts).flatMap(outcomes => Object.values(outcomes))
     expect(
-      seen.reduce((a, b) => a + b),
+      outcomeCounts.reduce((a, b) => a + b),
       JSON.stringify(counts),
-    ).toBe(ALL)
-    expect(Math.min(...seen), JSON.stringify(counts)).toBeGreaterThan(ALL / 100)
-    expect(Object.entries(counts).map(([what, outcomes]) => [what, Object.keys(outcomes).sort()])).toEqual([
+    ).toBe(TOTAL_COUNT)
+    expect(Math.min(...outcomeCounts), JSON.stringify(counts)).toBeGreaterThan(TOTAL_COUNT / 100)
+    expect(Object.entries(counts).map(([inputKind, outcomes]) => [inputKind, Object.keys(outcomes).sort()])).toEqual([
       ['scenarios', ['accepted', 'refused']],
       ['descriptions', ['accepted', 'refused']],
       ['actions', ['accepted', 'malformed', 'refused']],
@@ -150,9 +153,9 @@ describe(`${ALL} inputs`, () => {
 })
 
 describe('regression cases: rejects', () => {
-  const election = scenarios.find(s => s.id === 'election')!
+  const election = scenarios.find(scenario => scenario.id === 'election')!
   const run = () => openRun(etcd, election)
-  const refused = (at: unknown, action: unknown) => refusalOf(run(), at as number, action as never)
+  const refusalFor = (at: unknown, action: unknown) => refusalOf(run(), at as number, action as never)
   const crash = { type: 'crash', member: 'm1' }
 
   it.each<[what: string, sentence: string, change: object]>([
@@ -203,11 +206,11 @@ describe('regression cases: rejects', () => {
       'l’étape 2\u00a0: «\u00a0member\u00a0» manque',
       { story: [{ cue: 'Début.' }, { act: { type: 'crash' } }] },
     ],
-  ])('%s', (_, sentence, change) => {
+  ])('%s', (_, errorMessage, change) => {
     // `assign` would set a prototype instead of copying the field.
     const scenario = Object.defineProperties({ ...election }, Object.getOwnPropertyDescriptors(change)) as Scenario
-    expect(validateForWorld(etcd, scenario)).toBe(sentence)
-    expect(() => openRun(etcd, scenario)).toThrow(sentence)
+    expect(validateForWorld(etcd, scenario)).toBe(errorMessage)
+    expect(() => openRun(etcd, scenario)).toThrow(errorMessage)
   })
 
   it('a cyclic or oversized scenario', () => {
@@ -220,7 +223,7 @@ describe('regression cases: rejects', () => {
   })
 
   it.each([NaN, Infinity, -1, 0.5, 86_400_000_001, '5', null])('an action at the invalid instant %s', at => {
-    expect(refused(at, crash)).toMatchObject({ refused: 'malformed', subject: expect.stringMatching(/^l’instant /) })
+    expect(refusalFor(at, crash)).toMatchObject({ refused: 'malformed', subject: expect.stringMatching(/^l’instant /) })
   })
 
   it.each<[what: string, action: unknown, sentence: string]>([
@@ -248,8 +251,8 @@ describe('regression cases: rejects', () => {
       { type: 'cut', from: 'A', to: 'B', oneWay: 'false' },
       '«\u00a0oneWay\u00a0» est vrai ou faux',
     ],
-  ])('an action that is %s', (_, action, sentence) => {
-    expect(refused(1_000, action)).toEqual({ refused: 'malformed', subject: sentence })
+  ])('an action that is %s', (_, action, errorMessage) => {
+    expect(refusalFor(1_000, action)).toEqual({ refused: 'malformed', subject: errorMessage })
     expect(() => openRun(etcd, election, [{ at: 0, id: 'a', action: action as never }])).toThrow(
       /^Scénario « election » : /,
     )
@@ -269,19 +272,19 @@ describe('regression cases: rejects', () => {
     ].slice(0, -7)
     // Settings with a new shape whose only field name is an object with a `toString` field.
     const forged = [...bytes, 0, 1, 11, 0, 1, 7, 8, ...new TextEncoder().encode('toString'), 1, 0, 0, 0, 0]
-    const check = checksum(forged, forged.length)
-    expect(decodeLink(`2${toBase64url([...forged, check >> 8, check & 255])}`, find, etcd)).toMatchObject({
+    const sum = checksum(forged, forged.length)
+    expect(decodeLink(`2${toBase64url([...forged, sum >> 8, sum & 255])}`, findScenario, etcd)).toMatchObject({
       ok: false,
       error: 'Ce lien est illisible.',
     })
   })
 })
 
-const ODD_INSTANTS = [NaN, Infinity, -Infinity, -1, 0.5, 86_400_000_001, 1e300, '5', null, undefined, {}, [5], 10n]
+const INVALID_TIMES = [NaN, Infinity, -Infinity, -1, 0.5, 86_400_000_001, 1e300, '5', null, undefined, {}, [5], 10n]
 const IDS: readonly unknown[] = ['a', 'a', 'a', '', 'x'.repeat(61), 7, null, undefined, '\ud800']
 
 /** Whether the run opens. If not, checks that the error names the scenario. */
-function opened(scenario: Scenario, log: readonly TimedAction[]): boolean {
+function canOpenRun(scenario: Scenario, log: readonly TimedAction[]): boolean {
   try {
     openRun(etcd, scenario, log)
     return true
@@ -294,64 +297,65 @@ function opened(scenario: Scenario, log: readonly TimedAction[]): boolean {
 /** Adds the action to the log unvalidated, as if it came from another window. */
 function tryFork(run: Run, entry: TimedAction): void {
   const log = withAction(run, entry)
-  const sentence = validateLog(etcd, log)
-  expect(opened(run.scenario, log)).toBe(sentence === null)
-  if (sentence !== null) expect(sentence).toMatch(SENTENCE)
+  const errorMessage = validateLog(etcd, log)
+  expect(canOpenRun(run.scenario, log)).toBe(errorMessage === null)
+  if (errorMessage !== null) expect(errorMessage).toMatch(FRENCH_MESSAGE)
   else JSON.stringify(frameAt(openRun(etcd, run.scenario, log), entry.at))
 }
 
 /** A random link: intact, truncated, mistyped, or with mutated bytes and a recomputed checksum. */
-function mutatedFragment(s: Stream): string {
-  const scenario = sampleScenario(s) as unknown as Scenario
-  const log = Array.from({ length: randomInt(s, 8) }, (_, i) => ({
-    at: i * 100_000 + randomInt(s, 2_000),
+function mutatedFragment(random: Stream): string {
+  const scenario = sampleScenario(random) as unknown as Scenario
+  const log = Array.from({ length: randomInt(random, 8) }, (_, i) => ({
+    at: i * 100_000 + randomInt(random, 2_000),
     id: 'a',
-    action: mutate(s, pick(s, ACTIONS), { json: true }) as TimedAction['action'],
+    action: mutate(random, pick(random, ACTIONS), { json: true }) as TimedAction['action'],
   })).filter(({ action }) => typeof action?.type === 'string')
-  const base = find(scenario.id) as Scenario
+  const base = findScenario(scenario.id) as Scenario
   const fragment = encodeLink(
     {
-      scenario: randomInt(s, 4) === 0 ? scenario : base,
-      seed: randomInt(s, 2) === 0 ? scenario.seed : randomInt(s, 0xffff_ffff),
-      settings: pick<object>(s, [
+      scenario: randomInt(random, 4) === 0 ? scenario : base,
+      seed: randomInt(random, 2) === 0 ? scenario.seed : randomInt(random, 0xffff_ffff),
+      settings: pick<object>(random, [
         {},
         { preVote: true },
         { electionTicks: 20 },
         { fsync: 1e10 },
         { nothing: 'x' },
       ]) as Record<string, unknown>,
-      log: randomInt(s, 2) === 0 ? log : log.filter(({ action }) => etcd.validateAction(action) === null),
-      at: randomInt(s, 5_000_000),
-      ...(randomInt(s, 2) === 0 ? {} : { cue: randomInt(s, 5) }),
+      log: randomInt(random, 2) === 0 ? log : log.filter(({ action }) => etcd.validateAction(action) === null),
+      at: randomInt(random, 5_000_000),
+      ...(randomInt(random, 2) === 0 ? {} : { cue: randomInt(random, 5) }),
     },
-    { whole: randomInt(s, 4) === 0, engine: pick(s, [1, 1, 1, 2, 2 ** 40]) },
+    { whole: randomInt(random, 4) === 0, engine: pick(random, [1, 1, 1, 2, 2 ** 40]) },
   )
-  switch (randomInt(s, 6)) {
+  switch (randomInt(random, 6)) {
     case 0:
-      return fragment.slice(0, randomInt(s, fragment.length))
+      return fragment.slice(0, randomInt(random, fragment.length))
     case 1:
       return replaceAt(
         fragment,
-        randomInt(s, fragment.length),
-        pick(s, ['A', '-', '%', '\u0000', '😀', 'é', '', '<b>']),
+        randomInt(random, fragment.length),
+        pick(random, ['A', '-', '%', '\u0000', '😀', 'é', '', '<b>']),
       )
     case 2:
       return fragment
     default: {
       const bytes = [...(fromBase64url(fragment.slice(1)) as Uint8Array)].slice(0, -2)
-      for (let n = randomInt(s, 4); n > 0; n--) {
-        const at = randomInt(s, bytes.length)
-        const kind = randomInt(s, 5)
-        if (kind === 0) bytes[at] ^= 1 << randomInt(s, 8)
-        else if (kind === 1) bytes[at] = pick(s, [0, 1, 7, 9, 11, 127, 128, 255])
+      for (let n = randomInt(random, 4); n > 0; n--) {
+        const at = randomInt(random, bytes.length)
+        const kind = randomInt(random, 5)
+        if (kind === 0) bytes[at] ^= 1 << randomInt(random, 8)
+        else if (kind === 1) bytes[at] = pick(random, [0, 1, 7, 9, 11, 127, 128, 255])
         else if (kind === 2) bytes.splice(at, 1)
-        else if (kind === 3) bytes.splice(at, 0, randomInt(s, 256))
-        else bytes.splice(at, 0, ...bytes.slice(at, at + randomInt(s, 30)))
+        else if (kind === 3) bytes.splice(at, 0, randomInt(random, 256))
+        else bytes.splice(at, 0, ...bytes.slice(at, at + randomInt(random, 30)))
       }
-      const check = checksum(bytes, bytes.length)
-      return `2${toBase64url([...bytes, check >> 8, check & 255])}`
+      const sum = checksum(bytes, bytes.length)
+      return `2${toBase64url([...bytes, sum >> 8, sum & 255])}`
     }
   }
 }
 
-const replaceAt = (text: string, at: number, by: string) => text.slice(0, at) + by + text.slice(at + 1)
+const replaceAt = (text: string, at: number, replacement: string) =>
+  text.slice(0, at) + replacement + text.slice(at + 1)

@@ -11,47 +11,52 @@ import type { Scenario } from './scenario.ts'
 import { loadWorld } from './worlds.ts'
 
 const world = await loadWorld('etcd')
-const base = scenarios.find(s => s.id === 'leader-lost')!
-const who = {
+const baseScenario = scenarios.find(s => s.id === 'leader-lost')!
+const leaderBet = {
   question: 'Qui sera leader\u00A0?',
   answers: ['m1', 'm2', 'm3'].map(member => ({ text: member, event: 'role-changed', where: { member, to: 'leader' } })),
 }
 const withBet = (bet: object, cue = 3): Scenario => {
-  let no = -1
+  let cueIndex = -1
   return {
-    ...base,
-    story: base.story.map(step => ('cue' in step && ++no === cue ? { ...step, bet: bet as typeof who } : step)),
+    ...baseScenario,
+    story: baseScenario.story.map(step =>
+      'cue' in step && ++cueIndex === cue ? { ...step, bet: bet as typeof leaderBet } : step,
+    ),
   }
 }
 
 it('settles a bet on the member that the run elects', () => {
-  const scenario = withBet(who)
+  const scenario = withBet(leaderBet)
   expect(validateScenario(scenario)).toBeNull()
-  expect(betOf(scenario, 3)).toEqual(who)
+  expect(betOf(scenario, 3)).toEqual(leaderBet)
   expect(betOf(scenario, 1)).toBeNull()
   expect(settleBet(openRun(world, scenario), 3)).toBe(1)
 })
 
 it('ignores events outside the interval between the two cues', () => {
   // No election occurs just before cue 1 or cue 5.
-  expect(settleBet(openRun(world, withBet(who, 1)), 1)).toBe(-1)
-  expect(settleBet(openRun(world, withBet(who, 5)), 5)).toBe(-1)
-  expect(settleBet(openRun(world, base), 3)).toBe(-1)
+  expect(settleBet(openRun(world, withBet(leaderBet, 1)), 1)).toBe(-1)
+  expect(settleBet(openRun(world, withBet(leaderBet, 5)), 5)).toBe(-1)
+  expect(settleBet(openRun(world, baseScenario), 3)).toBe(-1)
 })
 
 describe('bet validation', () => {
   it.each<[object, string]>([
     [{ question: 'Oui\u00A0?', answers: [] }, 'answers'],
-    [{ question: '', answers: who.answers }, 'question'],
-    [{ ...who, right: 1 }, 'right'],
-    [{ question: 'Qui\u00A0?', answers: Array.from({ length: 9 }, () => who.answers[0]) }, 'answers'],
+    [{ question: '', answers: leaderBet.answers }, 'question'],
+    [{ ...leaderBet, right: 1 }, 'right'],
+    [{ question: 'Qui\u00A0?', answers: Array.from({ length: 9 }, () => leaderBet.answers[0]) }, 'answers'],
   ])('rejects %j', (bet, field) => {
     expect(validateScenario(withBet(bet))).toContain(field)
   })
 
   it('rejects a bet on an action step', () => {
     expect(
-      validateScenario({ ...base, story: [...base.story, { act: { type: 'crash', member: 'm1' }, bet: who }] }),
+      validateScenario({
+        ...baseScenario,
+        story: [...baseScenario.story, { act: { type: 'crash', member: 'm1' }, bet: leaderBet }],
+      }),
     ).toContain('bet')
   })
 

@@ -43,24 +43,24 @@ export interface Placement {
 }
 
 /** The condition is checked at this interval, and at every narrated event so that a brief state is not missed. */
-const CHECK_EVERY: Micros = 1_000_000
+const CHECK_INTERVAL: Micros = 1_000_000
 
 /** Returns a function that gives the run's result at an instant. Later moves do not cancel a win. */
 export function createJudge(challenge: Challenge, run: Run): (at: Micros) => ChallengeResult {
   if (challenge.placement) {
-    const result = judgePlacement(challenge, run.world, run.scenario)
+    const result = evaluatePlacement(challenge, run.world, run.scenario)
     return () => result
   }
   const violation = firstViolation(challenge, run)
   const movesUntil = (at: Micros) => run.log.filter(move => move.at <= at).length
-  let checked = (run.log[0]?.at ?? Infinity) - 1
+  let checkedUntil = (run.log[0]?.at ?? Infinity) - 1
   let wonAt = Infinity
   return at => {
     const until = Math.min(at, (violation?.at ?? Infinity) - 1)
-    if (wonAt === Infinity && until > checked) {
+    if (wonAt === Infinity && until > checkedUntil) {
       const isMetAt = (instant: Micros) => challenge.isMet(frameAt<never>(run, instant).view, instant)
-      wonAt = instantsToCheck(run, checked, until).find(isMetAt) ?? Infinity
-      checked = until
+      wonAt = instantsToCheck(run, checkedUntil, until).find(isMetAt) ?? Infinity
+      checkedUntil = until
     }
     if (wonAt <= at) return { status: 'won', moves: movesUntil(wonAt) }
     if (violation && violation.at <= at) return { status: 'lost', moves: movesUntil(at), reason: violation.reason }
@@ -91,7 +91,7 @@ function instantsToCheck(run: Run, from: Micros, to: Micros): Micros[] {
   recordTo(run, to)
   const { state, kernel } = run.recorder
   const instants = new Set<Micros>()
-  for (let at = from - (from % CHECK_EVERY) + CHECK_EVERY; at <= to; at += CHECK_EVERY) instants.add(at)
+  for (let at = from - (from % CHECK_INTERVAL) + CHECK_INTERVAL; at <= to; at += CHECK_INTERVAL) instants.add(at)
   for (let row = positionAfter(run, from); row < kernel.trace.count; row++) {
     const { at, code, fields } = rowOf(run, row)
     if (at > to) break
@@ -100,17 +100,17 @@ function instantsToCheck(run: Run, from: Micros, to: Micros): Micros[] {
   return [...instants].sort((a, b) => a - b)
 }
 
-function judgePlacement(challenge: Challenge, world: AnyWorld, scenario: Scenario): ChallengeResult {
+function evaluatePlacement(challenge: Challenge, world: AnyWorld, scenario: Scenario): ChallengeResult {
   const { sites, members } = scenario.description as Placement
   const initial = (challenge.scenario.description as Placement).members
   const moves = members.filter((member, i) => member.site !== initial[i].site).length
   const start = cueInstant(openRun(world, scenario), 0)
   const end = start + challenge.wait
-  const fatal = sites.find(({ name }) => {
+  const fatalSite = sites.find(({ name }) => {
     const loss: TimedAction = { at: start, id: 'loss', action: { type: 'lose-site', site: name } }
     return !challenge.isMet(frameAt<never>(openRun(world, scenario, [loss]), end).view, end)
   })
-  return fatal
-    ? { status: 'playing', moves, reason: `Si ${fatal.name} tombe, personne ne peut écrire.` }
+  return fatalSite
+    ? { status: 'playing', moves, reason: `Si ${fatalSite.name} tombe, personne ne peut écrire.` }
     : { status: 'won', moves }
 }

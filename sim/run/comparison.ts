@@ -20,7 +20,7 @@ interface NarratedEvent {
   readonly text: string
 }
 
-interface Reader {
+interface EventCursor {
   readonly run: Run
   /** Index of the next recorded event to look at. */
   row: number
@@ -31,37 +31,37 @@ interface Reader {
  * resumes where its previous call stopped.
  */
 export function createComparison(left: Run, right: Run): (until: Micros) => Difference | null {
-  const readers = [left, right].map((run): Reader => ({ run, row: 0 }))
-  let found: Difference | null = null
-  let reached: Micros = -1
+  const cursors = [left, right].map((run): EventCursor => ({ run, row: 0 }))
+  let difference: Difference | null = null
+  let scannedUntil: Micros = -1
   return until => {
-    if (found === null && until > reached) {
-      found = scanForDifference(readers, until)
-      reached = until
+    if (difference === null && until > scannedUntil) {
+      difference = scanForDifference(cursors, until)
+      scannedUntil = until
     }
-    return found !== null && found.at <= until ? found : null
+    return difference !== null && difference.at <= until ? difference : null
   }
 }
 
-function scanForDifference(readers: readonly Reader[], until: Micros): Difference | null {
-  for (const { run } of readers) recordTo(run, until)
+function scanForDifference(cursors: readonly EventCursor[], until: Micros): Difference | null {
+  for (const { run } of cursors) recordTo(run, until)
   for (;;) {
-    const [a, b] = readers.map(reader => nextNarrated(reader, until))
-    if (a === null && b === null) return null
-    if (a !== null && b !== null && a.at === b.at && a.text === b.text) continue
-    const at = Math.min(a?.at ?? Infinity, b?.at ?? Infinity)
+    const [left, right] = cursors.map(cursor => nextNarrated(cursor, until))
+    if (left === null && right === null) return null
+    if (left !== null && right !== null && left.at === right.at && left.text === right.text) continue
+    const at = Math.min(left?.at ?? Infinity, right?.at ?? Infinity)
     // Report only the earlier event: the other has not happened yet.
-    return { at, left: a?.at === at ? a.text : null, right: b?.at === at ? b.text : null }
+    return { at, left: left?.at === at ? left.text : null, right: right?.at === at ? right.text : null }
   }
 }
 
-function nextNarrated(reader: Reader, until: Micros): NarratedEvent | null {
-  const { world, recorder } = reader.run
+function nextNarrated(cursor: EventCursor, until: Micros): NarratedEvent | null {
+  const { world, recorder } = cursor.run
   const { count } = recorder.kernel.trace
-  while (reader.row < count) {
-    const { at, code, fields } = rowOf(reader.run, reader.row)
+  while (cursor.row < count) {
+    const { at, code, fields } = rowOf(cursor.run, cursor.row)
     if (at > until) return null
-    reader.row++
+    cursor.row++
     const text = world.narrate(recorder.state, code, fields)
     if (text !== null) return { at, text }
   }

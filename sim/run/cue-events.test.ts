@@ -1,6 +1,6 @@
 /**
  * A presenter's click plays a scenario from one cue (captioned step) to the next. Tests which event counts as the main
- * one (`opening`), which playback must reach quickly.
+ * one (`mainEventAt`), which playback must reach quickly.
  */
 import { describe, expect, it } from 'vitest'
 import { readDeck } from '../../scripts/deck.ts'
@@ -30,7 +30,7 @@ function mainEventDelay(...steps: Step[]): number {
   })
   playStory(run)
   const [from, to] = run.cues.map(({ at }) => at)
-  return keyMomentsOf(run, from, to).opening - from
+  return keyMomentsOf(run, from, to).mainEventAt - from
 }
 
 describe('the main event of a click', () => {

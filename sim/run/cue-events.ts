@@ -12,9 +12,9 @@ const TURNING_POINT: Importance = 3
 
 interface KeyMoments {
   /** Instant of the main event. */
-  readonly opening: Micros
+  readonly mainEventAt: Micros
   /** Instants of the narrated events, in order. */
-  readonly narrated: readonly Micros[]
+  readonly narratedTimes: readonly Micros[]
 }
 
 /** An action, with the kinds of timeline marks that it caused. */
@@ -42,25 +42,25 @@ export function keyMomentsOf(run: Run, from: Micros, to: Micros): KeyMoments {
   const actions = run.actions
     .filter(({ at }) => at > from && at <= to)
     .map(({ at }): MarkedAction => ({ at, kinds: new Set() }))
-  const narrated: Micros[] = []
-  let firstVisible = to
-  let firstTurningPoint = to
+  const narratedTimes: Micros[] = []
+  let firstVisibleAt = to
+  let firstTurningPointAt = to
   for (let rowIndex = positionAfter(run, from); rowIndex < count; rowIndex++) {
     const { at, code, fields } = rowOf(run, rowIndex)
     if (at > to) break
     const importance = world.importance(code, fields)
-    if (world.slowMotionOf(code, fields)) firstVisible = Math.min(firstVisible, at)
-    if (importance === TURNING_POINT) firstTurningPoint = Math.min(firstTurningPoint, at)
-    if (importance > 0 && narrated.at(-1) !== at) narrated.push(at)
+    if (world.slowMotionOf(code, fields)) firstVisibleAt = Math.min(firstVisibleAt, at)
+    if (importance === TURNING_POINT) firstTurningPointAt = Math.min(firstTurningPointAt, at)
+    if (importance > 0 && narratedTimes.at(-1) !== at) narratedTimes.push(at)
     const kind = world.landmark(state, code, fields)?.kind
     if (kind) actions.find(action => action.at === at)?.kinds.add(kind)
   }
   const main = mainAction(actions)
-  return { opening: main && actions[0].at <= firstTurningPoint ? main.at : firstVisible, narrated }
+  return { mainEventAt: main && actions[0].at <= firstTurningPointAt ? main.at : firstVisibleAt, narratedTimes }
 }
 
 /** Skips repairs that only set up a fault, such as restoring one site before losing another. */
 function mainAction(actions: readonly MarkedAction[]): MarkedAction | undefined {
-  const next = actions.find(({ kinds }) => !kinds.has('repair'))
-  return next?.kinds.has('fault') ? next : actions[0]
+  const firstNonRepair = actions.find(({ kinds }) => !kinds.has('repair'))
+  return firstNonRepair?.kinds.has('fault') ? firstNonRepair : actions[0]
 }

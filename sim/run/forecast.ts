@@ -21,8 +21,8 @@ interface Prediction {
   readonly key: string
   readonly from: Micros
   readonly until: Micros
-  readonly applied: number
-  readonly reached: boolean | null
+  readonly appliedActionCount: number
+  readonly isReached: boolean | null
 }
 
 const cache = new WeakMap<Run, Prediction>()
@@ -34,33 +34,34 @@ export function happensWithoutIntervention(
   key: string,
   condition: (view: unknown, at: Micros) => boolean,
 ): boolean | null {
-  const applied = run.actions.filter(a => a.at <= at).length
+  const appliedActionCount = run.actions.filter(a => a.at <= at).length
   const cached = cache.get(run)
-  if (cached?.key === key && cached.applied === applied && at >= cached.from && at < cached.until) return cached.reached
-  const found = { ...lookAhead(run, at, condition), key, from: at, applied }
-  cache.set(run, found)
-  return found.reached
+  if (cached?.key === key && cached.appliedActionCount === appliedActionCount && at >= cached.from && at < cached.until)
+    return cached.isReached
+  const prediction = { ...lookAhead(run, at, condition), key, from: at, appliedActionCount }
+  cache.set(run, prediction)
+  return prediction.isReached
 }
 
 function lookAhead(
   run: Run,
   at: Micros,
   condition: (view: unknown, at: Micros) => boolean,
-): Pick<Prediction, 'until' | 'reached'> {
+): Pick<Prediction, 'until' | 'isReached'> {
   frameAt(run, at)
   const { world, player } = run
   const copy = restoreKeyframe(world, saveKeyframe(player.engine), 1)
   const { kernel, state } = copy
   const horizon = Math.min(world.stepTimeout ?? DEFAULT_HORIZON, MAX_HORIZON)
-  const stop = handledCount(kernel.queue) + MAX_EVENTS
-  let since = -1
+  const stopAtEventCount = handledCount(kernel.queue) + MAX_EVENTS
+  let trueSince = -1
   for (let sample = 1; sample <= SAMPLES; sample++) {
     runUntil(copy, at + Math.floor((sample * horizon) / SAMPLES))
-    if (!condition(world.view(state, kernel), kernel.now)) since = -1
-    else if (since >= 0) return { until: since, reached: true }
-    else since = kernel.now
-    if (handledCount(kernel.queue) > stop) return { until: kernel.now, reached: null }
+    if (!condition(world.view(state, kernel), kernel.now)) trueSince = -1
+    else if (trueSince >= 0) return { until: trueSince, isReached: true }
+    else trueSince = kernel.now
+    if (handledCount(kernel.queue) > stopAtEventCount) return { until: kernel.now, isReached: null }
   }
   // A negative answer expires halfway, so that it is recomputed before playback reaches the horizon.
-  return { until: at + horizon / 2, reached: false }
+  return { until: at + horizon / 2, isReached: false }
 }

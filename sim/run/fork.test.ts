@@ -1,6 +1,6 @@
 /**
  * When the log of user actions changes, `forkRun` reuses the part of the simulation that precedes the change. The
- * result must equal a run opened with that log and simulated from the start (`whole`).
+ * result must equal a run opened with that log and simulated from the start.
  */
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
@@ -11,34 +11,34 @@ import type { TimedAction } from './run.ts'
 import { loadWorld } from './worlds.ts'
 
 const world = await loadWorld('etcd')
-const kinds = ['crash', 'restart', 'pause', 'resume', 'isolate', 'rejoin'] as const
-const action = fc.record({ type: fc.constantFrom(...kinds), member: fc.constantFrom('m1', 'm2', 'm3') })
-const timed = fc.record({ ms: fc.integer({ min: 1, max: 9_000 }), action })
+const actionTypes = ['crash', 'restart', 'pause', 'resume', 'isolate', 'rejoin'] as const
+const action = fc.record({ type: fc.constantFrom(...actionTypes), member: fc.constantFrom('m1', 'm2', 'm3') })
+const timedAction = fc.record({ ms: fc.integer({ min: 1, max: 9_000 }), action })
 
 it('has the trace, the cues and the frames of a run opened with its log', () => {
   fc.assert(
     fc.property(
       fc.constantFrom(...scenarios.slice(0, 6)),
-      fc.array(timed, { minLength: 1, maxLength: 5 }),
+      fc.array(timedAction, { minLength: 1, maxLength: 5 }),
       fc.nat(12_000),
-      (scenario, made, ahead) => {
-        const log: TimedAction[] = made
+      (scenario, generatedActions, lookAhead) => {
+        const log: TimedAction[] = generatedActions
           .toSorted((a, b) => a.ms - b.ms)
           .map(({ ms, action }, i) => ({ at: ms * 1_000, id: `a${i}`, action }))
         let run = openRun(world, scenario)
         for (const [i] of log.entries()) {
           // Record past the action, as when a user rewinds before acting.
-          recordTo(run, log[i].at + ahead * 500)
+          recordTo(run, log[i].at + lookAhead * 500)
           run = forkRun(run, log.slice(0, i + 1))
         }
-        const whole = openRun(world, scenario, log)
-        const end = playStory(whole)
+        const referenceRun = openRun(world, scenario, log)
+        const end = playStory(referenceRun)
         expect(playStory(run)).toBe(end)
-        expect(runHash(run)).toBe(runHash(whole))
-        expect(run.cues).toEqual(whole.cues)
-        expect(run.actions).toEqual(whole.actions)
+        expect(runHash(run)).toBe(runHash(referenceRun))
+        expect(run.cues).toEqual(referenceRun.cues)
+        expect(run.actions).toEqual(referenceRun.actions)
         for (const at of [0, log[0].at, Math.floor(end / 3), end])
-          expect(digestOf(frameAt(run, at))).toBe(digestOf(frameAt(whole, at)))
+          expect(digestOf(frameAt(run, at))).toBe(digestOf(frameAt(referenceRun, at)))
       },
     ),
     { numRuns: 60, seed: 5 },
@@ -55,9 +55,9 @@ it('drops later actions when forking from the middle of a log', () => {
   const first = [crash(1_000_000, 'm1'), crash(3_000_000, 'm2')]
   const other = [crash(1_000_000, 'm1'), crash(2_000_000, 'm3')]
   const run = forkRun(forkRun(openRun(world, scenario), first), other)
-  const whole = openRun(world, scenario, other)
-  for (const each of [run, whole]) playStory(each)
-  expect(runHash(run)).toBe(runHash(whole))
+  const referenceRun = openRun(world, scenario, other)
+  for (const simulation of [run, referenceRun]) playStory(simulation)
+  expect(runHash(run)).toBe(runHash(referenceRun))
 })
 
 it('accepts a log with no common prefix', () => {
@@ -67,8 +67,8 @@ it('accepts a log with no common prefix', () => {
   const run = openRun(world, scenario, late)
   playStory(run)
   for (const log of [early, []]) {
-    const [fork, whole] = [forkRun(run, log), openRun(world, scenario, log)]
-    for (const each of [fork, whole]) playStory(each)
-    expect(runHash(fork)).toBe(runHash(whole))
+    const [fork, referenceRun] = [forkRun(run, log), openRun(world, scenario, log)]
+    for (const simulation of [fork, referenceRun]) playStory(simulation)
+    expect(runHash(fork)).toBe(runHash(referenceRun))
   }
 })

@@ -1,11 +1,11 @@
 /**
  * The event log shown to users (« journal »): a run's most recent events up to an instant, as French sentences.
  *
- * The run's trace has one row per event. Each keyframe (a snapshot of the simulation, taken after `mark.count` rows)
+ * The run's trace has one row per event. Each keyframe (a snapshot of the simulation)
  * caches the latest entries before it.
  */
 import type { Micros } from '../kernel/time.ts'
-import { nearestBefore } from './keyframes.ts'
+import { keyframeBeforeRow } from './keyframes.ts'
 import { rowOf } from './rows.ts'
 import type { Run } from './run.ts'
 
@@ -21,14 +21,14 @@ export interface JournalEntry {
 /** Maximum number of entries returned. */
 export const JOURNAL_LIMIT = 16
 
-/** The last `limit` entries within the first `rows` trace rows, newest first, optionally from one group. */
-export function journalOf(run: Run, rows: number, limit: number, group?: string): readonly JournalEntry[] {
-  const nearest = nearestBefore(run.keyframes, rows)
+/** The last `limit` entries within the first `rowCount` trace rows, newest first, optionally from one group. */
+export function journalOf(run: Run, rowCount: number, limit: number, group?: string): readonly JournalEntry[] {
+  const nearest = keyframeBeforeRow(run.keyframes, rowCount)
   const max = Math.min(limit, JOURNAL_LIMIT)
   const entries: JournalEntry[] = []
   // Scan back only to the keyframe, which caches older entries: hours of heartbeats may precede it.
-  for (let no = rows - 1; no >= nearest.keyframe.mark.count && entries.length < max; no--) {
-    const entry = entryAt(run, no, id => group === undefined || id === group)
+  for (let rowIndex = rowCount - 1; rowIndex >= nearest.keyframe.mark.rowCount && entries.length < max; rowIndex--) {
+    const entry = entryAt(run, rowIndex, id => group === undefined || id === group)
     if (entry) entries.push(entry)
   }
   const earlier = group === undefined ? nearest.journal : nearest.journal.filter(entry => entry.group === group)
@@ -36,8 +36,8 @@ export function journalOf(run: Run, rows: number, limit: number, group?: string)
 }
 
 /** The last entries of each group, for a keyframe to cache. */
-export function journalCacheAt(run: Run, rows: number): readonly JournalEntry[] {
-  const nearest = nearestBefore(run.keyframes, rows)
+export function journalCacheAt(run: Run, rowCount: number): readonly JournalEntry[] {
+  const nearest = keyframeBeforeRow(run.keyframes, rowCount)
   const counts = new Map<string, number>()
   const cached: JournalEntry[] = []
   const acceptsGroup = (group: string) => (counts.get(group) ?? 0) < JOURNAL_LIMIT
@@ -45,8 +45,8 @@ export function journalCacheAt(run: Run, rows: number): readonly JournalEntry[] 
     counts.set(entry.group, (counts.get(entry.group) ?? 0) + 1)
     cached.push(entry)
   }
-  for (let no = rows - 1; no >= nearest.keyframe.mark.count; no--) {
-    const entry = entryAt(run, no, acceptsGroup)
+  for (let rowIndex = rowCount - 1; rowIndex >= nearest.keyframe.mark.rowCount; rowIndex--) {
+    const entry = entryAt(run, rowIndex, acceptsGroup)
     if (entry) addToCache(entry)
   }
   for (const entry of nearest.journal) if (acceptsGroup(entry.group)) addToCache(entry)
@@ -54,11 +54,11 @@ export function journalCacheAt(run: Run, rows: number): readonly JournalEntry[] 
 }
 
 /** The entry for a row; null if its group is filtered out or the event is not narrated. */
-function entryAt(run: Run, no: number, acceptsGroup: (group: string) => boolean): JournalEntry | null {
+function entryAt(run: Run, rowIndex: number, acceptsGroup: (group: string) => boolean): JournalEntry | null {
   const { world, recorder } = run
-  const { at, code, fields } = rowOf(run, no)
+  const { at, code, fields } = rowOf(run, rowIndex)
   const group = world.group?.(code, fields) ?? ''
   if (!acceptsGroup(group)) return null
   const text = world.narrate(recorder.state, code, fields)
-  return text === null ? null : { no, at, text, group }
+  return text === null ? null : { no: rowIndex, at, text, group }
 }

@@ -1,20 +1,27 @@
 /**
  * Tests the spacing and eviction of keyframes: the snapshots that a simulation restores to seek backward. A keyframe's
- * position (`mark.count`) is the number of trace rows, one per event, recorded before it.
+ * position is the number of trace rows, one per event, recorded before it.
  */
 import { describe, expect, it } from 'vitest'
 import { twoSites } from '../worlds/etcd/test-support.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { restoreKeyframe } from '../kernel/world.ts'
-import { nextKeyframeDue, GAP, KEYFRAME_LIMIT, nearestBefore, nearestTo, thinKeyframes } from './keyframes.ts'
+import {
+  nextKeyframeDue,
+  MIN_KEYFRAME_GAP,
+  KEYFRAME_LIMIT,
+  keyframeBeforeRow,
+  keyframeBeforeTime,
+  thinKeyframes,
+} from './keyframes.ts'
 import type { RunKeyframe } from './keyframes.ts'
 import { openRun, recordTo } from './run.ts'
 
 /** A fake keyframe after this many rows, at one row per µs. */
 const fakeKeyframe = (rows: number): RunKeyframe => ({
-  applied: 0,
+  appliedActionCount: 0,
   journal: [],
-  keyframe: { at: rows, mark: { count: rows, last: rows, lanes: [0, 0, 0, 0] }, saved: null as never },
+  keyframe: { at: rows, mark: { rowCount: rows, lastTime: rows, hashLanes: [0, 0, 0, 0] }, snapshot: null as never },
 })
 
 /** Positions of the keyframes retained after this many rows. */
@@ -22,14 +29,14 @@ function retainedAfter(rows: number): readonly number[] {
   let keyframes = [fakeKeyframe(0)]
   for (let next = nextKeyframeDue(0); next <= rows; next = nextKeyframeDue(next))
     keyframes = thinKeyframes([...keyframes, fakeKeyframe(next)])
-  return keyframes.map(k => k.keyframe.mark.count)
+  return keyframes.map(k => k.keyframe.mark.rowCount)
 }
 
 const gaps = (list: readonly number[]) => list.slice(1).map((rows, i) => rows - list[i])
 
 describe('keyframes', () => {
   it('are at the minimum spacing for the first minutes', () => {
-    expect(Math.max(...gaps(retainedAfter(150_000)))).toBe(GAP)
+    expect(Math.max(...gaps(retainedAfter(150_000)))).toBe(MIN_KEYFRAME_GAP)
   })
 
   it.each([
@@ -59,19 +66,20 @@ describe('keyframes', () => {
       const list = retainedAfter(rows)
       expect(list.length).toBeLessThanOrEqual(KEYFRAME_LIMIT)
       expect(list[0]).toBe(0)
-      expect(rows - (list.at(-1) as number)).toBeLessThan(Math.max(GAP, rows / KEYFRAME_LIMIT))
+      expect(rows - (list.at(-1) as number)).toBeLessThan(Math.max(MIN_KEYFRAME_GAP, rows / KEYFRAME_LIMIT))
       // Seeking back replays at most a sixth of the distance.
       for (const [i, gap] of gaps(list).entries())
         expect(gap, `after row ${list[i]}`).toBeLessThanOrEqual(
-          Math.max(GAP, rows / KEYFRAME_LIMIT, (rows - list[i]) / 6),
+          Math.max(MIN_KEYFRAME_GAP, rows / KEYFRAME_LIMIT, (rows - list[i]) / 6),
         )
     },
   )
 
   it('are found by instant and by row', () => {
     const list = [0, 10, 20, 30].map(fakeKeyframe)
-    const found = (at: number) => [nearestTo(list, at), nearestBefore(list, at)].map(k => k.keyframe.at)
-    expect([0, 9, 10, 25, 99].map(found)).toEqual([
+    const lookUpBothWays = (at: number) =>
+      [keyframeBeforeTime(list, at), keyframeBeforeRow(list, at)].map(k => k.keyframe.at)
+    expect([0, 9, 10, 25, 99].map(lookUpBothWays)).toEqual([
       [0, 0],
       [0, 0],
       [10, 10],

@@ -10,37 +10,37 @@ import type { JournalEntry } from './journal.ts'
 export interface RunKeyframe {
   readonly keyframe: Keyframe
   /** Number of actions applied before the keyframe. */
-  readonly applied: number
+  readonly appliedActionCount: number
   /** The last entries of each group in the on-screen log, so that building that log never scans past a keyframe. */
   readonly journal: readonly JournalEntry[]
 }
 
 export const KEYFRAME_LIMIT = 18
 /** Minimum number of events between periodic keyframes. About two events in three are message deliveries. */
-export const GAP = 11_200
+export const MIN_KEYFRAME_GAP = 11_200
 
 /** The event count at which the next keyframe is due. The interval grows with the run. */
-export function nextKeyframeDue(events: number): number {
-  return events + Math.max(GAP, Math.floor(events / KEYFRAME_LIMIT))
+export function nextKeyframeDue(eventCount: number): number {
+  return eventCount + Math.max(MIN_KEYFRAME_GAP, Math.floor(eventCount / KEYFRAME_LIMIT))
 }
 
 /** The last keyframe at or before an instant. */
-export function nearestTo(keyframes: readonly RunKeyframe[], at: Micros): RunKeyframe {
+export function keyframeBeforeTime(keyframes: readonly RunKeyframe[], at: Micros): RunKeyframe {
   return findLast(keyframes, ({ keyframe }) => keyframe.at <= at)
 }
 
-/** The last keyframe before a row of the event trace. `mark.count` is the number of rows when it was saved. */
-export function nearestBefore(keyframes: readonly RunKeyframe[], row: number): RunKeyframe {
-  return findLast(keyframes, ({ keyframe }) => keyframe.mark.count <= row)
+/** The last keyframe before a row of the event trace. */
+export function keyframeBeforeRow(keyframes: readonly RunKeyframe[], row: number): RunKeyframe {
+  return findLast(keyframes, ({ keyframe }) => keyframe.mark.rowCount <= row)
 }
 
 /** Binary search for the last match. The first keyframe, at the start of the run, is the fallback. */
-function findLast(keyframes: readonly RunKeyframe[], holds: (entry: RunKeyframe) => boolean): RunKeyframe {
+function findLast(keyframes: readonly RunKeyframe[], predicate: (entry: RunKeyframe) => boolean): RunKeyframe {
   let low = 0
   let high = keyframes.length
   while (high - low > 1) {
     const middle = (low + high) >> 1
-    if (holds(keyframes[middle])) low = middle
+    if (predicate(keyframes[middle])) low = middle
     else high = middle
   }
   return keyframes[low]
@@ -49,16 +49,16 @@ function findLast(keyframes: readonly RunKeyframe[], holds: (entry: RunKeyframe)
 /** Over the limit, drops the keyframe that leaves the smallest gap relative to its age, never the first or last. */
 export function thinKeyframes(keyframes: RunKeyframe[]): RunKeyframe[] {
   if (keyframes.length <= KEYFRAME_LIMIT) return keyframes
-  const rows = keyframes.map(({ keyframe }) => keyframe.mark.count)
-  const now = rows[rows.length - 1]
+  const rowCounts = keyframes.map(({ keyframe }) => keyframe.mark.rowCount)
+  const latestRowCount = rowCounts[rowCounts.length - 1]
   let smallestGap = Infinity
-  let evicted = 0
-  for (let i = 1; i < rows.length - 1; i++) {
-    const gap = (rows[i + 1] - rows[i - 1]) / (now - rows[i] + GAP)
+  let evictedIndex = 0
+  for (let i = 1; i < rowCounts.length - 1; i++) {
+    const gap = (rowCounts[i + 1] - rowCounts[i - 1]) / (latestRowCount - rowCounts[i] + MIN_KEYFRAME_GAP)
     if (gap < smallestGap) {
       smallestGap = gap
-      evicted = i
+      evictedIndex = i
     }
   }
-  return keyframes.filter((_, i) => i !== evicted)
+  return keyframes.filter((_, i) => i !== evictedIndex)
 }

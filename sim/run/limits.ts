@@ -14,8 +14,8 @@ export const ID_LIMIT = 60
 export const TITLE_LIMIT = 200
 export const CAPTION_LIMIT = 300
 /** Conditions in a step's event filter (`where`), and characters in each value. */
-export const WHERE_LIMIT = 20
-export const WORD_LIMIT = 100
+export const CONDITION_LIMIT = 20
+export const CONDITION_VALUE_LIMIT = 100
 /** Answers to a multiple-choice question for the audience. */
 export const ANSWER_LIMIT = 6
 /** Increment when the same scenario, seed and log give a different trace. Links and trace files store it. */

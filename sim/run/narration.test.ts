@@ -1,6 +1,6 @@
 /**
- * Tests the narration: a few French sentences that summarize an interval of a simulation for screen readers. `between`
- * narrates one click of the presenter, from the previous cue (captioned instant) to the given one.
+ * Tests the narration: a few French sentences that summarize an interval of a simulation for screen readers.
+ * `narrateClick` narrates one click of the presenter, from the previous cue (captioned instant) to the given one.
  */
 import { describe, expect, it } from 'vitest'
 import { scenarios } from '../catalogue/etcd.ts'
@@ -13,17 +13,17 @@ import type { NarratedEvent } from './narration.ts'
 import { cueInstant, openRun, playStory, recordTo } from './run.ts'
 import type { Run } from './run.ts'
 
-const played = scenarios.map(scenario => {
+const finishedRuns = scenarios.map(scenario => {
   const run = openRun(etcd, scenario)
   return { id: scenario.id, run, end: playStory(run) }
 })
-const story = (id: string) => played.find(p => p.id === id)!.run
-const between = (run: Run, cue: number, limit: number) =>
+const runById = (id: string) => finishedRuns.find(p => p.id === id)!.run
+const narrateClick = (run: Run, cue: number, limit: number) =>
   narrationOf(run, cueInstant(run, cue - 1), cueInstant(run, cue), limit)
-const texts = (spoken: readonly NarratedEvent[]) => spoken.map(s => s.text)
+const texts = (narration: readonly NarratedEvent[]) => narration.map(s => s.text)
 
 /** A cluster under steady writing. */
-function busy(until: number): Run {
+function busyRun(until: number): Run {
   // `every`: µs between the client's background writes.
   const description = { ...twoSites(), clients: [{ ...twoSites().clients[0], every: 20_000, from: 1_000_000 }] }
   const run = openRun(etcd, {
@@ -39,14 +39,14 @@ function busy(until: number): Run {
 }
 
 describe('the narration', () => {
-  it.each(played)('of $id respects the limit and sorts by importance, then time', ({ run, end }) => {
+  it.each(finishedRuns)('of $id respects the limit and sorts by importance, then time', ({ run, end }) => {
     for (const limit of [1, 2, 4, 50]) {
       for (let from = 0; from < end; from += 170_000) {
-        const spoken = narrationOf(run, from, Math.min(from + 170_000, end), limit)
-        expect(spoken.length).toBeLessThanOrEqual(limit)
-        expect(spoken).toEqual([...spoken].sort((a, b) => b.importance - a.importance || a.at - b.at))
-        expect(new Set(texts(spoken)).size).toBe(spoken.length)
-        for (const { at, importance } of spoken) {
+        const narration = narrationOf(run, from, Math.min(from + 170_000, end), limit)
+        expect(narration.length).toBeLessThanOrEqual(limit)
+        expect(narration).toEqual([...narration].sort((a, b) => b.importance - a.importance || a.at - b.at))
+        expect(new Set(texts(narration)).size).toBe(narration.length)
+        for (const { at, importance } of narration) {
           expect(importance).toBeGreaterThan(0)
           expect(at > from && at <= from + 170_000).toBe(true)
         }
@@ -55,14 +55,14 @@ describe('the narration', () => {
   })
 
   it('puts leader changes before client replies', () => {
-    const run = story('leader-lost')
-    expect(texts(between(run, 1, 1))).toEqual(['m1 s’arrête net.'])
-    expect(texts(between(run, 3, 1))).toEqual(['m2 a la majorité\u00a0: il est leader du mandat 2.'])
-    expect(texts(between(run, 4, 50))).toContain('c1 reçoit «\u00a0OK\u00a0» pour x\u00a0=\u00a02.')
+    const run = runById('leader-lost')
+    expect(texts(narrateClick(run, 1, 1))).toEqual(['m1 s’arrête net.'])
+    expect(texts(narrateClick(run, 3, 1))).toEqual(['m2 a la majorité\u00a0: il est leader du mandat 2.'])
+    expect(texts(narrateClick(run, 4, 50))).toContain('c1 reçoit «\u00a0OK\u00a0» pour x\u00a0=\u00a02.')
   })
 
   it('drops only the least important sentences when over the limit', () => {
-    for (const { run, end } of played) {
+    for (const { run, end } of finishedRuns) {
       const all = narrationOf(run, 0, end, Infinity)
       for (const limit of [1, 3, 7]) expect(narrationOf(run, 0, end, limit)).toEqual(all.slice(0, limit))
     }
@@ -86,44 +86,44 @@ describe('the narration', () => {
   })
 
   it('merges repeated events and counts them', () => {
-    const run = busy(4_000_000)
-    const spoken = narrationOf(run, 2_000_000, 3_000_000, 50)
-    const answers = decodeEvents(run.recorder.kernel.trace).filter(
+    const run = busyRun(4_000_000)
+    const narration = narrationOf(run, 2_000_000, 3_000_000, 50)
+    const replyEvents = decodeEvents(run.recorder.kernel.trace).filter(
       e => e.event === 'request-ended' && e.at > 2_000_000 && e.at <= 3_000_000,
     )
-    expect(answers.length).toBeGreaterThan(40)
-    const answered = spoken.filter(s => s.text.includes('reçoit'))
-    expect(answered).toHaveLength(1)
-    expect(answered[0].similarCount).toBe(answers.length - 1)
-    expect(spoken.length).toBeLessThan(12)
+    expect(replyEvents.length).toBeGreaterThan(40)
+    const replySentences = narration.filter(s => s.text.includes('reçoit'))
+    expect(replySentences).toHaveLength(1)
+    expect(replySentences[0].similarCount).toBe(replyEvents.length - 1)
+    expect(narration.length).toBeLessThan(12)
   })
 
   it('does not merge turning points: a lost site names each member', () => {
-    const run = openRun(etcd, story('leader-lost').scenario, [
+    const run = openRun(etcd, runById('leader-lost').scenario, [
       { at: 900_000, id: 'a', action: { type: 'lose-site', site: 'A' } },
     ])
     recordTo(run, 900_000)
-    const spoken = narrationOf(run, 899_999, 900_000, 9)
-    expect(texts(spoken)).toEqual(['m1 s’arrête net.', 'm2 s’arrête net.'])
-    expect(spoken.every(s => s.similarCount === 0)).toBe(true)
+    const narration = narrationOf(run, 899_999, 900_000, 9)
+    expect(texts(narration)).toEqual(['m1 s’arrête net.', 'm2 s’arrête net.'])
+    expect(narration.every(s => s.similarCount === 0)).toBe(true)
   })
 
   it('is the same for retained and replayed rows', () => {
-    const run = busy(60_000_000)
-    const fresh = busy(3_000_000)
+    const run = busyRun(60_000_000)
+    const fresh = busyRun(3_000_000)
     expect(narrationOf(run, 1_500_000, 2_500_000, 9)).toEqual(narrationOf(fresh, 1_500_000, 2_500_000, 9))
   })
 })
 
 describe('importance', () => {
-  it.each(played)('is positive for every narrated event of $id', ({ run }) => {
+  it.each(finishedRuns)('is positive for every narrated event of $id', ({ run }) => {
     const {
       kernel: { trace },
       state,
     } = run.recorder
     const narrated = new Set<string>()
-    for (let no = 0; no < trace.count; no++) {
-      const { code, fields } = rowAt(trace, no)
+    for (let rowIndex = 0; rowIndex < trace.count; rowIndex++) {
+      const { code, fields } = rowAt(trace, rowIndex)
       if (etcd.narrate(state as EtcdState, code, fields) === null) continue
       narrated.add(etcd.vocabulary[code].name)
       expect(etcd.importance(code, fields), etcd.vocabulary[code].name).toBeGreaterThan(0)

@@ -19,7 +19,7 @@ export interface NarratedEvent {
 }
 
 /** Only the last rows of a long interval are read. */
-const ROWS = 4_096
+const MAX_SCANNED_ROWS = 4_096
 
 /**
  * At most `limit` sentences for the recorded interval (`from`, `to`], by importance and then by time. Turning points
@@ -29,7 +29,7 @@ export function narrationOf(run: Run, from: Micros, to: Micros, limit: number): 
   const { world, recorder } = run
   const end = positionAfter(run, to)
   const merged = new Map<string, NarratedEvent>()
-  for (let rowIndex = Math.max(positionAfter(run, from), end - ROWS); rowIndex < end; rowIndex++) {
+  for (let rowIndex = Math.max(positionAfter(run, from), end - MAX_SCANNED_ROWS); rowIndex < end; rowIndex++) {
     const { at, code, fields } = rowOf(run, rowIndex)
     const importance = world.importance(code, fields)
     if (importance === 0) continue
@@ -43,7 +43,7 @@ export function narrationOf(run: Run, from: Micros, to: Micros, limit: number): 
 }
 
 /** Counts a different sentence of the same kind, but not an exact repeat. */
-function countSimilar(before: NarratedEvent | undefined, text: string): number {
-  if (before === undefined) return 0
-  return before.text === text ? before.similarCount : before.similarCount + 1
+function countSimilar(previous: NarratedEvent | undefined, text: string): number {
+  if (previous === undefined) return 0
+  return previous.text === text ? previous.similarCount : previous.similarCount + 1
 }

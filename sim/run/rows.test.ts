@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest'
 import { twoSites } from '../worlds/etcd/test-support.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { scenarios } from '../catalogue/index.ts'
-import { firstKept, positionAfter as positionIn, rowAt } from '../kernel/trace.ts'
+import { firstKept, firstRetainedRowAfter as positionIn, rowAt } from '../kernel/trace.ts'
 import type { Trace } from '../kernel/trace.ts'
 import { createEngine, runUntil } from '../kernel/world.ts'
 import { journalOf, JOURNAL_LIMIT } from './journal.ts'
@@ -24,7 +24,7 @@ const story = [
   { act: { type: 'pause', member: 'm3' }, event: 'committed', plus: 2_000_000 },
   { cue: 'Fin.', plus: 1_000 },
 ] as const
-const forks: readonly TimedAction[] = [
+const userActions: readonly TimedAction[] = [
   { at: 9_000_000, id: 'a', action: { type: 'crash', member: 'm1' } },
   { at: 9_000_000, id: 'b', action: { type: 'resume', member: 'm3' } },
   { at: 20_000_000, id: 'c', action: { type: 'restart', member: 'm1' } },
@@ -36,7 +36,7 @@ function runAndFullTrace(
   log: readonly TimedAction[],
   // `every`: µs between the client's background writes.
   { seed, every }: { seed: number; every: number } = { seed: 17, every: 20_000 },
-): { run: Run; all: Trace } {
+): { run: Run; fullTrace: Trace } {
   const description = { ...twoSites(), clients: [{ ...twoSites().clients[0], every, from: 1_000_000 }] }
   const run = openRun(etcd, { id: 'long', title: 'Long', world: 'etcd', seed, description, story }, log)
   recordTo(run, END)
@@ -47,46 +47,48 @@ function runAndFullTrace(
     etcd.act(state, kernel, action as never)
   }
   runUntil(engine, END)
-  return { run, all: kernel.trace }
+  return { run, fullTrace: kernel.trace }
 }
 
-const same = (a: ReturnType<typeof rowAt>, b: ReturnType<typeof rowAt>) =>
-  a.no === b.no && a.at === b.at && a.code === b.code && a.fields.every((n, i) => n === b.fields[i])
+const isSameRow = (a: ReturnType<typeof rowAt>, b: ReturnType<typeof rowAt>) =>
+  a.rowIndex === b.rowIndex && a.at === b.at && a.code === b.code && a.fields.every((n, i) => n === b.fields[i])
 
 describe.each([
   ['the story’s own run', []],
-  ['a forked run', forks],
+  ['a forked run', userActions],
 ] as const)('the rows of %s', (_, log) => {
-  const { run, all } = runAndFullTrace(log)
+  const { run, fullTrace } = runAndFullTrace(log)
   const { trace } = run.recorder.kernel
 
   it('exceed what the recorder retains', () => {
     expect(run.actions.length).toBe(log.length + 1)
-    expect(trace.count).toBe(all.count)
+    expect(trace.count).toBe(fullTrace.count)
     expect(firstKept(trace)).toBeGreaterThan(20_000)
   })
 
   it('are the same for forward, backward and random access', () => {
-    for (let no = 0; no < all.count; no++)
-      if (!same(rowOf(run, no), rowAt(all, no))) expect(rowOf(run, no)).toEqual(rowAt(all, no))
-    for (let no = 30_000; no >= 10_000; no--)
-      if (!same(rowOf(run, no), rowAt(all, no))) expect(rowOf(run, no)).toEqual(rowAt(all, no))
+    for (let rowIndex = 0; rowIndex < fullTrace.count; rowIndex++)
+      if (!isSameRow(rowOf(run, rowIndex), rowAt(fullTrace, rowIndex)))
+        expect(rowOf(run, rowIndex)).toEqual(rowAt(fullTrace, rowIndex))
+    for (let rowIndex = 30_000; rowIndex >= 10_000; rowIndex--)
+      if (!isSameRow(rowOf(run, rowIndex), rowAt(fullTrace, rowIndex)))
+        expect(rowOf(run, rowIndex)).toEqual(rowAt(fullTrace, rowIndex))
     for (let i = 0; i < 60; i++) {
-      const no = (i * 7_919_777) % all.count
-      expect(rowOf(run, no)).toEqual(rowAt(all, no))
+      const rowIndex = (i * 7_919_777) % fullTrace.count
+      expect(rowOf(run, rowIndex)).toEqual(rowAt(fullTrace, rowIndex))
     }
   })
 
   it('have the right position for any instant', () => {
     for (let i = 0; i < 60; i++) {
       const at = (i * 777_777_777) % END
-      expect(positionAfter(run, at), `at ${at}`).toBe(positionIn(all, at))
-      expect(frameAt(run, at).rows, `at ${at}`).toBe(positionIn(all, at))
+      expect(positionAfter(run, at), `at ${at}`).toBe(positionIn(fullTrace, at))
+      expect(frameAt(run, at).rows, `at ${at}`).toBe(positionIn(fullTrace, at))
     }
   })
 
   it('are replayed with bounded memory', () => {
-    for (let no = 0; no < all.count; no += 2_500) rowOf(run, no)
+    for (let rowIndex = 0; rowIndex < fullTrace.count; rowIndex += 2_500) rowOf(run, rowIndex)
     expect(run.replays.length).toBeLessThanOrEqual(4)
     for (const {
       engine: {
@@ -116,7 +118,7 @@ it('returns all rows when a member catching up writes thousands in one event', (
       fc.integer({ min: 3, max: 6 }),
       fc.integer({ min: 40, max: 55 }),
       (seed, member, from, to) => {
-        const { run, all } = runAndFullTrace(
+        const { run, fullTrace } = runAndFullTrace(
           [
             { at: from * 1_000_000, id: 'a', action: { type: 'crash', member } },
             { at: to * 1_000_000, id: 'b', action: { type: 'restart', member } },
@@ -124,10 +126,12 @@ it('returns all rows when a member catching up writes thousands in one event', (
           { seed, every: 8_000 },
         )
         // Backward like the journal, then forward like the timeline.
-        for (let no = all.count - 1; no >= all.count - 40_000; no--)
-          if (!same(rowOf(run, no), rowAt(all, no))) expect(rowOf(run, no)).toEqual(rowAt(all, no))
-        for (let no = 0; no < all.count; no++)
-          if (!same(rowOf(run, no), rowAt(all, no))) expect(rowOf(run, no)).toEqual(rowAt(all, no))
+        for (let rowIndex = fullTrace.count - 1; rowIndex >= fullTrace.count - 40_000; rowIndex--)
+          if (!isSameRow(rowOf(run, rowIndex), rowAt(fullTrace, rowIndex)))
+            expect(rowOf(run, rowIndex)).toEqual(rowAt(fullTrace, rowIndex))
+        for (let rowIndex = 0; rowIndex < fullTrace.count; rowIndex++)
+          if (!isSameRow(rowOf(run, rowIndex), rowAt(fullTrace, rowIndex)))
+            expect(rowOf(run, rowIndex)).toEqual(rowAt(fullTrace, rowIndex))
       },
     ),
     { seed: 1, numRuns: 5 },
@@ -136,15 +140,15 @@ it('returns all rows when a member catching up writes thousands in one event', (
 
 describe('the on-screen log, filtered to one group of events', () => {
   it('matches a full scan of the trace, however old its entries are', () => {
-    const { run, all } = runAndFullTrace(forks)
+    const { run, fullTrace } = runAndFullTrace(userActions)
     for (const at of [1_500_000, 9_500_000, 25_000_000, END]) {
-      const rows = positionIn(all, at)
+      const rows = positionIn(fullTrace, at)
       for (const { id } of etcd.groups!) {
         const expected = []
-        for (let no = rows - 1; no >= 0 && expected.length < JOURNAL_LIMIT; no--) {
-          const { at: when, code, fields } = rowAt(all, no)
+        for (let rowIndex = rows - 1; rowIndex >= 0 && expected.length < JOURNAL_LIMIT; rowIndex--) {
+          const { at: when, code, fields } = rowAt(fullTrace, rowIndex)
           const text = etcd.group!(code, fields) === id ? etcd.narrate(run.recorder.state as never, code, fields) : null
-          if (text !== null) expected.push({ no, at: when, text, group: id })
+          if (text !== null) expected.push({ no: rowIndex, at: when, text, group: id })
         }
         expect(journalOf(run, rows, JOURNAL_LIMIT, id), `${id} at ${at}`).toEqual(expected)
       }
@@ -175,9 +179,10 @@ it('a fork can read the rows recorded while the world was built', async () => {
   const scenario = scenarios.find(s => s.id === 'cold-open')!
   const run = openRun(await loadWorld('platform'), scenario)
   const end = playStory(run)
-  expect(run.keyframes[0].keyframe.mark.count).toBeGreaterThan(0)
+  expect(run.keyframes[0].keyframe.mark.rowCount).toBeGreaterThan(0)
   const fork = forkRun(run, [{ at: end, id: 'a', action: { type: 'cut', from: 'A', to: 'B' } }])
   recordTo(fork, end + 1_000_000)
-  for (let no = 0; no < run.recorder.kernel.trace.count; no++) expect(rowOf(fork, no)).toEqual(rowOf(run, no))
+  for (let rowIndex = 0; rowIndex < run.recorder.kernel.trace.count; rowIndex++)
+    expect(rowOf(fork, rowIndex)).toEqual(rowOf(run, rowIndex))
   expect(timelineOf(fork).leaderPeriods[0]).toEqual(timelineOf(run).leaderPeriods[0])
 })

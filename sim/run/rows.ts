@@ -3,19 +3,19 @@
  * retain the rows since its last keyframe (a saved copy of its state). Older rows are recomputed by deterministic
  * replay from the preceding keyframe.
  */
-import { firstKept, positionAfter as positionIn, rowAt, sinceKept } from '../kernel/trace.ts'
+import { firstKept, firstRetainedRowAfter as positionIn, rowAt, lastEvictedTime } from '../kernel/trace.ts'
 import type { TraceRow } from '../kernel/trace.ts'
 import { createEngine, restoreKeyframe, runUntil, stepEngine } from '../kernel/world.ts'
 import type { Engine } from '../kernel/world.ts'
 import type { Micros } from '../kernel/time.ts'
-import { nearestBefore, nearestTo } from './keyframes.ts'
+import { keyframeBeforeRow, keyframeBeforeTime } from './keyframes.ts'
 import type { Run } from './run.ts'
 
 /** An engine that recomputes part of the trace. Sequential reads advance it. */
 export interface Replay {
   readonly engine: Engine
   /** Number of the run's actions applied so far. */
-  applied: number
+  appliedActionCount: number
 }
 
 /** A replay covers at least this many rows on each side of the requested one. */
@@ -25,20 +25,20 @@ const CACHED_REPLAYS = 2
 /** The row at a position, which must be recorded. */
 export function rowOf(run: Run, rowIndex: number): TraceRow {
   const { trace } = run.recorder.kernel
-  return rowAt(rowIndex >= firstKept(trace) ? trace : replayWith(run, rowIndex).engine.kernel.trace, rowIndex)
+  return rowAt(rowIndex >= firstKept(trace) ? trace : replayContaining(run, rowIndex).engine.kernel.trace, rowIndex)
 }
 
 /** First position whose instant is later than `at`, which must be recorded. */
 export function positionAfter(run: Run, at: Micros): number {
   const { trace } = run.recorder.kernel
-  if (at >= sinceKept(trace)) return positionIn(trace, at)
-  let rowIndex = nearestTo(run.keyframes, at).keyframe.mark.count
+  if (at >= lastEvictedTime(trace)) return positionIn(trace, at)
+  let rowIndex = keyframeBeforeTime(run.keyframes, at).keyframe.mark.rowCount
   while (rowIndex < trace.count && rowOf(run, rowIndex).at <= at) rowIndex++
   return rowIndex
 }
 
 /** Returns a replay that holds the row, from a least-recently-used cache. */
-function replayWith(run: Run, rowIndex: number): Replay {
+function replayContaining(run: Run, rowIndex: number): Replay {
   const index = run.replays.findIndex(
     ({
       engine: {
@@ -48,7 +48,7 @@ function replayWith(run: Run, rowIndex: number): Replay {
   )
   if (index === 0) return run.replays[0]
   const replay = index > 0 ? run.replays[index] : replayTo(run, rowIndex)
-  run.replays = [replay, ...run.replays.filter(s => s !== replay)].slice(0, CACHED_REPLAYS)
+  run.replays = [replay, ...run.replays.filter(other => other !== replay)].slice(0, CACHED_REPLAYS)
   return replay
 }
 
@@ -62,29 +62,29 @@ function replayTo(run: Run, rowIndex: number): Replay {
   const { trace } = kernel
   const end = Math.min(rowIndex + MARGIN_ROWS, run.recorder.kernel.trace.count)
   // Pin the preceding rows for backward reads, even if one event writes many rows.
-  trace.heldFrom = rowIndex - MARGIN_ROWS
+  trace.pinnedFromRow = rowIndex - MARGIN_ROWS
   while (trace.count < end) {
-    const next = run.actions[replay.applied]
+    const next = run.actions[replay.appliedActionCount]
     if (stepEngine(engine, next?.at ?? Infinity)) continue
-    if (next === undefined) throw new Error(`invariant rows/derived: row ${rowIndex} does not come again`)
+    if (next === undefined) throw new Error(`invariant rows/replay: row ${rowIndex} was not reproduced by the replay`)
     runUntil(engine, next.at)
     run.world.act(state, kernel, next.action)
-    replay.applied++
+    replay.appliedActionCount++
   }
   return replay
 }
 
 /** Reuses a replay that is closer to the row than the preceding keyframe, or starts one from that keyframe. */
 function replayBefore(run: Run, rowIndex: number): Replay {
-  const { keyframe, applied } = nearestBefore(run.keyframes, rowIndex)
-  const reached = run.replays.find(
+  const { keyframe, appliedActionCount } = keyframeBeforeRow(run.keyframes, rowIndex)
+  const reusable = run.replays.find(
     ({
       engine: {
         kernel: { trace },
       },
-    }) => trace.count <= rowIndex && trace.count > keyframe.mark.count,
+    }) => trace.count <= rowIndex && trace.count > keyframe.mark.rowCount,
   )
-  if (reached) return reached
+  if (reusable) return reusable
   const {
     world,
     scenario: { description, seed },
@@ -92,9 +92,9 @@ function replayBefore(run: Run, rowIndex: number): Replay {
   // Rows recorded while the world is built precede the first keyframe.
   return {
     engine:
-      rowIndex < keyframe.mark.count
+      rowIndex < keyframe.mark.rowCount
         ? createEngine(world, description, { seed, keepTrace: 2 * MARGIN_ROWS })
         : restoreKeyframe(world, keyframe, 2 * MARGIN_ROWS),
-    applied,
+    appliedActionCount,
   }
 }

@@ -19,7 +19,7 @@ import type { Scenario, Step } from './scenario.ts'
 
 fc.configureGlobal({ seed: 20_261_120 })
 
-const story = (...steps: Step[]): Scenario => ({
+const scenarioWith = (...steps: Step[]): Scenario => ({
   id: 'test',
   title: 'Essai',
   world: 'etcd',
@@ -27,13 +27,13 @@ const story = (...steps: Step[]): Scenario => ({
   description: twoSites(),
   story: steps,
 })
-const open = (scenario: Scenario, log: readonly TimedAction[] = []) => openRun(etcd, scenario, log)
+const openEtcdRun = (scenario: Scenario, log: readonly TimedAction[] = []) => openRun(etcd, scenario, log)
 const eventsOf = (run: Run) => decodeEvents(run.recorder.kernel.trace)
-const entry = (at: number, action: TimedAction['action'], id = `a${at}`): TimedAction => ({ at, id, action })
+const userAction = (at: number, action: TimedAction['action'], id = `a${at}`): TimedAction => ({ at, id, action })
 const crash = (member: string) => ({ type: 'crash', member })
 
 /** The reference hash: the same actions applied directly to an engine. */
-function replayed(run: Run, until: number): string {
+function referenceHash(run: Run, until: number): string {
   const engine = createEngine(etcd, run.scenario.description as never, { seed: run.scenario.seed })
   for (const { at, action } of run.actions) {
     runUntil(engine, at)
@@ -44,7 +44,7 @@ function replayed(run: Run, until: number): string {
 }
 
 /** A story that mixes event waits and delays in quick succession. */
-const eventful = story(
+const eventfulScenario = scenarioWith(
   { cue: 'Début.', plus: 10_000 },
   { act: crash('m3'), event: 'role-changed', where: { to: 'leader' } },
   { act: { type: 'write', client: 'c1' }, event: 'committed', plus: 40 },
@@ -62,8 +62,8 @@ const eventful = story(
 
 describe('a scenario’s steps', () => {
   it('takes each step `plus` after its event, or after the previous step', () => {
-    const run = open(
-      story(
+    const run = openEtcdRun(
+      scenarioWith(
         { cue: 'a', plus: 70_000 },
         { cue: 'b', event: 'role-changed', where: { to: 'leader' } },
         { cue: 'c', event: 'committed', where: { member: 'm3' }, plus: 123 },
@@ -80,7 +80,7 @@ describe('a scenario’s steps', () => {
 
   it('waits for the n-th event that matches, counted from after the step before', () => {
     const heartbeats = { event: 'message-sent', where: { message: 'MsgHeartbeat', to: 'm2' } } as const
-    const run = open(story({ cue: 'a', ...heartbeats, nth: 3 }, { cue: 'b', ...heartbeats, nth: 2 }))
+    const run = openEtcdRun(scenarioWith({ cue: 'a', ...heartbeats, nth: 3 }, { cue: 'b', ...heartbeats, nth: 2 }))
     playStory(run)
     const at = eventsOf(run)
       .filter(e => e.event === 'message-sent' && e.message === 'MsgHeartbeat' && e.to === 2)
@@ -89,15 +89,15 @@ describe('a scenario’s steps', () => {
   })
 
   it('gives the same trace as applying its actions directly to an engine', () => {
-    for (const scenario of [eventful, ...scenarios]) {
-      const run = open(scenario)
+    for (const scenario of [eventfulScenario, ...scenarios]) {
+      const run = openEtcdRun(scenario)
       const end = playStory(run)
-      expect(runHash(run), scenario.id).toBe(replayed(run, end))
+      expect(runHash(run), scenario.id).toBe(referenceHash(run, end))
     }
   })
 
   it('records each action at the instant listed in run.actions', () => {
-    const run = open(eventful)
+    const run = openEtcdRun(eventfulScenario)
     playStory(run)
     const stopped = eventsOf(run).find(e => e.event === 'stopped')
     const leader = eventsOf(run).find(e => e.event === 'role-changed' && e.to === 'leader')
@@ -107,19 +107,19 @@ describe('a scenario’s steps', () => {
 
   it('ends `tail` after its last step', () => {
     const steps = [{ cue: 'a', plus: 300_000 }]
-    expect(playStory(open(story(...steps)))).toBe(300_000 + DEFAULT_TAIL)
-    expect(playStory(open({ ...story(...steps), tail: 5_000 }))).toBe(305_000)
+    expect(playStory(openEtcdRun(scenarioWith(...steps)))).toBe(300_000 + DEFAULT_TAIL)
+    expect(playStory(openEtcdRun({ ...scenarioWith(...steps), tail: 5_000 }))).toBe(305_000)
   })
 
   it('has no cue beyond its last', () => {
-    const run = open(story({ cue: 'a', plus: 1000 }))
+    const run = openEtcdRun(scenarioWith({ cue: 'a', plus: 1000 }))
     expect(cueInstant(run, 0)).toBe(1000)
     for (const cue of [-1, 1])
       expect(() => cueInstant(run, cue)).toThrow(`Scénario « test » : il n’y a pas de repère ${cue}.`)
   })
 
   it('is not played further than asked for', () => {
-    const run = open(eventful)
+    const run = openEtcdRun(eventfulScenario)
     recordTo(run, 20_000)
     expect(run.recorder.kernel.now).toBeLessThan(1_000_000)
     expect(run.cues.map(c => c.caption)).toEqual(['Début.'])
@@ -127,45 +127,45 @@ describe('a scenario’s steps', () => {
 })
 
 describe('a frame', () => {
-  const all = [eventful, ...scenarios]
-  const end = new Map(all.map(s => [s.id, playStory(open(s))]))
+  const allScenarios = [eventfulScenario, ...scenarios]
+  const end = new Map(allScenarios.map(s => [s.id, playStory(openEtcdRun(s))]))
   const digests = new Map<string, string>()
   /** The digest of a frame from a new run with no earlier seeks. */
-  const fresh = (scenario: Scenario, at: number, log: readonly TimedAction[] = []): string => {
+  const freshDigest = (scenario: Scenario, at: number, log: readonly TimedAction[] = []): string => {
     const key = `${scenario.id} ${at} ${JSON.stringify(log)}`
-    const known = digests.get(key) ?? digestOf(frameAt(open(scenario, log), at))
-    digests.set(key, known)
-    return known
+    const digest = digests.get(key) ?? digestOf(frameAt(openEtcdRun(scenario, log), at))
+    digests.set(key, digest)
+    return digest
   }
 
   it('at a cue is the same in a fresh run as after the whole story', () => {
-    for (const scenario of all) {
-      const run = open(scenario)
+    for (const scenario of allScenarios) {
+      const run = openEtcdRun(scenario)
       playStory(run)
       for (const { at, caption } of run.cues)
-        expect(digestOf(frameAt(run, at)), `${scenario.id}: ${caption}`).toBe(fresh(scenario, at))
+        expect(digestOf(frameAt(run, at)), `${scenario.id}: ${caption}`).toBe(freshDigest(scenario, at))
     }
   })
 
   it('changes its cue index exactly at the cue', () => {
-    for (const scenario of all) {
-      const run = open(scenario)
+    for (const scenario of allScenarios) {
+      const run = openEtcdRun(scenario)
       playStory(run)
       run.cues.forEach(({ at }, i) => {
-        expect(frameAt(open(scenario), at).cue, scenario.id).toBe(i)
-        expect(frameAt(open(scenario), at - 1).cue, scenario.id).toBe(i - 1)
+        expect(frameAt(openEtcdRun(scenario), at).cue, scenario.id).toBe(i)
+        expect(frameAt(openEtcdRun(scenario), at - 1).cue, scenario.id).toBe(i - 1)
       })
     }
   })
 
-  it.each(all.map(s => [s.id, s] as const))(
+  it.each(allScenarios.map(s => [s.id, s] as const))(
     'of %s is the same in any order of instants, forward and back',
     (_, scenario) => {
       const instants = fc.array(fc.nat(end.get(scenario.id)), { minLength: 2, maxLength: 6 })
       fc.assert(
-        fc.property(instants, list => {
-          const run = open(scenario)
-          for (const at of list) expect(digestOf(frameAt(run, at)), `at ${at}`).toBe(fresh(scenario, at))
+        fc.property(instants, times => {
+          const run = openEtcdRun(scenario)
+          for (const at of times) expect(digestOf(frameAt(run, at)), `at ${at}`).toBe(freshDigest(scenario, at))
         }),
         { numRuns: howMany(3, 12) },
       )
@@ -176,11 +176,12 @@ describe('a frame', () => {
   it('is the same in any order after a fork, too', () => {
     const [scenario] = scenarios.filter(s => s.id === 'replication')
     const at = 1_300_000
-    const log = [entry(at, crash('m1')), entry(at + 1_500_000, { type: 'restart', member: 'm1' })]
+    const log = [userAction(at, crash('m1')), userAction(at + 1_500_000, { type: 'restart', member: 'm1' })]
     fc.assert(
-      fc.property(fc.array(fc.nat(5_000_000), { minLength: 2, maxLength: 6 }), list => {
-        const run = open(scenario, log)
-        for (const t of list) expect(digestOf(frameAt(run, t)), `at ${t}`).toBe(fresh(scenario, t, log))
+      fc.property(fc.array(fc.nat(5_000_000), { minLength: 2, maxLength: 6 }), times => {
+        const run = openEtcdRun(scenario, log)
+        for (const time of times)
+          expect(digestOf(frameAt(run, time)), `at ${time}`).toBe(freshDigest(scenario, time, log))
       }),
       { numRuns: howMany(3, 12) },
     )
@@ -188,38 +189,38 @@ describe('a frame', () => {
 
   it('before a fork is the same as without the fork', () => {
     const [scenario] = scenarios.filter(s => s.id === 'replication')
-    const log = [entry(1_300_000, crash('m1'))]
-    for (const at of [0, 700_000, 1_299_999]) expect(fresh(scenario, at, log)).toBe(fresh(scenario, at))
-    expect(fresh(scenario, 1_300_000, log)).not.toBe(fresh(scenario, 1_300_000))
+    const log = [userAction(1_300_000, crash('m1'))]
+    for (const at of [0, 700_000, 1_299_999]) expect(freshDigest(scenario, at, log)).toBe(freshDigest(scenario, at))
+    expect(freshDigest(scenario, 1_300_000, log)).not.toBe(freshDigest(scenario, 1_300_000))
   })
 
   it('shows the commit indexes recorded in the trace', () => {
-    for (const scenario of all) {
-      const run = open(scenario)
+    for (const scenario of allScenarios) {
+      const run = openEtcdRun(scenario)
       playStory(run)
       for (const { at } of run.cues) {
         const frame = frameAt<{ members: { name: string; commit: number; status: string }[] }>(run, at)
         const rows = eventsOf(run).slice(0, frame.rows)
         frame.view.members.forEach(({ name, commit, status }, i) => {
           if (status !== 'up') return
-          const life = rows.findLastIndex(e => e.event === 'started' && e.member === i + 1)
-          const last = rows.slice(life).findLast(e => e.event === 'committed' && e.member === i + 1)
-          if (last) expect(commit, `${scenario.id}: ${name} at ${at}`).toBe(last.index)
+          const lastStartIndex = rows.findLastIndex(e => e.event === 'started' && e.member === i + 1)
+          const lastCommit = rows.slice(lastStartIndex).findLast(e => e.event === 'committed' && e.member === i + 1)
+          if (lastCommit) expect(commit, `${scenario.id}: ${name} at ${at}`).toBe(lastCommit.index)
         })
       }
     }
   })
 
   it('is frozen', () => {
-    const frame: Frame = frameAt(open(eventful), 500_000)
+    const frame: Frame = frameAt(openEtcdRun(eventfulScenario), 500_000)
     expect([Object.isFrozen(frame), Object.isFrozen(frame.view)]).toEqual([true, true])
   })
 
   it('needs a bounded number of keyframes, however long the run', () => {
-    const busy = story({ cue: 'a' })
+    const busy = scenarioWith({ cue: 'a' })
     // `every`: µs between the client's background writes.
     const clients = [{ ...twoSites().clients[0], every: 20_000, from: 1_000_000 }]
-    const run = open({ ...busy, description: { ...twoSites(), clients }, tail: 120_000_000 })
+    const run = openEtcdRun({ ...busy, description: { ...twoSites(), clients }, tail: 120_000_000 })
     playStory(run)
     expect(run.recorder.kernel.trace.count).toBeGreaterThan(150_000)
     expect(run.keyframes.length).toBeLessThanOrEqual(KEYFRAME_LIMIT)
@@ -229,12 +230,12 @@ describe('a frame', () => {
 
 describe('the log of user actions', () => {
   const [scenario] = scenarios.filter(s => s.id === 'replication')
-  const run = open(scenario)
+  const run = openEtcdRun(scenario)
   const end = playStory(run)
-  const second = run.cues[1].at
+  const secondCueAt = run.cues[1].at
 
   it('forks the run, dropping only the later steps and cues', () => {
-    const forked = open(scenario, [entry(second + 10, crash('m3'))])
+    const forked = openEtcdRun(scenario, [userAction(secondCueAt + 10, crash('m3'))])
     playStory(forked)
     expect(forked.cues).toEqual(run.cues.slice(0, 2))
     expect(forked.actions.map(a => a.action.type)).toEqual(['write', 'crash'])
@@ -242,82 +243,85 @@ describe('the log of user actions', () => {
   })
 
   it('forks after a step of the same instant', () => {
-    const forked = open(scenario, [entry(second, crash('m3'))])
+    const forked = openEtcdRun(scenario, [userAction(secondCueAt, crash('m3'))])
     playStory(forked)
     expect(forked.cues).toHaveLength(2)
   })
 
   it('does not wait for a story that it has interrupted', () => {
-    const forked = open(scenario, [entry(1_000, { type: 'lose-site', site: 'A' })])
+    const forked = openEtcdRun(scenario, [userAction(1_000, { type: 'lose-site', site: 'A' })])
     expect(playStory(forked)).toBe(1_000 + DEFAULT_TAIL)
     expect(forked.cues).toEqual([])
   })
 
   it('gives the same trace as applying its actions directly to an engine', () => {
     const log = [
-      entry(second, crash('m3')),
-      entry(second, { type: 'restart', member: 'm3' }, 'b'),
-      entry(second + 700_001, { type: 'isolate', member: 'm1' }),
+      userAction(secondCueAt, crash('m3')),
+      userAction(secondCueAt, { type: 'restart', member: 'm3' }, 'b'),
+      userAction(secondCueAt + 700_001, { type: 'isolate', member: 'm1' }),
     ]
-    const forked = open(scenario, log)
+    const forked = openEtcdRun(scenario, log)
     const until = playStory(forked)
-    expect(runHash(forked)).toBe(replayed(forked, until))
+    expect(runHash(forked)).toBe(referenceHash(forked, until))
   })
 
   it.each([0, 5_000])('applies an action after all other events of its instant (members start at %i µs)', startAt => {
     const members = twoSites().members.map(m => ({ ...m, startAt }))
     // The story waits for the first of the three starts, and its step is due after the fork.
     const starting = {
-      ...story({ cue: 'm1 démarre.', event: 'started', where: { member: 'm1' }, plus: 100 }),
+      ...scenarioWith({ cue: 'm1 démarre.', event: 'started', where: { member: 'm1' }, plus: 100 }),
       description: { ...twoSites(), members },
     }
-    expect(refusalOf(open(starting), startAt, crash('m3'))).toBeNull()
-    const forked = open(starting, [entry(startAt, crash('m3'))])
+    expect(refusalOf(openEtcdRun(starting), startAt, crash('m3'))).toBeNull()
+    const forked = openEtcdRun(starting, [userAction(startAt, crash('m3'))])
     const until = playStory(forked)
     expect(forked.actions).toEqual([{ at: startAt, action: crash('m3') }])
-    expect(runHash(forked)).toBe(replayed(forked, until))
+    expect(runHash(forked)).toBe(referenceHash(forked, until))
   })
 
   it('is sorted by time, keeping the order of simultaneous actions', () => {
     const log = [
-      entry(900_000, { type: 'restart', member: 'm3' }, 'late'),
-      entry(800_000, crash('m3'), 'x'),
-      entry(800_000, { type: 'restart', member: 'm3' }, 'y'),
-      entry(850_000, crash('m3'), 'z'),
+      userAction(900_000, { type: 'restart', member: 'm3' }, 'late'),
+      userAction(800_000, crash('m3'), 'x'),
+      userAction(800_000, { type: 'restart', member: 'm3' }, 'y'),
+      userAction(850_000, crash('m3'), 'z'),
     ]
-    expect(open(scenario, log).log.map(a => a.id)).toEqual(['x', 'y', 'z', 'late'])
+    expect(openEtcdRun(scenario, log).log.map(a => a.id)).toEqual(['x', 'y', 'z', 'late'])
   })
 
   it('drops later actions when one is added', () => {
-    const log = [entry(100, crash('m1')), entry(300, crash('m2'))]
-    const forked = open(scenario, log)
-    expect(withAction(forked, entry(200, crash('m3'))).map(a => a.at)).toEqual([100, 200])
-    expect(withAction(forked, entry(300, crash('m3'))).map(a => a.at)).toEqual([100, 300, 300])
+    const log = [userAction(100, crash('m1')), userAction(300, crash('m2'))]
+    const forked = openEtcdRun(scenario, log)
+    expect(withAction(forked, userAction(200, crash('m3'))).map(a => a.at)).toEqual([100, 200])
+    expect(withAction(forked, userAction(300, crash('m3'))).map(a => a.at)).toEqual([100, 300, 300])
     expect(forked.log).toEqual(log)
   })
 
   it('is unchanged by refusalOf, as are the trace and frames', () => {
-    const before = { hash: runHash(run), log: run.log, digest: digestOf(frameAt(run, second)) }
-    expect(refusalOf(run, second, { type: 'restart', member: 'm1' })).toEqual({ refused: 'already-up', subject: 'm1' })
-    expect(refusalOf(run, second, crash('m1'))).toBeNull()
+    const before = { hash: runHash(run), log: run.log, digest: digestOf(frameAt(run, secondCueAt)) }
+    expect(refusalOf(run, secondCueAt, { type: 'restart', member: 'm1' })).toEqual({
+      refused: 'already-up',
+      subject: 'm1',
+    })
+    expect(refusalOf(run, secondCueAt, crash('m1'))).toBeNull()
     expect(refusalOf(run, 1_000, { type: 'crash', member: 'm9' })).toEqual({ refused: 'unknown-member', subject: 'm9' })
-    expect({ hash: runHash(run), log: run.log, digest: digestOf(frameAt(run, second)) }).toEqual(before)
+    expect({ hash: runHash(run), log: run.log, digest: digestOf(frameAt(run, secondCueAt)) }).toEqual(before)
   })
 
   it('may hold a refused action, which leaves the trace unchanged', () => {
-    const calm = open(scenario, [entry(end, { type: 'restart', member: 'm1' })])
-    const until = playStory(calm)
+    const runWithRefusal = openEtcdRun(scenario, [userAction(end, { type: 'restart', member: 'm1' })])
+    const until = playStory(runWithRefusal)
     recordTo(run, until)
-    expect(calm.actions.map(a => a.action.type)).toEqual(['write'])
-    expect(runHash(calm)).toBe(runHash(run))
+    expect(runWithRefusal.actions.map(a => a.action.type)).toEqual(['write'])
+    expect(runHash(runWithRefusal)).toBe(runHash(run))
   })
 
   it('refuses actions when full', () => {
-    const log = Array.from({ length: LOG_LIMIT }, (_, i) => entry(1_000 + i, crash('m1')))
-    expect(refusalOf(open(scenario, log), 2_000_000, crash('m2'))).toEqual({
+    const log = Array.from({ length: LOG_LIMIT }, (_, i) => userAction(1_000 + i, crash('m1')))
+    expect(refusalOf(openEtcdRun(scenario, log), 2_000_000, crash('m2'))).toEqual({
       refused: 'log-full',
       subject: String(LOG_LIMIT),
     })
-    expect(refusalOf(open(scenario, log.slice(1)), 2_000_000, crash('m2'))).toBeNull()
+    expect(refusalOf(openEtcdRun(scenario, log.slice(1)), 2_000_000, crash('m2'))).toBeNull()
   })
 })

@@ -13,12 +13,12 @@ import { handledCount } from '../kernel/queue.ts'
 import { createEngine, restoreKeyframe, runUntil, saveKeyframe } from '../kernel/world.ts'
 import type { AnyWorld, Engine, Refusal, Goal } from '../kernel/world.ts'
 import type { Micros } from '../kernel/time.ts'
-import { nextKeyframeDue, nearestTo } from './keyframes.ts'
+import { nextKeyframeDue, keyframeBeforeTime } from './keyframes.ts'
 import type { RunKeyframe } from './keyframes.ts'
-import type { Matcher } from './match.ts'
-import { advance, advanceStory, endOf, StoppedRun } from './recorder.ts'
+import type { EventMatcher } from './match.ts'
+import { advance, advanceStory, endTimeOf, StoppedRun } from './recorder.ts'
 import type { Replay } from './rows.ts'
-import { idOf, validateRun, validateTimedAction } from './validate.ts'
+import { printableScenarioId, validateRun, validateTimedAction } from './validate.ts'
 import { EVENT_LIMIT, LOG_LIMIT } from './limits.ts'
 import type { Scenario } from './scenario.ts'
 
@@ -56,24 +56,24 @@ export interface Run {
   /** Story and user actions applied so far, in order. */
   readonly actions: { readonly at: Micros; readonly action: TimedAction['action'] }[]
   readonly cues: Cue[]
-  /** Index of the next story step. It waits from instant `stepFrom`, and has searched the trace up to `scanned`. */
-  step: number
+  /** Index of the next story step. It waits from instant `stepFrom`, and has searched the trace up to `scannedRows`. */
+  stepIndex: number
   stepFrom: Micros
-  scanned: number
-  matched: number
-  matcher: Matcher | null
+  scannedRows: number
+  matchCount: number
+  matcher: EventMatcher | null
   /** Instant of the event that the step waits for; -1 until it occurs. */
-  found: Micros
+  awaitedEventAt: Micros
   /** True once all steps are done or a user action has forked the run. */
-  storyOver: boolean
+  isStoryOver: boolean
   /** Number of log entries that the recorder has processed. */
-  logged: number
+  processedLogCount: number
   keyframes: RunKeyframe[]
   /** Event count at which the next keyframe is due. */
-  keyframeDue: number
+  nextKeyframeEventCount: number
   /** Cache of evicted rows, see `rows.ts`. */
   replays: Replay[]
-  player: { engine: Engine; applied: number }
+  player: { engine: Engine; appliedActionCount: number }
 }
 
 /** `progress` is the fraction recorded, 0 to 1. */
@@ -84,15 +84,15 @@ export interface Progress {
 
 export { EVENT_LIMIT, LOG_LIMIT, StoppedRun }
 /** Minimum rows that the recorder retains (about 0.5 MB). Rows since its last keyframe are always retained. */
-const RECORDED_ROWS = 20_000
+const RETAINED_ROWS = 20_000
 
 /** Opens a run at time 0. Throws if the scenario or the log is invalid. */
 export function openRun(world: AnyWorld, scenario: Scenario, log: readonly TimedAction[] = []): Run {
   const error = validateRun(world, scenario, log)
-  if (error) throw new Error(`Scénario « ${idOf(scenario)} » : ${error}.`)
-  const create = (keepTrace: number) => createEngine(world, scenario.description, { seed: scenario.seed, keepTrace })
-  const recorder = create(RECORDED_ROWS)
-  recorder.kernel.trace.heldFrom = 0
+  if (error) throw new Error(`Scénario « ${printableScenarioId(scenario)} » : ${error}.`)
+  const newEngine = (keepTrace: number) => createEngine(world, scenario.description, { seed: scenario.seed, keepTrace })
+  const recorder = newEngine(RETAINED_ROWS)
+  recorder.kernel.trace.pinnedFromRow = 0
   return {
     world,
     scenario,
@@ -100,38 +100,39 @@ export function openRun(world: AnyWorld, scenario: Scenario, log: readonly Timed
     log: [...log].sort((a, b) => a.at - b.at),
     actions: [],
     cues: [],
-    step: 0,
+    stepIndex: 0,
     stepFrom: 0,
-    scanned: 0,
-    matched: 0,
+    scannedRows: 0,
+    matchCount: 0,
     matcher: null,
-    found: -1,
-    storyOver: false,
-    logged: 0,
-    keyframes: [{ keyframe: saveKeyframe(recorder), applied: 0, journal: [] }],
-    keyframeDue: nextKeyframeDue(0),
+    awaitedEventAt: -1,
+    isStoryOver: false,
+    processedLogCount: 0,
+    keyframes: [{ keyframe: saveKeyframe(recorder), appliedActionCount: 0, journal: [] }],
+    nextKeyframeEventCount: nextKeyframeDue(0),
     replays: [],
-    player: { engine: create(1), applied: 0 },
+    player: { engine: newEngine(1), appliedActionCount: 0 },
   }
 }
 
 /** Equivalent to `openRun` with another log, but resumes from the last keyframe before the two logs diverge. */
 export function forkRun(run: Run, log: readonly TimedAction[]): Run {
-  const sorted = [...log].sort((a, b) => a.at - b.at)
-  const common = sorted.findIndex((a, i) => run.log[i]?.id !== a.id || run.log[i].at !== a.at)
-  const forkAt = sorted[common]?.at ?? 0
+  const sortedLog = [...log].sort((a, b) => a.at - b.at)
+  const commonPrefixLength = sortedLog.findIndex((a, i) => run.log[i]?.id !== a.id || run.log[i].at !== a.at)
+  const forkAt = sortedLog[commonPrefixLength]?.at ?? 0
   // The story stops at the first action, so logs that differ in their first action play different steps.
-  const isLonger = common === run.log.length || (common > 0 && run.log[common].at > forkAt)
+  const canReusePrefix =
+    commonPrefixLength === run.log.length || (commonPrefixLength > 0 && run.log[commonPrefixLength].at > forkAt)
   // A run that has not reached the fork cannot be reused.
-  if (validateRun(run.world, run.scenario, log) || !isLonger || run.recorder.kernel.now < forkAt)
+  if (validateRun(run.world, run.scenario, log) || !canReusePrefix || run.recorder.kernel.now < forkAt)
     return openRun(run.world, run.scenario, log)
   recordTo(run, forkAt)
   const actions = run.actions.filter(a => a.at <= forkAt)
-  const keyframes = run.keyframes.filter(k => k.keyframe.at <= forkAt && k.applied <= actions.length)
-  const { keyframe, applied } = keyframes[keyframes.length - 1]
-  const recorder = restoreKeyframe(run.world, keyframe, RECORDED_ROWS)
-  recorder.kernel.trace.heldFrom = keyframe.mark.count
-  for (const { at, action } of actions.slice(applied)) {
+  const keyframes = run.keyframes.filter(k => k.keyframe.at <= forkAt && k.appliedActionCount <= actions.length)
+  const { keyframe, appliedActionCount } = keyframes[keyframes.length - 1]
+  const recorder = restoreKeyframe(run.world, keyframe, RETAINED_ROWS)
+  recorder.kernel.trace.pinnedFromRow = keyframe.mark.rowCount
+  for (const { at, action } of actions.slice(appliedActionCount)) {
     runUntil(recorder, at)
     run.world.act(recorder.state, recorder.kernel, action)
   }
@@ -139,29 +140,29 @@ export function forkRun(run: Run, log: readonly TimedAction[]): Run {
     world: run.world,
     scenario: run.scenario,
     recorder,
-    log: sorted,
+    log: sortedLog,
     actions,
     cues: run.cues.filter(c => c.at <= forkAt),
-    step: run.scenario.story.length,
+    stepIndex: run.scenario.story.length,
     stepFrom: 0,
-    scanned: 0,
-    matched: 0,
+    scannedRows: 0,
+    matchCount: 0,
     matcher: null,
-    found: -1,
-    storyOver: true,
-    logged: common,
+    awaitedEventAt: -1,
+    isStoryOver: true,
+    processedLogCount: commonPrefixLength,
     keyframes,
-    keyframeDue: nextKeyframeDue(handledCount(recorder.kernel.queue)),
+    nextKeyframeEventCount: nextKeyframeDue(handledCount(recorder.kernel.queue)),
     replays: [],
-    player: { engine: restoreKeyframe(run.world, keyframe, 1), applied },
+    player: { engine: restoreKeyframe(run.world, keyframe, 1), appliedActionCount },
   }
 }
 
 /** Plays the story to its end; then every cue is known. Returns the instant where the run ends. */
 export function playStory(run: Run): Micros {
-  while (!run.storyOver) advanceStory(run)
-  recordTo(run, endOf(run))
-  return endOf(run)
+  while (!run.isStoryOver) advanceStory(run)
+  recordTo(run, endTimeOf(run))
+  return endTimeOf(run)
 }
 
 /** Records up to an instant. Throws `StoppedRun` if the run cannot reach it. */
@@ -181,21 +182,23 @@ export function recordAhead(run: Run, until: Micros): Micros {
 }
 
 /**
- * Records about `events` more events towards an instant or the story's end, so that callers can yield between slices.
- * To cancel, stop calling; a later call resumes from there.
+ * Records about `eventBudget` more events towards an instant or the story's end, so that callers can yield between
+ * slices. To cancel, stop calling; a later call resumes from there.
  */
-export function recordSlice(run: Run, until: Micros | 'end', events: number): Progress {
+export function recordSlice(run: Run, until: Micros | 'end', eventBudget: number): Progress {
   const { kernel } = run.recorder
-  const stop = handledCount(kernel.queue) + events
+  const stopAtEventCount = handledCount(kernel.queue) + eventBudget
   let done = advance(run, until)
-  while (!done && handledCount(kernel.queue) < stop) done = advance(run, until)
+  while (!done && handledCount(kernel.queue) < stopAtEventCount) done = advance(run, until)
   if (done) return { done, progress: 1 }
   // The end time is unknown until the story is over, so count steps instead.
-  const stepsDone = run.step / run.scenario.story.length
+  const stepsDone = run.stepIndex / run.scenario.story.length
   return {
     done,
     progress:
-      until === 'end' && !run.storyOver ? stepsDone : Math.min(1, kernel.now / (until === 'end' ? endOf(run) : until)),
+      until === 'end' && !run.isStoryOver
+        ? stepsDone
+        : Math.min(1, kernel.now / (until === 'end' ? endTimeOf(run) : until)),
   }
 }
 
@@ -213,11 +216,11 @@ export function frameAt<V>(run: Run, at: Micros): Frame<V> {
 }
 
 /** Records up to a cue and returns its instant. Throws if there is no such cue. */
-export function cueInstant(run: Run, cue: number): Micros {
-  while (run.cues.length <= cue && !run.storyOver) advanceStory(run)
-  if (cue < 0 || cue >= run.cues.length)
-    throw new Error(`Scénario « ${run.scenario.id} » : il n’y a pas de repère ${cue}.`)
-  return run.cues[cue].at
+export function cueInstant(run: Run, cueIndex: number): Micros {
+  while (run.cues.length <= cueIndex && !run.isStoryOver) advanceStory(run)
+  if (cueIndex < 0 || cueIndex >= run.cues.length)
+    throw new Error(`Scénario « ${run.scenario.id} » : il n’y a pas de repère ${cueIndex}.`)
+  return run.cues[cueIndex].at
 }
 
 /** Tries an action on a copy of the engine. Returns the refusal, or null if it would be applied. */
@@ -253,14 +256,14 @@ function cueAt(run: Run, at: Micros): number {
 /** Brings the player to an instant. */
 function seek(run: Run, at: Micros): Run['player'] {
   const { player } = run
-  const nearest = nearestTo(run.keyframes, at)
-  const here = player.engine.kernel.now
-  if (here > at || nearest.keyframe.at > here) {
+  const nearest = keyframeBeforeTime(run.keyframes, at)
+  const playerTime = player.engine.kernel.now
+  if (playerTime > at || nearest.keyframe.at > playerTime) {
     player.engine = restoreKeyframe(run.world, nearest.keyframe, 1)
-    player.applied = nearest.applied
+    player.appliedActionCount = nearest.appliedActionCount
   }
-  while (player.applied < run.actions.length && run.actions[player.applied].at <= at) {
-    const next = run.actions[player.applied++]
+  while (player.appliedActionCount < run.actions.length && run.actions[player.appliedActionCount].at <= at) {
+    const next = run.actions[player.appliedActionCount++]
     runUntil(player.engine, next.at)
     run.world.act(player.engine.state, player.engine.kernel, next.action)
   }

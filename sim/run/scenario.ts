@@ -8,7 +8,15 @@
 import * as v from 'valibot'
 import { dayMicros, fields, firstIssue, list, micros, options, text, integer } from '../kernel/schema.ts'
 import type { Micros } from '../kernel/time.ts'
-import { ANSWER_LIMIT, CAPTION_LIMIT, ID_LIMIT, STEP_LIMIT, TITLE_LIMIT, WHERE_LIMIT, WORD_LIMIT } from './limits.ts'
+import {
+  ANSWER_LIMIT,
+  CAPTION_LIMIT,
+  ID_LIMIT,
+  STEP_LIMIT,
+  TITLE_LIMIT,
+  CONDITION_LIMIT,
+  CONDITION_VALUE_LIMIT,
+} from './limits.ts'
 
 export interface Wait {
   /** Name of the event to wait for. Without it, the step only waits `plus`. */
@@ -59,18 +67,21 @@ const fieldName = v.pipe(
   v.regex(/^[a-zA-Z][a-zA-Z0-9-]{0,39}$/, 'n’est pas un nom de champ'),
   v.metadata({ not: { enum: ['constructor', 'prototype'] } }),
 )
-const where = v.pipe(
+const eventFilterSchema = v.pipe(
   v.record(
     fieldName,
-    v.union([text(WORD_LIMIT), v.pipe(v.number(), v.finite('n’est pas un nombre fini'))], 'est un texte ou un nombre'),
+    v.union(
+      [text(CONDITION_VALUE_LIMIT), v.pipe(v.number(), v.finite('n’est pas un nombre fini'))],
+      'est un texte ou un nombre',
+    ),
     'est un objet',
   ),
-  v.maxEntries(WHERE_LIMIT, `compte plus de ${WHERE_LIMIT} conditions`),
+  v.maxEntries(CONDITION_LIMIT, `compte plus de ${CONDITION_LIMIT} conditions`),
 )
 const betSchema = fields({
   question: text(CAPTION_LIMIT),
   answers: list(
-    fields({ text: text(TITLE_LIMIT), event: text(ID_LIMIT), where: v.optional(options(where)) }),
+    fields({ text: text(TITLE_LIMIT), event: text(ID_LIMIT), where: v.optional(options(eventFilterSchema)) }),
     2,
     ANSWER_LIMIT,
   ),
@@ -78,25 +89,25 @@ const betSchema = fields({
 const stepSchema = v.pipe(
   fields({
     event: v.optional(text(ID_LIMIT)),
-    where: v.optional(options(where)),
+    where: v.optional(options(eventFilterSchema)),
     nth: v.optional(integer(1, 1_000_000, { below: 'compte à partir de 1' })),
     plus: v.optional(dayMicros()),
     // Code tells steps apart with `'cue' in step`, so an explicit undefined is invalid.
     cue: v.exactOptional(text(CAPTION_LIMIT)),
-    focus: v.optional(list(text(ID_LIMIT), 1, WHERE_LIMIT)),
+    focus: v.optional(list(text(ID_LIMIT), 1, CONDITION_LIMIT)),
     bet: v.optional(betSchema),
     act: v.exactOptional(v.looseObject({ type: text(ID_LIMIT) }, 'est une action, nommée par son « type »')),
   }),
   v.check(
-    s => (s.cue === undefined) !== (s.act === undefined),
+    step => (step.cue === undefined) !== (step.act === undefined),
     'est soit un repère (« cue »), soit une action (« act »)',
   ),
   v.check(
-    s => s.event !== undefined || (s.where === undefined && s.nth === undefined),
+    step => step.event !== undefined || (step.where === undefined && step.nth === undefined),
     'a « where » ou « nth » sans « event »',
   ),
   v.check(
-    s => s.cue !== undefined || (s.focus === undefined && s.bet === undefined),
+    step => step.cue !== undefined || (step.focus === undefined && step.bet === undefined),
     'a « focus » ou « bet » sans « cue »',
   ),
   v.metadata({
@@ -113,7 +124,10 @@ export const baseScenarioSchema = fields({
   seed: integer(0, 0xffff_ffff),
   description: v.unknown(),
   story: v.pipe(
-    list(stepSchema, 0, STEP_LIMIT, { what: 'est une liste d’étapes', above: `compte plus de ${STEP_LIMIT} étapes` }),
+    list(stepSchema, 0, STEP_LIMIT, {
+      typeMessage: 'est une liste d’étapes',
+      above: `compte plus de ${STEP_LIMIT} étapes`,
+    }),
     v.check(story => story.some(step => step.cue !== undefined), 'n’a aucun repère (« cue »)'),
     v.metadata({ contains: { required: ['cue'] } }),
   ),

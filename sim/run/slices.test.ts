@@ -11,7 +11,7 @@ import type { Run } from './run.ts'
 
 // `every`: µs between the client's background writes.
 const description = { ...twoSites(), clients: [{ ...twoSites().clients[0], every: 50_000, from: 1_000_000 }] }
-const busy = {
+const busyScenario = {
   id: 'busy',
   title: 'Trafic',
   world: 'etcd',
@@ -21,53 +21,57 @@ const busy = {
   story: [{ cue: 'Début.' }, { cue: 'Élu.', event: 'role-changed', where: { to: 'leader' }, plus: 300 }],
 }
 const UNTIL = 20_000_000
-const events = (run: Run) => handledCount(run.recorder.kernel.queue)
+const eventCount = (run: Run) => handledCount(run.recorder.kernel.queue)
 
 describe('recording in slices', () => {
   it.each([1, 100, 2_000])('of %i events matches recording in one call', size => {
     for (const [scenario, log] of [
-      [busy, []],
-      [busy, [{ at: 5_000_000, id: 'a', action: { type: 'crash', member: 'm1' } }]],
+      [busyScenario, []],
+      [busyScenario, [{ at: 5_000_000, id: 'a', action: { type: 'crash', member: 'm1' } }]],
       [scenarios[3], []],
     ] as const) {
-      const [whole, sliced] = [openRun(etcd, scenario, log), openRun(etcd, scenario, log)]
-      recordTo(whole, UNTIL)
-      let last = 0
+      const [referenceRun, sliced] = [openRun(etcd, scenario, log), openRun(etcd, scenario, log)]
+      recordTo(referenceRun, UNTIL)
+      let lastProgress = 0
       for (;;) {
-        const before = events(sliced)
+        const before = eventCount(sliced)
         const { done, progress } = recordSlice(sliced, UNTIL, size)
-        expect(events(sliced) - before).toBeLessThan(size + 512)
-        expect(progress).toBeGreaterThanOrEqual(last)
+        expect(eventCount(sliced) - before).toBeLessThan(size + 512)
+        expect(progress).toBeGreaterThanOrEqual(lastProgress)
         expect(progress).toBeLessThanOrEqual(1)
-        last = progress
+        lastProgress = progress
         if (done) break
       }
-      expect(last).toBe(1)
-      expect([runHash(sliced), sliced.cues, sliced.actions]).toEqual([runHash(whole), whole.cues, whole.actions])
+      expect(lastProgress).toBe(1)
+      expect([runHash(sliced), sliced.cues, sliced.actions]).toEqual([
+        runHash(referenceRun),
+        referenceRun.cues,
+        referenceRun.actions,
+      ])
     }
   })
 
   it('reports progress', () => {
-    const run = openRun(etcd, busy)
-    const shares: number[] = []
+    const run = openRun(etcd, busyScenario)
+    const progressValues: number[] = []
     for (let slice = recordSlice(run, UNTIL, 500); !slice.done; slice = recordSlice(run, UNTIL, 500))
-      shares.push(slice.progress)
-    expect(shares.length).toBeGreaterThan(5)
-    expect(shares[shares.length >> 1]).toBeGreaterThan(0.2)
-    expect(shares[shares.length >> 1]).toBeLessThan(0.8)
+      progressValues.push(slice.progress)
+    expect(progressValues.length).toBeGreaterThan(5)
+    expect(progressValues[progressValues.length >> 1]).toBeGreaterThan(0.2)
+    expect(progressValues[progressValues.length >> 1]).toBeLessThan(0.8)
   })
 
   it('leaves a usable run when abandoned', () => {
-    const [whole, left] = [openRun(etcd, busy), openRun(etcd, busy)]
-    recordSlice(left, UNTIL, 3_000)
-    expect(frameAt(left, 1_000_000)).toEqual(frameAt(whole, 1_000_000))
-    expect(frameAt(left, UNTIL)).toEqual(frameAt(whole, UNTIL))
-    expect(runHash(left)).toBe(runHash(whole))
+    const [referenceRun, abandoned] = [openRun(etcd, busyScenario), openRun(etcd, busyScenario)]
+    recordSlice(abandoned, UNTIL, 3_000)
+    expect(frameAt(abandoned, 1_000_000)).toEqual(frameAt(referenceRun, 1_000_000))
+    expect(frameAt(abandoned, UNTIL)).toEqual(frameAt(referenceRun, UNTIL))
+    expect(runHash(abandoned)).toBe(runHash(referenceRun))
   })
 })
 
 /** A world where each event schedules another with no delay, so time never advances. */
-const standstill: World<null, object, never, null> = {
+const endlessWorld: World<null, object, never, null> = {
   id: 'standstill',
   vocabulary: [],
   words: () => null,
@@ -79,7 +83,7 @@ const standstill: World<null, object, never, null> = {
   },
   act: () => null,
   handle: (_, kernel) => schedule(kernel, 0, 0, NOBODY, null),
-  hold: (_state, _kernel, due) => due,
+  hold: (_state, _kernel, entry) => entry,
   view: () => null,
   slowMotionOf: () => null,
   importance: () => 0,
@@ -91,7 +95,7 @@ const standstill: World<null, object, never, null> = {
 }
 
 it('stops an endless run at the event limit', () => {
-  const run = openRun(standstill, {
+  const run = openRun(endlessWorld, {
     id: 'sans-fin',
     title: 'Sans fin',
     world: 'standstill',
@@ -102,7 +106,7 @@ it('stops an endless run at the event limit', () => {
   expect(() => recordTo(run, 2_000)).toThrow(
     'Scénario « sans-fin » : la simulation s’arrête à 0 s, après 5 millions d’événements.',
   )
-  expect(events(run)).toBe(EVENT_LIMIT + 1)
+  expect(eventCount(run)).toBe(EVENT_LIMIT + 1)
   // Earlier frames remain available.
   expect(frameAt(run, 500).at).toBe(500)
 })

@@ -1,6 +1,6 @@
 /**
- * A tempo maps playback time (`wall`, ms) to simulated time (`virtual`, µs): slow around important events, fast when
- * idle. A click plays from one cue (captioned instant) to the next; its `opening` is the time of its main event.
+ * A tempo maps playback time (ms) to simulated time (µs): slow around important events, fast when
+ * idle. A click plays from one cue (captioned instant) to the next.
  */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
@@ -15,7 +15,7 @@ import type { Tempo } from './tempo.ts'
 
 fc.configureGlobal({ seed: 20_261_120 })
 
-const played = scenarios.map(scenario => {
+const finishedRuns = scenarios.map(scenario => {
   const run = openRun(etcd, scenario)
   return { id: scenario.id, run, end: playStory(run) }
 })
@@ -23,7 +23,7 @@ const tempoOf = (run: Run, from: number, to: number) => tempoBetween(run, from, 
 const isNonDecreasing = (list: readonly number[]) => list.every((x, i) => i === 0 || x >= list[i - 1])
 
 /** An idle cluster: only heartbeats follow its election. */
-function quiet(log: readonly TimedAction[] = []): Run {
+function idleRun(log: readonly TimedAction[] = []): Run {
   const run = openRun(
     etcd,
     {
@@ -42,16 +42,16 @@ function quiet(log: readonly TimedAction[] = []): Run {
 }
 
 describe('the tempo', () => {
-  it.each(played)('of $id has non-decreasing breakpoints that cover the interval', ({ run, end }) => {
-    const stops = [0, ...run.cues.map(c => c.at), end]
-    for (const [from, to] of [...stops.slice(1).map((to, i) => [stops[i], to]), [0, end]]) {
+  it.each(finishedRuns)('of $id has non-decreasing breakpoints that cover the interval', ({ run, end }) => {
+    const boundaries = [0, ...run.cues.map(c => c.at), end]
+    for (const [from, to] of [...boundaries.slice(1).map((to, i) => [boundaries[i], to]), [0, end]]) {
       const { wall, virtual } = tempoOf(run, from, to)
       expect([isNonDecreasing(wall), isNonDecreasing(virtual)]).toEqual([true, true])
       expect([wall[0], virtual[0], virtual.at(-1)]).toEqual([0, from, to])
     }
   })
 
-  it.each(played)('of $id is monotonic and invertible', ({ run, end }) => {
+  it.each(finishedRuns)('of $id is monotonic and invertible', ({ run, end }) => {
     const tempo = tempoOf(run, 0, end)
     fc.assert(
       fc.property(
@@ -59,36 +59,39 @@ describe('the tempo', () => {
         fc.nat(end),
         fc.double({ min: 0, max: 1, noNaN: true }),
         fc.double({ min: 0, max: 1, noNaN: true }),
-        (a, b, p, q) => {
-          const [early, late] = [Math.min(a, b), Math.max(a, b)]
+        (timeA, timeB, fractionA, fractionB) => {
+          const [early, late] = [Math.min(timeA, timeB), Math.max(timeA, timeB)]
           expect(wallAt(tempo, late)).toBeGreaterThanOrEqual(wallAt(tempo, early))
           const length = tempoLength(tempo)
-          const [first, then] = [Math.min(p, q) * length, Math.max(p, q) * length]
-          expect(virtualAt(tempo, then)).toBeGreaterThanOrEqual(virtualAt(tempo, first))
-          expect(Number.isInteger(virtualAt(tempo, first))).toBe(true)
+          const [earlierMs, laterMs] = [
+            Math.min(fractionA, fractionB) * length,
+            Math.max(fractionA, fractionB) * length,
+          ]
+          expect(virtualAt(tempo, laterMs)).toBeGreaterThanOrEqual(virtualAt(tempo, earlierMs))
+          expect(Number.isInteger(virtualAt(tempo, earlierMs))).toBe(true)
           // The round trip is exact to the µs.
-          expect(virtualAt(tempo, wallAt(tempo, a))).toBe(a)
+          expect(virtualAt(tempo, wallAt(tempo, timeA))).toBe(timeA)
         },
       ),
       { numRuns: 60 },
     )
   })
 
-  it.each(played)('of $id round-trips every breakpoint', ({ run, end }) => {
+  it.each(finishedRuns)('of $id round-trips every breakpoint', ({ run, end }) => {
     const tempo = tempoOf(run, 0, end)
     expect(tempo.virtual.length).toBeGreaterThan(20)
     for (const at of tempo.virtual) expect(virtualAt(tempo, wallAt(tempo, at))).toBe(at)
   })
 
   it('clamps times outside its range', () => {
-    const { run } = played[0]
+    const { run } = finishedRuns[0]
     const tempo = tempoOf(run, 100_000, 200_000)
     expect([virtualAt(tempo, -5), virtualAt(tempo, 0), virtualAt(tempo, 1e9)]).toEqual([100_000, 100_000, 200_000])
     expect([wallAt(tempo, 0), wallAt(tempo, 1e9)]).toEqual([0, tempoLength(tempo)])
   })
 
   it('plays one idle second within 1 s and ten within 2 s', () => {
-    const run = quiet()
+    const run = idleRun()
     for (let from = 3_000_000; from < 10_000_000; from += 370_000) {
       const length = tempoLength(tempoOf(run, from, from + 1_000_000))
       expect(length).toBeGreaterThan(0)
@@ -98,66 +101,66 @@ describe('the tempo', () => {
   })
 
   it.each(['MsgVote', 'MsgVoteResp', 'MsgApp'])('gives each %s half a second of flight at least', message => {
-    let flights = 0
-    for (const { run, end } of played) {
+    let messageCount = 0
+    for (const { run, end } of finishedRuns) {
       const tempo = tempoOf(run, 0, end)
-      for (const e of decodeEvents(run.recorder.kernel.trace)) {
-        const [at, delay] = [e.at, e.delay as number]
-        if (e.event !== 'message-sent' || e.message !== message || at + delay > end) continue
-        flights++
+      for (const event of decodeEvents(run.recorder.kernel.trace)) {
+        const [at, delay] = [event.at, event.delay as number]
+        if (event.event !== 'message-sent' || event.message !== message || at + delay > end) continue
+        messageCount++
         expect(wallAt(tempo, at + delay) - wallAt(tempo, at), `${run.scenario.id} at ${at}`).toBeGreaterThanOrEqual(
           499.999,
         )
       }
     }
-    expect(flights).toBeGreaterThan(10)
+    expect(messageCount).toBeGreaterThan(10)
   })
 
   it('pauses on a new leader or a stopped member', () => {
-    for (const { run, end } of played) {
+    for (const { run, end } of finishedRuns) {
       const tempo = tempoOf(run, 0, end)
-      const holds = (at: number) => tempo.virtual.filter(v => v === at).length > 1
-      for (const e of decodeEvents(run.recorder.kernel.trace)) {
-        if (e.at === 0 || e.at >= end) continue
-        if (e.event === 'stopped' || (e.event === 'role-changed' && e.to === 'leader'))
-          expect(holds(e.at), `${run.scenario.id} at ${e.at}`).toBe(true)
+      const pausesAt = (at: number) => tempo.virtual.filter(v => v === at).length > 1
+      for (const event of decodeEvents(run.recorder.kernel.trace)) {
+        if (event.at === 0 || event.at >= end) continue
+        if (event.event === 'stopped' || (event.event === 'role-changed' && event.to === 'leader'))
+          expect(pausesAt(event.at), `${run.scenario.id} at ${event.at}`).toBe(true)
       }
     }
   })
 
   /** Asserts that two tempos match up to `at`. */
-  function agreeUpTo(at: number, a: Tempo, b: Tempo): void {
+  function expectSameUntil(at: number, expected: Tempo, actual: Tempo): void {
     for (let i = 0; i <= 200; i++) {
-      const instant = Math.round(a.virtual[0] + ((at - a.virtual[0]) * i) / 200)
-      expect(wallAt(b, instant), `at ${instant}`).toBeCloseTo(wallAt(a, instant), 6)
+      const instant = Math.round(expected.virtual[0] + ((at - expected.virtual[0]) * i) / 200)
+      expect(wallAt(actual, instant), `at ${instant}`).toBeCloseTo(wallAt(expected, instant), 6)
     }
   }
 
-  it.each(played)('of $id is unchanged before an added action', ({ run, end }) => {
+  it.each(finishedRuns)('of $id is unchanged before an added action', ({ run, end }) => {
     for (const { at } of run.cues.slice(1)) {
       const forked = openRun(etcd, run.scenario, [{ at: at + 777, id: 'x', action: { type: 'lose-site', site: 'A' } }])
       recordTo(forked, at + 3_000_000)
       recordTo(run, at + 3_000_000)
-      agreeUpTo(at + 777, tempoOf(run, 0, Math.max(end, at + 3_000_000)), tempoOf(forked, 0, at + 3_000_000))
+      expectSameUntil(at + 777, tempoOf(run, 0, Math.max(end, at + 3_000_000)), tempoOf(forked, 0, at + 3_000_000))
     }
   })
 
   it('is unchanged before an action added during a long idle period', () => {
     const at = 9_123_456
-    const acted = quiet([{ at, id: 'x', action: { type: 'pause', member: 'm2' } }])
-    agreeUpTo(at, tempoOf(quiet(), 0, 30_000_000), tempoOf(acted, 0, 30_000_000))
+    const runWithAction = idleRun([{ at, id: 'x', action: { type: 'pause', member: 'm2' } }])
+    expectSameUntil(at, tempoOf(idleRun(), 0, 30_000_000), tempoOf(runWithAction, 0, 30_000_000))
   })
 
   it('does not depend on where the interval ends', () => {
-    const run = quiet()
-    agreeUpTo(8_000_000, tempoOf(run, 0, 8_000_000), tempoOf(run, 0, 30_000_000))
+    const run = idleRun()
+    expectSameUntil(8_000_000, tempoOf(run, 0, 8_000_000), tempoOf(run, 0, 30_000_000))
   })
 })
 
 describe('the tempo of a click', () => {
   const clicksOf = (run: Run) => run.cues.slice(1).map(({ at: to }, i) => ({ from: run.cues[i].at, to }))
 
-  it.each(played)('of $id only shortens the opening wait when the full tempo fits', ({ run }) => {
+  it.each(finishedRuns)('of $id only shortens the opening wait when the full tempo fits', ({ run }) => {
     for (const { from, to } of clicksOf(run)) {
       const full = tempoBetween(run, from, to)
       const fitted = tempoWithin(run, from, to, tempoLength(full))
@@ -167,16 +170,16 @@ describe('the tempo of a click', () => {
         fitted.virtual[0],
         fitted.virtual.at(-1),
       ]).toEqual([true, true, from, to])
-      const { opening } = keyMomentsOf(run, from, to)
-      expect(wallAt(fitted, opening)).toBeCloseTo(Math.min(800, wallAt(full, opening)), 6)
-      const saved = wallAt(full, opening) - wallAt(fitted, opening)
+      const { mainEventAt } = keyMomentsOf(run, from, to)
+      expect(wallAt(fitted, mainEventAt)).toBeCloseTo(Math.min(800, wallAt(full, mainEventAt)), 6)
+      const savedMs = wallAt(full, mainEventAt) - wallAt(fitted, mainEventAt)
       // These scenarios have no later wait over three seconds.
-      for (const at of full.virtual.filter(at => at > opening))
-        expect(wallAt(fitted, at)).toBeCloseTo(wallAt(full, at) - saved, 6)
+      for (const at of full.virtual.filter(at => at > mainEventAt))
+        expect(wallAt(fitted, at)).toBeCloseTo(wallAt(full, at) - savedMs, 6)
     }
   })
 
-  it.each(played)('of $id drops less important events as the time budget shrinks', ({ run }) => {
+  it.each(finishedRuns)('of $id drops less important events as the time budget shrinks', ({ run }) => {
     for (const { from, to } of clicksOf(run)) {
       const lengths = [Infinity, 8_000, 4_000, 2_000, 0].map(ms => tempoLength(tempoWithin(run, from, to, ms)))
       expect(lengths.every((length, n) => n === 0 || length <= lengths[n - 1])).toBe(true)

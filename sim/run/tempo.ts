@@ -25,11 +25,11 @@ const MS_PER_IDLE_SECOND = 350
 const MS_PER_FAST_SECOND = 60
 const FAST_FORWARD_AFTER: Micros = 2_000_000
 /** Maximum delay before a click's main event, ms: under a second, including rendering. */
-const MAX_OPENING_MS = 800
+const MAX_MAIN_EVENT_DELAY_MS = 800
 /** Maximum wait between two narrated events on the way to a cue, ms. */
-const LONGEST_WAIT = 3_000
+const MAX_WAIT_MS = 3_000
 
-interface Span {
+interface SlowMotionSpan {
   readonly from: Micros
   readonly to: Micros
   readonly rate: number
@@ -41,75 +41,83 @@ export function tempoBetween(run: Run, from: Micros, to: Micros, minImportance: 
   const instants = [...new Set([from, to, ...pauses.keys(), ...spans.flatMap(s => [s.from, s.to])])]
     .filter(at => at >= from && at <= to)
     .sort((a, b) => a - b)
-  const wall = [0]
-  const virtual = [from]
+  const playbackTimes = [0]
+  const virtualTimes = [from]
   const rates = ratesBetween(spans, instants)
-  let now = 0
-  const mark = (at: Micros) => {
-    wall.push(now)
-    virtual.push(at)
+  let elapsedMs = 0
+  const addBreakpoint = (at: Micros) => {
+    playbackTimes.push(elapsedMs)
+    virtualTimes.push(at)
   }
   for (const [i, at] of instants.entries()) {
     if (i > 0) {
-      const before = instants[i - 1]
+      const previous = instants[i - 1]
       const rate = rates[i - 1]
-      const fastFrom = before + FAST_FORWARD_AFTER
+      const fastFrom = previous + FAST_FORWARD_AFTER
       if (rate === 0 && at > fastFrom) {
-        now += (FAST_FORWARD_AFTER * MS_PER_IDLE_SECOND) / 1_000_000
-        mark(fastFrom)
-        now += ((at - fastFrom) * MS_PER_FAST_SECOND) / 1_000_000
+        elapsedMs += (FAST_FORWARD_AFTER * MS_PER_IDLE_SECOND) / 1_000_000
+        addBreakpoint(fastFrom)
+        elapsedMs += ((at - fastFrom) * MS_PER_FAST_SECOND) / 1_000_000
       } else {
-        now += (at - before) * (rate || MS_PER_IDLE_SECOND / 1_000_000)
+        elapsedMs += (at - previous) * (rate || MS_PER_IDLE_SECOND / 1_000_000)
       }
-      mark(at)
+      addBreakpoint(at)
     }
     const pause = at === to ? 0 : (pauses.get(at) ?? 0)
     if (pause > 0) {
-      now += pause
-      mark(at)
+      elapsedMs += pause
+      addBreakpoint(at)
     }
   }
-  return { wall, virtual }
+  return { wall: playbackTimes, virtual: virtualTimes }
 }
 
 /**
- * The tempo of a click, fitted to `ms`. The main event comes quickly, and the least important events lose their screen
- * time first. Turning points keep theirs even if that exceeds `ms`.
+ * The tempo of a click, fitted to `budgetMs`. The main event comes quickly, and the least important events lose their
+ * screen time first. Turning points keep theirs even if that exceeds the budget.
  */
-export function tempoWithin(run: Run, from: Micros, to: Micros, ms: number): Tempo {
-  const { opening, narrated } = keyMomentsOf(run, from, to)
-  const marks = [opening, ...narrated.filter(at => at > opening && at < to), to]
-  const tempoOf = (minImportance: Importance) => shortenWaits(tempoBetween(run, from, to, minImportance), marks)
+export function tempoWithin(run: Run, from: Micros, to: Micros, budgetMs: number): Tempo {
+  const { mainEventAt, narratedTimes } = keyMomentsOf(run, from, to)
+  const keyTimes = [mainEventAt, ...narratedTimes.filter(at => at > mainEventAt && at < to), to]
+  const tempoOf = (minImportance: Importance) => shortenWaits(tempoBetween(run, from, to, minImportance), keyTimes)
   let shortest = tempoOf(0)
   for (const minImportance of [1, 2, 3] as const) {
-    if (tempoLength(shortest) <= ms) break
+    if (tempoLength(shortest) <= budgetMs) break
     const tempo = tempoOf(minImportance)
     if (tempoLength(tempo) < tempoLength(shortest)) shortest = tempo
   }
   return shortest
 }
 
-/** Speeds up playback so that the first mark comes within `MAX_OPENING_MS`, and later ones within `LONGEST_WAIT`. */
-function shortenWaits(tempo: Tempo, marks: readonly Micros[]): Tempo {
-  const { wall, virtual } = withBreakpoints(tempo, marks)
-  const faster = [0]
+/**
+ * Speeds up playback so that the first key time comes within `MAX_MAIN_EVENT_DELAY_MS`, and later ones within
+ * `MAX_WAIT_MS`.
+ */
+function shortenWaits(tempo: Tempo, keyTimes: readonly Micros[]): Tempo {
+  const { wall: playbackTimes, virtual: virtualTimes } = withBreakpoints(tempo, keyTimes)
+  const shortenedTimes = [0]
   let i = 0
-  for (const [no, mark] of marks.entries()) {
-    const reached = virtual.indexOf(mark, i)
-    const share = Math.min(1, (no === 0 ? MAX_OPENING_MS : LONGEST_WAIT) / (wall[reached] - wall[i]))
-    for (; i < reached; i++) faster.push(faster[i] + (wall[i + 1] - wall[i]) * share)
-    // A pause on the mark keeps its length.
-    for (; virtual[i + 1] === mark; i++) faster.push(faster[i] + wall[i + 1] - wall[i])
+  for (const [keyIndex, keyTime] of keyTimes.entries()) {
+    const breakpointIndex = virtualTimes.indexOf(keyTime, i)
+    const scale = Math.min(
+      1,
+      (keyIndex === 0 ? MAX_MAIN_EVENT_DELAY_MS : MAX_WAIT_MS) / (playbackTimes[breakpointIndex] - playbackTimes[i]),
+    )
+    for (; i < breakpointIndex; i++)
+      shortenedTimes.push(shortenedTimes[i] + (playbackTimes[i + 1] - playbackTimes[i]) * scale)
+    // A pause on a key time keeps its length.
+    for (; virtualTimes[i + 1] === keyTime; i++)
+      shortenedTimes.push(shortenedTimes[i] + playbackTimes[i + 1] - playbackTimes[i])
   }
-  return { wall: faster, virtual }
+  return { wall: shortenedTimes, virtual: virtualTimes }
 }
 
 /** The same tempo with a breakpoint at each of these instants. */
-function withBreakpoints(tempo: Tempo, marks: readonly Micros[]): Tempo {
-  const known = new Set(tempo.virtual)
+function withBreakpoints(tempo: Tempo, keyTimes: readonly Micros[]): Tempo {
+  const existing = new Set(tempo.virtual)
   const points = [
     ...tempo.virtual.map((at, i) => ({ at, ms: tempo.wall[i] })),
-    ...marks.filter(at => !known.has(at)).map(at => ({ at, ms: wallAt(tempo, at) })),
+    ...keyTimes.filter(at => !existing.has(at)).map(at => ({ at, ms: wallAt(tempo, at) })),
   ]
   points.sort((a, b) => a.at - b.at || a.ms - b.ms)
   return { wall: points.map(({ ms }) => ms), virtual: points.map(({ at }) => at) }
@@ -119,8 +127,8 @@ function withBreakpoints(tempo: Tempo, marks: readonly Micros[]): Tempo {
  * Playback ms per virtual µs between consecutive instants; 0 when idle. Spans start and end on these instants or
  * outside their range. Where spans overlap, the slowest wins.
  */
-function ratesBetween(spans: readonly Span[], instants: readonly Micros[]): readonly number[] {
-  const places = new Map(instants.map((at, i) => [at, i]))
+function ratesBetween(spans: readonly SlowMotionSpan[], instants: readonly Micros[]): readonly number[] {
+  const indexByTime = new Map(instants.map((at, i) => [at, i]))
   const last = instants.length - 1
   const rates = new Array<number>(last).fill(0)
   // Slowest first, each span fills the unassigned segments. `free` is a union-find over the next such segment.
@@ -131,8 +139,8 @@ function ratesBetween(spans: readonly Span[], instants: readonly Micros[]): read
     return i
   }
   for (const { from, to, rate } of spans.toSorted((a, b) => b.rate - a.rate)) {
-    const end = places.get(to) ?? last
-    for (let i = nextFree(places.get(from) ?? 0); i < end; i = nextFree(i)) {
+    const end = indexByTime.get(to) ?? last
+    for (let i = nextFree(indexByTime.get(from) ?? 0); i < end; i = nextFree(i)) {
       rates[i] = rate
       free[i] = i + 1
     }
@@ -141,12 +149,12 @@ function ratesBetween(spans: readonly Span[], instants: readonly Micros[]): read
 }
 
 function slowMotionSpans(run: Run, from: Micros, to: Micros, minImportance: Importance) {
-  const spans: Span[] = []
+  const spans: SlowMotionSpan[] = []
   const pauses = new Map<Micros, number>()
   // A message sent shortly before `from` may still be in flight.
   const { count } = run.recorder.kernel.trace
-  for (let no = positionAfter(run, from - 1_000_000); no < count; no++) {
-    const { at, code, fields } = rowOf(run, no)
+  for (let rowIndex = positionAfter(run, from - 1_000_000); rowIndex < count; rowIndex++) {
+    const { at, code, fields } = rowOf(run, rowIndex)
     if (at >= to) break
     const slowMotion = run.world.slowMotionOf(code, fields)
     if (slowMotion === null || (minImportance > 0 && run.world.importance(code, fields) < minImportance)) continue
@@ -167,32 +175,36 @@ export function tempoLength(tempo: Tempo): number {
 
 /** The virtual instant after `ms` of playback, in integer µs. */
 export function virtualAt(tempo: Tempo, ms: number): Micros {
-  const { wall, virtual } = tempo
-  if (ms <= 0) return virtual[0]
-  const i = lastAtMost(wall, ms)
-  if (i >= wall.length - 1) return virtual[virtual.length - 1]
-  const share = (ms - wall[i]) / (wall[i + 1] - wall[i])
-  return Math.round(virtual[i] + share * (virtual[i + 1] - virtual[i]))
+  const { wall: playbackTimes, virtual: virtualTimes } = tempo
+  if (ms <= 0) return virtualTimes[0]
+  const i = lastIndexAtMost(playbackTimes, ms)
+  if (i >= playbackTimes.length - 1) return virtualTimes[virtualTimes.length - 1]
+  const fraction = (ms - playbackTimes[i]) / (playbackTimes[i + 1] - playbackTimes[i])
+  return Math.round(virtualTimes[i] + fraction * (virtualTimes[i + 1] - virtualTimes[i]))
 }
 
 /** The playback time at which a virtual instant is first reached, ms. */
 export function wallAt(tempo: Tempo, at: Micros): number {
-  const { wall, virtual } = tempo
-  let i = lastAtMost(virtual, at)
-  if (i >= virtual.length - 1 || at <= virtual[0]) return wall[at <= virtual[0] ? 0 : wall.length - 1]
+  const { wall: playbackTimes, virtual: virtualTimes } = tempo
+  let i = lastIndexAtMost(virtualTimes, at)
+  if (i >= virtualTimes.length - 1 || at <= virtualTimes[0])
+    return playbackTimes[at <= virtualTimes[0] ? 0 : playbackTimes.length - 1]
   // A pause is several breakpoints with the same instant: use the first.
-  while (i > 0 && virtual[i] === at && virtual[i - 1] === at) i--
-  if (virtual[i] === at) return wall[i]
-  return wall[i] + ((at - virtual[i]) / (virtual[i + 1] - virtual[i])) * (wall[i + 1] - wall[i])
+  while (i > 0 && virtualTimes[i] === at && virtualTimes[i - 1] === at) i--
+  if (virtualTimes[i] === at) return playbackTimes[i]
+  return (
+    playbackTimes[i] +
+    ((at - virtualTimes[i]) / (virtualTimes[i + 1] - virtualTimes[i])) * (playbackTimes[i + 1] - playbackTimes[i])
+  )
 }
 
-/** Position of the last number at most `x` in a list that never decreases; 0 when all are larger. */
-function lastAtMost(list: readonly number[], x: number): number {
+/** Position of the last number at most `limit` in a list that never decreases; 0 when all are larger. */
+function lastIndexAtMost(list: readonly number[], limit: number): number {
   let low = 0
   let high = list.length
   while (low < high) {
     const middle = (low + high) >> 1
-    if (list[middle] <= x) low = middle + 1
+    if (list[middle] <= limit) low = middle + 1
     else high = middle
   }
   return Math.max(0, low - 1)

@@ -1,10 +1,10 @@
 /**
- * Tests a simulation's timeline: its items (`no` is a Raft term, a `contest` an election), its axis (a `share` is a
- * fraction of the width) and stepping between events. `playStory` runs a scenario and returns its end time, in µs.
+ * Tests a simulation's timeline: its items (a `contest` is an election), its axis and stepping between events.
+ * Times are in µs.
  */
 import { describe, expect, it } from 'vitest'
 import { scenarios } from '../catalogue/etcd.ts'
-import { axisOf, stepOf, TEMPO_LIMIT } from './axis.ts'
+import { axisOf, tickIntervalFor, TEMPO_LIMIT } from './axis.ts'
 import { eventAfter, eventBefore, LOOK_AHEAD } from './events.ts'
 import { frameAt, openRun, playStory, recordTo } from './run.ts'
 import type { Run, TimedAction } from './run.ts'
@@ -13,7 +13,7 @@ import { TIMELINE_LIMIT, timelineOf } from './timeline.ts'
 import { loadWorld } from './worlds.ts'
 
 const world = await loadWorld('etcd')
-const open = (id: string, log: readonly TimedAction[] = []): Run =>
+const openById = (id: string, log: readonly TimedAction[] = []): Run =>
   openRun(
     world,
     scenarios.find(s => s.id === id)!,
@@ -22,10 +22,10 @@ const open = (id: string, log: readonly TimedAction[] = []): Run =>
 
 describe('the timeline', () => {
   it('shows the terms, marks and request outcomes of a failover', () => {
-    const run = open('leader-lost')
+    const run = openById('leader-lost')
     playStory(run)
     const { leaderPeriods, marks, requests } = timelineOf(run)
-    expect(leaderPeriods.map(e => [e.no, e.text])).toEqual([
+    expect(leaderPeriods.map(period => [period.no, period.text])).toEqual([
       [1, 'm1'],
       [2, 'm2'],
     ])
@@ -49,7 +49,7 @@ describe('the timeline', () => {
   })
 
   it('shows overlapping leaders of different terms during a partition', () => {
-    const run = open('two-sites-cut')
+    const run = openById('two-sites-cut')
     playStory(run)
     const { leaderPeriods, marks } = timelineOf(run)
     const [old, next] = leaderPeriods
@@ -59,7 +59,7 @@ describe('the timeline', () => {
   })
 
   it('merges simultaneous marks', () => {
-    const run = open('replication', [
+    const run = openById('replication', [
       { at: 2_000_000, id: 'a', action: { type: 'lose-site', site: 'A' } },
       { at: 3_000_000, id: 'b', action: { type: 'isolate', member: 'm3' } },
     ])
@@ -72,7 +72,7 @@ describe('the timeline', () => {
   })
 
   it('grows with the run, and is the same object while nothing is added', () => {
-    const run = open('leader-lost')
+    const run = openById('leader-lost')
     recordTo(run, 1_000_000)
     const first = timelineOf(run)
     expect(first.requests.map(r => r.outcome)).toEqual(['ok'])
@@ -103,41 +103,41 @@ describe('the timeline', () => {
 
 describe('the axis', () => {
   it.each(scenarios.map(s => s.id))('%s: is monotonic from 0 to 1 and invertible', id => {
-    const run = open(id)
+    const run = openById(id)
     const end = playStory(run)
     const axis = axisOf(run, end)
-    let before = 0
+    let previousFraction = 0
     for (let at = 0; at <= end; at += 37_003) {
-      const share = axis.shareOf(at)
-      expect(share).toBeGreaterThanOrEqual(before)
-      expect(Math.abs(axis.instantAt(share) - at)).toBeLessThanOrEqual(2)
-      before = share
+      const fraction = axis.shareOf(at)
+      expect(fraction).toBeGreaterThanOrEqual(previousFraction)
+      expect(Math.abs(axis.instantAt(fraction) - at)).toBeLessThanOrEqual(2)
+      previousFraction = fraction
     }
     expect([axis.shareOf(0), axis.shareOf(end), axis.shareOf(-5), axis.shareOf(end + 5)]).toEqual([0, 1, 0, 1])
     expect([axis.instantAt(-1), axis.instantAt(2)]).toEqual([0, end])
   })
 
   it('gives an election’s milliseconds more room than idle seconds', () => {
-    const run = open('leader-lost')
+    const run = openById('leader-lost')
     const axis = axisOf(run, playStory(run))
     const [, second] = timelineOf(run).leaderPeriods
-    const votes = axis.shareOf(second.from) - axis.shareOf(second.from - 10_000)
-    const idle = axis.shareOf(second.from - 500_000) - axis.shareOf(second.from - 600_000)
-    expect(votes).toBeGreaterThan(2 * idle)
+    const electionWidth = axis.shareOf(second.from) - axis.shareOf(second.from - 10_000)
+    const idleWidth = axis.shareOf(second.from - 500_000) - axis.shareOf(second.from - 600_000)
+    expect(electionWidth).toBeGreaterThan(2 * idleWidth)
   })
 
   it('spaces ticks in whole seconds, and is linear for a long run', () => {
-    const run = open('leader-lost')
-    const seconds = axisOf(run, playStory(run)).seconds(0.1)
-    expect(seconds.length).toBeGreaterThan(0)
-    for (const [i, s] of seconds.entries()) {
+    const run = openById('leader-lost')
+    const ticks = axisOf(run, playStory(run)).seconds(0.1)
+    expect(ticks.length).toBeGreaterThan(0)
+    for (const [i, s] of ticks.entries()) {
       expect(s.at % 1_000_000).toBe(0)
-      if (i > 0) expect(s.share - seconds[i - 1].share).toBeGreaterThanOrEqual(0.1)
+      if (i > 0) expect(s.share - ticks[i - 1].share).toBeGreaterThanOrEqual(0.1)
     }
-    const long = axisOf(open('election'), TEMPO_LIMIT + 1)
-    expect(long.shareOf((TEMPO_LIMIT + 1) / 2)).toBeCloseTo(0.5, 6)
-    expect(long.instantAt(0.25)).toBeCloseTo(TEMPO_LIMIT / 4, -2)
-    const marks = long.seconds(0.1)
+    const longAxis = axisOf(openById('election'), TEMPO_LIMIT + 1)
+    expect(longAxis.shareOf((TEMPO_LIMIT + 1) / 2)).toBeCloseTo(0.5, 6)
+    expect(longAxis.instantAt(0.25)).toBeCloseTo(TEMPO_LIMIT / 4, -2)
+    const marks = longAxis.seconds(0.1)
     expect(marks.map(m => m.at / 1_000_000)).toEqual([30, 60, 90])
   })
 
@@ -148,32 +148,33 @@ describe('the axis', () => {
     [600, 3_600],
     [7_000, 43_200],
     [30_000, 259_200],
-  ])('a run of %d minutes has a tick every %d s at a minimum gap of 10 percent', (minutes, apart) => {
-    expect(stepOf(minutes * 60_000_000, 0.1)).toBe(apart * 1_000_000)
+  ])('a run of %d minutes has a tick every %d s at a minimum gap of 10 percent', (minutes, intervalSeconds) => {
+    expect(tickIntervalFor(minutes * 60_000_000, 0.1)).toBe(intervalSeconds * 1_000_000)
   })
 })
 
 describe('step by step', () => {
   it('visits each narrated instant once, forward and backward', () => {
-    const run = open('leader-lost')
+    const run = openById('leader-lost')
     const end = playStory(run)
-    const there: number[] = []
-    for (let at: number | null = eventAfter(run, 0); at !== null && at <= end; at = eventAfter(run, at)) there.push(at)
-    expect(there.length).toBeGreaterThan(20)
-    expect(there).toEqual([...new Set(there)].sort((a, b) => a - b))
-    const back: number[] = []
-    for (let at: number | null = there.at(-1)!; at !== null; at = eventBefore(run, at)) back.unshift(at)
-    expect(back.slice(-there.length)).toEqual(there)
+    const forwardTimes: number[] = []
+    for (let at: number | null = eventAfter(run, 0); at !== null && at <= end; at = eventAfter(run, at))
+      forwardTimes.push(at)
+    expect(forwardTimes.length).toBeGreaterThan(20)
+    expect(forwardTimes).toEqual([...new Set(forwardTimes)].sort((a, b) => a - b))
+    const backwardTimes: number[] = []
+    for (let at: number | null = forwardTimes.at(-1)!; at !== null; at = eventBefore(run, at)) backwardTimes.unshift(at)
+    expect(backwardTimes.slice(-forwardTimes.length)).toEqual(forwardTimes)
   })
 
   it('lands on an instant at which an event was recorded', () => {
-    const run = open('replication')
+    const run = openById('replication')
     const at = eventAfter(run, 1_000_000)!
     expect(frameAt(run, at).rows).toBeGreaterThan(frameAt(run, at - 1).rows)
   })
 
   it('returns null for an idle cluster', () => {
-    const run = open('election')
+    const run = openById('election')
     const end = playStory(run) + 2_000_000
     expect(eventAfter(run, end)).toBeNull()
     expect(run.recorder.kernel.now).toBeLessThanOrEqual(end + LOOK_AHEAD)
@@ -182,7 +183,7 @@ describe('step by step', () => {
 })
 
 it('wallAt gives the playback time at which a simulated instant is first shown', () => {
-  const run = open('leader-lost')
+  const run = openById('leader-lost')
   const end = playStory(run)
   const tempo = tempoBetween(run, 0, end)
   for (let at = 1; at < end; at += 11_003) {

@@ -46,14 +46,14 @@ export const TIMELINE_LIMIT = 1_000
 
 interface Cursor {
   /** Rows read so far. */
-  rows: number
+  rowsRead: number
   timeline: Timeline
 }
 
 const EMPTY: Timeline = Object.freeze({ leaderPeriods: [], marks: [], requests: [] })
 const cursors = new WeakMap<Run, Cursor>()
 /** The timeline at each keyframe (snapshot). A run forked by a user action shares them, so it resumes from here. */
-const atKeyframe = new WeakMap<Keyframe, Timeline>()
+const timelineByKeyframe = new WeakMap<Keyframe, Timeline>()
 
 /** Returns the same object until the timeline changes. */
 export function timelineOf(run: Run): Timeline {
@@ -61,21 +61,21 @@ export function timelineOf(run: Run): Timeline {
   cursors.set(run, cursor)
   for (const { keyframe } of run.keyframes) {
     const {
-      mark: { count },
+      mark: { rowCount },
     } = keyframe
-    if (count < cursor.rows) continue
-    readUpTo(run, cursor, count)
-    atKeyframe.set(keyframe, cursor.timeline)
+    if (rowCount < cursor.rowsRead) continue
+    readUpTo(run, cursor, rowCount)
+    timelineByKeyframe.set(keyframe, cursor.timeline)
   }
   readUpTo(run, cursor, run.recorder.kernel.trace.count)
   return cursor.timeline
 }
 
 function initialCursor({ keyframes }: Run): Cursor {
-  const known = keyframes.findLast(({ keyframe }) => atKeyframe.has(keyframe))
-  return known
-    ? { rows: known.keyframe.mark.count, timeline: atKeyframe.get(known.keyframe)! }
-    : { rows: 0, timeline: EMPTY }
+  const latestCached = keyframes.findLast(({ keyframe }) => timelineByKeyframe.has(keyframe))
+  return latestCached
+    ? { rowsRead: latestCached.keyframe.mark.rowCount, timeline: timelineByKeyframe.get(latestCached.keyframe)! }
+    : { rowsRead: 0, timeline: EMPTY }
 }
 
 /** Reads the rows before `end`. */
@@ -84,19 +84,19 @@ function readUpTo(run: Run, cursor: Cursor, end: number): void {
     world,
     recorder: { state },
   } = run
-  const found: { readonly at: Micros; readonly landmark: Landmark }[] = []
-  for (; cursor.rows < end; cursor.rows++) {
-    const { at, code, fields } = rowOf(run, cursor.rows)
+  const newLandmarks: { readonly at: Micros; readonly landmark: Landmark }[] = []
+  for (; cursor.rowsRead < end; cursor.rowsRead++) {
+    const { at, code, fields } = rowOf(run, cursor.rowsRead)
     const landmark = world.landmark(state, code, fields)
-    if (landmark !== null) found.push({ at, landmark })
+    if (landmark !== null) newLandmarks.push({ at, landmark })
   }
-  if (found.length === 0) return
+  if (newLandmarks.length === 0) return
   const [leaderPeriods, marks, requests] = [
     [...cursor.timeline.leaderPeriods],
     [...cursor.timeline.marks],
     [...cursor.timeline.requests],
   ]
-  for (const { at, landmark } of found) add(landmark, at, leaderPeriods, marks, requests)
+  for (const { at, landmark } of newLandmarks) addLandmark(landmark, at, leaderPeriods, marks, requests)
   cursor.timeline = Object.freeze({
     leaderPeriods: leaderPeriods.slice(-TIMELINE_LIMIT),
     marks: marks.slice(-TIMELINE_LIMIT),
@@ -104,41 +104,41 @@ function readUpTo(run: Run, cursor: Cursor, end: number): void {
   })
 }
 
-function add(
-  found: Landmark,
+function addLandmark(
+  landmark: Landmark,
   at: Micros,
   leaderPeriods: LeaderPeriod[],
   marks: Mark[],
   requests: TimelineRequest[],
 ): void {
-  switch (found.kind) {
+  switch (landmark.kind) {
     case 'leadership-started':
-      endLeaderPeriod(leaderPeriods, found.owner, at)
+      endLeaderPeriod(leaderPeriods, landmark.owner, at)
       leaderPeriods.push({
-        owner: found.owner,
-        no: found.no,
-        text: found.text,
-        labels: found.labels,
-        spoken: found.spoken ?? found.labels[0],
+        owner: landmark.owner,
+        no: landmark.no,
+        text: landmark.text,
+        labels: landmark.labels,
+        spoken: landmark.spoken ?? landmark.labels[0],
         from: at,
         to: null,
       })
       break
     case 'leadership-ended':
-      return endLeaderPeriod(leaderPeriods, found.owner, at)
+      return endLeaderPeriod(leaderPeriods, landmark.owner, at)
     case 'fault':
     case 'repair':
-      if (found.owner !== undefined) endLeaderPeriod(leaderPeriods, found.owner, at)
-      return mark(marks, found.kind, at, found.text)
+      if (landmark.owner !== undefined) endLeaderPeriod(leaderPeriods, landmark.owner, at)
+      return addMark(marks, landmark.kind, at, landmark.text)
     case 'contest':
-      return mark(marks, 'contest', at, found.text)
+      return addMark(marks, 'contest', at, landmark.text)
     case 'asked':
       // A retry is not a new request.
-      if (!requests.some(r => r.request === found.request)) {
+      if (!requests.some(r => r.request === landmark.request)) {
         requests.push({
-          request: found.request,
-          by: found.by,
-          text: found.text,
+          request: landmark.request,
+          by: landmark.by,
+          text: landmark.text,
           from: at,
           to: null,
           outcome: 'waiting',
@@ -146,8 +146,8 @@ function add(
       }
       break
     case 'ended': {
-      const i = requests.findLastIndex(r => r.request === found.request)
-      if (i >= 0) requests[i] = { ...requests[i], to: at, outcome: found.outcome }
+      const i = requests.findLastIndex(r => r.request === landmark.request)
+      if (i >= 0) requests[i] = { ...requests[i], to: at, outcome: landmark.outcome }
     }
   }
 }
@@ -158,7 +158,7 @@ function endLeaderPeriod(leaderPeriods: LeaderPeriod[], owner: number, at: Micro
 }
 
 /** Merges simultaneous marks of one kind, such as all the members of a lost site stopping. */
-function mark(marks: Mark[], kind: Mark['kind'], at: Micros, text: string): void {
+function addMark(marks: Mark[], kind: Mark['kind'], at: Micros, text: string): void {
   const last = marks.at(-1)
   if (last?.at !== at || last.kind !== kind) marks.push({ kind, at, text })
   else if (!last.text.split(', ').includes(text)) marks[marks.length - 1] = { kind, at, text: `${last.text}, ${text}` }

@@ -10,17 +10,17 @@ import { ID_LIMIT, LOG_LIMIT } from './limits.ts'
 import { validateScenario } from './scenario.ts'
 import type { Scenario } from './scenario.ts'
 
-const instant = dayMicros()
+const timeSchema = dayMicros()
 const logSchema = fields({
   log: list(
     fields({
-      at: instant,
+      at: timeSchema,
       id: text(ID_LIMIT),
       action: v.looseObject({ type: text(ID_LIMIT) }, 'est une action, nommée par son « type »'),
     }),
     0,
     LOG_LIMIT,
-    { what: 'est une liste d’actions', above: `compte plus de ${LOG_LIMIT} actions` },
+    { typeMessage: 'est une liste d’actions', above: `compte plus de ${LOG_LIMIT} actions` },
   ),
 })
 
@@ -58,7 +58,7 @@ export function validateRun(world: AnyWorld, scenario: unknown, log: unknown): s
 }
 
 /** The id of an unvalidated scenario, safe to show in an error message. */
-export function idOf(candidate: unknown): string {
+export function printableScenarioId(candidate: unknown): string {
   const id = typeof candidate === 'object' && candidate !== null && 'id' in candidate ? candidate.id : undefined
   return firstIssue(text(ID_LIMIT), id, '') === null ? (id as string) : '?'
 }
@@ -69,7 +69,7 @@ export function validateTimedAction(world: AnyWorld, at: unknown, action: unknow
 
 /** `at` is in µs. */
 export function validateInstant(at: unknown): string | null {
-  return firstIssue(instant, at, 'l’instant')
+  return firstIssue(timeSchema, at, 'l’instant')
 }
 
 function validateActions(
