@@ -18,9 +18,9 @@ function degradedCluster() {
   return engine
 }
 
-const long = 'x'.repeat(TEXT_LIMIT + 1)
+const tooLongText = 'x'.repeat(TEXT_LIMIT + 1)
 
-const refused: readonly (readonly [reason: string, action: unknown])[] = [
+const REFUSED_ACTIONS: readonly (readonly [reason: string, action: unknown])[] = [
   ['already-up', { type: 'restart', member: 'm1' }],
   ['already-up', { type: 'restart', member: 'm3' }],
   ['already-down', { type: 'crash', member: 'm2' }],
@@ -54,8 +54,8 @@ const refused: readonly (readonly [reason: string, action: unknown])[] = [
   ['member-down', { type: 'write', client: 'c1', member: 'm2' }],
   ['out-of-reach', { type: 'write', client: 'c1', member: 'm3' }],
   ['bad-key', { type: 'write', client: 'c1', key: '' }],
-  ['bad-key', { type: 'write', client: 'c1', key: long }],
-  ['bad-key', { type: 'write', client: 'c1', value: long }],
+  ['bad-key', { type: 'write', client: 'c1', key: tooLongText }],
+  ['bad-key', { type: 'write', client: 'c1', value: tooLongText }],
   ['bad-key', { type: 'write', client: 'c1', key: 7 }],
   ['bad-key', { type: 'write', client: 'c1', value: { toString: 'no' } }],
   ['unknown-action', { type: 'reboot', member: 'm1' }],
@@ -63,7 +63,7 @@ const refused: readonly (readonly [reason: string, action: unknown])[] = [
 ]
 
 describe('a refused action', () => {
-  it.each(refused)('%s: %j changes neither state nor trace', (reason, action) => {
+  it.each(REFUSED_ACTIONS)('%s: %j changes neither state nor trace', (reason, action) => {
     const engine = degradedCluster()
     // A keyframe is a snapshot of the simulation; its `mark` fingerprints the events recorded so far.
     const before = structuredClone(saveKeyframe(engine))
@@ -75,7 +75,7 @@ describe('a refused action', () => {
 
   it('carries a subject short enough to be shown', () => {
     expect(
-      etcd.act(degradedCluster().state, degradedCluster().kernel, { type: 'crash', member: long })?.subject,
+      etcd.act(degradedCluster().state, degradedCluster().kernel, { type: 'crash', member: tooLongText })?.subject,
     ).toHaveLength(TEXT_LIMIT)
   })
 
@@ -105,7 +105,7 @@ describe('a refused action', () => {
     })
   })
 
-  it.each(refused)('is explained in a French sentence: %s', (_, action) => {
+  it.each(REFUSED_ACTIONS)('is explained in a French sentence: %s', (_, action) => {
     const engine = degradedCluster()
     const refusal = etcd.act(engine.state, engine.kernel, action as EtcdAction)
     expect(refusal && etcd.explain(refusal)).toMatch(/^\S.{8,}[.!?]$/)
@@ -113,15 +113,15 @@ describe('a refused action', () => {
 })
 
 describe('an action', () => {
-  const codes = (engine: ReturnType<typeof stableCluster>, from: number) =>
-    decodeEvents(engine.kernel.trace, from).map(
+  const describeEventsSince = (engine: ReturnType<typeof stableCluster>, firstEventIndex: number) =>
+    decodeEvents(engine.kernel.trace, firstEventIndex).map(
       e => `${e.event} ${e.from ?? e.member ?? ''}${e.to === undefined ? '' : `→${e.to}`}`,
     )
   const eventsAfter = (action: EtcdAction, description = twoSites()) => {
     const engine = stableCluster(description)
-    const from = engine.kernel.trace.count
+    const firstEventIndex = engine.kernel.trace.count
     act(engine, action)
-    return codes(engine, from)
+    return describeEventsSince(engine, firstEventIndex)
   }
 
   it('cuts one direction or both, between members or between sites', () => {
@@ -133,11 +133,11 @@ describe('an action', () => {
   it('cuts only what is still open, and heals only what is cut', () => {
     const engine = stableCluster(twoSites())
     act(engine, { type: 'cut', from: 'm1', to: 'm3', oneWay: true })
-    const from = engine.kernel.trace.count
+    const firstEventIndex = engine.kernel.trace.count
     act(engine, { type: 'isolate', member: 'm1' })
     act(engine, { type: 'heal', from: 'm1', to: 'm3' })
     act(engine, { type: 'rejoin', member: 'm1' })
-    expect(codes(engine, from)).toEqual([
+    expect(describeEventsSince(engine, firstEventIndex)).toEqual([
       'link-cut 1→2',
       'link-cut 2→1',
       'link-cut 3→1',

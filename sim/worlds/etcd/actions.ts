@@ -13,12 +13,12 @@ import type { Call } from './clients/calls.ts'
 import { sendRequest } from './clients/client.ts'
 import { startClient, stopClient } from './clients/client-process.ts'
 import { interrupt, runLine } from './console/console.ts'
-import { restore, rollBack, startMember, wipe } from './member/datadir.ts'
+import { restore, rollBackDataDir, startMember, wipeDataDir } from './member/datadir.ts'
 import type { RestoreFlags, StartFlags } from './member/datadir.ts'
-import { nudge } from './election-steering.ts'
+import { setElectionTimers } from './election-steering.ts'
 import type { Nudge } from './election-steering.ts'
 import { Code } from './events/index.ts'
-import { crash, freeze, wake } from './member/lifecycle.ts'
+import { crash, pauseMember, resumeMember } from './member/lifecycle.ts'
 import { injectMessageFault } from './member/message-faults.ts'
 import type { MessageAction } from './member/message-faults.ts'
 import { ExitCause } from './state.ts'
@@ -63,9 +63,9 @@ export const REQUEST_LIMIT = 100_000
 export const TEXT_LIMIT = 40
 
 export function act(state: EtcdState, kernel: Kernel, action: EtcdAction): Refusal | null {
-  const stoppedJoin = stopPendingJoins(state, action)
+  const hasStoppedJoin = stopPendingJoins(state, action)
   const refusal = dispatch(state, kernel, action)
-  return stoppedJoin ? null : refusal
+  return hasStoppedJoin ? null : refusal
 }
 
 /** A process that waits to join counts as down, but can still be stopped. Returns whether the action stopped one. */
@@ -74,9 +74,9 @@ function stopPendingJoins({ members, network }: EtcdState, action: EtcdAction): 
     action.type === 'lose-site'
       ? network.sites[network.endpoints[id - 1].site] === action.site
       : (action.type === 'crash' || action.type === 'terminate') && action.member === name
-  const stopped = members.filter(member => member.pendingJoin !== null && isTarget(member))
-  for (const member of stopped) member.pendingJoin = null
-  return stopped.length > 0
+  const stoppedMembers = members.filter(member => member.pendingJoin !== null && isTarget(member))
+  for (const member of stoppedMembers) member.pendingJoin = null
+  return stoppedMembers.length > 0
 }
 
 function dispatch(state: EtcdState, kernel: Kernel, action: EtcdAction): Refusal | null {
@@ -84,13 +84,15 @@ function dispatch(state: EtcdState, kernel: Kernel, action: EtcdAction): Refusal
     case 'terminate':
       return withMember(state, action.member, member => terminate(state, kernel, member))
     case 'slow-disk':
-      return withMember(state, action.member, member => setDisk(kernel, member, action.fsync, action.jitter ?? 0))
+      return withMember(state, action.member, member =>
+        setDiskLatency(kernel, member, action.fsync, action.jitter ?? 0),
+      )
     case 'start':
       return withMember(state, action.member, member => startMember(state, kernel, member, action))
     case 'wipe-disk':
-      return withMember(state, action.member, member => wipe(kernel, member))
+      return withMember(state, action.member, member => wipeDataDir(kernel, member))
     case 'roll-back-disk':
-      return withMember(state, action.member, member => rollBack(state, kernel, member, action.entries))
+      return withMember(state, action.member, member => rollBackDataDir(state, kernel, member, action.entries))
     case 'restore':
       return withMember(state, action.member, member => restore(state, kernel, member, action))
     case 'ask':
@@ -112,7 +114,7 @@ function dispatch(state: EtcdState, kernel: Kernel, action: EtcdAction): Refusal
     case 'delay-message':
       return injectMessageFault(state, kernel, action)
     case 'nudge':
-      return nudge(state, kernel, action)
+      return setElectionTimers(state, kernel, action)
     case 'interrupt':
       return withClient(state, action.client, client => interrupt(state, kernel, client))
     default:
@@ -130,8 +132,8 @@ function topologyOf(state: EtcdState, kernel: Kernel): Topology<'member'> {
     firstId: 1,
     stop: (i, siteLost) => crash(state, kernel, members[i], siteLost ? ExitCause.SiteLost : ExitCause.Stopped),
     start: i => startMember(state, kernel, members[i]),
-    freeze: i => freeze(kernel, members[i]),
-    thaw: i => wake(state, kernel, members[i]),
+    freeze: i => pauseMember(kernel, members[i]),
+    thaw: i => resumeMember(state, kernel, members[i]),
     delaysMachines: true,
     recordDelay: ([[from, to]], latency, jitter) =>
       record(kernel.trace, kernel.now, Code.LinkSet, from + 1, to + 1, latency, jitter),
@@ -176,19 +178,19 @@ function sendCall(
   return withClient(state, clientName, client => {
     const refusal = checkCanSend(state, client)
     if (refusal) return refusal
-    let member = 0
+    let machineId = 0
     if (memberName !== undefined) {
-      member = state.members.findIndex(m => m.name === memberName) + 1
-      if (member === 0) return refuse('unknown-member', memberName)
-      if (kernel.processes[member - 1].status === ProcessStatus.Down) return refuse('member-down', memberName)
-      if (isCut(state.network, client.endpoint, member - 1)) return refuse('out-of-reach', memberName)
+      machineId = state.members.findIndex(m => m.name === memberName) + 1
+      if (machineId === 0) return refuse('unknown-member', memberName)
+      if (kernel.processes[machineId - 1].status === ProcessStatus.Down) return refuse('member-down', memberName)
+      if (isCut(state.network, client.endpoint, machineId - 1)) return refuse('out-of-reach', memberName)
     }
-    sendRequest(state, kernel, client, call, member)
+    sendRequest(state, kernel, client, call, machineId)
     return null
   })
 }
 
-function setDisk(kernel: Kernel, member: Member, fsync: number, jitter: number): Refusal | null {
+function setDiskLatency(kernel: Kernel, member: Member, fsync: number, jitter: number): Refusal | null {
   member.disk.settings = { fsync, jitter }
   record(kernel.trace, kernel.now, Code.DiskSet, member.id, fsync, jitter)
   return null

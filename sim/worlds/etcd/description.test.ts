@@ -4,14 +4,14 @@ import { validateDescription, serverTimeout } from './description.ts'
 import type { EtcdDescription } from './description.ts'
 import { cluster, open, twoSites } from './test-support.ts'
 
-const valid = twoSites()
-const members = (count: number) => Array.from({ length: count }, (_, i) => ({ name: `m${i + 1}`, site: 'A' }))
+const validDescription = twoSites()
+const createMembers = (count: number) => Array.from({ length: count }, (_, i) => ({ name: `m${i + 1}`, site: 'A' }))
 const client = { name: 'c1', site: 'A', endpoints: ['m1'] }
 const link = { between: ['A', 'B'], latency: 1000 }
 
 describe('the description of a cluster', () => {
   it('is valid with 1 to 51 members', () => {
-    expect(validateDescription(valid)).toBeNull()
+    expect(validateDescription(validDescription)).toBeNull()
     for (let count = 1; count <= 51; count += 10)
       expect(validateDescription(cluster({ members: count, client: { endpoints: ['m1'] } }))).toBeNull()
   })
@@ -21,7 +21,7 @@ describe('the description of a cluster', () => {
     ['« sites » est vide', { sites: [] }],
     ['« members » manque', { members: undefined }],
     ['« members » compte de 1 à 51 membres', { members: [] }],
-    ['« members » compte de 1 à 51 membres', { members: members(52) }],
+    ['« members » compte de 1 à 51 membres', { members: createMembers(52) }],
     ['« members.0.name » ne peut pas être vide', { members: [{ name: '', site: 'A' }] }],
     ['« members.0.name » dépasse 20 caractères', { members: [{ name: 'm'.repeat(21), site: 'A' }] }],
     ['« members.0.startAt » ne peut pas être négatif', { members: [{ name: 'm1', site: 'A', startAt: -1 }] }],
@@ -34,14 +34,14 @@ describe('the description of a cluster', () => {
     ['« settings.heartbeatInterval » doit être positif', { settings: { heartbeatInterval: 0 } }],
     ['« settings.electionTicks » est d’au moins 5 battements', { settings: { electionTicks: 4 } }],
     ['« settings.fsync » est un nombre entier de µs', { settings: { fsync: 1.5 } }],
-    ['le nom « m1 » est donné deux fois', { members: [...members(2), { name: 'm1', site: 'B' }] }],
+    ['le nom « m1 » est donné deux fois', { members: [...createMembers(2), { name: 'm1', site: 'B' }] }],
     ['le nom « A » est donné deux fois', { clients: [{ ...client, name: 'A' }] }],
     ['« m1 » est sur un site inconnu, « C »', { members: [{ name: 'm1', site: 'C' }] }],
     ['« c1 » est sur un site inconnu, « C »', { clients: [{ ...client, site: 'C' }] }],
     ['« c1 » s’adresse à un membre inconnu, « m9 »', { clients: [{ ...client, endpoints: ['m1', 'm9'] }] }],
     ['un lien mène à un site inconnu, « C »', { links: [{ ...link, between: ['A', 'C'] }] }],
-  ])('%s', (sentence, change) => {
-    expect(validateDescription({ ...valid, ...(change as object) })).toBe(sentence)
+  ])('%s', (errorMessage, overrides) => {
+    expect(validateDescription({ ...validDescription, ...(overrides as object) })).toBe(errorMessage)
   })
 
   it('must be an object', () => {
@@ -57,9 +57,11 @@ describe('the description of a cluster', () => {
   })
 
   it('uses the given link settings, or the intra-site and inter-site defaults', () => {
-    const of = (links: EtcdDescription['links']) => open({ ...valid, links }).state.network.links
-    expect(of([]).map(l => l.latency)).toEqual([250, 2_500, 2_500, 250])
-    expect(of([{ between: ['B', 'A'], latency: 9, loss: 0.5 }]).map(l => [l.latency, l.jitter, l.loss])).toEqual([
+    const resolveLinks = (links: EtcdDescription['links']) => open({ ...validDescription, links }).state.network.links
+    expect(resolveLinks([]).map(l => l.latency)).toEqual([250, 2_500, 2_500, 250])
+    expect(
+      resolveLinks([{ between: ['B', 'A'], latency: 9, loss: 0.5 }]).map(l => [l.latency, l.jitter, l.loss]),
+    ).toEqual([
       [250, 100, 0],
       [9, 0, 0.5],
       [9, 0, 0.5],

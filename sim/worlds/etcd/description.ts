@@ -88,7 +88,7 @@ export interface EtcdDescription {
 export const DEFAULT_QUOTA = 2 * 1024 * 1024 * 1024
 
 /** Default --heartbeat-interval and --election-timeout (server/embed/config.go). */
-const TIMINGS = { heartbeatInterval: 100_000, electionTicks: 10 }
+const DEFAULT_TIMINGS = { heartbeatInterval: 100_000, electionTicks: 10 }
 
 /** Settings of a cluster: etcd's defaults for its version, with what the description changes. */
 export function settingsOf(description: EtcdDescription): EtcdSettings {
@@ -97,7 +97,7 @@ export function settingsOf(description: EtcdDescription): EtcdSettings {
   return {
     preVote,
     snapshotCount,
-    ...TIMINGS,
+    ...DEFAULT_TIMINGS,
     fsync: 1_000,
     fsyncJitter: 1_000,
     catchUpEntries: 5_000,
@@ -137,10 +137,10 @@ export const LIMITS = {
   electionTimeout: 50_000_000,
 } as const
 
-const membersCount = `compte de 1 à ${LIMITS.members} membres`
+const memberCountError = `compte de 1 à ${LIMITS.members} membres`
 
 /** Name of a site, a member or a client. */
-export const name = text(LIMITS.name)
+export const nameSchema = text(LIMITS.name)
 
 const settingsSchema = fields({
   heartbeatInterval: v.optional(micros(1)),
@@ -162,10 +162,10 @@ const settingsSchema = fields({
 })
 
 export const descriptionSchema = fields({
-  sites: list(fields({ name }), 1, LIMITS.sites),
+  sites: list(fields({ name: nameSchema }), 1, LIMITS.sites),
   links: list(
     fields({
-      between: v.strictTuple([name, name], 'est une paire de sites'),
+      between: v.strictTuple([nameSchema, nameSchema], 'est une paire de sites'),
       latency: micros(),
       jitter: v.optional(micros()),
       loss: v.optional(fraction()),
@@ -177,8 +177,8 @@ export const descriptionSchema = fields({
   ),
   members: list(
     fields({
-      name,
-      site: name,
+      name: nameSchema,
+      site: nameSchema,
       startAt: v.optional(v.nullable(micros())),
       spare: v.optional(v.boolean('est vrai ou faux')),
       token: v.optional(text(40)),
@@ -186,14 +186,14 @@ export const descriptionSchema = fields({
     }),
     1,
     LIMITS.members,
-    { below: membersCount, above: membersCount },
+    { below: memberCountError, above: memberCountError },
   ),
   clients: list(
     fields({
-      name,
-      site: name,
-      endpoints: list(name, 1, LIMITS.members),
-      through: v.optional(name),
+      name: nameSchema,
+      site: nameSchema,
+      endpoints: list(nameSchema, 1, LIMITS.members),
+      through: v.optional(nameSchema),
       deadline: v.optional(micros(1)),
       from: v.optional(micros()),
       every: v.optional(micros(1_000, 'est plus court qu’une milliseconde')),
@@ -216,11 +216,11 @@ function validateNames({ sites, members, clients, links }: EtcdDescription): str
   const names = [...siteNames, ...memberNames, ...clients.map(c => c.name)]
   const duplicate = names.find((n, i) => names.indexOf(n) !== i)
   if (duplicate !== undefined) return `le nom « ${duplicate} » est donné deux fois`
-  const onUnknownSite = [...members, ...clients].find(thing => !siteNames.includes(thing.site))
+  const onUnknownSite = [...members, ...clients].find(machine => !siteNames.includes(machine.site))
   if (onUnknownSite) return `« ${onUnknownSite.name} » est sur un site inconnu, « ${onUnknownSite.site} »`
   for (const client of clients) {
-    const unknown = client.endpoints.find(e => !memberNames.includes(e))
-    if (unknown !== undefined) return `« ${client.name} » s’adresse à un membre inconnu, « ${unknown} »`
+    const unknownEndpoint = client.endpoints.find(e => !memberNames.includes(e))
+    if (unknownEndpoint !== undefined) return `« ${client.name} » s’adresse à un membre inconnu, « ${unknownEndpoint} »`
   }
   const withBadProxy = clients.find(
     c => c.through !== undefined && !clients.some(o => o.name === c.through && o.through === undefined),
@@ -236,7 +236,7 @@ function validateNames({ sites, members, clients, links }: EtcdDescription): str
 
 /** etcd does not start with an election timeout above 50 s. */
 function validateTimings({ settings }: EtcdDescription): string | null {
-  const { heartbeatInterval, electionTicks } = { ...TIMINGS, ...settings }
+  const { heartbeatInterval, electionTicks } = { ...DEFAULT_TIMINGS, ...settings }
   return heartbeatInterval * electionTicks > LIMITS.electionTimeout
     ? '« settings » donne un délai d’élection de plus de 50 s'
     : null

@@ -8,7 +8,7 @@ import { saveKeyframe, restoreKeyframe } from '../../kernel/world.ts'
 import type { Engine, Goal } from '../../kernel/world.ts'
 import { rowAt } from '../../kernel/trace.ts'
 import { Role } from '../../raft/index.ts'
-import { actionForGoal, nudge } from './election-steering.ts'
+import { actionForGoal, setElectionTimers } from './election-steering.ts'
 import type { Nudge } from './election-steering.ts'
 import { Code, EVENTS } from './events/index.ts'
 import type { EtcdState } from './state.ts'
@@ -16,32 +16,34 @@ import { act, cluster, leaderOf, advanceBy, stableCluster } from './test-support
 import { etcd } from './world.ts'
 
 /** A cluster whose leader has just crashed. */
-function leaderless(size: number, seed: number, preVote = false): Engine<EtcdState> {
-  const engine = stableCluster(cluster({ members: size, settings: { preVote } }), seed)
+function clusterAfterLeaderCrash(memberCount: number, seed: number, preVote = false): Engine<EtcdState> {
+  const engine = stableCluster(cluster({ members: memberCount, settings: { preVote } }), seed)
   act(engine, { type: 'crash', member: leaderOf(engine)!.name })
   advanceBy(engine, 300_000)
   return engine
 }
 
-const up = (engine: Engine<EtcdState>) => engine.state.members.filter(m => m.node !== null).map(m => m.name)
+const runningMemberNames = (engine: Engine<EtcdState>) =>
+  engine.state.members.filter(m => m.node !== null).map(m => m.name)
 /** Clones the simulation through a snapshot, so that each trial starts from the same state. */
-const copy = (engine: Engine<EtcdState>) => restoreKeyframe(etcd, saveKeyframe(engine), 100_000) as Engine<EtcdState>
-const termOf = (engine: Engine<EtcdState>) => Math.max(...engine.state.members.map(m => m.node?.term ?? 0))
+const cloneEngine = (engine: Engine<EtcdState>) =>
+  restoreKeyframe(etcd, saveKeyframe(engine), 100_000) as Engine<EtcdState>
+const highestTermOf = (engine: Engine<EtcdState>) => Math.max(...engine.state.members.map(m => m.node?.term ?? 0))
 
 describe.each([
   [3, false],
   [3, true],
   [5, false],
   [5, true],
-])('%i members, pre-vote %s', (size, preVote) => {
+])('%i members, pre-vote %s', (memberCount, preVote) => {
   it('the chosen member wins the next term', () => {
     for (let seed = 1; seed <= 6; seed++) {
-      const engine = leaderless(size, seed, preVote)
-      for (const member of up(engine)) {
-        const trial = copy(engine)
+      const engine = clusterAfterLeaderCrash(memberCount, seed, preVote)
+      for (const member of runningMemberNames(engine)) {
+        const trial = cloneEngine(engine)
         const action = actionForGoal(trial, { verb: 'wins', member })
         expect(action, `seed ${seed}, ${member}`).not.toBeNull()
-        const term = termOf(trial)
+        const term = highestTermOf(trial)
         expect(etcd.act(trial.state, trial.kernel, action as Nudge)).toBeNull()
         advanceBy(trial, 3_000_000)
         expect([leaderOf(trial)?.name, leaderOf(trial)?.node?.term]).toEqual([member, term + 1])
@@ -50,19 +52,19 @@ describe.each([
   })
 
   it('a split vote has two candidates of one term, and no leader in it', () => {
-    let split = 0
+    let splitVoteCount = 0
     for (let seed = 1; seed <= 10; seed++) {
-      const engine = leaderless(size, seed, preVote)
-      const trial = copy(engine)
+      const engine = clusterAfterLeaderCrash(memberCount, seed, preVote)
+      const trial = cloneEngine(engine)
       const action = actionForGoal(trial, { verb: 'split' })
       if (action === null) continue
-      split++
-      const term = termOf(trial)
-      const from = trial.kernel.trace.count
+      splitVoteCount++
+      const term = highestTermOf(trial)
+      const firstEventIndex = trial.kernel.trace.count
       expect(etcd.act(trial.state, trial.kernel, action)).toBeNull()
       advanceBy(trial, 8_000_000)
-      const roles = Array.from({ length: trial.kernel.trace.count - from }, (_, i) =>
-        rowAt(trial.kernel.trace, from + i),
+      const roles = Array.from({ length: trial.kernel.trace.count - firstEventIndex }, (_, i) =>
+        rowAt(trial.kernel.trace, firstEventIndex + i),
       )
         .filter(row => row.code === Code.RoleChanged)
         .map(row => readFields(EVENTS['role-changed'], row.fields))
@@ -71,16 +73,16 @@ describe.each([
       expect(roles.filter(to => to === Role.Candidate).length, `seed ${seed}`).toBeGreaterThanOrEqual(2)
       expect(roles).not.toContain(Role.Leader)
     }
-    expect(split).toBeGreaterThanOrEqual(8)
+    expect(splitVoteCount).toBeGreaterThanOrEqual(8)
   })
 })
 
 it('planning does not modify the cluster', () => {
-  const engine = leaderless(3, 1)
-  const standing = () => [engine.kernel.queue.scheduled.length, engine.kernel.trace.count, engine.kernel.now]
-  const before = standing()
+  const engine = clusterAfterLeaderCrash(3, 1)
+  const fingerprint = () => [engine.kernel.queue.scheduled.length, engine.kernel.trace.count, engine.kernel.now]
+  const before = fingerprint()
   actionForGoal(engine, { verb: 'split' })
-  expect(standing()).toEqual(before)
+  expect(fingerprint()).toEqual(before)
 })
 
 it.each<[string, Goal]>([
@@ -88,12 +90,12 @@ it.each<[string, Goal]>([
   ['a missing member', { verb: 'wins' }],
   ['an unknown goal', { verb: 'loses', member: 'm1' }],
 ])('there is no plan for %s', (_, goal) => {
-  expect(actionForGoal(leaderless(3, 1), goal)).toBeNull()
+  expect(actionForGoal(clusterAfterLeaderCrash(3, 1), goal)).toBeNull()
 })
 
 it('a lone member has nobody to split a vote with, and cannot win', () => {
-  const engine = leaderless(3, 1)
-  const [first, second] = up(engine)
+  const engine = clusterAfterLeaderCrash(3, 1)
+  const [first, second] = runningMemberNames(engine)
   act(engine, { type: 'crash', member: first })
   expect(actionForGoal(engine, { verb: 'split' })).toBeNull()
   expect(actionForGoal(engine, { verb: 'wins', member: second })).toBeNull()
@@ -104,14 +106,14 @@ it('refuses out-of-range timeouts and members without an election timer', () => 
   const leader = leaderOf(engine)!.name
   const [follower] = engine.state.members.filter(m => m.name !== leader).map(m => m.name)
   // `ticks`: the election timeout, valid from 10 to 19. `later`: a shift of the tick times, under 100,000 µs.
-  const set = (member: string, ticks: number, later = 0) =>
-    nudge(engine.state, engine.kernel, { type: 'nudge', timers: [{ member, ticks, later }] })?.refused
-  expect([set(leader, 10), set('m9', 10), set(follower, 9), set(follower, 20), set(follower, 10, 100_000)]).toEqual([
-    'no-timer',
-    'unknown-member',
-    'no-such-draw',
-    'no-such-draw',
-    'no-such-draw',
-  ])
-  expect(set(follower, 19, 99_999)).toBeUndefined()
+  const refusalForTimer = (member: string, ticks: number, later = 0) =>
+    setElectionTimers(engine.state, engine.kernel, { type: 'nudge', timers: [{ member, ticks, later }] })?.refused
+  expect([
+    refusalForTimer(leader, 10),
+    refusalForTimer('m9', 10),
+    refusalForTimer(follower, 9),
+    refusalForTimer(follower, 20),
+    refusalForTimer(follower, 10, 100_000),
+  ]).toEqual(['no-timer', 'unknown-member', 'no-such-draw', 'no-such-draw', 'no-such-draw'])
+  expect(refusalForTimer(follower, 19, 99_999)).toBeUndefined()
 })

@@ -15,7 +15,7 @@ import { Code } from './events/index.ts'
 import { tickPeriod } from './member/member.ts'
 import type { EtcdState, Member } from './state.ts'
 
-export interface Timer {
+export interface ElectionTimer {
   readonly member: string
   /** Its election timeout, in ticks: one to two times --election-timeout. */
   readonly ticks: number
@@ -25,28 +25,28 @@ export interface Timer {
 
 export interface Nudge {
   readonly type: 'nudge'
-  readonly timers: readonly Timer[]
+  readonly timers: readonly ElectionTimer[]
 }
 
 /** How long a trial waits for the election, µs. */
 const TRIAL_TIMEOUT = 6_000_000
 
 /** Sets the timers, or refuses and changes nothing. */
-export function nudge(state: EtcdState, kernel: Kernel, { timers }: Nudge): Refusal | null {
+export function setElectionTimers(state: EtcdState, kernel: Kernel, { timers }: Nudge): Refusal | null {
   const { electionTicks } = state.settings
-  for (const { member: name, ticks, later } of timers) {
+  for (const { member: name, ticks, later: phaseShift } of timers) {
     const member = state.members.find(m => m.name === name)
     if (!member) return { refused: 'unknown-member', subject: name }
     if (!member.node || member.node.role === Role.Leader || !promotable(member.node))
       return { refused: 'no-timer', subject: name }
-    if (ticks < electionTicks || ticks >= 2 * electionTicks || later >= tickPeriod(state, member))
+    if (ticks < electionTicks || ticks >= 2 * electionTicks || phaseShift >= tickPeriod(state, member))
       return { refused: 'no-such-draw', subject: name }
   }
-  for (const { member: name, ticks, later } of timers) {
+  for (const { member: name, ticks, later: phaseShift } of timers) {
     const member = state.members.find(m => m.name === name) as Member
     setRandomizedElectionTimeout(member.node as RaftNode, ticks)
-    member.phase += later
-    record(kernel.trace, kernel.now, Code.Nudged, member.id, ticks, later)
+    member.tickPhase += phaseShift
+    record(kernel.trace, kernel.now, Code.Nudged, member.id, ticks, phaseShift)
   }
   return null
 }
@@ -57,7 +57,7 @@ export function nudge(state: EtcdState, kernel: Kernel, { timers }: Nudge): Refu
  */
 export function actionForGoal(engine: Engine<EtcdState>, goal: Goal): Nudge | null {
   const { state, kernel } = engine
-  const waiting = state.members.filter(
+  const eligibleMembers = state.members.filter(
     m =>
       m.node !== null &&
       m.node.role !== Role.Leader &&
@@ -66,16 +66,16 @@ export function actionForGoal(engine: Engine<EtcdState>, goal: Goal): Nudge | nu
   )
   const plans =
     goal.verb === 'wins'
-      ? winningPlans(state, waiting, goal.member)
+      ? winningPlans(state, eligibleMembers, goal.member)
       : goal.verb === 'split'
-        ? splitVotePlans(engine, waiting)
+        ? splitVotePlans(engine, eligibleMembers)
         : []
   // A snapshot of the simulation, from which each plan is tried.
   const keyframe = saveKeyframe(engine)
   for (const timers of plans) {
     const action: Nudge = { type: 'nudge', timers }
     const trial = restoreKeyframe(engine.world, keyframe, 4_096) as Engine<EtcdState>
-    if (nudge(trial.state, trial.kernel, action) === null && reachesGoal(trial, goal)) return action
+    if (setElectionTimers(trial.state, trial.kernel, action) === null && reachesGoal(trial, goal)) return action
   }
   return null
 }
@@ -84,41 +84,50 @@ export function actionForGoal(engine: Engine<EtcdState>, goal: Goal): Nudge | nu
  * Gives the winner a short timeout and the others the longest. The minimum does not always work: members that heard
  * from the leader less than ten ticks ago ignore vote requests.
  */
-function winningPlans(state: EtcdState, waiting: readonly Member[], name: string | undefined): Timer[][] {
+function winningPlans(
+  state: EtcdState,
+  eligibleMembers: readonly Member[],
+  name: string | undefined,
+): ElectionTimer[][] {
   const { electionTicks } = state.settings
-  if (!waiting.some(m => m.name === name)) return []
-  return [2, 1, 0, 3].map(more =>
-    waiting.map(m => ({
+  if (!eligibleMembers.some(m => m.name === name)) return []
+  return [2, 1, 0, 3].map(extraTicks =>
+    eligibleMembers.map(m => ({
       member: m.name,
-      ticks: Math.min(m.name === name ? electionTicks + more : Infinity, 2 * electionTicks - 1),
+      ticks: Math.min(m.name === name ? electionTicks + extraTicks : Infinity, 2 * electionTicks - 1),
       later: 0,
     })),
   )
 }
 
 /** Makes two members time out at the same instant, and gives the others the longest timeout. */
-function splitVotePlans({ state, kernel }: Engine<EtcdState>, waiting: readonly Member[]): Timer[][] {
+function splitVotePlans({ state, kernel }: Engine<EtcdState>, eligibleMembers: readonly Member[]): ElectionTimer[][] {
   const { electionTicks } = state.settings
-  const plans: Timer[][] = []
-  for (const a of waiting) {
-    for (const b of waiting) {
-      if (a.id >= b.id) continue
-      const period = tickPeriod(state, a)
-      // `a` ticks at its old phase once more, then together with `b`.
-      const [nextA, nextB] = [a, b].map(m => period - ((((kernel.now - m.phase) % period) + period) % period))
-      const later = (((nextB - nextA) % period) + period) % period
-      const ticksOfB = nextB > nextA ? 1 : 2
-      const [doneA, doneB] = [(a.node as RaftNode).electionElapsed + 2, (b.node as RaftNode).electionElapsed + ticksOfB]
-      const more = Math.max(0, electionTicks - doneA, electionTicks - doneB)
-      const others = waiting
-        .filter(m => m !== a && m !== b)
+  const plans: ElectionTimer[][] = []
+  for (const first of eligibleMembers) {
+    for (const second of eligibleMembers) {
+      if (first.id >= second.id) continue
+      const period = tickPeriod(state, first)
+      // `first` ticks at its old phase once more, then together with `second`.
+      const [firstTickDelay, secondTickDelay] = [first, second].map(
+        m => period - ((((kernel.now - m.tickPhase) % period) + period) % period),
+      )
+      const phaseShift = (((secondTickDelay - firstTickDelay) % period) + period) % period
+      const secondTicksUntilAligned = secondTickDelay > firstTickDelay ? 1 : 2
+      const [firstElapsedTicks, secondElapsedTicks] = [
+        (first.node as RaftNode).electionElapsed + 2,
+        (second.node as RaftNode).electionElapsed + secondTicksUntilAligned,
+      ]
+      const minExtraTicks = Math.max(0, electionTicks - firstElapsedTicks, electionTicks - secondElapsedTicks)
+      const otherTimers = eligibleMembers
+        .filter(m => m !== first && m !== second)
         .map(m => ({ member: m.name, ticks: 2 * electionTicks - 1, later: 0 }))
-      for (let extra = more; extra < more + 4; extra++) {
+      for (let extraTicks = minExtraTicks; extraTicks < minExtraTicks + 4; extraTicks++) {
         for (const shift of [-1, 0, 1]) {
           plans.push([
-            { member: a.name, ticks: doneA + extra + shift, later },
-            { member: b.name, ticks: doneB + extra, later: 0 },
-            ...others,
+            { member: first.name, ticks: firstElapsedTicks + extraTicks + shift, later: phaseShift },
+            { member: second.name, ticks: secondElapsedTicks + extraTicks, later: 0 },
+            ...otherTimers,
           ])
         }
       }
@@ -131,15 +140,15 @@ function splitVotePlans({ state, kernel }: Engine<EtcdState>, waiting: readonly 
 function reachesGoal({ world, state, kernel }: Engine<EtcdState>, goal: Goal): boolean {
   const engine = { world, state, kernel }
   const term = Math.max(...state.members.map(m => m.node?.term ?? 0))
-  const leads = (m: Member) => m.node?.role === Role.Leader && m.node.term > term
+  const isNewLeader = (m: Member) => m.node?.role === Role.Leader && m.node.term > term
   const until = kernel.now + TRIAL_TIMEOUT
-  let candidates = 0
+  let candidateCount = 0
   while (stepEngine(engine, until)) {
-    const leader = state.members.find(leads)
-    const next = state.members.filter(m => m.node?.term === term + 1)
-    candidates = Math.max(candidates, next.filter(m => m.node?.role === Role.Candidate).length)
+    const leader = state.members.find(isNewLeader)
+    const membersInNextTerm = state.members.filter(m => m.node?.term === term + 1)
+    candidateCount = Math.max(candidateCount, membersInNextTerm.filter(m => m.node?.role === Role.Candidate).length)
     if (leader?.node?.term === term + 1) return goal.verb === 'wins' && leader.name === goal.member
-    if (state.members.some(m => (m.node?.term ?? 0) > term + 1)) return goal.verb === 'split' && candidates > 1
+    if (state.members.some(m => (m.node?.term ?? 0) > term + 1)) return goal.verb === 'split' && candidateCount > 1
   }
   return false
 }

@@ -1,3 +1,4 @@
+/** Tests the table of etcd's error messages and gRPC codes. */
 import { describe, expect, it } from 'vitest'
 import { ERRORS } from './errors.ts'
 

@@ -21,7 +21,7 @@ export interface EtcdError {
   readonly code: GrpcCode
 }
 
-const list = {
+const ERRORS_BY_NAME = {
   // Invalid requests.
   emptyKey: { code: 'InvalidArgument', text: 'etcdserver: key is not provided' },
   tooManyOps: { code: 'InvalidArgument', text: 'etcdserver: too many operations in txn request' },
@@ -85,12 +85,12 @@ const list = {
   notSupportedForLearner: { code: 'Unavailable', text: 'etcdserver: rpc not supported for learner' },
 } as const satisfies Record<string, EtcdError>
 
-export type ErrorName = keyof typeof list
+export type ErrorName = keyof typeof ERRORS_BY_NAME
 
-for (const error of Object.values(list)) Object.freeze(error)
+for (const error of Object.values(ERRORS_BY_NAME)) Object.freeze(error)
 
 /** Every error text a client of the model may read; frozen. */
-export const ERRORS: { readonly [Name in ErrorName]: (typeof list)[Name] } = Object.freeze(list)
+export const ERRORS: { readonly [Name in ErrorName]: (typeof ERRORS_BY_NAME)[Name] } = Object.freeze(ERRORS_BY_NAME)
 
 /** Messages that a member logs when it exits or fails to start (server.go, bootstrap.go, raft's log.go). */
 export const FATAL_MESSAGES = {

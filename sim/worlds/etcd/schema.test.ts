@@ -8,7 +8,7 @@ import type { EtcdAction } from './actions.ts'
 import { actionSchemas, REQUEST_LIMITS, validateAction } from './schema.ts'
 
 /** One sample per action type. The `Record` makes a missing type a compile error. */
-const carriedOut: Record<EtcdAction['type'], EtcdAction> = {
+const SAMPLE_ACTIONS: Record<EtcdAction['type'], EtcdAction> = {
   'crash': { type: 'crash', member: 'm1' },
   'restart': { type: 'restart', member: 'm1' },
   'pause': { type: 'pause', member: 'm1' },
@@ -38,13 +38,13 @@ const carriedOut: Record<EtcdAction['type'], EtcdAction> = {
   'nudge': { type: 'nudge', timers: [{ member: 'm2', ticks: 10, later: 0 }] },
 }
 
-const asked = (call: unknown) => ({ type: 'ask', client: 'c1', call })
+const requestAction = (call: unknown) => ({ type: 'ask', client: 'c1', call })
 const put = { kind: 'put', key: 'x', value: '1' }
 const txn = { kind: 'txn', compare: [], success: [], failure: [] }
 const compare = { key: 'x', target: 'mod', result: '=', operand: 1 }
 
 describe('action schemas', () => {
-  it.each(Object.values(carriedOut))('accept $type', action => {
+  it.each(Object.values(SAMPLE_ACTIONS))('accept $type', action => {
     expect(validateAction(action)).toBeNull()
   })
 
@@ -69,41 +69,44 @@ describe('action schemas', () => {
       '«\u00a0line\u00a0» dépasse 4000 caractères',
       { type: 'etcdctl', client: 'c1', line: 'x'.repeat(REQUEST_LIMITS.line + 1) },
     ],
-    ['«\u00a0call.key\u00a0» ne peut pas être vide', asked({ ...put, key: '' })],
-    ['«\u00a0call.key\u00a0» dépasse 100 caractères', asked({ ...put, key: 'k'.repeat(REQUEST_LIMITS.key + 1) })],
+    ['«\u00a0call.key\u00a0» ne peut pas être vide', requestAction({ ...put, key: '' })],
+    [
+      '«\u00a0call.key\u00a0» dépasse 100 caractères',
+      requestAction({ ...put, key: 'k'.repeat(REQUEST_LIMITS.key + 1) }),
+    ],
     [
       '«\u00a0call.value\u00a0» dépasse 1000 caractères',
-      asked({ ...put, value: 'v'.repeat(REQUEST_LIMITS.value + 1) }),
+      requestAction({ ...put, value: 'v'.repeat(REQUEST_LIMITS.value + 1) }),
     ],
-    ['«\u00a0call.lease\u00a0» ne peut pas être négatif', asked({ ...put, lease: -1 })],
+    ['«\u00a0call.lease\u00a0» ne peut pas être négatif', requestAction({ ...put, lease: -1 })],
     [
       '«\u00a0call.ttl\u00a0» dépasse 9\u202f000\u202f000\u202f000',
-      asked({ kind: 'lease-grant', id: 0, ttl: 9_000_000_001 }),
+      requestAction({ kind: 'lease-grant', id: 0, ttl: 9_000_000_001 }),
     ],
-    ['«\u00a0call.revision\u00a0» manque', asked({ kind: 'compact' })],
+    ['«\u00a0call.revision\u00a0» manque', requestAction({ kind: 'compact' })],
     [
       '«\u00a0call.compare.0.target\u00a0» est «\u00a0version\u00a0», «\u00a0create\u00a0», «\u00a0mod\u00a0», «\u00a0lease\u00a0» ou «\u00a0value\u00a0»',
-      asked({ ...txn, compare: [{ ...compare, target: 'size' }] }),
+      requestAction({ ...txn, compare: [{ ...compare, target: 'size' }] }),
     ],
     [
       '«\u00a0call.compare.0.operand\u00a0» est un texte ou un nombre entier',
-      asked({ ...txn, compare: [{ ...compare, operand: null }] }),
+      requestAction({ ...txn, compare: [{ ...compare, operand: null }] }),
     ],
     [
       '«\u00a0call.success.0.kind\u00a0» est une opération «\u00a0put\u00a0», «\u00a0range\u00a0» ou «\u00a0delete\u00a0»',
-      asked({ ...txn, success: [{ kind: 'txn' }] }),
+      requestAction({ ...txn, success: [{ kind: 'txn' }] }),
     ],
     [
       '«\u00a0call.failure\u00a0» compte plus de 20 éléments',
-      asked({ ...txn, failure: new Array(21).fill({ kind: 'delete', key: 'x' }) }),
+      requestAction({ ...txn, failure: new Array(21).fill({ kind: 'delete', key: 'x' }) }),
     ],
-    ['«\u00a0call.kind\u00a0» est une demande connue', asked({ kind: 'downgrade' })],
+    ['«\u00a0call.kind\u00a0» est une demande connue', requestAction({ kind: 'downgrade' })],
     [
       '«\u00a0state\u00a0» est «\u00a0new\u00a0» ou «\u00a0existing\u00a0»',
       { type: 'start', member: 'm4', state: 'old' },
     ],
     ['«\u00a0initialCluster\u00a0» est vide', { type: 'restore', member: 'm1', backup: 0, initialCluster: [] }],
-  ])('%s', (sentence, action) => {
-    expect(validateAction(action)).toBe(sentence)
+  ])('%s', (errorMessage, action) => {
+    expect(validateAction(action)).toBe(errorMessage)
   })
 })

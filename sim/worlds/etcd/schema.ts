@@ -8,7 +8,7 @@ import { topologyActionFields } from '../../topology/actions.ts'
 import { createActionSchemas, fields, list, micros, createActionValidator, text, integer } from '../../kernel/schema.ts'
 import { TEXT_LIMIT } from './actions.ts'
 import { LINE_LIMIT } from './console/console.ts'
-import { LIMITS, name } from './description.ts'
+import { LIMITS, nameSchema } from './description.ts'
 import { MESSAGES } from './member/message-faults.ts'
 
 /** Size limits of requests, in characters or items. */
@@ -23,27 +23,31 @@ export const REQUEST_LIMITS = {
   ttl: 9_000_000_000,
 } as const
 
-const flag = v.optional(v.boolean('est vrai ou faux'))
-const count = integer(0, Number.MAX_SAFE_INTEGER)
+const optionalBoolean = v.optional(v.boolean('est vrai ou faux'))
+const nonNegativeInteger = integer(0, Number.MAX_SAFE_INTEGER)
 const key = text(REQUEST_LIMITS.key)
 const value = text(REQUEST_LIMITS.value, 0)
-const lease = v.optional(count)
+const lease = v.optional(nonNegativeInteger)
 /** End of a key range. As in etcd, a single zero byte means every key from `key` onwards. */
 const end = v.union([v.literal('\0'), key], 'est la fin d’un intervalle de clés')
 /** One key, or a range up to `end`. */
-const range = { key, end: v.optional(end) }
-const clientFields = { client: name, member: v.optional(name) }
+const rangeFields = { key, end: v.optional(end) }
+const clientFields = { client: nameSchema, member: v.optional(nameSchema) }
 
-const put = fields({ kind: v.literal('put'), key, value, lease, prevKv: flag })
-const read = fields({
+const putRequest = fields({ kind: v.literal('put'), key, value, lease, prevKv: optionalBoolean })
+const rangeRequest = fields({
   kind: v.literal('range'),
-  ...range,
-  revision: v.optional(count),
-  limit: v.optional(count),
-  serializable: flag,
+  ...rangeFields,
+  revision: v.optional(nonNegativeInteger),
+  limit: v.optional(nonNegativeInteger),
+  serializable: optionalBoolean,
 })
-const remove = fields({ kind: v.literal('delete'), ...range, prevKv: flag })
-const operation = v.variant('kind', [put, read, remove], 'est une opération « put », « range » ou « delete »')
+const deleteRequest = fields({ kind: v.literal('delete'), ...rangeFields, prevKv: optionalBoolean })
+const operation = v.variant(
+  'kind',
+  [putRequest, rangeRequest, deleteRequest],
+  'est une opération « put », « range » ou « delete »',
+)
 const operations = list(operation, 0, REQUEST_LIMITS.operations)
 const condition = fields({
   key,
@@ -52,12 +56,12 @@ const condition = fields({
     'est « version », « create », « mod », « lease » ou « value »',
   ),
   result: v.picklist(['=', '!=', '<', '>'], 'est =, !=, < ou >'),
-  operand: v.union([value, count], 'est un texte ou un nombre entier'),
+  operand: v.union([value, nonNegativeInteger], 'est un texte ou un nombre entier'),
 })
 
 const withoutFields = (kind: string) => fields({ kind: v.literal(kind) })
-const withMemberName = (kind: string) => fields({ kind: v.literal(kind), name })
-const withLeaseId = (kind: string) => fields({ kind: v.literal(kind), id: count })
+const withMemberName = (kind: string) => fields({ kind: v.literal(kind), name: nameSchema })
+const withLeaseId = (kind: string) => fields({ kind: v.literal(kind), id: nonNegativeInteger })
 
 /** A non-default peer URL, e.g. "http://m4:2381". */
 const address = v.optional(text(TEXT_LIMIT))
@@ -66,24 +70,29 @@ const address = v.optional(text(TEXT_LIMIT))
 const call = v.variant(
   'kind',
   [
-    put,
-    read,
-    remove,
+    putRequest,
+    rangeRequest,
+    deleteRequest,
     fields({
       kind: v.literal('txn'),
       compare: list(condition, 0, REQUEST_LIMITS.operations),
       success: operations,
       failure: operations,
     }),
-    fields({ kind: v.literal('compact'), revision: count }),
-    fields({ kind: v.literal('lease-grant'), id: count, ttl: integer(0, REQUEST_LIMITS.ttl) }),
+    fields({ kind: v.literal('compact'), revision: nonNegativeInteger }),
+    fields({ kind: v.literal('lease-grant'), id: nonNegativeInteger, ttl: integer(0, REQUEST_LIMITS.ttl) }),
     withLeaseId('lease-revoke'),
     withLeaseId('lease-keep-alive'),
     withLeaseId('lease-time-to-live'),
-    fields({ kind: v.literal('watch'), ...range, revision: v.optional(count), requireLeader: flag }),
-    fields({ kind: v.literal('member-list'), serializable: flag }),
-    fields({ kind: v.literal('member-add'), name, learner: flag, address }),
-    fields({ kind: v.literal('member-update'), name, to: name, address }),
+    fields({
+      kind: v.literal('watch'),
+      ...rangeFields,
+      revision: v.optional(nonNegativeInteger),
+      requireLeader: optionalBoolean,
+    }),
+    fields({ kind: v.literal('member-list'), serializable: optionalBoolean }),
+    fields({ kind: v.literal('member-add'), name: nameSchema, learner: optionalBoolean, address }),
+    fields({ kind: v.literal('member-update'), name: nameSchema, to: nameSchema, address }),
     withMemberName('member-promote'),
     withMemberName('member-remove'),
     withMemberName('move-leader'),
@@ -94,49 +103,51 @@ const call = v.variant(
   'est une demande connue',
 )
 
-const oneMember = { member: name }
+const memberFields = { member: nameSchema }
 
 /** Selects one message, in flight or the next one sent. */
-const oneMessage = {
-  from: name,
-  to: v.optional(name),
+const messageSelectorFields = {
+  from: nameSchema,
+  to: v.optional(nameSchema),
   message: v.optional(v.picklist(MESSAGES, 'est le type d’un message')),
   nth: v.optional(integer(1, 1_000)),
 }
 
 /** Fields of each kind of action, beside its `type`. */
-const kinds: Readonly<Record<string, v.ObjectEntries>> = {
-  ...topologyActionFields('member', name),
-  'terminate': oneMember,
-  'lose-message': oneMessage,
-  'double-message': oneMessage,
-  'delay-message': { ...oneMessage, by: micros() },
-  'slow-disk': { member: name, fsync: micros(), jitter: v.optional(micros()) },
+const fieldsByActionType: Readonly<Record<string, v.ObjectEntries>> = {
+  ...topologyActionFields('member', nameSchema),
+  'terminate': memberFields,
+  'lose-message': messageSelectorFields,
+  'double-message': messageSelectorFields,
+  'delay-message': { ...messageSelectorFields, by: micros() },
+  'slow-disk': { member: nameSchema, fsync: micros(), jitter: v.optional(micros()) },
   'start': {
-    member: name,
+    member: nameSchema,
     state: v.optional(v.picklist(['new', 'existing'], 'est « new » ou « existing »')),
-    forceNewCluster: flag,
+    forceNewCluster: optionalBoolean,
     initialCluster: v.optional(list(text(TEXT_LIMIT), 1, LIMITS.members)),
   },
-  'wipe-disk': oneMember,
-  'roll-back-disk': { member: name, entries: integer(0, LIMITS.entries) },
+  'wipe-disk': memberFields,
+  'roll-back-disk': { member: nameSchema, entries: integer(0, LIMITS.entries) },
   'restore': {
-    member: name,
+    member: nameSchema,
     backup: integer(0, 1_000),
-    initialCluster: list(name, 1, LIMITS.members),
+    initialCluster: list(nameSchema, 1, LIMITS.members),
     token: v.optional(text(40)),
-    bumpRevision: v.optional(count),
-    markCompacted: flag,
+    bumpRevision: v.optional(nonNegativeInteger),
+    markCompacted: optionalBoolean,
   },
   'write': { ...clientFields, key: v.optional(text(TEXT_LIMIT)), value: v.optional(text(TEXT_LIMIT, 0)) },
   'ask': { ...clientFields, call },
-  'etcdctl': { client: name, line: text(REQUEST_LIMITS.line, 1, /^[^\ud800-\udfff]*$/u) },
-  'interrupt': { client: name },
-  'stop-client': { client: name },
-  'start-client': { client: name },
-  'nudge': { timers: list(fields({ member: name, ticks: integer(1, 10_000), later: micros() }), 1, LIMITS.members) },
+  'etcdctl': { client: nameSchema, line: text(REQUEST_LIMITS.line, 1, /^[^\ud800-\udfff]*$/u) },
+  'interrupt': { client: nameSchema },
+  'stop-client': { client: nameSchema },
+  'start-client': { client: nameSchema },
+  'nudge': {
+    timers: list(fields({ member: nameSchema, ticks: integer(1, 10_000), later: micros() }), 1, LIMITS.members),
+  },
 }
 
 /** Action schemas by `type`. */
-export const actionSchemas = createActionSchemas(kinds)
+export const actionSchemas = createActionSchemas(fieldsByActionType)
 export const validateAction = createActionValidator(actionSchemas)

@@ -3,7 +3,7 @@
  * `EtcdState`, are immutable, so the copies share them instead of cloning them. `name`: the whole value is shared;
  * `name[]`: only its items; `name[final]`: only the items whose `final` flag is true.
  */
-export const SHARED: readonly string[] = [
+export const SHARED_PROPERTIES: readonly string[] = [
   'body',
   'messages[]',
   'afterAppend[]',

@@ -13,10 +13,11 @@ import type { Availability } from './clients/availability.ts'
 import type { Backend } from './member/backend.ts'
 import type { Cluster, DataDir, MemberEntry } from './member/cluster-identity.ts'
 import type { Backup, Call, ListedMember, Reply } from './clients/calls.ts'
+import type { Answer } from './clients/messages.ts'
 import type { CachedRange } from './clients/client-process.ts'
 import type { ClientDescription, EtcdSettings } from './description.ts'
 import type { EndReason } from './end-reasons.ts'
-import type { Join } from './member/join.ts'
+import type { PendingJoin } from './member/join.ts'
 import type { MessageAction } from './member/message-faults.ts'
 import type { ToolOperation, Tool } from './operator/operation.ts'
 import type { Header, Result } from './operator/result.ts'
@@ -47,7 +48,7 @@ export const ScheduledKind = {
   /** The oldest request of a client may have passed its deadline. Body: client. */
   ClientDeadline: 8,
   /** A client's next background write. Body: client. */
-  Traffic: 9,
+  BackgroundWrite: 9,
   /** A ReadIndex request is retried. Body: the batch's context. */
   ReadRetry: 10,
   /** A client tries a request again. Body: request. */
@@ -72,8 +73,8 @@ export const ScheduledKind = {
   WatchClose: 20,
   /** Time to keep a lease alive again, or the end of a `sleep`. Body: command. */
   KeepAlive: 21,
-  /** A client retries the list that fills a cache. Body: `ListAgain`. */
-  ListAgain: 22,
+  /** A client retries the list that fills a cache. Body: `Relist`. */
+  Relist: 22,
   /** A member retries forwarding a request to the leader. Body: request. */
   ForwardRetry: 23,
   /** A joining process checks on the paused peer that it waits for. Body: index of the member. */
@@ -93,9 +94,8 @@ export interface Forwarded {
   readonly request: number
   readonly from: number
   readonly to: number
-  /** Null in the request. `again`: not the leader, retry. `proposed`: wait for the entry to be applied. */
-  readonly answer:
-    { readonly outcome: Outcome; readonly ended: EndReason; readonly reply: Reply | null } | 'again' | 'proposed' | null
+  /** Null in the request. `retry`: the recipient is not the leader. `proposed`: wait for the entry to be applied. */
+  readonly answer: Pick<Answer, 'outcome' | 'endReason' | 'reply'> | 'retry' | 'proposed' | null
   readonly sentAt: number
 }
 
@@ -158,7 +158,7 @@ export interface PendingRequest {
   readonly request: number
   readonly since: number
   /** Waits for a leader: not proposed yet. */
-  blocked: boolean
+  awaitsLeader: boolean
 }
 
 /** Linearizable reads that share one ReadIndex request (read.go). */
@@ -176,7 +176,7 @@ export interface Watch {
   readonly stream: number
   readonly range: KeyRange
   /** Next revision to send. */
-  next: number
+  nextRevision: number
   readonly requireLeader: boolean
 }
 
@@ -189,20 +189,20 @@ export interface Member {
   readonly name: string
   readonly disk: Disk<WalRecord>
   wal: Wal
-  readonly election: Stream
-  readonly clockPhase: Stream
+  readonly electionRandom: Stream
+  readonly tickPhaseRandom: Stream
   /** Random stream for the order in which connections are read after a pause. */
-  readonly resumeOrder: Stream
+  readonly resumeOrderRandom: Stream
   /** Clock drift in parts per million: 100,000 is 10 % fast. */
   readonly drift: number
   data: DataDir | null
   /** Set while a paused peer holds up its first start. */
-  pendingJoin: Join | null
+  pendingJoin: PendingJoin | null
   /** Null while the process is down. */
   node: RaftNode | null
-  /** Ticks fall at `phase` plus a multiple of the heartbeat interval, µs. */
-  phase: number
-  /** Instant of its last start. */
+  /** Ticks fall at `tickPhase` plus a multiple of the heartbeat interval, µs. */
+  tickPhase: number
+  /** When it last started, µs. */
   startedAt: number
   /** The last manual change to its data directory. Cleared when the process exits. */
   diskChange: DiskChange | null
@@ -213,9 +213,9 @@ export interface Member {
   /** When it was paused last; -1 while it runs. */
   pausedAt: number
   /** When its peer connections were opened: at start, or after a long pause. */
-  linkedAt: number
+  connectedAt: number
   /** The `Ready` being persisted; no other is taken meanwhile. */
-  writing: Ready | null
+  readyInProgress: Ready | null
   /** True once it has joined its cluster and accepts client requests (embed/serve.go ReadyNotify). */
   serves: boolean
   /** Requests received before `serves` became true. */
@@ -224,7 +224,7 @@ export interface Member {
   pendingRequests: PendingRequest[]
   /** A `ServerTimeout` is scheduled. */
   timeoutScheduled: boolean
-  reads: ReadBatch | null
+  readBatch: ReadBatch | null
   /** Reads waiting for the next batch. */
   waitingReads: number[]
   readContext: number
@@ -281,13 +281,13 @@ export interface Watcher {
   stream: number
   /** Next revision it expects. */
   next: number
-  events: number
+  eventCount: number
   /** Its last events, newest last; all of them are in the trace by revision. */
   received: WatchBatch[]
   cancelled: EndReason
 }
 
-/** All events of one revision that a watch wants. */
+/** All events of one revision that match a watch. */
 export interface WatchBatch {
   readonly watcher: number
   readonly stream: number
@@ -295,7 +295,7 @@ export interface WatchBatch {
   readonly revision: number
   readonly events: readonly WatchEvent[]
   /** Ends the watch for this reason; 0 for events. */
-  readonly cancel: EndReason
+  readonly cancelReason: EndReason
   /** The compacted revision, when compaction cancelled the watch. */
   readonly compacted: number
   readonly at: number
@@ -306,13 +306,13 @@ export interface Client {
   readonly index: number
   readonly endpoint: number
   readonly description: ClientDescription
-  readonly stream: Stream
+  readonly retryRandom: Stream
   /** Machine ids of its endpoints, in order of preference. */
   readonly machineIds: readonly number[]
   /** Pending requests that use the client's default deadline, oldest first. */
-  open: number[]
+  pendingRequestIds: number[]
   timeoutScheduled: boolean
-  written: number
+  backgroundWriteCount: number
   /** The client process is stopped: see `clients/client-process.ts`. */
   stopped: boolean
   /** When it was last stopped, µs. */
@@ -375,7 +375,7 @@ export interface EtcdState {
   /** By machine id: whether that number has already been used as a raft id. */
   readonly usedRaftIds: boolean[]
   /** By raft id: when the member last published its client URLs, µs. */
-  readonly published: Map<number, number>
+  readonly publishedAt: Map<number, number>
   readonly watchers: Watcher[]
   readonly backups: (Backup & { readonly data: SnapshotData })[]
   readonly commands: OperatorCommand[]
@@ -384,11 +384,11 @@ export interface EtcdState {
   /** Backups by the file they were saved to. */
   readonly files: Map<string, number>
   /** Message faults waiting for a matching message, and the first queue sequence number not yet searched. */
-  waitingFaults: { readonly actions: readonly MessageAction[]; readonly seen: number }
+  waitingFaults: { readonly actions: readonly MessageAction[]; readonly nextSeqToSearch: number }
   /** Raft messages delivered to members since the run began. */
   delivered: number
   /** Number of lineages created: see `Cluster.lineage`. */
-  lineages: number
+  lineageCount: number
   readonly availability: Availability
 }
 

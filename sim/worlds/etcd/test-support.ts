@@ -66,16 +66,16 @@ export function open(description: EtcdDescription = cluster(), seed = 1): EtcdEn
   return createEngine(etcd, description, { seed, keepTrace: true })
 }
 
-/** Runs until there is a leader and every member selected by `counts` has applied an entry, then 0.5 s more. */
+/** Runs until there is a leader and every member selected by `shouldWaitFor` has applied an entry, then 0.5 s more. */
 export function stableCluster(
   description: EtcdDescription = cluster(),
   seed = 1,
-  counts: (member: Member) => boolean = () => true,
+  shouldWaitFor: (member: Member) => boolean = () => true,
 ): EtcdEngine {
   const engine = open(description, seed)
   for (let at = 100_000; at < 20_000_000; at += 100_000) {
     runUntil(engine, at)
-    if (leaderOf(engine) && engine.state.members.filter(counts).every(m => (m.node?.log.applied ?? 0) > 0)) {
+    if (leaderOf(engine) && engine.state.members.filter(shouldWaitFor).every(m => (m.node?.log.applied ?? 0) > 0)) {
       runUntil(engine, at + 500_000)
       return engine
     }
@@ -89,9 +89,9 @@ export function advanceBy(engine: EtcdEngine, duration: number): void {
 }
 
 /** Runs until the test holds, looking every `step` µs; fails after 30 s of virtual time. */
-export function advanceUntil(engine: EtcdEngine, holds: () => boolean, step = 100): void {
+export function advanceUntil(engine: EtcdEngine, condition: () => boolean, step = 100): void {
   const end = engine.kernel.now + 30_000_000
-  while (!holds()) {
+  while (!condition()) {
     if (engine.kernel.now > end) throw new Error('it does not happen within 30 s')
     advanceBy(engine, step)
   }
@@ -161,38 +161,38 @@ export function randomFaults(
   seed: number,
   { preVotes = false }: { readonly preVotes?: boolean } = {},
 ): Omit<FuzzCase, 'rest'> {
-  const s = streamOf(createRandom(seed), 'storm')
-  const pick = <T>(list: readonly T[]): T => list[randomInt(s, list.length)]
-  const size = pick([3, 5])
-  const names = Array.from({ length: size }, (_, i) => `m${i + 1}`)
-  const between = (from: number, to: number) => from + randomInt(s, to - from + 1)
+  const random = streamOf(createRandom(seed), 'storm')
+  const pick = <T>(list: readonly T[]): T => list[randomInt(random, list.length)]
+  const memberCount = pick([3, 5])
+  const names = Array.from({ length: memberCount }, (_, i) => `m${i + 1}`)
+  const randomBetween = (from: number, to: number) => from + randomInt(random, to - from + 1)
   const loss = pick([0, 0, 5, 10, 20]) / 100
   const jitter = pick([0, 200, 5_000, 40_000])
   const link = (a: string, b: string, latency: number) => ({ between: [a, b] as const, latency, jitter, loss })
   const description: EtcdDescription = {
     sites: [{ name: 'A' }, { name: 'B' }],
     links: [link('A', 'A', 300), link('B', 'B', 300), link('A', 'B', pick([300, 2_500, 15_000]))],
-    members: names.map((name, i) => ({ name, site: i < (size + 1) / 2 ? 'A' : 'B' })),
+    members: names.map((name, i) => ({ name, site: i < (memberCount + 1) / 2 ? 'A' : 'B' })),
     clients: [
-      { name: 'c1', site: 'A', endpoints: names, every: between(60_000, 300_000), deadline: 2_000_000 },
-      { name: 'c2', site: 'B', endpoints: [...names].reverse(), every: between(60_000, 300_000) },
+      { name: 'c1', site: 'A', endpoints: names, every: randomBetween(60_000, 300_000), deadline: 2_000_000 },
+      { name: 'c2', site: 'B', endpoints: [...names].reverse(), every: randomBetween(60_000, 300_000) },
     ],
     settings: { fsync: pick([500, 1_000, 10_000]), fsyncJitter: pick([0, 1_000, 30_000]) },
   }
-  const until = between(20_000_000, 30_000_000)
+  const until = randomBetween(20_000_000, 30_000_000)
   const actions: { at: number; action: EtcdAction }[] = []
-  for (let at = between(500_000, 3_000_000); at < until; at += between(200_000, 2_000_000)) {
-    actions.push({ at, action: fault(pick(names), pick(names), happens(s, 0.5), randomInt(s, 14)) })
+  for (let at = randomBetween(500_000, 3_000_000); at < until; at += randomBetween(200_000, 2_000_000)) {
+    actions.push({ at, action: faultForRoll(pick(names), pick(names), happens(random, 0.5), randomInt(random, 14)) })
     // Sometimes two faults coincide.
-    if (happens(s, 0.3))
-      actions.push({ at, action: fault(pick(names), pick(names), happens(s, 0.5), randomInt(s, 14)) })
+    if (happens(random, 0.3))
+      actions.push({ at, action: faultForRoll(pick(names), pick(names), happens(random, 0.5), randomInt(random, 14)) })
   }
-  const preVote = preVotes && happens(s, 0.5)
+  const preVote = preVotes && happens(random, 0.5)
   return { description: { ...description, settings: { ...description.settings, preVote } }, actions, until }
 }
 
-function fault(member: string, other: string, oneWay: boolean, kind: number): EtcdAction {
-  switch (kind) {
+function faultForRoll(member: string, other: string, oneWay: boolean, roll: number): EtcdAction {
+  switch (roll) {
     case 0:
     case 1:
       return { type: 'crash', member }

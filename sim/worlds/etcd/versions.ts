@@ -23,11 +23,11 @@ export interface VersionRules {
   /** Up to 3.5 a leader sends again what a follower had acknowledged and lost (raft: `probesBelowMatch`). */
   readonly probesBelowMatch: boolean
   /** `member list` is linearizable since 3.5.0; before, it was served locally. */
-  readonly memberListAsksLeader: boolean
+  readonly isMemberListLinearizable: boolean
   /** endpoint health fails while there is an alarm: since 3.5.0 (ep_command.go). */
   readonly healthSeesAlarms: boolean
   /** Streams to a paused member time out on 3.4, but stay open later (recorded on 3.5.30, 3.6.11, 3.7.1). */
-  readonly givesUpOnPaused: boolean
+  readonly closesStreamsToPausedPeer: boolean
   /** A joining member's requests for its peers' versions have a timeout since 3.6.0 (cluster_util.go getVersion). */
   readonly versionRequestTimesOut: boolean
   /** Members of a restored cluster have their names, and so are listed as started, before they ever ran: since 3.6. */
@@ -47,12 +47,12 @@ export interface VersionRules {
 }
 
 /** Patch release assumed when a description gives only major.minor. */
-const PATCHES: Readonly<Record<string, number>> = { '3.4': 23, '3.5': 33, '3.6': 11, '3.7': 1 }
+const DEFAULT_PATCHES: Readonly<Record<string, number>> = { '3.4': 23, '3.5': 33, '3.6': 11, '3.7': 1 }
 /** Versions accepted in a description: "3.6", "v3.6.11". */
 export const VERSION_INPUT = /^v?3\.[4-7](?:\.\d{1,3})?$/
-export function normalizeVersion(typed: string): string {
-  const version = typed.replace('v', '')
-  return version in PATCHES ? `${version}.${PATCHES[version]}` : version
+export function normalizeVersion(input: string): string {
+  const version = input.replace('v', '')
+  return version in DEFAULT_PATCHES ? `${version}.${DEFAULT_PATCHES[version]}` : version
 }
 
 /** "3.4.23" and the like, from 3.4.0 to 3.7. */
@@ -60,27 +60,28 @@ export const FULL_VERSION = /^3\.([4-7])\.(\d{1,3})$/
 
 /** Throws unless `version` matches `FULL_VERSION`. */
 export function rulesOf(version: string): VersionRules {
-  const found = FULL_VERSION.exec(version)
-  if (!found) throw new Error(`invariant etcd/version: ${version} is not a version of etcd that is modelled`)
-  const minor = Number(found[1])
-  const patch = Number(found[2])
-  const from = (patches: Readonly<Record<number, number>>) => minor in patches && patch >= patches[minor]
+  const match = FULL_VERSION.exec(version)
+  if (!match) throw new Error(`invariant etcd/version: ${version} is not a version of etcd that is modelled`)
+  const minor = Number(match[1])
+  const patch = Number(match[2])
+  const isAtLeast = (firstPatchByMinor: Readonly<Record<number, number>>) =>
+    minor in firstPatchByMinor && patch >= firstPatchByMinor[minor]
   return {
     preVote: minor >= 5,
     snapshotCount: minor >= 6 ? 10_000 : 100_000,
     memoryCompaction: minor >= 6 ? 100 : 0,
-    healthBeforeAdd: from({ 5: 30, 6: 11, 7: 0 }) ? 'quorum' : 'all',
-    updateForgetsLearner: !from({ 5: 31, 6: 12, 7: 0 }),
+    healthBeforeAdd: isAtLeast({ 5: 30, 6: 11, 7: 0 }) ? 'quorum' : 'all',
+    updateForgetsLearner: !isAtLeast({ 5: 31, 6: 12, 7: 0 }),
     probesBelowMatch: minor < 6,
-    memberListAsksLeader: minor >= 5,
+    isMemberListLinearizable: minor >= 5,
     healthSeesAlarms: minor >= 5,
-    givesUpOnPaused: minor < 5,
+    closesStreamsToPausedPeer: minor < 5,
     versionRequestTimesOut: minor >= 6,
     restoreKeepsNames: minor >= 6,
-    reportsDefaultQuota: from({ 6: 6, 7: 0 }),
-    bumpRevision: from({ 4: 27, 5: 10, 6: 0, 7: 0 }),
+    reportsDefaultQuota: isAtLeast({ 6: 6, 7: 0 }),
+    bumpRevision: isAtLeast({ 4: 27, 5: 10, 6: 0, 7: 0 }),
     learnerServesSnapshot: minor >= 5 || patch >= 28,
-    retriesAfterLearner: from({ 4: 32, 5: 14, 6: 0, 7: 0 }),
+    retriesAfterLearner: isAtLeast({ 4: 32, 5: 14, 6: 0, 7: 0 }),
     retriesLeaderlessWrite: minor >= 5,
     restoredBy: minor === 4 ? ['etcdctl'] : minor === 5 ? ['etcdctl', 'etcdutl'] : ['etcdutl'],
   }

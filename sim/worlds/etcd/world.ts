@@ -13,24 +13,24 @@ import { streamOf } from '../../kernel/random.ts'
 import { schedule } from '../../kernel/world.ts'
 import type { Kernel, Refusal, World } from '../../kernel/world.ts'
 import type { Message } from '../../raft/index.ts'
-import { act as carryOut } from './actions.ts'
+import { act as applyEtcdAction } from './actions.ts'
 import type { EtcdAction } from './actions.ts'
 import { loadSnapshot } from './member/apply.ts'
 import { createAvailability, updateAvailability } from './clients/availability.ts'
 import {
-  answer,
+  sendAnswer,
   handleAnswer,
   handleDeadline,
   handleRequestDeadline,
   handleRetry,
-  handleTraffic,
+  handleBackgroundWrite,
   dropRequestIfCut,
 } from './clients/client.ts'
-import { handleListAgain } from './clients/client-process.ts'
-import type { ListAgain } from './clients/client-process.ts'
+import { handleRelist } from './clients/client-process.ts'
+import type { Relist } from './clients/client-process.ts'
 import { handleKeepAlive } from './console/command-requests.ts'
 import { complete } from './console/console-completion.ts'
-import { emptyData, initialSnapshot } from './member/cluster-identity.ts'
+import { emptySnapshotData, initialSnapshot } from './member/cluster-identity.ts'
 import { startMember } from './member/datadir.ts'
 import { DEFAULT_LINK, descriptionSchema, validateDescription, settingsOf } from './description.ts'
 import type { EtcdDescription } from './description.ts'
@@ -67,10 +67,10 @@ import { view } from './view/view.ts'
 import type { EtcdView } from './view/view.ts'
 import { emptyWal } from './member/wal.ts'
 import { handleWatchClose, handleWatchEvents, handleWatchOpen, handleWatchResume } from './member/watches.ts'
-import { SHARED } from './shared-properties.ts'
+import { SHARED_PROPERTIES } from './shared-properties.ts'
 
 /** Default --initial-cluster-token. */
-const TOKEN = 'etcd-cluster'
+const DEFAULT_CLUSTER_TOKEN = 'etcd-cluster'
 const EMPTY_MEMBERSHIP: Membership = { members: [], removed: [], noSpace: [] }
 
 export const etcd: World<EtcdDescription, EtcdState, EtcdAction, EtcdView> = {
@@ -78,14 +78,14 @@ export const etcd: World<EtcdDescription, EtcdState, EtcdAction, EtcdView> = {
   ...eventMethods,
   // The event that is counted to report the number of messages.
   sent: 'message-sent',
-  words,
+  words: enumNamesOf,
   validateDescription,
   validateAction,
   schemas: { description: descriptionSchema, actions: actionSchemas },
   build,
   act,
   handle,
-  hold,
+  hold: bufferWhilePaused,
   view,
   actionForGoal,
   groups: GROUPS,
@@ -93,12 +93,12 @@ export const etcd: World<EtcdDescription, EtcdState, EtcdAction, EtcdView> = {
   complete,
   modelLimits,
   explain,
-  shared: SHARED,
+  shared: SHARED_PROPERTIES,
 }
 export default etcd
 
 /** The names for the numeric values of an event field of this kind; null for plain numbers. */
-function words(state: EtcdState, kind: string): readonly string[] | null {
+function enumNamesOf(state: EtcdState, kind: string): readonly string[] | null {
   if (kind === 'node') return ['nobody', ...state.members.map(m => m.name)]
   if (kind === 'client') return state.clients.map(c => c.description.name)
   if (kind === 'site') return state.network.sites
@@ -114,15 +114,15 @@ function build(description: EtcdDescription, kernel: Kernel): EtcdState {
     site: sites.indexOf(e.site),
   }))
   const { random } = kernel
-  const tokens = ['', ...description.members.map(m => m.token ?? TOKEN)]
-  const founders = description.members.flatMap((m, i) =>
-    m.spare ? [] : [{ raftId: i + 1, machineId: i + 1, started: true, learner: false }],
+  const tokens = ['', ...description.members.map(member => member.token ?? DEFAULT_CLUSTER_TOKEN)]
+  const initialMembers = description.members.flatMap((member, i) =>
+    member.spare ? [] : [{ raftId: i + 1, machineId: i + 1, started: true, learner: false }],
   )
-  const origin = initialSnapshot(founders, emptyData())
+  const origin = initialSnapshot(initialMembers, emptySnapshotData())
   const clusters = [...new Set(tokens.slice(1))].map((token, i) => ({
     token,
     key: token,
-    from: '',
+    dataSource: '',
     lineage: i + 1,
     origin,
   }))
@@ -139,31 +139,33 @@ function build(description: EtcdDescription, kernel: Kernel): EtcdState {
     commands: [],
     running: [],
     files: new Map(),
-    network: createNetwork(random, sites, endpoints, (a, b) => linkBetween(description, sites[a], sites[b])),
+    network: createNetwork(random, sites, endpoints, (siteA, siteB) =>
+      linkBetween(description, sites[siteA], sites[siteB]),
+    ),
     machineIds: [0, ...description.members.map((_, i) => i + 1)],
-    usedRaftIds: [true, ...description.members.map(m => !m.spare)],
-    published: new Map(),
-    waitingFaults: { actions: [], seen: 0 },
+    usedRaftIds: [true, ...description.members.map(member => !member.spare)],
+    publishedAt: new Map(),
+    waitingFaults: { actions: [], nextSeqToSearch: 0 },
     delivered: 0,
-    lineages: clusters.length,
+    lineageCount: clusters.length,
     availability: createAvailability(),
   }
-  for (const [i, m] of description.members.entries()) {
+  for (const [i, member] of description.members.entries()) {
     kernel.processes.push(createProcess())
-    if (!m.spare && m.startAt !== null) schedule(kernel, m.startAt ?? 0, ScheduledKind.Start, NOBODY, i)
-    state.members.push(createMember(state, kernel, m, i + 1))
+    if (!member.spare && member.startAt !== null) schedule(kernel, member.startAt ?? 0, ScheduledKind.Start, NOBODY, i)
+    state.members.push(createMember(state, kernel, member, i + 1))
   }
   for (const [i, c] of description.clients.entries()) {
-    if (c.every !== undefined) schedule(kernel, c.from ?? 0, ScheduledKind.Traffic, NOBODY, i)
+    if (c.every !== undefined) schedule(kernel, c.from ?? 0, ScheduledKind.BackgroundWrite, NOBODY, i)
     state.clients.push({
       index: i,
       endpoint: state.members.length + i,
       description: c,
-      stream: streamOf(random, `${c.name}/retry`),
-      machineIds: c.endpoints.map(name => description.members.findIndex(m => m.name === name) + 1),
-      open: [],
+      retryRandom: streamOf(random, `${c.name}/retry`),
+      machineIds: c.endpoints.map(name => description.members.findIndex(member => member.name === name) + 1),
+      pendingRequestIds: [],
       timeoutScheduled: false,
-      written: 0,
+      backgroundWriteCount: 0,
       stopped: false,
       stoppedAt: -1,
       restarted: false,
@@ -173,7 +175,7 @@ function build(description: EtcdDescription, kernel: Kernel): EtcdState {
   return state
 }
 
-/** Creates a member. Founders start with a data directory, spare machines without. */
+/** Creates a member. Initial members start with a data directory, spare machines without. */
 function createMember(
   state: EtcdState,
   { random }: Kernel,
@@ -190,24 +192,24 @@ function createMember(
     data,
     wal: emptyWal(),
     disk: createDisk({ fsync: settings.fsync, jitter: settings.fsyncJitter }, streamOf(random, `${name}/disk`)),
-    election: streamOf(random, `${name}/election`),
-    clockPhase: streamOf(random, `${name}/clock`),
-    resumeOrder: streamOf(random, `${name}/wakes`),
+    electionRandom: streamOf(random, `${name}/election`),
+    tickPhaseRandom: streamOf(random, `${name}/clock`),
+    resumeOrderRandom: streamOf(random, `${name}/wakes`),
     pendingJoin: null,
     node: null,
-    phase: 0,
+    tickPhase: 0,
     startedAt: 0,
     diskChange: null,
     panic: null,
     pausedAt: -1,
-    linkedAt: 0,
+    connectedAt: 0,
     exit: ExitCause.None,
-    writing: null,
+    readyInProgress: null,
     serves: false,
     earlyRequests: [],
     pendingRequests: [],
     timeoutScheduled: false,
-    reads: null,
+    readBatch: null,
     waitingReads: [],
     readContext: 0,
     lead: 0,
@@ -216,7 +218,7 @@ function createMember(
     applied: 0,
     appliedTerm: 0,
     snapshotIndex: 0,
-    backend: { applied: 0, until: 0, size: 0 },
+    backend: { applied: 0, nextFlushAt: 0, size: 0 },
     store: createStore(),
     membership: EMPTY_MEMBERSHIP,
     watches: [],
@@ -226,49 +228,49 @@ function createMember(
   return member
 }
 
-function linkBetween(description: EtcdDescription, a: string, b: string): LinkSettings {
-  const own = description.links.find(
-    l => (l.between[0] === a && l.between[1] === b) || (l.between[0] === b && l.between[1] === a),
+function linkBetween(description: EtcdDescription, siteA: string, siteB: string): LinkSettings {
+  const link = description.links.find(
+    l => (l.between[0] === siteA && l.between[1] === siteB) || (l.between[0] === siteB && l.between[1] === siteA),
   )
-  const standard = a === b ? DEFAULT_LINK.inside : DEFAULT_LINK.between
+  const defaults = siteA === siteB ? DEFAULT_LINK.inside : DEFAULT_LINK.between
   return {
-    latency: own?.latency ?? standard.latency,
-    jitter: own?.jitter ?? (own ? 0 : standard.jitter),
-    loss: own?.loss ?? 0,
-    duplicates: own?.duplicates ?? 0,
-    reorders: own?.reorders ?? 0,
+    latency: link?.latency ?? defaults.latency,
+    jitter: link?.jitter ?? (link ? 0 : defaults.jitter),
+    loss: link?.loss ?? 0,
+    duplicates: link?.duplicates ?? 0,
+    reorders: link?.reorders ?? 0,
   }
 }
 
 function act(state: EtcdState, kernel: Kernel, action: EtcdAction): Refusal | null {
-  const refusal = carryOut(state, kernel, action)
+  const refusal = applyEtcdAction(state, kernel, action)
   if (state.waitingFaults.actions.length > 0) applyWaitingFaults(state, kernel)
   if (refusal === null) updateAvailability(state, kernel)
   return refusal
 }
 
-function handle(state: EtcdState, kernel: Kernel, due: Scheduled): void {
-  handleDue(state, kernel, due)
+function handle(state: EtcdState, kernel: Kernel, scheduled: Scheduled): void {
+  dispatchEvent(state, kernel, scheduled)
   if (state.waitingFaults.actions.length > 0) applyWaitingFaults(state, kernel)
   if (state.availability.stale) updateAvailability(state, kernel)
 }
 
-function handleDue(state: EtcdState, kernel: Kernel, due: Scheduled): void {
-  const { owner, body } = due
-  switch (due.kind) {
+function dispatchEvent(state: EtcdState, kernel: Kernel, scheduled: Scheduled): void {
+  const { owner, body } = scheduled
+  switch (scheduled.kind) {
     case ScheduledKind.Message:
-      return handleMessage(state, kernel, state.members[owner], due)
+      return handleMessage(state, kernel, state.members[owner], scheduled)
     case ScheduledKind.Tick:
       return handleTick(state, kernel, state.members[owner])
     case ScheduledKind.Synced:
       return handleSynced(state, kernel, state.members[owner], body as boolean)
     default:
-      return handleRare(state, kernel, due)
+      return dispatchRareEvent(state, kernel, scheduled)
   }
 }
 
 /** Less frequent events, kept out of the hot path. */
-function handleRare(state: EtcdState, kernel: Kernel, { kind, owner, body }: Scheduled): void {
+function dispatchRareEvent(state: EtcdState, kernel: Kernel, { kind, owner, body }: Scheduled): void {
   switch (kind) {
     case ScheduledKind.AdjustTicks:
       return handleAdjustTicks(state, kernel, state.members[owner], body as number)
@@ -284,8 +286,8 @@ function handleRare(state: EtcdState, kernel: Kernel, { kind, owner, body }: Sch
       return handleServerTimeout(state, kernel, state.members[owner])
     case ScheduledKind.ClientDeadline:
       return handleDeadline(state, kernel, state.clients[body as number])
-    case ScheduledKind.Traffic:
-      return handleTraffic(state, kernel, state.clients[body as number])
+    case ScheduledKind.BackgroundWrite:
+      return handleBackgroundWrite(state, kernel, state.clients[body as number])
     case ScheduledKind.ReadRetry:
       return handleReadRetry(state, kernel, state.members[owner], body as number)
     case ScheduledKind.Retry:
@@ -308,8 +310,8 @@ function handleRare(state: EtcdState, kernel: Kernel, { kind, owner, body }: Sch
       return handleRequestDeadline(state, kernel, body as number)
     case ScheduledKind.KeepAlive:
       return handleKeepAlive(state, kernel, body as number)
-    case ScheduledKind.ListAgain:
-      return handleListAgain(state, kernel, body as ListAgain)
+    case ScheduledKind.Relist:
+      return handleRelist(state, kernel, body as Relist)
     case ScheduledKind.TransferCheck:
       return handleTransferCheck(state, kernel, state.members[owner], body as number)
     case ScheduledKind.RemovalNotice:
@@ -326,22 +328,26 @@ function startIfDown(state: EtcdState, kernel: Kernel, index: number): void {
 }
 
 /** Returns the event to buffer at a paused member, or null if it was lost in flight. */
-function hold(state: EtcdState, kernel: Kernel, due: Scheduled): Scheduled | null {
-  if (due.kind === ScheduledKind.Message) {
-    if (dropMessageIfCut(state, kernel, due.body as Message, due.from, due.owner + 1, due.sentAt)) return null
-    return { ...due, sentAt: ARRIVED }
+function bufferWhilePaused(state: EtcdState, kernel: Kernel, scheduled: Scheduled): Scheduled | null {
+  if (scheduled.kind === ScheduledKind.Message) {
+    if (
+      dropMessageIfCut(state, kernel, scheduled.body as Message, scheduled.from, scheduled.owner + 1, scheduled.sentAt)
+    )
+      return null
+    return { ...scheduled, sentAt: ARRIVED }
   }
-  if (due.kind === ScheduledKind.Request) {
-    const asked = due.body as RequestMessage
-    if (dropRequestIfCut(state, kernel, asked)) return null
-    return { ...due, body: { ...asked, sentAt: ARRIVED } satisfies RequestMessage }
+  if (scheduled.kind === ScheduledKind.Request) {
+    const message = scheduled.body as RequestMessage
+    if (dropRequestIfCut(state, kernel, message)) return null
+    return { ...scheduled, body: { ...message, sentAt: ARRIVED } satisfies RequestMessage }
   }
-  return due
+  return scheduled
 }
 
-function receiveRequest(state: EtcdState, kernel: Kernel, member: Member, asked: RequestMessage): void {
-  if (dropRequestIfCut(state, kernel, asked)) return
+function receiveRequest(state: EtcdState, kernel: Kernel, member: Member, message: RequestMessage): void {
+  if (dropRequestIfCut(state, kernel, message)) return
   // The process is down, so the client's connection breaks.
-  if (member.node === null) answer(state, kernel, member, asked.request, Outcome.Unknown, EndReason.ConnectionLost)
-  else handleRequest(state, kernel, member, asked.request)
+  if (member.node === null)
+    sendAnswer(state, kernel, member, message.request, Outcome.Unknown, EndReason.ConnectionLost)
+  else handleRequest(state, kernel, member, message.request)
 }

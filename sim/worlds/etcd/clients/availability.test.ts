@@ -7,25 +7,25 @@ import type { EtcdEngine } from '../test-support.ts'
 import { etcd } from '../world.ts'
 
 /** Writes were available for `could` µs, out of the `of` µs since they first became available. */
-const served = ({ state, kernel }: EtcdEngine) => availableTime(state, kernel.now)
+const measureAvailability = ({ state, kernel }: EtcdEngine) => availableTime(state, kernel.now)
 
 describe('write availability', () => {
   it('starts with the first leader and lasts while nothing fails', () => {
     const engine = createEngine(etcd, randomFaults(1, {}).description, { seed: 1 })
-    expect(served(engine)).toEqual({ could: 0, of: 0 })
-    const stable = stableCluster()
-    advanceBy(stable, 3_000_000)
-    expect(stable.state.availability.available).toBe(true)
-    expect(served(stable).could).toBe(served(stable).of)
-    expect(served(stable).of).toBeGreaterThan(3_000_000)
+    expect(measureAvailability(engine)).toEqual({ could: 0, of: 0 })
+    const stableEngine = stableCluster()
+    advanceBy(stableEngine, 3_000_000)
+    expect(stableEngine.state.availability.available).toBe(true)
+    expect(measureAvailability(stableEngine).could).toBe(measureAvailability(stableEngine).of)
+    expect(measureAvailability(stableEngine).of).toBeGreaterThan(3_000_000)
   })
 
   it('ends as soon as the majority is lost, before the leader notices', () => {
     const engine = stableCluster()
-    const before = served(engine)
+    const before = measureAvailability(engine)
     for (const { name } of followersOf(engine)) act(engine, { type: 'crash', member: name })
     advanceBy(engine, 2_000_000)
-    expect(served(engine)).toEqual({ could: before.could, of: before.of + 2_000_000 })
+    expect(measureAvailability(engine)).toEqual({ could: before.could, of: before.of + 2_000_000 })
   })
 
   it('ends when the leader is paused or its links are cut one way', () => {
@@ -35,40 +35,41 @@ describe('write availability', () => {
     expect(engine.state.availability.available).toBe(false)
     act(engine, { type: 'resume', member: name })
     expect(engine.state.availability.available).toBe(true)
-    for (const other of followersOf(engine)) act(engine, { type: 'cut', from: other.name, to: name, oneWay: true })
+    for (const otherFollower of followersOf(engine))
+      act(engine, { type: 'cut', from: otherFollower.name, to: name, oneWay: true })
     expect(engine.state.availability.available).toBe(false)
   })
 
   it('excludes the time between two leaders', () => {
     const engine = stableCluster()
-    const before = served(engine)
-    const from = engine.kernel.now
+    const before = measureAvailability(engine)
+    const crashedAt = engine.kernel.now
     act(engine, { type: 'crash', member: leaderOf(engine)!.name })
     advanceUntil(engine, () => leaderOf(engine) !== undefined)
     const { since } = engine.state.availability
-    expect(since).toBeGreaterThan(from + 1_000_000)
+    expect(since).toBeGreaterThan(crashedAt + 1_000_000)
     advanceBy(engine, 500_000)
-    expect(served(engine)).toEqual({
+    expect(measureAvailability(engine)).toEqual({
       could: before.could + engine.kernel.now - since,
-      of: before.of + engine.kernel.now - from,
+      of: before.of + engine.kernel.now - crashedAt,
     })
   })
 
   it('matches a full recomputation after every event under random faults', () => {
-    let changes = 0
+    let changeCount = 0
     for (let seed = 1; seed <= 12; seed++) {
       const { description, actions, until } = randomFaults(seed, { preVotes: true })
       const engine = createEngine(etcd, description, { seed })
       const expectUpToDate = (): void => {
-        const can = canAcknowledge(engine.state, engine.kernel)
-        expect(engine.state.availability.available, `seed ${seed}, ${engine.kernel.now} µs`).toBe(can)
+        const isAvailable = canAcknowledge(engine.state, engine.kernel)
+        expect(engine.state.availability.available, `seed ${seed}, ${engine.kernel.now} µs`).toBe(isAvailable)
       }
-      let was = false
+      let wasAvailable = false
       for (const { at, action } of actions) {
         while (stepEngine(engine, at)) {
           expectUpToDate()
-          if (engine.state.availability.available !== was) changes++
-          was = engine.state.availability.available
+          if (engine.state.availability.available !== wasAvailable) changeCount++
+          wasAvailable = engine.state.availability.available
         }
         runUntil(engine, at)
         etcd.act(engine.state, engine.kernel, action as never)
@@ -77,22 +78,22 @@ describe('write availability', () => {
       while (stepEngine(engine, until)) expectUpToDate()
     }
     // Make sure that the faults did affect availability.
-    expect(changes).toBeGreaterThan(24)
+    expect(changeCount).toBeGreaterThan(24)
   })
 
   it('gives the same totals after restoring a snapshot of the simulation', () => {
     const engine = stableCluster()
     act(engine, { type: 'crash', member: leaderOf(engine)!.name })
     advanceBy(engine, 300_000)
-    const again = restoreKeyframe(etcd, saveKeyframe(engine)) as EtcdEngine
+    const restoredEngine = restoreKeyframe(etcd, saveKeyframe(engine)) as EtcdEngine
     advanceBy(engine, 4_000_000)
-    advanceBy(again, 4_000_000)
-    expect(served(again)).toEqual(served(engine))
+    advanceBy(restoredEngine, 4_000_000)
+    expect(measureAvailability(restoredEngine)).toEqual(measureAvailability(engine))
   })
 })
 
 describe('write availability at one member', () => {
-  const at = (engine: EtcdEngine, name: string) =>
+  const isWritableAt = (engine: EtcdEngine, name: string) =>
     acknowledgesAt(
       engine.state,
       engine.kernel,
@@ -102,24 +103,27 @@ describe('write availability at one member', () => {
   it('requires the member to be up and to reach a leader with a majority', () => {
     const engine = stableCluster()
     const leader = leaderOf(engine)!.name
-    const [one, other] = followersOf(engine).map(m => m.name)
-    expect([leader, one, other].map(name => at(engine, name))).toEqual([true, true, true])
-    act(engine, { type: 'crash', member: other })
-    act(engine, { type: 'cut', from: one, to: leader, oneWay: true })
-    expect([leader, one, other].map(name => at(engine, name))).toEqual([false, false, false])
-    act(engine, { type: 'heal', from: one, to: leader, oneWay: true })
-    expect([leader, one, other].map(name => at(engine, name))).toEqual([true, true, false])
+    const [follower, otherFollower] = followersOf(engine).map(m => m.name)
+    expect([leader, follower, otherFollower].map(name => isWritableAt(engine, name))).toEqual([true, true, true])
+    act(engine, { type: 'crash', member: otherFollower })
+    act(engine, { type: 'cut', from: follower, to: leader, oneWay: true })
+    expect([leader, follower, otherFollower].map(name => isWritableAt(engine, name))).toEqual([false, false, false])
+    act(engine, { type: 'heal', from: follower, to: leader, oneWay: true })
+    expect([leader, follower, otherFollower].map(name => isWritableAt(engine, name))).toEqual([true, true, false])
   })
 
   it('resumes after a failover only once the member knows the new leader', () => {
     const engine = stableCluster()
-    const [one, other] = followersOf(engine).map(m => m.name)
+    const [follower, otherFollower] = followersOf(engine).map(m => m.name)
     act(engine, { type: 'crash', member: leaderOf(engine)!.name })
-    expect([at(engine, one), at(engine, other)]).toEqual([false, false])
+    expect([isWritableAt(engine, follower), isWritableAt(engine, otherFollower)]).toEqual([false, false])
     advanceUntil(engine, () => leaderOf(engine) !== undefined)
     const successor = leaderOf(engine)!.name
-    expect([at(engine, successor), at(engine, successor === one ? other : one)]).toEqual([true, false])
+    expect([
+      isWritableAt(engine, successor),
+      isWritableAt(engine, successor === follower ? otherFollower : follower),
+    ]).toEqual([true, false])
     advanceBy(engine, 100_000)
-    expect([at(engine, one), at(engine, other)]).toEqual([true, true])
+    expect([isWritableAt(engine, follower), isWritableAt(engine, otherFollower)]).toEqual([true, true])
   })
 })

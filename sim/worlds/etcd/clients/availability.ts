@@ -17,15 +17,15 @@ export interface Availability {
   /** Whether writes were available at the last update. */
   available: boolean
   /** When writes first became available, µs; -1 until then. */
-  first: number
+  firstAvailableAt: number
   /** When `available` last changed, µs. */
   since: number
   /** Total available time up to `since`, µs. */
-  total: number
+  totalAvailableTime: number
 }
 
 export function createAvailability(): Availability {
-  return { stale: false, available: false, first: -1, since: 0, total: 0 }
+  return { stale: false, available: false, firstAvailableAt: -1, since: 0, totalAvailableTime: 0 }
 }
 
 export function updateAvailability(state: EtcdState, kernel: Kernel): void {
@@ -33,18 +33,22 @@ export function updateAvailability(state: EtcdState, kernel: Kernel): void {
   availability.stale = false
   const available = canAcknowledge(state, kernel)
   if (available === availability.available) return
-  if (available) availability.first = availability.first < 0 ? kernel.now : availability.first
-  else availability.total += kernel.now - availability.since
+  if (available)
+    availability.firstAvailableAt = availability.firstAvailableAt < 0 ? kernel.now : availability.firstAvailableAt
+  else availability.totalAvailableTime += kernel.now - availability.since
   availability.available = available
   availability.since = kernel.now
 }
 
 /** `could`: total available time. `of`: time elapsed since writes first became available. Both in µs. */
 export function availableTime(
-  { availability: { available, first, since, total } }: EtcdState,
+  { availability: { available, firstAvailableAt, since, totalAvailableTime } }: EtcdState,
   now: number,
 ): { readonly could: number; readonly of: number } {
-  return { could: total + (available ? now - since : 0), of: first < 0 ? 0 : now - first }
+  return {
+    could: totalAvailableTime + (available ? now - since : 0),
+    of: firstAvailableAt < 0 ? 0 : now - firstAvailableAt,
+  }
 }
 
 export function canAcknowledge(state: EtcdState, kernel: Kernel): boolean {
@@ -60,17 +64,17 @@ export function acknowledgesAt(state: EtcdState, kernel: Kernel, member: Member)
   const leader = members[machineIds[member.node.lead] - 1]
   if (leader?.node?.role !== Role.Leader || leader.node.term !== member.node.term || !isUp(kernel, leader.id))
     return false
-  const linked =
+  const isConnectedToLeader =
     leader === member ||
     (!isCut(network, member.id - 1, leader.id - 1) && !isCut(network, leader.id - 1, member.id - 1))
-  return linked && reachesMajorities(state, kernel, leader)
+  return isConnectedToLeader && reachesMajorities(state, kernel, leader)
 }
 
 const isUp = (kernel: Kernel, machineId: number) => kernel.processes[machineId - 1].status === ProcessStatus.Up
 
 /** A joint configuration needs a majority of both the incoming and the outgoing voters. */
 function reachesMajorities({ network, machineIds, members }: EtcdState, kernel: Kernel, { id, node }: Member): boolean {
-  const reaches = (raftId: number) => {
+  const canReach = (raftId: number) => {
     const machineId = machineIds[raftId]
     if (machineId === id) return true
     return (
@@ -83,6 +87,6 @@ function reachesMajorities({ network, machineIds, members }: EtcdState, kernel: 
   }
   const { voters, votersOutgoing } = node!.conf
   return [voters, votersOutgoing].every(
-    half => half.length === 0 || half.filter(reaches).length >= majorityOf(half.length),
+    voterSet => voterSet.length === 0 || voterSet.filter(canReach).length >= majorityOf(voterSet.length),
   )
 }

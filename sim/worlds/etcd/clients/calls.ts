@@ -6,7 +6,7 @@ import type { KeyRange, RangeRequest, StoreRequest, StoreResponse } from './requ
 
 export interface WatchCall extends KeyRange {
   readonly kind: 'watch'
-  /** First revision wanted; 0 or left out: from now on. */
+  /** First revision to send; 0 or left out: from now on. */
   readonly revision?: number
   /** `clientv3.WithRequireLeader`, which `etcdctl watch` sets. */
   readonly requireLeader?: boolean

@@ -7,21 +7,21 @@ import { act, cluster, leaderOf, advanceBy, stableCluster, decodeEvents, write }
 import type { EtcdEngine } from '../test-support.ts'
 import { etcd } from '../world.ts'
 
-const stop = { type: 'stop-client', client: 'c1' } as const
-const start = { type: 'start-client', client: 'c1' } as const
-const watch = { type: 'ask', client: 'c1', call: { kind: 'watch', key: 'x' } } as const
-const refused = (engine: EtcdEngine, action: object) =>
+const STOP_CLIENT = { type: 'stop-client', client: 'c1' } as const
+const START_CLIENT = { type: 'start-client', client: 'c1' } as const
+const WATCH_X = { type: 'ask', client: 'c1', call: { kind: 'watch', key: 'x' } } as const
+const refusalReasonOf = (engine: EtcdEngine, action: object) =>
   etcd.act(engine.state, engine.kernel, action as never)?.refused ?? null
 const lastWatcher = ({ state }: EtcdEngine) => state.watchers[state.watchers.length - 1]
 
 /** A cluster whose client watches x and has received revision 2. */
-function watching(): EtcdEngine {
+function clusterWithWatch(): EtcdEngine {
   const engine = stableCluster()
-  act(engine, watch)
+  act(engine, WATCH_X)
   advanceBy(engine, 20_000)
   write(engine)
   advanceBy(engine, 50_000)
-  expect(lastWatcher(engine).events).toBe(1)
+  expect(lastWatcher(engine).eventCount).toBe(1)
   return engine
 }
 
@@ -29,7 +29,7 @@ describe('a client that is stopped', () => {
   it('gets an unknown outcome for a pending write, which is still applied', () => {
     const engine = stableCluster()
     const request = write(engine)
-    act(engine, stop)
+    act(engine, STOP_CLIENT)
     expect([request.outcome, request.ended]).toEqual([Outcome.Unknown, EndReason.Interrupted])
     advanceBy(engine, 100_000)
     expect(request.index).toBeGreaterThan(0)
@@ -39,46 +39,46 @@ describe('a client that is stopped', () => {
   it('sends no requests, console commands or background writes', () => {
     // `every`: µs between the client's background writes.
     const engine = stableCluster(cluster({ client: { every: 100_000 } }))
-    act(engine, stop)
-    const asked = engine.state.requests.length
+    act(engine, STOP_CLIENT)
+    const requestCount = engine.state.requests.length
     for (const action of [
       { type: 'write', client: 'c1' },
-      watch,
+      WATCH_X,
       { type: 'etcdctl', client: 'c1', line: 'etcdctl get x' },
     ]) {
-      expect(refused(engine, action)).toBe('client-stopped')
+      expect(refusalReasonOf(engine, action)).toBe('client-stopped')
     }
     advanceBy(engine, 1_000_000)
-    expect(engine.state.requests.length).toBe(asked)
-    act(engine, start)
+    expect(engine.state.requests.length).toBe(requestCount)
+    act(engine, START_CLIENT)
     advanceBy(engine, 1_000_000)
-    expect(engine.state.requests.length).toBeGreaterThanOrEqual(asked + 9)
+    expect(engine.state.requests.length).toBeGreaterThanOrEqual(requestCount + 9)
   })
 
   it('cannot be stopped twice or started twice', () => {
     const engine = stableCluster()
-    expect(refused(engine, start)).toBe('client-already-up')
-    act(engine, stop)
-    expect(refused(engine, stop)).toBe('client-already-stopped')
-    act(engine, start)
-    expect(refused(engine, start)).toBe('client-already-up')
-    expect(refused(engine, { type: 'stop-client', client: 'nobody' })).toBe('unknown-client')
+    expect(refusalReasonOf(engine, START_CLIENT)).toBe('client-already-up')
+    act(engine, STOP_CLIENT)
+    expect(refusalReasonOf(engine, STOP_CLIENT)).toBe('client-already-stopped')
+    act(engine, START_CLIENT)
+    expect(refusalReasonOf(engine, START_CLIENT)).toBe('client-already-up')
+    expect(refusalReasonOf(engine, { type: 'stop-client', client: 'nobody' })).toBe('unknown-client')
   })
 
   it('ends the command at its console', () => {
     const engine = stableCluster()
     act(engine, { type: 'etcdctl', client: 'c1', line: 'etcdctl watch x' })
     advanceBy(engine, 20_000)
-    act(engine, stop)
+    act(engine, STOP_CLIENT)
     expect(engine.state.commands[0].exit).toBe(130)
-    act(engine, start)
+    act(engine, START_CLIENT)
     advanceBy(engine, 100_000)
     expect(engine.state.watchers.filter(w => w.cancelled === EndReason.None)).toEqual([])
   })
 
   it('closes its watches: no member serves them any more', () => {
-    const engine = watching()
-    act(engine, stop)
+    const engine = clusterWithWatch()
+    act(engine, STOP_CLIENT)
     advanceBy(engine, 20_000)
     expect(lastWatcher(engine).cancelled).toBe(EndReason.Interrupted)
     expect(engine.state.members.flatMap(m => m.watches)).toEqual([])
@@ -86,37 +86,37 @@ describe('a client that is stopped', () => {
 
   it('shows as stopped, until it is started', () => {
     const engine = stableCluster()
-    act(engine, stop)
+    act(engine, STOP_CLIENT)
     expect(view(engine.state, engine.kernel).clients[0].stopped).toBe(true)
-    act(engine, start)
+    act(engine, START_CLIENT)
     expect(view(engine.state, engine.kernel).clients[0].stopped).toBe(false)
   })
 })
 
 describe('a client behind a proxy client', () => {
-  const through = cluster()
+  const baseDescription = cluster()
   const description = {
-    ...through,
-    clients: [...through.clients, { name: 'c2', site: 'A', endpoints: ['m1'], through: 'c1' }],
+    ...baseDescription,
+    clients: [...baseDescription.clients, { name: 'c2', site: 'A', endpoints: ['m1'], through: 'c1' }],
   }
-  const watched = () => {
+  const clusterWithProxiedWatch = () => {
     const engine = stableCluster(description)
-    act(engine, { ...watch, client: 'c2' })
+    act(engine, { ...WATCH_X, client: 'c2' })
     advanceBy(engine, 50_000)
     return engine
   }
 
   it('is disconnected while the proxy is stopped, then resumes', () => {
-    const engine = watched()
+    const engine = clusterWithProxiedWatch()
     act(engine, { type: 'ask', client: 'c2', call: { kind: 'put', key: 'x', value: '1' } })
-    act(engine, stop)
+    act(engine, STOP_CLIENT)
     const [write] = engine.state.requests.slice(-1)
     expect([write.outcome, write.ended]).toEqual([Outcome.Unknown, EndReason.ConnectionLost])
     advanceBy(engine, 2_000_000)
     expect([lastWatcher(engine).member, engine.state.members.flatMap(m => m.watches)]).toEqual([0, []])
     act(engine, { type: 'ask', client: 'c2', call: { kind: 'range', key: 'x' } })
     expect(decodeEvents(engine.kernel.trace).at(-1)?.event).toBe('nobody-reachable')
-    act(engine, start)
+    act(engine, START_CLIENT)
     advanceBy(engine, 1_500_000)
     expect(engine.state.requests.at(-1)?.outcome).toBe(Outcome.Ok)
     expect(lastWatcher(engine).received.map(b => b.revision)).toEqual([2])
@@ -135,12 +135,12 @@ describe('a client behind a proxy client', () => {
 
 describe('a client that is started again', () => {
   it('lists what it watched, and watches from the revision of the list on', () => {
-    const engine = watching()
-    act(engine, stop)
-    act(engine, start)
+    const engine = clusterWithWatch()
+    act(engine, STOP_CLIENT)
+    act(engine, START_CLIENT)
     advanceBy(engine, 50_000)
-    const [list] = engine.state.requests.slice(-2)
-    expect([list.call.kind, list.outcome]).toEqual(['range', Outcome.Ok])
+    const [listRequest] = engine.state.requests.slice(-2)
+    expect([listRequest.call.kind, listRequest.outcome]).toEqual(['range', Outcome.Ok])
     expect(lastWatcher(engine).next).toBe(3)
     expect(engine.state.clients[0].cachedRanges).toEqual([])
     write(engine)
@@ -149,22 +149,22 @@ describe('a client that is started again', () => {
   })
 
   it('rebuilds its cache even if it was stopped again while listing', () => {
-    const engine = watching()
-    act(engine, stop)
+    const engine = clusterWithWatch()
+    act(engine, STOP_CLIENT)
     const leader = leaderOf(engine)
-    act(engine, start)
-    act(engine, stop)
+    act(engine, START_CLIENT)
+    act(engine, STOP_CLIENT)
     expect(engine.state.clients[0].cachedRanges).toHaveLength(1)
-    act(engine, start)
+    act(engine, START_CLIENT)
     advanceBy(engine, 50_000)
     expect(lastWatcher(engine).next).toBe((leader?.store.revision ?? 0) + 1)
     expect(engine.state.watchers.filter(w => w.cancelled === EndReason.None)).toHaveLength(1)
   })
 
   it('reopens one watch per range that compaction had cancelled', () => {
-    const engine = watching()
-    act(engine, stop)
-    act(engine, start)
+    const engine = clusterWithWatch()
+    act(engine, STOP_CLIENT)
+    act(engine, START_CLIENT)
     advanceBy(engine, 50_000)
     write(engine)
     advanceBy(engine, 50_000)
@@ -179,20 +179,20 @@ describe('a client that is started again', () => {
       EndReason.Compacted,
       EndReason.Compacted,
     ])
-    act(engine, stop)
-    act(engine, start)
+    act(engine, STOP_CLIENT)
+    act(engine, START_CLIENT)
     advanceBy(engine, 50_000)
     expect(engine.state.watchers.filter(w => w.cancelled === EndReason.None).map(w => w.range.key)).toEqual(['x', 'y'])
   })
 
   it('retries the list until it succeeds', () => {
-    const engine = watching()
-    act(engine, stop)
+    const engine = clusterWithWatch()
+    act(engine, STOP_CLIENT)
     for (const m of ['m1', 'm2']) act(engine, { type: 'crash', member: m })
-    act(engine, start)
+    act(engine, START_CLIENT)
     advanceBy(engine, 12_000_000)
-    const lists = engine.state.requests.filter(r => r.call.kind === 'range')
-    expect(lists.map(r => r.outcome)).toEqual([Outcome.Failed, Outcome.Failed, Outcome.Waiting])
+    const listRequests = engine.state.requests.filter(r => r.call.kind === 'range')
+    expect(listRequests.map(r => r.outcome)).toEqual([Outcome.Failed, Outcome.Failed, Outcome.Waiting])
     for (const m of ['m1', 'm2']) act(engine, { type: 'restart', member: m })
     advanceBy(engine, 8_000_000)
     expect(engine.state.watchers.filter(w => w.cancelled === EndReason.None)).toHaveLength(1)

@@ -25,13 +25,13 @@ export interface CachedRange {
   readonly range: KeyRange
   readonly requireLeader: boolean
   /** Id of the pending list or watch request; -1 if none was sent yet. */
-  readonly asked: number
+  readonly requestId: number
 }
 
 /** Identifies a cache to rebuild by its client and the id of the request that failed. */
-export interface ListAgain {
+export interface Relist {
   readonly client: number
-  readonly failed: number
+  readonly failedRequestId: number
 }
 
 const refuse = (refused: string, subject: string): Refusal => ({ refused, subject })
@@ -49,17 +49,18 @@ export function stopClient(state: EtcdState, kernel: Kernel, client: Client): Re
   for (const watcher of state.watchers) {
     if (watcher.client === client.index && watcher.cancelled === EndReason.None) closeWatch(state, kernel, watcher)
   }
-  for (const id of [...client.open]) giveUp(state, kernel, state.requests[id], EndReason.Interrupted)
-  for (const other of state.clients) {
-    if (other.description.through !== name) continue
-    for (const id of [...other.open]) giveUp(state, kernel, state.requests[id], EndReason.ConnectionLost)
-    disconnectWatches(state, kernel, other)
+  for (const id of [...client.pendingRequestIds]) giveUp(state, kernel, state.requests[id], EndReason.Interrupted)
+  for (const otherClient of state.clients) {
+    if (otherClient.description.through !== name) continue
+    for (const id of [...otherClient.pendingRequestIds])
+      giveUp(state, kernel, state.requests[id], EndReason.ConnectionLost)
+    disconnectWatches(state, kernel, otherClient)
   }
   return null
 }
 
 /** False while the client's proxy (`through`) is stopped. */
-export function isConnected({ clients }: EtcdState, { description: { through } }: Client): boolean {
+export function isProxyAvailable({ clients }: EtcdState, { description: { through } }: Client): boolean {
   return through === undefined || !clients.some(c => c.stopped && c.description.name === through)
 }
 
@@ -69,38 +70,38 @@ export function startClient(state: EtcdState, kernel: Kernel, client: Client): R
   client.stopped = false
   client.restarted = true
   record(kernel.trace, kernel.now, Code.ClientStarted, client.index)
-  for (const i of client.cachedRanges.keys()) list(state, kernel, client, i)
+  for (const i of client.cachedRanges.keys()) sendListRequest(state, kernel, client, i)
   return null
 }
 
 /** The distinct ranges of the client's open, opening and server-cancelled watches. */
 function cachedRangesOf({ watchers, requests }: EtcdState, client: Client): readonly CachedRange[] {
   const ownWatchers = watchers.filter(w => w.client === client.index && w.cancelled !== EndReason.Interrupted)
-  const opening = client.open.map(id => requests[id].call).filter(call => call.kind === 'watch')
-  const all = [
-    ...ownWatchers.map(({ range, requireLeader }): CachedRange => ({ range, requireLeader, asked: -1 })),
-    ...opening.map((call): CachedRange => ({
+  const pendingWatchCalls = client.pendingRequestIds.map(id => requests[id].call).filter(call => call.kind === 'watch')
+  const ranges = [
+    ...ownWatchers.map(({ range, requireLeader }): CachedRange => ({ range, requireLeader, requestId: -1 })),
+    ...pendingWatchCalls.map((call): CachedRange => ({
       range: rangeOf(call as WatchCall),
       requireLeader: (call as WatchCall).requireLeader ?? false,
-      asked: -1,
+      requestId: -1,
     })),
-    ...client.cachedRanges.map((followed): CachedRange => ({ ...followed, asked: -1 })),
+    ...client.cachedRanges.map((cachedRange): CachedRange => ({ ...cachedRange, requestId: -1 })),
   ]
-  return all.filter(
-    ({ range: { key, end } }, i) => all.findIndex(({ range }) => range.key === key && range.end === end) === i,
+  return ranges.filter(
+    ({ range: { key, end } }, i) => ranges.findIndex(({ range }) => range.key === key && range.end === end) === i,
   )
 }
 
 const rangeOf = ({ key, end }: WatchCall) => ({ key, ...(end === undefined ? {} : { end }) })
 
-function list(state: EtcdState, kernel: Kernel, client: Client, cacheIndex: number): void {
+function sendListRequest(state: EtcdState, kernel: Kernel, client: Client, cacheIndex: number): void {
   sendCacheRequest(state, kernel, client, cacheIndex, { kind: 'range', ...client.cachedRanges[cacheIndex].range })
 }
 
 function sendCacheRequest(state: EtcdState, kernel: Kernel, client: Client, cacheIndex: number, call: Call): void {
   const { id } = sendRequest(state, kernel, client, call)
-  client.cachedRanges = client.cachedRanges.map((followed, i) =>
-    i === cacheIndex ? { ...followed, asked: id } : followed,
+  client.cachedRanges = client.cachedRanges.map((cachedRange, i) =>
+    i === cacheIndex ? { ...cachedRange, requestId: id } : cachedRange,
   )
 }
 
@@ -111,14 +112,14 @@ export function continueCacheSync(
   client: Client,
   { id, outcome, reply }: Request,
 ): void {
-  const cacheIndex = client.cachedRanges.findIndex(({ asked }) => asked === id)
+  const cacheIndex = client.cachedRanges.findIndex(({ requestId }) => requestId === id)
   if (cacheIndex < 0 || client.stopped) return
   const { range, requireLeader } = client.cachedRanges[cacheIndex]
   if (outcome !== Outcome.Ok) {
-    schedule(kernel, RELIST_DELAY, ScheduledKind.ListAgain, NOBODY, {
+    schedule(kernel, RELIST_DELAY, ScheduledKind.Relist, NOBODY, {
       client: client.index,
-      failed: id,
-    } satisfies ListAgain)
+      failedRequestId: id,
+    } satisfies Relist)
   } else if (reply?.kind === 'range') {
     sendCacheRequest(state, kernel, client, cacheIndex, {
       kind: 'watch',
@@ -132,8 +133,8 @@ export function continueCacheSync(
 }
 
 /** Time to list again, unless the client was stopped meanwhile. */
-export function handleListAgain(state: EtcdState, kernel: Kernel, { client: index, failed }: ListAgain): void {
+export function handleRelist(state: EtcdState, kernel: Kernel, { client: index, failedRequestId }: Relist): void {
   const client = state.clients[index]
-  const cacheIndex = client.cachedRanges.findIndex(({ asked }) => asked === failed)
-  if (!client.stopped && cacheIndex >= 0) list(state, kernel, client, cacheIndex)
+  const cacheIndex = client.cachedRanges.findIndex(({ requestId }) => requestId === failedRequestId)
+  if (!client.stopped && cacheIndex >= 0) sendListRequest(state, kernel, client, cacheIndex)
 }

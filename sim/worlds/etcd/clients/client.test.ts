@@ -1,6 +1,6 @@
 /**
- * Tests how a client's write ends (`outcome`) and why (`ended`). `stableCluster` starts a simulated etcd cluster and
- * waits for a leader; `write` puts x=v and returns a request that updates as time advances. Times are in µs.
+ * Tests how a client's write to a simulated etcd cluster ends, and why. The helpers put x=v and return a request that
+ * updates as time advances. Times are in µs.
  */
 import { describe, expect, it } from 'vitest'
 import { Role } from '../../../raft/index.ts'
@@ -21,20 +21,20 @@ import {
 } from '../test-support.ts'
 import type { EtcdEngine } from '../test-support.ts'
 
-const outcome = ({ outcome, ended }: Request) => [outcome, ended]
-const took = (request: Request) => request.answeredAt - request.sentAt
-const withDeadline = (deadline: number) => stableCluster(cluster({ client: { deadline } }))
+const outcomeAndReason = ({ outcome, ended }: Request) => [outcome, ended]
+const durationOf = (request: Request) => request.answeredAt - request.sentAt
+const clusterWithDeadline = (deadline: number) => stableCluster(cluster({ client: { deadline } }))
 const eventsOf = (engine: EtcdEngine, request: Request) =>
   decodeEvents(engine.kernel.trace)
     .filter(e => e.request === request.id)
     .map(e => e.event)
 
 /** Stops both followers and waits until check-quorum makes the leader step down. */
-function leaderless(engine: EtcdEngine): Member {
-  const last = leaderOf(engine) as Member
+function makeLeaderStepDown(engine: EtcdEngine): Member {
+  const formerLeader = leaderOf(engine) as Member
   for (const m of followersOf(engine)) act(engine, { type: 'crash', member: m.name })
-  advanceUntil(engine, () => last.node?.role !== Role.Leader)
-  return last
+  advanceUntil(engine, () => formerLeader.node?.role !== Role.Leader)
+  return formerLeader
 }
 
 describe('a write', () => {
@@ -42,14 +42,14 @@ describe('a write', () => {
     const engine = stableCluster()
     const request = write(engine, leaderOf(engine)?.name)
     advanceBy(engine, 50_000)
-    expect(outcome(request)).toEqual([Outcome.Ok, EndReason.None])
+    expect(outcomeAndReason(request)).toEqual([Outcome.Ok, EndReason.None])
     expect(request.index).toBe(2)
     expect(eventsOf(engine, request)).toEqual(
       expect.arrayContaining(['request-sent', 'request-proposed', 'applied', 'answer-sent', 'request-ended']),
     )
     // Two client hops, two peer hops and one sync: 2.2 to 4 ms.
-    expect(took(request)).toBeGreaterThan(2_000)
-    expect(took(request)).toBeLessThan(6_000)
+    expect(durationOf(request)).toBeGreaterThan(2_000)
+    expect(durationOf(request)).toBeLessThan(6_000)
   })
 
   it('to a follower goes through the leader, and the follower answers when it has applied', () => {
@@ -57,7 +57,7 @@ describe('a write', () => {
     const [follower] = followersOf(engine)
     const request = write(engine, follower.name)
     advanceBy(engine, 200_000)
-    expect(outcome(request)).toEqual([Outcome.Ok, EndReason.None])
+    expect(outcomeAndReason(request)).toEqual([Outcome.Ok, EndReason.None])
     const answer = decodeEvents(engine.kernel.trace).find(e => e.event === 'answer-sent' && e.request === request.id)
     expect(answer?.member).toBe(follower.id)
   })
@@ -73,11 +73,11 @@ describe('a write', () => {
   })
 
   it('that reaches nobody is unknown at its deadline', () => {
-    const engine = withDeadline(700_000)
+    const engine = clusterWithDeadline(700_000)
     act(engine, { type: 'lose-site', site: 'A' })
     const request = write(engine)
     advanceBy(engine, 1_000_000)
-    expect([...outcome(request), took(request)]).toEqual([Outcome.Unknown, EndReason.Deadline, 700_000])
+    expect([...outcomeAndReason(request), durationOf(request)]).toEqual([Outcome.Unknown, EndReason.Deadline, 700_000])
     expect(eventsOf(engine, request)).toEqual(['nobody-reachable', 'request-ended'])
   })
 
@@ -91,7 +91,11 @@ describe('a write', () => {
       act(engine, { type: 'isolate', member: leader.name })
       const request = write(engine, leader.name)
       advanceBy(engine, 6_000_000)
-      expect([...outcome(request), took(request)]).toEqual([Outcome.Unknown, EndReason.Deadline, expected])
+      expect([...outcomeAndReason(request), durationOf(request)]).toEqual([
+        Outcome.Unknown,
+        EndReason.Deadline,
+        expected,
+      ])
     }
   })
 
@@ -104,7 +108,7 @@ describe('a write', () => {
     act(engine, { type: 'rejoin', member: leader.name })
     advanceBy(engine, 10_000_000)
     // The error mentions the connections that broke in the meantime.
-    expect(outcome(request)).toEqual([Outcome.Unknown, EndReason.ConnectionFailed])
+    expect(outcomeAndReason(request)).toEqual([Outcome.Unknown, EndReason.ConnectionFailed])
     expect(request.index).toBe(0)
     expect(engine.state.members.some(m => m.store.newest.has('x'))).toBe(false)
   })
@@ -118,7 +122,7 @@ describe('a write', () => {
     act(engine, { type: 'crash', member: leader.name })
     advanceUntil(engine, () => leaderOf(engine) !== undefined)
     advanceBy(engine, 300_000)
-    expect(outcome(request)).toEqual([Outcome.Unknown, EndReason.ConnectionLost])
+    expect(outcomeAndReason(request)).toEqual([Outcome.Unknown, EndReason.ConnectionLost])
     expect(
       followersOf(engine)
         .concat(leaderOf(engine) as Member)
@@ -137,7 +141,7 @@ describe('a late answer', () => {
     expect(
       decodeEvents(engine.kernel.trace).filter(e => e.event === 'answer-sent' && e.request === request.id),
     ).toHaveLength(1)
-    expect([...outcome(request), took(request)]).toEqual([Outcome.Unknown, EndReason.Deadline, 50_000])
+    expect([...outcomeAndReason(request), durationOf(request)]).toEqual([Outcome.Unknown, EndReason.Deadline, 50_000])
     expect(leader.store.newest.get('x')?.value).toBe('v')
   })
 })
@@ -145,30 +149,30 @@ describe('a late answer', () => {
 describe('a write at a member without a leader', () => {
   it('blocks, and succeeds if a leader is elected in time', () => {
     const engine = stableCluster()
-    const member = leaderless(engine)
+    const member = makeLeaderStepDown(engine)
     const request = write(engine, member.name)
     advanceBy(engine, 500_000)
     expect(eventsOf(engine, request)).toEqual(['request-sent', 'request-blocked'])
     expect(member.node?.log.entries).toHaveLength(1)
     act(engine, { type: 'restart', member: engine.state.members.find(m => m.node === null)?.name as string })
     advanceUntil(engine, () => request.outcome !== Outcome.Waiting)
-    expect(outcome(request)).toEqual([Outcome.Ok, EndReason.None])
+    expect(outcomeAndReason(request)).toEqual([Outcome.Ok, EndReason.None])
   })
 
   it('times out on the server after 7 s when the client’s deadline is longer', () => {
-    const engine = withDeadline(20_000_000)
-    const member = leaderless(engine)
+    const engine = clusterWithDeadline(20_000_000)
+    const member = makeLeaderStepDown(engine)
     const request = write(engine, member.name)
     advanceBy(engine, 10_000_000)
-    expect(outcome(request)).toEqual([Outcome.Unknown, EndReason.Deadline])
+    expect(outcomeAndReason(request)).toEqual([Outcome.Unknown, EndReason.Deadline])
     // The 7 s server timeout plus one round trip.
-    expect(took(request)).toBeGreaterThanOrEqual(7_000_000 + 2 * 300)
-    expect(took(request)).toBeLessThanOrEqual(7_000_000 + 2 * 500)
+    expect(durationOf(request)).toBeGreaterThanOrEqual(7_000_000 + 2 * 300)
+    expect(durationOf(request)).toBeLessThanOrEqual(7_000_000 + 2 * 500)
   })
 
   it('is not proposed after it has timed out', () => {
-    const engine = withDeadline(20_000_000)
-    const member = leaderless(engine)
+    const engine = clusterWithDeadline(20_000_000)
+    const member = makeLeaderStepDown(engine)
     const request = write(engine, member.name)
     advanceBy(engine, 8_000_000)
     act(engine, { type: 'restart', member: engine.state.members.find(m => m.node === null)?.name as string })
@@ -178,15 +182,15 @@ describe('a write at a member without a leader', () => {
   })
 
   it('has its own 7 s timeout, independent of earlier requests', () => {
-    const engine = withDeadline(20_000_000)
-    const member = leaderless(engine)
+    const engine = clusterWithDeadline(20_000_000)
+    const member = makeLeaderStepDown(engine)
     const requests = [0, 1, 2].map(() => {
       const request = write(engine, member.name)
       advanceBy(engine, 1_000_000)
       return request
     })
     advanceBy(engine, 10_000_000)
-    for (const request of requests) expect(Math.abs(took(request) - 7_000_800)).toBeLessThanOrEqual(200)
+    for (const request of requests) expect(Math.abs(durationOf(request) - 7_000_800)).toBeLessThanOrEqual(200)
   })
 })
 
@@ -199,8 +203,8 @@ describe('a lost connection', () => {
     advanceBy(engine, 100_000)
     act(engine, { type: 'crash', member: leader.name })
     advanceBy(engine, 10_000)
-    expect(outcome(request)).toEqual([Outcome.Unknown, EndReason.ConnectionLost])
-    expect(took(request)).toBeLessThan(110_000)
+    expect(outcomeAndReason(request)).toEqual([Outcome.Unknown, EndReason.ConnectionLost])
+    expect(durationOf(request)).toBeLessThan(110_000)
   })
 
   it('is reported when the member crashes with the request in flight', () => {
@@ -208,7 +212,7 @@ describe('a lost connection', () => {
     const request = write(engine, 'm2')
     act(engine, { type: 'crash', member: 'm2' })
     advanceBy(engine, 10_000)
-    expect(outcome(request)).toEqual([Outcome.Unknown, EndReason.ConnectionLost])
+    expect(outcomeAndReason(request)).toEqual([Outcome.Unknown, EndReason.ConnectionLost])
   })
 
   it('is reported when a paused member crashes with the request buffered', () => {
@@ -218,7 +222,7 @@ describe('a lost connection', () => {
     advanceBy(engine, 100_000)
     act(engine, { type: 'crash', member: 'm2' })
     advanceBy(engine, 10_000)
-    expect(outcome(request)).toEqual([Outcome.Unknown, EndReason.ConnectionLost])
+    expect(outcomeAndReason(request)).toEqual([Outcome.Unknown, EndReason.ConnectionLost])
   })
 
   it('is not reported for a link cut: the client waits for its deadline', () => {
@@ -227,7 +231,11 @@ describe('a lost connection', () => {
     act(engine, { type: 'cut', from: 'A', to: 'B' })
     advanceBy(engine, 6_000_000)
     const [request] = engine.state.requests
-    expect([...outcome(request), took(request)]).toEqual([Outcome.Unknown, EndReason.Deadline, 5_000_000])
+    expect([...outcomeAndReason(request), durationOf(request)]).toEqual([
+      Outcome.Unknown,
+      EndReason.Deadline,
+      5_000_000,
+    ])
   })
 })
 
@@ -236,9 +244,11 @@ describe('background writes', () => {
     // `every`: µs between the client's background writes.
     const engine = stableCluster(cluster({ client: { every: 50_000, from: 2_000_000 } }), 3)
     advanceUntil(engine, () => engine.kernel.now >= 4_100_000)
-    const done = engine.state.requests.filter(r => r.sentAt <= 4_000_000)
-    expect(done.map(r => r.sentAt)).toEqual(Array.from({ length: 41 }, (_, i) => 2_000_000 + i * 50_000))
-    expect(done.map(r => (r.call.kind === 'put' ? r.call.value : ''))).toEqual(done.map((_, i) => String(i + 1)))
-    expect(done.every(r => r.outcome === Outcome.Ok)).toBe(true)
+    const completedRequests = engine.state.requests.filter(r => r.sentAt <= 4_000_000)
+    expect(completedRequests.map(r => r.sentAt)).toEqual(Array.from({ length: 41 }, (_, i) => 2_000_000 + i * 50_000))
+    expect(completedRequests.map(r => (r.call.kind === 'put' ? r.call.value : ''))).toEqual(
+      completedRequests.map((_, i) => String(i + 1)),
+    )
+    expect(completedRequests.every(r => r.outcome === Outcome.Ok)).toBe(true)
   })
 })

@@ -12,7 +12,7 @@ import { schedule } from '../../../kernel/world.ts'
 import type { Kernel } from '../../../kernel/world.ts'
 import { commandRequestOf, handleRequestEnded, responderOf } from '../console/command-requests.ts'
 import { isRepeatable } from './calls.ts'
-import { continueCacheSync, isConnected } from './client-process.ts'
+import { continueCacheSync, isProxyAvailable } from './client-process.ts'
 import type { Call, Reply } from './calls.ts'
 import { CLIENT_DEADLINE } from '../description.ts'
 import { EndReason, END_REASONS } from '../end-reasons.ts'
@@ -23,9 +23,9 @@ import { ScheduledKind, Outcome } from '../state.ts'
 import type { Answer, RequestMessage, Client, EtcdState, Member, Request, Responder } from '../state.ts'
 
 /** clientv3's backoff between two attempts: 25 ms, ± half (retry_interceptor.go), µs. */
-const BACKOFF = 25_000
+const RETRY_BACKOFF = 25_000
 /** gRPC's first wait before it dials again (connection-backoff), µs. */
-const REDIAL = 1_000_000
+const REDIAL_DELAY = 1_000_000
 
 /** Maximum attempts for a read (clientv3 options.go defaultUnaryMaxRetries). */
 const MAX_ATTEMPTS = 100
@@ -59,7 +59,7 @@ export function sendRequest(
   }
   state.requests.push(request)
   if (timeout === undefined) {
-    client.open.push(id)
+    client.pendingRequestIds.push(id)
     if (!client.timeoutScheduled) {
       client.timeoutScheduled = true
       schedule(kernel, deadlineOf(client), ScheduledKind.ClientDeadline, NOBODY, client.index)
@@ -67,35 +67,41 @@ export function sendRequest(
   } else if (timeout !== null) {
     schedule(kernel, timeout, ScheduledKind.RequestDeadline, NOBODY, id)
   }
-  attempt(state, kernel, client, request, member)
+  attemptRequest(state, kernel, client, request, member)
   return request
 }
 
 /** Transmits the request, or schedules a redial when no endpoint is reachable. */
-function attempt(state: EtcdState, kernel: Kernel, client: Client, request: Request, to: number): void {
+function attemptRequest(
+  state: EtcdState,
+  kernel: Kernel,
+  client: Client,
+  request: Request,
+  targetMachineId: number,
+): void {
   const { id } = request
-  const member = to || pickEndpoint(state, kernel, client, request)
+  const member = targetMachineId || pickEndpoint(state, kernel, client, request)
   request.member = member
   request.attempts++
   if (member === 0) {
     if (request.attempts === 1) record(kernel.trace, kernel.now, Code.NobodyReachable, client.index, id)
-    schedule(kernel, REDIAL, ScheduledKind.Retry, NOBODY, id)
+    schedule(kernel, REDIAL_DELAY, ScheduledKind.Retry, NOBODY, id)
     return
   }
-  const arrival = transmit(state.network, kernel.now, client.endpoint, member - 1)
-  if (arrival < 0) {
-    record(kernel.trace, kernel.now, Code.RequestLost, client.index, id, member, lossOf(arrival))
+  const arrivesAt = transmit(state.network, kernel.now, client.endpoint, member - 1)
+  if (arrivesAt < 0) {
+    record(kernel.trace, kernel.now, Code.RequestLost, client.index, id, member, lossReasonOf(arrivesAt))
     return
   }
-  record(kernel.trace, kernel.now, Code.RequestSent, client.index, id, member, arrival - kernel.now)
+  record(kernel.trace, kernel.now, Code.RequestSent, client.index, id, member, arrivesAt - kernel.now)
   const body: RequestMessage = { request: id, member, sentAt: kernel.now }
-  enqueue(kernel.queue, arrival, ScheduledKind.Request, member - 1, ANY_LIFE, body)
+  enqueue(kernel.queue, arrivesAt, ScheduledKind.Request, member - 1, ANY_LIFE, body)
 }
 
 /** A request's next attempt, unless it has ended meanwhile. */
 export function handleRetry(state: EtcdState, kernel: Kernel, id: number): void {
   const request = state.requests[id]
-  if (request.outcome === Outcome.Waiting) attempt(state, kernel, state.clients[request.client], request, 0)
+  if (request.outcome === Outcome.Waiting) attemptRequest(state, kernel, state.clients[request.client], request, 0)
 }
 
 /** Returns true, and traces the loss, if the link was cut while the request was in flight. */
@@ -105,12 +111,12 @@ export function dropRequestIfCut(
   { request, member, sentAt }: RequestMessage,
 ): boolean {
   const client = state.clients[state.requests[request].client]
-  const lost = isLostInTransit(state.network, client.endpoint, member - 1, sentAt)
-  if (lost) record(kernel.trace, kernel.now, Code.RequestLost, client.index, request, member, Loss.Cut)
-  return lost
+  const isLost = isLostInTransit(state.network, client.endpoint, member - 1, sentAt)
+  if (isLost) record(kernel.trace, kernel.now, Code.RequestLost, client.index, request, member, Loss.Cut)
+  return isLost
 }
 
-const lossOf = (arrival: number) => (arrival === CUT ? Loss.Cut : Loss.Random)
+const lossReasonOf = (arrivesAt: number) => (arrivesAt === CUT ? Loss.Cut : Loss.Random)
 
 function deadlineOf(client: Client): number {
   return client.description.deadline ?? CLIENT_DEADLINE
@@ -120,23 +126,28 @@ function deadlineOf(client: Client): number {
  * Machine id of the first endpoint that is neither down nor cut off, or 0. A retry starts after the endpoint tried
  * last. Console commands open a new connection, so they prefer a member that is ready; long-lived clients keep theirs.
  */
-function pickEndpoint(state: EtcdState, kernel: Kernel, client: Client, { id, member: last }: Request): number {
-  if (!isConnected(state, client)) return 0
+function pickEndpoint(
+  state: EtcdState,
+  kernel: Kernel,
+  client: Client,
+  { id, member: lastMachineId }: Request,
+): number {
+  if (!isProxyAvailable(state, client)) return 0
   const commandRequest = commandRequestOf(state, id)
   const machineIds = commandRequest?.machineIds ?? client.machineIds
-  const from = last === 0 ? 0 : machineIds.indexOf(last) + 1
-  let first = 0
+  const startIndex = lastMachineId === 0 ? 0 : machineIds.indexOf(lastMachineId) + 1
+  let fallbackMachineId = 0
   for (let i = 0; i < machineIds.length; i++) {
-    const machineId = machineIds[(from + i) % machineIds.length]
+    const machineId = machineIds[(startIndex + i) % machineIds.length]
     if (machineId === 0) continue
-    const open =
+    const isReachable =
       !isCut(state.network, client.endpoint, machineId - 1) && !isCut(state.network, machineId - 1, client.endpoint)
     const { status } = kernel.processes[machineId - 1]
-    if (!open || status === ProcessStatus.Down) continue
+    if (!isReachable || status === ProcessStatus.Down) continue
     if (!commandRequest || (status === ProcessStatus.Up && state.members[machineId - 1].serves)) return machineId
-    first ||= machineId
+    fallbackMachineId ||= machineId
   }
-  return first
+  return fallbackMachineId
 }
 
 /** Machine ids for member names; 0 for an unknown name. */
@@ -145,32 +156,32 @@ export function machineIdsOf({ members }: EtcdState, names: readonly string[]): 
 }
 
 /** Transmits a member's reply, or a connection error, to the client. */
-export function answer(
+export function sendAnswer(
   state: EtcdState,
   kernel: Kernel,
   member: Member,
   request: number,
   outcome: Outcome,
-  ended: EndReason,
+  endReason: EndReason,
   reply: Reply | null = null,
 ): void {
   const client = state.clients[state.requests[request].client]
-  const arrival = transmit(state.network, kernel.now, member.id - 1, client.endpoint)
-  if (arrival < 0) {
-    record(kernel.trace, kernel.now, Code.AnswerLost, member.id, request, lossOf(arrival))
+  const arrivesAt = transmit(state.network, kernel.now, member.id - 1, client.endpoint)
+  if (arrivesAt < 0) {
+    record(kernel.trace, kernel.now, Code.AnswerLost, member.id, request, lossReasonOf(arrivesAt))
     return
   }
-  record(kernel.trace, kernel.now, Code.AnswerSent, member.id, request, outcome, arrival - kernel.now)
+  record(kernel.trace, kernel.now, Code.AnswerSent, member.id, request, outcome, arrivesAt - kernel.now)
   const body: Answer = {
     request,
     member: member.id,
     outcome,
-    ended,
+    endReason,
     reply,
-    by: responderOf(state, member, request),
+    responder: responderOf(state, member, request),
     sentAt: kernel.now,
   }
-  enqueue(kernel.queue, arrival, ScheduledKind.Answer, NOBODY, ANY_LIFE, body)
+  enqueue(kernel.queue, arrivesAt, ScheduledKind.Answer, NOBODY, ANY_LIFE, body)
 }
 
 export function handleAnswer(state: EtcdState, kernel: Kernel, body: Answer): void {
@@ -182,10 +193,16 @@ export function handleAnswer(state: EtcdState, kernel: Kernel, body: Answer): vo
   }
   // Ignore a reply that comes after the deadline, or from an earlier attempt's member.
   if (request.outcome !== Outcome.Waiting || request.member !== body.member) return
-  const failed = body.outcome !== Outcome.Ok
-  if (failed && shouldRetry(state, request, body.ended) && request.attempts < MAX_ATTEMPTS) {
-    record(kernel.trace, kernel.now, Code.RequestRetried, client.index, request.id, body.ended)
-    schedule(kernel, BACKOFF / 2 + randomInt(client.stream, BACKOFF), ScheduledKind.Retry, NOBODY, request.id)
+  const hasFailed = body.outcome !== Outcome.Ok
+  if (hasFailed && shouldRetry(state, request, body.endReason) && request.attempts < MAX_ATTEMPTS) {
+    record(kernel.trace, kernel.now, Code.RequestRetried, client.index, request.id, body.endReason)
+    schedule(
+      kernel,
+      RETRY_BACKOFF / 2 + randomInt(client.retryRandom, RETRY_BACKOFF),
+      ScheduledKind.Retry,
+      NOBODY,
+      request.id,
+    )
     return
   }
   endRequest(
@@ -193,10 +210,10 @@ export function handleAnswer(state: EtcdState, kernel: Kernel, body: Answer): vo
     kernel,
     client,
     request,
-    failed && isRepeatable(request.call) ? Outcome.Failed : body.outcome,
-    body.ended,
+    hasFailed && isRepeatable(request.call) ? Outcome.Failed : body.outcome,
+    body.endReason,
     body.reply,
-    body.by,
+    body.responder,
   )
 }
 
@@ -212,15 +229,18 @@ function shouldRetry(state: EtcdState, { id, call }: Request, reason: EndReason)
 }
 
 export function handleDeadline(state: EtcdState, kernel: Kernel, client: Client): void {
-  const limit = deadlineOf(client)
-  while (client.open.length > 0 && state.requests[client.open[0]].sentAt + limit <= kernel.now) {
-    giveUp(state, kernel, state.requests[client.open[0]], EndReason.Deadline)
+  const timeout = deadlineOf(client)
+  while (
+    client.pendingRequestIds.length > 0 &&
+    state.requests[client.pendingRequestIds[0]].sentAt + timeout <= kernel.now
+  ) {
+    giveUp(state, kernel, state.requests[client.pendingRequestIds[0]], EndReason.Deadline)
   }
-  client.timeoutScheduled = client.open.length > 0
+  client.timeoutScheduled = client.pendingRequestIds.length > 0
   if (!client.timeoutScheduled) return
   schedule(
     kernel,
-    state.requests[client.open[0]].sentAt + limit - kernel.now,
+    state.requests[client.pendingRequestIds[0]].sentAt + timeout - kernel.now,
     ScheduledKind.ClientDeadline,
     NOBODY,
     client.index,
@@ -232,7 +252,7 @@ export function handleRequestDeadline(state: EtcdState, kernel: Kernel, id: numb
 }
 
 /** Abandons the request if it is still pending. */
-export function giveUp(state: EtcdState, kernel: Kernel, request: Request, why: EndReason): void {
+export function giveUp(state: EtcdState, kernel: Kernel, request: Request, reason: EndReason): void {
   if (request.outcome !== Outcome.Waiting) return
   endRequest(
     state,
@@ -240,19 +260,23 @@ export function giveUp(state: EtcdState, kernel: Kernel, request: Request, why: 
     state.clients[request.client],
     request,
     isRepeatable(request.call) ? Outcome.Failed : Outcome.Unknown,
-    why,
+    reason,
     null,
     null,
   )
 }
 
 /** Sends the client's next periodic write: an increasing counter under its own key. */
-export function handleTraffic(state: EtcdState, kernel: Kernel, client: Client): void {
+export function handleBackgroundWrite(state: EtcdState, kernel: Kernel, client: Client): void {
   if (!client.stopped) {
-    client.written++
-    sendRequest(state, kernel, client, { kind: 'put', key: client.description.name, value: String(client.written) })
+    client.backgroundWriteCount++
+    sendRequest(state, kernel, client, {
+      kind: 'put',
+      key: client.description.name,
+      value: String(client.backgroundWriteCount),
+    })
   }
-  schedule(kernel, client.description.every as number, ScheduledKind.Traffic, NOBODY, client.index)
+  schedule(kernel, client.description.every as number, ScheduledKind.BackgroundWrite, NOBODY, client.index)
 }
 
 /** Records the final outcome. The request object is immutable from then on. */
@@ -262,18 +286,18 @@ function endRequest(
   client: Client,
   request: Request,
   outcome: Outcome,
-  ended: EndReason,
+  endReason: EndReason,
   reply: Reply | null,
-  by: Responder | null,
+  responder: Responder | null,
 ): void {
-  const position = client.open.indexOf(request.id)
-  if (position >= 0) removeAt(client.open, position)
+  const position = client.pendingRequestIds.indexOf(request.id)
+  if (position >= 0) removeAt(client.pendingRequestIds, position)
   request.outcome = outcome
-  request.ended = ended
+  request.ended = endReason
   request.answeredAt = kernel.now
   request.reply = reply
   request.final = true
-  record(kernel.trace, kernel.now, Code.RequestEnded, client.index, request.id, outcome, ended)
-  if (state.running.length > 0) handleRequestEnded(state, kernel, request, by)
+  record(kernel.trace, kernel.now, Code.RequestEnded, client.index, request.id, outcome, endReason)
+  if (state.running.length > 0) handleRequestEnded(state, kernel, request, responder)
   if (client.cachedRanges.length > 0) continueCacheSync(state, kernel, client, request)
 }

@@ -12,44 +12,46 @@ import type { Command, EtcdState, Member, Request } from '../state.ts'
 
 /** Number of entries searched from the end of each log. Older writes are assumed present. */
 const SEARCH_DEPTH = 64
-const WRITES: ReadonlySet<string> = new Set(['put', 'delete', 'txn'])
+const WRITE_KINDS: ReadonlySet<string> = new Set(['put', 'delete', 'txn'])
 
 /** Returns a predicate for the current instant. The logs are scanned lazily, on first use. */
-export function lostWrites(state: EtcdState, kernel: Kernel): (request: Request) => boolean {
-  let known: { readonly held: ReadonlySet<number>; readonly since: number } | null = null
+export function createLostWriteDetector(state: EtcdState, kernel: Kernel): (request: Request) => boolean {
+  let survivors: { readonly requestIds: ReadonlySet<number>; readonly firstSearchedId: number } | null = null
   const wasLogged = (id: number) =>
     state.members.some(({ wal }) =>
-      [...wal.replaced, ...wal.entries.slice(-SEARCH_DEPTH)].some(entry => requestIn(entry) === id),
+      [...wal.replaced, ...wal.entries.slice(-SEARCH_DEPTH)].some(entry => requestIdOf(entry) === id),
     )
   return ({ id, call, outcome }) => {
-    if (!WRITES.has(call.kind) || outcome === Outcome.Failed || !(outcome === Outcome.Ok || wasLogged(id))) return false
-    known ??= survivingWrites(state, kernel)
-    return id >= known.since && !known.held.has(id)
+    if (!WRITE_KINDS.has(call.kind) || outcome === Outcome.Failed || !(outcome === Outcome.Ok || wasLogged(id)))
+      return false
+    survivors ??= survivingWrites(state, kernel)
+    return id >= survivors.firstSearchedId && !survivors.requestIds.has(id)
   }
 }
 
-/** `held`: ids of the requests still in a log or in flight. Requests with an id below `since` were not searched. */
+/** The requests that are still in a log or in flight. Those with an id below `firstSearchedId` were not searched. */
 function survivingWrites(state: EtcdState, kernel: Kernel) {
-  const held = new Set<number>()
-  let since = 0
-  const hold = (entries: readonly Entry[]) =>
+  const requestIds = new Set<number>()
+  let firstSearchedId = 0
+  const collectRequestIds = (entries: readonly Entry[]) =>
     entries
-      .map(requestIn)
+      .map(requestIdOf)
       .filter(id => id >= 0)
-      .map(id => (held.add(id), id))
+      .map(id => (requestIds.add(id), id))
   for (const member of state.members) {
     if (member.data === null || isRemoved(state, member)) continue
     const entries = member.node?.log.entries ?? recover(state, member).entries
-    const [oldest = 0] = hold(entries.slice(-SEARCH_DEPTH))
+    const [oldestRequestId = 0] = collectRequestIds(entries.slice(-SEARCH_DEPTH))
     // Older writes may be in the unsearched part of the log or in a snapshot.
-    if (entries.length > SEARCH_DEPTH || (entries[0]?.index ?? 1) > 1) since = Math.max(since, oldest)
+    if (entries.length > SEARCH_DEPTH || (entries[0]?.index ?? 1) > 1)
+      firstSearchedId = Math.max(firstSearchedId, oldestRequestId)
   }
-  for (const due of pendingEntries(kernel.queue))
-    if (due.kind === ScheduledKind.Message) hold((due.body as Message).entries)
-  return { held, since }
+  for (const scheduled of pendingEntries(kernel.queue))
+    if (scheduled.kind === ScheduledKind.Message) collectRequestIds((scheduled.body as Message).entries)
+  return { requestIds, firstSearchedId }
 }
 
-const requestIn = ({ type, data }: Entry) =>
+const requestIdOf = ({ type, data }: Entry) =>
   type === EntryType.Normal && data !== null ? (data as Command).request : -1
 
 /** Whether the member is stopped and was removed from the running cluster, so its log no longer counts. */

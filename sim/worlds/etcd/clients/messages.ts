@@ -5,7 +5,7 @@ import type { Outcome, Responder } from '../state.ts'
 
 /** For a delayed message: the apparent send time (µs) that lets its animation continue without a jump. */
 export interface Delayable {
-  readonly seemsSentAt?: number
+  readonly animationSentAt?: number
 }
 
 export interface RequestMessage extends Delayable {
@@ -19,9 +19,9 @@ export interface Answer extends Delayable {
   readonly request: number
   readonly member: number
   readonly outcome: Outcome
-  readonly ended: EndReason
+  readonly endReason: EndReason
   readonly reply: Reply | null
   /** The responding member; set only for console commands. */
-  readonly by: Responder | null
+  readonly responder: Responder | null
   readonly sentAt: number
 }

@@ -64,17 +64,17 @@ export const ENUM_NAMES: Readonly<Record<string, readonly string[]>> = {
   ],
 }
 
-/** Why a message was dropped. `ByHand`: on purpose, by a `lose-message` action. */
-export const Loss = { Random: 0, Cut: 1, Down: 2, OtherCluster: 3, Removed: 4, ByHand: 5 } as const
+/** Why a message was dropped. `Injected`: on purpose, by a `lose-message` action. */
+export const Loss = { Random: 0, Cut: 1, Down: 2, OtherCluster: 3, Removed: 4, Injected: 5 } as const
 /** How a data directory changed, other than by its own process. */
-export const Data = { Wiped: 0, RolledBack: 1, Restored: 2, Forced: 3, Bootstrapped: 4, Joined: 5 } as const
+export const DataDirChange = { Wiped: 0, RolledBack: 1, Restored: 2, Forced: 3, Bootstrapped: 4, Joined: 5 } as const
 /** Why a process does not start. */
-export const RefusedStart = {
+export const StartFailure = {
   BootstrappedAlready: 0,
   NotInCluster: 1,
-  NobodyToAsk: 2,
+  NoPeerReachable: 2,
   NoData: 3,
-  NoMatch: 4,
+  MemberListMismatch: 4,
   NotAdvertised: 5,
   NoVoterLeft: 6,
 } as const

@@ -7,12 +7,12 @@ import { ConfChangeType, MsgType } from '../../../raft/index.ts'
 import { EndReason, END_REASONS } from '../end-reasons.ts'
 import { FATAL_MESSAGES } from '../errors.ts'
 import { Outcome } from '../state.ts'
-import type { Sentence } from './phrases.ts'
+import type { Narrator } from './phrases.ts'
 import { Loss } from './enums.ts'
 
 export const isHeartbeat = (type: number) => type === MsgType.Heartbeat || type === MsgType.HeartbeatResp
 
-export const messageSentences: Partial<Record<number, Sentence<'from' | 'to' | 'term' | 'index' | 'entries'>>> = {
+export const messageNarrators: Partial<Record<number, Narrator<'from' | 'to' | 'term' | 'index' | 'entries'>>> = {
   [MsgType.Vote]: (event, names) =>
     `${names.member(event.from)} demande sa voix à ${names.member(event.to)} pour le mandat ${event.term}.`,
   [MsgType.PreVote]: (event, names) =>
@@ -25,9 +25,9 @@ export const messageSentences: Partial<Record<number, Sentence<'from' | 'to' | '
     `${names.member(event.from)} transmet l’écriture à son leader, ${names.member(event.to)}.`,
 }
 
-export const narrateLostMessage: Sentence<'from' | 'to' | 'message' | 'why'> = (event, names) => {
-  if (isHeartbeat(event.message) && event.why !== Loss.ByHand) return null
-  const why = [
+export const narrateLostMessage: Narrator<'from' | 'to' | 'message' | 'why'> = (event, names) => {
+  if (isHeartbeat(event.message) && event.why !== Loss.Injected) return null
+  const reason = [
     'le réseau le perd',
     'le lien est coupé',
     `${names.member(event.to)} est arrêté`,
@@ -35,67 +35,73 @@ export const narrateLostMessage: Sentence<'from' | 'to' | 'message' | 'why'> = (
     `${names.member(event.from)} a été retiré du cluster`,
     'il est perdu exprès',
   ][event.why]
-  return `Un message de ${names.member(event.from)} n’atteint pas ${names.member(event.to)} : ${why}.`
+  return `Un message de ${names.member(event.from)} n’atteint pas ${names.member(event.to)} : ${reason}.`
 }
 
-export const whyLost = (loss: number) =>
-  loss === Loss.Random ? 'le réseau la perd' : loss === Loss.ByHand ? 'elle est perdue exprès' : 'le lien est coupé'
+export const describeLoss = (loss: number) =>
+  loss === Loss.Random ? 'le réseau la perd' : loss === Loss.Injected ? 'elle est perdue exprès' : 'le lien est coupé'
 
-export const narrateOutcome: Sentence<'client' | 'request' | 'outcome' | 'why'> = (event, names) => {
-  const what = `${names.write(event.request)} : `
+export const narrateOutcome: Narrator<'client' | 'request' | 'outcome' | 'why'> = (event, names) => {
+  const prefix = `${names.request(event.request)} : `
   if (event.outcome === Outcome.Ok)
-    return `${names.client(event.client)} reçoit « OK » pour ${names.write(event.request)}.`
-  const errorText = event.why === EndReason.Refused ? names.refusal(event.request) : END_REASONS[event.why].text
-  if (event.outcome === Outcome.Failed) return `${what}« ${errorText} ».`
+    return `${names.client(event.client)} reçoit « OK » pour ${names.request(event.request)}.`
+  const errorText = event.why === EndReason.Refused ? names.storeError(event.request) : END_REASONS[event.why].text
+  if (event.outcome === Outcome.Failed) return `${prefix}« ${errorText} ».`
   if (event.why === EndReason.ConnectionLost)
-    return `${what}la connexion est rompue. ${names.client(event.client)} ne sait pas si l’écriture a eu lieu.`
-  return `${what}« ${errorText} ». ${names.client(event.client)} ne sait pas si l’écriture a eu lieu.`
+    return `${prefix}la connexion est rompue. ${names.client(event.client)} ne sait pas si l’écriture a eu lieu.`
+  return `${prefix}« ${errorText} ». ${names.client(event.client)} ne sait pas si l’écriture a eu lieu.`
 }
 
-export const narrateChange: Sentence<'member' | 'change' | 'who' | 'refused'> = (event, names) => {
-  const [who, whom] = [
+export const narrateMembershipChange: Narrator<'member' | 'change' | 'who' | 'refused'> = (event, names) => {
+  const [memberName, targetName] = [
     names.member(event.member),
     event.who === 0 ? 'une machine introuvable' : names.member(event.who),
   ]
   if (event.refused !== EndReason.None)
-    return `${who} n’applique pas le changement qui concerne ${whom} : « ${END_REASONS[event.refused].text} ».`
-  if (event.change === ConfChangeType.RemoveNode) return `${who} applique : ${whom} ne fait plus partie du cluster.`
-  if (event.change === ConfChangeType.UpdateNode) return `${who} applique : ${whom} a une autre adresse.`
+    return `${memberName} n’applique pas le changement qui concerne ${targetName} : « ${END_REASONS[event.refused].text} ».`
+  if (event.change === ConfChangeType.RemoveNode)
+    return `${memberName} applique : ${targetName} ne fait plus partie du cluster.`
+  if (event.change === ConfChangeType.UpdateNode) return `${memberName} applique : ${targetName} a une autre adresse.`
   if (event.change === ConfChangeType.AddLearnerNode)
-    return `${who} applique : ${whom} est learner, il apprend sans voter.`
-  return `${who} applique : ${whom} est membre, avec une voix.`
+    return `${memberName} applique : ${targetName} est learner, il apprend sans voter.`
+  return `${memberName} applique : ${targetName} est membre, avec une voix.`
 }
 
-/** Indexed by the `Data` enumeration. */
-export const dataChanges = [
-  (who: string) => `Le disque de ${who} est effacé.`,
-  (who: string) => `Le disque de ${who} est remplacé par une copie plus ancienne.`,
-  (who: string) => `${who} reçoit une sauvegarde restaurée : un nouveau cluster, de nouveaux identifiants.`,
-  (who: string) =>
-    `« --force-new-cluster » : ${who} oublie les autres membres et ce que son disque ne sait pas commité.`,
-  (who: string) => `${who} crée ses données d’après sa configuration.`,
-  (who: string) => `${who} rejoint le cluster qui l’a ajouté.`,
+/** Indexed by the `DataDirChange` enumeration. */
+export const dataDirChangeTexts = [
+  (memberName: string) => `Le disque de ${memberName} est effacé.`,
+  (memberName: string) => `Le disque de ${memberName} est remplacé par une copie plus ancienne.`,
+  (memberName: string) =>
+    `${memberName} reçoit une sauvegarde restaurée : un nouveau cluster, de nouveaux identifiants.`,
+  (memberName: string) =>
+    `« --force-new-cluster » : ${memberName} oublie les autres membres et ce que son disque ne sait pas commité.`,
+  (memberName: string) => `${memberName} crée ses données d’après sa configuration.`,
+  (memberName: string) => `${memberName} rejoint le cluster qui l’a ajouté.`,
 ]
 
-/** Indexed by the `RefusedStart` enumeration. */
-export const refusedStarts = [
-  (who: string) => `${who} ne démarre pas : « ${FATAL_MESSAGES.bootstrapped(who)} ».`,
-  (who: string) => `${who} ne démarre pas : aucun cluster ne l’a ajouté.`,
-  (who: string) => `${who} ne démarre pas : il ne joint aucun membre du cluster.`,
-  (who: string) => `${who} ne démarre pas : il n’a pas de données.`,
-  (who: string) => `${who} ne démarre pas : sa liste des membres n’a pas les adresses que le cluster connaît.`,
-  (who: string) => `${who} ne démarre pas : la liste des membres lui donne une adresse où il n’écoute pas.`,
-  (who: string) => `${who} ne démarre pas : un learner ne peut pas être forcé (« ${FATAL_MESSAGES.noVoterLeft} »).`,
+/** Indexed by the `StartFailure` enumeration. */
+export const startFailureTexts = [
+  (memberName: string) => `${memberName} ne démarre pas : « ${FATAL_MESSAGES.bootstrapped(memberName)} ».`,
+  (memberName: string) => `${memberName} ne démarre pas : aucun cluster ne l’a ajouté.`,
+  (memberName: string) => `${memberName} ne démarre pas : il ne joint aucun membre du cluster.`,
+  (memberName: string) => `${memberName} ne démarre pas : il n’a pas de données.`,
+  (memberName: string) =>
+    `${memberName} ne démarre pas : sa liste des membres n’a pas les adresses que le cluster connaît.`,
+  (memberName: string) =>
+    `${memberName} ne démarre pas : la liste des membres lui donne une adresse où il n’écoute pas.`,
+  (memberName: string) =>
+    `${memberName} ne démarre pas : un learner ne peut pas être forcé (« ${FATAL_MESSAGES.noVoterLeft} »).`,
 ]
 
-const LINE_SHOWN = 60
-export const shortened = (line: string) => (line.length > LINE_SHOWN ? `${line.slice(0, LINE_SHOWN)}…` : line)
+const MAX_COMMAND_LENGTH = 60
+export const truncateCommand = (line: string) =>
+  line.length > MAX_COMMAND_LENGTH ? `${line.slice(0, MAX_COMMAND_LENGTH)}…` : line
 
-export const narrateCommandEnd: Sentence<'client' | 'command' | 'exit'> = (event, names) => {
+export const narrateCommandEnd: Narrator<'client' | 'command' | 'exit'> = (event, names) => {
   const { line, err } = names.command(event.command)
-  const what = `${names.client(event.client)} : ${shortened(line)}`
-  if (event.exit === 0) return `${what} → OK`
-  if (event.exit === 130) return `${what} → interrompu`
+  const prefix = `${names.client(event.client)} : ${truncateCommand(line)}`
+  if (event.exit === 0) return `${prefix} → OK`
+  if (event.exit === 130) return `${prefix} → interrompu`
   const error = err.find(text => text.startsWith('Error: ')) ?? err[0]
-  return error === undefined ? `${what} → code ${event.exit}` : `${what} → « ${error.replace('Error: ', '')} »`
+  return error === undefined ? `${prefix} → code ${event.exit}` : `${prefix} → « ${error.replace('Error: ', '')} »`
 }

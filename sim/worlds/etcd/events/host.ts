@@ -13,28 +13,28 @@ import { MsgType } from '../../../raft/index.ts'
 import { END_REASONS } from '../end-reasons.ts'
 import { FATAL_MESSAGES } from '../errors.ts'
 import { Outcome } from '../state.ts'
-import { client, duration, formatDelay, node, pair } from './phrases.ts'
+import { clientField, formatMillis, formatDelay, memberField, fromToFields } from './phrases.ts'
 import type { Names } from './phrases.ts'
 import { Loss } from './enums.ts'
 import {
   isHeartbeat,
-  messageSentences,
+  messageNarrators,
   narrateLostMessage,
-  whyLost,
+  describeLoss,
   narrateOutcome,
-  narrateChange,
-  dataChanges,
-  refusedStarts,
-  shortened,
+  narrateMembershipChange,
+  dataDirChangeTexts,
+  startFailureTexts,
+  truncateCommand,
   narrateCommandEnd,
 } from './host-narration.ts'
 
 /** Real time (`wall`, ms) over which playback stretches a message's simulated delay (`span`), to make it visible. */
-const FLIGHT = 800
-const SHORT_FLIGHT = 500
-const DISK = 300
+const MESSAGE_ANIMATION_MS = 800
+const SHORT_MESSAGE_ANIMATION_MS = 500
+const DISK_SYNC_ANIMATION_MS = 300
 
-const VOTES: readonly number[] = [
+const ELECTION_MESSAGE_TYPES: readonly number[] = [
   MsgType.Vote,
   MsgType.VoteResp,
   MsgType.PreVote,
@@ -43,7 +43,7 @@ const VOTES: readonly number[] = [
 ]
 
 /** Playback slows down for votes, appends and their responses, but not for heartbeats. */
-function flightOf(event: EventFields<'message' | 'entries' | 'delay'>): SlowMotion | null {
+function slowMotionOf(event: EventFields<'message' | 'entries' | 'delay'>): SlowMotion | null {
   const delay = event.delay
   switch (event.message) {
     case MsgType.Vote:
@@ -51,11 +51,11 @@ function flightOf(event: EventFields<'message' | 'entries' | 'delay'>): SlowMoti
     case MsgType.PreVote:
     case MsgType.PreVoteResp:
     case MsgType.Prop:
-      return { span: delay, wall: FLIGHT }
+      return { span: delay, wall: MESSAGE_ANIMATION_MS }
     case MsgType.App:
-      return { span: delay, wall: event.entries > 0 ? FLIGHT : SHORT_FLIGHT }
+      return { span: delay, wall: event.entries > 0 ? MESSAGE_ANIMATION_MS : SHORT_MESSAGE_ANIMATION_MS }
     case MsgType.AppResp:
-      return { span: delay, wall: SHORT_FLIGHT }
+      return { span: delay, wall: SHORT_MESSAGE_ANIMATION_MS }
     default:
       return null
   }
@@ -65,12 +65,13 @@ const requestLandmark = (event: EventFields<'client' | 'request'>, names: Names)
   kind: 'asked',
   request: event.request,
   by: event.client,
-  text: names.asked(event.request),
+  text: names.requestLabel(event.request),
 })
 
-export const host = defineEvents<Names>()({
+export const hostEvents = defineEvents<Names>()({
+  // `life` counts the process's starts, from 1.
   'started': {
-    fields: [...node, ['life', 'int'], ['lastIndex', 'int'], ['term', 'int']],
+    fields: [...memberField, ['life', 'int'], ['lastIndex', 'int'], ['term', 'int']],
     group: 'failures',
     screenTime: 400,
     importance: 2,
@@ -81,7 +82,7 @@ export const host = defineEvents<Names>()({
     landmark: (event, names) => (event.life === 1 ? null : repair(`${names.member(event.member)} redémarré`)),
   },
   'stopped': {
-    fields: node,
+    fields: memberField,
     group: 'failures',
     screenTime: 400,
     importance: 3,
@@ -89,7 +90,7 @@ export const host = defineEvents<Names>()({
     landmark: (event, names) => ({ kind: 'fault', owner: event.member, text: `${names.member(event.member)} arrêté` }),
   },
   'paused': {
-    fields: node,
+    fields: memberField,
     group: 'failures',
     screenTime: 400,
     importance: 3,
@@ -97,16 +98,16 @@ export const host = defineEvents<Names>()({
     landmark: (event, names) => fault(`${names.member(event.member)} figé`),
   },
   'resumed': {
-    fields: node,
+    fields: memberField,
     group: 'failures',
     importance: 2,
     narrate: (event, names) => `${names.member(event.member)} reprend et trouve ce qui l’attendait.`,
     landmark: (event, names) => repair(`${names.member(event.member)} repris`),
   },
-  ...linkEvents<Names>(pair, (names, i) => names.member(i), 400),
+  ...linkEvents<Names>(fromToFields, (names, i) => names.member(i), 400),
   'message-sent': {
     fields: [
-      ...pair,
+      ...fromToFields,
       ['message', 'message'],
       ['term', 'int'],
       ['logTerm', 'int'],
@@ -117,59 +118,60 @@ export const host = defineEvents<Names>()({
       ['delay', 'int'],
     ],
     // A message is grouped by its topic.
-    group: event => (VOTES.includes(event.message) ? 'votes' : event.message === MsgType.Prop ? 'clients' : 'log'),
-    screenTime: flightOf,
-    importance: event => (flightOf(event) === null ? 0 : 1),
-    narrate: (event, names) => messageSentences[event.message]?.(event, names) ?? null,
+    group: event =>
+      ELECTION_MESSAGE_TYPES.includes(event.message) ? 'votes' : event.message === MsgType.Prop ? 'clients' : 'log',
+    screenTime: slowMotionOf,
+    importance: event => (slowMotionOf(event) === null ? 0 : 1),
+    narrate: (event, names) => messageNarrators[event.message]?.(event, names) ?? null,
   },
   'message-lost': {
-    fields: [...pair, ['message', 'message'], ['term', 'int'], ['why', 'loss']],
+    fields: [...fromToFields, ['message', 'message'], ['term', 'int'], ['why', 'loss']],
     group: 'failures',
-    screenTime: event => (event.why === Loss.ByHand ? 400 : null),
-    importance: event => (event.why === Loss.ByHand ? 2 : isHeartbeat(event.message) ? 0 : 1),
+    screenTime: event => (event.why === Loss.Injected ? 400 : null),
+    importance: event => (event.why === Loss.Injected ? 2 : isHeartbeat(event.message) ? 0 : 1),
     narrate: narrateLostMessage,
     landmark: (event, names) =>
-      event.why === Loss.ByHand ? fault(`message ${names.member(event.from)}–${names.member(event.to)} perdu`) : null,
+      event.why === Loss.Injected ? fault(`message ${names.member(event.from)}–${names.member(event.to)} perdu`) : null,
   },
   'sync-began': {
-    fields: [...node, ['entries', 'int'], ['duration', 'int']],
+    fields: [...memberField, ['entries', 'int'], ['duration', 'int']],
     group: 'log',
-    screenTime: event => ({ span: event.duration, wall: DISK }),
+    screenTime: event => ({ span: event.duration, wall: DISK_SYNC_ANIMATION_MS }),
   },
-  'sync-ended': { fields: [...node, ['lastIndex', 'int']], group: 'log' },
+  'sync-ended': { fields: [...memberField, ['lastIndex', 'int']], group: 'log' },
   'applied': {
-    fields: [...node, ['index', 'int'], ['term', 'int'], ['request', 'int'], ['revision', 'int']],
+    fields: [...memberField, ['index', 'int'], ['term', 'int'], ['request', 'int'], ['revision', 'int']],
     group: 'log',
     importance: 1,
     narrate: (event, names) =>
       event.request < 0
         ? null
-        : `${names.member(event.member)} applique ${names.write(event.request)}, révision ${event.revision}.`,
+        : `${names.member(event.member)} applique ${names.request(event.request)}, révision ${event.revision}.`,
   },
   'request-sent': {
-    fields: [...client, ['request', 'int'], ['member', 'node'], ['delay', 'int']],
+    fields: [...clientField, ['request', 'int'], ['member', 'node'], ['delay', 'int']],
     group: 'clients',
-    screenTime: event => ({ span: event.delay, wall: FLIGHT }),
+    screenTime: event => ({ span: event.delay, wall: MESSAGE_ANIMATION_MS }),
     importance: 2,
     narrate: (event, names) =>
-      `${names.client(event.client)} envoie ${names.write(event.request)} à ${names.member(event.member)}.`,
+      `${names.client(event.client)} envoie ${names.request(event.request)} à ${names.member(event.member)}.`,
     landmark: requestLandmark,
   },
   'request-blocked': {
-    fields: [...node, ['request', 'int']],
+    fields: [...memberField, ['request', 'int']],
     group: 'clients',
     importance: 2,
     narrate: (event, names) =>
-      `${names.write(event.request)} attend chez ${names.member(event.member)} : il ne connaît pas de leader.`,
+      `${names.request(event.request)} attend chez ${names.member(event.member)} : il ne connaît pas de leader.`,
   },
-  'request-proposed': { fields: [...node, ['request', 'int'], ['leader', 'node']], group: 'clients' },
+  'request-proposed': { fields: [...memberField, ['request', 'int'], ['leader', 'node']], group: 'clients' },
   'answer-sent': {
-    fields: [...node, ['request', 'int'], ['outcome', 'outcome'], ['delay', 'int']],
+    fields: [...memberField, ['request', 'int'], ['outcome', 'outcome'], ['delay', 'int']],
     group: 'clients',
-    screenTime: event => ({ span: event.delay, wall: FLIGHT }),
+    screenTime: event => ({ span: event.delay, wall: MESSAGE_ANIMATION_MS }),
   },
   'request-ended': {
-    fields: [...client, ['request', 'int'], ['outcome', 'outcome'], ['why', 'ended']],
+    fields: [...clientField, ['request', 'int'], ['outcome', 'outcome'], ['why', 'ended']],
     group: 'clients',
     screenTime: 300,
     importance: event => (event.outcome === Outcome.Ok ? 2 : 3),
@@ -181,60 +183,67 @@ export const host = defineEvents<Names>()({
     }),
   },
   'nobody-reachable': {
-    fields: [...client, ['request', 'int']],
+    fields: [...clientField, ['request', 'int']],
     group: 'clients',
     importance: 3,
     narrate: (event, names) =>
-      `${names.client(event.client)} ne joint aucun membre pour ${names.write(event.request)}.`,
+      `${names.client(event.client)} ne joint aucun membre pour ${names.request(event.request)}.`,
     landmark: requestLandmark,
   },
-  'ticks-advanced': { fields: [...node, ['ticks', 'int']], group: 'votes' },
+  'ticks-advanced': { fields: [...memberField, ['ticks', 'int']], group: 'votes' },
   'request-lost': {
-    fields: [...client, ['request', 'int'], ['member', 'node'], ['why', 'loss']],
+    fields: [...clientField, ['request', 'int'], ['member', 'node'], ['why', 'loss']],
     group: 'clients',
-    screenTime: event => (event.why === Loss.ByHand ? 400 : null),
+    screenTime: event => (event.why === Loss.Injected ? 400 : null),
     importance: 2,
     narrate: (event, names) =>
-      `${names.write(event.request)} n’atteint pas ${names.member(event.member)} : ${whyLost(event.why)}.`,
-    landmark: event => (event.why === Loss.ByHand ? fault('demande perdue') : null),
+      `${names.request(event.request)} n’atteint pas ${names.member(event.member)} : ${describeLoss(event.why)}.`,
+    landmark: event => (event.why === Loss.Injected ? fault('demande perdue') : null),
   },
   'answer-lost': {
-    fields: [...node, ['request', 'int'], ['why', 'loss']],
+    fields: [...memberField, ['request', 'int'], ['why', 'loss']],
     group: 'clients',
-    screenTime: event => (event.why === Loss.ByHand ? 400 : null),
+    screenTime: event => (event.why === Loss.Injected ? 400 : null),
     importance: 2,
     narrate: (event, names) =>
-      `La réponse de ${names.member(event.member)} pour ${names.write(event.request)} est perdue : ${whyLost(event.why)}.`,
-    landmark: event => (event.why === Loss.ByHand ? fault('réponse perdue') : null),
+      `La réponse de ${names.member(event.member)} pour ${names.request(event.request)} est perdue : ${describeLoss(event.why)}.`,
+    landmark: event => (event.why === Loss.Injected ? fault('réponse perdue') : null),
   },
   'request-retried': {
-    fields: [...client, ['request', 'int'], ['why', 'ended']],
+    fields: [...clientField, ['request', 'int'], ['why', 'ended']],
     group: 'clients',
     importance: 2,
     narrate: (event, names) =>
-      `${names.write(event.request)} : « ${END_REASONS[event.why].text} ». ${names.client(event.client)} réessaie ailleurs.`,
+      `${names.request(event.request)} : « ${END_REASONS[event.why].text} ». ${names.client(event.client)} réessaie ailleurs.`,
   },
   'members-changed': {
-    fields: [...node, ['index', 'int'], ['term', 'int'], ['change', 'change'], ['who', 'node'], ['refused', 'ended']],
+    fields: [
+      ...memberField,
+      ['index', 'int'],
+      ['term', 'int'],
+      ['change', 'change'],
+      ['who', 'node'],
+      ['refused', 'ended'],
+    ],
     group: 'log',
     importance: 2,
-    narrate: narrateChange,
+    narrate: narrateMembershipChange,
   },
   'snapshot-installed': {
-    fields: [...node, ['index', 'int'], ['term', 'int'], ['revision', 'int']],
+    fields: [...memberField, ['index', 'int'], ['term', 'int'], ['revision', 'int']],
     group: 'log',
     importance: 2,
     narrate: (event, names) =>
       `${names.member(event.member)} repart du snapshot reçu : entrée ${event.index}, révision ${event.revision}.`,
   },
   'snapshot-saved': {
-    fields: [...node, ['index', 'int'], ['term', 'int']],
+    fields: [...memberField, ['index', 'int'], ['term', 'int']],
     group: 'log',
     importance: 1,
     narrate: (event, names) => `${names.member(event.member)} enregistre un snapshot jusqu’à l’entrée ${event.index}.`,
   },
   'panicked': {
-    fields: [...node, ['commit', 'int'], ['lastIndex', 'int']],
+    fields: [...memberField, ['commit', 'int'], ['lastIndex', 'int']],
     group: 'failures',
     importance: 3,
     narrate: (event, names) =>
@@ -245,8 +254,9 @@ export const host = defineEvents<Names>()({
       text: `${names.member(event.member)} s’arrête`,
     }),
   },
+  // The member exits because it was removed from the cluster.
   'gone': {
-    fields: node,
+    fields: memberField,
     group: 'failures',
     importance: 3,
     narrate: (event, names) => `${names.member(event.member)} s’arrête : « ${FATAL_MESSAGES.removed} ».`,
@@ -257,86 +267,87 @@ export const host = defineEvents<Names>()({
     }),
   },
   'leases-extended': {
-    fields: [...node, ['leases', 'int']],
+    fields: [...memberField, ['leases', 'int']],
     group: 'clients',
     importance: 1,
     narrate: (event, names) =>
       `${names.member(event.member)}, nouveau leader, rend toute leur durée aux baux (${event.leases}).`,
   },
   'lease-expired': {
-    fields: [...node, ['lease', 'int']],
+    fields: [...memberField, ['lease', 'int']],
     group: 'clients',
     importance: 2,
     narrate: (event, names) =>
       `Le bail ${event.lease} a expiré : ${names.member(event.member)} propose de le révoquer.`,
   },
   'watched': {
-    fields: [...client, ['watcher', 'int'], ['revision', 'int'], ['events', 'int'], ['member', 'node']],
+    fields: [...clientField, ['watcher', 'int'], ['revision', 'int'], ['events', 'int'], ['member', 'node']],
     group: 'clients',
     importance: 1,
     narrate: (event, names) =>
-      `${names.client(event.client)}, qui observe ${names.key(event.watcher)}, reçoit la révision ${event.revision} de ${names.member(event.member)}.`,
+      `${names.client(event.client)}, qui observe ${names.watchedKey(event.watcher)}, reçoit la révision ${event.revision} de ${names.member(event.member)}.`,
   },
   'watch-cancelled': {
-    fields: [...client, ['watcher', 'int'], ['why', 'ended'], ['compacted', 'int']],
+    fields: [...clientField, ['watcher', 'int'], ['why', 'ended'], ['compacted', 'int']],
     group: 'clients',
     importance: 2,
     narrate: (event, names) =>
-      `${names.client(event.client)} n’observe plus ${names.key(event.watcher)} : « ${END_REASONS[event.why].text} ».`,
+      `${names.client(event.client)} n’observe plus ${names.watchedKey(event.watcher)} : « ${END_REASONS[event.why].text} ».`,
   },
   'backup-saved': {
-    fields: [...node, ['backup', 'int'], ['revision', 'int']],
+    fields: [...memberField, ['backup', 'int'], ['revision', 'int']],
     group: 'clients',
     importance: 2,
     narrate: (event, names) => `${names.member(event.member)} livre une sauvegarde à la révision ${event.revision}.`,
   },
   'data-changed': {
-    fields: [...node, ['how', 'data'], ['cluster', 'int'], ['index', 'int']],
+    fields: [...memberField, ['how', 'data'], ['cluster', 'int'], ['index', 'int']],
     group: 'failures',
     importance: 3,
-    narrate: (event, names) => dataChanges[event.how](names.member(event.member)),
+    narrate: (event, names) => dataDirChangeTexts[event.how](names.member(event.member)),
   },
   'disk-set': {
-    fields: [...node, ['fsync', 'int'], ['jitter', 'int']],
+    fields: [...memberField, ['fsync', 'int'], ['jitter', 'int']],
     group: 'failures',
     importance: 2,
     narrate: (event, names) =>
-      `Le disque de ${names.member(event.member)} met désormais ${duration(event.fsync)} à écrire.`,
+      `Le disque de ${names.member(event.member)} met désormais ${formatMillis(event.fsync)} à écrire.`,
   },
   'link-set': {
-    fields: [...pair, ['latency', 'int'], ['jitter', 'int']],
+    fields: [...fromToFields, ['latency', 'int'], ['jitter', 'int']],
     group: 'failures',
     importance: 2,
     narrate: (event, names) =>
-      `De ${names.member(event.from)} à ${names.member(event.to)}, un message met désormais ${duration(event.latency)}.`,
+      `De ${names.member(event.from)} à ${names.member(event.to)}, un message met désormais ${formatMillis(event.latency)}.`,
   },
   'start-refused': {
-    fields: [...node, ['why', 'refused-start']],
+    fields: [...memberField, ['why', 'refused-start']],
     group: 'failures',
     importance: 3,
-    narrate: (event, names) => refusedStarts[event.why](names.member(event.member)),
+    narrate: (event, names) => startFailureTexts[event.why](names.member(event.member)),
   },
   'command-began': {
-    fields: [...client, ['command', 'int']],
+    fields: [...clientField, ['command', 'int']],
     group: 'clients',
     screenTime: 400,
     importance: 2,
-    narrate: (event, names) => `${names.client(event.client)} lance : ${shortened(names.command(event.command).line)}`,
+    narrate: (event, names) =>
+      `${names.client(event.client)} lance : ${truncateCommand(names.command(event.command).line)}`,
   },
   'command-ended': {
-    fields: [...client, ['command', 'int'], ['exit', 'int']],
+    fields: [...clientField, ['command', 'int'], ['exit', 'int']],
     group: 'clients',
     importance: 2,
     narrate: narrateCommandEnd,
   },
   'nudged': {
-    fields: [...node, ['ticks', 'int'], ['later', 'int']],
+    fields: [...memberField, ['ticks', 'int'], ['later', 'int']],
     group: 'votes',
     narrate: (event, names) =>
-      `Mise en scène : ${names.member(event.member)} attendra ${event.ticks} battements manqués${event.later > 0 ? `, son horloge décalée de ${duration(event.later)}` : ''}.`,
+      `Mise en scène : ${names.member(event.member)} attendra ${event.ticks} battements manqués${event.later > 0 ? `, son horloge décalée de ${formatMillis(event.later)}` : ''}.`,
   },
   'client-stopped': {
-    fields: client,
+    fields: clientField,
     group: 'failures',
     screenTime: 400,
     importance: 3,
@@ -344,7 +355,7 @@ export const host = defineEvents<Names>()({
     landmark: (event, names) => fault(`${names.client(event.client)} arrêté`),
   },
   'client-started': {
-    fields: client,
+    fields: clientField,
     group: 'failures',
     screenTime: 400,
     importance: 2,
@@ -354,9 +365,9 @@ export const host = defineEvents<Names>()({
 })
 
 /** Events numbered after Raft's. Add new events at the end, so that existing codes do not change. */
-export const messageFaults = defineEvents<Names>()({
+export const messageFaultEvents = defineEvents<Names>()({
   'message-doubled': {
-    fields: [...pair, ['message', 'message'], ['term', 'int']],
+    fields: [...fromToFields, ['message', 'message'], ['term', 'int']],
     group: 'failures',
     screenTime: 400,
     importance: 2,
@@ -365,7 +376,7 @@ export const messageFaults = defineEvents<Names>()({
     landmark: (event, names) => fault(`message ${names.member(event.from)}–${names.member(event.to)} doublé`),
   },
   'message-delayed': {
-    fields: [...pair, ['message', 'message'], ['term', 'int'], ['by', 'int']],
+    fields: [...fromToFields, ['message', 'message'], ['term', 'int'], ['by', 'int']],
     group: 'failures',
     screenTime: 400,
     importance: 2,
@@ -374,14 +385,14 @@ export const messageFaults = defineEvents<Names>()({
     landmark: (event, names) => fault(`message ${names.member(event.from)}–${names.member(event.to)} retardé`),
   },
   'request-delayed': {
-    fields: [...client, ['request', 'int'], ['member', 'node'], ['answer', 'int'], ['by', 'int']],
+    fields: [...clientField, ['request', 'int'], ['member', 'node'], ['answer', 'int'], ['by', 'int']],
     group: 'failures',
     screenTime: 400,
     importance: 2,
     narrate: (event, names) =>
       event.answer === 1
-        ? `La réponse de ${names.member(event.member)} pour ${names.write(event.request)} est retardée exprès de ${formatDelay(event.by)}.`
-        : `${names.write(event.request)} arrivera chez ${names.member(event.member)} avec ${formatDelay(event.by)} de retard, exprès.`,
+        ? `La réponse de ${names.member(event.member)} pour ${names.request(event.request)} est retardée exprès de ${formatDelay(event.by)}.`
+        : `${names.request(event.request)} arrivera chez ${names.member(event.member)} avec ${formatDelay(event.by)} de retard, exprès.`,
     landmark: event => fault(event.answer === 1 ? 'réponse retardée' : 'demande retardée'),
   },
 })

@@ -6,11 +6,11 @@
  */
 import { codesOf, createEventMethods } from '../../../kernel/event-table.ts'
 import type { EventGroup } from '../../../kernel/world.ts'
-import { host, messageFaults } from './host.ts'
+import { hostEvents, messageFaultEvents } from './host.ts'
 import { namesOf } from './phrases.ts'
-import { raft } from './raft.ts'
+import { raftEvents } from './raft.ts'
 
-export const EVENTS = { ...host, ...raft, ...messageFaults }
+export const EVENTS = { ...hostEvents, ...raftEvents, ...messageFaultEvents }
 
 /** Each event's code by its name: `Code.RoleChanged`. */
 export const Code = codesOf(EVENTS)

@@ -4,15 +4,15 @@ import { labelOf } from '../clients/calls.ts'
 import type { Call } from '../clients/calls.ts'
 import type { EtcdState, OperatorCommand } from '../state.ts'
 
-export type Sentence<Field extends string> = (event: EventFields<Field>, names: Names) => string | null
+export type Narrator<Field extends string> = (event: EventFields<Field>, names: Names) => string | null
 
 /** Event fields are declared as [name, type] pairs. */
-export const node = [['member', 'node']] as const
-export const pair = [
+export const memberField = [['member', 'node']] as const
+export const fromToFields = [
   ['from', 'node'],
   ['to', 'node'],
 ] as const
-export const client = [['client', 'client']] as const
+export const clientField = [['client', 'client']] as const
 
 /** Resolves the numeric ids stored in events, to describe them in the event log. */
 export interface Names {
@@ -20,12 +20,12 @@ export interface Names {
   readonly client: (index: number) => string
   readonly site: (index: number) => string
   /** A request as the subject of a sentence. */
-  readonly write: (request: number) => string
+  readonly request: (request: number) => string
   /** A request's short label, such as "x=7". */
-  readonly asked: (request: number) => string
+  readonly requestLabel: (request: number) => string
   /** The store's error message for a rejected request. */
-  readonly refusal: (request: number) => string
-  readonly key: (watcher: number) => string
+  readonly storeError: (request: number) => string
+  readonly watchedKey: (watcher: number) => string
   readonly command: (id: number) => OperatorCommand
 }
 
@@ -33,22 +33,22 @@ export const namesOf = (state: EtcdState): Names => ({
   member: id => state.members[id - 1]?.name ?? 'personne',
   client: index => state.clients[index].description.name,
   site: index => state.network.sites[index],
-  write: request => phraseOf(state.requests[request].call),
-  asked: request => labelOf(state.requests[request].call),
-  refusal: request => {
+  request: request => describeCall(state.requests[request].call),
+  requestLabel: request => labelOf(state.requests[request].call),
+  storeError: request => {
     const { reply } = state.requests[request]
     return reply?.kind === 'error' ? reply.error : ''
   },
-  key: watcher => state.watchers[watcher].range.key,
+  watchedKey: watcher => state.watchers[watcher].range.key,
   command: id => state.commands[id],
 })
 
-function phraseOf(call: Call): string {
+function describeCall(call: Call): string {
   if (call.kind === 'put') return `${call.key}\u00a0=\u00a0${call.value}`
   if (call.kind === 'range') return `lire ${call.key}${call.serializable ? ' (sérialisable)' : ''}`
   return labelOf(call)
 }
 
-export const duration = (micros: number) => `${String(Math.round(micros / 100) / 10).replace('.', ',')}\u00a0ms`
+export const formatMillis = (micros: number) => `${String(Math.round(micros / 100) / 10).replace('.', ',')}\u00a0ms`
 export const formatDelay = (micros: number) =>
-  micros < 1_000_000 ? duration(micros) : `${String(Math.round(micros / 100_000) / 10).replace('.', ',')}\u00a0s`
+  micros < 1_000_000 ? formatMillis(micros) : `${String(Math.round(micros / 100_000) / 10).replace('.', ',')}\u00a0s`

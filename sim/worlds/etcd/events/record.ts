@@ -5,17 +5,17 @@ import { Note, NOTE_WORDS, Reason } from '../../../raft/index.ts'
 import type { RaftNode } from '../../../raft/index.ts'
 import type { EtcdState, Member } from '../state.ts'
 import { Code } from './index.ts'
-import { raft as raftRows } from './raft.ts'
+import { raftEvents } from './raft.ts'
 
 /** Event code of the first Raft note; the others follow in order. */
-const NOTES = Code.RoleChanged
+const FIRST_RAFT_EVENT_CODE = Code.RoleChanged
 /** For each note, the positions of the fields that hold raft ids. */
-const IDS = Object.values(raftRows).map(({ fields }) =>
+const RAFT_ID_FIELD_POSITIONS = Object.values(raftEvents).map(({ fields }) =>
   fields.slice(1).flatMap(([, kind], i) => (kind === 'node' ? [i] : [])),
 )
 
 /** Drains a node's notes into the trace, converting raft ids to machine ids. */
-export function recordNotes(
+export function recordRaftEvents(
   { machineIds, members, availability }: EtcdState,
   kernel: Kernel,
   member: Member,
@@ -26,28 +26,29 @@ export function recordNotes(
   raft.notes.count = 0
   // Raft ids equal machine ids until a member is added a second time.
   if (machineIds.length !== members.length + 1) toMachineIds(machineIds, words, count)
-  for (let at = 0; at < NOTE_WORDS * count; at += NOTE_WORDS) {
-    const what = words[at]
-    if (what === Note.RoleChanged || what === Note.ConfChanged) availability.stale = true
+  for (let offset = 0; offset < NOTE_WORDS * count; offset += NOTE_WORDS) {
+    const noteKind = words[offset]
+    if (noteKind === Note.RoleChanged || noteKind === Note.ConfChanged) availability.stale = true
     record(
       kernel.trace,
       kernel.now,
-      NOTES + what,
+      FIRST_RAFT_EVENT_CODE + noteKind,
       member.id,
-      words[at + 1],
-      words[at + 2],
-      words[at + 3],
-      words[at + 4],
+      words[offset + 1],
+      words[offset + 2],
+      words[offset + 3],
+      words[offset + 4],
     )
   }
 }
 
 function toMachineIds(machineIds: readonly number[], words: number[], count: number): void {
-  for (let at = 0; at < NOTE_WORDS * count; at += NOTE_WORDS) {
-    const what = words[at]
-    const last = words[at + 4]
-    for (const i of IDS[what]) words[at + 1 + i] = machineIds[words[at + 1 + i]] ?? 0
+  for (let offset = 0; offset < NOTE_WORDS * count; offset += NOTE_WORDS) {
+    const noteKind = words[offset]
+    const lastField = words[offset + 4]
+    for (const i of RAFT_ID_FIELD_POSITIONS[noteKind]) words[offset + 1 + i] = machineIds[words[offset + 1 + i]] ?? 0
     // For other refusal reasons, the last field is a raft id too: the leader, or the member that got the vote.
-    if (what === Note.VoteRefused && words[at + 3] !== Reason.LogBehind) words[at + 4] = machineIds[last] ?? 0
+    if (noteKind === Note.VoteRefused && words[offset + 3] !== Reason.LogBehind)
+      words[offset + 4] = machineIds[lastField] ?? 0
   }
 }

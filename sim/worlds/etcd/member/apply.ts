@@ -9,7 +9,7 @@ import type { ConfChange, Entry, RaftNode, Snapshot } from '../../../raft/index.
 import { schedule } from '../../../kernel/world.ts'
 import { commitBatches, fileSizeOf, retainFileSize } from './backend.ts'
 import type { Reply } from '../clients/calls.ts'
-import { answer } from '../clients/client.ts'
+import { sendAnswer } from '../clients/client.ts'
 import { EndReason } from '../end-reasons.ts'
 import { Code } from '../events/index.ts'
 import { takeOverLeases } from './leases.ts'
@@ -19,7 +19,7 @@ import { serveReads } from './reads.ts'
 import type { StoreRequest, StoreResponse } from '../clients/request.ts'
 import { applyToStore, eventsOf } from '../store/apply.ts'
 import { minimumTtlOf } from '../store/lessor.ts'
-import { costOf, isOverQuota } from '../store/size.ts'
+import { quotaCostOf, isOverQuota } from '../store/size.ts'
 import { storeFrom } from '../store/snapshot.ts'
 import { alarmsOf, raiseAlarm } from './serve.ts'
 import { removePending } from './pending-requests.ts'
@@ -28,7 +28,7 @@ import type { Alarm, ChangeContext, Command, EtcdState, Member, SnapshotData } f
 import { notifyWatches } from './watches.ts'
 
 /** A request's quota cost is at most twice its size plus this many bytes. */
-const MARGIN = 65_536
+const QUOTA_MARGIN_BYTES = 65_536
 
 export function applyEntries(
   state: EtcdState,
@@ -41,15 +41,15 @@ export function applyEntries(
   for (const entry of entries) {
     member.applied = entry.index
     member.appliedTerm = entry.term
-    if (entry.type !== EntryType.Normal) applyChange(state, kernel, member, node, entry)
-    else if (entry.data === null) applyEmpty(state, kernel, member, node, entry)
+    if (entry.type !== EntryType.Normal) applyMembershipChange(state, kernel, member, node, entry)
+    else if (entry.data === null) applyEmptyEntry(state, kernel, member, node, entry)
     else applyCommand(state, kernel, member, entry, entry.data as Command)
   }
-  if (member.reads !== null) serveReads(state, kernel, member)
+  if (member.readBatch !== null) serveReads(state, kernel, member)
 }
 
 /** Applies the empty entry that starts a term. A new leader is now up to date and takes over the leases. */
-function applyEmpty(state: EtcdState, kernel: Kernel, member: Member, node: RaftNode, entry: Entry): void {
+function applyEmptyEntry(state: EtcdState, kernel: Kernel, member: Member, node: RaftNode, entry: Entry): void {
   record(kernel.trace, kernel.now, Code.Applied, member.id, entry.index, entry.term, -1, member.store.revision)
   if (node.role === Role.Leader) takeOverLeases(state, kernel, member)
 }
@@ -57,38 +57,38 @@ function applyEmpty(state: EtcdState, kernel: Kernel, member: Member, node: Raft
 function applyCommand(state: EtcdState, kernel: Kernel, member: Member, entry: Entry, command: Command): void {
   const { body, request } = command
   let outcome: Outcome = Outcome.Ok
-  let ended: EndReason = EndReason.None
+  let endReason: EndReason = EndReason.None
   let response: Reply | null = null
   if (body.kind === 'publish') {
     member.membership = updateMembership(member.membership, { kind: 'started', raftId: body.raftId })
   } else if (body.kind === 'alarm') {
     response = applyAlarm(state, member, body)
-  } else if (member.membership.noSpace.length > 0 && costOf(body) > 0) {
+  } else if (member.membership.noSpace.length > 0 && quotaCostOf(body) > 0) {
     // During a NOSPACE alarm, requests that need space are rejected (applierV3Capped).
     outcome = Outcome.Failed
-    ended = EndReason.NoSpace
+    endReason = EndReason.NoSpace
   } else {
-    const full = isFull(state, member, command, body)
+    const isQuotaExceeded = exceedsQuota(state, member, command, body)
     if (body.kind === 'compact') retainFileSize(member, entry.index)
-    response = storeCommand(state, kernel, member, body)
+    response = applyStoreRequest(state, kernel, member, body)
     if (response.kind === 'error') {
       outcome = Outcome.Failed
-      ended = EndReason.Refused
-    } else if (full) {
+      endReason = EndReason.Refused
+    } else if (isQuotaExceeded) {
       // The write was applied, but the client still gets an error (quotaApplierV3).
       outcome = Outcome.Unknown
-      ended = EndReason.NoSpace
+      endReason = EndReason.NoSpace
       raiseAlarm(member)
     }
   }
   record(kernel.trace, kernel.now, Code.Applied, member.id, entry.index, entry.term, request, member.store.revision)
-  completeRequest(state, kernel, member, entry, request, outcome, ended, response)
+  completeRequest(state, kernel, member, entry, request, outcome, endReason, response)
 }
 
 /** Whether the request exceeds this member's quota. The cheap upper bound avoids computing most costs. */
-function isFull({ settings }: EtcdState, member: Member, { size }: Command, body: StoreRequest): boolean {
-  const file = fileSizeOf(member)
-  return file + 2 * size + MARGIN >= settings.quota && isOverQuota(file, body, settings.quota)
+function exceedsQuota({ settings }: EtcdState, member: Member, { size }: Command, body: StoreRequest): boolean {
+  const fileSize = fileSizeOf(member)
+  return fileSize + 2 * size + QUOTA_MARGIN_BYTES >= settings.quota && isOverQuota(fileSize, body, settings.quota)
 }
 
 /** Replies with the active alarms; for a disarm, with those that it cleared. */
@@ -98,9 +98,9 @@ function applyAlarm(state: EtcdState, member: Member, body: Alarm): Reply {
   return alarmsOf(state, body.raftId === NONE ? before : member.membership)
 }
 
-function storeCommand(state: EtcdState, kernel: Kernel, member: Member, body: StoreRequest): StoreResponse {
+function applyStoreRequest(state: EtcdState, kernel: Kernel, member: Member, body: StoreRequest): StoreResponse {
   const applied = applyToStore(member.store, body, kernel.now)
-  if (member.watches.length > 0 && applied.changes && applied.records.length > 0)
+  if (member.watches.length > 0 && applied.isMutation && applied.records.length > 0)
     notifyWatches(state, kernel, member, applied.response.revision, eventsOf(applied))
   return applied.response
 }
@@ -111,22 +111,22 @@ function completeRequest(
   kernel: Kernel,
   member: Member,
   entry: Entry,
-  id: number,
+  requestId: number,
   outcome: Outcome,
-  ended: EndReason,
+  endReason: EndReason,
   reply: Reply | null,
 ): void {
-  if (id < 0) return
-  const request = state.requests[id]
+  if (requestId < 0) return
+  const request = state.requests[requestId]
   if (request.index === 0) {
-    if (request.final) state.requests[id] = { ...request, index: entry.index }
+    if (request.final) state.requests[requestId] = { ...request, index: entry.index }
     else request.index = entry.index
   }
-  if (!removePending(member, id)) return
-  answer(state, kernel, member, id, outcome, ended, reply)
+  if (!removePending(member, requestId)) return
+  sendAnswer(state, kernel, member, requestId, outcome, endReason, reply)
 }
 
-function applyChange(state: EtcdState, kernel: Kernel, member: Member, node: RaftNode, entry: Entry): void {
+function applyMembershipChange(state: EtcdState, kernel: Kernel, member: Member, node: RaftNode, entry: Entry): void {
   const change = entry.data as ConfChange
   const context = change.context as ChangeContext
   const error = validateChange(state, member, change, context)
@@ -151,8 +151,8 @@ function applyChange(state: EtcdState, kernel: Kernel, member: Member, node: Raf
   if (change.type === ConfChangeType.UpdateNode) state.machineIds[change.nodeId] = context.member
   member.membership = updateMembership(member.membership, { kind: 'change', change, context })
   completeRequest(state, kernel, member, entry, context.request, Outcome.Ok, EndReason.None, null)
-  const removed = !member.membership.members.some(m => m.raftId === member.data?.raftId)
-  if (removed && member.membership.removed.includes(node.config.id))
+  const isUnlisted = !member.membership.members.some(m => m.raftId === member.data?.raftId)
+  if (isUnlisted && member.membership.removed.includes(node.config.id))
     schedule(kernel, REMOVAL_DELAY, ScheduledKind.RemovalNotice, member.id - 1, null)
 }
 
@@ -172,7 +172,7 @@ export function installSnapshot(state: EtcdState, kernel: Kernel, member: Member
   )
   // Watches catch up from the store on the revisions that the snapshot skipped.
   if (member.watches.length > 0) notifyWatches(state, kernel, member, member.store.revision, null)
-  if (member.reads !== null) serveReads(state, kernel, member)
+  if (member.readBatch !== null) serveReads(state, kernel, member)
 }
 
 /** Loads the store and the membership from a snapshot. */

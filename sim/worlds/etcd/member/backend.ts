@@ -4,22 +4,22 @@
  * Pages freed by compaction stay in the file until it is defragmented.
  */
 import type { Member } from '../state.ts'
-import { sizeOf } from '../store/size.ts'
+import { databaseSizeOf } from '../store/size.ts'
 
 /** µs. */
 export const BATCH_INTERVAL = 100_000
 
-/** `applied`: index of the last entry in the file. `until`: time of the next flush, µs. */
+/** `applied`: index of the last entry in the file. `nextFlushAt`: time of the next flush, µs. */
 export interface Backend {
   applied: number
-  until: number
+  nextFlushAt: number
   /** File size before the last compaction, bytes; only defragmentation shrinks the file. */
   size: number
 }
 
 /** Size of the file, bytes: what the quota is compared with (backend.Size). */
 export function fileSizeOf({ backend, store }: Pick<Member, 'backend' | 'store'>): number {
-  return Math.max(backend.size, sizeOf(store))
+  return Math.max(backend.size, databaseSizeOf(store))
 }
 
 /** Call before applying a compaction. Does nothing when the compaction is being replayed after a restart. */
@@ -34,7 +34,7 @@ export function defragment({ backend }: Member): void {
 
 /** Accounts for the flushes due since the last call. Call before applying entries and when the process exits. */
 export function commitBatches({ backend, startedAt, applied }: Member, now: number): void {
-  if (now < backend.until) return
+  if (now < backend.nextFlushAt) return
   if (applied > backend.applied) backend.applied = applied
-  backend.until = now + BATCH_INTERVAL - ((now - startedAt) % BATCH_INTERVAL)
+  backend.nextFlushAt = now + BATCH_INTERVAL - ((now - startedAt) % BATCH_INTERVAL)
 }

@@ -1,11 +1,11 @@
 /**
- * Cluster creation and identity (server/etcdserver/api/membership: computeMemberId, genID). A founding member's id is a
+ * Cluster creation and identity (server/etcdserver/api/membership: computeMemberId, genID). An initial member's id is a
  * hash of its address and --initial-cluster-token; the cluster id is a hash of those ids. Neither depends on the data,
  * so members restored from different backups with the same token and addresses accept each other as one cluster.
  */
 import type { ConfState, Snapshot } from '../../../raft/index.ts'
 import type { EtcdState, Membership, SnapshotData } from '../state.ts'
-import { sizeOf } from '../store/size.ts'
+import { databaseSizeOf } from '../store/size.ts'
 import { snapshotOf } from '../store/snapshot.ts'
 import { createStore } from '../store/store.ts'
 
@@ -16,7 +16,7 @@ export interface Cluster {
   /** Stands for etcd's cluster id: members with equal keys accept each other. See `clusterKey`. */
   readonly key: string
   /** Identifies the backup and restore options; empty for a cluster that started with no data. */
-  readonly from: string
+  readonly dataSource: string
   /** A new number for each bootstrap, restore or --force-new-cluster. Logs must agree only within a lineage. */
   readonly lineage: number
   readonly origin: Snapshot
@@ -29,7 +29,7 @@ export interface DataDir {
   readonly cluster: number
   readonly lineage: number
   /** When it was bootstrapped or restored, µs; omitted if it holds the cluster's whole history. */
-  readonly madeAt?: number
+  readonly createdAt?: number
 }
 
 /** An entry of the cluster's member list. */
@@ -45,7 +45,7 @@ export interface MemberEntry {
   readonly learner: boolean
 }
 
-/** The initial snapshot shared by all founding members of a cluster. */
+/** The initial snapshot shared by all initial members of a cluster. */
 export function initialSnapshot(
   members: Membership['members'],
   data: Omit<SnapshotData, 'membership'>,
@@ -64,24 +64,24 @@ export function initialSnapshot(
 }
 
 /** An empty store, at a cluster's first start. */
-export function emptyData(): Omit<SnapshotData, 'membership'> {
+export function emptySnapshotData(): Omit<SnapshotData, 'membership'> {
   const store = createStore()
-  return { store: snapshotOf(store), size: sizeOf(store) }
+  return { store: snapshotOf(store), size: databaseSizeOf(store) }
 }
 
 /** A member listed in --initial-cluster. */
-export type Founder = Pick<MemberEntry, 'machineId' | 'address'>
+export type InitialMember = Pick<MemberEntry, 'machineId' | 'address'>
 
-const foundersOf = ({ origin }: Cluster) => (origin.data as SnapshotData).membership.members
+const initialMembersOf = ({ origin }: Cluster) => (origin.data as SnapshotData).membership.members
 
-/** Index of the cluster in the machine's default configuration, or -1 if the machine is not a founder. */
+/** Index of the cluster in the machine's default configuration, or -1 if it is not an initial member. */
 export function defaultClusterOf({ clusters, tokens }: EtcdState, machineId: number): number {
   return clusters.findIndex(
     c =>
       c.token === tokens[machineId] &&
-      c.from === '' &&
+      c.dataSource === '' &&
       c.key === c.token &&
-      foundersOf(c).some(m => m.machineId === machineId),
+      initialMembersOf(c).some(m => m.machineId === machineId),
   )
 }
 
@@ -90,28 +90,33 @@ export function isSameCluster({ clusters }: EtcdState, a: DataDir, b: DataDir): 
   return a.cluster === b.cluster || clusters[a.cluster].key === clusters[b.cluster].key
 }
 
-/** The token, followed by the founders' addresses if they differ from those in the scenario's description. */
-function clusterKey({ clusters }: EtcdState, token: string, founders: readonly Founder[]): string {
-  const described = clusters.find(c => c.key === token)
-  const isFounder = ({ machineId, address }: Founder) =>
-    address === undefined && described !== undefined && foundersOf(described).some(m => m.machineId === machineId)
-  const same = described !== undefined && foundersOf(described).length === founders.length && founders.every(isFounder)
-  return same ? token : `${token}\n${founders.map(f => f.address ?? f.machineId).join(' ')}`
+/** The token, followed by the members' addresses if they differ from those in the scenario's description. */
+function clusterKey({ clusters }: EtcdState, token: string, initialMembers: readonly InitialMember[]): string {
+  const defaultCluster = clusters.find(c => c.key === token)
+  const isInDefaultCluster = ({ machineId, address }: InitialMember) =>
+    address === undefined &&
+    defaultCluster !== undefined &&
+    initialMembersOf(defaultCluster).some(m => m.machineId === machineId)
+  const hasDefaultMembers =
+    defaultCluster !== undefined &&
+    initialMembersOf(defaultCluster).length === initialMembers.length &&
+    initialMembers.every(isInDefaultCluster)
+  return hasDefaultMembers ? token : `${token}\n${initialMembers.map(f => f.address ?? f.machineId).join(' ')}`
 }
 
-/** A founder's raft id, which depends only on its address and the token. */
-function founderId(state: EtcdState, token: string, { machineId, address }: Founder): number {
-  const known = state.clusters
+/** An initial member's raft id, which depends only on its address and the token. */
+function initialRaftIdOf(state: EtcdState, token: string, { machineId, address }: InitialMember): number {
+  const existingMember = state.clusters
     .filter(c => c.token === token)
-    .flatMap(foundersOf)
+    .flatMap(initialMembersOf)
     .find(m => m.machineId === machineId && m.address === address)
-  if (known) return known.raftId
+  if (existingMember) return existingMember.raftId
   state.machineIds.push(machineId)
   return state.machineIds.length - 1
 }
 
 /**
- * Finds or creates the cluster with this token, these founders and this data.
+ * Finds or creates the cluster with this token, these initial members and this data.
  *
  * @param from identifies the initial data
  * @returns the index in `clusters`
@@ -119,31 +124,36 @@ function founderId(state: EtcdState, token: string, { machineId, address }: Foun
 export function findOrCreateCluster(
   state: EtcdState,
   token: string,
-  founders: readonly Founder[],
-  from: string,
-  data: () => Omit<SnapshotData, 'membership'>,
+  initialMembers: readonly InitialMember[],
+  dataSource: string,
+  createInitialData: () => Omit<SnapshotData, 'membership'>,
 ): number {
-  const sorted = [...founders].sort((a, b) => a.machineId - b.machineId)
+  const sorted = [...initialMembers].sort((a, b) => a.machineId - b.machineId)
   const key = clusterKey(state, token, sorted)
-  const known = state.clusters.findIndex(c => c.key === key && c.from === from)
-  if (known >= 0) return known
+  const existingIndex = state.clusters.findIndex(c => c.key === key && c.dataSource === dataSource)
+  if (existingIndex >= 0) return existingIndex
   // A restored member has no name until it runs; a static configuration provides it (IsStarted).
-  const members = sorted.map(founder => ({
-    raftId: founderId(state, token, founder),
-    ...founder,
-    started: from === '',
+  const members = sorted.map(initialMember => ({
+    raftId: initialRaftIdOf(state, token, initialMember),
+    ...initialMember,
+    started: dataSource === '',
     learner: false,
   }))
   // A log starts with one configuration entry per member. Clusters from the scenario's description omit them.
-  const counted = key !== token
-  const origin = initialSnapshot(members, data(), counted ? members.length : 0, counted ? 1 : 0)
-  return state.clusters.push({ token, key, from, lineage: ++state.lineages, origin }) - 1
+  const hasConfigEntries = key !== token
+  const origin = initialSnapshot(
+    members,
+    createInitialData(),
+    hasConfigEntries ? members.length : 0,
+    hasConfigEntries ? 1 : 0,
+  )
+  return state.clusters.push({ token, key, dataSource, lineage: ++state.lineageCount, origin }) - 1
 }
 
-/** The identity of a founder's new data directory. */
-export function founderDataDir({ clusters }: EtcdState, cluster: number, machineId: number): DataDir {
+/** The identity of an initial member's new data directory. */
+export function initialDataDir({ clusters }: EtcdState, cluster: number, machineId: number): DataDir {
   const { lineage } = clusters[cluster]
-  const own = foundersOf(clusters[cluster]).find(m => m.machineId === machineId)
-  if (!own) throw new Error(`invariant etcd/founder: ${machineId} is not a founder of cluster ${cluster}`)
-  return { raftId: own.raftId, cluster, lineage }
+  const ownEntry = initialMembersOf(clusters[cluster]).find(m => m.machineId === machineId)
+  if (!ownEntry) throw new Error(`invariant etcd/founder: ${machineId} is not a founder of cluster ${cluster}`)
+  return { raftId: ownEntry.raftId, cluster, lineage }
 }

@@ -1,11 +1,12 @@
 /**
  * Tests how an etcd member starts, depending on its data directory (`data`, null when empty). A spare machine is not in
- * the initial cluster. `ask` sends a client RPC; times are in µs.
+ * the initial cluster. Times are in µs.
  */
 import { describe, expect, it } from 'vitest'
 import { readFields } from '../../../kernel/event-table.ts'
+import { Role } from '../../../raft/index.ts'
 import { Code, EVENTS } from '../events/index.ts'
-import { RefusedStart } from '../events/enums.ts'
+import { StartFailure } from '../events/enums.ts'
 import { rowAt } from '../../../kernel/trace.ts'
 import type { EtcdDescription } from '../description.ts'
 import type { Member, SnapshotData } from '../state.ts'
@@ -13,12 +14,12 @@ import { act, ask, cluster, leaderOf, memberOf, advanceBy, advanceUntil, stableC
 import type { EtcdEngine } from '../test-support.ts'
 
 /** Three members and a spare machine, m4. */
-const withSpare = (): EtcdDescription => {
+const descriptionWithSpare = (): EtcdDescription => {
   const { members, ...rest } = cluster({ settings: { strictReconfigCheck: false } })
   return { ...rest, members: [...members, { name: 'm4', site: 'A', spare: true }] }
 }
 
-function whyRefused({ kernel: { trace } }: EtcdEngine): number {
+function lastStartFailure({ kernel: { trace } }: EtcdEngine): number {
   const { code, fields } = rowAt(trace, trace.count - 1)
   expect(code).toBe(Code.StartRefused)
   return readFields(EVENTS['start-refused'], fields).why
@@ -26,7 +27,7 @@ function whyRefused({ kernel: { trace } }: EtcdEngine): number {
 
 describe('a spare machine', () => {
   it('joins without start flags once it has been added', () => {
-    const engine = settledWithoutSpare()
+    const engine = clusterWithStoppedSpare()
     ask(engine, { kind: 'member-add', name: 'm4' })
     advanceBy(engine, 200_000)
     act(engine, { type: 'restart', member: 'm4' })
@@ -35,19 +36,19 @@ describe('a spare machine', () => {
   })
 
   it('fails to start if it was not added', () => {
-    const engine = settledWithoutSpare()
+    const engine = clusterWithStoppedSpare()
     engine.state.usedRaftIds[4] = true
     act(engine, { type: 'restart', member: 'm4' })
     expect(memberOf(engine, 'm4').data).toBeNull()
-    expect(whyRefused(engine)).toBe(RefusedStart.NotInCluster)
+    expect(lastStartFailure(engine)).toBe(StartFailure.NotInCluster)
   })
 })
 
 describe('a machine that was removed and added again, its data wiped', () => {
   it('gets its old id from a lagging peer, and its new id after another wipe', () => {
     const engine = stableCluster(cluster({ members: 5, settings: { strictReconfigCheck: false } }))
-    const first = leaderOf(engine) as Member
-    if (first.name !== 'm2') ask(engine, { kind: 'move-leader', name: 'm2' }, first.name)
+    const initialLeader = leaderOf(engine) as Member
+    if (initialLeader.name !== 'm2') ask(engine, { kind: 'move-leader', name: 'm2' }, initialLeader.name)
     advanceBy(engine, 3_000_000)
     expect(leaderOf(engine)?.name).toBe('m2')
     for (const to of ['m2', 'm3', 'm4']) act(engine, { type: 'cut', from: 'm1', to })
@@ -72,7 +73,7 @@ describe('a machine that was removed and added again, its data wiped', () => {
 
 describe('--force-new-cluster', () => {
   it('is ignored on a machine without data (bootstrap.go, haveWAL)', () => {
-    const engine = settledWithoutSpare()
+    const engine = clusterWithStoppedSpare()
     ask(engine, { kind: 'member-add', name: 'm4' })
     advanceBy(engine, 200_000)
     act(engine, { type: 'start', member: 'm4', forceNewCluster: true })
@@ -82,38 +83,38 @@ describe('--force-new-cluster', () => {
   })
 
   it('adds the member itself if its log lacks its own addition', () => {
-    const engine = settledWithoutSpare()
+    const engine = clusterWithStoppedSpare()
     ask(engine, { kind: 'member-add', name: 'm4' })
     advanceBy(engine, 200_000)
     act(engine, { type: 'start', member: 'm4', state: 'existing' })
-    forceAlone(engine, 'm4')
+    expectForcedSoleLeader(engine, 'm4')
     expect(memberOf(engine, 'm4').membership.members).toMatchObject([{ raftId: 4, learner: false }])
   })
 
   it('fails on a removed member', () => {
     // A leader applies its own removal; a snapshot at every entry keeps that on its disk.
     const engine = stableCluster(cluster({ settings: { snapshotCount: 1 } }))
-    const gone = leaderOf(engine) as Member
+    const removedMember = leaderOf(engine) as Member
     advanceBy(engine, 5_000_000)
-    ask(engine, { kind: 'member-remove', name: gone.name })
-    advanceUntil(engine, () => gone.node === null)
-    expect((gone.wal.snapshot?.data as SnapshotData).membership.removed).toEqual([gone.id])
-    act(engine, { type: 'start', member: gone.name, forceNewCluster: true })
-    expect(gone.node).toBeNull()
-    expect(whyRefused(engine)).toBe(RefusedStart.NotInCluster)
+    ask(engine, { kind: 'member-remove', name: removedMember.name })
+    advanceUntil(engine, () => removedMember.node === null)
+    expect((removedMember.wal.snapshot?.data as SnapshotData).membership.removed).toEqual([removedMember.id])
+    act(engine, { type: 'start', member: removedMember.name, forceNewCluster: true })
+    expect(removedMember.node).toBeNull()
+    expect(lastStartFailure(engine)).toBe(StartFailure.NotInCluster)
   })
 })
 
-/** Waits for the founders only; the spare is not running. */
-function settledWithoutSpare(): EtcdEngine {
-  return stableCluster(withSpare(), 1, m => m.data !== null)
+/** Waits for the initial members only; the spare is not running. */
+function clusterWithStoppedSpare(): EtcdEngine {
+  return stableCluster(descriptionWithSpare(), 1, m => m.data !== null)
 }
 
 /** Restarts the member with --force-new-cluster and expects it to lead as the only voter. */
-function forceAlone(engine: EtcdEngine, name: string): void {
+function expectForcedSoleLeader(engine: EtcdEngine, name: string): void {
   act(engine, { type: 'crash', member: name })
   act(engine, { type: 'start', member: name, forceNewCluster: true })
-  advanceUntil(engine, () => memberOf(engine, name).node?.role === 2)
+  advanceUntil(engine, () => memberOf(engine, name).node?.role === Role.Leader)
   expect(memberOf(engine, name).node?.conf).toMatchObject({
     voters: [memberOf(engine, name).data?.raftId],
     learners: [],

@@ -10,15 +10,21 @@ import { schedule } from '../../../kernel/world.ts'
 import type { Kernel, Refusal } from '../../../kernel/world.ts'
 import { ConfChangeType, EntryType, NONE } from '../../../raft/index.ts'
 import type { ConfChange, Entry } from '../../../raft/index.ts'
-import { findOrCreateCluster, defaultClusterOf, founderDataDir, emptyData, isSameCluster } from './cluster-identity.ts'
-import type { Founder } from './cluster-identity.ts'
+import {
+  findOrCreateCluster,
+  defaultClusterOf,
+  initialDataDir,
+  emptySnapshotData,
+  isSameCluster,
+} from './cluster-identity.ts'
+import type { InitialMember } from './cluster-identity.ts'
 import { Code } from '../events/index.ts'
-import { Data, RefusedStart } from '../events/enums.ts'
+import { DataDirChange, StartFailure } from '../events/enums.ts'
 import { beginJoin, peerStatus } from './join.ts'
-import { recover, refuseStart, start } from './lifecycle.ts'
+import { recover, recordStartFailure, startFromDisk } from './lifecycle.ts'
 import { hostOf } from '../operator/operation.ts'
 import { updateMembership, validateChange } from './membership.ts'
-import { restoreWith } from '../store/snapshot.ts'
+import { applyRestoreOptions } from '../store/snapshot.ts'
 import { createStore } from '../store/store.ts'
 import { ScheduledKind, Outcome } from '../state.ts'
 import type { ChangeContext, DataDir, EtcdState, Member, Membership, SnapshotData } from '../state.ts'
@@ -33,7 +39,7 @@ export interface StartFlags {
   /** --force-new-cluster. */
   readonly forceNewCluster?: boolean
   /**
-   * --initial-cluster, as machine names or non-default URLs ("http://m4:2381"). Defaults to the cluster's founders, or
+   * --initial-cluster, as machine names or non-default URLs ("http://m4:2381"). Defaults to the initial members, or
    * to the list that `member add` printed.
    */
   readonly initialCluster?: readonly string[]
@@ -60,32 +66,33 @@ export function startMember(state: EtcdState, kernel: Kernel, member: Member, fl
   return typeof outcome === 'number' ? null : outcome
 }
 
-/** Like `startMember`, but returns a `RefusedStart` code if the process exits immediately. */
+/** Like `startMember`, but returns a `StartFailure` code if the process exits immediately. */
 export function startProcess(
   state: EtcdState,
   kernel: Kernel,
   member: Member,
-  { state: clusterState, forceNewCluster, initialCluster: listed }: StartFlags,
+  { state: clusterState, forceNewCluster, initialCluster }: StartFlags,
 ): Refusal | number | null {
   if (kernel.processes[member.id - 1].status !== ProcessStatus.Down) return refuse('already-up', member.name)
   member.pendingJoin = null
   // etcd ignores the flag when there is no WAL (bootstrap.go, haveWAL).
-  const forced = forceNewCluster && member.data !== null
+  const isForced = forceNewCluster && member.data !== null
   if (member.data === null) {
-    const isNew = clusterState !== 'existing' && (listed !== undefined || defaultClusterOf(state, member.id) >= 0)
-    if (!isNew) return beginJoin(state, kernel, member, listed)
-    const error = bootstrap(state, kernel, member, listed)
-    if (error !== null) return refuseStart(kernel, member, error)
+    const isNew =
+      clusterState !== 'existing' && (initialCluster !== undefined || defaultClusterOf(state, member.id) >= 0)
+    if (!isNew) return beginJoin(state, kernel, member, initialCluster)
+    const error = bootstrap(state, kernel, member, initialCluster)
+    if (error !== null) return recordStartFailure(kernel, member, error)
   }
-  const failure = forced ? forceNew(state, kernel, member) : null
-  if (failure !== null) return refuseStart(kernel, member, failure)
-  start(state, kernel, member)
+  const failure = isForced ? forceNewClusterOnDisk(state, kernel, member) : null
+  if (failure !== null) return recordStartFailure(kernel, member, failure)
+  startFromDisk(state, kernel, member)
   return null
 }
 
 /**
  * Completes the flags typed at a console. A spare machine is configured to join only by the output of `member add`.
- * Until then etcd's default state, `new`, applies: the machine bootstraps a cluster that the founders do not accept.
+ * Until then etcd's default state, `new`, applies: the machine bootstraps a cluster that the others do not accept.
  */
 export function withDefaultFlags(state: EtcdState, member: Member, flags: StartFlags): StartFlags {
   if (flags.state === 'existing' || flags.initialCluster || defaultClusterOf(state, member.id) >= 0) return flags
@@ -93,42 +100,47 @@ export function withDefaultFlags(state: EtcdState, member: Member, flags: StartF
     ({ call, outcome }) => call.kind === 'member-add' && call.name === member.name && outcome === Outcome.Ok,
   )
   if (wasAdded) return flags
-  const listed = state.members.filter(m => m === member || defaultClusterOf(state, m.id) >= 0)
-  return { ...flags, initialCluster: listed.map(m => m.name) }
+  const initialMembers = state.members.filter(m => m === member || defaultClusterOf(state, m.id) >= 0)
+  return { ...flags, initialCluster: initialMembers.map(m => m.name) }
 }
 
 /**
  * --initial-cluster-state new on an empty directory: creates the listed cluster. Fails if a peer knows that a member
  * with the same id has already run (isMemberBootstrapped).
  */
-function bootstrap(state: EtcdState, kernel: Kernel, member: Member, listed?: readonly string[]): number | null {
+function bootstrap(
+  state: EtcdState,
+  kernel: Kernel,
+  member: Member,
+  initialCluster?: readonly string[],
+): number | null {
   const token = state.tokens[member.id]
   // The list must contain the member's advertised address (VerifyBootstrap).
-  if (listed !== undefined && !listed.includes(member.name)) return RefusedStart.NotAdvertised
+  if (initialCluster !== undefined && !initialCluster.includes(member.name)) return StartFailure.NotAdvertised
   const cluster =
-    listed === undefined
+    initialCluster === undefined
       ? defaultClusterOf(state, member.id)
       : findOrCreateCluster(
           state,
           token,
-          listed.map(address => founderOf(state, address)),
+          initialCluster.map(address => initialMemberAt(state, address)),
           '',
-          emptyData,
+          emptySnapshotData,
         )
-  if (cluster < 0) return RefusedStart.NoData
-  const data = founderDataDir(state, cluster, member.id)
-  const published = state.published.get(data.raftId) ?? -1
-  const knownBy = (peer: Member) =>
-    peer.membership.members.some(m => m.raftId === data.raftId) && published >= (peer.data?.madeAt ?? 0)
+  if (cluster < 0) return StartFailure.NoData
+  const data = initialDataDir(state, cluster, member.id)
+  const publishedAt = state.publishedAt.get(data.raftId) ?? -1
+  const hasSeenMemberRun = (peer: Member) =>
+    peer.membership.members.some(m => m.raftId === data.raftId) && publishedAt >= (peer.data?.createdAt ?? 0)
   const peers = state.members.filter(peer => peerStatus(state, kernel, member, peer) === ProcessStatus.Up)
-  if (peers.some(knownBy)) return RefusedStart.BootstrappedAlready
-  member.data = { ...data, madeAt: kernel.now }
-  record(kernel.trace, kernel.now, Code.DataChanged, member.id, Data.Bootstrapped, cluster, 0)
+  if (peers.some(hasSeenMemberRun)) return StartFailure.BootstrappedAlready
+  member.data = { ...data, createdAt: kernel.now }
+  record(kernel.trace, kernel.now, Code.DataChanged, member.id, DataDirChange.Bootstrapped, cluster, 0)
   return null
 }
 
 /** `address` is a machine name ("m4") or a URL ("http://m4:2381"). */
-function founderOf({ members }: EtcdState, address: string): Founder {
+function initialMemberAt({ members }: EtcdState, address: string): InitialMember {
   const machineId = members.findIndex(m => m.name === address) + 1
   return machineId > 0 ? { machineId } : { machineId: members.findIndex(m => m.name === hostOf(address)) + 1, address }
 }
@@ -138,35 +150,43 @@ function isDown(kernel: Kernel, member: Member): boolean {
 }
 
 /** rm -rf on the data directory. */
-export function wipe(kernel: Kernel, member: Member): Refusal | null {
+export function wipeDataDir(kernel: Kernel, member: Member): Refusal | null {
   if (!isDown(kernel, member)) return refuse('still-running', member.name)
   if (member.data === null) return refuse('no-data', member.name)
   member.data = null
   setWal(member, emptyWal())
   member.diskChange = { kind: 'wiped', at: kernel.now }
-  record(kernel.trace, kernel.now, Code.DataChanged, member.id, Data.Wiped, 0, 0)
+  record(kernel.trace, kernel.now, Code.DataChanged, member.id, DataDirChange.Wiped, 0, 0)
   return null
 }
 
 /** Puts back the disk as it was `entries` entries ago: an old backup of a machine. */
-export function rollBack(state: EtcdState, kernel: Kernel, member: Member, entries: number): Refusal | null {
+export function rollBackDataDir(state: EtcdState, kernel: Kernel, member: Member, entries: number): Refusal | null {
   if (!isDown(kernel, member)) return refuse('still-running', member.name)
   if (member.data === null) return refuse('no-data', member.name)
-  const { hardState, snapshot, entries: held } = recover(state, member)
-  const retained = held.slice(0, Math.max(0, held.length - entries))
-  if (retained.length + entries !== held.length) return refuse('too-old', member.name)
+  const { hardState, snapshot, entries: storedEntries } = recover(state, member)
+  const retained = storedEntries.slice(0, Math.max(0, storedEntries.length - entries))
+  if (retained.length + entries !== storedEntries.length) return refuse('too-old', member.name)
   // Restore the hard state from when the last remaining entry was written: that entry's term, and no vote.
-  const last = retained.at(-1) ?? snapshot
-  const commit = Math.min(hardState.commit, last.index)
+  const lastEntry = retained.at(-1) ?? snapshot
+  const commit = Math.min(hardState.commit, lastEntry.index)
   setWal(member, {
-    hardState: entries === 0 ? hardState : { term: last.term, vote: NONE, commit },
+    hardState: entries === 0 ? hardState : { term: lastEntry.term, vote: NONE, commit },
     snapshot: member.wal.snapshot,
     entries: retained,
     replaced: [],
     revision: 0,
   })
   member.diskChange = { kind: 'rolled-back', at: kernel.now }
-  record(kernel.trace, kernel.now, Code.DataChanged, member.id, Data.RolledBack, member.data.cluster, last.index)
+  record(
+    kernel.trace,
+    kernel.now,
+    Code.DataChanged,
+    member.id,
+    DataDirChange.RolledBack,
+    member.data.cluster,
+    lastEntry.index,
+  )
   return null
 }
 
@@ -184,9 +204,9 @@ export function imageOf({ data, wal }: Member): DiskImage {
 export function restoreDiskImage(kernel: Kernel, member: Member, { data, wal }: DiskImage): void {
   member.data = data
   setWal(member, { ...wal, entries: wal.entries.slice() })
-  const last = wal.entries.at(-1)?.index ?? wal.snapshot?.index ?? 0
+  const lastIndex = wal.entries.at(-1)?.index ?? wal.snapshot?.index ?? 0
   member.diskChange = { kind: 'rolled-back', at: kernel.now }
-  record(kernel.trace, kernel.now, Code.DataChanged, member.id, Data.RolledBack, data?.cluster ?? 0, last)
+  record(kernel.trace, kernel.now, Code.DataChanged, member.id, DataDirChange.RolledBack, data?.cluster ?? 0, lastIndex)
 }
 
 /** `etcdutl snapshot restore` on this machine: a new cluster, new ids, the backup's keys. */
@@ -194,8 +214,8 @@ export function restore(state: EtcdState, kernel: Kernel, member: Member, flags:
   const { backup, initialCluster, token = 'etcd-cluster', bumpRevision = 0, markCompacted = false } = flags
   if (!isDown(kernel, member)) return refuse('still-running', member.name)
   if (member.data !== null) return refuse('data-dir-not-empty', member.name)
-  const saved = state.backups[backup]
-  if (!saved) return refuse('unknown-backup', String(backup))
+  const savedBackup = state.backups[backup]
+  if (!savedBackup) return refuse('unknown-backup', String(backup))
   if (bumpRevision > 0 !== markCompacted) return refuse('bump-and-mark', member.name)
   if (bumpRevision > 0 && !state.rules.bumpRevision) return refuse('no-bump', state.settings.version)
   const unknownName = initialCluster.find(name => !state.members.some(m => m.name === name))
@@ -204,21 +224,24 @@ export function restore(state: EtcdState, kernel: Kernel, member: Member, flags:
   const cluster = findOrCreateCluster(
     state,
     token,
-    initialCluster.map(name => founderOf(state, name)),
+    initialCluster.map(name => initialMemberAt(state, name)),
     JSON.stringify([backup, bumpRevision]),
-    () => ({ store: restoreWith(saved.data.store, { bumpRevision, markCompacted }), size: saved.size }),
+    () => ({
+      store: applyRestoreOptions(savedBackup.data.store, { bumpRevision, markCompacted }),
+      size: savedBackup.size,
+    }),
   )
-  member.data = { ...founderDataDir(state, cluster, member.id), madeAt: kernel.now }
+  member.data = { ...initialDataDir(state, cluster, member.id), createdAt: kernel.now }
   setWal(member, emptyWal())
   // A backup is a copy of the file, free pages included.
-  member.backend.size = saved.size
+  member.backend.size = savedBackup.size
   member.diskChange = { kind: 'restored', at: kernel.now }
   record(
     kernel.trace,
     kernel.now,
     Code.DataChanged,
     member.id,
-    Data.Restored,
+    DataDirChange.Restored,
     cluster,
     state.clusters[cluster].origin.index,
   )
@@ -228,9 +251,9 @@ export function restore(state: EtcdState, kernel: Kernel, member: Member, flags:
 /**
  * --force-new-cluster: drops the entries that the disk does not know to be committed, and removes all other members.
  * Entries in the database file count as committed (bootstrap.go takes the larger of commit and consistent index).
- * Returns a `RefusedStart` code where etcd panics: on a removed member and on a learner.
+ * Returns a `StartFailure` code where etcd panics: on a removed member and on a learner.
  */
-function forceNew(state: EtcdState, kernel: Kernel, member: Member): number | null {
+function forceNewClusterOnDisk(state: EtcdState, kernel: Kernel, member: Member): number | null {
   const data = member.data as DataDir
   const { hardState, snapshot, entries } = recover(state, member)
   const committed = Math.max(hardState.commit, member.backend.applied)
@@ -247,25 +270,27 @@ function forceNew(state: EtcdState, kernel: Kernel, member: Member): number | nu
       isRaftLearner = change.type === ConfChangeType.AddLearnerNode
     membership = updateMembership(membership, { kind: 'change', change, context })
   }
-  if (membership.removed.includes(data.raftId)) return RefusedStart.NotInCluster
+  if (membership.removed.includes(data.raftId)) return StartFailure.NotInCluster
   // etcd removes the other members without promoting this one (CreateConfigChangeEnts; etcd PR 13213).
   if (isRaftLearner) {
     stopVotersBeforePanic(state, kernel, member, membership)
-    return RefusedStart.NoVoterLeft
+    return StartFailure.NoVoterLeft
   }
   let last = snapshot.index + retained.length
-  const write = (type: ConfChangeType, nodeId: number, machineId: number) => {
+  const appendConfChange = (type: ConfChangeType, nodeId: number, machineId: number) => {
     const context: ChangeContext = { request: -1, member: machineId, promote: false }
     retained.push({ index: ++last, term: hardState.term, type: EntryType.ConfChange, data: { type, nodeId, context } })
   }
-  const own = membership.members.find(m => m.raftId === data.raftId)
-  const others = membership.members.filter(m => m !== own)
+  const ownEntry = membership.members.find(m => m.raftId === data.raftId)
+  const others = membership.members.filter(m => m !== ownEntry)
   // A member missing from its own log adds itself first, because Raft needs a voter (CreateConfigChangeEnts).
-  const before = others.filter(m => m.machineId === member.id)
-  for (const { raftId, machineId } of before) write(ConfChangeType.RemoveNode, raftId, machineId)
-  if (!own) write(ConfChangeType.AddNode, data.raftId, member.id)
+  const formerEntriesOfMachine = others.filter(m => m.machineId === member.id)
+  for (const { raftId, machineId } of formerEntriesOfMachine)
+    appendConfChange(ConfChangeType.RemoveNode, raftId, machineId)
+  if (!ownEntry) appendConfChange(ConfChangeType.AddNode, data.raftId, member.id)
   for (const other of others)
-    if (!before.includes(other)) write(ConfChangeType.RemoveNode, other.raftId, other.machineId)
+    if (!formerEntriesOfMachine.includes(other))
+      appendConfChange(ConfChangeType.RemoveNode, other.raftId, other.machineId)
   setWal(member, {
     hardState: { ...hardState, commit: last },
     snapshot: member.wal.snapshot,
@@ -273,9 +298,9 @@ function forceNew(state: EtcdState, kernel: Kernel, member: Member): number | nu
     replaced: [],
     revision: 0,
   })
-  member.data = { ...data, lineage: ++state.lineages }
+  member.data = { ...data, lineage: ++state.lineageCount }
   member.diskChange = { kind: 'forced', at: kernel.now }
-  record(kernel.trace, kernel.now, Code.DataChanged, member.id, Data.Forced, data.cluster, last)
+  record(kernel.trace, kernel.now, Code.DataChanged, member.id, DataDirChange.Forced, data.cluster, last)
   return null
 }
 

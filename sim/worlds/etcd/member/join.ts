@@ -14,10 +14,10 @@ import { schedule } from '../../../kernel/world.ts'
 import type { Kernel } from '../../../kernel/world.ts'
 import { serverTimeout } from '../description.ts'
 import { Code } from '../events/index.ts'
-import { Data, RefusedStart } from '../events/enums.ts'
+import { DataDirChange, StartFailure } from '../events/enums.ts'
 import { ScheduledKind } from '../state.ts'
 import type { DataDir, EtcdState, Member } from '../state.ts'
-import { refuseStart, start } from './lifecycle.ts'
+import { recordStartFailure, startFromDisk } from './lifecycle.ts'
 import { addressOf } from './membership.ts'
 
 /** Timeout of each request for the member list (GetClusterFromRemotePeers), µs. */
@@ -25,9 +25,9 @@ const MEMBER_LIST_TIMEOUT = 10_000_000
 /** How often a waiting process checks whether its peer is still paused, µs. */
 const POLL_INTERVAL = 100_000
 
-export interface Join {
+export interface PendingJoin {
   /** --initial-cluster, if it was given. */
-  readonly listed: readonly string[] | null
+  readonly initialCluster: readonly string[] | null
   /** Machine ids of the peers left to ask: for the member list while `data` is null, then for their version. */
   peersLeft: number[]
   /** When the first of `peersLeft` was asked, µs. */
@@ -35,20 +35,25 @@ export interface Join {
   nextPollAt: number
   /** The identity found in a peer's member list; written to disk only at the end. */
   data: DataDir | null
-  /** The `RefusedStart` code to exit with if no identity is found. */
+  /** The `StartFailure` code to exit with if no identity is found. */
   failure: number
 }
 
-/** Returns a `RefusedStart` code if the process exits immediately, and null if it has started or is waiting. */
-export function beginJoin(state: EtcdState, kernel: Kernel, member: Member, listed?: readonly string[]): number | null {
+/** Returns a `StartFailure` code if the process exits immediately, and null if it has started or is waiting. */
+export function beginJoin(
+  state: EtcdState,
+  kernel: Kernel,
+  member: Member,
+  initialCluster?: readonly string[],
+): number | null {
   return continueJoin(state, kernel, member, {
-    listed: listed ? [...listed] : null,
+    initialCluster: initialCluster ? [...initialCluster] : null,
     // etcd asks in the order of the URLs (getRemotePeerURLs).
-    peersLeft: state.members.filter(peer => listed?.includes(peer.name) ?? true).map(peer => peer.id),
+    peersLeft: state.members.filter(peer => initialCluster?.includes(peer.name) ?? true).map(peer => peer.id),
     askedAt: kernel.now,
     nextPollAt: -1,
     data: null,
-    failure: RefusedStart.NobodyToAsk,
+    failure: StartFailure.NoPeerReachable,
   })
 }
 
@@ -67,7 +72,7 @@ export function peerStatus({ network }: EtcdState, kernel: Kernel, member: Membe
   return isCut(network, from, to) || isCut(network, to, from) ? ProcessStatus.Down : kernel.processes[to].status
 }
 
-function continueJoin(state: EtcdState, kernel: Kernel, member: Member, join: Join): number | null {
+function continueJoin(state: EtcdState, kernel: Kernel, member: Member, join: PendingJoin): number | null {
   while (join.peersLeft.length > 0) {
     const peer = state.members[join.peersLeft[0] - 1]
     const status = peerStatus(state, kernel, member, peer)
@@ -81,17 +86,17 @@ function continueJoin(state: EtcdState, kernel: Kernel, member: Member, join: Jo
     join.askedAt = kernel.now
     if (status === ProcessStatus.Up && join.data === null) readMemberList(state, member, peer, join)
   }
-  if (join.data === null) return refuseStart(kernel, member, join.failure)
+  if (join.data === null) return recordStartFailure(kernel, member, join.failure)
   member.data = join.data
   state.machineIds[join.data.raftId] = member.id
-  record(kernel.trace, kernel.now, Code.DataChanged, member.id, Data.Joined, join.data.cluster, 0)
-  start(state, kernel, member)
+  record(kernel.trace, kernel.now, Code.DataChanged, member.id, DataDirChange.Joined, join.data.cluster, 0)
+  startFromDisk(state, kernel, member)
   return null
 }
 
-function timeoutOf({ rules, settings }: EtcdState, { data, failure }: Join): number {
+function timeoutOf({ rules, settings }: EtcdState, { data, failure }: PendingJoin): number {
   // etcd stops at the first member list that it gets, so it never waits for a later peer.
-  if (data === null && failure !== RefusedStart.NobodyToAsk) return 0
+  if (data === null && failure !== StartFailure.NoPeerReachable) return 0
   if (data === null) return MEMBER_LIST_TIMEOUT
   return rules.versionRequestTimesOut ? serverTimeout(settings) : Infinity
 }
@@ -101,18 +106,23 @@ function timeoutOf({ rules, settings }: EtcdState, { data, failure }: Join): num
  * member's id; as in etcd, the new member must then be wiped again. A member list that differs from --initial-cluster
  * makes the start fail; without that flag, the next peer is tried.
  */
-function readMemberList(state: EtcdState, member: Member, peer: Member, join: Join): void {
+function readMemberList(state: EtcdState, member: Member, peer: Member, join: PendingJoin): void {
   const { members } = peer.membership
-  const { listed } = join
-  join.failure = RefusedStart.NotInCluster
-  if (listed && (members.length !== listed.length || members.some(m => !listed.includes(addressOf(state, m))))) {
-    if (members.length === listed.length) join.failure = RefusedStart.NoMatch
+  const { initialCluster } = join
+  join.failure = StartFailure.NotInCluster
+  if (
+    initialCluster &&
+    (members.length !== initialCluster.length || members.some(m => !initialCluster.includes(addressOf(state, m))))
+  ) {
+    if (members.length === initialCluster.length) join.failure = StartFailure.MemberListMismatch
     join.peersLeft = []
     return
   }
-  const own = members.find(m => addressOf(state, m) === member.name && (listed !== null || m.machineId === member.id))
-  if (!own) return
+  const ownEntry = members.find(
+    m => addressOf(state, m) === member.name && (initialCluster !== null || m.machineId === member.id),
+  )
+  if (!ownEntry) return
   const { cluster, lineage } = peer.data as DataDir
-  join.data = { raftId: own.raftId, cluster, lineage }
+  join.data = { raftId: ownEntry.raftId, cluster, lineage }
   join.peersLeft = members.map(m => m.machineId).filter(id => id > 0)
 }

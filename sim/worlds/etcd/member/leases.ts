@@ -37,10 +37,10 @@ export function releaseLeases(member: Member): void {
 
 /** Every 500 ms the leader proposes to revoke expired leases. */
 export function checkLeases(state: EtcdState, kernel: Kernel, member: Member): void {
-  const every = Math.max(1, Math.round(EXPIRY_CHECK_PERIOD / state.settings.heartbeatInterval))
-  // Called on every Raft tick; `phase` is the time of the member's first tick.
-  const ticks = Math.floor((kernel.now - member.phase) / state.settings.heartbeatInterval)
-  if (ticks % every !== 0) return
+  const ticksPerCheck = Math.max(1, Math.round(EXPIRY_CHECK_PERIOD / state.settings.heartbeatInterval))
+  // Called on every Raft tick; `tickPhase` is the time of the member's first tick.
+  const ticks = Math.floor((kernel.now - member.tickPhase) / state.settings.heartbeatInterval)
+  if (ticks % ticksPerCheck !== 0) return
   for (const id of takeExpiredLeases(member.store.lessor, kernel.now)) {
     record(kernel.trace, kernel.now, Code.LeaseExpired, member.id, id)
     proposeCommand(nodeOf(member), { request: -1, body: { kind: 'lease-revoke', id }, size: 16 })
@@ -55,7 +55,7 @@ export function handleLeaseCall(
   kernel: Kernel,
   { store }: Member,
   { kind, id }: LeaseCall,
-): { readonly outcome: Outcome; readonly ended: EndReason; readonly reply: Reply } | null {
+): { readonly outcome: Outcome; readonly endReason: EndReason; readonly reply: Reply } | null {
   if (!store.lessor.primary) return null
   const lease = store.lessor.leases.get(id)
   if (kind === 'lease-keep-alive') {
@@ -64,16 +64,16 @@ export function handleLeaseCall(
     if (typeof ttl !== 'number')
       return {
         outcome: Outcome.Failed,
-        ended: EndReason.Refused,
+        endReason: EndReason.Refused,
         reply: { kind: 'error', revision: store.revision, error: ERRORS.leaseNotFound.text },
       }
-    return { outcome: Outcome.Ok, ended: EndReason.None, reply: { kind: 'lease', id, ttl, granted: ttl, keys: [] } }
+    return { outcome: Outcome.Ok, endReason: EndReason.None, reply: { kind: 'lease', id, ttl, granted: ttl, keys: [] } }
   }
   // A missing lease has a TTL of -1, which etcdctl prints as "already expired".
   const ttl = lease ? (remainingTtl(store.lessor, id, kernel.now) ?? 0) : -1
   return {
     outcome: Outcome.Ok,
-    ended: EndReason.None,
+    endReason: EndReason.None,
     reply: { kind: 'lease', id, ttl, granted: lease?.ttl ?? 0, keys: lease ? attachedKeys(store, id) : [] },
   }
 }

@@ -13,24 +13,24 @@ import { createNode, lastIndex, NONE } from '../../../raft/index.ts'
 import { loadSnapshot } from './apply.ts'
 import { BATCH_INTERVAL, commitBatches } from './backend.ts'
 import { isSameCluster } from './cluster-identity.ts'
-import { answer } from '../clients/client.ts'
+import { sendAnswer } from '../clients/client.ts'
 import { EndReason } from '../end-reasons.ts'
 import { Code } from '../events/index.ts'
-import { ADJUST_POLL, advanceTicks, refillElectionDraws, processReady, tickPeriod } from './member.ts'
+import { PEER_POLL_INTERVAL, advanceTicks, refillElectionDraws, processReady, tickPeriod } from './member.ts'
 import { ScheduledKind, ExitCause, Outcome } from '../state.ts'
 import type { RequestMessage, DataDir, EtcdState, Member } from '../state.ts'
 import { connectedSince, delayBetween, hasStreamTimedOut } from './transport.ts'
 import { replay } from './wal.ts'
-import type { Recovered } from './wal.ts'
+import type { RecoveredLog } from './wal.ts'
 import { breakWatches } from './watches.ts'
 
-/** adjustTicks (server.go): polls of `ADJUST_POLL`, for 5 s. */
-const ADJUST_POLLS = 100
+/** adjustTicks (server.go): a starting member polls for connected peers for 5 s. */
+const MAX_PEER_POLLS = 100
 /** A member exits one second after applying its own removal (server.go stopWithDelay). */
 export const REMOVAL_DELAY = 1_000_000
 
 /** Starts the process from what is on disk. The process must be down and have a data directory. */
-export function start(state: EtcdState, kernel: Kernel, member: Member): void {
+export function startFromDisk(state: EtcdState, kernel: Kernel, member: Member): void {
   const process = kernel.processes[member.id - 1]
   const data = member.data as DataDir
   process.status = ProcessStatus.Up
@@ -38,8 +38,8 @@ export function start(state: EtcdState, kernel: Kernel, member: Member): void {
   process.life++
   state.availability.stale = true
   const { hardState, snapshot, entries } = recover(state, member)
-  const draws: number[] = []
-  refillElectionDraws(state, member, draws)
+  const electionDraws: number[] = []
+  refillElectionDraws(state, member, electionDraws)
   member.node = createNode(
     {
       id: data.raftId,
@@ -53,28 +53,28 @@ export function start(state: EtcdState, kernel: Kernel, member: Member): void {
       loneReadsWait: true,
     },
     { hardState, snapshot, entries },
-    draws,
+    electionDraws,
   )
-  member.startedAt = member.linkedAt = kernel.now
+  member.startedAt = member.connectedAt = kernel.now
   member.pausedAt = -1
-  member.backend.until = kernel.now + BATCH_INTERVAL
+  member.backend.nextFlushAt = kernel.now + BATCH_INTERVAL
   loadSnapshot(state, member, snapshot)
   record(kernel.trace, kernel.now, Code.Started, member.id, process.life, lastIndex(member.node.log), hardState.term)
   dialPeers(state, kernel, member)
   // The first tick comes at a random time, so that members do not tick in step.
-  member.phase = kernel.now + 1 + randomInt(member.clockPhase, tickPeriod(state, member))
-  schedule(kernel, member.phase - kernel.now, ScheduledKind.Tick, member.id - 1, null)
+  member.tickPhase = kernel.now + 1 + randomInt(member.tickPhaseRandom, tickPeriod(state, member))
+  schedule(kernel, member.tickPhase - kernel.now, ScheduledKind.Tick, member.id - 1, null)
   const { members } = member.membership
-  if (members.length > 1) schedule(kernel, ADJUST_POLL, ScheduledKind.AdjustTicks, member.id - 1, ADJUST_POLLS)
+  if (members.length > 1) schedule(kernel, PEER_POLL_INTERVAL, ScheduledKind.AdjustTicks, member.id - 1, MAX_PEER_POLLS)
   // A single-member cluster (new, or according to its snapshot) need not wait a full election timeout.
   else if (snapshot.index > 0 || hardState.term === 0) advanceTicks(kernel, member, state.settings.electionTicks - 1)
   processReady(state, kernel, member)
 }
 
-/** Records that the process exited during startup, and returns `why`, a `RefusedStart` code. */
-export function refuseStart(kernel: Kernel, member: Member, why: number): number {
-  record(kernel.trace, kernel.now, Code.StartRefused, member.id, why)
-  return why
+/** Records that the process exited during startup, and returns `reason`, a `StartFailure` code. */
+export function recordStartFailure(kernel: Kernel, member: Member, reason: number): number {
+  record(kernel.trace, kernel.now, Code.StartRefused, member.id, reason)
+  return reason
 }
 
 /**
@@ -82,24 +82,24 @@ export function refuseStart(kernel: Kernel, member: Member, why: number): number
  * it even when it was started with --force-new-cluster.
  */
 function dialPeers(state: EtcdState, kernel: Kernel, member: Member): void {
-  const own = member.data as DataDir
+  const dataDir = member.data as DataDir
   for (const { machineId } of member.membership.members) {
     if (machineId === 0) continue
     const peer = state.members[machineId - 1]
-    const removed =
+    const hasRemovedMember =
       peer !== member &&
       peer.node !== null &&
       peer.data !== null &&
-      isSameCluster(state, peer.data, own) &&
-      peer.membership.removed.includes(own.raftId)
-    if (!removed || connectedSince(state, kernel, member, peer) < 0) continue
+      isSameCluster(state, peer.data, dataDir) &&
+      peer.membership.removed.includes(dataDir.raftId)
+    if (!hasRemovedMember || connectedSince(state, kernel, member, peer) < 0) continue
     schedule(kernel, 2 * delayBetween(state, peer.id, member.id), ScheduledKind.RemovalNotice, member.id - 1, null)
     return
   }
 }
 
 /** Reads the last snapshot and the write-ahead log from disk. */
-export function recover(state: EtcdState, member: Member): Recovered {
+export function recover(state: EtcdState, member: Member): RecoveredLog {
   const data = member.data as DataDir
   return replay(state.clusters[data.cluster].origin, member.wal, member.disk.records)
 }
@@ -111,7 +111,7 @@ export function crash(state: EtcdState, kernel: Kernel, member: Member, exit: Ex
 }
 
 /** SIGSTOP. */
-export function freeze(kernel: Kernel, member: Member): void {
+export function pauseMember(kernel: Kernel, member: Member): void {
   kernel.processes[member.id - 1].status = ProcessStatus.Paused
   member.pausedAt = kernel.now
   record(kernel.trace, kernel.now, Code.Paused, member.id)
@@ -121,32 +121,32 @@ export function freeze(kernel: Kernel, member: Member): void {
  * SIGCONT. Timers fire first. Connections are then read in random order (etcd has one goroutine for each), keeping the
  * order within each connection.
  */
-export function wake(state: EtcdState, kernel: Kernel, member: Member): void {
+export function resumeMember(state: EtcdState, kernel: Kernel, member: Member): void {
   const process = kernel.processes[member.id - 1]
   process.status = ProcessStatus.Up
-  if (hasStreamTimedOut(state, kernel, member)) member.linkedAt = kernel.now
+  if (hasStreamTimedOut(state, kernel, member)) member.connectedAt = kernel.now
   member.pausedAt = -1
   record(kernel.trace, kernel.now, Code.Resumed, member.id)
-  const byConnection = new Map<number, Scheduled[]>([[LOCAL, []]])
-  for (const due of process.waiting) {
-    const from = connectionOf(due)
-    const before = byConnection.get(from)
-    if (before) before.push(due)
-    else byConnection.set(from, [due])
+  const byConnection = new Map<number, Scheduled[]>([[LOCAL_CONNECTION, []]])
+  for (const scheduled of process.waiting) {
+    const connection = connectionOf(scheduled)
+    const queuedEvents = byConnection.get(connection)
+    if (queuedEvents) queuedEvents.push(scheduled)
+    else byConnection.set(connection, [scheduled])
   }
-  const [timers, ...open] = byConnection.values()
+  const [timers, ...unreadConnections] = byConnection.values()
   process.waiting = timers
-  while (open.length > 0) {
-    const next = randomInt(member.resumeOrder, open.length)
-    process.waiting.push(...open[next])
-    open[next] = open[open.length - 1]
-    open.pop()
+  while (unreadConnections.length > 0) {
+    const next = randomInt(member.resumeOrderRandom, unreadConnections.length)
+    process.waiting.push(...unreadConnections[next])
+    unreadConnections[next] = unreadConnections[unreadConnections.length - 1]
+    unreadConnections.pop()
   }
   releaseWaiting(kernel, member.id - 1)
 }
 
 /** Connection key of local events, such as timers. */
-const LOCAL = 0
+const LOCAL_CONNECTION = 0
 
 /** Connection key: the peer's machine id, or a negative number for each client request. */
 function connectionOf({ kind, body, from }: Scheduled): number {
@@ -154,7 +154,7 @@ function connectionOf({ kind, body, from }: Scheduled): number {
     ? from
     : kind === ScheduledKind.Request
       ? -1 - (body as RequestMessage).request
-      : LOCAL
+      : LOCAL_CONNECTION
 }
 
 /** Is this what etcd's raft panics with when a leader claims more than the log holds (log.go commitTo)? */
@@ -164,9 +164,9 @@ export function isPanic(error: unknown): boolean {
 
 /** Exits like etcd on a truncated log: "tocommit(N) is out of range [lastIndex(M)]". */
 export function panic(state: EtcdState, kernel: Kernel, member: Member, commit: number): void {
-  const last = member.node === null ? 0 : lastIndex(member.node.log)
-  member.panic = { at: kernel.now, commit, lastIndex: last }
-  record(kernel.trace, kernel.now, Code.Panicked, member.id, commit, last)
+  const lastLogIndex = member.node === null ? 0 : lastIndex(member.node.log)
+  member.panic = { at: kernel.now, commit, lastIndex: lastLogIndex }
+  record(kernel.trace, kernel.now, Code.Panicked, member.id, commit, lastLogIndex)
   exitProcess(state, kernel, member, ExitCause.Panicked)
 }
 
@@ -181,35 +181,38 @@ function exitProcess(state: EtcdState, kernel: Kernel, member: Member, exit: Exi
   const process = kernel.processes[member.id - 1]
   member.exit = exit
   member.diskChange = null
-  const unread = process.waiting
+  const bufferedEvents = process.waiting
   process.status = ProcessStatus.Down
   state.availability.stale = true
   process.waiting = []
   commitBatches(member, kernel.now)
   crashDisk(member.disk)
   member.node = null
-  member.writing = null
+  member.readyInProgress = null
   member.lead = NONE
   member.serves = false
   breakWatches(
     state,
     kernel,
     member,
-    unread.flatMap(due => (due.kind === ScheduledKind.WatchOpen ? (due.body as number) : [])),
+    bufferedEvents.flatMap(scheduled => (scheduled.kind === ScheduledKind.WatchOpen ? (scheduled.body as number) : [])),
   )
   // Fail all pending requests, including those buffered during a pause.
   const unanswered = [
     ...member.pendingRequests.map(s => s.request),
     ...member.earlyRequests,
-    ...(member.reads?.requests ?? []),
+    ...(member.readBatch?.requests ?? []),
     ...member.waitingReads,
-    ...unread.flatMap(due => (due.kind === ScheduledKind.Request ? (due.body as RequestMessage).request : [])),
+    ...bufferedEvents.flatMap(scheduled =>
+      scheduled.kind === ScheduledKind.Request ? (scheduled.body as RequestMessage).request : [],
+    ),
   ]
   member.pendingRequests = []
   member.earlyRequests = []
   member.waitingReads = []
-  member.reads = null
+  member.readBatch = null
   member.transfer = null
   member.timeoutScheduled = false
-  for (const request of unanswered) answer(state, kernel, member, request, Outcome.Unknown, EndReason.ConnectionLost)
+  for (const request of unanswered)
+    sendAnswer(state, kernel, member, request, Outcome.Unknown, EndReason.ConnectionLost)
 }

@@ -1,6 +1,6 @@
 /**
- * Tests a simulated etcd member's server loop: disk syncs, crashes, pauses and ticks. `open` creates a cluster, and
- * `stableCluster` also waits for a leader. A member's `node` is its Raft state, null while it is down. Times are in µs.
+ * Tests a simulated etcd member's server loop: disk syncs, crashes, pauses and ticks. A member's `node` is its Raft
+ * state, null while it is down. Times are in µs.
  */
 import { describe, expect, it } from 'vitest'
 import { pendingEntries } from '../../../kernel/queue.ts'
@@ -27,19 +27,19 @@ import type { EtcdEngine } from '../test-support.ts'
 import { replay } from './wal.ts'
 
 /** What a member's disk would give back after a crash at this instant. */
-function onDisk({ wal, disk }: Member) {
-  const { hardState, entries } = replay(NOTHING, wal, disk.records.slice(0, disk.durable))
+function durableStateOf({ wal, disk }: Member) {
+  const { hardState, entries } = replay(EMPTY_SNAPSHOT, wal, disk.records.slice(0, disk.durable))
   return { term: hardState.term, vote: hardState.vote, entries }
 }
-const NOTHING: Snapshot = { index: 0, term: 0, confState: EMPTY_CONF, data: null }
+const EMPTY_SNAPSHOT: Snapshot = { index: 0, term: 0, confState: EMPTY_CONF, data: null }
 
 /** Calls `onSend` for each Raft message as it is sent. */
-function watchWire(engine: EtcdEngine, until: number, onSend: (m: Message, sender: Member) => void): void {
+function runAndObserveMessages(engine: EtcdEngine, until: number, onSend: (m: Message, sender: Member) => void): void {
   let seq = engine.kernel.queue.nextSeq
   while (stepEngine(engine, until)) {
-    for (const due of pendingEntries(engine.kernel.queue)) {
-      if (due.seq >= seq && due.kind === ScheduledKind.Message) {
-        const message = due.body as Message
+    for (const scheduled of pendingEntries(engine.kernel.queue)) {
+      if (scheduled.seq >= seq && scheduled.kind === ScheduledKind.Message) {
+        const message = scheduled.body as Message
         onSend(message, engine.state.members[message.from - 1])
       }
     }
@@ -55,12 +55,12 @@ describe('persist, then send', () => {
       const { description, actions, until } = randomFaults(seed)
       const engine = open(description, seed)
       const onSend = (m: Message, sender: Member) => {
-        const durable = onDisk(sender)
-        const expectDurableVote = (whom: number) => {
+        const durable = durableStateOf(sender)
+        const expectDurableVote = (candidateId: number) => {
           votes++
           // A later durable term is safe too: the member cannot vote in an earlier one.
-          const keeps = durable.term > m.term || (durable.term === m.term && durable.vote === whom)
-          expect(keeps, `seed ${seed}: ${sender.name} votes for ${whom} in term ${m.term}`).toBe(true)
+          const isVoteDurable = durable.term > m.term || (durable.term === m.term && durable.vote === candidateId)
+          expect(isVoteDurable, `seed ${seed}: ${sender.name} votes for ${candidateId} in term ${m.term}`).toBe(true)
         }
         if (m.type === MsgType.VoteResp && !m.reject) {
           expectDurableVote(m.to)
@@ -74,10 +74,10 @@ describe('persist, then send', () => {
         }
       }
       for (const { at, action } of actions) {
-        watchWire(engine, at, onSend)
+        runAndObserveMessages(engine, at, onSend)
         engine.world.act(engine.state, engine.kernel, action)
       }
-      watchWire(engine, until, onSend)
+      runAndObserveMessages(engine, until, onSend)
     }
     expect(votes).toBeGreaterThan(100)
     expect(acks).toBeGreaterThan(1_000)
@@ -85,12 +85,14 @@ describe('persist, then send', () => {
 
   it('a follower responds only after its sync', () => {
     const engine = stableCluster()
-    const from = engine.kernel.trace.count
+    const firstEventIndex = engine.kernel.trace.count
     write(engine, leaderOf(engine)?.name)
     advanceBy(engine, 20_000)
     const follower = followersOf(engine)[0].id
-    const own = decodeEvents(engine.kernel.trace, from).filter(e => e.member === follower || e.from === follower)
-    const order = own
+    const followerEvents = decodeEvents(engine.kernel.trace, firstEventIndex).filter(
+      e => e.member === follower || e.from === follower,
+    )
+    const order = followerEvents
       .map(e => (e.event === 'message-sent' ? e.message : e.event))
       .filter(name => ['sync-began', 'sync-ended', 'MsgAppResp'].includes(name as string))
     expect(order.slice(0, 3)).toEqual(['sync-began', 'sync-ended', 'MsgAppResp'])
@@ -99,10 +101,10 @@ describe('persist, then send', () => {
   it('a leader sends appends in parallel with its own sync', () => {
     const engine = stableCluster()
     const leader = leaderOf(engine) as Member
-    const from = engine.kernel.trace.count
+    const firstEventIndex = engine.kernel.trace.count
     write(engine, leader.name)
     advanceBy(engine, 20_000)
-    const events = decodeEvents(engine.kernel.trace, from)
+    const events = decodeEvents(engine.kernel.trace, firstEventIndex)
     const appended = events.find(e => e.event === 'appended')
     const sent = events.filter(e => e.event === 'message-sent' && e.message === 'MsgApp' && e.entries === 1)
     const synced = events.find(e => e.event === 'sync-ended' && e.member === leader.id)
@@ -127,13 +129,13 @@ describe('persist, then send', () => {
     const engine = stableCluster(cluster({ settings: { fsync: 20_000, fsyncJitter: 0 } }))
     const leader = leaderOf(engine) as Member
     Object.assign(leader.disk, { settings: { fsync: 0, jitter: 0 } })
-    const from = engine.kernel.trace.count
+    const firstEventIndex = engine.kernel.trace.count
     for (let i = 0; i < 5; i++) {
       write(engine, leader.name, String(i))
       advanceBy(engine, 2_000)
     }
     advanceBy(engine, 60_000)
-    const acks = decodeEvents(engine.kernel.trace, from).filter(
+    const acks = decodeEvents(engine.kernel.trace, firstEventIndex).filter(
       e => e.event === 'message-sent' && e.message === 'MsgAppResp' && e.from === followersOf(engine)[0].id,
     )
     expect(acks.length).toBeLessThan(5)
@@ -142,10 +144,10 @@ describe('persist, then send', () => {
 
   it('a commit index alone costs no sync', () => {
     const engine = stableCluster()
-    const from = engine.kernel.trace.count
+    const firstEventIndex = engine.kernel.trace.count
     write(engine, leaderOf(engine)?.name)
     advanceBy(engine, 300_000)
-    const syncs = decodeEvents(engine.kernel.trace, from).filter(e => e.event === 'sync-began')
+    const syncs = decodeEvents(engine.kernel.trace, firstEventIndex).filter(e => e.event === 'sync-began')
     expect(syncs.map(e => e.member).sort()).toEqual([1, 2, 3])
     expect(syncs.every(e => e.entries === 1)).toBe(true)
     expect(engine.state.members.map(m => m.node?.log.committed)).toEqual([2, 2, 2])
@@ -222,77 +224,78 @@ describe('a crash', () => {
     act(engine, { type: 'isolate', member: member.name })
     for (let i = 0; i < 5; i++)
       for (const type of ['crash', 'restart'] as const) act(engine, { type, member: member.name })
-    const restarted = engine.kernel.now
+    const restartedAt = engine.kernel.now
     advanceUntil(engine, () => member.node?.role === Role.Candidate)
-    expect(engine.kernel.now - restarted).toBeGreaterThan(900_000)
-    expect(engine.kernel.now - restarted).toBeLessThan(2_000_000)
+    expect(engine.kernel.now - restartedAt).toBeGreaterThan(900_000)
+    expect(engine.kernel.now - restartedAt).toBeLessThan(2_000_000)
   })
 })
 
 describe('a paused leader', () => {
-  const paused = (duration: number, seed = 1) => {
+  const clusterWithPausedLeader = (duration: number, seed = 1) => {
     const engine = stableCluster(cluster({ client: { deadline: 9_000_000 } }), seed)
-    const old = leaderOf(engine) as Member
-    act(engine, { type: 'pause', member: old.name })
+    const oldLeader = leaderOf(engine) as Member
+    act(engine, { type: 'pause', member: oldLeader.name })
     return {
       engine,
-      old,
+      oldLeader,
       resume: () => {
         advanceBy(engine, duration)
-        act(engine, { type: 'resume', member: old.name })
+        act(engine, { type: 'resume', member: oldLeader.name })
       },
     }
   }
 
   it('is replaced, and becomes a follower when it resumes', () => {
-    const { engine, old, resume } = paused(4_000_000)
+    const { engine, oldLeader, resume } = clusterWithPausedLeader(4_000_000)
     resume()
-    expect(old.node?.role).toBe(Role.Leader)
-    const replaced = engine.state.members.filter(m => m !== old && m.node?.role === Role.Leader)
-    expect(replaced).toHaveLength(1)
-    expect(replaced[0].node?.term).toBeGreaterThan(old.node?.term as number)
+    expect(oldLeader.node?.role).toBe(Role.Leader)
+    const newLeaders = engine.state.members.filter(m => m !== oldLeader && m.node?.role === Role.Leader)
+    expect(newLeaders).toHaveLength(1)
+    expect(newLeaders[0].node?.term).toBeGreaterThan(oldLeader.node?.term as number)
     advanceBy(engine, 200_000)
-    expect([old.node?.role, old.node?.lead]).toEqual([Role.Follower, replaced[0].id])
+    expect([oldLeader.node?.role, oldLeader.node?.lead]).toEqual([Role.Follower, newLeaders[0].id])
   })
 
   it('stays leader after a short pause', () => {
-    const { engine, old, resume } = paused(500_000)
+    const { engine, oldLeader, resume } = clusterWithPausedLeader(500_000)
     resume()
     advanceBy(engine, 1_000_000)
-    expect([leaderOf(engine), old.node?.term]).toEqual([old, 1])
+    expect([leaderOf(engine), oldLeader.node?.term]).toEqual([oldLeader, 1])
   })
 
   it('handles a single missed tick and keeps its tick phase', () => {
-    const { engine, old, resume } = paused(500_000)
-    const from = engine.kernel.trace.count
+    const { engine, oldLeader, resume } = clusterWithPausedLeader(500_000)
+    const firstEventIndex = engine.kernel.trace.count
     resume()
     advanceBy(engine, 250_000)
-    const heartbeats = decodeEvents(engine.kernel.trace, from).filter(
-      e => e.event === 'message-sent' && e.message === 'MsgHeartbeat' && e.from === old.id && e.to !== old.id,
+    const heartbeats = decodeEvents(engine.kernel.trace, firstEventIndex).filter(
+      e =>
+        e.event === 'message-sent' && e.message === 'MsgHeartbeat' && e.from === oldLeader.id && e.to !== oldLeader.id,
     )
-    const instants = [...new Set(heartbeats.map(e => e.at))]
-    expect(instants[0]).toBe(engine.kernel.now - 250_000)
-    expect(instants.slice(1).every(at => (at - old.phase) % 100_000 === 0)).toBe(true)
-    expect(instants.length).toBeLessThanOrEqual(4)
+    const sendTimes = [...new Set(heartbeats.map(e => e.at))]
+    expect(sendTimes[0]).toBe(engine.kernel.now - 250_000)
+    expect(sendTimes.slice(1).every(at => (at - oldLeader.tickPhase) % 100_000 === 0)).toBe(true)
+    expect(sendTimes.length).toBeLessThanOrEqual(4)
   })
 
   it('loses or forwards a buffered write, depending on which connection it reads first', () => {
-    const ends = Array.from({ length: 12 }, (_, seed) => {
-      const { engine, old, resume } = paused(4_000_000, seed + 1)
-      const request = write(engine, old.name)
+    const results = Array.from({ length: 12 }, (_, seed) => {
+      const { engine, oldLeader, resume } = clusterWithPausedLeader(4_000_000, seed + 1)
+      const request = write(engine, oldLeader.name)
       resume()
       advanceBy(engine, 9_000_000)
-      const made = engine.state.members.filter(m => m.store.newest.has('x')).length
-      return `${request.outcome === Outcome.Ok ? 'ok' : 'unknown'} ${made}`
+      const replicaCount = engine.state.members.filter(m => m.store.newest.has('x')).length
+      return `${request.outcome === Outcome.Ok ? 'ok' : 'unknown'} ${replicaCount}`
     })
-    expect([...new Set(ends)].sort()).toEqual(['ok 3', 'unknown 0'])
+    expect([...new Set(results)].sort()).toEqual(['ok 3', 'unknown 0'])
   })
 
   it('forwards a write sent after a new leader was elected', () => {
-    const { engine, old, resume } = paused(500_000)
-    advanceUntil(engine, () => engine.state.members.some(m => m !== old && m.node?.role === Role.Leader))
+    const { engine, oldLeader, resume } = clusterWithPausedLeader(500_000)
+    advanceUntil(engine, () => engine.state.members.some(m => m !== oldLeader && m.node?.role === Role.Leader))
     advanceBy(engine, 200_000)
-    const request = write(engine, old.name)
+    const request = write(engine, oldLeader.name)
     resume()
     advanceBy(engine, 500_000)
     expect(request.outcome).toBe(Outcome.Ok)
@@ -301,14 +304,14 @@ describe('a paused leader', () => {
 
 describe('ticks', () => {
   it('have a random phase for each member', () => {
-    // `phase` is the time of a member's first tick, drawn from its random generator `clockPhase`.
-    const phases = (seed: number) => open(cluster({ members: 5 }), seed).state.members
+    // `tickPhase` is the time of a member's first tick, drawn from its random generator `tickPhaseRandom`.
+    const membersForSeed = (seed: number) => open(cluster({ members: 5 }), seed).state.members
     const engine = open(cluster({ members: 5 }))
     advanceBy(engine, 0)
-    const all = engine.state.members.map(m => m.phase)
-    expect(new Set(all).size).toBe(5)
-    expect(all.every(p => p >= 1 && p <= 100_000)).toBe(true)
-    expect(phases(1)[0].clockPhase).not.toEqual(phases(2)[0].clockPhase)
+    const tickPhases = engine.state.members.map(m => m.tickPhase)
+    expect(new Set(tickPhases).size).toBe(5)
+    expect(tickPhases.every(p => p >= 1 && p <= 100_000)).toBe(true)
+    expect(membersForSeed(1)[0].tickPhaseRandom).not.toEqual(membersForSeed(2)[0].tickPhaseRandom)
   })
 
   it('are advanced once after a start, when two peers are connected', () => {
@@ -333,15 +336,15 @@ describe('ticks', () => {
 
 describe('a cluster of one', () => {
   it('skips the election timeout at first start, but not on a restart without a snapshot', () => {
-    const elected = Array.from({ length: 50 }, (_, seed) => {
+    const engines = Array.from({ length: 50 }, (_, seed) => {
       const engine = open(cluster({ members: 1 }), seed + 1)
       advanceUntil(engine, () => leaderOf(engine) !== undefined)
       return engine
     })
-    const first = elected.map(engine => engine.kernel.now)
-    expect(Math.max(...first)).toBeLessThanOrEqual(1_000_100)
-    expect(Math.min(...first)).toBeLessThan(150_000)
-    const engine = elected[0]
+    const electionTimes = engines.map(engine => engine.kernel.now)
+    expect(Math.max(...electionTimes)).toBeLessThanOrEqual(1_000_100)
+    expect(Math.min(...electionTimes)).toBeLessThan(150_000)
+    const engine = engines[0]
     for (const type of ['crash', 'restart'] as const) act(engine, { type, member: 'm1' })
     advanceBy(engine, 850_000)
     expect(leaderOf(engine)).toBeUndefined()

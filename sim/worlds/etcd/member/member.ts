@@ -30,7 +30,7 @@ import {
 import type { Message, RaftNode, Ready } from '../../../raft/index.ts'
 import { applyEntries, installSnapshot } from './apply.ts'
 import { Code } from '../events/index.ts'
-import { recordNotes } from '../events/record.ts'
+import { recordRaftEvents } from '../events/record.ts'
 import { checkLeases } from './leases.ts'
 import { isPanic, panic } from './lifecycle.ts'
 import { confirmRead } from './reads.ts'
@@ -38,12 +38,12 @@ import { handleLeaderChange, proposeBlocked, becomeReady } from './serve.ts'
 import { compactLog } from './snapshots.ts'
 import { ScheduledKind } from '../state.ts'
 import type { SnapshotDelivery, EtcdState, Member } from '../state.ts'
-import { connectedSince, receive, sendAll } from './transport.ts'
+import { connectedSince, acceptMessage, sendRaftMessages } from './transport.ts'
 import { mergeSynced, writeRecord } from './wal.ts'
 import { monitorLeader } from './watches.ts'
 
 /** adjustTicks (server.go): polls for active peers every 50 ms. */
-export const ADJUST_POLL = 50_000
+export const PEER_POLL_INTERVAL = 50_000
 
 /** The tick interval adjusted for the member's clock drift, µs. */
 export function tickPeriod(state: EtcdState, member: Member): number {
@@ -55,13 +55,13 @@ export function tickPeriod(state: EtcdState, member: Member): number {
 
 /** Tops up the seeded random numbers from which the Raft node takes its election timeouts. */
 export function refillElectionDraws(state: EtcdState, member: Member, draws: number[]): void {
-  while (draws.length < DRAWS_AHEAD) draws.push(randomInt(member.election, state.settings.electionTicks))
+  while (draws.length < DRAWS_AHEAD) draws.push(randomInt(member.electionRandom, state.settings.electionTicks))
 }
 
 export function handleTick(state: EtcdState, kernel: Kernel, member: Member): void {
   const period = tickPeriod(state, member)
   // After a pause only one tick fires, not all the missed ones, and the phase is preserved.
-  schedule(kernel, period - ((kernel.now - member.phase) % period), ScheduledKind.Tick, member.id - 1, null)
+  schedule(kernel, period - ((kernel.now - member.tickPhase) % period), ScheduledKind.Tick, member.id - 1, null)
   const node = nodeOf(member)
   tick(node)
   if (member.watches.length > 0) monitorLeader(state, kernel, member)
@@ -82,7 +82,7 @@ export function handleAdjustTicks(state: EtcdState, kernel: Kernel, member: Memb
     advanceTicks(kernel, member, state.settings.electionTicks - 2)
     processReady(state, kernel, member)
   } else if (pollsLeft > 1) {
-    schedule(kernel, ADJUST_POLL, ScheduledKind.AdjustTicks, member.id - 1, pollsLeft - 1)
+    schedule(kernel, PEER_POLL_INTERVAL, ScheduledKind.AdjustTicks, member.id - 1, pollsLeft - 1)
   }
 }
 
@@ -97,15 +97,15 @@ export function handleMessage(
   member: Member,
   { body, from, sentAt }: Scheduled,
 ): void {
-  const m = body as Message
-  if (!receive(state, kernel, member, m, from, sentAt)) return
+  const message = body as Message
+  if (!acceptMessage(state, kernel, member, message, from, sentAt)) return
   state.delivered++
   try {
-    step(nodeOf(member), m)
+    step(nodeOf(member), message)
   } catch (error) {
     // Raft's corrupted-log panic stops the member; any other exception is a simulator bug.
     if (!isPanic(error)) throw error
-    panic(state, kernel, member, m.commit)
+    panic(state, kernel, member, message.commit)
     return
   }
   processReady(state, kernel, member)
@@ -140,52 +140,52 @@ export function processReady(state: EtcdState, kernel: Kernel, member: Member): 
   while (true) {
     if (node.draws.length < DRAWS_AHEAD) refillElectionDraws(state, member, node.draws)
     // Notes are the node's buffered events, such as votes and role changes.
-    if (node.notes.count > 0) recordNotes(state, kernel, member, node)
+    if (node.notes.count > 0) recordRaftEvents(state, kernel, member, node)
     if (node.lead !== member.lead) handleLeaderChange(state, kernel, member, node)
     if (member.pendingRequests.length > 0 && node.lead !== NONE) {
       proposeBlocked(state, kernel, member, node)
-      if (node.notes.count > 0) recordNotes(state, kernel, member, node)
+      if (node.notes.count > 0) recordRaftEvents(state, kernel, member, node)
     }
-    if (member.writing !== null || !hasReady(node)) return
+    if (member.readyInProgress !== null || !hasReady(node)) return
     compactLog(state, kernel, member, node)
     persistReady(state, kernel, member, node)
-    if (member.node !== node || member.writing !== null) return
+    if (member.node !== node || member.readyInProgress !== null) return
   }
 }
 
 function persistReady(state: EtcdState, kernel: Kernel, member: Member, node: RaftNode): void {
   const ready = takeReady(node)
-  member.writing = ready
-  const leads = node.role === Role.Leader
-  if (leads) sendAll(state, kernel, member, ready.messages)
+  member.readyInProgress = ready
+  const isLeader = node.role === Role.Leader
+  if (isLeader) sendRaftMessages(state, kernel, member, ready.messages)
   // With a snapshot, applying waits until the snapshot is durable.
   if (ready.snapshot === null && ready.committed.length > 0) applyEntries(state, kernel, member, node, ready.committed)
-  if (node.notes.count > 0) recordNotes(state, kernel, member, node)
+  if (node.notes.count > 0) recordRaftEvents(state, kernel, member, node)
   if (ready.readStates.length > 0) confirmRead(state, kernel, member, ready.readStates)
   if (ready.hardState !== null || ready.entries.length > 0 || ready.snapshot !== null) writeRecord(member.disk, ready)
   if (ready.mustSync || ready.snapshot !== null) {
     const duration = beginSync(member.disk)
     record(kernel.trace, kernel.now, Code.SyncBegan, member.id, ready.entries.length, duration)
-    schedule(kernel, duration, ScheduledKind.Synced, member.id - 1, leads)
+    schedule(kernel, duration, ScheduledKind.Synced, member.id - 1, isLeader)
     return
   }
-  finishReady(state, kernel, member, leads)
+  finishReady(state, kernel, member, isLeader)
 }
 
 /** Completes a `Ready` once it is durable: a follower sends its messages, and the node advances. */
 function finishReady(state: EtcdState, kernel: Kernel, member: Member, alreadySent: boolean): void {
-  const done = member.writing as Ready
-  member.writing = null
+  const ready = member.readyInProgress as Ready
+  member.readyInProgress = null
   const node = nodeOf(member)
-  if (done.snapshot !== null) {
-    installSnapshot(state, kernel, member, done.snapshot)
-    if (done.committed.length > 0) applyEntries(state, kernel, member, node, done.committed)
+  if (ready.snapshot !== null) {
+    installSnapshot(state, kernel, member, ready.snapshot)
+    if (ready.committed.length > 0) applyEntries(state, kernel, member, node, ready.committed)
   }
-  if (!alreadySent) sendAll(state, kernel, member, done.messages)
-  advance(node, done)
+  if (!alreadySent) sendRaftMessages(state, kernel, member, ready.messages)
+  advance(node, ready)
   if (!member.serves && member.applied > 0 && node.lead !== NONE && agreesWithLeader(state, node))
     becomeReady(state, kernel, member)
-  if (node.notes.count > 0) recordNotes(state, kernel, member, node)
+  if (node.notes.count > 0) recordRaftEvents(state, kernel, member, node)
 }
 
 /**

@@ -1,3 +1,4 @@
+/** Tests that a simulated etcd cluster never removes its last voter. Times are in µs. */
 import { describe, expect, it } from 'vitest'
 import { ConfChangeType } from '../../../raft/index.ts'
 import { EndReason } from '../end-reasons.ts'
@@ -10,14 +11,14 @@ describe('removing a voter', () => {
     const engine = stableCluster(cluster({ members: 1 }))
     const request = ask(engine, { kind: 'member-remove', name: 'm1' })
     advanceBy(engine, 100_000)
-    expect(request).toMatchObject({ outcome: Outcome.Failed, ended: EndReason.NotEnoughStarted })
+    expect([request.outcome, request.ended]).toEqual([Outcome.Failed, EndReason.NotEnoughStarted])
   })
 
   it('fails at apply time for the last one without --strict-reconfig-check', () => {
     const engine = stableCluster(cluster({ members: 1, settings: { strictReconfigCheck: false } }))
     const request = ask(engine, { kind: 'member-remove', name: 'm1' })
     advanceBy(engine, 100_000)
-    expect(request).toMatchObject({ outcome: Outcome.Failed, ended: EndReason.NotEnoughStarted })
+    expect([request.outcome, request.ended]).toEqual([Outcome.Failed, EndReason.NotEnoughStarted])
     expect(leaderOf(engine)?.node?.conf.voters).toEqual([1])
   })
 

@@ -17,7 +17,7 @@ import { connectedSince } from './transport.ts'
 /** How long a peer must have been connected to count as healthy (server.go HealthInterval), µs. */
 const HEALTH_INTERVAL = 5_000_000
 /** Share of the leader's log that a learner needs for promotion (readyPercentThreshold). */
-const IN_SYNC = 0.9
+const MIN_LEARNER_LOG_RATIO = 0.9
 
 type MembershipEvent =
   | { readonly kind: 'started'; readonly raftId: number }
@@ -98,7 +98,7 @@ export function validateChange(
   context: ChangeContext,
 ): EndReason {
   const { members, removed } = membership
-  const isAt = (m: MemberEntry) =>
+  const hasSameAddress = (m: MemberEntry) =>
     addressOf(state, m) === addressOf(state, { machineId: context.member, address: context.address })
   if (removed.includes(change.nodeId)) return EndReason.MemberNotFound
   const target = members.find(m => m.raftId === change.nodeId)
@@ -109,18 +109,21 @@ export function validateChange(
   }
   if (change.type === ConfChangeType.UpdateNode) {
     if (!target) return EndReason.MemberNotFound
-    return members.some(m => m !== target && isAt(m)) ? EndReason.PeerUrlExists : EndReason.None
+    return members.some(m => m !== target && hasSameAddress(m)) ? EndReason.PeerUrlExists : EndReason.None
   }
   if (context.promote)
     return !target ? EndReason.MemberNotFound : target.learner ? EndReason.None : EndReason.NotLearner
-  if (target || members.some(isAt)) return EndReason.PeerUrlExists
+  if (target || members.some(hasSameAddress)) return EndReason.PeerUrlExists
   const learners = members.filter(m => m.learner).length
   return change.type === ConfChangeType.AddLearnerNode && learners >= state.settings.maxLearners
     ? EndReason.TooManyLearners
     : EndReason.None
 }
 
-type Change = Extract<OperatorCall, { kind: 'member-add' | 'member-update' | 'member-promote' | 'member-remove' }>
+type MembershipCall = Extract<
+  OperatorCall,
+  { kind: 'member-add' | 'member-update' | 'member-promote' | 'member-remove' }
+>
 
 function findTarget(
   state: EtcdState,
@@ -139,12 +142,12 @@ export function proposeChange(
   kernel: Kernel,
   member: Member,
   node: RaftNode,
-  call: Change,
+  call: MembershipCall,
   request: number,
 ): EndReason {
   const target = call.kind === 'member-add' ? undefined : findTarget(state, member, call)
-  const refused = checkProposal(state, kernel, member, node, call, target)
-  if (refused !== EndReason.None) return refused
+  const error = checkProposal(state, kernel, member, node, call, target)
+  if (error !== EndReason.None) return error
   const { machineId, address } = targetLocation(state, call, target)
   const context: ChangeContext = {
     request,
@@ -161,7 +164,7 @@ export function proposeChange(
         : call.kind === 'member-add' && call.learner
           ? ConfChangeType.AddLearnerNode
           : ConfChangeType.AddNode
-  const nodeId = call.kind === 'member-add' ? newId(state, machineId) : (target?.raftId ?? NONE)
+  const nodeId = call.kind === 'member-add' ? allocateRaftId(state, machineId) : (target?.raftId ?? NONE)
   proposeConfChange(node, { type, nodeId, context })
   return EndReason.None
 }
@@ -169,7 +172,7 @@ export function proposeChange(
 /** The member's machine and registered address. A started member stays on its machine even if its URL changes. */
 function targetLocation(
   { members }: EtcdState,
-  call: Change,
+  call: MembershipCall,
   target: MemberEntry | undefined,
 ): Pick<MemberEntry, 'machineId' | 'address'> {
   if (call.kind !== 'member-add' && call.kind !== 'member-update')
@@ -181,7 +184,7 @@ function targetLocation(
 }
 
 /** Raft ids are never reused. */
-function newId(state: EtcdState, machineId: number): number {
+function allocateRaftId(state: EtcdState, machineId: number): number {
   // A spare machine's first raft id is its machine id, which is reserved for it.
   if (state.machineIds[machineId] === machineId && !state.usedRaftIds[machineId]) {
     state.usedRaftIds[machineId] = true
@@ -196,63 +199,65 @@ function checkProposal(
   kernel: Kernel,
   member: Member,
   node: RaftNode,
-  call: Change,
+  call: MembershipCall,
   target: Membership['members'][number] | undefined,
 ): EndReason {
   // Cluster health is checked here; the target member is validated when the change is applied.
-  if (call.kind === 'member-add') return mayChange(state, kernel, member, call)
+  if (call.kind === 'member-add') return checkStrictReconfig(state, kernel, member, call)
   if (!target || call.kind === 'member-update') return EndReason.None
-  if (call.kind === 'member-remove') return mayChange(state, kernel, member, call)
+  if (call.kind === 'member-remove') return checkStrictReconfig(state, kernel, member, call)
   // A lagging voter gets this error too, because "not a learner" is only detected at apply time.
-  return isInSync(node, target.raftId) ? mayPromote(member, target.raftId) : EndReason.LearnerNotReady
+  return isInSync(node, target.raftId) ? checkPromotion(member, target.raftId) : EndReason.LearnerNotReady
 }
 
 /** --strict-reconfig-check: local checks that fail immediately, with or without a leader. */
-export function mayChange(
+export function checkStrictReconfig(
   state: EtcdState,
   kernel: Kernel,
   member: Member,
-  call: Extract<Change, { kind: 'member-add' | 'member-remove' }>,
+  call: Extract<MembershipCall, { kind: 'member-add' | 'member-remove' }>,
 ): EndReason {
   if (!state.settings.strictReconfigCheck) return EndReason.None
-  if (call.kind === 'member-add') return mayAdd(state, kernel, member, call.learner ?? false)
+  if (call.kind === 'member-add') return checkAddition(state, kernel, member, call.learner ?? false)
   const target = findTarget(state, member, call)
-  return target && !target.learner ? mayRemove(state, kernel, member, target) : EndReason.None
+  return target && !target.learner ? checkRemoval(state, kernel, member, target) : EndReason.None
 }
 
 const votersOf = (member: Member) => member.membership.members.filter(m => !m.learner)
 
 /** Checks that the cluster would still have quorum with one more voter. */
-function mayAdd(state: EtcdState, kernel: Kernel, member: Member, learner: boolean): EndReason {
+function checkAddition(state: EtcdState, kernel: Kernel, member: Member, learner: boolean): EndReason {
   const voters = votersOf(member)
-  const started = voters.filter(m => m.started).length
+  const startedCount = voters.filter(m => m.started).length
   // Growing from one member to two is always allowed (IsReadyToAddVotingMember).
-  const enough = (voters.length === 1 && started === 1) || started >= majorityOf(voters.length + 1)
-  if (!learner && !enough) return EndReason.NotEnoughStarted
+  const hasEnoughStarted = (voters.length === 1 && startedCount === 1) || startedCount >= majorityOf(voters.length + 1)
+  if (!learner && !hasEnoughStarted) return EndReason.NotEnoughStarted
   const since = kernel.now - HEALTH_INTERVAL
-  const connected = voters.filter(m => isConnected(state, kernel, member, m, since)).length
-  if (state.rules.healthBeforeAdd === 'all') return connected === voters.length ? EndReason.None : EndReason.Unhealthy
+  const connectedCount = voters.filter(m => isConnected(state, kernel, member, m, since)).length
+  if (state.rules.healthBeforeAdd === 'all')
+    return connectedCount === voters.length ? EndReason.None : EndReason.Unhealthy
   // A learner is counted as one voter more, too (isConnectedToQuorumAfterAddingNewMemberSince).
-  return voters.length === 1 || connected >= majorityOf(voters.length + 1) ? EndReason.None : EndReason.Unhealthy
+  return voters.length === 1 || connectedCount >= majorityOf(voters.length + 1) ? EndReason.None : EndReason.Unhealthy
 }
 
 /** Checks that the remaining voters would have quorum (IsReadyToRemoveVotingMember, mayRemoveMember). */
-function mayRemove(state: EtcdState, kernel: Kernel, member: Member, leaving: MemberEntry): EndReason {
+function checkRemoval(state: EtcdState, kernel: Kernel, member: Member, removedVoter: MemberEntry): EndReason {
   const voters = votersOf(member)
-  const staying = voters.filter(m => m !== leaving)
-  if (staying.filter(m => m.started).length < majorityOf(staying.length)) return EndReason.NotEnoughStarted
+  const remainingVoters = voters.filter(m => m !== removedVoter)
+  if (remainingVoters.filter(m => m.started).length < majorityOf(remainingVoters.length))
+    return EndReason.NotEnoughStarted
   // Removing a disconnected member cannot reduce availability.
-  if (!isConnected(state, kernel, member, leaving, kernel.now)) return EndReason.None
+  if (!isConnected(state, kernel, member, removedVoter, kernel.now)) return EndReason.None
   const since = kernel.now - HEALTH_INTERVAL
-  const active = voters.filter(m => isConnected(state, kernel, member, m, since)).length
-  return active - 1 < majorityOf(staying.length) ? EndReason.Unhealthy : EndReason.None
+  const connectedCount = voters.filter(m => isConnected(state, kernel, member, m, since)).length
+  return connectedCount - 1 < majorityOf(remainingVoters.length) ? EndReason.Unhealthy : EndReason.None
 }
 
-function mayPromote(member: Member, raftId: number): EndReason {
+function checkPromotion(member: Member, raftId: number): EndReason {
   const voters = votersOf(member)
-  const started =
+  const startedCount =
     voters.filter(m => m.started).length + (member.membership.members.find(m => m.raftId === raftId)?.started ? 1 : 0)
-  return started >= majorityOf(voters.length + 1) ? EndReason.None : EndReason.NotEnoughStarted
+  return startedCount >= majorityOf(voters.length + 1) ? EndReason.None : EndReason.NotEnoughStarted
 }
 
 function isConnected(
@@ -272,15 +277,19 @@ function isConnected(
     (peer.data.raftId !== raftId || !isSameCluster(state, peer.data, member.data))
   )
     return false
-  const from = connectedSince(state, kernel, member, peer)
-  return from >= 0 && from <= (address === undefined ? since : Math.min(since, movedAt))
+  const connectedAt = connectedSince(state, kernel, member, peer)
+  return connectedAt >= 0 && connectedAt <= (address === undefined ? since : Math.min(since, movedAt))
 }
 
 /** Only the leader tracks a learner's progress (isLearnerReady). */
 function isInSync(node: RaftNode, raftId: number): boolean {
   if (node.role !== Role.Leader) return false
   const { progress } = status(node)
-  const own = progress.find(p => p.id === node.config.id)
+  const leaderProgress = progress.find(p => p.id === node.config.id)
   const learner = progress.find(p => p.id === raftId)
-  return own !== undefined && learner !== undefined && learner.match >= own.match * IN_SYNC
+  return (
+    leaderProgress !== undefined &&
+    learner !== undefined &&
+    learner.match >= leaderProgress.match * MIN_LEARNER_LOG_RATIO
+  )
 }

@@ -21,28 +21,36 @@ import type { EtcdEngine } from '../test-support.ts'
 import { etcd } from '../world.ts'
 import { view } from '../view/view.ts'
 
-const inFlight = ({ state, kernel }: EtcdEngine) => view(state, kernel).messages
-const rowOf = (trace: Trace, no: number) => {
-  const { code, fields } = rowAt(trace, no)
+const messagesInFlight = ({ state, kernel }: EtcdEngine) => view(state, kernel).messages
+const codeAndFieldsAt = (trace: Trace, eventIndex: number) => {
+  const { code, fields } = rowAt(trace, eventIndex)
   return [code, fields] as const
 }
 const eventsOf = (engine: EtcdEngine, ...names: string[]) =>
   decodeEvents(engine.kernel.trace).filter(e => names.includes(e.event))
 
 /** Runs until a write's appends to both followers are in flight. */
-function writing(engine = stableCluster()): { engine: EtcdEngine; leader: string; request: ReturnType<typeof write> } {
+function clusterWithAppendsInFlight(engine = stableCluster()): {
+  engine: EtcdEngine
+  leader: string
+  request: ReturnType<typeof write>
+} {
   const leader = leaderOf(engine)!.name
   const request = write(engine, leader)
-  advanceUntil(engine, () => inFlight(engine).filter(m => m.type === 'MsgApp' && m.entries > 0).length === 2, 10)
+  advanceUntil(
+    engine,
+    () => messagesInFlight(engine).filter(m => m.type === 'MsgApp' && m.entries > 0).length === 2,
+    10,
+  )
   return { engine, leader, request }
 }
 
 describe('a fault on a single message', () => {
   it('dropping one append still commits the write, and the follower catches up', () => {
-    const { engine, leader, request } = writing()
-    const { to } = inFlight(engine).find(m => m.type === 'MsgApp')!
+    const { engine, leader, request } = clusterWithAppendsInFlight()
+    const { to } = messagesInFlight(engine).find(m => m.type === 'MsgApp')!
     act(engine, { type: 'lose-message', from: leader, to, message: 'MsgApp' })
-    expect(inFlight(engine).filter(m => m.type === 'MsgApp')).toHaveLength(1)
+    expect(messagesInFlight(engine).filter(m => m.type === 'MsgApp')).toHaveLength(1)
     expect(eventsOf(engine, 'message-lost')).toMatchObject([
       { from: memberOf(engine, leader).id, message: 'MsgApp', why: 'by-hand' },
     ])
@@ -52,25 +60,25 @@ describe('a fault on a single message', () => {
   })
 
   it('duplicating an append has no effect on the store', () => {
-    const { engine, leader, request } = writing()
-    const before = inFlight(engine)
+    const { engine, leader, request } = clusterWithAppendsInFlight()
+    const before = messagesInFlight(engine)
     const { to, arrivesAt, sentAt } = before.find(m => m.type === 'MsgApp')!
     act(engine, { type: 'double-message', from: leader, to, message: 'MsgApp' })
-    const after = inFlight(engine).filter(m => m.type === 'MsgApp' && m.to === to)
+    const after = messagesInFlight(engine).filter(m => m.type === 'MsgApp' && m.to === to)
     expect(after.map(m => m.arrivesAt - m.sentAt)).toEqual([arrivesAt - sentAt, arrivesAt - sentAt])
     advanceBy(engine, 1_000_000)
     expect([request.outcome, leaderOf(engine)!.store.revision]).toEqual([Outcome.Ok, 2])
   })
 
   it('delaying a message postpones its arrival and keeps its current position', () => {
-    const { engine, leader } = writing()
-    const { to, arrivesAt, sentAt } = inFlight(engine).find(m => m.type === 'MsgApp')!
+    const { engine, leader } = clusterWithAppendsInFlight()
+    const { to, arrivesAt, sentAt } = messagesInFlight(engine).find(m => m.type === 'MsgApp')!
     const { now } = engine.kernel
     act(engine, { type: 'delay-message', from: leader, to, message: 'MsgApp', by: 2_000_000 })
-    const late = inFlight(engine).find(m => m.type === 'MsgApp' && m.to === to)!
-    expect(late.arrivesAt).toBe(arrivesAt + 2_000_000)
+    const delayedMessage = messagesInFlight(engine).find(m => m.type === 'MsgApp' && m.to === to)!
+    expect(delayedMessage.arrivesAt).toBe(arrivesAt + 2_000_000)
     const progressOf = (m: { sentAt: number; arrivesAt: number }) => (now - m.sentAt) / (m.arrivesAt - m.sentAt)
-    expect(progressOf(late)).toBeCloseTo(progressOf({ sentAt, arrivesAt }), 3)
+    expect(progressOf(delayedMessage)).toBeCloseTo(progressOf({ sentAt, arrivesAt }), 3)
     // Later appends overtake it, and the stale one truncates nothing.
     advanceBy(engine, 3_000_000)
     expect(eventsOf(engine, 'conflict-removed')).toEqual([])
@@ -79,10 +87,10 @@ describe('a fault on a single message', () => {
 
   it('a vote delayed past its election is not counted', () => {
     const engine = stableCluster()
-    const old = leaderOf(engine)!
-    act(engine, { type: 'crash', member: old.name })
-    advanceUntil(engine, () => inFlight(engine).some(m => m.type === 'MsgVoteResp'), 10)
-    const vote = inFlight(engine).find(m => m.type === 'MsgVoteResp')!
+    const oldLeader = leaderOf(engine)!
+    act(engine, { type: 'crash', member: oldLeader.name })
+    advanceUntil(engine, () => messagesInFlight(engine).some(m => m.type === 'MsgVoteResp'), 10)
+    const vote = messagesInFlight(engine).find(m => m.type === 'MsgVoteResp')!
     act(engine, { type: 'delay-message', from: vote.from, to: vote.to, message: 'MsgVoteResp', by: 3_000_000 })
     advanceBy(engine, 10_000_000)
     const leader = leaderOf(engine)!
@@ -104,7 +112,7 @@ describe('a fault on a single message', () => {
   it('waits for the next matching message, and skips heartbeats by default', () => {
     const engine = stableCluster()
     const leader = leaderOf(engine)!.name
-    expect(inFlight(engine).filter(m => m.from === leader && m.type === 'MsgApp')).toEqual([])
+    expect(messagesInFlight(engine).filter(m => m.from === leader && m.type === 'MsgApp')).toEqual([])
     act(engine, { type: 'lose-message', from: leader })
     advanceBy(engine, 1_000_000)
     expect(eventsOf(engine, 'message-lost')).toEqual([])
@@ -124,12 +132,12 @@ describe('a fault on a single message', () => {
     write(engine, leader, 'w')
     advanceUntil(
       engine,
-      () => inFlight(engine).filter(m => m.type === 'MsgApp' && m.to === to && m.entries > 0).length === 2,
+      () => messagesInFlight(engine).filter(m => m.type === 'MsgApp' && m.to === to && m.entries > 0).length === 2,
       100,
     )
     act(engine, { type: 'lose-message', from: leader, to, message: 'MsgApp', nth: 2 })
     expect(
-      inFlight(engine)
+      messagesInFlight(engine)
         .filter(m => m.type === 'MsgApp' && m.to === to)
         .map(m => m.label),
     ).toEqual(['x=v'])
@@ -156,7 +164,7 @@ it('limits the number of waiting message faults', () => {
 })
 
 it('message faults pass schema validation and are narrated', () => {
-  const { engine, leader } = writing()
+  const { engine, leader } = clusterWithAppendsInFlight()
   for (const action of [
     { type: 'double-message', from: leader },
     { type: 'delay-message', from: leader, by: 2_000_000 },
@@ -167,10 +175,10 @@ it('message faults pass schema validation and are narrated', () => {
   }
   expect(etcd.validateAction({ type: 'lose-message', from: 'm1', message: 'MsgHup' })).toMatch(/type d’un message/)
   const { trace } = engine.kernel
-  const sentences = eventsOf(engine, 'message-doubled', 'message-delayed', 'message-lost').map(e =>
-    etcd.narrate(engine.state, ...rowOf(trace, e.no)),
+  const logTexts = eventsOf(engine, 'message-doubled', 'message-delayed', 'message-lost').map(e =>
+    etcd.narrate(engine.state, ...codeAndFieldsAt(trace, e.no)),
   )
-  expect(sentences.map(s => s?.replaceAll(/m\d/g, 'm').replaceAll(/\s/g, ' '))).toEqual([
+  expect(logTexts.map(s => s?.replaceAll(/m\d/g, 'm').replaceAll(/\s/g, ' '))).toEqual([
     'Un message de m à m est doublé exprès.',
     'Un message de m à m est retardé exprès de 2 s.',
     'Un message de m n’atteint pas m : il est perdu exprès.',

@@ -76,31 +76,31 @@ export function injectMessageFault(state: EtcdState, kernel: Kernel, action: Mes
   ) {
     return { refused: 'only-once', subject: action.from }
   }
-  const found = pendingEntries(kernel.queue)
-    .filter(due => matchesSelector(state, due, action))
+  const matchingMessage = pendingEntries(kernel.queue)
+    .filter(delivery => matchesSelector(state, delivery, action))
     .at((action.nth ?? 1) - 1)
-  if (found) applyFault(state, kernel, found, action)
+  if (matchingMessage) applyFault(state, kernel, matchingMessage, action)
   else if (waitingFaults.actions.length >= MAX_WAITING_FAULTS)
     return { refused: 'too-many-awaited', subject: action.from }
-  else state.waitingFaults = { actions: [...waitingFaults.actions, action], seen: kernel.queue.nextSeq }
+  else state.waitingFaults = { actions: [...waitingFaults.actions, action], nextSeqToSearch: kernel.queue.nextSeq }
   return null
 }
 
 /** Applies waiting actions to matching messages sent since the last call. */
 export function applyWaitingFaults(state: EtcdState, kernel: Kernel): void {
   let { actions } = state.waitingFaults
-  for (const due of pendingSince(kernel.queue, state.waitingFaults.seen)) {
-    const action = actions.find(each => matchesSelector(state, due, each))
+  for (const delivery of pendingSince(kernel.queue, state.waitingFaults.nextSeqToSearch)) {
+    const action = actions.find(candidate => matchesSelector(state, delivery, candidate))
     if (action === undefined) continue
-    actions = actions.filter(each => each !== action)
-    applyFault(state, kernel, due, action)
+    actions = actions.filter(candidate => candidate !== action)
+    applyFault(state, kernel, delivery, action)
   }
   // Skip the duplicates and delayed messages that were just enqueued.
-  state.waitingFaults = { actions, seen: kernel.queue.nextSeq }
+  state.waitingFaults = { actions, nextSeqToSearch: kernel.queue.nextSeq }
 }
 
-function matchesSelector(state: EtcdState, due: Scheduled, { type, from, to, message }: MessageAction): boolean {
-  const route = routeOf(state, due)
+function matchesSelector(state: EtcdState, delivery: Scheduled, { type, from, to, message }: MessageAction): boolean {
+  const route = routeOf(state, delivery)
   if (route === null || route.from !== from || (to !== undefined && route.to !== to)) return false
   if (type === 'double-message' && NOT_DUPLICABLE.includes(route.message)) return false
   return message === undefined ? !HEARTBEATS.includes(route.message) : route.message === message
@@ -125,45 +125,46 @@ function routeOf(
     : { from: server, to: client, message: 'answer' }
 }
 
-function applyFault(state: EtcdState, kernel: Kernel, due: Scheduled, action: MessageAction): void {
+function applyFault(state: EtcdState, kernel: Kernel, delivery: Scheduled, action: MessageAction): void {
   switch (action.type) {
     case 'lose-message':
-      return lose(state, kernel, due)
+      return dropMessage(state, kernel, delivery)
     case 'double-message':
-      return double(kernel, due)
+      return duplicateMessage(kernel, delivery)
     case 'delay-message':
-      return delay(state, kernel, due, action.by)
+      return delayMessage(state, kernel, delivery, action.by)
   }
 }
 
-function lose(state: EtcdState, kernel: Kernel, { seq, kind, owner, from, body }: Scheduled): void {
+function dropMessage(state: EtcdState, kernel: Kernel, { seq, kind, owner, from, body }: Scheduled): void {
   withdraw(kernel.queue, seq)
-  if (kind === ScheduledKind.Message) return dropInTransit(state, kernel, body as Message, from, owner + 1, Loss.ByHand)
+  if (kind === ScheduledKind.Message)
+    return dropInTransit(state, kernel, body as Message, from, owner + 1, Loss.Injected)
   const { request, member } = body as RequestMessage | Answer
   if (kind === ScheduledKind.Request)
-    record(kernel.trace, kernel.now, Code.RequestLost, state.requests[request].client, request, member, Loss.ByHand)
-  else record(kernel.trace, kernel.now, Code.AnswerLost, member, request, Loss.ByHand)
+    record(kernel.trace, kernel.now, Code.RequestLost, state.requests[request].client, request, member, Loss.Injected)
+  else record(kernel.trace, kernel.now, Code.AnswerLost, member, request, Loss.Injected)
 }
 
 /** The duplicate is sent now and has the same latency as the original. */
-function double({ queue, trace, now }: Kernel, { at, owner, from, sentAt, body }: Scheduled): void {
+function duplicateMessage({ queue, trace, now }: Kernel, { at, owner, from, sentAt, body }: Scheduled): void {
   const { type, term } = body as Message
   record(trace, now, Code.MessageDoubled, from, owner + 1, type, term)
   enqueue(queue, now + Math.max(1, at - sentAt), ScheduledKind.Message, owner, ANY_LIFE, body, from, now)
 }
 
-function delay(state: EtcdState, { queue, trace, now }: Kernel, due: Scheduled, by: Micros): void {
-  const { seq, at, kind, owner, life, from, sentAt } = due
-  const body = due.body as (Message & Delayable) | RequestMessage | Answer
-  const left = 'request' in body ? body.sentAt : sentAt
+function delayMessage(state: EtcdState, { queue, trace, now }: Kernel, delivery: Scheduled, extraDelay: Micros): void {
+  const { seq, at, kind, owner, life, from, sentAt } = delivery
+  const body = delivery.body as (Message & Delayable) | RequestMessage | Answer
+  const departedAt = 'request' in body ? body.sentAt : sentAt
   withdraw(queue, seq)
   enqueue(
     queue,
-    at + by,
+    at + extraDelay,
     kind,
     owner,
     life,
-    { ...body, seemsSentAt: apparentSendTime(body.seemsSentAt ?? left, at, now, at + by) },
+    { ...body, animationSentAt: apparentSendTime(body.animationSentAt ?? departedAt, at, now, at + extraDelay) },
     from,
     sentAt,
   )
@@ -176,13 +177,13 @@ function delay(state: EtcdState, { queue, trace, now }: Kernel, due: Scheduled, 
       body.request,
       body.member,
       kind === ScheduledKind.Answer ? 1 : 0,
-      by,
+      extraDelay,
     )
-  else record(trace, now, Code.MessageDelayed, from, owner + 1, body.type, body.term, by)
+  else record(trace, now, Code.MessageDelayed, from, owner + 1, body.type, body.term, extraDelay)
 }
 
 /** The apparent send time that keeps a delayed message at its current position in the animation. */
-function apparentSendTime(left: Micros, due: Micros, now: Micros, later: Micros): Micros {
-  const progress = (now - left) / (due - left)
-  return Math.round(now - (progress * (later - now)) / (1 - progress))
+function apparentSendTime(departedAt: Micros, originalArrival: Micros, now: Micros, delayedArrival: Micros): Micros {
+  const progress = (now - departedAt) / (originalArrival - departedAt)
+  return Math.round(now - (progress * (delayedArrival - now)) / (1 - progress))
 }

@@ -6,9 +6,15 @@ import { removeAt } from '../lists.ts'
 import { ScheduledKind } from '../state.ts'
 import type { EtcdState, Member } from '../state.ts'
 
-/** `blocked`: the request must be proposed once there is a leader. */
-export function addPending(state: EtcdState, kernel: Kernel, member: Member, request: number, blocked: boolean): void {
-  member.pendingRequests.push({ request, since: kernel.now, blocked })
+/** `awaitsLeader`: the request must be proposed once there is a leader. */
+export function addPending(
+  state: EtcdState,
+  kernel: Kernel,
+  member: Member,
+  request: number,
+  awaitsLeader: boolean,
+): void {
+  member.pendingRequests.push({ request, since: kernel.now, awaitsLeader })
   if (member.timeoutScheduled) return
   member.timeoutScheduled = true
   schedule(kernel, serverTimeout(state.settings), ScheduledKind.ServerTimeout, member.id - 1, null)

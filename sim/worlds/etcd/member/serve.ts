@@ -10,14 +10,14 @@ import { NONE, propose, Role } from '../../../raft/index.ts'
 import type { RaftNode } from '../../../raft/index.ts'
 import { defragment, fileSizeOf } from './backend.ts'
 import type { Call, ListedMember, OperatorCall, Reply } from '../clients/calls.ts'
-import { answer } from '../clients/client.ts'
+import { sendAnswer } from '../clients/client.ts'
 import { serverTimeout } from '../description.ts'
 import { EndReason } from '../end-reasons.ts'
 import { Code } from '../events/index.ts'
-import { askLeader, isForLeader } from './forward.ts'
+import { serveThroughLeader, isForLeader } from './forward.ts'
 import { releaseLeases } from './leases.ts'
 import { nodeOf, processReady } from './member.ts'
-import { listedName, mayChange, proposeChange } from './membership.ts'
+import { listedName, checkStrictReconfig, proposeChange } from './membership.ts'
 import { queueRead, failReadsOnLeaderChange } from './reads.ts'
 import { openWatch } from './watches.ts'
 import { addPending } from './pending-requests.ts'
@@ -26,7 +26,7 @@ import { applyToStore } from '../store/apply.ts'
 import { hashKV } from '../store/hash.ts'
 import { leaseIds } from '../store/lessor.ts'
 import { validateRequest } from '../store/validate.ts'
-import { isOverQuota, requestBytes, sizeOf } from '../store/size.ts'
+import { isOverQuota, requestBytes, databaseSizeOf } from '../store/size.ts'
 import { rangeStore } from '../store/store.ts'
 import { snapshotData } from './snapshots.ts'
 import { ScheduledKind, Outcome } from '../state.ts'
@@ -55,10 +55,10 @@ export function becomeReady(state: EtcdState, kernel: Kernel, member: Member): v
   member.earlyRequests = []
   for (const id of earlyRequests) serve(state, kernel, member, id)
   const raftId = member.data?.raftId ?? NONE
-  state.published.set(raftId, kernel.now)
+  state.publishedAt.set(raftId, kernel.now)
   // A joining member publishes its name even before it has applied its own addition (server.go publishV3).
-  const own = member.membership.members.find(m => m.raftId === raftId)
-  if (!own?.started) proposeCommand(nodeOf(member), { request: -1, body: { kind: 'publish', raftId }, size: 64 })
+  const ownEntry = member.membership.members.find(m => m.raftId === raftId)
+  if (!ownEntry?.started) proposeCommand(nodeOf(member), { request: -1, body: { kind: 'publish', raftId }, size: 64 })
 }
 
 function serve(state: EtcdState, kernel: Kernel, member: Member, id: number): void {
@@ -66,7 +66,7 @@ function serve(state: EtcdState, kernel: Kernel, member: Member, id: number): vo
   if (isLearner(member) && !isServedByLearner(state, call)) {
     // etcdctl silently reopens a rejected snapshot stream, so the command hangs (recorded on 3.4.23).
     if (call.kind === 'snapshot-save') return
-    answer(state, kernel, member, id, Outcome.Failed, EndReason.LearnerRefuses)
+    sendAnswer(state, kernel, member, id, Outcome.Failed, EndReason.LearnerRefuses)
     return
   }
   switch (call.kind) {
@@ -90,7 +90,7 @@ function serve(state: EtcdState, kernel: Kernel, member: Member, id: number): vo
     case 'lease-keep-alive':
     case 'lease-time-to-live':
     case 'member-promote':
-      return askLeader(state, kernel, member, id)
+      return serveThroughLeader(state, kernel, member, id)
     default:
       return serveOperator(state, kernel, member, id, call)
   }
@@ -121,7 +121,7 @@ function isLearner({ membership, data }: Member): boolean {
 }
 
 function refuse(state: EtcdState, kernel: Kernel, member: Member, id: number, error: string): void {
-  answer(state, kernel, member, id, Outcome.Failed, EndReason.Refused, {
+  sendAnswer(state, kernel, member, id, Outcome.Failed, EndReason.Refused, {
     kind: 'error',
     revision: member.store.revision,
     error,
@@ -133,7 +133,7 @@ export function answerRange(state: EtcdState, kernel: Kernel, member: Member, id
   const { call } = state.requests[id]
   const reply = readLocally(state, kernel, member, call)
   const failed = reply.kind === 'error'
-  answer(
+  sendAnswer(
     state,
     kernel,
     member,
@@ -158,7 +158,7 @@ export function alarmsOf({ members, machineIds }: EtcdState, { noSpace }: Member
 
 /** The member list according to this member. */
 export function memberListOf(state: EtcdState, { membership, data }: Member): readonly ListedMember[] {
-  const named =
+  const initialMembers =
     data && state.rules.restoreKeepsNames
       ? (state.clusters[data.cluster].origin.data as SnapshotData).membership.members
       : []
@@ -168,17 +168,17 @@ export function memberListOf(state: EtcdState, { membership, data }: Member): re
     started: m.started,
     learner: m.learner,
     ...(m.address !== undefined && { address: m.address }),
-    ...(!m.started && named.some(founder => founder.raftId === m.raftId) && { named: true }),
+    ...(!m.started && initialMembers.some(initial => initial.raftId === m.raftId) && { named: true }),
   }))
 }
 
-type Write = Extract<Call, { kind: 'put' | 'delete' | 'txn' | 'compact' | 'lease-grant' | 'lease-revoke' }>
+type WriteCall = Extract<Call, { kind: 'put' | 'delete' | 'txn' | 'compact' | 'lease-grant' | 'lease-revoke' }>
 
-function serveWrite(state: EtcdState, kernel: Kernel, member: Member, id: number, call: Write): void {
+function serveWrite(state: EtcdState, kernel: Kernel, member: Member, id: number, call: WriteCall): void {
   if (isOverQuota(fileSizeOf(member), call, state.settings.quota)) {
     // The alarm goes through the log: every member refuses from then on (quotaKVServer).
     raiseAlarm(member)
-    answer(state, kernel, member, id, Outcome.Failed, EndReason.NoSpace)
+    sendAnswer(state, kernel, member, id, Outcome.Failed, EndReason.NoSpace)
     return
   }
   const error = validateRequest(call)
@@ -200,26 +200,26 @@ function queueProposal(state: EtcdState, kernel: Kernel, member: Member, id: num
 
 export function proposeBlocked(state: EtcdState, kernel: Kernel, member: Member, node: RaftNode): void {
   for (let i = 0; i < member.pendingRequests.length; i++) {
-    const served = member.pendingRequests[i]
-    if (!served.blocked) continue
-    const { call, answeredAt } = state.requests[served.request]
+    const pending = member.pendingRequests[i]
+    if (!pending.awaitsLeader) continue
+    const { call, answeredAt } = state.requests[pending.request]
     // The client gave up, which cancels the request's context on the server too.
-    if (answeredAt >= 0 && served.since < kernel.now) continue
+    if (answeredAt >= 0 && pending.since < kernel.now) continue
     if (call.kind === 'member-add' || call.kind === 'member-remove' || call.kind === 'member-update') {
-      served.blocked = false
-      const error = proposeChange(state, kernel, member, node, call, served.request)
+      pending.awaitsLeader = false
+      const error = proposeChange(state, kernel, member, node, call, pending.request)
       if (error !== EndReason.None) {
         member.pendingRequests.splice(i--, 1)
-        answer(state, kernel, member, served.request, Outcome.Failed, error)
+        sendAnswer(state, kernel, member, pending.request, Outcome.Failed, error)
         continue
       }
     } else {
       // A leader drops proposals during a leadership transfer, and the client times out.
-      const command = commandOf(served.request, call)
+      const command = commandOf(pending.request, call)
       if (!proposeCommand(node, command) && node.role !== Role.Leader) return
-      served.blocked = false
+      pending.awaitsLeader = false
     }
-    record(kernel.trace, kernel.now, Code.RequestProposed, member.id, served.request, state.machineIds[node.lead])
+    record(kernel.trace, kernel.now, Code.RequestProposed, member.id, pending.request, state.machineIds[node.lead])
   }
 }
 
@@ -229,7 +229,7 @@ function commandOf(request: number, call: Call): Command {
   // Alarms are replicated state: even listing them goes through the log.
   if (call.kind === 'alarm-disarm' || call.kind === 'alarm-list')
     return { request, body: { kind: 'alarm', raftId: NONE, active: call.kind === 'alarm-list' }, size: 16 }
-  return { request, body: call as Write, size: requestBytes(call as Write) }
+  return { request, body: call as WriteCall, size: requestBytes(call as WriteCall) }
 }
 
 export function proposeCommand(node: RaftNode, command: Command): boolean {
@@ -238,16 +238,16 @@ export function proposeCommand(node: RaftNode, command: Command): boolean {
 
 /** Fails requests older than the server timeout: "etcdserver: request timed out". */
 export function handleServerTimeout(state: EtcdState, kernel: Kernel, member: Member): void {
-  const limit = serverTimeout(state.settings)
-  while (member.pendingRequests.length > 0 && member.pendingRequests[0].since + limit <= kernel.now) {
-    const served = member.pendingRequests.shift() as PendingRequest
-    answer(state, kernel, member, served.request, Outcome.Unknown, timeoutOf(state, kernel, member, served))
+  const timeout = serverTimeout(state.settings)
+  while (member.pendingRequests.length > 0 && member.pendingRequests[0].since + timeout <= kernel.now) {
+    const pending = member.pendingRequests.shift() as PendingRequest
+    sendAnswer(state, kernel, member, pending.request, Outcome.Unknown, timeoutReasonOf(state, kernel, member, pending))
   }
   member.timeoutScheduled = member.pendingRequests.length > 0
   if (member.timeoutScheduled)
     schedule(
       kernel,
-      member.pendingRequests[0].since + limit - kernel.now,
+      member.pendingRequests[0].since + timeout - kernel.now,
       ScheduledKind.ServerTimeout,
       member.id - 1,
       null,
@@ -255,60 +255,60 @@ export function handleServerTimeout(state: EtcdState, kernel: Kernel, member: Me
 }
 
 /** Why it timed out, as far as the member can tell (parseProposeCtxErr). */
-function timeoutOf(
+function timeoutReasonOf(
   state: EtcdState,
   kernel: Kernel,
   member: Member,
-  { request, blocked, since }: PendingRequest,
+  { request, awaitsLeader, since }: PendingRequest,
 ): EndReason {
   if (nodeOf(member).lead === NONE && isForLeader(state.requests[request].call)) return EndReason.NoLeader
   // A request that never found a leader gets the raw context error.
-  if (blocked) return EndReason.Deadline
+  if (awaitsLeader) return EndReason.Deadline
   const { electionTicks, heartbeatInterval } = state.settings
-  const before = member.electedAt - 2 * electionTicks * heartbeatInterval
-  if (member.electedAt >= 0 && since > before && since < member.electedAt) return EndReason.LeaderFailed
+  const leaderLostAt = member.electedAt - 2 * electionTicks * heartbeatInterval
+  if (member.electedAt >= 0 && since > leaderLostAt && since < member.electedAt) return EndReason.LeaderFailed
   const { lead } = nodeOf(member)
   if (lead === NONE) return EndReason.ServerTimeout
-  const connected = (machineId: number) => {
+  const wasConnected = (machineId: number) => {
     if (machineId === 0) return false
-    const from = machineId === member.id ? 0 : connectedSince(state, kernel, member, state.members[machineId - 1])
-    return from >= 0 && from <= since
+    const openedAt = machineId === member.id ? 0 : connectedSince(state, kernel, member, state.members[machineId - 1])
+    return openedAt >= 0 && openedAt <= since
   }
   const voters = member.membership.members.filter(m => !m.learner)
   const stayedConnected =
     lead === member.data?.raftId
-      ? voters.filter(m => connected(m.machineId)).length > voters.length / 2
-      : connected(state.machineIds[lead])
+      ? voters.filter(m => wasConnected(m.machineId)).length > voters.length / 2
+      : wasConnected(state.machineIds[lead])
   return stayedConnected ? EndReason.ServerTimeout : EndReason.ConnectionFailed
 }
 
 /** Call when the node's known leader changes or is lost. */
 export function handleLeaderChange(state: EtcdState, kernel: Kernel, member: Member, node: RaftNode): void {
-  const leads = node.lead === member.data?.raftId
-  const before = member.lead
+  const isLeader = node.lead === member.data?.raftId
+  const previousLeader = member.lead
   member.lead = node.lead
-  if (before !== NONE && before === member.data?.raftId) releaseLeases(member)
+  if (previousLeader !== NONE && previousLeader === member.data?.raftId) releaseLeases(member)
   if (node.lead === NONE) return
   member.leaderlessTicks = 0
-  if (leads) member.electedAt = kernel.now
+  if (isLeader) member.electedAt = kernel.now
   failReadsOnLeaderChange(state, kernel, member)
 }
 
 function serveOperator(state: EtcdState, kernel: Kernel, member: Member, id: number, call: OperatorCall): void {
-  const ok = (reply: Reply) => answer(state, kernel, member, id, Outcome.Ok, EndReason.None, reply)
+  const replyOk = (reply: Reply) => sendAnswer(state, kernel, member, id, Outcome.Ok, EndReason.None, reply)
   switch (call.kind) {
     case 'member-list': {
-      if (call.serializable || !state.rules.memberListAsksLeader) return answerRange(state, kernel, member, id)
+      if (call.serializable || !state.rules.isMemberListLinearizable) return answerRange(state, kernel, member, id)
       return queueRead(kernel, member, id)
     }
     case 'health':
       return queueRead(kernel, member, id)
     case 'member-add':
     case 'member-remove': {
-      const error = mayChange(state, kernel, member, call)
+      const error = checkStrictReconfig(state, kernel, member, call)
       return error === EndReason.None
         ? queueProposal(state, kernel, member, id)
-        : answer(state, kernel, member, id, Outcome.Failed, error)
+        : sendAnswer(state, kernel, member, id, Outcome.Failed, error)
     }
     case 'member-update':
     case 'alarm-disarm':
@@ -320,18 +320,18 @@ function serveOperator(state: EtcdState, kernel: Kernel, member: Member, id: num
       const hash = hashKV(member.store)
       return 'error' in hash
         ? refuse(state, kernel, member, id, hash.error)
-        : ok({ kind: 'hash', revision: member.store.revision, hash: hash.hash })
+        : replyOk({ kind: 'hash', revision: member.store.revision, hash: hash.hash })
     }
     case 'lease-list':
-      return ok({ kind: 'lease-list', ids: leaseIds(member.store.lessor) })
+      return replyOk({ kind: 'lease-list', ids: leaseIds(member.store.lessor) })
     case 'defrag': {
       defragment(member)
-      return ok({ kind: 'done' })
+      return replyOk({ kind: 'done' })
     }
     case 'snapshot-save':
-      return ok({ kind: 'snapshot-save', backup: saveBackup(state, kernel, member) })
+      return replyOk({ kind: 'snapshot-save', backup: saveBackup(state, kernel, member) })
     case 'status':
-      return ok(statusOf(member))
+      return replyOk(statusOf(member))
   }
 }
 
@@ -350,7 +350,7 @@ function statusOf(member: Member): Reply {
       raftAppliedIndex: member.applied,
       revision: member.store.revision,
       dbSize: fileSizeOf(member),
-      dbSizeInUse: sizeOf(member.store),
+      dbSizeInUse: databaseSizeOf(member.store),
       errors,
     },
   }

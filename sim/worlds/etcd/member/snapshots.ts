@@ -10,7 +10,7 @@ import { fileSizeOf } from './backend.ts'
 import { Code } from '../events/index.ts'
 import { snapshotOf } from '../store/snapshot.ts'
 import type { EtcdState, Member, SnapshotData } from '../state.ts'
-import { takeSnapshot } from './wal.ts'
+import { storeSnapshot } from './wal.ts'
 
 /** The current contents of a member's state machine. */
 export function snapshotData({
@@ -26,10 +26,11 @@ export function compactLog(state: EtcdState, kernel: Kernel, member: Member, nod
   const { settings, rules } = state
   // A snapshot from the leader is about to replace the applied state.
   if (node.log.pending !== null) return
-  const onDisk = member.applied - member.snapshotIndex >= settings.snapshotCount
+  const shouldSaveToDisk = member.applied - member.snapshotIndex >= settings.snapshotCount
   const compactIndex = member.applied - settings.catchUpEntries
-  const inMemory = rules.memoryCompaction > 0 && compactIndex - firstIndex(node.log) + 1 >= rules.memoryCompaction
-  if (onDisk || inMemory) snapshotAndCompact(kernel, member, node, compactIndex, onDisk)
+  const shouldCompactMemory =
+    rules.memoryCompaction > 0 && compactIndex - firstIndex(node.log) + 1 >= rules.memoryCompaction
+  if (shouldSaveToDisk || shouldCompactMemory) snapshotAndCompact(kernel, member, node, compactIndex, shouldSaveToDisk)
 }
 
 function snapshotAndCompact(
@@ -37,15 +38,15 @@ function snapshotAndCompact(
   member: Member,
   node: RaftNode,
   compactIndex: number,
-  onDisk: boolean,
+  shouldSaveToDisk: boolean,
 ): void {
   const snapshot = createSnapshot(node, member.applied, snapshotData(member))
-  if (onDisk) saveSnapshot(kernel, member, snapshot)
+  if (shouldSaveToDisk) saveSnapshot(kernel, member, snapshot)
   if (compactIndex >= firstIndex(node.log)) compact(node, compactIndex)
 }
 
 function saveSnapshot(kernel: Kernel, member: Member, snapshot: Snapshot): void {
-  takeSnapshot(member.wal, snapshot)
+  storeSnapshot(member.wal, snapshot)
   member.snapshotIndex = snapshot.index
   record(kernel.trace, kernel.now, Code.SnapshotSaved, member.id, snapshot.index, snapshot.term)
 }

@@ -22,74 +22,75 @@ import type { SnapshotDelivery, EtcdState, Member, SnapshotData } from '../state
 /** Snapshot throughput, bytes per µs (100 MB/s). */
 const SNAPSHOT_THROUGHPUT = 100
 
-export function sendAll(state: EtcdState, kernel: Kernel, member: Member, messages: readonly Message[]): void {
+export function sendRaftMessages(state: EtcdState, kernel: Kernel, member: Member, messages: readonly Message[]): void {
   // Of several append answers in one batch only the last is sent: it covers the others (raft.go
   // processMessages).
-  let lastAnswer = -1
-  for (let i = 0; i < messages.length; i++) if (messages[i].type === MsgType.AppResp) lastAnswer = i
+  let lastAppendResponse = -1
+  for (let i = 0; i < messages.length; i++) if (messages[i].type === MsgType.AppResp) lastAppendResponse = i
   for (let i = 0; i < messages.length; i++) {
-    const m = messages[i]
-    if (m.type === MsgType.AppResp && i !== lastAnswer) continue
-    const to = state.machineIds[m.to]
+    const message = messages[i]
+    if (message.type === MsgType.AppResp && i !== lastAppendResponse) continue
+    const to = state.machineIds[message.to]
     // Skip recipients without a machine: just removed, or registered with an unknown host.
-    if (to > 0) sendOne(state, kernel, member, to, m)
+    if (to > 0) sendOne(state, kernel, member, to, message)
   }
 }
 
-function sendOne({ network }: EtcdState, kernel: Kernel, member: Member, to: number, m: Message): void {
-  if (m.type === MsgType.Snap) return sendSnapshot(network, kernel, member, to, m)
+function sendOne({ network }: EtcdState, kernel: Kernel, member: Member, to: number, message: Message): void {
+  if (message.type === MsgType.Snap) return sendSnapshot(network, kernel, member, to, message)
   const from = member.id
   const arrival = transmit(network, kernel.now, from - 1, to - 1)
-  if (arrival < 0) return loseAtOnce(kernel, from, to, m, arrival)
-  putOnWire(kernel, from, to, m, arrival)
-  if (mayDuplicate(network, from - 1, to - 1)) sendDuplicate(network, kernel, from, to, m)
+  if (arrival < 0) return recordLossAtSend(kernel, from, to, message, arrival)
+  scheduleDelivery(kernel, from, to, message, arrival)
+  if (mayDuplicate(network, from - 1, to - 1)) sendDuplicate(network, kernel, from, to, message)
 }
 
 /** Raft tolerates duplicates of any message except forwarded proposals, for which it relies on TCP. */
-function sendDuplicate(network: Network, kernel: Kernel, from: number, to: number, m: Message): void {
-  if (m.type === MsgType.Prop || !duplicates(network, from - 1, to - 1)) return
-  const again = transmit(network, kernel.now, from - 1, to - 1)
-  if (again >= 0) enqueue(kernel.queue, again, ScheduledKind.Message, to - 1, ANY_LIFE, m, from, kernel.now)
+function sendDuplicate(network: Network, kernel: Kernel, from: number, to: number, message: Message): void {
+  if (message.type === MsgType.Prop || !duplicates(network, from - 1, to - 1)) return
+  const duplicateArrival = transmit(network, kernel.now, from - 1, to - 1)
+  if (duplicateArrival >= 0)
+    enqueue(kernel.queue, duplicateArrival, ScheduledKind.Message, to - 1, ANY_LIFE, message, from, kernel.now)
 }
 
 function sendSnapshot(network: Network, kernel: Kernel, member: Member, to: number, original: Message): void {
-  const m = withLatestSnapshot(member, original)
+  const message = withLatestSnapshot(member, original)
   const arrival = transmit(network, kernel.now, member.id - 1, to - 1)
-  const transferTime = snapshotTime(m)
-  if (arrival >= 0) return putOnWire(kernel, member.id, to, m, arrival + transferTime)
-  loseAtOnce(kernel, member.id, to, m, arrival)
+  const transferTime = snapshotTransferTime(message)
+  if (arrival >= 0) return scheduleDelivery(kernel, member.id, to, message, arrival + transferTime)
+  recordLossAtSend(kernel, member.id, to, message, arrival)
   reportSnapshotLater(kernel, member, to, kernel.now + transferTime, false)
 }
 
-function putOnWire(kernel: Kernel, from: number, to: number, m: Message, arrival: Micros): void {
+function scheduleDelivery(kernel: Kernel, from: number, to: number, message: Message, arrival: Micros): void {
   recordLong(
     kernel.trace,
     kernel.now,
     Code.MessageSent,
     from,
     to,
-    m.type,
-    m.term,
-    m.logTerm,
-    m.index,
-    m.entries.length,
-    m.commit,
-    m.reject ? m.rejectHint : -1,
+    message.type,
+    message.term,
+    message.logTerm,
+    message.index,
+    message.entries.length,
+    message.commit,
+    message.reject ? message.rejectHint : -1,
     arrival - kernel.now,
   )
-  enqueue(kernel.queue, arrival, ScheduledKind.Message, to - 1, ANY_LIFE, m, from, kernel.now)
+  enqueue(kernel.queue, arrival, ScheduledKind.Message, to - 1, ANY_LIFE, message, from, kernel.now)
 }
 
 /**
  * Sends the current state, not the last saved snapshot, whose configuration may lack the recipient (server.go
  * createMergedSnapshotMessage).
  */
-function withLatestSnapshot(member: Member, m: Message): Message {
-  return { ...m, snapshot: createSnapshot(member.node as RaftNode, member.applied, snapshotData(member)) }
+function withLatestSnapshot(member: Member, message: Message): Message {
+  return { ...message, snapshot: createSnapshot(member.node as RaftNode, member.applied, snapshotData(member)) }
 }
 
-function snapshotTime(m: Message): number {
-  return 1 + Math.floor((m.snapshot?.data as SnapshotData).size / SNAPSHOT_THROUGHPUT)
+function snapshotTransferTime(message: Message): number {
+  return 1 + Math.floor((message.snapshot?.data as SnapshotData).size / SNAPSHOT_THROUGHPUT)
 }
 
 /** The sender's transport tells raft how the transfer ended (rafthttp snapshot_sender.go). */
@@ -102,15 +103,15 @@ function reportSnapshotLater(kernel: Kernel, sender: Member, to: number, at: num
  * Returns whether the message reaches the Raft node, and traces it if it is dropped. Also reports snapshot delivery to
  * the sender, and notifies a sender that has been removed.
  */
-export function receive(
+export function acceptMessage(
   state: EtcdState,
   kernel: Kernel,
   member: Member,
-  m: Message,
+  message: Message,
   from: number,
   sentAt: number,
 ): boolean {
-  if (dropMessageIfCut(state, kernel, m, from, member.id, sentAt)) return false
+  if (dropMessageIfCut(state, kernel, message, from, member.id, sentAt)) return false
   const { data, membership } = member
   const sender = state.members[from - 1]
   const isValidPeer =
@@ -118,34 +119,40 @@ export function receive(
     data !== null &&
     sender.data !== null &&
     (sender.data.cluster === data.cluster || isSameCluster(state, sender.data, data)) &&
-    m.to === data.raftId
+    message.to === data.raftId
   return (
-    (isValidPeer && membership.removed.length === 0 && m.type !== MsgType.Snap) ||
-    receiveSlowPath(state, kernel, member, m, from)
+    (isValidPeer && membership.removed.length === 0 && message.type !== MsgType.Snap) ||
+    acceptMessageSlowPath(state, kernel, member, message, from)
   )
 }
 
-function receiveSlowPath(state: EtcdState, kernel: Kernel, member: Member, m: Message, from: number): boolean {
+function acceptMessageSlowPath(
+  state: EtcdState,
+  kernel: Kernel,
+  member: Member,
+  message: Message,
+  from: number,
+): boolean {
   const sender = state.members[from - 1]
   if (member.node === null || member.data === null) {
-    lose(kernel, from, member.id, m, Loss.Down)
+    recordLoss(kernel, from, member.id, message, Loss.Down)
     // The recipient is down: report it to the sender's node (rafthttp, ReportUnreachable).
-    if (sender.node !== null) reportUnreachable(sender.node, m.to)
-    if (m.type === MsgType.Snap) notifySnapshotSender(state, kernel, sender, member.id, false)
+    if (sender.node !== null) reportUnreachable(sender.node, message.to)
+    if (message.type === MsgType.Snap) notifySnapshotSender(state, kernel, sender, member.id, false)
     return false
   }
   const { data, membership } = member
-  if (sender.data === null || !isSameCluster(state, sender.data, data) || m.to !== data.raftId) {
-    lose(kernel, from, member.id, m, Loss.OtherCluster)
+  if (sender.data === null || !isSameCluster(state, sender.data, data) || message.to !== data.raftId) {
+    recordLoss(kernel, from, member.id, message, Loss.OtherCluster)
     return false
   }
-  if (membership.removed.length > 0 && membership.removed.includes(m.from)) {
-    lose(kernel, from, member.id, m, Loss.Removed)
-    if (sender.data.raftId === m.from && sender.node !== null)
+  if (membership.removed.length > 0 && membership.removed.includes(message.from)) {
+    recordLoss(kernel, from, member.id, message, Loss.Removed)
+    if (sender.data.raftId === message.from && sender.node !== null)
       schedule(kernel, delayBetween(state, member.id, from), ScheduledKind.RemovalNotice, from - 1, null)
     return false
   }
-  if (m.type === MsgType.Snap) notifySnapshotSender(state, kernel, sender, member.id, true)
+  if (message.type === MsgType.Snap) notifySnapshotSender(state, kernel, sender, member.id, true)
   return true
 }
 
@@ -162,34 +169,34 @@ export function delayBetween(state: EtcdState, from: number, to: number): number
 export function dropMessageIfCut(
   state: EtcdState,
   kernel: Kernel,
-  m: Message,
+  message: Message,
   from: number,
   to: number,
   sentAt: number,
 ): boolean {
   if (!isLostInTransit(state.network, from - 1, to - 1, sentAt)) return false
-  dropInTransit(state, kernel, m, from, to, Loss.Cut)
+  dropInTransit(state, kernel, message, from, to, Loss.Cut)
   return true
 }
 
 export function dropInTransit(
   state: EtcdState,
   kernel: Kernel,
-  m: Message,
+  message: Message,
   from: number,
   to: number,
-  why: number,
+  reason: number,
 ): void {
-  lose(kernel, from, to, m, why)
-  if (m.type === MsgType.Snap) notifySnapshotSender(state, kernel, state.members[from - 1], to, false)
+  recordLoss(kernel, from, to, message, reason)
+  if (message.type === MsgType.Snap) notifySnapshotSender(state, kernel, state.members[from - 1], to, false)
 }
 
-function loseAtOnce(kernel: Kernel, from: number, to: number, m: Message, arrival: number): void {
-  lose(kernel, from, to, m, arrival === CUT ? Loss.Cut : Loss.Random)
+function recordLossAtSend(kernel: Kernel, from: number, to: number, message: Message, arrival: number): void {
+  recordLoss(kernel, from, to, message, arrival === CUT ? Loss.Cut : Loss.Random)
 }
 
-function lose(kernel: Kernel, from: number, to: number, m: Message, why: number): void {
-  record(kernel.trace, kernel.now, Code.MessageLost, from, to, m.type, m.term, why)
+function recordLoss(kernel: Kernel, from: number, to: number, message: Message, reason: number): void {
+  record(kernel.trace, kernel.now, Code.MessageLost, from, to, message.type, message.term, reason)
 }
 
 /** An idle stream is closed after this long (rafthttp ConnReadTimeout), µs. */
@@ -197,23 +204,28 @@ const READ_TIMEOUT = 5_000_000
 
 /** Whether the member has been paused long enough for its peers to close their streams. */
 export const hasStreamTimedOut = ({ rules }: EtcdState, { now }: Kernel, { pausedAt }: Member) =>
-  rules.givesUpOnPaused && pausedAt >= 0 && now - pausedAt >= READ_TIMEOUT
+  rules.closesStreamsToPausedPeer && pausedAt >= 0 && now - pausedAt >= READ_TIMEOUT
 
 /** Since when two members have had a connection in both directions; -1 while they have none. */
-export function connectedSince(state: EtcdState, kernel: Kernel, a: Member, b: Member): number {
-  if (a === b) return a.startedAt
+export function connectedSince(state: EtcdState, kernel: Kernel, member: Member, peer: Member): number {
+  if (member === peer) return member.startedAt
   const { network } = state
-  const size = network.endpoints.length
-  const [x, y] = [a.id - 1, b.id - 1]
-  const up = (i: number) => kernel.processes[i].status !== ProcessStatus.Down
+  const endpointCount = network.endpoints.length
+  const [memberIndex, peerIndex] = [member.id - 1, peer.id - 1]
+  const isRunning = (i: number) => kernel.processes[i].status !== ProcessStatus.Down
   if (
-    !up(x) ||
-    !up(y) ||
-    isCut(network, x, y) ||
-    isCut(network, y, x) ||
-    hasStreamTimedOut(state, kernel, a) ||
-    hasStreamTimedOut(state, kernel, b)
+    !isRunning(memberIndex) ||
+    !isRunning(peerIndex) ||
+    isCut(network, memberIndex, peerIndex) ||
+    isCut(network, peerIndex, memberIndex) ||
+    hasStreamTimedOut(state, kernel, member) ||
+    hasStreamTimedOut(state, kernel, peer)
   )
     return -1
-  return Math.max(a.linkedAt, b.linkedAt, network.openSince[x * size + y], network.openSince[y * size + x])
+  return Math.max(
+    member.connectedAt,
+    peer.connectedAt,
+    network.openSince[memberIndex * endpointCount + peerIndex],
+    network.openSince[peerIndex * endpointCount + memberIndex],
+  )
 }

@@ -9,7 +9,7 @@ import { createRandom, streamOf } from '../../../kernel/random.ts'
 
 const entry = (index: number, term: number): Entry => ({ index, term, type: EntryType.Normal, data: null })
 const snapshot = (index: number, term: number): Snapshot => ({ index, term, confState: EMPTY_CONF, data: null })
-const origin = snapshot(0, 0)
+const initialSnapshot = snapshot(0, 0)
 
 /** What is read back after these records were synced, one after the other. */
 function readBack(...records: WalRecord[]) {
@@ -21,25 +21,37 @@ function readBack(...records: WalRecord[]) {
     endSync(disk)
     mergeSynced(wal, disk)
   }
-  return replay(origin, wal)
+  return replay(initialSnapshot, wal)
 }
 
-const written = (...entries: Entry[]): WalRecord => ({ hardState: null, entries, snapshot: null })
-const received = (of: Snapshot): WalRecord => ({ hardState: null, entries: [], snapshot: of })
-const three = written(entry(1, 1), entry(2, 1), entry(3, 1))
+const entriesRecord = (...entries: Entry[]): WalRecord => ({ hardState: null, entries, snapshot: null })
+const snapshotRecord = (savedSnapshot: Snapshot): WalRecord => ({
+  hardState: null,
+  entries: [],
+  snapshot: savedSnapshot,
+})
+const threeEntries = entriesRecord(entry(1, 1), entry(2, 1), entry(3, 1))
 
 describe('a snapshot on the disk', () => {
   it('releases the entries it covers and keeps later ones', () => {
-    expect(readBack(three, received(snapshot(2, 1)))).toMatchObject({ snapshot: { index: 2 }, entries: [entry(3, 1)] })
+    expect(readBack(threeEntries, snapshotRecord(snapshot(2, 1)))).toMatchObject({
+      snapshot: { index: 2 },
+      entries: [entry(3, 1)],
+    })
   })
 
   it('discards a log that conflicts with it', () => {
-    expect(readBack(three, received(snapshot(2, 2)))).toMatchObject({ snapshot: { index: 2 }, entries: [] })
-    expect(readBack(three, received(snapshot(2, 2)), written(entry(3, 2))).entries).toEqual([entry(3, 2)])
+    expect(readBack(threeEntries, snapshotRecord(snapshot(2, 2)))).toMatchObject({
+      snapshot: { index: 2 },
+      entries: [],
+    })
+    expect(readBack(threeEntries, snapshotRecord(snapshot(2, 2)), entriesRecord(entry(3, 2))).entries).toEqual([
+      entry(3, 2),
+    ])
   })
 
   it('discards a log that ends before it', () => {
-    expect(readBack(three, received(snapshot(7, 2)), written(entry(8, 2)))).toMatchObject({
+    expect(readBack(threeEntries, snapshotRecord(snapshot(7, 2)), entriesRecord(entry(8, 2)))).toMatchObject({
       snapshot: { index: 7 },
       entries: [entry(8, 2)],
     })
@@ -47,5 +59,5 @@ describe('a snapshot on the disk', () => {
 })
 
 it('a conflicting entry replaces the old one and all later entries', () => {
-  expect(readBack(three, written(entry(2, 2))).entries).toEqual([entry(1, 1), entry(2, 2)])
+  expect(readBack(threeEntries, entriesRecord(entry(2, 2))).entries).toEqual([entry(1, 1), entry(2, 2)])
 })

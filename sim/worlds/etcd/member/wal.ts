@@ -25,7 +25,7 @@ export interface Wal {
 }
 
 /** The state read from disk at startup. */
-export interface Recovered {
+export interface RecoveredLog {
   readonly hardState: HardState
   readonly snapshot: Snapshot
   readonly entries: readonly Entry[]
@@ -40,11 +40,11 @@ export function writeRecord({ records, durable }: Disk<WalRecord>, { hardState, 
   const record: WalRecord = { hardState, entries, snapshot }
   const last = records.length - 1
   // Commit-only records are not synced, so consecutive ones are coalesced.
-  if (onlyCommits(record) && last >= durable && onlyCommits(records[last])) records[last] = record
+  if (isCommitOnly(record) && last >= durable && isCommitOnly(records[last])) records[last] = record
   else records.push(record)
 }
 
-const onlyCommits = ({ entries, snapshot }: WalRecord) => entries.length === 0 && snapshot === null
+const isCommitOnly = ({ entries, snapshot }: WalRecord) => entries.length === 0 && snapshot === null
 
 /** Merges the records made durable by the last sync into the WAL. */
 export function mergeSynced(wal: Wal, disk: Disk<WalRecord>): void {
@@ -59,7 +59,7 @@ export function mergeSynced(wal: Wal, disk: Disk<WalRecord>): void {
 
 function mergeRecord(wal: Wal, { hardState, entries, snapshot }: WalRecord): void {
   if (hardState !== null) wal.hardState = hardState
-  if (snapshot !== null) takeSnapshot(wal, snapshot)
+  if (snapshot !== null) storeSnapshot(wal, snapshot)
   const log = wal.entries
   for (let i = 0; i < entries.length; i++) {
     const entry = entries[i]
@@ -75,7 +75,7 @@ function mergeRecord(wal: Wal, { hardState, entries, snapshot }: WalRecord): voi
  * Stores a snapshot and releases the entries it covers (storage.Release). If the log has no matching entry at the
  * snapshot's index, the whole log is discarded, as in memory (log.go restore).
  */
-export function takeSnapshot(wal: Wal, snapshot: Snapshot): void {
+export function storeSnapshot(wal: Wal, snapshot: Snapshot): void {
   const { entries } = wal
   wal.snapshot = snapshot
   wal.revision++
@@ -94,13 +94,15 @@ export function replay(
   origin: Snapshot,
   { hardState, snapshot, entries, revision }: Wal,
   unsynced: readonly WalRecord[] = [],
-): Recovered {
+): RecoveredLog {
   const wal: Wal = { hardState, snapshot, entries: entries.slice(), replaced: [], revision }
   for (const record of unsynced) mergeRecord(wal, record)
-  const from = wal.snapshot ?? origin
-  const state = wal.hardState ?? { term: origin.term, vote: NONE, commit: origin.index }
+  const baseSnapshot = wal.snapshot ?? origin
+  const storedState = wal.hardState ?? { term: origin.term, vote: NONE, commit: origin.index }
   // A received snapshot may be ahead of the hard state's commit index.
-  const known =
-    state.commit >= from.index ? state : { ...state, term: Math.max(state.term, from.term), commit: from.index }
-  return { hardState: known, snapshot: from, entries: wal.entries }
+  const recoveredState =
+    storedState.commit >= baseSnapshot.index
+      ? storedState
+      : { ...storedState, term: Math.max(storedState.term, baseSnapshot.term), commit: baseSnapshot.index }
+  return { hardState: recoveredState, snapshot: baseSnapshot, entries: wal.entries }
 }

@@ -1,6 +1,6 @@
 /**
  * Tests that an etcd watch resumes without gaps or duplicates. `watchers` is the client side of a watch: `member` is
- * the id of the member that serves it (0 while disconnected), and `next` the revision that it expects.
+ * the id of the member that serves it (0 while disconnected).
  */
 import { describe, expect, it } from 'vitest'
 import type { EtcdEngine } from '../test-support.ts'
@@ -10,7 +10,7 @@ import { act, advanceBy, stableCluster } from '../test-support.ts'
 const SECOND = 1_000_000
 
 /** Three members and writer c1 on site A; c2 on site B watches key k on m1. */
-function watched(): EtcdEngine {
+function clusterWithWatch(): EtcdEngine {
   const members = ['m1', 'm2', 'm3']
   const engine = stableCluster({
     sites: [{ name: 'A' }, { name: 'B' }],
@@ -26,68 +26,71 @@ function watched(): EtcdEngine {
   return engine
 }
 
-function put(engine: EtcdEngine, value: string, after: number): void {
+function putAndWait(engine: EtcdEngine, value: string, waitMicros: number): void {
   act(engine, { type: 'ask', client: 'c1', call: { kind: 'put', key: 'k', value } })
-  advanceBy(engine, after)
+  advanceBy(engine, waitMicros)
 }
 
-const toClients = { from: 'A', to: 'B', oneWay: true } as const
+const linkToWatcher = { from: 'A', to: 'B', oneWay: true } as const
 
 /** Values received, in order. */
-const received = ({ state }: EtcdEngine) =>
+const receivedValues = ({ state }: EtcdEngine) =>
   state.watchers[0].received.flatMap(({ events }) => events.map(({ kv }) => kv.value))
-const streams = ({ state }: EtcdEngine) => state.members.flatMap(m => m.watches)
+const serverWatches = ({ state }: EtcdEngine) => state.members.flatMap(m => m.watches)
 
 describe('a watch whose stream breaks', () => {
   it('drops batches from the old stream, even after reconnecting to the same member', () => {
-    const engine = watched()
-    act(engine, { type: 'delay', ...toClients, latency: 3 * SECOND })
-    put(engine, '1', SECOND)
-    act(engine, { type: 'cut', ...toClients })
-    act(engine, { type: 'heal', ...toClients })
+    const engine = clusterWithWatch()
+    act(engine, { type: 'delay', ...linkToWatcher, latency: 3 * SECOND })
+    putAndWait(engine, '1', SECOND)
+    act(engine, { type: 'cut', ...linkToWatcher })
+    act(engine, { type: 'heal', ...linkToWatcher })
     advanceBy(engine, 1.5 * SECOND)
     // Sent before the loss is detected, and delivered after the watch has resumed.
-    put(engine, '2', 1.7 * SECOND)
-    expect(received(engine)).toEqual([])
-    expect(streams(engine)).toHaveLength(1)
+    putAndWait(engine, '2', 1.7 * SECOND)
+    expect(receivedValues(engine)).toEqual([])
+    expect(serverWatches(engine)).toHaveLength(1)
     advanceBy(engine, 10 * SECOND)
-    expect(received(engine)).toEqual(['1', '2'])
+    expect(receivedValues(engine)).toEqual(['1', '2'])
   })
 
   it('resumes only once, however many messages are lost', () => {
-    const engine = watched()
-    act(engine, { type: 'delay', ...toClients, latency: 500_000 })
-    put(engine, '1', 100_000)
-    act(engine, { type: 'cut', ...toClients })
+    const engine = clusterWithWatch()
+    act(engine, { type: 'delay', ...linkToWatcher, latency: 500_000 })
+    putAndWait(engine, '1', 100_000)
+    act(engine, { type: 'cut', ...linkToWatcher })
     // The first batch is in flight; the second cannot be sent.
-    put(engine, '2', 100_000)
-    act(engine, { type: 'heal', ...toClients })
+    putAndWait(engine, '2', 100_000)
+    act(engine, { type: 'heal', ...linkToWatcher })
     advanceBy(engine, 5 * SECOND)
-    expect(streams(engine)).toHaveLength(1)
-    expect(engine.state.watchers[0]).toMatchObject({ member: 1, next: engine.state.members[0].store.revision + 1 })
-    expect(received(engine)).toEqual(['1', '2'])
+    expect(serverWatches(engine)).toHaveLength(1)
+    const [watcher] = engine.state.watchers
+    expect([watcher.member, watcher.next]).toEqual([1, engine.state.members[0].store.revision + 1])
+    expect(receivedValues(engine)).toEqual(['1', '2'])
   })
 
   it('still receives what its member had sent before it died', () => {
-    const engine = watched()
-    act(engine, { type: 'delay', ...toClients, latency: 500_000 })
-    put(engine, '1', 100_000)
+    const engine = clusterWithWatch()
+    act(engine, { type: 'delay', ...linkToWatcher, latency: 500_000 })
+    putAndWait(engine, '1', 100_000)
     act(engine, { type: 'crash', member: 'm1' })
     expect(engine.state.watchers[0].member).toBe(0)
     advanceBy(engine, 500_000)
-    expect(received(engine)).toEqual(['1'])
+    expect(receivedValues(engine)).toEqual(['1'])
     advanceBy(engine, SECOND)
     expect(engine.state.watchers[0].member).toBe(2)
   })
 
   it('tries another member if the chosen one crashes before reading the request', () => {
-    const engine = watched()
+    const engine = clusterWithWatch()
     act(engine, { type: 'crash', member: 'm1' })
     advanceBy(engine, SECOND)
     // The request to resume is now in flight to m2.
     act(engine, { type: 'pause', member: 'm2' })
     advanceBy(engine, 100_000)
-    expect(engine.kernel.processes[1].waiting.filter(due => due.kind === ScheduledKind.WatchOpen)).toHaveLength(1)
+    expect(
+      engine.kernel.processes[1].waiting.filter(scheduled => scheduled.kind === ScheduledKind.WatchOpen),
+    ).toHaveLength(1)
     act(engine, { type: 'crash', member: 'm2' })
     advanceBy(engine, 2 * SECOND)
     expect(engine.state.watchers[0].member).toBe(3)

@@ -4,8 +4,8 @@
  * that requires a leader is cancelled after three election timeouts without one (api/v3rpc/interceptor.go
  * monitorLeader).
  *
- * Simplifications: one lost message breaks the stream; the client reconnects after `RESUME`; there are no progress
- * notifications.
+ * Simplifications: one lost message breaks the stream; the client reconnects after `RECONNECT_DELAY`; there are no
+ * progress notifications.
  */
 import { isCut, isLostInTransit, transmit } from '../../../kernel/network.ts'
 import { ProcessStatus } from '../../../kernel/process.ts'
@@ -15,8 +15,8 @@ import { schedule } from '../../../kernel/world.ts'
 import type { Kernel } from '../../../kernel/world.ts'
 import { NONE } from '../../../raft/index.ts'
 import type { WatchCall } from '../clients/calls.ts'
-import { isConnected } from '../clients/client-process.ts'
-import { answer } from '../clients/client.ts'
+import { isProxyAvailable } from '../clients/client-process.ts'
+import { sendAnswer } from '../clients/client.ts'
 import { printWatchCancellation, printWatchEvents } from '../console/command-requests.ts'
 import { EndReason } from '../end-reasons.ts'
 import { Code } from '../events/index.ts'
@@ -28,17 +28,17 @@ import type { Client, EtcdState, Member, Watch, WatchBatch, Watcher } from '../s
 import type { WatchEvent } from '../clients/request.ts'
 
 /** How long a client waits before it looks for another member, µs. */
-const RESUME = 1_000_000
+const RECONNECT_DELAY = 1_000_000
 /** Number of recent batches kept per watcher; the trace records all of them. */
 const MAX_BATCHES = 100
-const LEADERLESS_LIMIT = 3
+const MAX_LEADERLESS_ELECTION_TIMEOUTS = 3
 
 /** Opens a client's watch on this member. */
 export function openWatch(state: EtcdState, kernel: Kernel, member: Member, request: number, call: WatchCall): void {
   // The client has already given up.
   if (state.requests[request].outcome !== Outcome.Waiting) return
   if (call.requireLeader && nodeOf(member).lead === NONE) {
-    answer(state, kernel, member, request, Outcome.Failed, EndReason.NoLeader)
+    sendAnswer(state, kernel, member, request, Outcome.Failed, EndReason.NoLeader)
     return
   }
   let watcher = state.watchers.find(w => w.request === request)
@@ -52,26 +52,26 @@ export function openWatch(state: EtcdState, kernel: Kernel, member: Member, requ
       member: 0,
       stream: 0,
       next: call.revision || member.store.revision + 1,
-      events: 0,
+      eventCount: 0,
       received: [],
       cancelled: EndReason.None,
     }
     state.watchers.push(watcher)
-    answer(state, kernel, member, request, Outcome.Ok, EndReason.None, { kind: 'done' })
+    sendAnswer(state, kernel, member, request, Outcome.Ok, EndReason.None, { kind: 'done' })
   }
   serveWatch(state, kernel, member, watcher.id)
 }
 
 /** Opens a new stream for the watcher and sends the events it has missed. */
-function serveWatch(state: EtcdState, kernel: Kernel, member: Member, id: number): void {
-  const watcher = state.watchers[id]
+function serveWatch(state: EtcdState, kernel: Kernel, member: Member, watcherId: number): void {
+  const watcher = state.watchers[watcherId]
   watcher.member = member.id
   watcher.stream++
   const watch: Watch = {
-    watcher: id,
+    watcher: watcherId,
     stream: watcher.stream,
     range: watcher.range,
-    next: watcher.next,
+    nextRevision: watcher.next,
     requireLeader: watcher.requireLeader,
   }
   member.watches.push(watch)
@@ -79,21 +79,22 @@ function serveWatch(state: EtcdState, kernel: Kernel, member: Member, id: number
 }
 
 function catchUp(state: EtcdState, kernel: Kernel, member: Member, watch: Watch): void {
-  if (watch.next > member.store.revision) return
-  const missed = eventsSince(member.store, watch.range, watch.next)
+  if (watch.nextRevision > member.store.revision) return
+  const missed = eventsSince(member.store, watch.range, watch.nextRevision)
   if ('compactRevision' in missed) {
-    send(state, kernel, member, watch, {
+    sendBatch(state, kernel, member, watch, {
       revision: 0,
       events: [],
-      cancel: EndReason.Compacted,
+      cancelReason: EndReason.Compacted,
       compacted: missed.compactRevision,
     })
     return
   }
   for (const { revision, events } of missed) {
-    if (!send(state, kernel, member, watch, { revision, events, cancel: EndReason.None, compacted: 0 })) return
+    if (!sendBatch(state, kernel, member, watch, { revision, events, cancelReason: EndReason.None, compacted: 0 }))
+      return
   }
-  watch.next = member.store.revision + 1
+  watch.nextRevision = member.store.revision + 1
 }
 
 /**
@@ -111,27 +112,32 @@ export function notifyWatches(
       catchUp(state, kernel, member, watch)
       continue
     }
-    if (watch.next > revision) continue
+    if (watch.nextRevision > revision) continue
     const matching = events.filter(e => inRange(watch.range, e.kv.key))
     if (
       matching.length > 0 &&
-      !send(state, kernel, member, watch, { revision, events: matching, cancel: EndReason.None, compacted: 0 })
+      !sendBatch(state, kernel, member, watch, {
+        revision,
+        events: matching,
+        cancelReason: EndReason.None,
+        compacted: 0,
+      })
     )
       continue
-    watch.next = revision + 1
+    watch.nextRevision = revision + 1
   }
 }
 
-type Content = Pick<WatchBatch, 'revision' | 'events' | 'cancel' | 'compacted'>
+type BatchContent = Pick<WatchBatch, 'revision' | 'events' | 'cancelReason' | 'compacted'>
 
 /** Sends a batch to the client; returns false if the stream broke or was cancelled. */
-function send(state: EtcdState, kernel: Kernel, member: Member, watch: Watch, content: Content): boolean {
+function sendBatch(state: EtcdState, kernel: Kernel, member: Member, watch: Watch, content: BatchContent): boolean {
   const watcher = state.watchers[watch.watcher]
   const { endpoint } = state.clients[watcher.client]
   const arrival = transmit(state.network, kernel.now, member.id - 1, endpoint, true)
-  const lost = arrival < 0
-  if (lost || content.cancel !== EndReason.None) member.watches = member.watches.filter(w => w !== watch)
-  if (lost) {
+  const isLost = arrival < 0
+  if (isLost || content.cancelReason !== EndReason.None) member.watches = member.watches.filter(w => w !== watch)
+  if (isLost) {
     breakStream(kernel, watcher, watch.stream)
     return false
   }
@@ -144,13 +150,18 @@ function send(state: EtcdState, kernel: Kernel, member: Member, watch: Watch, co
     sentAt: kernel.now,
   }
   enqueue(kernel.queue, arrival, ScheduledKind.WatchEvents, NOBODY, ANY_LIFE, body)
-  return content.cancel === EndReason.None
+  return content.cancelReason === EndReason.None
 }
 
-/** Breaks the streams of an exiting member. `unread`: watchers whose open request was buffered during a pause. */
-export function breakWatches(state: EtcdState, kernel: Kernel, member: Member, unread: readonly number[]): void {
+/** Breaks the streams of an exiting member. `bufferedWatcherIds`: open requests buffered during a pause. */
+export function breakWatches(
+  state: EtcdState,
+  kernel: Kernel,
+  member: Member,
+  bufferedWatcherIds: readonly number[],
+): void {
   for (const { watcher, stream } of member.watches) breakStream(kernel, state.watchers[watcher], stream)
-  for (const watcher of unread) scheduleResume(kernel, watcher)
+  for (const watcher of bufferedWatcherIds) scheduleResume(kernel, watcher)
   member.watches = []
 }
 
@@ -174,8 +185,8 @@ function breakStream(kernel: Kernel, watcher: Watcher, stream: number): void {
   scheduleResume(kernel, watcher.id)
 }
 
-function scheduleResume(kernel: Kernel, id: number): void {
-  schedule(kernel, RESUME, ScheduledKind.WatchResume, NOBODY, id)
+function scheduleResume(kernel: Kernel, watcherId: number): void {
+  schedule(kernel, RECONNECT_DELAY, ScheduledKind.WatchResume, NOBODY, watcherId)
 }
 
 /** Delivers a batch to the client, unless it belongs to an abandoned stream. */
@@ -191,17 +202,17 @@ export function handleWatchEvents(state: EtcdState, kernel: Kernel, body: WatchB
     watcher.stream++
     return
   }
-  if (body.cancel !== EndReason.None) {
-    watcher.cancelled = body.cancel
+  if (body.cancelReason !== EndReason.None) {
+    watcher.cancelled = body.cancelReason
     watcher.member = 0
-    record(kernel.trace, kernel.now, Code.WatchCancelled, watcher.client, watcher.id, body.cancel, body.compacted)
+    record(kernel.trace, kernel.now, Code.WatchCancelled, watcher.client, watcher.id, body.cancelReason, body.compacted)
     printWatchCancellation(state, kernel, watcher)
     return
   }
   // Duplicate sent after a resumption.
   if (body.revision < watcher.next) return
   watcher.next = body.revision + 1
-  watcher.events += body.events.length
+  watcher.eventCount += body.events.length
   watcher.received = [...watcher.received.slice(1 - MAX_BATCHES), body]
   record(
     kernel.trace,
@@ -217,43 +228,43 @@ export function handleWatchEvents(state: EtcdState, kernel: Kernel, body: WatchB
 }
 
 /** The client looks for a member that can serve its watch. */
-export function handleWatchResume(state: EtcdState, kernel: Kernel, id: number): void {
-  const watcher = state.watchers[id]
+export function handleWatchResume(state: EtcdState, kernel: Kernel, watcherId: number): void {
+  const watcher = state.watchers[watcherId]
   if (watcher.cancelled !== EndReason.None) return
   const client = state.clients[watcher.client]
-  for (const name of isConnected(state, client) ? client.description.endpoints : []) {
+  for (const name of isProxyAvailable(state, client) ? client.description.endpoints : []) {
     const member = state.members.find(m => m.name === name) as Member
-    const open =
+    const isReachable =
       !isCut(state.network, client.endpoint, member.id - 1) && !isCut(state.network, member.id - 1, client.endpoint)
-    if (!open || !member.serves || kernel.processes[member.id - 1].status !== ProcessStatus.Up) continue
+    if (!isReachable || !member.serves || kernel.processes[member.id - 1].status !== ProcessStatus.Up) continue
     const arrival = transmit(state.network, kernel.now, client.endpoint, member.id - 1)
     if (arrival < 0) break
-    enqueue(kernel.queue, arrival, ScheduledKind.WatchOpen, member.id - 1, ANY_LIFE, id)
+    enqueue(kernel.queue, arrival, ScheduledKind.WatchOpen, member.id - 1, ANY_LIFE, watcherId)
     return
   }
-  scheduleResume(kernel, id)
+  scheduleResume(kernel, watcherId)
 }
 
 /** Resumes a watch on this member, from the next revision that the client expects. */
-export function handleWatchOpen(state: EtcdState, kernel: Kernel, member: Member, id: number): void {
-  if (state.watchers[id].cancelled !== EndReason.None) return
-  if (member.node === null || !member.serves) scheduleResume(kernel, id)
-  else serveWatch(state, kernel, member, id)
+export function handleWatchOpen(state: EtcdState, kernel: Kernel, member: Member, watcherId: number): void {
+  if (state.watchers[watcherId].cancelled !== EndReason.None) return
+  if (member.node === null || !member.serves) scheduleResume(kernel, watcherId)
+  else serveWatch(state, kernel, member, watcherId)
 }
 
 /** Cancels a watch from the client side and notifies its member. */
 export function closeWatch(state: EtcdState, kernel: Kernel, watcher: Watcher): void {
-  const { id, member, client } = watcher
+  const { id: watcherId, member, client } = watcher
   watcher.cancelled = EndReason.Interrupted
   watcher.member = 0
-  record(kernel.trace, kernel.now, Code.WatchCancelled, client, id, EndReason.Interrupted, 0)
+  record(kernel.trace, kernel.now, Code.WatchCancelled, client, watcherId, EndReason.Interrupted, 0)
   if (member === 0) return
   const arrival = transmit(state.network, kernel.now, state.clients[client].endpoint, member - 1)
-  if (arrival >= 0) enqueue(kernel.queue, arrival, ScheduledKind.WatchClose, member - 1, ANY_LIFE, id)
+  if (arrival >= 0) enqueue(kernel.queue, arrival, ScheduledKind.WatchClose, member - 1, ANY_LIFE, watcherId)
 }
 
-export function handleWatchClose(member: Member, id: number): void {
-  member.watches = member.watches.filter(w => w.watcher !== id)
+export function handleWatchClose(member: Member, watcherId: number): void {
+  member.watches = member.watches.filter(w => w.watcher !== watcherId)
 }
 
 /** Ends watches that require a leader when there has been none for three election timeouts. */
@@ -262,9 +273,9 @@ export function monitorLeader(state: EtcdState, kernel: Kernel, member: Member):
     member.leaderlessTicks = 0
     return
   }
-  if (++member.leaderlessTicks < LEADERLESS_LIMIT * state.settings.electionTicks) return
+  if (++member.leaderlessTicks < MAX_LEADERLESS_ELECTION_TIMEOUTS * state.settings.electionTicks) return
   member.leaderlessTicks = 0
   for (const watch of member.watches.filter(w => w.requireLeader)) {
-    send(state, kernel, member, watch, { revision: 0, events: [], cancel: EndReason.NoLeader, compacted: 0 })
+    sendBatch(state, kernel, member, watch, { revision: 0, events: [], cancelReason: EndReason.NoLeader, compacted: 0 })
   }
 }

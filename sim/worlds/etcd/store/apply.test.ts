@@ -1,3 +1,4 @@
+/** Tests puts, deletes, transactions, reads, compactions and leases on the simulated etcd key-value store. */
 import { describe, expect, it } from 'vitest'
 import type { Operation, StoreRequest, TxnRequest } from '../clients/request.ts'
 import { ERRORS } from '../errors.ts'
@@ -6,7 +7,7 @@ import { attachedKeys, createStore, rangeStore } from './store.ts'
 
 const put = (key: string, value = 'v', lease = 0) => ({ kind: 'put', key, value, lease }) as const
 const del = (key: string, end?: string) => ({ kind: 'delete', key, end }) as const
-const get = (key: string, more = {}) => ({ kind: 'range', key, ...more }) as const
+const get = (key: string, options = {}) => ({ kind: 'range', key, ...options }) as const
 const txn = (success: Operation[], failure: Operation[] = [], compare: TxnRequest['compare'] = []): TxnRequest => ({
   kind: 'txn',
   compare,
@@ -51,7 +52,7 @@ describe('a put', () => {
     expect(applyToStore(store, put('a', 'w', 7), 0)).toEqual({
       response: { kind: 'error', revision: 2, error: ERRORS.leaseNotFound.text },
       records: [],
-      changes: false,
+      isMutation: false,
     })
     expect(store).toEqual(before)
   })
@@ -80,8 +81,8 @@ describe('a delete', () => {
 describe('a transaction', () => {
   it('makes all its changes at one revision, numbered in order', () => {
     const store = storeAfter(put('x'))
-    const { records: records, response } = applyToStore(store, txn([put('a'), del('x'), put('b')]), 0)
-    expect(records.map(r => [r.key, r.modRevision, r.sub, r.deleted])).toEqual([
+    const { records, response } = applyToStore(store, txn([put('a'), del('x'), put('b')]), 0)
+    expect(records.map(r => [r.key, r.modRevision, r.subRevision, r.deleted])).toEqual([
       ['a', 3, 0, false],
       ['x', 3, 1, true],
       ['b', 3, 2, false],
@@ -135,11 +136,11 @@ describe('a transaction', () => {
 
   it('is refused as a whole for one operation that would fail', () => {
     const store = storeAfter(put('a'))
-    for (const [bad, error] of [
+    for (const [failingOperation, error] of [
       [put('b', 'v', 9), ERRORS.leaseNotFound],
       [get('a', { revision: 3 }), ERRORS.futureRevision],
     ] as const) {
-      expect(applyToStore(store, txn([put('a', 'w'), bad]), 0).response).toEqual({
+      expect(applyToStore(store, txn([put('a', 'w'), failingOperation]), 0).response).toEqual({
         kind: 'error',
         revision: 2,
         error: error.text,

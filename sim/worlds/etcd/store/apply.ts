@@ -21,30 +21,30 @@ import { grantLease, revokeLease } from './lessor.ts'
 import { keyValueOf } from './records.ts'
 import type { KeyRecord } from './records.ts'
 import { recordBytes } from './size.ts'
-import { attachedKeys, liveIn, rangeStore, refusal } from './store.ts'
+import { attachedKeys, existingRecordsIn, rangeStore, errorResponse } from './store.ts'
 import type { Store } from './store.ts'
 import { eventOf } from './watch.ts'
 
-export interface Applied {
+export interface ApplyResult {
   readonly response: StoreResponse
   /** The records created. */
   readonly records: readonly KeyRecord[]
   /** Whether the records are real changes; a compaction only rebuilds existing ones. */
-  readonly changes: boolean
+  readonly isMutation: boolean
 }
 
 /** The watch events of an applied request, in order; empty if nothing changed. */
-export function eventsOf({ records, changes }: Applied): readonly WatchEvent[] {
-  return changes && records.length > 0 ? records.map(eventOf) : NOTHING
+export function eventsOf({ records, isMutation }: ApplyResult): readonly WatchEvent[] {
+  return isMutation && records.length > 0 ? records.map(eventOf) : EMPTY_LIST
 }
 
-const NOTHING: readonly never[] = []
+const EMPTY_LIST: readonly never[] = []
 
 /**
  * Applies one request at `now` (µs, used for leases). A rejected request changes nothing and returns etcd's error. The
  * request must have passed `validateRequest`, and a lease grant must already have its id.
  */
-export function applyToStore(store: Store, request: StoreRequest, now: Micros): Applied {
+export function applyToStore(store: Store, request: StoreRequest, now: Micros): ApplyResult {
   switch (request.kind) {
     case 'put':
       return applyPut(store, request)
@@ -55,58 +55,58 @@ export function applyToStore(store: Store, request: StoreRequest, now: Micros): 
       return applyCompaction(store, request.revision)
     case 'lease-grant': {
       const lease = grantLease(store.lessor, request.id, request.ttl, now)
-      if (typeof lease === 'string') return refused(store, lease)
-      return unchanged({ kind: 'lease-grant', revision: store.revision, id: lease.id, ttl: lease.ttl })
+      if (typeof lease === 'string') return errorResult(store, lease)
+      return unchangedResult({ kind: 'lease-grant', revision: store.revision, id: lease.id, ttl: lease.ttl })
     }
     case 'lease-revoke': {
       // Delete all keys in one revision and in sorted order, so that members agree (lessor.Revoke).
       const keys = attachedKeys(store, request.id)
       const error = revokeLease(store.lessor, request.id)
-      if (error !== null) return refused(store, error)
-      const writes = begin(store)
-      for (const key of keys) deleteRange(writes, { kind: 'delete', key })
-      return end(writes, { kind: 'lease-revoke', revision: currentRevision(writes) })
+      if (error !== null) return errorResult(store, error)
+      const txn = beginTxn(store)
+      for (const key of keys) deleteRange(txn, { kind: 'delete', key })
+      return commitTxn(txn, { kind: 'lease-revoke', revision: currentRevision(txn) })
     }
   }
 }
 
 /** Fast path for the most common request. */
-function applyPut(store: Store, request: PutRequest): Applied {
-  const error = check(store, request)
-  if (error !== null) return refused(store, error)
-  const writes = begin(store)
-  return end(writes, put(writes, request))
+function applyPut(store: Store, request: PutRequest): ApplyResult {
+  const error = findOperationError(store, request)
+  if (error !== null) return errorResult(store, error)
+  const txn = beginTxn(store)
+  return commitTxn(txn, put(txn, request))
 }
 
-function applyWrites(store: Store, request: DeleteRequest | TxnRequest): Applied {
+function applyWrites(store: Store, request: DeleteRequest | TxnRequest): ApplyResult {
   const operations =
-    request.kind !== 'txn' ? [request] : holds(store, request.compare) ? request.success : request.failure
+    request.kind !== 'txn' ? [request] : allComparesPass(store, request.compare) ? request.success : request.failure
   for (const operation of operations) {
-    const error = check(store, operation)
-    if (error !== null) return refused(store, error)
+    const error = findOperationError(store, operation)
+    if (error !== null) return errorResult(store, error)
   }
-  const writes = begin(store)
-  const responses = operations.map(operation => execute(writes, operation))
-  if (request.kind !== 'txn') return end(writes, responses[0])
-  return end(writes, {
+  const txn = beginTxn(store)
+  const responses = operations.map(operation => execute(txn, operation))
+  if (request.kind !== 'txn') return commitTxn(txn, responses[0])
+  return commitTxn(txn, {
     kind: 'txn',
-    revision: currentRevision(writes),
+    revision: currentRevision(txn),
     succeeded: operations === request.success,
     responses,
   })
 }
 
 /** Finds errors before anything is written (checkTxn). */
-function check({ lessor, revision, compacted }: Store, operation: Operation): ErrorName | null {
+function findOperationError({ lessor, revision, compacted }: Store, operation: Operation): ErrorName | null {
   if (operation.kind === 'put') return operation.lease && !lessor.leases.has(operation.lease) ? 'leaseNotFound' : null
   if (operation.kind === 'delete' || !operation.revision) return null
   // Against the revision before the transaction, even if it makes a new one.
   return operation.revision > revision ? 'futureRevision' : operation.revision < compacted ? 'compacted' : null
 }
 
-function holds(store: Store, compares: readonly Compare[]): boolean {
+function allComparesPass(store: Store, compares: readonly Compare[]): boolean {
   return compares.every(({ key, target, result, operand }) => {
-    const [record] = liveIn(store, { key }, store.revision)
+    const [record] = existingRecordsIn(store, { key }, store.revision)
     // A missing value is not an empty one (applyCompare).
     if (target === 'value') return record !== undefined && compare(record.value, String(operand), result)
     const field = { version: 'version', create: 'createRevision', mod: 'modRevision', lease: 'lease' } as const
@@ -127,11 +127,11 @@ function compare<T extends string | number>(a: T, b: T, result: Compare['result'
   }
 }
 
-function applyCompaction(store: Store, revision: number): Applied {
-  if (revision <= store.compacted) return refused(store, 'compacted')
-  if (revision > store.revision) return refused(store, 'futureRevision')
+function applyCompaction(store: Store, revision: number): ApplyResult {
+  if (revision <= store.compacted) return errorResult(store, 'compacted')
+  if (revision > store.revision) return errorResult(store, 'futureRevision')
   const records = compactStore(store, revision)
-  return { response: { kind: 'compact', revision: store.revision }, records, changes: false }
+  return { response: { kind: 'compact', revision: store.revision }, records, isMutation: false }
 }
 
 /** A write transaction. Its changes share one main revision and have increasing sub revisions. */
@@ -140,7 +140,7 @@ interface WriteTxn {
   records: KeyRecord[]
 }
 
-function begin(store: Store): WriteTxn {
+function beginTxn(store: Store): WriteTxn {
   return { store, records: [] }
 }
 
@@ -149,24 +149,24 @@ function currentRevision({ store, records }: WriteTxn): number {
   return records.length > 0 ? store.revision + 1 : store.revision
 }
 
-function end(writes: WriteTxn, response: StoreResponse): Applied {
-  writes.store.revision = currentRevision(writes)
-  return { response, records: writes.records, changes: true }
+function commitTxn(txn: WriteTxn, response: StoreResponse): ApplyResult {
+  txn.store.revision = currentRevision(txn)
+  return { response, records: txn.records, isMutation: true }
 }
 
-function execute(writes: WriteTxn, operation: Operation): StoreResponse {
-  if (operation.kind === 'range') return rangeStore(writes.store, operation, currentRevision(writes))
-  if (operation.kind === 'delete') return deleteRange(writes, operation)
-  return put(writes, operation)
+function execute(txn: WriteTxn, operation: Operation): StoreResponse {
+  if (operation.kind === 'range') return rangeStore(txn.store, operation, currentRevision(txn))
+  if (operation.kind === 'delete') return deleteRange(txn, operation)
+  return put(txn, operation)
 }
 
-function put(writes: WriteTxn, { key, value, lease = 0, prevKv }: PutRequest): StoreResponse {
-  const newest = writes.store.newest.get(key) ?? null
+function put(txn: WriteTxn, { key, value, lease = 0, prevKv }: PutRequest): StoreResponse {
+  const newest = txn.store.newest.get(key) ?? null
   const replaced = newest === null || newest.deleted ? null : newest
-  write(writes, {
+  appendRecord(txn, {
     key,
     value,
-    createRevision: replaced === null ? writes.store.revision + 1 : replaced.createRevision,
+    createRevision: replaced === null ? txn.store.revision + 1 : replaced.createRevision,
     version: replaced === null ? 1 : replaced.version + 1,
     lease,
     deleted: false,
@@ -174,25 +174,33 @@ function put(writes: WriteTxn, { key, value, lease = 0, prevKv }: PutRequest): S
   })
   return {
     kind: 'put',
-    revision: currentRevision(writes),
+    revision: currentRevision(txn),
     prevKv: prevKv && replaced !== null ? keyValueOf(replaced) : null,
   }
 }
 
-function deleteRange(writes: WriteTxn, request: DeleteRequest): StoreResponse {
-  const found = liveIn(writes.store, request, currentRevision(writes))
-  for (const previous of found) {
-    write(writes, { key: previous.key, value: '', createRevision: 0, version: 0, lease: 0, deleted: true, previous })
+function deleteRange(txn: WriteTxn, request: DeleteRequest): StoreResponse {
+  const existingRecords = existingRecordsIn(txn.store, request, currentRevision(txn))
+  for (const previous of existingRecords) {
+    appendRecord(txn, {
+      key: previous.key,
+      value: '',
+      createRevision: 0,
+      version: 0,
+      lease: 0,
+      deleted: true,
+      previous,
+    })
   }
-  const prevKvs: readonly KeyValue[] = request.prevKv ? found.map(keyValueOf) : NOTHING
-  return { kind: 'delete', revision: currentRevision(writes), deleted: found.length, prevKvs }
+  const prevKvs: readonly KeyValue[] = request.prevKv ? existingRecords.map(keyValueOf) : EMPTY_LIST
+  return { kind: 'delete', revision: currentRevision(txn), deleted: existingRecords.length, prevKvs }
 }
 
-function write(
-  writes: WriteTxn,
-  { key, value, createRevision, version, lease, deleted, previous }: Omit<KeyRecord, 'modRevision' | 'sub'>,
+function appendRecord(
+  txn: WriteTxn,
+  { key, value, createRevision, version, lease, deleted, previous }: Omit<KeyRecord, 'modRevision' | 'subRevision'>,
 ): void {
-  const { store, records } = writes
+  const { store, records } = txn
   // No object spread: it uses 50 % more memory, and a run keeps tens of thousands of records.
   const record: KeyRecord = {
     key,
@@ -201,21 +209,21 @@ function write(
     modRevision: store.revision + 1,
     version,
     lease,
-    sub: records.length,
+    subRevision: records.length,
     deleted,
     previous,
   }
   // Most requests create one record, and `push` would allocate spare capacity.
-  if (records.length === 0) writes.records = [record]
+  if (records.length === 0) txn.records = [record]
   else records.push(record)
   store.newest.set(record.key, record)
   store.recordBytes += recordBytes(record)
 }
 
-function refused(store: Store, error: ErrorName): Applied {
-  return unchanged(refusal(store, error))
+function errorResult(store: Store, error: ErrorName): ApplyResult {
+  return unchangedResult(errorResponse(store, error))
 }
 
-function unchanged(response: StoreResponse): Applied {
-  return { response, records: NOTHING, changes: false }
+function unchangedResult(response: StoreResponse): ApplyResult {
+  return { response, records: EMPTY_LIST, isMutation: false }
 }

@@ -1,3 +1,4 @@
+/** Tests which revisions of a key the simulated etcd store keeps after a compaction. */
 import { describe, expect, it } from 'vitest'
 import type { StoreRequest } from '../clients/request.ts'
 import { applyToStore } from './apply.ts'
@@ -14,15 +15,16 @@ function storeAfter(...requests: StoreRequest[]): Store {
   return store
 }
 
-const revisions = ({ newest }: Store, key: string) => {
-  const all: string[] = []
-  for (let r = newest.get(key) ?? null; r !== null; r = r.previous) all.push(`${r.modRevision}${r.deleted ? '†' : ''}`)
-  return all.reverse().join(' ')
+const describeRevisions = ({ newest }: Store, key: string) => {
+  const labels: string[] = []
+  for (let record = newest.get(key) ?? null; record !== null; record = record.previous)
+    labels.push(`${record.modRevision}${record.deleted ? '†' : ''}`)
+  return labels.reverse().join(' ')
 }
 
 // The example at the top of etcd's key_index.go, with every revision one higher. † marks a deletion (tombstone).
 describe('compaction of a key put, put, deleted, put and deleted', () => {
-  const life = [put('foo'), put('foo'), del('foo'), put('foo'), del('foo'), put('other')]
+  const history = [put('foo'), put('foo'), del('foo'), put('foo'), del('foo'), put('other')]
 
   it.each([
     [2, '2 3 4† 5 6†'],
@@ -31,15 +33,15 @@ describe('compaction of a key put, put, deleted, put and deleted', () => {
     [5, '5 6†'],
     [6, '6†'],
     [7, ''],
-  ])('at revision %i keeps the revisions "%s"', (revision, left) => {
-    expect(revisions(storeAfter(...life, compact(revision)), 'foo')).toBe(left)
+  ])('at revision %i keeps the revisions "%s"', (revision, remainingRevisions) => {
+    expect(describeRevisions(storeAfter(...history, compact(revision)), 'foo')).toBe(remainingRevisions)
   })
 })
 
 describe('compaction', () => {
   it('drops a deleted generation of a key but keeps the next one', () => {
     const store = storeAfter(put('a'), del('a'), put('b'), put('a'), put('a'), compact(4))
-    expect(revisions(store, 'a')).toBe('5 6')
+    expect(describeRevisions(store, 'a')).toBe('5 6')
     expect(store.newest.get('a')).toMatchObject({ version: 2, createRevision: 5 })
   })
 
@@ -56,6 +58,6 @@ describe('compaction', () => {
     for (let i = 0; i < 100_000; i++) applyToStore(store, put('a'), 0)
     applyToStore(store, compact(50_001), 0)
     applyToStore(store, compact(100_000), 0)
-    expect(revisions(store, 'a')).toBe('100000 100001')
+    expect(describeRevisions(store, 'a')).toBe('100000 100001')
   })
 })

@@ -1,3 +1,4 @@
+/** Tests the hash with which the stores of simulated etcd members are compared. */
 import { describe, expect, it } from 'vitest'
 import type { StoreRequest } from '../clients/request.ts'
 import { ERRORS } from '../errors.ts'
@@ -14,37 +15,37 @@ function storeAfter(...requests: StoreRequest[]) {
   return store
 }
 
-const hash = (...requests: StoreRequest[]) => {
-  const found = hashKV(storeAfter(...requests))
-  return 'hash' in found ? found.hash : NaN
+const hashAfter = (...requests: StoreRequest[]) => {
+  const result = hashKV(storeAfter(...requests))
+  return 'hash' in result ? result.hash : NaN
 }
 
 describe('the hash of a store', () => {
   it('is a whole number of 32 bits', () => {
-    expect(hash()).toBe(0x811c9dc5)
+    expect(hashAfter()).toBe(0x811c9dc5)
     for (let i = 0; i < 50; i++) {
-      const h = hash(put('a', `${i}`))
-      expect(Number.isInteger(h) && h >= 0 && h < 2 ** 32).toBe(true)
+      const storeHash = hashAfter(put('a', `${i}`))
+      expect(Number.isInteger(storeHash) && storeHash >= 0 && storeHash < 2 ** 32).toBe(true)
     }
   })
 
   it('differs when a single field differs', () => {
-    const all = [
-      hash(grant, put('a', 'b')),
-      hash(grant, put('ab', '')),
-      hash(grant, put('', 'ab')),
-      hash(grant, put('a', 'b', 7)),
-      hash(grant, put('a', 'b'), put('a', 'b')),
-      hash(put('x', ''), { kind: 'delete', key: 'x' }),
-      hash({ kind: 'txn', compare: [], success: [put('a', ''), put('b', '')], failure: [] }),
-      hash({ kind: 'txn', compare: [], success: [put('b', ''), put('a', '')], failure: [] }),
+    const hashes = [
+      hashAfter(grant, put('a', 'b')),
+      hashAfter(grant, put('ab', '')),
+      hashAfter(grant, put('', 'ab')),
+      hashAfter(grant, put('a', 'b', 7)),
+      hashAfter(grant, put('a', 'b'), put('a', 'b')),
+      hashAfter(put('x', ''), { kind: 'delete', key: 'x' }),
+      hashAfter({ kind: 'txn', compare: [], success: [put('a', ''), put('b', '')], failure: [] }),
+      hashAfter({ kind: 'txn', compare: [], success: [put('b', ''), put('a', '')], failure: [] }),
     ]
-    expect(new Set(all).size).toBe(all.length)
+    expect(new Set(hashes).size).toBe(hashes.length)
   })
 
   it('covers the history up to a revision', () => {
     const store = storeAfter(put('a', '1'), put('a', '2'))
-    expect(hashKV(store, 2)).toEqual({ hash: hash(put('a', '1')), compactRevision: -1 })
+    expect(hashKV(store, 2)).toEqual({ hash: hashAfter(put('a', '1')), compactRevision: -1 })
     expect(hashKV(store)).toEqual(hashKV(store, 3))
     expect(hashKV(store, 4)).toEqual({ error: ERRORS.futureRevision.text })
   })
@@ -57,8 +58,8 @@ describe('the hash of a store', () => {
       { kind: 'compact', revision: 4 },
     )
     expect(hashKV(store, 3)).toEqual({ error: ERRORS.compacted.text })
-    const at = hashKV(store, 4)
+    const hashWithTombstone = hashKV(store, 4)
     store.newest.delete('a')
-    expect(hashKV(store, 4)).toEqual(at)
+    expect(hashKV(store, 4)).toEqual(hashWithTombstone)
   })
 })

@@ -32,24 +32,25 @@ export function hashKV(store: Store, revision = 0): HashKV {
 
 function addRecord(
   hash: number,
-  { key, value, createRevision, modRevision, sub, version, lease, deleted }: KeyRecord,
+  { key, value, createRevision, modRevision, subRevision, version, lease, deleted }: KeyRecord,
 ): number {
-  let h = hash
-  for (const number of [modRevision, sub, createRevision, version, lease, deleted ? 1 : 0]) h = addNumber(h, number)
-  return addText(addText(h, key), value)
+  let result = hash
+  for (const number of [modRevision, subRevision, createRevision, version, lease, deleted ? 1 : 0])
+    result = addNumber(result, number)
+  return addText(addText(result, key), value)
 }
 
 /** Hashes the length first, so that string boundaries affect the result. */
 function addText(hash: number, text: string): number {
-  let h = addNumber(hash, text.length)
-  for (let i = 0; i < text.length; i++) h = add(h, text.charCodeAt(i))
-  return h
+  let result = addNumber(hash, text.length)
+  for (let i = 0; i < text.length; i++) result = addWord(result, text.charCodeAt(i))
+  return result
 }
 
 function addNumber(hash: number, number: number): number {
-  return add(add(hash, number >>> 0), Math.floor(number / 4_294_967_296))
+  return addWord(addWord(hash, number >>> 0), Math.floor(number / 4_294_967_296))
 }
 
-function add(hash: number, word: number): number {
+function addWord(hash: number, word: number): number {
   return Math.imul(hash ^ word, 0x01000193)
 }

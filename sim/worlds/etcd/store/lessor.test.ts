@@ -1,3 +1,4 @@
+/** Tests the lessor, which grants, renews and expires etcd leases. TTLs are in seconds, clock times in µs. */
 import { describe, expect, it } from 'vitest'
 import { SECOND } from '../../../kernel/time.ts'
 import {
@@ -15,11 +16,11 @@ import {
   takeExpiredLeases,
 } from './lessor.ts'
 
-const s = (seconds: number) => Math.round(seconds * SECOND)
+const seconds = (count: number) => Math.round(count * SECOND)
 
-function primary() {
+function createPrimaryLessor() {
   const lessor = createLessor(2)
-  promoteLessor(lessor, s(1), 0)
+  promoteLessor(lessor, seconds(1), 0)
   return lessor
 }
 
@@ -34,7 +35,7 @@ describe('the lessor', () => {
   })
 
   it('returns error names for invalid requests', () => {
-    const lessor = primary()
+    const lessor = createPrimaryLessor()
     grantLease(lessor, 1, 10, 0)
     expect(grantLease(lessor, 1, 10, 0)).toBe('leaseExists')
     expect(grantLease(lessor, 0, 10, 0)).toBe('leaseNotFound')
@@ -47,18 +48,18 @@ describe('the lessor', () => {
     const lessor = createLessor(2)
     grantLease(lessor, 1, 10, 0)
     expect(remainingTtl(lessor, 1, 0)).toBeNull()
-    expect(takeExpiredLeases(lessor, s(1e6))).toEqual([])
+    expect(takeExpiredLeases(lessor, seconds(1e6))).toEqual([])
     expect(renewLease(lessor, 1, 0)).toBe('not-primary')
-    promoteLessor(lessor, s(1), s(5))
-    expect(takeExpiredLeases(lessor, s(16) - 1)).toEqual([])
-    expect(takeExpiredLeases(lessor, s(16))).toEqual([1])
+    promoteLessor(lessor, seconds(1), seconds(5))
+    expect(takeExpiredLeases(lessor, seconds(16) - 1)).toEqual([])
+    expect(takeExpiredLeases(lessor, seconds(16))).toEqual([1])
     demoteLessor(lessor)
-    expect(remainingTtl(lessor, 1, s(17))).toBeNull()
-    expect(takeExpiredLeases(lessor, s(1e6))).toEqual([])
+    expect(remainingTtl(lessor, 1, seconds(17))).toBeNull()
+    expect(takeExpiredLeases(lessor, seconds(1e6))).toEqual([])
   })
 
   it('revokes the earliest lease first and retries after three seconds', () => {
-    const lessor = primary()
+    const lessor = createPrimaryLessor()
     for (const [id, ttl] of [
       [1, 5],
       [2, 4],
@@ -66,36 +67,36 @@ describe('the lessor', () => {
     ])
       grantLease(lessor, id, ttl, 0)
     expect(leaseIds(lessor)).toEqual([2, 1, 3])
-    expect(takeExpiredLeases(lessor, s(5))).toEqual([2, 1])
-    expect(takeExpiredLeases(lessor, s(5) + EXPIRY_CHECK_PERIOD)).toEqual([])
+    expect(takeExpiredLeases(lessor, seconds(5))).toEqual([2, 1])
+    expect(takeExpiredLeases(lessor, seconds(5) + EXPIRY_CHECK_PERIOD)).toEqual([])
     revokeLease(lessor, 2)
-    expect(takeExpiredLeases(lessor, s(8))).toEqual([1])
+    expect(takeExpiredLeases(lessor, seconds(8))).toEqual([1])
   })
 
   it('revokes at most 500 leases per check', () => {
-    const lessor = primary()
+    const lessor = createPrimaryLessor()
     for (let id = 1; id <= 700; id++) grantLease(lessor, id, 2, 0)
-    expect(takeExpiredLeases(lessor, s(2))).toHaveLength(500)
-    expect(takeExpiredLeases(lessor, s(2.5))).toHaveLength(200)
+    expect(takeExpiredLeases(lessor, seconds(2))).toHaveLength(500)
+    expect(takeExpiredLeases(lessor, seconds(2.5))).toHaveLength(200)
   })
 
   it('renews to the full TTL unless the lease has expired', () => {
-    const lessor = primary()
+    const lessor = createPrimaryLessor()
     grantLease(lessor, 1, 10, 0)
-    expect(renewLease(lessor, 1, s(9))).toBe(10)
-    expect(remainingTtl(lessor, 1, s(9))).toBe(10)
-    expect(takeExpiredLeases(lessor, s(18.9))).toEqual([])
-    expect(renewLease(lessor, 1, s(19))).toBe('expired')
-    expect([s(19.5), s(20.5)].map(now => remainingTtl(lessor, 1, now))).toEqual([0, -1])
+    expect(renewLease(lessor, 1, seconds(9))).toBe(10)
+    expect(remainingTtl(lessor, 1, seconds(9))).toBe(10)
+    expect(takeExpiredLeases(lessor, seconds(18.9))).toEqual([])
+    expect(renewLease(lessor, 1, seconds(19))).toBe('expired')
+    expect([seconds(19.5), seconds(20.5)].map(now => remainingTtl(lessor, 1, now))).toEqual([0, -1])
   })
 
   it('is independent of its copy', () => {
-    const lessor = primary()
+    const lessor = createPrimaryLessor()
     grantLease(lessor, 1, 10, 0)
     const copy = copyLessor(lessor)
-    renewLease(copy, 1, s(5))
+    renewLease(copy, 1, seconds(5))
     demoteLessor(copy)
-    expect(remainingTtl(lessor, 1, s(5))).toBe(5)
+    expect(remainingTtl(lessor, 1, seconds(5))).toBe(5)
   })
 })
 
@@ -103,14 +104,14 @@ describe('the lessor', () => {
 // after 7.35 s; the key vanished 18.42 s after the grant.
 describe('a lease across a failover', () => {
   it('is reset to its TTL plus an election timeout', () => {
-    const [old, next] = [primary(), createLessor(2)]
-    for (const lessor of [old, next]) grantLease(lessor, 1, 10, 0)
-    expect(remainingTtl(old, 1, s(6))).toBe(4)
-    promoteLessor(next, s(1), s(7.35))
-    expect(remainingTtl(next, 1, s(7.36))).toBe(10)
-    let gone = s(7.35)
-    while (takeExpiredLeases(next, gone).length === 0) gone += EXPIRY_CHECK_PERIOD
-    expect(gone).toBeGreaterThanOrEqual(s(18.35))
-    expect(gone).toBeLessThan(s(18.35) + EXPIRY_CHECK_PERIOD)
+    const [oldLeader, newLeader] = [createPrimaryLessor(), createLessor(2)]
+    for (const lessor of [oldLeader, newLeader]) grantLease(lessor, 1, 10, 0)
+    expect(remainingTtl(oldLeader, 1, seconds(6))).toBe(4)
+    promoteLessor(newLeader, seconds(1), seconds(7.35))
+    expect(remainingTtl(newLeader, 1, seconds(7.36))).toBe(10)
+    let revokedAt = seconds(7.35)
+    while (takeExpiredLeases(newLeader, revokedAt).length === 0) revokedAt += EXPIRY_CHECK_PERIOD
+    expect(revokedAt).toBeGreaterThanOrEqual(seconds(18.35))
+    expect(revokedAt).toBeLessThan(seconds(18.35) + EXPIRY_CHECK_PERIOD)
   })
 })

@@ -35,7 +35,7 @@ const MAXIMUM_TTL = 9_000_000_000
 export const EXPIRY_CHECK_PERIOD: Micros = 500_000
 
 /** Delay before a revocation is retried (defaultExpiredleaseRetryInterval). */
-const REVOKE_RETRY: Micros = 3 * SECOND
+const REVOKE_RETRY_DELAY: Micros = 3 * SECOND
 
 /** Maximum revocations per check: half of leaseRevokeRate. */
 const REVOKE_LIMIT = 500
@@ -60,7 +60,7 @@ export function grantLease(lessor: Lessor, id: number, ttl: number, now: Micros)
   if (ttl > MAXIMUM_TTL) return 'leaseTtlTooLarge'
   if (lessor.leases.has(id)) return 'leaseExists'
   const lease = { id, ttl: Math.max(ttl, lessor.minimumTtl), expiry: null, checkAt: 0 }
-  return lessor.primary ? refresh(lessor, lease, 0, now) : set(lessor, lease)
+  return lessor.primary ? resetExpiry(lessor, lease, 0, now) : saveLease(lessor, lease)
 }
 
 /** Forgets a lease; its keys are for the caller to delete. */
@@ -81,19 +81,19 @@ export function renewLease(
   const lease = lessor.leases.get(id)
   if (lease === undefined) return 'leaseNotFound'
   if (hasExpired(lease, now)) return 'expired'
-  return refresh(lessor, lease, 0, now).ttl
+  return resetExpiry(lessor, lease, 0, now).ttl
 }
 
 /** On becoming leader: resets every lease to its TTL plus `extendBy` (an election timeout). */
 export function promoteLessor(lessor: Lessor, extendBy: Micros, now: Micros): void {
   lessor.primary = true
-  for (const lease of lessor.leases.values()) refresh(lessor, lease, extendBy, now)
+  for (const lease of lessor.leases.values()) resetExpiry(lessor, lease, extendBy, now)
 }
 
 /** On losing leadership: stops tracking expiry. */
 export function demoteLessor(lessor: Lessor): void {
   lessor.primary = false
-  for (const lease of lessor.leases.values()) set(lessor, { ...lease, expiry: null, checkAt: 0 })
+  for (const lease of lessor.leases.values()) saveLease(lessor, { ...lease, expiry: null, checkAt: 0 })
 }
 
 /**
@@ -102,10 +102,12 @@ export function demoteLessor(lessor: Lessor): void {
  */
 export function takeExpiredLeases(lessor: Lessor, now: Micros): readonly number[] {
   if (!lessor.primary) return []
-  const due: Lease[] = []
-  for (const lease of lessor.leases.values()) if (lease.checkAt <= now) due.push(lease)
-  due.sort((a, b) => a.checkAt - b.checkAt || a.id - b.id)
-  return due.slice(0, REVOKE_LIMIT).map(lease => set(lessor, { ...lease, checkAt: now + REVOKE_RETRY }).id)
+  const expiredLeases: Lease[] = []
+  for (const lease of lessor.leases.values()) if (lease.checkAt <= now) expiredLeases.push(lease)
+  expiredLeases.sort((a, b) => a.checkAt - b.checkAt || a.id - b.id)
+  return expiredLeases
+    .slice(0, REVOKE_LIMIT)
+    .map(lease => saveLease(lessor, { ...lease, checkAt: now + REVOKE_RETRY_DELAY }).id)
 }
 
 /** Remaining seconds, truncated as in etcd and negative when overdue; null if not primary or the lease is unknown. */
@@ -124,12 +126,12 @@ function hasExpired({ expiry }: Lease, now: Micros): boolean {
   return expiry !== null && expiry <= now
 }
 
-function refresh(lessor: Lessor, lease: Lease, extendBy: Micros, now: Micros): Lease {
+function resetExpiry(lessor: Lessor, lease: Lease, extendBy: Micros, now: Micros): Lease {
   const expiry = now + extendBy + lease.ttl * SECOND
-  return set(lessor, { ...lease, expiry, checkAt: expiry })
+  return saveLease(lessor, { ...lease, expiry, checkAt: expiry })
 }
 
-function set(lessor: Lessor, lease: Lease): Lease {
+function saveLease(lessor: Lessor, lease: Lease): Lease {
   lessor.leases.set(lease.id, lease)
   return lease
 }

@@ -18,7 +18,7 @@ import { hashKV } from './hash.ts'
 import type { KeyRecord } from './records.ts'
 import { validateRequest } from './validate.ts'
 import { recordBytes } from './size.ts'
-import { restoreWith, snapshotOf, storeFrom } from './snapshot.ts'
+import { applyRestoreOptions, snapshotOf, storeFrom } from './snapshot.ts'
 import { attachedKeys, copyStore, createStore, rangeStore } from './store.ts'
 import type { Store } from './store.ts'
 import { eventsSince } from './watch.ts'
@@ -47,13 +47,13 @@ const COMPACTED = 'etcdserver: mvcc: required revision has been compacted'
 const FUTURE = 'etcdserver: mvcc: required revision is a future revision'
 const NO_LEASE = 'etcdserver: requested lease not found'
 
-function within({ key, end }: KeyRange, candidate: string): boolean {
+function isInRange({ key, end }: KeyRange, candidate: string): boolean {
   if (!end) return candidate === key
   return end === '\0' ? candidate >= key : candidate >= key && candidate < end
 }
 
-const pick = (keys: Keys, range: KeyRange) =>
-  [...keys.values()].filter(kv => within(range, kv.key)).sort((a, b) => (a.key < b.key ? -1 : 1))
+const selectRange = (keys: Keys, range: KeyRange) =>
+  [...keys.values()].filter(kv => isInRange(range, kv.key)).sort((a, b) => (a.key < b.key ? -1 : 1))
 
 function modelRange(
   model: Model,
@@ -64,12 +64,12 @@ function modelRange(
   const error = (text: string): StoreResponse => ({ kind: 'error', revision: revisionOf(model), error: text })
   if (revision > current) return error(FUTURE)
   if (revision > 0 && revision < model.compacted) return error(COMPACTED)
-  const found = pick(revision > 0 && revision < current ? model.states[revision] : keys, range)
+  const found = selectRange(revision > 0 && revision < current ? model.states[revision] : keys, range)
   const kvs = limit > 0 ? found.slice(0, limit) : found
   return { kind: 'range', revision: current, kvs, count: found.length, more: kvs.length < found.length }
 }
 
-function meets(keys: Keys, { key, target, result, operand }: Compare): boolean {
+function passesCompare(keys: Keys, { key, target, result, operand }: Compare): boolean {
   const kv = keys.get(key)
   if (target === 'value' && !kv) return false
   const value =
@@ -88,13 +88,13 @@ function applyToModel(model: Model, request: StoreRequest): StoreResponse {
   // `prevKv` of events is of the revision before, whatever the transaction did meanwhile.
   const remove = (kv: KeyValue) => {
     keys.delete(kv.key)
-    const gone = { key: kv.key, value: '', createRevision: 0, modRevision: before + 1, version: 0, lease: 0 }
-    events.push({ type: 'delete', kv: gone, prevKv: model.states[before].get(kv.key) ?? null })
+    const tombstone = { key: kv.key, value: '', createRevision: 0, modRevision: before + 1, version: 0, lease: 0 }
+    events.push({ type: 'delete', kv: tombstone, prevKv: model.states[before].get(kv.key) ?? null })
   }
   const run = (operation: Operation): StoreResponse => {
     if (operation.kind === 'range') return modelRange(model, keys, current(), operation)
     if (operation.kind === 'delete') {
-      const found = pick(keys, operation)
+      const found = selectRange(keys, operation)
       found.forEach(remove)
       return { kind: 'delete', revision: current(), deleted: found.length, prevKvs: operation.prevKv ? found : [] }
     }
@@ -133,7 +133,7 @@ function applyToModel(model: Model, request: StoreRequest): StoreResponse {
       return typeof responses === 'string' ? error(responses) : commit(responses[0])
     }
     case 'txn': {
-      const succeeded = request.compare.every(c => meets(keys, c))
+      const succeeded = request.compare.every(c => passesCompare(keys, c))
       const responses = runAll(succeeded ? request.success : request.failure)
       return typeof responses === 'string'
         ? error(responses)
@@ -152,7 +152,7 @@ function applyToModel(model: Model, request: StoreRequest): StoreResponse {
     }
     case 'lease-revoke':
       if (!model.leases.delete(request.id)) return error(NO_LEASE)
-      pick(keys, { key: '\0', end: '\0' })
+      selectRange(keys, { key: '\0', end: '\0' })
         .filter(kv => kv.lease === request.id)
         .forEach(remove)
       return commit({ kind: 'lease-revoke', revision: current() })
@@ -163,7 +163,7 @@ function modelEventsSince(model: Model, range: KeyRange, from: number): ReturnTy
   if (from < model.compacted) return { compactRevision: model.compacted }
   return model.events
     .map((all, revision) => {
-      const inside = all.filter(e => within(range, e.kv.key))
+      const inside = all.filter(e => isInRange(range, e.kv.key))
       if (revision !== model.compacted) return { revision, events: inside }
       // At the compacted revision only each key's last event remains, without its previous value.
       const last = inside.filter((e, i) => !inside.slice(i + 1).some(later => later.kv.key === e.kv.key))
@@ -223,10 +223,10 @@ const request: fc.Arbitrary<StoreRequest> = fc.oneof(
   },
 )
 // Validation ignores --from-key deletes, so one can overlap a put in the same transaction.
-const rewrite = fc.tuple(key, put, put).map(([from, p, q]): StoreRequest => ({
+const rewrite = fc.tuple(key, put, put).map(([from, firstPut, secondPut]): StoreRequest => ({
   kind: 'txn',
   compare: [],
-  success: [p, { kind: 'delete', key: from, end: '\0', prevKv: true }, q],
+  success: [firstPut, { kind: 'delete', key: from, end: '\0', prevKv: true }, secondPut],
   failure: [],
 }))
 const requests = fc
@@ -234,31 +234,31 @@ const requests = fc
     maxLength: 40,
     size: 'max',
   })
-  .map(list => list.filter(r => validateRequest(r) === null))
-const EVERYTHING = { key: '\0', end: '\0' }
+  .map(history => history.filter(r => validateRequest(r) === null))
+const ALL_KEYS = { key: '\0', end: '\0' }
 
-function chain(newest: KeyRecord): KeyRecord[] {
+function recordChain(newest: KeyRecord): KeyRecord[] {
   const all: KeyRecord[] = []
   for (let record: KeyRecord | null = newest; record !== null; record = record.previous) all.push(record)
   return all
 }
 
-const allRecords = (store: Store) => [...store.newest.values()].flatMap(chain)
+const allRecords = (store: Store) => [...store.newest.values()].flatMap(recordChain)
 
 describe('the store and its naive model', () => {
   it('return the same responses and events', () => {
     fc.assert(
-      fc.property(requests, list => {
+      fc.property(requests, history => {
         const store = createStore()
         const model = createModel()
-        for (const r of list) {
-          const known = revisionOf(model)
+        for (const r of history) {
+          const previousRevision = revisionOf(model)
           const applied = applyToStore(store, r, 0)
           const { response } = applied
           const events = eventsOf(applied)
           expect(response).toEqual(applyToModel(model, r))
           expect(store.revision).toBe(revisionOf(model))
-          expect(events).toEqual(revisionOf(model) > known ? model.events[store.revision] : [])
+          expect(events).toEqual(revisionOf(model) > previousRevision ? model.events[store.revision] : [])
         }
       }),
       { numRuns: 500 },
@@ -267,10 +267,10 @@ describe('the store and its naive model', () => {
 
   it('agree on historical reads and their errors', () => {
     fc.assert(
-      fc.property(requests, fc.array(range, { minLength: 1, maxLength: 8 }), (list, reads) => {
+      fc.property(requests, fc.array(range, { minLength: 1, maxLength: 8 }), (history, reads) => {
         const store = createStore()
         const model = createModel()
-        for (const r of list) {
+        for (const r of history) {
           applyToStore(store, r, 0)
           applyToModel(model, r)
         }
@@ -278,7 +278,7 @@ describe('the store and its naive model', () => {
           expect(rangeStore(store, read)).toEqual(modelRange(model, model.states.at(-1)!, revisionOf(model), read))
         }
         for (let at = 1; at <= store.revision + 1; at++) {
-          const whole = { kind: 'range' as const, ...EVERYTHING, revision: at }
+          const whole = { kind: 'range' as const, ...ALL_KEYS, revision: at }
           expect(rangeStore(store, whole)).toEqual(modelRange(model, model.states.at(-1)!, revisionOf(model), whole))
         }
       }),
@@ -288,15 +288,15 @@ describe('the store and its naive model', () => {
 
   it('agree on historical watch events', () => {
     fc.assert(
-      fc.property(requests, key, end, (list, first, last) => {
+      fc.property(requests, key, end, (history, first, last) => {
         const store = createStore()
         const model = createModel()
-        for (const r of list) {
+        for (const r of history) {
           applyToStore(store, r, 0)
           applyToModel(model, r)
         }
         for (let from = 0; from <= store.revision + 1; from++) {
-          for (const watched of [{ key: first, end: last }, EVERYTHING]) {
+          for (const watched of [{ key: first, end: last }, ALL_KEYS]) {
             expect(eventsSince(store, watched, from)).toEqual(modelEventsSince(model, watched, from))
           }
         }
@@ -307,15 +307,15 @@ describe('the store and its naive model', () => {
 
   it('agree on attached keys, and the store’s byte count stays exact', () => {
     fc.assert(
-      fc.property(requests, list => {
+      fc.property(requests, history => {
         const store = createStore()
         const model = createModel()
-        for (const r of list) {
+        for (const r of history) {
           applyToStore(store, r, 0)
           applyToModel(model, r)
           for (const id of [1, 2, 3]) {
             expect(attachedKeys(store, id)).toEqual(
-              pick(model.states.at(-1)!, EVERYTHING)
+              selectRange(model.states.at(-1)!, ALL_KEYS)
                 .filter(kv => kv.lease === id)
                 .map(kv => kv.key),
             )
@@ -331,10 +331,10 @@ describe('the store and its naive model', () => {
 describe('members that apply the same entries', () => {
   it('become equal stores, even one that joined by a snapshot, and answer the same', () => {
     fc.assert(
-      fc.property(requests, fc.nat(40), (list, joins) => {
+      fc.property(requests, fc.nat(40), (history, joinIndex) => {
         const members = [createStore(), createStore()]
-        list.forEach((r, i) => {
-          if (i === joins) members.push(storeFrom(snapshotOf(members[0])))
+        history.forEach((r, i) => {
+          if (i === joinIndex) members.push(storeFrom(snapshotOf(members[0])))
           const [first, ...others] = members.map(store => applyToStore(store, r, 0))
           for (const other of others) expect(other).toEqual(first)
         })
@@ -346,10 +346,10 @@ describe('members that apply the same entries', () => {
 
   it('reach the same state from a snapshot as from the whole log', () => {
     fc.assert(
-      fc.property(requests, fc.nat(40), (list, at) => {
+      fc.property(requests, fc.nat(40), (history, at) => {
         const replayed = createStore()
         let restored = createStore()
-        list.forEach((r, i) => {
+        history.forEach((r, i) => {
           if (i === at) restored = storeFrom(snapshotOf(restored))
           applyToStore(replayed, r, 0)
           applyToStore(restored, r, 0)
@@ -365,9 +365,9 @@ describe('members that apply the same entries', () => {
       fc.property(requests, requests, (before, after) => {
         const store = createStore()
         for (const r of before) applyToStore(store, r, 0)
-        const [copy, witness] = [copyStore(store), structuredClone(store)]
+        const [copy, original] = [copyStore(store), structuredClone(store)]
         for (const r of after) applyToStore(copy, r, 0)
-        expect(store).toEqual(witness)
+        expect(store).toEqual(original)
       }),
       { numRuns: 100 },
     )
@@ -377,15 +377,15 @@ describe('members that apply the same entries', () => {
 describe('a restored cluster', () => {
   it('keeps the keys but not their history after --bump-revision --mark-compacted', () => {
     fc.assert(
-      fc.property(requests, fc.integer({ min: 1, max: 1_000_000_000 }), (list, bumpRevision) => {
+      fc.property(requests, fc.integer({ min: 1, max: 1_000_000_000 }), (history, bumpRevision) => {
         const store = createStore()
-        for (const r of list) applyToStore(store, r, 0)
-        const restored = storeFrom(restoreWith(snapshotOf(store), { bumpRevision, markCompacted: true }))
-        const read = { kind: 'range' as const, ...EVERYTHING }
+        for (const r of history) applyToStore(store, r, 0)
+        const restored = storeFrom(applyRestoreOptions(snapshotOf(store), { bumpRevision, markCompacted: true }))
+        const read = { kind: 'range' as const, ...ALL_KEYS }
         expect(restored.revision).toBe(store.revision + bumpRevision)
         expect(rangeStore(restored, read)).toEqual({ ...rangeStore(store, read), revision: restored.revision })
-        expect(eventsSince(restored, EVERYTHING, store.revision)).toEqual({ compactRevision: restored.revision })
-        expect(eventsSince(restored, EVERYTHING, restored.revision)).toEqual([])
+        expect(eventsSince(restored, ALL_KEYS, store.revision)).toEqual({ compactRevision: restored.revision })
+        expect(eventsSince(restored, ALL_KEYS, restored.revision)).toEqual([])
         expect(allRecords(restored).every(record => record.previous === null && !record.deleted)).toBe(true)
         expect(restored.lessor).toEqual(store.lessor)
       }),

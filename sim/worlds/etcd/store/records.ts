@@ -7,7 +7,7 @@ import type { KeyRange, KeyValue } from '../clients/request.ts'
 /** One change of one key. In a tombstone the value is empty, and version, lease and `createRevision` are 0. */
 export interface KeyRecord extends KeyValue {
   /** Position among the changes of its main revision (`modRevision`), from 0. */
-  readonly sub: number
+  readonly subRevision: number
   /** A tombstone: the key was deleted. */
   readonly deleted: boolean
   /** The record this one replaced; null for the key's first, or when that has been compacted. */
@@ -27,14 +27,14 @@ export function recordAt(newest: KeyRecord, revision: number): KeyRecord | null 
 }
 
 /** As `recordAt`, null too when the key was deleted by then. */
-export function liveAt(newest: KeyRecord, revision: number): KeyRecord | null {
+export function existingRecordAt(newest: KeyRecord, revision: number): KeyRecord | null {
   const record = recordAt(newest, revision)
   return record === null || record.deleted ? null : record
 }
 
 /** Order of the store's changes: main revision, then sub. */
 export function byRevision(a: KeyRecord, b: KeyRecord): number {
-  return a.modRevision - b.modRevision || a.sub - b.sub
+  return a.modRevision - b.modRevision || a.subRevision - b.subRevision
 }
 
 /**
@@ -47,12 +47,12 @@ export function inRange({ key: first, end }: KeyRange, key: string): boolean {
 }
 
 /** Newest records, tombstones too, of the keys in a range, sorted by key. */
-export function newestIn(newest: ReadonlyMap<string, KeyRecord>, range: KeyRange): readonly KeyRecord[] {
+export function newestRecordsIn(newest: ReadonlyMap<string, KeyRecord>, range: KeyRange): readonly KeyRecord[] {
   if (range.end === undefined || range.end === '') {
     const record = newest.get(range.key)
     return record === undefined ? [] : [record]
   }
-  const found: KeyRecord[] = []
-  for (const record of newest.values()) if (inRange(range, record.key)) found.push(record)
-  return found.sort((a, b) => (a.key < b.key ? -1 : 1))
+  const records: KeyRecord[] = []
+  for (const record of newest.values()) if (inRange(range, record.key)) records.push(record)
+  return records.sort((a, b) => (a.key < b.key ? -1 : 1))
 }

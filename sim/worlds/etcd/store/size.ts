@@ -7,8 +7,8 @@ import type { KeyRecord } from './records.ts'
 import type { Store } from './store.ts'
 
 /** Size of an empty database, bytes (recorded as "20 kB" on 3.4). */
-const EMPTY_DATABASE = 20_480
-const PAGE = 4_096
+const EMPTY_DATABASE_BYTES = 20_480
+const PAGE_BYTES = 4_096
 
 /**
  * Bytes of a record besides key and value: bucket key (17), bbolt's element header (16), tags and
@@ -40,18 +40,18 @@ export function recordBytes({ key, value }: KeyRecord): number {
 }
 
 /** Size of the store's database, bytes: whole pages. */
-export function sizeOf({ recordBytes: bytes }: Store): number {
-  return EMPTY_DATABASE + Math.floor(bytes / PAGE) * PAGE
+export function databaseSizeOf({ recordBytes: bytes }: Store): number {
+  return EMPTY_DATABASE_BYTES + Math.floor(bytes / PAGE_BYTES) * PAGE_BYTES
 }
 
 /** A request's quota cost, bytes; 0 if it needs no space (BackendQuota.Cost). */
-export function costOf(request: StoreRequest): number {
+export function quotaCostOf(request: StoreRequest): number {
   if (request.kind === 'put') return PUT_OVERHEAD + utf8Length(request.key) + utf8Length(request.value)
   if (request.kind === 'lease-grant') return LEASE_COST
   if (request.kind !== 'txn') return 0
-  const costs = (operations: readonly Operation[]) =>
-    operations.reduce((sum, o) => sum + (o.kind === 'put' ? costOf(o) : 0), 0)
-  return Math.max(costs(request.success), costs(request.failure))
+  const totalCostOf = (operations: readonly Operation[]) =>
+    operations.reduce((sum, o) => sum + (o.kind === 'put' ? quotaCostOf(o) : 0), 0)
+  return Math.max(totalCostOf(request.success), totalCostOf(request.failure))
 }
 
 /**
@@ -63,7 +63,7 @@ export function isOverQuota(
   request: StoreRequest,
   quotaBytes: number = DEFAULT_QUOTA_BYTES,
 ): boolean {
-  const cost = costOf(request)
+  const cost = quotaCostOf(request)
   return cost > 0 && fileSize + cost >= quotaBytes
 }
 

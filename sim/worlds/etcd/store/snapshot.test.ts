@@ -1,7 +1,8 @@
+/** Tests saving and restoring snapshots of the simulated etcd store. */
 import { describe, expect, it } from 'vitest'
 import { applyToStore } from './apply.ts'
 import { promoteLessor } from './lessor.ts'
-import { restoreWith, snapshotOf, storeFrom } from './snapshot.ts'
+import { applyRestoreOptions, snapshotOf, storeFrom } from './snapshot.ts'
 import { createStore } from './store.ts'
 
 function sampleStore() {
@@ -39,23 +40,23 @@ describe('a snapshot', () => {
 describe('restoring', () => {
   it('without options keeps the history and the revision', () => {
     const snapshot = snapshotOf(sampleStore())
-    expect(restoreWith(snapshot)).toBe(snapshot)
+    expect(applyRestoreOptions(snapshot)).toBe(snapshot)
   })
 
   it('bumps the revision and marks it compacted together, or not at all', () => {
     const snapshot = snapshotOf(sampleStore())
-    const restored = restoreWith(snapshot, { bumpRevision: 1_000_000_000, markCompacted: true })
+    const restored = applyRestoreOptions(snapshot, { bumpRevision: 1_000_000_000, markCompacted: true })
     expect(restored).toMatchObject({
       revision: 1_000_000_004,
       compacted: 1_000_000_004,
       newest: [{ modRevision: 4, version: 3, previous: null }],
     })
-    expect(() => restoreWith(snapshot, { bumpRevision: 1 })).toThrow('together')
-    expect(() => restoreWith(snapshot, { markCompacted: true })).toThrow('together')
+    expect(() => applyRestoreOptions(snapshot, { bumpRevision: 1 })).toThrow('together')
+    expect(() => applyRestoreOptions(snapshot, { markCompacted: true })).toThrow('together')
   })
 
   it('goes on from the bumped revision', () => {
-    const store = storeFrom(restoreWith(snapshotOf(sampleStore()), { bumpRevision: 100, markCompacted: true }))
+    const store = storeFrom(applyRestoreOptions(snapshotOf(sampleStore()), { bumpRevision: 100, markCompacted: true }))
     expect(applyToStore(store, { kind: 'put', key: 'a', value: '4' }, 0)).toMatchObject({
       response: { revision: 105 },
       records: [{ modRevision: 105, createRevision: 2, version: 4 }],

@@ -51,7 +51,7 @@ export function storeFrom(
  * Applies restore options to a snapshot, once for all members. Like etcdutl, throws if only one of the two options is
  * given.
  */
-export function restoreWith(
+export function applyRestoreOptions(
   snapshot: StoreSnapshot,
   { bumpRevision = 0, markCompacted = false }: RestoreOptions = {},
 ): StoreSnapshot {

@@ -6,7 +6,7 @@ import type { KeyRange, RangeRequest, StoreResponse } from '../clients/request.t
 import { ERRORS } from '../errors.ts'
 import { copyLessor, createLessor } from './lessor.ts'
 import type { Lessor } from './lessor.ts'
-import { keyValueOf, liveAt, newestIn } from './records.ts'
+import { keyValueOf, existingRecordAt, newestRecordsIn } from './records.ts'
 import type { KeyRecord } from './records.ts'
 
 export interface Store {
@@ -17,7 +17,7 @@ export interface Store {
   /** Newest record of each key, tombstones too until they are compacted. */
   readonly newest: Map<string, KeyRecord>
   readonly lessor: Lessor
-  /** Total size of retained records, bytes: see `sizeOf`. */
+  /** Total size of retained records, bytes: see `databaseSizeOf`. */
   recordBytes: number
 }
 
@@ -39,40 +39,43 @@ export function copyStore(store: Store): Store {
  * default revision, which a running transaction sets to its own.
  */
 export function rangeStore(store: Store, request: RangeRequest, current: number = store.revision): StoreResponse {
-  const asked = request.revision ?? 0
-  if (asked > current) return refusal(store, 'futureRevision')
-  const revision = asked > 0 ? asked : current
-  if (revision < store.compacted) return refusal(store, 'compacted')
-  const found = liveIn(store, request, revision)
+  const requestedRevision = request.revision ?? 0
+  if (requestedRevision > current) return errorResponse(store, 'futureRevision')
+  const revision = requestedRevision > 0 ? requestedRevision : current
+  if (revision < store.compacted) return errorResponse(store, 'compacted')
+  const matches = existingRecordsIn(store, request, revision)
   const limit = request.limit ?? 0
-  const within = limit > 0 ? found.slice(0, limit) : found
+  const page = limit > 0 ? matches.slice(0, limit) : matches
   return {
     kind: 'range',
     revision: current,
-    kvs: within.map(keyValueOf),
-    count: found.length,
-    more: within.length < found.length,
+    kvs: page.map(keyValueOf),
+    count: matches.length,
+    more: page.length < matches.length,
   }
 }
 
 /** Records of the keys of a range that exist at a revision, sorted by key. */
-export function liveIn(store: Store, range: KeyRange, revision: number): readonly KeyRecord[] {
-  const live: KeyRecord[] = []
-  for (const record of newestIn(store.newest, range)) {
-    const at = liveAt(record, revision)
-    if (at !== null) live.push(at)
+export function existingRecordsIn(store: Store, range: KeyRange, revision: number): readonly KeyRecord[] {
+  const records: KeyRecord[] = []
+  for (const record of newestRecordsIn(store.newest, range)) {
+    const existing = existingRecordAt(record, revision)
+    if (existing !== null) records.push(existing)
   }
-  return live
+  return records
 }
 
 /** The sorted keys attached to a lease. */
 export function attachedKeys({ newest }: Store, lease: number): readonly string[] {
   const keys: string[] = []
-  for (const { key, lease: holder } of newest.values()) if (holder === lease) keys.push(key)
+  for (const { key, lease: keyLease } of newest.values()) if (keyLease === lease) keys.push(key)
   return keys.sort()
 }
 
 /** An error response with etcd's message. */
-export function refusal({ revision }: Store, error: keyof typeof ERRORS): Extract<StoreResponse, { kind: 'error' }> {
+export function errorResponse(
+  { revision }: Store,
+  error: keyof typeof ERRORS,
+): Extract<StoreResponse, { kind: 'error' }> {
   return { kind: 'error', revision, error: ERRORS[error].text }
 }

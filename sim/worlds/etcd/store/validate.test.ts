@@ -1,3 +1,4 @@
+/** Tests the checks that a simulated etcd member makes on a request before proposing it. */
 import { describe, expect, it } from 'vitest'
 import type { Operation, StoreRequest } from '../clients/request.ts'
 import { validateRequest } from './validate.ts'
@@ -5,7 +6,7 @@ import { validateRequest } from './validate.ts'
 const put = (key: string, value = '') => ({ kind: 'put', key, value }) as const
 const del = (key: string, end?: string) => ({ kind: 'delete', key, end }) as const
 const txn = (...success: Operation[]): StoreRequest => ({ kind: 'txn', compare: [], success, failure: [] })
-const many = (n: number) => Array.from({ length: n }, (_, i) => put(`k${i}`))
+const distinctPuts = (n: number) => Array.from({ length: n }, (_, i) => put(`k${i}`))
 
 const DUPLICATE = 'etcdserver: duplicate key given in txn request'
 const EMPTY = 'etcdserver: key is not provided'
@@ -20,10 +21,10 @@ describe('request validation', () => {
     [txn(put('a'), put('')), EMPTY],
     [{ kind: 'txn', compare: [{ key: '', target: 'mod', result: '=', operand: 0 }], success: [], failure: [] }, EMPTY],
     [{ kind: 'txn', compare: [], success: [], failure: [{ kind: 'range', key: '' }] }, EMPTY],
-    [txn(...many(128)), null],
-    [txn(...many(129)), TOO_MANY],
-    [{ kind: 'txn', compare: [], success: [], failure: many(129) }, TOO_MANY],
-    [txn(...many(128), put('')), TOO_MANY],
+    [txn(...distinctPuts(128)), null],
+    [txn(...distinctPuts(129)), TOO_MANY],
+    [{ kind: 'txn', compare: [], success: [], failure: distinctPuts(129) }, TOO_MANY],
+    [txn(...distinctPuts(128), put('')), TOO_MANY],
     [txn(put('a'), put('a')), DUPLICATE],
     [txn(put('a'), del('a')), DUPLICATE],
     [txn(del('a', 'c'), put('b')), DUPLICATE],

@@ -28,11 +28,11 @@ export function validateRequest(request: StoreRequest | RangeRequest): string | 
 /** Whether a key is put twice, or put and deleted, in whatever order (checkIntervals). */
 function writesAKeyTwice(operations: readonly Operation[]): boolean {
   const deletes = operations.filter(o => o.kind === 'delete')
-  const put = new Set<string>()
+  const putKeys = new Set<string>()
   for (const operation of operations) {
     if (operation.kind !== 'put') continue
-    if (put.has(operation.key) || deletes.some(d => covers(d, operation.key))) return true
-    put.add(operation.key)
+    if (putKeys.has(operation.key) || deletes.some(d => covers(d, operation.key))) return true
+    putKeys.add(operation.key)
   }
   return false
 }

@@ -1,3 +1,4 @@
+/** Tests the past events that the simulated etcd store replays to a new watch. */
 import { describe, expect, it } from 'vitest'
 import type { StoreRequest } from '../clients/request.ts'
 import { applyToStore } from './apply.ts'
@@ -12,16 +13,16 @@ function storeAfter(...requests: StoreRequest[]) {
   return store
 }
 
-const brief = (found: ReturnType<typeof eventsSince>) =>
-  'compactRevision' in found
-    ? found
-    : found.map(
+const summarize = (result: ReturnType<typeof eventsSince>) =>
+  'compactRevision' in result
+    ? result
+    : result.map(
         ({ revision, events }) =>
           `${revision}: ${events.map(e => `${e.type} ${e.kv.key}=${e.kv.value} (${e.prevKv?.value ?? '-'})`).join(', ')}`,
       )
 
 describe('a watch from an older revision', () => {
-  const life: StoreRequest[] = [
+  const history: StoreRequest[] = [
     put('a', '1'),
     { kind: 'txn', compare: [], success: [put('b', '1'), put('a', '2')], failure: [] },
     { kind: 'delete', key: 'a' },
@@ -30,7 +31,7 @@ describe('a watch from an older revision', () => {
   ]
 
   it('receives whole revisions in order, with previous values', () => {
-    expect(brief(eventsSince(storeAfter(...life), { key: 'a', end: 'c' }, 1))).toEqual([
+    expect(summarize(eventsSince(storeAfter(...history), { key: 'a', end: 'c' }, 1))).toEqual([
       '2: put a=1 (-)',
       '3: put b=1 (-), put a=2 (1)',
       '4: delete a= (2)',
@@ -39,13 +40,13 @@ describe('a watch from an older revision', () => {
   })
 
   it('receives only events from its start revision on', () => {
-    expect(brief(eventsSince(storeAfter(...life), { key: 'a' }, 5))).toEqual(['6: put a=3 (-)'])
-    expect(eventsSince(storeAfter(...life), { key: 'a' }, 7)).toEqual([])
+    expect(summarize(eventsSince(storeAfter(...history), { key: 'a' }, 5))).toEqual(['6: put a=3 (-)'])
+    expect(eventsSince(storeAfter(...history), { key: 'a' }, 7)).toEqual([])
   })
 
   it('is cancelled below the compacted revision, and has no previous value at it', () => {
-    const store = storeAfter(...life, { kind: 'compact', revision: 4 })
+    const store = storeAfter(...history, { kind: 'compact', revision: 4 })
     expect(eventsSince(store, { key: 'a' }, 3)).toEqual({ compactRevision: 4 })
-    expect(brief(eventsSince(store, { key: 'a' }, 4))).toEqual(['4: delete a= (-)', '6: put a=3 (-)'])
+    expect(summarize(eventsSince(store, { key: 'a' }, 4))).toEqual(['4: delete a= (-)', '6: put a=3 (-)'])
   })
 })

@@ -3,7 +3,7 @@
  * server/storage/mvcc/watchable_store.go).
  */
 import type { KeyRange, WatchEvent } from '../clients/request.ts'
-import { byRevision, keyValueOf, newestIn } from './records.ts'
+import { byRevision, keyValueOf, newestRecordsIn } from './records.ts'
 import type { KeyRecord } from './records.ts'
 import type { Store } from './store.ts'
 
@@ -23,31 +23,31 @@ export function eventsSince(
   fromRevision: number,
 ): readonly RevisionEvents[] | { readonly compactRevision: number } {
   if (fromRevision < store.compacted) return { compactRevision: store.compacted }
-  const since: KeyRecord[] = []
-  for (const newest of newestIn(store.newest, range)) {
+  const records: KeyRecord[] = []
+  for (const newest of newestRecordsIn(store.newest, range)) {
     for (
       let record: KeyRecord | null = newest;
       record !== null && record.modRevision >= fromRevision;
       record = record.previous
     )
-      since.push(record)
+      records.push(record)
   }
-  since.sort(byRevision)
-  const all: { revision: number; events: WatchEvent[] }[] = []
-  for (const record of since) {
-    const last = all.at(-1)
+  records.sort(byRevision)
+  const batches: { revision: number; events: WatchEvent[] }[] = []
+  for (const record of records) {
+    const last = batches.at(-1)
     if (last?.revision === record.modRevision) last.events.push(eventOf(record))
-    else all.push({ revision: record.modRevision, events: [eventOf(record)] })
+    else batches.push({ revision: record.modRevision, events: [eventOf(record)] })
   }
-  return all
+  return batches
 }
 
 /** The watch event for a record. A creation has no `prevKv`, even right after a deletion. */
 export function eventOf(record: KeyRecord): WatchEvent {
-  const created = !record.deleted && record.version === 1
-  let before = created ? null : record.previous
+  const isCreation = !record.deleted && record.version === 1
+  let previous = isCreation ? null : record.previous
   // `prevKv` comes from the previous revision, so skip earlier writes of the same transaction.
-  while (before !== null && before.modRevision === record.modRevision) before = before.previous
-  const prevKv = before === null || before.deleted ? null : keyValueOf(before)
+  while (previous !== null && previous.modRevision === record.modRevision) previous = previous.previous
+  const prevKv = previous === null || previous.deleted ? null : keyValueOf(previous)
   return { type: record.deleted ? 'delete' : 'put', kv: keyValueOf(record), prevKv }
 }

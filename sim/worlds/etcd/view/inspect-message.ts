@@ -13,7 +13,7 @@ import { END_REASONS } from '../end-reasons.ts'
 import { ENUM_NAMES } from '../events/enums.ts'
 import { ScheduledKind } from '../state.ts'
 import type { Answer, RequestMessage, EtcdState } from '../state.ts'
-import { entryLabel, nameOf } from './view.ts'
+import { entryLabel, nameOfRaftId } from './view.ts'
 
 const EXPLANATIONS: Readonly<Record<number, string>> = {
   [MsgType.Prop]: 'une écriture transmise au leader',
@@ -32,22 +32,26 @@ const EXPLANATIONS: Readonly<Record<number, string>> = {
   [MsgType.PreVoteResp]: 'réponse à MsgPreVote',
 }
 
-const micros = (time: number) => `${String(Math.round(time / 10) / 100).replace('.', ',')}\u00a0ms`
+const formatMillis = (micros: number) => `${String(Math.round(micros / 10) / 100).replace('.', ',')}\u00a0ms`
 
 export function inspectMessage(state: EtcdState, kernel: Kernel, id: number): Inspection | null {
-  const due = pendingEntries(kernel.queue).find(d => d.seq === id)
-  if (due?.kind === ScheduledKind.Message) {
-    const { from, sentAt } = due
-    const to = due.owner + 1
-    const message = due.body as Message
-    const lost = isLostInTransit(state.network, from - 1, to - 1, sentAt) || state.members[to - 1].node === null
+  const delivery = pendingEntries(kernel.queue).find(d => d.seq === id)
+  if (delivery?.kind === ScheduledKind.Message) {
+    const { from, sentAt } = delivery
+    const to = delivery.owner + 1
+    const message = delivery.body as Message
+    const willBeLost = isLostInTransit(state.network, from - 1, to - 1, sentAt) || state.members[to - 1].node === null
     return {
       title: `${ENUM_NAMES.message[message.type]} · ${state.members[from - 1].name} → ${state.members[to - 1].name}`,
-      sections: [fieldsOf(state, message), entriesOf(state, message), travel(sentAt, kernel.now, due.at, lost)],
+      sections: [
+        fieldsSection(state, message),
+        entriesSection(state, message),
+        transitSection(sentAt, kernel.now, delivery.at, willBeLost),
+      ],
     }
   }
-  if (due?.kind === ScheduledKind.Request || due?.kind === ScheduledKind.Answer)
-    return clientMessage(state, kernel, due.body as RequestMessage | Answer, due.at)
+  if (delivery?.kind === ScheduledKind.Request || delivery?.kind === ScheduledKind.Answer)
+    return inspectClientMessage(state, kernel, delivery.body as RequestMessage | Answer, delivery.at)
   return null
 }
 
@@ -58,44 +62,48 @@ const section = (title: string, rows: InspectionSection['rows'], empty = ''): In
   empty,
 })
 
-function fieldsOf(state: EtcdState, m: Message): InspectionSection {
+function fieldsSection(state: EtcdState, message: Message): InspectionSection {
   const rows = [
-    ['type', ENUM_NAMES.message[m.type], EXPLANATIONS[m.type] ?? ''],
-    ['from', nameOf(state, m.from), 'de'],
-    ['to', nameOf(state, m.to), 'à'],
-    ['term', String(m.term), m.term === 0 ? 'sans mandat : un message local' : 'mandat de l’expéditeur'],
-    ['logTerm', String(m.logTerm), logTermOf(m)],
-    ['index', String(m.index), indexOf(m)],
-    ['commit', String(m.commit), 'dernière entrée commitée, pour l’expéditeur'],
-    ['reject', m.reject ? 'true' : 'false', m.reject ? 'il refuse' : 'il ne refuse pas'],
+    ['type', ENUM_NAMES.message[message.type], EXPLANATIONS[message.type] ?? ''],
+    ['from', nameOfRaftId(state, message.from), 'de'],
+    ['to', nameOfRaftId(state, message.to), 'à'],
+    ['term', String(message.term), message.term === 0 ? 'sans mandat : un message local' : 'mandat de l’expéditeur'],
+    ['logTerm', String(message.logTerm), explainLogTerm(message)],
+    ['index', String(message.index), explainIndex(message)],
+    ['commit', String(message.commit), 'dernière entrée commitée, pour l’expéditeur'],
+    ['reject', message.reject ? 'true' : 'false', message.reject ? 'il refuse' : 'il ne refuse pas'],
   ]
-  if (m.reject && m.type === MsgType.AppResp)
-    rows.push(['rejectHint', String(m.rejectHint), 'le leader peut reprendre là'])
-  if (m.context !== 0)
+  if (message.reject && message.type === MsgType.AppResp)
+    rows.push(['rejectHint', String(message.rejectHint), 'le leader peut reprendre là'])
+  if (message.context !== 0)
     rows.push([
       'context',
-      String(m.context),
-      m.type === MsgType.Vote ? 'l’ancien leader l’a demandé' : 'numéro de la lecture en attente',
+      String(message.context),
+      message.type === MsgType.Vote ? 'l’ancien leader l’a demandé' : 'numéro de la lecture en attente',
     ])
-  if (m.snapshot !== null)
-    rows.push(['snapshot', `entrée ${m.snapshot.index}, mandat ${m.snapshot.term}`, 'tient lieu de journal jusque-là'])
+  if (message.snapshot !== null)
+    rows.push([
+      'snapshot',
+      `entrée ${message.snapshot.index}, mandat ${message.snapshot.term}`,
+      'tient lieu de journal jusque-là',
+    ])
   return section('Champs', rows)
 }
 
-function logTermOf({ type }: Message): string {
+function explainLogTerm({ type }: Message): string {
   if (type === MsgType.App) return 'mandat de l’entrée qui précède'
   if (type === MsgType.Vote || type === MsgType.PreVote) return 'mandat de sa dernière entrée'
   return type === MsgType.AppResp ? 'mandat de l’entrée indiquée' : 'sans objet'
 }
 
-function indexOf({ type, reject }: Message): string {
+function explainIndex({ type, reject }: Message): string {
   if (type === MsgType.App) return 'entrée qui précède'
   if (type === MsgType.AppResp) return reject ? 'entrée qu’il n’a pas' : 'il a tout jusqu’ici'
   if (type === MsgType.Vote || type === MsgType.PreVote) return 'sa dernière entrée'
   return type === MsgType.ReadIndexResp ? 'entrée à partir de laquelle lire' : 'sans objet'
 }
 
-function entriesOf(state: EtcdState, { entries }: Message): InspectionSection {
+function entriesSection(state: EtcdState, { entries }: Message): InspectionSection {
   return {
     title: `entries : ${entries.length}`,
     columns: ['index', 'term', 'contenu'],
@@ -108,25 +116,32 @@ function entriesOf(state: EtcdState, { entries }: Message): InspectionSection {
   }
 }
 
-function travel(sentAt: number, now: number, arrivesAt: number, lost: boolean): InspectionSection {
+function transitSection(sentAt: number, now: number, arrivesAt: number, willBeLost: boolean): InspectionSection {
   return section('Trajet', [
-    ['parti depuis', micros(now - sentAt), ''],
+    ['parti depuis', formatMillis(now - sentAt), ''],
     [
       'arrive dans',
-      lost ? 'jamais' : micros(arrivesAt - now),
-      lost ? 'le lien est coupé sous lui, ou personne n’est là' : 'si rien ne le perd d’ici là',
+      willBeLost ? 'jamais' : formatMillis(arrivesAt - now),
+      willBeLost ? 'le lien est coupé sous lui, ou personne n’est là' : 'si rien ne le perd d’ici là',
     ],
   ])
 }
 
-function clientMessage(state: EtcdState, kernel: Kernel, body: RequestMessage | Answer, arrivesAt: number): Inspection {
+function inspectClientMessage(
+  state: EtcdState,
+  kernel: Kernel,
+  body: RequestMessage | Answer,
+  arrivesAt: number,
+): Inspection {
   const request = state.requests[body.request]
   const client = state.clients[request.client]
   const [clientName, member] = [client.description.name, state.members[body.member - 1]]
   const isAnswer = 'outcome' in body
   const [from, to] = isAnswer ? [member.id - 1, client.endpoint] : [client.endpoint, member.id - 1]
-  const lost = isLostInTransit(state.network, from, to, body.sentAt) || (!isAnswer && member.node === null)
-  const error = isAnswer ? END_REASONS[body.ended].text || (body.reply?.kind === 'error' ? body.reply.error : '') : ''
+  const willBeLost = isLostInTransit(state.network, from, to, body.sentAt) || (!isAnswer && member.node === null)
+  const error = isAnswer
+    ? END_REASONS[body.endReason].text || (body.reply?.kind === 'error' ? body.reply.error : '')
+    : ''
   return {
     title: isAnswer ? `Réponse · ${member.name} → ${clientName}` : `Requête · ${clientName} → ${member.name}`,
     sections: [
@@ -136,7 +151,7 @@ function clientMessage(state: EtcdState, kernel: Kernel, body: RequestMessage | 
         ['essai', String(request.attempts), 'envois de cette demande'],
         ...(isAnswer ? [['réponse', error || 'OK', error ? 'le texte d’etcd' : 'confirmée']] : []),
       ]),
-      travel(body.sentAt, kernel.now, arrivesAt, lost),
+      transitSection(body.sentAt, kernel.now, arrivesAt, willBeLost),
     ],
   }
 }

@@ -10,21 +10,21 @@ import { inspectMessage } from './inspect-message.ts'
 import { recover } from '../member/lifecycle.ts'
 import { listedName } from '../member/membership.ts'
 import type { EtcdState, Member } from '../state.ts'
-import { sizeOf } from '../store/size.ts'
-import { nameOf } from './view.ts'
+import { databaseSizeOf } from '../store/size.ts'
+import { nameOfRaftId } from './view.ts'
 
 const ROLES = ['follower', 'candidat', 'leader', 'pré-candidat'] as const
-const FLOWS = {
+const PROGRESS_STATE_NAMES = {
   [ProgressState.Probe]: 'probe',
   [ProgressState.Replicate]: 'replicate',
   [ProgressState.Snapshot]: 'snapshot',
 } as const
 /** Number of most recently written keys to show. */
-const KEYS = 12
+const MAX_KEYS = 12
 
-const ticks = (n: number, of?: number) =>
-  `${n}${of === undefined ? '' : ` sur ${of}`} ${n > 1 || of !== undefined ? 'tics' : 'tic'}`
-const milliseconds = (micros: number) => `${String(Math.round(micros / 100) / 10).replace('.', ',')}\u00a0ms`
+const formatTicks = (count: number, total?: number) =>
+  `${count}${total === undefined ? '' : ` sur ${total}`} ${count > 1 || total !== undefined ? 'tics' : 'tic'}`
+const formatMillis = (micros: number) => `${String(Math.round(micros / 100) / 10).replace('.', ',')}\u00a0ms`
 
 export function inspect(state: EtcdState, kernel: Kernel, subject: Subject): Inspection | null {
   if (subject.kind === 'message') return inspectMessage(state, kernel, subject.id)
@@ -34,13 +34,13 @@ export function inspect(state: EtcdState, kernel: Kernel, subject: Subject): Ins
   return {
     title: `${member.name} · ${describeStatus(state, kernel, member)}`,
     sections: [
-      ...(node ? [consensus(state, node), timers(state, node)] : []),
-      ...(node?.role === Role.Leader ? [progress(state, node)] : []),
-      configuration(state, member),
-      disk(state, member),
-      store(member),
-      leases(kernel, member),
-      watches(state, member),
+      ...(node ? [consensusSection(state, node), timersSection(state, node)] : []),
+      ...(node?.role === Role.Leader ? [progressSection(state, node)] : []),
+      configurationSection(state, member),
+      diskSection(state, member),
+      storeSection(member),
+      leasesSection(kernel, member),
+      watchesSection(state, member),
     ],
   }
 }
@@ -51,56 +51,58 @@ function describeStatus(state: EtcdState, kernel: Kernel, { id, node }: Member):
   return `${processStatus === ProcessStatus.Down || node === null ? 'arrêté' : processStatus === ProcessStatus.Paused ? 'figé' : ROLES[node.role]}, ${site}`
 }
 
-const pairs = (title: string, rows: InspectionSection['rows'], empty = ''): InspectionSection => ({
+const keyValueSection = (title: string, rows: InspectionSection['rows'], empty = ''): InspectionSection => ({
   title,
   columns: [],
   rows,
   empty,
 })
 
-function consensus(state: EtcdState, node: RaftNode): InspectionSection {
+function consensusSection(state: EtcdState, node: RaftNode): InspectionSection {
   const { term, vote, lead, commit, applied, leadTransferee } = status(node)
   const { first, last } = logStatus(node)
-  return pairs('Consensus', [
+  return keyValueSection('Consensus', [
     ['term', String(term), 'mandat'],
-    ['vote', nameOf(state, vote) || 'personne', 'sa voix dans ce mandat'],
-    ['lead', nameOf(state, lead) || 'aucun', 'le leader qu’il connaît'],
+    ['vote', nameOfRaftId(state, vote) || 'personne', 'sa voix dans ce mandat'],
+    ['lead', nameOfRaftId(state, lead) || 'aucun', 'le leader qu’il connaît'],
     ['commit', String(commit), 'dernière entrée qu’il sait commitée'],
     ['applied', String(applied), 'dernière entrée appliquée'],
     ['journal', last < first ? 'vide' : `${first} à ${last}`, 'entrées gardées en mémoire'],
-    ...(leadTransferee === NONE ? [] : [['leadTransferee', nameOf(state, leadTransferee), 'à qui il passe la main']]),
+    ...(leadTransferee === NONE
+      ? []
+      : [['leadTransferee', nameOfRaftId(state, leadTransferee), 'à qui il passe la main']]),
   ])
 }
 
-function timers({ settings }: EtcdState, node: RaftNode): InspectionSection {
-  const tick = `1 tic = ${milliseconds(settings.heartbeatInterval)}`
-  const since = node.role === Role.Leader ? 'depuis le dernier contrôle de majorité' : 'sans nouvelle d’un leader'
-  return pairs('Minuteries', [
+function timersSection({ settings }: EtcdState, node: RaftNode): InspectionSection {
+  const tickNote = `1 tic = ${formatMillis(settings.heartbeatInterval)}`
+  const elapsedNote = node.role === Role.Leader ? 'depuis le dernier contrôle de majorité' : 'sans nouvelle d’un leader'
+  return keyValueSection('Minuteries', [
     [
       'electionElapsed',
-      ticks(
+      formatTicks(
         node.electionElapsed,
         node.role === Role.Leader ? node.config.electionTick : node.randomizedElectionTimeout,
       ),
-      since,
+      elapsedNote,
     ],
-    ['electionTimeout', ticks(node.config.electionTick), tick],
-    ...(node.role === Role.Leader ? [['heartbeatTimeout', ticks(1), 'un battement à chaque tic']] : []),
+    ['electionTimeout', formatTicks(node.config.electionTick), tickNote],
+    ...(node.role === Role.Leader ? [['heartbeatTimeout', formatTicks(1), 'un battement à chaque tic']] : []),
     ['checkQuorum', 'oui', 'un leader sans majorité démissionne'],
     ['preVote', node.config.preVote ? 'oui' : 'non', 'demande avant d’ouvrir un mandat'],
   ])
 }
 
 /** The leader's replication progress for each member (tracker.Progress). */
-function progress(state: EtcdState, node: RaftNode): InspectionSection {
+function progressSection(state: EtcdState, node: RaftNode): InspectionSection {
   return {
     title: 'Progression des membres',
     columns: ['membre', 'match', 'next', 'état', 'en vol', 'actif'],
     rows: status(node).progress.map(p => [
-      nameOf(state, p.id),
+      nameOfRaftId(state, p.id),
       String(p.match),
       String(p.next),
-      `${FLOWS[p.state]}${p.paused ? ' (en attente)' : ''}`,
+      `${PROGRESS_STATE_NAMES[p.state]}${p.paused ? ' (en attente)' : ''}`,
       String(p.inflight),
       p.recentActive || p.id === node.config.id ? 'oui' : 'non',
     ]),
@@ -108,49 +110,49 @@ function progress(state: EtcdState, node: RaftNode): InspectionSection {
   }
 }
 
-function configuration(state: EtcdState, { membership, node }: Member): InspectionSection {
-  const named = (learner: boolean) =>
+function configurationSection(state: EtcdState, { membership, node }: Member): InspectionSection {
+  const listNames = (learner: boolean) =>
     membership.members
       .filter(m => m.learner === learner)
       .map(m => `${listedName(state, m)}${m.started ? '' : ' (jamais démarré)'}`)
       .join(', ')
   const voters = membership.members.filter(m => !m.learner).length
   const outgoing = node?.conf.votersOutgoing ?? []
-  return pairs(
+  return keyValueSection(
     'Configuration',
     membership.members.length === 0
       ? []
       : [
-          ['voters', named(false), `${majorityOf(voters)} voix font la majorité`],
-          ['learners', named(true) || 'aucun', 'reçoivent le journal, ne votent pas'],
+          ['voters', listNames(false), `${majorityOf(voters)} voix font la majorité`],
+          ['learners', listNames(true) || 'aucun', 'reçoivent le journal, ne votent pas'],
           ...(outgoing.length > 0
             ? [
                 [
                   'votersOutgoing',
-                  outgoing.map(id => nameOf(state, id)).join(', '),
+                  outgoing.map(id => nameOfRaftId(state, id)).join(', '),
                   'anciens votants, d’ici la fin du changement',
                 ],
               ]
             : []),
-          ['alarmes', membership.noSpace.map(id => `NOSPACE (${nameOf(state, id)})`).join(', ') || 'aucune', ''],
+          ['alarmes', membership.noSpace.map(id => `NOSPACE (${nameOfRaftId(state, id)})`).join(', ') || 'aucune', ''],
         ],
     'Ce membre n’appartient à aucun cluster.',
   )
 }
 
-function disk(state: EtcdState, member: Member): InspectionSection {
+function diskSection(state: EtcdState, member: Member): InspectionSection {
   const {
     disk: { settings, syncing },
     data,
     node,
     snapshotIndex,
   } = member
-  if (data === null) return pairs('Disque', [], 'Le répertoire de données est vide.')
+  if (data === null) return keyValueSection('Disque', [], 'Le répertoire de données est vide.')
   const { hardState, snapshot, entries } = recover(state, { ...member, disk: { ...member.disk, records: [] } })
-  return pairs('Disque', [
+  return keyValueSection('Disque', [
     [
       'HardState',
-      `term ${hardState.term}, vote ${nameOf(state, hardState.vote) || 'personne'}, commit ${hardState.commit}`,
+      `term ${hardState.term}, vote ${nameOfRaftId(state, hardState.vote) || 'personne'}, commit ${hardState.commit}`,
       'ce qu’un redémarrage retrouve',
     ],
     [
@@ -167,26 +169,28 @@ function disk(state: EtcdState, member: Member): InspectionSection {
           ],
         ]
       : []),
-    ['fsync', syncing >= 0 ? 'en cours' : 'au repos', `une synchronisation : ${milliseconds(settings.fsync)}`],
+    ['fsync', syncing >= 0 ? 'en cours' : 'au repos', `une synchronisation : ${formatMillis(settings.fsync)}`],
     ['snapshot', snapshotIndex === 0 ? 'aucun' : `entrée ${snapshotIndex}`, 'dernier enregistré'],
   ])
 }
 
-function store(member: Member): InspectionSection {
-  const live = [...member.store.newest.values()].filter(r => !r.deleted).sort((a, b) => b.modRevision - a.modRevision)
+function storeSection(member: Member): InspectionSection {
+  const existingKeys = [...member.store.newest.values()]
+    .filter(r => !r.deleted)
+    .sort((a, b) => b.modRevision - a.modRevision)
   const { revision, compacted } = member.store
-  const more = live.length > KEYS ? `, les ${KEYS} dernières écrites` : ''
+  const truncationNote = existingKeys.length > MAX_KEYS ? `, les ${MAX_KEYS} dernières écrites` : ''
   return {
-    title: `Données : révision ${revision}, compactées jusqu’à ${Math.max(0, compacted)}, ${sizeOf(member.store)} octets, clés : ${live.length}${more}`,
+    title: `Données : révision ${revision}, compactées jusqu’à ${Math.max(0, compacted)}, ${databaseSizeOf(member.store)} octets, clés : ${existingKeys.length}${truncationNote}`,
     columns: ['clé', 'valeur', 'mod_revision', 'version', 'bail'],
-    rows: live
-      .slice(0, KEYS)
+    rows: existingKeys
+      .slice(0, MAX_KEYS)
       .map(r => [r.key, r.value, String(r.modRevision), String(r.version), r.lease ? String(r.lease) : '–']),
     empty: 'Aucune clé.',
   }
 }
 
-function leases({ now }: Kernel, { store: { lessor } }: Member): InspectionSection {
+function leasesSection({ now }: Kernel, { store: { lessor } }: Member): InspectionSection {
   return {
     title: 'Baux',
     columns: ['bail', 'durée', 'reste'],
@@ -199,14 +203,14 @@ function leases({ now }: Kernel, { store: { lessor } }: Member): InspectionSecti
   }
 }
 
-function watches({ watchers, clients }: EtcdState, member: Member): InspectionSection {
+function watchesSection({ watchers, clients }: EtcdState, member: Member): InspectionSection {
   return {
     title: 'Observateurs',
     columns: ['client', 'clés', 'prochaine révision'],
     rows: member.watches.map(w => [
       clients[watchers[w.watcher].client].description.name,
       w.range.end === undefined ? w.range.key : `${w.range.key} …`,
-      String(w.next),
+      String(w.nextRevision),
     ]),
     empty: 'Personne n’observe ce membre.',
   }

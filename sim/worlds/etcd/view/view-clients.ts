@@ -21,17 +21,17 @@ export interface ClientView {
 }
 
 /** Number of recent requests shown per client. */
-const REQUESTS = 24
+const MAX_RECENT_REQUESTS = 24
 
 export function clientView(state: EtcdState, client: Client, isLost: (request: Request) => boolean): ClientView {
-  const { ok, ended, total, last } = requestsOf(state.requests, client.index)
+  const { ok, ended, total, recentIds } = countRequests(state.requests, client.index)
   return {
     name: client.description.name,
     site: state.network.sites[state.network.endpoints[client.endpoint].site],
     stopped: client.stopped,
     ...(client.stopped && { stoppedAt: client.stoppedAt }),
     ...(!client.stopped && client.restarted && { restarted: true as const }),
-    requests: last.map(id => state.requests[id]).map(r => requestView(state, r, isLost(r))),
+    requests: recentIds.map(id => state.requests[id]).map(r => requestView(state, r, isLost(r))),
     ok,
     ended,
     total,
@@ -42,33 +42,33 @@ interface RequestCounts {
   ok: number
   ended: number
   total: number
-  last: number[]
+  recentIds: number[]
 }
 
-/** Cached request counts per run and client; `open` lists the requests still pending. */
+/** Cached request counts per run and client; `pendingIds` lists the requests still pending. */
 const countsCache = new WeakMap<
   readonly Request[],
-  { seen: number; open: number[]; readonly clients: RequestCounts[] }
+  { nextId: number; pendingIds: number[]; readonly clients: RequestCounts[] }
 >()
 
 /** Counts incrementally: an ended request never changes, so it is counted only once. */
-function requestsOf(requests: readonly Request[], client: number): RequestCounts {
-  let known = countsCache.get(requests)
-  if (!known) countsCache.set(requests, (known = { seen: 0, open: [], clients: [] }))
-  const { clients, open } = known
-  for (; known.seen < requests.length; known.seen++) {
-    const own = (clients[requests[known.seen].client] ??= { ok: 0, ended: 0, total: 0, last: [] })
-    own.total++
-    own.last.push(known.seen)
-    if (own.last.length > REQUESTS) own.last.shift()
-    open.push(known.seen)
+function countRequests(requests: readonly Request[], client: number): RequestCounts {
+  let cache = countsCache.get(requests)
+  if (!cache) countsCache.set(requests, (cache = { nextId: 0, pendingIds: [], clients: [] }))
+  const { clients, pendingIds } = cache
+  for (; cache.nextId < requests.length; cache.nextId++) {
+    const counts = (clients[requests[cache.nextId].client] ??= { ok: 0, ended: 0, total: 0, recentIds: [] })
+    counts.total++
+    counts.recentIds.push(cache.nextId)
+    if (counts.recentIds.length > MAX_RECENT_REQUESTS) counts.recentIds.shift()
+    pendingIds.push(cache.nextId)
   }
-  known.open = open.filter(id => {
-    const { final, outcome, client: by } = requests[id]
+  cache.pendingIds = pendingIds.filter(id => {
+    const { final, outcome, client: clientIndex } = requests[id]
     if (!final) return true
-    clients[by].ended++
-    if (outcome === Outcome.Ok) clients[by].ok++
+    clients[clientIndex].ended++
+    if (outcome === Outcome.Ok) clients[clientIndex].ok++
     return false
   })
-  return clients[client] ?? { ok: 0, ended: 0, total: 0, last: [] }
+  return clients[client] ?? { ok: 0, ended: 0, total: 0, recentIds: [] }
 }

@@ -28,13 +28,14 @@ export interface RequestView {
   readonly outcome: 'waiting' | 'ok' | 'failed' | 'unknown'
   /** A write that the cluster no longer has, even if it was acknowledged. */
   readonly lost?: true
+  /** Why it ended, e.g. "deadline"; "none" while pending and on success. */
   readonly ended: string
   /** etcd's error message; empty while pending and on success. */
   readonly error: string
 }
 
 export const OUTCOMES = ['waiting', 'ok', 'failed', 'unknown'] as const
-const KINDS: Readonly<Record<string, RequestView['kind']>> = {
+const KIND_BY_CALL: Readonly<Record<string, RequestView['kind']>> = {
   put: 'write',
   delete: 'write',
   txn: 'write',
@@ -42,23 +43,24 @@ const KINDS: Readonly<Record<string, RequestView['kind']>> = {
   watch: 'watch',
 }
 
-export function requestView(state: EtcdState, r: Request, lost: boolean): RequestView {
-  const kind = KINDS[r.call.kind]
+export function requestView(state: EtcdState, request: Request, lost: boolean): RequestView {
+  const kind = KIND_BY_CALL[request.call.kind]
   return {
-    id: r.id,
-    label: requestLabel(r),
-    call: r.call,
-    ...(r.reply?.kind === 'range' && r.reply.kvs.length === 1 && { found: r.reply.kvs[0].value }),
+    id: request.id,
+    label: requestLabel(request),
+    call: request.call,
+    ...(request.reply?.kind === 'range' && request.reply.kvs.length === 1 && { found: request.reply.kvs[0].value }),
     ...(kind && { kind }),
-    ...(kind === 'watch' && watchView(state, r)),
-    ...(r.call.kind === 'range' && r.call.serializable && { alone: true as const, ...missedWrite(state, r) }),
-    member: r.member === 0 ? '' : state.members[r.member - 1].name,
-    sentAt: r.sentAt,
-    answeredAt: r.answeredAt,
-    outcome: OUTCOMES[r.outcome],
+    ...(kind === 'watch' && watchView(state, request)),
+    ...(request.call.kind === 'range' &&
+      request.call.serializable && { alone: true as const, ...missedWrite(state, request) }),
+    member: request.member === 0 ? '' : state.members[request.member - 1].name,
+    sentAt: request.sentAt,
+    answeredAt: request.answeredAt,
+    outcome: OUTCOMES[request.outcome],
     ...(lost && { lost }),
-    ended: END_REASONS[r.ended].word,
-    error: END_REASONS[r.ended].text || (r.reply?.kind === 'error' ? r.reply.error : ''),
+    ended: END_REASONS[request.ended].word,
+    error: END_REASONS[request.ended].text || (request.reply?.kind === 'error' ? request.reply.error : ''),
   }
 }
 
@@ -91,16 +93,18 @@ function missedWrite({ requests }: EtcdState, { id, call, reply, sentAt }: Reque
 
 function watchView(state: EtcdState, { id }: Request): Pick<RequestView, 'seen' | 'stale' | 'missed'> {
   const watcher = state.watchers.find(w => w.request === id)
-  const last = watcher?.received.findLast(batch => batch.events.length > 0)?.events.at(-1)
+  const lastEvent = watcher?.received.findLast(batch => batch.events.length > 0)?.events.at(-1)
   return {
-    ...(last && { seen: last.type === 'put' ? `${last.kv.key}=${last.kv.value}` : `−${last.kv.key}` }),
-    ...(watcher?.cancelled === EndReason.Compacted && { stale: true, ...missedBy(state, watcher.range.key) }),
+    ...(lastEvent && {
+      seen: lastEvent.type === 'put' ? `${lastEvent.kv.key}=${lastEvent.kv.value}` : `−${lastEvent.kv.key}`,
+    }),
+    ...(watcher?.cancelled === EndReason.Compacted && { stale: true, ...currentValueOf(state, watcher.range.key) }),
   }
 }
 
 /** The key's current value on the member with the highest applied index. */
-function missedBy({ members }: EtcdState, key: string): Pick<RequestView, 'missed'> {
+function currentValueOf({ members }: EtcdState, key: string): Pick<RequestView, 'missed'> {
   const [first, ...others] = members
-  const now = others.reduce((newest, m) => (m.applied > newest.applied ? m : newest), first).store.newest.get(key)
-  return now === undefined || now.deleted ? {} : { missed: `${key}=${now.value}` }
+  const record = others.reduce((newest, m) => (m.applied > newest.applied ? m : newest), first).store.newest.get(key)
+  return record === undefined || record.deleted ? {} : { missed: `${key}=${record.value}` }
 }

@@ -25,7 +25,7 @@ import { consoleViews } from '../console/console-view.ts'
 import type { ConsoleView } from '../console/console-view.ts'
 import { ENUM_NAMES } from '../events/enums.ts'
 import { recover } from '../member/lifecycle.ts'
-import { lostWrites } from '../clients/lost-writes.ts'
+import { createLostWriteDetector } from '../clients/lost-writes.ts'
 import { listedName } from '../member/membership.ts'
 import { ScheduledKind } from '../state.ts'
 import { OUTCOMES } from './view-requests.ts'
@@ -89,7 +89,7 @@ export interface MemberView {
   readonly lastIndex: number
   /** Replication progress of all members; empty unless this one is the leader. */
   readonly progress: readonly ProgressView[]
-  /** The end of its log: at most `CELLS` cells. */
+  /** The end of its log: at most `MAX_LOG_CELLS` cells. */
   readonly log: readonly LogCell[]
   /** A candidate's count; needed = N/2 + 1. */
   readonly votes: { readonly granted: number; readonly refused: number; readonly needed: number }
@@ -145,19 +145,19 @@ export interface EtcdView {
 }
 
 /** Number of log entries shown per member. */
-const CELLS = 8
+const MAX_LOG_CELLS = 8
 
 const ROLES = ['follower', 'candidate', 'leader', 'pre-candidate'] as const
-const FLOWS = {
+const PROGRESS_STATE_NAMES = {
   [ProgressState.Probe]: 'probe',
   [ProgressState.Replicate]: 'replicate',
   [ProgressState.Snapshot]: 'snapshot',
 } as const
-const EXITS = [undefined, undefined, 'site-lost', 'panicked', 'removed'] as const
+const EXIT_CAUSE_NAMES = [undefined, undefined, 'site-lost', 'panicked', 'removed'] as const
 
 export function view(state: EtcdState, kernel: Kernel): EtcdView {
-  const { voters, learners } = membersKnown(state)
-  const isLost = lostWrites(state, kernel)
+  const { voters, learners } = latestMembership(state)
+  const isLost = createLostWriteDetector(state, kernel)
   return {
     sites: state.network.sites,
     members: state.members.map(m => memberView(state, kernel, m)),
@@ -174,33 +174,34 @@ export function view(state: EtcdState, kernel: Kernel): EtcdView {
 }
 
 /** The membership according to the member with the highest applied index. */
-function membersKnown(state: EtcdState): Pick<EtcdView, 'voters' | 'learners'> {
+function latestMembership(state: EtcdState): Pick<EtcdView, 'voters' | 'learners'> {
   let [newest] = state.members
   for (const m of state.members) if (m.applied > newest.applied || newest.membership.members.length === 0) newest = m
-  const named = (learner: boolean) =>
+  const listNames = (learner: boolean) =>
     newest.membership.members.filter(m => m.learner === learner).map(m => listedName(state, m))
-  return { voters: named(false), learners: named(true) }
+  return { voters: listNames(false), learners: listNames(true) }
 }
 
 /** Member name for a raft id; empty for `NONE` and for a member without a machine. */
-export const nameOf = (state: EtcdState, raftId: number) =>
+export const nameOfRaftId = (state: EtcdState, raftId: number) =>
   raftId === NONE || state.machineIds[raftId] === 0 ? '' : state.members[state.machineIds[raftId] - 1].name
 
 function memberView(state: EtcdState, kernel: Kernel, member: Member): MemberView {
   const site = state.network.sites[state.network.endpoints[member.id - 1].site]
   const status = statusOf(kernel, member.id - 1)
-  const own = member.membership.members.find(m => m.raftId === member.data?.raftId)
-  const standing = own === undefined ? ('stranger' as const) : own.learner ? ('learner' as const) : ('voter' as const)
+  const ownEntry = member.membership.members.find(m => m.raftId === member.data?.raftId)
+  const standing =
+    ownEntry === undefined ? ('stranger' as const) : ownEntry.learner ? ('learner' as const) : ('voter' as const)
   const store = [...member.store.newest.values()].filter(r => !r.deleted).map(r => [r.key, r.value] as const)
-  const exit = status === 'down' ? EXITS[member.exit] : undefined
-  const { life } = kernel.processes[member.id - 1]
+  const exit = status === 'down' ? EXIT_CAUSE_NAMES[member.exit] : undefined
+  const { life: startCount } = kernel.processes[member.id - 1]
   const base = {
     name: member.name,
     site,
     status,
     ...(exit && { exit }),
-    ...(status !== 'down' && life > 1 && { restartedAt: member.startedAt }),
-    ...(life === 0 && { unborn: true as const }),
+    ...(status !== 'down' && startCount > 1 && { restartedAt: member.startedAt }),
+    ...(startCount === 0 && { unborn: true as const }),
     ...(member.diskChange && { diskChange: member.diskChange }),
     ...(exit === 'panicked' && member.panic && { panic: member.panic }),
     voters: member.membership.members.filter(m => !m.learner).map(m => listedName(state, m)),
@@ -216,17 +217,22 @@ function memberView(state: EtcdState, kernel: Kernel, member: Member): MemberVie
     ...base,
     role: ROLES[node.role],
     term: node.term,
-    vote: nameOf(state, node.vote),
-    leader: nameOf(state, node.lead),
+    vote: nameOfRaftId(state, node.vote),
+    leader: nameOfRaftId(state, node.lead),
     commit: node.log.committed,
     applied: member.applied,
     firstIndex: firstIndex(node.log),
     lastIndex: lastIndex(node.log),
     progress:
       node.role === Role.Leader
-        ? node.progress.map(p => ({ name: nameOf(state, p.id), match: p.match, next: p.next, state: FLOWS[p.flow] }))
+        ? node.progress.map(p => ({
+            name: nameOfRaftId(state, p.id),
+            match: p.match,
+            next: p.next,
+            state: PROGRESS_STATE_NAMES[p.flow],
+          }))
         : [],
-    log: cells(state, node.log.entries.slice(-CELLS), node.log.committed, durableIndex(member, node)),
+    log: logCells(state, node.log.entries.slice(-MAX_LOG_CELLS), node.log.committed, durableIndex(member, node)),
     votes: { granted: node.votes.filter(v => v > 0).length, refused: node.votes.filter(v => v < 0).length, needed },
     elapsed: node.role === Role.Leader ? 0 : node.electionElapsed,
     timeout: node.randomizedElectionTimeout,
@@ -239,7 +245,7 @@ function stoppedMemberView(
   state: EtcdState,
   member: Member,
 ): Omit<MemberView, 'name' | 'site' | 'status' | 'standing' | 'store' | 'votes' | 'fsync' | 'hasData'> {
-  const nothing = {
+  const idleFields = {
     role: 'follower' as const,
     vote: '',
     leader: '',
@@ -248,7 +254,8 @@ function stoppedMemberView(
     writing: false,
     progress: [],
   }
-  if (member.data === null) return { ...nothing, term: 0, commit: 0, applied: 0, firstIndex: 1, lastIndex: 0, log: [] }
+  if (member.data === null)
+    return { ...idleFields, term: 0, commit: 0, applied: 0, firstIndex: 1, lastIndex: 0, log: [] }
   const {
     hardState: { term, commit },
     entries,
@@ -256,23 +263,24 @@ function stoppedMemberView(
   } = recover(state, member)
   const last = snapshot.index + entries.length
   return {
-    ...nothing,
+    ...idleFields,
     term,
     commit,
     applied: Math.min(member.applied, commit),
     firstIndex: snapshot.index + 1,
     lastIndex: last,
-    log: cells(state, entries.slice(-CELLS), commit, last),
+    log: logCells(state, entries.slice(-MAX_LOG_CELLS), commit, last),
   }
 }
 
 function durableIndex(member: Member, node: RaftNode): number {
-  const writing = member.writing?.entries ?? []
-  const unsynced = member.disk.syncing >= 0 && writing.length > 0 ? writing[0].index - 1 : lastIndex(node.log)
-  return Math.min(unsynced, node.log.lastSentToStorage)
+  const entriesBeingWritten = member.readyInProgress?.entries ?? []
+  const lastSyncedIndex =
+    member.disk.syncing >= 0 && entriesBeingWritten.length > 0 ? entriesBeingWritten[0].index - 1 : lastIndex(node.log)
+  return Math.min(lastSyncedIndex, node.log.lastSentToStorage)
 }
 
-function cells(state: EtcdState, entries: readonly Entry[], committed: number, durable: number): LogCell[] {
+function logCells(state: EtcdState, entries: readonly Entry[], committed: number, durable: number): LogCell[] {
   return entries.map(e => ({
     index: e.index,
     term: e.term,
@@ -292,7 +300,7 @@ export function entryLabel(state: EtcdState, { type, data }: Entry): string {
     const command = data as Command | null
     if (command === null) return ''
     return command.body.kind === 'publish'
-      ? nameOf(state, command.body.raftId)
+      ? nameOfRaftId(state, command.body.raftId)
       : command.body.kind === 'alarm'
         ? 'alarme'
         : labelOf(command.body)
@@ -304,12 +312,18 @@ export function entryLabel(state: EtcdState, { type, data }: Entry): string {
 
 function messageViews(state: EtcdState, kernel: Kernel): MessageView[] {
   const views: MessageView[] = []
-  for (const due of pendingEntries(kernel.queue)) {
-    if (due.kind === ScheduledKind.Message) {
-      views.push(raftMessage(state, due))
-    } else if (due.kind === ScheduledKind.Request || due.kind === ScheduledKind.Answer) {
+  for (const delivery of pendingEntries(kernel.queue)) {
+    if (delivery.kind === ScheduledKind.Message) {
+      views.push(raftMessageView(state, delivery))
+    } else if (delivery.kind === ScheduledKind.Request || delivery.kind === ScheduledKind.Answer) {
       views.push(
-        clientMessage(state, due.seq, due.kind === ScheduledKind.Request, due.body as RequestMessage | Answer, due.at),
+        clientMessageView(
+          state,
+          delivery.seq,
+          delivery.kind === ScheduledKind.Request,
+          delivery.body as RequestMessage | Answer,
+          delivery.at,
+        ),
       )
     }
   }
@@ -317,29 +331,33 @@ function messageViews(state: EtcdState, kernel: Kernel): MessageView[] {
   return views
 }
 
-function raftMessage(state: EtcdState, { seq: id, body, from, owner, sentAt, at: arrivesAt }: Scheduled): MessageView {
-  const m = body as Message & Delayable
+function raftMessageView(
+  state: EtcdState,
+  { seq: id, body, from, owner, sentAt, at: arrivesAt }: Scheduled,
+): MessageView {
+  const message = body as Message & Delayable
   const to = owner + 1
-  const last = m.entries.at(-1)
+  const last = message.entries.at(-1)
   return {
     id,
     from: state.members[from - 1].name,
     to: state.members[to - 1].name,
-    type: ENUM_NAMES.message[m.type],
-    term: m.term,
-    entries: m.entries.length,
-    commit: m.commit,
-    index: m.index,
-    refused: m.reject,
-    ...(ENUM_NAMES.message[m.type].startsWith('MsgHeartbeat') && m.context > 0 && { checks: true as const }),
+    type: ENUM_NAMES.message[message.type],
+    term: message.term,
+    entries: message.entries.length,
+    commit: message.commit,
+    index: message.index,
+    refused: message.reject,
+    ...(ENUM_NAMES.message[message.type].startsWith('MsgHeartbeat') &&
+      message.context > 0 && { checks: true as const }),
     label: last ? entryLabel(state, last) : '',
-    sentAt: m.seemsSentAt ?? sentAt,
+    sentAt: message.animationSentAt ?? sentAt,
     arrivesAt,
     doomed: isLostInTransit(state.network, from - 1, to - 1, sentAt) || state.members[to - 1].node === null,
   }
 }
 
-function clientMessage(
+function clientMessageView(
   state: EtcdState,
   id: number,
   isRequest: boolean,
@@ -350,7 +368,7 @@ function clientMessage(
   const client = state.clients[request.client].description.name
   const member = state.members[body.member - 1]
   const endpoint = state.clients[request.client].endpoint
-  const { sentAt, seemsSentAt = sentAt } = body
+  const { sentAt, animationSentAt = sentAt } = body
   const [from, to] = isRequest ? [endpoint, member.id - 1] : [member.id - 1, endpoint]
   return {
     id,
@@ -363,7 +381,7 @@ function clientMessage(
     index: 0,
     refused: 'outcome' in body && OUTCOMES[body.outcome] !== 'ok',
     label: labelOf(request.call),
-    sentAt: seemsSentAt,
+    sentAt: animationSentAt,
     arrivesAt,
     doomed: isLostInTransit(state.network, from, to, sentAt) || (isRequest && member.node === null),
   }
