@@ -118,7 +118,7 @@ function initialRaftIdOf(state: EtcdState, token: string, { machineId, address }
 /**
  * Finds or creates the cluster with this token, these initial members and this data.
  *
- * @param from identifies the initial data
+ * @param dataSource identifies the initial data
  * @returns the index in `clusters`
  */
 export function findOrCreateCluster(
