@@ -3,17 +3,17 @@ import { NOBODY } from '../../../kernel/queue.ts'
 import { schedule } from '../../../kernel/world.ts'
 import type { Kernel } from '../../../kernel/world.ts'
 import { sendRequest, machineIdsOf } from '../clients/client.ts'
-import type { Line } from './console-line.ts'
+import type { InputLine } from './console-line.ts'
 import { DEFAULT_QUOTA } from '../description.ts'
 import { EndReason } from '../end-reasons.ts'
 import type { ClusterOperation, Endpoint, Tool } from '../operator/operation.ts'
 import { resolveMember } from '../operator/ids.ts'
 import { sortResult } from '../operator/order.ts'
 import { renderWatch } from '../operator/render-watch.ts'
-import { render } from '../operator/render.ts'
+import { renderResults } from '../operator/render.ts'
 import type { Result } from '../operator/result.ts'
-import { nextSteps, resultsToRender } from '../operator/steps.ts'
-import type { Step } from '../operator/steps.ts'
+import { planNextRequests, resultsToRender } from '../operator/steps.ts'
+import type { PlannedRequest } from '../operator/steps.ts'
 import type { WatchEvent } from '../clients/request.ts'
 import { memberListOf } from '../member/serve.ts'
 import { ScheduledKind } from '../state.ts'
@@ -27,10 +27,10 @@ import type {
   Watcher,
   Responder,
 } from '../state.ts'
-import { beginCommand, finishCommand, LINES_KEPT, NO_OUTPUT } from './console.ts'
+import { beginCommand, finishCommand, MAX_OUTPUT_LINES, NO_OUTPUT } from './console.ts'
 
 /** clientv3 opens a lease's stream again after this long (lease.go retryConnWait), µs. */
-const STREAM_RETRY = 500_000
+const STREAM_RETRY_US = 500_000
 
 export function beginClusterCommand(
   state: EtcdState,
@@ -38,43 +38,43 @@ export function beginClusterCommand(
   client: Client,
   line: string,
   tool: Tool,
-  typed: ClusterOperation,
-  next: readonly Line[],
+  parsedOperation: ClusterOperation,
+  queuedLines: readonly InputLine[],
 ): void {
-  const { call } = typed
+  const { call } = parsedOperation
   if (
     call.kind !== 'member-remove' &&
     call.kind !== 'member-update' &&
     call.kind !== 'member-promote' &&
     call.kind !== 'move-leader'
   ) {
-    advanceCommand(state, kernel, beginCommand(state, kernel, client, line, tool, typed, next))
+    advanceCommand(state, kernel, beginCommand(state, kernel, client, line, tool, parsedOperation, queuedLines))
     return
   }
   // Resolve the id against the target cluster's current members, so that a former member's id is not found.
   const machineIds = machineIdsOf(
     state,
-    endpointsOf(client, typed).map(e => e.member),
+    endpointsOf(client, parsedOperation).map(endpoint => endpoint.member),
   ).filter(machineId => machineId > 0)
-  const contacted = machineIds
+  const contactedMember = machineIds
     .map(machineId => state.members[machineId - 1])
     .sort((a, b) => Number(b.node !== null) - Number(a.node !== null))[0]
-  const members = contacted ? memberListOf(state, contacted) : []
-  const resolved = resolveMember(
+  const members = contactedMember ? memberListOf(state, contactedMember) : []
+  const resolvedMember = resolveMember(
     call.name,
     members,
-    contacted ? clusterKey(state, contacted) : '',
+    contactedMember ? clusterKeyOf(state, contactedMember) : '',
     call.kind === 'move-leader',
   )
-  if ('usage' in resolved) {
-    finishCommand(state, kernel, beginCommand(state, kernel, client, line, tool, typed, next), {
+  if ('usage' in resolvedMember) {
+    finishCommand(state, kernel, beginCommand(state, kernel, client, line, tool, parsedOperation, queuedLines), {
       out: [],
-      err: resolved.usage.split('\n'),
-      exit: resolved.exit,
+      err: resolvedMember.usage.split('\n'),
+      exit: resolvedMember.exit,
     })
     return
   }
-  const operation: ClusterOperation = { ...typed, call: { ...call, ...resolved } }
+  const operation: ClusterOperation = { ...parsedOperation, call: { ...call, ...resolvedMember } }
   advanceCommand(
     state,
     kernel,
@@ -85,8 +85,8 @@ export function beginClusterCommand(
       line,
       tool,
       operation,
-      next,
-      resolved.raftId ?? members.find(m => m.name === resolved.name)?.id,
+      queuedLines,
+      resolvedMember.raftId ?? members.find(m => m.name === resolvedMember.name)?.id,
     ),
   )
 }
@@ -102,73 +102,74 @@ function endpointsOf(client: Client, operation: ClusterOperation): readonly Endp
 function advanceCommand(state: EtcdState, kernel: Kernel, command: OperatorCommand): void {
   const operation = command.operation as ClusterOperation
   const client = state.clients[command.client]
-  const own = endpointsOf(client, operation)
-  const steps = nextSteps(operation, command.results, own)
-  if (steps.length > 0) return sendSteps(state, kernel, command, steps)
+  const endpoints = endpointsOf(client, operation)
+  const plannedRequests = planNextRequests(operation, command.results, endpoints)
+  if (plannedRequests.length > 0) return sendPlannedRequests(state, kernel, command, plannedRequests)
   const { version, quota } = state.settings
   finishCommand(
     state,
     kernel,
     command,
-    render(
+    renderResults(
       operation,
-      resultsToRender(operation, command.results).map(result => sortResult(result, operation.print.order)),
+      resultsToRender(operation, command.results).map(result => sortResult(result, operation.outputOptions.order)),
       { version, quota: quota === DEFAULT_QUOTA && !state.rules.reportsDefaultQuota ? 0 : quota },
     ),
   )
 }
 
-function sendSteps(
+function sendPlannedRequests(
   state: EtcdState,
   kernel: Kernel,
-  { id, leaseUntil, client: index }: OperatorCommand,
-  steps: readonly Step[],
+  { id: commandId, leaseUntil, client: clientIndex }: OperatorCommand,
+  plannedRequests: readonly PlannedRequest[],
 ): void {
-  const client = state.clients[index]
-  const operation = state.commands[id].operation as ClusterOperation
+  const client = state.clients[clientIndex]
+  const operation = state.commands[commandId].operation as ClusterOperation
   // A keep-alive stream times out when its lease expires (lease.go deadlineLoop).
-  const timeout = keepsAlive(operation) ? leaseUntil - kernel.now : operation.timeout
-  const inFlight = steps.map(({ endpoint }, i): CommandRequest => {
+  const timeout = isKeepAliveLoop(operation) ? leaseUntil - kernel.now : operation.timeout
+  const inFlight = plannedRequests.map(({ endpoint }, i): CommandRequest => {
     const machineIds = machineIdsOf(
       state,
-      (endpoint ? [endpoint] : endpointsOf(client, operation)).map(e => e.member),
+      (endpoint ? [endpoint] : endpointsOf(client, operation)).map(endpoint => endpoint.member),
     )
     return { request: state.requests.length + i, endpoint: endpoint?.text ?? '', machineIds, timeout, result: null }
   })
-  state.commands[id] = { ...state.commands[id], inFlight }
-  for (const { call } of steps) sendRequest(state, kernel, client, call, 0, timeout)
+  state.commands[commandId] = { ...state.commands[commandId], inFlight }
+  for (const { call } of plannedRequests) sendRequest(state, kernel, client, call, 0, timeout)
 }
 
-const keepsAlive = (operation: ClusterOperation) => operation.call.kind === 'lease-keep-alive' && !operation.print.once
+const isKeepAliveLoop = (operation: ClusterOperation) =>
+  operation.call.kind === 'lease-keep-alive' && !operation.outputOptions.once
 
 /** The running command that sent this request, if any. */
-function commandOfRequest(state: EtcdState, request: number): OperatorCommand | undefined {
-  for (const id of state.running) {
-    const command = state.commands[id]
-    if (command.inFlight.some(a => a.request === request)) return command
+function commandOfRequest(state: EtcdState, requestId: number): OperatorCommand | undefined {
+  for (const commandId of state.running) {
+    const command = state.commands[commandId]
+    if (command.inFlight.some(sent => sent.request === requestId)) return command
   }
   return undefined
 }
 
-export function commandRequestOf(state: EtcdState, request: number): CommandRequest | undefined {
-  return commandOfRequest(state, request)?.inFlight.find(a => a.request === request)
+export function commandRequestOf(state: EtcdState, requestId: number): CommandRequest | undefined {
+  return commandOfRequest(state, requestId)?.inFlight.find(sent => sent.request === requestId)
 }
 
 /** Identifies the member's cluster: see `Cluster.key`. */
-function clusterKey(state: EtcdState, { data }: Member): string {
+function clusterKeyOf(state: EtcdState, { data }: Member): string {
   return state.clusters[data?.cluster ?? 0].key
 }
 
 /** The response header and member list that a console command prints; null for other requests. */
-export function responderOf(state: EtcdState, member: Member, request: number): Responder | null {
+export function responderOf(state: EtcdState, member: Member, requestId: number): Responder | null {
   const { node, data } = member
-  if (node === null || data === null || !commandRequestOf(state, request)) return null
+  if (node === null || data === null || !commandRequestOf(state, requestId)) return null
   return {
     header: {
-      cluster: clusterKey(state, member),
+      clusterKey: clusterKeyOf(state, member),
       raftId: data.raftId,
       raftTerm: node.term,
-      leader: node.lead,
+      leaderRaftId: node.lead,
       revision: member.store.revision,
     },
     members: memberListOf(state, member),
@@ -176,25 +177,30 @@ export function responderOf(state: EtcdState, member: Member, request: number): 
 }
 
 /** Records a request's result. The command continues once all its concurrent requests have ended. */
-export function handleRequestEnded(state: EtcdState, kernel: Kernel, request: Request, by: Responder | null): void {
+export function handleRequestEnded(
+  state: EtcdState,
+  kernel: Kernel,
+  request: Request,
+  responder: Responder | null,
+): void {
   const command = commandOfRequest(state, request.id)
   if (!command) return
-  const inFlight = command.inFlight.map(a =>
-    a.request === request.id ? { ...a, result: resultOf(command, a, request, by) } : a,
+  const inFlight = command.inFlight.map(sent =>
+    sent.request === request.id ? { ...sent, result: resultOf(command, sent, request, responder) } : sent,
   )
   state.commands[command.id] = { ...command, inFlight }
-  const results = inFlight.flatMap(a => a.result ?? [])
+  const results = inFlight.flatMap(sent => sent.result ?? [])
   if (results.length < inFlight.length) return
   const operation = command.operation as ClusterOperation
   if (operation.call.kind === 'watch') {
     // On success the watch stays open, and its events are printed as they arrive.
     if (request.ended !== EndReason.None) printWatch(state, kernel, command, operation, [], request.ended)
-  } else if (keepsAlive(operation)) {
+  } else if (isKeepAliveLoop(operation)) {
     handleRenewal(state, kernel, command, operation, results[0])
   } else {
-    const next = { ...command, inFlight: [], results: [...command.results, ...results] }
-    state.commands[command.id] = next
-    advanceCommand(state, kernel, next)
+    const updatedCommand = { ...command, inFlight: [], results: [...command.results, ...results] }
+    state.commands[command.id] = updatedCommand
+    advanceCommand(state, kernel, updatedCommand)
   }
 }
 
@@ -202,22 +208,22 @@ function resultOf(
   { target }: OperatorCommand,
   { endpoint, timeout }: CommandRequest,
   request: Request,
-  by: Responder | null,
+  responder: Responder | null,
 ): Result {
   const { call, ended, sentAt, answeredAt } = request
   // Successful membership changes have no reply body.
   const reply = request.reply ?? (ended === EndReason.None ? { kind: 'done' as const } : null)
-  const added = call.kind === 'member-add' ? by?.members.findLast(m => m.name === call.name)?.id : target
+  const targetRaftId = call.kind === 'member-add' ? responder?.members.findLast(m => m.name === call.name)?.id : target
   return {
     endpoint,
     call,
-    ended,
+    endReason: ended,
     reply,
-    took: answeredAt - sentAt,
-    timeout,
-    header: by?.header ?? null,
-    target: added,
-    members: by?.members,
+    durationUs: answeredAt - sentAt,
+    timeoutUs: timeout,
+    header: responder?.header ?? null,
+    targetRaftId,
+    members: responder?.members,
   }
 }
 
@@ -239,48 +245,51 @@ export function printWatchCancellation(state: EtcdState, kernel: Kernel, watcher
 function printWatch(
   state: EtcdState,
   kernel: Kernel,
-  { id }: OperatorCommand,
-  { print }: ClusterOperation,
+  { id: commandId }: OperatorCommand,
+  { outputOptions }: ClusterOperation,
   events: readonly WatchEvent[],
-  cancelled: EndReason,
+  cancelReason: EndReason,
 ): void {
-  const { out, err, exit } = renderWatch(events, cancelled, print)
-  if (exit === null) printOut(state, id, out)
-  else finishCommand(state, kernel, state.commands[id], { out, err, exit })
+  const { out, err, exit } = renderWatch(events, cancelReason, outputOptions)
+  if (exit === null) appendStdout(state, commandId, out)
+  else finishCommand(state, kernel, state.commands[commandId], { out, err, exit })
 }
 
-function printOut(state: EtcdState, id: number, out: readonly string[]): void {
-  const command = state.commands[id]
-  state.commands[id] = { ...command, out: [...command.out, ...out].slice(-LINES_KEPT) }
+function appendStdout(state: EtcdState, commandId: number, out: readonly string[]): void {
+  const command = state.commands[commandId]
+  state.commands[commandId] = { ...command, out: [...command.out, ...out].slice(-MAX_OUTPUT_LINES) }
 }
 
 /** Renews again after a third of the TTL. On failure, retries until the lease must have expired (clientv3/lease.go). */
 function handleRenewal(
   state: EtcdState,
   kernel: Kernel,
-  { id, leaseUntil }: OperatorCommand,
+  { id: commandId, leaseUntil }: OperatorCommand,
   operation: ClusterOperation,
   result: Result,
 ): void {
-  const { ended, reply } = result
-  const output = render(operation, [result], { version: state.settings.version })
-  if (ended === EndReason.None && reply?.kind === 'lease') {
-    const ttl = reply.ttl * 1_000_000
-    printOut(state, id, output.out)
-    state.commands[id] = { ...state.commands[id], inFlight: [], leaseUntil: kernel.now + ttl }
-    schedule(kernel, Math.floor(ttl / 3), ScheduledKind.KeepAlive, NOBODY, id)
-  } else if (ended === EndReason.Refused || kernel.now + STREAM_RETRY >= leaseUntil) {
-    finishCommand(state, kernel, state.commands[id], output)
+  const { endReason, reply } = result
+  const output = renderResults(operation, [result], { version: state.settings.version })
+  if (endReason === EndReason.None && reply?.kind === 'lease') {
+    const ttlUs = reply.ttl * 1_000_000
+    appendStdout(state, commandId, output.out)
+    state.commands[commandId] = { ...state.commands[commandId], inFlight: [], leaseUntil: kernel.now + ttlUs }
+    schedule(kernel, Math.floor(ttlUs / 3), ScheduledKind.KeepAlive, NOBODY, commandId)
+  } else if (endReason === EndReason.Refused || kernel.now + STREAM_RETRY_US >= leaseUntil) {
+    finishCommand(state, kernel, state.commands[commandId], output)
   } else {
-    state.commands[id] = { ...state.commands[id], inFlight: [] }
-    schedule(kernel, STREAM_RETRY, ScheduledKind.KeepAlive, NOBODY, id)
+    state.commands[commandId] = { ...state.commands[commandId], inFlight: [] }
+    schedule(kernel, STREAM_RETRY_US, ScheduledKind.KeepAlive, NOBODY, commandId)
   }
 }
 
 /** Timer callback: sends the next keep-alive, or ends a `sleep`. */
-export function handleKeepAlive(state: EtcdState, kernel: Kernel, id: number): void {
-  const command = state.commands[id]
+export function handleKeepAlive(state: EtcdState, kernel: Kernel, commandId: number): void {
+  const command = state.commands[commandId]
   if (command.endedAt >= 0) return
   if (command.operation === null) finishCommand(state, kernel, command, NO_OUTPUT)
-  else sendSteps(state, kernel, command, [{ call: (command.operation as ClusterOperation).call, endpoint: null }])
+  else
+    sendPlannedRequests(state, kernel, command, [
+      { call: (command.operation as ClusterOperation).call, endpoint: null },
+    ])
 }

@@ -7,7 +7,7 @@ import { cluster, open, advanceBy } from '../test-support.ts'
 import type { EtcdEngine } from '../test-support.ts'
 import { etcd } from '../world.ts'
 import { Code } from '../events/index.ts'
-import { lastOf, refusal } from './console-test-support.ts'
+import { lastCommandOf, tryAction } from './console-test-support.ts'
 
 describe('random console input', () => {
   const WORDS = [
@@ -78,7 +78,7 @@ describe('random console input', () => {
     '--initial-advertise-peer-urls',
     '--help',
   ]
-  const STARTS = [
+  const COMMAND_PREFIXES = [
     'etcdctl',
     'etcdctl member',
     'etcdctl endpoint',
@@ -93,33 +93,35 @@ describe('random console input', () => {
   const VERSIONS = ['3.4.23', '3.4.27', '3.5.10', '3.6.11']
 
   it.each(VERSIONS)('never crashes the simulator on etcd %s, even during faults', version => {
-    // A seeded random number generator.
-    const s = mutationStream(VERSIONS.indexOf(version) + 1)
-    const lab = cluster({ settings: { version } })
-    const engine = open({ ...lab, members: [...lab.members, { name: 'm4', site: 'A', spare: true }] })
-    const did = new Set<string>()
+    const random = mutationStream(VERSIONS.indexOf(version) + 1)
+    const description = cluster({ settings: { version } })
+    const engine = open({ ...description, members: [...description.members, { name: 'm4', site: 'A', spare: true }] })
+    const outcomes = new Set<string>()
     for (let i = 0; i < 1_000; i++) {
-      const line = [pick(s, STARTS), ...Array.from({ length: randomInt(s, 5) }, () => pick(s, WORDS))].join(' ')
-      const refused = refusal(engine, { type: 'etcdctl', client: 'c1', line })
-      advanceBy(engine, pick(s, [0, 1_000, 300_000, 6_000_000]))
-      did.add(refused ?? `exit ${lastOf(engine).exit}`)
-      if (randomInt(s, 3) === 0) refusal(engine, { type: 'interrupt', client: 'c1' })
-      if (randomInt(s, 10) === 0)
-        refusal(engine, {
-          type: pick(s, ['crash', 'restart', 'restart', 'pause', 'resume', 'wipe-disk', 'isolate', 'rejoin']),
-          member: pick(s, ['m1', 'm2', 'm3', 'm4']),
+      const line = [
+        pick(random, COMMAND_PREFIXES),
+        ...Array.from({ length: randomInt(random, 5) }, () => pick(random, WORDS)),
+      ].join(' ')
+      const refusalCode = tryAction(engine, { type: 'etcdctl', client: 'c1', line })
+      advanceBy(engine, pick(random, [0, 1_000, 300_000, 6_000_000]))
+      outcomes.add(refusalCode ?? `exit ${lastCommandOf(engine).exit}`)
+      if (randomInt(random, 3) === 0) tryAction(engine, { type: 'interrupt', client: 'c1' })
+      if (randomInt(random, 10) === 0)
+        tryAction(engine, {
+          type: pick(random, ['crash', 'restart', 'restart', 'pause', 'resume', 'wipe-disk', 'isolate', 'rejoin']),
+          member: pick(random, ['m1', 'm2', 'm3', 'm4']),
         })
       expect(etcd.view(engine.state, engine.kernel).consoles.length).toBeLessThan(2)
     }
-    for (const { code, fields } of rows(engine)) etcd.narrate(engine.state, code, fields)
-    expect([...did]).toEqual(
+    for (const { code, fields } of commandEvents(engine)) etcd.narrate(engine.state, code, fields)
+    expect([...outcomes]).toEqual(
       expect.arrayContaining(['exit 0', 'exit 1', 'exit 128', 'exit -1', 'console-busy', 'unknown-member']),
     )
   })
 })
 
 /** The recorded events that mark the start or the end of a command. */
-const rows = ({ kernel: { trace } }: EtcdEngine) =>
-  Array.from({ length: trace.count }, (_, no) => rowAt(trace, no)).filter(
-    r => r.code === Code.CommandBegan || r.code === Code.CommandEnded,
+const commandEvents = ({ kernel: { trace } }: EtcdEngine) =>
+  Array.from({ length: trace.count }, (_, index) => rowAt(trace, index)).filter(
+    row => row.code === Code.CommandBegan || row.code === Code.CommandEnded,
   )

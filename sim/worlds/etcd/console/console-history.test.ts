@@ -7,12 +7,12 @@ import { encodeLink } from '../../../formats/link.ts'
 import { frameAt, openRun, runHash } from '../../../run/run.ts'
 import type { TimedAction } from '../../../run/run.ts'
 import { createEngine } from '../../../kernel/world.ts'
-import { LINE_LIMIT, LINES_KEPT } from './console.ts'
+import { LINE_LIMIT, MAX_OUTPUT_LINES } from './console.ts'
 import { act, advanceBy, stableCluster, decodeEvents } from '../test-support.ts'
 import type { EtcdView } from '../view/view.ts'
 import { etcd } from '../world.ts'
 import { Code } from '../events/index.ts'
-import { runCommand, twoClients } from './console-test-support.ts'
+import { runCommand, startClusterWithTwoClients } from './console-test-support.ts'
 
 describe('the command history', () => {
   it('is traced and narrated', () => {
@@ -26,52 +26,52 @@ describe('the command history', () => {
       ['command-began', 1, undefined],
       ['command-ended', 1, 1],
     ])
-    const codes = [Code.CommandBegan, Code.CommandEnded]
-    const say = (code: number, fields: number[]) => etcd.narrate(engine.state, code, fields)
-    expect(say(codes[0], [0, 0])).toBe('c1 lance\u00a0: etcdctl put a 1')
-    expect(say(codes[1], [0, 0, 0])).toBe('c1\u00a0: etcdctl put a 1 → OK')
-    expect(say(codes[1], [0, 1, 1])).toBe(
+    // The fields of these events are the client index, the command id and, at the end, the exit code.
+    const narrate = (code: number, fields: number[]) => etcd.narrate(engine.state, code, fields)
+    expect(narrate(Code.CommandBegan, [0, 0])).toBe('c1 lance\u00a0: etcdctl put a 1')
+    expect(narrate(Code.CommandEnded, [0, 0, 0])).toBe('c1\u00a0: etcdctl put a 1 → OK')
+    expect(narrate(Code.CommandEnded, [0, 1, 1])).toBe(
       'c1\u00a0: etcdctl get a --rev=99 → «\u00a0etcdserver: mvcc: required revision is a future revision\u00a0»',
     )
   })
 
   it('shows the last 8 commands per client and 40 lines per command, with cached views', () => {
-    const engine = twoClients()
+    const engine = startClusterWithTwoClients()
     for (let i = 0; i < 10; i++) runCommand(engine, `etcdctl put k${i} ${i}`, 0.05)
     for (let i = 0; i < 25; i++) runCommand(engine, `etcdctl put x${i} ${i}`, 0.05)
     runCommand(engine, 'etcdctl get "" --prefix')
     runCommand(engine, 'etcdctl nothing', 0, 'c2')
-    const shown = () => etcd.view(engine.state, engine.kernel).consoles
-    const [c1, c2] = shown()
+    const consoleViews = () => etcd.view(engine.state, engine.kernel).consoles
+    const [c1, c2] = consoleViews()
     expect([c1.name, c1.commands.length, c2.name, c2.commands.length]).toEqual(['c1', 8, 'c2', 1])
-    const last = c1.commands[7]
-    expect([last.line, last.output.length, last.hidden, last.running, last.exit]).toEqual([
-      'etcdctl get "" --prefix',
-      40,
-      30,
-      false,
-      0,
-    ])
-    expect(last.output.at(-1)).toEqual({ text: '9', error: false })
+    const lastCommand = c1.commands[7]
+    expect([
+      lastCommand.line,
+      lastCommand.output.length,
+      lastCommand.hidden,
+      lastCommand.running,
+      lastCommand.exit,
+    ]).toEqual(['etcdctl get "" --prefix', 40, 30, false, 0])
+    expect(lastCommand.output.at(-1)).toEqual({ text: '9', error: false })
     expect(c2.commands[0].output[0]).toEqual({ text: 'Error: unknown command "nothing" for "etcdctl"', error: true })
-    expect(shown()[0].commands[7]).toBe(last)
+    expect(consoleViews()[0].commands[7]).toBe(lastCommand)
   })
 
   it('keeps only the tail of a long output', () => {
-    const engine = twoClients()
+    const engine = startClusterWithTwoClients()
     runCommand(engine, 'etcdctl watch a')
-    for (let i = 0; i < LINES_KEPT / 3 + 10; i++)
+    for (let i = 0; i < MAX_OUTPUT_LINES / 3 + 10; i++)
       act(engine, { type: 'ask', client: 'c2', call: { kind: 'put', key: 'a', value: String(i) } })
     advanceBy(engine, 2_000_000)
-    expect(engine.state.commands[0].out).toHaveLength(LINES_KEPT)
+    expect(engine.state.commands[0].out).toHaveLength(MAX_OUTPUT_LINES)
   })
 
   it('adds no fields to requests and drops the results of finished commands', () => {
-    const engine = twoClients()
+    const engine = startClusterWithTwoClients()
     act(engine, { type: 'ask', client: 'c2', call: { kind: 'put', key: 'a', value: '1' } })
     runCommand(engine, 'etcdctl put a 1')
-    const [plain, typed] = engine.state.requests
-    expect(Object.keys(typed)).toEqual(Object.keys(plain))
+    const [directRequest, consoleRequest] = engine.state.requests
+    expect(Object.keys(consoleRequest)).toEqual(Object.keys(directRequest))
     expect(engine.state.commands[0]).toMatchObject({ results: [], inFlight: [] })
   })
 
@@ -83,55 +83,72 @@ describe('the command history', () => {
     'etcdctl snapshot save b',
     'etcdctl snapshot status b',
   ]
-  const log: TimedAction[] = lines.map((line, i) => ({
+  const commandActions: TimedAction[] = lines.map((line, i) => ({
     at: 5_000_000 + i * 700_000,
     id: `a${i}`,
     action: { type: 'etcdctl', client: 'c1', line },
   }))
-  const whole: TimedAction[] = [
-    ...log.slice(0, 4),
+  const actionsWithInterrupt: TimedAction[] = [
+    ...commandActions.slice(0, 4),
     { at: 7_600_000, id: 'b', action: { type: 'interrupt', client: 'c1' } },
-    ...log.slice(4),
+    ...commandActions.slice(4),
   ]
 
   it('is the same for forward, backward and random seeking', () => {
     // Two executions of the `replication` scenario with the same commands; `frameAt` seeks to a time, µs.
-    const [one, two] = [openRun(etcd, replication, whole), openRun(etcd, replication, whole)]
-    const consoles = (run: typeof one, at: number) => JSON.stringify(frameAt<EtcdView>(run, at).view.consoles)
-    const instants = [5_100_000, 6_500_000, 7_200_000, 8_000_000, 12_000_000]
-    const forward = instants.map(at => consoles(one, at))
-    expect(frameAt<EtcdView>(one, 12_000_000).view.consoles[0].commands.map(c => c.exit)).toEqual([0, 0, 0, 130, 0, 0])
-    expect(new Set(forward).size).toBe(instants.length)
+    const [firstRun, secondRun] = [
+      openRun(etcd, replication, actionsWithInterrupt),
+      openRun(etcd, replication, actionsWithInterrupt),
+    ]
+    const consolesJsonAt = (run: typeof firstRun, at: number) =>
+      JSON.stringify(frameAt<EtcdView>(run, at).view.consoles)
+    const timesUs = [5_100_000, 6_500_000, 7_200_000, 8_000_000, 12_000_000]
+    const forwardViews = timesUs.map(at => consolesJsonAt(firstRun, at))
+    expect(frameAt<EtcdView>(firstRun, 12_000_000).view.consoles[0].commands.map(c => c.exit)).toEqual([
+      0, 0, 0, 130, 0, 0,
+    ])
+    expect(new Set(forwardViews).size).toBe(timesUs.length)
     expect(
-      [...instants]
+      [...timesUs]
         .reverse()
-        .map(at => consoles(one, at))
+        .map(at => consolesJsonAt(firstRun, at))
         .reverse(),
-    ).toEqual(forward)
-    expect([12_000_000, 5_100_000, 8_000_000, 7_200_000, 6_500_000].map(at => consoles(two, at))).toEqual(
-      [4, 0, 3, 2, 1].map(i => forward[i]),
+    ).toEqual(forwardViews)
+    expect([12_000_000, 5_100_000, 8_000_000, 7_200_000, 6_500_000].map(at => consolesJsonAt(secondRun, at))).toEqual(
+      [4, 0, 3, 2, 1].map(i => forwardViews[i]),
     )
-    expect(runHash(one)).toBe(runHash(two))
+    expect(runHash(firstRun)).toBe(runHash(secondRun))
   })
 
   it('does not mutate data shared with snapshots of the simulation', () => {
     const engine = createEngine(etcd, replication.description as never, { seed: 3 })
     expect(
-      findSharedMutation(engine, whole.map(({ at, action }) => ({ at, action })) as never, 12_000_000, 1),
+      findSharedMutation(
+        engine,
+        actionsWithInterrupt.map(({ at, action }) => ({ at, action })) as never,
+        12_000_000,
+        1,
+      ),
     ).toBeNull()
-    expect(engine.state).toMatchObject({ commands: { length: whole.length - 1 } })
+    expect(engine.state).toMatchObject({ commands: { length: actionsWithInterrupt.length - 1 } })
   })
 
   it('round-trips through a shareable URL', () => {
-    const long = {
+    const longCommand = {
       at: 9_000_000,
       id: 'long',
       action: { type: 'etcdctl', client: 'c1', line: `etcdctl put "é « 7 »" ${'x'.repeat(LINE_LIMIT - 30)}` },
     }
-    const shared = { scenario: replication, seed: 4, settings: {}, log: [...whole, long], at: 9_000_000 }
-    const back = decodeLink(encodeLink(shared), () => replication, etcd)
-    expect('run' in back && back.run.log.map(entry => [entry.at, entry.action])).toEqual(
-      shared.log.map(entry => [entry.at, entry.action]),
+    const sharedRun = {
+      scenario: replication,
+      seed: 4,
+      settings: {},
+      log: [...actionsWithInterrupt, longCommand],
+      at: 9_000_000,
+    }
+    const decoded = decodeLink(encodeLink(sharedRun), () => replication, etcd)
+    expect('run' in decoded && decoded.run.log.map(entry => [entry.at, entry.action])).toEqual(
+      sharedRun.log.map(entry => [entry.at, entry.action]),
     )
   })
 })

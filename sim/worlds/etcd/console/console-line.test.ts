@@ -1,22 +1,23 @@
+/** Tests how the etcd console cleans up and parses typed or pasted command lines. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { linesOf } from './console-line.ts'
 import { parseShellLine, sleepOf } from './console-shell.ts'
 
 /** For each input line: the command's words, or the error message. */
-const parseLines = (typed: string) =>
-  linesOf(typed).map(({ text }) => {
+const parseLines = (input: string) =>
+  linesOf(input).map(({ text }) => {
     const parsed = parseShellLine(text)
     return parsed.kind === 'command' ? parsed.words : parsed.kind === 'refused' ? parsed.usage.usage : parsed.kind
   })
-const errorOf = (typed: string) => {
-  const [result] = parseLines(typed)
-  if (typeof result !== 'string') throw new Error(`${typed} is taken as ${JSON.stringify(result)}`)
+const errorOf = (input: string) => {
+  const [result] = parseLines(input)
+  if (typeof result !== 'string') throw new Error(`${input} is taken as ${JSON.stringify(result)}`)
   return result.replaceAll('\u00a0', ' ')
 }
 
 describe('a pasted line', () => {
-  const get = ['etcdctl', 'get', 'a', '--prefix', '-w', 'json']
+  const expectedWords = ['etcdctl', 'get', 'a', '--prefix', '-w', 'json']
   it.each([
     '$ etcdctl get a --prefix -w json',
     'c1 $ etcdctl get a --prefix -w json',
@@ -37,8 +38,8 @@ describe('a pasted line', () => {
     '$ etcdctl get a \\  \n> --prefix -w json',
     'sudo -E -u etcd ETCDCTL_API=3 /usr/local/bin/etcdctl get a --prefix -w json',
     '\u202aetcdctl get a --prefix -w json\u202c',
-  ])('%j is the same command', typed => {
-    expect(parseLines(typed)).toEqual([get])
+  ])('%j is the same command', input => {
+    expect(parseLines(input)).toEqual([expectedWords])
   })
 
   it.each([
@@ -54,8 +55,8 @@ describe('a pasted line', () => {
     ['etcdctl put k {a}', '{a}'],
     ['etcdctl put k \'{"a": [1, 2]}\'', '{"a": [1, 2]}'],
     ["etcdctl put k '— “a”'", '— “a”'],
-  ])('%s keeps what is quoted', (typed, value) => {
-    expect(parseLines(typed)).toEqual([['etcdctl', 'put', 'k', value]])
+  ])('%s keeps what is quoted', (input, value) => {
+    expect(parseLines(input)).toEqual([['etcdctl', 'put', 'k', value]])
   })
 
   it('restores quotes that a word processor replaced', () => {
@@ -73,17 +74,17 @@ describe('a pasted line', () => {
 
   const word = fc.stringMatching(/^[\w./:,=@+-]{1,8}$/)
   const quoted = fc.stringMatching(/^[\w |>;&$*(){}<#’é-]{0,10}$/).map(text => `'${text}'`)
-  const blank = fc.constantFrom(' ', '  ', '\t', '\u00a0', '\u202f', ' \\\n', ' \\\r\n  ', '\u2009', ' \u200b')
+  const whitespace = fc.constantFrom(' ', '  ', '\t', '\u00a0', '\u202f', ' \\\n', ' \\\r\n  ', '\u2009', ' \u200b')
   it('parses the same with any whitespace, prompt or comment', () => {
     fc.assert(
       fc.property(
-        fc.array(fc.tuple(blank, fc.oneof(word, quoted)), { minLength: 1, maxLength: 8 }),
+        fc.array(fc.tuple(whitespace, fc.oneof(word, quoted)), { minLength: 1, maxLength: 8 }),
         fc.constantFrom('', '$ ', 'c1 $ ', '\ufeff', 'root@m1:~# ', '# why\n', 'sudo ', 'ETCDCTL_API=3 '),
         fc.constantFrom('', '\n', ' # it’s "that', '\r\n\r\n', '\u00a0'),
-        (parts, before, after) => {
-          const clean = `etcdctl ${parts.map(([, text]) => text).join(' ')}`
-          expect(parseLines(before + `etcdctl${parts.map(([space, text]) => space + text).join('')}` + after)).toEqual(
-            parseLines(clean),
+        (parts, prefix, suffix) => {
+          const plainLine = `etcdctl ${parts.map(([, text]) => text).join(' ')}`
+          expect(parseLines(prefix + `etcdctl${parts.map(([space, text]) => space + text).join('')}` + suffix)).toEqual(
+            parseLines(plainLine),
           )
         },
       ),
@@ -95,8 +96,8 @@ describe('a pasted line', () => {
     fc.assert(
       fc.property(
         fc.string({ unit: fc.constantFrom(...' \n\\\'"“”‘’«»$#|<>{}()`-—=a[]@:~%'), maxLength: 60 }),
-        typed => {
-          parseLines(typed)
+        input => {
+          parseLines(input)
         },
       ),
       { seed: 19, numRuns: 3_000 },
@@ -128,9 +129,9 @@ describe('shell features', () => {
     ['for k in a b; do', '« for » relève d’un shell'],
     ['cd /etc', '« cd » relève d’un shell'],
     ["etcdctl put k l'heure", "« 'heure » n’est jamais fermé"],
-  ])('rejects %s with an explanation', (typed, sentence) => {
-    expect(errorOf(typed)).toContain(sentence)
-    expect(errorOf(typed)).toMatch(/\.$/)
+  ])('rejects %s with an explanation', (input, expectedMessage) => {
+    expect(errorOf(input)).toContain(expectedMessage)
+    expect(errorOf(input)).toMatch(/\.$/)
   })
 
   it('supports sleep with coreutils durations', () => {
@@ -148,7 +149,7 @@ describe('shell features', () => {
       ].map(sleepOf),
     ).toEqual([5_000_000, 1_500_000, 1_500_000, 60_000_000, 90_000_000, 3_600_000_000, null, null, null])
     expect([errorOf('sleep 5 minutes'), errorOf('sleep 2h')]).toEqual(
-      ['5 minutes', '2h'].map(typed => `sleep: invalid time interval ‘${typed}’ (1h at most)`),
+      ['5 minutes', '2h'].map(input => `sleep: invalid time interval ‘${input}’ (1h at most)`),
     )
   })
 })

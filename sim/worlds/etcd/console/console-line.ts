@@ -4,8 +4,9 @@
  * rejected with a message, because treating them as plain words would silently change the command.
  */
 
-/** One command with its continuation lines joined. `no` is its 1-based line number in the input. */
-export interface Line {
+/** One command with its continuation lines joined. */
+export interface InputLine {
+  /** 1-based line number in the input. */
   readonly no: number
   readonly text: string
 }
@@ -13,46 +14,46 @@ export interface Line {
 /** Unix, Windows, classic Mac and Unicode line endings. */
 const NEWLINE = /\r\n?|[\n\u0085\u2028\u2029]/
 /** Control characters, byte order and direction marks, zero-width spaces; not tabs or the emoji joiner. */
-const INVISIBLE = /(?![\t\u200d])[\p{Cc}\p{Cf}]/gu
+const INVISIBLE_CHARACTERS = /(?![\t\u200d])[\p{Cc}\p{Cf}]/gu
 /** "$ ", "c1 $ ", "[4000 ms] $ ", "user@host:~$ ", "[root@m1 ~]# ", "sh-4.4# "; "# " alone begins a comment. */
 const PROMPT =
   /^\s*(?:(?!(?:etcd|etcdctl|etcdutl|sudo|export|sleep)\s)(?:\[[^\]]+\]|[\w.-]+(?:@[\w.-]+[: ]?[\w./~-]*)?)\s?[$%#❯]|[$%❯])\s+/
 /** An unescaped trailing backslash. */
-const CONTINUED = /(?:^|[^\\])(?:\\\\)*\\\s*$/
+const LINE_CONTINUATION = /(?:^|[^\\])(?:\\\\)*\\\s*$/
 
 const isComment = (line: string) => /^\s*#/.test(line)
 
 /** Whether the line continues on the next one. */
-export const isContinued = (line: string) => !isComment(line) && CONTINUED.test(line)
+export const isContinued = (line: string) => !isComment(line) && LINE_CONTINUATION.test(line)
 
 /** Splits text into commands, dropping blank lines, comments and Markdown code fences. */
-export function linesOf(typed: string): readonly Line[] {
-  const lines: Line[] = []
-  let unfinished: Line | null = null
-  for (const [i, raw] of typed.split(NEWLINE).entries()) {
-    const clean = raw.replaceAll(INVISIBLE, '')
-    const line: Line = unfinished
-      ? { no: unfinished.no, text: unfinished.text + clean.replace(/^\s*> /, '') }
-      : { no: i + 1, text: clean.replace(PROMPT, '') }
-    unfinished = isContinued(line.text) ? { no: line.no, text: line.text.replace(/\\\s*$/, '') } : null
-    if (unfinished === null) lines.push(line)
+export function linesOf(input: string): readonly InputLine[] {
+  const lines: InputLine[] = []
+  let continuedLine: InputLine | null = null
+  for (const [i, rawLine] of input.split(NEWLINE).entries()) {
+    const visibleText = rawLine.replaceAll(INVISIBLE_CHARACTERS, '')
+    const line: InputLine = continuedLine
+      ? { no: continuedLine.no, text: continuedLine.text + visibleText.replace(/^\s*> /, '') }
+      : { no: i + 1, text: visibleText.replace(PROMPT, '') }
+    continuedLine = isContinued(line.text) ? { no: line.no, text: line.text.replace(/\\\s*$/, '') } : null
+    if (continuedLine === null) lines.push(line)
   }
-  return [...lines, ...(unfinished ? [unfinished] : [])]
+  return [...lines, ...(continuedLine ? [continuedLine] : [])]
     .map(({ no, text }) => ({ no, text: text.trim().replace(/^`+(?:\w*$)?([^`]*)`*$/, '$1') }))
     .filter(({ text }) => text !== '' && !isComment(text))
 }
 
-type NormalizedLine = { readonly text: string } | { readonly refused: string }
+type NormalizedLine = { readonly text: string } | { readonly error: string }
 
 /**
  * A quoted string: shell quotes, or typographic double (“a”, « a ») or single quotes. An apostrophe inside a word does
  * not close the string.
  */
-const QUOTED =
+const QUOTED_STRING =
   /^(?:("(?:\\[^]|[^"\\])*"|'[^']*')|["“„‟″]([^"“”‟″]*)["“”‟″]|«\s*([^»]*?)\s*»|['‘’‚′](.*?)['‘’′](?=$|[\s,;)]))/
 /** Word processors turn "--prefix" into "—prefix" and "-w" into "–w". */
-const DASHES = /^[–—]-?(?=[a-z])/
-const HYPHENS = /[‐‑]/
+const TYPOGRAPHIC_DASHES = /^[–—]-?(?=[a-z])/
+const UNICODE_HYPHENS = /[‐‑]/
 
 /** Returns the line with ASCII quotes, spaces and dashes, or the reason why the console rejects it. */
 export function normalizeLine(line: string): NormalizedLine {
@@ -66,18 +67,19 @@ export function normalizeLine(line: string): NormalizedLine {
     } else if (char === '\\') {
       text += line.slice(i, ++i + 1)
     } else if (/["'“„‟″«]/.test(char) || (/[‘’‚′]/.test(char) && (atWordStart || /[=,]$/.test(text)))) {
-      const found = QUOTED.exec(line.slice(i))
-      const refused = found
-        ? found[4] === undefined && found[0][0] !== "'" && substitutionError(found[0])
+      const quotedMatch = QUOTED_STRING.exec(line.slice(i))
+      // A shell substitutes nothing inside single quotes, whether typographic (group 4) or plain.
+      const error = quotedMatch
+        ? quotedMatch[4] === undefined && quotedMatch[0][0] !== "'" && substitutionError(quotedMatch[0])
         : `« ${truncate(line.slice(i))} » n’est jamais fermé.`
-      if (refused) return { refused }
-      text += normalizeQuotes(found!)
-      i += found![0].length - 1
+      if (error) return { error }
+      text += normalizeQuotes(quotedMatch!)
+      i += quotedMatch![0].length - 1
     } else {
-      const refused = shellSyntaxError(line.slice(i))
-      if (refused) return { refused }
-      const dashes = atWordStart ? DASHES.exec(line.slice(i)) : null
-      text += dashes ? (/^.\w\b/.test(line.slice(i)) ? '-' : '--') : HYPHENS.test(char) ? '-' : char
+      const error = shellSyntaxError(line.slice(i))
+      if (error) return { error }
+      const dashes = atWordStart ? TYPOGRAPHIC_DASHES.exec(line.slice(i)) : null
+      text += dashes ? (/^.\w\b/.test(line.slice(i)) ? '-' : '--') : UNICODE_HYPHENS.test(char) ? '-' : char
       if (dashes) i += dashes[0].length - 1
     }
   }
@@ -85,9 +87,9 @@ export function normalizeLine(line: string): NormalizedLine {
 }
 
 /** Converts a typographically quoted string to shell quoting, including the spaces and quotes inside it. */
-function normalizeQuotes([, plain, ...set]: RegExpExecArray): string {
-  if (plain !== undefined) return plain
-  const text = set
+function normalizeQuotes([, shellQuoted, ...typographicContents]: RegExpExecArray): string {
+  if (shellQuoted !== undefined) return shellQuoted
+  const text = typographicContents
     .join('')
     .replace(/[\u00a0\u202f]/g, ' ')
     .replace(/[“”„‟]/g, '"')
@@ -96,19 +98,21 @@ function normalizeQuotes([, plain, ...set]: RegExpExecArray): string {
 
 const truncate = (text: string) => (text.length > 24 ? `${text.slice(0, 24)}…` : text)
 
-/** Error message for a substitution (`$NAME`, `$(…)`, backticks) starting at or before index `within`, or null. */
-function substitutionError(text: string, within = Infinity): string | null {
-  const found = /(?<!\\)(?:\$\w+|\$\{[^}]*\}?|\$\([^)]*\)?|`[^`]*`?)/.exec(text)
-  return found && found.index <= within ? `« ${truncate(found[0])} » n’est pas remplacé ici : tapez sa valeur.` : null
+/** Error message for a substitution (`$NAME`, `$(…)`, backticks) starting at or before index `maxIndex`, or null. */
+function substitutionError(text: string, maxIndex = Infinity): string | null {
+  const match = /(?<!\\)(?:\$\w+|\$\{[^}]*\}?|\$\([^)]*\)?|`[^`]*`?)/.exec(text)
+  return match && match.index <= maxIndex ? `« ${truncate(match[0])} » n’est pas remplacé ici : tapez sa valeur.` : null
 }
 
 /** Error message if the unquoted text starts with shell syntax, or null. */
 function shellSyntaxError(text: string): string | null {
-  const sign = /^(?:\|\||&&|>>|<<|[|&;<>()*?]|\{[^{}\s]*(?:,|\.\.)[^{}\s]*\})/.exec(text)?.[0]
-  if (sign === undefined) return substitutionError(text, 0)
-  return /[()*?{]/.test(sign) ? `« ${truncate(sign)} » se met ici entre apostrophes.` : unsupportedShellMessage(sign)
+  const operator = /^(?:\|\||&&|>>|<<|[|&;<>()*?]|\{[^{}\s]*(?:,|\.\.)[^{}\s]*\})/.exec(text)?.[0]
+  if (operator === undefined) return substitutionError(text, 0)
+  return /[()*?{]/.test(operator)
+    ? `« ${truncate(operator)} » se met ici entre apostrophes.`
+    : unsupportedShellMessage(operator)
 }
 
 /** Error message for an unsupported shell operator or keyword. */
-export const unsupportedShellMessage = (found: string) =>
-  `« ${found} » relève d’un shell : ici, une commande par ligne, et sa sortie s’affiche.`
+export const unsupportedShellMessage = (token: string) =>
+  `« ${token} » relève d’un shell : ici, une commande par ligne, et sa sortie s’affiche.`

@@ -3,9 +3,9 @@
  * etcdctl's and etcd's flags (pkg/flags SetPflagsFromEnv).
  */
 import { linesOf, unsupportedShellMessage, normalizeLine } from './console-line.ts'
-import { Exit } from '../operator/operation.ts'
-import type { Usage } from '../operator/operation.ts'
-import { commandSpecsOf, globalFlags, minorOf } from '../operator/grammar.ts'
+import { ExitCode } from '../operator/operation.ts'
+import type { UsageMessage } from '../operator/operation.ts'
+import { commandSpecsOf, globalFlags, minorVersionOf } from '../operator/grammar.ts'
 import { splitWords } from '../operator/words.ts'
 
 /** Environment variables by name; an empty value counts as unset. */
@@ -17,90 +17,93 @@ type ShellLine =
   | { readonly kind: 'export'; readonly env: Environment }
   /** µs. */
   | { readonly kind: 'sleep'; readonly duration: number }
-  | { readonly kind: 'refused'; readonly usage: Usage }
+  | { readonly kind: 'refused'; readonly usage: UsageMessage }
 
 /** Exit code of a shell syntax error. */
 const SYNTAX_ERROR = 2
 /** Longest sleep, s. */
 const MAX_SLEEP_SECONDS = 3_600
-const SECONDS: Readonly<Record<string, number>> = { '': 1, 's': 1, 'm': 60, 'h': 3_600 }
+const SECONDS_BY_UNIT: Readonly<Record<string, number>> = { '': 1, 's': 1, 'm': 60, 'h': 3_600 }
 
 /** Unsupported shell keywords and builtins. */
-const SHELL = new Set(['for', 'while', 'if', 'do', 'done', 'then', 'fi', 'set', 'cd', 'echo'])
+const UNSUPPORTED_SHELL_WORDS = new Set(['for', 'while', 'if', 'do', 'done', 'then', 'fi', 'set', 'cd', 'echo'])
 /** Prefix commands that just run their arguments. */
-const WRAPPERS = new Set(['sudo', 'env', 'command', 'exec'])
+const WRAPPER_COMMANDS = new Set(['sudo', 'env', 'command', 'exec'])
 
-const refused = (usage: string, exit: number): ShellLine => ({ kind: 'refused', usage: { usage, exit } })
+const rejectLine = (usage: string, exit: number): ShellLine => ({ kind: 'refused', usage: { usage, exit } })
 
 export function parseShellLine(line: string): ShellLine {
-  const first = /^\s*(\S*)/.exec(line)![1]
-  if (SHELL.has(first)) return refused(unsupportedShellMessage(first), SYNTAX_ERROR)
-  const plain = normalizeLine(line)
-  if ('refused' in plain) return refused(plain.refused, SYNTAX_ERROR)
-  const { env, rest } = stripPrefixes(splitWords(plain.text))
-  const [name = '', ...args] = rest
-  if (name === '' || name === 'export') return { kind: 'export', env: stripPrefixes(args).env }
+  const firstWord = /^\s*(\S*)/.exec(line)![1]
+  if (UNSUPPORTED_SHELL_WORDS.has(firstWord)) return rejectLine(unsupportedShellMessage(firstWord), SYNTAX_ERROR)
+  const normalized = normalizeLine(line)
+  if ('error' in normalized) return rejectLine(normalized.error, SYNTAX_ERROR)
+  const { env, commandWords } = stripCommandPrefixes(splitWords(normalized.text))
+  const [name = '', ...args] = commandWords
+  if (name === '' || name === 'export') return { kind: 'export', env: stripCommandPrefixes(args).env }
   if (name === 'unset') return { kind: 'export', env: new Map(args.map(arg => [arg, ''])) }
-  if (name === 'sleep') return sleep(args)
+  if (name === 'sleep') return parseSleep(args)
   return { kind: 'command', env, words: [name.replace(/^.*\/(?=etcd)/, ''), ...args] }
 }
 
 /** `A=1 sudo -u etcd B=2 etcdctl …`: the variables, and the words from the command's name on. */
-export function stripPrefixes(typed: readonly string[]): {
+export function stripCommandPrefixes(words: readonly string[]): {
   readonly env: Environment
-  readonly rest: readonly string[]
+  readonly commandWords: readonly string[]
 } {
   const env = new Map<string, string>()
   let i = 0
-  for (; i < typed.length; i++) {
-    const assigned = ASSIGNMENT.exec(typed[i])
-    if (assigned) env.set(assigned[1], assigned[2])
-    else if (!WRAPPERS.has(typed[i])) break
-    else while (typed[i + 1]?.startsWith('-')) i += /^-[ug]$/.test(typed[i + 1]) ? 2 : 1
+  for (; i < words.length; i++) {
+    const assignment = ASSIGNMENT.exec(words[i])
+    if (assignment) env.set(assignment[1], assignment[2])
+    else if (!WRAPPER_COMMANDS.has(words[i])) break
+    else while (words[i + 1]?.startsWith('-')) i += /^-[ug]$/.test(words[i + 1]) ? 2 : 1
   }
-  return { env, rest: typed.slice(i) }
+  return { env, commandWords: words.slice(i) }
 }
 
 const ASSIGNMENT = /^([A-Za-z_]\w*)=([^]*)$/
 
 /** Accepts coreutils durations ("1.5", "1m 30s"), also with a decimal comma. */
-function sleep(args: readonly string[]): ShellLine {
+function parseSleep(args: readonly string[]): ShellLine {
   const parts = args.map(arg => /^(\d+(?:[.,]\d+)?|[.,]\d+)([smh]?)$/.exec(arg))
   const seconds = parts.reduce(
-    (sum, part) => sum + (part ? Number(part[1].replace(',', '.')) * SECONDS[part[2]] : NaN),
+    (sum, part) => sum + (part ? Number(part[1].replace(',', '.')) * SECONDS_BY_UNIT[part[2]] : NaN),
     0,
   )
   return args.length > 0 && seconds <= MAX_SLEEP_SECONDS
     ? { kind: 'sleep', duration: Math.round(seconds * 1_000_000) }
-    : refused(`sleep: invalid time interval ‘${args.join(' ')}’ (1h at most)`, Exit.Error)
+    : rejectLine(`sleep: invalid time interval ‘${args.join(' ')}’ (1h at most)`, ExitCode.Error)
 }
 
 /** The duration in µs if the text is a single `sleep` command, otherwise null. */
-export function sleepOf(typed: string): number | null {
-  const lines = linesOf(typed)
-  const only = lines.length === 1 ? parseShellLine(lines[0].text) : null
-  return only?.kind === 'sleep' ? only.duration : null
+export function sleepOf(input: string): number | null {
+  const lines = linesOf(input)
+  const singleCommand = lines.length === 1 ? parseShellLine(lines[0].text) : null
+  return singleCommand?.kind === 'sleep' ? singleCommand.duration : null
 }
 
 /** Adds the flags set by environment variables. Like etcd, rejects a flag that is also on the command line. */
-export function withEnvironment(
-  typed: readonly string[],
+export function withEnvironmentFlags(
+  words: readonly string[],
   env: Environment,
   version: string,
-): readonly string[] | Usage {
-  const [tool, ...rest] = typed
-  if (tool !== 'etcdctl' && tool !== 'etcd') return typed
-  const api = env.get('ETCDCTL_API') || '3'
+): readonly string[] | UsageMessage {
+  const [tool, ...args] = words
+  if (tool !== 'etcdctl' && tool !== 'etcd') return words
+  const apiVersion = env.get('ETCDCTL_API') || '3'
   // Since 3.6 only API v3 exists and the variable is ignored.
-  if (api !== '3' && minorOf(version) < 6)
-    return { usage: `ETCDCTL_API=${api} : cette version existe, mais pas dans cette simulation.`, exit: Exit.Error }
-  const set: string[] = []
+  if (apiVersion !== '3' && minorVersionOf(version) < 6)
+    return {
+      usage: `ETCDCTL_API=${apiVersion} : cette version existe, mais pas dans cette simulation.`,
+      exit: ExitCode.Error,
+    }
+  const environmentFlags: string[] = []
   for (const { name, short } of tool === 'etcd' ? commandSpecsOf(tool, version)[0].flags : globalFlags(tool)) {
     const variable = `${tool.toUpperCase()}_${name.toUpperCase().replaceAll('-', '_')}`
     const value = env.get(variable) ?? ''
     if (value === '') continue
     if (
-      rest.some(
+      args.some(
         word =>
           word.replace(/^--?/, '-').split('=')[0] === `-${name}` ||
           (short !== undefined && word.startsWith(`-${short}`)),
@@ -108,10 +111,10 @@ export function withEnvironment(
     ) {
       return {
         usage: `conflicting environment variable "${variable}" is shadowed by corresponding command-line flag`,
-        exit: Exit.Error,
+        exit: ExitCode.Error,
       }
     }
-    set.push(`--${name}=${value}`)
+    environmentFlags.push(`--${name}=${value}`)
   }
-  return [tool, ...set, ...rest]
+  return [tool, ...environmentFlags, ...args]
 }

@@ -4,18 +4,18 @@ import { act, cluster, advanceBy, stableCluster } from '../test-support.ts'
 import type { EtcdEngine } from '../test-support.ts'
 import { etcd } from '../world.ts'
 
-export const lastOf = ({ state }: EtcdEngine) => state.commands.at(-1) as OperatorCommand
-export const took = ({ at, endedAt }: OperatorCommand) => endedAt - at
+export const lastCommandOf = ({ state }: EtcdEngine) => state.commands.at(-1) as OperatorCommand
+export const durationUsOf = ({ at, endedAt }: OperatorCommand) => endedAt - at
 
-/** Types a line and lets `seconds` pass. */
-export function runCommand(engine: EtcdEngine, line: string, seconds = 0.2, client = 'c1'): OperatorCommand {
+/** Types a line and lets `waitSeconds` pass. */
+export function runCommand(engine: EtcdEngine, line: string, waitSeconds = 0.2, client = 'c1'): OperatorCommand {
   act(engine, { type: 'etcdctl', client, line })
-  advanceBy(engine, seconds * 1_000_000)
-  return lastOf(engine)
+  advanceBy(engine, waitSeconds * 1_000_000)
+  return lastCommandOf(engine)
 }
 
 /** Tries an action; returns the reason code if it is refused, or undefined if it was applied. */
-export const refusal = (engine: EtcdEngine, action: unknown) =>
+export const tryAction = (engine: EtcdEngine, action: unknown) =>
   etcd.act(engine.state, engine.kernel, action as never)?.refused
-export const twoClients = () =>
+export const startClusterWithTwoClients = () =>
   stableCluster({ ...cluster(), clients: [...cluster().clients, { name: 'c2', site: 'A', endpoints: ['m2'] }] })

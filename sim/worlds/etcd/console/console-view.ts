@@ -3,7 +3,7 @@ import type { EtcdState, OperatorCommand } from '../state.ts'
 
 interface ConsoleLine {
   readonly text: string
-  /** Standard error. */
+  /** Whether the line was printed on standard error. */
   readonly error: boolean
 }
 
@@ -11,7 +11,7 @@ export interface ConsoleCommandView {
   readonly id: number
   readonly at: number
   readonly line: string
-  /** The last `LINES` lines of standard output followed by standard error. */
+  /** The last `MAX_VISIBLE_LINES` lines of standard output followed by standard error. */
   readonly output: readonly ConsoleLine[]
   /** Number of earlier output lines left out. */
   readonly hidden: number
@@ -23,32 +23,32 @@ export interface ConsoleCommandView {
 }
 
 export interface ConsoleView {
-  /** Client. */
+  /** The name of the client. */
   readonly name: string
-  /** Its last commands, at most `COMMANDS`, oldest first. */
+  /** Its last commands, at most `MAX_VISIBLE_COMMANDS`, oldest first. */
   readonly commands: readonly ConsoleCommandView[]
 }
 
-const COMMANDS = 8
-const LINES = 40
+const MAX_VISIBLE_COMMANDS = 8
+const MAX_VISIBLE_LINES = 40
 
 /** Commands are immutable (replaced on change), so their views can be cached by identity. */
 const viewCache = new WeakMap<OperatorCommand, ConsoleCommandView>()
 
 export function consoleViews({ clients, commands }: EtcdState): readonly ConsoleView[] {
-  const last = new Map<number, ConsoleCommandView[]>()
+  const viewsByClient = new Map<number, ConsoleCommandView[]>()
   for (let i = commands.length - 1; i >= 0; i--) {
-    const own = last.get(commands[i].client) ?? []
-    if (own.length === 0) last.set(commands[i].client, own)
-    if (own.length < COMMANDS) own.push(viewOf(commands[i]))
+    const clientViews = viewsByClient.get(commands[i].client) ?? []
+    if (clientViews.length === 0) viewsByClient.set(commands[i].client, clientViews)
+    if (clientViews.length < MAX_VISIBLE_COMMANDS) clientViews.push(commandViewOf(commands[i]))
   }
   return clients.flatMap(({ index, description }) => {
-    const own = last.get(index)
-    return own ? [{ name: description.name, commands: own.reverse() }] : []
+    const clientViews = viewsByClient.get(index)
+    return clientViews ? [{ name: description.name, commands: clientViews.reverse() }] : []
   })
 }
 
-function viewOf(command: OperatorCommand): ConsoleCommandView {
+function commandViewOf(command: OperatorCommand): ConsoleCommandView {
   const cached = viewCache.get(command)
   if (cached) return cached
   const { id, at, line, out, err, exit, endedAt } = command
@@ -57,8 +57,8 @@ function viewOf(command: OperatorCommand): ConsoleCommandView {
     id,
     at,
     line,
-    output: lines.slice(-LINES),
-    hidden: Math.max(0, lines.length - LINES),
+    output: lines.slice(-MAX_VISIBLE_LINES),
+    hidden: Math.max(0, lines.length - MAX_VISIBLE_LINES),
     running: endedAt < 0,
     exit,
     endedAt,

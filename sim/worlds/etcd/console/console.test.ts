@@ -3,11 +3,17 @@
  * number of simulated seconds to wait; other times are in µs.
  */
 import { describe, expect, it } from 'vitest'
-import { LINE_LIMIT, LINES_LIMIT } from './console.ts'
+import { LINE_LIMIT, MAX_INPUT_LINES } from './console.ts'
 import { Outcome } from '../state.ts'
 import { act, cluster, followersOf, leaderOf, memberOf, open, advanceBy, stableCluster } from '../test-support.ts'
 import type { EtcdEngine } from '../test-support.ts'
-import { lastOf, took, runCommand, refusal, twoClients } from './console-test-support.ts'
+import {
+  lastCommandOf,
+  durationUsOf,
+  runCommand,
+  tryAction,
+  startClusterWithTwoClients,
+} from './console-test-support.ts'
 
 describe('a console command', () => {
   it('runs against the cluster and prints its output', () => {
@@ -19,8 +25,8 @@ describe('a console command', () => {
 
   it('prints a usage error without sending a request', () => {
     const engine = stableCluster()
-    const before = engine.state.requests.length
-    for (const [line, exit, printed] of [
+    const requestCountBefore = engine.state.requests.length
+    for (const [line, exit, expectedError] of [
       ['etcdctl get', 128, 'Error: get command needs one argument as key and an optional argument as range_end'],
       ['ls -l', 127, 'ls: command not found'],
       [
@@ -30,8 +36,8 @@ describe('a console command', () => {
       ],
       ['etcdutl snapshot restore', 1, 'Error: unknown command "snapshot" for "etcdutl"'],
     ] as const)
-      expect([runCommand(engine, line).err[0], lastOf(engine).exit]).toEqual([printed, exit])
-    expect(engine.state.requests.length).toBe(before)
+      expect([runCommand(engine, line).err[0], lastCommandOf(engine).exit]).toEqual([expectedError, exit])
+    expect(engine.state.requests.length).toBe(requestCountBefore)
   })
 
   it('uses --command-timeout instead of the client’s deadline, capped by the server timeout', () => {
@@ -39,26 +45,29 @@ describe('a console command', () => {
     for (const m of followersOf(engine)) act(engine, { type: 'crash', member: m.name })
     advanceBy(engine, 3_000_000)
     act(engine, { type: 'write', client: 'c1' })
-    const quick = runCommand(engine, 'etcdctl --command-timeout=500ms put a 1', 1)
-    expect([quick.err, took(quick)]).toEqual([['Error: context deadline exceeded'], 500_000])
-    expect(took(runCommand(engine, 'etcdctl put a 1', 6))).toBe(5_000_000)
+    const shortTimeoutPut = runCommand(engine, 'etcdctl --command-timeout=500ms put a 1', 1)
+    expect([shortTimeoutPut.err, durationUsOf(shortTimeoutPut)]).toEqual([
+      ['Error: context deadline exceeded'],
+      500_000,
+    ])
+    expect(durationUsOf(runCommand(engine, 'etcdctl put a 1', 6))).toBe(5_000_000)
     // The member itself gives up first.
-    const slow = runCommand(engine, 'etcdctl --command-timeout=30s put a 1', 8)
-    expect(slow.err).toEqual(['Error: rpc error: code = Unknown desc = context deadline exceeded'])
-    const [written] = engine.state.requests.filter(r => r.call.kind === 'put' && r.call.key === 'x')
-    expect(written.answeredAt - written.sentAt).toBe(2_000_000)
+    const longTimeoutPut = runCommand(engine, 'etcdctl --command-timeout=30s put a 1', 8)
+    expect(longTimeoutPut.err).toEqual(['Error: rpc error: code = Unknown desc = context deadline exceeded'])
+    const [clientWrite] = engine.state.requests.filter(r => r.call.kind === 'put' && r.call.key === 'x')
+    expect(clientWrite.answeredAt - clientWrite.sentAt).toBe(2_000_000)
   })
 
   it('gives up a read on a learner after 100 attempts (2.6 s on real etcd)', () => {
-    const lab = cluster()
-    const engine = open({ ...lab, members: [...lab.members, { name: 'm4', site: 'A', spare: true }] })
+    const description = cluster()
+    const engine = open({ ...description, members: [...description.members, { name: 'm4', site: 'A', spare: true }] })
     advanceBy(engine, 8_000_000)
     expect(runCommand(engine, 'etcdctl member add m4 --learner --peer-urls=http://m4:2380').exit).toBe(0)
     runCommand(engine, 'etcd --name m4 --initial-cluster-state existing', 1)
     const read = runCommand(engine, 'etcdctl --endpoints=m4:2379 get a', 4)
     expect(read.err).toEqual(['Error: etcdserver: rpc not supported for learner'])
-    expect(took(read)).toBeGreaterThan(2_300_000)
-    expect(took(read)).toBeLessThan(2_900_000)
+    expect(durationUsOf(read)).toBeGreaterThan(2_300_000)
+    expect(durationUsOf(read)).toBeLessThan(2_900_000)
   })
 
   it('contacts only the given endpoints', () => {
@@ -91,7 +100,7 @@ describe('a console command', () => {
 
   it('is refused for an unknown machine, a busy console or invalid input', () => {
     const engine = stableCluster()
-    for (const [line, why] of [
+    for (const [line, refusalCode] of [
       ['etcd --name m9', 'unknown-member'],
       ['etcd --name m1', 'already-up'],
       [
@@ -101,11 +110,11 @@ describe('a console command', () => {
       ['x'.repeat(LINE_LIMIT + 1), 'bad-line'],
       [undefined, 'bad-line'],
     ])
-      expect(refusal(engine, { type: 'etcdctl', client: 'c1', line }), line).toBe(why)
-    expect(refusal(engine, { type: 'etcdctl', client: 'c9', line: 'etcdctl get a' })).toBe('unknown-client')
-    expect(refusal(engine, { type: 'interrupt', client: 'c1' })).toBe('nothing-runs')
+      expect(tryAction(engine, { type: 'etcdctl', client: 'c1', line }), line).toBe(refusalCode)
+    expect(tryAction(engine, { type: 'etcdctl', client: 'c9', line: 'etcdctl get a' })).toBe('unknown-client')
+    expect(tryAction(engine, { type: 'interrupt', client: 'c1' })).toBe('nothing-runs')
     act(engine, { type: 'etcdctl', client: 'c1', line: 'etcdctl watch a' })
-    expect(refusal(engine, { type: 'etcdctl', client: 'c1', line: 'etcdctl get a' })).toBe('console-busy')
+    expect(tryAction(engine, { type: 'etcdctl', client: 'c1', line: 'etcdctl get a' })).toBe('console-busy')
     expect(engine.state.commands).toHaveLength(1)
   })
 
@@ -120,25 +129,25 @@ describe('a console command', () => {
 
   it('restores a backup by its file’s name into an empty directory only', () => {
     const engine = stableCluster()
-    const restore = (file: string) =>
+    const restoreCommand = (file: string) =>
       `etcdctl snapshot restore ${file} --name m1 --initial-cluster m1=http://m1:2380 --initial-advertise-peer-urls http://m1:2380`
     runCommand(engine, 'etcdctl put a 1')
     runCommand(engine, 'etcdctl --endpoints=m1 snapshot save one.db')
-    expect(runCommand(engine, restore('one.db')).err).toEqual(['Error: data-dir "m1.etcd" exists'])
+    expect(runCommand(engine, restoreCommand('one.db')).err).toEqual(['Error: data-dir "m1.etcd" exists'])
     act(engine, { type: 'lose-site', site: 'A' })
     act(engine, { type: 'wipe-disk', member: 'm1' })
-    expect(runCommand(engine, restore('two.db')).err).toEqual(['Error: open two.db: no such file or directory'])
+    expect(runCommand(engine, restoreCommand('two.db')).err).toEqual(['Error: open two.db: no such file or directory'])
     expect(runCommand(engine, 'etcdctl snapshot status two.db').err).toEqual([
       'Error: stat two.db: no such file or directory',
     ])
-    expect(runCommand(engine, restore('one.db')).exit).toBe(0)
+    expect(runCommand(engine, restoreCommand('one.db')).exit).toBe(0)
     runCommand(engine, 'etcd --name m1', 3)
     expect(runCommand(engine, 'etcdctl --endpoints=m1 get a').out).toEqual(['a', '1'])
   })
 })
 
 describe('lines that were pasted together', () => {
-  const printed = ({ state }: EtcdEngine) =>
+  const transcriptOf = ({ state }: EtcdEngine) =>
     state.commands.map(({ line, out, err, exit }) => [line, [...out, ...err].join('\n'), exit])
 
   it('run in sequence', () => {
@@ -148,21 +157,21 @@ describe('lines that were pasted together', () => {
       '$ export ETCDCTL_API=3\n\n# two writes\netcdctl put a 1\nsleep 2\netcdctl put a \\\n  2\netcdctl get a',
       3,
     )
-    expect(printed(engine)).toEqual([
+    expect(transcriptOf(engine)).toEqual([
       ['export ETCDCTL_API=3', '', 0],
       ['etcdctl put a 1', 'OK', 0],
       ['sleep 2', '', 0],
       ['etcdctl put a   2', 'OK', 0],
       ['etcdctl get a', 'a\n2', 0],
     ])
-    const [, first, slept, second] = engine.state.commands
-    expect([took(slept), slept.at - first.endedAt, second.at - slept.endedAt]).toEqual([2_000_000, 0, 0])
+    const [, firstPut, sleep, secondPut] = engine.state.commands
+    expect([durationUsOf(sleep), sleep.at - firstPut.endedAt, secondPut.at - sleep.endedAt]).toEqual([2_000_000, 0, 0])
   })
 
   it('report errors with a line number and continue', () => {
     const engine = stableCluster()
     runCommand(engine, 'etcdctl put a 1\n\netcdctl get a | wc\netcd --name m1\nfrob\netcdctl get a', 1)
-    expect(printed(engine).map(([, output, exit]) => [String(output).replaceAll('\u00a0', ' '), exit])).toEqual([
+    expect(transcriptOf(engine).map(([, output, exit]) => [String(output).replaceAll('\u00a0', ' '), exit])).toEqual([
       ['OK', 0],
       ['Ligne 3 : « | » relève d’un shell : ici, une commande par ligne, et sa sortie s’affiche.', 2],
       ['Ligne 4 : m1 tourne déjà.', 1],
@@ -176,12 +185,12 @@ describe('lines that were pasted together', () => {
     runCommand(engine, 'etcdctl watch a\netcdctl put a 1')
     act(engine, { type: 'interrupt', client: 'c1' })
     advanceBy(engine, 1_000_000)
-    expect(printed(engine)).toEqual([['etcdctl watch a', '', 130]])
-    expect(refusal(engine, { type: 'etcdctl', client: 'c1', line: 'etcdctl get a\n'.repeat(LINES_LIMIT + 1) })).toBe(
-      'bad-line',
-    )
-    runCommand(engine, 'frob\n'.repeat(LINES_LIMIT))
-    expect(printed(engine)).toHaveLength(1 + LINES_LIMIT)
+    expect(transcriptOf(engine)).toEqual([['etcdctl watch a', '', 130]])
+    expect(
+      tryAction(engine, { type: 'etcdctl', client: 'c1', line: 'etcdctl get a\n'.repeat(MAX_INPUT_LINES + 1) }),
+    ).toBe('bad-line')
+    runCommand(engine, 'frob\n'.repeat(MAX_INPUT_LINES))
+    expect(transcriptOf(engine)).toHaveLength(1 + MAX_INPUT_LINES)
   })
 })
 
@@ -191,7 +200,7 @@ describe('environment variables', () => {
     runCommand(engine, 'etcdctl put a 1')
     expect(runCommand(engine, 'ETCDCTL_WRITE_OUT=json etcdctl get a').out[0]).toMatch(/^{"header"/)
     runCommand(engine, 'export ETCDCTL_ENDPOINTS=nowhere:2379 ETCDCTL_COMMAND_TIMEOUT="1s"')
-    expect(took(runCommand(engine, 'etcdctl get a', 2))).toBe(1_000_000)
+    expect(durationUsOf(runCommand(engine, 'etcdctl get a', 2))).toBe(1_000_000)
     // Same error as etcdctl 3.4.23.
     expect(runCommand(engine, 'etcdctl --endpoints=m1 get a')).toMatchObject({
       exit: 1,
@@ -222,7 +231,7 @@ it('accepts a kubeadm runbook command with TLS flags and a localhost endpoint', 
 
 describe('a long-running command', () => {
   it('watches until Ctrl-C, which closes the watch on the member', () => {
-    const engine = twoClients()
+    const engine = startClusterWithTwoClients()
     runCommand(engine, 'etcdctl watch a')
     runCommand(engine, 'etcdctl put a 1', 0.2, 'c2')
     runCommand(engine, 'etcdctl del a', 0.2, 'c2')
@@ -242,9 +251,9 @@ describe('a long-running command', () => {
     for (const m of followersOf(engine)) act(engine, { type: 'crash', member: m.name })
     const lines = ['watch was canceled (etcdserver: no leader)', 'Error: watch is canceled by the server']
     expect(runCommand(engine, `etcdctl --endpoints=${leader} watch a`, 10)).toMatchObject({ err: lines, exit: 5 })
-    const late = runCommand(engine, `etcdctl --endpoints=${leader} watch a`)
-    expect(late.err).toEqual(lines)
-    expect(took(late)).toBeLessThan(5_000)
+    const secondWatch = runCommand(engine, `etcdctl --endpoints=${leader} watch a`)
+    expect(secondWatch.err).toEqual(lines)
+    expect(durationUsOf(secondWatch)).toBeLessThan(5_000)
   })
 
   it('interrupted early leaves a write unknown and no open watch', () => {
@@ -260,10 +269,10 @@ describe('a long-running command', () => {
   })
 
   it('renews a lease every third of its TTL until it is revoked', () => {
-    const engine = twoClients()
+    const engine = startClusterWithTwoClients()
     const [, id] = /^lease ([0-9a-f]+) granted/.exec(runCommand(engine, 'etcdctl lease grant 9').out[0]) ?? []
-    const alive = runCommand(engine, `etcdctl lease keep-alive ${id}`, 20)
-    expect(alive.out).toEqual(new Array(7).fill(`lease ${id} keepalived with TTL(9)`))
+    const keepAlive = runCommand(engine, `etcdctl lease keep-alive ${id}`, 20)
+    expect(keepAlive.out).toEqual(new Array(7).fill(`lease ${id} keepalived with TTL(9)`))
     runCommand(engine, `etcdctl lease revoke ${id}`, 4, 'c2')
     expect(engine.state.commands[1]).toMatchObject({ exit: 0, endedAt: expect.any(Number) as number })
     expect(engine.state.commands[1].out.at(-1)).toBe(`lease ${id} expired or revoked.`)
@@ -276,10 +285,10 @@ describe('a long-running command', () => {
     runCommand(engine, `etcdctl lease keep-alive ${id}`)
     act(engine, { type: 'lose-site', site: 'A' })
     advanceBy(engine, 7_000_000)
-    expect(lastOf(engine)).toMatchObject({
+    expect(lastCommandOf(engine)).toMatchObject({
       exit: 0,
       out: [`lease ${id} keepalived with TTL(6)`, `lease ${id} expired or revoked.`],
     })
-    expect(took(lastOf(engine))).toBeLessThan(6_100_000)
+    expect(durationUsOf(lastCommandOf(engine))).toBeLessThan(6_100_000)
   })
 })

@@ -1,6 +1,6 @@
 /**
  * Runs command lines at a client's console, one at a time; pasted lines run in sequence and Ctrl-C interrupts.
- * `console-shell.ts` handles shell syntax, `operator/` parses commands and formats their output, and
+ * `console-shell.ts` handles shell syntax, `../etcdctl/` parses commands and formats their output, and
  * `command-requests.ts` sends their requests to the cluster.
  */
 import { ProcessStatus } from '../../../kernel/process.ts'
@@ -10,27 +10,27 @@ import { schedule } from '../../../kernel/world.ts'
 import type { Kernel, Refusal } from '../../../kernel/world.ts'
 import { giveUp } from '../clients/client.ts'
 import { linesOf } from './console-line.ts'
-import type { Line } from './console-line.ts'
-import { parseShellLine, withEnvironment } from './console-shell.ts'
+import type { InputLine } from './console-line.ts'
+import { parseShellLine, withEnvironmentFlags } from './console-shell.ts'
 import type { Environment } from './console-shell.ts'
 import { restore, startProcess, withDefaultFlags } from '../member/datadir.ts'
 import { EndReason } from '../end-reasons.ts'
 import { Code } from '../events/index.ts'
 import { ENUM_NAMES } from '../events/enums.ts'
 import { explain } from '../french.ts'
-import { Exit, hostOf } from '../operator/operation.ts'
+import { ExitCode, hostOf } from '../operator/operation.ts'
 import type {
   ToolOperation,
   ClusterOperation,
   RestoreOperation,
   StartOperation,
   Tool,
-  Usage,
+  UsageMessage,
 } from '../operator/operation.ts'
 import { hexId } from '../operator/ids.ts'
 import { parseCommand } from '../operator/parse.ts'
 import { renderBackupStatus, renderRestore, renderStart } from '../operator/render-machine.ts'
-import type { Output } from '../operator/result.ts'
+import type { CommandOutput } from '../operator/result.ts'
 import { ScheduledKind } from '../state.ts'
 import type { Client, EtcdState, Member, OperatorCommand } from '../state.ts'
 import { closeWatch } from '../member/watches.ts'
@@ -38,72 +38,83 @@ import { beginClusterCommand } from './command-requests.ts'
 
 /** Maximum characters and lines in one input. */
 export const LINE_LIMIT = 4_000
-export const LINES_LIMIT = 100
+export const MAX_INPUT_LINES = 100
 /** Only this many final lines of a command's output are kept. */
-export const LINES_KEPT = 1_000
+export const MAX_OUTPUT_LINES = 1_000
 /** Exit code after SIGINT. */
-const INTERRUPTED = 130
+const SIGINT_EXIT_CODE = 130
 /** Timeout of the first keep-alive: --dial-timeout (2 s) plus one second, µs. */
-const FIRST_KEEP_ALIVE = 3_000_000
+const FIRST_KEEP_ALIVE_TIMEOUT_US = 3_000_000
 
-const refuse = (refused: string, subject: string): Refusal => ({ refused, subject })
+const refuse = (code: string, subject: string): Refusal => ({ refused: code, subject })
 
 /**
  * Starts running the input. Errors of the tool itself become console output; a refusal is returned only for what the
  * simulation cannot do.
  */
-export function runLine(state: EtcdState, kernel: Kernel, client: Client, typed: string): Refusal | null {
-  if (typeof typed !== 'string' || typed.length > LINE_LIMIT) return refuse('bad-line', client.description.name)
-  if (runningAt(state, client)) return refuse('console-busy', client.description.name)
-  const lines = linesOf(typed)
-  if (lines.length > LINES_LIMIT) return refuse('bad-line', client.description.name)
+export function runLine(state: EtcdState, kernel: Kernel, client: Client, input: string): Refusal | null {
+  if (typeof input !== 'string' || input.length > LINE_LIMIT) return refuse('bad-line', client.description.name)
+  if (runningCommandOf(state, client)) return refuse('console-busy', client.description.name)
+  const lines = linesOf(input)
+  if (lines.length > MAX_INPUT_LINES) return refuse('bad-line', client.description.name)
   if (lines.length > 1) runNextLine(state, kernel, client, lines)
   else return executeLine(state, kernel, client, lines[0]?.text ?? '', [])
   return null
 }
 
 /** Runs the next pasted line. As in a terminal, later lines still run after an error. */
-function runNextLine(state: EtcdState, kernel: Kernel, client: Client, [{ no, text }, ...next]: readonly Line[]): void {
-  const refusal = executeLine(state, kernel, client, text, next, no)
-  if (refusal) printUsage(state, kernel, client, text, next, { usage: explain(refusal), exit: Exit.Error }, no)
+function runNextLine(
+  state: EtcdState,
+  kernel: Kernel,
+  client: Client,
+  [{ no: lineNumber, text }, ...queuedLines]: readonly InputLine[],
+): void {
+  const refusal = executeLine(state, kernel, client, text, queuedLines, lineNumber)
+  if (refusal)
+    printUsage(state, kernel, client, text, queuedLines, { usage: explain(refusal), exit: ExitCode.Error }, lineNumber)
 }
 
-/** @param no line number within a multi-line input, otherwise 0 */
+/** @param lineNumber line number within a multi-line input, otherwise 0 */
 function executeLine(
   state: EtcdState,
   kernel: Kernel,
   client: Client,
   line: string,
-  next: readonly Line[],
-  no = 0,
+  queuedLines: readonly InputLine[],
+  lineNumber = 0,
 ): Refusal | null {
   const { version } = state.settings
   const shellLine = parseShellLine(line)
   if (shellLine.kind === 'refused') {
-    printUsage(state, kernel, client, line, next, shellLine.usage, no)
+    printUsage(state, kernel, client, line, queuedLines, shellLine.usage, lineNumber)
     return null
   }
   if (shellLine.kind !== 'command') {
-    const { id } = beginCommand(state, kernel, client, line, 'etcdctl', null, next)
+    const { id } = beginCommand(state, kernel, client, line, 'etcdctl', null, queuedLines)
     if (shellLine.kind === 'sleep') schedule(kernel, shellLine.duration, ScheduledKind.KeepAlive, NOBODY, id)
     else finishCommand(state, kernel, state.commands[id], NO_OUTPUT)
     return null
   }
-  const words = withEnvironment(shellLine.words, new Map([...exportedAt(state, client), ...shellLine.env]), version)
+  const words = withEnvironmentFlags(
+    shellLine.words,
+    new Map([...exportedVariablesOf(state, client), ...shellLine.env]),
+    version,
+  )
   const parsed = 'usage' in words ? words : parseCommand(words, version)
   if ('usage' in parsed) {
-    printUsage(state, kernel, client, line, next, parsed)
+    printUsage(state, kernel, client, line, queuedLines, parsed)
     return null
   }
   const { tool } = parsed
+  // The kind 'ask' sends requests to the cluster; the other kinds act on one machine.
   const operation = parsed.operation.kind === 'ask' ? resolveLocalhost(client, parsed.operation) : parsed.operation
   const refusal = validateMachines(state, kernel, operation)
   if (refusal) return refusal
   if (operation.kind === 'ask') {
-    beginClusterCommand(state, kernel, client, line, tool, operation, next)
+    beginClusterCommand(state, kernel, client, line, tool, operation, queuedLines)
     return null
   }
-  const command = beginCommand(state, kernel, client, line, tool, operation, next)
+  const command = beginCommand(state, kernel, client, line, tool, operation, queuedLines)
   const output =
     operation.kind === 'start'
       ? runStart(state, kernel, operation)
@@ -114,7 +125,7 @@ function executeLine(
   return null
 }
 
-export const NO_OUTPUT: Output = { out: [], err: [], exit: 0 }
+export const NO_OUTPUT: CommandOutput = { out: [], err: [], exit: 0 }
 
 /** Records a command that only prints a usage or error message, prefixed with the line number if there is one. */
 function printUsage(
@@ -122,35 +133,38 @@ function printUsage(
   kernel: Kernel,
   client: Client,
   line: string,
-  next: readonly Line[],
-  { usage, exit }: Usage,
-  no = 0,
+  queuedLines: readonly InputLine[],
+  { usage, exit }: UsageMessage,
+  lineNumber = 0,
 ): void {
-  const lines = (no > 0 ? `Ligne ${no} : ${usage}` : usage).split('\n')
-  const command = beginCommand(state, kernel, client, line, 'etcdctl', null, next)
+  const lines = (lineNumber > 0 ? `Ligne ${lineNumber} : ${usage}` : usage).split('\n')
+  const command = beginCommand(state, kernel, client, line, 'etcdctl', null, queuedLines)
   finishCommand(
     state,
     kernel,
     command,
-    exit === Exit.Success ? { out: lines, err: [], exit } : { out: [], err: lines, exit },
+    exit === ExitCode.Success ? { out: lines, err: [], exit } : { out: [], err: lines, exit },
   )
 }
 
 /** What `export` has set at this console. */
-function exportedAt({ commands }: EtcdState, client: Client): Environment {
-  const typed = commands
-    .filter(c => c.client === client.index && /export|unset/.test(c.line))
-    .map(c => parseShellLine(c.line))
-  return new Map(typed.flatMap(shellLine => (shellLine.kind === 'export' ? [...shellLine.env] : [])))
+function exportedVariablesOf({ commands }: EtcdState, client: Client): Environment {
+  const shellLines = commands
+    .filter(command => command.client === client.index && /export|unset/.test(command.line))
+    .map(command => parseShellLine(command.line))
+  return new Map(shellLines.flatMap(shellLine => (shellLine.kind === 'export' ? [...shellLine.env] : [])))
 }
 
 /** Runbooks assume a member's machine, so localhost is mapped to the client's first endpoint. */
 function resolveLocalhost(client: Client, operation: ClusterOperation): ClusterOperation {
   const [member] = client.description.endpoints
-  return { ...operation, endpoints: operation.endpoints.map(e => (LOOPBACK.includes(e.member) ? { ...e, member } : e)) }
+  return {
+    ...operation,
+    endpoints: operation.endpoints.map(e => (LOOPBACK_HOSTS.includes(e.member) ? { ...e, member } : e)),
+  }
 }
 
-const LOOPBACK: readonly string[] = ['localhost', '127.0.0.1']
+const LOOPBACK_HOSTS: readonly string[] = ['localhost', '127.0.0.1']
 
 /** Refuses to start or restore on an unknown machine, and to start a process that is already running. */
 function validateMachines(state: EtcdState, kernel: Kernel, operation: ToolOperation): Refusal | null {
@@ -160,8 +174,8 @@ function validateMachines(state: EtcdState, kernel: Kernel, operation: ToolOpera
       : operation.kind === 'restore'
         ? [operation.member, ...operation.flags.initialCluster]
         : []
-  const unknown = names.find(name => !state.members.some(m => m.name === name))
-  if (unknown !== undefined) return refuse('unknown-member', unknown.slice(0, 40))
+  const unknownName = names.find(name => !state.members.some(m => m.name === name))
+  if (unknownName !== undefined) return refuse('unknown-member', unknownName.slice(0, 40))
   if (operation.kind !== 'start') return null
   return kernel.processes[machineOf(state, operation.member).id - 1].status === ProcessStatus.Down
     ? null
@@ -170,7 +184,7 @@ function validateMachines(state: EtcdState, kernel: Kernel, operation: ToolOpera
 
 const machineOf = (state: EtcdState, name: string) => state.members.find(m => m.name === name) as Member
 
-function runStart(state: EtcdState, kernel: Kernel, { member, flags }: StartOperation): Output {
+function runStart(state: EtcdState, kernel: Kernel, { member, flags }: StartOperation): CommandOutput {
   const machine = machineOf(state, member)
   const outcome = startProcess(state, kernel, machine, withDefaultFlags(state, machine, flags))
   return renderStart(
@@ -179,7 +193,7 @@ function runStart(state: EtcdState, kernel: Kernel, { member, flags }: StartOper
   )
 }
 
-function runRestore(state: EtcdState, kernel: Kernel, operation: RestoreOperation, tool: Tool): Output {
+function runRestore(state: EtcdState, kernel: Kernel, operation: RestoreOperation, tool: Tool): CommandOutput {
   const refusal = restore(state, kernel, machineOf(state, operation.member), {
     ...operation.flags,
     backup: state.files.get(operation.file) ?? -1,
@@ -196,25 +210,25 @@ export function beginCommand(
   line: string,
   tool: Tool,
   operation: ToolOperation | null,
-  next: readonly Line[],
-  target = 0,
+  queuedLines: readonly InputLine[],
+  targetRaftId = 0,
 ): OperatorCommand {
   const command: OperatorCommand = {
     id: state.commands.length,
     client: client.index,
     at: kernel.now,
     line,
-    next,
+    next: queuedLines,
     tool,
     operation,
-    target,
+    target: targetRaftId,
     results: [],
     inFlight: [],
     out: [],
     err: [],
     exit: -1,
     endedAt: -1,
-    leaseUntil: kernel.now + FIRST_KEEP_ALIVE,
+    leaseUntil: kernel.now + FIRST_KEEP_ALIVE_TIMEOUT_US,
   }
   state.commands.push(command)
   state.running = [...state.running, command.id]
@@ -226,39 +240,40 @@ export function finishCommand(
   state: EtcdState,
   kernel: Kernel,
   { id }: OperatorCommand,
-  { out, err, exit }: Output,
+  { out, err, exit }: CommandOutput,
 ): void {
   const command = state.commands[id]
-  const { operation, results, next } = command
+  const { operation, results, next: queuedLines } = command
   const reply = results.at(-1)?.reply
   if (reply?.kind === 'snapshot-save' && operation?.kind === 'ask')
-    state.files.set(operation.print.file ?? '', reply.backup)
-  const tail = [...command.out, ...out].slice(-LINES_KEPT)
+    state.files.set(operation.outputOptions.file ?? '', reply.backup)
+  const outputTail = [...command.out, ...out].slice(-MAX_OUTPUT_LINES)
   state.running = state.running.filter(other => other !== id)
   state.commands[id] = {
     ...command,
     next: [],
     results: [],
     inFlight: [],
-    out: tail,
-    err: err.slice(-LINES_KEPT),
+    out: outputTail,
+    err: err.slice(-MAX_OUTPUT_LINES),
     exit,
     endedAt: kernel.now,
   }
   record(kernel.trace, kernel.now, Code.CommandEnded, command.client, id, exit)
   // Ctrl-C also discards queued input (termios: NOFLSH is off).
-  if (next.length > 0 && exit !== INTERRUPTED) runNextLine(state, kernel, state.clients[command.client], next)
+  if (queuedLines.length > 0 && exit !== SIGINT_EXIT_CODE)
+    runNextLine(state, kernel, state.clients[command.client], queuedLines)
 }
 
-function runningAt(state: EtcdState, client: Client): OperatorCommand | undefined {
-  return state.running.map(id => state.commands[id]).find(c => c.client === client.index)
+function runningCommandOf(state: EtcdState, client: Client): OperatorCommand | undefined {
+  return state.running.map(id => state.commands[id]).find(command => command.client === client.index)
 }
 
 /** Ctrl-C. Requests that were already sent may still take effect. */
 export function interrupt(state: EtcdState, kernel: Kernel, client: Client): Refusal | null {
-  const command = runningAt(state, client)
+  const command = runningCommandOf(state, client)
   if (!command) return refuse('nothing-runs', client.description.name)
-  finishCommand(state, kernel, command, { out: [], err: [], exit: INTERRUPTED })
+  finishCommand(state, kernel, command, { out: [], err: [], exit: SIGINT_EXIT_CODE })
   for (const { request } of command.inFlight) {
     giveUp(state, kernel, state.requests[request], EndReason.Interrupted)
     const watcher = state.watchers.find(w => w.request === request)

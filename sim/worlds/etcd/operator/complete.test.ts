@@ -1,11 +1,12 @@
+/** Tests tab completion of etcdctl, etcdutl and etcd command lines. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { complete } from './complete.ts'
-import type { Names } from './complete.ts'
+import { completeWord } from './complete.ts'
+import type { CompletionSources } from './complete.ts'
 import { parseCommand } from './parse.ts'
 
-const names: Names = { version: '3.6.11', members: ['m1', 'm2', 'm3'], backups: ['b1.db'] }
-const at = (words: string[], own = names) => complete(words, words.length - 1, own)
+const names: CompletionSources = { version: '3.6.11', members: ['m1', 'm2', 'm3'], backups: ['b1.db'] }
+const completeLastWord = (words: string[], clusterNames = names) => completeWord(words, words.length - 1, clusterNames)
 
 describe('tab completion', () => {
   it.each([
@@ -52,31 +53,35 @@ describe('tab completion', () => {
     [['etcd', '--force'], ['--force-new-cluster']],
     [['nothing', ''], []],
   ])('%j', (words, expected) => {
-    expect(at(words)).toEqual(expected)
+    expect(completeLastWord(words)).toEqual(expected)
   })
 
   it('follows the version', () => {
-    expect(at(['etcdctl', 'snapshot', ''], { ...names, version: '3.4.23' })).toEqual(['restore', 'save', 'status'])
-    expect(at(['etcdctl', 'snapshot', ''])).toEqual(['save'])
+    expect(completeLastWord(['etcdctl', 'snapshot', ''], { ...names, version: '3.4.23' })).toEqual([
+      'restore',
+      'save',
+      'status',
+    ])
+    expect(completeLastWord(['etcdctl', 'snapshot', ''])).toEqual(['save'])
   })
 
   it('never suggests an unknown command, flag or value', () => {
-    const walk = fc.tuple(
+    const completionSequence = fc.tuple(
       fc.constantFrom('3.4.23', '3.5.10', '3.6.11'),
       fc.array(fc.tuple(fc.nat(), fc.boolean()), { minLength: 1, maxLength: 8 }),
     )
-    let parsed = 0
+    let validCommandCount = 0
     fc.assert(
-      fc.property(walk, ([version, choices]) => {
-        const own = { ...names, version }
+      fc.property(completionSequence, ([version, choices]) => {
+        const clusterNames = { ...names, version }
         const words: string[] = []
-        for (const [choice, flag] of choices) {
-          let proposed = complete([...words, flag ? '--' : ''], words.length, own)
-          if (proposed.length === 0) proposed = complete([...words, ''], words.length, own)
-          if (proposed.length === 0) break
-          let word = proposed[choice % proposed.length]
+        for (const [choice, startsFlag] of choices) {
+          let suggestions = completeWord([...words, startsFlag ? '--' : ''], words.length, clusterNames)
+          if (suggestions.length === 0) suggestions = completeWord([...words, ''], words.length, clusterNames)
+          if (suggestions.length === 0) break
+          let word = suggestions[choice % suggestions.length]
           if (word.endsWith('=')) {
-            const values = complete([...words, word], words.length, own)
+            const values = completeWord([...words, word], words.length, clusterNames)
             const value = values.length > 0 ? values[choice % values.length] : `${word}1`
             word = value.endsWith('=') ? `${value}1` : value
           }
@@ -87,11 +92,11 @@ describe('tab completion', () => {
           expect(result.usage).not.toMatch(
             /unknown|not defined|invalid argument|invalid value|not found|unsupported|needs an argument/,
           )
-        else parsed++
+        else validCommandCount++
       }),
       { numRuns: 3_000, seed: 43 },
     )
-    expect(parsed).toBeGreaterThan(100)
+    expect(validCommandCount).toBeGreaterThan(100)
   })
 
   it('never throws, whatever the words are', () => {
@@ -102,7 +107,7 @@ describe('tab completion', () => {
         }),
         fc.integer({ min: -2, max: 9 }),
         (words, position) => {
-          expect(complete(words, position, names)).toBeInstanceOf(Array)
+          expect(completeWord(words, position, names)).toBeInstanceOf(Array)
         },
       ),
       { seed: 44 },

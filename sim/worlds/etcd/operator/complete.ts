@@ -4,7 +4,7 @@ import type { Tool } from './operation.ts'
 import { flagsOf, commandSpecsOf, globalFlags, resolveSubcommand, subcommandsOf } from './grammar.ts'
 import type { CommandSpec, Flag } from './grammar.ts'
 
-export interface Names {
+export interface CompletionSources {
   readonly version: string
   readonly members: readonly string[]
   /** Files that hold backups. */
@@ -14,21 +14,22 @@ export interface Names {
 const TOOLS: readonly Tool[] = ['etcdctl', 'etcdutl', 'etcd']
 
 /** Sorted completions for `words[position]`. `position` may be one past the last word. */
-export function complete(words: readonly string[], position: number, names: Names): readonly string[] {
-  const typed = words[position] ?? ''
-  const candidates = position === 0 ? TOOLS : candidatesFor(words.slice(0, position), typed, names)
-  return [...new Set(candidates)].filter(word => word.startsWith(typed)).sort()
+export function completeWord(words: readonly string[], position: number, names: CompletionSources): readonly string[] {
+  const prefix = words[position] ?? ''
+  const candidates = position === 0 ? TOOLS : candidatesFor(words.slice(0, position), prefix, names)
+  return [...new Set(candidates)].filter(word => word.startsWith(prefix)).sort()
 }
 
-function candidatesFor(before: readonly string[], typed: string, names: Names): readonly string[] {
-  const tool = TOOLS.find(t => t === before[0])
+function candidatesFor(precedingWords: readonly string[], prefix: string, names: CompletionSources): readonly string[] {
+  const tool = TOOLS.find(name => name === precedingWords[0])
   if (!tool) return []
-  const { path, spec, args, open } = contextOf(tool, before.slice(1), names.version)
-  if (open) return valuesOf(open, names)
+  const { path, spec, argumentCount, flagAwaitingValue } = cursorContextOf(tool, precedingWords.slice(1), names.version)
+  if (flagAwaitingValue) return flagValuesOf(flagAwaitingValue, names)
   const flags = spec ? flagsOf(tool, spec) : globalFlags(tool)
-  if (typed.startsWith('-')) return flags.filter(f => !f.unsupported).flatMap(flag => completeFlag(flag, typed, names))
+  if (prefix.startsWith('-'))
+    return flags.filter(candidate => !candidate.unsupported).flatMap(flag => completeFlag(flag, prefix, names))
   if (spec === null) return subcommandsOf(tool, names.version, path)
-  if (args > 0) return []
+  if (argumentCount > 0) return []
   return spec.completions === 'members' ? names.members : spec.completions === 'backups' ? names.backups : []
 }
 
@@ -36,41 +37,44 @@ interface CursorContext {
   readonly path: readonly string[]
   readonly spec: CommandSpec | null
   /** Arguments already given. */
-  readonly args: number
+  readonly argumentCount: number
   /** The preceding flag, if it still needs a value. */
-  readonly open: Flag | null
+  readonly flagAwaitingValue: Flag | null
 }
 
-function contextOf(tool: Tool, before: readonly string[], version: string): CursorContext {
+function cursorContextOf(tool: Tool, precedingWords: readonly string[], version: string): CursorContext {
   const specs = commandSpecsOf(tool, version)
   const path: string[] = []
-  let spec = specs.find(f => f.path.length === 0) ?? null
-  let args = 0
-  let open: Flag | null = null
-  for (const word of before) {
-    if (open) {
-      open = null
+  let spec = specs.find(candidate => candidate.path.length === 0) ?? null
+  let argumentCount = 0
+  let flagAwaitingValue: Flag | null = null
+  for (const word of precedingWords) {
+    if (flagAwaitingValue) {
+      flagAwaitingValue = null
     } else if (word.startsWith('-')) {
       const flags: readonly Flag[] = spec ? flagsOf(tool, spec) : globalFlags(tool)
-      open = flags.find(f => f.kind !== 'bool' && (word === `--${f.name}` || word === `-${f.short}`)) ?? null
+      flagAwaitingValue =
+        flags.find(
+          candidate => candidate.kind !== 'bool' && (word === `--${candidate.name}` || word === `-${candidate.short}`),
+        ) ?? null
     } else if (spec) {
-      args++
+      argumentCount++
     } else {
       path.push(resolveSubcommand(tool, version, path, word)?.name ?? word)
-      spec = specs.find(f => f.path.join(' ') === path.join(' ')) ?? null
+      spec = specs.find(candidate => candidate.path.join(' ') === path.join(' ')) ?? null
     }
   }
-  return { path, spec, args, open }
+  return { path, spec, argumentCount, flagAwaitingValue }
 }
 
 /** Completions of a flag: `--prefix`, `--rev=`, or `--consistency=s` once the name has been typed. */
-function completeFlag(flag: Flag, typed: string, names: Names): string[] {
+function completeFlag(flag: Flag, prefix: string, names: CompletionSources): string[] {
   const name = `--${flag.name}`
   if (flag.kind === 'bool') return [name]
-  return typed.startsWith(`${name}=`) ? valuesOf(flag, names).map(value => `${name}=${value}`) : [`${name}=`]
+  return prefix.startsWith(`${name}=`) ? flagValuesOf(flag, names).map(value => `${name}=${value}`) : [`${name}=`]
 }
 
-function valuesOf({ completions }: Flag, { members }: Names): readonly string[] {
+function flagValuesOf({ completions }: Flag, { members }: CompletionSources): readonly string[] {
   switch (completions) {
     case undefined:
       return []
@@ -79,8 +83,8 @@ function valuesOf({ completions }: Flag, { members }: Names): readonly string[] 
     case 'peer-urls':
       return members.map(peerUrl)
     case 'endpoints': {
-      const each = members.map(name => clientUrl(name).replace('http://', ''))
-      return members.length > 1 ? [...each, each.join(',')] : each
+      const endpoints = members.map(name => clientUrl(name).replace('http://', ''))
+      return members.length > 1 ? [...endpoints, endpoints.join(',')] : endpoints
     }
     default:
       return completions

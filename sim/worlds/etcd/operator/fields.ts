@@ -1,21 +1,19 @@
-/**
- * `-w fields`: a line for each field, its name in quotes (etcdctl/ctlv3/command/printer_fields.go).
- */
+/** Formats etcdctl's `-w fields` output: one `"Name" : value` line per field (ctlv3/command/printer_fields.go). */
 import type { Reply } from '../clients/calls.ts'
 import type { KeyValue } from '../clients/request.ts'
 import { clientUrl, peerUrlOf } from './operation.ts'
 import { quote, formatDuration } from './go.ts'
-import { decimalOf, hexId } from './ids.ts'
-import { sortedMembers } from './json.ts'
-import { clusterOf, errorOf, memberOf } from './result.ts'
+import { hexToDecimal, hexId } from './ids.ts'
+import { sortMembersById } from './json.ts'
+import { responderClusterHexId, errorMessageOf, responderHexId } from './result.ts'
 import type { Header, Result } from './result.ts'
 
 const field = (name: string, value: string | number | boolean) => `"${name}" : ${value}`
 
 function headerLines(header: Header, revision: number): string[] {
   return [
-    field('ClusterID', decimalOf(clusterOf(header))),
-    field('MemberID', decimalOf(memberOf(header))),
+    field('ClusterID', hexToDecimal(responderClusterHexId(header))),
+    field('MemberID', hexToDecimal(responderHexId(header))),
     field('Revision', revision),
     field('RaftTerm', header.raftTerm),
   ]
@@ -51,9 +49,9 @@ function bodyLines(reply: Reply, header: Header, keysOnly: boolean, countOnly: b
     case 'txn':
       return [
         field('Succeeded', reply.succeeded),
-        ...reply.responses.flatMap(r => [
-          ...headerLines(header, r.revision),
-          ...bodyLines(r, header, keysOnly, countOnly),
+        ...reply.responses.flatMap(response => [
+          ...headerLines(header, response.revision),
+          ...bodyLines(response, header, keysOnly, countOnly),
         ]),
       ]
     case 'lease-grant':
@@ -71,9 +69,9 @@ function bodyLines(reply: Reply, header: Header, keysOnly: boolean, countOnly: b
 }
 
 function memberLines(header: Header, reply: Extract<Reply, { kind: 'member-list' }>): string[] {
-  return sortedMembers(reply.members, header.cluster).flatMap(
+  return sortMembersById(reply.members, header.clusterKey).flatMap(
     ({ id, name, started, named = started, learner, address }) => [
-      field('ID', decimalOf(hexId(id, header.cluster))),
+      field('ID', hexToDecimal(hexId(id, header.clusterKey))),
       field('Name', quote(named ? name : '')),
       field('PeerURL', quote(peerUrlOf({ name, address }))),
       ...(started ? [field('ClientURL', quote(clientUrl(name)))] : []),
@@ -83,9 +81,9 @@ function memberLines(header: Header, reply: Extract<Reply, { kind: 'member-list'
   )
 }
 
-export function fieldsOf(
+export function formatAsFields(
   { reply, header }: Result,
-  print: { readonly keysOnly?: boolean; readonly countOnly?: boolean },
+  outputOptions: { readonly keysOnly?: boolean; readonly countOnly?: boolean },
 ): string[] {
   if (header === null || reply === null) return []
   const head = headerLines(
@@ -93,7 +91,7 @@ export function fieldsOf(
     reply.kind === 'member-list' ? 0 : 'revision' in reply ? reply.revision : header.revision,
   )
   if (reply.kind === 'member-list') return [...head, ...memberLines(header, reply)]
-  return [...head, ...bodyLines(reply, header, print.keysOnly ?? false, print.countOnly ?? false)]
+  return [...head, ...bodyLines(reply, header, outputOptions.keysOnly ?? false, outputOptions.countOnly ?? false)]
 }
 
 export function statusFields({ endpoint, header, reply }: Result, version: string): string[] {
@@ -103,7 +101,7 @@ export function statusFields({ endpoint, header, reply }: Result, version: strin
     ...headerLines(header, status.revision),
     field('Version', quote(version)),
     field('DBSize', status.dbSize),
-    field('Leader', header.leader > 0 ? decimalOf(hexId(header.leader, header.cluster)) : 0),
+    field('Leader', header.leaderRaftId > 0 ? hexToDecimal(hexId(header.leaderRaftId, header.clusterKey)) : 0),
     field('IsLearner', status.learner),
     field('RaftIndex', status.raftIndex),
     field('RaftTerm', status.raftTerm),
@@ -115,11 +113,11 @@ export function statusFields({ endpoint, header, reply }: Result, version: strin
 }
 
 export function healthFields(result: Result): string[] {
-  const error = errorOf(result)
+  const error = errorMessageOf(result)
   return [
     field('Endpoint', quote(result.endpoint)),
     field('Health', error === null),
-    field('Took', formatDuration(result.took)),
+    field('Took', formatDuration(result.durationUs)),
     field('Error', error ?? ''),
     '',
   ]

@@ -2,7 +2,7 @@
  * Parses flags like spf13/pflag: `--name value`, `--name=value`, `-w value` or `-wvalue`, anywhere before `--`. The
  * etcd server uses Go's flag package, which has different syntax and messages.
  */
-import { quote, readBool, readDuration, readInteger } from './go.ts'
+import { quote, parseBool, parseDuration, parseInteger } from './go.ts'
 import type { Flag } from './grammar.ts'
 
 export interface ParsedFlags {
@@ -20,30 +20,30 @@ interface ParserState {
 
 /** Error message if the value does not match the flag's type, otherwise null. */
 function validateValue({ name, short, kind }: Flag, value: string): string | null {
-  const read =
+  const parsedValue =
     kind === 'bool'
-      ? readBool(value)
+      ? parseBool(value)
       : kind === 'int'
-        ? readInteger(value)
+        ? parseInteger(value)
         : kind === 'uint'
-          ? readInteger(value, true)
+          ? parseInteger(value, true)
           : kind === 'duration'
-            ? readDuration(value)
+            ? parseDuration(value)
             : null
-  if (read === null || !('error' in read)) return null
-  return `invalid argument ${quote(value)} for ${quote(short ? `-${short}, --${name}` : `--${name}`)} flag: ${read.error}`
+  if (parsedValue === null || !('error' in parsedValue)) return null
+  return `invalid argument ${quote(value)} for ${quote(short ? `-${short}, --${name}` : `--${name}`)} flag: ${parsedValue.error}`
 }
 
 function setFlag({ values }: ParserState, flag: Flag, value: string): string | null {
   const error = validateValue(flag, value)
   if (error !== null) return error
-  const read = flag.kind === 'bool' ? readBool(value) : null
-  values.set(flag.name, read !== null && 'value' in read ? String(read.value) : value)
+  const parsedValue = flag.kind === 'bool' ? parseBool(value) : null
+  values.set(flag.name, parsedValue !== null && 'value' in parsedValue ? String(parsedValue.value) : value)
   return null
 }
 
 /** Parses the words that follow the command's name. */
-export function readFlags(words: readonly string[], flags: readonly Flag[]): FlagsResult {
+export function parseFlags(words: readonly string[], flags: readonly Flag[]): FlagsResult {
   const parser: ParserState = { flags, values: new Map() }
   const args: string[] = []
   for (let i = 0; i < words.length; i++) {
@@ -56,18 +56,18 @@ export function readFlags(words: readonly string[], flags: readonly Flag[]): Fla
       args.push(word)
       continue
     }
-    const long = word.startsWith('--')
-    const equals = word.indexOf('=')
-    const name = long ? word.slice(2, equals < 0 ? undefined : equals) : word[1]
-    if (long && (name === '' || name[0] === '-')) return { error: `bad flag syntax: ${word}` }
-    if (name === (long ? 'help' : 'h')) return { help: true }
-    const flag = flags.find(f => (long ? f.name : f.short) === name)
+    const isLongFlag = word.startsWith('--')
+    const equalsIndex = word.indexOf('=')
+    const name = isLongFlag ? word.slice(2, equalsIndex < 0 ? undefined : equalsIndex) : word[1]
+    if (isLongFlag && (name === '' || name[0] === '-')) return { error: `bad flag syntax: ${word}` }
+    if (name === (isLongFlag ? 'help' : 'h')) return { help: true }
+    const flag = flags.find(f => (isLongFlag ? f.name : f.short) === name)
     if (!flag)
-      return { error: long ? `unknown flag: --${name}` : `unknown shorthand flag: ${quoteRune(name)} in ${word}` }
-    let value = long
-      ? equals < 0
+      return { error: isLongFlag ? `unknown flag: --${name}` : `unknown shorthand flag: ${quoteRune(name)} in ${word}` }
+    let value = isLongFlag
+      ? equalsIndex < 0
         ? null
-        : word.slice(equals + 1)
+        : word.slice(equalsIndex + 1)
       : word.length === 2
         ? null
         : word.slice(word[2] === '=' ? 3 : 2)
@@ -75,7 +75,9 @@ export function readFlags(words: readonly string[], flags: readonly Flag[]): Fla
     if (value === null) {
       if (i + 1 >= words.length)
         return {
-          error: long ? `flag needs an argument: --${name}` : `flag needs an argument: ${quoteRune(name)} in ${word}`,
+          error: isLongFlag
+            ? `flag needs an argument: --${name}`
+            : `flag needs an argument: ${quoteRune(name)} in ${word}`,
         }
       value = words[++i]
     }
@@ -88,21 +90,21 @@ export function readFlags(words: readonly string[], flags: readonly Flag[]): Fla
 const quoteRune = (rune: string) => `'${rune}'`
 
 /** Parses like Go's flag package: one dash or two, stopping at the first positional argument. */
-export function readGoFlags(words: readonly string[], flags: readonly Flag[]): FlagsResult {
+export function parseGoFlags(words: readonly string[], flags: readonly Flag[]): FlagsResult {
   const parser: ParserState = { flags, values: new Map() }
   let i = 0
   for (; i < words.length; i++) {
-    const found = /^--?([^-=][^=]*)(?:=([\s\S]*))?$/.exec(words[i])
-    if (!found) {
+    const match = /^--?([^-=][^=]*)(?:=([\s\S]*))?$/.exec(words[i])
+    if (!match) {
       if (words[i].startsWith('-') && words[i] !== '-' && words[i] !== '--')
         return { error: `bad flag syntax: ${words[i]}` }
       break
     }
-    const [, name, inline] = found
+    const [, name, inlineValue] = match
     if (name === 'help' || name === 'h') return { help: true }
     const flag = flags.find(f => f.name === name)
     if (!flag) return { error: `flag provided but not defined: -${name}` }
-    let value = inline ?? (flag.kind === 'bool' ? 'true' : null)
+    let value = inlineValue ?? (flag.kind === 'bool' ? 'true' : null)
     if (value === null) {
       if (i + 1 >= words.length) return { error: `flag needs an argument: -${name}` }
       value = words[++i]
@@ -114,7 +116,7 @@ export function readGoFlags(words: readonly string[], flags: readonly Flag[]): F
   return { args: words.slice(i), values: parser.values }
 }
 
-export const isSet = ({ values }: ParsedFlags, name: string) => values.get(name) === 'true'
-export const textOf = ({ values }: ParsedFlags, name: string, otherwise = '') => values.get(name) ?? otherwise
+export const booleanFlag = ({ values }: ParsedFlags, name: string) => values.get(name) === 'true'
+export const stringFlag = ({ values }: ParsedFlags, name: string, defaultValue = '') => values.get(name) ?? defaultValue
 /** Value of an int or uint flag; 0 if omitted. */
-export const numberOf = ({ values }: ParsedFlags, name: string) => Number(values.get(name) ?? 0)
+export const numberFlag = ({ values }: ParsedFlags, name: string) => Number(values.get(name) ?? 0)

@@ -1,6 +1,7 @@
+/** Tests that the simulated etcdctl parses and prints numbers, durations and sizes as the real Go program does. */
 import { describe, expect, it } from 'vitest'
-import { readDuration, readHex, readInteger, formatDuration } from './go.ts'
-import { humanBytes } from './table.ts'
+import { parseDuration, parseHex, parseInteger, formatDuration } from './go.ts'
+import { formatBytes } from './table.ts'
 
 describe('Go-compatible parsing and formatting', () => {
   it.each([
@@ -13,7 +14,7 @@ describe('Go-compatible parsing and formatting', () => {
     [3_600_000_000, '1h0m0s'],
   ])('formats and parses %i µs', (micros, text) => {
     expect(formatDuration(micros)).toBe(text)
-    expect(readDuration(text)).toEqual({ value: micros })
+    expect(parseDuration(text)).toEqual({ value: micros })
   })
 
   it.each([
@@ -24,18 +25,18 @@ describe('Go-compatible parsing and formatting', () => {
     ['s', 'time: invalid duration "s"'],
     ['5s!', 'time: invalid duration "5s!"'],
   ])('rejects the duration %j', (text, error) => {
-    expect(readDuration(text)).toEqual({ error })
+    expect(parseDuration(text)).toEqual({ error })
   })
 
   it('parses integers with strconv’s error messages', () => {
-    expect(readInteger('-12')).toEqual({ value: -12 })
-    expect(readInteger('1.5')).toEqual({ error: 'strconv.ParseInt: parsing "1.5": invalid syntax' })
-    expect(readInteger('-1', true)).toEqual({ error: 'strconv.ParseUint: parsing "-1": invalid syntax' })
-    expect(readInteger('9007199254740992')).toEqual({
+    expect(parseInteger('-12')).toEqual({ value: -12 })
+    expect(parseInteger('1.5')).toEqual({ error: 'strconv.ParseInt: parsing "1.5": invalid syntax' })
+    expect(parseInteger('-1', true)).toEqual({ error: 'strconv.ParseUint: parsing "-1": invalid syntax' })
+    expect(parseInteger('9007199254740992')).toEqual({
       error: 'strconv.ParseInt: parsing "9007199254740992": value out of range',
     })
-    expect(readHex('1F')).toEqual({ value: 31 })
-    expect(readHex('4baca1fa027a6205')).toEqual({
+    expect(parseHex('1F')).toEqual({ value: 31 })
+    expect(parseHex('4baca1fa027a6205')).toEqual({
       error: 'strconv.ParseInt: parsing "4baca1fa027a6205": value out of range',
     })
   })
@@ -55,6 +56,6 @@ describe('sizes', () => {
     [1_800_000, '1.8 MB'],
     [2_147_483_648, '2.1 GB'],
   ])('%i', (bytes, text) => {
-    expect(humanBytes(bytes)).toBe(text)
+    expect(formatBytes(bytes)).toBe(text)
   })
 })

@@ -5,41 +5,39 @@
 
 type ParseResult<T> = { readonly value: T } | { readonly error: string }
 
-const quoted = (text: string) => JSON.stringify(text)
-const numberError = (func: string, text: string, why: string) => ({
-  error: `strconv.${func}: parsing ${quoted(text)}: ${why}`,
+/** Quotes a string like Go's `%q`. */
+export const quote = (text: string) => JSON.stringify(text)
+const strconvError = (goFunction: string, text: string, reason: string) => ({
+  error: `strconv.${goFunction}: parsing ${quote(text)}: ${reason}`,
 })
 
-/** %q of a text. */
-export const quote = quoted
-
 /** strconv.ParseInt (or ParseUint) in base ten. Beyond 2^53 - 1 it is out of range here. */
-export function readInteger(text: string, unsigned = false): ParseResult<number> {
-  const func = unsigned ? 'ParseUint' : 'ParseInt'
-  if (!(unsigned ? /^\d+$/ : /^[+-]?\d+$/).test(text)) return numberError(func, text, 'invalid syntax')
+export function parseInteger(text: string, unsigned = false): ParseResult<number> {
+  const goFunction = unsigned ? 'ParseUint' : 'ParseInt'
+  if (!(unsigned ? /^\d+$/ : /^[+-]?\d+$/).test(text)) return strconvError(goFunction, text, 'invalid syntax')
   const value = Number(text)
   return Number.isSafeInteger(value)
     ? { value: value === 0 ? 0 : value }
-    : numberError(func, text, 'value out of range')
+    : strconvError(goFunction, text, 'value out of range')
 }
 
-/** strconv.ParseInt in base sixteen, as leases are typed. */
-export function readHex(text: string): ParseResult<number> {
-  if (!/^[0-9a-f]+$/i.test(text)) return numberError('ParseInt', text, 'invalid syntax')
+/** strconv.ParseInt in base sixteen, used for lease ids. */
+export function parseHex(text: string): ParseResult<number> {
+  if (!/^[0-9a-f]+$/i.test(text)) return strconvError('ParseInt', text, 'invalid syntax')
   const value = Number.parseInt(text, 16)
-  return Number.isSafeInteger(value) ? { value } : numberError('ParseInt', text, 'value out of range')
+  return Number.isSafeInteger(value) ? { value } : strconvError('ParseInt', text, 'value out of range')
 }
 
-const TRUE = ['1', 't', 'T', 'true', 'TRUE', 'True']
-const FALSE = ['0', 'f', 'F', 'false', 'FALSE', 'False']
+const TRUE_SPELLINGS = ['1', 't', 'T', 'true', 'TRUE', 'True']
+const FALSE_SPELLINGS = ['0', 'f', 'F', 'false', 'FALSE', 'False']
 
-export function readBool(text: string): ParseResult<boolean> {
-  if (TRUE.includes(text)) return { value: true }
-  return FALSE.includes(text) ? { value: false } : numberError('ParseBool', text, 'invalid syntax')
+export function parseBool(text: string): ParseResult<boolean> {
+  if (TRUE_SPELLINGS.includes(text)) return { value: true }
+  return FALSE_SPELLINGS.includes(text) ? { value: false } : strconvError('ParseBool', text, 'invalid syntax')
 }
 
 /** Go's duration units in µs; nanoseconds are not modelled. */
-const UNITS: Readonly<Record<string, number>> = {
+const MICROS_BY_UNIT: Readonly<Record<string, number>> = {
   us: 1,
   µs: 1,
   ms: 1_000,
@@ -48,21 +46,24 @@ const UNITS: Readonly<Record<string, number>> = {
   h: 3_600_000_000,
 }
 /** A day: longer than any run. */
-const MAX_DURATION = 86_400_000_000
+const MAX_DURATION_US = 86_400_000_000
 
 /** time.ParseDuration: "5s", "1m30s", "1.5s"; µs. */
-export function readDuration(text: string): ParseResult<number> {
+export function parseDuration(text: string): ParseResult<number> {
   if (text === '0') return { value: 0 }
   const parts = [...text.matchAll(/(\d+(?:\.\d*)?|\.\d+)([a-zµ]*)/g)]
   if (parts.length === 0 || parts.map(p => p[0]).join('') !== text)
-    return { error: `time: invalid duration ${quoted(text)}` }
-  let total = 0
-  for (const [, figure, unit] of parts) {
-    if (unit === '') return { error: `time: missing unit in duration ${quoted(text)}` }
-    if (!Object.hasOwn(UNITS, unit)) return { error: `time: unknown unit ${quoted(unit)} in duration ${quoted(text)}` }
-    total += Number(figure) * UNITS[unit]
+    return { error: `time: invalid duration ${quote(text)}` }
+  let totalUs = 0
+  for (const [, amount, unit] of parts) {
+    if (unit === '') return { error: `time: missing unit in duration ${quote(text)}` }
+    if (!Object.hasOwn(MICROS_BY_UNIT, unit))
+      return { error: `time: unknown unit ${quote(unit)} in duration ${quote(text)}` }
+    totalUs += Number(amount) * MICROS_BY_UNIT[unit]
   }
-  return total <= MAX_DURATION ? { value: Math.round(total) } : { error: `time: invalid duration ${quoted(text)}` }
+  return totalUs <= MAX_DURATION_US
+    ? { value: Math.round(totalUs) }
+    : { error: `time: invalid duration ${quote(text)}` }
 }
 
 /** time.Duration.String of a whole number of µs: "845µs", "1.2ms", "5.001s", "1m0.5s". */

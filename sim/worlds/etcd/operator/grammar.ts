@@ -5,8 +5,8 @@
  */
 import { rulesOf } from '../versions.ts'
 import type { VersionRules } from '../versions.ts'
-import { FORMATS } from './operation.ts'
-import { ORDERS, TARGETS } from './order.ts'
+import { OUTPUT_FORMATS } from './operation.ts'
+import { SORT_ORDERS, SORT_TARGETS } from './order.ts'
 import type { Tool } from './operation.ts'
 
 export interface Flag {
@@ -15,181 +15,186 @@ export interface Flag {
   readonly kind: 'bool' | 'int' | 'uint' | 'duration' | 'text'
   /** Values offered by tab completion. */
   readonly completions?: readonly string[] | 'endpoints' | 'members' | 'peer-urls'
-  /** Set for real flags that the model ignores (`idle`) or rejects (`absent`). Completion omits them. */
-  readonly unsupported?: 'idle' | 'absent'
+  /** Set for real flags that the simulator does not implement. Completion omits them. */
+  readonly unsupported?: 'ignored' | 'rejected'
 }
 
 export interface CommandSpec {
   /** Subcommand names: `member add` is ['member', 'add']. */
   readonly path: readonly string[]
   /** Argument synopsis for the usage text. */
-  readonly use: string
+  readonly synopsis: string
   readonly flags: readonly Flag[]
   /** Values offered by tab completion for the first argument. */
   readonly completions?: 'members' | 'backups'
 }
 
-const bool = (name: string): Flag => ({ name, kind: 'bool' })
-const text = (name: string, completions?: Flag['completions']): Flag => ({ name, kind: 'text', completions })
-const int = (name: string): Flag => ({ name, kind: 'int' })
+const boolFlag = (name: string): Flag => ({ name, kind: 'bool' })
+const textFlag = (name: string, completions?: Flag['completions']): Flag => ({ name, kind: 'text', completions })
+const intFlag = (name: string): Flag => ({ name, kind: 'int' })
 
-const writeOut: Flag = { name: 'write-out', short: 'w', kind: 'text', completions: FORMATS }
+const writeOutFlag: Flag = { name: 'write-out', short: 'w', kind: 'text', completions: OUTPUT_FORMATS }
 
 /** TLS is not modelled; these flags are accepted and ignored, so that runbook commands work. */
-const certificates = ['cacert', 'cert', 'key'].map(name => text(name))
-const absent = (flag: Flag): Flag => ({ ...flag, unsupported: 'absent' })
+const tlsFlags = ['cacert', 'cert', 'key'].map(name => textFlag(name))
+const markRejected = (flag: Flag): Flag => ({ ...flag, unsupported: 'rejected' })
 /** Connection, authentication and logging flags (ctl.go), which have no effect in the model. */
 const connectionFlags = [
-  ...['insecure-transport', 'insecure-skip-tls-verify', 'insecure-discovery', 'debug'].map(bool),
-  ...['user', 'password'].map(name => text(name)),
+  ...['insecure-transport', 'insecure-skip-tls-verify', 'insecure-discovery', 'debug'].map(boolFlag),
+  ...['user', 'password'].map(name => textFlag(name)),
   ...['dial-timeout', 'keepalive-time', 'keepalive-timeout'].map((name): Flag => ({ name, kind: 'duration' })),
-].map((flag): Flag => ({ ...flag, unsupported: 'idle' }))
-const globals: Readonly<Record<Tool, readonly Flag[]>> = {
+].map((flag): Flag => ({ ...flag, unsupported: 'ignored' }))
+const globalFlagsByTool: Readonly<Record<Tool, readonly Flag[]>> = {
   etcdctl: [
-    text('endpoints', 'endpoints'),
+    textFlag('endpoints', 'endpoints'),
     { name: 'command-timeout', kind: 'duration', completions: ['5s', '30s'] },
-    writeOut,
-    ...certificates,
+    writeOutFlag,
+    ...tlsFlags,
     ...connectionFlags,
-    absent(bool('hex')),
-    absent({ ...text('discovery-srv'), short: 'd' }),
-    absent(text('discovery-srv-name')),
+    markRejected(boolFlag('hex')),
+    markRejected({ ...textFlag('discovery-srv'), short: 'd' }),
+    markRejected(textFlag('discovery-srv-name')),
   ],
-  etcdutl: [writeOut],
+  etcdutl: [writeOutFlag],
   etcd: [],
 }
 
-const ranged = [bool('prefix'), bool('from-key')]
-const cluster = [bool('cluster')]
+const keyRangeFlags = [boolFlag('prefix'), boolFlag('from-key')]
+const clusterFlags = [boolFlag('cluster')]
 /** Unsupported: the console has no standard input. */
-const interactive = absent({ ...bool('interactive'), short: 'i' })
+const interactiveFlag = markRejected({ ...boolFlag('interactive'), short: 'i' })
 
 function restoreFlags(rules: VersionRules, tool: Tool, minor: number): Flag[] {
   // Back-ported to the tool that restores: etcdctl 3.4.27, etcdutl 3.5.10 (CHANGELOG-3.4, CHANGELOG-3.5).
-  const bump = rules.bumpRevision && (tool === 'etcdutl' || minor === 4)
+  const canBumpRevision = rules.bumpRevision && (tool === 'etcdutl' || minor === 4)
   return [
-    text('name', 'members'),
-    text('initial-cluster'),
-    text('initial-cluster-token'),
-    text('initial-advertise-peer-urls', 'peer-urls'),
-    text('data-dir'),
-    bool('skip-hash-check'),
-    ...(bump
-      ? [{ name: 'bump-revision', kind: 'uint', completions: ['1000000000'] } as const, bool('mark-compacted')]
+    textFlag('name', 'members'),
+    textFlag('initial-cluster'),
+    textFlag('initial-cluster-token'),
+    textFlag('initial-advertise-peer-urls', 'peer-urls'),
+    textFlag('data-dir'),
+    boolFlag('skip-hash-check'),
+    ...(canBumpRevision
+      ? [{ name: 'bump-revision', kind: 'uint', completions: ['1000000000'] } as const, boolFlag('mark-compacted')]
       : []),
   ]
 }
 
-export const minorOf = (version: string) => Number(version.split('.')[1])
+export const minorVersionOf = (version: string) => Number(version.split('.')[1])
 
-function etcdctl(version: string): CommandSpec[] {
-  const minor = minorOf(version)
-  const consistency = text('consistency', ['l', 's'])
+function onlineCommands(version: string): CommandSpec[] {
+  const minor = minorVersionOf(version)
+  const consistency = textFlag('consistency', ['l', 's'])
   return [
     {
       path: ['put'],
-      use: '[options] <key> <value>',
-      flags: [text('lease'), bool('prev-kv'), absent(bool('ignore-value')), absent(bool('ignore-lease'))],
+      synopsis: '[options] <key> <value>',
+      flags: [
+        textFlag('lease'),
+        boolFlag('prev-kv'),
+        markRejected(boolFlag('ignore-value')),
+        markRejected(boolFlag('ignore-lease')),
+      ],
     },
     {
       path: ['get'],
-      use: '[options] <key> [range_end]',
+      synopsis: '[options] <key> [range_end]',
       flags: [
-        ...ranged,
-        int('rev'),
-        int('limit'),
+        ...keyRangeFlags,
+        intFlag('rev'),
+        intFlag('limit'),
         consistency,
-        text('order', ORDERS),
-        text('sort-by', TARGETS),
-        bool('keys-only'),
-        ...(minor >= 5 ? [bool('count-only')] : []),
-        bool('print-value-only'),
+        textFlag('order', SORT_ORDERS),
+        textFlag('sort-by', SORT_TARGETS),
+        boolFlag('keys-only'),
+        ...(minor >= 5 ? [boolFlag('count-only')] : []),
+        boolFlag('print-value-only'),
         ...(minor >= 6
-          ? ['min-create-rev', 'max-create-rev', 'min-mod-rev', 'max-mod-rev'].map(name => absent(int(name)))
+          ? ['min-create-rev', 'max-create-rev', 'min-mod-rev', 'max-mod-rev'].map(name => markRejected(intFlag(name)))
           : []),
       ],
     },
     {
       path: ['del'],
-      use: '[options] <key> [range_end]',
-      flags: [...ranged, bool('prev-kv'), ...(minor >= 6 ? [bool('range')] : [])],
+      synopsis: '[options] <key> [range_end]',
+      flags: [...keyRangeFlags, boolFlag('prev-kv'), ...(minor >= 6 ? [boolFlag('range')] : [])],
     },
-    { path: ['txn'], use: "'<compare>' … then '<request>' … else '<request>' …", flags: [interactive] },
-    { path: ['compaction'], use: '[options] <revision>', flags: [bool('physical')] },
+    { path: ['txn'], synopsis: "'<compare>' … then '<request>' … else '<request>' …", flags: [interactiveFlag] },
+    { path: ['compaction'], synopsis: '[options] <revision>', flags: [boolFlag('physical')] },
     {
       path: ['watch'],
-      use: '[options] [key or prefix] [range_end]',
+      synopsis: '[options] [key or prefix] [range_end]',
       flags: [
-        bool('prefix'),
-        int('rev'),
-        bool('prev-kv'),
-        interactive,
-        ...(minor >= 5 ? [absent(bool('progress-notify'))] : []),
+        boolFlag('prefix'),
+        intFlag('rev'),
+        boolFlag('prev-kv'),
+        interactiveFlag,
+        ...(minor >= 5 ? [markRejected(boolFlag('progress-notify'))] : []),
       ],
     },
-    { path: ['lease', 'grant'], use: '<ttl>', flags: [] },
-    { path: ['lease', 'revoke'], use: '<leaseID>', flags: [] },
-    { path: ['lease', 'list'], use: '', flags: [] },
-    { path: ['lease', 'timetolive'], use: '<leaseID> [options]', flags: [bool('keys')] },
-    { path: ['lease', 'keep-alive'], use: '[options] <leaseID>', flags: [bool('once')] },
-    { path: ['member', 'list'], use: '', flags: minor >= 6 ? [consistency] : [] },
+    { path: ['lease', 'grant'], synopsis: '<ttl>', flags: [] },
+    { path: ['lease', 'revoke'], synopsis: '<leaseID>', flags: [] },
+    { path: ['lease', 'list'], synopsis: '', flags: [] },
+    { path: ['lease', 'timetolive'], synopsis: '<leaseID> [options]', flags: [boolFlag('keys')] },
+    { path: ['lease', 'keep-alive'], synopsis: '[options] <leaseID>', flags: [boolFlag('once')] },
+    { path: ['member', 'list'], synopsis: '', flags: minor >= 6 ? [consistency] : [] },
     {
       path: ['member', 'add'],
-      use: '<memberName> [options]',
-      flags: [text('peer-urls', 'peer-urls'), bool('learner')],
+      synopsis: '<memberName> [options]',
+      flags: [textFlag('peer-urls', 'peer-urls'), boolFlag('learner')],
       completions: 'members',
     },
     {
       path: ['member', 'update'],
-      use: '<memberID> [options]',
-      flags: [text('peer-urls', 'peer-urls')],
+      synopsis: '<memberID> [options]',
+      flags: [textFlag('peer-urls', 'peer-urls')],
       completions: 'members',
     },
-    { path: ['member', 'remove'], use: '<memberID>', flags: [], completions: 'members' },
-    { path: ['member', 'promote'], use: '<memberID>', flags: [], completions: 'members' },
-    { path: ['endpoint', 'status'], use: '', flags: cluster },
-    { path: ['endpoint', 'health'], use: '', flags: cluster },
-    { path: ['move-leader'], use: '<transferee-member-id>', flags: [], completions: 'members' },
-    { path: ['alarm', 'list'], use: '', flags: [] },
-    { path: ['alarm', 'disarm'], use: '', flags: [] },
-    { path: ['defrag'], use: '', flags: cluster },
-    { path: ['snapshot', 'save'], use: '<filename>', flags: [] },
+    { path: ['member', 'remove'], synopsis: '<memberID>', flags: [], completions: 'members' },
+    { path: ['member', 'promote'], synopsis: '<memberID>', flags: [], completions: 'members' },
+    { path: ['endpoint', 'status'], synopsis: '', flags: clusterFlags },
+    { path: ['endpoint', 'health'], synopsis: '', flags: clusterFlags },
+    { path: ['move-leader'], synopsis: '<transferee-member-id>', flags: [], completions: 'members' },
+    { path: ['alarm', 'list'], synopsis: '', flags: [] },
+    { path: ['alarm', 'disarm'], synopsis: '', flags: [] },
+    { path: ['defrag'], synopsis: '', flags: clusterFlags },
+    { path: ['snapshot', 'save'], synopsis: '<filename>', flags: [] },
   ]
 }
 
-function offline(version: string, tool: Tool): CommandSpec[] {
+function offlineCommands(version: string, tool: Tool): CommandSpec[] {
   const rules = rulesOf(version)
   if (!(rules.restoredBy as readonly Tool[]).includes(tool)) return []
   return [
-    { path: ['snapshot', 'status'], use: '<filename>', flags: [], completions: 'backups' },
+    { path: ['snapshot', 'status'], synopsis: '<filename>', flags: [], completions: 'backups' },
     {
       path: ['snapshot', 'restore'],
-      use: '<filename> [options]',
-      flags: restoreFlags(rules, tool, minorOf(version)),
+      synopsis: '<filename> [options]',
+      flags: restoreFlags(rules, tool, minorVersionOf(version)),
       completions: 'backups',
     },
   ]
 }
 
 /** The server command. Listen addresses are accepted, but always derived from --name. */
-const etcd: CommandSpec = {
+const serverCommand: CommandSpec = {
   path: [],
-  use: '[flags]',
+  synopsis: '[flags]',
   flags: [
-    text('name', 'members'),
-    bool('force-new-cluster'),
-    text('initial-cluster-state', ['new', 'existing']),
-    text('initial-cluster'),
-    text('data-dir'),
-    text('initial-advertise-peer-urls', 'peer-urls'),
-    text('listen-peer-urls'),
-    text('listen-client-urls'),
-    text('advertise-client-urls'),
+    textFlag('name', 'members'),
+    boolFlag('force-new-cluster'),
+    textFlag('initial-cluster-state', ['new', 'existing']),
+    textFlag('initial-cluster'),
+    textFlag('data-dir'),
+    textFlag('initial-advertise-peer-urls', 'peer-urls'),
+    textFlag('listen-peer-urls'),
+    textFlag('listen-client-urls'),
+    textFlag('advertise-client-urls'),
   ],
 }
 
 /** etcdctl commands that the model does not implement. */
-const UNSUPPORTED: readonly string[] = [
+const UNSUPPORTED_IN_ETCDCTL: readonly string[] = [
   'auth',
   'check',
   'completion',
@@ -205,43 +210,50 @@ const UNSUPPORTED_SUBCOMMANDS: Readonly<Record<string, readonly string[]>> = { e
 const UNSUPPORTED_IN_ETCDUTL: readonly string[] = ['completion', 'defrag', 'hashkv', 'migrate']
 
 export function commandSpecsOf(tool: Tool, version: string): readonly CommandSpec[] {
-  if (tool === 'etcd') return [etcd]
-  const specs = tool === 'etcdctl' ? [...etcdctl(version), ...offline(version, tool)] : offline(version, tool)
+  if (tool === 'etcd') return [serverCommand]
+  const specs =
+    tool === 'etcdctl'
+      ? [...onlineCommands(version), ...offlineCommands(version, tool)]
+      : offlineCommands(version, tool)
   // 3.4 has no etcdutl.
-  return specs.length === 0 ? [] : [...specs, { path: ['version'], use: '', flags: [] }]
+  return specs.length === 0 ? [] : [...specs, { path: ['version'], synopsis: '', flags: [] }]
 }
 
 export function flagsOf(tool: Tool, spec: CommandSpec): readonly Flag[] {
-  return [...spec.flags, ...globals[tool]]
+  return [...spec.flags, ...globalFlagsByTool[tool]]
 }
 
-export const globalFlags = (tool: Tool) => globals[tool]
+export const globalFlags = (tool: Tool) => globalFlagsByTool[tool]
 
 /** The names that may follow `path`, sorted. */
 export function subcommandsOf(tool: Tool, version: string, path: readonly string[]): readonly string[] {
-  const below = commandSpecsOf(tool, version).filter(
-    f => path.every((name, i) => f.path[i] === name) && f.path.length > path.length,
+  const nestedSpecs = commandSpecsOf(tool, version).filter(
+    spec => path.every((name, i) => spec.path[i] === name) && spec.path.length > path.length,
   )
-  return [...new Set(below.map(f => f.path[path.length]))].sort()
+  return [...new Set(nestedSpecs.map(spec => spec.path[path.length]))].sort()
 }
 
-/** Resolves a subcommand prefix under `path`. `absent` marks a real command that the model lacks. */
+/** Resolves a subcommand prefix under `path`. `isUnsupported` marks a real command that the model lacks. */
 export function resolveSubcommand(
   tool: Tool,
   version: string,
   path: readonly string[],
-  typed: string,
-): { readonly name: string; readonly absent: boolean } | null {
-  const known = subcommandsOf(tool, version, path)
-  const others =
+  prefix: string,
+): { readonly name: string; readonly isUnsupported: boolean } | null {
+  const supportedNames = subcommandsOf(tool, version, path)
+  const unsupportedNames =
     path.length === 0
       ? tool === 'etcdctl'
-        ? UNSUPPORTED
+        ? UNSUPPORTED_IN_ETCDCTL
         : UNSUPPORTED_IN_ETCDUTL
       : tool === 'etcdctl'
         ? (UNSUPPORTED_SUBCOMMANDS[path[0]] ?? [])
         : []
-  const all = [...known, ...others]
-  const found = all.includes(typed) ? [typed] : typed === '' ? [] : all.filter(name => name.startsWith(typed))
-  return found.length === 1 ? { name: found[0], absent: !known.includes(found[0]) } : null
+  const allNames = [...supportedNames, ...unsupportedNames]
+  const matches = allNames.includes(prefix)
+    ? [prefix]
+    : prefix === ''
+      ? []
+      : allNames.filter(name => name.startsWith(prefix))
+  return matches.length === 1 ? { name: matches[0], isUnsupported: !supportedNames.includes(matches[0]) } : null
 }

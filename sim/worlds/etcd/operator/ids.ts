@@ -2,25 +2,25 @@
  * Member and cluster ids as etcd prints them: 64-bit hexadecimal without leading zeros (types.ID). etcd hashes a
  * member's URLs and the cluster token; the model hashes its raft id and the token (the first line of `Cluster.key`).
  */
-import { Exit, usageError } from './operation.ts'
-import type { Usage } from './operation.ts'
+import { ExitCode, usageError } from './operation.ts'
+import type { UsageMessage } from './operation.ts'
 
 /** Mixes 32 bits (murmur3's finalizer), so that ids that follow one another do not look alike. */
 function mixBits(bits: number): number {
-  let h = bits
-  h = Math.imul(h ^ (h >>> 16), 0x85ebca6b)
-  h = Math.imul(h ^ (h >>> 13), 0xc2b2ae35)
-  return (h ^ (h >>> 16)) >>> 0
+  let hash = bits
+  hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b)
+  hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35)
+  return (hash ^ (hash >>> 16)) >>> 0
 }
 
 /** FNV-1a over UTF-16 units, then mixed. */
 function hash32(text: string, seed: number): number {
-  let h = 0x811c9dc5 ^ seed
-  for (let i = 0; i < text.length; i++) h = Math.imul(h ^ text.charCodeAt(i), 0x01000193)
-  return mixBits(h)
+  let hash = 0x811c9dc5 ^ seed
+  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193)
+  return mixBits(hash)
 }
 
-function idOf(text: string): string {
+function hashToHexId(text: string): string {
   const low = hash32(text, 0x5bd1e995).toString(16).padStart(8, '0')
   const high = hash32(text, 0x27d4eb2f).toString(16)
   return `${high}${low}`.replace(/^0+(?=.)/, '')
@@ -28,38 +28,38 @@ function idOf(text: string): string {
 
 /** A member's printed id. `clusterKey` is `Cluster.key`. */
 export function hexId(raftId: number, clusterKey: string): string {
-  return idOf(`member ${raftId} of ${clusterKey.split('\n')[0]}`)
+  return hashToHexId(`member ${raftId} of ${clusterKey.split('\n')[0]}`)
 }
 
-export function hexCluster(clusterKey: string): string {
-  return idOf(`cluster ${clusterKey}`)
+export function clusterHexId(clusterKey: string): string {
+  return hashToHexId(`cluster ${clusterKey}`)
 }
 
 /** Converts a hexadecimal id to decimal, as JSON and alarms show it, by long division. */
-export function decimalOf(hex: string): string {
+export function hexToDecimal(hex: string): string {
   let digits = [...hex].map(d => Number.parseInt(d, 16))
   let decimal = ''
   while (digits.length > 0) {
-    let rest = 0
+    let remainder = 0
     const quotient: number[] = []
     for (const digit of digits) {
-      const value = rest * 16 + digit
-      rest = value % 10
+      const value = remainder * 16 + digit
+      remainder = value % 10
       if (quotient.length > 0 || value >= 10) quotient.push(Math.floor(value / 10))
     }
-    decimal = `${rest}${decimal}`
+    decimal = `${remainder}${decimal}`
     digits = quotient
   }
   return decimal
 }
 
 /** etcd lists members in the order of their ids. */
-export function byId(a: string, b: string): number {
-  const [x, y] = [a.padStart(16, '0'), b.padStart(16, '0')]
-  return x < y ? -1 : x > y ? 1 : 0
+export function compareHexIds(a: string, b: string): number {
+  const [paddedA, paddedB] = [a.padStart(16, '0'), b.padStart(16, '0')]
+  return paddedA < paddedB ? -1 : paddedA > paddedB ? 1 : 0
 }
 
-interface Identified {
+interface MemberIdentity {
   /** raft id. */
   readonly id: number
   readonly name: string
@@ -70,18 +70,21 @@ interface Identified {
  * found`.
  */
 export function resolveMember(
-  typed: string,
-  members: readonly Identified[],
+  nameOrId: string,
+  members: readonly MemberIdentity[],
   clusterKey: string,
-  isTransfer = false,
-): { readonly name: string; readonly raftId?: number } | Usage {
-  if (members.some(m => m.name === typed)) return { name: typed }
-  if (!/^[0-9a-f]{1,16}$/i.test(typed)) {
-    const why = `strconv.ParseUint: parsing ${JSON.stringify(typed)}: invalid syntax`
-    return usageError(isTransfer ? why : `bad member ID arg (${why}), expecting ID in Hex`, Exit.BadArgs)
+  isMoveLeader = false,
+): { readonly name: string; readonly raftId?: number } | UsageMessage {
+  if (members.some(m => m.name === nameOrId)) return { name: nameOrId }
+  if (!/^[0-9a-f]{1,16}$/i.test(nameOrId)) {
+    const parseError = `strconv.ParseUint: parsing ${JSON.stringify(nameOrId)}: invalid syntax`
+    return usageError(
+      isMoveLeader ? parseError : `bad member ID arg (${parseError}), expecting ID in Hex`,
+      ExitCode.BadArgs,
+    )
   }
-  const id = typed.toLowerCase().replace(/^0+(?=.)/, '')
-  const found = members.find(m => hexId(m.id, clusterKey) === id)
-  if (!found) return { name: typed }
-  return { name: found.name, ...(members.some(m => m !== found && m.name === found.name) && { raftId: found.id }) }
+  const id = nameOrId.toLowerCase().replace(/^0+(?=.)/, '')
+  const member = members.find(m => hexId(m.id, clusterKey) === id)
+  if (!member) return { name: nameOrId }
+  return { name: member.name, ...(members.some(m => m !== member && m.name === member.name) && { raftId: member.id }) }
 }

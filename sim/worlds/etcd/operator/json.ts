@@ -7,18 +7,18 @@ import type { KeyValue } from '../clients/request.ts'
 import { clientUrl, peerUrlOf } from './operation.ts'
 import type { OutputOptions } from './operation.ts'
 import { formatDuration } from './go.ts'
-import { minorOf } from './grammar.ts'
-import { byId, decimalOf, hexId } from './ids.ts'
-import { clusterOf, errorOf, memberOf } from './result.ts'
+import { minorVersionOf } from './grammar.ts'
+import { compareHexIds, hexToDecimal, hexId } from './ids.ts'
+import { responderClusterHexId, errorMessageOf, responderHexId } from './result.ts'
 import type { Header, Result, PrintedSettings } from './result.ts'
 
 /** An already serialized JSON value. */
-interface Raw {
+interface RawJson {
   readonly raw: string
 }
-type Json = Raw | string | number | boolean | null | undefined | readonly Json[] | { readonly [name: string]: Json }
+type Json = RawJson | string | number | boolean | null | undefined | readonly Json[] | { readonly [name: string]: Json }
 
-const isRaw = (value: Json): value is Raw => typeof value === 'object' && value !== null && 'raw' in value
+const isRaw = (value: Json): value is RawJson => typeof value === 'object' && value !== null && 'raw' in value
 
 /** The values that Go's omitempty leaves out. */
 const isEmpty = (value: Json) =>
@@ -36,18 +36,18 @@ function serialize(value: Json): string {
   if (Array.isArray(value)) return `[${value.map(serialize).join(',')}]`
   if (typeof value !== 'object') return JSON.stringify(value)
   return `{${Object.entries(value)
-    .filter(([, v]) => !isEmpty(v))
-    .map(([name, v]) => `${JSON.stringify(name)}:${serialize(v)}`)
+    .filter(([, fieldValue]) => !isEmpty(fieldValue))
+    .map(([name, fieldValue]) => `${JSON.stringify(name)}:${serialize(fieldValue)}`)
     .join(',')}}`
 }
 
-const id = (hex: string): Raw => ({ raw: decimalOf(hex) })
+const decimalIdJson = (hex: string): RawJson => ({ raw: hexToDecimal(hex) })
 /** Forces a field to be written even when it is empty. */
-const keepEmpty = (value: number | boolean | string): Raw => ({ raw: JSON.stringify(value) })
+const keepEmpty = (value: number | boolean | string): RawJson => ({ raw: JSON.stringify(value) })
 
-const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
+const BASE64_ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
 
-function utf8(text: string): number[] {
+function encodeUtf8(text: string): number[] {
   const bytes: number[] = []
   for (const char of text) {
     const code = char.codePointAt(0) as number
@@ -60,27 +60,35 @@ function utf8(text: string): number[] {
 }
 
 export function base64(text: string): string {
-  const bytes = utf8(text)
+  const bytes = encodeUtf8(text)
   let encoded = ''
   for (let i = 0; i < bytes.length; i += 3) {
-    const [a, b = 0, c = 0] = bytes.slice(i, i + 3)
-    const bits = (a << 16) | (b << 8) | c
-    const left = bytes.length - i
+    const [firstByte, secondByte = 0, thirdByte = 0] = bytes.slice(i, i + 3)
+    const bits = (firstByte << 16) | (secondByte << 8) | thirdByte
+    const remainingBytes = bytes.length - i
     encoded +=
-      DIGITS[bits >> 18] +
-      DIGITS[(bits >> 12) & 63] +
-      (left > 1 ? DIGITS[(bits >> 6) & 63] : '=') +
-      (left > 2 ? DIGITS[bits & 63] : '=')
+      BASE64_ALPHABET[bits >> 18] +
+      BASE64_ALPHABET[(bits >> 12) & 63] +
+      (remainingBytes > 1 ? BASE64_ALPHABET[(bits >> 6) & 63] : '=') +
+      (remainingBytes > 2 ? BASE64_ALPHABET[bits & 63] : '=')
   }
   return encoded
 }
 
 /** Pass revision 0 for responses that do not involve the store. */
-function headerOf(header: Header, revision = header.revision): Record<string, Json> {
-  return { cluster_id: id(clusterOf(header)), member_id: id(memberOf(header)), revision, raft_term: header.raftTerm }
+function headerJson(header: Header, revision = header.revision): Record<string, Json> {
+  return {
+    cluster_id: decimalIdJson(responderClusterHexId(header)),
+    member_id: decimalIdJson(responderHexId(header)),
+    revision,
+    raft_term: header.raftTerm,
+  }
 }
 
-const kv = ({ key, value, createRevision, modRevision, version, lease }: KeyValue, keysOnly = false): Json => ({
+const keyValueJson = (
+  { key, value, createRevision, modRevision, version, lease }: KeyValue,
+  keysOnly = false,
+): Json => ({
   key: base64(key),
   create_revision: createRevision,
   mod_revision: modRevision,
@@ -90,39 +98,47 @@ const kv = ({ key, value, createRevision, modRevision, version, lease }: KeyValu
 })
 
 /** The fields of a store response other than its header. */
-function bodyOf(reply: Reply, print: OutputOptions): Record<string, Json> {
+function bodyJson(reply: Reply, outputOptions: OutputOptions): Record<string, Json> {
   switch (reply.kind) {
     case 'put':
-      return { prev_kv: reply.prevKv && kv(reply.prevKv) }
+      return { prev_kv: reply.prevKv && keyValueJson(reply.prevKv) }
     case 'delete':
-      return { deleted: reply.deleted, prev_kvs: reply.prevKvs.map(pair => kv(pair)) }
+      return { deleted: reply.deleted, prev_kvs: reply.prevKvs.map(pair => keyValueJson(pair)) }
     case 'range':
-      return { kvs: reply.kvs.map(pair => kv(pair, print.keysOnly)), more: reply.more, count: reply.count }
+      return {
+        kvs: reply.kvs.map(pair => keyValueJson(pair, outputOptions.keysOnly)),
+        more: reply.more,
+        count: reply.count,
+      }
     case 'txn':
-      return { succeeded: reply.succeeded, responses: reply.responses.map(r => operation(r, print)) }
+      return { succeeded: reply.succeeded, responses: reply.responses.map(r => txnResponseJson(r, outputOptions)) }
     default:
       return {}
   }
 }
 
-const WRAPPED: Readonly<Record<string, string>> = {
+const TXN_RESPONSE_FIELDS: Readonly<Record<string, string>> = {
   put: 'response_put',
   delete: 'response_delete_range',
   range: 'response_range',
 }
 
 /** One response within a transaction, wrapped as a protobuf oneof. */
-function operation(reply: Reply, print: OutputOptions): Json {
+function txnResponseJson(reply: Reply, outputOptions: OutputOptions): Json {
   const revision = 'revision' in reply ? reply.revision : 0
-  return { Response: { [WRAPPED[reply.kind] ?? reply.kind]: { header: { revision }, ...bodyOf(reply, print) } } }
+  return {
+    Response: {
+      [TXN_RESPONSE_FIELDS[reply.kind] ?? reply.kind]: { header: { revision }, ...bodyJson(reply, outputOptions) },
+    },
+  }
 }
 
 function memberJson(
   { id: raftId, name, started, named = started, learner, address }: ListedMember,
-  cluster: string,
+  clusterKey: string,
 ): Json {
   return {
-    ID: id(hexId(raftId, cluster)),
+    ID: decimalIdJson(hexId(raftId, clusterKey)),
     name: named ? name : '',
     peerURLs: [peerUrlOf({ name, address })],
     clientURLs: started ? [clientUrl(name)] : [],
@@ -130,17 +146,17 @@ function memberJson(
   }
 }
 
-export function sortedMembers(members: readonly ListedMember[], cluster: string): ListedMember[] {
-  return [...members].sort((a, b) => byId(hexId(a.id, cluster), hexId(b.id, cluster)))
+export function sortMembersById(members: readonly ListedMember[], clusterKey: string): ListedMember[] {
+  return [...members].sort((a, b) => compareHexIds(hexId(a.id, clusterKey), hexId(b.id, clusterKey)))
 }
 
 function statusJson(header: Header, status: MemberStatus, { version, quota }: PrintedSettings): Json {
-  const minor = minorOf(version)
+  const minor = minorVersionOf(version)
   return {
-    header: headerOf(header, status.revision),
+    header: headerJson(header, status.revision),
     version,
     dbSize: status.dbSize,
-    leader: header.leader > 0 ? id(hexId(header.leader, header.cluster)) : null,
+    leader: header.leaderRaftId > 0 ? decimalIdJson(hexId(header.leaderRaftId, header.clusterKey)) : null,
     raftIndex: status.raftIndex,
     raftTerm: status.raftTerm,
     raftAppliedIndex: status.raftAppliedIndex,
@@ -152,28 +168,33 @@ function statusJson(header: Header, status: MemberStatus, { version, quota }: Pr
 }
 
 /** Formats a result as one line of JSON. */
-export function jsonOf({ call, reply, header, target, members = [] }: Result, print: OutputOptions): string {
+export function formatAsJson(
+  { call, reply, header, targetRaftId, members = [] }: Result,
+  outputOptions: OutputOptions,
+): string {
   if (header === null || reply === null) return 'null'
-  const { cluster } = header
-  const list = (all: readonly ListedMember[]) => sortedMembers(all, cluster).map(m => memberJson(m, cluster))
-  if (reply.kind === 'member-list') return serialize({ header: headerOf(header, 0), members: list(reply.members) })
+  const { clusterKey } = header
+  const membersJson = (listedMembers: readonly ListedMember[]) =>
+    sortMembersById(listedMembers, clusterKey).map(m => memberJson(m, clusterKey))
+  if (reply.kind === 'member-list')
+    return serialize({ header: headerJson(header, 0), members: membersJson(reply.members) })
   if (call.kind === 'member-add') {
-    const added = members.find(m => m.id === target)
+    const addedMember = members.find(m => m.id === targetRaftId)
     return serialize({
-      header: headerOf(header, 0),
-      member: added ? memberJson(added, cluster) : null,
-      members: list(members),
+      header: headerJson(header, 0),
+      member: addedMember ? memberJson(addedMember, clusterKey) : null,
+      members: membersJson(members),
     })
   }
   if (call.kind === 'member-remove' || call.kind === 'member-update' || call.kind === 'member-promote')
-    return serialize({ header: headerOf(header, 0), members: list(members) })
+    return serialize({ header: headerJson(header, 0), members: membersJson(members) })
   // clientv3's lease structs embed the header fields and do not use omitempty.
   if (reply.kind === 'lease-grant')
-    return serialize({ ...headerOf(header, reply.revision), ID: reply.id, TTL: reply.ttl, Error: keepEmpty('') })
+    return serialize({ ...headerJson(header, reply.revision), ID: reply.id, TTL: reply.ttl, Error: keepEmpty('') })
   if (reply.kind === 'lease') {
-    const keys: Json = print.attachedKeys && reply.keys.length > 0 ? reply.keys.map(base64) : { raw: 'null' }
+    const keys: Json = outputOptions.attachedKeys && reply.keys.length > 0 ? reply.keys.map(base64) : { raw: 'null' }
     return serialize({
-      ...headerOf(header),
+      ...headerJson(header),
       'id': reply.id,
       'ttl': keepEmpty(reply.ttl),
       'granted-ttl': keepEmpty(reply.granted),
@@ -181,17 +202,20 @@ export function jsonOf({ call, reply, header, target, members = [] }: Result, pr
     })
   }
   return serialize({
-    header: headerOf(header, 'revision' in reply ? reply.revision : undefined),
-    ...bodyOf(reply, print),
+    header: headerJson(header, 'revision' in reply ? reply.revision : undefined),
+    ...bodyJson(reply, outputOptions),
   })
 }
 
-export function statusesJson(results: readonly Result[], shown: PrintedSettings): string {
+export function statusesJson(results: readonly Result[], settings: PrintedSettings): string {
   const answered = results.flatMap(({ endpoint, header, reply }) =>
     header !== null && reply?.kind === 'status' ? [{ endpoint, header, status: reply.status }] : [],
   )
   return serialize(
-    answered.map(({ endpoint, header, status }) => ({ Endpoint: endpoint, Status: statusJson(header, status, shown) })),
+    answered.map(({ endpoint, header, status }) => ({
+      Endpoint: endpoint,
+      Status: statusJson(header, status, settings),
+    })),
   )
 }
 
@@ -199,9 +223,9 @@ export function healthJson(results: readonly Result[]): string {
   return serialize(
     results.map(result => ({
       endpoint: result.endpoint,
-      health: keepEmpty(errorOf(result) === null),
-      took: formatDuration(result.took),
-      error: errorOf(result),
+      health: keepEmpty(errorMessageOf(result) === null),
+      took: formatDuration(result.durationUs),
+      error: errorMessageOf(result),
     })),
   )
 }

@@ -2,60 +2,65 @@
  * Parses the commands that run locally on a machine: `snapshot status`, `snapshot restore` with etcd's configuration
  * checks (server/config VerifyBootstrap), and `etcd`.
  */
-import { Exit, usageError, hostOf, peerUrl } from './operation.ts'
+import { ExitCode, usageError, hostOf, peerUrl } from './operation.ts'
 import type {
   BackupStatusOperation,
   OutputOptions,
   RestoreOperation,
   StartOperation,
   Tool,
-  Usage,
+  UsageMessage,
 } from './operation.ts'
-import { isSet, numberOf, textOf } from './flags.ts'
+import { booleanFlag, numberFlag, stringFlag } from './flags.ts'
 import type { ParsedFlags } from './flags.ts'
 import { quote } from './go.ts'
 
 /** etcd's defaults for --name and --initial-advertise-peer-urls. */
-const NAME = 'default'
-const PEERS = 'http://localhost:2380'
+const DEFAULT_MEMBER_NAME = 'default'
+const DEFAULT_PEER_URL = 'http://localhost:2380'
 
-export function backupStatus({ args }: ParsedFlags, print: OutputOptions): BackupStatusOperation | Usage {
+export function parseSnapshotStatus(
+  { args }: ParsedFlags,
+  outputOptions: OutputOptions,
+): BackupStatusOperation | UsageMessage {
   if (args.length !== 1) return usageError('snapshot status requires exactly one argument')
-  return { kind: 'backup-status', file: args[0], print }
+  return { kind: 'backup-status', file: args[0], outputOptions }
 }
 
 /** --initial-cluster: names and URLs; a name may come again with another URL (types.NewURLsMap). */
-function initialClusterOf(text: string): Map<string, string[]> | Usage {
-  const urls = new Map<string, string[]>()
+function parseInitialCluster(text: string): Map<string, string[]> | UsageMessage {
+  const urlsByName = new Map<string, string[]>()
   for (const part of text.split(',').filter(p => p !== '')) {
-    const equals = part.indexOf('=')
-    const [name, url] = equals < 0 ? [part, ''] : [part.slice(0, equals), part.slice(equals + 1)]
-    if (url === '') return usageError(`empty URL given for ${quote(name)}`, Exit.Error)
-    urls.set(name, [...(urls.get(name) ?? []), url])
+    const equalsIndex = part.indexOf('=')
+    const [name, url] = equalsIndex < 0 ? [part, ''] : [part.slice(0, equalsIndex), part.slice(equalsIndex + 1)]
+    if (url === '') return usageError(`empty URL given for ${quote(name)}`, ExitCode.Error)
+    urlsByName.set(name, [...(urlsByName.get(name) ?? []), url])
   }
-  return urls
+  return urlsByName
 }
 
-export function restore(parsed: ParsedFlags, tool: Tool): RestoreOperation | Usage {
+export function parseSnapshotRestore(parsed: ParsedFlags, tool: Tool): RestoreOperation | UsageMessage {
   if (tool === 'etcdutl' && !parsed.values.has('data-dir'))
-    return usageError('required flag(s) "data-dir" not set', Exit.Error)
+    return usageError('required flag(s) "data-dir" not set', ExitCode.Error)
   if (parsed.args.length !== 1) return usageError('snapshot restore requires exactly one argument')
-  const bumpRevision = numberOf(parsed, 'bump-revision')
-  const markCompacted = isSet(parsed, 'mark-compacted')
+  const bumpRevision = numberFlag(parsed, 'bump-revision')
+  const markCompacted = booleanFlag(parsed, 'mark-compacted')
   if (bumpRevision > 0 !== markCompacted) return usageError('--mark-compacted required if --revision-bump > 0')
-  const name = textOf(parsed, 'name', NAME)
-  const cluster = initialClusterOf(textOf(parsed, 'initial-cluster', `${NAME}=${PEERS}`))
-  if ('usage' in cluster) return cluster
-  const own = cluster.get(name)
-  if (!own)
-    return usageError(`couldn't find local name ${quote(name)} in the initial cluster configuration`, Exit.Error)
-  const advertised = textOf(parsed, 'initial-advertise-peer-urls', PEERS).split(',')
-  const missing = own.filter(url => !advertised.includes(url))
-  if (missing.length > 0) {
+  const name = stringFlag(parsed, 'name', DEFAULT_MEMBER_NAME)
+  const urlsByName = parseInitialCluster(
+    stringFlag(parsed, 'initial-cluster', `${DEFAULT_MEMBER_NAME}=${DEFAULT_PEER_URL}`),
+  )
+  if ('usage' in urlsByName) return urlsByName
+  const localUrls = urlsByName.get(name)
+  if (!localUrls)
+    return usageError(`couldn't find local name ${quote(name)} in the initial cluster configuration`, ExitCode.Error)
+  const advertisedUrls = stringFlag(parsed, 'initial-advertise-peer-urls', DEFAULT_PEER_URL).split(',')
+  const unadvertisedUrls = localUrls.filter(url => !advertisedUrls.includes(url))
+  if (unadvertisedUrls.length > 0) {
     return usageError(
-      `--initial-cluster has ${missing.map(url => `${name}=${url}`).join(',')} but missing from --initial-advertise-peer-urls=${advertised.join(',')}` +
-        ` (resolved urls: ${quote(advertised[0])} != ${quote(missing[0])})`,
-      Exit.Error,
+      `--initial-cluster has ${unadvertisedUrls.map(url => `${name}=${url}`).join(',')} but missing from --initial-advertise-peer-urls=${advertisedUrls.join(',')}` +
+        ` (resolved urls: ${quote(advertisedUrls[0])} != ${quote(unadvertisedUrls[0])})`,
+      ExitCode.Error,
     )
   }
   const token = parsed.values.get('initial-cluster-token')
@@ -63,38 +68,41 @@ export function restore(parsed: ParsedFlags, tool: Tool): RestoreOperation | Usa
     kind: 'restore',
     file: parsed.args[0],
     member: name,
-    dataDir: textOf(parsed, 'data-dir') || `${name}.etcd`,
+    dataDir: stringFlag(parsed, 'data-dir') || `${name}.etcd`,
     flags: {
-      initialCluster: [...cluster.keys()],
+      initialCluster: [...urlsByName.keys()],
       ...(token !== undefined && { token }),
       ...(markCompacted && { bumpRevision, markCompacted }),
     },
   }
 }
 
-export function start(parsed: ParsedFlags): StartOperation | Usage {
-  const [extra] = parsed.args
-  if (extra !== undefined)
-    return { usage: `${quote(extra).replace(/^"|"$/g, "'")} is not a valid flag`, exit: Exit.Error }
+export function parseServerStart(parsed: ParsedFlags): StartOperation | UsageMessage {
+  const [unexpectedArgument] = parsed.args
+  if (unexpectedArgument !== undefined)
+    return { usage: `${quote(unexpectedArgument).replace(/^"|"$/g, "'")} is not a valid flag`, exit: ExitCode.Error }
   const state = parsed.values.get('initial-cluster-state')
   if (state !== undefined && state !== 'new' && state !== 'existing') {
     return { usage: `invalid value ${quote(state)} for flag -initial-cluster-state: invalid value`, exit: 2 }
   }
-  const name = textOf(parsed, 'name', NAME)
-  const listed = parsed.values.get('initial-cluster')
-  const cluster = initialClusterOf(listed ?? '')
-  if ('usage' in cluster) return cluster
-  if (listed !== undefined && !cluster.has(name))
-    return { usage: `couldn't find local name ${quote(name)} in the initial cluster configuration`, exit: Exit.Error }
+  const name = stringFlag(parsed, 'name', DEFAULT_MEMBER_NAME)
+  const initialClusterFlag = parsed.values.get('initial-cluster')
+  const urlsByName = parseInitialCluster(initialClusterFlag ?? '')
+  if ('usage' in urlsByName) return urlsByName
+  if (initialClusterFlag !== undefined && !urlsByName.has(name))
+    return {
+      usage: `couldn't find local name ${quote(name)} in the initial cluster configuration`,
+      exit: ExitCode.Error,
+    }
   // A machine's default peer URL is shortened to its name.
-  const initialCluster = [...cluster.values()].map(([url]) => (url === peerUrl(hostOf(url)) ? hostOf(url) : url))
+  const initialCluster = [...urlsByName.values()].map(([url]) => (url === peerUrl(hostOf(url)) ? hostOf(url) : url))
   return {
     kind: 'start',
     member: name,
     flags: {
-      ...(listed !== undefined && { initialCluster }),
+      ...(initialClusterFlag !== undefined && { initialCluster }),
       ...(state !== undefined && { state }),
-      ...(isSet(parsed, 'force-new-cluster') && { forceNewCluster: true }),
+      ...(booleanFlag(parsed, 'force-new-cluster') && { forceNewCluster: true }),
     },
   }
 }
@@ -103,16 +111,16 @@ export function start(parsed: ParsedFlags): StartOperation | Usage {
  * Validates --peer-urls like the client (pkg/types NewURLs). Returns the host, plus the URLs if they are not that
  * host's default.
  */
-export function machineAt(peerUrls: string): { readonly host: string; readonly address?: string } | Usage {
+export function parsePeerUrls(peerUrls: string): { readonly host: string; readonly address?: string } | UsageMessage {
   for (const url of peerUrls.split(',')) {
     if (/^[a-z][\w-]*:\d/i.test(url))
-      return usageError(`parse ${quote(url)}: first path segment in URL cannot contain colon`, Exit.Error)
-    const found = /^(\w+):\/\/([^/]*)(\/.*)?$/.exec(url)
-    if (!found || !/^(?:https?|unixs?)$/.test(found[1]))
-      return usageError(`URL scheme must be http, https, unix, or unixs: ${url}`, Exit.Error)
-    if (!/^[^:]+:\d+$/.test(found[2]))
-      return usageError(`URL address does not have the form "host:port": ${url}`, Exit.Error)
-    if (found[3] !== undefined) return usageError(`URL must not contain a path: ${url}`, Exit.Error)
+      return usageError(`parse ${quote(url)}: first path segment in URL cannot contain colon`, ExitCode.Error)
+    const match = /^(\w+):\/\/([^/]*)(\/.*)?$/.exec(url)
+    if (!match || !/^(?:https?|unixs?)$/.test(match[1]))
+      return usageError(`URL scheme must be http, https, unix, or unixs: ${url}`, ExitCode.Error)
+    if (!/^[^:]+:\d+$/.test(match[2]))
+      return usageError(`URL address does not have the form "host:port": ${url}`, ExitCode.Error)
+    if (match[3] !== undefined) return usageError(`URL must not contain a path: ${url}`, ExitCode.Error)
   }
   const host = hostOf(peerUrls)
   return peerUrls.split(',').includes(peerUrl(host)) ? { host } : { host, address: peerUrls }

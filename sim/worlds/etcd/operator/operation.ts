@@ -4,21 +4,21 @@
  */
 import type { Call } from '../clients/calls.ts'
 import type { RestoreFlags, StartFlags } from '../member/datadir.ts'
-import type { Order } from './order.ts'
+import type { SortOptions } from './order.ts'
 
 export type Tool = 'etcdctl' | 'etcdutl' | 'etcd'
 
 /** --write-out; protobuf is not modelled. */
-export const FORMATS = ['simple', 'table', 'json', 'fields'] as const
-export type Format = (typeof FORMATS)[number]
+export const OUTPUT_FORMATS = ['simple', 'table', 'json', 'fields'] as const
+export type OutputFormat = (typeof OUTPUT_FORMATS)[number]
 
 export interface OutputOptions {
-  readonly format: Format
+  readonly format: OutputFormat
   readonly keysOnly?: boolean
   readonly countOnly?: boolean
   readonly valueOnly?: boolean
   /** get --order, --sort-by. */
-  readonly order?: Order
+  readonly order?: SortOptions
   /** lease timetolive --keys. */
   readonly attachedKeys?: boolean
   /** watch --prev-kv. */
@@ -26,18 +26,19 @@ export interface OutputOptions {
   /** lease keep-alive --once. */
   readonly once?: boolean
   /** member add: the name and the URLs as typed. */
-  readonly added?: { readonly name: string; readonly peerUrls: string }
+  readonly addedMember?: { readonly name: string; readonly peerUrls: string }
   /** snapshot save: the target file. */
   readonly file?: string
 }
 
 export interface Endpoint {
-  /** As typed, and as printed. */
+  /** The address as the user typed it, which is also how it is printed. */
   readonly text: string
   /** The member that listens there. */
   readonly member: string
 }
 
+/** An etcdctl command that sends requests to the cluster. */
 export interface ClusterOperation {
   readonly kind: 'ask'
   readonly call: Call
@@ -45,20 +46,20 @@ export interface ClusterOperation {
    * `one`: the first endpoint that answers, as clientv3 does. `each`: every endpoint. `leader`: the endpoint whose
    * status says that it is the leader.
    */
-  readonly to: 'one' | 'each' | 'leader'
+  readonly sendTo: 'one' | 'each' | 'leader'
   /** --cluster: the endpoints are those of `member list`. */
-  readonly cluster: boolean
+  readonly usesClusterEndpoints: boolean
   /** Empty to use the client's default endpoints. */
   readonly endpoints: readonly Endpoint[]
   /** Timeout per request; null to wait forever (txn, watch, keep-alive, snapshot save). */
   readonly timeout: number | null
-  readonly print: OutputOptions
+  readonly outputOptions: OutputOptions
 }
 
 export interface BackupStatusOperation {
   readonly kind: 'backup-status'
   readonly file: string
-  readonly print: OutputOptions
+  readonly outputOptions: OutputOptions
 }
 
 export interface RestoreOperation {
@@ -72,7 +73,7 @@ export interface RestoreOperation {
 
 export interface StartOperation {
   readonly kind: 'start'
-  /** --name; etcd's own default is « default ». */
+  /** --name; etcd's own default is "default". */
   readonly member: string
   readonly flags: StartFlags
 }
@@ -85,13 +86,13 @@ export interface ParsedCommand {
 }
 
 /** A help or error message that the tool prints instead of running, with its exit code. */
-export interface Usage {
+export interface UsageMessage {
   readonly usage: string
   readonly exit: number
 }
 
 /** Exit codes (pkg/cobrautl/error.go). */
-export const Exit = {
+export const ExitCode = {
   Success: 0,
   Error: 1,
   BadConnection: 2,
@@ -101,7 +102,7 @@ export const Exit = {
   BadArgs: 128,
 } as const
 
-export function usageError(text: string, exit: number = Exit.BadArgs): Usage {
+export function usageError(text: string, exit: number = ExitCode.BadArgs): UsageMessage {
   return { usage: `Error: ${text}`, exit }
 }
 
@@ -113,7 +114,7 @@ export const peerUrl = (name: string) => `http://${name}:2380`
 export const peerUrlOf = ({ name, address = name }: { readonly name: string; readonly address?: string }) =>
   address.includes('://') ? address : peerUrl(address)
 
-/** "m1", "m1:2379", "http://m1:2379": the member's name. */
+/** Extracts the member name from "m1", "m1:2379" or "http://m1:2379". */
 export function hostOf(address: string): string {
   return /^(?:[a-z]+:\/\/)?([^:/]*)/.exec(address)?.[1] ?? ''
 }

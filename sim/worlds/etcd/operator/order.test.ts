@@ -1,3 +1,4 @@
+/** Tests the sort flags of `etcdctl get`, and the flags that the simulator ignores or rejects. */
 import { describe, expect, it } from 'vitest'
 import { act, advanceBy, stableCluster } from '../test-support.ts'
 

@@ -3,45 +3,47 @@
  * applying the limit.
  */
 import type { KeyValue } from '../clients/request.ts'
-import { Exit, usageError } from './operation.ts'
-import type { Usage } from './operation.ts'
-import { textOf } from './flags.ts'
+import { ExitCode, usageError } from './operation.ts'
+import type { UsageMessage } from './operation.ts'
+import { stringFlag } from './flags.ts'
 import type { ParsedFlags } from './flags.ts'
 import type { Result } from './result.ts'
 
-export const ORDERS = ['ASCEND', 'DESCEND'] as const
-const FIELDS = {
+export const SORT_ORDERS = ['ASCEND', 'DESCEND'] as const
+const FIELD_BY_SORT_TARGET = {
   CREATE: 'createRevision',
   KEY: 'key',
   MODIFY: 'modRevision',
   VALUE: 'value',
   VERSION: 'version',
 } as const satisfies Record<string, keyof KeyValue>
-export const TARGETS = Object.keys(FIELDS)
+export const SORT_TARGETS = Object.keys(FIELD_BY_SORT_TARGET)
 
-export interface Order {
-  readonly by: (typeof FIELDS)[keyof typeof FIELDS]
+export interface SortOptions {
+  readonly sortField: (typeof FIELD_BY_SORT_TARGET)[keyof typeof FIELD_BY_SORT_TARGET]
   readonly descending: boolean
-  /** 0: none. */
+  /** Maximum number of keys; 0 for no limit. */
   readonly limit: number
 }
 
 /** Returns null for the default order (ascending keys), which needs no sorting. */
-export function orderOf(parsed: ParsedFlags): Omit<Order, 'limit'> | Usage | null {
-  const [order, target] = [textOf(parsed, 'order'), textOf(parsed, 'sort-by')]
+export function parseSortFlags(parsed: ParsedFlags): Omit<SortOptions, 'limit'> | UsageMessage | null {
+  const [order, target] = [stringFlag(parsed, 'order'), stringFlag(parsed, 'sort-by')]
   const descending = /^descend$/i.test(order)
-  const by = FIELDS[(target.toUpperCase() || 'KEY') as keyof typeof FIELDS]
-  if (!/^(?:(?:a|de)scend)?$/i.test(order)) return usageError(`bad sort order ${order}`, Exit.BadFeature)
-  if (!by) return usageError(`bad sort target ${target}`, Exit.BadFeature)
-  return by === 'key' && !descending ? null : { by, descending }
+  const sortField = FIELD_BY_SORT_TARGET[(target.toUpperCase() || 'KEY') as keyof typeof FIELD_BY_SORT_TARGET]
+  if (!/^(?:(?:a|de)scend)?$/i.test(order)) return usageError(`bad sort order ${order}`, ExitCode.BadFeature)
+  if (!sortField) return usageError(`bad sort target ${target}`, ExitCode.BadFeature)
+  return sortField === 'key' && !descending ? null : { sortField, descending }
 }
 
-export function sortResult(result: Result, order: Order | undefined): Result {
+export function sortResult(result: Result, order: SortOptions | undefined): Result {
   const { reply } = result
   if (!order || reply?.kind !== 'range') return result
-  const { by, descending, limit } = order
+  const { sortField, descending, limit } = order
   const sign = descending ? -1 : 1
-  const sorted = [...reply.kvs].sort((a, b) => (a[by] < b[by] ? -sign : a[by] > b[by] ? sign : 0))
+  const sorted = [...reply.kvs].sort((a, b) =>
+    a[sortField] < b[sortField] ? -sign : a[sortField] > b[sortField] ? sign : 0,
+  )
   const kvs = limit > 0 ? sorted.slice(0, limit) : sorted
   return { ...result, reply: { ...reply, kvs, more: kvs.length < sorted.length } }
 }

@@ -1,18 +1,19 @@
+/** Tests the parser of etcdctl, etcdutl and etcd command lines, including its error messages and exit codes. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { ToolOperation, ClusterOperation } from './operation.ts'
 import { commandSpecsOf } from './grammar.ts'
-import { parseCommand, WORD_LIMIT } from './parse.ts'
+import { parseCommand, MAX_WORDS } from './parse.ts'
 import { splitWords } from './words.ts'
 
-const NEW = '3.6.11'
+const ETCD_3_6 = '3.6.11'
 
-function parseOperation(line: string, version = NEW): ToolOperation {
+function parseOperation(line: string, version = ETCD_3_6): ToolOperation {
   const command = parseCommand(splitWords(line), version)
   if ('usage' in command) throw new Error(command.usage)
   return command.operation
 }
-const ask = (line: string, version = NEW) => parseOperation(line, version) as ClusterOperation
+const parseClusterOperation = (line: string, version = ETCD_3_6) => parseOperation(line, version) as ClusterOperation
 
 describe('commands about keys', () => {
   it.each([
@@ -37,7 +38,7 @@ describe('commands about keys', () => {
     ['lease keep-alive --once a', { kind: 'lease-keep-alive', id: 10 }],
   ])('%s', (line, call) => {
     // "compact" is a unique prefix of "compaction"; "comp" would also match "completion".
-    expect(ask(`etcdctl ${line}`).call).toEqual(call ?? { kind: 'compact', revision: 12 })
+    expect(parseClusterOperation(`etcdctl ${line}`).call).toEqual(call ?? { kind: 'compact', revision: 12 })
   })
 
   it('parses a transaction with one argument per input line', () => {
@@ -54,50 +55,55 @@ describe('commands about keys', () => {
       ],
     }
     const compares = `'mod("k") > "0"' 'val("k") = "a b"'`
-    expect(ask(`etcdctl txn ${compares} then 'put k "c d"' else 'get k' 'del l'`).call).toEqual(call)
-    expect(ask(`etcdctl txn ${compares} "" 'put k "c d"' "" 'get k' 'del l' ""`).call).toEqual(call)
+    expect(parseClusterOperation(`etcdctl txn ${compares} then 'put k "c d"' else 'get k' 'del l'`).call).toEqual(call)
+    expect(parseClusterOperation(`etcdctl txn ${compares} "" 'put k "c d"' "" 'get k' 'del l' ""`).call).toEqual(call)
   })
 })
 
 describe('cluster commands', () => {
   it('use the given endpoints and timeout', () => {
     expect(
-      ask('etcdctl --endpoints=m1,http://m2:2379 --command-timeout 1m0.5s endpoint status -w table --cluster'),
+      parseClusterOperation(
+        'etcdctl --endpoints=m1,http://m2:2379 --command-timeout 1m0.5s endpoint status -w table --cluster',
+      ),
     ).toEqual({
       kind: 'ask',
       call: { kind: 'status' },
-      to: 'each',
-      cluster: true,
+      sendTo: 'each',
+      usesClusterEndpoints: true,
       timeout: 60_500_000,
-      print: { format: 'table' },
+      outputOptions: { format: 'table' },
       endpoints: [
         { text: 'm1', member: 'm1' },
         { text: 'http://m2:2379', member: 'm2' },
       ],
     })
-    expect(ask('etcdctl put k v')).toMatchObject({ endpoints: [], timeout: 5_000_000, to: 'one' })
-    expect(ask('etcdctl move-leader 2a')).toMatchObject({ to: 'leader', call: { kind: 'move-leader', name: '2a' } })
+    expect(parseClusterOperation('etcdctl put k v')).toMatchObject({ endpoints: [], timeout: 5_000_000, sendTo: 'one' })
+    expect(parseClusterOperation('etcdctl move-leader 2a')).toMatchObject({
+      sendTo: 'leader',
+      call: { kind: 'move-leader', name: '2a' },
+    })
   })
 
   it('have no timeout where etcdctl has none', () => {
     expect(
       ['watch k', 'txn "get k"', 'snapshot save f', 'lease timetolive 1', 'put k v'].map(line => {
-        const command = parseCommand(splitWords(`etcdctl ${line.replace('txn "get k"', 'txn then "get k"')}`), NEW)
+        const command = parseCommand(splitWords(`etcdctl ${line.replace('txn "get k"', 'txn then "get k"')}`), ETCD_3_6)
         return 'usage' in command ? command.usage : (command.operation as ClusterOperation).timeout
       }),
     ).toEqual([null, null, null, null, 5_000_000])
-    expect(ask('etcdctl snapshot save f --command-timeout=30s').timeout).toBe(30_000_000)
+    expect(parseClusterOperation('etcdctl snapshot save f --command-timeout=30s').timeout).toBe(30_000_000)
   })
 
   it('take an added member’s machine from its peer URLs', () => {
-    expect(ask('etcdctl member add new --learner --peer-urls=http://m4:2380')).toMatchObject({
+    expect(parseClusterOperation('etcdctl member add new --learner --peer-urls=http://m4:2380')).toMatchObject({
       call: { kind: 'member-add', name: 'm4', learner: true },
-      print: { added: { name: 'new', peerUrls: 'http://m4:2380' } },
+      outputOptions: { addedMember: { name: 'new', peerUrls: 'http://m4:2380' } },
     })
   })
 
   it('can be abbreviated to a unique prefix', () => {
-    expect(ask('etcdctl end st').call).toEqual({ kind: 'status' })
+    expect(parseClusterOperation('etcdctl end st').call).toEqual({ kind: 'status' })
   })
 })
 
@@ -120,17 +126,23 @@ describe('local commands', () => {
   })
 
   it.each([
-    ['3.4.23', 'etcdctl', ''],
-    ['3.4.27', 'etcdctl', 'bump'],
-    ['3.5.9', 'etcdctl', ''],
-    ['3.5.9', 'etcdutl', ''],
-    ['3.5.10', 'etcdctl', ''],
-    ['3.5.10', 'etcdutl', 'bump'],
-    ['3.6.0', 'etcdctl', 'none'],
-    ['3.6.0', 'etcdutl', 'bump'],
+    ['3.4.23', 'etcdctl', 'restores'],
+    ['3.4.27', 'etcdctl', 'restores with --bump-revision'],
+    ['3.5.9', 'etcdctl', 'restores'],
+    ['3.5.9', 'etcdutl', 'restores'],
+    ['3.5.10', 'etcdctl', 'restores'],
+    ['3.5.10', 'etcdutl', 'restores with --bump-revision'],
+    ['3.6.0', 'etcdctl', 'cannot restore'],
+    ['3.6.0', 'etcdutl', 'restores with --bump-revision'],
   ] as const)('etcd %s: %s %s', (version, tool, expected) => {
-    const form = commandSpecsOf(tool, version).find(f => f.path.join(' ') === 'snapshot restore')
-    expect(form ? (form.flags.some(f => f.name === 'bump-revision') ? 'bump' : '') : 'none').toBe(expected)
+    const restoreSpec = commandSpecsOf(tool, version).find(candidate => candidate.path.join(' ') === 'snapshot restore')
+    expect(
+      restoreSpec
+        ? restoreSpec.flags.some(candidate => candidate.name === 'bump-revision')
+          ? 'restores with --bump-revision'
+          : 'restores'
+        : 'cannot restore',
+    ).toBe(expected)
   })
 
   it('parses etcd’s start flags', () => {
@@ -216,43 +228,46 @@ describe('usage errors', () => {
     ['etcd --initial-cluster-state old', 2, 'invalid value "old" for flag -initial-cluster-state: invalid value'],
     ['kubectl get pods', 127, 'kubectl: command not found'],
   ])('%s', (line, exit, usage) => {
-    expect(parseCommand(splitWords(line), NEW)).toEqual({ usage, exit })
+    expect(parseCommand(splitWords(line), ETCD_3_6)).toEqual({ usage, exit })
   })
 
   it('lists the subcommands of a group and exits with 0', () => {
-    expect(parseCommand(splitWords('etcdctl snapshot restore b'), NEW)).toEqual({
+    expect(parseCommand(splitWords('etcdctl snapshot restore b'), ETCD_3_6)).toEqual({
       usage: 'USAGE:\n\tetcdctl snapshot <subcommand>\n\nCOMMANDS:\n\tsave',
       exit: 0,
     })
-    expect(parseCommand(['etcdctl'], NEW)).toMatchObject({ exit: 0 })
+    expect(parseCommand(['etcdctl'], ETCD_3_6)).toMatchObject({ exit: 0 })
   })
 
   it('reports a command that the model does not support', () => {
-    expect(parseCommand(splitWords('etcdctl lock l'), NEW)).toMatchObject({
+    expect(parseCommand(splitWords('etcdctl lock l'), ETCD_3_6)).toMatchObject({
       usage: expect.stringMatching(/^etcdctl lock : /),
     })
   })
 
   it('rejects overlong lines', () => {
-    expect(parseCommand(['etcdctl', ...Array<string>(WORD_LIMIT).fill('x')], NEW)).toMatchObject({ exit: 128 })
-    expect(parseCommand(['etcdctl', 'put', 'k', 'v'.repeat(201)], NEW)).toMatchObject({ exit: 128 })
+    expect(parseCommand(['etcdctl', ...Array<string>(MAX_WORDS).fill('x')], ETCD_3_6)).toMatchObject({ exit: 128 })
+    expect(parseCommand(['etcdctl', 'put', 'k', 'v'.repeat(201)], ETCD_3_6)).toMatchObject({ exit: 128 })
   })
 })
 
 describe('arbitrary input', () => {
-  const names = [
+  const knownWords = [
     'etcdctl',
     'etcdutl',
     'etcd',
     ...new Set(
-      ['etcdctl', 'etcdutl', 'etcd'].flatMap(t =>
-        commandSpecsOf(t as 'etcd', '3.5.10').flatMap(f => [...f.path, ...f.flags.map(x => `--${x.name}`)]),
+      ['etcdctl', 'etcdutl', 'etcd'].flatMap(tool =>
+        commandSpecsOf(tool as 'etcd', '3.5.10').flatMap(candidate => [
+          ...candidate.path,
+          ...candidate.flags.map(flag => `--${flag.name}`),
+        ]),
       ),
     ),
   ]
   const word = fc.oneof(
     fc.constantFrom(
-      ...names,
+      ...knownWords,
       '--',
       '-w',
       'table',
@@ -271,7 +286,9 @@ describe('arbitrary input', () => {
     ),
     fc.string({ maxLength: 12 }),
     fc.string({ unit: 'binary', maxLength: 6 }),
-    fc.tuple(fc.constantFrom(...names), fc.string({ maxLength: 5 })).map(([a, b]) => `${a}=${b}`),
+    fc
+      .tuple(fc.constantFrom(...knownWords), fc.string({ maxLength: 5 }))
+      .map(([flagName, value]) => `${flagName}=${value}`),
   )
 
   it('never throws, and parses to plain data', () => {
@@ -291,10 +308,10 @@ describe('arbitrary input', () => {
   })
 
   it('round-trips through quoting and word splitting', () => {
-    const quoted = (text: string) => `'${text.replaceAll("'", "'\\''")}'`
+    const shellQuote = (text: string) => `'${text.replaceAll("'", "'\\''")}'`
     fc.assert(
       fc.property(fc.array(fc.string(), { maxLength: 6 }), list => {
-        expect(splitWords(list.map(quoted).join(' '))).toEqual(list)
+        expect(splitWords(list.map(shellQuote).join(' '))).toEqual(list)
       }),
       { seed: 42 },
     )

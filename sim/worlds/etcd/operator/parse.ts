@@ -2,59 +2,73 @@
  * Parses an `etcdctl`, `etcdutl` or `etcd` command line for a given version. Invalid input yields the real tool's
  * message and exit code; no input throws.
  */
-import { clientUrl, Exit, usageError, FORMATS, hostOf } from './operation.ts'
-import type { ToolOperation, ParsedCommand, Endpoint, Format, OutputOptions, Tool, Usage } from './operation.ts'
-import { isSet, readFlags, readGoFlags, textOf } from './flags.ts'
+import { clientUrl, ExitCode, usageError, OUTPUT_FORMATS, hostOf } from './operation.ts'
+import type {
+  ToolOperation,
+  ParsedCommand,
+  Endpoint,
+  OutputFormat,
+  OutputOptions,
+  Tool,
+  UsageMessage,
+} from './operation.ts'
+import { booleanFlag, parseFlags, parseGoFlags, stringFlag } from './flags.ts'
 import type { ParsedFlags } from './flags.ts'
-import { quote, readDuration } from './go.ts'
-import { flagsOf, commandSpecsOf, globalFlags, minorOf, resolveSubcommand, subcommandsOf } from './grammar.ts'
+import { quote, parseDuration } from './go.ts'
+import { flagsOf, commandSpecsOf, globalFlags, minorVersionOf, resolveSubcommand, subcommandsOf } from './grammar.ts'
 import type { CommandSpec } from './grammar.ts'
-import { KEY_COMMANDS } from './keys.ts'
+import { KEY_COMMAND_PARSERS } from './keys.ts'
 import type { ParsedCall } from './keys.ts'
-import { backupStatus, machineAt, restore, start } from './machine.ts'
+import { parseSnapshotStatus, parsePeerUrls, parseSnapshotRestore, parseServerStart } from './machine.ts'
 import { parseTxn } from './txn.ts'
 
-export const WORD_LIMIT = 40
-const LENGTH_LIMIT = 200
+export const MAX_WORDS = 40
+const MAX_WORD_LENGTH = 200
 
 /** Default --command-timeout, µs. */
-const COMMAND_TIMEOUT = 5_000_000
+const DEFAULT_COMMAND_TIMEOUT_US = 5_000_000
 
 const isTool = (word: string): word is Tool => word === 'etcdctl' || word === 'etcdutl' || word === 'etcd'
 
 /** `args` begins with the tool's name. `version` is a full version such as "3.6.11". */
-export function parseCommand(args: readonly string[], version: string): ParsedCommand | Usage {
-  if (args.length > WORD_LIMIT || args.some(word => word.length > LENGTH_LIMIT)) {
-    return { usage: `ligne trop longue : ${WORD_LIMIT} mots de ${LENGTH_LIMIT} caractères au plus`, exit: Exit.BadArgs }
+export function parseCommand(args: readonly string[], version: string): ParsedCommand | UsageMessage {
+  if (args.length > MAX_WORDS || args.some(word => word.length > MAX_WORD_LENGTH)) {
+    return {
+      usage: `ligne trop longue : ${MAX_WORDS} mots de ${MAX_WORD_LENGTH} caractères au plus`,
+      exit: ExitCode.BadArgs,
+    }
   }
   const [tool = '', ...rest] = args
   // Same message and exit code as a shell.
   if (!isTool(tool))
     return { usage: tool === '' ? 'commande vide' : `${tool}: command not found`, exit: tool === '' ? 0 : 127 }
   if (tool === 'etcd') return parseEtcd(rest, version)
-  const found = findCommand(tool, rest, version)
-  if ('usage' in found) return found
-  const { spec, words } = found
-  const parsed = readFlags(words, flagsOf(tool, spec))
-  if ('help' in parsed) return { usage: usageOf(tool, spec), exit: Exit.Success }
-  if ('error' in parsed) return usageError(parsed.error, Exit.Error)
-  const absent = flagsOf(tool, spec).find(f => f.unsupported === 'absent' && parsed.values.has(f.name))
-  if (absent)
-    return { usage: `--${absent.name} : cette option existe, mais pas dans cette simulation.`, exit: Exit.Error }
+  const subcommand = findCommand(tool, rest, version)
+  if ('usage' in subcommand) return subcommand
+  const { spec, words } = subcommand
+  const parsed = parseFlags(words, flagsOf(tool, spec))
+  if ('help' in parsed) return { usage: usageOf(tool, spec), exit: ExitCode.Success }
+  if ('error' in parsed) return usageError(parsed.error, ExitCode.Error)
+  const rejectedFlag = flagsOf(tool, spec).find(flag => flag.unsupported === 'rejected' && parsed.values.has(flag.name))
+  if (rejectedFlag)
+    return {
+      usage: `--${rejectedFlag.name} : cette option existe, mais pas dans cette simulation.`,
+      exit: ExitCode.Error,
+    }
   if (spec.path[0] === 'version')
-    return { usage: `${tool} version: ${version}\nAPI version: 3.${minorOf(version)}`, exit: Exit.Success }
+    return { usage: `${tool} version: ${version}\nAPI version: 3.${minorVersionOf(version)}`, exit: ExitCode.Success }
   const operation = tool === 'etcdutl' ? parseOffline(tool, spec, parsed) : parseOnline(spec, parsed, version)
   return 'usage' in operation ? operation : { tool, operation }
 }
 
-function parseEtcd(words: readonly string[], version: string): ParsedCommand | Usage {
+function parseEtcd(words: readonly string[], version: string): ParsedCommand | UsageMessage {
   // Only the first line of the real output; the rest is build information.
-  if (/^--?version$/.test(words[0])) return { usage: `etcd Version: ${version}`, exit: Exit.Success }
+  if (/^--?version$/.test(words[0])) return { usage: `etcd Version: ${version}`, exit: ExitCode.Success }
   const [spec] = commandSpecsOf('etcd', version)
-  const parsed = readGoFlags(words, spec.flags)
-  if ('help' in parsed) return { usage: usageOf('etcd', spec), exit: Exit.Success }
+  const parsed = parseGoFlags(words, spec.flags)
+  if ('help' in parsed) return { usage: usageOf('etcd', spec), exit: ExitCode.Success }
   if ('error' in parsed) return { usage: parsed.error, exit: 2 }
-  const operation = start(parsed)
+  const operation = parseServerStart(parsed)
   return 'usage' in operation ? operation : { tool: 'etcd', operation }
 }
 
@@ -63,47 +77,51 @@ function findCommand(
   tool: Tool,
   words: readonly string[],
   version: string,
-): { readonly spec: CommandSpec; readonly words: readonly string[] } | Usage {
+): { readonly spec: CommandSpec; readonly words: readonly string[] } | UsageMessage {
   const specs = commandSpecsOf(tool, version)
   const path: string[] = []
-  const others: string[] = []
+  const leadingFlags: string[] = []
   let i = 0
   for (; i < words.length; i++) {
     const word = words[i]
     if (word === '--') break
     if (word.startsWith('-') && word.length > 1) {
-      others.push(word)
-      if (takesNext(tool, word) && i + 1 < words.length) others.push(words[++i])
+      leadingFlags.push(word)
+      if (takesNextWordAsValue(tool, word) && i + 1 < words.length) leadingFlags.push(words[++i])
       continue
     }
-    const found = resolveSubcommand(tool, version, path, word)
-    if (found === null) {
+    const subcommand = resolveSubcommand(tool, version, path, word)
+    if (subcommand === null) {
       if (path.length === 0)
         return usageError(
           `unknown command ${quote(word)} for ${quote(tool)}\nRun '${tool} --help' for usage.`,
-          Exit.Error,
+          ExitCode.Error,
         )
       break
     }
-    if (found.absent)
+    if (subcommand.isUnsupported)
       return {
-        usage: `${[tool, ...path, found.name].join(' ')} : cette commande existe, mais pas dans cette simulation.`,
-        exit: Exit.Error,
+        usage: `${[tool, ...path, subcommand.name].join(' ')} : cette commande existe, mais pas dans cette simulation.`,
+        exit: ExitCode.Error,
       }
-    path.push(found.name)
-    const spec = specs.find(f => f.path.length === path.length && f.path.every((name, p) => name === path[p]))
-    if (spec) return { spec, words: [...others, ...words.slice(i + 1)] }
+    path.push(subcommand.name)
+    const spec = specs.find(
+      candidate => candidate.path.length === path.length && candidate.path.every((name, depth) => name === path[depth]),
+    )
+    if (spec) return { spec, words: [...leadingFlags, ...words.slice(i + 1)] }
   }
-  const parsed = readFlags(others, globalFlags(tool))
-  if (path.length === 0 && 'error' in parsed) return usageError(parsed.error, Exit.Error)
+  const parsed = parseFlags(leadingFlags, globalFlags(tool))
+  if (path.length === 0 && 'error' in parsed) return usageError(parsed.error, ExitCode.Error)
   // For a command group, cobra prints the subcommands and exits with 0.
-  return { usage: groupUsage(tool, version, path), exit: Exit.Success }
+  return { usage: groupUsage(tool, version, path), exit: ExitCode.Success }
 }
 
 /** Whether the word is a global flag whose value is the next word, as in `-w table`. */
-function takesNext(tool: Tool, word: string): boolean {
+function takesNextWordAsValue(tool: Tool, word: string): boolean {
   if (word.includes('=')) return false
-  return globalFlags(tool).some(f => f.kind !== 'bool' && (word === `--${f.name}` || word === `-${f.short}`))
+  return globalFlags(tool).some(
+    flag => flag.kind !== 'bool' && (word === `--${flag.name}` || word === `-${flag.short}`),
+  )
 }
 
 function groupUsage(tool: Tool, version: string, path: readonly string[]): string {
@@ -118,60 +136,63 @@ function groupUsage(tool: Tool, version: string, path: readonly string[]): strin
 }
 
 function usageOf(tool: Tool, spec: CommandSpec): string {
-  const line = [tool, ...spec.path, spec.use].filter(word => word !== '').join(' ')
-  const flags = flagsOf(tool, spec).map(f => `  ${f.short ? `-${f.short}, ` : '    '}--${f.name}`)
+  const line = [tool, ...spec.path, spec.synopsis].filter(word => word !== '').join(' ')
+  const flags = flagsOf(tool, spec).map(flag => `  ${flag.short ? `-${flag.short}, ` : '    '}--${flag.name}`)
   return ['USAGE:', `\t${line}`, ...(flags.length > 0 ? ['', 'OPTIONS:', ...flags] : [])].join('\n')
 }
 
-function parseOffline(tool: Tool, { path }: CommandSpec, parsed: ParsedFlags): ToolOperation | Usage {
-  if (path[1] === 'restore') return restore(parsed, tool)
-  const format = formatOf(parsed)
-  return typeof format === 'string' ? backupStatus(parsed, { format }) : format
+function parseOffline(tool: Tool, { path }: CommandSpec, parsed: ParsedFlags): ToolOperation | UsageMessage {
+  if (path[1] === 'restore') return parseSnapshotRestore(parsed, tool)
+  const format = parseOutputFormat(parsed)
+  return typeof format === 'string' ? parseSnapshotStatus(parsed, { format }) : format
 }
 
-function formatOf(parsed: ParsedFlags): Format | Usage {
-  const format = textOf(parsed, 'write-out', 'simple')
-  return (FORMATS as readonly string[]).includes(format)
-    ? (format as Format)
-    : usageError('unsupported output format', Exit.BadFeature)
+function parseOutputFormat(parsed: ParsedFlags): OutputFormat | UsageMessage {
+  const format = stringFlag(parsed, 'write-out', 'simple')
+  return (OUTPUT_FORMATS as readonly string[]).includes(format)
+    ? (format as OutputFormat)
+    : usageError('unsupported output format', ExitCode.BadFeature)
 }
 
-function endpointsOf(parsed: ParsedFlags): readonly Endpoint[] | Usage {
-  const typed = parsed.values.get('endpoints')
-  if (typed === undefined) return []
-  const texts = typed.split(',').filter(text => text !== '')
-  if (texts.length === 0) return usageError('etcdclient: no available endpoints', Exit.BadConnection)
-  const endpoints = texts.map(text => ({ text, member: hostOf(text) }))
-  const bad = endpoints.find(e => e.member === '')
-  return bad ? usageError(`bad --endpoints: ${quote(bad.text)}`, Exit.BadConnection) : endpoints
+function parseEndpoints(parsed: ParsedFlags): readonly Endpoint[] | UsageMessage {
+  const flagValue = parsed.values.get('endpoints')
+  if (flagValue === undefined) return []
+  const addresses = flagValue.split(',').filter(text => text !== '')
+  if (addresses.length === 0) return usageError('etcdclient: no available endpoints', ExitCode.BadConnection)
+  const endpoints = addresses.map(text => ({ text, member: hostOf(text) }))
+  const invalidEndpoint = endpoints.find(e => e.member === '')
+  return invalidEndpoint
+    ? usageError(`bad --endpoints: ${quote(invalidEndpoint.text)}`, ExitCode.BadConnection)
+    : endpoints
 }
 
-function parseOnline(spec: CommandSpec, parsed: ParsedFlags, version: string): ToolOperation | Usage {
+function parseOnline(spec: CommandSpec, parsed: ParsedFlags, version: string): ToolOperation | UsageMessage {
   if (spec.path[0] === 'snapshot' && spec.path[1] !== 'save') return parseOffline('etcdctl', spec, parsed)
-  const format = formatOf(parsed)
+  const format = parseOutputFormat(parsed)
   if (typeof format !== 'string') return format
-  const endpoints = endpointsOf(parsed)
+  const endpoints = parseEndpoints(parsed)
   if ('usage' in endpoints) return endpoints
   const parsedCall = parseCall(spec, parsed, endpoints, version)
   if ('usage' in parsedCall) return parsedCall
   const timeoutFlag = parsed.values.get('command-timeout')
-  const duration = timeoutFlag === undefined ? { value: COMMAND_TIMEOUT } : readDuration(timeoutFlag)
+  const duration = timeoutFlag === undefined ? { value: DEFAULT_COMMAND_TIMEOUT_US } : parseDuration(timeoutFlag)
   // snapshot save has a limit only when one is given.
-  const unlimited = parsedCall.untimed && !(parsedCall.call.kind === 'snapshot-save' && timeoutFlag !== undefined)
-  const print: OutputOptions = { format, ...parsedCall.print }
+  const hasNoTimeout =
+    parsedCall.ignoresTimeout && !(parsedCall.call.kind === 'snapshot-save' && timeoutFlag !== undefined)
+  const outputOptions: OutputOptions = { format, ...parsedCall.outputOptions }
   return {
     kind: 'ask',
     call: parsedCall.call,
     endpoints,
-    print,
-    to:
+    outputOptions,
+    sendTo:
       parsedCall.call.kind === 'move-leader'
         ? 'leader'
         : spec.path[0] === 'endpoint' || spec.path[0] === 'defrag'
           ? 'each'
           : 'one',
-    cluster: isSet(parsed, 'cluster'),
-    timeout: unlimited || !('value' in duration) ? null : duration.value,
+    usesClusterEndpoints: booleanFlag(parsed, 'cluster'),
+    timeout: hasNoTimeout || !('value' in duration) ? null : duration.value,
   }
 }
 
@@ -180,32 +201,32 @@ function parseCall(
   parsed: ParsedFlags,
   endpoints: readonly Endpoint[],
   version: string,
-): ParsedCall | Usage {
+): ParsedCall | UsageMessage {
   const path = spec.path.join(' ')
   const { args } = parsed
-  if (Object.hasOwn(KEY_COMMANDS, path)) return KEY_COMMANDS[path](parsed)
+  if (Object.hasOwn(KEY_COMMAND_PARSERS, path)) return KEY_COMMAND_PARSERS[path](parsed)
   switch (path) {
     case 'txn':
       return parseTxn(args, commandSpecsOf('etcdctl', version))
     case 'member list': {
-      const consistency = textOf(parsed, 'consistency', 'l')
+      const consistency = stringFlag(parsed, 'consistency', 'l')
       if (consistency !== 'l' && consistency !== 's')
-        return usageError(`unknown consistency flag ${quote(consistency)}`, Exit.BadFeature)
+        return usageError(`unknown consistency flag ${quote(consistency)}`, ExitCode.BadFeature)
       return { call: { kind: 'member-list', ...(consistency === 's' && { serializable: true }) } }
     }
     case 'member add':
       return parseMemberAdd(parsed)
     case 'member update': {
       if (args.length !== 1) return usageError('member ID is not provided')
-      const to = machineAt(textOf(parsed, 'peer-urls'))
-      return 'usage' in to
-        ? to
+      const peer = parsePeerUrls(stringFlag(parsed, 'peer-urls'))
+      return 'usage' in peer
+        ? peer
         : {
             call: {
               kind: 'member-update',
               name: args[0],
-              to: to.host,
-              ...(to.address !== undefined && { address: to.address }),
+              to: peer.host,
+              ...(peer.address !== undefined && { address: peer.address }),
             },
           }
     }
@@ -233,20 +254,20 @@ function parseCall(
         : usageError('alarm disarm command accepts no arguments')
     case 'snapshot save':
       if (args.length !== 1)
-        return usageError(`snapshot save expects one argument${minorOf(version) >= 6 ? ' <filename>' : ''}`)
+        return usageError(`snapshot save expects one argument${minorVersionOf(version) >= 6 ? ' <filename>' : ''}`)
       if (endpoints.length > 1)
         return usageError(
           `snapshot must be requested to one selected node, not multiple [${endpoints.map(e => e.text).join(' ')}]`,
-          Exit.Interrupted,
+          ExitCode.Interrupted,
         )
-      return { call: { kind: 'snapshot-save' }, print: { file: args[0] }, untimed: true }
+      return { call: { kind: 'snapshot-save' }, outputOptions: { file: args[0] }, ignoresTimeout: true }
     default:
-      throw new Error(`invariant operator/command: ${path} has a form and no meaning`)
+      throw new Error(`invariant operator/command: ${path} is in the grammar but has no parser`)
   }
 }
 
 /** The peer URLs determine the machine; as in etcd, the name is only echoed. */
-function parseMemberAdd(parsed: ParsedFlags): ParsedCall | Usage {
+function parseMemberAdd(parsed: ParsedFlags): ParsedCall | UsageMessage {
   const { args } = parsed
   if (args.length < 1) return usageError('member name not provided')
   if (args.length > 1) {
@@ -255,11 +276,11 @@ function parseMemberAdd(parsed: ParsedFlags): ParsedCall | Usage {
       .map(arg => `, did you mean --peer-urls=${arg}`)
     return usageError(`too many arguments${hints.join('')}`)
   }
-  const peerUrls = textOf(parsed, 'peer-urls')
+  const peerUrls = stringFlag(parsed, 'peer-urls')
   if (peerUrls === '') return usageError('member peer urls not provided')
-  const machine = machineAt(peerUrls)
+  const machine = parsePeerUrls(peerUrls)
   if ('usage' in machine) return machine
-  const learner = isSet(parsed, 'learner')
+  const learner = booleanFlag(parsed, 'learner')
   return {
     call: {
       kind: 'member-add',
@@ -267,7 +288,7 @@ function parseMemberAdd(parsed: ParsedFlags): ParsedCall | Usage {
       ...(learner && { learner }),
       ...(machine.address !== undefined && { address: machine.address }),
     },
-    print: { added: { name: args[0], peerUrls } },
+    outputOptions: { addedMember: { name: args[0], peerUrls } },
   }
 }
 

@@ -4,26 +4,26 @@
  */
 import { EndReason, END_REASONS } from '../end-reasons.ts'
 import type { WatchEvent } from '../clients/request.ts'
-import { Exit } from './operation.ts'
+import { ExitCode } from './operation.ts'
 import type { OutputOptions } from './operation.ts'
-import type { Output } from './result.ts'
+import type { CommandOutput } from './result.ts'
 
 /** `exit` is null while the watch is running. Only `-w simple` is supported. */
 export function renderWatch(
   events: readonly WatchEvent[],
-  cancelled: EndReason,
-  print: OutputOptions,
-): Omit<Output, 'exit'> & { readonly exit: number | null } {
+  cancelReason: EndReason,
+  outputOptions: OutputOptions,
+): Omit<CommandOutput, 'exit'> & { readonly exit: number | null } {
   const out = events.flatMap(({ type, kv, prevKv }) => [
     type.toUpperCase(),
-    ...(print.prevKv && prevKv ? [prevKv.key, prevKv.value] : []),
+    ...(outputOptions.prevKv && prevKv ? [prevKv.key, prevKv.value] : []),
     kv.key,
     kv.value,
   ])
-  if (cancelled === EndReason.None) return { out, err: [], exit: null }
+  if (cancelReason === EndReason.None) return { out, err: [], exit: null }
   return {
     out,
-    err: [`watch was canceled (${END_REASONS[cancelled].text})`, 'Error: watch is canceled by the server'],
-    exit: Exit.Interrupted,
+    err: [`watch was canceled (${END_REASONS[cancelReason].text})`, 'Error: watch is canceled by the server'],
+    exit: ExitCode.Interrupted,
   }
 }

@@ -5,19 +5,19 @@
 import type { ListedMember, Reply } from '../clients/calls.ts'
 import { EndReason } from '../end-reasons.ts'
 import type { KeyValue } from '../clients/request.ts'
-import { clientUrl, Exit, peerUrlOf } from './operation.ts'
+import { clientUrl, ExitCode, peerUrlOf } from './operation.ts'
 import type { ClusterOperation, OutputOptions } from './operation.ts'
-import { fieldsOf, healthFields, statusFields } from './fields.ts'
+import { formatAsFields, healthFields, statusFields } from './fields.ts'
 import { formatDuration } from './go.ts'
-import { minorOf } from './grammar.ts'
-import { decimalOf, hexId } from './ids.ts'
-import { healthJson, jsonOf, sortedMembers, statusesJson } from './json.ts'
-import { clusterOf, errorOf, failed, memberOf } from './result.ts'
-import type { Header, Output, Result, PrintedSettings } from './result.ts'
-import { humanBytes, table } from './table.ts'
+import { minorVersionOf } from './grammar.ts'
+import { hexToDecimal, hexId } from './ids.ts'
+import { healthJson, formatAsJson, sortMembersById, statusesJson } from './json.ts'
+import { responderClusterHexId, errorMessageOf, errorOutput, responderHexId } from './result.ts'
+import type { Header, CommandOutput, Result, PrintedSettings } from './result.ts'
+import { formatBytes, formatTable } from './table.ts'
 
-const printed = (out: readonly string[]): Output => ({ out, err: [], exit: Exit.Success })
-const lease = (id: number) => id.toString(16).padStart(16, '0')
+const successOutput = (out: readonly string[]): CommandOutput => ({ out, err: [], exit: ExitCode.Success })
+const formatLeaseId = (id: number) => id.toString(16).padStart(16, '0')
 /** Pads an id with spaces, like Go's `%16x`. */
 const padId = (hex: string) => hex.padStart(16)
 
@@ -25,111 +25,128 @@ const padId = (hex: string) => hex.padStart(16)
  * `results` are in request order: one per endpoint for `endpoint …`; the statuses, then the transfer, for
  * `move-leader`. The `member list` behind `--cluster` is included only if it failed. For watches see `renderWatch`.
  */
-export function render(operation: ClusterOperation, results: readonly Result[], settings: PrintedSettings): Output {
-  if (operation.cluster && results.length === 1 && results[0].call.kind === 'member-list') {
-    return failed(`failed to fetch endpoints from etcd cluster member list: ${errorOf(results[0])}`)
+export function renderResults(
+  operation: ClusterOperation,
+  results: readonly Result[],
+  settings: PrintedSettings,
+): CommandOutput {
+  if (operation.usesClusterEndpoints && results.length === 1 && results[0].call.kind === 'member-list') {
+    return errorOutput(`failed to fetch endpoints from etcd cluster member list: ${errorMessageOf(results[0])}`)
   }
-  if (operation.call.kind === 'status') return renderStatuses(results, operation.print, settings)
-  if (operation.call.kind === 'health') return renderHealth(results, operation.print)
+  if (operation.call.kind === 'status') return renderStatuses(results, operation.outputOptions, settings)
+  if (operation.call.kind === 'health') return renderHealth(results, operation.outputOptions)
   if (operation.call.kind === 'defrag') return renderDefrag(results, settings)
-  if (operation.call.kind === 'move-leader') return renderTransfer(operation, results)
+  if (operation.call.kind === 'move-leader') return renderMoveLeader(operation, results)
   if (results.length !== 1)
     throw new Error(`invariant operator/one-result: ${operation.call.kind} asks once, ${results.length} results`)
   const [result] = results
-  const error = errorOf(result)
-  return error !== null ? renderFailure(operation, error) : renderAnswer(operation, result, minorOf(settings.version))
+  const error = errorMessageOf(result)
+  return error !== null
+    ? renderFailure(operation, error)
+    : renderSuccess(operation, result, minorVersionOf(settings.version))
 }
 
-function renderFailure({ call, print }: ClusterOperation, error: string): Output {
+function renderFailure({ call, outputOptions }: ClusterOperation, error: string): CommandOutput {
   switch (call.kind) {
     case 'lease-grant':
-      return failed(`failed to grant lease (${error})`)
+      return errorOutput(`failed to grant lease (${error})`)
     case 'lease-revoke':
-      return failed(`failed to revoke lease (${error})`)
+      return errorOutput(`failed to revoke lease (${error})`)
     case 'lease-list':
     case 'lease-time-to-live':
-      return failed(error, Exit.BadConnection)
+      return errorOutput(error, ExitCode.BadConnection)
     case 'lease-keep-alive':
-      return print.once ? failed(error, Exit.BadConnection) : printed([`lease ${lease(call.id)} expired or revoked.`])
+      return outputOptions.once
+        ? errorOutput(error, ExitCode.BadConnection)
+        : successOutput([`lease ${formatLeaseId(call.id)} expired or revoked.`])
     case 'snapshot-save':
-      return failed(error, Exit.Interrupted)
+      return errorOutput(error, ExitCode.Interrupted)
     default:
-      return failed(error)
+      return errorOutput(error)
   }
 }
 
-function renderAnswer({ call, print }: ClusterOperation, result: Result, minor: number): Output {
+function renderSuccess({ call, outputOptions }: ClusterOperation, result: Result, minor: number): CommandOutput {
   const { header, reply } = result
-  if (header === null || reply === null) return failed('rpc error: code = Unavailable desc = no answer')
+  if (header === null || reply === null) return errorOutput('rpc error: code = Unavailable desc = no answer')
   // Printed the same in every format.
-  if (call.kind === 'compact') return printed([`compacted revision ${call.revision}`])
+  if (call.kind === 'compact') return successOutput([`compacted revision ${call.revision}`])
   if (call.kind === 'snapshot-save')
-    return printed([`Snapshot saved at ${print.file ?? ''}`, ...(minor >= 6 ? [`Server version 3.${minor}.0`] : [])])
-  if (print.countOnly && print.format !== 'fields')
-    return failed('--count-only is only for `--write-out=fields`', Exit.BadArgs)
-  if (print.valueOnly && print.format !== 'simple')
-    return failed('print-value-only is only for `--write-out=simple`', Exit.BadArgs)
-  if (print.format === 'json') return printed([jsonOf(result, print)])
-  if (print.format === 'fields') return printed(fieldsOf(result, print))
-  if (print.format === 'table') {
+    return successOutput([
+      `Snapshot saved at ${outputOptions.file ?? ''}`,
+      ...(minor >= 6 ? [`Server version 3.${minor}.0`] : []),
+    ])
+  if (outputOptions.countOnly && outputOptions.format !== 'fields')
+    return errorOutput('--count-only is only for `--write-out=fields`', ExitCode.BadArgs)
+  if (outputOptions.valueOnly && outputOptions.format !== 'simple')
+    return errorOutput('print-value-only is only for `--write-out=simple`', ExitCode.BadArgs)
+  if (outputOptions.format === 'json') return successOutput([formatAsJson(result, outputOptions)])
+  if (outputOptions.format === 'fields') return successOutput(formatAsFields(result, outputOptions))
+  if (outputOptions.format === 'table') {
     return reply.kind === 'member-list'
-      ? printed(table(MEMBER_COLUMNS, memberRows(reply.members, header)))
-      : failed('table not supported as output format', Exit.BadFeature)
+      ? successOutput(formatTable(MEMBER_COLUMNS, memberRows(reply.members, header)))
+      : errorOutput('table not supported as output format', ExitCode.BadFeature)
   }
   if (call.kind === 'member-add')
-    return printed(addedLines(print, result, header, call.learner && minor >= 6 ? 'added as learner' : 'added'))
-  return printed(simple(call, print, result, header, reply))
+    return successOutput(
+      memberAddLines(outputOptions, result, header, call.learner && minor >= 6 ? 'added as learner' : 'added'),
+    )
+  return successOutput(formatAsSimple(call, outputOptions, result, header, reply))
 }
 
-function simple(
+function formatAsSimple(
   call: ClusterOperation['call'],
-  print: OutputOptions,
+  outputOptions: OutputOptions,
   result: Result,
   header: Header,
   reply: Reply,
 ): string[] {
   switch (call.kind) {
     case 'lease-revoke':
-      return [`lease ${lease(call.id)} revoked`]
+      return [`lease ${formatLeaseId(call.id)} revoked`]
     case 'lease-keep-alive':
-      return reply.kind === 'lease' ? [`lease ${lease(reply.id)} keepalived with TTL(${reply.ttl})`] : []
+      return reply.kind === 'lease' ? [`lease ${formatLeaseId(reply.id)} keepalived with TTL(${reply.ttl})`] : []
     case 'member-remove':
-      return [`Member ${padId(targetOf(result, header))} removed from cluster ${padId(clusterOf(header))}`]
+      return [
+        `Member ${padId(targetHexId(result, header))} removed from cluster ${padId(responderClusterHexId(header))}`,
+      ]
     case 'member-update':
-      return [`Member ${padId(targetOf(result, header))} updated in cluster ${padId(clusterOf(header))}`]
+      return [`Member ${padId(targetHexId(result, header))} updated in cluster ${padId(responderClusterHexId(header))}`]
     case 'member-promote':
-      return [`Member ${padId(targetOf(result, header))} promoted in cluster ${padId(clusterOf(header))}`]
+      return [
+        `Member ${padId(targetHexId(result, header))} promoted in cluster ${padId(responderClusterHexId(header))}`,
+      ]
     case 'lease-list':
-      return reply.kind === 'lease-list' ? [`found ${reply.ids.length} leases`, ...reply.ids.map(lease)] : []
+      return reply.kind === 'lease-list' ? [`found ${reply.ids.length} leases`, ...reply.ids.map(formatLeaseId)] : []
     case 'alarm-list':
     case 'alarm-disarm':
       return reply.kind === 'alarm-list'
         ? reply.alarms.map(alarm => alarmLine(alarm, header, result.members ?? []))
         : []
     default:
-      return simpleReply(reply, print, header)
+      return simpleReplyLines(reply, outputOptions, header)
   }
 }
 
-function simpleReply(reply: Reply, print: OutputOptions, header: Header): string[] {
+function simpleReplyLines(reply: Reply, outputOptions: OutputOptions, header: Header): string[] {
   switch (reply.kind) {
     case 'put':
-      return ['OK', ...(reply.prevKv ? kvLines(reply.prevKv, print) : [])]
+      return ['OK', ...(reply.prevKv ? kvLines(reply.prevKv, outputOptions) : [])]
     case 'delete':
-      return [String(reply.deleted), ...reply.prevKvs.flatMap(kv => kvLines(kv, print))]
+      return [String(reply.deleted), ...reply.prevKvs.flatMap(kv => kvLines(kv, outputOptions))]
     case 'range':
-      return reply.kvs.flatMap(kv => kvLines(kv, print))
+      return reply.kvs.flatMap(kv => kvLines(kv, outputOptions))
     case 'txn':
       return [
         reply.succeeded ? 'SUCCESS' : 'FAILURE',
-        ...reply.responses.flatMap(r => ['', ...simpleReply(r, print, header)]),
+        ...reply.responses.flatMap(response => ['', ...simpleReplyLines(response, outputOptions, header)]),
       ]
     case 'lease-grant':
-      return [`lease ${lease(reply.id)} granted with TTL(${reply.ttl}s)`]
+      return [`lease ${formatLeaseId(reply.id)} granted with TTL(${reply.ttl}s)`]
     case 'lease': {
-      if (reply.granted === 0 && reply.ttl === -1) return [`lease ${lease(reply.id)} already expired`]
-      const keys = print.attachedKeys ? `, attached keys([${reply.keys.join(' ')}])` : ''
-      return [`lease ${lease(reply.id)} granted with TTL(${reply.granted}s), remaining(${reply.ttl}s)${keys}`]
+      if (reply.granted === 0 && reply.ttl === -1) return [`lease ${formatLeaseId(reply.id)} already expired`]
+      const keys = outputOptions.attachedKeys ? `, attached keys([${reply.keys.join(' ')}])` : ''
+      return [`lease ${formatLeaseId(reply.id)} granted with TTL(${reply.granted}s), remaining(${reply.ttl}s)${keys}`]
     }
     case 'member-list':
       return memberRows(reply.members, header).map(row => row.join(', '))
@@ -142,35 +159,35 @@ function kvLines({ key, value }: KeyValue, { valueOnly, keysOnly }: OutputOption
   return [...(valueOnly ? [] : [key]), keysOnly ? '' : value]
 }
 
-const targetOf = ({ target = 0 }: Result, { cluster }: Header) => hexId(target, cluster)
+const targetHexId = ({ targetRaftId = 0 }: Result, { clusterKey }: Header) => hexId(targetRaftId, clusterKey)
 
 /** Output of `member add`, with the environment variables for starting the new member. */
-function addedLines({ added }: OutputOptions, result: Result, header: Header, how: string): string[] {
-  const { members = [], target } = result
-  const cluster = sortedMembers(members, header.cluster).map(
-    m => `${m.id === target ? added?.name : m.started || m.named ? m.name : ''}=${peerUrlOf(m)}`,
+function memberAddLines({ addedMember }: OutputOptions, result: Result, header: Header, verb: string): string[] {
+  const { members = [], targetRaftId } = result
+  const initialCluster = sortMembersById(members, header.clusterKey).map(
+    m => `${m.id === targetRaftId ? addedMember?.name : m.started || m.named ? m.name : ''}=${peerUrlOf(m)}`,
   )
   return [
-    `Member ${padId(targetOf(result, header))} ${how} to cluster ${padId(clusterOf(header))}`,
+    `Member ${padId(targetHexId(result, header))} ${verb} to cluster ${padId(responderClusterHexId(header))}`,
     '',
-    `ETCD_NAME="${added?.name ?? ''}"`,
-    `ETCD_INITIAL_CLUSTER="${cluster.join(',')}"`,
-    `ETCD_INITIAL_ADVERTISE_PEER_URLS="${added?.peerUrls ?? ''}"`,
+    `ETCD_NAME="${addedMember?.name ?? ''}"`,
+    `ETCD_INITIAL_CLUSTER="${initialCluster.join(',')}"`,
+    `ETCD_INITIAL_ADVERTISE_PEER_URLS="${addedMember?.peerUrls ?? ''}"`,
     'ETCD_INITIAL_CLUSTER_STATE="existing"',
   ]
 }
 
 /** Converts "m3 NOSPACE" to protobuf text format, which has the member id and a trailing space. */
-function alarmLine(alarm: string, { cluster }: Header, members: readonly ListedMember[]): string {
+function alarmLine(alarm: string, { clusterKey }: Header, members: readonly ListedMember[]): string {
   const [name, kind] = alarm.split(' ')
-  return `memberID:${decimalOf(hexId(members.find(m => m.name === name)?.id ?? 0, cluster))} alarm:${kind} `
+  return `memberID:${hexToDecimal(hexId(members.find(m => m.name === name)?.id ?? 0, clusterKey))} alarm:${kind} `
 }
 
 const MEMBER_COLUMNS = ['ID', 'Status', 'Name', 'Peer Addrs', 'Client Addrs', 'Is Learner']
 
-function memberRows(members: readonly ListedMember[], { cluster }: Header): string[][] {
-  return sortedMembers(members, cluster).map(({ id, name, started, named = started, learner, address }) => [
-    hexId(id, cluster),
+function memberRows(members: readonly ListedMember[], { clusterKey }: Header): string[][] {
+  return sortMembersById(members, clusterKey).map(({ id, name, started, named = started, learner, address }) => [
+    hexId(id, clusterKey),
     named ? 'started' : 'unstarted',
     named ? name : '',
     peerUrlOf({ name, address }),
@@ -211,92 +228,116 @@ const STATUS_COLUMNS_3_6 = [
 ]
 
 /** Replaces the raft id in a status alarm with the printed member id. */
-const withIds = (error: string, { cluster }: Header) =>
-  error.replace(/memberID:(\d+)/, (_, raftId: string) => `memberID:${decimalOf(hexId(Number(raftId), cluster))}`)
+const withPrintedMemberId = (error: string, { clusterKey }: Header) =>
+  error.replace(/memberID:(\d+)/, (_, raftId: string) => `memberID:${hexToDecimal(hexId(Number(raftId), clusterKey))}`)
 
 function statusRow({ endpoint, header, reply }: Result, { version, quota = 0 }: PrintedSettings): string[] {
   if (header === null || reply?.kind !== 'status') return []
   const { dbSize, dbSizeInUse, leader, learner, raftTerm, raftIndex, raftAppliedIndex, errors } = reply.status
-  const raft = [leader, learner, raftTerm, raftIndex, raftAppliedIndex].map(String)
-  const shownErrors = errors.map(error => withIds(error, header)).join(', ')
-  const minor = minorOf(version)
-  if (minor < 6) return [endpoint, memberOf(header), version, humanBytes(dbSize), ...raft, shownErrors]
+  const raftCells = [leader, learner, raftTerm, raftIndex, raftAppliedIndex].map(String)
+  const errorsCell = errors.map(error => withPrintedMemberId(error, header)).join(', ')
+  const minor = minorVersionOf(version)
+  if (minor < 6) return [endpoint, responderHexId(header), version, formatBytes(dbSize), ...raftCells, errorsCell]
   return [
     endpoint,
-    memberOf(header),
+    responderHexId(header),
     version,
     `3.${minor}.0`,
-    humanBytes(dbSize),
-    humanBytes(dbSizeInUse),
+    formatBytes(dbSize),
+    formatBytes(dbSizeInUse),
     `${100 - Math.floor((dbSizeInUse * 100) / dbSize)}%`,
-    humanBytes(quota),
-    ...raft,
-    shownErrors,
+    formatBytes(quota),
+    ...raftCells,
+    errorsCell,
     '',
     'false',
   ]
 }
 
-function renderStatuses(results: readonly Result[], { format }: OutputOptions, settings: PrintedSettings): Output {
-  const answered = results.filter(r => r.ended === EndReason.None)
-  const err = results.flatMap(r =>
-    r.ended === EndReason.None ? [] : [`Failed to get the status of endpoint ${r.endpoint} (${errorOf(r)})`],
+function renderStatuses(
+  results: readonly Result[],
+  { format }: OutputOptions,
+  settings: PrintedSettings,
+): CommandOutput {
+  const successes = results.filter(result => result.endReason === EndReason.None)
+  const err = results.flatMap(result =>
+    result.endReason === EndReason.None
+      ? []
+      : [`Failed to get the status of endpoint ${result.endpoint} (${errorMessageOf(result)})`],
   )
-  const rows = answered.map(r => statusRow(r, settings))
+  const rows = successes.map(result => statusRow(result, settings))
   const out =
     format === 'json'
-      ? [statusesJson(answered, settings)]
+      ? [statusesJson(successes, settings)]
       : format === 'fields'
-        ? answered.flatMap(r => statusFields(r, settings.version))
+        ? successes.flatMap(result => statusFields(result, settings.version))
         : format === 'table'
-          ? table(minorOf(settings.version) < 6 ? STATUS_COLUMNS : STATUS_COLUMNS_3_6, rows)
+          ? formatTable(minorVersionOf(settings.version) < 6 ? STATUS_COLUMNS : STATUS_COLUMNS_3_6, rows)
           : rows.map(row => row.join(', '))
-  return { out, err, exit: err.length > 0 ? Exit.Error : Exit.Success }
+  return { out, err, exit: err.length > 0 ? ExitCode.Error : ExitCode.Success }
 }
 
 /** The duration is printed since 3.6. */
-function renderDefrag(results: readonly Result[], { version }: PrintedSettings): Output {
-  const took = (r: Result) => (minorOf(version) < 6 ? '' : `. took ${formatDuration(r.took)}`)
-  const out = results.flatMap(r =>
-    errorOf(r) === null ? [`Finished defragmenting etcd member[${r.endpoint}]${took(r)}`] : [],
+function renderDefrag(results: readonly Result[], { version }: PrintedSettings): CommandOutput {
+  const durationSuffix = (result: Result) =>
+    minorVersionOf(version) < 6 ? '' : `. took ${formatDuration(result.durationUs)}`
+  const out = results.flatMap(result =>
+    errorMessageOf(result) === null
+      ? [`Finished defragmenting etcd member[${result.endpoint}]${durationSuffix(result)}`]
+      : [],
   )
-  const err = results.flatMap(r =>
-    errorOf(r) === null
+  const err = results.flatMap(result =>
+    errorMessageOf(result) === null
       ? []
-      : [`Failed to defragment etcd member[${r.endpoint}]${took(r)}${minorOf(version) < 6 ? '' : '.'} (${errorOf(r)})`],
+      : [
+          `Failed to defragment etcd member[${result.endpoint}]${durationSuffix(result)}${minorVersionOf(version) < 6 ? '' : '.'} (${errorMessageOf(result)})`,
+        ],
   )
-  return { out, err, exit: err.length > 0 ? Exit.Error : Exit.Success }
+  return { out, err, exit: err.length > 0 ? ExitCode.Error : ExitCode.Success }
 }
 
-function renderHealth(results: readonly Result[], { format }: OutputOptions): Output {
-  const anyUnhealthy = results.some(r => errorOf(r) !== null)
+function renderHealth(results: readonly Result[], { format }: OutputOptions): CommandOutput {
+  const anyUnhealthy = results.some(result => errorMessageOf(result) !== null)
   const err = anyUnhealthy ? ['Error: unhealthy cluster'] : []
-  const exit = anyUnhealthy ? Exit.Error : Exit.Success
+  const exit = anyUnhealthy ? ExitCode.Error : ExitCode.Success
   if (format === 'json') return { out: [healthJson(results)], err, exit }
   if (format === 'fields') return { out: results.flatMap(healthFields), err, exit }
   if (format === 'table') {
-    const rows = results.map(r => [r.endpoint, String(errorOf(r) === null), formatDuration(r.took), errorOf(r) ?? ''])
-    return { out: table(['endpoint', 'health', 'took', 'error'], rows), err, exit }
+    const rows = results.map(result => [
+      result.endpoint,
+      String(errorMessageOf(result) === null),
+      formatDuration(result.durationUs),
+      errorMessageOf(result) ?? '',
+    ])
+    return { out: formatTable(['endpoint', 'health', 'took', 'error'], rows), err, exit }
   }
-  const healthy = results.flatMap(r =>
-    errorOf(r) === null
-      ? [`${r.endpoint} is healthy: successfully committed proposal: took = ${formatDuration(r.took)}`]
+  const healthyLines = results.flatMap(result =>
+    errorMessageOf(result) === null
+      ? [`${result.endpoint} is healthy: successfully committed proposal: took = ${formatDuration(result.durationUs)}`]
       : [],
   )
-  const unhealthy = results.flatMap(r =>
-    errorOf(r) === null ? [] : [`${r.endpoint} is unhealthy: failed to commit proposal: ${errorOf(r)}`],
+  const unhealthyLines = results.flatMap(result =>
+    errorMessageOf(result) === null
+      ? []
+      : [`${result.endpoint} is unhealthy: failed to commit proposal: ${errorMessageOf(result)}`],
   )
-  return { out: healthy, err: [...unhealthy, ...err], exit }
+  return { out: healthyLines, err: [...unhealthyLines, ...err], exit }
 }
 
-function renderTransfer({ print }: ClusterOperation, results: readonly Result[]): Output {
-  const last = results.at(-1)
-  const error = last ? errorOf(last) : null
-  if (error !== null) return failed(error)
-  if (!last || last.call.kind === 'status' || last.header === null) {
-    return failed(`no leader endpoint given at [${results.map(r => r.endpoint).join(' ')}]`, Exit.BadArgs)
+function renderMoveLeader({ outputOptions }: ClusterOperation, results: readonly Result[]): CommandOutput {
+  const lastResult = results.at(-1)
+  const error = lastResult ? errorMessageOf(lastResult) : null
+  if (error !== null) return errorOutput(error)
+  if (!lastResult || lastResult.call.kind === 'status' || lastResult.header === null) {
+    return errorOutput(
+      `no leader endpoint given at [${results.map(result => result.endpoint).join(' ')}]`,
+      ExitCode.BadArgs,
+    )
   }
-  if (print.format === 'json') return printed([jsonOf(last, print)])
-  if (print.format !== 'simple') return failed(`${print.format} not supported as output format`, Exit.BadFeature)
-  return printed([`Leadership transferred from ${memberOf(last.header)} to ${targetOf(last, last.header)}`])
+  if (outputOptions.format === 'json') return successOutput([formatAsJson(lastResult, outputOptions)])
+  if (outputOptions.format !== 'simple')
+    return errorOutput(`${outputOptions.format} not supported as output format`, ExitCode.BadFeature)
+  return successOutput([
+    `Leadership transferred from ${responderHexId(lastResult.header)} to ${targetHexId(lastResult, lastResult.header)}`,
+  ])
 }

@@ -6,54 +6,57 @@
 import type { Call } from '../clients/calls.ts'
 import { EndReason } from '../end-reasons.ts'
 import type { ClusterOperation, Endpoint } from './operation.ts'
-import { sortedMembers } from './json.ts'
+import { sortMembersById } from './json.ts'
 import { endpointsOfCluster } from './parse.ts'
 import type { Result } from './result.ts'
 
-export interface Step {
+export interface PlannedRequest {
   readonly call: Call
   /** Null for the first reachable endpoint. */
   readonly endpoint: Endpoint | null
 }
 
-/** The requests to send in parallel after `done`; empty when the command is over. `own`: the default endpoints. */
-export function nextSteps(
+/** The next requests to send in parallel, given the results so far; empty when the command is over. */
+export function planNextRequests(
   operation: ClusterOperation,
-  done: readonly Result[],
-  own: readonly Endpoint[],
-): readonly Step[] {
-  const given = operation.endpoints.length > 0 ? operation.endpoints : own
-  if (operation.cluster && done.length === 0) return [{ call: { kind: 'member-list' }, endpoint: null }]
-  const listed = operation.cluster ? listOf(done[0]) : given
-  const endpointResults = operation.cluster ? done.slice(1) : done
-  const at = (endpoint: Endpoint): Step => ({ call: operation.call, endpoint })
-  if (operation.to === 'one') {
+  results: readonly Result[],
+  defaultEndpoints: readonly Endpoint[],
+): readonly PlannedRequest[] {
+  const configuredEndpoints = operation.endpoints.length > 0 ? operation.endpoints : defaultEndpoints
+  if (operation.usesClusterEndpoints && results.length === 0) return [{ call: { kind: 'member-list' }, endpoint: null }]
+  const targetEndpoints = operation.usesClusterEndpoints ? endpointsFromMemberList(results[0]) : configuredEndpoints
+  const endpointResults = operation.usesClusterEndpoints ? results.slice(1) : results
+  const requestTo = (endpoint: Endpoint): PlannedRequest => ({ call: operation.call, endpoint })
+  if (operation.sendTo === 'one') {
     // A backup comes from a single member, by default the first endpoint.
-    const endpoint = operation.call.kind === 'snapshot-save' ? (given[0] ?? null) : null
-    return done.length === 0 ? [{ call: operation.call, endpoint }] : []
+    const endpoint = operation.call.kind === 'snapshot-save' ? (configuredEndpoints[0] ?? null) : null
+    return results.length === 0 ? [{ call: operation.call, endpoint }] : []
   }
-  if (operation.to === 'each') {
-    if (operation.call.kind === 'health') return endpointResults.length === 0 ? listed.map(at) : []
-    return listed.slice(endpointResults.length, endpointResults.length + 1).map(at)
+  if (operation.sendTo === 'each') {
+    if (operation.call.kind === 'health') return endpointResults.length === 0 ? targetEndpoints.map(requestTo) : []
+    return targetEndpoints.slice(endpointResults.length, endpointResults.length + 1).map(requestTo)
   }
-  const last = done.at(-1)
-  if (last !== undefined && (last.ended !== EndReason.None || last.call.kind !== 'status')) return []
-  const leads = last?.reply?.kind === 'status' && last.reply.status.leader
-  if (leads) return [at(given[done.length - 1])]
-  return given.slice(done.length, done.length + 1).map(endpoint => ({ call: { kind: 'status' }, endpoint }))
+  const lastResult = results.at(-1)
+  if (lastResult !== undefined && (lastResult.endReason !== EndReason.None || lastResult.call.kind !== 'status'))
+    return []
+  const hasFoundLeader = lastResult?.reply?.kind === 'status' && lastResult.reply.status.leader
+  if (hasFoundLeader) return [requestTo(configuredEndpoints[results.length - 1])]
+  return configuredEndpoints
+    .slice(results.length, results.length + 1)
+    .map(endpoint => ({ call: { kind: 'status' }, endpoint }))
 }
 
 /** The endpoints of started members, sorted by member id. */
-function listOf({ reply, header }: Result): readonly Endpoint[] {
+function endpointsFromMemberList({ reply, header }: Result): readonly Endpoint[] {
   if (reply?.kind !== 'member-list' || header === null) return []
   return endpointsOfCluster(
-    sortedMembers(reply.members, header.cluster)
+    sortMembersById(reply.members, header.clusterKey)
       .filter(m => m.started)
       .map(m => m.name),
   )
 }
 
 /** The results to print. The member list that `--cluster` fetched first is omitted, unless that request failed. */
-export function resultsToRender(operation: ClusterOperation, done: readonly Result[]): readonly Result[] {
-  return operation.cluster && done[0]?.ended === EndReason.None ? done.slice(1) : done
+export function resultsToRender(operation: ClusterOperation, results: readonly Result[]): readonly Result[] {
+  return operation.usesClusterEndpoints && results[0]?.endReason === EndReason.None ? results.slice(1) : results
 }

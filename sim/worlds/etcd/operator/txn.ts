@@ -6,16 +6,16 @@
  * etcdctl txn 'mod("k") > "0"' then 'put k v' else 'get k'
  */
 import type { Compare, Operation } from '../clients/request.ts'
-import { Exit, usageError } from './operation.ts'
-import type { Usage } from './operation.ts'
-import { readFlags } from './flags.ts'
-import { readHex, readInteger } from './go.ts'
+import { ExitCode, usageError } from './operation.ts'
+import type { UsageMessage } from './operation.ts'
+import { parseFlags } from './flags.ts'
+import { parseHex, parseInteger } from './go.ts'
 import type { CommandSpec } from './grammar.ts'
-import { operationOf } from './keys.ts'
+import { parseTxnOperation } from './keys.ts'
 import type { ParsedCall } from './keys.ts'
 import { splitWords } from './words.ts'
 
-const TARGETS: Readonly<Record<string, Compare['target']>> = {
+const COMPARE_TARGETS: Readonly<Record<string, Compare['target']>> = {
   ver: 'version',
   version: 'version',
   c: 'create',
@@ -27,7 +27,7 @@ const TARGETS: Readonly<Record<string, Compare['target']>> = {
   lease: 'lease',
 }
 
-const COMPARE = /^([^(]*)\(("(?:[^"\\]|\\.)*")\)\s+(\S+)\s+("(?:[^"\\]|\\.)*")/
+const COMPARISON_PATTERN = /^([^(]*)\(("(?:[^"\\]|\\.)*")\)\s+(\S+)\s+("(?:[^"\\]|\\.)*")/
 
 /** Unquotes a double-quoted string; null if it has an escape that JSON does not support. */
 function unquote(text: string): string | null {
@@ -39,35 +39,36 @@ function unquote(text: string): string | null {
 }
 
 /** Parses `version("k") = "0"`. etcdctl requires the quotes and the spaces around the operator. */
-function parseCompare(line: string): Compare | Usage {
-  const malformed = usageError(`malformed comparison: ${line}`, Exit.InvalidInput)
-  const found = COMPARE.exec(line.trim())
-  if (!found) return malformed
-  const [, name, quotedKey, result, quotedOperand] = found
+function parseCompare(line: string): Compare | UsageMessage {
+  const malformed = usageError(`malformed comparison: ${line}`, ExitCode.InvalidInput)
+  const match = COMPARISON_PATTERN.exec(line.trim())
+  if (!match) return malformed
+  const [, name, quotedKey, operator, quotedOperand] = match
   const [key, operand] = [unquote(quotedKey), unquote(quotedOperand)]
-  if (key === null || operand === null || !['=', '!=', '<', '>'].includes(result)) return malformed
-  if (!Object.hasOwn(TARGETS, name))
-    return usageError(`malformed comparison: ${line} (unknown target ${name})`, Exit.InvalidInput)
-  const target = TARGETS[name]
-  if (target === 'value') return { key, target, result: result as Compare['result'], operand }
-  const number = target === 'lease' ? readHex(operand) : readInteger(operand)
-  if ('error' in number) return usageError(`invalid txn compare request: ${line} (${number.error})`, Exit.InvalidInput)
-  return { key, target, result: result as Compare['result'], operand: number.value }
+  if (key === null || operand === null || !['=', '!=', '<', '>'].includes(operator)) return malformed
+  if (!Object.hasOwn(COMPARE_TARGETS, name))
+    return usageError(`malformed comparison: ${line} (unknown target ${name})`, ExitCode.InvalidInput)
+  const target = COMPARE_TARGETS[name]
+  if (target === 'value') return { key, target, result: operator as Compare['result'], operand }
+  const numericOperand = target === 'lease' ? parseHex(operand) : parseInteger(operand)
+  if ('error' in numericOperand)
+    return usageError(`invalid txn compare request: ${line} (${numericOperand.error})`, ExitCode.InvalidInput)
+  return { key, target, result: operator as Compare['result'], operand: numericOperand.value }
 }
 
-function parseOperation(line: string, specs: readonly CommandSpec[]): Operation | Usage {
-  const [name, ...rest] = splitWords(line)
-  if (rest.length === 0) return usageError(`invalid txn compare request: ${line}`, Exit.InvalidInput)
+function parseOperation(line: string, specs: readonly CommandSpec[]): Operation | UsageMessage {
+  const [name, ...args] = splitWords(line)
+  if (args.length === 0) return usageError(`invalid txn compare request: ${line}`, ExitCode.InvalidInput)
   if (name !== 'put' && name !== 'get' && name !== 'del')
-    return usageError(`invalid txn request: ${line}`, Exit.InvalidInput)
-  const read = readFlags(rest, specs.find(f => f.path[0] === name)?.flags ?? [])
-  if (!('args' in read)) return usageError(`invalid txn request: ${line}`, Exit.InvalidInput)
-  return operationOf(name, read)
+    return usageError(`invalid txn request: ${line}`, ExitCode.InvalidInput)
+  const parsed = parseFlags(args, specs.find(spec => spec.path[0] === name)?.flags ?? [])
+  if (!('args' in parsed)) return usageError(`invalid txn request: ${line}`, ExitCode.InvalidInput)
+  return parseTxnOperation(name, parsed)
 }
 
 const isSeparator = (word: string, section: number) => word.trim() === '' || word === (section === 0 ? 'then' : 'else')
 
-export function parseTxn(lines: readonly string[], specs: readonly CommandSpec[]): ParsedCall | Usage {
+export function parseTxn(lines: readonly string[], specs: readonly CommandSpec[]): ParsedCall | UsageMessage {
   const compare: Compare[] = []
   const branches: [Operation[], Operation[]] = [[], []]
   let section = 0
@@ -78,12 +79,12 @@ export function parseTxn(lines: readonly string[], specs: readonly CommandSpec[]
     }
     // Input after the blank line that ends the last section is ignored.
     if (line.trim() === '') break
-    const read = section === 0 ? parseCompare(line) : parseOperation(line, specs)
-    if ('usage' in read) return read
-    if ('target' in read) compare.push(read)
-    else branches[section - 1].push(read)
+    const parsed = section === 0 ? parseCompare(line) : parseOperation(line, specs)
+    if ('usage' in parsed) return parsed
+    if ('target' in parsed) compare.push(parsed)
+    else branches[section - 1].push(parsed)
   }
   // etcdctl reports an empty transaction as EOF.
-  if (compare.length + branches[0].length + branches[1].length === 0) return usageError('EOF', Exit.InvalidInput)
-  return { call: { kind: 'txn', compare, success: branches[0], failure: branches[1] }, untimed: true }
+  if (compare.length + branches[0].length + branches[1].length === 0) return usageError('EOF', ExitCode.InvalidInput)
+  return { call: { kind: 'txn', compare, success: branches[0], failure: branches[1] }, ignoresTimeout: true }
 }

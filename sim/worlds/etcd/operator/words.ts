@@ -5,28 +5,28 @@
 
 /** An unclosed quote extends to the end of the line. */
 export function splitWords(line: string): readonly string[] {
-  const found: string[] = []
+  const words: string[] = []
   let word: string | null = null
-  let quote = ''
+  let openQuote = ''
   for (let i = 0; i < line.length; i++) {
     const char = line[i]
-    if (char === '\\' && quote !== "'" && i + 1 < line.length) {
-      const next = line[++i]
+    if (char === '\\' && openQuote !== "'" && i + 1 < line.length) {
+      const escapedChar = line[++i]
       // Inside double quotes a backslash escapes only these characters, and is otherwise literal.
-      word = (word ?? '') + (quote === '"' && !'"\\$`'.includes(next) ? char + next : next)
-    } else if (quote !== '') {
-      if (char === quote) quote = ''
+      word = (word ?? '') + (openQuote === '"' && !'"\\$`'.includes(escapedChar) ? char + escapedChar : escapedChar)
+    } else if (openQuote !== '') {
+      if (char === openQuote) openQuote = ''
       else word = (word ?? '') + char
     } else if (char === '"' || char === "'") {
-      quote = char
+      openQuote = char
       word ??= ''
     } else if (/\s/.test(char)) {
-      if (word !== null) found.push(word)
+      if (word !== null) words.push(word)
       word = null
     } else {
       word = (word ?? '') + char
     }
   }
-  if (word !== null) found.push(word)
-  return found
+  if (word !== null) words.push(word)
+  return words
 }

@@ -22,32 +22,32 @@ interface TestbedOptions {
   readonly spares?: number
   /** Deadline of the client's requests, µs. */
   readonly deadline?: number
-  /** Instants of the members' starts, µs. */
-  readonly starts?: readonly (number | null)[]
+  /** When each member starts; null if it never does. */
+  readonly startTimesUs?: readonly (number | null)[]
   readonly settings?: Partial<EtcdSettings>
 }
 
 /** Longer than anything that was recorded, µs. */
-const LIMIT = 60_000_000
+const TIMEOUT_US = 60_000_000
 /** Time after which there is a leader and all connections count as healthy, µs. */
-const SETTLED = 6_000_000
+const WARM_UP_US = 6_000_000
 
 /** Runs an experiment with seeds 1 to `count`. */
-export function overSeeds<T>(count: number, run: (seed: number) => T): T[] {
+export function mapSeeds<T>(count: number, run: (seed: number) => T): T[] {
   return Array.from({ length: count }, (_, i) => run(i + 1))
 }
 
 /** The cluster at time 0. */
 export function createTestbed(
   seed: number,
-  { preVote = true, members = 3, spares = 0, deadline = 20_000_000, starts = [], settings }: TestbedOptions = {},
+  { preVote = true, members = 3, spares = 0, deadline = 20_000_000, startTimesUs = [], settings }: TestbedOptions = {},
 ): EtcdEngine {
   const names = Array.from({ length: members }, (_, i) => `m${i + 1}`)
   const description: EtcdDescription = {
     sites: [{ name: 'A' }],
     links: [{ between: ['A', 'A'], latency: 20, jitter: 20 }],
     members: [
-      ...names.map((name, i) => ({ name, site: 'A', startAt: starts[i] })),
+      ...names.map((name, i) => ({ name, site: 'A', startAt: startTimesUs[i] })),
       ...Array.from({ length: spares }, (_, i) => ({ name: `s${i + 1}`, site: 'A', spare: true })),
     ],
     clients: [{ name: 'c1', site: 'A', endpoints: names, deadline }],
@@ -59,8 +59,11 @@ export function createTestbed(
 /** The cluster with an established leader, at a random phase of its heartbeat. */
 export function runningTestbed(seed: number, options: TestbedOptions = {}): EtcdEngine {
   const engine = createTestbed(seed, options)
-  runUntil(engine, SETTLED + seededInt(engine, 'moment', 1_000_000))
-  until(engine, () => leaderOf(engine) !== undefined && engine.state.members.every(m => m.node === null || m.serves))
+  runUntil(engine, WARM_UP_US + seededInt(engine, 'moment', 1_000_000))
+  waitUntil(
+    engine,
+    () => leaderOf(engine) !== undefined && engine.state.members.every(m => m.node === null || m.serves),
+  )
   return engine
 }
 
@@ -70,22 +73,23 @@ export function seededInt(engine: EtcdEngine, name: string, bound: number): numb
 }
 
 /** Steps until the condition holds and returns the elapsed ms. Throws after a minute. */
-export function until(engine: EtcdEngine, holds: () => boolean): number {
-  const from = engine.kernel.now
-  while (!holds()) if (!stepEngine(engine, from + LIMIT)) throw new Error(`it does not happen within ${LIMIT / 1e6} s`)
-  return since(engine, from)
+export function waitUntil(engine: EtcdEngine, condition: () => boolean): number {
+  const startUs = engine.kernel.now
+  while (!condition())
+    if (!stepEngine(engine, startUs + TIMEOUT_US)) throw new Error(`it does not happen within ${TIMEOUT_US / 1e6} s`)
+  return elapsedMs(engine, startUs)
 }
 
-const since = (engine: EtcdEngine, from: number) => (engine.kernel.now - from) / 1_000
+const elapsedMs = (engine: EtcdEngine, startUs: number) => (engine.kernel.now - startUs) / 1_000
 
-export function wait(engine: EtcdEngine, ms: number): void {
+export function waitMs(engine: EtcdEngine, ms: number): void {
   runUntil(engine, engine.kernel.now + Math.round(ms * 1_000))
 }
 
-export const leads = (member: Member) => member.node?.role === Role.Leader
-export const leader = (engine: EtcdEngine) => leaderOf(engine) as Member
+export const isLeader = (member: Member) => member.node?.role === Role.Leader
+export const currentLeader = (engine: EtcdEngine) => leaderOf(engine) as Member
 
-export function actOnEach(
+export function applyToMembers(
   engine: EtcdEngine,
   type: 'crash' | 'restart' | 'pause' | 'resume',
   ...members: readonly Member[]
@@ -93,49 +97,48 @@ export function actOnEach(
   for (const { name } of members) act(engine, { type, member: name })
 }
 
-/** Duration of a request, ms. */
-export const took = (request: Request) => (request.answeredAt - request.sentAt) / 1_000
+export const durationMsOf = (request: Request) => (request.answeredAt - request.sentAt) / 1_000
 export const errorText = ({ ended }: Request) => END_REASONS[ended].text
 
-export function put(engine: EtcdEngine, member: Member, value = 'v', key = 'k'): Request {
+export function startPut(engine: EtcdEngine, member: Member, value = 'v', key = 'k'): Request {
   return ask(engine, { kind: 'put', key, value }, member.name)
 }
 
-export function waitForEnd(engine: EtcdEngine, request: Request): Request {
-  until(engine, () => request.outcome !== Outcome.Waiting)
+export function waitForOutcome(engine: EtcdEngine, request: Request): Request {
+  waitUntil(engine, () => request.outcome !== Outcome.Waiting)
   return request
 }
 
-export function valueAt(member: Member, key = 'k'): string | undefined {
+export function storedValue(member: Member, key = 'k'): string | undefined {
   return member.store.newest.get(key)?.value
 }
 
-export interface Writes {
+export interface WriteStats {
   /** Longest interval between two successful writes. */
-  readonly gap: number
-  readonly failed: number
+  readonly longestGapMs: number
+  readonly failedCount: number
 }
 
-/** Writes in a loop for `ms`, pausing 0.5 ms between writes. Calls `meanwhile` after every event. */
-function writeInLoop(engine: EtcdEngine, member: Member, ms: number, meanwhile: () => void = () => {}): Writes {
-  const end = engine.kernel.now + ms * 1_000
-  let [lastOk, gap, failed] = [engine.kernel.now, 0, 0]
-  for (let ok = false; !ok || engine.kernel.now < end;) {
-    const request = put(engine, member)
-    until(engine, () => {
-      meanwhile()
+/** Writes in a loop for `ms`, pausing 0.5 ms between writes. Calls `afterEvent` after every event. */
+function writeInLoop(engine: EtcdEngine, member: Member, ms: number, afterEvent: () => void = () => {}): WriteStats {
+  const endUs = engine.kernel.now + ms * 1_000
+  let [lastSuccessUs, longestGapMs, failedCount] = [engine.kernel.now, 0, 0]
+  for (let hasSucceeded = false; !hasSucceeded || engine.kernel.now < endUs;) {
+    const request = startPut(engine, member)
+    waitUntil(engine, () => {
+      afterEvent()
       return request.outcome !== Outcome.Waiting
     })
-    ok = request.outcome === Outcome.Ok
-    if (ok) {
-      gap = Math.max(gap, (request.answeredAt - lastOk) / 1_000)
-      lastOk = request.answeredAt
+    hasSucceeded = request.outcome === Outcome.Ok
+    if (hasSucceeded) {
+      longestGapMs = Math.max(longestGapMs, (request.answeredAt - lastSuccessUs) / 1_000)
+      lastSuccessUs = request.answeredAt
     } else {
-      failed++
+      failedCount++
     }
-    wait(engine, 0.5)
+    waitMs(engine, 0.5)
   }
-  return { gap, failed }
+  return { longestGapMs, failedCount }
 }
 
 /**
@@ -144,12 +147,13 @@ function writeInLoop(engine: EtcdEngine, member: Member, ms: number, meanwhile: 
  */
 export function firstWriteAfterKill(seed: number, preVote: boolean): number {
   const engine = runningTestbed(seed, { preVote, deadline: 300_000 })
-  const killed = engine.kernel.now
-  const others = followersOf(engine)
-  actOnEach(engine, 'crash', leader(engine))
+  const killedAtUs = engine.kernel.now
+  const survivors = followersOf(engine)
+  applyToMembers(engine, 'crash', currentLeader(engine))
   for (let i = 0; ; i++) {
-    if (waitForEnd(engine, put(engine, others[i % 2])).outcome === Outcome.Ok) return since(engine, killed)
-    wait(engine, 10 + seededInt(engine, `pause ${i}`, 5_000) / 1_000)
+    if (waitForOutcome(engine, startPut(engine, survivors[i % 2])).outcome === Outcome.Ok)
+      return elapsedMs(engine, killedAtUs)
+    waitMs(engine, 10 + seededInt(engine, `pause ${i}`, 5_000) / 1_000)
   }
 }
 
@@ -157,199 +161,205 @@ export function firstWriteAfterKill(seed: number, preVote: boolean): number {
 export function writeAfterKill(seed: number, preVote: boolean): Request {
   const engine = runningTestbed(seed, { preVote })
   const [follower] = followersOf(engine)
-  actOnEach(engine, 'crash', leader(engine))
-  return waitForEnd(engine, put(engine, follower))
+  applyToMembers(engine, 'crash', currentLeader(engine))
+  return waitForOutcome(engine, startPut(engine, follower))
 }
 
 /** Time from SIGSTOP on the leader to the next leader. */
 export function pauseLeader(seed: number): number {
   const engine = runningTestbed(seed)
-  const paused = leader(engine)
-  actOnEach(engine, 'pause', paused)
-  return until(engine, () => engine.state.members.some(m => m !== paused && leads(m)))
+  const paused = currentLeader(engine)
+  applyToMembers(engine, 'pause', paused)
+  return waitUntil(engine, () => engine.state.members.some(m => m !== paused && isLeader(m)))
 }
 
 /** Isolates the leader; measures the time to the next leader, to its own step-down, and the overlap of the two. */
 export function isolateLeader(
   seed: number,
   preVote: boolean,
-): { readonly elected: number; readonly steppedDown: number; readonly overlap: number } {
+): { readonly electedMs: number; readonly steppedDownMs: number; readonly overlapMs: number } {
   const engine = runningTestbed(seed, { preVote })
-  const old = leader(engine)
-  const from = engine.kernel.now
-  act(engine, { type: 'isolate', member: old.name })
-  let [elected, steppedDown] = [-1, -1]
-  until(engine, () => {
-    if (steppedDown < 0 && !leads(old)) steppedDown = since(engine, from)
-    if (elected < 0 && engine.state.members.some(m => m !== old && leads(m))) elected = since(engine, from)
-    return elected >= 0 && steppedDown >= 0
+  const initialLeader = currentLeader(engine)
+  const startUs = engine.kernel.now
+  act(engine, { type: 'isolate', member: initialLeader.name })
+  let [electedMs, steppedDownMs] = [-1, -1]
+  waitUntil(engine, () => {
+    if (steppedDownMs < 0 && !isLeader(initialLeader)) steppedDownMs = elapsedMs(engine, startUs)
+    if (electedMs < 0 && engine.state.members.some(m => m !== initialLeader && isLeader(m)))
+      electedMs = elapsedMs(engine, startUs)
+    return electedMs >= 0 && steppedDownMs >= 0
   })
-  return { elected, steppedDown, overlap: Math.max(0, steppedDown - elected) }
+  return { electedMs, steppedDownMs, overlapMs: Math.max(0, steppedDownMs - electedMs) }
 }
 
 /** Isolates a follower for 10 s, then reconnects it while a client writes to the leader. */
 export function isolateFollower(
   seed: number,
   preVote: boolean,
-): Writes & { readonly terms: number; readonly deposed: boolean } {
+): WriteStats & { readonly termIncrease: number; readonly wasLeaderDeposed: boolean } {
   const engine = runningTestbed(seed, { preVote })
-  const old = leader(engine)
+  const initialLeader = currentLeader(engine)
   const [follower] = followersOf(engine)
-  const before = old.node?.term ?? 0
+  const initialTerm = initialLeader.node?.term ?? 0
   act(engine, { type: 'isolate', member: follower.name })
-  waitForEnd(engine, put(engine, old))
-  wait(engine, 10_000)
+  waitForOutcome(engine, startPut(engine, initialLeader))
+  waitMs(engine, 10_000)
   act(engine, { type: 'rejoin', member: follower.name })
-  let deposed = false
-  const writes = writeInLoop(engine, old, 1_000, () => {
-    deposed ||= !leads(old)
+  let wasLeaderDeposed = false
+  const writes = writeInLoop(engine, initialLeader, 1_000, () => {
+    wasLeaderDeposed ||= !isLeader(initialLeader)
   })
-  until(engine, () => leaderOf(engine) !== undefined)
-  return { ...writes, deposed, terms: (leader(engine).node?.term ?? 0) - before }
+  waitUntil(engine, () => leaderOf(engine) !== undefined)
+  return { ...writes, wasLeaderDeposed, termIncrease: (currentLeader(engine).node?.term ?? 0) - initialTerm }
 }
 
-interface HandOver {
-  readonly elected: number
+interface LeadershipTransfer {
+  readonly electedMs: number
   /** Time until the command returns or the process exits. */
-  readonly over: number
+  readonly completedMs: number
   /** Error and duration of a write lost in the transfer; empty if there was none. */
-  readonly lost: string
+  readonly lostWriteError: string
 }
 
 /**
  * Transfers leadership by move-leader or SIGTERM while a client writes to a follower. The 1 ms between writes matches
  * the recording's HTTP script, and determines how often a write is lost.
  */
-export function handOver(seed: number, how: 'move-leader' | 'sigterm'): HandOver {
+export function transferLeadership(seed: number, method: 'move-leader' | 'sigterm'): LeadershipTransfer {
   const engine = runningTestbed(seed)
-  const old = leader(engine)
+  const initialLeader = currentLeader(engine)
   const followers = followersOf(engine)
-  const writer = followers[seed % 2]
-  const from = engine.kernel.now + 2_000 + seededInt(engine, 'asked', 2_000)
-  let moved: Request | undefined
-  let [begun, elected, over] = [false, -1, -1]
-  let lost = ''
-  while (engine.kernel.now < from + 300_000) {
-    const request = put(engine, writer)
-    until(engine, () => {
-      if (!begun && engine.kernel.now >= from) {
-        begun = true
-        if (how === 'sigterm') act(engine, { type: 'terminate', member: old.name })
-        else moved = ask(engine, { kind: 'move-leader', name: followers[0].name }, old.name)
+  const writeEndpoint = followers[seed % 2]
+  const startUs = engine.kernel.now + 2_000 + seededInt(engine, 'asked', 2_000)
+  let moveRequest: Request | undefined
+  let [hasStarted, electedMs, completedMs] = [false, -1, -1]
+  let lostWriteError = ''
+  while (engine.kernel.now < startUs + 300_000) {
+    const request = startPut(engine, writeEndpoint)
+    waitUntil(engine, () => {
+      if (!hasStarted && engine.kernel.now >= startUs) {
+        hasStarted = true
+        if (method === 'sigterm') act(engine, { type: 'terminate', member: initialLeader.name })
+        else moveRequest = ask(engine, { kind: 'move-leader', name: followers[0].name }, initialLeader.name)
       }
-      if (begun && elected < 0 && followers.some(leads)) elected = since(engine, from)
-      if (begun && over < 0 && (moved ? moved.outcome !== Outcome.Waiting : old.node === null))
-        over = since(engine, from)
+      if (hasStarted && electedMs < 0 && followers.some(isLeader)) electedMs = elapsedMs(engine, startUs)
+      if (
+        hasStarted &&
+        completedMs < 0 &&
+        (moveRequest ? moveRequest.outcome !== Outcome.Waiting : initialLeader.node === null)
+      )
+        completedMs = elapsedMs(engine, startUs)
       return request.outcome !== Outcome.Waiting
     })
-    if (request.outcome !== Outcome.Ok) lost = `${errorText(request)} ${(took(request) / 1_000).toFixed(2)}`
-    wait(engine, 1)
+    if (request.outcome !== Outcome.Ok)
+      lostWriteError = `${errorText(request)} ${(durationMsOf(request) / 1_000).toFixed(2)}`
+    waitMs(engine, 1)
   }
-  return { elected, over, lost }
+  return { electedMs, completedMs, lostWriteError }
 }
 
 /** Kills a follower while a client writes to the leader. */
-export function killFollower(seed: number): Writes {
+export function killFollower(seed: number): WriteStats {
   const engine = runningTestbed(seed)
-  actOnEach(engine, 'crash', followersOf(engine)[0])
-  return writeInLoop(engine, leader(engine), 1_000)
+  applyToMembers(engine, 'crash', followersOf(engine)[0])
+  return writeInLoop(engine, currentLeader(engine), 1_000)
 }
 
 /** Time from killing both followers until the leader steps down. */
 export function killBothFollowers(seed: number): number {
   const engine = runningTestbed(seed)
-  const old = leader(engine)
-  actOnEach(engine, 'crash', ...followersOf(engine))
-  return until(engine, () => !leads(old))
+  const initialLeader = currentLeader(engine)
+  applyToMembers(engine, 'crash', ...followersOf(engine))
+  return waitUntil(engine, () => !isLeader(initialLeader))
 }
 
 /** Kills two members and returns the third once it knows no leader. */
-export function survivor(engine: EtcdEngine, wasLeader: boolean): Member {
+export function leaveOneSurvivor(engine: EtcdEngine, wasLeader: boolean): Member {
   const [follower, other] = followersOf(engine)
-  const last = wasLeader ? leader(engine) : follower
-  actOnEach(engine, 'crash', other, wasLeader ? follower : leader(engine))
-  until(engine, () => !leads(last) && last.node?.lead === 0)
-  return last
+  const survivor = wasLeader ? currentLeader(engine) : follower
+  applyToMembers(engine, 'crash', other, wasLeader ? follower : currentLeader(engine))
+  waitUntil(engine, () => !isLeader(survivor) && survivor.node?.lead === 0)
+  return survivor
 }
 
 /** After losing quorum: time from restarting one member to the first successful write. */
 export function restoreMajority(seed: number): number {
   const engine = runningTestbed(seed, { preVote: seed % 2 === 0 })
-  const last = survivor(engine, seed % 4 < 2)
-  wait(engine, 5_000 + seededInt(engine, 'later', 5_000_000) / 1_000)
-  actOnEach(engine, 'restart', engine.state.members.find(m => m.node === null) as Member)
-  return took(waitForEnd(engine, put(engine, last)))
+  const survivor = leaveOneSurvivor(engine, seed % 4 < 2)
+  waitMs(engine, 5_000 + seededInt(engine, 'later', 5_000_000) / 1_000)
+  applyToMembers(engine, 'restart', engine.state.members.find(m => m.node === null) as Member)
+  return durationMsOf(waitForOutcome(engine, startPut(engine, survivor)))
 }
 
 /** Starts three new members within 6 ms; measures from the last start until all agree on a leader. */
 export function bootstrap(seed: number, preVote: boolean): number {
-  const draws = createTestbed(seed)
-  const starts = [0, 1, 2].map(i => i * 2_000 + seededInt(draws, `exec ${i}`, 2_000))
-  const engine = createTestbed(seed, { preVote, starts })
-  runUntil(engine, starts[2])
-  return until(engine, () => {
-    const lead = leaderOf(engine)?.id
-    return lead !== undefined && engine.state.members.every(m => m.node?.lead === lead)
+  const randomSource = createTestbed(seed)
+  const startTimesUs = [0, 1, 2].map(i => i * 2_000 + seededInt(randomSource, `exec ${i}`, 2_000))
+  const engine = createTestbed(seed, { preVote, startTimesUs })
+  runUntil(engine, startTimesUs[2])
+  return waitUntil(engine, () => {
+    const leaderId = leaderOf(engine)?.id
+    return leaderId !== undefined && engine.state.members.every(m => m.node?.lead === leaderId)
   })
 }
 
 /** Restores a backup as a single-member cluster; measures from its start to the first successful write. */
-export function restoreAlone(seed: number): number {
+export function restoreSingleMember(seed: number): number {
   const engine = runningTestbed(seed, { spares: 1 })
-  waitForEnd(engine, put(engine, leader(engine)))
-  waitForEnd(engine, ask(engine, { kind: 'snapshot-save' }, 'm1'))
+  waitForOutcome(engine, startPut(engine, currentLeader(engine)))
+  waitForOutcome(engine, ask(engine, { kind: 'snapshot-save' }, 'm1'))
   const members = engine.state.members.slice(0, 3)
-  actOnEach(engine, 'crash', ...members)
+  applyToMembers(engine, 'crash', ...members)
   act(engine, { type: 'restore', member: 's1', backup: 0, initialCluster: ['s1'] })
   act(engine, { type: 'start', member: 's1' })
-  return took(waitForEnd(engine, put(engine, engine.state.members[3])))
+  return durationMsOf(waitForOutcome(engine, startPut(engine, engine.state.members[3])))
 }
 
-/** Twenty acknowledged writes, then `idle` ms, all killed, one follower started with --force-new-cluster. */
+/** Writes twenty keys, waits `idleMs`, kills every member, then starts one follower with --force-new-cluster. */
 export function forceNewCluster(
   seed: number,
-  idle: number,
-): { readonly writable: number; readonly lastWriteSurvived: boolean } {
+  idleMs: number,
+): { readonly firstWriteMs: number; readonly lastWriteSurvived: boolean } {
   const engine = runningTestbed(seed)
   const [follower] = followersOf(engine)
-  for (let i = 0; i < 20; i++) waitForEnd(engine, put(engine, leader(engine), `v${i}`, `k${i}`))
+  for (let i = 0; i < 20; i++) waitForOutcome(engine, startPut(engine, currentLeader(engine), `v${i}`, `k${i}`))
   // In the recording, the kill command itself took a few ms.
-  wait(engine, 3 + idle)
-  actOnEach(engine, 'crash', ...engine.state.members)
+  waitMs(engine, 3 + idleMs)
+  applyToMembers(engine, 'crash', ...engine.state.members)
   act(engine, { type: 'start', member: follower.name, forceNewCluster: true })
-  const writable = took(waitForEnd(engine, put(engine, follower)))
-  if (valueAt(follower, 'k18') !== 'v18') throw new Error('more than the last write is lost')
-  return { writable, lastWriteSurvived: valueAt(follower, 'k19') === 'v19' }
+  const firstWriteMs = durationMsOf(waitForOutcome(engine, startPut(engine, follower)))
+  if (storedValue(follower, 'k18') !== 'v18') throw new Error('more than the last write is lost')
+  return { firstWriteMs, lastWriteSurvived: storedValue(follower, 'k19') === 'v19' }
 }
 
 /** Time from removing the leader of four members to the next leader. */
 export function removeLeader(seed: number): number {
   const engine = runningTestbed(seed, { members: 4 })
-  const old = leader(engine)
+  const initialLeader = currentLeader(engine)
   const [follower] = followersOf(engine)
-  const from = engine.kernel.now
-  ask(engine, { kind: 'member-remove', name: old.name }, follower.name)
-  until(engine, () => engine.state.members.some(m => m !== old && leads(m)))
-  return since(engine, from)
+  const startUs = engine.kernel.now
+  ask(engine, { kind: 'member-remove', name: initialLeader.name }, follower.name)
+  waitUntil(engine, () => engine.state.members.some(m => m !== initialLeader && isLeader(m)))
+  return elapsedMs(engine, startUs)
 }
 
 /** Restarts a follower that missed `entries` entries; measures its catch-up time and whether it needed a snapshot. */
-export function catchUp(seed: number, entries: number): { readonly ms: number; readonly bySnapshot: boolean } {
+export function catchUp(seed: number, entries: number): { readonly ms: number; readonly usedSnapshot: boolean } {
   const engine = runningTestbed(seed, { settings: { snapshotCount: 1_000 } })
   const [follower] = followersOf(engine)
-  const lead = leader(engine)
-  actOnEach(engine, 'crash', follower)
+  const leader = currentLeader(engine)
+  applyToMembers(engine, 'crash', follower)
   for (let i = 0; i < entries; i += 16) {
-    const batch = Array.from({ length: 16 }, () => put(engine, lead))
-    until(engine, () => batch.every(r => r.outcome === Outcome.Ok))
+    const batch = Array.from({ length: 16 }, () => startPut(engine, leader))
+    waitUntil(engine, () => batch.every(r => r.outcome === Outcome.Ok))
   }
-  actOnEach(engine, 'restart', follower)
-  let bySnapshot = false
-  const ms = until(engine, () => {
-    bySnapshot ||= (follower.node?.log.pending ?? null) !== null
-    return follower.applied === lead.applied
+  applyToMembers(engine, 'restart', follower)
+  let usedSnapshot = false
+  const ms = waitUntil(engine, () => {
+    usedSnapshot ||= (follower.node?.log.pending ?? null) !== null
+    return follower.applied === leader.applied
   })
-  return { ms, bySnapshot }
+  return { ms, usedSnapshot }
 }
 
 /** Runs a console line to completion. */
@@ -357,6 +367,6 @@ export function runCommand(engine: EtcdEngine, line: string): OperatorCommand {
   act(engine, { type: 'etcdctl', client: 'c1', line })
   const { commands } = engine.state
   const id = commands.length - 1
-  until(engine, () => commands[id].endedAt >= 0)
+  waitUntil(engine, () => commands[id].endedAt >= 0)
   return commands[id]
 }

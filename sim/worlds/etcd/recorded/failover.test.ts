@@ -17,12 +17,12 @@ describe.each([
   it.each([
     ['first-campaign', 'firstCampaignMs'],
     ['elected', 'electedMs'],
-  ] as const)('match the distribution of the 30 recorded on real etcd: %s', (id, figure) => {
-    const times = samples.map(s => s[figure])
+  ] as const)('match the distribution of the 30 recorded on real etcd: %s', (id, metric) => {
+    const times = samples.map(sample => sample[metric])
     expect(
       kolmogorovSmirnov(
         times,
-        recorded.map(s => s[figure]),
+        recorded.map(sample => sample[metric]),
       ).p,
     ).toBeGreaterThan(0.05)
     const row = documented.find(r => r.id === (preVote ? `${id}-pre-vote` : id))
@@ -30,9 +30,9 @@ describe.each([
   })
 
   it('second-campaign: need one in 10 ± 2 % of cases', () => {
-    const share = samples.filter(s => s.campaigns > 1).length / samples.length
-    expect(share).toBeGreaterThan(0.08)
-    expect(share).toBeLessThan(0.12)
+    const fraction = samples.filter(sample => sample.campaigns > 1).length / samples.length
+    expect(fraction).toBeGreaterThan(0.08)
+    expect(fraction).toBeLessThan(0.12)
   })
 })
 
@@ -46,7 +46,7 @@ it('the statistical test rejects failover times that are half as long', () => {
   expect(
     kolmogorovSmirnov(
       halved,
-      withPreVote.map(s => s.electedMs),
+      withPreVote.map(sample => sample.electedMs),
     ).p,
   ).toBeLessThan(0.001)
 })

@@ -22,7 +22,7 @@ interface FailoverSample {
 }
 
 /** Approximates the recording machine: links of 0.3–0.5 ms, syncs of 1–2 ms. */
-function conditions(preVote: boolean): EtcdDescription {
+function describeCluster(preVote: boolean): EtcdDescription {
   return {
     sites: [{ name: 'A' }],
     links: [{ between: ['A', 'A'], latency: 300, jitter: 200 }],
@@ -32,38 +32,43 @@ function conditions(preVote: boolean): EtcdDescription {
   }
 }
 
-const SETTLED = 5_000_000
-const KILL_WINDOW = 1_000_000
+const WARM_UP_US = 5_000_000
+const KILL_WINDOW_US = 1_000_000
 /** No failover takes this long; one that does is an error, not a sample. */
-const LIMIT = 60_000_000
+const TIMEOUT_US = 60_000_000
 
 /** One failover; the same seed gives the same one. */
 export function sampleFailover(seed: number, preVote: boolean): FailoverSample {
-  const engine: Engine<EtcdState> = createEngine(etcd, conditions(preVote), { seed })
-  runUntil(engine, SETTLED + randomInt(streamOf(engine.kernel.random, 'failover/kill'), KILL_WINDOW))
+  const engine: Engine<EtcdState> = createEngine(etcd, describeCluster(preVote), { seed })
+  runUntil(engine, WARM_UP_US + randomInt(streamOf(engine.kernel.random, 'failover/kill'), KILL_WINDOW_US))
   const { kernel, state } = engine
-  while (!leaderOf(state)) step(engine)
-  const killed = kernel.now
+  while (!leaderOf(state)) stepOrThrow(engine)
+  const killedAtUs = kernel.now
   etcd.act(state, kernel, { type: 'crash', member: (leaderOf(state) as Member).name })
   // Count campaigns from the role changes in the event trace. With pre-vote, a campaign starts as pre-candidate.
-  const asking = preVote ? Role.PreCandidate : Role.Candidate
-  let firstCampaign = -1
+  const campaignRole = preVote ? Role.PreCandidate : Role.Candidate
+  let firstCampaignUs = -1
   let campaigns = 0
   while (!leaderOf(state)) {
-    const seen = kernel.trace.count
-    step(engine)
-    for (let no = seen; no < kernel.trace.count; no++) {
-      const { code, fields } = rowAt(kernel.trace, no)
-      if (code !== Code.RoleChanged || readFields(EVENTS['role-changed'], fields).to !== asking) continue
+    const firstNewRow = kernel.trace.count
+    stepOrThrow(engine)
+    for (let rowIndex = firstNewRow; rowIndex < kernel.trace.count; rowIndex++) {
+      const { code, fields } = rowAt(kernel.trace, rowIndex)
+      if (code !== Code.RoleChanged || readFields(EVENTS['role-changed'], fields).to !== campaignRole) continue
       campaigns++
-      if (firstCampaign < 0) firstCampaign = kernel.now
+      if (firstCampaignUs < 0) firstCampaignUs = kernel.now
     }
   }
-  return { firstCampaignMs: (firstCampaign - killed) / 1_000, electedMs: (kernel.now - killed) / 1_000, campaigns }
+  return {
+    firstCampaignMs: (firstCampaignUs - killedAtUs) / 1_000,
+    electedMs: (kernel.now - killedAtUs) / 1_000,
+    campaigns,
+  }
 }
 
 const leaderOf = (state: EtcdState) => state.members.find(m => m.node?.role === Role.Leader)
 
-function step(engine: Engine): void {
-  if (!stepEngine(engine, LIMIT)) throw new Error(`invariant failover/ends: no leader within ${LIMIT / 1e6} s`)
+function stepOrThrow(engine: Engine): void {
+  if (!stepEngine(engine, TIMEOUT_US))
+    throw new Error(`invariant failover/ends: no leader within ${TIMEOUT_US / 1e6} s`)
 }

@@ -12,15 +12,15 @@ import type { RecordedFailover } from './recorded-failovers.ts'
 
 const timesOf = (
   recorded: readonly RecordedFailover[],
-  figure: 'firstCampaignMs' | 'electedMs',
+  metric: 'firstCampaignMs' | 'electedMs',
 ): RecordedBehaviour => ({
   experiment: 'exp1',
   trials: recorded.length,
-  ms: recorded.map(r => r[figure]),
+  ms: recorded.map(r => r[metric]),
 })
-const several = [...withoutPreVote, ...withPreVote].filter(r => r.campaigns > 1).length
+const multiCampaignCount = [...withoutPreVote, ...withPreVote].filter(r => r.campaigns > 1).length
 
-const all: Readonly<Record<string, RecordedBehaviour>> = {
+const behavioursById: Readonly<Record<string, RecordedBehaviour>> = {
   'first-campaign': timesOf(withoutPreVote, 'firstCampaignMs'),
   'first-campaign-pre-vote': timesOf(withPreVote, 'firstCampaignMs'),
   'elected': timesOf(withoutPreVote, 'electedMs'),
@@ -32,23 +32,23 @@ const all: Readonly<Record<string, RecordedBehaviour>> = {
 
 describe('docs/fidelite.md', () => {
   it('has a row for each recorded behaviour, and no other', () => {
-    expect(documented.map(row => row.id).sort()).toEqual(Object.keys(all).sort())
-    expect(several).toBe(7)
+    expect(documented.map(row => row.id).sort()).toEqual(Object.keys(behavioursById).sort())
+    expect(multiCampaignCount).toBe(7)
   })
 
   it('refers only to built-in scenarios that exist', () => {
-    const named = documented.flatMap(row => row.scenario ?? [])
-    expect(named.length).toBeGreaterThan(20)
-    for (const id of named) expect(scenarios.map(s => s.id)).toContain(id)
+    const scenarioIds = documented.flatMap(row => row.scenario ?? [])
+    expect(scenarioIds.length).toBeGreaterThan(20)
+    for (const id of scenarioIds) expect(scenarios.map(s => s.id)).toContain(id)
   })
 
-  it.each(Object.keys(all))('reports the recorded values of %s', id => {
-    const { trials, ms, happened, messages } = all[id]
+  it.each(Object.keys(behavioursById))('reports the recorded values of %s', id => {
+    const { trials, ms, occurrences, messages } = behavioursById[id]
     const cell = documented.find(row => row.id === id)?.recorded ?? ''
     expect(cell).toContain(`n = ${trials}\u00A0:`)
     // To the millisecond, as it was recorded.
-    for (const edge of ms ? [Math.min(...ms), Math.max(...ms)] : []) expect(cell).toContain(inFrench(edge))
-    if (happened !== undefined) expect(cell).toContain(`${happened}/${trials}`)
+    for (const boundMs of ms ? [Math.min(...ms), Math.max(...ms)] : []) expect(cell).toContain(inFrench(boundMs))
+    if (occurrences !== undefined) expect(cell).toContain(`${occurrences}/${trials}`)
     for (const text of messages ?? []) expect(cell).toContain(`\`${text}\``)
   })
 })

@@ -4,12 +4,13 @@
  * settings unless stated, on 20 November 2026. Each key is the id of the row that describes it in docs/fidelite.md.
  */
 export interface RecordedBehaviour {
+  /** Label of the measurement session, with any special conditions. */
   readonly experiment: string
   readonly trials: number
   /** Duration of each trial, ms; or only the minimum and maximum where the rest was not kept. */
   readonly ms?: readonly number[]
   /** Number of trials in which the behaviour occurred. */
-  readonly happened?: number
+  readonly occurrences?: number
   /** The exact messages printed. */
   readonly messages?: readonly string[]
 }
@@ -32,7 +33,7 @@ export const recordedTimes = {
       1251, 1561, 1260, 1249, 1248, 1875, 1563, 1246, 1787, 1558, 936,
     ],
   },
-  'write-to-follower': { experiment: 'exp1', trials: 60, happened: 0, ms: [7_000, 7_010] },
+  'write-to-follower': { experiment: 'exp1', trials: 60, occurrences: 0, ms: [7_000, 7_010] },
   'paused-leader': { experiment: 'exp6', trials: 10, ms: [933, 1042, 1135, 1138, 1154, 1260, 1269, 1322, 1328, 1402] },
   'isolated-leader-replaced': {
     experiment: 'exp9, without pre-vote',
@@ -52,7 +53,7 @@ export const recordedTimes = {
   'two-leaders': {
     experiment: 'exp9',
     trials: 16,
-    happened: 12,
+    occurrences: 12,
     ms: [0, 708, 188, 909, 890, 0, 0, 308, 609, 91, 100, 208, 190, 108, 0, 699],
   },
   'isolated-follower-pre-vote': { experiment: 'exp9', trials: 4, ms: [14, 7, 12, 6] },
@@ -61,7 +62,7 @@ export const recordedTimes = {
   'transfer-told': { experiment: 'exp8', trials: 10, ms: [117, 129, 116, 116, 113, 112, 115, 112, 117, 112] },
   'sigterm': { experiment: 'exp8', trials: 10, ms: [0, 1, 1, 1, 1, 2, 1, 4, 2, 1] },
   'sigterm-exit': { experiment: 'exp8', trials: 10, ms: [114, 110, 107, 111, 112, 106, 111, 122, 105, 115] },
-  'transfer-loses-write': { experiment: 'exp8, transfers and SIGTERM', trials: 20, happened: 7 },
+  'transfer-loses-write': { experiment: 'exp8, transfers and SIGTERM', trials: 20, occurrences: 7 },
   'killed-follower': { experiment: 'exp8', trials: 5, ms: [12, 9, 10, 19, 12] },
   'lone-leader-steps-down': { experiment: 'exp2', trials: 2, ms: [1945, 1924] },
   'majority-restored': { experiment: 'exp2', trials: 4, ms: [149, 560, 947, 1166] },
@@ -145,10 +146,10 @@ export const recordedAnswers = {
     messages: ['the member has been permanently removed from the cluster'],
   },
   'lease-minimum': { experiment: 'exp11', trials: 1, messages: ['granted with TTL(2s)'] },
-  'write-lost': { experiment: 'exp5b', trials: 3, happened: 3 },
-  'write-survives': { experiment: 'exp5b', trials: 3, happened: 3 },
-  'write-survives-pause': { experiment: 'exp5', trials: 3, happened: 3 },
-  'put-to-paused-leader': { experiment: 'exp6', trials: 10, happened: 7 },
-  'forced-loses-acknowledged': { experiment: 'exp10b', trials: 4, happened: 4 },
-  'forced-after-idle': { experiment: 'exp10b, 0.3 s idle', trials: 3, happened: 0 },
+  'write-lost': { experiment: 'exp5b', trials: 3, occurrences: 3 },
+  'write-survives': { experiment: 'exp5b', trials: 3, occurrences: 3 },
+  'write-survives-pause': { experiment: 'exp5', trials: 3, occurrences: 3 },
+  'put-to-paused-leader': { experiment: 'exp6', trials: 10, occurrences: 7 },
+  'forced-loses-acknowledged': { experiment: 'exp10b', trials: 4, occurrences: 4 },
+  'forced-after-idle': { experiment: 'exp10b, 0.3 s idle', trials: 3, occurrences: 0 },
 } as const satisfies Readonly<Record<string, RecordedBehaviour>>

@@ -2,7 +2,7 @@
  * Sixty failovers of a real etcd 3.4.23 (Debian bookworm), recorded on 20 November 2026: three members
  * on one machine (2 shared vCPU, loopback, fsync on), default settings, the leader killed with
  * `kill -9`; thirty with --pre-vote=false (3.4's default), thirty with --pre-vote=true (3.5's and
- * later). Times in ms after the kill, as the survivors' logs tell them.
+ * later). Times in ms after the kill, taken from the survivors' logs.
  */
 export interface RecordedFailover {
   readonly firstCampaignMs: number
