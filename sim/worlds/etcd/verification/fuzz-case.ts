@@ -7,8 +7,8 @@ import type { EtcdAction } from '../actions.ts'
 import type { EtcdDescription, EtcdSettings, LinkDescription } from '../description.ts'
 import { createRandomChoices } from './random-choices.ts'
 import type { RandomChoices } from './random-choices.ts'
-import { drawFaults, drawClientStops, drawMessageFaults } from './fuzz-faults.ts'
-import { drawLoad } from './fuzz-load.ts'
+import { randomClusterFaults, randomClientStops, randomMessageFaults } from './fuzz-faults.ts'
+import { randomClientLoad } from './fuzz-load.ts'
 
 export interface ScheduledAction {
   /** µs. */
@@ -16,48 +16,49 @@ export interface ScheduledAction {
   readonly action: EtcdAction
 }
 
-/** State, during recovery, of the members that are not needed for a majority. */
+/** State, during recovery, of the members that are not needed for a majority; `cut` means isolated. */
 export type MinorityState = 'healed' | 'down' | 'cut'
 
 export interface FuzzCase {
   readonly description: EtcdDescription
   /** Sorted by time. Some will be refused because their precondition does not hold. */
   readonly actions: readonly ScheduledAction[]
+  /** When the faults end and recovery begins, µs. */
   readonly until: number
   readonly rest: MinorityState
 }
 
 interface FuzzCaseOptions {
-  /** Numbers of founding members to draw from. */
-  readonly sizes?: readonly number[]
+  /** Possible numbers of initial members. */
+  readonly clusterSizes?: readonly number[]
   /** Duration, µs. */
   readonly duration?: number
 }
 
-const SIZES = [1, 2, 3, 4, 5, 6, 7]
+const CLUSTER_SIZES = [1, 2, 3, 4, 5, 6, 7]
 const SITES = ['A', 'B', 'C']
 
 export function generateFuzzCase(
   seed: number,
-  { sizes = SIZES, duration = 60_000_000 }: FuzzCaseOptions = {},
+  { clusterSizes = CLUSTER_SIZES, duration = 60_000_000 }: FuzzCaseOptions = {},
 ): FuzzCase {
   // Stream names are part of the seed: renaming them would invalidate the regression and mutant seeds.
   const random = createRandomChoices(seed, 'storm')
   const sites = SITES.slice(0, random.between(1, SITES.length))
-  const founders = Array.from({ length: random.pick(sizes) }, (_, i) => `m${i + 1}`)
+  const initialMembers = Array.from({ length: random.pick(clusterSizes) }, (_, i) => `m${i + 1}`)
   const spares = random.chance(0.4)
-    ? Array.from({ length: random.between(1, 3) }, (_, i) => `m${founders.length + i + 1}`)
+    ? Array.from({ length: random.between(1, 3) }, (_, i) => `m${initialMembers.length + i + 1}`)
     : []
-  const members = [...founders, ...spares]
-  const drift = random.pick([0, 0, 10_000, 100_000])
+  const members = [...initialMembers, ...spares]
+  const maxClockDrift = random.pick([0, 0, 10_000, 100_000])
   const description: EtcdDescription = {
     sites: sites.map(name => ({ name })),
-    links: drawLinks(random, sites),
+    links: randomLinks(random, sites),
     members: members.map((name, i) => ({
       name,
       site: sites[i % sites.length],
-      drift: drift === 0 ? 0 : random.between(-drift, drift),
-      ...(i < founders.length ? {} : { spare: true }),
+      drift: maxClockDrift === 0 ? 0 : random.between(-maxClockDrift, maxClockDrift),
+      ...(i < initialMembers.length ? {} : { spare: true }),
     })),
     clients: ['c1', 'c2', 'c3'].map(name => ({
       name,
@@ -65,14 +66,20 @@ export function generateFuzzCase(
       endpoints: random.shuffle(members),
       deadline: random.pick([1_000_000, 5_000_000, 10_000_000]),
     })),
-    settings: drawSettings(random),
+    settings: randomSettings(random),
   }
-  const targets = { sites, founders, spares, clients: description.clients.map(c => c.name), until: duration }
+  const targets = {
+    sites,
+    initialMembers,
+    spares,
+    clients: description.clients.map(c => c.name),
+    durationUs: duration,
+  }
   const actions = [
-    ...drawFaults(createRandomChoices(seed, 'storm/faults'), targets),
-    ...drawLoad(createRandomChoices(seed, 'storm/load'), targets),
-    ...drawClientStops(createRandomChoices(seed, 'storm/clients'), targets),
-    ...drawMessageFaults(createRandomChoices(seed, 'storm/messages'), targets),
+    ...randomClusterFaults(createRandomChoices(seed, 'storm/faults'), targets),
+    ...randomClientLoad(createRandomChoices(seed, 'storm/load'), targets),
+    ...randomClientStops(createRandomChoices(seed, 'storm/clients'), targets),
+    ...randomMessageFaults(createRandomChoices(seed, 'storm/messages'), targets),
   ]
   return {
     description,
@@ -91,22 +98,22 @@ export const withoutMessageFaults = (fuzzCase: FuzzCase): FuzzCase => ({
 /** The sites, machines and clients that generated actions can refer to. */
 export interface FuzzTargets {
   readonly sites: readonly string[]
-  readonly founders: readonly string[]
+  readonly initialMembers: readonly string[]
   /** Machines that an operator may add. */
   readonly spares: readonly string[]
   readonly clients: readonly string[]
-  readonly until: number
+  readonly durationUs: number
 }
 
-function drawLinks(random: RandomChoices, sites: readonly string[]): readonly LinkDescription[] {
+function randomLinks(random: RandomChoices, sites: readonly string[]): readonly LinkDescription[] {
   const loss = random.pick([0, 0, 1, 5, 10, 20, 30]) / 100
   const duplicates = random.pick([0, 0, 0.05, 0.2])
   const reorders = random.pick([0, 0, 0.05, 0.3])
   const jitter = random.pick([0, 200, 5_000, 40_000])
-  return sites.flatMap((a, i) =>
-    sites.slice(i).map(b => ({
-      between: [a, b] as const,
-      latency: a === b ? random.pick([50, 300, 1_000]) : random.pick([300, 2_500, 15_000, 50_000]),
+  return sites.flatMap((site, i) =>
+    sites.slice(i).map(otherSite => ({
+      between: [site, otherSite] as const,
+      latency: site === otherSite ? random.pick([50, 300, 1_000]) : random.pick([300, 2_500, 15_000, 50_000]),
       jitter,
       loss,
       duplicates,
@@ -115,15 +122,17 @@ function drawLinks(random: RandomChoices, sites: readonly string[]): readonly Li
   )
 }
 
-function drawSettings(random: RandomChoices): Partial<EtcdSettings> {
-  const snapshots = random.chance(0.6)
+function randomSettings(random: RandomChoices): Partial<EtcdSettings> {
+  const hasFrequentSnapshots = random.chance(0.6)
   return {
     version: random.pick(['3.4.23', '3.5.21', '3.5.30', '3.6.11', '3.7.0']),
     preVote: random.chance(0.5),
     fsync: random.pick([500, 1_000, 10_000]),
     fsyncJitter: random.pick([0, 1_000, 30_000]),
     maxLearners: random.pick([1, 2]),
-    ...(snapshots ? { snapshotCount: random.pick([10, 30, 100]), catchUpEntries: random.pick([0, 5, 30]) } : {}),
+    ...(hasFrequentSnapshots
+      ? { snapshotCount: random.pick([10, 30, 100]), catchUpEntries: random.pick([0, 5, 30]) }
+      : {}),
     ...(random.chance(0.05) ? { quota: random.pick([30_000, 40_000]) } : {}),
   }
 }

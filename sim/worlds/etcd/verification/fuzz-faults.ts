@@ -14,42 +14,42 @@ type FaultGenerator = (
   targets: FuzzTargets,
 ) => { readonly inject: readonly EtcdAction[]; readonly repair: readonly EtcdAction[] }
 
-const members = ({ founders, spares }: FuzzTargets) => [...founders, ...spares]
+const allMembers = ({ initialMembers, spares }: FuzzTargets) => [...initialMembers, ...spares]
 
 /** One member, two members, or a whole site (members are assigned to sites round-robin). */
-function victims(random: RandomChoices, targets: FuzzTargets): readonly string[] {
-  const all = members(targets)
-  const draw = random.between(1, 10)
-  if (draw > 8) {
+function pickAffectedMembers(random: RandomChoices, targets: FuzzTargets): readonly string[] {
+  const members = allMembers(targets)
+  const roll = random.between(1, 10)
+  if (roll > 8) {
     const site = random.between(0, targets.sites.length - 1)
-    return all.filter((_, i) => i % targets.sites.length === site)
+    return members.filter((_, i) => i % targets.sites.length === site)
   }
-  return random.shuffle(all).slice(0, draw > 6 ? 2 : 1)
+  return random.shuffle(members).slice(0, roll > 6 ? 2 : 1)
 }
 
-const toAll = (
+const actionForEach = (
   type: 'crash' | 'pause' | 'resume' | 'isolate' | 'rejoin',
   names: readonly string[],
 ): readonly EtcdAction[] => names.map(member => ({ type, member }))
 
 /** Restarts a member from its data; a spare that was never added fails to start. */
-const start = (member: string): EtcdAction => ({ type: 'start', member, state: 'existing' })
+const startAction = (member: string): EtcdAction => ({ type: 'start', member, state: 'existing' })
 
 const faultGenerators: readonly FaultGenerator[] = [
   (random, targets) => {
-    const names = victims(random, targets)
-    return { inject: toAll('crash', names), repair: names.map(start) }
+    const names = pickAffectedMembers(random, targets)
+    return { inject: actionForEach('crash', names), repair: names.map(startAction) }
   },
   (random, targets) => {
-    const names = victims(random, targets)
-    return { inject: toAll('pause', names), repair: toAll('resume', names) }
+    const names = pickAffectedMembers(random, targets)
+    return { inject: actionForEach('pause', names), repair: actionForEach('resume', names) }
   },
   (random, targets) => {
-    const names = victims(random, targets)
-    return { inject: toAll('isolate', names), repair: toAll('rejoin', names) }
+    const names = pickAffectedMembers(random, targets)
+    return { inject: actionForEach('isolate', names), repair: actionForEach('rejoin', names) }
   },
   (random, targets) => {
-    const [from, to = from] = random.shuffle(members(targets))
+    const [from, to = from] = random.shuffle(allMembers(targets))
     const link = { from, to, oneWay: random.chance(0.6) }
     return { inject: [{ type: 'cut', ...link }], repair: [{ type: 'heal', ...link }] }
   },
@@ -59,19 +59,19 @@ const faultGenerators: readonly FaultGenerator[] = [
     return { inject: [{ type: 'cut', ...link }], repair: [{ type: 'heal', ...link }] }
   },
   (random, targets) => {
-    const member = random.pick(members(targets))
-    const slow: EtcdAction = {
+    const member = random.pick(allMembers(targets))
+    const slowDisk: EtcdAction = {
       type: 'slow-disk',
       member,
       fsync: random.pick([50_000, 200_000, 1_000_000]),
       jitter: random.pick([0, 500_000]),
     }
-    return { inject: [slow], repair: [{ type: 'slow-disk', member, fsync: 1_000, jitter: 1_000 }] }
+    return { inject: [slowDisk], repair: [{ type: 'slow-disk', member, fsync: 1_000, jitter: 1_000 }] }
   },
   (random, targets) => {
-    const [from, to = from] = random.shuffle(members(targets))
+    const [from, to = from] = random.shuffle(allMembers(targets))
     const oneWay = random.chance(0.5)
-    const bad: EtcdAction = {
+    const degradeLink: EtcdAction = {
       type: 'delay',
       from,
       to,
@@ -80,13 +80,13 @@ const faultGenerators: readonly FaultGenerator[] = [
       jitter: 50_000,
       loss: random.between(0, 30) / 100,
     }
-    return { inject: [bad], repair: [{ type: 'delay', from, to, oneWay, latency: 1_000 }] }
+    return { inject: [degradeLink], repair: [{ type: 'delay', from, to, oneWay, latency: 1_000 }] }
   },
   (random, targets) => {
-    const name = random.pick(members(targets))
-    // Only the leader accepts this, and it is not known in advance, so ask every founder.
+    const name = random.pick(allMembers(targets))
+    // Only the leader accepts this, and it is not known in advance, so ask every initial member.
     return {
-      inject: targets.founders.map(member => ({
+      inject: targets.initialMembers.map(member => ({
         type: 'ask',
         client: random.pick(targets.clients),
         member,
@@ -97,103 +97,125 @@ const faultGenerators: readonly FaultGenerator[] = [
   },
   // An immediate restart loses unsynced writes without the peers noticing.
   (random, targets) => {
-    const member = random.pick(members(targets))
-    return { inject: [{ type: 'crash', member }, start(member)], repair: [] }
+    const member = random.pick(allMembers(targets))
+    return { inject: [{ type: 'crash', member }, startAction(member)], repair: [] }
   },
 ]
 
-export function drawFaults(random: RandomChoices, targets: FuzzTargets): ScheduledAction[] {
-  const timed: ScheduledAction[] = []
+export function randomClusterFaults(random: RandomChoices, targets: FuzzTargets): ScheduledAction[] {
+  const scheduled: ScheduledAction[] = []
   for (const generate of faultGenerators) {
     if (random.chance(0.5)) continue
     // Each kind of fault gets its own frequency and duration.
-    const gap = random.pick([2_000_000, 6_000_000, 20_000_000])
-    const length = random.pick([300_000, 3_000_000, 15_000_000])
-    for (let at = random.between(0, 2 * gap); at < targets.until; at += random.between(gap / 4, 2 * gap)) {
+    const intervalUs = random.pick([2_000_000, 6_000_000, 20_000_000])
+    const faultDurationUs = random.pick([300_000, 3_000_000, 15_000_000])
+    for (
+      let at = random.between(0, 2 * intervalUs);
+      at < targets.durationUs;
+      at += random.between(intervalUs / 4, 2 * intervalUs)
+    ) {
       const { inject, repair } = generate(random, targets)
-      for (const action of inject) timed.push({ at, action })
+      for (const action of inject) scheduled.push({ at, action })
       // Some faults last until the recovery phase.
       if (random.chance(0.05)) continue
-      const end = at + random.between(length / 10, 2 * length)
-      if (end < targets.until) for (const action of repair) timed.push({ at: end, action })
+      const repairAt = at + random.between(faultDurationUs / 10, 2 * faultDurationUs)
+      if (repairAt < targets.durationUs) for (const action of repair) scheduled.push({ at: repairAt, action })
     }
   }
-  if (targets.spares.length > 0 || random.chance(0.3)) timed.push(...drawChanges(random, targets))
-  return timed
+  if (targets.spares.length > 0 || random.chance(0.3)) scheduled.push(...randomMembershipChanges(random, targets))
+  return scheduled
 }
 
 /** Stops a client, possibly in mid-request, and restarts it so that it lists and watches again. */
-export function drawClientStops(random: RandomChoices, { clients, until }: FuzzTargets): ScheduledAction[] {
+export function randomClientStops(random: RandomChoices, { clients, durationUs }: FuzzTargets): ScheduledAction[] {
   if (random.chance(0.4)) return []
   const client = random.pick(clients)
-  const timed: ScheduledAction[] = []
-  const gap = random.pick([5_000_000, 20_000_000])
-  for (let at = random.between(0, 2 * gap); at < until; at += random.between(gap / 4, 2 * gap)) {
-    timed.push(
+  const scheduled: ScheduledAction[] = []
+  const intervalUs = random.pick([5_000_000, 20_000_000])
+  for (
+    let at = random.between(0, 2 * intervalUs);
+    at < durationUs;
+    at += random.between(intervalUs / 4, 2 * intervalUs)
+  ) {
+    scheduled.push(
       { at, action: { type: 'stop-client', client } },
       { at: at + random.between(0, 3_000_000), action: { type: 'start-client', client } },
     )
   }
-  return timed
+  return scheduled
 }
 
 /** Drops, duplicates or delays single messages, sometimes for longer than an election. */
-export function drawMessageFaults(random: RandomChoices, targets: FuzzTargets): ScheduledAction[] {
+export function randomMessageFaults(random: RandomChoices, targets: FuzzTargets): ScheduledAction[] {
   if (random.chance(0.4)) return []
-  const everybody = [...members(targets), ...targets.clients]
-  const gap = random.pick([500_000, 2_000_000, 10_000_000])
-  const timed: ScheduledAction[] = []
-  for (let at = random.between(0, 2 * gap); at < targets.until; at += random.between(gap / 4, 2 * gap)) {
-    const which = {
-      from: random.pick(everybody),
+  const processNames = [...allMembers(targets), ...targets.clients]
+  const intervalUs = random.pick([500_000, 2_000_000, 10_000_000])
+  const scheduled: ScheduledAction[] = []
+  for (
+    let at = random.between(0, 2 * intervalUs);
+    at < targets.durationUs;
+    at += random.between(intervalUs / 4, 2 * intervalUs)
+  ) {
+    const messageFilter = {
+      from: random.pick(processNames),
       ...(random.chance(0.5) ? { message: random.pick(MESSAGES) } : {}),
-      ...(random.chance(0.3) ? { to: random.pick(everybody) } : {}),
+      ...(random.chance(0.3) ? { to: random.pick(processNames) } : {}),
     }
     const type = random.pick(['lose-message', 'double-message', 'delay-message'] as const)
-    timed.push({
+    scheduled.push({
       at,
       action:
         type === 'delay-message'
-          ? { type, ...which, by: random.pick([5_000, 300_000, 3_000_000, 12_000_000]) }
-          : { type, ...which },
+          ? { type, ...messageFilter, by: random.pick([5_000, 300_000, 3_000_000, 12_000_000]) }
+          : { type, ...messageFilter },
     })
   }
-  return timed
+  return scheduled
 }
 
 /** A series of membership changes; some are premature, repeated or aimed at the wrong member. */
-function drawChanges(random: RandomChoices, targets: FuzzTargets): ScheduledAction[] {
-  const timed: ScheduledAction[] = []
-  const all = members(targets)
-  const waiting = [...targets.spares]
-  const ask = (at: number, kind: 'member-add' | 'member-promote' | 'member-remove', name: string, learner = false) => {
+function randomMembershipChanges(random: RandomChoices, targets: FuzzTargets): ScheduledAction[] {
+  const scheduled: ScheduledAction[] = []
+  const members = allMembers(targets)
+  const unusedSpares = [...targets.spares]
+  const scheduleChange = (
+    at: number,
+    kind: 'member-add' | 'member-promote' | 'member-remove',
+    name: string,
+    learner = false,
+  ) => {
     const call = kind === 'member-add' ? { kind, name, learner } : { kind, name }
-    timed.push({
+    scheduled.push({
       at,
-      action: { type: 'ask', client: random.pick(targets.clients), member: random.pick(targets.founders), call },
+      action: { type: 'ask', client: random.pick(targets.clients), member: random.pick(targets.initialMembers), call },
     })
   }
-  const gap = random.pick([4_000_000, 8_000_000, 15_000_000])
-  for (let at = random.between(5_000_000, 5_000_000 + gap); at < targets.until; at += random.between(gap / 4, gap)) {
-    const draw = random.between(1, 10)
-    if (draw <= 5 && waiting.length > 0) {
-      const name = random.chance(0.7) ? (waiting.shift() as string) : waiting[0]
+  const intervalUs = random.pick([4_000_000, 8_000_000, 15_000_000])
+  for (
+    let at = random.between(5_000_000, 5_000_000 + intervalUs);
+    at < targets.durationUs;
+    at += random.between(intervalUs / 4, intervalUs)
+  ) {
+    const roll = random.between(1, 10)
+    if (roll <= 5 && unusedSpares.length > 0) {
+      const name = random.chance(0.7) ? (unusedSpares.shift() as string) : unusedSpares[0]
       const learner = random.chance(0.5)
-      ask(at, 'member-add', name, learner)
-      for (const wait of [300_000, 2_000_000, 6_000_000])
-        timed.push({ at: at + random.between(wait / 3, wait), action: start(name) })
+      scheduleChange(at, 'member-add', name, learner)
+      for (const maxDelayUs of [300_000, 2_000_000, 6_000_000])
+        scheduled.push({ at: at + random.between(maxDelayUs / 3, maxDelayUs), action: startAction(name) })
       if (learner)
-        for (const wait of [3_000_000, 7_000_000]) ask(at + random.between(wait / 3, wait), 'member-promote', name)
-    } else if (draw <= 7) {
-      ask(at, 'member-remove', random.pick(all))
+        for (const maxDelayUs of [3_000_000, 7_000_000])
+          scheduleChange(at + random.between(maxDelayUs / 3, maxDelayUs), 'member-promote', name)
+    } else if (roll <= 7) {
+      scheduleChange(at, 'member-remove', random.pick(members))
     } else {
-      ask(
+      scheduleChange(
         at,
         random.pick(['member-add', 'member-promote', 'member-remove'] as const),
-        random.pick(all),
+        random.pick(members),
         random.chance(0.3),
       )
     }
   }
-  return timed.filter(({ at }) => at < targets.until)
+  return scheduled.filter(({ at }) => at < targets.durationUs)
 }

@@ -1,3 +1,4 @@
+/** Fuzzes the simulated etcd, and checks that the generated cases cover every kind of fault and request. */
 import { describe, expect, it } from 'vitest'
 import { someSeeds } from '../../../../test-support/amount.ts'
 import { createWatcher } from '../../../commands/fuzz.ts'
@@ -27,10 +28,10 @@ describe(`${SEEDS.length} fuzz cases of 60 virtual seconds`, () => {
   it.each([0, 1, 2, 3, 4, 5])(
     'violate no property and recover (part %i of 0 to 5)',
     part => {
-      const fuzzed = SEEDS.filter((_, i) => i % 6 === part).map(runSeed)
-      expect(fuzzed.flatMap(({ finding }) => finding ?? [])).toEqual([])
+      const results = SEEDS.filter((_, i) => i % 6 === part).map(runSeed)
+      expect(results.flatMap(({ finding }) => finding ?? [])).toEqual([])
       // An undecided history check must not count as a pass.
-      expect(fuzzed.filter(({ undecided }) => undecided)).toEqual([])
+      expect(results.filter(({ undecided }) => undecided)).toEqual([])
     },
     300_000,
   )
@@ -60,25 +61,33 @@ describe('the fuzz case generator', () => {
 
   it('is deterministic and gives each seed a different case', () => {
     expect(fuzzCaseOf(7, 60)).toEqual(cases[6])
-    expect(new Set(cases.map(s => JSON.stringify(s))).size).toBe(cases.length)
+    expect(new Set(cases.map(fuzzCase => JSON.stringify(fuzzCase))).size).toBe(cases.length)
   })
 
   it('covers sizes, sites, spares, losses, clocks and settings', () => {
-    const drawn = <T>(of: (s: (typeof cases)[number]) => T) => new Set(cases.map(of))
-    expect(drawn(s => s.description.members.filter(m => !m.spare).length)).toEqual(new Set([1, 2, 3, 4, 5, 6, 7]))
-    expect(drawn(s => s.description.sites.length)).toEqual(new Set([1, 2, 3]))
-    expect(drawn(s => s.description.members.filter(m => m.spare).length)).toEqual(new Set([0, 1, 2, 3]))
-    expect(drawn(s => s.description.links[0].loss)).toEqual(new Set([0, 0.01, 0.05, 0.1, 0.2, 0.3]))
-    expect(drawn(s => s.description.members.some(m => m.drift !== 0)).size).toBe(2)
-    expect(drawn(s => s.description.settings?.preVote).size).toBe(2)
-    expect(drawn(s => s.description.settings?.version).size).toBe(5)
-    expect(drawn(s => s.rest)).toEqual(new Set(['healed', 'down', 'cut']))
+    const distinctValues = <T>(select: (fuzzCase: (typeof cases)[number]) => T) => new Set(cases.map(select))
+    expect(distinctValues(fuzzCase => fuzzCase.description.members.filter(m => !m.spare).length)).toEqual(
+      new Set([1, 2, 3, 4, 5, 6, 7]),
+    )
+    expect(distinctValues(fuzzCase => fuzzCase.description.sites.length)).toEqual(new Set([1, 2, 3]))
+    expect(distinctValues(fuzzCase => fuzzCase.description.members.filter(m => m.spare).length)).toEqual(
+      new Set([0, 1, 2, 3]),
+    )
+    expect(distinctValues(fuzzCase => fuzzCase.description.links[0].loss)).toEqual(
+      new Set([0, 0.01, 0.05, 0.1, 0.2, 0.3]),
+    )
+    expect(distinctValues(fuzzCase => fuzzCase.description.members.some(m => m.drift !== 0)).size).toBe(2)
+    expect(distinctValues(fuzzCase => fuzzCase.description.settings?.preVote).size).toBe(2)
+    expect(distinctValues(fuzzCase => fuzzCase.description.settings?.version).size).toBe(5)
+    expect(distinctValues(fuzzCase => fuzzCase.rest)).toEqual(new Set(['healed', 'down', 'cut']))
   })
 
   it('enables each kind of fault and request in only some cases', () => {
-    const kindsOf = (of: (a: (typeof cases)[number]['actions'][number]['action']) => string | null) =>
-      cases.map(s => new Set(s.actions.flatMap(({ action }) => of(action) ?? [])))
-    const faults = kindsOf(a => (a.type === 'ask' ? (a.call.kind === 'move-leader' ? a.call.kind : null) : a.type))
+    const kindsPerCase = (select: (action: (typeof cases)[number]['actions'][number]['action']) => string | null) =>
+      cases.map(fuzzCase => new Set(fuzzCase.actions.flatMap(({ action }) => select(action) ?? [])))
+    const faults = kindsPerCase(action =>
+      action.type === 'ask' ? (action.call.kind === 'move-leader' ? action.call.kind : null) : action.type,
+    )
     for (const kind of [
       'crash',
       'pause',
@@ -92,12 +101,12 @@ describe('the fuzz case generator', () => {
       'double-message',
       'delay-message',
     ]) {
-      const share = faults.filter(set => set.has(kind)).length / cases.length
-      expect(share, kind).toBeGreaterThan(0.3)
-      expect(share, kind).toBeLessThan(0.9)
+      const fractionOfCases = faults.filter(kinds => kinds.has(kind)).length / cases.length
+      expect(fractionOfCases, kind).toBeGreaterThan(0.3)
+      expect(fractionOfCases, kind).toBeLessThan(0.9)
     }
-    const calls = kindsOf(a => (a.type === 'ask' ? a.call.kind : null))
-    const all: Call['kind'][] = [
+    const calls = kindsPerCase(action => (action.type === 'ask' ? action.call.kind : null))
+    const expectedCallKinds: Call['kind'][] = [
       'put',
       'delete',
       'txn',
@@ -110,15 +119,16 @@ describe('the fuzz case generator', () => {
       'member-promote',
       'member-remove',
     ]
-    for (const kind of all) expect(calls.filter(set => set.has(kind)).length / cases.length, kind).toBeGreaterThan(0.15)
+    for (const kind of expectedCallKinds)
+      expect(calls.filter(kinds => kinds.has(kind)).length / cases.length, kind).toBeGreaterThan(0.15)
   })
 
   it('schedules actions at whole µs', () => {
-    expect(cases.every(s => s.actions.every(({ at }) => Number.isInteger(at)))).toBe(true)
+    expect(cases.every(fuzzCase => fuzzCase.actions.every(({ at }) => Number.isInteger(at)))).toBe(true)
   })
 
   it('exercises writes, elections, membership changes and log compaction', () => {
-    const sum = { ok: 0, unknown: 0, terms: 0, joined: 0, removed: 0, compacted: 0 }
+    const totals = { ok: 0, unknown: 0, terms: 0, joined: 0, removed: 0, compacted: 0 }
     for (let seed = 1; seed <= 40; seed++) {
       let state: EtcdState | undefined
       fuzz(seed, fuzzCaseOf(seed, 60), world => (engine, until) => {
@@ -127,21 +137,21 @@ describe('the fuzz case generator', () => {
       })
       if (!state) continue
       const writes = state.requests.filter(r => r.call.kind === 'put')
-      sum.ok += writes.filter(r => r.outcome === Outcome.Ok).length
-      sum.unknown += writes.filter(r => r.outcome === Outcome.Unknown).length
-      sum.terms += Math.max(...state.members.map(m => m.node?.term ?? 0))
-      sum.joined += state.members.filter(
+      totals.ok += writes.filter(r => r.outcome === Outcome.Ok).length
+      totals.unknown += writes.filter(r => r.outcome === Outcome.Unknown).length
+      totals.terms += Math.max(...state.members.map(m => m.node?.term ?? 0))
+      totals.joined += state.members.filter(
         (m, i) => m.data !== null && fuzzCaseOf(seed, 60).description.members[i].spare,
       ).length
-      sum.removed += Math.max(...state.members.map(m => m.membership.removed.length))
-      sum.compacted += state.members.some(m => (m.node?.log.offset ?? 0) > 0) ? 1 : 0
+      totals.removed += Math.max(...state.members.map(m => m.membership.removed.length))
+      totals.compacted += state.members.some(m => (m.node?.log.offset ?? 0) > 0) ? 1 : 0
     }
-    expect(sum.ok).toBeGreaterThan(40 * 30)
-    expect(sum.unknown).toBeGreaterThan(40 * 5)
-    expect(sum.terms).toBeGreaterThan(40 * 3)
-    expect(sum.joined).toBeGreaterThan(5)
-    expect(sum.removed).toBeGreaterThan(5)
-    expect(sum.compacted).toBeGreaterThan(15)
+    expect(totals.ok).toBeGreaterThan(40 * 30)
+    expect(totals.unknown).toBeGreaterThan(40 * 5)
+    expect(totals.terms).toBeGreaterThan(40 * 3)
+    expect(totals.joined).toBeGreaterThan(5)
+    expect(totals.removed).toBeGreaterThan(5)
+    expect(totals.compacted).toBeGreaterThan(15)
   }, 60_000)
 })
 

@@ -9,12 +9,12 @@ import type { FuzzFailure, FuzzResult, Watcher } from '../../../kernel/fuzz.ts'
 import type { WorldWithInvariants, Engine, Kernel } from '../../../kernel/world.ts'
 import { act } from '../actions.ts'
 import type { Call } from '../clients/calls.ts'
-import { beginRecovery, compareAtRest, establishedLeader, heal, isStuck } from './liveness.ts'
+import { beginRecovery, checkConvergence, establishedLeader, healMajority, hasNoElectableMember } from './liveness.ts'
 import type { Recovery } from './liveness.ts'
 import { createRandomChoices } from './random-choices.ts'
 import {
   createRecorder,
-  noteStops,
+  recordDeliberateStops,
   recordStep,
   recordedRequests,
   recordedWatches,
@@ -34,11 +34,11 @@ import { etcd } from './verification.ts'
  * Time limit for each recovery step, µs. It is long because, without pre-vote, lagging members with fast clocks can
  * disrupt elections for half a minute (seed 74519).
  */
-const RECOVERY_TIMEOUT = 120_000_000
-const POLL = 500_000
+const RECOVERY_TIMEOUT_US = 120_000_000
+const POLL_INTERVAL_US = 500_000
 
 /** Step budget of the history checker. */
-const HISTORY_STEPS = 100_000
+const HISTORY_STEP_BUDGET = 100_000
 
 /** The fuzz case for a seed, lasting `seconds` of virtual time. */
 export function fuzzCaseOf(seed: number, seconds: number): FuzzCase {
@@ -48,13 +48,17 @@ export function fuzzCaseOf(seed: number, seconds: number): FuzzCase {
 /**
  * Runs a fuzz case and returns the first violation.
  *
- * @param watcherOf creates the invariant checker for the given world, which also records the history
+ * @param createInvariantRunner creates the invariant checker for the given world, which also records the history
  */
-export function fuzz(seed: number, fuzzCase: FuzzCase, watcherOf: (world: WorldWithInvariants) => Watcher): FuzzResult {
+export function fuzz(
+  seed: number,
+  fuzzCase: FuzzCase,
+  createInvariantRunner: (world: WorldWithInvariants) => Watcher,
+): FuzzResult {
   const recorder = createRecorder()
   const world = withRecorder(recorder)
   const engine = createEngine(world, fuzzCase.description, { seed }) as Engine<EtcdState>
-  const run: Run = { engine, recorder, watch: watcherOf(world) }
+  const run: FuzzRun = { engine, recorder, runAndCheckUntil: createInvariantRunner(world) }
   let failure: FuzzFailure | 'undecided' | null
   try {
     failure = runFaults(run, fuzzCase) ?? checkRecovery(run, seed, fuzzCase) ?? checkHistories(run)
@@ -69,10 +73,10 @@ export function fuzz(seed: number, fuzzCase: FuzzCase, watcherOf: (world: WorldW
   }
 }
 
-interface Run {
+interface FuzzRun {
   readonly engine: Engine<EtcdState>
   readonly recorder: Recorder
-  readonly watch: Watcher
+  readonly runAndCheckUntil: Watcher
 }
 
 /** The etcd world with an extra invariant that feeds the recorder. */
@@ -81,85 +85,87 @@ function withRecorder(recorder: Recorder): WorldWithInvariants {
   return { ...etcd, invariants: [...etcd.invariants, { id: 'stays-up', start: () => check }] }
 }
 
-function runFaults({ engine, recorder, watch }: Run, { actions, until }: FuzzCase): FuzzFailure | null {
+function runFaults({ engine, recorder, runAndCheckUntil }: FuzzRun, { actions, until }: FuzzCase): FuzzFailure | null {
   for (const { at, action } of actions) {
-    const failure = watch(engine, at)
+    const failure = runAndCheckUntil(engine, at)
     if (failure) return failure
     // An action whose precondition fails is refused and has no effect.
     act(engine.state, engine.kernel, action)
-    noteStops(recorder, engine.state)
+    recordDeliberateStops(recorder, engine.state)
   }
-  return watch(engine, until)
+  return runAndCheckUntil(engine, until)
 }
 
 /** Recovery must yield, in order: an acknowledged write, a read of all keys, and identical stores. */
-function checkRecovery(run: Run, seed: number, { rest }: FuzzCase): FuzzFailure | null {
+function checkRecovery(run: FuzzRun, seed: number, { rest: minorityState }: FuzzCase): FuzzFailure | null {
   const { state, kernel } = run.engine
-  const recovery = beginRecovery(state, kernel, run.recorder, rest, createRandomChoices(seed, 'calm'))
+  // 'calm' names the random stream of this phase; renaming it would change what each seed does.
+  const recovery = beginRecovery(state, kernel, run.recorder, minorityState, createRandomChoices(seed, 'calm'))
   // Write with a delete, which succeeds even when the cluster is over its quota.
   return (
-    until(run, recovery, 'progress', () => answered(run, recovery, { kind: 'delete', key: 'calm' })) ??
-    until(run, recovery, 'progress', () => answered(run, recovery, { kind: 'range', ...ALL_KEYS })) ??
-    until(run, recovery, 'convergence', () => {
-      const found = compareAtRest(state, run.recorder, recovery)
-      if (typeof found !== 'object') return found === 'the same'
-      return { at: kernel.now, property: 'convergence', sentence: found.sentence }
+    recoverUntil(run, recovery, 'progress', () => pollCall(run, recovery, { kind: 'delete', key: 'calm' })) ??
+    recoverUntil(run, recovery, 'progress', () => pollCall(run, recovery, { kind: 'range', ...ALL_KEYS })) ??
+    recoverUntil(run, recovery, 'convergence', () => {
+      const convergence = checkConvergence(state, run.recorder, recovery)
+      if (typeof convergence !== 'object') return convergence === 'converged'
+      return { at: kernel.now, property: 'convergence', sentence: convergence.sentence }
     })
   )
 }
 
 /** Runs until the condition holds; returns a violation if it does not in time. */
-function until(
-  { engine, recorder, watch }: Run,
+function recoverUntil(
+  { engine, recorder, runAndCheckUntil }: FuzzRun,
   recovery: Recovery,
   property: string,
   condition: () => boolean | FuzzFailure,
 ): FuzzFailure | null {
   const { state, kernel } = engine
-  const since = kernel.now
-  while (kernel.now - since <= RECOVERY_TIMEOUT) {
-    heal(state, kernel, recorder, recovery)
-    noteStops(recorder, state)
+  const startedAt = kernel.now
+  while (kernel.now - startedAt <= RECOVERY_TIMEOUT_US) {
+    healMajority(state, kernel, recorder, recovery)
+    recordDeliberateStops(recorder, state)
     const result = condition()
     if (result === true) return null
-    const failure = result === false ? watch(engine, kernel.now + POLL) : result
+    const failure = result === false ? runAndCheckUntil(engine, kernel.now + POLL_INTERVAL_US) : result
     if (failure) return failure
   }
-  if (isStuck(state, recorder, recovery)) return null
-  const healed = state.members.filter(m => recovery.healed.has(m.id)).map(m => m.name)
+  if (hasNoElectableMember(state, recorder, recovery)) return null
+  const healedNames = state.members.filter(m => recovery.healedIds.has(m.id)).map(m => m.name)
   return {
     at: kernel.now,
     property,
-    sentence: `not achieved within ${RECOVERY_TIMEOUT / 1e6} s, with ${healed.join(', ')} healed`,
+    sentence: `not achieved within ${RECOVERY_TIMEOUT_US / 1e6} s, with ${healedNames.join(', ')} healed`,
   }
 }
 
 /** Whether such a call has succeeded since recovery began. If not, sends it to the leader. */
-function answered({ engine: { state, kernel }, recorder }: Run, recovery: Recovery, call: Call): boolean {
-  const asked = state.requests.filter(
-    r => r.call.kind === call.kind && r.sentAt >= recovery.since && r.answeredAt >= recovery.since,
+function pollCall({ engine: { state, kernel }, recorder }: FuzzRun, recovery: Recovery, call: Call): boolean {
+  const attempts = state.requests.filter(
+    r => r.call.kind === call.kind && r.sentAt >= recovery.startedAt && r.answeredAt >= recovery.startedAt,
   )
-  if (asked.some(r => r.outcome === Outcome.Ok)) return true
+  if (attempts.some(r => r.outcome === Outcome.Ok)) return true
   const leader = establishedLeader(state, recorder, recovery)
   if (leader) act(state, kernel, { type: 'ask', client: state.clients[0].description.name, member: leader.name, call })
   return false
 }
 
-function checkHistories({ engine: { state, kernel }, recorder }: Run): FuzzFailure | 'undecided' | null {
+function checkHistories({ engine: { state, kernel }, recorder }: FuzzRun): FuzzFailure | 'undecided' | null {
   const at = kernel.now
-  const revisions = checkRevisions(recorder.revisions)
-  if (revisions !== null) return { at, property: 'revisions', sentence: revisions }
+  const revisionViolation = checkRevisions(recorder.revisions)
+  if (revisionViolation !== null) return { at, property: 'revisions', sentence: revisionViolation }
   const requests = recordedRequests(state.requests)
   const watches = recordedWatches(recorder, state)
   // Fast path: the order in which members applied the writes usually explains the history.
   const appliedOrder = appliedChanges(recorder)
-  if (checkHistoryAndWatches(requests, [...watches, ...appliedOrder], HISTORY_STEPS).verdict === 'valid') return null
-  const { verdict, property, sentence } = checkHistoryAndWatches(requests, watches, HISTORY_STEPS, appliedOrder)
+  if (checkHistoryAndWatches(requests, [...watches, ...appliedOrder], HISTORY_STEP_BUDGET).verdict === 'valid')
+    return null
+  const { verdict, property, message } = checkHistoryAndWatches(requests, watches, HISTORY_STEP_BUDGET, appliedOrder)
   if (verdict === 'unknown') return 'undecided'
   if (verdict === 'valid') return null
-  if (property === 'watch') return { at, property: 'watches', sentence }
+  if (property === 'watch') return { at, property: 'watches', sentence: message }
   // Check again without the serializable reads, to tell which property is violated.
-  const others = requests.filter(({ request }) => !('serializable' in request && request.serializable))
-  const explained = checkHistoryAndWatches(others, watches, HISTORY_STEPS).verdict === 'valid'
-  return { at, property: explained ? 'serializable-reads' : 'linearizability', sentence }
+  const linearizableRequests = requests.filter(({ request }) => !('serializable' in request && request.serializable))
+  const isLinearizable = checkHistoryAndWatches(linearizableRequests, watches, HISTORY_STEP_BUDGET).verdict === 'valid'
+  return { at, property: isLinearizable ? 'serializable-reads' : 'linearizability', sentence: message }
 }

@@ -6,20 +6,20 @@
  * Responses carry the revision, so acknowledged requests need no search. Only gaps do: revisions without an
  * acknowledged write, which must come from writes whose outcome is unknown.
  */
-import { matchesObservations, evidenceOf } from './history-evidence.ts'
+import { matchesObservations, collectEvidence } from './history-evidence.ts'
 import type { Evidence } from './history-evidence.ts'
-import { candidatesFor, createPool } from './history-pool.ts'
-import type { Pool, Candidate } from './history-pool.ts'
-import { applyRequest, createStateKeys, emptyStore, isAnswer } from './history-model.ts'
+import { candidatesFor, createWritePool } from './history-pool.ts'
+import type { WritePool, Candidate } from './history-pool.ts'
+import { applyRequest, createStateKeyFunction, emptyStore, matchesResponse } from './history-model.ts'
 import type { AnyRequest, StoreState } from './history-model.ts'
 import type { StoreResponse, WatchEvent } from '../clients/request.ts'
 
-/** A client request with its outcome. `call` and `return` are its start and end times. */
+/** A client request with its outcome. */
 export interface RecordedRequest {
   readonly client: number
-  readonly call: number
+  readonly sentAt: number
   /** Ignored when the outcome is unknown. */
-  readonly return: number
+  readonly answeredAt: number
   readonly request: AnyRequest
   /** Null unless the outcome is ok; then never an error. */
   readonly response: StoreResponse | null
@@ -35,153 +35,164 @@ export interface RecordedRequest {
 /** One revision of the reconstructed history, with the request that created it. */
 export interface HistoryRevision {
   readonly revision: number
-  readonly by: RecordedRequest
+  readonly writer: RecordedRequest
   readonly events: readonly WatchEvent[]
 }
 
 export type HistoryVerdict =
-  | { readonly verdict: 'explained'; readonly steps: number; readonly history: readonly HistoryRevision[] }
+  | { readonly verdict: 'linearizable'; readonly steps: number; readonly history: readonly HistoryRevision[] }
   /**
-   * `unexplained`: a violation. `unknown`: the search ran out of budget. `sentence` is the error message and `prefix`
-   * the longest consistent history. `stuck` is the offending request, or null if a revision has no possible writer.
+   * `unknown` means that the search ran out of budget. `validPrefix` is the longest consistent history.
+   * `offendingRequest` is null if a revision has no possible writer.
    */
   | {
-      readonly verdict: 'unexplained' | 'unknown'
+      readonly verdict: 'not-linearizable' | 'unknown'
       readonly steps: number
-      readonly sentence: string
-      readonly prefix: readonly HistoryRevision[]
-      readonly stuck: RecordedRequest | null
+      readonly message: string
+      readonly validPrefix: readonly HistoryRevision[]
+      readonly offendingRequest: RecordedRequest | null
     }
 
 interface HistoryOptions {
   /** Extra constraint: whether a revision may have produced these events. */
   readonly acceptsEvents?: (revision: number, events: readonly WatchEvent[]) => boolean
   /** Events observed by watches, which help to place writes. */
-  readonly seen?: readonly WatchEvent[]
+  readonly watchEvents?: readonly WatchEvent[]
   /** Number of steps (requests applied) before the search gives up with the verdict `unknown`. */
   readonly budget?: number
 }
 
 /** Default budget; takes one to two seconds. */
-const HISTORY_BUDGET = 1_000_000
+const DEFAULT_STEP_BUDGET = 1_000_000
 
 /** A revision without an acknowledged write, and the backtracking state for it. */
 interface Gap {
   readonly revision: number
-  readonly before: StoreState
-  /** Uses of each kind of unknown write so far. */
-  readonly used: Uint16Array
-  /** Kind −1 marks an acknowledged lease revocation, which does not come from the pool. */
+  readonly stateBefore: StoreState
+  /** How many writes of each group in the pool have been used so far. */
+  readonly usedByGroup: Uint16Array
+  /** Group index −1 marks an acknowledged lease revocation, which does not come from the pool. */
   readonly candidates: readonly Candidate[]
-  next: number
+  nextCandidate: number
 }
 
 /** The state of one search. */
 interface Search {
   readonly evidence: Evidence
-  readonly pool: Pool
+  readonly pool: WritePool
   readonly acceptsEvents: (revision: number, events: readonly WatchEvent[]) => boolean
-  readonly prefix: HistoryRevision[]
-  /** Log index of each revision in `prefix`, or the last known one before it. */
+  readonly validPrefix: HistoryRevision[]
+  /** Log index of each revision in `validPrefix`, or the last known one before it. */
   readonly logIndexes: number[]
   steps: number
-  deepest: { sentence: string; prefix: readonly HistoryRevision[]; stuck: RecordedRequest | null; revision: number }
+  deepestFailure: {
+    message: string
+    validPrefix: readonly HistoryRevision[]
+    offendingRequest: RecordedRequest | null
+    revision: number
+  }
 }
 
 /** Checks requests, given in any order, against an initially empty store. Equal times count as concurrent. */
-export function checkHistory(recorded: readonly RecordedRequest[], options: HistoryOptions = {}): HistoryVerdict {
-  const evidence = evidenceOf(recorded, options.seen ?? [])
-  if (evidence.contradiction) return { verdict: 'unexplained', steps: 0, prefix: [], ...evidence.contradiction }
+export function checkHistory(requests: readonly RecordedRequest[], options: HistoryOptions = {}): HistoryVerdict {
+  const evidence = collectEvidence(requests, options.watchEvents ?? [])
+  if (evidence.contradiction)
+    return { verdict: 'not-linearizable', steps: 0, validPrefix: [], ...evidence.contradiction }
   const search: Search = {
     evidence,
-    pool: createPool(recorded, evidence),
+    pool: createWritePool(requests, evidence),
     acceptsEvents: options.acceptsEvents ?? (() => true),
-    prefix: [],
+    validPrefix: [],
     logIndexes: [],
     steps: 0,
-    deepest: { sentence: '', prefix: [], stuck: null, revision: -1 },
+    deepestFailure: { message: '', validPrefix: [], offendingRequest: null, revision: -1 },
   }
-  const budget = options.budget ?? HISTORY_BUDGET
-  const failWith = (verdict: 'unexplained' | 'unknown') => {
-    const { sentence, prefix, stuck } = search.deepest
-    return { verdict, steps: search.steps, sentence, prefix, stuck }
+  const budget = options.budget ?? DEFAULT_STEP_BUDGET
+  const failWith = (verdict: 'not-linearizable' | 'unknown') => {
+    const { message, validPrefix, offendingRequest } = search.deepestFailure
+    return { verdict, steps: search.steps, message, validPrefix, offendingRequest }
   }
   const initial = emptyStore(evidence.historicalRevisions)
   const gaps: Gap[] = []
-  const tried = new Set<string>()
-  const keyOf = createStateKeys(kv => !evidence.isObserved(kv))
-  let reached = agreesWithAnswers(search, initial, null)
+  const exploredStates = new Set<string>()
+  const stateKeyOf = createStateKeyFunction(kv => !evidence.isObserved(kv))
+  let progress = matchesReads(search, initial, null)
     ? applyAcknowledged(search, initial)
-    : ({ end: 'dead-end' } as const)
-  let used: Uint16Array = new Uint16Array(search.pool.kinds.length)
-  while (reached.end !== 'complete') {
-    if (reached.end === 'gap') {
-      const gap = openGap(search, reached.state, used)
-      const key = `${used.join()};${keyOf(reached.state)}`
+    : ({ status: 'dead-end' } as const)
+  let usedByGroup: Uint16Array = new Uint16Array(search.pool.groups.length)
+  while (progress.status !== 'complete') {
+    if (progress.status === 'gap') {
+      const gap = openGap(search, progress.state, usedByGroup)
+      const key = `${usedByGroup.join()};${stateKeyOf(progress.state)}`
       // Skip a state that was already explored with the same writes.
-      if (!tried.has(key)) gaps.push(gap)
-      tried.add(key)
+      if (!exploredStates.has(key)) gaps.push(gap)
+      exploredStates.add(key)
     }
     const gap = gaps[gaps.length - 1]
-    if (gap === undefined) return failWith('unexplained')
+    if (gap === undefined) return failWith('not-linearizable')
     if (search.steps >= budget) return failWith('unknown')
-    reached = { end: 'dead-end' }
-    if (gap.next === gap.candidates.length) {
+    progress = { status: 'dead-end' }
+    if (gap.nextCandidate === gap.candidates.length) {
       gaps.pop()
       continue
     }
-    const { by, kind, logIndex } = gap.candidates[gap.next++]
-    const after = applyWrite(search, gap.before, by, logIndex)
-    if (after === null) continue
-    used = gap.used
-    if (kind >= 0) {
-      used = used.slice()
-      used[kind]++
+    const { writer, groupIndex, logIndex } = gap.candidates[gap.nextCandidate++]
+    const stateAfter = applyWrite(search, gap.stateBefore, writer, logIndex)
+    if (stateAfter === null) continue
+    usedByGroup = gap.usedByGroup
+    if (groupIndex >= 0) {
+      usedByGroup = usedByGroup.slice()
+      usedByGroup[groupIndex]++
     }
-    reached = applyAcknowledged(search, after)
+    progress = applyAcknowledged(search, stateAfter)
   }
-  return { verdict: 'explained', steps: search.steps, history: search.prefix }
+  return { verdict: 'linearizable', steps: search.steps, history: search.validPrefix }
 }
 
-type Reached =
-  | { readonly end: 'complete' | 'dead-end' }
+type Progress =
+  | { readonly status: 'complete' | 'dead-end' }
   /** `state` is the store just before the gap. */
-  | { readonly end: 'gap'; readonly state: StoreState }
+  | { readonly status: 'gap'; readonly state: StoreState }
 
 /** Applies acknowledged writes up to the next gap or the final revision. */
-function applyAcknowledged(search: Search, from: StoreState): Reached {
-  let state = from
+function applyAcknowledged(search: Search, initialState: StoreState): Progress {
+  let state = initialState
   while (state.revision < search.evidence.lastRevision) {
-    const by = search.evidence.at(state.revision + 1)?.writer
-    if (!by) return { end: 'gap', state }
-    const after = applyWrite(search, state, by, by.logIndex ?? Infinity)
-    if (after === null) return { end: 'dead-end' }
-    state = after
+    const writer = search.evidence.requestsAt(state.revision + 1)?.writer
+    if (!writer) return { status: 'gap', state }
+    const stateAfter = applyWrite(search, state, writer, writer.logIndex ?? Infinity)
+    if (stateAfter === null) return { status: 'dead-end' }
+    state = stateAfter
   }
-  return { end: 'complete' }
+  return { status: 'complete' }
 }
 
 /** Applies a write as the next revision; returns null if that contradicts an observation. */
-function applyWrite(search: Search, before: StoreState, by: RecordedRequest, logIndex: number): StoreState | null {
+function applyWrite(
+  search: Search,
+  stateBefore: StoreState,
+  writer: RecordedRequest,
+  logIndex: number,
+): StoreState | null {
   search.steps++
-  const { state, events, response } = applyRequest(before, by.request)
-  const revision = before.revision + 1
-  search.prefix.length = revision - 2
+  const { state, events, response } = applyRequest(stateBefore, writer.request)
+  const revision = stateBefore.revision + 1
+  search.validPrefix.length = revision - 2
   if (events.length === 0) {
-    return by.outcome === 'ok'
-      ? rejectRequest(search, revision, by, 'should have changed nothing at this revision')
+    return writer.outcome === 'ok'
+      ? rejectRequest(search, revision, writer, 'should have changed nothing at this revision')
       : null
   }
-  if (by.outcome === 'ok' && !isAnswer(by.response as StoreResponse, response)) {
-    return rejectRequest(search, revision, by, `should have been answered ${JSON.stringify(response)}`)
+  if (writer.outcome === 'ok' && !matchesResponse(writer.response as StoreResponse, response)) {
+    return rejectRequest(search, revision, writer, `should have been answered ${JSON.stringify(response)}`)
   }
   if (!matchesObservations(search.evidence, revision, events))
-    return rejectRequest(search, revision, by, 'is not what was seen at this revision')
+    return rejectRequest(search, revision, writer, 'is not what was seen at this revision')
   if (!search.acceptsEvents(revision, events))
-    return rejectRequest(search, revision, by, 'is not what was watched at this revision')
-  search.prefix.push({ revision, by, events })
+    return rejectRequest(search, revision, writer, 'is not what was watched at this revision')
+  search.validPrefix.push({ revision, writer, events })
   search.logIndexes[revision - 2] = logIndex < Infinity ? logIndex : previousLogIndex(search, revision)
-  return agreesWithAnswers(search, state, by) ? state : null
+  return matchesReads(search, state, writer) ? state : null
 }
 
 /** Log index of the previous revision; 0 if unknown. */
@@ -190,16 +201,16 @@ function previousLogIndex({ logIndexes }: Search, revision: number): number {
 }
 
 /** Whether the state explains every read and no-op answered at its revision. */
-function agreesWithAnswers(search: Search, state: StoreState, writer: RecordedRequest | null): boolean {
-  for (const other of search.evidence.at(state.revision)?.others ?? []) {
-    if (other === writer) continue
+function matchesReads(search: Search, state: StoreState, writer: RecordedRequest | null): boolean {
+  for (const observer of search.evidence.requestsAt(state.revision)?.otherRequests ?? []) {
+    if (observer === writer) continue
     search.steps++
-    const { response, events } = applyRequest(state, other.request)
-    if (events.length > 0 || !isAnswer(other.response as StoreResponse, response)) {
+    const { response, events } = applyRequest(state, observer.request)
+    if (events.length > 0 || !matchesResponse(observer.response as StoreResponse, response)) {
       rejectRequest(
         search,
         state.revision,
-        other,
+        observer,
         events.length > 0 ? 'should have raised the revision' : `should have been answered ${JSON.stringify(response)}`,
       )
       return false
@@ -208,35 +219,41 @@ function agreesWithAnswers(search: Search, state: StoreState, writer: RecordedRe
   return true
 }
 
-function openGap(search: Search, before: StoreState, used: Uint16Array): Gap {
-  const revision = before.revision + 1
+function openGap(search: Search, stateBefore: StoreState, usedByGroup: Uint16Array): Gap {
+  const revision = stateBefore.revision + 1
   // A revocation acknowledged at this revision either created it or had no keys to delete.
-  const revocations = (search.evidence.at(revision)?.others ?? []).filter(
-    ({ request, call }) => request.kind === 'lease-revoke' && call <= search.evidence.deadline(revision),
+  const revocations = (search.evidence.requestsAt(revision)?.otherRequests ?? []).filter(
+    ({ request, sentAt }) => request.kind === 'lease-revoke' && sentAt <= search.evidence.latestSendTime(revision),
   )
   const candidates = [
-    ...revocations.map((by): Candidate => ({ by, kind: -1, logIndex: by.logIndex ?? Infinity })),
-    ...candidatesFor(search.pool, search.evidence, before, used, previousLogIndex(search, revision)),
+    ...revocations.map((writer): Candidate => ({ writer, groupIndex: -1, logIndex: writer.logIndex ?? Infinity })),
+    ...candidatesFor(search.pool, search.evidence, stateBefore, usedByGroup, previousLogIndex(search, revision)),
   ]
   if (candidates.length === 0) {
     recordDeadEnd(search, revision, null, `no write that may have happened explains revision ${revision}`)
   }
-  return { revision, before, used, candidates, next: 0 }
+  return { revision, stateBefore, usedByGroup, candidates, nextCandidate: 0 }
 }
 
-function rejectRequest(search: Search, revision: number, by: RecordedRequest, reason: string): null {
-  const outcome = by.outcome === 'ok' ? `answered ${JSON.stringify(by.response)}` : 'whose outcome is unknown,'
+function rejectRequest(search: Search, revision: number, request: RecordedRequest, reason: string): null {
+  const outcome =
+    request.outcome === 'ok' ? `answered ${JSON.stringify(request.response)}` : 'whose outcome is unknown,'
   recordDeadEnd(
     search,
     revision,
-    by,
-    `at revision ${revision}, client ${by.client}'s ${JSON.stringify(by.request)} of ${by.call}, ${outcome} ${reason}`,
+    request,
+    `at revision ${revision}, client ${request.client}'s ${JSON.stringify(request.request)} of ${request.sentAt}, ${outcome} ${reason}`,
   )
   return null
 }
 
 /** Keeps the failure with the highest revision for the error message. */
-function recordDeadEnd(search: Search, revision: number, by: RecordedRequest | null, sentence: string): void {
-  if (revision <= search.deepest.revision) return
-  search.deepest = { sentence, stuck: by, revision, prefix: search.prefix.slice() }
+function recordDeadEnd(
+  search: Search,
+  revision: number,
+  offendingRequest: RecordedRequest | null,
+  message: string,
+): void {
+  if (revision <= search.deepestFailure.revision) return
+  search.deepestFailure = { message, offendingRequest, revision, validPrefix: search.validPrefix.slice() }
 }

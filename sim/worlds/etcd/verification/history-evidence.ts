@@ -10,129 +10,130 @@ import type { AnyRequest } from './history-model.ts'
 import type { KeyValue, StoreResponse, WatchEvent } from '../clients/request.ts'
 
 /** All acknowledged requests of one revision. */
-interface AtRevision {
+interface RevisionRequests {
   /** The request known to have created the revision. */
   writer: RecordedRequest | null
   /** Other requests answered at this revision: reads, no-ops and lease revocations. */
-  readonly others: RecordedRequest[]
+  readonly otherRequests: RecordedRequest[]
 }
 
 export interface Evidence {
   /** Highest revision observed. */
   readonly lastRevision: number
-  readonly at: (revision: number) => AtRevision | undefined
-  /** Latest possible call time of the write that created a revision: the earliest response that reflects it. */
-  readonly deadline: (revision: number) => number
+  readonly requestsAt: (revision: number) => RevisionRequests | undefined
+  /** Latest possible send time of the write that created a revision: the earliest response that reflects it. */
+  readonly latestSendTime: (revision: number) => number
   /** By revision: the key-values that clients saw with that mod revision. */
   readonly observedByRevision: ReadonlyMap<number, readonly KeyValue[]>
   /** Whether this value of the key was ever observed or used in a comparison. */
   readonly isObserved: (kv: { readonly key: string; readonly value: string }) => boolean
   /**
    * Whether a put whose client got no response can have written `key` at `revision`, judging by the next read of that
-   * key. `before` is the key's value just before. Returns 0 if it cannot, Infinity if reads do not tell, and otherwise
+   * key. `previous` is its value just before. Returns 0 if it cannot, Infinity if reads do not tell, and otherwise
    * the revision by which such a put must have happened.
    */
-  readonly unacknowledgedPutBound: (key: string, before: KeyValue | undefined, revision: number) => number
+  readonly unacknowledgedPutBound: (key: string, previous: KeyValue | undefined, revision: number) => number
   /** Past revisions that some client read explicitly (`get --rev`). */
   readonly historicalRevisions: ReadonlySet<number>
-  /** A violation that is evident without searching: its message and the offending request (`stuck`), or null. */
-  readonly contradiction: { readonly sentence: string; readonly stuck: RecordedRequest } | null
+  /** A violation that is evident without searching, or null. */
+  readonly contradiction: { readonly message: string; readonly offendingRequest: RecordedRequest } | null
 }
 
 interface Read {
-  /** Revision that was read. */
-  readonly at: number
+  readonly readRevision: number
   readonly kv: KeyValue
 }
 
-export function evidenceOf(recorded: readonly RecordedRequest[], seen: readonly WatchEvent[]): Evidence {
-  const answered = recorded.filter(
-    each => each.outcome === 'ok' && each.response !== null && each.response.kind !== 'error',
+export function collectEvidence(requests: readonly RecordedRequest[], watchEvents: readonly WatchEvent[]): Evidence {
+  const answered = requests.filter(
+    entry => entry.outcome === 'ok' && entry.response !== null && entry.response.kind !== 'error',
   )
-  const byRevision = new Map<number, AtRevision>()
+  const byRevision = new Map<number, RevisionRequests>()
   const observedByRevision = new Map<number, KeyValue[]>()
   const observedValues = new Set<string>()
-  const orderedKeys = new Set<string>()
+  const keysComparedByOrder = new Set<string>()
   const historicalRevisions = new Set<number>()
-  const reads = new Map<string, Read[]>()
-  const puts = new Map<string, number[]>()
+  const readsByKey = new Map<string, Read[]>()
+  const putRevisionsByKey = new Map<string, number[]>()
   let contradiction: Evidence['contradiction'] = null
   let lastRevision = 1
 
   const recordObservation = (kv: KeyValue): void => {
-    const known = observedByRevision.get(kv.modRevision)
-    if (known) known.push(kv)
+    const existing = observedByRevision.get(kv.modRevision)
+    if (existing) existing.push(kv)
     else observedByRevision.set(kv.modRevision, [kv])
     observedValues.add(`${kv.key}\0${kv.value}`)
   }
-  for (const each of answered) {
-    const response = each.response as StoreResponse
+  for (const entry of answered) {
+    const response = entry.response as StoreResponse
     const revision = response.revision
     lastRevision = Math.max(lastRevision, revision)
     if (revision < (createsRevision(response) ? 2 : 1)) {
       contradiction ??= {
-        stuck: each,
-        sentence: `client ${each.client} was answered at revision ${revision}, but an empty store is at 1`,
+        offendingRequest: entry,
+        message: `client ${entry.client} was answered at revision ${revision}, but an empty store is at 1`,
       }
     }
-    let here = byRevision.get(revision)
-    if (!here) byRevision.set(revision, (here = { writer: null, others: [] }))
-    if (!createsRevision(response)) here.others.push(each)
-    else if (here.writer === null) here.writer = each
+    let revisionRequests = byRevision.get(revision)
+    if (!revisionRequests) byRevision.set(revision, (revisionRequests = { writer: null, otherRequests: [] }))
+    if (!createsRevision(response)) revisionRequests.otherRequests.push(entry)
+    else if (revisionRequests.writer === null) revisionRequests.writer = entry
     else
       contradiction ??= {
-        stuck: each,
-        sentence: `clients ${here.writer.client} and ${each.client} were both told that their write made revision ${revision}`,
+        offendingRequest: entry,
+        message: `clients ${revisionRequests.writer.client} and ${entry.client} were both told that their write made revision ${revision}`,
       }
-    forEachSeen(response, recordObservation)
-    if (response.kind === 'range' && each.request.kind === 'range') {
-      const at = each.request.revision || revision
+    forEachReturnedKeyValue(response, recordObservation)
+    if (response.kind === 'range' && entry.request.kind === 'range') {
+      const readRevision = entry.request.revision || revision
       for (const kv of response.kvs) {
-        const known = reads.get(kv.key)
-        if (known) known.push({ at, kv })
-        else reads.set(kv.key, [{ at, kv }])
+        const existing = readsByKey.get(kv.key)
+        if (existing) existing.push({ readRevision, kv })
+        else readsByKey.set(kv.key, [{ readRevision, kv }])
       }
     }
-    forEachPut(each.request, response, key => {
-      const known = puts.get(key)
-      if (known) known.push(revision)
-      else puts.set(key, [revision])
+    forEachPut(entry.request, response, key => {
+      const existing = putRevisionsByKey.get(key)
+      if (existing) existing.push(revision)
+      else putRevisionsByKey.set(key, [revision])
     })
   }
-  for (const { type, kv, prevKv } of seen) {
+  for (const { type, kv, prevKv } of watchEvents) {
     lastRevision = Math.max(lastRevision, kv.modRevision)
     if (type === 'put') recordObservation(kv)
     if (prevKv) recordObservation(prevKv)
   }
-  for (const { request } of recorded) collectFromRequest(request, observedValues, orderedKeys, historicalRevisions)
-  for (const list of reads.values()) list.sort((a, b) => a.at - b.at)
-  for (const list of puts.values()) list.sort((a, b) => a - b)
+  for (const { request } of requests)
+    collectFromRequest(request, observedValues, keysComparedByOrder, historicalRevisions)
+  for (const list of readsByKey.values()) list.sort((a, b) => a.readRevision - b.readRevision)
+  for (const list of putRevisionsByKey.values()) list.sort((a, b) => a - b)
 
-  const deadlines = deadlinesOf(answered, lastRevision)
-  contradiction ??= findStaleResponse(answered, deadlines)
+  const earliestResponses = earliestResponsesOf(answered, lastRevision)
+  contradiction ??= findStaleResponse(answered, earliestResponses)
   return {
     lastRevision,
     observedByRevision,
     historicalRevisions,
     contradiction,
-    at: revision => byRevision.get(revision),
-    deadline: revision => deadlines.afterWrite[revision],
-    isObserved: ({ key, value }) => orderedKeys.has(key) || observedValues.has(`${key}\0${value}`),
-    unacknowledgedPutBound: (key, before, revision) => {
-      const list = reads.get(key) ?? []
-      const next = list[countBelow(list.length, i => list[i].at < revision)]?.kv
-      if (!next) return Infinity
-      if (next.modRevision <= revision) return next.modRevision === revision ? revision : 0
-      if (next.createRevision > revision) return Infinity
+    requestsAt: revision => byRevision.get(revision),
+    latestSendTime: revision => earliestResponses.excludingWriter[revision],
+    isObserved: ({ key, value }) => keysComparedByOrder.has(key) || observedValues.has(`${key}\0${value}`),
+    unacknowledgedPutBound: (key, previous, revision) => {
+      const reads = readsByKey.get(key) ?? []
+      const nextRead = reads[countBelow(reads.length, i => reads[i].readRevision < revision)]?.kv
+      if (!nextRead) return Infinity
+      if (nextRead.modRevision <= revision) return nextRead.modRevision === revision ? revision : 0
+      if (nextRead.createRevision > revision) return Infinity
       // The key's version counts the puts since its creation, which reveals unacknowledged ones.
-      const createdHere = next.createRevision === revision
-      if (createdHere ? before !== undefined : before?.createRevision !== next.createRevision) return 0
-      const known = puts.get(key) ?? []
-      const acknowledged =
-        countBelow(known.length, i => known[i] <= next.modRevision) - countBelow(known.length, i => known[i] < revision)
-      const last = byRevision.get(next.modRevision)?.writer ? 0 : 1
-      const unacknowledged = next.version - (before?.version ?? 0) - acknowledged - last
-      return unacknowledged > 0 ? next.modRevision : 0
+      const isCreation = nextRead.createRevision === revision
+      if (isCreation ? previous !== undefined : previous?.createRevision !== nextRead.createRevision) return 0
+      const putRevisions = putRevisionsByKey.get(key) ?? []
+      const acknowledgedPuts =
+        countBelow(putRevisions.length, i => putRevisions[i] <= nextRead.modRevision) -
+        countBelow(putRevisions.length, i => putRevisions[i] < revision)
+      const finalUnacknowledgedPut = byRevision.get(nextRead.modRevision)?.writer ? 0 : 1
+      const unexplainedPuts = nextRead.version - (previous?.version ?? 0) - acknowledgedPuts - finalUnacknowledgedPut
+      return unexplainedPuts > 0 ? nextRead.modRevision : 0
     },
   }
 }
@@ -165,11 +166,11 @@ function createsRevision(response: StoreResponse): boolean {
   )
 }
 
-function forEachSeen(response: StoreResponse, visit: (kv: KeyValue) => void): void {
+function forEachReturnedKeyValue(response: StoreResponse, visit: (kv: KeyValue) => void): void {
   if (response.kind === 'range') response.kvs.forEach(visit)
   else if (response.kind === 'delete') response.prevKvs.forEach(visit)
   else if (response.kind === 'put' && response.prevKv) visit(response.prevKv)
-  else if (response.kind === 'txn') response.responses.forEach(each => forEachSeen(each, visit))
+  else if (response.kind === 'txn') response.responses.forEach(nested => forEachReturnedKeyValue(nested, visit))
 }
 
 /** Keys that an acknowledged request has put. */
@@ -182,7 +183,7 @@ function forEachPut(request: AnyRequest, response: StoreResponse, visit: (key: s
 function collectFromRequest(
   request: AnyRequest,
   observedValues: Set<string>,
-  orderedKeys: Set<string>,
+  keysComparedByOrder: Set<string>,
   historicalRevisions: Set<number>,
 ): void {
   if (request.kind === 'range' && request.revision) historicalRevisions.add(request.revision)
@@ -191,41 +192,42 @@ function collectFromRequest(
     if (target !== 'value') continue
     observedValues.add(`${key}\0${operand}`)
     // An ordering comparison distinguishes all values of the key.
-    if (result === '<' || result === '>') orderedKeys.add(key)
+    if (result === '<' || result === '>') keysComparedByOrder.add(key)
   }
   for (const operation of [...request.success, ...request.failure])
-    collectFromRequest(operation, observedValues, orderedKeys, historicalRevisions)
+    collectFromRequest(operation, observedValues, keysComparedByOrder, historicalRevisions)
 }
 
 /** By revision: the earliest response at that revision or later, excluding or including the write that created it. */
-interface Deadlines {
-  readonly afterWrite: Float64Array
-  readonly withWrite: Float64Array
-  /** The request that set a deadline. */
-  readonly first: (at: number, afterWrite: boolean) => RecordedRequest
+interface EarliestResponses {
+  readonly excludingWriter: Float64Array
+  readonly includingWriter: Float64Array
+  /** The request that received that earliest response. */
+  readonly earliestRequest: (readRevision: number, excludesWriter: boolean) => RecordedRequest
 }
 
-function deadlinesOf(answered: readonly RecordedRequest[], lastRevision: number): Deadlines {
-  const afterWrite = new Float64Array(lastRevision + 2).fill(Infinity)
-  const withWrite = new Float64Array(lastRevision + 2).fill(Infinity)
-  for (const each of answered) {
-    const response = each.response as StoreResponse
-    const list = createsRevision(response) ? withWrite : afterWrite
-    list[response.revision] = Math.min(list[response.revision], each.return)
+function earliestResponsesOf(answered: readonly RecordedRequest[], lastRevision: number): EarliestResponses {
+  const excludingWriter = new Float64Array(lastRevision + 2).fill(Infinity)
+  const includingWriter = new Float64Array(lastRevision + 2).fill(Infinity)
+  for (const entry of answered) {
+    const response = entry.response as StoreResponse
+    const responseTimes = createsRevision(response) ? includingWriter : excludingWriter
+    responseTimes[response.revision] = Math.min(responseTimes[response.revision], entry.answeredAt)
   }
-  for (let r = lastRevision; r >= 0; r--) {
-    afterWrite[r] = Math.min(afterWrite[r], withWrite[r + 1])
-    withWrite[r] = Math.min(withWrite[r], afterWrite[r])
+  for (let revision = lastRevision; revision >= 0; revision--) {
+    excludingWriter[revision] = Math.min(excludingWriter[revision], includingWriter[revision + 1])
+    includingWriter[revision] = Math.min(includingWriter[revision], excludingWriter[revision])
   }
   return {
-    afterWrite,
-    withWrite,
-    first: (at, after) =>
-      answered.find(({ return: end, response }) => {
+    excludingWriter,
+    includingWriter,
+    earliestRequest: (minRevision, excludesWriter) =>
+      answered.find(({ answeredAt, response }) => {
         const { revision } = response as StoreResponse
         return (
-          end === (after ? afterWrite[at] : withWrite[at]) &&
-          (revision > at || (revision === at && !(after && createsRevision(response as StoreResponse))))
+          answeredAt === (excludesWriter ? excludingWriter[minRevision] : includingWriter[minRevision]) &&
+          (revision > minRevision ||
+            (revision === minRevision && !(excludesWriter && createsRevision(response as StoreResponse))))
         )
       }) as RecordedRequest,
   }
@@ -234,22 +236,22 @@ function deadlinesOf(answered: readonly RecordedRequest[], lastRevision: number)
 /** Finds a response whose revision is older than one returned before its request was sent. */
 function findStaleResponse(
   answered: readonly RecordedRequest[],
-  { afterWrite, withWrite, first }: Deadlines,
+  { excludingWriter, includingWriter, earliestRequest }: EarliestResponses,
 ): Evidence['contradiction'] {
-  for (const each of answered) {
-    const { request, response, call, client } = each
-    // Serializable reads may be stale. Revision deadlines already keep them from seeing the future.
+  for (const entry of answered) {
+    const { request, response, sentAt, client } = entry
+    // Serializable reads may be stale. `latestSendTime` already keeps them from seeing the future.
     if (request.kind === 'range' && request.serializable) continue
     const { revision } = response as StoreResponse
     const isWrite = createsRevision(response as StoreResponse)
-    const bound = isWrite ? afterWrite[revision] : withWrite[revision + 1]
-    if (call <= bound) continue
-    const other = first(isWrite ? revision : revision + 1, isWrite)
+    const newerResponseAt = isWrite ? excludingWriter[revision] : includingWriter[revision + 1]
+    if (sentAt <= newerResponseAt) continue
+    const earlierRequest = earliestRequest(isWrite ? revision : revision + 1, isWrite)
     return {
-      stuck: each,
-      sentence:
-        `client ${client}'s ${JSON.stringify(request)} of ${call} was answered at revision ${revision}, ` +
-        `but client ${other.client} had been answered at revision ${(other.response as StoreResponse).revision} by ${other.return}`,
+      offendingRequest: entry,
+      message:
+        `client ${client}'s ${JSON.stringify(request)} of ${sentAt} was answered at revision ${revision}, ` +
+        `but client ${earlierRequest.client} had been answered at revision ${(earlierRequest.response as StoreResponse).revision} by ${earlierRequest.answeredAt}`,
     }
   }
   return null
@@ -267,9 +269,9 @@ export function countBelow(length: number, isBelow: (index: number) => boolean):
   return low
 }
 
-/** Writes with an unknown outcome, sorted by call time. */
-export function unknownWrites(recorded: readonly RecordedRequest[]): readonly RecordedRequest[] {
-  return recorded
+/** Writes with an unknown outcome, sorted by send time. */
+export function unknownOutcomeWrites(requests: readonly RecordedRequest[]): readonly RecordedRequest[] {
+  return requests
     .filter(({ outcome, request }) => outcome === 'unknown' && mayWrite(request))
-    .sort((a, b) => a.call - b.call)
+    .sort((a, b) => a.sentAt - b.sentAt)
 }

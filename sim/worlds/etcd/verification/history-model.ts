@@ -25,17 +25,17 @@ export interface StoreState {
   readonly kvs: ReadonlyMap<string, KeyValue>
   /** Revisions needed by historical reads; `past` retains their states. */
   readonly historicalRevisions: ReadonlySet<number>
-  readonly past: Past | null
+  readonly past: PastState | null
 }
 
-interface Past {
+interface PastState {
   readonly revision: number
   readonly kvs: ReadonlyMap<string, KeyValue>
-  readonly older: Past | null
+  readonly older: PastState | null
 }
 
 /** The result of a request: next state, expected response and watch events. */
-export interface Effect {
+export interface RequestEffect {
   readonly state: StoreState
   /** Null when the store would refuse. */
   readonly response: StoreResponse | null
@@ -47,9 +47,9 @@ export function emptyStore(historicalRevisions: ReadonlySet<number> = new Set())
   return { revision: 1, kvs: new Map(), historicalRevisions, past: null }
 }
 
-export function applyRequest(state: StoreState, request: AnyRequest): Effect {
+export function applyRequest(state: StoreState, request: AnyRequest): RequestEffect {
   if (request.kind === 'range')
-    return { state, response: rangeOf(state, state.kvs, state.revision, request), events: NO_EVENTS }
+    return { state, response: readRange(state, state.kvs, state.revision, request), events: NO_EVENTS }
   if (request.kind === 'compact')
     return { state, response: { kind: 'compact', revision: state.revision }, events: NO_EVENTS }
   if (request.kind === 'lease-grant') {
@@ -60,12 +60,12 @@ export function applyRequest(state: StoreState, request: AnyRequest): Effect {
     }
   }
   const draft: Draft = { state, kvs: null, events: [] }
-  const response = perform(draft, request)
+  const response = applyOperation(draft, request)
   return { state: draft.kvs ? commit(state, draft.kvs) : state, response, events: draft.events }
 }
 
 /** Whether the actual response matches the expected one. */
-export function isAnswer(actual: StoreResponse, expected: StoreResponse | null): boolean {
+export function matchesResponse(actual: StoreResponse, expected: StoreResponse | null): boolean {
   if (expected === null || actual.kind === 'error' || actual.revision !== expected.revision) return false
   return isSameBody(actual, expected)
 }
@@ -95,40 +95,42 @@ export function mayWrite(request: AnyRequest): boolean {
 }
 
 /**
- * Returns a function that gives indistinguishable states the same string key. `hide` selects values that are never
- * observed. The function caches, so create one per search.
+ * Returns a function that gives indistinguishable states the same string key. `isValueIgnored` selects values that are
+ * never observed. The function caches, so create one per search.
  */
-export function createStateKeys(hide: (kv: KeyValue) => boolean = () => false): (state: StoreState) => string {
-  const texts = new WeakMap<KeyValue, string>()
-  const pasts = new WeakMap<Past, number>()
-  const known = new Map<string, number>()
-  const textOf = (kv: KeyValue): string => {
-    let text = texts.get(kv)
+export function createStateKeyFunction(
+  isValueIgnored: (kv: KeyValue) => boolean = () => false,
+): (state: StoreState) => string {
+  const serializedKvs = new WeakMap<KeyValue, string>()
+  const idByPastState = new WeakMap<PastState, number>()
+  const idByStateKey = new Map<string, number>()
+  const serializeKv = (kv: KeyValue): string => {
+    let text = serializedKvs.get(kv)
     if (text === undefined) {
       text = JSON.stringify([
         kv.key,
-        hide(kv) ? null : kv.value,
+        isValueIgnored(kv) ? null : kv.value,
         kv.createRevision,
         kv.modRevision,
         kv.version,
         kv.lease,
       ])
-      texts.set(kv, text)
+      serializedKvs.set(kv, text)
     }
     return text
   }
-  const keyOf = (kvs: ReadonlyMap<string, KeyValue>, past: Past | null): string =>
-    `${past ? numberOf(past) : ''}${[...kvs.values()].map(textOf).sort().join('')}`
+  const keyOf = (kvs: ReadonlyMap<string, KeyValue>, past: PastState | null): string =>
+    `${past ? pastStateId(past) : ''}${[...kvs.values()].map(serializeKv).sort().join('')}`
   // Intern past states as numbers to keep keys short.
-  const numberOf = (past: Past): number => {
-    let number = pasts.get(past)
-    if (number === undefined) {
+  const pastStateId = (past: PastState): number => {
+    let id = idByPastState.get(past)
+    if (id === undefined) {
       const key = `${past.revision};${keyOf(past.kvs, past.older)}`
-      number = known.get(key) ?? known.size
-      known.set(key, number)
-      pasts.set(past, number)
+      id = idByStateKey.get(key) ?? idByStateKey.size
+      idByStateKey.set(key, id)
+      idByPastState.set(past, id)
     }
-    return number
+    return id
   }
   return ({ revision, kvs, past }) => `${revision};${keyOf(kvs, past)}`
 }
@@ -147,43 +149,48 @@ const revisionOf = ({ state, kvs }: Draft) => (kvs ? state.revision + 1 : state.
 
 function commit(
   { revision, kvs, historicalRevisions, past }: StoreState,
-  next: ReadonlyMap<string, KeyValue>,
+  nextKvs: ReadonlyMap<string, KeyValue>,
 ): StoreState {
   return {
     revision: revision + 1,
-    kvs: next,
+    kvs: nextKvs,
     historicalRevisions,
     past: historicalRevisions.has(revision) ? { revision, kvs, older: past } : past,
   }
 }
 
-function perform(
+function applyOperation(
   draft: Draft,
   request: Exclude<StoreRequest, { kind: 'compact' | 'lease-grant' }> | RangeRequest,
 ): StoreResponse | null {
   switch (request.kind) {
     case 'range':
-      return rangeOf(draft.state, kvsOf(draft), revisionOf(draft), request)
+      return readRange(draft.state, kvsOf(draft), revisionOf(draft), request)
     case 'put': {
-      const before = kvsOf(draft).get(request.key) ?? null
-      put(draft, before, request.key, request.value, request.lease ?? 0)
-      return { kind: 'put', revision: revisionOf(draft), prevKv: request.prevKv ? before : null }
+      const previous = kvsOf(draft).get(request.key) ?? null
+      put(draft, previous, request.key, request.value, request.lease ?? 0)
+      return { kind: 'put', revision: revisionOf(draft), prevKv: request.prevKv ? previous : null }
     }
     case 'delete': {
-      const gone = select(kvsOf(draft), request)
-      for (const kv of gone) remove(draft, kv)
-      return { kind: 'delete', revision: revisionOf(draft), deleted: gone.length, prevKvs: request.prevKv ? gone : [] }
+      const deletedKvs = kvsInRange(kvsOf(draft), request)
+      for (const kv of deletedKvs) remove(draft, kv)
+      return {
+        kind: 'delete',
+        revision: revisionOf(draft),
+        deleted: deletedKvs.length,
+        prevKvs: request.prevKv ? deletedKvs : [],
+      }
     }
     case 'lease-revoke': {
-      const attached = select(kvsOf(draft), EVERYTHING).filter(kv => request.id !== 0 && kv.lease === request.id)
+      const attached = kvsInRange(kvsOf(draft), ALL_KEYS).filter(kv => request.id !== 0 && kv.lease === request.id)
       for (const kv of attached) remove(draft, kv)
       return { kind: 'lease-revoke', revision: revisionOf(draft) }
     }
     case 'txn': {
-      const succeeded = request.compare.every(compare => holds(kvsOf(draft).get(compare.key), compare))
+      const succeeded = request.compare.every(compare => evaluateCompare(kvsOf(draft).get(compare.key), compare))
       const responses: StoreResponse[] = []
       for (const operation of succeeded ? request.success : request.failure) {
-        const response = perform(draft, operation satisfies Operation)
+        const response = applyOperation(draft, operation satisfies Operation)
         if (response === null) return null
         responses.push(response)
       }
@@ -192,60 +199,60 @@ function perform(
   }
 }
 
-const EVERYTHING: KeyRange = { key: '', end: '\0' }
+const ALL_KEYS: KeyRange = { key: '', end: '\0' }
 
-function put(draft: Draft, before: KeyValue | null, key: string, value: string, lease: number): void {
+function put(draft: Draft, previous: KeyValue | null, key: string, value: string, lease: number): void {
   const modRevision = draft.state.revision + 1
   const kv: KeyValue = {
     key,
     value,
     lease,
     modRevision,
-    createRevision: before?.createRevision ?? modRevision,
-    version: (before?.version ?? 0) + 1,
+    createRevision: previous?.createRevision ?? modRevision,
+    version: (previous?.version ?? 0) + 1,
   }
   draft.kvs ??= new Map(draft.state.kvs)
   draft.kvs.set(key, kv)
-  draft.events.push({ type: 'put', kv, prevKv: before })
+  draft.events.push({ type: 'put', kv, prevKv: previous })
 }
 
-function remove(draft: Draft, before: KeyValue): void {
+function remove(draft: Draft, previous: KeyValue): void {
   draft.kvs ??= new Map(draft.state.kvs)
-  draft.kvs.delete(before.key)
+  draft.kvs.delete(previous.key)
   const kv: KeyValue = {
-    key: before.key,
+    key: previous.key,
     value: '',
     createRevision: 0,
     modRevision: draft.state.revision + 1,
     version: 0,
     lease: 0,
   }
-  draft.events.push({ type: 'delete', kv, prevKv: before })
+  draft.events.push({ type: 'delete', kv, prevKv: previous })
 }
 
-function rangeOf(
+function readRange(
   state: StoreState,
-  now: ReadonlyMap<string, KeyValue>,
+  currentKvs: ReadonlyMap<string, KeyValue>,
   revision: number,
   request: RangeRequest,
 ): StoreResponse | null {
-  const kvs = asOf(state, now, revision, request.revision ?? 0)
+  const kvs = kvsAtRevision(state, currentKvs, revision, request.revision ?? 0)
   if (kvs === null) return null
-  const found = select(kvs, request)
+  const matches = kvsInRange(kvs, request)
   const limit = request.limit ?? 0
-  const more = limit > 0 && found.length > limit
-  return { kind: 'range', revision, kvs: more ? found.slice(0, limit) : found, count: found.length, more }
+  const more = limit > 0 && matches.length > limit
+  return { kind: 'range', revision, kvs: more ? matches.slice(0, limit) : matches, count: matches.length, more }
 }
 
 /** The keys as they were at a revision (0: now); null for one that has not come yet. */
-function asOf(
+function kvsAtRevision(
   state: StoreState,
-  now: ReadonlyMap<string, KeyValue>,
-  current: number,
+  currentKvs: ReadonlyMap<string, KeyValue>,
+  currentRevision: number,
   revision: number,
 ): ReadonlyMap<string, KeyValue> | null {
-  if (revision === 0 || revision === current) return now
-  if (revision > current) return null
+  if (revision === 0 || revision === currentRevision) return currentKvs
+  if (revision > currentRevision) return null
   if (revision === state.revision) return state.kvs
   let past = state.past
   while (past && past.revision > revision) past = past.older
@@ -253,7 +260,7 @@ function asOf(
   return past.kvs
 }
 
-function select(kvs: ReadonlyMap<string, KeyValue>, range: KeyRange): readonly KeyValue[] {
+function kvsInRange(kvs: ReadonlyMap<string, KeyValue>, range: KeyRange): readonly KeyValue[] {
   if (range.end === undefined) {
     const kv = kvs.get(range.key)
     return kv ? [kv] : []
@@ -261,7 +268,7 @@ function select(kvs: ReadonlyMap<string, KeyValue>, range: KeyRange): readonly K
   return [...kvs.values()].filter(kv => isInRange(kv.key, range)).sort((a, b) => (a.key < b.key ? -1 : 1))
 }
 
-function holds(kv: KeyValue | undefined, { target, result, operand }: Compare): boolean {
+function evaluateCompare(kv: KeyValue | undefined, { target, result, operand }: Compare): boolean {
   // Any comparison with the value of a missing key is false (txn.go, applyCompare).
   if (kv === undefined && target === 'value') return false
   const actual =

@@ -5,7 +5,7 @@ import { createEngine } from '../../../kernel/world.ts'
 import type { Engine } from '../../../kernel/world.ts'
 import {
   createRecorder,
-  noteStops,
+  recordDeliberateStops,
   recordStep,
   recordedRequests,
   recordedWatches,
@@ -15,14 +15,15 @@ import type { Recorder } from './history-record.ts'
 import { checkHistoryAndWatches } from './history-watches.ts'
 import { act, cluster } from '../test-support.ts'
 import type { Call } from '../clients/calls.ts'
+import { Outcome } from '../state.ts'
 import type { EtcdState, Request } from '../state.ts'
 import { etcd } from './verification.ts'
 
 const SECOND = 1_000_000
-const ALL = { key: 'k', end: '\0' } as const
+const ALL_KEYS = { key: 'k', end: '\0' } as const
 
 /** Sends the calls one second apart to a three-member cluster with a recorder attached. */
-function recorded(calls: readonly Call[], settings = {}) {
+function recordCalls(calls: readonly Call[], settings = {}) {
   const recorder = createRecorder()
   const world = {
     ...etcd,
@@ -34,14 +35,14 @@ function recorded(calls: readonly Call[], settings = {}) {
     ],
   }
   const engine = createEngine(world, cluster({ settings }), { seed: 1 }) as Engine<EtcdState>
-  const watch = createMonitor(world)
-  const pass = (to: number) => runChecked(engine, to, watch).violations
-  pass(3 * SECOND)
+  const monitor = createMonitor(world)
+  const runUntil = (timeUs: number) => runChecked(engine, timeUs, monitor).violations
+  runUntil(3 * SECOND)
   for (const [i, call] of calls.entries()) {
     act(engine, { type: 'ask', client: 'c1', call })
-    pass((4 + i) * SECOND)
+    runUntil((4 + i) * SECOND)
   }
-  return { engine, recorder, pass }
+  return { engine, recorder, runUntil }
 }
 
 const put = (key: string, value: string, lease?: number): Call => ({
@@ -51,9 +52,9 @@ const put = (key: string, value: string, lease?: number): Call => ({
   ...(lease ? { lease } : {}),
 })
 
-/** The history checker's verdict, optionally after altering the request at index `at`. */
-function judge(recorder: Recorder, state: EtcdState, at = -1, altered: Partial<Request> = {}) {
-  const requests = state.requests.map((r, i) => (i === at ? { ...r, ...altered } : r))
+/** The history checker's verdict, optionally after altering the request at `alteredIndex`. */
+function verdictOf(recorder: Recorder, state: EtcdState, alteredIndex = -1, overrides: Partial<Request> = {}) {
+  const requests = state.requests.map((r, i) => (i === alteredIndex ? { ...r, ...overrides } : r))
   return checkHistoryAndWatches(recordedRequests(requests), [
     ...recordedWatches(recorder, state),
     ...appliedChanges(recorder),
@@ -64,28 +65,28 @@ it('records requests and responses as a valid history', () => {
   const {
     engine: { state },
     recorder,
-  } = recorded([put('k1', 'a'), { kind: 'range', key: 'k1' }, { kind: 'delete', key: 'k1' }, { kind: 'status' }])
-  const asked = state.requests
-  expect(recordedRequests(asked)).toEqual(
-    asked.slice(0, 3).map(({ sentAt, answeredAt, call, reply, index }, i) => ({
+  } = recordCalls([put('k1', 'a'), { kind: 'range', key: 'k1' }, { kind: 'delete', key: 'k1' }, { kind: 'status' }])
+  const requests = state.requests
+  expect(recordedRequests(requests)).toEqual(
+    requests.slice(0, 3).map(({ sentAt, answeredAt, call, reply, index }, i) => ({
       client: 0,
-      call: sentAt,
-      return: answeredAt,
+      sentAt,
+      answeredAt,
       request: call,
       response: reply,
       outcome: 'ok',
       ...(i === 1 ? {} : { logIndex: index }),
     })),
   )
-  expect(judge(recorder, state)).toBe('valid')
+  expect(verdictOf(recorder, state)).toBe('valid')
 })
 
 it('rejects an impossible response', () => {
   const {
     engine: { state },
     recorder,
-  } = recorded([put('k1', 'a'), { kind: 'range', key: 'k1' }])
-  expect(judge(recorder, state, 1, { reply: { kind: 'range', revision: 2, kvs: [], count: 0, more: false } })).toBe(
+  } = recordCalls([put('k1', 'a'), { kind: 'range', key: 'k1' }])
+  expect(verdictOf(recorder, state, 1, { reply: { kind: 'range', revision: 2, kvs: [], count: 0, more: false } })).toBe(
     'invalid',
   )
 })
@@ -94,76 +95,75 @@ it('allows an unknown write to take effect, but not a failed one', () => {
   const {
     engine: { state },
     recorder,
-  } = recorded([put('k1', 'a'), { kind: 'range', key: 'k1' }])
-  // 3 is `Outcome.Unknown` and 2 is `Outcome.Failed`.
-  expect(judge(recorder, state, 0, { outcome: 3, reply: null })).toBe('valid')
-  expect(judge(recorder, state, 0, { outcome: 2, reply: null })).toBe('invalid')
+  } = recordCalls([put('k1', 'a'), { kind: 'range', key: 'k1' }])
+  expect(verdictOf(recorder, state, 0, { outcome: Outcome.Unknown, reply: null })).toBe('valid')
+  expect(verdictOf(recorder, state, 0, { outcome: Outcome.Failed, reply: null })).toBe('invalid')
 })
 
 it('allows a lease to expire, but not before its TTL', () => {
   const {
     engine: { state, kernel },
     recorder,
-    pass,
-  } = recorded([{ kind: 'lease-grant', id: 7, ttl: 2 }, put('k1', 'a', 7)])
-  pass(kernel.now + 8 * SECOND)
+    runUntil,
+  } = recordCalls([{ kind: 'lease-grant', id: 7, ttl: 2 }, put('k1', 'a', 7)])
+  runUntil(kernel.now + 8 * SECOND)
   expect(state.members[0].store.newest.get('k1')?.deleted).toBe(true)
-  expect(judge(recorder, state)).toBe('valid')
-  const [granted, written] = state.requests
-  expect(recordedRequests([granted, written]).at(1)).toMatchObject({
+  expect(verdictOf(recorder, state)).toBe('valid')
+  const [grant, leasedPut] = state.requests
+  expect(recordedRequests([grant, leasedPut]).at(1)).toMatchObject({
     client: -1,
-    call: granted.sentAt + 2 * SECOND,
+    sentAt: grant.sentAt + 2 * SECOND,
     outcome: 'unknown',
   })
   // With a longer TTL the same deletion would be premature.
   const call = { kind: 'lease-grant', id: 7, ttl: 60 } as const
-  const longer = [
-    { ...granted, call },
-    written,
+  const withLongerTtl = [
+    { ...grant, call },
+    leasedPut,
     {
-      ...written,
+      ...leasedPut,
       call: { kind: 'range', key: 'k1' } as const,
       sentAt: kernel.now,
       answeredAt: kernel.now + 1,
       reply: { kind: 'range', revision: 3, kvs: [], count: 0, more: false } as const,
     },
   ]
-  expect(checkHistoryAndWatches(recordedRequests(longer), appliedChanges(recorder)).verdict).toBe('invalid')
+  expect(checkHistoryAndWatches(recordedRequests(withLongerTtl), appliedChanges(recorder)).verdict).toBe('invalid')
 })
 
 it('records every batch of a watch from its start revision', () => {
-  const many = Array.from({ length: 6 }, (_, i) => put('k1', String(i)))
+  const puts = Array.from({ length: 6 }, (_, i) => put('k1', String(i)))
   const {
     engine: { state },
     recorder,
-  } = recorded([put('k1', 'x'), { kind: 'watch', ...ALL, revision: 1 }, ...many])
+  } = recordCalls([put('k1', 'x'), { kind: 'watch', ...ALL_KEYS, revision: 1 }, ...puts])
   const [watch] = recordedWatches(recorder, state)
-  expect(watch.from).toBe(1)
+  expect(watch.startRevision).toBe(1)
   expect(watch.batches.map(b => b.revision)).toEqual([2, 3, 4, 5, 6, 7, 8])
-  expect(judge(recorder, state)).toBe('valid')
+  expect(verdictOf(recorder, state)).toBe('valid')
   recorder.watches[0].batches.splice(3, 1)
-  expect(judge(recorder, state)).toBe('invalid')
+  expect(verdictOf(recorder, state)).toBe('invalid')
 })
 
 it('starts a new segment of applied changes after a compaction gap', () => {
   const {
     engine: { state },
     recorder,
-  } = recorded([put('k1', 'a'), put('k1', 'b'), put('k1', 'c'), { kind: 'compact', revision: 3 }, put('k1', 'd')])
-  expect(appliedChanges(recorder).map(w => [w.from, w.batches.length])).toEqual([[2, 4]])
-  const late = createRecorder()
-  recordStep(late, state, { processes: state.members.map(() => ({ life: 1 })), now: 0 } as never)
-  expect(appliedChanges(late).map(w => [w.from, w.batches.length])).toEqual([
+  } = recordCalls([put('k1', 'a'), put('k1', 'b'), put('k1', 'c'), { kind: 'compact', revision: 3 }, put('k1', 'd')])
+  expect(appliedChanges(recorder).map(segment => [segment.startRevision, segment.batches.length])).toEqual([[2, 4]])
+  const lateRecorder = createRecorder()
+  recordStep(lateRecorder, state, { processes: state.members.map(() => ({ life: 1 })), now: 0 } as never)
+  expect(appliedChanges(lateRecorder).map(segment => [segment.startRevision, segment.batches.length])).toEqual([
     [2, 0],
     [3, 3],
   ])
 })
 
 it('reports an unexpected exit, but not a deliberate stop', () => {
-  const { engine, recorder, pass } = recorded([])
+  const { engine, recorder, runUntil } = recordCalls([])
   act(engine, { type: 'crash', member: 'm1' })
-  noteStops(recorder, engine.state)
-  expect(pass(4 * SECOND)).toEqual([])
+  recordDeliberateStops(recorder, engine.state)
+  expect(runUntil(4 * SECOND)).toEqual([])
   act(engine, { type: 'crash', member: 'm2' })
-  expect(pass(5 * SECOND)).toMatchObject([{ sentence: 'm2 stopped by itself' }])
+  expect(runUntil(5 * SECOND)).toMatchObject([{ sentence: 'm2 stopped by itself' }])
 })

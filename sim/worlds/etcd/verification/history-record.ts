@@ -6,7 +6,7 @@
 import type { Kernel } from '../../../kernel/world.ts'
 import type { RecordedRequest } from './histories.ts'
 import type { AnyRequest } from './history-model.ts'
-import type { SeenRevision } from './history-revisions.ts'
+import type { RevisionSample } from './history-revisions.ts'
 import type { RecordedWatch, WatchedBatch } from './history-watches.ts'
 import type { WatchEvent } from '../clients/request.ts'
 import { eventsSince } from '../store/watch.ts'
@@ -16,21 +16,31 @@ import type { EtcdState, Membership, Request, WatchBatch } from '../state.ts'
 
 export interface Recorder {
   /** By watcher id: its start revision, its buffer as last seen (`received`), and every batch so far. */
-  readonly watches: { readonly from: number; received: readonly WatchBatch[]; readonly batches: WatchBatch[] }[]
+  readonly watches: {
+    readonly startRevision: number
+    received: readonly WatchBatch[]
+    readonly batches: WatchBatch[]
+  }[]
   /** Each member's revisions over time. After a restart a member starts again from its snapshot's revision. */
-  readonly revisions: SeenRevision[]
+  readonly revisions: RevisionSample[]
   /**
    * The events of each revision, from the first member to apply it. A new segment starts where compaction left a gap.
    */
-  readonly segments: { readonly from: number; reached: number; readonly batches: WatchedBatch[] }[]
-  /** By member, as last seen: its revision, how many times it has started (`life`), and whether it was running. */
-  readonly lives: { revision: number; life: number; up: boolean }[]
+  readonly segments: { readonly startRevision: number; lastRevision: number; readonly batches: WatchedBatch[] }[]
+  /** By member, as last seen: its revision, how many times it has started, and whether it was running. */
+  readonly memberStates: { revision: number; startCount: number; isRunning: boolean }[]
   /** The highest index applied by any member, and the membership at that index. */
-  committed: { applied: number; membership: Membership } | null
+  latestApplied: { applied: number; membership: Membership } | null
 }
 
 export function createRecorder(): Recorder {
-  return { watches: [], revisions: [], segments: [{ from: 2, reached: 1, batches: [] }], lives: [], committed: null }
+  return {
+    watches: [],
+    revisions: [],
+    segments: [{ startRevision: 2, lastRevision: 1, batches: [] }],
+    memberStates: [],
+    latestApplied: null,
+  }
 }
 
 /**
@@ -39,76 +49,78 @@ export function createRecorder(): Recorder {
  */
 export function recordStep(recorder: Recorder, state: EtcdState, kernel: Kernel): string | null {
   for (const { id, next, received } of state.watchers) {
-    const known = (recorder.watches[id] ??= { from: next, received: [], batches: [] })
-    if (known.received === received) continue
-    const last = known.received.at(-1)
-    known.batches.push(...received.slice(last === undefined ? 0 : received.indexOf(last) + 1))
-    known.received = received
+    const recorded = (recorder.watches[id] ??= { startRevision: next, received: [], batches: [] })
+    if (recorded.received === received) continue
+    const lastRecordedBatch = recorded.received.at(-1)
+    recorded.batches.push(
+      ...received.slice(lastRecordedBatch === undefined ? 0 : received.indexOf(lastRecordedBatch) + 1),
+    )
+    recorded.received = received
   }
   for (let i = 0; i < state.members.length; i++) {
     const { name, node, data, store, applied, membership } = state.members[i]
     const { life } = kernel.processes[i]
-    const known = (recorder.lives[i] ??= { revision: -1, life: 0, up: false })
+    const recorded = (recorder.memberStates[i] ??= { revision: -1, startCount: 0, isRunning: false })
     if (node === null) {
-      const removed = recorder.committed?.membership.removed.includes(data?.raftId ?? 0)
-      if (known.up && !removed) return `${name} stopped by itself`
-      known.up = false
+      const wasRemoved = recorder.latestApplied?.membership.removed.includes(data?.raftId ?? 0)
+      if (recorded.isRunning && !wasRemoved) return `${name} stopped by itself`
+      recorded.isRunning = false
       continue
     }
-    known.up = true
-    if (known.revision !== store.revision || known.life !== life) {
+    recorded.isRunning = true
+    if (recorded.revision !== store.revision || recorded.startCount !== life) {
       // `restored` marks a restart, after which the revision may be lower.
       recorder.revisions.push({
         member: i + 1,
         at: kernel.now,
         revision: store.revision,
-        restored: known.life !== life,
+        restored: recorded.startCount !== life,
       })
-      known.revision = store.revision
-      known.life = life
+      recorded.revision = store.revision
+      recorded.startCount = life
       recordChanges(recorder, store)
     }
-    if (recorder.committed === null || applied > recorder.committed.applied)
-      recorder.committed = { applied, membership }
+    if (recorder.latestApplied === null || applied > recorder.latestApplied.applied)
+      recorder.latestApplied = { applied, membership }
   }
   return null
 }
 
 function recordChanges({ segments }: Recorder, store: Store): void {
-  let part = segments[segments.length - 1]
-  if (store.revision <= part.reached) return
-  if (store.compacted > part.reached + 1)
-    segments.push((part = { from: store.compacted, reached: store.compacted - 1, batches: [] }))
-  const since = eventsSince(store, EVERYTHING, part.reached + 1)
-  if ('compactRevision' in since) return
-  part.batches.push(...since.map(({ revision, events }) => ({ revision, events: withoutPrevKv(events) })))
-  part.reached = store.revision
+  let segment = segments[segments.length - 1]
+  if (store.revision <= segment.lastRevision) return
+  if (store.compacted > segment.lastRevision + 1)
+    segments.push((segment = { startRevision: store.compacted, lastRevision: store.compacted - 1, batches: [] }))
+  const newBatches = eventsSince(store, ALL_KEYS, segment.lastRevision + 1)
+  if ('compactRevision' in newBatches) return
+  segment.batches.push(...newBatches.map(({ revision, events }) => ({ revision, events: withoutPrevKv(events) })))
+  segment.lastRevision = store.revision
 }
 
 /** etcd's name for all keys. */
-const EVERYTHING = { key: '\0', end: '\0' } as const
+const ALL_KEYS = { key: '\0', end: '\0' } as const
 
 const withoutPrevKv = (events: readonly WatchEvent[]) => events.map(e => ({ ...e, prevKv: null }))
 
 /** Call after actions, so that deliberate stops are not reported as violations. */
-export function noteStops({ lives }: Recorder, { members }: EtcdState): void {
-  for (const [i, life] of lives.entries()) life.up &&= members[i].node !== null
+export function recordDeliberateStops({ memberStates }: Recorder, { members }: EtcdState): void {
+  for (const [i, memberState] of memberStates.entries()) memberState.isRunning &&= members[i].node !== null
 }
 
 /** All store requests, plus a possible revocation for each lease that may expire. */
 export function recordedRequests(requests: readonly Request[]): readonly RecordedRequest[] {
   const recorded: RecordedRequest[] = []
   for (const request of requests) {
-    const entry = storeRequest(request)
+    const entry = toRecordedRequest(request)
     if (entry === null) continue
     recorded.push(entry)
     if (request.call.kind !== 'lease-grant' || entry.outcome === 'failed') continue
     // A lease cannot expire before its TTL has elapsed.
-    const call = request.sentAt + request.call.ttl * 1_000_000
+    const earliestExpiry = request.sentAt + request.call.ttl * 1_000_000
     recorded.push({
-      client: MEMBERS,
-      call,
-      return: Infinity,
+      client: INTERNAL_CLIENT_ID,
+      sentAt: earliestExpiry,
+      answeredAt: Infinity,
       request: { kind: 'lease-revoke', id: request.call.id },
       response: null,
       outcome: 'unknown',
@@ -118,9 +130,17 @@ export function recordedRequests(requests: readonly Request[]): readonly Recorde
 }
 
 /** Pseudo client id for the members' own requests. */
-const MEMBERS = -1
+const INTERNAL_CLIENT_ID = -1
 
-function storeRequest({ client, call, sentAt, answeredAt, outcome, reply, index }: Request): RecordedRequest | null {
+function toRecordedRequest({
+  client,
+  call,
+  sentAt,
+  answeredAt,
+  outcome,
+  reply,
+  index,
+}: Request): RecordedRequest | null {
   switch (call.kind) {
     case 'put':
     case 'delete':
@@ -133,10 +153,20 @@ function storeRequest({ client, call, sentAt, answeredAt, outcome, reply, index 
     default:
       return null
   }
-  const asked = { client, call: sentAt, request: call satisfies AnyRequest, ...(index > 0 ? { logIndex: index } : {}) }
+  const commonFields = {
+    client,
+    sentAt,
+    request: call satisfies AnyRequest,
+    ...(index > 0 ? { logIndex: index } : {}),
+  }
   if (outcome === Outcome.Ok)
-    return { ...asked, return: answeredAt, response: reply as RecordedRequest['response'], outcome: 'ok' }
-  return { ...asked, return: Infinity, response: null, outcome: outcome === Outcome.Failed ? 'failed' : 'unknown' }
+    return { ...commonFields, answeredAt, response: reply as RecordedRequest['response'], outcome: 'ok' }
+  return {
+    ...commonFields,
+    answeredAt: Infinity,
+    response: null,
+    outcome: outcome === Outcome.Failed ? 'failed' : 'unknown',
+  }
 }
 
 /**
@@ -152,7 +182,7 @@ export function recordedWatches({ watches }: Recorder, { requests, watchers }: E
   return watchers.map(({ id, client, range }) => ({
     client,
     range,
-    from: watches[id].from,
+    startRevision: watches[id].startRevision,
     prevKv,
     batches: watches[id].batches.map(batchOf),
   }))
@@ -160,5 +190,10 @@ export function recordedWatches({ watches }: Recorder, { requests, watchers }: E
 
 /** The changes that members applied, presented as lossless watches. */
 export function appliedChanges({ segments }: Recorder): readonly RecordedWatch[] {
-  return segments.map(({ from, batches }) => ({ client: MEMBERS, range: EVERYTHING, from, batches }))
+  return segments.map(({ startRevision, batches }) => ({
+    client: INTERNAL_CLIENT_ID,
+    range: ALL_KEYS,
+    startRevision,
+    batches,
+  }))
 }

@@ -1,6 +1,6 @@
 /** Checks that a member's revision never decreases, except when its data is restored from a snapshot. */
 
-export interface SeenRevision {
+export interface RevisionSample {
   readonly member: number
   /** Instant at which the member's store was at this revision. */
   readonly at: number
@@ -10,14 +10,14 @@ export interface SeenRevision {
 }
 
 /** Describes the first decrease, or returns null. Observations with equal times keep their order. */
-export function checkRevisions(seen: readonly SeenRevision[]): string | null {
-  const latest = new Map<number, SeenRevision>()
-  for (const each of seen.toSorted((a, b) => a.at - b.at)) {
-    const before = latest.get(each.member)
-    if (before && !each.restored && each.revision < before.revision) {
-      return `member ${each.member} was at revision ${before.revision} at ${before.at}, and at revision ${each.revision} at ${each.at}`
+export function checkRevisions(samples: readonly RevisionSample[]): string | null {
+  const latestByMember = new Map<number, RevisionSample>()
+  for (const sample of samples.toSorted((a, b) => a.at - b.at)) {
+    const previous = latestByMember.get(sample.member)
+    if (previous && !sample.restored && sample.revision < previous.revision) {
+      return `member ${sample.member} was at revision ${previous.revision} at ${previous.at}, and at revision ${sample.revision} at ${sample.at}`
     }
-    latest.set(each.member, each)
+    latestByMember.set(sample.member, sample)
   }
   return null
 }

@@ -9,98 +9,102 @@ import type { AnyRequest } from './history-model.ts'
 import type { RecordedWatch } from './history-watches.ts'
 import type { KeyRange, KeyValue, Operation, StoreResponse, WatchEvent } from '../clients/request.ts'
 
-interface Reference {
+interface ReferenceStore {
   /** States by revision from 1, each a list of key values in order of key. */
   readonly states: KeyValue[][]
   /** Events by revision. */
   readonly events: WatchEvent[][]
 }
 
-export function createReference(): Reference {
+export function createReferenceStore(): ReferenceStore {
   return { states: [[], []], events: [[], []] }
 }
 
-const within =
+const isInRange =
   (range: KeyRange) =>
   ({ key }: KeyValue) =>
     range.end === undefined ? key === range.key : key >= range.key && (range.end === '\0' || key < range.end)
 
-/** Executes a request. A serializable read uses the state at revision `asOf`. */
-export function ask(store: Reference, request: AnyRequest, asOf = store.states.length - 1): StoreResponse {
-  const before = store.states.length - 1
+/** Executes a request. A serializable read uses the state at revision `readRevision`. */
+export function executeRequest(
+  store: ReferenceStore,
+  request: AnyRequest,
+  readRevision = store.states.length - 1,
+): StoreResponse {
+  const revisionBefore = store.states.length - 1
   const events: WatchEvent[] = []
-  let now = store.states[asOf]
+  let currentKvs = store.states[readRevision]
   const put = (key: string, value: string, lease: number) => {
-    const old = now.find(kv => kv.key === key) ?? null
+    const previous = currentKvs.find(kv => kv.key === key) ?? null
     const kv = {
       key,
       value,
-      createRevision: old ? old.createRevision : before + 1,
-      modRevision: before + 1,
-      version: old ? old.version + 1 : 1,
+      createRevision: previous ? previous.createRevision : revisionBefore + 1,
+      modRevision: revisionBefore + 1,
+      version: previous ? previous.version + 1 : 1,
       lease,
     }
-    now = [...now.filter(each => each !== old), kv].sort((a, b) => (a.key < b.key ? -1 : 1))
-    events.push({ type: 'put', kv, prevKv: old })
-    return old
+    currentKvs = [...currentKvs.filter(existing => existing !== previous), kv].sort((a, b) => (a.key < b.key ? -1 : 1))
+    events.push({ type: 'put', kv, prevKv: previous })
+    return previous
   }
-  const remove = (gone: readonly KeyValue[]) => {
-    now = now.filter(kv => !gone.includes(kv))
-    for (const old of gone) {
+  const remove = (deletedKvs: readonly KeyValue[]) => {
+    currentKvs = currentKvs.filter(kv => !deletedKvs.includes(kv))
+    for (const previous of deletedKvs) {
       events.push({
         type: 'delete',
-        kv: { key: old.key, value: '', createRevision: 0, modRevision: before + 1, version: 0, lease: 0 },
-        prevKv: old,
+        kv: { key: previous.key, value: '', createRevision: 0, modRevision: revisionBefore + 1, version: 0, lease: 0 },
+        prevKv: previous,
       })
     }
   }
   const perform = (operation: Operation): StoreResponse => {
     if (operation.kind === 'put') {
-      const old = put(operation.key, operation.value, operation.lease ?? 0)
-      return { kind: 'put', revision: before + 1, prevKv: operation.prevKv ? old : null }
+      const previous = put(operation.key, operation.value, operation.lease ?? 0)
+      return { kind: 'put', revision: revisionBefore + 1, prevKv: operation.prevKv ? previous : null }
     }
     if (operation.kind === 'delete') {
-      const gone = now.filter(within(operation))
-      remove(gone)
+      const deletedKvs = currentKvs.filter(isInRange(operation))
+      remove(deletedKvs)
       return {
         kind: 'delete',
-        revision: before + (events.length > 0 ? 1 : 0),
-        deleted: gone.length,
-        prevKvs: operation.prevKv ? gone : [],
+        revision: revisionBefore + (events.length > 0 ? 1 : 0),
+        deleted: deletedKvs.length,
+        prevKvs: operation.prevKv ? deletedKvs : [],
       }
     }
-    const all = (operation.revision ? store.states[operation.revision] : now).filter(within(operation))
-    const kvs = all.slice(0, operation.limit || all.length)
-    const revision = asOf < before ? asOf : before + (events.length > 0 ? 1 : 0)
-    return { kind: 'range', revision, kvs, count: all.length, more: kvs.length < all.length }
+    const matches = (operation.revision ? store.states[operation.revision] : currentKvs).filter(isInRange(operation))
+    const kvs = matches.slice(0, operation.limit || matches.length)
+    const revision = readRevision < revisionBefore ? readRevision : revisionBefore + (events.length > 0 ? 1 : 0)
+    return { kind: 'range', revision, kvs, count: matches.length, more: kvs.length < matches.length }
   }
   let response: StoreResponse
   if (request.kind === 'txn') {
     const succeeded = request.compare.every(({ key, result, operand }) => {
-      const version = now.find(kv => kv.key === key)?.version ?? 0
+      const version = currentKvs.find(kv => kv.key === key)?.version ?? 0
       return result === '=' ? version === operand : version > Number(operand)
     })
     const responses = (succeeded ? request.success : request.failure).map(perform)
-    response = { kind: 'txn', revision: before + (events.length > 0 ? 1 : 0), succeeded, responses }
+    response = { kind: 'txn', revision: revisionBefore + (events.length > 0 ? 1 : 0), succeeded, responses }
   } else if (request.kind === 'lease-revoke') {
-    remove(now.filter(kv => kv.lease === request.id))
-    response = { kind: 'lease-revoke', revision: before + (events.length > 0 ? 1 : 0) }
+    remove(currentKvs.filter(kv => kv.lease === request.id))
+    response = { kind: 'lease-revoke', revision: revisionBefore + (events.length > 0 ? 1 : 0) }
   } else if (request.kind === 'compact') {
-    response = { kind: 'compact', revision: before }
+    response = { kind: 'compact', revision: revisionBefore }
   } else if (request.kind === 'lease-grant') {
-    response = { kind: 'lease-grant', revision: before, id: request.id, ttl: request.ttl }
+    response = { kind: 'lease-grant', revision: revisionBefore, id: request.id, ttl: request.ttl }
   } else {
     response = perform(request)
   }
   if (events.length > 0) {
-    store.states.push(now)
+    store.states.push(currentKvs)
     store.events.push(events)
   }
   return response
 }
 
 interface RandomHistory {
-  readonly recorded: readonly RecordedRequest[]
+  readonly requests: readonly RecordedRequest[]
   readonly watches: readonly RecordedWatch[]
 }
 
@@ -109,7 +113,7 @@ interface RandomOptions {
   readonly clients?: number
   readonly keys?: number
   /** Share of requests whose outcome is unknown; half of the writes among them happen. */
-  readonly unknown?: number
+  readonly unknownFraction?: number
   /** Number of distinct values; with few, writes become indistinguishable. */
   readonly values?: number
 }
@@ -117,85 +121,95 @@ interface RandomOptions {
 /** Each client sends requests in sequence, and each request takes effect between its call and its return. */
 export function randomHistory(
   seed: number,
-  { count, clients = 3, keys = 5, unknown = 0.05, values = count }: RandomOptions,
+  { count, clients = 3, keys = 5, unknownFraction = 0.05, values = count }: RandomOptions,
 ): RandomHistory {
   const stream = streamOf(createRandom(seed), 'history')
   const freeAt = Array.from({ length: clients }, () => 0)
   const planned = Array.from({ length: count }, (_, i) => {
     const client = randomInt(stream, clients)
-    const call = freeAt[client] + 1 + randomInt(stream, 5)
-    const effect = call + randomInt(stream, 10)
-    const end = effect + randomInt(stream, 10)
-    freeAt[client] = end
-    const isUnknown = happens(stream, unknown)
-    const at = !isUnknown ? effect : happens(stream, 0.5) ? effect + randomInt(stream, 100) : Infinity
-    return { i, client, call, end, at, isUnknown }
+    const sentAt = freeAt[client] + 1 + randomInt(stream, 5)
+    const effectTime = sentAt + randomInt(stream, 10)
+    const answeredAt = effectTime + randomInt(stream, 10)
+    freeAt[client] = answeredAt
+    const isUnknown = happens(stream, unknownFraction)
+    const appliedAt = !isUnknown ? effectTime : happens(stream, 0.5) ? effectTime + randomInt(stream, 100) : Infinity
+    return { i, client, sentAt, answeredAt, appliedAt, isUnknown }
   })
-  const store = createReference()
-  const recorded: RecordedRequest[] = []
-  for (const { i, client, call, end, at, isUnknown } of planned.toSorted((a, b) => a.at - b.at)) {
+  const store = createReferenceStore()
+  const requests: RecordedRequest[] = []
+  for (const { i, client, sentAt, answeredAt, appliedAt, isUnknown } of planned.toSorted(
+    (a, b) => a.appliedAt - b.appliedAt,
+  )) {
     const revision = store.states.length - 1
     const request = randomRequest(stream, keys, i % values, revision)
-    const asOf =
+    const readRevision =
       request.kind === 'range' && request.serializable ? Math.max(1, revision - randomInt(stream, 4)) : revision
-    const response = at < Infinity ? ask(store, request, asOf) : null
-    recorded.push({
+    const response = appliedAt < Infinity ? executeRequest(store, request, readRevision) : null
+    requests.push({
       client,
-      call,
-      return: end,
+      sentAt,
+      answeredAt,
       request,
       response: isUnknown ? null : response,
       outcome: isUnknown ? 'unknown' : 'ok',
     })
   }
   return {
-    recorded,
-    watches: [watchOf(store, 1, EVERYTHING, 2), watchOf(store, 2, { key: 'k1' }, Math.ceil(store.events.length / 2))],
+    requests,
+    watches: [
+      completeWatch(store, 1, ALL_KEYS, 2),
+      completeWatch(store, 2, { key: 'k1' }, Math.ceil(store.events.length / 2)),
+    ],
   }
 }
 
-export const EVERYTHING: KeyRange = { key: 'a', end: '\0' }
+export const ALL_KEYS: KeyRange = { key: 'a', end: '\0' }
 
 function randomRequest(stream: Stream, keys: number, value: number, revision: number): AnyRequest {
   const key = `k${randomInt(stream, keys)}`
-  const draw = randomInt(stream, 100)
+  const roll = randomInt(stream, 100)
   const prevKv = happens(stream, 0.2)
-  if (draw < 40) return { kind: 'put', key, value: `v${value}`, prevKv, lease: happens(stream, 0.1) ? 7 : 0 }
-  if (draw < 60) return { kind: 'range', key }
-  if (draw < 65) return { kind: 'range', ...EVERYTHING, limit: randomInt(stream, 3) }
-  if (draw < 75) return { kind: 'range', ...EVERYTHING, serializable: true }
-  if (draw < 80) return { kind: 'range', ...EVERYTHING, revision: 1 + randomInt(stream, revision) }
-  if (draw < 87) return { kind: 'delete', key, prevKv }
-  if (draw < 88) return { kind: 'lease-revoke', id: 7 }
-  const other = `k${randomInt(stream, keys)}`
+  if (roll < 40) return { kind: 'put', key, value: `v${value}`, prevKv, lease: happens(stream, 0.1) ? 7 : 0 }
+  if (roll < 60) return { kind: 'range', key }
+  if (roll < 65) return { kind: 'range', ...ALL_KEYS, limit: randomInt(stream, 3) }
+  if (roll < 75) return { kind: 'range', ...ALL_KEYS, serializable: true }
+  if (roll < 80) return { kind: 'range', ...ALL_KEYS, revision: 1 + randomInt(stream, revision) }
+  if (roll < 87) return { kind: 'delete', key, prevKv }
+  if (roll < 88) return { kind: 'lease-revoke', id: 7 }
+  const otherKey = `k${randomInt(stream, keys)}`
   return {
     kind: 'txn',
     compare: [{ key, target: 'version', result: happens(stream, 0.5) ? '=' : '>', operand: randomInt(stream, 3) }],
     success:
-      other === key
+      otherKey === key
         ? [{ kind: 'put', key, value: `t${value}` }]
         : [
             { kind: 'put', key, value: `t${value}` },
-            { kind: 'delete', key: other },
+            { kind: 'delete', key: otherKey },
           ],
-    failure: [{ kind: 'range', key: other }],
+    failure: [{ kind: 'range', key: otherKey }],
   }
 }
 
 /** A watch that received all of the store's events from a revision on, two revisions a batch. */
-export function watchOf(
-  store: Reference,
+export function completeWatch(
+  store: ReferenceStore,
   client: number,
   range: KeyRange,
-  from: number,
+  startRevision: number,
   prevKv = false,
 ): RecordedWatch {
-  const top = store.events.length - 1
+  const lastRevision = store.events.length - 1
   const batches: { revision: number; events: WatchEvent[] }[] = []
-  for (let r = from; r <= top; r += 2) {
-    const events = [...store.events[r], ...(store.events[r + 1] ?? [])].filter(({ kv }) => within(range)(kv))
+  for (let revision = startRevision; revision <= lastRevision; revision += 2) {
+    const events = [...store.events[revision], ...(store.events[revision + 1] ?? [])].filter(({ kv }) =>
+      isInRange(range)(kv),
+    )
     if (events.length > 0)
-      batches.push({ revision: top, events: events.map(event => (prevKv ? event : { ...event, prevKv: null })) })
+      batches.push({
+        revision: lastRevision,
+        events: events.map(event => (prevKv ? event : { ...event, prevKv: null })),
+      })
   }
-  return { client, range, from, prevKv, batches: [...batches, { revision: top, events: [] }] }
+  return { client, range, startRevision, prevKv, batches: [...batches, { revision: lastRevision, events: [] }] }
 }

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest'
 import { randomInt, createRandom, streamOf } from '../../../kernel/random.ts'
 import type { RecordedRequest } from './histories.ts'
-import { ask, createReference, EVERYTHING, randomHistory, watchOf } from './history-test-support.ts'
+import { executeRequest, createReferenceStore, ALL_KEYS, randomHistory, completeWatch } from './history-test-support.ts'
 import type { AnyRequest } from './history-model.ts'
 import { checkHistoryAndWatches, checkWatch } from './history-watches.ts'
 import type { RecordedWatch, WatchedBatch } from './history-watches.ts'
@@ -14,51 +14,65 @@ import type { WatchEvent } from '../clients/request.ts'
 const put = (key: string, value: string) => ({ kind: 'put', key, value }) as const
 
 /** Sequential requests that create revisions 2 to 6; revision 4 is a two-key transaction. */
-const REQUESTS: readonly AnyRequest[] = [
+const WRITES: readonly AnyRequest[] = [
   put('a', '1'),
   put('b', '1'),
   { kind: 'txn', compare: [], success: [put('a', '2'), put('b', '2')], failure: [] },
   { kind: 'delete', key: 'a' },
   put('c', '1'),
 ]
-const store = createReference()
-const recorded = REQUESTS.map((request, i): RecordedRequest => ({
+const store = createReferenceStore()
+const requests = WRITES.map((request, i): RecordedRequest => ({
   client: 1,
-  call: 2 * i,
-  return: 2 * i + 1,
+  sentAt: 2 * i,
+  answeredAt: 2 * i + 1,
   request,
-  response: ask(store, request),
+  response: executeRequest(store, request),
   outcome: 'ok',
 }))
 const event = (revision: number, i = 0, prevKv = false): WatchEvent =>
   prevKv ? store.events[revision][i] : { ...store.events[revision][i], prevKv: null }
 const batch = (...events: WatchEvent[]): WatchedBatch => ({ revision: 6, events })
 const progress = (revision: number): WatchedBatch => ({ revision, events: [] })
-const watch = (from: number, ...batches: WatchedBatch[]): RecordedWatch => ({
+const watch = (startRevision: number, ...batches: WatchedBatch[]): RecordedWatch => ({
   client: 5,
-  range: EVERYTHING,
-  from,
+  range: ALL_KEYS,
+  startRevision,
   batches,
 })
-const all = [event(2), event(3), event(4, 0), event(4, 1), event(5), event(6)]
+const allEvents = [event(2), event(3), event(4, 0), event(4, 1), event(5), event(6)]
 
 /** Client 1's last write, not acknowledged and seen by nobody but watches. */
-const lastUnknown = recorded.map((each, i): RecordedRequest =>
-  i === 4 ? { ...each, response: null, outcome: 'unknown' } : each,
+const withLastPutUnknown = requests.map((item, i): RecordedRequest =>
+  i === 4 ? { ...item, response: null, outcome: 'unknown' } : item,
 )
-const lastFailed = lastUnknown.map((each, i): RecordedRequest => (i === 4 ? { ...each, outcome: 'failed' } : each))
+const withLastPutFailed = withLastPutUnknown.map((item, i): RecordedRequest =>
+  i === 4 ? { ...item, outcome: 'failed' } : item,
+)
 
 describe('a valid watch', () => {
   it.each<[string, RecordedWatch[]]>([
     ['no watch at all', []],
     ['nothing delivered yet', [watch(2)]],
-    ['everything in one batch', [watch(2, batch(...all))]],
+    ['everything in one batch', [watch(2, batch(...allEvents))]],
     [
-      'a batch a revision',
-      [watch(2, batch(all[0]), batch(all[1]), batch(all[2], all[3]), batch(all[4]), batch(all[5]))],
+      'one batch per revision',
+      [
+        watch(
+          2,
+          batch(allEvents[0]),
+          batch(allEvents[1]),
+          batch(allEvents[2], allEvents[3]),
+          batch(allEvents[4]),
+          batch(allEvents[5]),
+        ),
+      ],
     ],
-    ['only the beginning so far', [watch(2, batch(all[0], all[1]))]],
-    ['resumed where another broke off', [watch(2, batch(all[0], all[1])), watch(4, batch(...all.slice(2)))]],
+    ['only the beginning so far', [watch(2, batch(allEvents[0], allEvents[1]))]],
+    [
+      'resumed where another broke off',
+      [watch(2, batch(allEvents[0], allEvents[1])), watch(4, batch(...allEvents.slice(2)))],
+    ],
     ['one key', [{ ...watch(2, batch(event(2), event(4, 0)), batch(event(5))), range: { key: 'a' } }]],
     [
       'with previous values',
@@ -72,111 +86,150 @@ describe('a valid watch', () => {
         },
       ],
     ],
-    ['with progress notifications', [watch(2, batch(all[0]), progress(2), batch(all[1]), progress(3))]],
+    ['with progress notifications', [watch(2, batch(allEvents[0]), progress(2), batch(allEvents[1]), progress(3))]],
     ['no matching events', [{ ...watch(2, progress(6)), range: { key: 'z' } }]],
   ])('%s', (_, watches) => {
-    expect(checkHistoryAndWatches(recorded, watches)).toMatchObject({ verdict: 'valid', sentence: '' })
+    expect(checkHistoryAndWatches(requests, watches)).toMatchObject({ verdict: 'valid', message: '' })
   })
 
   it('may report a write whose outcome is unknown', () => {
-    expect(checkHistoryAndWatches(lastUnknown, [watch(2, batch(...all))]).verdict).toBe('valid')
+    expect(checkHistoryAndWatches(withLastPutUnknown, [watch(2, batch(...allEvents))]).verdict).toBe('valid')
   })
 
   it('determines which unknown write created a revision', () => {
-    const unknown = (key: string): RecordedRequest => ({
+    const unknownPut = (key: string): RecordedRequest => ({
       client: 2,
-      call: 0,
-      return: 1,
+      sentAt: 0,
+      answeredAt: 1,
       request: put(key, '1'),
       response: null,
       outcome: 'unknown',
     })
-    const seen = {
+    const watchedEvent = {
       type: 'put',
       kv: { key: 'b', value: '1', createRevision: 2, modRevision: 2, version: 1, lease: 0 },
       prevKv: null,
     } as const
-    const verdict = checkHistoryAndWatches([unknown('a'), unknown('b')], [watch(2, { revision: 2, events: [seen] })])
-    expect(verdict).toMatchObject({ verdict: 'valid', history: [{ revision: 2, by: { request: { key: 'b' } } }] })
+    const verdict = checkHistoryAndWatches(
+      [unknownPut('a'), unknownPut('b')],
+      [watch(2, { revision: 2, events: [watchedEvent] })],
+    )
+    expect(verdict).toMatchObject({ verdict: 'valid', history: [{ revision: 2, writer: { request: { key: 'b' } } }] })
   })
 })
 
 describe('an invalid watch', () => {
   it.each<[string, RecordedWatch, string]>([
-    ['events out of order', watch(2, batch(all[1], all[0])), 'a of revision 2 comes after revision 3'],
+    ['events out of order', watch(2, batch(allEvents[1], allEvents[0])), 'a of revision 2 comes after revision 3'],
     [
       'events out of order between batches',
-      watch(2, batch(all[0]), batch(all[4]), batch(all[1])),
+      watch(2, batch(allEvents[0]), batch(allEvents[4]), batch(allEvents[1])),
       'b of revision 3 comes after revision 5',
     ],
-    ['an event twice in a batch', watch(2, batch(all[0], all[0])), 'a of revision 2 comes twice'],
-    ['an event twice', watch(2, batch(all[0], all[1]), batch(all[1])), 'b of revision 3 comes after revision 3'],
-    ['an event missing', watch(2, batch(all[0]), batch(all[2], all[3])), 'b of revision 3 is missing'],
-    ['the first event missing', watch(2, batch(all[1])), 'a of revision 2 is missing'],
+    ['an event twice in a batch', watch(2, batch(allEvents[0], allEvents[0])), 'a of revision 2 comes twice'],
+    [
+      'an event twice',
+      watch(2, batch(allEvents[0], allEvents[1]), batch(allEvents[1])),
+      'b of revision 3 comes after revision 3',
+    ],
+    [
+      'an event missing',
+      watch(2, batch(allEvents[0]), batch(allEvents[2], allEvents[3])),
+      'b of revision 3 is missing',
+    ],
+    ['the first event missing', watch(2, batch(allEvents[1])), 'a of revision 2 is missing'],
     [
       'an event missing before a progress notification',
-      watch(2, batch(all[0]), progress(3)),
+      watch(2, batch(allEvents[0]), progress(3)),
       'b of revision 3 is missing',
     ],
     [
       'an event after the progress notification that covers it',
-      watch(2, batch(all[0]), progress(4), batch(all[1])),
+      watch(2, batch(allEvents[0]), progress(4), batch(allEvents[1])),
       'comes after revision 4',
     ],
-    ['resumed too late', watch(4, batch(all[4])), 'a of revision 4 is missing'],
-    ['resumed too early', watch(4, batch(all[1], all[2], all[3])), 'b of revision 3 is before what it asked for'],
+    ['resumed too late', watch(4, batch(allEvents[4])), 'a of revision 4 is missing'],
+    [
+      'resumed too early',
+      watch(4, batch(allEvents[1], allEvents[2], allEvents[3])),
+      'b of revision 3 is before what it asked for',
+    ],
     [
       'a revision torn over two batches',
-      watch(2, batch(all[0], all[1], all[2]), batch(all[3])),
+      watch(2, batch(allEvents[0], allEvents[1], allEvents[2]), batch(allEvents[3])),
       'b of revision 4 comes after revision 4',
     ],
-    ['half a revision', watch(2, batch(all[0], all[1], all[2]), batch(all[4])), 'b of revision 4 is missing'],
-    ['a revision in another order', watch(2, batch(all[0], all[1], all[3], all[2])), 'should be'],
-    ['another value', watch(2, batch({ ...all[0], kv: { ...all[0].kv, value: '9' } })), 'should be'],
-    ['a deletion reported as a put', watch(2, batch(...all.slice(0, 4), { ...all[4], type: 'put' })), 'should be'],
+    [
+      'half a revision',
+      watch(2, batch(allEvents[0], allEvents[1], allEvents[2]), batch(allEvents[4])),
+      'b of revision 4 is missing',
+    ],
+    [
+      'a revision in another order',
+      watch(2, batch(allEvents[0], allEvents[1], allEvents[3], allEvents[2])),
+      'should be',
+    ],
+    ['another value', watch(2, batch({ ...allEvents[0], kv: { ...allEvents[0].kv, value: '9' } })), 'should be'],
+    [
+      'a deletion reported as a put',
+      watch(2, batch(...allEvents.slice(0, 4), { ...allEvents[4], type: 'put' })),
+      'should be',
+    ],
     [
       'an event that nobody made',
-      watch(2, { revision: 7, events: [...all, { ...all[5], kv: { ...all[5].kv, modRevision: 7 } }] }),
+      watch(2, {
+        revision: 7,
+        events: [...allEvents, { ...allEvents[5], kv: { ...allEvents[5].kv, modRevision: 7 } }],
+      }),
       'c of revision 7 was never written',
     ],
-    ['an event of a key not watched', { ...watch(2, batch(all[0], all[1])), range: { key: 'a' } }, 'b was not watched'],
+    [
+      'an event of a key not watched',
+      { ...watch(2, batch(allEvents[0], allEvents[1])), range: { key: 'a' } },
+      'b was not watched',
+    ],
     [
       'a previous value that was not asked for',
-      watch(2, batch(all[0], all[1], event(4, 0, true), all[3])),
+      watch(2, batch(allEvents[0], allEvents[1], event(4, 0, true), allEvents[3])),
       'should be',
     ],
     [
       'an event of a later revision than the store’s',
-      watch(2, { revision: 1, events: [all[0]] }),
+      watch(2, { revision: 1, events: [allEvents[0]] }),
       'a store at revision 1',
     ],
-  ])('%s', (_, broken, sentence) => {
-    const verdict = checkHistoryAndWatches(recorded, [broken])
+  ])('%s', (_, invalidWatch, expectedMessage) => {
+    const verdict = checkHistoryAndWatches(requests, [invalidWatch])
     expect(verdict).toMatchObject({ verdict: 'invalid', property: 'watch' })
-    expect(verdict.sentence).toContain(sentence)
+    expect(verdict.message).toContain(expectedMessage)
   })
 
   it('reports a write that failed', () => {
-    expect(checkHistoryAndWatches(lastFailed, [watch(2, batch(...all))])).toMatchObject({
+    expect(checkHistoryAndWatches(withLastPutFailed, [watch(2, batch(...allEvents))])).toMatchObject({
       verdict: 'invalid',
       property: 'watch',
-      sentence: expect.stringContaining('c of revision 6 was never written'),
+      message: expect.stringContaining('c of revision 6 was never written'),
     })
   })
 
   it('disagrees with another watch on an unknown write', () => {
-    const other = watch(2, batch(...all.slice(0, 5), { ...all[5], kv: { ...all[5].kv, version: 2 } }))
-    expect(checkHistoryAndWatches(lastUnknown, [watch(2, batch(...all)), other])).toMatchObject({
-      verdict: 'invalid',
-      property: 'watch',
-    })
+    const conflictingWatch = watch(
+      2,
+      batch(...allEvents.slice(0, 5), { ...allEvents[5], kv: { ...allEvents[5].kv, version: 2 } }),
+    )
+    expect(checkHistoryAndWatches(withLastPutUnknown, [watch(2, batch(...allEvents)), conflictingWatch])).toMatchObject(
+      {
+        verdict: 'invalid',
+        property: 'watch',
+      },
+    )
   })
 
   it('is not blamed when the responses alone are inconsistent', () => {
-    const falsified = recorded.map((each, i): RecordedRequest =>
-      i === 0 ? { ...each, response: { kind: 'put', revision: 2, prevKv: event(2).kv } } : each,
+    const falsified = requests.map((item, i): RecordedRequest =>
+      i === 0 ? { ...item, response: { kind: 'put', revision: 2, prevKv: event(2).kv } } : item,
     )
-    expect(checkHistoryAndWatches(falsified, [watch(2, batch(...all))])).toMatchObject({
+    expect(checkHistoryAndWatches(falsified, [watch(2, batch(...allEvents))])).toMatchObject({
       verdict: 'invalid',
       property: 'history',
     })
@@ -185,29 +238,36 @@ describe('an invalid watch', () => {
 
 describe('a watch with a gap, where half of the outcomes are unknown', () => {
   const {
-    recorded,
-    watches: [applied],
-  } = randomHistory(1, { count: 400, keys: 2, unknown: 0.5, values: 4 })
-  const received = applied.batches.flatMap(({ events }) => events)
-  const left = received.length >> 1
-  const gap = {
-    ...applied,
+    requests,
+    watches: [appliedChanges],
+  } = randomHistory(1, { count: 400, keys: 2, unknownFraction: 0.5, values: 4 })
+  const received = appliedChanges.batches.flatMap(({ events }) => events)
+  const omittedIndex = received.length >> 1
+  const watchWithGap = {
+    ...appliedChanges,
     client: 9,
-    batches: [{ revision: applied.batches[0].revision, events: received.toSpliced(left, 1) }],
+    batches: [{ revision: appliedChanges.batches[0].revision, events: received.toSpliced(omittedIndex, 1) }],
   }
-  const missing = `${received[left].kv.key} of revision ${received[left].kv.modRevision} is missing`
+  const expectedMessage = `${received[omittedIndex].kv.key} of revision ${received[omittedIndex].kv.modRevision} is missing`
 
   it('is not blamed when the responses cannot be checked within the budget', () => {
-    expect(checkHistoryAndWatches(recorded, [gap], 2_000)).toMatchObject({ verdict: 'invalid', property: null })
+    expect(checkHistoryAndWatches(requests, [watchWithGap], 2_000)).toMatchObject({
+      verdict: 'invalid',
+      property: null,
+    })
   })
 
   it('is blamed when the members’ applied changes explain the responses', () => {
-    const verdict = checkHistoryAndWatches(recorded, [gap], 2_000, [applied])
-    expect(verdict).toMatchObject({ verdict: 'invalid', property: 'watch', sentence: expect.stringContaining(missing) })
+    const verdict = checkHistoryAndWatches(requests, [watchWithGap], 2_000, [appliedChanges])
+    expect(verdict).toMatchObject({
+      verdict: 'invalid',
+      property: 'watch',
+      message: expect.stringContaining(expectedMessage),
+    })
   })
 
   it('is blamed when that hint is wrong but the responses are consistent', () => {
-    expect(checkHistoryAndWatches(recorded, [gap], 20_000, [gap])).toMatchObject({
+    expect(checkHistoryAndWatches(requests, [watchWithGap], 20_000, [watchWithGap])).toMatchObject({
       verdict: 'invalid',
       property: 'watch',
     })
@@ -217,19 +277,19 @@ describe('a watch with a gap, where half of the outcomes are unknown', () => {
 describe('watches of random histories', () => {
   it('make histories with many unknown outcomes decidable', () => {
     for (let seed = 1; seed <= 10; seed++) {
-      const { recorded, watches } = randomHistory(seed, { count: 600, keys: 2, unknown: 0.2 })
-      const victim = recorded.findLast(
+      const { requests, watches } = randomHistory(seed, { count: 600, keys: 2, unknownFraction: 0.2 })
+      const lastRead = requests.findLast(
         ({ response }) => response?.kind === 'range' && response.kvs.length > 0,
       ) as RecordedRequest
-      const corrupted = recorded.map((each): RecordedRequest =>
-        each === victim && each.response?.kind === 'range'
+      const corrupted = requests.map((item): RecordedRequest =>
+        item === lastRead && item.response?.kind === 'range'
           ? {
-              ...each,
-              response: { ...each.response, kvs: each.response.kvs.map(kv => ({ ...kv, version: kv.version + 1 })) },
+              ...item,
+              response: { ...item.response, kvs: item.response.kvs.map(kv => ({ ...kv, version: kv.version + 1 })) },
             }
-          : each,
+          : item,
       )
-      expect(checkHistoryAndWatches(recorded, watches).verdict).toBe('valid')
+      expect(checkHistoryAndWatches(requests, watches).verdict).toBe('valid')
       expect(checkHistoryAndWatches(corrupted, watches, 20_000)).toMatchObject({ verdict: 'invalid' })
     }
   })
@@ -239,34 +299,35 @@ describe('watches of random histories', () => {
       const history = randomHistory(seed, {
         count: 300,
         clients: 1 + (seed % 5),
-        unknown: (seed % 3) * 0.1,
+        unknownFraction: (seed % 3) * 0.1,
         values: seed % 2 ? 300 : 4,
       })
-      expect(checkHistoryAndWatches(history.recorded, history.watches), `seed ${seed}`).toMatchObject({
+      expect(checkHistoryAndWatches(history.requests, history.watches), `seed ${seed}`).toMatchObject({
         verdict: 'valid',
       })
     }
   })
 
-  it.each<[string, (events: WatchEvent[], at: number) => WatchEvent[]]>([
-    ['an event is left out', (events, at) => events.toSpliced(at, 1)],
-    ['an event comes twice', (events, at) => events.toSpliced(at, 0, events[at])],
-    ['two neighbours are swapped', (events, at) => events.toSpliced(at, 2, events[at + 1], events[at])],
+  it.each<[string, (events: WatchEvent[], index: number) => WatchEvent[]]>([
+    ['an event is left out', (events, index) => events.toSpliced(index, 1)],
+    ['an event comes twice', (events, index) => events.toSpliced(index, 0, events[index])],
+    ['two neighbours are swapped', (events, index) => events.toSpliced(index, 2, events[index + 1], events[index])],
     [
       'a version is wrong',
-      (events, at) => events.with(at, { ...events[at], kv: { ...events[at].kv, version: events[at].kv.version + 1 } }),
+      (events, index) =>
+        events.with(index, { ...events[index], kv: { ...events[index].kv, version: events[index].kv.version + 1 } }),
     ],
-  ])('are rejected for all 50 seeds when %s', (_, change) => {
+  ])('are rejected for all 50 seeds when %s', (_, corrupt) => {
     for (let seed = 1; seed <= 50; seed++) {
-      const { recorded, watches } = randomHistory(seed, { count: 200 })
-      const events = watches[0].batches.flatMap(each => each.events)
+      const { requests, watches } = randomHistory(seed, { count: 200 })
+      const events = watches[0].batches.flatMap(item => item.events)
       // Not the last event: omitting it would just be an unfinished watch.
-      const at = randomInt(streamOf(createRandom(seed), 'corruption'), events.length - 2)
+      const index = randomInt(streamOf(createRandom(seed), 'corruption'), events.length - 2)
       const changed = {
         ...watches[0],
-        batches: [{ revision: events[events.length - 1].kv.modRevision, events: change(events, at) }],
+        batches: [{ revision: events[events.length - 1].kv.modRevision, events: corrupt(events, index) }],
       }
-      expect(checkHistoryAndWatches(recorded, [changed]), `seed ${seed}`).toMatchObject({
+      expect(checkHistoryAndWatches(requests, [changed]), `seed ${seed}`).toMatchObject({
         verdict: 'invalid',
         property: 'watch',
       })
@@ -274,7 +335,7 @@ describe('watches of random histories', () => {
   })
 
   it('pass the standalone check for any range', () => {
-    expect(checkWatch(watchOf(store, 1, EVERYTHING, 2, true))).toBeNull()
-    expect(checkWatch(watchOf(store, 1, { key: 'a' }, 3))).toBeNull()
+    expect(checkWatch(completeWatch(store, 1, ALL_KEYS, 2, true))).toBeNull()
+    expect(checkWatch(completeWatch(store, 1, { key: 'a' }, 3))).toBeNull()
   })
 })

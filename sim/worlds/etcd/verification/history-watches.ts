@@ -13,7 +13,7 @@ export interface RecordedWatch {
   readonly client: number
   readonly range: KeyRange
   /** Start revision. If none was requested: the revision at creation plus one. */
-  readonly from: number
+  readonly startRevision: number
   /** Whether the watch requested previous key-values. */
   readonly prevKv?: boolean
   readonly batches: readonly WatchedBatch[]
@@ -26,44 +26,44 @@ export interface WatchedBatch {
 }
 
 /** Checks one watch in isolation; returns the first violation, or null. */
-export function checkWatch({ client, from, range, batches }: RecordedWatch): string | null {
-  const violation = (what: string) => `client ${client}'s watch from revision ${from}: ${what}`
+export function checkWatch({ client, startRevision, range, batches }: RecordedWatch): string | null {
+  const violation = (problem: string) => `client ${client}'s watch from revision ${startRevision}: ${problem}`
   // All up to this revision has been delivered.
-  let done = from - 1
+  let deliveredRevision = startRevision - 1
   for (const { revision, events } of batches) {
-    let last = done
-    const keys = new Set<string>()
+    let lastEventRevision = deliveredRevision
+    const keysInRevision = new Set<string>()
     for (const { kv } of events) {
-      if (kv.modRevision <= done) {
+      if (kv.modRevision <= deliveredRevision) {
         return violation(
-          kv.modRevision < from
+          kv.modRevision < startRevision
             ? `${kv.key} of revision ${kv.modRevision} is before what it asked for`
-            : `${kv.key} of revision ${kv.modRevision} comes after revision ${done} was delivered`,
+            : `${kv.key} of revision ${kv.modRevision} comes after revision ${deliveredRevision} was delivered`,
         )
       }
-      if (kv.modRevision < last)
-        return violation(`${kv.key} of revision ${kv.modRevision} comes after revision ${last}`)
+      if (kv.modRevision < lastEventRevision)
+        return violation(`${kv.key} of revision ${kv.modRevision} comes after revision ${lastEventRevision}`)
       if (kv.modRevision > revision)
         return violation(`${kv.key} of revision ${kv.modRevision} comes from a store at revision ${revision}`)
-      if (kv.modRevision > last) keys.clear()
+      if (kv.modRevision > lastEventRevision) keysInRevision.clear()
       // A transaction writes a key once at most.
-      if (keys.has(kv.key)) return violation(`${kv.key} of revision ${kv.modRevision} comes twice`)
+      if (keysInRevision.has(kv.key)) return violation(`${kv.key} of revision ${kv.modRevision} comes twice`)
       if (!isInRange(kv.key, range)) return violation(`${kv.key} was not watched`)
-      keys.add(kv.key)
-      last = kv.modRevision
+      keysInRevision.add(kv.key)
+      lastEventRevision = kv.modRevision
     }
-    done = events.length > 0 ? last : Math.max(done, revision)
+    deliveredRevision = events.length > 0 ? lastEventRevision : Math.max(deliveredRevision, revision)
   }
   return null
 }
 
 /** Checks that the watch received exactly the history's events for its keys and revisions. */
-function checkWatchAgainst(watch: RecordedWatch, history: readonly HistoryRevision[]): string | null {
-  const produced = new Map(history.map(each => [each.revision, each.events]))
-  const received = receivedBy(watch)
-  for (const revision of new Set([...received.events.keys(), ...produced.keys()])) {
-    const difference = compare(received, produced.get(revision) ?? [], revision)
-    if (difference) return `client ${watch.client}'s watch from revision ${watch.from}: ${difference}`
+function compareWatchWithHistory(watch: RecordedWatch, history: readonly HistoryRevision[]): string | null {
+  const produced = new Map(history.map(entry => [entry.revision, entry.events]))
+  const received = indexReceivedEvents(watch)
+  for (const revision of new Set([...received.eventsByRevision.keys(), ...produced.keys()])) {
+    const difference = findEventMismatch(received, produced.get(revision) ?? [], revision)
+    if (difference) return `client ${watch.client}'s watch from revision ${watch.startRevision}: ${difference}`
   }
   return null
 }
@@ -72,7 +72,7 @@ interface WatchVerdict {
   readonly verdict: 'valid' | 'invalid' | 'unknown'
   /** Which guarantee is violated; null if none is, or if the budget ran out. */
   readonly property: 'history' | 'watch' | null
-  readonly sentence: string
+  readonly message: string
   readonly steps: number
   /** Empty unless the verdict is `valid`. */
   readonly history: readonly HistoryRevision[]
@@ -82,93 +82,100 @@ interface WatchVerdict {
  * Checks that one history explains both the responses and the watches. On failure, checks the responses alone to tell
  * which is at fault.
  *
- * @param applied the changes that members applied, used as a hint to shorten that second search
+ * @param appliedChanges the changes that members applied, used as a hint to shorten that second search
  */
 export function checkHistoryAndWatches(
-  recorded: readonly RecordedRequest[],
+  requests: readonly RecordedRequest[],
   watches: readonly RecordedWatch[],
   budget?: number,
-  applied: readonly RecordedWatch[] = [],
+  appliedChanges: readonly RecordedWatch[] = [],
 ): WatchVerdict {
   for (const watch of watches) {
-    const sentence = checkWatch(watch)
-    if (sentence) return { verdict: 'invalid', property: 'watch', sentence, steps: 0, history: [] }
+    const message = checkWatch(watch)
+    if (message) return { verdict: 'invalid', property: 'watch', message, steps: 0, history: [] }
   }
-  const withWatches = searchHistory(recorded, watches, budget)
-  if (withWatches.verdict === 'explained') {
-    const sentence = watches.map(watch => checkWatchAgainst(watch, withWatches.history)).find(each => each !== null)
-    if (sentence) return { verdict: 'invalid', property: 'watch', sentence, steps: withWatches.steps, history: [] }
-    return { verdict: 'valid', property: null, sentence: '', steps: withWatches.steps, history: withWatches.history }
+  const withWatches = searchHistory(requests, watches, budget)
+  if (withWatches.verdict === 'linearizable') {
+    const message = watches
+      .map(watch => compareWatchWithHistory(watch, withWatches.history))
+      .find(violation => violation !== null)
+    if (message) return { verdict: 'invalid', property: 'watch', message, steps: withWatches.steps, history: [] }
+    return { verdict: 'valid', property: null, message: '', steps: withWatches.steps, history: withWatches.history }
   }
-  const withHint = searchHistory(recorded, applied, budget)
+  const withHint = searchHistory(requests, appliedChanges, budget)
   const withoutWatches =
-    withHint.verdict === 'explained' || applied.length === 0 ? withHint : checkHistory(recorded, { budget })
+    withHint.verdict === 'linearizable' || appliedChanges.length === 0 ? withHint : checkHistory(requests, { budget })
   const steps = withWatches.steps + withoutWatches.steps
-  if (withoutWatches.verdict !== 'explained') {
+  if (withoutWatches.verdict !== 'linearizable') {
     return {
-      ...(withoutWatches.verdict === 'unexplained' ? failed(withoutWatches, 'history') : failed(withWatches, null)),
+      ...(withoutWatches.verdict === 'not-linearizable'
+        ? failureVerdict(withoutWatches, 'history')
+        : failureVerdict(withWatches, null)),
       steps,
     }
   }
-  const difference = watches.map(watch => checkWatchAgainst(watch, withoutWatches.history)).find(each => each !== null)
-  const verdict = failed(withWatches, 'watch')
-  return { ...verdict, sentence: difference ?? verdict.sentence, steps }
+  const difference = watches
+    .map(watch => compareWatchWithHistory(watch, withoutWatches.history))
+    .find(violation => violation !== null)
+  const verdict = failureVerdict(withWatches, 'watch')
+  return { ...verdict, message: difference ?? verdict.message, steps }
 }
 
 /** Searches for a history consistent with the responses and the watches. */
 function searchHistory(
-  recorded: readonly RecordedRequest[],
+  requests: readonly RecordedRequest[],
   watches: readonly RecordedWatch[],
   budget?: number,
 ): HistoryVerdict {
-  const received = watches.map(receivedBy)
-  return checkHistory(recorded, {
+  const received = watches.map(indexReceivedEvents)
+  return checkHistory(requests, {
     budget,
-    seen: watches.flatMap(({ batches }) => batches.flatMap(({ events }) => events)),
-    acceptsEvents: (revision, events) => received.every(each => compare(each, events, revision) === null),
+    watchEvents: watches.flatMap(({ batches }) => batches.flatMap(({ events }) => events)),
+    acceptsEvents: (revision, events) =>
+      received.every(watchEvents => findEventMismatch(watchEvents, events, revision) === null),
   })
 }
 
-function failed(
-  { verdict, sentence, steps }: Exclude<HistoryVerdict, { verdict: 'explained' }>,
+function failureVerdict(
+  { verdict, message, steps }: Exclude<HistoryVerdict, { verdict: 'linearizable' }>,
   property: 'history' | 'watch' | null,
 ): WatchVerdict {
-  return { verdict: verdict === 'unknown' ? 'unknown' : 'invalid', property, sentence, steps, history: [] }
+  return { verdict: verdict === 'unknown' ? 'unknown' : 'invalid', property, message, steps, history: [] }
 }
 
 /** A watch's events by revision. */
 interface ReceivedEvents {
   readonly watch: RecordedWatch
-  readonly events: ReadonlyMap<number, readonly WatchEvent[]>
+  readonly eventsByRevision: ReadonlyMap<number, readonly WatchEvent[]>
   /** Last revision that was delivered completely. */
-  readonly reached: number
+  readonly deliveredRevision: number
 }
 
-function receivedBy(watch: RecordedWatch): ReceivedEvents {
-  const events = new Map<number, WatchEvent[]>()
-  let reached = watch.from - 1
+function indexReceivedEvents(watch: RecordedWatch): ReceivedEvents {
+  const eventsByRevision = new Map<number, WatchEvent[]>()
+  let deliveredRevision = watch.startRevision - 1
   for (const batch of watch.batches) {
     for (const event of batch.events) {
-      const known = events.get(event.kv.modRevision)
-      if (known) known.push(event)
-      else events.set(event.kv.modRevision, [event])
-      reached = event.kv.modRevision
+      const revisionEvents = eventsByRevision.get(event.kv.modRevision)
+      if (revisionEvents) revisionEvents.push(event)
+      else eventsByRevision.set(event.kv.modRevision, [event])
+      deliveredRevision = event.kv.modRevision
     }
-    if (batch.events.length === 0) reached = Math.max(reached, batch.revision)
+    if (batch.events.length === 0) deliveredRevision = Math.max(deliveredRevision, batch.revision)
   }
-  return { watch, events, reached }
+  return { watch, eventsByRevision, deliveredRevision }
 }
 
 /** Describes how the events received for a revision differ from those it produced, or returns null. */
-function compare(
-  { watch, events, reached }: ReceivedEvents,
+function findEventMismatch(
+  { watch, eventsByRevision, deliveredRevision }: ReceivedEvents,
   produced: readonly WatchEvent[],
   revision: number,
 ): string | null {
-  if (revision < watch.from || revision > reached) return null
-  const received = events.get(revision) ?? []
+  if (revision < watch.startRevision || revision > deliveredRevision) return null
+  const received = eventsByRevision.get(revision) ?? []
   const expected = produced.filter(({ kv }) => isInRange(kv.key, watch.range))
-  const missing = expected.find(({ kv }) => !received.some(each => each.kv.key === kv.key))
+  const missing = expected.find(({ kv }) => !received.some(event => event.kv.key === kv.key))
   if (missing) return `${missing.kv.key} of revision ${revision} is missing`
   for (const [i, event] of received.entries()) {
     const expectedEvent = expected[i]

@@ -4,7 +4,7 @@
  * only while it is in Raft's fault model, which assumes that disks keep synced data.
  */
 import { describe, expect, it } from 'vitest'
-import { lastIndex } from '../../../raft/index.ts'
+import { lastIndex, Role } from '../../../raft/index.ts'
 import { observeNow } from './invariant-observer.ts'
 import { compareStores } from './invariants-store.ts'
 import type { Member } from '../state.ts'
@@ -24,7 +24,7 @@ import type { EtcdEngine } from '../test-support.ts'
 import { etcd } from './verification.ts'
 
 /** Starts one invariant. The returned function checks the current state and gives a violation message or null. */
-function watch({ state, kernel }: EtcdEngine, id: string): () => string | null {
+function startInvariant({ state, kernel }: EtcdEngine, id: string): () => string | null {
   const check = etcd.invariants.find(invariant => invariant.id === id)?.start()
   if (check === undefined) throw new Error(`there is no ${id}`)
   return () => check(state, kernel)
@@ -36,8 +36,8 @@ const logOf = (engine: EtcdEngine, name: string) => (memberOf(engine, name).node
 function corruptLog(engine: EtcdEngine, name: string): void {
   const log = logOf(engine, name)
   const last = log.entries[log.entries.length - 1]
-  const at = log.entries.length - 2
-  log.entries[at] = { ...log.entries[at], data: null, term: last.term + 1 }
+  const position = log.entries.length - 2
+  log.entries[position] = { ...log.entries[position], data: null, term: last.term + 1 }
   log.revision++
 }
 
@@ -54,13 +54,13 @@ function twoLineages(): EtcdEngine {
   write(engine)
   ask(engine, { kind: 'snapshot-save' })
   advanceBy(engine, 500_000)
-  const others = ['m4', 'm5']
-  for (const member of others) {
+  const restoredMembers = ['m4', 'm5']
+  for (const member of restoredMembers) {
     act(engine, { type: 'crash', member })
     act(engine, { type: 'wipe-disk', member })
-    act(engine, { type: 'restore', member, backup: 0, initialCluster: others, token: 'restored' })
+    act(engine, { type: 'restore', member, backup: 0, initialCluster: restoredMembers, token: 'restored' })
   }
-  for (const member of others) act(engine, { type: 'restart', member })
+  for (const member of restoredMembers) act(engine, { type: 'restart', member })
   advanceBy(engine, 5_000_000)
   for (const name of ['m1', 'm4']) for (let i = 0; i < 3; i++) write(engine, name)
   advanceBy(engine, 1_000_000)
@@ -69,7 +69,7 @@ function twoLineages(): EtcdEngine {
 }
 
 const faultModelStatus = ({ state, kernel }: EtcdEngine) =>
-  [...observeNow(state, kernel).lineages.values()].map(({ id, inFaultModel: inFaultModel }) => [id, inFaultModel])
+  [...observeNow(state, kernel).lineages.values()].map(({ id, inFaultModel }) => [id, inFaultModel])
 
 /** Invariants that compare members, each with a corruption that violates it. */
 const CORRUPTIONS = [
@@ -85,28 +85,28 @@ const CORRUPTIONS = [
 ] as const
 
 describe('a rolled-back disk', () => {
-  function withOlderDisk(): EtcdEngine {
+  function withRolledBackDisk(): EtcdEngine {
     const engine = twoLineages()
     expect(faultModelStatus(engine)).toEqual([
       [1, true],
       [2, true],
     ])
-    const back = followersOf(engine).find(({ name }) => name === 'm2' || name === 'm3') as Member
-    act(engine, { type: 'crash', member: back.name })
-    act(engine, { type: 'roll-back-disk', member: back.name, entries: 1 })
+    const follower = followersOf(engine).find(({ name }) => name === 'm2' || name === 'm3') as Member
+    act(engine, { type: 'crash', member: follower.name })
+    act(engine, { type: 'roll-back-disk', member: follower.name, entries: 1 })
     return engine
   }
 
   it('takes only its own lineage out of the fault model', () => {
-    expect(faultModelStatus(withOlderDisk())).toEqual([
+    expect(faultModelStatus(withRolledBackDisk())).toEqual([
       [1, false],
       [2, true],
     ])
   })
 
   it.each(CORRUPTIONS)('$rule skips that lineage and still checks the other', ({ rule, corrupt }) => {
-    const engine = withOlderDisk()
-    const check = watch(engine, rule)
+    const engine = withRolledBackDisk()
+    const check = startInvariant(engine, rule)
     expect(check()).toBeNull()
     corrupt(engine, ['m1'])
     expect(check()).toBeNull()
@@ -116,15 +116,15 @@ describe('a rolled-back disk', () => {
 
   it.each(CORRUPTIONS)('$rule checks that lineage when there is no rollback', ({ rule, corrupt }) => {
     const engine = twoLineages()
-    const check = watch(engine, rule)
+    const check = startInvariant(engine, rule)
     expect(check()).toBeNull()
     corrupt(engine, ['m1'])
     expect(check()).toMatch(/^m[123] /)
   })
 
   it('does not disable single-member invariants', () => {
-    const engine = withOlderDisk()
-    const check = watch(engine, 'applied-is-committed')
+    const engine = withRolledBackDisk()
+    const check = startInvariant(engine, 'applied-is-committed')
     expect(check()).toBeNull()
     const m1 = memberOf(engine, 'm1')
     m1.applied = logOf(engine, 'm1').committed + 1
@@ -151,51 +151,55 @@ describe('an entry compacted before it was observed', () => {
   /**
    * The old leader is paused with conflicting entries on disk, while the others commit and compact at those indexes.
    */
-  function withCompactedEntries(catchUpEntries: number): { engine: EtcdEngine; old: Member; agreed: number } {
+  function withCompactedEntries(catchUpEntries: number): {
+    engine: EtcdEngine
+    oldLeader: Member
+    lastCommonIndex: number
+  } {
     const engine = stableCluster(cluster({ settings: { snapshotCount: 10, catchUpEntries } }))
-    const old = leaderOf(engine) as Member
-    const agreed = lastIndex(logOf(engine, old.name))
-    act(engine, { type: 'isolate', member: old.name })
-    for (let i = 0; i < 20; i++) write(engine, old.name)
-    advanceUntil(engine, () => old.wal.entries.at(-1)?.index === agreed + 20)
-    act(engine, { type: 'pause', member: old.name })
-    act(engine, { type: 'rejoin', member: old.name })
-    advanceUntil(engine, () => leaderOf(engine) !== old)
+    const oldLeader = leaderOf(engine) as Member
+    const lastCommonIndex = lastIndex(logOf(engine, oldLeader.name))
+    act(engine, { type: 'isolate', member: oldLeader.name })
+    for (let i = 0; i < 20; i++) write(engine, oldLeader.name)
+    advanceUntil(engine, () => oldLeader.wal.entries.at(-1)?.index === lastCommonIndex + 20)
+    act(engine, { type: 'pause', member: oldLeader.name })
+    act(engine, { type: 'rejoin', member: oldLeader.name })
+    advanceUntil(engine, () => leaderOf(engine) !== oldLeader)
     const { name } = leaderOf(engine) as Member
-    const logs = engine.state.members.filter(m => m !== old).map(m => logOf(engine, m.name))
-    const forgotten = () => logs.every(({ offset }) => offset > agreed + 1)
-    while (!forgotten()) {
+    const logs = engine.state.members.filter(m => m !== oldLeader).map(m => logOf(engine, m.name))
+    const areCompacted = () => logs.every(({ offset }) => offset > lastCommonIndex + 1)
+    while (!areCompacted()) {
       write(engine, name)
-      for (let i = 0; i < 1_000 && !forgotten(); i++) advanceBy(engine, 100)
+      for (let i = 0; i < 1_000 && !areCompacted(); i++) advanceBy(engine, 100)
     }
     // With no catch-up entries, even the last committed entry is compacted.
     expect(logs.map(({ committed, offset }) => committed - offset)).toEqual([catchUpEntries, catchUpEntries])
-    return { engine, old, agreed }
+    return { engine, oldLeader, lastCommonIndex }
   }
 
   it.each([0, 3])('is not assumed to be on a disk with conflicting entries (%i catch-up entries)', catchUpEntries => {
-    const { engine, old, agreed } = withCompactedEntries(catchUpEntries)
-    const checks = ['committed-stays', 'quorum-holds-committed'].map(id => watch(engine, id))
-    const check = () => checks.map(each => each())
+    const { engine, oldLeader, lastCommonIndex } = withCompactedEntries(catchUpEntries)
+    const checks = ['committed-stays', 'quorum-holds-committed'].map(id => startInvariant(engine, id))
+    const check = () => checks.map(checkInvariant => checkInvariant())
     expect(check()).toEqual([null, null])
-    const position = old.wal.entries.findIndex(({ index }) => index === agreed + 1)
-    const { term } = old.wal.entries[position]
-    act(engine, { type: 'resume', member: old.name })
+    const position = oldLeader.wal.entries.findIndex(({ index }) => index === lastCommonIndex + 1)
+    const { term } = oldLeader.wal.entries[position]
+    act(engine, { type: 'resume', member: oldLeader.name })
     advanceUntil(
       engine,
       () => {
         expect(check()).toEqual([null, null])
-        return old.wal.entries.length === position + 1 && old.wal.entries[position].term > term
+        return oldLeader.wal.entries.length === position + 1 && oldLeader.wal.entries[position].term > term
       },
       10,
     )
   })
 
   it('is reported when a disk loses it', () => {
-    const { engine, old } = withCompactedEntries(3)
-    const check = watch(engine, 'committed-stays')
+    const { engine, oldLeader } = withCompactedEntries(3)
+    const check = startInvariant(engine, 'committed-stays')
     expect(check()).toBeNull()
-    const other = followersOf(engine).find(m => m !== old) as Member
+    const other = followersOf(engine).find(m => m !== oldLeader) as Member
     other.wal.entries.length = 0
     other.wal.revision++
     Object.assign(other.wal, { snapshot: null })
@@ -208,14 +212,14 @@ describe('a cluster forced on a machine that joined and holds no entry yet', () 
     const { members, ...rest } = cluster({ settings: { strictReconfigCheck: false } })
     const spares = ['m4', 'm5'].map(name => ({ name, site: 'A', spare: true }))
     const engine = stableCluster({ ...rest, members: [...members, ...spares] }, 1, m => m.data !== null)
-    const check = watch(engine, 'committed-stays')
+    const check = startInvariant(engine, 'committed-stays')
     ask(engine, { kind: 'member-add', name: 'm4' })
     advanceBy(engine, 500_000)
     act(engine, { type: 'start', member: 'm4', state: 'existing' })
     act(engine, { type: 'crash', member: 'm4' })
     for (const { name: member } of members) act(engine, { type: 'crash', member })
     act(engine, { type: 'start', member: 'm4', forceNewCluster: true })
-    advanceUntil(engine, () => memberOf(engine, 'm4').node?.role === 2)
+    advanceUntil(engine, () => memberOf(engine, 'm4').node?.role === Role.Leader)
     advanceBy(engine, 500_000)
     expect(logOf(engine, 'm4').entries[0].term).toBe(0)
     ask(engine, { kind: 'member-add', name: 'm5' }, 'm4')
@@ -235,9 +239,9 @@ describe('a cluster forced while members of the old one still run', () => {
       1,
       m => m.data !== null,
     )
-    const check = watch(engine, 'quorum-holds-committed')
-    const apart = followersOf(engine).find(m => m.data !== null) as Member
-    act(engine, { type: 'crash', member: apart.name })
+    const check = startInvariant(engine, 'quorum-holds-committed')
+    const forcedMember = followersOf(engine).find(m => m.data !== null) as Member
+    act(engine, { type: 'crash', member: forcedMember.name })
     ask(engine, { kind: 'member-add', name: 'm4' }, leaderOf(engine)?.name)
     advanceBy(engine, 500_000)
     act(engine, { type: 'start', member: 'm4', state: 'existing' })
@@ -246,7 +250,7 @@ describe('a cluster forced while members of the old one still run', () => {
     advanceBy(engine, 2_000_000)
     expect(leaderOf(engine)?.name).toBe('m4')
     expect(check()).toBeNull()
-    act(engine, { type: 'start', member: apart.name, forceNewCluster: true })
+    act(engine, { type: 'start', member: forcedMember.name, forceNewCluster: true })
     expect(faultModelStatus(engine)).toEqual([
       [1, true],
       [2, true],
@@ -293,7 +297,7 @@ describe('differences between stores', () => {
 
   it('in values are found during the run at every 512th entry', () => {
     const engine = stableCluster()
-    const check = watch(engine, 'stores-agree')
+    const check = startInvariant(engine, 'stores-agree')
     const writeOne = () => {
       const { applied } = memberOf(engine, 'm2')
       write(engine, leaderOf(engine)?.name)

@@ -14,17 +14,19 @@ import { lastIndex } from '../../../raft/index.ts'
 import type { Entry, RaftNode } from '../../../raft/index.ts'
 import type { DataDir, EtcdState, Member } from '../state.ts'
 import type { Wal } from '../member/wal.ts'
-import { ALL_KINDS, ChangeKind, KINDS } from './observer-state.ts'
-import type { Committed, Lineage, ObservedMember, Observer, Replica } from './observer-state.ts'
+import { ALL_CHANGES_MASK, ChangeKind, CHANGE_KIND_COUNT } from './observer-state.ts'
+import type { CommittedEntry, Lineage, ObservedMember, Observer, Replica } from './observer-state.ts'
 
-let latest: Observer | null = null
+let cachedObserver: Observer | null = null
 
 /**
  * The shared observer of a state. Only the latest is cached, so callers must keep theirs: a WeakMap would keep finished
  * runs alive until the next major garbage collection.
  */
 export function observerOf(state: EtcdState): Observer {
-  return latest !== null && latest.state === state ? latest : (latest = createObserver(state))
+  return cachedObserver !== null && cachedObserver.state === state
+    ? cachedObserver
+    : (cachedObserver = createObserver(state))
 }
 
 /**
@@ -37,20 +39,21 @@ export function updateObserver(
   { queue, trace, activeProcess }: Kernel,
   previousScan: number,
 ): void {
-  const done = handledCount(queue)
+  const handledEventCount = handledCount(queue)
   if (
-    observer.scans !== previousScan &&
-    observer.handled === done &&
-    observer.traced === trace.count &&
-    observer.scans > 0
+    observer.scanCount !== previousScan &&
+    observer.handledEventCount === handledEventCount &&
+    observer.traceRowCount === trace.count &&
+    observer.scanCount > 0
   )
     return
   // A single event changes only its owner; an action or several events can change any member.
-  const one = observer.handled === done - 1 && activeProcess !== ANYONE && observer.scans > 0
-  observer.handled = done
-  observer.traced = trace.count
-  observer.scans++
-  if (!one) scan(observer, 0, observer.views.length)
+  const isSingleProcessEvent =
+    observer.handledEventCount === handledEventCount - 1 && activeProcess !== ANYONE && observer.scanCount > 0
+  observer.handledEventCount = handledEventCount
+  observer.traceRowCount = trace.count
+  observer.scanCount++
+  if (!isSingleProcessEvent) scan(observer, 0, observer.observedMembers.length)
   else if (activeProcess !== NOBODY) scan(observer, activeProcess, activeProcess + 1)
 }
 
@@ -58,216 +61,228 @@ export function updateObserver(
 export function observeNow(state: EtcdState, kernel: Kernel): Observer {
   const observer = observerOf(state)
   updateObserver(observer, kernel, 0)
-  scan(observer, 0, observer.views.length)
+  scan(observer, 0, observer.observedMembers.length)
   return observer
 }
 
 function createObserver(state: EtcdState): Observer {
   return {
     state,
-    views: state.members.map(viewOf),
+    observedMembers: state.members.map(createObservedMember),
     lineages: new Map(),
-    replicas: 0,
-    changes: 0,
-    kinds: 0,
-    changed: [],
-    scans: 0,
-    handled: -1,
-    traced: -1,
+    replicaCount: 0,
+    version: 0,
+    lastChangeMask: 0,
+    lastScannedMembers: [],
+    scanCount: 0,
+    handledEventCount: -1,
+    traceRowCount: -1,
   }
 }
 
-function viewOf(member: Member, no: number): ObservedMember {
-  const view: ObservedMember = {
-    no,
+function createObservedMember(member: Member, index: number): ObservedMember {
+  const observed: ObservedMember = {
+    index,
     member,
     replica: null,
     node: null,
     term: 0,
     vote: 0,
     role: -1,
-    revision: -1,
-    offset: 0,
+    logRevision: -1,
+    logOffset: 0,
     committed: 0,
     applied: -1,
     conf: null,
     data: null,
     wal: member.wal,
-    written: -1,
-    at: new Array<number>(KINDS).fill(0),
-    alone: [],
+    walRevision: -1,
+    changeVersions: new Array<number>(CHANGE_KIND_COUNT).fill(0),
+    singletonList: [],
   }
-  view.alone.push(view)
-  return view
+  observed.singletonList.push(observed)
+  return observed
 }
 
 /** Scans the members with indexes in [from, to). */
 function scan(observer: Observer, from: number, to: number): void {
-  const { views } = observer
+  const { observedMembers } = observer
   const { members } = observer.state
-  const now = observer.changes + 1
-  let found = 0
-  for (let i = from; i < to; i++) found |= changed(observer, views[i], members[i], now)
-  if (found === 0) return
-  observer.changes = now
-  observer.kinds = found
-  observer.changed = to - from === 1 ? views[from].alone : views
+  const version = observer.version + 1
+  let changeMask = 0
+  for (let i = from; i < to; i++) changeMask |= scanMember(observer, observedMembers[i], members[i], version)
+  if (changeMask === 0) return
+  observer.version = version
+  observer.lastChangeMask = changeMask
+  observer.lastScannedMembers = to - from === 1 ? observedMembers[from].singletonList : observedMembers
 }
 
 /** Updates one member and returns the bit mask of the kinds that changed. */
-function changed(observer: Observer, view: ObservedMember, member: Member, now: number): number {
-  const others = member.data !== view.data || member.wal !== view.wal ? identify(observer, view, member) : 0
-  const kinds = others | changedDisk(view, member.wal) | changedProcess(observer, view, member)
-  for (let kind = 0; kinds >> kind !== 0; kind++) if (((kinds >> kind) & 1) !== 0) view.at[kind] = now
-  return kinds
+function scanMember(observer: Observer, observed: ObservedMember, member: Member, version: number): number {
+  const identityChanges =
+    member.data !== observed.data || member.wal !== observed.wal ? updateReplica(observer, observed, member) : 0
+  const changeMask = identityChanges | scanDisk(observed, member.wal) | scanProcess(observer, observed, member)
+  for (let kind = 0; changeMask >> kind !== 0; kind++)
+    if (((changeMask >> kind) & 1) !== 0) observed.changeVersions[kind] = version
+  return changeMask
 }
 
-function changedDisk(view: ObservedMember, wal: Wal): number {
-  if (wal.revision === view.written) return 0
-  view.written = wal.revision
-  if (view.replica !== null && !isBlank(wal)) view.replica.hasPersisted = true
+function scanDisk(observed: ObservedMember, wal: Wal): number {
+  if (wal.revision === observed.walRevision) return 0
+  observed.walRevision = wal.revision
+  if (observed.replica !== null && !isEmptyWal(wal)) observed.replica.hasPersisted = true
   return 1 << ChangeKind.Disk
 }
 
-function changedProcess(observer: Observer, view: ObservedMember, member: Member): number {
+function scanProcess(observer: Observer, observed: ObservedMember, member: Member): number {
   const { node } = member
-  if (node !== view.node) return changedByStartOrExit(observer, view, member)
-  return node === null ? 0 : changedNode(observer, view, member, node)
+  if (node !== observed.node) return scanStartOrExit(observer, observed, member)
+  return node === null ? 0 : scanRaftNode(observer, observed, member, node)
 }
 
 /** A start changes every kind; an exit changes only the role. */
-function changedByStartOrExit(observer: Observer, view: ObservedMember, member: Member): number {
+function scanStartOrExit(observer: Observer, observed: ObservedMember, member: Member): number {
   const { node } = member
-  view.node = node
-  view.role = -1
+  observed.node = node
+  observed.role = -1
   if (node === null) return 1 << ChangeKind.Role
   // Reset, because the same commit index can be new to the lineage after a restore or a forced start.
-  view.committed = -1
-  changedNode(observer, view, member, node)
-  return ALL_KINDS
+  observed.committed = -1
+  scanRaftNode(observer, observed, member, node)
+  return ALL_CHANGES_MASK
 }
 
-function changedNode(observer: Observer, view: ObservedMember, member: Member, node: RaftNode): number {
+function scanRaftNode(observer: Observer, observed: ObservedMember, member: Member, node: RaftNode): number {
   const { log } = node
-  let kinds = 0
-  if (node.role !== view.role || node.term !== view.term || node.vote !== view.vote) {
-    view.role = node.role
-    view.term = node.term
-    view.vote = node.vote
-    kinds |= 1 << ChangeKind.Role
+  let changeMask = 0
+  if (node.role !== observed.role || node.term !== observed.term || node.vote !== observed.vote) {
+    observed.role = node.role
+    observed.term = node.term
+    observed.vote = node.vote
+    changeMask |= 1 << ChangeKind.Role
   }
-  if (log.revision !== view.revision) {
-    view.revision = log.revision
-    kinds |= 1 << ChangeKind.Log
+  if (log.revision !== observed.logRevision) {
+    observed.logRevision = log.revision
+    changeMask |= 1 << ChangeKind.Log
   }
-  if (log.committed !== view.committed) {
-    view.committed = log.committed
-    kinds |= 1 << ChangeKind.Commit
-    if (view.replica !== null && recordCommitted(observer, view.replica, node)) kinds |= 1 << ChangeKind.Lineage
+  if (log.committed !== observed.committed) {
+    observed.committed = log.committed
+    changeMask |= 1 << ChangeKind.Commit
+    if (observed.replica !== null && recordCommitted(observer, observed.replica, node))
+      changeMask |= 1 << ChangeKind.Lineage
   }
-  if (member.applied !== view.applied) {
-    view.applied = member.applied
-    kinds |= 1 << ChangeKind.Applied
+  if (member.applied !== observed.applied) {
+    observed.applied = member.applied
+    changeMask |= 1 << ChangeKind.Applied
   }
-  if (node.conf !== view.conf) {
-    view.conf = node.conf
-    kinds |= 1 << ChangeKind.Configuration
+  if (node.conf !== observed.conf) {
+    observed.conf = node.conf
+    changeMask |= 1 << ChangeKind.Configuration
   }
-  if (log.offset !== view.offset) {
-    view.offset = log.offset
-    if (view.replica !== null) prune(view.replica.lineage, observer.state)
+  if (log.offset !== observed.logOffset) {
+    observed.logOffset = log.offset
+    if (observed.replica !== null) pruneCommittedEntries(observed.replica.lineage, observer.state)
   }
-  return kinds
+  return changeMask
 }
 
 /** Handles a new data directory or a replaced disk. */
-function identify(observer: Observer, view: ObservedMember, member: Member): number {
+function updateReplica(observer: Observer, observed: ObservedMember, member: Member): number {
   const { data, wal } = member
-  const before = view.replica
-  view.data = data
-  if (data === null || before === null || data.lineage !== before.lineage.id || data.raftId !== before.raftId) {
-    if (before !== null) before.view = null
-    view.replica = data === null ? null : replicaOf(observer, view, data)
-  } else if (wal !== view.wal && before.hasPersisted) {
-    before.lineage.inFaultModel = false
+  const previousReplica = observed.replica
+  observed.data = data
+  if (
+    data === null ||
+    previousReplica === null ||
+    data.lineage !== previousReplica.lineage.id ||
+    data.raftId !== previousReplica.raftId
+  ) {
+    if (previousReplica !== null) previousReplica.host = null
+    observed.replica = data === null ? null : findOrCreateReplica(observer, observed, data)
+  } else if (wal !== observed.wal && previousReplica.hasPersisted) {
+    previousReplica.lineage.inFaultModel = false
   }
-  view.wal = wal
-  view.written = -1
-  return ALL_KINDS
+  observed.wal = wal
+  observed.walRevision = -1
+  return ALL_CHANGES_MASK
 }
 
-function replicaOf(observer: Observer, view: ObservedMember, { lineage: id, raftId, cluster }: DataDir): Replica {
+function findOrCreateReplica(
+  observer: Observer,
+  observed: ObservedMember,
+  { lineage: id, raftId, cluster }: DataDir,
+): Replica {
   const { lineages, state } = observer
   let lineage = lineages.get(id)
   if (lineage === undefined) {
     lineage = {
       id,
-      cluster: state.clusters[cluster].key,
+      clusterKey: state.clusters[cluster].key,
       inFaultModel: true,
       replicas: new Map(),
-      base: state.clusters[cluster].origin.index,
-      committed: [],
-      inTerm: [],
-      by: null,
+      baseIndex: state.clusters[cluster].origin.index,
+      committedEntries: [],
+      commitTerms: [],
+      lastCommitter: null,
     }
     lineages.set(id, lineage)
   }
-  const known = lineage.replicas.get(raftId)
-  if (known === undefined) {
+  const existingReplica = lineage.replicas.get(raftId)
+  if (existingReplica === undefined) {
     const replica: Replica = {
-      no: observer.replicas++,
+      index: observer.replicaCount++,
       lineage,
       raftId,
-      name: view.member.name,
-      view,
+      name: observed.member.name,
+      host: observed,
       hasPersisted: false,
     }
     lineage.replicas.set(raftId, replica)
-    if (isBlank(view.member.wal) && wasUsedBefore(lineages, lineage, raftId)) lineage.inFaultModel = false
+    if (isEmptyWal(observed.member.wal) && wasUsedBefore(lineages, lineage, raftId)) lineage.inFaultModel = false
     return replica
   }
   // A known replica is back with an empty disk.
-  if (known.hasPersisted) lineage.inFaultModel = false
-  known.view = view
-  known.name = view.member.name
-  return known
+  if (existingReplica.hasPersisted) lineage.inFaultModel = false
+  existingReplica.host = observed
+  existingReplica.name = observed.member.name
+  return existingReplica
 }
 
-const isBlank = ({ hardState, snapshot, entries }: Wal) =>
+const isEmptyWal = ({ hardState, snapshot, entries }: Wal) =>
   hardState === null && snapshot === null && entries.length === 0
 
 /** Whether the id was used in another lineage of this cluster; --force-new-cluster preserves ids. */
 function wasUsedBefore(lineages: ReadonlyMap<number, Lineage>, lineage: Lineage, raftId: number): boolean {
   for (const other of lineages.values())
-    if (other !== lineage && other.cluster === lineage.cluster && other.replicas.has(raftId)) return true
+    if (other !== lineage && other.clusterKey === lineage.clusterKey && other.replicas.has(raftId)) return true
   return false
 }
 
 /** Last index known to be committed in a lineage. */
-export function committedIn({ base, committed }: Lineage): number {
-  return base + committed.length
+export function commitIndexOf({ baseIndex, committedEntries }: Lineage): number {
+  return baseIndex + committedEntries.length
 }
 
 /** Entry committed at an index; null where it is not known, or no longer. */
-export function committedAt({ base, committed }: Lineage, index: number): Committed | null {
-  return index > base ? (committed[index - base - 1] ?? null) : null
+export function committedEntryAt({ baseIndex, committedEntries }: Lineage, index: number): CommittedEntry | null {
+  return index > baseIndex ? (committedEntries[index - baseIndex - 1] ?? null) : null
 }
 
 /** Records newly committed entries; returns whether the lineage's commit index advanced. */
-function recordCommitted(observer: Observer, replica: Replica, { log, term, lead }: RaftNode): boolean {
+function recordCommitted(observer: Observer, replica: Replica, { log, term, lead: leaderId }: RaftNode): boolean {
   const { lineage } = replica
-  const from = committedIn(lineage)
+  const previousCommitIndex = commitIndexOf(lineage)
   // Do not trust the commit index of a log that may be corrupt.
-  const upTo = Math.min(log.committed, lastIndex(log))
-  if (upTo <= from) return false
-  suspendMixed(observer, lineage, lead)
-  for (let i = from + 1; i <= upTo; i++) {
-    lineage.committed.push(
+  const commitIndex = Math.min(log.committed, lastIndex(log))
+  if (commitIndex <= previousCommitIndex) return false
+  excludeMixedLineages(observer, lineage, leaderId)
+  for (let i = previousCommitIndex + 1; i <= commitIndex; i++) {
+    lineage.committedEntries.push(
       i === log.offset ? { index: i, term: log.offsetTerm } : (log.entries[i - log.offset - 1] ?? null),
     )
-    lineage.inTerm.push(term)
+    lineage.commitTerms.push(term)
   }
-  lineage.by = replica
+  lineage.lastCommitter = replica
   return true
 }
 
@@ -275,13 +290,18 @@ function recordCommitted(observer: Observer, replica: Replica, { log, term, lead
  * --force-new-cluster keeps the member and cluster ids, so old and new members can follow each other's leader. Both
  * lineages then leave the fault model.
  */
-function suspendMixed(
+function excludeMixedLineages(
   { lineages, state: { machineIds, members, clusters } }: Observer,
   lineage: Lineage,
-  lead: number,
+  leaderId: number,
 ): void {
-  const data = members[machineIds[lead] - 1]?.data
-  if (!data || data.raftId !== lead || clusters[data.cluster].key !== lineage.cluster || data.lineage === lineage.id)
+  const data = members[machineIds[leaderId] - 1]?.data
+  if (
+    !data ||
+    data.raftId !== leaderId ||
+    clusters[data.cluster].key !== lineage.clusterKey ||
+    data.lineage === lineage.id
+  )
     return
   lineage.inFaultModel = false
   const other = lineages.get(data.lineage)
@@ -289,27 +309,31 @@ function suspendMixed(
 }
 
 /** The index just before a disk's entries: that of its last snapshot, or of the cluster's initial one. */
-export function diskBase({ clusters }: EtcdState, { data, wal }: ObservedMember): number {
+export function diskBaseIndex({ clusters }: EtcdState, { data, wal }: ObservedMember): number {
   return wal.snapshot?.index ?? (data === null ? 0 : clusters[data.cluster].origin.index)
 }
 
 /** Minimum number of entries to prune, to amortize the cost of `splice`. */
-const MIN_PRUNE = 512
+const MIN_ENTRIES_TO_PRUNE = 512
 
 /** Prunes committed entries that no log or disk of the lineage holds any more. */
-function prune(lineage: Lineage, state: EtcdState): void {
-  let floor = Infinity
-  for (const { view } of lineage.replicas.values()) {
-    if (view === null) continue
-    floor = Math.min(floor, diskBase(state, view), view.node === null ? Infinity : view.node.log.offset)
+function pruneCommittedEntries(lineage: Lineage, state: EtcdState): void {
+  let lowestRetainedIndex = Infinity
+  for (const { host } of lineage.replicas.values()) {
+    if (host === null) continue
+    lowestRetainedIndex = Math.min(
+      lowestRetainedIndex,
+      diskBaseIndex(state, host),
+      host.node === null ? Infinity : host.node.log.offset,
+    )
   }
-  const gone = Math.min(floor, committedIn(lineage)) - lineage.base
-  if (gone < MIN_PRUNE || gone < lineage.committed.length / 2) return
-  lineage.committed.splice(0, gone)
-  lineage.inTerm.splice(0, gone)
-  lineage.base += gone
+  const prunableCount = Math.min(lowestRetainedIndex, commitIndexOf(lineage)) - lineage.baseIndex
+  if (prunableCount < MIN_ENTRIES_TO_PRUNE || prunableCount < lineage.committedEntries.length / 2) return
+  lineage.committedEntries.splice(0, prunableCount)
+  lineage.commitTerms.splice(0, prunableCount)
+  lineage.baseIndex += prunableCount
 }
 
-export function sameEntry(a: Entry, b: Entry): boolean {
+export function isSameEntry(a: Entry, b: Entry): boolean {
   return a === b || (a.index === b.index && a.term === b.term && a.type === b.type && a.data === b.data)
 }

@@ -6,166 +6,176 @@
 import type { BrokenInvariant, InvariantChecker, Invariant } from '../../../kernel/world.ts'
 import { Role } from '../../../raft/index.ts'
 import { updateObserver, observerOf } from './invariant-observer.ts'
-import { KINDS } from './observer-state.ts'
+import { CHANGE_KIND_COUNT } from './observer-state.ts'
 import type { ChangeKind, Lineage, Replica, Observer, ObservedMember } from './observer-state.ts'
 import type { EtcdState } from '../state.ts'
 
 /**
  * Checks a member that changed; returns a violation message or null.
  *
- * @param since `Observer.changes` at the previous check; higher values in `view.at` are new changes
+ * @param sinceVersion `Observer.version` at the previous check; higher values in `observed.changeVersions` are new
  */
-export type MemberCheck = (view: ObservedMember, replica: Replica, observer: Observer, since: number) => string | null
+export type MemberCheck = (
+  observed: ObservedMember,
+  replica: Replica,
+  observer: Observer,
+  sinceVersion: number,
+) => string | null
 
 /**
- * The members that a rule checks. `each`: those for which Raft's assumptions hold (no synced data was lost). `leaders`:
- * the leaders among them. `anybody`: all members.
+ * The members that a rule checks: those for which Raft's assumptions hold (no synced data was lost), the leaders among
+ * them, or all members.
  */
-type RuleScope = 'each' | 'leaders' | 'anybody'
+type RuleScope = 'in-fault-model' | 'leaders' | 'all'
 
 export interface Rule extends Invariant<EtcdState> {
   /** Bit mask of the kinds of change that trigger the rule. */
-  readonly triggers: number
+  readonly triggerMask: number
   readonly scope: RuleScope
-  begin(): MemberCheck
+  createCheck(): MemberCheck
 }
 
-/** Defines a rule triggered by `kinds`. With the scope 'anybody', the check must not use its replica argument. */
-export function rule(
+/** Defines a rule. With the scope 'all', the check must not use its replica argument. */
+export function defineRule(
   id: string,
-  kinds: readonly ChangeKind[],
-  begin: () => MemberCheck,
-  scope: RuleScope = 'each',
+  triggers: readonly ChangeKind[],
+  createCheck: () => MemberCheck,
+  scope: RuleScope = 'in-fault-model',
 ): Rule {
-  const own: Rule = {
+  const rule: Rule = {
     id,
-    triggers: kinds.reduce<number>((bits, kind) => bits | (1 << kind), 0),
+    triggerMask: triggers.reduce<number>((bits, kind) => bits | (1 << kind), 0),
     scope,
-    begin,
+    createCheck,
     start() {
-      const inspect = combineRules([own])
-      return (state, kernel) => inspect(state, kernel)[0]?.sentence ?? null
+      const checkRules = combineRules([rule])
+      return (state, kernel) => checkRules(state, kernel)[0]?.sentence ?? null
     },
   }
-  return own
+  return rule
 }
 
-const ALL_HOLD: readonly BrokenInvariant[] = Object.freeze([])
+const NO_VIOLATIONS: readonly BrokenInvariant[] = Object.freeze([])
 
 /** Starts the invariants with fresh state; rules share one scan per event (see `Verification.combineChecks`). */
 export function combineChecks(invariants: readonly Invariant<EtcdState>[]): InvariantChecker<EtcdState> {
-  const inspect = combineRules(invariants.filter(isRule))
-  const others = invariants.filter(i => !isRule(i)).map(({ id, start }) => ({ id, check: start() }))
-  if (others.length === 0) return inspect
+  const checkRules = combineRules(invariants.filter(isRule))
+  const plainInvariants = invariants.filter(i => !isRule(i)).map(({ id, start }) => ({ id, check: start() }))
+  if (plainInvariants.length === 0) return checkRules
   return (state, kernel) => {
-    let broken = inspect(state, kernel)
-    for (const { id, check } of others) {
-      const sentence = check(state, kernel)
-      if (sentence !== null) broken = [...broken, { invariant: id, sentence }]
+    let violations = checkRules(state, kernel)
+    for (const { id, check } of plainInvariants) {
+      const message = check(state, kernel)
+      if (message !== null) violations = [...violations, { invariant: id, sentence: message }]
     }
-    return broken
+    return violations
   }
 }
 
-const isRule = (invariant: Invariant<EtcdState>): invariant is Rule => 'begin' in invariant
+const isRule = (invariant: Invariant<EtcdState>): invariant is Rule => 'createCheck' in invariant
 
 function combineRules(rules: readonly Rule[]): InvariantChecker<EtcdState> {
-  const checkers = rules.map(({ begin }) => begin())
+  const checkers = rules.map(({ createCheck }) => createCheck())
   /** Precomputes the rules to run for each bit mask of changes. */
-  const concerned = (...scope: RuleScope[]) =>
-    Array.from({ length: 1 << KINDS }, (_, kinds) =>
-      rules.flatMap((r, i) => (r.triggers & kinds && scope.includes(r.scope) ? [i] : [])),
+  const ruleIndexesByMask = (...scopes: RuleScope[]) =>
+    Array.from({ length: 1 << CHANGE_KIND_COUNT }, (_, changeMask) =>
+      rules.flatMap((rule, i) => (rule.triggerMask & changeMask && scopes.includes(rule.scope) ? [i] : [])),
     )
-  const ofLeaders = concerned('each', 'leaders', 'anybody')
-  const ofOthers = concerned('each', 'anybody')
-  const ofOutsiders = concerned('anybody')
+  const leaderRules = ruleIndexesByMask('in-fault-model', 'leaders', 'all')
+  const nonLeaderRules = ruleIndexesByMask('in-fault-model', 'all')
+  const outsideFaultModelRules = ruleIndexesByMask('all')
   let observer: Observer | null = null
   let previousScan = 0
-  let since = 0
+  let checkedVersion = 0
 
-  function examine(
-    view: ObservedMember,
-    kinds: number,
-    seen: Observer,
-    before: number,
-    broken: readonly BrokenInvariant[],
+  function checkMember(
+    observed: ObservedMember,
+    changeMask: number,
+    currentObserver: Observer,
+    sinceVersion: number,
+    violations: readonly BrokenInvariant[],
   ): readonly BrokenInvariant[] {
-    const { replica } = view
-    const within = replica !== null && replica.lineage.inFaultModel
-    const triggered = (!within ? ofOutsiders : view.role === Role.Leader ? ofLeaders : ofOthers)[kinds]
-    let found = broken
-    for (const i of triggered) {
-      const sentence = checkers[i](view, replica as Replica, seen, before)
-      if (sentence !== null) found = addViolation(found, rules[i].id, sentence)
+    const { replica } = observed
+    const isInFaultModel = replica !== null && replica.lineage.inFaultModel
+    const ruleIndexes = (
+      !isInFaultModel ? outsideFaultModelRules : observed.role === Role.Leader ? leaderRules : nonLeaderRules
+    )[changeMask]
+    let allViolations = violations
+    for (const i of ruleIndexes) {
+      const message = checkers[i](observed, replica as Replica, currentObserver, sinceVersion)
+      if (message !== null) allViolations = addViolation(allViolations, rules[i].id, message)
     }
-    return found
+    return allViolations
   }
 
   return (state, kernel) => {
     if (observer === null || observer.state !== state) {
       observer = observerOf(state)
       previousScan = 0
-      since = 0
+      checkedVersion = 0
     }
     updateObserver(observer, kernel, previousScan)
-    previousScan = observer.scans
-    if (observer.changes === since) return ALL_HOLD
-    const before = since
-    since = observer.changes
-    if (since === before + 1 && observer.changed.length === 1)
-      return examine(observer.changed[0], observer.kinds, observer, before, ALL_HOLD)
-    let broken = ALL_HOLD
-    for (const view of observer.views) broken = examine(view, kindsSince(view, before), observer, before, broken)
-    return broken
+    previousScan = observer.scanCount
+    if (observer.version === checkedVersion) return NO_VIOLATIONS
+    const sinceVersion = checkedVersion
+    checkedVersion = observer.version
+    if (checkedVersion === sinceVersion + 1 && observer.lastScannedMembers.length === 1)
+      return checkMember(observer.lastScannedMembers[0], observer.lastChangeMask, observer, sinceVersion, NO_VIOLATIONS)
+    let violations = NO_VIOLATIONS
+    for (const observed of observer.observedMembers)
+      violations = checkMember(observed, changeMaskSince(observed, sinceVersion), observer, sinceVersion, violations)
+    return violations
   }
 }
 
 /** Keeps only the first violation of each invariant. */
 function addViolation(
-  broken: readonly BrokenInvariant[],
+  violations: readonly BrokenInvariant[],
   invariant: string,
-  sentence: string,
+  message: string,
 ): readonly BrokenInvariant[] {
-  return broken.some(b => b.invariant === invariant) ? broken : [...broken, { invariant, sentence }]
+  return violations.some(violation => violation.invariant === invariant)
+    ? violations
+    : [...violations, { invariant, sentence: message }]
 }
 
-/** Bit mask of the member's changes after `since`. */
-function kindsSince({ at }: ObservedMember, since: number): number {
-  let kinds = 0
-  for (let kind = 0; kind < KINDS; kind++) if (at[kind] > since) kinds |= 1 << kind
-  return kinds
+/** Bit mask of the member's changes after `sinceVersion`. */
+function changeMaskSince({ changeVersions }: ObservedMember, sinceVersion: number): number {
+  let changeMask = 0
+  for (let kind = 0; kind < CHANGE_KIND_COUNT; kind++) if (changeVersions[kind] > sinceVersion) changeMask |= 1 << kind
+  return changeMask
 }
 
-/** A rule's state per member or replica, indexed by `no`. */
+/** A rule's state per member or replica, at its `index`. */
 export type RuleState<T> = (T | undefined)[]
 
 /** A rule's state per log index, pruned together with the lineage's committed entries. */
 interface IndexTable<T> {
-  base: number
+  baseIndex: number
   readonly items: (T | undefined)[]
 }
 
 /** Returns a function that gives each lineage its own table. */
 export function tablesByLineage<T>(): (lineage: Lineage) => IndexTable<T> {
-  const known = new Map<Lineage, IndexTable<T>>()
+  const tables = new Map<Lineage, IndexTable<T>>()
   return lineage => {
-    if (!known.has(lineage)) known.set(lineage, { base: lineage.base, items: [] })
-    const table = known.get(lineage)!
-    if (lineage.base > table.base) {
-      table.items.splice(0, lineage.base - table.base)
-      table.base = lineage.base
+    if (!tables.has(lineage)) tables.set(lineage, { baseIndex: lineage.baseIndex, items: [] })
+    const table = tables.get(lineage)!
+    if (lineage.baseIndex > table.baseIndex) {
+      table.items.splice(0, lineage.baseIndex - table.baseIndex)
+      table.baseIndex = lineage.baseIndex
     }
     return table
   }
 }
 
-export function getAt<T>({ base, items }: IndexTable<T>, index: number): T | undefined {
-  return index > base ? items[index - base - 1] : undefined
+export function getAtLogIndex<T>({ baseIndex, items }: IndexTable<T>, index: number): T | undefined {
+  return index > baseIndex ? items[index - baseIndex - 1] : undefined
 }
 
 /** Ignores indexes that were already pruned. */
-export function setAt<T>({ base, items }: IndexTable<T>, index: number, item: T): void {
-  if (index <= base) return
-  while (items.length < index - base - 1) items.push(undefined)
-  items[index - base - 1] = item
+export function setAtLogIndex<T>({ baseIndex, items }: IndexTable<T>, index: number, item: T): void {
+  if (index <= baseIndex) return
+  while (items.length < index - baseIndex - 1) items.push(undefined)
+  items[index - baseIndex - 1] = item
 }

@@ -1,70 +1,81 @@
 /**
  * Durability invariants: the hard state only moves forward (Raft paper, figure 2), and a committed entry stays on every
- * disk that holds it. Each check gets a member that just changed (`view`) and its Raft identity (`replica`), whose
+ * disk that holds it. Each check gets a member that just changed (`observed`) and its Raft identity (`replica`), whose
  * `lineage` records the entries that its cluster has committed. It returns a violation message or null. For wiped and
  * rolled-back disks see `invariant-observer.ts`.
  */
 import { lastIndex, NONE, termAt } from '../../../raft/index.ts'
 import type { RaftNode } from '../../../raft/index.ts'
-import { rule } from './invariant-rules.ts'
+import { defineRule } from './invariant-rules.ts'
 import type { MemberCheck, RuleState } from './invariant-rules.ts'
-import { committedAt, committedIn, diskBase } from './invariant-observer.ts'
+import { committedEntryAt, commitIndexOf, diskBaseIndex } from './invariant-observer.ts'
 import { ChangeKind } from './observer-state.ts'
 import type { Lineage, Replica, Observer, ObservedMember } from './observer-state.ts'
 import type { EtcdState, Member } from '../state.ts'
 
 /** Term of the durable entry at an index; 0 past the end, or before the first that the disk still has. */
 export function diskTermAt({ clusters }: EtcdState, { wal, data }: Member, index: number): number {
-  const from = wal.snapshot ?? (data === null ? null : clusters[data.cluster].origin)
-  if (from === null || index < from.index) return 0
-  return index === from.index ? from.term : (wal.entries[index - from.index - 1]?.term ?? 0)
+  const snapshot = wal.snapshot ?? (data === null ? null : clusters[data.cluster].origin)
+  if (snapshot === null || index < snapshot.index) return 0
+  return index === snapshot.index ? snapshot.term : (wal.entries[index - snapshot.index - 1]?.term ?? 0)
 }
 
 /**
  * The highest committed index that a disk holds, in its entries or its snapshot.
  *
- * @param before the previous result, from which the search starts
+ * @param previousIndex the previous result, from which the search starts
  */
 export function durableCommitIndex(
   { state }: Observer,
   { lineage }: Replica,
-  view: ObservedMember,
-  before: number,
+  observed: ObservedMember,
+  previousIndex: number,
 ): number {
-  const end = committedIn(lineage)
+  const commitIndex = commitIndexOf(lineage)
   // The disk may have been truncated since, so search backwards first.
-  let reach = Math.min(before, diskBase(state, view) + view.wal.entries.length)
-  while (reach > lineage.base && !holdsOnDisk(state, lineage, view, reach)) reach--
-  while (reach < end && holdsOnDisk(state, lineage, view, reach + 1)) reach++
-  return reach
+  let durableIndex = Math.min(previousIndex, diskBaseIndex(state, observed) + observed.wal.entries.length)
+  while (durableIndex > lineage.baseIndex && !isCommittedEntryOnDisk(state, lineage, observed, durableIndex))
+    durableIndex--
+  while (durableIndex < commitIndex && isCommittedEntryOnDisk(state, lineage, observed, durableIndex + 1))
+    durableIndex++
+  return durableIndex
 }
 
-function holdsOnDisk(state: EtcdState, lineage: Lineage, view: ObservedMember, index: number): boolean {
-  const base = diskBase(state, view)
+function isCommittedEntryOnDisk(state: EtcdState, lineage: Lineage, observed: ObservedMember, index: number): boolean {
+  const base = diskBaseIndex(state, observed)
   if (index < base) return true
-  let known = index
+  let observedIndex = index
   // For an entry compacted before it was observed, check the next known one: log matching implies the rest.
-  while (known > lineage.base && known < committedIn(lineage) && committedAt(lineage, known) === null) known++
-  const entry = committedAt(lineage, known)
+  while (
+    observedIndex > lineage.baseIndex &&
+    observedIndex < commitIndexOf(lineage) &&
+    committedEntryAt(lineage, observedIndex) === null
+  )
+    observedIndex++
+  const entry = committedEntryAt(lineage, observedIndex)
   // Check the length too: a cluster forced from an empty disk has entries of term 0, which also means "missing".
   return (
-    known <= base + view.wal.entries.length && (entry === null || diskTermAt(state, view.member, known) === entry.term)
+    observedIndex <= base + observed.wal.entries.length &&
+    (entry === null || diskTermAt(state, observed.member, observedIndex) === entry.term)
   )
 }
 
 /** Term never goes back, nor the commit index; a vote once given stays for the term. */
-function hardState(): MemberCheck {
-  const known: RuleState<{ term: number; vote: number; commit: number }> = []
-  return (view, replica) => {
-    const now = view.wal.hardState
-    if (now === null) return null
-    const before = known[replica.no]
-    known[replica.no] = now
-    if (before === undefined || before === now) return null
-    if (now.term < before.term) return `${replica.name} goes back from term ${before.term} to term ${now.term}`
-    if (now.term === before.term && before.vote !== NONE && now.vote !== before.vote)
-      return `${replica.name} votes for ${before.vote} and for ${now.vote} in term ${now.term}`
-    return now.commit < before.commit ? `${replica.name} forgets that entry ${before.commit} is committed` : null
+function hardStateNeverRegresses(): MemberCheck {
+  const previousHardStates: RuleState<{ term: number; vote: number; commit: number }> = []
+  return (observed, replica) => {
+    const current = observed.wal.hardState
+    if (current === null) return null
+    const previous = previousHardStates[replica.index]
+    previousHardStates[replica.index] = current
+    if (previous === undefined || previous === current) return null
+    if (current.term < previous.term)
+      return `${replica.name} goes back from term ${previous.term} to term ${current.term}`
+    if (current.term === previous.term && previous.vote !== NONE && current.vote !== previous.vote)
+      return `${replica.name} votes for ${previous.vote} and for ${current.vote} in term ${current.term}`
+    return current.commit < previous.commit
+      ? `${replica.name} forgets that entry ${previous.commit} is committed`
+      : null
   }
 }
 
@@ -72,24 +83,25 @@ function hardState(): MemberCheck {
  * A committed entry never leaves a disk that has held it, and is read back on restart. With `quorum-holds-committed`,
  * this means that no crash can lose it.
  */
-function committedStays(): MemberCheck {
-  const reached: RuleState<number> = []
+function committedEntriesStayOnDisk(): MemberCheck {
+  const durableIndexes: RuleState<number> = []
   const lastNodes: RuleState<RaftNode> = []
-  return (view, replica, observer, since) => {
-    const { node } = view
-    const started = node !== null && lastNodes[replica.no] !== node
-    if (view.at[ChangeKind.Disk] <= since && !started) return null
-    const before = reached[replica.no]
-    const now = durableCommitIndex(observer, replica, view, before ?? replica.lineage.base)
-    reached[replica.no] = now
-    if (before !== undefined && now < before)
-      return `${replica.name} loses entry ${now + 1} from its disk, which is committed`
-    if (!started) return null
-    lastNodes[replica.no] = node
-    const entry = committedAt(replica.lineage, now)
+  return (observed, replica, observer, sinceVersion) => {
+    const { node } = observed
+    const hasJustStarted = node !== null && lastNodes[replica.index] !== node
+    if (observed.changeVersions[ChangeKind.Disk] <= sinceVersion && !hasJustStarted) return null
+    const previousIndex = durableIndexes[replica.index]
+    const durableIndex = durableCommitIndex(observer, replica, observed, previousIndex ?? replica.lineage.baseIndex)
+    durableIndexes[replica.index] = durableIndex
+    if (previousIndex !== undefined && durableIndex < previousIndex)
+      return `${replica.name} loses entry ${durableIndex + 1} from its disk, which is committed`
+    if (!hasJustStarted) return null
+    lastNodes[replica.index] = node
+    const entry = committedEntryAt(replica.lineage, durableIndex)
     const { log } = node
-    return lastIndex(log) < now || (entry !== null && now >= log.offset && termAt(log, now) !== entry.term)
-      ? `${replica.name} starts without entry ${now}, which is committed and on its disk`
+    return lastIndex(log) < durableIndex ||
+      (entry !== null && durableIndex >= log.offset && termAt(log, durableIndex) !== entry.term)
+      ? `${replica.name} starts without entry ${durableIndex}, which is committed and on its disk`
       : null
   }
 }
@@ -107,7 +119,12 @@ function appliedIsCommitted(): MemberCheck {
 }
 
 export const diskInvariants = [
-  rule('hard-state-forward', [ChangeKind.Disk], hardState),
-  rule('committed-stays', [ChangeKind.Disk, ChangeKind.Role], committedStays),
-  rule('applied-is-committed', [ChangeKind.Log, ChangeKind.Commit, ChangeKind.Applied], appliedIsCommitted, 'anybody'),
+  defineRule('hard-state-forward', [ChangeKind.Disk], hardStateNeverRegresses),
+  defineRule('committed-stays', [ChangeKind.Disk, ChangeKind.Role], committedEntriesStayOnDisk),
+  defineRule(
+    'applied-is-committed',
+    [ChangeKind.Log, ChangeKind.Commit, ChangeKind.Applied],
+    appliedIsCommitted,
+    'all',
+  ),
 ]

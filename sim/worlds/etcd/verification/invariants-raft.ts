@@ -9,9 +9,9 @@
  */
 import { lastIndex, Role, termAt } from '../../../raft/index.ts'
 import type { Entry, RaftLog, RaftNode } from '../../../raft/index.ts'
-import { getAt, setAt, rule, tablesByLineage } from './invariant-rules.ts'
+import { getAtLogIndex, setAtLogIndex, defineRule, tablesByLineage } from './invariant-rules.ts'
 import type { MemberCheck, RuleState } from './invariant-rules.ts'
-import { committedIn, sameEntry } from './invariant-observer.ts'
+import { commitIndexOf, isSameEntry } from './invariant-observer.ts'
 import { ChangeKind } from './observer-state.ts'
 import type { Lineage } from './observer-state.ts'
 
@@ -21,36 +21,41 @@ function electionSafety(): MemberCheck {
   return ({ term }, { lineage, raftId, name }) => {
     const byTerm = leaders.get(lineage) ?? new Map<number, { raftId: number; name: string }>()
     if (byTerm.size === 0) leaders.set(lineage, byTerm)
-    const known = byTerm.get(term)
-    if (known === undefined) byTerm.set(term, { raftId, name })
-    else if (known.raftId !== raftId) return `${known.name} and ${name} both lead term ${term}`
+    const firstLeader = byTerm.get(term)
+    if (firstLeader === undefined) byTerm.set(term, { raftId, name })
+    else if (firstLeader.raftId !== raftId) return `${firstLeader.name} and ${name} both lead term ${term}`
     return null
   }
 }
 
 /** Logs change at their end, so the backward search for changes stops after this many unchanged entries in a row. */
-const UNCHANGED = 8
+const UNCHANGED_RUN_LENGTH = 8
 
 /** A leader never overwrites or deletes entries in its log; it only appends (§5.3). */
 function leaderAppendOnly(): MemberCheck {
-  const known: RuleState<{ node: RaftNode; term: number; last: number; tail: readonly Entry[] }> = []
-  return (view, { name }) => {
-    const { node } = view
+  const previousLogs: RuleState<{ node: RaftNode; term: number; lastLogIndex: number; tail: readonly Entry[] }> = []
+  return (observed, { name }) => {
+    const { node } = observed
     if (node === null) return null
     const { log, term } = node
-    const before = known[view.no]
-    known[view.no] = { node, term, last: lastIndex(log), tail: log.entries.slice(-UNCHANGED) }
-    if (before === undefined || before.node !== node || before.term !== term) return null
-    const intact =
-      lastIndex(log) >= before.last &&
-      before.tail.every(entry => entry.index <= log.offset || log.entries[entry.index - log.offset - 1] === entry)
-    return intact ? null : `${name}, leader of term ${term}, changed its own log`
+    const previous = previousLogs[observed.index]
+    previousLogs[observed.index] = {
+      node,
+      term,
+      lastLogIndex: lastIndex(log),
+      tail: log.entries.slice(-UNCHANGED_RUN_LENGTH),
+    }
+    if (previous === undefined || previous.node !== node || previous.term !== term) return null
+    const isIntact =
+      lastIndex(log) >= previous.lastLogIndex &&
+      previous.tail.every(entry => entry.index <= log.offset || log.entries[entry.index - log.offset - 1] === entry)
+    return isIntact ? null : `${name}, leader of term ${term}, changed its own log`
   }
 }
 
 interface SeenEntry {
   readonly entry: Entry
-  readonly termBefore: number
+  readonly previousTerm: number
   /** An entry of another term seen at the same index. */
   readonly next: SeenEntry | undefined
 }
@@ -59,31 +64,31 @@ interface SeenEntry {
 function logMatching(): MemberCheck {
   const tableOf = tablesByLineage<SeenEntry>()
   const previousLogs: RuleState<{ log: RaftLog; offset: number; entries: Entry[] }> = []
-  return (view, { lineage, name }) => {
-    if (view.node === null) return null
-    const { log } = view.node
-    let before = previousLogs[view.no]
-    if (before === undefined || before.log !== log)
-      previousLogs[view.no] = before = { log, offset: log.offset, entries: [] }
-    if (log.offset !== before.offset) {
-      before.entries.splice(0, log.offset - before.offset)
-      before.offset = log.offset
+  return (observed, { lineage, name }) => {
+    if (observed.node === null) return null
+    const { log } = observed.node
+    let previous = previousLogs[observed.index]
+    if (previous === undefined || previous.log !== log)
+      previousLogs[observed.index] = previous = { log, offset: log.offset, entries: [] }
+    if (log.offset !== previous.offset) {
+      previous.entries.splice(0, log.offset - previous.offset)
+      previous.offset = log.offset
     }
     const table = tableOf(lineage)
-    const from = firstChange(before.entries, log.entries)
-    if (before.entries.length > from) before.entries.length = from
-    for (let i = from; i < log.entries.length; i++) {
+    const firstChanged = firstChangedPosition(previous.entries, log.entries)
+    if (previous.entries.length > firstChanged) previous.entries.length = firstChanged
+    for (let i = firstChanged; i < log.entries.length; i++) {
       const entry = log.entries[i]
-      before.entries.push(entry)
+      previous.entries.push(entry)
       // Comparing the previous entry's term proves by induction that the prefixes are equal.
-      const termBefore = i === 0 ? log.offsetTerm : log.entries[i - 1].term
+      const previousTerm = i === 0 ? log.offsetTerm : log.entries[i - 1].term
       const index = log.offset + i + 1
       if (entry.index !== index) return `${name} holds entry ${entry.index} at index ${index}`
-      const first = getAt(table, index)
-      let held = first
-      while (held !== undefined && held.entry.term !== entry.term) held = held.next
-      if (held === undefined) setAt(table, index, { entry, termBefore, next: first })
-      else if (held.termBefore !== termBefore || !sameEntry(held.entry, entry)) {
+      const seenAtIndex = getAtLogIndex(table, index)
+      let sameTermEntry = seenAtIndex
+      while (sameTermEntry !== undefined && sameTermEntry.entry.term !== entry.term) sameTermEntry = sameTermEntry.next
+      if (sameTermEntry === undefined) setAtLogIndex(table, index, { entry, previousTerm, next: seenAtIndex })
+      else if (sameTermEntry.previousTerm !== previousTerm || !isSameEntry(sameTermEntry.entry, entry)) {
         return `${name} holds another entry ${index} of term ${entry.term} than the first seen`
       }
     }
@@ -92,49 +97,53 @@ function logMatching(): MemberCheck {
 }
 
 /** Position of the first entry that changed. */
-function firstChange(before: readonly Entry[], now: readonly Entry[]): number {
-  let first = Math.min(before.length, now.length)
+function firstChangedPosition(previous: readonly Entry[], current: readonly Entry[]): number {
+  let position = Math.min(previous.length, current.length)
   let unchangedCount = 0
-  for (let i = first - 1; i >= 0 && unchangedCount < UNCHANGED; i--) {
-    if (before[i] === now[i]) {
+  for (let i = position - 1; i >= 0 && unchangedCount < UNCHANGED_RUN_LENGTH; i--) {
+    if (previous[i] === current[i]) {
       unchangedCount++
     } else {
       unchangedCount = 0
-      first = i
+      position = i
     }
   }
-  return first
+  return position
 }
 
 /** If an entry is committed in a term, it is in the logs of the leaders of all higher terms (§5.4). */
 function leaderCompleteness(): MemberCheck {
-  const complete: RuleState<{ node: RaftNode; term: number; upTo: number }> = []
-  return (_, { lineage }, { views }) => {
-    for (let i = 0; i < views.length; i++) {
-      const view = views[i]
-      const { node, replica } = view
-      if (view.role !== Role.Leader || node === null || replica?.lineage !== lineage) continue
-      let known = complete[view.no]
-      if (known === undefined || known.node !== node || known.term !== node.term)
-        complete[view.no] = known = { node, term: node.term, upTo: lineage.base }
-      const { upTo } = known
-      const end = committedIn(lineage)
-      if (upTo === end) continue
-      known.upTo = end
-      const missing = missingFrom(node, lineage, upTo)
-      if (missing > 0)
-        return `${replica.name} leads term ${node.term} without entry ${missing}, committed in term ${lineage.inTerm[missing - lineage.base - 1]}`
+  const progressByMember: RuleState<{ node: RaftNode; term: number; checkedIndex: number }> = []
+  return (_, { lineage }, { observedMembers }) => {
+    for (let i = 0; i < observedMembers.length; i++) {
+      const observed = observedMembers[i]
+      const { node, replica } = observed
+      if (observed.role !== Role.Leader || node === null || replica?.lineage !== lineage) continue
+      let progress = progressByMember[observed.index]
+      if (progress === undefined || progress.node !== node || progress.term !== node.term)
+        progressByMember[observed.index] = progress = { node, term: node.term, checkedIndex: lineage.baseIndex }
+      const { checkedIndex } = progress
+      const commitIndex = commitIndexOf(lineage)
+      if (checkedIndex === commitIndex) continue
+      progress.checkedIndex = commitIndex
+      const missingIndex = firstMissingCommittedIndex(node, lineage, checkedIndex)
+      if (missingIndex > 0)
+        return `${replica.name} leads term ${node.term} without entry ${missingIndex}, committed in term ${lineage.commitTerms[missingIndex - lineage.baseIndex - 1]}`
     }
     return null
   }
 }
 
-/** First entry after `from`, committed in a term before the leader's, that its log lacks; 0: none. */
-function missingFrom({ log, term }: RaftNode, { base, committed, inTerm }: Lineage, from: number): number {
-  for (let i = Math.max(from, base, log.offset) - base; i < committed.length; i++) {
-    const entry = committed[i]
+/** First entry after `afterIndex`, committed in a term before the leader's, that its log lacks; 0: none. */
+function firstMissingCommittedIndex(
+  { log, term }: RaftNode,
+  { baseIndex, committedEntries, commitTerms }: Lineage,
+  afterIndex: number,
+): number {
+  for (let i = Math.max(afterIndex, baseIndex, log.offset) - baseIndex; i < committedEntries.length; i++) {
+    const entry = committedEntries[i]
     // Entries before the log's offset are skipped: a snapshot covers them.
-    if (entry !== null && inTerm[i] < term && termAt(log, entry.index) !== entry.term) return entry.index
+    if (entry !== null && commitTerms[i] < term && termAt(log, entry.index) !== entry.term) return entry.index
   }
   return 0
 }
@@ -142,39 +151,40 @@ function missingFrom({ log, term }: RaftNode, { base, committed, inTerm }: Linea
 /** No two members apply different entries at the same index (§5.4.3). */
 function stateMachineSafety(): MemberCheck {
   const tableOf = tablesByLineage<Entry>()
-  const upTo: RuleState<{ node: RaftNode; applied: number }> = []
-  return (view, { lineage, name }) => {
+  const progressByMember: RuleState<{ node: RaftNode; applied: number }> = []
+  return (observed, { lineage, name }) => {
     const {
       node,
       member: { applied, appliedTerm },
-    } = view
+    } = observed
     if (node === null) return null
     const { log } = node
-    let known = upTo[view.no]
-    if (known === undefined || known.node !== node) upTo[view.no] = known = { node, applied: 0 }
-    const before = known.applied
-    if (applied < before) return `${name} applied entry ${applied} after entry ${before}`
-    known.applied = applied
+    let progress = progressByMember[observed.index]
+    if (progress === undefined || progress.node !== node)
+      progressByMember[observed.index] = progress = { node, applied: 0 }
+    const previousApplied = progress.applied
+    if (applied < previousApplied) return `${name} applied entry ${applied} after entry ${previousApplied}`
+    progress.applied = applied
     const table = tableOf(lineage)
     // Entries covered by a snapshot cannot be compared; only the last applied term is checked below.
-    for (let i = Math.max(before, log.offset); i < applied; i++) {
+    for (let i = Math.max(previousApplied, log.offset); i < applied; i++) {
       const entry = log.entries[i - log.offset]
       if (entry === undefined) return `${name} applied entry ${i + 1} which its log does not hold`
-      const first = getAt(table, i + 1)
-      if (first === undefined) setAt(table, i + 1, entry)
-      else if (!sameEntry(first, entry)) return `${name} applied another entry ${i + 1} than the first applied`
+      const firstApplied = getAtLogIndex(table, i + 1)
+      if (firstApplied === undefined) setAtLogIndex(table, i + 1, entry)
+      else if (!isSameEntry(firstApplied, entry)) return `${name} applied another entry ${i + 1} than the first applied`
     }
-    const last = getAt(table, applied)
-    return last !== undefined && last.term !== appliedTerm
-      ? `${name} applied entry ${applied} of term ${appliedTerm}, the first to apply it one of term ${last.term}`
+    const lastApplied = getAtLogIndex(table, applied)
+    return lastApplied !== undefined && lastApplied.term !== appliedTerm
+      ? `${name} applied entry ${applied} of term ${appliedTerm}, the first to apply it one of term ${lastApplied.term}`
       : null
   }
 }
 
 export const raftInvariants = [
-  rule('election-safety', [ChangeKind.Role], electionSafety, 'leaders'),
-  rule('leader-append-only', [ChangeKind.Log], leaderAppendOnly, 'leaders'),
-  rule('log-matching', [ChangeKind.Log], logMatching),
-  rule('leader-completeness', [ChangeKind.Lineage, ChangeKind.Role], leaderCompleteness),
-  rule('state-machine-safety', [ChangeKind.Applied], stateMachineSafety),
+  defineRule('election-safety', [ChangeKind.Role], electionSafety, 'leaders'),
+  defineRule('leader-append-only', [ChangeKind.Log], leaderAppendOnly, 'leaders'),
+  defineRule('log-matching', [ChangeKind.Log], logMatching),
+  defineRule('leader-completeness', [ChangeKind.Lineage, ChangeKind.Role], leaderCompleteness),
+  defineRule('state-machine-safety', [ChangeKind.Applied], stateMachineSafety),
 ]

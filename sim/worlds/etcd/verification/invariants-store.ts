@@ -4,7 +4,7 @@
  * history that a bootstrap, restore or --force-new-cluster starts. Each check returns a violation message or null.
  */
 import type { Kernel } from '../../../kernel/world.ts'
-import { getAt, setAt, rule, tablesByLineage } from './invariant-rules.ts'
+import { getAtLogIndex, setAtLogIndex, defineRule, tablesByLineage } from './invariant-rules.ts'
 import type { MemberCheck, RuleState } from './invariant-rules.ts'
 import { observeNow } from './invariant-observer.ts'
 import { ChangeKind } from './observer-state.ts'
@@ -15,25 +15,25 @@ import type { Store } from '../store/store.ts'
 import type { EtcdState, Member } from '../state.ts'
 
 /** Revisions never decrease. A restarted member is exempt until it has replayed its log to its previous index. */
-function revisionsRise(): MemberCheck {
-  const known: RuleState<{ applied: number; revision: number }> = []
+function revisionsNeverDecrease(): MemberCheck {
+  const previousByReplica: RuleState<{ applied: number; revision: number }> = []
   return ({ node, member }, replica) => {
     if (node === null) return null
     const {
       applied,
       store: { revision },
     } = member
-    const before = known[replica.no]
-    if (before === undefined) {
-      known[replica.no] = { applied, revision }
+    const previous = previousByReplica[replica.index]
+    if (previous === undefined) {
+      previousByReplica[replica.index] = { applied, revision }
       return null
     }
-    if (applied < before.applied) return null
-    const was = before.revision
-    before.applied = applied
-    before.revision = revision
-    return revision < was
-      ? `${member.name} goes back from revision ${was} to ${revision}, having applied entry ${applied}`
+    if (applied < previous.applied) return null
+    const previousRevision = previous.revision
+    previous.applied = applied
+    previous.revision = revision
+    return revision < previousRevision
+      ? `${member.name} goes back from revision ${previousRevision} to ${revision}, having applied entry ${applied}`
       : null
   }
 }
@@ -61,7 +61,7 @@ function digestOf({ name, store, membership }: Member): Digest {
   }
 }
 
-function sameDigest(
+function matchesDigest(
   { store, membership }: Member,
   { revision, compacted, keys, bytes, leases, members }: Digest,
 ): boolean {
@@ -76,42 +76,42 @@ function sameDigest(
 }
 
 /** Full comparisons take linear time, so they run only once per this many entries. */
-const READ_EVERY = 512
+const FULL_COMPARISON_INTERVAL = 512
 
 /**
  * Members at the same applied index have equal stores. Digests are always compared, records every 512 entries; hashing
  * is skipped when the stores share their record objects.
  */
 function storesAgree(): MemberCheck {
-  const digests = tablesByLineage<Digest>()
+  const digestsOf = tablesByLineage<Digest>()
   const references = new Map<Lineage, { index: number; name: string; store: Store }>()
   return ({ node, member }, { lineage }) => {
     if (node === null || member.applied === 0) return null
     const { applied, name } = member
-    const table = digests(lineage)
-    const first = getAt(table, applied)
-    if (first === undefined) setAt(table, applied, digestOf(member))
-    else if (!sameDigest(member, first)) return disagree(name, first.name, applied)
-    if (applied % READ_EVERY !== 0) return null
-    const known = references.get(lineage)
-    if (known === undefined || known.index < applied)
+    const table = digestsOf(lineage)
+    const firstDigest = getAtLogIndex(table, applied)
+    if (firstDigest === undefined) setAtLogIndex(table, applied, digestOf(member))
+    else if (!matchesDigest(member, firstDigest)) return mismatchMessage(name, firstDigest.name, applied)
+    if (applied % FULL_COMPARISON_INTERVAL !== 0) return null
+    const reference = references.get(lineage)
+    if (reference === undefined || reference.index < applied)
       references.set(lineage, { index: applied, name, store: copyStore(member.store) })
-    return known !== undefined && known.index === applied && !holdSame(member.store, known.store)
-      ? disagree(name, known.name, applied)
+    return reference !== undefined && reference.index === applied && !haveSameContent(member.store, reference.store)
+      ? mismatchMessage(name, reference.name, applied)
       : null
   }
 }
 
-function holdSame(a: Store, b: Store): boolean {
-  return shareAll(a, b) || hashOf(a) === hashOf(b)
+function haveSameContent(a: Store, b: Store): boolean {
+  return shareAllRecords(a, b) || hashOf(a) === hashOf(b)
 }
 
 /** Compares the newest records by identity, which covers their history. Both maps usually have the same order. */
-function shareAll({ newest }: Store, other: Store): boolean {
+function shareAllRecords({ newest }: Store, other: Store): boolean {
   if (newest.size !== other.newest.size) return false
-  const others = other.newest.values()
+  const otherRecords = other.newest.values()
   for (const record of newest.values()) {
-    if (others.next().value !== record && other.newest.get(record.key) !== record) return false
+    if (otherRecords.next().value !== record && other.newest.get(record.key) !== record) return false
   }
   return true
 }
@@ -121,28 +121,28 @@ function hashOf(store: Store): number {
   return 'hash' in hashed ? hashed.hash : -1
 }
 
-const disagree = (a: string, b: string, applied: number) =>
-  `${a} and ${b} have both applied entry ${applied}, and their stores differ`
+const mismatchMessage = (name: string, otherName: string, applied: number) =>
+  `${name} and ${otherName} have both applied entry ${applied}, and their stores differ`
 
 /**
  * End-of-run check: compares the hashes of all members of a lineage that are at the same applied index. Returns a
  * violation message or null.
  */
 export function compareStores(state: EtcdState, kernel: Kernel): string | null {
-  const first = new Map<string, { member: Member; hash: number }>()
-  for (const { node, replica, member } of observeNow(state, kernel).views) {
+  const references = new Map<string, { member: Member; hash: number }>()
+  for (const { node, replica, member } of observeNow(state, kernel).observedMembers) {
     if (node === null || replica === null || !replica.lineage.inFaultModel) continue
     const key = `${replica.lineage.id}/${member.applied}`
     const hash = hashOf(member.store)
-    const known = first.get(key)
-    if (known === undefined) first.set(key, { member, hash })
-    else if (known.hash !== hash || !sameDigest(member, digestOf(known.member)))
-      return disagree(member.name, known.member.name, member.applied)
+    const reference = references.get(key)
+    if (reference === undefined) references.set(key, { member, hash })
+    else if (reference.hash !== hash || !matchesDigest(member, digestOf(reference.member)))
+      return mismatchMessage(member.name, reference.member.name, member.applied)
   }
   return null
 }
 
 export const storeInvariants = [
-  rule('revisions-rise', [ChangeKind.Applied], revisionsRise),
-  rule('stores-agree', [ChangeKind.Applied], storesAgree),
+  defineRule('revisions-rise', [ChangeKind.Applied], revisionsNeverDecrease),
+  defineRule('stores-agree', [ChangeKind.Applied], storesAgree),
 ]

@@ -5,59 +5,60 @@
  */
 import { lastIndex, majorityOf, NONE, progressOf, Role, termAt } from '../../../raft/index.ts'
 import type { ConfState, NodeId, RaftLog, RaftNode } from '../../../raft/index.ts'
-import { rule } from './invariant-rules.ts'
+import { defineRule } from './invariant-rules.ts'
 import type { MemberCheck, RuleState } from './invariant-rules.ts'
-import { committedAt, committedIn } from './invariant-observer.ts'
+import { committedEntryAt, commitIndexOf } from './invariant-observer.ts'
 import { ChangeKind } from './observer-state.ts'
 import type { Lineage, Observer, ObservedMember } from './observer-state.ts'
 import { durableCommitIndex, diskTermAt } from './invariants-disk.ts'
 
 /** LogInv: what two members know to be committed never conflicts. */
 function committedLogsAgree(): MemberCheck {
-  const upTo: RuleState<{ node: RaftNode; index: number }> = []
-  return (view, { lineage, name }) => {
-    const { node } = view
+  const progressByMember: RuleState<{ node: RaftNode; index: number }> = []
+  return (observed, { lineage, name }) => {
+    const { node } = observed
     if (node === null) return null
     const { log } = node
-    let known = upTo[view.no]
-    if (known === undefined || known.node !== node) upTo[view.no] = known = { node, index: 0 }
-    const from = Math.max(known.index, log.offset - 1)
-    known.index = log.committed
-    for (let i = Math.max(from, lineage.base) + 1; i <= log.committed; i++) {
-      const first = committedAt(lineage, i)
-      if (first !== null && termAt(log, i) !== first.term)
-        return `${name} has committed another entry ${i} than ${lineage.by?.name ?? 'the first'} and others`
+    let lastChecked = progressByMember[observed.index]
+    if (lastChecked === undefined || lastChecked.node !== node)
+      progressByMember[observed.index] = lastChecked = { node, index: 0 }
+    const from = Math.max(lastChecked.index, log.offset - 1)
+    lastChecked.index = log.committed
+    for (let i = Math.max(from, lineage.baseIndex) + 1; i <= log.committed; i++) {
+      const firstCommitted = committedEntryAt(lineage, i)
+      if (firstCommitted !== null && termAt(log, i) !== firstCommitted.term)
+        return `${name} has committed another entry ${i} than ${lineage.lastCommitter?.name ?? 'the first'} and others`
     }
     return null
   }
 }
 
 /** ElectionSafetyInv: nobody has more entries of a leader's term than the leader. */
-function leaderHoldsMost(): MemberCheck {
-  return (one, { lineage }, { views }) => {
-    if (one.node === null) return null
-    for (let i = 0; i < views.length; i++) {
-      const other = views[i]
-      if (other === one || other.node === null || other.replica?.lineage !== lineage) continue
-      const failure =
-        (one.role === Role.Leader ? holdsMore(other, one, one.term) : null) ??
-        (other.role === Role.Leader ? holdsMore(one, other, other.term) : null)
-      if (failure !== null) return failure
+function leaderHasAllEntriesOfItsTerm(): MemberCheck {
+  return (observed, { lineage }, { observedMembers }) => {
+    if (observed.node === null) return null
+    for (let i = 0; i < observedMembers.length; i++) {
+      const other = observedMembers[i]
+      if (other === observed || other.node === null || other.replica?.lineage !== lineage) continue
+      const violation =
+        (observed.role === Role.Leader ? checkNotAheadOfLeader(other, observed, observed.term) : null) ??
+        (other.role === Role.Leader ? checkNotAheadOfLeader(observed, other, other.term) : null)
+      if (violation !== null) return violation
     }
     return null
   }
 }
 
 /** Reports a member that has more entries of a term than that term's leader. */
-function holdsMore(one: ObservedMember, leader: ObservedMember, term: number): string | null {
-  const own = lastOfTerm((leader.node as RaftNode).log, term)
-  const its = lastOfTerm((one.node as RaftNode).log, term)
-  return its > own
-    ? `${one.replica?.name} holds entry ${its} of term ${term}, whose leader ${leader.replica?.name} ends at ${own}`
+function checkNotAheadOfLeader(observed: ObservedMember, leader: ObservedMember, term: number): string | null {
+  const leaderLastIndex = lastIndexOfTerm((leader.node as RaftNode).log, term)
+  const memberLastIndex = lastIndexOfTerm((observed.node as RaftNode).log, term)
+  return memberLastIndex > leaderLastIndex
+    ? `${observed.replica?.name} holds entry ${memberLastIndex} of term ${term}, whose leader ${leader.replica?.name} ends at ${leaderLastIndex}`
     : null
 }
 
-function lastOfTerm(log: RaftLog, term: number): number {
+function lastIndexOfTerm(log: RaftLog, term: number): number {
   let i = lastIndex(log)
   while (i > log.offset && termAt(log, i) > term) i--
   return termAt(log, i) === term ? i : 0
@@ -69,116 +70,139 @@ function lastOfTerm(log: RaftLog, term: number): number {
  * whose disk was wiped is in no quorum; one that was added but never started counts as holding nothing.
  */
 function quorumHoldsCommitted(): MemberCheck {
-  const reached: RuleState<number> = []
-  const checked = new Map<Lineage, { upTo: number; conf: ConfState }>()
+  const durableIndexes: RuleState<number> = []
+  const lastCheckedByLineage = new Map<Lineage, { commitIndex: number; conf: ConfState }>()
   return (_, { lineage }, observer) => {
-    const node = lineage.by?.view?.node
+    const node = lineage.lastCommitter?.host?.node
     if (!node) return null
-    const upTo = committedIn(lineage)
-    let known = checked.get(lineage)
-    if (known === undefined) checked.set(lineage, (known = { upTo: -1, conf: node.conf }))
-    if (known.upTo === upTo && known.conf === node.conf) return null
-    known.upTo = upTo
-    known.conf = node.conf
+    const commitIndex = commitIndexOf(lineage)
+    let lastChecked = lastCheckedByLineage.get(lineage)
+    if (lastChecked === undefined)
+      lastCheckedByLineage.set(lineage, (lastChecked = { commitIndex: -1, conf: node.conf }))
+    if (lastChecked.commitIndex === commitIndex && lastChecked.conf === node.conf) return null
+    lastChecked.commitIndex = commitIndex
+    lastChecked.conf = node.conf
     const { voters, votersOutgoing } = node.conf
-    return hasQuorumWithout(observer, lineage, voters, upTo, reached) &&
-      (votersOutgoing.length === 0 || hasQuorumWithout(observer, lineage, votersOutgoing, upTo, reached))
-      ? `entry ${upTo} is committed, and a quorum of ${voters.join(' ')}${votersOutgoing.length > 0 ? ` and ${votersOutgoing.join(' ')}` : ''} does not hold it on disk`
+    return hasQuorumWithoutEntry(observer, lineage, voters, commitIndex, durableIndexes) &&
+      (votersOutgoing.length === 0 ||
+        hasQuorumWithoutEntry(observer, lineage, votersOutgoing, commitIndex, durableIndexes))
+      ? `entry ${commitIndex} is committed, and a quorum of ${voters.join(' ')}${votersOutgoing.length > 0 ? ` and ${votersOutgoing.join(' ')}` : ''} does not hold it on disk`
       : null
   }
 }
 
 /** Is there a majority none of whom holds the entry? */
-function hasQuorumWithout(
+function hasQuorumWithoutEntry(
   observer: Observer,
   lineage: Lineage,
   voters: readonly NodeId[],
   index: number,
-  reached: RuleState<number>,
+  durableIndexes: RuleState<number>,
 ): boolean {
-  const enough = majorityOf(voters.length)
-  let lacking = 0
+  const majority = majorityOf(voters.length)
+  let votersWithoutEntry = 0
   // Stop as soon as the remaining voters cannot complete a majority.
-  for (let i = 0; i < voters.length && lacking + voters.length - i >= enough; i++) {
+  for (let i = 0; i < voters.length && votersWithoutEntry + voters.length - i >= majority; i++) {
     const replica = lineage.replicas.get(voters[i])
     if (replica === undefined) {
-      lacking++
-    } else if (replica.view === null) {
-      if (!replica.hasPersisted) lacking++
+      votersWithoutEntry++
+    } else if (replica.host === null) {
+      if (!replica.hasPersisted) votersWithoutEntry++
     } else {
-      const reach = durableCommitIndex(observer, replica, replica.view, reached[replica.no] ?? lineage.base)
-      reached[replica.no] = reach
-      if (reach < index) lacking++
+      const durableIndex = durableCommitIndex(
+        observer,
+        replica,
+        replica.host,
+        durableIndexes[replica.index] ?? lineage.baseIndex,
+      )
+      durableIndexes[replica.index] = durableIndex
+      if (durableIndex < index) votersWithoutEntry++
     }
   }
-  return lacking >= enough
+  return votersWithoutEntry >= majority
 }
 
 /** MoreUpToDateCorrectInv: a log at least as up to date as another holds all of the other's committed entries. */
 function upToDateHoldsCommitted(): MemberCheck {
-  const ends: RuleState<{ node: RaftNode; index: number; term: number }> = []
-  return (one, { lineage }, observer, since) => {
-    const { node } = one
+  const logEnds: RuleState<{ node: RaftNode; index: number; term: number }> = []
+  return (observed, { lineage }, observer, sinceVersion) => {
+    const { node } = observed
     if (node === null) return null
     const { log } = node
     const index = lastIndex(log)
     const term = termAt(log, index)
-    let end = ends[one.no]
+    let logEnd = logEnds[observed.index]
     // If this log only grew and its commit index is unchanged, no other log can newly violate the rule against it.
-    const grown = end !== undefined && end.node === node && isAtLeast(term, index, end.term, end.index)
-    if (end === undefined || end.node !== node) ends[one.no] = end = { node, index, term }
-    end.index = index
-    end.term = term
-    const lacking = grown && one.at[ChangeKind.Commit] <= since ? null : missedElsewhere(observer, one, lineage, log)
-    if (lacking !== null) return lacking
-    return one.at[ChangeKind.Log] > since && !holdsAll(lineage, log) ? missedHere(observer, one, lineage, log) : null
+    const hasOnlyGrown =
+      logEnd !== undefined && logEnd.node === node && isPositionAtLeast(term, index, logEnd.term, logEnd.index)
+    if (logEnd === undefined || logEnd.node !== node) logEnds[observed.index] = logEnd = { node, index, term }
+    logEnd.index = index
+    logEnd.term = term
+    const violation =
+      hasOnlyGrown && observed.changeVersions[ChangeKind.Commit] <= sinceVersion
+        ? null
+        : checkPeersHaveItsCommits(observer, observed, lineage, log)
+    if (violation !== null) return violation
+    return observed.changeVersions[ChangeKind.Log] > sinceVersion && !hasAllCommittedEntries(lineage, log)
+      ? checkHasPeersCommits(observer, observed, lineage, log)
+      : null
   }
 }
 
 /** Finds a member that is as up to date as this one but lacks its committed entries. */
-function missedElsewhere({ views }: Observer, one: ObservedMember, lineage: Lineage, log: RaftLog): string | null {
+function checkPeersHaveItsCommits(
+  { observedMembers }: Observer,
+  observed: ObservedMember,
+  lineage: Lineage,
+  log: RaftLog,
+): string | null {
   const committed = Math.min(log.committed, lastIndex(log))
   const term = termAt(log, committed)
-  for (let i = 0; i < views.length; i++) {
-    const other = views[i]
-    if (other === one || other.node === null || other.replica?.lineage !== lineage) continue
-    if (lacks(other.node.log, committed, term) && isUpToDate(other.node.log, log))
-      return violationMessage(other, one, committed)
+  for (let i = 0; i < observedMembers.length; i++) {
+    const other = observedMembers[i]
+    if (other === observed || other.node === null || other.replica?.lineage !== lineage) continue
+    if (lacksEntry(other.node.log, committed, term) && isUpToDate(other.node.log, log))
+      return violationMessage(other, observed, committed)
   }
   return null
 }
 
 /** The reverse: this member is as up to date as another but lacks that member's committed entries. */
-function missedHere({ views }: Observer, one: ObservedMember, lineage: Lineage, log: RaftLog): string | null {
-  for (let i = 0; i < views.length; i++) {
-    const other = views[i]
-    if (other === one || other.node === null || other.replica?.lineage !== lineage) continue
-    const its = Math.min(other.node.log.committed, lastIndex(other.node.log))
-    if (lacks(log, its, termAt(other.node.log, its)) && isUpToDate(log, other.node.log))
-      return violationMessage(one, other, its)
+function checkHasPeersCommits(
+  { observedMembers }: Observer,
+  observed: ObservedMember,
+  lineage: Lineage,
+  log: RaftLog,
+): string | null {
+  for (let i = 0; i < observedMembers.length; i++) {
+    const other = observedMembers[i]
+    if (other === observed || other.node === null || other.replica?.lineage !== lineage) continue
+    const otherCommitIndex = Math.min(other.node.log.committed, lastIndex(other.node.log))
+    if (lacksEntry(log, otherCommitIndex, termAt(other.node.log, otherCommitIndex)) && isUpToDate(log, other.node.log))
+      return violationMessage(observed, other, otherCommitIndex)
   }
   return null
 }
 
 /** Whether the log holds the last committed entry, and so (by `log-matching`) all earlier ones. */
-function holdsAll(lineage: Lineage, log: RaftLog): boolean {
-  const end = committedIn(lineage)
-  const entry = committedAt(lineage, end)
-  return entry !== null && termAt(log, end) === entry.term
+function hasAllCommittedEntries(lineage: Lineage, log: RaftLog): boolean {
+  const commitIndex = commitIndexOf(lineage)
+  const entry = committedEntryAt(lineage, commitIndex)
+  return entry !== null && termAt(log, commitIndex) === entry.term
 }
 
-const lacks = (log: RaftLog, index: number, term: number) => index > log.offset && termAt(log, index) !== term
+const lacksEntry = (log: RaftLog, index: number, term: number) => index > log.offset && termAt(log, index) !== term
 
-const violationMessage = (a: ObservedMember, b: ObservedMember, index: number) =>
-  `${a.replica?.name} is as up to date as ${b.replica?.name}, and lacks entry ${index}, which that one knows to be committed`
+const violationMessage = (incomplete: ObservedMember, committer: ObservedMember, index: number) =>
+  `${incomplete.replica?.name} is as up to date as ${committer.replica?.name}, and lacks entry ${index}, which that one knows to be committed`
 
 /** The comparison of §5.4.1, reimplemented so that a bug in sim/raft cannot hide itself. */
-function isUpToDate(a: RaftLog, b: RaftLog): boolean {
-  const [last, other] = [lastIndex(a), lastIndex(b)]
-  return isAtLeast(termAt(a, last), last, termAt(b, other), other)
+function isUpToDate(log: RaftLog, otherLog: RaftLog): boolean {
+  const [index, otherIndex] = [lastIndex(log), lastIndex(otherLog)]
+  return isPositionAtLeast(termAt(log, index), index, termAt(otherLog, otherIndex), otherIndex)
 }
 
-function isAtLeast(term: number, index: number, otherTerm: number, otherIndex: number): boolean {
+function isPositionAtLeast(term: number, index: number, otherTerm: number, otherIndex: number): boolean {
   return term > otherTerm || (term === otherTerm && index >= otherIndex)
 }
 
@@ -196,11 +220,11 @@ function leaderCountsDurable(): MemberCheck {
 }
 
 export const tlaInvariants = [
-  rule('committed-logs-agree', [ChangeKind.Commit], committedLogsAgree),
-  rule('leader-holds-most', [ChangeKind.Log, ChangeKind.Role], leaderHoldsMost),
-  rule('quorum-holds-committed', [ChangeKind.Lineage, ChangeKind.Configuration], quorumHoldsCommitted),
-  rule('up-to-date-holds-committed', [ChangeKind.Log, ChangeKind.Commit], upToDateHoldsCommitted),
-  rule(
+  defineRule('committed-logs-agree', [ChangeKind.Commit], committedLogsAgree),
+  defineRule('leader-holds-most', [ChangeKind.Log, ChangeKind.Role], leaderHasAllEntriesOfItsTerm),
+  defineRule('quorum-holds-committed', [ChangeKind.Lineage, ChangeKind.Configuration], quorumHoldsCommitted),
+  defineRule('up-to-date-holds-committed', [ChangeKind.Log, ChangeKind.Commit], upToDateHoldsCommitted),
+  defineRule(
     'leader-counts-durable',
     [ChangeKind.Log, ChangeKind.Disk, ChangeKind.Commit, ChangeKind.Role],
     leaderCountsDurable,

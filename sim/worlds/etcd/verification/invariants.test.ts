@@ -26,14 +26,14 @@ type EtcdWorld = typeof etcd
 type Check = ReturnType<(typeof etcd.invariants)[number]['start']>
 
 /** Runs a seed's random faults and checks the invariants after every event. */
-function play(world: EtcdWorld, seed: number, watched = world.invariants) {
+function runRandomFaults(world: EtcdWorld, seed: number, invariants = world.invariants) {
   const { description, actions, until } = randomFaults(seed)
   const engine = createEngine(world, description, { seed })
-  const watch = createMonitor({ ...world, invariants: watched })
+  const monitor = createMonitor({ ...world, invariants })
   let events = 0
   let violations: readonly Violation[] = []
   for (const { at, action } of [...actions, { at: until, action: null }]) {
-    const checked = runChecked(engine, at, watch)
+    const checked = runChecked(engine, at, monitor)
     events += checked.events
     violations = checked.violations
     if (violations.length > 0) break
@@ -46,20 +46,20 @@ function play(world: EtcdWorld, seed: number, watched = world.invariants) {
 const GRANTED = -1
 
 /** High latency makes several members campaign in one term, and each voter restarts right after sending its vote. */
-function playRestartingVoters(world: EtcdWorld, seed: number, watched = world.invariants) {
+function runRestartingVoters(world: EtcdWorld, seed: number, invariants = world.invariants) {
   const description = cluster({ members: 5, latency: 60_000, jitter: 60_000 })
   const engine = createEngine(world, description, { seed, keepTrace: true })
-  const watch = createMonitor({ ...world, invariants: watched })
+  const monitor = createMonitor({ ...world, invariants })
   let restarts = 0
-  for (let at = 0, read = 0; at < 8_000_000; at += 5_000) {
-    const { violations } = runChecked(engine, at, watch)
+  for (let at = 0, nextTraceRow = 0; at < 8_000_000; at += 5_000) {
+    const { violations } = runChecked(engine, at, monitor)
     if (violations.length > 0) return { violations, restarts }
     const { trace } = engine.kernel
-    const voted = decodeEvents(trace, read).filter(
+    const grantedVotes = decodeEvents(trace, nextTraceRow).filter(
       e => e.event === 'message-sent' && e.message === 'MsgVoteResp' && e.rejectHint === GRANTED,
     )
-    read = trace.count
-    for (const { name } of new Set(voted.map(e => engine.state.members[(e.from as number) - 1]))) {
+    nextTraceRow = trace.count
+    for (const { name } of new Set(grantedVotes.map(e => engine.state.members[(e.from as number) - 1]))) {
       for (const type of ['crash', 'restart'] as const) world.act(engine.state, engine.kernel, { type, member: name })
       restarts++
     }
@@ -72,34 +72,37 @@ describe('the invariants', () => {
   const seeds = someSeeds(80, 1_000)
 
   it(`hold after every event of ${seeds.length} runs with random faults, on three and five members`, () => {
-    const runs = seeds.map(seed => play(etcd, seed))
+    const runs = seeds.map(seed => runRandomFaults(etcd, seed))
     expect(runs.flatMap((run, i) => run.violations.map(v => ({ seed: seeds[i], ...v })))).toEqual([])
     // Make sure that the runs had writes and elections.
-    const total = (of: (run: ReturnType<typeof play>) => number) => runs.reduce((sum, run) => sum + of(run), 0)
-    const ok = (run: ReturnType<typeof play>) => run.state.requests.filter(r => r.outcome === Outcome.Ok).length
-    const term = (run: ReturnType<typeof play>) => Math.max(...run.state.members.map(m => m.node?.term ?? 0))
+    const total = (select: (run: ReturnType<typeof runRandomFaults>) => number) =>
+      runs.reduce((sum, run) => sum + select(run), 0)
+    const successCount = (run: ReturnType<typeof runRandomFaults>) =>
+      run.state.requests.filter(r => r.outcome === Outcome.Ok).length
+    const highestTerm = (run: ReturnType<typeof runRandomFaults>) =>
+      Math.max(...run.state.members.map(m => m.node?.term ?? 0))
     expect(new Set(runs.map(run => run.members))).toEqual(new Set([3, 5]))
     expect(total(run => run.events)).toBeGreaterThan(1_000 * seeds.length)
-    expect(runs.filter(run => ok(run) > 0).length).toBeGreaterThan(seeds.length * 0.9)
-    expect(total(ok)).toBeGreaterThan(30 * seeds.length)
-    expect(total(term)).toBeGreaterThan(3 * seeds.length)
+    expect(runs.filter(run => successCount(run) > 0).length).toBeGreaterThan(seeds.length * 0.9)
+    expect(total(successCount)).toBeGreaterThan(30 * seeds.length)
+    expect(total(highestTerm)).toBeGreaterThan(3 * seeds.length)
   }, 120_000)
 
   it('hold when every voter restarts right after voting', () => {
-    const runs = Array.from({ length: 100 }, (_, i) => playRestartingVoters(etcd, i + 1))
+    const runs = Array.from({ length: 100 }, (_, i) => runRestartingVoters(etcd, i + 1))
     expect(runs.flatMap(run => run.violations)).toEqual([])
     expect(runs.reduce((sum, run) => sum + run.restarts, 0)).toBeGreaterThan(400)
   }, 60_000)
 
   it('keep every acknowledged write in the committed log', () => {
     for (let seed = 1; seed <= 40; seed++) {
-      const { state } = play(etcd, seed)
+      const { state } = runRandomFaults(etcd, seed)
       const acknowledged = state.requests.filter(r => r.outcome === Outcome.Ok)
       const commits = state.members.map(m => m.node?.log.committed ?? 0)
-      const longest = state.members[commits.indexOf(Math.max(...commits))].node?.log
+      const mostCommittedLog = state.members[commits.indexOf(Math.max(...commits))].node?.log
       for (const { id, index } of acknowledged) {
-        if (longest && index <= longest.committed) {
-          expect(longest.entries[index - 1].data, `seed ${seed}, write ${id}`).toMatchObject({ request: id })
+        if (mostCommittedLog && index <= mostCommittedLog.committed) {
+          expect(mostCommittedLog.entries[index - 1].data, `seed ${seed}, write ${id}`).toMatchObject({ request: id })
         }
       }
     }
@@ -115,13 +118,14 @@ type ReadyModule = typeof ready
 type WalModule = typeof wal
 type Quorum = typeof quorum
 type StoreApply = typeof storeApply
-type Play = (
+type Runner = (
   world: EtcdWorld,
   seed: number,
-  watched: EtcdWorld['invariants'],
+  checkedInvariants: EtcdWorld['invariants'],
 ) => { readonly violations: readonly Violation[] }
 
 interface InvariantMutant {
+  /** Describes the bug. */
   readonly rule: string
   readonly module: string
   /** Each invariant that must detect the mutant, with the first seed to try. */
@@ -129,8 +133,8 @@ interface InvariantMutant {
   // Each mutant declares the type of its own module.
   // eslint-disable-next-line @typescript-eslint/no-explicit-any
   readonly replace: (original: any) => object
-  /** The runner to use; `play` by default. */
-  readonly where?: Play
+  /** The runner to use; `runRandomFaults` by default. */
+  readonly runner?: Runner
 }
 
 const mutants: readonly InvariantMutant[] = [
@@ -144,11 +148,11 @@ const mutants: readonly InvariantMutant[] = [
     rule: 'a member forgets its vote in a crash',
     module: '../member/wal.ts',
     caughtBy: { 'election-safety': 4, 'hard-state-forward': 3 },
-    where: playRestartingVoters,
+    runner: runRestartingVoters,
     replace: (original: WalModule): Partial<WalModule> => ({
       replay(...disk) {
-        const read = original.replay(...disk)
-        return { ...read, hardState: { ...read.hardState, vote: 0 } }
+        const replayed = original.replay(...disk)
+        return { ...replayed, hardState: { ...replayed.hardState, vote: 0 } }
       },
     }),
   },
@@ -213,11 +217,11 @@ const mutants: readonly InvariantMutant[] = [
     replace: (original: WalModule): Partial<WalModule> => ({
       replay(...disk) {
         const { hardState, snapshot, entries } = original.replay(...disk)
-        const kept = entries.slice(0, entries.length >> 1)
+        const survivingEntries = entries.slice(0, entries.length >> 1)
         return {
-          hardState: { ...hardState, commit: Math.min(hardState.commit, snapshot.index + kept.length) },
+          hardState: { ...hardState, commit: Math.min(hardState.commit, snapshot.index + survivingEntries.length) },
           snapshot,
-          entries: kept,
+          entries: survivingEntries,
         }
       },
     }),
@@ -228,15 +232,15 @@ const mutants: readonly InvariantMutant[] = [
     caughtBy: { 'state-machine-safety': 1, 'applied-is-committed': 1 },
     replace: (original: ReadyModule): Partial<ReadyModule> => ({
       takeReady(node) {
-        const todo = original.takeReady(node)
-        const early = node.log.entries.slice(node.log.applying)
+        const batch = original.takeReady(node)
+        const uncommitted = node.log.entries.slice(node.log.applying)
         node.log.applying = node.log.entries.length
-        return { ...todo, committed: [...todo.committed, ...early] }
+        return { ...batch, committed: [...batch.committed, ...uncommitted] }
       },
-      advance(node, done) {
+      advance(node, batch) {
         original.advance(node, {
-          ...done,
-          committed: done.committed.filter(entry => entry.index <= node.log.committed),
+          ...batch,
+          committed: batch.committed.filter(entry => entry.index <= node.log.committed),
         })
       },
     }),
@@ -248,8 +252,8 @@ const mutants: readonly InvariantMutant[] = [
     replace: (original: Node): Partial<Node> => ({
       appendAsLeader(node, payloads) {
         original.appendAsLeader(node, payloads)
-        for (const own of node.progress)
-          if (own.id === node.config.id) own.match = node.log.offset + node.log.entries.length
+        for (const progress of node.progress)
+          if (progress.id === node.config.id) progress.match = node.log.offset + node.log.entries.length
       },
     }),
   },
@@ -281,30 +285,30 @@ const mutants: readonly InvariantMutant[] = [
 
 describe('an invariant', () => {
   /** Further seeds to try, in case a change to the generator has invalidated the listed one. */
-  const LIMIT = 400
+  const MAX_SEEDS = 400
 
   afterEach(() => {
     for (const { module } of mutants) vi.doUnmock(module)
     vi.resetModules()
   })
 
-  const cases = mutants.flatMap(({ caughtBy, ...b }) =>
-    Object.entries(caughtBy).map(([invariant, first]) => ({ ...b, invariant, first })),
+  const cases = mutants.flatMap(({ caughtBy, ...mutant }) =>
+    Object.entries(caughtBy).map(([invariant, firstSeed]) => ({ ...mutant, invariant, firstSeed })),
   )
 
   it.each(cases)(
     'catches that $rule: $invariant',
-    async ({ module, invariant, first, replace, where = play }) => {
+    async ({ module, invariant, firstSeed, replace, runner = runRandomFaults }) => {
       vi.resetModules()
       vi.doMock(module, async importOriginal => {
         const original = await importOriginal<object>()
         return { ...original, ...replace(original) }
       })
       const { etcd: world } = await import('./verification.ts')
-      const watched = world.invariants.filter(({ id }) => id === invariant)
+      const invariants = world.invariants.filter(({ id }) => id === invariant)
       let reported: readonly Violation[] = []
-      for (let seed = first; seed < first + LIMIT && reported.length === 0; seed++)
-        reported = violationsOf(where, world, seed, watched)
+      for (let seed = firstSeed; seed < firstSeed + MAX_SEEDS && reported.length === 0; seed++)
+        reported = violationsOf(runner, world, seed, invariants)
       expect(reported.map(v => v.invariant)).toEqual([invariant])
       expect(reported[0].sentence.length).toBeGreaterThan(10)
     },
@@ -315,18 +319,20 @@ describe('an invariant', () => {
     const engine = stableCluster()
     const check = etcd.invariants.find(i => i.id === 'log-matching')?.start() as Check
     const log = engine.state.members[0].node?.log as RaftNode['log']
-    const [a, b, c] = [
+    const [first, second, third] = [
       { index: 1, term: 1 },
       { index: 2, term: 1 },
       { index: 3, term: 2 },
     ].map(e => ({ ...e, type: EntryType.Normal, data: null }))
-    const holds = (...entries: RaftNode['log']['entries']) => {
+    const checkWithLog = (...entries: RaftNode['log']['entries']) => {
       log.entries.splice(0, Infinity, ...entries)
       log.revision++
       return check(engine.state, engine.kernel)
     }
-    expect(holds(a, b, c)).toBeNull()
-    expect(holds(a, { ...b, term: 2 }, c)).toBe('m1 holds another entry 3 of term 2 than the first seen')
+    expect(checkWithLog(first, second, third)).toBeNull()
+    expect(checkWithLog(first, { ...second, term: 2 }, third)).toBe(
+      'm1 holds another entry 3 of term 2 than the first seen',
+    )
   })
 
   it('always has at least one mutant that violates it', () => {
@@ -336,13 +342,13 @@ describe('an invariant', () => {
 
 /** Ignores runs in which the mutant trips one of the protocol's own assertions first. */
 function violationsOf(
-  where: Play,
+  runner: Runner,
   world: EtcdWorld,
   seed: number,
-  watched: EtcdWorld['invariants'],
+  invariants: EtcdWorld['invariants'],
 ): readonly Violation[] {
   try {
-    return where(world, seed, watched).violations
+    return runner(world, seed, invariants).violations
   } catch (error) {
     if (/^invariant |tocommit\(/.test((error as Error).message)) return []
     throw error

@@ -26,8 +26,8 @@ describe('state that keyframes share', () => {
     'is reported if it includes the mutable property %s',
     name => {
       const overSharing = { ...etcd, shared: [...etcd.shared, name] } as never
-      const found = [1, 2, 3].map(seed => findMutation(seed, overSharing))
-      expect(found.some(path => path?.includes(name.replace('[]', '')))).toBe(true)
+      const mutatedPaths = [1, 2, 3].map(seed => findMutation(seed, overSharing))
+      expect(mutatedPaths.some(path => path?.includes(name.replace('[]', '')))).toBe(true)
     },
   )
 })

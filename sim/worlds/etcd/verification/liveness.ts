@@ -18,11 +18,11 @@ import type { MinorityState } from './fuzz-case.ts'
 import { hashKV } from '../store/hash.ts'
 
 export interface Recovery {
-  readonly rest: MinorityState
+  readonly minorityState: MinorityState
   /** When it began, µs. */
-  readonly since: number
+  readonly startedAt: number
   /** Machine ids of the healed members; grows if a membership change requires it. */
-  readonly healed: Set<number>
+  readonly healedIds: Set<number>
 }
 
 function startClients(state: EtcdState, kernel: Kernel): void {
@@ -30,64 +30,64 @@ function startClients(state: EtcdState, kernel: Kernel): void {
     if (stopped) act(state, kernel, { type: 'start-client', client: description.name })
 }
 
-/** Picks a random minimal majority to heal, or all members if `rest` is 'healed'. */
+/** Picks a random minimal majority to heal, or all members if `minorityState` is 'healed'. */
 export function beginRecovery(
   state: EtcdState,
   kernel: Kernel,
   recorder: Recorder,
-  rest: MinorityState,
+  minorityState: MinorityState,
   random: RandomChoices,
 ): Recovery {
   startClients(state, kernel)
-  const healed = new Set(state.members.map(m => m.id))
-  const configurations = configurationsOf(state, recorder)
-  if (rest !== 'healed') {
-    for (const machineId of random.shuffle([...healed])) {
-      healed.delete(machineId)
-      if (configurations.some(voters => lacksMajority(voters, healed))) healed.add(machineId)
+  const healedIds = new Set(state.members.map(m => m.id))
+  const configurations = possibleVoterSets(state, recorder)
+  if (minorityState !== 'healed') {
+    for (const machineId of random.shuffle([...healedIds])) {
+      healedIds.delete(machineId)
+      if (configurations.some(voters => lacksMajority(voters, healedIds))) healedIds.add(machineId)
     }
   }
-  return { rest, since: kernel.now, healed }
+  return { minorityState, startedAt: kernel.now, healedIds }
 }
 
-function lacksMajority(voters: readonly number[], healed: ReadonlySet<number>): boolean {
-  return voters.filter(machineId => healed.has(machineId)).length < majorityOf(voters.length)
+function lacksMajority(voters: readonly number[], healedIds: ReadonlySet<number>): boolean {
+  return voters.filter(machineId => healedIds.has(machineId)).length < majorityOf(voters.length)
 }
 
 const votersOf = ({ members }: Membership) => members.filter(m => !m.learner).map(m => m.machineId)
 
 /** The voters' machine ids for each configuration that may be in effect. */
-function configurationsOf(state: EtcdState, { committed }: Recorder): readonly (readonly number[])[] {
-  if (committed === null) return [state.members.filter(m => m.data !== null).map(m => m.id)]
-  const { applied, membership } = committed
-  const pending = state.members
+function possibleVoterSets(state: EtcdState, { latestApplied }: Recorder): readonly (readonly number[])[] {
+  if (latestApplied === null) return [state.members.filter(m => m.data !== null).map(m => m.id)]
+  const { applied, membership } = latestApplied
+  const pendingChanges = state.members
     .flatMap(member => entriesOf(state, member))
     .filter(e => e.index > applied && e.type !== EntryType.Normal)
-  const after = pending.map(({ data }) =>
+  const pendingMemberships = pendingChanges.map(({ data }) =>
     updateMembership(membership, {
       kind: 'change',
       change: data as ConfChange,
       context: (data as ConfChange).context as ChangeContext,
     }),
   )
-  const inForce = state.members.flatMap(({ node }) =>
+  const activeVoterSets = state.members.flatMap(({ node }) =>
     node === null || membership.removed.includes(node.config.id)
       ? []
-      : [voterMachines(state, node, membership.removed)],
+      : [voterMachineIds(state, node, membership.removed)],
   )
-  return [...[membership, ...after].map(votersOf), ...inForce].filter(voters => voters.length > 0)
+  return [...[membership, ...pendingMemberships].map(votersOf), ...activeVoterSets].filter(voters => voters.length > 0)
 }
 
 /** Placeholder machine id of a removed voter, which is never healed. */
-const REMOVED = 0
+const REMOVED_MACHINE_ID = 0
 
-const voterMachines = ({ machineIds }: EtcdState, { conf }: RaftNode, removed: readonly NodeId[]) =>
-  conf.voters.map(id => (removed.includes(id) ? REMOVED : machineIds[id]))
+const voterMachineIds = ({ machineIds }: EtcdState, { conf }: RaftNode, removed: readonly NodeId[]) =>
+  conf.voters.map(id => (removed.includes(id) ? REMOVED_MACHINE_ID : machineIds[id]))
 
 /** The healed members that have not been removed from the cluster. */
-function healedMembers(state: EtcdState, { committed }: Recorder, { healed }: Recovery): readonly Member[] {
-  const { removed = [] } = committed?.membership ?? {}
-  return state.members.filter(({ id, data }) => healed.has(id) && data !== null && !removed.includes(data.raftId))
+function healedMembers(state: EtcdState, { latestApplied }: Recorder, { healedIds }: Recovery): readonly Member[] {
+  const { removed = [] } = latestApplied?.membership ?? {}
+  return state.members.filter(({ id, data }) => healedIds.has(id) && data !== null && !removed.includes(data.raftId))
 }
 
 /**
@@ -95,13 +95,13 @@ function healedMembers(state: EtcdState, { committed }: Recorder, { healed }: Re
  * removes itself and exits before the other learns of the commit, so the other waits for its vote forever. Only
  * --force-new-cluster would help.
  */
-export function isStuck(state: EtcdState, recorder: Recorder, recovery: Recovery): boolean {
-  const staying = healedMembers(state, recorder, recovery)
-  const machineIds = new Set(staying.map(m => m.id))
-  const { removed = [] } = recorder.committed?.membership ?? {}
-  const mayWin = (node: RaftNode) =>
-    node.conf.voters.includes(node.config.id) && !lacksMajority(voterMachines(state, node, removed), machineIds)
-  return !staying.some(({ node }) => node !== null && mayWin(node))
+export function hasNoElectableMember(state: EtcdState, recorder: Recorder, recovery: Recovery): boolean {
+  const remainingMembers = healedMembers(state, recorder, recovery)
+  const machineIds = new Set(remainingMembers.map(m => m.id))
+  const { removed = [] } = recorder.latestApplied?.membership ?? {}
+  const canWinElection = (node: RaftNode) =>
+    node.conf.voters.includes(node.config.id) && !lacksMajority(voterMachineIds(state, node, removed), machineIds)
+  return !remainingMembers.some(({ node }) => node !== null && canWinElection(node))
 }
 
 function entriesOf(state: EtcdState, member: Member): readonly Entry[] {
@@ -110,14 +110,20 @@ function entriesOf(state: EtcdState, member: Member): readonly Entry[] {
 }
 
 /** Repairs the healed members and their links, and stops or isolates the others. */
-export function heal(state: EtcdState, kernel: Kernel, recorder: Recorder, { rest, healed }: Recovery): void {
+export function healMajority(
+  state: EtcdState,
+  kernel: Kernel,
+  recorder: Recorder,
+  { minorityState, healedIds }: Recovery,
+): void {
   const apply = (action: EtcdAction) => void act(state, kernel, action)
-  for (const voters of configurationsOf(state, recorder)) {
-    for (const machineId of voters) if (machineId !== REMOVED && lacksMajority(voters, healed)) healed.add(machineId)
+  for (const voters of possibleVoterSets(state, recorder)) {
+    for (const machineId of voters)
+      if (machineId !== REMOVED_MACHINE_ID && lacksMajority(voters, healedIds)) healedIds.add(machineId)
   }
   const { sites } = state.network
   for (const from of sites) for (const other of sites) if (from !== other) apply({ type: 'heal', from, to: other })
-  const healthy = state.members.filter(m => healed.has(m.id))
+  const healthy = state.members.filter(m => healedIds.has(m.id))
   for (const { name } of healthy) {
     for (const { name: other } of healthy) {
       if (name === other) continue
@@ -127,17 +133,17 @@ export function heal(state: EtcdState, kernel: Kernel, recorder: Recorder, { res
     apply({ type: 'slow-disk', member: name, fsync: 1_000 })
   }
   for (const member of state.members)
-    if (!healed.has(member.id)) apply({ type: rest === 'down' ? 'crash' : 'isolate', member: member.name })
-  for (const member of healthy) revive(kernel, recorder, member, apply)
+    if (!healedIds.has(member.id)) apply({ type: minorityState === 'down' ? 'crash' : 'isolate', member: member.name })
+  for (const member of healthy) ensureRunning(kernel, recorder, member, apply)
 }
 
-function revive(
+function ensureRunning(
   kernel: Kernel,
-  { committed }: Recorder,
+  { latestApplied }: Recorder,
   { id, name, data }: Member,
   apply: (action: EtcdAction) => void,
 ): void {
-  const { members = [], removed = [] } = committed?.membership ?? {}
+  const { members = [], removed = [] } = latestApplied?.membership ?? {}
   // A member that was removed and added again must start with an empty disk, as etcd's documentation requires.
   if (data !== null && removed.includes(data.raftId)) {
     if (!members.some(m => m.machineId === id)) return
@@ -156,23 +162,32 @@ export function establishedLeader(state: EtcdState, recorder: Recorder, recovery
 }
 
 /** Once every healed member has applied the leader's whole log, checks that their stores are equal. */
-export function compareAtRest(
+export function checkConvergence(
   state: EtcdState,
   recorder: Recorder,
   recovery: Recovery,
-): 'not at rest' | 'the same' | { readonly sentence: string } {
+): 'pending' | 'converged' | { readonly sentence: string } {
   const leader = establishedLeader(state, recorder, recovery)
-  if (leader === undefined) return 'not at rest'
+  if (leader === undefined) return 'pending'
   const { log } = leader.node as RaftNode
-  const top = lastIndex(log)
-  const own = leader.membership.members.flatMap(m =>
-    recovery.healed.has(m.machineId) ? [state.members[m.machineId - 1]] : [],
+  const leaderLastIndex = lastIndex(log)
+  const membersToCompare = leader.membership.members.flatMap(m =>
+    recovery.healedIds.has(m.machineId) ? [state.members[m.machineId - 1]] : [],
   )
-  if (own.some(m => m.node === null || m.applied !== top || m.node.log.committed !== top)) return 'not at rest'
-  const [first, ...others] = own
+  if (
+    membersToCompare.some(
+      m => m.node === null || m.applied !== leaderLastIndex || m.node.log.committed !== leaderLastIndex,
+    )
+  )
+    return 'pending'
+  const [first, ...others] = membersToCompare
   const hash = JSON.stringify(hashKV(first.store))
-  const other = others.find(m => m.store.revision !== first.store.revision || JSON.stringify(hashKV(m.store)) !== hash)
-  return other
-    ? { sentence: `${first.name} and ${other.name} have applied the same ${top} entries, and their stores differ` }
-    : 'the same'
+  const divergent = others.find(
+    m => m.store.revision !== first.store.revision || JSON.stringify(hashKV(m.store)) !== hash,
+  )
+  return divergent
+    ? {
+        sentence: `${first.name} and ${divergent.name} have applied the same ${leaderLastIndex} entries, and their stores differ`,
+      }
+    : 'converged'
 }

@@ -14,17 +14,17 @@ import type * as ready from '../../../raft/ready.ts'
 import { quorumMatch } from '../../../raft/tracker.ts'
 import { NONE } from '../../../raft/types.ts'
 import type * as vote from '../../../raft/vote.ts'
-import type * as applying from '../store/apply.ts'
+import type * as storeApply from '../store/apply.ts'
 import type * as lessor from '../store/lessor.ts'
 import type * as snapshot from '../store/snapshot.ts'
 import type * as store from '../store/store.ts'
-import type * as past from '../store/watch.ts'
+import type * as storeWatch from '../store/watch.ts'
 import type * as wal from '../member/wal.ts'
 
 /** `caughtBy`: the property that must be violated, or the start of an engine assertion's message. */
 interface EtcdMutant extends Mutant {
   /** Use `fuzz-elections.ts`, because general fuzz cases rarely trigger this bug. */
-  readonly elections?: true
+  readonly needsElectionCase?: true
 }
 
 export const mutants: readonly EtcdMutant[] = [
@@ -40,11 +40,11 @@ export const mutants: readonly EtcdMutant[] = [
     module: '../member/wal.ts',
     caughtBy: 'election-safety',
     seed: 6,
-    elections: true,
+    needsElectionCase: true,
     replace: (original: typeof wal): Partial<typeof wal> => ({
       replay(...disk) {
-        const read = original.replay(...disk)
-        return { ...read, hardState: { ...read.hardState, vote: NONE } }
+        const replayed = original.replay(...disk)
+        return { ...replayed, hardState: { ...replayed.hardState, vote: NONE } }
       },
     }),
   },
@@ -53,9 +53,9 @@ export const mutants: readonly EtcdMutant[] = [
     module: '../../../raft/commit.ts',
     caughtBy: 'leader-completeness',
     seed: 22,
-    elections: true,
+    needsElectionCase: true,
     replace: (_: typeof commit): Partial<typeof commit> => ({
-      maybeCommit: own => commitTo(own.log, quorumMatch(own, own.log.committed)),
+      maybeCommit: raftNode => commitTo(raftNode.log, quorumMatch(raftNode, raftNode.log.committed)),
     }),
   },
   {
@@ -80,7 +80,7 @@ export const mutants: readonly EtcdMutant[] = [
     caughtBy: 'log-matching',
     seed: 95,
     replace: (original: typeof log): Partial<typeof log> => ({
-      matchesTerm: (own, index) => index <= original.lastIndex(own),
+      matchesTerm: (raftLog, index) => index <= original.lastIndex(raftLog),
     }),
   },
   {
@@ -96,15 +96,18 @@ export const mutants: readonly EtcdMutant[] = [
     caughtBy: 'state-machine-safety',
     seed: 3,
     replace: (original: typeof ready): Partial<typeof ready> => ({
-      takeReady(own) {
-        const todo = original.takeReady(own)
-        if (own.log.pending !== null) return todo
-        const early = own.log.entries.slice(own.log.applying - own.log.offset)
-        own.log.applying += early.length
-        return { ...todo, committed: [...todo.committed, ...early] }
+      takeReady(raftNode) {
+        const batch = original.takeReady(raftNode)
+        if (raftNode.log.pending !== null) return batch
+        const uncommitted = raftNode.log.entries.slice(raftNode.log.applying - raftNode.log.offset)
+        raftNode.log.applying += uncommitted.length
+        return { ...batch, committed: [...batch.committed, ...uncommitted] }
       },
-      advance(own, done) {
-        original.advance(own, { ...done, committed: done.committed.filter(entry => entry.index <= own.log.committed) })
+      advance(raftNode, batch) {
+        original.advance(raftNode, {
+          ...batch,
+          committed: batch.committed.filter(entry => entry.index <= raftNode.log.committed),
+        })
       },
     }),
   },
@@ -114,7 +117,7 @@ export const mutants: readonly EtcdMutant[] = [
     caughtBy: 'stays-up',
     seed: 2,
     replace: (original: typeof ready): Partial<typeof ready> => ({
-      takeReady: own => ({ ...original.takeReady(own), mustSync: false }),
+      takeReady: raftNode => ({ ...original.takeReady(raftNode), mustSync: false }),
     }),
   },
   {
@@ -124,10 +127,10 @@ export const mutants: readonly EtcdMutant[] = [
     seed: 1,
     replace: (original: typeof reads): Partial<typeof reads> => ({
       sendHeartbeat(leader, progress) {
-        const known = progress.match
+        const actualMatch = progress.match
         progress.match = Infinity
         original.sendHeartbeat(leader, progress)
-        progress.match = known
+        progress.match = actualMatch
       },
     }),
   },
@@ -160,9 +163,10 @@ export const mutants: readonly EtcdMutant[] = [
     caughtBy: 'linearizability',
     seed: 59,
     replace: (original: typeof lessor): Partial<typeof lessor> => ({
-      promoteLessor(own, extendBy, now) {
-        original.promoteLessor(own, extendBy, now)
-        for (const lease of own.leases.values()) own.leases.set(lease.id, { ...lease, expiry: now, checkAt: now })
+      promoteLessor(lessorState, extendBy, now) {
+        original.promoteLessor(lessorState, extendBy, now)
+        for (const lease of lessorState.leases.values())
+          lessorState.leases.set(lease.id, { ...lease, expiry: now, checkAt: now })
       },
     }),
   },
@@ -172,8 +176,8 @@ export const mutants: readonly EtcdMutant[] = [
     caughtBy: 'serializable-reads',
     seed: 1,
     replace: (original: typeof store): Partial<typeof store> => ({
-      rangeStore(own, request, ...rest) {
-        const reply = original.rangeStore(own, request, ...rest)
+      rangeStore(kvStore, request, ...rest) {
+        const reply = original.rangeStore(kvStore, request, ...rest)
         return reply.kind === 'range' && request.serializable && reply.kvs.length > 2
           ? { ...reply, kvs: reply.kvs.slice(1) }
           : reply
@@ -185,10 +189,10 @@ export const mutants: readonly EtcdMutant[] = [
     module: '../store/watch.ts',
     caughtBy: 'watches',
     seed: 1,
-    replace: (original: typeof past): Partial<typeof past> => ({
-      eventsSince(own, range, from) {
-        const since = original.eventsSince(own, range, from)
-        return 'compactRevision' in since || since.length < 3 ? since : since.slice(1)
+    replace: (original: typeof storeWatch): Partial<typeof storeWatch> => ({
+      eventsSince(kvStore, range, from) {
+        const batches = original.eventsSince(kvStore, range, from)
+        return 'compactRevision' in batches || batches.length < 3 ? batches : batches.slice(1)
       },
     }),
   },
@@ -197,10 +201,10 @@ export const mutants: readonly EtcdMutant[] = [
     module: '../store/apply.ts',
     caughtBy: 'revisions',
     seed: 1,
-    replace: (original: typeof applying): Partial<typeof applying> => ({
-      applyToStore(own, request, ...rest) {
-        const applied = original.applyToStore(own, request, ...rest)
-        if (request.kind === 'compact' && applied.response.kind === 'compact') own.revision--
+    replace: (original: typeof storeApply): Partial<typeof storeApply> => ({
+      applyToStore(kvStore, request, ...rest) {
+        const applied = original.applyToStore(kvStore, request, ...rest)
+        if (request.kind === 'compact' && applied.response.kind === 'compact') kvStore.revision--
         return applied
       },
     }),
@@ -218,7 +222,8 @@ export const mutants: readonly EtcdMutant[] = [
     caughtBy: 'convergence',
     seed: 1,
     replace: (original: typeof snapshot): Partial<typeof snapshot> => ({
-      storeFrom: (of, ...rest) => original.storeFrom({ ...of, newest: of.newest.slice(1) }, ...rest),
+      storeFrom: (storeSnapshot, ...rest) =>
+        original.storeFrom({ ...storeSnapshot, newest: storeSnapshot.newest.slice(1) }, ...rest),
     }),
   },
 ]

@@ -20,55 +20,55 @@ import { cluster } from '../test-support.ts'
 import { etcd } from './verification.ts'
 
 afterEach(() => {
-  for (const module of [...mutants.map(s => s.module), '../../../raft/vote.ts', '../../../raft/node.ts'])
+  for (const module of [...mutants.map(mutant => mutant.module), '../../../raft/vote.ts', '../../../raft/node.ts'])
     vi.doUnmock(module)
   vi.resetModules()
 })
 
 /** Makes later imports of the module return the mutant. */
-function installMutant(module: string, by: (unmutated: never) => object): void {
+function installMutant(module: string, replace: (unmutated: never) => object): void {
   vi.resetModules()
   vi.doMock(module, async original => {
     const unmutated = await original<never>()
-    return { ...(unmutated as object), ...by(unmutated) }
+    return { ...(unmutated as object), ...replace(unmutated) }
   })
 }
 
 describe('fuzzing detects that', () => {
   it.each(mutants)(
     '$rule: $caughtBy, with seed $seed',
-    async ({ module, replace: by, caughtBy: caught, seed, elections }) => {
-      installMutant(module, by)
-      const { createWatcher: watcherOf } = await import('../../../commands/fuzz.ts')
+    async ({ module, replace, caughtBy, seed, needsElectionCase }) => {
+      installMutant(module, replace)
+      const { createWatcher } = await import('../../../commands/fuzz.ts')
       const { fuzz, fuzzCaseOf } = await import('./fuzz.ts')
       const { withoutMessageFaults } = await import('./fuzz-case.ts')
       // Keep only the expected invariant, so that no other fires first, and the recorder, which comes last.
       const { finding } = fuzz(
         seed,
-        elections ? generateElectionCase(seed) : withoutMessageFaults(fuzzCaseOf(seed, 60)),
+        needsElectionCase ? generateElectionCase(seed) : withoutMessageFaults(fuzzCaseOf(seed, 60)),
         world =>
-          watcherOf({
+          createWatcher({
             ...world,
-            invariants: world.invariants.filter(({ id }, i, all) => id === caught || i === all.length - 1),
+            invariants: world.invariants.filter(({ id }, i, all) => id === caughtBy || i === all.length - 1),
           }),
       )
-      expect(finding).toMatchObject({ seed, property: caught })
+      expect(finding).toMatchObject({ seed, property: caughtBy })
       expect(finding?.sentence.length).toBeGreaterThan(10)
     },
     20_000,
   )
 
   it('the same seeds pass without the mutants', async () => {
-    const { createWatcher: watcherOf } = await import('../../../commands/fuzz.ts')
+    const { createWatcher } = await import('../../../commands/fuzz.ts')
     const { fuzz, fuzzCaseOf } = await import('./fuzz.ts')
-    for (const seed of new Set(mutants.filter(s => !s.elections).map(s => s.seed)))
-      expect(fuzz(seed, fuzzCaseOf(seed, 60), watcherOf).finding).toBeNull()
+    for (const seed of new Set(mutants.filter(mutant => !mutant.needsElectionCase).map(mutant => mutant.seed)))
+      expect(fuzz(seed, fuzzCaseOf(seed, 60), createWatcher).finding).toBeNull()
   }, 60_000)
 })
 
 it('every checker has a mutant', async () => {
   const { invariants } = await import('./invariants.ts')
-  const judged = [
+  const fuzzerProperties = [
     'stays-up',
     'progress',
     'convergence',
@@ -85,15 +85,16 @@ it('every checker has a mutant', async () => {
     'state-machine-safety',
   ]
   expect(invariants.map(i => i.id)).toEqual(expect.arrayContaining(raftProperties))
-  expect(new Set(mutants.map(s => s.caughtBy))).toEqual(new Set([...judged, ...raftProperties]))
+  expect(new Set(mutants.map(mutant => mutant.caughtBy))).toEqual(new Set([...fuzzerProperties, ...raftProperties]))
 })
 
 describe('election fuzz cases', () => {
   it('pass without mutants', async () => {
-    const { createWatcher: watcherOf } = await import('../../../commands/fuzz.ts')
+    const { createWatcher } = await import('../../../commands/fuzz.ts')
     const { fuzz } = await import('./fuzz.ts')
     // 6 seeds in `npm test`, 24 in `npm run test:long`.
-    for (const seed of someSeeds(6, 24)) expect(fuzz(seed, generateElectionCase(seed), watcherOf).finding).toBeNull()
+    for (const seed of someSeeds(6, 24))
+      expect(fuzz(seed, generateElectionCase(seed), createWatcher).finding).toBeNull()
   }, 120_000)
 
   it('are deterministic and contain many crashes', () => {
@@ -109,13 +110,13 @@ describe('election fuzz cases', () => {
 /** Fuzz cases never restore backups. Real etcd's behaviour is recorded in `identity-one-restored-unnoticed`. */
 describe('a member restored from a backup into a running cluster', () => {
   /** Restores m3 from an old backup under load, restarts the others, and checks the clients' history. */
-  function restoredAmongOthers(seed: number, token?: string) {
+  function restoreIntoRunningCluster(seed: number, token?: string) {
     const random = createRandomChoices(seed, 'restored')
     const engine = createEngine(etcd, cluster({}), { seed })
     const { state, kernel } = engine
     const client = state.clients[0].description.name
     const act = (action: EtcdAction) => void etcd.act(state, kernel, action)
-    const [saved, lost] = [random.between(3_000_000, 5_000_000), random.between(6_000_000, 9_000_000)]
+    const [backupAt, diskLostAt] = [random.between(3_000_000, 5_000_000), random.between(6_000_000, 9_000_000)]
     for (let at = 2_000_000, step = 0; at < 20_000_000; at += 100_000, step++) {
       runUntil(engine, at)
       const key = random.pick(['k1', 'k2', 'k3'])
@@ -127,9 +128,9 @@ describe('a member restored from a backup into a running cluster', () => {
           call: { kind: 'range', key, serializable: random.chance(0.5) },
           member: random.pick(['m1', 'm2', 'm3']),
         })
-      if (at <= saved && saved < at + 100_000)
+      if (at <= backupAt && backupAt < at + 100_000)
         act({ type: 'ask', client, call: { kind: 'snapshot-save' }, member: 'm1' })
-      if (at <= lost && lost < at + 100_000) {
+      if (at <= diskLostAt && diskLostAt < at + 100_000) {
         for (const type of ['crash', 'wipe-disk'] as const) act({ type, member: 'm3' })
         act({ type: 'restore', member: 'm3', backup: 0, initialCluster: ['m1', 'm2', 'm3'], token })
         // Restart the others, or the leader's memory of m3's log would make m3 panic ("tocommit is out of range").
@@ -142,19 +143,19 @@ describe('a member restored from a backup into a running cluster', () => {
 
   it('with a different token belongs to another cluster and serves no requests', () => {
     for (let seed = 1; seed <= 5; seed++)
-      expect(restoredAmongOthers(seed, 'own')).toEqual({ verdict: 'explained', serves: false })
+      expect(restoreIntoRunningCluster(seed, 'other-token')).toEqual({ verdict: 'linearizable', serves: false })
   })
 
   it('with the default token joins with a divergent store, which the history checker detects', () => {
     for (let seed = 1; seed <= 5; seed++)
-      expect(restoredAmongOthers(seed)).toEqual({ verdict: 'unexplained', serves: true })
+      expect(restoreIntoRunningCluster(seed)).toEqual({ verdict: 'not-linearizable', serves: true })
   })
 })
 
 /** Bugs that affect only stability or timing, which fuzzing does not check. */
 describe('a scenario catches that', () => {
   /** Role changes over 30 s in which one follower receives no messages, or is the only member left. */
-  async function campaigns(preVote: boolean, cutOff: 'm3 hears nobody' | 'm3 is alone') {
+  async function observeCampaigns(preVote: boolean, fault: 'inbound-links-cut' | 'peers-crashed') {
     const { etcd } = await import('./verification.ts')
     const { Code } = await import('../events/index.ts')
     const { createEngine, runUntil } = await import('../../../kernel/world.ts')
@@ -166,41 +167,46 @@ describe('a scenario catches that', () => {
     const isolated = state.members.filter(m => m !== leader)[0]
     for (const { name } of state.members) {
       if (name === isolated.name) continue
-      if (cutOff === 'm3 hears nobody')
+      if (fault === 'inbound-links-cut')
         etcd.act(state, kernel, { type: 'cut', from: name, to: isolated.name, oneWay: true })
       else etcd.act(state, kernel, { type: 'crash', member: name })
     }
-    const from = kernel.trace.count
+    const firstTraceRow = kernel.trace.count
     runUntil(engine, 33_000_000)
-    const changes = Array.from({ length: kernel.trace.count - from }, (_, i) => rowAt(kernel.trace, from + i))
+    const changes = Array.from({ length: kernel.trace.count - firstTraceRow }, (_, i) =>
+      rowAt(kernel.trace, firstTraceRow + i),
+    )
       .filter(({ code }) => code === Code.RoleChanged)
       .map(({ at, fields }) => ({ at, ...readFields(EVENTS['role-changed'], fields) }))
     return {
-      stillLeads: leader?.node?.lead === leader?.data?.raftId,
-      ofOthers: changes.filter(({ member }) => member !== isolated.id).length,
-      instants: changes.filter(({ member }) => member === isolated.id).map(({ at }) => at),
+      isLeaderUnchanged: leader?.node?.lead === leader?.data?.raftId,
+      otherMembersRoleChanges: changes.filter(({ member }) => member !== isolated.id).length,
+      campaignTimes: changes.filter(({ member }) => member === isolated.id).map(({ at }) => at),
     }
   }
 
-  const periodsOf = ({ instants }: { instants: readonly number[] }) =>
-    new Set(instants.slice(1).map((at, i) => at - instants[i]))
+  const periodsOf = ({ campaignTimes }: { campaignTimes: readonly number[] }) =>
+    new Set(campaignTimes.slice(1).map((at, i) => at - campaignTimes[i]))
 
   it('ignoring the leader lease lets a member that receives nothing depose a healthy leader', async () => {
-    expect(await campaigns(false, 'm3 hears nobody')).toMatchObject({ stillLeads: true, ofOthers: 0 })
+    expect(await observeCampaigns(false, 'inbound-links-cut')).toMatchObject({
+      isLeaderUnchanged: true,
+      otherMembersRoleChanges: 0,
+    })
     installMutant('../../../raft/vote.ts', (_: typeof vote): Partial<typeof vote> => ({ holdsLease: () => false }))
-    expect((await campaigns(false, 'm3 hears nobody')).ofOthers).toBeGreaterThan(0)
+    expect((await observeCampaigns(false, 'inbound-links-cut')).otherMembersRoleChanges).toBeGreaterThan(0)
   })
 
   it('redrawing a pre-candidate’s timeout breaks the constant campaign period (recorded: 41 × 1,200 ms)', async () => {
-    const unmutated = await campaigns(true, 'm3 is alone')
-    expect(unmutated.instants.length).toBeGreaterThan(10)
+    const unmutated = await observeCampaigns(true, 'peers-crashed')
+    expect(unmutated.campaignTimes.length).toBeGreaterThan(10)
     expect(periodsOf(unmutated).size).toBe(1)
-    installMutant('../../../raft/node.ts', (own: typeof node): Partial<typeof node> => ({
+    installMutant('../../../raft/node.ts', (original: typeof node): Partial<typeof node> => ({
       becomePreCandidate(member) {
-        own.becomePreCandidate(member)
+        original.becomePreCandidate(member)
         member.randomizedElectionTimeout = member.config.electionTick + (member.draws.shift() ?? 0)
       },
     }))
-    expect(periodsOf(await campaigns(true, 'm3 is alone')).size).toBeGreaterThan(3)
+    expect(periodsOf(await observeCampaigns(true, 'peers-crashed')).size).toBeGreaterThan(3)
   })
 })

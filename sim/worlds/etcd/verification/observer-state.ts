@@ -24,17 +24,17 @@ export const ChangeKind = {
   Configuration: 6,
 } as const
 export type ChangeKind = (typeof ChangeKind)[keyof typeof ChangeKind]
-export const KINDS = 7
-export const ALL_KINDS = (1 << KINDS) - 1
+export const CHANGE_KIND_COUNT = 7
+export const ALL_CHANGES_MASK = (1 << CHANGE_KIND_COUNT) - 1
 
 export interface Replica {
   /** Unique within the run; indexes the rules' per-replica state. */
-  readonly no: number
+  readonly index: number
   readonly lineage: Lineage
   readonly raftId: number
   name: string
   /** The member whose disk holds it; null once that disk was wiped or replaced. */
-  view: ObservedMember | null
+  host: ObservedMember | null
   /** Its disk has held a term, a vote, an entry or a snapshot. */
   hasPersisted: boolean
 }
@@ -42,64 +42,63 @@ export interface Replica {
 /** A lineage and its committed entries. The first entry seen committed at an index is the reference. */
 export interface Lineage {
   readonly id: number
-  /** `Cluster.key`. */
-  readonly cluster: string
+  /** Identifies the etcd cluster, which --force-new-cluster preserves. */
+  readonly clusterKey: string
   /** Whether Raft's assumptions still hold. False once synced data was lost or lineages were mixed. */
   inFaultModel: boolean
   readonly replicas: Map<number, Replica>
   /** The index just before the first retained entry. */
-  base: number
+  baseIndex: number
   /**
-   * Indexed by `index - base - 1`. Null if the entry was compacted before it was observed (never the last one).
-   * `inTerm` holds the term in which each was committed.
+   * Indexed by `index - baseIndex - 1`. Null if the entry was compacted before it was observed (never the last one).
+   * `commitTerms` holds the term in which each was committed.
    */
-  readonly committed: (Committed | null)[]
-  readonly inTerm: number[]
+  readonly committedEntries: (CommittedEntry | null)[]
+  readonly commitTerms: number[]
   /** The replica that first committed the last entry; null if nothing is committed. */
-  by: Replica | null
+  lastCommitter: Replica | null
 }
 
 /** The fields that remain known for the last compacted entry. */
-export type Committed = Pick<Entry, 'index' | 'term'>
+export type CommittedEntry = Pick<Entry, 'index' | 'term'>
 
 /** A member as of the last scan. */
 export interface ObservedMember {
-  /** Position in `Observer.views`; indexes the rules' per-member state. */
-  readonly no: number
+  /** Position in `Observer.observedMembers`; indexes the rules' per-member state. */
+  readonly index: number
   readonly member: Member
   replica: Replica | null
   node: RaftNode | null
   term: number
   vote: number
   role: Role | -1
-  revision: number
-  offset: number
+  /** Counts the changes to the in-memory log, as `walRevision` does for the disk. */
+  logRevision: number
+  logOffset: number
   committed: number
   applied: number
   conf: ConfState | null
   data: DataDir | null
   wal: Wal
-  /** `Wal.revision`; `revision` above is that of the in-memory log. */
-  written: number
-  /** By kind: the value of `Observer.changes` at its last change. */
-  readonly at: number[]
+  walRevision: number
+  /** By kind: the value of `Observer.version` at its last change. */
+  readonly changeVersions: number[]
   /** A preallocated list containing only this object. */
-  readonly alone: ObservedMember[]
+  readonly singletonList: ObservedMember[]
 }
 
 export interface Observer {
   readonly state: EtcdState
-  readonly views: readonly ObservedMember[]
+  readonly observedMembers: readonly ObservedMember[]
   readonly lineages: Map<number, Lineage>
-  /** Replicas known so far. */
-  replicas: number
+  replicaCount: number
   /** Number of scans that found a change. */
-  changes: number
-  /** Bit mask of the kinds changed in the last such scan; `changed` lists the members scanned. */
-  kinds: number
-  changed: readonly ObservedMember[]
-  /** Total number of scans. `handled` and `traced` give the run's position at the last one. */
-  scans: number
-  handled: number
-  traced: number
+  version: number
+  /** Bit mask of the kinds changed in the last such scan; `lastScannedMembers` lists the members scanned. */
+  lastChangeMask: number
+  lastScannedMembers: readonly ObservedMember[]
+  /** Total number of scans. `handledEventCount` and `traceRowCount` give the run's position at the last one. */
+  scanCount: number
+  handledEventCount: number
+  traceRowCount: number
 }

@@ -19,8 +19,8 @@ export function createRandomChoices(seed: number, name: string): RandomChoices {
     chance: probability => happens(stream, probability),
     pick: list => list[randomInt(stream, list.length)],
     shuffle: list => {
-      const rest = [...list]
-      return list.map(() => rest.splice(randomInt(stream, rest.length), 1)[0])
+      const remaining = [...list]
+      return list.map(() => remaining.splice(randomInt(stream, remaining.length), 1)[0])
     },
   }
 }
