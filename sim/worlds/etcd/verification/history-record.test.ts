@@ -147,12 +147,12 @@ it('records every batch of a watch from its start revision', () => {
 
 it('starts a new segment of applied changes after a compaction gap', () => {
   const {
-    engine: { state },
+    engine: { state, kernel },
     recorder,
   } = recordCalls([put('k1', 'a'), put('k1', 'b'), put('k1', 'c'), { kind: 'compact', revision: 3 }, put('k1', 'd')])
   expect(appliedChanges(recorder).map(segment => [segment.startRevision, segment.batches.length])).toEqual([[2, 4]])
   const lateRecorder = createRecorder()
-  recordStep(lateRecorder, state, { processes: state.members.map(() => ({ life: 1 })), now: 0 } as never)
+  recordStep(lateRecorder, state, kernel)
   expect(appliedChanges(lateRecorder).map(segment => [segment.startRevision, segment.batches.length])).toEqual([
     [2, 0],
     [3, 3],
