@@ -5,7 +5,7 @@ import type { Locator, Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { panels as etcdPanels } from '../components/scene/etcd/panels.ts'
 import { audit, AXE } from './audit.ts'
-import { drawingContrast } from './contrast.ts'
+import { measureSvgContrast } from './contrast.ts'
 import { settle, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
@@ -16,40 +16,40 @@ beforeAll(async () => {
 })
 afterAll(() => deck?.close())
 
-async function auditedPage(): Promise<{ page: Page; close: () => Promise<void> }> {
+async function openPageWithAxe(): Promise<{ page: Page; close: () => Promise<void> }> {
   const { context } = await deck.open()
   await context.addInitScript({ content: AXE })
   return { page: await context.newPage(), close: () => context.close() }
 }
 
 it('finds no serious violation in the presenter view, on slides with and without a simulation', async () => {
-  const { page, close } = await auditedPage()
-  // Each row describes a slide. Those with a `scenario` show a simulation.
-  const run = deck.rows.find(r => r.scenario)!
-  const picture = deck.rows.find(r => !r.scenario && r.clicks > 1)!
+  const { page, close } = await openPageWithAxe()
+  // Slides with a `scenario` show a simulation.
+  const simulationSlide = deck.rows.find(r => r.scenario)!
+  const plainSlide = deck.rows.find(r => !r.scenario && r.clicks > 1)!
   const problems: string[] = []
-  for (const row of [run, picture]) {
-    await page.goto(`${deck.url}presenter/${row.no}`)
-    await settle(page, row.no, 0)
-    problems.push(...(await audit(page)).map(each => `slide ${row.no} “${row.title}”: ${each}`))
+  for (const testedSlide of [simulationSlide, plainSlide]) {
+    await page.goto(`${deck.url}presenter/${testedSlide.no}`)
+    await settle(page, testedSlide.no, 0)
+    problems.push(...(await audit(page)).map(problem => `slide ${testedSlide.no} “${testedSlide.title}”: ${problem}`))
   }
   await close()
   expect(problems).toEqual([])
 })
 
 it('finds no serious violation in the menus, dialog, command list and panels of a run', async () => {
-  const { page, close } = await auditedPage()
-  const row = deck.rows.find(r => r.scenario === 'follower-lost')!
-  await page.goto(`${deck.url}${row.no}?clicks=1`)
-  await settle(page, row.no, 1)
-  const slide = page.locator(`#slideshow .slidev-page-${row.no}`)
+  const { page, close } = await openPageWithAxe()
+  const testedSlide = deck.rows.find(r => r.scenario === 'follower-lost')!
+  await page.goto(`${deck.url}${testedSlide.no}?clicks=1`)
+  await settle(page, testedSlide.no, 1)
+  const slide = page.locator(`#slideshow .slidev-page-${testedSlide.no}`)
   const problems: string[] = []
-  let audits = 0
-  const check = async (what: string, open: Locator) => {
-    await open.waitFor()
-    audits++
-    const drawn = await drawingContrast(page, row.no)
-    problems.push(...[...(await audit(page)), ...drawn.lowContrast].map(each => `${what}: ${each}`))
+  let auditCount = 0
+  const check = async (label: string, openedElement: Locator) => {
+    await openedElement.waitFor()
+    auditCount++
+    const contrast = await measureSvgContrast(page, testedSlide.no)
+    problems.push(...[...(await audit(page)), ...contrast.lowContrast].map(problem => `${label}: ${problem}`))
   }
   const menu = slide.getByRole('menu')
   for (const element of ['.member', '.site-name', '.link', '.client .square']) {
@@ -58,23 +58,23 @@ it('finds no serious violation in the menus, dialog, command list and panels of 
     await page.keyboard.press('Escape')
     await menu.waitFor({ state: 'hidden' })
   }
-  const more = slide.getByRole('dialog', { name: 'Plus de commandes' })
+  const moreDialog = slide.getByRole('dialog', { name: 'Plus de commandes' })
   const openMore = () => slide.getByRole('button', { name: 'Plus de commandes' }).click()
   await openMore()
-  await more.getByRole('button', { name: 'Limites de la simulation' }).click()
-  await check('more controls', more.getByRole('note'))
-  const panels = more.getByRole('radiogroup', { name: 'Panneau' }).getByRole('radio')
+  await moreDialog.getByRole('button', { name: 'Limites de la simulation' }).click()
+  await check('more controls', moreDialog.getByRole('note'))
+  const panels = moreDialog.getByRole('radiogroup', { name: 'Panneau' }).getByRole('radio')
   const names = await panels.allTextContents()
   // "No panel", the journal, and etcd's panels.
   expect(names).toHaveLength(2 + etcdPanels.length)
   for (const [i, name] of names.entries()) {
     if (i === 0) continue
-    if (!(await more.isVisible())) await openMore()
+    if (!(await moreDialog.isVisible())) await openMore()
     await panels.nth(i).click()
     await check(`panel ${name}`, slide.locator('.stage-panel'))
   }
   await openMore()
-  await more.getByRole('button', { name: 'Toutes les actions' }).click()
+  await moreDialog.getByRole('button', { name: 'Toutes les actions' }).click()
   await check('command list', slide.getByRole('listbox'))
   await page.keyboard.press('Escape')
   await slide.locator('.member').first().click()
@@ -82,11 +82,12 @@ it('finds no serious violation in the menus, dialog, command list and panels of 
   await check('inspector', slide.getByRole('button', { name: 'Fermer' }))
   await close()
   expect([...new Set(problems)]).toEqual([])
-  expect(audits).toBe(4 + 1 + 1 + etcdPanels.length + 2)
+  // Four menus, the dialog, the journal, etcd's panels, then the command list and the inspector.
+  expect(auditCount).toBe(4 + 1 + 1 + etcdPanels.length + 2)
 })
 
 it('detects an unnamed button, low contrast in HTML and SVG, and a small target', async () => {
-  const { page, close } = await auditedPage()
+  const { page, close } = await openPageWithAxe()
   await page.goto(`${deck.url}2`)
   await settle(page, 2, 0)
   await page.locator('.slidev-page-2 .slidev-layout').evaluate(slide => {
@@ -100,8 +101,8 @@ it('detects an unnamed button, low contrast in HTML and SVG, and a small target'
       </div>`,
     )
   })
-  const { lowContrast } = await drawingContrast(page, 2)
-  const rules = new Set((await audit(page)).map(each => each.split(':')[0]))
+  const { lowContrast } = await measureSvgContrast(page, 2)
+  const rules = new Set((await audit(page)).map(problem => problem.split(':')[0]))
   await close()
   expect([...rules].sort()).toEqual(['button-name', 'color-contrast', 'target-size'])
   expect(lowContrast).toEqual([expect.stringMatching(/^“Gris” has 2\.\d\d : 1/)])

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 import type { AxeResults, RunOptions } from 'axe-core'
 import type { Page } from 'playwright-chromium'
 
-/** The source of axe, to pass to `addInitScript`. */
+/** To pass to `addInitScript`. */
 export const AXE = readFileSync(fileURLToPath(import.meta.resolve('axe-core/axe.min.js')), 'utf8')
 
 /** Enables the opt-in target size rule. Disables `region`, which is slow and only of moderate impact. */
@@ -14,14 +14,14 @@ const OPTIONS: RunOptions = {
 }
 
 /** Mounted but hidden slides. They are detached during the audit, because axe would spend time on them. */
-const HIDDEN = '.slidev-page[style*="display: none"]'
+const HIDDEN_SLIDES = '.slidev-page[style*="display: none"]'
 
 /** Hides Slidev's empty drawing layer, which stops axe from measuring the contrast of what is under it. */
-const LAYER = '.slidev-slide-content > svg.pointer-events-none { display: none }'
+const HIDE_DRAWING_LAYER_CSS = '.slidev-slide-content > svg.pointer-events-none { display: none }'
 
-/** Lists serious and critical violations with their rule, element and reason. The page must have loaded `AXE`. */
+/** Lists serious and critical violations with their rule, element and reason. The page must have loaded axe. */
 export async function audit(page: Page): Promise<string[]> {
-  await page.addStyleTag({ content: LAYER })
+  await page.addStyleTag({ content: HIDE_DRAWING_LAYER_CSS })
   const { violations, passes } = await page.evaluate(
     async ([options, hidden]) => {
       const { axe } = window as unknown as { axe: { run: (context: unknown, options: unknown) => Promise<AxeResults> } }
@@ -36,7 +36,7 @@ export async function audit(page: Page): Promise<string[]> {
         for (const { slide, placeholder } of detached) placeholder.replaceWith(slide)
       }
     },
-    [OPTIONS, HIDDEN] as const,
+    [OPTIONS, HIDDEN_SLIDES] as const,
   )
   return violations
     .filter(v => v.impact === 'serious' || v.impact === 'critical')

@@ -6,7 +6,7 @@ import type { BrowserContextOptions, Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { readDeck, ROOT } from '../scripts/deck.ts'
 import { buildProject, copyProject } from '../test-support/project.ts'
-import { overflow, settle, startDeck } from './support.ts'
+import { findOverflows, settle, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'deck-authoring-'))
@@ -47,7 +47,7 @@ it('fits a long cover, Mermaid diagrams and the built-in layouts on their slides
   for (const [index, { content }] of (await readDeck(root)).slides.entries()) {
     await settle(page, index + 1, 0)
     if (content.includes('```mermaid')) await page.locator(`.slidev-page-${index + 1} .mermaid svg`).waitFor()
-    expect.soft(await overflow(page, index + 1), `slide ${index + 1}`).toEqual([])
+    expect.soft(await findOverflows(page, index + 1), `slide ${index + 1}`).toEqual([])
     await page.keyboard.press('ArrowDown')
   }
 })

@@ -1,21 +1,22 @@
 /** Tests a deck that is built for, and served from, a sub-path (`BASE`). */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { Row } from '../scripts/running-order.ts'
+import type { OutlineSlide } from '../scripts/running-order.ts'
 import { serveDist } from '../scripts/server.ts'
-import { BASE, buildFor, openDeepLinks, removeCopies, visit } from './public-builds.ts'
-import { settle, shownDigest, startDeck } from './support.ts'
+import { BASE, buildPublicDeck, openDeepLinks, removeBuilds, withBuildPage } from './public-builds.ts'
+import { settle, displayedDigest, startDeck } from './support.ts'
 
-let copy: string
+let buildFolder: string
 beforeAll(async () => {
-  copy = await buildFor('')
+  buildFolder = await buildPublicDeck('')
 })
-afterAll(removeCopies)
+afterAll(removeBuilds)
 
-it('a public build works under a base path', () => visit(copy, (page, { url }) => openDeepLinks(page, url)))
+it('a public build works under a base path', () =>
+  withBuildPage(buildFolder, (page, { url }) => openDeepLinks(page, url)))
 
 it('two decks on one origin share no slide position, simulation state or blank screen', async () => {
   const deck = await startDeck()
-  const other = await serveDist(copy, { port: 0, base: BASE })
+  const basePathServer = await serveDist(buildFolder, { port: 0, base: BASE })
   try {
     const { context, browserErrors } = await deck.open({ reducedMotion: 'no-preference' })
     // Serve the second deck from the first one's origin.
@@ -24,29 +25,29 @@ it('two decks on one origin share no slide position, simulation state or blank s
       url => url.href.startsWith(origin + BASE),
       async route => {
         await route
-          .fetch({ url: route.request().url().replace(origin, new URL(other.url).origin) })
+          .fetch({ url: route.request().url().replace(origin, new URL(basePathServer.url).origin) })
           .then(response => route.fulfill({ response }))
           // The page may close while prefetching.
           .catch(() => {})
       },
     )
-    // The first slide with a simulation. `shownDigest` is the hash of its displayed state, empty while it plays.
-    const { no } = deck.rows.find(row => row.scenario) as Row
-    const open = async (address: string) => {
+    // The first slide with a simulation. Its digest is the hash of its displayed state, empty while it plays.
+    const { no } = deck.rows.find(slide => slide.scenario) as OutlineSlide
+    const open = async (pageUrl: string) => {
       const page = await context.newPage()
-      await page.goto(address)
+      await page.goto(pageUrl)
       await settle(page, no, 0)
-      await expect.poll(() => shownDigest(page, no), { timeout: 10_000 }).not.toBe('')
+      await expect.poll(() => displayedDigest(page, no), { timeout: 10_000 }).not.toBe('')
       return page
     }
     const rootWindows = [await open(`${deck.url}presenter/${no}`), await open(`${deck.url}${no}`)]
     const basePathWindows = [await open(`${origin}${BASE}presenter/${no}`), await open(`${origin}${BASE}${no}`)]
-    const digest = await shownDigest(basePathWindows[0], no)
+    const digest = await displayedDigest(basePathWindows[0], no)
     await rootWindows[0].bringToFront()
     await rootWindows[0].locator(`#slideshow .slidev-page-${no} .timeline`).press('End')
     await Promise.all(
       rootWindows.map(page =>
-        expect.poll(() => shownDigest(page, no), { timeout: 10_000 }).not.toMatch(new RegExp(`^(${digest})?$`)),
+        expect.poll(() => displayedDigest(page, no), { timeout: 10_000 }).not.toMatch(new RegExp(`^(${digest})?$`)),
       ),
     )
     await rootWindows[0].keyboard.press('PageDown')
@@ -55,7 +56,7 @@ it('two decks on one origin share no slide position, simulation state or blank s
     await Promise.all(rootWindows.map(page => settle(page, no, 1)))
     for (const page of basePathWindows) {
       await settle(page, no, 0)
-      expect(await shownDigest(page, no)).toBe(digest)
+      expect(await displayedDigest(page, no)).toBe(digest)
       expect(await page.locator('.blank-screen, .blank-mark').count()).toBe(0)
     }
     await basePathWindows[1].bringToFront()
@@ -66,7 +67,7 @@ it('two decks on one origin share no slide position, simulation state or blank s
     await context.close()
     expect(browserErrors).toEqual([])
   } finally {
-    await other.close()
+    await basePathServer.close()
     await deck.close()
   }
 })

@@ -10,7 +10,7 @@ import { stages } from '../bench/stages.ts'
 import type { StageName } from '../bench/stages.ts'
 import { launchBrowser } from '../scripts/browser.ts'
 
-const FRAMES = 30
+const FRAME_COUNT = 30
 
 let browser: Browser
 beforeAll(async () => {
@@ -19,13 +19,13 @@ beforeAll(async () => {
 afterAll(() => browser.close())
 
 it.each(Object.keys(stages) as StageName[])('%s renders the expected elements and times every frame', async name => {
-  expect(await timesOf(browser, name, true, 'tempo', FRAMES)).toHaveLength(FRAMES)
+  expect(await timesOf(browser, name, true, 'tempo', FRAME_COUNT)).toHaveLength(FRAME_COUNT)
 })
 
 it('frames take longer with rendering than without', async () => {
-  const [nothing, drawn] = [
-    await timesOf(browser, 'stage-fleet', false, 'tempo', FRAMES),
-    await timesOf(browser, 'stage-fleet', true, 'tempo', FRAMES),
+  const [withoutRendering, withRendering] = [
+    await timesOf(browser, 'stage-fleet', false, 'tempo', FRAME_COUNT),
+    await timesOf(browser, 'stage-fleet', true, 'tempo', FRAME_COUNT),
   ]
-  expect(median(drawn) / median(nothing)).toBeGreaterThan(1.5)
+  expect(median(withRendering) / median(withoutRendering)).toBeGreaterThan(1.5)
 })

@@ -19,24 +19,24 @@ it.each([
   await context.addInitScript({ content: AXE })
   const page = await context.newPage()
   const activate = (target: Locator) => (input === 'touch' ? target.tap() : target.press('Enter'))
-  const use = (role: Parameters<Page['getByRole']>[0], name: string | RegExp) =>
+  const activateByRole = (role: Parameters<Page['getByRole']>[0], name: string | RegExp) =>
     activate(page.getByRole(role, { name }).first())
   const card = page.getByRole('region', { name: 'Défi' })
 
   await page.goto(`${deck.url}labo#defis`)
-  await use('button', 'Indice')
-  await use('button', /^Site A/)
-  await use('menuitem', 'Perdre le site A')
-  await use('button', /^m5/)
-  await use('menuitem', 'Arrêter m5')
-  await use('button', 'Attendre')
+  await activateByRole('button', 'Indice')
+  await activateByRole('button', /^Site A/)
+  await activateByRole('menuitem', 'Perdre le site A')
+  await activateByRole('button', /^m5/)
+  await activateByRole('menuitem', 'Arrêter m5')
+  await activateByRole('button', 'Attendre')
   await card.getByText(/Gagné en 2/).waitFor()
   expect(await audit(page)).toEqual([])
   const control = (await page.getByRole('button', { name: 'Plus de commandes' }).boundingBox())!
   expect(control.y + control.height).toBeLessThanOrEqual(options.viewport.height)
 
   await page.reload()
-  await use('link', 'Défi suivant')
+  await activateByRole('link', 'Défi suivant')
   await card.getByText('Défi 2/').waitFor()
   await context.close()
   expect(browserErrors).toEqual([])

@@ -12,10 +12,10 @@ import { startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
 const SECRET = 'planted-secret'
-const NAME = '<img src=x>'
+const MARKUP_NAME = '<img src=x>'
 const DUMP = JSON.stringify([
   ...createExample(),
-  ...createWorkload('Deployment', NAME, ['n1'], { containers: [{ env: [{ value: SECRET }] }] }),
+  ...createWorkload('Deployment', MARKUP_NAME, ['n1'], { containers: [{ env: [{ value: SECRET }] }] }),
 ])
 
 let deck: Deck
@@ -46,7 +46,7 @@ it('audits a dump, compares a fix and prints, without sending or storing anythin
 
   await input.fill(DUMP)
   await click('Analyser')
-  await click(`Voir ${NAME}`)
+  await click(`Voir ${MARKUP_NAME}`)
   await page.getByLabel('Control plane sur trois zones').check()
   await page.getByRole('region', { name: 'Aujourd’hui' }).getByText('0 pod en service').waitFor()
   await page.getByRole('region', { name: 'Avec le remède' }).getByText('1 pod en service').waitFor()
@@ -56,8 +56,8 @@ it('audits a dump, compares a fix and prints, without sending or storing anythin
   const [download] = await Promise.all([page.waitForEvent('download'), click('Enregistrer')])
   const saved = await readFile(await download.path(), 'utf8')
   const stored = await page.evaluate(() => JSON.stringify([localStorage, sessionStorage, location.href, history.state]))
-  expect(saved).toContain(NAME)
-  expect(stored).not.toContain(NAME)
+  expect(saved).toContain(MARKUP_NAME)
+  expect(stored).not.toContain(MARKUP_NAME)
   expect(saved + stored + (await page.content()) + (await input.inputValue())).not.toContain(SECRET)
   // Only the deck's own code and fonts may load.
   expect(requests.filter(request => !/^GET assets\/[\w./-]+\.(?:js|css|woff2)$/.test(request))).toEqual([])

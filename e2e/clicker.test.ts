@@ -1,6 +1,6 @@
 /**
  * The presentation remote (PageDown) and the speaker's shortcuts keep working in both windows after any interaction
- * with a simulation, and every control can be reached with Tab. A `Row` describes a slide.
+ * with a simulation, and every control can be reached with Tab. A digest is the hash of the displayed state.
  */
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
 import type { Locator, Page } from 'playwright-chromium'
@@ -9,20 +9,20 @@ import { scenarios } from '../sim/catalogue/index.ts'
 import { expectedFrame } from './frames.ts'
 import { openPair, slideOf } from './pair.ts'
 import type { Pair } from './pair.ts'
-import { shownDigest, startDeck } from './support.ts'
+import { displayedDigest, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
-import type { Row } from '../scripts/running-order.ts'
+import type { OutlineSlide } from '../scripts/running-order.ts'
 import { someOf } from '../test-support/amount.ts'
 
 let deck: Deck
-let row: Row
+let electionSlide: OutlineSlide
 let pair: Pair
 let presenter: Page
 let projector: Page
 
 beforeAll(async () => {
   deck = await startDeck()
-  row = deck.rows.find(r => r.scenario === 'election') as Row
+  electionSlide = deck.rows.find(r => r.scenario === 'election') as OutlineSlide
 })
 afterAll(() => deck?.close())
 beforeEach(async () => {
@@ -35,33 +35,33 @@ afterEach(async () => {
 })
 
 /** Opens a slide in both windows and waits for the hash of its simulated state, which is set once it is paused. */
-async function open({ no }: Row, click = 0): Promise<void> {
+async function openInBoth({ no }: OutlineSlide, click = 0): Promise<void> {
   await pair.open(no, click)
-  for (const page of pair.both) await expect.poll(() => shownDigest(page, no), { timeout: 20_000 }).not.toBe('')
+  for (const page of pair.both) await expect.poll(() => displayedDigest(page, no), { timeout: 20_000 }).not.toBe('')
 }
 
 /** Samples the click and virtual time on each animation frame, until 20 frames into the last click. */
 function samplePlayback(
   page: Page,
   no: number,
-  last: number,
+  lastClick: number,
 ): Promise<{ readonly click: number; readonly at: number }[]> {
   return page.evaluate(
-    ([wanted, end]) =>
+    ([slideNo, finalClick]) =>
       new Promise(done => {
         const samples: { click: number; at: number }[] = []
         const sample = () => {
-          const run = document.querySelector<HTMLElement>(`#slideshow .slidev-page-${wanted} .run`)!
+          const run = document.querySelector<HTMLElement>(`#slideshow .slidev-page-${slideNo} .run`)!
           samples.push({
             click: Number(new URLSearchParams(location.search).get('clicks') ?? 0),
             at: Number(run.dataset.at),
           })
-          if (samples.filter(({ click }) => click === end).length > 20) done(samples)
+          if (samples.filter(({ click }) => click === finalClick).length > 20) done(samples)
           else requestAnimationFrame(sample)
         }
         sample()
       }),
-    [no, last] as const,
+    [no, lastClick] as const,
   )
 }
 
@@ -118,24 +118,27 @@ const interactions: Readonly<Record<string, (slide: Locator, page: Page) => Prom
   },
 }
 
-it.each(someOf(Object.keys(interactions), 3))('after %s, in either window, PageDown advances in both', async use => {
-  await open(row)
-  for (const [click, page] of [projector, presenter].entries()) {
-    await page.bringToFront()
-    await interactions[use](slideOf(page, row.no), page)
-    await page.keyboard.press('PageDown')
-    await pair.settle(row.no, click + 1)
-    expect(await slideOf(page, row.no).locator('.action-menu, .command-list').count()).toBe(0)
-  }
-})
+it.each(someOf(Object.keys(interactions), 3))(
+  'after %s, in either window, PageDown advances in both',
+  async interactionName => {
+    await openInBoth(electionSlide)
+    for (const [click, page] of [projector, presenter].entries()) {
+      await page.bringToFront()
+      await interactions[interactionName](slideOf(page, electionSlide.no), page)
+      await page.keyboard.press('PageDown')
+      await pair.settle(electionSlide.no, click + 1)
+      expect(await slideOf(page, electionSlide.no).locator('.action-menu, .command-list').count()).toBe(0)
+    }
+  },
+)
 
 it.each(['presenter', 'projector'])(
   'speaker shortcuts work while a control has keyboard focus, in the %s window',
-  async where => {
-    await open(row)
-    const page = where === 'presenter' ? presenter : projector
-    const target = deck.rows.find(({ no }) => no > row.no + 1) as Row
-    const control = slideOf(page, row.no).getByRole('button', { name: 'Événement suivant' })
+  async windowName => {
+    await openInBoth(electionSlide)
+    const page = windowName === 'presenter' ? presenter : projector
+    const target = deck.rows.find(({ no }) => no > electionSlide.no + 1) as OutlineSlide
+    const control = slideOf(page, electionSlide.no).getByRole('button', { name: 'Événement suivant' })
     await page.bringToFront()
     await control.press('Enter')
     await page.keyboard.press('p')
@@ -143,9 +146,9 @@ it.each(['presenter', 'projector'])(
     await page.keyboard.press('p')
     await control.press('Enter')
     await page.keyboard.press('ArrowDown')
-    await pair.settle(row.no + 1, 0)
+    await pair.settle(electionSlide.no + 1, 0)
     await page.keyboard.press('ArrowUp')
-    await pair.settle(row.no, 0)
+    await pair.settle(electionSlide.no, 0)
     await control.press('Enter')
     expect(await control.evaluate(button => button === document.activeElement)).toBe(true)
     await page.keyboard.press('g')
@@ -157,10 +160,10 @@ it.each(['presenter', 'projector'])(
 )
 
 it('a click during an animation skips to its end and starts the next one, in both windows', async () => {
-  const moving = deck.rows.find(({ scenario }) => scenario === 'three-zones') as Row
+  const animatedSlide = deck.rows.find(({ scenario }) => scenario === 'three-zones') as OutlineSlide
   for (const page of pair.both) await page.emulateMedia({ reducedMotion: 'no-preference' })
-  await open(moving)
-  const recordings = pair.both.map(page => samplePlayback(page, moving.no, 3))
+  await openInBoth(animatedSlide)
+  const recordings = pair.both.map(page => samplePlayback(page, animatedSlide.no, 3))
   await presenter.bringToFront()
   await presenter.keyboard.press('PageDown')
   await presenter.waitForTimeout(400)
@@ -168,13 +171,16 @@ it('a click during an animation skips to its end and starts the next one, in bot
   await presenter.waitForTimeout(400)
   await projector.bringToFront()
   await projector.keyboard.press('PageDown')
-  const cues = await Promise.all([0, 1, 2, 3].map(async click => (await expectedFrame('three-zones', click)).at))
+  const cueTimes = await Promise.all([0, 1, 2, 3].map(async click => (await expectedFrame('three-zones', click)).at))
   for (const samples of await Promise.all(recordings)) {
     expect(samples.map(({ at }) => at)).toEqual(samples.map(({ at }) => at).sort((a, b) => a - b))
     for (const { click, at } of samples)
-      expect([at >= cues[Math.max(0, click - 1)], at <= cues[click]], `click ${click} at ${at}`).toEqual([true, true])
+      expect([at >= cueTimes[Math.max(0, click - 1)], at <= cueTimes[click]], `click ${click} at ${at}`).toEqual([
+        true,
+        true,
+      ])
     // Each of the three transitions showed an intermediate frame.
-    expect(cues.slice(1).map((cue, i) => samples.some(({ at }) => at > cues[i] && at < cue))).toEqual([
+    expect(cueTimes.slice(1).map((cue, i) => samples.some(({ at }) => at > cueTimes[i] && at < cue))).toEqual([
       true,
       true,
       true,
@@ -184,24 +190,26 @@ it('a click during an animation skips to its end and starts the next one, in bot
 
 it('PageDown reveals the answer to an audience question (a bet) in both windows', async () => {
   const betCueOf = (scenario: string | null) => {
-    const story = scenarios.find(({ id }) => id === scenario)
-    return story ? Array.from({ length: 9 }, (_, cue) => cue).find(cue => cue > 0 && betOf(story, cue)) : undefined
+    const definition = scenarios.find(({ id }) => id === scenario)
+    return definition
+      ? Array.from({ length: 9 }, (_, cue) => cue).find(cue => cue > 0 && betOf(definition, cue))
+      : undefined
   }
-  const betting = deck.rows.find(({ scenario, still }) => !still && betCueOf(scenario)) as Row
-  const cue = betCueOf(betting.scenario)!
-  await open(betting, cue - 1)
+  const betSlide = deck.rows.find(({ scenario, still }) => !still && betCueOf(scenario)) as OutlineSlide
+  const cue = betCueOf(betSlide.scenario)!
+  await openInBoth(betSlide, cue - 1)
   await projector.bringToFront()
-  await slideOf(projector, betting.no).locator('.bet [role="radio"]').first().click()
-  await slideOf(presenter, betting.no).locator('.bet [aria-checked="true"]').waitFor()
+  await slideOf(projector, betSlide.no).locator('.bet [role="radio"]').first().click()
+  await slideOf(presenter, betSlide.no).locator('.bet [aria-checked="true"]').waitFor()
   await projector.keyboard.press('PageDown')
-  await pair.settle(betting.no, cue)
-  for (const page of pair.both) await slideOf(page, betting.no).locator('.bet.verdict').waitFor()
+  await pair.settle(betSlide.no, cue)
+  for (const page of pair.both) await slideOf(page, betSlide.no).locator('.bet.verdict').waitFor()
 })
 
 it('Tab visits every control in DOM order', async () => {
-  await open(row)
+  await openInBoth(electionSlide)
   await presenter.close()
-  const slide = slideOf(projector, row.no)
+  const slide = slideOf(projector, electionSlide.no)
   await slide.getByRole('button', { name: 'Plus de commandes' }).press('Enter')
   // This link is the last control to load.
   await slide.getByRole('link', { name: 'Ouvrir au labo' }).waitFor()
@@ -223,26 +231,28 @@ it('Tab visits every control in DOM order', async () => {
 })
 
 it('user actions survive reloading both windows, until a new session starts', async () => {
-  await open(row, 1)
-  const cue = await shownDigest(presenter, row.no)
+  await openInBoth(electionSlide, 1)
+  const cueDigest = await displayedDigest(presenter, electionSlide.no)
   await projector.bringToFront()
-  await interactions['an action chosen'](slideOf(projector, row.no), projector)
-  await interactions['a panel chosen'](slideOf(projector, row.no), projector)
-  await slideOf(projector, row.no).locator('.timeline').press('End')
+  await interactions['an action chosen'](slideOf(projector, electionSlide.no), projector)
+  await interactions['a panel chosen'](slideOf(projector, electionSlide.no), projector)
+  await slideOf(projector, electionSlide.no).locator('.timeline').press('End')
   await expect
     .poll(
       async () =>
-        [await shownDigest(presenter, row.no), await shownDigest(projector, row.no)].map(d => d !== '' && d !== cue),
+        [await displayedDigest(presenter, electionSlide.no), await displayedDigest(projector, electionSlide.no)].map(
+          d => d !== '' && d !== cueDigest,
+        ),
       { timeout: 10_000 },
     )
     .toEqual([true, true])
-  const forked = await shownDigest(projector, row.no)
+  const branchDigest = await displayedDigest(projector, electionSlide.no)
   await Promise.all([presenter.reload(), projector.reload()])
-  await pair.settle(row.no, 1)
+  await pair.settle(electionSlide.no, 1)
   for (const page of pair.both) {
-    await expect.poll(() => shownDigest(page, row.no), { timeout: 20_000 }).toBe(forked)
-    await slideOf(page, row.no).locator('.member.down[aria-label^="m2,"]').waitFor()
-    await slideOf(page, row.no).getByRole('region', { name: 'Majorité' }).waitFor()
+    await expect.poll(() => displayedDigest(page, electionSlide.no), { timeout: 20_000 }).toBe(branchDigest)
+    await slideOf(page, electionSlide.no).locator('.member.down[aria-label^="m2,"]').waitFor()
+    await slideOf(page, electionSlide.no).getByRole('region', { name: 'Majorité' }).waitFor()
   }
   await presenter.bringToFront()
   await presenter.keyboard.press('p')
@@ -250,9 +260,11 @@ it('user actions survive reloading both windows, until a new session starts', as
   await pacing.getByRole('button', { name: 'Nouvelle séance…' }).click()
   await pacing.getByRole('button', { name: 'Effacer' }).click()
   for (const page of pair.both) {
-    await slideOf(page, row.no).getByRole('region', { name: 'Majorité' }).waitFor({ state: 'detached' })
-    await expect.poll(() => slideOf(page, row.no).getByRole('button', { name: 'Revenir au scénario' }).count()).toBe(0)
+    await slideOf(page, electionSlide.no).getByRole('region', { name: 'Majorité' }).waitFor({ state: 'detached' })
+    await expect
+      .poll(() => slideOf(page, electionSlide.no).getByRole('button', { name: 'Revenir au scénario' }).count())
+      .toBe(0)
   }
   await presenter.keyboard.press('PageDown')
-  await pair.settle(row.no, 2)
+  await pair.settle(electionSlide.no, 2)
 })

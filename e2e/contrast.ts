@@ -5,7 +5,7 @@ import type { Page } from 'playwright-chromium'
  * Counts the SVG texts of a slide and lists those under 4.5:1. Large text gets no allowance, since it is small from
  * the back of a room.
  */
-export async function drawingContrast(page: Page, no: number): Promise<{ measured: number; lowContrast: string[] }> {
+export async function measureSvgContrast(page: Page, no: number): Promise<{ measured: number; lowContrast: string[] }> {
   return page.evaluate(wantedNo => {
     type Colour = readonly [number, number, number, number]
     const slide = document.querySelector<HTMLElement>(`#slideshow .slidev-page-${wantedNo}`)!
@@ -35,8 +35,12 @@ export async function drawingContrast(page: Page, no: number): Promise<{ measure
     }
     const opacityOf = (element: Element): number => {
       let opacity = 1
-      for (let at: Element | null = element; at !== null && at !== slide; at = at.parentElement)
-        opacity *= Number(getComputedStyle(at).opacity)
+      for (
+        let ancestor: Element | null = element;
+        ancestor !== null && ancestor !== slide;
+        ancestor = ancestor.parentElement
+      )
+        opacity *= Number(getComputedStyle(ancestor).opacity)
       return opacity
     }
     /** An element's colour at a point. Null if unpainted or hatched: labels on hatching have their own background. */
@@ -44,8 +48,8 @@ export async function drawingContrast(page: Page, no: number): Promise<{ measure
       const { fill, stroke, backgroundColor } = getComputedStyle(element)
       let paint = element instanceof SVGElement ? fill : backgroundColor
       if (element instanceof SVGGeometryElement) {
-        const at = new DOMPoint(x, y).matrixTransform(element.getScreenCTM()!.inverse())
-        if (stroke !== 'none' && element.isPointInStroke(at)) paint = stroke
+        const localPoint = new DOMPoint(x, y).matrixTransform(element.getScreenCTM()!.inverse())
+        if (stroke !== 'none' && element.isPointInStroke(localPoint)) paint = stroke
       }
       if (paint === '' || paint === 'none' || paint.startsWith('url')) return null
       const [r, g, b, a] = parse(paint)
@@ -78,21 +82,21 @@ export async function drawingContrast(page: Page, no: number): Promise<{ measure
       )
         continue
       const { fill, stroke, strokeWidth, paintOrder } = getComputedStyle(text)
-      const under = backgroundOf(text, box.x + box.width / 2, box.y + box.height / 2)
+      const backdrop = backgroundOf(text, box.x + box.width / 2, box.y + box.height / 2)
       // A thick outline acts as the background.
       const background =
         paintOrder.startsWith('stroke') && stroke !== 'none' && Number.parseFloat(strokeWidth) > 3
-          ? composite(parse(stroke), under)
-          : under
+          ? composite(parse(stroke), backdrop)
+          : backdrop
       const [r, g, b, a] = parse(fill)
       const foreground = composite([r, g, b, a * opacityOf(text)], background)
       const [light, dark] = [luminance(foreground), luminance(background)].sort((m, n) => n - m)
       const ratio = (light + 0.05) / (dark + 0.05)
-      const needed = 4.5
+      const minRatio = 4.5
       measured += 1
-      if (ratio < needed - 0.005)
+      if (ratio < minRatio - 0.005)
         lowContrast.push(
-          `“${text.textContent?.trim()}” has ${ratio.toFixed(2)} : 1 of ${needed} : 1 (${fill} on ${background.map(Math.round).slice(0, 3)})`,
+          `“${text.textContent?.trim()}” has ${ratio.toFixed(2)} : 1 of ${minRatio} : 1 (${fill} on ${background.map(Math.round).slice(0, 3)})`,
         )
     }
     style.remove()

@@ -1,7 +1,7 @@
 /** The cover's live cluster: interactive for a visitor, automatic during a talk, and loaded lazily. */
 import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { isLong } from '../test-support/amount.ts'
+import { isLongSuite } from '../test-support/amount.ts'
 import { settle, startDeck, disablePreloading } from './support.ts'
 import type { Deck } from './support.ts'
 
@@ -12,7 +12,7 @@ beforeAll(async () => {
 })
 afterAll(() => deck?.close())
 
-const MOVING = { reducedMotion: 'no-preference' } as const
+const WITH_ANIMATIONS = { reducedMotion: 'no-preference' } as const
 
 it('lets a visitor stop members, shows the outcome and offers three ways to continue', async () => {
   const { context, browserErrors } = await deck.open()
@@ -21,8 +21,8 @@ it('lets a visitor stop members, shows the outcome and offers three ways to cont
   await page.getByText('Arrêtez-moi').waitFor()
   await page.getByRole('button', { name: 'Arrêter m1' }).click()
   await expect.poll(() => page.locator('.verdict').innerText()).toMatch(/^m[23] est leader\s: 2 voix sur 3 suffisent/)
-  const next = /^m(.)/.exec(await page.locator('.verdict').innerText())![1]
-  await page.getByRole('button', { name: `Arrêter m${next}` }).click()
+  const newLeaderNo = /^m(.)/.exec(await page.locator('.verdict').innerText())![1]
+  await page.getByRole('button', { name: `Arrêter m${newLeaderNo}` }).click()
   await expect
     .poll(() => page.locator('.verdict').innerText())
     .toMatch(/^Personne ne peut écrire\s: 1 voix sur 3, il en faut 2/)
@@ -45,7 +45,7 @@ it('lets a visitor stop members, shows the outcome and offers three ways to cont
 })
 
 it('hides the visitor prompts during a talk, and advances on the first click', async () => {
-  const { context, browserErrors } = await deck.open(MOVING)
+  const { context, browserErrors } = await deck.open(WITH_ANIMATIONS)
   const presenter = await context.newPage()
   await presenter.goto(`${deck.url}presenter/1`)
   const projector = await context.newPage()
@@ -54,7 +54,7 @@ it('hides the visitor prompts during a talk, and advances on the first click', a
   await expect.poll(() => projector.locator('.start-links').count()).toBe(0)
   expect(await projector.locator('.asks').count()).toBe(0)
   // The automatic failover is slow, so only the long suite waits for it.
-  if (isLong()) {
+  if (isLongSuite()) {
     await projector.locator('.live-cluster .stopped').waitFor({ timeout: 60_000 })
     await projector.locator('.live-cluster .leader').waitFor({ timeout: 60_000 })
   }
@@ -69,20 +69,23 @@ it('loads the static picture before the simulation, each within its size budget'
   const { context } = await deck.open()
   await context.addInitScript(disablePreloading)
   const page = await context.newPage()
-  const loaded: [string, Promise<number>][] = []
+  const scripts: [string, Promise<number>][] = []
   page.on('response', response => {
     if (response.url().endsWith('.js'))
-      loaded.push([response.url(), response.body().then(body => gzipSync(body).length)])
+      scripts.push([response.url(), response.body().then(body => gzipSync(body).length)])
   })
   await page.goto(deck.url)
   await page.locator('.live-cluster').waitFor()
   await context.close()
-  const first = loaded.findIndex(([url]) => url.includes('LiveCluster'))
-  const sum = async (part: typeof loaded) =>
+  const simulationIndex = scripts.findIndex(([url]) => url.includes('LiveCluster'))
+  const totalKb = async (part: typeof scripts) =>
     (await Promise.all(part.map(([, size]) => size))).reduce((a, b) => a + b, 0) / 1000
-  const [ahead, after] = [await sum(loaded.slice(0, first)), await sum(loaded.slice(first))]
-  console.log(`Cover: ${ahead.toFixed(1)} kB of JavaScript, then ${after.toFixed(1)} kB, gzipped.`)
-  expect(first).toBeGreaterThan(0)
-  expect(ahead).toBeLessThanOrEqual(208)
-  expect(after).toBeLessThanOrEqual(150)
+  const [staticKb, simulationKb] = [
+    await totalKb(scripts.slice(0, simulationIndex)),
+    await totalKb(scripts.slice(simulationIndex)),
+  ]
+  console.log(`Cover: ${staticKb.toFixed(1)} kB of JavaScript, then ${simulationKb.toFixed(1)} kB, gzipped.`)
+  expect(simulationIndex).toBeGreaterThan(0)
+  expect(staticKb).toBeLessThanOrEqual(208)
+  expect(simulationKb).toBeLessThanOrEqual(150)
 })

@@ -1,6 +1,6 @@
 /**
- * A simulation is identical in Node and in Chromium, whatever the steps by which its time advances. A run's fingerprint
- * has the hash and length (`rows`) of its event trace, the times of its captions (cues) and hashes of displayed frames.
+ * A simulation is identical in Node and in Chromium, whatever the steps by which its time advances. A run is one
+ * execution of a scenario. Its fingerprint hashes its event trace and the states (frames) shown at its captions (cues).
  */
 import { fileURLToPath } from 'node:url'
 import fc from 'fast-check'
@@ -10,7 +10,7 @@ import { openEntry } from '../scripts/page.ts'
 import { digestOf } from '../sim/run/digest.ts'
 import { frameAt, openRun, playStory, recordTo, runHash } from '../sim/run/run.ts'
 import { howMany } from '../test-support/amount.ts'
-import { fingerprints, log, openRuns } from './pages/hashes.ts'
+import { fingerprints, userActions, openRuns } from './pages/hashes.ts'
 import type * as Entry from './pages/hashes.ts'
 
 declare const page: typeof Entry
@@ -32,29 +32,29 @@ it('Chromium computes the same traces, cues and frames as Node', async () => {
 it('the compared runs are distinct, and include a long one and one with user actions', async () => {
   const all = Object.values(inNode)
   // Two scenarios may share a trace and differ only in their cues or in what they display.
-  expect(new Set(all.map(f => JSON.stringify(f))).size).toBe(all.length)
-  expect(inNode['bad-network'].rows).toBeGreaterThan(20_000)
+  expect(new Set(all.map(fingerprint => JSON.stringify(fingerprint))).size).toBe(all.length)
+  expect(inNode['bad-network'].eventCount).toBeGreaterThan(20_000)
   const run = (await openRuns())['two-sites-cut, acted in']
   playStory(run)
   // The first user action precedes the scripted ones and so replaces them. None is refused.
-  expect(run.actions).toEqual(log.map(({ at, action }) => ({ at, action })))
+  expect(run.actions).toEqual(userActions.map(({ at, action }) => ({ at, action })))
 })
 
 it.each(Object.keys(inNode))('%s: the trace does not depend on time steps or on seeking', async name => {
   const reference = (await openRuns())[name]
-  const { world, scenario, log: done } = reference
+  const { world, scenario, log: userActions } = reference
   const end = playStory(reference)
   const instants = fc.array(fc.integer({ min: 0, max: end }), { minLength: 1, maxLength: 30 })
   fc.assert(
-    fc.property(instants, fc.boolean(), (times, seeks) => {
-      const run = openRun(world, scenario, done)
+    fc.property(instants, fc.boolean(), (times, isSeeking) => {
+      const run = openRun(world, scenario, userActions)
       // Seeking goes in both directions; recording only goes forward.
-      for (const at of seeks ? times : times.toSorted((a, b) => a - b)) {
-        if (seeks) expect(digestOf(frameAt(run, at))).toBe(digestOf(frameAt(reference, at)))
+      for (const at of isSeeking ? times : times.toSorted((a, b) => a - b)) {
+        if (isSeeking) expect(digestOf(frameAt(run, at))).toBe(digestOf(frameAt(reference, at)))
         else recordTo(run, at)
       }
       recordTo(run, end)
-      expect(runHash(run)).toBe(inNode[name].hash)
+      expect(runHash(run)).toBe(inNode[name].traceHash)
     }),
     // Two runs in `npm test`, more in the long suite.
     { numRuns: howMany(2, name === 'bad-network' ? 5 : 20), seed: 20_261_120 },

@@ -29,7 +29,7 @@ export async function startDevDeck(): Promise<Deck> {
   try {
     await waitForServer(url)
     const browser = await launchBrowser()
-    await warmUp(browser, url, rows.find(row => row.scenario)!.no)
+    await warmUp(browser, url, rows.find(slide => slide.scenario)!.no)
     return {
       url,
       browser,
@@ -74,9 +74,9 @@ async function waitForServer(url: string): Promise<void> {
 /** Loads both views once, ignoring errors: Vite reloads the page whenever it discovers a dependency to bundle. */
 async function warmUp(browser: Browser, url: string, no: number): Promise<void> {
   const page = await browser.newPage()
-  const end = Date.now() + 8 * TIMEOUT_MS
+  const deadline = Date.now() + 8 * TIMEOUT_MS
   for (const path of [`presenter/${no}`, `${no}`]) {
-    const isDrawn = () =>
+    const tryLoad = () =>
       page
         .goto(url + path, { timeout: 4 * TIMEOUT_MS })
         .then(() =>
@@ -90,8 +90,8 @@ async function warmUp(browser: Browser, url: string, no: number): Promise<void> 
           () => true,
           () => false,
         )
-    while (!(await isDrawn()))
-      if (Date.now() > end) throw new Error(`The development server does not come to show slide ${no}.`)
+    while (!(await tryLoad()))
+      if (Date.now() > deadline) throw new Error(`The development server does not come to show slide ${no}.`)
   }
   await page.close()
 }

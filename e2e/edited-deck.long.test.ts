@@ -28,6 +28,7 @@ const TITLES = [
   'Question',
 ]
 const CHAPTERS = ['1 · Images', '2 · Textes', 'Annexes']
+/** Pairs of a slide's number and its image. */
 const SLIDE_IMAGES = [
   [3, IMAGES.photo],
   [4, IMAGES.rack],
@@ -36,7 +37,7 @@ const SLIDE_IMAGES = [
 ] as const
 
 const root = mkdtempSync(join(tmpdir(), 'deck-edited-'))
-const exported = (suffix: string) => join(root, `exports/deux-sites-trois-voix-30min${suffix}`)
+const exportedFile = (suffix: string) => join(root, `exports/deux-sites-trois-voix-30min${suffix}`)
 
 beforeAll(async () => {
   const browser = await launchBrowser()
@@ -65,15 +66,15 @@ describe('the export', () => {
   }, 900_000)
 
   it('writes a single file that needs no other', async () => {
-    await checkInBrowser(await openFile(exported('.html')))
+    await checkInBrowser(await openFile(exportedFile('.html')))
   })
 
   it.each(['.pdf', '-diapositives.pdf', '-livret.pdf'])(
     'puts the images and the visible slides in %s',
     async suffix => {
-      const bytes = readFileSync(exported(suffix))
+      const bytes = readFileSync(exportedFile(suffix))
       const text = (await textsOf(bytes)).join(' ')
-      for (const words of [...CHAPTERS, 'Révélation', 'Lyon']) expect(text).toContain(words)
+      for (const expectedText of [...CHAPTERS, 'Révélation', 'Lyon']) expect(text).toContain(expectedText)
       expect(text).not.toMatch(/\*\*|Masquée|Coupée|Confidence/)
       const widths = (await PDFDocument.load(bytes)).context
         .enumerateIndirectObjects()
@@ -86,7 +87,7 @@ describe('the export', () => {
     ['.pdf', [0, 1, 2, 3, 4, 5, 6, 9, 12, 14, 15]],
     ['-diapositives.pdf', [...TITLES.keys()]],
   ])('bookmarks the first page of each slide in %s', async (suffix, pages) => {
-    const pdf = await getDocumentProxy(new Uint8Array(readFileSync(exported(suffix))))
+    const pdf = await getDocumentProxy(new Uint8Array(readFileSync(exportedFile(suffix))))
     const bookmarks = await pdf.getOutline()
     expect(bookmarks.map(({ title }) => title)).toEqual(TITLES)
     const targets = bookmarks.map(({ dest }) => (dest as Parameters<typeof pdf.getPageIndex>)[0])
@@ -95,11 +96,11 @@ describe('the export', () => {
   })
 
   it.each(['.pdf', '-livret.pdf'])('prints the replaced caption in %s', async suffix => {
-    expect((await textsOf(readFileSync(exported(suffix)))).join(' ')).toContain('Légende remplacée.')
+    expect((await textsOf(readFileSync(exportedFile(suffix)))).join(' ')).toContain('Légende remplacée.')
   })
 
-  it('gives each click of the PPTX its picture and its notes, without private cues', async () => {
-    const zip = await JSZip.loadAsync(readFileSync(exported('.pptx')))
+  it('gives each click of the PPTX its picture and its notes, without private notes', async () => {
+    const zip = await JSZip.loadAsync(readFileSync(exportedFile('.pptx')))
     const pictures = await Promise.all(zip.file(/media\/.*png$/).map(file => file.async('base64')))
     expect(new Set(pictures).size).toBe(16)
     const notes = await Promise.all(zip.file(/notesSlide\d+\.xml$/).map(file => file.async('string')))
@@ -108,20 +109,20 @@ describe('the export', () => {
   })
 
   it('writes the other formats when one cannot be written', async () => {
-    for (const suffix of ['.pdf', '-livret.pdf']) rmSync(exported(suffix))
-    mkdirSync(exported('.pdf'))
+    for (const suffix of ['.pdf', '-livret.pdf']) rmSync(exportedFile(suffix))
+    mkdirSync(exportedFile('.pdf'))
     const { ok, output } = await runScript(root, ['export', '--cut', '30', '--format', 'pdf,handout'])
     expect(ok).toBe(false)
     expect(output).toContain('30min.pdf was not written')
-    expect(await textsOf(readFileSync(exported('-livret.pdf')))).not.toEqual([])
+    expect(await textsOf(readFileSync(exportedFile('-livret.pdf')))).not.toEqual([])
   })
 
   it('fails on a corrupt image and keeps the previous file', async () => {
-    const previous = readFileSync(exported('.html'))
+    const previous = readFileSync(exportedFile('.html'))
     writeFileSync(join(root, IMAGES.plan.path), 'not an image')
     const result = await runScript(root, ['export', '--cut', '30', '--format', 'html'])
     expect(result).toEqual({ ok: false, output: expect.stringMatching(/slide 5.* has an image that is missing/) })
-    expect(readFileSync(exported('.html')).equals(previous)).toBe(true)
+    expect(readFileSync(exportedFile('.html')).equals(previous)).toBe(true)
   })
 
   it('names the line of a missing image', async () => {

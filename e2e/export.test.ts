@@ -1,11 +1,11 @@
-/** Exports the fixture deck to PDF and checks its pages. The outline has one row per slide; `address` is its alias. */
+/** Exports the fixture deck to PDF and checks its pages. `rows` lists the slides; `address` is a slide's alias. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { PDFDict, PDFDocument, PDFName } from 'pdf-lib'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { exportDocument, exportPath } from '../scripts/export.ts'
 import { deckOutline } from '../scripts/outline.ts'
-import type { Row } from '../scripts/running-order.ts'
+import type { OutlineSlide } from '../scripts/running-order.ts'
 import { memberStatuses } from '../components/scene/etcd/member-status.ts'
 import { scenarios } from '../sim/catalogue/index.ts'
 import type { EtcdView } from '../sim/worlds/etcd/view/view.ts'
@@ -37,31 +37,31 @@ describe('npm run export', () => {
     const { rows } = await deckOutline(FIXTURE_DECK)
     const texts = await pageTexts(PDF)
     let page = 0
-    let compared = 0
-    for (const row of rows) {
-      for (let click = 0; click <= row.clicks; click++, page++) {
-        if (!row.scenario) continue
-        const frame = await expectedFrame(row.scenario, click)
-        const members = membersOf(row.scenario, frame)
+    let comparedCount = 0
+    for (const outlineSlide of rows) {
+      for (let click = 0; click <= outlineSlide.clicks; click++, page++) {
+        if (!outlineSlide.scenario) continue
+        const frame = await expectedFrame(outlineSlide.scenario, click)
+        const members = membersOf(outlineSlide.scenario, frame)
         const expected = [
-          expectedCaption(row.scenario, click),
+          expectedCaption(outlineSlide.scenario, click),
           ...members.flatMap((m, i) => [m.name, memberStatuses(frame.view as EtcdView, frame.at)[i].state.text]),
         ]
-        const where = `page ${page + 1}, slide ${row.no} at click ${click}`
+        const label = `page ${page + 1}, slide ${outlineSlide.no} at click ${click}`
         expect(
-          expected.filter(words => !texts[page].includes(normalizeSpaces(words))),
-          where,
+          expected.filter(expectedText => !texts[page].includes(normalizeSpaces(expectedText))),
+          label,
         ).toEqual([])
-        expect(texts[page], where).not.toContain('Filtre')
-        compared++
+        expect(texts[page], label).not.toContain('Filtre')
+        comparedCount++
       }
     }
-    expect(compared).toBeGreaterThan(0)
+    expect(comparedCount).toBeGreaterThan(0)
   })
 
   it('hides content until its click', async () => {
     const { rows } = await deckOutline(FIXTURE_DECK)
-    const { no } = rows.find(({ address }) => address === 'on-etire') as Row
+    const { no } = rows.find(({ address }) => address === 'on-etire') as OutlineSlide
     const page = rows.slice(0, no - 1).reduce((sum, { clicks }) => sum + clicks + 1, 0)
     const texts = await pageTexts(PDF)
     expect([texts[page], texts[page + 1]].map(text => text.includes('recommandé'))).toEqual([false, true])
@@ -69,13 +69,13 @@ describe('npm run export', () => {
 
   it('has a language, a title, bookmarks and tagged tables', async () => {
     const { rows } = await deckOutline(FIXTURE_DECK)
-    const read = await openPdf(PDF)
-    const { info } = (await read.getMetadata()) as { info: { Title?: string; Language?: string } }
+    const parsedPdf = await openPdf(PDF)
+    const { info } = (await parsedPdf.getMetadata()) as { info: { Title?: string; Language?: string } }
     expect(info).toMatchObject({ Title: 'Deux sites, trois voix', Language: 'fr' })
-    const outline = await read.getOutline()
+    const outline = await parsedPdf.getOutline()
     expect(outline.map(({ title }) => title)).toEqual(rows.map(({ title }) => title))
     const pages = await Promise.all(
-      outline.map(({ dest }) => read.getPageIndex((dest as Parameters<typeof read.getPageIndex>[0][])[0])),
+      outline.map(({ dest }) => parsedPdf.getPageIndex((dest as Parameters<typeof parsedPdf.getPageIndex>[0][])[0])),
     )
     expect(pages).toEqual(rows.map(({ no }) => rows.slice(0, no - 1).reduce((sum, { clicks }) => sum + clicks + 1, 0)))
     expect(await rolesOf(PDF)).toEqual(expect.arrayContaining(['H1', 'Table', 'TH', 'TD']))

@@ -28,39 +28,41 @@ async function framesInNode(scenario: Scenario): Promise<string[]> {
 
 /** The time and frame digest of each cue in the page, stepping with the "next cue" button. */
 const framesInPage = (page: Page, title: string) =>
-  page.evaluate(async wanted => {
-    const waitFor = async <T>(what: () => T | null | undefined | false | ''): Promise<T> => {
+  page.evaluate(async cardTitle => {
+    const waitFor = async <T>(condition: () => T | null | undefined | false | ''): Promise<T> => {
       for (let tries = 0; tries < 900; tries++) {
-        const found = what()
+        const found = condition()
         if (found) return found
         await new Promise(done => requestAnimationFrame(done))
       }
       throw new Error(
-        `${wanted}: waited in vain for ${what}; the page says ${document.querySelector('main.run')?.textContent?.slice(0, 200)}`,
+        `${cardTitle}: waited in vain for ${condition}; the page says ${document.querySelector('main.run')?.textContent?.slice(0, 200)}`,
       )
     }
-    const at = (selector: string) => document.querySelector<HTMLElement>(selector)
+    const query = (selector: string) => document.querySelector<HTMLElement>(selector)
     location.hash = ''
     const card = await waitFor(() =>
       [...document.querySelectorAll<HTMLElement>('.gallery a')].find(
-        a => a.querySelector('strong')?.textContent === wanted,
+        a => a.querySelector('strong')?.textContent === cardTitle,
       ),
     )
     card.click()
-    const next = await waitFor(() => [...document.querySelectorAll<HTMLButtonElement>('.cues button')].at(-1))
+    const nextCueButton = await waitFor(() => [...document.querySelectorAll<HTMLButtonElement>('.cues button')].at(-1))
     const frames: string[] = []
-    for (let last = ''; ;) {
-      const { dataset } = at('main.run')!
+    for (let lastDigest = ''; ;) {
+      const { dataset } = query('main.run')!
       const digest = await waitFor(
         () =>
-          dataset.digest !== last &&
-          at('.cues span')!.textContent.startsWith(`${frames.length + 1} sur`) &&
+          dataset.digest !== lastDigest &&
+          query('.cues span')!.textContent.startsWith(`${frames.length + 1} sur`) &&
           dataset.digest,
       )
-      frames.push(`${dataset.at} ${digest} ${at('svg.scene')!.querySelectorAll('text').length > 2 ? 'drawn' : 'empty'}`)
-      if (next.disabled) return frames
-      last = digest
-      next.click()
+      frames.push(
+        `${dataset.at} ${digest} ${query('svg.scene')!.querySelectorAll('text').length > 2 ? 'drawn' : 'empty'}`,
+      )
+      if (nextCueButton.disabled) return frames
+      lastDigest = digest
+      nextCueButton.click()
     }
   }, title)
 

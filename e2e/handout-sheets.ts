@@ -1,21 +1,21 @@
 /** Measures the sheets of the printable handout. */
 import type { Deck } from './support.ts'
 
-export interface Sheet {
+export interface SheetMetrics {
   /** Fraction of the usable height that is filled. */
-  readonly filled: number
+  readonly fillRatio: number
   /** "slide number/click" for each simulation picture on the sheet. */
-  readonly cues: readonly string[]
+  readonly picturedCues: readonly string[]
   /** Excerpts of the blocks that overflow. */
-  readonly cut: readonly string[]
+  readonly clippedTexts: readonly string[]
   /** Texts smaller than 7 pt. */
-  readonly small: readonly string[]
+  readonly tooSmallTexts: readonly string[]
 }
 
-/** `contents` maps each slide alias to its page number in the table of contents. */
+/** `pageByAlias` is read from the table of contents, and gives each slide's page number. */
 export async function measureHandout(deck: Deck) {
-  const opened = await deck.open({ viewport: { width: 1000, height: 1400 } })
-  const page = await opened.context.newPage()
+  const session = await deck.open({ viewport: { width: 1000, height: 1400 } })
+  const page = await session.context.newPage()
   await page.goto(`${deck.url}handout?print`)
   await page.locator('.title-sheet').waitFor({ state: 'attached' })
   await page.waitForFunction(
@@ -23,7 +23,7 @@ export async function measureHandout(deck: Deck) {
     undefined,
     { timeout: 120_000 },
   )
-  const contents = new Map(
+  const pageByAlias = new Map(
     await page
       .locator('.title-sheet nav a')
       .evaluateAll(links =>
@@ -36,34 +36,36 @@ export async function measureHandout(deck: Deck) {
         ),
       ),
   )
-  const sheets: Sheet[] = await page.locator('.sheet').evaluateAll(all =>
-    all.map(sheet => {
-      const box = (element: Element) => element.getBoundingClientRect()
-      const foot = box(sheet.querySelector('footer')!).top
-      const parts = [...sheet.querySelectorAll('.step, nav, .summary-content')]
+  const sheets: SheetMetrics[] = await page.locator('.sheet').evaluateAll(sheetElements =>
+    sheetElements.map(sheet => {
+      const boxOf = (element: Element) => element.getBoundingClientRect()
+      const footerTop = boxOf(sheet.querySelector('footer')!).top
+      const blocks = [...sheet.querySelectorAll('.step, nav, .summary-content')]
       return {
-        filled: parts.reduce((sum, part) => sum + box(part).height, 0) / (foot - box(parts[0]).top),
-        cues: [...sheet.querySelectorAll<HTMLElement>('.frame .run')].map(
+        fillRatio: blocks.reduce((sum, block) => sum + boxOf(block).height, 0) / (footerTop - boxOf(blocks[0]).top),
+        picturedCues: [...sheet.querySelectorAll<HTMLElement>('.frame .run')].map(
           run => `${run.closest('.slidev-page')!.getAttribute('data-slidev-no')}/${run.dataset.cue}`,
         ),
-        small: [...sheet.querySelectorAll('.step .scaled')].flatMap(frame => {
-          const scale = frame.getBoundingClientRect().width / (frame as HTMLElement).offsetWidth
+        tooSmallTexts: [...sheet.querySelectorAll('.step .scaled')].flatMap(frame => {
+          const frameScale = frame.getBoundingClientRect().width / (frame as HTMLElement).offsetWidth
           return [...frame.querySelectorAll('text, p, td, th, li, code, span')]
-            .filter(each => each.checkVisibility({ opacityProperty: true }) && each.textContent!.trim() !== '')
-            .filter(each => {
-              // SVG text has its own scale. 96 px are 72 pt.
-              const own =
-                each instanceof SVGGraphicsElement ? Math.hypot(each.getScreenCTM()!.a, each.getScreenCTM()!.b) : scale
-              return parseFloat(getComputedStyle(each).fontSize) * own * 0.75 < 6.95
+            .filter(element => element.checkVisibility({ opacityProperty: true }) && element.textContent!.trim() !== '')
+            .filter(element => {
+              // SVG text has its own scale. One px is 0.75 pt, and 6.95 is the 7 pt minimum less rounding.
+              const elementScale =
+                element instanceof SVGGraphicsElement
+                  ? Math.hypot(element.getScreenCTM()!.a, element.getScreenCTM()!.b)
+                  : frameScale
+              return parseFloat(getComputedStyle(element).fontSize) * elementScale * 0.75 < 6.95
             })
-            .map(each => each.textContent!.trim().slice(0, 60))
+            .map(element => element.textContent!.trim().slice(0, 60))
         }),
-        cut: parts
-          .filter(part => box(part).bottom > foot || part.scrollWidth > part.clientWidth)
-          .map(part => part.textContent!.trim().slice(0, 60)),
+        clippedTexts: blocks
+          .filter(block => boxOf(block).bottom > footerTop || block.scrollWidth > block.clientWidth)
+          .map(block => block.textContent!.trim().slice(0, 60)),
       }
     }),
   )
-  await opened.context.close()
-  return { contents, sheets, browserErrors: opened.browserErrors }
+  await session.context.close()
+  return { pageByAlias, sheets, browserErrors: session.browserErrors }
 }

@@ -1,9 +1,9 @@
 /**
  * Tests the A4 handout: the summary, a title sheet, then each slide with its notes and the captioned steps (cues) of
- * its simulation. `deck.rows` lists the slides, and `address` is a slide's alias in URLs.
+ * its simulation. `address` is a slide's alias in URLs.
  */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { drawnCues } from '../components/handout/slide-content.ts'
+import { picturedCues } from '../components/handout/slide-content.ts'
 import { readDeck } from '../scripts/deck.ts'
 import { exportDocument, exportPath } from '../scripts/export.ts'
 import { readSummary } from '../scripts/summary/source.ts'
@@ -12,7 +12,7 @@ import { measureHandout } from './handout-sheets.ts'
 import { expectedCaption } from './frames.ts'
 import { linksOf, openPdf, pageTexts, rolesOf, normalizeSpaces } from './pdf.ts'
 import { startDeck } from './support.ts'
-import type { Sheet } from './handout-sheets.ts'
+import type { SheetMetrics } from './handout-sheets.ts'
 import type { Deck } from './support.ts'
 
 const HANDOUT = exportPath('handout')
@@ -21,27 +21,29 @@ const SUMMARY_PAGES = readSummary().length
 let deck: Deck
 let browserErrors: readonly string[]
 /** Page number by slide alias, from the table of contents. */
-let contents: Map<string, number>
-let sheets: Sheet[]
+let pageByAlias: Map<string, number>
+let sheets: SheetMetrics[]
 
 beforeAll(async () => {
   deck = await startDeck()
   await exportDocument(FIXTURE_DIST, 'handout', FIXTURE_PROJECT)
-  ;({ contents, sheets, browserErrors } = await measureHandout(deck))
+  ;({ pageByAlias, sheets, browserErrors } = await measureHandout(deck))
 }, 300_000)
 afterAll(() => deck?.close())
 
 it('has every slide in order, on the page given by the table of contents', async () => {
   const texts = await pageTexts(HANDOUT)
-  expect([...contents.keys()]).toEqual(deck.rows.map(row => row.address))
+  expect([...pageByAlias.keys()]).toEqual(deck.rows.map(slide => slide.address))
   expect(texts).toHaveLength(sheets.length)
   texts.forEach((text, i) => expect(text.trim().endsWith(String(i + 1)), `number of page ${i + 1}`).toBe(true))
-  for (const row of deck.rows) {
-    const page = contents.get(row.address)!
-    const next = contents.get(deck.rows[row.no]?.address) ?? texts.length
-    expect(texts[page - 1], `slide ${row.no}`).toContain(normalizeSpaces(row.title))
-    expect(texts.slice(page - 1, next).join(' '), `live version of slide ${row.no}`).toContain(`/${row.address}`)
-    expect(texts[SUMMARY_PAGES], 'contents').toContain(normalizeSpaces(row.title))
+  for (const outlineSlide of deck.rows) {
+    const page = pageByAlias.get(outlineSlide.address)!
+    const nextSlidePage = pageByAlias.get(deck.rows[outlineSlide.no]?.address) ?? texts.length
+    expect(texts[page - 1], `slide ${outlineSlide.no}`).toContain(normalizeSpaces(outlineSlide.title))
+    expect(texts.slice(page - 1, nextSlidePage).join(' '), `live version of slide ${outlineSlide.no}`).toContain(
+      `/${outlineSlide.address}`,
+    )
+    expect(texts[SUMMARY_PAGES], 'contents').toContain(normalizeSpaces(outlineSlide.title))
   }
 })
 
@@ -52,16 +54,18 @@ it('opens with the pages of the summary, which is also exported on its own', asy
 
 it('prints the frames of the chosen cues, and the caption of every cue', async () => {
   const { slides } = await readDeck(FIXTURE_DECK)
-  const runs = deck.rows.filter(row => row.scenario)
-  expect(sheets.flatMap(({ cues }) => cues)).toEqual(
-    runs.flatMap(({ no, clicks }) => drawnCues(slides[no - 1].frontmatter, clicks).map(cue => `${no}/${cue}`)),
+  const simulationSlides = deck.rows.filter(slide => slide.scenario)
+  expect(sheets.flatMap(({ picturedCues: cuesOnSheet }) => cuesOnSheet)).toEqual(
+    simulationSlides.flatMap(({ no, clicks }) =>
+      picturedCues(slides[no - 1].frontmatter, clicks).map(cue => `${no}/${cue}`),
+    ),
   )
   // Lines can also break at a hyphen.
-  const unbroken = (text: string) => text.replaceAll('- ', '-')
-  const all = unbroken((await pageTexts(HANDOUT)).join(' '))
-  for (const { scenario, clicks } of runs) {
+  const joinHyphenated = (text: string) => text.replaceAll('- ', '-')
+  const fullText = joinHyphenated((await pageTexts(HANDOUT)).join(' '))
+  for (const { scenario, clicks } of simulationSlides) {
     for (let click = 0; click <= clicks; click++)
-      expect(all).toContain(unbroken(normalizeSpaces(expectedCaption(scenario!, click))))
+      expect(fullText).toContain(joinHyphenated(normalizeSpaces(expectedCaption(scenario!, click))))
   }
 })
 
@@ -79,7 +83,9 @@ it('has a language, a title and bookmarks', async () => {
   expect(info.Title).toBe('Deux sites, trois voix')
   expect(info.Language).toMatch(/^fr/)
   const root = (await pdf.getOutline()).at(-1)!
-  expect(root.items.map(item => normalizeSpaces(item.title))).toEqual(deck.rows.map(row => normalizeSpaces(row.title)))
+  expect(root.items.map(item => normalizeSpaces(item.title))).toEqual(
+    deck.rows.map(slide => normalizeSpaces(slide.title)),
+  )
 })
 
 it('tags its tables, headings and figures', async () => {
@@ -88,6 +94,6 @@ it('tags its tables, headings and figures', async () => {
 })
 
 it('clips no content', () => {
-  expect(sheets.flatMap(({ cut }, i) => cut.map(text => `page ${i + 1}: ${text}`))).toEqual([])
+  expect(sheets.flatMap(({ clippedTexts }, i) => clippedTexts.map(text => `page ${i + 1}: ${text}`))).toEqual([])
   expect(browserErrors).toEqual([])
 })

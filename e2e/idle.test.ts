@@ -7,7 +7,7 @@ import type { ExpectStatic } from 'vitest'
 import type { Page } from 'playwright-chromium'
 import { settle, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
-import type { Row } from '../scripts/running-order.ts'
+import type { OutlineSlide } from '../scripts/running-order.ts'
 
 /** Number of callbacks run so far, by scheduling function. */
 interface Calls {
@@ -17,21 +17,21 @@ interface Calls {
 }
 
 let deck: Deck
-let run: Row
-let before: Row
-let textSlide: Row
+let simulationSlide: OutlineSlide
+let previousSlide: OutlineSlide
+let textSlide: OutlineSlide
 
 beforeAll(async () => {
   deck = await startDeck()
   // An animated simulation slide that follows a plain one. Skip the slide next to the cover, which always animates.
-  run = deck.rows.find((r, i) => i > 1 && r.scenario && !r.still && !deck.rows[i - 1].scenario)!
-  before = deck.rows[run.no - 2]
-  textSlide = deck.rows.find(r => r.no > 1 && !r.scenario && r.clicks === 0)!
+  simulationSlide = deck.rows.find((slide, i) => i > 1 && slide.scenario && !slide.still && !deck.rows[i - 1].scenario)!
+  previousSlide = deck.rows[simulationSlide.no - 2]
+  textSlide = deck.rows.find(slide => slide.no > 1 && !slide.scenario && slide.clicks === 0)!
 })
 afterAll(() => deck?.close())
 
 /** Init script that counts callbacks in `window.calls`. */
-const COUNT = `{
+const COUNT_CALLBACKS_SCRIPT = `{
   const calls = window.calls = { requestAnimationFrame: 0, setTimeout: 0, setInterval: 0 }
   for (const name of Object.keys(calls)) {
     const real = window[name]
@@ -40,12 +40,12 @@ const COUNT = `{
 }`
 
 /** Opens a slide with animations enabled. */
-async function openAt(row: Row, view = ''): Promise<{ page: Page; close: () => Promise<void> }> {
+async function openAt(slide: OutlineSlide, view = ''): Promise<{ page: Page; close: () => Promise<void> }> {
   const { context, browserErrors } = await deck.open({ reducedMotion: 'no-preference' })
-  await context.addInitScript({ content: COUNT })
+  await context.addInitScript({ content: COUNT_CALLBACKS_SCRIPT })
   const page = await context.newPage()
-  await page.goto(`${deck.url}${view}${row.no}`)
-  await settle(page, row.no, 0)
+  await page.goto(`${deck.url}${view}${slide.no}`)
+  await settle(page, slide.no, 0)
   return {
     page,
     close: async () => {
@@ -58,7 +58,7 @@ async function openAt(row: Row, view = ''): Promise<{ page: Page; close: () => P
 const callsOf = (page: Page) => page.evaluate(() => ({ ...(window as unknown as { calls: Calls }).calls }))
 
 /** Counts the callbacks that run during the next `ms` milliseconds. */
-async function calledWithin(page: Page, ms: number): Promise<Calls> {
+async function countCallsDuring(page: Page, ms: number): Promise<Calls> {
   const before = await callsOf(page)
   await page.waitForTimeout(ms)
   const after = await callsOf(page)
@@ -71,12 +71,12 @@ async function calledWithin(page: Page, ms: number): Promise<Calls> {
 
 /** Waits for seven seconds without a callback. One-off timers, such as the one hiding the pointer, expire first. */
 async function expectIdle(page: Page, expect: ExpectStatic): Promise<void> {
-  await expect.poll(() => calledWithin(page, 7_000), { timeout: 60_000 }).toEqual(NOTHING)
+  await expect.poll(() => countCallsDuring(page, 7_000), { timeout: 60_000 }).toEqual(NO_CALLS)
 }
 
-const NOTHING: Calls = { requestAnimationFrame: 0, setTimeout: 0, setInterval: 0 }
+const NO_CALLS: Calls = { requestAnimationFrame: 0, setTimeout: 0, setInterval: 0 }
 const play = (page: Page) =>
-  page.locator(`#slideshow .slidev-page-${run.no}`).getByRole('button', { name: 'Lire la suite' }).click()
+  page.locator(`#slideshow .slidev-page-${simulationSlide.no}`).getByRole('button', { name: 'Lire la suite' }).click()
 
 it.concurrent('a slide without a simulation is idle, and only its neighbours are mounted', async ({ expect }) => {
   const { page, close } = await openAt(textSlide)
@@ -86,36 +86,36 @@ it.concurrent('a slide without a simulation is idle, and only its neighbours are
 })
 
 it.concurrent('a paused simulation is idle', async ({ expect }) => {
-  const { page, close } = await openAt(run)
+  const { page, close } = await openAt(simulationSlide)
   await expectIdle(page, expect)
   await close()
 })
 
 it.concurrent('a playing simulation stops animating when its slide is left', async ({ expect }) => {
-  const { page, close } = await openAt(run)
+  const { page, close } = await openAt(simulationSlide)
   await play(page)
-  const playing = await calledWithin(page, 2_000)
-  expect(playing.requestAnimationFrame).toBeGreaterThan(10)
+  const callsWhilePlaying = await countCallsDuring(page, 2_000)
+  expect(callsWhilePlaying.requestAnimationFrame).toBeGreaterThan(10)
   await page.keyboard.press('PageUp')
-  await settle(page, before.no, before.clicks)
+  await settle(page, previousSlide.no, previousSlide.clicks)
   await expectIdle(page, expect)
   await close()
 })
 
 it.concurrent('a playing simulation pauses in a hidden tab and resumes when visible', async ({ expect }) => {
-  const { page, close } = await openAt(run)
+  const { page, close } = await openAt(simulationSlide)
   // Headless tabs are always visible, so fake the visibility change.
-  const show = (state: DocumentVisibilityState) =>
+  const setVisibility = (state: DocumentVisibilityState) =>
     page.evaluate(to => {
       Object.defineProperty(document, 'visibilityState', { configurable: true, get: () => to })
       document.dispatchEvent(new Event('visibilitychange'))
     }, state)
   await play(page)
-  await show('hidden')
+  await setVisibility('hidden')
   await expectIdle(page, expect)
-  await show('visible')
+  await setVisibility('visible')
   await expect
-    .poll(async () => (await calledWithin(page, 500)).requestAnimationFrame, { timeout: 10_000 })
+    .poll(async () => (await countCallsDuring(page, 500)).requestAnimationFrame, { timeout: 10_000 })
     .toBeGreaterThan(3)
   await close()
 })

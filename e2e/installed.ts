@@ -12,8 +12,8 @@ import { expect } from 'vitest'
 export const ROOT = fileURLToPath(new URL('..', import.meta.url))
 const folders: string[] = []
 
-/** Creates a temporary folder, which `removeFolders` deletes. */
-export function emptyFolder(): string {
+/** Creates a temporary folder, which `removeTempFolders` deletes. */
+export function createTempFolder(): string {
   // The temporary folder may be a symlink, and programs report real paths.
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'deck-installed-')))
   folders.push(folder)
@@ -21,21 +21,24 @@ export function emptyFolder(): string {
 }
 
 /** For `afterAll`. */
-export function removeFolders(): void {
+export function removeTempFolders(): void {
   for (const folder of folders) rmSync(folder, { recursive: true, force: true })
 }
 
 /** An environment with the given `node` first on the PATH, without the variables of npm and Vitest. */
 function environment(node: string): NodeJS.ProcessEnv {
-  const own = Object.entries(process.env).filter(
+  const keptVariables = Object.entries(process.env).filter(
     ([name]) => !/^(?:npm_|INIT_CWD|NODE_ENV|NODE_OPTIONS|VITEST|PATH$)/i.test(name),
   )
-  const rest = (process.env.PATH ?? '').split(delimiter).filter(folder => !folder.includes('node_modules'))
-  return { ...Object.fromEntries(own), PATH: [dirname(node), ...rest].join(delimiter) } as NodeJS.ProcessEnv
+  const pathFolders = (process.env.PATH ?? '').split(delimiter).filter(folder => !folder.includes('node_modules'))
+  return {
+    ...Object.fromEntries(keptVariables),
+    PATH: [dirname(node), ...pathFolders].join(delimiter),
+  } as NodeJS.ProcessEnv
 }
 
 /** Runs a shell command in a folder and returns its stdout. Rejects if it fails. */
-export async function command(folder: string, line: string, node: string = process.execPath): Promise<string> {
+export async function runShell(folder: string, line: string, node: string = process.execPath): Promise<string> {
   const shell = process.platform === 'win32' ? ['cmd', '/c'] : ['sh', '-c']
   const { stdout } = await promisify(execFile)(shell[0], [shell[1], line], {
     cwd: folder,
@@ -66,10 +69,10 @@ const COMPILER_OPTIONS = { strict: true, target: 'es2023', lib: ['es2023'], modu
 
 /** Checks the CLI, API, types and server of the package installed in `folder` against this checkout. */
 export async function checkInstalledPackage(folder: string, node: string = process.execPath): Promise<void> {
-  const runInCheckout = (args: string) => command(ROOT, `node sim/cli.ts ${args}`)
+  const runInCheckout = (args: string) => runShell(ROOT, `node sim/cli.ts ${args}`)
   for (const args of ['list', 'schema', 'run election', 'failover --runs 20', 'fuzz --seeds 1..2 --seconds 5 --json'])
-    expect(await command(folder, `npx deux-sites-trois-voix sim ${args}`, node), args).toBe(await runInCheckout(args))
-  await expect(command(folder, 'npx deux-sites-trois-voix sim dance', node)).rejects.toThrow(
+    expect(await runShell(folder, `npx deux-sites-trois-voix sim ${args}`, node), args).toBe(await runInCheckout(args))
+  await expect(runShell(folder, 'npx deux-sites-trois-voix sim dance', node)).rejects.toThrow(
     'npx deux-sites-trois-voix sim run',
   )
 
@@ -78,10 +81,10 @@ export async function checkInstalledPackage(folder: string, node: string = proce
     join(folder, 'tsconfig.json'),
     JSON.stringify({ compilerOptions: COMPILER_OPTIONS, files: ['script.mts'] }),
   )
-  await command(folder, `node "${join(ROOT, 'node_modules/typescript/bin/tsc')}"`)
+  await runShell(folder, `node "${join(ROOT, 'node_modules/typescript/bin/tsc')}"`)
   writeFileSync(join(folder, 'print.mjs'), 'import answer from "./script.mjs"\nconsole.log(JSON.stringify(answer))')
   const { hash } = JSON.parse((await runInCheckout('run election')).trim().split('\n').at(-1)!) as { hash: string }
-  expect(JSON.parse(await command(folder, 'node print.mjs', node))).toEqual({
+  expect(JSON.parse(await runShell(folder, 'node print.mjs', node))).toEqual({
     hash,
     differs: true,
     wrong: null,
@@ -91,13 +94,13 @@ export async function checkInstalledPackage(folder: string, node: string = proce
   const program = join(folder, 'node_modules/deux-sites-trois-voix', binOf(folder))
   const server = spawn(node, [program, '--port', '0'], { cwd: folder, env: environment(node) })
   try {
-    const addresses: string[] = []
+    const urls: string[] = []
     for await (const line of createInterface({ input: server.stdout })) {
-      addresses.push(...(line.match(/http:\S+/g) ?? []))
-      if (addresses.length === 2) break
+      urls.push(...(line.match(/http:\S+/g) ?? []))
+      if (urls.length === 2) break
     }
-    expect(addresses[1]).toBe(`${addresses[0]}presenter/1`)
-    for (const address of addresses) expect(await (await fetch(address)).text()).toContain('<div id="app"')
+    expect(urls[1]).toBe(`${urls[0]}presenter/1`)
+    for (const url of urls) expect(await (await fetch(url)).text()).toContain('<div id="app"')
   } finally {
     server.kill()
   }

@@ -1,6 +1,6 @@
 /**
  * Tests the lab, the simulator's playground page: its layout, the links to it from slides, and its sharing features.
- * `howMany(1, 2)` keeps only the phone in `npm test`, and adds the desktop in the long suite.
+ * `npm test` uses only a phone's screen; the long suite adds a desktop's.
  */
 import { readFile } from 'node:fs/promises'
 import type { BrowserContext, Download, Page } from 'playwright-chromium'
@@ -39,8 +39,8 @@ async function openPage(
 }
 
 /** Decodes a lab URL (scenario, user actions in `log`, time) and computes in Node the hash of the state to show. */
-function decodeUrl(address: string): { run: SharedRun; digest: string } {
-  const link = decodeLink(new URL(address).hash.slice(1), id => scenarios.find(s => s.id === id), etcd)
+function decodeUrl(labUrl: string): { run: SharedRun; digest: string } {
+  const link = decodeLink(new URL(labUrl).hash.slice(1), id => scenarios.find(s => s.id === id), etcd)
   if (!link.ok) throw new Error(link.error)
   const { run } = link
   return { run, digest: digestOf(frameAt(openRun(etcd, playedScenario(run), run.log), run.at)) }
@@ -99,16 +99,16 @@ const smallTargets = (page: Page) =>
 describe.each(
   [
     ['on a phone', PHONE],
-    ['at a desk', DESKTOP],
+    ['on a desktop', DESKTOP],
   ].slice(0, howMany(1, 2)) as [string, typeof DESKTOP][],
 )('%s', (_, options) => {
   it('everything fits, with each panel, menu and dialog, and axe finds nothing serious', async () => {
     const { page, context, browserErrors } = await openPage(options)
     const problems: string[] = []
-    async function check(what: string): Promise<void> {
+    async function check(label: string): Promise<void> {
       const found = [...(await audit(page)), ...(await smallTargets(page))]
       if ((await horizontalOverflow(page)) > 0) found.push(`${await horizontalOverflow(page)} px too wide`)
-      problems.push(...found.map(each => `${what}: ${each}`))
+      problems.push(...found.map(each => `${label}: ${each}`))
     }
     await openLab(page)
     await check('bench')
@@ -173,24 +173,24 @@ describe.each(
 
   it('opens a link without reloading, and explains a damaged one or one from another engine version', async () => {
     const { page, context, browserErrors } = await openPage(options)
-    const [story] = scenarios.filter(s => s.id === 'replication')
+    const [replication] = scenarios.filter(s => s.id === 'replication')
     const run: SharedRun = {
-      scenario: story,
-      seed: story.seed,
+      scenario: replication,
+      seed: replication.seed,
       settings: {},
       log: [],
-      at: cueInstant(openRun(etcd, story), 2),
+      at: cueInstant(openRun(etcd, replication), 2),
       cue: 2,
     }
     await page.goto(`${deck.url}labo#${encodeLink(run)}`)
     expect(await expectFrameOfUrl(page)).toMatchObject(run)
-    const follow = (fragment: string) =>
+    const setHash = (fragment: string) =>
       page.evaluate(hash => {
         location.hash = hash
       }, fragment)
-    await follow(encodeLink(run).slice(0, -2))
+    await setHash(encodeLink(run).slice(0, -2))
     await expect.poll(() => page.locator('.notice').textContent()).toBe('Ce lien est incomplet ou abîmé.')
-    await follow(encodeLink({ ...run, at: run.at + 1_000_000 }, { engine: ENGINE_VERSION + 1 }))
+    await setHash(encodeLink({ ...run, at: run.at + 1_000_000 }, { engine: ENGINE_VERSION + 1 }))
     await expect.poll(() => page.locator('.notice').textContent()).toMatch(/autre version du simulateur/)
     expect((await expectFrameOfUrl(page)).at).toBe(run.at + 1_000_000)
     await page.goBack()
@@ -204,30 +204,30 @@ describe.each(
 it.each(
   [
     ['on a phone', { ...PHONE, viewport: { width: 390, height: 844 } }],
-    ['at a desk', DESKTOP],
+    ['on a desktop', DESKTOP],
   ].slice(0, howMany(1, 2)) as [string, typeof DESKTOP][],
 )('shows the outcome when a visitor stops the leader, %s', async (_, options) => {
   const { page, context, browserErrors } = await openPage({ ...options, reducedMotion: 'no-preference' })
   await openLab(page)
   const verdict = page.locator('.verdict-line')
   const { height } = options.viewport
-  for (const seen of [verdict, page.locator('.stage-scene svg.scene')]) {
-    const box = (await seen.boundingBox())!
+  for (const element of [verdict, page.locator('.stage-scene svg.scene')]) {
+    const box = (await element.boundingBox())!
     expect([box.y >= 0, box.y + box.height <= height]).toEqual([true, true])
   }
   expect(await page.title()).toMatch(/Labo/)
-  const stop = async () => {
+  const stopLeader = async () => {
     const leader = /m\d/.exec(await verdict.innerText())![0]
     await page.keyboard.press('/')
     await page.locator('.listing').getByText(`Arrêter ${leader}`).first().click()
     return leader
   }
   await expect.poll(() => verdict.innerText()).toMatch(/Tout va bien\s:\s+m\d est leader\./)
-  const first = await stop()
+  const firstLeader = await stopLeader()
   await expect
     .poll(() => verdict.innerText(), { timeout: 30_000 })
     .toMatch(/est leader\s:\s+2 voix sur 3 suffisent\. Personne n’a eu à intervenir\./)
-  expect(await stop()).not.toBe(first)
+  expect(await stopLeader()).not.toBe(firstLeader)
   await expect.poll(() => verdict.innerText()).toMatch(/Personne ne peut écrire\s:\s+1 voix sur 3, il en faut 2\./)
   await context.close()
   expect(browserErrors).toEqual([])
@@ -238,25 +238,25 @@ it('pauses a run while its tab is hidden', async () => {
   const page = await context.newPage()
   await page.goto(`${deck.url}labo`)
   await page.getByRole('button', { name: 'Mettre en pause' }).waitFor()
-  const at = async () => Number(await page.locator('.run').getAttribute('data-at'))
+  const readTime = async () => Number(await page.locator('.run').getAttribute('data-at'))
   const setVisibility = (value: string) =>
     page.evaluate(state => {
       Object.defineProperty(document, 'visibilityState', { value: state, configurable: true })
       document.dispatchEvent(new Event('visibilitychange'))
     }, value)
   await setVisibility('hidden')
-  const left = await at()
+  const timeWhenHidden = await readTime()
   await page.waitForTimeout(200)
-  expect(await at()).toBe(left)
+  expect(await readTime()).toBe(timeWhenHidden)
   await setVisibility('visible')
-  await expect.poll(at, { timeout: 10_000 }).toBeGreaterThan(left)
+  await expect.poll(readTime, { timeout: 10_000 }).toBeGreaterThan(timeWhenHidden)
   await context.close()
 })
 
 it.each(
   [
     ['on a phone', PHONE],
-    ['at a desk', DESKTOP],
+    ['on a desktop', DESKTOP],
   ].slice(0, howMany(1, 2)) as [string, typeof DESKTOP][],
 )('with five members on three sites, %s: shows latencies, and no message covers a label', async (_, options) => {
   const { page, context } = await openPage({ ...options, reducedMotion: 'no-preference' })
@@ -356,10 +356,10 @@ describe('sharing', () => {
 
   it('shares the run of a slide and opens it in the lab, without blocking the clicker', async () => {
     const { page, context, browserErrors } = await openPage()
-    const row = deck.rows.find(r => r.scenario === 'election')!
-    await page.goto(`${deck.url}${row.no}?clicks=1`)
-    await settle(page, row.no, 1)
-    const slide = page.locator(`#slideshow .slidev-page-${row.no} .run`)
+    const electionSlide = deck.rows.find(r => r.scenario === 'election')!
+    await page.goto(`${deck.url}${electionSlide.no}?clicks=1`)
+    await settle(page, electionSlide.no, 1)
+    const slide = page.locator(`#slideshow .slidev-page-${electionSlide.no} .run`)
     const digest = await slide.getAttribute('data-digest')
     await slide.getByRole('button', { name: 'Plus de commandes' }).click()
     const [tab] = await Promise.all([
@@ -370,15 +370,15 @@ describe('sharing', () => {
     expect((await expectFrameOfUrl(tab)).cue).toBe(1)
     expect(await tab.locator('main.run').getAttribute('data-digest')).toBe(digest)
     await slide.getByRole('button', { name: 'Partager…' }).click()
-    const address = await page.locator('#share-link').inputValue()
-    expect(decodeUrl(address).digest).toBe(digest)
-    expect(new URL(address).hash.length).toBeLessThanOrEqual(300)
+    const labUrl = await page.locator('#share-link').inputValue()
+    expect(decodeUrl(labUrl).digest).toBe(digest)
+    expect(new URL(labUrl).hash.length).toBeLessThanOrEqual(300)
     await page.keyboard.press('PageDown')
-    await settle(page, row.no, 2)
+    await settle(page, electionSlide.no, 2)
     await expect.poll(() => page.locator('dialog').count()).toBe(0)
     // The lab tab does not follow the talk's navigation.
     await page.keyboard.press('PageDown')
-    await settle(page, row.no, 3)
+    await settle(page, electionSlide.no, 3)
     expect(new URL(tab.url()).pathname).toBe('/labo')
     await context.close()
     expect(browserErrors).toEqual([])
@@ -386,10 +386,10 @@ describe('sharing', () => {
 
   it('on a phone a tap on a slide’s run offers the lab first', async () => {
     const { page, context, browserErrors } = await openPage({ ...PHONE, viewport: { width: 390, height: 844 } })
-    const row = deck.rows.find(r => r.scenario === 'election')!
-    await page.goto(`${deck.url}${row.no}`)
-    await settle(page, row.no, 0)
-    const slide = page.locator(`#slideshow .slidev-page-${row.no} .run`)
+    const electionSlide = deck.rows.find(r => r.scenario === 'election')!
+    await page.goto(`${deck.url}${electionSlide.no}`)
+    await settle(page, electionSlide.no, 0)
+    const slide = page.locator(`#slideshow .slidev-page-${electionSlide.no} .run`)
     const tap = async () => {
       const box = (await slide.locator('svg.scene').boundingBox())!
       await page.touchscreen.tap(box.x + box.width / 3, box.y + box.height / 2)
@@ -401,7 +401,7 @@ describe('sharing', () => {
     expect(await audit(page)).toEqual([])
     const [tab] = await Promise.all([context.waitForEvent('page'), link.tap()])
     await tab.locator('svg.scene').waitFor()
-    expect((await expectFrameOfUrl(tab)).scenario.id).toBe(row.scenario)
+    expect((await expectFrameOfUrl(tab)).scenario.id).toBe(electionSlide.scenario)
     await slide.getByRole('button', { name: 'Rester ici' }).tap()
     expect(await slide.locator('.phone-offer').count()).toBe(0)
     await context.close()

@@ -19,13 +19,13 @@ it('a slide downloads its own world and no other', async () => {
   const { context, browserErrors } = await deck.open()
   await context.addInitScript(disablePreloading)
   // The number and world of each slide that has a simulation.
-  const runs = deck.rows.flatMap(({ no, scenario }) =>
+  const simulationSlides = deck.rows.flatMap(({ no, scenario }) =>
     scenarios.filter(({ id }) => id === scenario).map(({ world }) => ({ no, world })),
   )
-  const found: string[] = []
+  const actual: string[] = []
   const expected: string[] = []
-  for (const world of new Set(runs.map(run => run.world))) {
-    const own = runs.find(run => run.world === world)!
+  for (const world of new Set(simulationSlides.map(run => run.world))) {
+    const firstSlide = simulationSlides.find(run => run.world === world)!
     // This slide shows an etcd run beside its own.
     const worlds = world === 'noquorum' ? ['etcd', world] : [world]
     const page = await context.newPage()
@@ -40,16 +40,16 @@ it('a slide downloads its own world and no other', async () => {
         }),
       )
     })
-    await page.goto(`${deck.url}${own.no}`, { waitUntil: 'networkidle' })
-    await page.locator(`.slidev-page-${own.no} svg.scene`).first().waitFor()
+    await page.goto(`${deck.url}${firstSlide.no}`, { waitUntil: 'networkidle' })
+    await page.locator(`.slidev-page-${firstSlide.no} svg.scene`).first().waitFor()
     await Promise.all(pending)
     await page.close()
-    found.push(`${own.no}: ${[...loaded].sort().join(' ')}`)
-    expected.push(`${own.no}: ${worlds.join(' ')}`)
+    actual.push(`${firstSlide.no}: ${[...loaded].sort().join(' ')}`)
+    expected.push(`${firstSlide.no}: ${worlds.join(' ')}`)
   }
   await context.close()
   // At least etcd, platform, Kafka, Elasticsearch and fleet.
   expect(expected.length).toBeGreaterThanOrEqual(5)
-  expect(found).toEqual(expected)
+  expect(actual).toEqual(expected)
   expect(browserErrors).toEqual([])
 })

@@ -10,15 +10,18 @@ interface SlideTextMetrics {
   readonly labels: readonly { readonly text: string; readonly size: number }[]
 }
 
-/** Measures the text of the current slide. Call `settle` first. */
+/** Measures the text of the current slide. Call `waitForSlide` first. */
 export function measureSlideText(page: Page, no: number): Promise<SlideTextMetrics> {
   return page.evaluate(slideNo => {
     const slide = document.querySelector(`#slideshow .slidev-page-${slideNo}`)!
-    const TEXT_ITEM = 'text, p, td, th, li, h1, h2, h3, button, a, label, summary, dt, dd, figcaption, pre'
-    const EXEMPT = '.frame-source, .frame-mark, .scene-description, style, script, defs, title'
+    const TEXT_ITEM_SELECTOR = 'text, p, td, th, li, h1, h2, h3, button, a, label, summary, dt, dd, figcaption, pre'
+    const IGNORED_SELECTOR = '.frame-source, .frame-mark, .scene-description, style, script, defs, title'
 
     const isVisible = (element: Element): boolean => {
-      if (element.closest(EXEMPT) || !element.checkVisibility({ opacityProperty: true, visibilityProperty: true }))
+      if (
+        element.closest(IGNORED_SELECTOR) ||
+        !element.checkVisibility({ opacityProperty: true, visibilityProperty: true })
+      )
         return false
       const { width, height } = element.getBoundingClientRect()
       return width > 2 && height > 2
@@ -37,11 +40,11 @@ export function measureSlideText(page: Page, no: number): Promise<SlideTextMetri
     const textOf = (element: Element) => (element.textContent ?? '').replace(/\s+/g, ' ').trim()
 
     const items = new Set<Element>()
-    const words = document.createTreeWalker(slide, NodeFilter.SHOW_TEXT)
-    while (words.nextNode()) {
-      const parent = words.currentNode.parentElement!
-      if (words.currentNode.textContent!.trim() !== '' && isVisible(parent))
-        items.add(parent.closest(TEXT_ITEM) ?? parent)
+    const walker = document.createTreeWalker(slide, NodeFilter.SHOW_TEXT)
+    while (walker.nextNode()) {
+      const parent = walker.currentNode.parentElement!
+      if (walker.currentNode.textContent!.trim() !== '' && isVisible(parent))
+        items.add(parent.closest(TEXT_ITEM_SELECTOR) ?? parent)
     }
 
     const caption = slide.querySelector('.run-caption p')
@@ -68,22 +71,22 @@ export function measureSlideText(page: Page, no: number): Promise<SlideTextMetri
 }
 
 const MAX_TEXT_ITEMS = 40
-const CAPTION = { size: 34, characters: 75 }
+const CAPTION_LIMITS = { size: 34, characters: 75 }
 const MIN_LABEL_PX = 24
 /** Allows for rounding when the slide is scaled. */
 const TOLERANCE_PX = 0.5
 
 /** Lists the legibility problems of a slide with a run. */
 export function legibilityProblems({ items, caption, labels }: SlideTextMetrics): string[] {
-  const found: string[] = []
-  if (items.length > MAX_TEXT_ITEMS) found.push(`${items.length} pieces of text, at most ${MAX_TEXT_ITEMS}`)
-  if (!caption) return [...found, 'no caption']
-  if (caption.size < CAPTION.size - TOLERANCE_PX)
-    found.push(`a caption of ${caption.size.toFixed(1)} px, at least ${CAPTION.size}`)
-  if (caption.lines > 1 || caption.text.length > CAPTION.characters)
-    found.push(`a caption of ${caption.text.length} characters on ${caption.lines} lines`)
+  const problems: string[] = []
+  if (items.length > MAX_TEXT_ITEMS) problems.push(`${items.length} pieces of text, at most ${MAX_TEXT_ITEMS}`)
+  if (!caption) return [...problems, 'no caption']
+  if (caption.size < CAPTION_LIMITS.size - TOLERANCE_PX)
+    problems.push(`a caption of ${caption.size.toFixed(1)} px, at least ${CAPTION_LIMITS.size}`)
+  if (caption.lines > 1 || caption.text.length > CAPTION_LIMITS.characters)
+    problems.push(`a caption of ${caption.text.length} characters on ${caption.lines} lines`)
   return [
-    ...found,
+    ...problems,
     ...labels
       .filter(({ size }) => size < MIN_LABEL_PX - TOLERANCE_PX)
       .map(({ text, size }) => `“${text}” in ${size.toFixed(1)} px, at least ${MIN_LABEL_PX}`),

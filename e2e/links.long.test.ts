@@ -15,9 +15,9 @@ import { ACTIONS, mutationStream, mutate, pick } from '../test-support/mutate.ts
 import { startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
-const VALID = 200
-const CORRUPTED = 400
-const MARKUP = 40
+const VALID_COUNT = 200
+const CORRUPTED_COUNT = 400
+const MARKUP_COUNT = 40
 
 /** Strings that have a detectable effect if they are interpreted as markup. */
 const MARKUP_TEXTS = [
@@ -38,53 +38,66 @@ beforeAll(async () => {
 })
 afterAll(() => deck?.close())
 
-function randomLog(s: Stream, change = false): TimedAction[] {
+function randomLog(stream: Stream, isMutated = false): TimedAction[] {
   let at = 0
-  return Array.from({ length: randomInt(s, 12) }, (_, i) => {
-    at += 1_000 * randomInt(s, 900)
-    const action = (change ? mutate(s, pick(s, ACTIONS), { json: true }) : pick(s, ACTIONS)) as TimedAction['action']
+  return Array.from({ length: randomInt(stream, 12) }, (_, i) => {
+    at += 1_000 * randomInt(stream, 900)
+    const action = (
+      isMutated ? mutate(stream, pick(stream, ACTIONS), { json: true }) : pick(stream, ACTIONS)
+    ) as TimedAction['action']
     return { at, id: `a${i}`, action }
   }).filter(({ action }) => typeof action?.type === 'string')
 }
 
-function randomRun(s: Stream): SharedRun {
+function randomRun(stream: Stream): SharedRun {
   const scenario = pick(
-    s,
+    stream,
     scenarios.filter(({ world }) => world === 'etcd'),
   )
-  const log = randomLog(s)
-  return { scenario, seed: scenario.seed, settings: {}, log, at: (log.at(-1)?.at ?? 0) + 1_000 * randomInt(s, 4_000) }
+  const log = randomLog(stream)
+  return {
+    scenario,
+    seed: scenario.seed,
+    settings: {},
+    log,
+    at: (log.at(-1)?.at ?? 0) + 1_000 * randomInt(stream, 4_000),
+  }
 }
 
 /** A link that may be truncated, have a changed character, or hold almost-valid actions. */
-function corrupted(s: Stream): string {
+function corruptedLink(stream: Stream): string {
   const fragment = encodeLink(
-    randomInt(s, 3) === 0
-      ? { ...randomRun(s), log: randomLog(s, true), seed: randomInt(s, 2 ** 33), cue: randomInt(s, 9) }
-      : randomRun(s),
+    randomInt(stream, 3) === 0
+      ? {
+          ...randomRun(stream),
+          log: randomLog(stream, true),
+          seed: randomInt(stream, 2 ** 33),
+          cue: randomInt(stream, 9),
+        }
+      : randomRun(stream),
   )
-  const at = randomInt(s, fragment.length)
-  switch (randomInt(s, 4)) {
+  const at = randomInt(stream, fragment.length)
+  switch (randomInt(stream, 4)) {
     case 0:
       return fragment.slice(0, at) || '1'
     case 1:
       return (
         fragment.slice(0, at) +
-        pick(s, ['A', '-', '%3Cimg src=x onerror=pwned()%3E', '<b id=pwn>', '%', '%ff', '😀']) +
+        pick(stream, ['A', '-', '%3Cimg src=x onerror=pwned()%3E', '<b id=pwn>', '%', '%ff', '😀']) +
         fragment.slice(at + 1)
       )
     case 2:
-      return pick(s, MARKUP_TEXTS) + fragment
+      return pick(stream, MARKUP_TEXTS) + fragment
     default:
       return fragment
   }
 }
 
 /** A custom scenario with markup in every text field. */
-function markupRun(s: Stream): SharedRun {
-  const text = () => pick(s, MARKUP_TEXTS)
-  const short = (i: number) => `${pick(s, ['<b id=pwn>', '"><i>', '<img/src=x>'])}${i}`.slice(0, 20)
-  const [member, other, client] = [short(1), short(2), short(3)]
+function markupRun(stream: Stream): SharedRun {
+  const text = () => pick(stream, MARKUP_TEXTS)
+  const shortName = (i: number) => `${pick(stream, ['<b id=pwn>', '"><i>', '<img/src=x>'])}${i}`.slice(0, 20)
+  const [member, other, client] = [shortName(1), shortName(2), shortName(3)]
   const scenario: Scenario = {
     id: text().slice(0, 60),
     title: text(),
@@ -129,18 +142,18 @@ function markupRun(s: Stream): SharedRun {
     },
     { at: 5_300_000, id: 'c', action: { type: 'crash', member: other } },
   ]
-  return { scenario, seed: randomInt(s, 100), settings: {}, log, at: 6_000_000 }
+  return { scenario, seed: randomInt(stream, 100), settings: {}, log, at: 6_000_000 }
 }
 
-interface Verdict {
+interface LinkOutcome {
   readonly shown: boolean
   readonly message: string
 }
 
 /** Opens each link in turn, and waits for its scene or its error message. */
-async function follow(page: Page, fragments: readonly string[]): Promise<Verdict[]> {
+async function openLinks(page: Page, fragments: readonly string[]): Promise<LinkOutcome[]> {
   return page.evaluate(async links => {
-    const verdicts: { shown: boolean; message: string }[] = []
+    const outcomes: { shown: boolean; message: string }[] = []
     const main = document.querySelector<HTMLElement>('main.run')!
     for (const link of links) {
       // Reset the lab, so that the previous link's result is not read again.
@@ -148,22 +161,22 @@ async function follow(page: Page, fragments: readonly string[]): Promise<Verdict
       while (!document.querySelector('.gallery') || document.querySelector('.notice, .error'))
         await new Promise(done => setTimeout(done))
       location.hash = link
-      const began = performance.now()
+      const startedAt = performance.now()
       for (;;) {
         await new Promise(done => setTimeout(done))
         const message = [...document.querySelectorAll('.notice, .error')].map(each => each.textContent).join(' ')
         const shown = document.querySelector('svg.scene') !== null && main.dataset.digest !== ''
         if ((message !== '' || !document.querySelector('.gallery')) && (shown || document.querySelector('.error'))) {
-          verdicts.push({ shown, message })
+          outcomes.push({ shown, message })
           break
         }
-        if (performance.now() - began > 10_000) {
-          verdicts.push({ shown, message: `${link}: nothing came of it` })
+        if (performance.now() - startedAt > 10_000) {
+          outcomes.push({ shown, message: `${link}: nothing came of it` })
           break
         }
       }
     }
-    return verdicts
+    return outcomes
   }, fragments)
 }
 
@@ -196,36 +209,38 @@ async function openLab() {
   return { page, context, browserErrors }
 }
 
-it(`shows or explains ${VALID} valid and ${CORRUPTED} corrupted links without throwing`, async () => {
+it(`shows or explains ${VALID_COUNT} valid and ${CORRUPTED_COUNT} corrupted links without throwing`, async () => {
   const { page, context, browserErrors } = await openLab()
-  const s = mutationStream(20_261_126)
-  const valid = await follow(
+  const stream = mutationStream(20_261_126)
+  const valid = await openLinks(
     page,
-    Array.from({ length: VALID }, () => encodeLink(randomRun(s))),
+    Array.from({ length: VALID_COUNT }, () => encodeLink(randomRun(stream))),
   )
-  const damaged = await follow(
+  const damaged = await openLinks(
     page,
-    Array.from({ length: CORRUPTED }, () => corrupted(s)),
+    Array.from({ length: CORRUPTED_COUNT }, () => corruptedLink(stream)),
   )
   expect(valid.filter(({ shown, message }) => !shown || message !== '')).toEqual([])
   for (const { shown, message } of damaged)
     if (!shown || message !== '')
       expect(message).toMatch(/^(?:Ce lien|Le scénario|Le journal|Scénario) [^\n]{5,400}\.$/)
   // The sample covers each outcome.
-  expect(damaged.filter(({ message }) => /incomplet|format/.test(message)).length).toBeGreaterThan(CORRUPTED / 4)
-  expect(damaged.filter(({ message }) => /n’est pas valable/.test(message)).length).toBeGreaterThan(CORRUPTED / 25)
-  expect(damaged.filter(({ message }) => message === '').length).toBeGreaterThan(CORRUPTED / 20)
+  expect(damaged.filter(({ message }) => /incomplet|format/.test(message)).length).toBeGreaterThan(CORRUPTED_COUNT / 4)
+  expect(damaged.filter(({ message }) => /n’est pas valable/.test(message)).length).toBeGreaterThan(
+    CORRUPTED_COUNT / 25,
+  )
+  expect(damaged.filter(({ message }) => message === '').length).toBeGreaterThan(CORRUPTED_COUNT / 20)
   expect(await findInjected(page)).toEqual({ elements: [], ran: 0 })
   await context.close()
   expect(browserErrors).toEqual([])
 })
 
-it(`shows the markup of ${MARKUP} links as text in every panel`, async () => {
+it(`shows the markup of ${MARKUP_COUNT} links as text in every panel`, async () => {
   const { page, context, browserErrors } = await openLab()
-  const s = mutationStream(7)
-  const fragments = Array.from({ length: MARKUP }, () => encodeLink(markupRun(s), { whole: true }))
+  const stream = mutationStream(7)
+  const fragments = Array.from({ length: MARKUP_COUNT }, () => encodeLink(markupRun(stream), { whole: true }))
   for (const [i, fragment] of fragments.entries()) {
-    const [{ shown, message }] = await follow(page, [fragment])
+    const [{ shown, message }] = await openLinks(page, [fragment])
     expect({ shown, message }).toEqual({ shown: true, message: '' })
     expect(await findInjected(page)).toEqual({ elements: [], ran: 0 })
     if (i % 12 > 0) continue

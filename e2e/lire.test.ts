@@ -1,18 +1,18 @@
 /**
  * Tests the reading page (`/lire`), the talk as an article: content, search, embedded simulations (runs), accessibility
- * and small screens. `deck.rows` lists the slides, and `address` is a slide's alias in URLs.
+ * and small screens. `address` is a slide's alias in URLs.
  */
 import { createRequire } from 'node:module'
 import type { Page } from 'playwright-chromium'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { scenarios } from '../sim/catalogue/index.ts'
-import { howMany, isLong } from '../test-support/amount.ts'
+import { howMany, isLongSuite } from '../test-support/amount.ts'
 import { readLink } from '../test-support/links.ts'
 import { normalizeSpaces } from './pdf.ts'
 import { startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
-const AXE = createRequire(import.meta.url).resolve('axe-core')
+const AXE_PATH = createRequire(import.meta.url).resolve('axe-core')
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
 
 let deck: Deck
@@ -22,8 +22,8 @@ beforeAll(async () => {
 })
 afterAll(() => deck?.close())
 
-async function openReadingPage(page: Page, place = 'lire'): Promise<void> {
-  await page.goto(deck.url + place)
+async function openReadingPage(page: Page, path = 'lire'): Promise<void> {
+  await page.goto(deck.url + path)
   await page.locator('.lire-slide').first().waitFor()
 }
 
@@ -33,7 +33,7 @@ it('has every slide in order, under its chapter, with headings in order and its 
   await openReadingPage(page)
   const titles = await page.locator('.lire-slide h3').allTextContents()
   expect(titles.map(title => normalizeSpaces(title).trim())).toEqual(
-    deck.rows.map(row => normalizeSpaces(`${row.no} ${row.title}`)),
+    deck.rows.map(outlineSlide => normalizeSpaces(`${outlineSlide.no} ${outlineSlide.title}`)),
   )
   const levels = await page
     .locator('.lire :is(h1, h2, h3, h4, h5, h6):not([aria-hidden=true] *)')
@@ -41,7 +41,9 @@ it('has every slide in order, under its chapter, with headings in order and its 
   expect(levels.filter(level => level === 1)).toEqual([1])
   expect(levels[0]).toBe(1)
   expect(levels.filter((level, i) => i > 0 && level > levels[i - 1] + 1)).toEqual([])
-  expect(levels.filter(level => level === 2)).toHaveLength(new Set(deck.rows.map(row => row.chapter)).size + 2)
+  expect(levels.filter(level => level === 2)).toHaveLength(
+    new Set(deck.rows.map(outlineSlide => outlineSlide.chapter)).size + 2,
+  )
   for (const landmark of ['main', 'nav[aria-label]', '[role=search][aria-label]', 'header', '.skip'])
     expect(await page.locator(`.lire ${landmark}`).count(), landmark).toBeGreaterThan(0)
   await context.close()
@@ -56,16 +58,16 @@ it('shows the notes with their clicks, without private notes or markers', async 
   expect(await page.locator('.lire-slide .spoken-notes').count()).toBe(deck.rows.length)
   for (const text of content) expect(text).not.toMatch(/\[(?:click|privé|\/privé|A|B)\]|Si la scène ne bouge pas/)
   // One step per click, plus a « début » step for an embedded run.
-  for (const row of deck.rows.filter(row => row.scenario)) {
+  for (const outlineSlide of deck.rows.filter(outlineSlide => outlineSlide.scenario)) {
     const steps = await page
-      .locator(`#diapositive-${row.address}`)
+      .locator(`#diapositive-${outlineSlide.address}`)
       .locator('xpath=..')
       .locator('.spoken-notes .step')
       .allTextContents()
     expect(
       steps.filter(step => step !== 'début'),
-      `slide ${row.no}`,
-    ).toEqual(Array.from({ length: row.clicks }, (_, i) => `clic ${i + 1}`))
+      `slide ${outlineSlide.no}`,
+    ).toEqual(Array.from({ length: outlineSlide.clicks }, (_, i) => `clic ${i + 1}`))
   }
   await context.close()
 })
@@ -74,16 +76,16 @@ it('links each run to the lab, and each slide to the slideshow', async () => {
   const { context } = await deck.open()
   const page = await context.newPage()
   await openReadingPage(page)
-  for (const row of deck.rows) {
-    const slide = page.locator(`#diapositive-${row.address}`).locator('xpath=..')
+  for (const outlineSlide of deck.rows) {
+    const slide = page.locator(`#diapositive-${outlineSlide.address}`).locator('xpath=..')
     const replay = slide.locator('a.replay')
-    expect(await replay.count(), `slide ${row.no}`).toBe(row.scenario ? 1 : 0)
-    if (!row.scenario) continue
+    expect(await replay.count(), `slide ${outlineSlide.no}`).toBe(outlineSlide.scenario ? 1 : 0)
+    if (!outlineSlide.scenario) continue
     const [path, fragment] = ((await replay.getAttribute('href')) ?? '').split('#')
     expect(path).toBe('/labo')
     expect(readLink(fragment, id => scenarios.find(s => s.id === id))).toMatchObject({
       ok: true,
-      run: { at: 0, cue: 0, log: [], scenario: { id: row.scenario } },
+      run: { at: 0, cue: 0, log: [], scenario: { id: outlineSlide.scenario } },
     })
   }
   await page
@@ -127,7 +129,7 @@ it('shows a definition in place until Escape, a tap elsewhere or a timeout', asy
   await page.touchscreen.tap(380, 300)
   await card.waitFor({ state: 'hidden' })
   // Only the long suite waits for the ten-second timeout.
-  if (isLong()) {
+  if (isLongSuite()) {
     await term.tap()
     await card.waitFor()
     await card.waitFor({ state: 'hidden' })
@@ -143,13 +145,13 @@ it('shows a definition in place until Escape, a tap elsewhere or a timeout', asy
 it('plays an embedded run, and keeps user actions and scroll position across a reload', async () => {
   const { context, browserErrors } = await deck.open({ ...PHONE, reducedMotion: 'no-preference' })
   const page = await context.newPage()
-  const engines: string[] = []
-  page.on('request', request => engines.push(...(request.url().match(/RunPlayer-.*js$/) ?? [])))
+  const playerScripts: string[] = []
+  page.on('request', request => playerScripts.push(...(request.url().match(/RunPlayer-.*js$/) ?? [])))
   await page.goto(deck.url)
   const [first, second] = [page.locator('.run-picture').first(), page.locator('.run-picture').nth(1)]
   const start = first.getByRole('button', { name: 'Cassez ce cluster' })
   await start.waitFor()
-  expect(engines).toEqual([])
+  expect(playerScripts).toEqual([])
   await start.tap()
   await first.getByRole('button', { name: /^m1, leader/ }).tap()
   await first.getByRole('menuitem', { name: 'Arrêter m1' }).tap()
@@ -199,20 +201,20 @@ it('restores the scroll position after a reload and on return from the lab or gl
   await slide.evaluate(each => scrollTo(0, each.getBoundingClientRect().top + scrollY + 150))
   await expect.poll(() => page.locator('.lire-search .where').textContent()).toContain('21 sur ')
   await page.waitForTimeout(700)
-  const isBack = () => expect.poll(async () => Math.abs((await top()) + 150)).toBeLessThan(20)
+  const expectSamePosition = () => expect.poll(async () => Math.abs((await top()) + 150)).toBeLessThan(20)
   await page.reload()
-  await isBack()
+  await expectSamePosition()
   await page
     .locator('a.replay')
     .first()
     .evaluate(link => (link as HTMLElement).click())
   await page.waitForURL(/labo/)
   await page.goBack()
-  await isBack()
+  await expectSamePosition()
   await page.locator('.ways a[href="#glossaire"]').evaluate(link => (link as HTMLElement).click())
   await expect.poll(() => new URL(page.url()).hash).toBe('#glossaire')
   await page.goBack()
-  await isBack()
+  await expectSamePosition()
   await context.close()
 })
 
@@ -254,17 +256,17 @@ it('renders only the slides near the viewport, without animation', async () => {
   const { context, browserErrors } = await deck.open({ reducedMotion: 'no-preference' })
   const page = await context.newPage()
   await page.addInitScript(() => {
-    const counted = window as unknown as { frames: number }
-    counted.frames = 0
-    const ask = window.requestAnimationFrame.bind(window)
+    const countingWindow = window as unknown as { frames: number }
+    countingWindow.frames = 0
+    const originalRequest = window.requestAnimationFrame.bind(window)
     window.requestAnimationFrame = callback =>
-      ask(now => {
-        counted.frames++
+      originalRequest(now => {
+        countingWindow.frames++
         callback(now)
       })
   })
-  const run = deck.rows.find(row => row.scenario)!
-  await openReadingPage(page, `lire#diapositive-${run.address}`)
+  const simulationSlide = deck.rows.find(outlineSlide => outlineSlide.scenario)!
+  await openReadingPage(page, `lire#diapositive-${simulationSlide.address}`)
   await page.locator('.still .run[data-digest]:not([data-digest=""])').first().waitFor()
   expect(await page.locator('.still .scaled').count()).toBeLessThanOrEqual(8)
   await page.waitForTimeout(500)
@@ -296,7 +298,7 @@ describe.each(
       }),
     )
     // The summary's table and snippets scroll sideways in their own boxes.
-    const wide = await page.evaluate(() => ({
+    const overflow = await page.evaluate(() => ({
       page: document.documentElement.scrollWidth,
       out: [...document.querySelectorAll('.lire *')]
         .filter(
@@ -306,8 +308,8 @@ describe.each(
         )
         .map(each => each.outerHTML.slice(0, 120)),
     }))
-    expect(wide).toEqual({ page: width, out: [] })
-    const small = await page
+    expect(overflow).toEqual({ page: width, out: [] })
+    const smallTargets = await page
       .locator('.lire :is(a, summary, input):not(.term)')
       .evaluateAll(all =>
         all
@@ -319,8 +321,8 @@ describe.each(
           )
           .map(each => each.outerHTML.slice(0, 120)),
       )
-    expect(small).toEqual([])
-    await page.addScriptTag({ path: AXE })
+    expect(smallTargets).toEqual([])
+    await page.addScriptTag({ path: AXE_PATH })
     const found = await page.evaluate(async () => {
       const { axe } = window as unknown as {
         axe: {

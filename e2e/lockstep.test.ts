@@ -7,7 +7,7 @@
 import process from 'node:process'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Page } from 'playwright-chromium'
-import { isLong, someSeeds } from '../test-support/amount.ts'
+import { isLongSuite, someSeeds } from '../test-support/amount.ts'
 import { openPair } from './pair.ts'
 import type { Pair } from './pair.ts'
 import { startDeck } from './support.ts'
@@ -16,21 +16,21 @@ import {
   createRandom,
   generateSteps,
   describeFocus,
-  kinds,
-  nameOf,
-  perform,
+  ACTION_KINDS,
+  describeStep,
+  performStep,
   readWindowState,
-  stop,
+  pausePlayback,
 } from './random-actions.ts'
 import type { TargetSlide, WindowState, Step } from './random-actions.ts'
 
-const STEPS = 7
+const STEPS_PER_SEQUENCE = 7
 /** Seeds whose actions have desynchronised the windows or lost a key press. */
 const REGRESSION_SEEDS = [1190, 1273, 1284, 1430, 7, 1605]
 /** A small set that covers every kind of action. */
 const QUICK_SEEDS = [...REGRESSION_SEEDS.slice(0, 4), 2]
 /** The long suite runs the seeds 1 to 50 too. */
-const DEFAULT_SEEDS = isLong() ? [...new Set([...REGRESSION_SEEDS, ...someSeeds(50, 50)])] : QUICK_SEEDS
+const DEFAULT_SEEDS = isLongSuite() ? [...new Set([...REGRESSION_SEEDS, ...someSeeds(50, 50)])] : QUICK_SEEDS
 const { LOCKSTEP, LOCKSTEP_SEED } = process.env
 const SEEDS =
   LOCKSTEP === undefined && LOCKSTEP_SEED === undefined
@@ -50,31 +50,37 @@ beforeAll(async () => {
 afterAll(() => deck?.close())
 
 /** The slides with an animated simulation. */
-const targetSlides = (): TargetSlide[] => deck.rows.filter(row => row.scenario && !row.still && row.clicks > 0)
+const targetSlides = (): TargetSlide[] => deck.rows.filter(slide => slide.scenario && !slide.still && slide.clicks > 0)
 
 /** Pauses playback and waits until both windows show the same state twice in a row. */
 async function waitForSync({ no }: TargetSlide): Promise<readonly [WindowState, WindowState]> {
-  const end = Date.now() + TIMEOUT_MS
-  let before = ''
+  const deadline = Date.now() + TIMEOUT_MS
+  let previousStates = ''
   for (;;) {
-    const [one, other] = await Promise.all([readWindowState(pair.presenter, no), readWindowState(pair.projector, no)])
-    const now = JSON.stringify([one, other])
+    const [presenterState, projectorState] = await Promise.all([
+      readWindowState(pair.presenter, no),
+      readWindowState(pair.projector, no),
+    ])
+    const states = JSON.stringify([presenterState, projectorState])
     // `digest` is the hash of the simulated state, and is empty during playback.
-    const agrees = one.digest !== '' && JSON.stringify(one) === JSON.stringify(other) && one.isVisible
-    if ((agrees && now === before) || Date.now() > end) return [one, other]
-    if (one.digest === '') await stop(pair.presenter, no)
-    before = now
+    const areInSync =
+      presenterState.digest !== '' &&
+      JSON.stringify(presenterState) === JSON.stringify(projectorState) &&
+      presenterState.isVisible
+    if ((areInSync && states === previousStates) || Date.now() > deadline) return [presenterState, projectorState]
+    if (presenterState.digest === '') await pausePlayback(pair.presenter, no)
+    previousStates = states
     await new Promise(done => setTimeout(done, 30))
   }
 }
 
 /** Jumps to the slide's first cue from the given window and clears the session. Sequences reuse the windows. */
-async function resetSession({ no }: TargetSlide, at: Page): Promise<void> {
-  await at.bringToFront()
-  await at.keyboard.press('g')
-  await at.locator('#slidev-goto-dialog input:focus').waitFor()
-  await at.keyboard.type(String(no))
-  await at.keyboard.press('Enter')
+async function resetSession({ no }: TargetSlide, page: Page): Promise<void> {
+  await page.bringToFront()
+  await page.keyboard.press('g')
+  await page.locator('#slidev-goto-dialog input:focus').waitFor()
+  await page.keyboard.type(String(no))
+  await page.keyboard.press('Enter')
   await pair.settle(no, 0)
   const { presenter } = pair
   await presenter.bringToFront()
@@ -87,13 +93,13 @@ async function resetSession({ no }: TargetSlide, at: Page): Promise<void> {
 const slideForSeed = (seed: number): TargetSlide =>
   targetSlides()[Math.floor(createRandom(seed)() * targetSlides().length)]
 
-async function play(seed: number): Promise<void> {
+async function runSequence(seed: number): Promise<void> {
   const slide = slideForSeed(seed)
   const firstWindow = pair.both[seed % 2]
-  const done: string[] = []
+  const performedSteps: string[] = []
   const check = async (step: Step | null) => {
     const [presenter, projector] = await waitForSync(slide)
-    const replayHint = `LOCKSTEP_SEED=${seed} LOCKSTEP=1: slide ${slide.no}\n${done.join('\n')}`
+    const replayHint = `LOCKSTEP_SEED=${seed} LOCKSTEP=1: slide ${slide.no}\n${performedSteps.join('\n')}`
     expect(projector, replayHint).toEqual(presenter)
     expect(presenter, replayHint).toMatchObject({
       isVisible: true,
@@ -104,16 +110,19 @@ async function play(seed: number): Promise<void> {
   }
   await resetSession(slide, firstWindow)
   await check(null)
-  for (const step of generateSteps(seed, STEPS)) {
-    done.push(nameOf(step))
-    await pair.both[step.at].bringToFront()
+  for (const step of generateSteps(seed, STEPS_PER_SEQUENCE)) {
+    performedSteps.push(describeStep(step))
+    await pair.both[step.windowIndex].bringToFront()
     try {
-      await perform(step, pair.both, slide)
+      await performStep(step, pair.both, slide)
     } catch (error) {
-      const focus = await describeFocus(pair.both[step.at])
-      throw new Error(`LOCKSTEP_SEED=${seed} LOCKSTEP=1: slide ${slide.no}\n${done.join('\n')}\nfocus on ${focus}`, {
-        cause: error,
-      })
+      const focus = await describeFocus(pair.both[step.windowIndex])
+      throw new Error(
+        `LOCKSTEP_SEED=${seed} LOCKSTEP=1: slide ${slide.no}\n${performedSteps.join('\n')}\nfocus on ${focus}`,
+        {
+          cause: error,
+        },
+      )
     }
     await new Promise(wait => setTimeout(wait, step.playMs))
     await check(step)
@@ -122,24 +131,26 @@ async function play(seed: number): Promise<void> {
 }
 
 it('the default seeds cover every kind of action', () => {
-  expect(new Set(DEFAULT_SEEDS.flatMap(seed => generateSteps(seed, STEPS).map(({ kind }) => kind)))).toEqual(
-    new Set(kinds),
-  )
+  expect(
+    new Set(DEFAULT_SEEDS.flatMap(seed => generateSteps(seed, STEPS_PER_SEQUENCE).map(({ kind }) => kind))),
+  ).toEqual(new Set(ACTION_KINDS))
 })
 
 it(
-  `two windows stay in sync through ${SEEDS.length} sequences of ${STEPS} actions, seeds from ${SEEDS[0]}`,
+  `two windows stay in sync through ${SEEDS.length} sequences of ${STEPS_PER_SEQUENCE} actions, seeds from ${SEEDS[0]}`,
   async () => {
     const failures: unknown[] = []
-    const begun = Date.now()
+    const startedAt = Date.now()
     for (const [i, seed] of SEEDS.entries()) {
-      await play(seed).catch((failure: unknown) => {
+      await runSequence(seed).catch((failure: unknown) => {
         console.error(`seed ${seed}, slide ${slideForSeed(seed).no}`, failure)
         failures.push(failure)
       })
       if (failures.length >= 5) break
       if ((i + 1) % 50 === 0)
-        console.log(`${i + 1} sequences in ${Math.round((Date.now() - begun) / 1000)} s, ${failures.length} came apart`)
+        console.log(
+          `${i + 1} sequences in ${Math.round((Date.now() - startedAt) / 1000)} s, ${failures.length} came apart`,
+        )
     }
     if (failures.length > 0)
       throw new AggregateError(failures, `${failures.length} sequences came apart: ${String(failures[0])}`)

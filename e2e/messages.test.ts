@@ -11,7 +11,7 @@ import { frameAt, openRun } from '../sim/run/run.ts'
 import { loadWorld } from '../sim/run/worlds.ts'
 import { decodeLink } from '../test-support/links.ts'
 import { openPair } from './pair.ts'
-import { readWindowState, stop } from './random-actions.ts'
+import { readWindowState, pausePlayback } from './random-actions.ts'
 import { startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
@@ -27,20 +27,20 @@ beforeAll(async () => {
 afterAll(() => deck?.close())
 
 /** A time at which entries are halfway from the leader to all four followers. */
-function busyInstant(): number {
+function findBroadcastTime(): number {
   const run = openRun(world, scenario)
   for (let at = 2_000_000; at < 4_000_000; at += 1_000) {
     const { view } = frameAt<EtcdView>(run, at)
-    const half = view.messages.filter(
+    const halfwayMessages = view.messages.filter(
       m => m.type === 'MsgApp' && m.entries > 0 && Math.abs((at - m.sentAt) / (m.arrivesAt - m.sentAt) - 0.5) < 0.2,
     )
-    if (new Set(half.map(m => m.to)).size === 4) return at
+    if (new Set(halfwayMessages.map(m => m.to)).size === 4) return at
   }
   throw new Error('the leader never speaks to all at once')
 }
 
 /** Labels of the scene elements whose centre is covered by another click target. */
-const covered = (page: Page) =>
+const coveredLabels = (page: Page) =>
   page.locator('.stage-scene svg.scene').evaluate(scene =>
     [...scene.querySelectorAll('.site-name, .link, .client .square, .member')].flatMap(element => {
       const { left, top, width, height } = (element.querySelector('text') ?? element).getBoundingClientRect()
@@ -49,7 +49,7 @@ const covered = (page: Page) =>
     }),
   )
 /** The user's actions so far, which the page encodes in its URL. */
-const action = async (page: Page) => {
+const userActionsOf = async (page: Page) => {
   const link = decodeLink(new URL(page.url()).hash.slice(1), () => undefined, world)
   return link.ok ? link.run.log.map(a => a.action) : []
 }
@@ -57,10 +57,10 @@ const action = async (page: Page) => {
 it('drops, duplicates and delays a message in the lab, and undoes each action', async () => {
   const { context, browserErrors } = await deck.open({ viewport: { width: 1366, height: 900 } })
   const page = await context.newPage()
-  const at = busyInstant()
+  const at = findBroadcastTime()
   await page.goto(`${deck.url}labo#${encodeLink({ scenario, seed: 1, settings: {}, log: [], at }, { whole: true })}`)
   await page.locator('.message-grip').first().waitFor()
-  expect(await covered(page)).toEqual([])
+  expect(await coveredLabels(page)).toEqual([])
   expect(await page.locator('.client .chip').count()).toBeGreaterThanOrEqual(3)
 
   const entry = page.locator('.message-grip[aria-label*="MsgApp"]').first()
@@ -71,21 +71,21 @@ it('drops, duplicates and delays a message in the lab, and undoes each action', 
   ]) {
     await entry.click()
     await page.getByRole('menuitem', { name: label, exact: true }).click()
-    await expect.poll(() => action(page)).toMatchObject([{ type, message: 'MsgApp' }])
+    await expect.poll(() => userActionsOf(page)).toMatchObject([{ type, message: 'MsgApp' }])
     await page.getByRole('button', { name: 'Annuler', exact: true }).click()
-    await expect.poll(() => action(page)).toEqual([])
+    await expect.poll(() => userActionsOf(page)).toEqual([])
   }
   // Playback pauses while the menu is open.
   await page.getByRole('button', { name: 'Lire la suite' }).click()
   await page.locator('.message-grip').first().focus()
   await page.keyboard.press('Enter')
   await page.getByRole('menu').waitFor()
-  const instant = () => page.locator('main.run').getAttribute('data-at')
-  const pausedAt = await instant()
+  const readTime = () => page.locator('main.run').getAttribute('data-at')
+  const pausedAt = await readTime()
   await page.waitForTimeout(200)
-  expect(await instant()).toBe(pausedAt)
+  expect(await readTime()).toBe(pausedAt)
   await page.keyboard.press('Escape')
-  await expect.poll(instant).not.toBe(pausedAt)
+  await expect.poll(readTime).not.toBe(pausedAt)
   expect(browserErrors).toEqual([])
   await context.close()
 })
@@ -102,7 +102,7 @@ it('drops a message from the command list of a slide, in both windows', async ()
   await pair.projector.keyboard.press('Enter')
   // Two branches: the scenario, and the one with the dropped message.
   for (const page of pair.both) await expect.poll(async () => (await readWindowState(page, no)).branches.length).toBe(2)
-  await stop(pair.presenter, no)
+  await pausePlayback(pair.presenter, no)
   await expect
     .poll(
       async () =>

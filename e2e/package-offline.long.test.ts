@@ -4,9 +4,9 @@ import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { bundleTo } from '../scripts/package.ts'
 import { FIXTURE_DIST } from '../test-support/project.ts'
-import { command, emptyFolder, removeFolders, ROOT, checkInstalledPackage } from './installed.ts'
+import { runShell, createTempFolder, removeTempFolders, ROOT, checkInstalledPackage } from './installed.ts'
 
-afterAll(removeFolders)
+afterAll(removeTempFolders)
 
 interface Packed {
   readonly filename: string
@@ -15,13 +15,13 @@ interface Packed {
 }
 
 it('contains the deck, the CLI and the simulator, and works on its own', async () => {
-  const source = emptyFolder()
+  const source = createTempFolder()
   for (const name of ['package.json', 'README.md', 'bin', 'sim'])
     cpSync(join(ROOT, name), join(source, name), { recursive: true })
   mkdirSync(join(source, 'lib'))
   await bundleTo(join(source, 'lib'))
   cpSync(FIXTURE_DIST, join(source, 'lib/deck'), { recursive: true })
-  const [{ filename, size, files }] = JSON.parse(await command(source, 'npm pack --json --ignore-scripts')) as Packed[]
+  const [{ filename, size, files }] = JSON.parse(await runShell(source, 'npm pack --json --ignore-scripts')) as Packed[]
   const paths = files.map(({ path }) => path)
   expect(paths).toEqual(
     expect.arrayContaining([
@@ -37,7 +37,7 @@ it('contains the deck, the CLI and the simulator, and works on its own', async (
   )
   expect(paths.filter(path => !/^(?:package\.json|README\.md|(?:bin|lib)\/.+)$/.test(path))).toEqual([])
   expect(size).toBeLessThan(2_500_000)
-  const folder = emptyFolder()
-  await command(folder, `npm install --offline "${join(source, filename)}"`)
+  const folder = createTempFolder()
+  await runShell(folder, `npm install --offline "${join(source, filename)}"`)
   await checkInstalledPackage(folder)
 })

@@ -8,9 +8,9 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { pathToFileURL } from 'node:url'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { command, emptyFolder, removeFolders, ROOT, checkInstalledPackage } from './installed.ts'
+import { runShell, createTempFolder, removeTempFolders, ROOT, checkInstalledPackage } from './installed.ts'
 
-const OLDEST = 20
+const OLDEST_NODE_MAJOR = 20
 let node: string
 
 /** Name of the npm package with Node for this platform, the only one that `npm ci` installed. */
@@ -22,22 +22,22 @@ function nodePackage(): string {
 }
 
 beforeAll(async () => {
-  const [folder, name] = [emptyFolder(), nodePackage()]
-  await command(folder, `npm install --prefer-offline ${name}@${OLDEST}`)
+  const [folder, name] = [createTempFolder(), nodePackage()]
+  await runShell(folder, `npm install --prefer-offline ${name}@${OLDEST_NODE_MAJOR}`)
   node = join(folder, 'node_modules', name, 'bin', process.platform === 'win32' ? 'node.exe' : 'node')
-  expect(await command(folder, 'node --version', node)).toMatch(`v${OLDEST}.`)
+  expect(await runShell(folder, 'node --version', node)).toMatch(`v${OLDEST_NODE_MAJOR}.`)
 })
-afterAll(removeFolders)
+afterAll(removeTempFolders)
 
 it('works when installed from npm pack', async () => {
-  const [target, folder] = [emptyFolder(), emptyFolder()]
-  const file = (await command(ROOT, `npm pack --pack-destination "${target}"`)).trim().split('\n').at(-1)!
-  await command(folder, `npm install --offline "${join(target, file)}"`, node)
+  const [target, folder] = [createTempFolder(), createTempFolder()]
+  const file = (await runShell(ROOT, `npm pack --pack-destination "${target}"`)).trim().split('\n').at(-1)!
+  await runShell(folder, `npm install --offline "${join(target, file)}"`, node)
   await checkInstalledPackage(folder, node)
 })
 
 it('works when installed from a git URL', async () => {
-  const [repository, folder] = [emptyFolder(), emptyFolder()]
+  const [repository, folder] = [createTempFolder(), createTempFolder()]
   const git = (cwd: string, ...args: string[]) =>
     execFileSync('git', args, { cwd, encoding: 'utf8', maxBuffer: 2 ** 26 })
   // Include uncommitted changes.
@@ -60,7 +60,7 @@ it('works when installed from a git URL', async () => {
     '--message',
     'As it stands',
   )
-  await command(folder, `npm install --prefer-offline "git+${pathToFileURL(repository).href}"`, node)
+  await runShell(folder, `npm install --prefer-offline "git+${pathToFileURL(repository).href}"`, node)
   expect(existsSync(join(folder, 'node_modules/@slidev'))).toBe(false)
   await checkInstalledPackage(folder, node)
 }, 900_000)

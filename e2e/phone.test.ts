@@ -8,7 +8,7 @@ import { scenarios } from '../sim/catalogue/index.ts'
 import { encodeLink } from '../sim/formats/link.ts'
 import { cueInstant, openRun } from '../sim/run/run.ts'
 import { loadWorld } from '../sim/run/worlds.ts'
-import { howMany, isLong } from '../test-support/amount.ts'
+import { howMany, isLongSuite } from '../test-support/amount.ts'
 import { startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
@@ -32,11 +32,12 @@ interface Box {
   readonly y: number
   readonly width: number
   readonly height: number
-  /** Class of the element that covers its centre; empty if none does. */ readonly coveredBy: string
+  /** Class of the element that covers its centre; empty if none does. */
+  readonly coveredBy: string
 }
 
 /** Viewport boxes of the visible elements that match a selector. */
-const boxes = (page: Page, selector: string): Promise<Box[]> =>
+const visibleBoxes = (page: Page, selector: string): Promise<Box[]> =>
   page.locator(selector).evaluateAll(all =>
     all
       .filter(each => each.checkVisibility())
@@ -53,42 +54,47 @@ const boxes = (page: Page, selector: string): Promise<Box[]> =>
         }
       }),
   )
-const targets = (page: Page) => boxes(page, '.player-bar :is(button, [role=slider]), .lab > header :is(a, button)')
+const controlBoxes = (page: Page) =>
+  visibleBoxes(page, '.player-bar :is(button, [role=slider]), .lab > header :is(a, button)')
 
 const overlap = (a: Box, b: Box) =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
 
-/** Lists layout problems. `before` holds the controls' earlier positions; `isCovered` means an overlay is open. */
-async function layoutProblems(page: Page, before: readonly Box[], isCovered: boolean): Promise<string[]> {
+/** Lists layout problems. Controls must not have moved since `previousControls`, unless that list is empty. */
+async function layoutProblems(page: Page, previousControls: readonly Box[], hasOverlay: boolean): Promise<string[]> {
   const { width, height } = page.viewportSize()!
-  const now = await targets(page)
-  const [bar] = await boxes(page, '.player-bar')
-  const shown = [
-    ...(await boxes(page, '.verdict-line')),
-    ...(await boxes(page, '.stage-scene svg.scene')),
-    ...(await boxes(page, '.run-caption')),
+  const controls = await controlBoxes(page)
+  const [bar] = await visibleBoxes(page, '.player-bar')
+  const mainParts = [
+    ...(await visibleBoxes(page, '.verdict-line')),
+    ...(await visibleBoxes(page, '.stage-scene svg.scene')),
+    ...(await visibleBoxes(page, '.run-caption')),
   ]
-  const places = (all: readonly Box[]) =>
+  const positionsOf = (all: readonly Box[]) =>
     all.map(({ x, y, width, height }) => [x, y, width, height].map(Math.round).join(' ')).join(', ')
   return [
     ...((await page.evaluate(() => scrollY)) === 0 ? [] : ['it has scrolled']),
-    ...(shown.length === 3 ? [] : [`${shown.length} of verdict, scene and caption`]),
-    ...shown
+    ...(mainParts.length === 3 ? [] : [`${mainParts.length} of verdict, scene and caption`]),
+    ...mainParts
       .filter(b => b.x < 0 || b.y < 0 || b.x + b.width > width || b.y + b.height > bar.y + 1 || b.height < 20)
       .map(b => `out of view: ${b.name.slice(0, 40)}`),
     ...(Math.round(bar.y + bar.height) === height ? [] : ['the bar is not at the bottom']),
-    ...now
+    ...controls
       .filter(b => b.width < MIN_TARGET_PX || b.height < MIN_TARGET_PX)
       .map(b => `small: ${b.name} ${b.width}×${b.height}`),
     // An overlay may cover the header, but never the control bar.
-    ...now.filter(b => b.coveredBy !== '' && (!isCovered || b.y >= bar.y)).map(b => `${b.name} under ${b.coveredBy}`),
-    ...now.flatMap((a, i) =>
-      now
+    ...controls
+      .filter(b => b.coveredBy !== '' && (!hasOverlay || b.y >= bar.y))
+      .map(b => `${b.name} under ${b.coveredBy}`),
+    ...controls.flatMap((a, i) =>
+      controls
         .slice(0, i)
         .filter(b => overlap(a, b))
         .map(b => `${a.name} on ${b.name}`),
     ),
-    ...(before.length === 0 || places(before) === places(now) ? [] : [`moved: ${places(before)} → ${places(now)}`]),
+    ...(previousControls.length === 0 || positionsOf(previousControls) === positionsOf(controls)
+      ? []
+      : [`moved: ${positionsOf(previousControls)} → ${positionsOf(controls)}`]),
   ]
 }
 
@@ -100,8 +106,8 @@ it('controls stay in place during playback, menus, actions, errors and scenarios
     reducedMotion: 'no-preference',
   })
   const page = await context.newPage()
-  const story = scenarios.find(s => s.id === 'leader-lost')!
-  const link = encodeLink({ scenario: story, seed: story.seed, settings: {}, log: [], at: 0, cue: 0 })
+  const leaderLost = scenarios.find(s => s.id === 'leader-lost')!
+  const link = encodeLink({ scenario: leaderLost, seed: leaderLost.seed, settings: {}, log: [], at: 0, cue: 0 })
   const problems: string[] = []
   for (const [width, height] of SIZES) {
     await page.setViewportSize({ width, height })
@@ -109,12 +115,14 @@ it('controls stay in place during playback, menus, actions, errors and scenarios
     await page.goto(`${deck.url}labo`)
     const button = (name: string) => page.locator('.player-bar').getByRole('button', { name })
     await button('Mettre en pause').waitFor()
-    const before = await targets(page)
-    expect(before.map(b => b.name)).toEqual(expect.arrayContaining(['Ligne de temps', 'Annuler', 'Plus de commandes']))
-    const check = async (what: string, since = before) => {
+    const initialControls = await controlBoxes(page)
+    expect(initialControls.map(b => b.name)).toEqual(
+      expect.arrayContaining(['Ligne de temps', 'Annuler', 'Plus de commandes']),
+    )
+    const check = async (label: string, baseline = initialControls) => {
       problems.push(
-        ...(await layoutProblems(page, since, /menu|commands|journal/.test(what))).map(
-          each => `${width}×${height}, ${what}: ${each}`,
+        ...(await layoutProblems(page, baseline, /menu|commands|journal/.test(label))).map(
+          each => `${width}×${height}, ${label}: ${each}`,
         ),
       )
     }
@@ -122,8 +130,8 @@ it('controls stay in place during playback, menus, actions, errors and scenarios
 
     // The leader's menu must open above the control bar.
     await page.locator('svg.scene .member.leader').tap()
-    const menuItems = await boxes(page, '.action-menu [role=menuitem]')
-    const [bar] = await boxes(page, '.player-bar')
+    const menuItems = await visibleBoxes(page, '.action-menu [role=menuitem]')
+    const [bar] = await visibleBoxes(page, '.player-bar')
     expect(menuItems.length).toBeGreaterThan(1)
     problems.push(
       ...menuItems
@@ -157,18 +165,18 @@ it('controls stay in place during playback, menus, actions, errors and scenarios
       location.hash = hash
     }, link)
     await button('Repère suivant').waitFor()
-    const inStory = await targets(page)
+    const scenarioControls = await controlBoxes(page)
     await check('in a story', [])
     await button('Repère suivant').tap()
-    await check('on the way to a cue', inStory)
+    await check('on the way to a cue', scenarioControls)
   }
   await context.close()
   expect(problems).toEqual([])
   expect(browserErrors).toEqual([])
 })
 
-/** Lists text that is clipped, overlapping or smaller than `least` px. Runs in the browser. */
-function illegible(least: number): string[] {
+/** Lists text that is clipped, overlapping or too small. Runs in the browser. */
+function findIllegibleTexts(minFontPx: number): string[] {
   const [verdict, scene, caption] = ['.verdict-line', '.stage-scene svg.scene', '.run-caption'].map(selector =>
     document.querySelector(selector)!,
   )
@@ -184,19 +192,19 @@ function illegible(least: number): string[] {
       size: Number.parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM()!.a,
     }))
   // A line box is taller than its glyphs, so some vertical overlap is allowed.
-  const touch = (a: DOMRect, b: DOMRect) =>
+  const overlaps = (a: DOMRect, b: DOMRect) =>
     a.left + 1 < b.right &&
     b.left + 1 < a.right &&
     Math.abs(a.top + a.bottom - b.top - b.bottom) < (a.height + b.height) / 2
   return [
     ...[verdict, caption]
-      .filter(words => words.scrollHeight > words.clientHeight + 1)
-      .map(words => `cut off: ${words.textContent}`),
+      .filter(element => element.scrollHeight > element.clientHeight + 1)
+      .map(element => `cut off: ${element.textContent}`),
     ...[...caption.querySelectorAll('p:not(:empty)')]
       .filter(p => p.checkVisibility() && p.getBoundingClientRect().top < frame.bottom - 1)
       .map(p => `over the scene: ${p.textContent}`),
     ...texts
-      .filter(({ size }) => size < least)
+      .filter(({ size }) => size < minFontPx)
       .slice(0, 1)
       .map(({ text, size }) => `${size.toFixed(1)} px: ${text}`),
     ...texts
@@ -205,34 +213,36 @@ function illegible(least: number): string[] {
     ...texts.flatMap((a, i) =>
       texts
         .slice(0, i)
-        .filter(b => touch(a.box, b.box))
+        .filter(b => overlaps(a.box, b.box))
         .map(b => `${a.text} on ${b.text}`),
     ),
   ]
 }
 
-/** The most crowded scenarios. `npm test` checks their last caption; the long suite checks all of every scenario. */
-const FULLEST = ['site-loss', 'two-two-one', 'kafka-three-sites', 'es-tiebreaker', 'two-clusters']
+/** `npm test` checks the last caption of these; the long suite checks every caption of every scenario. */
+const CROWDED_SCENARIOS = ['site-loss', 'two-two-one', 'kafka-three-sites', 'es-tiebreaker', 'two-clusters']
 
 it.each(
   [
     [360, 640, 11],
     [640, 360, 9.5],
   ].slice(0, howMany(1, 2)),
-)('every world is legible at %i × %i, with text of at least %d px', async (width, height, least) => {
+)('every simulated system is legible at %i × %i, with text of at least %d px', async (width, height, minFontPx) => {
   const { context, browserErrors } = await deck.open({ viewport: { width, height }, hasTouch: true, isMobile: true })
   const page = await context.newPage()
   const problems: string[] = []
-  for (const scenario of scenarios.filter(({ id }) => isLong() || FULLEST.includes(id))) {
+  for (const scenario of scenarios.filter(({ id }) => isLongSuite() || CROWDED_SCENARIOS.includes(id))) {
     const run = openRun(await loadWorld(scenario.world), scenario)
-    for (const cue of [...scenario.story.filter(step => 'cue' in step).keys()].slice(isLong() ? 0 : -1)) {
+    for (const cue of [...scenario.story.filter(step => 'cue' in step).keys()].slice(isLongSuite() ? 0 : -1)) {
       const at = cueInstant(run, cue)
       await page.goto(
         `${deck.url}labo#${encodeLink({ scenario, seed: scenario.seed, settings: {}, log: [], at, cue })}`,
       )
       await page.locator(`.run[data-at="${at}"] .stage-scene svg.scene`).waitFor()
       await page.evaluate(() => document.fonts.ready)
-      problems.push(...(await page.evaluate(illegible, least)).map(each => `${scenario.id}, cue ${cue}: ${each}`))
+      problems.push(
+        ...(await page.evaluate(findIllegibleTexts, minFontPx)).map(each => `${scenario.id}, cue ${cue}: ${each}`),
+      )
     }
   }
   await context.close()
@@ -246,9 +256,11 @@ it('a tap near an element selects it', async () => {
   await page.goto(`${deck.url}labo`)
   const client = page.locator('.stage-scene .client .square').first()
   const { x, y, width, height } = (await client.boundingBox())!
-  const miss = [x + width + 12, y + height / 2] as const
-  expect(await page.evaluate(point => document.elementFromPoint(...point)!.closest('[role="button"]'), miss)).toBeNull()
-  await page.touchscreen.tap(...miss)
+  const nearbyPoint = [x + width + 12, y + height / 2] as const
+  expect(
+    await page.evaluate(point => document.elementFromPoint(...point)!.closest('[role="button"]'), nearbyPoint),
+  ).toBeNull()
+  await page.touchscreen.tap(...nearbyPoint)
   await page.getByRole('menuitem', { name: 'Écrire x', exact: true }).waitFor()
   await context.close()
 })

@@ -11,31 +11,34 @@ import type { Deck } from './support.ts'
 export const BASE = '/un/sous-dossier/'
 /** An excerpt of a private note of the fixture deck. */
 const PRIVATE_NOTE = 'commenter l’image fixe du PDF'
-const built: string[] = []
+const buildFolders: string[] = []
 
-/** Builds the deck with `address` as its public URL (none if empty), and returns its folder. */
-export async function buildFor(address: string, ...args: string[]): Promise<string> {
-  const out = mkdtempSync(join(tmpdir(), 'deck-base-'))
-  built.push(out)
-  await buildProject(FIXTURE_PROJECT, ['--base', BASE, '--out', out, ...args], { DECK_PUBLIC: '1', DECK_URL: address })
-  return out
+/** Builds the deck and returns its folder. `publicUrl` may be empty. */
+export async function buildPublicDeck(publicUrl: string, ...args: string[]): Promise<string> {
+  const folder = mkdtempSync(join(tmpdir(), 'deck-base-'))
+  buildFolders.push(folder)
+  await buildProject(FIXTURE_PROJECT, ['--base', BASE, '--out', folder, ...args], {
+    DECK_PUBLIC: '1',
+    DECK_URL: publicUrl,
+  })
+  return folder
 }
 
 /** For `afterAll`. */
-export function removeCopies(): void {
-  for (const out of built) rmSync(out, { recursive: true, force: true })
+export function removeBuilds(): void {
+  for (const folder of buildFolders) rmSync(folder, { recursive: true, force: true })
 }
 
 /**
  * Runs `check` on a page of the build, then asserts that there was no browser error and no private note was bundled.
  */
-export async function visit(out: string, check: (page: Page, deck: Deck) => Promise<void>): Promise<void> {
-  const deck = await startDeck(out, BASE)
+export async function withBuildPage(folder: string, check: (page: Page, deck: Deck) => Promise<void>): Promise<void> {
+  const deck = await startDeck(folder, BASE)
   try {
     const { context, browserErrors } = await deck.open()
     await check(await context.newPage(), deck)
     await context.close()
-    expect(textsOf(out).filter(text => text.includes(PRIVATE_NOTE))).toEqual([])
+    expect(scriptsOf(folder).filter(text => text.includes(PRIVATE_NOTE))).toEqual([])
     expect(browserErrors).toEqual([])
   } finally {
     await deck.close()
@@ -54,8 +57,8 @@ export async function openDeepLinks(page: Page, url: string): Promise<void> {
 }
 
 /** All JavaScript of a built deck. */
-function textsOf(out: string): string[] {
-  return readdirSync(join(out, 'assets'), { recursive: true, encoding: 'utf8' })
+function scriptsOf(folder: string): string[] {
+  return readdirSync(join(folder, 'assets'), { recursive: true, encoding: 'utf8' })
     .filter(file => file.endsWith('.js'))
-    .map(file => readFileSync(join(out, 'assets', file), 'utf8'))
+    .map(file => readFileSync(join(folder, 'assets', file), 'utf8'))
 }

@@ -1,6 +1,6 @@
 /**
  * With a public URL configured, each printed simulation (run) has a link and a QR code that reopen it on the `/labo`
- * page at the same click (cue). A `Row` describes a slide.
+ * page at the same click (cue).
  */
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -14,34 +14,34 @@ import { cueInstant, openRun } from '../sim/run/run.ts'
 import { loadWorld } from '../sim/run/worlds.ts'
 import { exportDocument, exportPath } from '../scripts/export.ts'
 import { openEntry } from '../scripts/page.ts'
-import type { Row } from '../scripts/running-order.ts'
+import type { OutlineSlide } from '../scripts/running-order.ts'
 import { decodeLink } from '../test-support/links.ts'
 import { buildProject, FIXTURE_DECK, FIXTURE_PROJECT } from '../test-support/project.ts'
 import { expectedDigest } from './frames.ts'
 import type * as Reader from './pages/codes.ts'
-import { overflow, settle, startDeck } from './support.ts'
+import { findOverflows, settle, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
 declare const page: typeof Reader
 
-const ADDRESS = 'https://exemple.org/talk'
-const LAB = `${ADDRESS}/labo#`
+const PUBLIC_URL = 'https://exemple.org/talk'
+const LAB_URL = `${PUBLIC_URL}/labo#`
 const QR_READER = fileURLToPath(new URL('./pages/codes.ts', import.meta.url))
 
-let out: string
+let buildFolder: string
 let deck: Deck
-let runs: Row[]
+let simulationSlides: OutlineSlide[]
 
 beforeAll(async () => {
-  out = mkdtempSync(join(tmpdir(), 'deck-address-'))
+  buildFolder = mkdtempSync(join(tmpdir(), 'deck-address-'))
   // A trailing slash must be tolerated.
-  await buildProject(FIXTURE_PROJECT, ['--out', out], { DECK_URL: `${ADDRESS}/` })
-  deck = await startDeck(out)
-  runs = deck.rows.filter(row => row.scenario)
+  await buildProject(FIXTURE_PROJECT, ['--out', buildFolder], { DECK_URL: `${PUBLIC_URL}/` })
+  deck = await startDeck(buildFolder)
+  simulationSlides = deck.rows.filter(outlineSlide => outlineSlide.scenario)
 })
 afterAll(async () => {
   await deck?.close()
-  rmSync(out, { recursive: true, force: true })
+  rmSync(buildFolder, { recursive: true, force: true })
 })
 
 /** The modules of a rendered QR code, row by row; true is dark. */
@@ -60,34 +60,39 @@ function drawnModules(code: Locator): Promise<boolean[][]> {
   })
 }
 
-async function expectAddress(link: Locator, row: Row, click: number): Promise<void> {
-  const where = `slide ${row.no} at click ${click}`
+async function expectReplayLink(link: Locator, outlineSlide: OutlineSlide, click: number): Promise<void> {
+  const label = `slide ${outlineSlide.no} at click ${click}`
   const href = (await link.getAttribute('href')) ?? ''
-  expect(href.startsWith(LAB), where).toBe(true)
-  const scenario = scenarios.find(s => s.id === row.scenario)!
+  expect(href.startsWith(LAB_URL), label).toBe(true)
+  const scenario = scenarios.find(s => s.id === outlineSlide.scenario)!
   const world = await loadWorld(scenario.world)
   expect(
     decodeLink(href.split('#')[1], id => scenarios.find(s => s.id === id), world),
-    where,
+    label,
   ).toMatchObject({
     ok: true,
     notice: null,
-    run: { scenario: { id: row.scenario }, log: [], cue: click, at: cueInstant(openRun(world, scenario), click) },
+    run: {
+      scenario: { id: outlineSlide.scenario },
+      log: [],
+      cue: click,
+      at: cueInstant(openRun(world, scenario), click),
+    },
   })
-  expect(await link.locator('.letters').textContent(), where).toBe(href.replace('https://', ''))
-  expect(await drawnModules(link.locator('.qr')), where).toEqual(encode(href, { ecc: 'M', border: 4 }).data)
+  expect(await link.locator('.letters').textContent(), label).toBe(href.replace('https://', ''))
+  expect(await drawnModules(link.locator('.qr')), label).toEqual(encode(href, { ecc: 'M', border: 4 }).data)
 }
 
-async function openPrintedLink(page: Page, row: Row, click: number): Promise<Locator> {
-  await page.goto(`${deck.url}${row.no}?print=clicks&clicks=${click}`)
-  await settle(page, row.no, click)
-  return page.locator(`#slideshow .slidev-page-${row.no} .run-address`)
+async function openPrintedLink(page: Page, outlineSlide: OutlineSlide, click: number): Promise<Locator> {
+  await page.goto(`${deck.url}${outlineSlide.no}?print=clicks&clicks=${click}`)
+  await settle(page, outlineSlide.no, click)
+  return page.locator(`#slideshow .slidev-page-${outlineSlide.no} .run-address`)
 }
 
 /** The slide texts that the link overlaps. */
-function coveredBy(link: Locator): Promise<string[]> {
+function textsCoveredBy(link: Locator): Promise<string[]> {
   return link.evaluate(address => {
-    const over = address.getBoundingClientRect()
+    const linkBox = address.getBoundingClientRect()
     const texts = [...address.closest('.slidev-page')!.querySelectorAll('text, p, h1, span')].filter(
       text => !address.contains(text) && !text.contains(address),
     )
@@ -98,10 +103,10 @@ function coveredBy(link: Locator): Promise<string[]> {
           box.width > 0 &&
           text.textContent!.trim() !== '' &&
           text.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
-          box.left < over.right &&
-          box.right > over.left &&
-          box.top < over.bottom &&
-          box.bottom > over.top
+          box.left < linkBox.right &&
+          box.right > linkBox.left &&
+          box.top < linkBox.bottom &&
+          box.bottom > linkBox.top
         )
       })
       .map(text => text.textContent!.trim())
@@ -111,11 +116,13 @@ function coveredBy(link: Locator): Promise<string[]> {
 it('prints a link to the run and cue on each page, without overflow', async () => {
   const { context, browserErrors } = await deck.open()
   const page = await context.newPage()
-  for (const [row, click] of runs.flatMap(run => [0, run.clicks].map(click => [run, click] as const))) {
-    const link = await openPrintedLink(page, row, click)
-    await expectAddress(link, row, click)
-    expect(await overflow(page, row.no), `slide ${row.no} at click ${click}`).toEqual([])
-    expect(await coveredBy(link), `slide ${row.no} at click ${click}`).toEqual([])
+  for (const [outlineSlide, click] of simulationSlides.flatMap(run =>
+    [0, run.clicks].map(click => [run, click] as const),
+  )) {
+    const link = await openPrintedLink(page, outlineSlide, click)
+    await expectReplayLink(link, outlineSlide, click)
+    expect(await findOverflows(page, outlineSlide.no), `slide ${outlineSlide.no} at click ${click}`).toEqual([])
+    expect(await textsCoveredBy(link), `slide ${outlineSlide.no} at click ${click}`).toEqual([])
   }
   await context.close()
   expect(browserErrors).toEqual([])
@@ -132,8 +139,8 @@ it('points printed lab links to the public URL', async () => {
     .toBe(0)
   expect(
     await links.evaluateAll(
-      (all, wanted) => all.map(link => link.getAttribute('href') ?? '').filter(href => !href.startsWith(wanted)),
-      LAB,
+      (all, prefix) => all.map(link => link.getAttribute('href') ?? '').filter(href => !href.startsWith(prefix)),
+      LAB_URL,
     ),
   ).toEqual([])
   await context.close()
@@ -143,18 +150,18 @@ it('has Open Graph tags for the title, description and image', async () => {
   const { context } = await deck.open()
   const page = await context.newPage()
   await page.goto(deck.url)
-  const card = await page
+  const openGraph = await page
     .locator('meta[property^="og:"]')
     .evaluateAll(all =>
       Object.fromEntries(all.map(each => [each.getAttribute('property'), each.getAttribute('content')])),
     )
-  expect(card).toMatchObject({
+  expect(openGraph).toMatchObject({
     'og:title': 'Deux sites, trois voix',
-    'og:url': `${ADDRESS}/`,
-    'og:image': `${ADDRESS}/apercu.png`,
+    'og:url': `${PUBLIC_URL}/`,
+    'og:image': `${PUBLIC_URL}/apercu.png`,
   })
-  expect(card['og:description']).toMatch(/^Kubernetes étendu [^"\\]+\.$/)
-  const picture = await page.request.get(card['og:image'].replace(`${ADDRESS}/`, deck.url))
+  expect(openGraph['og:description']).toMatch(/^Kubernetes étendu [^"\\]+\.$/)
+  const picture = await page.request.get(openGraph['og:image'].replace(`${PUBLIC_URL}/`, deck.url))
   expect(picture.headers()['content-type']).toBe('image/png')
   await context.close()
 })
@@ -162,8 +169,8 @@ it('has Open Graph tags for the title, description and image', async () => {
 it('shows no replay link on screen', async () => {
   const { context } = await deck.open()
   const page = await context.newPage()
-  await page.goto(`${deck.url}${runs[0].no}`)
-  await settle(page, runs[0].no, 0)
+  await page.goto(`${deck.url}${simulationSlides[0].no}`)
+  await settle(page, simulationSlides[0].no, 0)
   expect(await page.locator('.run-address').count()).toBe(0)
   await context.close()
 })
@@ -172,10 +179,10 @@ it('gives each run of the handout a replay link that fits its sheet', async () =
   const { context, browserErrors } = await deck.open({ viewport: { width: 1000, height: 1400 } })
   const page = await context.newPage()
   await page.goto(`${deck.url}handout?print`)
-  await expect.poll(() => page.locator('.replay .qr').count(), { timeout: 60_000 }).toBe(runs.length)
-  for (const row of runs) {
-    const first = page.locator('.step', { has: page.locator(`a[href="${ADDRESS}/${row.address}"]`) })
-    await expectAddress(first.locator('.replay'), row, 0)
+  await expect.poll(() => page.locator('.replay .qr').count(), { timeout: 60_000 }).toBe(simulationSlides.length)
+  for (const outlineSlide of simulationSlides) {
+    const first = page.locator('.step', { has: page.locator(`a[href="${PUBLIC_URL}/${outlineSlide.address}"]`) })
+    await expectReplayLink(first.locator('.replay'), outlineSlide, 0)
   }
   const overflowing = await page.locator('.step:has(.replay)').evaluateAll(steps =>
     steps.flatMap(step => {
@@ -187,7 +194,7 @@ it('gives each run of the handout a replay link that fits its sheet', async () =
     }),
   )
   expect(overflowing).toEqual([])
-  expect(await page.locator('.title-sheet').textContent()).toContain(`En ligne\u00A0: ${ADDRESS}.`)
+  expect(await page.locator('.title-sheet').textContent()).toContain(`En ligne\u00A0: ${PUBLIC_URL}.`)
   await context.close()
   expect(browserErrors).toEqual([])
 })
@@ -195,10 +202,10 @@ it('gives each run of the handout a replay link that fits its sheet', async () =
 /** The URLs of a PDF's QR codes, in order. Asserts that each code encodes the URL of its clickable link. */
 async function codesOf(path: string): Promise<string[]> {
   const reader = await openEntry(deck.browser, QR_READER)
-  const pages = await reader.page.evaluate(bytes => page.open(bytes), readFileSync(join(out, path), 'base64'))
+  const pages = await reader.page.evaluate(bytes => page.open(bytes), readFileSync(join(buildFolder, path), 'base64'))
   const codes = []
   for (let no = 1; no <= pages; no++) {
-    const found = await reader.page.evaluate(([each, lab]) => page.codesOf(each, lab), [no, LAB] as const)
+    const found = await reader.page.evaluate(([each, lab]) => page.codesOf(each, lab), [no, LAB_URL] as const)
     codes.push(...found.map(code => ({ ...code, no })))
   }
   expect(
@@ -212,24 +219,26 @@ async function codesOf(path: string): Promise<string[]> {
 
 it('every QR code can be scanned and opens its run at its cue', async () => {
   // The export reads the slides from the folder that it writes to.
-  cpSync(FIXTURE_DECK, out, { recursive: true })
-  await exportDocument(out, 'pdf', out)
-  await exportDocument(out, 'handout', out)
+  cpSync(FIXTURE_DECK, buildFolder, { recursive: true })
+  await exportDocument(buildFolder, 'pdf', buildFolder)
+  await exportDocument(buildFolder, 'handout', buildFolder)
   const cues = deck.rows
-    .filter(row => row.scenario)
-    .flatMap(row => Array.from({ length: row.clicks + 1 }, (_, click) => ({ ...row, click })))
-  const invitation = `${LAB}defis`
+    .filter(outlineSlide => outlineSlide.scenario)
+    .flatMap(outlineSlide =>
+      Array.from({ length: outlineSlide.clicks + 1 }, (_, click) => ({ ...outlineSlide, click })),
+    )
+  const challengesUrl = `${LAB_URL}defis`
   const printed = await codesOf(exportPath('pdf'))
-  expect(printed).toContain(invitation)
-  const codes = printed.filter(code => code !== invitation)
+  expect(printed).toContain(challengesUrl)
+  const codes = printed.filter(code => code !== challengesUrl)
   expect(codes).toHaveLength(cues.length)
   // The handout has one code per run, at its first cue, plus the invitation.
-  expect(await codesOf(exportPath('handout'))).toEqual([...codes.filter((_, i) => cues[i].click === 0), invitation])
+  expect(await codesOf(exportPath('handout'))).toEqual([...codes.filter((_, i) => cues[i].click === 0), challengesUrl])
   const { context, browserErrors } = await deck.open()
   const lab = await context.newPage()
   for (const [i, { no, click, scenario }] of cues.entries()) {
     // Only the fragment changes, so the lab opens the link without a reload.
-    await lab.goto(codes[i].replace(`${ADDRESS}/`, deck.url))
+    await lab.goto(codes[i].replace(`${PUBLIC_URL}/`, deck.url))
     const digest = await expectedDigest(scenario!, click)
     await expect
       .poll(() => lab.locator('main.run').getAttribute('data-digest'), {

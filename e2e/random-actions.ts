@@ -17,9 +17,9 @@ export function createRandom(seed: number): () => number {
 
 /** One user action. The random `draws` choose among the targets that the page offers at that time. */
 export interface Step {
-  readonly kind: Kind
+  readonly kind: ActionKind
   /** 0 is the presenter's window, 1 the projector's. */
-  readonly at: 0 | 1
+  readonly windowIndex: 0 | 1
   readonly draws: readonly [number, number, number]
   /** How long playback continues before it is paused, in ms. */
   readonly playMs: number
@@ -45,22 +45,27 @@ const WEIGHTS = {
   'reload': 1,
   'both reload': 0.5,
 } as const
-export type Kind = keyof typeof WEIGHTS
-export const kinds = Object.keys(WEIGHTS) as Kind[]
+export type ActionKind = keyof typeof WEIGHTS
+export const ACTION_KINDS = Object.keys(WEIGHTS) as ActionKind[]
 
 export function generateSteps(seed: number, count: number): Step[] {
   const draw = createRandom(seed)
-  const all = Object.entries(WEIGHTS) as [Kind, number][]
-  const sum = all.reduce((total, [, weight]) => total + weight, 0)
+  const weightedKinds = Object.entries(WEIGHTS) as [ActionKind, number][]
+  const totalWeight = weightedKinds.reduce((total, [, weight]) => total + weight, 0)
   return Array.from({ length: count }, () => {
-    let left = draw() * sum
-    const kind = (all.find(([, weight]) => (left -= weight) < 0) ?? all[0])[0]
-    return { kind, at: draw() < 0.5 ? 0 : 1, draws: [draw(), draw(), draw()], playMs: Math.floor(draw() * 250) }
+    let remainingWeight = draw() * totalWeight
+    const kind = (weightedKinds.find(([, weight]) => (remainingWeight -= weight) < 0) ?? weightedKinds[0])[0]
+    return {
+      kind,
+      windowIndex: draw() < 0.5 ? 0 : 1,
+      draws: [draw(), draw(), draw()],
+      playMs: Math.floor(draw() * 250),
+    }
   })
 }
 
-export function nameOf({ kind, at, draws, playMs }: Step): string {
-  return `${kind} at the ${at === 0 ? 'presenter’s' : 'projector’s'} (${draws.map(d => d.toFixed(2)).join(', ')}; ${playMs} ms)`
+export function describeStep({ kind, windowIndex, draws, playMs }: Step): string {
+  return `${kind} at the ${windowIndex === 0 ? 'presenter’s' : 'projector’s'} (${draws.map(d => d.toFixed(2)).join(', ')}; ${playMs} ms)`
 }
 
 /** The slide on which a sequence runs, and its number of clicks. */
@@ -74,12 +79,12 @@ export interface TargetSlide {
  *
  * @param pages the presenter and projector windows
  */
-export async function perform(
-  { kind, at, draws: [one, two, three] }: Step,
+export async function performStep(
+  { kind, windowIndex, draws: [firstDraw, secondDraw, thirdDraw] }: Step,
   pages: readonly [Page, Page],
   { no, clicks }: TargetSlide,
 ): Promise<void> {
-  const page = pages[at]
+  const page = pages[windowIndex]
   const slide = page.locator(`#slideshow .slidev-page-${no}`)
   const click = Number(new URL(page.url()).searchParams.get('clicks') ?? 0)
   const pick = async (selector: string, draw: number) => {
@@ -99,13 +104,13 @@ export async function perform(
   }
   const drag = async () => {
     const box = (await slide.locator('.timeline').boundingBox())!
-    const where = (share: number) => [box.x + 2 + share * (box.width - 4), box.y + box.height / 2] as const
-    await page.mouse.move(...where(one))
+    const pointAt = (share: number) => [box.x + 2 + share * (box.width - 4), box.y + box.height / 2] as const
+    await page.mouse.move(...pointAt(firstDraw))
     await page.mouse.down()
-    await page.mouse.move(...where(two), { steps: 3 })
+    await page.mouse.move(...pointAt(secondDraw), { steps: 3 })
     await page.mouse.up()
   }
-  const open = async (group: string, draw: number) => {
+  const chooseFromMoreMenu = async (group: string, draw: number) => {
     await press('[aria-label="Plus de commandes"][aria-haspopup]')
     await slide.locator(`.more [aria-label="${group}"]`).waitFor()
     await press(`.more [aria-label="${group}"] button`, draw)
@@ -120,44 +125,46 @@ export async function perform(
     case 'jump':
       await page.keyboard.press('ArrowUp')
       await page.locator(`#slideshow .slidev-page-${no - 1}`).waitFor()
-      await page.waitForTimeout(three * 100)
+      await page.waitForTimeout(thirdDraw * 100)
       return page.keyboard.press('ArrowDown')
     case 'mouse':
-      if (!(await press('.scene [role="button"]', one))) return
-      if (!(await press('.action-menu [role="menuitem"]', two))) return
-      if ((await slide.locator('.action-menu').count()) > 0) await press('.action-menu [role="menuitem"]', three)
+      if (!(await press('.scene [role="button"]', firstDraw))) return
+      if (!(await press('.action-menu [role="menuitem"]', secondDraw))) return
+      if ((await slide.locator('.action-menu').count()) > 0) await press('.action-menu [role="menuitem"]', thirdDraw)
       return
     case 'keyboard': {
-      const element = await pick('.scene [role="button"]', one)
+      const element = await pick('.scene [role="button"]', firstDraw)
       await element?.press('Enter')
-      for (let presses = Math.floor(two * 3); presses > 0; presses--) await page.keyboard.press('Tab')
+      for (let presses = Math.floor(secondDraw * 3); presses > 0; presses--) await page.keyboard.press('Tab')
       await page.keyboard.press('Enter')
       return page.keyboard.press('Escape')
     }
     case 'list':
       await page.keyboard.press('/')
       await slide.locator('.command-list input').waitFor()
-      await page.keyboard.type(['arreter', 'figer', 'ecrire', 'couper'][Math.floor(one * 4)])
-      for (let presses = Math.floor(two * 4); presses > 0; presses--) await page.keyboard.press('ArrowDown')
+      await page.keyboard.type(['arreter', 'figer', 'ecrire', 'couper'][Math.floor(firstDraw * 4)])
+      for (let presses = Math.floor(secondDraw * 4); presses > 0; presses--) await page.keyboard.press('ArrowDown')
       await page.keyboard.press('Enter')
       return page.keyboard.press('Escape')
     case 'drag':
       return drag()
     case 'slide keys':
-      await slide.locator('.timeline').press(['Home', 'End', 'ArrowLeft', 'ArrowRight', 'ArrowUp'][Math.floor(one * 5)])
-      for (let presses = Math.floor(two * 6); presses > 0; presses--)
-        await page.keyboard.press(three < 0.5 ? 'ArrowLeft' : 'ArrowRight')
+      await slide
+        .locator('.timeline')
+        .press(['Home', 'End', 'ArrowLeft', 'ArrowRight', 'ArrowUp'][Math.floor(firstDraw * 5)])
+      for (let presses = Math.floor(secondDraw * 6); presses > 0; presses--)
+        await page.keyboard.press(thirdDraw < 0.5 ? 'ArrowLeft' : 'ArrowRight')
       return slide.locator('.timeline').blur()
     case 'undo':
       return void ((await press('.branches > button:not(.back)')) || (await drag()))
     case 'branch':
-      return void ((await press('.branches [role="radio"]', one)) || (await drag()))
+      return void ((await press('.branches [role="radio"]', firstDraw)) || (await drag()))
     case 'speed':
-      return open('Vitesse', one)
+      return chooseFromMoreMenu('Vitesse', firstDraw)
     case 'panel':
-      return open('Panneau', one)
+      return chooseFromMoreMenu('Panneau', firstDraw)
     case 'event':
-      return void (await press('[aria-label^="Événement "]', one))
+      return void (await press('[aria-label^="Événement "]', firstDraw))
     case 'scenario':
       return page.keyboard.press('r')
     case 'play':
@@ -183,8 +190,8 @@ export interface WindowState {
 }
 
 export function readWindowState(page: Page, no: number): Promise<WindowState> {
-  return page.evaluate(wanted => {
-    const slide = document.querySelector<HTMLElement>(`#slideshow .slidev-page-${wanted}`)
+  return page.evaluate(slideNo => {
+    const slide = document.querySelector<HTMLElement>(`#slideshow .slidev-page-${slideNo}`)
     const run = slide?.checkVisibility() ? slide.querySelector<HTMLElement>('.run') : null
     return {
       isVisible: slide?.checkVisibility() ?? false,
@@ -212,8 +219,8 @@ export function describeFocus(page: Page): Promise<string> {
 }
 
 /** Pauses the run if it is playing. */
-export function stop(page: Page, no: number): Promise<void> {
-  return page.evaluate(wanted => {
-    document.querySelector<HTMLElement>(`#slideshow .slidev-page-${wanted} [aria-label="Mettre en pause"]`)?.click()
+export function pausePlayback(page: Page, no: number): Promise<void> {
+  return page.evaluate(slideNo => {
+    document.querySelector<HTMLElement>(`#slideshow .slidev-page-${slideNo} [aria-label="Mettre en pause"]`)?.click()
   }, no)
 }

@@ -1,6 +1,6 @@
 /**
  * Simulations play the same at any frame rate and in any JavaScript engine. For each scenario and seed, `playAll`
- * returns the `hash` of its events, the hashes of sampled `frames`, and the number of frames `drawn`.
+ * returns the hash of its events, the hashes (`digests`) of sampled frames, and the number of frames drawn.
  */
 import { fileURLToPath } from 'node:url'
 import { expect, it, onTestFinished } from 'vitest'
@@ -19,9 +19,9 @@ it(`Chromium shows at 30, 60 and 144 Hz the frames that Node computes, for ${SEE
   const results = Object.values(inNode)
   // With another seed than its own, a scenario that expects a given leader may stop early.
   for (const { id, seed } of scenarios) expect(inNode[`${id}, seed ${seed}`].error, id).toBe('')
-  const traces = Object.entries(inNode).map(([name, { hash }]) => `${name.split(',')[0]} ${hash}`)
+  const traces = Object.entries(inNode).map(([name, { traceHash }]) => `${name.split(',')[0]} ${traceHash}`)
   expect(new Set(traces).size, 'the seeds of a scenario give distinct traces').toBe(results.length)
-  expect(Math.min(...results.map(({ frames }) => frames.length))).toBeGreaterThan(10)
+  expect(Math.min(...results.map(({ digests }) => digests.length))).toBeGreaterThan(10)
 
   const browser = await launchBrowser()
   onTestFinished(() => browser.close())
@@ -29,11 +29,11 @@ it(`Chromium shows at 30, 60 and 144 Hz the frames that Node computes, for ${SEE
   for (const rate of RATES) {
     const inBrowser = await standalone.page.evaluate(([r, seeds]) => page.playAll(r, seeds), [rate, SEEDS] as const)
     for (const [name, expected] of Object.entries(inNode)) {
-      const { drawn } = inBrowser[name]
-      const where = `${name} at ${rate} Hz`
-      expect(inBrowser[name], where).toEqual({ ...expected, drawn })
+      const { frameCount } = inBrowser[name]
+      const label = `${name} at ${rate} Hz`
+      expect(inBrowser[name], label).toEqual({ ...expected, frameCount })
       // The frame count is proportional to the rate, give or take one per cue.
-      expect(Math.abs((drawn * RATES[0]) / (expected.drawn * rate) - 1), where).toBeLessThan(0.1)
+      expect(Math.abs((frameCount * RATES[0]) / (expected.frameCount * rate) - 1), label).toBeLessThan(0.1)
     }
   }
   expect(standalone.browserErrors).toEqual([])

@@ -2,12 +2,12 @@
 import type { Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { aliasOfReleasedSlide } from '../composables/released-slides.ts'
-import type { Row } from '../scripts/running-order.ts'
+import type { OutlineSlide } from '../scripts/running-order.ts'
 import { settle, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
 /** Route name by path. */
-const PAGES = {
+const ROUTE_BY_PATH = {
   '/22': 'play',
   '/presenter/22': 'presenter',
   '/overview': 'overview',
@@ -23,39 +23,42 @@ const PAGES = {
 let deck: Deck
 let page: Page
 let browserErrors: string[]
-let row: Row
+let clickableSlide: OutlineSlide
 beforeAll(async () => {
   deck = await startDeck()
   const opened = await deck.open()
   browserErrors = opened.browserErrors
   page = await opened.context.newPage()
-  // Each row describes a slide: `no` is its number from 1, and `address` its alias.
-  row = deck.rows.find(each => each.clicks >= 3)!
+  // A slide's `no` is its number from 1, and `address` its alias.
+  clickableSlide = deck.rows.find(each => each.clicks >= 3)!
 })
 afterAll(() => deck?.close())
 
 it('opens a slide by number or alias at a given click, in both views', async () => {
-  for (const place of [`${row.no}`, row.address].flatMap(name => [name, `presenter/${name}`])) {
-    await page.goto(`${deck.url}${place}?clicks=3`)
-    await settle(page, row.no, 3)
+  for (const path of [`${clickableSlide.no}`, clickableSlide.address].flatMap(name => [name, `presenter/${name}`])) {
+    await page.goto(`${deck.url}${path}?clicks=3`)
+    await settle(page, clickableSlide.no, 3)
   }
   await page.keyboard.press('ArrowDown')
-  await settle(page, row.no + 1, 0)
+  await settle(page, clickableSlide.no + 1, 0)
   expect(new URL(page.url()).pathname, 'what one copies from the address bar').toBe(
-    `/presenter/${deck.rows[row.no].address}`,
+    `/presenter/${deck.rows[clickableSlide.no].address}`,
   )
   expect(browserErrors).toEqual([])
 })
 
 it('resolves every released path and slide alias to its route', async () => {
-  const places = { ...PAGES, ...Object.fromEntries(deck.rows.map(({ address }) => [`/${address}`, 'play'])) }
-  const found = await page.evaluate(all => {
+  const routeByPath = {
+    ...ROUTE_BY_PATH,
+    ...Object.fromEntries(deck.rows.map(({ address }) => [`/${address}`, 'play'])),
+  }
+  const routeNames = await page.evaluate(paths => {
     const app = document.querySelector('#app') as unknown as {
-      __vue_app__: { config: { globalProperties: { $router: { resolve: (place: string) => { name: string } } } } }
+      __vue_app__: { config: { globalProperties: { $router: { resolve: (path: string) => { name: string } } } } }
     }
-    return all.map(place => app.__vue_app__.config.globalProperties.$router.resolve(place).name)
-  }, Object.keys(places))
-  expect(found).toEqual(Object.values(places))
+    return paths.map(path => app.__vue_app__.config.globalProperties.$router.resolve(path).name)
+  }, Object.keys(routeByPath))
+  expect(routeNames).toEqual(Object.values(routeByPath))
 })
 
 it('redirects a numbered anchor of the reading page to the slide that had this number', async () => {

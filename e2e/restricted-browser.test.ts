@@ -6,13 +6,13 @@ import { FIXTURE_DIST } from '../test-support/project.ts'
 import { slideOf } from './pair.ts'
 import { settle, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
-import type { Row } from '../scripts/running-order.ts'
+import type { OutlineSlide } from '../scripts/running-order.ts'
 
 let deck: Deck
-let row: Row
+let electionSlide: OutlineSlide
 beforeAll(async () => {
   deck = await startDeck()
-  row = deck.rows.find(r => r.scenario === 'election') as Row
+  electionSlide = deck.rows.find(r => r.scenario === 'election') as OutlineSlide
 })
 afterAll(() => deck?.close())
 
@@ -39,14 +39,14 @@ it('over plain HTTP, keeps two windows in sync and can stop a member on a slide 
   // Routing is slow, and a navigation queues behind the files that both windows preload.
   context.setDefaultNavigationTimeout(120_000)
   const [presenter, projector] = [await context.newPage(), await context.newPage()]
-  await presenter.goto(`${LAN_URL}presenter/${row.no}`)
-  await projector.goto(`${LAN_URL}${row.no}`)
+  await presenter.goto(`${LAN_URL}presenter/${electionSlide.no}`)
+  await projector.goto(`${LAN_URL}${electionSlide.no}`)
   expect(await projector.evaluate(() => isSecureContext)).toBe(false)
-  await Promise.all([presenter, projector].map(page => settle(page, row.no, 0)))
+  await Promise.all([presenter, projector].map(page => settle(page, electionSlide.no, 0)))
   await projector.keyboard.press('PageDown')
-  await Promise.all([presenter, projector].map(page => settle(page, row.no, 1)))
-  await stopMember(projector, slideOf(projector, row.no))
-  await slideOf(presenter, row.no).locator('.member.down[aria-label^="m2,"]').waitFor({ state: 'attached' })
+  await Promise.all([presenter, projector].map(page => settle(page, electionSlide.no, 1)))
+  await stopMember(projector, slideOf(projector, electionSlide.no))
+  await slideOf(presenter, electionSlide.no).locator('.member.down[aria-label^="m2,"]').waitFor({ state: 'attached' })
   await projector.goto(`${LAN_URL}labo`)
   await stopMember(projector, projector.locator('.stage-scene'))
   await context.close()
@@ -65,14 +65,14 @@ it('works and warns once without storage or BroadcastChannel, and ignores an inv
     Reflect.deleteProperty(window, 'BroadcastChannel')
   })
   const page = await context.newPage()
-  await page.goto(`${deck.url}presenter/${row.no}?clicks=abc`)
-  await settle(page, row.no, 0)
+  await page.goto(`${deck.url}presenter/${electionSlide.no}?clicks=abc`)
+  await settle(page, electionSlide.no, 0)
   await page.getByText('Ce navigateur refuse').waitFor()
   expect(await page.locator('.notice p').count()).toBe(2)
   await page.getByRole('button', { name: 'Compris' }).click()
   await page.keyboard.press('PageDown')
-  await settle(page, row.no, 1)
-  await stopMember(page, slideOf(page, row.no))
+  await settle(page, electionSlide.no, 1)
+  await stopMember(page, slideOf(page, electionSlide.no))
   expect(await page.locator('.notice').count()).toBe(0)
   await context.close()
   expect(browserErrors).toEqual([])

@@ -6,7 +6,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { ROOT } from '../scripts/deck.ts'
 import { buildProject, copyProject } from '../test-support/project.ts'
 import { slideOf } from './pair.ts'
-import { openFile, settle, shownDigest, startDeck } from './support.ts'
+import { openFile, settle, displayedDigest, startDeck } from './support.ts'
 
 it('plays from the single file, and its shared link opens even in a deck without the scenario', async () => {
   const root = mkdtempSync(join(tmpdir(), 'deck-scenario-file-'))
@@ -27,8 +27,8 @@ it('plays from the single file, and its shared link opens even in a deck without
   const slide = slideOf(page, 2)
   await slide.getByText('Deuxième repère').filter({ visible: true }).first().waitFor()
   // The digest is a hash of the displayed state, set once playback pauses. The link must reproduce it.
-  await expect.poll(() => shownDigest(page, 2)).not.toBe('')
-  const digest = await shownDigest(page, 2)
+  await expect.poll(() => displayedDigest(page, 2)).not.toBe('')
+  const digest = await displayedDigest(page, 2)
   await slide.hover()
   await slide.getByRole('button', { name: 'Plus de commandes' }).click()
   await slide.getByRole('button', { name: 'Partager…' }).click()

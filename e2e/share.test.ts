@@ -53,7 +53,7 @@ const callPage = <N extends Name>(name: N, ...args: Parameters<SharePage[N]>) =>
   ) as Promise<Awaited<ReturnType<SharePage[N]>>>
 
 /** Share of pixels that differ clearly between two pictures of one size. */
-function difference(a: Buffer, b: Buffer): Promise<number> {
+function pixelDifference(a: Buffer, b: Buffer): Promise<number> {
   return blankPage.evaluate(
     async sources => {
       const [one, other] = await Promise.all(
@@ -66,14 +66,14 @@ function difference(a: Buffer, b: Buffer): Promise<number> {
           return canvas.getContext('2d')!.getImageData(0, 0, 600, 400).data
         }),
       )
-      let different = 0
+      let differentCount = 0
       for (let i = 0; i < one.length; i += 4)
         if (
           Math.abs(one[i] - other[i]) + Math.abs(one[i + 1] - other[i + 1]) + Math.abs(one[i + 2] - other[i + 2]) >
           96
         )
-          different++
-      return different / (one.length / 4)
+          differentCount++
+      return differentCount / (one.length / 4)
     },
     [a.toString('base64'), b.toString('base64')],
   )
@@ -102,15 +102,15 @@ it('exports a self-contained SVG with a text alternative, which looks like the s
   expect(summary.fonts).toContain('Atkinson Hyperlegible Next Variable')
   expect(svg).not.toMatch(/https?:\/\/(?!www\.w3\.org)/)
 
-  const here = await standalone.page.locator('#app').screenshot()
+  const sceneScreenshot = await standalone.page.locator('#app').screenshot()
   await blankPage.setContent(
     `<body style="margin:0;background:#fbfaf7"><img style="display:block;width:644px;height:400px;object-fit:contain" src="data:image/svg+xml;base64,${Buffer.from(svg).toString('base64')}">`,
   )
-  const there = await blankPage.locator('img').screenshot()
+  const exportScreenshot = await blankPage.locator('img').screenshot()
   const blank = await blankPage.screenshot({ clip: { x: 0, y: 420, width: 600, height: 100 } })
-  expect(await difference(here, there)).toBeLessThan(0.025)
+  expect(await pixelDifference(sceneScreenshot, exportScreenshot)).toBeLessThan(0.025)
   // Control: a blank image must differ much more.
-  expect(await difference(here, blank)).toBeGreaterThan(0.1)
+  expect(await pixelDifference(sceneScreenshot, blank)).toBeGreaterThan(0.1)
 }, 60_000)
 
 it('exports a PNG at twice the size', async () => {
@@ -130,7 +130,7 @@ it('exports a playable video with the right size and duration', async () => {
   expect(type).toBe(`video/${extension}`)
   expect(progress.every((share, i) => i === 0 || share >= progress[i - 1])).toBe(true)
   expect(progress.at(-1)).toBe(1)
-  const seen = await blankPage.evaluate(
+  const metadata = await blankPage.evaluate(
     async ({ bytes, type }) => {
       const video = Object.assign(document.createElement('video'), {
         muted: true,
@@ -142,17 +142,17 @@ it('exports a playable video with the right size and duration', async () => {
       })
       const { videoWidth, videoHeight, duration } = video
       // The end of the video must be seekable.
-      const sought = new Promise(done => {
+      const seekDone = new Promise(done => {
         video.onseeked = done
       })
       video.currentTime = duration - 0.05
-      await sought
+      await seekDone
       return { videoWidth, videoHeight, duration }
     },
     { bytes, type },
   )
-  expect(seen).toMatchObject({ videoWidth: 1280, videoHeight: 720 })
-  expect(Math.abs((seen.duration * 1_000) / durationMs - 1)).toBeLessThan(0.02)
+  expect(metadata).toMatchObject({ videoWidth: 1280, videoHeight: 720 })
+  expect(Math.abs((metadata.duration * 1_000) / durationMs - 1)).toBeLessThan(0.02)
 }, 60_000)
 
 it('renders the same video frames whatever the state of the page', async () => {
@@ -179,8 +179,8 @@ it('falls back to a GIF of the same duration, merging identical frames', async (
   expect(progress.at(-1)).toBe(1)
 })
 
-it.each(['squareVideo', 'withoutWebCodecs'] as const)('can cancel a video export: %s', async how => {
-  const { extension, bytes, progress } = await callPage(how, 1_000, 0.3)
+it.each(['squareVideo', 'withoutWebCodecs'] as const)('can cancel a video export: %s', async exporter => {
+  const { extension, bytes, progress } = await callPage(exporter, 1_000, 0.3)
   expect(extension).toBe('AbortError')
   expect(bytes).toEqual([])
   expect(progress.at(-1)).toBeLessThan(0.9)
@@ -206,25 +206,25 @@ it('the dialog traps and restores focus, and fits a phone', async () => {
   await page.goto(`${deck.url}labo`)
   const more = page.getByRole('button', { name: 'Plus de commandes' })
   const dialog = page.locator('dialog.share')
-  const where = () =>
+  const focusLocation = () =>
     page.evaluate(() =>
       document.activeElement?.closest('dialog.share')
         ? 'inside'
         : (document.activeElement?.getAttribute('aria-label') ?? 'nowhere'),
     )
-  const closings = [
+  const closeActions = [
     () => page.keyboard.press('Escape'),
     () => dialog.getByRole('button', { name: 'Fermer' }).press('Enter'),
     () => page.mouse.click(4, 4),
   ]
-  for (const close of closings) {
+  for (const close of closeActions) {
     await more.press('Enter')
     await page.getByRole('button', { name: 'Partager…' }).press('Enter')
     await dialog.waitFor()
-    expect(await where()).toBe('inside')
+    expect(await focusLocation()).toBe('inside')
     await close()
     await dialog.waitFor({ state: 'detached' })
-    expect(await where()).toBe('Plus de commandes')
+    expect(await focusLocation()).toBe('Plus de commandes')
   }
   await more.press('Enter')
   await page.getByRole('button', { name: 'Partager…' }).press('Enter')
@@ -232,10 +232,10 @@ it('the dialog traps and restores focus, and fits a phone', async () => {
   const controls = await dialog.locator('button, input').count()
   for (let i = 0; i < controls; i++) {
     // Focus passes through the browser's own controls when it wraps around.
-    expect(['inside', 'nowhere']).toContain(await where())
+    expect(['inside', 'nowhere']).toContain(await focusLocation())
     await page.keyboard.press('Tab')
   }
-  const hidden = await dialog.evaluate(element => {
+  const outOfView = await dialog.evaluate(element => {
     const { left, right } = element.getBoundingClientRect()
     return [...element.querySelectorAll('button, input, p')]
       .filter(each => {
@@ -245,7 +245,7 @@ it('the dialog traps and restores focus, and fits a phone', async () => {
       })
       .map(each => each.textContent)
   })
-  expect(hidden).toEqual([])
+  expect(outOfView).toEqual([])
   await context.close()
   expect(browserErrors).toEqual([])
 })

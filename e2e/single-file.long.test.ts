@@ -6,12 +6,12 @@ import type { Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { buildProject, FIXTURE_PROJECT } from '../test-support/project.ts'
 import { openPair, slideOf } from './pair.ts'
-import { openFile, settle, shownDigest, startDeck } from './support.ts'
+import { openFile, settle, displayedDigest, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
 let folder: string
 let deck: Deck
-let served: Deck
+let servedDeck: Deck
 
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'deck-file-'))
@@ -19,11 +19,11 @@ beforeAll(async () => {
   const file = join(folder, 'Notre présentation (2).html')
   await buildProject(FIXTURE_PROJECT, ['--single-file', '--out', file])
   deck = await openFile(file)
-  served = await startDeck()
+  servedDeck = await startDeck()
 })
 afterAll(async () => {
   await deck?.close()
-  await served?.close()
+  await servedDeck?.close()
   rmSync(folder, { recursive: true, force: true })
 })
 
@@ -56,30 +56,32 @@ const appearanceOf = (page: Page, no: number) =>
 
 it('keeps two windows in sync at every click, and looks like the served deck', async () => {
   const pair = await openPair(deck)
-  const { context, browserErrors } = await served.open()
-  const online = await context.newPage()
+  const { context, browserErrors } = await servedDeck.open()
+  const servedPage = await context.newPage()
   await pair.open(1)
   // The cover looks different unless a presenter window is open.
-  await (await context.newPage()).goto(`${served.url}presenter/1`)
-  await online.goto(`${served.url}1`)
+  await (await context.newPage()).goto(`${servedDeck.url}presenter/1`)
+  await servedPage.goto(`${servedDeck.url}1`)
   for (const { no, clicks, scenario } of deck.rows) {
     for (let click = 0; click <= clicks; click++) {
       if (no > 1 || click > 0)
-        await Promise.all([pair.both[(no + click) % 2], online].map(page => page.keyboard.press('PageDown')))
-      await Promise.all([pair.settle(no, click), settle(online, no, click)])
-      const where = `slide ${no} at click ${click}`
+        await Promise.all([pair.both[(no + click) % 2], servedPage].map(page => page.keyboard.press('PageDown')))
+      await Promise.all([pair.settle(no, click), settle(servedPage, no, click)])
+      const label = `slide ${no} at click ${click}`
       if (scenario)
         for (const page of pair.both)
-          await expect.poll(() => shownDigest(page, no), { message: where }).toBe(await shownDigest(online, no))
+          await expect
+            .poll(() => displayedDigest(page, no), { message: label })
+            .toBe(await displayedDigest(servedPage, no))
       await expect
         .poll(
           async () => {
             const [fromFile, fromServer] = await Promise.all(
-              [pair.projector, online].map(page => appearanceOf(page, no)),
+              [pair.projector, servedPage].map(page => appearanceOf(page, no)),
             )
             return fromFile.length === 0 ? ['nothing'] : fromFile.filter((line, i) => line !== fromServer[i])
           },
-          { message: where, timeout: 10_000 },
+          { message: label, timeout: 10_000 },
         )
         .toEqual([])
     }
@@ -93,10 +95,10 @@ it('includes the lab, shared links, the reading page and the licences', async ()
   const { context, browserErrors } = await deck.open()
   const page = await context.newPage()
   await page.goto(`${deck.url}labo`)
-  const story = page.locator('.gallery li a').first()
-  await story.scrollIntoViewIfNeeded()
-  await story.locator('svg.scene').waitFor()
-  await story.click()
+  const galleryCard = page.locator('.gallery li a').first()
+  await galleryCard.scrollIntoViewIfNeeded()
+  await galleryCard.locator('svg.scene').waitFor()
+  await galleryCard.click()
   await page.locator('main.run svg.scene').waitFor()
   const link = page.url()
   await page.goto('about:blank')

@@ -1,17 +1,17 @@
 /** Steps through a deck and checks every click: overflow, simulated frame, text size, accessibility, console errors. */
 import { readDeck } from '../scripts/deck.ts'
-import type { Row } from '../scripts/running-order.ts'
+import type { OutlineSlide } from '../scripts/running-order.ts'
 import { FIXTURE_DECK } from '../test-support/project.ts'
 import { audit, AXE } from './audit.ts'
-import { drawingContrast } from './contrast.ts'
+import { measureSvgContrast } from './contrast.ts'
 import { expectedDigest } from './frames.ts'
 import { measureSlideText, legibilityProblems } from './legibility.ts'
-import { overflow, settle, shownDigest, walk } from './support.ts'
+import { findOverflows, settle, displayedDigest, forEachClick } from './support.ts'
 import type { Deck } from './support.ts'
 
 const LAPTOP = { width: 1366, height: 768 }
 /** Slides rotate through these screen sizes, so three passes cover every combination. */
-export const SIZES = [{ width: 1920, height: 1080 }, LAPTOP, { width: 1024, height: 768 }]
+export const SCREEN_SIZES = [{ width: 1920, height: 1080 }, LAPTOP, { width: 1024, height: 768 }]
 
 /** Lists patterns and markers defined in another SVG, which vanish when that one is hidden. Runs in the browser. */
 const foreignReferences = (shapes: Element[]) =>
@@ -22,7 +22,7 @@ const foreignReferences = (shapes: Element[]) =>
   })
 
 /** The top and height of each scene, as percentages of the slide's height. Runs in the browser. */
-const placesOnSlide = (scenes: Element[]) =>
+const scenePositions = (scenes: Element[]) =>
   scenes
     .flatMap(scene => {
       const [box, slide] = [scene, scene.closest('.slidev-page')!].map(element => element.getBoundingClientRect())
@@ -31,57 +31,68 @@ const placesOnSlide = (scenes: Element[]) =>
     .join()
 
 /**
- * @param source the folder of the deck's `slides.md`
- * @param pass index in `SIZES` at which the rotation starts
- * @param audited slides to audit for accessibility, at their last click and at the start of their run
+ * @param slidesFolder the folder of the deck's `slides.md`
+ * @param pass index in `SCREEN_SIZES` at which the rotation starts
+ * @param auditedSlides slides to audit for accessibility, at their last click and at the start of their run
  */
-export async function checkSlides(deck: Deck, source: string, pass: number, audited: readonly Row[]) {
-  const { slides } = await readDeck(source)
+export async function checkSlides(
+  deck: Deck,
+  slidesFolder: string,
+  pass: number,
+  auditedSlides: readonly OutlineSlide[],
+) {
+  const { slides } = await readDeck(slidesFolder)
   const { context, browserErrors } = await deck.open()
   await context.addInitScript({ content: AXE })
   const page = await context.newPage()
   const problems: string[] = []
-  const count = { frames: 0, compared: 0, audits: 0, words: 0 }
-  let firstPlace = ''
-  await walk(page, deck, async (row, click) => {
-    const { file, line, scenarios } = slides[row.no - 1]
-    const where = `${file}:${line}: slide ${row.no} “${row.title}” at click ${click}`
-    const found: string[] = []
-    const size = async (wanted: typeof LAPTOP) => {
-      if (page.viewportSize()?.width === wanted.width) return
-      await page.setViewportSize(wanted)
-      await settle(page, row.no, click)
+  const count = { clicks: 0, comparedDigests: 0, audits: 0, svgTexts: 0 }
+  let firstPosition = ''
+  await forEachClick(page, deck, async (outlineSlide, click) => {
+    const { file, line, scenarios } = slides[outlineSlide.no - 1]
+    const label = `${file}:${line}: slide ${outlineSlide.no} “${outlineSlide.title}” at click ${click}`
+    const clickProblems: string[] = []
+    const resizeTo = async (viewport: typeof LAPTOP) => {
+      if (page.viewportSize()?.width === viewport.width) return
+      await page.setViewportSize(viewport)
+      await settle(page, outlineSlide.no, click)
     }
-    await size(SIZES[(row.no + pass) % SIZES.length])
-    count.frames += 1
-    found.push(...(await overflow(page, row.no)))
+    await resizeTo(SCREEN_SIZES[(outlineSlide.no + pass) % SCREEN_SIZES.length])
+    count.clicks += 1
+    clickProblems.push(...(await findOverflows(page, outlineSlide.no)))
     // On a slide with a simulation, the hash of the displayed state must match the one computed in Node.
-    if (row.scenario) {
-      const [shown, expected] = [
-        await shownDigest(page, row.no),
-        await expectedDigest(scenarios?.scenario ?? row.scenario, click),
+    if (outlineSlide.scenario) {
+      const [actualDigest, expected] = [
+        await displayedDigest(page, outlineSlide.no),
+        await expectedDigest(scenarios?.scenario ?? outlineSlide.scenario, click),
       ]
-      count.compared += 1
-      const place = await page.locator(`#slideshow .slidev-page-${row.no} svg.scene`).evaluateAll(placesOnSlide)
-      if (click === 0) firstPlace = place
-      else if (place !== firstPlace) found.push(`the scene moves from ${firstPlace} to ${place}`)
-      if (shown !== expected) found.push(`shows frame ${shown}, Node computes ${expected}`)
-      found.push(
+      count.comparedDigests += 1
+      const position = await page
+        .locator(`#slideshow .slidev-page-${outlineSlide.no} svg.scene`)
+        .evaluateAll(scenePositions)
+      if (click === 0) firstPosition = position
+      else if (position !== firstPosition) clickProblems.push(`the scene moves from ${firstPosition} to ${position}`)
+      if (actualDigest !== expected) clickProblems.push(`shows frame ${actualDigest}, Node computes ${expected}`)
+      clickProblems.push(
         ...(await page
-          .locator(`#slideshow .slidev-page-${row.no} .scene :is(rect, path)`)
+          .locator(`#slideshow .slidev-page-${outlineSlide.no} .scene :is(rect, path)`)
           .evaluateAll(foreignReferences)),
       )
       // The released slides put panels and text around their scenes, which scales the labels down.
-      if (source !== FIXTURE_DECK) found.push(...legibilityProblems(await measureSlideText(page, row.no)))
+      if (slidesFolder !== FIXTURE_DECK)
+        clickProblems.push(...legibilityProblems(await measureSlideText(page, outlineSlide.no)))
     }
-    if (audited.includes(row) && (click === row.clicks || (row.scenario && click === 0))) {
-      await size(LAPTOP)
-      const drawn = await drawingContrast(page, row.no)
+    if (
+      auditedSlides.includes(outlineSlide) &&
+      (click === outlineSlide.clicks || (outlineSlide.scenario && click === 0))
+    ) {
+      await resizeTo(LAPTOP)
+      const contrast = await measureSvgContrast(page, outlineSlide.no)
       count.audits += 1
-      count.words += drawn.measured
-      found.push(...(await audit(page)), ...drawn.lowContrast)
+      count.svgTexts += contrast.measured
+      clickProblems.push(...(await audit(page)), ...contrast.lowContrast)
     }
-    problems.push(...[...found, ...browserErrors.splice(0)].map(each => `${where}: ${each}`))
+    problems.push(...[...clickProblems, ...browserErrors.splice(0)].map(each => `${label}: ${each}`))
   })
   await context.close()
   return { problems: [...new Set(problems)], count }

@@ -24,7 +24,7 @@ export function useSpeakerDeck(): void {
 }
 
 /** Opens a slide or presenter path in a new window and waits for it to render. */
-export async function open(path: string): Promise<Page> {
+export async function openWindow(path: string): Promise<Page> {
   const page = await context.newPage()
   await page.goto(deck.url + path)
   await settle(page, Number(/\d+/.exec(path)?.[0]), Number(/clicks=(\d+)/.exec(path)?.[1] ?? 0))
@@ -33,22 +33,22 @@ export async function open(path: string): Promise<Page> {
 
 /** Stores a timer that started `seconds` ago, and reloads the page. */
 export async function setElapsedTime(page: Page, seconds: number): Promise<void> {
-  await page.evaluate(ago => {
-    const timer = { status: 'running', slides: {}, startedAt: Date.now() - 1000 * ago, pausedAt: 0 }
+  await page.evaluate(elapsedSeconds => {
+    const timer = { status: 'running', slides: {}, startedAt: Date.now() - 1000 * elapsedSeconds, pausedAt: 0 }
     localStorage.setItem('Deux sites, trois voix / · chronomètre', JSON.stringify({ timer, savedAt: Date.now() }))
   }, seconds)
   await page.reload()
 }
 
-/** Planned start of a slide, in seconds. */
-export const startOf = (no: number) =>
-  deck.rows.filter(row => row.no < no).reduce((sum, { minutes }) => sum + 60 * minutes, 0)
-export const endOf = (no: number) => startOf(no + 1)
-/** The first slide that may be skipped when the talk runs late. */
-export const optional = () => deck.rows.find(row => row.optional)!
+/** In seconds from the start of the talk. */
+export const plannedStartOf = (no: number) =>
+  deck.rows.filter(slide => slide.no < no).reduce((sum, { minutes }) => sum + 60 * minutes, 0)
+export const plannedEndOf = (no: number) => plannedStartOf(no + 1)
+/** An optional slide may be skipped when the talk runs late. */
+export const firstOptionalSlide = () => deck.rows.find(slide => slide.optional)!
 
 export const poll = <T>(read: () => Promise<T>) => expect.poll(read, { timeout: 10_000 })
-export const bar = (page: Page) => page.locator('.presenter-bar')
-export const panel = (page: Page) => page.getByRole('complementary', { name: 'Cadence' })
+export const presenterBar = (page: Page) => page.locator('.presenter-bar')
+export const pacingPanel = (page: Page) => page.getByRole('complementary', { name: 'Cadence' })
 export const blankScreen = (page: Page) => page.locator('.blank-screen')
 export const blankIndicator = (page: Page) => page.locator('.blank-mark')

@@ -3,15 +3,15 @@ import axe from 'axe-core'
 import type { Page } from 'playwright-chromium'
 import { expect, it } from 'vitest'
 import {
-  bar,
+  presenterBar,
   blankScreen,
   context,
   deck,
-  endOf,
+  plannedEndOf,
   blankIndicator,
-  open,
-  optional,
-  panel,
+  openWindow,
+  firstOptionalSlide,
+  pacingPanel,
   poll,
   setElapsedTime,
   useSpeakerDeck,
@@ -21,10 +21,10 @@ import { settle, shownSlide } from './support.ts'
 
 useSpeakerDeck()
 
-it('the bar and its panel fit a presenter’s window of each size', async () => {
-  const page = await open('presenter/24')
-  await setElapsedTime(page, endOf(24) + 600)
-  await bar(page).waitFor()
+it('the timer bar and the pacing panel fit the presenter view at each window size', async () => {
+  const page = await openWindow('presenter/24')
+  await setElapsedTime(page, plannedEndOf(24) + 600)
+  await presenterBar(page).waitFor()
   await page.keyboard.press('p')
   for (const [width, height] of [
     [1366, 768],
@@ -42,31 +42,31 @@ async function expectFits(page: Page, width: number, height: number): Promise<vo
       page.locator(each).first().boundingBox(),
     ),
   )
-  const [nav, timer, aside, notes] = boxes.map(box => box!)
+  const [nav, timer, panelBox, notes] = boxes.map(box => box!)
   expect(timer.x, 'the bar and the navigation').toBeGreaterThanOrEqual(nav.x + nav.width)
   expect(timer.x + timer.width).toBeLessThanOrEqual(width)
-  expect(aside.y).toBeGreaterThanOrEqual(0)
-  expect(aside.y + aside.height).toBeLessThanOrEqual(timer.y)
-  expect(aside.x + aside.width, 'the panel and the notes').toBeLessThanOrEqual(notes.x)
+  expect(panelBox.y).toBeGreaterThanOrEqual(0)
+  expect(panelBox.y + panelBox.height).toBeLessThanOrEqual(timer.y)
+  expect(panelBox.x + panelBox.width, 'the panel and the notes').toBeLessThanOrEqual(notes.x)
 }
 
-it('a mirrored screen shows the pacing on demand only', async () => {
-  const page = await open('10')
-  await setElapsedTime(page, endOf(10) + 75)
+it('the audience view shows the pacing panel only after P is pressed', async () => {
+  const page = await openWindow('10')
+  await setElapsedTime(page, plannedEndOf(10) + 75)
   await page.waitForTimeout(3500)
-  expect(await panel(page).count()).toBe(0)
+  expect(await pacingPanel(page).count()).toBe(0)
   await page.keyboard.press('p')
-  await poll(() => panel(page).innerText()).toMatch(/retard 1:\d\d/)
-  expect(await panel(page).innerText()).toContain(`sauter ${optional().no}`)
-  await panel(page).getByRole('button', { name: 'Mettre le chronomètre en pause' }).click()
+  await poll(() => pacingPanel(page).innerText()).toMatch(/retard 1:\d\d/)
+  expect(await pacingPanel(page).innerText()).toContain(`sauter ${firstOptionalSlide().no}`)
+  await pacingPanel(page).getByRole('button', { name: 'Mettre le chronomètre en pause' }).click()
   await page.keyboard.press('PageDown')
   await page.waitForURL(url => url.href !== `${deck.url}10`)
   await page.keyboard.press('p')
-  await poll(() => panel(page).count()).toBe(0)
+  await poll(() => pacingPanel(page).count()).toBe(0)
 })
 
 it('a reloaded or newly opened window stays blanked', async () => {
-  const [presenter, projector] = [await open('presenter/3'), await open('3')]
+  const [presenter, projector] = [await openWindow('presenter/3'), await openWindow('3')]
   await presenter.bringToFront()
   await presenter.keyboard.press('b')
   await projector.reload()
@@ -77,7 +77,7 @@ it('a reloaded or newly opened window stays blanked', async () => {
 })
 
 it('jumping to a slide keeps the projector blanked', async () => {
-  const [presenter, projector] = [await open('presenter/3'), await open('3')]
+  const [presenter, projector] = [await openWindow('presenter/3'), await openWindow('3')]
   await presenter.bringToFront()
   await presenter.keyboard.press('b')
   await blankScreen(projector).waitFor()
@@ -92,7 +92,7 @@ it('jumping to a slide keeps the projector blanked', async () => {
 })
 
 it.each(['presenter/24', '24'])('F5, Shift+F5 and Escape do not reload or leave %s', async path => {
-  const page = await open(`${path}`)
+  const page = await openWindow(`${path}`)
   const address = page.url()
   await page.evaluate(() => {
     Object.assign(window, { prevented: [] as boolean[] })
@@ -112,7 +112,7 @@ it.each(['presenter/24', '24'])('F5, Shift+F5 and Escape do not reload or leave 
 })
 
 it('Escape closes the overview and leaves the presenter where it is', async () => {
-  const page = await open('presenter/3')
+  const page = await openWindow('presenter/3')
   await page.keyboard.press('o')
   const close = page.getByRole('button', { name: 'Fermer' })
   await close.waitFor()
@@ -122,8 +122,8 @@ it('Escape closes the overview and leaves the presenter where it is', async () =
 })
 
 it('translates Slidev’s controls into French in both windows', async () => {
-  const presenter = await open('presenter/3')
-  const audience = await open('3')
+  const presenter = await openWindow('presenter/3')
+  const audience = await openWindow('3')
   // Labels, tooltips and placeholders of the controls, without slides, notes or numbers.
   const controlTexts = (page: Page) =>
     page.evaluate(() =>
@@ -176,12 +176,12 @@ it('disables the speaker tools in print and embedded modes', async () => {
 })
 
 it('two windows share one visit log, even when one is reloaded or closed', async () => {
-  const [presenter, projector] = [await open('presenter/10'), await open('10')]
+  const [presenter, projector] = [await openWindow('presenter/10'), await openWindow('10')]
   await projector.keyboard.press('p')
-  await panel(projector).waitFor()
+  await pacingPanel(projector).waitFor()
   await presenter.bringToFront()
   await presenter.getByRole('button', { name: 'Lancer le chronomètre' }).click()
-  const shown = (page: Page) =>
+  const loggedSlides = (page: Page) =>
     page
       .evaluate(() => {
         const visitLog = JSON.parse(localStorage.getItem('Deux sites, trois voix / · passages') ?? '{}') as {
@@ -189,22 +189,22 @@ it('two windows share one visit log, even when one is reloaded or closed', async
         }
         return visitLog.visits?.map(({ slide }) => slide) ?? []
       })
-      .then(slides => slides.map(address => deck.rows.find(row => row.address === address)?.no))
-  const move = async (page: Page, no: number) => {
+      .then(slides => slides.map(address => deck.rows.find(outlineSlide => outlineSlide.address === address)?.no))
+  const goToNextSlide = async (page: Page, no: number) => {
     await page.bringToFront()
     await page.keyboard.press('ArrowDown')
     await Promise.all([presenter, projector].filter(each => !each.isClosed()).map(each => slideOf(each, no).waitFor()))
   }
-  await move(presenter, 11)
-  await move(presenter, 12)
-  await poll(() => shown(presenter)).toEqual([10, 11, 12])
+  await goToNextSlide(presenter, 11)
+  await goToNextSlide(presenter, 12)
+  await poll(() => loggedSlides(presenter)).toEqual([10, 11, 12])
   await presenter.reload()
-  await bar(presenter).waitFor()
-  await move(presenter, 13)
-  await poll(() => shown(projector)).toEqual([10, 11, 12, 13])
+  await presenterBar(presenter).waitFor()
+  await goToNextSlide(presenter, 13)
+  await poll(() => loggedSlides(projector)).toEqual([10, 11, 12, 13])
   await presenter.close()
-  await move(projector, 14)
-  await poll(() => shown(projector)).toEqual([10, 11, 12, 13, 14])
+  await goToNextSlide(projector, 14)
+  await poll(() => loggedSlides(projector)).toEqual([10, 11, 12, 13, 14])
 })
 
 it('an audit finds nothing serious in the bar, the panel, the overlay and the rehearsals', async () => {
@@ -217,16 +217,16 @@ it('an audit finds nothing serious in the bar, the panel, the overlay and the re
         .flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`))
     }, include)
   }
-  const presenter = await open('presenter/24')
-  await setElapsedTime(presenter, endOf(24) + 75)
-  await bar(presenter).waitFor()
+  const presenter = await openWindow('presenter/24')
+  await setElapsedTime(presenter, plannedEndOf(24) + 75)
+  await presenterBar(presenter).waitFor()
   await presenter.keyboard.press('p')
-  await panel(presenter).getByText('Touches').click()
+  await pacingPanel(presenter).getByText('Touches').click()
   expect(await audit(presenter, '.presenter-bar')).toEqual([])
   expect(await audit(presenter, '.pacing-panel')).toEqual([])
-  const audience = await open('24')
+  const audience = await openWindow('24')
   await audience.keyboard.press('p')
-  await panel(audience).waitFor()
+  await pacingPanel(audience).waitFor()
   expect(await audit(audience, '.pacing-overlay')).toEqual([])
   const titles = deck.rows.map(({ title }) => title)
   await audience.evaluate(all => {

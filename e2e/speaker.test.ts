@@ -1,20 +1,20 @@
 /**
- * Tests the speaker's tools: timer, pacing panel, blank screen, rehearsals and slide announcements. `deck.rows` lists
- * the slides; `startOf` and `endOf` give a slide's planned times in seconds.
+ * Tests the speaker's tools: timer, pacing panel, blank screen, rehearsals and slide announcements. Planned times are
+ * in seconds.
  */
 import { expect, it } from 'vitest'
 import {
-  bar,
+  presenterBar,
   blankScreen,
   deck,
-  endOf,
+  plannedEndOf,
   blankIndicator,
-  open,
-  optional,
-  panel,
+  openWindow,
+  firstOptionalSlide,
+  pacingPanel,
   poll,
   setElapsedTime,
-  startOf,
+  plannedStartOf,
   useSpeakerDeck,
 } from './speaker-support.ts'
 import { slideOf } from './pair.ts'
@@ -26,37 +26,37 @@ const TALK_LENGTH = '26:33'
 useSpeakerDeck()
 
 it('shows how far ahead or behind the talk is, across reloads', async () => {
-  const page = await open('presenter/10')
-  await poll(() => bar(page).innerText()).toContain(TALK_LENGTH)
+  const page = await openWindow('presenter/10')
+  await poll(() => presenterBar(page).innerText()).toContain(TALK_LENGTH)
   expect(await page.locator('.slidev-presenter .grid-section.bottom > .group').isVisible(), 'Slidev’s own timer').toBe(
     false,
   )
-  await setElapsedTime(page, endOf(10) + 75)
-  await poll(() => bar(page).innerText()).toMatch(/retard 1:1[5-9]/)
-  await setElapsedTime(page, startOf(10) - 60)
-  await poll(() => bar(page).innerText()).toMatch(/avance 0:5\d/)
-  await setElapsedTime(page, startOf(10) + 5)
-  await poll(() => bar(page).innerText()).toContain('à l’heure')
+  await setElapsedTime(page, plannedEndOf(10) + 75)
+  await poll(() => presenterBar(page).innerText()).toMatch(/retard 1:1[5-9]/)
+  await setElapsedTime(page, plannedStartOf(10) - 60)
+  await poll(() => presenterBar(page).innerText()).toMatch(/avance 0:5\d/)
+  await setElapsedTime(page, plannedStartOf(10) + 5)
+  await poll(() => presenterBar(page).innerText()).toContain('à l’heure')
 })
 
 it('starts, pauses and resets the timer from the keyboard', async () => {
-  const page = await open('presenter/1')
+  const page = await openWindow('presenter/1')
   await page.getByRole('button', { name: 'Lancer le chronomètre' }).press('Enter')
-  await poll(() => bar(page).innerText()).toContain('26:2')
+  await poll(() => presenterBar(page).innerText()).toContain('26:2')
   await page.getByRole('button', { name: 'Mettre le chronomètre en pause' }).press('Enter')
-  const paused = await bar(page).innerText()
+  const paused = await presenterBar(page).innerText()
   await page.reload()
-  await poll(() => bar(page).innerText()).toBe(paused)
+  await poll(() => presenterBar(page).innerText()).toBe(paused)
   await page.getByRole('button', { name: 'Remettre le chronomètre à zéro' }).press('Enter')
-  await poll(() => bar(page).innerText()).toContain(TALK_LENGTH)
+  await poll(() => presenterBar(page).innerText()).toContain(TALK_LENGTH)
 })
 
 it('sets the timer in both windows, and undoes a reset', async () => {
-  const [presenter, projector] = [await open('presenter/3'), await open('3')]
+  const [presenter, projector] = [await openWindow('presenter/3'), await openWindow('3')]
   await projector.keyboard.press('p')
-  const bothShow = async (left: string) => {
-    await poll(() => bar(presenter).innerText()).toContain(left)
-    await poll(() => panel(projector).innerText()).toContain(left)
+  const bothShow = async (remainingTime: string) => {
+    await poll(() => presenterBar(presenter).innerText()).toContain(remainingTime)
+    await poll(() => pacingPanel(projector).innerText()).toContain(remainingTime)
   }
   await presenter.bringToFront()
   await presenter.getByRole('button', { name: 'Régler le chronomètre' }).click()
@@ -73,28 +73,28 @@ it('sets the timer in both windows, and undoes a reset', async () => {
 })
 
 it('lists the optional slides, nearest first, and the time of each chapter', async () => {
-  const { no } = optional()
-  const page = await open(`presenter/${no - 1}`)
-  await setElapsedTime(page, endOf(no - 1) + 120)
-  await bar(page).waitFor()
+  const { no } = firstOptionalSlide()
+  const page = await openWindow(`presenter/${no - 1}`)
+  await setElapsedTime(page, plannedEndOf(no - 1) + 120)
+  await presenterBar(page).waitFor()
   await page.keyboard.press('p')
-  const skips = panel(page).locator('table').nth(1).locator('tbody tr')
-  expect(await skips.first().innerText()).toMatch(new RegExp(`^${no}\\b`))
-  const gains = await skips.locator('td:nth-child(3)').allInnerTexts()
-  const seconds = gains.map(each => each.split(':')).reduce((sum, [m, s]) => sum + 60 * Number(m) + Number(s), 0)
-  expect(seconds).toBe(deck.rows.filter(row => row.optional).reduce((sum, row) => sum + 60 * row.minutes, 0))
-  const chapters = panel(page).locator('table').first().locator('tbody tr')
-  expect(await chapters.count()).toBe(Math.max(...deck.rows.map(row => row.chapter)))
+  const optionalRows = pacingPanel(page).locator('table').nth(1).locator('tbody tr')
+  expect(await optionalRows.first().innerText()).toMatch(new RegExp(`^${no}\\b`))
+  const savedTimes = await optionalRows.locator('td:nth-child(3)').allInnerTexts()
+  const seconds = savedTimes.map(each => each.split(':')).reduce((sum, [m, s]) => sum + 60 * Number(m) + Number(s), 0)
+  expect(seconds).toBe(deck.rows.filter(slide => slide.optional).reduce((sum, slide) => sum + 60 * slide.minutes, 0))
+  const chapters = pacingPanel(page).locator('table').first().locator('tbody tr')
+  expect(await chapters.count()).toBe(Math.max(...deck.rows.map(slide => slide.chapter)))
   expect(await chapters.locator('xpath=self::*[@aria-current]').innerText()).toMatch(
     new RegExp(`^${deck.rows[no - 2].chapter} ·`),
   )
   await page.keyboard.press('Escape')
-  expect(await panel(page).count()).toBe(0)
+  expect(await pacingPanel(page).count()).toBe(0)
   expect(await shownSlide(page)).toBe(no - 1)
 })
 
 it.each(['b', '.'])('%s toggles the blank screen from either window', async key => {
-  const [presenter, projector] = [await open('presenter/3'), await open('3')]
+  const [presenter, projector] = [await openWindow('presenter/3'), await openWindow('3')]
   await presenter.bringToFront()
   await presenter.keyboard.press(key)
   await blankScreen(projector).waitFor()
@@ -111,7 +111,7 @@ it.each(['b', '.'])('%s toggles the blank screen from either window', async key 
 })
 
 it('a click ends the blank screen without advancing', async () => {
-  const [presenter, projector] = [await open('presenter/3'), await open('3')]
+  const [presenter, projector] = [await openWindow('presenter/3'), await openWindow('3')]
   for (const page of [presenter, projector]) {
     await page.bringToFront()
     await page.keyboard.press('b')
@@ -127,7 +127,7 @@ it('a click ends the blank screen without advancing', async () => {
 })
 
 it('announces each slide in a polite live region', async () => {
-  const page = await open('11')
+  const page = await openWindow('11')
   const region = page.locator('[role=status][aria-live=polite].announcer')
   await page.keyboard.press('ArrowDown')
   await settle(page, 12, 0)
@@ -137,20 +137,20 @@ it('announces each slide in a polite live region', async () => {
 })
 
 it('records rehearsal times across a reload and compares them', async () => {
-  const page = await open('presenter/1')
+  const page = await openWindow('presenter/1')
   await page.clock.install()
   const titles = deck.rows.map(({ title }) => title)
-  const rehearse = async (first: number, second: number): Promise<void> => {
+  const rehearse = async (firstSlideSeconds: number, secondSlideSeconds: number): Promise<void> => {
     await page.goto(`${deck.url}presenter/1`)
     await settle(page, 1, 0)
     await page.keyboard.press('p')
     await page.getByRole('button', { name: /Commencer/ }).click()
-    await page.clock.fastForward(first * 1000)
+    await page.clock.fastForward(firstSlideSeconds * 1000)
     await page.keyboard.press('ArrowDown')
     await page.reload()
     await settle(page, 2, 0)
-    await page.clock.fastForward(second * 1000)
-    await poll(() => bar(page).innerText()).toContain('Répétition')
+    await page.clock.fastForward(secondSlideSeconds * 1000)
+    await poll(() => presenterBar(page).innerText()).toContain('Répétition')
     await page.keyboard.press('p')
     await page.getByRole('button', { name: /Terminer/ }).click()
     await page.getByRole('link', { name: /Répétitions/ }).waitFor()
@@ -159,7 +159,7 @@ it('records rehearsal times across a reload and compares them', async () => {
   await rehearse(30, 80)
 
   await page.goto(`${deck.url}repetition`)
-  const cells = async (title: string): Promise<number[]> => {
+  const secondsInRow = async (title: string): Promise<number[]> => {
     const texts = await page
       .getByRole('row')
       .filter({ has: page.getByRole('rowheader', { name: title, exact: true }) })
@@ -170,13 +170,13 @@ it('records rehearsal times across a reload and compares them', async () => {
       return (sign === '−' ? -1 : 1) * (60 * Number(m) + Number(s))
     })
   }
-  const [planned, real, difference, previous] = await cells(titles[0])
+  const [planned, actual, difference, previous] = await secondsInRow(titles[0])
   expect(planned).toBe(60 * deck.rows[0].minutes)
-  expect(real).toBeGreaterThanOrEqual(30)
-  expect(real).toBeLessThan(39)
-  expect(difference).toBeCloseTo(real - planned, -0.5)
+  expect(actual).toBeGreaterThanOrEqual(30)
+  expect(actual).toBeLessThan(39)
+  expect(difference).toBeCloseTo(actual - planned, -0.5)
   expect(previous).toBeGreaterThanOrEqual(40)
-  expect((await cells(titles[1]))[1]).toBeGreaterThanOrEqual(80)
+  expect((await secondsInRow(titles[1]))[1]).toBeGreaterThanOrEqual(80)
 
   const [file] = await Promise.all([
     page.waitForEvent('download'),
@@ -184,7 +184,7 @@ it('records rehearsal times across a reload and compares them', async () => {
   ])
   expect(file.suggestedFilename()).toMatch(/^repetition-\d{4}-\d\d-\d\d\.csv$/)
   await page.getByRole('combobox').selectOption({ index: 1 })
-  await poll(async () => (await cells(titles[0]))[1]).toBeGreaterThanOrEqual(40)
+  await poll(async () => (await secondsInRow(titles[0]))[1]).toBeGreaterThanOrEqual(40)
   await page.getByRole('button', { name: 'Effacer celle-ci' }).press('Enter')
   expect(await page.getByRole('option').count()).toBe(1)
   page.on('dialog', dialog => void dialog.accept())

@@ -1,9 +1,12 @@
-/** Shared helpers for browser tests: serve a built deck, open it offline, record errors and wait for slides. */
+/**
+ * Shared helpers for browser tests: serve a built deck, open it offline, record errors and wait for slides. A click is
+ * one animation step of a slide, a run is a slide's simulation, and a digest is the hash of the state that a run shows.
+ */
 import { pathToFileURL } from 'node:url'
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-chromium'
 import { launchBrowser } from '../scripts/browser.ts'
 import { deckOutline } from '../scripts/outline.ts'
-import type { Row } from '../scripts/running-order.ts'
+import type { OutlineSlide } from '../scripts/running-order.ts'
 import { serveDist } from '../scripts/server.ts'
 import { FIXTURE_DECK, FIXTURE_DIST } from '../test-support/project.ts'
 
@@ -15,8 +18,7 @@ export interface Deck {
   /** Address of the deck, ending with `/`. */
   url: string
   browser: Browser
-  /** One entry per slide, in order. */
-  rows: Row[]
+  rows: OutlineSlide[]
   /** Opens a browser context, whose windows share storage, and records its errors. */
   open: (options?: BrowserContextOptions) => Promise<{ context: BrowserContext; browserErrors: string[] }>
   close: () => Promise<void>
@@ -26,10 +28,10 @@ export interface Deck {
  * Serves a built deck, by default the fixture deck, and launches a browser.
  *
  * @param base the base path it was built for
- * @param source the folder of its `slides.md`
+ * @param slidesFolder the folder of its `slides.md`
  */
-export async function startDeck(dir = FIXTURE_DIST, base = '/', source = FIXTURE_DECK): Promise<Deck> {
-  const { rows } = await deckOutline(source)
+export async function startDeck(dir = FIXTURE_DIST, base = '/', slidesFolder = FIXTURE_DECK): Promise<Deck> {
+  const { rows } = await deckOutline(slidesFolder)
   const server = await serveDist(dir, { port: 0, base })
   const browser = await launchBrowser().catch(async (error: Error) => {
     await server.close()
@@ -100,13 +102,17 @@ export async function openContext(
 }
 
 /** Steps through the deck with PageDown, and calls `visit` once each click has rendered. */
-export async function walk(page: Page, deck: Deck, visit: (row: Row, click: number) => Promise<void>): Promise<void> {
+export async function forEachClick(
+  page: Page,
+  deck: Deck,
+  visit: (slide: OutlineSlide, click: number) => Promise<void>,
+): Promise<void> {
   await page.goto(`${deck.url}1`)
-  for (const row of deck.rows) {
-    for (let click = 0; click <= row.clicks; click++) {
-      if (row.no > 1 || click > 0) await page.keyboard.press('PageDown')
-      await settle(page, row.no, click)
-      await visit(row, click)
+  for (const slide of deck.rows) {
+    for (let click = 0; click <= slide.clicks; click++) {
+      if (slide.no > 1 || click > 0) await page.keyboard.press('PageDown')
+      await settle(page, slide.no, click)
+      await visit(slide, click)
     }
   }
 }
@@ -115,25 +121,26 @@ export async function walk(page: Page, deck: Deck, visit: (row: Row, click: numb
 export function disablePreloading(): void {
   // A neighbouring slide's run loads after the remainder of the same delay.
   performance.now = () => 0
-  const later = window.setTimeout
+  const originalSetTimeout = window.setTimeout
   Object.assign(window, {
-    setTimeout: (work: () => void, ms?: number, ...more: unknown[]) => (ms === 3_000 ? 0 : later(work, ms, ...more)),
+    setTimeout: (work: () => void, ms?: number, ...more: unknown[]) =>
+      ms === 3_000 ? 0 : originalSetTimeout(work, ms, ...more),
   })
 }
 
 /** Does the window show this slide at this click, loaded? Runs in the browser. */
 export function isShown([wantedNo, wantedClick]: readonly [no: number, click: number]): boolean {
   const slide = document.querySelector<HTMLElement>(`#slideshow .slidev-page-${wantedNo}`)
-  const shown = slide !== null && slide.checkVisibility()
+  const isVisible = slide !== null && slide.checkVisibility()
   // With hash routing, the query string is inside the fragment.
-  const place = location.hash.startsWith('#/') ? location.hash.slice(1) : location.href
-  const at = Number(new URL(place, 'http://localhost').searchParams.get('clicks') ?? 0)
+  const route = location.hash.startsWith('#/') ? location.hash.slice(1) : location.href
+  const currentClick = Number(new URL(route, 'http://localhost').searchParams.get('clicks') ?? 0)
   const pending = slide?.querySelectorAll('[data-waitfor]') ?? []
-  const drawn = [...pending].every(each => each.querySelector(each.getAttribute('data-waitfor') || '*') !== null)
+  const isDrawn = [...pending].every(each => each.querySelector(each.getAttribute('data-waitfor') || '*') !== null)
   return (
-    shown &&
-    at === wantedClick &&
-    drawn &&
+    isVisible &&
+    currentClick === wantedClick &&
+    isDrawn &&
     slide.querySelector('.slidev-layout') !== null &&
     slide.querySelector('.slidev-slide-loading') === null
   )
@@ -153,15 +160,15 @@ export async function settle(page: Page, no: number, click: number): Promise<voi
 /** The current slide's number, even if the URL has its alias. */
 export function shownSlide(page: Page): Promise<number> {
   return page.evaluate(() => {
-    const shown = [...document.querySelectorAll('#slideshow [class*="slidev-page-"]')].find(slide =>
+    const visibleSlide = [...document.querySelectorAll('#slideshow [class*="slidev-page-"]')].find(slide =>
       slide.checkVisibility(),
     )
-    return Number(/slidev-page-(\d+)/.exec(shown?.className ?? '')?.[1])
+    return Number(/slidev-page-(\d+)/.exec(visibleSlide?.className ?? '')?.[1])
   })
 }
 
-/** Hash of the state that a slide's simulation shows; empty during playback. */
-export async function shownDigest(page: Page, no: number): Promise<string> {
+/** Empty during playback. */
+export async function displayedDigest(page: Page, no: number): Promise<string> {
   return page
     .locator(`#slideshow .slidev-page-${no} .run`)
     .first()
@@ -173,9 +180,9 @@ export async function allDigests(page: Page, count: number): Promise<string[]> {
   const runs = page.locator('.run')
   const read = () => runs.evaluateAll(all => all.map(run => (run as HTMLElement).dataset.digest ?? ''))
   await page.waitForFunction(
-    wanted => {
+    expectedCount => {
       const all = [...document.querySelectorAll<HTMLElement>('.run')]
-      return all.length === wanted && all.every(run => run.dataset.digest)
+      return all.length === expectedCount && all.every(run => run.dataset.digest)
     },
     count,
     { timeout: 2 * TIMEOUT_MS },
@@ -184,16 +191,16 @@ export async function allDigests(page: Page, count: number): Promise<string[]> {
 }
 
 /** Lists overflowing layouts, unresolved components, and elements that extend outside their slide or SVG. */
-export async function overflow(page: Page, no: number): Promise<string[]> {
+export async function findOverflows(page: Page, no: number): Promise<string[]> {
   return page.evaluate(wantedNo => {
-    const found: string[] = []
+    const problems: string[] = []
     const slide = document.querySelector<HTMLElement>(`#slideshow .slidev-page-${wantedNo}`)!
-    const name = (element: Element): string =>
+    const describe = (element: Element): string =>
       `<${element.tagName.toLowerCase()} class="${element.getAttribute('class') ?? ''}"> “${(element.textContent ?? '').trim().slice(0, 40)}”`
     for (const layout of slide.querySelectorAll('.slidev-layout')) {
       const { scrollWidth, clientWidth, scrollHeight, clientHeight } = layout
       if (scrollWidth > clientWidth + 1 || scrollHeight > clientHeight + 1)
-        found.push(`${name(layout)} needs ${scrollWidth}×${scrollHeight} of ${clientWidth}×${clientHeight}`)
+        problems.push(`${describe(layout)} needs ${scrollWidth}×${scrollHeight} of ${clientWidth}×${clientHeight}`)
     }
     // One px for rounding, as the slide is scaled to the window.
     const overflowsBox = (inner: DOMRect, outer: DOMRect): boolean =>
@@ -201,17 +208,21 @@ export async function overflow(page: Page, no: number): Promise<string[]> {
       inner.top < outer.top - 1 ||
       inner.right > outer.right + 1 ||
       inner.bottom > outer.bottom + 1
-    const clips = (element: Element): boolean => getComputedStyle(element).overflow !== 'visible'
+    const clipsContent = (element: Element): boolean => getComputedStyle(element).overflow !== 'visible'
     const isClipped = (element: Element): boolean => {
-      for (let at = element.parentElement; at !== null && at !== slide; at = at.parentElement) {
-        if (clips(at) && !at.matches('.slidev-layout')) return true
+      for (
+        let ancestor = element.parentElement;
+        ancestor !== null && ancestor !== slide;
+        ancestor = ancestor.parentElement
+      ) {
+        if (clipsContent(ancestor) && !ancestor.matches('.slidev-layout')) return true
       }
       return false
     }
-    const frame = slide.getBoundingClientRect()
+    const slideBox = slide.getBoundingClientRect()
     for (const element of slide.querySelectorAll('*')) {
       // A production build does not warn about an unresolved component.
-      if (element instanceof HTMLUnknownElement) found.push(`${name(element)} is no element and no component`)
+      if (element instanceof HTMLUnknownElement) problems.push(`${describe(element)} is no element and no component`)
       const box = element.getBoundingClientRect()
       if (
         box.width === 0 ||
@@ -219,10 +230,11 @@ export async function overflow(page: Page, no: number): Promise<string[]> {
         !element.checkVisibility({ opacityProperty: true, visibilityProperty: true })
       )
         continue
-      const drawing = element instanceof SVGTextElement ? element.ownerSVGElement?.getBoundingClientRect() : undefined
-      if (drawing && overflowsBox(box, drawing)) found.push(`${name(element)} sticks out of its drawing`)
-      else if (overflowsBox(box, frame) && !isClipped(element)) found.push(`${name(element)} sticks out of the slide`)
+      const svgBox = element instanceof SVGTextElement ? element.ownerSVGElement?.getBoundingClientRect() : undefined
+      if (svgBox && overflowsBox(box, svgBox)) problems.push(`${describe(element)} sticks out of its drawing`)
+      else if (overflowsBox(box, slideBox) && !isClipped(element))
+        problems.push(`${describe(element)} sticks out of the slide`)
     }
-    return found
+    return problems
   }, no)
 }

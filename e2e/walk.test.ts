@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { howMany, someOf } from '../test-support/amount.ts'
 import { FIXTURE_DECK } from '../test-support/project.ts'
-import { checkSlides, SIZES } from './slide-checks.ts'
+import { checkSlides, SCREEN_SIZES } from './slide-checks.ts'
 import { startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
@@ -14,17 +14,17 @@ beforeAll(async () => {
 afterAll(() => deck?.close())
 
 // Each pass gives a slide another screen size. `npm test` runs one pass, and the long suite all of them.
-it.each(Array.from({ length: howMany(1, SIZES.length) }, (_, i) => i))(
+it.each(Array.from({ length: howMany(1, SCREEN_SIZES.length) }, (_, i) => i))(
   'every click fits, shows the simulated state that Node computes and logs no error (pass %i)',
   async pass => {
     // Slides to audit for accessibility: six in `npm test`, all in the long suite.
     const audited = pass > 0 ? [] : someOf(deck.rows, 6)
     const { problems, count } = await checkSlides(deck, FIXTURE_DECK, pass, audited)
     expect(problems).toEqual([])
-    // The checks did run: these count simulated states, clicks, SVG texts measured for contrast, and audits.
-    expect(count.compared).toBeGreaterThan(0)
-    expect(count.frames).toBe(deck.rows.reduce((sum, { clicks }) => sum + clicks + 1, 0))
-    expect(count.words).toBeGreaterThanOrEqual(5 * count.audits)
-    expect(count.audits).toBe(audited.length + audited.filter(r => r.scenario && r.clicks > 0).length)
+    // Guards against checks that silently did nothing.
+    expect(count.comparedDigests).toBeGreaterThan(0)
+    expect(count.clicks).toBe(deck.rows.reduce((sum, { clicks }) => sum + clicks + 1, 0))
+    expect(count.svgTexts).toBeGreaterThanOrEqual(5 * count.audits)
+    expect(count.audits).toBe(audited.length + audited.filter(slide => slide.scenario && slide.clicks > 0).length)
   },
 )

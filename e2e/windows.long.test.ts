@@ -4,19 +4,19 @@ import type { Page } from 'playwright-chromium'
 import { expectedDigest } from './frames.ts'
 import { openPair, slideOf } from './pair.ts'
 import type { Pair } from './pair.ts'
-import { settle, shownDigest, startDeck } from './support.ts'
+import { settle, displayedDigest, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
-import type { Row } from '../scripts/running-order.ts'
+import type { OutlineSlide } from '../scripts/running-order.ts'
 
 let deck: Deck
-let row: Row
+let leaderLostSlide: OutlineSlide
 let pair: Pair
 let presenter: Page
 let projector: Page
 
 beforeAll(async () => {
   deck = await startDeck()
-  row = deck.rows.find(r => r.scenario === 'leader-lost') as Row
+  leaderLostSlide = deck.rows.find(r => r.scenario === 'leader-lost') as OutlineSlide
 })
 afterAll(() => deck?.close())
 
@@ -24,7 +24,7 @@ beforeEach(async () => {
   // Animations are on; frames are compared once they end.
   pair = await openPair(deck, { reducedMotion: 'no-preference' })
   ;({ presenter, projector } = pair)
-  await presenter.goto(`${deck.url}presenter/${row.no}`)
+  await presenter.goto(`${deck.url}presenter/${leaderLostSlide.no}`)
   await expectClick(presenter, 0)
   // A new window jumps to the presenter's slide.
   await projector.goto(`${deck.url}1`)
@@ -35,11 +35,11 @@ afterEach(async () => {
   expect(pair.browserErrors).toEqual([])
 })
 
-/** Waits until the slide `row` is at this click, and the hash of its simulated state matches Node's. */
+/** Waits until the slide is at this click, and the hash of its simulated state matches Node's. */
 async function expectClick(page: Page, click: number): Promise<void> {
-  await settle(page, row.no, click)
-  const expected = await expectedDigest(row.scenario as string, click)
-  await expect.poll(() => shownDigest(page, row.no), { timeout: 20_000 }).toBe(expected)
+  await settle(page, leaderLostSlide.no, click)
+  const expected = await expectedDigest(leaderLostSlide.scenario as string, click)
+  await expect.poll(() => displayedDigest(page, leaderLostSlide.no), { timeout: 20_000 }).toBe(expected)
 }
 
 async function expectBothAt(click: number): Promise<void> {
@@ -48,11 +48,12 @@ async function expectBothAt(click: number): Promise<void> {
 
 /** Chooses an item in a member's menu. */
 async function chooseAction(page: Page, member: string, label: string): Promise<void> {
-  await slideOf(page, row.no).locator(`.member[aria-label^="${member},"]`).click()
+  await slideOf(page, leaderLostSlide.no).locator(`.member[aria-label^="${member},"]`).click()
   await page.getByRole('menuitem', { name: label }).click()
 }
 
-const stopped = (page: Page, member: string) => slideOf(page, row.no).locator(`.member.down[aria-label^="${member},"]`)
+const stoppedMember = (page: Page, member: string) =>
+  slideOf(page, leaderLostSlide.no).locator(`.member.down[aria-label^="${member},"]`)
 
 it('both windows follow the presenter’s navigation', async () => {
   await presenter.bringToFront()
@@ -63,7 +64,7 @@ it('both windows follow the presenter’s navigation', async () => {
   await presenter.keyboard.press('PageUp')
   await expectBothAt(1)
   await presenter.keyboard.press('ArrowUp')
-  await Promise.all(pair.both.map(page => slideOf(page, row.no - 1).waitFor()))
+  await Promise.all(pair.both.map(page => slideOf(page, leaderLostSlide.no - 1).waitFor()))
 })
 
 it('both windows follow keys pressed on the projector', async () => {
@@ -97,26 +98,26 @@ it('a presenter window opened later jumps to the projector’s position', async 
   await projector.bringToFront()
   await projector.keyboard.press('PageDown')
   await expectClick(projector, 1)
-  const late = await projector.context().newPage()
-  await late.goto(`${deck.url}presenter/1`)
-  await Promise.all([late, projector].map(page => expectClick(page, 1)))
+  const latePresenter = await projector.context().newPage()
+  await latePresenter.goto(`${deck.url}presenter/1`)
+  await Promise.all([latePresenter, projector].map(page => expectClick(page, 1)))
 })
 
 it('both windows show actions made in either, and the clicker still works', async () => {
   await projector.bringToFront()
   await chooseAction(projector, 'm2', 'Arrêter m2')
-  await Promise.all(pair.both.map(page => stopped(page, 'm2').waitFor({ state: 'attached' })))
+  await Promise.all(pair.both.map(page => stoppedMember(page, 'm2').waitFor({ state: 'attached' })))
   await presenter.bringToFront()
   await chooseAction(presenter, 'm3', 'Arrêter m3')
-  await Promise.all(pair.both.map(page => stopped(page, 'm3').waitFor({ state: 'attached' })))
-  expect(await stopped(projector, 'm2').count(), 'the first action is kept').toBe(1)
+  await Promise.all(pair.both.map(page => stoppedMember(page, 'm3').waitFor({ state: 'attached' })))
+  expect(await stoppedMember(projector, 'm2').count(), 'the first action is kept').toBe(1)
   await presenter.keyboard.press('PageDown')
   await expectBothAt(1)
 })
 
 it('after a click in the scene, on a control and on « Revenir au scénario », PageDown still advances', async () => {
   await projector.bringToFront()
-  const slide = slideOf(projector, row.no)
+  const slide = slideOf(projector, leaderLostSlide.no)
   await slide.getByRole('button', { name: 'Lire la suite' }).click()
   await slide.getByRole('button', { name: 'Mettre en pause' }).click()
   await chooseAction(projector, 'm3', 'Figer m3')

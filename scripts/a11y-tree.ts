@@ -11,9 +11,9 @@ import { launchBrowser } from './browser.ts'
 import { serveDist } from './server.ts'
 
 const DIST = fileURLToPath(new URL('../dist', import.meta.url))
-const DOCUMENT = fileURLToPath(new URL('../e2e/a11y-trees.md', import.meta.url))
+const TREES_FILE = fileURLToPath(new URL('../e2e/a11y-trees.md', import.meta.url))
 /** Matches a tree in the document: a marker comment followed by a code block. */
-const BLOCK = /(<!-- a11y-tree (\d+)@(\d+) -->\n```text\n)[\s\S]*?(```)/g
+const TREE_BLOCK = /(<!-- a11y-tree (\d+)@(\d+) -->\n```text\n)[\s\S]*?(```)/g
 
 /** The fields used from the DevTools protocol's `AXNode`. */
 export interface AxNode {
@@ -26,7 +26,7 @@ export interface AxNode {
 }
 
 /** Roles that screen readers do not announce. */
-const SILENT = new Set([
+const SILENT_ROLES = new Set([
   'none',
   'generic',
   'rowgroup',
@@ -37,7 +37,7 @@ const SILENT = new Set([
   'LayoutTableCell',
 ])
 /** States that are printed unless false. */
-const STATES = ['level', 'expanded', 'checked', 'disabled', 'hasPopup', 'live']
+const PRINTED_STATES = ['level', 'expanded', 'checked', 'disabled', 'hasPopup', 'live']
 
 /** Formats a tree as indented lines. Ignored and silent nodes are replaced by their children. */
 export function formatTree(nodes: readonly AxNode[]): string[] {
@@ -50,7 +50,7 @@ export function formatTree(nodes: readonly AxNode[]): string[] {
       .trim()
     // Text that is part of its parent's name has already been announced.
     const isSilent =
-      node.ignored || SILENT.has(role) || (role === 'StaticText' && (name === '' || parentName.includes(name)))
+      node.ignored || SILENT_ROLES.has(role) || (role === 'StaticText' && (name === '' || parentName.includes(name)))
     if (!isSilent)
       lines.push(
         `${'  '.repeat(depth)}${role === 'StaticText' ? 'text' : role}${name === '' ? '' : ` “${name}”`}${statesOf(node)}`,
@@ -65,7 +65,7 @@ export function formatTree(nodes: readonly AxNode[]): string[] {
 }
 
 function statesOf({ properties = [] }: AxNode): string {
-  const states = STATES.flatMap(state => {
+  const states = PRINTED_STATES.flatMap(state => {
     const value = properties.find(p => p.name === state)?.value.value
     return value === undefined || value === false || value === 'false' || value === 'off'
       ? []
@@ -89,28 +89,30 @@ async function main(): Promise<void> {
     options: { write: { type: 'boolean', default: false } },
     allowPositionals: true,
   })
-  let text = readFileSync(DOCUMENT, 'utf8')
-  const wanted =
-    positionals.length > 0 ? positionals : [...text.matchAll(BLOCK)].map(([, , slide, click]) => `${slide}@${click}`)
+  let text = readFileSync(TREES_FILE, 'utf8')
+  const targets =
+    positionals.length > 0
+      ? positionals
+      : [...text.matchAll(TREE_BLOCK)].map(([, , slide, click]) => `${slide}@${click}`)
   const server = await serveDist(DIST, { port: 0, base: '/' })
   const browser = await launchBrowser()
   try {
     const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' })
     const session = await page.context().newCDPSession(page)
-    for (const each of wanted) {
-      const [slide, click = 0] = each.split('@').map(Number)
+    for (const target of targets) {
+      const [slide, click = 0] = target.split('@').map(Number)
       const tree = (await treeOf(page, session, server.url, slide, click)).join('\n')
       if (values.write)
-        text = text.replace(BLOCK, (block, begin: string, no: string, at: string, end: string) =>
+        text = text.replace(TREE_BLOCK, (block, begin: string, no: string, at: string, end: string) =>
           `${no}@${at}` === `${slide}@${click}` ? `${begin}${tree}\n${end}` : block,
         )
-      else console.log(`${each}\n${tree}\n`)
+      else console.log(`${target}\n${tree}\n`)
     }
   } finally {
     await browser.close()
     await server.close()
   }
-  if (values.write) writeFileSync(DOCUMENT, text)
+  if (values.write) writeFileSync(TREES_FILE, text)
 }
 
 if (import.meta.main) {

@@ -12,7 +12,7 @@ function fakeProbes(working: string[], environment?: string): { probes: Probes; 
       playwright: () => [{ executablePath: 'playwright' }],
       system: () => [{ executablePath: 'chrome' }, { executablePath: 'chromium' }],
       npm: async () => [{ executablePath: 'packed', env: { LD_LIBRARY_PATH: 'libraries' } }],
-      works: async ({ executablePath }: Candidate) => {
+      canStart: async ({ executablePath }: Candidate) => {
         tried.push(executablePath)
         return working.includes(executablePath)
       },

@@ -50,12 +50,11 @@ export interface Probes {
   system: () => Candidate[]
   /** The browser from the npm package, unpacked on demand. */
   npm: () => Promise<Candidate[]>
-  /** Whether the program exists and starts. */
-  works: (candidate: Candidate) => Promise<boolean>
+  canStart: (candidate: Candidate) => Promise<boolean>
 }
 
 /** Flags that disable network access and make text rendering consistent across machines. */
-const FLAGS = [
+const LAUNCH_FLAGS = [
   // Requests to other hosts fail immediately.
   '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost',
   '--disable-background-networking',
@@ -74,12 +73,12 @@ const FLAGS = [
  * @throws Error when there is none, or when `DECK_BROWSER` does not start: an explicit choice has no fallback
  */
 export async function resolveBrowser(probes: Probes = machineProbes): Promise<ResolvedBrowser> {
-  const named = probes.environment()
-  if (named) {
-    const candidate = { executablePath: named }
-    if (await probes.works(candidate)) return describe(candidate, 'environment')
+  const configuredPath = probes.environment()
+  if (configuredPath) {
+    const candidate = { executablePath: configuredPath }
+    if (await probes.canStart(candidate)) return toResolvedBrowser(candidate, 'environment')
     throw new Error(
-      `DECK_BROWSER names “${named}”, which does not start: set it to the path of a Chrome, Chromium or Edge, or unset it.`,
+      `DECK_BROWSER names “${configuredPath}”, which does not start: set it to the path of a Chrome, Chromium or Edge, or unset it.`,
     )
   }
   const sources: [BrowserSource, () => Candidate[] | Promise<Candidate[]>][] = [
@@ -89,7 +88,7 @@ export async function resolveBrowser(probes: Probes = machineProbes): Promise<Re
   ]
   for (const [source, candidates] of sources) {
     for (const candidate of await candidates()) {
-      if (await probes.works(candidate)) return describe(candidate, source)
+      if (await probes.canStart(candidate)) return toResolvedBrowser(candidate, source)
     }
   }
   throw new Error('No browser found: install Chrome, Chromium or Edge, or set DECK_BROWSER to the path of one.')
@@ -107,10 +106,10 @@ export async function launchBrowser(probes: Probes = machineProbes): Promise<Bro
   })
 }
 
-function describe(candidate: Candidate, source: BrowserSource): ResolvedBrowser {
+function toResolvedBrowser(candidate: Candidate, source: BrowserSource): ResolvedBrowser {
   return {
     executablePath: candidate.executablePath,
-    args: FLAGS,
+    args: LAUNCH_FLAGS,
     env: candidate.env ?? {},
     source,
   }
@@ -128,8 +127,8 @@ const machineProbes: Probes = {
   environment: () => process.env.DECK_BROWSER || undefined,
   playwright: () => [{ executablePath: chromium.executablePath() }],
   system: () => systemPaths().map(executablePath => ({ executablePath })),
-  npm: unpackedBrowser,
-  works,
+  npm: unpackNpmBrowser,
+  canStart,
 }
 
 /** The usual locations of Chrome, Chromium and Edge. Edge comes with Windows. */
@@ -157,7 +156,7 @@ export function systemPaths(platform = process.platform, env = process.env): str
   return names.flatMap(name => folders.map(folder => join(folder, name)))
 }
 
-async function works({ executablePath, env }: Candidate): Promise<boolean> {
+async function canStart({ executablePath, env }: Candidate): Promise<boolean> {
   try {
     accessSync(executablePath, constants.X_OK)
   } catch {
@@ -178,21 +177,21 @@ async function works({ executablePath, env }: Candidate): Promise<boolean> {
  * By default the package reuses whatever is in the system's temporary folder, even a half-written file. Here it unpacks
  * into a private folder that is renamed once complete.
  */
-async function unpackedBrowser(): Promise<Candidate[]> {
+async function unpackNpmBrowser(): Promise<Candidate[]> {
   if (process.platform !== 'linux' || process.arch !== 'x64') return []
-  const packed = dirname(dirname(fileURLToPath(import.meta.resolve('@sparticuz/chromium'))))
-  const { version } = JSON.parse(readFileSync(join(packed, 'package.json'), 'utf8')) as { version: string }
+  const packageFolder = dirname(dirname(fileURLToPath(import.meta.resolve('@sparticuz/chromium'))))
+  const { version } = JSON.parse(readFileSync(join(packageFolder, 'package.json'), 'utf8')) as { version: string }
   const cache = fileURLToPath(new URL('../node_modules/.cache/deck-browser/', import.meta.url))
   const folder = join(cache, version)
   if (!existsSync(folder)) {
     mkdirSync(cache, { recursive: true })
-    const partial = mkdtempSync(join(cache, 'partial-'))
+    const partialFolder = mkdtempSync(join(cache, 'partial-'))
     try {
-      await unpack(join(packed, 'bin'), partial)
-      writeFileSync(join(partial, 'fonts.conf'), fontsConfiguration(join(folder, 'fonts')))
-      renameSync(partial, folder)
+      await unpack(join(packageFolder, 'bin'), partialFolder)
+      writeFileSync(join(partialFolder, 'fonts.conf'), fontsConfiguration(join(folder, 'fonts')))
+      renameSync(partialFolder, folder)
     } catch (error) {
-      rmSync(partial, { recursive: true, force: true })
+      rmSync(partialFolder, { recursive: true, force: true })
       // Another process may have finished first; its folder is as good.
       if (!existsSync(folder)) throw error
     }
@@ -205,15 +204,15 @@ async function unpackedBrowser(): Promise<Candidate[]> {
 
 async function unpack(archives: string, target: string): Promise<void> {
   const { inflate } = await import('@sparticuz/chromium')
-  const temporary = process.env.TMPDIR
+  const previousTmpdir = process.env.TMPDIR
   process.env.TMPDIR = target
   // `inflate` reads TMPDIR synchronously, so the variable can be restored before awaiting.
-  const running = ['chromium.br', 'al2023.tar.br', 'fonts.tar.br', 'swiftshader.tar.br'].map(name =>
+  const extractions = ['chromium.br', 'al2023.tar.br', 'fonts.tar.br', 'swiftshader.tar.br'].map(name =>
     inflate(join(archives, name)),
   )
-  if (temporary === undefined) delete process.env.TMPDIR
-  else process.env.TMPDIR = temporary
-  await Promise.all(running)
+  if (previousTmpdir === undefined) delete process.env.TMPDIR
+  else process.env.TMPDIR = previousTmpdir
+  await Promise.all(extractions)
 }
 
 /** A minimal Fontconfig file for systems without one. */

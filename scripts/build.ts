@@ -11,7 +11,7 @@ import { endWithNpm } from './ending.ts'
 import { selectCut } from './cut.ts'
 import { runMain } from './main.ts'
 import { checkDeck } from './outline.ts'
-import { inlineDeck, OPTIONS, SINGLE_FILE } from './single-file.ts'
+import { inlineDeck, SINGLE_FILE_OPTIONS, SINGLE_FILE_ENV } from './single-file.ts'
 import { runSlidev } from './slidev.ts'
 
 /** The folder of the built deck. */
@@ -31,10 +31,12 @@ const SINGLE_FILE_FLAG = '--single-file'
 async function buildTo(folder: string, args: string[]): Promise<void> {
   if (!args.includes(SINGLE_FILE_FLAG)) return runSlidev(['build', ...args, '--out', folder])
   const rest = args.filter(arg => arg !== SINGLE_FILE_FLAG)
-  const other = rest.find(arg => /^--(?:base|router-mode)(?:=|$)/.test(arg))
-  if (other)
-    throw new Error(`${SINGLE_FILE_FLAG} goes without ${other.split('=')[0]}: a file has no address of its own.`)
-  await runSlidev(['build', ...rest, ...OPTIONS, '--out', folder], { [SINGLE_FILE]: '1' })
+  const conflictingOption = rest.find(arg => /^--(?:base|router-mode)(?:=|$)/.test(arg))
+  if (conflictingOption)
+    throw new Error(
+      `${SINGLE_FILE_FLAG} goes without ${conflictingOption.split('=')[0]}: a file has no address of its own.`,
+    )
+  await runSlidev(['build', ...rest, ...SINGLE_FILE_OPTIONS, '--out', folder], { [SINGLE_FILE_ENV]: '1' })
   await inlineDeck(folder)
 }
 
@@ -82,8 +84,8 @@ export async function buildDeck(args: string[]): Promise<void> {
     return args.includes(SINGLE_FILE_FLAG) ? writeSingleFile(resolve(out), rest) : runSlidev(['build', ...args])
   await withBuiltDeck(args, folder => {
     // Keep `.git`, as Vite does: `dist/` may be a checkout of a publishing branch.
-    const old = existsSync(DIST) ? readdirSync(DIST).filter(name => name !== '.git') : []
-    for (const name of old) rmSync(join(DIST, name), { recursive: true, force: true })
+    const oldEntries = existsSync(DIST) ? readdirSync(DIST).filter(name => name !== '.git') : []
+    for (const name of oldEntries) rmSync(join(DIST, name), { recursive: true, force: true })
     cpSync(folder, DIST, { recursive: true })
   })
 }

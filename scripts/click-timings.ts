@@ -33,16 +33,19 @@ export async function measureClickTimings(
       Number(frontmatter.watch ?? 0),
     )
     const scenario = resolved?.scenario ?? scenarios.find(({ id }) => id === frontmatter.scenario)
-    const shown = frontmatter.still === true ? [] : await animationSeconds(scenario, speakingSeconds)
+    const animatedSeconds = frontmatter.still === true ? [] : await animationSeconds(scenario, speakingSeconds)
     clickTimings.push(
-      speakingSeconds.map((seconds, click) => ({ said: tenths(seconds), shown: tenths(shown[click] ?? 0) })),
+      speakingSeconds.map((seconds, click) => ({
+        said: roundToTenths(seconds),
+        shown: roundToTenths(animatedSeconds[click] ?? 0),
+      })),
     )
-    for (const [click, seconds] of shown.entries()) {
+    for (const [click, seconds] of animatedSeconds.entries()) {
       if (seconds > speakingSeconds[click] + TOLERANCE_SECONDS)
         problems.push({
           file,
           line,
-          message: `click ${click} moves for ${tenths(seconds)} s, and its words last ${tenths(speakingSeconds[click])} s: say more there, or let less happen`,
+          message: `click ${click} moves for ${roundToTenths(seconds)} s, and its words last ${roundToTenths(speakingSeconds[click])} s: say more there, or let less happen`,
         })
     }
   }
@@ -62,4 +65,4 @@ async function animationSeconds(scenario: Scenario | undefined, speakingSeconds:
     )
 }
 
-const tenths = (seconds: number): number => Math.round(10 * seconds) / 10
+const roundToTenths = (seconds: number): number => Math.round(10 * seconds) / 10

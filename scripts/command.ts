@@ -10,7 +10,7 @@ import { endWithNpm } from './ending.ts'
 import { startupMessage, parsePort, serveDist } from './server.ts'
 
 /** Relative to the bundled file in `lib/` (see `scripts/package.ts`). */
-const DECK = fileURLToPath(new URL('./deck', import.meta.url))
+const DECK_FOLDER = fileURLToPath(new URL('./deck', import.meta.url))
 
 const USAGE = `usage: npx deux-sites-trois-voix [--port N]   serves the deck on this machine
        npx deux-sites-trois-voix sim …        the simulator: list, schema, run, console, failover, fuzz
@@ -28,7 +28,7 @@ async function serve(args: string[]): Promise<void> {
   if (values.help) return console.log(USAGE)
   if (values.version) return console.log(version)
   endWithNpm()
-  console.log(startupMessage(await serveDist(DECK, { port: parsePort(values.port) })))
+  console.log(startupMessage(await serveDist(DECK_FOLDER, { port: parsePort(values.port) })))
 }
 
 const [first, ...rest] = process.argv.slice(2)
@@ -38,8 +38,8 @@ if (first === 'sim') {
   await import('../sim/cli.ts')
 } else {
   await serve(first === undefined ? [] : [first, ...rest]).catch((error: NodeJS.ErrnoException) => {
-    const isMistyped = error.code?.startsWith('ERR_PARSE_ARGS')
-    console.error(error.message + (isMistyped ? `\n${USAGE}` : ''))
-    process.exitCode = isMistyped ? 2 : 1
+    const isUsageError = error.code?.startsWith('ERR_PARSE_ARGS')
+    console.error(error.message + (isUsageError ? `\n${USAGE}` : ''))
+    process.exitCode = isUsageError ? 2 : 1
   })
 }

@@ -65,7 +65,7 @@ describe('import boundaries', () => {
     ['layouts/cover.vue', `import { useNav } from '@slidev/client'`, 'Slidev through composables/slidev.ts'],
     ['global-top.vue', `import { useNav } from '@slidev/client'`, 'Slidev through composables/slidev.ts'],
     ['e2e/support.ts', `import '@slidev/client'`, 'Slidev’s client is reached through composables/slidev.ts only'],
-  ])('in %s, rejects %s', async (path, text, rule) => {
+  ])('%s may not contain %s', async (path, text, rule) => {
     const messages = await lint(path, text)
     expect(messages).toHaveLength(1)
     expect(messages[0]).toContain(rule)
@@ -98,7 +98,7 @@ describe('import boundaries', () => {
       'components/scene/Scene.vue',
       `import type { Frame } from '../../sim/run/frame.ts'\nimport '../../composables/useRun.ts'\ndefineProps<{ frame: Frame }>()`,
     ],
-  ])('in %s, allows %s', async (path, text) => {
+  ])('%s may contain %s', async (path, text) => {
     expect(await lint(path, text)).toEqual([])
   })
 })

@@ -6,6 +6,7 @@ const POLL_MS = 500
 
 /** Exits on a signal or when the parent process dies: some shells do not forward the signal that npm sends them. */
 export function endWithNpm(): void {
+  // By convention, the exit code is 128 plus the signal's number.
   for (const [signal, code] of [
     ['SIGTERM', 143],
     ['SIGHUP', 129],
@@ -14,9 +15,9 @@ export function endWithNpm(): void {
     process.once(signal, () => process.exit(code))
   // A server started without npm is allowed to outlive its shell.
   if (process.env.npm_lifecycle_event === undefined) return
-  const parent = process.ppid
+  const parentPid = process.ppid
   setInterval(() => {
-    if (process.ppid !== parent || !isRunning(parent)) process.exit(143)
+    if (process.ppid !== parentPid || !isRunning(parentPid)) process.exit(143)
   }, POLL_MS).unref()
 }
 

@@ -40,12 +40,12 @@ export function exportPath(format: Format): string {
  * @throws Error when there is no browser or a page is incomplete; an existing file is then left unchanged
  */
 export async function exportDocument(folder: string, format: DocumentFormat, root = ROOT): Promise<void> {
-  let pages = 0
+  let pageCount = 0
   const bytes = await renderDocument(folder, root, format, (rendered, total) => {
-    pages = total
+    pageCount = total
     showProgress(`  ${exportPath(format)}: ${rendered} of ${total} pages`)
   }).finally(() => showProgress(''))
-  save(root, format, bytes, `${pages} pages`)
+  save(root, format, bytes, `${pageCount} pages`)
 }
 
 function exportSingleFile(): Promise<void> {

@@ -15,7 +15,7 @@ import { deckOutline } from './outline.ts'
 const TIMEOUT_MS = 15_000
 
 /** @returns the number of clicks, and those where a window fell behind or showed a different frame from Node's */
-export async function walkFile(executablePath: string): Promise<{ clicks: number; failures: string[] }> {
+export async function checkSingleFile(executablePath: string): Promise<{ clicks: number; failures: string[] }> {
   const folder = mkdtempSync(join(tmpdir(), 'deck-file-'))
   const file = join(folder, 'deck.html')
   await writeSingleFile(file)
@@ -35,11 +35,11 @@ export async function walkFile(executablePath: string): Promise<{ clicks: number
     }
     await windows.presenter.goto(`${pathToFileURL(file).href}#/presenter/1`)
     await windows.projector.goto(`${pathToFileURL(file).href}#/1`)
-    const places = rows.flatMap(row => Array.from({ length: row.clicks + 1 }, (_, click) => ({ ...row, click })))
+    const clickStates = rows.flatMap(row => Array.from({ length: row.clicks + 1 }, (_, click) => ({ ...row, click })))
     const failures: string[] = []
-    for (const [i, { no, click, scenario }] of places.entries()) {
+    for (const [i, { no, click, scenario }] of clickStates.entries()) {
       // The hash of the state that the slide's simulation must show, computed in Node.
-      const wanted = scenario ? await expectedDigest(slides[no - 1].scenarios?.scenario ?? scenario, click) : ''
+      const digestInNode = scenario ? await expectedDigest(slides[no - 1].scenarios?.scenario ?? scenario, click) : ''
       const waitForClick = async (page: Page) => {
         await page.waitForFunction(isShown, { timeout: TIMEOUT_MS }, [no, click] as const)
         if (scenario)
@@ -48,7 +48,7 @@ export async function walkFile(executablePath: string): Promise<{ clicks: number
               document.querySelector<HTMLElement>(`#slideshow .slidev-page-${slide} .run`)?.dataset.digest === digest,
             { timeout: TIMEOUT_MS },
             no,
-            wanted,
+            digestInNode,
           )
       }
       if (i > 0) await windows[i % 2 ? 'presenter' : 'projector'].keyboard.press('PageDown')
@@ -58,7 +58,7 @@ export async function walkFile(executablePath: string): Promise<{ clicks: number
         })
       }
     }
-    return { clicks: places.length, failures }
+    return { clicks: clickStates.length, failures }
   } finally {
     await browser.close()
     rmSync(folder, { recursive: true, force: true })

@@ -14,22 +14,22 @@ import { launch } from 'puppeteer-core'
 import { fingerprints, playAll, RATES } from '../e2e/pages/hashes.ts'
 import type * as Entry from '../e2e/pages/hashes.ts'
 import { endWithNpm } from './ending.ts'
-import { walkFile } from './firefox-file.ts'
+import { checkSingleFile } from './firefox-file.ts'
 import { bundle } from './page.ts'
 
 declare const page: typeof Entry
 
 const ENTRY = fileURLToPath(new URL('../e2e/pages/hashes.ts', import.meta.url))
 /** Fewer than the twenty of `e2e/rates.long.test.ts`, to keep the check short. */
-const SEEDS = 4
+const SEED_COUNT = 4
 const MAX_REPORTED = 10
 
-const NAMES = ['firefox', 'firefox-esr']
+const EXECUTABLE_NAMES = ['firefox', 'firefox-esr']
 
 /** `DECK_FIREFOX`, or else the first Firefox in a standard location. Throws when there is none. */
 function firefoxPath(): string {
-  const named = process.env.DECK_FIREFOX
-  if (named) return named
+  const configuredPath = process.env.DECK_FIREFOX
+  if (configuredPath) return configuredPath
   const found = candidatePaths().find(path => existsSync(path))
   if (!found)
     throw new Error(
@@ -45,17 +45,17 @@ function candidatePaths(): string[] {
       folder ? [join(folder, 'Mozilla Firefox', 'firefox.exe')] : [],
     )
   }
-  return (process.env.PATH ?? '').split(delimiter).flatMap(folder => NAMES.map(name => join(folder, name)))
+  return (process.env.PATH ?? '').split(delimiter).flatMap(folder => EXECUTABLE_NAMES.map(name => join(folder, name)))
 }
 
 /** The keys whose values differ between the two records. */
 function differences(
-  where: string,
+  suffix: string,
   inFirefox: Readonly<Record<string, unknown>>,
   inNode: Readonly<Record<string, unknown>>,
 ): string[] {
   const names = [...new Set([...Object.keys(inNode), ...Object.keys(inFirefox)])]
-  return names.filter(name => !isDeepStrictEqual(inFirefox[name], inNode[name])).map(name => `${name}${where}`)
+  return names.filter(name => !isDeepStrictEqual(inFirefox[name], inNode[name])).map(name => `${name}${suffix}`)
 }
 
 /**
@@ -66,7 +66,7 @@ function differences(
  */
 async function compareFirefox(): Promise<{ version: string; compared: number; different: string[] }> {
   const html = await bundle(ENTRY)
-  const server = createServer((_, answer) => answer.setHeader('Content-Type', 'text/html; charset=utf-8').end(html))
+  const server = createServer((_, response) => response.setHeader('Content-Type', 'text/html; charset=utf-8').end(html))
   await new Promise<void>(done => server.listen(0, 'localhost', done))
   // Lets the command exit when Firefox fails to start.
   server.unref()
@@ -81,18 +81,18 @@ async function compareFirefox(): Promise<{ version: string; compared: number; di
     await tab.goto(`http://localhost:${(server.address() as AddressInfo).port}/`)
     // Run Firefox and Node in parallel.
     const [inFirefox, inNode] = await Promise.all([tab.evaluate(() => page.fingerprints()), fingerprints()])
-    let compared = Object.keys(inNode).length
-    const different = differences('', inFirefox, inNode)
+    let comparedCount = Object.keys(inNode).length
+    const mismatches = differences('', inFirefox, inNode)
     for (const rate of RATES) {
-      console.log(`${compared} runs compared; now as a screen of ${rate} frames a second plays them.`)
-      const [shown, played] = await Promise.all([
-        tab.evaluate((r, seeds) => page.playAll(r, seeds), rate, SEEDS),
-        playAll(rate, SEEDS),
+      console.log(`${comparedCount} runs compared; now as a screen of ${rate} frames a second plays them.`)
+      const [playedInFirefox, playedInNode] = await Promise.all([
+        tab.evaluate((r, seeds) => page.playAll(r, seeds), rate, SEED_COUNT),
+        playAll(rate, SEED_COUNT),
       ])
-      compared += Object.keys(played).length
-      different.push(...differences(` at ${rate} frames a second`, shown, played))
+      comparedCount += Object.keys(playedInNode).length
+      mismatches.push(...differences(` at ${rate} frames a second`, playedInFirefox, playedInNode))
     }
-    return { version: await browser.version(), compared, different }
+    return { version: await browser.version(), compared: comparedCount, different: mismatches }
   } finally {
     await browser.close()
     server.close()
@@ -103,7 +103,7 @@ async function check(): Promise<void> {
   const { version, compared, different } = await compareFirefox()
   console.log(`${version}: ${compared - different.length} of ${compared} runs as in Node.`)
   for (const each of different.slice(0, MAX_REPORTED)) console.error(`different: ${each}`)
-  const { clicks, failures } = await walkFile(firefoxPath())
+  const { clicks, failures } = await checkSingleFile(firefoxPath())
   console.log(`The single file: ${clicks - failures.length} of ${clicks} clicks in two windows.`)
   for (const each of failures.slice(0, MAX_REPORTED)) console.error(each)
   process.exitCode = different.length + failures.length > 0 ? 1 : 0

@@ -6,7 +6,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import type { Plugin, Rolldown } from 'vite'
 
-export const LICENCES = 'licences.txt'
+export const LICENCES_FILE = 'licences.txt'
 
 /** The fields used from a `package.json`. */
 interface Manifest {
@@ -23,8 +23,8 @@ export function packagesOf(bundle: Rolldown.OutputBundle, root: string): string[
   const folders = files.flatMap(file => {
     const icons = /^~icons\/([\w-]+)\//.exec(file)
     if (icons) return [join(root, 'node_modules/@iconify-json', icons[1])]
-    const found = /^\0?(.*[\\/]|)node_modules[\\/]((?:@[^\\/]+[\\/])?[^\\/]+)[\\/]/.exec(file)
-    return found ? [resolve(root, found[1], 'node_modules', found[2])] : []
+    const match = /^\0?(.*[\\/]|)node_modules[\\/]((?:@[^\\/]+[\\/])?[^\\/]+)[\\/]/.exec(file)
+    return match ? [resolve(root, match[1], 'node_modules', match[2])] : []
   })
   return [...new Set(folders)].filter(folder => existsSync(join(folder, 'package.json'))).sort()
 }
@@ -52,8 +52,8 @@ export function licencesOf(folders: readonly string[]): string[] {
     }
   })
   return packages.map(({ name, version, license, text, origin }) => {
-    const same = packages.find(other => other.license === license && other.text !== '')
-    return `${name} ${version} (${license})\n\n${text || `${origin}\n${same ? `Mêmes termes que ${same.name}, dans cette page.` : ''}`.trim()}`
+    const sameLicencePackage = packages.find(other => other.license === license && other.text !== '')
+    return `${name} ${version} (${license})\n\n${text || `${origin}\n${sameLicencePackage ? `Mêmes termes que ${sameLicencePackage.name}, dans cette page.` : ''}`.trim()}`
   })
 }
 
@@ -67,10 +67,10 @@ export function bundledLicences(): Plugin {
       root = config.root
     },
     generateBundle(_, bundle) {
-      const parts = licencesOf(packagesOf(bundle, root))
+      const notices = licencesOf(packagesOf(bundle, root))
       // The byte order mark declares UTF-8 when the server does not.
-      const source = `\uFEFFCette présentation contient des parties des logiciels et des polices qui suivent, chacun sous sa licence.\nLes logos sont des marques de leurs propriétaires. Celui d’Apache Kafka (Apache Software Foundation) est sous licence Apache-2.0, https://www.apache.org/licenses/LICENSE-2.0.\n\n${parts.join(`\n\n${'-'.repeat(72)}\n\n`)}\n`
-      this.emitFile({ type: 'asset', fileName: LICENCES, source })
+      const source = `\uFEFFCette présentation contient des parties des logiciels et des polices qui suivent, chacun sous sa licence.\nLes logos sont des marques de leurs propriétaires. Celui d’Apache Kafka (Apache Software Foundation) est sous licence Apache-2.0, https://www.apache.org/licenses/LICENSE-2.0.\n\n${notices.join(`\n\n${'-'.repeat(72)}\n\n`)}\n`
+      this.emitFile({ type: 'asset', fileName: LICENCES_FILE, source })
     },
   }
 }

@@ -10,7 +10,7 @@ import { expect, it } from 'vitest'
 /** Runs a script with a fake Node version. Returns its error output, or null when there is none. */
 function errorOutputOf(file: string, version: string): string | null {
   const errors: string[] = []
-  const old = {
+  const fakeProcess = {
     version: `v${version}`,
     versions: { node: version },
     exit: (code: number) => {
@@ -20,7 +20,7 @@ function errorOutputOf(file: string, version: string): string | null {
   const run = () =>
     runInContext(
       readFileSync(file, 'utf8').replace(/^#!.*|^import\(.*$/gm, ''),
-      createContext({ process: old, console: { error: (text: string) => errors.push(text) } }),
+      createContext({ process: fakeProcess, console: { error: (text: string) => errors.push(text) } }),
     )
   try {
     run()
@@ -33,12 +33,12 @@ function errorOutputOf(file: string, version: string): string | null {
 it.each([
   ['scripts/new-enough.cjs', ['8.0.0', '20.20.2', '22.18.0', '24.1.0'], ['24.2.0', '24.21.0', '26.0.0']],
   ['bin/deux-sites-trois-voix.cjs', ['8.0.0', '18.20.0'], ['20.0.0', '24.1.0']],
-])('%s reports the required and the installed version', (file, old, enough) => {
-  for (const version of old)
+])('%s reports the required and the installed version', (file, oldVersions, supportedVersions) => {
+  for (const version of oldVersions)
     expect(errorOutputOf(file, version)).toMatch(
       new RegExp(`^Node (?:24\\.2|20) or later is needed.* this is v${version}\\.`),
     )
-  for (const version of enough) expect(errorOutputOf(file, version)).toBeNull()
+  for (const version of supportedVersions) expect(errorOutputOf(file, version)).toBeNull()
 })
 
 it('npm ci in a checkout does not build the package', () => {

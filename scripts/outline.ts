@@ -12,10 +12,10 @@ import { selectCut, selectedCut } from './cut.ts'
 import { formatProblem, readDeck, ROOT } from './deck.ts'
 import { checkImages } from './images/files.ts'
 import { runMain } from './main.ts'
-import { clock, expectedWords, hasWrongWordCount, runningOrder, WORD_LIMIT } from './running-order.ts'
-import type { Row, RunningOrder } from './running-order.ts'
+import { formatDuration, expectedWords, hasWrongWordCount, runningOrder, MAX_NOTE_WORDS } from './running-order.ts'
+import type { OutlineSlide, RunningOrder } from './running-order.ts'
 
-/** One row per slide, and all problems found. `cut` selects a shortened version of the talk, by its minutes. */
+/** Lists the slides with their timings, and all problems found. `cut` selects a shortened talk, by its minutes. */
 export async function deckOutline(root: string = ROOT, cut = selectedCut()): Promise<RunningOrder> {
   const { slides, headmatter, problems } = await readDeck(root, cut)
   const order = runningOrder(
@@ -45,8 +45,8 @@ export function formatTable({ rows, seconds, targetSeconds = seconds }: RunningO
     String(row.no),
     String(row.chapter),
     row.title,
-    clock(row.minutes * 60),
-    row.watch === 0 ? '' : clock(row.watch * 60),
+    formatDuration(row.minutes * 60),
+    row.watch === 0 ? '' : formatDuration(row.watch * 60),
     String(row.clicks),
     String(row.noteWords),
     `${expectedWords(row)} ${hasWrongWordCount(row) ? '✗' : ' '}`,
@@ -55,27 +55,27 @@ export function formatTable({ rows, seconds, targetSeconds = seconds }: RunningO
       .join(', '),
   ])
   const widths = header.map((name, column) => Math.max(name.length, ...lines.map(line => line[column].length)))
-  const isText = (column: number): boolean => column === 2 || column === header.length - 1
+  const isText = (column: number): boolean => header[column] === 'title' || column === header.length - 1
   const format = (line: string[]): string =>
     line
       .map((cell, column) => (isText(column) ? cell.padEnd(widths[column]) : cell.padStart(widths[column])))
       .join('  ')
       .trimEnd()
-  const words = rows.reduce((sum, { noteWords }) => sum + noteWords, 0)
-  const optional = rows.reduce((sum, row) => sum + (row.optional ? row.minutes * 60 : 0), 0)
-  const drafts = rows.filter(({ draft }) => draft).length
+  const wordCount = rows.reduce((sum, { noteWords }) => sum + noteWords, 0)
+  const optionalSeconds = rows.reduce((sum, row) => sum + (row.optional ? row.minutes * 60 : 0), 0)
+  const draftCount = rows.filter(({ draft }) => draft).length
   return [
     format(header),
     ...lines.map(format),
     '',
-    `${rows.length} slides, ${drafts} of them drafts; ${words} words of notes, at most ${WORD_LIMIT}; ${clock(seconds)} of ${clock(targetSeconds)}, ${clock(optional)} of it optional`,
+    `${rows.length} slides, ${draftCount} of them drafts; ${wordCount} words of notes, at most ${MAX_NOTE_WORDS}; ${formatDuration(seconds)} of ${formatDuration(targetSeconds)}, ${formatDuration(optionalSeconds)} of it optional`,
   ].join('\n')
 }
 
 /**
  * Formats the seconds of animation (`shown`) and of speech (`said`) of each click, on slides that play a simulation.
  */
-function formatClickTimings(rows: readonly Row[], clickTimings: readonly ClickTiming[][]): string {
+function formatClickTimings(rows: readonly OutlineSlide[], clickTimings: readonly ClickTiming[][]): string {
   const lines = rows.flatMap(({ no, scenario }, i) =>
     clickTimings[i].some(({ shown }) => shown > 0)
       ? [
@@ -94,8 +94,8 @@ async function main(): Promise<void> {
   selectCut(values.cut)
   const order = await deckOutline()
   const { rows } = order
-  const { clickTimings, problems: late } = await measureClickTimings((await readDeck()).slides)
-  const problems = [...order.problems, ...late]
+  const { clickTimings, problems: timingProblems } = await measureClickTimings((await readDeck()).slides)
+  const problems = [...order.problems, ...timingProblems]
   console.log(
     values.json
       ? JSON.stringify(

@@ -15,19 +15,19 @@ export interface StandalonePage {
 }
 
 /** Playwright intercepts this URL, so no server is needed. */
-const ADDRESS = 'http://localhost/'
+const PAGE_URL = 'http://localhost/'
 
 /** Bundles cached by entry module. */
-const bundled = new Map<string, Promise<string>>()
+const htmlByEntry = new Map<string, Promise<string>>()
 
 /** Opens a page that runs a production build of `entry`, whose exports become `window.page`. */
 export async function openEntry(browser: Browser, entry: string): Promise<StandalonePage> {
-  const html = await (bundled.get(entry) ?? bundled.set(entry, bundle(entry)).get(entry)!)
+  const html = await (htmlByEntry.get(entry) ?? htmlByEntry.set(entry, bundle(entry)).get(entry)!)
   const context = await browser.newContext({ viewport: { width: 1366, height: 768 } })
   const browserErrors: string[] = []
   context.on('weberror', error => browserErrors.push(`exception: ${error.error().stack || error.error().message}`))
   await context.route('**', async route => {
-    if (route.request().url() === ADDRESS) {
+    if (route.request().url() === PAGE_URL) {
       // Cross-origin isolation gives `performance.now()` microsecond precision.
       const headers = { 'Cross-Origin-Opener-Policy': 'same-origin', 'Cross-Origin-Embedder-Policy': 'require-corp' }
       return route.fulfill({ contentType: 'text/html; charset=utf-8', headers, body: html })
@@ -36,7 +36,7 @@ export async function openEntry(browser: Browser, entry: string): Promise<Standa
     await route.abort()
   })
   const page = await context.newPage()
-  await page.goto(ADDRESS)
+  await page.goto(PAGE_URL)
   return { page, browserErrors, close: () => context.close() }
 }
 
@@ -47,9 +47,9 @@ const SLIDEV_STUB = {
 }
 
 /** These pages never use the exports missing from the stub, nor a package's `import.meta`. */
-const HARMLESS = ['SHIMMED_EXPORT', 'EMPTY_IMPORT_META']
+const IGNORED_LOG_CODES = ['SHIMMED_EXPORT', 'EMPTY_IMPORT_META']
 const filterLog: Rolldown.InputOptions['onLog'] = (level, log, defaultHandler) => {
-  if (!HARMLESS.includes(log.code ?? '')) defaultHandler(level, log)
+  if (!IGNORED_LOG_CODES.includes(log.code ?? '')) defaultHandler(level, log)
 }
 
 /** Bundles `entry` into one HTML page; its exports become `window.page`. */
@@ -67,8 +67,8 @@ export async function bundle(entry: string): Promise<string> {
       rolldownOptions: { shimMissingExports: true, onLog: filterLog },
     },
   })) as Rolldown.RolldownOutput[]
-  const script = output.find(each => each.type === 'chunk')!.code
-  const styles = output.flatMap(each => (each.type === 'asset' ? [String(each.source)] : []))
+  const script = output.find(file => file.type === 'chunk')!.code
+  const styles = output.flatMap(file => (file.type === 'asset' ? [String(file.source)] : []))
   // `</script` would close the element, even inside a string.
   const inline = script.replaceAll('</script', '<\\/script')
   return (

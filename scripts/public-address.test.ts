@@ -19,6 +19,6 @@ it.each([
   ['publicUrl: https://exemple.org/deux-sites # en ligne', ''],
   ['publicUrl: "exemple.org"', ''],
   ['publicUrl: ""', 'https://exemple.org'],
-])('does not warn when a URL is set: %s, DECK_URL=%s', (line, given) => {
-  expect(missingUrlWarning(`---\r\nthemeConfig:\r\n  ${line}\r\n---`, given)).toBe('')
+])('does not warn when a URL is set: %s, DECK_URL=%s', (line, envUrl) => {
+  expect(missingUrlWarning(`---\r\nthemeConfig:\r\n  ${line}\r\n---`, envUrl)).toBe('')
 })

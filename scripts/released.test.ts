@@ -23,7 +23,7 @@ import { breakingChanges, schemaNames, shapeOf } from '../test-support/shapes.ts
 import type { Shape } from '../test-support/shapes.ts'
 import { copyProject } from '../test-support/project.ts'
 
-const read = <T>(name: string) => JSON.parse(readFileSync(`test-support/released/${name}.json`, 'utf8')) as T
+const readFixture = <T>(name: string) => JSON.parse(readFileSync(`test-support/released/${name}.json`, 'utf8')) as T
 const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: Record<string, string> }
 
 /** Runs a script of package.json as npm would. */
@@ -38,28 +38,28 @@ async function runCommand(
     env: { ...process.env, PATH: `node_modules/.bin${delimiter}${process.env.PATH}` },
   })
   child.stdin.end(input)
-  const ended = new Promise<number | null>(done => {
+  const exitCode = new Promise<number | null>(done => {
     child.once('close', done)
   })
-  const [out, err, exit] = await Promise.all([text(child.stdout), text(child.stderr), ended])
+  const [out, err, exit] = await Promise.all([text(child.stdout), text(child.stderr), exitCode])
   return { out, err, exit }
 }
 
 const RELEASES = ['36fe56c', '594a066']
 /** The same fixture from every release. */
-const readAll = <T>(name: string) => RELEASES.map(release => read<T>(`${release}/${name}`))
-const printed = readAll<Record<string, Shape>>('printed')
+const readFromEachRelease = <T>(name: string) => RELEASES.map(release => readFixture<T>(`${release}/${name}`))
+const releasedOutputs = readFromEachRelease<Record<string, Shape>>('printed')
 
-describe.concurrent('a command', () => {
-  it.each(COMMANDS)('$line', async command => {
+describe.concurrent('the released command', () => {
+  it.each(COMMANDS)('$line keeps its exit code and output', async command => {
     const { out, err, exit } = await runCommand(command)
     expect(exit, err).toBe(command.exit ?? 0)
-    if (command.line in printed[0]) {
+    if (command.line in releasedOutputs[0]) {
       const records = out
         .trim()
         .split('\n')
         .map(line => JSON.parse(line))
-      expect(printed.flatMap(release => breakingChanges(release[command.line], shapeOf(records)))).toEqual([])
+      expect(releasedOutputs.flatMap(release => breakingChanges(release[command.line], shapeOf(records)))).toEqual([])
     } else if (command.input)
       for (const line of command.input.trim().split('\n')) expect(out).toContain(` ms] $ ${line}\n`)
     else expect(err).not.toBe('')
@@ -80,7 +80,7 @@ it('keeps the fields of outline --json, which accepts every released slide', asy
   const { out, err } = await runCommand({ line }, root)
   // Only the total length, reported on slides.md, is wrong: the fixture deck is half of the talk.
   expect(err).not.toContain('pages/')
-  expect(printed.flatMap(release => breakingChanges(release[line], shapeOf(JSON.parse(out))))).toEqual([])
+  expect(releasedOutputs.flatMap(release => breakingChanges(release[line], shapeOf(JSON.parse(out))))).toEqual([])
 })
 
 it('keeps the names and fields of benchmark results', () => {
@@ -99,24 +99,24 @@ it('keeps the names and fields of benchmark results', () => {
 })
 
 it('the JSON Schema of a scenario has every name that it had', async () => {
-  const now = new Set(schemaNames(JSON.parse((await runCommand({ line: 'sim schema' })).out) as object))
+  const current = new Set(schemaNames(JSON.parse((await runCommand({ line: 'sim schema' })).out) as object))
   expect(
-    readAll<string[]>('schema-names')
+    readFromEachRelease<string[]>('schema-names')
       .flat()
-      .filter(name => !now.has(name)),
+      .filter(name => !current.has(name)),
   ).toEqual([])
 })
 
 it('keeps every released scenario id', () => {
   const ids = new Set(scenarios.map(({ id }) => id))
   expect(
-    readAll<string[]>('stories')
+    readFromEachRelease<string[]>('stories')
       .flat()
       .filter(id => !ids.has(id)),
   ).toEqual([])
 })
 
-describe.each(read<Scenario[]>('36fe56c/scenarios'))('a scenario file of $world', scenario => {
+describe.each(readFixture<Scenario[]>('36fe56c/scenarios'))('a scenario file of $world', scenario => {
   it('is valid and plays through all its captioned steps', async () => {
     const world = await loadWorld(scenario.world)
     expect(validateForWorld(world, scenario)).toBeNull()
@@ -129,19 +129,22 @@ describe.each(read<Scenario[]>('36fe56c/scenarios'))('a scenario file of $world'
     const world = await loadWorld(scenario.world)
     const { state } = createEngine(world, scenario.description, { seed: scenario.seed })
     // `vocabulary` lists the kinds of event. A field is printed as a string if `words` has labels for its values.
-    const now = Object.fromEntries(
+    const current = Object.fromEntries(
       world.vocabulary.map(({ name, fields }) => [
         name,
-        Object.fromEntries(fields.map(([field, of]) => [field, world.words(state, of) ? 'string' : 'number'])),
+        Object.fromEntries(
+          fields.map(([field, fieldType]) => [field, world.words(state, fieldType) ? 'string' : 'number']),
+        ),
       ]),
     )
-    for (const events of readAll<Record<string, object>>('events')) expect(now).toMatchObject(events[scenario.world])
+    for (const events of readFromEachRelease<Record<string, object>>('events'))
+      expect(current).toMatchObject(events[scenario.world])
   })
 })
 
 describe('the package API of 594a066', () => {
-  const released = read<{ api: Shape; frames: Record<string, Shape> }>('594a066/package')
-  const files = read<api.Scenario[]>('594a066/scenarios')
+  const released = readFixture<{ api: Shape; frames: Record<string, Shape> }>('594a066/package')
+  const files = readFixture<api.Scenario[]>('594a066/scenarios')
 
   it('keeps its functions and the fields of their results', async () => {
     const run = await api.openRun('election')

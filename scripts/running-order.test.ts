@@ -9,21 +9,21 @@ import { afterEach, describe, expect, it } from 'vitest'
 import { formatProblem, readDeck } from './deck.ts'
 import { formatTable } from './outline.ts'
 import { countWords } from '../components/speaker/click-durations.ts'
-import { clock, expectedWords, hasWrongWordCount, runningOrder } from './running-order.ts'
+import { formatDuration, expectedWords, hasWrongWordCount, runningOrder } from './running-order.ts'
 import type { SourceSlide } from './deck.ts'
 
 const catalogue = [{ id: 'election', cues: [1, 2, 3, 4] }]
 
-const FULL = { duration: '51min' }
+const FULL_LENGTH = { duration: '51min' }
 
-let made = 0
+let aliasCount = 0
 
 /** A valid slide, with the given overrides. */
-function slide(frontmatter: Record<string, unknown> = {}, rest: Partial<SourceSlide> = {}): SourceSlide {
+function slide(frontmatter: Record<string, unknown> = {}, overrides: Partial<SourceSlide> = {}): SourceSlide {
   const merged: Record<string, unknown> = { minutes: 51, ...frontmatter }
   merged.optional ??= true
   // Added last, so the other keys keep their line numbers.
-  merged.routeAlias ??= `adresse-${++made}`
+  merged.routeAlias ??= `adresse-${++aliasCount}`
   const yaml = Object.entries(merged)
     .map(([key, value]) => `${key}: ${String(value)}`)
     .join('\n')
@@ -37,12 +37,12 @@ function slide(frontmatter: Record<string, unknown> = {}, rest: Partial<SourceSl
       Math.max(1, expectedWords({ minutes: Number(merged.minutes) || 0, watch: Number(merged.watch) || 0 })),
     ),
     frontmatter: merged,
-    ...rest,
+    ...overrides,
   }
 }
 
 function problemsOf(...slides: SourceSlide[]): string[] {
-  return runningOrder(slides, catalogue, FULL).problems.map(formatProblem)
+  return runningOrder(slides, catalogue, FULL_LENGTH).problems.map(formatProblem)
 }
 
 describe('the minutes', () => {
@@ -60,9 +60,9 @@ describe('the minutes', () => {
     [{ duration: '1h' }, '20:00 under 60:00'],
     [{ duration: 'longue' }, 'give the length of the talk'],
     [{}, 'give the length of the talk'],
-    [{ ...FULL, cut: 42 }, undefined],
-    [{ ...FULL, cut: 39 }, '1:00 over 39:00'],
-    [{ ...FULL, cut: 45 }, '5:00 under 45:00'],
+    [{ ...FULL_LENGTH, cut: 42 }, undefined],
+    [{ ...FULL_LENGTH, cut: 39 }, '1:00 over 39:00'],
+    [{ ...FULL_LENGTH, cut: 45 }, '5:00 under 45:00'],
   ])('of a 40-minute deck are checked against %j', (length, message) => {
     const { problems } = runningOrder([slide({ minutes: 40 })], catalogue, length)
     expect(problems.map(formatProblem)).toEqual(message ? [expect.stringContaining(message)] : [])
@@ -83,9 +83,9 @@ describe('the minutes', () => {
   })
 
   it('must be present, numeric and a whole number of seconds', () => {
-    const missing = slide()
-    delete missing.frontmatter.minutes
-    expect(problemsOf(missing, slide())).toEqual(['pages/x.md:10: minutes are missing'])
+    const withoutMinutes = slide()
+    delete withoutMinutes.frontmatter.minutes
+    expect(problemsOf(withoutMinutes, slide())).toEqual(['pages/x.md:10: minutes are missing'])
     expect(problemsOf(slide({ minutes: 'deux' }), slide())).toEqual(['pages/x.md:11: minutes is not a number: "deux"'])
     expect(problemsOf(slide({ minutes: 0.123 }), slide({ minutes: 50.877 }))[0]).toContain(
       'not a whole number of seconds',
@@ -108,8 +108,8 @@ describe('the frontmatter', () => {
     [{ chapter: true }, 'chapter is neither a name nor a number: true'],
     [{ cut: [45, 30] }, 'cut is not a number of minutes: [45,30]'],
     [{ watch: 52 }, 'watch (52) is more than minutes (51)'],
-  ])('%j is refused', (frontmatter, message) => {
-    const [problem] = runningOrder([slide(frontmatter)], catalogue, FULL).problems
+  ])('%j is reported at the line of the wrong key', (frontmatter, message) => {
+    const [problem] = runningOrder([slide(frontmatter)], catalogue, FULL_LENGTH).problems
     expect(problem.message).toBe(message)
     const key = message.split(' ')[0]
     expect(slide(frontmatter).raw.split('\n')[problem.line - 10]).toMatch(new RegExp(`^${key}:`))
@@ -128,16 +128,16 @@ describe('routeAlias', () => {
   })
 
   it('is required and unique', () => {
-    const without = slide()
-    delete without.frontmatter.routeAlias
-    expect(problemsOf(without)).toEqual([expect.stringContaining('pages/x.md:10: the slide has no address')])
+    const withoutAlias = slide()
+    delete withoutAlias.frontmatter.routeAlias
+    expect(problemsOf(withoutAlias)).toEqual([expect.stringContaining('pages/x.md:10: the slide has no address')])
     expect(
       problemsOf(
         slide({ minutes: 1, routeAlias: 'quorum' }, { title: 'Un' }),
         slide({ minutes: 50, routeAlias: 'quorum' }),
       ),
     ).toEqual(['pages/x.md:12: routeAlias “quorum” is the address of “Un” already'])
-    expect(runningOrder([slide({ routeAlias: 'quorum' })], catalogue, FULL).rows[0].address).toBe('quorum')
+    expect(runningOrder([slide({ routeAlias: 'quorum' })], catalogue, FULL_LENGTH).rows[0].address).toBe('quorum')
   })
 })
 
@@ -156,9 +156,9 @@ describe('a slide that plays a scenario', () => {
     ])
   })
 
-  it('shown as a still also needs its clicks, and is flagged in the table', () => {
+  it('needs its clicks even with still: true, which the table shows', () => {
     const still = slide({ scenario: 'election', clicks: 3, still: true, optional: false })
-    const order = runningOrder([still], catalogue, FULL)
+    const order = runningOrder([still], catalogue, FULL_LENGTH)
     expect(order.rows[0].still).toBe(true)
     expect(formatTable(order)).toContain('election, still')
     expect(problemsOf(slide({ scenario: 'election', clicks: 2, still: true }))[0]).toContain('clicks must be 3')
@@ -166,9 +166,9 @@ describe('a slide that plays a scenario', () => {
 
   it('can show a second scenario beside it only if both have the same number of cues', () => {
     const pair = { scenario: 'election', clicks: 3, still: true }
-    const all = [...catalogue, { id: 'short', cues: [1, 2] }]
+    const extendedCatalogue = [...catalogue, { id: 'short', cues: [1, 2] }]
     const messages = (frontmatter: Record<string, unknown>) =>
-      runningOrder([slide(frontmatter)], all, FULL).problems.map(p => p.message)
+      runningOrder([slide(frontmatter)], extendedCatalogue, FULL_LENGTH).problems.map(p => p.message)
     expect(messages({ ...pair, beside: 'election' })).toEqual([])
     expect(messages({ ...pair, beside: 'short' })).toEqual([
       'scenario “short” has 2 cues, the one beside it 4: they must be as many',
@@ -198,7 +198,7 @@ describe('the notes', () => {
       slide({ chapter: 3, minutes: 49 }),
     ]
     expect(problemsOf(...slides)).toEqual([])
-    expect(runningOrder(slides, catalogue, FULL).rows.map(({ chapter, draft }) => [chapter, draft])).toEqual([
+    expect(runningOrder(slides, catalogue, FULL_LENGTH).rows.map(({ chapter, draft }) => [chapter, draft])).toEqual([
       [1, true],
       [1, true],
       [2, false],
@@ -211,11 +211,20 @@ describe('the notes', () => {
     expect(countWords('Un, deux.\n\n[privé]\nTout bas.\n[/privé]\n\nTrois.')).toBe(3)
   })
 
-  it('fit the time in which someone speaks, within a third', () => {
-    const words = (minutes: number, watch: number, noteWords: number) =>
+  it('must fit the speaking time, within a third', () => {
+    const isWrongCount = (minutes: number, watch: number, noteWords: number) =>
       hasWrongWordCount({ minutes, watch, noteWords })
-    expect([words(1, 0, 97), words(1, 0, 96), words(1, 0, 193), words(1, 0, 194)]).toEqual([false, true, false, true])
-    expect([words(1.5, 0.5, 145), words(0.5, 0.5, 0), words(0.5, 0.5, 1)]).toEqual([false, false, true])
+    expect([isWrongCount(1, 0, 97), isWrongCount(1, 0, 96), isWrongCount(1, 0, 193), isWrongCount(1, 0, 194)]).toEqual([
+      false,
+      true,
+      false,
+      true,
+    ])
+    expect([isWrongCount(1.5, 0.5, 145), isWrongCount(0.5, 0.5, 0), isWrongCount(0.5, 0.5, 1)]).toEqual([
+      false,
+      false,
+      true,
+    ])
     const short = { note: 'mot '.repeat(20) }
     expect(problemsOf(slide({ minutes: 50 }), slide({ minutes: 1, watch: 0.5 }, short))).toEqual([
       'pages/x.md:11: 20 words of notes for 0:30 of speech: about 73, within a third',
@@ -225,7 +234,7 @@ describe('the notes', () => {
 })
 
 it('formats durations as m:ss', () => {
-  expect([0, 30, 90, 3060].map(clock)).toEqual(['0:00', '0:30', '1:30', '51:00'])
+  expect([0, 30, 90, 3060].map(formatDuration)).toEqual(['0:00', '0:30', '1:30', '51:00'])
 })
 
 describe('a deck on disk', () => {
@@ -252,7 +261,7 @@ describe('a deck on disk', () => {
       expect.stringMatching(/^slides\.md:15: .*not found/),
       expect.stringMatching(/^pages\/a\.md:11: the frontmatter is not YAML/),
     ])
-    const order = runningOrder(slides.slice(0, 2), catalogue, FULL)
+    const order = runningOrder(slides.slice(0, 2), catalogue, FULL_LENGTH)
     const table = formatTable(order).split('\n')
     expect(table[2]).toMatch(/Un +50:00 +0 +1 +7250 ✗$/)
     expect(table.at(-1)).toBe(

@@ -20,8 +20,8 @@ const OPTIONAL_SHARE = 6 / 51
  */
 const CUT_TOLERANCE = 0.1
 
-/** Maximum number of words in all notes. */
-export const WORD_LIMIT = 5800
+/** For all slides together. */
+export const MAX_NOTE_WORDS = 5800
 
 /** The intended length of the talk. */
 interface TalkLength {
@@ -37,8 +37,8 @@ interface ScenarioCues {
   cues: readonly unknown[]
 }
 
-/** One line of the running order; the shape that `npm run outline -- --json` prints. */
-export interface Row {
+/** One slide of the running order. `npm run outline -- --json` prints these fields, so their names must not change. */
+export interface OutlineSlide {
   no: number
   /** The slide's `routeAlias`. */
   address: string
@@ -47,11 +47,14 @@ export interface Row {
   minutes: number
   /** The part of `minutes` in which nobody speaks. */
   watch: number
+  /** Number of animation steps after the slide appears. */
   clicks: number
+  /** Number of words in the speaker notes. */
   noteWords: number
   scenario: string | null
   /** Its scenario does not play: each click is a computed frame. */
   still: boolean
+  /** May be skipped when the talk runs late. */
   optional: boolean
   draft: boolean
   /** Comes after the end of the talk; its `minutes` are 0. */
@@ -59,7 +62,7 @@ export interface Row {
 }
 
 export interface RunningOrder {
-  rows: Row[]
+  rows: OutlineSlide[]
   /** Sum of the minutes, in seconds. */
   seconds: number
   /** The intended length; undefined without a valid `duration:`. */
@@ -67,14 +70,14 @@ export interface RunningOrder {
   problems: Problem[]
 }
 
-/** Constraints on numeric frontmatter keys. */
-const NUMBERS: Record<string, { integer: boolean; min: number }> = {
+/** Constraints on frontmatter values. */
+const NUMERIC_KEYS: Record<string, { integer: boolean; min: number }> = {
   minutes: { integer: false, min: 0 },
   watch: { integer: false, min: 0 },
   clicks: { integer: true, min: 0 },
   handoutClick: { integer: true, min: 0 },
 }
-const BOOLEANS = ['optional', 'draft', 'still', 'appendix']
+const BOOLEAN_KEYS = ['optional', 'draft', 'still', 'appendix']
 
 /** An alias is one URL segment that is easy to type on any keyboard. */
 const ALIAS_PATTERN = /^[a-z][a-z0-9]*(?:-[a-z0-9]+)*$/
@@ -114,31 +117,31 @@ export function runningOrder(
   length: TalkLength,
 ): RunningOrder {
   const problems: Problem[] = []
-  const cuesOf = new Map(scenarios.map(({ id, cues }) => [id, cues.length]))
+  const cueCountById = new Map(scenarios.map(({ id, cues }) => [id, cues.length]))
   const chapters = assignChapters(slides)
   const draftChapters = new Set(
     chapters.filter((chapter, i) => chapter !== chapters[i - 1] && slides[i].frontmatter.draft === true),
   )
   const titleByAlias = new Map<string, string>()
 
-  const rows = slides.map((slide, index): Row => {
+  const rows = slides.map((slide, index): OutlineSlide => {
     const report: Report = (message, key, severity) => {
       problems.push({ file: slide.file, line: lineOf(slide, key), message, ...severity })
     }
     const { frontmatter } = slide
     const appendix = frontmatter.appendix === true
     checkTypes(frontmatter, report)
-    checkClicks(slide, cuesOf, report)
+    checkClicks(slide, cueCountById, report)
     checkAlias(slide, titleByAlias, report)
 
-    const row: Row = {
+    const row: OutlineSlide = {
       no: index + 1,
       address: typeof frontmatter.routeAlias === 'string' ? frontmatter.routeAlias : '',
       chapter: chapters[index].no,
       title: slide.title ?? '',
-      minutes: appendix ? 0 : numberOr0(frontmatter.minutes),
-      watch: appendix ? 0 : numberOr0(frontmatter.watch),
-      clicks: numberOr0(frontmatter.clicks),
+      minutes: appendix ? 0 : numberOrZero(frontmatter.minutes),
+      watch: appendix ? 0 : numberOrZero(frontmatter.watch),
+      clicks: numberOrZero(frontmatter.clicks),
       noteWords: countWords(slide.note ?? ''),
       scenario: typeof frontmatter.scenario === 'string' ? frontmatter.scenario : null,
       still: frontmatter.still === true,
@@ -154,7 +157,7 @@ export function runningOrder(
       report('the slide has no notes: write them, or mark it “draft: true”')
     else if (row.minutes > 0 && hasWrongWordCount(row) && !row.draft)
       report(
-        `${row.noteWords} words of notes for ${clock((row.minutes - row.watch) * 60)} of speech: about ${expectedWords(row)}, within a third`,
+        `${row.noteWords} words of notes for ${formatDuration((row.minutes - row.watch) * 60)} of speech: about ${expectedWords(row)}, within a third`,
         'minutes',
       )
     if (row.title === '') report('the slide has no title')
@@ -175,18 +178,18 @@ export function runningOrder(
 }
 
 /** A duration as minutes and seconds: 51:00. */
-export function clock(seconds: number): string {
-  const whole = Math.round(seconds)
-  return `${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, '0')}`
+export function formatDuration(seconds: number): string {
+  const wholeSeconds = Math.round(seconds)
+  return `${Math.floor(wholeSeconds / 60)}:${String(wholeSeconds % 60).padStart(2, '0')}`
 }
 
 /** The number of words that fills a slide's speaking time. */
-export function expectedWords({ minutes, watch }: Pick<Row, 'minutes' | 'watch'>): number {
+export function expectedWords({ minutes, watch }: Pick<OutlineSlide, 'minutes' | 'watch'>): number {
   return Math.round(WORDS_PER_MINUTE * Math.max(0, minutes - watch))
 }
 
 /** Whether the word count differs from the expected one by more than a third. */
-export function hasWrongWordCount(row: Pick<Row, 'minutes' | 'watch' | 'noteWords'>): boolean {
+export function hasWrongWordCount(row: Pick<OutlineSlide, 'minutes' | 'watch' | 'noteWords'>): boolean {
   const expected = WORDS_PER_MINUTE * Math.max(0, row.minutes - row.watch)
   return Math.abs(row.noteWords - expected) > expected / 3
 }
@@ -203,27 +206,32 @@ function parseDuration(duration: unknown): number | undefined {
   }
 }
 
-function checkLength(rows: readonly Row[], target: number | undefined, cut: number | undefined, report: Report): void {
+function checkLength(
+  rows: readonly OutlineSlide[],
+  target: number | undefined,
+  cut: number | undefined,
+  report: Report,
+): void {
   if (target === undefined) return report('give the length of the talk in the headmatter, such as “duration: 45min”')
   const seconds = secondsOf(rows)
-  const excess = seconds - target
-  const total = `the minutes add up to ${clock(seconds)}, ${clock(Math.abs(excess))} ${excess > 0 ? 'over' : 'under'} ${clock(target)}`
+  const excessSeconds = seconds - target
+  const totalText = `the minutes add up to ${formatDuration(seconds)}, ${formatDuration(Math.abs(excessSeconds))} ${excessSeconds > 0 ? 'over' : 'under'} ${formatDuration(target)}`
   if (cut !== undefined) {
-    if (excess > 0) report(`${total}: mark more slides “cut: ${cut}”`)
-    else if (-excess > target * CUT_TOLERANCE) report(total)
+    if (excessSeconds > 0) report(`${totalText}: mark more slides “cut: ${cut}”`)
+    else if (-excessSeconds > target * CUT_TOLERANCE) report(totalText)
     return
   }
-  if (excess !== 0) report(`${total}: change “duration:” or the slides’ “minutes:”`)
-  const optional = secondsOf(rows.filter(row => row.optional))
-  const required = Math.round(target * OPTIONAL_SHARE)
-  if (optional < required)
+  if (excessSeconds !== 0) report(`${totalText}: change “duration:” or the slides’ “minutes:”`)
+  const optionalSeconds = secondsOf(rows.filter(row => row.optional))
+  const requiredSeconds = Math.round(target * OPTIONAL_SHARE)
+  if (optionalSeconds < requiredSeconds)
     report(
-      `the optional slides add up to ${clock(optional)}: at least ${clock(required)} must be possible to leave out`,
+      `the optional slides add up to ${formatDuration(optionalSeconds)}: at least ${formatDuration(requiredSeconds)} must be possible to leave out`,
     )
 }
 
 function checkTypes(frontmatter: Record<string, unknown>, report: Report): void {
-  for (const [key, { integer, min }] of Object.entries(NUMBERS)) {
+  for (const [key, { integer, min }] of Object.entries(NUMERIC_KEYS)) {
     const value = frontmatter[key]
     if (value === undefined) continue
     if (typeof value !== 'number' || !Number.isFinite(value))
@@ -238,62 +246,63 @@ function checkTypes(frontmatter: Record<string, unknown>, report: Report): void 
     report(`cut is not a number of minutes: ${JSON.stringify(cut)}`, 'cut')
   if (chapter !== undefined && typeof chapter !== 'string' && typeof chapter !== 'number')
     report(`chapter is neither a name nor a number: ${JSON.stringify(chapter)}`, 'chapter')
-  for (const key of BOOLEANS) {
+  for (const key of BOOLEAN_KEYS) {
     const value = frontmatter[key]
     if (value !== undefined && typeof value !== 'boolean')
       report(`${key} is neither true nor false: ${JSON.stringify(value)}`, key)
   }
 }
 
-function checkClicks(slide: SourceSlide, catalogueCues: Map<string, number>, report: Report): void {
-  const cuesOf = new Map(catalogueCues)
+function checkClicks(slide: SourceSlide, builtInCueCounts: Map<string, number>, report: Report): void {
+  const cueCountById = new Map(builtInCueCounts)
   for (const key of ['scenario', 'beside'] as const) {
     const reference = String(slide.frontmatter[key])
     if (!SCENARIO_FILE.test(reference)) continue
     const loaded = slide.scenarios?.[key]
     // `readDeck` has reported why the file cannot be read.
     if (!loaded) return
-    cuesOf.set(reference, loaded.story.filter(step => 'cue' in step).length)
+    cueCountById.set(reference, loaded.story.filter(step => 'cue' in step).length)
   }
   const { scenario, clicks, handoutClick, handoutCues } = slide.frontmatter
   if (scenario !== undefined) {
-    const cues = typeof scenario === 'string' ? cuesOf.get(scenario) : undefined
-    if (cues === undefined)
+    const cueCount = typeof scenario === 'string' ? cueCountById.get(scenario) : undefined
+    if (cueCount === undefined)
       report(
-        `unknown scenario ${JSON.stringify(scenario)}: the catalogue has ${[...cuesOf.keys()].join(', ') || 'none'}`,
+        `unknown scenario ${JSON.stringify(scenario)}: the catalogue has ${[...cueCountById.keys()].join(', ') || 'none'}`,
         'scenario',
         { fatal: true },
       )
-    else if (clicks !== cues - 1)
+    else if (clicks !== cueCount - 1)
       report(
-        `clicks: ${clicks ?? 'missing'}, but scenario “${scenario}” has ${cues} cues: clicks must be ${cues - 1}`,
+        `clicks: ${clicks ?? 'missing'}, but scenario “${scenario}” has ${cueCount} cues: clicks must be ${cueCount - 1}`,
         clicks === undefined ? 'scenario' : 'clicks',
       )
   } else if (clicks === undefined && CLICK_MARKUP.test(slide.content)) {
     report('the slide has clicks in its text but no “clicks:” in its frontmatter')
   }
-  checkBeside(slide, cuesOf, report)
+  checkBeside(slide, cueCountById, report)
   if (slide.frontmatter.still === true && scenario === undefined)
     report('still says how a scenario is shown, and there is none', 'still')
-  const isCue = (cue: unknown) => Number.isInteger(cue) && Number(cue) >= 0 && Number(cue) <= numberOr0(clicks)
+  const isCue = (cue: unknown) => Number.isInteger(cue) && Number(cue) >= 0 && Number(cue) <= numberOrZero(clicks)
   if (handoutCues !== undefined && !(Array.isArray(handoutCues) && handoutCues.every(isCue)))
-    report(`handoutCues must be a list of clicks from 0 to ${numberOr0(clicks)}`, 'handoutCues')
-  if (typeof handoutClick === 'number' && handoutClick > numberOr0(clicks))
-    report(`handoutClick (${handoutClick}) is beyond clicks (${numberOr0(clicks)})`, 'handoutClick')
+    report(`handoutCues must be a list of clicks from 0 to ${numberOrZero(clicks)}`, 'handoutCues')
+  if (typeof handoutClick === 'number' && handoutClick > numberOrZero(clicks))
+    report(`handoutClick (${handoutClick}) is beyond clicks (${numberOrZero(clicks)})`, 'handoutClick')
 }
 
 /** Side-by-side runs must have the same number of cues. */
 function checkBeside(
   { frontmatter: { beside, scenario } }: SourceSlide,
-  cuesOf: Map<string, number>,
+  cueCountById: Map<string, number>,
   report: Report,
 ): void {
   if (beside === undefined) return
-  const [left, right] = [beside, scenario].map(id => cuesOf.get(String(id)))
-  if (left === undefined) report(`unknown scenario ${JSON.stringify(beside)} beside it`, 'beside', { fatal: true })
-  else if (left !== right)
+  const [besideCueCount, mainCueCount] = [beside, scenario].map(id => cueCountById.get(String(id)))
+  if (besideCueCount === undefined)
+    report(`unknown scenario ${JSON.stringify(beside)} beside it`, 'beside', { fatal: true })
+  else if (besideCueCount !== mainCueCount)
     report(
-      `scenario “${String(beside)}” has ${left} cues, the one beside it ${right ?? 'none'}: they must be as many`,
+      `scenario “${String(beside)}” has ${besideCueCount} cues, the one beside it ${mainCueCount ?? 'none'}: they must be as many`,
       'beside',
     )
 }
@@ -313,9 +322,9 @@ function checkAlias(
     )
   if (RESERVED_ALIASES.includes(routeAlias))
     return report(`routeAlias “${routeAlias}” is a page of the deck`, 'routeAlias')
-  const other = titleByAlias.get(routeAlias)
-  if (other !== undefined)
-    return report(`routeAlias “${routeAlias}” is the address of “${other}” already`, 'routeAlias')
+  const otherTitle = titleByAlias.get(routeAlias)
+  if (otherTitle !== undefined)
+    return report(`routeAlias “${routeAlias}” is the address of “${otherTitle}” already`, 'routeAlias')
   titleByAlias.set(routeAlias, title)
 }
 
@@ -326,11 +335,11 @@ function lineOf({ line, raw }: SourceSlide, key: string | undefined): number {
   return line + Math.max(0, offset)
 }
 
-function numberOr0(value: unknown): number {
+function numberOrZero(value: unknown): number {
   return typeof value === 'number' && Number.isFinite(value) ? value : 0
 }
 
-function secondsOf(rows: readonly Row[]): number {
+function secondsOf(rows: readonly OutlineSlide[]): number {
   return rows.reduce((sum, { minutes }) => sum + toSeconds(minutes), 0)
 }
 

@@ -13,13 +13,13 @@ import type { Page } from 'playwright-chromium'
 import { launchBrowser } from './browser.ts'
 
 /** The folder of the `.mmd` sources and their `.svg` files. */
-export const SCHEMAS = fileURLToPath(new URL('../components/figure/mermaid/', import.meta.url))
+export const DIAGRAMS_FOLDER = fileURLToPath(new URL('../components/figure/mermaid/', import.meta.url))
 
 const MODULES = new URL('../node_modules/', import.meta.url)
 const FONT = 'Atkinson Hyperlegible Next Variable'
 const FONT_FILE =
   '@fontsource-variable/atkinson-hyperlegible-next/files/atkinson-hyperlegible-next-latin-wght-normal.woff2'
-const INK = '#1b1f2a'
+const TEXT_COLOUR = '#1b1f2a'
 
 /** In SVG units; `schemas.test.ts` checks the size once scaled to a slide. */
 export const FONT_SIZE = 20
@@ -40,11 +40,11 @@ const CONFIG = {
   themeVariables: {
     fontFamily: `'${FONT}', sans-serif`,
     fontSize: `${FONT_SIZE}px`,
-    lineColor: INK,
-    textColor: INK,
-    primaryTextColor: INK,
+    lineColor: TEXT_COLOUR,
+    textColor: TEXT_COLOUR,
+    primaryTextColor: TEXT_COLOUR,
     primaryColor: '#ffffff',
-    primaryBorderColor: INK,
+    primaryBorderColor: TEXT_COLOUR,
   },
   flowchart: {
     htmlLabels: false,
@@ -58,15 +58,15 @@ const CONFIG = {
 }
 
 /** The names of all diagrams, sorted. */
-export function schemaNames(): string[] {
-  return readdirSync(SCHEMAS)
+export function diagramNames(): string[] {
+  return readdirSync(DIAGRAMS_FOLDER)
     .filter(file => file.endsWith('.mmd'))
     .map(file => file.slice(0, -'.mmd'.length))
     .sort()
 }
 
 /** Hashes everything that affects a rendering: the source, the configuration and Mermaid's version. */
-export function schemaHash(source: string): string {
+export function diagramHash(source: string): string {
   const { version } = JSON.parse(readFileSync(new URL('mermaid/package.json', MODULES), 'utf8')) as { version: string }
   return createHash('sha256')
     .update(JSON.stringify([source, CONFIG, version]))
@@ -74,17 +74,17 @@ export function schemaHash(source: string): string {
 }
 
 /** Renders every diagram, writes those that changed and returns their names. */
-async function drawSchemas(): Promise<string[]> {
+async function renderDiagrams(): Promise<string[]> {
   const browser = await launchBrowser()
   try {
     const page = await browser.newPage()
-    await prepare(page)
+    await loadMermaid(page)
     const changed: string[] = []
-    for (const name of schemaNames()) {
-      const source = readFileSync(join(SCHEMAS, `${name}.mmd`), 'utf8')
-      const svg = await draw(page, name, source)
-      const file = join(SCHEMAS, `${name}.svg`)
-      if (svg !== readIfAny(file)) {
+    for (const name of diagramNames()) {
+      const source = readFileSync(join(DIAGRAMS_FOLDER, `${name}.mmd`), 'utf8')
+      const svg = await renderDiagram(page, name, source)
+      const file = join(DIAGRAMS_FOLDER, `${name}.svg`)
+      if (svg !== readIfExists(file)) {
         writeFileSync(file, svg)
         changed.push(name)
       }
@@ -96,7 +96,7 @@ async function drawSchemas(): Promise<string[]> {
 }
 
 /** Loads Mermaid, and the font it measures text with, without a network. */
-async function prepare(page: Page): Promise<void> {
+async function loadMermaid(page: Page): Promise<void> {
   const font = readFileSync(new URL(FONT_FILE, MODULES)).toString('base64')
   await page.setContent('<!doctype html><html lang="fr"><body></body></html>')
   await page.addStyleTag({
@@ -113,7 +113,7 @@ async function prepare(page: Page): Promise<void> {
   )
 }
 
-async function draw(page: Page, name: string, source: string): Promise<string> {
+async function renderDiagram(page: Page, name: string, source: string): Promise<string> {
   const svg = await page.evaluate(
     async ([id, text]) => {
       const { mermaid } = window as unknown as {
@@ -123,8 +123,8 @@ async function draw(page: Page, name: string, source: string): Promise<string> {
     },
     [`schema-${name}`, source] as const,
   )
-  const marked = svg.replace('<svg ', `<svg data-source-hash="${schemaHash(source)}" `)
-  return `${roundNumbers(marked).trim()}\n`
+  const svgWithHash = svg.replace('<svg ', `<svg data-source-hash="${diagramHash(source)}" `)
+  return `${roundNumbers(svgWithHash).trim()}\n`
 }
 
 /** Rounds to two decimals, because finer text measurements differ between machines. */
@@ -132,7 +132,7 @@ function roundNumbers(svg: string): string {
   return svg.replace(/-?\d+\.\d{3,}/g, number => String(Math.round(Number(number) * 100) / 100))
 }
 
-function readIfAny(file: string): string | undefined {
+function readIfExists(file: string): string | undefined {
   try {
     return readFileSync(file, 'utf8')
   } catch {
@@ -141,7 +141,7 @@ function readIfAny(file: string): string | undefined {
 }
 
 if (import.meta.main) {
-  drawSchemas().then(
+  renderDiagrams().then(
     changed => {
       console.log(changed.length === 0 ? 'Every schema is up to date.' : `Drawn: ${changed.join(', ')}.`)
     },

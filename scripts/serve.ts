@@ -17,19 +17,19 @@ import { startupMessage, parsePort, serveDist } from './server.ts'
  * @throws Error when there is no previous build
  */
 async function buildOrFallBack(args: string[]): Promise<string> {
-  const page = resolve(DIST, 'index.html')
+  const indexFile = resolve(DIST, 'index.html')
   try {
     // One broken slide must not keep the speakers from presenting the others.
     await checkDeck().catch((error: Error) => console.error(error.message))
     await buildDeck(args)
     return ''
   } catch (error) {
-    if (!existsSync(page)) throw error
+    if (!existsSync(indexFile)) throw error
     console.error((error as Error).message)
-    const built = statSync(page).mtime.toLocaleString('fr', { dateStyle: 'long', timeStyle: 'short' })
+    const buildDate = statSync(indexFile).mtime.toLocaleString('fr', { dateStyle: 'long', timeStyle: 'short' })
     return `
   La construction a échoué, pour la raison qui est écrite au-dessus.
-  Voici la présentation telle qu’elle a été construite le ${built}.
+  Voici la présentation telle qu’elle a été construite le ${buildDate}.
 `
   }
 }
@@ -47,9 +47,11 @@ async function main(): Promise<void> {
   selectCut(values.cut)
   if (values.cut && values['no-build']) throw new Error('--cut needs a new build: remove --no-build.')
   const port = parsePort(values.port)
-  const note = values['no-build'] ? '' : await buildOrFallBack(values.base === undefined ? [] : ['--base', values.base])
-  const missing = missingUrlWarning()
-  console.log(note + startupMessage(await serveDist(DIST, { port })) + (missing && `\n  ${missing}\n`))
+  const fallbackNotice = values['no-build']
+    ? ''
+    : await buildOrFallBack(values.base === undefined ? [] : ['--base', values.base])
+  const urlWarning = missingUrlWarning()
+  console.log(fallbackNotice + startupMessage(await serveDist(DIST, { port })) + (urlWarning && `\n  ${urlWarning}\n`))
 }
 
 if (import.meta.main) await runMain(main)

@@ -57,7 +57,7 @@ describe('serveDist', () => {
     writeFileSync(join(dir, 'index.html'), 'the page')
   })
 
-  it('takes the next port when one is taken', async () => {
+  it('uses the next port when the requested one is busy', async () => {
     const first = await serve({ port: 0 })
     const second = await serve({ port: first.port })
     expect(second.port).toBeGreaterThan(first.port)

@@ -19,8 +19,7 @@ export interface ServeOptions {
 export interface ServedDeck {
   /** URL of the deck, ending with its base path. */
   url: string
-  /** URL of the presenter view. */
-  presenter: string
+  presenterUrl: string
   port: number
   close: () => Promise<void>
 }
@@ -28,8 +27,8 @@ export interface ServedDeck {
 /** Marks the `index.html` of a deck built with `--router-mode hash`. */
 export const HASH_ROUTER_TAG = '<meta name="deck:router" content="hash">'
 
-/** How many consecutive ports are tried. */
-const PORTS_TRIED = 20
+/** Consecutive ports are tried. */
+const MAX_PORT_ATTEMPTS = 20
 
 /**
  * Serves a built deck on localhost until `close` is called.
@@ -44,7 +43,7 @@ export async function serveDist(
   if (!existsSync(resolve(dir, 'index.html')))
     throw new Error(`There is no built deck in ${dir}: run “npm run build” first.`)
   // `dev` looks files up on each request, so a rebuild needs no restart.
-  const files = sirv(dir, { single: true, etag: true, dev: true })
+  const serveFiles = sirv(dir, { single: true, etag: true, dev: true })
   const server = createServer((request, response) => {
     const url = request.url ?? '/'
     const notFound = (): void => {
@@ -55,17 +54,17 @@ export async function serveDist(
       response.writeHead(302, { location: base }).end()
     } else if (url.startsWith(base)) {
       request.url = `/${url.slice(base.length)}`
-      files(request, response, notFound)
+      serveFiles(request, response, notFound)
     } else {
       notFound()
     }
   })
-  const taken = await listen(server, port)
-  const url = `http://localhost:${taken}${base}`
+  const boundPort = await listen(server, port)
+  const url = `http://localhost:${boundPort}${base}`
   return {
     url,
-    presenter: `${url}${isHashed(dir) ? '#/' : ''}presenter/1`,
-    port: taken,
+    presenterUrl: `${url}${usesHashRouter(dir) ? '#/' : ''}presenter/1`,
+    port: boundPort,
     close: () =>
       new Promise(done => {
         server.close(() => done())
@@ -83,17 +82,19 @@ function baseOf(dir: string): string {
   )
 }
 
-/** Whether the deck uses hash routing; `scripts/shared-page.ts` writes the marker. */
-function isHashed(dir: string): boolean {
+/** `scripts/shared-page.ts` writes the marker. */
+function usesHashRouter(dir: string): boolean {
   return readFileSync(resolve(dir, 'index.html'), 'utf8').includes(HASH_ROUTER_TAG)
 }
 
-async function listen(server: Server, first: number): Promise<number> {
-  const ports = first === 0 ? [0] : Array.from({ length: PORTS_TRIED }, (_, index) => first + index)
+async function listen(server: Server, firstPort: number): Promise<number> {
+  const ports = firstPort === 0 ? [0] : Array.from({ length: MAX_PORT_ATTEMPTS }, (_, index) => firstPort + index)
   for (const port of ports) {
     if (await listenOn(server, port)) return (server.address() as AddressInfo).port
   }
-  throw new Error(`The ports ${first} to ${first + PORTS_TRIED - 1} are all taken: name another with --port.`)
+  throw new Error(
+    `The ports ${firstPort} to ${firstPort + MAX_PORT_ATTEMPTS - 1} are all taken: name another with --port.`,
+  )
 }
 
 /** Whether the server now listens on this port; false when another program does. */
@@ -115,20 +116,20 @@ function listenOn(server: Server, port: number): Promise<boolean> {
 }
 
 /** Parses the value of `--port`, and throws if it is invalid. */
-export function parsePort(typed: string): number {
-  const port = Number(typed)
-  if (typed.trim() === '' || !Number.isInteger(port) || port < 0 || port > 65535)
-    throw new Error(`--port ${typed} is not a port: give a number between 0 and 65535.`)
+export function parsePort(text: string): number {
+  const port = Number(text)
+  if (text.trim() === '' || !Number.isInteger(port) || port < 0 || port > 65535)
+    throw new Error(`--port ${text} is not a port: give a number between 0 and 65535.`)
   return port
 }
 
 /** The startup message, with the audience's and the presenter's URLs. */
-export function startupMessage({ url, presenter }: ServedDeck): string {
+export function startupMessage({ url, presenterUrl }: ServedDeck): string {
   return `
   La présentation est prête.
 
   Public :        ${url}
-  Présentateur :  ${presenter}
+  Présentateur :  ${presenterUrl}
 
   Ctrl + C pour arrêter.
 `

@@ -6,7 +6,7 @@ import { readDeck } from './deck.ts'
 import { HASH_ROUTER_TAG } from './server.ts'
 
 /** In `public/`, at the standard preview size of 1200 × 630. */
-const PICTURE = 'apercu.png'
+const PREVIEW_IMAGE = 'apercu.png'
 /**
  * Routes that get their own HTML file. Hosts such as GitHub Pages serve unknown routes with status 404, which prevents
  * a preview.
@@ -14,12 +14,12 @@ const PICTURE = 'apercu.png'
 const SHARED_ROUTES = ['labo', 'lire']
 
 /** The normalized `DECK_URL`, or an empty string. Throws if it is invalid. */
-export function deckUrl({ DECK_URL: written = '' }: NodeJS.ProcessEnv = process.env): string {
-  return publicAddress(written) ?? throwInvalidUrl('DECK_URL', written)
+export function deckUrl({ DECK_URL: rawUrl = '' }: NodeJS.ProcessEnv = process.env): string {
+  return publicAddress(rawUrl) ?? throwInvalidUrl('DECK_URL', rawUrl)
 }
 
-function throwInvalidUrl(name: string, written: string): never {
-  throw new Error(`${name} is “${written}”, which is no address of a site: write it like https://example.org/talk.`)
+function throwInvalidUrl(name: string, rawUrl: string): never {
+  throw new Error(`${name} is “${rawUrl}”, which is no address of a site: write it like https://example.org/talk.`)
 }
 
 /** Slidev writes the description as a JSON string. Removes the quotes and “\n” that a preview would show. */
@@ -27,46 +27,46 @@ export function plainDescription(html: string): string {
   return html.replaceAll(
     / content="&quot;([^"]*)&quot;"/g,
     (_, json: string) =>
-      ` content="${json.replaceAll(/\\(n|\\)/g, (_, sign: string) => (sign === 'n' ? ' ' : sign)).trim()}"`,
+      ` content="${json.replaceAll(/\\(n|\\)/g, (_, character: string) => (character === 'n' ? ' ' : character)).trim()}"`,
   )
 }
 
 export function sharedPage(): Plugin {
-  let [base, isHashed] = ['/', false]
+  let [base, usesHashRouter] = ['/', false]
   return {
     name: 'deck:shared-page',
     apply: 'build',
     configResolved(config) {
       base = config.base
-      isHashed = String(config.define?.__SLIDEV_HASH_ROUTE__) === 'true'
+      usesHashRouter = String(config.define?.__SLIDEV_HASH_ROUTE__) === 'true'
     },
     async transformIndexHtml(html) {
       const { themeConfig } = (await readDeck()).headmatter as { themeConfig?: { publicUrl?: string } }
-      const written = themeConfig?.publicUrl ?? ''
-      const address = deckUrl() || (publicAddress(written) ?? throwInvalidUrl('publicUrl, in slides.md,', written))
-      const card: Record<string, string> = {
+      const rawUrl = themeConfig?.publicUrl ?? ''
+      const siteUrl = deckUrl() || (publicAddress(rawUrl) ?? throwInvalidUrl('publicUrl, in slides.md,', rawUrl))
+      const openGraph: Record<string, string> = {
         'og:type': 'website',
         'og:locale': 'fr_FR',
         // Some sites require an absolute image URL.
-        'og:image': address ? `${address}/${PICTURE}` : base + PICTURE,
+        'og:image': siteUrl ? `${siteUrl}/${PREVIEW_IMAGE}` : base + PREVIEW_IMAGE,
         'og:image:width': '1200',
         'og:image:height': '630',
-        ...(address ? { 'og:url': `${address}/` } : {}),
+        ...(siteUrl ? { 'og:url': `${siteUrl}/` } : {}),
       }
       const tags = [
-        ...Object.entries(card).map(([name, content]) => `<meta property="${name}" content="${content}">`),
+        ...Object.entries(openGraph).map(([name, content]) => `<meta property="${name}" content="${content}">`),
         '<meta name="twitter:card" content="summary_large_image">',
       ]
       return plainDescription(html).replace(
         '</head>',
-        () => `${[...tags, ...(isHashed ? [HASH_ROUTER_TAG] : [])].join('\n')}\n</head>`,
+        () => `${[...tags, ...(usesHashRouter ? [HASH_ROUTER_TAG] : [])].join('\n')}\n</head>`,
       )
     },
     generateBundle: {
       order: 'post',
       handler(_, bundle) {
         const page = bundle['index.html']
-        if (isHashed || page?.type !== 'asset') return
+        if (usesHashRouter || page?.type !== 'asset') return
         for (const name of SHARED_ROUTES)
           this.emitFile({ type: 'asset', fileName: `${name}.html`, source: page.source })
       },

@@ -14,17 +14,17 @@ import { build } from 'vite'
 import type { Plugin, Rolldown } from 'vite'
 import { ROOT } from './deck.ts'
 import { PUBLISHED_IMAGE } from './images/plugin.ts'
-import { LICENCES } from './licences.ts'
+import { LICENCES_FILE } from './licences.ts'
 
-/** The environment variable that enables the plugin, as Slidev rejects unknown options. */
-export const SINGLE_FILE = 'DECK_SINGLE_FILE'
+/** Enables the plugin, as Slidev rejects unknown options. */
+export const SINGLE_FILE_ENV = 'DECK_SINGLE_FILE'
 
 /** A file needs hash routing and relative URLs. */
-export const OPTIONS = ['--router-mode', 'hash', '--base', './']
+export const SINGLE_FILE_OPTIONS = ['--router-mode', 'hash', '--base', './']
 
 /** Makes the link to the licences on `/lire` open the embedded text. */
-const LICENCES_LINK = `addEventListener('click', (event) => {
-  if (!event.target.closest?.('a[href="${LICENCES}"]')) return
+const LICENCES_LINK_SCRIPT = `addEventListener('click', (event) => {
+  if (!event.target.closest?.('a[href="${LICENCES_FILE}"]')) return
   event.preventDefault()
   open(URL.createObjectURL(new Blob([document.getElementById('licences').textContent], { type: 'text/plain;charset=utf-8' })))
 })`
@@ -38,7 +38,7 @@ export function singleFileBuild(): Plugin {
   return {
     name: 'deck:one-file',
     enforce: 'pre',
-    apply: () => Boolean(process.env[SINGLE_FILE]),
+    apply: () => Boolean(process.env[SINGLE_FILE_ENV]),
     config: () => ({
       // With an empty base, internal links start with “#”.
       define: { 'import.meta.env.BASE_URL': '""' },
@@ -85,7 +85,7 @@ export async function inlineDeck(folder: string): Promise<void> {
     .replace(
       script,
       () =>
-        `<script type="text/plain" id="licences">${escapeScript(read(LICENCES))}</script>\n<script>${LICENCES_LINK}</script>\n<script type="module">${code}</script>`,
+        `<script type="text/plain" id="licences">${escapeScript(read(LICENCES_FILE))}</script>\n<script>${LICENCES_LINK_SCRIPT}</script>\n<script type="module">${code}</script>`,
     )
   const externalReference = /(?:src|href)="\.\/[^"]*"|url\((?!#)[^)":]*\)/.exec(inlined.replace(code, ''))
   if (externalReference) throw new Error(`The single file still asks for another: ${externalReference[0]}.`)

@@ -78,13 +78,14 @@ export function redirectImport(name: string, id: RegExp, redirect: (id: string) 
 }
 
 function requiredPatch(name: string, hooks: (markApplied: () => void) => Partial<Plugin>): Plugin {
-  let applied = false
+  let isApplied = false
   return {
     name: `deck:${name}`,
     enforce: 'pre',
-    ...hooks(() => (applied = true)),
+    ...hooks(() => (isApplied = true)),
     renderStart() {
-      if (!applied) this.error(`The patch “${name}” no longer matches Slidev's code: update scripts/slidev-patches.ts.`)
+      if (!isApplied)
+        this.error(`The patch “${name}” no longer matches Slidev's code: update scripts/slidev-patches.ts.`)
     },
   }
 }

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { deckUrl } from './shared-page.ts'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
-const program = fileURLToPath(new URL('../node_modules/@slidev/cli/bin/slidev.mjs', import.meta.url))
+const slidevBin = fileURLToPath(new URL('../node_modules/@slidev/cli/bin/slidev.mjs', import.meta.url))
 
 /**
  * Runs `slidev` to completion with inherited output. It is killed if this process exits.
@@ -17,7 +17,7 @@ export async function runSlidev(args: string[], env: Record<string, string> = {}
   // Validate here: inside Slidev the error would come with a stack trace.
   deckUrl({ ...process.env, ...env })
   await new Promise<void>((resolve, reject) => {
-    const child = spawn(process.execPath, [program, ...args], {
+    const child = spawn(process.execPath, [slidevBin, ...args], {
       cwd: root,
       env: environment(env),
       stdio: ['ignore', 'inherit', 'inherit'],
@@ -36,7 +36,7 @@ export async function runSlidev(args: string[], env: Record<string, string> = {}
 }
 
 /** Drops NODE_ENV, as a test runner's value would produce a development build. */
-function environment(added: Record<string, string>): NodeJS.ProcessEnv {
+function environment(extraEnv: Record<string, string>): NodeJS.ProcessEnv {
   const { NODE_ENV: _, ...inherited } = process.env
-  return { ...inherited, ...added } as NodeJS.ProcessEnv
+  return { ...inherited, ...extraEnv } as NodeJS.ProcessEnv
 }

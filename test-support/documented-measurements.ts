@@ -34,8 +34,11 @@ export const documented: readonly DocumentedRow[] = readFileSync(
 
 /** A number as the document writes it: narrow spaces between thousands, a comma, one decimal below ten. */
 export function inFrench(value: number): string {
-  const [whole, part] = (value < 10 ? value.toFixed(1) : value.toFixed(0)).split('.')
-  return whole.replace(/\B(?=(\d{3})+$)/g, '\u202F') + (part === undefined || part === '0' ? '' : `,${part}`)
+  const [integerPart, decimalPart] = (value < 10 ? value.toFixed(1) : value.toFixed(0)).split('.')
+  return (
+    integerPart.replace(/\B(?=(\d{3})+$)/g, '\u202F') +
+    (decimalPart === undefined || decimalPart === '0' ? '' : `,${decimalPart}`)
+  )
 }
 
 /** "p1 – median – p99" of what was measured. */

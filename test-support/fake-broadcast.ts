@@ -11,7 +11,7 @@ export interface BroadcastBus {
 interface Endpoint {
   readonly name: string
   readonly listeners: Set<(event: MessageEvent) => void>
-  closed: boolean
+  isClosed: boolean
 }
 
 export function createBroadcastBus(): BroadcastBus {
@@ -20,17 +20,17 @@ export function createBroadcastBus(): BroadcastBus {
   const queue: (() => void)[] = []
 
   function channel(name: string): BroadcastChannel {
-    const endpoint: Endpoint = { name, listeners: new Set(), closed: false }
+    const endpoint: Endpoint = { name, listeners: new Set(), isClosed: false }
     endpoints.push(endpoint)
     return {
       name,
       postMessage(data: unknown) {
-        if (endpoint.closed) throw new Error(`the channel ${name} is closed`)
+        if (endpoint.isClosed) throw new Error(`the channel ${name} is closed`)
         const copy = structuredClone(data)
         posted.push(copy)
-        for (const other of endpoints.filter(e => e !== endpoint && e.name === name && !e.closed)) {
+        for (const other of endpoints.filter(e => e !== endpoint && e.name === name && !e.isClosed)) {
           queue.push(() => {
-            if (!other.closed)
+            if (!other.isClosed)
               for (const listener of other.listeners) listener({ data: structuredClone(copy) } as MessageEvent)
           })
         }
@@ -38,7 +38,7 @@ export function createBroadcastBus(): BroadcastBus {
       addEventListener: (_type: string, listener: (event: MessageEvent) => void) =>
         void endpoint.listeners.add(listener),
       close: () => {
-        endpoint.closed = true
+        endpoint.isClosed = true
       },
     } as unknown as BroadcastChannel
   }

@@ -27,23 +27,23 @@ export function describeFuzzCases<S extends { readonly description: unknown }>({
   generate,
   fuzz,
 }: FuzzSuite<S>): void {
-  const played = someSeeds(seeds / 10, seeds)
-  const batches = Array.from({ length: Math.ceil(played.length / BATCH_SIZE) }, (_, batch) =>
-    played.slice(batch * BATCH_SIZE, (batch + 1) * BATCH_SIZE),
+  const sampledSeeds = someSeeds(seeds / 10, seeds)
+  const batches = Array.from({ length: Math.ceil(sampledSeeds.length / BATCH_SIZE) }, (_, batch) =>
+    sampledSeeds.slice(batch * BATCH_SIZE, (batch + 1) * BATCH_SIZE),
   )
-  describe(`${played.length} fuzz cases of ${seconds} virtual seconds, followed by recovery`, () => {
+  describe(`${sampledSeeds.length} fuzz cases of ${seconds} virtual seconds, followed by recovery`, () => {
     it.each(batches.map(batch => [batch[0], batch] as const))(
       'violate no invariant (seeds from %i)',
       (_, batch) => {
-        const found: string[] = []
+        const violations: string[] = []
         for (const seed of batch) {
           const failure = fuzz(seed, generate(seed), createWatcher(world))
           if (failure)
-            found.push(
+            violations.push(
               `${failure.at} µs: ${failure.property}: ${failure.sentence} Again: ${replayCommand(world.id, seed, seconds)}`,
             )
         }
-        expect(found).toEqual([])
+        expect(violations).toEqual([])
       },
       60_000,
     )

@@ -11,23 +11,23 @@ import type { World } from '../sim/kernel/world.ts'
 import type { Scenario } from '../sim/run/scenario.ts'
 import type { Renderer } from '../components/stage/renderer.ts'
 
-interface Lamps {
+interface LampsState {
   readonly names: readonly string[]
   readonly lit: boolean[]
 }
 interface LampsView {
   readonly lamps: readonly { readonly name: string; readonly lit: boolean }[]
 }
-interface Light {
+interface LightAction {
   readonly type: 'light'
   readonly lamp: string
 }
 
-const LIT = 0
-const OUT = 1
+const LIT_EVENT = 0
+const OUT_EVENT = 1
 const LIT_DURATION = 1_000_000
 
-export const lamps: World<readonly string[], Lamps, Light, LampsView> = {
+export const lamps: World<readonly string[], LampsState, LightAction, LampsView> = {
   id: 'lamps',
   vocabulary: [
     { name: 'lit', fields: [['lamp', 'int']] },
@@ -38,16 +38,16 @@ export const lamps: World<readonly string[], Lamps, Light, LampsView> = {
   validateAction: () => null,
   build: names => ({ names, lit: names.map(() => false) }),
   act({ names, lit }, kernel, { lamp }) {
-    const no = names.indexOf(lamp)
-    if (lit[no]) return { refused: 'already', subject: lamp }
-    lit[no] = true
-    record(kernel.trace, kernel.now, LIT, no)
-    schedule(kernel, LIT_DURATION, OUT, NOBODY, no)
+    const lampIndex = names.indexOf(lamp)
+    if (lit[lampIndex]) return { refused: 'already', subject: lamp }
+    lit[lampIndex] = true
+    record(kernel.trace, kernel.now, LIT_EVENT, lampIndex)
+    schedule(kernel, LIT_DURATION, OUT_EVENT, NOBODY, lampIndex)
     return null
   },
   handle({ lit }, kernel, { body }) {
     lit[body as number] = false
-    record(kernel.trace, kernel.now, OUT, body as number)
+    record(kernel.trace, kernel.now, OUT_EVENT, body as number)
   },
   // An event that is due for a paused process is kept unchanged until it resumes.
   hold: (_state, _kernel, due) => due,
@@ -55,7 +55,7 @@ export const lamps: World<readonly string[], Lamps, Light, LampsView> = {
   // Plays the 1,000 simulated µs after each event in 400 ms.
   slowMotionOf: () => ({ span: 1_000, wall: 400 }),
   importance: () => 2,
-  narrate: ({ names }, code, fields) => `La lampe ${names[fields[0]]} ${code === LIT ? 's’allume' : 's’éteint'}.`,
+  narrate: ({ names }, code, fields) => `La lampe ${names[fields[0]]} ${code === LIT_EVENT ? 's’allume' : 's’éteint'}.`,
   landmark: () => null,
   modelLimits: 'Des lampes.',
   explain: ({ subject }) => `La lampe ${subject} est déjà allumée.`,
@@ -105,13 +105,13 @@ const LampScene: FunctionalComponent<
 LampScene.props = ['view', 'at', 'interactive', 'focus', 'messages', 'portrait']
 LampScene.emits = ['open', 'inspect']
 
-const Count: FunctionalComponent<{ readonly view: LampsView }> = ({ view }) =>
+const CountPanel: FunctionalComponent<{ readonly view: LampsView }> = ({ view }) =>
   h('p', { class: 'count-of-lamps' }, `${view.lamps.filter(l => l.lit).length} sur ${view.lamps.length}`)
-Count.props = ['view']
+CountPanel.props = ['view']
 
 export const renderer: Renderer<LampsView, { readonly lamp: string }> = {
   scene: LampScene,
-  panels: [{ id: 'count', title: 'Compte', component: Count, propsOf: ({ frame }) => ({ view: frame.view }) }],
+  panels: [{ id: 'count', title: 'Compte', component: CountPanel, propsOf: ({ frame }) => ({ view: frame.view }) }],
   targetsOf: view => view.lamps.map(({ name }) => ({ lamp: name })),
   titleOf: ({ lamp }) => `Lampe ${lamp}`,
   menuItemsFor: (view, { lamp }) =>

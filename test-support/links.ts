@@ -5,7 +5,7 @@ import type { AnyWorld } from '../sim/kernel/world.ts'
 import type { Scenario } from '../sim/run/scenario.ts'
 
 /** Decodes a fragment against the current scenarios, without checking that the simulated system accepts it. */
-export function readLink(fragment: string, find: (id: string) => Scenario | undefined): ReadLink {
+export function readLink(fragment: string, findScenario: (id: string) => Scenario | undefined): ReadLink {
   const payload = readPayload(fragment)
   // `story` embeds a `whole` scenario or names one by id. `validateScenarioRef` returns an error if it is malformed.
   const { story } = payload
@@ -14,11 +14,15 @@ export function readLink(fragment: string, find: (id: string) => Scenario | unde
       ? undefined
       : 'whole' in story
         ? (story.whole as Scenario)
-        : find(story.id)
+        : findScenario(story.id)
   return resolvePayload(payload, scenario)
 }
 
 /** Decodes and validates a fragment against the current scenarios. `openLink` also supports older revisions. */
-export function decodeLink(fragment: string, find: (id: string) => Scenario | undefined, world: AnyWorld): DecodedLink {
-  return checkLink(readLink(fragment, find), world)
+export function decodeLink(
+  fragment: string,
+  findScenario: (id: string) => Scenario | undefined,
+  world: AnyWorld,
+): DecodedLink {
+  return checkLink(readLink(fragment, findScenario), world)
 }

@@ -17,7 +17,7 @@ export interface Mutant {
   readonly seed: number
 }
 
-type Factory = (original: <T>() => Promise<T>) => Promise<object>
+type MockFactory = (original: <T>() => Promise<T>) => Promise<object>
 
 /**
  * `mock` and `unmock` must call `vi.doMock` and `vi.doUnmock` from the test file, since paths resolve from the caller.
@@ -30,7 +30,7 @@ export function describeMutants(
     unmock,
     play,
   }: {
-    readonly mock: (module: string, factory: Factory) => void
+    readonly mock: (module: string, factory: MockFactory) => void
     readonly unmock: (module: string) => void
     readonly play: (seed: number, only?: string) => Promise<FuzzFailure | null>
   },
@@ -50,14 +50,14 @@ export function describeMutants(
           return { ...actual, ...replace(actual) }
         })
         // Check only the expected invariant: another might fail first and hide it.
-        const found = await play(seed, caughtBy)
-        expect(found).toMatchObject({ property: caughtBy })
-        expect(found?.sentence.length).toBeGreaterThan(10)
+        const failure = await play(seed, caughtBy)
+        expect(failure).toMatchObject({ property: caughtBy })
+        expect(failure?.sentence.length).toBeGreaterThan(10)
       },
       60_000,
     )
 
-    it('and the same seeds pass without mutants', async () => {
+    it('but reports nothing for the same seeds on the original code', async () => {
       for (const seed of new Set(mutants.map(s => s.seed))) expect(await play(seed), `seed ${seed}`).toBeNull()
     }, 60_000)
   })

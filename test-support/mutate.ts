@@ -103,6 +103,7 @@ export function sampleScenario(stream: Stream): Json {
   return base
 }
 
+/** `NUMBERS`, `TEXTS` and `KEYS` lie on or next to the validators' limits, or are known to break careless code. */
 const NUMBERS = [
   0,
   -0,
@@ -133,7 +134,7 @@ const NUMBERS = [
   1e308,
   -1e308,
 ]
-const ODD_NUMBERS = [NaN, Infinity, -Infinity]
+const NON_FINITE_NUMBERS = [NaN, Infinity, -Infinity]
 const TEXTS = [
   '',
   ' ',
@@ -227,7 +228,7 @@ export function mutate(stream: Stream, original: unknown, options: MutationOptio
 }
 
 function mutateOnce(stream: Stream, root: { root: unknown }, options: MutationOptions): void {
-  const [parent, key] = pick(stream, placesIn(root))
+  const [parent, key] = pick(stream, listProperties(root))
   const value = (parent as Json)[key]
   switch (randomInt(stream, 11)) {
     case 0:
@@ -236,28 +237,28 @@ function mutateOnce(stream: Stream, root: { root: unknown }, options: MutationOp
       break
     case 1:
       if (Array.isArray(parent)) parent.splice(Number(key), 0, copyOf(value))
-      else put(parent as Json, pick(stream, KEYS), value)
+      else defineOwn(parent as Json, pick(stream, KEYS), value)
       break
     case 2:
-      put(parent, key, junk(stream, options))
+      defineOwn(parent, key, randomValue(stream, options))
       break
     case 3:
-      put(parent, key, [value])
+      defineOwn(parent, key, [value])
       break
     case 4:
-      put(parent, key, { [pick(stream, KEYS)]: value })
+      defineOwn(parent, key, { [pick(stream, KEYS)]: value })
       break
     case 5:
-      put(parent, key, pick(stream, NUMBERS))
+      defineOwn(parent, key, pick(stream, NUMBERS))
       break
     case 6:
-      put(parent, key, pick(stream, TEXTS))
+      defineOwn(parent, key, pick(stream, TEXTS))
       break
     case 7:
       if (typeof value === 'object' && value !== null && !Array.isArray(value))
-        put(value, pick(stream, KEYS), junk(stream, options))
+        defineOwn(value, pick(stream, KEYS), randomValue(stream, options))
       else
-        put(
+        defineOwn(
           parent,
           key,
           typeof value === 'number'
@@ -269,37 +270,37 @@ function mutateOnce(stream: Stream, root: { root: unknown }, options: MutationOp
       break
     case 8:
       if (Array.isArray(value))
-        put(
+        defineOwn(
           parent,
           key,
           Array.from({ length: pick(stream, [0, 11, 21, 52, 56, 501]) }, () => value[0] ?? 'x'),
         )
       else if (typeof value === 'object' && value !== null)
-        put(parent, key, pick<unknown>(stream, [[], Object.values(value), {}]))
+        defineOwn(parent, key, pick<unknown>(stream, [[], Object.values(value), {}]))
       break
     case 9: {
       // Copy a value from elsewhere in the tree.
-      const [from, at] = pick(stream, placesIn(root))
-      put(parent, key, copyOf((from as Json)[at]))
+      const [sourceParent, sourceKey] = pick(stream, listProperties(root))
+      defineOwn(parent, key, copyOf((sourceParent as Json)[sourceKey]))
       break
     }
     default:
       if (!options.json) putNonJson(stream, root, parent, key)
-      else put(parent, key, pick<unknown>(stream, [null, true, false, [], {}]))
+      else defineOwn(parent, key, pick<unknown>(stream, [null, true, false, [], {}]))
   }
 }
 
 /** Inserts a value that JSON cannot hold: a cycle, a sparse array, a class instance, a function. */
 function putNonJson(stream: Stream, root: { root: unknown }, parent: object, key: string): void {
-  const deep = () => {
+  const deeplyNested = () => {
     let nest: unknown = 'x'
     for (let i = 0; i < 1_000; i++) nest = randomInt(stream, 2) === 0 ? [nest] : { nest }
     return nest
   }
-  const odd = [
+  const valueFactories = [
     () => root.root,
     () => parent,
-    deep,
+    deeplyNested,
     () => new Array(5),
     () => new Map([['a', 1]]),
     () => new Date(0),
@@ -320,7 +321,7 @@ function putNonJson(stream: Stream, root: { root: unknown }, parent: object, key
     () => new Array(randomInt(stream, 20) === 0 ? 100_001 : 2_001).fill(0),
     () => 'x'.repeat(100_000),
   ]
-  const value = pick(stream, odd)()
+  const value = pick(stream, valueFactories)()
   if (Array.isArray(parent) || key !== '__proto__') (parent as Json)[key] = value
 }
 
@@ -334,11 +335,11 @@ function copyOf(value: unknown): unknown {
 }
 
 /** Defines an own property. Assigning to `__proto__` would set the prototype instead. */
-function put(parent: object, key: string, value: unknown): void {
+function defineOwn(parent: object, key: string, value: unknown): void {
   Object.defineProperty(parent, key, { value, enumerable: true, configurable: true, writable: true })
 }
 
-function junk(stream: Stream, { json }: MutationOptions): unknown {
+function randomValue(stream: Stream, { json }: MutationOptions): unknown {
   return pick<unknown>(stream, [
     null,
     true,
@@ -347,22 +348,22 @@ function junk(stream: Stream, { json }: MutationOptions): unknown {
     {},
     pick(stream, NUMBERS),
     pick(stream, TEXTS),
-    ...(json ? [] : [pick(stream, ODD_NUMBERS), undefined]),
+    ...(json ? [] : [pick(stream, NON_FINITE_NUMBERS), undefined]),
   ])
 }
 
 /** Lists the [parent, key] pairs of a tree, with depth and size limits in case of cycles. */
-function placesIn(root: { root: unknown }): [holder: object, key: string][] {
-  const places: [object, string][] = []
+function listProperties(root: { root: unknown }): [holder: object, key: string][] {
+  const properties: [object, string][] = []
   const walk = (parent: object, depth: number): void => {
     if (depth > 12) return
     for (const key of Object.keys(parent)) {
-      if (places.length > 400) return
-      places.push([parent, key])
+      if (properties.length > 400) return
+      properties.push([parent, key])
       const value = (parent as Json)[key]
       if (typeof value === 'object' && value !== null && !ArrayBuffer.isView(value)) walk(value, depth + 1)
     }
   }
   walk(root, 0)
-  return places
+  return properties
 }

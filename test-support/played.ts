@@ -24,7 +24,7 @@ export interface PlayedScenario {
 }
 
 /** Event fields that hold a member id. */
-const MEMBER_FIELDS = ['member', 'who', 'from', 'to', 'leader', 'voter', 'candidate']
+const MEMBER_ID_FIELDS = ['member', 'who', 'from', 'to', 'leader', 'voter', 'candidate']
 
 export function playScenario(id: string): PlayedScenario {
   const scenario = scenarios.find(s => s.id === id)
@@ -33,9 +33,9 @@ export function playScenario(id: string): PlayedScenario {
   const endTime = playStory(run)
   const engineAt = (at: number) => {
     const engine = createEngine(etcd, scenario.description, { seed: scenario.seed, keepTrace: true })
-    for (const { at: when, action } of run.actions) {
-      if (when > at) break
-      runUntil(engine, when)
+    for (const { at: actionAt, action } of run.actions) {
+      if (actionAt > at) break
+      runUntil(engine, actionAt)
       if (etcd.act(engine.state, engine.kernel, action as never) !== null)
         throw new Error(`${id}: an action of the story is refused`)
     }
@@ -48,7 +48,7 @@ export function playScenario(id: string): PlayedScenario {
     Object.fromEntries(
       Object.entries(e).map(([field, value]) => [
         field,
-        MEMBER_FIELDS.includes(field) && typeof value === 'number' && value > 0 ? members[value - 1].name : value,
+        MEMBER_ID_FIELDS.includes(field) && typeof value === 'number' && value > 0 ? members[value - 1].name : value,
       ]),
     ) as unknown as DecodedEvent
   return {

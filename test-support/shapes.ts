@@ -15,15 +15,16 @@ export function shapeOf(values: readonly unknown[]): Shape {
       for (const [name, field] of Object.entries(value as object)) walk(field, path === '' ? name : `${path}.${name}`)
   }
   for (const value of values) walk(value, '')
-  return Object.fromEntries([...types].map(([path, of]) => [path, [...of].sort().join('|')]))
+  return Object.fromEntries([...types].map(([path, pathTypes]) => [path, [...pathTypes].sort().join('|')]))
 }
 
 /** Lists the released paths that were removed or changed type. Additions are allowed. */
-export function breakingChanges(released: Shape, now: Shape): string[] {
-  const has = (path: string, types: string) => types.split('|').every(type => now[path]?.split('|').includes(type))
+export function breakingChanges(released: Shape, current: Shape): string[] {
+  const stillHas = (path: string, types: string) =>
+    types.split('|').every(type => current[path]?.split('|').includes(type))
   return Object.entries(released)
-    .filter(([path, types]) => !has(path, types))
-    .map(([path, types]) => `${path}: ${types}, now ${now[path] ?? 'nothing'}`)
+    .filter(([path, types]) => !stillHas(path, types))
+    .map(([path, types]) => `${path}: ${types}, now ${current[path] ?? 'nothing'}`)
 }
 
 /** The paths of all definitions, properties and enum values of a JSON Schema. */
@@ -38,10 +39,10 @@ export function schemaNames(schema: object): string[] {
           walk(field, `${path}/${name}`)
         }
       } else if (key === 'oneOf' && Array.isArray(value)) {
-        for (const each of value as { properties?: { type?: { const?: string } } }[])
-          walk(each, `${path}/${each.properties?.type?.const ?? ''}`)
+        for (const variant of value as { properties?: { type?: { const?: string } } }[])
+          walk(variant, `${path}/${variant.properties?.type?.const ?? ''}`)
       } else if (key === 'enum' || key === 'const') {
-        for (const word of [value].flat()) names.add(`${path}=${String(word)}`)
+        for (const literal of [value].flat()) names.add(`${path}=${String(literal)}`)
       } else if (!['not', 'if', 'propertyNames'].includes(key)) walk(value, path)
     }
   }

@@ -22,23 +22,23 @@ export const reference = openRun(world, scenario)
 export const digestOfCue = (cue: number) => digestOf(frameAt(reference, cueInstant(reference, cue)))
 export const digestAt = (at: number, log: readonly TimedAction[] = []) =>
   digestOf(frameAt(openRun(world, scenario, log), at))
-/** Longer than any animation between two cues, in ms. */
+/** Longer than any animation between two cues. */
 export const LONG = 60_000
 
 export let run: VueWrapper
 export let animate: ReturnType<typeof vi.spyOn>
-let reducedMotion = false
+let prefersReducedMotion = false
 
 /** Registers hooks that reset the slide to click 0 before each test and unmount it afterwards. */
 export function useSlide(): void {
   beforeEach(async () => {
     vi.useFakeTimers()
     animate = vi.spyOn(globalThis, 'requestAnimationFrame')
-    reducedMotion = false
+    prefersReducedMotion = false
     vi.spyOn(window, 'matchMedia').mockImplementation(
       query =>
         ({
-          matches: reducedMotion && query.includes('reduce'),
+          matches: prefersReducedMotion && query.includes('reduce'),
           media: query,
           addEventListener() {},
           removeEventListener() {},
@@ -60,7 +60,7 @@ export function useSlide(): void {
 
 /** Makes `prefers-reduced-motion` match for the rest of the test. */
 export function reduceMotion(): void {
-  reducedMotion = true
+  prefersReducedMotion = true
 }
 
 /** Mounts the component without waiting for it to load. */

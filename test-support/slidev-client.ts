@@ -13,7 +13,7 @@ export const renderContext = ref<RenderContext>('slide')
 export const currentSlideNo = ref(1)
 /** The number of the slide that contains the component under test. */
 export const page = ref(1)
-/** The current click. */
+/** The slide's current animation step. */
 export const clicks = ref(0)
 /** True while printing or exporting. */
 export const isPrintMode = ref(false)
@@ -26,7 +26,7 @@ export const slides = shallowRef<
 /** The frontmatter of the slide. */
 export const frontmatter = reactive<Record<string, unknown>>({})
 
-const registered = new Map<unknown, number>()
+const maxClickById = new Map<unknown, number>()
 
 const clicksContext = {
   get current() {
@@ -50,20 +50,20 @@ const clicksContext = {
     }
   },
   register: (id: unknown, info: { max: number } | null) => {
-    registered.set(id, info?.max ?? 0)
+    maxClickById.set(id, info?.max ?? 0)
   },
   unregister: (id: unknown) => {
-    registered.delete(id)
+    maxClickById.delete(id)
   },
   isMounted: true,
   currentOffset: 0,
   get total() {
-    return Number(frontmatter.clicks ?? Math.max(0, ...registered.values()))
+    return Number(frontmatter.clicks ?? Math.max(0, ...maxClickById.values()))
   },
 }
 
 /** Resets to slide 1, click 0, with the given frontmatter. */
-export function resetSlide(matter: Record<string, unknown> = {}): void {
+export function resetSlide(newFrontmatter: Record<string, unknown> = {}): void {
   renderContext.value = 'slide'
   currentSlideNo.value = 1
   page.value = 1
@@ -71,7 +71,7 @@ export function resetSlide(matter: Record<string, unknown> = {}): void {
   isPrintMode.value = false
   isPresenter.value = false
   for (const key of Object.keys(frontmatter)) delete frontmatter[key]
-  Object.assign(frontmatter, matter)
+  Object.assign(frontmatter, newFrontmatter)
 }
 
 export const pathPrefix = '/'
@@ -162,13 +162,12 @@ export const closeContextMenu = (): void => {
 /** Whether the window fills the screen. */
 export const fullscreen = { isFullscreen: ref(false) }
 
-const downs = reactive<Record<string, boolean>>({})
+const pressedKeys = reactive<Record<string, boolean>>({})
 
-/** Presses or releases a key. */
-export function hold(key: string, down: boolean): void {
-  downs[key] = down
+export function hold(key: string, isPressed: boolean): void {
+  pressedKeys[key] = isPressed
 }
 export const magicKeys = new Proxy<Record<string, { value: boolean }>>(
   {},
-  { get: (_, key: string) => ({ value: downs[key] ?? false }) },
+  { get: (_, key: string) => ({ value: pressedKeys[key] ?? false }) },
 )

@@ -22,9 +22,9 @@ export async function findSlowClicks(slides: readonly SourceSlide[]): Promise<st
     if (!scenario || frontmatter.still) continue
     const run = openRun(await loadWorld(scenario.world), scenario)
     // `watch` is the number of minutes spent watching the slide in silence.
-    const seconds = clickDurationsOf(note, cuesOf(scenario).length - 1, Number(frontmatter.watch ?? 0))
-    for (let click = 1; click < seconds.length; click++) {
-      const waitMs = waitAfterClick(run, click, seconds[click])
+    const speakingSeconds = clickDurationsOf(note, cuesOf(scenario).length - 1, Number(frontmatter.watch ?? 0))
+    for (let click = 1; click < speakingSeconds.length; click++) {
+      const waitMs = waitAfterClick(run, click, speakingSeconds[click])
       if (waitMs > MAX_WAIT_MS) problems.push(`${file}:${line}: click ${click} waits ${Math.round(waitMs)} ms`)
     }
   }
@@ -34,12 +34,14 @@ export async function findSlowClicks(slides: readonly SourceSlide[]): Promise<st
 /** Screen time in ms until both the first visible event and the click's fault, if any, have been shown. */
 function waitAfterClick(run: Run, click: number, spokenSeconds: number): number {
   const [from, to] = [cueInstant(run, click - 1), cueInstant(run, click)]
-  const start = positionAfter(run, from)
+  const firstEventIndex = positionAfter(run, from)
   // The events logged between the two cues. Those that playback slows down for count as visible.
-  const rows = Array.from({ length: positionAfter(run, to) - start }, (_, i) => rowOf(run, start + i))
-  const visibleAt = rows.find(({ code, fields }) => run.world.slowMotionOf(code, fields))?.at ?? to
-  const first = run.actions.find(({ at, action }) => at > from && at <= to && !REPAIRS.includes(action.type))
-  const faultAt = first && FAULTS.includes(first.action.type) ? first.at : from
+  const events = Array.from({ length: positionAfter(run, to) - firstEventIndex }, (_, i) =>
+    rowOf(run, firstEventIndex + i),
+  )
+  const visibleAt = events.find(({ code, fields }) => run.world.slowMotionOf(code, fields))?.at ?? to
+  const firstAction = run.actions.find(({ at, action }) => at > from && at <= to && !REPAIRS.includes(action.type))
+  const faultAt = firstAction && FAULTS.includes(firstAction.action.type) ? firstAction.at : from
   // Converts simulated time to playback time.
   return wallAt(tempoWithin(run, from, to, 1_000 * spokenSeconds), Math.max(visibleAt, faultAt))
 }

@@ -8,18 +8,18 @@ import AskedTitle from './AskedTitle.vue'
 beforeEach(() => {
   resetSlide({ question: 'Et si A tombe ?', clicks: 2 })
 })
-const title = () => mount(AskedTitle, { slots: { default: 'B tient.' } })
+const mountTitle = () => mount(AskedTitle, { slots: { default: 'B tient.' } })
 
 it('shows the question until the last click, then the title', async () => {
-  const shown = title()
+  const wrapper = mountTitle()
   for (const [click, text] of ['Et si A tombe ?', 'Et si A tombe ?', 'B tient.'].entries()) {
     clicks.value = click
     await nextTick()
-    expect(shown.text()).toBe(text)
+    expect(wrapper.text()).toBe(text)
   }
 })
 
 it('shows the title at every click in print', () => {
   isPrintMode.value = true
-  expect(title().text()).toBe('B tient.')
+  expect(mountTitle().text()).toBe('B tient.')
 })

@@ -4,8 +4,9 @@ import { assignChapters, chapterLabel, chapterOf, chaptersOf, groupByChapter } f
 type Frontmatter = Record<string, unknown> & { title?: string }
 
 const slide = (frontmatter: Frontmatter) => ({ title: frontmatter.title, frontmatter })
-const routesOf = (...all: Frontmatter[]) => all.map(frontmatter => ({ meta: { slide: slide(frontmatter) } }))
-const opener = (title: string, chapter?: unknown) => ({ layout: 'chapter', title, chapter })
+const routesOf = (...frontmatters: Frontmatter[]) =>
+  frontmatters.map(frontmatter => ({ meta: { slide: slide(frontmatter) } }))
+const openingSlide = (title: string, chapter?: unknown) => ({ layout: 'chapter', title, chapter })
 
 it.each<[string, Frontmatter[], string[]]>([
   [
@@ -16,24 +17,24 @@ it.each<[string, Frontmatter[], string[]]>([
   ['puts the cover in the first chapter', [{}, { chapter: 'A' }], ['1 · A', '1 · A']],
   [
     'numbers chapters by position',
-    [opener('A', 6), opener('B', 8), { chapter: 7, chapterTitle: 'C' }],
+    [openingSlide('A', 6), openingSlide('B', 8), { chapter: 7, chapterTitle: 'C' }],
     ['1 · A', '2 · B', '3 · C'],
   ],
   [
     'names a numbered chapter from a later slide',
-    [{ chapter: 1 }, opener('A', 1), { chapter: 2 }],
+    [{ chapter: 1 }, openingSlide('A', 1), { chapter: 2 }],
     ['1 · A', '1 · A', 'Chapitre 2'],
   ],
-  ['prefers the title of the opening slide', [opener('B', 'A'), { chapter: 'A' }], ['1 · B', '1 · B']],
+  ['prefers the title of the opening slide', [openingSlide('B', 'A'), { chapter: 'A' }], ['1 · B', '1 · B']],
   [
     'starts a chapter in the middle of an import',
-    [{ chapter: 'A' }, opener('B', 'A'), { chapter: 'A' }],
+    [{ chapter: 'A' }, openingSlide('B', 'A'), { chapter: 'A' }],
     ['1 · A', '2 · B', '2 · B'],
   ],
-  ['allows a slide before the opening slide', [{ chapter: 'A' }, opener('A', 'A')], ['1 · A', '1 · A']],
+  ['allows a slide before the opening slide', [{ chapter: 'A' }, openingSlide('A', 'A')], ['1 · A', '1 · A']],
   [
     'groups only the final appendix slides',
-    [opener('A'), { appendix: true }, {}, { appendix: true }],
+    [openingSlide('A'), { appendix: true }, {}, { appendix: true }],
     ['1 · A', '1 · A', '1 · A', 'Annexes'],
   ],
 ])('%s', (_, slides, labels) => {
@@ -41,7 +42,7 @@ it.each<[string, Frontmatter[], string[]]>([
 })
 
 it('does not count the appendix as a chapter of the talk', () => {
-  expect(chaptersOf(routesOf(opener('A'), { appendix: true }))).toEqual([{ no: 1, title: 'A' }])
+  expect(chaptersOf(routesOf(openingSlide('A'), { appendix: true }))).toEqual([{ no: 1, title: 'A' }])
 })
 
 it('keeps every slide of a deck without chapters', () => {

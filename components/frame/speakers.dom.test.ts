@@ -3,12 +3,12 @@ import { afterEach, expect, it } from 'vitest'
 import { configs } from '../../composables/slidev.ts'
 import Speakers from './Speakers.vue'
 
-const themed = configs as { themeConfig?: object }
+const mutableConfigs = configs as { themeConfig?: object }
 afterEach(() => {
-  delete themed.themeConfig
+  delete mutableConfigs.themeConfig
 })
 const mountSpeakers = (themeConfig: object) => {
-  themed.themeConfig = themeConfig
+  mutableConfigs.themeConfig = themeConfig
   return mount(Speakers)
 }
 
@@ -17,9 +17,9 @@ it.each([
   ['exemple.org/nous', 'https://exemple.org/nous'],
   ['http://exemple.org/@nous', 'http://exemple.org/@nous'],
 ])('links %s to %s and escapes the names', (contact, href) => {
-  const page = mountSpeakers({ speakers: 'Ada & <b>Bo</b>', contact })
-  expect(page.text()).toBe(`Ada & <b>Bo</b> · ${contact}`)
-  expect(page.get('a').attributes('href')).toBe(href)
+  const wrapper = mountSpeakers({ speakers: 'Ada & <b>Bo</b>', contact })
+  expect(wrapper.text()).toBe(`Ada & <b>Bo</b> · ${contact}`)
+  expect(wrapper.get('a').attributes('href')).toBe(href)
 })
 
 it('renders nothing without speakers or contact', () => {

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /**
  * The A4 handout that `npm run export` prints: the summary, a table of contents, then each slide with its notes, and
- * each run cue by cue.
+ * each simulation caption by caption.
  *
- * Rows are first measured with empty frames, then paginated. One sheet is one page, so page numbers are known before
- * printing.
+ * Rows are first measured without their slide pictures, then paginated. One sheet is one page, so page numbers are
+ * known before printing.
  */
 import { computed, nextTick, onMounted, shallowRef, useTemplateRef } from 'vue'
 import reading from 'virtual:deck-reading'
@@ -25,29 +25,29 @@ import type { Row } from './steps.ts'
 
 const { slides } = useNav()
 const CONTENTS_PAGE = reading.summary.length + 1
-const FIRST_SHEET = CONTENTS_PAGE + 1
+const FIRST_SLIDE_PAGE = CONTENTS_PAGE + 1
 /** A sheet's width without its margins. */
 const CONTENT_WIDTH_MM = 186
-const info = unescapeHtml(String(configs.info || '').replace(/<[^>]+>/g, '')).trim()
+const description = unescapeHtml(String(configs.info || '').replace(/<[^>]+>/g, '')).trim()
 const { facts } = configs.themeConfig as { facts?: string }
-const address = publicUrl()
+const deckUrl = publicUrl()
 
 const chapters = computed(() => groupByChapter(slides.value))
 const rows = computed(() => slides.value.flatMap(rowsOf))
 const sheets = shallowRef<readonly (readonly Row[])[]>([])
 const pageOf = (route: SlideRoute) =>
-  FIRST_SHEET + sheets.value.findIndex(sheet => sheet.some(([step]) => step.route === route))
+  FIRST_SLIDE_PAGE + sheets.value.findIndex(sheet => sheet.some(([step]) => step.route === route))
 
 const measurer = useTemplateRef('measurer')
 const contents = useTemplateRef('contents')
 onMounted(async () => {
-  const measured = [...measurer.value!.children] as HTMLElement[]
+  const rowElements = [...measurer.value!.children] as HTMLElement[]
   // Force a layout first: that is what starts loading the fonts.
-  const heights = () => measured.map(row => row.getBoundingClientRect().height)
-  heights()
+  const measureHeights = () => rowElements.map(row => row.getBoundingClientRect().height)
+  measureHeights()
   await document.fonts.ready
-  const millimetre = measurer.value!.getBoundingClientRect().width / CONTENT_WIDTH_MM
-  sheets.value = paginate(heights(), CONTENT_HEIGHT_MM * millimetre, GAP_MM * millimetre).map(({ from, to }) =>
+  const pxPerMm = measurer.value!.getBoundingClientRect().width / CONTENT_WIDTH_MM
+  sheets.value = paginate(measureHeights(), CONTENT_HEIGHT_MM * pxPerMm, GAP_MM * pxPerMm).map(({ from, to }) =>
     rows.value.slice(from, to),
   )
   await nextTick()
@@ -57,27 +57,27 @@ onMounted(async () => {
 /** Shrinks the table of contents until it fits the title sheet, for a deck with many more slides. */
 function fitContents(): void {
   const nav = contents.value!
-  const limit = nav.nextElementSibling!.getBoundingClientRect().top
-  for (let points = 9; points >= 5 && nav.getBoundingClientRect().bottom > limit; points -= 0.5)
-    nav.style.fontSize = `${points}pt`
+  const footerTop = nav.nextElementSibling!.getBoundingClientRect().top
+  for (let fontSizePt = 9; fontSizePt >= 5 && nav.getBoundingClientRect().bottom > footerTop; fontSizePt -= 0.5)
+    nav.style.fontSize = `${fontSizePt}pt`
 }
 </script>
 
 <template>
   <PaperDocument>
     <div v-if="sheets.length === 0" ref="measurer" class="measurer" :style="{ width: `${CONTENT_WIDTH_MM}mm` }">
-      <HandoutRow v-for="(row, i) in rows" :key="i" :row="row" :drawn="false" />
+      <HandoutRow v-for="(row, i) in rows" :key="i" :row="row" :shows-frame="false" />
     </div>
     <template v-else>
       <SummarySheets />
       <section class="sheet title-sheet">
         <h1>{{ slidesTitle }}</h1>
-        <p class="info">{{ info }}</p>
+        <p class="info">{{ description }}</p>
         <Speakers />
         <p class="facts">
           {{ facts
-          }}<template v-if="address">
-            En ligne : <a :href="address">{{ address }}</a>.</template
+          }}<template v-if="deckUrl">
+            En ligne : <a :href="deckUrl">{{ deckUrl }}</a>.</template
           >
         </p>
         <VoicesLegend class="facts" />
@@ -93,7 +93,7 @@ function fitContents(): void {
           <span /><span>{{ CONTENTS_PAGE }}</span>
         </footer>
       </section>
-      <HandoutSheet v-for="(sheet, i) in sheets" :key="i" :rows="sheet" :page="FIRST_SHEET + i" /> </template
+      <HandoutSheet v-for="(sheet, i) in sheets" :key="i" :rows="sheet" :page="FIRST_SLIDE_PAGE + i" /> </template
   ></PaperDocument>
 </template>
 

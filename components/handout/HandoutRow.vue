@@ -1,46 +1,47 @@
 <script setup lang="ts">
 /**
  * A row of the printed handout: one picture (frame) of a slide, with the captions and speaker notes of the clicks it
- * covers. The slide's first row adds its title, source and links. A 'run' is a slide with a simulation.
+ * covers. The slide's first row adds its title, source and links.
  */
 import { slideAlias, publicHref, slidePath } from '../../composables/place.ts'
 import RunAddress from '../share/RunAddress.vue'
 import HandoutCaptions from './HandoutCaptions.vue'
 import HandoutFrame from './HandoutFrame.vue'
-import { SLIDE_CONTENT } from './slide-content.ts'
+import { SLIDE_CONTENT_SELECTOR } from './slide-content.ts'
 import { titleOf } from './steps.ts'
 import type { Row } from './steps.ts'
 
 const { row } = defineProps<{
   row: Row
   /** False while measuring: frames keep their size but stay empty, which is faster. */
-  drawn: boolean
+  showsFrame: boolean
 }>()
 
 const [{ route, index, click, frameKind }] = row
 const { frontmatter } = route.meta.slide
-const pictured = row.find(step => step.hasFrame)!
-const isRun = frameKind === 'run'
+const picturedStep = row.find(step => step.hasFrame)!
+const hasSimulation = frameKind === 'run'
 // Without a public URL, print the path alone.
-const place = slidePath(slideAlias(route), isRun || frontmatter.clicks === undefined ? 0 : click)
-const address = publicHref(place)
+const path = slidePath(slideAlias(route), hasSimulation || frontmatter.clicks === undefined ? 0 : click)
+const slideUrl = publicHref(path)
 </script>
 
 <template>
   <article :id="index === 0 ? `diapositive-${slideAlias(route)}` : undefined" class="step" :class="frameKind">
-    <header v-if="index === 0" :class="{ coded: isRun && address }">
+    <header v-if="index === 0" :class="{ coded: hasSimulation && slideUrl }">
       <div>
         <!-- Screen readers and PDF bookmarks use this heading, not the one inside the frame. -->
         <h2>{{ titleOf(route) }}</h2>
         <p>
-          En direct : <a v-if="address" :href="address">{{ address.replace(/^https?:\/\//, '') }}</a><template v-else>{{
-            place
-          }}</template>
+          En direct : <a v-if="slideUrl" :href="slideUrl">{{ slideUrl.replace(/^https?:\/\//, '') }}</a><template
+            v-else
+            >{{ path }}</template
+          >
           <template v-if="frontmatter.source"> · Source : {{ frontmatter.source }}</template>
         </p>
       </div>
       <RunAddress
-        v-if="drawn && isRun && address"
+        v-if="showsFrame && hasSimulation && slideUrl"
         class="replay"
         :scenario-id="String(frontmatter.scenario)"
         :click="0"
@@ -49,17 +50,17 @@ const address = publicHref(place)
     <div
       v-if="frameKind !== 'opening'"
       class="frame"
-      :role="pictured.alt === null ? undefined : 'img'"
-      :aria-label="pictured.alt ?? undefined"
-      :data-waitfor="drawn ? SLIDE_CONTENT : undefined"
+      :role="picturedStep.alt === null ? undefined : 'img'"
+      :aria-label="picturedStep.alt ?? undefined"
+      :data-waitfor="showsFrame ? SLIDE_CONTENT_SELECTOR : undefined"
     >
-      <HandoutFrame v-if="drawn" :step="pictured" />
+      <HandoutFrame v-if="showsFrame" :step="picturedStep" />
     </div>
-    <HandoutCaptions v-if="isRun" :row="row" />
+    <HandoutCaptions v-if="hasSimulation" :row="row" />
     <div class="speech">
       <template v-for="step in row" :key="step.index">
-        <b v-if="isRun && step.notesHtml">{{ ` (${step.index + 1})\u00A0` }}</b>
-        <p v-if="!isRun && step.caption" class="caption">{{ `${step.caption} ` }}</p>
+        <b v-if="hasSimulation && step.notesHtml">{{ ` (${step.index + 1})\u00A0` }}</b>
+        <p v-if="!hasSimulation && step.caption" class="caption">{{ `${step.caption} ` }}</p>
         <!-- eslint-disable-next-line vue/no-v-html -- the deck's own notes, rendered when it is built -->
         <div class="spoken-notes" v-html="step.notesHtml" />
       </template>

@@ -10,7 +10,7 @@ import type { Row } from './steps.ts'
 
 const { rows, page } = defineProps<{ rows: readonly Row[]; page: number }>()
 const { slides } = useNav()
-const running = computed(() => {
+const footerText = computed(() => {
   const { route, index } = rows[0][0]
   const chapter = chapterOf(slides.value, route.no)
   return [...(chapter ? [chapterLabel(chapter)] : []), ...(index > 0 ? [`${titleOf(route)} (suite)`] : [])].join(' · ')
@@ -22,11 +22,11 @@ const running = computed(() => {
     <div class="steps" :style="{ height: `${CONTENT_HEIGHT_MM}mm` }">
       <template v-for="(row, i) in rows" :key="i">
         <div v-if="i > 0" class="between" :style="{ minHeight: `${GAP_MM}mm` }" />
-        <HandoutRow :row="row" drawn />
+        <HandoutRow :row="row" shows-frame />
       </template>
     </div>
     <footer>
-      <span class="running">{{ running }}</span><span>{{ page }}</span>
+      <span class="running">{{ footerText }}</span><span>{{ page }}</span>
     </footer>
   </section>
 </template>

@@ -8,7 +8,7 @@ describe('spokenHtml', () => {
     )
   })
 
-  it('removes private cues, within or across paragraphs', () => {
+  it('removes private notes, within or across paragraphs', () => {
     expect(spokenHtml('<p>Dit.</p><p>[privé] Si la démo échoue… [/privé]</p>')).toBe('<p>Dit.</p>')
     expect(spokenHtml('<p>Dit.</p><p>[privé]</p><p>Secret.</p><p>[/privé]</p>')).not.toContain('Secret')
     expect(spokenHtml('<p>Dit.</p><p>[privé] Jamais refermé.</p>')).not.toContain('refermé')
@@ -21,11 +21,11 @@ it.each([
   ['Dit. [privé] Jamais refermé.', 'Dit.'],
   ['Dit. [Prive]chut[/PRIVÉ] [prive\u0301]chut', 'Dit.'],
   ['Rien de privé.', 'Rien de privé.'],
-])('withoutPrivateCues keeps only the public text of %j', (note, expected) => {
+])('withoutPrivateNotes keeps only the public text of %j', (note, expected) => {
   expect(withoutPrivateCues(note)).toBe(expected)
 })
 
-it('labelClicks labels each click and removes private cues', () => {
+it('labelClicks labels each click and removes private notes', () => {
   expect(
     labelClicks(
       '<p>[A] Un <span class="slidev-note-click-mark" data-clicks="2"></span> deux</p><p>[privé] <span class="slidev-note-click-mark" data-clicks="3"></span> chut [/privé]</p>',
@@ -34,20 +34,22 @@ it('labelClicks labels each click and removes private cues', () => {
 })
 
 describe('splitNotesByClick', () => {
-  const click = (no: number) => `<span class="slidev-note-click-mark" data-clicks="${no}"></span>`
+  const clickMark = (no: number) => `<span class="slidev-note-click-mark" data-clicks="${no}"></span>`
 
   it('splits at each click, even in mid-sentence', () => {
     expect(
-      splitNotesByClick(`<p>[A] Un, <em>deux ${click(1)} trois</em>.</p><p>${click(2)} [B] Quatre.</p>`, 2),
+      splitNotesByClick(`<p>[A] Un, <em>deux ${clickMark(1)} trois</em>.</p><p>${clickMark(2)} [B] Quatre.</p>`, 2),
     ).toEqual(['<p>[A] Un, <em>deux </em></p>', '<p><em> [A] trois</em>.</p>', '<p> [B] Quatre.</p>'])
   })
 
   it('repeats the label of a speaker who continues after a click', () => {
-    expect(splitNotesByClick(`<p>[A] Un.</p><p>[B] Deux.</p><p>${click(1)}Trois.</p>`, 1)[1]).toBe('<p>[B] Trois.</p>')
+    expect(splitNotesByClick(`<p>[A] Un.</p><p>[B] Deux.</p><p>${clickMark(1)}Trois.</p>`, 1)[1]).toBe(
+      '<p>[B] Trois.</p>',
+    )
   })
 
-  it('returns one entry per click, without private cues', () => {
-    expect(splitNotesByClick(`<p>Un.</p><p>${click(2)}Deux.</p><p>[privé] ${click(3)} chut`, 3)).toEqual([
+  it('returns one entry per click, without private notes', () => {
+    expect(splitNotesByClick(`<p>Un.</p><p>${clickMark(2)}Deux.</p><p>[privé] ${clickMark(3)} chut`, 3)).toEqual([
       '<p>Un.</p>',
       '',
       '<p>Deux.</p>',

@@ -1,76 +1,80 @@
 /**
- * Prepares speaker notes for publication. "Private cues" are reminders meant only for the speakers, and `[A]` or `[B]`
- * marks who is speaking.
+ * Prepares speaker notes for publication. Private notes are reminders meant only for the speakers, and `[A]` or `[B]`
+ * marks who is speaking. A click mark shows where the speaker advances the slide.
  */
 
 /**
- * Removes the text between `[privé]` and `[/privé]`, whatever their case or accent. An unclosed cue runs to the end of
- * the note.
+ * Removes the text between `[privé]` and `[/privé]`, whatever their case or accent. Without a closing tag, it removes
+ * the rest of the note.
  */
 export function withoutPrivateCues(note: string): string {
   return note.replace(/\[priv(?:é|e\u0301?)\][\s\S]*?(?:\[\/priv(?:é|e\u0301?)\]|$)/gi, '').trimEnd()
 }
 
 /**
- * The spoken text as the handout prints it: no click marks, no private cues.
+ * The spoken text as the handout prints it: no click marks, no private notes.
  *
  * @param html notes as Slidev renders them, from this deck's own Markdown
  */
 export function spokenHtml(html: string): string {
   return (
     withoutPrivateCues(html.replace(/<span class="slidev-note-click-mark"[^>]*><\/span>/g, ''))
-      // Removing a cue can leave an empty paragraph.
+      // Removing a private note can leave an empty paragraph.
       .replace(/<p>\s*(?:<br\s*\/?>)?\s*<\/p>/g, '')
   )
 }
 
-const CLICK = /<span class="slidev-note-click-mark"[^>]*data-clicks="(\d+)"[^>]*><\/span>/
-const VOICE = /\[[AB]\]/g
+const CLICK_MARK = /<span class="slidev-note-click-mark"[^>]*data-clicks="(\d+)"[^>]*><\/span>/
+const SPEAKER_MARK = /\[[AB]\]/g
 /** The tags and spaces before the first word. */
-const OPENING = /^(?:<[^>]+>|\s)*/
+const LEADING_MARKUP = /^(?:<[^>]+>|\s)*/
 
 /**
- * Splits notes at their click marks and removes private cues. The parts are printed separately, so each repeats the
+ * Splits notes at their click marks and removes private notes. The parts are printed separately, so each repeats the
  * current speaker's label.
  *
  * @param html notes as Slidev renders them
- * @returns `clicks + 1` HTML strings, empty for a click without notes
+ * @returns `clickCount + 1` HTML strings, empty for a click without notes
  */
-export function splitNotesByClick(html: string, clicks: number): string[] {
-  const parts = Array.from({ length: clicks + 1 }, () => '')
+export function splitNotesByClick(html: string, clickCount: number): string[] {
+  const htmlByClick = Array.from({ length: clickCount + 1 }, () => '')
   // Alternates text and the number of the click that follows it.
-  const pieces = withoutPrivateCues(html).split(CLICK)
-  let open: string[] = []
-  let voice = ''
+  const pieces = withoutPrivateCues(html).split(CLICK_MARK)
+  let openTags: string[] = []
+  let currentSpeaker = ''
   for (let i = 0; i < pieces.length; i += 2) {
-    const text = open.join('') + pieces[i]
-    open = unclosedTags(text)
-    const balanced = spokenHtml(
+    const text = openTags.join('') + pieces[i]
+    openTags = unclosedTags(text)
+    const balancedHtml = spokenHtml(
       text +
-        open
-          .map(tag => `</${nameOf(tag)}>`)
+        openTags
+          .map(tag => `</${tagNameOf(tag)}>`)
           .reverse()
           .join(''),
     )
-    const click = i === 0 ? 0 : Math.min(Number(pieces[i - 1]), clicks)
-    if (balanced.replace(/<[^>]+>/g, '').trim() === '') continue
-    const isNamed = balanced.slice(OPENING.exec(balanced)?.[0].length).search(VOICE) === 0
-    parts[click] += isNamed || voice === '' ? balanced : balanced.replace(OPENING, start => `${start}${voice} `)
-    voice = balanced.match(VOICE)?.at(-1) ?? voice
+    const click = i === 0 ? 0 : Math.min(Number(pieces[i - 1]), clickCount)
+    if (balancedHtml.replace(/<[^>]+>/g, '').trim() === '') continue
+    const startsWithSpeaker =
+      balancedHtml.slice(LEADING_MARKUP.exec(balancedHtml)?.[0].length).search(SPEAKER_MARK) === 0
+    htmlByClick[click] +=
+      startsWithSpeaker || currentSpeaker === ''
+        ? balancedHtml
+        : balancedHtml.replace(LEADING_MARKUP, start => `${start}${currentSpeaker} `)
+    currentSpeaker = balancedHtml.match(SPEAKER_MARK)?.at(-1) ?? currentSpeaker
   }
-  return parts
+  return htmlByClick
 }
 
-const nameOf = (tag: string): string => /\w+/.exec(tag)?.[0] ?? ''
+const tagNameOf = (tag: string): string => /\w+/.exec(tag)?.[0] ?? ''
 
 /** The opening tags that `html` does not close. */
 function unclosedTags(html: string): string[] {
-  const open: string[] = []
+  const openTags: string[] = []
   for (const [tag] of html.matchAll(/<[^>]+>/g)) {
-    if (tag.startsWith('</')) open.pop()
-    else if (!/^<(?:br|hr|img)\b|\/>$/.test(tag)) open.push(tag)
+    if (tag.startsWith('</')) openTags.pop()
+    else if (!/^<(?:br|hr|img)\b|\/>$/.test(tag)) openTags.push(tag)
   }
-  return open
+  return openTags
 }
 
 /** Like `spokenHtml`, but replaces click marks with visible labels, for the reading page. */

@@ -3,9 +3,9 @@ import { expect, it } from 'vitest'
 import { paginate } from './sheets.ts'
 
 it.each([
-  ['all on one', [50, 30, 10], [[0, 3]]],
+  ['keeps items that fit on one page', [50, 30, 10], [[0, 3]]],
   [
-    'as evenly full as can be',
+    'fills the pages as evenly as possible',
     [30, 30, 20, 20],
     [
       [0, 2],
@@ -13,7 +13,7 @@ it.each([
     ],
   ],
   [
-    'a gap between two',
+    'counts the gap between two items',
     [50, 46, 10],
     [
       [0, 1],
@@ -21,7 +21,7 @@ it.each([
     ],
   ],
   [
-    'one that is too high, by itself',
+    'gives an item taller than a page its own page',
     [10, 120, 10],
     [
       [0, 1],
@@ -29,9 +29,9 @@ it.each([
       [2, 3],
     ],
   ],
-  ['nothing', [], []],
-])('paginates with a page height of 100: %s', (_, heights, sheets) => {
-  expect(paginate(heights, 100, 5).map(({ from, to }) => [from, to])).toEqual(sheets)
+  ['returns no page for no items', [], []],
+])('%s (page height 100, gap 5)', (_, heights, expectedRanges) => {
+  expect(paginate(heights, 100, 5).map(({ from, to }) => [from, to])).toEqual(expectedRanges)
 })
 
 it('places every item in order, on the fewest pages, without overflow', () => {
@@ -42,13 +42,13 @@ it('places every item in order, on the fewest pages, without overflow', () => {
       for (const { from, to } of sheets)
         expect(heights.slice(from, to).reduce((sum, height) => sum + height + 5, -5)).toBeLessThanOrEqual(100)
       // Greedy filling gives the minimum number of pages.
-      let fewest = 0
-      let left = 0
+      let minPages = 0
+      let freeHeight = 0
       for (const height of heights) {
-        if (fewest > 0 && height + 5 <= left) left -= height + 5
-        else [fewest, left] = [fewest + 1, 100 - height]
+        if (minPages > 0 && height + 5 <= freeHeight) freeHeight -= height + 5
+        else [minPages, freeHeight] = [minPages + 1, 100 - height]
       }
-      expect(sheets).toHaveLength(fewest)
+      expect(sheets).toHaveLength(minPages)
     }),
   )
 })

@@ -18,17 +18,18 @@ export interface SheetRange {
  */
 export function paginate(heights: readonly number[], pageHeight: number, gap: number): SheetRange[] {
   // Dynamic programming: `best[n]` is the best layout of the first n items, whose last sheet starts at `from`.
-  const best = [{ sheets: 0, uneven: 0, from: 0 }]
+  // `unevenness` is the sum of the squares of each sheet's unused height.
+  const best = [{ sheetCount: 0, unevenness: 0, from: 0 }]
   for (let to = 1; to <= heights.length; to++) {
-    best[to] = { sheets: Infinity, uneven: Infinity, from: 0 }
-    let filled = -gap
+    best[to] = { sheetCount: Infinity, unevenness: Infinity, from: 0 }
+    let usedHeight = -gap
     for (let from = to - 1; from >= 0; from--) {
-      filled += heights[from] + gap
-      if (filled > pageHeight && from < to - 1) break
-      const sheets = best[from].sheets + 1
-      const uneven = best[from].uneven + (pageHeight - filled) ** 2
-      if (sheets < best[to].sheets || (sheets === best[to].sheets && uneven < best[to].uneven))
-        best[to] = { sheets, uneven, from }
+      usedHeight += heights[from] + gap
+      if (usedHeight > pageHeight && from < to - 1) break
+      const sheetCount = best[from].sheetCount + 1
+      const unevenness = best[from].unevenness + (pageHeight - usedHeight) ** 2
+      if (sheetCount < best[to].sheetCount || (sheetCount === best[to].sheetCount && unevenness < best[to].unevenness))
+        best[to] = { sheetCount, unevenness, from }
     }
   }
   const ranges: SheetRange[] = []

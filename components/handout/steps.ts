@@ -9,11 +9,11 @@ import { withVoices } from '../../composables/voices.ts'
 import { pictureOf } from '../frame/pictures.ts'
 import { textOf } from '../lire/markup.ts'
 import { splitNotesByClick, spokenHtml } from './notes.ts'
-import { drawnCues, stillClick } from './slide-content.ts'
+import { picturedCues, stillClick } from './slide-content.ts'
 
 /**
  * Decides the frame's size: a run, a chapter's opening (no frame), a drawing or table (cropped and largest),
- * or a whole slide.
+ * or any other slide, shown whole ('words'). The values are also CSS classes.
  */
 type FrameKind = 'run' | 'opening' | 'drawing' | 'words'
 
@@ -41,8 +41,8 @@ export type Row = readonly Step[]
 /** Each row ends at a step with a frame. The last row also takes the remaining steps. */
 export function rowsOf(route: SlideRoute): Row[] {
   const steps = stepsOf(route)
-  const ends = steps.filter(step => step.hasFrame).map(step => step.index + 1)
-  return ends.map((end, i) => steps.slice(ends[i - 1] ?? 0, i === ends.length - 1 ? steps.length : end))
+  const rowEnds = steps.filter(step => step.hasFrame).map(step => step.index + 1)
+  return rowEnds.map((end, i) => steps.slice(rowEnds[i - 1] ?? 0, i === rowEnds.length - 1 ? steps.length : end))
 }
 
 /** The no-break space keeps a speaker's mark on the line of their first word. */
@@ -80,13 +80,13 @@ function stepsOf(route: SlideRoute): Step[] {
     ]
   }
   const notesHtml = splitNotesByClick(noteHTML, captions.length - 1)
-  const drawn = drawnCues(frontmatter, captions.length - 1)
+  const cuesWithFrame = picturedCues(frontmatter, captions.length - 1)
   return captions.map((caption, click) => ({
     route,
     click,
     index: click,
     frameKind: 'run',
-    hasFrame: drawn.includes(click),
+    hasFrame: cuesWithFrame.includes(click),
     caption,
     notesHtml: labelSpeakers(notesHtml[click].replace(/^\s*(<p>)?\s*/, '$1')),
     alt: `Diapositive ${no}, image ${click + 1} sur ${captions.length}.`,

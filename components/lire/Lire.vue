@@ -15,63 +15,64 @@ import LireSearch from './LireSearch.vue'
 import LireSlide from './LireSlide.vue'
 import TermCard from './TermCard.vue'
 import { unescapeHtml } from './markup.ts'
-import { readingChapters, matchesQuery, minutesOf, resolveAnchor } from './reading.ts'
+import { readingChapters, matchesQuery, readingMinutesOf, resolveAnchor } from './reading.ts'
 import { useReadingPosition } from './useReadingPosition.ts'
 
 const { slides } = useNav()
-const info = unescapeHtml(String(configs.info || '').replace(/<[^>]+>/g, '')).trim()
+const description = unescapeHtml(String(configs.info || '').replace(/<[^>]+>/g, '')).trim()
 // Only a production build has this file.
-const licences = import.meta.env.PROD ? `${import.meta.env.BASE_URL}licences.txt` : ''
-const narrow = useMediaQuery('(max-width: 640px)')
+const licencesUrl = import.meta.env.PROD ? `${import.meta.env.BASE_URL}licences.txt` : ''
+const isNarrow = useMediaQuery('(max-width: 640px)')
 const chapters = computed(() => readingChapters(slides.value))
 const hasNotes = computed(() => chapters.value.some(chapter => chapter.slides.some(slide => slide.notesHtml !== '')))
 
 const query = ref('')
 const debouncedQuery = ref('')
-const words = computed(() => searchTermsOf(debouncedQuery.value))
+const searchTerms = computed(() => searchTermsOf(debouncedQuery.value))
 // Highlighting the whole deck on every keystroke would be slow.
 watchDebounced(
   query,
-  now => {
-    debouncedQuery.value = now
+  latestQuery => {
+    debouncedQuery.value = latestQuery
   },
   { debounce: 150 },
 )
-const shown = computed(() =>
+const matchingChapters = computed(() =>
   chapters.value
-    .map(chapter => ({ ...chapter, slides: chapter.slides.filter(slide => matchesQuery(slide, words.value)) }))
+    .map(chapter => ({ ...chapter, slides: chapter.slides.filter(slide => matchesQuery(slide, searchTerms.value)) }))
     .filter(chapter => chapter.slides.length > 0),
 )
 // Scroll back to the first result of a new search.
 const main = ref<HTMLElement>()
-watch(words, async () => {
+watch(searchTerms, async () => {
   await nextTick()
-  if (words.value.length > 0 && main.value && main.value.getBoundingClientRect().top < 0) main.value.scrollIntoView()
+  if (searchTerms.value.length > 0 && main.value && main.value.getBoundingClientRect().top < 0)
+    main.value.scrollIntoView()
 })
-const found = computed(() => shown.value.reduce((sum, chapter) => sum + chapter.slides.length, 0))
+const matchCount = computed(() => matchingChapters.value.reduce((sum, chapter) => sum + chapter.slides.length, 0))
 
 /** Scrolls to an element and focuses it, without going through the router. */
 async function goToAnchor(id: string): Promise<boolean> {
   // Clear the search if it hides the target.
-  if (!document.getElementById(id) && words.value.length > 0) {
+  if (!document.getElementById(id) && searchTerms.value.length > 0) {
     query.value = debouncedQuery.value = ''
     await nextTick()
   }
-  const place = document.getElementById(id)
-  place?.scrollIntoView()
-  place?.focus({ preventScroll: true })
-  return place !== null
+  const target = document.getElementById(id)
+  target?.scrollIntoView()
+  target?.focus({ preventScroll: true })
+  return target !== null
 }
 
-const card = useTemplateRef('card')
+const termCard = useTemplateRef('termCard')
 const { headingId, savePosition } = useReadingPosition(() => {
   const id = /#([\w-]+)$/.exec(location.href)?.[1]
   if (id) void goToAnchor(resolveAnchor(id))
 })
-const all = computed(() => chapters.value.flatMap(chapter => chapter.slides))
-const minutes = computed(() => minutesOf(all.value))
+const allSlides = computed(() => chapters.value.flatMap(chapter => chapter.slides))
+const readingMinutes = computed(() => readingMinutesOf(allSlides.value))
 /** The progress line; empty above the first slide. */
-const where = computed(() => {
+const progressText = computed(() => {
   if (headingId.value === 'glossaire') return 'Glossaire'
   if (headingId.value === 'fiche') return 'Fiche pratique'
   const chapter = chapters.value.find(
@@ -79,17 +80,17 @@ const where = computed(() => {
   )
   if (!chapter) return ''
   const index = Math.max(
-    all.value.indexOf(chapter.slides[0]),
-    all.value.findIndex(({ anchor }) => anchor === headingId.value),
+    allSlides.value.indexOf(chapter.slides[0]),
+    allSlides.value.findIndex(({ anchor }) => anchor === headingId.value),
   )
-  return `${index + 1} sur ${all.value.length} · encore ${minutesOf(all.value.slice(index))} min · ${chapter.title}`
+  return `${index + 1} sur ${allSlides.value.length} · encore ${readingMinutesOf(allSlides.value.slice(index))} min · ${chapter.title}`
 })
 
 async function onClick(event: MouseEvent): Promise<void> {
   const link = (event.target as Element).closest<HTMLElement>('a[href^="#"]:not([href^="#/"])')
   if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return
   event.preventDefault()
-  if (link.matches('.term') && (await card.value?.toggle(link, event.detail === 0))) return
+  if (link.matches('.term') && (await termCard.value?.toggle(link, event.detail === 0))) return
   const id = (link.getAttribute('href') as string).slice(1)
   const page = location.href.replace(/#(?!\/).*$|(?<=#\/.*)#.*$/, '')
   // Save the position, so that Back returns to the link.
@@ -109,17 +110,17 @@ onMounted(() => {
     <a class="skip" href="#contenu">Aller au contenu</a>
     <header>
       <h1>{{ slidesTitle }}</h1>
-      <LireCover v-if="narrow"
-        ><p>{{ info }}</p></LireCover
+      <LireCover v-if="isNarrow"
+        ><p>{{ description }}</p></LireCover
       >
-      <p v-else>{{ info }}</p>
+      <p v-else>{{ description }}</p>
       <p class="ways">
         <a :href="hrefOf('/1')">Voir les diapositives</a> <a :href="hrefOf('/labo')">Ouvrir le labo</a>
         <a href="#fiche">Fiche pratique</a> <a href="#glossaire">Glossaire</a>
       </p>
       <p v-if="hasNotes">
-        Une conférence à deux, à lire en {{ minutes }} minutes environ : chaque image, puis ce qui s’y dit. Marquée ▶,
-        elle se joue. Un mot souligné s’explique.
+        Une conférence à deux, à lire en {{ readingMinutes }} minutes environ : chaque image, puis ce qui s’y dit.
+        Marquée ▶, elle se joue. Un mot souligné s’explique.
       </p>
       <VoicesLegend v-if="hasNotes" />
       <p v-if="!hasNotes" class="without">
@@ -127,7 +128,7 @@ onMounted(() => {
       </p>
     </header>
     <nav aria-label="Sommaire">
-      <details :open="!narrow">
+      <details :open="!isNarrow">
         <summary>Sommaire</summary>
         <ol>
           <li v-for="chapter in chapters" :key="chapter.no">
@@ -141,21 +142,32 @@ onMounted(() => {
         </ol>
       </details>
     </nav>
-    <LireSearch v-model="query" :found="found" :searching="words.length > 0" :where="where" />
+    <LireSearch
+      v-model="query"
+      :match-count="matchCount"
+      :is-searching="searchTerms.length > 0"
+      :progress-text="progressText"
+    />
     <main id="contenu" ref="main" tabindex="-1">
-      <section v-for="chapter in shown" :key="chapter.no" :aria-labelledby="`chapitre-${chapter.no}`">
+      <section v-for="chapter in matchingChapters" :key="chapter.no" :aria-labelledby="`chapitre-${chapter.no}`">
         <h2 :id="`chapitre-${chapter.no}`" tabindex="-1">{{ chapterLabel(chapter) }}</h2>
-        <LireSlide v-for="slide in chapter.slides" :key="slide.no" :slide="slide" :words="words" :narrow="narrow" />
+        <LireSlide
+          v-for="slide in chapter.slides"
+          :key="slide.no"
+          :slide="slide"
+          :search-terms="searchTerms"
+          :is-narrow="isNarrow"
+        />
       </section>
-      <p v-if="found === 0" class="nothing">Aucune diapositive ne contient ces mots.</p>
+      <p v-if="matchCount === 0" class="nothing">Aucune diapositive ne contient ces mots.</p>
       <section aria-labelledby="fiche">
         <h2 id="fiche" tabindex="-1">Fiche pratique</h2>
         <SummaryContent v-for="(page, i) in reading.summary" :key="i" :page="page" online />
       </section>
       <LireGlossary />
-      <p v-if="licences"><a :href="licences">Licences des logiciels et des polices</a></p>
+      <p v-if="licencesUrl"><a :href="licencesUrl">Licences des logiciels et des polices</a></p>
     </main>
-    <TermCard ref="card" />
+    <TermCard ref="termCard" />
   </div>
 </template>
 

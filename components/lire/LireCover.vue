@@ -9,13 +9,13 @@ import CoverPicture from '../cover/CoverPicture.vue'
 import CoverVerdict from '../cover/CoverVerdict.vue'
 import type { Verdict } from '../stage/renderer.ts'
 
-const seen = useElementVisibility(useTemplateRef('root'))
+const isInView = useElementVisibility(useTemplateRef('root'))
 const verdict = ref<Verdict | null>(null)
 </script>
 
 <template>
   <div ref="root" class="lire-cover">
-    <CoverPicture :live="seen" alone narrow @verdict="verdict = $event" />
+    <CoverPicture :live="isInView" alone narrow @verdict="verdict = $event" />
     <div class="summary"><slot v-if="!verdict" /><CoverVerdict :verdict="verdict" /></div>
   </div>
 </template>

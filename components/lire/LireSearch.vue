@@ -7,13 +7,14 @@ import { ref } from 'vue'
 import { useEventListener } from '@vueuse/core'
 
 const query = defineModel<string>({ required: true })
-defineProps<{ found: number; searching: boolean; where: string }>()
+defineProps<{ matchCount: number; isSearching: boolean; progressText: string }>()
 const field = ref<HTMLInputElement>()
 
 useEventListener(window, 'keydown', event => {
-  const at = event.target
-  const typing = at instanceof HTMLElement && (at.matches('input, textarea, select') || at.isContentEditable)
-  if (event.key !== '/' || typing || event.ctrlKey || event.metaKey || event.altKey) return
+  const focused = event.target
+  const isTyping =
+    focused instanceof HTMLElement && (focused.matches('input, textarea, select') || focused.isContentEditable)
+  if (event.key !== '/' || isTyping || event.ctrlKey || event.metaKey || event.altKey) return
   event.preventDefault()
   field.value?.focus()
   field.value?.select()
@@ -35,10 +36,16 @@ useEventListener(window, 'keydown', event => {
         @keydown.esc="query = ''"
       />
       <output class="found" for="lire-recherche" role="status">{{
-        !searching ? '' : found === 0 ? 'aucune diapositive' : found === 1 ? '1 diapositive' : `${found} diapositives`
+        !isSearching
+          ? ''
+          : matchCount === 0
+            ? 'aucune diapositive'
+            : matchCount === 1
+              ? '1 diapositive'
+              : `${matchCount} diapositives`
       }}</output>
     </form>
-    <p v-if="where && !searching" class="where">{{ where }}</p>
+    <p v-if="progressText && !isSearching" class="where">{{ progressText }}</p>
   </div>
 </template>
 

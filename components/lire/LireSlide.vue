@@ -1,29 +1,26 @@
 <script setup lang="ts">
-/**
- * One slide of the reading page: picture, text, notes, source and links. `slide.run` is its simulation, if any, and
- * `slide.cues` that simulation's captions. The `words` prop holds the search terms to highlight.
- */
+/** One slide of the reading page: picture or playable simulation, text, notes, source and links. */
 import { computed, ref, useTemplateRef, watch } from 'vue'
 import { hrefOf } from '../../composables/place.ts'
 import { escapeHtml } from '../../composables/html.ts'
 import { highlight } from './markup.ts'
-import type { ReadSlide } from './reading.ts'
+import type { ArticleSlide } from './reading.ts'
 import RunPicture from './RunPicture.vue'
 import Still from './Still.vue'
 
-const props = defineProps<{ slide: ReadSlide; words: readonly string[]; narrow: boolean }>()
-const title = computed(() => highlight(escapeHtml(props.slide.title), props.words))
-const words = computed(() => highlight(props.slide.words, props.words))
-const cues = computed(() => props.slide.cues.map(cue => highlight(cue, props.words)))
-const notesHtml = computed(() => highlight(props.slide.notesHtml, props.words))
-const source = computed(() => highlight(escapeHtml(props.slide.source), props.words))
+const props = defineProps<{ slide: ArticleSlide; searchTerms: readonly string[]; isNarrow: boolean }>()
+const titleHtml = computed(() => highlight(escapeHtml(props.slide.title), props.searchTerms))
+const textHtml = computed(() => highlight(props.slide.textHtml, props.searchTerms))
+const captionsHtml = computed(() => props.slide.captionsHtml.map(caption => highlight(caption, props.searchTerms)))
+const notesHtml = computed(() => highlight(props.slide.notesHtml, props.searchTerms))
+const sourceHtml = computed(() => highlight(escapeHtml(props.slide.source), props.searchTerms))
 // Expand the text on a phone, where the picture is too small to read, and during a search.
-const open = computed(() => props.narrow || props.words.length > 0)
+const isTextExpanded = computed(() => props.isNarrow || props.searchTerms.length > 0)
 const label = computed(() => `Diapositive ${props.slide.no} : ${props.slide.title}`)
 
 const picture = useTemplateRef('picture')
-const text = useTemplateRef('text')
-const steps = () => [...(text.value?.querySelectorAll<HTMLElement>('button.step') ?? [])]
+const notesElement = useTemplateRef('notesElement')
+const stepButtons = () => [...(notesElement.value?.querySelectorAll<HTMLElement>('button.step') ?? [])]
 
 /** Plays the click of a step button in the notes. */
 function onNotesClick(event: MouseEvent): void {
@@ -31,13 +28,13 @@ function onNotesClick(event: MouseEvent): void {
   if (step) void picture.value?.play(Number(step.dataset.click), step)
 }
 
-/** The cue shown by the player, or -1 when it has left the scenario. */
-const shown = ref(-1)
+/** Index of the caption that the player shows, or -1 once the reader's actions have left the scenario. */
+const currentCue = ref(-1)
 watch(
-  [shown, notesHtml],
+  [currentCue, notesHtml],
   () => {
-    for (const step of steps()) {
-      if (Number(step.dataset.click) === shown.value) step.setAttribute('aria-current', 'step')
+    for (const step of stepButtons()) {
+      if (Number(step.dataset.click) === currentCue.value) step.setAttribute('aria-current', 'step')
       else step.removeAttribute('aria-current')
     }
   },
@@ -49,27 +46,33 @@ watch(
 <template>
   <article class="lire-slide" :aria-labelledby="slide.anchor">
     <h3 :id="slide.anchor" tabindex="-1">
-      <span class="no">{{ slide.no }}</span> <span v-html="title" />
+      <span class="no">{{ slide.no }}</span> <span v-html="titleHtml" />
     </h3>
     <RunPicture
-      v-if="slide.run"
+      v-if="slide.inlineScenario"
       ref="picture"
       :slide="slide"
-      :scenario="slide.run"
+      :scenario="slide.inlineScenario"
       :label="label"
-      @cue="shown = $event"
+      @cue="currentCue = $event"
     />
-    <Still v-else-if="slide.hasPicture || !narrow" :route="slide.route" :click="slide.click" :label="label" />
-    <details v-if="slide.words || cues.length > 0" class="words" :open="open">
-      <summary>{{ cues.length > 0 ? 'Le déroulé' : 'Le texte de la diapositive' }}</summary>
-      <div v-if="slide.words" class="prose" v-html="words" />
-      <ol v-if="cues.length > 0" class="cues">
-        <li v-for="(cue, i) in cues" :key="i" v-html="cue" />
+    <Still v-else-if="slide.hasPicture || !isNarrow" :route="slide.route" :click="slide.click" :label="label" />
+    <details v-if="slide.textHtml || captionsHtml.length > 0" class="words" :open="isTextExpanded">
+      <summary>{{ captionsHtml.length > 0 ? 'Le déroulé' : 'Le texte de la diapositive' }}</summary>
+      <div v-if="slide.textHtml" class="prose" v-html="textHtml" />
+      <ol v-if="captionsHtml.length > 0" class="cues">
+        <li v-for="(caption, i) in captionsHtml" :key="i" v-html="caption" />
       </ol>
     </details>
-    <div v-if="slide.notesHtml" ref="text" class="spoken-notes prose" @click="onNotesClick" v-html="notesHtml" />
+    <div
+      v-if="slide.notesHtml"
+      ref="notesElement"
+      class="spoken-notes prose"
+      @click="onNotesClick"
+      v-html="notesHtml"
+    />
     <footer>
-      <p v-if="slide.source" class="source">Source : <span v-html="source" /></p>
+      <p v-if="slide.source" class="source">Source : <span v-html="sourceHtml" /></p>
       <p class="go">
         <a v-if="slide.labPath" class="replay" :href="hrefOf(slide.labPath)"
           >Ouvrir au labo<span class="visually-hidden"> la simulation : {{ slide.title }}</span></a

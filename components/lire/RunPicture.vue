@@ -7,27 +7,30 @@ import { computed, defineAsyncComponent, nextTick, ref, shallowRef, useTemplateR
 import { useIntersectionObserver } from '@vueuse/core'
 import { loadPlayback } from '../../composables/run/persisted-runs.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
-import type { ReadSlide } from './reading.ts'
+import type { ArticleSlide } from './reading.ts'
 import Still from './Still.vue'
-import { dockedHeight, BAR_HEIGHT_PX } from './useDocking.ts'
+import { dockedHeight, SEARCH_BAR_HEIGHT_PX } from './useDocking.ts'
 
-const props = defineProps<{ slide: ReadSlide; scenario: Scenario; label: string }>()
+const props = defineProps<{ slide: ArticleSlide; scenario: Scenario; label: string }>()
 const emit = defineEmits<{ cue: [cue: number] }>()
+/** Space kept between the docked player and the text being read. */
+const DOCK_MARGIN_PX = 12
+
 const RunPlayer = defineAsyncComponent(() => import('./RunPlayer.vue'))
 
 const root = useTemplateRef('root')
 /** The cover's cluster has no cues to play, so its button invites the reader to break it. */
 const startLabel = computed(() => (props.slide.labPath ? 'Jouer' : 'Cassez ce cluster'))
-const started = ref(loadPlayback(props.slide.anchor) !== null)
+const isStarted = ref(loadPlayback(props.slide.anchor) !== null)
 const request = shallowRef<{ readonly cue: number } | null>(null)
-const drawn = ref(false)
+const isPlayerDrawn = ref(false)
 /** After a reload, a started player only mounts once it is near the viewport. */
-const near = ref(false)
+const isNearViewport = ref(false)
 const { stop } = useIntersectionObserver(
   root,
   entries => {
     if (!entries.at(-1)?.isIntersecting) return
-    near.value = true
+    isNearViewport.value = true
     stop()
   },
   { rootMargin: '100% 0px' },
@@ -36,22 +39,24 @@ const { stop } = useIntersectionObserver(
 /**
  * Plays up to a cue.
  *
- * @param line the element being read; it keeps its position on screen unless the docked player would cover it
+ * @param readElement keeps its position on screen unless the docked player would cover it
  */
-async function play(cue: number, line?: HTMLElement): Promise<void> {
-  const top = line && Math.max(line.getBoundingClientRect().top, BAR_HEIGHT_PX + dockedHeight() + 12)
-  const isFirst = !started.value
-  started.value = near.value = true
+async function play(cue: number, readElement?: HTMLElement): Promise<void> {
+  const top =
+    readElement &&
+    Math.max(readElement.getBoundingClientRect().top, SEARCH_BAR_HEIGHT_PX + dockedHeight() + DOCK_MARGIN_PX)
+  const isFirstPlay = !isStarted.value
+  isStarted.value = isNearViewport.value = true
   request.value = { cue }
   await nextTick()
-  if (!line || top === undefined) {
+  if (!readElement || top === undefined) {
     root.value?.scrollIntoView({ block: 'nearest' })
     // The start button had the focus and has been removed.
-    if (isFirst) root.value?.focus({ preventScroll: true })
+    if (isFirstPlay) root.value?.focus({ preventScroll: true })
     return
   }
   // Repeat on the next frame, after the browser's own scroll anchoring.
-  const restoreScroll = () => scrollBy({ top: line.getBoundingClientRect().top - top, behavior: 'instant' })
+  const restoreScroll = () => scrollBy({ top: readElement.getBoundingClientRect().top - top, behavior: 'instant' })
   restoreScroll()
   requestAnimationFrame(restoreScroll)
 }
@@ -64,22 +69,22 @@ defineExpose({ play })
     :id="`${slide.anchor}-image`"
     ref="root"
     class="run-picture"
-    :class="{ started }"
+    :class="{ started: isStarted }"
     tabindex="-1"
     role="group"
     :aria-label="`Simulation : ${slide.title}`"
   >
     <RunPlayer
-      v-if="started && near"
+      v-if="isStarted && isNearViewport"
       :scenario="scenario"
-      :slide="slide.anchor"
+      :slide-anchor="slide.anchor"
       :request="request"
-      @drawn="drawn = true"
+      @drawn="isPlayerDrawn = true"
       @cue="emit('cue', $event)"
     />
-    <Still v-if="!drawn" class="picture" :route="slide.route" :click="slide.click" :label="label" />
+    <Still v-if="!isPlayerDrawn" class="picture" :route="slide.route" :click="slide.click" :label="label" />
     <button
-      v-if="!started"
+      v-if="!isStarted"
       type="button"
       class="start"
       :aria-label="`${startLabel} : ${slide.title}`"

@@ -13,19 +13,18 @@ import { useInteraction } from '../stage/useInteraction.ts'
 import ActionMenu from '../stage/ActionMenu.vue'
 import VerdictLine from '../stage/VerdictLine.vue'
 import { useRenderer } from '../stage/worlds.ts'
-import { dockedHeight, BAR_HEIGHT_PX, useDocking } from './useDocking.ts'
+import { dockedHeight, SEARCH_BAR_HEIGHT_PX, useDocking } from './useDocking.ts'
 import { verdictText } from '../stage/verdict-text.ts'
 
 const props = defineProps<{
   scenario: Scenario
-  /** The slide's anchor. */
-  slide: string
+  slideAnchor: string
   /** The cue to play. Each request is a new object, so the same cue can be replayed. */
   request: { readonly cue: number } | null
 }>()
 const emit = defineEmits<{ drawn: []; cue: [cue: number] }>()
 
-const run = useInlineRun(props.scenario, props.slide)
+const run = useInlineRun(props.scenario, props.slideAnchor)
 const { frame, playing, playback, refusal, branch } = run
 const renderer = useRenderer(
   () => (frame.value ? props.scenario.world : undefined),
@@ -34,27 +33,27 @@ const renderer = useRenderer(
       throw reason
     }),
 )
-const upright = useMediaQuery('(max-width: 560px) and (orientation: portrait)')
+const isPortrait = useMediaQuery('(max-width: 560px) and (orientation: portrait)')
 
 const root = useTemplateRef('root')
 const { width, height } = useWindowSize()
 const placement = useDocking(() => root.value)
 const isDismissed = ref(false)
-const docked = computed(() => placement.value === 'docked' && !isDismissed.value)
-watch(placement, now => {
-  if (now === 'offscreen') run.pause()
+const isDocked = computed(() => placement.value === 'docked' && !isDismissed.value)
+watch(placement, newPlacement => {
+  if (newPlacement === 'offscreen') run.pause()
 })
 
-const drawn = computed(() => frame.value !== null && renderer.value !== null)
+const isDrawn = computed(() => frame.value !== null && renderer.value !== null)
 watch(
-  drawn,
-  is => {
-    if (is) emit('drawn')
+  isDrawn,
+  hasDrawn => {
+    if (hasDrawn) emit('drawn')
   },
   { flush: 'post' },
 )
 watch(
-  () => drawn.value && props.request,
+  () => isDrawn.value && props.request,
   request => {
     if (!request) return
     isDismissed.value = false
@@ -64,43 +63,33 @@ watch(
 )
 watch(run.step, cue => emit('cue', cue), { immediate: true })
 
-const {
-  menu,
-  menuItems: choices,
-  openedByKeyboard: byKey,
-  open,
-  close,
-  choose,
-  verdict,
-  next,
-  spokenVerdict,
-} = useInteraction(() => ({
+const { menu, menuItems, openedByKeyboard, open, close, choose, verdict, next, spokenVerdict } = useInteraction(() => ({
   renderer: renderer.value!,
   stage: run,
   frame: frame.value!,
   cue: run.step.value,
-  live: drawn.value && !docked.value,
+  live: isDrawn.value && !isDocked.value,
   page: true,
 }))
-const acted = computed(() => (playback.value?.branches.length ?? 0) > 0)
+const hasUserActions = computed(() => (playback.value?.branches.length ?? 0) > 0)
 const caption = computed(
   () => refusal.value || run.caption.value || (branch.value ? 'À vous : la suite dépend de ce que vous faites.' : ''),
 )
 const playLabel = computed(() => (playing.value ? 'Pause' : run.over.value ? 'Revoir' : 'Suite'))
 /** The reading page has no panels, so its menus only list actions. */
-const actionItems = computed(() => choices.value.filter(choice => 'action' in choice))
+const actionItems = computed(() => menuItems.value.filter(choice => 'action' in choice))
 
 /** Moves the focus after a render that removes the focused element. */
-function keepFocus(on: HTMLElement | null | undefined): void {
-  void nextTick(() => on?.focus({ preventScroll: true }))
+function keepFocus(target: HTMLElement | null | undefined): void {
+  void nextTick(() => target?.focus({ preventScroll: true }))
 }
-watch(docked, () => {
+watch(isDocked, () => {
   if (root.value?.contains(document.activeElement)) keepFocus(root.value.parentElement)
 })
-const main = useTemplateRef('main')
-function press(action: () => void): void {
+const playButton = useTemplateRef('playButton')
+function runAndRefocus(action: () => void): void {
   action()
-  keepFocus(main.value)
+  keepFocus(playButton.value)
 }
 </script>
 
@@ -110,20 +99,20 @@ function press(action: () => void): void {
     <div
       v-else-if="frame && renderer"
       class="box"
-      :class="{ docked }"
-      :style="docked ? { top: `${BAR_HEIGHT_PX}px`, height: `${dockedHeight(width, height)}px` } : undefined"
+      :class="{ docked: isDocked }"
+      :style="isDocked ? { top: `${SEARCH_BAR_HEIGHT_PX}px`, height: `${dockedHeight(width, height)}px` } : undefined"
     >
-      <VerdictLine v-if="verdict && !docked" :verdict="verdict" :next="next" />
+      <VerdictLine v-if="verdict && !isDocked" :verdict="verdict" :next="next" />
       <div class="scene-area">
         <div class="scene-fit">
           <component
             :is="renderer.scene"
             :view="frame.view"
             :at="frame.at"
-            :interactive="!docked"
+            :interactive="!isDocked"
             :focus="run.focusAt(run.cue.value)"
             messages="all"
-            :portrait="upright && !docked"
+            :portrait="isPortrait && !isDocked"
             @open="open"
           />
           <ActionMenu
@@ -133,27 +122,27 @@ function press(action: () => void): void {
             :y="menu.y"
             :title="renderer.titleOf(menu.target)"
             :items="actionItems"
-            :keyboard="byKey"
+            :keyboard="openedByKeyboard"
             @choose="choose"
             @close="close"
           />
         </div>
       </div>
       <p class="player-caption" :class="{ refused: refusal }">
-        {{ docked && branch && verdict ? verdictText(verdict) : caption }}
+        {{ isDocked && branch && verdict ? verdictText(verdict) : caption }}
       </p>
-      <div v-if="!docked" class="player-controls" role="group" aria-label="Cette simulation">
-        <button ref="main" type="button" class="on" @click="run.playOrPause">
+      <div v-if="!isDocked" class="player-controls" role="group" aria-label="Cette simulation">
+        <button ref="playButton" type="button" class="on" @click="run.playOrPause">
           <svg viewBox="0 0 20 20" aria-hidden="true">
             <path :d="playing ? 'M5 3h4v14H5zM11 3h4v14h-4z' : 'M5 3l12 7-12 7z'" /></svg
           >{{ playLabel }}
         </button>
-        <button v-if="branch" type="button" @click="press(run.revert)">Revenir au récit</button>
-        <button v-else-if="acted" type="button" @click="press(run.reopen)">Votre essai</button>
+        <button v-if="branch" type="button" @click="runAndRefocus(run.revert)">Revenir au récit</button>
+        <button v-else-if="hasUserActions" type="button" @click="runAndRefocus(run.reopen)">Votre essai</button>
         <span v-else class="hint">Touchez ce que vous voulez casser.</span>
       </div>
       <template v-else>
-        <a class="back" :href="`#${slide}-image`" aria-label="Revenir à la simulation" />
+        <a class="back" :href="`#${slideAnchor}-image`" aria-label="Revenir à la simulation" />
         <button type="button" class="dismiss" aria-label="Ranger l’image" @click="((isDismissed = true), run.pause())">
           ×
         </button>

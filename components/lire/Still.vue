@@ -9,26 +9,29 @@ import { createFixedClicks, loadSlide } from '../../composables/slidev.ts'
 import type { SlideRoute } from '../../composables/slidev.ts'
 
 const props = defineProps<{ route: SlideRoute; click: number; label: string }>()
+/** Slidev's default canvas width. */
+const SLIDE_WIDTH_PX = 980
+
 const Slide = defineAsyncComponent(loadSlide)
 const clicks = createFixedClicks(props.route, props.click)
 
 const frame = ref<HTMLElement>()
-const near = ref(false)
+const isNearViewport = ref(false)
 useIntersectionObserver(
   frame,
   entries => {
-    near.value = entries.at(-1)?.isIntersecting ?? false
+    isNearViewport.value = entries.at(-1)?.isIntersecting ?? false
   },
   { rootMargin: '100% 0px' },
 )
 const { width } = useElementSize(frame)
-const scale = computed(() => width.value / 980)
+const scale = computed(() => width.value / SLIDE_WIDTH_PX)
 </script>
 
 <template>
   <div ref="frame" class="still" role="img" :aria-label="label">
     <div
-      v-if="near && scale > 0"
+      v-if="isNearViewport && scale > 0"
       class="scaled"
       aria-hidden="true"
       inert

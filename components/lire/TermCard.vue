@@ -9,17 +9,17 @@ import { textOf } from './markup.ts'
 import { glossary } from './reading.ts'
 
 /** Enough for slow readers. The card also stays open while it is hovered or focused. */
-const MS_A_WORD = 400
+const MS_PER_WORD = 400
 const MIN_OPEN_MS = 5_000
-const GAP = 8
+const GAP_PX = 8
 
-const terms = new Map(glossary.flatMap(group => group.terms.map(term => [term.id, term] as const)))
+const termsById = new Map(glossary.flatMap(group => group.terms.map(term => [term.id, term] as const)))
 const card = useTemplateRef('card')
-const id = ref('')
-const term = computed(() => terms.get(id.value))
-const place = ref({ left: '0px', top: '0px' })
+const openTermId = ref('')
+const term = computed(() => termsById.get(openTermId.value))
+const position = ref({ left: '0px', top: '0px' })
 let activeLink: HTMLElement | null = null
-let byKey = false
+let wasOpenedByKeyboard = false
 let closeTimer: ReturnType<typeof setTimeout> | undefined
 
 /**
@@ -29,13 +29,13 @@ let closeTimer: ReturnType<typeof setTimeout> | undefined
  */
 async function toggle(link: HTMLElement, fromKeyboard: boolean): Promise<boolean> {
   const termId = link.getAttribute('href')?.slice(1) ?? ''
-  if (!terms.has(termId)) return false
-  const again = link === activeLink
+  if (!termsById.has(termId)) return false
+  const wasOpenHere = link === activeLink
   close()
-  if (again) return true
+  if (wasOpenHere) return true
   activeLink = link
-  byKey = fromKeyboard
-  id.value = termId
+  wasOpenedByKeyboard = fromKeyboard
+  openTermId.value = termId
   link.setAttribute('aria-expanded', 'true')
   await nextTick()
   positionCard()
@@ -47,38 +47,38 @@ function close(): void {
   clearTimeout(closeTimer)
   activeLink?.removeAttribute('aria-expanded')
   activeLink = null
-  id.value = ''
+  openTermId.value = ''
 }
 
 /** Places the card below the link if it fits, otherwise above. */
 function positionCard(): void {
   if (!activeLink || !card.value) return
   // A wrapped link has one box per line; use the last.
-  const at = [...activeLink.getClientRects()].at(-1) ?? activeLink.getBoundingClientRect()
-  if (at.bottom < 0 || at.top > innerHeight) return close()
+  const linkBox = [...activeLink.getClientRects()].at(-1) ?? activeLink.getBoundingClientRect()
+  if (linkBox.bottom < 0 || linkBox.top > innerHeight) return close()
   const { offsetWidth: width, offsetHeight: height } = card.value
-  const below = at.bottom + GAP + height <= innerHeight || at.top < height + GAP
-  place.value = {
-    left: `${Math.max(GAP, Math.min(at.left, document.documentElement.clientWidth - width - GAP))}px`,
-    top: `${below ? at.bottom + GAP : activeLink.getBoundingClientRect().top - GAP - height}px`,
+  const isBelow = linkBox.bottom + GAP_PX + height <= innerHeight || linkBox.top < height + GAP_PX
+  position.value = {
+    left: `${Math.max(GAP_PX, Math.min(linkBox.left, document.documentElement.clientWidth - width - GAP_PX))}px`,
+    top: `${isBelow ? linkBox.bottom + GAP_PX : activeLink.getBoundingClientRect().top - GAP_PX - height}px`,
   }
 }
 
 function scheduleClose(): void {
   clearTimeout(closeTimer)
   if (!term.value) return
-  const words = textOf(term.value.definition).split(/\s+/).length
+  const wordCount = textOf(term.value.definition).split(/\s+/).length
   closeTimer = setTimeout(
     () => {
       // On a touch screen, :hover remains after a tap.
       const isInUse =
         card.value?.matches(':focus-within') ||
-        (byKey && activeLink === document.activeElement) ||
-        (matchMedia('(hover: hover)').matches && [card.value, activeLink].some(each => each?.matches(':hover')))
+        (wasOpenedByKeyboard && activeLink === document.activeElement) ||
+        (matchMedia('(hover: hover)').matches && [card.value, activeLink].some(element => element?.matches(':hover')))
       if (isInUse) scheduleClose()
       else close()
     },
-    MIN_OPEN_MS + words * MS_A_WORD,
+    MIN_OPEN_MS + wordCount * MS_PER_WORD,
   )
 }
 
@@ -87,8 +87,8 @@ useEventListener(
   document,
   'pointerdown',
   event => {
-    const on = event.target as Node
-    if (activeLink && !activeLink.contains(on) && !card.value?.contains(on)) close()
+    const target = event.target as Node
+    if (activeLink && !activeLink.contains(target) && !card.value?.contains(target)) close()
   },
   { capture: true },
 )
@@ -99,9 +99,9 @@ useEventListener(
     if (event.key !== 'Escape' || !activeLink) return
     event.preventDefault()
     event.stopPropagation()
-    const back = card.value?.contains(document.activeElement) ? activeLink : null
+    const linkToRefocus = card.value?.contains(document.activeElement) ? activeLink : null
     close()
-    back?.focus()
+    linkToRefocus?.focus()
   },
   { capture: true },
 )
@@ -113,7 +113,7 @@ defineExpose({ toggle, close })
 <!-- eslint-disable vue/no-v-html -- docs/glossaire.md, rendered when the deck is built -->
 <template>
   <div>
-    <div v-show="term" ref="card" class="term-card" :style="place">
+    <div v-show="term" ref="card" class="term-card" :style="position">
       <template v-if="term">
         <p class="name">
           <strong>{{ term.term }}</strong>

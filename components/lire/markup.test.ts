@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest'
 import type { GlossaryTerm } from 'virtual:deck-reading'
 import { readDeck } from '../../scripts/deck.ts'
 import { FIXTURE_DECK } from '../../test-support/project.ts'
-import { fold, foldedText, findMatches, searchTermsOf } from './fold.ts'
+import { normalizeWithOffsets, foldedText, findMatches, searchTermsOf } from './fold.ts'
 import { escapeHtml } from '../../composables/html.ts'
-import { linkTerms, highlight, termFinder, textOf } from './markup.ts'
+import { linkTerms, highlight, createTermFinder, textOf } from './markup.ts'
 
 describe('search', () => {
   it.each([
@@ -18,19 +18,22 @@ describe('search', () => {
     ['rien', 'tout', []],
     ['abcd', 'ab bc', ['abc']],
     ['💥 panne', 'panne', ['panne']],
-  ])('in %j finds %j', (text, query, found) => {
-    expect(findMatches(text, searchTermsOf(query)).map(({ from, to }) => text.slice(from, to))).toEqual(found)
+  ])('in the text %j, the query %j matches %j', (text, query, expectedMatches) => {
+    expect(findMatches(text, searchTermsOf(query)).map(({ from, to }) => text.slice(from, to))).toEqual(expectedMatches)
   })
 
-  it('foldedText and fold give the same text', async () => {
+  it('normalizes to the same text with and without offsets', async () => {
     const { slides } = await readDeck(FIXTURE_DECK)
-    for (const { content, note = '' } of slides) expect(foldedText(content + note)).toBe(fold(content + note).text)
-    expect(foldedText('Œuvre\u2060\u202F: L’ÎLE – e\u0301')).toBe(fold('Œuvre\u2060\u202F: L’ÎLE – e\u0301').text)
+    for (const { content, note = '' } of slides)
+      expect(foldedText(content + note)).toBe(normalizeWithOffsets(content + note).text)
+    expect(foldedText('Œuvre\u2060\u202F: L’ÎLE – e\u0301')).toBe(
+      normalizeWithOffsets('Œuvre\u2060\u202F: L’ÎLE – e\u0301').text,
+    )
   })
 
-  it('maps folded characters to source offsets, and finds no words in a blank query', () => {
-    expect(fold('Œé').text).toBe('oee')
-    expect(fold('Œé').offsets).toEqual([0, 0, 1, 2])
+  it('maps normalized characters to source offsets, and finds no words in a blank query', () => {
+    expect(normalizeWithOffsets('Œé').text).toBe('oee')
+    expect(normalizeWithOffsets('Œé').offsets).toEqual([0, 0, 1, 2])
     expect(searchTermsOf('  \u00A0 ')).toEqual([])
   })
 })
@@ -60,7 +63,7 @@ describe('glossary links', () => {
     english: '',
     definition: '',
   })
-  const finder = termFinder([
+  const finder = createTermFinder([
     term('e', 'entrée'),
     term('v', 'entrée vide'),
     term('m', 'majorité', 'quorum'),
@@ -88,8 +91,8 @@ describe('glossary links', () => {
   })
 
   it('links a term only once per slide', () => {
-    const seen = new Set<string>()
-    expect(linkTerms('le quorum', finder, seen)).toContain('<a')
-    expect(linkTerms('le quorum', finder, seen)).toBe('le quorum')
+    const linkedIds = new Set<string>()
+    expect(linkTerms('le quorum', finder, linkedIds)).toContain('<a')
+    expect(linkTerms('le quorum', finder, linkedIds)).toBe('le quorum')
   })
 })

@@ -5,13 +5,14 @@
 import { nextTick, onBeforeUnmount, onMounted, ref } from 'vue'
 import type { Ref } from 'vue'
 import { useDebounceFn, useEventListener, useThrottleFn } from '@vueuse/core'
-import { dockedHeight, BAR_HEIGHT_PX } from './useDocking.ts'
+import { dockedHeight, SEARCH_BAR_HEIGHT_PX } from './useDocking.ts'
 import { isRendered } from '../../composables/visibility.ts'
 
+/** Stored in `history.state`, so its keys must not change. */
 interface ReadingPosition {
-  /** The id of the last heading passed. `line` is the index of the current block under that heading. */
+  /** The id of the last heading passed. */
   readonly id: string
-  readonly line: number
+  /** The index of the current block under that heading. */ readonly line: number
   /** Fraction of the block above the reading line. If negative, its distance below that line in px. */
   readonly read: number
   /** The reading line, in px from the top of the window. */
@@ -23,14 +24,15 @@ const HEADING_PASSED_PX = 160
 /** The reading line is just under the search bar, or under the docked player. */
 const READING_LINE_PX = 100
 const isDocked = () => document.querySelector('.lire .run-player .docked') !== null
-const currentReadingLine = (docked = isDocked()) => (docked ? BAR_HEIGHT_PX + dockedHeight() : READING_LINE_PX)
+const currentReadingLine = (isPlayerDocked = isDocked()) =>
+  isPlayerDocked ? SEARCH_BAR_HEIGHT_PX + dockedHeight() : READING_LINE_PX
 /** Excludes `details`, which opens or closes with the page's width. */
-const BLOCKS = 'h2, h3, p, li, tr, dt, dd, .run-picture'
+const BLOCK_SELECTOR = 'h2, h3, p, li, tr, dt, dd, .run-picture'
 
 /** The blocks of a heading's section, including the heading and collapsed blocks. */
 const blocksOf = (heading: Element): Element[] =>
-  [...(heading.closest('article') ?? heading.parentElement!).querySelectorAll(BLOCKS)].filter(
-    line => !line.parentElement!.closest('.still, .run-picture'),
+  [...(heading.closest('article') ?? heading.parentElement!).querySelectorAll(BLOCK_SELECTOR)].filter(
+    block => !block.parentElement!.closest('.still, .run-picture'),
   )
 
 /** @param scrollToAnchor called on load when no position is saved */
@@ -40,22 +42,28 @@ export function useReadingPosition(scrollToAnchor: () => void): {
 } {
   /** The id of the heading last passed; empty above the first. */
   const headingId = ref('')
-  let last: ReadingPosition | null = null
+  let lastPosition: ReadingPosition | null = null
 
   function measurePosition(): ReadingPosition | null {
     const headings = [...document.querySelectorAll<HTMLElement>('.lire main :is(h2, h3)[id]')]
-    const heading = headings.findLast(each => each.getBoundingClientRect().top < HEADING_PASSED_PX)
+    const heading = headings.findLast(element => element.getBoundingClientRect().top < HEADING_PASSED_PX)
     headingId.value = heading?.id ?? ''
-    return (last = heading ? { id: heading.id, ...lineOf(heading) } : null)
+    return (lastPosition = heading ? { id: heading.id, ...positionUnder(heading) } : null)
   }
 
-  function lineOf(heading: HTMLElement): Omit<ReadingPosition, 'id'> {
+  function positionUnder(heading: HTMLElement): Omit<ReadingPosition, 'id'> {
     const readingLineY = currentReadingLine()
-    const lines = blocksOf(heading)
-    const found = lines.findIndex(each => isRendered(each) && each.getBoundingClientRect().bottom > readingLineY)
-    const line = found < 0 ? lines.findLastIndex(isRendered) : found
-    const { top, height } = lines[line].getBoundingClientRect()
-    return { line, read: top > readingLineY ? readingLineY - top : (readingLineY - top) / height, readingLineY }
+    const blocks = blocksOf(heading)
+    const firstUnreadIndex = blocks.findIndex(
+      element => isRendered(element) && element.getBoundingClientRect().bottom > readingLineY,
+    )
+    const blockIndex = firstUnreadIndex < 0 ? blocks.findLastIndex(isRendered) : firstUnreadIndex
+    const { top, height } = blocks[blockIndex].getBoundingClientRect()
+    return {
+      line: blockIndex,
+      read: top > readingLineY ? readingLineY - top : (readingLineY - top) / height,
+      readingLineY,
+    }
   }
 
   /** Must be debounced: browsers allow only about a hundred history updates in 30 seconds. */
@@ -63,19 +71,22 @@ export function useReadingPosition(scrollToAnchor: () => void): {
     history.replaceState({ ...history.state, reading: measurePosition() }, '')
   }
 
-  function goTo(saved: ReadingPosition | null, readingLineY = saved?.readingLineY ?? READING_LINE_PX): void {
-    const heading = saved && document.getElementById(saved.id)
+  function scrollToPosition(
+    position: ReadingPosition | null,
+    readingLineY = position?.readingLineY ?? READING_LINE_PX,
+  ): void {
+    const heading = position && document.getElementById(position.id)
     if (!heading) return void scrollTo({ top: 0, behavior: 'instant' })
-    const lines = blocksOf(heading)
+    const blocks = blocksOf(heading)
     // If that block is collapsed, use the next visible one.
-    const line = lines.slice(saved.line).find(isRendered) ?? heading
-    const read = line === lines[saved.line] ? saved.read : 0
-    const { top, height } = line.getBoundingClientRect()
-    scrollTo({ top: scrollY + top - readingLineY + (read < 0 ? read : read * height), behavior: 'instant' })
+    const block = blocks.slice(position.line).find(isRendered) ?? heading
+    const offset = block === blocks[position.line] ? position.read : 0
+    const { top, height } = block.getBoundingClientRect()
+    scrollTo({ top: scrollY + top - readingLineY + (offset < 0 ? offset : offset * height), behavior: 'instant' })
     measurePosition()
   }
 
-  const saved = () => (history.state as { reading?: ReadingPosition | null } | null)?.reading
+  const loadPosition = () => (history.state as { reading?: ReadingPosition | null } | null)?.reading
 
   useEventListener(window, 'scroll', useThrottleFn(measurePosition, 150, true), { passive: true })
   useEventListener(window, ['scroll', 'resize'], useDebounceFn(savePosition, 300, { maxWait: 500 }), { passive: true })
@@ -84,8 +95,8 @@ export function useReadingPosition(scrollToAnchor: () => void): {
   useEventListener(window, 'pagehide', savePosition)
   useEventListener(window, 'popstate', async () => {
     await nextTick()
-    const place = saved()
-    if (place !== undefined) goTo(place)
+    const position = loadPosition()
+    if (position !== undefined) scrollToPosition(position)
   })
 
   /** The position restored on load, reapplied until the first input because late fonts reflow the text. */
@@ -99,30 +110,33 @@ export function useReadingPosition(scrollToAnchor: () => void): {
     { passive: true },
   )
 
-  let width = innerWidth
+  let lastWindowWidth = innerWidth
   useEventListener(window, 'resize', async () => {
     // A phone's address bar changes only the height, which reflows nothing.
-    if (innerWidth === width) return
-    width = innerWidth
-    const read = last
+    if (innerWidth === lastWindowWidth) return
+    lastWindowWidth = innerWidth
+    const positionBeforeResize = lastPosition
     await nextTick()
     requestAnimationFrame(() =>
       initialPosition === undefined
-        ? goTo(read, currentReadingLine((read?.readingLineY ?? READING_LINE_PX) > READING_LINE_PX))
-        : goTo(initialPosition),
+        ? scrollToPosition(
+            positionBeforeResize,
+            currentReadingLine((positionBeforeResize?.readingLineY ?? READING_LINE_PX) > READING_LINE_PX),
+          )
+        : scrollToPosition(initialPosition),
     )
   })
 
   onMounted(async () => {
     // The browser would restore a pixel offset before the page has its full height.
     history.scrollRestoration = 'manual'
-    initialPosition = saved()
+    initialPosition = loadPosition()
     await nextTick()
     if (initialPosition === undefined) return scrollToAnchor()
-    goTo(initialPosition)
+    scrollToPosition(initialPosition)
     await document.fonts.ready
     requestAnimationFrame(() => {
-      if (initialPosition !== undefined) goTo(initialPosition)
+      if (initialPosition !== undefined) scrollToPosition(initialPosition)
     })
   })
   onBeforeUnmount(() => {

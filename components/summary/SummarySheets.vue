@@ -9,16 +9,16 @@ import SummaryContent from './SummaryContent.vue'
 
 const sheets = useTemplateRef('sheets')
 const overflows = ref<boolean[]>()
-const measure = () =>
+const findOverflows = () =>
   (sheets.value ?? []).map(
     ({ children: [content, footer] }) => content.getBoundingClientRect().bottom > footer.getBoundingClientRect().top,
   )
 
 onMounted(async () => {
   // Force a layout first: that is what starts loading the fonts.
-  measure()
+  findOverflows()
   await document.fonts.ready
-  overflows.value = measure()
+  overflows.value = findOverflows()
 })
 </script>
 

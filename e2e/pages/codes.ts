@@ -2,7 +2,7 @@
 import jsQR from 'jsqr'
 import { getDocumentProxy } from 'unpdf'
 
-export interface Code {
+export interface QrCode {
   /** The decoded text; null if the code cannot be scanned. */
   readonly text: string | null
   /** The URL of the PDF link that covers the code. */
@@ -24,15 +24,15 @@ export async function open(bytes: string): Promise<number> {
 }
 
 /** Scans the area of each link on a page whose URL has the given prefix. */
-export async function codesOf(no: number, urlPrefix: string): Promise<Code[]> {
+export async function codesOf(no: number, urlPrefix: string): Promise<QrCode[]> {
   const page = await pdf.getPage(no)
   const links = ((await page.getAnnotations()) as { url?: string; rect: number[] }[]).filter(({ url }) =>
     url?.startsWith(urlPrefix),
   )
-  const codes: Code[] = []
+  const codes: QrCode[] = []
   for (const { url, rect } of links) {
-    const whole = page.getViewport({ scale: SCALE })
-    const [left, top, right, bottom] = whole.convertToViewportRectangle(rect) as number[]
+    const pageViewport = page.getViewport({ scale: SCALE })
+    const [left, top, right, bottom] = pageViewport.convertToViewportRectangle(rect) as number[]
     const [x, y] = [Math.min(left, right), Math.min(top, bottom)]
     const canvas = new OffscreenCanvas(Math.ceil(Math.abs(right - left)), Math.ceil(Math.abs(bottom - top)))
     const context = canvas.getContext('2d')!

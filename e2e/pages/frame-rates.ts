@@ -17,25 +17,24 @@ import type { Scenario } from '../../sim/run/scenario.ts'
 /** Frames per second. All three rates have a frame every sixth of a second, where they are compared. */
 export const RATES = [30, 60, 144] as const
 const COMMON_RATE = 6
-export const SEEDS = 20
-/** For `playFreely`: time of the first action (µs), then play time at adaptive tempo and at real speed (ms). */
-const FIRST_ACT = 3_000_000
+export const SEED_COUNT = 20
+/** For `playWithoutCues`: time of the first action, then play time at the adaptive speed and at real speed. */
+const FIRST_ACTION_MICROS = 3_000_000
 const TEMPO_MS = 2_000
 const REAL_TIME_MS = 9_000
 /** Start of the fake clock, in ms since the epoch. Each click starts one minute after the previous one. */
 const START_MS = 1_767_225_600_000
-const MINUTE = 60_000
+const MINUTE_MS = 60_000
 
 /** The result of playing one scenario with one seed. */
-interface Played {
+interface PlayResult {
   /** Why a cue was not reached with this seed; empty if all were. */
   readonly error: string
-  /** Hash of the whole trace. */
-  readonly hash: string
-  /** Digests of the frames common to all rates, and of each cue. */
-  readonly frames: readonly string[]
+  readonly traceHash: string
+  /** Hashes of the frames common to all rates, and of each cue. */
+  readonly digests: readonly string[]
   /** Animation frames that were drawn. */
-  readonly drawn: number
+  readonly frameCount: number
 }
 
 /** The fake wall clock and the pending animation frame callback. */
@@ -68,44 +67,44 @@ function withClock<T>(work: (clock: Clock) => T): T {
 }
 
 /**
- * Every scenario with its own seed and at least one other, and every world with the seeds 1 to `seeds`. The render loop
- * is shared, so playing every scenario with every seed would take ten times longer to cover the same code.
+ * Every scenario with its own seed and at least one other, and every world with the seeds 1 to `seedCount`. The render
+ * loop is shared, so playing every scenario with every seed would take ten times longer for the same code.
  */
-function casesOf(seeds: number): Map<string, Scenario> {
+function casesOf(seedCount: number): Map<string, Scenario> {
   const cases = [...scenarios]
   for (const world of new Set(scenarios.map(scenario => scenario.world))) {
     // This world uses no randomness.
     if (world === 'platform') continue
-    const ofWorld = scenarios.filter(scenario => scenario.world === world)
-    for (let i = 0; i < Math.max(seeds, ofWorld.length); i++)
-      cases.push({ ...ofWorld[i % ofWorld.length], seed: 1 + (i % seeds) })
+    const worldScenarios = scenarios.filter(scenario => scenario.world === world)
+    for (let i = 0; i < Math.max(seedCount, worldScenarios.length); i++)
+      cases.push({ ...worldScenarios[i % worldScenarios.length], seed: 1 + (i % seedCount) })
   }
   return new Map(cases.map(scenario => [`${scenario.id}, seed ${scenario.seed}`, scenario]))
 }
 
 /** Plays each case of `casesOf`. */
-export async function playAll(rate: number, seeds: number): Promise<Record<string, Played>> {
-  const played: Record<string, Played> = {}
-  for (const [name, scenario] of casesOf(seeds)) {
+export async function playAll(rate: number, seedCount: number): Promise<Record<string, PlayResult>> {
+  const results: Record<string, PlayResult> = {}
+  for (const [name, scenario] of casesOf(seedCount)) {
     await prepare(scenario)
-    played[name] = withClock(clock => play(scenario, rate, clock))
+    results[name] = withClock(clock => play(scenario, rate, clock))
   }
-  return played
+  return results
 }
 
-function play(original: Scenario, rate: number, clock: Clock): Played {
-  const story = followStory(original, rate, clock)
-  if (story.error === '') return story
-  const free = playFreely(original, rate, clock)
+function play(original: Scenario, rate: number, clock: Clock): PlayResult {
+  const scripted = playCues(original, rate, clock)
+  if (scripted.error === '') return scripted
+  const fallback = playWithoutCues(original, rate, clock)
   return {
-    error: story.error,
-    hash: free.hash,
-    drawn: story.drawn + free.drawn,
-    frames: [...story.frames, story.hash, ...free.frames],
+    error: scripted.error,
+    traceHash: fallback.traceHash,
+    frameCount: scripted.frameCount + fallback.frameCount,
+    digests: [...scripted.digests, scripted.traceHash, ...fallback.digests],
   }
 }
 
-function stageOf(scenario: Scenario): Stage<unknown> {
+function createStage(scenario: Scenario): Stage<unknown> {
   const stage = useStage({
     scenario: shallowRef(scenario),
     ready: ref(true),
@@ -119,8 +118,8 @@ function stageOf(scenario: Scenario): Stage<unknown> {
 }
 
 /** Plays from cue to cue, as a slide does. */
-function followStory(scenario: Scenario, rate: number, clock: Clock): Played {
-  const stage = stageOf(scenario)
+function playCues(scenario: Scenario, rate: number, clock: Clock): PlayResult {
+  const stage = createStage(scenario)
   const frames: string[] = []
   let drawn = 0
   const run = stage.run()
@@ -128,53 +127,53 @@ function followStory(scenario: Scenario, rate: number, clock: Clock): Played {
     stage.show(atCue(run, 0, 1, 'test'))
     frames.push(digestOf(stage.frame.value!))
     for (let cue = 1; cue < cuesOf(scenario).length; cue++) {
-      clock.now = START_MS + cue * MINUTE
+      clock.now = START_MS + cue * MINUTE_MS
       stage.show(towardsCue(run, cue, clock.now, cue + 1, 'test'))
-      drawn += follow(stage, rate, clock, frames, Infinity)
+      drawn += renderFrames(stage, rate, clock, frames, Infinity)
       frames.push(digestOf(stage.frame.value!))
     }
   })
   stage.stop()
-  return { error: stage.error.value, hash: runHash(run), frames, drawn }
+  return { error: stage.error.value, traceHash: runHash(run), digests: frames, frameCount: drawn }
 }
 
 /** Fallback when a cue is not reached: applies the scripted actions one second apart, and plays at two speeds. */
-function playFreely(original: Scenario, rate: number, clock: Clock): Played {
+function playWithoutCues(original: Scenario, rate: number, clock: Clock): PlayResult {
   // `plus`: µs to wait after the step's event, or else after the previous step.
   const scenario = { ...original, id: `${original.id}, without its story`, story: [{ cue: original.title, plus: 0 }] }
-  const stage = stageOf(scenario)
-  const acts = original.story.flatMap(step => ('act' in step ? [step.act] : []))
-  const log = acts.map((action, i) => ({ at: FIRST_ACT + i * SECOND, id: `a${i}`, action }))
+  const stage = createStage(scenario)
+  const actions = original.story.flatMap(step => ('act' in step ? [step.act] : []))
+  const log = actions.map((action, i) => ({ at: FIRST_ACTION_MICROS + i * SECOND, id: `a${i}`, action }))
   const frames: string[] = []
-  const begin = {
+  const initialPlayback = {
     ...atCue(stage.run(), 0, 1, 'test'),
     branches: log.length > 0 ? [{ id: 'b', born: 1, log }] : [],
     branch: log.length > 0 ? 'b' : '',
   }
   clock.now = START_MS
   // Setting `since`, the wall-clock start time, starts playback.
-  stage.show({ ...begin, since: clock.now })
-  const slow = follow(stage, rate, clock, frames, TEMPO_MS)
-  clock.now = START_MS + MINUTE
-  stage.show({ ...begin, since: clock.now, speed: 1, from: stage.frame.value!.at })
-  const drawn = slow + follow(stage, rate, clock, frames, REAL_TIME_MS)
+  stage.show({ ...initialPlayback, since: clock.now })
+  const tempoFrameCount = renderFrames(stage, rate, clock, frames, TEMPO_MS)
+  clock.now = START_MS + MINUTE_MS
+  stage.show({ ...initialPlayback, since: clock.now, speed: 1, from: stage.frame.value!.at })
+  const drawn = tempoFrameCount + renderFrames(stage, rate, clock, frames, REAL_TIME_MS)
   stage.stop()
   if (stage.error.value !== '') throw new Error(stage.error.value)
-  return { error: '', hash: runHash(stage.run()), frames, drawn }
+  return { error: '', traceHash: runHash(stage.run()), digests: frames, frameCount: drawn }
 }
 
 /** Renders until playback stops or `ms` have passed, and returns the number of frames. */
-function follow(stage: Stage<unknown>, rate: number, clock: Clock, frames: string[], ms: number): number {
+function renderFrames(stage: Stage<unknown>, rate: number, clock: Clock, frames: string[], ms: number): number {
   const start = clock.now
-  let no = 0
+  let frameNo = 0
   // No frame is requested after playback ends or fails.
   while (clock.callback && clock.now - start < ms) {
     const draw = clock.callback
     clock.callback = null
     // A single division keeps the times shared by two rates bit-identical.
-    clock.now = start + (++no * 1000) / rate
+    clock.now = start + (++frameNo * 1000) / rate
     draw()
-    if (no % (rate / COMMON_RATE) === 0 && stage.playing.value) frames.push(digestOf(stage.frame.value!))
+    if (frameNo % (rate / COMMON_RATE) === 0 && stage.playing.value) frames.push(digestOf(stage.frame.value!))
   }
-  return no
+  return frameNo
 }

@@ -9,24 +9,27 @@ import type { Run, TimedAction } from '../../sim/run/run.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
 
-export { playAll, RATES, SEEDS } from './frame-rates.ts'
+export { playAll, RATES, SEED_COUNT as SEEDS } from './frame-rates.ts'
 
 interface Fingerprint {
-  /** Hash of the whole trace. */
-  readonly hash: string
-  /** Number of events in the trace. */
-  readonly rows: number
+  readonly traceHash: string
+  readonly eventCount: number
   /** Simulated times of the scenario's captions, µs. */
-  readonly cues: readonly number[]
-  /** Digests of the last frame, and of the first cue's frame after seeking back. */
-  readonly last: string
-  readonly first: string
+  readonly cueTimes: readonly number[]
+  /** A digest is the hash of the state shown at one time (a frame). */
+  readonly lastFrameDigest: string
+  /** Taken after seeking back to the first caption. */
+  readonly firstCueDigest: string
 }
 
-const actionAt = (at: number, action: TimedAction['action']): TimedAction => ({ at: at * 1000, id: `a${at}`, action })
+const actionAt = (atMs: number, action: TimedAction['action']): TimedAction => ({
+  at: atMs * 1000,
+  id: `a${atMs}`,
+  action,
+})
 
-/** User actions applied to `two-sites-cut`. */
-export const log: readonly TimedAction[] = [
+/** Applied to `two-sites-cut`. */
+export const userActions: readonly TimedAction[] = [
   actionAt(1_340, { type: 'write', client: 'c1', key: 'y', value: '1' }),
   actionAt(1_343, { type: 'cut', from: 'A', to: 'B' }),
   actionAt(2_500, { type: 'write', client: 'c2', key: 'y', value: '2' }),
@@ -38,7 +41,7 @@ export const log: readonly TimedAction[] = [
   actionAt(9_700, { type: 'restart', member: 'm1' }),
 ]
 
-const names = ['m1', 'm2', 'm3', 'm4', 'm5']
+const memberNames = ['m1', 'm2', 'm3', 'm4', 'm5']
 /** Five members for one minute, with packet loss and heavy jitter. */
 const badNetwork: Scenario = {
   id: 'bad-network',
@@ -53,8 +56,8 @@ const badNetwork: Scenario = {
       { between: ['A', 'B'], latency: 2_500, jitter: 20_000, loss: 0.05 },
       { between: ['B', 'B'], latency: 300, jitter: 900, loss: 0.01 },
     ],
-    members: names.map((name, i) => ({ name, site: i < 3 ? 'A' : 'B' })),
-    clients: [{ name: 'c1', site: 'B', endpoints: names, every: 50_000, from: 2_000_000 }],
+    members: memberNames.map((name, i) => ({ name, site: i < 3 ? 'A' : 'B' })),
+    clients: [{ name: 'c1', site: 'B', endpoints: memberNames, every: 50_000, from: 2_000_000 }],
   },
   story: [
     // `plus`: µs to wait after the step's event, or else after the previous step.
@@ -68,21 +71,25 @@ const badNetwork: Scenario = {
 /** Opens a new run of each case, keyed by name. */
 export async function openRuns(): Promise<Record<string, Run>> {
   const etcd = await loadWorld('etcd')
-  const played: Record<string, Run> = {}
-  for (const s of scenarios) played[s.id] = openRun(await loadWorld(s.world), s)
-  const acted = scenarios.find(s => s.id === 'two-sites-cut')!
-  return { ...played, 'two-sites-cut, acted in': openRun(etcd, acted, log), 'bad-network': openRun(etcd, badNetwork) }
+  const runs: Record<string, Run> = {}
+  for (const s of scenarios) runs[s.id] = openRun(await loadWorld(s.world), s)
+  const twoSitesCut = scenarios.find(s => s.id === 'two-sites-cut')!
+  return {
+    ...runs,
+    'two-sites-cut, acted in': openRun(etcd, twoSitesCut, userActions),
+    'bad-network': openRun(etcd, badNetwork),
+  }
 }
 
 /** Plays a run to its end, then seeks back to its first cue. */
 export function fingerprint(run: Run): Fingerprint {
-  const last = digestOf(frameAt(run, playStory(run)))
+  const lastFrameDigest = digestOf(frameAt(run, playStory(run)))
   return {
-    hash: runHash(run),
-    rows: run.recorder.kernel.trace.count,
-    cues: run.cues.map(c => c.at),
-    last,
-    first: digestOf(frameAt(run, run.cues[0].at)),
+    traceHash: runHash(run),
+    eventCount: run.recorder.kernel.trace.count,
+    cueTimes: run.cues.map(c => c.at),
+    lastFrameDigest,
+    firstCueDigest: digestOf(frameAt(run, run.cues[0].at)),
   }
 }
 

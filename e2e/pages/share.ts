@@ -27,21 +27,21 @@ host.style.padding = `${(600 * MARGIN) / (CANVAS.width + 2 * MARGIN)}px`
 const app = createApp(renderer.scene, { view, at, interactive: true })
 app.mount(host)
 
-const words = { title: 'Deux sites & un lien', desc: 'Le lien est <coupé>.' }
+const textAlternative = { title: 'Deux sites & un lien', desc: 'Le lien est <coupé>.' }
 const bytesOf = async (blob: Blob) => ({ type: blob.type, bytes: [...new Uint8Array(await blob.arrayBuffer())] })
 
-export const svg = () => standaloneSvg(document.querySelector<SVGSVGElement>('svg.scene')!, words)
+export const svg = () => standaloneSvg(document.querySelector<SVGSVGElement>('svg.scene')!, textAlternative)
 export const png = async () => bytesOf(await pngOf(await svg()))
 
 /** When the leader is stopped, in µs. */
 const CRASH_AT = 3_000_000
-const played = () => openRun(etcd, scenario, [{ at: CRASH_AT, id: 'a', action: { type: 'crash', member: 'm1' } }])
+const openCrashRun = () => openRun(etcd, scenario, [{ at: CRASH_AT, id: 'a', action: { type: 'crash', member: 'm1' } }])
 
 /** A video of the virtual second around the crash. */
 function createClipVideo(): Promise<Video & { close: () => void }> {
-  const again = played()
-  const clip = { ...defaultClip(again, CRASH_AT + 500_000, 1), from: CRASH_AT - 500_000 }
-  return createRunVideo(again, clip, { renderer, title: scenario.title, messages: 'all', app: app._context })
+  const crashRun = openCrashRun()
+  const clip = { ...defaultClip(crashRun, CRASH_AT + 500_000, 1), from: CRASH_AT - 500_000 }
+  return createRunVideo(crashRun, clip, { renderer, title: scenario.title, messages: 'all', app: app._context })
 }
 
 /** Hashes of the video frames at these times, in ms. */
@@ -49,25 +49,25 @@ export async function pictures(instants: readonly number[]): Promise<string[]> {
   const video = await createClipVideo()
   const canvas = Object.assign(document.createElement('canvas'), { width: WIDTH, height: HEIGHT })
   const context = canvas.getContext('2d', { willReadFrequently: true })!
-  const found: string[] = []
+  const hashes: string[] = []
   for (const ms of instants) {
     await video.drawAt(ms, context)
     const digest = await crypto.subtle.digest('SHA-256', context.getImageData(0, 0, WIDTH, HEIGHT).data)
-    found.push([...new Uint8Array(digest)].join())
+    hashes.push([...new Uint8Array(digest)].join())
   }
   video.close()
-  return found
+  return hashes
 }
 
-async function encode(video: Video, cancelAt = Infinity) {
-  const stop = new AbortController()
+async function encode(video: Video, cancelAtProgress = Infinity) {
+  const abortController = new AbortController()
   const progress: number[] = []
   const start = performance.now()
   const file = await exportVideo(video, {
-    signal: stop.signal,
+    signal: abortController.signal,
     onProgress: share => {
       progress.push(share)
-      if (share >= cancelAt) stop.abort()
+      if (share >= cancelAtProgress) abortController.abort()
     },
   }).then(
     async ({ extension, content }) => ({ extension, ...(await bytesOf(content)) }),
@@ -94,11 +94,14 @@ const square = (durationMs: number): Video => ({
     return Promise.resolve()
   },
 })
-export const squareVideo = (durationMs: number, cancelAt?: number) => encode(square(durationMs), cancelAt)
+export const squareVideo = (durationMs: number, cancelAtProgress?: number) =>
+  encode(square(durationMs), cancelAtProgress)
 
 /** Exports the test video with WebCodecs unavailable. */
-export async function withoutWebCodecs(durationMs: number, cancelAt?: number) {
-  const known = VideoEncoder
+export async function withoutWebCodecs(durationMs: number, cancelAtProgress?: number) {
+  const originalEncoder = VideoEncoder
   Object.assign(globalThis, { VideoEncoder: undefined })
-  return encode(square(durationMs), cancelAt).finally(() => Object.assign(globalThis, { VideoEncoder: known }))
+  return encode(square(durationMs), cancelAtProgress).finally(() =>
+    Object.assign(globalThis, { VideoEncoder: originalEncoder }),
+  )
 }

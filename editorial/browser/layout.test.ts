@@ -1,13 +1,13 @@
 /** Checks that the built slides fit the screen, and that the handout fits its pages. */
 import { afterAll, beforeAll, it } from 'vitest'
 import { measureHandout } from '../../e2e/handout-sheets.ts'
-import { checkSlides, SIZES } from '../../e2e/slide-checks.ts'
+import { checkSlides, SCREEN_SIZES } from '../../e2e/slide-checks.ts'
 import { startDeck } from '../../e2e/support.ts'
 import type { Deck } from '../../e2e/support.ts'
 import { DIST } from '../../scripts/build.ts'
 import { ROOT } from '../../scripts/deck.ts'
 import { howMany } from '../../test-support/amount.ts'
-import { report } from '../report.ts'
+import { failOnProblems } from '../report.ts'
 
 let deck: Deck
 beforeAll(async () => {
@@ -16,23 +16,29 @@ beforeAll(async () => {
 afterAll(() => deck?.close())
 
 // Each pass gives a slide another screen size. Only the long suite runs more than one.
-it.each([...SIZES.keys()].slice(0, howMany(1, SIZES.length)))(
+it.each([...SCREEN_SIZES.keys()].slice(0, howMany(1, SCREEN_SIZES.length)))(
   'every click fits, is legible and logs no error (pass %i)',
   async pass => {
-    // The first pass also audits every slide (`deck.rows`) for accessibility.
+    // The first pass also audits every slide for accessibility.
     const { problems } = await checkSlides(deck, ROOT, pass, pass === 0 ? deck.rows : [])
-    report(problems, 'Open these slides with “npm run dev”. Shorten or split what does not fit, and darken faint text.')
+    failOnProblems(
+      problems,
+      'Open these slides with “npm run dev”. Shorten or split what does not fit, and darken faint text.',
+    )
   },
 )
 
 it('the handout is legible, with no clipped text or half-empty page', async () => {
   const { sheets, browserErrors } = await measureHandout(deck)
-  const problems = sheets.flatMap(({ filled, small, cut }, i) =>
+  const problems = sheets.flatMap(({ fillRatio, tooSmallTexts, clippedTexts }, i) =>
     [
-      ...(filled < 0.5 && i < sheets.length - 1 ? [`only ${Math.round(filled * 100)} % is filled`] : []),
-      ...small.map(text => `“${text}” is smaller than 7 pt`),
-      ...cut.map(text => `“${text}” is clipped`),
+      ...(fillRatio < 0.5 && i < sheets.length - 1 ? [`only ${Math.round(fillRatio * 100)} % is filled`] : []),
+      ...tooSmallTexts.map(text => `“${text}” is smaller than 7 pt`),
+      ...clippedTexts.map(text => `“${text}” is clipped`),
     ].map(problem => `handout, page ${i + 1}: ${problem}`),
   )
-  report([...problems, ...browserErrors], 'Open /handout. Shorten the notes or enlarge the text of these slides.')
+  failOnProblems(
+    [...problems, ...browserErrors],
+    'Open /handout. Shorten the notes or enlarge the text of these slides.',
+  )
 })

@@ -1,4 +1,7 @@
-/** At every click, the presenter view shows the current notes in full and the start of the next ones. */
+/**
+ * At every click (animation step of a slide), the presenter view shows the current speaker notes in full and the start
+ * of the next ones. `address` is a slide's alias in URLs.
+ */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Page } from 'playwright-chromium'
 import { startDeck } from '../../e2e/support.ts'
@@ -6,7 +9,7 @@ import type { Deck } from '../../e2e/support.ts'
 import { howMany } from '../../test-support/amount.ts'
 import { DIST } from '../../scripts/build.ts'
 import { ROOT } from '../../scripts/deck.ts'
-import { report } from '../report.ts'
+import { failOnProblems } from '../report.ts'
 
 const SIZES = [
   { width: 1280, height: 720 },
@@ -24,15 +27,15 @@ afterAll(() => deck?.close())
 /** Waits for the given slide, click and window width, then lists the problems of the notes pane. */
 function problemsAt(page: Page, address: string, click: number, width: number): Promise<string[]> {
   return page.evaluate(
-    async ([wanted, wantedClick, wantedWidth]) => {
-      const frame = () => new Promise(requestAnimationFrame)
-      const isThere = () =>
+    async ([wantedAlias, wantedClick, wantedWidth]) => {
+      const nextFrame = () => new Promise(requestAnimationFrame)
+      const hasArrived = () =>
         innerWidth === wantedWidth &&
-        location.pathname === `/presenter/${wanted}` &&
+        location.pathname === `/presenter/${wantedAlias}` &&
         Number(new URLSearchParams(location.search).get('clicks') ?? 0) === wantedClick
-      for (let tries = 0; tries < 500 && !isThere(); tries++) await frame()
+      for (let tries = 0; tries < 500 && !hasArrived(); tries++) await nextFrame()
       // ResizeObserver callbacks run at the end of a frame.
-      await frame()
+      await nextFrame()
       await new Promise(done => setTimeout(done))
 
       const note = document.querySelector<HTMLElement>('.slidev-presenter .slidev-note')!
@@ -45,17 +48,17 @@ function problemsAt(page: Page, address: string, click: number, width: number): 
       const last = current.at(-1)
       const next = last && texts.slice(texts.indexOf(last) + 1).find(text => !parentOf(text).closest('.private-cue'))
 
-      const isSeen = (text: Text, end = text.length): boolean => {
+      const isInPane = (text: Text, end = text.length): boolean => {
         const range = new Range()
         range.setStart(text, 0)
         range.setEnd(text, Math.min(end, text.length))
         return [...range.getClientRects()].every(({ top, bottom }) => top >= pane.top && bottom <= pane.bottom)
       }
       return [
-        ...(isThere() ? [] : ['the window does not get there']),
+        ...(hasArrived() ? [] : ['the window does not get there']),
         ...(current.length > 0 ? [] : ['nothing to say']),
-        ...current.filter(text => !isSeen(text)).map(text => `out of view: “${text.data.trim().slice(0, 40)}…”`),
-        ...(next && !isSeen(next, 12) ? [`how it goes on is out of view: “${next.data.trim().slice(0, 40)}…”`] : []),
+        ...current.filter(text => !isInPane(text)).map(text => `out of view: “${text.data.trim().slice(0, 40)}…”`),
+        ...(next && !isInPane(next, 12) ? [`how it goes on is out of view: “${next.data.trim().slice(0, 40)}…”`] : []),
         ...(current.every(
           text => Number.parseFloat(getComputedStyle(parentOf(text)).fontSize) >= 20 || parentOf(text).matches('code'),
         )
@@ -75,23 +78,23 @@ it('the current notes and the next few words are visible at every click', async 
   // Skip painting, for speed: only the layout of the notes is measured.
   await page.addStyleTag({ content: '#app { opacity: 0 } .slidev-slide-content { display: none !important }' })
   const problems: string[] = []
-  let positions = 0
+  let positionCount = 0
   for (const { no, address, clicks } of deck.rows) {
     for (let click = 0; click <= clicks; click++) {
       // After a click on the notes, the browser's default for PageDown is to scroll them.
       if (click === 1) await page.mouse.click(page.viewportSize()!.width - 40, 200)
-      if (positions++ > 0) await page.keyboard.press('PageDown')
+      if (positionCount++ > 0) await page.keyboard.press('PageDown')
       // Rotate through the sizes; the long suite tries all of them at each click.
       for (let i = 0; i < howMany(1, SIZES.length); i++) {
-        const size = SIZES[(positions + i) % SIZES.length]
+        const size = SIZES[(positionCount + i) % SIZES.length]
         await page.setViewportSize(size)
         const found = await problemsAt(page, address, click, size.width)
-        problems.push(...found.map(each => `slide ${no}, click ${click}, ${size.width}×${size.height}: ${each}`))
+        problems.push(...found.map(problem => `slide ${no}, click ${click}, ${size.width}×${size.height}: ${problem}`))
       }
     }
   }
   await context.close()
-  report(problems, 'Give each click some notes, short enough to fit the presenter view.')
+  failOnProblems(problems, 'Give each click some notes, short enough to fit the presenter view.')
   expect(browserErrors).toEqual([])
-  expect(positions).toBe(deck.rows.reduce((sum, { clicks }) => sum + clicks + 1, 0))
+  expect(positionCount).toBe(deck.rows.reduce((sum, { clicks }) => sum + clicks + 1, 0))
 })

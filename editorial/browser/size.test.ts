@@ -18,7 +18,7 @@ beforeAll(async () => {
 })
 afterAll(() => deck?.close())
 
-it('the first slide is light', async () => {
+it('the first slide stays within its download budget', async () => {
   const { context } = await deck.open()
   await context.addInitScript(disablePreloading)
   const page = await context.newPage()
@@ -38,27 +38,27 @@ it('the first slide is light', async () => {
   await Promise.all(pending)
   await context.close()
 
-  const sum = (suffix: string): number =>
+  const bytesOf = (suffix: string): number =>
     [...transferred].filter(([path]) => path.endsWith(suffix)).reduce((total, [, size]) => total + size, 0)
   console.log(
-    `First slide: ${kb(sum('.js'))} of JavaScript, ${kb(sum('.woff2'))} of fonts, ${kb(sum(''))} in all, ${transferred.size} files, gzipped.`,
+    `First slide: ${formatKb(bytesOf('.js'))} of JavaScript, ${formatKb(bytesOf('.woff2'))} of fonts, ${formatKb(bytesOf(''))} in all, ${transferred.size} files, gzipped.`,
   )
-  expect(sum('.js')).toBeGreaterThan(0)
+  expect(bytesOf('.js')).toBeGreaterThan(0)
   // Includes the cover's simulation, which is loaded lazily.
-  expect(sum('.js'), 'Move heavy components off the first two slides').toBeLessThanOrEqual(370 * KB)
-  expect(sum('.woff2')).toBeGreaterThan(0)
-  expect(sum(''), 'Use smaller logos and cover images').toBeLessThanOrEqual(450 * KB)
+  expect(bytesOf('.js'), 'Move heavy components off the first two slides').toBeLessThanOrEqual(370 * KB)
+  expect(bytesOf('.woff2')).toBeGreaterThan(0)
+  expect(bytesOf(''), 'Use smaller logos and cover images').toBeLessThanOrEqual(450 * KB)
 })
 
-it('the whole deck is small', () => {
+it('the whole deck stays within its size budget', () => {
   const sizes = readdirSync(DIST, { recursive: true, withFileTypes: true })
     .filter(entry => entry.isFile())
     .map(entry => statSync(join(entry.parentPath, entry.name)).size)
   const total = sizes.reduce((sum, size) => sum + size, 0)
-  console.log(`dist/: ${kb(total)} in ${sizes.length} files.`)
+  console.log(`dist/: ${formatKb(total)} in ${sizes.length} files.`)
   expect(total, 'Shrink the images, and delete unused files from public/').toBeLessThanOrEqual(4500 * KB)
 })
 
-function kb(bytes: number): string {
+function formatKb(bytes: number): string {
   return `${(bytes / KB).toFixed(1)} kB`
 }

@@ -16,7 +16,7 @@ import {
 } from '../../sim/study/layout.ts'
 import { readDeck } from '../../scripts/deck.ts'
 import type { SourceSlide } from '../../scripts/deck.ts'
-import { report } from '../report.ts'
+import { failOnProblems } from '../report.ts'
 
 const { slides } = await readDeck()
 const slidesWith = (markup: string) => slides.filter(({ raw }) => raw.includes(markup))
@@ -27,7 +27,7 @@ const availabilityText = (share: number) => `${(share * 100).toFixed(share > 0.9
 
 function checkFigures({ file, line, raw }: SourceSlide, figures: string[]): void {
   const missing = figures.filter(figure => !normalize(raw).includes(normalize(figure)))
-  report(
+  failOnProblems(
     missing.map(figure => `${file}:${line}: ${figure}`),
     'The simulator computes these figures: write them in the slide’s text, alt text or notes.',
   )
@@ -48,8 +48,8 @@ it('gives the recorded failover times and the number of simulated runs', () => {
       const { medianMs, maxMs, again, runs } = summaryOf(recordedFailovers(preVote))
       checkFigures(slide, [secondsText(medianMs), secondsText(maxMs), `${again} fois sur ${runs}`])
     }
-    const simulated = /:runs="(\d+)"/.exec(slide.content)?.[1]
-    if (simulated) checkFigures(slide, [Number(simulated).toLocaleString('fr')])
+    const runCount = /:runs="(\d+)"/.exec(slide.content)?.[1]
+    if (runCount) checkFigures(slide, [Number(runCount).toLocaleString('fr')])
   }
 })
 

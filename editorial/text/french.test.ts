@@ -6,7 +6,7 @@ import { it } from 'vitest'
 import { deckTexts } from '../../scripts/text/deck-text.ts'
 import { lexiconOf, unknownWords } from '../../scripts/text/spelling.ts'
 import { findingsIn } from '../../scripts/text/typography.ts'
-import { report } from '../report.ts'
+import { failOnProblems } from '../report.ts'
 
 const texts = await deckTexts()
 const french = nspell(dictionary)
@@ -16,7 +16,7 @@ it('follows French typography', () => {
   const problems = texts.flatMap(({ file, line, text }) =>
     findingsIn(text).map(({ rule, excerpt }) => `${file}:${line}: ${excerpt} → ${rule.remedy}`),
   )
-  report(problems, 'Correct the typography (⍽ is U+00A0, ⎵ is U+202F, ▢ is code or English).')
+  failOnProblems(problems, 'Correct the typography (⍽ is U+00A0, ⎵ is U+202F, ▢ is code or English).')
 })
 
 it('has no unknown word', () => {
@@ -25,13 +25,13 @@ it('has no unknown word', () => {
     // Most sources have English titles, which frontmatter cannot mark as such.
     .filter(({ kind }) => kind !== 'source')
     .flatMap(({ file, line, text }) => unknownWords(text, lexicon).map(word => `${file}:${line}: ${word}`))
-  report(problems, 'Correct these words, add them to docs/mots.txt, or mark English with <span lang="en">.')
+  failOnProblems(problems, 'Correct these words, add them to docs/mots.txt, or mark English with <span lang="en">.')
 })
 
 it('keeps docs/mots.txt sorted and free of dictionary words', () => {
   const misplaced = projectWords.filter((word, i) => i > 0 && projectWords[i - 1].localeCompare(word, 'fr') >= 0)
-  report(misplaced, 'Keep docs/mots.txt in alphabetical order, without duplicates.')
-  report(
+  failOnProblems(misplaced, 'Keep docs/mots.txt in alphabetical order, without duplicates.')
+  failOnProblems(
     projectWords.filter(word => french.correct(word)),
     'Remove these words from docs/mots.txt: the dictionary has them.',
   )

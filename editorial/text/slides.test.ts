@@ -3,13 +3,13 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { it } from 'vitest'
 import type { Picture } from '../../components/figure/picture.ts'
-import { linkTerms, termFinder } from '../../components/lire/markup.ts'
+import { linkTerms, createTermFinder } from '../../components/lire/markup.ts'
 import { readDeck, ROOT } from '../../scripts/deck.ts'
 import { glossaryOf } from '../../scripts/reading/glossary.ts'
 import { figuresOf, slideTexts } from '../../scripts/text/deck-text.ts'
 import { sourceProblems } from '../../scripts/text/sources.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
-import { report } from '../report.ts'
+import { failOnProblems } from '../report.ts'
 
 const MAX_SLIDE_WORDS = 40
 const MAX_CAPTION_LENGTH = 75
@@ -26,7 +26,10 @@ it('keeps each slide short', () => {
       .reduce((sum, { words }) => sum + words, 0)
     return count > MAX_SLIDE_WORDS ? [`${file}:${line}: ${count} words`] : []
   })
-  report(problems, `Keep ${MAX_SLIDE_WORDS} words per slide, tables and code aside: move the rest to the notes.`)
+  failOnProblems(
+    problems,
+    `Keep ${MAX_SLIDE_WORDS} words per slide, tables and code aside: move the rest to the notes.`,
+  )
 })
 
 it('keeps each caption on one line', () => {
@@ -35,11 +38,11 @@ it('keeps each caption on one line', () => {
       .filter(caption => caption.length > MAX_CAPTION_LENGTH)
       .map(caption => `${file}:${line}: ${caption}`),
   )
-  report(problems, `Shorten these captions to ${MAX_CAPTION_LENGTH} characters, with “captions:” on the slide.`)
+  failOnProblems(problems, `Shorten these captions to ${MAX_CAPTION_LENGTH} characters, with “captions:” on the slide.`)
 })
 
 it('has a source for every figure', () => {
-  report(
+  failOnProblems(
     sourceProblems(readFileSync('docs/sources.md', 'utf8'), prose),
     'Update docs/sources.md, which lists the sources by slide title.',
   )
@@ -47,14 +50,14 @@ it('has a source for every figure', () => {
 
 it('has distinct titles', () => {
   const repeated = prose.filter(({ title }, i) => title !== '' && prose.findIndex(other => other.title === title) < i)
-  report(
+  failOnProblems(
     repeated.map(({ file, line, title }) => `${file}:${line}: ${title}`),
     'Retitle these slides: an earlier one has the same title.',
   )
 })
 
 it('defines every acronym', () => {
-  const finder = termFinder(glossaryOf(readFileSync('docs/glossaire.md', 'utf8')).flatMap(({ terms }) => terms))
+  const finder = createTermFinder(glossaryOf(readFileSync('docs/glossaire.md', 'utf8')).flatMap(({ terms }) => terms))
   const problems = prose
     .flatMap(({ texts }) => texts.filter(({ kind }) => ['title', 'body', 'table', 'label', 'note'].includes(kind)))
     .flatMap(({ file, line, text }) =>
@@ -62,7 +65,7 @@ it('defines every acronym', () => {
         .filter(word => !COMMON_ACRONYMS.includes(word) && !linkTerms(word, finder, new Set()).startsWith('<a'))
         .map(word => `${file}:${line}: ${word}`),
     )
-  report(problems, 'Define these acronyms in docs/glossaire.md.')
+  failOnProblems(problems, 'Define these acronyms in docs/glossaire.md.')
 })
 
 it('names existing pictures, with a click for each of their steps', async () => {
@@ -77,20 +80,20 @@ it('names existing pictures, with a click for each of their steps', async () => 
       }
     }
   }
-  report(problems, 'Correct the name of the picture or the clicks of its slide.')
+  failOnProblems(problems, 'Correct the name of the picture or the clicks of its slide.')
 })
 
 it('does not load KaTeX by accident', () => {
   const problems = slides.flatMap(({ file, line, raw }) =>
     raw.split('\n').flatMap((text, i) => (/\$.*\$/.test(text) ? [`${file}:${line + i}: ${text}`] : [])),
   )
-  report(problems, 'Two dollar signs on a line make Slidev load KaTeX: split the line unless it is a formula.')
+  failOnProblems(problems, 'Two dollar signs on a line make Slidev load KaTeX: split the line unless it is a formula.')
 })
 
 it('keeps every published slide alias', () => {
   const released = JSON.parse(readFileSync('test-support/released/594a066/aliases.json', 'utf8')) as string[]
   const missing = released.filter(alias => !slides.some(({ frontmatter }) => frontmatter.routeAlias === alias))
-  report(
+  failOnProblems(
     missing.map(alias => `/${alias}`),
     'These published links no longer open a slide. To keep one, give its “routeAlias:” to a visible slide.',
   )

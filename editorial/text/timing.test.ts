@@ -6,29 +6,35 @@ import { it } from 'vitest'
 import { measureClickTimings } from '../../scripts/click-timings.ts'
 import { formatProblem, readDeck } from '../../scripts/deck.ts'
 import { deckOutline } from '../../scripts/outline.ts'
-import { WORD_LIMIT } from '../../scripts/running-order.ts'
+import { MAX_NOTE_WORDS } from '../../scripts/running-order.ts'
 import { findSlowClicks } from '../../test-support/slow-clicks.ts'
-import { report } from '../report.ts'
+import { failOnProblems } from '../report.ts'
 
 const { slides } = await readDeck()
 const { rows, problems } = await deckOutline()
 
 it('has a valid outline', () => {
-  report(problems.map(formatProblem), 'Adjust these slides; “npm run outline” shows the timing of each.')
+  failOnProblems(problems.map(formatProblem), 'Adjust these slides; “npm run outline” shows the timing of each.')
 })
 
 it('has no more notes than can be spoken', () => {
-  const words = rows.reduce((sum, { noteWords }) => sum + noteWords, 0)
-  report(words > WORD_LIMIT ? [`${words} words`] : [], `Shorten the notes to ${WORD_LIMIT} words in all.`)
+  const wordCount = rows.reduce((sum, { noteWords }) => sum + noteWords, 0)
+  failOnProblems(
+    wordCount > MAX_NOTE_WORDS ? [`${wordCount} words`] : [],
+    `Shorten the notes to ${MAX_NOTE_WORDS} words in all.`,
+  )
 })
 
 it('has no animation that outlasts the notes of its click', async () => {
-  report(
+  failOnProblems(
     (await measureClickTimings(slides)).problems.map(formatProblem),
     'Say more during these clicks, or raise “watch:”.',
   )
 })
 
 it('shows the main event of each click within a second', async () => {
-  report(await findSlowClicks(slides), 'Move the previous cue closer to the event, so that the audience does not wait.')
+  failOnProblems(
+    await findSlowClicks(slides),
+    'Move the previous cue closer to the event, so that the audience does not wait.',
+  )
 })

@@ -2,7 +2,7 @@
 import { pathToFileURL } from 'node:url'
 import { PDFDocument } from 'pdf-lib'
 import type { Browser } from 'playwright-chromium'
-import { SLIDE_CONTENT } from '../../components/handout/slide-content.ts'
+import { SLIDE_CONTENT_SELECTOR } from '../../components/handout/slide-content.ts'
 import { launchBrowser } from '../browser.ts'
 import { readDeck } from '../deck.ts'
 import { plainTitle } from '../reading/slide-html.ts'
@@ -15,17 +15,17 @@ import type { SheetSource } from './sheets.ts'
 
 export type DocumentFormat = 'pdf' | 'pdf-per-slide' | 'handout' | 'summary' | 'timing' | 'pptx'
 
-const SLIDES = {
+const SLIDE_SHEETS = {
   sheetSelector: '.print-slide-container',
-  readySelector: SLIDE_CONTENT,
+  readySelector: SLIDE_CONTENT_SELECTOR,
   // Slidev also breaks the page after the last slide.
   style: '.print-slide-container:last-child { break-after: auto }',
 }
 
 const SOURCES: Record<DocumentFormat, SheetSource> = {
-  'pdf': { ...SLIDES, url: 'print?print=clicks' },
-  'pdf-per-slide': { ...SLIDES, url: 'print?print=true' },
-  'pptx': { ...SLIDES, url: 'print?print=clicks' },
+  'pdf': { ...SLIDE_SHEETS, url: 'print?print=clicks' },
+  'pdf-per-slide': { ...SLIDE_SHEETS, url: 'print?print=true' },
+  'pptx': { ...SLIDE_SHEETS, url: 'print?print=clicks' },
   'handout': { url: 'handout?print', sheetSelector: '.sheet', readySelector: '.step, .title-sheet nav, .measured' },
   'summary': { url: 'fiche?print', sheetSelector: '.sheet', readySelector: '.measured' },
   'timing': { url: 'minutage?print', sheetSelector: '.sheet', readySelector: 'h1' },
@@ -65,7 +65,7 @@ export async function verifySingleFile(file: string): Promise<void> {
   const browser = await launchBrowser().catch(() => undefined)
   if (!browser) return console.warn('warning: no browser was found, so the HTML file has not been opened to check it.')
   try {
-    await withSheets(browser, { ...SLIDES, url: `${pathToFileURL(file).href}?print=true#/print` }, () => {})
+    await withSheets(browser, { ...SLIDE_SHEETS, url: `${pathToFileURL(file).href}?print=true#/print` }, () => {})
   } finally {
     await browser.close()
   }

@@ -11,12 +11,13 @@ export function printSheets(
   options: Parameters<Page['pdf']>[0],
 ): Promise<{ pdf: Uint8Array; sheets: Sheet[] }> {
   return withSheets(browser, source, async (page, sheets) => {
-    const visible = await page.locator(source.sheetSelector).evaluateAll(findVisibleTexts)
+    const visibleTexts = await page.locator(source.sheetSelector).evaluateAll(findVisibleTexts)
     const pdf = await page.pdf({ preferCSSPageSize: true, printBackground: true, ...options })
-    const printed = (await textsOf(pdf)).map(normalize)
-    if (printed.length !== sheets.length) throw new Error(`${sheets.length} sheets became ${printed.length} pages.`)
-    const errors = visible.flatMap((texts, index) => {
-      const missing = texts.find(text => !printed[index].includes(normalize(text)))
+    const printedTexts = (await textsOf(pdf)).map(toComparable)
+    if (printedTexts.length !== sheets.length)
+      throw new Error(`${sheets.length} sheets became ${printedTexts.length} pages.`)
+    const errors = visibleTexts.flatMap((texts, index) => {
+      const missing = texts.find(text => !printedTexts[index].includes(toComparable(text)))
       return missing === undefined ? [] : `${describePage(sheets, index)} misses “${missing.trim()}”`
     })
     if (errors.length > 0) throw new Error(errors.join('\n'))
@@ -25,28 +26,32 @@ export function printSheets(
 }
 
 /** The text nodes of each sheet that must be found in the PDF. Runs in the browser. */
-function findVisibleTexts(all: (HTMLElement | SVGElement)[]): string[][] {
+function findVisibleTexts(sheetElements: (HTMLElement | SVGElement)[]): string[][] {
   const range = document.createRange()
   const isClippedOrRasterized = (text: Node, sheet: Element): boolean => {
     range.selectNodeContents(text)
     const box = range.getBoundingClientRect()
-    for (let at = text.parentElement; at !== null && at !== sheet.parentElement; at = at.parentElement) {
-      const { filter, overflow } = getComputedStyle(at)
+    for (
+      let ancestor = text.parentElement;
+      ancestor !== null && ancestor !== sheet.parentElement;
+      ancestor = ancestor.parentElement
+    ) {
+      const { filter, overflow } = getComputedStyle(ancestor)
       // Chromium prints filtered elements as bitmaps.
       if (filter !== 'none') return true
       if (overflow === 'visible') continue
-      const frame = at.getBoundingClientRect()
+      const clipBox = ancestor.getBoundingClientRect()
       if (
-        box.left < frame.left - 1 ||
-        box.right > frame.right + 1 ||
-        box.top < frame.top - 1 ||
-        box.bottom > frame.bottom + 1
+        box.left < clipBox.left - 1 ||
+        box.right > clipBox.right + 1 ||
+        box.top < clipBox.top - 1 ||
+        box.bottom > clipBox.bottom + 1
       )
         return true
     }
     return box.width === 0
   }
-  return all.map(sheet => {
+  return sheetElements.map(sheet => {
     const texts: string[] = []
     const walker = document.createTreeWalker(sheet, NodeFilter.SHOW_TEXT)
     for (let text = walker.nextNode(); text !== null; text = walker.nextNode()) {
@@ -61,7 +66,7 @@ function findVisibleTexts(all: (HTMLElement | SVGElement)[]): string[][] {
 }
 
 /** Keeps Latin letters and digits: a PDF changes spaces and ligatures, and may draw emoji and symbols as pictures. */
-function normalize(text: string): string {
+function toComparable(text: string): string {
   return text
     .normalize('NFKD')
     .toLowerCase()

@@ -11,7 +11,7 @@ export interface SheetSource {
   style?: string
   /** Device pixel ratio, for screenshots. */
   scale?: number
-  onProgress?: (rendered: number, total: number) => void
+  onProgress?: (renderedCount: number, total: number) => void
 }
 
 /** Both are undefined for a sheet of the handout. */
@@ -71,10 +71,10 @@ async function waitForSheets(page: Page, { sheetSelector, readySelector, onProgr
   for (;;) {
     const states = await page.locator(sheetSelector).evaluateAll(readStates, readySelector)
     const sheets = states.map(({ id }) => parseSheetId(id))
-    const rendered = states.filter(({ isRendered }) => isRendered).length
-    onProgress?.(rendered, states.length)
-    if (rendered === states.length && rendered > 0) return sheets
-    if (rendered > mostRendered) [mostRendered, lastProgressAt] = [rendered, Date.now()]
+    const renderedCount = states.filter(({ isRendered }) => isRendered).length
+    onProgress?.(renderedCount, states.length)
+    if (renderedCount === states.length && renderedCount > 0) return sheets
+    if (renderedCount > mostRendered) [mostRendered, lastProgressAt] = [renderedCount, Date.now()]
     if (Date.now() - lastProgressAt > STALL_TIMEOUT_MS) {
       if (states.length === 0) throw new Error(`The deck does not open at ${page.url()}.`)
       const pending = states.flatMap(({ isRendered }, index) => (isRendered ? [] : describePage(sheets, index)))

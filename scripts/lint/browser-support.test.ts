@@ -10,7 +10,7 @@ it.each([
   ['document.body.showPopover()', true],
   ['requestIdleCallback(() => {})', true],
   ['document.body.getClientRects()', false],
-])('reports %s as too recent: %s', async (code, reported) => {
+])('reports a DOM API only if a supported browser lacks it: %s → %s', async (code, reported) => {
   const [{ errorCount }] = await eslint.lintText(code, { filePath: 'composables/example.ts' })
   expect(errorCount > 0).toBe(reported)
 })
@@ -18,7 +18,7 @@ it.each([
 it.each([
   ['html:has(p)', true],
   ['html:focus-within', false],
-])('reports the selector %s as too recent: %s', async (selector, reported) => {
+])('reports a selector only if a supported browser lacks it: %s → %s', async (selector, reported) => {
   const { errored } = await stylelint.lint({ code: `<style>${selector} { color: red }</style>`, codeFilename: 'A.vue' })
   expect(errored).toBe(reported)
 })

@@ -5,7 +5,7 @@
  * bit between engines. `Math.sqrt` is exactly specified by IEEE 754, so it is allowed.
  */
 
-const TRANSCENDENTAL = [
+const TRANSCENDENTAL_FUNCTIONS = [
   'sin',
   'cos',
   'tan',
@@ -30,7 +30,7 @@ const TRANSCENDENTAL = [
   'hypot',
 ]
 
-const MACHINE = [
+const HOST_GLOBALS = [
   'Date',
   'performance',
   'setTimeout',
@@ -52,7 +52,7 @@ const MACHINE = [
 export const determinism = {
   'no-restricted-globals': [
     'error',
-    ...MACHINE.map(name => ({
+    ...HOST_GLOBALS.map(name => ({
       name,
       message:
         'sim/ is a pure function of its inputs: time and randomness come from sim/kernel, and nothing comes from the machine.',
@@ -61,7 +61,7 @@ export const determinism = {
   'no-restricted-properties': [
     'error',
     { object: 'Math', property: 'random', message: 'Draw from a named random stream of sim/kernel.' },
-    ...TRANSCENDENTAL.map(property => ({
+    ...TRANSCENDENTAL_FUNCTIONS.map(property => ({
       object: 'Math',
       property,
       message: 'Engines differ in its last bit: use integers, tables or Math.sqrt.',

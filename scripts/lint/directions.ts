@@ -17,11 +17,11 @@ interface Layer {
   /** The layer's files, relative to the project root. */
   files: RegExp
   /** Paths that may be imported. */
-  may: RegExp
-  /** Paths of which only types may be imported. */
-  types?: RegExp
-  /** Paths that may be imported dynamically only, with `import()`. */
-  dynamic?: RegExp
+  allowed: RegExp
+  /** Paths that may be imported with `import type` only. */
+  typeOnly?: RegExp
+  /** Paths that may be imported with `import()` only. */
+  dynamicOnly?: RegExp
   /** Packages that may be imported; the others are refused. */
   packages: RegExp
   /** The rule as the error states it. */
@@ -29,150 +29,155 @@ interface Layer {
 }
 
 const NO_PACKAGE = /^$/
-const VALIDATION = /^valibot$/
+const VALIBOT_ONLY = /^valibot$/
 const SIM_PACKAGES = /^(?!vue|@vue|@vueuse\/|@slidev\/|node:)/
 const ANY_BUT_SLIDEV = /^(?!@slidev\/client)/
 const ANY = /^/
 
 /** The first match wins. Tests and test support may import any project file. */
 export const layers: Layer[] = [
-  { files: /^test-support\//, may: ANY, packages: ANY, rule: 'test support may import anything' },
+  { files: /^test-support\//, allowed: ANY, packages: ANY, rule: 'test support may import anything' },
   {
     files: /(?:\.test|-test-support)\.ts$|^(?:e2e|editorial|bench|scripts)\//,
-    may: ANY,
+    allowed: ANY,
     packages: ANY_BUT_SLIDEV,
     rule: 'Slidev’s client is reached through composables/slidev.ts only',
   },
   {
     files: /^sim\/cli\.ts$/,
-    may: /^sim\/|^package\.json$/,
+    allowed: /^sim\/|^package\.json$/,
     packages: /^(?!vue|@vue|@vueuse\/|@slidev\/)/,
     rule: 'the command line knows sim/ and Node only',
   },
-  { files: /^sim\/raft\//, may: /^sim\/raft\//, packages: NO_PACKAGE, rule: 'sim/raft imports only its own folder' },
+  {
+    files: /^sim\/raft\//,
+    allowed: /^sim\/raft\//,
+    packages: NO_PACKAGE,
+    rule: 'sim/raft imports only its own folder',
+  },
   {
     files: /^sim\/kernel\//,
-    may: /^sim\/kernel\//,
-    packages: VALIDATION,
+    allowed: /^sim\/kernel\//,
+    packages: VALIBOT_ONLY,
     rule: 'sim/kernel imports only its own folder',
   },
   {
     files: /^sim\/topology\//,
-    may: /^sim\/(?:topology|kernel)\//,
-    packages: VALIDATION,
+    allowed: /^sim\/(?:topology|kernel)\//,
+    packages: VALIBOT_ONLY,
     rule: 'sim/topology imports only itself and sim/kernel',
   },
   ...WORLDS.map((world): Layer => ({
     files: new RegExp(`^sim/worlds/${world}/`),
-    may: new RegExp(`^sim/(?:worlds/${world}|topology|raft|kernel)/`),
-    packages: VALIDATION,
+    allowed: new RegExp(`^sim/(?:worlds/${world}|topology|raft|kernel)/`),
+    packages: VALIBOT_ONLY,
     rule: `sim/worlds/${world} imports only itself, sim/topology, sim/raft and sim/kernel: worlds do not know each other`,
   })),
   {
     files: /^sim\/worlds\/platform-etcd\//,
-    may: /^sim\/(?:worlds\/(?:platform-etcd|platform|etcd)|raft|kernel)\//,
+    allowed: /^sim\/(?:worlds\/(?:platform-etcd|platform|etcd)|raft|kernel)\//,
     packages: NO_PACKAGE,
     rule: 'sim/worlds/platform-etcd gives etcd to the platform: it imports these two, sim/raft and sim/kernel',
   },
   {
     files: /^sim\/run\/worlds\.ts$/,
-    may: /^sim\/(?:run|kernel)\//,
-    types: /^sim\//,
-    dynamic: /^sim\/worlds\/[^/]+\/world\.ts$/,
+    allowed: /^sim\/(?:run|kernel)\//,
+    typeOnly: /^sim\//,
+    dynamicOnly: /^sim\/worlds\/[^/]+\/world\.ts$/,
     packages: SIM_PACKAGES,
     rule: 'sim/run/worlds.ts loads worlds with import() only, so that a slide downloads its own',
   },
   {
     files: /^sim\/formats\/revisions\.ts$/,
-    may: /^sim\/(?:formats|run|kernel)\//,
-    dynamic: /^sim\/catalogue\/revisions\.json$/,
+    allowed: /^sim\/(?:formats|run|kernel)\//,
+    dynamicOnly: /^sim\/catalogue\/revisions\.json$/,
     packages: NO_PACKAGE,
     rule: 'sim/formats/revisions.ts loads the archive with import() only: few visitors need them',
   },
   {
     files: /^sim\/formats\//,
-    may: /^sim\/(?:formats|run|kernel)\//,
+    allowed: /^sim\/(?:formats|run|kernel)\//,
     packages: SIM_PACKAGES,
     rule: 'sim/formats imports only itself, sim/run and sim/kernel',
   },
   {
     files: /^sim\/run\//,
-    may: /^sim\/(?:run|kernel)\//,
+    allowed: /^sim\/(?:run|kernel)\//,
     packages: SIM_PACKAGES,
     rule: 'sim/run imports only itself and sim/kernel: it knows the World interface, not the worlds',
   },
   {
     files: /^sim\/catalogue\//,
-    may: /^sim\/catalogue\/|^sim\/kernel\/time\.ts$/,
-    types: /^sim\//,
+    allowed: /^sim\/catalogue\/|^sim\/kernel\/time\.ts$/,
+    typeOnly: /^sim\//,
     packages: NO_PACKAGE,
     rule: 'sim/catalogue is data: outside its own folder, `import type` only',
   },
   {
     files: /^sim\/check\//,
-    may: /^sim\/(?:check|kernel)\//,
-    types: /^sim\/run\//,
+    allowed: /^sim\/(?:check|kernel)\//,
+    typeOnly: /^sim\/run\//,
     packages: SIM_PACKAGES,
     rule: 'sim/check imports itself, sim/kernel and types of sim/run',
   },
   {
     files: /^sim\/study\//,
-    may: /^sim\/(?:study|worlds\/(?:etcd|elasticsearch)|raft|kernel|check)\//,
+    allowed: /^sim\/(?:study|worlds\/(?:etcd|elasticsearch)|raft|kernel|check)\//,
     packages: NO_PACKAGE,
     rule: 'sim/study imports itself, sim/worlds/etcd, sim/worlds/elasticsearch, sim/raft, sim/kernel and sim/check',
   },
   {
     files: /^sim\//,
-    may: /^sim\//,
+    allowed: /^sim\//,
     packages: SIM_PACKAGES,
     rule: 'nothing under sim/ knows Vue, Slidev, Node or the page',
   },
   {
     files: /^composables\/slidev\.ts$/,
-    may: /^composables\//,
+    allowed: /^composables\//,
     packages: ANY,
     rule: 'the adapter to Slidev knows composables only',
   },
   {
     files: /^composables\//,
-    may: /^composables\/|^sim\/(?:run|formats|catalogue|study|audit)\//,
-    types: /^sim\/(?:kernel|check)\//,
+    allowed: /^composables\/|^sim\/(?:run|formats|catalogue|study|audit)\//,
+    typeOnly: /^sim\/(?:kernel|check)\//,
     packages: ANY_BUT_SLIDEV,
     rule: 'composables import composables, sim/run, sim/catalogue, sim/study, sim/audit and types of sim/kernel; Slidev through composables/slidev.ts',
   },
   {
     files: /^components\/stage\/worlds\.ts$/,
-    may: /^components\/stage\//,
-    types: /^sim\/run\/worlds\.ts$/,
-    dynamic: /^components\/scene\//,
+    allowed: /^components\/stage\//,
+    typeOnly: /^sim\/run\/worlds\.ts$/,
+    dynamicOnly: /^components\/scene\//,
     packages: /^vue$/,
     rule: 'components/stage/worlds.ts loads renderers with import() only, so that a slide downloads its own',
   },
   {
     files: /^components\//,
     // Scenes share a few pure definitions with the simulator, so that they cannot disagree with it.
-    may: /^(?:components|composables)\/|^sim\/(?:worlds\/[^/]+\/constants|raft\/quorum|kernel\/time)\.ts$/,
-    types: /^sim\//,
+    allowed: /^(?:components|composables)\/|^sim\/(?:worlds\/[^/]+\/constants|raft\/quorum|kernel\/time)\.ts$/,
+    typeOnly: /^sim\//,
     packages: ANY_BUT_SLIDEV,
     rule: 'components import components, composables and types of sim/; Slidev through composables/slidev.ts',
   },
   {
     files: /^setup\/preparser\.ts$/,
-    may: /^(?:scripts|components)\//,
+    allowed: /^(?:scripts|components)\//,
     packages: ANY,
     rule: 'the preparser runs in Node, and imports scripts and components',
   },
   {
     files: /^setup\//,
-    may: /^(?:setup|composables|components|styles)\//,
-    types: /^sim\//,
+    allowed: /^(?:setup|composables|components|styles)\//,
+    typeOnly: /^sim\//,
     packages: ANY,
     rule: 'setup wires composables and components into Slidev',
   },
   {
     files: /^(?:layouts\/|[^/]+\.vue$)/,
-    may: /^(?:layouts|components|composables)\//,
-    types: /^sim\//,
+    allowed: /^(?:layouts|components|composables)\//,
+    typeOnly: /^sim\//,
     packages: ANY_BUT_SLIDEV,
     rule: 'layouts import components and composables; Slidev through composables/slidev.ts',
   },
@@ -198,9 +203,9 @@ export const directions: Rule.RuleModule = {
         context.report({ node, messageId: 'direction', data: { from, target, rule: layer.rule } })
     }
 
-    type Parsed = TSESTree.ImportDeclaration | TSESTree.ExportNamedDeclaration | TSESTree.ExportAllDeclaration
+    type Declaration = TSESTree.ImportDeclaration | TSESTree.ExportNamedDeclaration | TSESTree.ExportAllDeclaration
     const checkDeclaration = (node: unknown): void => {
-      const declaration = node as Parsed
+      const declaration = node as Declaration
       check(node as Rule.Node, declaration.source?.value, isTypeOnly(declaration) ? 'type' : 'value')
     }
     return {
@@ -217,9 +222,9 @@ type ImportKind = 'value' | 'type' | 'dynamic'
 
 function isAllowed(layer: Layer, target: string, isPath: boolean, kind: ImportKind): boolean {
   if (!isPath) return layer.packages.test(target)
-  if (layer.may.test(target)) return true
-  if (kind === 'type') return layer.types?.test(target) ?? false
-  return kind === 'dynamic' && (layer.dynamic?.test(target) ?? false)
+  if (layer.allowed.test(target)) return true
+  if (kind === 'type') return layer.typeOnly?.test(target) ?? false
+  return kind === 'dynamic' && (layer.dynamicOnly?.test(target) ?? false)
 }
 
 /** `import type …`, or braces in which every name is a type. */
@@ -230,7 +235,7 @@ function isTypeOnly(
     return (
       node.importKind === 'type' ||
       (node.specifiers.length > 0 &&
-        node.specifiers.every(each => each.type === 'ImportSpecifier' && each.importKind === 'type'))
+        node.specifiers.every(specifier => specifier.type === 'ImportSpecifier' && specifier.importKind === 'type'))
     )
   }
   return node.exportKind === 'type'

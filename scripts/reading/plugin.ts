@@ -14,7 +14,7 @@ import { readSummary } from '../summary/source.ts'
 import { glossaryOf } from './glossary.ts'
 import { componentAlts, plainTitle, slideHtml } from './slide-html.ts'
 
-const ID = 'virtual:deck-reading'
+const MODULE_ID = 'virtual:deck-reading'
 
 /** Reads the slides in `root`, with the project's pictures, summary sheet and glossary. */
 export async function readingOf(root: string): Promise<Reading> {
@@ -50,14 +50,14 @@ async function pictureAlts(content: string): Promise<string[]> {
 export function readingPage(): Plugin {
   return {
     name: 'deck:reading-page',
-    resolveId: id => (id === ID ? `\0${ID}` : undefined),
+    resolveId: id => (id === MODULE_ID ? `\0${MODULE_ID}` : undefined),
     // Without this, the development server would keep the text and order that the slides had at startup.
     handleHotUpdate({ file, server: { moduleGraph } }) {
-      const module = moduleGraph.getModuleById(`\0${ID}`)
+      const module = moduleGraph.getModuleById(`\0${MODULE_ID}`)
       if (module && file.endsWith('.md')) moduleGraph.invalidateModule(module)
     },
     async load(id) {
-      if (id !== `\0${ID}`) return
+      if (id !== `\0${MODULE_ID}`) return
       return `export default ${JSON.stringify(await readingOf(ROOT))}`
     },
   }

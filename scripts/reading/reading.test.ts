@@ -1,7 +1,7 @@
 /** Tests the extraction of slide text and glossary terms for the reading page, the talk's article version. */
 import { expect, it } from 'vitest'
 import { readDeck } from '../deck.ts'
-import { linkTerms, termFinder } from '../../components/lire/markup.ts'
+import { linkTerms, createTermFinder } from '../../components/lire/markup.ts'
 import { FIXTURE_DECK } from '../../test-support/project.ts'
 import { glossaryOf } from './glossary.ts'
 import { readingOf } from './plugin.ts'
@@ -96,9 +96,9 @@ it('defines each key term in at most two sentences', async () => {
     expect(sentences.length, term).toBeLessThanOrEqual(2)
     expect(definition, term).toMatch(/[.?!]$|»\.$/)
   }
-  const finder = termFinder(terms)
+  const finder = createTermFinder(terms)
   const isDefined = (word: string) => linkTerms(word, finder, new Set()).startsWith('<a')
-  const named = [
+  const keyTerms = [
     'Raft',
     'etcd',
     'pods',
@@ -116,5 +116,5 @@ it('defines each key term in at most two sentences', async () => {
     'nœuds',
     'Kubernetes',
   ]
-  expect(named.filter(word => !isDefined(word))).toEqual([])
+  expect(keyTerms.filter(word => !isDefined(word))).toEqual([])
 })

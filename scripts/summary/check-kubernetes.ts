@@ -60,11 +60,11 @@ async function applySnippets(api: Api, shell: Shell): Promise<void> {
   await shell.run(snippets.labels)
   const labels = (await list<ApiNode>(PATHS.nodes)).map(({ metadata }) => metadata.labels ?? {})
   assert.deepEqual(
-    labels.map(each => each[ZONE_LABEL]),
+    labels.map(nodeLabels => nodeLabels[ZONE_LABEL]),
     ['A', 'A', 'B', 'B'],
   )
   assert.ok(
-    labels.every(each => each['topology.kubernetes.io/region']),
+    labels.every(nodeLabels => nodeLabels['topology.kubernetes.io/region']),
     'a Node has no region',
   )
 

@@ -22,14 +22,14 @@ for name in server peer; do cp ca.crt $name.crt; cp ca.key $name.key; done`
 /** @throws Error when a printed command fails or the recovered cluster is not as the sheet says */
 export async function checkRunbook(binary: string): Promise<void> {
   const runbook = readSnippets('etcd', STEPS)
-  const programs = basename(binary) === binary ? undefined : dirname(binary)
-  for (const path of ['force', 'restore'] as const) {
+  const binFolder = basename(binary) === binary ? undefined : dirname(binary)
+  for (const method of ['force', 'restore'] as const) {
     const sandbox = await Sandbox.open()
-    const machines = [1, 2, 3, 4, 5].map(no => createMachine(no, sandbox, programs, runbook))
+    const machines = [1, 2, 3, 4, 5].map(no => createMachine(no, sandbox, binFolder, runbook))
     try {
       await loseQuorum(machines, runbook)
-      await recover(machines.slice(2), runbook, path)
-      console.log(`summary: etcd-${path} recovers three voters with the expected data.`)
+      await recover(machines.slice(2), runbook, method)
+      console.log(`summary: etcd-${method} recovers three voters with the expected data.`)
     } finally {
       for (const { shell } of machines) shell.close()
       await sandbox.close()
@@ -39,7 +39,7 @@ export async function checkRunbook(binary: string): Promise<void> {
 
 type Machine = ReturnType<typeof createMachine>
 
-function createMachine(no: number, sandbox: Sandbox, programs: string | undefined, runbook: Runbook) {
+function createMachine(no: number, sandbox: Sandbox, binFolder: string | undefined, runbook: Runbook) {
   const url = (offset: number) => `https://${LOOPBACK}:${sandbox.port + offset}`
   const name = `m${no}`
   const variables = {
@@ -52,7 +52,7 @@ function createMachine(no: number, sandbox: Sandbox, programs: string | undefine
   }
   assert.deepEqual(runbook.variables.match(/\w+(?==)/g)?.sort(), Object.keys(variables).sort())
   // Keeps etcdctl off its default endpoint even if the sheet stops setting one.
-  const shell = new Shell(sandbox.path(name), programs, { ...variables, ETCDCTL_ENDPOINTS: variables.M3 })
+  const shell = new Shell(sandbox.path(name), binFolder, { ...variables, ETCDCTL_ENDPOINTS: variables.M3 })
   return {
     shell,
     peer: `${name}=${variables.PEER}`,
@@ -75,8 +75,8 @@ async function loseQuorum([m1, m2, m3]: Machine[], runbook: Runbook): Promise<vo
   m3.shell.killAll()
 }
 
-async function recover([m3, m4, m5]: Machine[], runbook: Runbook, path: 'force' | 'restore'): Promise<void> {
-  await m3.run(runbook[path])
+async function recover([m3, m4, m5]: Machine[], runbook: Runbook, method: 'force' | 'restore'): Promise<void> {
+  await m3.run(runbook[method])
   await m4.run(runbook.join)
   await m5.run(runbook.join)
   await m3.run(WAIT_FOR_HEALTH)
@@ -90,7 +90,7 @@ async function recover([m3, m4, m5]: Machine[], runbook: Runbook, path: 'force' 
     header: { revision: number }
     kvs: { value: string }[]
   }
-  assert.equal(atob(kvs[0].value), path === 'force' ? 'v2' : 'v1')
-  if (path === 'restore') assert.ok(header.revision > 1e9, 'the restore did not bump the revision')
+  assert.equal(atob(kvs[0].value), method === 'force' ? 'v2' : 'v1')
+  if (method === 'restore') assert.ok(header.revision > 1e9, 'the restore did not bump the revision')
   await m3.run(`etcdctl put ${KEY} v3`)
 }

@@ -12,10 +12,10 @@ export class Shell {
   private readonly env: NodeJS.ProcessEnv
   private readonly processGroups: number[] = []
 
-  /** @param programs a folder to search before `PATH` */
-  constructor(folder: string, programs: string | undefined, variables: Record<string, string>) {
+  /** @param binFolder a folder to search before `PATH` */
+  constructor(folder: string, binFolder: string | undefined, variables: Record<string, string>) {
     mkdirSync(folder, { recursive: true })
-    const PATH = [...(programs ? [resolve(programs)] : []), process.env.PATH].join(delimiter)
+    const PATH = [...(binFolder ? [resolve(binFolder)] : []), process.env.PATH].join(delimiter)
     this.folder = folder
     this.env = { PATH, HOME: folder, ...variables }
     process.prependListener('exit', this.killAll)

@@ -38,7 +38,7 @@ export function readSnippets<Name extends string>(
   names: readonly Name[],
   pages = readSummary(),
 ): Record<Name, string> {
-  const found = pages
+  const snippets = pages
     .flat()
     .flatMap(({ blocks }) => blocks)
     .flatMap(block =>
@@ -46,10 +46,10 @@ export function readSnippets<Name extends string>(
         ? [[block.name.slice(prefix.length + 1), block.code]]
         : [],
     )
-  const [actual, expected] = [found.map(([name]) => name), names].map(list => list.toSorted().join(', '))
+  const [actual, expected] = [snippets.map(([name]) => name), names].map(list => list.toSorted().join(', '))
   if (actual !== expected)
     throw new Error(`${FILE} must have the ${prefix}- blocks ${expected}; it has ${actual || 'none'}.`)
-  return Object.fromEntries(found)
+  return Object.fromEntries(snippets)
 }
 
 function topLevelBlocks(source: string): Tokens[] {

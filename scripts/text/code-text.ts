@@ -12,36 +12,36 @@ export interface CodeText {
   text: string
 }
 
-const SPOKEN = new Set(['aria-label', 'alt', 'title', 'label', 'placeholder', 'caption'])
+const TEXT_ATTRIBUTES = new Set(['aria-label', 'alt', 'title', 'label', 'placeholder', 'caption'])
 /** An accented letter, French punctuation, an elision (not an English possessive) or a common French word. */
-const FRENCH_SIGN =
+const FRENCH_HINT =
   /[À-ÖØ-öø-ɏ«»\u00A0\u202F]|(?:\b[cdjlmnst]|qu)’(?!s\b)|(?:^|\s)(?:le|la|les|un|une|de|du|des|est|par|sur|vers|et|au|aux|en|ne|pas|sans|avec|dans|pour|aucune?)\s/i
 
 /** The string literals of a TypeScript source that look French. */
-export function stringsOf(source: string, firstLine = 1, keep = looksFrench): CodeText[] {
+export function stringsOf(source: string, firstLine = 1, shouldKeep = looksFrench): CodeText[] {
   const file = ts.createSourceFile('source.ts', source, ts.ScriptTarget.Latest, true)
-  const found: CodeText[] = []
+  const texts: CodeText[] = []
   const visit = (node: ts.Node): void => {
     if (ts.isImportDeclaration(node)) return
-    const text = literal(node)
+    const text = literalText(node)
     if (text === null) return ts.forEachChild(node, visit)
-    if (/\p{L}/u.test(text) && keep(text))
-      found.push({ line: firstLine + file.getLineAndCharacterOfPosition(node.getStart()).line, text: text.trim() })
+    if (/\p{L}/u.test(text) && shouldKeep(text))
+      texts.push({ line: firstLine + file.getLineAndCharacterOfPosition(node.getStart()).line, text: text.trim() })
     // Interpolated expressions may contain strings too.
     if (ts.isTemplateExpression(node)) node.templateSpans.forEach(({ expression }) => visit(expression))
   }
   visit(file)
-  return found
+  return texts
 }
 
 /** The French text of a Vue file's template, attributes and scripts. */
 export function vueTexts(source: string): CodeText[] {
   const { descriptor } = parse(source)
-  const found = [descriptor.script, descriptor.scriptSetup].flatMap(script =>
+  const texts = [descriptor.script, descriptor.scriptSetup].flatMap(script =>
     script ? stringsOf(script.content, script.loc.start.line) : [],
   )
-  if (descriptor.template?.ast) visitTemplate(descriptor.template.ast as unknown as TemplateNode, found)
-  return found
+  if (descriptor.template?.ast) visitTemplate(descriptor.template.ast as unknown as TemplateNode, texts)
+  return texts
 }
 
 /** The parts of Vue's template tree that are read here. */
@@ -59,41 +59,42 @@ interface TemplateNode {
     loc: { start: { line: number } }
   }[]
 }
-const TEXT = 2
-const INTERPOLATION = 5
-const ATTRIBUTE = 6
+/** Values of `NodeTypes` in Vue's compiler. */
+const TEXT_NODE = 2
+const INTERPOLATION_NODE = 5
+const ATTRIBUTE_NODE = 6
 
-function visitTemplate(node: TemplateNode, found: CodeText[]): void {
-  const anyText = (source: string, line: number): void => {
-    found.push(...stringsOf(`(${source})`, line, text => /\p{L}{2}/u.test(text)))
+function visitTemplate(node: TemplateNode, texts: CodeText[]): void {
+  const addAllStrings = (source: string, line: number): void => {
+    texts.push(...stringsOf(`(${source})`, line, text => /\p{L}{2}/u.test(text)))
   }
   const { line } = node.loc.start
-  if (node.type === TEXT && typeof node.content === 'string' && /\p{L}{2}/u.test(node.content))
-    found.push({ line, text: node.content.trim() })
-  if (node.type === INTERPOLATION && typeof node.content === 'object') anyText(node.content.content, line)
+  if (node.type === TEXT_NODE && typeof node.content === 'string' && /\p{L}{2}/u.test(node.content))
+    texts.push({ line, text: node.content.trim() })
+  if (node.type === INTERPOLATION_NODE && typeof node.content === 'object') addAllStrings(node.content.content, line)
   for (const prop of node.props ?? []) {
     if (
-      prop.type === ATTRIBUTE &&
+      prop.type === ATTRIBUTE_NODE &&
       prop.value &&
       prop.name !== 'class' &&
-      (SPOKEN.has(prop.name) || looksFrench(prop.value.content))
+      (TEXT_ATTRIBUTES.has(prop.name) || looksFrench(prop.value.content))
     )
-      found.push({ line: prop.loc.start.line, text: prop.value.content })
-    else if (prop.type !== ATTRIBUTE && SPOKEN.has(prop.arg?.content ?? '') && prop.exp)
-      anyText(prop.exp.content, prop.loc.start.line)
-    else if (prop.exp) found.push(...stringsOf(`(${prop.exp.content})`, prop.loc.start.line))
+      texts.push({ line: prop.loc.start.line, text: prop.value.content })
+    else if (prop.type !== ATTRIBUTE_NODE && TEXT_ATTRIBUTES.has(prop.arg?.content ?? '') && prop.exp)
+      addAllStrings(prop.exp.content, prop.loc.start.line)
+    else if (prop.exp) texts.push(...stringsOf(`(${prop.exp.content})`, prop.loc.start.line))
   }
-  node.children?.forEach(child => visitTemplate(child, found))
+  node.children?.forEach(child => visitTemplate(child, texts))
 }
 
 /** Accepts sentences and single words, but not character lists. */
 function looksFrench(text: string): boolean {
   // Failed assertions are in English, for developers.
   if (text.startsWith('invariant ')) return false
-  return FRENCH_SIGN.test(text) && (/\s/.test(text.trim()) || /^\p{L}[\p{L}’-]*$/u.test(text))
+  return FRENCH_HINT.test(text) && (/\s/.test(text.trim()) || /^\p{L}[\p{L}’-]*$/u.test(text))
 }
 
-function literal(node: ts.Node): string | null {
+function literalText(node: ts.Node): string | null {
   if (ts.isStringLiteral(node) || ts.isNoSubstitutionTemplateLiteral(node)) return node.text
   if (ts.isTemplateExpression(node))
     return node.head.text + node.templateSpans.map(span => MASK + span.literal.text).join('')

@@ -12,12 +12,12 @@ import { countProseWords, inlineText, markdownPieces, MASK } from './markdown-te
 import { mermaidTexts } from './mermaid-text.ts'
 
 /** English that strings cannot mark as such: etcd errors, commands and configuration keys. */
-const QUOTED =
+const QUOTED_ENGLISH =
   /etcdserver: [a-z ]+|context deadline exceeded|\bMsg[A-Z]\w+|^entries|!=|(?<=«\s)(?:scenario:|alt)(?=\s»)/g
 /** Scenario keys and values quoted in the simulator's validation errors: « hosts.0.capacity », « mode: sync ». */
 const QUOTED_KEY = /(?<=«\s)[\w.\uFFFC-]+(?::\s\w+)?(?=\s»)/g
 /** A quoted document title in `source:`. Most are English, which frontmatter cannot mark. */
-const DOCUMENT = /(«\s)[^»]+(\s»)/g
+const QUOTED_TITLE = /(«\s)[^»]+(\s»)/g
 
 const BUILT_IN_CAPTIONS = new Set(scenarios.flatMap(cuesOf))
 
@@ -101,7 +101,7 @@ async function slideText(slide: SourceSlide, root: string): Promise<SlideText> {
   const { facts } = (frontmatter.themeConfig ?? {}) as { facts?: unknown }
   if (typeof facts === 'string') add('alt', keyLine('themeConfig'), inlineText(facts))
   if (typeof frontmatter.source === 'string')
-    add('source', keyLine('source'), inlineText(frontmatter.source).replaceAll(DOCUMENT, `$1${MASK}$2`))
+    add('source', keyLine('source'), inlineText(frontmatter.source).replaceAll(QUOTED_TITLE, `$1${MASK}$2`))
 
   for (const path of figuresOf(content).filter(path => existsSync(join(root, path)))) {
     const found = path.endsWith('.mmd')
@@ -125,11 +125,11 @@ export function figuresOf(content: string): string[] {
 /** Splits notes into spoken and private paragraphs, without their markers. */
 export function notePieces(note: string): { kind: 'note' | 'private'; line: number; text: string; words: number }[] {
   const newlinesOf = (text: string): string => text.replaceAll(/[^\n]/g, '')
-  const spoken = note.replaceAll(/\[privé\][\s\S]*?(?:\[\/privé\]|$)/g, newlinesOf)
-  const privately = note.replaceAll(/(?:^|\[\/privé\])[\s\S]*?(?:\[privé\]|$(?![\s\S]))/g, newlinesOf)
+  const spokenText = note.replaceAll(/\[privé\][\s\S]*?(?:\[\/privé\]|$)/g, newlinesOf)
+  const privateText = note.replaceAll(/(?:^|\[\/privé\])[\s\S]*?(?:\[privé\]|$(?![\s\S]))/g, newlinesOf)
   const pieces = (text: string, kind: 'note' | 'private') =>
     markdownPieces(text.replaceAll(/\[(?:click(?::\d+)?|[AB])\][ \t]*/g, '')).map(piece => ({ ...piece, kind }))
-  return [...pieces(spoken, 'note'), ...(/\[privé\]/.test(note) ? pieces(privately, 'private') : [])]
+  return [...pieces(spokenText, 'note'), ...(/\[privé\]/.test(note) ? pieces(privateText, 'private') : [])]
 }
 
 /** Removes markup and special spaces, so that a title can be matched with docs/sources.md. */
@@ -169,14 +169,14 @@ async function pictureTexts(path: string): Promise<{ kind: 'alt' | 'label'; line
 /** The French text of the code, the built-in scenarios and the glossary. */
 export function interfaceTexts(root: string = ROOT): DeckText[] {
   const files = filesUnder(root, ['components', 'layouts', 'sim', 'composables', 'setup'])
-  const roots = readdirSync(root).filter(name => name.endsWith('.vue'))
+  const rootComponents = readdirSync(root).filter(name => name.endsWith('.vue'))
   const extract = (file: string, texts: CodeText[]): DeckText[] =>
     texts.map(({ line, text }) => ({
       file,
       line,
       where: file,
       kind: 'interface',
-      text: (file.startsWith('sim/') ? text.replaceAll(QUOTED_KEY, MASK) : text).replaceAll(QUOTED, MASK),
+      text: (file.startsWith('sim/') ? text.replaceAll(QUOTED_KEY, MASK) : text).replaceAll(QUOTED_ENGLISH, MASK),
       words: countProseWords(text),
     }))
   const read = (file: string): string => readFileSync(join(root, file), 'utf8')
@@ -184,17 +184,21 @@ export function interfaceTexts(root: string = ROOT): DeckText[] {
     .filter(file => /^sim\/catalogue\/.*\.ts$/.test(file))
     .map(file => ({ file, source: read(file) }))
   // Pictures are read with the slides that show them.
-  const isFrench = (file: string): boolean => !file.startsWith('components/figure/pictures/')
+  const isInterfaceFile = (file: string): boolean => !file.startsWith('components/figure/pictures/')
   return [
-    ...[...files, ...roots].filter(file => file.endsWith('.vue')).flatMap(file => extract(file, vueTexts(read(file)))),
+    ...[...files, ...rootComponents]
+      .filter(file => file.endsWith('.vue'))
+      .flatMap(file => extract(file, vueTexts(read(file)))),
     ...files
-      .filter(file => file.endsWith('.ts') && isFrench(file))
+      .filter(file => file.endsWith('.ts') && isInterfaceFile(file))
       .flatMap(file => extract(file, stringsOf(read(file)))),
     ...read('docs/glossaire.md')
       .split('\n')
       .flatMap((row, index): DeckText[] => {
-        const [, term, , sense] = row.split(/\s?\|\s/)
-        const text = sense ? inlineText(`${term.replace(/\*.+\*/, MASK)}. ${sense.replace(/\s*\|$/, '')}`) : ''
+        const [, term, , definition] = row.split(/\s?\|\s/)
+        const text = definition
+          ? inlineText(`${term.replace(/\*.+\*/, MASK)}. ${definition.replace(/\s*\|$/, '')}`)
+          : ''
         return text
           ? [
               {

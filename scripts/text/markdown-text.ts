@@ -19,40 +19,41 @@ interface Piece {
 }
 
 /** Attributes that are shown or read aloud. */
-const SPOKEN_ATTRIBUTES = /\s(?:alt|title|label|aria-label|caption)="([^"]*)"/g
+const TEXT_ATTRIBUTES = /\s(?:alt|title|label|aria-label|caption)="([^"]*)"/g
 const TAG = /<\/?[A-Za-z][\w.-]*(?:\s+[^\s"'=<>/]+(?:\s*=\s*(?:"[^"]*"|'[^']*'))?)*\s*\/?>/g
 
 export function markdownPieces(markdown: string): Piece[] {
-  const shown = withoutBlocks(markdown)
+  const prose = stripNonProse(markdown)
   const pieces: Piece[] = []
 
-  for (const tag of shown.matchAll(TAG)) {
-    for (const [, text] of tag[0].matchAll(SPOKEN_ATTRIBUTES)) pieces.push(piece('alt', lineAt(shown, tag.index), text))
+  for (const tag of prose.matchAll(TAG)) {
+    for (const [, text] of tag[0].matchAll(TEXT_ATTRIBUTES))
+      pieces.push(createPiece('alt', lineAt(prose, tag.index), text))
   }
 
   let paragraph: { line: number; lines: string[] } | null = null
   const endParagraph = (): void => {
-    if (paragraph) pieces.push(piece('body', paragraph.line, paragraph.lines.join(' ')))
+    if (paragraph) pieces.push(createPiece('body', paragraph.line, paragraph.lines.join(' ')))
     paragraph = null
   }
-  shown
+  prose
     .replace(TAG, stripTag)
     .split('\n')
-    .forEach((written, line) => {
-      const text = written.trim()
+    .forEach((rawText, line) => {
+      const text = rawText.trim()
       if (text === '' || /^::\w+::$/.test(text)) {
         endParagraph()
       } else if (/^#{1,6}\s/.test(text)) {
         endParagraph()
-        pieces.push(piece('title', line, text.replace(/^#+\s+/, '')))
+        pieces.push(createPiece('title', line, text.replace(/^#+\s+/, '')))
       } else if (text.startsWith('|')) {
         endParagraph()
-        if (!/^[|\s:-]+$/.test(text)) pieces.push(...cellsOf(text).map(cell => piece('table', line, cell)))
+        if (!/^[|\s:-]+$/.test(text)) pieces.push(...cellsOf(text).map(cell => createPiece('table', line, cell)))
       } else {
-        const item = /^(?:[-*+]|\d+\.|>)\s+/.exec(text)
-        if (item) endParagraph()
+        const listMarker = /^(?:[-*+]|\d+\.|>)\s+/.exec(text)
+        if (listMarker) endParagraph()
         paragraph ??= { line, lines: [] }
-        paragraph.lines.push(item ? text.slice(item[0].length) : text)
+        paragraph.lines.push(listMarker ? text.slice(listMarker[0].length) : text)
       }
     })
   endParagraph()
@@ -75,11 +76,11 @@ export function cellsOf(row: string): string[] {
 
 /** Converts inline Markdown to plain text, with code and English masked. */
 export function inlineText(text: string): string {
-  return inline(text).replaceAll(/\u0001[^\u0002]*\u0002/g, MASK)
+  return stripInlineMarkup(text).replaceAll(/\u0001[^\u0002]*\u0002/g, MASK)
 }
 
-function piece(kind: PieceKind, line: number, written: string): Piece {
-  const text = inline(written)
+function createPiece(kind: PieceKind, line: number, rawText: string): Piece {
+  const text = stripInlineMarkup(rawText)
   return {
     kind,
     line,
@@ -88,7 +89,7 @@ function piece(kind: PieceKind, line: number, written: string): Piece {
   }
 }
 
-function inline(text: string): string {
+function stripInlineMarkup(text: string): string {
   return text
     .replaceAll(/(`+)(?!`).*?\1/g, MASK)
     .replaceAll(/!?\[([^\]]*)\]\([^)\s]*(?:\s"[^"]*")?\)/g, '$1')
@@ -105,7 +106,7 @@ function inline(text: string): string {
 }
 
 /** Removes comments, code and styles while keeping line numbers. Wraps each line of English in U+0001 and U+0002. */
-function withoutBlocks(markdown: string): string {
+function stripNonProse(markdown: string): string {
   return markdown
     .replaceAll('\r', '')
     .replaceAll(/<!--[\s\S]*?-->/g, newlinesOf)

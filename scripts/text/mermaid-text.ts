@@ -1,8 +1,8 @@
 /** Extracts the visible text of a Mermaid diagram: node, edge and group labels, sequence messages and notes. */
 
-const NOT_DRAWN =
+const DIRECTIVE_LINE =
   /^\s*(?:%%|classDef\b|class\b|linkStyle\b|style\b|click\b|direction\b|flowchart\b|graph\b|sequenceDiagram\b|stateDiagram|autonumber|end\b|activate\b|deactivate\b|---|config\b)/
-const LABELS = [
+const LABEL_PATTERNS = [
   // Quoted, whatever the shape.
   /"([^"]+)"/g,
   // On an arrow: |label| or -- label -->
@@ -11,7 +11,7 @@ const LABELS = [
   // In a shape: (…), [(…)], ((…)), [/…/], {…}
   /(?<=[\p{L}\p{N}_])(?:[([{]+|>)[/\\]?([^()[\]{}"|]+?)[/\\]?[)\]}]+/gu,
 ]
-const SEQUENCE = [
+const SEQUENCE_PATTERNS = [
   /^\s*(?:participant|actor)\s+\S+\s+as\s+(.+)$/,
   /^\s*(?:Note\s+(?:over|left of|right of)\s+[^:]+|[\p{L}\p{N}_]+\s*-{1,2}[->x)]+[+-]?\s*[\p{L}\p{N}_]+)\s*:\s+(.+)$/u,
   /^\s*(?:loop|alt|else|opt|par|and|critical|break|rect|box)\s+(.+)$/,
@@ -20,13 +20,15 @@ const SEQUENCE = [
 
 /** @returns the labels, each with its line of the file from 1 */
 export function mermaidTexts(source: string): { line: number; text: string }[] {
-  return source.split('\n').flatMap((written, index) => {
-    if (NOT_DRAWN.test(written)) return []
-    const whole = SEQUENCE.map(pattern => pattern.exec(written)?.[1]).find(text => text !== undefined)
+  return source.split('\n').flatMap((sourceLine, index) => {
+    if (DIRECTIVE_LINE.test(sourceLine)) return []
+    const sequenceText = SEQUENCE_PATTERNS.map(pattern => pattern.exec(sourceLine)?.[1]).find(
+      text => text !== undefined,
+    )
     const labels =
-      whole !== undefined
-        ? [whole]
-        : LABELS.flatMap(pattern => [...written.matchAll(pattern)])
+      sequenceText !== undefined
+        ? [sequenceText]
+        : LABEL_PATTERNS.flatMap(pattern => [...sourceLine.matchAll(pattern)])
             .sort((a, b) => a.index - b.index)
             .map(([, text]) => text)
     return labels

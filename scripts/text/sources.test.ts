@@ -1,6 +1,6 @@
-/** Tests the check that `docs/sources.md` cites a source for every slide that states a figure. */
+/** Tests the check that `docs/sources.md` cites a source for every slide that states a quantity. */
 import { describe, expect, it } from 'vitest'
-import { figureOn, sourceProblems, tableRows } from './sources.ts'
+import { firstQuantityOn, sourceProblems, tableRows } from './sources.ts'
 import type { TextKind } from './deck-text.ts'
 
 describe('the table of sources', () => {
@@ -27,7 +27,7 @@ describe('the table of sources', () => {
     ).toHaveLength(2)
   })
 
-  it('needs a row for each slide with a source or a figure', () => {
+  it('needs a row for each slide with a source or a quantity', () => {
     const slides = [
       slide('Un', { source: 'raft.pdf' }),
       slide('Deux', {}, 'Attendre 1,27\u00A0s.'),
@@ -53,8 +53,8 @@ describe('the table of sources', () => {
     ])
   })
 
-  it('treats a number with a unit as a figure', () => {
-    const extract = (text: string) => figureOn(slide('x', {}, text))
+  it('treats a number with a unit as a quantity', () => {
+    const extract = (text: string) => firstQuantityOn(slide('x', {}, text))
     expect([
       extract('99,9\u00A0%'),
       extract('1,29 seconde'),

@@ -1,10 +1,10 @@
-/** Checks that `docs/sources.md` has a row, under the full slide title, for each slide with a source or a figure. */
+/** Checks that `docs/sources.md` has a row, under the full slide title, for each slide with a source or a quantity. */
 import { plainTitle } from './deck-text.ts'
 import type { SlideText } from './deck-text.ts'
 import { cellsOf } from './markdown-text.ts'
 
 /** A number with a unit or a percentage, which needs a source. */
-const FIGURE =
+const QUANTITY =
   /(?<![\p{L}\d])\d[\d,\u00A0\u202F]*[\s\u00A0\u202F](?:%|(?:ns|µs|ms|s|min|h|secondes?|millisecondes?|minutes?|heures?|jours?|fois|[KMGT]i?o|[kMGT]?bit\/s|km|mots?)(?![\p{L}’]))/u
 
 /** The rows of every table whose header has these columns. */
@@ -37,31 +37,32 @@ export function sourceProblems(
       ? []
       : [`« ${slide} »: confidence “${confidence}” of “${claim}” is not haute, moyenne, basse or exemple`]),
   ])
-  const traced = new Set(rows.flatMap(([slide]) => slidesNamed(slide, titles)))
-  const lacking = slides.filter(
-    slide => !traced.has(slide.title) && (slide.frontmatter.source !== undefined || figureOn(slide) !== undefined),
+  const citedTitles = new Set(rows.flatMap(([slide]) => slidesNamed(slide, titles)))
+  const uncitedSlides = slides.filter(
+    slide =>
+      !citedTitles.has(slide.title) && (slide.frontmatter.source !== undefined || firstQuantityOn(slide) !== undefined),
   )
   return [
     ...problems,
-    ...lacking.map(
+    ...uncitedSlides.map(
       slide =>
-        `${slide.file}:${slide.line} « ${slide.title} »: no row, but ${slide.frontmatter.source !== undefined ? 'a source' : `“${figureOn(slide)}”`}`,
+        `${slide.file}:${slide.line} « ${slide.title} »: no row, but ${slide.frontmatter.source !== undefined ? 'a source' : `“${firstQuantityOn(slide)}”`}`,
     ),
   ]
 }
 
-/** The first figure that the slide shows or its notes say. */
-export function figureOn({ texts }: Pick<SlideText, 'texts'>): string | undefined {
+/** The first number with a unit that the slide shows or its notes say. */
+export function firstQuantityOn({ texts }: Pick<SlideText, 'texts'>): string | undefined {
   return texts
     .filter(({ kind }) => kind !== 'private' && kind !== 'source')
-    .map(({ text }) => FIGURE.exec(text)?.[0])
+    .map(({ text }) => QUANTITY.exec(text)?.[0])
     .find(figure => figure !== undefined)
 }
 
 /** The slide titles in a cell, separated by semicolons or line breaks. */
 function namesIn(cell: string, titles: readonly string[]): string[] {
-  const whole = plainTitle(cell)
-  if (titles.includes(whole)) return [whole]
+  const cellTitle = plainTitle(cell)
+  if (titles.includes(cellTitle)) return [cellTitle]
   return cell.split(/\s*(?:;|<br\s*\/?>)\s*/).map(name => plainTitle(name.replaceAll(/^«\s*|\s*»$/g, '')))
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { lexiconOf, unknownWords } from './spelling.ts'
 
-describe('unknown words', () => {
+describe('unknownWords', () => {
   const lexicon = lexiconOf(
     {
       correct: word =>
@@ -18,7 +18,7 @@ describe('unknown words', () => {
     ['(l’étta), « quorrum » qu’onn', ['l’étta', 'quorrum', 'qu’onn']],
     ['méta-\u2060clé', ['méta-clé']],
     ['\uFFFC.', []],
-  ])('of %j are %j', (text, expected) => {
+  ])('in the text %j, reports %j', (text, expected) => {
     expect(unknownWords(text, lexicon)).toEqual(expected)
   })
 })

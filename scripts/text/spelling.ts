@@ -11,7 +11,7 @@ interface Lexicon {
 const ELIDED = /^(?:[ldjmtsnc]|qu|jusqu|lorsqu|puisqu|quoiqu|quelqu|presqu)’(?=.)/i
 const CLITIC =
   /(?<=.)-(?:t-(?:il|elle|on|ils|elles)|je|tu|ce|il|elle|on|nous|vous|ils|elles|moi|toi|lui|leur|le|la|les|y|en|là|ci|m’en|t’en)$/i
-const ADDRESS = /[\p{L}\d]\.[\p{L}\d]|[_=@\\<>{}\d]|^\/|\/$|^-/u
+const TECHNICAL_TOKEN = /[\p{L}\d]\.[\p{L}\d]|[_=@\\<>{}\d]|^\/|\/$|^-/u
 
 /** @returns the unknown words, in order, as they are written */
 export function unknownWords(text: string, lexicon: Lexicon): string[] {
@@ -19,7 +19,7 @@ export function unknownWords(text: string, lexicon: Lexicon): string[] {
     .replaceAll(/[\u00AD\u2060]/g, '')
     .split(/[\s\uFFFC«»()[\],;:!?…“”"+·–—→←|]+/u)
     .map(chunk => chunk.replace(/^[.'’*%]+|[.'*%]+$/g, ''))
-    .filter(chunk => !ADDRESS.test(chunk))
+    .filter(chunk => !TECHNICAL_TOKEN.test(chunk))
     .flatMap(chunk => chunk.split('/'))
     .filter(word => /\p{L}{2}/u.test(word) && !isKnown(word, lexicon))
 }

@@ -18,9 +18,10 @@ export interface Finding {
   excerpt: string
 }
 
+const EXCERPT_CONTEXT_LENGTH = 18
 const UNITS = 'ms|µs|ns|s|min|h|j|[KMGTkmg]?i?[oO]|[kMGT]b(?:it)?/s|[kMGT]bit|km|Hz|[kMG]Hz|px|€'
-const NOT_BEFORE = '(?<!\\p{L})'
-const NOT_AFTER = '(?!\\p{L})'
+const WORD_START = '(?<!\\p{L})'
+const WORD_END = '(?!\\p{L})'
 
 export const rules: readonly Rule[] = [
   { name: 'apostrophe droite', pattern: /'/u, remedy: 'écrire ’ (U+2019)' },
@@ -47,7 +48,7 @@ export const rules: readonly Rule[] = [
   {
     name: 'virgule décimale',
     pattern: new RegExp(
-      `\\d\\.\\d+\\s?(?:%|(?:${UNITS}|secondes?|minutes?|heures?|millisecondes?|fois)${NOT_AFTER})`,
+      `\\d\\.\\d+\\s?(?:%|(?:${UNITS}|secondes?|minutes?|heures?|millisecondes?|fois)${WORD_END})`,
       'u',
     ),
     remedy: 'écrire la virgule décimale',
@@ -61,7 +62,7 @@ export const rules: readonly Rule[] = [
   {
     name: 'capitale accentuée',
     pattern: new RegExp(
-      `${NOT_BEFORE}(?:Etat|Etats|Etape|Etapes|Eteint|Eteindre|Etendre|Etendu|Etirer|Etiré|Election|Elections|Ecriture|Ecritures|Ecrire|Ecrit|Echec|Echecs|Echoue|Echouer|Etre|Evénement|Equipe|Equipes|Eviction|Elasticité|Etcd|Evidemment|Eviter|Evitez|Ca)${NOT_AFTER}|(?:^|[.!?…:]\\s)A (?:la|l’|partir|chaque|vous|deux|quoi|ce|cause|force|moins|savoir|suivre|noter|retenir|éviter|faire|venir|peine)${NOT_AFTER}`,
+      `${WORD_START}(?:Etat|Etats|Etape|Etapes|Eteint|Eteindre|Etendre|Etendu|Etirer|Etiré|Election|Elections|Ecriture|Ecritures|Ecrire|Ecrit|Echec|Echecs|Echoue|Echouer|Etre|Evénement|Equipe|Equipes|Eviction|Elasticité|Etcd|Evidemment|Eviter|Evitez|Ca)${WORD_END}|(?:^|[.!?…:]\\s)A (?:la|l’|partir|chaque|vous|deux|quoi|ce|cause|force|moins|savoir|suivre|noter|retenir|éviter|faire|venir|peine)${WORD_END}`,
       'u',
     ),
     remedy: 'accentuer la capitale (É, À, Ç) ; « etcd » n’en prend pas',
@@ -87,7 +88,7 @@ export const rules: readonly Rule[] = [
   {
     name: 'mot du glossaire',
     pattern: new RegExp(
-      `${NOT_BEFORE}(?:split-brain|suiveurs?|esclaves?|pulsations?|serveurs? d’API|committée?s?|committer|timeouts?|fail-over|failover|digital)${NOT_AFTER}`,
+      `${WORD_START}(?:split-brain|suiveurs?|esclaves?|pulsations?|serveurs? d’API|committée?s?|committer|timeouts?|fail-over|failover|digital)${WORD_END}`,
       'iu',
     ),
     remedy: 'prendre le mot de docs/vocabulaire.md',
@@ -97,15 +98,15 @@ export const rules: readonly Rule[] = [
 /** @param text with code and English masked, as returned by `deck-text.ts` */
 export function findingsIn(text: string): Finding[] {
   return rules.flatMap(rule => {
-    const all = text.matchAll(new RegExp(rule.pattern, rule.pattern.flags + 'g'))
-    return [...all].map(match => ({ rule, excerpt: around(text, match.index, match[0].length) }))
+    const matches = text.matchAll(new RegExp(rule.pattern, rule.pattern.flags + 'g'))
+    return [...matches].map(match => ({ rule, excerpt: excerptAround(text, match.index, match[0].length) }))
   })
 }
 
 /** The no-break spaces are invisible: in an excerpt they are ⍽ (U+00A0) and ⎵ (U+202F). */
-function around(text: string, index: number, length: number): string {
+function excerptAround(text: string, index: number, length: number): string {
   return text
-    .slice(Math.max(0, index - 18), index + length + 18)
+    .slice(Math.max(0, index - EXCERPT_CONTEXT_LENGTH), index + length + EXCERPT_CONTEXT_LENGTH)
     .replaceAll('\u00A0', '⍽')
     .replaceAll('\u202F', '⎵')
     .replaceAll(MASK, '▢')
