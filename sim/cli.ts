@@ -20,7 +20,7 @@ import { createInterface } from 'node:readline'
 import { checkSize } from './audit/input/limits.ts'
 import { scenarios } from './catalogue/index.ts'
 import { kolmogorovSmirnov, quantile } from './check/statistics.ts'
-import { readCommands, typeLine } from './commands/console.ts'
+import { readCommands, runConsoleLine } from './commands/console.ts'
 import type { FuzzFinding, RunnableFuzzCase } from './kernel/fuzz.ts'
 import { isWorldId, worldNames } from './run/worlds.ts'
 import type { EtcdState } from './worlds/etcd/state.ts'
@@ -145,7 +145,7 @@ async function runConsole(args: readonly string[]): Promise<void> {
     throw new UsageError(`Client inconnu : « ${client ?? ''} ». Connus : ${names.join(', ')}.`)
   for await (const line of readCommands(createInterface({ input: process.stdin }))) {
     process.stdout.write(`[${engine.kernel.now / 1_000} ms] $ ${line}\n`)
-    const { out, err, exit } = typeLine(engine, client, line)
+    const { out, err, exit } = runConsoleLine(engine, client, line)
     for (const text of [...out, ...err]) process.stdout.write(`${text}\n`)
     if (exit !== 0) process.stdout.write(`[exit ${exit}]\n`)
   }

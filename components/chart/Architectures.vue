@@ -5,21 +5,24 @@ import { briefText } from '../../composables/times.ts'
 import { fillOf, siteTone } from '../scene/kit/tones.ts'
 
 const MINUTE = 60_000_000
+// `assumed` holds the durations taken as given. In a result, `lost` is the data loss (µs), `manual` means that an
+// operator must act, and `assumed` that the downtime depends on those durations.
 const { assumed, results } = study
 
 /** `voters` counts the control planes on A, B and C. */
 const ROWS = [
-  { ...results.single, name: 'Mono-CP', voters: [1], needs: 'sauvegarde sur B' },
-  { ...results.threeZero, name: '3/0', voters: [3], needs: 'sauvegarde sur B' },
-  { ...results.twoOne, name: '2/1', voters: [2, 1], needs: 'sauvegarde sur B' },
-  { ...results.vmFailover, name: '2/1 + bascule VM', voters: [2, 1], needs: 'hyperconvergé, témoin' },
-  { ...results.thirdZone, name: 'Trois zones', voters: [1, 1, 1], needs: 'troisième site proche' },
-  { ...results.twoClusters, name: 'Deux clusters', voters: [3, 3], needs: 'base répliquée sur B' },
+  { ...results.single, name: 'Mono-CP', voters: [1], prerequisite: 'sauvegarde sur B' },
+  { ...results.threeZero, name: '3/0', voters: [3], prerequisite: 'sauvegarde sur B' },
+  { ...results.twoOne, name: '2/1', voters: [2, 1], prerequisite: 'sauvegarde sur B' },
+  { ...results.vmFailover, name: '2/1 + bascule VM', voters: [2, 1], prerequisite: 'hyperconvergé, témoin' },
+  { ...results.thirdZone, name: 'Trois zones', voters: [1, 1, 1], prerequisite: 'troisième site proche' },
+  { ...results.twoClusters, name: 'Deux clusters', voters: [3, 3], prerequisite: 'base répliquée sur B' },
 ]
 /** The third zone is drawn between A and B. */
 const SITE_ORDER = [0, 2, 1]
 
-const duration = (micros: number) => (micros < MINUTE ? briefText(micros) : `${Math.round(micros / MINUTE)}\u00A0min`)
+const durationText = (micros: number) =>
+  micros < MINUTE ? briefText(micros) : `${Math.round(micros / MINUTE)}\u00A0min`
 </script>
 
 <template>
@@ -45,18 +48,18 @@ const duration = (micros: number) => (micros < MINUTE ? briefText(micros) : `${M
             </span>
             {{ row.name }}
           </th>
-          <td class="result">{{ duration(row.downtime) }}{{ row.assumed ? '*' : '' }}</td>
-          <td class="result">{{ row.lost > 0 ? `${duration(row.lost)}*` : 'rien' }}</td>
+          <td class="result">{{ durationText(row.downtime) }}{{ row.assumed ? '*' : '' }}</td>
+          <td class="result">{{ row.lost > 0 ? `${durationText(row.lost)}*` : 'rien' }}</td>
           <td class="result">{{ row.manual ? 'oui' : 'non' }}</td>
-          <td>{{ row.needs }}</td>
+          <td>{{ row.prerequisite }}</td>
         </tr>
       </tbody>
     </table>
     <figcaption>
       Arrêt de l’API, écritures etcd perdues. À deux clusters, l’API de B tient : chiffres de la base.<br />
       En 2/1, forcer le membre survivant ne perd que son retard.<br />
-      * Supposés : décision {{ duration(assumed.decision) }}, restauration {{ duration(assumed.restore) }}, démarrage
-      {{ duration(assumed.boot) }}, âge de la copie.
+      * Supposés : décision {{ durationText(assumed.decision) }}, restauration {{ durationText(assumed.restore) }},
+      démarrage {{ durationText(assumed.boot) }}, âge de la copie.
     </figcaption>
   </figure>
 </template>

@@ -1,43 +1,43 @@
 <script setup lang="ts">
 /**
- * Compares eight quorum-based systems under the same site failures (« Même règle, huit noms »). Each click scripts a
- * failure; the user can also fail or restore sites and let time pass.
+ * Compares eight quorum-based systems under the same site failures (« Même règle, huit noms »). Each Slidev click shows
+ * a preset failure; the user can also fail or restore sites and let time pass.
  */
 import { computed } from 'vue'
-import { evaluateSystems, lostOf, useQuorumSituation, zonesOf } from '../../composables/study/quorums.ts'
+import { evaluateSystems, lostZonesOf, useQuorumSituation, zonesOf } from '../../composables/study/quorums.ts'
 import type { Zone } from '../../sim/study/quorums.ts'
 import WithHand from '../figure/WithHand.vue'
-import { captionOf, MARKS } from './quorum-systems.ts'
+import { captionOf, MARK_LABELS } from './quorum-systems.ts'
 import NodeMark from './NodeMark.vue'
 import QuorumTile from './QuorumTile.vue'
 
 defineProps<{ alt: string }>()
 
 const { value: situation, changed, live, set, reset } = useQuorumSituation()
-const eight = computed(() => evaluateSystems(situation.value))
+const statuses = computed(() => evaluateSystems(situation.value))
 const zones = computed(() => zonesOf(situation.value))
-const lost = computed(() => lostOf(situation.value))
+const lostZones = computed(() => lostZonesOf(situation.value))
 const caption = computed(() => captionOf(situation.value))
 const LEGEND = ['voter', 'leader', 'witness', 'standby'] as const
 
 const toggle = (zone: Zone) =>
   set({
     ...situation.value,
-    moves: [...situation.value.moves, { type: lost.value.includes(zone) ? 'restore' : 'lose', zone }],
+    moves: [...situation.value.moves, { type: lostZones.value.includes(zone) ? 'restore' : 'lose', zone }],
   })
 const wait = () => set({ ...situation.value, moves: [...situation.value.moves, { type: 'wait' }] })
-const place = (sites: 2 | 3) => set({ sites, moves: [] })
+const resetWithSites = (sites: 2 | 3) => set({ sites, moves: [] })
 </script>
 
 <template>
   <div class="eight" role="group" :aria-label="alt">
     <div class="tiles">
-      <QuorumTile v-for="judged in eight" :key="judged.electorate.id" :judged="judged" :zones="zones" />
+      <QuorumTile v-for="status in statuses" :key="status.system.id" :status="status" :zones="zones" />
     </div>
     <div class="foot">
       <ul class="legend" aria-hidden="true">
         <li v-for="mark in LEGEND" :key="mark">
-          <svg viewBox="-14 -14 28 28"><NodeMark :mark="mark" /></svg>{{ MARKS[mark] }}
+          <svg viewBox="-14 -14 28 28"><NodeMark :mark="mark" /></svg>{{ MARK_LABELS[mark] }}
         </li>
       </ul>
       <WithHand v-if="live" class="manual-controls">
@@ -47,7 +47,7 @@ const place = (sites: 2 | 3) => set({ sites, moves: [] })
           type="button"
           :aria-pressed="zones.length === n"
           @pointerdown.prevent
-          @click="place(n)"
+          @click="resetWithSites(n)"
         >
           {{ n === 2 ? 'Deux sites' : 'Trois zones' }}
         </button>
@@ -56,7 +56,7 @@ const place = (sites: 2 | 3) => set({ sites, moves: [] })
           v-for="zone in zones"
           :key="zone"
           type="button"
-          :aria-pressed="lost.includes(zone)"
+          :aria-pressed="lostZones.includes(zone)"
           @pointerdown.prevent
           @click="toggle(zone)"
         >

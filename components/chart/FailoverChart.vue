@@ -3,14 +3,13 @@
 import { computed } from 'vue'
 import type { Failover } from '../../sim/study/failovers.ts'
 import { recordedFailovers, summaryOf } from '../../composables/study/failovers.ts'
-import { drawHistogram, FRAME } from './histogram.ts'
+import { layOutHistogram, FRAME } from './histogram.ts'
 import { countText, percentText, secondsText } from './number-formats.ts'
 
 const { preVote, simulated } = defineProps<{ preVote: boolean; simulated: readonly Failover[] }>()
 
 const recorded = computed(() => recordedFailovers(preVote))
-const drawing = computed(() => drawHistogram(recorded.value, simulated))
-// `summary.again` counts the failovers that needed another election.
+const drawing = computed(() => layOutHistogram(recorded.value, simulated))
 const rows = computed(() => [
   { key: 'real', name: 'etcd réel', summary: summaryOf(recorded.value) },
   ...(simulated.length > 0 ? [{ key: 'simulated', name: 'simulés', summary: summaryOf(simulated) }] : []),

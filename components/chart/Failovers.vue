@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
  * Failover time histograms with and without pre-vote. Sixty failovers of a real etcd are drawn as dots, and the first
- * click adds simulated ones as bars. The simulations also run in print and previews.
+ * Slidev click adds simulated ones as bars. The simulations also run in print and previews.
  */
 import { computed, watchEffect } from 'vue'
 import { useSlideContext } from '../../composables/slidev.ts'
@@ -17,28 +17,33 @@ const { runs } = defineProps<{
 }>()
 
 const { $clicks } = useSlideContext()
+// A study runs its simulations in a Web Worker.
 const studies = [false, true].map(preVote => ({
   preVote,
   study: useStudy<'failovers'>({ kind: 'failovers', preVote, runs }),
 }))
-const shown = computed(() => $clicks.value > 0)
+const showsSimulated = computed(() => $clicks.value > 0)
 watchEffect(() => {
-  if (shown.value) for (const { study } of studies) if (study.state.value === 'idle') study.start()
+  if (showsSimulated.value) for (const { study } of studies) if (study.state.value === 'idle') study.start()
 })
 const ended = computed(() => studies.every(({ study }) => ['done', 'stopped', 'failed'].includes(study.state.value)))
 </script>
 
 <template>
-  <figure class="failovers" :data-waitfor="shown ? '.ended' : '.charts'" :aria-label="alt">
+  <figure class="failovers" :data-waitfor="showsSimulated ? '.ended' : '.charts'" :aria-label="alt">
     <div class="charts" :class="{ ended }">
       <FailoverChart
         v-for="{ preVote, study } in studies"
         :key="String(preVote)"
         :pre-vote="preVote"
-        :simulated="shown ? study.pieces.value : []"
+        :simulated="showsSimulated ? study.pieces.value : []"
       />
     </div>
-    <StudyBar :studies="studies.map(s => s.study)" :shown="shown" :what="`${countText(runs * 2)} bascules simulées`" />
+    <StudyBar
+      :studies="studies.map(s => s.study)"
+      :visible="showsSimulated"
+      :label="`${countText(runs * 2)} bascules simulées`"
+    />
   </figure>
 </template>
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Recovery timelines with RPO and RTO for three kinds of VM storage after the same site loss. Each click reveals one.
- * The simulations also run in print and previews.
+ * Recovery timelines with RPO and RTO for three kinds of VM storage after the same site loss. Each Slidev click reveals
+ * one. The simulations also run in print and previews.
  */
 import { computed, shallowRef, watch } from 'vue'
 import { recoveries } from '../../composables/study/recoveries.ts'
@@ -13,21 +13,21 @@ import KitThing from '../scene/kit/KitThing.vue'
 import { fillOf } from '../scene/kit/tones.ts'
 import WithHand from '../figure/WithHand.vue'
 import StoryLink from '../share/StoryLink.vue'
-import { DISKS, layOutRecoveries, FRAME } from './recovery-layout.ts'
+import { STORAGE_LABELS, layOutRecoveries, FRAME } from './recovery-layout.ts'
 
 defineProps<{ alt: string }>()
 const { $clicks } = useSlideContext()
-const wanted = useIsDisplayed()
+const isDisplayed = useIsDisplayed()
 const { isPresenter } = useNav()
-const found = shallowRef<readonly Recovery[]>([])
+const measured = shallowRef<readonly Recovery[]>([])
 const failure = shallowRef('')
 watch(
-  wanted,
-  now => {
-    if (now && found.value.length === 0)
+  isDisplayed,
+  displayed => {
+    if (displayed && measured.value.length === 0)
       recoveries().then(
         all => {
-          found.value = all
+          measured.value = all
         },
         (reason: Error) => {
           failure.value = reason.message
@@ -37,19 +37,19 @@ watch(
   { immediate: true },
 )
 
-const drawing = computed(() => (found.value.length > 0 ? layOutRecoveries(found.value) : null))
+const drawing = computed(() => (measured.value.length > 0 ? layOutRecoveries(measured.value) : null))
 const rows = computed(() =>
   (drawing.value?.lanes ?? []).map((lane, i) => ({
     ...lane,
-    ...DISKS[found.value[i].from],
-    has: DISKS[found.value[i].from].on(found.value[i]),
-    shown: $clicks.value > i,
+    ...STORAGE_LABELS[measured.value[i].from],
+    copyText: STORAGE_LABELS[measured.value[i].from].describeCopy(measured.value[i]),
+    isRevealed: $clicks.value > i,
   })),
 )
 // Recovery phases: failure detection (`silence`), the operator's reaction (`person`), VM boot, API available.
 const TONES = { silence: 'ink', person: 'warning', boot: 'bad', api: 'good' } as const
 const ICONS = { silence: null, person: 'user-gear', boot: 'hourglass-medium', api: null } as const
-const base = FRAME.top + 3 * FRAME.row
+const axisY = FRAME.top + 3 * FRAME.row
 </script>
 
 <template>
@@ -57,10 +57,10 @@ const base = FRAME.top + 3 * FRAME.row
     <p v-if="failure" class="failure" role="alert">{{ failure }}</p>
     <svg v-else-if="drawing" class="lanes" :viewBox="`0 0 ${FRAME.width} ${FRAME.height}`" aria-hidden="true">
       <g v-for="tick in drawing.ticks" :key="tick.text">
-        <path :d="`M${tick.x} ${base}v10`" stroke="var(--link)" stroke-width="3" />
-        <KitText :text="tick.text" :x="tick.x" :y="base + 26" :size="24" regular />
+        <path :d="`M${tick.x} ${axisY}v10`" stroke="var(--link)" stroke-width="3" />
+        <KitText :text="tick.text" :x="tick.x" :y="axisY + 26" :size="24" regular />
       </g>
-      <path :d="`M${FRAME.left} ${base}H${FRAME.right}`" stroke="var(--link)" stroke-width="3" />
+      <path :d="`M${FRAME.left} ${axisY}H${FRAME.right}`" stroke="var(--link)" stroke-width="3" />
       <KitText text="perdu (RPO)" :x="FRAME.rpo" :y="32" :width="110" :lines="2" />
       <KitText text="arrêt (RTO)" :x="FRAME.rto" :y="32" :width="110" :lines="2" />
       <g
@@ -71,9 +71,9 @@ const base = FRAME.top + 3 * FRAME.row
         :data-lane="row.scenario"
       >
         <KitThing :icon="row.icon" :x="56" :y="56" :highlight="$clicks === i + 1" />
-        <KitText :text="`${row.name} : ${row.has}`" :x="FRAME.left" :y="10" :size="30" anchor="start" />
+        <KitText :text="`${row.name} : ${row.copyText}`" :x="FRAME.left" :y="10" :size="30" anchor="start" />
         <rect
-          v-if="!row.shown"
+          v-if="!row.isRevealed"
           class="empty"
           :x="FRAME.left"
           y="34"
@@ -83,14 +83,14 @@ const base = FRAME.top + 3 * FRAME.row
           stroke="var(--link)"
           stroke-width="2"
         />
-        <g v-for="{ kind, x, width, text } in row.shown ? row.segments : []" :key="kind">
+        <g v-for="{ kind, x, width, text } in row.isRevealed ? row.segments : []" :key="kind">
           <rect :x="x" y="34" :width="width - 3" height="48" :fill="fillOf(TONES[kind])" />
           <KitIcon v-if="ICONS[kind]" :name="ICONS[kind]!" :x="x + 32" :y="58" :size="38" tone="white" />
           <KitText v-if="kind === 'api'" :text="text" :x="x + 44" :y="58" tone="white" />
           <KitText v-else :text="text" :x="x" :y="100" :size="24" anchor="start" :tone="TONES[kind]" />
         </g>
-        <KitText class="figure" :text="row.shown ? row.rpo : '?'" :x="FRAME.rpo" :y="58" :size="40" />
-        <KitText class="figure" :text="row.shown ? row.rto : '?'" :x="FRAME.rto" :y="58" :size="40" />
+        <KitText class="figure" :text="row.isRevealed ? row.rpo : '?'" :x="FRAME.rpo" :y="58" :size="40" />
+        <KitText class="figure" :text="row.isRevealed ? row.rto : '?'" :x="FRAME.rto" :y="58" :size="40" />
       </g>
     </svg>
     <p v-else role="status">Calcul…</p>

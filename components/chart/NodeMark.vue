@@ -9,7 +9,7 @@ const {
   x = 0,
   y = 0,
   scale = 1,
-} = defineProps<{ mark: Mark; leads?: boolean; gone?: boolean; x?: number; y?: number; scale?: number }>()
+} = defineProps<{ mark: Mark; isLeader?: boolean; isLost?: boolean; x?: number; y?: number; scale?: number }>()
 </script>
 
 <template>
@@ -19,11 +19,11 @@ const {
       v-else
       r="12"
       fill="var(--surface)"
-      :stroke="gone ? 'var(--lost-ink)' : 'var(--ink)'"
+      :stroke="isLost ? 'var(--lost-ink)' : 'var(--ink)'"
       stroke-width="2.5"
-      :stroke-dasharray="gone ? '4 3.5' : undefined"
+      :stroke-dasharray="isLost ? '4 3.5' : undefined"
     />
-    <KitIcon v-if="leads || mark === 'leader'" class="crown" name="crown" :size="18" tone="crown" />
+    <KitIcon v-if="isLeader || mark === 'leader'" class="crown" name="crown" :size="18" tone="crown" />
     <KitIcon v-else-if="mark === 'witness' || mark === 'diskless'" name="scales" :size="17" />
   </g>
 </template>

@@ -1,41 +1,38 @@
 <script setup lang="ts">
-/**
- * One tile of the chart of eight quorum-based systems: a system's nodes by site and its vote count. `electorate` is its
- * voter configuration, `standing` its state after the failures, and `decides` means "has quorum".
- */
+/** One tile of the chart of eight quorum-based systems: a system's nodes by site and its vote count. */
 import { computed } from 'vue'
 import type { SystemStatus } from '../../composables/study/quorums.ts'
 import InlineIcon from '../figure/InlineIcon.vue'
-import { NAMES, nodesOf, tallyOf, tileText } from './quorum-systems.ts'
+import { PRODUCTS, nodesOf, tallyText, tileAriaLabel } from './quorum-systems.ts'
 import NodeMark from './NodeMark.vue'
 import { TILE_WIDTH, tileSites, tileVoters } from './tile-layout.ts'
 import TileSite from './TileSite.vue'
 
-const { judged, zones } = defineProps<{ judged: SystemStatus; zones: readonly string[] }>()
+const { status, zones } = defineProps<{ status: SystemStatus; zones: readonly string[] }>()
 
 const HEIGHT = 86
-const product = computed(() => NAMES[judged.electorate.id])
+const product = computed(() => PRODUCTS[status.system.id])
 const sites = computed(() =>
   tileSites(zones.length, HEIGHT).map((box, index) => {
-    const nodes = nodesOf(judged).filter(node => node.zone === zones[index])
-    const places = tileVoters(nodes.length, box)
-    const marks = nodes.map(({ mark, leads, gone }, i) => ({ mark, leads, gone, ...places[i] }))
-    return { box, marks, lost: judged.standing.lost.some(zone => zone === zones[index]) }
+    const nodes = nodesOf(status).filter(node => node.zone === zones[index])
+    const positions = tileVoters(nodes.length, box)
+    const marks = nodes.map(({ mark, isLeader, isLost }, i) => ({ mark, isLeader, isLost, ...positions[i] }))
+    return { box, marks, lost: status.state.lost.some(zone => zone === zones[index]) }
   }),
 )
 </script>
 
 <template>
-  <div class="tile" :class="{ stops: !judged.standing.decides }">
+  <div class="tile" :class="{ stops: !status.state.hasQuorum }">
     <p aria-hidden="true">
       <InlineIcon :name="product.icon" /> <b>{{ product.name }}</b>
     </p>
-    <svg class="sites" :viewBox="`0 -3 ${TILE_WIDTH} ${HEIGHT + 6}`" role="img" :aria-label="tileText(judged)">
+    <svg class="sites" :viewBox="`0 -3 ${TILE_WIDTH} ${HEIGHT + 6}`" role="img" :aria-label="tileAriaLabel(status)">
       <TileSite v-for="({ box, marks, lost }, index) in sites" :key="index" :index="index" :box="box" :lost="lost">
         <NodeMark v-for="(mark, i) in marks" :key="i" v-bind="mark" />
       </TileSite>
     </svg>
-    <p class="tally" aria-hidden="true">{{ tallyOf(judged) }} {{ judged.standing.decides ? '✓' : '✕' }}</p>
+    <p class="tally" aria-hidden="true">{{ tallyText(status) }} {{ status.state.hasQuorum ? '✓' : '✕' }}</p>
   </div>
 </template>
 

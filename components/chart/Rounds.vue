@@ -4,28 +4,36 @@
  * simulation with the closed-form formula. A simulated row is filled only when all its runs are done.
  */
 import { computed } from 'vue'
-import { closedForm, wonWithin } from '../../composables/study/rounds.ts'
+import { winProbabilityByFormula, cumulativeWinRates } from '../../composables/study/rounds.ts'
 import { useStudy } from '../../composables/study/useStudy.ts'
 import StudyProgress from './StudyProgress.vue'
 import { countText, millisText, shareText } from './number-formats.ts'
 
-/** One-way latencies, ms. */
-const DELAYS = [5, 10, 20, 50]
+/** One-way latencies. */
+const DELAYS_MS = [5, 10, 20, 50]
 const RUNS = 1_000
 const ATTEMPTS = [1, 2, 3]
 
-// Runs the simulations in a Web Worker. `study.pieces` holds the results received so far.
-const study = useStudy<'rounds'>({ kind: 'rounds', delays: DELAYS, runs: RUNS })
+// Runs the simulations in a Web Worker.
+const study = useStudy<'election-attempts'>({ kind: 'election-attempts', delaysMs: DELAYS_MS, runs: RUNS })
 study.start()
 
 const rows = computed(() =>
-  DELAYS.map(delay => {
-    const taken = study.pieces.value.filter(piece => piece.delay === delay).map(piece => piece.attempts)
+  DELAYS_MS.map(delayMs => {
+    const attemptCounts = study.pieces.value.filter(result => result.delayMs === delayMs).map(result => result.attempts)
     return {
-      delay,
+      delayMs,
       sources: [
-        { key: 'engine', name: 'simulé', shares: taken.length === RUNS ? wonWithin(taken, ATTEMPTS.length) : null },
-        { key: 'formula', name: 'formule', shares: ATTEMPTS.map(attempts => closedForm(delay, attempts)) },
+        {
+          key: 'engine',
+          name: 'simulé',
+          shares: attemptCounts.length === RUNS ? cumulativeWinRates(attemptCounts, ATTEMPTS.length) : null,
+        },
+        {
+          key: 'formula',
+          name: 'formule',
+          shares: ATTEMPTS.map(attempts => winProbabilityByFormula(delayMs, attempts)),
+        },
       ],
     }
   }),
@@ -45,9 +53,9 @@ const rows = computed(() =>
           <th v-for="n in ATTEMPTS" :key="n" scope="col">{{ n }} {{ n > 1 ? 'essais' : 'essai' }}</th>
         </tr>
       </thead>
-      <tbody v-for="{ delay, sources } in rows" :key="delay">
+      <tbody v-for="{ delayMs, sources } in rows" :key="delayMs">
         <tr v-for="({ key, name, shares }, i) in sources" :key="key" :class="key">
-          <th v-if="i === 0" :rowspan="sources.length" scope="rowgroup">{{ millisText(delay) }}</th>
+          <th v-if="i === 0" :rowspan="sources.length" scope="rowgroup">{{ millisText(delayMs) }}</th>
           <th scope="row"><span class="key" aria-hidden="true" />{{ name }}</th>
           <td v-for="(n, a) in ATTEMPTS" :key="n">
             <span class="bar" aria-hidden="true"><span v-if="shares" :style="{ width: `${shares[a] * 100}%` }" /></span>
@@ -56,7 +64,7 @@ const rows = computed(() =>
         </tr>
       </tbody>
     </table>
-    <StudyProgress :studies="[study]" live what="Élections simulées" />
+    <StudyProgress :studies="[study]" interactive label="Élections simulées" />
     <p>
       Simulé : {{ countText(RUNS) }} élections par délai, graines 1 à {{ countText(RUNS) }}. Un nœud par site, trois
       sites ; le master est tué, deux candidats restent, pré-vote compris. Formule, sans pré-vote : chacun tire son

@@ -1,23 +1,26 @@
 <script setup lang="ts">
-/** Shows the progress of background simulations on a slide. Reserves its space while hidden to avoid a layout shift. */
+/**
+ * Shows the progress of background simulations (studies) on a slide. Reserves its space while hidden to avoid a layout
+ * shift.
+ */
 import { useLive } from '../../composables/slidev.ts'
 import type { Study } from '../../composables/study/useStudy.ts'
 import type { TaskKind } from '../../sim/study/task.ts'
 import StudyProgress from './StudyProgress.vue'
 
-const { studies, shown, what } = defineProps<{
+const { studies, visible, label } = defineProps<{
   studies: readonly Pick<Study<TaskKind>, 'state' | 'progress' | 'start' | 'stop'>[]
-  /** Whether the study has been started. */
-  shown: boolean
+  visible: boolean
   /** Noun phrase that labels the progress bar. */
-  what: string
+  label: string
 }>()
 
-const live = useLive()
+// True only on the slide being presented: not in print or in previews.
+const interactive = useLive()
 </script>
 
 <template>
-  <div class="bar"><StudyProgress v-if="shown" :studies="studies" :live="live" :what="what" /></div>
+  <div class="bar"><StudyProgress v-if="visible" :studies="studies" :interactive="interactive" :label="label" /></div>
 </template>
 
 <style scoped>

@@ -1,15 +1,15 @@
 <script setup lang="ts">
-/** Progress bar for background simulations, with buttons to cancel and restart. */
+/** Progress bar for background simulations (studies), with buttons to cancel and restart. */
 import { computed } from 'vue'
 import type { Study } from '../../composables/study/useStudy.ts'
 import type { TaskKind } from '../../sim/study/task.ts'
 
-const { studies, live, what } = defineProps<{
+const { studies, interactive, label } = defineProps<{
   studies: readonly Pick<Study<TaskKind>, 'state' | 'progress' | 'start' | 'stop'>[]
-  /** Whether the controls are available. */
-  live: boolean
+  /** If false, only a failure is shown. */
+  interactive: boolean
   /** Noun phrase that labels the progress bar. */
-  what: string
+  label: string
 }>()
 
 const state = computed(() => {
@@ -21,12 +21,12 @@ const progress = computed(() => studies.reduce((sum, s) => sum + s.progress.valu
 
 <template>
   <div class="study">
-    <template v-if="live && state === 'running'">
-      <progress :value="progress" max="1" :aria-label="what" />
-      <span>{{ what }}…</span>
+    <template v-if="interactive && state === 'running'">
+      <progress :value="progress" max="1" :aria-label="label" />
+      <span>{{ label }}…</span>
       <button type="button" @pointerdown.prevent @click="studies.forEach(s => s.stop())">Annuler</button>
     </template>
-    <template v-else-if="live && state === 'stopped'">
+    <template v-else-if="interactive && state === 'stopped'">
       <span role="status">Arrêté en route : {{ Math.round(progress * 100) }} %.</span>
       <button type="button" @pointerdown.prevent @click="studies.forEach(s => s.start())">Reprendre du début</button>
     </template>

@@ -1,10 +1,17 @@
 <script setup lang="ts">
 /**
- * Shows which site losses each voter layout survives, including the layout the audience proposed. Clicks reveal a few
- * tiles at a time. The last click adds yearly downtime, computed by formula and checked by simulation.
+ * Shows which site losses each layout (the number of voters per site, such as 2/1) survives, including the one that the
+ * audience proposed. Each Slidev click reveals a few tiles. The last adds yearly downtime, computed by formula and
+ * checked by simulation.
  */
 import { computed, watchEffect } from 'vue'
-import { availabilityOf, intervalOf, LAYOUTS, nameOf, MINUTES_PER_YEAR } from '../../composables/study/survival.ts'
+import {
+  availabilityOf,
+  confidenceIntervalOf,
+  LAYOUTS,
+  nameOf,
+  MINUTES_PER_YEAR,
+} from '../../composables/study/survival.ts'
 import { exposeToPlayer, revealsLayout } from '../../composables/replay/state.ts'
 import { useLive, useSlideContext } from '../../composables/slidev.ts'
 import { useAudienceLayout } from '../../composables/useBoard.ts'
@@ -22,50 +29,51 @@ const { room, instants } = defineProps<{
 }>()
 
 const SEED = 1
-/** Availability of each site. */
 const SITE_AVAILABILITY = 0.999
 const { $clicks } = useSlideContext()
-const proposed = useAudienceLayout(room)
+const proposedLayout = useAudienceLayout(room)
 
-/** Number of tiles revealed at each click. */
-const REVEALED = [2, 5, 8]
+const REVEALED_TILES_BY_CLICK = [2, 5, 8]
 const LAST_CLICK = 3
 const showsDowntime = computed(() => $clicks.value >= LAST_CLICK)
-const lit = computed(() => REVEALED[Math.min($clicks.value, REVEALED.length - 1)])
+const revealedCount = computed(
+  () => REVEALED_TILES_BY_CLICK[Math.min($clicks.value, REVEALED_TILES_BY_CLICK.length - 1)],
+)
 function isRevealedNow(name: string): boolean {
   const tile = [...LAYOUTS.map(nameOf), name].indexOf(name)
-  return $clicks.value === REVEALED.findIndex(count => tile < count)
+  return $clicks.value === REVEALED_TILES_BY_CLICK.findIndex(count => tile < count)
 }
-const live = useLive()
+const isInteractive = useLive()
 // Tells the self-guided player when to show the result of a visitor's guess about a layout.
-exposeToPlayer(revealsLayout, () => (live.value ? isRevealedNow : null))
-const isKnown = computed(
-  () => proposed.value !== null && LAYOUTS.some(layout => nameOf(layout) === nameOf(proposed.value!)),
+exposeToPlayer(revealsLayout, () => (isInteractive.value ? isRevealedNow : null))
+const isProposalListed = computed(
+  () => proposedLayout.value !== null && LAYOUTS.some(layout => nameOf(layout) === nameOf(proposedLayout.value!)),
 )
 const tiles = computed(() =>
-  (proposed.value && !isKnown.value ? [...LAYOUTS, proposed.value] : LAYOUTS).map(layout => ({
+  (proposedLayout.value && !isProposalListed.value ? [...LAYOUTS, proposedLayout.value] : LAYOUTS).map(layout => ({
     layout,
-    room: proposed.value !== null && nameOf(layout) === nameOf(proposed.value),
-    down: downtimeText((1 - availabilityOf(layout, SITE_AVAILABILITY)) * MINUTES_PER_YEAR),
+    isProposed: proposedLayout.value !== null && nameOf(layout) === nameOf(proposedLayout.value),
+    downtime: downtimeText((1 - availabilityOf(layout, SITE_AVAILABILITY)) * MINUTES_PER_YEAR),
   })),
 )
 
-// Samples random site failures in the background. `study.pieces` holds one result per layout.
-const study = useStudy<'instants'>({
-  kind: 'instants',
+// Samples random site failures in a Web Worker, and gives one result per layout.
+const study = useStudy<'availability'>({
+  kind: 'availability',
   layouts: LAYOUTS,
-  site: SITE_AVAILABILITY,
-  instants,
+  siteAvailability: SITE_AVAILABILITY,
+  samples: instants,
   seed: SEED,
 })
 watchEffect(() => {
   if (showsDowntime.value && study.state.value === 'idle') study.start()
 })
 const ended = computed(() => ['done', 'stopped', 'failed'].includes(study.state.value))
-const agreeing = computed(
+/** Layouts for which the formula falls within the confidence interval of the simulation. */
+const confirmedCount = computed(
   () =>
-    study.pieces.value.filter((found, i) => {
-      const { low, high } = intervalOf(found)
+    study.pieces.value.filter((estimate, i) => {
+      const { low, high } = confidenceIntervalOf(estimate)
       const expected = availabilityOf(LAYOUTS[i], SITE_AVAILABILITY)
       return low <= expected && expected <= high
     }).length,
@@ -79,18 +87,18 @@ const agreeing = computed(
         v-for="(tile, i) in tiles"
         :key="nameOf(tile.layout)"
         :layout="tile.layout"
-        :room="tile.room"
-        :lit="i < lit"
-        :figure="showsDowntime ? tile.down : ''"
+        :proposed="tile.isProposed"
+        :revealed="i < revealedCount"
+        :downtime="showsDowntime ? tile.downtime : ''"
       />
     </div>
     <figcaption>
       <template v-if="showsDowntime">
         <span v-if="study.state.value !== 'failed'"><strong>Arrêt par an</strong>, avec des sites à 99,9 %</span>
         <small v-if="study.state.value === 'done'"
-          >Simulé : d’accord {{ agreeing }} fois sur {{ LAYOUTS.length }}</small
+          >Simulé : d’accord {{ confirmedCount }} fois sur {{ LAYOUTS.length }}</small
         >
-        <StudyBar v-else :studies="[study]" :shown="showsDowntime" what="Instants tirés" />
+        <StudyBar v-else :studies="[study]" :visible="showsDowntime" label="Instants tirés" />
       </template>
       <span v-else>Un point, une voix. Le quorum tient-il sans ce site ?</span>
     </figcaption>

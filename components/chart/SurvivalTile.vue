@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * One voter layout. The indicator under each site is green if the quorum survives the loss of that site. `decides`
- * means "has quorum".
+ * One layout (the number of voters per site). The indicator under each site is green if the quorum survives the loss of
+ * that site.
  */
 import { computed } from 'vue'
 import type { Layout } from '../../sim/study/layout.ts'
@@ -13,17 +13,17 @@ import TileSite from './TileSite.vue'
 
 const {
   layout,
-  lit,
-  room = false,
-  figure = '',
+  revealed,
+  proposed = false,
+  downtime = '',
 } = defineProps<{
   layout: Layout
-  /** Whether the indicators are revealed. */
-  lit: boolean
+  /** If false, the indicators show a question mark. */
+  revealed: boolean
   /** Whether the audience proposed this layout. */
-  room?: boolean
-  /** Downtime displayed under the sites. */
-  figure?: string
+  proposed?: boolean
+  /** Formatted yearly downtime; empty to hide it. */
+  downtime?: string
 }>()
 
 const INDICATORS = {
@@ -40,18 +40,18 @@ function dotsOf(count: number, width: number) {
 
 const sites = computed(() =>
   tileSites(layout.length, 58).map((box, index) => {
-    const holds = votesWithout(layout, [index]).decides
-    const state: keyof typeof INDICATORS = !lit ? 'off' : holds ? 'holds' : 'stops'
-    return { box, holds, state, name: 'ABC'[index], voters: dotsOf(layout[index], box.width) }
+    const keepsQuorum = votesWithout(layout, [index]).decides
+    const state: keyof typeof INDICATORS = !revealed ? 'off' : keepsQuorum ? 'holds' : 'stops'
+    return { box, keepsQuorum, state, name: 'ABC'[index], voters: dotsOf(layout[index], box.width) }
   }),
 )
-const safe = computed(() => lit && sites.value.every(site => site.holds))
+const safe = computed(() => revealed && sites.value.every(site => site.keepsQuorum))
 </script>
 
 <template>
-  <div class="tile" :class="{ safe, room }">
+  <div class="tile" :class="{ safe, room: proposed }">
     <p>
-      <strong>{{ nameOf(layout) }}</strong><span v-if="room" class="yours">vous</span>
+      <strong>{{ nameOf(layout) }}</strong><span v-if="proposed" class="yours">vous</span>
     </p>
     <svg :viewBox="`0 -3 ${TILE_WIDTH} 124`" aria-hidden="true">
       <TileSite v-for="({ box, voters, state, name }, index) in sites" :key="name" :index="index" :box="box">
@@ -61,8 +61,8 @@ const safe = computed(() => lit && sites.value.every(site => site.holds))
       </TileSite>
     </svg>
     <p class="downtime">
-      <template v-if="figure"
-        ><b class="figure">{{ figure }}</b> d’arrêt/an</template
+      <template v-if="downtime"
+        ><b class="figure">{{ downtime }}</b> d’arrêt/an</template
       >
     </p>
   </div>

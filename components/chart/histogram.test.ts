@@ -1,12 +1,12 @@
 /** Tests the layout of the etcd failover time histogram: dots for real measurements, bars for simulated ones. */
 import { expect, it } from 'vitest'
 import { recordedFailovers } from '../../sim/study/failovers.ts'
-import { AXIS, drawHistogram, FRAME, xOf } from './histogram.ts'
+import { AXIS, layOutHistogram, FRAME, xOf } from './histogram.ts'
 
 const real = recordedFailovers(false)
 
 it('draws one dot per recorded failover, inside the frame and without overlap', () => {
-  const { dots, radius } = drawHistogram(real, [])
+  const { dots, radius } = layOutHistogram(real, [])
   expect(dots).toHaveLength(30)
   for (const { x, y } of dots) {
     expect(x - radius).toBeGreaterThanOrEqual(0)
@@ -19,7 +19,7 @@ it('draws one dot per recorded failover, inside the frame and without overlap', 
 })
 
 it('uses the same scale for bars and dots', () => {
-  const { bars, dots } = drawHistogram(real, real)
+  const { bars, dots } = layOutHistogram(real, real)
   for (const bar of bars) {
     const stack = dots.filter(d => d.x > bar.x && d.x < bar.x + bar.width)
     expect(bar.height).toBeCloseTo((stack.length * (FRAME.base - FRAME.top)) / (30 * 0.22), 6)
@@ -27,8 +27,8 @@ it('uses the same scale for bars and dots', () => {
 })
 
 it('normalizes bars by sample size, and draws none for an empty sample', () => {
-  expect(drawHistogram(real, []).bars.every(b => b.height === 0)).toBe(true)
-  expect(drawHistogram(real, [...real, ...real]).bars).toEqual(drawHistogram(real, real).bars)
+  expect(layOutHistogram(real, []).bars.every(b => b.height === 0)).toBe(true)
+  expect(layOutHistogram(real, [...real, ...real]).bars).toEqual(layOutHistogram(real, real).bars)
 })
 
 it('maps the axis range to the frame width', () => {

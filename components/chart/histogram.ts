@@ -5,6 +5,7 @@
 import type { Failover } from '../../sim/study/failovers.ts'
 import { histogramOf } from '../../composables/study/failovers.ts'
 
+/** `left`, `right` and `top` are margins, and `base` is the y of the axis. */
 export const FRAME = { width: 430, height: 196, left: 6, right: 6, top: 4, base: 162 } as const
 /** Axis start and bin width in ms, and the bin count. The last bin includes all longer times. */
 export const AXIS = { from: 800, width: 100, bins: 20 } as const
@@ -22,36 +23,38 @@ export interface Histogram {
   readonly ticks: readonly { readonly x: number; readonly text: string }[]
 }
 
-const STEP = (FRAME.width - FRAME.left - FRAME.right) / AXIS.bins
-const TICKS = [1_000, 1_500, 2_000, 2_500]
-const tick = new Intl.NumberFormat('fr-FR', { minimumFractionDigits: 1 })
+const BIN_PIXELS = (FRAME.width - FRAME.left - FRAME.right) / AXIS.bins
+/** The top of the chart stands for at least this share of the failovers. */
+const MIN_TOP_SHARE = 0.22
+const TICKS_MS = [1_000, 1_500, 2_000, 2_500]
+const tickFormat = new Intl.NumberFormat('fr-FR', { minimumFractionDigits: 1 })
 
 /** Converts a duration in ms to an x coordinate. */
-export const xOf = (ms: number): number => FRAME.left + ((ms - AXIS.from) / AXIS.width) * STEP
+export const xOf = (ms: number): number => FRAME.left + ((ms - AXIS.from) / AXIS.width) * BIN_PIXELS
 
-export function drawHistogram(recorded: readonly Failover[], simulated: readonly Failover[]): Histogram {
+export function layOutHistogram(recorded: readonly Failover[], simulated: readonly Failover[]): Histogram {
   const { from, width, bins } = AXIS
   const recordedCounts = histogramOf(recorded, from, width, bins)
   const simulatedCounts = histogramOf(simulated, from, width, bins)
-  const shares = (counts: readonly number[], of: number) => counts.map(n => (of === 0 ? 0 : n / of))
+  const shares = (counts: readonly number[], total: number) => counts.map(n => (total === 0 ? 0 : n / total))
   const [dots, bars] = [shares(recordedCounts, recorded.length), shares(simulatedCounts, simulated.length)]
   // The scale depends only on the recorded data, so it stays fixed as simulated results arrive.
-  const highest = Math.max(...dots, 0.22)
+  const highest = Math.max(...dots, MIN_TOP_SHARE)
   const scale = (FRAME.base - FRAME.top) / highest
-  const x = (bin: number) => FRAME.left + bin * STEP
+  const x = (bin: number) => FRAME.left + bin * BIN_PIXELS
   const dotHeight = scale / recorded.length
   return {
     bars: bars.map((share, bin) => ({
       x: x(bin) + 1.5,
       y: FRAME.base - share * scale,
-      width: STEP - 3,
+      width: BIN_PIXELS - 3,
       height: share * scale,
     })),
     dots: recordedCounts.flatMap((count, bin) =>
-      Array.from({ length: count }, (_, i) => ({ x: x(bin) + STEP / 2, y: FRAME.base - (i + 0.5) * dotHeight })),
+      Array.from({ length: count }, (_, i) => ({ x: x(bin) + BIN_PIXELS / 2, y: FRAME.base - (i + 0.5) * dotHeight })),
     ),
     // Half as wide as a bar, which stays visible behind.
-    radius: Math.min(STEP / 4, dotHeight / 2),
-    ticks: TICKS.map(ms => ({ x: xOf(ms), text: `${tick.format(ms / 1_000)}\u00A0s` })),
+    radius: Math.min(BIN_PIXELS / 4, dotHeight / 2),
+    ticks: TICKS_MS.map(ms => ({ x: xOf(ms), text: `${tickFormat.format(ms / 1_000)}\u00A0s` })),
   }
 }

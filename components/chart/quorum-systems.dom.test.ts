@@ -5,15 +5,15 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { resetOverrides } from '../../composables/run/overrides.ts'
 import { clicks, isPrintMode, page, renderContext } from '../../test-support/slidev-client.ts'
 import EightNames from './EightNames.vue'
-import { captionOf, NAMES, tileText } from './quorum-systems.ts'
-import { CLICKS, evaluateSystems } from '../../composables/study/quorums.ts'
+import { captionOf, PRODUCTS, tileAriaLabel } from './quorum-systems.ts'
+import { SITUATION_BY_CLICK, evaluateSystems } from '../../composables/study/quorums.ts'
 
 const mountChart = () => mount(EightNames, { props: { alt: 'Les huit.' }, attachTo: document.body })
-type Eight = ReturnType<typeof mountChart>
-const tallies = (chart: Eight) => chart.findAll('.tally').map(t => t.text())
-const caption = (chart: Eight) => chart.get('[role=status]').text()
-const button = (chart: Eight, text: string) => chart.findAll('button').find(b => b.text() === text)!
-const press = async (chart: Eight, ...texts: string[]) => {
+type Chart = ReturnType<typeof mountChart>
+const tallies = (chart: Chart) => chart.findAll('.tally').map(t => t.text())
+const caption = (chart: Chart) => chart.get('[role=status]').text()
+const button = (chart: Chart, text: string) => chart.findAll('button').find(b => b.text() === text)!
+const press = async (chart: Chart, ...texts: string[]) => {
   for (const text of texts) await button(chart, text).trigger('click')
 }
 const goTo = async (click: number) => {
@@ -35,7 +35,7 @@ afterEach(() => {
 describe('scripted clicks', () => {
   it('show no failure, A lost, B lost, then A lost out of three zones', async () => {
     const chart = mountChart()
-    expect(chart.findAll('.tile b').map(b => b.text())).toEqual(Object.values(NAMES).map(n => n.name))
+    expect(chart.findAll('.tile b').map(b => b.text())).toEqual(Object.values(PRODUCTS).map(n => n.name))
     expect([caption(chart), ...new Set(tallies(chart))]).toEqual([
       'Deux sites\u00A0: les huit tiennent.',
       '3 sur 3 ✓',
@@ -157,7 +157,7 @@ describe('user interaction', () => {
 })
 
 it('produces complete captions for combinations of loss, restore and wait', () => {
-  for (const { sites, moves } of CLICKS) {
+  for (const { sites, moves } of SITUATION_BY_CLICK) {
     for (const more of [
       [],
       [{ type: 'wait' }],
@@ -169,7 +169,7 @@ it('produces complete captions for combinations of loss, restore and wait', () =
     ] as const) {
       const situation = { sites, moves: [...moves, ...more] }
       expect(captionOf(situation)).toMatch(/^(Deux sites|Trois zones).*\.$/)
-      for (const system of evaluateSystems(situation)) expect(tileText(system)).not.toContain('undefined')
+      for (const status of evaluateSystems(situation)) expect(tileAriaLabel(status)).not.toContain('undefined')
     }
   }
 })

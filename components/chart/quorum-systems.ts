@@ -1,29 +1,27 @@
-/**
- * French labels and captions for the eight quorum-based systems of `EightNames.vue`. A system's `electorate` is its
- * voter configuration, and `standing` its state after the failures.
- */
-import { evaluateSystems, lostOf, zonesOf } from '../../composables/study/quorums.ts'
+/** French labels and captions for the eight quorum-based systems of `EightNames.vue`. */
+import { evaluateSystems, lostZonesOf, zonesOf } from '../../composables/study/quorums.ts'
 import type { Situation, SystemStatus } from '../../composables/study/quorums.ts'
-import type { Kind } from '../../sim/study/quorums.ts'
+import type { NodeKind } from '../../sim/study/quorums.ts'
 import type { LogoName } from '../figure/logos.ts'
 import type { IconName } from '../scene/kit/icons.ts'
 
-export const NAMES: Readonly<
-  Record<string, { readonly icon: IconName | LogoName; readonly name: string; readonly votes: string }>
+/** By system id. `voters` says what casts the votes in that product. */
+export const PRODUCTS: Readonly<
+  Record<string, { readonly icon: IconName | LogoName; readonly name: string; readonly voters: string }>
 > = {
-  kubernetes: { icon: 'kubernetes', name: 'Kubernetes', votes: 'membres etcd' },
-  swarm: { icon: 'docker', name: 'Docker Swarm', votes: 'managers' },
-  mesos: { icon: 'hard-drives', name: 'Mesos (retiré)', votes: 'serveurs ZooKeeper' },
-  microk8s: { icon: 'steering-wheel', name: 'MicroK8s', votes: 'votants Dqlite' },
-  ceph: { icon: 'ceph', name: 'Ceph', votes: 'moniteurs' },
-  drbd: { icon: 'hard-drive', name: 'DRBD', votes: 'nœuds' },
-  kafka: { icon: 'kafka', name: 'Kafka', votes: 'contrôleurs KRaft' },
-  elasticsearch: { icon: 'elasticsearch', name: 'Elasticsearch', votes: 'configuration de vote' },
+  kubernetes: { icon: 'kubernetes', name: 'Kubernetes', voters: 'membres etcd' },
+  swarm: { icon: 'docker', name: 'Docker Swarm', voters: 'managers' },
+  mesos: { icon: 'hard-drives', name: 'Mesos (retiré)', voters: 'serveurs ZooKeeper' },
+  microk8s: { icon: 'steering-wheel', name: 'MicroK8s', voters: 'votants Dqlite' },
+  ceph: { icon: 'ceph', name: 'Ceph', voters: 'moniteurs' },
+  drbd: { icon: 'hard-drive', name: 'DRBD', voters: 'nœuds' },
+  kafka: { icon: 'kafka', name: 'Kafka', voters: 'contrôleurs KRaft' },
+  elasticsearch: { icon: 'elasticsearch', name: 'Elasticsearch', voters: 'configuration de vote' },
 }
 
-/** The symbol drawn for a node. `MARKS` holds the legend labels. */
-export type Mark = Kind | 'leader'
-export const MARKS: Readonly<Record<Mark, string>> = {
+/** The symbol drawn for a node. */
+export type Mark = NodeKind | 'leader'
+export const MARK_LABELS: Readonly<Record<Mark, string>> = {
   leader: 'leader',
   voter: 'votant',
   standby: 'suppléant, sans voix',
@@ -34,58 +32,58 @@ export const MARKS: Readonly<Record<Mark, string>> = {
 export interface Node {
   readonly zone: string
   readonly mark: Mark
-  readonly leads: boolean
-  readonly gone: boolean
+  readonly isLeader: boolean
+  readonly isLost: boolean
 }
 
 /** Returns each node's current symbol. A non-voter is drawn as a standby unless it is diskless. */
-export function nodesOf({ electorate, standing }: SystemStatus): readonly Node[] {
-  return electorate.nodes.map(({ zone, kind }, place) => {
-    const votes = standing.voters.includes(place)
+export function nodesOf({ system, state }: SystemStatus): readonly Node[] {
+  return system.nodes.map(({ zone, kind }, index) => {
+    const isVoter = state.voters.includes(index)
     return {
       zone,
-      mark: !votes && kind !== 'diskless' ? 'standby' : kind === 'standby' ? 'voter' : kind,
-      leads: standing.leader === place,
-      gone: standing.lost.includes(zone),
+      mark: !isVoter && kind !== 'diskless' ? 'standby' : kind === 'standby' ? 'voter' : kind,
+      isLeader: state.leader === index,
+      isLost: state.lost.includes(zone),
     }
   })
 }
 
-export const tallyOf = ({ votes }: SystemStatus) => `${votes.present} sur ${votes.declared}`
+export const tallyText = ({ votes }: SystemStatus) => `${votes.present} sur ${votes.declared}`
 
-/** Returns a tile's accessible description. */
-export function tileText(system: SystemStatus): string {
-  const { name, votes } = NAMES[system.electorate.id]
-  const nodes = nodesOf(system).map(
-    ({ zone, mark, leads, gone }) => `${zone} ${leads ? MARKS.leader : MARKS[mark]}${gone ? ' perdu' : ''}`,
+export function tileAriaLabel(status: SystemStatus): string {
+  const { name, voters } = PRODUCTS[status.system.id]
+  const nodes = nodesOf(status).map(
+    ({ zone, mark, isLeader, isLost }) =>
+      `${zone} ${isLeader ? MARK_LABELS.leader : MARK_LABELS[mark]}${isLost ? ' perdu' : ''}`,
   )
-  return `${name}, ${votes}\u00A0: ${nodes.join(', ')}. ${tallyOf(system)}, il en faut ${system.votes.needed}\u00A0: ${system.standing.decides ? 'il tient' : 'arrêt'}.`
+  return `${name}, ${voters}\u00A0: ${nodes.join(', ')}. ${tallyText(status)}, il en faut ${status.votes.needed}\u00A0: ${status.state.hasQuorum ? 'il tient' : 'arrêt'}.`
 }
 
 const listOf = (words: readonly string[]) => new Intl.ListFormat('fr').format(words)
-const namesOf = (system: readonly SystemStatus[]) => listOf(system.map(({ electorate }) => NAMES[electorate.id].name))
+const namesOf = (statuses: readonly SystemStatus[]) => listOf(statuses.map(({ system }) => PRODUCTS[system.id].name))
 
 /** Says which sites are lost and which systems still have a quorum. */
 export function captionOf(situation: Situation): string {
-  const systems = evaluateSystems(situation)
+  const statuses = evaluateSystems(situation)
   return [
-    `${placeText(situation)}\u00A0: ${verdictText(systems)}.`,
+    `${topologyText(situation)}\u00A0: ${outcomeText(statuses)}.`,
     symmetryNote(situation),
-    ...systems.map(systemNote),
+    ...statuses.map(systemNote),
   ]
     .filter(text => text !== '')
     .join(' ')
 }
 
-function placeText(situation: Situation): string {
-  const lost = lostOf(situation)
-  const [place, gone] = situation.sites === 2 ? ['Deux sites', 'perdu'] : ['Trois zones', 'perdue']
-  return lost.length === 0 ? place : `${place}, ${listOf(lost)} ${gone}${lost.length > 1 ? 's' : ''}`
+function topologyText(situation: Situation): string {
+  const lost = lostZonesOf(situation)
+  const [topology, lostWord] = situation.sites === 2 ? ['Deux sites', 'perdu'] : ['Trois zones', 'perdue']
+  return lost.length === 0 ? topology : `${topology}, ${listOf(lost)} ${lostWord}${lost.length > 1 ? 's' : ''}`
 }
 
-function verdictText(systems: readonly SystemStatus[]): string {
+function outcomeText(statuses: readonly SystemStatus[]): string {
   const [withQuorum, stopped] = [true, false].map(hasQuorum =>
-    systems.filter(({ standing }) => standing.decides === hasQuorum),
+    statuses.filter(({ state }) => state.hasQuorum === hasQuorum),
   )
   if (stopped.length === 0) return 'les huit tiennent'
   if (withQuorum.length === 0) return 'les huit s’arrêtent'
@@ -95,27 +93,29 @@ function verdictText(systems: readonly SystemStatus[]): string {
 
 /** Notes when losing any other single site would give the same results. */
 function symmetryNote(situation: Situation): string {
-  const lost = lostOf(situation)
+  const lost = lostZonesOf(situation)
   if (lost.length !== 1 || situation.moves.length !== 1) return ''
   const others = zonesOf(situation).filter(zone => zone !== lost[0])
-  const verdicts = (zone: (typeof lost)[number]) =>
+  const quorumsWithout = (zone: (typeof lost)[number]) =>
     evaluateSystems({ ...situation, moves: [{ type: 'lose', zone }] })
-      .map(({ standing }) => standing.decides)
+      .map(({ state }) => state.hasQuorum)
       .join()
-  return others.every(zone => verdicts(zone) === verdicts(lost[0]))
+  return others.every(zone => quorumsWithout(zone) === quorumsWithout(lost[0]))
     ? `Sans ${others.join(', ou sans ')}\u00A0: de même.`
     : ''
 }
 
 /** Explains behaviour specific to one system, if it applies. */
 function systemNote({
-  electorate: { id, nodes, adapts },
-  standing: { voters, decides: hasQuorum },
+  system: { id, nodes, reconfiguration },
+  state: { voters, hasQuorum },
   votes,
 }: SystemStatus): string {
-  const { name } = NAMES[id]
+  const { name } = PRODUCTS[id]
   if (!hasQuorum && votes.decides) return `${name}\u00A0: un témoin sans disque ne rend pas un quorum perdu.`
-  if (adapts === 'promotes' && voters.some(place => nodes[place].kind === 'standby'))
+  if (reconfiguration === 'promotes' && voters.some(index => nodes[index].kind === 'standby'))
     return `${name} a promu un suppléant.`
-  return adapts === 'shrinks' && voters.length < nodes.length ? `${name} ne compte plus que ${voters.length} voix.` : ''
+  return reconfiguration === 'shrinks' && voters.length < nodes.length
+    ? `${name} ne compte plus que ${voters.length} voix.`
+    : ''
 }

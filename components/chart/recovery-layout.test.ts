@@ -1,11 +1,11 @@
 /**
  * Tests the layout of the VM recovery chart, which has one timeline (a lane) per kind of storage. Its segments are
- * failure detection ('silence'), the operator's reaction ('person'), 'boot', and 'api' once the API `answers` again.
+ * failure detection ('silence'), the operator's reaction ('person'), 'boot', and 'api' once the API is back.
  */
 import { beforeAll, describe, expect, it } from 'vitest'
 import { recoveries } from '../../composables/study/recoveries.ts'
 import type { Recovery } from '../../composables/study/recoveries.ts'
-import { DISKS, layOutRecoveries, FRAME } from './recovery-layout.ts'
+import { STORAGE_LABELS, layOutRecoveries, FRAME } from './recovery-layout.ts'
 import type { Lane } from './recovery-layout.ts'
 
 let measured: readonly Recovery[]
@@ -18,8 +18,8 @@ const endOf = (lane: Lane, kind: string) => lane.segments.filter(s => s.kind ===
 describe('the lanes', () => {
   it('all use the same time scale', () => {
     const { lanes } = layOutRecoveries(measured)
-    const perPixel = measured.map((r, i) => r.answers / (endOf(lanes[i], 'boot') - FRAME.left))
-    for (const scale of [...perPixel, measured[0].declared / (endOf(lanes[0], 'silence') - FRAME.left)])
+    const perPixel = measured.map((r, i) => r.apiRestoredAt / (endOf(lanes[i], 'boot') - FRAME.left))
+    for (const scale of [...perPixel, measured[0].declaredLostAt / (endOf(lanes[0], 'silence') - FRAME.left)])
       expect(scale).toBeCloseTo(perPixel[0], 3)
   })
 
@@ -49,7 +49,7 @@ describe('the lanes', () => {
   })
 
   it('all shrink when one recovery takes longer', () => {
-    const slow = measured.map((r, i) => (i === 0 ? { ...r, answers: r.answers * 2 } : r))
+    const slow = measured.map((r, i) => (i === 0 ? { ...r, apiRestoredAt: r.apiRestoredAt * 2 } : r))
     expect(endOf(layOutRecoveries(slow).lanes[2], 'boot')).toBeLessThan(
       endOf(layOutRecoveries(measured).lanes[2], 'boot'),
     )
@@ -57,7 +57,7 @@ describe('the lanes', () => {
 })
 
 it('describes the remote copy from the scenario’s storage settings', () => {
-  expect(measured.map(r => DISKS[r.from].on(r))).toEqual([
+  expect(measured.map(r => STORAGE_LABELS[r.from].describeCopy(r))).toEqual([
     'une sauvegarde par heure',
     'une réplique toutes les 5\u00A0min',
     'le même disque, et un témoin sur C',

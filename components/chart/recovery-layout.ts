@@ -1,10 +1,8 @@
-/**
- * Lays out VM recoveries as lanes on one time axis that starts at the loss of site A, in canvas coordinates. A recovery
- * has three times: the host is `declared` lost, an operator has `decided` to act, and the API `answers`.
- */
+/** Lays out VM recoveries as lanes on one time axis that starts at the loss of site A, in canvas coordinates. */
 import type { Recovery } from '../../composables/study/recoveries.ts'
 import { spanText } from '../../composables/times.ts'
 
+/** `left` and `right` bound the time axis, `row` is a lane's height, and `rpo` and `rto` are the x of those columns. */
 export const FRAME = {
   width: 1168,
   height: 500,
@@ -17,7 +15,7 @@ export const FRAME = {
 } as const
 const MINUTE = 60_000_000
 /** Extra axis length after the slowest recovery, for the « API » label. */
-const TAIL = 2.5 * MINUTE
+const AXIS_TAIL = 2.5 * MINUTE
 
 interface Segment {
   /** In order: failure detection, the operator's reaction, VM boot, API available. */
@@ -43,21 +41,21 @@ const BOOT_LABELS = {
 } as const
 
 /** For each kind of storage: the lane's title, and a description of the copy on the other site. */
-export const DISKS = {
+export const STORAGE_LABELS = {
   backup: {
     name: 'Sans réplication',
     icon: 'hard-drive',
-    on: ({ every }: Recovery) => `une sauvegarde par ${every === 60 * MINUTE ? 'heure' : spanText(every)}`,
+    describeCopy: ({ every }: Recovery) => `une sauvegarde par ${every === 60 * MINUTE ? 'heure' : spanText(every)}`,
   },
   replica: {
     name: 'Asynchrone',
     icon: 'arrows-clockwise',
-    on: ({ every }: Recovery) => `une réplique toutes les ${spanText(every)}`,
+    describeCopy: ({ every }: Recovery) => `une réplique toutes les ${spanText(every)}`,
   },
   disk: {
     name: 'Synchrone',
     icon: 'scales',
-    on: ({ witness }: Recovery) => `le même disque, et un témoin sur ${witness}`,
+    describeCopy: ({ witness }: Recovery) => `le même disque, et un témoin sur ${witness}`,
   },
 } as const
 
@@ -66,8 +64,8 @@ const minutesText = (micros: number) => (micros === 0 ? '0' : `${Math.round(micr
 
 /** The scale covers all lanes, so revealing one does not move the others. */
 export function layOutRecoveries(recoveries: readonly Recovery[]) {
-  const span = Math.max(...recoveries.map(r => r.answers)) + TAIL
-  const xOf = (at: number) => FRAME.left + (at / span) * (FRAME.right - FRAME.left)
+  const axisDuration = Math.max(...recoveries.map(r => r.apiRestoredAt)) + AXIS_TAIL
+  const xOf = (at: number) => FRAME.left + (at / axisDuration) * (FRAME.right - FRAME.left)
   const segment = (kind: Segment['kind'], from: number, to: number, text: string): Segment => ({
     kind,
     x: xOf(from),
@@ -75,21 +73,21 @@ export function layOutRecoveries(recoveries: readonly Recovery[]) {
     text,
   })
   const lanes = recoveries.map((r, i): Lane => {
-    const starts = r.decided ?? r.declared
+    const bootStart = r.operatorActedAt ?? r.declaredLostAt
     return {
       scenario: r.scenario,
       y: FRAME.top + i * FRAME.row,
       rpo: minutesText(r.rpo),
       rto: minutesText(r.rto),
       segments: [
-        segment('silence', 0, r.declared, ''),
-        ...(r.decided === null ? [] : [segment('person', r.declared, r.decided, 'un humain')]),
-        segment('boot', starts, r.answers, BOOT_LABELS[r.from]),
-        segment('api', r.answers, span, 'API'),
+        segment('silence', 0, r.declaredLostAt, ''),
+        ...(r.operatorActedAt === null ? [] : [segment('person', r.declaredLostAt, r.operatorActedAt, 'un humain')]),
+        segment('boot', bootStart, r.apiRestoredAt, BOOT_LABELS[r.from]),
+        segment('api', r.apiRestoredAt, axisDuration, 'API'),
       ],
     }
   })
-  const minutes = Math.floor(span / MINUTE)
+  const minutes = Math.floor(axisDuration / MINUTE)
   return {
     lanes,
     ticks: [0, 5, 10, 15, 20, 25, 30]

@@ -3,19 +3,19 @@ import { mount } from '@vue/test-utils'
 import { nextTick } from 'vue'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { runTask } from '../../sim/study/run-task.ts'
-import { closedForm, simulateWinRates } from '../../sim/study/election-attempts.ts'
+import { winProbabilityByFormula, simulateWinRates } from '../../sim/study/election-attempts.ts'
 import type { Task } from '../../sim/study/task.ts'
 import Rounds from './Rounds.vue'
 import { shareText } from './number-formats.ts'
 
 /** A fake Worker that delivers one batch per call to `step`. */
-class SlowWorker extends EventTarget {
-  static newest: SlowWorker
-  ended = false
+class ManualWorker extends EventTarget {
+  static newest: ManualWorker
+  isTerminated = false
   private batches: Iterator<unknown> = [].values()
   constructor() {
     super()
-    SlowWorker.newest = this
+    ManualWorker.newest = this
   }
 
   postMessage(task: Task) {
@@ -25,15 +25,15 @@ class SlowWorker extends EventTarget {
   step(): boolean {
     const { value, done } = this.batches.next()
     if (!done) this.dispatchEvent(new MessageEvent('message', { data: value }))
-    return !done && !this.ended
+    return !done && !this.isTerminated
   }
 
   terminate() {
-    this.ended = true
+    this.isTerminated = true
   }
 }
 
-beforeEach(() => vi.stubGlobal('Worker', SlowWorker))
+beforeEach(() => vi.stubGlobal('Worker', ManualWorker))
 afterEach(() => vi.unstubAllGlobals())
 
 it('starts on mount, can be cancelled and restarted, and shows simulated and formula results', async () => {
@@ -41,22 +41,22 @@ it('starts on mount, can be cancelled and restarted, and shows simulated and for
   const cells = (source: string) => page.findAll(`tr.${source}`).map(row => row.findAll('td').map(cell => cell.text()))
   const expected = (sharesAt: (delay: number) => readonly number[]) =>
     [5, 10, 20, 50].map(delay => sharesAt(delay).map(shareText))
-  expect(cells('formula')).toEqual(expected(delay => [1, 2, 3].map(n => closedForm(delay, n))))
+  expect(cells('formula')).toEqual(expected(delay => [1, 2, 3].map(n => winProbabilityByFormula(delay, n))))
   expect(
     cells('engine')
       .flat()
       .every(text => text === '…'),
   ).toBe(true)
 
-  const first = SlowWorker.newest
+  const first = ManualWorker.newest
   first.step()
   await nextTick()
   await page.get('.study button').trigger('click')
-  expect(first.ended).toBe(true)
+  expect(first.isTerminated).toBe(true)
   expect(page.get('[role=status]').text()).toMatch(/^Arrêté en route/)
   await page.get('.study button').trigger('click')
 
-  while (SlowWorker.newest.step());
+  while (ManualWorker.newest.step());
   await nextTick()
   expect(cells('engine')).toEqual(expected(delay => simulateWinRates(delay, 1_000, 3)))
   expect(page.find('.study button').exists()).toBe(false)

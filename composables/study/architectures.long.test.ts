@@ -1,7 +1,6 @@
 /**
  * Loses site A under six architectures and checks the figures in `architectures.json`, which the comparison table
  * shows. They are stored because simulating an hour of Raft is too slow for a slide. UPDATE_GOLDEN=1 rewrites them.
- * `decides` means "has quorum".
  */
 import { writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
@@ -20,9 +19,9 @@ const MINUTE = 60_000_000
 /** Durations that the runs take as given, µs. They are those of `mono-cp-local`, rounded to the minute. */
 const assumed = { decision: 5 * MINUTE, restore: 10 * MINUTE, boot: DEFAULT_BOOT, backupAge: 43 * MINUTE }
 
-const loseA = (plus: number): Step => ({ act: { type: 'lose-site', site: 'A' }, plus })
+const loseA = (delay: number): Step => ({ act: { type: 'lose-site', site: 'A' }, plus: delay })
 
-/** Any action after the site loss is an operator's. */
+/** Plays the steps and returns the final state. `manual` is true if an operator had to act after the site loss. */
 async function play<View>(scenario: Pick<Scenario, 'world' | 'seed' | 'description'>, story: Step[]) {
   const run = openRun(await loadWorld(scenario.world), { ...scenario, id: 'comparison', title: 'Comparaison', story })
   return { view: frameAt<View>(run, playStory(run)).view, manual: run.actions.length > 1 }
@@ -64,6 +63,7 @@ async function measureTwoClusters() {
     // `plus`: µs to wait after the step's event, or else after the previous step.
     { cue: 'Fin.', plus: 10_000_000 },
   ])
+  // `decides`: the cluster has quorum.
   expect(view.clusters.find(({ name }) => name === 'B')).toMatchObject({ decides: true, restored: false })
   return { downtime: view.data.rto, lost: view.data.rpo, manual, assumed: true }
 }

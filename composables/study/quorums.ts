@@ -1,9 +1,9 @@
 /**
- * State of the slide that shows whether eight quorum-based systems keep a majority when sites fail. Each click has a
- * preset list of failures, which the user can override until the next click.
+ * State of the slide that shows whether eight quorum-based systems keep a majority when sites fail. Each step of the
+ * slide (a Slidev click) has a preset list of failures, which the user can override until the next step.
  */
 import { computed } from 'vue'
-import { QUORUM_SYSTEMS, onTwoSites, stateAfter, votesOf, ZONES } from '../../sim/study/quorums.ts'
+import { QUORUM_SYSTEMS, withTwoSites, stateAfter, votesOf, ZONES } from '../../sim/study/quorums.ts'
 import type { QuorumSystem, QuorumStep, QuorumState, Zone } from '../../sim/study/quorums.ts'
 import type { VoteCount } from '../../sim/study/layout.ts'
 import { useOverridable } from '../run/overrides.ts'
@@ -16,42 +16,42 @@ export interface Situation {
   readonly moves: readonly QuorumStep[]
 }
 
-/** A system's voter configuration, resulting state and vote count. */
+/** A system's nodes, and its state and vote count after the failures. */
 export interface SystemStatus {
-  readonly electorate: QuorumSystem
-  readonly standing: QuorumState
+  readonly system: QuorumSystem
+  readonly state: QuorumState
   readonly votes: VoteCount
 }
 
-const lost = (zone: Zone): QuorumStep => ({ type: 'lose', zone })
-/** The scripted situation for each click. */
-export const CLICKS: readonly Situation[] = [
+const lose = (zone: Zone): QuorumStep => ({ type: 'lose', zone })
+
+export const SITUATION_BY_CLICK: readonly Situation[] = [
   { sites: 2, moves: [] },
-  { sites: 2, moves: [lost('A')] },
-  { sites: 2, moves: [lost('B')] },
-  { sites: 3, moves: [lost('A')] },
+  { sites: 2, moves: [lose('A')] },
+  { sites: 2, moves: [lose('B')] },
+  { sites: 3, moves: [lose('A')] },
 ]
 
 export const zonesOf = ({ sites }: Situation): readonly Zone[] => ZONES.slice(0, sites)
 /** The sites that are down. They are the same for every system, so the first one is used. */
-export const lostOf = ({ moves }: Situation): readonly Zone[] => stateAfter(QUORUM_SYSTEMS[0], moves).lost
+export const lostZonesOf = ({ moves }: Situation): readonly Zone[] => stateAfter(QUORUM_SYSTEMS[0], moves).lost
 
 /** Applies the same situation to each of the eight systems. */
 export function evaluateSystems({ sites, moves }: Situation): readonly SystemStatus[] {
-  return QUORUM_SYSTEMS.map(each => {
-    const electorate = sites === 2 ? onTwoSites(each) : each
-    const standing = stateAfter(electorate, moves)
-    return { electorate, standing, votes: votesOf(electorate, standing) }
+  return QUORUM_SYSTEMS.map(threeZoneSystem => {
+    const system = sites === 2 ? withTwoSites(threeZoneSystem) : threeZoneSystem
+    const state = stateAfter(system, moves)
+    return { system, state, votes: votesOf(system, state) }
   })
 }
 
 export function useQuorumSituation(): Overridable<Situation> {
   const { $clicks } = useSlideContext()
-  const click = computed(() => Math.min($clicks.value, CLICKS.length - 1))
+  const click = computed(() => Math.min($clicks.value, SITUATION_BY_CLICK.length - 1))
   return useOverridable(
     // The name that identifies the user's override.
     'huit noms',
     click,
-    computed(() => CLICKS[click.value]),
+    computed(() => SITUATION_BY_CLICK[click.value]),
   )
 }

@@ -18,25 +18,33 @@ it.each(SCENARIO_IDS)('%s: RPO and RTO computed from events match those that the
   const run = openRun(platform, findScenario(id))
   const recovery = recoveryOf(run)
   const end = playStory(run)
-  const { recoveries: counted } = frameAt<PlatformView>(run, end).view
-  expect(counted.at(-1)).toMatchObject({
+  const { recoveries: displayed } = frameAt<PlatformView>(run, end).view
+  expect(displayed.at(-1)).toMatchObject({
     kind: recovery.from === 'disk' ? 'restart' : recovery.from,
     rpo: recovery.rpo,
     rto: recovery.rto,
   })
   const lostAt = run.actions.find(({ action }) => action.type === 'lose-site')!.at
-  // `recovery.answers` is the delay in µs until the API server responds again.
-  const answersAt = (after: number) => frameAt<PlatformView>(run, lostAt + after).view.controlPlane.answers
-  expect([-1, 0, recovery.answers - 1, recovery.answers].map(answersAt)).toEqual([true, false, false, true])
-  // `declared` is the delay until the host is declared lost. It counts from the last heartbeat, sent every second.
-  expect(recovery.declared).toBeLessThanOrEqual(DECLARED_LOST)
-  expect(recovery.declared).toBeGreaterThan(DECLARED_LOST - 1_000_000)
+  const isApiUpAfter = (delay: number) => frameAt<PlatformView>(run, lostAt + delay).view.controlPlane.answers
+  expect([-1, 0, recovery.apiRestoredAt - 1, recovery.apiRestoredAt].map(isApiUpAfter)).toEqual([
+    true,
+    false,
+    false,
+    true,
+  ])
+  // The delay until the host is declared lost counts from its last heartbeat, sent every second.
+  expect(recovery.declaredLostAt).toBeLessThanOrEqual(DECLARED_LOST)
+  expect(recovery.declaredLostAt).toBeGreaterThan(DECLARED_LOST - 1_000_000)
 })
 
 it('RPO and RTO improve from backup to replica to stretched storage, and only the last is automatic', async () => {
   const [backup, replica, stretched] = await recoveries()
   expect([backup, replica, stretched].map(r => r.from)).toEqual(['backup', 'replica', 'disk'])
-  expect([backup.decided, replica.decided, stretched.decided].map(at => at !== null)).toEqual([true, true, false])
+  expect([backup.operatorActedAt, replica.operatorActedAt, stretched.operatorActedAt].map(at => at !== null)).toEqual([
+    true,
+    true,
+    false,
+  ])
   expect(stretched.rpo).toBe(0)
   expect(replica.rpo).toBeLessThanOrEqual(replica.every)
   expect(backup.rpo).toBeGreaterThan(replica.rpo)

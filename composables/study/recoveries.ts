@@ -19,12 +19,12 @@ export interface Recovery {
   readonly every: number
   /** The witness's site, where the disk needs one. */
   readonly witness: string | null
-  /** When the host is declared lost. */
-  readonly declared: number
-  /** When an operator starts the recovery. Null if it is automatic. */
-  readonly decided: number | null
-  /** When the API server responds again. */
-  readonly answers: number
+  /** When the hypervisor's HA declares the host lost. */
+  readonly declaredLostAt: number
+  /** Null if the recovery is automatic. */
+  readonly operatorActedAt: number | null
+  readonly apiRestoredAt: number
+  /** Data loss (RPO) and downtime (RTO). */
   readonly rpo: number
   readonly rto: number
 }
@@ -40,22 +40,22 @@ type TraceEvent = Readonly<Record<string, unknown>> & { readonly ms: number }
 /** Extracts the recovery from a run's events. Throws if the control plane never recovers. */
 export function recoveryOf(run: Run): Recovery {
   const events = eventsOf(run, playStory(run)) as TraceEvent[]
-  const after = events.slice(events.findIndex(e => e.event === 'site-lost'))
-  const lostAt = after[0].ms
-  const find =
+  const eventsSinceLoss = events.slice(events.findIndex(e => e.event === 'site-lost'))
+  const lostAtMs = eventsSinceLoss[0].ms
+  const isNamed =
     (...names: string[]) =>
     (e: TraceEvent) =>
       names.includes(e.event as string)
-  const recovered = required(after.find(find('recovered')), 'recovered')
-  const since = (e: TraceEvent) => Math.round((e.ms - lostAt) * 1_000)
+  const recovered = requireEvent(eventsSinceLoss.find(isNamed('recovered')), 'recovered')
+  const timeSinceLoss = (e: TraceEvent) => Math.round((e.ms - lostAtMs) * 1_000)
   // When the host is declared lost, HA either boots the VM elsewhere or reports it stuck.
-  const declared = since(
-    required(
-      after.find(e => find('vm-stuck', 'vm-booting')(e) && e.vm === recovered.vm),
+  const declaredLostAt = timeSinceLoss(
+    requireEvent(
+      eventsSinceLoss.find(e => isNamed('vm-stuck', 'vm-booting')(e) && e.vm === recovered.vm),
       'declared',
     ),
   )
-  const person = run.actions.find(({ at }) => at > lostAt * 1_000 && at < recovered.ms * 1_000)
+  const operatorAction = run.actions.find(({ at }) => at > lostAtMs * 1_000 && at < recovered.ms * 1_000)
   const from = recovered.from as Recovery['from']
   const { storage } = run.scenario.description as { readonly storage?: Storage }
   return {
@@ -63,22 +63,22 @@ export function recoveryOf(run: Run): Recovery {
     from,
     every: { disk: 0, replica: storage?.every ?? 0, backup: storage?.backup?.every ?? 0 }[from],
     witness: from === 'disk' ? (storage?.witness ?? null) : null,
-    declared,
-    decided: person ? person.at - lostAt * 1_000 : null,
-    answers: since(required(after.find(find('api-restored')), 'api-restored')),
+    declaredLostAt,
+    operatorActedAt: operatorAction ? operatorAction.at - lostAtMs * 1_000 : null,
+    apiRestoredAt: timeSinceLoss(requireEvent(eventsSinceLoss.find(isNamed('api-restored')), 'api-restored')),
     rpo: Number(recovered.rpo) * 1_000,
     rto: Number(recovered.rto) * 1_000,
   }
 }
 
-function required(found: TraceEvent | undefined, what: string): TraceEvent {
-  if (found === undefined) throw new Error(`invariant recoveries/told: the run has no « ${what} » after the loss`)
-  return found
+function requireEvent(event: TraceEvent | undefined, name: string): TraceEvent {
+  if (event === undefined) throw new Error(`invariant recoveries/told: the run has no « ${name} » after the loss`)
+  return event
 }
 
 let cached: Promise<readonly Recovery[]> | undefined
 
-/** Loads the world and plays the three scenarios, once per window. */
+/** Loads the simulator and plays the three scenarios. The result is cached. */
 export function recoveries(): Promise<readonly Recovery[]> {
   return (cached ??= Promise.all(
     SCENARIO_IDS.map(async id => {

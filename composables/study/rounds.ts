@@ -1,2 +1,2 @@
-/** Re-exports the formula and statistics of Elasticsearch election rounds for the charts. */
-export { closedForm, wonWithin } from '../../sim/study/election-attempts.ts'
+/** Re-exports the formula and statistics of Elasticsearch election attempts for the charts. */
+export { winProbabilityByFormula, cumulativeWinRates } from '../../sim/study/election-attempts.ts'

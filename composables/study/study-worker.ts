@@ -3,5 +3,5 @@ import { runTask } from '../../sim/study/run-task.ts'
 import type { Task } from '../../sim/study/task.ts'
 
 self.addEventListener('message', ({ data: task }: MessageEvent<Task>) => {
-  for (const pieces of runTask(task)) self.postMessage(pieces)
+  for (const results of runTask(task)) self.postMessage(results)
 })

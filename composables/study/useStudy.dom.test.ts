@@ -5,13 +5,13 @@ import type { Task } from '../../sim/study/task.ts'
 import { useStudy } from './useStudy.ts'
 
 /** A fake Worker that delivers one batch per call to `step`. */
-class SlowWorker extends EventTarget {
-  static readonly all: SlowWorker[] = []
-  ended = false
+class ManualWorker extends EventTarget {
+  static readonly all: ManualWorker[] = []
+  isTerminated = false
   private batches: Iterator<unknown> = [].values()
   constructor() {
     super()
-    SlowWorker.all.push(this)
+    ManualWorker.all.push(this)
   }
 
   postMessage(task: Task) {
@@ -24,13 +24,13 @@ class SlowWorker extends EventTarget {
   }
 
   terminate() {
-    this.ended = true
+    this.isTerminated = true
   }
 }
 
-beforeEach(() => vi.stubGlobal('Worker', SlowWorker))
+beforeEach(() => vi.stubGlobal('Worker', ManualWorker))
 afterEach(() => vi.unstubAllGlobals())
-const newest = () => SlowWorker.all.at(-1)!
+const newest = () => ManualWorker.all.at(-1)!
 
 it('collects results and terminates the worker after the last batch', () => {
   const study = useStudy<'failovers'>({ kind: 'failovers', preVote: true, runs: 100 })
@@ -40,15 +40,15 @@ it('collects results and terminates the worker after the last batch', () => {
   worker.step()
   expect([study.state.value, study.progress.value, study.pieces.value.length]).toEqual(['running', 0.5, 50])
   worker.step()
-  expect([study.state.value, study.progress.value, worker.ended]).toEqual(['done', 1, true])
+  expect([study.state.value, study.progress.value, worker.isTerminated]).toEqual(['done', 1, true])
 })
 
 it('shares one worker between identical tasks', () => {
-  const count = SlowWorker.all.length
+  const count = ManualWorker.all.length
   const [one, two] = [1, 2].map(() => useStudy<'failovers'>({ kind: 'failovers', preVote: true, runs: 60 }))
   one.start()
   two.start()
-  expect(SlowWorker.all.length).toBe(count + 1)
+  expect(ManualWorker.all.length).toBe(count + 1)
   expect(useStudy<'failovers'>({ kind: 'failovers', preVote: false, runs: 60 }).state.value).toBe('idle')
 })
 
@@ -59,7 +59,7 @@ it('keeps partial results when stopped, and reproduces them on restart', () => {
   first.step()
   const before = study.pieces.value
   study.stop()
-  expect([study.state.value, first.ended, study.pieces.value.length]).toEqual(['stopped', true, 50])
+  expect([study.state.value, first.isTerminated, study.pieces.value.length]).toEqual(['stopped', true, 50])
   study.start()
   expect(study.pieces.value).toEqual([])
   newest().step()

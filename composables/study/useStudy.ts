@@ -1,6 +1,6 @@
 /**
  * Runs a study (statistics over many simulations) in a Web Worker, so the slide stays responsive. Studies are cached
- * per window and shared by the slide, its preview and the handout. They are seeded, so all windows agree.
+ * per browser window and shared by the slide, its preview and the handout. They are seeded, so all windows agree.
  */
 import { computed, ref, shallowRef } from 'vue'
 import type { ComputedRef, Ref, ShallowRef } from 'vue'
@@ -19,25 +19,25 @@ export interface Study<K extends TaskKind> {
   readonly stop: () => void
 }
 
-const known = new Map<string, Study<TaskKind>>()
+const studyByTask = new Map<string, Study<TaskKind>>()
 
 export function useStudy<K extends TaskKind>(task: Task<K>): Study<K> {
   const key = JSON.stringify(task)
-  const study = known.get(key) ?? openStudy(task as Task)
-  known.set(key, study)
+  const study = studyByTask.get(key) ?? openStudy(task as Task)
+  studyByTask.set(key, study)
   return study as unknown as Study<K>
 }
 
 function openStudy(task: Task): Study<TaskKind> {
   const pieces = shallowRef<readonly TaskResult<TaskKind>[]>([])
   const state = ref<Study<TaskKind>['state']['value']>('idle')
-  const size = resultCount(task)
+  const expectedResultCount = resultCount(task)
   let worker: Worker | undefined
 
-  function end(as: 'stopped' | 'done' | 'failed'): void {
+  function finish(finalState: 'stopped' | 'done' | 'failed'): void {
     worker?.terminate()
     worker = undefined
-    state.value = as
+    state.value = finalState
   }
 
   function start(): void {
@@ -47,9 +47,9 @@ function openStudy(task: Task): Study<TaskKind> {
     worker = new Worker(new URL('./study-worker.ts', import.meta.url), { type: 'module' })
     worker.addEventListener('message', ({ data }: MessageEvent<readonly TaskResult<TaskKind>[]>) => {
       pieces.value = [...pieces.value, ...data]
-      if (pieces.value.length >= size) end('done')
+      if (pieces.value.length >= expectedResultCount) finish('done')
     })
-    worker.addEventListener('error', () => end('failed'))
+    worker.addEventListener('error', () => finish('failed'))
     worker.postMessage(task)
   }
 
@@ -57,9 +57,9 @@ function openStudy(task: Task): Study<TaskKind> {
     pieces,
     state,
     start,
-    progress: computed(() => pieces.value.length / size),
+    progress: computed(() => pieces.value.length / expectedResultCount),
     stop: () => {
-      if (state.value === 'running') end('stopped')
+      if (state.value === 'running') finish('stopped')
     },
   }
 }

@@ -1,8 +1,9 @@
 /**
- * `npm run check:etcd [-- NAME…] [--record]` plays the sessions of `recorded/` on a real etcd and on the simulator, and
- * prints the first difference. `--record` saves the real output, which `npm test` replays without needing etcd.
- * `--drawn 1..200` plays random sessions with these seeds instead. `--summary` runs only the summary sheet's runbook,
- * with which a full check ends.
+ * `npm run check:etcd [-- NAME…] [--record]` plays the sessions (lists of etcdctl commands and faults) of `recorded/`
+ * on a real etcd and on the simulator, and prints the first difference. `--record` saves the real output, which
+ * `npm test` replays without needing etcd. `--drawn 1..200` plays random sessions with these seeds instead.
+ *
+ * A full check ends by running the recovery runbook printed on the talk's summary sheet. `--summary` runs only that.
  *
  * Uses `ETCD_BIN`, or `etcd` on the PATH (Debian: apt-get install etcd-server etcd-client). etcdctl must be next to it
  * or on the PATH.
@@ -42,17 +43,17 @@ function versionOf(binary: string): string {
   return version
 }
 
-function show({ output }: Exchange, who: string): string {
-  return [`  ${who}`, ...(output.length > 0 ? output : ['(nothing)']).map(line => `    ${line}`)].join('\n')
+function formatOutput({ output }: Exchange, source: string): string {
+  return [`  ${source}`, ...(output.length > 0 ? output : ['(nothing)']).map(line => `    ${line}`)].join('\n')
 }
 
 /** Null if the simulator matches with some seed; otherwise the first difference of the seed that got furthest. */
-async function compare(
+async function compareWithSimulator(
   { setup, exchanges }: Transcript,
-  attempts: number,
+  seedAttempts: number,
 ): Promise<ReturnType<typeof firstDifference>> {
-  let last: ReturnType<typeof firstDifference> = null
-  for (let i = 0; i < attempts; i++) {
+  let furthest: ReturnType<typeof firstDifference> = null
+  for (let i = 0; i < seedAttempts; i++) {
     const difference = firstDifference(
       exchanges,
       await play(
@@ -62,38 +63,39 @@ async function compare(
       ),
     )
     if (difference === null) return null
-    if (last === null || difference.line > last.line) last = difference
+    if (furthest === null || difference.line > furthest.line) furthest = difference
   }
-  return last
+  return furthest
 }
 
-async function check(
+/** Plays a session on real etcd and on the simulator, prints the outcome, and returns whether they match. */
+async function checkSession(
   name: string,
   session: Transcript,
   binary: string,
   version: string,
-  { record, attempts }: { record: boolean; attempts: number },
+  { record, seedAttempts }: { record: boolean; seedAttempts: number },
 ): Promise<boolean> {
   const { setup } = session
   const lines = session.exchanges.map(e => e.command)
-  const played = { ...session, exchanges: await play(await RealCluster.open(binary, setup), lines, setup.members) }
-  const difference = await compare(played, attempts)
-  if (record) recordings.save(name, played)
+  const realSession = { ...session, exchanges: await play(await RealCluster.open(binary, setup), lines, setup.members) }
+  const difference = await compareWithSimulator(realSession, seedAttempts)
+  if (record) recordings.save(name, realSession)
   if (difference === null) {
     console.log(`${name}: ${lines.length} lines, the same`)
     return true
   }
-  const { line, a, b } = difference
+  const { line, left: real, right: simulated } = difference
   // A random session has no file to look at, so print the preceding commands.
-  const before =
-    attempts > 1
+  const precedingCommands =
+    seedAttempts > 1
       ? lines
           .slice(0, line - 1)
           .map(command => `  $ ${command}\n`)
           .join('')
       : ''
   console.log(
-    `${name}: line ${line} differs\n${before}  $ ${a.command}\n${show(a, `etcd ${version}`)}\n${show(b, 'simulator')}`,
+    `${name}: line ${line} differs\n${precedingCommands}  $ ${real.command}\n${formatOutput(real, `etcd ${version}`)}\n${formatOutput(simulated, 'simulator')}`,
   )
   return false
 }
@@ -118,34 +120,34 @@ async function main(): Promise<void> {
     allowPositionals: true,
     options: { record: { type: 'boolean', default: false }, drawn: { type: 'string' }, summary: { type: 'boolean' } },
   })
-  const known = recordings.sessions()
-  const unknown = positionals.find(name => !known.includes(name))
-  if (unknown !== undefined) throw new Error(`No session is called « ${unknown} ». Known: ${known.join(', ')}.`)
+  const sessionNames = recordings.sessions()
+  const unknown = positionals.find(name => !sessionNames.includes(name))
+  if (unknown !== undefined) throw new Error(`No session is called « ${unknown} ». Known: ${sessionNames.join(', ')}.`)
   const binary = process.env.ETCD_BIN || 'etcd'
   const version = versionOf(binary)
   if (values.summary) return checkSummary(binary, version, true)
   const seeds = values.drawn === undefined ? null : parseSeeds(values.drawn)
-  const left = seeds ?? (positionals.length > 0 ? positionals : known)
-  const count = left.length
-  let same = 0
+  const queue = seeds ?? (positionals.length > 0 ? positionals : sessionNames)
+  const sessionCount = queue.length
+  let matchCount = 0
   await Promise.all(
     Array.from({ length: CONCURRENCY }, async () => {
-      for (let name = left.shift(); name !== undefined; name = left.shift()) {
+      for (let name = queue.shift(); name !== undefined; name = queue.shift()) {
         const session = seeds
           ? adaptToVersion(version, generateSession(Number(name), version))
           : recordings.read(name, version)
         if (
-          await check(name, session, binary, version, {
+          await checkSession(name, session, binary, version, {
             record: values.record && !seeds,
-            attempts: seeds ? SEED_ATTEMPTS : 1,
+            seedAttempts: seeds ? SEED_ATTEMPTS : 1,
           })
         )
-          same++
+          matchCount++
       }
     }),
   )
-  console.log(`etcd ${version}: ${same} of ${count} sessions as in the simulator.`)
-  process.exitCode = same === count ? 0 : 1
+  console.log(`etcd ${version}: ${matchCount} of ${sessionCount} sessions as in the simulator.`)
+  process.exitCode = matchCount === sessionCount ? 0 : 1
   if (!seeds && positionals.length === 0) await checkSummary(binary, version, false)
 }
 

@@ -3,25 +3,25 @@
  * and terms, which vary between runs.
  */
 
-const HEX = /\b[0-9a-f]{12,16}\b/g
-const DECIMAL = /\b\d{16,20}\b/g
+const HEX_ID = /\b[0-9a-f]{12,16}\b/g
+const DECIMAL_ID = /\b\d{16,20}\b/g
 /** A row of `endpoint status`: endpoint, id, version, size, leader, learner, term, index, applied, errors. */
-const STATUS = /^(\S+:2379), ([^,]*), 3\.\d+\.\d+, .*?(true|false), (true|false), \d+, (\d+), (\d+), ?(.*)$/
+const STATUS_ROW = /^(\S+:2379), ([^,]*), 3\.\d+\.\d+, .*?(true|false), (true|false), \d+, (\d+), (\d+), ?(.*)$/
 
 export class OutputNormalizer {
-  private readonly known = new Map<string, string>()
+  private readonly nameById = new Map<string, string>()
   /** Leases, in the order in which they were granted. */
   readonly leases: string[] = []
 
   /** A member's current hexadecimal id. */
   idOf(name: string): string | undefined {
-    return [...this.known].findLast(([, knownName]) => knownName === name)?.[0]
+    return [...this.nameById].findLast(([, knownName]) => knownName === name)?.[0]
   }
 
   /** Normalizes one command's output, and learns the ids that it reveals. */
   normalize(lines: readonly string[]): string[] {
-    const plain = withoutHelp(lines).flatMap(withoutFrame)
-    this.learn(plain)
+    const plain = withoutHelp(lines).flatMap(withoutTableBorders)
+    this.learnIds(plain)
     const normalized = plain.map(line => this.normalizeLine(line))
     while (normalized.at(-1) === '') normalized.pop()
     if (normalized[0]?.startsWith('memberID:')) return [...new Set(normalized)]
@@ -29,7 +29,7 @@ export class OutputNormalizer {
     return normalized.some(line => UNORDERED_LINE.test(line)) ? normalized.sort() : normalized
   }
 
-  private learn(lines: readonly string[]): void {
+  private learnIds(lines: readonly string[]): void {
     for (const line of lines) {
       const listed = /^([0-9a-f]+), (?:un)?started, .*?http:\/\/([^:]+):/.exec(line)
       if (listed) this.setName(listed[1], listed[2])
@@ -39,33 +39,33 @@ export class OutputNormalizer {
       if (lease && !this.leases.includes(lease[1])) this.leases.push(lease[1])
     }
     const added = /^Member +([0-9a-f]+) added (?:as learner )?to cluster/.exec(lines[0] ?? '')
-    const where = lines
+    const addedHost = lines
       .map(line => /^ETCD_INITIAL_ADVERTISE_PEER_URLS="https?:\/\/([^:"]+)/.exec(line)?.[1])
       .find(Boolean)
-    if (added && where) this.setName(added[1], where)
+    if (added && addedHost) this.setName(added[1], addedHost)
   }
 
   private setName(id: string, name: string): void {
     const hex = id.replace(/^0+/, '')
-    if (this.known.get(hex) !== name) this.known.set(hex, name)
+    if (this.nameById.get(hex) !== name) this.nameById.set(hex, name)
   }
 
   normalizeLine(line: string): string {
     return (
       line
         .replace(
-          STATUS,
+          STATUS_ROW,
           (
             _,
             endpoint: string,
             id: string,
-            leads: string,
-            learner: string,
+            isLeader: string,
+            isLearner: string,
             index: string,
             applied: string,
             errors: string,
           ) =>
-            `${endpoint}, ${id}, leader ${leads}, learner ${learner}, ${index === applied ? 'all applied' : 'behind'}, ${errors}`,
+            `${endpoint}, ${id}, leader ${isLeader}, learner ${isLearner}, ${index === applied ? 'all applied' : 'behind'}, ${errors}`,
         )
         // Any member may have answered.
         .replace(/"member_id":\d+/g, '"member_id":…')
@@ -93,9 +93,9 @@ export class OutputNormalizer {
           /^(ETCD_INITIAL_CLUSTER=)"(.*)"$/,
           (_, name: string, list: string) => `${name}"${list.split(',').sort().join(',')}"`,
         )
-        .replace(HEX, id => this.nameOf(id))
+        .replace(HEX_ID, id => this.nameOf(id))
         .replace(/(?<="lease":)\d+/g, id => this.nameOf(BigInt(id).toString(16)))
-        .replace(DECIMAL, id => this.nameOf(BigInt(id).toString(16)))
+        .replace(DECIMAL_ID, id => this.nameOf(BigInt(id).toString(16)))
         .replace(
           /("members":\[\{)(.*)(\}\])/,
           (_, before: string, list: string, after: string) => before + list.split('},{').sort().join('},{') + after,
@@ -106,7 +106,7 @@ export class OutputNormalizer {
 
   private nameOf(id: string): string {
     const lease = this.leases.indexOf(id.padStart(16, '0'))
-    return lease >= 0 ? `{lease${lease + 1}}` : `{${this.known.get(id.replace(/^0+/, '')) ?? 'id'}}`
+    return lease >= 0 ? `{lease${lease + 1}}` : `{${this.nameById.get(id.replace(/^0+/, '')) ?? 'id'}}`
   }
 }
 
@@ -114,7 +114,7 @@ const UNORDERED_LINE =
   /(?:Finished|Failed to) defragment|^\{[^}]+\}, (?:un)?started, |:2379 is (?:un)?healthy|^\S+:2379, \{/
 
 /** Converts table rows to `-w simple` format: widths depend on ids, and borders on the library version. */
-function withoutFrame(line: string): string[] {
+function withoutTableBorders(line: string): string[] {
   if (/^[+┌├└][-+─┬┼┴]+[+┐┤┘]$/.test(line)) return []
   return [
     /^[|│] /.test(line)

@@ -1,4 +1,7 @@
-/** Plays a console session on a real or a simulated cluster, through one interface. */
+/**
+ * Plays a console session (a list of etcdctl commands and faults) on a real or a simulated cluster, through one
+ * interface.
+ */
 import { OutputNormalizer } from './normalize.ts'
 import type { Exchange } from './transcript.ts'
 
@@ -19,14 +22,14 @@ export interface ClusterDriver {
 }
 
 /** Makes m1 the leader, then plays the lines. */
-export async function play(cluster: ClusterDriver, lines: readonly string[], members: number): Promise<Exchange[]> {
+export async function play(cluster: ClusterDriver, lines: readonly string[], memberCount: number): Promise<Exchange[]> {
   const normalizer = new OutputNormalizer()
   const exchanges: Exchange[] = []
   try {
     normalizer.normalize(await cluster.type('etcdctl member list'))
     normalizer.normalize(await cluster.type('etcdctl endpoint status'))
-    const first = normalizer.idOf('m1')
-    if (members > 1) await cluster.type(`etcdctl move-leader ${first}`)
+    const m1Id = normalizer.idOf('m1')
+    if (memberCount > 1) await cluster.type(`etcdctl move-leader ${m1Id}`)
     await cluster.wait(0.5)
     cluster.takeExits()
     for (const command of lines) {

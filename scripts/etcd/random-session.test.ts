@@ -30,8 +30,8 @@ it('generates deterministic sessions that cover every fault and most commands', 
 
 it('generates only commands that the simulated console accepts', async () => {
   for (const session of sessions.slice(0, 20)) {
-    const answered = await play(new SimulatedCluster(session.setup, SEED), linesOf(session), session.setup.members)
-    expect(answered.map(e => e.command)).toEqual(linesOf(session))
-    expect(answered.flatMap(e => e.output).filter(line => /unknown (?:command|flag)|^Usage/.test(line))).toEqual([])
+    const exchanges = await play(new SimulatedCluster(session.setup, SEED), linesOf(session), session.setup.members)
+    expect(exchanges.map(e => e.command)).toEqual(linesOf(session))
+    expect(exchanges.flatMap(e => e.output).filter(line => /unknown (?:command|flag)|^Usage/.test(line))).toEqual([])
   }
 })

@@ -15,20 +15,23 @@ interface SessionDraft {
   readonly up: Set<string>
   readonly paused: Set<string>
   readonly backups: string[]
-  leases: number
+  leaseCount: number
 }
 
 /** Possible numbers of initial members; repeats make three the most likely. */
-const FOUNDERS = [3, 3, 3, 3, 1, 2]
+const INITIAL_MEMBER_COUNTS = [3, 3, 3, 3, 1, 2]
 const KEYS = ['a', 'b', 'ab', 'b/1']
 /** Minimum number of lines; the last step may add a few more. */
-const LINES = 12
-const LONG = 'v'.repeat(200)
+const MIN_LINES = 12
+/** Small enough for `fillQuota` to exceed it quickly. */
+const SMALL_QUOTA_BYTES = 98_500
+const LONG_VALUE = 'v'.repeat(200)
 
 const oneOf = <T>({ random }: SessionDraft, choices: readonly T[]): T => choices[randomInt(random, choices.length)]
 const machines = ({ setup }: SessionDraft) => Array.from({ length: setup.machines }, (_, i) => `m${i + 1}`)
-const founders = (draft: SessionDraft) => machines(draft).slice(0, draft.setup.members)
-const rarely = ({ random }: SessionDraft, text: string, share = 0.2) => (happens(random, share) ? text : '')
+const initialMembers = (draft: SessionDraft) => machines(draft).slice(0, draft.setup.members)
+/** Returns the text with this probability, otherwise an empty string. */
+const maybe = ({ random }: SessionDraft, text: string, probability = 0.2) => (happens(random, probability) ? text : '')
 
 /** The --endpoints flag: usually a running machine, sometimes any machine, sometimes omitted. */
 function endpointsFlag(draft: SessionDraft): string {
@@ -40,44 +43,44 @@ function endpointsFlag(draft: SessionDraft): string {
 }
 
 /** JSON output shows the revision, which is unpredictable once a quota has been filled. */
-const maybeJson = (draft: SessionDraft) => (draft.setup.quota === 0 ? rarely(draft, ' -w json') : '')
+const maybeJson = (draft: SessionDraft) => (draft.setup.quota === 0 ? maybe(draft, ' -w json') : '')
 const etcdctl = (draft: SessionDraft, command: string) =>
   draft.lines.push(['etcdctl', endpointsFlag(draft), command].join(' ').replace(/ +/g, ' ').trim())
 
-function lease(draft: SessionDraft): string {
-  return draft.leases > 0 && happens(draft.random, 0.9)
-    ? `{lease${1 + randomInt(draft.random, draft.leases)}}`
+function randomLeaseId(draft: SessionDraft): string {
+  return draft.leaseCount > 0 && happens(draft.random, 0.9)
+    ? `{lease${1 + randomInt(draft.random, draft.leaseCount)}}`
     : oneOf(draft, ['7', 'xyz', '0'])
 }
 
 const KEY_COMMANDS: readonly ((draft: SessionDraft) => string)[] = [
   draft =>
-    `put ${oneOf(draft, KEYS)} ${randomInt(draft.random, 10)}${rarely(draft, ' --prev-kv')}${draft.leases > 0 ? rarely(draft, ` --lease=${lease(draft)}`, 0.4) : ''}`,
+    `put ${oneOf(draft, KEYS)} ${randomInt(draft.random, 10)}${maybe(draft, ' --prev-kv')}${draft.leaseCount > 0 ? maybe(draft, ` --lease=${randomLeaseId(draft)}`, 0.4) : ''}`,
   draft =>
-    `get ${oneOf(draft, KEYS)}${rarely(draft, ' --prefix', 0.4)}${rarely(draft, ' --consistency=s')}${maybeJson(draft)}`,
+    `get ${oneOf(draft, KEYS)}${maybe(draft, ' --prefix', 0.4)}${maybe(draft, ' --consistency=s')}${maybeJson(draft)}`,
   draft =>
-    `get ${oneOf(draft, KEYS)} ${oneOf(draft, [...KEYS, 'z'])}${rarely(draft, ' --keys-only')}${rarely(draft, ' --limit=1')}`,
+    `get ${oneOf(draft, KEYS)} ${oneOf(draft, [...KEYS, 'z'])}${maybe(draft, ' --keys-only')}${maybe(draft, ' --limit=1')}`,
   draft =>
-    `get ${oneOf(draft, KEYS)} --rev=${randomInt(draft.random, 12)}${rarely(draft, ' --prefix')}${maybeJson(draft)}`,
-  draft => `get ${oneOf(draft, KEYS)} --from-key${rarely(draft, ' --prefix')}${rarely(draft, ' --print-value-only')}`,
+    `get ${oneOf(draft, KEYS)} --rev=${randomInt(draft.random, 12)}${maybe(draft, ' --prefix')}${maybeJson(draft)}`,
+  draft => `get ${oneOf(draft, KEYS)} --from-key${maybe(draft, ' --prefix')}${maybe(draft, ' --print-value-only')}`,
   draft => `get ${oneOf(draft, ['""', 'b'])} --prefix${maybeJson(draft)}`,
   draft =>
-    `del ${oneOf(draft, KEYS)}${rarely(draft, ' --prefix', 0.4)}${rarely(draft, ' --prev-kv')}${rarely(draft, ' --from-key')}`,
+    `del ${oneOf(draft, KEYS)}${maybe(draft, ' --prefix', 0.4)}${maybe(draft, ' --prev-kv')}${maybe(draft, ' --from-key')}`,
   draft =>
     `txn '${oneOf(draft, ['version', 'value', 'mod', 'create'])}("${oneOf(draft, KEYS)}") ${oneOf(draft, ['=', '>', '<', '!='])} "${randomInt(draft.random, 6)}"' then 'put ${oneOf(draft, KEYS)} t' 'get ${oneOf(draft, KEYS)}' else 'del ${oneOf(draft, KEYS)}'`,
-  draft => `compaction ${randomInt(draft.random, 12)}${rarely(draft, ' --physical')}`,
+  draft => `compaction ${randomInt(draft.random, 12)}${maybe(draft, ' --physical')}`,
   draft =>
-    `watch ${oneOf(draft, KEYS)} --rev=${1 + randomInt(draft.random, 8)}${rarely(draft, ' --prefix')}${rarely(draft, ' --prev-kv')}`,
+    `watch ${oneOf(draft, KEYS)} --rev=${1 + randomInt(draft.random, 8)}${maybe(draft, ' --prefix')}${maybe(draft, ' --prev-kv')}`,
 ]
 
 const LEASE_COMMANDS: readonly ((draft: SessionDraft) => string)[] = [
   draft => {
-    draft.leases++
+    draft.leaseCount++
     return `lease grant ${oneOf(draft, [900, 900, 3])}`
   },
-  draft => `lease revoke ${lease(draft)}`,
-  draft => `lease timetolive ${lease(draft)}${rarely(draft, ' --keys', 0.5)}`,
-  draft => `lease keep-alive --once ${lease(draft)}`,
+  draft => `lease revoke ${randomLeaseId(draft)}`,
+  draft => `lease timetolive ${randomLeaseId(draft)}${maybe(draft, ' --keys', 0.5)}`,
+  draft => `lease keep-alive --once ${randomLeaseId(draft)}`,
   () => 'lease list',
 ]
 
@@ -87,28 +90,28 @@ const CLUSTER_COMMANDS: readonly ((draft: SessionDraft) => string)[] = [
   draft => `member update {${oneOf(draft, machines(draft))}} --peer-urls=http://${oneOf(draft, machines(draft))}:2380`,
   draft => `member promote {${oneOf(draft, machines(draft))}}`,
   draft => `move-leader {${oneOf(draft, machines(draft))}}`,
-  draft => `endpoint health${rarely(draft, ' --cluster', 0.4)}`,
-  draft => `endpoint status${rarely(draft, ' --cluster', 0.3)}`,
+  draft => `endpoint health${maybe(draft, ' --cluster', 0.4)}`,
+  draft => `endpoint status${maybe(draft, ' --cluster', 0.3)}`,
   draft => oneOf(draft, ['alarm list', 'alarm disarm', 'defrag', 'defrag --cluster']),
 ]
 
-function nextBackup(draft: SessionDraft): string {
+function nextBackupFile(draft: SessionDraft): string {
   const name = `${'abcdef'[draft.backups.length % 6]}.db`
   if (!draft.backups.includes(name)) draft.backups.push(name)
   return name
 }
 
-function save(draft: SessionDraft): void {
-  const name = nextBackup(draft)
+function saveSnapshot(draft: SessionDraft): void {
+  const name = nextBackupFile(draft)
   draft.lines.push(
     `etcdctl --endpoints=${oneOf(draft, [...draft.up, oneOf(draft, machines(draft))])}:2379 snapshot save ${name}`,
   )
 }
 
 /** Adds a member, and usually starts it. */
-function join(draft: SessionDraft): void {
+function addMember(draft: SessionDraft): void {
   const name = oneOf(draft, machines(draft))
-  etcdctl(draft, `member add ${name} --peer-urls=http://${name}:2380${rarely(draft, ' --learner', 0.4)}`)
+  etcdctl(draft, `member add ${name} --peer-urls=http://${name}:2380${maybe(draft, ' --learner', 0.4)}`)
   if (happens(draft.random, 0.8)) start(draft, name, ' --initial-cluster-state existing')
   if (happens(draft.random, 0.7)) draft.lines.push('sleep 6')
 }
@@ -128,8 +131,8 @@ function stop(draft: SessionDraft, name: string, type = 'crash'): void {
 }
 
 /** Stops or pauses a machine, or brings one back. */
-function fault(draft: SessionDraft): void {
-  const down = founders(draft).filter(name => !draft.up.has(name))
+function injectFaultOrRepair(draft: SessionDraft): void {
+  const down = initialMembers(draft).filter(name => !draft.up.has(name))
   const [paused] = draft.paused
   if (paused !== undefined && happens(draft.random, 0.6)) {
     act(draft, 'resume', paused)
@@ -137,9 +140,9 @@ function fault(draft: SessionDraft): void {
   } else if (down.length > 0 && happens(draft.random, 0.6)) {
     const name = oneOf(draft, down)
     if (happens(draft.random, 0.2)) act(draft, 'wipe-disk', name)
-    start(draft, name, rarely(draft, ' --force-new-cluster', 0.15))
+    start(draft, name, maybe(draft, ' --force-new-cluster', 0.15))
   } else {
-    const name = oneOf(draft, founders(draft))
+    const name = oneOf(draft, initialMembers(draft))
     if (happens(draft.random, 0.75)) stop(draft, name, oneOf(draft, ['crash', 'crash', 'terminate']))
     else if (draft.up.has(name) && !draft.paused.has(name)) {
       act(draft, 'pause', name)
@@ -150,34 +153,34 @@ function fault(draft: SessionDraft): void {
   if (happens(draft.random, 0.85)) draft.lines.push(draft.paused.size > 0 ? 'sleep 7' : 'sleep 4')
 }
 
-/** Restores one founder, or all of them, from a backup. */
+/** Restores one initial member, or all of them, from a backup. */
 function restore(draft: SessionDraft): void {
-  if (draft.backups.length === 0) return save(draft)
-  const hosts = happens(draft.random, 0.6) ? founders(draft) : [oneOf(draft, founders(draft))]
+  if (draft.backups.length === 0) return saveSnapshot(draft)
+  const hosts = happens(draft.random, 0.6) ? initialMembers(draft) : [oneOf(draft, initialMembers(draft))]
   if (hosts.some(name => draft.paused.has(name))) return
-  const list = founders(draft)
+  const initialCluster = initialMembers(draft)
     .map(name => `${name}=http://${name}:2380`)
     .join(',')
-  const token = rarely(draft, ' --initial-cluster-token new', 0.5)
+  const token = maybe(draft, ' --initial-cluster-token new', 0.5)
   for (const name of hosts) stop(draft, name)
   for (const name of hosts) {
     if (happens(draft.random, 0.95)) act(draft, 'wipe-disk', name)
     draft.lines.push(
-      `etcdctl snapshot restore ${oneOf(draft, draft.backups)} --name ${name} --initial-cluster ${list} --initial-advertise-peer-urls http://${name}:2380 --data-dir ${name}.etcd${token}`,
+      `etcdctl snapshot restore ${oneOf(draft, draft.backups)} --name ${name} --initial-cluster ${initialCluster} --initial-advertise-peer-urls http://${name}:2380 --data-dir ${name}.etcd${token}`,
     )
   }
   for (const name of hosts) start(draft, name)
   draft.lines.push('sleep 5')
 }
 
-function fill(draft: SessionDraft): void {
+function fillQuota(draft: SessionDraft): void {
   if (draft.setup.quota === 0) return
-  draft.lines.push(`while etcdctl --endpoints=m1:2379 put x ${LONG}; do :; done`)
+  draft.lines.push(`while etcdctl --endpoints=m1:2379 put x ${LONG_VALUE}; do :; done`)
 }
 
 /** Sends a few commands of any kind to one machine, and sometimes forces a new cluster from it. */
 function operateOn(draft: SessionDraft, name: string): void {
-  const saveBackup = () => `snapshot save ${nextBackup(draft)}`
+  const saveBackup = () => `snapshot save ${nextBackupFile(draft)}`
   const commands = [...KEY_COMMANDS, ...LEASE_COMMANDS, ...CLUSTER_COMMANDS, saveBackup]
   for (let i = 0; i < 3; i++) draft.lines.push(`etcdctl --endpoints=${name}:2379 ${oneOf(draft, commands)(draft)}`)
   if (!happens(draft.random, 0.3)) return
@@ -201,9 +204,9 @@ function operateOnLearner(draft: SessionDraft): void {
   operateOn(draft, name)
 }
 
-/** Operates on the only founder left running. */
+/** Operates on the only initial member left running. */
 function operateWithoutQuorum(draft: SessionDraft): void {
-  const running = founders(draft).filter(name => draft.up.has(name) && !draft.paused.has(name))
+  const running = initialMembers(draft).filter(name => draft.up.has(name) && !draft.paused.has(name))
   if (draft.setup.members < 2 || running.length === 0) return
   const survivor = oneOf(draft, running)
   crashAllExcept(draft, survivor)
@@ -215,26 +218,26 @@ const STEPS: readonly (readonly [number, (draft: SessionDraft) => void])[] = [
   [10, draft => etcdctl(draft, oneOf(draft, KEY_COMMANDS)(draft))],
   [4, draft => etcdctl(draft, oneOf(draft, LEASE_COMMANDS)(draft))],
   [6, draft => etcdctl(draft, oneOf(draft, CLUSTER_COMMANDS)(draft))],
-  [5, fault],
-  [2, join],
-  [2, save],
+  [5, injectFaultOrRepair],
+  [2, addMember],
+  [2, saveSnapshot],
   [2, restore],
-  [2, fill],
+  [2, fillQuota],
   [3, operateOnLearner],
   [3, operateWithoutQuorum],
 ]
-const WEIGHT = STEPS.reduce((sum, [weight]) => sum + weight, 0)
+const TOTAL_WEIGHT = STEPS.reduce((sum, [weight]) => sum + weight, 0)
 
 export function generateSession(seed: number, version: string): Transcript {
   const random = streamOf(createRandom(seed), 'session')
-  const members = FOUNDERS[randomInt(random, FOUNDERS.length)]
-  const setup = { version, members, machines: members + 1, quota: happens(random, 0.15) ? 98_500 : 0 }
-  const draft: SessionDraft = { random, setup, lines: [], up: new Set(), paused: new Set(), backups: [], leases: 0 }
-  for (const name of founders(draft)) draft.up.add(name)
+  const members = INITIAL_MEMBER_COUNTS[randomInt(random, INITIAL_MEMBER_COUNTS.length)]
+  const setup = { version, members, machines: members + 1, quota: happens(random, 0.15) ? SMALL_QUOTA_BYTES : 0 }
+  const draft: SessionDraft = { random, setup, lines: [], up: new Set(), paused: new Set(), backups: [], leaseCount: 0 }
+  for (const name of initialMembers(draft)) draft.up.add(name)
   for (const command of [KEY_COMMANDS[0], oneOf(draft, KEY_COMMANDS), LEASE_COMMANDS[0]]) etcdctl(draft, command(draft))
-  while (draft.lines.length < LINES) {
-    let left = randomInt(random, WEIGHT)
-    STEPS.find(([weight]) => (left -= weight) < 0)![1](draft)
+  while (draft.lines.length < MIN_LINES) {
+    let roll = randomInt(random, TOTAL_WEIGHT)
+    STEPS.find(([weight]) => (roll -= weight) < 0)![1](draft)
   }
   // Finally, dump every running member's store.
   for (const name of draft.up)

@@ -34,7 +34,7 @@ export class RealCluster implements ClusterDriver {
   /** Loopback port for each host:port used in the session. */
   private readonly ports = new Map<string, number>()
   private readonly exits: string[] = []
-  private starts = 0
+  private startCount = 0
   private readonly cleanUp = () => {
     this.killAll()
     rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 })
@@ -52,10 +52,12 @@ export class RealCluster implements ClusterDriver {
   static async open(binary: string, setup: ClusterSetup): Promise<RealCluster> {
     const real = new RealCluster(binary, setup)
     const names = Array.from({ length: setup.machines }, (_, i) => `m${i + 1}`)
-    for (const name of names) for (const port of [2379, 2380]) await real.portOf(`${name}:${port}`)
-    const founders = names.slice(0, setup.members)
+    for (const name of names) for (const port of [2379, 2380]) await real.assignPort(`${name}:${port}`)
+    const initialMembers = names.slice(0, setup.members)
     for (const name of names) {
-      const initialCluster = real.clusterOf(founders.includes(name) ? founders : [...founders, name])
+      const initialCluster = real.initialClusterOf(
+        initialMembers.includes(name) ? initialMembers : [...initialMembers, name],
+      )
       real.machines.push({ name, initialCluster, initialState: 'new', process: null, stoppedOnPurpose: false, log: '' })
     }
     for (const machine of real.machines.slice(0, setup.members)) real.start(machine, [])
@@ -63,29 +65,29 @@ export class RealCluster implements ClusterDriver {
     return real
   }
 
-  private clusterOf(names: readonly string[]): string {
+  private initialClusterOf(names: readonly string[]): string {
     return names.map(name => `${name}=http://127.0.0.1:${this.ports.get(`${name}:2380`)}`).join(',')
   }
 
   /** Assigns a free loopback port to an address of the session. */
-  private async portOf(address: string): Promise<number> {
-    const known = this.ports.get(address)
-    if (known !== undefined) return known
+  private async assignPort(address: string): Promise<number> {
+    const assigned = this.ports.get(address)
+    if (assigned !== undefined) return assigned
     const port = nextPort++
     const server = createServer()
-    const free = await new Promise<boolean>(done =>
+    const isFree = await new Promise<boolean>(done =>
       server.once('error', () => done(false)).listen(port, '127.0.0.1', () => done(true)),
     )
-    if (!free) return this.portOf(address)
+    if (!isFree) return this.assignPort(address)
     await new Promise(done => server.close(done))
     this.ports.set(address, port)
     return port
   }
 
   /** Rewrites host:port addresses to loopback, so that no host name is ever resolved. */
-  private async onLoopback(line: string): Promise<string> {
+  private async toLoopback(line: string): Promise<string> {
     const found = [...line.matchAll(/(?<![\w.-])([a-z][\w-]*:\d{2,5})\b/g)].map(match => match[1])
-    for (const address of found) await this.portOf(address)
+    for (const address of found) await this.assignPort(address)
     return line.replace(/(?<![\w.-])([a-z][\w-]*:\d{2,5})\b/g, address => `127.0.0.1:${this.ports.get(address)}`)
   }
 
@@ -95,13 +97,13 @@ export class RealCluster implements ClusterDriver {
   }
 
   async type(typed: string): Promise<readonly string[]> {
-    const slept = /^sleep (\d+(?:\.\d+)?)$/.exec(typed)
-    if (slept) {
-      await this.wait(Number(slept[1]))
+    const sleepMatch = /^sleep (\d+(?:\.\d+)?)$/.exec(typed)
+    if (sleepMatch) {
+      await this.wait(Number(sleepMatch[1]))
       return []
     }
     if (typed.startsWith('{')) await this.act(JSON.parse(typed) as { type: string; member: string })
-    const [tool, ...args] = typed.startsWith('{') ? [''] : splitWords(await this.onLoopback(typed))
+    const [tool, ...args] = typed.startsWith('{') ? [''] : splitWords(await this.toLoopback(typed))
     if (tool === 'etcd') this.start(this.machineNamed(/--name[= ](\w+)/.exec(typed)?.[1] ?? ''), args)
     return tool === 'etcdctl' || tool === 'etcdutl' ? this.run(tool, args, isEndless(typed)) : []
   }
@@ -139,7 +141,7 @@ export class RealCluster implements ClusterDriver {
     return join(this.folder, `${name}.etcd`)
   }
 
-  private start(machine: Machine, typed: readonly string[]): void {
+  private start(machine: Machine, extraArgs: readonly string[]): void {
     const { name, initialCluster, initialState } = machine
     const { quota } = this.setup
     const [client, peer] = [2379, 2380].map(port => `http://127.0.0.1:${this.ports.get(`${name}:${port}`)}`)
@@ -156,22 +158,24 @@ export class RealCluster implements ClusterDriver {
       'initial-cluster-state': initialState,
       ...(quota > 0 && { 'quota-backend-bytes': String(quota) }),
     }
-    const given = (flag: string) => typed.some(word => word.replace(/^--?/, '').split('=')[0] === flag)
-    const flags = Object.entries(defaults).flatMap(([flag, value]) => (given(flag) ? [] : [`--${flag}=${value}`]))
-    machine.log = join(this.folder, `${name}-${++this.starts}.log`)
+    const isOverridden = (flag: string) => extraArgs.some(word => word.replace(/^--?/, '').split('=')[0] === flag)
+    const flags = Object.entries(defaults).flatMap(([flag, value]) =>
+      isOverridden(flag) ? [] : [`--${flag}=${value}`],
+    )
+    machine.log = join(this.folder, `${name}-${++this.startCount}.log`)
     const log = openSync(machine.log, 'w')
-    const { log: ownLog } = machine
-    const started = spawn(this.binary, [...flags, ...typed], {
+    const { log: logPath } = machine
+    const child = spawn(this.binary, [...flags, ...extraArgs], {
       cwd: this.folder,
       stdio: ['ignore', log, log],
       env: { PATH: process.env.PATH },
     })
     closeSync(log)
-    machine.process = started
+    machine.process = child
     machine.stoppedOnPurpose = false
-    started.once('exit', () => {
-      if (!machine.stoppedOnPurpose) this.exits.push(`${name}: ${this.exitReason(ownLog)}`)
-      if (machine.process === started) machine.process = null
+    child.once('exit', () => {
+      if (!machine.stoppedOnPurpose) this.exits.push(`${name}: ${this.exitReason(logPath)}`)
+      if (machine.process === child) machine.process = null
     })
   }
 
@@ -189,21 +193,21 @@ export class RealCluster implements ClusterDriver {
     return this.restoreAddresses(lines.find(line => line !== '' && !line.startsWith('{')) ?? 'ended')
   }
 
-  private async run(tool: string, args: readonly string[], endless: boolean): Promise<string[]> {
+  private async run(tool: string, args: readonly string[], runsForever: boolean): Promise<string[]> {
     const endpoints = this.machines
       .slice(0, this.setup.members)
       .map(({ name }) => `127.0.0.1:${this.ports.get(`${name}:2379`)}`)
       .join(',')
     // Sessions give a transaction as arguments, but etcdctl reads it from standard input.
     const txn = args.indexOf('txn') + 1
-    const [stdin, typed] = txn > 0 ? [transaction(args.slice(txn)), args.slice(0, txn)] : ['', args]
+    const [stdin, toolArgs] = txn > 0 ? [txnStdin(args.slice(txn)), args.slice(0, txn)] : ['', args]
     const env = {
       PATH: process.env.PATH,
       ETCDCTL_API: '3',
       ...(tool === 'etcdctl' && !args.some(arg => arg.startsWith('--endpoints')) && { ETCDCTL_ENDPOINTS: endpoints }),
     }
-    const beside = join(dirname(this.binary), tool)
-    const command = spawn(existsSync(beside) ? beside : tool, typed, {
+    const siblingBinary = join(dirname(this.binary), tool)
+    const command = spawn(existsSync(siblingBinary) ? siblingBinary : tool, toolArgs, {
       cwd: this.folder,
       env,
       stdio: ['pipe', 'pipe', 'pipe'],
@@ -219,7 +223,7 @@ export class RealCluster implements ClusterDriver {
     command.stdin.on('error', () => {}).end(stdin)
     const timeout = setTimeout(
       () => command.kill('SIGINT'),
-      (endless ? WATCH_SECONDS : COMMAND_TIMEOUT_SECONDS) * 1_000,
+      (runsForever ? WATCH_SECONDS : COMMAND_TIMEOUT_SECONDS) * 1_000,
     )
     const exit = await new Promise<number>((done, fail) =>
       command.once('error', fail).once('close', (code, signal) => done(code ?? (signal === 'SIGINT' ? 130 : 1))),
@@ -264,8 +268,8 @@ export class RealCluster implements ClusterDriver {
   }
 
   async stop(): Promise<void> {
-    const running = this.machines.flatMap(({ process: one }) =>
-      one ? [new Promise(done => one.once('exit', done))] : [],
+    const running = this.machines.flatMap(({ process: child }) =>
+      child ? [new Promise(done => child.once('exit', done))] : [],
     )
     this.killAll()
     await Promise.all(running)
@@ -275,6 +279,6 @@ export class RealCluster implements ClusterDriver {
 }
 
 /** Converts the simulated console's `txn` arguments to etcdctl's standard input. */
-function transaction(parts: readonly string[]): string {
+function txnStdin(parts: readonly string[]): string {
   return `${parts.map(part => (part === 'then' || part === 'else' ? '' : part)).join('\n')}\n\n\n\n`
 }

@@ -18,30 +18,30 @@ import type { Transcript } from './transcript.ts'
 const recordings = new Recordings()
 const sessionsOf = (store: Recordings) =>
   store.sessions().flatMap(name => store.versionsOf(name).map(version => [name, version]))
-const simulated = ({ setup, exchanges }: Transcript, seed = SEED) =>
+const simulate = ({ setup, exchanges }: Transcript, seed = SEED) =>
   play(
     new SimulatedCluster(setup, seed),
     exchanges.map(e => e.command),
     setup.members,
   )
 
-/** Always replayed: the talk's version, and the default or else the newest version recorded for the session. */
-function isMain([name, version]: string[]): boolean {
+/** True for the talk's version (3.4.23), and the default or else the newest version recorded for the session. */
+function isAlwaysReplayed([name, version]: string[]): boolean {
   const versions = recordings.versionsOf(name)
   return version === '3.4.23' || version === (versions.includes(DEFAULT_VERSION) ? DEFAULT_VERSION : versions.at(-1))
 }
 const all = sessionsOf(recordings)
 
 it.each([
-  ...all.filter(isMain),
+  ...all.filter(isAlwaysReplayed),
   // Nine of the other recordings in `npm test`, all of them in the long suite.
   ...someOf(
-    all.filter(one => !isMain(one)),
+    all.filter(recording => !isAlwaysReplayed(recording)),
     9,
   ),
 ])('session %s gives the output of etcd %s', async (name, version) => {
   const real = recordings.read(name, version)
-  expect(await simulated(real)).toEqual(real.exchanges)
+  expect(await simulate(real)).toEqual(real.exchanges)
 })
 
 it('has recordings for the default version', () => {
@@ -56,7 +56,7 @@ describe('sessions whose outcome depends on a race', () => {
     const real = races.read(name, version)
     const matches = new Set<boolean>()
     for (let i = 0; i < MAX_SEEDS && matches.size < 2; i++)
-      matches.add(firstDifference(real.exchanges, await simulated(real, SEED + i)) === null)
+      matches.add(firstDifference(real.exchanges, await simulate(real, SEED + i)) === null)
     expect(matches).toEqual(new Set([true, false]))
   })
 })
@@ -68,7 +68,7 @@ describe('known differences', () => {
     '%s, on %s: only the last output differs, and docs/fidelite.md lists it',
     async (name, version) => {
       const real = differing.read(name, version)
-      expect(firstDifference(real.exchanges, await simulated(real))?.line).toBe(real.exchanges.length)
+      expect(firstDifference(real.exchanges, await simulate(real))?.line).toBe(real.exchanges.length)
       expect(readFileSync(new URL('../../docs/fidelite.md', import.meta.url), 'utf8')).toContain(`\`${name}\``)
     },
   )
@@ -86,10 +86,10 @@ describe('a transcript', () => {
     onTestFinished(() => rmSync(folder, { recursive: true }))
     writeFileSync(join(folder, 'members.txt'), text)
     const store = new Recordings(pathToFileURL(`${folder}/`))
-    const asked = store.read('members', '3.6.1')
+    const session = store.read('members', '3.6.1')
     const played = {
-      ...asked,
-      exchanges: asked.exchanges.map((e, i) => (i === 3 ? { ...e, output: ['otherwise'] } : e)),
+      ...session,
+      exchanges: session.exchanges.map((e, i) => (i === 3 ? { ...e, output: ['otherwise'] } : e)),
     }
     store.save('members', played)
     expect(JSON.parse(readFileSync(join(folder, '3.6.1.json'), 'utf8'))).toEqual({ members: { 4: ['otherwise'] } })
@@ -103,6 +103,6 @@ describe('a transcript', () => {
     const { exchanges } = readTranscript(text)
     const other = exchanges.map((e, i) => (i === 3 || i === 5 ? { ...e, output: ['otherwise'] } : e))
     expect(firstDifference(exchanges, exchanges)).toBeNull()
-    expect(firstDifference(exchanges, other)).toEqual({ line: 4, a: exchanges[3], b: other[3] })
+    expect(firstDifference(exchanges, other)).toEqual({ line: 4, left: exchanges[3], right: other[3] })
   })
 })

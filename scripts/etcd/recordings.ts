@@ -23,16 +23,19 @@ export class Recordings {
 
   /** The versions on which a session was recorded, base version first. */
   versionsOf(name: string): string[] {
-    return [this.base(name).setup.version, ...this.namesOf('.json').filter(version => name in this.overrides(version))]
+    return [
+      this.base(name).setup.version,
+      ...this.namesOf('.json').filter(version => name in this.readOverrides(version)),
+    ]
   }
 
   /** A session adapted to `version`, with that version's output if it was recorded. */
   read(name: string, version: string): Transcript {
     const base = this.base(name)
-    const other = this.overrides(version)[name] ?? {}
+    const outputByLine = this.readOverrides(version)[name] ?? {}
     return adaptToVersion(version, {
       ...base,
-      exchanges: base.exchanges.map(({ command, output }, i) => ({ command, output: other[i + 1] ?? output })),
+      exchanges: base.exchanges.map(({ command, output }, i) => ({ command, output: outputByLine[i + 1] ?? output })),
     })
   }
 
@@ -41,8 +44,10 @@ export class Recordings {
     const base = this.base(name)
     if (version === base.setup.version) return writeFileSync(this.file(`${name}.txt`), writeTranscript(played))
     const all = {
-      ...this.overrides(version),
-      [name]: Object.fromEntries(differences(played.exchanges, base.exchanges).map(({ line, a }) => [line, a.output])),
+      ...this.readOverrides(version),
+      [name]: Object.fromEntries(
+        differences(played.exchanges, base.exchanges).map(({ line, left }) => [line, left.output]),
+      ),
     }
     const rows = Object.keys(all)
       .sort()
@@ -57,15 +62,15 @@ export class Recordings {
     return readTranscript(readFileSync(this.file(`${name}.txt`), 'utf8'))
   }
 
-  private overrides(version: string): OutputOverrides {
+  private readOverrides(version: string): OutputOverrides {
     const file = this.file(`${version}.json`)
     return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as OutputOverrides) : {}
   }
 
-  private namesOf(ending: string): string[] {
+  private namesOf(extension: string): string[] {
     return readdirSync(this.folder)
-      .filter(file => file.endsWith(ending))
-      .map(file => file.slice(0, -ending.length))
+      .filter(file => file.endsWith(extension))
+      .map(file => file.slice(0, -extension.length))
       .sort()
   }
 }

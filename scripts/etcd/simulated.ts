@@ -1,5 +1,5 @@
 /** Runs a scripted etcdctl session on the simulator, so that its output can be compared with real etcd's. */
-import { typeLine } from '../../sim/commands/console.ts'
+import { runConsoleLine } from '../../sim/commands/console.ts'
 import { readFields } from '../../sim/kernel/event-table.ts'
 import { FATAL_MESSAGES } from '../../sim/worlds/etcd/errors.ts'
 import { Code, EVENTS } from '../../sim/worlds/etcd/events/index.ts'
@@ -24,13 +24,13 @@ const STARTUP_SECONDS = 0.01
 export class SimulatedCluster implements ClusterDriver {
   private readonly engine: Engine<EtcdState>
   /** Number of simulator events (trace rows) that `takeExits` has read. */
-  private seen = 0
-  private readonly refused: string[] = []
+  private rowsRead = 0
+  private readonly refusedStarts: string[] = []
 
   constructor({ version, members, machines, quota }: ClusterSetup, seed = SEED) {
     const names = Array.from({ length: machines }, (_, i) => `m${i + 1}`)
-    // Real founders connect in no fixed order, and that order picks the successor of a leader that gets SIGTERM.
-    const lateFounder = seed % 2 === 0 && members > 2 ? 'm2' : null
+    // Real members connect in no fixed order, and that order picks the successor of a leader that gets SIGTERM.
+    const lateMember = seed % 2 === 0 && members > 2 ? 'm2' : null
     const description = {
       sites: [{ name: 'A' }],
       links: [],
@@ -38,7 +38,7 @@ export class SimulatedCluster implements ClusterDriver {
         name,
         site: 'A',
         ...(i >= members && { spare: true }),
-        ...(name === lateFounder && { startAt: 1_000 }),
+        ...(name === lateMember && { startAt: 1_000 }),
       })),
       clients: [{ name: 'c1', site: 'A', endpoints: names.slice(0, members) }],
       settings: { version, ...(quota > 0 && { quota }) },
@@ -50,7 +50,12 @@ export class SimulatedCluster implements ClusterDriver {
   async type(line: string): Promise<readonly string[]> {
     await this.wait(STARTUP_SECONDS)
     const commandId = this.engine.state.commands.length
-    const { out, err, exit } = typeLine(this.engine, 'c1', line, isEndless(line) ? WATCH_SECONDS * SECOND : undefined)
+    const { out, err, exit } = runConsoleLine(
+      this.engine,
+      'c1',
+      line,
+      isEndless(line) ? WATCH_SECONDS * SECOND : undefined,
+    )
     // JSON actions have no output. After SIGTERM, wait for the process to exit.
     if (line.startsWith('{')) {
       if (line.includes('"terminate"')) await this.wait(0.2)
@@ -60,7 +65,7 @@ export class SimulatedCluster implements ClusterDriver {
     if (line.startsWith('etcd ')) {
       // Failures after the flags were accepted are in the trace, where `takeExits` finds them.
       if (exit !== 0 && !this.engine.state.commands[commandId]?.operation)
-        this.refused.push(`${/--name[= ](\w+)/.exec(line)?.[1]}: ${err[0]}`)
+        this.refusedStarts.push(`${/--name[= ](\w+)/.exec(line)?.[1]}: ${err[0]}`)
       return []
     }
     return exit === 0 ? [...out, ...err] : [...out, ...err, `[exit ${exit}]`]
@@ -68,22 +73,22 @@ export class SimulatedCluster implements ClusterDriver {
 
   takeExits(): readonly string[] {
     const { trace } = this.engine.kernel
-    const ended = this.refused.splice(0)
+    const exits = this.refusedStarts.splice(0)
     const nameOf = (member: number) => this.engine.state.members[member - 1].name
-    for (; this.seen < trace.count; this.seen++) {
-      const { code, fields } = rowAt(trace, this.seen)
+    for (; this.rowsRead < trace.count; this.rowsRead++) {
+      const { code, fields } = rowAt(trace, this.rowsRead)
       if (code === Code.Panicked) {
         const { member, commit, lastIndex } = readFields(EVENTS.panicked, fields)
-        ended.push(`${nameOf(member)}: ${FATAL_MESSAGES.outOfRange(commit, lastIndex)}`)
+        exits.push(`${nameOf(member)}: ${FATAL_MESSAGES.outOfRange(commit, lastIndex)}`)
       } else if (code === Code.StartRefused) {
         const { member, why } = readFields(EVENTS['start-refused'], fields)
         const { err } = renderStart(ENUM_NAMES['refused-start'][why], hexId(member, this.engine.state.tokens[member]))
-        ended.push(`${nameOf(member)}: ${err[0]}`)
+        exits.push(`${nameOf(member)}: ${err[0]}`)
       } else if (code === Code.Gone) {
-        ended.push(`${nameOf(readFields(EVENTS.gone, fields).member)}: ${FATAL_MESSAGES.removed}`)
+        exits.push(`${nameOf(readFields(EVENTS.gone, fields).member)}: ${FATAL_MESSAGES.removed}`)
       }
     }
-    return ended
+    return exits
   }
 
   async wait(seconds: number): Promise<void> {

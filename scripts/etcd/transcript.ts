@@ -16,13 +16,14 @@
 export interface ClusterSetup {
   /** The etcd version that produced the output. */
   readonly version: string
-  /** Number of founding members; the remaining machines are spares. */
+  /** Number of initial members; the remaining machines are spares. */
   readonly members: number
   readonly machines: number
   /** --quota-backend-bytes; 0: none given. */
   readonly quota: number
 }
 
+/** One command and the lines that it printed. */
 export interface Exchange {
   readonly command: string
   readonly output: readonly string[]
@@ -34,18 +35,18 @@ export interface Transcript {
   readonly exchanges: readonly Exchange[]
 }
 
-const numberIn = (text: string, name: string, otherwise: number) =>
-  Number(new RegExp(`\\b${name} (\\d+)`).exec(text)?.[1] ?? otherwise)
+const numberIn = (text: string, name: string, fallback: number) =>
+  Number(new RegExp(`\\b${name} (\\d+)`).exec(text)?.[1] ?? fallback)
 
 export function readTranscript(text: string): Transcript {
   const [head, ...blocks] = text.replaceAll('\r', '').split(/^(?=\$ )/m)
-  const [title = '', conditions = ''] = head.split('\n').flatMap(line => (line.startsWith('# ') ? [line.slice(2)] : []))
-  const members = numberIn(conditions, 'members', 3)
+  const [title = '', setupText = ''] = head.split('\n').flatMap(line => (line.startsWith('# ') ? [line.slice(2)] : []))
+  const members = numberIn(setupText, 'members', 3)
   const setup = {
-    version: /\betcd (\d+\.\d+\.\d+)/.exec(conditions)?.[1] ?? '3.4.23',
+    version: /\betcd (\d+\.\d+\.\d+)/.exec(setupText)?.[1] ?? '3.4.23',
     members,
-    machines: numberIn(conditions, 'machines', members),
-    quota: numberIn(conditions, 'quota', 0),
+    machines: numberIn(setupText, 'machines', members),
+    quota: numberIn(setupText, 'quota', 0),
   }
   const exchanges = blocks.map(block => {
     const [command, ...output] = block.trimEnd().split('\n')
@@ -56,24 +57,24 @@ export function readTranscript(text: string): Transcript {
 
 export function writeTranscript({ title, setup, exchanges }: Transcript): string {
   const { version, members, machines, quota } = setup
-  const conditions = `etcd ${version}; members ${members}, machines ${machines}${quota > 0 ? `, quota ${quota}` : ''}`
+  const setupText = `etcd ${version}; members ${members}, machines ${machines}${quota > 0 ? `, quota ${quota}` : ''}`
   const blocks = exchanges.map(({ command, output }) => [`$ ${command}`, ...output].join('\n'))
-  return `${[`# ${title}\n# ${conditions}`, ...blocks].join('\n\n')}\n`
+  return `${[`# ${title}\n# ${setupText}`, ...blocks].join('\n\n')}\n`
 }
 
 export interface Difference {
   /** Command number, from 1. */
   readonly line: number
-  readonly a: Exchange
-  readonly b: Exchange
+  readonly left: Exchange
+  readonly right: Exchange
 }
 
 /** The exchanges in which two sides differ. */
-export function differences(a: readonly Exchange[], b: readonly Exchange[]): Difference[] {
-  return a.flatMap((exchange, i) =>
-    exchange.output.join('\n') === b[i].output.join('\n') ? [] : [{ line: i + 1, a: exchange, b: b[i] }],
+export function differences(left: readonly Exchange[], right: readonly Exchange[]): Difference[] {
+  return left.flatMap((exchange, i) =>
+    exchange.output.join('\n') === right[i].output.join('\n') ? [] : [{ line: i + 1, left: exchange, right: right[i] }],
   )
 }
 
-export const firstDifference = (a: readonly Exchange[], b: readonly Exchange[]): Difference | null =>
-  differences(a, b)[0] ?? null
+export const firstDifference = (left: readonly Exchange[], right: readonly Exchange[]): Difference | null =>
+  differences(left, right)[0] ?? null

@@ -64,7 +64,7 @@ function exponential(x: number): number {
  * 95 % Wilson score interval of a proportion (Wilson, 1927). Unlike the normal approximation, it stays within [0, 1]
  * and remains useful when all or none of the trials succeed.
  */
-export function wilson(successes: number, trials: number): { readonly low: number; readonly high: number } {
+export function wilsonInterval(successes: number, trials: number): { readonly low: number; readonly high: number } {
   if (trials === 0) throw new Error('a share needs at least one case')
   const z = 1.959964
   const proportion = successes / trials

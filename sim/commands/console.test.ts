@@ -1,12 +1,12 @@
 /** Tests shell lines typed as client c1 of a simulated etcd that has a leader. `kernel.now` is virtual time, µs. */
 import { describe, expect, it } from 'vitest'
-import { readCommands, COMMAND_TIMEOUT, typeLine } from './console.ts'
+import { readCommands, COMMAND_TIMEOUT, runConsoleLine } from './console.ts'
 import { leaderOf, stableCluster } from '../worlds/etcd/test-support.ts'
 
 describe('the console command', () => {
   it('runs commands, sleeps and JSON actions in sequence', () => {
     const engine = stableCluster()
-    const runLine = (line: string) => typeLine(engine, 'c1', line)
+    const runLine = (line: string) => runConsoleLine(engine, 'c1', line)
     expect(runLine('etcdctl put a 1')).toEqual({ out: ['OK'], err: [], exit: 0 })
     const before = engine.kernel.now
     expect(runLine('sleep 1.5s').exit).toBe(0)
@@ -25,7 +25,7 @@ describe('the console command', () => {
   it('interrupts a command that does not end', () => {
     const engine = stableCluster()
     const from = engine.kernel.now
-    expect(typeLine(engine, 'c1', 'etcdctl watch a').exit).toBe(130)
+    expect(runConsoleLine(engine, 'c1', 'etcdctl watch a').exit).toBe(130)
     expect(engine.kernel.now).toBe(from + COMMAND_TIMEOUT)
   })
 
@@ -38,9 +38,9 @@ describe('the console command', () => {
     expect(commands).toEqual(['etcdctl \\\n  get a', '$ sleep 1m', 'etcdctl get b \\\n'])
     const engine = stableCluster()
     const before = engine.kernel.now
-    expect(typeLine(engine, 'c1', commands[1]).exit).toBe(0)
+    expect(runConsoleLine(engine, 'c1', commands[1]).exit).toBe(0)
     expect(engine.kernel.now - before).toBe(60_000_000)
-    expect(typeLine(engine, 'c1', 'etcdctl put a 1\netcdctl get a')).toEqual({
+    expect(runConsoleLine(engine, 'c1', 'etcdctl put a 1\netcdctl get a')).toEqual({
       out: ['OK', 'a', '1'],
       err: [],
       exit: 0,

@@ -38,7 +38,7 @@ export async function* readCommands(lines: AsyncIterable<string>): AsyncIterable
 }
 
 /** Runs the input until it ends or `timeout` µs have passed. */
-export function typeLine(
+export function runConsoleLine(
   engine: Engine<EtcdState>,
   client: string,
   input: string,

@@ -72,6 +72,7 @@ interface ScenarioRef {
 /** The decoded content of a fragment, not yet validated. */
 export interface LinkPayload extends Omit<SharedRun, 'scenario' | 'seed'> {
   readonly engine: number
+  /** The scenario: a reference to the catalogue, or an inline copy (`whole`). */
   readonly story: ScenarioRef | { readonly whole: unknown }
   /** Null to use the scenario's seed. */
   readonly seed: number | null

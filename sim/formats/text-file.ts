@@ -62,8 +62,8 @@ export function parseJson(text: string, maxValues = VALUE_LIMIT): ParsedFile {
   }
   const normalized = toPlainJson(text)
   const error = validateJsonLimits(normalized, maxValues) ?? firstError(normalized)
-  if (typeof error === 'string') return { ok: false, error: error }
-  const root = error ? undefined : parseTree(normalized, [], OPTIONS)
+  if (typeof error === 'string') return { ok: false, error }
+  const root = error ? undefined : parseTree(normalized, [], PARSE_OPTIONS)
   if (error || !root) {
     const issue = error ?? { code: 'ValueExpected', offset: 0 }
     const position = positionAt(normalized, issue.offset)
@@ -78,7 +78,7 @@ export function parseJson(text: string, maxValues = VALUE_LIMIT): ParsedFile {
   return { ok: true, value: getNodeValue(root), locate: path => locateIn(normalized, root, path) }
 }
 
-const OPTIONS = { allowTrailingComma: true }
+const PARSE_OPTIONS = { allowTrailingComma: true }
 
 interface SyntaxIssue {
   readonly code: string
@@ -97,7 +97,7 @@ function firstError(text: string): SyntaxIssue | null {
           throw new Error('stop')
         },
       },
-      OPTIONS,
+      PARSE_OPTIONS,
     )
   } catch (error) {
     if (issues.length === 0) throw error

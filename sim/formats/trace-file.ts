@@ -44,7 +44,7 @@ export interface TraceFile {
   readonly engine: number
   /** The scenario's id. Format 1 also allows an inline scenario. */
   readonly scenario: string | Scenario
-  /** The full scenario when the file was written. */
+  /** A copy of the whole scenario, as it was when the file was written. */
   readonly told?: Scenario
   readonly seed: number
   readonly settings: SharedRun['settings']
@@ -78,7 +78,7 @@ export function hashAt(run: Run, at: Micros): string {
 /**
  * Serializes a shared run.
  *
- * @param played the corresponding open run
+ * @param simulation the corresponding open run
  */
 export function writeTrace(sharedRun: SharedRun, simulation: Run): string {
   const { scenario, seed, settings, log, at, cue, anchor } = sharedRun

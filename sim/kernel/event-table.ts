@@ -3,12 +3,12 @@
  * on-screen log (the journal), how long playback dwells on them, and their mark on the timeline. This module derives
  * the event codes, the typed field records and the event methods of `World` from that table.
  */
-import type { EventKind, Importance, Landmark, SlowMotion, World } from './world.ts'
+import type { EventType, Importance, Landmark, SlowMotion, World } from './world.ts'
 
-type FieldList = EventKind['fields']
+type FieldList = EventType['fields']
 /** Field values as the trace stores them, in declaration order. */
 type PackedFields = ArrayLike<number>
-/** A pause in ms, a span of virtual time to slow down, or null to play at idle speed. */
+/** A pause in ms, an interval of virtual time to slow down, or null to play at idle speed. */
 type ScreenTime = number | SlowMotion | null
 
 /** An event's field values by name. */

@@ -10,7 +10,7 @@ import {
   moveEndpoint,
   setEndpointCut,
   setLink,
-  setOwnLink,
+  setLinkOverride,
   setSiteCut,
   settingsOf,
   transmit,
@@ -191,7 +191,7 @@ describe('changed link settings', () => {
 
   it('between endpoints survive site changes and moves', () => {
     const network = createTestNetwork()
-    setOwnLink(network, 0, 2, slow)
+    setLinkOverride(network, 0, 2, slow)
     expect([
       settingsOf(network, 0, 2).latency,
       settingsOf(network, 1, 2).latency,

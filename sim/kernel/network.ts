@@ -118,7 +118,7 @@ export function setLink(network: Network, fromSite: number, toSite: number, sett
 }
 
 /** Overrides the settings between two endpoints, in one direction. */
-export function setOwnLink(network: Network, from: number, to: number, settings: LinkSettings): void {
+export function setLinkOverride(network: Network, from: number, to: number, settings: LinkSettings): void {
   network.linkOverrides[from * network.endpoints.length + to] = settings
   refreshLinks(network)
 }
@@ -153,7 +153,7 @@ export function mayDuplicate(network: Network, from: number, to: number): boolea
 }
 
 /** Draws whether this message is delivered twice. */
-export function duplicates(network: Network, from: number, to: number): boolean {
+export function drawDuplicate(network: Network, from: number, to: number): boolean {
   const link = from * network.endpoints.length + to
   return happens(network.streams[link], network.effectiveSettings[link].duplicates)
 }

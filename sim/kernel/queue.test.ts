@@ -10,7 +10,7 @@ import {
   nextDueTime,
   NOBODY,
   pendingEntries,
-  withdraw,
+  cancelEntry,
 } from './queue.ts'
 import type { EventQueue, Scheduled } from './queue.ts'
 
@@ -100,7 +100,7 @@ describe('the event queue', () => {
           })
           const cancelledSeq = randomIndex % instants.length
           for (const target of [queue, referenceQueue]) dequeueNext(target)
-          withdraw(queue, cancelledSeq)
+          cancelEntry(queue, cancelledSeq)
           expect(
             pendingSince(queue, instants.length >> 1).every(
               entry => entry.seq >= instants.length >> 1 && entry.seq !== cancelledSeq,

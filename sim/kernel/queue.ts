@@ -22,7 +22,7 @@ export interface Scheduled {
   /** Process the entry belongs to, or `NOBODY`. */
   readonly owner: number
   /** The owner's `Process.incarnation` when scheduled, or `ANY_LIFE`. Timers set before a restart never fire. */
-  readonly life: number
+  readonly incarnation: number
   readonly body: unknown
   /** For a message: the sender's id and the send time (µs). */
   readonly from: number
@@ -34,7 +34,7 @@ export interface EventQueue {
   nextSeq: number
   /** Sorted latest first. */
   readonly scheduled: Scheduled[]
-  /** Offsets added to `kind` and `owner`: 0 except inside a nested world (`nested-world.ts`). */
+  /** Offsets added to `kind` and `owner`: 0 except inside a nested world (`nest.ts`). */
   kindOffset: number
   ownerOffset: number
 }
@@ -59,7 +59,7 @@ export function enqueue(
     seq: queue.nextSeq++,
     kind: kind + queue.kindOffset,
     owner: owner === NOBODY ? NOBODY : owner + queue.ownerOffset,
-    life: incarnation,
+    incarnation,
     body,
     from,
     sentAt,
@@ -96,7 +96,7 @@ export function pendingSince(queue: EventQueue, firstSeq: number): readonly Sche
 }
 
 /** Cancels a pending entry. */
-export function withdraw({ scheduled }: EventQueue, seq: number): void {
+export function cancelEntry({ scheduled }: EventQueue, seq: number): void {
   const i = scheduled.findIndex(entry => entry.seq === seq)
   if (i >= 0) scheduled.splice(i, 1)
 }

@@ -66,7 +66,7 @@ export interface Trace {
   /** The four words of hash state, least recently updated first. */
   readonly hashLanes: Int32Array
   index: PageIndex | null
-  /** Offset added to recorded codes: 0 except inside a nested world (`nested-world.ts`). */
+  /** Offset added to recorded codes: 0 except inside a nested world (`nest.ts`). */
   codeOffset: number
 }
 

@@ -1,9 +1,10 @@
 /**
- * The `World` interface and the event loop that drives it. Runs, links, timelines and checks use a simulated system
- * only through this interface.
+ * The `World` interface, which each simulated system (etcd, Kafka…) implements, and the event loop that drives it.
+ * Runs, links, timelines and checks use a simulated system only through this interface.
  *
- * World state and kernel state are plain data (no functions or class instances), so a keyframe is one deep copy of both
- * that preserves shared references.
+ * The kernel is what all worlds share: clock, event queue, random streams, processes and the trace of events. World
+ * state and kernel state are plain data (no functions or class instances), so a snapshot (a keyframe) is one deep copy
+ * of both that preserves shared references.
  */
 import type { GenericSchema } from 'valibot'
 import type { ActionSchemas } from './schema.ts'
@@ -54,7 +55,7 @@ export interface BrokenInvariant {
  * An event's name and fields. Each field has a name and a kind; `World.valueLabels` maps the values of a kind to labels
  * ("role" 2 → "leader").
  */
-export interface EventKind {
+export interface EventType {
   readonly name: string
   readonly fields: readonly (readonly [name: string, kind: string])[]
 }
@@ -64,7 +65,7 @@ export interface Goal {
   readonly verb: string
   readonly member?: string
 }
-/** A category of events that the journal can be filtered by, with its French title. */
+/** A category of events that the on-screen log can be filtered by, with its French title. */
 export interface EventGroup {
   readonly id: string
   readonly title: string
@@ -102,7 +103,7 @@ export interface Completion {
 export interface World<Description, State, Action, View> {
   readonly id: string
   /** Event codes are indexes into this list. */
-  readonly vocabulary: readonly EventKind[]
+  readonly vocabulary: readonly EventType[]
   /** Labels for the values of a field kind, indexed by value; null for plain numbers. */
   words(state: State, kind: string): readonly string[] | null
   /** Validates an untrusted description. Returns an error message, or null. */
@@ -114,15 +115,17 @@ export interface World<Description, State, Action, View> {
   build(description: Description, kernel: Kernel): State
   /** Applies an action now, or returns a refusal and changes nothing. */
   act(state: State, kernel: Kernel, action: Action): Refusal | null
+  /** Handles a queue entry that is due, such as a timer or a message delivery. */
   handle(state: State, kernel: Kernel, entry: Scheduled): void
   /** Called when an entry is due for a paused process. Returns the entry to handle on resume, or null to drop it. */
   hold(state: State, kernel: Kernel, entry: Scheduled): Scheduled | null
+  /** What the UI may show of the current state. */
   view(state: State, kernel: Kernel): View
-  /** How much screen time an event gets; null for none. */
+  /** How playback slows down for an event; null if it does not. */
   slowMotionOf(code: number, fields: ArrayLike<number>): SlowMotion | null
-  /** An event's priority in the narration, from 0 (never narrated) to 3 (a turning point). */
+  /** An event's priority in playback and for screen readers, from 0 (routine) to 3 (a new leader, a lost site). */
   importance(code: number, fields: ArrayLike<number>): Importance
-  /** A French sentence that gives the event and its cause; null to leave it out of the journal. */
+  /** A French sentence that gives the event and its cause; null to leave it out of the on-screen log. */
   narrate(state: State, code: number, fields: ArrayLike<number>): string | null
   /** The event's mark on the timeline; null for most events. */
   landmark(state: State, code: number, fields: ArrayLike<number>): Landmark | null
@@ -131,7 +134,7 @@ export interface World<Description, State, Action, View> {
    * there is none.
    */
   actionForGoal?(engine: Engine<State>, goal: Goal): Action | null
-  /** The journal's filters. `group` returns the id of an event's group. */
+  /** The on-screen log's filters. `group` returns the id of an event's group. */
   readonly groups?: readonly EventGroup[]
   group?(code: number, fields: ArrayLike<number>): string
   /** Details of a subject; null if it does not exist. More expensive than `view`, so called on demand. */
@@ -144,7 +147,7 @@ export interface World<Description, State, Action, View> {
   readonly modelLimits: string
   /** Formats a refusal as a French sentence. */
   explain(refusal: Refusal): string
-  /** How long a story step may wait for its event, µs. Default: `STEP_TIMEOUT`. */
+  /** How long a scenario step may wait for its event, µs. Default: `STEP_TIMEOUT`. */
   readonly stepTimeout?: Micros
   /**
    * Immutable state properties, which keyframes share with the engine instead of copying (syntax: `clone.ts`). A check
@@ -164,7 +167,7 @@ export interface Verification<State> {
 
 export type Importance = 0 | 1 | 2 | 3
 
-/** Playback stretches this much virtual time after an event over this much real time. */
+/** The `virtualDuration` that follows an event takes `playbackMs` on screen. A duration of 0 makes a pause. */
 export interface SlowMotion {
   readonly span: Micros
   readonly wall: number
@@ -189,6 +192,7 @@ export type Landmark =
   | { readonly kind: 'contest'; readonly no: number; readonly text: string }
   /** `owner`: the process whose leadership ends with this mark, if any. */
   | { readonly kind: 'fault' | 'repair'; readonly text: string; readonly owner?: number }
+  /** Client `by` sends a request. */
   | { readonly kind: 'asked'; readonly request: number; readonly by: number; readonly text: string }
   | { readonly kind: 'ended'; readonly request: number; readonly outcome: 'ok' | 'failed' | 'unknown' }
 
@@ -248,7 +252,8 @@ export function stepEngine(engine: Engine, until: Micros): boolean {
 /** Whether the owner can handle the entry now. Drops it if the owner has stopped, and defers it if paused. */
 function acceptOrDefer({ world, state, kernel }: Engine, entry: Scheduled): boolean {
   const process = kernel.processes[entry.owner]
-  if (entry.life !== ANY_LIFE && (entry.life !== process.life || process.status === ProcessStatus.Down)) return false
+  if (entry.incarnation !== ANY_LIFE && (entry.incarnation !== process.life || process.status === ProcessStatus.Down))
+    return false
   if (process.status !== ProcessStatus.Paused) return true
   const deferred = world.hold(state, kernel, entry)
   if (deferred) process.waiting.push(deferred)
@@ -267,7 +272,7 @@ export function releaseWaiting(kernel: Kernel, owner: number): void {
   const waiting = process.waiting
   process.waiting = []
   for (const entry of waiting)
-    enqueue(kernel.queue, kernel.now, entry.kind, entry.owner, entry.life, entry.body, entry.from, entry.sentAt)
+    enqueue(kernel.queue, kernel.now, entry.kind, entry.owner, entry.incarnation, entry.body, entry.from, entry.sentAt)
 }
 
 /** Queue entries are immutable. */
@@ -276,20 +281,24 @@ const KERNEL_IMMUTABLE_PROPERTIES: SharedNames = ['waiting[]', 'scheduled[]']
 /** A snapshot of an engine that a run can seek back to. */
 export interface Keyframe {
   readonly at: Micros
-  readonly mark: TraceCheckpoint
+  readonly traceCheckpoint: TraceCheckpoint
   readonly snapshot: { readonly kernel: Omit<Kernel, 'trace'>; readonly state: unknown }
 }
 
 export function saveKeyframe({ world, kernel: { trace, ...kernel }, state }: Engine): Keyframe {
   return {
     at: kernel.now,
-    mark: markOf(trace),
+    traceCheckpoint: markOf(trace),
     snapshot: cloneState({ kernel, state }, [...KERNEL_IMMUTABLE_PROPERTIES, ...world.shared]),
   }
 }
 
 /** Creates an engine from a keyframe. Its trace continues the row numbering and retains `retainedRows` rows. */
-export function restoreKeyframe(world: AnyWorld, { snapshot, mark }: Keyframe, retainedRows?: number): Engine {
+export function restoreKeyframe(
+  world: AnyWorld,
+  { snapshot, traceCheckpoint }: Keyframe,
+  retainedRows?: number,
+): Engine {
   const { kernel, state } = cloneState(snapshot, [...KERNEL_IMMUTABLE_PROPERTIES, ...world.shared])
-  return { world, kernel: { ...kernel, trace: resumeTrace(mark, retainedRows) }, state }
+  return { world, kernel: { ...kernel, trace: resumeTrace(traceCheckpoint, retainedRows) }, state }
 }

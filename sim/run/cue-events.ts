@@ -1,17 +1,17 @@
 /**
- * Finds the key moments that one click of the presenter plays, from one cue to the next: the main event, and the events
- * that have a sentence in the on-screen log. `tempo.ts` speeds up playback between them.
+ * Finds the key moments of the interval that one click of the presenter plays: the main event, which is what the click
+ * is meant to show, and the narrated events, which have a sentence in the on-screen log. `tempo.ts` speeds up playback
+ * between them.
  */
 import type { Micros } from '../kernel/time.ts'
 import type { Importance, Landmark } from '../kernel/world.ts'
 import { positionAfter, rowOf } from './rows.ts'
 import type { Run } from './run.ts'
 
-/** The highest importance that a world gives to an event. */
-const TURNING_POINT: Importance = 3
+/** The importance of events such as a new leader or a lost site. */
+const TOP_IMPORTANCE: Importance = 3
 
 interface KeyMoments {
-  /** Instant of the main event. */
   readonly mainEventAt: Micros
   /** Instants of the narrated events, in order. */
   readonly narratedTimes: readonly Micros[]
@@ -26,8 +26,8 @@ interface MarkedAction {
 /**
  * The key moments in (`from`, `to`], which must be recorded.
  *
- * The main event is the first action. If there is none, or a turning point precedes it, it is the first event that gets
- * screen time.
+ * The main event is the first action, such as a crash. If there is none, or an event of `TOP_IMPORTANCE` precedes it,
+ * it is the first event for which playback slows down.
  */
 export function keyMomentsOf(run: Run, from: Micros, to: Micros): KeyMoments {
   const {
@@ -43,20 +43,20 @@ export function keyMomentsOf(run: Run, from: Micros, to: Micros): KeyMoments {
     .filter(({ at }) => at > from && at <= to)
     .map(({ at }): MarkedAction => ({ at, kinds: new Set() }))
   const narratedTimes: Micros[] = []
-  let firstVisibleAt = to
-  let firstTurningPointAt = to
+  let firstSlowedEventAt = to
+  let firstTopEventAt = to
   for (let rowIndex = positionAfter(run, from); rowIndex < count; rowIndex++) {
     const { at, code, fields } = rowOf(run, rowIndex)
     if (at > to) break
     const importance = world.importance(code, fields)
-    if (world.slowMotionOf(code, fields)) firstVisibleAt = Math.min(firstVisibleAt, at)
-    if (importance === TURNING_POINT) firstTurningPointAt = Math.min(firstTurningPointAt, at)
+    if (world.slowMotionOf(code, fields)) firstSlowedEventAt = Math.min(firstSlowedEventAt, at)
+    if (importance === TOP_IMPORTANCE) firstTopEventAt = Math.min(firstTopEventAt, at)
     if (importance > 0 && narratedTimes.at(-1) !== at) narratedTimes.push(at)
     const kind = world.landmark(state, code, fields)?.kind
     if (kind) actions.find(action => action.at === at)?.kinds.add(kind)
   }
   const main = mainAction(actions)
-  return { mainEventAt: main && actions[0].at <= firstTurningPointAt ? main.at : firstVisibleAt, narratedTimes }
+  return { mainEventAt: main && actions[0].at <= firstTopEventAt ? main.at : firstSlowedEventAt, narratedTimes }
 }
 
 /** Skips repairs that only set up a fault, such as restoring one site before losing another. */

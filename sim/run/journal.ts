@@ -10,7 +10,6 @@ import { rowOf } from './rows.ts'
 import type { Run } from './run.ts'
 
 export interface JournalEntry {
-  /** Position of the event in the trace. */
   readonly no: number
   readonly at: Micros
   readonly text: string
@@ -27,7 +26,11 @@ export function journalOf(run: Run, rowCount: number, limit: number, group?: str
   const max = Math.min(limit, JOURNAL_LIMIT)
   const entries: JournalEntry[] = []
   // Scan back only to the keyframe, which caches older entries: hours of heartbeats may precede it.
-  for (let rowIndex = rowCount - 1; rowIndex >= nearest.keyframe.mark.rowCount && entries.length < max; rowIndex--) {
+  for (
+    let rowIndex = rowCount - 1;
+    rowIndex >= nearest.keyframe.traceCheckpoint.rowCount && entries.length < max;
+    rowIndex--
+  ) {
     const entry = entryAt(run, rowIndex, id => group === undefined || id === group)
     if (entry) entries.push(entry)
   }
@@ -45,7 +48,7 @@ export function journalCacheAt(run: Run, rowCount: number): readonly JournalEntr
     counts.set(entry.group, (counts.get(entry.group) ?? 0) + 1)
     cached.push(entry)
   }
-  for (let rowIndex = rowCount - 1; rowIndex >= nearest.keyframe.mark.rowCount; rowIndex--) {
+  for (let rowIndex = rowCount - 1; rowIndex >= nearest.keyframe.traceCheckpoint.rowCount; rowIndex--) {
     const entry = entryAt(run, rowIndex, acceptsGroup)
     if (entry) addToCache(entry)
   }

@@ -21,7 +21,11 @@ import { openRun, recordTo } from './run.ts'
 const fakeKeyframe = (rows: number): RunKeyframe => ({
   appliedActionCount: 0,
   journal: [],
-  keyframe: { at: rows, mark: { rowCount: rows, lastTime: rows, hashLanes: [0, 0, 0, 0] }, snapshot: null as never },
+  keyframe: {
+    at: rows,
+    traceCheckpoint: { rowCount: rows, lastTime: rows, hashLanes: [0, 0, 0, 0] },
+    snapshot: null as never,
+  },
 })
 
 /** Positions of the keyframes retained after this many rows. */
@@ -29,7 +33,7 @@ function retainedAfter(rows: number): readonly number[] {
   let keyframes = [fakeKeyframe(0)]
   for (let next = nextKeyframeDue(0); next <= rows; next = nextKeyframeDue(next))
     keyframes = thinKeyframes([...keyframes, fakeKeyframe(next)])
-  return keyframes.map(k => k.keyframe.mark.rowCount)
+  return keyframes.map(k => k.keyframe.traceCheckpoint.rowCount)
 }
 
 const gaps = (list: readonly number[]) => list.slice(1).map((rows, i) => rows - list[i])

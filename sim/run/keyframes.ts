@@ -31,7 +31,7 @@ export function keyframeBeforeTime(keyframes: readonly RunKeyframe[], at: Micros
 
 /** The last keyframe before a row of the event trace. */
 export function keyframeBeforeRow(keyframes: readonly RunKeyframe[], row: number): RunKeyframe {
-  return findLast(keyframes, ({ keyframe }) => keyframe.mark.rowCount <= row)
+  return findLast(keyframes, ({ keyframe }) => keyframe.traceCheckpoint.rowCount <= row)
 }
 
 /** Binary search for the last match. The first keyframe, at the start of the run, is the fallback. */
@@ -49,7 +49,7 @@ function findLast(keyframes: readonly RunKeyframe[], predicate: (entry: RunKeyfr
 /** Over the limit, drops the keyframe that leaves the smallest gap relative to its age, never the first or last. */
 export function thinKeyframes(keyframes: RunKeyframe[]): RunKeyframe[] {
   if (keyframes.length <= KEYFRAME_LIMIT) return keyframes
-  const rowCounts = keyframes.map(({ keyframe }) => keyframe.mark.rowCount)
+  const rowCounts = keyframes.map(({ keyframe }) => keyframe.traceCheckpoint.rowCount)
   const latestRowCount = rowCounts[rowCounts.length - 1]
   let smallestGap = Infinity
   let evictedIndex = 0

@@ -98,7 +98,7 @@ describe('the narration', () => {
     expect(narration.length).toBeLessThan(12)
   })
 
-  it('does not merge turning points: a lost site names each member', () => {
+  it('does not merge the most important events: a lost site names each member', () => {
     const run = openRun(etcd, runById('leader-lost').scenario, [
       { at: 900_000, id: 'a', action: { type: 'lose-site', site: 'A' } },
     ])

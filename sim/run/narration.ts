@@ -1,6 +1,6 @@
 /**
- * Summarizes part of a run for screen readers, from the same events as the journal. Repeated events are merged and
- * counted.
+ * Summarizes part of a run for screen readers, from the same events as the on-screen log. Repeated events are merged
+ * and counted.
  *
  * A screen reader takes about a second per sentence and queues polite announcements, so the list is short and starts
  * with the most important.
@@ -22,8 +22,8 @@ export interface NarratedEvent {
 const MAX_SCANNED_ROWS = 4_096
 
 /**
- * At most `limit` sentences for the recorded interval (`from`, `to`], by importance and then by time. Turning points
- * (importance 3) are merged only when their text is identical.
+ * At most `limit` sentences for the recorded interval (`from`, `to`], by importance and then by time. Events of the
+ * highest importance (3) are merged only when their text is identical.
  */
 export function narrationOf(run: Run, from: Micros, to: Micros, limit: number): readonly NarratedEvent[] {
   const { world, recorder } = run

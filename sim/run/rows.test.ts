@@ -179,7 +179,7 @@ it('a fork can read the rows recorded while the world was built', async () => {
   const scenario = scenarios.find(s => s.id === 'cold-open')!
   const run = openRun(await loadWorld('platform'), scenario)
   const end = playStory(run)
-  expect(run.keyframes[0].keyframe.mark.rowCount).toBeGreaterThan(0)
+  expect(run.keyframes[0].keyframe.traceCheckpoint.rowCount).toBeGreaterThan(0)
   const fork = forkRun(run, [{ at: end, id: 'a', action: { type: 'cut', from: 'A', to: 'B' } }])
   recordTo(fork, end + 1_000_000)
   for (let rowIndex = 0; rowIndex < run.recorder.kernel.trace.count; rowIndex++)

@@ -32,7 +32,7 @@ export function rowOf(run: Run, rowIndex: number): TraceRow {
 export function positionAfter(run: Run, at: Micros): number {
   const { trace } = run.recorder.kernel
   if (at >= lastEvictedTime(trace)) return positionIn(trace, at)
-  let rowIndex = keyframeBeforeTime(run.keyframes, at).keyframe.mark.rowCount
+  let rowIndex = keyframeBeforeTime(run.keyframes, at).keyframe.traceCheckpoint.rowCount
   while (rowIndex < trace.count && rowOf(run, rowIndex).at <= at) rowIndex++
   return rowIndex
 }
@@ -82,7 +82,7 @@ function replayBefore(run: Run, rowIndex: number): Replay {
       engine: {
         kernel: { trace },
       },
-    }) => trace.count <= rowIndex && trace.count > keyframe.mark.rowCount,
+    }) => trace.count <= rowIndex && trace.count > keyframe.traceCheckpoint.rowCount,
   )
   if (reusable) return reusable
   const {
@@ -92,7 +92,7 @@ function replayBefore(run: Run, rowIndex: number): Replay {
   // Rows recorded while the world is built precede the first keyframe.
   return {
     engine:
-      rowIndex < keyframe.mark.rowCount
+      rowIndex < keyframe.traceCheckpoint.rowCount
         ? createEngine(world, description, { seed, keepTrace: 2 * MARGIN_ROWS })
         : restoreKeyframe(world, keyframe, 2 * MARGIN_ROWS),
     appliedActionCount,

@@ -32,8 +32,9 @@ export interface TimedAction {
 export interface Cue {
   readonly at: Micros
   readonly caption: string
+  /** Names of the elements to emphasize. */
   readonly focus: readonly string[]
-  /** Number of trace rows recorded when the cue is reached. */
+  /** Number of events (trace rows) recorded when the cue is reached. */
   readonly rows: number
 }
 
@@ -43,8 +44,9 @@ export interface Frame<V = unknown> {
   readonly at: Micros
   /** Last cue at or before the instant; -1 before the first. */
   readonly cue: number
-  /** Trace rows up to the instant. */
+  /** Number of events (trace rows) up to the instant. */
   readonly rows: number
+  /** The world's visible state, as plain data. */
   readonly view: V
 }
 
@@ -131,7 +133,7 @@ export function forkRun(run: Run, log: readonly TimedAction[]): Run {
   const keyframes = run.keyframes.filter(k => k.keyframe.at <= forkAt && k.appliedActionCount <= actions.length)
   const { keyframe, appliedActionCount } = keyframes[keyframes.length - 1]
   const recorder = restoreKeyframe(run.world, keyframe, RETAINED_ROWS)
-  recorder.kernel.trace.pinnedFromRow = keyframe.mark.rowCount
+  recorder.kernel.trace.pinnedFromRow = keyframe.traceCheckpoint.rowCount
   for (const { at, action } of actions.slice(appliedActionCount)) {
     runUntil(recorder, at)
     run.world.act(recorder.state, recorder.kernel, action)
@@ -158,7 +160,7 @@ export function forkRun(run: Run, log: readonly TimedAction[]): Run {
   }
 }
 
-/** Plays the story to its end; then every cue is known. Returns the instant where the run ends. */
+/** Plays all the scenario's steps; then every cue is known. Returns the instant where the run ends. */
 export function playStory(run: Run): Micros {
   while (!run.isStoryOver) advanceStory(run)
   recordTo(run, endTimeOf(run))

@@ -1,6 +1,6 @@
 /**
- * Reduced-motion playback: picks the instants to show as still frames in place of a click's animation. `at` is
- * simulated time (µs), `playbackMs` is the time into the animation (ms), and a `Tempo` maps one to the other.
+ * Reduced-motion playback: picks the instants to show as still frames in place of an animation. `at` is simulated time
+ * (µs), `playbackMs` is the time into the animation (ms), and a `Tempo` maps one to the other.
  */
 import type { Micros } from '../kernel/time.ts'
 import { positionAfter, rowOf } from './rows.ts'

@@ -1,6 +1,6 @@
 /**
- * A tempo maps playback time (ms) to simulated time (µs): slow around important events, fast when
- * idle. A click plays from one cue (captioned instant) to the next.
+ * A tempo maps playback time (ms) to simulated time (µs): slow around important events, fast when idle. Each click of
+ * the presenter plays from one cue (captioned instant) to the next.
  */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
@@ -41,7 +41,7 @@ function idleRun(log: readonly TimedAction[] = []): Run {
   return run
 }
 
-describe('the tempo', () => {
+describe('the full tempo', () => {
   it.each(finishedRuns)('of $id has non-decreasing breakpoints that cover the interval', ({ run, end }) => {
     const boundaries = [0, ...run.cues.map(c => c.at), end]
     for (const [from, to] of [...boundaries.slice(1).map((to, i) => [boundaries[i], to]), [0, end]]) {
@@ -157,7 +157,7 @@ describe('the tempo', () => {
   })
 })
 
-describe('the tempo of a click', () => {
+describe('the shortened tempo between two cues', () => {
   const clicksOf = (run: Run) => run.cues.slice(1).map(({ at: to }, i) => ({ from: run.cues[i].at, to }))
 
   it.each(finishedRuns)('of $id only shortens the opening wait when the full tempo fits', ({ run }) => {

@@ -1,9 +1,10 @@
 /**
- * A tempo maps playback time (ms) to virtual time (µs). An election takes a second or two and a message a third of a
- * millisecond, so no constant speed shows both. Playback slows down around important events and speeds up elsewhere.
+ * A tempo is the variable speed at which a simulation is animated. It maps playback time (ms on the viewer's clock) to
+ * virtual time (µs in the simulation). An election takes a second or two and a message a third of a millisecond, so no
+ * constant speed shows both. Playback slows down or pauses on important events, and speeds up while nothing happens.
  *
- * The map is piecewise linear and monotonic. Each segment depends only on the events that overlap it, so an action
- * changes nothing before its own instant.
+ * The map is piecewise linear and monotonic. Each segment depends only on the events that overlap it, so a user action
+ * does not change the playback of what precedes it.
  */
 import type { Micros } from '../kernel/time.ts'
 import type { Importance } from '../kernel/world.ts'
@@ -12,7 +13,7 @@ import type { Run } from './run.ts'
 import { keyMomentsOf } from './cue-events.ts'
 
 export interface Tempo {
-  /** Breakpoints, as parallel non-decreasing arrays of playback ms and virtual µs. */
+  /** The map's breakpoints, as parallel non-decreasing arrays. A repeated virtual time is a pause. */
   readonly wall: readonly number[]
   readonly virtual: readonly Micros[]
 }
@@ -24,48 +25,53 @@ export interface Tempo {
 const MS_PER_IDLE_SECOND = 350
 const MS_PER_FAST_SECOND = 60
 const FAST_FORWARD_AFTER: Micros = 2_000_000
-/** Maximum delay before a click's main event, ms: under a second, including rendering. */
+/** The main event must show within a second of the presenter's click, including rendering. */
 const MAX_MAIN_EVENT_DELAY_MS = 800
-/** Maximum wait between two narrated events on the way to a cue, ms. */
+/** Maximum wait between two events that appear in the on-screen log. */
 const MAX_WAIT_MS = 3_000
 
+/** An interval of virtual time to play slowly, such as a message's flight. */
 interface SlowMotionSpan {
   readonly from: Micros
   readonly to: Micros
-  readonly rate: number
+  /** Playback ms per virtual µs: higher is slower. */
+  readonly msPerMicro: number
 }
 
-/** The tempo of a recorded interval. Events below `minImportance` get no screen time. */
+/**
+ * The tempo of an already simulated interval, however long it takes to play. Each event gets the slow motion or pause
+ * that its world asks for, unless its importance (0 to 3) is below `minImportance`.
+ */
 export function tempoBetween(run: Run, from: Micros, to: Micros, minImportance: Importance = 0): Tempo {
-  const { spans, pauses } = slowMotionSpans(run, from, to, minImportance)
-  const instants = [...new Set([from, to, ...pauses.keys(), ...spans.flatMap(s => [s.from, s.to])])]
+  const { spans, pauseMsByTime } = collectSlowMotions(run, from, to, minImportance)
+  const boundaries = [...new Set([from, to, ...pauseMsByTime.keys(), ...spans.flatMap(s => [s.from, s.to])])]
     .filter(at => at >= from && at <= to)
     .sort((a, b) => a - b)
   const playbackTimes = [0]
   const virtualTimes = [from]
-  const rates = ratesBetween(spans, instants)
+  const msPerMicroBySegment = msPerMicroBetween(spans, boundaries)
   let elapsedMs = 0
   const addBreakpoint = (at: Micros) => {
     playbackTimes.push(elapsedMs)
     virtualTimes.push(at)
   }
-  for (const [i, at] of instants.entries()) {
+  for (const [i, at] of boundaries.entries()) {
     if (i > 0) {
-      const previous = instants[i - 1]
-      const rate = rates[i - 1]
+      const previous = boundaries[i - 1]
+      const msPerMicro = msPerMicroBySegment[i - 1]
       const fastFrom = previous + FAST_FORWARD_AFTER
-      if (rate === 0 && at > fastFrom) {
+      if (msPerMicro === 0 && at > fastFrom) {
         elapsedMs += (FAST_FORWARD_AFTER * MS_PER_IDLE_SECOND) / 1_000_000
         addBreakpoint(fastFrom)
         elapsedMs += ((at - fastFrom) * MS_PER_FAST_SECOND) / 1_000_000
       } else {
-        elapsedMs += (at - previous) * (rate || MS_PER_IDLE_SECOND / 1_000_000)
+        elapsedMs += (at - previous) * (msPerMicro || MS_PER_IDLE_SECOND / 1_000_000)
       }
       addBreakpoint(at)
     }
-    const pause = at === to ? 0 : (pauses.get(at) ?? 0)
-    if (pause > 0) {
-      elapsedMs += pause
+    const pauseMs = at === to ? 0 : (pauseMsByTime.get(at) ?? 0)
+    if (pauseMs > 0) {
+      elapsedMs += pauseMs
       addBreakpoint(at)
     }
   }
@@ -73,17 +79,21 @@ export function tempoBetween(run: Run, from: Micros, to: Micros, minImportance: 
 }
 
 /**
- * The tempo of a click, fitted to `budgetMs`. The main event comes quickly, and the least important events lose their
- * screen time first. Turning points keep theirs even if that exceeds the budget.
+ * Like `fullTempoBetween`, but tries to fit in `budgetMs`. Used when the presenter clicks to advance a slide.
+ *
+ * It shortens the wait for the main event (usually the fault being shown, see `keyMomentsOf`) and the waits between
+ * later events. Then it stops slowing down for events, least important first. Events of the highest importance, such as
+ * a new leader, keep their time even if that exceeds the budget.
  */
 export function tempoWithin(run: Run, from: Micros, to: Micros, budgetMs: number): Tempo {
   const { mainEventAt, narratedTimes } = keyMomentsOf(run, from, to)
   const keyTimes = [mainEventAt, ...narratedTimes.filter(at => at > mainEventAt && at < to), to]
-  const tempoOf = (minImportance: Importance) => shortenWaits(tempoBetween(run, from, to, minImportance), keyTimes)
-  let shortest = tempoOf(0)
+  const tempoWithoutEventsBelow = (minImportance: Importance) =>
+    shortenWaits(tempoBetween(run, from, to, minImportance), keyTimes)
+  let shortest = tempoWithoutEventsBelow(0)
   for (const minImportance of [1, 2, 3] as const) {
     if (tempoLength(shortest) <= budgetMs) break
-    const tempo = tempoOf(minImportance)
+    const tempo = tempoWithoutEventsBelow(minImportance)
     if (tempoLength(tempo) < tempoLength(shortest)) shortest = tempo
   }
   return shortest
@@ -124,33 +134,34 @@ function withBreakpoints(tempo: Tempo, keyTimes: readonly Micros[]): Tempo {
 }
 
 /**
- * Playback ms per virtual µs between consecutive instants; 0 when idle. Spans start and end on these instants or
+ * Playback ms per virtual µs between consecutive boundaries; 0 when idle. Spans start and end on these boundaries or
  * outside their range. Where spans overlap, the slowest wins.
  */
-function ratesBetween(spans: readonly SlowMotionSpan[], instants: readonly Micros[]): readonly number[] {
-  const indexByTime = new Map(instants.map((at, i) => [at, i]))
-  const last = instants.length - 1
-  const rates = new Array<number>(last).fill(0)
-  // Slowest first, each span fills the unassigned segments. `free` is a union-find over the next such segment.
-  const free = Array.from({ length: last + 1 }, (_, i) => i)
-  const nextFree = (from: number): number => {
+function msPerMicroBetween(spans: readonly SlowMotionSpan[], boundaries: readonly Micros[]): readonly number[] {
+  const indexByTime = new Map(boundaries.map((at, i) => [at, i]))
+  const last = boundaries.length - 1
+  const msPerMicroBySegment = new Array<number>(last).fill(0)
+  // Slowest first, each span fills the segments that are still unassigned, which a union-find locates.
+  const nextUnassigned = Array.from({ length: last + 1 }, (_, i) => i)
+  const findUnassigned = (from: number): number => {
     let i = from
-    while (free[i] !== i) i = free[i] = free[free[i]]
+    while (nextUnassigned[i] !== i) i = nextUnassigned[i] = nextUnassigned[nextUnassigned[i]]
     return i
   }
-  for (const { from, to, rate } of spans.toSorted((a, b) => b.rate - a.rate)) {
+  for (const { from, to, msPerMicro } of spans.toSorted((a, b) => b.msPerMicro - a.msPerMicro)) {
     const end = indexByTime.get(to) ?? last
-    for (let i = nextFree(indexByTime.get(from) ?? 0); i < end; i = nextFree(i)) {
-      rates[i] = rate
-      free[i] = i + 1
+    for (let i = findUnassigned(indexByTime.get(from) ?? 0); i < end; i = findUnassigned(i)) {
+      msPerMicroBySegment[i] = msPerMicro
+      nextUnassigned[i] = i + 1
     }
   }
-  return rates
+  return msPerMicroBySegment
 }
 
-function slowMotionSpans(run: Run, from: Micros, to: Micros, minImportance: Importance) {
+/** Reads the interval's events. A slow motion of zero virtual duration is a pause. */
+function collectSlowMotions(run: Run, from: Micros, to: Micros, minImportance: Importance) {
   const spans: SlowMotionSpan[] = []
-  const pauses = new Map<Micros, number>()
+  const pauseMsByTime = new Map<Micros, number>()
   // A message sent shortly before `from` may still be in flight.
   const { count } = run.recorder.kernel.trace
   for (let rowIndex = positionAfter(run, from - 1_000_000); rowIndex < count; rowIndex++) {
@@ -160,20 +171,19 @@ function slowMotionSpans(run: Run, from: Micros, to: Micros, minImportance: Impo
     if (slowMotion === null || (minImportance > 0 && run.world.importance(code, fields) < minImportance)) continue
     if (slowMotion.span > 0) {
       if (at + slowMotion.span > from)
-        spans.push({ from: at, to: at + slowMotion.span, rate: slowMotion.wall / slowMotion.span })
+        spans.push({ from: at, to: at + slowMotion.span, msPerMicro: slowMotion.wall / slowMotion.span })
     } else if (at > from) {
-      pauses.set(at, Math.max(pauses.get(at) ?? 0, slowMotion.wall))
+      pauseMsByTime.set(at, Math.max(pauseMsByTime.get(at) ?? 0, slowMotion.wall))
     }
   }
-  return { spans, pauses }
+  return { spans, pauseMsByTime }
 }
 
-/** Total playback time, ms. */
 export function tempoLength(tempo: Tempo): number {
   return tempo.wall[tempo.wall.length - 1]
 }
 
-/** The virtual instant after `ms` of playback, in integer µs. */
+/** The virtual time after `ms` of playback, in integer µs. */
 export function virtualAt(tempo: Tempo, ms: number): Micros {
   const { wall: playbackTimes, virtual: virtualTimes } = tempo
   if (ms <= 0) return virtualTimes[0]
@@ -183,7 +193,7 @@ export function virtualAt(tempo: Tempo, ms: number): Micros {
   return Math.round(virtualTimes[i] + fraction * (virtualTimes[i + 1] - virtualTimes[i]))
 }
 
-/** The playback time at which a virtual instant is first reached, ms. */
+/** The playback time at which virtual time `at` is first reached. */
 export function wallAt(tempo: Tempo, at: Micros): number {
   const { wall: playbackTimes, virtual: virtualTimes } = tempo
   let i = lastIndexAtMost(virtualTimes, at)

@@ -8,7 +8,9 @@ import { rowOf } from './rows.ts'
 import type { Run } from './run.ts'
 
 export interface LeaderPeriod {
+  /** Id of the leader, and `text` its name. */
   readonly owner: number
+  /** Raft term, or its equivalent in other worlds. */
   readonly no: number
   readonly text: string
   /** Alternative labels, longest first. The first that fits is shown. */
@@ -20,6 +22,7 @@ export interface LeaderPeriod {
 }
 
 export interface Mark {
+  /** `contest`: an election starts. */
   readonly kind: 'fault' | 'repair' | 'contest'
   readonly at: Micros
   readonly text: string
@@ -27,6 +30,7 @@ export interface Mark {
 
 export interface TimelineRequest {
   readonly request: number
+  /** Id of the client. */
   readonly by: number
   readonly text: string
   readonly from: Micros
@@ -45,7 +49,7 @@ export interface Timeline {
 export const TIMELINE_LIMIT = 1_000
 
 interface Cursor {
-  /** Rows read so far. */
+  /** The trace has one row per event. */
   rowsRead: number
   timeline: Timeline
 }
@@ -61,7 +65,7 @@ export function timelineOf(run: Run): Timeline {
   cursors.set(run, cursor)
   for (const { keyframe } of run.keyframes) {
     const {
-      mark: { rowCount },
+      traceCheckpoint: { rowCount },
     } = keyframe
     if (rowCount < cursor.rowsRead) continue
     readUpTo(run, cursor, rowCount)
@@ -74,7 +78,10 @@ export function timelineOf(run: Run): Timeline {
 function initialCursor({ keyframes }: Run): Cursor {
   const latestCached = keyframes.findLast(({ keyframe }) => timelineByKeyframe.has(keyframe))
   return latestCached
-    ? { rowsRead: latestCached.keyframe.mark.rowCount, timeline: timelineByKeyframe.get(latestCached.keyframe)! }
+    ? {
+        rowsRead: latestCached.keyframe.traceCheckpoint.rowCount,
+        timeline: timelineByKeyframe.get(latestCached.keyframe)!,
+      }
     : { rowsRead: 0, timeline: EMPTY }
 }
 

@@ -8,14 +8,13 @@ import { createRandom, happens, streamOf } from '../kernel/random.ts'
 import type { EtcdDescription } from '../worlds/etcd/description.ts'
 import { Outcome } from '../worlds/etcd/state.ts'
 import { etcd } from '../worlds/etcd/world.ts'
-import { sitesInMask, membersOf } from './layout.ts'
+import { sitesInMask, memberCountOf } from './layout.ts'
 import type { Layout } from './layout.ts'
 
 export interface AvailabilityEstimate {
-  /** Number of samples. */
-  readonly instants: number
-  /** Number of samples in which the write was acknowledged. */
-  readonly served: number
+  readonly samples: number
+  /** Samples in which the write was acknowledged. */
+  readonly successes: number
 }
 
 /** Time allowed for the first election, for the failover and for the write, µs. */
@@ -24,13 +23,13 @@ const FAILOVER_TIME = 20_000_000
 const WRITE_TIME = 6_000_000
 
 /** Whether a write succeeds after the cluster has had time to recover from losing the sites at these indexes. */
-export function servesWithout(layout: Layout, lost: readonly number[], seed: number): boolean {
-  if (membersOf(layout) === 0) return false
+export function acceptsWritesWithout(layout: Layout, lostSites: readonly number[], seed: number): boolean {
+  if (memberCountOf(layout) === 0) return false
   const engine = createEngine(etcd, descriptionOf(layout), { seed })
   const { state, kernel } = engine
   runUntil(engine, STARTUP_TIME)
   // A site without members has nothing to lose.
-  for (const siteIndex of lost.filter(site => layout[site] > 0))
+  for (const siteIndex of lostSites.filter(site => layout[site] > 0))
     etcd.act(state, kernel, { type: 'lose-site', site: siteName(siteIndex) })
   runUntil(engine, STARTUP_TIME + FAILOVER_TIME)
   etcd.act(state, kernel, { type: 'write', client: 'c1', key: 'x', value: '1' })
@@ -38,21 +37,29 @@ export function servesWithout(layout: Layout, lost: readonly number[], seed: num
   return state.requests[state.requests.length - 1].outcome === Outcome.Ok
 }
 
-/** Draws `instants` samples in which each site is up with probability `site`. */
-export function sampleAvailability(layout: Layout, site: number, instants: number, seed: number): AvailabilityEstimate {
-  const verdicts = new Map<number, boolean>()
+/** In each sample, a site is up with probability `siteAvailability`. Each set of lost sites is simulated only once. */
+export function sampleAvailability(
+  layout: Layout,
+  siteAvailability: number,
+  samples: number,
+  seed: number,
+): AvailabilityEstimate {
+  const isAcceptedByLostMask = new Map<number, boolean>()
   const stream = streamOf(createRandom(seed), 'instants')
-  let served = 0
-  for (let i = 0; i < instants; i++) {
+  let successes = 0
+  for (let i = 0; i < samples; i++) {
     let lostMask = 0
     for (let siteIndex = 0; siteIndex < layout.length; siteIndex++)
-      if (!happens(stream, site)) lostMask |= 1 << siteIndex
-    let verdict = verdicts.get(lostMask)
-    if (verdict === undefined)
-      verdicts.set(lostMask, (verdict = servesWithout(layout, sitesInMask(lostMask, layout.length), seed)))
-    if (verdict) served++
+      if (!happens(stream, siteAvailability)) lostMask |= 1 << siteIndex
+    let isAccepted = isAcceptedByLostMask.get(lostMask)
+    if (isAccepted === undefined)
+      isAcceptedByLostMask.set(
+        lostMask,
+        (isAccepted = acceptsWritesWithout(layout, sitesInMask(lostMask, layout.length), seed)),
+      )
+    if (isAccepted) successes++
   }
-  return { instants, served }
+  return { samples, successes }
 }
 
 const siteName = (siteIndex: number) => 'ABCDEFGHIJ'[siteIndex]

@@ -1,10 +1,8 @@
 /** Vendor limits on the RTT to a witness or third member (Broadcom, etcd's tuning guide, Red Hat). */
 interface Budget {
-  /** Label shown on the slide. */
   readonly what: string
   /** Round trip, ms. */
   readonly rtt: number
-  /** The limit is exclusive. */
   readonly strict: boolean
 }
 

@@ -1,7 +1,4 @@
-/**
- * Tests the failover statistics (`again` counts the failovers that needed several campaigns), and the tasks: batch
- * simulations that feed the deck's charts.
- */
+/** Tests the failover statistics, and the tasks: batch simulations that feed the deck's charts. */
 import { describe, expect, it } from 'vitest'
 import { runTask } from './run-task.ts'
 import { histogramOf, recordedFailovers, summaryOf } from './failovers.ts'
@@ -18,8 +15,8 @@ describe('failovers recorded on real etcd', () => {
 
 describe('a histogram', () => {
   it('counts each sample once and clamps outliers to the first and last bins', () => {
-    const of = [700, 800, 899.9, 900, 1_050, 9_000].map(electedMs => ({ electedMs, campaigns: 1 }))
-    expect(histogramOf(of, 800, 100, 4)).toEqual([3, 1, 1, 1])
+    const failovers = [700, 800, 899.9, 900, 1_050, 9_000].map(electedMs => ({ electedMs, campaigns: 1 }))
+    expect(histogramOf(failovers, 800, 100, 4)).toEqual([3, 1, 1, 1])
   })
 })
 
@@ -27,13 +24,13 @@ describe('a task', () => {
   const tasks: readonly Task[] = [
     { kind: 'failovers', preVote: true, runs: 120 },
     {
-      kind: 'instants',
+      kind: 'availability',
       layouts: [
         [2, 1],
         [1, 1, 1],
       ],
-      site: 0.99,
-      instants: 1_000,
+      siteAvailability: 0.99,
+      samples: 1_000,
       seed: 1,
     },
     { kind: 'timings', rtt: 5, fsync: 1, heartbeat: 100, election: 1_000 },
@@ -41,9 +38,9 @@ describe('a task', () => {
   ]
 
   it.each(tasks)('$kind yields the announced number of results, deterministically', task => {
-    const pieces = [...runTask(task)].flat()
-    expect(pieces).toHaveLength(resultCount(task))
-    expect([...runTask(task)].flat()).toEqual(pieces)
+    const results = [...runTask(task)].flat()
+    expect(results).toHaveLength(resultCount(task))
+    expect([...runTask(task)].flat()).toEqual(results)
   })
 
   it('yields failovers in batches of consecutive seeds', () => {

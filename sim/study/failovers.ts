@@ -9,11 +9,10 @@ import type { RecordedFailover } from '../worlds/etcd/recorded/recorded-failover
 /** Time from the leader's crash to the next election, ms, and the number of campaigns needed. */
 export type Failover = Pick<RecordedFailover, 'electedMs' | 'campaigns'>
 
-export interface Summary {
+export interface FailoverSummary {
   readonly runs: number
   readonly medianMs: number
   readonly maxMs: number
-  /** Number of failovers that needed more than one campaign. */
   readonly again: number
 }
 
@@ -23,7 +22,7 @@ export function recordedFailovers(preVote: boolean): readonly Failover[] {
 }
 
 /** @throws Error if the list is empty */
-export function summaryOf(failovers: readonly Failover[]): Summary {
+export function summaryOf(failovers: readonly Failover[]): FailoverSummary {
   const times = failovers.map(f => f.electedMs)
   return {
     runs: times.length,
@@ -33,15 +32,15 @@ export function summaryOf(failovers: readonly Failover[]): Summary {
   }
 }
 
-/** Counts failovers in bins of `width` ms starting at `from` ms. Outliers go into the first or last bin. */
+/** Counts failovers by duration. Outliers go into the first or last bin. */
 export function histogramOf(
   failovers: readonly Failover[],
-  from: number,
-  width: number,
-  bins: number,
+  fromMs: number,
+  binWidthMs: number,
+  binCount: number,
 ): readonly number[] {
-  const counts = Array<number>(bins).fill(0)
+  const counts = Array<number>(binCount).fill(0)
   for (const { electedMs } of failovers)
-    counts[Math.min(bins - 1, Math.max(0, Math.floor((electedMs - from) / width)))]++
+    counts[Math.min(binCount - 1, Math.max(0, Math.floor((electedMs - fromMs) / binWidthMs)))]++
   return counts
 }

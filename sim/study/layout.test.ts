@@ -1,7 +1,4 @@
-/**
- * Tests the quorum formulas. A layout is the number of members per site: 2/1 has two on A and one on B. In a vote
- * count, `declared` is the cluster size and `decides` means that there is a quorum.
- */
+/** Tests the quorum formulas. A layout is the number of members per site: 2/1 has two on A and one on B. */
 import { describe, expect, it } from 'vitest'
 import { availabilityOf, countVotes, LAYOUTS, nameOf, toleranceOf, votesWithout, MINUTES_PER_YEAR } from './layout.ts'
 import type { Layout } from './layout.ts'
@@ -30,7 +27,7 @@ describe('the layouts compared in the talk', () => {
   })
 })
 
-/** Closed forms: a, a², 3a² − 2a³. */
+/** With `a` the availability of one site, a layout's is a, a² or 3a² − 2a³. */
 describe.each([0.99, 0.995, 0.999, 0.9995])('availability when each site has %d', a => {
   it.each([
     [[1], a],
@@ -42,19 +39,19 @@ describe.each([0.99, 0.995, 0.999, 0.9995])('availability when each site has %d'
     [[2, 2], a * a],
     [[1, 1, 1], 3 * a * a - 2 * a * a * a],
     [[2, 2, 1], 3 * a * a - 2 * a * a * a],
-  ] as const)('%j', (layout: Layout, expected) => {
+  ] as const)('the layout %j has the availability that its formula gives', (layout: Layout, expected) => {
     expect(availabilityOf(layout, a)).toBeCloseTo(expected, 12)
   })
 })
 
 it('computes the yearly downtimes quoted in the talk', () => {
-  const hours = (layout: Layout, a: number) => ((1 - availabilityOf(layout, a)) * MINUTES_PER_YEAR) / 60
-  expect(hours([2, 1], 0.999)).toBeCloseTo(8.76, 2)
-  expect(hours([2, 2], 0.999)).toBeCloseTo(17.51, 2)
-  expect(hours([1, 1, 1], 0.999) * 60).toBeCloseTo(1.6, 1)
-  expect(hours([2, 1], 0.99)).toBeCloseTo(87.6, 1)
-  expect(hours([2, 2], 0.99)).toBeCloseTo(174.32, 2)
-  expect(hours([1, 1, 1], 0.99)).toBeCloseTo(2.61, 2)
+  const downtimeHours = (layout: Layout, a: number) => ((1 - availabilityOf(layout, a)) * MINUTES_PER_YEAR) / 60
+  expect(downtimeHours([2, 1], 0.999)).toBeCloseTo(8.76, 2)
+  expect(downtimeHours([2, 2], 0.999)).toBeCloseTo(17.51, 2)
+  expect(downtimeHours([1, 1, 1], 0.999) * 60).toBeCloseTo(1.6, 1)
+  expect(downtimeHours([2, 1], 0.99)).toBeCloseTo(87.6, 1)
+  expect(downtimeHours([2, 2], 0.99)).toBeCloseTo(174.32, 2)
+  expect(downtimeHours([1, 1, 1], 0.99)).toBeCloseTo(2.61, 2)
 })
 
 it('matches the quorum and fault tolerance table of etcd’s FAQ', () => {

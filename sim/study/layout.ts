@@ -20,17 +20,18 @@ export const LAYOUTS: readonly Layout[] = [
   [2, 2, 1],
 ]
 
-/** Availabilities of a site that the talk compares. */
+/** The values that the talk compares for the probability that a site is up. */
 export const SITE_AVAILABILITIES = [0.99, 0.999] as const
 
 /** Minutes in a year of 365 days. */
 export const MINUTES_PER_YEAR = 365 * 24 * 60
 
+/** Such as "2/2/1". */
 export const nameOf = (layout: Layout): string => layout.join('/')
 
-export const membersOf = (layout: Layout): number => layout.reduce((a, b) => a + b, 0)
+export const memberCountOf = (layout: Layout): number => layout.reduce((a, b) => a + b, 0)
 
-/** Votes available, required and configured. `decides` is true when there is a quorum. */
+/** `present` members are up and connected, out of the `configured` ones. A quorum takes `needed` votes. */
 export interface VoteCount {
   readonly present: number
   readonly needed: number
@@ -38,34 +39,34 @@ export interface VoteCount {
   readonly decides: boolean
 }
 
-/** `declared` is the number of configured members, and `present` the number that are up and connected. */
-export function countVotes(declared: number, present: number): VoteCount {
-  const needed = declared === 0 ? 0 : majorityOf(declared)
-  return { present, needed, declared, decides: declared > 0 && present >= needed }
+export function countVotes(configured: number, present: number): VoteCount {
+  const needed = configured === 0 ? 0 : majorityOf(configured)
+  return { present, needed, declared: configured, decides: configured > 0 && present >= needed }
 }
 
 /** Number of members that can fail without losing quorum. */
-export const toleranceOf = (members: number): number => members - majorityOf(members)
+export const toleranceOf = (memberCount: number): number => memberCount - majorityOf(memberCount)
 
 /** Counts the votes left after losing the sites at these indexes. */
 export function votesWithout(layout: Layout, lost: readonly number[]): VoteCount {
-  return countVotes(membersOf(layout), membersOf(layout.filter((_, site) => !lost.includes(site))))
+  return countVotes(memberCountOf(layout), memberCountOf(layout.filter((_, site) => !lost.includes(site))))
 }
 
 /** Probability that the layout has quorum when each site is up with probability `site`. */
-export function availabilityOf(layout: Layout, site: number): number {
+export function availabilityOf(layout: Layout, siteAvailability: number): number {
   let total = 0
   for (let lostMask = 0; lostMask < 1 << layout.length; lostMask++) {
     const lost = sitesInMask(lostMask, layout.length)
     if (!votesWithout(layout, lost).decides) continue
-    let share = 1
-    for (let index = 0; index < layout.length; index++) share *= lost.includes(index) ? 1 - site : site
-    total += share
+    let probability = 1
+    for (let index = 0; index < layout.length; index++)
+      probability *= lost.includes(index) ? 1 - siteAvailability : siteAvailability
+    total += probability
   }
   return total
 }
 
 /** Converts a bit mask of lost sites to their indexes. */
-export function sitesInMask(lostMask: number, sites: number): readonly number[] {
-  return Array.from({ length: sites }, (_, index) => index).filter(index => ((lostMask >> index) & 1) === 1)
+export function sitesInMask(lostMask: number, siteCount: number): readonly number[] {
+  return Array.from({ length: siteCount }, (_, index) => index).filter(index => ((lostMask >> index) & 1) === 1)
 }

@@ -12,20 +12,24 @@ import type { Engine } from '../kernel/world.ts'
 import { Role } from '../raft/index.ts'
 
 export const MINUTE = 60_000_000
-const WRITES = 21
-/** Longer than a request's deadline, µs. */
-const PAUSE = 6_000_000
+const WRITE_COUNT = 21
+/** Longer than a request's deadline, so that each write ends before the next, µs. */
+const WRITE_INTERVAL = 6_000_000
 /** Attempts to transfer leadership, and the wait after each one, µs. */
 const TRANSFER_ATTEMPTS = 3
 const TRANSFER_WAIT = 2_000_000
 
-export const micros = (ms: number) => Math.round(ms * 1_000)
+export const msToMicros = (ms: number) => Math.round(ms * 1_000)
 
-/** @param rtt round trip between two sites, ms */
-export function idleCluster(
+/**
+ * The cluster to measure. Each client prefers the members on its own site.
+ *
+ * @param rtt round trip between two sites, ms. Links get half as latency, and a tenth of that as jitter.
+ */
+export function idleClusterDescription(
   { sites, members, settings }: EtcdDescription,
   rtt: (a: string, b: string) => number,
-  changed: Partial<EtcdSettings> = {},
+  settingsOverrides: Partial<EtcdSettings> = {},
 ): EtcdDescription {
   const initialMembers = members.filter(m => !m.spare).map(({ name, site }) => ({ name, site }))
   return {
@@ -33,8 +37,8 @@ export function idleCluster(
     links: sites.flatMap((a, i) =>
       sites.slice(i + 1).map(b => ({
         between: [a.name, b.name] as const,
-        latency: micros(rtt(a.name, b.name) / 2),
-        jitter: micros(rtt(a.name, b.name) / 20),
+        latency: msToMicros(rtt(a.name, b.name) / 2),
+        jitter: msToMicros(rtt(a.name, b.name) / 20),
       })),
     ),
     members: initialMembers,
@@ -43,7 +47,7 @@ export function idleCluster(
       site,
       endpoints: initialMembers.toSorted((a, b) => Number(b.site === site) - Number(a.site === site)).map(m => m.name),
     })),
-    settings: { ...settings, ...changed },
+    settings: { ...settings, ...settingsOverrides },
   }
 }
 
@@ -77,10 +81,10 @@ export function moveLeaderTo(engine: Engine<EtcdState>, site: string): boolean {
 }
 
 /** Median latency of sequential writes from `site` to the leader, ms. Null if most of them fail. */
-export function medianWrite(engine: Engine<EtcdState>, site: string): number | null {
+export function medianWriteMs(engine: Engine<EtcdState>, site: string): number | null {
   const { state, kernel } = engine
-  const times: number[] = []
-  for (let n = 0; n < WRITES; n++) {
+  const latenciesMs: number[] = []
+  for (let n = 0; n < WRITE_COUNT; n++) {
     etcd.act(state, kernel, {
       type: 'write',
       client: clientOn(site),
@@ -88,9 +92,9 @@ export function medianWrite(engine: Engine<EtcdState>, site: string): number | n
       value: String(n),
       ...(leaderOf(state) ? { member: leaderOf(state)!.name } : {}),
     })
-    runUntil(engine, kernel.now + PAUSE)
+    runUntil(engine, kernel.now + WRITE_INTERVAL)
     const request = state.requests[state.requests.length - 1]
-    if (request.outcome === Outcome.Ok) times.push((request.answeredAt - request.sentAt) / 1_000)
+    if (request.outcome === Outcome.Ok) latenciesMs.push((request.answeredAt - request.sentAt) / 1_000)
   }
-  return times.length > WRITES / 2 ? quantile(times, 0.5) : null
+  return latenciesMs.length > WRITE_COUNT / 2 ? quantile(latenciesMs, 0.5) : null
 }

@@ -1,31 +1,31 @@
 /** Applies the same zone failures to eight quorum systems, then tests the rules specific to each. */
 import { describe, expect, it } from 'vitest'
-import { QUORUM_SYSTEMS, onTwoSites, stateAfter, votesOf, ZONES } from './quorums.ts'
-import type { QuorumSystem, Kind, QuorumStep, Zone } from './quorums.ts'
+import { QUORUM_SYSTEMS, withTwoSites, stateAfter, votesOf, ZONES } from './quorums.ts'
+import type { QuorumSystem, NodeKind, QuorumStep, Zone } from './quorums.ts'
 
-const of = (id: string) => QUORUM_SYSTEMS.find(system => system.id === id)!
+const systemById = (id: string) => QUORUM_SYSTEMS.find(system => system.id === id)!
 const lose = (zone: Zone): QuorumStep => ({ type: 'lose', zone })
 const restore = (zone: Zone): QuorumStep => ({ type: 'restore', zone })
 const wait: QuorumStep = { type: 'wait' }
-const hasQuorum = (system: QuorumSystem, ...steps: QuorumStep[]) => stateAfter(system, steps).decides
-const bySystem = (of: (system: QuorumSystem) => boolean) =>
-  Object.fromEntries(QUORUM_SYSTEMS.map(system => [system.id, of(system)]))
-const all = (value: boolean) => bySystem(() => value)
+const keepsQuorum = (system: QuorumSystem, ...steps: QuorumStep[]) => stateAfter(system, steps).hasQuorum
+const bySystem = (evaluate: (system: QuorumSystem) => boolean) =>
+  Object.fromEntries(QUORUM_SYSTEMS.map(system => [system.id, evaluate(system)]))
+const forAllSystems = (value: boolean) => bySystem(() => value)
 
 describe('all eight systems', () => {
   it('on two sites, survive losing the minority site but not the majority site', () => {
-    expect(bySystem(system => hasQuorum(onTwoSites(system), lose('A')))).toEqual(all(false))
-    expect(bySystem(system => hasQuorum(onTwoSites(system), lose('B')))).toEqual(all(true))
+    expect(bySystem(system => keepsQuorum(withTwoSites(system), lose('A')))).toEqual(forAllSystems(false))
+    expect(bySystem(system => keepsQuorum(withTwoSites(system), lose('B')))).toEqual(forAllSystems(true))
   })
 
   it.each(ZONES)('on three zones, survive losing %s and regain all votes when it returns', zone => {
-    expect(bySystem(system => hasQuorum(system, lose(zone)))).toEqual(all(true))
+    expect(bySystem(system => keepsQuorum(system, lose(zone)))).toEqual(forAllSystems(true))
     expect(
       bySystem(system => {
-        const { lost, decides, voters } = stateAfter(system, [lose(zone), restore(zone)])
-        return decides && lost.length === 0 && votesOf(system, { lost, voters }).present === voters.length
+        const { lost, hasQuorum, voters } = stateAfter(system, [lose(zone), restore(zone)])
+        return hasQuorum && lost.length === 0 && votesOf(system, { lost, voters }).present === voters.length
       }),
-    ).toEqual(all(true))
+    ).toEqual(forAllSystems(true))
   })
 
   it.each([
@@ -33,9 +33,9 @@ describe('all eight systems', () => {
     ['A', 'C'],
     ['B', 'C'],
   ] as const)('stop when %s and %s fail together, and recover when they return', (one, other) => {
-    expect(bySystem(system => hasQuorum(system, lose(one), lose(other)))).toEqual(all(false))
-    expect(bySystem(system => hasQuorum(system, lose(one), lose(other), wait, restore(other), restore(one)))).toEqual(
-      all(true),
+    expect(bySystem(system => keepsQuorum(system, lose(one), lose(other)))).toEqual(forAllSystems(false))
+    expect(bySystem(system => keepsQuorum(system, lose(one), lose(other), wait, restore(other), restore(one)))).toEqual(
+      forAllSystems(true),
     )
   })
 
@@ -44,14 +44,14 @@ describe('all eight systems', () => {
       id: 'even',
       nodes: (['A', 'A', 'B', 'B'] as const).map(zone => ({ zone, kind: 'voter' })),
     }
-    expect([hasQuorum(even, lose('A')), hasQuorum(even, lose('B'))]).toEqual([false, false])
+    expect([keepsQuorum(even, lose('A')), keepsQuorum(even, lose('B'))]).toEqual([false, false])
   })
 
   it('have a live, voting leader that holds data whenever they have quorum', () => {
-    for (const system of [...QUORUM_SYSTEMS, ...QUORUM_SYSTEMS.map(onTwoSites)]) {
+    for (const system of [...QUORUM_SYSTEMS, ...QUORUM_SYSTEMS.map(withTwoSites)]) {
       for (const zone of ZONES) {
-        const { decides, leader, voters, lost } = stateAfter(system, [lose(zone), wait])
-        if (!decides) expect(leader).toBe(-1)
+        const { hasQuorum, leader, voters, lost } = stateAfter(system, [lose(zone), wait])
+        if (!hasQuorum) expect(leader).toBe(-1)
         else
           expect(
             [
@@ -68,24 +68,24 @@ describe('all eight systems', () => {
 
 describe('with time between losses', () => {
   it('only systems that reconfigure their voters survive losing A and then C', () => {
-    expect(bySystem(system => hasQuorum(system, lose('A'), wait, lose('C')))).toEqual({
-      ...all(false),
+    expect(bySystem(system => keepsQuorum(system, lose('A'), wait, lose('C')))).toEqual({
+      ...forAllSystems(false),
       microk8s: true,
       drbd: true,
       elasticsearch: true,
     })
     // After A is lost, B holds the majority of the remaining votes.
-    expect(bySystem(system => hasQuorum(system, lose('A'), wait, lose('B')))).toEqual(all(false))
+    expect(bySystem(system => keepsQuorum(system, lose('A'), wait, lose('B')))).toEqual(forAllSystems(false))
   })
 })
 
 describe('Dqlite: three voters plus stand-bys', () => {
-  const alone = (kinds: readonly Kind[]): QuorumSystem => ({
+  const dqliteWith = (kinds: readonly NodeKind[]): QuorumSystem => ({
     id: 'six',
     nodes: kinds.map((kind, i) => ({ zone: ZONES[i % 3], kind })),
-    adapts: 'promotes',
+    reconfiguration: 'promotes',
   })
-  const six = alone(['voter', 'voter', 'voter', 'standby', 'standby', 'standby'])
+  const six = dqliteWith(['voter', 'voter', 'voter', 'standby', 'standby', 'standby'])
   const votes = (...steps: QuorumStep[]) => votesOf(six, stateAfter(six, steps))
 
   it('stops when two voters fail together, even with six nodes', () => {
@@ -112,7 +112,7 @@ describe('Dqlite: three voters plus stand-bys', () => {
           ['C', 'standby'],
         ] as const
       ).map(([zone, kind]) => ({ zone, kind })),
-      adapts: 'promotes',
+      reconfiguration: 'promotes',
     }
     expect(stateAfter(spread, [lose('B'), wait]).voters).toEqual([0, 1, 4])
   })
@@ -120,38 +120,38 @@ describe('Dqlite: three voters plus stand-bys', () => {
   it('promotes one stand-by at a time, if there is one', () => {
     const promoted = stateAfter(six, [lose('A'), wait]).voters.filter(index => six.nodes[index].kind === 'standby')
     expect(promoted).toHaveLength(1)
-    expect(stateAfter(alone(['voter', 'voter', 'voter']), [lose('A'), wait]).voters).toEqual([0, 1, 2])
+    expect(stateAfter(dqliteWith(['voter', 'voter', 'voter']), [lose('A'), wait]).voters).toEqual([0, 1, 2])
   })
 
   it('gives a returning zone its vote back after a wait', () => {
-    const back = [lose('A'), wait, restore('A')]
-    expect(hasQuorum(six, ...back, lose('B'))).toBe(false)
-    expect(ZONES.map(zone => hasQuorum(six, ...back, wait, lose(zone)))).toEqual([true, true, true])
+    const lossAndReturn = [lose('A'), wait, restore('A')]
+    expect(keepsQuorum(six, ...lossAndReturn, lose('B'))).toBe(false)
+    expect(ZONES.map(zone => keepsQuorum(six, ...lossAndReturn, wait, lose(zone)))).toEqual([true, true, true])
   })
 })
 
 describe('DRBD’s diskless tiebreaker', () => {
-  const drbd = of('drbd')
+  const drbd = systemById('drbd')
   it('is not needed by the last data node, until its peer returns or it fails', () => {
-    const alone = [lose('A'), wait, lose('C')]
-    expect(votesOf(drbd, stateAfter(drbd, alone))).toMatchObject({ declared: 1, decides: true })
-    expect(hasQuorum(drbd, lose('C'), wait, lose('A'))).toBe(false)
-    expect(hasQuorum(drbd, ...alone, restore('A'), lose('A'))).toBe(false)
-    expect(hasQuorum(drbd, ...alone, lose('B'), restore('A'), restore('C'))).toBe(false)
+    const leaveOneDataNode = [lose('A'), wait, lose('C')]
+    expect(votesOf(drbd, stateAfter(drbd, leaveOneDataNode))).toMatchObject({ declared: 1, decides: true })
+    expect(keepsQuorum(drbd, lose('C'), wait, lose('A'))).toBe(false)
+    expect(keepsQuorum(drbd, ...leaveOneDataNode, restore('A'), lose('A'))).toBe(false)
+    expect(keepsQuorum(drbd, ...leaveOneDataNode, lose('B'), restore('A'), restore('C'))).toBe(false)
   })
 
   it('can preserve a quorum but cannot restore a lost one', () => {
-    expect(hasQuorum(drbd, lose('A'))).toBe(true)
-    expect(hasQuorum(drbd, lose('A'), lose('C'))).toBe(false)
-    expect(hasQuorum(drbd, lose('A'), lose('C'), restore('C'))).toBe(false)
+    expect(keepsQuorum(drbd, lose('A'))).toBe(true)
+    expect(keepsQuorum(drbd, lose('A'), lose('C'))).toBe(false)
+    expect(keepsQuorum(drbd, lose('A'), lose('C'), restore('C'))).toBe(false)
     expect(votesOf(drbd, stateAfter(drbd, [lose('A'), lose('C'), restore('C')])).decides).toBe(true)
-    expect(hasQuorum(drbd, lose('A'), lose('C'), restore('C'), restore('A'))).toBe(true)
-    expect(hasQuorum(of('kubernetes'), lose('A'), lose('C'), restore('C'))).toBe(true)
+    expect(keepsQuorum(drbd, lose('A'), lose('C'), restore('C'), restore('A'))).toBe(true)
+    expect(keepsQuorum(systemById('kubernetes'), lose('A'), lose('C'), restore('C'))).toBe(true)
   })
 })
 
 describe('Elasticsearch’s voting configuration', () => {
-  const elastic = of('elasticsearch')
+  const elastic = systemById('elasticsearch')
   const votes = (...steps: QuorumStep[]) => votesOf(elastic, stateAfter(elastic, steps))
   it('shrinks from five to three but no further', () => {
     expect(votes()).toMatchObject({ declared: 5, needed: 3 })

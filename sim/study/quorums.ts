@@ -15,13 +15,13 @@ export type Zone = (typeof ZONES)[number]
  * - `witness`: votes but never leads (Ceph's tiebreaker, Elasticsearch's voting-only node).
  * - `diskless`: can preserve a quorum but not restore a lost one (DRBD).
  */
-export type Kind = 'voter' | 'standby' | 'witness' | 'diskless'
+export type NodeKind = 'voter' | 'standby' | 'witness' | 'diskless'
 
 export interface QuorumSystem {
   readonly id: string
-  readonly nodes: readonly { readonly zone: Zone; readonly kind: Kind }[]
+  readonly nodes: readonly { readonly zone: Zone; readonly kind: NodeKind }[]
   /** Reconfiguration during a wait: promote a stand-by, drop lost voters, or let the last data node vote alone. */
-  readonly adapts?: 'promotes' | 'shrinks' | 'stands-alone'
+  readonly reconfiguration?: 'promotes' | 'shrinks' | 'stands-alone'
 }
 
 export type QuorumStep =
@@ -35,11 +35,11 @@ export interface QuorumState {
   readonly voters: readonly number[]
   /** Index of the leader, or -1. */
   readonly leader: number
-  /** Whether the system has a quorum and a node that can lead. */
-  readonly decides: boolean
+  /** False also when no node of the quorum can lead. */
+  readonly hasQuorum: boolean
 }
 
-const nodesByZone = (kinds: Readonly<Record<Zone, readonly Kind[]>>) =>
+const nodesByZone = (kinds: Readonly<Record<Zone, readonly NodeKind[]>>) =>
   ZONES.flatMap(zone => kinds[zone].map(kind => ({ zone, kind })))
 const onePerZone = nodesByZone({ A: ['voter'], B: ['voter'], C: ['voter'] })
 const fiveWithWitness = nodesByZone({ A: ['voter', 'voter'], B: ['voter', 'voter'], C: ['witness'] })
@@ -52,42 +52,42 @@ export const QUORUM_SYSTEMS: readonly QuorumSystem[] = [
   {
     id: 'microk8s',
     nodes: nodesByZone({ A: ['voter', 'standby'], B: ['voter', 'standby'], C: ['voter', 'standby'] }),
-    adapts: 'promotes',
+    reconfiguration: 'promotes',
   },
   { id: 'ceph', nodes: fiveWithWitness },
-  { id: 'drbd', nodes: nodesByZone({ A: ['voter'], B: ['voter'], C: ['diskless'] }), adapts: 'stands-alone' },
+  { id: 'drbd', nodes: nodesByZone({ A: ['voter'], B: ['voter'], C: ['diskless'] }), reconfiguration: 'stands-alone' },
   { id: 'kafka', nodes: onePerZone },
-  { id: 'elasticsearch', nodes: fiveWithWitness, adapts: 'shrinks' },
+  { id: 'elasticsearch', nodes: fiveWithWitness, reconfiguration: 'shrinks' },
 ]
 
 /** Moves the nodes of zone C to zone A. */
-export function onTwoSites(system: QuorumSystem): QuorumSystem {
+export function withTwoSites(system: QuorumSystem): QuorumSystem {
   return { ...system, nodes: system.nodes.map(node => (node.zone === 'C' ? { ...node, zone: 'A' } : node)) }
 }
 
 /** Applies the steps to a healthy system and returns its final state. */
 export function stateAfter(system: QuorumSystem, steps: readonly QuorumStep[]): QuorumState {
   const voters = system.nodes.flatMap(({ kind }, index) => (kind === 'standby' ? [] : [index]))
-  const start: QuorumState = { lost: [], voters, leader: voters[0], decides: true }
+  const start: QuorumState = { lost: [], voters, leader: voters[0], hasQuorum: true }
   return steps.reduce((state, step) => updateLeader(system, state, applyStep(system, state, step)), start)
 }
 
-/** Counts the live voters against all voters, including lost ones. */
+/** Counts the voters that are up against all voters, including lost ones. */
 export function votesOf({ nodes }: QuorumSystem, { lost, voters }: Pick<QuorumState, 'lost' | 'voters'>): VoteCount {
   return countVotes(voters.length, voters.filter(index => !lost.includes(nodes[index].zone)).length)
 }
 
 function applyStep(system: QuorumSystem, state: QuorumState, step: QuorumStep): QuorumState {
-  const others = step.type === 'wait' ? [] : state.lost.filter(zone => zone !== step.zone)
+  const otherLostZones = step.type === 'wait' ? [] : state.lost.filter(zone => zone !== step.zone)
   switch (step.type) {
     case 'lose':
-      return resetDrbdVoters(system, { ...state, lost: [...others, step.zone] })
+      return resetDrbdVoters(system, { ...state, lost: [...otherLostZones, step.zone] })
     case 'restore':
-      return resetDrbdVoters(system, { ...state, lost: others })
+      return resetDrbdVoters(system, { ...state, lost: otherLostZones })
     // Reconfiguration itself needs a quorum.
     case 'wait':
-      return state.decides && system.adapts
-        ? { ...state, voters: RECONFIGURATIONS[system.adapts](system, state) }
+      return state.hasQuorum && system.reconfiguration
+        ? { ...state, voters: RECONFIGURATIONS[system.reconfiguration](system, state) }
         : state
   }
 }
@@ -97,13 +97,13 @@ const liveDataNodes = ({ nodes }: QuorumSystem, { lost }: QuorumState) =>
 
 /** DRBD counts all votes again unless exactly one data node is up. */
 function resetDrbdVoters(system: QuorumSystem, state: QuorumState): QuorumState {
-  return system.adapts === 'stands-alone' && liveDataNodes(system, state).length !== 1
+  return system.reconfiguration === 'stands-alone' && liveDataNodes(system, state).length !== 1
     ? { ...state, voters: [...system.nodes.keys()] }
     : state
 }
 
 const RECONFIGURATIONS: Readonly<
-  Record<NonNullable<QuorumSystem['adapts']>, (system: QuorumSystem, state: QuorumState) => readonly number[]>
+  Record<NonNullable<QuorumSystem['reconfiguration']>, (system: QuorumSystem, state: QuorumState) => readonly number[]>
 > = {
   'promotes'({ nodes }, { lost, voters, leader }) {
     const alive = (index: number) => !lost.includes(nodes[index].zone)
@@ -117,14 +117,14 @@ const RECONFIGURATIONS: Readonly<
     const redundantVoter = voters.findLast(
       index => index !== leader && voters.some(other => other !== index && nodes[other].zone === nodes[index].zone),
     )
-    const [leaving, chosen] =
+    const [demoted, promoted] =
       lostVoter === undefined ? [redundantVoter, standbyInNewZone] : [lostVoter, standbyInNewZone ?? standbys[0]]
-    return chosen === undefined ? voters : voters.map(index => (index === leaving ? chosen : index))
+    return promoted === undefined ? voters : voters.map(index => (index === demoted ? promoted : index))
   },
   // A node that left while the others kept quorum is no longer counted (drbd_state.c, calc_quorum).
   'stands-alone'(system, state) {
-    const disks = liveDataNodes(system, state)
-    return disks.length === 1 ? disks : state.voters
+    const dataNodes = liveDataNodes(system, state)
+    return dataNodes.length === 1 ? dataNodes : state.voters
   },
   'shrinks'({ nodes }, { lost, voters, leader }) {
     const live = nodes.flatMap(({ zone }, index) => (lost.includes(zone) ? [] : [index]))
@@ -137,13 +137,13 @@ function updateLeader(system: QuorumSystem, before: QuorumState, { lost, voters 
   const { nodes } = system
   const alive = voters.filter(index => !lost.includes(nodes[index].zone))
   // “A node that has lost quorum cannot regain quorum by connecting to a diskless node” (DRBD 9 user guide).
-  const counted = before.decides ? alive : alive.filter(index => nodes[index].kind !== 'diskless')
-  const leaders = alive.filter(index => nodes[index].kind === 'voter' || nodes[index].kind === 'standby')
-  const hasQuorum = countVotes(voters.length, counted.length).decides && leaders.length > 0
+  const countedVoters = before.hasQuorum ? alive : alive.filter(index => nodes[index].kind !== 'diskless')
+  const eligibleLeaders = alive.filter(index => nodes[index].kind === 'voter' || nodes[index].kind === 'standby')
+  const hasQuorum = countVotes(voters.length, countedVoters.length).decides && eligibleLeaders.length > 0
   return {
     lost,
     voters,
-    decides: hasQuorum,
-    leader: !hasQuorum ? -1 : leaders.includes(before.leader) ? before.leader : leaders[0],
+    hasQuorum,
+    leader: !hasQuorum ? -1 : eligibleLeaders.includes(before.leader) ? before.leader : eligibleLeaders[0],
   }
 }

@@ -1,23 +1,22 @@
 /**
  * Runs the batch simulations behind the deck's charts inside a worker, and yields their deterministic results a few at
- * a time. `instants` samples availability under random site failures, and `rounds` counts Elasticsearch election
- * attempts. The other tasks measure etcd's failover and write times; see `task.ts`.
+ * a time. `task.ts` describes each kind of task.
  */
 import { sampleFailover } from '../worlds/etcd/recorded/failover.ts'
 import type { Failover } from './failovers.ts'
 import { sampleAvailability } from './availability.ts'
-import { attemptsOf } from './election-attempts.ts'
+import { simulateAttemptCount } from './election-attempts.ts'
 import type { TaskResult, Task, TaskKind } from './task.ts'
 import { measureTimings } from './timings.ts'
 import { measureWitness } from './witness.ts'
 
 /** Simulations per progress message, which is a few tens of milliseconds of work. */
-const BATCH = 50
+const BATCH_SIZE = 50
 
 /** Seeds 1 to `runs`, a batch at a time. */
 function* seedBatches(runs: number): Generator<readonly number[], void> {
-  for (let seed = 1; seed <= runs; seed += BATCH)
-    yield Array.from({ length: Math.min(BATCH, runs - seed + 1) }, (_, i) => seed + i)
+  for (let seed = 1; seed <= runs; seed += BATCH_SIZE)
+    yield Array.from({ length: Math.min(BATCH_SIZE, runs - seed + 1) }, (_, i) => seed + i)
 }
 
 export function* runTask(task: Task): Generator<readonly TaskResult<TaskKind>[], void> {
@@ -30,13 +29,14 @@ export function* runTask(task: Task): Generator<readonly TaskResult<TaskKind>[],
         })
       }
       return
-    case 'instants':
-      for (const layout of task.layouts) yield [sampleAvailability(layout, task.site, task.instants, task.seed)]
+    case 'availability':
+      for (const layout of task.layouts)
+        yield [sampleAvailability(layout, task.siteAvailability, task.samples, task.seed)]
       return
-    case 'rounds':
-      for (const delay of task.delays) {
+    case 'election-attempts':
+      for (const delayMs of task.delaysMs) {
         for (const seeds of seedBatches(task.runs))
-          yield seeds.map(seed => ({ delay, attempts: attemptsOf(delay, seed) }))
+          yield seeds.map(seed => ({ delayMs, attempts: simulateAttemptCount(delayMs, seed) }))
       }
       return
     case 'timings':

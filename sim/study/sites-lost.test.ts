@@ -6,7 +6,7 @@ import type { EtcdDescription } from '../worlds/etcd/description.ts'
 import { Outcome } from '../worlds/etcd/state.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { createEngine, runUntil } from '../kernel/world.ts'
-import { servesWithout } from './availability.ts'
+import { acceptsWritesWithout } from './availability.ts'
 import { LAYOUTS } from './layout.ts'
 import type { Layout } from './layout.ts'
 
@@ -46,12 +46,12 @@ const TABLE: readonly (readonly [Layout, readonly boolean[]])[] = [
 
 it('covers every layout of the talk', () => expect(TABLE.map(([layout]) => layout)).toEqual(LAYOUTS))
 
-it.each(TABLE)('%j: a write succeeds without A, B, C: %j', (layout, answered) => {
+it.each(TABLE)('%j: a write succeeds without A, B, C: %j', (layout, expected) => {
   for (const seed of SEEDS)
     expect(
-      layout.map((_, site) => servesWithout(layout, [site], seed)),
+      layout.map((_, site) => acceptsWritesWithout(layout, [site], seed)),
       `seed ${seed}`,
-    ).toEqual(answered)
+    ).toEqual(expected)
 })
 
 describe.each([
@@ -60,7 +60,7 @@ describe.each([
 ] as const)('the %s scenario', (_, { description }) => {
   const { members, sites } = description as EtcdDescription
 
-  function answered(lost: readonly string[], seed: number): boolean {
+  function acceptsWrite(lost: readonly string[], seed: number): boolean {
     // The scenario's client could be on a lost site, so use one outside all sites.
     const client = { name: 'c', site: 'dehors', endpoints: members.map(m => m.name) }
     const engine = createEngine(
@@ -78,13 +78,13 @@ describe.each([
   }
 
   it.each(['A', 'B', 'C'])('accepts a write without %s', zone => {
-    for (const seed of SEEDS) expect(answered([zone], seed), `seed ${seed}`).toBe(true)
+    for (const seed of SEEDS) expect(acceptsWrite([zone], seed), `seed ${seed}`).toBe(true)
   })
   it.each([
     ['A', 'B'],
     ['A', 'C'],
     ['B', 'C'],
   ])('accepts no write without %s and %s', (one, other) => {
-    expect(answered([one, other], 17)).toBe(false)
+    expect(acceptsWrite([one, other], 17)).toBe(false)
   })
 })

@@ -1,6 +1,5 @@
 /**
- * Measures etcd's write and failover times by simulation, in ms. The default cluster has two members on A and one on B;
- * `NEAR` and `FAR` select the write latency with the leader on A and on B.
+ * Measures etcd's write and failover times by simulation, in ms. The default cluster has two members on A and one on B.
  */
 import { describe, expect, it } from 'vitest'
 import type { EtcdDescription } from '../worlds/etcd/description.ts'
@@ -9,32 +8,35 @@ import type { Timings } from './timings.ts'
 import { tuningFor } from './tuning.ts'
 import { measureWitness } from './witness.ts'
 
-const [NEAR, FAR] = [0, 1]
-const writeOf = ({ writes }: Timings, leader: number) => writes[leader].ms!
-const usual = { rtt: 5, fsync: 1, heartbeat: 100, election: 1_000 }
+const [SITE_A, SITE_B] = [0, 1]
+const writeMs = ({ writes }: Timings, leaderSite: number) => writes[leaderSite].ms!
+const defaults = { rtt: 5, fsync: 1, heartbeat: 100, election: 1_000 }
 
 describe('network and disk latency', () => {
   it('a write pays the inter-site RTT only if the leader’s site has no majority', () => {
-    const [close, far] = [measureTimings({ ...usual, rtt: 1 }), measureTimings({ ...usual, rtt: 50 })]
-    expect(writeOf(far, NEAR) - writeOf(close, NEAR)).toBeLessThan(2)
-    expect(writeOf(far, FAR) - writeOf(close, FAR)).toBeGreaterThan(48)
-    expect(writeOf(far, FAR) - writeOf(close, FAR)).toBeLessThan(56)
+    const [close, far] = [measureTimings({ ...defaults, rtt: 1 }), measureTimings({ ...defaults, rtt: 50 })]
+    expect(writeMs(far, SITE_A) - writeMs(close, SITE_A)).toBeLessThan(2)
+    expect(writeMs(far, SITE_B) - writeMs(close, SITE_B)).toBeGreaterThan(48)
+    expect(writeMs(far, SITE_B) - writeMs(close, SITE_B)).toBeLessThan(56)
   }, 60_000)
 
   it('every write pays at least one disk sync', () => {
-    const slow = measureTimings({ ...usual, fsync: 50 })
-    expect(writeOf(slow, NEAR)).toBeGreaterThan(50)
-    expect(writeOf(slow, FAR)).toBeGreaterThan(55)
+    const slow = measureTimings({ ...defaults, fsync: 50 })
+    expect(writeMs(slow, SITE_A)).toBeGreaterThan(50)
+    expect(writeMs(slow, SITE_B)).toBeGreaterThan(55)
   }, 60_000)
 
   it('leadership is stable within etcd’s tuning rule, and writes fail far outside it', () => {
-    expect(measureTimings({ ...usual, rtt: 100 }).spuriousElections).toBe(0)
+    expect(measureTimings({ ...defaults, rtt: 100 }).spuriousElections).toBe(0)
     const outside = measureTimings({ rtt: 400, fsync: 1, heartbeat: 50, election: 250 })
-    expect(outside.writes[FAR].ms).toBeNull()
+    expect(outside.writes[SITE_B].ms).toBeNull()
   }, 120_000)
 
   it('OpenShift’s slower profile, 500 and 2,500 ms, takes about 2.5 times as long to fail over', () => {
-    const [standard, slower] = [measureTimings(usual), measureTimings({ ...usual, heartbeat: 500, election: 2_500 })]
+    const [standard, slower] = [
+      measureTimings(defaults),
+      measureTimings({ ...defaults, heartbeat: 500, election: 2_500 }),
+    ]
     expect(slower.failover! / standard.failover!).toBeGreaterThan(1.8)
     expect(slower.failover! / standard.failover!).toBeLessThan(3.2)
   }, 120_000)
@@ -50,7 +52,7 @@ describe('a custom cluster', () => {
   })
 
   it('pays the RTT from every site in a 2/2/1 layout', () => {
-    const { writes, failover, spuriousElections } = measureTimings({ ...usual, rtt: 20, cluster: cluster('AABBC') })
+    const { writes, failover, spuriousElections } = measureTimings({ ...defaults, rtt: 20, cluster: cluster('AABBC') })
     expect(writes.map(w => w.site)).toEqual(['A', 'B', 'C'])
     for (const { ms } of writes) expect(ms! / 20).toBeGreaterThan(1)
     expect([failover !== null, spuriousElections]).toEqual([true, 0])

@@ -8,9 +8,17 @@ import type { EtcdState } from '../worlds/etcd/state.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { createEngine, runUntil, stepEngine } from '../kernel/world.ts'
 import type { Engine } from '../kernel/world.ts'
-import { leaderOf, moveLeaderTo, medianWrite, micros, MINUTE, sitesWithMembers, idleCluster } from './measurement.ts'
+import {
+  leaderOf,
+  moveLeaderTo,
+  medianWriteMs,
+  msToMicros,
+  MINUTE,
+  sitesWithMembers,
+  idleClusterDescription,
+} from './measurement.ts'
 
-export interface Conditions {
+export interface TimingConditions {
   /** Round trip between the sites, ms. */
   readonly rtt: number
   /** Duration of one disk sync, ms. */
@@ -31,9 +39,9 @@ export interface Timings {
   readonly spuriousElections: number
 }
 
-const FAILOVERS = 31
+const FAILOVER_COUNT = 31
 
-const TWO_AND_ONE: EtcdDescription = {
+const TWO_ON_A_ONE_ON_B: EtcdDescription = {
   sites: [{ name: 'A' }, { name: 'B' }],
   links: [],
   clients: [],
@@ -44,17 +52,24 @@ const TWO_AND_ONE: EtcdDescription = {
   ],
 }
 
-export function measureTimings({ rtt, fsync, heartbeat, election, cluster = TWO_AND_ONE }: Conditions): Timings {
-  const description = idleCluster(cluster, () => rtt, {
-    heartbeatInterval: micros(heartbeat),
+export function measureTimings({
+  rtt,
+  fsync,
+  heartbeat,
+  election,
+  cluster = TWO_ON_A_ONE_ON_B,
+}: TimingConditions): Timings {
+  const description = idleClusterDescription(cluster, () => rtt, {
+    heartbeatInterval: msToMicros(heartbeat),
+    // etcd requires an election timeout of at least five heartbeats.
     electionTicks: Math.max(5, Math.round(election / heartbeat)),
-    fsync: micros(fsync),
-    fsyncJitter: micros(fsync / 10),
+    fsync: msToMicros(fsync),
+    fsyncJitter: msToMicros(fsync / 10),
   })
   return {
-    writes: sitesWithMembers(description).map(site => ({ site, ms: writeFrom(description, site) })),
-    failover: medianFailover(description),
-    spuriousElections: spuriousElections(description),
+    writes: sitesWithMembers(description).map(site => ({ site, ms: medianWriteMsFrom(description, site) })),
+    failover: medianFailoverMs(description),
+    spuriousElections: countSpuriousElections(description),
   }
 }
 
@@ -65,37 +80,37 @@ function startCluster(description: EtcdDescription, seed: number): Engine<EtcdSt
   return engine
 }
 
-function writeFrom(description: EtcdDescription, site: string): number | null {
+function medianWriteMsFrom(description: EtcdDescription, site: string): number | null {
   const engine = startCluster(description, 1)
-  return moveLeaderTo(engine, site) ? medianWrite(engine, site) : null
+  return moveLeaderTo(engine, site) ? medianWriteMs(engine, site) : null
 }
 
-/** Median time from the leader's crash to the next election, ms. */
-function medianFailover(description: EtcdDescription): number | null {
-  const times: number[] = []
-  for (let seed = 1; seed <= FAILOVERS; seed++) {
+/** Median time from the leader's crash to the next election. Null if most crashes lead to none within a minute. */
+function medianFailoverMs(description: EtcdDescription): number | null {
+  const durationsMs: number[] = []
+  for (let seed = 1; seed <= FAILOVER_COUNT; seed++) {
     const engine = startCluster(description, seed)
     const { state, kernel } = engine
     const leader = leaderOf(state)
     if (!leader) continue
-    const killed = kernel.now
+    const crashedAt = kernel.now
     etcd.act(state, kernel, { type: 'crash', member: leader.name })
-    while (!leaderOf(state) && stepEngine(engine, killed + MINUTE));
-    if (leaderOf(state)) times.push((kernel.now - killed) / 1_000)
+    while (!leaderOf(state) && stepEngine(engine, crashedAt + MINUTE));
+    if (leaderOf(state)) durationsMs.push((kernel.now - crashedAt) / 1_000)
   }
-  return times.length > FAILOVERS / 2 ? quantile(times, 0.5) : null
+  return durationsMs.length > FAILOVER_COUNT / 2 ? quantile(durationsMs, 0.5) : null
 }
 
 /** Counts the elections during one minute without faults. */
-function spuriousElections(description: EtcdDescription): number {
+function countSpuriousElections(description: EtcdDescription): number {
   const engine: Engine<EtcdState> = createEngine(etcd, description, { seed: 1 })
   runUntil(engine, MINUTE)
   let elections = 0
   let leader = leaderOf(engine.state)
   while (stepEngine(engine, 2 * MINUTE)) {
-    const now = leaderOf(engine.state)
-    if (now && now !== leader) elections++
-    leader = now
+    const currentLeader = leaderOf(engine.state)
+    if (currentLeader && currentLeader !== leader) elections++
+    leader = currentLeader
   }
   return elections
 }

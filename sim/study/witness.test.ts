@@ -1,6 +1,6 @@
 /**
- * Measures etcd's write latency (ms) with one member per zone and a distant third zone: with all zones up (`together`),
- * then after losing B (`withoutB`). `BUDGETS` lists vendors' RTT limits.
+ * Measures etcd's write latency (ms) with one member per zone and a distant third zone: with all zones up, then after
+ * losing B. `BUDGETS` lists vendors' RTT limits.
  */
 import { describe, expect, it } from 'vitest'
 import { BUDGETS, isWithinBudget } from './budgets.ts'

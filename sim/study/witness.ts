@@ -7,7 +7,7 @@ import type { EtcdState } from '../worlds/etcd/state.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { createEngine, runUntil } from '../kernel/world.ts'
 import type { Engine } from '../kernel/world.ts'
-import { leaderOf, moveLeaderTo, medianWrite, MINUTE, idleCluster } from './measurement.ts'
+import { leaderOf, moveLeaderTo, medianWriteMs, MINUTE, idleClusterDescription } from './measurement.ts'
 
 export interface WitnessConditions {
   /** Round trip between the third zone and the two others, ms. */
@@ -20,7 +20,6 @@ export interface WitnessConditions {
 
 /** Median write latency with the client and the leader on the first site, ms. Null if writes fail. */
 export interface WitnessTimings {
-  /** With all three zones up. */
   readonly together: number | null
   /** After the loss of the second zone. */
   readonly withoutB: number | null
@@ -31,7 +30,7 @@ export interface WitnessTimings {
 /** Interval at which the leader is polled, µs. */
 const POLL_INTERVAL = 100_000
 
-const ONE_EACH: EtcdDescription = {
+const ONE_PER_ZONE: EtcdDescription = {
   sites: [{ name: 'A' }, { name: 'B' }, { name: 'C' }],
   links: [],
   clients: [],
@@ -43,22 +42,22 @@ const ONE_EACH: EtcdDescription = {
 }
 
 /** Measures the cluster with all zones, then without the second. */
-export function measureWitness({ rtt, cluster = ONE_EACH, near = 5 }: WitnessConditions): WitnessTimings {
+export function measureWitness({ rtt, cluster = ONE_PER_ZONE, near = 5 }: WitnessConditions): WitnessTimings {
   const [first, second, third] = cluster.sites.map(s => s.name)
   const engine: Engine<EtcdState> = createEngine(
     etcd,
-    idleCluster(cluster, (a, b) => (a === third || b === third ? rtt : near)),
+    idleClusterDescription(cluster, (a, b) => (a === third || b === third ? rtt : near)),
     { seed: 1 },
   )
   runUntil(engine, MINUTE)
   const spuriousElections = countLeaderChanges(engine)
   if (!moveLeaderTo(engine, first)) return { together: null, withoutB: null, spuriousElections }
-  const together = medianWrite(engine, first)
+  const together = medianWriteMs(engine, first)
   etcd.act(engine.state, engine.kernel, { type: 'lose-site', site: second })
   runUntil(engine, engine.kernel.now + MINUTE)
   // Leadership may have moved to the third zone. Without quorum, the transfer has no effect.
   moveLeaderTo(engine, first)
-  return { together, withoutB: medianWrite(engine, first), spuriousElections }
+  return { together, withoutB: medianWriteMs(engine, first), spuriousElections }
 }
 
 function countLeaderChanges(engine: Engine<EtcdState>): number {
@@ -67,9 +66,9 @@ function countLeaderChanges(engine: Engine<EtcdState>): number {
   let leader = leaderOf(state)
   for (const end = kernel.now + MINUTE; kernel.now < end;) {
     runUntil(engine, kernel.now + POLL_INTERVAL)
-    const now = leaderOf(state)
-    if (now !== undefined && now !== leader) changes++
-    leader = now ?? leader
+    const currentLeader = leaderOf(state)
+    if (currentLeader !== undefined && currentLeader !== leader) changes++
+    leader = currentLeader ?? leader
   }
   return changes
 }

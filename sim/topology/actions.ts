@@ -5,7 +5,7 @@
  */
 import * as v from 'valibot'
 import { micros, fraction } from '../kernel/schema.ts'
-import { setEndpointCut, setOwnLink, setSiteCut, settingsOf } from '../kernel/network.ts'
+import { setEndpointCut, setLinkOverride, setSiteCut, settingsOf } from '../kernel/network.ts'
 import type { LinkSettings, Network } from '../kernel/network.ts'
 import { ProcessStatus } from '../kernel/process.ts'
 import { refuse } from '../kernel/refusals.ts'
@@ -262,7 +262,7 @@ function setDelay(
     ...(loss === undefined ? {} : { loss }),
   }
   for (const [source, target] of [...pairs, ...reversePairs])
-    setOwnLink(network, source, target, { ...settingsOf(network, source, target), ...overrides })
+    setLinkOverride(network, source, target, { ...settingsOf(network, source, target), ...overrides })
   topology.recordDelay(
     [pairs, reversePairs].flatMap(directionPairs => directionPairs.slice(0, 1)),
     latency,

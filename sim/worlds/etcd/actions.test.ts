@@ -65,12 +65,12 @@ const REFUSED_ACTIONS: readonly (readonly [reason: string, action: unknown])[] =
 describe('a refused action', () => {
   it.each(REFUSED_ACTIONS)('%s: %j changes neither state nor trace', (reason, action) => {
     const engine = degradedCluster()
-    // A keyframe is a snapshot of the simulation; its `mark` fingerprints the events recorded so far.
+    // A keyframe is a snapshot of the simulation; its `traceCheckpoint` fingerprints the events recorded so far.
     const before = structuredClone(saveKeyframe(engine))
     const refusal = etcd.act(engine.state, engine.kernel, action as EtcdAction)
     expect(refusal).toMatchObject({ refused: reason, subject: expect.any(String) })
     expect(saveKeyframe(engine)).toEqual(before)
-    expect(hashOf(markOf(engine.kernel.trace))).toBe(hashOf(before.mark))
+    expect(hashOf(markOf(engine.kernel.trace))).toBe(hashOf(before.traceCheckpoint))
   })
 
   it('carries a subject short enough to be shown', () => {

@@ -6,27 +6,27 @@ import { ERRORS } from './errors.ts'
 import type { EtcdError } from './errors.ts'
 
 interface EndReasonInfo {
-  /** Name used in scenario conditions. */
-  readonly word: string
+  /** As written in scenario conditions. */
+  readonly name: string
   readonly text: string
   readonly definite: boolean
   /** gRPC's Unavailable: clientv3 tries a read again elsewhere. */
   readonly unavailable: boolean
 }
 
-const definiteFailure = (word: string, { text, code }: EtcdError): EndReasonInfo => ({
-  word,
+const definiteFailure = (name: string, { text, code }: EtcdError): EndReasonInfo => ({
+  name,
   text,
   definite: true,
   unavailable: code === 'Unavailable',
 })
-const unknownOutcome = (word: string, error: EtcdError): EndReasonInfo => ({
-  ...definiteFailure(word, error),
+const unknownOutcome = (name: string, error: EtcdError): EndReasonInfo => ({
+  ...definiteFailure(name, error),
   definite: false,
 })
 
 const REASONS_BY_NAME = {
-  None: { word: 'none', text: '', definite: true, unavailable: false },
+  None: { name: 'none', text: '', definite: true, unavailable: false },
   /** The client's deadline passed, or a proposal never found a leader. */
   Deadline: unknownOutcome('deadline', ERRORS.deadlineExceeded),
   ServerTimeout: unknownOutcome('server-timeout', ERRORS.timeout),
@@ -51,10 +51,10 @@ const REASONS_BY_NAME = {
   BadTransferee: definiteFailure('bad-transferee', ERRORS.badLeaderTransferee),
   Stopped: definiteFailure('stopped', ERRORS.stopped),
   /** Rejected by the store or by validation; the reply holds the message. */
-  Refused: { word: 'refused', text: '', definite: true, unavailable: false },
+  Refused: { name: 'refused', text: '', definite: true, unavailable: false },
   Compacted: definiteFailure('compacted', ERRORS.compacted),
   /** The caller cancelled, e.g. with Ctrl-C (context.Canceled). */
-  Interrupted: { word: 'interrupted', text: 'context canceled', definite: false, unavailable: false },
+  Interrupted: { name: 'interrupted', text: 'context canceled', definite: false, unavailable: false },
 } as const satisfies Readonly<Record<string, EndReasonInfo>>
 
 export const END_REASONS: readonly EndReasonInfo[] = Object.values(REASONS_BY_NAME)

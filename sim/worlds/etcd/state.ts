@@ -157,7 +157,7 @@ export interface SnapshotData {
 export interface PendingRequest {
   readonly request: number
   readonly since: number
-  /** Waits for a leader: not proposed yet. */
+  /** Not proposed yet. */
   awaitsLeader: boolean
 }
 
@@ -216,9 +216,9 @@ export interface Member {
   connectedAt: number
   /** The `Ready` being persisted; no other is taken meanwhile. */
   readyInProgress: Ready | null
-  /** True once it has joined its cluster and accepts client requests (embed/serve.go ReadyNotify). */
-  serves: boolean
-  /** Requests received before `serves` became true. */
+  /** True once it has joined its cluster (embed/serve.go ReadyNotify). */
+  acceptsClients: boolean
+  /** Requests received before `acceptsClients` became true. */
   earlyRequests: number[]
   /** Requests received and not answered, oldest first. */
   pendingRequests: PendingRequest[]
@@ -279,12 +279,11 @@ export interface Watcher {
   member: number
   /** Number of the current stream; incremented whenever a stream is opened or abandoned. */
   stream: number
-  /** Next revision it expects. */
-  next: number
+  nextRevision: number
   eventCount: number
   /** Its last events, newest last; all of them are in the trace by revision. */
   received: WatchBatch[]
-  cancelled: EndReason
+  cancelReason: EndReason
 }
 
 /** All events of one revision that match a watch. */
@@ -380,7 +379,7 @@ export interface EtcdState {
   readonly backups: (Backup & { readonly data: SnapshotData })[]
   readonly commands: OperatorCommand[]
   /** Ids of running commands, at most one per client. */
-  running: number[]
+  runningCommandIds: number[]
   /** Backups by the file they were saved to. */
   readonly files: Map<string, number>
   /** Message faults waiting for a matching message, and the first queue sequence number not yet searched. */

@@ -1,7 +1,7 @@
 /**
  * What the CLI and the package API need to check the etcd simulation: input schemas, and lazy loaders for its
  * invariants and its fuzzer. The fuzzer turns a seed into random actions; `play` runs them, or a subset when shrinking
- * a failure, while the checker from `createWatcher` tests the invariants.
+ * a failure, while the runner from `createCheckedRunner` tests the invariants.
  */
 import type { WorldTooling } from '../../kernel/tooling.ts'
 import { descriptionSchema } from './description.ts'
@@ -10,13 +10,13 @@ import { actionSchemas } from './schema.ts'
 export const tooling: WorldTooling = {
   schemas: { description: descriptionSchema, actions: actionSchemas },
   loadWithInvariants: () => import('./verification/verification.ts'),
-  async loadFuzzer(_world, createWatcher) {
+  async loadFuzzer(_world, createCheckedRunner) {
     const { fuzz, fuzzCaseOf } = await import('./verification/fuzz.ts')
     return (seed, seconds) => {
       const fuzzCase = fuzzCaseOf(seed, seconds)
       return {
         actions: fuzzCase.actions,
-        play: actions => fuzz(seed, { ...fuzzCase, actions: actions as typeof fuzzCase.actions }, createWatcher),
+        play: actions => fuzz(seed, { ...fuzzCase, actions: actions as typeof fuzzCase.actions }, createCheckedRunner),
       }
     }
   },

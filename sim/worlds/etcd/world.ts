@@ -76,7 +76,6 @@ const EMPTY_MEMBERSHIP: Membership = { members: [], removed: [], noSpace: [] }
 export const etcd: World<EtcdDescription, EtcdState, EtcdAction, EtcdView> = {
   id: 'etcd',
   ...eventMethods,
-  // The event that is counted to report the number of messages.
   sent: 'message-sent',
   words: enumNamesOf,
   validateDescription,
@@ -137,7 +136,7 @@ function build(description: EtcdDescription, kernel: Kernel): EtcdState {
     watchers: [],
     backups: [],
     commands: [],
-    running: [],
+    runningCommandIds: [],
     files: new Map(),
     network: createNetwork(random, sites, endpoints, (siteA, siteB) =>
       linkBetween(description, sites[siteA], sites[siteB]),
@@ -205,7 +204,7 @@ function createMember(
     connectedAt: 0,
     exit: ExitCause.None,
     readyInProgress: null,
-    serves: false,
+    acceptsClients: false,
     earlyRequests: [],
     pendingRequests: [],
     timeoutScheduled: false,

@@ -1,23 +1,22 @@
 /** Tests the measurement of how long a simulated etcd cluster could acknowledge writes. */
 import { describe, expect, it } from 'vitest'
 import { createEngine, restoreKeyframe, runUntil, saveKeyframe, stepEngine } from '../../../kernel/world.ts'
-import { acknowledgesAt, canAcknowledge, availableTime } from './availability.ts'
+import { acknowledgesAt, canAcknowledgeWrites, availableTime } from './availability.ts'
 import { act, followersOf, leaderOf, advanceBy, advanceUntil, stableCluster, randomFaults } from '../test-support.ts'
 import type { EtcdEngine } from '../test-support.ts'
 import { etcd } from '../world.ts'
 
-/** Writes were available for `could` µs, out of the `of` µs since they first became available. */
 const measureAvailability = ({ state, kernel }: EtcdEngine) => availableTime(state, kernel.now)
 
 describe('write availability', () => {
   it('starts with the first leader and lasts while nothing fails', () => {
     const engine = createEngine(etcd, randomFaults(1, {}).description, { seed: 1 })
-    expect(measureAvailability(engine)).toEqual({ could: 0, of: 0 })
+    expect(measureAvailability(engine)).toEqual({ availableDuration: 0, measuredDuration: 0 })
     const stableEngine = stableCluster()
     advanceBy(stableEngine, 3_000_000)
     expect(stableEngine.state.availability.available).toBe(true)
-    expect(measureAvailability(stableEngine).could).toBe(measureAvailability(stableEngine).of)
-    expect(measureAvailability(stableEngine).of).toBeGreaterThan(3_000_000)
+    expect(measureAvailability(stableEngine).availableDuration).toBe(measureAvailability(stableEngine).measuredDuration)
+    expect(measureAvailability(stableEngine).measuredDuration).toBeGreaterThan(3_000_000)
   })
 
   it('ends as soon as the majority is lost, before the leader notices', () => {
@@ -25,7 +24,10 @@ describe('write availability', () => {
     const before = measureAvailability(engine)
     for (const { name } of followersOf(engine)) act(engine, { type: 'crash', member: name })
     advanceBy(engine, 2_000_000)
-    expect(measureAvailability(engine)).toEqual({ could: before.could, of: before.of + 2_000_000 })
+    expect(measureAvailability(engine)).toEqual({
+      availableDuration: before.availableDuration,
+      measuredDuration: before.measuredDuration + 2_000_000,
+    })
   })
 
   it('ends when the leader is paused or its links are cut one way', () => {
@@ -50,8 +52,8 @@ describe('write availability', () => {
     expect(since).toBeGreaterThan(crashedAt + 1_000_000)
     advanceBy(engine, 500_000)
     expect(measureAvailability(engine)).toEqual({
-      could: before.could + engine.kernel.now - since,
-      of: before.of + engine.kernel.now - crashedAt,
+      availableDuration: before.availableDuration + engine.kernel.now - since,
+      measuredDuration: before.measuredDuration + engine.kernel.now - crashedAt,
     })
   })
 
@@ -61,7 +63,7 @@ describe('write availability', () => {
       const { description, actions, until } = randomFaults(seed, { preVotes: true })
       const engine = createEngine(etcd, description, { seed })
       const expectUpToDate = (): void => {
-        const isAvailable = canAcknowledge(engine.state, engine.kernel)
+        const isAvailable = canAcknowledgeWrites(engine.state, engine.kernel)
         expect(engine.state.availability.available, `seed ${seed}, ${engine.kernel.now} µs`).toBe(isAvailable)
       }
       let wasAvailable = false

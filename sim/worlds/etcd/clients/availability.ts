@@ -31,7 +31,7 @@ export function createAvailability(): Availability {
 export function updateAvailability(state: EtcdState, kernel: Kernel): void {
   const { availability } = state
   availability.stale = false
-  const available = canAcknowledge(state, kernel)
+  const available = canAcknowledgeWrites(state, kernel)
   if (available === availability.available) return
   if (available)
     availability.firstAvailableAt = availability.firstAvailableAt < 0 ? kernel.now : availability.firstAvailableAt
@@ -40,18 +40,19 @@ export function updateAvailability(state: EtcdState, kernel: Kernel): void {
   availability.since = kernel.now
 }
 
-/** `could`: total available time. `of`: time elapsed since writes first became available. Both in µs. */
+/** How long writes have been available, out of the time since they first became available. Both in µs. */
 export function availableTime(
   { availability: { available, firstAvailableAt, since, totalAvailableTime } }: EtcdState,
   now: number,
-): { readonly could: number; readonly of: number } {
+): { readonly availableDuration: number; readonly measuredDuration: number } {
   return {
-    could: totalAvailableTime + (available ? now - since : 0),
-    of: firstAvailableAt < 0 ? 0 : now - firstAvailableAt,
+    availableDuration: totalAvailableTime + (available ? now - since : 0),
+    measuredDuration: firstAvailableAt < 0 ? 0 : now - firstAvailableAt,
   }
 }
 
-export function canAcknowledge(state: EtcdState, kernel: Kernel): boolean {
+/** Whether some leader reaches a majority. */
+export function canAcknowledgeWrites(state: EtcdState, kernel: Kernel): boolean {
   return state.members.some(
     m => m.node?.role === Role.Leader && isUp(kernel, m.id) && reachesMajorities(state, kernel, m),
   )
@@ -60,7 +61,7 @@ export function canAcknowledge(state: EtcdState, kernel: Kernel): boolean {
 /** Whether a write sent to this member would succeed: it is ready and reaches a leader that reaches a majority. */
 export function acknowledgesAt(state: EtcdState, kernel: Kernel, member: Member): boolean {
   const { network, machineIds, members } = state
-  if (member.node === null || !member.serves || !isUp(kernel, member.id)) return false
+  if (member.node === null || !member.acceptsClients || !isUp(kernel, member.id)) return false
   const leader = members[machineIds[member.node.lead] - 1]
   if (leader?.node?.role !== Role.Leader || leader.node.term !== member.node.term || !isUp(kernel, leader.id))
     return false

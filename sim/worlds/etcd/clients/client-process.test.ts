@@ -73,14 +73,14 @@ describe('a client that is stopped', () => {
     expect(engine.state.commands[0].exit).toBe(130)
     act(engine, START_CLIENT)
     advanceBy(engine, 100_000)
-    expect(engine.state.watchers.filter(w => w.cancelled === EndReason.None)).toEqual([])
+    expect(engine.state.watchers.filter(w => w.cancelReason === EndReason.None)).toEqual([])
   })
 
   it('closes its watches: no member serves them any more', () => {
     const engine = clusterWithWatch()
     act(engine, STOP_CLIENT)
     advanceBy(engine, 20_000)
-    expect(lastWatcher(engine).cancelled).toBe(EndReason.Interrupted)
+    expect(lastWatcher(engine).cancelReason).toBe(EndReason.Interrupted)
     expect(engine.state.members.flatMap(m => m.watches)).toEqual([])
   })
 
@@ -141,7 +141,7 @@ describe('a client that is started again', () => {
     advanceBy(engine, 50_000)
     const [listRequest] = engine.state.requests.slice(-2)
     expect([listRequest.call.kind, listRequest.outcome]).toEqual(['range', Outcome.Ok])
-    expect(lastWatcher(engine).next).toBe(3)
+    expect(lastWatcher(engine).nextRevision).toBe(3)
     expect(engine.state.clients[0].cachedRanges).toEqual([])
     write(engine)
     advanceBy(engine, 50_000)
@@ -157,8 +157,8 @@ describe('a client that is started again', () => {
     expect(engine.state.clients[0].cachedRanges).toHaveLength(1)
     act(engine, START_CLIENT)
     advanceBy(engine, 50_000)
-    expect(lastWatcher(engine).next).toBe((leader?.store.revision ?? 0) + 1)
-    expect(engine.state.watchers.filter(w => w.cancelled === EndReason.None)).toHaveLength(1)
+    expect(lastWatcher(engine).nextRevision).toBe((leader?.store.revision ?? 0) + 1)
+    expect(engine.state.watchers.filter(w => w.cancelReason === EndReason.None)).toHaveLength(1)
   })
 
   it('reopens one watch per range that compaction had cancelled', () => {
@@ -173,7 +173,7 @@ describe('a client that is started again', () => {
     for (const revision of [1, 2])
       act(engine, { type: 'ask', client: 'c1', call: { kind: 'watch', key: 'y', revision } })
     advanceBy(engine, 50_000)
-    expect(engine.state.watchers.map(w => w.cancelled)).toEqual([
+    expect(engine.state.watchers.map(w => w.cancelReason)).toEqual([
       EndReason.Interrupted,
       EndReason.None,
       EndReason.Compacted,
@@ -182,7 +182,10 @@ describe('a client that is started again', () => {
     act(engine, STOP_CLIENT)
     act(engine, START_CLIENT)
     advanceBy(engine, 50_000)
-    expect(engine.state.watchers.filter(w => w.cancelled === EndReason.None).map(w => w.range.key)).toEqual(['x', 'y'])
+    expect(engine.state.watchers.filter(w => w.cancelReason === EndReason.None).map(w => w.range.key)).toEqual([
+      'x',
+      'y',
+    ])
   })
 
   it('retries the list until it succeeds', () => {
@@ -195,6 +198,6 @@ describe('a client that is started again', () => {
     expect(listRequests.map(r => r.outcome)).toEqual([Outcome.Failed, Outcome.Failed, Outcome.Waiting])
     for (const m of ['m1', 'm2']) act(engine, { type: 'restart', member: m })
     advanceBy(engine, 8_000_000)
-    expect(engine.state.watchers.filter(w => w.cancelled === EndReason.None)).toHaveLength(1)
+    expect(engine.state.watchers.filter(w => w.cancelReason === EndReason.None)).toHaveLength(1)
   })
 })

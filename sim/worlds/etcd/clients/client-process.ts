@@ -47,7 +47,7 @@ export function stopClient(state: EtcdState, kernel: Kernel, client: Client): Re
   client.stopped = true
   client.stoppedAt = kernel.now
   for (const watcher of state.watchers) {
-    if (watcher.client === client.index && watcher.cancelled === EndReason.None) closeWatch(state, kernel, watcher)
+    if (watcher.client === client.index && watcher.cancelReason === EndReason.None) closeWatch(state, kernel, watcher)
   }
   for (const id of [...client.pendingRequestIds]) giveUp(state, kernel, state.requests[id], EndReason.Interrupted)
   for (const otherClient of state.clients) {
@@ -76,7 +76,7 @@ export function startClient(state: EtcdState, kernel: Kernel, client: Client): R
 
 /** The distinct ranges of the client's open, opening and server-cancelled watches. */
 function cachedRangesOf({ watchers, requests }: EtcdState, client: Client): readonly CachedRange[] {
-  const ownWatchers = watchers.filter(w => w.client === client.index && w.cancelled !== EndReason.Interrupted)
+  const ownWatchers = watchers.filter(w => w.client === client.index && w.cancelReason !== EndReason.Interrupted)
   const pendingWatchCalls = client.pendingRequestIds.map(id => requests[id].call).filter(call => call.kind === 'watch')
   const ranges = [
     ...ownWatchers.map(({ range, requireLeader }): CachedRange => ({ range, requireLeader, requestId: -1 })),

@@ -144,7 +144,8 @@ function pickEndpoint(
       !isCut(state.network, client.endpoint, machineId - 1) && !isCut(state.network, machineId - 1, client.endpoint)
     const { status } = kernel.processes[machineId - 1]
     if (!isReachable || status === ProcessStatus.Down) continue
-    if (!commandRequest || (status === ProcessStatus.Up && state.members[machineId - 1].serves)) return machineId
+    if (!commandRequest || (status === ProcessStatus.Up && state.members[machineId - 1].acceptsClients))
+      return machineId
     fallbackMachineId ||= machineId
   }
   return fallbackMachineId
@@ -298,6 +299,6 @@ function endRequest(
   request.reply = reply
   request.final = true
   record(kernel.trace, kernel.now, Code.RequestEnded, client.index, request.id, outcome, endReason)
-  if (state.running.length > 0) handleRequestEnded(state, kernel, request, responder)
+  if (state.runningCommandIds.length > 0) handleRequestEnded(state, kernel, request, responder)
   if (client.cachedRanges.length > 0) continueCacheSync(state, kernel, client, request)
 }

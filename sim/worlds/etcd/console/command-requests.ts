@@ -144,7 +144,7 @@ const isKeepAliveLoop = (operation: ClusterOperation) =>
 
 /** The running command that sent this request, if any. */
 function commandOfRequest(state: EtcdState, requestId: number): OperatorCommand | undefined {
-  for (const commandId of state.running) {
+  for (const commandId of state.runningCommandIds) {
     const command = state.commands[commandId]
     if (command.inFlight.some(sent => sent.request === requestId)) return command
   }
@@ -233,13 +233,13 @@ export function printWatchEvents(
   watcher: Watcher,
   events: readonly WatchEvent[],
 ): void {
-  const command = state.running.length > 0 && commandOfRequest(state, watcher.request)
+  const command = state.runningCommandIds.length > 0 && commandOfRequest(state, watcher.request)
   if (command) printWatch(state, kernel, command, command.operation as ClusterOperation, events, EndReason.None)
 }
 
 export function printWatchCancellation(state: EtcdState, kernel: Kernel, watcher: Watcher): void {
-  const command = state.running.length > 0 && commandOfRequest(state, watcher.request)
-  if (command) printWatch(state, kernel, command, command.operation as ClusterOperation, [], watcher.cancelled)
+  const command = state.runningCommandIds.length > 0 && commandOfRequest(state, watcher.request)
+  if (command) printWatch(state, kernel, command, command.operation as ClusterOperation, [], watcher.cancelReason)
 }
 
 function printWatch(

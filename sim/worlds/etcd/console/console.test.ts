@@ -20,7 +20,7 @@ describe('a console command', () => {
     const engine = stableCluster()
     expect(runCommand(engine, 'etcdctl put a 1')).toMatchObject({ out: ['OK'], err: [], exit: 0 })
     expect(runCommand(engine, 'etcdctl get a')).toMatchObject({ out: ['a', '1'], exit: 0 })
-    expect(engine.state.running).toEqual([])
+    expect(engine.state.runningCommandIds).toEqual([])
   })
 
   it('prints a usage error without sending a request', () => {
@@ -276,7 +276,7 @@ describe('a long-running command', () => {
     runCommand(engine, `etcdctl lease revoke ${id}`, 4, 'c2')
     expect(engine.state.commands[1]).toMatchObject({ exit: 0, endedAt: expect.any(Number) as number })
     expect(engine.state.commands[1].out.at(-1)).toBe(`lease ${id} expired or revoked.`)
-    expect(engine.state.running).toEqual([])
+    expect(engine.state.runningCommandIds).toEqual([])
   })
 
   it('stops renewing after a whole TTL without an answer', () => {

@@ -231,7 +231,7 @@ export function beginCommand(
     leaseUntil: kernel.now + FIRST_KEEP_ALIVE_TIMEOUT_US,
   }
   state.commands.push(command)
-  state.running = [...state.running, command.id]
+  state.runningCommandIds = [...state.runningCommandIds, command.id]
   record(kernel.trace, kernel.now, Code.CommandBegan, client.index, command.id)
   return command
 }
@@ -248,7 +248,7 @@ export function finishCommand(
   if (reply?.kind === 'snapshot-save' && operation?.kind === 'ask')
     state.files.set(operation.outputOptions.file ?? '', reply.backup)
   const outputTail = [...command.out, ...out].slice(-MAX_OUTPUT_LINES)
-  state.running = state.running.filter(other => other !== id)
+  state.runningCommandIds = state.runningCommandIds.filter(other => other !== id)
   state.commands[id] = {
     ...command,
     next: [],
@@ -266,7 +266,7 @@ export function finishCommand(
 }
 
 function runningCommandOf(state: EtcdState, client: Client): OperatorCommand | undefined {
-  return state.running.map(id => state.commands[id]).find(command => command.client === client.index)
+  return state.runningCommandIds.map(id => state.commands[id]).find(command => command.client === client.index)
 }
 
 /** Ctrl-C. Requests that were already sent may still take effect. */

@@ -50,7 +50,7 @@ export const ENUM_NAMES: Readonly<Record<string, readonly string[]>> = {
   ],
   'loss': ['random-loss', 'link-cut', 'member-down', 'other-cluster', 'removed', 'by-hand'],
   'outcome': ['waiting', 'ok', 'failed', 'unknown'],
-  'ended': END_REASONS.map(e => e.word),
+  'ended': END_REASONS.map(e => e.name),
   'change': ['add', 'remove', 'update', 'add-learner'],
   'data': ['wiped', 'rolled-back', 'restored', 'forced', 'bootstrapped', 'joined'],
   'refused-start': [

@@ -190,7 +190,7 @@ function exitProcess(state: EtcdState, kernel: Kernel, member: Member, exit: Exi
   member.node = null
   member.readyInProgress = null
   member.lead = NONE
-  member.serves = false
+  member.acceptsClients = false
   breakWatches(
     state,
     kernel,

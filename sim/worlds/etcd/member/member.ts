@@ -183,7 +183,7 @@ function finishReady(state: EtcdState, kernel: Kernel, member: Member, alreadySe
   }
   if (!alreadySent) sendRaftMessages(state, kernel, member, ready.messages)
   advance(node, ready)
-  if (!member.serves && member.applied > 0 && node.lead !== NONE && agreesWithLeader(state, node))
+  if (!member.acceptsClients && member.applied > 0 && node.lead !== NONE && agreesWithLeader(state, node))
     becomeReady(state, kernel, member)
   if (node.notes.count > 0) recordRaftEvents(state, kernel, member, node)
 }

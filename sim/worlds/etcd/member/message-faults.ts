@@ -2,7 +2,7 @@
  * Actions that drop, duplicate or delay a single message, either in flight or the next one sent. TCP prevents these
  * faults, but Raft tolerates all three (Raft paper §2 and §5.1).
  */
-import { ANY_LIFE, enqueue, pendingSince, pendingEntries, withdraw } from '../../../kernel/queue.ts'
+import { ANY_LIFE, enqueue, pendingSince, pendingEntries, cancelEntry } from '../../../kernel/queue.ts'
 import type { Scheduled } from '../../../kernel/queue.ts'
 import type { Micros } from '../../../kernel/time.ts'
 import { record } from '../../../kernel/trace.ts'
@@ -137,7 +137,7 @@ function applyFault(state: EtcdState, kernel: Kernel, delivery: Scheduled, actio
 }
 
 function dropMessage(state: EtcdState, kernel: Kernel, { seq, kind, owner, from, body }: Scheduled): void {
-  withdraw(kernel.queue, seq)
+  cancelEntry(kernel.queue, seq)
   if (kind === ScheduledKind.Message)
     return dropInTransit(state, kernel, body as Message, from, owner + 1, Loss.Injected)
   const { request, member } = body as RequestMessage | Answer
@@ -154,16 +154,16 @@ function duplicateMessage({ queue, trace, now }: Kernel, { at, owner, from, sent
 }
 
 function delayMessage(state: EtcdState, { queue, trace, now }: Kernel, delivery: Scheduled, extraDelay: Micros): void {
-  const { seq, at, kind, owner, life, from, sentAt } = delivery
+  const { seq, at, kind, owner, incarnation, from, sentAt } = delivery
   const body = delivery.body as (Message & Delayable) | RequestMessage | Answer
   const departedAt = 'request' in body ? body.sentAt : sentAt
-  withdraw(queue, seq)
+  cancelEntry(queue, seq)
   enqueue(
     queue,
     at + extraDelay,
     kind,
     owner,
-    life,
+    incarnation,
     { ...body, animationSentAt: apparentSendTime(body.animationSentAt ?? departedAt, at, now, at + extraDelay) },
     from,
     sentAt,

@@ -27,7 +27,7 @@ import { hashKV } from '../store/hash.ts'
 import { leaseIds } from '../store/lessor.ts'
 import { validateRequest } from '../store/validate.ts'
 import { isOverQuota, requestBytes, databaseSizeOf } from '../store/size.ts'
-import { rangeStore } from '../store/store.ts'
+import { readRange } from '../store/store.ts'
 import { snapshotData } from './snapshots.ts'
 import { ScheduledKind, Outcome } from '../state.ts'
 import type { Command, EtcdState, Member, Membership, PendingRequest, SnapshotData } from '../state.ts'
@@ -38,7 +38,7 @@ import { connectedSince } from './transport.ts'
 const FIRST_LEASE_ID = 1_000_000
 
 export function handleRequest(state: EtcdState, kernel: Kernel, member: Member, id: number): void {
-  if (!member.serves) {
+  if (!member.acceptsClients) {
     // The port is open but the server is not ready, so the client waits.
     member.earlyRequests.push(id)
     record(kernel.trace, kernel.now, Code.RequestBlocked, member.id, id)
@@ -50,7 +50,7 @@ export function handleRequest(state: EtcdState, kernel: Kernel, member: Member, 
 
 /** Marks the member ready once it has joined its cluster, and serves the requests that were waiting. */
 export function becomeReady(state: EtcdState, kernel: Kernel, member: Member): void {
-  member.serves = true
+  member.acceptsClients = true
   const { earlyRequests } = member
   member.earlyRequests = []
   for (const id of earlyRequests) serve(state, kernel, member, id)
@@ -145,7 +145,7 @@ export function answerRange(state: EtcdState, kernel: Kernel, member: Member, id
 }
 
 function readLocally(state: EtcdState, kernel: Kernel, member: Member, call: Call): Reply {
-  if (call.kind === 'range') return rangeStore(member.store, call)
+  if (call.kind === 'range') return readRange(member.store, call)
   if (call.kind === 'txn') return applyToStore(member.store, call, kernel.now).response
   if (call.kind === 'member-list') return { kind: 'member-list', members: memberListOf(state, member) }
   const hasAlarm = state.rules.healthSeesAlarms && member.membership.noSpace.length > 0

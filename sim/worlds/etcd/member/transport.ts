@@ -2,7 +2,7 @@
  * Peer transport (etcd's rafthttp): ordered TCP-like links and a separate channel for snapshots. Messages from another
  * cluster or from a removed member are rejected.
  */
-import { CUT, duplicates, isCut, isLostInTransit, mayDuplicate, transmit } from '../../../kernel/network.ts'
+import { CUT, drawDuplicate, isCut, isLostInTransit, mayDuplicate, transmit } from '../../../kernel/network.ts'
 import type { Network } from '../../../kernel/network.ts'
 import { ProcessStatus } from '../../../kernel/process.ts'
 import { ANY_LIFE, enqueue } from '../../../kernel/queue.ts'
@@ -47,7 +47,7 @@ function sendOne({ network }: EtcdState, kernel: Kernel, member: Member, to: num
 
 /** Raft tolerates duplicates of any message except forwarded proposals, for which it relies on TCP. */
 function sendDuplicate(network: Network, kernel: Kernel, from: number, to: number, message: Message): void {
-  if (message.type === MsgType.Prop || !duplicates(network, from - 1, to - 1)) return
+  if (message.type === MsgType.Prop || !drawDuplicate(network, from - 1, to - 1)) return
   const duplicateArrival = transmit(network, kernel.now, from - 1, to - 1)
   if (duplicateArrival >= 0)
     enqueue(kernel.queue, duplicateArrival, ScheduledKind.Message, to - 1, ANY_LIFE, message, from, kernel.now)

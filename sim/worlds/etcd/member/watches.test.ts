@@ -65,7 +65,7 @@ describe('a watch whose stream breaks', () => {
     advanceBy(engine, 5 * SECOND)
     expect(serverWatches(engine)).toHaveLength(1)
     const [watcher] = engine.state.watchers
-    expect([watcher.member, watcher.next]).toEqual([1, engine.state.members[0].store.revision + 1])
+    expect([watcher.member, watcher.nextRevision]).toEqual([1, engine.state.members[0].store.revision + 1])
     expect(receivedValues(engine)).toEqual(['1', '2'])
   })
 

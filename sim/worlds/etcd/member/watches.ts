@@ -51,10 +51,10 @@ export function openWatch(state: EtcdState, kernel: Kernel, member: Member, requ
       range: { key: call.key, ...(call.end === undefined ? {} : { end: call.end }) },
       member: 0,
       stream: 0,
-      next: call.revision || member.store.revision + 1,
+      nextRevision: call.revision || member.store.revision + 1,
       eventCount: 0,
       received: [],
-      cancelled: EndReason.None,
+      cancelReason: EndReason.None,
     }
     state.watchers.push(watcher)
     sendAnswer(state, kernel, member, request, Outcome.Ok, EndReason.None, { kind: 'done' })
@@ -71,7 +71,7 @@ function serveWatch(state: EtcdState, kernel: Kernel, member: Member, watcherId:
     watcher: watcherId,
     stream: watcher.stream,
     range: watcher.range,
-    nextRevision: watcher.next,
+    nextRevision: watcher.nextRevision,
     requireLeader: watcher.requireLeader,
   }
   member.watches.push(watch)
@@ -193,7 +193,7 @@ function scheduleResume(kernel: Kernel, watcherId: number): void {
 export function handleWatchEvents(state: EtcdState, kernel: Kernel, body: WatchBatch): void {
   const watcher = state.watchers[body.watcher]
   const { endpoint } = state.clients[watcher.client]
-  if (watcher.cancelled !== EndReason.None || watcher.stream !== body.stream) return
+  if (watcher.cancelReason !== EndReason.None || watcher.stream !== body.stream) return
   if (isLostInTransit(state.network, body.member - 1, endpoint, body.sentAt)) {
     const member = state.members[body.member - 1]
     member.watches = member.watches.filter(w => w.watcher !== watcher.id)
@@ -203,15 +203,15 @@ export function handleWatchEvents(state: EtcdState, kernel: Kernel, body: WatchB
     return
   }
   if (body.cancelReason !== EndReason.None) {
-    watcher.cancelled = body.cancelReason
+    watcher.cancelReason = body.cancelReason
     watcher.member = 0
     record(kernel.trace, kernel.now, Code.WatchCancelled, watcher.client, watcher.id, body.cancelReason, body.compacted)
     printWatchCancellation(state, kernel, watcher)
     return
   }
   // Duplicate sent after a resumption.
-  if (body.revision < watcher.next) return
-  watcher.next = body.revision + 1
+  if (body.revision < watcher.nextRevision) return
+  watcher.nextRevision = body.revision + 1
   watcher.eventCount += body.events.length
   watcher.received = [...watcher.received.slice(1 - MAX_BATCHES), body]
   record(
@@ -230,13 +230,13 @@ export function handleWatchEvents(state: EtcdState, kernel: Kernel, body: WatchB
 /** The client looks for a member that can serve its watch. */
 export function handleWatchResume(state: EtcdState, kernel: Kernel, watcherId: number): void {
   const watcher = state.watchers[watcherId]
-  if (watcher.cancelled !== EndReason.None) return
+  if (watcher.cancelReason !== EndReason.None) return
   const client = state.clients[watcher.client]
   for (const name of isProxyAvailable(state, client) ? client.description.endpoints : []) {
     const member = state.members.find(m => m.name === name) as Member
     const isReachable =
       !isCut(state.network, client.endpoint, member.id - 1) && !isCut(state.network, member.id - 1, client.endpoint)
-    if (!isReachable || !member.serves || kernel.processes[member.id - 1].status !== ProcessStatus.Up) continue
+    if (!isReachable || !member.acceptsClients || kernel.processes[member.id - 1].status !== ProcessStatus.Up) continue
     const arrival = transmit(state.network, kernel.now, client.endpoint, member.id - 1)
     if (arrival < 0) break
     enqueue(kernel.queue, arrival, ScheduledKind.WatchOpen, member.id - 1, ANY_LIFE, watcherId)
@@ -247,15 +247,15 @@ export function handleWatchResume(state: EtcdState, kernel: Kernel, watcherId: n
 
 /** Resumes a watch on this member, from the next revision that the client expects. */
 export function handleWatchOpen(state: EtcdState, kernel: Kernel, member: Member, watcherId: number): void {
-  if (state.watchers[watcherId].cancelled !== EndReason.None) return
-  if (member.node === null || !member.serves) scheduleResume(kernel, watcherId)
+  if (state.watchers[watcherId].cancelReason !== EndReason.None) return
+  if (member.node === null || !member.acceptsClients) scheduleResume(kernel, watcherId)
   else serveWatch(state, kernel, member, watcherId)
 }
 
 /** Cancels a watch from the client side and notifies its member. */
 export function closeWatch(state: EtcdState, kernel: Kernel, watcher: Watcher): void {
   const { id: watcherId, member, client } = watcher
-  watcher.cancelled = EndReason.Interrupted
+  watcher.cancelReason = EndReason.Interrupted
   watcher.member = 0
   record(kernel.trace, kernel.now, Code.WatchCancelled, client, watcherId, EndReason.Interrupted, 0)
   if (member === 0) return

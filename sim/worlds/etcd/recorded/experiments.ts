@@ -62,7 +62,7 @@ export function runningTestbed(seed: number, options: TestbedOptions = {}): Etcd
   runUntil(engine, WARM_UP_US + seededInt(engine, 'moment', 1_000_000))
   waitUntil(
     engine,
-    () => leaderOf(engine) !== undefined && engine.state.members.every(m => m.node === null || m.serves),
+    () => leaderOf(engine) !== undefined && engine.state.members.every(m => m.node === null || m.acceptsClients),
   )
   return engine
 }

@@ -215,7 +215,7 @@ describe('bootstrap-alone', () => {
     const terms = mapSeeds(40, seed => {
       const engine = createTestbed(seed, { preVote: false, startTimesUs: [0, null, null] })
       waitMs(engine, 50_000)
-      expect(memberOf(engine, 'm1').serves).toBe(false)
+      expect(memberOf(engine, 'm1').acceptsClients).toBe(false)
       return memberOf(engine, 'm1').node?.term ?? 0
     })
     // Recorded: term 40 after about 56 s, i.e. 1.45 s per campaign.

@@ -47,7 +47,7 @@ describe('a write that only the leader has logged', () => {
     for (const seed of mapSeeds(30, s => s)) {
       const { engine, oldLeader, followers } = writeWithoutQuorum(seed, 'crash')
       applyToMembers(engine, 'restart', ...followers)
-      waitUntil(engine, () => leaderOf(engine) !== undefined && followers.every(m => m.serves))
+      waitUntil(engine, () => leaderOf(engine) !== undefined && followers.every(m => m.acceptsClients))
       expect(runCommand(engine, `etcdctl --endpoints=${followers[0].name}:2379 get k`).out).toEqual(['k', 'committed'])
       expect(waitForOutcome(engine, startPut(engine, currentLeader(engine), 'NEWVALUE')).outcome).toBe(Outcome.Ok)
       applyToMembers(engine, 'restart', oldLeader)

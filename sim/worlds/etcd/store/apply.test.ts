@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { Operation, StoreRequest, TxnRequest } from '../clients/request.ts'
 import { ERRORS } from '../errors.ts'
 import { applyToStore, eventsOf } from './apply.ts'
-import { attachedKeys, createStore, rangeStore } from './store.ts'
+import { attachedKeys, createStore, readRange } from './store.ts'
 
 const put = (key: string, value = 'v', lease = 0) => ({ kind: 'put', key, value, lease }) as const
 const del = (key: string, end?: string) => ({ kind: 'delete', key, end }) as const
@@ -24,7 +24,7 @@ function storeAfter(...requests: StoreRequest[]) {
 describe('a put', () => {
   it('creates a key at the next revision, then raises its version', () => {
     const store = storeAfter(put('a', '1'), put('b'), put('a', '2'))
-    expect(rangeStore(store, get('a'))).toEqual({
+    expect(readRange(store, get('a'))).toEqual({
       kind: 'range',
       revision: 4,
       count: 1,
@@ -160,22 +160,22 @@ describe('a range', () => {
   const store = storeAfter(put('b'), put('a'), put('c'), { kind: 'compact', revision: 3 })
 
   it('counts all keys whatever its limit', () => {
-    expect(rangeStore(store, get('a', { end: 'z', limit: 2 }))).toMatchObject({
+    expect(readRange(store, get('a', { end: 'z', limit: 2 }))).toMatchObject({
       kvs: [{ key: 'a' }, { key: 'b' }],
       count: 3,
       more: true,
     })
-    expect(rangeStore(store, get('a', { end: 'z', limit: 3 }))).toMatchObject({ count: 3, more: false })
+    expect(readRange(store, get('a', { end: 'z', limit: 3 }))).toMatchObject({ count: 3, more: false })
   })
 
   it('reads as far back as the compacted revision, and not ahead', () => {
-    expect(rangeStore(store, get('a', { end: '\0', revision: 3 }))).toMatchObject({ revision: 4, count: 2 })
-    expect(rangeStore(store, get('a', { revision: 2 }))).toEqual({
+    expect(readRange(store, get('a', { end: '\0', revision: 3 }))).toMatchObject({ revision: 4, count: 2 })
+    expect(readRange(store, get('a', { revision: 2 }))).toEqual({
       kind: 'error',
       revision: 4,
       error: ERRORS.compacted.text,
     })
-    expect(rangeStore(store, get('a', { revision: 5 }))).toEqual({
+    expect(readRange(store, get('a', { revision: 5 }))).toEqual({
       kind: 'error',
       revision: 4,
       error: ERRORS.futureRevision.text,
@@ -183,7 +183,7 @@ describe('a range', () => {
   })
 
   it('returns key-values without their history', () => {
-    expect(rangeStore(store, get('a'))).toHaveProperty('kvs.0', {
+    expect(readRange(store, get('a'))).toHaveProperty('kvs.0', {
       key: 'a',
       value: 'v',
       createRevision: 3,

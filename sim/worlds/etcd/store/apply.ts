@@ -21,7 +21,7 @@ import { grantLease, revokeLease } from './lessor.ts'
 import { keyValueOf } from './records.ts'
 import type { KeyRecord } from './records.ts'
 import { recordBytes } from './size.ts'
-import { attachedKeys, existingRecordsIn, rangeStore, errorResponse } from './store.ts'
+import { attachedKeys, existingRecordsIn, readRange, errorResponse } from './store.ts'
 import type { Store } from './store.ts'
 import { eventOf } from './watch.ts'
 
@@ -155,7 +155,7 @@ function commitTxn(txn: WriteTxn, response: StoreResponse): ApplyResult {
 }
 
 function execute(txn: WriteTxn, operation: Operation): StoreResponse {
-  if (operation.kind === 'range') return rangeStore(txn.store, operation, currentRevision(txn))
+  if (operation.kind === 'range') return readRange(txn.store, operation, currentRevision(txn))
   if (operation.kind === 'delete') return deleteRange(txn, operation)
   return put(txn, operation)
 }

@@ -19,7 +19,7 @@ import type { KeyRecord } from './records.ts'
 import { validateRequest } from './validate.ts'
 import { recordBytes } from './size.ts'
 import { applyRestoreOptions, snapshotOf, storeFrom } from './snapshot.ts'
-import { attachedKeys, copyStore, createStore, rangeStore } from './store.ts'
+import { attachedKeys, copyStore, createStore, readRange } from './store.ts'
 import type { Store } from './store.ts'
 import { eventsSince } from './watch.ts'
 
@@ -275,11 +275,11 @@ describe('the store and its naive model', () => {
           applyToModel(model, r)
         }
         for (const read of reads) {
-          expect(rangeStore(store, read)).toEqual(modelRange(model, model.states.at(-1)!, revisionOf(model), read))
+          expect(readRange(store, read)).toEqual(modelRange(model, model.states.at(-1)!, revisionOf(model), read))
         }
         for (let at = 1; at <= store.revision + 1; at++) {
           const whole = { kind: 'range' as const, ...ALL_KEYS, revision: at }
-          expect(rangeStore(store, whole)).toEqual(modelRange(model, model.states.at(-1)!, revisionOf(model), whole))
+          expect(readRange(store, whole)).toEqual(modelRange(model, model.states.at(-1)!, revisionOf(model), whole))
         }
       }),
       { numRuns: 300 },
@@ -383,7 +383,7 @@ describe('a restored cluster', () => {
         const restored = storeFrom(applyRestoreOptions(snapshotOf(store), { bumpRevision, markCompacted: true }))
         const read = { kind: 'range' as const, ...ALL_KEYS }
         expect(restored.revision).toBe(store.revision + bumpRevision)
-        expect(rangeStore(restored, read)).toEqual({ ...rangeStore(store, read), revision: restored.revision })
+        expect(readRange(restored, read)).toEqual({ ...readRange(store, read), revision: restored.revision })
         expect(eventsSince(restored, ALL_KEYS, store.revision)).toEqual({ compactRevision: restored.revision })
         expect(eventsSince(restored, ALL_KEYS, restored.revision)).toEqual([])
         expect(allRecords(restored).every(record => record.previous === null && !record.deleted)).toBe(true)

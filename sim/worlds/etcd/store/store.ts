@@ -35,20 +35,24 @@ export function copyStore(store: Store): Store {
 }
 
 /**
- * Reads a range, sorted by key; `count` ignores the limit. Errors: `futureRevision`, `compacted`. `current` is the
- * default revision, which a running transaction sets to its own.
+ * Reads a range, sorted by key; `count` ignores the limit. Errors: `futureRevision`, `compacted`. A running
+ * transaction passes its own `currentRevision`.
  */
-export function rangeStore(store: Store, request: RangeRequest, current: number = store.revision): StoreResponse {
+export function readRange(
+  store: Store,
+  request: RangeRequest,
+  currentRevision: number = store.revision,
+): StoreResponse {
   const requestedRevision = request.revision ?? 0
-  if (requestedRevision > current) return errorResponse(store, 'futureRevision')
-  const revision = requestedRevision > 0 ? requestedRevision : current
+  if (requestedRevision > currentRevision) return errorResponse(store, 'futureRevision')
+  const revision = requestedRevision > 0 ? requestedRevision : currentRevision
   if (revision < store.compacted) return errorResponse(store, 'compacted')
   const matches = existingRecordsIn(store, request, revision)
   const limit = request.limit ?? 0
   const page = limit > 0 ? matches.slice(0, limit) : matches
   return {
     kind: 'range',
-    revision: current,
+    revision: currentRevision,
     kvs: page.map(keyValueOf),
     count: matches.length,
     more: page.length < matches.length,

@@ -48,8 +48,8 @@ export function createRecorder(): Recorder {
  * its own (e.g. a Raft panic) without having been removed.
  */
 export function recordStep(recorder: Recorder, state: EtcdState, kernel: Kernel): string | null {
-  for (const { id, next, received } of state.watchers) {
-    const recorded = (recorder.watches[id] ??= { startRevision: next, received: [], batches: [] })
+  for (const { id, nextRevision, received } of state.watchers) {
+    const recorded = (recorder.watches[id] ??= { startRevision: nextRevision, received: [], batches: [] })
     if (recorded.received === received) continue
     const lastRecordedBatch = recorded.received.at(-1)
     recorded.batches.push(

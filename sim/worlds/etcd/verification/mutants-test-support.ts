@@ -176,8 +176,8 @@ export const mutants: readonly EtcdMutant[] = [
     caughtBy: 'serializable-reads',
     seed: 1,
     replace: (original: typeof store): Partial<typeof store> => ({
-      rangeStore(kvStore, request, ...rest) {
-        const reply = original.rangeStore(kvStore, request, ...rest)
+      readRange(kvStore, request, ...rest) {
+        const reply = original.readRange(kvStore, request, ...rest)
         return reply.kind === 'range' && request.serializable && reply.kvs.length > 2
           ? { ...reply, kvs: reply.kvs.slice(1) }
           : reply

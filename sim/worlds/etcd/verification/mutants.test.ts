@@ -138,17 +138,20 @@ describe('a member restored from a backup into a running cluster', () => {
       }
       if (at === 12_000_000) act({ type: 'restart', member: 'm3' })
     }
-    return { verdict: checkHistory(recordedRequests(state.requests)).verdict, serves: state.members[2].serves }
+    return {
+      verdict: checkHistory(recordedRequests(state.requests)).verdict,
+      acceptsClients: state.members[2].acceptsClients,
+    }
   }
 
   it('with a different token belongs to another cluster and serves no requests', () => {
     for (let seed = 1; seed <= 5; seed++)
-      expect(restoreIntoRunningCluster(seed, 'other-token')).toEqual({ verdict: 'linearizable', serves: false })
+      expect(restoreIntoRunningCluster(seed, 'other-token')).toEqual({ verdict: 'linearizable', acceptsClients: false })
   })
 
   it('with the default token joins with a divergent store, which the history checker detects', () => {
     for (let seed = 1; seed <= 5; seed++)
-      expect(restoreIntoRunningCluster(seed)).toEqual({ verdict: 'not-linearizable', serves: true })
+      expect(restoreIntoRunningCluster(seed)).toEqual({ verdict: 'not-linearizable', acceptsClients: true })
   })
 })
 

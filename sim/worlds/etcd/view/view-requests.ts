@@ -59,7 +59,7 @@ export function requestView(state: EtcdState, request: Request, lost: boolean): 
     answeredAt: request.answeredAt,
     outcome: OUTCOMES[request.outcome],
     ...(lost && { lost }),
-    ended: END_REASONS[request.ended].word,
+    ended: END_REASONS[request.ended].name,
     error: END_REASONS[request.ended].text || (request.reply?.kind === 'error' ? request.reply.error : ''),
   }
 }
@@ -98,7 +98,7 @@ function watchView(state: EtcdState, { id }: Request): Pick<RequestView, 'seen' 
     ...(lastEvent && {
       seen: lastEvent.type === 'put' ? `${lastEvent.kv.key}=${lastEvent.kv.value}` : `−${lastEvent.kv.key}`,
     }),
-    ...(watcher?.cancelled === EndReason.Compacted && { stale: true, ...currentValueOf(state, watcher.range.key) }),
+    ...(watcher?.cancelReason === EndReason.Compacted && { stale: true, ...currentValueOf(state, watcher.range.key) }),
   }
 }
 

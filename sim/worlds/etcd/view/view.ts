@@ -96,6 +96,7 @@ export interface MemberView {
   /** Ticks since it last heard from a leader, out of `timeout`; 0 for a leader. */
   readonly elapsed: number
   readonly timeout: number
+  /** A disk sync is in progress. */
   readonly writing: boolean
   /** Time of one sync of its disk, µs. */
   readonly fsync: number
@@ -112,6 +113,7 @@ export interface MessageView {
   readonly entries: number
   readonly commit: number
   readonly index: number
+  /** A Raft rejection, or an error returned to a client. */
   readonly refused: boolean
   /** A heartbeat, or its response, that confirms leadership for a linearizable read. */
   readonly checks?: true
@@ -158,6 +160,7 @@ const EXIT_CAUSE_NAMES = [undefined, undefined, 'site-lost', 'panicked', 'remove
 export function view(state: EtcdState, kernel: Kernel): EtcdView {
   const { voters, learners } = latestMembership(state)
   const isLost = createLostWriteDetector(state, kernel)
+  const { availableDuration, measuredDuration } = availableTime(state, kernel.now)
   return {
     sites: state.network.sites,
     members: state.members.map(m => memberView(state, kernel, m)),
@@ -169,7 +172,12 @@ export function view(state: EtcdState, kernel: Kernel): EtcdView {
     learners,
     quorum: majorityOf(voters.length),
     electionTimeout: state.settings.electionTicks * state.settings.heartbeatInterval,
-    served: { can: state.availability.available, since: state.availability.since, ...availableTime(state, kernel.now) },
+    served: {
+      can: state.availability.available,
+      since: state.availability.since,
+      could: availableDuration,
+      of: measuredDuration,
+    },
   }
 }
 
