@@ -11,31 +11,31 @@ import { useSlideContext, useIsDisplayed } from '../composables/slidev.ts'
 /** When Slidev preloads all slides, counted from page load. */
 const PRELOAD_AT_MS = 3_000
 
-const wanted = useIsDisplayed()
+const isDisplayed = useIsDisplayed()
 const { $frontmatter } = useSlideContext()
-const run = shallowRef<Component | null>(null)
-const failure = shallowRef('')
-const error = computed(() => $frontmatter.scenarioError ?? failure.value)
+const runComponent = shallowRef<Component | null>(null)
+const loadError = shallowRef('')
+const error = computed(() => $frontmatter.scenarioError ?? loadError.value)
 let isRequested = false
 
 function load(): void {
   if (isRequested) return
   isRequested = true
-  const load = $frontmatter.beside === undefined ? import('./stage/SlideRun.vue') : import('./pair/PairRun.vue')
-  load.then(
+  const moduleImport = $frontmatter.beside === undefined ? import('./stage/SlideRun.vue') : import('./pair/PairRun.vue')
+  moduleImport.then(
     module => {
-      run.value = module.default
+      runComponent.value = module.default
     },
     (reason: Error) => {
-      failure.value = reason.message
+      loadError.value = reason.message
     },
   )
 }
 
 watch(
-  wanted,
-  now => {
-    if (now) load()
+  isDisplayed,
+  displayed => {
+    if (displayed) load()
   },
   { immediate: true },
 )
@@ -44,7 +44,7 @@ onUnmounted(() => clearTimeout(preloadTimer))
 </script>
 
 <template>
-  <component :is="run" v-if="run && !error">
+  <component :is="runComponent" v-if="runComponent && !error">
     <template v-if="$slots.default" #default><slot /></template>
   </component>
   <div v-else class="run" data-waitfor=".scene, .run-error">

@@ -18,12 +18,12 @@ describe('parseBoard', () => {
     ['4 −3 −4', 4, 2, 3],
     ['1/1/1 −C', 3, 2, 2],
     ['3/0 −A −1', 3, 0, 2],
-  ])('%s: %i declared, %i left, %i needed', (placing, declared, present, needed) => {
-    expect(votesOf(parseBoard(placing))).toEqual({ declared, present, needed, decides: present >= needed })
+  ])('%s: %i declared, %i left, %i needed', (placement, declared, present, needed) => {
+    expect(votesOf(parseBoard(placement))).toEqual({ declared, present, needed, decides: present >= needed })
   })
 
-  it.each(['', '0/0', '4/4', '1/1/1/1', '2,1', '2/1 A', '2/1 −C', '2/1 −4', '-1/3'])('rejects « %s »', placing => {
-    expect(() => parseBoard(placing)).toThrow(/«/)
+  it.each(['', '0/0', '4/4', '1/1/1/1', '2,1', '2/1 A', '2/1 −C', '2/1 −4', '-1/3'])('rejects « %s »', placement => {
+    expect(() => parseBoard(placement)).toThrow(/«/)
   })
 })
 
@@ -63,7 +63,7 @@ describe('applyMove', () => {
         expect(controlPlanes.length).toBeGreaterThanOrEqual(1)
         expect(controlPlanes.length).toBeLessThanOrEqual(MAX_CONTROL_PLANES)
         expect(new Set(controlPlanes.map(c => c.name)).size).toBe(controlPlanes.length)
-        for (const { site: where } of controlPlanes) expect(sites).toContain(where)
+        for (const { site: controlPlaneSite } of controlPlanes) expect(sites).toContain(controlPlaneSite)
         for (const lost of lostSites) expect(SITES).toContain(lost)
       }),
     )

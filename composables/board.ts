@@ -37,7 +37,7 @@ export type Move =
  * @throws Error if the placement is invalid
  */
 export function parseBoard(placement: string): Board {
-  const [layout, ...lost] = placement.split(' ')
+  const [layout, ...lostTokens] = placement.split(' ')
   const counts = layout.split('/').map(Number)
   const total = counts.reduce((a, b) => a + b, 0)
   if (
@@ -51,18 +51,22 @@ export function parseBoard(placement: string): Board {
     )
   }
   const sites = SITES.slice(0, counts.length)
-  const places = counts.flatMap((count, i) => Array.from({ length: count }, () => sites[i]))
-  const names = lost.map(l => l.slice(1))
-  const known = names.every(
+  const siteByIndex = counts.flatMap((count, i) => Array.from({ length: count }, () => sites[i]))
+  const lostNames = lostTokens.map(l => l.slice(1))
+  const areLossesValid = lostNames.every(
     (name, i) =>
-      lost[i].startsWith('−') &&
-      ((sites as readonly string[]).includes(name) || places[Number(name) - 1] !== undefined),
+      lostTokens[i].startsWith('−') &&
+      ((sites as readonly string[]).includes(name) || siteByIndex[Number(name) - 1] !== undefined),
   )
-  if (!known) throw new Error(`« ${placement} » perd quelque chose qui n’y est pas.`)
+  if (!areLossesValid) throw new Error(`« ${placement} » perd quelque chose qui n’y est pas.`)
   return {
     sites,
-    lostSites: sites.filter(site => names.includes(site)),
-    controlPlanes: places.map((site, i) => ({ name: `cp${i + 1}`, site, lost: names.includes(String(i + 1)) })),
+    lostSites: sites.filter(site => lostNames.includes(site)),
+    controlPlanes: siteByIndex.map((site, i) => ({
+      name: `cp${i + 1}`,
+      site,
+      lost: lostNames.includes(String(i + 1)),
+    })),
   }
 }
 
@@ -84,10 +88,10 @@ export function applyMove(board: Board, move: Move): Board {
       }
     case 'add': {
       if (controlPlanes.length >= MAX_CONTROL_PLANES || !sites.includes(move.site)) return board
-      const free = Array.from({ length: MAX_CONTROL_PLANES }, (_, i) => `cp${i + 1}`).find(
+      const unusedName = Array.from({ length: MAX_CONTROL_PLANES }, (_, i) => `cp${i + 1}`).find(
         name => !controlPlanes.some(c => c.name === name),
       )!
-      return { ...board, controlPlanes: [...controlPlanes, { name: free, site: move.site, lost: false }] }
+      return { ...board, controlPlanes: [...controlPlanes, { name: unusedName, site: move.site, lost: false }] }
     }
     case 'remove': {
       const last = controlPlanes.findLast(c => c.site === move.site)
@@ -97,9 +101,9 @@ export function applyMove(board: Board, move: Move): Board {
     }
     case 'third': {
       if (sites.length < 3) return { ...board, sites: SITES }
-      const left = controlPlanes.filter(c => c.site !== 'C')
-      return left.length > 0
-        ? { sites: SITES.slice(0, 2), lostSites: lostSites.filter(s => s !== 'C'), controlPlanes: left }
+      const remaining = controlPlanes.filter(c => c.site !== 'C')
+      return remaining.length > 0
+        ? { sites: SITES.slice(0, 2), lostSites: lostSites.filter(s => s !== 'C'), controlPlanes: remaining }
         : board
     }
   }

@@ -2,11 +2,11 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { effectScope } from 'vue'
 import type { EffectScope } from 'vue'
-import { keepClickerHarmless, keepSpeakerKeys } from './focus.ts'
+import { neutralizeClickerKeys, releaseFocusForShortcuts } from './focus.ts'
 import { activeElement } from './slidev.ts'
 
 let scope: EffectScope
-let isTalk: boolean
+let isShowingSlides: boolean
 beforeEach(() => {
   vi.useFakeTimers()
   document.body.innerHTML = `
@@ -16,8 +16,8 @@ beforeEach(() => {
     <div role="menu"><button id="item" role="menuitem">Arrêter</button></div> <dialog open><button id="asked">Copier</button></dialog>
     <input id="text" type="text"> <textarea id="area"></textarea> <div id="editor" contenteditable="true" tabindex="0"></div>`
   scope = effectScope()
-  isTalk = true
-  scope.run(() => keepSpeakerKeys(() => isTalk))
+  isShowingSlides = true
+  scope.run(() => releaseFocusForShortcuts(() => isShowingSlides))
 })
 afterEach(() => {
   scope.stop()
@@ -32,12 +32,12 @@ function focus(id: string): HTMLElement {
 }
 
 /** Simulates a browser's click sequence: pointerdown, focus, pointerup, click. */
-function clickOn(id: string, { byKeyboardSince = false } = {}): { focusedInClick: boolean } {
+function clickOn(id: string, { hasKeyboardFocus = false } = {}): { focusedInClick: boolean } {
   const element = document.getElementById(id)!
   // happy-dom does not distinguish :focus-visible from pointer focus.
   const matches = element.matches.bind(element)
   vi.spyOn(element, 'matches').mockImplementation((selector: string) =>
-    selector === ':focus-visible' ? byKeyboardSince && document.activeElement === element : matches(selector),
+    selector === ':focus-visible' ? hasKeyboardFocus && document.activeElement === element : matches(selector),
   )
   let focusedInClick = false
   element.addEventListener(
@@ -61,7 +61,7 @@ function press(key: string, init: KeyboardEventInit = {}): void {
   )
 }
 
-describe('a click of the mouse', () => {
+describe('a mouse click', () => {
   it.each(['button', 'link', 'summary', 'range', 'checkbox'])('blurs a %s after the click is handled', id => {
     expect(clickOn(id)).toEqual({ focusedInClick: true })
     expect(document.activeElement).toBe(document.body)
@@ -79,18 +79,18 @@ describe('a click of the mouse', () => {
   })
 
   it('keeps focus on pages other than the slides', () => {
-    isTalk = false
+    isShowingSlides = false
     clickOn('range')
     expect(document.activeElement?.id).toBe('range')
   })
 
   it('keeps keyboard focus', () => {
-    clickOn('button', { byKeyboardSince: true })
+    clickOn('button', { hasKeyboardFocus: true })
     expect(document.activeElement?.id).toBe('button')
   })
 })
 
-describe('a key of the clicker or the speaker', () => {
+describe('a clicker key or speaker shortcut', () => {
   it.each([
     'PageDown',
     'ArrowRight',
@@ -108,16 +108,16 @@ describe('a key of the clicker or the speaker', () => {
     'r',
     '/',
   ])('%s blurs a button before other listeners run', key => {
-    const seen: (string | undefined)[] = []
+    const focusedIds: (string | undefined)[] = []
     const recordFocus = () => {
-      seen.push(document.activeElement?.id)
+      focusedIds.push(document.activeElement?.id)
     }
-    const atButton = focus('button')
-    atButton.addEventListener('keydown', recordFocus)
+    const button = focus('button')
+    button.addEventListener('keydown', recordFocus)
     document.addEventListener('keydown', recordFocus, { capture: true, once: true })
     window.addEventListener('keydown', recordFocus, { once: true })
     press(key)
-    expect(seen).toEqual(['', '', ''])
+    expect(focusedIds).toEqual(['', '', ''])
   })
 
   it.each(['link', 'summary', 'range', 'checkbox'])('blurs a %s', id => {
@@ -167,7 +167,7 @@ it('a menu keeps focus on up and down, and a dialog on all but page keys', () =>
 })
 
 it.each(['ArrowDown', 'ArrowRight', 'PageDown', 'g'])('%s keeps focus on pages other than the slides', key => {
-  isTalk = false
+  isShowingSlides = false
   for (const id of ['range', 'button', 'text']) {
     focus(id)
     press(key)
@@ -189,22 +189,22 @@ it('stops when its effect scope is disposed', () => {
 })
 
 describe('the start and stop keys of a clicker', () => {
-  function pressed(init: KeyboardEventInit): KeyboardEvent {
+  function dispatchKeydown(init: KeyboardEventInit): KeyboardEvent {
     const event = new KeyboardEvent('keydown', { bubbles: true, cancelable: true, ...init })
     document.body.dispatchEvent(event)
     return event
   }
 
   it.each([{ key: 'F5' }, { key: 'F5', shiftKey: true }])('%j does not reload the window', init => {
-    scope.run(keepClickerHarmless)
-    expect(pressed(init).defaultPrevented).toBe(true)
+    scope.run(neutralizeClickerKeys)
+    expect(dispatchKeydown(init).defaultPrevented).toBe(true)
   })
 
   it.each([{ key: 'F5', ctrlKey: true }, { key: 'r', ctrlKey: true }, { key: 'r', metaKey: true }, { key: 'Escape' }])(
     '%j is not prevented',
     init => {
-      scope.run(keepClickerHarmless)
-      expect(pressed(init).defaultPrevented).toBe(false)
+      scope.run(neutralizeClickerKeys)
+      expect(dispatchKeydown(init).defaultPrevented).toBe(false)
     },
   )
 
@@ -212,13 +212,13 @@ describe('the start and stop keys of a clicker', () => {
     const keyboard = { lock: vi.fn(() => Promise.resolve()), unlock: vi.fn() }
     vi.stubGlobal('navigator', { keyboard })
     // happy-dom has no full screen.
-    const fullscreen = (element: Element | null) =>
+    const setFullscreenElement = (element: Element | null) =>
       Object.defineProperty(document, 'fullscreenElement', { value: element, configurable: true })
-    scope.run(keepClickerHarmless)
-    fullscreen(document.body)
+    scope.run(neutralizeClickerKeys)
+    setFullscreenElement(document.body)
     document.dispatchEvent(new Event('fullscreenchange'))
     expect(keyboard.lock.mock.calls).toEqual([[['Escape']]])
-    fullscreen(null)
+    setFullscreenElement(null)
     document.dispatchEvent(new Event('fullscreenchange'))
     expect(keyboard.unlock).toHaveBeenCalledTimes(1)
     vi.unstubAllGlobals()

@@ -1,7 +1,7 @@
 /**
- * Keeps the clicker and the speaker's shortcuts working. Slidev ignores keys while a button or link has focus, so this
- * module blurs a control after a click, or when a key it does not use is pressed. It also neutralizes the clicker's
- * start and stop keys (F5 and Escape).
+ * Keeps the clicker (presentation remote) and the speaker's shortcuts working. Slidev ignores keys while a button or
+ * link has focus, so this module blurs a control after a click, or when a key it does not use is pressed. It also
+ * neutralizes the clicker's start and stop keys (F5 and Escape).
  */
 import { useEventListener } from '@vueuse/core'
 import { activeElement } from './slidev.ts'
@@ -16,13 +16,13 @@ export const isPageKey = ({ key }: KeyboardEvent): boolean => PAGE_KEYS.has(key)
 function focusedControl(): HTMLElement | null {
   const focused = document.activeElement
   if (!(focused instanceof HTMLElement)) return null
-  const isSlider =
+  const isNonTextInput =
     focused instanceof HTMLInputElement && ['range', 'checkbox', 'radio', 'button'].includes(focused.type)
-  return isSlider || focused.matches('button, a, summary') ? focused : null
+  return isNonTextInput || focused.matches('button, a, summary') ? focused : null
 }
 
 /** Whether a key should go to the deck rather than to the focused control. */
-function isTalkKey(event: KeyboardEvent, control: HTMLElement): boolean {
+function isDeckShortcut(event: KeyboardEvent, control: HTMLElement): boolean {
   const { key, ctrlKey, metaKey, altKey } = event
   if (isPageKey(event)) return true
   // Browser shortcuts and keys pressed inside a dialog are left alone.
@@ -34,16 +34,16 @@ function isTalkKey(event: KeyboardEvent, control: HTMLElement): boolean {
 /**
  * Blurs controls that would block the deck's shortcuts, until the current effect scope is disposed.
  *
- * @param isTalk whether the window is showing slides; focus is left alone on other pages
+ * @param isShowingSlides false on other pages, where focus is left alone
  */
-export function keepSpeakerKeys(isTalk: () => boolean): void {
+export function releaseFocusForShortcuts(isShowingSlides: () => boolean): void {
   // Blur only after the click is handled, and never remove keyboard focus.
   useEventListener(
     window,
     'pointerup',
     () =>
       setTimeout(() => {
-        const control = isTalk() ? focusedControl() : null
+        const control = isShowingSlides() ? focusedControl() : null
         if (control && !control.matches(':focus-visible')) control.blur()
       }),
     { capture: true },
@@ -52,9 +52,9 @@ export function keepSpeakerKeys(isTalk: () => boolean): void {
     window,
     'keydown',
     event => {
-      if (!isTalk()) return
+      if (!isShowingSlides()) return
       const control = focusedControl()
-      if (control && isTalkKey(event, control)) control.blur()
+      if (control && isDeckShortcut(event, control)) control.blur()
       if (isPageKey(event) && document.activeElement instanceof HTMLInputElement) document.activeElement.blur()
       // Firefox fires no blur event when the focused element is removed, so Slidev's copy would stay stale.
       activeElement.value = document.activeElement
@@ -73,7 +73,7 @@ interface Keyboard {
  * Neutralizes the clicker's start key (F5 or Shift+F5), which would reload the page; Ctrl+R still reloads. Its stop key
  * (Escape) would exit full screen, so where Keyboard Lock exists, exiting takes a long press.
  */
-export function keepClickerHarmless(): void {
+export function neutralizeClickerKeys(): void {
   useEventListener(
     window,
     'keydown',

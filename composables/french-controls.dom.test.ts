@@ -2,13 +2,13 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { effectScope } from 'vue'
 import type { EffectScope } from 'vue'
-import { inFrench, translateControls } from './french-controls.ts'
+import { toFrench, translateControls } from './french-controls.ts'
 
 let scope: EffectScope
 beforeEach(() => {
   document.body.innerHTML = `<div id="app"><div class="grid-container">
     <div class="grid-section main"><div id="head"><span> Current </span></div><div class="slidev-slide-container"><p id="slide">Next</p></div></div>
-    <div class="grid-section note"><div class="slidev-note"><p id="said">Next</p></div><div class="slidev-note italic"><p id="none">No notes.</p></div></div>
+    <div class="grid-section note"><div class="slidev-note"><p id="note">Next</p></div><div class="slidev-note italic"><p id="none">No notes.</p></div></div>
     <nav><button id="full" title="Enter fullscreen"><span>Enter fullscreen</span></button></nav>
   </div></div>`
   scope = effectScope()
@@ -16,7 +16,7 @@ beforeEach(() => {
 })
 afterEach(() => scope.stop())
 
-const settled = () => new Promise(done => setTimeout(done))
+const flushObservers = () => new Promise(done => setTimeout(done))
 const text = (id: string) => document.getElementById(id)?.textContent?.trim()
 
 it('translates labels, headings and tooltips', () => {
@@ -27,9 +27,9 @@ it('translates labels, headings and tooltips', () => {
 
 it('leaves slides and notes alone', async () => {
   document.getElementById('slide')!.append('Current')
-  await settled()
+  await flushObservers()
   expect(text('slide')).toBe('NextCurrent')
-  expect(text('said')).toBe('Next')
+  expect(text('note')).toBe('Next')
 })
 
 describe('keeps translating', () => {
@@ -37,7 +37,7 @@ describe('keeps translating', () => {
     const button = document.getElementById('full')!
     button.title = 'Close fullscreen'
     button.firstElementChild!.textContent = 'Close fullscreen'
-    await settled()
+    await flushObservers()
     expect([button.title, button.textContent]).toEqual(['Quitter le plein écran', 'Quitter le plein écran'])
   })
 
@@ -46,7 +46,7 @@ describe('keeps translating', () => {
       .querySelector('.main')!
       .insertAdjacentHTML('beforeend', '<div id="clicks" title="Clicks in this slide: 5"></div>')
     document.querySelector('nav')!.insertAdjacentHTML('beforeend', '<div><b id="mode">Sync Mode</b></div>')
-    await settled()
+    await flushObservers()
     expect(document.getElementById('clicks')?.title).toBe('Clics de cette diapositive : 5')
     expect(text('mode')).toBe('Sens')
   })
@@ -54,11 +54,11 @@ describe('keeps translating', () => {
   it('until its scope ends', async () => {
     scope.stop()
     document.getElementById('full')!.title = 'Close fullscreen'
-    await settled()
+    await flushObservers()
     expect(document.getElementById('full')?.title).toBe('Close fullscreen')
   })
 })
 
 it('does not translate unknown text or Object.prototype keys', () => {
-  expect(['Le leader propose', '', 'constructor', 'Nextcloud'].map(inFrench)).toEqual([null, null, null, null])
+  expect(['Le leader propose', '', 'constructor', 'Nextcloud'].map(toFrench)).toEqual([null, null, null, null])
 })

@@ -134,58 +134,63 @@ const CONTROLS = [
 const CONTAINERS = '#app, .grid-container, .grid-section.main, .grid-section.next'
 
 /** Translates a Slidev string. Returns null for any other text. */
-export function inFrench(english: string): string | null {
+export function toFrench(english: string): string | null {
   const text = english.trim()
   if (Object.hasOwn(TRANSLATIONS, text)) return english.replace(text, () => TRANSLATIONS[text])
-  const pattern = PATTERNS.find(([form]) => form.test(text))
+  const pattern = PATTERNS.find(([regex]) => regex.test(text))
   return pattern ? text.replace(...pattern) : null
 }
 
 /** Keeps this window's controls translated until the current effect scope is disposed. */
 export function translateControls(): void {
-  const seen = new WeakSet<Node>()
-  const deep = new MutationObserver(changes => {
+  const observed = new WeakSet<Node>()
+  const controlObserver = new MutationObserver(changes => {
     for (const { target, addedNodes, type } of changes) {
       if (type === 'childList') addedNodes.forEach(node => translate(node))
       else translate(target, false)
     }
   })
-  const shallow = new MutationObserver(find)
+  const containerObserver = new MutationObserver(observeNewControls)
 
-  function find(): void {
-    for (const holder of document.querySelectorAll(CONTAINERS)) {
-      if (seen.has(holder)) continue
-      seen.add(holder)
-      shallow.observe(holder, { childList: true })
+  function observeNewControls(): void {
+    for (const container of document.querySelectorAll(CONTAINERS)) {
+      if (observed.has(container)) continue
+      observed.add(container)
+      containerObserver.observe(container, { childList: true })
     }
     for (const control of document.querySelectorAll(CONTROLS)) {
       // Slides are the author's text: never translate an element that contains one.
-      if (seen.has(control) || control.querySelector('.slidev-slide-container')) continue
-      seen.add(control)
+      if (observed.has(control) || control.querySelector('.slidev-slide-container')) continue
+      observed.add(control)
       translate(control)
-      deep.observe(control, { subtree: true, childList: true, characterData: true, attributeFilter: ATTRIBUTES })
+      controlObserver.observe(control, {
+        subtree: true,
+        childList: true,
+        characterData: true,
+        attributeFilter: ATTRIBUTES,
+      })
     }
   }
 
-  find()
+  observeNewControls()
   onScopeDispose(() => {
-    deep.disconnect()
-    shallow.disconnect()
+    controlObserver.disconnect()
+    containerObserver.disconnect()
   }, true)
 }
 
 /** Translates a node and, by default, its descendants. */
-function translate(node: Node, below = true): void {
+function translate(node: Node, includeDescendants = true): void {
   if (node instanceof Text) {
     // Never translate the speaker's notes.
     if (node.parentElement?.closest('.slidev-note:not(.italic)')) return
-    const french = inFrench(node.data)
+    const french = toFrench(node.data)
     if (french !== null && french !== node.data) node.data = french
   } else if (node instanceof Element) {
     for (const name of ATTRIBUTES) {
-      const french = inFrench(node.getAttribute(name) ?? '')
+      const french = toFrench(node.getAttribute(name) ?? '')
       if (french !== null) node.setAttribute(name, french)
     }
-    if (below) for (const child of node.childNodes) translate(child)
+    if (includeDescendants) for (const child of node.childNodes) translate(child)
   }
 }

@@ -3,7 +3,7 @@ import { nextTick, effectScope } from 'vue'
 import type { EffectScope } from 'vue'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { currentSlideNo, isPresenter, resetSlide } from '../test-support/slidev-client.ts'
-import { keepLandmarks } from './landmarks.ts'
+import { maintainLandmarks } from './landmarks.ts'
 
 const PRESENTER = `
   <div class="slidev-presenter">
@@ -35,7 +35,7 @@ function showPresenter(): void {
 
 it('adds landmarks to the slide, preview and notes, and makes the notes focusable', () => {
   showPresenter()
-  scope.run(keepLandmarks)
+  scope.run(maintainLandmarks)
   return nextTick(() => {
     expect($('#slideshow').getAttribute('role')).toBe('main')
     expect([...document.querySelectorAll('[role="region"]')].map(r => r.getAttribute('aria-label'))).toEqual([
@@ -48,7 +48,7 @@ it('adds landmarks to the slide, preview and notes, and makes the notes focusabl
 
 it('disables the inner of two nested buttons and keeps its label', async () => {
   showPresenter()
-  scope.run(keepLandmarks)
+  scope.run(maintainLandmarks)
   await nextTick()
   const [outer, inner] = [$('.outer'), $('.inner')]
   expect([inner.hasAttribute('disabled'), inner.style.pointerEvents]).toEqual([true, 'none'])
@@ -57,7 +57,7 @@ it('disables the inner of two nested buttons and keeps its label', async () => {
 
 it('patches elements created after navigation', async () => {
   document.body.innerHTML = ''
-  scope.run(keepLandmarks)
+  scope.run(maintainLandmarks)
   await nextTick()
   showPresenter()
   isPresenter.value = true

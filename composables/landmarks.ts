@@ -30,18 +30,18 @@ function addLandmarks(): void {
   }
 }
 
-/** Time allowed for Slidev's lazy components to load, ms. */
-const LOAD_DELAY = 2_000
+/** Time allowed for Slidev's lazy components to load. */
+const LAZY_LOAD_DELAY_MS = 2_000
 
 /** Reapplies the patches on navigation, because Slidev recreates its pages and notes. */
-export function keepLandmarks(): void {
+export function maintainLandmarks(): void {
   const nav = useNav()
   watch(
     [nav.isPlaying, nav.isPresenter, nav.currentSlideNo],
     (_now, _before, onCleanup) => {
       void nextTick(() => addLandmarks())
-      const later = setTimeout(addLandmarks, LOAD_DELAY)
-      onCleanup(() => clearTimeout(later))
+      const timer = setTimeout(addLandmarks, LAZY_LOAD_DELAY_MS)
+      onCleanup(() => clearTimeout(timer))
     },
     { immediate: true, flush: 'post' },
   )

@@ -4,13 +4,13 @@
  */
 import { shallowRef } from 'vue'
 
-const seen = new Set<string>()
+const alreadyShown = new Set<string>()
 
 /** Warnings currently displayed. */
 export const notices = shallowRef<readonly string[]>([])
 
-export function notify(sentence: string): void {
-  if (seen.has(sentence)) return
-  seen.add(sentence)
-  notices.value = [...notices.value, sentence]
+export function notify(message: string): void {
+  if (alreadyShown.has(message)) return
+  alreadyShown.add(message)
+  notices.value = [...notices.value, message]
 }

@@ -5,15 +5,15 @@
 import { publicAddress } from './public-address.ts'
 import { configs, pathPrefix } from './slidev.ts'
 
-/** Route that opens a shared run, which is encoded in the URL fragment. */
+/** The lab is the simulator's sandbox page. It opens the run encoded in the URL fragment. */
 export const LAB = '/labo'
-/** Fragment of the lab's URL that opens the first challenge. */
-export const CHALLENGES = 'defis'
+/** Fragment of the lab's URL that opens the first challenge (puzzle). */
+export const CHALLENGES_FRAGMENT = 'defis'
 
 /** Returns the deck's public URL without a trailing slash, or '' if none is configured. */
 export function publicUrl(): string {
-  const { publicUrl: written = '' } = (configs.themeConfig ?? {}) as { publicUrl?: string }
-  return publicAddress((import.meta.env.DECK_URL as string | undefined) || written) ?? ''
+  const { publicUrl: configured = '' } = (configs.themeConfig ?? {}) as { publicUrl?: string }
+  return publicAddress((import.meta.env.DECK_URL as string | undefined) || configured) ?? ''
 }
 
 /** Returns the public URL of a path, for printing and sharing, or '' if the deck has no public URL. */
@@ -22,7 +22,7 @@ export function publicHref(path: string): string {
   return base && `${base}${pathPrefix.endsWith('#/') ? '/#' : ''}${path}`
 }
 
-/** Media query for a phone in either orientation. */
+/** Matches a phone in either orientation. */
 export const PHONE = '(pointer: coarse) and (max-width: 640px), (pointer: coarse) and (max-height: 480px)'
 
 /**

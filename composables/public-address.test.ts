@@ -12,8 +12,8 @@ it.each([
   ['présentation.exemple.org', 'https://xn--prsentation-cbb.exemple.org'],
   ['', ''],
   ['  ', ''],
-])('normalizes “%s” to %s', (written, address) => {
-  expect(publicAddress(written)).toBe(address)
+])('normalizes “%s” to %s', (input, url) => {
+  expect(publicAddress(input)).toBe(url)
 })
 
 it.each([
@@ -26,6 +26,6 @@ it.each([
   'https://exemple.org/#/1',
   'un site.org',
   'file:///deck.html',
-])('rejects “%s”', written => {
-  expect(publicAddress(written)).toBeNull()
+])('rejects “%s”', input => {
+  expect(publicAddress(input)).toBeNull()
 })

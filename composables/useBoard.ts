@@ -14,16 +14,17 @@ export interface BoardOnSlide {
   readonly board: ComputedRef<Board>
   /** Whether the user has edited the scripted placement. */
   readonly changed: ComputedRef<boolean>
+  /** False in previews and print, where the board cannot be edited. */
   readonly live: ComputedRef<boolean>
   readonly move: (move: Move) => void
   /** Restores the scripted placement. */
   readonly reset: () => void
 }
 
-/** @param placings one placement per click, starting at click 0; the last also applies to later clicks */
-export function useBoard(name: string, placings: readonly string[]): BoardOnSlide {
+/** @param placements one placement per click, starting at click 0; the last also applies to later clicks */
+export function useBoard(name: string, placements: readonly string[]): BoardOnSlide {
   const { $clicks } = useSlideContext()
-  const click = computed(() => Math.min($clicks.value, placings.length - 1))
+  const click = computed(() => Math.min($clicks.value, placements.length - 1))
   const {
     value: board,
     set,
@@ -31,7 +32,7 @@ export function useBoard(name: string, placings: readonly string[]): BoardOnSlid
   } = useOverridable(
     name,
     click,
-    computed(() => parseBoard(placings[click.value])),
+    computed(() => parseBoard(placements[click.value])),
   )
   return {
     board,

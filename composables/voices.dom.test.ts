@@ -3,12 +3,12 @@ import { afterEach, expect, it } from 'vitest'
 import { configs } from './slidev.ts'
 import { markVoices, needsLegend, voices, withVoices } from './voices.ts'
 
-const themed = configs as { themeConfig?: object }
+const deckConfig = configs as { themeConfig?: object }
 afterEach(() => {
-  delete themed.themeConfig
+  delete deckConfig.themeConfig
 })
-const speakers = (names: string) => {
-  themed.themeConfig = { speakers: names }
+const setSpeakers = (names: string) => {
+  deckConfig.themeConfig = { speakers: names }
 }
 
 it.each([
@@ -16,20 +16,20 @@ it.each([
   ['Ada Lovelace et Grace Hopper', ['Ada', 'Grace']],
   ['Ada & Bettina', ['Ada', 'Bettina']],
   ['Ada Lovelace, Ada Yonath', ['Ada Lovelace', 'Ada Yonath']],
-])('derives speaker labels from %s', (names, signs) => {
-  speakers(names)
-  expect(voices().map(({ sign }) => sign)).toEqual(signs)
+])('derives speaker labels from %s', (names, labels) => {
+  setSpeakers(names)
+  expect(voices().map(({ sign }) => sign)).toEqual(labels)
   expect(needsLegend()).toBe(false)
 })
 
 it.each(['', 'Ada Lovelace', 'Ada, Bettina, Grace'])('falls back to symbols and a legend for « %s »', names => {
-  speakers(names)
+  setSpeakers(names)
   expect(voices().map(({ sign }) => sign)).toEqual(['●', '○'])
   expect(needsLegend()).toBe(true)
 })
 
 it('escapes HTML in names', () => {
-  speakers('Ada<br>, Bo')
+  setSpeakers('Ada<br>, Bo')
   expect(withVoices('<p>[A] Oui.</p>')).toBe(
     '<p><b class="voice first" title="Ada&lt;br&gt;">Ada&lt;br&gt;</b> Oui.</p>',
   )

@@ -6,14 +6,15 @@ import { escapeHtml } from './html.ts'
 import { themeText } from './theme-config.ts'
 
 interface Voice {
-  /** Label displayed before the speaker's lines. */
+  /** Displayed before the speaker's lines. */
   readonly sign: string
   /** Full name, for the legend and screen readers. */
   readonly name: string
+  /** CSS class that sets the colour. */
   readonly tone: 'first' | 'second'
 }
 
-const MARKS: readonly Voice[] = [
+const SYMBOL_VOICES: readonly Voice[] = [
   { sign: '●', name: 'première voix', tone: 'first' },
   { sign: '○', name: 'seconde voix', tone: 'second' },
 ]
@@ -27,15 +28,15 @@ export function voices(): readonly Voice[] {
     .split(SEPARATOR)
     .map(name => name.trim())
     .filter(name => name !== '')
-  if (names.length !== 2) return MARKS
+  if (names.length !== 2) return SYMBOL_VOICES
   // Use first names unless they are identical.
-  const first = names.map(name => name.split(/\s+/)[0])
-  const signs = first[0] === first[1] ? names : first
-  return MARKS.map(({ tone }, i) => ({ sign: signs[i], name: names[i], tone }))
+  const firstNames = names.map(name => name.split(/\s+/)[0])
+  const labels = firstNames[0] === firstNames[1] ? names : firstNames
+  return SYMBOL_VOICES.map(({ tone }, i) => ({ sign: labels[i], name: names[i], tone }))
 }
 
 /** Symbols need a legend; names do not. */
-export const needsLegend = (): boolean => voices() === MARKS
+export const needsLegend = (): boolean => voices() === SYMBOL_VOICES
 
 /** Replaces `[A]` and `[B]` in a note's HTML with speaker labels. */
 export function withVoices(html: string): string {

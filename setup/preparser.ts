@@ -17,9 +17,9 @@ const { scenarioPreparser } = createRequire(import.meta.url)('../scripts/scenari
 
 /** Hides the slides that `--cut` leaves out, and gives Slidev's timer the length of that version. */
 function applyCut(frontmatter: Record<string, unknown>): undefined {
-  const cut = selectedCut()
-  if (isCut(frontmatter, cut)) frontmatter.hide = true
-  if (cut !== undefined && 'duration' in frontmatter) frontmatter.duration = `${cut}min`
+  const cutMinutes = selectedCut()
+  if (isCut(frontmatter, cutMinutes)) frontmatter.hide = true
+  if (cutMinutes !== undefined && 'duration' in frontmatter) frontmatter.duration = `${cutMinutes}min`
 }
 
 export default definePreparserSetup(({ filepath }) => [

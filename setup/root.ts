@@ -5,16 +5,16 @@
 import { watch } from 'vue'
 import { useEventListener } from '@vueuse/core'
 import { defineRootSetup } from '@slidev/types'
-import { keepSyncInDeck } from '../composables/windows/deck-sync.ts'
-import { setDirections } from '../composables/windows/directions.ts'
-import { keepClickerHarmless, keepSpeakerKeys } from '../composables/focus.ts'
+import { restrictSyncToDeck } from '../composables/windows/deck-sync.ts'
+import { setSyncDirections } from '../composables/windows/directions.ts'
+import { neutralizeClickerKeys, releaseFocusForShortcuts } from '../composables/focus.ts'
 import { trackPointerActivity } from '../composables/windows/pointer-activity.ts'
 import { safeStorage } from '../composables/windows/persisted.ts'
-import { keepLandmarks } from '../composables/landmarks.ts'
-import { keepProjectorClean } from '../composables/windows/projector.ts'
+import { maintainLandmarks } from '../composables/landmarks.ts'
+import { guardProjectorWindow } from '../composables/windows/projector.ts'
 import { migrateRunKey } from '../composables/released-slides.ts'
 import { openSession, setSession } from '../composables/windows/session.ts'
-import type { Intent } from '../composables/windows/session.ts'
+import type { NavigationIntent } from '../composables/windows/session.ts'
 import { deckId, sharedState, syncDirections, useNav, whenRouted } from '../composables/slidev.ts'
 import { persistTimer } from '../composables/speaker/timer.ts'
 import { registerSlideScenarios } from '../composables/run/slide-scenarios.ts'
@@ -29,23 +29,23 @@ export default defineRootSetup(() => {
   const nav = useNav()
   const deck = deckId
   registerSlideScenarios(nav.slides)
-  keepSyncInDeck(deck)
-  // Sets which windows send and receive Slidev's state. A stored timer means that the deck has run in this browser.
-  setDirections(safeStorage.getItem(`${deck} · chronomètre`) !== null)
+  restrictSyncToDeck(deck)
+  // A stored timer means that the deck has run in this browser.
+  setSyncDirections(safeStorage.getItem(`${deck} · chronomètre`) !== null)
   persistTimer(deck)
-  keepSpeakerKeys(() => nav.isPlaying.value || nav.isPresenter.value)
-  keepLandmarks()
+  releaseFocusForShortcuts(() => nav.isPlaying.value || nav.isPresenter.value)
+  maintainLandmarks()
 
   // Slidev's controls are hidden at first in the audience window, and absent in print, so translation can wait.
-  let isFrench = false
-  function speakFrench(): void {
-    if (isFrench || nav.isPrintMode.value) return
-    isFrench = true
+  let isTranslationStarted = false
+  function startTranslation(): void {
+    if (isTranslationStarted || nav.isPrintMode.value) return
+    isTranslationStarted = true
     void import('../composables/french-controls.ts').then(controls => controls.translateControls())
   }
-  setTimeout(speakFrench, TRANSLATION_DELAY_MS)
+  setTimeout(startTranslation, TRANSLATION_DELAY_MS)
   whenRouted(() => {
-    if (nav.isPresenter.value) speakFrench()
+    if (nav.isPresenter.value) startTranslation()
   })
 
   // Any change to Slidev's shared state (cursor, timer) broadcasts all of it, including the default page 1. Marking it
@@ -57,7 +57,7 @@ export default defineRootSetup(() => {
   // A position received from another window must not be echoed back.
   let receivedPosition = ''
 
-  function move(to: Intent): void {
+  function navigate(to: NavigationIntent): void {
     if (typeof to === 'string') void nav[to]()
     else if (positionKey(to.no, to.clicks) !== currentPosition()) {
       receivedPosition = positionKey(to.no, to.clicks)
@@ -68,19 +68,19 @@ export default defineRootSetup(() => {
   // Presenter and print modes are known only once the first route has resolved.
   whenRouted(() => {
     if (nav.isPrintMode.value) return
-    keepClickerHarmless()
+    neutralizeClickerKeys()
     trackPointerActivity()
     const session = openSession({
       deck,
-      move,
+      move: navigate,
       storage: safeStorage,
       migrateKey: migrateRunKey,
       presenter: () => nav.isPresenter.value,
-      follows: () => isRemote && !nav.isPresenter.value,
+      isAudienceDevice: () => isRemote && !nav.isPresenter.value,
       position: () => ({ no: nav.currentSlideNo.value, clicks: nav.clicks.value }),
     })
     setSession(session)
-    keepProjectorClean(session, currentPosition)
+    guardProjectorWindow(session, currentPosition)
     useEventListener(window, 'pagehide', () => session.close())
     // A page restored from the back/forward cache has a closed channel.
     useEventListener(window, 'pageshow', event => {
@@ -89,14 +89,14 @@ export default defineRootSetup(() => {
     void session.settled.then(() => {
       applyRole()
       watch(nav.isPresenter, () => {
-        session.changeRole()
+        session.announceRole()
         applyRole()
       })
       // Forwards a viewer's other moves (a swipe, the overview, a jump) to the presenter.
       watch(currentPosition, position => {
         const fromPresenter = positionKey(sharedState.page, sharedState.clicks)
         if (position !== receivedPosition && position !== fromPresenter)
-          session.ask({ no: nav.currentSlideNo.value, clicks: nav.clicks.value })
+          session.requestNavigation({ no: nav.currentSlideNo.value, clicks: nav.clicks.value })
         receivedPosition = ''
       })
     })

@@ -7,17 +7,17 @@ import { hold } from '../test-support/slidev-client.ts'
 import setup from './shortcuts.ts'
 
 let scope: EffectScope
-let acted = 0
+let toggleCount = 0
 beforeEach(() => {
-  acted = 0
+  toggleCount = 0
   scope = effectScope()
   scope.run(() => {
     const shortcuts = setup({} as NavOperations, []) as ShortcutOptions[]
     // Like Slidev, trigger on key down.
     watch(
       shortcuts.find(({ name }) => name === 'blank_dot')!.key as Ref<boolean>,
-      down => {
-        if (down) acted++
+      isDown => {
+        if (isDown) toggleCount++
       },
       { flush: 'sync' },
     )
@@ -36,14 +36,14 @@ function press(key: string, init: KeyboardEventInit): void {
 }
 
 it.each([
-  ['the point of an English keyboard', '.', { code: 'Period' }, 1],
-  ['the same key of a French one', ':', { code: 'Period' }, 1],
-  ['the point of a French one', '.', { code: 'Comma', shiftKey: true }, 1],
-  ['the bar of a French one', '/', { code: 'Period', shiftKey: true }, 0],
+  ['the QWERTY period', '.', { code: 'Period' }, 1],
+  ['the same physical key on AZERTY', ':', { code: 'Period' }, 1],
+  ['the AZERTY period', '.', { code: 'Comma', shiftKey: true }, 1],
+  ['the AZERTY slash', '/', { code: 'Period', shiftKey: true }, 0],
   ['a key with Ctrl', ':', { code: 'Period', ctrlKey: true }, 0],
-])('%s toggles the black screen the expected number of times', (_name, key, init, times) => {
+])('%s toggles the black screen the expected number of times', (_name, key, init, expectedCount) => {
   press(key, init)
-  expect(acted).toBe(times)
+  expect(toggleCount).toBe(expectedCount)
   press(key, init)
-  expect(acted).toBe(2 * times)
+  expect(toggleCount).toBe(2 * expectedCount)
 })

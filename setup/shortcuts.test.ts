@@ -3,11 +3,11 @@ import { ref, toValue } from 'vue'
 import type { Ref } from 'vue'
 import type { NavOperations, ShortcutOptions } from '@slidev/types'
 import { setSession } from '../composables/windows/session.ts'
-import type { Intent, Session } from '../composables/windows/session.ts'
+import type { NavigationIntent, Session } from '../composables/windows/session.ts'
 import { drawingEnabled, hold } from '../test-support/slidev-client.ts'
 import setup from './shortcuts.ts'
 
-const MOVES: readonly (readonly [string, Intent])[] = [
+const MOVES: readonly (readonly [string, NavigationIntent])[] = [
   ['next_space', 'next'],
   ['next_right', 'next'],
   ['next_page_key', 'next'],
@@ -24,12 +24,12 @@ afterEach(() => {
   drawingEnabled.value = false
 })
 
-/** Triggers a Slidev shortcut. The fake session's `ask` records the moves (intents) sent to the presenter window. */
-function press(name: string, hasPresenter: boolean): { forwarded: Intent[]; handledLocally: boolean } {
-  const forwarded: Intent[] = []
+/** Triggers a Slidev shortcut. The fake session records the moves (intents) sent to the presenter window. */
+function press(name: string, hasPresenter: boolean): { forwarded: NavigationIntent[]; handledLocally: boolean } {
+  const forwarded: NavigationIntent[] = []
   let handledLocally = false
   setSession({
-    ask: (intent: Intent) => {
+    requestNavigation: (intent: NavigationIntent) => {
       forwarded.push(intent)
       return hasPresenter
     },

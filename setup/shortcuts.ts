@@ -8,13 +8,13 @@ import type { Ref } from 'vue'
 import { defineShortcutsSetup } from '@slidev/types'
 import { useEventListener } from '@vueuse/core'
 import { useSession } from '../composables/windows/session.ts'
-import type { Step } from '../composables/windows/session.ts'
+import type { RelativeMove } from '../composables/windows/session.ts'
 import { plainKey, useDrawings } from '../composables/slidev.ts'
-import { emitStageKey, endBlank, pacingShown, useBlank } from '../composables/speaker/key-actions.ts'
+import { emitSimulationShortcut, endBlank, isPacingVisible, useBlank } from '../composables/speaker/key-actions.ts'
 import { useJump } from '../composables/speaker/useJump.ts'
 
-/** Slidev's names of the keys that move by one click or one slide. */
-const INTENTS: Readonly<Record<string, Step>> = {
+/** The move requested by each of Slidev's navigation shortcuts. */
+const MOVE_BY_SHORTCUT: Readonly<Record<string, RelativeMove>> = {
   next_space: 'next',
   next_right: 'next',
   next_page_key: 'next',
@@ -29,7 +29,7 @@ const INTENTS: Readonly<Record<string, Step>> = {
 
 const session = useSession()
 
-function toggleBlank(): void {
+function toggleBlackScreen(): void {
   if (!endBlank()) useBlank().set(true)
 }
 
@@ -38,44 +38,48 @@ function toggleBlank(): void {
  * types “:”, and with Shift “/”, which is another shortcut.
  */
 function usePeriodKey(): Ref<boolean> {
-  const down = ref(false)
+  const isDown = ref(false)
   useEventListener('keydown', ({ code, shiftKey, ctrlKey, metaKey, altKey }) => {
-    down.value = code === 'Period' && !shiftKey && !ctrlKey && !metaKey && !altKey
+    isDown.value = code === 'Period' && !shiftKey && !ctrlKey && !metaKey && !altKey
   })
   useEventListener(['keyup', 'blur'], () => {
-    down.value = false
+    isDown.value = false
   })
-  return down
+  return isDown
 }
 
 export default defineShortcutsSetup((_nav, base) => {
   const { drawingEnabled } = useDrawings()
-  const [period, periodKey] = [plainKey('.'), usePeriodKey()]
+  const [periodCharacter, periodKey] = [plainKey('.'), usePeriodKey()]
   return [
     ...base.map(shortcut => {
       const { name = '', fn } = shortcut
       if (name === 'goto') return { ...shortcut, key: plainKey('g') }
-      if (!(name in INTENTS)) return shortcut
+      if (!(name in MOVE_BY_SHORTCUT)) return shortcut
       return {
         ...shortcut,
         fn: () => {
-          if (!endBlank() && !session.value?.ask(INTENTS[name])) fn?.()
+          if (!endBlank() && !session.value?.requestNavigation(MOVE_BY_SHORTCUT[name])) fn?.()
         },
       }
     }),
     { name: 'jump_back', key: plainKey('backspace'), fn: () => useJump().jumpBack() },
     // A clicker's blank button sends B or a period.
-    { name: 'blank_b', key: plainKey('b'), fn: toggleBlank },
-    { name: 'blank_dot', key: computed(() => period.value || periodKey.value), fn: toggleBlank },
+    { name: 'blank_b', key: plainKey('b'), fn: toggleBlackScreen },
+    { name: 'blank_dot', key: computed(() => periodCharacter.value || periodKey.value), fn: toggleBlackScreen },
     {
       name: 'pacing',
       key: plainKey('p'),
       fn: () => {
-        pacingShown.value = !pacingShown.value
+        isPacingVisible.value = !isPacingVisible.value
       },
     },
-    // These two keys control the slide's simulation (the stage). In drawing mode, R selects the rectangle tool.
-    { name: 'return_to_scenario', key: plainKey('r', () => !drawingEnabled.value), fn: () => emitStageKey('scenario') },
-    { name: 'list_actions', key: plainKey('/'), fn: () => emitStageKey('actions') },
+    // These two keys control the slide's simulation. In drawing mode, R selects the rectangle tool.
+    {
+      name: 'return_to_scenario',
+      key: plainKey('r', () => !drawingEnabled.value),
+      fn: () => emitSimulationShortcut('scenario'),
+    },
+    { name: 'list_actions', key: plainKey('/'), fn: () => emitSimulationShortcut('actions') },
   ]
 })

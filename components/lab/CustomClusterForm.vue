@@ -1,32 +1,32 @@
 <script setup lang="ts">
-/** Form for building a custom etcd cluster in the lab: members per site, latency, disks, timings and load. */
+/** Form for building a custom etcd cluster to simulate: members per site, latency, disks, timings and load. */
 import { computed, reactive, watch } from 'vue'
-import { MAX_MEMBERS, RATES, validateCustomCluster, SITE_NAMES, VERSIONS } from './custom-cluster.ts'
+import { MAX_MEMBERS, WRITE_RATES, validateCustomCluster, SITE_NAMES, VERSIONS } from './custom-cluster.ts'
 import type { CustomCluster } from './custom-cluster.ts'
 
-const { layout } = defineProps<{ layout: CustomCluster }>()
-const emit = defineEmits<{ build: [layout: CustomCluster] }>()
+const { cluster } = defineProps<{ cluster: CustomCluster }>()
+const emit = defineEmits<{ build: [cluster: CustomCluster] }>()
 
-const draft = reactive<{ -readonly [K in keyof CustomCluster]: CustomCluster[K] }>({ ...layout })
+const draft = reactive<{ -readonly [K in keyof CustomCluster]: CustomCluster[K] }>({ ...cluster })
 watch(
-  () => layout,
-  now => Object.assign(draft, now),
+  () => cluster,
+  latest => Object.assign(draft, latest),
 )
 const error = computed(() => validateCustomCluster(draft))
-const count = computed(() => draft.members.reduce((a, b) => a + b, 0))
+const memberCount = computed(() => draft.members.reduce((a, b) => a + b, 0))
 
-function setSites(sites: number): void {
+function setSiteCount(sites: number): void {
   const { members } = draft
   // Members of a removed site move to the first site.
-  const moved = members.slice(sites).reduce((a, b) => a + b, 0)
-  draft.members = Array.from({ length: sites }, (_, i) => (members[i] ?? 1) + (i === 0 ? moved : 0))
+  const movedCount = members.slice(sites).reduce((a, b) => a + b, 0)
+  draft.members = Array.from({ length: sites }, (_, i) => (members[i] ?? 1) + (i === 0 ? movedCount : 0))
 }
 
-function setMembers(site: number, members: number): void {
+function setMemberCount(site: number, members: number): void {
   draft.members = draft.members.map((n, i) => (i === site ? members : n))
 }
 
-/** The form shows round-trip time, as `ping` does. The layout stores one-way latency. */
+/** The form shows round-trip time, as `ping` does. The cluster stores one-way latency. */
 const roundTrip = computed({
   get: () => 2 * draft.latency,
   set: ms => {
@@ -34,10 +34,10 @@ const roundTrip = computed({
   },
 })
 
-const NUMBERS = [
-  { key: 'fsync', label: 'Écriture sur disque (ms)', min: 0.1, max: 2_000 },
-  { key: 'heartbeat', label: 'Battement (ms)', min: 10, max: 5_000 },
-  { key: 'election', label: 'Délai d’élection (ms)', min: 50, max: 50_000 },
+const NUMBER_FIELDS = [
+  { key: 'fsyncMs', label: 'Écriture sur disque (ms)', min: 0.1, max: 2_000 },
+  { key: 'heartbeatMs', label: 'Battement (ms)', min: 10, max: 5_000 },
+  { key: 'electionTimeoutMs', label: 'Délai d’élection (ms)', min: 50, max: 50_000 },
 ] as const
 </script>
 
@@ -46,7 +46,8 @@ const NUMBERS = [
     <fieldset>
       <legend>Sites</legend>
       <label v-for="n in 3" :key="n"
-        ><input type="radio" name="sites" :checked="draft.members.length === n" @change="setSites(n)" /> {{ n }}</label
+        ><input type="radio" name="sites" :checked="draft.members.length === n" @change="setSiteCount(n)" />
+        {{ n }}</label
       >
     </fieldset>
     <fieldset>
@@ -57,7 +58,7 @@ const NUMBERS = [
           type="button"
           :aria-label="`Un membre de moins sur ${SITE_NAMES[i]}`"
           :disabled="n === 0"
-          @click="setMembers(i, n - 1)"
+          @click="setMemberCount(i, n - 1)"
         >
           −
         </button>
@@ -65,8 +66,8 @@ const NUMBERS = [
         <button
           type="button"
           :aria-label="`Un membre de plus sur ${SITE_NAMES[i]}`"
-          :disabled="count >= MAX_MEMBERS"
-          @click="setMembers(i, n + 1)"
+          :disabled="memberCount >= MAX_MEMBERS"
+          @click="setMemberCount(i, n + 1)"
         >
           +
         </button>
@@ -76,7 +77,7 @@ const NUMBERS = [
       <summary>Réglages avancés</summary>
       <fieldset>
         <legend>Écritures par seconde et par client</legend>
-        <label v-for="rate in RATES" :key="rate"
+        <label v-for="rate in WRITE_RATES" :key="rate"
           ><input v-model="draft.writesPerSecond" type="radio" name="writes" :value="rate" /> {{ rate }}</label
         >
       </fieldset>
@@ -86,7 +87,7 @@ const NUMBERS = [
           >Aller-retour entre sites (ms)
           <input v-model.number="roundTrip" type="number" min="0" max="1000" step="any" required
         /></label>
-        <label v-for="f in NUMBERS" :key="f.key"
+        <label v-for="f in NUMBER_FIELDS" :key="f.key"
           >{{ f.label }}
           <input v-model.number="draft[f.key]" type="number" :min="f.min" :max="f.max" step="any" required
         /></label>
@@ -94,7 +95,7 @@ const NUMBERS = [
         <label
           >etcd
           <select v-model="draft.version">
-            <option v-for="known in VERSIONS" :key="known">{{ known }}</option>
+            <option v-for="version in VERSIONS" :key="version">{{ version }}</option>
           </select></label
         >
         <label><input v-model="draft.spare" type="checkbox" /> Une machine en réserve par site</label>

@@ -26,23 +26,26 @@ it('stops at the event limit with a message, and stays usable', async () => {
   const page = mount(Lab, { attachTo: document.body })
   await vi.waitFor(() => expect(page.find('.scene').exists()).toBe(true), { timeout: 30_000 })
   const message = () => page.get('.refused').text()
-  const at = () => Number(page.get('main').attributes('data-at'))
+  const playhead = () => Number(page.get('main').attributes('data-at'))
   const button = (name: string) => page.findAll('button').find(each => each.attributes('aria-label') === name)!
   expect(message()).toMatch(/la simulation s’arrête à \d+ s, après /)
-  const last = at()
-  expect(last).toBeGreaterThan(5_000_000)
-  expect(last).toBeLessThan(60_000_000)
+  const limitTime = playhead()
+  expect(limitTime).toBeGreaterThan(5_000_000)
+  expect(limitTime).toBeLessThan(60_000_000)
   expect(page.find('.timeline').exists()).toBe(true)
   // Stepping forward is refused, but stepping back works.
   await button('Événement suivant').trigger('click')
-  expect([at(), message()]).toEqual([last, 'Rien ne se passe dans les dix secondes qui suivent, hors les battements.'])
+  expect([playhead(), message()]).toEqual([
+    limitTime,
+    'Rien ne se passe dans les dix secondes qui suivent, hors les battements.',
+  ])
   await button('Événement précédent').trigger('click')
-  expect(at()).toBeLessThan(last)
+  expect(playhead()).toBeLessThan(limitTime)
   // Playback stops at the limit.
   await button('Lire la suite').trigger('click')
   await vi.waitFor(() => expect(message()).toMatch(/la simulation s’arrête/), { timeout: 20_000 })
   await flushPromises()
-  expect([at(), button('Lire la suite').exists()]).toEqual([last, true])
+  expect([playhead(), button('Lire la suite').exists()]).toEqual([limitTime, true])
   expect(page.find('[role=alert]').exists()).toBe(false)
   expect(errors).not.toHaveBeenCalled()
   page.unmount()

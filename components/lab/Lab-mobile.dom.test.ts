@@ -9,8 +9,8 @@ import { cueInstant, openRun } from '../../sim/run/run.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
 import Lab from './Lab.vue'
 
-const story = scenarios.find(s => s.id === 'leader-lost')!
-const reference = openRun(await loadWorld('etcd'), story)
+const leaderLost = scenarios.find(s => s.id === 'leader-lost')!
+const referenceRun = openRun(await loadWorld('etcd'), leaderLost)
 
 // Unlike browsers, happy-dom fires hashchange on `replaceState`.
 window.addEventListener('hashchange', event => event.stopImmediatePropagation(), { capture: true })
@@ -26,11 +26,11 @@ beforeEach(async () => {
         removeEventListener() {},
       }) as unknown as MediaQueryList,
   )
-  await prepare(story)
+  await prepare(leaderLost)
   history.replaceState(
     null,
     '',
-    `#${encodeLink({ scenario: story, seed: story.seed, settings: {}, log: [], at: 0, cue: 0 })}`,
+    `#${encodeLink({ scenario: leaderLost, seed: leaderLost.seed, settings: {}, log: [], at: 0, cue: 0 })}`,
   )
   page = mount(Lab, { attachTo: document.body })
   await settle()
@@ -46,8 +46,8 @@ async function settle(): Promise<void> {
   await vi.dynamicImportSettled()
   await flushPromises()
 }
-const at = () => Number(page.get('main').attributes('data-at'))
-const names = () => page.findAll('.player-bar button').map(each => each.attributes('aria-label'))
+const playhead = () => Number(page.get('main').attributes('data-at'))
+const buttonLabels = () => page.findAll('.player-bar button').map(each => each.attributes('aria-label'))
 async function press(name: string): Promise<void> {
   await page
     .findAll('button')
@@ -57,11 +57,17 @@ async function press(name: string): Promise<void> {
 }
 
 it('steps by cue, then by event after a user action, and can undo the action', async () => {
-  expect(names()).toEqual(['Événement précédent', 'Annuler', 'Lire la suite', 'Plus de commandes', 'Repère suivant'])
+  expect(buttonLabels()).toEqual([
+    'Événement précédent',
+    'Annuler',
+    'Lire la suite',
+    'Plus de commandes',
+    'Repère suivant',
+  ])
   await press('Repère suivant')
-  expect(at()).toBe(cueInstant(reference, 1))
+  expect(playhead()).toBe(cueInstant(referenceRun, 1))
   await press('Repère précédent')
-  expect(at()).toBe(cueInstant(reference, 0))
+  expect(playhead()).toBe(cueInstant(referenceRun, 0))
   expect(page.get('.player-bar [aria-label="Annuler"]').attributes('aria-disabled')).toBe('true')
 
   await page.get('.member.leader').trigger('click')
@@ -72,13 +78,13 @@ it('steps by cue, then by event after a user action, and can undo the action', a
       .text(),
   )
   expect(page.find('.member.leader').exists()).toBe(false)
-  expect(names()[4]).toBe('Événement suivant')
-  const acted = at()
+  expect(buttonLabels()[4]).toBe('Événement suivant')
+  const actionTime = playhead()
   await press('Événement suivant')
-  expect(at()).toBeGreaterThan(acted)
+  expect(playhead()).toBeGreaterThan(actionTime)
   expect(page.get('.run-caption').text()).not.toMatch(/À vous de jouer/)
   await press('Annuler')
-  expect([names()[4], page.find('.member.leader').exists()]).toEqual(['Repère suivant', true])
+  expect([buttonLabels()[4], page.find('.member.leader').exists()]).toEqual(['Repère suivant', true])
 })
 
 it('opens panels from the « … » menu and closes them', async () => {

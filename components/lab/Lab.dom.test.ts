@@ -28,18 +28,26 @@ const worlds = Object.fromEntries(
 )
 const worldOf = (scenario: Scenario) => worlds[scenario.world]
 
-const story = scenarios.find(s => s.id === 'two-sites-cut')!
-const reference = openRun(etcd, story)
-const anchor = { cue: 2, at: cueInstant(reference, 2) }
-const third: SharedRun = { scenario: story, seed: story.seed, settings: {}, log: [], at: anchor.at, cue: 2, anchor }
-const acted: SharedRun = {
-  ...third,
-  at: third.at + 5_000_000,
-  log: [{ at: third.at + 1_000, id: 'a', action: { type: 'crash', member: 'm1' } }],
+const twoSitesCut = scenarios.find(s => s.id === 'two-sites-cut')!
+const referenceRun = openRun(etcd, twoSitesCut)
+const anchor = { cue: 2, at: cueInstant(referenceRun, 2) }
+const atThirdCue: SharedRun = {
+  scenario: twoSitesCut,
+  seed: twoSitesCut.seed,
+  settings: {},
+  log: [],
+  at: anchor.at,
+  cue: 2,
+  anchor,
+}
+const withUserAction: SharedRun = {
+  ...atThirdCue,
+  at: atThirdCue.at + 5_000_000,
+  log: [{ at: atThirdCue.at + 1_000, id: 'a', action: { type: 'crash', member: 'm1' } }],
 }
 
 /** A real link navigation. Other hashchange events are blocked, since happy-dom also fires one on `replaceState`. */
-class Followed extends Event {
+class LinkNavigationEvent extends Event {
   constructor() {
     super('hashchange')
   }
@@ -47,7 +55,7 @@ class Followed extends Event {
 window.addEventListener(
   'hashchange',
   event => {
-    if (!(event instanceof Followed)) event.stopImmediatePropagation()
+    if (!(event instanceof LinkNavigationEvent)) event.stopImmediatePropagation()
   },
   { capture: true },
 )
@@ -67,7 +75,7 @@ beforeEach(async () => {
   HTMLDialogElement.prototype.showModal ??= function (this: HTMLDialogElement) {
     this.open = true
   }
-  await prepare(story)
+  await prepare(twoSitesCut)
 })
 afterEach(() => {
   page?.unmount()
@@ -77,17 +85,17 @@ afterEach(() => {
 })
 
 const fragment = () => location.hash.slice(1)
-const linked = () => {
+const runInUrl = () => {
   const link = readLink(fragment(), id => scenarios.find(s => s.id === id))
   if (!link.ok) throw new Error(link.error)
   return link.run
 }
 /** Hash of the state that the page should show, computed by simulating the URL's run without the UI. */
-const expected = () => {
-  const run = linked()
+const expectedDigest = () => {
+  const run = runInUrl()
   return digestOf(frameAt(openRun(worldOf(run.scenario), playedScenario(run), run.log), run.at))
 }
-const digest = () => page.get('main').attributes('data-digest')
+const pageDigest = () => page.get('main').attributes('data-digest')
 const button = (name: string) =>
   page.findAll('button').find(each => each.text() === name || each.attributes('aria-label') === name)!
 
@@ -104,15 +112,15 @@ async function open(hash = ''): Promise<void> {
   await settle()
 }
 
-async function follow(hash: string): Promise<void> {
+async function followLink(hash: string): Promise<void> {
   history.replaceState(null, '', `#${hash}`)
-  window.dispatchEvent(new Followed())
+  window.dispatchEvent(new LinkNavigationEvent())
   await settle()
 }
 
 /** Follows a card of the gallery. */
-const pick = (title: string) =>
-  follow(
+const openCard = (title: string) =>
+  followLink(
     page
       .findAll('.gallery a')
       .find(a => a.text().startsWith(title))!
@@ -130,14 +138,14 @@ describe('the gallery', () => {
         .toSorted(),
     ).toEqual(scenarios.map(s => s.title).toSorted())
     for (const scenario of someOf(scenarios, 8)) {
-      await pick(scenario.title)
+      await openCard(scenario.title)
       expect(page.get('h2').text()).toBe(scenario.title)
-      expect(linked()).toMatchObject({
+      expect(runInUrl()).toMatchObject({
         scenario: { id: scenario.id },
         at: cueInstant(openRun(worldOf(scenario), scenario), 0),
       })
-      expect(digest()).toBe(expected())
-      await follow('')
+      expect(pageDigest()).toBe(expectedDigest())
+      await followLink('')
       expect(page.find('.gallery').exists()).toBe(true)
     }
   })
@@ -156,8 +164,8 @@ describe('the gallery', () => {
 
 describe('without a URL fragment', () => {
   it('shows the default cluster and its form, and leaves the URL unchanged until the user interacts', async () => {
-    await open(encodeLink(third))
-    await follow('')
+    await open(encodeLink(atThirdCue))
+    await followLink('')
     expect([page.get('h2').text(), page.find('form.custom-cluster').exists(), fragment()]).toEqual([
       'Banc libre',
       true,
@@ -166,8 +174,8 @@ describe('without a URL fragment', () => {
     expect(page.get('.verdict-line').text()).toMatch(/^✓\s*Tout va bien\s: m\d est leader\.$/)
     await button('Événement suivant').trigger('click')
     await settle()
-    expect(linked()).toMatchObject({ scenario: { id: 'banc-libre' }, log: [] })
-    expect(digest()).toBe(expected())
+    expect(runInUrl()).toMatchObject({ scenario: { id: 'banc-libre' }, log: [] })
+    expect(pageDigest()).toBe(expectedDigest())
   })
 
   it('Enter and Space toggle playback unless a control has focus', async () => {
@@ -190,117 +198,117 @@ describe('without a URL fragment', () => {
 
 describe('a link', () => {
   it.each([
-    ['as it is', third],
-    ['with what was done', acted],
+    ['without user actions', atThirdCue],
+    ['with a user action', withUserAction],
   ])('opens at the saved time and survives a reload (%s)', async (_, run) => {
     await open(encodeLink(run))
-    expect(digest()).toBe(digestOf(frameAt(openRun(etcd, story, run.log), run.at)))
-    expect([digest(), fragment()]).toEqual([expected(), encodeLink(run)])
-    const before = digest()
+    expect(pageDigest()).toBe(digestOf(frameAt(openRun(etcd, twoSitesCut, run.log), run.at)))
+    expect([pageDigest(), fragment()]).toEqual([expectedDigest(), encodeLink(run)])
+    const before = pageDigest()
     page.unmount()
     await open(fragment())
-    expect(digest()).toBe(before)
+    expect(pageDigest()).toBe(before)
   })
 
   it('shows a notice when damaged, and the lab stays usable', async () => {
-    await open(encodeLink(third).slice(0, -3))
+    await open(encodeLink(atThirdCue).slice(0, -3))
     expect(page.get('.notice').text()).toBe('Ce lien est incomplet ou abîmé.')
     expect(page.find('.scene').exists()).toBe(true)
-    await follow(encodeLink(acted))
+    await followLink(encodeLink(withUserAction))
     expect(page.find('.notice').exists()).toBe(false)
-    expect(digest()).toBe(expected())
+    expect(pageDigest()).toBe(expectedDigest())
   })
 
   it('starts from the beginning when only its scenario is valid', async () => {
-    await open(encodeLink({ ...third, cue: 77 }))
+    await open(encodeLink({ ...atThirdCue, cue: 77 }))
     expect(page.get('.notice').text()).toMatch(/il n’y a pas de repère 77/)
-    expect(linked()).toMatchObject({ scenario: { id: story.id }, at: cueInstant(reference, 0) })
+    expect(runInUrl()).toMatchObject({ scenario: { id: twoSitesCut.id }, at: cueInstant(referenceRun, 0) })
   })
 
   it('from another version of the engine opens, with a notice', async () => {
-    await open(encodeLink(third, { engine: 99 }))
+    await open(encodeLink(atThirdCue, { engine: 99 }))
     expect(page.get('.notice').text()).toMatch(/une autre version du simulateur \(99/)
-    expect(digest()).toBe(expected())
+    expect(pageDigest()).toBe(expectedDigest())
   })
 
   it('shows an error and clears the scene when its cue is unreachable under its seed', async () => {
-    await open(encodeLink(third))
-    await follow(encodeLink({ ...third, seed: 1, at: 0, cue: 4 }))
+    await open(encodeLink(atThirdCue))
+    await followLink(encodeLink({ ...atThirdCue, seed: 1, at: 0, cue: 4 }))
     expect(page.get('[role=alert]').text()).toMatch(/^Scénario « two-sites-cut », étape \d+ : /)
     expect(page.find('.scene').exists()).toBe(false)
-    await follow(encodeLink(third))
-    expect(digest()).toBe(expected())
+    await followLink(encodeLink(atThirdCue))
+    expect(pageDigest()).toBe(expectedDigest())
   })
 
-  it('opens with a notice when its story fails partway', async () => {
-    // Found by following random links: under this seed the second leader is not the one that the story waits for.
-    await open(encodeLink({ scenario: story, seed: 502_818_944, settings: {}, log: [], at: 1_605_229 }))
+  it('opens with a notice when its scenario fails partway', async () => {
+    // Found by following random links: under this seed the second leader is not the one that the scenario waits for.
+    await open(encodeLink({ scenario: twoSitesCut, seed: 502_818_944, settings: {}, log: [], at: 1_605_229 }))
     expect(page.get('.notice').text()).toMatch(/^Scénario « two-sites-cut », étape \d+ : /)
     expect(page.find('.scene').exists()).toBe(true)
     expect(page.find('.timeline').exists()).toBe(true)
-    expect(digest()).toBe(expected())
+    expect(pageDigest()).toBe(expectedDigest())
     await button('Comparer avec une variante').trigger('click')
     await settle()
     expect(page.find('.comparison svg').exists()).toBe(true)
   })
 
   it('supersedes a link that is still loading', async () => {
-    await open(encodeLink(third))
-    history.replaceState(null, '', `#${encodeLink(acted)}`)
-    window.dispatchEvent(new Followed())
-    await follow(encodeLink({ ...third, at: 0, cue: 0 }))
-    expect(linked()).toMatchObject({ log: [], at: cueInstant(reference, 0) })
+    await open(encodeLink(atThirdCue))
+    history.replaceState(null, '', `#${encodeLink(withUserAction)}`)
+    window.dispatchEvent(new LinkNavigationEvent())
+    await followLink(encodeLink({ ...atThirdCue, at: 0, cue: 0 }))
+    expect(runInUrl()).toMatchObject({ log: [], at: cueInstant(referenceRun, 0) })
   })
 })
 
 describe('a link to a long and busy run', () => {
   const customScenario = customClusterScenario({ ...DEFAULT_CUSTOM_CLUSTER, writesPerSecond: 50 }, 1)
-  const replaying = () => vi.waitFor(() => expect(page.find('.replaying').exists()).toBe(true), { interval: 1 })
-  const busy: SharedRun = {
+  const waitForReplay = () => vi.waitFor(() => expect(page.find('.replaying').exists()).toBe(true), { interval: 1 })
+  const busyRun: SharedRun = {
     scenario: customScenario,
     seed: 1,
     settings: {},
     at: 60_000_000,
     log: [{ at: 5_000_000, id: 'a', action: { type: 'crash', member: 'm2' } }],
   }
-  const begin = async (run: SharedRun) => {
+  const startOpening = async (run: SharedRun) => {
     history.replaceState(null, '', `#${encodeLink(run, { whole: true })}`)
     page = mount(Lab, { attachTo: document.body })
-    await replaying()
+    await waitForReplay()
   }
 
   it('shows progress and leaves the URL unchanged while replaying', async () => {
-    await begin(busy)
-    const shares = new Set<number>()
-    const address = fragment()
+    await startOpening(busyRun)
+    const progressValues = new Set<number>()
+    const initialFragment = fragment()
     while (page.find('.replaying').exists()) {
-      shares.add(page.get<HTMLProgressElement>('.replaying progress').element.value)
-      expect(fragment()).toBe(address)
+      progressValues.add(page.get<HTMLProgressElement>('.replaying progress').element.value)
+      expect(fragment()).toBe(initialFragment)
       await new Promise(done => {
         setTimeout(done)
       })
     }
-    expect(shares.size).toBeGreaterThan(2)
-    expect([...shares]).toEqual([...shares].sort((a, b) => a - b))
+    expect(progressValues.size).toBeGreaterThan(2)
+    expect([...progressValues]).toEqual([...progressValues].sort((a, b) => a - b))
     await settle()
-    expect(linked()).toMatchObject({ at: busy.at, log: [{ action: { type: 'crash', member: 'm2' } }] })
-    expect(digest()).toBe(expected())
+    expect(runInUrl()).toMatchObject({ at: busyRun.at, log: [{ action: { type: 'crash', member: 'm2' } }] })
+    expect(pageDigest()).toBe(expectedDigest())
   })
 
   it('can be cancelled, which shows the start of the scenario and a notice', async () => {
-    await begin({ ...busy, seed: 2 })
+    await startOpening({ ...busyRun, seed: 2 })
     await page.get('.replaying button').trigger('click')
     await settle()
     expect(page.get('.notice').text()).toBe('Simulation interrompue\u00a0: voici le début de l’histoire.')
-    expect(linked()).toMatchObject({ at: 0, log: [] })
-    expect(digest()).toBe(expected())
+    expect(runInUrl()).toMatchObject({ at: 0, log: [] })
+    expect(pageDigest()).toBe(expectedDigest())
     await button('Événement suivant').trigger('click')
     await settle()
-    expect(linked().at).toBeGreaterThan(0)
+    expect(runInUrl().at).toBeGreaterThan(0)
     // A cancelled seek changes nothing.
     const before = fragment()
     page.getComponent(Timeline).vm.$emit('seek', 59_000_000)
-    await replaying()
+    await waitForReplay()
     await page.get('.replaying button').trigger('click')
     await settle()
     expect([page.get('.notice').text(), fragment()]).toEqual(['Simulation interrompue\u00a0: rien n’a changé.', before])
@@ -309,19 +317,21 @@ describe('a link to a long and busy run', () => {
 
 describe('playback controls', () => {
   it('step through the cues and their captions', async () => {
-    await open(encodeLink({ ...third, at: cueInstant(reference, 0), cue: 0 }))
+    await open(encodeLink({ ...atThirdCue, at: cueInstant(referenceRun, 0), cue: 0 }))
     for (let cue = 1; cue < 5; cue++) {
       await button('Repère suivant').trigger('click')
-      expect(linked()).toMatchObject({ cue, at: cueInstant(reference, cue) })
-      expect(page.get('.run-caption').text()).toContain(story.story.flatMap(s => ('cue' in s ? [s.cue] : []))[cue])
+      expect(runInUrl()).toMatchObject({ cue, at: cueInstant(referenceRun, cue) })
+      expect(page.get('.run-caption').text()).toContain(
+        twoSitesCut.story.flatMap(s => ('cue' in s ? [s.cue] : []))[cue],
+      )
     }
     expect(button('Repère suivant').attributes('disabled')).toBeDefined()
     await button('Repère précédent').trigger('click')
-    expect(linked().cue).toBe(3)
+    expect(runInUrl().cue).toBe(3)
   })
 
   it('list actions on « / », record the chosen one in the URL, and undo it', async () => {
-    await open(encodeLink(third))
+    await open(encodeLink(atThirdCue))
     window.dispatchEvent(new KeyboardEvent('keydown', { key: '/' }))
     await settle()
     const stop = page
@@ -329,66 +339,68 @@ describe('playback controls', () => {
       .find(each => each.text().includes('Arrêter m1'))!
     await stop.trigger('click')
     await settle()
-    expect(linked().log).toMatchObject([{ action: { type: 'crash', member: 'm1' } }])
-    expect(digest()).toBe(expected())
+    expect(runInUrl().log).toMatchObject([{ action: { type: 'crash', member: 'm1' } }])
+    expect(pageDigest()).toBe(expectedDigest())
     await page
       .findAll('.run-caption button')
       .find(each => each.text().startsWith('Annuler'))!
       .trigger('click')
-    expect(linked().log).toEqual([])
+    expect(runInUrl().log).toEqual([])
   })
 
   it('ignore « / » typed in an input', async () => {
-    await open(encodeLink(third))
+    await open(encodeLink(atThirdCue))
     page.get('.setup input').element.dispatchEvent(new KeyboardEvent('keydown', { key: '/', bubbles: true }))
     await settle()
     expect(page.find('.listing').exists()).toBe(false)
   })
 
   it('share a link to the displayed run', async () => {
-    await open(encodeLink(acted))
+    await open(encodeLink(withUserAction))
     await button('Plus de commandes').trigger('click')
     await settle()
     await button('Partager…').trigger('click')
     await settle()
     await vi.waitFor(() => expect(page.find('#share-link').exists()).toBe(true))
-    expect(page.get<HTMLInputElement>('#share-link').element.value).toBe(`${location.origin}/labo#${encodeLink(acted)}`)
+    expect(page.get<HTMLInputElement>('#share-link').element.value).toBe(
+      `${location.origin}/labo#${encodeLink(withUserAction)}`,
+    )
   })
 
   it('replay a dropped trace file', async () => {
     await open()
-    const file = new File([await exportTrace(acted)], 'x.json')
+    const file = new File([await exportTrace(withUserAction)], 'x.json')
     window.dispatchEvent(
       Object.assign(new Event('drop', { cancelable: true }), { dataTransfer: { types: ['Files'], files: [file] } }),
     )
     await vi.waitFor(() => expect(page.find('.scene').exists()).toBe(true))
     await settle()
     expect(page.get('.trace-drop [role=status]').text()).toContain('les événements sont les mêmes')
-    expect(linked().log).toMatchObject([{ action: { type: 'crash', member: 'm1' } }])
+    expect(runInUrl().log).toMatchObject([{ action: { type: 'crash', member: 'm1' } }])
   })
 })
 
 describe('seeds', () => {
-  it('« Autre tirage » picks the next seed under which the story completes', async () => {
-    await open(encodeLink(third))
+  it('« Autre tirage » picks the next seed under which the scenario completes', async () => {
+    await open(encodeLink(atThirdCue))
     await button('Autre tirage').trigger('click')
-    await vi.waitFor(() => expect(linked().seed).not.toBe(story.seed), { timeout: 4_000 })
-    const { seed } = linked()
+    await vi.waitFor(() => expect(runInUrl().seed).not.toBe(twoSitesCut.seed), { timeout: 4_000 })
+    const { seed } = runInUrl()
     expect(page.find('[role=alert]').exists()).toBe(false)
-    for (let between = story.seed + 1; between < seed; between++)
-      expect(() => cueInstant(openRun(etcd, { ...story, seed: between }), 4)).toThrow()
-    expect(digest()).toBe(expected())
+    for (let skippedSeed = twoSitesCut.seed + 1; skippedSeed < seed; skippedSeed++)
+      expect(() => cueInstant(openRun(etcd, { ...twoSitesCut, seed: skippedSeed }), 4)).toThrow()
+    expect(pageDigest()).toBe(expectedDigest())
   })
 
   it('accepts a valid seed and ignores invalid ones', async () => {
     await open()
     await page.get('.setup input').setValue('4294967295')
     await settle()
-    expect(linked().seed).toBe(4_294_967_295)
-    for (const wrong of ['-1', '4294967296', '1.5']) await page.get('.setup input').setValue(wrong)
+    expect(runInUrl().seed).toBe(4_294_967_295)
+    for (const invalid of ['-1', '4294967296', '1.5']) await page.get('.setup input').setValue(invalid)
     await settle()
-    expect(linked().seed).toBe(4_294_967_295)
-    expect(digest()).toBe(expected())
+    expect(runInUrl().seed).toBe(4_294_967_295)
+    expect(pageDigest()).toBe(expectedDigest())
   })
 })
 
@@ -401,11 +413,11 @@ it('builds and plays a custom cluster, and encodes it in the URL', async () => {
   await settle()
   expect(document.activeElement).toBe(button('Construire ce cluster').element)
   await button('Mettre en pause').trigger('click')
-  expect((linked().scenario.description as { members: unknown[] }).members).toHaveLength(4)
-  expect(digest()).toBe(expected())
+  expect((runInUrl().scenario.description as { members: unknown[] }).members).toHaveLength(4)
+  expect(pageDigest()).toBe(expectedDigest())
 })
 
-it('offers the election rounds study only for Elasticsearch, and starts it on demand', async () => {
+it('offers the election rounds statistics only for Elasticsearch, and starts it on demand', async () => {
   const tasks: unknown[] = []
   vi.stubGlobal(
     'Worker',
@@ -415,14 +427,14 @@ it('offers the election rounds study only for Elasticsearch, and starts it on de
       }
     },
   )
-  await open(encodeLink(third))
+  await open(encodeLink(atThirdCue))
   expect(button('Tours d’élection')).toBeUndefined()
   const tiebreaker = scenarios.find(s => s.id === 'es-tiebreaker')!
-  await follow(encodeLink({ ...third, scenario: tiebreaker, seed: tiebreaker.seed, at: 0, cue: 0 }))
+  await followLink(encodeLink({ ...atThirdCue, scenario: tiebreaker, seed: tiebreaker.seed, at: 0, cue: 0 }))
   expect([tasks, page.find('.rounds').exists()]).toEqual([[], false])
   await button('Tours d’élection').trigger('click')
   await vi.waitFor(() => expect(page.find('.rounds progress').exists()).toBe(true), { timeout: 20_000 })
-  expect(tasks).toMatchObject([{ kind: 'rounds', delays: [5, 10, 20, 50], runs: 1_000 }])
+  expect(tasks).toMatchObject([{ kind: 'election-attempts', delaysMs: [5, 10, 20, 50], runs: 1_000 }])
   vi.unstubAllGlobals()
 })
 
@@ -435,9 +447,9 @@ it('the comparison says which side survives, and its link reopens it', async () 
   await button('Perdre le site A').trigger('click')
   await settle()
   const link = fragment()
-  await follow('')
+  await followLink('')
   expect(page.find('.comparison').exists()).toBe(false)
-  await follow(link)
+  await followLink(link)
   expect(summary()).toContain('Seule la variante')
   await page.get('.comparison select').setValue('pre-vote')
   expect(summary()).toContain('Aucun des deux')
@@ -448,22 +460,25 @@ it.each(['postgres', 'worker'])('finds scenarios for « %s », which their capti
   await open()
   await page.get('.gallery input').setValue(word)
   expect(page.get('.gallery ul').text()).toContain(scenarios.find(s => s.id === 'mono-cp-lost')!.title)
-  expect(page.get('.gallery ul').text()).not.toContain(story.title)
+  expect(page.get('.gallery ul').text()).not.toContain(twoSitesCut.title)
 })
 
 describe('keyboard focus', () => {
-  const place = () => document.activeElement?.getAttribute('aria-label') ?? document.activeElement?.textContent
+  const focusedLabel = () => document.activeElement?.getAttribute('aria-label') ?? document.activeElement?.textContent
 
   it('moves to the title of an opened scenario, and to the gallery on return', async () => {
     await open()
-    await follow(encodeLink(third))
-    expect([place(), document.title]).toEqual([story.title, expect.stringContaining(`${story.title} · Labo`)])
-    await follow('')
-    expect(place()).toBe('Ou rejouez une histoire')
+    await followLink(encodeLink(atThirdCue))
+    expect([focusedLabel(), document.title]).toEqual([
+      twoSitesCut.title,
+      expect.stringContaining(`${twoSitesCut.title} · Labo`),
+    ])
+    await followLink('')
+    expect(focusedLabel()).toBe('Ou rejouez une histoire')
   })
 
   it('returns to the opener when a popup closes', async () => {
-    await open(encodeLink(third))
+    await open(encodeLink(atThirdCue))
     for (const name of ['Plus de commandes', 'Toutes les actions /']) {
       button(name).element.focus()
       await button(name).trigger('click')
@@ -472,12 +487,12 @@ describe('keyboard focus', () => {
     expect(page.find('.listing').exists()).toBe(true)
     await page.get('.listing input').trigger('keydown', { key: 'Escape' })
     await settle()
-    expect([page.find('.listing').exists(), place()]).toEqual([false, 'Plus de commandes'])
+    expect([page.find('.listing').exists(), focusedLabel()]).toEqual([false, 'Plus de commandes'])
   })
 })
 
 it('a refusal message temporarily replaces the caption', async () => {
-  await open(encodeLink(third))
+  await open(encodeLink(atThirdCue))
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
   page.getComponent(Timeline).vm.$emit('seek', 0)
   await button('Événement précédent').trigger('click')

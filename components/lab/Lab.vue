@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * The `/labo` page. Plays the scenario or custom cluster encoded in the URL fragment. Without a fragment it shows a
- * running default cluster, its settings form and the scenario gallery.
+ * The lab, the simulator's sandbox page at `/labo`. Plays the scenario, challenge (puzzle) or custom cluster encoded in
+ * the URL fragment. Without a fragment it shows a running default cluster, its settings form and the scenario gallery.
  */
 import { computed, defineAsyncComponent, nextTick, onMounted, ref, useTemplateRef, watchEffect } from 'vue'
 import { useEventListener, useMediaQuery } from '@vueuse/core'
@@ -15,7 +15,7 @@ import TraceDrop from '../share/TraceDrop.vue'
 import PlayerView from '../stage/PlayerView.vue'
 import StageView from '../stage/StageView.vue'
 import { useRenderer } from '../stage/worlds.ts'
-import { customClusterScenario, firstRun, customClusterOf } from './custom-cluster.ts'
+import { customClusterScenario, defaultRun, customClusterOf } from './custom-cluster.ts'
 import type { CustomCluster } from './custom-cluster.ts'
 import CustomClusterForm from './CustomClusterForm.vue'
 import { useFocusRecovery } from './useFocusRecovery.ts'
@@ -30,8 +30,8 @@ import './lab.css'
 const LabComparison = defineAsyncComponent(() => import('./LabComparison.vue'))
 const RunShare = defineAsyncComponent(() => import('../share/RunShare.vue'))
 
-const lab = useLab(firstRun())
-const { frame, error, notice, source, cue, cues, live, digest, progress, variant } = lab
+const lab = useLab(defaultRun())
+const { frame, error, notice, source, cue, cueCaptions, live, digest, progress, variantId } = lab
 
 const renderer = useRenderer(
   () => (frame.value ? source.value.scenario.world : undefined),
@@ -41,25 +41,25 @@ const renderer = useRenderer(
     }),
 )
 
-const narrow = useMediaQuery('(max-width: 700px)')
-const touchScreen = useMediaQuery('(pointer: coarse)')
+const isNarrow = useMediaQuery('(max-width: 700px)')
+const isTouchScreen = useMediaQuery('(pointer: coarse)')
 /** A phone or tablet in either orientation. */
-const mobile = computed(() => narrow.value || touchScreen.value)
-const hint = computed(() => `${touchScreen.value ? 'Touchez' : 'Cliquez'} un membre, un lien\u00A0: arrêtez-le.`)
-/** Layout of the custom cluster. Null for other scenarios and while loading. */
-const layout = computed(() => (lab.ready.value || error.value ? customClusterOf(source.value.scenario) : null))
+const isMobile = computed(() => isNarrow.value || isTouchScreen.value)
+const hint = computed(() => `${isTouchScreen.value ? 'Touchez' : 'Cliquez'} un membre, un lien\u00A0: arrêtez-le.`)
+/** Null for other scenarios and while loading. */
+const customCluster = computed(() => (lab.ready.value || error.value ? customClusterOf(source.value.scenario) : null))
 const challenge = computed(() => challengeOf(source.value))
 const caption = computed(() => {
   // After a user action (a branch), the scenario's scripted captions (cues) no longer apply.
   if (lab.branch.value) return ''
-  if (layout.value) return hint.value
-  return cues.value.length === 1 || lab.restsAt(cue.value) ? cues.value[cue.value] : ''
+  if (customCluster.value) return hint.value
+  return cueCaptions.value.length === 1 || lab.restsAt(cue.value) ? cueCaptions.value[cue.value] : ''
 })
-/** A custom scenario may have no setting to compare. */
+/** The same cluster with one setting changed, for comparison. A custom scenario may have none. */
 const variants = computed(() => renderer.value?.variantsOf?.(lab.scenario.value.description as never) ?? [])
-const compared = computed(() => variants.value.find(({ id }) => id === variant.value))
+const selectedVariant = computed(() => variants.value.find(({ id }) => id === variantId.value))
 const comparison = useTemplateRef('comparison')
-const sharing = ref(false)
+const isSharing = ref(false)
 const view = useTemplateRef('view')
 const page = useTemplateRef('page')
 const head = useTemplateRef('head')
@@ -70,14 +70,14 @@ watchEffect(() => {
 })
 useFocusRecovery(() => page.value, heading)
 
-onMounted(openAddress)
+onMounted(openFromUrl)
 // Fires when a link is followed, but not for the lab's own `replaceState` calls.
 useEventListener(window, 'hashchange', async () => {
-  await openAddress()
+  await openFromUrl()
   await nextTick()
   // Move focus to the new content: the run's title, or the gallery when returning to it.
-  const stories = fragmentOf(location.href) === '' ? page.value?.querySelector<HTMLElement>('.gallery h2') : null
-  ;(stories ?? heading())?.focus()
+  const galleryHeading = fragmentOf(location.href) === '' ? page.value?.querySelector<HTMLElement>('.gallery h2') : null
+  ;(galleryHeading ?? heading())?.focus()
 })
 useEventListener(window, 'keydown', event => {
   if (event.key !== '/' || event.ctrlKey || event.metaKey || event.altKey || isTyping(event.target)) return
@@ -87,16 +87,16 @@ useEventListener(window, 'keydown', event => {
 
 // Space and Enter toggle playback unless a control handles them.
 useEventListener(window, 'keydown', event => {
-  const isPlay = event.key === ' ' || event.key === 'Enter'
+  const isPlayKey = event.key === ' ' || event.key === 'Enter'
   if (
-    !isPlay ||
+    !isPlayKey ||
     event.defaultPrevented ||
     event.repeat ||
     event.ctrlKey ||
     event.metaKey ||
     event.altKey ||
     !frame.value ||
-    !isStageInView()
+    !isSceneInView()
   )
     return
   if (
@@ -110,14 +110,14 @@ useEventListener(window, 'keydown', event => {
   lab.toggle()
 })
 
-const isStageInView = () => (page.value?.querySelector('.stage-scene')?.getBoundingClientRect().bottom ?? -1) >= 0
+const isSceneInView = () => (page.value?.querySelector('.stage-scene')?.getBoundingClientRect().bottom ?? -1) >= 0
 const isTyping = (target: EventTarget | null) =>
   target instanceof HTMLElement && target.matches('input, textarea, select')
 
-function openAddress(): Promise<void> {
+function openFromUrl(): Promise<void> {
   const fragment = fragmentOf(location.href)
-  sharing.value = false
-  return fragment === '' ? lab.begin(firstRun()) : lab.openFragment(fragment)
+  isSharing.value = false
+  return fragment === '' ? lab.playDefaultRun(defaultRun()) : lab.openFragment(fragment)
 }
 
 function openTrace({ run, notice: message }: Extract<TraceImport, { ok: true }>): void {
@@ -126,29 +126,31 @@ function openTrace({ run, notice: message }: Extract<TraceImport, { ok: true }>)
   heading()?.focus()
 }
 
-async function build(layout: CustomCluster): Promise<void> {
+async function build(customCluster: CustomCluster): Promise<void> {
   const { seed, settings } = source.value
-  await lab.open({ scenario: customClusterScenario(layout, seed), seed, settings })
+  await lab.open({ scenario: customClusterScenario(customCluster, seed), seed, settings })
   // A custom cluster has no cues to step through, so play it and scroll it into view.
   if (!lab.playing.value) lab.toggle()
-  if (mobile.value) scrollTo({ top: 0 })
+  if (isMobile.value) scrollTo({ top: 0 })
 }
 
 /** Starts with the number of sites where it can vary, since that is the talk's question. */
 function toggleComparison(): void {
-  variant.value = compared.value ? '' : (variants.value.find(({ id }) => id === 'sites') ?? variants.value[0]).id
+  variantId.value = selectedVariant.value
+    ? ''
+    : (variants.value.find(({ id }) => id === 'sites') ?? variants.value[0]).id
 }
 </script>
 
 <template>
-  <div ref="page" class="lab" :class="{ mobile, 'with-challenge': challenge }" lang="fr">
-    <LabHead ref="head" :title="source.scenario.title" :is-custom-cluster="layout !== null" :mobile="mobile" />
+  <div ref="page" class="lab" :class="{ 'mobile': isMobile, 'with-challenge': challenge }" lang="fr">
+    <LabHead ref="head" :title="source.scenario.title" :is-custom-cluster="customCluster !== null" :mobile="isMobile" />
     <p v-if="progress !== null" class="replaying" role="status">
-      Simulation en cours… <ReplayProgress :share="progress" @cancel="lab.cancel" />
+      Simulation en cours… <ReplayProgress :progress="progress" @cancel="lab.cancel" />
     </p>
     <p v-if="notice" class="notice" role="status">
       {{ notice
-      }}<button v-if="mobile" type="button" aria-label="Fermer" @click="notice = ''">
+      }}<button v-if="isMobile" type="button" aria-label="Fermer" @click="notice = ''">
         <svg viewBox="0 0 20 20" aria-hidden="true"><path d="M4 4l12 12M16 4 4 16" /></svg>
       </button>
     </p>
@@ -160,17 +162,17 @@ function toggleComparison(): void {
           {{ progress === null ? 'Chargement de la simulation…' : '' }}
         </p>
         <PlayerView
-          v-else-if="mobile"
+          v-else-if="isMobile"
           ref="view"
           :renderer="renderer"
           :stage="lab"
           :frame="frame"
           :caption="caption"
           :cue="cue"
-          :cues="cues.length"
+          :cues="cueCaptions.length"
           :live="live"
           @revert="lab.revert"
-          @share="sharing = true"
+          @share="isSharing = true"
           @go="lab.goToCue"
         >
           <template #more><a :href="hrefOf('/lire')">Lire</a><a :href="hrefOf('/1')">Présentation</a></template>
@@ -186,41 +188,43 @@ function toggleComparison(): void {
             :live="live"
             page
             @revert="lab.revert"
-            @share="sharing = true"
+            @share="isSharing = true"
           />
-          <LabCues v-if="cues.length > 1" :cue="cue" :cues="cues" @go="lab.goToCue" />
+          <LabCues v-if="cueCaptions.length > 1" :cue="cue" :captions="cueCaptions" @go="lab.goToCue" />
         </template>
       </div>
       <div v-if="variants.length > 0 && !challenge" class="lab-buttons">
-        <button type="button" :aria-expanded="!!compared" @click="toggleComparison">Comparer avec une variante</button>
+        <button type="button" :aria-expanded="!!selectedVariant" @click="toggleComparison">
+          Comparer avec une variante
+        </button>
       </div>
       <template v-if="frame && renderer">
         <LabComparison
-          v-if="compared"
+          v-if="selectedVariant"
           ref="comparison"
           :renderer="renderer"
           :lab="lab"
           :frame="frame"
-          :variant="compared"
+          :variant="selectedVariant"
           :variants="variants"
-          @choose="variant = $event"
-          @share="sharing = true"
+          @choose="variantId = $event"
+          @share="isSharing = true"
         />
         <RunShare
-          v-if="sharing"
+          v-if="isSharing"
           :renderer="renderer"
           :stage="lab"
           :source="source"
-          :variant="compared?.id"
+          :variant="selectedVariant?.id"
           :image="comparison"
-          @close="sharing = false"
+          @close="isSharing = false"
         />
       </template>
-      <ChallengeList v-if="layout || challenge" :current="source.scenario.id" />
-      <CustomClusterForm v-if="layout" :layout="layout" @build="build" />
+      <ChallengeList v-if="customCluster || challenge" :current="source.scenario.id" />
+      <CustomClusterForm v-if="customCluster" :cluster="customCluster" @build="build" />
       <LabAdvanced v-if="!challenge" :lab="lab" :renderer="renderer" />
-      <a v-if="layout" class="to-audit" :href="hrefOf('/chez-vous')">Rejouer la panne sur votre cluster</a>
-      <LabGallery v-if="layout" />
+      <a v-if="customCluster" class="to-audit" :href="hrefOf('/chez-vous')">Rejouer la panne sur votre cluster</a>
+      <LabGallery v-if="customCluster" />
       <TraceDrop @open="openTrace" />
     </main>
   </div>

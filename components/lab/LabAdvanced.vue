@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Collapsed expert controls of the simulator's sandbox page: the random seed, and statistics on latency and disks
- * (`timings`), the distance to a third zone (`witness`) and election attempts (`rounds`).
+ * Collapsed expert controls of the simulator's sandbox page: the random seed, and statistics over many simulations on
+ * latency and disks (timings), the distance to a third zone (witness) and election attempts (rounds).
  */
 import { computed, defineAsyncComponent, ref } from 'vue'
 import type { Lab } from '../../composables/lab/useLab.ts'
@@ -13,11 +13,11 @@ const LabWitness = defineAsyncComponent(() => import('./LabWitness.vue'))
 const Rounds = defineAsyncComponent(() => import('../chart/Rounds.vue'))
 
 const { lab } = defineProps<{ lab: Lab<unknown>; renderer?: AnyRenderer | null }>()
-/** Input of the latency and disk studies, which exist only for etcd. */
+/** Input of the latency and disk statistics, which exist only for etcd. */
 const cluster = computed(() => lab.scenario.value.description as EtcdDescription)
-const timings = ref(false)
-const witness = ref(false)
-const rounds = ref(false)
+const showsTimings = ref(false)
+const showsWitness = ref(false)
+const showsRounds = ref(false)
 
 /** Restarts the run with another seed. Ignores anything but a uint32. */
 function reseed(event: Event): void {
@@ -36,17 +36,19 @@ function reseed(event: Event): void {
       /></label>
       <button type="button" @click="lab.tryNextSeed">Autre tirage</button>
       <template v-if="renderer?.hasTimings">
-        <button type="button" :aria-pressed="timings" @click="timings = !timings">Distance et disques</button>
-        <button type="button" :aria-pressed="witness" @click="witness = !witness">Troisième zone</button>
+        <button type="button" :aria-pressed="showsTimings" @click="showsTimings = !showsTimings">
+          Distance et disques
+        </button>
+        <button type="button" :aria-pressed="showsWitness" @click="showsWitness = !showsWitness">Troisième zone</button>
       </template>
-      <button v-if="renderer?.hasRounds" type="button" :aria-pressed="rounds" @click="rounds = !rounds">
+      <button v-if="renderer?.hasRounds" type="button" :aria-pressed="showsRounds" @click="showsRounds = !showsRounds">
         Tours d’élection
       </button>
     </div>
     <template v-if="lab.frame.value && renderer">
-      <LabWitness v-if="witness && renderer.hasTimings" :key="JSON.stringify(cluster)" :cluster="cluster" />
-      <LabTimings v-if="timings && renderer.hasTimings" :key="JSON.stringify(cluster)" :cluster="cluster" />
-      <Rounds v-if="rounds && renderer.hasRounds" />
+      <LabWitness v-if="showsWitness && renderer.hasTimings" :key="JSON.stringify(cluster)" :cluster="cluster" />
+      <LabTimings v-if="showsTimings && renderer.hasTimings" :key="JSON.stringify(cluster)" :cluster="cluster" />
+      <Rounds v-if="showsRounds && renderer.hasRounds" />
     </template>
   </details>
 </template>

@@ -17,17 +17,17 @@ const { challenge, lab } = defineProps<{ challenge: Challenge; lab: Lab<unknown>
 const { slides } = useNav()
 const showsHint = ref(false)
 const index = computed(() => challenges.indexOf(challenge))
-const next = computed(() => challenges[index.value + 1]?.scenario.id ?? '')
+const nextChallengeId = computed(() => challenges[index.value + 1]?.scenario.id ?? '')
 /** An edited or shortened talk may not have the slide. */
 const hasSlide = computed(() => slides.value.some(({ meta }) => meta.slide.frontmatter.routeAlias === challenge.slide))
 
-const run = computed(() => (lab.playback.value ? lab.run() : null))
-const judge = computed(() => run.value && createJudge(challenge, run.value))
-const at = computed(() => lab.frame.value?.at ?? 0)
-const result = computed<ChallengeResult>(() => judge.value?.(at.value) ?? { status: 'playing', moves: 0 })
+const currentRun = computed(() => (lab.playback.value ? lab.run() : null))
+const judge = computed(() => currentRun.value && createJudge(challenge, currentRun.value))
+const playhead = computed(() => lab.frame.value?.at ?? 0)
+const result = computed<ChallengeResult>(() => judge.value?.(playhead.value) ?? { status: 'playing', moves: 0 })
 const moves = computed(() => plural(result.value.moves, 'coup', 'coups'))
 
-const isShown = computed(() => run.value !== null && lab.live.value)
+const isShown = computed(() => currentRun.value !== null && lab.live.value)
 watch(isShown, shown => shown && challenge.panel && lab.setViewOptions({ panel: challenge.panel }), { immediate: true })
 
 const restart = () => lab.open({ scenario: challenge.scenario, seed: challenge.scenario.seed, settings: {} })
@@ -47,7 +47,9 @@ const restart = () => lab.open({ scenario: challenge.scenario, seed: challenge.s
     </p>
     <div class="lab-buttons">
       <template v-if="result.status === 'won'">
-        <a class="primary" :href="`${hrefOf(LAB)}#${next}`">{{ next ? 'Défi suivant' : 'Retour au labo' }}</a>
+        <a class="primary" :href="`${hrefOf(LAB)}#${nextChallengeId}`">{{
+          nextChallengeId ? 'Défi suivant' : 'Retour au labo'
+        }}</a>
         <a v-if="hasSlide" :href="hrefOf(`/${challenge.slide}`)">Voir la diapositive</a>
       </template>
       <template v-else>
@@ -56,13 +58,13 @@ const restart = () => lab.open({ scenario: challenge.scenario, seed: challenge.s
         <button
           v-if="result.status === 'playing' && result.moves > 0 && !challenge.placement"
           type="button"
-          @click="lab.seek(at + challenge.wait)"
+          @click="lab.seek(playhead + challenge.wait)"
         >
           Attendre {{ tickText(challenge.wait) }}
         </button>
       </template>
       <button v-if="result.moves > 0" type="button" @click="restart">Rejouer</button>
-      <a v-else-if="next" :href="`${hrefOf(LAB)}#${next}`">Passer</a>
+      <a v-else-if="nextChallengeId" :href="`${hrefOf(LAB)}#${nextChallengeId}`">Passer</a>
     </div>
     <p v-if="showsHint && result.status !== 'won'" class="hint">{{ challenge.hint }}</p>
     <MemberPlacement

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Shows the run beside a variant with one setting changed, under the same seed and faults, and says which survives. */
+/**
+ * Shows a simulation beside a variant with one setting changed, under the same seed and faults, and says which
+ * survives. A verdict is a cluster's one-line status, and its `tone` is the severity. `lab` controls playback.
+ */
 import { computed, onMounted, useTemplateRef } from 'vue'
 import type { Lab } from '../../composables/lab/useLab.ts'
 import { useComparison } from '../../composables/lab/useComparison.ts'
@@ -29,9 +32,9 @@ const {
   () => frame.at,
 )
 
-function sideOf(label: string, run: Run, shown: Frame) {
-  const verdict = renderer.verdictOf && forecastRecovery(renderer.verdictOf, run, shown.view, shown.at).verdict
-  return { label, frame: shown, verdict }
+function sideOf(label: string, run: Run, sideFrame: Frame) {
+  const verdict = renderer.verdictOf && forecastRecovery(renderer.verdictOf, run, sideFrame.view, sideFrame.at).verdict
+  return { label, frame: sideFrame, verdict }
 }
 const sides = computed(() => [
   sideOf('Cluster d’origine', lab.run(), frame),
@@ -43,7 +46,7 @@ const summary = computed(() => {
   return left && right ? comparisonSummary(left, right) : ''
 })
 
-const hasNextCue = computed(() => lab.branch.value === '' && lab.cue.value < lab.cues.value.length - 1)
+const hasNextCue = computed(() => lab.branch.value === '' && lab.cue.value < lab.cueCaptions.value.length - 1)
 /** Shortcuts that lose or restore a site. Other faults are injected in the main scene. */
 const siteItems = computed(() =>
   renderer

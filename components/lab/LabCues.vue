@@ -1,14 +1,14 @@
 <script setup lang="ts">
 /** Previous and next buttons that step through a scenario's captions (cues). `cue` is -1 before the first. */
-defineProps<{ cue: number; cues: readonly string[] }>()
+defineProps<{ cue: number; captions: readonly string[] }>()
 const emit = defineEmits<{ go: [cue: number] }>()
 </script>
 
 <template>
   <nav class="cues" aria-label="Repères du scénario">
     <button type="button" :disabled="cue < 1" @click="emit('go', cue - 1)">Repère précédent</button>
-    <span>{{ cue < 0 ? 'Avant le premier' : `${cue + 1} sur ${cues.length}` }}</span>
-    <button type="button" :disabled="cue === cues.length - 1" @click="emit('go', cue + 1)">Repère suivant</button>
+    <span>{{ cue < 0 ? 'Avant le premier' : `${cue + 1} sur ${captions.length}` }}</span>
+    <button type="button" :disabled="cue === captions.length - 1" @click="emit('go', cue + 1)">Repère suivant</button>
   </nav>
 </template>
 

@@ -11,20 +11,20 @@ import { keywordsOf } from './search-keywords.ts'
 import StoryCard from './StoryCard.vue'
 
 const byId = (ids: readonly string[]) => ids.flatMap(id => catalogue.find(s => s.id === id) ?? [])
-const named = new Set([...FEATURED, ...QUESTIONS.flatMap(q => q.stories)])
-const chosen = byId(FEATURED)
+const listedIds = new Set([...FEATURED, ...QUESTIONS.flatMap(q => q.scenarioIds)])
+const featured = byId(FEATURED)
 const groups = [
-  ...QUESTIONS.map(({ title, stories }) => ({ title, stories: byId(stories) })),
+  ...QUESTIONS.map(({ title, scenarioIds }) => ({ title, scenarios: byId(scenarioIds) })),
   ...Object.entries(WORLDS).map(([id, { title }]) => ({
     title,
-    stories: catalogue.filter(s => s.world === id && !named.has(s.id)),
+    scenarios: catalogue.filter(s => s.world === id && !listedIds.has(s.id)),
   })),
-].filter(({ stories }) => stories.length > 0)
+].filter(({ scenarios }) => scenarios.length > 0)
 
 const query = ref('')
-const words = computed(() => searchTermsOf(query.value))
+const searchTerms = computed(() => searchTermsOf(query.value))
 /** Searchable text of each scenario, including its group and world titles. */
-const texts = new Map(
+const searchTextById = new Map(
   catalogue.map(s => [
     s.id,
     foldedText(
@@ -32,14 +32,14 @@ const texts = new Map(
         s.title,
         ...captionsOf(s.id),
         ...keywordsOf(s),
-        groups.find(g => g.stories.includes(s))?.title,
+        groups.find(g => g.scenarios.includes(s))?.title,
         WORLDS[s.world]?.title,
       ].join('\n'),
     ),
   ]),
 )
-const found = computed<readonly Scenario[]>(() =>
-  catalogue.filter(s => words.value.every(word => texts.get(s.id)!.includes(word))),
+const matches = computed<readonly Scenario[]>(() =>
+  catalogue.filter(s => searchTerms.value.every(word => searchTextById.get(s.id)!.includes(word))),
 )
 </script>
 
@@ -59,31 +59,31 @@ const found = computed<readonly Scenario[]>(() =>
             @keydown.esc="query = ''"
         /></label>
         <output role="status">{{
-          words.length === 0
+          searchTerms.length === 0
             ? ''
-            : found.length === 0
+            : matches.length === 0
               ? 'aucune histoire'
-              : found.length === 1
+              : matches.length === 1
                 ? '1 histoire'
-                : `${found.length} histoires`
+                : `${matches.length} histoires`
         }}</output>
       </form>
     </header>
-    <ul v-if="words.length > 0">
-      <li v-for="s in found" :key="s.id"><StoryCard :scenario="s" /></li>
+    <ul v-if="searchTerms.length > 0">
+      <li v-for="s in matches" :key="s.id"><StoryCard :scenario="s" /></li>
     </ul>
     <template v-else>
       <ul>
-        <li v-for="s in chosen" :key="s.id"><StoryCard :scenario="s" /></li>
+        <li v-for="s in featured" :key="s.id"><StoryCard :scenario="s" /></li>
       </ul>
       <section v-for="group in groups" :key="group.title">
         <details>
           <summary>
             <h3>{{ group.title }}</h3>
-            <span>{{ group.stories.length === 1 ? '1 histoire' : `${group.stories.length} histoires` }}</span>
+            <span>{{ group.scenarios.length === 1 ? '1 histoire' : `${group.scenarios.length} histoires` }}</span>
           </summary>
           <ul>
-            <li v-for="s in group.stories" :key="s.id"><StoryCard :scenario="s" /></li>
+            <li v-for="s in group.scenarios" :key="s.id"><StoryCard :scenario="s" /></li>
           </ul>
         </details>
       </section>

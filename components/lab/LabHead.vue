@@ -1,14 +1,17 @@
 <script setup lang="ts">
-/** The lab's title and navigation. On mobile it is one line, with a back link and shortcuts to the sections below. */
+/**
+ * Title and navigation of the simulator's sandbox page. On mobile it is one line, with a back link and shortcuts to the
+ * sections below.
+ */
 import { useTemplateRef } from 'vue'
-import { CHALLENGES, hrefOf, LAB } from '../../composables/place.ts'
+import { CHALLENGES_FRAGMENT, hrefOf, LAB } from '../../composables/place.ts'
 
 const { isCustomCluster } = defineProps<{ title: string; isCustomCluster: boolean; mobile: boolean }>()
 const heading = useTemplateRef('heading')
 defineExpose({ heading })
 
 /** Scrolls from script, because a URL anchor would be parsed as a run link. */
-const goTo = (place: string) => document.querySelector(place)?.scrollIntoView()
+const scrollToSection = (selector: string) => document.querySelector(selector)?.scrollIntoView()
 </script>
 
 <template>
@@ -24,16 +27,16 @@ const goTo = (place: string) => document.querySelector(place)?.scrollIntoView()
     <h1 :class="{ 'visually-hidden': mobile && !isCustomCluster }">Labo</h1>
     <h2 ref="heading" tabindex="-1" :class="{ 'visually-hidden': mobile && isCustomCluster }">{{ title }}</h2>
     <nav v-if="!mobile" aria-label="Ailleurs">
-      <a :href="`${hrefOf(LAB)}#${CHALLENGES}`">Défis</a>
+      <a :href="`${hrefOf(LAB)}#${CHALLENGES_FRAGMENT}`">Défis</a>
       <a v-if="!isCustomCluster" :href="`${hrefOf(LAB)}#`">Toutes les histoires</a>
       <a :href="hrefOf('/chez-vous')">Et chez vous ?</a>
       <a :href="hrefOf('/lire')">Lire</a>
       <a :href="hrefOf('/1')">Présentation</a>
     </nav>
     <nav v-else-if="isCustomCluster" aria-label="Raccourcis">
-      <a :href="`${hrefOf(LAB)}#${CHALLENGES}`">Défis</a>
-      <button type="button" @click="goTo('.lab .custom-cluster')">Régler</button>
-      <button type="button" @click="goTo('.lab .gallery')">Histoires</button>
+      <a :href="`${hrefOf(LAB)}#${CHALLENGES_FRAGMENT}`">Défis</a>
+      <button type="button" @click="scrollToSection('.lab .custom-cluster')">Régler</button>
+      <button type="button" @click="scrollToSection('.lab .gallery')">Histoires</button>
     </nav>
   </header>
 </template>

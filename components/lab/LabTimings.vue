@@ -13,9 +13,8 @@ import { timingsOf, placementText, withCurrentValue } from './sliders.ts'
 const { cluster } = defineProps<{ /** The cluster open in the lab. */ cluster: EtcdDescription }>()
 const initial = timingsOf(cluster)
 
-/** Slider steps for round-trip and fsync times, ms. */
-const RTTS = withCurrentValue([1, 2, 5, 10, 20, 50, 100, 200, 400], initial.rtt)
-const SYNCS = withCurrentValue([1, 2, 5, 10, 25, 50, 100, 250, 500], initial.fsync)
+const RTT_STEPS_MS = withCurrentValue([1, 2, 5, 10, 20, 50, 100, 200, 400], initial.rtt)
+const FSYNC_STEPS_MS = withCurrentValue([1, 2, 5, 10, 25, 50, 100, 250, 500], initial.fsync)
 const PROFILES = [
   { name: 'ce cluster', heartbeat: initial.heartbeat, election: initial.election },
   { name: 'etcd, par défaut', heartbeat: 100, election: 1_000 },
@@ -23,16 +22,20 @@ const PROFILES = [
   { name: 'pour une seule salle', heartbeat: 20, election: 200 },
 ]
 
-const sliders = reactive({ rtt: RTTS.indexOf(initial.rtt ?? RTTS[0]), fsync: SYNCS.indexOf(initial.fsync), profile: 0 })
+const sliders = reactive({
+  rtt: RTT_STEPS_MS.indexOf(initial.rtt ?? RTT_STEPS_MS[0]),
+  fsync: FSYNC_STEPS_MS.indexOf(initial.fsync),
+  profile: 0,
+})
 const conditions = computed(() => {
   const { heartbeat, election } = PROFILES[sliders.profile]
-  return { rtt: RTTS[sliders.rtt], fsync: SYNCS[sliders.fsync], heartbeat, election }
+  return { rtt: RTT_STEPS_MS[sliders.rtt], fsync: FSYNC_STEPS_MS[sliders.fsync], heartbeat, election }
 })
-// Simulates in the background. The only result arrives in `pieces[0]`.
+// A study runs many simulations in a worker. The only result arrives in `pieces[0]`.
 const study = computed(() => useStudy<'timings'>({ kind: 'timings', ...conditions.value, cluster }))
-watch(study, now => now.start(), { immediate: true })
+watch(study, current => current.start(), { immediate: true })
 const result = computed(() => study.value.pieces.value[0])
-const text = (ms: number | null | undefined) =>
+const formatResult = (ms: number | null | undefined) =>
   result.value === undefined ? '…' : ms === null || ms === undefined ? 'jamais' : millisText(ms)
 
 /** Write latency for each site that could host the leader, with placeholders until results arrive. */
@@ -44,18 +47,18 @@ const writes = computed(
       .map(s => ({ site: s.name, ms: null })),
 )
 
-const rule = computed(() => {
+const guideline = computed(() => {
   const { heartbeat, election, rtt } = conditions.value
   const {
-    heartbeat: [low, high],
-    election: least,
+    heartbeat: [minHeartbeat, maxHeartbeat],
+    election: minElection,
   } = tuningFor(rtt)
   return {
-    low: millisText(low),
-    high: millisText(high),
-    least: millisText(least),
-    kept: election >= least,
-    short: heartbeat < low,
+    minHeartbeat: millisText(minHeartbeat),
+    maxHeartbeat: millisText(maxHeartbeat),
+    minElection: millisText(minElection),
+    isElectionLongEnough: election >= minElection,
+    isHeartbeatShort: heartbeat < minHeartbeat,
   }
 })
 </script>
@@ -69,7 +72,7 @@ const rule = computed(() => {
           v-model.number="sliders.rtt"
           type="range"
           min="0"
-          :max="RTTS.length - 1"
+          :max="RTT_STEPS_MS.length - 1"
           :aria-valuetext="millisText(conditions.rtt)"
         />
         <output>{{ millisText(conditions.rtt) }}</output></label
@@ -80,7 +83,7 @@ const rule = computed(() => {
           v-model.number="sliders.fsync"
           type="range"
           min="0"
-          :max="SYNCS.length - 1"
+          :max="FSYNC_STEPS_MS.length - 1"
           :aria-valuetext="millisText(conditions.fsync)"
         />
         <output>{{ millisText(conditions.fsync) }}</output></label
@@ -97,11 +100,11 @@ const rule = computed(() => {
     <dl :aria-busy="result === undefined">
       <div v-for="{ site, ms } in writes" :key="site">
         <dt>Écrire, leader sur {{ site }}</dt>
-        <dd>{{ text(ms) }}</dd>
+        <dd>{{ formatResult(ms) }}</dd>
       </div>
       <div>
         <dt>Leader perdu, leader élu</dt>
-        <dd>{{ text(result?.failover) }}</dd>
+        <dd>{{ formatResult(result?.failover) }}</dd>
       </div>
       <div>
         <dt>Élections pour rien, en une minute</dt>
@@ -110,10 +113,12 @@ const rule = computed(() => {
     </dl>
     <p>
       <template v-if="initial.rtt !== null">
-        Règle d’etcd pour cet aller-retour : battement de {{ rule.low }} à {{ rule.high }}, délai d’élection d’au moins
-        {{ rule.least }}.
-        <strong v-if="!rule.kept">Le délai d’élection est trop court.</strong>
-        <template v-else-if="rule.short">Le battement est court : des messages de trop, rien de plus.</template>
+        Règle d’etcd pour cet aller-retour : battement de {{ guideline.minHeartbeat }} à {{ guideline.maxHeartbeat }},
+        délai d’élection d’au moins {{ guideline.minElection }}.
+        <strong v-if="!guideline.isElectionLongEnough">Le délai d’élection est trop court.</strong>
+        <template v-else-if="guideline.isHeartbeatShort"
+          >Le battement est court : des messages de trop, rien de plus.</template
+        >
       </template>
       Ce cluster : {{ placementText(cluster) }} ; médianes de simulations.
     </p>

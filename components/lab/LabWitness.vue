@@ -5,27 +5,35 @@ import { BUDGETS, isWithinBudget } from '../../composables/study/tuning.ts'
 import { useStudy } from '../../composables/study/useStudy.ts'
 import { millisText } from '../chart/number-formats.ts'
 import type { EtcdDescription } from '../../sim/worlds/etcd/description.ts'
-import { timingsOf, overThreeZones, placementText, withCurrentValue } from './sliders.ts'
+import { timingsOf, spreadOverThreeZones, placementText, withCurrentValue } from './sliders.ts'
 
 const { cluster } = defineProps<{
   /** The cluster open in the lab. Its round-trip time is the slider's initial value. */ cluster: EtcdDescription
 }>()
+/** Round trips assumed when the cluster has a single site. */
+const DEFAULT_THIRD_ZONE_RTT_MS = 20
+const DEFAULT_MAIN_SITES_RTT_MS = 5
+
 const initial = timingsOf(cluster)
-const spread = overThreeZones(cluster)
-const zones = (spread ?? cluster).sites.map(s => s.name)
-const isMoved = spread !== null && spread.sites.length > cluster.sites.length
-const RTTS = withCurrentValue([1, 5, 9, 20, 49, 100, 150, 200, 300, 400], initial.rtt)
-const sliderIndex = ref(RTTS.indexOf(initial.rtt ?? 20))
-const rtt = computed(() => RTTS[sliderIndex.value])
+const mainSitesRttMs = initial.rtt ?? DEFAULT_MAIN_SITES_RTT_MS
+const threeZoneCluster = spreadOverThreeZones(cluster)
+const zones = (threeZoneCluster ?? cluster).sites.map(s => s.name)
+const hasAddedZones = threeZoneCluster !== null && threeZoneCluster.sites.length > cluster.sites.length
+const RTT_STEPS_MS = withCurrentValue([1, 5, 9, 20, 49, 100, 150, 200, 300, 400], initial.rtt)
+const sliderIndex = ref(RTT_STEPS_MS.indexOf(initial.rtt ?? DEFAULT_THIRD_ZONE_RTT_MS))
+const rtt = computed(() => RTT_STEPS_MS[sliderIndex.value])
+// A study runs many simulations in a worker. Its only result arrives in `pieces[0]`.
 const study = computed(() =>
-  spread ? useStudy<'witness'>({ kind: 'witness', rtt: rtt.value, cluster: spread, near: initial.rtt ?? 5 }) : null,
+  threeZoneCluster
+    ? useStudy<'witness'>({ kind: 'witness', rtt: rtt.value, cluster: threeZoneCluster, near: mainSitesRttMs })
+    : null,
 )
-watch(study, now => now?.start(), { immediate: true })
+watch(study, current => current?.start(), { immediate: true })
 const result = computed(() => study.value?.pieces.value[0])
-const text = (ms: number | null | undefined) =>
+const formatResult = (ms: number | null | undefined) =>
   result.value === undefined ? '…' : ms === null || ms === undefined ? 'jamais' : millisText(ms)
-// Each vendor's round-trip limit, and whether the chosen distance meets it (`kept`).
-const budgets = computed(() => BUDGETS.map(budget => ({ ...budget, kept: isWithinBudget(budget, rtt.value) })))
+// Each vendor's round-trip limit.
+const budgets = computed(() => BUDGETS.map(budget => ({ ...budget, isMet: isWithinBudget(budget, rtt.value) })))
 </script>
 
 <template>
@@ -36,19 +44,19 @@ const budgets = computed(() => BUDGETS.map(budget => ({ ...budget, kept: isWithi
         v-model.number="sliderIndex"
         type="range"
         min="0"
-        :max="RTTS.length - 1"
+        :max="RTT_STEPS_MS.length - 1"
         :aria-valuetext="millisText(rtt)"
       />
       <output>{{ millisText(rtt) }}</output></label
     >
-    <dl v-if="spread" :aria-busy="result === undefined">
+    <dl v-if="threeZoneCluster" :aria-busy="result === undefined">
       <div>
         <dt>Écrire, {{ zones[0] }} et {{ zones[1] }} présents</dt>
-        <dd>{{ text(result?.together) }}</dd>
+        <dd>{{ formatResult(result?.together) }}</dd>
       </div>
       <div>
         <dt>Écrire, {{ zones[1] }} perdu</dt>
-        <dd>{{ text(result?.withoutB) }}</dd>
+        <dd>{{ formatResult(result?.withoutB) }}</dd>
       </div>
       <div>
         <dt>Élections pour rien, en une minute</dt>
@@ -70,13 +78,13 @@ const budgets = computed(() => BUDGETS.map(budget => ({ ...budget, kept: isWithi
         <tr v-for="b in budgets" :key="b.what">
           <th scope="row">{{ b.what }}</th>
           <td>{{ b.strict ? 'moins de' : 'au plus' }} {{ millisText(b.rtt) }}</td>
-          <td>{{ b.kept ? '✓ tenu' : '✕ dépassé' }}</td>
+          <td>{{ b.isMet ? '✓ tenu' : '✕ dépassé' }}</td>
         </tr>
       </tbody>
     </table>
-    <p v-if="spread">
-      Ce cluster{{ isMoved ? ', étendu à trois zones' : '' }} : {{ placementText(spread) }} ;
-      {{ millisText(initial.rtt ?? 5) }} d’aller-retour entre {{ zones[0] }} et {{ zones[1] }}. Médianes de simulations,
+    <p v-if="threeZoneCluster">
+      Ce cluster{{ hasAddedZones ? ', étendu à trois zones' : '' }} : {{ placementText(threeZoneCluster) }} ;
+      {{ millisText(mainSitesRttMs) }} d’aller-retour entre {{ zones[0] }} et {{ zones[1] }}. Médianes de simulations,
       leader sur {{ zones[0] }}. Un témoin de stockage n’est pas un membre etcd : celui-ci vote à chaque écriture dès
       qu’un site manque.
     </p>

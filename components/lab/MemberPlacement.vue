@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** One site selector per member, for the placement challenge. */
+/** One site selector per member, for the puzzle (challenge) of placing etcd members on sites. */
 import { computed } from 'vue'
 import { withPlacement } from '../../composables/lab/challenges.ts'
 import type { Placement } from '../../sim/run/challenge.ts'

@@ -11,18 +11,18 @@ import type { Thumbnail } from './thumbnail.ts'
 const { scenario } = defineProps<{ scenario: Scenario }>()
 const href = labHref({ scenario, seed: scenario.seed, settings: {}, log: [], at: 0, cue: 0 })
 const card = useTemplateRef('card')
-const near = ref(false)
-const shown = shallowRef<Thumbnail | null>(null)
+const isNearViewport = ref(false)
+const thumbnail = shallowRef<Thumbnail | null>(null)
 
 useIntersectionObserver(
   card,
   entries => {
-    near.value = entries.at(-1)?.isIntersecting ?? false
+    isNearViewport.value = entries.at(-1)?.isIntersecting ?? false
     // On failure the card keeps its text. The error is reported when the scenario is opened.
-    if (near.value && !shown.value)
+    if (isNearViewport.value && !thumbnail.value)
       loadThumbnail(scenario).then(
-        found => {
-          shown.value = found
+        loaded => {
+          thumbnail.value = loaded
         },
         () => {},
       )
@@ -35,10 +35,10 @@ useIntersectionObserver(
   <a ref="card" :href="href">
     <span class="picture" aria-hidden="true" inert>
       <component
-        :is="shown.renderer.scene"
-        v-if="near && shown"
-        :view="shown.frame.view"
-        :at="shown.frame.at"
+        :is="thumbnail.renderer.scene"
+        v-if="isNearViewport && thumbnail"
+        :view="thumbnail.frame.view"
+        :at="thumbnail.frame.at"
         :interactive="false"
         :focus="null"
         messages="all"
@@ -46,7 +46,7 @@ useIntersectionObserver(
       />
     </span>
     <strong>{{ scenario.title }}</strong>
-    <span>{{ shown?.cue.caption ?? captionsOf(scenario.id)[0] }}</span>
+    <span>{{ thumbnail?.cue.caption ?? captionsOf(scenario.id)[0] }}</span>
   </a>
 </template>
 

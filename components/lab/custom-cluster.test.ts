@@ -13,7 +13,7 @@ import {
   DEFAULT_CUSTOM_CLUSTER,
   customClusterOf,
   MAX_MEMBERS,
-  RATES,
+  WRITE_RATES,
   validateCustomCluster,
   VERSIONS,
 } from './custom-cluster.ts'
@@ -21,30 +21,30 @@ import type { CustomCluster } from './custom-cluster.ts'
 
 const world = await loadWorld('etcd')
 
-const validLayout = fc.record<CustomCluster>({
+const anyValidCluster = fc.record<CustomCluster>({
   members: fc.array(fc.nat(4), { minLength: 1, maxLength: 3 }).filter(m => {
     const n = m.reduce((a, b) => a + b, 0)
     return n > 0 && n <= MAX_MEMBERS
   }),
   latency: fc.constantFrom(0, 0.3, 2.5, 15, 200),
-  writesPerSecond: fc.constantFrom(...RATES),
+  writesPerSecond: fc.constantFrom(...WRITE_RATES),
   preVote: fc.boolean(),
-  fsync: fc.constantFrom(0.5, 1, 10, 300),
-  heartbeat: fc.constantFrom(50, 100, 500),
-  election: fc.constantFrom(2_500, 5_000),
+  fsyncMs: fc.constantFrom(0.5, 1, 10, 300),
+  heartbeatMs: fc.constantFrom(50, 100, 500),
+  electionTimeoutMs: fc.constantFrom(2_500, 5_000),
   version: fc.constantFrom(...VERSIONS),
   spare: fc.boolean(),
 })
 
-it('every valid layout gives a valid scenario that round-trips through a link', () => {
+it('every valid cluster gives a valid scenario that round-trips through a link', () => {
   fc.assert(
-    fc.property(validLayout, fc.nat(1_000), (layout, seed) => {
-      expect(validateCustomCluster(layout)).toBeNull()
-      const scenario = customClusterScenario(layout, seed)
+    fc.property(anyValidCluster, fc.nat(1_000), (cluster, seed) => {
+      expect(validateCustomCluster(cluster)).toBeNull()
+      const scenario = customClusterScenario(cluster, seed)
       expect([validateScenario(scenario), world.validateDescription(scenario.description)]).toEqual([null, null])
       // A single site has no link to store the latency in.
       expect(customClusterOf(scenario)).toEqual(
-        layout.members.length > 1 ? layout : { ...layout, latency: DEFAULT_CUSTOM_CLUSTER.latency },
+        cluster.members.length > 1 ? cluster : { ...cluster, latency: DEFAULT_CUSTOM_CLUSTER.latency },
       )
       const link = decodeLink(
         encodeLink({ scenario, seed, settings: {}, log: [], at: 0 }, { whole: true }),
@@ -70,10 +70,10 @@ it('a custom cluster elects a leader and accepts writes', () => {
 
 it('a spare machine becomes a voter once added and started', () => {
   const scenario = customClusterScenario({ ...DEFAULT_CUSTOM_CLUSTER, spare: true }, 1)
-  const action = (at: number, done: object): TimedAction => ({
+  const action = (at: number, payload: object): TimedAction => ({
     at,
     id: `a${at}`,
-    action: done as TimedAction['action'],
+    action: payload as TimedAction['action'],
   })
   const run = openRun(world, scenario, [
     action(7_000_000, { type: 'ask', client: 'c1', call: { kind: 'member-add', name: 'm4' } }),
@@ -90,10 +90,10 @@ it.each<[Partial<CustomCluster>, string]>([
   [{ members: [0, 0] }, 'au moins un membre'],
   [{ members: [5, 5] }, 'au plus 9'],
   [{ latency: NaN }, 'aller-retour entre sites'],
-  [{ fsync: 0 }, 'disque'],
-  [{ heartbeat: 1 }, 'battement'],
-  [{ election: 300 }, 'cinq battements'],
-  [{ election: 60_000 }, '50\u202F000'],
+  [{ fsyncMs: 0 }, 'disque'],
+  [{ heartbeatMs: 1 }, 'battement'],
+  [{ electionTimeoutMs: 300 }, 'cinq battements'],
+  [{ electionTimeoutMs: 60_000 }, '50\u202F000'],
   [{ version: '2.3' }, 'version'],
 ])('%j is refused, with the reason', (invalid, reason) => {
   expect(validateCustomCluster({ ...DEFAULT_CUSTOM_CLUSTER, ...invalid })).toContain(reason)

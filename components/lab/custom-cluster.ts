@@ -1,25 +1,24 @@
 /**
- * Converts the lab's custom cluster (« Banc libre ») to and from a scenario with no scripted actions.
- * The scenario is plain data, so it fits in a link.
+ * Converts the etcd cluster that a user configures in a form (« Banc libre ») to and from a scenario with no scripted
+ * actions. The scenario is plain data, so it fits in a link.
  */
 import type { EtcdDescription, EtcdSettings } from '../../sim/worlds/etcd/description.ts'
 import type { SharedRun } from '../../sim/formats/link.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
 
 export interface CustomCluster {
-  /** Members of each site, one to three sites. */
+  /** One to three sites. */
   readonly members: readonly number[]
-  /** One-way delay between sites, ms. */
+  /** One-way delay between sites. */
   readonly latency: number
   /** Writes per second from each site's client; 0 for manual writes only. */
   readonly writesPerSecond: number
   readonly preVote: boolean
-  /** Duration of one fsync, ms. */
-  readonly fsync: number
-  /** --heartbeat-interval and --election-timeout, ms. */
-  readonly heartbeat: number
-  readonly election: number
-  /** One of `VERSIONS`. */
+  readonly fsyncMs: number
+  /** etcd's --heartbeat-interval and --election-timeout. */
+  readonly heartbeatMs: number
+  readonly electionTimeoutMs: number
+  /** One of `ETCD_VERSIONS`. */
   readonly version: string
   /** Adds a spare machine to each site, which the user can add as a member. */
   readonly spare: boolean
@@ -35,9 +34,9 @@ export const DEFAULT_CUSTOM_CLUSTER: CustomCluster = {
   latency: 2.5,
   writesPerSecond: 1,
   preVote: true,
-  fsync: 1,
-  heartbeat: 100,
-  election: 1_000,
+  fsyncMs: 1,
+  heartbeatMs: 100,
+  electionTimeoutMs: 1_000,
   version: '3.6.11',
   spare: false,
 }
@@ -45,38 +44,38 @@ export const DEFAULT_CUSTOM_CLUSTER: CustomCluster = {
 /** The talk's recorded etcd version, and the latest modelled patch of each minor (`sim/worlds/etcd/versions.ts`). */
 export const VERSIONS = ['3.4.23', '3.5.30', '3.6.11', '3.7.0'] as const
 
-/** Rates of writes that can be chosen, per second and client. */
-export const RATES = [0, 1, 5, 20, 50] as const
+/** Choices for `writesPerSecond`. */
+export const WRITE_RATES = [0, 1, 5, 20, 50] as const
 
-/** Returns a user-facing error message, or null if the layout is valid. */
+/** Returns a user-facing error message, or null if the cluster is valid. */
 export function validateCustomCluster({
   members,
   latency,
-  fsync,
-  heartbeat,
-  election,
+  fsyncMs,
+  heartbeatMs,
+  electionTimeoutMs,
   version,
 }: CustomCluster): string | null {
   const count = members.reduce((a, b) => a + b, 0)
   if (count < 1) return 'Il faut au moins un membre.'
   if (count > MAX_MEMBERS) return `Le banc porte au plus ${MAX_MEMBERS} membres.`
   if (!(latency >= 0 && latency <= 500)) return 'L’aller-retour entre sites va de 0 à 1\u202F000\u00A0ms.'
-  if (!(fsync > 0 && fsync <= 2_000)) return 'Une écriture sur disque prend de 0,1 à 2\u202F000\u00A0ms.'
-  if (!(heartbeat >= 10 && heartbeat <= 5_000)) return 'Le battement va de 10 à 5\u202F000\u00A0ms.'
+  if (!(fsyncMs > 0 && fsyncMs <= 2_000)) return 'Une écriture sur disque prend de 0,1 à 2\u202F000\u00A0ms.'
+  if (!(heartbeatMs >= 10 && heartbeatMs <= 5_000)) return 'Le battement va de 10 à 5\u202F000\u00A0ms.'
   // etcd refuses to start otherwise (server/embed/config.go).
-  if (!(election >= 5 * heartbeat)) return 'etcd veut un délai d’élection d’au moins cinq battements.'
-  if (election > 50_000) return 'Le délai d’élection va jusqu’à 50\u202F000\u00A0ms.'
+  if (!(electionTimeoutMs >= 5 * heartbeatMs)) return 'etcd veut un délai d’élection d’au moins cinq battements.'
+  if (electionTimeoutMs > 50_000) return 'Le délai d’élection va jusqu’à 50\u202F000\u00A0ms.'
   if (!VERSIONS.some(known => known === version)) return 'Cette version d’etcd n’est pas au banc.'
   return null
 }
 
-const micros = (ms: number) => Math.round(ms * 1_000)
+const toMicros = (ms: number) => Math.round(ms * 1_000)
 
 /** Time by which a new cluster has a leader and accepts writes, µs. */
 const WARM_UP = 3_500_000
 
 /** Returns the lab's default run: an already running cluster. */
-export function firstRun(): SharedRun {
+export function defaultRun(): SharedRun {
   return {
     scenario: customClusterScenario(DEFAULT_CUSTOM_CLUSTER, 1),
     seed: 1,
@@ -87,30 +86,30 @@ export function firstRun(): SharedRun {
   }
 }
 
-/** Builds the scenario for a valid layout. */
-export function customClusterScenario(layout: CustomCluster, seed: number): Scenario {
-  const sites = SITE_NAMES.slice(0, layout.members.length).map(name => ({ name }))
-  const places = layout.members.flatMap((count, site) => Array.from({ length: count }, () => SITE_NAMES[site]))
-  const initialMembers = places.map((site, i) => ({ name: `m${i + 1}`, site }))
-  const spares = layout.spare
+/** Builds the scenario for a valid cluster. */
+export function customClusterScenario(cluster: CustomCluster, seed: number): Scenario {
+  const sites = SITE_NAMES.slice(0, cluster.members.length).map(name => ({ name }))
+  const memberSites = cluster.members.flatMap((count, site) => Array.from({ length: count }, () => SITE_NAMES[site]))
+  const initialMembers = memberSites.map((site, i) => ({ name: `m${i + 1}`, site }))
+  const spares = cluster.spare
     ? sites.map((site, i) => ({ name: `m${initialMembers.length + i + 1}`, site: site.name, spare: true }))
     : []
   const members = [...initialMembers, ...spares]
   const settings: Partial<EtcdSettings> = {
-    version: layout.version,
-    preVote: layout.preVote,
-    fsync: micros(layout.fsync),
-    fsyncJitter: micros(layout.fsync),
-    heartbeatInterval: micros(layout.heartbeat),
-    electionTicks: Math.round(layout.election / layout.heartbeat),
+    version: cluster.version,
+    preVote: cluster.preVote,
+    fsync: toMicros(cluster.fsyncMs),
+    fsyncJitter: toMicros(cluster.fsyncMs),
+    heartbeatInterval: toMicros(cluster.heartbeatMs),
+    electionTicks: Math.round(cluster.electionTimeoutMs / cluster.heartbeatMs),
   }
   const description: EtcdDescription = {
     sites,
     links: sites.flatMap((a, i) =>
       sites.slice(i + 1).map(b => ({
         between: [a.name, b.name] as const,
-        latency: micros(layout.latency),
-        jitter: micros(layout.latency / 8),
+        latency: toMicros(cluster.latency),
+        jitter: toMicros(cluster.latency / 8),
       })),
     ),
     members,
@@ -119,7 +118,10 @@ export function customClusterScenario(layout: CustomCluster, seed: number): Scen
       site: name,
       // Local members come first. Spare machines are not endpoints.
       endpoints: initialMembers.toSorted((a, b) => Number(b.site === name) - Number(a.site === name)).map(m => m.name),
-      ...(layout.writesPerSecond > 0 ? { every: Math.round(1_000_000 / layout.writesPerSecond), from: 2_000_000 } : {}),
+      // A client writes every `every` µs, starting at `from`.
+      ...(cluster.writesPerSecond > 0
+        ? { every: Math.round(1_000_000 / cluster.writesPerSecond), from: 2_000_000 }
+        : {}),
     })),
     settings,
   }
@@ -129,6 +131,7 @@ export function customClusterScenario(layout: CustomCluster, seed: number): Scen
     world: 'etcd',
     seed,
     description,
+    // The script: a single caption and no action.
     story: [{ cue: 'Le cluster démarre. À vous de jouer.' }],
   }
 }
@@ -139,18 +142,18 @@ export function customClusterOf({ id, world, description }: Scenario): CustomClu
   const { sites, members, clients, links, settings } = description as EtcdDescription
   if (sites.length > SITE_NAMES.length || sites.some((s, i) => s.name !== SITE_NAMES[i])) return null
   const initialMembers = members.filter(m => !m.spare)
-  const heartbeat = (settings?.heartbeatInterval ?? 100_000) / 1_000
+  const heartbeatMs = (settings?.heartbeatInterval ?? 100_000) / 1_000
   const every = clients[0]?.every
-  const layout: CustomCluster = {
+  const cluster: CustomCluster = {
     members: sites.map(s => initialMembers.filter(m => m.site === s.name).length),
     latency: (links[0]?.latency ?? 2_500) / 1_000,
     writesPerSecond: every ? Math.round(1_000_000 / every) : 0,
     preVote: settings?.preVote ?? true,
-    fsync: (settings?.fsync ?? 1_000) / 1_000,
+    fsyncMs: (settings?.fsync ?? 1_000) / 1_000,
     version: settings?.version ?? DEFAULT_CUSTOM_CLUSTER.version,
     spare: initialMembers.length < members.length,
-    heartbeat,
-    election: heartbeat * (settings?.electionTicks ?? 10),
+    heartbeatMs,
+    electionTimeoutMs: heartbeatMs * (settings?.electionTicks ?? 10),
   }
-  return validateCustomCluster(layout) === null ? layout : null
+  return validateCustomCluster(cluster) === null ? cluster : null
 }

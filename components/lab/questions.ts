@@ -1,6 +1,6 @@
 /**
- * Organizes the lab's gallery: featured scenarios, then groups by the question they answer. List new scenarios here; an
- * unlisted one appears under its world's title.
+ * Organizes the scenario gallery: featured scenarios, then groups by the question they answer. List new scenarios here;
+ * an unlisted one appears under the name of the system that it simulates.
  */
 
 /** Shown first, in this order. */
@@ -15,13 +15,13 @@ export const FEATURED: readonly string[] = [
 
 export interface Question {
   readonly title: string
-  readonly stories: readonly string[]
+  readonly scenarioIds: readonly string[]
 }
 
 export const QUESTIONS: readonly Question[] = [
   {
     title: 'Que survit-il si A brûle ?',
-    stories: [
+    scenarioIds: [
       'site-loss',
       'third-zone',
       'two-one-refused',
@@ -36,7 +36,7 @@ export const QUESTIONS: readonly Question[] = [
   },
   {
     title: 'Où placer les control planes et leur etcd ?',
-    stories: [
+    scenarioIds: [
       'three-zero-raft',
       'leader-machine-lost',
       'two-one-failover',
@@ -47,11 +47,11 @@ export const QUESTIONS: readonly Question[] = [
   },
   {
     title: 'Et avec un seul control plane ?',
-    stories: ['mono-cp-lost', 'mono-cp-local', 'mono-cp-replicated', 'mono-cp-stretched'],
+    scenarioIds: ['mono-cp-lost', 'mono-cp-local', 'mono-cp-replicated', 'mono-cp-stretched'],
   },
   {
     title: 'Comment un cluster décide-t-il ?',
-    stories: [
+    scenarioIds: [
       'election',
       'replication',
       'write-path',
@@ -66,7 +66,7 @@ export const QUESTIONS: readonly Question[] = [
   },
   {
     title: 'Que se passe-t-il quand un membre tombe ?',
-    stories: [
+    scenarioIds: [
       'follower-lost',
       'majority-lost',
       'shop-follower-lost',
@@ -78,7 +78,7 @@ export const QUESTIONS: readonly Question[] = [
   },
   {
     title: 'Et quand le lien est coupé ?',
-    stories: [
+    scenarioIds: [
       'one-majority',
       'two-two-cut',
       'asymmetric-cut',
@@ -92,11 +92,11 @@ export const QUESTIONS: readonly Question[] = [
   },
   {
     title: 'Mon écriture est-elle perdue ?',
-    stories: ['uncommitted-lost', 'uncommitted-kept', 'uncommitted-mute', 'shop-write-lost', 'forced-loss'],
+    scenarioIds: ['uncommitted-lost', 'uncommitted-kept', 'uncommitted-mute', 'shop-write-lost', 'forced-loss'],
   },
   {
     title: 'Comment ajouter, retirer, remplacer un membre ?',
-    stories: [
+    scenarioIds: [
       'member-added',
       'member-second',
       'member-learner',
@@ -108,7 +108,7 @@ export const QUESTIONS: readonly Question[] = [
   },
   {
     title: 'Comment repartir après avoir tout perdu ?',
-    stories: [
+    scenarioIds: [
       'recovery',
       'shop-restore',
       'shop-force-new-cluster',
@@ -122,7 +122,7 @@ export const QUESTIONS: readonly Question[] = [
   },
   {
     title: 'Une copie de VM suffit-elle ?',
-    stories: [
+    scenarioIds: [
       'vm-snapshot',
       'shop-vm-snapshot',
       'snapshots-mixed',
@@ -134,7 +134,7 @@ export const QUESTIONS: readonly Question[] = [
   },
   {
     title: 'Où renaissent les pods ?',
-    stories: [
+    scenarioIds: [
       'site-loss-raft',
       'topology-trap',
       'topology-honor',
@@ -146,7 +146,7 @@ export const QUESTIONS: readonly Question[] = [
   },
   {
     title: 'Et Kafka, sur deux ou trois sites ?',
-    stories: [
+    scenarioIds: [
       'kafka-min-three-saturated',
       'kafka-min-three',
       'kafka-two-one',
@@ -158,7 +158,7 @@ export const QUESTIONS: readonly Question[] = [
   },
   {
     title: 'Et Elasticsearch ?',
-    stories: [
+    scenarioIds: [
       'es-no-tiebreaker',
       'es-tiebreaker',
       'es-collision',
@@ -173,6 +173,6 @@ export const QUESTIONS: readonly Question[] = [
   },
   {
     title: 'Plusieurs clusters, ou deux nœuds au bord du réseau ?',
-    stories: ['two-clusters', 'stretched-lost', 'edge-fencing', 'edge-arbiter'],
+    scenarioIds: ['two-clusters', 'stretched-lost', 'edge-fencing', 'edge-arbiter'],
   },
 ]

@@ -20,10 +20,13 @@ export interface ClusterTimings {
 
 /** Returns a cluster's timings in ms, with etcd's defaults for missing settings. */
 export function timingsOf({ sites, links, settings }: EtcdDescription): ClusterTimings {
-  const between = links.filter(l => l.between[0] !== l.between[1]).map(l => l.latency)
+  const interSiteLatencies = links.filter(l => l.between[0] !== l.between[1]).map(l => l.latency)
   const heartbeat = (settings?.heartbeatInterval ?? 100_000) / 1_000
   return {
-    rtt: sites.length < 2 ? null : (2 * Math.max(...(between.length > 0 ? between : [DEFAULT_LATENCY]))) / 1_000,
+    rtt:
+      sites.length < 2
+        ? null
+        : (2 * Math.max(...(interSiteLatencies.length > 0 ? interSiteLatencies : [DEFAULT_LATENCY]))) / 1_000,
     fsync: (settings?.fsync ?? 1_000) / 1_000,
     heartbeat,
     election: heartbeat * (settings?.electionTicks ?? 10),
@@ -41,10 +44,10 @@ export function placementText({ sites, members }: EtcdDescription): string {
 }
 
 /** Spreads a cluster over three zones, moving members from its largest sites. Null if a zone would be empty. */
-export function overThreeZones(description: EtcdDescription): EtcdDescription | null {
+export function spreadOverThreeZones(description: EtcdDescription): EtcdDescription | null {
   const initialMembers = description.members.filter(m => !m.spare)
-  const zones = new Set(initialMembers.map(m => m.site)).size
-  if (initialMembers.length < 3 || (description.sites.length >= 3 && zones < 3)) return null
+  const zoneCount = new Set(initialMembers.map(m => m.site)).size
+  if (initialMembers.length < 3 || (description.sites.length >= 3 && zoneCount < 3)) return null
   let spread: EtcdDescription = { ...description, members: initialMembers }
   while (spread.sites.length < 3) spread = onOneMoreSite(spread)
   return spread

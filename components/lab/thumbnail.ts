@@ -16,19 +16,19 @@ const cache = new Map<string, Promise<Thumbnail>>()
 let queue: Promise<unknown> = Promise.resolve()
 
 export function loadThumbnail(scenario: Scenario): Promise<Thumbnail> {
-  const found = cache.get(scenario.id) ?? queue.then(() => find(scenario))
-  cache.set(scenario.id, found)
+  const thumbnail = cache.get(scenario.id) ?? queue.then(() => computeThumbnail(scenario))
+  cache.set(scenario.id, thumbnail)
   // A failure must not block the queue.
-  queue = found.catch(() => {})
-  return found
+  queue = thumbnail.catch(() => {})
+  return thumbnail
 }
 
-async function find(scenario: Scenario): Promise<Thumbnail> {
-  const [renderer, shown] = [await loadRenderer(scenario.world), await cueFramesOf(scenario)]
+async function computeThumbnail(scenario: Scenario): Promise<Thumbnail> {
+  const [renderer, cueFrames] = [await loadRenderer(scenario.world), await cueFramesOf(scenario)]
   const toneOf = ({ frame, cue }: CueFrame) => renderer.verdictOf?.(frame.view, cue.at).tone
   // Skip the initial state, which does not characterize the scenario.
-  const candidates = shown.slice(1)
+  const candidates = cueFrames.slice(1)
   const worst =
-    candidates.find(s => toneOf(s) === 'bad') ?? candidates.find(s => toneOf(s) === 'waiting') ?? shown.at(-1)!
+    candidates.find(s => toneOf(s) === 'bad') ?? candidates.find(s => toneOf(s) === 'waiting') ?? cueFrames.at(-1)!
   return { ...worst, renderer }
 }

@@ -28,14 +28,21 @@ export function useFocusRecovery(page: () => HTMLElement | null, fallback: () =>
   })
 
   function restoreFocus(): void {
-    const lost = focusHistory.at(-1)
-    const now = document.activeElement
-    if (!lost || isUsable(lost) || (now !== null && now !== document.body && now !== lost)) return
+    const lastFocused = focusHistory.at(-1)
+    const active = document.activeElement
+    if (
+      !lastFocused ||
+      isUsable(lastFocused) ||
+      (active !== null && active !== document.body && active !== lastFocused)
+    )
+      return
     // If the element is still in the page, prefer a sibling button.
-    const near = lost.isConnected ? lost.parentElement?.querySelector<HTMLElement>('button:enabled') : null
-    const back = near ?? focusHistory.findLast(isUsable) ?? fallback()
+    const sibling = lastFocused.isConnected
+      ? lastFocused.parentElement?.querySelector<HTMLElement>('button:enabled')
+      : null
+    const replacement = sibling ?? focusHistory.findLast(isUsable) ?? fallback()
     focusHistory = focusHistory.filter(isUsable)
-    back?.focus()
+    replacement?.focus()
   }
   const observer = new MutationObserver(restoreFocus)
   onMounted(() => {

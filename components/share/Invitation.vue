@@ -1,10 +1,11 @@
 <script setup lang="ts">
 /**
- * Overlay on the talk's last click that leads to the lab's challenges. It shows the public URL and a QR code, or just
- * a local link if there is no public URL. It moves to a corner while the pointer is active.
+ * Overlay on the talk's last click that leads to the puzzles (challenges) of the lab, the simulator's sandbox page. It
+ * shows the public URL and a QR code, or just a local link if there is no public URL. It moves to a corner while the
+ * pointer is active.
  */
 import { computed } from 'vue'
-import { CHALLENGES, hrefOf, LAB, publicHref, publicUrl } from '../../composables/place.ts'
+import { CHALLENGES_FRAGMENT, hrefOf, LAB, publicHref, publicUrl } from '../../composables/place.ts'
 import { useNav, useSlideContext } from '../../composables/slidev.ts'
 import QrCode from './QrCode.vue'
 import AuditLink from '../audit/AuditLink.vue'
@@ -12,24 +13,24 @@ import Feedback from '../frame/Feedback.vue'
 
 const { $clicks, $clicksContext } = useSlideContext()
 const { isPresenter, isPrintMode } = useNav()
-const base = publicUrl()
-const invites = computed(() => $clicks.value === $clicksContext.total)
-const address = computed(() => {
-  const place = `${LAB}#${CHALLENGES}`
-  if (base !== '') return publicHref(place)
-  return isPresenter.value || isPrintMode.value ? undefined : hrefOf(place)
+const baseUrl = publicUrl()
+const isLastClick = computed(() => $clicks.value === $clicksContext.total)
+const labUrl = computed(() => {
+  const path = `${LAB}#${CHALLENGES_FRAGMENT}`
+  if (baseUrl !== '') return publicHref(path)
+  return isPresenter.value || isPrintMode.value ? undefined : hrefOf(path)
 })
 </script>
 
 <template>
   <div class="invitation">
     <slot />
-    <div v-if="invites" class="poster">
-      <a class="card" :href="address" target="_blank" rel="noopener" @pointerdown.prevent>
-        <QrCode v-if="base && address" :text="address" label="Code QR : les défis du labo" />
+    <div v-if="isLastClick" class="poster">
+      <a class="card" :href="labUrl" target="_blank" rel="noopener" @pointerdown.prevent>
+        <QrCode v-if="baseUrl && labUrl" :text="labUrl" label="Code QR : les défis du labo" />
         <span class="words">
           <strong>Cassez-le</strong>
-          <span>{{ base ? base.replace(/^https?:\/\//, '') : 'Six défis vous attendent au labo.' }}</span>
+          <span>{{ baseUrl ? baseUrl.replace(/^https?:\/\//, '') : 'Six défis vous attendent au labo.' }}</span>
         </span>
       </a>
       <Feedback />

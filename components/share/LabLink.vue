@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /**
- * Link that reopens the simulation that `stage` is playing on the interactive lab page, in a new tab. Hidden in the
+ * Link that reopens the simulation on screen in the lab, the simulator's sandbox page, in a new tab. Hidden in the
  * presenter's window, which the audience cannot see.
  */
 import { computed } from 'vue'
@@ -8,9 +8,9 @@ import { labHref, toSharedRun, sourceOf } from '../../composables/share/sharing.
 import { useNav } from '../../composables/slidev.ts'
 import type { Stage } from '../../composables/run/useStage.ts'
 
-const { stage } = defineProps<{ stage: Stage<unknown> }>()
+const { stage: controller } = defineProps<{ stage: Stage<unknown> }>()
 const { isPresenter } = useNav()
-const href = computed(() => labHref(toSharedRun(stage, sourceOf(stage))))
+const href = computed(() => labHref(toSharedRun(controller, sourceOf(controller))))
 </script>
 
 <template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
  * A slide is too small to interact with on a phone, so the first tap on its simulation suggests opening it on the
- * full-screen lab page. `stage` is that simulation's playback controller.
+ * full-screen lab page.
  */
 import { ref } from 'vue'
 import type { Stage } from '../../composables/run/useStage.ts'
@@ -9,17 +9,17 @@ import LabLink from './LabLink.vue'
 
 defineProps<{ stage: Stage<unknown> }>()
 const emit = defineEmits<{ stay: [] }>()
-const offered = ref(false)
+const isPromptOpen = ref(false)
 </script>
 
 <template>
-  <div class="phone-offer" :class="{ offered }">
+  <div class="phone-offer" :class="{ offered: isPromptOpen }">
     <button
-      v-if="!offered"
+      v-if="!isPromptOpen"
       type="button"
       class="cover"
       aria-label="Manipuler cette simulation"
-      @click="offered = true"
+      @click="isPromptOpen = true"
     />
     <div v-else class="offer" role="dialog" aria-label="Manipuler cette simulation">
       <p>Au labo, cette simulation tient sur votre écran.</p>

@@ -5,7 +5,7 @@ import { qrPath } from './qr.ts'
 
 const props = defineProps<{ text: string; label: string }>()
 const code = computed(() => qrPath(props.text))
-const title = useId()
+const titleId = useId()
 </script>
 
 <template>
@@ -13,10 +13,10 @@ const title = useId()
     class="qr"
     :viewBox="`0 0 ${code.size} ${code.size}`"
     role="img"
-    :aria-labelledby="title"
+    :aria-labelledby="titleId"
     shape-rendering="crispEdges"
   >
-    <title :id="title">{{ label }}</title>
+    <title :id="titleId">{{ label }}</title>
     <rect :width="code.size" :height="code.size" fill="#fff" />
     <path :d="code.d" fill="#000" />
   </svg>

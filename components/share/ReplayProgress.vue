@@ -1,12 +1,12 @@
 <script setup lang="ts">
-/** Progress bar and cancel button shown while a long simulation is recomputed. `share` goes from 0 to 1. */
-defineProps<{ share: number }>()
+/** Progress bar and cancel button shown while a long simulation is recomputed. `progress` goes from 0 to 1. */
+defineProps<{ progress: number }>()
 const emit = defineEmits<{ cancel: [] }>()
 </script>
 
 <template>
   <span class="replay">
-    <progress max="1" :value="share" aria-label="Avancement" />
+    <progress max="1" :value="progress" aria-label="Avancement" />
     <button type="button" @pointerdown.prevent @click="emit('cancel')">Annuler</button>
   </span>
 </template>

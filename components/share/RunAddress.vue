@@ -9,17 +9,17 @@ import { LAB, publicHref } from '../../composables/place.ts'
 import QrCode from './QrCode.vue'
 
 const props = defineProps<{ scenarioId: string; click: number }>()
-const place = ref('')
+const path = ref('')
 watchEffect(async () => {
-  place.value = `${LAB}#${await cueFragment(props.scenarioId, props.click)}`
+  path.value = `${LAB}#${await cueFragment(props.scenarioId, props.click)}`
 })
-const address = computed(() => publicHref(place.value))
+const url = computed(() => publicHref(path.value))
 </script>
 
 <template>
-  <component :is="address ? 'a' : 'span'" v-if="place" class="run-address" :href="address || undefined">
-    <span v-if="address" class="code"><QrCode :text="address" label="Code QR : rejouer cette simulation" /></span>
-    <span class="letters">{{ address.replace(/^https?:\/\//, '') || place }}</span>
+  <component :is="url ? 'a' : 'span'" v-if="path" class="run-address" :href="url || undefined">
+    <span v-if="url" class="code"><QrCode :text="url" label="Code QR : rejouer cette simulation" /></span>
+    <span class="letters">{{ url.replace(/^https?:\/\//, '') || path }}</span>
   </component>
 </template>
 

@@ -17,7 +17,7 @@ const { content } = defineProps<{
 const SCENE_WIDTH = 1168
 const GAP = 64
 const width = content.sides.length * (SCENE_WIDTH + GAP) - GAP
-const top = content.summary ? 250 : 130
+const sceneTop = content.summary ? 250 : 130
 const sceneHeight = ref(0)
 const root = useTemplateRef('root')
 
@@ -25,7 +25,7 @@ const root = useTemplateRef('root')
 onMounted(() => {
   for (const scene of root.value!.querySelectorAll<SVGSVGElement>('svg.scene')) {
     const { height } = scene.viewBox.baseVal
-    for (const [name, value] of Object.entries({ width: SCENE_WIDTH, height, y: top, overflow: 'visible' }))
+    for (const [name, value] of Object.entries({ width: SCENE_WIDTH, height, y: sceneTop, overflow: 'visible' }))
       scene.setAttribute(name, String(value))
     sceneHeight.value = Math.max(sceneHeight.value, height)
   }
@@ -33,7 +33,7 @@ onMounted(() => {
 </script>
 
 <template>
-  <svg ref="root" :viewBox="`0 0 ${width} ${top + sceneHeight}`">
+  <svg ref="root" :viewBox="`0 0 ${width} ${sceneTop + sceneHeight}`">
     <KitText :text="title" :y="28" :size="44" :width="width" anchor="start" />
     <KitText v-if="content.summary" :text="content.summary" :y="88" :size="40" anchor="start" regular />
     <g
@@ -41,11 +41,11 @@ onMounted(() => {
       :key="i"
       :transform="`translate(${i * (SCENE_WIDTH + GAP)})`"
     >
-      <KitText v-if="label" :text="label" :y="top - 90" :size="34" :width="SCENE_WIDTH" anchor="start" />
+      <KitText v-if="label" :text="label" :y="sceneTop - 90" :size="34" :width="SCENE_WIDTH" anchor="start" />
       <KitText
         v-if="verdict"
         :text="verdictText(verdict)"
-        :y="top - 44"
+        :y="sceneTop - 44"
         :size="32"
         :width="SCENE_WIDTH"
         :tone="verdict.tone === 'waiting' ? 'ink' : verdict.tone"

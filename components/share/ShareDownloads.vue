@@ -1,32 +1,32 @@
 <script setup lang="ts">
 /** Buttons that download a run's current image or its trace. */
 import { computed, ref } from 'vue'
-import { kindsOf, makeFile } from './downloads.ts'
-import type { Downloads, Kind } from './downloads.ts'
+import { availableFormats, createFile } from './downloads.ts'
+import type { Downloads, FileFormat } from './downloads.ts'
 import { saveFile } from './save.ts'
 
 const props = defineProps<{ downloads: Downloads }>()
-const LABELS: Readonly<Record<Kind, string>> = {
+const LABELS: Readonly<Record<FileFormat, string>> = {
   svg: 'Télécharger l’image (SVG)',
   png: 'Télécharger l’image (PNG)',
   trace: 'Télécharger la trace (JSON)',
 }
-const kinds = computed(() => kindsOf(props.downloads))
-const making = ref(false)
+const formats = computed(() => availableFormats(props.downloads))
+const isGenerating = ref(false)
 const status = ref('')
 
-async function download(kind: Kind): Promise<void> {
-  if (making.value) return
-  making.value = true
+async function download(format: FileFormat): Promise<void> {
+  if (isGenerating.value) return
+  isGenerating.value = true
   status.value = 'Préparation du fichier…'
   try {
-    const { name, content } = await makeFile(props.downloads, kind)
+    const { name, content } = await createFile(props.downloads, format)
     saveFile(name, content)
     status.value = `Téléchargé : ${name}`
   } catch (error) {
     status.value = `Le téléchargement a échoué : ${(error as Error).message}`
   } finally {
-    making.value = false
+    isGenerating.value = false
   }
 }
 </script>
@@ -34,14 +34,14 @@ async function download(kind: Kind): Promise<void> {
 <template>
   <div class="downloads" role="group" aria-label="Télécharger">
     <button
-      v-for="kind in kinds"
-      :key="kind"
+      v-for="format in formats"
+      :key="format"
       type="button"
-      :aria-disabled="making"
+      :aria-disabled="isGenerating"
       @pointerdown.prevent
-      @click="download(kind)"
+      @click="download(format)"
     >
-      {{ LABELS[kind] }}
+      {{ LABELS[format] }}
     </button>
     <p role="status">{{ status }}</p>
   </div>

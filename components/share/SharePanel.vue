@@ -11,11 +11,11 @@ import QrCode from './QrCode.vue'
 import ShareDownloads from './ShareDownloads.vue'
 import type { Downloads } from './downloads.ts'
 
-const props = defineProps<{ address: string; downloads?: Downloads }>()
+const props = defineProps<{ url: string; downloads?: Downloads }>()
 const emit = defineEmits<{ close: [] }>()
 
 const dialog = ref<HTMLDialogElement>()
-const field = ref<HTMLInputElement>()
+const linkInput = ref<HTMLInputElement>()
 const showsQrCode = ref(false)
 
 onMounted(() => dialog.value?.showModal())
@@ -30,11 +30,11 @@ function onKey(event: KeyboardEvent): void {
 
 let pressedBackdrop = false
 /** Records whether a press began on the backdrop, so dragging a selection outside does not close the dialog. */
-function press(event: PointerEvent): void {
+function onPointerDown(event: PointerEvent): void {
   pressedBackdrop = event.target === dialog.value
 }
 
-function release(event: MouseEvent): void {
+function closeOnBackdropClick(event: MouseEvent): void {
   // Ignore backdrop clicks during a video export.
   if (pressedBackdrop && event.target === dialog.value && !dialog.value?.querySelector('progress'))
     dialog.value?.close()
@@ -45,12 +45,12 @@ const { copy, copied, copyPending } = useClipboard({ legacy: true, copiedDuring:
 // VueUse's fallback selects a textarea in <body>, which a modal dialog makes inert. So the dialog provides a
 // selection, for the browser to fire a copy event, and fills that event itself.
 function copyLink(): void {
-  field.value?.select()
-  void copy(props.address)
+  linkInput.value?.select()
+  void copy(props.url)
 }
 useEventListener(document, 'copy', event => {
   if (!copyPending.value) return
-  event.clipboardData?.setData('text/plain', props.address)
+  event.clipboardData?.setData('text/plain', props.url)
   event.preventDefault()
 })
 </script>
@@ -62,15 +62,15 @@ useEventListener(document, 'copy', event => {
     aria-labelledby="share-title"
     @close="emit('close')"
     @keydown="onKey"
-    @pointerdown="press"
-    @click="release"
+    @pointerdown="onPointerDown"
+    @click="closeOnBackdropClick"
   >
     <div class="inside">
       <h2 id="share-title">Partager cette simulation</h2>
       <p>Le lien contient le scénario, ce qui a été fait et l’instant : qui l’ouvre voit la même chose.</p>
       <div class="link">
         <label for="share-link">Lien</label>
-        <input id="share-link" ref="field" :value="address" readonly @focus="field?.select()" />
+        <input id="share-link" ref="field" :value="url" readonly @focus="linkInput?.select()" />
         <button type="button" @pointerdown.prevent @click="copyLink">Copier le lien</button>
         <button
           type="button"
@@ -84,7 +84,7 @@ useEventListener(document, 'copy', event => {
       </div>
       <p class="copy-status" role="status">{{ copied ? 'Lien copié.' : '' }}</p>
       <div id="share-code">
-        <QrCode v-if="showsQrCode" class="code" :text="address" :label="`Code QR de ce lien : ${address}`" />
+        <QrCode v-if="showsQrCode" class="code" :text="url" :label="`Code QR de ce lien : ${url}`" />
       </div>
       <VideoForm v-if="downloads?.video" :source="downloads.video" />
       <ShareDownloads v-if="downloads" :downloads="downloads" />

@@ -12,11 +12,11 @@ import { storyFragment } from '../../composables/run/story.ts'
 const { scenario, at = 0, cue = 0 } = defineProps<{ scenario: string; at?: number; cue?: number }>()
 const { isPresenter, isPrintMode } = useNav()
 const fragment = computed(() => (isPresenter.value ? null : storyFragment(scenario, at, cue)))
-const address = computed(() => (isPrintMode.value ? publicHref : hrefOf)(`${LAB}#${fragment.value}`) || undefined)
+const labUrl = computed(() => (isPrintMode.value ? publicHref : hrefOf)(`${LAB}#${fragment.value}`) || undefined)
 </script>
 
 <template>
-  <a v-if="fragment" class="story-link" :href="address" target="_blank" rel="noopener" @pointerdown.prevent
+  <a v-if="fragment" class="story-link" :href="labUrl" target="_blank" rel="noopener" @pointerdown.prevent
     ><slot>Rejouer au labo</slot></a
   >
 </template>

@@ -11,35 +11,35 @@ import ReplayProgress from './ReplayProgress.vue'
 const emit = defineEmits<{ open: [Extract<TraceImport, { ok: true }>] }>()
 const status = ref('')
 const progress = ref<number | null>(null)
-const over = ref(false)
-let stop = new AbortController()
+const isDraggingOver = ref(false)
+let currentImport = new AbortController()
 
 const carriesFile = (event: DragEvent) => event.dataTransfer?.types.includes('Files') ?? false
 useEventListener(window, 'dragover', event => {
   if (!carriesFile(event)) return
   event.preventDefault()
-  over.value = true
+  isDraggingOver.value = true
 })
 useEventListener(window, 'dragleave', event => {
-  if (event.relatedTarget === null) over.value = false
+  if (event.relatedTarget === null) isDraggingOver.value = false
 })
 useEventListener(window, 'drop', event => {
   if (!carriesFile(event)) return
   event.preventDefault()
-  over.value = false
+  isDraggingOver.value = false
   void importFile(event.dataTransfer?.files[0])
 })
 
 async function importFile(file: File | undefined): Promise<void> {
   if (!file) return
-  stop.abort()
-  const controller = (stop = new AbortController())
+  currentImport.abort()
+  const controller = (currentImport = new AbortController())
   status.value = `Lecture de ${file.name}…`
   progress.value = 0
   try {
-    const { importTrace: bringTrace } = await import('../../composables/share/traceFile.ts')
-    const result = await bringTrace(file, controller.signal, share => {
-      progress.value = share
+    const { importTrace } = await import('../../composables/share/traceFile.ts')
+    const result = await importTrace(file, controller.signal, fraction => {
+      progress.value = fraction
     })
     if (controller.signal.aborted) return
     status.value = result.ok ? (result.notice ?? 'Trace rejouée : les événements sont les mêmes.') : result.error
@@ -47,26 +47,29 @@ async function importFile(file: File | undefined): Promise<void> {
   } catch (error) {
     status.value = controller.signal.aborted ? 'Annulé.' : (error as Error).message
   } finally {
-    if (controller === stop) progress.value = null
+    if (controller === currentImport) progress.value = null
   }
 }
 
-function choose(event: Event): void {
+function onFileChosen(event: Event): void {
   const input = event.target as HTMLInputElement
   void importFile(input.files?.[0])
   input.value = ''
 }
 
-onUnmounted(() => stop.abort())
+onUnmounted(() => currentImport.abort())
 </script>
 
 <template>
-  <div class="trace-drop" :class="{ over }">
+  <div class="trace-drop" :class="{ over: isDraggingOver }">
     <label
-      >Ouvrir un scénario ou une trace…<input type="file" accept=".json,.yaml,.yml,application/json" @change="choose"
+      >Ouvrir un scénario ou une trace…<input
+        type="file"
+        accept=".json,.yaml,.yml,application/json"
+        @change="onFileChosen"
     /></label>
     <span>ou déposez son fichier ici.</span>
-    <ReplayProgress v-if="progress !== null" :share="progress" @cancel="stop.abort()" />
+    <ReplayProgress v-if="progress !== null" :progress="progress" @cancel="currentImport.abort()" />
     <p role="status">{{ status }}</p>
   </div>
 </template>

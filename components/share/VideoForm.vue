@@ -21,46 +21,46 @@ const SPEEDS: readonly (readonly [Clip['speed'], string])[] = [
   [0.1, '1/10×'],
   [0.01, '1/100×'],
 ]
-const NO_VIDEO = window.isSecureContext
+const GIF_FALLBACK_NOTICE = window.isSecureContext
   ? 'Ce navigateur n’encode pas de vidéo (Chrome et Edge 94, Safari 16.4 et Firefox 130 le font) : ce sera un GIF, moins fin.'
   : 'Un navigateur n’encode de vidéo que sur une page en https : ici, ce sera un GIF, moins fin.'
 
 const clip = ref(props.source.defaultClip)
-const typed = ref({ from: timeText(clip.value.from), to: timeText(clip.value.to) })
+const inputTexts = ref({ from: timeText(clip.value.from), to: timeText(clip.value.to) })
 const inputError = ref('')
 const progress = ref<number | null>(null)
 const status = ref('')
-const hint = useId()
+const hintId = useId()
 const exportButton = useTemplateRef('exportButton')
 const cancelButton = useTemplateRef('cancelButton')
 let controller = new AbortController()
 
-const length = computed(() => props.source.lengthOf(clip.value))
-const isLong = computed(() => length.value > MAX_VIDEO_MS)
-const sentence = computed(() => {
-  const lasts = spanText(Math.round(length.value / 1_000) * 1_000_000)
-  return isLong.value
-    ? `Il durerait ${lasts}, et un film va jusqu’à 2 min : prenez un passage plus court, ou une autre vitesse.`
-    : `Il durera ${lasts} et pèsera environ ${sizeText(estimateBytes(length.value))}.`
+const durationMs = computed(() => props.source.durationMsOf(clip.value))
+const isTooLong = computed(() => durationMs.value > MAX_VIDEO_MS)
+const estimateText = computed(() => {
+  const durationText = spanText(Math.round(durationMs.value / 1_000) * 1_000_000)
+  return isTooLong.value
+    ? `Il durerait ${durationText}, et un film va jusqu’à 2 min : prenez un passage plus court, ou une autre vitesse.`
+    : `Il durera ${durationText} et pèsera environ ${sizeText(estimateBytes(durationMs.value))}.`
 })
 
 function sizeText(bytes: number): string {
-  const mega = bytes / 1_000_000
-  return `${mega.toLocaleString('fr', { maximumFractionDigits: mega < 2 ? 1 : 0 })} Mo`
+  const megabytes = bytes / 1_000_000
+  return `${megabytes.toLocaleString('fr', { maximumFractionDigits: megabytes < 2 ? 1 : 0 })} Mo`
 }
 
 /** Parses an edited bound, clamps it to the recorded range, and swaps the bounds if they are reversed. */
-function change(end: 'from' | 'to', text: string): void {
+function setBound(bound: 'from' | 'to', text: string): void {
   const at = parseTime(text)
-  typed.value = { ...typed.value, [end]: text }
+  inputTexts.value = { ...inputTexts.value, [bound]: text }
   inputError.value = ''
   if (at === null) {
     inputError.value = `« ${text} » n’est pas un instant : écrivez 3,5 s ou 1 min 20.`
     return
   }
   const clamped = Math.min(at, props.source.end)
-  const ends = { ...clip.value, [end]: clamped }
-  const [from, to] = [ends.from, ends.to].sort((a, b) => a - b)
+  const bounds = { ...clip.value, [bound]: clamped }
+  const [from, to] = [bounds.from, bounds.to].sort((a, b) => a - b)
   if (from === to) {
     inputError.value =
       at > clamped
@@ -69,30 +69,30 @@ function change(end: 'from' | 'to', text: string): void {
     return
   }
   clip.value = { ...clip.value, from, to }
-  typed.value = { from: timeText(from), to: timeText(to) }
+  inputTexts.value = { from: timeText(from), to: timeText(to) }
   if (at > clamped) inputError.value = `La simulation s’arrête à ${timeText(clamped)} : le film aussi.`
 }
 
 const isReady = computed(
-  () => !isLong.value && parseTime(typed.value.from) !== null && parseTime(typed.value.to) !== null,
+  () => !isTooLong.value && parseTime(inputTexts.value.from) !== null && parseTime(inputTexts.value.to) !== null,
 )
 
 async function startExport(): Promise<void> {
   if (progress.value !== null || !isReady.value) return
-  const wanted = clip.value
+  const exportedClip = clip.value
   const { signal } = (controller = new AbortController())
   progress.value = 0
   status.value = 'Le film se prépare…'
   try {
-    const video = await props.source.make(wanted)
+    const video = await props.source.createVideo(exportedClip)
     try {
       const { extension, content } = await exportVideo(video, {
         signal,
-        onProgress: share => {
-          progress.value = share
+        onProgress: fraction => {
+          progress.value = fraction
         },
       })
-      const name = `${props.source.nameOf(wanted)}.${extension}`
+      const name = `${props.source.fileNameOf(exportedClip)}.${extension}`
       saveFile(name, content)
       status.value = `Téléchargé : ${name}`
     } finally {
@@ -117,20 +117,20 @@ onUnmounted(() => controller.abort())
       <label
         >De
         <input
-          :value="typed.from"
+          :value="inputTexts.from"
           inputmode="text"
           autocomplete="off"
-          :aria-describedby="hint"
-          @change="change('from', ($event.target as HTMLInputElement).value)"
+          :aria-describedby="hintId"
+          @change="setBound('from', ($event.target as HTMLInputElement).value)"
       /></label>
       <label
         >à
         <input
-          :value="typed.to"
+          :value="inputTexts.to"
           inputmode="text"
           autocomplete="off"
-          :aria-describedby="hint"
-          @change="change('to', ($event.target as HTMLInputElement).value)"
+          :aria-describedby="hintId"
+          @change="setBound('to', ($event.target as HTMLInputElement).value)"
       /></label>
     </div>
     <div class="speeds" role="radiogroup" aria-label="Vitesse du film">
@@ -146,7 +146,9 @@ onUnmounted(() => controller.abort())
         {{ label }}
       </button>
     </div>
-    <p :id="hint" class="hint" role="status">{{ inputError }} {{ sentence }} {{ hasVideoEncoder() ? '' : NO_VIDEO }}</p>
+    <p :id="hintId" class="hint" role="status">
+      {{ inputError }} {{ estimateText }} {{ hasVideoEncoder() ? '' : GIF_FALLBACK_NOTICE }}
+    </p>
     <div class="export-actions">
       <button
         ref="exportButton"

@@ -34,14 +34,14 @@ function menuLabelOf(
   view: unknown,
   action: TimedAction['action'],
 ): string {
-  const wanted = serialize(action)
+  const serialized = serialize(action)
   for (const target of targetsOf(view) as readonly unknown[]) {
-    const found = menuItemsFor(view, target).find(choice => 'action' in choice && serialize(choice.action) === wanted)
-    if (!found) continue
+    const menuItem = menuItemsFor(view, target).find(item => 'action' in item && serialize(item.action) === serialized)
+    if (!menuItem) continue
     const title = titleOf(target)
-    return found.label.includes(title)
-      ? found.label
-      : `${title} : ${found.label[0].toLowerCase()}${found.label.slice(1)}`
+    return menuItem.label.includes(title)
+      ? menuItem.label
+      : `${title} : ${menuItem.label[0].toLowerCase()}${menuItem.label.slice(1)}`
   }
   return ''
 }

@@ -7,6 +7,7 @@ import type { Video } from './video.ts'
 /** What an exported image shows: one frame, or two labelled ones with the summary of their comparison. */
 export interface ImageContent {
   readonly summary?: string
+  /** A verdict is the cluster's one-line status. */
   readonly sides: readonly { readonly label?: string; readonly frame: Frame; readonly verdict?: Verdict }[]
 }
 
@@ -26,30 +27,29 @@ export interface VideoSource {
   readonly defaultClip: Clip
   /** End of the recorded part of the run, µs. */
   readonly end: number
-  /** Video duration, ms. */
-  readonly lengthOf: (clip: Clip) => number
-  readonly nameOf: (clip: Clip) => string
-  readonly make: (clip: Clip) => Promise<Video & { readonly close: () => void }>
+  readonly durationMsOf: (clip: Clip) => number
+  readonly fileNameOf: (clip: Clip) => string
+  readonly createVideo: (clip: Clip) => Promise<Video & { readonly close: () => void }>
 }
 
-export type Kind = 'svg' | 'png' | 'trace'
+export type FileFormat = 'svg' | 'png' | 'trace'
 
 /** Returns the available file formats in button order. */
-export function kindsOf({ picture, trace }: Downloads): Kind[] {
+export function availableFormats({ picture, trace }: Downloads): FileFormat[] {
   return [...(picture ? (['svg', 'png'] as const) : []), ...(trace ? (['trace'] as const) : [])]
 }
 
-export async function makeFile(
+export async function createFile(
   { name, picture, trace }: Downloads,
-  kind: Kind,
+  format: FileFormat,
 ): Promise<{ name: string; content: Blob }> {
-  if (kind === 'svg' && picture)
+  if (format === 'svg' && picture)
     return { name: `${name}.svg`, content: new Blob([await picture()], { type: 'image/svg+xml' }) }
-  if (kind === 'trace' && trace)
+  if (format === 'trace' && trace)
     return { name: `${name}.trace.json`, content: new Blob([await trace()], { type: 'application/json' }) }
-  if (kind === 'png' && picture) {
+  if (format === 'png' && picture) {
     const { pngOf } = await import('./raster.ts')
     return { name: `${name}.png`, content: await pngOf(await picture()) }
   }
-  throw new Error(`invariant downloads/offered: « ${kind} » is not offered`)
+  throw new Error(`invariant downloads/offered: « ${format} » is not offered`)
 }

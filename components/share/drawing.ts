@@ -41,16 +41,16 @@ export function openOffscreenScene({ renderer, title, messages, app }: DrawingOp
   }
 }
 
-/** Renders an image that can be understood on its own, with its title and verdicts. */
-export async function renderImageSvg(content: ImageContent, { app, ...look }: DrawingOptions): Promise<string> {
+/** Renders an image that can be understood on its own, with its title and status lines. */
+export async function renderImageSvg(content: ImageContent, { app, ...imageProps }: DrawingOptions): Promise<string> {
   const { draw, close } = openHost(app)
   try {
-    const svg = draw(h(RunImage, { ...look, content }))
+    const svg = draw(h(RunImage, { ...imageProps, content }))
     await nextTick()
     const sides = content.sides.map(
-      ({ label, frame }) => (label ? `${label}. ` : '') + describeFrame(look.renderer, frame),
+      ({ label, frame }) => (label ? `${label}. ` : '') + describeFrame(imageProps.renderer, frame),
     )
-    return await standaloneSvg(svg, { title: look.title, desc: sides.join(' ') })
+    return await standaloneSvg(svg, { title: imageProps.title, desc: sides.join(' ') })
   } finally {
     close()
   }

@@ -5,13 +5,13 @@ import { clicks, frontmatter } from '../../test-support/slidev-client.ts'
 import { configs } from '../../composables/slidev.ts'
 import Invitation from './Invitation.vue'
 
-const themed = configs as { themeConfig?: object }
+const deckConfig = configs as { themeConfig?: object }
 afterEach(() => {
-  delete themed.themeConfig
+  delete deckConfig.themeConfig
 })
 
-async function shown(publicUrl: string, click: number) {
-  themed.themeConfig = { publicUrl }
+async function mountAtClick(publicUrl: string, click: number) {
+  deckConfig.themeConfig = { publicUrl }
   Object.assign(frontmatter, { scenario: 'third-zone', clicks: 3 })
   clicks.value = click
   const page = mount(Invitation, { slots: { default: 'the run' } })
@@ -21,19 +21,19 @@ async function shown(publicUrl: string, click: number) {
 }
 
 it('shows a link and QR code to the challenges on the last click', async () => {
-  const link = (await shown('https://exemple.org/deux-sites/', 3)).get('a')
+  const link = (await mountAtClick('https://exemple.org/deux-sites/', 3)).get('a')
   expect(link.attributes('href')).toBe('https://exemple.org/deux-sites/labo#defis')
   expect(link.text()).toContain('exemple.org/deux-sites')
   expect(link.find('svg.qr').exists()).toBe(true)
 })
 
 it('links to the local lab, without a QR code, when there is no public URL', async () => {
-  const link = (await shown('', 3)).get('a')
+  const link = (await mountAtClick('', 3)).get('a')
   expect(link.text()).toContain('Cassez-le')
   expect(link.find('svg.qr').exists()).toBe(false)
   await expect.poll(() => link.attributes('href')).toBe('/labo#defis')
 })
 
 it('is hidden before the last click', async () => {
-  expect((await shown('https://exemple.org', 2)).text()).toBe('the run')
+  expect((await mountAtClick('https://exemple.org', 2)).text()).toBe('the run')
 })

@@ -5,8 +5,8 @@ import { qrPath, QUIET_ZONE } from './qr.ts'
 /** Rasterizes the path back into a grid of modules. */
 function modulesOf(d: string, size: number): boolean[][] {
   const grid = Array.from({ length: size }, () => Array.from({ length: size }, () => false))
-  for (const [, x, y, run] of d.matchAll(/M(\d+) (\d+)h(\d+)v1h-\3z/g))
-    grid[Number(y)].fill(true, Number(x), Number(x) + Number(run))
+  for (const [, x, y, runLength] of d.matchAll(/M(\d+) (\d+)h(\d+)v1h-\3z/g))
+    grid[Number(y)].fill(true, Number(x), Number(x) + Number(runLength))
   return grid
 }
 

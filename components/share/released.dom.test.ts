@@ -20,7 +20,7 @@ const links = [1, 2].flatMap(format =>
   ).map(link => ({ ...link, format })),
 )
 /** Expected differences per link, where a simulation bug has since been fixed. */
-const CORRECTED: Readonly<Record<string, readonly (readonly [then: string, now: string])[]>> = {
+const CORRECTED: Readonly<Record<string, readonly (readonly [released: string, current: string])[]>> = {
   // A restored member publishes its name, which adds one log entry.
   '1/revision-back': [['entrée 3, x=20 2', 'entrée 4, x=20 3']],
   // The last replica keeps writing without its arbiter (DRBD 9).
@@ -37,22 +37,22 @@ const toRoundTrips = (text: string) =>
   )
 /** Applies the changes of vocabulary made since the release. */
 const reworded = (text: string) => text.replaceAll('Commisjusqu', 'Commitéjusqu').replaceAll(':décide', ':alequorum')
-const plain = (text: string) => text.replaceAll(/\s+/g, '')
+const withoutSpaces = (text: string) => text.replaceAll(/\s+/g, '')
 
-it.each(links)('format $format: $id', async ({ format, id, fragment, scene }) => {
+it.each(links)('link $id in format $format still shows the same scene', async ({ format, id, fragment, scene }) => {
   const expected = (CORRECTED[`${format}/${id}`] ?? []).reduce(
-    (text, [then, now]) => {
-      expect(text).toContain(plain(then))
-      return text.replace(plain(then), plain(now))
+    (text, [released, current]) => {
+      expect(text).toContain(withoutSpaces(released))
+      return text.replace(withoutSpaces(released), withoutSpaces(current))
     },
-    reworded(plain(scene)),
+    reworded(withoutSpaces(scene)),
   )
   const link = await openLink(fragment, id => scenarios.find(s => s.id === id))
   if (!link.ok) throw new Error(link.error)
   const { world } = link.run.scenario
   const { view } = frameAt(openShared(link.run, await loadWorld(world)), link.run.at)
   const { describeScene } = await loadRenderer(world)
-  expect(plain(mount(SceneDescription, { props: { describeScene, view, at: link.run.at, still: true } }).text())).toBe(
-    format === 1 ? toRoundTrips(expected) : expected,
-  )
+  expect(
+    withoutSpaces(mount(SceneDescription, { props: { describeScene, view, at: link.run.at, still: true } }).text()),
+  ).toBe(format === 1 ? toRoundTrips(expected) : expected)
 })

@@ -9,12 +9,12 @@ import { openShared, writeTrace } from '../../sim/formats/trace-file.ts'
 import { decodeLink } from '../../test-support/links.ts'
 import SharePanel from './SharePanel.vue'
 import TraceDrop from './TraceDrop.vue'
-import { covers } from './svg.ts'
+import { coversText } from './svg.ts'
 
-const ADDRESS = 'https://exemple.org/labo#1AQc'
+const LINK_URL = 'https://exemple.org/labo#1AQc'
 const election = scenarios.find(s => s.id === 'election')!
 const run: SharedRun = { scenario: election, seed: election.seed, settings: {}, log: [], at: 1_000_000 }
-const file = writeTrace(run, openShared(run, etcd))
+const traceText = writeTrace(run, openShared(run, etcd))
 
 beforeEach(() => {
   HTMLDialogElement.prototype.showModal ??= function (this: HTMLDialogElement) {
@@ -35,7 +35,7 @@ describe('<SharePanel>', () => {
   it('closes on a clicker key and lets only that key propagate', () => {
     const opener = document.body.appendChild(document.createElement('button'))
     opener.focus()
-    const panel = mount(SharePanel, { props: { address: ADDRESS }, attachTo: document.body })
+    const panel = mount(SharePanel, { props: { url: LINK_URL }, attachTo: document.body })
     const dialog = panel.get('dialog').element as HTMLDialogElement
     const received: string[] = []
     const listener = (event: KeyboardEvent) => received.push(event.key)
@@ -49,11 +49,11 @@ describe('<SharePanel>', () => {
   })
 
   it('copies the link and confirms it', async () => {
-    const panel = mount(SharePanel, { props: { address: ADDRESS }, attachTo: document.body })
+    const panel = mount(SharePanel, { props: { url: LINK_URL }, attachTo: document.body })
     await flushPromises()
     await button(panel, 'Copier').trigger('click')
     await flushPromises()
-    expect(await navigator.clipboard.readText()).toBe(ADDRESS)
+    expect(await navigator.clipboard.readText()).toBe(LINK_URL)
     expect(panel.get('.copy-status').text()).toBe('Lien copié.')
   })
 
@@ -62,19 +62,19 @@ describe('<SharePanel>', () => {
     const setData = vi.fn()
     document.execCommand = () =>
       document.dispatchEvent(Object.assign(new Event('copy'), { clipboardData: { setData } }))
-    const panel = mount(SharePanel, { props: { address: ADDRESS }, attachTo: document.body })
+    const panel = mount(SharePanel, { props: { url: LINK_URL }, attachTo: document.body })
     await button(panel, 'Copier').trigger('click')
     await flushPromises()
     // A later copy by the user is left alone.
     document.execCommand('copy')
-    expect(setData.mock.calls).toEqual([['text/plain', ADDRESS]])
+    expect(setData.mock.calls).toEqual([['text/plain', LINK_URL]])
   })
 
   it('shows the QR code on demand', async () => {
-    const panel = mount(SharePanel, { props: { address: ADDRESS } })
+    const panel = mount(SharePanel, { props: { url: LINK_URL } })
     expect(panel.find('.qr').exists()).toBe(false)
     await button(panel, 'Code QR').trigger('click')
-    expect(panel.get('.qr title').text()).toContain(ADDRESS)
+    expect(panel.get('.qr title').text()).toContain(LINK_URL)
     expect(button(panel, 'Code QR').attributes('aria-expanded')).toBe('true')
   })
 
@@ -84,7 +84,7 @@ describe('<SharePanel>', () => {
       names.push(this.download)
     })
     const panel = mount(SharePanel, {
-      props: { address: ADDRESS, downloads: { name: 'election', trace: () => Promise.resolve(file) } },
+      props: { url: LINK_URL, downloads: { name: 'election', trace: () => Promise.resolve(traceText) } },
     })
     expect(panel.findAll('.downloads button').map(each => each.text())).toEqual(['Télécharger la trace (JSON)'])
     await button(panel, 'Télécharger la trace').trigger('click')
@@ -92,7 +92,7 @@ describe('<SharePanel>', () => {
     expect(names).toEqual(['election.trace.json'])
     expect(panel.get('.downloads [role=status]').text()).toMatch(/Téléchargé.: election\.trace\.json/)
     const broken = mount(SharePanel, {
-      props: { address: ADDRESS, downloads: { name: 'x', picture: () => Promise.reject(new Error('rien')) } },
+      props: { url: LINK_URL, downloads: { name: 'x', picture: () => Promise.reject(new Error('rien')) } },
     })
     await button(broken, 'Télécharger l’image (SVG)').trigger('click')
     await flushPromises()
@@ -105,7 +105,7 @@ describe('an imported trace', () => {
   const importText = (text: string) => importTrace(new Blob([text]), new AbortController().signal, () => {})
 
   it('is replayed and opens as a link to the same run', async () => {
-    const result = await importText(file)
+    const result = await importText(traceText)
     expect(result).toMatchObject({ ok: true, notice: null, run: { at: run.at } })
     if (result.ok)
       expect(decodeLink(result.fragment, id => scenarios.find(s => s.id === id), etcd)).toMatchObject({
@@ -115,7 +115,7 @@ describe('an imported trace', () => {
   })
 
   it('opens with a notice if modified, and is rejected if invalid', async () => {
-    expect(await importText(file.replace(/"hash": "[^"]+"/, '"hash": "0"'))).toMatchObject({
+    expect(await importText(traceText.replace(/"hash": "[^"]+"/, '"hash": "0"'))).toMatchObject({
       ok: true,
       notice: expect.stringContaining('a été modifié') as string,
     })
@@ -123,13 +123,13 @@ describe('an imported trace', () => {
   })
 
   it('can be cancelled while replaying', async () => {
-    const stop = new AbortController()
-    const far = file.replace(/"at": \d+/, '"at": 600000000')
-    await expect(importTrace(new Blob([far]), stop.signal, () => stop.abort())).rejects.toThrow()
+    const controller = new AbortController()
+    const longTrace = traceText.replace(/"at": \d+/, '"at": 600000000')
+    await expect(importTrace(new Blob([longTrace]), controller.signal, () => controller.abort())).rejects.toThrow()
   })
 
   it('may be dropped on the page', async () => {
-    const place = mount(TraceDrop, { attachTo: document.body })
+    const dropZone = mount(TraceDrop, { attachTo: document.body })
     const drop = (content: string) => {
       const event = Object.assign(new Event('drop', { cancelable: true }), {
         dataTransfer: { types: ['Files'], files: [new File([content], 'x.json')] },
@@ -137,12 +137,12 @@ describe('an imported trace', () => {
       window.dispatchEvent(event)
       return event
     }
-    expect(drop(file).defaultPrevented).toBe(true)
-    await vi.waitFor(() => expect(place.emitted('open')).toHaveLength(1))
-    expect(place.get('[role=status]').text()).toContain('les événements sont les mêmes')
+    expect(drop(traceText).defaultPrevented).toBe(true)
+    await vi.waitFor(() => expect(dropZone.emitted('open')).toHaveLength(1))
+    expect(dropZone.get('[role=status]').text()).toContain('les événements sont les mêmes')
     drop('{}')
-    await vi.waitFor(() => expect(place.get('[role=status]').text()).toContain('Cette trace ne se lit pas'))
-    expect(place.emitted('open')).toHaveLength(1)
+    await vi.waitFor(() => expect(dropZone.get('[role=status]').text()).toContain('Cette trace ne se lit pas'))
+    expect(dropZone.emitted('open')).toHaveLength(1)
   })
 })
 
@@ -154,6 +154,6 @@ it.each([
   ['U+26??', '☃', true],
   ['U+41', 'B', false],
   ['U+20', 'a b', false],
-])('unicode-range %j covers a character of %j: %j', (range, text, holds) => {
-  expect(covers(range, text)).toBe(holds)
+])('unicode-range %j covers a character of %j: %j', (range, text, expected) => {
+  expect(coversText(range, text)).toBe(expected)
 })

@@ -63,13 +63,18 @@ export async function standaloneSvg(
     viewBox: `${x} ${y} ${width} ${height}`,
   }))
     copy.setAttribute(name, value)
-  const make = (name: string, content: string) =>
+  const createElement = (name: string, content: string) =>
     Object.assign(document.createElementNS('http://www.w3.org/2000/svg', name), { textContent: content })
-  const back = make('rect', '')
+  const backgroundRect = createElement('rect', '')
   for (const [name, value] of Object.entries({ x, y, width, height, fill: background }))
-    back.setAttribute(name, String(value))
+    backgroundRect.setAttribute(name, String(value))
   const fonts = await fontFaces(families, source.textContent ?? '')
-  copy.prepend(make('title', title), make('desc', desc), ...(fonts ? [make('style', fonts)] : []), back)
+  copy.prepend(
+    createElement('title', title),
+    createElement('desc', desc),
+    ...(fonts ? [createElement('style', fonts)] : []),
+    backgroundRect,
+  )
   return new XMLSerializer().serializeToString(copy)
 }
 
@@ -77,9 +82,9 @@ export async function standaloneSvg(
 function inlineStyles(from: Element, to: Element, families: Set<string>): void {
   const style = getComputedStyle(from)
   // Elements in <defs> are never displayed, but must be kept with their ids.
-  const resource = from.closest('defs') !== null
+  const isInDefs = from.closest('defs') !== null
   for (const { name } of [...to.attributes])
-    if (PAGE_ATTRIBUTES.test(name) && !(resource && name === 'id')) to.removeAttribute(name)
+    if (PAGE_ATTRIBUTES.test(name) && !(isInDefs && name === 'id')) to.removeAttribute(name)
   const declarations = Object.entries(PROPERTIES).flatMap(([name, initial]) => {
     const value = style.getPropertyValue(name)
     return value === '' || value === initial || (name.startsWith('font') && !hasText(from))
@@ -90,8 +95,8 @@ function inlineStyles(from: Element, to: Element, families: Set<string>): void {
   if (hasText(from)) for (const family of style.fontFamily.split(',')) families.add(unquoted(family))
   const copies = [...to.children]
   for (const [i, child] of [...from.children].entries()) {
-    const hidden = !resource && child.localName !== 'defs' && getComputedStyle(child).display === 'none'
-    if (hidden || ['title', 'desc', 'style', 'script'].includes(child.localName)) copies[i].remove()
+    const isHidden = !isInDefs && child.localName !== 'defs' && getComputedStyle(child).display === 'none'
+    if (isHidden || ['title', 'desc', 'style', 'script'].includes(child.localName)) copies[i].remove()
     else inlineStyles(child, copies[i], families)
   }
 }
@@ -115,13 +120,13 @@ async function fontFaces(families: ReadonlySet<string>, text: string): Promise<s
         families.has(unquoted(style.getPropertyValue('font-family'))) &&
         !/italic|oblique/.test(style.getPropertyValue('font-style')),
     )
-    .filter(({ style }) => covers(style.getPropertyValue('unicode-range'), text))
+    .filter(({ style }) => coversText(style.getPropertyValue('unicode-range'), text))
   const rules = await Promise.all(
     faces.map(async ({ style, parentStyleSheet }) => {
-      const address = /url\("?([^")]+)"?\)/.exec(style.getPropertyValue('src'))?.[1]
-      if (address === undefined) return ''
+      const fontUrl = /url\("?([^")]+)"?\)/.exec(style.getPropertyValue('src'))?.[1]
+      if (fontUrl === undefined) return ''
       try {
-        const data = await dataUri(new URL(address, parentStyleSheet?.href ?? document.baseURI).href)
+        const data = await dataUri(new URL(fontUrl, parentStyleSheet?.href ?? document.baseURI).href)
         const range = style.getPropertyValue('unicode-range')
         return (
           `@font-face{font-family:"${unquoted(style.getPropertyValue('font-family'))}";font-weight:${style.getPropertyValue('font-weight') || 'normal'};` +
@@ -145,32 +150,32 @@ function rulesOf(sheet: CSSStyleSheet): CSSRule[] {
 }
 
 /** Whether a `unicode-range` includes any character of the text. An empty range includes all. */
-export function covers(range: string, text: string): boolean {
+export function coversText(range: string, text: string): boolean {
   if (range.trim() === '') return true
   const spans = range.split(',').map(part => {
     const [from, to = from] = part.trim().replace(/^u\+/i, '').split('-')
     return [parseInt(from.replaceAll('?', '0'), 16), parseInt(to.replaceAll('?', 'f'), 16)] as const
   })
-  return [...text].some(letter => {
-    const code = letter.codePointAt(0) as number
-    return letter.trim() !== '' && spans.some(([from, to]) => code >= from && code <= to)
+  return [...text].some(character => {
+    const code = character.codePointAt(0) as number
+    return character.trim() !== '' && spans.some(([from, to]) => code >= from && code <= to)
   })
 }
 
-const fetched = new Map<string, Promise<string>>()
+const dataUriCache = new Map<string, Promise<string>>()
 
 /** Fetches a font as a data URI, with caching. */
-function dataUri(address: string): Promise<string> {
-  const cached = fetched.get(address)
+function dataUri(url: string): Promise<string> {
+  const cached = dataUriCache.get(url)
   if (cached) return cached
-  const request = fetch(address).then(async response => {
+  const request = fetch(url).then(async response => {
     if (!response.ok) throw new Error(`${response.status}`)
     const bytes = new Uint8Array(await response.arrayBuffer())
     let binary = ''
     for (const byte of bytes) binary += String.fromCharCode(byte)
     return `data:font/woff2;base64,${btoa(binary)}`
   })
-  fetched.set(address, request)
-  request.catch(() => fetched.delete(address))
+  dataUriCache.set(url, request)
+  request.catch(() => dataUriCache.delete(url))
   return request
 }

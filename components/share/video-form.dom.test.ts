@@ -5,23 +5,23 @@ import type { Clip } from '../../composables/share/clip.ts'
 import type { VideoSource } from './downloads.ts'
 import VideoForm from './VideoForm.vue'
 
-const first: Clip = { from: 3_000_000, to: 8_000_000, speed: 'tempo' }
-const asked: Clip[] = []
+const playedClip: Clip = { from: 3_000_000, to: 8_000_000, speed: 'tempo' }
+const requestedClips: Clip[] = []
 const source: VideoSource = {
-  defaultClip: first,
+  defaultClip: playedClip,
   end: 12_000_000,
   // Proportional to the clip at fixed speeds, and constant at 'tempo'.
-  lengthOf: ({ from, to, speed }) => (speed === 'tempo' ? 20_000 : (to - from) / 1_000 / speed),
-  nameOf: () => 'film',
-  make: clip => {
-    asked.push(clip)
+  durationMsOf: ({ from, to, speed }) => (speed === 'tempo' ? 20_000 : (to - from) / 1_000 / speed),
+  fileNameOf: () => 'film',
+  createVideo: clip => {
+    requestedClips.push(clip)
     return Promise.reject(new Error('rien'))
   },
 }
 const open = () => mount(VideoForm, { props: { source } })
 type Form = ReturnType<typeof open>
 const hintText = (form: Form) => form.get('.hint').text().replaceAll(/\s+/g, ' ')
-const speed = (form: Form, label: string) =>
+const selectSpeed = (form: Form, label: string) =>
   form
     .findAll('[role=radio]')
     .find(each => each.text() === label)!
@@ -29,46 +29,46 @@ const speed = (form: Form, label: string) =>
 async function type(form: Form, end: 0 | 1, text: string): Promise<void> {
   await form.findAll('input')[end].setValue(text)
 }
-const ends = (form: Form) => form.findAll('input').map(input => input.element.value.replaceAll(/\s/g, ' '))
+const boundTexts = (form: Form) => form.findAll('input').map(input => input.element.value.replaceAll(/\s/g, ' '))
 
 afterEach(() => {
   vi.unstubAllGlobals()
-  asked.length = 0
+  requestedClips.length = 0
 })
 
 it('defaults to the played clip and estimates its length and size', () => {
   vi.stubGlobal('VideoEncoder', class {})
   const form = open()
-  expect(ends(form)).toEqual(['3 s', '8 s'])
+  expect(boundTexts(form)).toEqual(['3 s', '8 s'])
   expect(hintText(form)).toMatch(/^Il durera 20 s et pèsera environ [\d,]+ Mo\.$/)
 })
 
 it('swaps, clamps and validates the entered times', async () => {
   const form = open()
   await type(form, 0, '9')
-  expect(ends(form)).toEqual(['8 s', '9 s'])
+  expect(boundTexts(form)).toEqual(['8 s', '9 s'])
   await type(form, 1, '1 min')
-  expect(ends(form)).toEqual(['8 s', '12 s'])
+  expect(boundTexts(form)).toEqual(['8 s', '12 s'])
   expect(hintText(form)).toContain('La simulation s’arrête à 12 s')
   await type(form, 1, 'bientôt')
   expect(hintText(form)).toContain('« bientôt » n’est pas un instant')
   await form.get('.make').trigger('click')
-  expect(asked).toEqual([])
+  expect(requestedClips).toEqual([])
   await type(form, 1, '10,5 s')
   await form.get('.make').trigger('click')
-  expect(asked).toEqual([{ from: 8_000_000, to: 10_500_000, speed: 'tempo' }])
+  expect(requestedClips).toEqual([{ from: 8_000_000, to: 10_500_000, speed: 'tempo' }])
   await vi.waitFor(() => expect(form.get('.made').text()).toMatch(/n’a pas pu être fait.: rien/))
 })
 
 it('refuses to export a video that is too long', async () => {
   const form = open()
-  await speed(form, '1/100×')
+  await selectSpeed(form, '1/100×')
   expect(hintText(form)).toContain('Il durerait 8 min 20 s')
   await form.get('.make').trigger('click')
-  expect(asked).toEqual([])
-  await speed(form, '1×')
+  expect(requestedClips).toEqual([])
+  await selectSpeed(form, '1×')
   await form.get('.make').trigger('click')
-  expect(asked).toEqual([{ ...first, speed: 1 }])
+  expect(requestedClips).toEqual([{ ...playedClip, speed: 1 }])
 })
 
 it('explains the GIF fallback when there is no video encoder', () => {

@@ -22,16 +22,16 @@ export async function createRunVideo(
   options: DrawingOptions,
 ): Promise<Video & { readonly close: () => void }> {
   const { renderer, title } = options
-  const { length, instantAt } = timingOf(run, clip)
+  const { durationMs, simulatedTimeAt } = timingOf(run, clip)
   const actionLabels = labelActions(run, renderer)
   const drawing = openOffscreenScene(options)
   let drawn = { svg: '', scene: new Image() }
   await loadVideoFonts()
   return {
     title,
-    durationMs: length,
+    durationMs,
     async drawAt(ms, context) {
-      const frame = frameOf(run, instantAt(ms))
+      const frame = frameOf(run, simulatedTimeAt(ms))
       const { view, at } = frame
       // A cue is a captioned time in the scenario. Its `focus` names the elements to highlight at that exact time.
       const cue = run.cues[frame.cue]
@@ -45,7 +45,7 @@ export async function createRunVideo(
         title,
         verdict: verdict && { tone: verdict.tone, text: verdictText(verdict) + noInterventionNote },
         caption: captionAt(run, at),
-        done: actionLabels.findLast(label => label.at <= at)?.text ?? '',
+        actionLabel: actionLabels.findLast(label => label.at <= at)?.text ?? '',
         clock: clockText(at),
       })
     },

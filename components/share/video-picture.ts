@@ -17,19 +17,19 @@ export interface Picture {
   readonly title: string
   readonly caption: string
   /** Label of the latest user action. Replaces the caption. */
-  readonly done: string
+  readonly actionLabel: string
   readonly clock: string
 }
 
 /** Layout coordinates, scaled to the actual canvas size. */
 const WIDTH = 1280
 const HEIGHT = 720
-const EDGE = 32
-const TOP = { y: 20, height: 72 }
+const MARGIN = 32
+const BANNER = { y: 20, height: 72 }
 const SCENE = { y: 96, height: 516 }
 /** The caption area, which holds up to two lines. */
-const FOOT = { y: 606, height: 106, size: 42, least: 34, line: 50 }
-const CLOCK = 196
+const FOOTER = { y: 606, height: 106, maxSize: 42, minSize: 34, lineHeight: 50 }
+const CLOCK_WIDTH = 196
 
 const SANS = '"Atkinson Hyperlegible Next Variable", sans-serif'
 const MONO = '"Atkinson Hyperlegible Mono Variable", monospace'
@@ -49,7 +49,7 @@ export async function loadVideoFonts(): Promise<void> {
 
 export function paint(
   context: CanvasRenderingContext2D,
-  { scene, verdict, title, caption, done, clock }: Picture,
+  { scene, verdict, title, caption, actionLabel, clock }: Picture,
 ): void {
   context.save()
   context.scale(context.canvas.width / WIDTH, context.canvas.height / HEIGHT)
@@ -57,40 +57,46 @@ export function paint(
   context.fillRect(0, 0, WIDTH, HEIGHT)
   context.textBaseline = 'middle'
   if (verdict) paintVerdict(context, verdict)
-  else paintLine(context, title, { x: EDGE, y: TOP.y + TOP.height / 2, width: WIDTH - 2 * EDGE - CLOCK, size: 40 })
+  else
+    paintLine(context, title, {
+      x: MARGIN,
+      y: BANNER.y + BANNER.height / 2,
+      width: WIDTH - 2 * MARGIN - CLOCK_WIDTH,
+      size: 40,
+    })
   context.font = `400 28px ${MONO}`
   context.textAlign = 'right'
-  context.fillText(clock, WIDTH - EDGE, TOP.y + TOP.height / 2)
+  context.fillText(clock, WIDTH - MARGIN, BANNER.y + BANNER.height / 2)
   context.textAlign = 'left'
-  const scale = Math.min((WIDTH - 2 * EDGE) / scene.width, SCENE.height / scene.height)
+  const scale = Math.min((WIDTH - 2 * MARGIN) / scene.width, SCENE.height / scene.height)
   const [width, height] = [scene.width * scale, scene.height * scale]
   context.drawImage(scene, (WIDTH - width) / 2, SCENE.y + (SCENE.height - height) / 2, width, height)
-  paintFoot(context, caption, done)
+  paintFooter(context, caption, actionLabel)
   context.restore()
 }
 
 function paintVerdict(context: CanvasRenderingContext2D, { tone, text }: Banner): void {
   const { sign, token } = TONES[tone]
   const [ink, paper] = [colourOf(token), colourOf(`${token}-tint`)]
-  const width = WIDTH - 2 * EDGE - CLOCK
-  const middle = TOP.y + TOP.height / 2
+  const width = WIDTH - 2 * MARGIN - CLOCK_WIDTH
+  const middle = BANNER.y + BANNER.height / 2
   context.beginPath()
-  context.roundRect(EDGE, TOP.y, width, TOP.height, 14)
+  context.roundRect(MARGIN, BANNER.y, width, BANNER.height, 14)
   context.fillStyle = paper
   context.fill()
   context.lineWidth = 3
   context.strokeStyle = ink
   context.stroke()
   context.beginPath()
-  context.arc(EDGE + 38, middle, 20, 0, 2 * Math.PI)
+  context.arc(MARGIN + 38, middle, 20, 0, 2 * Math.PI)
   context.fillStyle = ink
   context.fill()
   context.fillStyle = colourOf('surface')
   context.font = `700 26px ${SANS}`
   context.textAlign = 'center'
-  context.fillText(sign, EDGE + 38, middle + 1)
+  context.fillText(sign, MARGIN + 38, middle + 1)
   context.textAlign = 'left'
-  paintLine(context, text, { x: EDGE + 72, y: middle, width: width - 92, size: 40 })
+  paintLine(context, text, { x: MARGIN + 72, y: middle, width: width - 92, size: 40 })
 }
 
 /** Paints one bold line, shrunk to fit. */
@@ -101,27 +107,27 @@ function paintLine(
 ): void {
   context.fillStyle = colourOf('ink')
   context.font = `700 ${size}px ${SANS}`
-  const least = Math.min(size, (size * width) / context.measureText(text).width)
-  context.font = `700 ${least}px ${SANS}`
+  const fittedSize = Math.min(size, (size * width) / context.measureText(text).width)
+  context.font = `700 ${fittedSize}px ${SANS}`
   context.fillText(text, x, y + 1)
 }
 
-function paintFoot(context: CanvasRenderingContext2D, caption: string, done: string): void {
-  const text = done || caption
+function paintFooter(context: CanvasRenderingContext2D, caption: string, actionLabel: string): void {
+  const text = actionLabel || caption
   if (text === '') return
   context.font = `700 30px ${SANS}`
-  const sign = done === '' ? 0 : context.measureText('Action').width + 32
-  const left = EDGE + (sign && sign + 18)
-  const { size, lines } = fitText(context, text, WIDTH - EDGE - left)
-  const middle = (line: number) => FOOT.y + FOOT.height / 2 + FOOT.line * (line - (lines.length - 1) / 2)
-  if (sign > 0) {
+  const badgeWidth = actionLabel === '' ? 0 : context.measureText('Action').width + 32
+  const left = MARGIN + (badgeWidth && badgeWidth + 18)
+  const { size, lines } = fitText(context, text, WIDTH - MARGIN - left)
+  const middle = (line: number) => FOOTER.y + FOOTER.height / 2 + FOOTER.lineHeight * (line - (lines.length - 1) / 2)
+  if (badgeWidth > 0) {
     context.beginPath()
-    context.roundRect(EDGE, middle(0) - 25, sign, 50, 10)
+    context.roundRect(MARGIN, middle(0) - 25, badgeWidth, 50, 10)
     context.fillStyle = colourOf('ink')
     context.fill()
     context.fillStyle = colourOf('surface')
     context.font = `700 30px ${SANS}`
-    context.fillText('Action', EDGE + 16, middle(0) + 1)
+    context.fillText('Action', MARGIN + 16, middle(0) + 1)
   }
   context.fillStyle = colourOf('ink')
   context.font = `400 ${size}px ${SANS}`
@@ -138,8 +144,9 @@ function fitText(
     context.font = `400 ${size}px ${SANS}`
     return wrapText(context, text, width)
   }
-  for (let size = FOOT.size; size >= FOOT.least; size--) if (linesAt(size).length === 1) return { size, lines: [text] }
-  let { size } = FOOT
+  for (let size = FOOTER.maxSize; size >= FOOTER.minSize; size--)
+    if (linesAt(size).length === 1) return { size, lines: [text] }
+  let size = FOOTER.maxSize
   while (linesAt(size).length > 2 && size > 20) size -= 2
   return { size, lines: linesAt(size) }
 }

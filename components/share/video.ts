@@ -14,7 +14,7 @@ export interface Video {
 export interface EncodeOptions {
   readonly signal: AbortSignal
   /** Receives the progress, 0 to 1. */
-  readonly onProgress: (share: number) => void
+  readonly onProgress: (fraction: number) => void
 }
 
 export interface VideoFile {
@@ -27,14 +27,14 @@ export const WIDTH = 1280
 export const HEIGHT = 720
 const FPS = 25
 /** Approximate rates for a busy run. A mostly static run takes about half. */
-const BYTES_A_SECOND = { video: 100_000, gif: 150_000 }
+const BYTES_PER_SECOND = { video: 100_000, gif: 150_000 }
 
 /** WebCodecs needs a secure context and Chrome or Edge 94, Safari 16.4, or desktop Firefox 130. */
 export const hasVideoEncoder = (): boolean => typeof VideoEncoder !== 'undefined'
 
 /** Estimates the size of the exported file. */
 export function estimateBytes(durationMs: number, isVideo = hasVideoEncoder()): number {
-  return (durationMs / 1_000) * BYTES_A_SECOND[isVideo ? 'video' : 'gif']
+  return (durationMs / 1_000) * BYTES_PER_SECOND[isVideo ? 'video' : 'gif']
 }
 
 /** Encodes in the best format that works. Rejects with an AbortError if the signal is aborted. */
@@ -77,12 +77,12 @@ async function encodeWithWebCodecs(video: Video, { signal, onProgress }: EncodeO
   output.setMetadataTags({ title: video.title })
   try {
     await output.start()
-    const frames = Math.max(1, Math.round((video.durationMs * FPS) / 1_000))
-    for (let i = 0; i < frames; i++) {
+    const frameCount = Math.max(1, Math.round((video.durationMs * FPS) / 1_000))
+    for (let i = 0; i < frameCount; i++) {
       signal.throwIfAborted()
       await video.drawAt((i * 1_000) / FPS, context)
       await source.add(i / FPS, 1 / FPS)
-      onProgress(i / frames)
+      onProgress(i / frameCount)
     }
     await output.finalize()
   } catch (error) {

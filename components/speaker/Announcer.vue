@@ -4,20 +4,20 @@ import { ref } from 'vue'
 import { watchDebounced } from '@vueuse/core'
 import { useNav } from '../../composables/slidev.ts'
 
-const props = defineProps<{ from: number }>()
+const props = defineProps<{ initialSlideNo: number }>()
 
 /** Slides that are only passed through are not announced. */
 const DEBOUNCE_MS = 300
 
 const { currentSlideNo, slides, total } = useNav()
 const message = ref('')
-let last = props.from
+let announcedSlideNo = props.initialSlideNo
 
 watchDebounced(
   currentSlideNo,
   no => {
-    if (no === last) return
-    last = no
+    if (no === announcedSlideNo) return
+    announcedSlideNo = no
     const { title = '', frontmatter } = slides.value[no - 1]?.meta.slide ?? {}
     const heading = String(frontmatter?.question ?? title)
     message.value = `Diapositive ${no} sur ${total.value}${heading && ` : ${heading}`}`

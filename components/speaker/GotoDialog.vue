@@ -9,7 +9,7 @@ const { slides } = useNav()
 const { jumpTo } = useJump()
 const input = useTemplateRef('input')
 const query = ref('')
-const selected = ref(0)
+const selectedIndex = ref(0)
 const matches = computed(() => searchSlides(slides.value, query.value))
 
 watch(showGotoDialog, isOpen => {
@@ -17,7 +17,7 @@ watch(showGotoDialog, isOpen => {
   // Focusing at once would type the G that opened the dialog.
   if (isOpen) setTimeout(() => input.value?.focus())
 })
-watch(query, () => (selected.value = 0))
+watch(query, () => (selectedIndex.value = 0))
 
 function close(): void {
   input.value?.blur()
@@ -31,8 +31,8 @@ function choose(index: number): void {
 }
 
 function moveSelection(offset: number): void {
-  selected.value = Math.max(0, Math.min(selected.value + offset, matches.value.length - 1))
-  document.getElementById(`goto-match-${selected.value}`)?.scrollIntoView({ block: 'nearest' })
+  selectedIndex.value = Math.max(0, Math.min(selectedIndex.value + offset, matches.value.length - 1))
+  document.getElementById(`goto-match-${selectedIndex.value}`)?.scrollIntoView({ block: 'nearest' })
 }
 </script>
 
@@ -49,8 +49,8 @@ function moveSelection(offset: number): void {
       aria-label="Aller à une diapositive"
       aria-controls="goto-matches"
       :aria-expanded="matches.length > 0"
-      :aria-activedescendant="matches.length > 0 ? `goto-match-${selected}` : undefined"
-      @keydown.enter="choose(selected)"
+      :aria-activedescendant="matches.length > 0 ? `goto-match-${selectedIndex}` : undefined"
+      @keydown.enter="choose(selectedIndex)"
       @keydown.escape="close"
       @keydown.down.prevent.stop="moveSelection(1)"
       @keydown.up.prevent.stop="moveSelection(-1)"
@@ -63,7 +63,7 @@ function moveSelection(offset: number): void {
         :id="`goto-match-${index}`"
         :key="slide.no"
         role="option"
-        :aria-selected="index === selected"
+        :aria-selected="index === selectedIndex"
         @click="choose(index)"
       >
         <b>{{ slide.no }}</b> {{ plainTitle(slide) }}

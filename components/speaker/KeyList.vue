@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** A collapsible reminder of the keyboard shortcuts. */
-import { keys } from './keys.ts'
+import { SHORTCUTS } from './keys.ts'
 </script>
 
 <template>
   <details>
     <summary>Touches</summary>
     <dl>
-      <template v-for="[names, effect] in keys" :key="effect">
+      <template v-for="[names, effect] in SHORTCUTS" :key="effect">
         <dt>
           <kbd v-for="name in names" :key="name">{{ name }}</kbd>
         </dt>

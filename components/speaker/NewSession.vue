@@ -11,19 +11,19 @@ const emit = defineEmits<{ begin: [] }>()
 const session = useSession()
 const { drawingState } = useDrawings()
 const isConfirming = ref(false)
-const done = ref(false)
+const isCleared = ref(false)
 const row = useTemplateRef('row')
 
 function toggleConfirmation(): void {
   isConfirming.value = !isConfirming.value
-  done.value = false
+  isCleared.value = false
   // The confirmation is at the bottom of a panel that may be taller than the window.
   void nextTick(() => row.value?.scrollIntoView({ block: 'nearest' }))
 }
 
-function begin(): void {
+function clearAll(): void {
   isConfirming.value = false
-  done.value = true
+  isCleared.value = true
   session.value?.reset()
   useBlank().set(false)
   resetOverrides()
@@ -39,10 +39,10 @@ function begin(): void {
     </button>
     <template v-if="isConfirming">
       <span>Effacer les gestes faits sur les scènes, les dessins et le chronomètre ?</span>
-      <button type="button" class="button" @pointerdown.prevent @click="begin">Effacer</button>
+      <button type="button" class="button" @pointerdown.prevent @click="clearAll">Effacer</button>
       <button type="button" class="button" @pointerdown.prevent @click="toggleConfirmation">Garder</button>
     </template>
-    <span role="status">{{ done ? 'Tout est au départ.' : '' }}</span>
+    <span role="status">{{ isCleared ? 'Tout est au départ.' : '' }}</span>
   </p>
 </template>
 

@@ -14,9 +14,9 @@ const isEditing = ref(false)
 const SKIP_ADVICE_SECONDS = 30
 const advice = computed(() => {
   const [skip] = pacing.value.skips
-  if (!skip || pacing.value.late < SKIP_ADVICE_SECONDS) return ''
+  if (!skip || pacing.value.lateSeconds < SKIP_ADVICE_SECONDS) return ''
   const [first, last] = [skip.slides[0].no, skip.slides[skip.slides.length - 1].no]
-  return `sauter ${first === last ? first : `${first} et ${last}`} : ${formatClock(skip.gain)}`
+  return `sauter ${first === last ? first : `${first} et ${last}`} : ${formatClock(skip.savedSeconds)}`
 })
 </script>
 
@@ -45,7 +45,7 @@ const advice = computed(() => {
         <span role="timer" aria-label="Temps restant">{{ remaining }}</span>
       </template>
       <span v-if="status !== 'stopped'" :class="paceClass">{{ paceLabel }}</span>
-      <span v-if="status !== 'stopped'">prévu : {{ pacing.expected.no }}</span>
+      <span v-if="status !== 'stopped'">prévu : {{ pacing.expectedSlide.no }}</span>
       <span v-if="advice">{{ advice }}</span>
     </aside>
   </Teleport>

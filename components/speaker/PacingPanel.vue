@@ -5,13 +5,13 @@ import { useEventListener } from '@vueuse/core'
 import { formatClock } from '../../composables/speaker/pacing.ts'
 import { hrefOf } from '../../composables/place.ts'
 import { createRehearsal, useRehearsals, withRehearsal } from '../../composables/speaker/rehearsal.ts'
-import { pacingShown } from '../../composables/speaker/key-actions.ts'
+import { isPacingVisible } from '../../composables/speaker/key-actions.ts'
 import { startRehearsal } from '../../composables/speaker/visits.ts'
 import KeyList from './KeyList.vue'
 import NewSession from './NewSession.vue'
 import type { usePacing } from './usePacing.ts'
 
-const props = defineProps<{ talk: ReturnType<typeof usePacing> }>()
+const props = defineProps<{ /** The talk's timer and pacing. */ talk: ReturnType<typeof usePacing> }>()
 
 const { visitLog, currentSlideNo, elapsed, pacing, plan, status } = props.talk
 const rehearsals = useRehearsals()
@@ -28,11 +28,11 @@ const skips = computed(() =>
     }
   }),
 )
-const secondsLeft = computed(() => pacing.value.until - elapsed.value)
+const secondsLeft = computed(() => pacing.value.slideEndSeconds - elapsed.value)
 
-const begin = () => startRehearsal(visitLog, plan.value[currentSlideNo.value - 1].address)
+const startRehearsalHere = () => startRehearsal(visitLog, plan.value[currentSlideNo.value - 1].alias)
 
-function end(): void {
+function endRehearsal(): void {
   const { visits, rehearsal } = visitLog.value
   if (rehearsal === null) return
   rehearsals.value = withRehearsal(rehearsals.value, createRehearsal(plan.value, visits, rehearsal, elapsed.value))
@@ -41,7 +41,7 @@ function end(): void {
 }
 
 useEventListener(window, 'keydown', ({ key }) => {
-  if (key === 'Escape') pacingShown.value = false
+  if (key === 'Escape') isPacingVisible.value = false
 })
 
 onMounted(() => document.body.classList.add('pacing-open'))
@@ -58,8 +58,8 @@ onUnmounted(() => document.body.classList.remove('pacing-open'))
       <template v-else
         >Cette diapositive devait finir à <b>{{ formatClock(elapsed + secondsLeft) }}</b>.</template
       >
-      Le plan est à la {{ pacing.expected.no }}, {{ `« ${pacing.expected.title} »` }}. Si la suite tient ses temps, fin
-      à <b>{{ formatClock(pacing.end) }}</b>.
+      Le plan est à la {{ pacing.expectedSlide.no }}, {{ `« ${pacing.expectedSlide.title} »` }}. Si la suite tient ses
+      temps, fin à <b>{{ formatClock(pacing.projectedEndSeconds) }}</b>.
     </p>
     <p v-else>Le chronomètre est arrêté : lancez-le en commençant à parler.</p>
 
@@ -75,13 +75,13 @@ onUnmounted(() => document.body.classList.remove('pacing-open'))
         <tr
           v-for="chapter in pacing.chapters"
           :key="chapter.no"
-          :class="{ current: chapter.current }"
-          :aria-current="chapter.current || undefined"
+          :class="{ current: chapter.isCurrent }"
+          :aria-current="chapter.isCurrent || undefined"
         >
           <td>{{ chapter.no }} · {{ chapter.title }}</td>
-          <td>{{ formatClock(chapter.planned) }}</td>
-          <td :class="{ over: chapter.used > chapter.planned }">
-            {{ chapter.used > 0 ? formatClock(chapter.used) : '–' }}
+          <td>{{ formatClock(chapter.plannedSeconds) }}</td>
+          <td :class="{ over: chapter.spentSeconds > chapter.plannedSeconds }">
+            {{ chapter.spentSeconds > 0 ? formatClock(chapter.spentSeconds) : '–' }}
           </td>
         </tr>
       </tbody>
@@ -99,11 +99,11 @@ onUnmounted(() => document.body.classList.remove('pacing-open'))
       <tbody>
         <tr v-for="skip in skips" :key="skip.first" :title="skip.titles">
           <td>
-            <b>{{ skip.range }}</b><template v-if="skip.to"> → {{ skip.to }}</template>
+            <b>{{ skip.range }}</b><template v-if="skip.targetSlideNo"> → {{ skip.targetSlideNo }}</template>
           </td>
           <td class="titles">{{ skip.titles }}</td>
-          <td>{{ formatClock(skip.gain) }}</td>
-          <td>{{ formatClock(skip.total) }}</td>
+          <td>{{ formatClock(skip.savedSeconds) }}</td>
+          <td>{{ formatClock(skip.cumulativeSeconds) }}</td>
         </tr>
       </tbody>
     </table>
@@ -111,10 +111,16 @@ onUnmounted(() => document.body.classList.remove('pacing-open'))
 
     <h2>Répétition</h2>
     <p class="buttons">
-      <button v-if="visitLog.rehearsal === null" type="button" class="button" @pointerdown.prevent @click="begin">
+      <button
+        v-if="visitLog.rehearsal === null"
+        type="button"
+        class="button"
+        @pointerdown.prevent
+        @click="startRehearsalHere"
+      >
         Commencer, chronomètre à zéro
       </button>
-      <button v-else type="button" class="button" @pointerdown.prevent @click="end">
+      <button v-else type="button" class="button" @pointerdown.prevent @click="endRehearsal">
         Terminer et garder les temps
       </button>
       <a class="button" :href="rehearsalsHref" target="_blank" @pointerdown.prevent

@@ -7,15 +7,15 @@ import { ref } from 'vue'
 import './speaker.css'
 import PacingPanel from './PacingPanel.vue'
 import PhoneControls from './PhoneControls.vue'
-import { followNotes } from '../../composables/speaker/notes.ts'
-import { pacingShown } from '../../composables/speaker/key-actions.ts'
+import { keepNotesInView } from '../../composables/speaker/notes.ts'
+import { isPacingVisible } from '../../composables/speaker/key-actions.ts'
 import TimerSetting from './TimerSetting.vue'
 import { usePacing } from './usePacing.ts'
 
 const talk = usePacing()
 const { visitLog, remaining, remainingAfterUndo, paceClass, pacing, currentSlideNo, status, paceLabel } = talk
 const isEditing = ref(false)
-followNotes()
+keepNotesInView()
 </script>
 
 <template>
@@ -28,14 +28,14 @@ followNotes()
           type="button"
           :class="['verdict', paceClass]"
           aria-controls="cadence"
-          :aria-expanded="pacingShown"
+          :aria-expanded="isPacingVisible"
           title="Cadence (P)"
           @pointerdown.prevent
-          @click="pacingShown = !pacingShown"
+          @click="isPacingVisible = !isPacingVisible"
         >
           {{ paceLabel }}
-          <small v-if="status !== 'stopped' && pacing.expected.no !== currentSlideNo"
-            >prévu : {{ pacing.expected.no }}</small
+          <small v-if="status !== 'stopped' && pacing.expectedSlide.no !== currentSlideNo"
+            >prévu : {{ pacing.expectedSlide.no }}</small
           >
         </button>
         <button
@@ -87,7 +87,7 @@ followNotes()
     <PhoneControls />
   </Teleport>
   <Teleport to=".slidev-presenter .grid-container">
-    <PacingPanel v-if="pacingShown" :talk="talk" />
+    <PacingPanel v-if="isPacingVisible" :talk="talk" />
   </Teleport>
 </template>
 

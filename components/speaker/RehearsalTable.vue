@@ -1,17 +1,17 @@
 <script setup lang="ts">
 /** A rehearsal's times per slide, grouped by chapter, with subtotals and a total. */
 import { escapeFormula, formatTime, formatDifference } from '../../composables/speaker/rehearsal.ts'
-import type { Comparison } from '../../composables/speaker/rehearsal.ts'
+import type { RehearsalComparison } from '../../composables/speaker/rehearsal.ts'
 import { formatClock } from '../../composables/speaker/pacing.ts'
 
-defineProps<{ comparison: Comparison }>()
+defineProps<{ comparison: RehearsalComparison }>()
 
 /** Differences from the plan are highlighted from this size. */
 const HIGHLIGHT_SECONDS = 15
 const paceClass = (difference: number | null) =>
   difference === null || Math.abs(difference) < HIGHLIGHT_SECONDS ? '' : difference > 0 ? 'late' : 'early'
-const formatTrend = (real: number | null, previous: number | null) =>
-  formatChange(real === null || previous === null ? null : real - previous)
+const formatTrend = (actual: number | null, previous: number | null) =>
+  formatChange(actual === null || previous === null ? null : actual - previous)
 const formatChange = (seconds: number | null) => escapeFormula(formatDifference(seconds))
 </script>
 
@@ -32,36 +32,37 @@ const formatChange = (seconds: number | null) => escapeFormula(formatDifference(
       <tbody v-for="chapter in comparison.chapters" :key="chapter.no">
         <tr class="sum">
           <th scope="rowgroup" colspan="2">
-            {{ chapter.no }} · {{ chapter.title }} <small>({{ chapter.shown }} sur {{ chapter.slides.length }})</small>
+            {{ chapter.no }} · {{ chapter.title }}
+            <small>({{ chapter.presentedCount }} sur {{ chapter.slides.length }})</small>
           </th>
-          <td>{{ formatTime(chapter.shown > 0 ? chapter.planned : null) }}</td>
-          <td>{{ formatTime(chapter.real) }}</td>
+          <td>{{ formatTime(chapter.presentedCount > 0 ? chapter.planned : null) }}</td>
+          <td>{{ formatTime(chapter.actual) }}</td>
           <td>{{ formatChange(chapter.difference) }}</td>
           <td>{{ formatTime(chapter.previous) }}</td>
-          <td>{{ formatTrend(chapter.real, chapter.previous) }}</td>
+          <td>{{ formatTrend(chapter.actual, chapter.previous) }}</td>
         </tr>
-        <tr v-for="{ slide, planned, real, difference, previous } in chapter.slides" :key="slide.no">
+        <tr v-for="{ slide, planned, actual, difference, previous } in chapter.slides" :key="slide.no">
           <td>{{ slide.no }}</td>
           <th scope="row">{{ escapeFormula(slide.title) }} <small v-if="slide.optional">(facultative)</small></th>
           <td>{{ formatClock(planned) }}</td>
-          <td>{{ formatTime(real) }}</td>
+          <td>{{ formatTime(actual) }}</td>
           <td>
             <span :class="paceClass(difference)">{{ formatChange(difference) }}</span>
           </td>
           <td>{{ formatTime(previous) }}</td>
-          <td>{{ formatTrend(real, previous) }}</td>
+          <td>{{ formatTrend(actual, previous) }}</td>
         </tr>
       </tbody>
       <tfoot>
         <tr class="sum">
           <th scope="row" colspan="2">
-            Total <small>({{ comparison.total.shown }} diapositives)</small>
+            Total <small>({{ comparison.total.presentedCount }} diapositives)</small>
           </th>
           <td>{{ formatClock(comparison.total.planned) }}</td>
-          <td>{{ formatTime(comparison.total.real) }}</td>
+          <td>{{ formatTime(comparison.total.actual) }}</td>
           <td>{{ formatChange(comparison.total.difference) }}</td>
           <td>{{ formatTime(comparison.total.previous) }}</td>
-          <td>{{ formatTrend(comparison.total.real, comparison.total.previous) }}</td>
+          <td>{{ formatTrend(comparison.total.actual, comparison.total.previous) }}</td>
         </tr>
       </tfoot>
     </table>

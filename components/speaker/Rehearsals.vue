@@ -6,7 +6,7 @@
 import { useClipboard } from '@vueuse/core'
 import { computed, ref } from 'vue'
 import './speaker.css'
-import { compare, toCsv, toText, useRehearsals } from '../../composables/speaker/rehearsal.ts'
+import { compareRehearsal, toCsv, toText, useRehearsals } from '../../composables/speaker/rehearsal.ts'
 import { slidesTitle } from '../../composables/slidev.ts'
 import { usePlan } from './plan.ts'
 import RehearsalTable from './RehearsalTable.vue'
@@ -14,17 +14,17 @@ import RehearsalTable from './RehearsalTable.vue'
 const plan = usePlan()
 const rehearsals = useRehearsals()
 /** Start time of the selected rehearsal; null selects the latest. */
-const chosen = ref<number | null>(null)
+const selectedStart = ref<number | null>(null)
 const message = ref('')
 const clipboard = useClipboard({ legacy: true })
 
 const index = computed(() => {
-  const at = rehearsals.value.findIndex(({ startedAt }) => startedAt === chosen.value)
+  const at = rehearsals.value.findIndex(({ startedAt }) => startedAt === selectedStart.value)
   return at < 0 ? rehearsals.value.length - 1 : at
 })
-const shown = computed(() => rehearsals.value[index.value])
+const selected = computed(() => rehearsals.value[index.value])
 const previous = computed(() => rehearsals.value[index.value - 1])
-const comparison = computed(() => shown.value && compare(plan.value, shown.value, previous.value))
+const comparison = computed(() => selected.value && compareRehearsal(plan.value, selected.value, previous.value))
 
 const formatDate = (at: number) =>
   new Intl.DateTimeFormat('fr-FR', { dateStyle: 'long', timeStyle: 'short' }).format(at)
@@ -36,23 +36,23 @@ async function copy(): Promise<void> {
 }
 
 function download(): void {
-  if (!comparison.value || !shown.value) return
+  if (!comparison.value || !selected.value) return
   // The byte order mark makes spreadsheets read the file as UTF-8.
   const url = URL.createObjectURL(new Blob(['\uFEFF', toCsv(comparison.value)], { type: 'text/csv' }))
   Object.assign(document.createElement('a'), {
     href: url,
-    download: `repetition-${new Date(shown.value.startedAt).toISOString().slice(0, 10)}.csv`,
+    download: `repetition-${new Date(selected.value.startedAt).toISOString().slice(0, 10)}.csv`,
   }).click()
   URL.revokeObjectURL(url)
 }
 
 function remove(shouldKeep: (at: number) => boolean, confirmation: string): void {
   rehearsals.value = rehearsals.value.filter(({ startedAt }) => shouldKeep(startedAt))
-  chosen.value = null
+  selectedStart.value = null
   message.value = confirmation
 }
-const removeShown = () => {
-  const at = shown.value?.startedAt
+const removeSelected = () => {
+  const at = selected.value?.startedAt
   remove(each => each !== at, 'Répétition effacée.')
 }
 const removeAll = () => {
@@ -63,11 +63,14 @@ const removeAll = () => {
 <template>
   <main class="speaker rehearsals">
     <h1>Répétitions · {{ slidesTitle }}</h1>
-    <template v-if="comparison && shown">
+    <template v-if="comparison && selected">
       <div class="tools">
         <label
           >Répétition du
-          <select :value="shown.startedAt" @change="chosen = Number(($event.target as HTMLSelectElement).value)">
+          <select
+            :value="selected.startedAt"
+            @change="selectedStart = Number(($event.target as HTMLSelectElement).value)"
+          >
             <option v-for="{ startedAt } in [...rehearsals].reverse()" :key="startedAt" :value="startedAt">
               {{ formatDate(startedAt) }}
             </option>
@@ -75,7 +78,7 @@ const removeAll = () => {
         </label>
         <button type="button" class="button" @click="download">Télécharger le tableau</button>
         <button type="button" class="button" @click="copy">Copier le texte</button>
-        <button type="button" class="button" @click="removeShown">Effacer celle-ci</button>
+        <button type="button" class="button" @click="removeSelected">Effacer celle-ci</button>
         <button type="button" class="button" @click="removeAll">Tout effacer</button>
       </div>
       <p>

@@ -2,11 +2,11 @@
 /** Pacing, time tracking and screen reader announcements. Grouped here to be loaded after the first slide. */
 import { defineAsyncComponent } from 'vue'
 import { useNav } from '../../composables/slidev.ts'
-import { pacingShown } from '../../composables/speaker/key-actions.ts'
+import { isPacingVisible } from '../../composables/speaker/key-actions.ts'
 import { trackVisits } from '../../composables/speaker/visits.ts'
 import Announcer from './Announcer.vue'
 
-/** `from`: the slide on which the window opened, which is not announced. */
+/** The slide on which the window opened is not announced. */
 defineProps<{ from: number }>()
 
 const PresenterBar = defineAsyncComponent(() => import('./PresenterBar.vue'))
@@ -17,7 +17,7 @@ trackVisits()
 </script>
 
 <template>
-  <Announcer :from="from" />
+  <Announcer :initial-slide-no="from" />
   <PresenterBar v-if="isPresenter" />
-  <PacingOverlay v-else-if="pacingShown" />
+  <PacingOverlay v-else-if="isPacingVisible" />
 </template>

@@ -3,7 +3,7 @@ import { mount } from '@vue/test-utils'
 import type { VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { defineComponent, h } from 'vue'
-import { STOPPED } from '../../composables/speaker/pacing.ts'
+import { STOPPED_TIMER } from '../../composables/speaker/pacing.ts'
 import { sharedState } from '../../composables/slidev.ts'
 import { setTimer } from '../../composables/speaker/timer.ts'
 import { trackVisits, EMPTY_VISIT_LOG, startRehearsal, useVisitLog } from '../../composables/speaker/visits.ts'
@@ -32,7 +32,7 @@ beforeEach(() => {
   )
 })
 afterEach(() => {
-  setTimer(STOPPED)
+  setTimer(STOPPED_TIMER)
   form.unmount()
   vi.useRealTimers()
 })
@@ -84,11 +84,11 @@ describe('setting the timer', () => {
     ['Reste', 'bientôt', 'Une durée'],
     ['Reste', '52:00', '51:00 au plus'],
     ['ou début', '25:00', 'Une heure'],
-  ])('%s “%s” shows an error and leaves the timer unchanged', async (label, text, why) => {
+  ])('%s “%s” shows an error and leaves the timer unchanged', async (label, text, expectedError) => {
     talk.toggle()
     await advanceMinutes(5)
     await type(label, text)
-    expect(form.get('[role="alert"]').text()).toContain(why)
+    expect(form.get('[role="alert"]').text()).toContain(expectedError)
     expect([talk.remaining.value, isClosed()]).toEqual(['46:00', false])
   })
 
@@ -98,7 +98,7 @@ describe('setting the timer', () => {
     currentSlideNo.value = 2
     await advanceMinutes(5)
     await type('Reste', '30:00')
-    expect(talk.pacing.value.chapters[0].used).toBe(600)
+    expect(talk.pacing.value.chapters[0].spentSeconds).toBe(600)
   })
 })
 

@@ -8,23 +8,23 @@ import type { usePacing } from './usePacing.ts'
 const { talk } = defineProps<{ talk: ReturnType<typeof usePacing> }>()
 const emit = defineEmits<{ close: [] }>()
 
-const { remaining: shown, remainingAfterUndo, total } = talk
-const left = ref('')
-const start = ref('')
-const problem = ref('')
+const { remaining: currentRemaining, remainingAfterUndo, total } = talk
+const remainingInput = ref('')
+const startInput = ref('')
+const errorMessage = ref('')
 const firstInput = useTemplateRef('first')
 onMounted(() => firstInput.value?.focus())
 
 function submit(): void {
-  const seconds = parseRemainingSeconds(left.value)
-  const moment = parseTimeOfDay(start.value, Date.now())
-  problem.value = ''
-  if (start.value && moment !== null) talk.setStart(moment)
-  else if (start.value) problem.value = 'Une heure, comme 14:05.'
-  else if (left.value && seconds === null) problem.value = 'Une durée, comme 37:20.'
-  else if (seconds !== null && seconds > total.value) problem.value = `${formatClock(total.value)} au plus.`
+  const seconds = parseRemainingSeconds(remainingInput.value)
+  const startTime = parseTimeOfDay(startInput.value, Date.now())
+  errorMessage.value = ''
+  if (startInput.value && startTime !== null) talk.setStart(startTime)
+  else if (startInput.value) errorMessage.value = 'Une heure, comme 14:05.'
+  else if (remainingInput.value && seconds === null) errorMessage.value = 'Une durée, comme 37:20.'
+  else if (seconds !== null && seconds > total.value) errorMessage.value = `${formatClock(total.value)} au plus.`
   else if (seconds !== null) talk.setRemaining(seconds)
-  if (!problem.value) emit('close')
+  if (!errorMessage.value) emit('close')
 }
 
 function undo(): void {
@@ -40,11 +40,19 @@ function undo(): void {
     @submit.prevent="submit"
     @keydown.esc.stop="emit('close')"
   >
-    <span v-if="problem" role="alert">{{ problem }}</span>
+    <span v-if="errorMessage" role="alert">{{ errorMessage }}</span>
     <label
-      >Reste <input ref="first" v-model.trim="left" autocomplete="off" :placeholder="shown" @input="start = ''"
+      >Reste
+      <input
+        ref="first"
+        v-model.trim="remainingInput"
+        autocomplete="off"
+        :placeholder="currentRemaining"
+        @input="startInput = ''"
     /></label>
-    <label>ou début <input v-model.trim="start" autocomplete="off" placeholder="14:05" @input="left = ''" /></label>
+    <label
+      >ou début <input v-model.trim="startInput" autocomplete="off" placeholder="14:05" @input="remainingInput = ''"
+    /></label>
     <button class="button" @pointerdown.prevent>Régler</button>
     <button v-if="remainingAfterUndo" type="button" class="button" @pointerdown.prevent @click="undo">
       Revenir à {{ remainingAfterUndo }}

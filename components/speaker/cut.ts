@@ -3,9 +3,9 @@
  * less. Used by the build's `--cut` option and by the online player's short version.
  */
 
-/** Whether the version of `cut` minutes leaves out the slide, or the `src:` import, with this frontmatter. */
-export function isCut(frontmatter: Record<string, unknown>, cut: number | undefined): boolean {
-  return cut !== undefined && cut <= (parseCut(frontmatter.cut) ?? 0)
+/** Whether the version of `talkMinutes` leaves out the slide, or the `src:` import, with this frontmatter. */
+export function isCut(frontmatter: Record<string, unknown>, talkMinutes: number | undefined): boolean {
+  return talkMinutes !== undefined && talkMinutes <= (parseCut(frontmatter.cut) ?? 0)
 }
 
 /** Reads `30`, `30min` or `30 min`; undefined for anything else. */

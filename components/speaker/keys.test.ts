@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { keys } from './keys.ts'
+import { SHORTCUTS } from './keys.ts'
 
 it('docs/scenes.md lists every shortcut', () => {
   const guide = readFileSync(new URL('../../docs/scenes.md', import.meta.url), 'utf8')
@@ -8,5 +8,5 @@ it('docs/scenes.md lists every shortcut', () => {
     .split('\n')
     .filter(line => line.startsWith('| `'))
     .flatMap(line => line.split('|')[1].match(/`[^`]+`/g) ?? [])
-  expect(keys.flatMap(([names]) => names).filter(name => !listed.includes(`\`${name}\``))).toEqual([])
+  expect(SHORTCUTS.flatMap(([names]) => names).filter(name => !listed.includes(`\`${name}\``))).toEqual([])
 })

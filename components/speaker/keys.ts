@@ -1,6 +1,6 @@
 /** The shortcuts listed in the pacing panel. A test checks that `docs/scenes.md` has them all. */
 
-export const keys: readonly (readonly [names: readonly string[], effect: string])[] = [
+export const SHORTCUTS: readonly (readonly [names: readonly string[], effect: string])[] = [
   [['→', 'Page suivante', 'Espace'], 'clic suivant'],
   [['←', 'Page précédente'], 'clic précédent'],
   [['↓', '↑'], 'diapositive suivante, précédente'],

@@ -16,7 +16,7 @@ describe('parseRemainingSeconds', () => {
     ['1h', 3600],
     ['−2:00', -120],
     ['-2', -120],
-  ])('%s', (text, seconds) => {
+  ])('parses %s', (text, seconds) => {
     expect(parseRemainingSeconds(text)).toBe(seconds)
   })
 

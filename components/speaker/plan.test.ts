@@ -1,4 +1,4 @@
-/** Tests the talk's schedule as read from the slides' frontmatter. A slide's `address` is its Slidev `routeAlias`. */
+/** Tests the talk's schedule as read from the slides' frontmatter. A slide's `alias` is its Slidev `routeAlias`. */
 import { expect, it } from 'vitest'
 import { readDeck } from '../../scripts/deck.ts'
 import { deckOutline } from '../../scripts/outline.ts'
@@ -12,9 +12,9 @@ it('agrees with the outline on aliases, titles, chapters, durations and optional
     slides.map(({ title, frontmatter }, i) => ({ no: i + 1, meta: { slide: { title, frontmatter } } })),
   )
   expect(
-    plan.map(({ no, address, title, seconds, optional, chapter }) => ({
+    plan.map(({ no, alias, title, seconds, optional, chapter }) => ({
       no,
-      address,
+      alias,
       title,
       seconds,
       optional,
@@ -23,7 +23,7 @@ it('agrees with the outline on aliases, titles, chapters, durations and optional
   ).toEqual(
     rows.map(({ no, address, title, minutes, optional, chapter }) => ({
       no,
-      address,
+      alias: address,
       title,
       seconds: minutes * 60,
       optional,
@@ -35,5 +35,5 @@ it('agrees with the outline on aliases, titles, chapters, durations and optional
 
 it('uses defaults for invalid minutes and for a deck without chapters', () => {
   const [slide] = planOf([{ no: 1, meta: { slide: { frontmatter: { minutes: 'deux' } } } }])
-  expect(slide).toEqual({ no: 1, address: '1', title: '', seconds: 0, optional: false, chapter: { no: 0, title: '' } })
+  expect(slide).toEqual({ no: 1, alias: '1', title: '', seconds: 0, optional: false, chapter: { no: 0, title: '' } })
 })

@@ -21,7 +21,7 @@ export function planOf(slides: readonly Slide[]): PlannedSlide[] {
     return {
       no,
       chapter: chapters[index],
-      address: slideAlias({ no, meta: { slide } }),
+      alias: slideAlias({ no, meta: { slide } }),
       title: slide.title ?? '',
       seconds: isTimed ? Math.round(minutes * 60) : 0,
       optional: isTimed && optional === true,

@@ -6,7 +6,7 @@ it('counts down by chapter, and lists optional and appendix slides apart', () =>
   const plan = chapters.map((chapter, i) => ({
     no: i + 1,
     chapter: { ...chapter, title: '' },
-    address: '',
+    alias: '',
     title: '',
     seconds: [30, 60, 45, 0][i],
     optional: i === 1,

@@ -14,25 +14,29 @@ const HEADER_LINES = 2
 const secondsOf = (slides: readonly PlannedSlide[]) => slides.reduce((sum, { seconds }) => sum + seconds, 0)
 
 export function timingTable(plan: readonly PlannedSlide[]) {
-  const talk = plan.filter(({ chapter }) => !chapter.appendix)
+  const mainSlides = plan.filter(({ chapter }) => !chapter.appendix)
   return {
-    seconds: secondsOf(talk),
+    seconds: secondsOf(mainSlides),
     /** The first slide of each chapter, with the countdown when it appears. */
-    chapters: talk.flatMap((slide, i) =>
-      slide.chapter.no === talk[i - 1]?.chapter.no ? [] : { ...slide, secondsLeft: secondsOf(talk.slice(i)) },
+    chapters: mainSlides.flatMap((slide, i) =>
+      slide.chapter.no === mainSlides[i - 1]?.chapter.no
+        ? []
+        : { ...slide, secondsLeft: secondsOf(mainSlides.slice(i)) },
     ),
-    optional: talk.flatMap((slide, i) => (slide.optional ? { ...slide, resumeAt: talk.at(i + 1)?.no } : [])),
+    optional: mainSlides.flatMap((slide, i) =>
+      slide.optional ? { ...slide, resumeAt: mainSlides.at(i + 1)?.no } : [],
+    ),
     appendix: plan.filter(({ chapter }) => chapter.appendix),
   }
 }
 
 /** Distributes tables over sheets. Empty tables are dropped, and one longer than a sheet is split. */
 export function paginateTables(tables: readonly Table[]): Table[][] {
-  const size = LINES_PER_SHEET - HEADER_LINES
+  const rowsPerSheet = LINES_PER_SHEET - HEADER_LINES
   const parts = tables.flatMap(({ header, rows }) =>
-    Array.from({ length: Math.ceil(rows.length / size) }, (_, i) => ({
+    Array.from({ length: Math.ceil(rows.length / rowsPerSheet) }, (_, i) => ({
       header,
-      rows: rows.slice(i * size, (i + 1) * size),
+      rows: rows.slice(i * rowsPerSheet, (i + 1) * rowsPerSheet),
     })),
   )
   const heights = parts.map(({ rows }) => rows.length + HEADER_LINES)

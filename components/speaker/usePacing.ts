@@ -9,7 +9,7 @@ import {
   elapsedSeconds,
   computePacing,
   withElapsed,
-  STOPPED,
+  STOPPED_TIMER,
   toggleTimer,
 } from '../../composables/speaker/pacing.ts'
 import type { Timer } from '../../composables/speaker/pacing.ts'
@@ -39,7 +39,7 @@ export function usePacing() {
 
   const formatRemaining = (timer: Timer) =>
     formatClock(Math.ceil(total.value - elapsedSeconds(timer, Math.max(now.value, timer.startedAt))))
-  const before = computed(() => previousTimer(visitLog.value, now.value))
+  const undoTimer = computed(() => previousTimer(visitLog.value, now.value))
   /** The scheduled start in epoch ms, while it is still in the future. */
   const startsAt = computed(() => {
     const { startedAt } = sharedState.timer
@@ -48,15 +48,15 @@ export function usePacing() {
 
   /** « à l’heure », « retard 1:12 », « avance 0:40 » */
   const paceLabel = computed(() => {
-    const { late } = pacing.value
+    const { lateSeconds } = pacing.value
     if (status.value === 'stopped') return 'Cadence'
     if (startsAt.value !== null) return `début à ${timeFormat.format(startsAt.value)}`
-    if (Math.abs(late) < 1) return 'à l’heure'
-    return `${late > 0 ? 'retard' : 'avance'} ${formatClock(Math.abs(late))}`
+    if (Math.abs(lateSeconds) < 1) return 'à l’heure'
+    return `${lateSeconds > 0 ? 'retard' : 'avance'} ${formatClock(Math.abs(lateSeconds))}`
   })
   const paceClass = computed(() => {
-    const { late } = pacing.value
-    return status.value === 'stopped' || Math.abs(late) < 1 ? 'on-time' : late > 0 ? 'late' : 'early'
+    const { lateSeconds } = pacing.value
+    return status.value === 'stopped' || Math.abs(lateSeconds) < 1 ? 'on-time' : lateSeconds > 0 ? 'late' : 'early'
   })
 
   return {
@@ -70,16 +70,16 @@ export function usePacing() {
     paceClass,
     remaining: computed(() => formatRemaining(sharedState.timer)),
     /** The remaining time that `undo` would restore; null when there is nothing to undo. */
-    remainingAfterUndo: computed(() => before.value && formatRemaining(before.value)),
+    remainingAfterUndo: computed(() => undoTimer.value && formatRemaining(undoTimer.value)),
     toggle() {
       setTimer(toggleTimer(sharedState.timer, Date.now()))
     },
     reset() {
-      setTimer(STOPPED)
+      setTimer(STOPPED_TIMER)
     },
     /** Undoes the last reset or adjustment. */
     undo() {
-      if (before.value) setTimer(before.value)
+      if (undoTimer.value) setTimer(undoTimer.value)
     },
     setRemaining(seconds: number) {
       adjustTimer(visitLog, withElapsed(total.value - seconds, sharedState.timer, Date.now()))

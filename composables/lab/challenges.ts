@@ -3,18 +3,18 @@ import { challenges } from '../../sim/catalogue/challenges.ts'
 import { revisionOf } from '../../sim/formats/revisions.ts'
 import { withPlacement } from '../../sim/run/challenge.ts'
 import type { Challenge, Placement } from '../../sim/run/challenge.ts'
-import { CHALLENGES } from '../place.ts'
-import type { Source } from '../share/sharing.ts'
+import { CHALLENGES_FRAGMENT } from '../place.ts'
+import type { RunSource } from '../share/sharing.ts'
 
 export { challenges, withPlacement }
 export { createJudge } from '../../sim/run/challenge.ts'
 
 export function challengeNamed(fragment: string): Challenge | undefined {
-  return fragment === CHALLENGES ? challenges[0] : challenges.find(({ scenario }) => scenario.id === fragment)
+  return fragment === CHALLENGES_FRAGMENT ? challenges[0] : challenges.find(({ scenario }) => scenario.id === fragment)
 }
 
 /** A link or a file can reuse a challenge's id for another cluster, so the content is compared too. */
-export function challengeOf({ scenario, settings }: Source): Challenge | undefined {
+export function challengeOf({ scenario, settings }: RunSource): Challenge | undefined {
   const challenge = challenges.find(each => each.scenario.id === scenario.id && each.scenario.world === scenario.world)
   if (!challenge || Object.keys(settings).length > 0) return undefined
   const sites = challenge.placement && (scenario.description as Placement).members.map(member => member.site)

@@ -34,14 +34,14 @@ export function useComparison<V>(lab: Lab<V>, description: ComputedRef<unknown>,
   /** Returns the scenario's actions with the times at which they ran, so both runs get the same faults. */
   function scriptedActions(run: Run): readonly TimedAction[] {
     // If the scenario fails partway, use the actions performed so far.
-    orNull(() => playStory(run))
-    const acts = run.scenario.story.flatMap(step => ('act' in step ? [step.act] : []))
+    tryOrNull(() => playStory(run))
+    const scripted = run.scenario.story.flatMap(step => ('act' in step ? [step.act] : []))
     return run.actions
-      .filter(({ action }) => acts.includes(action))
+      .filter(({ action }) => scripted.includes(action))
       .map(({ at, action }, i) => ({ at, action, id: `récit-${i}` }))
   }
 
-  function orNull<T>(work: () => T): T | null {
+  function tryOrNull<T>(work: () => T): T | null {
     try {
       return work()
     } catch {
@@ -50,18 +50,21 @@ export function useComparison<V>(lab: Lab<V>, description: ComputedRef<unknown>,
   }
 
   // Cached per pair of runs, because the playback changes much more often than the runs.
-  let compared: { readonly left: Run; readonly right: Run; readonly upTo: ReturnType<typeof createComparison> } | null =
-    null
-  function differenceBy(instant: number): Difference | null {
+  let cachedComparison: {
+    readonly left: Run
+    readonly right: Run
+    readonly upTo: ReturnType<typeof createComparison>
+  } | null = null
+  function differenceUpTo(instant: number): Difference | null {
     const [left, right] = [lab.run(), variantRun()]
-    if (compared?.left !== left || compared.right !== right)
-      compared = { left, right, upTo: createComparison(left, right) }
-    return compared.upTo(instant)
+    if (cachedComparison?.left !== left || cachedComparison.right !== right)
+      cachedComparison = { left, right, upTo: createComparison(left, right) }
+    return cachedComparison.upTo(instant)
   }
 
   return {
-    frame: computed(() => orNull(() => frameAt<V>(variantRun(), at()))),
+    frame: computed(() => tryOrNull(() => frameAt<V>(variantRun(), at()))),
     run: variantRun,
-    difference: computed(() => orNull(() => differenceBy(at()))),
+    difference: computed(() => tryOrNull(() => differenceUpTo(at()))),
   }
 }

@@ -1,7 +1,8 @@
 /**
- * State of the lab page, which plays any scenario with any seed and settings. It is not synchronized with other
- * windows. The state is mirrored in the URL fragment, so a reload or a link restores it. `stage` is the simulation's
- * playback controller. A playback's `since` is the wall-clock time at which it started, or null while paused.
+ * State of the lab, the sandbox page that plays any scenario with any seed and settings. It is not synchronized with
+ * other windows. The state is mirrored in the URL fragment, so a reload or a link restores it. A cue is a captioned
+ * time in the scenario, and recording a run means simulating it ahead of display. A playback's `since` is the
+ * wall-clock time at which it started, or null while paused.
  */
 import { computed, onUnmounted, ref, shallowRef, watch } from 'vue'
 import type { ComputedRef, Ref, ShallowRef } from 'vue'
@@ -17,40 +18,42 @@ import type { Scenario } from '../../sim/run/scenario.ts'
 import { challengeNamed } from './challenges.ts'
 import { largeClusterWarning } from './large-cluster.ts'
 import { logOf } from '../run/playback.ts'
-import { atCue, atStart, recordingTarget } from '../run/playhead.ts'
+import { atCue, pausedAtStart, recordingTarget } from '../run/playhead.ts'
 import { useReplays } from '../run/replay.ts'
-import type { Outcome } from '../run/replay.ts'
+import type { ReplayOutcome } from '../run/replay.ts'
 import { findScenario, prepare, runOf } from '../run/runs.ts'
 import { fragmentOfRun, toSharedRun, VARIANT_SEPARATOR } from '../share/sharing.ts'
-import type { Source } from '../share/sharing.ts'
+import type { RunSource } from '../share/sharing.ts'
 import { applyChange } from '../run/change.ts'
 import { useStage } from '../run/useStage.ts'
 import type { Stage } from '../run/useStage.ts'
 
 export interface Lab<V> extends Stage<V> {
-  readonly source: ShallowRef<Source>
+  readonly source: ShallowRef<RunSource>
   readonly scenario: ComputedRef<Scenario>
   /** Message about the opened link, such as why it failed or what differs. Empty if there is none. */
   readonly notice: Ref<string>
-  /** Id of the variant that the run is compared with. Empty if there is none. */
-  readonly variant: Ref<string>
+  /** Id of the variant (the same cluster with one setting changed) to compare with. Empty if there is none. */
+  readonly variantId: Ref<string>
   readonly ready: Ref<boolean>
   /** Progress of a long replay, 0 to 1. Null when none is running. */
   readonly progress: Readonly<Ref<number | null>>
+  /** Cancels that replay. */
   readonly cancel: () => void
+  /** Whether the run is loaded and the tab is visible. */
   readonly live: ComputedRef<boolean>
   /** The cue being played to, otherwise the last one passed; -1 before the first. */
   readonly cue: ComputedRef<number>
-  readonly cues: ComputedRef<readonly string[]>
+  readonly cueCaptions: ComputedRef<readonly string[]>
   /** Restarts with another scenario, seed or settings. */
-  readonly open: (source: Source) => Promise<void>
+  readonly open: (source: RunSource) => Promise<void>
   readonly openFragment: (fragment: string) => Promise<void>
   /** Opens an already validated run at its saved time. */
   readonly openShared: (run: SharedRun, notice: string | null) => Promise<void>
   /** Restarts with the next seed under which the whole scenario can be played. */
   readonly tryNextSeed: () => Promise<void>
   /** Plays the default run. The URL is left unchanged until the user interacts. */
-  readonly begin: (run: SharedRun) => Promise<void>
+  readonly playDefaultRun: (run: SharedRun) => Promise<void>
   readonly goToCue: (cue: number) => void
   readonly revert: () => void
 }
@@ -58,27 +61,28 @@ export interface Lab<V> extends Stage<V> {
 const WINDOW_ID = 'labo'
 const OPEN_CANCELLED = 'Simulation interrompue : voici le début de l’histoire.'
 const CHANGE_CANCELLED = 'Simulation interrompue : rien n’a changé.'
-/** Number of consecutive seeds tried before giving up. */
-const TRIES = 60
+const MAX_SEED_ATTEMPTS = 60
+/** A seed is a uint32. */
+const SEED_COUNT = 0x1_0000_0000
 /** The action log and position requested by a link or file. */
 type RequestedPosition = Partial<Pick<SharedRun, 'log' | 'at' | 'cue'>>
 
-export function useLab<V = unknown>(first: Source): Lab<V> {
-  const source = shallowRef(first)
+export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
+  const source = shallowRef(initialSource)
   const scenario = computed(() => playedScenario({ ...source.value, log: [], at: 0 }))
   const visibility = useDocumentVisibility()
   const motion = usePreferredReducedMotion()
   const reducedMotion = computed(() => motion.value === 'reduce')
   const ready = ref(false)
   const notice = ref('')
-  const variant = ref('')
+  const variantId = ref('')
   const live = computed(() => ready.value && visibility.value === 'visible')
   let latestRequest = 0
   /** Id of the request that opened the default run; -1 once the user has interacted. */
   let defaultRunRequest = -1
 
   const replays = useReplays()
-  const stage = useStage<V>({
+  const controller = useStage<V>({
     scenario,
     ready,
     live,
@@ -86,48 +90,48 @@ export function useLab<V = unknown>(first: Source): Lab<V> {
     by: () => WINDOW_ID,
     defer(change) {
       defaultRunRequest = -1
-      if (change.kind === 'look') return false
-      const next = applyChange(stage.playback.value!, change, Date.now(), WINDOW_ID)
-      whenRecorded(logOf(next), recordingTarget(next), () => stage.commitChange(change))
+      if (change.kind === 'view-options') return false
+      const next = applyChange(controller.playback.value!, change, Date.now(), WINDOW_ID)
+      whenRecorded(logOf(next), recordingTarget(next), () => controller.commitChange(change))
       return true
     },
   })
   onUnmounted(() => {
-    stage.stop()
-    replays.forget()
+    controller.stop()
+    replays.abandon()
   })
 
   /** Calls back once the run with this log is recorded up to `until`, which is usually synchronous. */
-  function whenRecorded(log: readonly TimedAction[], until: Micros, then: () => void): void {
+  function whenRecorded(log: readonly TimedAction[], until: Micros, callback: () => void): void {
     const outcome = replays.record(runOf(scenario.value, log), [until, 'end'])
-    if (outcome === 'done') return then()
+    if (outcome === 'done') return callback()
     void outcome.then(
-      how => {
-        if (how === 'done') stage.guarded(then)
-        else if (how === 'cancelled') notice.value = CHANGE_CANCELLED
+      result => {
+        if (result === 'done') controller.guarded(callback)
+        else if (result === 'cancelled') notice.value = CHANGE_CANCELLED
       },
       (reason: unknown) =>
-        stage.guarded(() => {
+        controller.guarded(() => {
           throw reason
         }),
     )
   }
 
-  async function open(next: Source): Promise<void> {
-    await show(next, ++latestRequest)
+  async function open(next: RunSource): Promise<void> {
+    await loadRun(next, ++latestRequest)
   }
 
   /**
    * Shows a run at the requested position, by default its first cue. If requests overlap, the latest wins. A scenario
-   * that cannot be played sets `stage.error`.
+   * that cannot be played sets `controller.error`.
    */
-  async function show(
-    next: Source,
+  async function loadRun(
+    next: RunSource,
     request: number,
     message = '',
     { log = [], at, cue = 0 }: RequestedPosition = {},
   ): Promise<void> {
-    stage.error.value = ''
+    controller.error.value = ''
     try {
       await prepare(next.scenario)
       if (request !== latestRequest) return
@@ -140,45 +144,45 @@ export function useLab<V = unknown>(first: Source): Lab<V> {
       if (request !== latestRequest) return
       if (outcome === 'cancelled') {
         notice.value = OPEN_CANCELLED
-        return stage.show(atStart(scriptedRun, 1, WINDOW_ID))
+        return controller.show(pausedAtStart(scriptedRun, 1, WINDOW_ID))
       }
       const paused = atCue(scriptedRun, Math.min(cue, cuesOf(next.scenario).length - 1), 1, WINDOW_ID)
       const branches = log.length > 0 ? [{ id: 'lien', born: 1, log }] : []
-      stage.show(
+      controller.show(
         at === undefined ? paused : { ...paused, branches, branch: branches[0]?.id ?? '', from: at, version: 2 },
       )
-      notice.value = [message, storyError(scriptedRun), largeClusterWarning(next.scenario)].filter(Boolean).join(' ')
+      notice.value = [message, scenarioError(scriptedRun), largeClusterWarning(next.scenario)].filter(Boolean).join(' ')
     } catch (reason) {
-      if (request === latestRequest) stage.error.value = (reason as Error).message
+      if (request === latestRequest) controller.error.value = (reason as Error).message
     }
   }
 
   /** Records the scripted run, then the run with the user's actions. */
-  async function record(scriptedRun: Run, log: readonly TimedAction[], at: Micros = 0): Promise<Outcome> {
+  async function record(scriptedRun: Run, log: readonly TimedAction[], at: Micros = 0): Promise<ReplayOutcome> {
     const outcome = await replays.record(scriptedRun, log.length > 0 ? ['end'] : [at, 'end'])
     return outcome === 'done' && log.length > 0 ? replays.record(runOf(scenario.value, log), [at, 'end']) : outcome
   }
 
   /** Clears the previous run, so it does not stay on screen if the next one fails to open. */
   function clear(): void {
-    replays.forget()
-    stage.pause()
-    stage.playback.value = null
-    stage.frame.value = null
-    stage.refusal.value = ''
+    replays.abandon()
+    controller.pause()
+    controller.playback.value = null
+    controller.frame.value = null
+    controller.refusal.value = ''
   }
 
-  async function begin(run: SharedRun): Promise<void> {
-    variant.value = ''
+  async function playDefaultRun(run: SharedRun): Promise<void> {
+    variantId.value = ''
     const request = (defaultRunRequest = ++latestRequest)
-    await show(run, request, '', run)
-    if (request === defaultRunRequest && stage.playback.value && !reducedMotion.value)
-      stage.show({ ...stage.playback.value, since: Date.now() })
+    await loadRun(run, request, '', run)
+    if (request === defaultRunRequest && controller.playback.value && !reducedMotion.value)
+      controller.show({ ...controller.playback.value, since: Date.now() })
   }
 
   async function openFragment(fragment: string): Promise<void> {
-    const [encoded, variantId = ''] = fragment.split(VARIANT_SEPARATOR)
-    variant.value = variantId
+    const [encoded, linkedVariantId = ''] = fragment.split(VARIANT_SEPARATOR)
+    variantId.value = linkedVariantId
     const challenge = challengeNamed(encoded)?.scenario
     if (challenge) return open({ scenario: challenge, seed: challenge.seed, settings: {} })
     const request = ++latestRequest
@@ -186,7 +190,7 @@ export function useLab<V = unknown>(first: Source): Lab<V> {
     if (request !== latestRequest) return
     if (link.ok) return showShared(link.run, link.notice, request)
     // The link is invalid: start its scenario from the beginning if that much could be read.
-    await show(
+    await loadRun(
       link.scenario ? { scenario: link.scenario, seed: link.scenario.seed, settings: {} } : source.value,
       request,
       link.error,
@@ -194,68 +198,78 @@ export function useLab<V = unknown>(first: Source): Lab<V> {
   }
 
   async function showShared(run: SharedRun, message: string | null, request: number): Promise<void> {
-    // Cue 0 at time 0 means "start at the first cue", whenever that cue occurs (see `storyFragment`).
-    await show(run, request, message ?? '', run.cue === 0 && run.at === 0 && run.log.length === 0 ? {} : run)
+    // Cue 0 at time 0 means "start at the first cue", whenever that cue occurs (see `scenarioFragment`).
+    await loadRun(run, request, message ?? '', run.cue === 0 && run.at === 0 && run.log.length === 0 ? {} : run)
   }
 
   async function tryNextSeed(): Promise<void> {
     const { seed, settings, scenario: base } = source.value
     const request = ++latestRequest
     const world = await prepare(base)
-    for (let i = 1; i <= TRIES && request === latestRequest; i++) {
-      const next = (seed + i) % 0x1_0000_0000
+    for (let i = 1; i <= MAX_SEED_ATTEMPTS && request === latestRequest; i++) {
+      const next = (seed + i) % SEED_COUNT
       const run = openRun(world, playedScenario({ ...source.value, seed: next, log: [], at: 0 }))
       const outcome = await replays.record(run, ['end'])
       if (outcome === 'cancelled') notice.value = CHANGE_CANCELLED
       if (outcome !== 'done' || request !== latestRequest) return
-      if (storyError(run) === '') return open({ scenario: base, seed: next, settings })
-      await new Promise(done => {
-        setTimeout(done)
+      if (scenarioError(run) === '') return open({ scenario: base, seed: next, settings })
+      await new Promise(resolve => {
+        setTimeout(resolve)
       })
     }
-    if (request === latestRequest) notice.value = `Aucun des ${TRIES} tirages suivants ne mène à cette histoire.`
+    if (request === latestRequest)
+      notice.value = `Aucun des ${MAX_SEED_ATTEMPTS} tirages suivants ne mène à cette histoire.`
   }
 
   function goToCue(cue: number): void {
-    const before = stage.playback.value
+    const before = controller.playback.value
     if (!before || cue < 0 || cue >= cuesOf(scenario.value).length) return
-    stage.refusal.value = ''
+    controller.refusal.value = ''
     whenRecorded([], 0, () => {
       const run = runOf(scenario.value, [])
-      const follows = cue === cueNow() + 1
-      const there = atCue(run, cue, before.version + 1, WINDOW_ID)
+      const isNextCue = cue === currentCue() + 1
+      const target = atCue(run, cue, before.version + 1, WINDOW_ID)
       // Play from the current time or, when leaving a user's branch, from the previous cue.
       const from =
-        stage.branch.value === '' ? (stage.frame.value?.at ?? before.from) : cueInstant(run, Math.max(0, cue - 1))
-      const movement = follows && !reducedMotion.value ? { from, since: Date.now(), to: there.from } : {}
+        controller.branch.value === ''
+          ? (controller.frame.value?.at ?? before.from)
+          : cueInstant(run, Math.max(0, cue - 1))
+      const movement = isNextCue && !reducedMotion.value ? { from, since: Date.now(), to: target.from } : {}
       // `look`: the display options, such as the open panel and the message filter.
       const { look, speed } = before
-      stage.show({ ...there, ...movement, speed, look: { ...look, subject: null, bet: follows ? look.bet : -1 } })
+      controller.show({
+        ...target,
+        ...movement,
+        speed,
+        look: { ...look, subject: null, bet: isNextCue ? look.bet : -1 },
+      })
     })
   }
 
   // Update the URL only while paused; doing so on every frame would be wasted work.
   watch(
-    [() => stage.playback.value?.version, stage.playing, source, variant],
+    [() => controller.playback.value?.version, controller.playing, source, variantId],
     () => {
-      if (ready.value && latestRequest !== defaultRunRequest && !stage.playing.value && stage.playback.value)
-        replaceFragment(fragmentOfRun(toSharedRun(stage, source.value), variant.value))
+      if (ready.value && latestRequest !== defaultRunRequest && !controller.playing.value && controller.playback.value)
+        replaceFragment(fragmentOfRun(toSharedRun(controller, source.value), variantId.value))
     },
     { flush: 'post' },
   )
 
   /** The cue being played to, otherwise the last one passed; -1 before the first. */
-  function cueNow(): number {
-    const now = stage.playback.value
-    return now === null || now.to !== null ? (now?.cue ?? 0) : (stage.frame.value?.cue ?? now.cue)
+  function currentCue(): number {
+    const playback = controller.playback.value
+    return playback === null || playback.to !== null
+      ? (playback?.cue ?? 0)
+      : (controller.frame.value?.cue ?? playback.cue)
   }
 
   return {
-    ...stage,
+    ...controller,
     source,
     scenario,
     notice,
-    variant,
+    variantId,
     ready,
     live,
     progress: replays.progress,
@@ -263,17 +277,17 @@ export function useLab<V = unknown>(first: Source): Lab<V> {
     open,
     openFragment,
     tryNextSeed,
-    begin,
+    playDefaultRun,
     goToCue,
     openShared: (run, message) => showShared(run, message, ++latestRequest),
-    cue: computed(cueNow),
-    cues: computed(() => cuesOf(scenario.value)),
-    revert: () => whenRecorded([], 0, () => stage.backToScenario(Math.max(0, cueNow()))),
+    cue: computed(currentCue),
+    cueCaptions: computed(() => cuesOf(scenario.value)),
+    revert: () => whenRecorded([], 0, () => controller.backToScenario(Math.max(0, currentCue()))),
   }
 }
 
 /** Returns a message naming the scenario step that fails under the run's seed, or '' if none does. */
-function storyError(run: Run): string {
+function scenarioError(run: Run): string {
   try {
     playStory(run)
     return ''
@@ -284,14 +298,14 @@ function storyError(run: Run): string {
 
 /** Returns the text after the last `#`, unless it is a route of the hash router. */
 export function fragmentOf(href: string): string {
-  const last = href.lastIndexOf('#')
-  const text = last < 0 ? '' : href.slice(last + 1)
+  const hashIndex = href.lastIndexOf('#')
+  const text = hashIndex < 0 ? '' : href.slice(hashIndex + 1)
   return text.startsWith('/') ? '' : text
 }
 
 function replaceFragment(fragment: string): void {
   const { href } = location
-  const there = fragmentOf(href)
-  const base = there === '' && !href.endsWith('#') ? href : href.slice(0, href.lastIndexOf('#'))
+  const currentFragment = fragmentOf(href)
+  const base = currentFragment === '' && !href.endsWith('#') ? href : href.slice(0, href.lastIndexOf('#'))
   history.replaceState(history.state, '', `${base}#${fragment}`)
 }

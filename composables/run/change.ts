@@ -1,65 +1,66 @@
 /**
- * User changes to a playback, as pure transitions: play, pause, seek, act, undo, switch branch, reset. A change carries
- * the simulated times its author saw, so the presenter's window can apply it on behalf of another window. In a
- * playback, `since` is the wall-clock start time (null while paused), `gone` lists undone actions, `look` holds display
- * options and `by` is the last author's window id.
+ * User changes to a playback (a simulation's player state), as pure transitions. A change carries the simulated times
+ * that its author saw, so the presenter's window can apply it on behalf of another window. A branch is an alternative
+ * history created by user actions.
+ *
+ * A playback's field names are stored: `since` is the wall-clock start time (null while paused), `gone` lists undone
+ * actions, `look` holds display options, `by` is the last author's window id, and a branch's `born` is the version that
+ * created it.
  */
 import type { Micros } from '../../sim/kernel/time.ts'
 import type { TimedAction } from '../../sim/run/run.ts'
-import { BRANCH_LIMIT, tombstoneOf, shownBranch } from './playback.ts'
+import { MAX_BRANCHES, tombstoneOf, displayedBranchId } from './playback.ts'
 import type { Branch, ViewOptions, Playback, Speed } from './playback.ts'
 
-export type Change = { /** Playback version the author saw. */ readonly seen: number } & (
+export type Change = { /** Playback version the author saw. */ readonly baseVersion: number } & (
   | { readonly kind: 'pause' | 'seek'; readonly at: Micros }
   /** `to`: the time at which to pause automatically. */
   | { readonly kind: 'play'; readonly at: Micros; readonly to?: Micros | null }
   | { readonly kind: 'speed'; readonly at: Micros; readonly speed: Speed }
-  /** Adds an action to `branch` or, if `fork` is set, to a new branch with that id which diverges at the action. */
+  /** Adds an action to `branch` or, if `forkId` is set, to a new branch with that id which diverges at the action. */
   | {
       readonly kind: 'act'
       readonly branch: string
-      readonly fork: string | null
+      readonly forkId: string | null
       readonly action: TimedAction
-      readonly plays: boolean
+      readonly autoplay: boolean
     }
   | { readonly kind: 'undo'; readonly branch: string; readonly action: string }
-  /** Switches to a branch. */
-  | { readonly kind: 'show'; readonly branch: string; readonly at: Micros }
-  /** Changes display options. */
-  | { readonly kind: 'look'; readonly look: Partial<ViewOptions> }
-  /** Discards all user actions and returns to a cue of the scenario. */
-  | { readonly kind: 'scenario'; readonly cue: number; readonly at: Micros }
+  | { readonly kind: 'switch-branch'; readonly branch: string; readonly at: Micros }
+  | { readonly kind: 'view-options'; readonly options: Partial<ViewOptions> }
+  /** Discards all user actions and returns to a cue, one of the scenario's captioned times. */
+  | { readonly kind: 'reset'; readonly cue: number; readonly at: Micros }
 )
 
 /** Number of undone actions remembered. The oldest is dropped first. */
 const MAX_TOMBSTONES = 200
 
-/** Returns the playback after a change. `now` is in ms since the Unix epoch, and `by` is the window's id. */
-export function applyChange(before: Playback, change: Change, now: number, by: string): Playback {
-  const next = { ...before, version: Math.max(before.version, change.seen) + 1, by }
+/** Returns the playback after a change. `nowMs` is the wall-clock time. */
+export function applyChange(before: Playback, change: Change, nowMs: number, windowId: string): Playback {
+  const next = { ...before, version: Math.max(before.version, change.baseVersion) + 1, by: windowId }
   const paused = { since: null, to: null }
   switch (change.kind) {
     case 'play':
-      return { ...next, from: change.at, since: now, to: change.to ?? null }
+      return { ...next, from: change.at, since: nowMs, to: change.to ?? null }
     case 'pause':
     case 'seek':
       return { ...next, ...paused, from: change.at }
     case 'speed':
-      return { ...next, from: change.at, since: before.since === null ? null : now, speed: change.speed }
+      return { ...next, from: change.at, since: before.since === null ? null : nowMs, speed: change.speed }
     case 'act':
-      return applyAction(next, change, now)
+      return applyAction(next, change, nowMs)
     case 'undo':
       return applyUndo(next, change.branch, change.action)
-    case 'show':
+    case 'switch-branch':
       return {
         ...next,
         ...paused,
         from: change.at,
         branch: before.branches.some(b => b.id === change.branch) ? change.branch : '',
       }
-    case 'look':
-      return { ...next, look: { ...next.look, ...change.look } }
-    case 'scenario':
+    case 'view-options':
+      return { ...next, look: { ...next.look, ...change.options } }
+    case 'reset':
       return {
         ...next,
         ...paused,
@@ -68,32 +69,32 @@ export function applyChange(before: Playback, change: Change, now: number, by: s
         branches: [],
         branch: '',
         gone: [],
-        epoch: `${next.version}/${by}`,
+        epoch: `${next.version}/${windowId}`,
       }
   }
 }
 
 function applyAction(
   next: Playback,
-  { branch, fork, action, plays, seen }: Extract<Change, { kind: 'act' }>,
-  now: number,
+  { branch, forkId, action, autoplay, baseVersion }: Extract<Change, { kind: 'act' }>,
+  nowMs: number,
 ): Playback {
-  const moved = { from: action.at, since: plays ? now : null, to: null }
+  const position = { from: action.at, since: autoplay ? nowMs : null, to: null }
   // If another window acted first, add this action to the branch now shown so that neither is lost.
-  const shown = shownBranch(next)
-  const isConcurrent = shown !== branch && seen < next.version - 1 && shown !== ''
-  const target = isConcurrent ? shown : branch
-  const base = next.branches.find(b => b.id === target)
-  if (base && (fork === null || isConcurrent)) {
+  const currentBranch = displayedBranchId(next)
+  const isConcurrent = currentBranch !== branch && baseVersion < next.version - 1 && currentBranch !== ''
+  const targetId = isConcurrent ? currentBranch : branch
+  const base = next.branches.find(b => b.id === targetId)
+  if (base && (forkId === null || isConcurrent)) {
     const log = [...base.log, action].sort((a, b) => a.at - b.at)
-    return { ...next, ...moved, branch: base.id, branches: next.branches.map(b => (b === base ? { ...b, log } : b)) }
+    return { ...next, ...position, branch: base.id, branches: next.branches.map(b => (b === base ? { ...b, log } : b)) }
   }
   const newBranch: Branch = {
-    id: fork ?? action.id,
+    id: forkId ?? action.id,
     born: next.version,
     log: [...(base?.log ?? []).filter(a => a.at <= action.at), action],
   }
-  return { ...next, ...moved, branch: newBranch.id, branches: [...next.branches, newBranch].slice(-BRANCH_LIMIT) }
+  return { ...next, ...position, branch: newBranch.id, branches: [...next.branches, newBranch].slice(-MAX_BRANCHES) }
 }
 
 /** Removes an action, drops its branch if that leaves it empty, and pauses at the action's time. */

@@ -1,6 +1,7 @@
 /**
- * State of an interactive figure. Each click has a scripted value that a user may override. The override is shared
- * between windows and applies only at that click. Previews and print show the scripted value.
+ * State of an interactive figure. Each click (animation step of the slide) has a scripted value that a user may
+ * override. The override is shared between windows and applies only at that click. A slide that is not live, such as a
+ * preview or a printed page, shows the scripted value.
  */
 import { computed } from 'vue'
 import type { ComputedRef } from 'vue'
@@ -11,28 +12,27 @@ import { deckId, useLive } from '../slidev.ts'
 /** A user's value, and the click at which it was set. */
 type Override = { readonly click: number; readonly value: unknown } | null
 
-const shared = new Map<string, SharedValue<Override>>()
+const overridesByName = new Map<string, SharedValue<Override>>()
 
-function share(name: string): SharedValue<Override> {
-  const known = shared.get(name) ?? shareValue<Override>(`${deckId} · placement · ${name}`, null)
-  shared.set(name, known)
-  return known
+function overrideOf(name: string): SharedValue<Override> {
+  const override = overridesByName.get(name) ?? shareValue<Override>(`${deckId} · placement · ${name}`, null)
+  overridesByName.set(name, override)
+  return override
 }
 
 /** Clears every override in all windows. */
 export function resetOverrides(): void {
-  for (const value of shared.values()) value.set(null)
+  for (const value of overridesByName.values()) value.set(null)
 }
 
 /** Returns the named figure's override, whatever its click. Null if there is none or the slide is not live. */
 export function useOverride<T>(name: string): ComputedRef<T | null> {
   const live = useLive()
-  return computed(() => (live.value ? ((share(name).value.value?.value ?? null) as T | null) : null))
+  return computed(() => (live.value ? ((overrideOf(name).value.value?.value ?? null) as T | null) : null))
 }
 
 export interface Overridable<T> {
   readonly value: ComputedRef<T>
-  /** Whether the scripted value is overridden. */
   readonly changed: ComputedRef<boolean>
   readonly live: ComputedRef<boolean>
   readonly set: (value: T) => void
@@ -43,13 +43,13 @@ export interface Overridable<T> {
 /** @param scripted the value for the current click; must be structured-cloneable */
 export function useOverridable<T>(name: string, click: ComputedRef<number>, scripted: ComputedRef<T>): Overridable<T> {
   const live = useLive()
-  const override = computed(() => (live.value ? share(name).value.value : null))
-  const changed = computed(() => override.value?.click === click.value)
+  const override = computed(() => (live.value ? overrideOf(name).value.value : null))
+  const isOverridden = computed(() => override.value?.click === click.value)
   return {
-    changed,
+    changed: isOverridden,
     live,
-    value: computed(() => (changed.value ? (override.value!.value as T) : scripted.value)),
-    set: value => share(name).set({ click: click.value, value }),
-    reset: () => share(name).set(null),
+    value: computed(() => (isOverridden.value ? (override.value!.value as T) : scripted.value)),
+    set: value => overrideOf(name).set({ click: click.value, value }),
+    reset: () => overrideOf(name).set(null),
   }
 }

@@ -18,7 +18,7 @@ export interface ViewOptions {
   readonly subject: Subject | null
   /** Messages drawn: all, those of the protocol, or those between two members. */
   readonly messages: 'all' | 'protocol' | readonly [string, string]
-  /** Index of the answer the user bet on; -1 if none. */
+  /** Index of the answer that the user chose in the audience poll; -1 if none. */
   readonly bet: number
 }
 
@@ -34,12 +34,12 @@ export interface Branch {
 }
 
 export interface Playback {
-  /** Cue index, which is also the slide's click. */
+  /** Index of the current cue (a captioned time in the scenario), which is also the slide's click count. */
   readonly cue: number
   /** Changes on each slide click or reset. Playbacks of the same epoch merge by union. */
   readonly epoch: string
   readonly branches: readonly Branch[]
-  /** Id of the selected branch; '' for the scripted run. Read it through `shownBranch`. */
+  /** Id of the selected branch; '' for the scripted run. Read it through `displayedBranchId`. */
   readonly branch: string
   /** Tombstones of undone actions (`tombstoneOf`), so that a late message cannot restore them. */
   readonly gone: readonly string[]
@@ -74,22 +74,22 @@ export const PLAYBACK_SHAPE = {
   by: '',
 } satisfies Record<keyof Playback, unknown>
 
-/** Maximum number of branches. The oldest is dropped first. */
-export const BRANCH_LIMIT = 8
+/** The oldest branch is dropped first. */
+export const MAX_BRANCHES = 8
 
-const NO_ACTION: readonly TimedAction[] = []
+const EMPTY_LOG: readonly TimedAction[] = []
 
 /**
  * Returns the id of the branch to display, or '' for the scripted run. A selected branch emptied by an undo also gives
  * '', but stays selected because an action on it may still arrive from another window.
  */
-export function shownBranch({ branch, branches }: Playback): string {
+export function displayedBranchId({ branch, branches }: Playback): string {
   return branches.some(b => b.id === branch) ? branch : ''
 }
 
-/** The log of the branch shown. */
+/** Returns the user's actions on the displayed branch. */
 export function logOf({ branch, branches }: Playback): readonly TimedAction[] {
-  return branches.find(b => b.id === branch)?.log ?? NO_ACTION
+  return branches.find(b => b.id === branch)?.log ?? EMPTY_LOG
 }
 
 /** Identifies an undone action within one branch, since other branches may share the action. */
@@ -107,7 +107,7 @@ export function mergePlaybacks(a: Playback, b: Playback): Playback {
       return log.length > 0 ? [{ id, born, log }] : []
     })
     .sort((x, y) => x.born - y.born || (x.id < y.id ? -1 : 1))
-    .slice(-BRANCH_LIMIT)
+    .slice(-MAX_BRANCHES)
   return { ...newer, gone: tombstones, branches }
 }
 
@@ -123,14 +123,14 @@ export function includesActionsOf(a: Playback, b: Playback): boolean {
       other.log.every(
         ({ id }) =>
           a.gone.includes(tombstoneOf(other.id, id)) ||
-          a.branches.some(own => own.id === other.id && own.log.some(o => o.id === id)),
+          a.branches.some(branch => branch.id === other.id && branch.log.some(o => o.id === id)),
       ),
     )
   )
 }
 
 function mergeLogs(id: string, playbacks: readonly Playback[], tombstones: readonly string[]): readonly TimedAction[] {
-  const [first, second] = playbacks.map(({ branches }) => branches.find(b => b.id === id)?.log ?? NO_ACTION)
+  const [first, second] = playbacks.map(({ branches }) => branches.find(b => b.id === id)?.log ?? EMPTY_LOG)
   const all = [...first, ...second.filter(a => !first.some(b => b.id === a.id))].filter(
     a => !tombstones.includes(tombstoneOf(id, a.id)),
   )

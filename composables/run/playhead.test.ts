@@ -12,7 +12,7 @@ import type { Run } from '../../sim/run/run.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
 import { DEFAULT_VIEW_OPTIONS, mergePlaybacks } from './playback.ts'
-import { atCue, HORIZON, playheadAt, towardsCue } from './playhead.ts'
+import { atCue, MAX_PLAYHEAD, playheadAt, towardsCue } from './playhead.ts'
 import type { Playback } from './playback.ts'
 import { applyChange } from './change.ts'
 
@@ -50,13 +50,13 @@ function playingFrom(from: number): Playback {
   }
 }
 
-const sinceNoon = fc.integer({ min: -HOUR, max: HOUR }).map(ms => NOON + ms)
+const anyWallClockTime = fc.integer({ min: -HOUR, max: HOUR }).map(ms => NOON + ms)
 
 describe('while paused', () => {
   it('the playhead stays on its cue at any wall-clock time', () => {
     const run = openScenario('replication')
     fc.assert(
-      fc.property(sinceNoon, fc.nat(cuesOf(run.scenario).length - 1), (now, cue) => {
+      fc.property(anyWallClockTime, fc.nat(cuesOf(run.scenario).length - 1), (now, cue) => {
         expect(playheadAt(run, atCue(run, cue, 1, 'a'), now)).toEqual({ at: cueInstant(run, cue), arrived: true })
       }),
     )
@@ -65,7 +65,7 @@ describe('while paused', () => {
   it('the playhead stays where it was paused', () => {
     const run = openScenario('replication')
     fc.assert(
-      fc.property(sinceNoon, fc.nat(20_000_000), (now, from) => {
+      fc.property(anyWallClockTime, fc.nat(20_000_000), (now, from) => {
         expect(playheadAt(run, { ...playingFrom(from), since: null }, now)).toEqual({ at: from, arrived: true })
       }),
     )
@@ -100,7 +100,7 @@ describe('towards a cue', () => {
   })
 
   it('applies the click’s time budget until the user changes the speed', () => {
-    const lasts = (playback: Playback, budgetMs?: number) => {
+    const durationMsOf = (playback: Playback, budgetMs?: number) => {
       // A fresh run, as in a window that has recorded nothing yet.
       const run = openScenario('two-sites-cut')
       let ms = 0
@@ -109,10 +109,20 @@ describe('towards a cue', () => {
     }
     const run = openScenario('two-sites-cut')
     const click = towardsCue(run, 2, NOON, 1, 'a')
-    expect(lasts(click, 4_000)).toBeLessThan(lasts(click))
-    const slowly = applyChange(click, { kind: 'speed', speed: 0.1, at: click.from + 100_000, seen: 1 }, NOON, 'b')
-    const again = applyChange(slowly, { kind: 'speed', speed: 'tempo', at: click.from + 200_000, seen: 2 }, NOON, 'b')
-    expect(lasts(again, 4_000)).toBe(lasts(again))
+    expect(durationMsOf(click, 4_000)).toBeLessThan(durationMsOf(click))
+    const slowedDown = applyChange(
+      click,
+      { kind: 'speed', speed: 0.1, at: click.from + 100_000, baseVersion: 1 },
+      NOON,
+      'b',
+    )
+    const restored = applyChange(
+      slowedDown,
+      { kind: 'speed', speed: 'tempo', at: click.from + 200_000, baseVersion: 2 },
+      NOON,
+      'b',
+    )
+    expect(durationMsOf(restored, 4_000)).toBe(durationMsOf(restored))
   })
 
   it('a window whose clock is behind waits at the start', () => {
@@ -123,8 +133,11 @@ describe('towards a cue', () => {
 })
 
 describe('two windows', () => {
-  /** A window's history: how far it has recorded, and the wall-clock times it has rendered. */
-  const past = fc.record({ recorded: fc.nat(40_000_000), looks: fc.array(fc.nat(20_000), { maxLength: 4 }) })
+  /** A window's history: how far it has recordedUntil, and the wall-clock times it has rendered. */
+  const anyHistory = fc.record({
+    recordedUntil: fc.nat(40_000_000),
+    renderedAtMs: fc.array(fc.nat(20_000), { maxLength: 4 }),
+  })
   const log = [
     { at: 1_900_000, id: 'one', action: { type: 'crash', member: 'm1' } },
     { at: 4_200_000, id: 'two', action: { type: 'restart', member: 'm1' } },
@@ -137,17 +150,22 @@ describe('two windows', () => {
   ] as const)('compute the same playhead at the same wall instant, %s', (_, playbackOf, actions) => {
     const scenario = scenarios.find(s => s.id === 'replication')!
     fc.assert(
-      fc.property(past, past, fc.integer({ min: -100, max: 20_000 }), (firstHistory, secondHistory, instant) => {
-        // Each window has a different history and receives the playback as JSON.
-        const [one, other] = [firstHistory, secondHistory].map(({ recorded, looks }) => {
-          const run = openRun(world, scenario, actions)
-          recordTo(run, recorded)
-          const playback = JSON.parse(JSON.stringify(playbackOf(run))) as Playback
-          for (const ms of looks) playheadAt(run, playback, NOON + ms)
-          return playheadAt(run, playback, NOON + instant)
-        })
-        expect(other).toEqual(one)
-      }),
+      fc.property(
+        anyHistory,
+        anyHistory,
+        fc.integer({ min: -100, max: 20_000 }),
+        (firstHistory, secondHistory, instant) => {
+          // Each window has a different history and receives the playback as JSON.
+          const [one, other] = [firstHistory, secondHistory].map(({ recordedUntil, renderedAtMs }) => {
+            const run = openRun(world, scenario, actions)
+            recordTo(run, recordedUntil)
+            const playback = JSON.parse(JSON.stringify(playbackOf(run))) as Playback
+            for (const ms of renderedAtMs) playheadAt(run, playback, NOON + ms)
+            return playheadAt(run, playback, NOON + instant)
+          })
+          expect(other).toEqual(one)
+        },
+      ),
       { numRuns: howMany(5, 40) },
     )
   })
@@ -159,7 +177,7 @@ describe('open-ended playback', () => {
     const playback = playingFrom(1_500_000)
     let before = playback.from
     let at = before
-    let halts = 0
+    let stallCount = 0
     // Ten chunks of 10 s.
     for (let ms = 0; at < 100_000_000; ms++) {
       const now = playheadAt(run, playback, NOON + ms)
@@ -167,10 +185,10 @@ describe('open-ended playback', () => {
       at = now.at
       if (at < before || at > before + 100_000)
         expect.unreachable(`from ${before} to ${at} µs within 1 ms, at ${ms} ms`)
-      if (at === before && at > playback.from && (at - playback.from) % 10_000_000 === 0) halts++
+      if (at === before && at > playback.from && (at - playback.from) % 10_000_000 === 0) stallCount++
       before = at
     }
-    expect(halts).toBe(0)
+    expect(stallCount).toBe(0)
   })
 
   it('never moves backwards', () => {
@@ -186,17 +204,17 @@ describe('open-ended playback', () => {
     )
   })
 
-  it('stops at the horizon, and stays there', () => {
+  it('stops at the maximum playhead, and stays there', () => {
     const run = openScenario('follower-lost')
-    const playback = playingFrom(HORIZON - 25_000_000)
+    const playback = playingFrom(MAX_PLAYHEAD - 25_000_000)
     let last = playheadAt(run, playback, NOON)
     expect(last).toEqual({ at: playback.from, arrived: false })
     for (let ms = 0; !last.arrived; ms += 50) {
       last = playheadAt(run, playback, NOON + ms)
-      expect(last.at).toBeLessThanOrEqual(HORIZON)
+      expect(last.at).toBeLessThanOrEqual(MAX_PLAYHEAD)
     }
-    expect(last.at).toBe(HORIZON)
-    expect(playheadAt(run, playback, NOON + 24 * HOUR)).toEqual({ at: HORIZON, arrived: true })
+    expect(last.at).toBe(MAX_PLAYHEAD)
+    expect(playheadAt(run, playback, NOON + 24 * HOUR)).toEqual({ at: MAX_PLAYHEAD, arrived: true })
   })
 })
 

@@ -12,9 +12,9 @@ import { DEFAULT_VIEW_OPTIONS } from './playback.ts'
 import type { Playback } from './playback.ts'
 
 /** Open-ended playback is recorded just in time, in chunks of this much simulated time. */
-const WINDOW: Micros = 10_000_000
+const RECORDING_CHUNK: Micros = 10_000_000
 /** Simulated time at which open-ended playback stops, µs. */
-export const HORIZON: Micros = 600_000_000
+export const MAX_PLAYHEAD: Micros = 600_000_000
 
 /** Creates a playback paused at a cue: one of the scenario's captioned times, given by index. */
 export function atCue(run: Run, cue: number, version: number, windowId: string): Playback {
@@ -22,7 +22,7 @@ export function atCue(run: Run, cue: number, version: number, windowId: string):
 }
 
 /** Creates a playback paused at the first cue, or at time 0 if that cue is not recorded yet. */
-export function atStart(run: Run, version: number, windowId: string): Playback {
+export function pausedAtStart(run: Run, version: number, windowId: string): Playback {
   return pausedAt(0, run.cues[0]?.at ?? 0, version, windowId)
 }
 
@@ -45,17 +45,22 @@ function pausedAt(cue: number, from: Micros, version: number, windowId: string):
 
 /** Returns how far the run must be recorded for this playback to start without delay. */
 export function recordingTarget({ from, since: startedAtMs, to }: Playback): Micros {
-  return to ?? (startedAtMs === null ? from : Math.min(from + WINDOW, Math.max(HORIZON, from)))
+  return to ?? (startedAtMs === null ? from : Math.min(from + RECORDING_CHUNK, Math.max(MAX_PLAYHEAD, from)))
 }
 
 /** Creates a playback that plays from the previous cue to this one. */
-export function towardsCue(run: Run, cue: number, now: number, version: number, windowId: string): Playback {
-  return { ...atCue(run, cue, version, windowId), from: cueInstant(run, cue - 1), since: now, to: cueInstant(run, cue) }
+export function towardsCue(run: Run, cue: number, nowMs: number, version: number, windowId: string): Playback {
+  return {
+    ...atCue(run, cue, version, windowId),
+    from: cueInstant(run, cue - 1),
+    since: nowMs,
+    to: cueInstant(run, cue),
+  }
 }
 
 /** Caches tempos (mappings from real to simulated time) by interval: every duration, but only the latest tempos. */
 interface TempoCache {
-  readonly lengths: Map<string, number>
+  readonly durationsMs: Map<string, number>
   tempos: { readonly key: string; readonly tempo: Tempo }[]
 }
 
@@ -69,7 +74,7 @@ function tempoOf(run: Run, cache: TempoCache, from: Micros, to: Micros, key: str
   // The run may stop before `to`.
   const end = Math.max(from, recordAhead(run, to))
   const tempo = budgetMs === Infinity ? tempoBetween(run, from, end) : tempoWithin(run, from, end, budgetMs)
-  cache.lengths.set(key, tempoLength(tempo))
+  cache.durationsMs.set(key, tempoLength(tempo))
   cache.tempos = [{ key, tempo }, ...cache.tempos].slice(0, MAX_CACHED_TEMPOS)
   return tempo
 }
@@ -90,27 +95,28 @@ function startsAtPreviousCue(run: Run, { cue, from, to }: Playback): boolean {
 export function playheadAt(
   run: Run,
   playback: Playback,
-  now: number,
+  nowMs: number,
   budgetMs = Infinity,
 ): { at: Micros; arrived: boolean } {
   const { from, since: startedAtMs, to, speed } = playback
   if (startedAtMs === null) return { at: from, arrived: true }
-  let ms = Math.max(0, now - startedAtMs)
-  const end = to ?? Math.max(HORIZON, from)
+  let elapsedMs = Math.max(0, nowMs - startedAtMs)
+  const end = to ?? Math.max(MAX_PLAYHEAD, from)
   if (speed !== 'tempo') {
-    const at = Math.min(end, from + Math.round(ms * 1_000 * speed))
+    const at = Math.min(end, from + Math.round(elapsedMs * 1_000 * speed))
     return { at, arrived: at === end }
   }
-  const cache = tempoCaches.get(run) ?? { lengths: new Map(), tempos: [] }
+  const cache = tempoCaches.get(run) ?? { durationsMs: new Map(), tempos: [] }
   tempoCaches.set(run, cache)
-  const limit = startsAtPreviousCue(run, playback) ? budgetMs : Infinity
+  const appliedBudgetMs = startsAtPreviousCue(run, playback) ? budgetMs : Infinity
   let start = from
   while (start < end) {
-    const stop = Math.min(to === null ? start + WINDOW : to, end)
-    const key = `${start}-${stop}-${limit}`
-    const length = cache.lengths.get(key) ?? tempoLength(tempoOf(run, cache, start, stop, key, limit))
-    if (ms < length) return { at: virtualAt(tempoOf(run, cache, start, stop, key, limit), ms), arrived: false }
-    ms -= length
+    const stop = Math.min(to === null ? start + RECORDING_CHUNK : to, end)
+    const key = `${start}-${stop}-${appliedBudgetMs}`
+    const durationMs = cache.durationsMs.get(key) ?? tempoLength(tempoOf(run, cache, start, stop, key, appliedBudgetMs))
+    if (elapsedMs < durationMs)
+      return { at: virtualAt(tempoOf(run, cache, start, stop, key, appliedBudgetMs), elapsedMs), arrived: false }
+    elapsedMs -= durationMs
     start = stop
   }
   return { at: end, arrived: true }

@@ -9,23 +9,22 @@ import { recordSlice, StoppedRun } from '../../sim/run/run.ts'
 import type { Run } from '../../sim/run/run.ts'
 import { timelineOf } from '../../sim/run/timeline.ts'
 
-/** Events per slice. */
-const SLICE = 10_000
+const EVENTS_PER_SLICE = 10_000
 
 /** Points to record up to, in order: simulated times, or the end of the scenario. */
 type RecordingTargets = readonly (Micros | 'end')[]
 
 /** Records a run up to the targets, or until it stops. Rejects if the signal is aborted. */
-export async function replay(
+export async function recordInSlices(
   run: Run,
   targets: RecordingTargets,
   signal: AbortSignal,
-  onProgress: (share: number) => void,
+  onProgress: (fraction: number) => void,
 ): Promise<void> {
-  for (let share = recordNextSlice(run, targets); share < 1; share = recordNextSlice(run, targets)) {
-    onProgress(share)
-    await new Promise(done => {
-      setTimeout(done)
+  for (let fraction = recordNextSlice(run, targets); fraction < 1; fraction = recordNextSlice(run, targets)) {
+    onProgress(fraction)
+    await new Promise(resolve => {
+      setTimeout(resolve)
     })
     signal.throwIfAborted()
   }
@@ -35,7 +34,7 @@ export async function replay(
 function recordNextSlice(run: Run, targets: RecordingTargets): number {
   for (const until of targets) {
     try {
-      const { done, progress } = recordSlice(run, until, SLICE)
+      const { done, progress } = recordSlice(run, until, EVENTS_PER_SLICE)
       timelineOf(run)
       if (!done) return Math.min(progress, 0.99)
     } catch (error) {
@@ -47,46 +46,46 @@ function recordNextSlice(run: Run, targets: RecordingTargets): number {
 }
 
 /** A replay completes, is cancelled by the user, or is superseded by a newer request. */
-export type Outcome = 'done' | 'cancelled' | 'superseded'
+export type ReplayOutcome = 'done' | 'cancelled' | 'superseded'
 
 export interface Replays {
   /** From 0 to 1. Null when no replay is pending. */
   readonly progress: Readonly<Ref<number | null>>
   /** Records a run, superseding any pending replay. Synchronous if one slice is enough. */
-  readonly record: (run: Run, targets: RecordingTargets) => 'done' | Promise<Outcome>
+  readonly record: (run: Run, targets: RecordingTargets) => 'done' | Promise<ReplayOutcome>
   readonly cancel: () => void
   /** Abandons the pending replay without reporting a user cancellation. */
-  readonly forget: () => void
+  readonly abandon: () => void
 }
 
 export function useReplays(): Replays {
   const progress = ref<number | null>(null)
   let controller = new AbortController()
 
-  function forget(outcome: Outcome = 'superseded'): void {
+  function abandon(outcome: ReplayOutcome = 'superseded'): void {
     controller.abort(outcome)
     progress.value = null
   }
 
-  function record(run: Run, targets: RecordingTargets): 'done' | Promise<Outcome> {
-    forget()
+  function record(run: Run, targets: RecordingTargets): 'done' | Promise<ReplayOutcome> {
+    abandon()
     if (recordNextSlice(run, targets) === 1) return 'done'
     const { signal } = (controller = new AbortController())
     progress.value = 0
-    return replay(run, targets, signal, share => {
-      progress.value = share
+    return recordInSlices(run, targets, signal, fraction => {
+      progress.value = fraction
     }).then(
-      (): Outcome => {
+      (): ReplayOutcome => {
         progress.value = null
         return 'done'
       },
       (reason: unknown) => {
-        if (signal.aborted) return signal.reason as Outcome
+        if (signal.aborted) return signal.reason as ReplayOutcome
         progress.value = null
         throw reason
       },
     )
   }
 
-  return { progress, record, cancel: () => forget('cancelled'), forget }
+  return { progress, record, cancel: () => abandon('cancelled'), abandon }
 }

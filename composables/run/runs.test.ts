@@ -1,16 +1,16 @@
 /** Tests scenario lookup, lazy loading of simulated systems (worlds), and the LRU cache of simulation runs. */
 import { beforeEach, describe, expect, it, vi } from 'vitest'
-import { scenarios as ofEtcd } from '../../sim/catalogue/etcd.ts'
+import { scenarios as etcdScenarios } from '../../sim/catalogue/etcd.ts'
 import { scenarios } from '../../sim/catalogue/index.ts'
 import type { TimedAction } from '../../sim/run/run.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
 import type * as Runs from './runs.ts'
 
-const [first, second] = ofEtcd
+const [first, second] = etcdScenarios
 const ids = scenarios.map(s => s.id).join(', ')
 
 /** Returns a distinct action log for each value of `ms`. */
-function logOf(ms: number): readonly TimedAction[] {
+function distinctLog(ms: number): readonly TimedAction[] {
   return [{ at: ms * 1_000, id: `a${ms}`, action: { type: 'crash', member: 'm1' } }]
 }
 
@@ -22,7 +22,7 @@ beforeEach(async () => {
 })
 
 describe('scenario lookup', () => {
-  it.each(scenarios.map(s => s.id))('%s is found', id => {
+  it.each(scenarios.map(s => s.id))('finds %s', id => {
     expect(runs.scenarioOf(id)).toMatchObject({ id })
   })
 
@@ -37,7 +37,7 @@ describe('scenario lookup', () => {
   })
 
   it('needs a click for each cue after the first', () => {
-    for (const scenario of scenarios) expect(runs.clicksOf(scenario)).toBe(cuesOf(scenario).length - 1)
+    for (const scenario of scenarios) expect(runs.clickCountOf(scenario)).toBe(cuesOf(scenario).length - 1)
   })
 })
 
@@ -62,8 +62,8 @@ describe('cached runs', () => {
   })
 
   it('are the same for the same scenario and log', () => {
-    const run = runs.runOf(first, logOf(1))
-    expect(runs.runOf(first, JSON.parse(JSON.stringify(logOf(1))))).toBe(run)
+    const run = runs.runOf(first, distinctLog(1))
+    expect(runs.runOf(first, JSON.parse(JSON.stringify(distinctLog(1))))).toBe(run)
     expect(runs.runOf(first, [])).toBe(runs.runOf(first, []))
   })
 
@@ -72,18 +72,18 @@ describe('cached runs', () => {
       runs.runOf(first, []),
       runs.runOf(second, []),
       runs.runOf({ ...first, seed: 99 }, []),
-      runs.runOf(first, logOf(1)),
-      runs.runOf(first, logOf(2)),
+      runs.runOf(first, distinctLog(1)),
+      runs.runOf(first, distinctLog(2)),
     ]
     expect(new Set(different).size).toBe(5)
   })
 
   it('are limited to twelve, evicting the least recently used', () => {
-    const opened = Array.from({ length: 12 }, (_, i) => runs.runOf(first, logOf(i)))
-    expect(runs.runOf(first, logOf(0)), 'twelve are kept').toBe(opened[0])
-    runs.runOf(first, logOf(12))
-    expect(runs.runOf(first, logOf(0)), 'used again since').toBe(opened[0])
-    for (let i = 2; i < 12; i++) expect(runs.runOf(first, logOf(i)), `the run ${i}`).toBe(opened[i])
-    expect(runs.runOf(first, logOf(1)), 'unused for longest').not.toBe(opened[1])
+    const opened = Array.from({ length: 12 }, (_, i) => runs.runOf(first, distinctLog(i)))
+    expect(runs.runOf(first, distinctLog(0)), 'twelve are kept').toBe(opened[0])
+    runs.runOf(first, distinctLog(12))
+    expect(runs.runOf(first, distinctLog(0)), 'used again since').toBe(opened[0])
+    for (let i = 2; i < 12; i++) expect(runs.runOf(first, distinctLog(i)), `the run ${i}`).toBe(opened[i])
+    expect(runs.runOf(first, distinctLog(1)), 'unused for longest').not.toBe(opened[1])
   })
 })

@@ -11,10 +11,10 @@ import type { Scenario } from '../../sim/run/scenario.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
 import { slideScenarios } from './slide-scenarios.ts'
 
-/** Scenarios listed in the lab's gallery. */
+/** Scenarios listed in the gallery of the lab, the simulator's sandbox page. */
 export const catalogue: readonly Scenario[] = scenarios
 
-const LIMIT = 12
+const MAX_CACHED_RUNS = 12
 const runs = new Map<string, Run>()
 const worlds = new Map<string, AnyWorld>()
 
@@ -28,57 +28,62 @@ export function findScenario(id: string): Scenario | undefined {
 export function scenarioOf(id: unknown): Scenario | string {
   const found = findScenario(String(id))
   if (found) return found
-  const known = scenarios.map(s => s.id).join(', ')
+  const knownIds = scenarios.map(s => s.id).join(', ')
   return id === undefined
-    ? `Cette diapositive place <Run /> sans « scenario: » dans son en-tête. Scénarios connus : ${known}.`
-    : `Scénario inconnu : « ${String(id)} ». Scénarios connus : ${known}.`
+    ? `Cette diapositive place <Run /> sans « scenario: » dans son en-tête. Scénarios connus : ${knownIds}.`
+    : `Scénario inconnu : « ${String(id)} ». Scénarios connus : ${knownIds}.`
 }
 
 /** Clicks that a slide needs: one per captioned step (cue) after the first. */
-export function clicksOf(scenario: Scenario): number {
+export function clickCountOf(scenario: Scenario): number {
   return cuesOf(scenario).length - 1
 }
 
 /** Loads the code of the system that a scenario simulates (its world), once per window. */
 export async function prepare(scenario: Scenario): Promise<AnyWorld> {
-  const known = worlds.get(scenario.world)
-  if (known) return known
+  const loaded = worlds.get(scenario.world)
+  if (loaded) return loaded
   const world = await loadWorld(scenario.world)
   worlds.set(scenario.world, world)
   return world
 }
 
-let last: { readonly scenario: Scenario; readonly log: readonly TimedAction[]; readonly run: Run } | null = null
+let lastRequest: { readonly scenario: Scenario; readonly log: readonly TimedAction[]; readonly run: Run } | null = null
 
-/** Returns the cached run for a scenario and action log, opening it if needed. Call `prepare` first. */
+/** Returns the cached run for a scenario and action log, opening it if needed. Call `loadWorldOf` first. */
 export function runOf(scenario: Scenario, log: readonly TimedAction[]): Run {
   // Fast path: this is called on every animation frame.
-  if (last?.scenario === scenario && last.log === log) return last.run
+  if (lastRequest?.scenario === scenario && lastRequest.log === log) return lastRequest.run
   const world = worlds.get(scenario.world)
   if (!world) throw new Error(`invariant runs/prepared: the world « ${scenario.world} » is not loaded`)
-  const story = JSON.stringify([scenario.id, scenario.seed, scenario.description, scenario.story])
-  const key = story + JSON.stringify(log)
+  const scenarioKey = JSON.stringify([scenario.id, scenario.seed, scenario.description, scenario.story])
+  const key = scenarioKey + JSON.stringify(log)
   const run =
     runs.get(key) ??
-    openFrom(
+    forkOrOpenRun(
       world,
       scenario,
       log,
-      [...runs].flatMap(([k, r]) => (k.startsWith(story) ? [r] : [])),
+      [...runs].flatMap(([k, r]) => (k.startsWith(scenarioKey) ? [r] : [])),
     )
   // Reinsert to mark the run as most recently used.
   runs.delete(key)
   runs.set(key, run)
-  if (runs.size > LIMIT) runs.delete(runs.keys().next().value as string)
-  last = { scenario, log, run }
+  if (runs.size > MAX_CACHED_RUNS) runs.delete(runs.keys().next().value as string)
+  lastRequest = { scenario, log, run }
   return run
 }
 
 /** Forks the cached run with the longest matching log prefix, since a new run usually just adds one action. */
-function openFrom(world: AnyWorld, scenario: Scenario, log: readonly TimedAction[], known: readonly Run[]): Run {
-  const shared = (run: Run) => run.log.findIndex((a, i) => log[i]?.id !== a.id)
-  const prefixes = known
-    .filter(run => run.log.length < log.length && shared(run) < 0)
+function forkOrOpenRun(
+  world: AnyWorld,
+  scenario: Scenario,
+  log: readonly TimedAction[],
+  cachedRuns: readonly Run[],
+): Run {
+  const firstMismatchOf = (run: Run) => run.log.findIndex((a, i) => log[i]?.id !== a.id)
+  const prefixes = cachedRuns
+    .filter(run => run.log.length < log.length && firstMismatchOf(run) < 0)
     .sort((a, b) => b.log.length - a.log.length)
   return prefixes.length > 0 ? forkRun(prefixes[0], log) : openRun(world, scenario, log)
 }

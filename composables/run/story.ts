@@ -47,11 +47,13 @@ export async function cueFragment(scenarioId: unknown, click: number): Promise<s
 
 /** Returns one caption per cue, combined with those of the `beside` scenario if any. Empty for an unknown scenario. */
 export function captionsOf(scenarioId: unknown, besideId?: unknown): readonly string[] {
-  const [captions, left] = [scenarioId, besideId].map(id => {
+  const [captions, leftCaptions] = [scenarioId, besideId].map(id => {
     const scenario = scenarioOf(id)
     return typeof scenario === 'string' ? [] : cuesOf(scenario)
   })
-  return captions.map((caption, cue) => (left[cue] ? `À gauche : ${left[cue]} À droite : ${caption}` : caption))
+  return captions.map((caption, cue) =>
+    leftCaptions[cue] ? `À gauche : ${leftCaptions[cue]} À droite : ${caption}` : caption,
+  )
 }
 
 /** Returns the scenario a slide plays on the reading page. Null if it has none, or has two side by side. */

@@ -1,7 +1,7 @@
 /**
- * The live cluster on the cover slide. Online readers can stop and restart members. During a presentation it does so
- * automatically while the audience arrives. It is not synchronized between windows. `stage` is the simulation's
- * playback controller. A playback's `since` is the wall-clock time at which it started, or null while paused.
+ * The simulated cluster on the cover slide. Online readers can stop and restart members. During a presentation this
+ * happens automatically while the audience arrives. It is not synchronized between windows. A playback's `since` is the
+ * wall-clock time at which it started, or null while paused.
  */
 import { computed, onScopeDispose, ref, watch } from 'vue'
 import type { ComputedRef } from 'vue'
@@ -32,62 +32,65 @@ export interface Cover<V> {
 
 /**
  * @param live whether the cover is visible
- * @param alone whether a reader controls the cluster; otherwise failures are injected automatically
+ * @param isInteractive whether a reader controls the cluster; otherwise failures are injected automatically
  */
-export function useCover<V extends CoverView>(live: ComputedRef<boolean>, alone: ComputedRef<boolean>): Cover<V> {
+export function useCover<V extends CoverView>(
+  live: ComputedRef<boolean>,
+  isInteractive: ComputedRef<boolean>,
+): Cover<V> {
   const ready = ref(false)
   const motion = usePreferredReducedMotion()
-  const stage = useStage<V>({
+  const controller = useStage<V>({
     scenario: ref(cover),
     ready,
     live: computed(() => live.value && ready.value),
     reducedMotion: computed(() => motion.value === 'reduce'),
     by: () => WINDOW_ID,
   })
-  onScopeDispose(() => stage.stop())
+  onScopeDispose(() => controller.stop())
 
-  function begin(): void {
+  function restart(): void {
     const start = atCue(runOf(cover, []), 0, 1, WINDOW_ID)
-    stage.show(motion.value === 'reduce' ? start : { ...start, since: Date.now() })
+    controller.show(motion.value === 'reduce' ? start : { ...start, since: Date.now() })
   }
   void prepare(cover).then(() => {
     ready.value = true
-    begin()
+    restart()
   })
 
-  function touch(name: string): void {
-    const member = stage.frame.value?.view.members.find(m => m.name === name)
+  function toggleMember(name: string): void {
+    const member = controller.frame.value?.view.members.find(m => m.name === name)
     if (!member) return
-    stage.act({ type: member.status === 'up' ? 'crash' : 'restart', member: name })
+    controller.act({ type: member.status === 'up' ? 'crash' : 'restart', member: name })
     // With reduced motion, jump to the outcome.
-    if (motion.value === 'reduce') stage.seek(stage.frame.value!.at + ELECTION_TIME)
+    if (motion.value === 'reduce') controller.seek(controller.frame.value!.at + ELECTION_TIME)
   }
 
-  let since = 0
+  let idleSeconds = 0
   const autoplay = useIntervalFn(
     () => {
-      const members = stage.frame.value?.view.members ?? []
-      const down = members.find(m => m.status !== 'up')
-      if (++since < (down ? DOWN_SECONDS : UP_SECONDS)) return
-      since = 0
-      const next = down ?? members.find(m => m.role === 'leader')
-      if (next) touch(next.name)
+      const members = controller.frame.value?.view.members ?? []
+      const stoppedMember = members.find(m => m.status !== 'up')
+      if (++idleSeconds < (stoppedMember ? DOWN_SECONDS : UP_SECONDS)) return
+      idleSeconds = 0
+      const next = stoppedMember ?? members.find(m => m.role === 'leader')
+      if (next) toggleMember(next.name)
     },
     1_000,
     { immediate: false },
   )
   watch(
-    [live, alone, motion],
+    [live, isInteractive, motion],
     () => {
-      if (live.value && !alone.value && motion.value !== 'reduce') autoplay.resume()
+      if (live.value && !isInteractive.value && motion.value !== 'reduce') autoplay.resume()
       else autoplay.pause()
     },
     { immediate: true },
   )
   // Playback stops after ten simulated minutes, so loop.
-  watch(stage.playing, plays => {
-    if (!plays && live.value && motion.value !== 'reduce') begin()
+  watch(controller.playing, isPlaying => {
+    if (!isPlaying && live.value && motion.value !== 'reduce') restart()
   })
 
-  return { frame: stage.frame, touch }
+  return { frame: controller.frame, touch: toggleMember }
 }

@@ -1,8 +1,7 @@
 /**
- * Plays a simulation embedded in the talk's reading page, on top of the generic playback controller (`stage`). It
- * pauses at each captioned time (cue), so the reader sets the pace. A user action starts an alternative history (a
- * branch), kept until `revert`. Only one simulation on the page plays at a time. A playback's `since` is the wall-clock
- * time at which it started, or null while paused.
+ * Plays a simulation embedded in the talk's reading page. It pauses at each captioned time (cue), so the reader sets
+ * the pace. A user action starts an alternative history (a branch), kept until `revert`. Only one simulation on the
+ * page plays at a time. A playback's `since` is the wall-clock time at which it started, or null while paused.
  */
 import { computed, onScopeDispose, ref, watch } from 'vue'
 import type { ComputedRef } from 'vue'
@@ -20,10 +19,10 @@ const WINDOW_ID = 'texte'
 /** How far to skip ahead to show an action's outcome without animation, µs. */
 const SKIP_AHEAD = 4_000_000
 
-/** Pauses whichever run is currently playing. */
-let pausePlaying = () => {}
+let pauseActiveRun = () => {}
 
 interface InlineRun extends Stage<unknown> {
+  /** Whether the simulation is loaded and accepts user actions. */
   readonly live: ComputedRef<boolean>
   /** Last cue that the scenario has reached. */
   readonly cue: ComputedRef<number>
@@ -35,10 +34,9 @@ interface InlineRun extends Stage<unknown> {
   readonly over: ComputedRef<boolean>
   /** Plays from the previous cue to this one. For cue 0, jumps to the start. */
   readonly goTo: (cue: number) => void
-  /** Pauses or continues playback. */
   readonly playOrPause: () => void
+  /** Discards the user's actions and returns to the current cue. */
   readonly revert: () => void
-  /** Switches to the user's latest branch. */
   readonly reopen: () => void
 }
 
@@ -49,21 +47,21 @@ export function useInlineRun(scenario: Scenario, slide: string): InlineRun {
   const reducedMotion = computed(() => motion.value === 'reduce')
   const live = computed(() => ready.value)
   const captions = cuesOf(scenario)
-  const stage = useStage<unknown>({ scenario: ref(scenario), ready, live, reducedMotion, by: () => WINDOW_ID })
-  const { playback, frame, playing } = stage
+  const controller = useStage<unknown>({ scenario: ref(scenario), ready, live, reducedMotion, by: () => WINDOW_ID })
+  const { playback, frame, playing } = controller
 
-  function begin(): void {
+  function restoreOrStart(): void {
     ready.value = true
     const saved = loadPlayback(slide)
     try {
-      if (saved) return stage.show({ ...saved, since: null, to: null })
+      if (saved) return controller.show({ ...saved, since: null, to: null })
     } catch {
       // The playback was saved by an incompatible version of the deck, so start over.
     }
-    stage.guarded(() => stage.show(atCue(runOf(scenario, []), 0, 1, WINDOW_ID)))
+    controller.guarded(() => controller.show(atCue(runOf(scenario, []), 0, 1, WINDOW_ID)))
   }
-  prepare(scenario).then(begin, (reason: unknown) =>
-    stage.guarded(() => {
+  prepare(scenario).then(restoreOrStart, (reason: unknown) =>
+    controller.guarded(() => {
       throw reason
     }),
   )
@@ -71,59 +69,63 @@ export function useInlineRun(scenario: Scenario, slide: string): InlineRun {
   const cue = computed(() => Math.max(0, frame.value?.cue ?? 0))
   // With a single cue, the caption invites the reader to act, so it stays visible during playback.
   const caption = computed(() =>
-    (captions.length === 1 && stage.branch.value === '') || stage.restsAt(cue.value) ? captions[cue.value] : '',
+    (captions.length === 1 && controller.branch.value === '') || controller.restsAt(cue.value)
+      ? captions[cue.value]
+      : '',
   )
   const step = computed(() =>
-    stage.branch.value !== '' ? -1 : playback.value?.to != null ? playback.value.cue : cue.value,
+    controller.branch.value !== '' ? -1 : playback.value?.to != null ? playback.value.cue : cue.value,
   )
-  const over = computed(() => stage.branch.value === '' && captions.length > 1 && cue.value === captions.length - 1)
+  const isFinished = computed(
+    () => controller.branch.value === '' && captions.length > 1 && cue.value === captions.length - 1,
+  )
 
   /** Plays the scripted run up to cue `to`, keeping the user's branches. */
-  function play(to: number, from?: number): void {
-    stage.guarded(() => {
+  function playToCue(to: number, from?: number): void {
+    controller.guarded(() => {
       // `look`: the display options, such as the open panel and the message filter.
       const { version, look, branches, gone, epoch } = playback.value!
-      const story = runOf(scenario, [])
-      const target = { ...atCue(story, to, version + 1, WINDOW_ID), look, branches, gone, epoch }
+      const scriptedRun = runOf(scenario, [])
+      const target = { ...atCue(scriptedRun, to, version + 1, WINDOW_ID), look, branches, gone, epoch }
       const since = reducedMotion.value ? null : Date.now()
       // A scenario with a single cue plays without pausing.
       const movement =
         to > 0 && since !== null
-          ? { from: from ?? cueInstant(story, to - 1), since, to: target.from }
+          ? { from: from ?? cueInstant(scriptedRun, to - 1), since, to: target.from }
           : { since: captions.length > 1 ? null : since }
-      stage.refusal.value = ''
-      stage.show({ ...target, ...movement })
+      controller.refusal.value = ''
+      controller.show({ ...target, ...movement })
     })
   }
 
   function playOrPause(): void {
-    if (playing.value) stage.pause()
-    else if (over.value) play(1)
-    else if (stage.branch.value === '' && captions.length > 1) play(cue.value + 1, frame.value!.at)
-    else if (reducedMotion.value) stage.seek(frame.value!.at + SKIP_AHEAD)
-    else stage.toggle()
+    if (playing.value) controller.pause()
+    else if (isFinished.value) playToCue(1)
+    else if (controller.branch.value === '' && captions.length > 1) playToCue(cue.value + 1, frame.value!.at)
+    else if (reducedMotion.value) controller.seek(frame.value!.at + SKIP_AHEAD)
+    else controller.toggle()
   }
 
-  function act(action: Action, now?: boolean): void {
-    stage.act(action, now)
-    if (reducedMotion.value && stage.refusal.value === '') stage.seek(frame.value!.at + SKIP_AHEAD)
+  function act(action: Action, exactly?: boolean): void {
+    controller.act(action, exactly)
+    if (reducedMotion.value && controller.refusal.value === '') controller.seek(frame.value!.at + SKIP_AHEAD)
   }
 
-  function reopen(): void {
-    const last = playback.value?.branches.at(-1)
-    if (!last) return
-    stage.showBranch(last.id)
-    stage.seek(last.log.at(-1)!.at + SKIP_AHEAD)
+  function showLatestBranch(): void {
+    const latestBranch = playback.value?.branches.at(-1)
+    if (!latestBranch) return
+    controller.showBranch(latestBranch.id)
+    controller.seek(latestBranch.log.at(-1)!.at + SKIP_AHEAD)
   }
 
-  watch(playing, plays => {
-    if (!plays) return
-    if (pausePlaying !== stage.pause) pausePlaying()
-    pausePlaying = stage.pause
+  watch(playing, isPlaying => {
+    if (!isPlaying) return
+    if (pauseActiveRun !== controller.pause) pauseActiveRun()
+    pauseActiveRun = controller.pause
   })
   // Playback follows the wall clock, so it would advance unseen in a hidden tab.
-  watch(useDocumentVisibility(), now => {
-    if (now === 'hidden') stage.pause()
+  watch(useDocumentVisibility(), visibility => {
+    if (visibility === 'hidden') controller.pause()
   })
 
   const save = () => {
@@ -139,20 +141,20 @@ export function useInlineRun(scenario: Scenario, slide: string): InlineRun {
   useEventListener(window, 'pagehide', save)
   onScopeDispose(() => {
     save()
-    stage.stop()
+    controller.stop()
   })
 
   return {
-    ...stage,
+    ...controller,
     act,
     live,
     cue,
     step,
     caption,
-    over,
+    over: isFinished,
     playOrPause,
-    goTo: to => play(to),
-    revert: () => stage.backToScenario(cue.value),
-    reopen,
+    goTo: to => playToCue(to),
+    revert: () => controller.backToScenario(cue.value),
+    reopen: showLatestBranch,
   }
 }

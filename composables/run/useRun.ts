@@ -1,8 +1,9 @@
 /**
- * Connects a simulation run to a slide: each click plays to the next cue, a captioned time in the scenario. `stage`
- * controls playback. Its state, a `Playback`, is shared with the other browser windows through `session`.
+ * Connects a simulation run to a slide: each click plays to the next cue, a captioned time in the scenario. The
+ * player's state, a `Playback`, is shared with the other browser windows through `session`.
  *
- * Previews, the overview, print, background slides and `still` slides just show the frame at the click's cue.
+ * Previews, the overview, print, background slides and slides with `still` in their frontmatter just show the frame at
+ * the click's cue.
  */
 import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue'
 import type { ComputedRef, Ref } from 'vue'
@@ -13,7 +14,7 @@ import { currentRun, exposeToPlayer, replaySpeed } from '../replay/state.ts'
 import { DEFAULT_VIEW_OPTIONS, isNewer, includesActionsOf } from './playback.ts'
 import type { Playback } from './playback.ts'
 import { atCue, towardsCue } from './playhead.ts'
-import { clicksOf, prepare, runOf, scenarioOf } from './runs.ts'
+import { clickCountOf, prepare, runOf, scenarioOf } from './runs.ts'
 import { useSession } from '../windows/session.ts'
 import { useLive, useSlideContext } from '../slidev.ts'
 import { useStage } from './useStage.ts'
@@ -49,15 +50,15 @@ export function useRun<V = unknown>(
   { still = false, clickDurations }: { still?: boolean; clickDurations?: readonly number[] } = {},
 ): SlideRun<V> {
   const { $clicksContext, $frontmatter, $page } = useSlideContext()
-  const onStage = useLive()
+  const isSlideLive = useLive()
   const motion = usePreferredReducedMotion()
   const reducedMotion = computed(() => motion.value === 'reduce')
   const session = useSession()
-  const found = scenarioOf(scenarioId)
-  const scenario = shallowRef(typeof found === 'string' ? null : found)
+  const scenarioOrError = scenarioOf(scenarioId)
+  const scenario = shallowRef(typeof scenarioOrError === 'string' ? null : scenarioOrError)
   const ready = ref(false)
-  const watched = computed(() => onStage.value && ready.value)
-  const live = computed(() => watched.value && !still)
+  const isViewed = computed(() => isSlideLive.value && ready.value)
+  const live = computed(() => isViewed.value && !still)
   const key = `${slideAlias({ no: $page.value, meta: { slide: { frontmatter: $frontmatter } } })}/${scenario.value?.id}`
   const windowId = () => session.value?.id ?? 'seul'
 
@@ -65,33 +66,33 @@ export function useRun<V = unknown>(
   const latestVersion = () => session.value?.runs[key]?.version ?? 0
   const publish = (playback: Playback) => session.value?.publishRun(key, playback)
 
-  const stage = useStage<V>({
+  const controller = useStage<V>({
     scenario,
     ready,
     live,
     reducedMotion,
     clickDurations,
-    rate: () => replaySpeed.value,
+    transitionRate: () => replaySpeed.value,
     by: windowId,
     latestVersion,
     publish,
     // If a presenter's window is open, it applies the change and broadcasts the result.
     defer: change => session.value?.requestChange(key, change) ?? false,
   })
-  const { playback, error, refusal, guarded, show } = stage
-  if (typeof found === 'string') error.value = found
+  const { playback, error, refusal, guarded: captureErrors, show: setPlayback } = controller
+  if (typeof scenarioOrError === 'string') error.value = scenarioOrError
 
   const step = ref(0)
-  let unmounted = false
+  let isUnmounted = false
 
   onMounted(() => {
     if (!scenario.value) return
     // A run is loaded too late to register clicks: the slide's frontmatter says how many there are.
-    const clicks = clicksOf(scenario.value)
-    const info = $clicksContext.calculateSince('+1', clicks)
-    if (info) {
+    const clicks = clickCountOf(scenario.value)
+    const clicksInfo = $clicksContext.calculateSince('+1', clicks)
+    if (clicksInfo) {
       watch(
-        info.currentOffset,
+        clicksInfo.currentOffset,
         offset => {
           step.value = Math.min(Math.max(offset + 1, 0), clicks)
         },
@@ -101,74 +102,78 @@ export function useRun<V = unknown>(
       step.value = clicks
     }
     prepare(scenario.value).then(start, (reason: unknown) =>
-      guarded(() => {
+      captureErrors(() => {
         throw reason
       }),
     )
   })
   onUnmounted(() => {
-    unmounted = true
-    stage.stop()
+    isUnmounted = true
+    controller.stop()
   })
 
-  const scenarioRun = () => runOf(scenario.value!, [])
+  const scriptedRun = () => runOf(scenario.value!, [])
 
   function start(): void {
-    if (unmounted) return
+    if (isUnmounted) return
     ready.value = true
-    guarded(() => show(atCue(scenarioRun(), step.value, UNPUBLISHED, windowId())))
-    watch(step, (now, before) => guarded(() => moveTo(now, before)))
-    watch(live, onLive, { immediate: true })
+    captureErrors(() => setPlayback(atCue(scriptedRun(), step.value, UNPUBLISHED, windowId())))
+    watch(step, (now, before) => captureErrors(() => moveTo(now, before)))
+    watch(live, onLiveChange, { immediate: true })
     watch(
       [live, session],
-      ([isLive, windows], _, onCleanup) => {
-        if (isLive && windows) onCleanup(windows.registerRun(key, stage.commitChange))
+      ([isLive, currentSession], _, onCleanup) => {
+        if (isLive && currentSession) onCleanup(currentSession.onChangeRequest(key, controller.commitChange))
       },
       { immediate: true },
     )
     watch(
       () => session.value?.runs[key],
       (remote, before) =>
-        guarded(() => {
+        captureErrors(() => {
           if (remote) adopt(remote)
           // The session was reset (« Nouvelle séance »), so versions restart from zero in all windows.
-          else if (before) show(atCue(scenarioRun(), step.value, UNPUBLISHED, windowId()))
+          else if (before) setPlayback(atCue(scriptedRun(), step.value, UNPUBLISHED, windowId()))
         }),
       { immediate: true },
     )
   }
 
-  function moveTo(cue: number, before: number): void {
+  function moveTo(cue: number, previousCue: number): void {
     refusal.value = ''
     const remote = session.value?.runs[key]
     // Another window's playback for this cue arrived before the click itself.
     if (
       live.value &&
       remote?.cue === cue &&
-      (session.value?.follows() || remote.version > (playback.value?.version ?? 0))
+      (session.value?.isAudienceDevice() || remote.version > (playback.value?.version ?? 0))
     )
-      return show(remote)
+      return setPlayback(remote)
     const version = live.value ? Math.max(playback.value?.version ?? 0, latestVersion()) + 1 : UNPUBLISHED
-    const plays = live.value && cue === before + 1 && !reducedMotion.value
-    const fresh = plays
-      ? towardsCue(scenarioRun(), cue, Date.now(), version, windowId())
-      : atCue(scenarioRun(), cue, version, windowId())
-    // Keep the open panel. Keep the audience's bet (-1: none) only for the next cue, which reveals the answer.
+    const animates = live.value && cue === previousCue + 1 && !reducedMotion.value
+    const scripted = animates
+      ? towardsCue(scriptedRun(), cue, Date.now(), version, windowId())
+      : atCue(scriptedRun(), cue, version, windowId())
+    // Keep the open panel. Keep the poll answer (`bet`, -1 for none) only for the next cue, which reveals the result.
     const viewOptions = playback.value?.look ?? DEFAULT_VIEW_OPTIONS
     const next = {
-      ...fresh,
-      look: { ...viewOptions, subject: null, bet: cue === before + 1 && stage.betAt(cue) ? viewOptions.bet : -1 },
+      ...scripted,
+      look: {
+        ...viewOptions,
+        subject: null,
+        bet: cue === previousCue + 1 && controller.betAt(cue) ? viewOptions.bet : -1,
+      },
     }
-    show(next)
+    setPlayback(next)
     if (live.value) publish(next)
   }
 
-  function onLive(isLive: boolean): void {
-    guarded(() => {
+  function onLiveChange(isLive: boolean): void {
+    captureErrors(() => {
       // An inactive slide shows its cue. When it becomes active, it resumes the shared playback.
       const remote = session.value?.runs[key]
-      if (isLive && remote?.cue === step.value) show(remote)
-      else if (!isLive) show(atCue(scenarioRun(), step.value, UNPUBLISHED, windowId()))
+      if (isLive && remote?.cue === step.value) setPlayback(remote)
+      else if (!isLive) setPlayback(atCue(scriptedRun(), step.value, UNPUBLISHED, windowId()))
     })
   }
 
@@ -178,32 +183,32 @@ export function useRun<V = unknown>(
     // Even an older playback is adopted if it contains a concurrent action that this window lacks.
     if (
       playback.value &&
-      !session.value?.follows() &&
+      !session.value?.isAudienceDevice() &&
       isNewer(playback.value, remote) &&
       (playback.value.epoch !== remote.epoch || includesActionsOf(playback.value, remote))
     )
       return
-    show(remote)
+    setPlayback(remote)
   }
 
-  const caption = computed(() => (stage.restsAt(step.value) ? stage.captions.value[step.value] : ''))
+  const caption = computed(() => (controller.restsAt(step.value) ? controller.captions.value[step.value] : ''))
 
   function finishStep(): void {
-    const cueTime = cueInstant(scenarioRun(), step.value)
-    if (!stage.playing.value && (stage.frame.value?.at ?? cueTime) < cueTime) stage.resume(cueTime)
+    const cueTime = cueInstant(scriptedRun(), step.value)
+    if (!controller.playing.value && (controller.frame.value?.at ?? cueTime) < cueTime) controller.resume(cueTime)
   }
 
   const slideRun: SlideRun<V> = {
-    ...stage,
+    ...controller,
     world: scenario.value?.world,
     caption,
     step,
     live,
-    watched,
-    revert: () => stage.backToScenario(step.value),
-    restartStep: () => guarded(() => moveTo(step.value, Math.max(0, step.value - 1))),
-    finishStep: () => guarded(finishStep),
+    watched: isViewed,
+    revert: () => controller.backToScenario(step.value),
+    restartStep: () => captureErrors(() => moveTo(step.value, Math.max(0, step.value - 1))),
+    finishStep: () => captureErrors(finishStep),
   }
-  exposeToPlayer(currentRun, () => (watched.value ? slideRun : null))
+  exposeToPlayer(currentRun, () => (isViewed.value ? slideRun : null))
   return slideRun
 }

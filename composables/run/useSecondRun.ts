@@ -17,22 +17,22 @@ interface SecondRun<V> {
   readonly accepts: (action: Action) => boolean
 }
 
-/** @param failed called if the scenario is unknown or its world fails to load */
+/** @param onError called if the scenario is unknown or its world fails to load */
 export function useSecondRun<V>(
   scenarioId: unknown,
   main: Pick<Stage<unknown>, 'frame' | 'run'>,
-  failed: (reason: unknown) => void,
+  onError: (reason: unknown) => void,
 ): SecondRun<V> {
   const scenario = scenarioOf(scenarioId)
   // A string is an error message.
   if (typeof scenario === 'string') {
-    failed(new Error(scenario))
+    onError(new Error(scenario))
     return { world: undefined, frame: computed(() => null), captions: [], accepts: () => false }
   }
   const ready = shallowRef(false)
   prepare(scenario).then(() => {
     ready.value = true
-  }, failed)
+  }, onError)
   const log = computed(() => (ready.value && main.frame.value ? main.run().log : null))
   const run = computed(() => log.value && runOf(scenario, log.value))
   return {

@@ -1,9 +1,9 @@
 /**
- * A `Stage` is the playback controller of a simulation run: it exposes the frame at the playhead and can play, pause,
- * seek, apply user actions and switch branches (alternative histories). `useRun` connects it to a slide and `useLab` to
- * the lab page.
+ * The playback controller of a simulation run: it exposes the frame at the playhead (the simulated time on screen) and
+ * can play, pause, seek, apply user actions and switch branches (alternative histories). A cue is a captioned time in
+ * the scenario. `useRun` connects the controller to a slide and `useLab` to the lab page.
  *
- * When not live, it computes frames on demand and uses no timer or animation frame.
+ * While `live` is false, it computes frames on demand and uses no timer or animation frame.
  */
 import { computed, ref, shallowRef, watch } from 'vue'
 import type { ComputedRef, Ref, ShallowRef } from 'vue'
@@ -20,7 +20,7 @@ import type { Frame, Run, TimedAction } from '../../sim/run/run.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
 import type { Bet, Scenario } from '../../sim/run/scenario.ts'
 import { newId } from '../windows/ids.ts'
-import { logOf, shownBranch } from './playback.ts'
+import { logOf, displayedBranchId } from './playback.ts'
 import type { ViewOptions, Playback, Speed } from './playback.ts'
 import { atCue, playheadAt } from './playhead.ts'
 import { runOf } from './runs.ts'
@@ -29,10 +29,10 @@ import type { Change } from './change.ts'
 
 export type Action = TimedAction['action']
 
-// A change without `seen`, the playback version that its author saw. A plain `Omit` would collapse the union.
-type WithoutSeen<C> = C extends unknown ? Omit<C, 'seen'> : never
+// A plain `Omit` would collapse the union.
+type WithoutBaseVersion<C> = C extends unknown ? Omit<C, 'baseVersion'> : never
 
-interface StageOptions {
+interface PlaybackControllerOptions {
   /** The scenario's world must be loaded before `ready` becomes true. */
   readonly scenario: Readonly<Ref<Scenario | null>>
   readonly ready: Readonly<Ref<boolean>>
@@ -42,8 +42,8 @@ interface StageOptions {
   /** Time budget for the transition to each cue (a slide click's target time), in seconds. Unlimited by default. */
   readonly clickDurations?: readonly number[]
   /** Returns how much faster than normal a transition to a cue plays. */
-  readonly rate?: () => number
-  /** Returns this window's id, recorded as the author of changes. */
+  readonly transitionRate?: () => number
+  /** Recorded as the author of changes. */
   readonly by: () => string
   /** Intercepts a change to apply it later or in another window. Return false to apply it immediately. */
   readonly defer?: (change: Change) => boolean
@@ -73,22 +73,23 @@ export interface Stage<V> {
   readonly show: (playback: Playback) => void
   /** Applies a change that was deferred or requested by another window. */
   readonly commitChange: (change: Change) => void
+  /** Plays or pauses. */
   readonly toggle: () => void
   readonly pause: () => void
   /** Resumes playback until time `to`, or indefinitely if null. */
   readonly resume: (to: number | null) => void
   readonly seek: (at: number) => void
   /** Seeks to the next or previous narrated event. */
-  readonly stepEvent: (by: 1 | -1) => void
+  readonly stepEvent: (direction: 1 | -1) => void
   readonly setSpeed: (speed: Speed) => void
-  /** Applies an action at the next whole ms, or exactly at the playhead if `now` is set. */
-  readonly act: (action: Action, now?: boolean) => void
+  /** Applies an action at the next whole ms, or exactly at the playhead if `exactly` is set. */
+  readonly act: (action: Action, exactly?: boolean) => void
   readonly undo: () => void
-  /** Changes display options. */
   readonly setViewOptions: (options: Partial<ViewOptions>) => void
   /** Finds and applies an action that produces the requested outcome, such as a split vote. */
   readonly steerTowards: (goal: Goal) => void
   readonly showBranch: (id: string) => void
+  /** Discards the user's actions and pauses at this cue. */
   readonly backToScenario: (cue: number) => void
   /** Returns the latest event log entries. */
   readonly sentences: (limit: number, group?: string) => readonly JournalEntry[]
@@ -102,11 +103,13 @@ export interface Stage<V> {
   readonly captions: ComputedRef<readonly string[]>
   /** Whether the scenario is paused on this cue. Anywhere else, the cue's caption could contradict the picture. */
   readonly restsAt: (cue: number) => boolean
-  /** Returns the names that a cue highlights while the scenario rests on it, otherwise null. */
+  /** Returns the names that a cue highlights while the scenario is paused on it, otherwise null. */
   readonly focusAt: (cue: number) => readonly string[] | null
-  /** Returns the audience question settled at a cue, with the run's answer. Null if there is none. */
+  /** Returns the audience poll (bet) resolved at a cue, with the run's answer. Null if there is none. */
   readonly betAt: (cue: number) => { readonly bet: Bet; readonly answer: () => number } | null
+  /** Runs `work` and stores any exception in `error` for the page to display. */
   readonly guarded: (work: () => void) => void
+  /** Stops drawing for good. Call it on unmount. */
   readonly stop: () => void
 }
 
@@ -120,33 +123,32 @@ export function useStage<V>({
   live,
   reducedMotion,
   clickDurations,
-  rate = () => 1,
-  by,
+  transitionRate = () => 1,
+  by: windowId,
   defer,
   latestVersion,
   publish,
-}: StageOptions): Stage<V> {
+}: PlaybackControllerOptions): Stage<V> {
   const frame = shallowRef<Frame<V> | null>(null)
   const playback = shallowRef<Playback | null>(null)
   const error = ref('')
   const refusal = ref('')
-  let animation = 0
-  let stopped = false
+  let animationFrameId = 0
+  let isStopped = false
 
   const run = (): Run => runOf(scenario.value!, playback.value ? logOf(playback.value) : [])
 
   /**
-   * Returns the run with its engine positioned at the displayed frame. Runs are cached and shared, so another stage may
-   * have moved or evicted this one since the frame was computed.
+   * Returns the run with its engine positioned at the displayed frame. Runs are cached and shared, so another
+   * controller may have moved or evicted this one since the frame was computed.
    */
   function runAtFrame(): Run {
-    const shown = run()
-    if (frame.value && shown.player.engine.kernel.now !== frame.value.at) frameAt(shown, frame.value.at)
-    return shown
+    const currentRun = run()
+    if (frame.value && currentRun.player.engine.kernel.now !== frame.value.at) frameAt(currentRun, frame.value.at)
+    return currentRun
   }
 
-  /** Runs `work` and stores any exception in `error` for the page to display. */
-  function guarded(work: () => void): void {
+  function captureErrors(work: () => void): void {
     try {
       work()
     } catch (reason) {
@@ -154,103 +156,118 @@ export function useStage<V>({
     }
   }
 
-  function show(next: Playback): void {
-    cancelAnimationFrame(animation)
+  function setPlayback(next: Playback): void {
+    cancelAnimationFrame(animationFrameId)
     playback.value = next
     draw(true)
   }
 
   /** @param force recompute the frame even at the same time, because the run may have changed */
   function draw(force = false): void {
-    const now = playback.value
-    if (!now || stopped) return
-    const shown = run()
+    const current = playback.value
+    if (!current || isStopped) return
+    const currentRun = run()
     // `since` is the wall-clock start time, null while paused. `to` is the simulated time to pause at, if any.
-    const clock = now.since === null || now.to === null ? Date.now() : now.since + (Date.now() - now.since) * rate()
-    const { at, arrived } = playheadAt(shown, now, clock, 1_000 * (clickDurations?.[now.cue] ?? Infinity))
-    const reached = recordAhead(shown, at)
-    if (force || frame.value?.at !== reached || frame.value.scenario !== scenario.value!.id || arrived)
-      frame.value = frameAt<V>(shown, reached)
-    if (reached < at) refusal.value = whyStopped(shown, at)
-    if (reached < at || (arrived && now.since !== null))
-      playback.value = { ...now, from: reached, since: null, to: null }
-    else if (!arrived && live.value) animation = requestAnimationFrame(() => guarded(() => draw()))
+    const wallClockMs =
+      current.since === null || current.to === null
+        ? Date.now()
+        : current.since + (Date.now() - current.since) * transitionRate()
+    const { at, arrived } = playheadAt(
+      currentRun,
+      current,
+      wallClockMs,
+      1_000 * (clickDurations?.[current.cue] ?? Infinity),
+    )
+    const recordedUntil = recordAhead(currentRun, at)
+    if (force || frame.value?.at !== recordedUntil || frame.value.scenario !== scenario.value!.id || arrived)
+      frame.value = frameAt<V>(currentRun, recordedUntil)
+    if (recordedUntil < at) refusal.value = stopReasonOf(currentRun, at)
+    if (recordedUntil < at || (arrived && current.since !== null))
+      playback.value = { ...current, from: recordedUntil, since: null, to: null }
+    else if (!arrived && live.value) animationFrameId = requestAnimationFrame(() => captureErrors(() => draw()))
   }
 
   watch(live, isLive => {
-    if (!isLive) return cancelAnimationFrame(animation)
+    if (!isLive) return cancelAnimationFrame(animationFrameId)
     // A shared run keeps following the wall clock. An unshared one resumes where it was hidden.
-    const left = playback.value
-    if (!publish && left?.since != null) guarded(() => show({ ...left, from: playhead(), since: Date.now() }))
+    const current = playback.value
+    if (!publish && current?.since != null)
+      captureErrors(() => setPlayback({ ...current, from: playhead(), since: Date.now() }))
   })
 
   /** Simulated time of the displayed frame. */
   const playhead = () => frame.value?.at ?? playback.value?.from ?? 0
 
-  function change(change: WithoutSeen<Change>): void {
+  function requestChange(requestChange: WithoutBaseVersion<Change>): void {
     const now = playback.value
     if (!now || !live.value || !ready.value) return
     refusal.value = ''
-    const request = { ...change, seen: now.version } as Change
-    guarded(() => {
+    const request = { ...requestChange, baseVersion: now.version } as Change
+    captureErrors(() => {
       if (!defer?.(request)) commitChange(request)
     })
   }
 
   function commitChange(change: Change): void {
     if (!playback.value) return
-    const next = applyChange(playback.value, change, Date.now(), by())
+    const next = applyChange(playback.value, change, Date.now(), windowId())
     const versioned = { ...next, version: Math.max(next.version, (latestVersion?.() ?? 0) + 1) }
-    show(versioned)
+    setPlayback(versioned)
     publish?.(versioned)
   }
 
   function act(action: Action, exactly = false): void {
     const now = playback.value
     if (!now || !live.value) return
-    guarded(() => {
+    captureErrors(() => {
       // Links are shorter with whole milliseconds: most actions can wait for the next one.
       const at = exactly ? playhead() : Math.ceil(playhead() / 1_000) * 1_000
-      const refused = refusalOf(run(), at, action)
-      if (refused) {
-        refusal.value = run().world.explain(refused)
+      const refusalCode = refusalOf(run(), at, action)
+      if (refusalCode) {
+        refusal.value = run().world.explain(refusalCode)
         return
       }
       // Acting before an existing action forks, so both histories are kept.
-      const branch = shownBranch(now)
-      const fork = branch === '' || logOf(now).some(a => a.at > at) ? newId() : null
-      change({ kind: 'act', branch, fork, action: { at, id: newId(), action }, plays: !reducedMotion.value })
+      const branch = displayedBranchId(now)
+      const forkId = branch === '' || logOf(now).some(a => a.at > at) ? newId() : null
+      requestChange({
+        kind: 'act',
+        branch,
+        forkId,
+        action: { at, id: newId(), action },
+        autoplay: !reducedMotion.value,
+      })
     })
   }
 
-  function stepEvent(by: 1 | -1): void {
+  function stepEvent(direction: 1 | -1): void {
     if (!playback.value || !live.value) return
-    guarded(() => {
-      const at = by > 0 ? eventAfter(run(), playhead()) : eventBefore(run(), playhead())
-      if (at !== null) change({ kind: 'seek', at })
-      else refusal.value = by > 0 ? NOTHING_AHEAD : NOTHING_BEFORE
+    captureErrors(() => {
+      const at = direction > 0 ? eventAfter(run(), playhead()) : eventBefore(run(), playhead())
+      if (at !== null) requestChange({ kind: 'seek', at })
+      else refusal.value = direction > 0 ? NOTHING_AHEAD : NOTHING_BEFORE
     })
   }
 
   function steerTowards(goal: Goal): void {
     if (!playback.value || !live.value) return
-    guarded(() => {
+    captureErrors(() => {
       const action = findActionFor(run(), playhead(), goal)
       if (action) act(action)
       else refusal.value = GOAL_UNREACHABLE
     })
   }
 
-  function restsAt(cue: number): boolean {
+  function isPausedAtCue(cue: number): boolean {
     const now = playback.value
-    if (!now || !frame.value || now.since !== null || shownBranch(now) !== '') return false
+    if (!now || !frame.value || now.since !== null || displayedBranchId(now) !== '') return false
     return runAtFrame().cues[cue]?.at === frame.value.at
   }
 
   function undo(): void {
     const now = playback.value
-    const last = now && logOf(now).at(-1)
-    if (last) change({ kind: 'undo', branch: now.branch, action: last.id })
+    const lastAction = now && logOf(now).at(-1)
+    if (lastAction) requestChange({ kind: 'undo', branch: now.branch, action: lastAction.id })
   }
 
   return {
@@ -259,33 +276,33 @@ export function useStage<V>({
     error,
     refusal,
     run,
-    show,
+    show: setPlayback,
     commitChange,
     act,
     undo,
     stepEvent,
-    guarded,
+    guarded: captureErrors,
     playing: computed(() => playback.value !== null && playback.value.since !== null),
-    branch: computed(() => (playback.value ? shownBranch(playback.value) : '')),
+    branch: computed(() => (playback.value ? displayedBranchId(playback.value) : '')),
     forked: computed(() => (playback.value?.branches.length ?? 0) > 0),
     speed: computed(() => playback.value?.speed ?? 'tempo'),
     modelLimits: computed(() => (frame.value && scenario.value ? run().world.modelLimits : '')),
     digest: computed(() => (frame.value && playback.value?.since === null ? digestOf(frame.value) : '')),
-    toggle: () => change({ kind: playback.value?.since === null ? 'play' : 'pause', at: playhead() }),
+    toggle: () => requestChange({ kind: playback.value?.since === null ? 'play' : 'pause', at: playhead() }),
     pause: () => {
-      if (playback.value?.since != null) change({ kind: 'pause', at: playhead() })
+      if (playback.value?.since != null) requestChange({ kind: 'pause', at: playhead() })
     },
-    resume: to => change({ kind: 'play', at: playhead(), to }),
-    seek: at => change({ kind: 'seek', at }),
-    setSpeed: speed => change({ kind: 'speed', speed, at: playhead() }),
-    showBranch: branch => change({ kind: 'show', branch, at: playhead() }),
+    resume: to => requestChange({ kind: 'play', at: playhead(), to }),
+    seek: at => requestChange({ kind: 'seek', at }),
+    setSpeed: speed => requestChange({ kind: 'speed', speed, at: playhead() }),
+    showBranch: branch => requestChange({ kind: 'switch-branch', branch, at: playhead() }),
     backToScenario(cue) {
-      guarded(() => change({ kind: 'scenario', cue, at: atCue(runOf(scenario.value!, []), cue, 0, '').from }))
+      captureErrors(() => requestChange({ kind: 'reset', cue, at: atCue(runOf(scenario.value!, []), cue, 0, '').from }))
     },
     sentences: (limit, group) =>
       frame.value && scenario.value ? journalOf(runAtFrame(), frame.value.rows, limit, group || undefined) : [],
     narrate: (from, to, limit) => (scenario.value ? narrationOf(runAtFrame(), from, to, limit) : []),
-    setViewOptions: options => change({ kind: 'look', look: options }),
+    setViewOptions: options => requestChange({ kind: 'view-options', options }),
     steerTowards,
     inspect(subject) {
       const {
@@ -295,8 +312,8 @@ export function useStage<V>({
       return world.inspect?.(engine.state, engine.kernel, subject) ?? null
     },
     captions: computed(() => (scenario.value ? cuesOf(scenario.value) : [])),
-    restsAt,
-    focusAt: cue => (restsAt(cue) ? run().cues[cue].focus : null),
+    restsAt: isPausedAtCue,
+    focusAt: cue => (isPausedAtCue(cue) ? run().cues[cue].focus : null),
     betAt(cue) {
       const bet = scenario.value && betOf(scenario.value, cue)
       return bet && { bet, answer: () => settleBet(run(), cue) }
@@ -309,14 +326,14 @@ export function useStage<V>({
       return world.complete?.(engine.state, line) ?? { from: 0, words: [] }
     },
     stop() {
-      stopped = true
-      cancelAnimationFrame(animation)
+      isStopped = true
+      cancelAnimationFrame(animationFrameId)
     },
   }
 }
 
 /** Returns the error that prevents a run from reaching `at`, or ''. */
-function whyStopped(run: Run, at: number): string {
+function stopReasonOf(run: Run, at: number): string {
   try {
     recordTo(run, at)
     return ''

@@ -1,6 +1,6 @@
 /**
  * Splits the animation of one slide click into still frames, for users who prefer reduced motion. A click leads from
- * one cue (a captioned time in the simulation) to the next. `stage` is the simulation's playback controller.
+ * one cue (a captioned time in the simulation) to the next.
  */
 import { computed } from 'vue'
 import type { ComputedRef } from 'vue'
@@ -19,10 +19,10 @@ export interface Still {
  * Returns the stills from the previous cue up to and including this one. Empty for the first cue, on a user's branch,
  * or if the scenario never reaches the cue.
  */
-export function useSteps<V>(stage: Stage<V>, cue: () => number): ComputedRef<readonly Still[]> {
+export function useSteps<V>(controller: Stage<V>, cue: () => number): ComputedRef<readonly Still[]> {
   return computed(() => {
-    if (cue() < 1 || !stage.playback.value || stage.branch.value !== '') return []
-    const run = stage.run()
+    if (cue() < 1 || !controller.playback.value || controller.branch.value !== '') return []
+    const run = controller.run()
     try {
       const from = cueInstant(run, cue() - 1)
       const steps = stepsBetween(run, from, cueInstant(run, cue()))

@@ -1,6 +1,6 @@
 /**
  * Data for the seek bar of a simulation: axis, events, cues (captioned times) and user actions. Recomputed only when
- * the run is simulated further or replaced. `stage` is the simulation's playback controller.
+ * the run is simulated further or replaced.
  */
 import { computed } from 'vue'
 import type { ComputedRef } from 'vue'
@@ -23,11 +23,11 @@ export interface ShownTimeline {
 }
 
 /** Factor by which the axis grows when playback passes its end, so that it rarely rescales. */
-const GROWTH = 1.25
+const AXIS_GROWTH = 1.25
 const HALF_SECOND: Micros = 500_000
 
 /** Returns the end of the scenario or, if it fails under this seed, a time just after its last successful step. */
-function storyEnd(run: Run): Micros {
+function scenarioEnd(run: Run): Micros {
   try {
     return playStory(run)
   } catch {
@@ -35,28 +35,33 @@ function storyEnd(run: Run): Micros {
   }
 }
 
-export function useTimeline<V>(stage: Stage<V>): ComputedRef<ShownTimeline | null> {
-  const ends = new WeakMap<Run, Micros>()
-  let last: (ShownTimeline & { readonly run: Run }) | null = null
+export function useTimeline<V>(controller: Stage<V>): ComputedRef<ShownTimeline | null> {
+  const axisEnds = new WeakMap<Run, Micros>()
+  let lastResult: (ShownTimeline & { readonly run: Run }) | null = null
 
-  function endOf(run: Run, at: Micros): Micros {
-    const known = ends.get(run) ?? storyEnd(run)
-    const further = Math.ceil((at * GROWTH) / HALF_SECOND) * HALF_SECOND
+  function axisEndOf(run: Run, at: Micros): Micros {
+    const currentEnd = axisEnds.get(run) ?? scenarioEnd(run)
+    const extendedEnd = Math.ceil((at * AXIS_GROWTH) / HALF_SECOND) * HALF_SECOND
     // `recordAhead` simulates up to a time, and returns an earlier one if the run stops first.
-    const end = at < known ? known : further > TEMPO_LIMIT ? further : Math.max(at, recordAhead(run, further))
-    ends.set(run, end)
+    const end =
+      at < currentEnd
+        ? currentEnd
+        : extendedEnd > TEMPO_LIMIT
+          ? extendedEnd
+          : Math.max(at, recordAhead(run, extendedEnd))
+    axisEnds.set(run, end)
     return end
   }
 
   return computed(() => {
-    const { frame, playback } = stage
+    const { frame, playback } = controller
     if (!frame.value || !playback.value) return null
-    const run = stage.run()
-    const end = endOf(run, frame.value.at)
-    const cached = last?.run === run && last.axis.end === end ? last : null
+    const run = controller.run()
+    const end = axisEndOf(run, frame.value.at)
+    const cached = lastResult?.run === run && lastResult.axis.end === end ? lastResult : null
     const axis = cached?.axis ?? axisOf(run, end)
     const timeline = timelineOf(run)
     if (cached?.timeline === timeline) return cached
-    return (last = { run, axis, timeline, cues: run.cues, actions: logOf(playback.value).map(a => a.at) })
+    return (lastResult = { run, axis, timeline, cues: run.cues, actions: logOf(playback.value).map(a => a.at) })
   })
 }

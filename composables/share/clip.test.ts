@@ -11,7 +11,7 @@ import { captionAt, MAX_VIDEO_MS, describeInstant, defaultClip, timingOf } from 
 
 const scenario = scenarios.find(({ id }) => id === 'two-sites-cut')!
 const SECOND = 1_000_000
-const kill = (at: number, member = 'm1'): TimedAction => ({ at, id: `${at}`, action: { type: 'crash', member } })
+const crashAt = (at: number, member = 'm1'): TimedAction => ({ at, id: `${at}`, action: { type: 'crash', member } })
 
 function recordRun(log: readonly TimedAction[], at: number) {
   const run = openRun(etcd, scenario, log)
@@ -28,7 +28,7 @@ describe('defaultClip', () => {
   })
 
   it('starts just before the user’s action', () => {
-    expect(defaultClip(recordRun([kill(7 * SECOND)], 8 * SECOND), 8 * SECOND, 1)).toEqual({
+    expect(defaultClip(recordRun([crashAt(7 * SECOND)], 8 * SECOND), 8 * SECOND, 1)).toEqual({
       from: 6 * SECOND,
       to: 8 * SECOND,
       speed: 1,
@@ -36,30 +36,30 @@ describe('defaultClip', () => {
   })
 
   it('stays within the limit by starting at the last action or changing speed', () => {
-    const [early, late] = [kill(4 * SECOND), kill(400 * SECOND, 'm2')]
+    const [early, late] = [crashAt(4 * SECOND), crashAt(400 * SECOND, 'm2')]
     const to = 410 * SECOND
     const run = recordRun([early, late], to)
     expect(defaultClip(run, to, 1)).toEqual({ from: late.at - SECOND, to, speed: 1 })
     const slowest = defaultClip(run, to, 0.01)
     expect(slowest.speed).toBe('tempo')
-    expect(timingOf(run, slowest).length).toBeLessThanOrEqual(MAX_VIDEO_MS)
+    expect(timingOf(run, slowest).durationMs).toBeLessThanOrEqual(MAX_VIDEO_MS)
   })
 })
 
 describe('timingOf', () => {
   it.each(['tempo', 1, 0.1] as const)('covers the clip monotonically at speed %s', speed => {
-    const run = recordRun([kill(4 * SECOND)], 6 * SECOND)
-    const { length, instantAt } = timingOf(run, { from: 3 * SECOND, to: 6 * SECOND, speed })
-    const instants = Array.from({ length: 101 }, (_, i) => instantAt((length * i) / 100))
+    const run = recordRun([crashAt(4 * SECOND)], 6 * SECOND)
+    const { durationMs, simulatedTimeAt } = timingOf(run, { from: 3 * SECOND, to: 6 * SECOND, speed })
+    const instants = Array.from({ length: 101 }, (_, i) => simulatedTimeAt((durationMs * i) / 100))
     expect(instants).toEqual(instants.toSorted((a, b) => a - b))
     expect([instants[0], instants[100]]).toEqual([3 * SECOND, 6 * SECOND])
   })
 
   it('scales the duration inversely with the speed', () => {
     const run = recordRun([], 3 * SECOND)
-    const [real, slow] = ([1, 0.1] as const).map(speed => timingOf(run, { from: 0, to: 3 * SECOND, speed }).length)
-    const still = real - 3_000
-    expect((slow - still) / (real - still)).toBeCloseTo(10)
+    const [real, slow] = ([1, 0.1] as const).map(speed => timingOf(run, { from: 0, to: 3 * SECOND, speed }).durationMs)
+    const holdMs = real - 3_000
+    expect((slow - holdMs) / (real - holdMs)).toBeCloseTo(10)
   })
 })
 
@@ -70,17 +70,19 @@ it('a caption appears at its cue and disappears after a user action', () => {
   expect(captionAt(run, first.at)).toBe(first.caption)
   expect(captionAt(run, second.at - 1)).toBe('')
   expect(captionAt(run, second.at)).toBe(second.caption)
-  expect(captionAt({ ...run, log: [kill(second.at)] }, second.at)).toBe('')
+  expect(captionAt({ ...run, log: [crashAt(second.at)] }, second.at)).toBe('')
 })
 
 it('shows the caption of each cue of a clip for at least two seconds', () => {
   const run = recordRun([], 0)
-  const { length, instantAt } = timingOf(run, { from: 0, to: playStory(run), speed: 'tempo' })
-  const tenths = Array.from({ length: length / 100 }, (_, i) => captionAt(run, instantAt(100 * i)))
+  const { durationMs, simulatedTimeAt } = timingOf(run, { from: 0, to: playStory(run), speed: 'tempo' })
+  const captionsEvery100Ms = Array.from({ length: durationMs / 100 }, (_, i) =>
+    captionAt(run, simulatedTimeAt(100 * i)),
+  )
   for (const { caption } of run.cues.slice(1))
-    expect(tenths.filter(shown => shown === caption).length).toBeGreaterThanOrEqual(20)
+    expect(captionsEvery100Ms.filter(displayed => displayed === caption).length).toBeGreaterThanOrEqual(20)
 })
 
 it('describeInstant labels an action from the timeline', () => {
-  expect(describeInstant(recordRun([kill(4 * SECOND)], 5 * SECOND), 4 * SECOND)).toBe('m1 arrêté')
+  expect(describeInstant(recordRun([crashAt(4 * SECOND)], 5 * SECOND), 4 * SECOND)).toBe('m1 arrêté')
 })

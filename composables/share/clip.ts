@@ -21,17 +21,15 @@ export const MAX_VIDEO_MS = 120_000
 /** Target length at adaptive ('tempo') speed, ms. Minor events are skipped to fit; key events never are. */
 const TARGET_MS = 20_000
 /** The clip starts this long before a user action, to show the state before it. */
-const LEAD: Micros = 1_000_000
-/** How long the first and last frames are held for reading, ms. */
-const OPENING = 1_000
-const ENDING = 2_500
+const LEAD_IN: Micros = 1_000_000
+/** How long the first and last frames are held for reading. */
+const OPENING_HOLD_MS = 1_000
+const ENDING_HOLD_MS = 2_500
 const CUE_PAUSE_MS = 2_500
 
-/** Maps video time to simulated time. */
-export interface Timing {
-  /** Video duration, ms. */
-  readonly length: number
-  readonly instantAt: (ms: number) => Micros
+export interface VideoTiming {
+  readonly durationMs: number
+  readonly simulatedTimeAt: (videoMs: number) => Micros
 }
 
 /**
@@ -39,26 +37,28 @@ export interface Timing {
  * there was no action.
  */
 export function defaultClip(run: Run, at: Micros, speed: Speed): Clip {
-  const cue = run.cues.findLast(c => c.at < at)?.at ?? 0
+  const cueTime = run.cues.findLast(c => c.at < at)?.at ?? 0
   const actionTimes = run.log
     .map(a => a.at)
-    .filter(when => when >= cue && when <= at)
+    .filter(time => time >= cueTime && time <= at)
     .sort((a, b) => a - b)
-  const since = (when: Micros): Clip => ({ from: Math.max(cue, when - LEAD), to: at, speed })
+  const clipStartingBefore = (time: Micros): Clip => ({ from: Math.max(cueTime, time - LEAD_IN), to: at, speed })
   const candidates =
-    actionTimes.length > 0 ? [since(actionTimes[0]), since(actionTimes[actionTimes.length - 1])] : [since(cue)]
+    actionTimes.length > 0
+      ? [clipStartingBefore(actionTimes[0]), clipStartingBefore(actionTimes[actionTimes.length - 1])]
+      : [clipStartingBefore(cueTime)]
   // If the clip is too long, try starting at the last action, then try adaptive speed.
   return (
-    candidates.find(fits(run)) ??
-    candidates.map(candidate => ({ ...candidate, speed: 'tempo' as const })).find(fits(run)) ??
+    candidates.find(fitsMaxDuration(run)) ??
+    candidates.map(candidate => ({ ...candidate, speed: 'tempo' as const })).find(fitsMaxDuration(run)) ??
     candidates[candidates.length - 1]
   )
 }
 
-const fits = (run: Run) => (clip: Clip) => timingOf(run, clip).length <= MAX_VIDEO_MS
+const fitsMaxDuration = (run: Run) => (clip: Clip) => timingOf(run, clip).durationMs <= MAX_VIDEO_MS
 
 /** The run should already be simulated up to `to`: any remainder is simulated synchronously. */
-export function timingOf(run: Run, { from, to, speed }: Clip): Timing {
+export function timingOf(run: Run, { from, to, speed }: Clip): VideoTiming {
   const end = Math.max(from, recordAhead(run, to))
   // A piecewise linear map from video ms (`wall`) to simulated µs (`virtual`).
   const tempo: Tempo =
@@ -66,14 +66,17 @@ export function timingOf(run: Run, { from, to, speed }: Clip): Timing {
       ? tempoWithin(run, from, end, TARGET_MS)
       : { wall: [0, (end - from) / speed / 1_000], virtual: [from, end] }
   // A caption only shows on its cue, so the video pauses there.
-  const pauses = run.cues
+  const pauseStartsMs = run.cues
     .filter(({ at }) => speed === 'tempo' && at > from && at < end)
     .map(({ at }) => wallAt(tempo, at))
   const withoutPauses = (ms: number) =>
-    pauses.reduce((left, start) => (left > start ? Math.max(start, left - CUE_PAUSE_MS) : left), ms)
+    pauseStartsMs.reduce(
+      (remainingMs, start) => (remainingMs > start ? Math.max(start, remainingMs - CUE_PAUSE_MS) : remainingMs),
+      ms,
+    )
   return {
-    length: OPENING + tempoLength(tempo) + pauses.length * CUE_PAUSE_MS + ENDING,
-    instantAt: ms => virtualAt(tempo, withoutPauses(ms - OPENING)),
+    durationMs: OPENING_HOLD_MS + tempoLength(tempo) + pauseStartsMs.length * CUE_PAUSE_MS + ENDING_HOLD_MS,
+    simulatedTimeAt: ms => virtualAt(tempo, withoutPauses(ms - OPENING_HOLD_MS)),
   }
 }
 

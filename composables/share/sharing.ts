@@ -1,6 +1,6 @@
 /**
- * Converts the displayed simulation into a trace file, or a link that reopens it in the lab (the playground page).
- * Loaded lazily. `stage` is the simulation's playback controller.
+ * Converts the displayed simulation into a trace file, or a link that reopens it in the lab (the sandbox page).
+ * Loaded lazily.
  */
 import { scenarios } from '../../sim/catalogue/index.ts'
 import { anchorOf, encodeLink } from '../../sim/formats/link.ts'
@@ -9,23 +9,23 @@ import { isArchived } from '../../sim/formats/revisions.ts'
 import { openShared, writeTrace } from '../../sim/formats/trace-file.ts'
 import { hrefOf, LAB, publicHref } from '../place.ts'
 import { logOf } from '../run/playback.ts'
-import { replay } from '../run/replay.ts'
+import { recordInSlices } from '../run/replay.ts'
 import { prepare } from '../run/runs.ts'
 import type { Stage } from '../run/useStage.ts'
 
 /** The inputs of a run, excluding user actions. */
-export type Source = Pick<SharedRun, 'scenario' | 'seed' | 'settings'>
+export type RunSource = Pick<SharedRun, 'scenario' | 'seed' | 'settings'>
 
 /** Captures the displayed run: its source, its current time and the actions of the displayed branch. */
 export function toSharedRun<V>(
   { frame, playback, run }: Pick<Stage<V>, 'frame' | 'playback' | 'run'>,
-  { scenario, seed, settings }: Source,
+  { scenario, seed, settings }: RunSource,
 ): SharedRun {
-  const shown = playback.value
-  const log = shown ? logOf(shown) : []
+  const current = playback.value
+  const log = current ? logOf(current) : []
   const at = frame.value?.at ?? 0
   // The last cue (captioned time) up to the user's first action or the current time, whichever is earlier.
-  const anchor = shown
+  const anchor = current
     ? anchorOf(
         run().cues.map(cue => cue.at),
         log,
@@ -38,42 +38,42 @@ export function toSharedRun<V>(
     settings,
     log,
     at,
-    ...(shown && shown.cue > 0 ? { cue: shown.cue } : {}),
+    ...(current && current.cue > 0 ? { cue: current.cue } : {}),
     ...(anchor ? { anchor } : {}),
   }
 }
 
 /** Returns the inputs of the displayed run, which must be an unmodified built-in scenario. */
-export function sourceOf<V>(stage: Pick<Stage<V>, 'run'>): Source {
-  const { scenario } = stage.run()
+export function sourceOf<V>(controller: Pick<Stage<V>, 'run'>): RunSource {
+  const { scenario } = controller.run()
   return { scenario, seed: scenario.seed, settings: {} }
 }
 
 /** A scenario that is not built in, now or in an earlier release, must be embedded in the link. */
 const isCustom = ({ scenario }: SharedRun) => !scenarios.includes(scenario) && !isArchived(scenario)
 
-/** In a fragment, separates the run from the id of the variant that it is compared with. */
+/** In a fragment, separates the run from the id of the variant (one changed setting) to compare with. */
 export const VARIANT_SEPARATOR = '&variante='
 
-/** The fragment of a link to a run. */
-export function fragmentOfRun(run: SharedRun, variant = ''): string {
-  return encodeLink(run, { whole: isCustom(run) }) + (variant && VARIANT_SEPARATOR + variant)
+/** Returns the URL fragment of a link to a run. */
+export function fragmentOfRun(run: SharedRun, variantId = ''): string {
+  return encodeLink(run, { whole: isCustom(run) }) + (variantId && VARIANT_SEPARATOR + variantId)
 }
 
-/** Where a run opens in this copy of the deck. */
+/** Returns the href that opens a run in this copy of the deck. */
 export function labHref(run: SharedRun): string {
   return `${hrefOf(LAB)}#${fragmentOfRun(run)}`
 }
 
 /** Returns the absolute URL to share, on the public URL if one is configured. */
-export function labAddress(run: SharedRun, variant = ''): string {
-  const path = `${LAB}#${fragmentOfRun(run, variant)}`
+export function labUrl(run: SharedRun, variantId = ''): string {
+  const path = `${LAB}#${fragmentOfRun(run, variantId)}`
   return publicHref(path) || new URL(hrefOf(path), location.href).href
 }
 
 /** Returns the content of a run's trace file. Rejects if the run cannot be played up to its time. */
 export async function exportTrace(run: SharedRun): Promise<string> {
-  const played = openShared(run, await prepare(run.scenario))
-  await replay(played, [run.at], new AbortController().signal, () => {})
-  return writeTrace(run, played)
+  const replayed = openShared(run, await prepare(run.scenario))
+  await recordInSlices(replayed, [run.at], new AbortController().signal, () => {})
+  return writeTrace(run, replayed)
 }

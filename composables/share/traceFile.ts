@@ -7,7 +7,7 @@ import { encodeLink, playedScenario } from '../../sim/formats/link.ts'
 import type { SharedRun } from '../../sim/formats/link.ts'
 import { readTrace, verifyTrace } from '../../sim/formats/trace-file.ts'
 import { decodeText } from '../../sim/formats/text-file.ts'
-import { replay } from '../run/replay.ts'
+import { recordInSlices } from '../run/replay.ts'
 import { catalogue, prepare, runOf } from '../run/runs.ts'
 
 export type TraceImport =
@@ -19,24 +19,24 @@ export type TraceImport =
 export async function importTrace(
   file: Blob & { readonly name?: string },
   signal: AbortSignal,
-  onProgress: (share: number) => void,
+  onProgress: (fraction: number) => void,
 ): Promise<TraceImport> {
-  const tooLong = validateFileSize(file.size)
-  if (tooLong) return { ok: false, error: `Cette trace ne se lit pas : ${tooLong}.` }
-  const trace = await readTrace(decodeText(new Uint8Array(await file.arrayBuffer())), known, file.name)
+  const sizeError = validateFileSize(file.size)
+  if (sizeError) return { ok: false, error: `Cette trace ne se lit pas : ${sizeError}.` }
+  const trace = await readTrace(decodeText(new Uint8Array(await file.arrayBuffer())), findInCatalogue, file.name)
   if (!trace.ok) return trace
   const { run } = trace
   try {
     await prepare(run.scenario)
     // Go through the cache, so the lab reuses this recording.
-    const played = runOf(playedScenario(run), run.log)
-    await replay(played, [run.at, 'end'], signal, onProgress)
-    const notice = verifyTrace(trace, played)
+    const replayed = runOf(playedScenario(run), run.log)
+    await recordInSlices(replayed, [run.at, 'end'], signal, onProgress)
+    const notice = verifyTrace(trace, replayed)
     return {
       ok: true,
       run,
       // `whole` embeds a scenario that is not built in.
-      fragment: encodeLink(run, { whole: known(run.scenario.id) !== run.scenario }),
+      fragment: encodeLink(run, { whole: findInCatalogue(run.scenario.id) !== run.scenario }),
       notice: notice ?? trace.notice,
     }
   } catch (error) {
@@ -45,6 +45,6 @@ export async function importTrace(
   }
 }
 
-function known(id: string) {
+function findInCatalogue(id: string) {
   return catalogue.find(scenario => scenario.id === id)
 }

@@ -1,11 +1,11 @@
-/** Tests the speaker's shortcuts: the black screen, and the keys forwarded to the active simulation (stage keys). */
+/** Tests the speaker's shortcuts: the black screen, and the keys forwarded to the active simulation. */
 import { afterEach, expect, it, vi } from 'vitest'
 import { effectScope } from 'vue'
-import { emitStageKey, endBlank, onStageKey, useBlank } from './key-actions.ts'
+import { emitSimulationShortcut, endBlank, onStageKey, useBlank } from './key-actions.ts'
 
 afterEach(() => void endBlank())
 
-it('endBlank returns true only if the screen was black', () => {
+it('endBlackScreen returns true only if the screen was black', () => {
   expect(endBlank()).toBe(false)
   useBlank().set(true)
   expect(endBlank()).toBe(true)
@@ -13,16 +13,16 @@ it('endBlank returns true only if the screen was black', () => {
   expect(endBlank()).toBe(false)
 })
 
-it('emitStageKey calls registered handlers, but not removed or disposed ones', () => {
-  const [stage, other] = [vi.fn(), vi.fn()]
+it('emitSimulationShortcut calls registered handlers, but not removed or disposed ones', () => {
+  const [scoped, unscoped] = [vi.fn(), vi.fn()]
   const scope = effectScope()
-  scope.run(() => onStageKey('scenario', stage))
-  const remove = onStageKey('scenario', other)
-  emitStageKey('actions')
-  emitStageKey('scenario')
-  expect([stage, other].map(f => f.mock.calls.length)).toEqual([1, 1])
+  scope.run(() => onStageKey('scenario', scoped))
+  const remove = onStageKey('scenario', unscoped)
+  emitSimulationShortcut('actions')
+  emitSimulationShortcut('scenario')
+  expect([scoped, unscoped].map(f => f.mock.calls.length)).toEqual([1, 1])
   scope.stop()
   remove()
-  emitStageKey('scenario')
-  expect([stage, other].map(f => f.mock.calls.length)).toEqual([1, 1])
+  emitSimulationShortcut('scenario')
+  expect([scoped, unscoped].map(f => f.mock.calls.length)).toEqual([1, 1])
 })

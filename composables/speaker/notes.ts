@@ -20,7 +20,7 @@ function scrollToCurrentClick(note: HTMLElement): void {
 }
 
 /** Adds a class to the paragraphs between `[privé]` and `[/privé]`. */
-function markPrivateCues(note: HTMLElement): void {
+function markPrivateReminders(note: HTMLElement): void {
   let isPrivate = false
   for (const { classList, textContent } of note.children) {
     isPrivate ||= textContent.includes('[privé]')
@@ -30,15 +30,15 @@ function markPrivateCues(note: HTMLElement): void {
 }
 
 /** Runs until the current scope is disposed. */
-export function followNotes(): void {
+export function keepNotesInView(): void {
   const { clicks, currentSlideNo } = useNav()
   watch(
     [currentSlideNo, clicks],
-    ([no, click], [before]) => {
+    ([no, click], [previousNo]) => {
       const note = findNotes()
       if (!note) return
-      if (no !== before) {
-        markPrivateCues(note)
+      if (no !== previousNo) {
+        markPrivateReminders(note)
         markVoices(note)
       }
       if (click === 0) scrollToCurrentClick(note)

@@ -1,5 +1,5 @@
 /**
- * Tests the presenter's timer and how early or late the talk is against its schedule. A slide's `address` is its Slidev
+ * Tests the presenter's timer and how early or late the talk is against its schedule. A slide's `alias` is its Slidev
  * `routeAlias`.
  */
 import fc from 'fast-check'
@@ -10,7 +10,7 @@ import {
   computePacing,
   secondsBySlide,
   withElapsed,
-  STOPPED,
+  STOPPED_TIMER,
   toggleTimer,
 } from './pacing.ts'
 import type { PlannedSlide, Timer } from './pacing.ts'
@@ -19,7 +19,7 @@ const first = { no: 1, title: 'Contexte' }
 const second = { no: 2, title: 'Pannes' }
 const slide = (no: number, seconds: number, chapter = first, optional = false): PlannedSlide => ({
   no,
-  address: `a${no}`,
+  alias: `a${no}`,
   title: `Titre ${no}`,
   seconds,
   optional,
@@ -48,13 +48,13 @@ describe('the delay', () => {
     [1, 105, 75],
     [5, 170, -10],
     [7, 0, -300],
-  ])('on slide %i at %i s: %i s', (no, elapsed, late) => {
-    expect(computePacing(plan, no, elapsed, []).late).toBe(late)
+  ])('on slide %i at %i s is %i s', (no, elapsed, lateSeconds) => {
+    expect(computePacing(plan, no, elapsed, []).lateSeconds).toBe(lateSeconds)
   })
 
   it('shrinks when slides are skipped', () => {
-    const presented = computePacing(plan, 3, 170, []).late
-    const skipped = computePacing(plan, 5, 170, []).late
+    const presented = computePacing(plan, 3, 170, []).lateSeconds
+    const skipped = computePacing(plan, 5, 170, []).lateSeconds
     expect(presented).toBe(20)
     expect(skipped).toBe(-10)
   })
@@ -62,8 +62,8 @@ describe('the delay', () => {
   it('shifts the projected end by the same amount', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 7 }), fc.integer({ min: 0, max: 900 }), (no, elapsed) => {
-        const { late, end } = computePacing(plan, no, elapsed, [])
-        expect(end).toBe(360 + late)
+        const { lateSeconds, projectedEndSeconds } = computePacing(plan, no, elapsed, [])
+        expect(projectedEndSeconds).toBe(360 + lateSeconds)
       }),
     )
   })
@@ -78,7 +78,7 @@ it.each([
   [360, 7],
   [1000, 7],
 ])('at %i s the plan is on slide %i', (elapsed, no) => {
-  expect(computePacing(plan, 1, elapsed, []).expected.no).toBe(no)
+  expect(computePacing(plan, 1, elapsed, []).expectedSlide.no).toBe(no)
 })
 
 describe('skips', () => {
@@ -86,8 +86,8 @@ describe('skips', () => {
     expect(
       computePacing(plan, 1, 0, []).skips.map(({ slides, ...skip }) => ({ ...skip, nos: slides.map(s => s.no) })),
     ).toEqual([
-      { nos: [3, 4], to: 5, gain: 90, total: 90 },
-      { nos: [6], to: 7, gain: 60, total: 150 },
+      { nos: [3, 4], targetSlideNo: 5, savedSeconds: 90, cumulativeSeconds: 90 },
+      { nos: [6], targetSlideNo: 7, savedSeconds: 60, cumulativeSeconds: 150 },
     ])
     expect(computePacing(plan, 3, 0, []).skips.map(skip => skip.slides[0].no)).toEqual([4, 6])
     expect(computePacing(plan, 6, 0, []).skips).toEqual([])
@@ -95,7 +95,7 @@ describe('skips', () => {
 
   it('have no target at the end of the deck', () => {
     const [skip] = computePacing([slide(1, 30), slide(2, 30, first, true)], 1, 0, []).skips
-    expect(skip.to).toBeNull()
+    expect(skip.targetSlideNo).toBeNull()
   })
 })
 
@@ -117,24 +117,30 @@ describe('the time used', () => {
 
   it('is summed by chapter, with the planned time', () => {
     expect(computePacing(plan, 5, 100, visits).chapters).toEqual([
-      { ...first, planned: 180, used: 65, current: false },
-      { ...second, planned: 180, used: 35, current: true },
+      { ...first, plannedSeconds: 180, spentSeconds: 65, isCurrent: false },
+      { ...second, plannedSeconds: 180, spentSeconds: 35, isCurrent: true },
     ])
   })
 
   it('adds up to the elapsed time for any order of visits', () => {
-    const way = fc.array(fc.record({ no: fc.integer({ min: 1, max: 7 }), lasts: fc.integer({ min: 0, max: 100 }) }), {
-      minLength: 1,
-    })
+    const anyVisits = fc.array(
+      fc.record({ no: fc.integer({ min: 1, max: 7 }), seconds: fc.integer({ min: 0, max: 100 }) }),
+      {
+        minLength: 1,
+      },
+    )
     fc.assert(
-      fc.property(way, steps => {
+      fc.property(anyVisits, steps => {
         let at = 0
-        const walked = steps.map(({ no, lasts }) => {
+        const generatedVisits = steps.map(({ no, seconds }) => {
           const visit = { slide: `a${no}`, at }
-          at += lasts
+          at += seconds
           return visit
         })
-        const used = computePacing(plan, 1, at, walked).chapters.reduce((sum, chapter) => sum + chapter.used, 0)
+        const used = computePacing(plan, 1, at, generatedVisits).chapters.reduce(
+          (sum, chapter) => sum + chapter.spentSeconds,
+          0,
+        )
         expect(used).toBe(at)
       }),
     )
@@ -143,7 +149,7 @@ describe('the time used', () => {
 
 describe('the timer', () => {
   it('does not advance while paused, and resumes from the same value', () => {
-    const running = toggleTimer(STOPPED, 1_000_000)
+    const running = toggleTimer(STOPPED_TIMER, 1_000_000)
     expect(elapsedSeconds(running, 1_060_000)).toBe(60)
     const paused = toggleTimer(running, 1_060_000)
     expect(paused.status).toBe('paused')
@@ -153,16 +159,16 @@ describe('the timer', () => {
   })
 
   it('keeps running after an adjustment only if it was running', () => {
-    const running = withElapsed(820, toggleTimer(STOPPED, 1_000_000), 1_060_000)
+    const running = withElapsed(820, toggleTimer(STOPPED_TIMER, 1_000_000), 1_060_000)
     expect([elapsedSeconds(running, 1_060_000), elapsedSeconds(running, 1_070_000)]).toEqual([820, 830])
-    const waiting = withElapsed(820, STOPPED, 1_060_000)
+    const waiting = withElapsed(820, STOPPED_TIMER, 1_060_000)
     expect([elapsedSeconds(waiting, 1_060_000), elapsedSeconds(waiting, 1_070_000)]).toEqual([820, 820])
     expect(elapsedSeconds(toggleTimer(waiting, 2_000_000), 2_001_000)).toBe(821)
   })
 
   it('is zero before it starts and never negative', () => {
-    expect(elapsedSeconds(STOPPED, 5)).toBe(0)
-    const ahead: Timer = { ...STOPPED, status: 'running', startedAt: 2000 }
+    expect(elapsedSeconds(STOPPED_TIMER, 5)).toBe(0)
+    const ahead: Timer = { ...STOPPED_TIMER, status: 'running', startedAt: 2000 }
     expect(elapsedSeconds(ahead, 1000)).toBe(0)
   })
 })

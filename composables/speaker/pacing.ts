@@ -11,7 +11,7 @@ import type { SharedState } from '../slidev.ts'
 export interface PlannedSlide {
   readonly no: number
   /** The slide's `routeAlias` (its name in URLs), which survives reordering. */
-  readonly address: string
+  readonly alias: string
   readonly title: string
   /** Planned time, s. */
   readonly seconds: number
@@ -29,33 +29,30 @@ export interface Visit {
 /** Consecutive optional slides, skipped in one jump. */
 export interface Skip {
   readonly slides: readonly PlannedSlide[]
-  /** The slide to jump to; null at the end of the deck. */
-  readonly to: number | null
-  /** Seconds saved by this jump. */
-  readonly gain: number
+  /** Null at the end of the deck. */
+  readonly targetSlideNo: number | null
+  readonly savedSeconds: number
   /** Seconds saved by this jump and the earlier ones. */
-  readonly total: number
+  readonly cumulativeSeconds: number
 }
 
 interface ChapterPacing {
   readonly no: number
   readonly title: string
-  /** In seconds. */
-  readonly planned: number
-  /** Time spent on its slides so far, s. */
-  readonly used: number
-  readonly current: boolean
+  readonly plannedSeconds: number
+  readonly spentSeconds: number
+  readonly isCurrent: boolean
 }
 
 export interface Pacing {
-  /** Seconds late; negative when early; 0 on time. */
-  readonly late: number
+  /** Negative when early; 0 when on time. */
+  readonly lateSeconds: number
   /** The slide that should be showing now. */
-  readonly expected: PlannedSlide
-  /** Planned end of the current slide, in seconds. */
-  readonly until: number
-  /** Length of the talk if all that follows takes its planned time, s. */
-  readonly end: number
+  readonly expectedSlide: PlannedSlide
+  /** Planned end of the current slide. */
+  readonly slideEndSeconds: number
+  /** Length of the talk if all that follows takes its planned time. */
+  readonly projectedEndSeconds: number
   readonly chapters: readonly ChapterPacing[]
   /** Remaining skips, nearest first. */
   readonly skips: readonly Skip[]
@@ -64,7 +61,7 @@ export interface Pacing {
 /** Slidev's timer without its unused per-slide times. */
 export type Timer = Omit<SharedState['timer'], 'slides'>
 
-export const STOPPED: Timer = { status: 'stopped', startedAt: 0, pausedAt: 0 }
+export const STOPPED_TIMER: Timer = { status: 'stopped', startedAt: 0, pausedAt: 0 }
 
 /** @param now epoch ms */
 export function elapsedSeconds({ status, startedAt, pausedAt }: Timer, now: number): number {
@@ -98,14 +95,14 @@ export function computePacing(
 ): Pacing {
   const ends = plannedEndTimes(plan)
   const index = Math.min(Math.max(no, 1), plan.length) - 1
-  const until = ends[index]
-  const start = until - plan[index].seconds
+  const slideEndSeconds = ends[index]
+  const start = slideEndSeconds - plan[index].seconds
   const total = ends[plan.length - 1]
   return {
-    late: elapsed < start ? elapsed - start : Math.max(0, elapsed - until),
-    expected: plan[ends.findIndex(end => elapsed < end)] ?? plan[plan.length - 1],
-    until,
-    end: Math.max(elapsed, until - Math.max(0, start - elapsed)) + total - until,
+    lateSeconds: elapsed < start ? elapsed - start : Math.max(0, elapsed - slideEndSeconds),
+    expectedSlide: plan[ends.findIndex(end => elapsed < end)] ?? plan[plan.length - 1],
+    slideEndSeconds,
+    projectedEndSeconds: Math.max(elapsed, slideEndSeconds - Math.max(0, start - elapsed)) + total - slideEndSeconds,
     chapters: paceChapters(plan, plan[index], secondsBySlide(visits, elapsed)),
     skips: skipsAfter(plan, index),
   }
@@ -122,7 +119,7 @@ export function secondsBySlide(visits: readonly Visit[], end: number): Map<strin
 }
 
 /** Groups items by chapter. `Map.groupBy` would need Safari 17.4 and Chrome 117. */
-export function byChapter<T>(items: readonly T[], slideOf: (item: T) => PlannedSlide): T[][] {
+export function groupByChapter<T>(items: readonly T[], slideOf: (item: T) => PlannedSlide): T[][] {
   const chapters = new Map<number, T[]>()
   for (const item of items) {
     const { no } = slideOf(item).chapter
@@ -135,9 +132,9 @@ export function byChapter<T>(items: readonly T[], slideOf: (item: T) => PlannedS
 
 /** Formats a duration as 51:00 or −1:05. */
 export function formatClock(seconds: number): string {
-  const whole = Math.floor(Math.abs(seconds))
-  const sign = seconds < 0 && whole > 0 ? '−' : ''
-  return `${sign}${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, '0')}`
+  const wholeSeconds = Math.floor(Math.abs(seconds))
+  const sign = seconds < 0 && wholeSeconds > 0 ? '−' : ''
+  return `${sign}${Math.floor(wholeSeconds / 60)}:${String(wholeSeconds % 60).padStart(2, '0')}`
 }
 
 function plannedEndTimes(plan: readonly PlannedSlide[]): number[] {
@@ -150,13 +147,13 @@ function paceChapters(
   current: PlannedSlide,
   used: Map<string, number>,
 ): ChapterPacing[] {
-  return byChapter(plan, slide => slide).map(slides => {
+  return groupByChapter(plan, slide => slide).map(slides => {
     const sum = (of: (slide: PlannedSlide) => number) => slides.reduce((total, slide) => total + of(slide), 0)
     return {
       ...slides[0].chapter,
-      planned: sum(slide => slide.seconds),
-      used: sum(slide => used.get(slide.address) ?? 0),
-      current: slides[0].chapter.no === current.chapter.no,
+      plannedSeconds: sum(slide => slide.seconds),
+      spentSeconds: sum(slide => used.get(slide.alias) ?? 0),
+      isCurrent: slides[0].chapter.no === current.chapter.no,
     }
   })
 }
@@ -170,9 +167,9 @@ function skipsAfter(plan: readonly PlannedSlide[], index: number): Skip[] {
     const from = at
     while (plan[at + 1]?.optional) at++
     const slides = plan.slice(from, at + 1)
-    const gain = slides.reduce((sum, slide) => sum + slide.seconds, 0)
-    total += gain
-    skips.push({ slides, to: plan[at + 1]?.no ?? null, gain, total })
+    const savedSeconds = slides.reduce((sum, slide) => sum + slide.seconds, 0)
+    total += savedSeconds
+    skips.push({ slides, targetSlideNo: plan[at + 1]?.no ?? null, savedSeconds, cumulativeSeconds: total })
   }
   return skips
 }

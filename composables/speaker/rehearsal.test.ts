@@ -1,11 +1,11 @@
 /**
- * Tests how rehearsal times are stored, compared with the schedule and exported. A slide's `address` is its Slidev
+ * Tests how rehearsal times are stored, compared with the schedule and exported. A slide's `alias` is its Slidev
  * `routeAlias`.
  */
 import { describe, expect, it } from 'vitest'
 import type { PlannedSlide } from './pacing.ts'
 import {
-  compare,
+  compareRehearsal,
   MAX_REHEARSALS,
   createRehearsal,
   escapeFormula,
@@ -19,15 +19,15 @@ import {
 const slide = (no: number, title: string, seconds: number, chapter: number): PlannedSlide => ({
   no,
   title,
-  address: title.toLowerCase(),
+  alias: title.toLowerCase(),
   seconds,
   optional: false,
   chapter: { no: chapter, title: `Partie ${chapter}` },
 })
 const plan = [slide(1, 'Un', 30, 1), slide(2, 'Deux', 60, 1), slide(3, 'Trois', 90, 2)]
 
-const before = { startedAt: 1, seconds: { un: 20, deux: 70 } }
-const now = createRehearsal(
+const previousRehearsal = { startedAt: 1, seconds: { un: 20, deux: 70 } }
+const latestRehearsal = createRehearsal(
   plan,
   [
     { slide: 'un', at: 0 },
@@ -39,42 +39,47 @@ const now = createRehearsal(
 )
 
 it('a rehearsal sums the visits of each slide shown', () => {
-  expect(now).toEqual({ startedAt: 2, seconds: { un: 45, deux: 55 } })
+  expect(latestRehearsal).toEqual({ startedAt: 2, seconds: { un: 45, deux: 55 } })
 })
 
 it('drops the oldest rehearsals beyond the limit', () => {
   const all = Array.from({ length: MAX_REHEARSALS }, (_, i) => ({ startedAt: i, seconds: {} }))
-  const kept = withRehearsal(all, now)
-  expect(kept).toHaveLength(MAX_REHEARSALS)
-  expect([kept[0].startedAt, kept.at(-1)]).toEqual([1, now])
+  const remaining = withRehearsal(all, latestRehearsal)
+  expect(remaining).toHaveLength(MAX_REHEARSALS)
+  expect([remaining[0].startedAt, remaining.at(-1)]).toEqual([1, latestRehearsal])
 })
 
 describe('a comparison', () => {
-  const { chapters, total } = compare(plan, now, before)
+  const { chapters, total } = compareRehearsal(plan, latestRehearsal, previousRehearsal)
 
-  it('gives each slide its planned, real and previous time, and the difference', () => {
+  it('gives each slide its planned, actual and previous time, and the difference', () => {
     expect(chapters.flatMap(c => c.slides).map(({ slide: { no }, ...times }) => ({ no, ...times }))).toEqual([
-      { no: 1, planned: 30, real: 45, difference: 15, previous: 20 },
-      { no: 2, planned: 60, real: 55, difference: -5, previous: 70 },
-      { no: 3, planned: 90, real: null, difference: null, previous: null },
+      { no: 1, planned: 30, actual: 45, difference: 15, previous: 20 },
+      { no: 2, planned: 60, actual: 55, difference: -5, previous: 70 },
+      { no: 3, planned: 90, actual: null, difference: null, previous: null },
     ])
   })
 
   it('totals the slides shown, by chapter and overall', () => {
     expect(chapters.map(({ slides: _, ...chapter }) => chapter)).toEqual([
-      { no: 1, title: 'Partie 1', planned: 90, real: 100, difference: 10, previous: 90, shown: 2 },
-      { no: 2, title: 'Partie 2', planned: 0, real: null, difference: null, previous: null, shown: 0 },
+      { no: 1, title: 'Partie 1', planned: 90, actual: 100, difference: 10, previous: 90, presentedCount: 2 },
+      { no: 2, title: 'Partie 2', planned: 0, actual: null, difference: null, previous: null, presentedCount: 0 },
     ])
-    expect(total).toEqual({ planned: 90, real: 100, difference: 10, previous: 90, shown: 2 })
+    expect(total).toEqual({ planned: 90, actual: 100, difference: 10, previous: 90, presentedCount: 2 })
   })
 
   it('has no previous total if the previous rehearsal missed a slide', () => {
-    expect(compare(plan, now, { startedAt: 1, seconds: { un: 20 } }).total.previous).toBeNull()
+    expect(compareRehearsal(plan, latestRehearsal, { startedAt: 1, seconds: { un: 20 } }).total.previous).toBeNull()
   })
 
   it('matches slides by alias after reordering and retitling', () => {
     const moved = [slide(1, 'Deux', 60, 1), { ...slide(2, 'Un', 30, 1), title: 'Le premier' }]
-    expect(compare(moved, now, before).chapters[0].slides.map(({ real, previous }) => [real, previous])).toEqual([
+    expect(
+      compareRehearsal(moved, latestRehearsal, previousRehearsal).chapters[0].slides.map(({ actual, previous }) => [
+        actual,
+        previous,
+      ]),
+    ).toEqual([
       [55, 70],
       [45, 20],
     ])
@@ -82,11 +87,13 @@ describe('a comparison', () => {
 })
 
 it('the CSV has one row per slide', () => {
-  const tricky = [{ ...plan[0], title: 'Un « mot »; "deux"' }]
-  const csv = toCsv(compare(tricky, { startedAt: 0, seconds: { [tricky[0].address]: 44.6 } }, undefined))
+  const quotedTitlePlan = [{ ...plan[0], title: 'Un « mot »; "deux"' }]
+  const csv = toCsv(
+    compareRehearsal(quotedTitlePlan, { startedAt: 0, seconds: { [quotedTitlePlan[0].alias]: 44.6 } }, undefined),
+  )
   expect(csv.split('\r\n')[1]).toBe('1;1;"Un « mot »; ""deux""";30;45;15;""')
   expect(
-    toCsv(compare(plan, now, before))
+    toCsv(compareRehearsal(plan, latestRehearsal, previousRehearsal))
       .trimEnd()
       .split('\r\n')
       .slice(1),
@@ -95,9 +102,13 @@ it('the CSV has one row per slide', () => {
 
 it('the CSV escapes titles that look like formulas and leaves numbers unquoted', () => {
   const titles = ['=1+1', '+1', '-1', '@SUM(A1)', '\t=1', '\r=1', 'A = B', '−0:35']
-  const risky = titles.map((title, i) => slide(i + 1, title, 60, 1))
+  const formulaTitlePlan = titles.map((title, i) => slide(i + 1, title, 60, 1))
   const csv = toCsv(
-    compare(risky, { startedAt: 0, seconds: Object.fromEntries(risky.map(({ address }) => [address, 25])) }, undefined),
+    compareRehearsal(
+      formulaTitlePlan,
+      { startedAt: 0, seconds: Object.fromEntries(formulaTitlePlan.map(({ alias }) => [alias, 25])) },
+      undefined,
+    ),
   )
   const cells = csv
     .trimEnd()
@@ -120,7 +131,7 @@ it('the CSV escapes titles that look like formulas and leaves numbers unquoted',
 })
 
 it('the text export lists only the slides shown', () => {
-  expect(toText(compare(plan, now, before)).replaceAll('\u00A0', ' ')).toBe(
+  expect(toText(compareRehearsal(plan, latestRehearsal, previousRehearsal)).replaceAll('\u00A0', ' ')).toBe(
     [
       'Chapitre 1, Partie 1 : prévu 1:30, réel 1:40, écart +0:10',
       '  1. Un : prévu 0:30, réel 0:45, écart +0:15',

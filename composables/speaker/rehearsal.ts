@@ -6,7 +6,7 @@
  */
 import type { Ref } from 'vue'
 import { matchesShape, usePersisted } from '../windows/persisted.ts'
-import { byChapter, formatClock, secondsBySlide } from './pacing.ts'
+import { groupByChapter, formatClock, secondsBySlide } from './pacing.ts'
 import type { PlannedSlide, Visit } from './pacing.ts'
 import { aliasOfReleasedTitle } from '../released-titles.ts'
 
@@ -25,29 +25,29 @@ const STORAGE_KEY = `Deux sites, trois voix${KEY_SUFFIX}`
 export const MAX_REHEARSALS = 12
 
 /** Times in s; null where the slide was not shown. */
-export interface Times {
+export interface ComparedTimes {
   readonly planned: number
-  readonly real: number | null
-  /** Real minus planned. */
+  readonly actual: number | null
+  /** Actual minus planned. */
   readonly difference: number | null
+  /** Actual time in the previous rehearsal. */
   readonly previous: number | null
 }
 
-interface ComparedSlide extends Times {
+interface ComparedSlide extends ComparedTimes {
   readonly slide: PlannedSlide
 }
 
-interface ComparedChapter extends Times {
+interface ComparedChapter extends ComparedTimes {
   readonly no: number
   readonly title: string
   readonly slides: readonly ComparedSlide[]
-  /** Number of slides shown. */
-  readonly shown: number
+  readonly presentedCount: number
 }
 
-export interface Comparison {
+export interface RehearsalComparison {
   readonly chapters: readonly ComparedChapter[]
-  readonly total: Times & { readonly shown: number }
+  readonly total: ComparedTimes & { readonly presentedCount: number }
 }
 
 /** All rehearsals of this deck in this browser, oldest first. */
@@ -92,10 +92,10 @@ export function createRehearsal(
   end: number,
 ): Rehearsal {
   const seconds = secondsBySlide(visits, end)
-  const shown = plan.filter(({ address: alias }) => seconds.has(alias))
+  const presented = plan.filter(({ alias }) => seconds.has(alias))
   return {
     startedAt,
-    seconds: Object.fromEntries(shown.map(({ address: alias }) => [alias, seconds.get(alias) as number])),
+    seconds: Object.fromEntries(presented.map(({ alias }) => [alias, seconds.get(alias) as number])),
   }
 }
 
@@ -103,22 +103,22 @@ export function withRehearsal(all: readonly Rehearsal[], latest: Rehearsal): Reh
   return [...all, latest].slice(-MAX_REHEARSALS)
 }
 
-export function compare(
+export function compareRehearsal(
   plan: readonly PlannedSlide[],
   rehearsal: Rehearsal,
   previous: Rehearsal | undefined,
-): Comparison {
+): RehearsalComparison {
   const slides = plan.map((slide): ComparedSlide => {
-    const real = rehearsal.seconds[slide.address] ?? null
+    const actual = rehearsal.seconds[slide.alias] ?? null
     return {
       slide,
-      real,
+      actual,
       planned: slide.seconds,
-      difference: real === null ? null : real - slide.seconds,
-      previous: previous?.seconds[slide.address] ?? null,
+      difference: actual === null ? null : actual - slide.seconds,
+      previous: previous?.seconds[slide.alias] ?? null,
     }
   })
-  const chapters = byChapter(slides, ({ slide }) => slide).map(group => ({
+  const chapters = groupByChapter(slides, ({ slide }) => slide).map(group => ({
     ...group[0].slide.chapter,
     slides: group,
     ...sumTimes(group),
@@ -127,13 +127,13 @@ export function compare(
 }
 
 /** One row per slide, in whole seconds. French spreadsheets expect `;` as the separator. */
-export function toCsv({ chapters }: Comparison): string {
+export function toCsv({ chapters }: RehearsalComparison): string {
   const lines = chapters.flatMap(({ no, slides }) =>
-    slides.map(({ slide, planned, real, difference, previous }) => [
+    slides.map(({ slide, planned, actual, difference, previous }) => [
       slide.no,
       no,
       slide.title,
-      ...[planned, real, difference, previous].map(each => (each === null ? '' : Math.round(each))),
+      ...[planned, actual, difference, previous].map(each => (each === null ? '' : Math.round(each))),
     ]),
   )
   const header = ['diapositive', 'chapitre', 'titre', 'prévu (s)', 'réel (s)', 'écart (s)', 'répétition précédente (s)']
@@ -141,16 +141,16 @@ export function toCsv({ chapters }: Comparison): string {
 }
 
 /** Plain text to paste in a message: the slides shown, the chapters and the total. */
-export function toText({ chapters, total }: Comparison): string {
-  const line = (label: string, { planned, real, difference }: Times): string =>
-    `${label} : prévu ${formatClock(planned)}, réel ${formatTime(real)}, écart ${formatDifference(difference)}`
+export function toText({ chapters, total }: RehearsalComparison): string {
+  const line = (label: string, { planned, actual, difference }: ComparedTimes): string =>
+    `${label} : prévu ${formatClock(planned)}, réel ${formatTime(actual)}, écart ${formatDifference(difference)}`
   return [
     ...chapters
-      .filter(({ shown }) => shown > 0)
+      .filter(({ presentedCount }) => presentedCount > 0)
       .flatMap(({ no, title, slides, ...sum }) => [
         line(`Chapitre ${no}, ${title}`, sum),
         ...slides
-          .filter(({ real }) => real !== null)
+          .filter(({ actual }) => actual !== null)
           .map(each => line(`  ${each.slide.no}. ${each.slide.title}`, each)),
       ]),
     line('Total', total),
@@ -170,19 +170,19 @@ export function formatDifference(seconds: number | null): string {
   return seconds >= 1 ? `+${formatClock(seconds)}` : formatClock(seconds)
 }
 
-function sumTimes(slides: readonly ComparedSlide[]): Times & { shown: number } {
-  const shown = slides.filter(({ real }) => real !== null)
+function sumTimes(slides: readonly ComparedSlide[]): ComparedTimes & { presentedCount: number } {
+  const presented = slides.filter(({ actual }) => actual !== null)
   const sum = (of: (slide: ComparedSlide) => number | null) =>
-    shown.reduce((total, slide) => total + (of(slide) ?? 0), 0)
-  const [planned, real] = [sum(each => each.planned), sum(each => each.real)]
-  const isEmpty = shown.length === 0
+    presented.reduce((total, slide) => total + (of(slide) ?? 0), 0)
+  const [planned, actual] = [sum(each => each.planned), sum(each => each.actual)]
+  const isEmpty = presented.length === 0
   return {
     planned,
-    shown: shown.length,
-    real: isEmpty ? null : real,
-    difference: isEmpty ? null : real - planned,
+    presentedCount: presented.length,
+    actual: isEmpty ? null : actual,
+    difference: isEmpty ? null : actual - planned,
     // Totals are comparable only if the previous rehearsal showed all of these slides.
-    previous: isEmpty || shown.some(each => each.previous === null) ? null : sum(each => each.previous),
+    previous: isEmpty || presented.some(each => each.previous === null) ? null : sum(each => each.previous),
   }
 }
 

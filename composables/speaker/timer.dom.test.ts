@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { effectScope, nextTick } from 'vue'
 import type { EffectScope } from 'vue'
-import { elapsedSeconds, STOPPED, toggleTimer } from './pacing.ts'
+import { elapsedSeconds, STOPPED_TIMER, toggleTimer } from './pacing.ts'
 import { sharedState } from '../slidev.ts'
 import { adjustForClockRewind, persistTimer, setTimer, restoreTimer } from './timer.ts'
 
@@ -13,7 +13,7 @@ let scope: EffectScope | undefined
 /** Simulates a new window, which has only the stored state. */
 function reloadWindow(): void {
   scope?.stop()
-  setTimer(STOPPED)
+  setTimer(STOPPED_TIMER)
   scope = effectScope()
   scope.run(() => persistTimer('deck'))
 }
@@ -33,7 +33,7 @@ const displayedSeconds = () => elapsedSeconds(sharedState.timer, Date.now())
 
 describe('a reload', () => {
   it('restores a timer started with no other window open', async () => {
-    setTimer(toggleTimer(STOPPED, Date.now()))
+    setTimer(toggleTimer(STOPPED_TIMER, Date.now()))
     await nextTick()
     vi.advanceTimersByTime(5 * MINUTE)
     reloadWindow()
@@ -41,7 +41,7 @@ describe('a reload', () => {
   })
 
   it('restores the timer after two changes in quick succession', async () => {
-    setTimer(toggleTimer(STOPPED, Date.now()))
+    setTimer(toggleTimer(STOPPED_TIMER, Date.now()))
     await nextTick()
     setTimer({ status: 'paused', startedAt: NOON - MINUTE, pausedAt: NOON })
     await nextTick()
@@ -50,7 +50,7 @@ describe('a reload', () => {
   })
 
   it('ignores a stored timer that is too old or malformed', () => {
-    const timer = toggleTimer(STOPPED, NOON)
+    const timer = toggleTimer(STOPPED_TIMER, NOON)
     const stored = JSON.stringify({ timer, savedAt: NOON })
     expect(restoreTimer(stored, NOON + MINUTE)).toEqual(timer)
     for (const now of [NOON + 240 * MINUTE, NOON - 240 * MINUTE]) expect(restoreTimer(stored, now)).toBeNull()
@@ -60,7 +60,7 @@ describe('a reload', () => {
 
 describe('a system clock rewind', () => {
   it('preserves the elapsed time of a running timer', async () => {
-    setTimer(toggleTimer(STOPPED, Date.now()))
+    setTimer(toggleTimer(STOPPED_TIMER, Date.now()))
     await nextTick()
     vi.advanceTimersByTime(20 * MINUTE)
     vi.setSystemTime(NOON - 60 * MINUTE)
@@ -82,7 +82,7 @@ describe('a system clock rewind', () => {
 
   it('does not affect a paused timer or a scheduled start', () => {
     const paused = { status: 'paused', startedAt: NOON - MINUTE, pausedAt: NOON } as const
-    const waiting = { status: 'running', startedAt: NOON + MINUTE, pausedAt: 0 } as const
-    expect([paused, waiting].map(timer => adjustForClockRewind(timer, NOON, MINUTE))).toEqual([paused, waiting])
+    const scheduled = { status: 'running', startedAt: NOON + MINUTE, pausedAt: 0 } as const
+    expect([paused, scheduled].map(timer => adjustForClockRewind(timer, NOON, MINUTE))).toEqual([paused, scheduled])
   })
 })

@@ -1,7 +1,7 @@
 /** Persists the talk's timer, which Slidev holds only in memory, and corrects it when the system clock goes back. */
 import { watch } from 'vue'
 import { matchesShape, safeStorage } from '../windows/persisted.ts'
-import { STOPPED } from './pacing.ts'
+import { STOPPED_TIMER } from './pacing.ts'
 import type { Timer } from './pacing.ts'
 import { sharedState } from '../slidev.ts'
 
@@ -25,8 +25,8 @@ export function setTimer({ status, startedAt, pausedAt }: Timer): void {
 }
 
 /** Restores the stored timer, then saves every change until the current scope is disposed. */
-export function persistTimer(deck: string): void {
-  const key = `${deck} · chronomètre`
+export function persistTimer(deckId: string): void {
+  const key = `${deckId} · chronomètre`
   const stored = restoreTimer(safeStorage.getItem(key), Date.now())
   if (stored) setTimer(stored)
   watch(
@@ -59,25 +59,25 @@ export function adjustForClockRewind(timer: Timer, clockBefore: number, rewindMs
 }
 
 function parseStoredTimer(stored: string | null): StoredTimer {
-  const none: StoredTimer = { timer: STOPPED, savedAt: 0 }
+  const fallback: StoredTimer = { timer: STOPPED_TIMER, savedAt: 0 }
   try {
     const value: unknown = JSON.parse(stored ?? '')
-    return matchesShape<StoredTimer>(none, value) ? value : none
+    return matchesShape<StoredTimer>(fallback, value) ? value : fallback
   } catch {
-    return none
+    return fallback
   }
 }
 
 /** Compares the system clock with the monotonic one. The first window to notice a rewind corrects the shared timer. */
 function watchForClockRewind(): () => void {
-  const read = () => ({ clock: Date.now(), monotonic: performance.now(), startedAt: sharedState.timer.startedAt })
-  let last = read()
+  const readClocks = () => ({ clock: Date.now(), monotonic: performance.now(), startedAt: sharedState.timer.startedAt })
+  let last = readClocks()
   const interval = setInterval(() => {
-    const [before, now] = [last, read()]
+    const [before, now] = [last, readClocks()]
     const rewindMs = now.monotonic - before.monotonic - (now.clock - before.clock)
     if (rewindMs > CLOCK_TOLERANCE_MS && now.startedAt === before.startedAt)
       setTimer(adjustForClockRewind(sharedState.timer, before.clock, rewindMs))
-    last = read()
+    last = readClocks()
   }, CLOCK_CHECK_MS)
   return () => clearInterval(interval)
 }

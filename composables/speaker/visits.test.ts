@@ -1,10 +1,10 @@
 /** Tests the log of when each slide was entered, measured on the presenter's timer. */
 import { describe, expect, it } from 'vitest'
-import { withElapsed, STOPPED, toggleTimer } from './pacing.ts'
+import { withElapsed, STOPPED_TIMER, toggleTimer } from './pacing.ts'
 import { recordVisit, EMPTY_VISIT_LOG, previousTimer } from './visits.ts'
 
 describe('the visit log', () => {
-  const started = toggleTimer(STOPPED, 1000)
+  const started = toggleTimer(STOPPED_TIMER, 1000)
 
   it('records each slide entered, with the timer’s value', () => {
     const first = recordVisit(EMPTY_VISIT_LOG, started, 'un', 1000)
@@ -20,14 +20,14 @@ describe('the visit log', () => {
     const first = recordVisit(EMPTY_VISIT_LOG, started, 'un', 1000)
     const paused = toggleTimer(started, 11_000)
     const moved = recordVisit(first, paused, 'deux', 60_000)
-    const again = toggleTimer(paused, 100_000)
-    expect(recordVisit(moved, again, 'trois', 105_000).visits.map(({ at }) => at)).toEqual([0, 10, 15])
+    const resumed = toggleTimer(paused, 100_000)
+    expect(recordVisit(moved, resumed, 'trois', 105_000).visits.map(({ at }) => at)).toEqual([0, 10, 15])
   })
 
   it('is cleared by a timer reset, which also ends the rehearsal', () => {
     const saved = { visits: [{ slide: 'un', at: 0 }], rehearsal: 5 }
-    expect(recordVisit(saved, STOPPED, 'un', 0)).toBe(EMPTY_VISIT_LOG)
-    expect(recordVisit(EMPTY_VISIT_LOG, STOPPED, 'un', 0)).toBe(EMPTY_VISIT_LOG)
+    expect(recordVisit(saved, STOPPED_TIMER, 'un', 0)).toBe(EMPTY_VISIT_LOG)
+    expect(recordVisit(EMPTY_VISIT_LOG, STOPPED_TIMER, 'un', 0)).toBe(EMPTY_VISIT_LOG)
   })
 
   it('is restored when any window undoes a timer reset', () => {
@@ -38,36 +38,36 @@ describe('the visit log', () => {
       ],
       rehearsal: 5,
     }
-    const reset = recordVisit(saved, STOPPED, 'deux', 61_000, started)
+    const reset = recordVisit(saved, STOPPED_TIMER, 'deux', 61_000, started)
     expect([reset.visits, reset.rehearsal]).toEqual([[], null])
     // The slide has changed since the reset.
-    const back = recordVisit(reset, previousTimer(reset, 62_000)!, 'trois', 71_000, STOPPED)
-    expect(back).toEqual({ visits: [...saved.visits, { slide: 'trois', at: 70 }], rehearsal: 5 })
+    const restored = recordVisit(reset, previousTimer(reset, 62_000)!, 'trois', 71_000, STOPPED_TIMER)
+    expect(restored).toEqual({ visits: [...saved.visits, { slide: 'trois', at: 70 }], rehearsal: 5 })
   })
 
   it('supports undo after the timer has restarted, and undoing that undo', () => {
     const saved = { visits: [{ slide: 'deux', at: 40 }], rehearsal: null }
-    const restarted = toggleTimer(STOPPED, 65_000)
-    const since = recordVisit(
-      recordVisit(saved, STOPPED, 'deux', 61_000, started),
+    const restarted = toggleTimer(STOPPED_TIMER, 65_000)
+    const afterRestart = recordVisit(
+      recordVisit(saved, STOPPED_TIMER, 'deux', 61_000, started),
       restarted,
       'quatre',
       65_000,
-      STOPPED,
+      STOPPED_TIMER,
     )
-    const back = recordVisit(since, started, 'quatre', 66_000, restarted)
-    expect(back.visits).toEqual([
+    const restored = recordVisit(afterRestart, started, 'quatre', 66_000, restarted)
+    expect(restored.visits).toEqual([
       { slide: 'deux', at: 40 },
       { slide: 'quatre', at: 65 },
     ])
-    expect(previousTimer(back, 67_000)).toEqual(restarted)
-    expect(recordVisit(back, restarted, 'quatre', 67_000, started).visits).toEqual([{ slide: 'quatre', at: 0 }])
+    expect(previousTimer(restored, 67_000)).toEqual(restarted)
+    expect(recordVisit(restored, restarted, 'quatre', 67_000, started).visits).toEqual([{ slide: 'quatre', at: 0 }])
   })
 
   it('offers no undo for an expired timer', () => {
     const reset = recordVisit(
       { visits: [{ slide: 'un', at: 0 }], rehearsal: null },
-      STOPPED,
+      STOPPED_TIMER,
       'un',
       61_000,
       withElapsed(60, started, 61_000),

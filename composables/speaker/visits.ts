@@ -7,7 +7,7 @@ import { onScopeDispose, watch } from 'vue'
 import type { Ref } from 'vue'
 import { createGlobalState } from '@vueuse/core'
 import { matchesShape, usePersisted } from '../windows/persisted.ts'
-import { elapsedSeconds, STOPPED, toggleTimer } from './pacing.ts'
+import { elapsedSeconds, STOPPED_TIMER, toggleTimer } from './pacing.ts'
 import type { Timer, Visit } from './pacing.ts'
 import { slideAlias } from '../place.ts'
 import { aliasOfReleasedSlide } from '../released-slides.ts'
@@ -103,9 +103,9 @@ export function trackVisits(): void {
 export function startRehearsal(visitLog: Ref<VisitLog>, slide: string): void {
   const now = Date.now()
   // Reset the timer first, because a reset ends any rehearsal.
-  setTimer(STOPPED)
+  setTimer(STOPPED_TIMER)
   visitLog.value = { ...visitLog.value, visits: [{ slide, at: 0 }], rehearsal: now }
-  setTimer(toggleTimer(STOPPED, now))
+  setTimer(toggleTimer(STOPPED_TIMER, now))
 }
 
 /** Sets the timer and shifts past visits, so that their durations are unchanged. */
@@ -122,27 +122,27 @@ export function previousTimer({ before }: VisitLog, now: number): Timer | null {
   return before && Math.abs(now - before.until) < MAX_TIMER_AGE_MS ? before.timer : null
 }
 
-/** Calls `begin` when this window gets the lock, and the function it returns when the lock is lost. */
-function runWithLock(name: string, steal: boolean, begin: () => () => void): void {
+/** Calls `onAcquired` when this window gets the lock, and the function it returns when the lock is lost. */
+function runWithLock(name: string, steal: boolean, onAcquired: () => () => void): void {
   let isDisposed = false
-  let end = () => {}
+  let releaseLock = () => {}
   const pendingRequest = new AbortController()
   onScopeDispose(() => {
     isDisposed = true
-    end()
+    releaseLock()
     pendingRequest.abort()
   })
   // Web Locks need a secure context. Without them, every window records.
   if (!navigator.locks) {
-    end = begin()
+    releaseLock = onAcquired()
     return
   }
 
   const holdLock = () =>
     new Promise<void>(release => {
       if (isDisposed) return release()
-      const stop = begin()
-      end = () => {
+      const stop = onAcquired()
+      releaseLock = () => {
         stop()
         release()
       }
@@ -150,8 +150,8 @@ function runWithLock(name: string, steal: boolean, begin: () => () => void): voi
   const requestLock = (options: LockOptions): Promise<void> =>
     navigator.locks.request(name, options, holdLock).catch(() => {
       // A presenter window stole the lock: queue for it again.
-      end()
-      end = () => {}
+      releaseLock()
+      releaseLock = () => {}
       if (!isDisposed) return requestLock({ signal: pendingRequest.signal })
     })
   void requestLock(steal ? { steal: true } : { signal: pendingRequest.signal })

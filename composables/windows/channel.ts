@@ -6,7 +6,7 @@ import type { ViteHotContext } from 'vite/types/hot.js'
 import { notify } from '../notices.ts'
 
 export interface Channel {
-  /** Plain data. */
+  /** `data` must survive a structured clone. */
   readonly postMessage: (data: unknown) => void
   readonly addEventListener: (type: 'message', listener: (event: MessageEvent) => void) => void
   readonly close: () => void
@@ -15,7 +15,7 @@ export interface Channel {
 /** Name of the Vite HMR event that carries relayed messages. */
 export const RELAYED = 'deck:windows'
 
-interface Relayed {
+interface RelayedMessage {
   readonly name: string
   readonly data: unknown
 }
@@ -32,12 +32,12 @@ export function openChannel(name: string): Channel {
 /** A channel through the development server. */
 export function openRelayChannel(hot: Pick<ViteHotContext, 'on' | 'off' | 'send'>, name: string): Channel {
   const listeners = new Set<(event: MessageEvent) => void>()
-  const receive = (message: Relayed) => {
+  const receive = (message: RelayedMessage) => {
     if (message.name === name) for (const listener of listeners) listener({ data: message.data } as MessageEvent)
   }
   hot.on(RELAYED, receive)
   return {
-    postMessage: data => hot.send(RELAYED, { name, data } satisfies Relayed),
+    postMessage: data => hot.send(RELAYED, { name, data } satisfies RelayedMessage),
     addEventListener: (_type, listener) => void listeners.add(listener),
     close: () => hot.off(RELAYED, receive),
   }

@@ -7,11 +7,11 @@ import { openChannel } from './channel.ts'
 import { addSyncMethod, disableBuiltinSync } from '../slidev.ts'
 
 /** Call from the root setup, just before Slidev opens its channels. */
-export function keepSyncInDeck(deck: string): void {
+export function restrictSyncToDeck(deckId: string): void {
   if (import.meta.hot) return
   addSyncMethod({
     init(name, onUpdate) {
-      const channel = openChannel(`${deck} · ${name}`)
+      const channel = openChannel(`${deckId} · ${name}`)
       channel.addEventListener('message', ({ data }) => onUpdate(data))
       return (state, updating) => {
         // Reactive proxies do not survive a structured clone.

@@ -1,7 +1,7 @@
 /** Tests the cleanup of Slidev's sync direction setting, which earlier releases changed for the whole origin. */
 import { afterEach, expect, it } from 'vitest'
 import { syncDirections } from '../../test-support/slidev-client.ts'
-import { setDirections, SHARED } from './directions.ts'
+import { setSyncDirections, ORIGIN_WIDE_KEY } from './directions.ts'
 
 const DEFAULTS = { viewerSend: true, viewerReceive: true, presenterSend: true, presenterReceive: true }
 const LEGACY = JSON.stringify({ ...DEFAULTS, viewerSend: false, presenterReceive: false })
@@ -12,16 +12,16 @@ afterEach(() => {
 })
 
 /** Starts the deck and returns the value left under Slidev's origin-wide key. */
-function start(stored: string | null, ranBefore: boolean): string | null {
-  if (stored !== null) localStorage.setItem(SHARED, stored)
-  setDirections(ranBefore)
-  return localStorage.getItem(SHARED)
+function startDeck(stored: string | null, hasRunBefore: boolean): string | null {
+  if (stored !== null) localStorage.setItem(ORIGIN_WIDE_KEY, stored)
+  setSyncDirections(hasRunBefore)
+  return localStorage.getItem(ORIGIN_WIDE_KEY)
 }
 
 it('removes the legacy origin-wide setting only once', () => {
-  expect(start(LEGACY, true)).toBeNull()
+  expect(startDeck(LEGACY, true)).toBeNull()
   // This time the value was set by another deck.
-  expect(start(LEGACY, true)).toBe(LEGACY)
+  expect(startDeck(LEGACY, true)).toBe(LEGACY)
   expect(syncDirections.value).toMatchObject({
     viewerSend: false,
     viewerReceive: true,
@@ -31,12 +31,12 @@ it('removes the legacy origin-wide setting only once', () => {
 })
 
 it.each([null, JSON.stringify(DEFAULTS), JSON.stringify({ ...DEFAULTS, viewerReceive: false }), 'null', '{}'])(
-  'leaves %s as it is',
+  'leaves the non-legacy value %s unchanged',
   stored => {
-    expect(start(stored, true)).toBe(stored)
+    expect(startDeck(stored, true)).toBe(stored)
   },
 )
 
 it('keeps a setting that predates the deck’s first run', () => {
-  expect(start(LEGACY, false)).toBe(LEGACY)
+  expect(startDeck(LEGACY, false)).toBe(LEGACY)
 })

@@ -11,8 +11,8 @@ import { fullscreen } from '../slidev.ts'
 export function useOnStage(): ComputedRef<boolean> {
   const session = useSession()
   // Detects the browser's full screen (F11). Slidev's state only covers its own shortcut (F).
-  const byBrowser = useMediaQuery('(display-mode: fullscreen)')
+  const isBrowserFullscreen = useMediaQuery('(display-mode: fullscreen)')
   return computed(
-    () => session.value?.presenterPresent.value === true || fullscreen.isFullscreen.value || byBrowser.value,
+    () => session.value?.presenterPresent.value === true || fullscreen.isFullscreen.value || isBrowserFullscreen.value,
   )
 }

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { effectScope, nextTick } from 'vue'
 import type { EffectScope } from 'vue'
 
-const NOTES = { at: 0, list: [{ no: 0 }] }
+const INITIAL = { at: 0, list: [{ no: 0 }] }
 const STORED = { at: 7, list: [{ no: 1 }, { no: 2 }] }
 
 let scope: EffectScope
@@ -21,7 +21,7 @@ afterEach(() => {
 async function loadModule() {
   const { safeStorage, usePersisted } = await import('./persisted.ts')
   const { notices } = await import('../notices.ts')
-  return { safeStorage, notices, persist: () => scope.run(() => usePersisted('notes', NOTES))! }
+  return { safeStorage, notices, persist: () => scope.run(() => usePersisted('notes', INITIAL))! }
 }
 const writeElsewhere = (newValue: string) =>
   window.dispatchEvent(new StorageEvent('storage', { key: 'notes', newValue, storageArea: localStorage }))
@@ -38,7 +38,7 @@ it('persists a value and follows writes from other windows', async () => {
   expect(notices.value).toEqual([])
 })
 
-const OTHERS = [
+const INVALID_TEXTS = [
   '',
   'no JSON',
   'null',
@@ -52,12 +52,12 @@ const OTHERS = [
   '{"at":7,"list":[null]}',
 ]
 
-it.each(OTHERS)('uses the initial value when storage holds %j, then persists normally', async text => {
+it.each(INVALID_TEXTS)('uses the initial value when storage holds %j, then persists normally', async text => {
   const errors = vi.spyOn(console, 'error')
   localStorage.setItem('notes', text)
   const { persist, notices } = await loadModule()
   const notes = persist()
-  expect(notes.value).toEqual(NOTES)
+  expect(notes.value).toEqual(INITIAL)
   notes.value = STORED
   await nextTick()
   expect(JSON.parse(localStorage.getItem('notes')!)).toEqual(STORED)
@@ -68,13 +68,13 @@ it.each(OTHERS)('uses the initial value when storage holds %j, then persists nor
   expect(errors).not.toHaveBeenCalled()
 })
 
-const refuse = () => {
+const throwQuotaError = () => {
   throw new DOMException('No.', 'QuotaExceededError')
 }
 it.each([
-  ['full', { getItem: () => null, setItem: refuse, removeItem: () => {} }],
-  ['refused at each use', { getItem: refuse, setItem: refuse, removeItem: refuse }],
-  ['not there', undefined],
+  ['full', { getItem: () => null, setItem: throwQuotaError, removeItem: () => {} }],
+  ['denied on every access', { getItem: throwQuotaError, setItem: throwQuotaError, removeItem: throwQuotaError }],
+  ['missing', undefined],
 ])('works in memory and warns once when storage is %s', async (_how, storage) => {
   const errors = vi.spyOn(console, 'error')
   vi.stubGlobal('localStorage', storage)

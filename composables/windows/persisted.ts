@@ -10,7 +10,7 @@ const STORAGE_UNAVAILABLE =
   'Ce navigateur refuse de garder quoi que ce soit, ou n’a plus de place : un rechargement perdra chronomètre et gestes.'
 
 /** Runs a storage operation. Returns null if it throws. */
-function attempt<T>(access: () => T): T | null {
+function tryStorage<T>(access: () => T): T | null {
   try {
     return access()
   } catch {
@@ -21,9 +21,9 @@ function attempt<T>(access: () => T): T | null {
 
 /** `localStorage` that never throws. */
 export const safeStorage: Pick<Storage, 'getItem' | 'setItem' | 'removeItem'> = {
-  getItem: name => attempt(() => localStorage.getItem(name)),
-  setItem: (name, text) => void attempt(() => localStorage.setItem(name, text)),
-  removeItem: name => void attempt(() => localStorage.removeItem(name)),
+  getItem: name => tryStorage(() => localStorage.getItem(name)),
+  setItem: (name, text) => void tryStorage(() => localStorage.setItem(name, text)),
+  removeItem: name => void tryStorage(() => localStorage.removeItem(name)),
 }
 
 /**

@@ -11,7 +11,7 @@ const IDLE_MS = 4_000
 export function trackPointerActivity(): void {
   const { classList } = document.documentElement
   const idleTimer = useTimeoutFn(() => classList.remove('pointer-active'), IDLE_MS, { immediate: false })
-  const show = () => {
+  const markActive = () => {
     classList.add('pointer-active')
     idleTimer.start()
   }
@@ -22,17 +22,17 @@ export function trackPointerActivity(): void {
     'pointermove',
     ({ screenX, screenY }) => {
       const position = `${screenX},${screenY}`
-      if (lastPosition !== '' && lastPosition !== position) show()
+      if (lastPosition !== '' && lastPosition !== position) markActive()
       lastPosition = position
     },
     { passive: true },
   )
-  useEventListener(window, 'pointerdown', show, { passive: true })
+  useEventListener(window, 'pointerdown', markActive, { passive: true })
   useEventListener(
     window,
     'keydown',
     ({ key }) => {
-      if (key === 'Tab') show()
+      if (key === 'Tab') markActive()
     },
     { passive: true },
   )

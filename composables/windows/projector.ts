@@ -8,15 +8,15 @@ import { useOnStage } from './onStage.ts'
 import type { Session } from './session.ts'
 import { closeContextMenu, sharedState } from '../slidev.ts'
 
-/** `MouseEvent.button` values from this one up are the back and forward buttons. */
-const SIDE_BUTTONS = 3
+/** `MouseEvent.button` 3 is back, and 4 is forward. */
+const FIRST_HISTORY_BUTTON = 3
 
 /**
  * Applies until the current effect scope is disposed.
  *
- * @param place a key that changes with the slide or click
+ * @param positionKey changes with the slide or click
  */
-export function keepProjectorClean(session: Session, place: () => string): void {
+export function guardProjectorWindow(session: Session, positionKey: () => string): void {
   // Slidev hides the cursor by setting it to undefined, which JSON drops. Null does reach other windows.
   watch(
     () => sharedState.cursor,
@@ -27,26 +27,27 @@ export function keepProjectorClean(session: Session, place: () => string): void 
   )
   // When the presenter disappears, clear its cursor and its last update. Otherwise any change to the shared state would
   // move the deck back to the presenter's last position.
-  watch(session.presenterPresent, isThere => {
-    if (!isThere) Object.assign(sharedState, { cursor: null, lastUpdate: { id: session.id, type: 'viewer', time: 0 } })
+  watch(session.presenterPresent, isPresent => {
+    if (!isPresent)
+      Object.assign(sharedState, { cursor: null, lastUpdate: { id: session.id, type: 'viewer', time: 0 } })
   })
 
   useEventListener(window, 'keydown', closeContextMenu, { capture: true })
-  watch(place, closeContextMenu)
+  watch(positionKey, closeContextMenu)
 
-  const onStage = useOnStage()
+  const isPresenting = useOnStage()
   for (const type of ['mousedown', 'mouseup', 'auxclick'] as const) {
     useEventListener(
       window,
       type,
       event => {
-        if (onStage.value && event.button >= SIDE_BUTTONS) event.preventDefault()
+        if (isPresenting.value && event.button >= FIRST_HISTORY_BUTTON) event.preventDefault()
       },
       { capture: true },
     )
   }
   // Disables the touchpad's swipe-to-go-back gesture.
   watchEffect(() => {
-    document.documentElement.style.overscrollBehaviorX = onStage.value ? 'none' : ''
+    document.documentElement.style.overscrollBehaviorX = isPresenting.value ? 'none' : ''
   })
 }

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { createBroadcastBus } from '../../test-support/fake-broadcast.ts'
 import type { BroadcastBus } from '../../test-support/fake-broadcast.ts'
 import { ANSWER_TIME, openSession } from './session.ts'
-import type { Intent } from './session.ts'
+import type { NavigationIntent } from './session.ts'
 import { DEFAULT_VIEW_OPTIONS } from '../run/playback.ts'
 import type { Playback } from '../run/playback.ts'
 
@@ -19,13 +19,13 @@ afterEach(() => {
   vi.useRealTimers()
 })
 function openWindow(role: string) {
-  const moves: Intent[] = []
+  const moves: NavigationIntent[] = []
   return {
     moves,
     ...openSession({
       deck: 'deck',
       presenter: () => role === 'presenter',
-      follows: () => role === 'device',
+      isAudienceDevice: () => role === 'device',
       position: () => ({ no: 1, clicks: 0 }),
       move: to => void moves.push(to),
       channel: bus.channel,
@@ -38,7 +38,7 @@ it('keeps forwarding intents when one of two presenters closes', () => {
   bus.deliver()
   leaving.close()
   bus.deliver()
-  expect(viewer.ask('next')).toBe(true)
+  expect(viewer.requestNavigation('next')).toBe(true)
 })
 it('duplicate acknowledgements do not count towards later intents', () => {
   openWindow('presenter')
@@ -46,10 +46,10 @@ it('duplicate acknowledgements do not count towards later intents', () => {
   const viewer = openWindow('viewer')
   bus.deliver()
   viewer.moves.length = 0
-  viewer.ask('next')
+  viewer.requestNavigation('next')
   bus.deliver()
-  viewer.ask('prev')
-  viewer.ask('next')
+  viewer.requestNavigation('prev')
+  viewer.requestNavigation('next')
   second.close()
   vi.advanceTimersByTime(ANSWER_TIME)
   expect(viewer.moves).toEqual(['prev', 'next'])
@@ -58,27 +58,27 @@ it('forwards intents again after a late acknowledgement', () => {
   openWindow('presenter')
   const viewer = openWindow('viewer')
   bus.deliver()
-  viewer.ask('next')
+  viewer.requestNavigation('next')
   vi.advanceTimersByTime(ANSWER_TIME)
   bus.deliver()
-  expect(viewer.ask('next')).toBe(true)
+  expect(viewer.requestNavigation('next')).toBe(true)
 })
 it('a slow presenter catches up with the viewer’s position', () => {
   const presenter = openWindow('presenter')
   const viewer = openWindow('viewer')
   bus.deliver()
   viewer.moves.length = 0
-  viewer.ask('prevSlide')
+  viewer.requestNavigation('prevSlide')
   vi.advanceTimersByTime(ANSWER_TIME)
   expect(viewer.moves).toEqual(['prevSlide'])
-  const places = [
+  const positions = [
     { no: 34, clicks: 0 },
     { no: 35, clicks: 0 },
   ]
-  expect(places.map(viewer.ask), 'the viewer navigates locally').toEqual([false, false])
+  expect(positions.map(viewer.requestNavigation), 'the viewer navigates locally').toEqual([false, false])
   bus.deliver()
-  expect(presenter.moves).toEqual(['prevSlide', ...places])
-  expect(viewer.ask('next'), 'the viewer forwards intents again').toBe(true)
+  expect(presenter.moves).toEqual(['prevSlide', ...positions])
+  expect(viewer.requestNavigation('next'), 'the viewer forwards intents again').toBe(true)
 })
 
 const playbackAt = (version: number): Playback => ({
@@ -103,10 +103,10 @@ it('an audience device receives all state, even when joining late, and publishes
   bus.deliver()
   expect([device.moves, device.runs]).toEqual([[{ no: 1, clicks: 0 }], { '4/election': playbackAt(3) }])
   device.publishRun('4/election', playbackAt(99))
-  expect([device.ask('next'), device.requestChange('4/election', { kind: 'pause', seen: 3, at: 0 })]).toEqual([
-    false,
-    false,
-  ])
+  expect([
+    device.requestNavigation('next'),
+    device.requestChange('4/election', { kind: 'pause', baseVersion: 3, at: 0 }),
+  ]).toEqual([false, false])
   bus.deliver()
   expect([presenter.moves, presenter.runs]).toEqual([[], { '4/election': playbackAt(3) }])
   presenter.publishRun('4/election', playbackAt(4))

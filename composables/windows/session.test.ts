@@ -10,13 +10,13 @@ import type { BroadcastBus } from '../../test-support/fake-broadcast.ts'
 import { DEFAULT_VIEW_OPTIONS, isNewer } from '../run/playback.ts'
 import type { Playback } from '../run/playback.ts'
 import { ANSWER_TIME, openSession } from './session.ts'
-import type { Intent, Position, Session } from './session.ts'
+import type { NavigationIntent, Position, Session } from './session.ts'
 
-interface Window extends Session {
+interface FakeWindow extends Session {
   role: 'presenter' | 'viewer'
-  where: Position
-  /** Calls received by the window's `move` callback. */
-  readonly moves: Intent[]
+  position: Position
+  /** Calls received by the window's `navigate` callback. */
+  readonly moves: NavigationIntent[]
 }
 
 let bus: BroadcastBus
@@ -28,24 +28,28 @@ afterEach(() => {
   vi.useRealTimers()
 })
 
-function openWindow(role: 'presenter' | 'viewer', where: Position = { no: 1, clicks: 0 }, deck = 'deck'): Window {
-  const moves: Intent[] = []
+function openWindow(
+  role: 'presenter' | 'viewer',
+  initialPosition: Position = { no: 1, clicks: 0 },
+  deck = 'deck',
+): FakeWindow {
+  const moves: NavigationIntent[] = []
   // Created first, because `openSession` reads the role immediately.
-  const window = { role, where, moves } as Window
+  const window = { role, position: initialPosition, moves } as FakeWindow
   const session = openSession({
     deck,
     presenter: () => window.role === 'presenter',
-    position: () => window.where,
+    position: () => window.position,
     move(to) {
       moves.push(to)
-      if (typeof to === 'object') window.where = to
+      if (typeof to === 'object') window.position = to
     },
     channel: bus.channel,
   })
   return Object.assign(window, session)
 }
 
-const slide = (no: number, clicks = 0): Position => ({ no, clicks })
+const positionAt = (no: number, clicks = 0): Position => ({ no, clicks })
 
 function playbackAt(version: number, by: string): Playback {
   return {
@@ -64,75 +68,75 @@ function playbackAt(version: number, by: string): Playback {
   }
 }
 
-const plain = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T
+const toPlain = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T
 
-describe('a window that opens', () => {
+describe('a new window', () => {
   it('sends hello without its position', () => {
-    for (const role of ['viewer', 'presenter'] as const) openWindow(role, slide(7, 3))
+    for (const role of ['viewer', 'presenter'] as const) openWindow(role, positionAt(7, 3))
     expect(bus.posted).toHaveLength(2)
-    expect(bus.posted.map(m => Object.keys(m as object).sort())).toEqual(Array(2).fill(['from', 'kind', 'presenter']))
+    expect(bus.posted.map(m => Object.keys(m as object).sort())).toEqual(Array(2).fill(['from', 'isPresenter', 'kind']))
   })
 
   it.each(['viewer', 'presenter'] as const)('as a %s moves no other window', role => {
-    const others = [openWindow('presenter', slide(5, 2)), openWindow('viewer', slide(5, 2))]
+    const others = [openWindow('presenter', positionAt(5, 2)), openWindow('viewer', positionAt(5, 2))]
     bus.deliver()
     for (const other of others) other.moves.length = 0
-    openWindow(role, slide(1))
+    openWindow(role, positionAt(1))
     bus.deliver()
     expect(others.map(o => o.moves)).toEqual([[], []])
-    expect(others.map(o => o.where)).toEqual([slide(5, 2), slide(5, 2)])
+    expect(others.map(o => o.position)).toEqual([positionAt(5, 2), positionAt(5, 2)])
   })
 
-  it('late, as a viewer, takes the presenter’s position, whoever answers first', () => {
-    const viewer = openWindow('viewer', slide(2))
-    const presenter = openWindow('presenter', slide(2))
+  it('as a viewer takes the presenter’s position, whoever answers first', () => {
+    const viewer = openWindow('viewer', positionAt(2))
+    const presenter = openWindow('presenter', positionAt(2))
     bus.deliver()
-    viewer.where = slide(3)
-    presenter.where = slide(5, 2)
-    const late = openWindow('viewer', slide(1))
+    viewer.position = positionAt(3)
+    presenter.position = positionAt(5, 2)
+    const late = openWindow('viewer', positionAt(1))
     bus.deliver()
-    expect(late.moves).toEqual([slide(5, 2)])
+    expect(late.moves).toEqual([positionAt(5, 2)])
   })
 
   it('as a reloaded presenter takes the viewer’s position', () => {
-    const before = openWindow('presenter', slide(5, 2))
-    const viewer = openWindow('viewer', slide(5, 2))
+    const before = openWindow('presenter', positionAt(5, 2))
+    const viewer = openWindow('viewer', positionAt(5, 2))
     bus.deliver()
     before.close()
-    const after = openWindow('presenter', slide(1))
+    const after = openWindow('presenter', positionAt(1))
     bus.deliver()
-    expect(after.moves).toEqual([slide(5, 2)])
-    expect(viewer.moves, 'the viewer stays').toEqual([slide(5, 2)])
+    expect(after.moves).toEqual([positionAt(5, 2)])
+    expect(viewer.moves, 'the viewer stays').toEqual([positionAt(5, 2)])
   })
 
   it('as a presenter takes one position only when two viewers differ', () => {
-    openWindow('viewer', slide(4))
-    openWindow('viewer', slide(9))
-    const presenter = openWindow('presenter', slide(1))
+    openWindow('viewer', positionAt(4))
+    openWindow('viewer', positionAt(9))
+    const presenter = openWindow('presenter', positionAt(1))
     bus.deliver()
-    expect(presenter.moves).toEqual([slide(4)])
+    expect(presenter.moves).toEqual([positionAt(4)])
   })
 
   it('as a second presenter takes the first one’s position, not the viewer’s', () => {
-    const viewer = openWindow('viewer', slide(4))
-    const first = openWindow('presenter', slide(1))
+    const viewer = openWindow('viewer', positionAt(4))
+    const first = openWindow('presenter', positionAt(1))
     bus.deliver()
-    first.where = slide(6, 1)
-    const second = openWindow('presenter', slide(1))
+    first.position = positionAt(6, 1)
+    const second = openWindow('presenter', positionAt(1))
     bus.deliver()
-    expect(second.where).toEqual(slide(6, 1))
-    expect(viewer.where).toEqual(slide(4))
+    expect(second.position).toEqual(positionAt(6, 1))
+    expect(viewer.position).toEqual(positionAt(4))
   })
 
   it('as a viewer among viewers keeps its own position', () => {
-    openWindow('viewer', slide(4))
-    const late = openWindow('viewer', slide(1))
+    openWindow('viewer', positionAt(4))
+    const late = openWindow('viewer', positionAt(1))
     bus.deliver()
     expect(late.moves).toEqual([])
   })
 })
 
-describe('session.settled', () => {
+describe('session.handshake', () => {
   async function isSettled(window: Session): Promise<boolean> {
     let settled = false
     void window.settled.then(() => {
@@ -167,20 +171,20 @@ describe('session.settled', () => {
 })
 
 describe('a navigation intent', () => {
-  it.each(['next', 'prev', slide(4, 1)] as const)('of a viewer (%j) reaches the presenter only', intent => {
+  it.each(['next', 'prev', positionAt(4, 1)] as const)('of a viewer (%j) reaches the presenter only', intent => {
     const presenter = openWindow('presenter')
-    const [asking, other] = [openWindow('viewer'), openWindow('viewer')]
+    const [requester, other] = [openWindow('viewer'), openWindow('viewer')]
     bus.deliver()
-    for (const window of [presenter, asking, other]) window.moves.length = 0
-    expect(asking.ask(intent)).toBe(true)
+    for (const window of [presenter, requester, other]) window.moves.length = 0
+    expect(requester.requestNavigation(intent)).toBe(true)
     bus.deliver()
-    expect([presenter, asking, other].map(w => w.moves)).toEqual([[intent], [], []])
+    expect([presenter, requester, other].map(w => w.moves)).toEqual([[intent], [], []])
   })
 
   it('is not forwarded without a presenter', () => {
-    const [asking, other] = [openWindow('viewer'), openWindow('viewer')]
+    const [requester, other] = [openWindow('viewer'), openWindow('viewer')]
     bus.deliver()
-    expect(asking.ask('next')).toBe(false)
+    expect(requester.requestNavigation('next')).toBe(false)
     bus.deliver()
     expect(other.moves).toEqual([])
   })
@@ -191,18 +195,18 @@ describe('a navigation intent', () => {
     openWindow('presenter')
     bus.deliver()
     expect(viewer.presenterPresent.value).toBe(true)
-    expect(viewer.ask('next')).toBe(true)
+    expect(viewer.requestNavigation('next')).toBe(true)
   })
 
   it('is not forwarded after the presenter closes', () => {
     const presenter = openWindow('presenter')
     const viewer = openWindow('viewer')
     bus.deliver()
-    expect(viewer.ask('next')).toBe(true)
+    expect(viewer.requestNavigation('next')).toBe(true)
     presenter.close()
     bus.deliver()
     expect(viewer.presenterPresent.value).toBe(false)
-    expect(viewer.ask('next')).toBe(false)
+    expect(viewer.requestNavigation('next')).toBe(false)
   })
 
   it('is still forwarded after another viewer closes', () => {
@@ -211,14 +215,14 @@ describe('a navigation intent', () => {
     bus.deliver()
     leaving.close()
     bus.deliver()
-    expect(staying.ask('next')).toBe(true)
+    expect(staying.requestNavigation('next')).toBe(true)
   })
 
   it('is never forwarded by a presenter', () => {
     const [presenter, other] = [openWindow('presenter'), openWindow('presenter')]
     bus.deliver()
     other.moves.length = 0
-    expect(presenter.ask('next')).toBe(false)
+    expect(presenter.requestNavigation('next')).toBe(false)
     bus.deliver()
     expect(other.moves).toEqual([])
   })
@@ -230,13 +234,13 @@ describe('the acknowledgement timeout', () => {
     const viewer = openWindow('viewer')
     bus.deliver()
     viewer.moves.length = 0
-    viewer.ask('next')
-    viewer.ask(slide(4, 1))
+    viewer.requestNavigation('next')
+    viewer.requestNavigation(positionAt(4, 1))
     vi.advanceTimersByTime(ANSWER_TIME - 1)
     expect(viewer.moves).toEqual([])
     vi.advanceTimersByTime(1)
-    expect(viewer.moves).toEqual(['next', slide(4, 1)])
-    expect(viewer.ask('next'), 'later intents are not forwarded').toBe(false)
+    expect(viewer.moves).toEqual(['next', positionAt(4, 1)])
+    expect(viewer.requestNavigation('next'), 'later intents are not forwarded').toBe(false)
     vi.advanceTimersByTime(10 * ANSWER_TIME)
     expect(viewer.moves).toHaveLength(2)
   })
@@ -246,11 +250,11 @@ describe('the acknowledgement timeout', () => {
     const viewer = openWindow('viewer')
     bus.deliver()
     for (const window of [presenter, viewer]) window.moves.length = 0
-    for (const intent of ['next', 'next', 'prev'] as const) viewer.ask(intent)
+    for (const intent of ['next', 'next', 'prev'] as const) viewer.requestNavigation(intent)
     bus.deliver()
     vi.advanceTimersByTime(10 * ANSWER_TIME)
     expect([presenter.moves, viewer.moves]).toEqual([['next', 'next', 'prev'], []])
-    expect(viewer.ask('next')).toBe(true)
+    expect(viewer.requestNavigation('next')).toBe(true)
   })
 
   it('applies only the unacknowledged intents', () => {
@@ -258,9 +262,9 @@ describe('the acknowledgement timeout', () => {
     const viewer = openWindow('viewer')
     bus.deliver()
     viewer.moves.length = 0
-    viewer.ask('next')
+    viewer.requestNavigation('next')
     bus.deliver()
-    viewer.ask('prev')
+    viewer.requestNavigation('prev')
     vi.advanceTimersByTime(ANSWER_TIME)
     expect(viewer.moves).toEqual(['prev'])
   })
@@ -270,12 +274,12 @@ describe('the acknowledgement timeout', () => {
     const viewer = openWindow('viewer')
     bus.deliver()
     for (const window of [presenter, viewer]) window.moves.length = 0
-    viewer.ask('next')
+    viewer.requestNavigation('next')
     bus.deliver(1)
     expect(presenter.moves).toEqual(['next'])
     // The second intent is sent while the first acknowledgement is in flight. Then the presenter freezes.
     vi.advanceTimersByTime(ANSWER_TIME / 2)
-    viewer.ask('prev')
+    viewer.requestNavigation('prev')
     bus.deliver(1)
     vi.advanceTimersByTime(ANSWER_TIME - 1)
     expect(viewer.moves).toEqual([])
@@ -288,10 +292,10 @@ describe('the acknowledgement timeout', () => {
     const [first, second] = [openWindow('viewer'), openWindow('viewer')]
     bus.deliver()
     second.moves.length = 0
-    first.ask('next')
+    first.requestNavigation('next')
     // The presenter acknowledges the first viewer, but never receives the second viewer's intent.
     bus.deliver(1)
-    second.ask('prev')
+    second.requestNavigation('prev')
     bus.deliver(3)
     vi.advanceTimersByTime(ANSWER_TIME)
     expect(second.moves).toEqual(['prev'])
@@ -302,7 +306,7 @@ describe('the acknowledgement timeout', () => {
     const viewer = openWindow('viewer')
     bus.deliver()
     viewer.moves.length = 0
-    viewer.ask('next')
+    viewer.requestNavigation('next')
     viewer.close()
     vi.advanceTimersByTime(10 * ANSWER_TIME)
     expect(viewer.moves).toEqual([])
@@ -311,14 +315,14 @@ describe('the acknowledgement timeout', () => {
 
 describe('a window that changes its role', () => {
   it('to presenter keeps its position and starts receiving intents', () => {
-    const [promoted, other] = [openWindow('viewer', slide(5, 2)), openWindow('viewer', slide(3))]
+    const [promoted, other] = [openWindow('viewer', positionAt(5, 2)), openWindow('viewer', positionAt(3))]
     bus.deliver()
     promoted.role = 'presenter'
-    promoted.changeRole()
+    promoted.announceRole()
     bus.deliver()
     expect(promoted.moves).toEqual([])
-    expect(promoted.ask('next')).toBe(false)
-    expect(other.ask('next')).toBe(true)
+    expect(promoted.requestNavigation('next')).toBe(false)
+    expect(other.requestNavigation('next')).toBe(true)
     bus.deliver()
     expect(promoted.moves).toEqual(['next'])
     expect(other.moves).toEqual([])
@@ -329,10 +333,10 @@ describe('a window that changes its role', () => {
     const other = openWindow('viewer')
     bus.deliver()
     demoted.role = 'viewer'
-    demoted.changeRole()
+    demoted.announceRole()
     bus.deliver()
-    expect(other.ask('next')).toBe(false)
-    expect(demoted.ask('next')).toBe(false)
+    expect(other.requestNavigation('next')).toBe(false)
+    expect(demoted.requestNavigation('next')).toBe(false)
     bus.deliver()
     expect(demoted.moves).toEqual([])
   })
@@ -346,14 +350,14 @@ describe('playbacks', () => {
     windows[0].publishRun('5/replication', playbackAt(1, 'a'))
     bus.deliver()
     for (const { runs } of windows)
-      expect(plain(runs)).toEqual({ '4/election': playbackAt(1, 'b'), '5/replication': playbackAt(1, 'a') })
+      expect(toPlain(runs)).toEqual({ '4/election': playbackAt(1, 'b'), '5/replication': playbackAt(1, 'a') })
   })
 
-  it('are given to a window that opens late', () => {
+  it('are sent to a window that opens late', () => {
     openWindow('presenter').publishRun('4/election', playbackAt(3, 'a'))
     const late = openWindow('viewer')
     bus.deliver()
-    expect(plain(late.runs)).toEqual({ '4/election': playbackAt(3, 'a') })
+    expect(toPlain(late.runs)).toEqual({ '4/election': playbackAt(3, 'a') })
   })
 
   it('survive a reload of the window that published them', () => {
@@ -365,7 +369,7 @@ describe('playbacks', () => {
     presenter.close()
     const reloaded = openWindow('presenter')
     bus.deliver()
-    expect(plain(reloaded.runs)).toEqual({ '4/election': playbackAt(3, 'a') })
+    expect(toPlain(reloaded.runs)).toEqual({ '4/election': playbackAt(3, 'a') })
   })
 
   it('converge on the newest version in any delivery order', () => {
@@ -384,7 +388,7 @@ describe('playbacks', () => {
         const late = openWindow('viewer')
         bus.deliver()
         const newest = published.reduce((a, b) => (isNewer(a, b) ? a : b))
-        for (const { runs } of [...windows, late]) expect(plain(runs)).toEqual({ '4/election': newest })
+        for (const { runs } of [...windows, late]) expect(toPlain(runs)).toEqual({ '4/election': newest })
       }),
     )
   })
@@ -397,27 +401,27 @@ describe('playbacks', () => {
     expect(isReactive(playback.branches[0].log[0].action)).toBe(true)
     sender.publishRun('4/election', playback)
     bus.deliver()
-    expect(plain(receiver.runs)['4/election']).toEqual({
+    expect(toPlain(receiver.runs)['4/election']).toEqual({
       ...playbackAt(1, 'a'),
       branches: [{ id: 'f', born: 1, log: [{ at: 5_000, id: 'one', action: { type: 'crash', member: 'm1' } }] }],
     })
     // The session's own copy is reactive too, and is sent to new windows.
     const late = openWindow('viewer')
     bus.deliver()
-    expect(plain(late.runs)).toEqual(plain(receiver.runs))
+    expect(toPlain(late.runs)).toEqual(toPlain(receiver.runs))
   })
 })
 
 describe('decks', () => {
   it('with different names on one origin are isolated', () => {
-    const deckA = openWindow('presenter', slide(5, 2), 'deck /a/')
-    const deckB = openWindow('viewer', slide(1), 'deck /b/')
+    const deckA = openWindow('presenter', positionAt(5, 2), 'deck /a/')
+    const deckB = openWindow('viewer', positionAt(1), 'deck /b/')
     bus.deliver()
     deckA.publishRun('4/election', playbackAt(1, 'a'))
-    expect(deckB.ask('next')).toBe(false)
+    expect(deckB.requestNavigation('next')).toBe(false)
     bus.deliver()
     expect(deckB.moves).toEqual([])
-    expect(plain(deckB.runs)).toEqual({})
+    expect(toPlain(deckB.runs)).toEqual({})
     expect(deckA.moves).toEqual([])
   })
 })
@@ -427,9 +431,9 @@ describe('a closed window', () => {
     const [closing, staying] = [openWindow('viewer'), openWindow('presenter')]
     bus.deliver()
     closing.close()
-    expect(bus.posted.at(-1)).toEqual({ from: closing.id, kind: 'bye', presenter: false })
+    expect(bus.posted.at(-1)).toEqual({ from: closing.id, kind: 'bye', isPresenter: false })
     staying.publishRun('4/election', playbackAt(1, 'a'))
     bus.deliver()
-    expect(plain(closing.runs)).toEqual({})
+    expect(toPlain(closing.runs)).toEqual({})
   })
 })

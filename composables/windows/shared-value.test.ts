@@ -33,7 +33,7 @@ it('requests the value on load instead of publishing the initial one', () => {
   const before = posted.length
   shareValue('x', 0, channel)
   deliver()
-  expect(posted.slice(before)).toMatchObject([{ kind: 'ask' }, { kind: 'is', value: 7 }])
+  expect(posted.slice(before)).toMatchObject([{ kind: 'request' }, { kind: 'write', value: 7 }])
   expect(first.value.value).toBe(7)
 })
 

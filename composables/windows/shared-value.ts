@@ -10,13 +10,13 @@ import { openChannel } from './channel.ts'
 import type { Channel } from './channel.ts'
 import { newId } from './ids.ts'
 
-type Message<T> = { readonly kind: 'ask' } | ({ readonly kind: 'is' } & Write<T>)
+type Message<T> = { readonly kind: 'request' } | ({ readonly kind: 'write' } & Write<T>)
 
 interface Write<T> {
   readonly value: T
-  /** Increases with each write. The greater window id (`by`) breaks ties. */
+  /** Increases with each write. The greater `windowId` breaks ties. */
   readonly version: number
-  readonly by: string
+  readonly windowId: string
 }
 
 export interface SharedValue<T> {
@@ -32,33 +32,36 @@ export interface SharedValue<T> {
 export function shareValue<T>(
   name: string,
   initial: T,
-  channelOf: (name: string) => Channel = openChannel,
+  createChannel: (name: string) => Channel = openChannel,
 ): SharedValue<T> {
   const id = newId()
-  const channel = channelOf(name)
+  const channel = createChannel(name)
   const value = shallowRef(initial)
-  let last: Write<T> = { value: initial, version: 0, by: '' }
+  let lastWrite: Write<T> = { value: initial, version: 0, windowId: '' }
 
   function accept(write: Write<T>): void {
-    last = write
+    lastWrite = write
     value.value = write.value
   }
 
   const post = (message: Message<T>) => channel.postMessage(message)
   channel.addEventListener('message', ({ data }: MessageEvent<Message<T>>) => {
-    if (data.kind === 'ask') {
-      if (last.version > 0) post({ kind: 'is', ...last })
-    } else if (data.version > last.version || (data.version === last.version && data.by > last.by)) {
-      accept({ value: data.value, version: data.version, by: data.by })
+    if (data.kind === 'request') {
+      if (lastWrite.version > 0) post({ kind: 'write', ...lastWrite })
+    } else if (
+      data.version > lastWrite.version ||
+      (data.version === lastWrite.version && data.windowId > lastWrite.windowId)
+    ) {
+      accept({ value: data.value, version: data.version, windowId: data.windowId })
     }
   })
-  post({ kind: 'ask' })
+  post({ kind: 'request' })
 
   return {
     value,
-    set(to) {
-      accept({ value: to, version: last.version + 1, by: id })
-      post({ kind: 'is', ...last })
+    set(next) {
+      accept({ value: next, version: lastWrite.version + 1, windowId: id })
+      post({ kind: 'write', ...lastWrite })
     },
     close: () => channel.close(),
   }

@@ -36,8 +36,8 @@ function openWindow(
   role: 'presenter' | 'viewer',
   storage = createFakeStorage(),
   deck = 'deck',
-): Session & { readonly done: Change[] } {
-  const done: Change[] = []
+): Session & { readonly appliedChanges: Change[] } {
+  const appliedChanges: Change[] = []
   const session = openSession({
     deck,
     storage,
@@ -46,12 +46,11 @@ function openWindow(
     move: () => {},
     channel: bus.channel,
   })
-  session.registerRun(KEY, change => void done.push(change))
-  return { ...session, done }
+  session.onChangeRequest(KEY, change => void appliedChanges.push(change))
+  return { ...session, appliedChanges }
 }
 
-/** `seen` is the playback version that the change is based on. */
-const pause = (at: number): Change => ({ kind: 'pause', seen: 1, at })
+const pause = (at: number): Change => ({ kind: 'pause', baseVersion: 1, at })
 const playbackAt = (version: number): Playback => ({
   cue: 1,
   epoch: 'e',
@@ -69,13 +68,17 @@ const playbackAt = (version: number): Playback => ({
 
 describe('a change', () => {
   it('from a viewer is applied by the presenter only, in order', () => {
-    const [presenter, asking, other] = [openWindow('presenter'), openWindow('viewer'), openWindow('viewer')]
+    const [presenter, requester, other] = [openWindow('presenter'), openWindow('viewer'), openWindow('viewer')]
     bus.deliver()
-    expect(asking.requestChange(KEY, pause(1))).toBe(true)
-    expect(asking.requestChange(KEY, pause(2))).toBe(true)
+    expect(requester.requestChange(KEY, pause(1))).toBe(true)
+    expect(requester.requestChange(KEY, pause(2))).toBe(true)
     bus.deliver()
     vi.advanceTimersByTime(10 * ANSWER_TIME)
-    expect([presenter.done, asking.done, other.done]).toEqual([[pause(1), pause(2)], [], []])
+    expect([presenter.appliedChanges, requester.appliedChanges, other.appliedChanges]).toEqual([
+      [pause(1), pause(2)],
+      [],
+      [],
+    ])
   })
 
   it('is not forwarded by a presenter, or when there is none', () => {
@@ -86,28 +89,28 @@ describe('a change', () => {
     bus.deliver()
     expect(presenter.requestChange(KEY, pause(1))).toBe(false)
     bus.deliver()
-    expect([first.done, second.done]).toEqual([[], []])
+    expect([first.appliedChanges, second.appliedChanges]).toEqual([[], []])
   })
 
   it('is applied locally if the presenter does not display the run', () => {
     const presenter = openWindow('presenter')
     const viewer = openWindow('viewer')
     bus.deliver()
-    viewer.registerRun('9/other', change => void viewer.done.push(change))
+    viewer.onChangeRequest('9/other', change => void viewer.appliedChanges.push(change))
     viewer.requestChange('9/other', pause(3))
     bus.deliver()
-    expect(viewer.done).toEqual([])
+    expect(viewer.appliedChanges).toEqual([])
     vi.advanceTimersByTime(ANSWER_TIME)
-    expect([presenter.done, viewer.done]).toEqual([[], [pause(3)]])
+    expect([presenter.appliedChanges, viewer.appliedChanges]).toEqual([[], [pause(3)]])
   })
 
   it('goes to the most recently registered handler', () => {
     const viewer = openWindow('viewer')
     const first: Change[] = []
-    const off = viewer.registerRun('9/other', change => void first.push(change))
+    const unregister = viewer.onChangeRequest('9/other', change => void first.push(change))
     const second: Change[] = []
-    viewer.registerRun('9/other', change => void second.push(change))
-    off()
+    viewer.onChangeRequest('9/other', change => void second.push(change))
+    unregister()
     openWindow('presenter')
     bus.deliver()
     viewer.requestChange('9/other', pause(3))
@@ -167,7 +170,7 @@ describe('stored playback state', () => {
 
   it('skips malformed playbacks and keeps the rest', () => {
     const storage = createFakeStorage()
-    const others = {
+    const malformed = {
       a: null,
       b: [],
       c: 'x',
@@ -177,7 +180,7 @@ describe('stored playback state', () => {
     }
     storage.entries.set(
       'deck · séance',
-      JSON.stringify({ savedAt: Date.now(), runs: { ...others, [KEY]: playbackAt(7) } }),
+      JSON.stringify({ savedAt: Date.now(), runs: { ...malformed, [KEY]: playbackAt(7) } }),
     )
     expect(openWindow('viewer', storage).runs).toEqual({ [KEY]: playbackAt(7) })
   })

@@ -18,7 +18,7 @@ fc.configureGlobal({ seed: 20_261_120 })
 
 const KEY = '4/election'
 const NOW = 1_790_000_000_000
-const start: Playback = {
+const initialPlayback: Playback = {
   cue: 1,
   epoch: '3/a',
   branches: [],
@@ -48,32 +48,32 @@ function openWindow(bus: BroadcastBus) {
     move: () => {},
     channel: bus.channel,
   })
-  const shown = () => session.runs[KEY] ?? start
+  const currentPlayback = () => session.runs[KEY] ?? initialPlayback
   return {
-    shown,
+    currentPlayback,
     /** Applies a change locally and broadcasts it, as `useRun` does when no presenter window is open. */
-    do(change: Change) {
+    apply(change: Change) {
       expect(session.requestChange(KEY, change)).toBe(false)
-      session.publishRun(KEY, applyChange(shown(), change, NOW, session.id))
+      session.publishRun(KEY, applyChange(currentPlayback(), change, NOW, session.id))
     },
   }
 }
 
 /** Applies an action on a new branch or on the displayed one. */
-function actOn(window: ReturnType<typeof openWindow>, id: string, at: number, forks: boolean): void {
-  const now = window.shown()
+function actOn(window: ReturnType<typeof openWindow>, id: string, at: number, startsBranch: boolean): void {
+  const playback = window.currentPlayback()
   const action: TimedAction = { id, at, action: { type: 'crash', member: 'm1' } }
-  window.do({
+  window.apply({
     kind: 'act',
-    seen: now.version,
-    branch: now.branch,
-    fork: forks || now.branch === '' ? `f-${id}` : null,
+    baseVersion: playback.version,
+    branch: playback.branch,
+    forkId: startsBranch || playback.branch === '' ? `f-${id}` : null,
     action,
-    plays: false,
+    autoplay: false,
   })
 }
 
-const everyAction = (p: Playback) => [...new Set(p.branches.flatMap(b => b.log.map(a => a.id)))].sort()
+const allActionIds = (p: Playback) => [...new Set(p.branches.flatMap(b => b.log.map(a => a.id)))].sort()
 
 it('concurrent actions on one branch reach both windows', () => {
   const bus = createBroadcastBus()
@@ -83,60 +83,67 @@ it('concurrent actions on one branch reach both windows', () => {
   actOn(windows[0], 'mine', 3, false)
   actOn(windows[1], 'theirs', 2, false)
   bus.deliver()
-  for (const { shown } of windows) expect(logOf(shown()).map(a => a.id)).toEqual(['first', 'theirs', 'mine'])
+  for (const { currentPlayback } of windows)
+    expect(logOf(currentPlayback()).map(a => a.id)).toEqual(['first', 'theirs', 'mine'])
 })
 
 interface Operation {
-  who: number
-  what: 'act' | 'fork' | 'undo' | 'show' | 'seek'
+  windowIndex: number
+  kind: 'act' | 'fork' | 'undo' | 'switch-branch' | 'seek'
   at: number
-  deliveries: number
+  deliveryCount: number
 }
 /** Regression case: an undo empties a branch before a concurrent action on it is delivered. */
 const deliveredAfterUndo: Operation[] = [
-  { who: 0, what: 'act', at: 0, deliveries: 0 },
-  { who: 0, what: 'seek', at: 0, deliveries: 4 },
-  { who: 0, what: 'act', at: 0, deliveries: 0 },
-  { who: 0, what: 'undo', at: 0, deliveries: 1 },
-  { who: 2, what: 'act', at: 0, deliveries: 0 },
-  { who: 1, what: 'undo', at: 0, deliveries: 0 },
+  { windowIndex: 0, kind: 'act', at: 0, deliveryCount: 0 },
+  { windowIndex: 0, kind: 'seek', at: 0, deliveryCount: 4 },
+  { windowIndex: 0, kind: 'act', at: 0, deliveryCount: 0 },
+  { windowIndex: 0, kind: 'undo', at: 0, deliveryCount: 1 },
+  { windowIndex: 2, kind: 'act', at: 0, deliveryCount: 0 },
+  { windowIndex: 1, kind: 'undo', at: 0, deliveryCount: 0 },
 ]
 
 it('windows converge without losing actions for any interleaving of changes and deliveries', () => {
   const operation = fc.record<Operation>({
-    who: fc.nat(2),
-    what: fc.constantFrom('act', 'fork', 'undo', 'show', 'seek'),
+    windowIndex: fc.nat(2),
+    kind: fc.constantFrom('act', 'fork', 'undo', 'switch-branch', 'seek'),
     at: fc.nat(99),
-    deliveries: fc.nat(4),
+    deliveryCount: fc.nat(4),
   })
   fc.assert(
     fc.property(fc.array(operation, { maxLength: 7 }), operations => {
       const bus = createBroadcastBus()
       const windows = [openWindow(bus), openWindow(bus), openWindow(bus)]
-      const acted = new Set<string>()
-      const undone = new Set<string>()
-      operations.forEach(({ who, what, at, deliveries }, i) => {
-        const window = windows[who]
-        const now = window.shown()
-        const last = logOf(now).at(-1)
-        if (what === 'act' || what === 'fork') {
-          actOn(window, `a${i}`, at, what === 'fork')
-          acted.add(`a${i}`)
-        } else if (what === 'undo' && last) {
-          window.do({ kind: 'undo', seen: now.version, branch: now.branch, action: last.id })
-          undone.add(last.id)
-        } else if (what === 'show') {
-          window.do({ kind: 'show', seen: now.version, branch: now.branches[at % 3]?.id ?? '', at })
+      const appliedIds = new Set<string>()
+      const undoneIds = new Set<string>()
+      operations.forEach(({ windowIndex, kind, at, deliveryCount }, i) => {
+        const window = windows[windowIndex]
+        const playback = window.currentPlayback()
+        const last = logOf(playback).at(-1)
+        if (kind === 'act' || kind === 'fork') {
+          actOn(window, `a${i}`, at, kind === 'fork')
+          appliedIds.add(`a${i}`)
+        } else if (kind === 'undo' && last) {
+          window.apply({ kind: 'undo', baseVersion: playback.version, branch: playback.branch, action: last.id })
+          undoneIds.add(last.id)
+        } else if (kind === 'switch-branch') {
+          window.apply({
+            kind: 'switch-branch',
+            baseVersion: playback.version,
+            branch: playback.branches[at % 3]?.id ?? '',
+            at,
+          })
         } else {
-          window.do({ kind: 'seek', seen: now.version, at })
+          window.apply({ kind: 'seek', baseVersion: playback.version, at })
         }
-        bus.deliver(deliveries)
+        bus.deliver(deliveryCount)
       })
       bus.deliver()
-      const [one, ...others] = windows.map(({ shown }) => shown())
+      const [one, ...others] = windows.map(({ currentPlayback }) => currentPlayback())
       for (const other of others) expect(other).toEqual(one)
-      for (const id of acted) if (!undone.has(id)) expect(everyAction(one)).toContain(id)
-      for (const id of undone) if (!operations.some(d => d.what === 'fork')) expect(everyAction(one)).not.toContain(id)
+      for (const id of appliedIds) if (!undoneIds.has(id)) expect(allActionIds(one)).toContain(id)
+      for (const id of undoneIds)
+        if (!operations.some(d => d.kind === 'fork')) expect(allActionIds(one)).not.toContain(id)
     }),
     { numRuns: 500, examples: [[deliveredAfterUndo]] },
   )
