@@ -22,34 +22,81 @@ export interface Allocation {
   readonly shards: Readonly<Record<string, string>>
 }
 
-const ALL = DATA_NODES.join(' ')
-const index = (shards: number, replicas: number, name = 'logs') => ({ name, shards, replicas })
-const aware = { awareness: true, fault: 'pause' } as const
-const unaware = { awareness: false, fault: 'pause' } as const
+const ALL_NODES = DATA_NODES.join(' ')
+const describeIndex = (shards: number, replicas: number, name = 'logs') => ({ name, shards, replicas })
+const withAwareness = { awareness: true, fault: 'pause' } as const
+const withoutAwareness = { awareness: false, fault: 'pause' } as const
 
 export const CASES: readonly AllocationCase[] = [
-  { ...aware, name: 'zone-restarts', fault: 'crash', indices: [index(1, 1)], steps: ['a1 b1 b2', 'b1 b2', 'a1 b1 b2'] },
-  { ...aware, name: 'zone-returns', indices: [index(2, 1)], steps: [ALL, 'b1 b2', ALL] },
-  { ...aware, name: 'zone-returns-node-by-node', indices: [index(4, 1)], steps: [ALL, 'b1 b2', 'a1 b1 b2', ALL] },
-  { ...aware, name: 'forced-awareness', forcedZones: ['A', 'B'], indices: [index(4, 1)], steps: [ALL, 'b1 b2', ALL] },
-  { ...aware, name: 'three-copies', indices: [index(4, 2)], steps: [ALL, 'b1 b2', 'a1 b1 b2', ALL] },
-  { ...unaware, name: 'node-returns', indices: [index(4, 1)], steps: [ALL, 'a1 b1 b2', ALL] },
-  { ...unaware, name: 'primaries-only', indices: [index(4, 0)], steps: ['b1', 'b1 b2', 'a1 b1 b2', ALL] },
-  { ...unaware, name: 'no-awareness', indices: [index(1, 1)], steps: ['b1 b2', ALL] },
-  { ...unaware, name: 'two-indices', indices: [index(4, 0), index(2, 1, 'users')], steps: ['b1 b2', ALL] },
-  { ...unaware, name: 'small-indices', indices: [...'wxyz'].map(name => index(1, 0, name)), steps: ['b1', ALL] },
-  { ...unaware, name: 'yellow-cluster', indices: [index(4, 0), index(1, 2, 'users')], steps: ['b1', 'b1 b2', ALL] },
+  {
+    ...withAwareness,
+    name: 'zone-restarts',
+    fault: 'crash',
+    indices: [describeIndex(1, 1)],
+    steps: ['a1 b1 b2', 'b1 b2', 'a1 b1 b2'],
+  },
+  { ...withAwareness, name: 'zone-returns', indices: [describeIndex(2, 1)], steps: [ALL_NODES, 'b1 b2', ALL_NODES] },
+  {
+    ...withAwareness,
+    name: 'zone-returns-node-by-node',
+    indices: [describeIndex(4, 1)],
+    steps: [ALL_NODES, 'b1 b2', 'a1 b1 b2', ALL_NODES],
+  },
+  {
+    ...withAwareness,
+    name: 'forced-awareness',
+    forcedZones: ['A', 'B'],
+    indices: [describeIndex(4, 1)],
+    steps: [ALL_NODES, 'b1 b2', ALL_NODES],
+  },
+  {
+    ...withAwareness,
+    name: 'three-copies',
+    indices: [describeIndex(4, 2)],
+    steps: [ALL_NODES, 'b1 b2', 'a1 b1 b2', ALL_NODES],
+  },
+  {
+    ...withoutAwareness,
+    name: 'node-returns',
+    indices: [describeIndex(4, 1)],
+    steps: [ALL_NODES, 'a1 b1 b2', ALL_NODES],
+  },
+  {
+    ...withoutAwareness,
+    name: 'primaries-only',
+    indices: [describeIndex(4, 0)],
+    steps: ['b1', 'b1 b2', 'a1 b1 b2', ALL_NODES],
+  },
+  { ...withoutAwareness, name: 'no-awareness', indices: [describeIndex(1, 1)], steps: ['b1 b2', ALL_NODES] },
+  {
+    ...withoutAwareness,
+    name: 'two-indices',
+    indices: [describeIndex(4, 0), describeIndex(2, 1, 'users')],
+    steps: ['b1 b2', ALL_NODES],
+  },
+  {
+    ...withoutAwareness,
+    name: 'small-indices',
+    indices: [...'wxyz'].map(name => describeIndex(1, 0, name)),
+    steps: ['b1', ALL_NODES],
+  },
+  {
+    ...withoutAwareness,
+    name: 'yellow-cluster',
+    indices: [describeIndex(4, 0), describeIndex(1, 2, 'users')],
+    steps: ['b1', 'b1 b2', ALL_NODES],
+  },
 ]
 
 export function groupByShard(
   copies: readonly { readonly index: string; readonly shard: number | string; readonly node: string | null }[],
 ): Allocation['shards'] {
-  const nodes: Record<string, string[]> = {}
-  for (const copy of copies) (nodes[`${copy.index}[${copy.shard}]`] ??= []).push(copy.node || '-')
+  const nodesByShard: Record<string, string[]> = {}
+  for (const copy of copies) (nodesByShard[`${copy.index}[${copy.shard}]`] ??= []).push(copy.node || '-')
   return Object.fromEntries(
-    Object.keys(nodes)
+    Object.keys(nodesByShard)
       .sort()
-      .map(shard => [shard, nodes[shard].sort().join(' ')]),
+      .map(shard => [shard, nodesByShard[shard].sort().join(' ')]),
   )
 }
 

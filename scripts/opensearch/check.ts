@@ -19,23 +19,26 @@ async function main(): Promise<number> {
   const cluster = new OpenSearchCluster(process.env.OPENSEARCH_BIN || 'opensearch')
   process.on('exit', () => cluster.stop())
   const version = await cluster.start()
-  const cases: Record<string, Allocation[]> = {}
-  let differences = 0
+  const allocationsByCase: Record<string, Allocation[]> = {}
+  let differenceCount = 0
   for (const testCase of CASES) {
-    cases[testCase.name] = await cluster.play(testCase)
-    const results = [cases[testCase.name], simulate(testCase, 1)]
+    allocationsByCase[testCase.name] = await cluster.play(testCase)
+    const results = [allocationsByCase[testCase.name], simulate(testCase, 1)]
     for (const [step, nodes] of testCase.steps.entries()) {
       const [real, simulated] = results.map(result => JSON.stringify(summarize(testCase, result[step])))
       console.log(`${testCase.name} with ${nodes}: ${real === simulated ? 'same' : 'different'}`)
       if (real === simulated) continue
-      differences++
+      differenceCount++
       console.log(`  OpenSearch ${real}\n  simulator  ${simulated}`)
     }
   }
   if (values.record)
-    writeFileSync(new URL('recording.json', import.meta.url), `${JSON.stringify({ version, cases }, null, 2)}\n`)
-  console.log(`OpenSearch ${version}: ${differences} steps differ.`)
-  return differences === 0 ? 0 : 1
+    writeFileSync(
+      new URL('recording.json', import.meta.url),
+      `${JSON.stringify({ version, cases: allocationsByCase }, null, 2)}\n`,
+    )
+  console.log(`OpenSearch ${version}: ${differenceCount} steps differ.`)
+  return differenceCount === 0 ? 0 : 1
 }
 
 endWithNpm()

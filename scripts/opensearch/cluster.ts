@@ -17,7 +17,7 @@ const HOST = '127.0.0.1'
 const POLL_MS = 500
 const TIMEOUT_MS = 600_000
 /** The cluster looks idle for a moment between two relocations, so one idle answer is not enough. */
-const IDLE_POLLS = 5
+const REQUIRED_IDLE_POLLS = 5
 /** Small heaps and the C1 compiler only, so that five JVMs fit on a laptop. The agent is required by OpenSearch 3. */
 const JVM_OPTIONS = [
   '-Xms320m',
@@ -33,7 +33,7 @@ const LOG_OPTIONS = [
   'rootLogger.appenderRef.out.ref=out',
 ]
 /** Counters of `_cluster/health` that are zero in an idle cluster. */
-const ACTIVITY = [
+const ACTIVITY_COUNTERS = [
   'relocating_shards',
   'initializing_shards',
   'delayed_unassigned_shards',
@@ -93,10 +93,10 @@ export class OpenSearchCluster {
   }
 
   /** Stops and starts data nodes, waits until the cluster is idle and returns its health. */
-  private async setPresentNodes(present: readonly string[], fault: AllocationCase['fault']): Promise<string> {
+  private async setPresentNodes(presentNodes: readonly string[], fault: AllocationCase['fault']): Promise<string> {
     for (const node of DATA_NODES) {
       const child = this.processes.get(node)
-      if (present.includes(node)) {
+      if (presentNodes.includes(node)) {
         if (child) child.kill('SIGCONT')
         else this.startNode(node)
       } else if (fault === 'crash') this.killNode(node)
@@ -107,11 +107,12 @@ export class OpenSearchCluster {
       if (this.failure) throw this.failure
       // Requests fail until the master has started.
       const health = await this.request<Record<string, unknown>>('GET', '_cluster/health').catch(() => null)
-      const idle = health?.number_of_data_nodes === present.length && ACTIVITY.every(name => health[name] === 0)
-      idlePolls = idle ? idlePolls + 1 : 0
-      if (idlePolls === IDLE_POLLS) return String(health?.status)
+      const isIdle =
+        health?.number_of_data_nodes === presentNodes.length && ACTIVITY_COUNTERS.every(name => health[name] === 0)
+      idlePolls = isIdle ? idlePolls + 1 : 0
+      if (idlePolls === REQUIRED_IDLE_POLLS) return String(health?.status)
     }
-    throw new Error(`OpenSearch did not become idle with nodes ${present.join(', ')}.`)
+    throw new Error(`OpenSearch did not become idle with nodes ${presentNodes.join(', ')}.`)
   }
 
   private startNode(node: string): void {

@@ -5,7 +5,7 @@
 import type { Scenario } from '../run/scenario.ts'
 import { twoSites } from './sites.ts'
 
-const run = (line: string) => ({ type: 'etcdctl', client: 'ops', line })
+const runCommand = (line: string) => ({ type: 'etcdctl', client: 'ops', line })
 
 export const addFirst: Scenario = {
   id: 'add-first',
@@ -26,7 +26,7 @@ export const addFirst: Scenario = {
       plus: 6_000_000,
     },
     { act: { type: 'crash', member: 'm3' }, plus: 100_000 },
-    { act: run('etcdctl --endpoints=m1:2379 member add m4 --peer-urls=http://m4:2380'), plus: 500_000 },
+    { act: runCommand('etcdctl --endpoints=m1:2379 member add m4 --peer-urls=http://m4:2380'), plus: 500_000 },
     {
       cue: '« Ajouter d’abord » : refusé, « unhealthy cluster ». À quatre dont un mort, une panne de plus arrêterait tout.',
       event: 'command-ended',
@@ -34,10 +34,10 @@ export const addFirst: Scenario = {
       focus: ['ops', 'm1'],
     },
     // The hexadecimal id is m3's.
-    { act: run('etcdctl --endpoints=m1:2379 member remove b55822864e4c5298'), plus: 500_000 },
+    { act: runCommand('etcdctl --endpoints=m1:2379 member remove b55822864e4c5298'), plus: 500_000 },
     { cue: 'Retirer le mort d’abord : accepté. Deux membres, deux vivants.', event: 'command-ended', plus: 20_000 },
-    { act: run('etcdctl --endpoints=m1:2379 member add m4 --peer-urls=http://m4:2380'), plus: 500_000 },
-    { act: run('etcd --name m4 --initial-cluster-state existing'), event: 'command-ended', plus: 500_000 },
+    { act: runCommand('etcdctl --endpoints=m1:2379 member add m4 --peer-urls=http://m4:2380'), plus: 500_000 },
+    { act: runCommand('etcd --name m4 --initial-cluster-state existing'), event: 'command-ended', plus: 500_000 },
     {
       cue: 'Puis ajouter m4, et le démarrer aussitôt : trois membres, un à la fois.',
       event: 'applied',

@@ -34,6 +34,7 @@ export const asymmetricCut: Scenario = {
     {
       cue: 'm3 n’entend plus de majorité : il démissionne, et ses battements s’arrêtent.',
       event: 'role-changed',
+      // CheckQuorum: the leader steps down when it no longer hears from a majority.
       where: { member: 'm3', why: 'quorum-silent' },
       plus: 1_000,
       // The audience is asked beforehand which of these two events comes first.

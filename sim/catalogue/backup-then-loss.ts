@@ -16,20 +16,20 @@ const description: EtcdDescription = {
   settings: { version: '3.6.14' },
 }
 
-export const watchedCluster = { world: 'etcd', seed: 1, description } as const
+export const watchedClusterSetup = { world: 'etcd', seed: 1, description } as const
 
-export const write = (value: string): Step => ({
+export const writeStep = (value: string): Step => ({
   act: { type: 'write', client: 'api', key: 'x', value },
   // `plus`: µs to wait after the step's event, or else after the previous step.
   plus: 100_000,
 })
 
-export const restoreBackup = (more: object): Step => ({
-  act: { type: 'restore', member: 'm4', backup: 0, initialCluster: ['m4'], token: 'reprise-1', ...more },
+export const restoreBackupStep = (restoreOptions: object): Step => ({
+  act: { type: 'restore', member: 'm4', backup: 0, initialCluster: ['m4'], token: 'reprise-1', ...restoreOptions },
   plus: 500_000,
 })
 
-export const backupThenLoss: readonly Step[] = [
+export const backupThenLossSteps: readonly Step[] = [
   {
     act: { type: 'write', client: 'api', key: 'x', value: '1' },
     event: 'committed',
@@ -38,7 +38,7 @@ export const backupThenLoss: readonly Step[] = [
   },
   { act: { type: 'ask', client: 'cache', call: { kind: 'watch', key: 'x' } }, plus: 50_000 },
   { act: { type: 'ask', client: 'api', call: { kind: 'snapshot-save' } }, plus: 100_000 },
-  ...['2', '3', '4'].map(write),
+  ...['2', '3', '4'].map(writeStep),
   {
     cue: 'Sauvegarde à la révision 2, puis trois écritures : révision 5. Un contrôleur suit x, il en est à 5.',
     plus: 200_000,

@@ -6,7 +6,7 @@
 import type { Scenario } from '../run/scenario.ts'
 import { clientInA, twoSites } from './sites.ts'
 
-const [m1, ...later] = twoSites.members
+const [m1, ...lateMembers] = twoSites.members
 
 export const bootstrap: Scenario = {
   id: 'bootstrap',
@@ -16,7 +16,7 @@ export const bootstrap: Scenario = {
   description: {
     ...twoSites,
     // `startAt: null` keeps m2 and m3 stopped until a step starts them.
-    members: [m1, ...later.map(m => ({ ...m, startAt: null }))],
+    members: [m1, ...lateMembers.map(m => ({ ...m, startAt: null }))],
     clients: [{ ...clientInA, endpoints: ['m1'] }],
   },
   story: [

@@ -17,7 +17,7 @@ import { cuesOf, validateScenario } from '../run/scenario.ts'
 import type { Scenario } from '../run/scenario.ts'
 import { scenarios } from './index.ts'
 
-interface Golden {
+interface GoldenTrace {
   readonly hash: string
   /** Number of message-sent events. */
   readonly messages: number
@@ -27,7 +27,7 @@ interface Golden {
 }
 
 /** The ids of each world's scenarios, in the talk's order. */
-const ORDER: Readonly<Record<string, readonly string[]>> = {
+const TALK_ORDER: Readonly<Record<string, readonly string[]>> = {
   'etcd': [
     'write-path',
     'election',
@@ -145,19 +145,20 @@ const ORDER: Readonly<Record<string, readonly string[]>> = {
 
 const worlds = [...new Set(scenarios.map(s => s.world))]
 const scenariosOf = (world: string) => scenarios.filter(s => s.world === world)
-const fileOf = (world: string) => new URL(world === 'etcd' ? 'golden.json' : `golden-${world}.json`, import.meta.url)
+const goldenFileOf = (world: string) =>
+  new URL(world === 'etcd' ? 'golden.json' : `golden-${world}.json`, import.meta.url)
 
 async function play(scenario: Scenario) {
   const run = openRun(await loadWorldWithInvariants(scenario.world), scenario)
   return { run, end: playStory(run) }
 }
 
-async function goldenOf(scenario: Scenario): Promise<Golden> {
+async function computeGolden(scenario: Scenario): Promise<GoldenTrace> {
   const { run, end } = await play(scenario)
-  return { hash: runHash(run), messages: messagesOf(run), virtualMs: end / 1_000, cues: run.cues.map(c => c.at) }
+  return { hash: runHash(run), messages: countSentMessages(run), virtualMs: end / 1_000, cues: run.cues.map(c => c.at) }
 }
 
-function messagesOf(run: Run): number {
+function countSentMessages(run: Run): number {
   const {
     world,
     recorder: {
@@ -166,9 +167,9 @@ function messagesOf(run: Run): number {
   } = run
   // `world.sent` names the event of a sent message. An event's code is its index in `vocabulary`.
   const code = world.vocabulary.findIndex(({ name }) => name === world.sent)
-  if (code < 0) throw new Error(`Name as “sent” of « ${world.id} » the event by which it tells of a message.`)
+  if (code < 0) throw new Error(`World ${world.id}: \`sent\` must name the event that records a sent message.`)
   let count = 0
-  for (let no = 0; no < trace.count; no++) if (rowOf(run, no).code === code) count++
+  for (let position = 0; position < trace.count; position++) if (rowOf(run, position).code === code) count++
   return count
 }
 
@@ -180,7 +181,7 @@ describe('the catalogue', () => {
   })
 
   it('lists scenarios in the order of the talk', () => {
-    expect(Object.fromEntries(worlds.map(world => [world, scenariosOf(world).map(s => s.id)]))).toEqual(ORDER)
+    expect(Object.fromEntries(worlds.map(world => [world, scenariosOf(world).map(s => s.id)]))).toEqual(TALK_ORDER)
   })
 
   it('survives a JSON round trip', () => {
@@ -197,9 +198,9 @@ describe.each(scenarios)('$id', scenario => {
   it('resolves every cue, each later than the one before', async () => {
     const { run, end } = await play(scenario)
     expect(run.cues.map(c => c.caption)).toEqual(cuesOf(scenario))
-    const instants = run.cues.map(c => c.at)
-    expect(instants.every((at, i) => i === 0 || at > instants[i - 1])).toBe(true)
-    expect(instants.at(-1)).toBeLessThan(end)
+    const cueTimes = run.cues.map(c => c.at)
+    expect(cueTimes.every((at, i) => i === 0 || at > cueTimes[i - 1])).toBe(true)
+    expect(cueTimes.at(-1)).toBeLessThan(end)
   })
 
   it('has a French sentence of at most two lines for every cue', () => {
@@ -213,8 +214,8 @@ describe.each(scenarios)('$id', scenario => {
 
   it('never acts at the same time as the preceding cue, so that the cue shows the state before the action', () => {
     scenario.story.forEach((step, i) => {
-      const before = scenario.story[i - 1]
-      if ('act' in step && before !== undefined && 'cue' in before) {
+      const previousStep = scenario.story[i - 1]
+      if ('act' in step && previousStep !== undefined && 'cue' in previousStep) {
         expect(step.event !== undefined || (step.plus ?? 0) > 0, `step ${i + 1}`).toBe(true)
       }
     })
@@ -223,31 +224,31 @@ describe.each(scenarios)('$id', scenario => {
   it('breaks none of the world’s invariants', async () => {
     const { run, end } = await play(scenario)
     const engine = createEngine(run.world, scenario.description, { seed: scenario.seed })
-    const watch = createMonitor(run.world)
+    const monitor = createMonitor(run.world)
     for (const { at, action } of run.actions) {
-      expect(runChecked(engine, at, watch).violations).toEqual([])
+      expect(runChecked(engine, at, monitor).violations).toEqual([])
       run.world.act(engine.state, engine.kernel, action)
     }
-    expect(runChecked(engine, end, watch).violations).toEqual([])
+    expect(runChecked(engine, end, monitor).violations).toEqual([])
   })
 })
 
 describe.each(worlds)('the golden traces of %s', world => {
   const worldScenarios = scenariosOf(world)
-  const golden = async () => JSON.parse(await readFile(fileOf(world), 'utf8')) as Record<string, Golden>
+  const readGolden = async () => JSON.parse(await readFile(goldenFileOf(world), 'utf8')) as Record<string, GoldenTrace>
 
   beforeAll(async () => {
     if (process.env.UPDATE_GOLDEN !== '1') return
-    const all: Record<string, Golden> = {}
-    for (const scenario of worldScenarios) all[scenario.id] = await goldenOf(scenario)
-    await writeFile(fileOf(world), `${JSON.stringify(all, null, 2)}\n`)
+    const goldenById: Record<string, GoldenTrace> = {}
+    for (const scenario of worldScenarios) goldenById[scenario.id] = await computeGolden(scenario)
+    await writeFile(goldenFileOf(world), `${JSON.stringify(goldenById, null, 2)}\n`)
   })
 
   it('list exactly the scenarios of that world', async () => {
-    expect(Object.keys(await golden())).toEqual(worldScenarios.map(s => s.id))
+    expect(Object.keys(await readGolden())).toEqual(worldScenarios.map(s => s.id))
   })
 
   it.each(worldScenarios)('match the trace of $id', async scenario => {
-    expect(await goldenOf(scenario)).toEqual((await golden())[scenario.id])
+    expect(await computeGolden(scenario)).toEqual((await readGolden())[scenario.id])
   })
 })

@@ -38,7 +38,7 @@ import { twoTwoCut } from './two-two-cut.ts'
 import { twoTwoOne } from './two-two-one.ts'
 import { uncommittedKept } from './uncommitted-kept.ts'
 import { uncommittedLost } from './uncommitted-lost.ts'
-import { uncommittedMute } from './uncommitted-mute.ts'
+import { uncommittedUnacknowledged } from './uncommitted-mute.ts'
 import { vmSnapshot } from './vm-snapshot.ts'
 import { writePath } from './write-path.ts'
 import { wrongToken } from './wrong-token.ts'
@@ -61,7 +61,7 @@ export const scenarios: readonly Scenario[] = [
   leaseExtended,
   uncommittedLost,
   uncommittedKept,
-  uncommittedMute,
+  uncommittedUnacknowledged,
   majorityLost,
   twoSitesCut,
   twoTwoCut,

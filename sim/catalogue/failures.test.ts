@@ -1,21 +1,22 @@
 /**
  * Checks the etcd failure scenarios: leaders, client responses, stored values and the order of events. `run.cues` has
- * the time of each caption (µs), `run.end` is the final state, and `valuesOf` reads a key (x by default) on each
- * member.
+ * the time of each caption (µs), `run.end` is the final state, and each of `run.requests` is [client, request,
+ * outcome]. `valuesOf` reads a key (x by default) on each member. In an event filter, `life: 2` matches a member's
+ * second start.
  */
 import { describe, expect, it } from 'vitest'
 import { first, inOrder, leadersOf, playScenario, valuesOf } from '../../test-support/played.ts'
 
 const OK = 'ok'
-const EXPIRED = 'unknown: context deadline exceeded'
-const seconds = (at: number) => at / 1_000_000
+const DEADLINE_EXCEEDED = 'unknown: context deadline exceeded'
+const toSeconds = (micros: number) => micros / 1_000_000
 
 describe('bootstrap', () => {
   const run = playScenario('bootstrap')
 
   it('fails with one member of three, and succeeds after a wipe once a second member starts', () => {
     expect(run.requests).toEqual([
-      ['c1', 'x=1', EXPIRED],
+      ['c1', 'x=1', DEADLINE_EXCEEDED],
       ['c1', 'x=1', OK],
     ])
     expect(leadersOf(run.stateAt(run.cues[2]))).toEqual([])
@@ -40,7 +41,7 @@ describe('bootstrap', () => {
   it('has no quorum until the member with the wrong cluster token is wiped', () => {
     const wrongToken = playScenario('wrong-token')
     expect(wrongToken.requests).toEqual([
-      ['c1', 'x=1', EXPIRED],
+      ['c1', 'x=1', DEADLINE_EXCEEDED],
       ['c1', 'x=2', OK],
     ])
     expect(first(wrongToken, 'message-lost', { why: 'other-cluster' }).at).toBeLessThan(wrongToken.cues[1])
@@ -72,8 +73,8 @@ describe('member failure', () => {
       ['c2', 'y=1', 'unknown: etcdserver: request timed out'],
       ['c1', 'x=2', OK],
     ])
-    const [, forwarded, waiting] = run.end.requests
-    expect(seconds(forwarded.answeredAt - forwarded.sentAt)).toBeCloseTo(7, 2)
+    const [, forwarded, queued] = run.end.requests
+    expect(toSeconds(forwarded.answeredAt - forwarded.sentAt)).toBeCloseTo(7, 2)
     expect(run.captions.at(-1)).toContain('7\u00A0s')
     const crash = first(run, 'stopped', { member: 'm1' })
     expect(forwarded.sentAt).toBeGreaterThan(crash.at)
@@ -85,7 +86,7 @@ describe('member failure', () => {
         first(run, 'role-changed', { member: 'm2', to: 'leader' }),
       ),
     ).toBe(true)
-    expect(waiting.answeredAt).toBeGreaterThan(first(run, 'role-changed', { member: 'm2', to: 'leader' }).at)
+    expect(queued.answeredAt).toBeGreaterThan(first(run, 'role-changed', { member: 'm2', to: 'leader' }).at)
     expect([leadersOf(run.end), valuesOf(run.end), valuesOf(run.end, 'y')]).toEqual([
       ['m2'],
       { m1: '2', m2: '2', m3: '2' },
@@ -95,17 +96,17 @@ describe('member failure', () => {
 
   it('a new leader resets the TTL of a lease', () => {
     const run = playScenario('lease-extended')
-    const [granted, lost, extended, gone] = [
+    const [granted, lost, extended, expired] = [
       first(run, 'request-ended'),
       first(run, 'stopped', { member: 'm1' }),
       first(run, 'leases-extended'),
       first(run, 'lease-expired'),
     ]
-    expect(inOrder(granted, lost, extended, gone)).toBe(true)
-    expect(Math.round(seconds(lost.at - granted.at))).toBe(6)
-    // Recorded: 18.4 s after the grant, 11.1 s after the new leader.
-    expect(seconds(gone.at - granted.at)).toBeGreaterThan(17.5)
-    expect(seconds(gone.at - extended.at)).toBeCloseTo(11.2, 0)
+    expect(inOrder(granted, lost, extended, expired)).toBe(true)
+    expect(Math.round(toSeconds(lost.at - granted.at))).toBe(6)
+    // Measured on real etcd: 18.4 s after the grant, 11.1 s after the new leader.
+    expect(toSeconds(expired.at - granted.at)).toBeGreaterThan(17.5)
+    expect(toSeconds(expired.at - extended.at)).toBeCloseTo(11.2, 0)
     expect(valuesOf(run.end, 'verrou')).toMatchObject({ m2: null, m3: null })
   })
 })
@@ -116,11 +117,11 @@ describe('the three uncommitted-write scenarios', () => {
   const unacknowledged = playScenario('uncommitted-mute')
 
   it('have identical traces up to the second cue', () => {
-    const until = lost.cues[1]
-    const openingEvents = (run: typeof lost) => run.events.filter(e => e.at <= until)
+    const secondCueAt = lost.cues[1]
+    const openingEvents = (run: typeof lost) => run.events.filter(e => e.at <= secondCueAt)
     expect(openingEvents(kept)).toEqual(openingEvents(lost))
     expect(openingEvents(unacknowledged)).toEqual(openingEvents(lost))
-    const { members } = lost.stateAt(until)
+    const { members } = lost.stateAt(secondCueAt)
     expect(members.map(m => m.node?.log.committed)).toEqual([1, 1, 1])
   })
 
@@ -150,17 +151,17 @@ describe('the three uncommitted-write scenarios', () => {
 describe('quorum loss', () => {
   it('blocks writes, linearizable reads and elections, but not serializable reads', () => {
     const run = playScenario('majority-lost')
-    const [written, read, local] = run.end.requests.slice(1)
-    const back = first(run, 'started', { member: 'm1', life: 2 })
-    expect(local.answeredAt - local.sentAt).toBeLessThan(2_000)
-    expect(local.answeredAt).toBeLessThan(back.at)
-    for (const request of [written, read])
+    const [write, linearizableRead, serializableRead] = run.end.requests.slice(1)
+    const restarted = first(run, 'started', { member: 'm1', life: 2 })
+    expect(serializableRead.answeredAt - serializableRead.sentAt).toBeLessThan(2_000)
+    expect(serializableRead.answeredAt).toBeLessThan(restarted.at)
+    for (const request of [write, linearizableRead])
       expect(request.answeredAt).toBeGreaterThan(first(run, 'role-changed', { member: 'm3', to: 'leader', term: 4 }).at)
     expect(
       inOrder(
         first(run, 'role-changed', { why: 'quorum-silent' }),
         first(run, 'role-changed', { member: 'm3', to: 'candidate', term: 3 }),
-        back,
+        restarted,
       ),
     ).toBe(true)
     expect(run.requests.map(([, , outcome]) => outcome)).toEqual([OK, OK, OK, OK])
@@ -169,11 +170,11 @@ describe('quorum loss', () => {
 
   it('lets two leaders briefly coexist across a partition, but only one commits', () => {
     const run = playScenario('two-sites-cut')
-    const [elected, retired] = [
+    const [elected, steppedDown] = [
       first(run, 'role-changed', { to: 'leader', term: 2 }),
       first(run, 'role-changed', { member: 'm3', why: 'quorum-silent' }),
     ]
-    expect(inOrder(elected, retired)).toBe(true)
+    expect(inOrder(elected, steppedDown)).toBe(true)
     expect(leadersOf(run.stateAt(elected.at + 1))).toHaveLength(2)
     expect(run.requests.filter(([, , outcome]) => outcome === OK)).toEqual([['c1', 'x=9', OK]])
     expect(valuesOf(run.end)).toEqual({ m1: '9', m2: '9', m3: '9' })
@@ -182,8 +183,8 @@ describe('quorum loss', () => {
   it('commits nothing during a 2/2 partition', () => {
     const run = playScenario('two-two-cut')
     expect(run.requests).toEqual([
-      ['c1', 'x=7', EXPIRED],
-      ['c2', 'x=9', EXPIRED],
+      ['c1', 'x=7', DEADLINE_EXCEEDED],
+      ['c2', 'x=9', DEADLINE_EXCEEDED],
     ])
     const healed = first(run, 'sites-healed')
     expect(run.events.filter(e => e.event === 'role-changed' && e.to === 'leader').map(e => e.at > healed.at)).toEqual([
@@ -200,9 +201,9 @@ describe('quorum loss', () => {
       ['c2', 'x=7', OK],
       ['c1', 'x=10', OK],
     ])
-    const split = run.stateAt(run.cues[3])
-    expect(leadersOf(split)).toEqual(['m1', 'm3'])
-    expect(valuesOf(split)).toEqual({ m1: '10', m2: '10', m3: '7' })
+    const splitState = run.stateAt(run.cues[3])
+    expect(leadersOf(splitState)).toEqual(['m1', 'm3'])
+    expect(valuesOf(splitState)).toEqual({ m1: '10', m2: '10', m3: '7' })
     expect(run.captions[3]).toMatch(/x = 7 .* x = 10/)
     expect(
       inOrder(
@@ -234,10 +235,12 @@ describe('partial failures', () => {
 
   it('a flapping link deposes the leader at each reconnection', () => {
     const run = playScenario('flapping-link')
-    const deposed = run.events.filter(e => e.event === 'role-changed' && e.from === 'leader' && e.why === 'higher-term')
-    expect(deposed).toHaveLength(2)
+    const stepDowns = run.events.filter(
+      e => e.event === 'role-changed' && e.from === 'leader' && e.why === 'higher-term',
+    )
+    expect(stepDowns).toHaveLength(2)
     expect(
-      deposed.every(e => run.events.some(h => h.event === 'sites-healed' && h.at < e.at && e.at - h.at < 200_000)),
+      stepDowns.every(e => run.events.some(h => h.event === 'sites-healed' && h.at < e.at && e.at - h.at < 200_000)),
     ).toBe(true)
     expect(run.requests).toEqual([['c1', 'x=1', OK]])
   })

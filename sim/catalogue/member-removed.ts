@@ -23,6 +23,7 @@ export const memberRemoved: Scenario = {
       where: { outcome: 'ok' },
       plus: 1_000,
     },
+    // `gone`: a member exits on learning that it was removed.
     { cue: 'm3 l’apprend, et s’arrête de lui-même.', event: 'gone', where: { member: 'm3' }, plus: 1_000 },
   ],
 }

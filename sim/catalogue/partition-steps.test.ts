@@ -7,12 +7,12 @@ import { loadWorld } from '../run/worlds.ts'
 import { splitBrainWithoutQuorum } from './noquorum/split-brain.ts'
 import { oneMajority } from './one-majority.ts'
 
-const etcd = openRun(await loadWorld('etcd'), oneMajority)
-const other = openRun(await loadWorld('noquorum'), splitBrainWithoutQuorum)
-const ends = [etcd, other].map(playStory)
+const etcdRun = openRun(await loadWorld('etcd'), oneMajority)
+const noQuorumRun = openRun(await loadWorld('noquorum'), splitBrainWithoutQuorum)
+const [etcdEndTime, noQuorumEndTime] = [etcdRun, noQuorumRun].map(playStory)
 
 /** For each cue: the value of x on each member, the leaders, and the request outcomes. */
-const shown = (run: typeof etcd) =>
+const summarizeCues = (run: typeof etcdRun) =>
   run.cues.map((_, cue) => {
     const { members, clients } = frameAt<EtcdView>(run, cueInstant(run, cue)).view
     return [
@@ -27,13 +27,13 @@ const shown = (run: typeof etcd) =>
 
 describe('the same partition on both systems', () => {
   it('has identical action and cue times', () => {
-    expect(etcd.actions).toEqual(other.actions)
-    expect(etcd.cues.map(c => c.at)).toEqual(other.cues.map(c => c.at))
-    expect(ends[0]).toBe(ends[1])
+    expect(etcdRun.actions).toEqual(noQuorumRun.actions)
+    expect(etcdRun.cues.map(c => c.at)).toEqual(noQuorumRun.cues.map(c => c.at))
+    expect(etcdEndTime).toBe(noQuorumEndTime)
   })
 
   it('etcd acknowledges one write and keeps it', () => {
-    expect(shown(etcd)).toEqual([
+    expect(summarizeCues(etcdRun)).toEqual([
       ['– – –', 'm1', ''],
       ['– – –', 'm1', ''],
       ['– – –', 'm1', 'x=9 waiting, x=7 waiting'],
@@ -43,7 +43,7 @@ describe('the same partition on both systems', () => {
   })
 
   it('the store without quorum acknowledges both writes and discards one', () => {
-    expect(shown(other)).toEqual([
+    expect(summarizeCues(noQuorumRun)).toEqual([
       ['– – –', 'm1', ''],
       ['– – –', 'm1 m3', ''],
       ['– – –', 'm1 m3', 'x=9 waiting, x=7 waiting'],
@@ -53,11 +53,11 @@ describe('the same partition on both systems', () => {
   })
 
   it('the store without quorum traces the stages of split brain in order', () => {
-    const names = ['sites-cut', 'primary-became', 'sites-healed', 'primary-gone', 'discarded']
+    const splitBrainEvents = ['sites-cut', 'primary-became', 'sites-healed', 'primary-gone', 'discarded']
     expect(
-      eventsOf(other, ends[1])
+      eventsOf(noQuorumRun, noQuorumEndTime)
         .map(e => e.event)
-        .filter(name => names.includes(name as string)),
+        .filter(name => splitBrainEvents.includes(name as string)),
     ).toEqual([
       'primary-became',
       'sites-cut',

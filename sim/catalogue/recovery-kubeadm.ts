@@ -9,10 +9,10 @@
 import type { Scenario } from '../run/scenario.ts'
 import { twoSites } from './sites.ts'
 
-const run = (line: string) => ({ type: 'etcdctl', client: 'ops', line })
+const runCommand = (line: string) => ({ type: 'etcdctl', client: 'ops', line })
 
-const restore = (name: string) =>
-  run(
+const restoreSnapshot = (name: string) =>
+  runCommand(
     `etcdutl snapshot restore f.db --name ${name} --data-dir /var/lib/etcd-${name} ` +
       `--initial-cluster m1=http://m1:2380,m2=http://m2:2380,m3=http://m3:2380 --initial-advertise-peer-urls http://${name}:2380 ` +
       '--initial-cluster-token reprise-1 --bump-revision 1000000000 --mark-compacted',
@@ -28,6 +28,7 @@ export const recoveryKubeadm: Scenario = {
     clients: [
       { name: 'ops', site: 'B', endpoints: ['m3'] },
       { name: 'api', site: 'B', endpoints: ['m3'] },
+      // The controller reaches etcd through the API server, as in Kubernetes.
       { name: 'ctrl', site: 'B', endpoints: ['m3'], through: 'api' },
     ],
     settings: { version: '3.6.14' },
@@ -48,7 +49,7 @@ export const recoveryKubeadm: Scenario = {
       where: { member: 'm3', to: 'pre-candidate' },
       plus: 500_000,
     },
-    { act: run('etcdctl --endpoints=m3:2379 snapshot save f.db'), plus: 300_000 },
+    { act: runCommand('etcdctl --endpoints=m3:2379 snapshot save f.db'), plus: 300_000 },
     { act: { type: 'stop-client', client: 'api' }, event: 'command-ended', plus: 500_000 },
     { act: { type: 'crash', member: 'm3' }, plus: 300_000 },
     {
@@ -57,14 +58,14 @@ export const recoveryKubeadm: Scenario = {
       focus: ['m3', 'api', 'ops'],
     },
     ...['m1', 'm2', 'm3'].map(member => ({ act: { type: 'wipe-disk', member }, plus: 100_000 })),
-    ...['m1', 'm2', 'm3'].map(name => ({ act: restore(name), plus: 300_000 })),
+    ...['m1', 'm2', 'm3'].map(name => ({ act: restoreSnapshot(name), plus: 300_000 })),
     {
       cue: 'A est réparé. Le même snapshot est restauré sur les trois hôtes : mêmes membres, même token, nouveau cluster.',
       event: 'data-changed',
       where: { member: 'm3', how: 'restored' },
       plus: 100_000,
     },
-    ...['m1', 'm2', 'm3'].map(name => ({ act: run(`etcd --name ${name}`), plus: 50_000 })),
+    ...['m1', 'm2', 'm3'].map(name => ({ act: runCommand(`etcd --name ${name}`), plus: 50_000 })),
     {
       cue: 'etcd.yaml revient : les trois démarrent ensemble, un leader est élu. Rien à ajouter, donc pas d’attente à deux sur deux.',
       event: 'role-changed',
@@ -82,7 +83,7 @@ export const recoveryKubeadm: Scenario = {
     { act: { type: 'stop-client', client: 'ctrl' }, plus: 300_000 },
     { act: { type: 'start-client', client: 'ctrl' }, plus: 300_000 },
     { act: { type: 'write', client: 'api', key: 'x', value: '2' }, plus: 300_000 },
-    { act: run('etcdctl --endpoints=m1:2379,m2:2379,m3:2379 endpoint health'), event: 'watched', plus: 500_000 },
+    { act: runCommand('etcdctl --endpoints=m1:2379,m2:2379,m3:2379 endpoint health'), event: 'watched', plus: 500_000 },
     {
       cue: 'Scheduler, controller-manager (ctrl) et kubelets redémarrés : x = 2 leur arrive. Trois membres sains.',
       event: 'command-ended',

@@ -9,9 +9,10 @@
 import type { Scenario } from '../run/scenario.ts'
 import { twoSites } from './sites.ts'
 
-const run = (line: string) => ({ type: 'etcdctl', client: 'ops', line })
-const add = (name: string) => run(`etcdctl --endpoints=m3:2379 member add ${name} --peer-urls=http://${name}:2380`)
-const start = (name: string) => run(`etcd --name ${name} --initial-cluster-state existing`)
+const runCommand = (line: string) => ({ type: 'etcdctl', client: 'ops', line })
+const addMember = (name: string) =>
+  runCommand(`etcdctl --endpoints=m3:2379 member add ${name} --peer-urls=http://${name}:2380`)
+const startMember = (name: string) => runCommand(`etcd --name ${name} --initial-cluster-state existing`)
 
 export const recoveryOpenshift: Scenario = {
   id: 'recovery-openshift',
@@ -54,7 +55,7 @@ export const recoveryOpenshift: Scenario = {
       cue: 'OpenShift d’abord : etcd arrêté sur les autres hôtes. Ici A est éteint, son lien coupé ; sur B, le script arrête le reste.',
       plus: 100_000,
     },
-    { act: run('etcd --name m3 --force-new-cluster'), plus: 500_000 },
+    { act: runCommand('etcd --name m3 --force-new-cluster'), plus: 500_000 },
     {
       cue: '« sudo -E /usr/local/bin/quorum-restore.sh » sur m3 : « --force-new-cluster » sur son propre disque. Un membre, quorum d’un.',
       event: 'role-changed',
@@ -63,7 +64,7 @@ export const recoveryOpenshift: Scenario = {
       focus: ['m3', 'ops'],
     },
     { act: { type: 'start-client', client: 'api' }, plus: 300_000 },
-    { act: run('etcdctl --endpoints=m3:2379 get x'), plus: 300_000 },
+    { act: runCommand('etcdctl --endpoints=m3:2379 get x'), plus: 300_000 },
     {
       cue: 'L’API revient : jusqu’à quinze minutes sur un vrai cluster. x vaut 2 : l’hôte était en retard, x = 3 est perdue.',
       event: 'command-ended',
@@ -73,10 +74,10 @@ export const recoveryOpenshift: Scenario = {
     { act: { type: 'heal', from: 'A', to: 'B' }, plus: 300_000 },
     { act: { type: 'wipe-disk', member: 'm1' }, plus: 100_000 },
     { act: { type: 'wipe-disk', member: 'm2' }, plus: 100_000 },
-    { act: add('m1'), plus: 300_000 },
-    { act: start('m1'), event: 'command-ended', plus: 300_000 },
-    { act: add('m2'), event: 'applied', where: { member: 'm1' }, plus: 6_000_000 },
-    { act: start('m2'), event: 'command-ended', plus: 300_000 },
+    { act: addMember('m1'), plus: 300_000 },
+    { act: startMember('m1'), event: 'command-ended', plus: 300_000 },
+    { act: addMember('m2'), event: 'applied', where: { member: 'm1' }, plus: 6_000_000 },
+    { act: startMember('m2'), event: 'command-ended', plus: 300_000 },
     {
       act: { type: 'write', client: 'api', key: 'x', value: '4' },
       event: 'applied',

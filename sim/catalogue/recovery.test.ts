@@ -1,6 +1,7 @@
 /**
  * Checks the outcomes of the recovery scenarios, and compares their console output with a recording of etcd 3.4.23.
- * `run.cues` has the time of each caption, `first` finds an event, and `life: 2` matches a member's second start.
+ * `run.cues` has the time of each caption, `run.end` is the final state, and each of `run.requests` is [client,
+ * request, outcome]. In an event filter, `life: 2` matches a member's second start.
  */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
@@ -8,7 +9,9 @@ import { first, inOrder, leadersOf, playScenario, valuesOf } from '../../test-su
 import type { PlayedScenario } from '../../test-support/played.ts'
 
 const OK = 'ok'
-const EXPIRED = 'unknown: context deadline exceeded'
+const DEADLINE_EXCEEDED = 'unknown: context deadline exceeded'
+/** Events identify a client by its position in the scenario's `clients`. */
+const [API_SERVER, CONTROLLER] = [1, 2]
 
 /** Replaces cluster-specific ids, names and addresses with placeholders. */
 const normalizeOutput = (lines: readonly string[]) =>
@@ -24,7 +27,7 @@ const normalizeOutput = (lines: readonly string[]) =>
         .replace(/"NAME=.*"/, '"NAME=…"'),
     )
 
-const recorded = readFileSync(new URL('../worlds/etcd/operator/recorded-console.txt', import.meta.url), 'utf8')
+const recordedCommands = readFileSync(new URL('../worlds/etcd/operator/recorded-console.txt', import.meta.url), 'utf8')
   .split(/^(?=\$ )/m)
   .slice(1)
   .map(text => {
@@ -36,17 +39,16 @@ const recorded = readFileSync(new URL('../worlds/etcd/operator/recorded-console.
     }
   })
 
-/** Recorded outputs of the commands that contain `words` and have this exit code. */
-const recordedOf = (words: string, exit: number) =>
-  recorded.filter(r => r.command.includes(words) && r.exit === exit).map(r => r.output)
+/** Recorded outputs of the commands that contain `text` and have this exit code. */
+const recordedOutputsOf = (text: string, exit: number) =>
+  recordedCommands.filter(r => r.command.includes(text) && r.exit === exit).map(r => r.output)
 
 const commandsOf = ({ end }: PlayedScenario) =>
   end.commands.map(c => ({ line: c.line, output: normalizeOutput([...c.out, ...c.err]), exit: c.exit, at: c.at }))
-const command = (run: PlayedScenario, words: string, nth = 0) =>
-  commandsOf(run).filter(c => c.line.includes(words))[nth]
+const findCommand = (run: PlayedScenario, text: string, nth = 0) =>
+  commandsOf(run).filter(c => c.line.includes(text))[nth]
 
 describe('recovery: the runbook', () => {
-  const [API, CTRL] = [1, 2]
   const run = playScenario('recovery')
 
   it('has no leader before the restore and commits every write after it', () => {
@@ -54,7 +56,7 @@ describe('recovery: the runbook', () => {
       ['api', 'x=1', OK],
       ['api', 'y=4', OK],
     ])
-    expect(run.requests.filter(([client, what]) => client === 'ops' && what.startsWith('y'))).toEqual([
+    expect(run.requests.filter(([client, label]) => client === 'ops' && label.startsWith('y'))).toEqual([
       ['ops', 'y=2', OK],
       ['ops', 'y=3', OK],
     ])
@@ -67,15 +69,15 @@ describe('recovery: the runbook', () => {
   })
 
   it('blocks writes between adding the second member and starting it', () => {
-    const [added, silent, started] = [
+    const [added, steppedDown, started] = [
       first(run, 'members-changed', { who: 'm3' }),
       first(run, 'role-changed', { member: 'm4', why: 'quorum-silent' }),
       first(run, 'started', { member: 'm3', life: 2 }),
     ]
-    expect(inOrder(added, silent, started)).toBe(true)
-    const waiting = run.end.requests.find(r => r.call.kind === 'put' && r.call.value === '3')
-    expect(waiting?.sentAt).toBeGreaterThan(added.at)
-    expect(waiting?.answeredAt).toBeGreaterThan(started.at)
+    expect(inOrder(added, steppedDown, started)).toBe(true)
+    const blockedWrite = run.end.requests.find(r => r.call.kind === 'put' && r.call.value === '3')
+    expect(blockedWrite?.sentAt).toBeGreaterThan(added.at)
+    expect(blockedWrite?.answeredAt).toBeGreaterThan(started.at)
   })
 
   it('bumps the revision by one billion', () => {
@@ -92,25 +94,27 @@ describe('recovery: the runbook', () => {
     ]
     expect(inOrder(stopped, restored, joined, started)).toBe(true)
     expect(
-      run.events.filter(e => e.client === API && e.no > stopped.no && e.no < started.no).map(e => e.event),
+      run.events.filter(e => e.client === API_SERVER && e.no > stopped.no && e.no < started.no).map(e => e.event),
     ).not.toContain('request-sent')
   })
 
   it('cancels the controller’s watch as compacted, and resumes it after a restart', () => {
     const [cancelled, stopped, watched] = [
-      first(run, 'watch-cancelled', { client: CTRL, why: 'compacted' }),
-      first(run, 'client-stopped', { client: CTRL }),
-      first(run, 'watched', { client: CTRL }),
+      first(run, 'watch-cancelled', { client: CONTROLLER, why: 'compacted' }),
+      first(run, 'client-stopped', { client: CONTROLLER }),
+      first(run, 'watched', { client: CONTROLLER }),
     ]
-    expect(inOrder(first(run, 'client-started', { client: API }), cancelled, stopped, watched)).toBe(true)
+    expect(inOrder(first(run, 'client-started', { client: API_SERVER }), cancelled, stopped, watched)).toBe(true)
     expect(watched.revision).toBe(1_000_000_005)
   })
 
   it('prints the recorded output, or etcd 3.6’s for commands that were not recorded', () => {
-    expect(command(run, 'endpoint status').output.join()).toContain('etcdserver: no leader')
-    expect(command(run, 'snapshot save').output).toEqual(['Snapshot saved at f.db', 'Server version 3.6.0'])
+    expect(findCommand(run, 'endpoint status').output.join()).toContain('etcdserver: no leader')
+    expect(findCommand(run, 'snapshot save').output).toEqual(['Snapshot saved at f.db', 'Server version 3.6.0'])
     for (const nth of [0, 1])
-      expect(recordedOf('member add', 0).map(String)).toContain(String(command(run, 'member add', nth).output))
+      expect(recordedOutputsOf('member add', 0).map(String)).toContain(
+        String(findCommand(run, 'member add', nth).output),
+      )
     expect(commandsOf(run).every(c => c.exit === 0)).toBe(true)
   })
 })
@@ -120,13 +124,14 @@ describe('recovery-openshift: a single-member cluster from the survivor’s disk
 
   it('stops the other members and the local API server before forcing a new cluster', () => {
     const forced = first(run, 'data-changed', { member: 'm3', how: 'forced' })
-    const before = [
+    const precedingEvents = [
       first(run, 'stopped', { member: 'm1' }),
       first(run, 'stopped', { member: 'm2' }),
       first(run, 'sites-cut'),
+      // Client 2 is the API server.
       first(run, 'client-stopped', { client: 2 }),
     ]
-    for (const event of before) expect(event.no).toBeLessThan(forced.no)
+    for (const event of precedingEvents) expect(event.no).toBeLessThan(forced.no)
     expect(leadersOf(run.stateAt(run.cues[2]))).toEqual(['m3'])
     expect(run.stateAt(run.cues[2]).members[2].membership.members).toHaveLength(1)
   })
@@ -137,7 +142,7 @@ describe('recovery-openshift: a single-member cluster from the survivor’s disk
       ['c1', 'x=2', OK],
       ['c1', 'x=3', OK],
     ])
-    expect(command(run, 'get x').output).toEqual(['x', '2'])
+    expect(findCommand(run, 'get x').output).toEqual(['x', '2'])
   })
 
   it('adds the other members one at a time, and they catch up', () => {
@@ -154,19 +159,18 @@ describe('recovery-openshift: a single-member cluster from the survivor’s disk
 
 describe('recovery-kubeadm: one snapshot, restored everywhere', () => {
   const run = playScenario('recovery-kubeadm')
-  const [API, CTRL] = [1, 2]
 
   it('stops the API server and etcd, then starts etcd, the API server and the controller in order', () => {
     expect(
       inOrder(
         first(run, 'backup-saved'),
-        first(run, 'client-stopped', { client: API }),
+        first(run, 'client-stopped', { client: API_SERVER }),
         first(run, 'stopped', { member: 'm3' }),
         ...['m1', 'm2', 'm3'].map(member => first(run, 'data-changed', { member, how: 'restored' })),
         ...['m1', 'm2', 'm3'].map(member => first(run, 'started', { member, life: 2 })),
-        first(run, 'client-started', { client: API }),
-        first(run, 'watch-cancelled', { client: CTRL, why: 'compacted' }),
-        first(run, 'client-started', { client: CTRL }),
+        first(run, 'client-started', { client: API_SERVER }),
+        first(run, 'watch-cancelled', { client: CONTROLLER, why: 'compacted' }),
+        first(run, 'client-started', { client: CONTROLLER }),
       ),
     ).toBe(true)
   })
@@ -210,15 +214,16 @@ describe('recovery mistakes', () => {
       false,
     ])
     expect(run.stateAt(run.cues[0]).members.map(m => m.store.revision)).toEqual([8, 8, 8])
-    const [, ...lastOf] = /m1 s’arrête à l’entrée (\d), m2 à la (\d), m3 à la (\d)/.exec(run.captions[1]) ?? []
+    const [, ...lastIndexesInCaption] =
+      /m1 s’arrête à l’entrée (\d), m2 à la (\d), m3 à la (\d)/.exec(run.captions[1]) ?? []
     expect(['m1', 'm2', 'm3'].map(member => first(run, 'data-changed', { member, how: 'rolled-back' }).index)).toEqual(
-      lastOf.map(Number),
+      lastIndexesInCaption.map(Number),
     )
-    const elected = run.stateAt(run.cues[2])
-    expect([leadersOf(elected), elected.members[1].store.revision]).toEqual([['m2'], 6])
+    const stateAfterElection = run.stateAt(run.cues[2])
+    expect([leadersOf(stateAfterElection), stateAfterElection.members[1].store.revision]).toEqual([['m2'], 6])
     // The new leader's log has x = 1 to 4, then 20. The writes of 5 to 7 are lost.
     expect(
-      elected.members[1].node?.log.entries.map(e => (e.data as { request: number } | null)?.request ?? null),
+      stateAfterElection.members[1].node?.log.entries.map(e => (e.data as { request: number } | null)?.request ?? null),
     ).toEqual([null, 0, 1, 2, 3, null, 7])
     expect(valuesOf(run.end)).toEqual({ m1: '30', m2: '30', m3: '6' })
     expect(run.end.requests.slice(-2).map(r => (r.reply?.kind === 'range' ? r.reply.kvs[0].value : null))).toEqual([
@@ -231,9 +236,11 @@ describe('recovery mistakes', () => {
 
   it('add-first: member add fails as recorded, and succeeds after member remove', () => {
     const run = playScenario('add-first')
-    expect(recordedOf('member add', 1).map(String)).toContain(String(command(run, 'member add', 0).output))
-    expect(recordedOf('member remove', 0).map(String)).toContain(String(command(run, 'member remove').output))
-    expect(recordedOf('member add', 0).map(String)).toContain(String(command(run, 'member add', 1).output))
+    expect(recordedOutputsOf('member add', 1).map(String)).toContain(String(findCommand(run, 'member add', 0).output))
+    expect(recordedOutputsOf('member remove', 0).map(String)).toContain(
+      String(findCommand(run, 'member remove').output),
+    )
+    expect(recordedOutputsOf('member add', 0).map(String)).toContain(String(findCommand(run, 'member add', 1).output))
     expect(commandsOf(run).map(c => c.exit)).toEqual([1, 0, 0, 0])
     expect(run.end.members[0].membership.members.map(m => run.end.members[m.machineId - 1].name).sort()).toEqual([
       'm1',
@@ -249,7 +256,7 @@ describe('recovery mistakes', () => {
       ['c1', 'x=2', OK],
     ])
     expect(run.events.filter(e => e.event === 'gone').map(e => e.member)).toEqual(['m1', 'm2'])
-    expect(command(run, 'get x').output).toEqual(['x', '1'])
+    expect(findCommand(run, 'get x').output).toEqual(['x', '1'])
   })
 
   it('forced-loss: the last acknowledged write is lost', () => {
@@ -259,21 +266,21 @@ describe('recovery mistakes', () => {
       ['c1', 'x=2', OK],
     ])
     expect(first(run, 'stopped', { member: 'm1' }).at).toBeGreaterThan(run.end.requests[1].answeredAt)
-    expect(command(run, 'get x').output).toEqual(['x', '1'])
+    expect(findCommand(run, 'get x').output).toEqual(['x', '1'])
   })
 
   it('revision-back: the watcher misses the revisions it believes it has seen', () => {
     const run = playScenario('revision-back')
     const watchedRevisions = run.events.filter(e => e.event === 'watched').map(e => e.revision)
     expect(watchedRevisions).toEqual([3, 4, 5, 6])
-    const m4 = run.end.members[3].store
-    expect([m4.revision, m4.newest.get('x')?.value]).toEqual([6, '50'])
-    const back = first(run, 'data-changed', { how: 'restored' })
+    const restoredStore = run.end.members[3].store
+    expect([restoredStore.revision, restoredStore.newest.get('x')?.value]).toEqual([6, '50'])
+    const restored = first(run, 'data-changed', { how: 'restored' })
     // x = 20 and x = 30 were written, but the watcher was not notified.
     expect(
       run.requests.filter(([, label]) => ['x=20', 'x=30'].includes(label)).map(([, , outcome]) => outcome),
     ).toEqual([OK, OK])
-    expect(run.events.filter(e => e.event === 'watched' && e.at > back.at).map(e => e.revision)).toEqual([6])
+    expect(run.events.filter(e => e.event === 'watched' && e.at > restored.at).map(e => e.revision)).toEqual([6])
     expect(run.events.some(e => e.event === 'watch-cancelled')).toBe(false)
   })
 
@@ -286,6 +293,6 @@ describe('recovery mistakes', () => {
         first(run, 'watched', { revision: 1_000_000_003 }),
       ),
     ).toBe(true)
-    expect(run.requests.some(([, , outcome]) => outcome === EXPIRED)).toBe(false)
+    expect(run.requests.some(([, , outcome]) => outcome === DEADLINE_EXCEEDED)).toBe(false)
   })
 })

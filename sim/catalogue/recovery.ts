@@ -15,16 +15,17 @@ const description: EtcdDescription = {
   clients: [
     { name: 'ops', site: 'B', endpoints: ['m3'], deadline: 30_000_000 },
     { name: 'api', site: 'B', endpoints: ['m4', 'm3'] },
+    // The controller reaches etcd through the API server, as in Kubernetes.
     { name: 'contrôleur', site: 'B', endpoints: ['m4', 'm3'], through: 'api' },
   ],
   settings: { version: '3.6.14' },
 }
 
-const restore =
+const RESTORE_COMMAND =
   'etcdutl snapshot restore f.db --name m4 --data-dir /var/lib/etcd-m4 --initial-cluster m4=http://m4:2380 ' +
   '--initial-advertise-peer-urls http://m4:2380 --initial-cluster-token reprise-1 --bump-revision 1000000000 --mark-compacted'
 
-const run = (line: string) => ({ type: 'etcdctl', client: 'ops', line })
+const runCommand = (line: string) => ({ type: 'etcdctl', client: 'ops', line })
 
 export const recovery: Scenario = {
   id: 'recovery',
@@ -50,14 +51,14 @@ export const recovery: Scenario = {
       plus: 1_500_000,
       focus: ['m3'],
     },
-    { act: run('etcdctl --endpoints=m3:2379 endpoint status'), plus: 500_000 },
+    { act: runCommand('etcdctl --endpoints=m3:2379 endpoint status'), plus: 500_000 },
     {
       cue: 'On interroge m3 : « no leader ». Plus personne ne dirige.',
       event: 'command-ended',
       plus: 50_000,
       focus: ['m3', 'ops'],
     },
-    { act: run('etcdctl --endpoints=m3:2379 snapshot save f.db'), plus: 800_000 },
+    { act: runCommand('etcdctl --endpoints=m3:2379 snapshot save f.db'), plus: 800_000 },
     { act: { type: 'stop-client', client: 'api' }, event: 'command-ended', plus: 500_000 },
     {
       cue: 'A reste éteint. On sauvegarde m3, puis on arrête les API servers.',
@@ -65,8 +66,8 @@ export const recovery: Scenario = {
       focus: ['m3', 'ops', 'api'],
     },
     { act: { type: 'crash', member: 'm3' }, plus: 300_000 },
-    { act: run(restore), plus: 500_000 },
-    { act: run('etcd --name m4'), plus: 500_000 },
+    { act: runCommand(RESTORE_COMMAND), plus: 500_000 },
+    { act: runCommand('etcd --name m4'), plus: 500_000 },
     {
       act: { type: 'write', client: 'ops', key: 'y', value: '2', member: 'm4' },
       event: 'role-changed',
@@ -81,7 +82,7 @@ export const recovery: Scenario = {
       focus: ['m4', 'ops'],
     },
     { act: { type: 'wipe-disk', member: 'm3' }, plus: 500_000 },
-    { act: run('etcdctl --endpoints=m4:2379 member add m3 --peer-urls=http://m3:2380'), plus: 500_000 },
+    { act: runCommand('etcdctl --endpoints=m4:2379 member add m3 --peer-urls=http://m3:2380'), plus: 500_000 },
     {
       act: { type: 'write', client: 'ops', key: 'y', value: '3', member: 'm4' },
       event: 'command-ended',
@@ -90,11 +91,12 @@ export const recovery: Scenario = {
     {
       cue: 'm3 est déclaré, pas démarré : sans sa voix, plus rien ne s’écrit !',
       event: 'role-changed',
+      // CheckQuorum: the leader steps down when it no longer hears from a majority.
       where: { member: 'm4', why: 'quorum-silent' },
       plus: 50_000,
       focus: ['m3', 'm4', 'ops'],
     },
-    { act: run('etcd --name m3 --initial-cluster-state existing'), plus: 500_000 },
+    { act: runCommand('etcd --name m3 --initial-cluster-state existing'), plus: 500_000 },
     {
       cue: 'm3 démarre sur un disque vidé : l’écriture qui attendait passe.',
       event: 'request-ended',
@@ -103,8 +105,8 @@ export const recovery: Scenario = {
       focus: ['m3', 'm4', 'ops'],
     },
     { act: { type: 'wipe-disk', member: 'm1' }, plus: 5_600_000 },
-    { act: run('etcdctl --endpoints=m4:2379 member add m1 --peer-urls=http://m1:2380'), plus: 300_000 },
-    { act: run('etcd --name m1 --initial-cluster-state existing'), event: 'command-ended', plus: 300_000 },
+    { act: runCommand('etcdctl --endpoints=m4:2379 member add m1 --peer-urls=http://m1:2380'), plus: 300_000 },
+    { act: runCommand('etcd --name m1 --initial-cluster-state existing'), event: 'command-ended', plus: 300_000 },
     {
       cue: 'A est réparé. m1 rejoint sur un disque vidé : ils sont de nouveau trois.',
       event: 'applied',

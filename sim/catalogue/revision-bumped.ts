@@ -3,15 +3,15 @@
  * it lists again.
  */
 import type { Scenario } from '../run/scenario.ts'
-import { backupThenLoss, restoreBackup, watchedCluster, write } from './backup-then-loss.ts'
+import { backupThenLossSteps, restoreBackupStep, watchedClusterSetup, writeStep } from './backup-then-loss.ts'
 
 export const revisionBumped: Scenario = {
   id: 'revision-bumped',
   title: 'Restaurer avec un saut de révision : le cache repart de zéro',
-  ...watchedCluster,
+  ...watchedClusterSetup,
   story: [
-    ...backupThenLoss,
-    restoreBackup({ bumpRevision: 1_000_000_000, markCompacted: true }),
+    ...backupThenLossSteps,
+    restoreBackupStep({ bumpRevision: 1_000_000_000, markCompacted: true }),
     // `plus`: µs to wait after the step's event, or else after the previous step.
     { act: { type: 'start', member: 'm4' }, plus: 500_000 },
     {
@@ -29,7 +29,7 @@ export const revisionBumped: Scenario = {
       plus: 20_000,
     },
     { act: { type: 'ask', client: 'cache', call: { kind: 'watch', key: 'x' } }, plus: 100_000 },
-    write('20'),
+    writeStep('20'),
     {
       cue: 'Il reprend sa veille, et x = 20 lui arrive. Son cache dit vrai.',
       event: 'watched',

@@ -19,14 +19,14 @@ import type { Scenario } from '../run/scenario.ts'
 import { loadWorld } from '../run/worlds.ts'
 import { scenarios } from './index.ts'
 
-const FILE = new URL('revisions.json', import.meta.url)
+const ARCHIVE_FILE = new URL('revisions.json', import.meta.url)
 /** Reads the file itself: an import could be cached from before the update. */
-const readArchive = async () => JSON.parse(await readFile(FILE, 'utf8')) as Revision[]
+const readArchive = async () => JSON.parse(await readFile(ARCHIVE_FILE, 'utf8')) as Revision[]
 /** A revision is one version of a scenario, identified by a checksum of everything that affects its simulation. */
 const keyOf = (scenario: Scenario) => `${scenario.id} ${revisionOf(scenario)}`
 
 /** The time of each step of the scenario's `story`, whether a caption (cue) or an action. */
-function stepInstants({ scenario, cues, actions }: Run): number[] {
+function stepTimes({ scenario, cues, actions }: Run): number[] {
   const [nextCues, nextActions] = [cues.values(), actions.values()]
   return scenario.story.map(step => ('cue' in step ? nextCues : nextActions).next().value!.at)
 }
@@ -40,7 +40,7 @@ async function play(scenario: Scenario): Promise<Run> {
 /** The archive in the last commit; empty outside a git checkout. */
 function committedRevisions(): Revision[] {
   try {
-    const options = { cwd: new URL('.', FILE), encoding: 'utf8', stdio: 'pipe', maxBuffer: Infinity } as const
+    const options = { cwd: new URL('.', ARCHIVE_FILE), encoding: 'utf8', stdio: 'pipe', maxBuffer: Infinity } as const
     return JSON.parse(execFileSync('git', ['show', 'HEAD:./revisions.json'], options)) as Revision[]
   } catch {
     return []
@@ -57,9 +57,9 @@ async function updateArchive(): Promise<void> {
   }
   for (const scenario of scenarios) {
     const key = keyOf(scenario)
-    byKey.set(key, { at: byKey.get(key)?.at ?? stepInstants(await play(scenario)), scenario })
+    byKey.set(key, { at: byKey.get(key)?.at ?? stepTimes(await play(scenario)), scenario })
   }
-  await writeFile(FILE, `[\n${[...byKey.values()].map(revision => JSON.stringify(revision)).join(',\n')}\n]\n`)
+  await writeFile(ARCHIVE_FILE, `[\n${[...byKey.values()].map(revision => JSON.stringify(revision)).join(',\n')}\n]\n`)
 }
 
 if (process.env.UPDATE_GOLDEN === '1') await updateArchive()
@@ -77,9 +77,17 @@ it('archives each current scenario once, with its current title and captions', (
 })
 
 it('uses corrected captions for an old trace, also when it falls back to archived instants', async () => {
-  const [old] = scenarios
-  const corrected = { ...old, story: old.story.map(step => ('cue' in step ? { ...step, cue: 'Corrigé.' } : step)) }
-  const resolved = await resolveScenario({ id: old.id, revision: revisionOf(old) }, () => corrected, true, old)
+  const [original] = scenarios
+  const corrected = {
+    ...original,
+    story: original.story.map(step => ('cue' in step ? { ...step, cue: 'Corrigé.' } : step)),
+  }
+  const resolved = await resolveScenario(
+    { id: original.id, revision: revisionOf(original) },
+    () => corrected,
+    true,
+    original,
+  )
   expect(resolved!.scenario).toBe(corrected)
   expect(cuesOf(withFixedTimes(resolved!.archived!))).toEqual(cuesOf(corrected))
 })
@@ -88,6 +96,6 @@ describe('an archived revision', () => {
   it.each(revisions)('of $scenario.id still plays at its archived instants', async revision => {
     const run = await play(withFixedTimes(revision))
     expect(run.cues.map(cue => cue.caption)).toEqual(cuesOf(revision.scenario))
-    expect(stepInstants(run)).toEqual(revision.at)
+    expect(stepTimes(run)).toEqual(revision.at)
   })
 })

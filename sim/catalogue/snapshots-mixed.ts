@@ -6,7 +6,10 @@
 import type { Scenario } from '../run/scenario.ts'
 import { clientInA, clientInB, twoSites } from './sites.ts'
 
-const write = (value: string, plus = 50_000) => ({ act: { type: 'write', client: 'c1', key: 'x', value }, plus })
+const writeStep = (value: string, delay = 50_000) => ({
+  act: { type: 'write', client: 'c1', key: 'x', value },
+  plus: delay,
+})
 
 export const snapshotsMixed: Scenario = {
   id: 'snapshots-mixed',
@@ -15,8 +18,8 @@ export const snapshotsMixed: Scenario = {
   seed: 17,
   description: { ...twoSites, clients: [clientInA, clientInB] },
   story: [
-    { ...write('1'), event: 'committed', where: { member: 'm3', index: 1 } },
-    ...['2', '3', '4', '5', '6', '7'].map(value => write(value)),
+    { ...writeStep('1'), event: 'committed', where: { member: 'm3', index: 1 } },
+    ...['2', '3', '4', '5', '6', '7'].map(value => writeStep(value)),
     {
       cue: 'm1 est leader, x = 7 est confirmée. L’hyperviseur a photographié les trois VM, à trois instants.',
       event: 'applied',
@@ -32,7 +35,7 @@ export const snapshotsMixed: Scenario = {
     { cue: 'Toutes sont remises comme sur leur photo. m1 s’arrête à l’entrée 4, m2 à la 5, m3 à la 7.', plus: 100_000 },
     { act: { type: 'restart', member: 'm1' }, plus: 100_000 },
     { act: { type: 'restart', member: 'm2' }, plus: 10_000 },
-    { ...write('20', 300_000), event: 'role-changed', where: { to: 'leader' } },
+    { ...writeStep('20', 300_000), event: 'role-changed', where: { to: 'leader' } },
     {
       cue: 'm1 et m2 élisent m2 : x = 5, 6 et 7, confirmées, sont perdues, et la révision a reculé. x = 20 s’écrit.',
       event: 'request-ended',
@@ -40,7 +43,7 @@ export const snapshotsMixed: Scenario = {
       plus: 20_000,
     },
     { act: { type: 'restart', member: 'm3' }, plus: 600_000 },
-    write('30', 300_000),
+    writeStep('30', 300_000),
     {
       cue: 'm3 revient, plus avancé : il refuse la suite du leader, sans fin. Personne ne panique, rien n’avertit.',
       event: 'append-refused',

@@ -45,6 +45,7 @@ export const twoSitesCut: Scenario = {
     {
       cue: 'm3 n’entend plus de majorité : il démissionne. A décide, B ne décide rien.',
       event: 'role-changed',
+      // CheckQuorum: the leader steps down when it no longer hears from a majority.
       where: { member: 'm3', why: 'quorum-silent' },
       plus: 30_000,
       focus: ['A–B', 'm2', 'm3', 'c1'],

@@ -27,6 +27,7 @@ export const twoTwoCut: Scenario = {
     {
       cue: 'Le lien est coupé. m1 n’entend plus que m2 : deux voix sur quatre, il démissionne.',
       event: 'role-changed',
+      // CheckQuorum: the leader steps down when it no longer hears from a majority.
       where: { member: 'm1', why: 'quorum-silent' },
       plus: 1_000,
       // The audience is asked beforehand which side carries on. The answer whose event occurs first wins.

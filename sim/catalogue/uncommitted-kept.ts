@@ -1,13 +1,13 @@
 /** An isolated leader's uncommitted write succeeds, because the leader reconnects before any election. */
 import type { Scenario } from '../run/scenario.ts'
-import { cutOffLeader, onlyTheLeaderHasIt } from './uncommitted.ts'
+import { isolatedLeaderSetup, unreplicatedWriteSteps } from './uncommitted.ts'
 
 export const uncommittedKept: Scenario = {
   id: 'uncommitted-kept',
   title: 'Une écriture non commitée peut être gardée',
-  ...cutOffLeader,
+  ...isolatedLeaderSetup,
   story: [
-    ...onlyTheLeaderHasIt,
+    ...unreplicatedWriteSteps,
     // `plus`: µs to wait after the step's event, or else after the previous step.
     { act: { type: 'rejoin', member: 'm1' }, plus: 300_000 },
     {

@@ -3,14 +3,14 @@
  * log when it returns. The write was never acknowledged.
  */
 import type { Scenario } from '../run/scenario.ts'
-import { cutOffLeader, onlyTheLeaderHasIt } from './uncommitted.ts'
+import { isolatedLeaderSetup, unreplicatedWriteSteps } from './uncommitted.ts'
 
 export const uncommittedLost: Scenario = {
   id: 'uncommitted-lost',
   title: 'Une écriture non commitée peut être perdue',
-  ...cutOffLeader,
+  ...isolatedLeaderSetup,
   story: [
-    ...onlyTheLeaderHasIt,
+    ...unreplicatedWriteSteps,
     // `plus`: µs to wait after the step's event, or else after the previous step.
     { act: { type: 'crash', member: 'm1' }, plus: 300_000 },
     {

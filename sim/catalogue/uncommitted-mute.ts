@@ -3,14 +3,14 @@
  * the election with its longer log (3 runs out of 3 on real etcd).
  */
 import type { Scenario } from '../run/scenario.ts'
-import { cutOffLeader, onlyTheLeaderHasIt } from './uncommitted.ts'
+import { isolatedLeaderSetup, unreplicatedWriteSteps } from './uncommitted.ts'
 
-export const uncommittedMute: Scenario = {
+export const uncommittedUnacknowledged: Scenario = {
   id: 'uncommitted-mute',
   title: 'Une écriture gardée, à l’insu de son client',
-  ...cutOffLeader,
+  ...isolatedLeaderSetup,
   story: [
-    ...onlyTheLeaderHasIt,
+    ...unreplicatedWriteSteps,
     // `plus`: µs to wait after the step's event, or else after the previous step.
     { act: { type: 'crash', member: 'm3' }, plus: 100_000 },
     { act: { type: 'crash', member: 'm1' }, plus: 100_000 },

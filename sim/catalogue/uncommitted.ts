@@ -5,13 +5,13 @@
 import type { Step } from '../run/scenario.ts'
 import { clientInA, clientInB, twoSites } from './sites.ts'
 
-export const cutOffLeader = {
+export const isolatedLeaderSetup = {
   world: 'etcd',
   seed: 17,
   description: { ...twoSites, clients: [{ ...clientInA, endpoints: ['m1'] }, clientInB] },
 } as const
 
-export const onlyTheLeaderHasIt: readonly Step[] = [
+export const unreplicatedWriteSteps: readonly Step[] = [
   {
     cue: 'm1 est leader. Son réseau va se couper au mauvais moment.',
     event: 'committed',

@@ -6,7 +6,7 @@ import type { Scenario } from '../run/scenario.ts'
 import { clientInA, twoSites } from './sites.ts'
 
 // `plus`: µs to wait after the step's event, or else after the previous step.
-const write = (value: string) => ({ act: { type: 'write', client: 'c1', key: 'x', value }, plus: 50_000 })
+const writeStep = (value: string) => ({ act: { type: 'write', client: 'c1', key: 'x', value }, plus: 50_000 })
 
 export const vmSnapshot: Scenario = {
   id: 'vm-snapshot',
@@ -15,8 +15,8 @@ export const vmSnapshot: Scenario = {
   seed: 17,
   description: { ...twoSites, clients: [clientInA] },
   story: [
-    { ...write('1'), event: 'committed', where: { member: 'm3', index: 1 } },
-    ...['2', '3', '4'].map(write),
+    { ...writeStep('1'), event: 'committed', where: { member: 'm3', index: 1 } },
+    ...['2', '3', '4'].map(writeStep),
     {
       cue: 'm3 est à jour : quatre écritures. Le snapshot de sa VM n’en a que deux.',
       event: 'applied',

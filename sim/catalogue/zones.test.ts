@@ -4,8 +4,7 @@ import { first, leadersOf, playScenario, valuesOf } from '../../test-support/pla
 import type { PlayedScenario } from '../../test-support/played.ts'
 
 const OK = 'ok'
-/** Latency of each request in a run, ms. */
-const timesOf = (run: PlayedScenario) =>
+const latenciesMsOf = (run: PlayedScenario) =>
   run.requests.map(
     (_, request) => (first(run, 'request-ended', { request }).at - first(run, 'request-sent', { request }).at) / 1_000,
   )
@@ -26,11 +25,11 @@ describe('one member per zone', () => {
     expect(run.events.filter(e => ['data-changed', 'conf-changed'].includes(e.event) && e.at > run.cues[0])).toEqual([])
   })
 
-  it('pays the third zone’s 20 ms only while A or B is down', () => {
-    const [together, withoutA, withoutB, withoutC] = timesOf(run)
-    for (const near of [together, withoutC]) expect(near).toBeLessThan(15)
-    for (const far of [withoutA, withoutB]) expect(far).toBeGreaterThan(20)
-    for (const far of [withoutA, withoutB]) expect(far).toBeLessThan(35)
+  it('adds the third zone’s 20 ms round trip only while A or B is down', () => {
+    const [allZonesUp, withoutA, withoutB, withoutC] = latenciesMsOf(run)
+    for (const latency of [allZonesUp, withoutC]) expect(latency).toBeLessThan(15)
+    for (const latency of [withoutA, withoutB]) expect(latency).toBeGreaterThan(20)
+    for (const latency of [withoutA, withoutB]) expect(latency).toBeLessThan(35)
   })
 
   it('needs no election after losing the follower in C', () => {
@@ -39,7 +38,7 @@ describe('one member per zone', () => {
   })
 })
 
-describe('2/2/1 layout', () => {
+describe('two members in A, two in B and one in C', () => {
   const run = playScenario('two-two-one')
 
   it('survives losing A, or C and one machine, but not two zones', () => {

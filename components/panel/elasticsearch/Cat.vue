@@ -11,7 +11,7 @@ const { view, which } = defineProps<{ view: ElasticView; which: CatEndpoint }>()
 const tables = stableItems(() => catTables(view, which))
 const title = computed(() => `_cat/${which}`)
 /** The health table is too wide, so it is transposed. */
-const upright = computed(() => which === 'health')
+const isTransposed = computed(() => which === 'health')
 </script>
 
 <template>
@@ -26,7 +26,7 @@ const upright = computed(() => which === 'health')
       :aria-label="`${title}, par ${t.master}`"
     >
       <p v-if="tables.length > 1">par {{ t.master }}</p>
-      <table v-if="upright" lang="en">
+      <table v-if="isTransposed" lang="en">
         <tbody>
           <tr v-for="(h, i) in t.headings" :key="h">
             <th scope="row">{{ h }}</th>

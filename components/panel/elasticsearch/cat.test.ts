@@ -6,9 +6,12 @@ import type { ElasticView } from '../../../sim/worlds/elasticsearch/view.ts'
 import { elasticsearch } from '../../../sim/worlds/elasticsearch/world.ts'
 import { catTables } from './cat.ts'
 
+/** Position of that step among the scenario's captions (cues). */
+const RELOCATION_CUE = 3
+
 it('lists a relocating copy once, with its destination, and counts it as active', () => {
   const run = openRun(elasticsearch, crowded)
-  const { view } = frameAt<ElasticView>(run, cueInstant(run, 3))
+  const { view } = frameAt<ElasticView>(run, cueInstant(run, RELOCATION_CUE))
   const [health] = catTables(view, 'health')
   const counts = Object.fromEntries(health.headings.map((name, i) => [name, health.rows[0][i]]))
   expect(counts).toMatchObject({ status: 'green', shards: '4', relo: '2', init: '0' })

@@ -1,11 +1,10 @@
-/** What `_cat` answers, as rows under Elasticsearch's own column names (reference, “cat APIs”). */
+/** Simulates the answers of Elasticsearch's `_cat` APIs, as rows under the real column names. */
 import type { ClusterView, ElasticView } from '../../../sim/worlds/elasticsearch/view.ts'
 
 export type CatEndpoint = 'health' | 'nodes' | 'shards'
 
 interface CatTable {
-  /** The request, with the columns it asks for. */
-  readonly line: string
+  readonly request: string
   readonly headings: readonly string[]
   readonly rows: readonly (readonly string[])[]
 }
@@ -17,25 +16,33 @@ const COLUMNS: Readonly<Record<CatEndpoint, readonly string[]>> = {
 }
 
 /** Returns one table per active master. Without a master, `_cat` does not respond. */
-export function catTables(view: ElasticView, which: CatEndpoint): readonly (CatTable & { readonly master: string })[] {
-  const headings = COLUMNS[which]
-  const line = `GET _cat/${which}?v&h=${headings.join(',')}`
-  return view.masters.map(cluster => ({ master: cluster.master, line, headings, rows: rowsOf(view, cluster, which) }))
+export function catTables(
+  view: ElasticView,
+  endpoint: CatEndpoint,
+): readonly (CatTable & { readonly master: string })[] {
+  const headings = COLUMNS[endpoint]
+  const request = `GET _cat/${endpoint}?v&h=${headings.join(',')}`
+  return view.masters.map(cluster => ({
+    master: cluster.master,
+    request,
+    headings,
+    rows: rowsOf(view, cluster, endpoint),
+  }))
 }
 
-function rowsOf(view: ElasticView, cluster: ClusterView, which: CatEndpoint): readonly (readonly string[])[] {
+function rowsOf(view: ElasticView, cluster: ClusterView, endpoint: CatEndpoint): readonly (readonly string[])[] {
   const members = view.nodes.filter(n => cluster.nodes.includes(n.name))
   const { shards } = cluster
-  const started = shards.filter(s => s.state === 'STARTED' || s.state === 'RELOCATING')
-  switch (which) {
+  const activeCopies = shards.filter(s => s.state === 'STARTED' || s.state === 'RELOCATING')
+  switch (endpoint) {
     case 'health':
       return [
         [
           cluster.health,
           String(members.length),
           String(members.filter(n => n.data).length),
-          String(started.length),
-          String(started.filter(s => s.prirep === 'p').length),
+          String(activeCopies.length),
+          String(activeCopies.filter(s => s.prirep === 'p').length),
           String(shards.filter(s => s.state === 'RELOCATING').length),
           String(shards.filter(s => s.state === 'INITIALIZING').length),
           String(shards.filter(s => s.state === 'UNASSIGNED').length),
@@ -49,7 +56,7 @@ function rowsOf(view: ElasticView, cluster: ClusterView, which: CatEndpoint): re
         String(s.shard),
         s.prirep,
         s.state,
-        started.includes(s) ? String(s.docs) : '',
+        activeCopies.includes(s) ? String(s.docs) : '',
         // Elasticsearch also prints the target's address and node id, which are not simulated.
         s.relocatingTo ? `${s.node} -> ${s.relocatingTo}` : s.node,
       ])

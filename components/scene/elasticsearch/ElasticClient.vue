@@ -6,7 +6,7 @@ import KitButton from '../kit/KitButton.vue'
 import KitIcon from '../kit/KitIcon.vue'
 import KitText from '../kit/KitText.vue'
 import type { Box } from '../kit/layout.ts'
-import { OUTCOMES, requestText } from './labels.ts'
+import { OUTCOME_LABELS, requestText } from './labels.ts'
 
 const { client, named, detail } = defineProps<{ client: ClientView; box: Box; named: boolean; detail: boolean }>()
 defineEmits<{ open: [] }>()
@@ -19,12 +19,12 @@ const FACES = {
   failed: { name: 'smiley-sad', tone: 'bad' },
 } as const
 
-const last = computed(() => client.requests.at(-1))
-const face = computed(() => FACES[last.value?.outcome ?? 'idle'])
+const lastRequest = computed(() => client.requests.at(-1))
+const face = computed(() => FACES[lastRequest.value?.outcome ?? 'idle'])
 const text = computed(() => {
-  if (!last.value) return named || detail ? client.name : 'aucune requête'
+  if (!lastRequest.value) return named || detail ? client.name : 'aucune requête'
   if (detail) return `${client.name} : ${client.requests.slice(-3).map(requestText).join(' ')}`
-  const answer = `${last.value.kind === 'index' ? 'écriture' : 'lecture'} ${OUTCOMES[last.value.outcome].word}`
+  const answer = `${lastRequest.value.kind === 'index' ? 'écriture' : 'lecture'} ${OUTCOME_LABELS[lastRequest.value.outcome].word}`
   return named ? `${client.name} : ${answer}` : answer
 })
 </script>
@@ -34,7 +34,7 @@ const text = computed(() => {
     <KitIcon v-bind="face" :x="box.x + 22" :y="box.y + box.height / 2" :size="52" />
     <KitText
       v-bind="{ text, x: box.x + 56, y: box.y + box.height / 2 - 2, width: box.width - 56, tone: face.tone }"
-      :size="detail || !last ? 24 : 36"
+      :size="detail || !lastRequest ? 24 : 36"
       anchor="start"
     />
   </KitButton>

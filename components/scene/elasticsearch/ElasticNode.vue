@@ -8,29 +8,30 @@ import KitIcon from '../kit/KitIcon.vue'
 import KitText from '../kit/KitText.vue'
 import KitThing from '../kit/KitThing.vue'
 import KitVoter from '../kit/KitVoter.vue'
-import { COPY_ROW } from './layout.ts'
-import type { NodePlace } from './layout.ts'
-import { copyText, describeNode, modeOf, voiceOf } from './labels.ts'
+import { COPY_ROW_HEIGHT } from './layout.ts'
+import type { NodePlacement } from './layout.ts'
+import { copyText, describeNode, modeLabel, voterLabel } from './labels.ts'
 
 const { node, committedTerm, singleShard, detail } = defineProps<{
   node: NodeView
-  place: NodePlace
+  place: NodePlacement
   /** A vote in a later term belongs to an election in progress. */
   committedTerm: number
   singleShard: boolean
+  /** Also shows the node's mode and each copy's document count. */
   detail: boolean
   highlight?: boolean
 }>()
 defineEmits<{ open: [] }>()
 
-const down = computed(() => node.status === 'down')
-const neverStarted = computed(() => down.value && node.term === 0)
-const voting = computed(() => node.mode === 'candidate' && node.votedFor !== '' && node.term > committedTerm)
+const isDown = computed(() => node.status === 'down')
+const hasNeverStarted = computed(() => isDown.value && node.term === 0)
+const isVoting = computed(() => node.mode === 'candidate' && node.votedFor !== '' && node.term > committedTerm)
 const label = computed(() => {
   if (!node.eligible) return node.name
-  if (down.value) return neverStarted.value ? 'à venir' : 'arrêté'
-  if (voting.value) return node.votedFor === node.name ? 'vote pour soi' : `pour ${node.votedFor}`
-  return node.votingOnly && node.voter ? 'témoin' : voiceOf(node)
+  if (isDown.value) return hasNeverStarted.value ? 'à venir' : 'arrêté'
+  if (isVoting.value) return node.votedFor === node.name ? 'vote pour soi' : `pour ${node.votedFor}`
+  return node.votingOnly && node.voter ? 'témoin' : voterLabel(node)
 })
 
 function copyLabel(copy: CopyView): string {
@@ -44,12 +45,16 @@ function copyLabel(copy: CopyView): string {
     <KitVoter
       v-if="node.eligible"
       v-bind="{ ...place.centre, name: node.name, r: place.radius, highlight }"
-      :lost="down && !neverStarted"
+      :lost="isDown && !hasNeverStarted"
       :leader="node.mode === 'master'"
       :learner="!node.voter"
-      :tone="node.mode === 'candidate' && !down ? 'vote' : 'ink'"
+      :tone="node.mode === 'candidate' && !isDown ? 'vote' : 'ink'"
     />
-    <KitThing v-else icon="hard-drives" v-bind="{ ...place.centre, size: place.radius * 1.6, lost: down, highlight }" />
+    <KitThing
+      v-else
+      icon="hard-drives"
+      v-bind="{ ...place.centre, size: place.radius * 1.6, lost: isDown, highlight }"
+    />
     <KitIcon
       v-if="node.status === 'paused'"
       name="pause"
@@ -60,11 +65,11 @@ function copyLabel(copy: CopyView): string {
       :text="label"
       v-bind="place.label"
       :lines="node.data ? 1 : place.labelLines"
-      :tone="voting && node.eligible ? 'vote' : 'ink'"
+      :tone="isVoting && node.eligible ? 'vote' : 'ink'"
     />
     <KitText
       v-if="detail"
-      :text="down ? voiceOf(node) : modeOf(node)"
+      :text="isDown ? voterLabel(node) : modeLabel(node)"
       v-bind="place.label"
       :y="place.label.y + 28"
       :size="20"
@@ -76,12 +81,12 @@ function copyLabel(copy: CopyView): string {
       class="copy"
       :text="copyLabel(copy)"
       :x="place.label.x"
-      :y="place.label.y + (i + 1) * COPY_ROW + (detail ? 20 : 0)"
+      :y="place.label.y + (i + 1) * COPY_ROW_HEIGHT + (detail ? 20 : 0)"
       :width="Math.min(place.label.width, place.box.width - 6)"
       :size="detail ? 20 : 24"
       :tone="copy.prirep === 'p' ? 'good' : 'ink'"
       :hollow="copy.state === 'INITIALIZING'"
-      :lost="down || copy.state === 'UNASSIGNED'"
+      :lost="isDown || copy.state === 'UNASSIGNED'"
       :highlight="copy.state === 'RELOCATING'"
       round
     />

@@ -38,7 +38,7 @@ const clients = stableItems(() => view.clients)
 const committedTerm = computed(() => view.cluster?.term ?? 0)
 const settings = stable(() => settingLines(view))
 const status = stable(() => statusLines(view, detail))
-const flights = computed(() =>
+const messagesInTransit = computed(() =>
   // `focus` names the nodes that the current caption is about. Messages would hide them.
   (focus && !detail ? [] : view.messages)
     .filter(message => matchesMessageMode(messages, message))
@@ -78,6 +78,6 @@ const open = createMenuOpener<Target>(emit, layout)
       :named="clients.length > 1"
       @open="open({ kind: 'client', name: client.name }, layout.anchors[client.name])"
     />
-    <KitMessage v-for="{ key, ...flight } in flights" :key="key" v-bind="flight" />
+    <KitMessage v-for="{ key, ...flight } in messagesInTransit" :key="key" v-bind="flight" />
   </SceneFrame>
 </template>

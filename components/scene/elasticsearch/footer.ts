@@ -1,12 +1,15 @@
-/** The texts under the Elasticsearch scene: the settings that explain the current state, and the cluster's status. */
+/**
+ * The texts under the drawing of an Elasticsearch cluster: the settings that explain the current state, and the
+ * cluster's status. A settings line of kind `changed` is highlighted.
+ */
 import { plural } from '../../../composables/plural.ts'
-import { ELECTION } from '../../../sim/worlds/elasticsearch/constants.ts'
+import { ELECTION_TIMING } from '../../../sim/worlds/elasticsearch/constants.ts'
 import type { ElasticView } from '../../../sim/worlds/elasticsearch/view.ts'
 import type { OutcomeLine, TerminalLine } from '../kit/text.ts'
-import { reachableVotes } from './verdict.ts'
-import { HEALTH } from './labels.ts'
+import { countReachableVoters } from './verdict.ts'
+import { HEALTH_LABELS } from './labels.ts'
 
-const AWARENESS = 'cluster.routing.allocation.awareness:'
+const AWARENESS_SETTING = 'cluster.routing.allocation.awareness:'
 const HEALTH_TONES = { green: 'good', yellow: 'warning', red: 'bad' } as const
 
 export function settingLines(view: ElasticView): TerminalLine[] {
@@ -16,12 +19,12 @@ export function settingLines(view: ElasticView): TerminalLine[] {
   if (indices.length === 0)
     return [
       { text: '# par défaut' },
-      { text: `cluster.election.initial_timeout: ${ELECTION.initial / 1_000}ms` },
-      { kind: 'changed', text: `cluster.election.back_off_time: ${ELECTION.backOff / 1_000}ms` },
+      { text: `cluster.election.initial_timeout: ${ELECTION_TIMING.initial / 1_000}ms` },
+      { kind: 'changed', text: `cluster.election.back_off_time: ${ELECTION_TIMING.backOff / 1_000}ms` },
     ]
   if (awareness && forcedZones.length > 0 && cluster?.health === 'yellow')
     return [
-      { text: AWARENESS },
+      { text: AWARENESS_SETTING },
       { text: '  attributes: zone' },
       { kind: 'changed', text: `  force.zone.values: ${forcedZones.join(',')}` },
     ]
@@ -35,15 +38,15 @@ export function settingLines(view: ElasticView): TerminalLine[] {
   return awareness
     ? [
         { text: `${request} ${body}` },
-        { kind: 'changed', text: AWARENESS },
+        { kind: 'changed', text: AWARENESS_SETTING },
         { kind: 'changed', text: '  attributes: zone' },
       ]
     : [{ text: request }, { kind: 'changed', text: body }]
 }
 
 export function statusLines(view: ElasticView, detail: boolean): OutcomeLine[] {
-  const size = view.clients.length > 0 ? 28 : 40
-  return [masterLine(view, detail), ...progressLines(view)].map(line => ({ ...line, size }))
+  const fontSize = view.clients.length > 0 ? 28 : 40
+  return [masterLine(view, detail), ...healthOrElectionLines(view)].map(line => ({ ...line, size: fontSize }))
 }
 
 function masterLine(view: ElasticView, detail: boolean): OutcomeLine {
@@ -53,25 +56,25 @@ function masterLine(view: ElasticView, detail: boolean): OutcomeLine {
   const master = masters[0]?.master ?? nodes.find(node => node.mode === 'master')?.name
   if (!master || !cluster) return { text: 'pas de master', tone: 'bad' }
   const { voters, term } = masters[0] ?? cluster
-  const votes = `${reachableVotes(view, voters)} voix sur ${voters.length}`
+  const votes = `${countReachableVoters(view, voters)} voix sur ${voters.length}`
   return { text: `${master} master${detail ? `, mandat ${term}` : ''} : ${votes}`, tone: 'good' }
 }
 
 /** Index health if there is a master, otherwise the state of the election. */
-function progressLines(view: ElasticView): OutcomeLine[] {
+function healthOrElectionLines(view: ElasticView): OutcomeLine[] {
   const { masters, cluster, nodes } = view
   if (!cluster) return []
   if (masters.length === 0) {
-    if (reachableVotes(view, cluster.voters) < cluster.quorum) return [{ text: 'quorum perdu', tone: 'bad' }]
-    const window = Math.max(...nodes.map(node => node.electionWindow))
-    return window > 0 ? [{ text: `prochain tirage : 0 à ${window / 1_000} ms` }] : []
+    if (countReachableVoters(view, cluster.voters) < cluster.quorum) return [{ text: 'quorum perdu', tone: 'bad' }]
+    const electionWindow = Math.max(...nodes.map(node => node.electionWindow))
+    return electionWindow > 0 ? [{ text: `prochain tirage : 0 à ${electionWindow / 1_000} ms` }] : []
   }
   const [{ health, shards }] = masters
   // Health stays green until the master notices the failure.
   const unreachable = shards.filter(copy => nodes.some(node => node.name === copy.node && node.status === 'down'))
   if (health === 'green' && unreachable.length > 0)
     return [{ text: plural(unreachable.length, 'copie injoignable', 'copies injoignables'), tone: 'warning' }]
-  const missing = shards.filter(copy => copy.state === 'UNASSIGNED').length
-  const reason = missing > 0 ? ` : ${plural(missing, 'copie manque', 'copies manquent')}` : ''
-  return shards.length > 0 ? [{ text: `index ${HEALTH[health]}${reason}`, tone: HEALTH_TONES[health] }] : []
+  const unassignedCount = shards.filter(copy => copy.state === 'UNASSIGNED').length
+  const reason = unassignedCount > 0 ? ` : ${plural(unassignedCount, 'copie manque', 'copies manquent')}` : ''
+  return shards.length > 0 ? [{ text: `index ${HEALTH_LABELS[health]}${reason}`, tone: HEALTH_TONES[health] }] : []
 }

@@ -1,9 +1,12 @@
-/** Places Elasticsearch's nodes in a grid inside their sites, and the status and clients in the footer. */
+/**
+ * Places Elasticsearch's nodes in a grid inside their sites, and the status and clients in the footer. Numbers are SVG
+ * units. `portrait` is the phone layout; `detail` adds a line of text under each node.
+ */
 import type { ElasticView } from '../../../sim/worlds/elasticsearch/view.ts'
 import { centreOf, grid, interiorOf, sceneLayout } from '../kit/layout.ts'
 import type { Box, Point } from '../kit/layout.ts'
 
-export interface NodePlace {
+export interface NodePlacement {
   readonly box: Box
   readonly centre: Point
   readonly radius: number
@@ -13,33 +16,34 @@ export interface NodePlace {
   readonly labelLines: number
 }
 
-export const COPY_ROW = 44
-const CLIENT_ROW = 46
+export const COPY_ROW_HEIGHT = 44
+const CLIENT_ROW_HEIGHT = 46
 
 export function elasticLayout(view: ElasticView, portrait: boolean, detail: boolean) {
   const nodesIn = (site: string) => view.nodes.filter(node => node.site === site)
-  const longNames = view.nodes.some(node => node.name.length > 8)
-  const columns = longNames ? (portrait ? 1 : 2) : 3
-  const radius = portrait && !longNames ? 34 : 48
-  const shards = view.indices.reduce((sum, index) => sum + index.shards, 0)
-  const copyRows = (site: string) => (nodesIn(site).some(node => node.data) ? shards : 0)
+  const hasLongNames = view.nodes.some(node => node.name.length > 8)
+  const columnCount = hasLongNames ? (portrait ? 1 : 2) : 3
+  const radius = portrait && !hasLongNames ? 34 : 48
+  const shardCount = view.indices.reduce((sum, index) => sum + index.shards, 0)
+  const copyRows = (site: string) => (nodesIn(site).some(node => node.data) ? shardCount : 0)
   const rowHeight = (site: string) =>
     portrait
-      ? Math.max(3 * radius + 2, 60 + COPY_ROW * copyRows(site))
-      : (detail ? 232 : 208) + COPY_ROW * copyRows(site)
-  const clientsHeight = CLIENT_ROW * view.clients.length
+      ? Math.max(3 * radius + 2, 60 + COPY_ROW_HEIGHT * copyRows(site))
+      : (detail ? 232 : 208) + COPY_ROW_HEIGHT * copyRows(site)
+  const clientsHeight = CLIENT_ROW_HEIGHT * view.clients.length
   const scene = sceneLayout(view.sites, {
     portrait,
-    shareOf: site => (view.sites.length === 2 ? 1 : 0.5 + Math.min(columns, nodesIn(site).length)),
-    heightOf: site => Math.ceil(nodesIn(site).length / columns) * rowHeight(site),
+    shareOf: site => (view.sites.length === 2 ? 1 : 0.5 + Math.min(columnCount, nodesIn(site).length)),
+    heightOf: site => Math.ceil(nodesIn(site).length / columnCount) * rowHeight(site),
     footer: Math.max(120, 64 + clientsHeight),
   })
 
-  const nodes: Record<string, NodePlace> = {}
+  const nodes: Record<string, NodePlacement> = {}
+  /** Where messages start and end, and where menus open, by node or client name. */
   const anchors: Record<string, Point> = {}
   for (const site of view.sites) {
     const members = nodesIn(site)
-    grid(interiorOf(scene.sites[site]), members.length, Math.min(columns, members.length)).forEach((box, i) => {
+    grid(interiorOf(scene.sites[site]), members.length, Math.min(columnCount, members.length)).forEach((box, i) => {
       nodes[members[i].name] = placeNode(box, radius, portrait)
       anchors[members[i].name] = nodes[members[i].name].centre
     })
@@ -47,10 +51,10 @@ export function elasticLayout(view: ElasticView, portrait: boolean, detail: bool
   const status = { ...scene.result, height: scene.result.height - clientsHeight }
   const clients = grid({ ...status, y: status.y + status.height, height: clientsHeight }, view.clients.length, 1)
   view.clients.forEach(({ name }, i) => (anchors[name] = centreOf(clients[i])))
-  return { ...scene, nodes, anchors, status, clients, singleShard: shards === 1 }
+  return { ...scene, nodes, anchors, status, clients, singleShard: shardCount === 1 }
 }
 
-function placeNode(box: Box, radius: number, portrait: boolean): NodePlace {
+function placeNode(box: Box, radius: number, portrait: boolean): NodePlacement {
   if (portrait) {
     const width = Math.min(260, box.width - 84)
     const label = { x: box.x + 2 * radius + 10 + width / 2, y: box.y + 38, width }

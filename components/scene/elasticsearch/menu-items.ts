@@ -1,4 +1,7 @@
-/** Context menu items of the Elasticsearch scene. */
+/**
+ * Context menus of the drawn Elasticsearch cluster. A target is what the user clicks: a node, site, link or client.
+ * Items with `more: true` are in the menu's secondary section.
+ */
 import type { ElasticView } from '../../../sim/worlds/elasticsearch/view.ts'
 import type { MenuItem, ActionItem } from '../../stage/renderer.ts'
 import {
@@ -16,8 +19,8 @@ import type { TargetOf } from '../topology/menu-items.ts'
 
 export type Target = TargetOf<'node' | 'client'>
 
-/** Selectable round-trip times between sites, ms. */
-const ROUND_TRIPS = [2, 40, 100]
+/** Round-trip times that the user can set between two sites. */
+const ROUND_TRIPS_MS = [2, 40, 100]
 
 export function targetsOf({ nodes, sites, links, clients }: ElasticView): readonly Target[] {
   return [
@@ -43,11 +46,12 @@ export function menuItemsFor(view: ElasticView, target: Target): readonly MenuIt
     case 'link':
       return [
         ...linkItems(linkBetween(view.links, target)),
-        ...ROUND_TRIPS.map(ms =>
+        ...ROUND_TRIPS_MS.map(ms =>
           secondaryItem(`Latence de ${ms}\u00a0ms aller-retour`, {
             type: 'delay',
             from: target.from,
             to: target.to,
+            // One-way delay, µs.
             latency: (ms * 1_000) / 2,
           }),
         ),
@@ -59,11 +63,11 @@ export function menuItemsFor(view: ElasticView, target: Target): readonly MenuIt
 
 function clientItems({ clients, nodes }: ElasticView, client: string): readonly ActionItem[] {
   const site = clients.find(c => c.name === client)?.site
-  const near = nodes.filter(n => n.site === site && n.status !== 'down')
+  const nodesOnSameSite = nodes.filter(n => n.site === site && n.status !== 'down')
   return [
     { label: 'Écrire un document', action: { type: 'index', client } },
     { label: 'Compter les documents', action: { type: 'count', client } },
-    ...near.flatMap(({ name: node }): ActionItem[] => [
+    ...nodesOnSameSite.flatMap(({ name: node }): ActionItem[] => [
       { label: `Écrire par ${node}`, action: { type: 'index', client, node }, more: true },
       { label: `Compter par ${node}`, action: { type: 'count', client, node }, more: true },
     ]),

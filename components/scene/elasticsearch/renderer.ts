@@ -11,7 +11,7 @@ import { verdictOf } from './verdict.ts'
 import { describeScene } from './labels.ts'
 
 const Cat = defineAsyncComponent(() => import('../../panel/elasticsearch/Cat.vue'))
-const cat = (which: 'health' | 'nodes' | 'shards'): PanelDefinition<ElasticView> => ({
+const catPanel = (which: 'health' | 'nodes' | 'shards'): PanelDefinition<ElasticView> => ({
   id: `cat-${which}`,
   title: `_cat/${which}`,
   component: Cat,
@@ -20,7 +20,7 @@ const cat = (which: 'health' | 'nodes' | 'shards'): PanelDefinition<ElasticView>
 
 export const renderer: Renderer<ElasticView, Target> = {
   scene: ElasticScene,
-  panels: [cat('health'), cat('nodes'), cat('shards')],
+  panels: [catPanel('health'), catPanel('nodes'), catPanel('shards')],
   targetsOf,
   titleOf,
   menuItemsFor,

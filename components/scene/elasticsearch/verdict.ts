@@ -1,4 +1,4 @@
-/** The status of an Elasticsearch cluster, displayed above the scene on pages. */
+/** The verdict on an Elasticsearch cluster: a one-line French status with a colour, displayed above its drawing. */
 import type { ElasticView } from '../../../sim/worlds/elasticsearch/view.ts'
 import type { Verdict } from '../../stage/renderer.ts'
 
@@ -13,7 +13,7 @@ export function verdictOf(view: ElasticView): Verdict {
     }
   if (masters.length === 0) {
     if (cluster === null) return { tone: 'waiting', headline: 'Pas encore de master', detail: 'on vote' }
-    const votes = reachableVotes(view, cluster.voters)
+    const votes = countReachableVoters(view, cluster.voters)
     if (votes < cluster.quorum)
       return {
         tone: 'bad',
@@ -35,7 +35,7 @@ export function verdictOf(view: ElasticView): Verdict {
 }
 
 /** Returns the largest number of running voters reachable from any one site. */
-export function reachableVotes({ sites, nodes, links }: ElasticView, voters: readonly string[]): number {
+export function countReachableVoters({ sites, nodes, links }: ElasticView, voters: readonly string[]): number {
   const areConnected = (a: string, b: string) =>
     a === b || links.some(l => l.cut === 'none' && ((l.from === a && l.to === b) || (l.from === b && l.to === a)))
   return Math.max(

@@ -1,4 +1,4 @@
-/** The master fails. The seed makes both survivors stand at once, so the first election fails and is retried. */
+/** The master fails. The seed makes both survivors campaign at once, so the first election fails and is retried. */
 import type { Scenario } from '../../run/scenario.ts'
 
 const ZONES = ['A', 'B', 'C']

@@ -3,9 +3,9 @@
  * voting configuration shrinks to three and the last two nodes keep a quorum.
  */
 import type { Scenario } from '../../run/scenario.ts'
-import { zonesOf } from './sites.ts'
+import { twoSiteCluster } from './sites.ts'
 
-const description = { ...zonesOf(3, 2), settings: { awareness: true, delayedTimeout: 5_000_000 } }
+const description = { ...twoSiteCluster(3, 2), settings: { awareness: true, delayedTimeout: 5_000_000 } }
 
 export const allAtOnce: Scenario = {
   id: 'es-all-at-once',
@@ -15,6 +15,7 @@ export const allAtOnce: Scenario = {
   description,
   story: [
     // `plus`: µs to wait after the step's event, or else after the previous step.
+    // `primary: 0` selects a replica, not the primary.
     { cue: 'Cinq votants : il faut trois voix.', event: 'shard-started', where: { primary: 0 }, plus: 1_000_000 },
     { act: { type: 'lose-site', site: 'A' }, plus: 300_000 },
     {

@@ -3,9 +3,9 @@
  * master and acknowledge writes.
  */
 import type { Scenario } from '../../run/scenario.ts'
-import { zonesOf } from './sites.ts'
+import { twoSiteCluster } from './sites.ts'
 
-const { nodes, ...rest } = zonesOf(1, 1)
+const { nodes, ...cluster } = twoSiteCluster(1, 1)
 
 export const minimumMasterNodes: Scenario = {
   id: 'es-minimum-master-nodes',
@@ -13,7 +13,7 @@ export const minimumMasterNodes: Scenario = {
   world: 'elasticsearch',
   seed: 3,
   description: {
-    ...rest,
+    ...cluster,
     nodes: nodes.map((n, i) => ({ ...n, startAt: i * 1_000_000 })),
     settings: { minimumMasterNodes: 1, delayedTimeout: 5_000_000 },
   },
@@ -21,6 +21,7 @@ export const minimumMasterNodes: Scenario = {
     {
       cue: 'Contre-modèle d’avant la version 7 : minimum_master_nodes vaut 1 au lieu de 2.',
       event: 'shard-started',
+      // A replica, not the primary.
       where: { primary: 0 },
       // `plus`: µs to wait after the step's event, or else after the previous step.
       plus: 500_000,

@@ -1,7 +1,7 @@
 /** Clusters shared by the Elasticsearch scenarios. RTT is 0.5 ms inside a site and 5 ms between sites. */
 import type { ElasticDescription } from '../../worlds/elasticsearch/description.ts'
 
-const logs = { name: 'logs', shards: 1, replicas: 1 } as const
+const LOGS_INDEX = { name: 'logs', shards: 1, replicas: 1 } as const
 
 /** Zones A and B each have one master-eligible node and two data nodes. The tiebreaker in C is not started. */
 export const twoZones = {
@@ -16,16 +16,16 @@ export const twoZones = {
     { name: 'b2', site: 'B', roles: ['data'] },
     { name: 'tb', site: 'C', roles: ['master', 'voting_only'], startAt: null },
   ],
-  indices: [logs],
+  indices: [LOGS_INDEX],
   clients: [{ name: 'cB', site: 'B', nodes: ['b1', 'b2'] }],
   settings: { awareness: true, forcedZones: ['A', 'B'] },
 } satisfies ElasticDescription
 
-/** A cluster with `a` master-eligible data nodes on A, `b` on B, and a client on each site. */
-export function zonesOf(a: number, b: number): ElasticDescription {
-  const names = (site: string, count: number) =>
+/** A cluster with master-eligible data nodes on A and B, and a client on each site. */
+export function twoSiteCluster(countOnA: number, countOnB: number): ElasticDescription {
+  const nodeNames = (site: string, count: number) =>
     Array.from({ length: count }, (_, i) => `es-${site.toLowerCase()}${i + 1}`)
-  const [onA, onB] = [names('A', a), names('B', b)]
+  const [onA, onB] = [nodeNames('A', countOnA), nodeNames('B', countOnB)]
   return {
     sites: [{ name: 'A' }, { name: 'B' }],
     links: [],
@@ -33,7 +33,7 @@ export function zonesOf(a: number, b: number): ElasticDescription {
       ...onA.map(name => ({ name, site: 'A', roles: ['master', 'data'] as const })),
       ...onB.map(name => ({ name, site: 'B', roles: ['master', 'data'] as const })),
     ],
-    indices: [logs],
+    indices: [LOGS_INDEX],
     clients: [
       { name: 'cA', site: 'A', nodes: onA, timeout: 10_000_000 },
       { name: 'cB', site: 'B', nodes: onB, timeout: 10_000_000 },

@@ -1,17 +1,18 @@
 /** Two master-eligible nodes on A, one on B: the cluster survives the loss of the small zone only. */
 import type { Scenario } from '../../run/scenario.ts'
-import { zonesOf } from './sites.ts'
+import { twoSiteCluster } from './sites.ts'
 
 export const twoOne: Scenario = {
   id: 'es-two-one',
   title: 'Elasticsearch 2+1 : seule la petite zone peut tomber',
   world: 'elasticsearch',
   seed: 2,
-  description: zonesOf(2, 1),
+  description: twoSiteCluster(2, 1),
   story: [
     {
       cue: 'Trois votants : deux sur A, un sur B. Il faut deux voix.',
       event: 'shard-started',
+      // A replica, not the primary.
       where: { primary: 0 },
       // `plus`: µs to wait after the step's event, or else after the previous step.
       plus: 500_000,

@@ -3,9 +3,9 @@
  * same cluster with different random node ids, so a different site survives.
  */
 import type { Scenario } from '../../run/scenario.ts'
-import { zonesOf } from './sites.ts'
+import { twoSiteCluster } from './sites.ts'
 
-const description = { ...zonesOf(2, 2), settings: { awareness: true, delayedTimeout: 20_000_000 } }
+const description = { ...twoSiteCluster(2, 2), settings: { awareness: true, delayedTimeout: 20_000_000 } }
 
 export const twoTwoB: Scenario = {
   id: 'es-two-two-b',
@@ -17,6 +17,7 @@ export const twoTwoB: Scenario = {
     {
       cue: 'Quatre éligibles, trois votants : un nœud de A est écarté. Personne ne l’a choisi.',
       event: 'shard-started',
+      // A replica, not the primary.
       where: { primary: 0 },
       // `plus`: µs to wait after the step's event, or else after the previous step.
       plus: 500_000,

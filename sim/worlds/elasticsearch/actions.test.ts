@@ -45,7 +45,7 @@ it.each<[string, unknown]>([
   ['unknown-node', { type: 'count', client: 'k', node: 'z' }],
   ['node-down', { type: 'index', client: 'k', node: 'b' }],
   ['unknown-action', { type: 'reboot' }],
-])('%s: %j', (reason, action) => {
+])('refuses with %s, and changes nothing: %j', (reason, action) => {
   const engine = startDegradedCluster()
   const { state, kernel } = engine
   // The hash of the events recorded so far, and a copy of the whole simulation state.

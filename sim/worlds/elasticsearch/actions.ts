@@ -7,7 +7,7 @@ import { refuse } from '../../kernel/refusals.ts'
 import type { Kernel, Refusal } from '../../kernel/world.ts'
 import { startRequest } from './clients.ts'
 import { startCoordinator } from './elections.ts'
-import { Code, recordEvent } from './events.ts'
+import { EventCode, recordEvent } from './events.ts'
 import type { ElasticState, NodeState } from './state.ts'
 import { disconnectAll, isUp } from './transport.ts'
 import { StopReason } from './enums.ts'
@@ -38,38 +38,38 @@ function topologyOf(state: ElasticState, kernel: Kernel): Topology<'node'> {
     kernel,
     network,
     machine: 'node',
-    codes: Code,
+    codes: EventCode,
     firstId: 1,
-    stop: (i, powerLoss) => stop(state, kernel, nodes[i], powerLoss),
+    stop: (i, isPowerLoss) => stopNode(state, kernel, nodes[i], isPowerLoss),
     start(i) {
-      start(state, kernel, nodes[i])
+      startNode(state, kernel, nodes[i])
       return null
     },
     recordDelay: ([[from, to]], latency, jitter) =>
-      recordEvent(kernel, Code.LinkSet, network.endpoints[from].site, network.endpoints[to].site, latency, jitter),
+      recordEvent(kernel, EventCode.LinkSet, network.endpoints[from].site, network.endpoints[to].site, latency, jitter),
   }
 }
 
 /** Starts a process from its persisted state. Connections to the previous process are reset. */
-export function start(state: ElasticState, kernel: Kernel, node: NodeState): void {
+export function startNode(state: ElasticState, kernel: Kernel, node: NodeState): void {
   const process = kernel.processes[node.index]
   process.status = ProcessStatus.Up
   // `life` counts the process's starts; timers set during an earlier life never fire.
   process.life++
-  node.poweredOff = false
-  for (const copy of node.copies) Object.assign(copy, { active: false, primary: false, started: false })
-  recordEvent(kernel, Code.Started, node.index + 1, process.life, node.term, node.accepted.version)
+  node.isPoweredOff = false
+  for (const copy of node.copies) Object.assign(copy, { isOpen: false, isPrimary: false, isStarted: false })
+  recordEvent(kernel, EventCode.Started, node.index + 1, process.life, node.term, node.acceptedState.version)
   if (process.life > 1) disconnectAll(state, kernel, node.index)
   startCoordinator(state, kernel, node)
 }
 
 /** A killed process closes its connections. After a power loss, peers only notice through timeouts. */
-function stop(state: ElasticState, kernel: Kernel, node: NodeState, powerLoss: boolean): void {
+function stopNode(state: ElasticState, kernel: Kernel, node: NodeState, isPowerLoss: boolean): void {
   const process = kernel.processes[node.index]
   process.status = ProcessStatus.Down
   process.waiting = []
-  recordEvent(kernel, Code.Stopped, node.index + 1, powerLoss ? StopReason.SiteLost : StopReason.Killed)
-  if (powerLoss) node.poweredOff = true
+  recordEvent(kernel, EventCode.Stopped, node.index + 1, isPowerLoss ? StopReason.SiteLost : StopReason.Killed)
+  if (isPowerLoss) node.isPoweredOff = true
   else disconnectAll(state, kernel, node.index)
 }
 

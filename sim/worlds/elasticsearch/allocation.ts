@@ -1,22 +1,27 @@
 /**
- * Updates the master's routing table: promotes an in-sync replica when a primary is lost and allocates unassigned
- * copies.
+ * Updates the routing table of the master (`leader`): promotes an in-sync replica when a primary is lost and allocates
+ * unassigned copies.
+ *
+ * `kernel` holds the virtual clock, the timers and the event log. Events number nodes from 1, hence `index + 1`.
  *
  * Sources: Elasticsearch reference, “Cluster-level shard allocation and routing settings” and “Delaying allocation when
- * a node leaves”; AllocationService.
+ * a node leaves”; Java class AllocationService.
  */
 import { schedule } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { lightestNode } from './balancer.ts'
-import { candidatesFor, findPromotableReplica } from './deciders.ts'
-import { Code, recordEvent } from './events.ts'
+import { candidateNodesFor, findPromotableReplica } from './deciders.ts'
+import { EventCode, recordEvent } from './events.ts'
 import { cancelRelocation, completeRelocation, startRelocations } from './relocation.ts'
-import { CopyStatus, ScheduledKind, isRelocationTarget, NOBODY, relocationTargetOf, shardKey } from './state.ts'
+import { CopyStatus, ScheduledKind, isRelocationTarget, NO_NODE, relocationTargetOf, toShardKey } from './state.ts'
 import type { ClusterState, Copy, ElasticState, NodeState, Shard, Task } from './state.ts'
 import { send } from './transport.ts'
 import { Health, UnassignedReason } from './enums.ts'
 
-const UNASSIGNED = { node: NOBODY, status: CopyStatus.Unassigned, allocation: 0, delayedUntil: 0 } as const
+const UNASSIGNED = { node: NO_NODE, status: CopyStatus.Unassigned, allocationId: 0, delayedUntil: 0 } as const
+
+/** At least the number of `UnassignedReason`s, so that each (shard, reason) pair has its own key. */
+const LOG_KEYS_PER_SHARD = 8
 
 /** Green if all copies are active, yellow if all primaries are, otherwise red. */
 export function healthOf({ shards }: ClusterState): number {
@@ -24,7 +29,7 @@ export function healthOf({ shards }: ClusterState): number {
 }
 
 export function healthOfShard({ copies }: Shard): number {
-  if (!copies.some(c => c.primary && c.status === CopyStatus.Started)) return Health.Red
+  if (!copies.some(c => c.isPrimary && c.status === CopyStatus.Started)) return Health.Red
   return copies.every(c => c.status === CopyStatus.Started || isRelocationTarget(c)) ? Health.Green : Health.Yellow
 }
 
@@ -33,31 +38,31 @@ export function applyRoutingTasks(
   state: ElasticState,
   kernel: Kernel,
   leader: NodeState,
-  before: ClusterState,
+  cluster: ClusterState,
   tasks: readonly Task[],
 ): ClusterState {
-  let { shards } = before
+  let { shards } = cluster
   for (const task of tasks) {
-    if (task.kind === 'create') shards = addIndex(state, kernel, leader, shards, task.index)
+    if (task.kind === 'create') shards = addIndex(state, kernel, leader, shards, task.indexId)
     else if (task.kind === 'started')
-      shards = updateShard(shards, task.shard, s => startCopy(kernel, leader, s, task.allocation))
-    else if (task.kind === 'failed') shards = updateShard(shards, task.shard, s => failCopy(kernel, leader, s, task))
+      shards = updateShard(shards, task.shardKey, s => startCopy(kernel, leader, s, task.allocationId))
+    else if (task.kind === 'failed') shards = updateShard(shards, task.shardKey, s => failCopy(kernel, leader, s, task))
   }
-  const gone = (copy: Copy) => copy.node !== NOBODY && !before.nodes.includes(copy.node)
-  if (shards.some(s => s.copies.some(gone))) {
-    const until = kernel.now + state.settings.delayedTimeout
-    shards = shards.map(s => (s.copies.some(gone) ? unassignCopies(kernel, leader, s, gone, until) : s))
+  const isLost = (copy: Copy) => copy.node !== NO_NODE && !cluster.nodes.includes(copy.node)
+  if (shards.some(s => s.copies.some(isLost))) {
+    const delayedUntil = kernel.now + state.settings.delayedTimeout
+    shards = shards.map(s => (s.copies.some(isLost) ? unassignCopies(kernel, leader, s, isLost, delayedUntil) : s))
   }
   // A newly unassigned copy may have data on any node, so the cached store listings are fetched again.
-  if (shards !== before.shards) {
-    leader.stores = state.nodes.map(() => null)
+  if (shards !== cluster.shards) {
+    leader.storedCopiesByNode = state.nodes.map(() => null)
     leader.loggedUnassigned = []
   }
-  return { ...before, shards }
+  return { ...cluster, shards }
 }
 
-function updateShard(shards: readonly Shard[], key: number, update: (shard: Shard) => Shard): readonly Shard[] {
-  const next = shards.map(s => (shardKey(s.index, s.no) === key ? update(s) : s))
+function updateShard(shards: readonly Shard[], shardKey: number, update: (shard: Shard) => Shard): readonly Shard[] {
+  const next = shards.map(s => (toShardKey(s.indexId, s.shardId) === shardKey ? update(s) : s))
   return next.every((s, i) => s === shards[i]) ? shards : next
 }
 
@@ -66,25 +71,42 @@ function addIndex(
   kernel: Kernel,
   leader: NodeState,
   shards: readonly Shard[],
-  index: number,
+  indexId: number,
 ): readonly Shard[] {
-  if (shards.some(s => s.index === index)) return shards
-  recordEvent(kernel, Code.IndexCreated, leader.index + 1, index)
-  const { shards: count, replicas } = state.indices[index]
-  const copies = Array.from({ length: replicas + 1 }, (_, i): Copy => ({ ...UNASSIGNED, primary: i === 0 }))
-  return [...shards, ...Array.from({ length: count }, (_, no): Shard => ({ index, no, term: 0, inSync: [], copies }))]
+  if (shards.some(s => s.indexId === indexId)) return shards
+  recordEvent(kernel, EventCode.IndexCreated, leader.index + 1, indexId)
+  const { shards: shardCount, replicas } = state.indices[indexId]
+  const copies = Array.from({ length: replicas + 1 }, (_, i): Copy => ({ ...UNASSIGNED, isPrimary: i === 0 }))
+  return [
+    ...shards,
+    ...Array.from({ length: shardCount }, (_, shardId): Shard => ({
+      indexId,
+      shardId,
+      primaryTerm: 0,
+      inSyncIds: [],
+      copies,
+    })),
+  ]
 }
 
-function startCopy(kernel: Kernel, leader: NodeState, shard: Shard, allocation: number): Shard {
-  const copy = shard.copies.find(c => c.allocation === allocation && c.status === CopyStatus.Initializing)
+function startCopy(kernel: Kernel, leader: NodeState, shard: Shard, allocationId: number): Shard {
+  const copy = shard.copies.find(c => c.allocationId === allocationId && c.status === CopyStatus.Initializing)
   if (!copy) return shard
   if (isRelocationTarget(copy)) return completeRelocation(kernel, leader, shard, copy)
-  recordEvent(kernel, Code.ShardStarted, leader.index + 1, shard.index, shard.no, copy.node + 1, copy.primary ? 1 : 0)
+  recordEvent(
+    kernel,
+    EventCode.ShardStarted,
+    leader.index + 1,
+    shard.indexId,
+    shard.shardId,
+    copy.node + 1,
+    copy.isPrimary ? 1 : 0,
+  )
   const copies = shard.copies.map(c => (c === copy ? { ...c, status: CopyStatus.Started } : c))
-  const next = { ...shard, copies, inSync: [...new Set([...shard.inSync, allocation])] }
+  const next = { ...shard, copies, inSyncIds: [...new Set([...shard.inSyncIds, allocationId])] }
   if (healthOfShard(next) !== Health.Green) return next
   // Nodes delete their leftover data of a green shard, so those copies must leave the in-sync set.
-  return { ...next, inSync: next.inSync.filter(id => copies.some(c => c.allocation === id)) }
+  return { ...next, inSyncIds: next.inSyncIds.filter(id => copies.some(c => c.allocationId === id)) }
 }
 
 /**
@@ -95,14 +117,14 @@ function failCopy(
   kernel: Kernel,
   leader: NodeState,
   shard: Shard,
-  { allocation, stale, reporter }: Extract<Task, { kind: 'failed' }>,
+  { allocationId, isStale, reporter }: Extract<Task, { kind: 'failed' }>,
 ): Shard {
   // A former primary's writes are rejected by up-to-date copies, so its reports must be ignored.
-  if (stale && !shard.copies.some(c => c.primary && c.node === reporter)) return shard
-  const copy = shard.copies.find(c => c.allocation === allocation)
-  if ((stale && copy?.primary) || (!copy && !(stale && shard.inSync.includes(allocation)))) return shard
-  const rest = copy ? unassignCopies(kernel, leader, shard, c => c === copy, 0) : shard
-  return stale ? { ...rest, inSync: rest.inSync.filter(a => a !== allocation) } : rest
+  if (isStale && !shard.copies.some(c => c.isPrimary && c.node === reporter)) return shard
+  const copy = shard.copies.find(c => c.allocationId === allocationId)
+  if ((isStale && copy?.isPrimary) || (!copy && !(isStale && shard.inSyncIds.includes(allocationId)))) return shard
+  const updated = copy ? unassignCopies(kernel, leader, shard, c => c === copy, 0) : shard
+  return isStale ? { ...updated, inSyncIds: updated.inSyncIds.filter(a => a !== allocationId) } : updated
 }
 
 /** Unassigns copies. If the primary is one of them, promotes an in-sync replica and cancels recoveries. */
@@ -110,88 +132,113 @@ function unassignCopies(
   kernel: Kernel,
   leader: NodeState,
   shard: Shard,
-  gone: (copy: Copy) => boolean,
+  isLost: (copy: Copy) => boolean,
   delayedUntil: number,
 ): Shard {
-  const by = leader.index + 1
-  const lostPrimary = shard.copies.some(c => c.primary && gone(c))
-  const cancelledTarget = shard.copies.find(c => isRelocationTarget(c) && (lostPrimary || gone(c)))
+  const masterEventId = leader.index + 1
+  const isPrimaryLost = shard.copies.some(c => c.isPrimary && isLost(c))
+  const cancelledTarget = shard.copies.find(c => isRelocationTarget(c) && (isPrimaryLost || isLost(c)))
   if (cancelledTarget)
-    return unassignCopies(kernel, leader, cancelRelocation(kernel, leader, shard, cancelledTarget), gone, delayedUntil)
+    return unassignCopies(
+      kernel,
+      leader,
+      cancelRelocation(kernel, leader, shard, cancelledTarget),
+      isLost,
+      delayedUntil,
+    )
   const copies = shard.copies.flatMap((c): Copy | [] => {
     // The target of a lost replica takes its place and continues as an ordinary recovery.
-    if (shard.copies.some(source => source.allocation === c.replaces && gone(source)))
-      return { ...c, replaces: undefined }
-    if (!gone(c) && !(lostPrimary && c.status === CopyStatus.Initializing)) return c
-    const replaced = relocationTargetOf(shard, c) !== undefined
-    const delay = !replaced && c.status === CopyStatus.Started && delayedUntil > kernel.now ? delayedUntil : 0
+    if (shard.copies.some(source => source.allocationId === c.sourceAllocationId && isLost(source)))
+      return { ...c, sourceAllocationId: undefined }
+    if (!isLost(c) && !(isPrimaryLost && c.status === CopyStatus.Initializing)) return c
+    const hasRelocationTarget = relocationTargetOf(shard, c) !== undefined
+    const copyDelayedUntil =
+      !hasRelocationTarget && c.status === CopyStatus.Started && delayedUntil > kernel.now ? delayedUntil : 0
     recordEvent(
       kernel,
-      Code.ShardUnassigned,
-      by,
-      shard.index,
-      shard.no,
+      EventCode.ShardUnassigned,
+      masterEventId,
+      shard.indexId,
+      shard.shardId,
       c.node + 1,
-      c.primary ? 1 : 0,
-      delay === 0 ? 0 : delay - kernel.now,
+      c.isPrimary ? 1 : 0,
+      copyDelayedUntil === 0 ? 0 : copyDelayedUntil - kernel.now,
     )
-    return replaced ? [] : { ...UNASSIGNED, primary: c.primary, delayedUntil: delay }
+    return hasRelocationTarget ? [] : { ...UNASSIGNED, isPrimary: c.isPrimary, delayedUntil: copyDelayedUntil }
   })
-  const promoted = lostPrimary ? findPromotableReplica(shard, copies) : -1
-  if (promoted < 0) return { ...shard, copies }
-  recordEvent(kernel, Code.ShardPromoted, by, shard.index, shard.no, copies[promoted].node + 1)
-  return { ...shard, term: shard.term + 1, copies: copies.map((c, i) => ({ ...c, primary: i === promoted })) }
+  const promotedPosition = isPrimaryLost ? findPromotableReplica(shard, copies) : -1
+  if (promotedPosition < 0) return { ...shard, copies }
+  recordEvent(
+    kernel,
+    EventCode.ShardPromoted,
+    masterEventId,
+    shard.indexId,
+    shard.shardId,
+    copies[promotedPosition].node + 1,
+  )
+  return {
+    ...shard,
+    primaryTerm: shard.primaryTerm + 1,
+    copies: copies.map((c, i) => ({ ...c, isPrimary: i === promotedPosition })),
+  }
 }
 
 /** Allocates every unassigned copy that can be allocated now, then starts relocations. */
-export function reroute(state: ElasticState, kernel: Kernel, leader: NodeState, before: ClusterState): ClusterState {
-  let { shards, allocations } = before
-  before.shards.forEach((_, at) => {
-    for (const [position, copy] of shards[at].copies.entries()) {
+export function reroute(state: ElasticState, kernel: Kernel, leader: NodeState, cluster: ClusterState): ClusterState {
+  let { shards, lastAllocationId } = cluster
+  cluster.shards.forEach((_, shardPosition) => {
+    for (const [position, copy] of shards[shardPosition].copies.entries()) {
       if (copy.status !== CopyStatus.Unassigned) continue
-      const choice = copy.primary
-        ? choosePrimaryNode(state, kernel, leader, { ...before, shards }, shards[at])
-        : chooseReplicaNode(state, kernel, leader, { ...before, shards }, shards[at], copy)
-      if (choice === null) continue
-      const allocation = choice.allocation || ++allocations
-      const shard = shards[at]
+      const placement = copy.isPrimary
+        ? choosePrimaryNode(state, kernel, leader, { ...cluster, shards }, shards[shardPosition])
+        : chooseReplicaNode(state, kernel, leader, { ...cluster, shards }, shards[shardPosition], copy)
+      if (placement === null) continue
+      const allocationId = placement.allocationId || ++lastAllocationId
+      const shard = shards[shardPosition]
       recordEvent(
         kernel,
-        Code.ShardAssigned,
+        EventCode.ShardAssigned,
         leader.index + 1,
-        shard.index,
-        shard.no,
-        choice.node + 1,
-        copy.primary ? 1 : 0,
+        shard.indexId,
+        shard.shardId,
+        placement.node + 1,
+        copy.isPrimary ? 1 : 0,
       )
       const copies = shard.copies.map((c, i): Copy =>
         i === position
-          ? { primary: c.primary, node: choice.node, status: CopyStatus.Initializing, allocation, delayedUntil: 0 }
+          ? {
+              isPrimary: c.isPrimary,
+              node: placement.node,
+              status: CopyStatus.Initializing,
+              allocationId,
+              delayedUntil: 0,
+            }
           : c,
       )
-      const next = { ...shard, term: copy.primary ? shard.term + 1 : shard.term, copies }
-      shards = shards.map((s, i) => (i === at ? next : s))
+      const next = { ...shard, primaryTerm: copy.isPrimary ? shard.primaryTerm + 1 : shard.primaryTerm, copies }
+      shards = shards.map((s, i) => (i === shardPosition ? next : s))
     }
   })
-  return startRelocations(state, kernel, leader, { ...before, shards, allocations })
+  return startRelocations(state, kernel, leader, { ...cluster, shards, lastAllocationId })
 }
 
 interface Placement {
   readonly node: number
-  readonly allocation: number
+  /** Id of the data on the node's disk to reuse, or 0 for a new copy. */
+  readonly allocationId: number
 }
 
 /** Asks the data nodes which shards they have on disk. Returns those nodes once all have answered, otherwise null. */
-function fetchStores(
+function fetchStoredCopies(
   state: ElasticState,
   kernel: Kernel,
   leader: NodeState,
   { nodes }: ClusterState,
 ): readonly number[] | null {
-  const data = nodes.filter(n => state.nodes[n].data)
-  const unanswered = data.filter(n => leader.stores[n] === null)
+  const dataNodes = nodes.filter(n => state.nodes[n].isDataNode)
+  const unanswered = dataNodes.filter(n => leader.storedCopiesByNode[n] === null)
   for (const node of unanswered) send(state, kernel, leader.index, node, 'ListStores', { term: leader.term })
-  return unanswered.length > 0 ? null : data
+  return unanswered.length > 0 ? null : dataNodes
 }
 
 /** A new shard's primary can go to any node. An existing shard needs a node with in-sync data. */
@@ -202,14 +249,16 @@ function choosePrimaryNode(
   cluster: ClusterState,
   shard: Shard,
 ): Placement | null {
-  if (shard.inSync.length === 0) {
-    const node = lightestNode(state, cluster, shard, candidatesFor(state, cluster, shard))
-    return node === undefined ? null : { node, allocation: 0 }
+  if (shard.inSyncIds.length === 0) {
+    const node = lightestNode(state, cluster, shard, candidateNodesFor(state, cluster, shard))
+    return node === undefined ? null : { node, allocationId: 0 }
   }
-  const key = shardKey(shard.index, shard.no)
-  for (const node of fetchStores(state, kernel, leader, cluster) ?? []) {
-    const store = leader.stores[node]?.find(s => s.shard === key && shard.inSync.includes(s.allocation))
-    if (store && !shard.copies.some(c => c.node === node)) return { node, allocation: store.allocation }
+  const shardKey = toShardKey(shard.indexId, shard.shardId)
+  for (const node of fetchStoredCopies(state, kernel, leader, cluster) ?? []) {
+    const storedCopy = leader.storedCopiesByNode[node]?.find(
+      s => s.shardKey === shardKey && shard.inSyncIds.includes(s.allocationId),
+    )
+    if (storedCopy && !shard.copies.some(c => c.node === node)) return { node, allocationId: storedCopy.allocationId }
   }
   return null
 }
@@ -222,33 +271,39 @@ function chooseReplicaNode(
   shard: Shard,
   copy: Copy,
 ): Placement | null {
-  if (!shard.copies.some(c => c.primary && c.status === CopyStatus.Started)) return null
-  const candidates = candidatesFor(state, cluster, shard)
-  const key = shardKey(shard.index, shard.no)
+  if (!shard.copies.some(c => c.isPrimary && c.status === CopyStatus.Started)) return null
+  const candidates = candidateNodesFor(state, cluster, shard)
+  const shardKey = toShardKey(shard.indexId, shard.shardId)
   // A node that already has data for this shard recovers faster and is exempt from the allocation delay.
-  const data = fetchStores(state, kernel, leader, cluster)
-  if (data === null) return null
-  const known = candidates.find(n => leader.stores[n]?.some(s => s.shard === key))
-  if (known !== undefined) return { node: known, allocation: 0 }
+  const dataNodes = fetchStoredCopies(state, kernel, leader, cluster)
+  if (dataNodes === null) return null
+  const nodeWithData = candidates.find(n => leader.storedCopiesByNode[n]?.some(s => s.shardKey === shardKey))
+  if (nodeWithData !== undefined) return { node: nodeWithData, allocationId: 0 }
   if (copy.delayedUntil > kernel.now)
     return leaveUnassigned(kernel, leader, shard, UnassignedReason.Delayed, copy.delayedUntil - kernel.now)
   const node = lightestNode(state, cluster, shard, candidates)
-  if (node !== undefined) return { node, allocation: 0 }
-  const free = data.some(n => !shard.copies.some(c => c.node === n))
+  if (node !== undefined) return { node, allocationId: 0 }
+  const hasNodeWithoutCopy = dataNodes.some(n => !shard.copies.some(c => c.node === n))
   return leaveUnassigned(
     kernel,
     leader,
     shard,
-    free && state.settings.awareness ? UnassignedReason.Forced : UnassignedReason.NoNode,
+    hasNodeWithoutCopy && state.settings.awareness ? UnassignedReason.ForcedAwareness : UnassignedReason.NoNode,
   )
 }
 
 /** Logs once why a copy stays unassigned, and schedules a reroute for the end of its delay. */
-function leaveUnassigned(kernel: Kernel, leader: NodeState, { index, no }: Shard, why: number, delay = 0): null {
-  const what = shardKey(index, no) * 8 + why
-  if (leader.loggedUnassigned.includes(what)) return null
-  leader.loggedUnassigned = [...leader.loggedUnassigned, what]
-  recordEvent(kernel, Code.ShardKeptUnassigned, leader.index + 1, index, no, why)
+function leaveUnassigned(
+  kernel: Kernel,
+  leader: NodeState,
+  { indexId, shardId }: Shard,
+  reason: number,
+  delay = 0,
+): null {
+  const logKey = toShardKey(indexId, shardId) * LOG_KEYS_PER_SHARD + reason
+  if (leader.loggedUnassigned.includes(logKey)) return null
+  leader.loggedUnassigned = [...leader.loggedUnassigned, logKey]
+  recordEvent(kernel, EventCode.ShardKeptUnassigned, leader.index + 1, indexId, shardId, reason)
   if (delay > 0) schedule(kernel, delay, ScheduledKind.Reroute, leader.index, leader.term)
   return null
 }

@@ -1,18 +1,18 @@
 /**
- * Decides which copies to relocate (BalancedShardsAllocator). Copies that violate zone awareness move first. Then, if
- * the cluster is green, copies move from heavily to lightly loaded nodes.
+ * Decides which shard copies to relocate, like Elasticsearch's Java class BalancedShardsAllocator. Copies that violate
+ * zone awareness move first. Then, if the cluster is green, copies move from heavily to lightly loaded nodes.
  *
  * Simplification: only one copy of a shard moves at a time.
  */
-import { candidatesFor, canRemain } from './deciders.ts'
+import { candidateNodesFor, canRemain } from './deciders.ts'
 import { CopyStatus, isRelocationTarget, relocationTargetOf } from './state.ts'
 import type { ClusterState, Copy, ElasticState, Shard } from './state.ts'
 import { RelocationReason } from './enums.ts'
 
 /** cluster.routing.allocation.balance.{shard,index,threshold}, in hundredths to keep weights exact. */
-const BALANCE = { shard: 45, index: 55, threshold: 100 }
+const BALANCE_FACTORS = { shard: 45, index: 55, threshold: 100 }
 /** cluster.routing.allocation.cluster_concurrent_rebalance. It does not limit moves required by awareness. */
-const CONCURRENT_REBALANCE = 2
+const MAX_CONCURRENT_REBALANCES = 2
 
 interface Relocation {
   readonly shard: Shard
@@ -28,18 +28,18 @@ export function findRelocation(state: ElasticState, cluster: ClusterState): Relo
     .filter(shard => !shard.copies.some(isRelocationTarget))
     .flatMap(shard => shard.copies.filter(c => c.status === CopyStatus.Started).map(source => ({ shard, source })))
     // Replicas first: they move without a primary handoff.
-    .sort((a, b) => Number(a.source.primary) - Number(b.source.primary))
-  const rebalancing = canRebalance(cluster)
+    .sort((a, b) => Number(a.source.isPrimary) - Number(b.source.isPrimary))
+  const isRebalanceAllowed = canRebalance(cluster)
   let best: Relocation | undefined
-  let bestGap = BALANCE.threshold
+  let bestWeightGap = BALANCE_FACTORS.threshold
   for (const { shard, source } of movable) {
-    const to = lightestNode(state, cluster, shard, candidatesFor(state, cluster, shard, source))
+    const to = lightestNode(state, cluster, shard, candidateNodesFor(state, cluster, shard, source))
     if (to === undefined) continue
     if (!canRemain(state, cluster, shard, source)) return { shard, source, to, reason: RelocationReason.Awareness }
-    const gap = weightOf(cluster, shard.index, source.node) - weightOf(cluster, shard.index, to)
-    if (rebalancing && gap > bestGap) {
+    const weightGap = weightOf(cluster, shard.indexId, source.node) - weightOf(cluster, shard.indexId, to)
+    if (isRebalanceAllowed && weightGap > bestWeightGap) {
       best = { shard, source, to, reason: RelocationReason.Balance }
-      bestGap = gap
+      bestWeightGap = weightGap
     }
   }
   return best
@@ -49,22 +49,25 @@ export function findRelocation(state: ElasticState, cluster: ClusterState): Relo
 export function lightestNode(
   { nodes }: ElasticState,
   cluster: ClusterState,
-  { index }: Shard,
+  { indexId }: Shard,
   candidates: readonly number[],
 ): number | undefined {
   return candidates.toSorted(
-    (a, b) => weightOf(cluster, index, a) - weightOf(cluster, index, b) || nodes[a].id - nodes[b].id,
+    (a, b) => weightOf(cluster, indexId, a) - weightOf(cluster, indexId, b) || nodes[a].id - nodes[b].id,
   )[0]
 }
 
 /** Applies cluster.routing.allocation.allow_rebalance=indices_all_active and the concurrency limit. */
 function canRebalance({ shards }: ClusterState): boolean {
   const inactive = shards.flatMap(shard => shard.copies).filter(c => c.status !== CopyStatus.Started)
-  return inactive.every(isRelocationTarget) && inactive.length < CONCURRENT_REBALANCE
+  return inactive.every(isRelocationTarget) && inactive.length < MAX_CONCURRENT_REBALANCES
 }
 
-/** A node's load once running relocations have finished. Copies of `index` weigh more, to spread each index. */
-function weightOf({ shards }: ClusterState, index: number, node: number): number {
+/** A node's load once running relocations have finished. Copies of this index weigh more, to spread each index. */
+function weightOf({ shards }: ClusterState, indexId: number, node: number): number {
   const hosted = shards.filter(shard => shard.copies.some(c => c.node === node && !relocationTargetOf(shard, c)))
-  return BALANCE.shard * hosted.length + BALANCE.index * hosted.filter(shard => shard.index === index).length
+  return (
+    BALANCE_FACTORS.shard * hosted.length +
+    BALANCE_FACTORS.index * hosted.filter(shard => shard.indexId === indexId).length
+  )
 }

@@ -5,15 +5,16 @@
 import { createNetwork } from '../../kernel/network.ts'
 import type { LinkSettings } from '../../kernel/network.ts'
 import { createProcess } from '../../kernel/process.ts'
-import { NOBODY as NOBODY_OWNS } from '../../kernel/queue.ts'
+import { NOBODY as NO_OWNER } from '../../kernel/queue.ts'
 import { nextUint32, streamOf } from '../../kernel/random.ts'
 import { schedule } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { DEFAULT_LINK, settingsOf } from './description.ts'
 import type { ElasticDescription, NodeDescription } from './description.ts'
-import { ScheduledKind, Mode, NOBODY } from './state.ts'
+import { ScheduledKind, Mode, NO_NODE } from './state.ts'
 import type { ClusterState, ElasticState, NodeState } from './state.ts'
 
+/** When an index is created unless its description says otherwise, µs. */
 const DEFAULT_CREATED_AT = 2_000_000
 
 export function build(description: ElasticDescription, kernel: Kernel): ElasticState {
@@ -23,22 +24,22 @@ export function build(description: ElasticDescription, kernel: Kernel): ElasticS
   const initialVoters = nodes.flatMap((n, i) =>
     n.roles.includes('master') && (initialMasterNodes?.includes(n.name) ?? n.startAt !== null) ? [i] : [],
   )
-  // As in ClusterBootstrapService, the initial voting configuration is in a state that was never published.
-  const empty: ClusterState = {
+  // As in Elasticsearch, the initial voting configuration is in a state that was never published.
+  const bootstrapState: ClusterState = {
     term: 0,
     version: 0,
-    master: NOBODY,
+    master: NO_NODE,
     nodes: [],
-    committed: initialVoters,
-    config: initialVoters,
+    committedConfig: initialVoters,
+    votingConfig: initialVoters,
     shards: [],
-    allocations: 0,
+    lastAllocationId: 0,
   }
   const state: ElasticState = {
     settings: settingsOf(description),
     network: createNetwork(kernel.random, sites, endpoints, (a, b) => linkBetween(description, sites[a], sites[b])),
     indices: indices.map(i => ({ shards: 1, replicas: 1, createdAt: DEFAULT_CREATED_AT, ...i })),
-    nodes: nodes.map((n, i) => createNode(kernel, n, i, sites.indexOf(n.site), empty)),
+    nodes: nodes.map((n, i) => createNode(kernel, n, i, sites.indexOf(n.site), bootstrapState)),
     clients: clients.map((c, i) => ({
       index: i,
       endpoint: nodes.length + i,
@@ -46,13 +47,13 @@ export function build(description: ElasticDescription, kernel: Kernel): ElasticS
       nodes: c.nodes.map(name => nodes.findIndex(n => n.name === name)),
     })),
     requests: [],
-    delivered: 0,
+    deliveredMessageCount: 0,
   }
   nodes.forEach(({ startAt }, i) => {
     kernel.processes.push(createProcess())
-    if (startAt !== null) schedule(kernel, startAt ?? 0, ScheduledKind.Start, NOBODY_OWNS, i)
+    if (startAt !== null) schedule(kernel, startAt ?? 0, ScheduledKind.Start, NO_OWNER, i)
   })
-  state.indices.forEach(({ createdAt }, i) => schedule(kernel, createdAt, ScheduledKind.CreateIndex, NOBODY_OWNS, i))
+  state.indices.forEach(({ createdAt }, i) => schedule(kernel, createdAt, ScheduledKind.CreateIndex, NO_OWNER, i))
   return state
 }
 
@@ -61,7 +62,7 @@ function createNode(
   { name, roles }: NodeDescription,
   index: number,
   site: number,
-  accepted: ClusterState,
+  acceptedState: ClusterState,
 ): NodeState {
   return {
     index,
@@ -69,44 +70,44 @@ function createNode(
     site,
     id: nextUint32(streamOf(random, `${name}/id`)),
     electionRandom: streamOf(random, `${name}/election`),
-    master: roles.includes('master'),
-    votingOnly: roles.includes('voting_only'),
-    data: roles.includes('data'),
+    isMasterEligible: roles.includes('master'),
+    isVotingOnly: roles.includes('voting_only'),
+    isDataNode: roles.includes('data'),
     term: 0,
-    accepted,
+    acceptedState,
     copies: [],
-    poweredOff: false,
+    isPoweredOff: false,
     mode: Mode.Candidate,
-    leader: NOBODY,
+    leader: NO_NODE,
     maxTermSeen: 0,
-    applied: null,
-    startedJoin: false,
+    appliedState: null,
+    hasJoinedSinceStart: false,
     joins: [],
     lastJoin: null,
-    electionWon: false,
-    joiners: [],
+    hasWonElection: false,
+    pendingJoiners: [],
     peers: [],
-    discovery: 0,
+    discoveryGeneration: 0,
     attempt: 0,
-    scheduler: 0,
-    scheduling: false,
-    preVote: { round: 0, joins: [], over: true },
+    schedulerGeneration: 0,
+    isSchedulingElections: false,
+    preVote: { round: 0, joins: [], isFinished: true },
     leaderCheck: null,
     followerChecks: [],
     publication: null,
     tasks: [],
-    acks: [],
-    stores: [],
+    appliedVersionByNode: [],
+    storedCopiesByNode: [],
     loggedUnassigned: [],
-    rechecking: false,
+    isReconcileScheduled: false,
     replications: [],
-    nextReplication: 1,
-    coordinated: [],
+    nextReplicationId: 1,
+    pendingRequests: [],
   }
 }
 
 function linkBetween({ links }: ElasticDescription, a: string, b: string): LinkSettings {
-  const own = links.find(({ between: [x, y] }) => (x === a && y === b) || (x === b && y === a))
-  const { latency, jitter = 0 } = own ?? (a === b ? DEFAULT_LINK.inside : DEFAULT_LINK.between)
+  const described = links.find(({ between: [x, y] }) => (x === a && y === b) || (x === b && y === a))
+  const { latency, jitter = 0 } = described ?? (a === b ? DEFAULT_LINK.inside : DEFAULT_LINK.between)
   return { latency, jitter, loss: 0, duplicates: 0, reorders: 0 }
 }

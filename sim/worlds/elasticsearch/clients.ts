@@ -1,41 +1,43 @@
 /**
- * Client requests and their coordinating node. A write waits for a master and a primary until its timeout. A read is
- * served by any active copy, even without a master, so it can be stale.
+ * Client requests and their coordinating node. A write (kind `index`) waits for a master and a primary until its
+ * timeout. A read (kind `count`) is served by any active copy, even without a master, so it can be stale.
  *
- * Sources: Elasticsearch reference, “Reading and writing documents” and `cluster.no_master_block`;
+ * `kernel` holds the virtual clock, the timers and the event log. Events number nodes from 1, hence `index + 1`.
+ *
+ * Sources: Elasticsearch reference, “Reading and writing documents” and `cluster.no_master_block`; Java class
  * TransportReplicationAction.
  */
 import { CUT, LOST, transmit } from '../../kernel/network.ts'
-import { ANY_LIFE, enqueue, NOBODY as NOBODY_OWNS } from '../../kernel/queue.ts'
+import { ANY_LIFE, enqueue, NOBODY as NO_OWNER } from '../../kernel/queue.ts'
 import { schedule } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { WRITE_TIMEOUT } from './description.ts'
-import { Code, recordEvent } from './events.ts'
-import { isBlocked, localCopy, shardByKey } from './shards.ts'
-import { CopyStatus, ScheduledKind, isRelocationTarget, NOBODY, Outcome, shardKey } from './state.ts'
+import { EventCode, recordEvent } from './events.ts'
+import { isWriteBlocked, localCopyOf, shardByKey } from './shards.ts'
+import { CopyStatus, ScheduledKind, isRelocationTarget, NO_NODE, Outcome, toShardKey } from './state.ts'
 import type { Client, PendingRequest, ElasticState, NodeState, Request } from './state.ts'
 import { isUp, send } from './transport.ts'
 import type { Message } from './transport.ts'
 import { EndReason, Msg } from './enums.ts'
 
 /** Extra time a client waits beyond the request's timeout, µs. */
-const CLIENT_GRACE = 1_000_000
+const CLIENT_GRACE_PERIOD = 1_000_000
 /** Delay before resending a write that reached the wrong node, µs. */
-const MISROUTED_RETRY = 200_000
+const MISROUTED_RETRY_DELAY = 200_000
 
 const timeoutOf = (state: ElasticState, { client }: Request) =>
   state.clients[client].description.timeout ?? WRITE_TIMEOUT
 
 /** Routes a document to a shard. The request id stands in for the document id. */
-export const shardKeyOf = (state: ElasticState, { id, index }: Request) =>
-  shardKey(index, id % state.indices[index].shards)
+export const targetShardKeyOf = (state: ElasticState, { id, indexId }: Request) =>
+  toShardKey(indexId, id % state.indices[indexId].shards)
 
 export function startRequest(
   state: ElasticState,
   kernel: Kernel,
   client: Client,
   kind: Request['kind'],
-  index: number,
+  indexId: number,
   node: number | null,
 ): void {
   const id = state.requests.length
@@ -43,17 +45,17 @@ export function startRequest(
     id,
     client: client.index,
     kind,
-    index,
+    indexId,
     sentAt: kernel.now,
-    node: NOBODY,
+    node: NO_NODE,
     outcome: Outcome.Waiting,
-    why: 0,
+    endReason: 0,
     answeredAt: 0,
-    docs: 0,
+    docCount: 0,
   }
   state.requests.push(request)
   sendRequest(state, kernel, request, node === null ? client.nodes : [node])
-  schedule(kernel, timeoutOf(state, request) + CLIENT_GRACE, ScheduledKind.ClientDeadline, NOBODY_OWNS, id)
+  schedule(kernel, timeoutOf(state, request) + CLIENT_GRACE_PERIOD, ScheduledKind.ClientDeadline, NO_OWNER, id)
 }
 
 /** Sends the request to the first of `nodes` that accepts a connection. */
@@ -61,52 +63,52 @@ function sendRequest(state: ElasticState, kernel: Kernel, request: Request, node
   const { endpoint } = state.clients[request.client]
   for (const to of nodes) {
     if (!isUp(kernel, to)) continue
-    const at = transmit(state.network, kernel.now, endpoint, to)
-    if (at === CUT || at === LOST) continue
+    const arrivesAt = transmit(state.network, kernel.now, endpoint, to)
+    if (arrivesAt === CUT || arrivesAt === LOST) continue
     request.node = to
-    recordEvent(kernel, Code.RequestSent, request.client, request.id, to + 1, at - kernel.now)
+    recordEvent(kernel, EventCode.RequestSent, request.client, request.id, to + 1, arrivesAt - kernel.now)
     enqueue(
       kernel.queue,
-      at,
+      arrivesAt,
       ScheduledKind.Message,
       to,
       ANY_LIFE,
-      messageOf(Msg.Request, endpoint, to, kernel.now, request.id),
+      createMessage(Msg.Request, endpoint, to, kernel.now, request.id),
     )
     return
   }
-  recordEvent(kernel, Code.NobodyReachable, request.client, request.id)
+  recordEvent(kernel, EventCode.NobodyReachable, request.client, request.id)
   endRequest(kernel, request, Outcome.Failed, EndReason.ConnectionLost)
 }
 
-function messageOf(kind: number, from: number, to: number, sentAt: number, request: number): Message {
+function createMessage(kind: number, from: number, to: number, sentAt: number, requestId: number): Message {
   return {
     kind,
     from,
     to,
     sentAt,
-    request,
+    requestId,
     term: 0,
     version: 0,
-    refused: false,
-    misrouted: false,
+    isRefused: false,
+    isMisrouted: false,
     join: null,
     state: null,
-    leader: NOBODY,
-    no: 0,
-    shard: 0,
-    allocation: 0,
-    ops: [],
-    stores: [],
+    leader: NO_NODE,
+    seq: 0,
+    shardKey: 0,
+    allocationId: 0,
+    docIds: [],
+    storedCopies: [],
   }
 }
 
-function endRequest(kernel: Kernel, request: Request, outcome: Outcome, why: number): void {
+function endRequest(kernel: Kernel, request: Request, outcome: Outcome, reason: number): void {
   if (request.outcome !== Outcome.Waiting) return
   request.outcome = outcome
-  request.why = why
+  request.endReason = reason
   request.answeredAt = kernel.now
-  recordEvent(kernel, Code.RequestEnded, request.client, request.id, outcome, why, request.docs)
+  recordEvent(kernel, EventCode.RequestEnded, request.client, request.id, outcome, reason, request.docCount)
 }
 
 /** A write that times out may have been applied, so its outcome is unknown. A read simply fails. */
@@ -123,133 +125,147 @@ export function handleConnectionLost(state: ElasticState, kernel: Kernel, client
   }
 }
 
-export function handleRequest(state: ElasticState, kernel: Kernel, node: NodeState, m: Message): void {
-  const coordinated: PendingRequest = { request: m.request, sentTo: NOBODY, tried: [] }
-  node.coordinated = [...node.coordinated, coordinated]
-  schedule(kernel, timeoutOf(state, state.requests[m.request]), ScheduledKind.RequestTimeout, node.index, m.request)
-  routeRequest(state, kernel, node, coordinated)
+export function handleRequest(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
+  const pending: PendingRequest = { requestId: message.requestId, sentTo: NO_NODE, triedNodes: [] }
+  node.pendingRequests = [...node.pendingRequests, pending]
+  schedule(
+    kernel,
+    timeoutOf(state, state.requests[message.requestId]),
+    ScheduledKind.RequestTimeout,
+    node.index,
+    message.requestId,
+  )
+  routeRequest(state, kernel, node, pending)
 }
 
 /** Retries the requests waiting at a node after its mode or applied cluster state has changed. */
 export function retryPendingRequests(state: ElasticState, kernel: Kernel, node: NodeState): void {
-  for (const coordinated of node.coordinated) {
+  for (const pending of node.pendingRequests) {
     // Resend if the target has left the cluster. Operations are idempotent.
-    const { sentTo } = coordinated
-    if (sentTo !== NOBODY && node.applied?.nodes.includes(sentTo)) continue
-    coordinated.sentTo = NOBODY
-    routeRequest(state, kernel, node, coordinated)
+    const { sentTo } = pending
+    if (sentTo !== NO_NODE && node.appliedState?.nodes.includes(sentTo)) continue
+    pending.sentTo = NO_NODE
+    routeRequest(state, kernel, node, pending)
   }
 }
 
-function routeRequest(state: ElasticState, kernel: Kernel, node: NodeState, coordinated: PendingRequest): void {
-  const request = state.requests[coordinated.request]
-  if (request.kind === 'count') return read(state, kernel, node, coordinated)
-  const why = blockReason(state, node, request)
-  if (why !== EndReason.None) return recordEvent(kernel, Code.RequestBlocked, node.index + 1, request.id, why)
-  const key = shardKeyOf(state, request)
-  coordinated.sentTo = shardByKey(node.applied, key)!.copies.find(c => c.primary)!.node
-  coordinated.tried = [coordinated.sentTo]
-  send(state, kernel, node.index, coordinated.sentTo, 'PrimaryOp', { shard: key, request: request.id })
+function routeRequest(state: ElasticState, kernel: Kernel, node: NodeState, pending: PendingRequest): void {
+  const request = state.requests[pending.requestId]
+  if (request.kind === 'count') return routeRead(state, kernel, node, pending)
+  const reason = blockReason(state, node, request)
+  if (reason !== EndReason.None)
+    return recordEvent(kernel, EventCode.RequestBlocked, node.index + 1, request.id, reason)
+  const shardKey = targetShardKeyOf(state, request)
+  pending.sentTo = shardByKey(node.appliedState, shardKey)!.copies.find(c => c.isPrimary)!.node
+  pending.triedNodes = [pending.sentTo]
+  send(state, kernel, node.index, pending.sentTo, 'PrimaryOp', { shardKey, requestId: request.id })
 }
 
 /** Why this node cannot forward a write yet, or `EndReason.None`. */
 function blockReason(state: ElasticState, node: NodeState, request: Request): number {
-  if (node.applied === null) return EndReason.NotRecovered
-  if (isBlocked(node)) return EndReason.NoMaster
-  const shard = shardByKey(node.applied, shardKeyOf(state, request))
+  if (node.appliedState === null) return EndReason.NotRecovered
+  if (isWriteBlocked(node)) return EndReason.NoMaster
+  const shard = shardByKey(node.appliedState, targetShardKeyOf(state, request))
   if (!shard) return EndReason.NoIndex
-  return shard.copies.some(c => c.primary && c.status === CopyStatus.Started)
+  return shard.copies.some(c => c.isPrimary && c.status === CopyStatus.Started)
     ? EndReason.None
     : EndReason.PrimaryInactive
 }
 
-export function handlePrimaryOpResponse(state: ElasticState, kernel: Kernel, node: NodeState, m: Message): void {
-  const coordinated = node.coordinated.find(c => c.request === m.request)
-  if (!coordinated || coordinated.sentTo !== m.from) return
-  if (!m.refused) return respond(state, kernel, node, coordinated, Outcome.Ok, EndReason.None, 0)
+export function handlePrimaryOpResponse(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
+  const pending = node.pendingRequests.find(c => c.requestId === message.requestId)
+  if (!pending || pending.sentTo !== message.from) return
+  if (!message.isRefused) return respond(state, kernel, node, pending, Outcome.Ok, EndReason.None, 0)
   // The request is retried with the next cluster state.
-  coordinated.sentTo = NOBODY
+  pending.sentTo = NO_NODE
   // This node may already have the latest state, as after a primary handoff, so a timer is needed too.
-  if (m.misrouted) schedule(kernel, MISROUTED_RETRY, ScheduledKind.RetryRequests, node.index, null)
+  if (message.isMisrouted) schedule(kernel, MISROUTED_RETRY_DELAY, ScheduledKind.RetryRequests, node.index, null)
 }
 
 /** After a connection closes, writes sent to that peer wait for the next state and reads try another copy. */
 export function handlePeerLost(state: ElasticState, kernel: Kernel, node: NodeState, peer: number): void {
-  for (const coordinated of node.coordinated) {
-    if (coordinated.sentTo !== peer) continue
-    coordinated.sentTo = NOBODY
-    if (state.requests[coordinated.request].kind === 'count') read(state, kernel, node, coordinated)
+  for (const pending of node.pendingRequests) {
+    if (pending.sentTo !== peer) continue
+    pending.sentTo = NO_NODE
+    if (state.requests[pending.requestId].kind === 'count') routeRead(state, kernel, node, pending)
   }
 }
 
 /** Tries the local copy, then one on the same site, then any other. Only shard 0 of the index is read. */
-function read(state: ElasticState, kernel: Kernel, node: NodeState, coordinated: PendingRequest): void {
-  const request = state.requests[coordinated.request]
-  if (node.applied === null) return respond(state, kernel, node, coordinated, Outcome.Failed, EndReason.NotRecovered, 0)
-  const key = shardKey(request.index, 0)
-  const untried = shardByKey(node.applied, key)?.copies.filter(c => !coordinated.tried.includes(c.node)) ?? []
+function routeRead(state: ElasticState, kernel: Kernel, node: NodeState, pending: PendingRequest): void {
+  const request = state.requests[pending.requestId]
+  if (node.appliedState === null)
+    return respond(state, kernel, node, pending, Outcome.Failed, EndReason.NotRecovered, 0)
+  const shardKey = toShardKey(request.indexId, 0)
+  const untried =
+    shardByKey(node.appliedState, shardKey)?.copies.filter(c => !pending.triedNodes.includes(c.node)) ?? []
   const started = untried.filter(c => c.status === CopyStatus.Started)
   // A relocation may have completed in a state that this node has not applied yet.
   const copies = started.length > 0 ? started : untried.filter(isRelocationTarget)
   const copy =
     copies.find(c => c.node === node.index) ?? copies.find(c => state.nodes[c.node].site === node.site) ?? copies[0]
-  if (!copy) return respond(state, kernel, node, coordinated, Outcome.Failed, EndReason.NoShard, 0)
-  coordinated.sentTo = copy.node
-  coordinated.tried = [...coordinated.tried, copy.node]
-  send(state, kernel, node.index, copy.node, 'Read', { shard: key, request: request.id })
+  if (!copy) return respond(state, kernel, node, pending, Outcome.Failed, EndReason.NoShard, 0)
+  pending.sentTo = copy.node
+  pending.triedNodes = [...pending.triedNodes, copy.node]
+  send(state, kernel, node.index, copy.node, 'Read', { shardKey, requestId: request.id })
 }
 
-export function handleRead(state: ElasticState, kernel: Kernel, node: NodeState, m: Message): void {
-  const local = localCopy(node, m.shard)
-  const refused = !local?.active || !(local.started || local.recovered)
-  send(state, kernel, node.index, m.from, 'ReadResponse', { request: m.request, refused, no: local?.ops.length ?? 0 })
+export function handleRead(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
+  const local = localCopyOf(node, message.shardKey)
+  const isRefused = !local?.isOpen || !(local.isStarted || local.isRecovered)
+  // In a `ReadResponse`, `seq` carries the document count.
+  send(state, kernel, node.index, message.from, 'ReadResponse', {
+    requestId: message.requestId,
+    isRefused,
+    seq: local?.docIds.length ?? 0,
+  })
 }
 
-export function handleReadResponse(state: ElasticState, kernel: Kernel, node: NodeState, m: Message): void {
-  const coordinated = node.coordinated.find(c => c.request === m.request)
-  if (!coordinated || coordinated.sentTo !== m.from) return
-  if (m.refused) return read(state, kernel, node, coordinated)
-  respond(state, kernel, node, coordinated, Outcome.Ok, EndReason.None, m.no)
+export function handleReadResponse(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
+  const pending = node.pendingRequests.find(c => c.requestId === message.requestId)
+  if (!pending || pending.sentTo !== message.from) return
+  if (message.isRefused) return routeRead(state, kernel, node, pending)
+  respond(state, kernel, node, pending, Outcome.Ok, EndReason.None, message.seq)
 }
 
 /** Ends a request that timed out on its coordinating node. */
 export function handleRequestTimeout(state: ElasticState, kernel: Kernel, node: NodeState, id: number): void {
-  const coordinated = node.coordinated.find(c => c.request === id)
-  if (!coordinated) return
-  const why = blockReason(state, node, state.requests[id])
+  const pending = node.pendingRequests.find(c => c.requestId === id)
+  if (!pending) return
+  const reason = blockReason(state, node, state.requests[id])
   // A write that was sent to a primary may have been applied even without a response.
-  const outcome = coordinated.tried.length === 0 ? Outcome.Failed : Outcome.Unknown
-  respond(state, kernel, node, coordinated, outcome, why === EndReason.None ? EndReason.Timeout : why, 0)
+  const outcome = pending.triedNodes.length === 0 ? Outcome.Failed : Outcome.Unknown
+  respond(state, kernel, node, pending, outcome, reason === EndReason.None ? EndReason.Timeout : reason, 0)
 }
 
 function respond(
   state: ElasticState,
   kernel: Kernel,
   node: NodeState,
-  coordinated: PendingRequest,
+  pending: PendingRequest,
   outcome: Outcome,
-  why: number,
-  docs: number,
+  reason: number,
+  docCount: number,
 ): void {
-  node.coordinated = node.coordinated.filter(c => c !== coordinated)
-  const { id, client } = state.requests[coordinated.request]
+  node.pendingRequests = node.pendingRequests.filter(c => c !== pending)
+  const { id, client } = state.requests[pending.requestId]
   const { endpoint } = state.clients[client]
-  const at = transmit(state.network, kernel.now, node.index, endpoint)
-  if (at === CUT || at === LOST) return
-  recordEvent(kernel, Code.AnswerSent, node.index + 1, id, outcome, at - kernel.now)
-  enqueue(kernel.queue, at, ScheduledKind.Message, NOBODY_OWNS, ANY_LIFE, {
-    ...messageOf(Msg.Answer, node.index, endpoint, kernel.now, id),
+  const arrivesAt = transmit(state.network, kernel.now, node.index, endpoint)
+  if (arrivesAt === CUT || arrivesAt === LOST) return
+  recordEvent(kernel, EventCode.AnswerSent, node.index + 1, id, outcome, arrivesAt - kernel.now)
+  enqueue(kernel.queue, arrivesAt, ScheduledKind.Message, NO_OWNER, ANY_LIFE, {
+    ...createMessage(Msg.Answer, node.index, endpoint, kernel.now, id),
     // All messages share one shape, so an answer carries its results in these unrelated numeric fields.
-    no: docs,
+    seq: docCount,
     term: outcome,
-    version: why,
+    version: reason,
   })
 }
 
-export function handleAnswer(state: ElasticState, kernel: Kernel, m: Message): void {
-  const request = state.requests[m.request]
+export function handleAnswer(state: ElasticState, kernel: Kernel, message: Message): void {
+  const request = state.requests[message.requestId]
   if (request.outcome !== Outcome.Waiting) return
-  // See `respond`: `no` holds the document count, `term` the outcome and `version` the `EndReason`.
-  request.docs = m.no
-  endRequest(kernel, request, m.term as Outcome, m.version)
+  // See `respond`: `seq` holds the document count, `term` the outcome and `version` the `EndReason`.
+  request.docCount = message.seq
+  endRequest(kernel, request, message.term as Outcome, message.version)
 }

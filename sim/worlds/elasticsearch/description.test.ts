@@ -10,7 +10,7 @@ const valid = nodesOnSites(3, {
   indices: [{ name: 'logs' }],
   clients: [{ name: 'k', site: 'A', nodes: ['a', 'b'] }],
 } satisfies Partial<ElasticDescription>)
-const [a, ...others] = valid.nodes
+const [nodeA, ...otherNodes] = valid.nodes
 
 describe('a description', () => {
   it('is accepted when valid and gets Elasticsearch’s defaults', () => {
@@ -26,11 +26,11 @@ describe('a description', () => {
 
   it.each([
     ['an unknown field', { ...valid, racks: [] }, 'racks'],
-    ['an unknown role', { ...valid, nodes: [{ ...a, roles: ['ingest'] }] }, 'voting_only'],
-    ['a name twice', { ...valid, nodes: [a, a] }, '« a »'],
-    ['a node named like a site', { ...valid, nodes: [{ ...a, name: 'B' }, ...others] }, '« B »'],
+    ['an unknown role', { ...valid, nodes: [{ ...nodeA, roles: ['ingest'] }] }, 'voting_only'],
+    ['a name twice', { ...valid, nodes: [nodeA, nodeA] }, '« a »'],
+    ['a node named like a site', { ...valid, nodes: [{ ...nodeA, name: 'B' }, ...otherNodes] }, '« B »'],
     ['an index twice', { ...valid, indices: [{ name: 'logs' }, { name: 'logs' }] }, '« logs »'],
-    ['a node on an unknown site', { ...valid, nodes: [{ ...a, site: 'Z' }, ...others] }, '« Z »'],
+    ['a node on an unknown site', { ...valid, nodes: [{ ...nodeA, site: 'Z' }, ...otherNodes] }, '« Z »'],
     ['a client of an unknown node', { ...valid, clients: [{ name: 'k', site: 'A', nodes: ['z'] }] }, '« z »'],
     ['a link to an unknown site', { ...valid, links: [{ between: ['A', 'Z'], latency: 1 }] }, '« Z »'],
     ['an unknown forced zone', { ...valid, settings: { forcedZones: ['Z'] } }, '« Z »'],
@@ -51,8 +51,8 @@ describe('a description', () => {
       'fonder',
     ],
     ['too many replicas', { ...valid, indices: [{ name: 'logs', replicas: 6 }] }, 'replicas'],
-  ])('is rejected with %s, and the error names the cause', (_, description, what) => {
-    expect(validateDescription(description)).toContain(what)
+  ])('is rejected with %s, and the error names the cause', (_, description, expectedText) => {
+    expect(validateDescription(description)).toContain(expectedText)
   })
 })
 
@@ -66,7 +66,7 @@ describe('an action', () => {
     [{ type: 'crash' }, 'node'],
     [{ type: 'reboot' }, 'type'],
     [null, 'action'],
-  ])('%j: %s', (action, error) => {
+  ])('%j is valid (null) or gets an error that names: %s', (action, error) => {
     if (error === null) expect(validateAction(action)).toBeNull()
     else expect(validateAction(action)).toContain(error)
   })

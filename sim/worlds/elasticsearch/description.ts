@@ -103,14 +103,14 @@ export const LIMITS = {
   name: 20,
 } as const
 
-export const name = text(LIMITS.name)
-const flag = v.optional(v.boolean('est vrai ou faux'))
+export const nameSchema = text(LIMITS.name)
+const optionalBoolean = v.optional(v.boolean('est vrai ou faux'))
 
 export const descriptionSchema = fields({
-  sites: list(fields({ name }), 1, LIMITS.sites),
+  sites: list(fields({ name: nameSchema }), 1, LIMITS.sites),
   links: list(
     fields({
-      between: v.strictTuple([name, name], 'est une paire de sites'),
+      between: v.strictTuple([nameSchema, nameSchema], 'est une paire de sites'),
       latency: micros(),
       jitter: v.optional(micros()),
     }),
@@ -119,18 +119,18 @@ export const descriptionSchema = fields({
   ),
   nodes: list(
     fields({
-      name,
-      site: name,
+      name: nameSchema,
+      site: nameSchema,
       startAt: v.optional(v.nullable(micros())),
       roles: list(v.picklist(['master', 'voting_only', 'data'], 'est « master », « voting_only » ou « data »'), 1, 3),
     }),
     1,
     LIMITS.nodes,
   ),
-  initialMasterNodes: v.optional(list(name, 1, LIMITS.nodes)),
+  initialMasterNodes: v.optional(list(nameSchema, 1, LIMITS.nodes)),
   indices: list(
     fields({
-      name,
+      name: nameSchema,
       shards: v.optional(integer(1, LIMITS.shards)),
       replicas: v.optional(integer(0, LIMITS.replicas)),
       createdAt: v.optional(micros()),
@@ -139,16 +139,21 @@ export const descriptionSchema = fields({
     LIMITS.indices,
   ),
   clients: list(
-    fields({ name, site: name, nodes: list(name, 1, LIMITS.nodes), timeout: v.optional(micros(1)) }),
+    fields({
+      name: nameSchema,
+      site: nameSchema,
+      nodes: list(nameSchema, 1, LIMITS.nodes),
+      timeout: v.optional(micros(1)),
+    }),
     0,
     LIMITS.clients,
   ),
   settings: v.optional(
     options(
       fields({
-        autoShrink: flag,
-        awareness: flag,
-        forcedZones: v.optional(list(name, 0, LIMITS.sites)),
+        autoShrink: optionalBoolean,
+        awareness: optionalBoolean,
+        forcedZones: v.optional(list(nameSchema, 0, LIMITS.sites)),
         delayedTimeout: v.optional(micros()),
         recovery: v.optional(micros(1)),
         minimumMasterNodes: v.optional(v.nullable(integer(1, LIMITS.nodes))),
@@ -177,9 +182,9 @@ function validateNames({
   const siteNames = sites.map(s => s.name)
   const nodeNames = nodes.map(n => n.name)
   const names = [...siteNames, ...nodeNames, ...clients.map(c => c.name)]
-  const duplicates = [names, indices.map(i => i.name)].flatMap(all => all.filter((n, i) => all.indexOf(n) !== i))
+  const duplicates = [names, indices.map(i => i.name)].flatMap(group => group.filter((n, i) => group.indexOf(n) !== i))
   if (duplicates.length > 0) return `le nom « ${duplicates[0]} » est donné deux fois`
-  const misplaced = [...nodes, ...clients].find(thing => !siteNames.includes(thing.site))
+  const misplaced = [...nodes, ...clients].find(endpoint => !siteNames.includes(endpoint.site))
   if (misplaced) return `« ${misplaced.name} » est sur un site inconnu, « ${misplaced.site} »`
   const unknownNode = clients.flatMap(c => c.nodes).find(n => !nodeNames.includes(n))
   if (unknownNode !== undefined) return `un client s’adresse à un nœud inconnu, « ${unknownNode} »`

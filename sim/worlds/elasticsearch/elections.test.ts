@@ -1,6 +1,9 @@
-/** Tests election scheduling (ElectionSchedulerFactory) and pre-vote. */
+/**
+ * Tests when a node without a master attempts an election, and the pre-vote that must succeed first. `runFor` takes
+ * simulated seconds; event times and delays are in µs.
+ */
 import { describe, expect, it } from 'vitest'
-import { ELECTION } from './constants.ts'
+import { ELECTION_TIMING } from './constants.ts'
 import { backoffWindow } from './elections.ts'
 import { Mode } from './state.ts'
 import { eventsOf, runFor, applyAction, nodesOnSites, startCluster } from './test-support.ts'
@@ -10,63 +13,70 @@ function disconnectOneFollower() {
   const engine = startCluster(nodesOnSites(3))
   runFor(engine, 10)
   const master = engine.state.nodes.find(n => n.mode === Mode.Leader)!
-  const [alone, witness] = engine.state.nodes.filter(n => n !== master)
-  applyAction(engine, { type: 'cut', from: master.name, to: alone.name })
-  return { engine, master, alone, witness, cut: engine.kernel.now, term: master.term }
+  const [cutOffFollower, connectedFollower] = engine.state.nodes.filter(n => n !== master)
+  applyAction(engine, { type: 'cut', from: master.name, to: cutOffFollower.name })
+  return { engine, master, cutOffFollower, connectedFollower, cutAt: engine.kernel.now, term: master.term }
 }
 
 describe('election backoff windows', () => {
   it('use the documented defaults', () => {
-    expect(ELECTION).toEqual({ initial: 100_000, backOff: 100_000, max: 10_000_000, duration: 500_000 })
+    expect(ELECTION_TIMING).toEqual({ initial: 100_000, backOff: 100_000, max: 10_000_000, duration: 500_000 })
     expect([0, 1, 2, 98, 99, 100, 1_000].map(backoffWindow)).toEqual([
       100_000, 200_000, 300_000, 9_900_000, 10_000_000, 10_000_000, 10_000_000,
     ])
   })
 
   it('grow by 100 ms per attempt up to 10 s, and add a random delay to the 500 ms between attempts', () => {
-    const { engine, alone, cut } = disconnectOneFollower()
+    const { engine, cutOffFollower, cutAt } = disconnectOneFollower()
     runFor(engine, 600)
-    const planned = eventsOf(engine, 'election-scheduled', cut).filter(e => e.node === alone.name)
-    expect(planned.length).toBeGreaterThan(120)
-    expect(planned.map(e => e.window)).toEqual(planned.map((_, i) => Math.min(100_000 * (i + 1), 10_000_000)))
-    for (const [i, { delay, window }] of planned.entries()) {
-      const grace = i === 0 ? 0 : 500_000
-      expect(delay).toBeGreaterThan(grace)
-      expect(delay).toBeLessThanOrEqual(grace + (window as number))
+    const scheduled = eventsOf(engine, 'election-scheduled', cutAt).filter(e => e.node === cutOffFollower.name)
+    expect(scheduled.length).toBeGreaterThan(120)
+    expect(scheduled.map(e => e.window)).toEqual(scheduled.map((_, i) => Math.min(100_000 * (i + 1), 10_000_000)))
+    for (const [i, { delay, window }] of scheduled.entries()) {
+      const minDelay = i === 0 ? 0 : 500_000
+      expect(delay).toBeGreaterThan(minDelay)
+      expect(delay).toBeLessThanOrEqual(minDelay + (window as number))
     }
     // Delays cover the whole window, from its first tenth to its last.
-    const parts = planned.slice(1).map(({ delay, window }) => ((delay as number) - 500_000) / (window as number))
-    expect(Math.min(...parts)).toBeLessThan(0.1)
-    expect(Math.max(...parts)).toBeGreaterThan(0.9)
+    const windowFractions = scheduled
+      .slice(1)
+      .map(({ delay, window }) => ((delay as number) - 500_000) / (window as number))
+    expect(Math.min(...windowFractions)).toBeLessThan(0.1)
+    expect(Math.max(...windowFractions)).toBeGreaterThan(0.9)
     // Attempts actually start at the scheduled times.
-    const attempts = eventsOf(engine, 'pre-vote-began', cut).filter(e => e.node === alone.name)
+    const attempts = eventsOf(engine, 'pre-vote-began', cutAt).filter(e => e.node === cutOffFollower.name)
     expect(attempts.slice(1).map((e, i) => e.at - attempts[i].at)).toEqual(
-      planned.slice(1, attempts.length).map(e => e.delay),
+      scheduled.slice(1, attempts.length).map(e => e.delay),
     )
   })
 })
 
 describe('pre-vote', () => {
   it('is refused by a node that has a master, so one disconnected node cannot force an election', () => {
-    const { engine, master, alone, witness, cut, term } = disconnectOneFollower()
+    const { engine, master, cutOffFollower, connectedFollower, cutAt, term } = disconnectOneFollower()
     runFor(engine, 60)
-    const refusals = eventsOf(engine, 'pre-vote-refused', cut)
+    const refusals = eventsOf(engine, 'pre-vote-refused', cutAt)
     expect(refusals.length).toBeGreaterThan(5)
     for (const { node, candidate, leader } of refusals)
-      expect([node, candidate, leader]).toEqual([witness.name, alone.name, master.name])
-    expect(eventsOf(engine, 'election-began', cut)).toEqual([])
-    expect([master.mode, master.term, witness.mode, witness.term]).toEqual([Mode.Leader, term, Mode.Follower, term])
-    applyAction(engine, { type: 'heal', from: master.name, to: alone.name })
+      expect([node, candidate, leader]).toEqual([connectedFollower.name, cutOffFollower.name, master.name])
+    expect(eventsOf(engine, 'election-began', cutAt)).toEqual([])
+    expect([master.mode, master.term, connectedFollower.mode, connectedFollower.term]).toEqual([
+      Mode.Leader,
+      term,
+      Mode.Follower,
+      term,
+    ])
+    applyAction(engine, { type: 'heal', from: master.name, to: cutOffFollower.name })
     runFor(engine, 5)
-    expect([alone.mode, alone.leader, master.term]).toEqual([Mode.Follower, master.index, term])
+    expect([cutOffFollower.mode, cutOffFollower.leader, master.term]).toEqual([Mode.Follower, master.index, term])
   })
 
   it('is granted once the voter has also lost the master, and a new master is elected', () => {
-    const { engine, master, alone, witness, cut, term } = disconnectOneFollower()
-    applyAction(engine, { type: 'cut', from: master.name, to: witness.name })
+    const { engine, master, cutOffFollower, connectedFollower, cutAt, term } = disconnectOneFollower()
+    applyAction(engine, { type: 'cut', from: master.name, to: connectedFollower.name })
     runFor(engine, 60)
-    expect(eventsOf(engine, 'election-began', cut).length).toBeGreaterThan(0)
-    const newMaster = [alone, witness].find(n => n.mode === Mode.Leader)!
+    expect(eventsOf(engine, 'election-began', cutAt).length).toBeGreaterThan(0)
+    const newMaster = [cutOffFollower, connectedFollower].find(n => n.mode === Mode.Leader)!
     expect(newMaster.term).toBeGreaterThan(term)
     expect(master.mode).toBe(Mode.Candidate)
   })

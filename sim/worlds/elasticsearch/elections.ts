@@ -1,58 +1,61 @@
 /**
  * Peer discovery and master election. A candidate that has discovered a quorum waits a random time, runs a pre-vote,
- * then requests joins (votes) in a new term. A node joins one candidate per term.
+ * then requests joins (votes) in a new term. A node joins one candidate per term. "Leader" means the elected master.
  *
- * Sources: Elasticsearch reference, “Quorum-based decision making”; Coordinator, CoordinationState, PreVoteCollector,
- * ElectionSchedulerFactory.
+ * `kernel` holds the virtual clock, the timers and the event log. Events number nodes from 1, hence `index + 1`.
+ *
+ * Sources: Elasticsearch reference, “Quorum-based decision making”; Java classes Coordinator, CoordinationState,
+ * PreVoteCollector and ElectionSchedulerFactory.
  */
-import { ELECTION } from './constants.ts'
+import { ELECTION_TIMING } from './constants.ts'
 import { randomInt } from '../../kernel/random.ts'
 import { schedule } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { startFollowerChecks, startLeaderCheck } from './fault-detection.ts'
 import { retryPendingRequests } from './clients.ts'
-import { Code, recordEvent } from './events.ts'
-import { failPublication, submit } from './publication.ts'
-import { canJoin, hasQuorum, isFresher, mayWin } from './quorum.ts'
-import { ScheduledKind, Mode, NOBODY } from './state.ts'
+import { EventCode, recordEvent } from './events.ts'
+import { failPublication, submitTasks } from './publication.ts'
+import { canJoin, hasQuorum, voterHasNewerState, canWinElection } from './quorum.ts'
+import { ScheduledKind, Mode, NO_NODE } from './state.ts'
 import type { ElasticState, Join, NodeState } from './state.ts'
 import { send } from './transport.ts'
 import type { Message } from './transport.ts'
 import { ModeReason } from './enums.ts'
 
 /** discovery.find_peers_interval, discovery.request_peers_timeout, µs. */
-const FIND_PEERS = 1_000_000
-const REQUEST_PEERS = 3_000_000
+const FIND_PEERS_INTERVAL = 1_000_000
+const REQUEST_PEERS_TIMEOUT = 3_000_000
 
 /** Upper bound of the random delay before a zero-based election attempt, µs. */
-export const backoffWindow = (attempt: number) => Math.min(ELECTION.max, ELECTION.initial + attempt * ELECTION.backOff)
+export const backoffWindow = (attempt: number) =>
+  Math.min(ELECTION_TIMING.max, ELECTION_TIMING.initial + attempt * ELECTION_TIMING.backOff)
 
 /** Every mode transition goes through this function, so that it is traced. */
-function changeMode(kernel: Kernel, node: NodeState, to: Mode, why: number, leader: number): void {
+function changeMode(kernel: Kernel, node: NodeState, to: Mode, reason: number, leader: number): void {
   const from = node.mode
   node.mode = to
   node.leader = leader
-  recordEvent(kernel, Code.ModeChanged, node.index + 1, from, to, node.term, why, leader + 1)
+  recordEvent(kernel, EventCode.ModeChanged, node.index + 1, from, to, node.term, reason, leader + 1)
 }
 
-export function becomeCandidate(state: ElasticState, kernel: Kernel, node: NodeState, why: number): void {
-  changeMode(kernel, node, Mode.Candidate, why, NOBODY)
-  failPublication(kernel, node, why)
+export function becomeCandidate(state: ElasticState, kernel: Kernel, node: NodeState, reason: number): void {
+  changeMode(kernel, node, Mode.Candidate, reason, NO_NODE)
+  failPublication(kernel, node, reason)
   node.leaderCheck = null
   node.followerChecks = []
   node.tasks = []
-  node.joiners = []
+  node.pendingJoiners = []
   node.peers = []
   stopScheduler(node)
-  node.discovery++
-  findPeers(state, kernel, node, node.discovery)
+  node.discoveryGeneration++
+  findPeers(state, kernel, node, node.discoveryGeneration)
   retryPendingRequests(state, kernel, node)
 }
 
 export function becomeFollower(state: ElasticState, kernel: Kernel, node: NodeState, leader: number): void {
   if (node.mode === Mode.Follower && node.leader === leader) return
-  changeMode(kernel, node, Mode.Follower, ModeReason.Follows, leader)
-  failPublication(kernel, node, ModeReason.Follows)
+  changeMode(kernel, node, Mode.Follower, ModeReason.FoundLeader, leader)
+  failPublication(kernel, node, ModeReason.FoundLeader)
   leaveCandidacy(node)
   node.followerChecks = []
   node.tasks = []
@@ -61,26 +64,29 @@ export function becomeFollower(state: ElasticState, kernel: Kernel, node: NodeSt
 }
 
 function becomeLeader(state: ElasticState, kernel: Kernel, node: NodeState): void {
-  changeMode(kernel, node, Mode.Leader, ModeReason.Won, node.index)
+  changeMode(kernel, node, Mode.Leader, ModeReason.ElectionWon, node.index)
   leaveCandidacy(node)
   node.leaderCheck = null
-  node.acks = state.nodes.map(() => 0)
-  node.stores = state.nodes.map(() => null)
+  node.appliedVersionByNode = state.nodes.map(() => 0)
+  node.storedCopiesByNode = state.nodes.map(() => null)
   node.loggedUnassigned = []
-  startFollowerChecks(state, kernel, node, node.accepted.nodes)
-  submit(
+  startFollowerChecks(state, kernel, node, node.acceptedState.nodes)
+  submitTasks(
     state,
     kernel,
     node,
     { kind: 'elected' },
-    ...[...new Set([...node.joins.map(j => j.from), ...node.joiners])].map(n => ({ kind: 'joined' as const, node: n })),
+    ...[...new Set([...node.joins.map(j => j.from), ...node.pendingJoiners])].map(n => ({
+      kind: 'joined' as const,
+      node: n,
+    })),
   )
-  node.joiners = []
+  node.pendingJoiners = []
 }
 
 function leaveCandidacy(node: NodeState): void {
   stopScheduler(node)
-  node.discovery++
+  node.discoveryGeneration++
   node.peers = []
 }
 
@@ -88,140 +94,153 @@ function leaveCandidacy(node: NodeState): void {
 export function startCoordinator(state: ElasticState, kernel: Kernel, node: NodeState): void {
   Object.assign(node, {
     mode: Mode.Candidate,
-    leader: NOBODY,
+    leader: NO_NODE,
     maxTermSeen: node.term,
-    applied: null,
-    startedJoin: false,
+    appliedState: null,
+    hasJoinedSinceStart: false,
     joins: [],
     lastJoin: null,
-    electionWon: false,
-    joiners: [],
+    hasWonElection: false,
+    pendingJoiners: [],
     peers: [],
-    scheduling: false,
+    isSchedulingElections: false,
     leaderCheck: null,
     followerChecks: [],
     publication: null,
     tasks: [],
-    acks: [],
-    stores: [],
+    appliedVersionByNode: [],
+    storedCopiesByNode: [],
     loggedUnassigned: [],
-    rechecking: false,
+    isReconcileScheduled: false,
     replications: [],
-    coordinated: [],
-  })
-  becomeCandidate(state, kernel, node, ModeReason.Started)
+    pendingRequests: [],
+  } satisfies Partial<NodeState>)
+  becomeCandidate(state, kernel, node, ModeReason.NodeStarted)
 }
 
 /** Polls the master-eligible nodes every second until a master is found. */
-export function findPeers(state: ElasticState, kernel: Kernel, node: NodeState, discovery: number): void {
-  if (node.discovery !== discovery || node.mode !== Mode.Candidate) return
+export function findPeers(state: ElasticState, kernel: Kernel, node: NodeState, generation: number): void {
+  if (node.discoveryGeneration !== generation || node.mode !== Mode.Candidate) return
   for (const peer of state.nodes) {
-    if (peer.master && peer !== node) send(state, kernel, node.index, peer.index, 'PeersRequest', { term: node.term })
+    if (peer.isMasterEligible && peer !== node)
+      send(state, kernel, node.index, peer.index, 'PeersRequest', { term: node.term })
   }
   updateElectionScheduler(state, kernel, node)
-  schedule(kernel, FIND_PEERS, ScheduledKind.FindPeers, node.index, discovery)
+  schedule(kernel, FIND_PEERS_INTERVAL, ScheduledKind.FindPeers, node.index, generation)
 }
 
 function recordPeer(state: ElasticState, kernel: Kernel, node: NodeState, peer: number): void {
-  if (!state.nodes[peer].master) return
-  node.peers = [...node.peers.filter(p => p.node !== peer), { node: peer, at: kernel.now }]
+  if (!state.nodes[peer].isMasterEligible) return
+  node.peers = [...node.peers.filter(p => p.node !== peer), { node: peer, lastSeenAt: kernel.now }]
   updateElectionScheduler(state, kernel, node)
 }
 
 function discoveredPeers(kernel: Kernel, node: NodeState): readonly number[] {
-  const known = node.peers.filter(p => kernel.now - p.at <= REQUEST_PEERS).map(p => p.node)
-  return node.master ? [node.index, ...known] : known
+  const recentPeers = node.peers.filter(p => kernel.now - p.lastSeenAt <= REQUEST_PEERS_TIMEOUT).map(p => p.node)
+  return node.isMasterEligible ? [node.index, ...recentPeers] : recentPeers
 }
 
 /** Runs the election scheduler only while the discovered peers form a quorum. */
 function updateElectionScheduler(state: ElasticState, kernel: Kernel, node: NodeState): void {
-  const enough =
-    node.mode === Mode.Candidate && node.master && hasQuorum(state, node.accepted, discoveredPeers(kernel, node))
-  if (enough === node.scheduling) return
+  const canElect =
+    node.mode === Mode.Candidate &&
+    node.isMasterEligible &&
+    hasQuorum(state, node.acceptedState, discoveredPeers(kernel, node))
+  if (canElect === node.isSchedulingElections) return
   stopScheduler(node)
-  if (!enough) return
-  node.scheduling = true
+  if (!canElect) return
+  node.isSchedulingElections = true
   node.attempt = 0
   scheduleElection(kernel, node, 0)
 }
 
 function stopScheduler(node: NodeState): void {
-  node.scheduling = false
-  node.scheduler++
-  node.preVote = { round: node.preVote.round + 1, joins: [], over: true }
+  node.isSchedulingElections = false
+  node.schedulerGeneration++
+  node.preVote = { round: node.preVote.round + 1, joins: [], isFinished: true }
 }
 
-function scheduleElection(kernel: Kernel, node: NodeState, grace: number): void {
+function scheduleElection(kernel: Kernel, node: NodeState, minDelay: number): void {
   const window = backoffWindow(node.attempt++)
-  const delay = grace + 1_000 * (1 + randomInt(node.electionRandom, window / 1_000))
-  recordEvent(kernel, Code.ElectionScheduled, node.index + 1, node.attempt, delay, window)
-  schedule(kernel, delay, ScheduledKind.Election, node.index, node.scheduler)
+  // A whole number of milliseconds, from 1 to the window, converted to µs.
+  const delay = minDelay + 1_000 * (1 + randomInt(node.electionRandom, window / 1_000))
+  recordEvent(kernel, EventCode.ElectionScheduled, node.index + 1, node.attempt, delay, window)
+  schedule(kernel, delay, ScheduledKind.Election, node.index, node.schedulerGeneration)
 }
 
 /** Starts a pre-vote. The next attempt is scheduled first, in case this one gets no response. */
-export function attemptElection(state: ElasticState, kernel: Kernel, node: NodeState, scheduler: number): void {
-  if (node.scheduler !== scheduler || !node.scheduling) return
-  scheduleElection(kernel, node, ELECTION.duration)
+export function attemptElection(state: ElasticState, kernel: Kernel, node: NodeState, generation: number): void {
+  if (node.schedulerGeneration !== generation || !node.isSchedulingElections) return
+  scheduleElection(kernel, node, ELECTION_TIMING.duration)
   if (node.mode !== Mode.Candidate) return
-  node.preVote = { round: node.preVote.round + 1, joins: [], over: false }
-  recordEvent(kernel, Code.PreVoteBegan, node.index + 1, node.term, node.attempt - 1)
+  node.preVote = { round: node.preVote.round + 1, joins: [], isFinished: false }
+  recordEvent(kernel, EventCode.PreVoteBegan, node.index + 1, node.term, node.attempt - 1)
   for (const peer of discoveredPeers(kernel, node))
-    send(state, kernel, node.index, peer, 'PreVoteRequest', { term: node.term, no: node.preVote.round })
+    send(state, kernel, node.index, peer, 'PreVoteRequest', { term: node.term, seq: node.preVote.round })
 }
 
 const voteOf = (node: NodeState, to: number): Join => ({
   from: node.index,
   to,
   term: node.term,
-  acceptedTerm: node.accepted.term,
-  acceptedVersion: node.accepted.version,
+  acceptedTerm: node.acceptedState.term,
+  acceptedVersion: node.acceptedState.version,
 })
 
-export function handlePreVoteRequest(state: ElasticState, kernel: Kernel, node: NodeState, m: Message): void {
-  updateMaxTermSeen(state, kernel, node, m.term)
-  if (node.leader !== NOBODY && node.leader !== m.from) {
-    recordEvent(kernel, Code.PreVoteRefused, node.index + 1, m.from + 1, node.leader + 1)
-    send(state, kernel, node.index, m.from, 'PreVoteResponse', { refused: true, no: m.no, term: node.term })
+export function handlePreVoteRequest(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
+  updateMaxTermSeen(state, kernel, node, message.term)
+  if (node.leader !== NO_NODE && node.leader !== message.from) {
+    recordEvent(kernel, EventCode.PreVoteRefused, node.index + 1, message.from + 1, node.leader + 1)
+    send(state, kernel, node.index, message.from, 'PreVoteResponse', {
+      isRefused: true,
+      seq: message.seq,
+      term: node.term,
+    })
     return
   }
-  send(state, kernel, node.index, m.from, 'PreVoteResponse', { no: m.no, term: node.term, join: voteOf(node, m.from) })
+  send(state, kernel, node.index, message.from, 'PreVoteResponse', {
+    seq: message.seq,
+    term: node.term,
+    join: voteOf(node, message.from),
+  })
 }
 
-export function handlePreVoteResponse(state: ElasticState, kernel: Kernel, node: NodeState, m: Message): void {
-  updateMaxTermSeen(state, kernel, node, m.term)
+export function handlePreVoteResponse(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
+  updateMaxTermSeen(state, kernel, node, message.term)
   const { preVote } = node
-  if (node.mode !== Mode.Candidate || m.no !== preVote.round || preVote.over || m.join === null) return
-  if (isFresher(m.join, node)) {
-    recordEvent(kernel, Code.VoteDiscarded, node.index + 1, m.from + 1, node.term, ModeReason.StateBehind)
+  if (node.mode !== Mode.Candidate || message.seq !== preVote.round || preVote.isFinished || message.join === null)
+    return
+  if (voterHasNewerState(message.join, node)) {
+    recordEvent(kernel, EventCode.VoteDiscarded, node.index + 1, message.from + 1, node.term, ModeReason.StateBehind)
     return
   }
-  preVote.joins = [...preVote.joins, m.join]
-  if (!mayWin(state, node, preVote.joins)) return
-  preVote.over = true
+  preVote.joins = [...preVote.joins, message.join]
+  if (!canWinElection(state, node, preVote.joins)) return
+  preVote.isFinished = true
   startElection(state, kernel, node)
 }
 
 function startElection(state: ElasticState, kernel: Kernel, node: NodeState): void {
   const term = Math.max(node.term, node.maxTermSeen) + 1
-  recordEvent(kernel, Code.ElectionBegan, node.index + 1, term)
+  recordEvent(kernel, EventCode.ElectionBegan, node.index + 1, term)
   for (const peer of discoveredPeers(kernel, node)) send(state, kernel, node.index, peer, 'StartJoin', { term })
 }
 
-export function handleStartJoin(state: ElasticState, kernel: Kernel, node: NodeState, m: Message): void {
-  if (canJoin(node, m.term)) return joinInTerm(state, kernel, node, m.from, m.term)
-  recordEvent(kernel, Code.JoinRefused, node.index + 1, m.from + 1, m.term, node.term)
+export function handleStartJoin(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
+  if (canJoin(node, message.term)) return joinInTerm(state, kernel, node, message.from, message.term)
+  recordEvent(kernel, EventCode.JoinRefused, node.index + 1, message.from + 1, message.term, node.term)
 }
 
 /** Enters a term and votes for `to`. No other function changes a node's term. */
 function joinInTerm(state: ElasticState, kernel: Kernel, node: NodeState, to: number, term: number): void {
   node.term = term
   node.maxTermSeen = Math.max(node.maxTermSeen, term)
-  node.startedJoin = true
+  node.hasJoinedSinceStart = true
   node.joins = []
-  node.electionWon = false
+  node.hasWonElection = false
   const join = voteOf(node, to)
   node.lastJoin = join
-  if (node.master) recordEvent(kernel, Code.Joined, node.index + 1, to + 1, term)
+  if (node.isMasterEligible) recordEvent(kernel, EventCode.Joined, node.index + 1, to + 1, term)
   if (node.mode !== Mode.Candidate) becomeCandidate(state, kernel, node, ModeReason.HigherTerm)
   send(state, kernel, node.index, to, 'Join', { term, join })
 }
@@ -244,51 +263,58 @@ export function updateMaxTermSeen(state: ElasticState, kernel: Kernel, node: Nod
 }
 
 /** Handles a request to join the cluster, which may carry a vote for this term. */
-export function handleJoin(state: ElasticState, kernel: Kernel, node: NodeState, m: Message): void {
-  updateMaxTermSeen(state, kernel, node, m.term)
-  if (m.join !== null && node.master) countVote(state, kernel, node, m.join)
+export function handleJoin(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
+  updateMaxTermSeen(state, kernel, node, message.term)
+  if (message.join !== null && node.isMasterEligible) countVote(state, kernel, node, message.join)
   if (node.mode === Mode.Leader) {
-    submit(state, kernel, node, { kind: 'joined', node: m.from })
-  } else if (node.mode === Mode.Candidate && !node.joiners.includes(m.from)) {
-    node.joiners = [...node.joiners, m.from]
+    submitTasks(state, kernel, node, { kind: 'joined', node: message.from })
+  } else if (node.mode === Mode.Candidate && !node.pendingJoiners.includes(message.from)) {
+    node.pendingJoiners = [...node.pendingJoiners, message.from]
   }
 }
 
-/** CoordinationState.handleJoin. */
+/** Counts a valid vote for this node, which becomes master once it has a quorum. */
 export function countVote(state: ElasticState, kernel: Kernel, node: NodeState, join: Join): void {
   if (
     join.to !== node.index ||
     join.term !== node.term ||
-    !node.startedJoin ||
+    !node.hasJoinedSinceStart ||
     node.joins.some(j => j.from === join.from)
   )
     return
-  if (!state.nodes[join.from].master) return
-  if (isFresher(join, node)) {
-    recordEvent(kernel, Code.VoteDiscarded, node.index + 1, join.from + 1, join.term, ModeReason.StateBehind)
+  if (!state.nodes[join.from].isMasterEligible) return
+  if (voterHasNewerState(join, node)) {
+    recordEvent(kernel, EventCode.VoteDiscarded, node.index + 1, join.from + 1, join.term, ModeReason.StateBehind)
     return
   }
   node.joins = [...node.joins, join]
-  if (node.electionWon) return
-  recordEvent(kernel, Code.VotesCounted, node.index + 1, node.term, node.joins.length, node.accepted.config.length)
-  if (!mayWin(state, node, node.joins)) return
-  node.electionWon = true
+  if (node.hasWonElection) return
+  recordEvent(
+    kernel,
+    EventCode.VotesCounted,
+    node.index + 1,
+    node.term,
+    node.joins.length,
+    node.acceptedState.votingConfig.length,
+  )
+  if (!canWinElection(state, node, node.joins)) return
+  node.hasWonElection = true
   if (node.mode === Mode.Candidate) becomeLeader(state, kernel, node)
 }
 
-export function handlePeersRequest(state: ElasticState, kernel: Kernel, node: NodeState, m: Message): void {
-  if (node.mode === Mode.Candidate) recordPeer(state, kernel, node, m.from)
-  send(state, kernel, node.index, m.from, 'PeersResponse', { term: node.term, leader: node.leader })
+export function handlePeersRequest(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
+  if (node.mode === Mode.Candidate) recordPeer(state, kernel, node, message.from)
+  send(state, kernel, node.index, message.from, 'PeersResponse', { term: node.term, leader: node.leader })
 }
 
-export function handlePeersResponse(state: ElasticState, kernel: Kernel, node: NodeState, m: Message): void {
+export function handlePeersResponse(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
   if (node.mode !== Mode.Candidate) return
-  recordPeer(state, kernel, node, m.from)
-  if (m.leader !== m.from) return
-  ensureTermAtLeast(state, kernel, node, m.from, m.term)
+  recordPeer(state, kernel, node, message.from)
+  if (message.leader !== message.from) return
+  ensureTermAtLeast(state, kernel, node, message.from, message.term)
   const { lastJoin } = node
-  const join = lastJoin !== null && lastJoin.to === m.from && lastJoin.term === node.term ? lastJoin : null
-  send(state, kernel, node.index, m.from, 'Join', { term: node.term, join })
+  const join = lastJoin !== null && lastJoin.to === message.from && lastJoin.term === node.term ? lastJoin : null
+  send(state, kernel, node.index, message.from, 'Join', { term: node.term, join })
 }
 
 /** Removes a discovered peer whose connection has closed. */

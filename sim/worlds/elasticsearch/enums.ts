@@ -1,5 +1,5 @@
 /** Numeric enumerations stored in simulated Elasticsearch events, and their readable names. */
-const messages = [
+const MESSAGE_NAMES = [
   'PeersRequest',
   'PeersResponse',
   'PreVoteRequest',
@@ -30,28 +30,29 @@ const messages = [
   'Request',
   'Answer',
 ] as const
-export type MessageName = (typeof messages)[number]
+export type MessageName = (typeof MESSAGE_NAMES)[number]
 /** Message kinds, named after Elasticsearch's transport actions. */
-export const Msg = Object.fromEntries(messages.map((m, i) => [m, i])) as Readonly<Record<MessageName, number>>
+export const Msg = Object.fromEntries(MESSAGE_NAMES.map((m, i) => [m, i])) as Readonly<Record<MessageName, number>>
 
 /** Why a node became candidate, master or follower; also why a vote or a publication failed. */
 export const ModeReason = {
   None: 0,
-  Won: 1,
+  ElectionWon: 1,
   LeaderFailed: 2,
-  LeaderGone: 3,
+  LeaderDisconnected: 3,
   HigherTerm: 4,
   NoQuorum: 5,
-  Timeout: 6,
-  Follows: 7,
-  Elsewhere: 8,
+  PublishTimeout: 6,
+  FoundLeader: 7,
+  OtherTerm: 8,
   StateBehind: 9,
-  Started: 10,
+  NodeStarted: 10,
   StateTransfer: 11,
 } as const
 export const LeaveReason = { Disconnected: 0, ChecksFailed: 1, Lagging: 2 } as const
+export const LossReason = { LinkCut: 0, Random: 1, NodeDown: 2 } as const
 export const StopReason = { Killed: 0, SiteLost: 1 } as const
-export const UnassignedReason = { Delayed: 0, Forced: 1, NoNode: 2, NoData: 3 } as const
+export const UnassignedReason = { Delayed: 0, ForcedAwareness: 1, NoNode: 2, NoInSyncCopy: 3 } as const
 export const RelocationReason = { Awareness: 0, Balance: 1 } as const
 /** Why a client request is blocked or did not succeed. */
 export const EndReason = {
@@ -66,9 +67,12 @@ export const EndReason = {
 } as const
 export const Health = { Green: 0, Yellow: 1, Red: 2 } as const
 
-/** Names by field type, indexed by value. `why` is `ModeReason`, `left` `LeaveReason`, `kept` `UnassignedReason`. */
+/**
+ * Names by event field type, indexed by value. These types and names appear in traces and scenario files. `why` is
+ * `ModeReason`, `left` is `LeaveReason`, `kept` is `UnassignedReason` and `ended` is `EndReason`.
+ */
 export const ENUM_NAMES: Readonly<Record<string, readonly string[]>> = {
-  message: messages,
+  message: MESSAGE_NAMES,
   mode: ['candidate', 'leader', 'follower'],
   loss: ['link-cut', 'random-loss', 'node-down'],
   stop: ['killed', 'site-lost'],

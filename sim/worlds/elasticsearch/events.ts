@@ -10,12 +10,12 @@ import { record } from '../../kernel/trace.ts'
 import type { EventGroup, Kernel, Landmark } from '../../kernel/world.ts'
 import { LEAVE_REASONS, formatMillis, narrateModeChange, namesOf, narrateMessage } from './french.ts'
 import type { Names } from './french.ts'
-import { FLIGHT_MS, SHARD_EVENTS } from './shard-events.ts'
+import { MESSAGE_ANIMATION_MS, SHARD_EVENTS } from './shard-events.ts'
 import { Mode } from './state.ts'
-import { Msg, ENUM_NAMES } from './enums.ts'
+import { Msg, ENUM_NAMES, StopReason } from './enums.ts'
 
 /** Filters offered in the event log. */
-export const GROUPS: readonly EventGroup[] = [
+export const EVENT_GROUPS: readonly EventGroup[] = [
   { id: 'votes', title: 'Votes' },
   { id: 'state', title: 'État du cluster' },
   { id: 'shards', title: 'Shards' },
@@ -23,18 +23,18 @@ export const GROUPS: readonly EventGroup[] = [
   { id: 'failures', title: 'Pannes' },
 ]
 
-const node = [['node', 'node']] as const
-const pair = [
+const NODE_FIELD = [['node', 'node']] as const
+const NODE_PAIR_FIELDS = [
   ['from', 'node'],
   ['to', 'node'],
 ] as const
-const sites = [
+const SITE_PAIR_FIELDS = [
   ['from', 'site'],
   ['to', 'site'],
 ] as const
 
 /** Real time (`wall`) over which playback stretches the network delay (`span`) of a secondary message. */
-const SHORT_FLIGHT_MS = 400
+const SECONDARY_MESSAGE_ANIMATION_MS = 400
 
 const PROMINENT_MESSAGES: readonly number[] = [
   Msg.PreVoteRequest,
@@ -70,8 +70,9 @@ function termLandmark(event: EventFields<'node' | 'from' | 'to' | 'term'>, names
 }
 
 const COORDINATION_EVENTS = defineEvents<Names>()({
+  // `life` counts the node's starts, from 1.
   'started': {
-    fields: [...node, ['life', 'int'], ['term', 'int'], ['version', 'int']],
+    fields: [...NODE_FIELD, ['life', 'int'], ['term', 'int'], ['version', 'int']],
     group: 'failures',
     screenTime: 400,
     importance: 2,
@@ -82,15 +83,16 @@ const COORDINATION_EVENTS = defineEvents<Names>()({
     landmark: (event, names) => (event.life === 1 ? null : repair(`${names.node(event.node)} redémarré`)),
   },
   'stopped': {
-    fields: [...node, ['why', 'stop']],
+    fields: [...NODE_FIELD, ['why', 'stop']],
     group: 'failures',
     screenTime: 400,
     importance: 3,
-    narrate: (event, names) => `${names.node(event.node)} s’arrête net${event.why === 1 ? ', sans courant' : ''}.`,
+    narrate: (event, names) =>
+      `${names.node(event.node)} s’arrête net${event.why === StopReason.SiteLost ? ', sans courant' : ''}.`,
     landmark: (event, names) => ({ kind: 'fault', owner: event.node, text: `${names.node(event.node)} arrêté` }),
   },
   'paused': {
-    fields: node,
+    fields: NODE_FIELD,
     group: 'failures',
     screenTime: 400,
     importance: 3,
@@ -98,34 +100,34 @@ const COORDINATION_EVENTS = defineEvents<Names>()({
     landmark: (event, names) => fault(`${names.node(event.node)} figé`),
   },
   'resumed': {
-    fields: node,
+    fields: NODE_FIELD,
     group: 'failures',
     importance: 2,
     narrate: (event, names) => `${names.node(event.node)} reprend et trouve ce qui l’attendait.`,
     landmark: (event, names) => repair(`${names.node(event.node)} repris`),
   },
-  ...linkEvents<Names>(pair, (names, i) => names.node(i), 400),
+  ...linkEvents<Names>(NODE_PAIR_FIELDS, (names, i) => names.node(i), 400),
   'link-set': {
-    fields: [...sites, ['latency', 'int'], ['jitter', 'int']],
+    fields: [...SITE_PAIR_FIELDS, ['latency', 'int'], ['jitter', 'int']],
     group: 'failures',
     importance: 2,
     narrate: (event, names) =>
       `Entre les sites ${names.site(event.from)} et ${names.site(event.to)}, un message met désormais ${formatMillis(event.latency)}.`,
   },
   'message-sent': {
-    fields: [...pair, ['message', 'message'], ['term', 'int'], ['version', 'int'], ['delay', 'int']],
+    fields: [...NODE_PAIR_FIELDS, ['message', 'message'], ['term', 'int'], ['version', 'int'], ['delay', 'int']],
     group: event => (event.message <= Msg.Join ? 'votes' : event.message <= Msg.CommitAck ? 'state' : 'shards'),
     screenTime: event =>
       PROMINENT_MESSAGES.includes(event.message)
-        ? { span: event.delay, wall: FLIGHT_MS }
+        ? { span: event.delay, wall: MESSAGE_ANIMATION_MS }
         : SECONDARY_MESSAGES.includes(event.message)
-          ? { span: event.delay, wall: SHORT_FLIGHT_MS }
+          ? { span: event.delay, wall: SECONDARY_MESSAGE_ANIMATION_MS }
           : null,
     importance: event => (PROMINENT_MESSAGES.includes(event.message) ? 1 : 0),
     narrate: narrateMessage,
   },
   'message-lost': {
-    fields: [...pair, ['message', 'message'], ['why', 'loss']],
+    fields: [...NODE_PAIR_FIELDS, ['message', 'message'], ['why', 'loss']],
     group: 'failures',
     importance: 1,
     narrate: (event, names) =>
@@ -134,7 +136,7 @@ const COORDINATION_EVENTS = defineEvents<Names>()({
         : `${ENUM_NAMES.message[event.message]} de ${names.node(event.from)} n’atteint pas ${names.node(event.to)} : ${['le lien est coupé', 'le réseau le perd', 'il est arrêté'][event.why]}.`,
   },
   'mode-changed': {
-    fields: [...node, ['from', 'mode'], ['to', 'mode'], ['term', 'int'], ['why', 'why'], ['leader', 'node']],
+    fields: [...NODE_FIELD, ['from', 'mode'], ['to', 'mode'], ['term', 'int'], ['why', 'why'], ['leader', 'node']],
     group: 'votes',
     screenTime: event => (event.to === Mode.Leader ? 600 : 300),
     importance: event => (event.to === Mode.Leader || event.from === Mode.Leader ? 3 : 2),
@@ -142,7 +144,7 @@ const COORDINATION_EVENTS = defineEvents<Names>()({
     landmark: termLandmark,
   },
   'election-scheduled': {
-    fields: [...node, ['attempt', 'int'], ['delay', 'int'], ['window', 'int']],
+    fields: [...NODE_FIELD, ['attempt', 'int'], ['delay', 'int'], ['window', 'int']],
     group: 'votes',
     importance: 1,
     narrate: (event, names) =>
@@ -151,35 +153,36 @@ const COORDINATION_EVENTS = defineEvents<Names>()({
         : `${names.node(event.node)} se présentera dans ${formatMillis(event.delay)}, tiré au hasard jusqu’à ${formatMillis(event.window)}.`,
   },
   'pre-vote-began': {
-    fields: [...node, ['term', 'int'], ['round', 'int']],
+    fields: [...NODE_FIELD, ['term', 'int'], ['round', 'int']],
     group: 'votes',
     importance: 1,
     narrate: (event, names) =>
       `${names.node(event.node)} sonde les autres avant de se présenter, essai ${event.round}.`,
   },
   'pre-vote-refused': {
-    fields: [...node, ['candidate', 'node'], ['leader', 'node']],
+    fields: [...NODE_FIELD, ['candidate', 'node'], ['leader', 'node']],
     group: 'votes',
     importance: 1,
     narrate: (event, names) =>
       `${names.node(event.node)} ne voterait pas pour ${names.node(event.candidate)} : il suit déjà ${names.node(event.leader)}.`,
   },
   'election-began': {
-    fields: [...node, ['term', 'int']],
+    fields: [...NODE_FIELD, ['term', 'int']],
     group: 'votes',
     importance: 2,
     narrate: (event, names) => `${names.node(event.node)} gagnerait : il se présente au mandat ${event.term}.`,
     landmark: (event, names) => ({ kind: 'contest', no: event.term, text: names.node(event.node) }),
   },
   'joined': {
-    fields: [...node, ['candidate', 'node'], ['term', 'int']],
+    fields: [...NODE_FIELD, ['candidate', 'node'], ['term', 'int']],
     group: 'votes',
     importance: 2,
     narrate: (event, names) =>
       `${names.node(event.node)} donne sa voix à ${event.node === event.candidate ? 'lui-même' : names.node(event.candidate)} pour le mandat ${event.term}.`,
   },
+  // `own` is the term that the node is already in.
   'join-refused': {
-    fields: [...node, ['candidate', 'node'], ['term', 'int'], ['own', 'int']],
+    fields: [...NODE_FIELD, ['candidate', 'node'], ['term', 'int'], ['own', 'int']],
     group: 'votes',
     screenTime: 200,
     importance: 2,
@@ -187,64 +190,66 @@ const COORDINATION_EVENTS = defineEvents<Names>()({
       `${names.node(event.node)} refuse sa voix à ${names.node(event.candidate)} pour le mandat ${event.term} : il en est déjà au mandat ${event.own}.`,
   },
   'votes-counted': {
-    fields: [...node, ['term', 'int'], ['votes', 'int'], ['voters', 'int']],
+    fields: [...NODE_FIELD, ['term', 'int'], ['votes', 'int'], ['voters', 'int']],
     group: 'votes',
     importance: 1,
     narrate: (event, names) =>
       `${names.node(event.node)} compte ${plural(event.votes, 'voix', 'voix')}, la configuration de vote en compte ${event.voters}.`,
   },
   'vote-discarded': {
-    fields: [...node, ['voter', 'node'], ['term', 'int'], ['why', 'why']],
+    fields: [...NODE_FIELD, ['voter', 'node'], ['term', 'int'], ['why', 'why']],
     group: 'votes',
     importance: 1,
     narrate: (event, names) =>
       `${names.node(event.node)} ne compte pas la voix de ${names.node(event.voter)}, dont l’état est plus récent que le sien.`,
   },
   'published': {
-    fields: [...node, ['term', 'int'], ['version', 'int'], ['nodes', 'int'], ['voters', 'int']],
+    fields: [...NODE_FIELD, ['term', 'int'], ['version', 'int'], ['nodes', 'int'], ['voters', 'int']],
     group: 'state',
     importance: 1,
     narrate: (event, names) =>
       `${names.node(event.node)} publie l’état ${event.version} à ${plural(event.nodes, 'nœud', 'nœuds')}.`,
   },
   'publish-refused': {
-    fields: [...node, ['leader', 'node'], ['term', 'int'], ['version', 'int']],
+    fields: [...NODE_FIELD, ['leader', 'node'], ['term', 'int'], ['version', 'int']],
     group: 'state',
     importance: 1,
     narrate: (event, names) =>
       `${names.node(event.node)} refuse l’état ${event.version} de ${names.node(event.leader)}.`,
   },
   'committed': {
-    fields: [...node, ['term', 'int'], ['version', 'int'], ['votes', 'int'], ['voters', 'int']],
+    fields: [...NODE_FIELD, ['term', 'int'], ['version', 'int'], ['votes', 'int'], ['voters', 'int']],
     group: 'state',
     importance: 2,
     narrate: event =>
       `L’état ${event.version} est commité : ${plural(event.votes, 'nœud éligible l’a', 'nœuds éligibles l’ont')} accepté, ${plural(event.voters, 'votant', 'votants')}.`,
   },
   'publication-failed': {
-    fields: [...node, ['term', 'int'], ['version', 'int'], ['why', 'why']],
+    fields: [...NODE_FIELD, ['term', 'int'], ['version', 'int'], ['why', 'why']],
     group: 'state',
     importance: 2,
     narrate: (event, names) => `L’état ${event.version} de ${names.node(event.node)} n’est pas commité.`,
   },
-  'applied': { fields: [...node, ['term', 'int'], ['version', 'int'], ['health', 'health']], group: 'state' },
+  'applied': { fields: [...NODE_FIELD, ['term', 'int'], ['version', 'int'], ['health', 'health']], group: 'state' },
+  // `set` is the voting configuration, as a bitmask of node positions.
   'config-changed': {
-    fields: [...node, ['version', 'int'], ['voters', 'int'], ['eligible', 'int'], ['set', 'int']],
+    fields: [...NODE_FIELD, ['version', 'int'], ['voters', 'int'], ['eligible', 'int'], ['set', 'int']],
     group: 'state',
     screenTime: 400,
     importance: 3,
     narrate: event =>
       `Configuration de vote : ${plural(event.voters, 'votant', 'votants')} sur ${plural(event.eligible, 'éligible présent', 'éligibles présents')}${event.eligible > event.voters ? ', pour rester impaire' : ''}.`,
   },
+  // In this event and the next, `node` is the master and `who` the node that joins or leaves.
   'node-joined': {
-    fields: [...node, ['who', 'node'], ['nodes', 'int']],
+    fields: [...NODE_FIELD, ['who', 'node'], ['nodes', 'int']],
     group: 'state',
     importance: 2,
     narrate: (event, names) =>
       `${names.node(event.who)} entre dans le cluster, ${plural(event.nodes, 'nœud', 'nœuds')}.`,
   },
   'node-left': {
-    fields: [...node, ['who', 'node'], ['why', 'left'], ['nodes', 'int']],
+    fields: [...NODE_FIELD, ['who', 'node'], ['why', 'left'], ['nodes', 'int']],
     group: 'state',
     screenTime: 200,
     importance: 2,
@@ -252,7 +257,7 @@ const COORDINATION_EVENTS = defineEvents<Names>()({
       `${names.node(event.node)} retire ${names.node(event.who)} du cluster : ${LEAVE_REASONS[event.why]}.`,
   },
   'check-failed': {
-    fields: [...node, ['of', 'node'], ['failures', 'int'], ['needed', 'int']],
+    fields: [...NODE_FIELD, ['of', 'node'], ['failures', 'int'], ['needed', 'int']],
     group: 'failures',
     importance: 1,
     narrate: (event, names) =>
@@ -261,10 +266,10 @@ const COORDINATION_EVENTS = defineEvents<Names>()({
 })
 
 export const EVENTS = { ...COORDINATION_EVENTS, ...SHARD_EVENTS }
-export const Code = codesOf(EVENTS)
+export const EventCode = codesOf(EVENTS)
 export const eventMethods = createEventMethods(EVENTS, namesOf)
 
-/** Appends an event to the trace at the current time. */
+/** Appends an event to the trace at the current time. `a` to `f` are its `fields`, in order. */
 export function recordEvent({ trace, now }: Kernel, code: number, a = 0, b = 0, c = 0, d = 0, e = 0, f = 0): void {
   record(trace, now, code, a, b, c, d, e, f)
 }

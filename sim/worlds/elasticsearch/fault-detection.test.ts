@@ -1,20 +1,25 @@
-/** Fault detection timings: a check every second, a 10 s timeout, three consecutive failures. */
+/**
+ * Fault detection timings: a check every second, a 10 s timeout, three consecutive failures. `runFor` takes simulated
+ * seconds; event times are in µs.
+ */
 import { describe, expect, it } from 'vitest'
-import { CHECK } from './fault-detection.ts'
+import { CHECK_SETTINGS } from './fault-detection.ts'
 import { Mode } from './state.ts'
 import { eventsOf, runFor, applyAction, nodesOnSites, startCluster } from './test-support.ts'
 
-function threeWithMaster() {
+/** Runs three nodes until they have a master. Each test then injects its fault, at time `faultAt`. */
+function startThreeNodeCluster() {
   const engine = startCluster(nodesOnSites(3))
   runFor(engine, 10)
   const master = engine.state.nodes.find(n => n.mode === Mode.Leader)!
-  return { engine, master, others: engine.state.nodes.filter(n => n !== master), now: engine.kernel.now }
+  return { engine, master, followers: engine.state.nodes.filter(n => n !== master), faultAt: engine.kernel.now }
 }
 
 const SECOND = 1_000_000
+const NETWORK_DELAY_MARGIN = 10_000
 
 it('uses the documented fault detection defaults', () => {
-  expect(CHECK).toEqual({ interval: 1_000_000, timeout: 10_000_000, retries: 3 })
+  expect(CHECK_SETTINGS).toEqual({ interval: 1_000_000, timeout: 10_000_000, retries: 3 })
 })
 
 describe('an unresponsive node', () => {
@@ -22,19 +27,19 @@ describe('an unresponsive node', () => {
     const {
       engine,
       master,
-      others: [frozen],
-      now,
-    } = threeWithMaster()
-    applyAction(engine, { type: 'pause', node: frozen.name })
+      followers: [pausedNode],
+      faultAt,
+    } = startThreeNodeCluster()
+    applyAction(engine, { type: 'pause', node: pausedNode.name })
     runFor(engine, 40)
-    const failed = eventsOf(engine, 'check-failed', now).filter(e => e.node === master.name)
-    expect(failed.map(e => [e.of, e.failures, e.needed])).toEqual([1, 2, 3].map(n => [frozen.name, n, 3]))
-    expect(failed[0].at - now).toBeGreaterThan(10 * SECOND)
-    expect(failed[0].at - now).toBeLessThanOrEqual(11 * SECOND + 10_000)
-    expect(failed.slice(1).map((e, i) => e.at - failed[i].at)).toEqual([11 * SECOND, 11 * SECOND])
-    const left = eventsOf(engine, 'node-left', now)
-    expect(left.map(e => [e.who, e.why, e.at])).toEqual([
-      [frozen.name, 'followers check retry count exceeded', failed[2].at],
+    const failedChecks = eventsOf(engine, 'check-failed', faultAt).filter(e => e.node === master.name)
+    expect(failedChecks.map(e => [e.of, e.failures, e.needed])).toEqual([1, 2, 3].map(n => [pausedNode.name, n, 3]))
+    expect(failedChecks[0].at - faultAt).toBeGreaterThan(10 * SECOND)
+    expect(failedChecks[0].at - faultAt).toBeLessThanOrEqual(11 * SECOND + NETWORK_DELAY_MARGIN)
+    expect(failedChecks.slice(1).map((e, i) => e.at - failedChecks[i].at)).toEqual([11 * SECOND, 11 * SECOND])
+    const removals = eventsOf(engine, 'node-left', faultAt)
+    expect(removals.map(e => [e.who, e.why, e.at])).toEqual([
+      [pausedNode.name, 'followers check retry count exceeded', failedChecks[2].at],
     ])
   })
 
@@ -42,39 +47,40 @@ describe('an unresponsive node', () => {
     const {
       engine,
       master,
-      others: [frozen],
-      now,
-    } = threeWithMaster()
-    applyAction(engine, { type: 'pause', node: frozen.name })
+      followers: [pausedNode],
+      faultAt,
+    } = startThreeNodeCluster()
+    applyAction(engine, { type: 'pause', node: pausedNode.name })
+    // Two checks time out within 22 s.
     runFor(engine, 23)
-    applyAction(engine, { type: 'resume', node: frozen.name })
+    applyAction(engine, { type: 'resume', node: pausedNode.name })
     runFor(engine, 40)
-    expect(eventsOf(engine, 'check-failed', now).filter(e => e.node === master.name)).toHaveLength(2)
-    expect(eventsOf(engine, 'node-left', now)).toEqual([])
+    expect(eventsOf(engine, 'check-failed', faultAt).filter(e => e.node === master.name)).toHaveLength(2)
+    expect(eventsOf(engine, 'node-left', faultAt)).toEqual([])
   })
 })
 
 it('replaces an unresponsive master after three failed checks', () => {
-  const { engine, master, others, now } = threeWithMaster()
+  const { engine, master, followers, faultAt } = startThreeNodeCluster()
   applyAction(engine, { type: 'lose-site', site: engine.state.network.sites[master.site] })
   runFor(engine, 40)
-  const given = eventsOf(engine, 'mode-changed', now).filter(e => e.why === 'leader-failed')
-  expect(given.length).toBeGreaterThan(0)
-  for (const { at, node } of given) {
-    const failed = eventsOf(engine, 'check-failed', now).filter(e => e.node === node)
-    expect(failed.slice(1).map((e, i) => e.at - failed[i].at)).toEqual([11 * SECOND, 11 * SECOND])
-    expect(failed[2].at).toBe(at)
+  const masterLosses = eventsOf(engine, 'mode-changed', faultAt).filter(e => e.why === 'leader-failed')
+  expect(masterLosses.length).toBeGreaterThan(0)
+  for (const { at, node } of masterLosses) {
+    const failedChecks = eventsOf(engine, 'check-failed', faultAt).filter(e => e.node === node)
+    expect(failedChecks.slice(1).map((e, i) => e.at - failedChecks[i].at)).toEqual([11 * SECOND, 11 * SECOND])
+    expect(failedChecks[2].at).toBe(at)
   }
-  expect(others.filter(n => n.mode === Mode.Leader)).toHaveLength(1)
+  expect(followers.filter(n => n.mode === Mode.Leader)).toHaveLength(1)
 })
 
 it('removes a killed node as soon as its connections close', () => {
   const {
     engine,
-    others: [killed],
-    now,
-  } = threeWithMaster()
-  applyAction(engine, { type: 'crash', node: killed.name })
+    followers: [killedNode],
+    faultAt,
+  } = startThreeNodeCluster()
+  applyAction(engine, { type: 'crash', node: killedNode.name })
   runFor(engine, 1)
-  expect(eventsOf(engine, 'node-left', now).map(e => [e.who, e.why])).toEqual([[killed.name, 'disconnected']])
+  expect(eventsOf(engine, 'node-left', faultAt).map(e => [e.who, e.why])).toEqual([[killedNode.name, 'disconnected']])
 })

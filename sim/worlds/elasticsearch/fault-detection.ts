@@ -1,14 +1,16 @@
 /**
- * Fault detection. The master checks each follower, and each follower the master, every second. A peer has failed after
- * three consecutive 10 s timeouts, or as soon as its connection closes.
+ * Fault detection. The master (`leader`) checks each follower, and each follower the master, every second. A peer has
+ * failed after three consecutive 10 s timeouts, or as soon as its connection closes.
  *
- * Sources: Elasticsearch reference, “Cluster fault detection”; FollowersChecker, LeaderChecker.
+ * `kernel` holds the virtual clock, the timers and the event log. Events number nodes from 1, hence `index + 1`.
+ *
+ * Sources: Elasticsearch reference, “Cluster fault detection”; Java classes FollowersChecker and LeaderChecker.
  */
 import { schedule } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { becomeCandidate, becomeFollower, ensureTermAtLeast, updateMaxTermSeen } from './elections.ts'
-import { Code, recordEvent } from './events.ts'
-import { markFaulty, submit } from './publication.ts'
+import { EventCode, recordEvent } from './events.ts'
+import { markFaulty, submitTasks } from './publication.ts'
 import { ScheduledKind, Mode } from './state.ts'
 import type { ElasticState, NodeState } from './state.ts'
 import { send } from './transport.ts'
@@ -16,7 +18,7 @@ import type { Message } from './transport.ts'
 import { LeaveReason, ModeReason } from './enums.ts'
 
 /** cluster.fault_detection.{leader_check,follower_check}.{interval,timeout,retry_count}; µs. */
-export const CHECK = { interval: 1_000_000, timeout: 10_000_000, retries: 3 }
+export const CHECK_SETTINGS = { interval: 1_000_000, timeout: 10_000_000, retries: 3 }
 
 /** Sets the followers that the master checks. */
 export function startFollowerChecks(
@@ -28,7 +30,7 @@ export function startFollowerChecks(
   leader.followerChecks = leader.followerChecks.filter(c => nodes.includes(c.node))
   for (const node of nodes) {
     if (node === leader.index || leader.followerChecks.some(c => c.node === node)) continue
-    leader.followerChecks = [...leader.followerChecks, { node, seq: 0, failures: 0 }]
+    leader.followerChecks = [...leader.followerChecks, { node, seq: 0, failureCount: 0 }]
     checkFollower(state, kernel, leader, node)
   }
 }
@@ -44,15 +46,15 @@ function checkFollower(state: ElasticState, kernel: Kernel, leader: NodeState, n
   const check = leader.followerChecks.find(c => c.node === node)
   if (!check || leader.mode !== Mode.Leader) return
   check.seq++
-  send(state, kernel, leader.index, node, 'FollowerCheck', { term: leader.term, no: check.seq })
-  schedule(kernel, CHECK.timeout, ScheduledKind.CheckTimeout, leader.index, {
+  send(state, kernel, leader.index, node, 'FollowerCheck', { term: leader.term, seq: check.seq })
+  schedule(kernel, CHECK_SETTINGS.timeout, ScheduledKind.FollowerCheckTimeout, leader.index, {
     node,
     seq: check.seq,
     term: leader.term,
   } satisfies CheckTimer)
 }
 
-export function handleCheckNext(
+export function handleFollowerCheckNext(
   state: ElasticState,
   kernel: Kernel,
   leader: NodeState,
@@ -62,7 +64,7 @@ export function handleCheckNext(
   if (check?.seq === seq && leader.term === term) checkFollower(state, kernel, leader, node)
 }
 
-export function handleCheckTimeout(
+export function handleFollowerCheckTimeout(
   state: ElasticState,
   kernel: Kernel,
   leader: NodeState,
@@ -76,51 +78,57 @@ export function handleCheckTimeout(
 function recordFollowerFailure(state: ElasticState, kernel: Kernel, leader: NodeState, node: number): void {
   const check = leader.followerChecks.find(c => c.node === node)
   if (!check) return
-  check.failures++
+  check.failureCount++
   check.seq++
-  recordEvent(kernel, Code.CheckFailed, leader.index + 1, node + 1, check.failures, CHECK.retries)
-  if (check.failures >= CHECK.retries) return removeFollower(state, kernel, leader, node, LeaveReason.ChecksFailed)
-  schedule(kernel, CHECK.interval, ScheduledKind.CheckNext, leader.index, {
+  recordEvent(kernel, EventCode.CheckFailed, leader.index + 1, node + 1, check.failureCount, CHECK_SETTINGS.retries)
+  if (check.failureCount >= CHECK_SETTINGS.retries)
+    return removeFollower(state, kernel, leader, node, LeaveReason.ChecksFailed)
+  schedule(kernel, CHECK_SETTINGS.interval, ScheduledKind.FollowerCheckNext, leader.index, {
     node,
     seq: check.seq,
     term: leader.term,
   } satisfies CheckTimer)
 }
 
-function removeFollower(state: ElasticState, kernel: Kernel, leader: NodeState, node: number, why: number): void {
+function removeFollower(state: ElasticState, kernel: Kernel, leader: NodeState, node: number, reason: number): void {
   leader.followerChecks = leader.followerChecks.filter(c => c.node !== node)
-  submit(state, kernel, leader, { kind: 'left', node, why })
+  submitTasks(state, kernel, leader, { kind: 'left', node, reason })
   markFaulty(state, kernel, leader, node)
 }
 
-export function handleFollowerCheck(state: ElasticState, kernel: Kernel, node: NodeState, m: Message): void {
-  const { from, term, no } = m
+export function handleFollowerCheck(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
+  const { from, term, seq } = message
   ensureTermAtLeast(state, kernel, node, from, term)
-  let refused = term !== node.term
-  if (!refused) {
+  let isRefused = term !== node.term
+  if (!isRefused) {
     // The node follows the sender without waiting for the first cluster state of this term.
-    if (node.accepted.term < node.term && node.mode !== Mode.Leader) becomeFollower(state, kernel, node, from)
-    refused = node.mode !== Mode.Follower || node.leader !== from
+    if (node.acceptedState.term < node.term && node.mode !== Mode.Leader) becomeFollower(state, kernel, node, from)
+    isRefused = node.mode !== Mode.Follower || node.leader !== from
   }
-  send(state, kernel, node.index, from, 'FollowerCheckResponse', { term: node.term, no, refused })
+  send(state, kernel, node.index, from, 'FollowerCheckResponse', { term: node.term, seq, isRefused })
 }
 
-export function handleFollowerCheckResponse(state: ElasticState, kernel: Kernel, leader: NodeState, m: Message): void {
-  updateMaxTermSeen(state, kernel, leader, m.term)
-  const check = leader.followerChecks.find(c => c.node === m.from)
-  if (!check || check.seq !== m.no || leader.mode !== Mode.Leader) return
-  if (m.refused) return recordFollowerFailure(state, kernel, leader, m.from)
-  check.failures = 0
-  schedule(kernel, CHECK.interval, ScheduledKind.CheckNext, leader.index, {
-    node: m.from,
+export function handleFollowerCheckResponse(
+  state: ElasticState,
+  kernel: Kernel,
+  leader: NodeState,
+  message: Message,
+): void {
+  updateMaxTermSeen(state, kernel, leader, message.term)
+  const check = leader.followerChecks.find(c => c.node === message.from)
+  if (!check || check.seq !== message.seq || leader.mode !== Mode.Leader) return
+  if (message.isRefused) return recordFollowerFailure(state, kernel, leader, message.from)
+  check.failureCount = 0
+  schedule(kernel, CHECK_SETTINGS.interval, ScheduledKind.FollowerCheckNext, leader.index, {
+    node: message.from,
     seq: check.seq,
     term: leader.term,
   } satisfies CheckTimer)
 }
 
 export function startLeaderCheck(kernel: Kernel, node: NodeState, leader: number): void {
-  node.leaderCheck = { node: leader, seq: (node.leaderCheck?.seq ?? 0) + 1, failures: 0 }
-  schedule(kernel, CHECK.interval, ScheduledKind.LeaderCheckNext, node.index, {
+  node.leaderCheck = { node: leader, seq: (node.leaderCheck?.seq ?? 0) + 1, failureCount: 0 }
+  schedule(kernel, CHECK_SETTINGS.interval, ScheduledKind.LeaderCheckNext, node.index, {
     node: leader,
     seq: node.leaderCheck.seq,
     term: node.term,
@@ -137,8 +145,8 @@ export function handleLeaderCheckNext(state: ElasticState, kernel: Kernel, node:
   const check = currentLeaderCheck(node, timer)
   if (check === null) return
   check.seq++
-  send(state, kernel, node.index, check.node, 'LeaderCheck', { term: node.term, no: check.seq })
-  schedule(kernel, CHECK.timeout, ScheduledKind.LeaderCheckTimeout, node.index, {
+  send(state, kernel, node.index, check.node, 'LeaderCheck', { term: node.term, seq: check.seq })
+  schedule(kernel, CHECK_SETTINGS.timeout, ScheduledKind.LeaderCheckTimeout, node.index, {
     ...timer,
     seq: check.seq,
   } satisfies CheckTimer)
@@ -156,30 +164,39 @@ export function handleLeaderCheckTimeout(
 function recordLeaderFailure(state: ElasticState, kernel: Kernel, node: NodeState): void {
   const check = node.leaderCheck
   if (check === null) return
-  check.failures++
+  check.failureCount++
   check.seq++
-  recordEvent(kernel, Code.CheckFailed, node.index + 1, check.node + 1, check.failures, CHECK.retries)
-  if (check.failures >= CHECK.retries) return becomeCandidate(state, kernel, node, ModeReason.LeaderFailed)
-  schedule(kernel, CHECK.interval, ScheduledKind.LeaderCheckNext, node.index, {
+  recordEvent(kernel, EventCode.CheckFailed, node.index + 1, check.node + 1, check.failureCount, CHECK_SETTINGS.retries)
+  if (check.failureCount >= CHECK_SETTINGS.retries) return becomeCandidate(state, kernel, node, ModeReason.LeaderFailed)
+  schedule(kernel, CHECK_SETTINGS.interval, ScheduledKind.LeaderCheckNext, node.index, {
     node: check.node,
     seq: check.seq,
     term: node.term,
   } satisfies CheckTimer)
 }
 
-export function handleLeaderCheck(state: ElasticState, kernel: Kernel, node: NodeState, m: Message): void {
-  const members = node.publication?.state.nodes ?? node.accepted.nodes
-  const refused = node.mode !== Mode.Leader || !members.includes(m.from)
-  send(state, kernel, node.index, m.from, 'LeaderCheckResponse', { term: m.term, no: m.no, refused })
+export function handleLeaderCheck(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
+  const members = node.publication?.state.nodes ?? node.acceptedState.nodes
+  const isRefused = node.mode !== Mode.Leader || !members.includes(message.from)
+  send(state, kernel, node.index, message.from, 'LeaderCheckResponse', {
+    term: message.term,
+    seq: message.seq,
+    isRefused,
+  })
 }
 
-export function handleLeaderCheckResponse(state: ElasticState, kernel: Kernel, node: NodeState, m: Message): void {
-  const check = currentLeaderCheck(node, { node: m.from, seq: m.no, term: m.term })
+export function handleLeaderCheckResponse(
+  state: ElasticState,
+  kernel: Kernel,
+  node: NodeState,
+  message: Message,
+): void {
+  const check = currentLeaderCheck(node, { node: message.from, seq: message.seq, term: message.term })
   if (check === null) return
-  if (m.refused) return recordLeaderFailure(state, kernel, node)
-  check.failures = 0
-  schedule(kernel, CHECK.interval, ScheduledKind.LeaderCheckNext, node.index, {
-    node: m.from,
+  if (message.isRefused) return recordLeaderFailure(state, kernel, node)
+  check.failureCount = 0
+  schedule(kernel, CHECK_SETTINGS.interval, ScheduledKind.LeaderCheckNext, node.index, {
+    node: message.from,
     seq: check.seq,
     term: node.term,
   } satisfies CheckTimer)
@@ -190,5 +207,5 @@ export function handleDisconnected(state: ElasticState, kernel: Kernel, node: No
   if (node.mode === Mode.Leader && node.followerChecks.some(c => c.node === peer))
     removeFollower(state, kernel, node, peer, LeaveReason.Disconnected)
   else if (node.mode === Mode.Follower && node.leader === peer)
-    becomeCandidate(state, kernel, node, ModeReason.LeaderGone)
+    becomeCandidate(state, kernel, node, ModeReason.LeaderDisconnected)
 }

@@ -6,12 +6,12 @@
 import type { EventFields } from '../../kernel/event-table.ts'
 import { plural } from '../../kernel/plural.ts'
 import { createExplainer } from '../../kernel/refusals.ts'
-import { ERRORS, labelOf } from './labels.ts'
+import { ERROR_MESSAGES, requestLabelOf } from './labels.ts'
 import { Mode, Outcome } from './state.ts'
 import type { ElasticState } from './state.ts'
 import { EndReason, UnassignedReason, RelocationReason, LeaveReason, Msg, ModeReason } from './enums.ts'
 
-/** Resolves the numeric ids in events to names. */
+/** Resolves the numeric ids in events to names. Node ids start at 1, and clients are numbered after the nodes. */
 export interface Names {
   readonly node: (id: number) => string
   readonly client: (index: number) => string
@@ -25,17 +25,17 @@ export const namesOf = (state: ElasticState): Names => ({
   client: index => state.clients[index].description.name,
   site: index => state.network.sites[index],
   index: index => state.indices[index].name,
-  request: id => labelOf(state, state.requests[id]),
+  request: id => requestLabelOf(state, state.requests[id]),
 })
 
-type Sentence<Field extends string> = (event: EventFields<Field>, names: Names) => string | null
+type Narrator<Field extends string> = (event: EventFields<Field>, names: Names) => string | null
 
 export const formatMillis = (micros: number) => `${String(Math.round(micros / 100) / 10).replace('.', ',')}\u00a0ms`
 /** For example "logs[0]". */
 export const nameOfShard = (event: EventFields<'index' | 'shard'>, names: Names) =>
   `${names.index(event.index)}[${event.shard}]`
 
-const messages: Readonly<Record<number, Sentence<'from' | 'to' | 'term'>>> = {
+const MESSAGE_NARRATORS: Readonly<Record<number, Narrator<'from' | 'to' | 'term'>>> = {
   [Msg.PreVoteRequest]: (event, names) =>
     `${names.node(event.from)} demande à ${names.node(event.to)} s’il voterait pour lui.`,
   [Msg.StartJoin]: (event, names) =>
@@ -44,30 +44,30 @@ const messages: Readonly<Record<number, Sentence<'from' | 'to' | 'term'>>> = {
     `${names.node(event.from)} envoie l’opération à la copie de ${names.node(event.to)}.`,
 }
 
-export const narrateMessage: Sentence<'from' | 'to' | 'message' | 'term'> = (event, names) =>
-  messages[event.message]?.(event, names) ?? null
+export const narrateMessage: Narrator<'from' | 'to' | 'message' | 'term'> = (event, names) =>
+  MESSAGE_NARRATORS[event.message]?.(event, names) ?? null
 
-export const narrateModeChange: Sentence<'node' | 'from' | 'to' | 'term' | 'why' | 'leader'> = (event, names) => {
-  const who = names.node(event.node)
-  if (event.to === Mode.Leader) return `${who} a le quorum : il est élu master du mandat ${event.term}.`
-  if (event.to === Mode.Follower) return `${who} suit ${names.node(event.leader)}, master du mandat ${event.term}.`
-  if (event.why === ModeReason.Started) return null
+export const narrateModeChange: Narrator<'node' | 'from' | 'to' | 'term' | 'why' | 'leader'> = (event, names) => {
+  const nodeName = names.node(event.node)
+  if (event.to === Mode.Leader) return `${nodeName} a le quorum : il est élu master du mandat ${event.term}.`
+  if (event.to === Mode.Follower) return `${nodeName} suit ${names.node(event.leader)}, master du mandat ${event.term}.`
+  if (event.why === ModeReason.NodeStarted) return null
   const reasons: Readonly<Record<number, string>> = {
     [ModeReason.LeaderFailed]: 'trois vérifications du master sans réponse',
-    [ModeReason.LeaderGone]: 'le master a fermé sa connexion',
+    [ModeReason.LeaderDisconnected]: 'le master a fermé sa connexion',
     [ModeReason.HigherTerm]: `il a vu le mandat ${event.term}, plus récent`,
     [ModeReason.NoQuorum]: 'les nœuds qui lui restent ne forment pas un quorum',
-    [ModeReason.Timeout]: 'sa publication n’a pas eu de quorum en 30\u00a0s',
+    [ModeReason.PublishTimeout]: 'sa publication n’a pas eu de quorum en 30\u00a0s',
     [ModeReason.StateTransfer]: 'voting-only, il n’a été élu que pour transmettre l’état le plus récent',
   }
-  return `${who} ${event.from === Mode.Leader ? 'n’est plus master' : 'cherche un master'} : ${reasons[event.why] ?? 'il n’en a plus'}.`
+  return `${nodeName} ${event.from === Mode.Leader ? 'n’est plus master' : 'cherche un master'} : ${reasons[event.why] ?? 'il n’en a plus'}.`
 }
 
 export const UNASSIGNED_REASONS: Readonly<Record<number, string>> = {
   [UnassignedReason.Delayed]: 'son nœud peut encore revenir',
-  [UnassignedReason.Forced]: 'la forced awareness garde sa place à l’autre zone',
+  [UnassignedReason.ForcedAwareness]: 'la forced awareness garde sa place à l’autre zone',
   [UnassignedReason.NoNode]: 'aucun nœud ne peut la prendre',
-  [UnassignedReason.NoData]: 'aucun nœud présent n’a de copie à jour',
+  [UnassignedReason.NoInSyncCopy]: 'aucun nœud présent n’a de copie à jour',
 }
 
 export const RELOCATION_REASONS: Readonly<Record<number, string>> = {
@@ -81,14 +81,14 @@ export const LEAVE_REASONS: Readonly<Record<number, string>> = {
   [LeaveReason.Lagging]: 'en retard de plus de 90\u00a0s',
 }
 
-export const narrateRequestEnd: Sentence<'client' | 'request' | 'outcome' | 'why' | 'docs'> = (event, names) => {
-  const what = names.request(event.request)
+export const narrateRequestEnd: Narrator<'client' | 'request' | 'outcome' | 'why' | 'docs'> = (event, names) => {
+  const requestLabel = names.request(event.request)
   if (event.outcome === Outcome.Ok)
-    return what.startsWith('GET')
+    return requestLabel.startsWith('GET')
       ? `${names.client(event.client)} lit ${plural(event.docs, 'document', 'documents')}.`
-      : `${names.client(event.client)} reçoit « OK » pour ${what}.`
-  const quotedError = `« ${ERRORS[event.why]} »`
-  return `${what} : ${quotedError}.${event.outcome === Outcome.Unknown ? ` ${names.client(event.client)} ne sait pas si l’écriture a eu lieu.` : ''}`
+      : `${names.client(event.client)} reçoit « OK » pour ${requestLabel}.`
+  const quotedError = `« ${ERROR_MESSAGES[event.why]} »`
+  return `${requestLabel} : ${quotedError}.${event.outcome === Outcome.Unknown ? ` ${names.client(event.client)} ne sait pas si l’écriture a eu lieu.` : ''}`
 }
 
 export const BLOCK_REASONS: Readonly<Record<number, string>> = {
@@ -98,15 +98,16 @@ export const BLOCK_REASONS: Readonly<Record<number, string>> = {
   [EndReason.NoIndex]: 'l’index n’existe pas encore',
 }
 
-/** Shown next to every run: what is simulated and what is left out. */
+/** Shown next to the simulation: what is simulated and what is left out. */
 export const modelLimits =
   'Comme Elasticsearch depuis la version 7 : configuration de vote, pré-vote, élections, publication en deux temps, détection de panne, ' +
   'copies de shards, rééquilibrage, écritures et lectures. ' +
   'Laissé de côté : les disques, le contenu des documents, la durée réelle d’une copie.'
 
+/** The sentence shown when a user action is refused, by refusal code. */
 export const explain = createExplainer({
-  'unknown-node': s => `Il n’y a pas de nœud « ${s} ».`,
-  'unknown-index': s => `Il n’y a pas d’index « ${s} ».`,
-  'node-down': s => `${s} est arrêté : personne n’y répond.`,
-  'too-many-requests': s => `${s} a déjà trop demandé dans cette simulation.`,
+  'unknown-node': name => `Il n’y a pas de nœud « ${name} ».`,
+  'unknown-index': name => `Il n’y a pas d’index « ${name} ».`,
+  'node-down': name => `${name} est arrêté : personne n’y répond.`,
+  'too-many-requests': name => `${name} a déjà trop demandé dans cette simulation.`,
 })

@@ -1,6 +1,6 @@
 /**
  * Generates a fuzz case from a seed: a cluster, faults, repairs and client requests. Each seed enables a random subset
- * of the fault kinds.
+ * of the fault kinds. Times and latencies are in µs.
  */
 import { createRandom, randomInt, happens, streamOf } from '../../kernel/random.ts'
 import type { ElasticAction } from './actions.ts'
@@ -20,14 +20,14 @@ export interface FuzzCase {
 }
 
 /** Returns a seeded random integer in [0, bound). */
-type Draw = (bound: number) => number
+type RandomBelow = (bound: number) => number
 
-function randomCluster(draw: Draw, chance: (p: number) => boolean): ElasticDescription {
-  const sites = ['A', 'B', 'C'].slice(0, 1 + draw(3))
-  const eligible = 1 + draw(5)
-  const nodes = Array.from({ length: eligible + draw(4) }, (_, i) => {
+function randomCluster(randomBelow: RandomBelow, chance: (p: number) => boolean): ElasticDescription {
+  const sites = ['A', 'B', 'C'].slice(0, 1 + randomBelow(3))
+  const eligibleCount = 1 + randomBelow(5)
+  const nodes = Array.from({ length: eligibleCount + randomBelow(4) }, (_, i) => {
     const roles: Role[] =
-      i >= eligible
+      i >= eligibleCount
         ? ['data']
         : [
             'master',
@@ -38,14 +38,14 @@ function randomCluster(draw: Draw, chance: (p: number) => boolean): ElasticDescr
       name: `n${i + 1}`,
       site: sites[i % sites.length],
       roles,
-      startAt: chance(0.8) || i === 0 ? draw(3) * 200_000 : null,
+      startAt: chance(0.8) || i === 0 ? randomBelow(3) * 200_000 : null,
     }
   })
   const links = sites.flatMap((a, i) =>
     sites.slice(i).map(b => ({
       between: [a, b] as const,
-      latency: a === b ? 300 : [500, 5_000, 40_000][draw(3)],
-      jitter: [0, 1_000, 20_000][draw(3)],
+      latency: a === b ? 300 : [500, 5_000, 40_000][randomBelow(3)],
+      jitter: [0, 1_000, 20_000][randomBelow(3)],
     })),
   )
   return {
@@ -53,12 +53,12 @@ function randomCluster(draw: Draw, chance: (p: number) => boolean): ElasticDescr
     links,
     nodes,
     indices: [
-      { name: 'i1', shards: 1 + draw(3), replicas: draw(3) },
+      { name: 'i1', shards: 1 + randomBelow(3), replicas: randomBelow(3) },
       ...(nodes.length % 3 === 0 ? [{ name: 'i2' }] : []),
     ],
     clients: [0, 1].map(i => ({
       name: `c${i + 1}`,
-      site: sites[draw(sites.length)],
+      site: sites[randomBelow(sites.length)],
       nodes: nodes.map((_, k) => nodes[(k + i) % nodes.length].name),
       timeout: 5_000_000,
     })),
@@ -66,87 +66,102 @@ function randomCluster(draw: Draw, chance: (p: number) => boolean): ElasticDescr
       autoShrink: chance(0.8),
       awareness: chance(0.5),
       forcedZones: chance(0.3) ? sites : [],
-      delayedTimeout: [0, 5_000_000, 60_000_000][draw(3)],
-      recovery: [10_000, 500_000, 5_000_000][draw(3)],
+      delayedTimeout: [0, 5_000_000, 60_000_000][randomBelow(3)],
+      recovery: [10_000, 500_000, 5_000_000][randomBelow(3)],
     },
   }
 }
 
+const FAULT_KINDS = ['crash', 'pause', 'isolate', 'cut-nodes', 'cut-sites', 'lose-site', 'delay'] as const
+
 /** Returns a fault and the action that repairs it. */
 function randomFault(
-  kind: number,
-  draw: Draw,
+  kind: (typeof FAULT_KINDS)[number],
+  randomBelow: RandomBelow,
   nodes: readonly string[],
   sites: readonly string[],
-): readonly [ElasticAction, ElasticAction] {
-  const node = nodes[draw(nodes.length)]
-  const other = nodes[draw(nodes.length)]
-  const [site, far] = [sites[draw(sites.length)], sites[draw(sites.length)]]
-  const oneWay = draw(2) === 0
+): readonly [fault: ElasticAction, repair: ElasticAction] {
+  const node = nodes[randomBelow(nodes.length)]
+  const otherNode = nodes[randomBelow(nodes.length)]
+  const [site, otherSite] = [sites[randomBelow(sites.length)], sites[randomBelow(sites.length)]]
+  const oneWay = randomBelow(2) === 0
   switch (kind) {
-    case 0:
+    case 'crash':
       return [
         { type: 'crash', node },
         { type: 'start', node },
       ]
-    case 1:
+    case 'pause':
       return [
         { type: 'pause', node },
         { type: 'resume', node },
       ]
-    case 2:
+    case 'isolate':
       return [
         { type: 'isolate', node },
         { type: 'rejoin', node },
       ]
-    case 3:
+    case 'cut-nodes':
       return [
-        { type: 'cut', from: node, to: other, oneWay },
-        { type: 'heal', from: node, to: other, oneWay },
+        { type: 'cut', from: node, to: otherNode, oneWay },
+        { type: 'heal', from: node, to: otherNode, oneWay },
       ]
-    case 4:
+    case 'cut-sites':
       return [
-        { type: 'cut', from: site, to: far, oneWay },
-        { type: 'heal', from: site, to: far, oneWay },
+        { type: 'cut', from: site, to: otherSite, oneWay },
+        { type: 'heal', from: site, to: otherSite, oneWay },
       ]
-    case 5:
+    case 'lose-site':
       return [
         { type: 'lose-site', site },
         { type: 'restore-site', site },
       ]
-    default:
+    case 'delay':
       return [
-        { type: 'delay', from: site, to: far, latency: [1_000, 100_000, 500_000][draw(3)], jitter: 10_000 },
-        { type: 'delay', from: site, to: far, latency: 1_000 },
+        {
+          type: 'delay',
+          from: site,
+          to: otherSite,
+          latency: [1_000, 100_000, 500_000][randomBelow(3)],
+          jitter: 10_000,
+        },
+        { type: 'delay', from: site, to: otherSite, latency: 1_000 },
       ]
   }
 }
 
-const FAULT_KINDS = 7
-
 /** `seconds` is the duration in virtual time. */
 export function generateFuzzCase(seed: number, seconds: number): FuzzCase {
+  // The stream's name is part of the seed: renaming it would change every case.
   const stream = streamOf(createRandom(seed), 'storm')
-  const draw: Draw = bound => randomInt(stream, bound)
+  const randomBelow: RandomBelow = bound => randomInt(stream, bound)
   const chance = (p: number) => happens(stream, p)
-  const description = randomCluster(draw, chance)
+  const description = randomCluster(randomBelow, chance)
   const nodes = description.nodes.map(n => n.name)
   const sites = description.sites.map(s => s.name)
   const until = seconds * 1_000_000
-  const kinds = Array.from({ length: FAULT_KINDS }, (_, i) => i).filter(() => chance(0.5))
+  const enabledFaultKinds = FAULT_KINDS.filter(() => chance(0.5))
   const actions: TimedAction[] = []
-  for (let n = 2 + draw(10); n > 0 && kinds.length > 0; n--) {
-    const [fault, repair] = randomFault(kinds[draw(kinds.length)], draw, nodes, sites)
-    const at = draw(until)
+  for (let n = 2 + randomBelow(10); n > 0 && enabledFaultKinds.length > 0; n--) {
+    const [fault, repair] = randomFault(
+      enabledFaultKinds[randomBelow(enabledFaultKinds.length)],
+      randomBelow,
+      nodes,
+      sites,
+    )
+    const at = randomBelow(until)
     // Only the longest duration exceeds the time that fault detection needs.
     actions.push(
       { at, action: fault },
-      { at: at + [50_000, 2_000_000, 15_000_000, 45_000_000][draw(4)], action: repair },
+      { at: at + [50_000, 2_000_000, 15_000_000, 45_000_000][randomBelow(4)], action: repair },
     )
   }
   for (const { name, startAt } of description.nodes)
-    if (startAt === null) actions.push({ at: draw(until), action: { type: 'start', node: name } })
-  for (let n = draw(40); n > 0; n--)
-    actions.push({ at: draw(until), action: { type: chance(0.8) ? 'index' : 'count', client: `c${1 + draw(2)}` } })
+    if (startAt === null) actions.push({ at: randomBelow(until), action: { type: 'start', node: name } })
+  for (let n = randomBelow(40); n > 0; n--)
+    actions.push({
+      at: randomBelow(until),
+      action: { type: chance(0.8) ? 'index' : 'count', client: `c${1 + randomBelow(2)}` },
+    })
   return { description, actions: actions.sort((a, b) => a.at - b.at), until }
 }

@@ -7,43 +7,47 @@ import type { Watcher, FuzzFailure } from '../../kernel/fuzz.ts'
 import { createEngine } from '../../kernel/world.ts'
 import type { Engine } from '../../kernel/world.ts'
 import { act } from './actions.ts'
-import { candidatesFor } from './deciders.ts'
+import { candidateNodesFor } from './deciders.ts'
 import { CopyStatus, Mode, Outcome } from './state.ts'
 import type { ClusterState, ElasticState } from './state.ts'
 import type { FuzzCase } from './fuzz-case.ts'
-import { newestCommitted } from './view.ts'
+import { newestCommittedState } from './view.ts'
 import { elasticsearch } from './world.ts'
 
 /** Covers fault detection, elections, lag timeouts, allocation delays and recoveries in sequence, µs. */
 const RECOVERY_TIMEOUT = 400_000_000
-const POLL = 5_000_000
+const POLL_INTERVAL = 5_000_000
 
-/** Returns the first violation, or null. `watch` advances the simulation while checking the invariants. */
-export function fuzz(seed: number, { description, actions, until }: FuzzCase, watch: Watcher): FuzzFailure | null {
+/** Returns the first violation, or null. `runWithChecks` advances the simulation and checks the invariants. */
+export function fuzz(
+  seed: number,
+  { description, actions, until }: FuzzCase,
+  runWithChecks: Watcher,
+): FuzzFailure | null {
   const engine = createEngine(elasticsearch, description, { seed }) as Engine<ElasticState>
-  return playWatched(engine, actions, until, watch) ?? checkLiveness(engine, watch)
+  return playWatched(engine, actions, until, runWithChecks) ?? checkLiveness(engine, runWithChecks)
 }
 
-function checkLiveness(engine: Engine<ElasticState>, watch: Watcher): FuzzFailure | null {
+function checkLiveness(engine: Engine<ElasticState>, runWithChecks: Watcher): FuzzFailure | null {
   const { state, kernel } = engine
-  repair(engine)
-  const since = kernel.now
-  while (kernel.now - since < RECOVERY_TIMEOUT) {
-    const failure = watch(engine, kernel.now + POLL)
+  repairAllFaults(engine)
+  const repairedAt = kernel.now
+  while (kernel.now - repairedAt < RECOVERY_TIMEOUT) {
+    const failure = runWithChecks(engine, kernel.now + POLL_INTERVAL)
     if (failure) return failure
-    if (hasConverged(state) && probeWrite(engine, since)) return null
+    if (hasConverged(state) && probeWrite(engine, repairedAt)) return null
   }
-  const modes = state.nodes.map(
-    n => `${n.name} ${['candidate', 'master', 'follower'][n.mode]} of term ${n.term}, state ${n.accepted.version}`,
+  const nodeSummaries = state.nodes.map(
+    n => `${n.name} ${['candidate', 'master', 'follower'][n.mode]} of term ${n.term}, state ${n.acceptedState.version}`,
   )
   return {
     at: kernel.now,
     property: 'progress',
-    sentence: `no recovery ${RECOVERY_TIMEOUT / 1e6} s after all repairs: ${modes.join(' · ')}`,
+    sentence: `no recovery ${RECOVERY_TIMEOUT / 1e6} s after all repairs: ${nodeSummaries.join(' · ')}`,
   }
 }
 
-function repair({ state, kernel }: Engine<ElasticState>): void {
+function repairAllFaults({ state, kernel }: Engine<ElasticState>): void {
   const { sites } = state.network
   for (const from of sites) for (const to of sites) act(state, kernel, { type: 'heal', from, to })
   for (const { name } of state.nodes) {
@@ -56,11 +60,11 @@ function repair({ state, kernel }: Engine<ElasticState>): void {
 /** True when all nodes follow one master and every copy that can be allocated has started. */
 function hasConverged(state: ElasticState): boolean {
   const masters = state.nodes.filter(n => n.mode === Mode.Leader)
-  const cluster = newestCommitted(state)
+  const cluster = newestCommittedState(state)
   if (masters.length !== 1 || cluster === null || cluster.nodes.length < state.nodes.length) return false
   if (
     state.nodes.some(
-      n => n.leader !== masters[0].index || (n.applied !== cluster && n.applied?.version !== cluster.version),
+      n => n.leader !== masters[0].index || (n.appliedState !== cluster && n.appliedState?.version !== cluster.version),
     )
   )
     return false
@@ -71,7 +75,7 @@ function hasConverged(state: ElasticState): boolean {
       shard.copies.every(
         c =>
           c.status === CopyStatus.Started ||
-          (c.status === CopyStatus.Unassigned && candidatesFor(state, cluster, shard).length === 0),
+          (c.status === CopyStatus.Unassigned && candidateNodesFor(state, cluster, shard).length === 0),
       ),
     )
   )
@@ -80,27 +84,30 @@ function hasConverged(state: ElasticState): boolean {
 /** Counts copies per zone and per node, without the balancer's weights, to find a move that should have been made. */
 function isBalanced(state: ElasticState, cluster: ClusterState): boolean {
   const { nodes, settings } = state
-  const green = cluster.shards.every(s => s.copies.every(c => c.status === CopyStatus.Started))
-  const zones = new Set(nodes.filter(n => n.data).map(n => n.site)).size
-  const countOn = (node: number, shards = cluster.shards) =>
+  const isGreen = cluster.shards.every(s => s.copies.every(c => c.status === CopyStatus.Started))
+  const zoneCount = new Set(nodes.filter(n => n.isDataNode).map(n => n.site)).size
+  const countCopiesOn = (node: number, shards = cluster.shards) =>
     shards.filter(s => s.copies.some(c => c.node === node)).length
   return cluster.shards.every(shard => {
-    const sameIndex = cluster.shards.filter(s => s.index === shard.index)
-    const started = shard.copies.filter(c => c.status === CopyStatus.Started)
-    return started.every(copy => {
-      const inZone = started.filter(c => nodes[c.node].site === nodes[copy.node].site).length
-      const zoneOverfull = settings.awareness && inZone > Math.ceil(shard.copies.length / zones)
+    const shardsOfIndex = cluster.shards.filter(s => s.indexId === shard.indexId)
+    const startedCopies = shard.copies.filter(c => c.status === CopyStatus.Started)
+    return startedCopies.every(copy => {
+      const copiesInZone = startedCopies.filter(c => nodes[c.node].site === nodes[copy.node].site).length
+      const isZoneOverfull = settings.awareness && copiesInZone > Math.ceil(shard.copies.length / zoneCount)
       const isLighter = (node: number) =>
-        countOn(node) + 1 < countOn(copy.node) && countOn(node, sameIndex) < countOn(copy.node, sameIndex)
-      return !candidatesFor(state, cluster, shard, copy).some(node => zoneOverfull || (green && isLighter(node)))
+        countCopiesOn(node) + 1 < countCopiesOn(copy.node) &&
+        countCopiesOn(node, shardsOfIndex) < countCopiesOn(copy.node, shardsOfIndex)
+      return !candidateNodesFor(state, cluster, shard, copy).some(
+        node => isZoneOverfull || (isGreen && isLighter(node)),
+      )
     })
   })
 }
 
-/** True once a write sent after `since` is acknowledged. Sends one if none is pending. */
-function probeWrite({ state, kernel }: Engine<ElasticState>, since: number): boolean {
-  if (newestCommitted(state)?.shards.some(s => s.copies.every(c => c.status !== CopyStatus.Started))) return true
-  const probes = state.requests.filter(r => r.sentAt >= since && r.kind === 'index')
+/** True once a write sent after `repairedAt` is acknowledged. Sends one if none is pending. */
+function probeWrite({ state, kernel }: Engine<ElasticState>, repairedAt: number): boolean {
+  if (newestCommittedState(state)?.shards.some(s => s.copies.every(c => c.status !== CopyStatus.Started))) return true
+  const probes = state.requests.filter(r => r.sentAt >= repairedAt && r.kind === 'index')
   if (probes.some(r => r.outcome === Outcome.Ok)) return true
   if (probes.every(r => r.outcome !== Outcome.Waiting))
     act(state, kernel, { type: 'index', client: state.clients[0].description.name })

@@ -8,14 +8,14 @@ import type { ElasticState, NodeState } from './state.ts'
 import { view } from './view.ts'
 import type { NodeView } from './view.ts'
 
-const pairs = (title: string, rows: InspectionSection['rows']): InspectionSection => ({
+const keyValueSection = (title: string, rows: InspectionSection['rows']): InspectionSection => ({
   title,
   columns: [],
   rows,
   empty: '',
 })
-const MODES = { candidate: 'cherche un master', master: 'master', follower: 'suit' } as const
-const STATES = {
+const MODE_LABELS = { candidate: 'cherche un master', master: 'master', follower: 'suit' } as const
+const COPY_STATE_LABELS = {
   STARTED: 'STARTED',
   RELOCATING: 'RELOCATING',
   INITIALIZING: 'INITIALIZING',
@@ -24,17 +24,17 @@ const STATES = {
 
 export function inspect(state: ElasticState, kernel: Kernel, subject: Subject): Inspection | null {
   if (subject.kind === 'message') return null
-  const nodeView = view(state, kernel).nodes
-  const no = nodeView.findIndex(n => n.name === subject.name)
-  return no < 0 ? null : inspectNode(state, state.nodes[no], nodeView[no])
+  const nodeViews = view(state, kernel).nodes
+  const nodeIndex = nodeViews.findIndex(n => n.name === subject.name)
+  return nodeIndex < 0 ? null : inspectNode(state, state.nodes[nodeIndex], nodeViews[nodeIndex])
 }
 
 function inspectNode(state: ElasticState, node: NodeState, nodeView: NodeView): Inspection {
-  const up = nodeView.status === 'up'
+  const isRunning = nodeView.status === 'up'
   return {
-    title: `${nodeView.name} · ${up ? MODES[nodeView.mode] : nodeView.status === 'down' ? 'arrêté' : 'figé'}, site ${nodeView.site}`,
+    title: `${nodeView.name} · ${isRunning ? MODE_LABELS[nodeView.mode] : nodeView.status === 'down' ? 'arrêté' : 'figé'}, site ${nodeView.site}`,
     sections: [
-      pairs('Coordination', [
+      keyValueSection('Coordination', [
         ['node.role', nodeView.roles, 'd : données, m : éligible, v : vote seulement'],
         ['term', String(nodeView.term), 'mandat'],
         ['master', nodeView.master || 'aucun', 'celui qu’il connaît'],
@@ -42,32 +42,41 @@ function inspectNode(state: ElasticState, node: NodeState, nodeView: NodeView): 
         ['état appliqué', nodeView.applied === 0 ? 'aucun' : String(nodeView.applied), 'version, commitée'],
         ['écritures', nodeView.blocked ? 'refusées' : 'servies', 'no_master_block'],
       ]),
-      configuration(state, node),
-      ...(up && node.master && node.mode === Mode.Candidate ? [election(state, node)] : []),
-      ...(up && node.mode === Mode.Leader ? [checks(state, node)] : []),
+      votingConfigSection(state, node),
+      ...(isRunning && node.isMasterEligible && node.mode === Mode.Candidate ? [electionSection(state, node)] : []),
+      ...(isRunning && node.mode === Mode.Leader ? [followerChecksSection(state, node)] : []),
       {
         title: 'Copies de shards',
         columns: ['index', 'shard', 'prirep', 'état', 'docs'],
-        rows: nodeView.copies.map(c => [c.index, String(c.shard), c.prirep, STATES[c.state], String(c.docs)]),
-        empty: node.data ? 'Aucune.' : 'Ce nœud ne porte pas de données.',
+        rows: nodeView.copies.map(c => [
+          c.index,
+          String(c.shard),
+          c.prirep,
+          COPY_STATE_LABELS[c.state],
+          String(c.docs),
+        ]),
+        empty: node.isDataNode ? 'Aucune.' : 'Ce nœud ne porte pas de données.',
       },
     ],
   }
 }
 
 /** A decision needs a majority of both voting configurations, which differ during a reconfiguration. */
-function configuration(state: ElasticState, { accepted: { committed, config } }: NodeState): InspectionSection {
+function votingConfigSection(
+  state: ElasticState,
+  { acceptedState: { committedConfig, votingConfig } }: NodeState,
+): InspectionSection {
   const listNames = (nodes: readonly number[]) => nodes.map(n => state.nodes[n].name).join(', ') || 'vide'
   const majority = (nodes: readonly number[]) => state.settings.minimumMasterNodes ?? Math.floor(nodes.length / 2) + 1
-  return pairs('Configuration de vote', [
-    ['last_committed', listNames(committed), `${majority(committed)} voix nécessaires`],
-    ['last_accepted', listNames(config), `${majority(config)} voix nécessaires`],
+  return keyValueSection('Configuration de vote', [
+    ['last_committed', listNames(committedConfig), `${majority(committedConfig)} voix nécessaires`],
+    ['last_accepted', listNames(votingConfig), `${majority(votingConfig)} voix nécessaires`],
   ])
 }
 
-function election(state: ElasticState, { attempt, joins, preVote, peers }: NodeState): InspectionSection {
+function electionSection(state: ElasticState, { attempt, joins, preVote, peers }: NodeState): InspectionSection {
   const listNames = (nodes: readonly number[]) => nodes.map(n => state.nodes[n].name).join(', ') || 'personne'
-  return pairs('Élection', [
+  return keyValueSection('Élection', [
     ['essais', String(attempt), 'chacun attend plus longtemps, au hasard'],
     ['pairs entendus', listNames(peers.map(p => p.node)), 'à qui il peut demander'],
     ['pré-vote', listNames(preVote.joins.map(j => j.from)), 'lui donneraient leur voix'],
@@ -75,11 +84,11 @@ function election(state: ElasticState, { attempt, joins, preVote, peers }: NodeS
   ])
 }
 
-function checks(state: ElasticState, { followerChecks }: NodeState): InspectionSection {
+function followerChecksSection(state: ElasticState, { followerChecks }: NodeState): InspectionSection {
   return {
     title: 'Vérifications des nœuds',
     columns: ['nœud', 'échecs de suite'],
-    rows: followerChecks.map(c => [state.nodes[c.node].name, `${c.failures} sur 3`]),
+    rows: followerChecks.map(c => [state.nodes[c.node].name, `${c.failureCount} sur 3`]),
     empty: 'Il est seul.',
   }
 }

@@ -2,37 +2,37 @@
  * Safety invariants, checked after every event. Those that depend on quorums are skipped when `minimumMasterNodes` is
  * set.
  *
- * Sources: Elasticsearch reference, “Quorum-based decision making”; ZenWithTerms in
+ * Sources: Elasticsearch reference, “Quorum-based decision making”; the TLA+ specification ZenWithTerms in
  * elastic/elasticsearch-formal-models.
  */
 import type { Invariant } from '../../kernel/world.ts'
 import { healthOfShard } from './allocation.ts'
-import { localCopy } from './shards.ts'
-import { CopyStatus, isRelocationTarget, Mode, NOBODY, Outcome, shardKey } from './state.ts'
+import { localCopyOf } from './shards.ts'
+import { CopyStatus, isRelocationTarget, Mode, NO_NODE, Outcome, toShardKey } from './state.ts'
 import type { ClusterState, ElasticState } from './state.ts'
-import { newestCommitted } from './view.ts'
-import { shardKeyOf } from './clients.ts'
+import { newestCommittedState } from './view.ts'
+import { targetShardKeyOf } from './clients.ts'
 import { isUp } from './transport.ts'
 import { Health } from './enums.ts'
 
 /** `start` creates the checker for one simulation; it returns a message on a violation, and null otherwise. */
-type Rule = Invariant<ElasticState>
+type ElasticInvariant = Invariant<ElasticState>
 
 /** False when `minimumMasterNodes` replaces the voting configuration. */
 const usesVotingConfig = (state: ElasticState) => state.settings.minimumMasterNodes === null
 
-const oneMaster: Rule = {
+const oneMasterPerTerm: ElasticInvariant = {
   id: 'one-master-per-term',
   start() {
-    const masters = new Map<number, number>()
+    const masterByTerm = new Map<number, number>()
     return state => {
       if (!usesVotingConfig(state)) return null
       for (const node of state.nodes) {
         if (node.mode !== Mode.Leader) continue
-        const known = masters.get(node.term) ?? node.index
-        if (known !== node.index)
-          return `${node.name} and ${state.nodes[known].name} are both master in term ${node.term}`
-        masters.set(node.term, node.index)
+        const firstMaster = masterByTerm.get(node.term) ?? node.index
+        if (firstMaster !== node.index)
+          return `${node.name} and ${state.nodes[firstMaster].name} are both master in term ${node.term}`
+        masterByTerm.set(node.term, node.index)
       }
       return null
     }
@@ -41,47 +41,47 @@ const oneMaster: Rule = {
 
 /** Returns a function that lists the cluster states applied by any node since its previous call. */
 function trackCommittedStates(): (state: ElasticState) => readonly ClusterState[] {
-  const last: (ClusterState | null)[] = []
+  const lastAppliedByNode: (ClusterState | null)[] = []
   return state =>
-    state.nodes.flatMap(({ index, applied }) => {
-      if (applied === null || applied === last[index]) return []
-      last[index] = applied
-      return [applied]
+    state.nodes.flatMap(({ index, appliedState }) => {
+      if (appliedState === null || appliedState === lastAppliedByNode[index]) return []
+      lastAppliedByNode[index] = appliedState
+      return [appliedState]
     })
 }
 
-const oneState: Rule = {
+const oneStatePerVersion: ElasticInvariant = {
   id: 'one-state-per-version',
   start() {
-    const newlyCommitted = trackCommittedStates()
-    const terms = new Map<number, number>()
+    const takeNewCommits = trackCommittedStates()
+    const termByVersion = new Map<number, number>()
     return state => {
       if (!usesVotingConfig(state)) return null
-      for (const { term, version } of newlyCommitted(state)) {
-        const known = terms.get(version) ?? term
-        if (known !== term) return `state ${version} is committed in term ${known} and in term ${term}`
-        terms.set(version, term)
+      for (const { term, version } of takeNewCommits(state)) {
+        const firstTerm = termByVersion.get(version) ?? term
+        if (firstTerm !== term) return `state ${version} is committed in term ${firstTerm} and in term ${term}`
+        termByVersion.set(version, term)
       }
       return null
     }
   },
 }
 
-const committedStateSurvives: Rule = {
+const committedStateSurvives: ElasticInvariant = {
   id: 'committed-survives',
   start() {
-    const newlyCommitted = trackCommittedStates()
-    /** Highest committed version per term. `seen` holds the terms whose master was already checked. */
-    const newest = new Map<number, number>()
-    const seen = new Set<number>()
+    const takeNewCommits = trackCommittedStates()
+    const highestVersionByTerm = new Map<number, number>()
+    const checkedTerms = new Set<number>()
     return state => {
       if (!usesVotingConfig(state)) return null
-      for (const { term, version } of newlyCommitted(state)) newest.set(term, Math.max(version, newest.get(term) ?? 0))
+      for (const { term, version } of takeNewCommits(state))
+        highestVersionByTerm.set(term, Math.max(version, highestVersionByTerm.get(term) ?? 0))
       for (const node of state.nodes) {
-        if (node.mode !== Mode.Leader || seen.has(node.term)) continue
-        seen.add(node.term)
-        for (const [term, version] of newest) {
-          if (term < node.term && node.accepted.version < version)
+        if (node.mode !== Mode.Leader || checkedTerms.has(node.term)) continue
+        checkedTerms.add(node.term)
+        for (const [term, version] of highestVersionByTerm) {
+          if (term < node.term && node.acceptedState.version < version)
             return `${node.name}, master of term ${node.term}, lacks state ${version} of term ${term}`
         }
       }
@@ -93,33 +93,38 @@ const committedStateSurvives: Rule = {
 /** Returns a function that lists each committed version once, with the previous voting configuration. */
 function trackCommittedConfigs(): (
   state: ElasticState,
-) => readonly (ClusterState & { readonly before?: readonly number[] })[] {
-  const newlyCommitted = trackCommittedStates()
-  const configs = new Map<number, readonly number[]>()
+) => readonly (ClusterState & { readonly previousConfig?: readonly number[] })[] {
+  const takeNewCommits = trackCommittedStates()
+  const configByVersion = new Map<number, readonly number[]>()
   return state =>
-    newlyCommitted(state).flatMap(committed => {
-      const { version, config } = committed
-      if (configs.has(version)) return []
-      configs.set(version, config)
-      return [{ ...committed, before: configs.get(Math.max(-1, ...[...configs.keys()].filter(v => v < version))) }]
+    takeNewCommits(state).flatMap(committed => {
+      const { version, votingConfig } = committed
+      if (configByVersion.has(version)) return []
+      configByVersion.set(version, votingConfig)
+      return [
+        {
+          ...committed,
+          previousConfig: configByVersion.get(Math.max(-1, ...[...configByVersion.keys()].filter(v => v < version))),
+        },
+      ]
     })
 }
 
-const bothQuorums: Rule = {
+const commitNeedsBothQuorums: ElasticInvariant = {
   id: 'both-quorums',
   start() {
-    const newlyCommitted = trackCommittedConfigs()
+    const takeNewCommits = trackCommittedConfigs()
     return state => {
       if (!usesVotingConfig(state)) return null
-      for (const { term, version, config, before } of newlyCommitted(state)) {
-        const holds = (n: number) => {
-          const { accepted } = state.nodes[n]
-          return accepted.term > term || (accepted.term === term && accepted.version >= version)
+      for (const { term, version, votingConfig, previousConfig } of takeNewCommits(state)) {
+        const hasAccepted = (n: number) => {
+          const { acceptedState } = state.nodes[n]
+          return acceptedState.term > term || (acceptedState.term === term && acceptedState.version >= version)
         }
-        for (const voters of [config, before ?? config]) {
-          const have = voters.filter(holds).length
-          if (2 * have <= voters.length)
-            return `state ${version} is committed, and ${have} of ${voters.length} voters have accepted it`
+        for (const voters of [votingConfig, previousConfig ?? votingConfig]) {
+          const acceptedCount = voters.filter(hasAccepted).length
+          if (2 * acceptedCount <= voters.length)
+            return `state ${version} is committed, and ${acceptedCount} of ${voters.length} voters have accepted it`
         }
       }
       return null
@@ -131,36 +136,36 @@ const bothQuorums: Rule = {
  * A new voting configuration has an odd size, so that one half of a split cluster keeps a majority. It never shrinks
  * below three. With auto-shrink off it never shrinks, and may stay even. The bootstrap configuration is exempt.
  */
-const oddVoters: Rule = {
+const votingConfigIsOdd: ElasticInvariant = {
   id: 'config-odd',
   start() {
-    const newlyCommitted = trackCommittedConfigs()
+    const takeNewCommits = trackCommittedConfigs()
     return state => {
       if (!usesVotingConfig(state)) return null
-      for (const { version, config, before } of newlyCommitted(state)) {
-        if (before === undefined || before.join() === config.join()) continue
-        const sameSize = !state.settings.autoShrink && config.length === before.length
-        if (config.length % 2 === 0 && !sameSize)
-          return `state ${version} makes ${config.length} voters of ${before.length}: an even number`
-        const least = !state.settings.autoShrink ? before.length : before.length < 3 ? 1 : 3
-        if (config.length < least)
-          return `state ${version} leaves ${config.length} voters of ${before.length}, and ${least} must stay`
+      for (const { version, votingConfig, previousConfig } of takeNewCommits(state)) {
+        if (previousConfig === undefined || previousConfig.join() === votingConfig.join()) continue
+        const keepsSizeWithoutAutoShrink = !state.settings.autoShrink && votingConfig.length === previousConfig.length
+        if (votingConfig.length % 2 === 0 && !keepsSizeWithoutAutoShrink)
+          return `state ${version} makes ${votingConfig.length} voters of ${previousConfig.length}: an even number`
+        const minSize = !state.settings.autoShrink ? previousConfig.length : previousConfig.length < 3 ? 1 : 3
+        if (votingConfig.length < minSize)
+          return `state ${version} leaves ${votingConfig.length} voters of ${previousConfig.length}, and ${minSize} must stay`
       }
       return null
     }
   },
 }
 
-const redOnlyWithoutCopy: Rule = {
+const redOnlyWithoutCopy: ElasticInvariant = {
   id: 'red-only-without-copy',
   start() {
-    const newlyCommitted = trackCommittedStates()
+    const takeNewCommits = trackCommittedStates()
     return state => {
-      for (const { version, shards } of newlyCommitted(state)) {
+      for (const { version, shards } of takeNewCommits(state)) {
         for (const shard of shards) {
-          const started = shard.copies.find(c => c.status === CopyStatus.Started && c.node !== NOBODY)
-          if (healthOfShard(shard) === Health.Red && started)
-            return `state ${version}: ${state.indices[shard.index].name}[${shard.no}] is red and ${state.nodes[started.node].name} has a copy in use`
+          const startedCopy = shard.copies.find(c => c.status === CopyStatus.Started && c.node !== NO_NODE)
+          if (healthOfShard(shard) === Health.Red && startedCopy)
+            return `state ${version}: ${state.indices[shard.indexId].name}[${shard.shardId}] is red and ${state.nodes[startedCopy.node].name} has a copy in use`
         }
       }
       return null
@@ -168,22 +173,22 @@ const redOnlyWithoutCopy: Rule = {
   },
 }
 
-const copiesApart: Rule = {
+const copiesAreSpread: ElasticInvariant = {
   id: 'copies-apart',
   start() {
-    const newlyCommitted = trackCommittedStates()
+    const takeNewCommits = trackCommittedStates()
     return state => {
       const { awareness, forcedZones } = state.settings
-      for (const { version, shards } of newlyCommitted(state)) {
-        for (const { copies, index } of shards) {
-          const nodes = copies.map(c => c.node).filter(n => n !== NOBODY)
+      for (const { version, shards } of takeNewCommits(state)) {
+        for (const { copies, indexId } of shards) {
+          const nodes = copies.map(c => c.node).filter(n => n !== NO_NODE)
           if (new Set(nodes).size < nodes.length)
-            return `state ${version}: two copies of ${state.indices[index].name} on one node`
+            return `state ${version}: two copies of ${state.indices[indexId].name} on one node`
           if (!awareness || forcedZones.length === 0) continue
           for (const site of state.network.sites.keys()) {
-            const there = copies.filter(c => !isRelocationTarget(c) && state.nodes[c.node]?.site === site).length
-            if (there > Math.ceil((state.indices[index].replicas + 1) / forcedZones.length))
-              return `state ${version}: ${there} copies of ${state.indices[index].name} in zone ${state.network.sites[site]}`
+            const copiesInZone = copies.filter(c => !isRelocationTarget(c) && state.nodes[c.node]?.site === site).length
+            if (copiesInZone > Math.ceil((state.indices[indexId].replicas + 1) / forcedZones.length))
+              return `state ${version}: ${copiesInZone} copies of ${state.indices[indexId].name} in zone ${state.network.sites[site]}`
           }
         }
       }
@@ -193,22 +198,22 @@ const copiesApart: Rule = {
 }
 
 /** A relocation never changes the number of copies or primaries, and its source serves until it completes. */
-const relocationKeepsCopies: Rule = {
+const relocationKeepsCopies: ElasticInvariant = {
   id: 'relocation-keeps-copies',
   start() {
-    const newlyCommitted = trackCommittedStates()
+    const takeNewCommits = trackCommittedStates()
     return state => {
-      for (const { version, shards } of newlyCommitted(state)) {
+      for (const { version, shards } of takeNewCommits(state)) {
         for (const shard of shards) {
-          const { name, replicas } = state.indices[shard.index]
-          const subject = `state ${version}: ${name}[${shard.no}]`
+          const { name, replicas } = state.indices[shard.indexId]
+          const subject = `state ${version}: ${name}[${shard.shardId}]`
           const copies = shard.copies.filter(c => !isRelocationTarget(c))
-          const primaries = shard.copies.filter(c => c.primary).length
-          if (copies.length !== replicas + 1 || primaries !== 1)
-            return `${subject} has ${copies.length} copies and ${primaries} primaries`
+          const primaryCount = shard.copies.filter(c => c.isPrimary).length
+          if (copies.length !== replicas + 1 || primaryCount !== 1)
+            return `${subject} has ${copies.length} copies and ${primaryCount} primaries`
           const sources = shard.copies
             .filter(isRelocationTarget)
-            .map(t => copies.find(c => c.allocation === t.replaces))
+            .map(t => copies.find(c => c.allocationId === t.sourceAllocationId))
           if (sources.some(source => source?.status !== CopyStatus.Started))
             return `${subject} relocates a copy that is not started`
         }
@@ -218,43 +223,43 @@ const relocationKeepsCopies: Rule = {
   },
 }
 
-const acknowledgedKept: Rule = {
+const acknowledgedWritesSurvive: ElasticInvariant = {
   id: 'acknowledged-kept',
   start() {
-    const seen = new Set<number>()
-    const acknowledged = new Map<number, number[]>()
+    const seenRequestIds = new Set<number>()
+    const acknowledgedDocIdsByShard = new Map<number, number[]>()
     return (state, kernel) => {
       if (!usesVotingConfig(state)) return null
       for (const request of state.requests) {
-        if (request.outcome !== Outcome.Ok || request.kind !== 'index' || seen.has(request.id)) continue
-        seen.add(request.id)
-        const key = shardKeyOf(state, request)
-        acknowledged.set(key, [...(acknowledged.get(key) ?? []), request.id])
+        if (request.outcome !== Outcome.Ok || request.kind !== 'index' || seenRequestIds.has(request.id)) continue
+        seenRequestIds.add(request.id)
+        const shardKey = targetShardKeyOf(state, request)
+        acknowledgedDocIdsByShard.set(shardKey, [...(acknowledgedDocIdsByShard.get(shardKey) ?? []), request.id])
       }
-      if (acknowledged.size === 0) return null
-      for (const shard of newestCommitted(state)?.shards ?? []) {
-        const primary = shard.copies.find(c => c.primary && c.status === CopyStatus.Started)
+      if (acknowledgedDocIdsByShard.size === 0) return null
+      for (const shard of newestCommittedState(state)?.shards ?? []) {
+        const primary = shard.copies.find(c => c.isPrimary && c.status === CopyStatus.Started)
         if (!primary || !isUp(kernel, primary.node)) continue
-        const key = shardKey(shard.index, shard.no)
-        const local = localCopy(state.nodes[primary.node], key)
-        if (!local?.active || local.allocation !== primary.allocation) continue
-        const lost = acknowledged.get(key)?.find(op => !local.ops.includes(op))
-        if (lost !== undefined)
-          return `document ${lost} was acknowledged, and the primary on ${state.nodes[primary.node].name} lacks it`
+        const shardKey = toShardKey(shard.indexId, shard.shardId)
+        const local = localCopyOf(state.nodes[primary.node], shardKey)
+        if (!local?.isOpen || local.allocationId !== primary.allocationId) continue
+        const lostDocId = acknowledgedDocIdsByShard.get(shardKey)?.find(docId => !local.docIds.includes(docId))
+        if (lostDocId !== undefined)
+          return `document ${lostDocId} was acknowledged, and the primary on ${state.nodes[primary.node].name} lacks it`
       }
       return null
     }
   },
 }
 
-export const invariants: readonly Rule[] = [
-  oneMaster,
-  oneState,
+export const invariants: readonly ElasticInvariant[] = [
+  oneMasterPerTerm,
+  oneStatePerVersion,
   committedStateSurvives,
-  bothQuorums,
-  oddVoters,
+  commitNeedsBothQuorums,
+  votingConfigIsOdd,
   redOnlyWithoutCopy,
-  copiesApart,
+  copiesAreSpread,
   relocationKeepsCopies,
-  acknowledgedKept,
+  acknowledgedWritesSurvive,
 ]

@@ -3,16 +3,16 @@ import type { ElasticState, Request } from './state.ts'
 import { EndReason } from './enums.ts'
 
 /** "PUT logs/_doc/3", "GET logs/_count". */
-export function labelOf(
+export function requestLabelOf(
   { indices }: ElasticState,
-  { id, kind, index }: Pick<Request, 'id' | 'kind' | 'index'>,
+  { id, kind, indexId }: Pick<Request, 'id' | 'kind' | 'indexId'>,
 ): string {
-  return kind === 'index' ? `PUT ${indices[index].name}/_doc/${id}` : `GET ${indices[index].name}/_count`
+  return kind === 'index' ? `PUT ${indices[indexId].name}/_doc/${id}` : `GET ${indices[indexId].name}/_count`
 }
 
-/** Error messages indexed by `EndReason`. Empty on success. */
-export const ERRORS: readonly string[] = Object.values(EndReason).map(
-  why =>
+/** Indexed by `EndReason`. Empty on success. */
+export const ERROR_MESSAGES: readonly string[] = Object.values(EndReason).map(
+  reason =>
     ({
       [EndReason.NoMaster]: 'cluster_block_exception: blocked by: [SERVICE_UNAVAILABLE/2/no master];',
       [EndReason.PrimaryInactive]: 'unavailable_shards_exception: primary shard is not active',
@@ -22,5 +22,5 @@ export const ERRORS: readonly string[] = Object.values(EndReason).map(
       [EndReason.Timeout]: 'timeout',
       [EndReason.NoShard]: 'no_shard_available_action_exception',
       [EndReason.NoIndex]: 'index_not_found_exception',
-    })[why as number] ?? '',
+    })[reason as number] ?? '',
 )

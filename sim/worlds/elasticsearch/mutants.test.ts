@@ -10,7 +10,7 @@ import { generateFuzzCase } from './fuzz-case.ts'
 import { send } from './transport.ts'
 
 interface Mutant {
-  readonly rule: string
+  readonly bug: string
   readonly module: string
   readonly overrides: object
   /** Id of the invariant that must fail, or 'progress' for the liveness check. */
@@ -19,40 +19,40 @@ interface Mutant {
 
 const mutants: readonly Mutant[] = [
   {
-    rule: 'a node votes twice in a term',
+    bug: 'a node votes twice in a term',
     module: './quorum.ts',
     caughtBy: 'one-master-per-term',
     overrides: { canJoin: (node, term) => term >= node.term } satisfies Partial<typeof quorum>,
   },
   {
-    rule: 'a candidate counts votes from nodes with a newer state',
+    bug: 'a candidate counts votes from nodes with a newer state',
     module: './quorum.ts',
     caughtBy: 'committed-survives',
-    overrides: { isFresher: () => false } satisfies Partial<typeof quorum>,
+    overrides: { voterHasNewerState: () => false } satisfies Partial<typeof quorum>,
   },
   {
-    rule: 'a master commits with one vote',
+    bug: 'a master commits with one vote',
     module: './quorum.ts',
     caughtBy: 'both-quorums',
     overrides: { canCommit: (_, { votes }) => votes.length > 0 } satisfies Partial<typeof quorum>,
   },
   {
-    rule: 'a master commits with one vote',
+    bug: 'a master commits with one vote',
     module: './quorum.ts',
     caughtBy: 'one-state-per-version',
     overrides: { canCommit: (_, { votes }) => votes.length > 0 } satisfies Partial<typeof quorum>,
   },
   {
-    rule: 'a reconfiguration needs only the old quorum',
+    bug: 'a reconfiguration needs only the old quorum',
     module: './quorum.ts',
     caughtBy: 'both-quorums',
     overrides: {
-      canCommit: (_, { state: { committed }, votes }) =>
-        2 * committed.filter(n => votes.includes(n)).length > committed.length,
+      canCommit: (_, { state: { committedConfig }, votes }) =>
+        2 * committedConfig.filter(n => votes.includes(n)).length > committedConfig.length,
     } satisfies Partial<typeof quorum>,
   },
   {
-    rule: 'an even number of nodes all vote',
+    bug: 'an even number of nodes all vote',
     module: './quorum.ts',
     caughtBy: 'config-odd',
     overrides: {
@@ -61,7 +61,7 @@ const mutants: readonly Mutant[] = [
     } satisfies Partial<typeof quorum>,
   },
   {
-    rule: 'the voting configuration shrinks with auto-shrink off',
+    bug: 'the voting configuration shrinks with auto-shrink off',
     module: './quorum.ts',
     caughtBy: 'config-odd',
     overrides: {
@@ -70,49 +70,49 @@ const mutants: readonly Mutant[] = [
     } satisfies Partial<typeof quorum>,
   },
   {
-    rule: 'replicas are never promoted',
+    bug: 'replicas are never promoted',
     module: './deciders.ts',
     caughtBy: 'red-only-without-copy',
     overrides: { findPromotableReplica: () => -1 } satisfies Partial<typeof deciders>,
   },
   {
-    rule: 'a copy goes to any data node',
+    bug: 'a copy goes to any data node',
     module: './deciders.ts',
     caughtBy: 'copies-apart',
-    overrides: { candidatesFor: (state, { nodes }) => nodes.filter(n => state.nodes[n].data) } satisfies Partial<
-      typeof deciders
-    >,
+    overrides: {
+      candidateNodesFor: (state, { nodes }) => nodes.filter(n => state.nodes[n].isDataNode),
+    } satisfies Partial<typeof deciders>,
   },
   {
-    rule: 'a relocation drops its source before the target has started',
+    bug: 'a relocation drops its source before the target has started',
     module: './relocation.ts',
     caughtBy: 'relocation-keeps-copies',
     overrides: {
       completeRelocation: (_kernel, _leader, shard, target) => ({
         ...shard,
-        copies: shard.copies.filter(c => c.allocation !== target.replaces),
+        copies: shard.copies.filter(c => c.allocationId !== target.sourceAllocationId),
       }),
     } satisfies Partial<typeof relocation>,
   },
   {
-    rule: 'shards never relocate',
+    bug: 'shards never relocate',
     module: './balancer.ts',
     caughtBy: 'progress',
     overrides: { findRelocation: () => undefined } satisfies Partial<typeof balancer>,
   },
   {
-    rule: 'a copy stays in an overfull zone',
+    bug: 'a copy stays in an overfull zone',
     module: './deciders.ts',
     caughtBy: 'progress',
     overrides: { canRemain: () => true } satisfies Partial<typeof deciders>,
   },
   {
-    rule: 'a replica acknowledges without writing',
+    bug: 'a replica acknowledges without writing',
     module: './shards.ts',
     caughtBy: 'acknowledged-kept',
     overrides: {
-      handleReplicate: (state, kernel, node, { from, shard, allocation, no }) =>
-        send(state, kernel, node.index, from, 'ReplicateAck', { shard, allocation, no }),
+      handleReplicate: (state, kernel, node, { from, shardKey, allocationId, seq }) =>
+        send(state, kernel, node.index, from, 'ReplicateAck', { shardKey, allocationId, seq }),
     } satisfies Partial<typeof shards>,
   },
 ]
@@ -123,17 +123,20 @@ afterEach(() => {
 })
 
 it.each(mutants)(
-  '$caughtBy catches the mutant in which $rule',
+  '$caughtBy catches the mutant in which $bug',
   async ({ module, overrides, caughtBy }) => {
     vi.resetModules()
     vi.doMock(module, async original => ({ ...(await original<object>()), ...overrides }))
     const { fuzz } = await import('./fuzz.ts')
     const { createWatcher } = await import('../../commands/fuzz.ts')
     const { elasticsearch } = await import('./verification.ts')
-    const watched = { ...elasticsearch, invariants: elasticsearch.invariants.filter(({ id }) => id === caughtBy) }
+    const worldWithOneInvariant = {
+      ...elasticsearch,
+      invariants: elasticsearch.invariants.filter(({ id }) => id === caughtBy),
+    }
     for (let seed = 1; seed <= 300; seed++) {
-      const found = fuzz(seed, generateFuzzCase(seed, 60), createWatcher(watched))
-      if (found?.property === caughtBy) return expect(found.sentence.length).toBeGreaterThan(10)
+      const failure = fuzz(seed, generateFuzzCase(seed, 60), createWatcher(worldWithOneInvariant))
+      if (failure?.property === caughtBy) return expect(failure.sentence.length).toBeGreaterThan(10)
     }
     expect.fail(`none of 300 fuzz cases violates ${caughtBy}`)
   },

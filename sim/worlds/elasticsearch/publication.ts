@@ -1,18 +1,20 @@
 /**
  * Two-phase publication of the cluster state. Nodes accept and persist a state. It is committed once a quorum of both
- * the last committed and the new voting configuration has accepted it. The master publishes one batch of tasks at a
- * time and applies the state last.
+ * the last committed and the new voting configuration has accepted it. The master (`leader`) publishes one batch of
+ * tasks at a time and applies the state last.
  *
- * Sources: Elasticsearch reference, “Publishing the cluster state”; Publication, CoordinationState.
+ * `kernel` holds the virtual clock, the timers and the event log. Events number nodes from 1, hence `index + 1`.
+ *
+ * Sources: Elasticsearch reference, “Publishing the cluster state”; Java classes Publication and CoordinationState.
  */
 import { schedule } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { healthOf, reroute, applyRoutingTasks } from './allocation.ts'
 import { startFollowerChecks } from './fault-detection.ts'
 import { becomeCandidate, becomeFollower, countVote, ensureTermAtLeast, updateMaxTermSeen } from './elections.ts'
-import { Code, recordEvent } from './events.ts'
+import { EventCode, recordEvent } from './events.ts'
 import { canCommit, hasQuorum, isQuorum, reconfigure } from './quorum.ts'
-import { applyShards } from './shards.ts'
+import { reconcileCopies } from './shards.ts'
 import { retryPendingRequests } from './clients.ts'
 import { ScheduledKind, Mode } from './state.ts'
 import type { ClusterState, ElasticState, NodeState, Publication, Task } from './state.ts'
@@ -24,10 +26,10 @@ import { LeaveReason, ModeReason } from './enums.ts'
 const PUBLISH_TIMEOUT = 30_000_000
 const LAG_TIMEOUT = 90_000_000
 
-const bitsOf = (nodes: readonly number[]) => nodes.reduce((bits, n) => bits | (1 << n), 0)
+const toBitmask = (nodes: readonly number[]) => nodes.reduce((bits, n) => bits | (1 << n), 0)
 
 /** Queues cluster state update tasks on the master. */
-export function submit(state: ElasticState, kernel: Kernel, leader: NodeState, ...tasks: readonly Task[]): void {
+export function submitTasks(state: ElasticState, kernel: Kernel, leader: NodeState, ...tasks: readonly Task[]): void {
   if (leader.mode !== Mode.Leader) return
   leader.tasks = [...leader.tasks, ...tasks]
   runTasks(state, kernel, leader)
@@ -48,57 +50,60 @@ function computeNextState(
   leader: NodeState,
   tasks: readonly Task[],
 ): ClusterState | null {
-  const before = leader.accepted
-  const elected = tasks.some(t => t.kind === 'elected')
-  let force = elected
-  const nodes = new Set(before.nodes)
-  if (elected) nodes.add(leader.index)
+  const previous = leader.acceptedState
+  const isNewlyElected = tasks.some(t => t.kind === 'elected')
+  let mustPublish = isNewlyElected
+  const nodes = new Set(previous.nodes)
+  if (isNewlyElected) nodes.add(leader.index)
   for (const task of tasks) {
     if (task.kind === 'joined') {
       // Publish even if the node is already a member: it needs a publication to complete its join.
-      force = true
+      mustPublish = true
       if (nodes.has(task.node)) continue
       nodes.add(task.node)
-      leader.stores[task.node] = null
-      recordEvent(kernel, Code.NodeJoined, leader.index + 1, task.node + 1, nodes.size)
+      leader.storedCopiesByNode[task.node] = null
+      recordEvent(kernel, EventCode.NodeJoined, leader.index + 1, task.node + 1, nodes.size)
     } else if (task.kind === 'left' && nodes.delete(task.node)) {
-      leader.stores[task.node] = null
-      recordEvent(kernel, Code.NodeLeft, leader.index + 1, task.node + 1, task.why, nodes.size)
+      leader.storedCopiesByNode[task.node] = null
+      recordEvent(kernel, EventCode.NodeLeft, leader.index + 1, task.node + 1, task.reason, nodes.size)
     }
   }
-  const present = [...nodes].sort((a, b) => a - b)
-  const base = { ...before, master: leader.index, nodes: present }
+  const members = [...nodes].sort((a, b) => a - b)
+  const base = { ...previous, master: leader.index, nodes: members }
   const rerouted = reroute(state, kernel, leader, applyRoutingTasks(state, kernel, leader, base, tasks))
   // Only one reconfiguration can be in progress.
-  const settled = before.config.join() === before.committed.join()
-  const config = settled && !elected ? bestVotingConfig(state, leader, present) : before.config
-  const changed =
-    force ||
-    present.join() !== before.nodes.join() ||
-    rerouted.shards !== before.shards ||
-    config.join() !== before.config.join()
-  if (!changed) return null
-  if (config.join() !== before.config.join()) {
-    const eligible = present.filter(n => state.nodes[n].master)
+  const isConfigCommitted = previous.votingConfig.join() === previous.committedConfig.join()
+  const votingConfig =
+    isConfigCommitted && !isNewlyElected ? bestVotingConfig(state, leader, members) : previous.votingConfig
+  const hasChanged =
+    mustPublish ||
+    members.join() !== previous.nodes.join() ||
+    rerouted.shards !== previous.shards ||
+    votingConfig.join() !== previous.votingConfig.join()
+  if (!hasChanged) return null
+  if (votingConfig.join() !== previous.votingConfig.join()) {
+    const eligible = members.filter(n => state.nodes[n].isMasterEligible)
     recordEvent(
       kernel,
-      Code.ConfigChanged,
+      EventCode.ConfigChanged,
       leader.index + 1,
-      before.version + 1,
-      config.length,
+      previous.version + 1,
+      votingConfig.length,
       eligible.length,
-      bitsOf(config),
+      toBitmask(votingConfig),
     )
   }
-  return { ...rerouted, term: leader.term, version: before.version + 1, config }
+  return { ...rerouted, term: leader.term, version: previous.version + 1, votingConfig }
 }
 
 /** Computes the best voting configuration from the nodes that voted for this master. */
-function bestVotingConfig(state: ElasticState, leader: NodeState, present: readonly number[]): readonly number[] {
+function bestVotingConfig(state: ElasticState, leader: NodeState, members: readonly number[]): readonly number[] {
   const voters = leader.joins.map(j => j.from)
-  const live = present.filter(n => state.nodes[n].master && voters.includes(n))
-  const config = reconfigure(state, live, leader.index, leader.accepted.config)
-  return state.settings.minimumMasterNodes !== null || isQuorum(config, voters) ? config : leader.accepted.config
+  const liveVoters = members.filter(n => state.nodes[n].isMasterEligible && voters.includes(n))
+  const votingConfig = reconfigure(state, liveVoters, leader.index, leader.acceptedState.votingConfig)
+  return state.settings.minimumMasterNodes !== null || isQuorum(votingConfig, voters)
+    ? votingConfig
+    : leader.acceptedState.votingConfig
 }
 
 function publish(state: ElasticState, kernel: Kernel, leader: NodeState, next: ClusterState): void {
@@ -106,50 +111,61 @@ function publish(state: ElasticState, kernel: Kernel, leader: NodeState, next: C
     state: next,
     targets: next.nodes,
     votes: [],
-    accepted: [],
-    acked: [],
-    faulty: [],
-    committed: false,
+    acceptedBy: [],
+    appliedBy: [],
+    faultyNodes: [],
+    isCommitted: false,
   }
   leader.publication = publication
   startFollowerChecks(state, kernel, leader, next.nodes)
-  recordEvent(kernel, Code.Published, leader.index + 1, next.term, next.version, next.nodes.length, next.config.length)
-  // If the targets cannot form a quorum, the master steps down before sending anything (Publication.start).
+  recordEvent(
+    kernel,
+    EventCode.Published,
+    leader.index + 1,
+    next.term,
+    next.version,
+    next.nodes.length,
+    next.votingConfig.length,
+  )
+  // If the targets cannot form a quorum, the master steps down before sending anything.
   if (
     !hasQuorum(
       state,
       next,
-      next.nodes.filter(n => state.nodes[n].master),
+      next.nodes.filter(n => state.nodes[n].isMasterEligible),
     )
   )
     return becomeCandidate(state, kernel, leader, ModeReason.NoQuorum)
   schedule(kernel, PUBLISH_TIMEOUT, ScheduledKind.PublishTimeout, leader.index, next.version)
-  const skipped = (node: number) =>
-    leader.votingOnly && node !== leader.index && (!state.nodes[node].master || state.nodes[node].votingOnly)
+  // A voting-only master only hands its state over, to the nodes that can replace it.
+  const isSkipped = (node: number) =>
+    leader.isVotingOnly &&
+    node !== leader.index &&
+    (!state.nodes[node].isMasterEligible || state.nodes[node].isVotingOnly)
   for (const node of next.nodes)
-    if (!skipped(node))
+    if (!isSkipped(node))
       send(state, kernel, leader.index, node, 'Publish', { term: next.term, version: next.version, state: next })
-  for (const node of next.nodes) if (skipped(node)) markFaulty(state, kernel, leader, node)
+  for (const node of next.nodes) if (isSkipped(node)) markFaulty(state, kernel, leader, node)
 }
 
-export function handlePublish(state: ElasticState, kernel: Kernel, node: NodeState, m: Message): void {
-  const next = m.state!
-  ensureTermAtLeast(state, kernel, node, m.from, next.term)
-  const { accepted } = node
-  if (next.term !== node.term || (next.term === accepted.term && next.version <= accepted.version)) {
-    recordEvent(kernel, Code.PublishRefused, node.index + 1, m.from + 1, next.term, next.version)
-    send(state, kernel, node.index, m.from, 'PublishResponse', {
-      refused: true,
+export function handlePublish(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
+  const next = message.state!
+  ensureTermAtLeast(state, kernel, node, message.from, next.term)
+  const { acceptedState } = node
+  if (next.term !== node.term || (next.term === acceptedState.term && next.version <= acceptedState.version)) {
+    recordEvent(kernel, EventCode.PublishRefused, node.index + 1, message.from + 1, next.term, next.version)
+    send(state, kernel, node.index, message.from, 'PublishResponse', {
+      isRefused: true,
       term: node.term,
       version: next.version,
     })
     return
   }
-  node.accepted = next
-  if (m.from !== node.index) becomeFollower(state, kernel, node, m.from)
+  node.acceptedState = next
+  if (message.from !== node.index) becomeFollower(state, kernel, node, message.from)
   const { lastJoin } = node
-  const join = lastJoin !== null && lastJoin.to === m.from && lastJoin.term === node.term ? lastJoin : null
-  send(state, kernel, node.index, m.from, 'PublishResponse', { term: node.term, version: next.version, join })
+  const join = lastJoin !== null && lastJoin.to === message.from && lastJoin.term === node.term ? lastJoin : null
+  send(state, kernel, node.index, message.from, 'PublishResponse', { term: node.term, version: next.version, join })
 }
 
 /** Returns the publication in progress if it has this version. */
@@ -160,25 +176,34 @@ function currentPublication(leader: NodeState, version: number): Publication | n
     : null
 }
 
-export function handlePublishResponse(state: ElasticState, kernel: Kernel, leader: NodeState, m: Message): void {
-  if (m.refused) updateMaxTermSeen(state, kernel, leader, m.term)
-  else if (m.join !== null) countVote(state, kernel, leader, m.join)
-  const publication = currentPublication(leader, m.version)
+export function handlePublishResponse(state: ElasticState, kernel: Kernel, leader: NodeState, message: Message): void {
+  if (message.isRefused) updateMaxTermSeen(state, kernel, leader, message.term)
+  else if (message.join !== null) countVote(state, kernel, leader, message.join)
+  const publication = currentPublication(leader, message.version)
   if (publication === null) return
   // A voting-only master only transfers its state. It treats responses as failures, so that it steps down.
-  if (m.refused || (leader.votingOnly && m.from !== leader.index)) return markFaulty(state, kernel, leader, m.from)
-  if (publication.faulty.includes(m.from)) return
-  publication.accepted = [...publication.accepted, m.from]
-  if (state.nodes[m.from].master) publication.votes = [...publication.votes, m.from]
-  if (publication.committed) return sendCommit(state, kernel, leader, publication, m.from)
+  if (message.isRefused || (leader.isVotingOnly && message.from !== leader.index))
+    return markFaulty(state, kernel, leader, message.from)
+  if (publication.faultyNodes.includes(message.from)) return
+  publication.acceptedBy = [...publication.acceptedBy, message.from]
+  if (state.nodes[message.from].isMasterEligible) publication.votes = [...publication.votes, message.from]
+  if (publication.isCommitted) return sendCommit(state, kernel, leader, publication, message.from)
   if (canCommit(state, publication)) commit(state, kernel, leader, publication)
 }
 
 function commit(state: ElasticState, kernel: Kernel, leader: NodeState, publication: Publication): void {
-  publication.committed = true
-  const { term, version, config } = publication.state
-  recordEvent(kernel, Code.Committed, leader.index + 1, term, version, publication.votes.length, config.length)
-  for (const node of publication.accepted) sendCommit(state, kernel, leader, publication, node)
+  publication.isCommitted = true
+  const { term, version, votingConfig } = publication.state
+  recordEvent(
+    kernel,
+    EventCode.Committed,
+    leader.index + 1,
+    term,
+    version,
+    publication.votes.length,
+    votingConfig.length,
+  )
+  for (const node of publication.acceptedBy) sendCommit(state, kernel, leader, publication, node)
   completeIfDone(state, kernel, leader, publication)
 }
 
@@ -192,30 +217,31 @@ function sendCommit(
   if (node !== leader.index) send(state, kernel, leader.index, node, 'ApplyCommit', { term, version })
 }
 
-export function handleApplyCommit(state: ElasticState, kernel: Kernel, node: NodeState, m: Message): void {
-  const { accepted } = node
-  if (m.term !== node.term || accepted.term !== m.term || accepted.version !== m.version) return
-  apply(state, kernel, node)
-  send(state, kernel, node.index, m.from, 'CommitAck', { term: m.term, version: m.version })
+export function handleApplyCommit(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
+  const { acceptedState } = node
+  if (message.term !== node.term || acceptedState.term !== message.term || acceptedState.version !== message.version)
+    return
+  applyAcceptedState(state, kernel, node)
+  send(state, kernel, node.index, message.from, 'CommitAck', { term: message.term, version: message.version })
 }
 
 /** Applies the accepted cluster state, now known to be committed. */
-function apply(state: ElasticState, kernel: Kernel, node: NodeState): void {
-  if (node.accepted.committed !== node.accepted.config)
-    node.accepted = { ...node.accepted, committed: node.accepted.config }
-  node.applied = node.accepted
-  const { term, version } = node.applied
-  recordEvent(kernel, Code.Applied, node.index + 1, term, version, healthOf(node.applied))
-  applyShards(state, kernel, node)
+function applyAcceptedState(state: ElasticState, kernel: Kernel, node: NodeState): void {
+  if (node.acceptedState.committedConfig !== node.acceptedState.votingConfig)
+    node.acceptedState = { ...node.acceptedState, committedConfig: node.acceptedState.votingConfig }
+  node.appliedState = node.acceptedState
+  const { term, version } = node.appliedState
+  recordEvent(kernel, EventCode.Applied, node.index + 1, term, version, healthOf(node.appliedState))
+  reconcileCopies(state, kernel, node)
   retryPendingRequests(state, kernel, node)
 }
 
-export function handleCommitAck(state: ElasticState, kernel: Kernel, leader: NodeState, m: Message): void {
-  if (leader.mode !== Mode.Leader || m.term !== leader.term) return
-  leader.acks[m.from] = Math.max(leader.acks[m.from], m.version)
-  const publication = currentPublication(leader, m.version)
+export function handleCommitAck(state: ElasticState, kernel: Kernel, leader: NodeState, message: Message): void {
+  if (leader.mode !== Mode.Leader || message.term !== leader.term) return
+  leader.appliedVersionByNode[message.from] = Math.max(leader.appliedVersionByNode[message.from], message.version)
+  const publication = currentPublication(leader, message.version)
   if (publication === null) return
-  publication.acked = [...publication.acked, m.from]
+  publication.appliedBy = [...publication.appliedBy, message.from]
   completeIfDone(state, kernel, leader, publication)
 }
 
@@ -224,63 +250,71 @@ export function markFaulty(state: ElasticState, kernel: Kernel, leader: NodeStat
   const { publication } = leader
   if (
     publication === null ||
-    publication.faulty.includes(node) ||
-    publication.acked.includes(node) ||
+    publication.faultyNodes.includes(node) ||
+    publication.appliedBy.includes(node) ||
     !publication.targets.includes(node)
   )
     return
-  publication.faulty = [...publication.faulty, node]
-  if (publication.committed) return completeIfDone(state, kernel, leader, publication)
-  const remaining = publication.targets.filter(n => state.nodes[n].master && !publication.faulty.includes(n))
+  publication.faultyNodes = [...publication.faultyNodes, node]
+  if (publication.isCommitted) return completeIfDone(state, kernel, leader, publication)
+  const remaining = publication.targets.filter(
+    n => state.nodes[n].isMasterEligible && !publication.faultyNodes.includes(n),
+  )
   if (!hasQuorum(state, publication.state, remaining))
-    becomeCandidate(state, kernel, leader, leader.votingOnly ? ModeReason.StateTransfer : ModeReason.NoQuorum)
+    becomeCandidate(state, kernel, leader, leader.isVotingOnly ? ModeReason.StateTransfer : ModeReason.NoQuorum)
 }
 
 /** Cancels the publication of a node that is no longer master. */
-export function failPublication(kernel: Kernel, node: NodeState, why: number): void {
+export function failPublication(kernel: Kernel, node: NodeState, reason: number): void {
   const { publication } = node
   if (publication === null) return
   node.publication = null
   const { term, version } = publication.state
-  if (!publication.committed) recordEvent(kernel, Code.PublicationFailed, node.index + 1, term, version, why)
+  if (!publication.isCommitted) recordEvent(kernel, EventCode.PublicationFailed, node.index + 1, term, version, reason)
 }
 
 function completeIfDone(state: ElasticState, kernel: Kernel, leader: NodeState, publication: Publication): void {
-  const rest = publication.targets.filter(
-    n => n !== leader.index && !publication.acked.includes(n) && !publication.faulty.includes(n),
+  const pendingNodes = publication.targets.filter(
+    n => n !== leader.index && !publication.appliedBy.includes(n) && !publication.faultyNodes.includes(n),
   )
-  if (rest.length === 0 && publication.committed) complete(state, kernel, leader, publication)
+  if (pendingNodes.length === 0 && publication.isCommitted) completePublication(state, kernel, leader, publication)
 }
 
-function complete(
+function completePublication(
   state: ElasticState,
   kernel: Kernel,
   leader: NodeState,
   { state: published, targets }: Publication,
 ): void {
   leader.publication = null
-  const before = leader.applied === null ? -1 : healthOf(leader.applied)
-  apply(state, kernel, leader)
-  const now = healthOf(published)
-  if (before !== now) recordEvent(kernel, Code.HealthChanged, leader.index + 1, Math.max(0, before), now)
-  leader.acks[leader.index] = published.version
-  if (targets.some(n => leader.acks[n] < published.version))
-    schedule(kernel, LAG_TIMEOUT, ScheduledKind.Lag, leader.index, published.version)
+  const previousHealth = leader.appliedState === null ? -1 : healthOf(leader.appliedState)
+  applyAcceptedState(state, kernel, leader)
+  const health = healthOf(published)
+  if (previousHealth !== health)
+    recordEvent(kernel, EventCode.HealthChanged, leader.index + 1, Math.max(0, previousHealth), health)
+  leader.appliedVersionByNode[leader.index] = published.version
+  if (targets.some(n => leader.appliedVersionByNode[n] < published.version))
+    schedule(kernel, LAG_TIMEOUT, ScheduledKind.LagTimeout, leader.index, published.version)
   updateMaxTermSeen(state, kernel, leader, leader.maxTermSeen)
   // The new state may allow a reconfiguration or further allocations.
-  submit(state, kernel, leader, { kind: 'reroute' })
+  submitTasks(state, kernel, leader, { kind: 'reroute' })
 }
 
 export function handlePublishTimeout(state: ElasticState, kernel: Kernel, leader: NodeState, version: number): void {
   const publication = currentPublication(leader, version)
   if (publication === null) return
-  if (publication.committed) complete(state, kernel, leader, publication)
-  else becomeCandidate(state, kernel, leader, ModeReason.Timeout)
+  if (publication.isCommitted) completePublication(state, kernel, leader, publication)
+  else becomeCandidate(state, kernel, leader, ModeReason.PublishTimeout)
 }
 
 /** Removes the nodes that have not applied `version` within the lag timeout. */
-export function handleLag(state: ElasticState, kernel: Kernel, leader: NodeState, version: number): void {
+export function handleLagTimeout(state: ElasticState, kernel: Kernel, leader: NodeState, version: number): void {
   if (leader.mode !== Mode.Leader) return
-  const lagging = leader.accepted.nodes.filter(n => n !== leader.index && leader.acks[n] < version)
-  submit(state, kernel, leader, ...lagging.map(node => ({ kind: 'left' as const, node, why: LeaveReason.Lagging })))
+  const lagging = leader.acceptedState.nodes.filter(n => n !== leader.index && leader.appliedVersionByNode[n] < version)
+  submitTasks(
+    state,
+    kernel,
+    leader,
+    ...lagging.map(node => ({ kind: 'left' as const, node, reason: LeaveReason.Lagging })),
+  )
 }

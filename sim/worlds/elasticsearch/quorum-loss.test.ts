@@ -1,4 +1,4 @@
-/** Tests when a master that loses its quorum steps down (Publication, Coordinator). */
+/** Tests that a master steps down when it loses its quorum. `runFor` takes simulated seconds. */
 import { describe, expect, it } from 'vitest'
 import { ProcessStatus } from '../../kernel/process.ts'
 import { Mode } from './state.ts'
@@ -20,51 +20,51 @@ function startWithTiebreaker(seed: number) {
     seed,
   )
   runFor(engine, 10)
-  const master = masterOf(engine)
-  return { engine, master, other: master === 'a' ? 'b' : 'a' }
+  const master = masterNameOf(engine)
+  return { engine, master, otherDataNode: master === 'a' ? 'b' : 'a' }
 }
-const masterOf = ({ state, kernel }: ElasticEngine) =>
+const masterNameOf = ({ state, kernel }: ElasticEngine) =>
   state.nodes.find(n => n.mode === Mode.Leader && kernel.processes[n.index].status === ProcessStatus.Up)?.name ?? ''
-const lastEnded = (engine: ElasticEngine) => eventsOf(engine, 'request-ended').at(-1)
+const lastRequestEndOf = (engine: ElasticEngine) => eventsOf(engine, 'request-ended').at(-1)
 
 describe('two nodes and a voting-only tiebreaker', () => {
   it.each([1, 2, 3, 4])(
     'survive losing the tiebreaker, and the master steps down when the other node also leaves (seed %i)',
     seed => {
-      const { engine, master, other } = startWithTiebreaker(seed)
+      const { engine, master, otherDataNode } = startWithTiebreaker(seed)
       applyAction(engine, { type: 'crash', node: 'c' })
       runFor(engine, 30)
-      expect(masterOf(engine)).toBe(master)
-      const since = engine.kernel.now
-      applyAction(engine, { type: 'crash', node: other })
+      expect(masterNameOf(engine)).toBe(master)
+      const secondCrashAt = engine.kernel.now
+      applyAction(engine, { type: 'crash', node: otherDataNode })
       applyAction(engine, { type: 'index', client: 'app' })
       runFor(engine, 10)
-      const [left] = eventsOf(engine, 'node-left', since)
-      expect(eventsOf(engine, 'mode-changed', since)[0]).toMatchObject({
-        at: left.at,
+      const [removal] = eventsOf(engine, 'node-left', secondCrashAt)
+      expect(eventsOf(engine, 'mode-changed', secondCrashAt)[0]).toMatchObject({
+        at: removal.at,
         node: master,
         to: 'candidate',
         why: 'no-quorum',
       })
       // The state that removes the node is never committed.
-      expect(eventsOf(engine, 'committed', since)).toEqual([])
-      expect(lastEnded(engine)).toMatchObject({ why: 'no-master' })
-      expect(masterOf(engine)).toBe('')
+      expect(eventsOf(engine, 'committed', secondCrashAt)).toEqual([])
+      expect(lastRequestEndOf(engine)).toMatchObject({ why: 'no-master' })
+      expect(masterNameOf(engine)).toBe('')
     },
   )
 
   it.each([1, 2])(
     'have no master after losing the tiebreaker and the master, until the tiebreaker returns (seed %i)',
     seed => {
-      const { engine, master, other } = startWithTiebreaker(seed)
+      const { engine, master, otherDataNode } = startWithTiebreaker(seed)
       applyAction(engine, { type: 'crash', node: 'c' })
       runFor(engine, 30)
       applyAction(engine, { type: 'crash', node: master })
       runFor(engine, 60)
-      expect(masterOf(engine)).toBe('')
+      expect(masterNameOf(engine)).toBe('')
       applyAction(engine, { type: 'start', node: 'c' })
       runFor(engine, 10)
-      expect(masterOf(engine)).toBe(other)
+      expect(masterNameOf(engine)).toBe(otherDataNode)
     },
   )
 })

@@ -2,12 +2,12 @@
 import { describe, expect, it } from 'vitest'
 import { createEngine } from '../../kernel/world.ts'
 import type { ElasticDescription, ElasticSettings } from './description.ts'
-import { canJoin, hasQuorum, isFresher, isQuorum, mayWin, reconfigure } from './quorum.ts'
+import { canJoin, hasQuorum, voterHasNewerState, isQuorum, canWinElection, reconfigure } from './quorum.ts'
 import type { ElasticState, Join } from './state.ts'
 import { elasticsearch } from './world.ts'
 
-/** Creates `count` master-eligible nodes. With `tiebreaker`, the last one is voting-only. */
-function nodes(count: number, settings: Partial<ElasticSettings> = {}, tiebreaker = false): ElasticState {
+/** Creates `count` master-eligible nodes. With `hasTiebreaker`, the last one is voting-only. */
+function createCluster(count: number, settings: Partial<ElasticSettings> = {}, hasTiebreaker = false): ElasticState {
   const description: ElasticDescription = {
     sites: [{ name: 'A' }],
     links: [],
@@ -17,13 +17,13 @@ function nodes(count: number, settings: Partial<ElasticSettings> = {}, tiebreake
     nodes: Array.from({ length: count }, (_, i) => ({
       name: `n${i}`,
       site: 'A',
-      roles: tiebreaker && i === count - 1 ? ['master', 'voting_only'] : ['master'],
+      roles: hasTiebreaker && i === count - 1 ? ['master', 'voting_only'] : ['master'],
     })),
   }
   return createEngine(elasticsearch, description, { seed: 1 }).state
 }
 
-const first = (count: number) => Array.from({ length: count }, (_, i) => i)
+const firstNodes = (count: number) => Array.from({ length: count }, (_, i) => i)
 
 describe('a quorum', () => {
   it.each([
@@ -35,8 +35,8 @@ describe('a quorum', () => {
     [6, 4],
     [7, 4],
   ])('of %i voters needs %i votes', (voters, needed) => {
-    expect(isQuorum(first(voters), first(needed))).toBe(true)
-    expect(isQuorum(first(voters), first(needed - 1))).toBe(false)
+    expect(isQuorum(firstNodes(voters), firstNodes(needed))).toBe(true)
+    expect(isQuorum(firstNodes(voters), firstNodes(needed - 1))).toBe(false)
   })
 
   it('ignores nodes outside the voting configuration', () => {
@@ -44,16 +44,16 @@ describe('a quorum', () => {
   })
 
   it('is required in both the committed and the new configuration', () => {
-    const change = { committed: [0, 1, 2], config: [2, 3, 4] }
-    expect(hasQuorum(nodes(5), change, [0, 1])).toBe(false)
-    expect(hasQuorum(nodes(5), change, [3, 4])).toBe(false)
-    expect(hasQuorum(nodes(5), change, [1, 2, 3])).toBe(true)
+    const configs = { committedConfig: [0, 1, 2], votingConfig: [2, 3, 4] }
+    expect(hasQuorum(createCluster(5), configs, [0, 1])).toBe(false)
+    expect(hasQuorum(createCluster(5), configs, [3, 4])).toBe(false)
+    expect(hasQuorum(createCluster(5), configs, [1, 2, 3])).toBe(true)
   })
 
   it('is a fixed number of votes when minimumMasterNodes is set', () => {
-    const change = { committed: [0, 1, 2], config: [0, 1, 2] }
-    expect(hasQuorum(nodes(5, { minimumMasterNodes: 1 }), change, [4])).toBe(true)
-    expect(hasQuorum(nodes(5, { minimumMasterNodes: 3 }), change, [0, 1])).toBe(false)
+    const configs = { committedConfig: [0, 1, 2], votingConfig: [0, 1, 2] }
+    expect(hasQuorum(createCluster(5, { minimumMasterNodes: 1 }), configs, [4])).toBe(true)
+    expect(hasQuorum(createCluster(5, { minimumMasterNodes: 3 }), configs, [0, 1])).toBe(false)
   })
 })
 
@@ -68,49 +68,52 @@ describe('the voting configuration', () => {
     [7, 7],
     [8, 7],
   ])('of %i live eligible nodes has %i voters', (live, voters) => {
-    expect(reconfigure(nodes(live), first(live), 0, first(live))).toHaveLength(voters)
+    expect(reconfigure(createCluster(live), firstNodes(live), 0, firstNodes(live))).toHaveLength(voters)
   })
 
   it('prefers the master, then current voters, then the lowest node id', () => {
-    const state = nodes(4)
-    for (const master of first(4)) expect(reconfigure(state, first(4), master, first(4))).toContain(master)
+    const state = createCluster(4)
+    for (const master of firstNodes(4))
+      expect(reconfigure(state, firstNodes(4), master, firstNodes(4))).toContain(master)
     for (const newcomer of [1, 2, 3])
       expect(
         reconfigure(
           state,
-          first(4),
+          firstNodes(4),
           0,
-          first(4).filter(n => n !== newcomer),
+          firstNodes(4).filter(n => n !== newcomer),
         ),
       ).not.toContain(newcomer)
-    const left = first(4).filter(n => !reconfigure(state, first(4), 0, first(4)).includes(n))
-    const highest = [1, 2, 3].toSorted((a, b) => state.nodes[b].id - state.nodes[a].id)[0]
-    expect(left).toEqual([highest])
+    const excluded = firstNodes(4).filter(n => !reconfigure(state, firstNodes(4), 0, firstNodes(4)).includes(n))
+    const nodeWithHighestId = [1, 2, 3].toSorted((a, b) => state.nodes[b].id - state.nodes[a].id)[0]
+    expect(excluded).toEqual([nodeWithHighestId])
   })
 
   it('replaces a departed voter with a live node', () => {
-    expect(reconfigure(nodes(4), [0, 1, 3], 0, [0, 1, 2])).toEqual([0, 1, 3])
+    expect(reconfigure(createCluster(4), [0, 1, 3], 0, [0, 1, 2])).toEqual([0, 1, 3])
   })
 
   it('shrinks to three, not below', () => {
-    expect(reconfigure(nodes(5), [0, 1, 2], 0, first(5))).toEqual([0, 1, 2])
-    const two = reconfigure(nodes(3), [0, 1], 0, [0, 1, 2])
-    expect(two).toEqual([0, 1, 2])
+    expect(reconfigure(createCluster(5), [0, 1, 2], 0, firstNodes(5))).toEqual([0, 1, 2])
+    const withTwoLiveNodes = reconfigure(createCluster(3), [0, 1], 0, [0, 1, 2])
+    expect(withTwoLiveNodes).toEqual([0, 1, 2])
   })
 
   it('is unchanged when the new configuration would have no quorum', () => {
-    expect(reconfigure(nodes(5), [0], 0, [0, 1, 2])).toEqual([0, 1, 2])
+    expect(reconfigure(createCluster(5), [0], 0, [0, 1, 2])).toEqual([0, 1, 2])
   })
 
   it('replaces voters but does not shrink when auto-shrink is off', () => {
-    expect(reconfigure(nodes(5, { autoShrink: false }), [0, 1, 2], 0, first(5))).toEqual(first(5))
-    expect(reconfigure(nodes(4, { autoShrink: false }), first(4), 0, first(4))).toEqual(first(4))
-    expect(reconfigure(nodes(6, { autoShrink: false }), [0, 1, 2, 3, 5], 0, first(5))).toEqual([0, 1, 2, 3, 5])
+    expect(reconfigure(createCluster(5, { autoShrink: false }), [0, 1, 2], 0, firstNodes(5))).toEqual(firstNodes(5))
+    expect(reconfigure(createCluster(4, { autoShrink: false }), firstNodes(4), 0, firstNodes(4))).toEqual(firstNodes(4))
+    expect(reconfigure(createCluster(6, { autoShrink: false }), [0, 1, 2, 3, 5], 0, firstNodes(5))).toEqual([
+      0, 1, 2, 3, 5,
+    ])
   })
 })
 
 describe('a vote', () => {
-  const join = (from: number, acceptedTerm: number, acceptedVersion: number): Join => ({
+  const createJoin = (from: number, acceptedTerm: number, acceptedVersion: number): Join => ({
     from,
     to: 0,
     term: 9,
@@ -119,28 +122,28 @@ describe('a vote', () => {
   })
 
   it('is granted once per term', () => {
-    const [node] = nodes(1).nodes
+    const [node] = createCluster(1).nodes
     node.term = 4
     expect([3, 4, 5].map(term => canJoin(node, term))).toEqual([false, false, true])
   })
 
   it('is discarded if the voter has a newer state than the candidate', () => {
-    const [node] = nodes(1).nodes
-    node.accepted = { ...node.accepted, term: 2, version: 7 }
-    expect(isFresher(join(1, 2, 8), node)).toBe(true)
-    expect(isFresher(join(1, 3, 1), node)).toBe(true)
-    expect(isFresher(join(1, 2, 7), node)).toBe(false)
-    expect(isFresher(join(1, 1, 9), node)).toBe(false)
+    const [node] = createCluster(1).nodes
+    node.acceptedState = { ...node.acceptedState, term: 2, version: 7 }
+    expect(voterHasNewerState(createJoin(1, 2, 8), node)).toBe(true)
+    expect(voterHasNewerState(createJoin(1, 3, 1), node)).toBe(true)
+    expect(voterHasNewerState(createJoin(1, 2, 7), node)).toBe(false)
+    expect(voterHasNewerState(createJoin(1, 1, 9), node)).toBe(false)
   })
 
   it('elects a voting-only node only if no full master-eligible voter has the latest state', () => {
-    const state = nodes(3, {}, true)
+    const state = createCluster(3, {}, true)
     const tiebreaker = state.nodes[2]
-    tiebreaker.accepted = { ...tiebreaker.accepted, term: 2, version: 7 }
-    const own = join(2, 2, 7)
-    expect(mayWin(state, tiebreaker, [own, join(0, 2, 7)])).toBe(false)
-    expect(mayWin(state, tiebreaker, [own, join(0, 2, 6)])).toBe(true)
-    expect(mayWin(state, tiebreaker, [own])).toBe(false)
-    expect(mayWin(nodes(3), state.nodes[0], [join(0, 0, 0), join(1, 0, 0)])).toBe(true)
+    tiebreaker.acceptedState = { ...tiebreaker.acceptedState, term: 2, version: 7 }
+    const ownVote = createJoin(2, 2, 7)
+    expect(canWinElection(state, tiebreaker, [ownVote, createJoin(0, 2, 7)])).toBe(false)
+    expect(canWinElection(state, tiebreaker, [ownVote, createJoin(0, 2, 6)])).toBe(true)
+    expect(canWinElection(state, tiebreaker, [ownVote])).toBe(false)
+    expect(canWinElection(createCluster(3), state.nodes[0], [createJoin(0, 0, 0), createJoin(1, 0, 0)])).toBe(true)
   })
 })

@@ -1,9 +1,10 @@
 /**
- * Voting configurations and quorums. Elections and publications need a majority of both the last committed and the last
- * accepted configuration, which differ only during a reconfiguration.
+ * Voting configurations and quorums. A voting configuration lists the nodes whose votes count. Elections and
+ * publications need a majority of both the last committed and the last accepted one, which differ only during a
+ * reconfiguration. A `Join` is a vote.
  *
- * Sources: Elasticsearch reference, “Quorum-based decision making” and “Voting configurations”; CoordinationState,
- * Reconfigurator, VotingOnlyNodePlugin.
+ * Sources: Elasticsearch reference, “Quorum-based decision making” and “Voting configurations”; Java classes
+ * CoordinationState, Reconfigurator and VotingOnlyNodePlugin.
  */
 import type { ClusterState, ElasticState, Join, NodeState, Publication } from './state.ts'
 
@@ -15,17 +16,17 @@ export function isQuorum(config: readonly number[], votes: readonly number[]): b
 /** Whether the votes are enough to elect a master or commit a state. */
 export function hasQuorum(
   state: ElasticState,
-  { committed, config }: Pick<ClusterState, 'committed' | 'config'>,
+  { committedConfig, votingConfig }: Pick<ClusterState, 'committedConfig' | 'votingConfig'>,
   votes: readonly number[],
 ): boolean {
   const { minimumMasterNodes } = state.settings
   if (minimumMasterNodes !== null) return votes.length >= minimumMasterNodes
-  return isQuorum(committed, votes) && isQuorum(config, votes)
+  return isQuorum(committedConfig, votes) && isQuorum(votingConfig, votes)
 }
 
 /** A publication needs a quorum of both the last committed and the published configuration. */
-export function canCommit(world: ElasticState, { state, votes }: Pick<Publication, 'state' | 'votes'>): boolean {
-  return hasQuorum(world, state, votes)
+export function canCommit(worldState: ElasticState, { state, votes }: Pick<Publication, 'state' | 'votes'>): boolean {
+  return hasQuorum(worldState, state, votes)
 }
 
 /** A node votes once per term, for the first candidate that asks. */
@@ -33,32 +34,33 @@ export function canJoin(node: NodeState, term: number): boolean {
   return term > node.term
 }
 
-/** Whether the voter has a newer state than the candidate, in which case its vote is discarded. */
-export function isFresher(join: Join, { accepted }: NodeState): boolean {
+/** A candidate discards the vote of a node whose accepted state is newer than its own. */
+export function voterHasNewerState(join: Join, { acceptedState }: NodeState): boolean {
   return (
-    join.acceptedTerm > accepted.term ||
-    (join.acceptedTerm === accepted.term && join.acceptedVersion > accepted.version)
+    join.acceptedTerm > acceptedState.term ||
+    (join.acceptedTerm === acceptedState.term && join.acceptedVersion > acceptedState.version)
   )
 }
 
 /**
  * A voting-only node wins only when it alone holds the newest state: it then hands that state to a full
- * master-eligible node and stands down (VotingOnlyNodeElectionStrategy).
+ * master-eligible node and steps down.
  */
-export function mayWin(state: ElasticState, node: NodeState, joins: readonly Join[]): boolean {
+export function canWinElection(state: ElasticState, node: NodeState, joins: readonly Join[]): boolean {
   if (
     !hasQuorum(
       state,
-      node.accepted,
+      node.acceptedState,
       joins.map(j => j.from),
     )
   )
     return false
-  if (!node.votingOnly) return true
-  const full = joins.filter(j => !state.nodes[j.from].votingOnly)
-  if (full.length === 0) return false
-  const same = (j: Join) => j.acceptedTerm === node.accepted.term && j.acceptedVersion === node.accepted.version
-  return !(full.some(same) && node.accepted.term > 0 && full.every(same))
+  if (!node.isVotingOnly) return true
+  const fullNodeJoins = joins.filter(j => !state.nodes[j.from].isVotingOnly)
+  if (fullNodeJoins.length === 0) return false
+  const hasSameState = (j: Join) =>
+    j.acceptedTerm === node.acceptedState.term && j.acceptedVersion === node.acceptedState.version
+  return !(fullNodeJoins.some(hasSameState) && node.acceptedState.term > 0 && fullNodeJoins.every(hasSameState))
 }
 
 /** The subset of the world state that `reconfigure` needs. */
@@ -69,19 +71,19 @@ interface ReconfigurationInput {
 
 /**
  * Picks an odd number of voters, preferring the master, then live nodes, then current voters, then the lowest id. Never
- * shrinks below three. Returns `current` if the new configuration would have no live quorum.
+ * shrinks below three. Returns `currentConfig` if the new configuration would have no live quorum.
  */
 export function reconfigure(
   state: ReconfigurationInput,
-  live: readonly number[],
+  liveNodes: readonly number[],
   master: number,
-  current: readonly number[],
+  currentConfig: readonly number[],
 ): readonly number[] {
-  const candidates = [...live, ...current.filter(n => !live.includes(n))]
-  const rank = (n: number) => (n === master ? 0 : (live.includes(n) ? 1 : 3) + (current.includes(n) ? 0 : 1))
+  const candidates = [...liveNodes, ...currentConfig.filter(n => !liveNodes.includes(n))]
+  const rank = (n: number) => (n === master ? 0 : (liveNodes.includes(n) ? 1 : 3) + (currentConfig.includes(n) ? 0 : 1))
   candidates.sort((a, b) => rank(a) - rank(b) || state.nodes[a].id - state.nodes[b].id)
-  const least = !state.settings.autoShrink ? current.length : current.length < 3 ? 1 : 3
-  const odd = live.length % 2 === 0 ? live.length - 1 : live.length
-  const config = candidates.slice(0, Math.max(odd, least)).sort((a, b) => a - b)
-  return isQuorum(config, live) ? config : current
+  const minSize = !state.settings.autoShrink ? currentConfig.length : currentConfig.length < 3 ? 1 : 3
+  const oddLiveCount = liveNodes.length % 2 === 0 ? liveNodes.length - 1 : liveNodes.length
+  const config = candidates.slice(0, Math.max(oddLiveCount, minSize)).sort((a, b) => a - b)
+  return isQuorum(config, liveNodes) ? config : currentConfig
 }

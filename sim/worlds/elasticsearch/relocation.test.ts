@@ -7,13 +7,13 @@ import { applyAction, eventsOf, nodesOnSites, runFor, startCluster } from './tes
 import type { ElasticEngine } from './test-support.ts'
 import { view } from './view.ts'
 
-/** A zone-aware cluster with data nodes a1, b1 and b2, of which only `running` are started. */
-function startWith(running: readonly string[], index: Partial<IndexDescription> = {}): ElasticEngine {
+/** A zone-aware cluster with data nodes a1, b1 and b2, of which only `runningNodes` are started. */
+function startZoneAwareCluster(runningNodes: readonly string[], index: Partial<IndexDescription> = {}): ElasticEngine {
   const dataNodes = ['a1', 'b1', 'b2'].map(name => ({
     name,
     site: name[0].toUpperCase(),
     roles: ['data'] as const,
-    startAt: running.includes(name) ? 0 : null,
+    startAt: runningNodes.includes(name) ? 0 : null,
   }))
   const engine = startCluster(
     nodesOnSites(3, {
@@ -35,7 +35,7 @@ function actAndWait(engine: ElasticEngine, type: 'start' | 'crash', node: string
 }
 
 it('moves a copy back to a returning zone, so that the other zone can then be lost', () => {
-  const engine = startWith(['a1', 'b1', 'b2'])
+  const engine = startZoneAwareCluster(['a1', 'b1', 'b2'])
   actAndWait(engine, 'crash', 'a1', 70)
   expect(
     clusterOf(engine)
@@ -52,7 +52,7 @@ it('moves a copy back to a returning zone, so that the other zone can then be lo
 
 describe('a replica relocation', () => {
   function startRelocation() {
-    const engine = startWith(['b1', 'b2'])
+    const engine = startZoneAwareCluster(['b1', 'b2'])
     actAndWait(engine, 'start', 'a1', 1)
     const [primary, source] = clusterOf(engine).shards
     return { engine, primary, source }
@@ -90,7 +90,7 @@ describe('a replica relocation', () => {
 })
 
 it('serves every read and write while a primary without replicas is handed over', () => {
-  const engine = startWith(['b1'], { shards: 2, replicas: 0 })
+  const engine = startZoneAwareCluster(['b1'], { shards: 2, replicas: 0 })
   actAndWait(engine, 'start', 'a1', 2)
   expect(clusterOf(engine).shards[0].state).toBe('RELOCATING')
   for (let ms = 0; ms < 100; ms++) {
@@ -113,9 +113,9 @@ it('rebalances at most two shards at a time', () => {
   }))
   const engine = startCluster(nodesOnSites(1, { nodes, indices: [{ name: 'logs', shards: 4, replicas: 0 }] }))
   runFor(engine, 9)
-  let peak = 0
+  let maxRelocating = 0
   while (stepEngine(engine, 30_000_000))
-    peak = Math.max(peak, clusterOf(engine).shards.filter(s => s.state === 'RELOCATING').length)
-  expect(peak).toBe(2)
+    maxRelocating = Math.max(maxRelocating, clusterOf(engine).shards.filter(s => s.state === 'RELOCATING').length)
+  expect(maxRelocating).toBe(2)
   expect(new Set(clusterOf(engine).shards.map(s => s.node)).size).toBe(4)
 })

@@ -1,10 +1,12 @@
 /**
- * Routing table transitions of a relocation. The target is an extra initializing copy that recovers from the primary
- * and receives its writes. The source keeps serving until the target has started, so health does not change.
+ * Routing table transitions of a shard relocation. The target is an extra initializing copy that recovers from the
+ * primary and receives its writes. The source keeps serving until the target has started, so health does not change.
+ *
+ * `leader` is the master. Events number nodes from 1, hence `+ 1`.
  */
 import type { Kernel } from '../../kernel/world.ts'
 import { findRelocation } from './balancer.ts'
-import { Code, recordEvent } from './events.ts'
+import { EventCode, recordEvent } from './events.ts'
 import { CopyStatus } from './state.ts'
 import type { ClusterState, Copy, ElasticState, NodeState, Shard } from './state.ts'
 
@@ -18,33 +20,57 @@ export function startRelocations(
   const relocation = findRelocation(state, cluster)
   if (!relocation) return cluster
   const { shard, source, to, reason } = relocation
-  recordEvent(kernel, Code.ShardRelocating, leader.index + 1, shard.index, shard.no, source.node + 1, to + 1, reason)
+  recordEvent(
+    kernel,
+    EventCode.ShardRelocating,
+    leader.index + 1,
+    shard.indexId,
+    shard.shardId,
+    source.node + 1,
+    to + 1,
+    reason,
+  )
   const target: Copy = {
-    primary: false,
+    isPrimary: false,
     node: to,
     status: CopyStatus.Initializing,
-    allocation: cluster.allocations + 1,
+    allocationId: cluster.lastAllocationId + 1,
     delayedUntil: 0,
-    replaces: source.allocation,
+    sourceAllocationId: source.allocationId,
   }
   const shards = cluster.shards.map(s => (s === shard ? { ...s, copies: [...s.copies, target] } : s))
-  return startRelocations(state, kernel, leader, { ...cluster, shards, allocations: target.allocation })
+  return startRelocations(state, kernel, leader, { ...cluster, shards, lastAllocationId: target.allocationId })
 }
 
 /** Replaces the source with its recovered target. Unlike a promotion, moving a primary keeps the primary term. */
 export function completeRelocation(kernel: Kernel, leader: NodeState, shard: Shard, target: Copy): Shard {
-  const source = shard.copies.find(c => c.allocation === target.replaces)!
-  const { node, allocation } = target
-  recordEvent(kernel, Code.ShardRelocated, leader.index + 1, shard.index, shard.no, source.node + 1, node + 1)
+  const source = shard.copies.find(c => c.allocationId === target.sourceAllocationId)!
+  const { node, allocationId } = target
+  recordEvent(
+    kernel,
+    EventCode.ShardRelocated,
+    leader.index + 1,
+    shard.indexId,
+    shard.shardId,
+    source.node + 1,
+    node + 1,
+  )
   return {
     ...shard,
-    inSync: [...shard.inSync.filter(id => id !== source.allocation), allocation],
-    copies: shard.copies.filter(c => c !== target).map(c => (c === source ? { ...source, node, allocation } : c)),
+    inSyncIds: [...shard.inSyncIds.filter(id => id !== source.allocationId), allocationId],
+    copies: shard.copies.filter(c => c !== target).map(c => (c === source ? { ...source, node, allocationId } : c)),
   }
 }
 
 /** Drops the target. The source stays where it is. */
 export function cancelRelocation(kernel: Kernel, leader: NodeState, shard: Shard, target: Copy): Shard {
-  recordEvent(kernel, Code.ShardRelocationCancelled, leader.index + 1, shard.index, shard.no, target.node + 1)
+  recordEvent(
+    kernel,
+    EventCode.ShardRelocationCancelled,
+    leader.index + 1,
+    shard.indexId,
+    shard.shardId,
+    target.node + 1,
+  )
   return { ...shard, copies: shard.copies.filter(c => c !== target) }
 }

@@ -2,18 +2,18 @@
 import * as v from 'valibot'
 import { topologyActionFields } from '../../topology/actions.ts'
 import { createActionSchemas, createActionValidator } from '../../kernel/schema.ts'
-import { name } from './description.ts'
+import { nameSchema } from './description.ts'
 
-const requestFields = { client: name, index: v.optional(name), node: v.optional(name) }
+const requestFields = { client: nameSchema, index: v.optional(nameSchema), node: v.optional(nameSchema) }
 
 /** Fields of each action other than `type`. */
-const kinds: Readonly<Record<string, v.ObjectEntries>> = {
-  ...topologyActionFields('node', name),
-  start: { node: name },
+const fieldsByActionType: Readonly<Record<string, v.ObjectEntries>> = {
+  ...topologyActionFields('node', nameSchema),
+  start: { node: nameSchema },
   index: requestFields,
   count: requestFields,
 }
 
 /** Schemas keyed by action type. */
-export const actionSchemas = createActionSchemas(kinds)
+export const actionSchemas = createActionSchemas(fieldsByActionType)
 export const validateAction = createActionValidator(actionSchemas)

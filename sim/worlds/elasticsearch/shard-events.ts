@@ -9,31 +9,31 @@ import type { Names } from './french.ts'
 import { Outcome } from './state.ts'
 import { ENUM_NAMES } from './enums.ts'
 
-const node = [['node', 'node']] as const
-const shard = [
+const NODE_FIELD = [['node', 'node']] as const
+const SHARD_FIELDS = [
   ['index', 'index'],
   ['shard', 'int'],
 ] as const
 
 /** Real time (`wall`, ms) over which playback stretches a message's simulated delay (`span`). */
-export const FLIGHT_MS = 700
+export const MESSAGE_ANIMATION_MS = 700
 
 export const SHARD_EVENTS = defineEvents<Names>()({
   'health-changed': {
-    fields: [...node, ['from', 'health'], ['to', 'health']],
+    fields: [...NODE_FIELD, ['from', 'health'], ['to', 'health']],
     group: 'shards',
     screenTime: 400,
     importance: 3,
     narrate: event => `Santé du cluster : ${ENUM_NAMES.health[event.to]}.`,
   },
   'index-created': {
-    fields: [...node, ['index', 'index']],
+    fields: [...NODE_FIELD, ['index', 'index']],
     group: 'shards',
     importance: 2,
     narrate: (event, names) => `L’index ${names.index(event.index)} est créé.`,
   },
   'shard-assigned': {
-    fields: [...node, ...shard, ['to', 'node'], ['primary', 'int']],
+    fields: [...NODE_FIELD, ...SHARD_FIELDS, ['to', 'node'], ['primary', 'int']],
     group: 'shards',
     screenTime: 200,
     importance: 1,
@@ -41,14 +41,14 @@ export const SHARD_EVENTS = defineEvents<Names>()({
       `${nameOfShard(event, names)} : ${event.primary === 1 ? 'le primaire' : 'une réplique'} va sur ${names.node(event.to)}.`,
   },
   'shard-started': {
-    fields: [...node, ...shard, ['on', 'node'], ['primary', 'int']],
+    fields: [...NODE_FIELD, ...SHARD_FIELDS, ['on', 'node'], ['primary', 'int']],
     group: 'shards',
     importance: 1,
     narrate: (event, names) =>
       `${nameOfShard(event, names)} : ${event.primary === 1 ? 'le primaire' : 'la réplique'} de ${names.node(event.on)} est en service.`,
   },
   'shard-promoted': {
-    fields: [...node, ...shard, ['on', 'node']],
+    fields: [...NODE_FIELD, ...SHARD_FIELDS, ['on', 'node']],
     group: 'shards',
     screenTime: 400,
     importance: 2,
@@ -56,21 +56,21 @@ export const SHARD_EVENTS = defineEvents<Names>()({
       `${nameOfShard(event, names)} : la réplique de ${names.node(event.on)} devient primaire.`,
   },
   'shard-unassigned': {
-    fields: [...node, ...shard, ['was', 'node'], ['primary', 'int'], ['delay', 'int']],
+    fields: [...NODE_FIELD, ...SHARD_FIELDS, ['was', 'node'], ['primary', 'int'], ['delay', 'int']],
     group: 'shards',
     importance: 2,
     narrate: (event, names) =>
       `${nameOfShard(event, names)} : la copie de ${names.node(event.was)} manque${event.delay > 0 ? `, on l’attend ${spanText(event.delay)}` : ''}.`,
   },
   'shard-kept-unassigned': {
-    fields: [...node, ...shard, ['why', 'kept']],
+    fields: [...NODE_FIELD, ...SHARD_FIELDS, ['why', 'kept']],
     group: 'shards',
     importance: 2,
     narrate: (event, names) =>
       `${nameOfShard(event, names)} : une réplique reste sans nœud, ${UNASSIGNED_REASONS[event.why]}.`,
   },
   'wrote': {
-    fields: [...node, ...shard, ['request', 'int'], ['primary', 'int']],
+    fields: [...NODE_FIELD, ...SHARD_FIELDS, ['request', 'int'], ['primary', 'int']],
     group: 'shards',
     importance: 1,
     narrate: (event, names) =>
@@ -85,7 +85,7 @@ export const SHARD_EVENTS = defineEvents<Names>()({
     ],
     group: 'clients',
     importance: 2,
-    screenTime: event => ({ span: event.delay, wall: FLIGHT_MS }),
+    screenTime: event => ({ span: event.delay, wall: MESSAGE_ANIMATION_MS }),
     narrate: (event, names) =>
       `${names.client(event.client)} demande à ${names.node(event.node)} : ${names.request(event.request)}.`,
     landmark: (event, names) => ({
@@ -96,7 +96,7 @@ export const SHARD_EVENTS = defineEvents<Names>()({
     }),
   },
   'request-blocked': {
-    fields: [...node, ['request', 'int'], ['why', 'ended']],
+    fields: [...NODE_FIELD, ['request', 'int'], ['why', 'ended']],
     group: 'clients',
     screenTime: 200,
     importance: 2,
@@ -104,9 +104,9 @@ export const SHARD_EVENTS = defineEvents<Names>()({
       `${names.request(event.request)} attend chez ${names.node(event.node)} : ${BLOCK_REASONS[event.why]}.`,
   },
   'answer-sent': {
-    fields: [...node, ['request', 'int'], ['outcome', 'outcome'], ['delay', 'int']],
+    fields: [...NODE_FIELD, ['request', 'int'], ['outcome', 'outcome'], ['delay', 'int']],
     group: 'clients',
-    screenTime: event => ({ span: event.delay, wall: FLIGHT_MS }),
+    screenTime: event => ({ span: event.delay, wall: MESSAGE_ANIMATION_MS }),
   },
   'request-ended': {
     fields: [
@@ -143,7 +143,7 @@ export const SHARD_EVENTS = defineEvents<Names>()({
     }),
   },
   'shard-relocating': {
-    fields: [...node, ...shard, ['from', 'node'], ['to', 'node'], ['why', 'relocation']],
+    fields: [...NODE_FIELD, ...SHARD_FIELDS, ['from', 'node'], ['to', 'node'], ['why', 'relocation']],
     group: 'shards',
     screenTime: 400,
     importance: 2,
@@ -151,7 +151,7 @@ export const SHARD_EVENTS = defineEvents<Names>()({
       `${nameOfShard(event, names)} : la copie de ${names.node(event.from)} part vers ${names.node(event.to)}, ${RELOCATION_REASONS[event.why]}.`,
   },
   'shard-relocated': {
-    fields: [...node, ...shard, ['from', 'node'], ['to', 'node']],
+    fields: [...NODE_FIELD, ...SHARD_FIELDS, ['from', 'node'], ['to', 'node']],
     group: 'shards',
     screenTime: 400,
     importance: 2,
@@ -159,7 +159,7 @@ export const SHARD_EVENTS = defineEvents<Names>()({
       `${nameOfShard(event, names)} : la copie de ${names.node(event.to)} remplace celle de ${names.node(event.from)}.`,
   },
   'shard-relocation-cancelled': {
-    fields: [...node, ...shard, ['to', 'node']],
+    fields: [...NODE_FIELD, ...SHARD_FIELDS, ['to', 'node']],
     group: 'shards',
     importance: 2,
     narrate: (event, names) => `${nameOfShard(event, names)} : le déplacement vers ${names.node(event.to)} est annulé.`,

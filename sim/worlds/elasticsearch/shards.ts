@@ -3,74 +3,86 @@
  * acknowledges once each copy has answered or been removed from the in-sync set, so any copy that can be promoted holds
  * every acknowledged write.
  *
- * Sources: Elasticsearch reference, “Reading and writing documents”; ReplicationOperation, RecoverySourceHandler.
+ * `kernel` holds the virtual clock, the timers and the event log. Events number nodes from 1, hence `index + 1`.
+ *
+ * Sources: Elasticsearch reference, “Reading and writing documents”; Java classes ReplicationOperation and
+ * RecoverySourceHandler.
  */
 import { schedule } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
-import { Code, recordEvent } from './events.ts'
-import { submit } from './publication.ts'
-import { CopyStatus, ScheduledKind, isRelocationTarget, Mode, NOBODY, shardKey } from './state.ts'
+import { EventCode, recordEvent } from './events.ts'
+import { submitTasks } from './publication.ts'
+import {
+  CopyStatus,
+  ScheduledKind,
+  isRelocationTarget,
+  Mode,
+  NO_NODE,
+  RESYNC,
+  fromShardKey,
+  toShardKey,
+} from './state.ts'
 import type { ClusterState, Copy, ElasticState, LocalCopy, NodeState, Replication, Shard } from './state.ts'
 import { send } from './transport.ts'
 import type { Message } from './transport.ts'
 import { Msg } from './enums.ts'
 
 /** Retry interval for unanswered messages (standing in for TCP retransmission) and premature recoveries, µs. */
-const RETRY = 1_000_000
+const RETRY_DELAY = 1_000_000
 
-export const localCopy = (node: NodeState, shard: number) => node.copies.find(c => c.shard === shard)
+export const localCopyOf = (node: NodeState, shardKey: number) => node.copies.find(c => c.shardKey === shardKey)
 
 /** Whether the node rejects writes because it has no master (`cluster.no_master_block`). */
-export function isBlocked(node: NodeState): boolean {
-  return node.applied === null || node.mode === Mode.Candidate || node.applied.term !== node.term
+export function isWriteBlocked(node: NodeState): boolean {
+  return node.appliedState === null || node.mode === Mode.Candidate || node.appliedState.term !== node.term
 }
 
-export function shardByKey(cluster: ClusterState | null, key: number): Shard | undefined {
-  return cluster?.shards.find(s => shardKey(s.index, s.no) === key)
+export function shardByKey(cluster: ClusterState | null, shardKey: number): Shard | undefined {
+  return cluster?.shards.find(s => toShardKey(s.indexId, s.shardId) === shardKey)
 }
 
 /** Reconciles the node's local copies with the routing table it has applied. */
-export function applyShards(state: ElasticState, kernel: Kernel, node: NodeState): void {
-  const cluster = node.applied
+export function reconcileCopies(state: ElasticState, kernel: Kernel, node: NodeState): void {
+  const cluster = node.appliedState
   if (cluster === null) return
   for (const shard of cluster.shards) {
-    const key = shardKey(shard.index, shard.no)
+    const shardKey = toShardKey(shard.indexId, shard.shardId)
     const copy = shard.copies.find(c => c.node === node.index)
-    const local = localCopy(node, key)
+    const localCopy = localCopyOf(node, shardKey)
     if (!copy) {
-      if (local) closeCopy(node, shard, local)
-    } else if (local?.active && local.allocation === copy.allocation) {
-      if (copy.primary && shard.term > local.term) promote(state, kernel, node, local, shard)
+      if (localCopy) closeCopy(node, shard, localCopy)
+    } else if (localCopy?.isOpen && localCopy.allocationId === copy.allocationId) {
+      if (copy.isPrimary && shard.primaryTerm > localCopy.primaryTerm) promote(state, kernel, node, localCopy, shard)
       // A relocated primary takes over within the same term and needs no resync.
-      local.primary ||= copy.primary
-      local.term = Math.max(local.term, shard.term)
-      local.started ||= copy.status === CopyStatus.Started
+      localCopy.isPrimary ||= copy.isPrimary
+      localCopy.primaryTerm = Math.max(localCopy.primaryTerm, shard.primaryTerm)
+      localCopy.isStarted ||= copy.status === CopyStatus.Started
     } else if (copy.status === CopyStatus.Initializing) {
       openCopy(state, kernel, node, shard, copy)
-    } else if (local) {
+    } else if (localCopy) {
       // The node has restarted: the routing table lists this copy as started, but it is closed.
-      local.active = false
-      reportToMaster(state, kernel, node, 'ShardFailed', key, copy.allocation, true)
-      recheck(kernel, node)
+      localCopy.isOpen = false
+      reportToMaster(state, kernel, node, 'ShardFailed', shardKey, copy.allocationId, true)
+      scheduleReconcile(kernel, node)
     }
   }
   for (const replication of node.replications) tryCompleteReplication(state, kernel, node, replication)
 }
 
 /** Keeps the data on disk until every copy of the shard has started elsewhere. */
-function closeCopy(node: NodeState, shard: Shard, local: LocalCopy): void {
-  local.active = false
-  if (shard.copies.every(c => c.status === CopyStatus.Started)) node.copies = node.copies.filter(c => c !== local)
+function closeCopy(node: NodeState, shard: Shard, localCopy: LocalCopy): void {
+  localCopy.isOpen = false
+  if (shard.copies.every(c => c.status === CopyStatus.Started)) node.copies = node.copies.filter(c => c !== localCopy)
 }
 
-function recheck(kernel: Kernel, node: NodeState): void {
-  if (!node.rechecking) schedule(kernel, RETRY, ScheduledKind.Recheck, node.index, 0)
-  node.rechecking = true
+function scheduleReconcile(kernel: Kernel, node: NodeState): void {
+  if (!node.isReconcileScheduled) schedule(kernel, RETRY_DELAY, ScheduledKind.ReconcileCopies, node.index, 0)
+  node.isReconcileScheduled = true
 }
 
-export function handleRecheck(state: ElasticState, kernel: Kernel, node: NodeState): void {
-  node.rechecking = false
-  applyShards(state, kernel, node)
+export function handleReconcileTimer(state: ElasticState, kernel: Kernel, node: NodeState): void {
+  node.isReconcileScheduled = false
+  reconcileCopies(state, kernel, node)
 }
 
 function openCopy(
@@ -78,24 +90,25 @@ function openCopy(
   kernel: Kernel,
   node: NodeState,
   shard: Shard,
-  { primary, allocation }: Copy,
+  { isPrimary, allocationId }: Copy,
 ): void {
-  const key = shardKey(shard.index, shard.no)
-  const before = localCopy(node, key)
-  const persistedOps = before?.allocation === allocation ? before.ops : []
-  const local: LocalCopy = {
-    shard: key,
-    allocation,
-    term: shard.term,
-    primary,
-    active: true,
-    recovered: false,
-    started: false,
-    ops: persistedOps,
+  const shardKey = toShardKey(shard.indexId, shard.shardId)
+  const existing = localCopyOf(node, shardKey)
+  const persistedDocIds = existing?.allocationId === allocationId ? existing.docIds : []
+  const localCopy: LocalCopy = {
+    shardKey,
+    allocationId,
+    primaryTerm: shard.primaryTerm,
+    isPrimary,
+    isOpen: true,
+    isRecovered: false,
+    isStarted: false,
+    docIds: persistedDocIds,
   }
-  node.copies = [...node.copies.filter(c => c.shard !== key), local]
-  if (primary) schedule(kernel, state.settings.recovery, ScheduledKind.Recovered, node.index, local.allocation)
-  else requestRecovery(state, kernel, node, local)
+  node.copies = [...node.copies.filter(c => c.shardKey !== shardKey), localCopy]
+  if (isPrimary)
+    schedule(kernel, state.settings.recovery, ScheduledKind.RecoveryDone, node.index, localCopy.allocationId)
+  else requestRecovery(state, kernel, node, localCopy)
 }
 
 /** Requests the primary's data, retrying until the copy has started. */
@@ -103,218 +116,258 @@ export function requestRecovery(
   state: ElasticState,
   kernel: Kernel,
   node: NodeState,
-  { shard, allocation }: Pick<LocalCopy, 'shard' | 'allocation'>,
+  { shardKey, allocationId }: Pick<LocalCopy, 'shardKey' | 'allocationId'>,
 ): void {
-  const local = localCopy(node, shard)
-  if (!local?.active || local.started || local.allocation !== allocation) return
-  const primary = shardByKey(node.applied, shard)?.copies.find(c => c.primary)
+  const localCopy = localCopyOf(node, shardKey)
+  if (!localCopy?.isOpen || localCopy.isStarted || localCopy.allocationId !== allocationId) return
+  const primary = shardByKey(node.appliedState, shardKey)?.copies.find(c => c.isPrimary)
   if (primary?.status === CopyStatus.Started)
-    send(state, kernel, node.index, primary.node, 'StartRecovery', { shard, allocation })
-  schedule(kernel, state.settings.recovery + RETRY, ScheduledKind.RecoveryRetry, node.index, { shard, allocation })
-}
-
-export function handleRecovered(state: ElasticState, kernel: Kernel, node: NodeState, allocation: number): void {
-  const local = node.copies.find(c => c.allocation === allocation && c.active)
-  if (!local || local.started) return
-  local.recovered = true
-  reportToMaster(state, kernel, node, 'ShardStarted', local.shard, allocation)
-  schedule(kernel, RETRY, ScheduledKind.Recovered, node.index, allocation)
-}
-
-/** The primary only sends its data once its routing table lists the new copy, so that no later write is missed. */
-export function handleStartRecovery(state: ElasticState, kernel: Kernel, node: NodeState, m: Message): void {
-  const local = localCopy(node, m.shard)
-  const target = shardByKey(node.applied, m.shard)?.copies.find(c => c.allocation === m.allocation && c.node === m.from)
-  if (!local?.active || !local.primary || !local.started || !target) return
-  // A resync that arrived after a primary handoff would erase newer writes, so relocations wait for it.
-  if (isRelocationTarget(target) && node.replications.some(r => r.shard === m.shard && r.request < 0)) return
-  send(state, kernel, node.index, m.from, 'RecoveryData', {
-    shard: m.shard,
-    allocation: m.allocation,
-    term: local.term,
-    ops: [...local.ops],
+    send(state, kernel, node.index, primary.node, 'StartRecovery', { shardKey, allocationId })
+  schedule(kernel, state.settings.recovery + RETRY_DELAY, ScheduledKind.RecoveryRetry, node.index, {
+    shardKey,
+    allocationId,
   })
 }
 
-export function handleRecoveryData(state: ElasticState, kernel: Kernel, node: NodeState, m: Message): void {
-  const local = localCopy(node, m.shard)
-  if (!local?.active || local.started || local.allocation !== m.allocation || m.term < local.term) return
-  local.ops = [...m.ops, ...local.ops.filter(op => !m.ops.includes(op))]
-  schedule(kernel, state.settings.recovery, ScheduledKind.Recovered, node.index, local.allocation)
+export function handleRecoveryDone(state: ElasticState, kernel: Kernel, node: NodeState, allocationId: number): void {
+  const localCopy = node.copies.find(c => c.allocationId === allocationId && c.isOpen)
+  if (!localCopy || localCopy.isStarted) return
+  localCopy.isRecovered = true
+  reportToMaster(state, kernel, node, 'ShardStarted', localCopy.shardKey, allocationId)
+  schedule(kernel, RETRY_DELAY, ScheduledKind.RecoveryDone, node.index, allocationId)
 }
 
+/** The primary only sends its data once its routing table lists the new copy, so that no later write is missed. */
+export function handleStartRecovery(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
+  const localCopy = localCopyOf(node, message.shardKey)
+  const target = shardByKey(node.appliedState, message.shardKey)?.copies.find(
+    c => c.allocationId === message.allocationId && c.node === message.from,
+  )
+  if (!localCopy?.isOpen || !localCopy.isPrimary || !localCopy.isStarted || !target) return
+  // A resync that arrived after a primary handoff would erase newer writes, so relocations wait for it.
+  if (
+    isRelocationTarget(target) &&
+    node.replications.some(r => r.shardKey === message.shardKey && r.requestId === RESYNC)
+  )
+    return
+  send(state, kernel, node.index, message.from, 'RecoveryData', {
+    shardKey: message.shardKey,
+    allocationId: message.allocationId,
+    term: localCopy.primaryTerm,
+    docIds: [...localCopy.docIds],
+  })
+}
+
+export function handleRecoveryData(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
+  const localCopy = localCopyOf(node, message.shardKey)
+  if (
+    !localCopy?.isOpen ||
+    localCopy.isStarted ||
+    localCopy.allocationId !== message.allocationId ||
+    message.term < localCopy.primaryTerm
+  )
+    return
+  localCopy.docIds = [...message.docIds, ...localCopy.docIds.filter(docId => !message.docIds.includes(docId))]
+  schedule(kernel, state.settings.recovery, ScheduledKind.RecoveryDone, node.index, localCopy.allocationId)
+}
+
+/** `isClosed`: the copy failed because its node restarted, not because it missed a write. */
 function reportToMaster(
   state: ElasticState,
   kernel: Kernel,
   node: NodeState,
-  what: 'ShardStarted' | 'ShardFailed',
-  shard: number,
-  allocation: number,
-  missing = false,
+  messageName: 'ShardStarted' | 'ShardFailed',
+  shardKey: number,
+  allocationId: number,
+  isClosed = false,
 ): void {
-  if (node.leader !== NOBODY)
-    send(state, kernel, node.index, node.leader, what, { shard, allocation, term: node.term, refused: missing })
+  if (node.leader !== NO_NODE)
+    send(state, kernel, node.index, node.leader, messageName, {
+      shardKey,
+      allocationId,
+      term: node.term,
+      isRefused: isClosed,
+    })
 }
 
 export function handleShardReport(
   state: ElasticState,
   kernel: Kernel,
   leader: NodeState,
-  { kind, from, term, shard, allocation, refused: missing }: Message,
+  { kind, from, term, shardKey, allocationId, isRefused: isClosed }: Message,
 ): void {
   if (term !== leader.term) return
-  submit(
+  submitTasks(
     state,
     kernel,
     leader,
     kind === Msg.ShardStarted
-      ? { kind: 'started', shard, allocation }
-      : { kind: 'failed', shard, allocation, stale: !missing, reporter: from },
+      ? { kind: 'started', shardKey, allocationId }
+      : { kind: 'failed', shardKey, allocationId, isStale: !isClosed, reporter: from },
   )
 }
 
 /** Makes a local copy primary and resyncs the other copies with it. */
-function promote(state: ElasticState, kernel: Kernel, node: NodeState, local: LocalCopy, shard: Shard): void {
-  local.primary = true
-  local.term = shard.term
-  if (shard.copies.some(c => c.node !== NOBODY && c.node !== node.index))
-    replicate(state, kernel, node, local, -1, NOBODY)
+function promote(state: ElasticState, kernel: Kernel, node: NodeState, localCopy: LocalCopy, shard: Shard): void {
+  localCopy.isPrimary = true
+  localCopy.primaryTerm = shard.primaryTerm
+  if (shard.copies.some(c => c.node !== NO_NODE && c.node !== node.index))
+    replicate(state, kernel, node, localCopy, RESYNC, NO_NODE)
 }
 
 /** Applies a write from a coordinating node on the primary, then replicates it. */
-export function handlePrimaryOp(state: ElasticState, kernel: Kernel, node: NodeState, m: Message): void {
-  const local = localCopy(node, m.shard)
-  if (isBlocked(node) || !local?.active || !local.primary || !local.started) {
-    send(state, kernel, node.index, m.from, 'PrimaryOpResponse', {
-      request: m.request,
-      refused: true,
-      misrouted: !isBlocked(node),
+export function handlePrimaryOp(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
+  const localCopy = localCopyOf(node, message.shardKey)
+  if (isWriteBlocked(node) || !localCopy?.isOpen || !localCopy.isPrimary || !localCopy.isStarted) {
+    send(state, kernel, node.index, message.from, 'PrimaryOpResponse', {
+      requestId: message.requestId,
+      isRefused: true,
+      isMisrouted: !isWriteBlocked(node),
     })
     return
   }
-  write(kernel, node, local, m.request)
-  replicate(state, kernel, node, local, m.request, m.from)
+  writeDocument(kernel, node, localCopy, message.requestId)
+  replicate(state, kernel, node, localCopy, message.requestId, message.from)
 }
 
-function write(kernel: Kernel, node: NodeState, local: LocalCopy, request: number): void {
-  if (local.ops.includes(request)) return
-  local.ops.push(request)
-  // `local.shard` is a `shardKey`: the index's number × 16 + the shard's number.
-  recordEvent(kernel, Code.Wrote, node.index + 1, local.shard >> 4, local.shard & 15, request, local.primary ? 1 : 0)
+function writeDocument(kernel: Kernel, node: NodeState, localCopy: LocalCopy, requestId: number): void {
+  if (localCopy.docIds.includes(requestId)) return
+  localCopy.docIds.push(requestId)
+  const { indexId, shardId } = fromShardKey(localCopy.shardKey)
+  recordEvent(kernel, EventCode.Wrote, node.index + 1, indexId, shardId, requestId, localCopy.isPrimary ? 1 : 0)
 }
 
 function replicate(
   state: ElasticState,
   kernel: Kernel,
   node: NodeState,
-  local: LocalCopy,
-  request: number,
+  localCopy: LocalCopy,
+  requestId: number,
   coordinator: number,
 ): void {
-  const shard = shardByKey(node.applied, local.shard)!
-  const others = [...shard.copies.filter(c => c.node !== NOBODY).map(c => c.allocation), ...shard.inSync]
-  const waiting = [...new Set(others)].filter(a => a !== local.allocation)
-  const replication: Replication = { id: node.nextReplication++, request, shard: local.shard, coordinator, waiting }
+  const shard = shardByKey(node.appliedState, localCopy.shardKey)!
+  const allocationIds = [...shard.copies.filter(c => c.node !== NO_NODE).map(c => c.allocationId), ...shard.inSyncIds]
+  const unackedAllocationIds = [...new Set(allocationIds)].filter(id => id !== localCopy.allocationId)
+  const replication: Replication = {
+    id: node.nextReplicationId++,
+    requestId,
+    shardKey: localCopy.shardKey,
+    coordinator,
+    unackedAllocationIds,
+  }
   node.replications = [...node.replications, replication]
-  sendReplication(state, kernel, node, local, replication)
+  sendReplication(state, kernel, node, localCopy, replication)
   tryCompleteReplication(state, kernel, node, replication)
-  if (waiting.length > 0) schedule(kernel, RETRY, ScheduledKind.Retry, node.index, replication.id)
+  if (unackedAllocationIds.length > 0)
+    schedule(kernel, RETRY_DELAY, ScheduledKind.ReplicationRetry, node.index, replication.id)
 }
 
 function sendReplication(
   state: ElasticState,
   kernel: Kernel,
   node: NodeState,
-  local: LocalCopy,
-  { id, request, waiting }: Replication,
+  localCopy: LocalCopy,
+  { id, requestId, unackedAllocationIds }: Replication,
 ): void {
-  for (const copy of shardByKey(node.applied, local.shard)?.copies ?? []) {
-    if (copy.node === NOBODY || copy.node === node.index || !waiting.includes(copy.allocation)) continue
-    const ops = request < 0 ? [...local.ops] : []
+  for (const copy of shardByKey(node.appliedState, localCopy.shardKey)?.copies ?? []) {
+    if (copy.node === NO_NODE || copy.node === node.index || !unackedAllocationIds.includes(copy.allocationId)) continue
+    const docIds = requestId === RESYNC ? [...localCopy.docIds] : []
     send(state, kernel, node.index, copy.node, 'Replicate', {
-      shard: local.shard,
-      allocation: copy.allocation,
-      term: local.term,
-      request,
-      no: id,
-      ops,
+      shardKey: localCopy.shardKey,
+      allocationId: copy.allocationId,
+      term: localCopy.primaryTerm,
+      requestId,
+      seq: id,
+      docIds,
     })
   }
 }
 
-export function handleRetry(state: ElasticState, kernel: Kernel, node: NodeState, id: number): void {
+export function handleReplicationRetry(state: ElasticState, kernel: Kernel, node: NodeState, id: number): void {
   const replication = node.replications.find(r => r.id === id)
-  const local = replication && localCopy(node, replication.shard)
-  if (!local) return
+  const localCopy = replication && localCopyOf(node, replication.shardKey)
+  if (!localCopy) return
   tryCompleteReplication(state, kernel, node, replication)
   if (!node.replications.includes(replication)) return
-  sendReplication(state, kernel, node, local, replication)
-  schedule(kernel, RETRY, ScheduledKind.Retry, node.index, id)
+  sendReplication(state, kernel, node, localCopy, replication)
+  schedule(kernel, RETRY_DELAY, ScheduledKind.ReplicationRetry, node.index, id)
 }
 
 /** Applies a write or a full resync on a replica. Rejects messages from an older primary term. */
-export function handleReplicate(state: ElasticState, kernel: Kernel, node: NodeState, m: Message): void {
-  const local = localCopy(node, m.shard)
-  const refused = !local?.active || local.primary || local.allocation !== m.allocation || m.term < local.term
-  if (!refused) {
-    local.term = m.term
-    // A negative request id marks a new primary's resync, which carries all its documents.
-    if (m.request < 0) local.ops = [...m.ops]
-    else write(kernel, node, local, m.request)
+export function handleReplicate(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
+  const localCopy = localCopyOf(node, message.shardKey)
+  const isRefused =
+    !localCopy?.isOpen ||
+    localCopy.isPrimary ||
+    localCopy.allocationId !== message.allocationId ||
+    message.term < localCopy.primaryTerm
+  if (!isRefused) {
+    localCopy.primaryTerm = message.term
+    if (message.requestId === RESYNC) localCopy.docIds = [...message.docIds]
+    else writeDocument(kernel, node, localCopy, message.requestId)
   }
-  send(state, kernel, node.index, m.from, 'ReplicateAck', {
-    shard: m.shard,
-    allocation: m.allocation,
-    no: m.no,
-    refused,
+  send(state, kernel, node.index, message.from, 'ReplicateAck', {
+    shardKey: message.shardKey,
+    allocationId: message.allocationId,
+    seq: message.seq,
+    isRefused,
   })
 }
 
-export function handleReplicateAck(state: ElasticState, kernel: Kernel, node: NodeState, m: Message): void {
-  const replication = node.replications.find(r => r.id === m.no)
+export function handleReplicateAck(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
+  const replication = node.replications.find(r => r.id === message.seq)
   if (!replication) return
-  if (m.refused) return reportToMaster(state, kernel, node, 'ShardFailed', m.shard, m.allocation)
-  replication.waiting = replication.waiting.filter(a => a !== m.allocation)
+  if (message.isRefused)
+    return reportToMaster(state, kernel, node, 'ShardFailed', message.shardKey, message.allocationId)
+  replication.unackedAllocationIds = replication.unackedAllocationIds.filter(id => id !== message.allocationId)
   tryCompleteReplication(state, kernel, node, replication)
 }
 
 /** Reports a disconnected peer's copies as failed if writes to them were in flight. */
 export function failCopiesOnPeer(state: ElasticState, kernel: Kernel, node: NodeState, peer: number): void {
-  for (const { shard, waiting } of node.replications) {
-    const copy = shardByKey(node.applied, shard)?.copies.find(c => c.node === peer)
-    if (copy && waiting.includes(copy.allocation))
-      reportToMaster(state, kernel, node, 'ShardFailed', shard, copy.allocation)
+  for (const { shardKey, unackedAllocationIds } of node.replications) {
+    const copy = shardByKey(node.appliedState, shardKey)?.copies.find(c => c.node === peer)
+    if (copy && unackedAllocationIds.includes(copy.allocationId))
+      reportToMaster(state, kernel, node, 'ShardFailed', shardKey, copy.allocationId)
   }
 }
 
 /** Acknowledges a write once no copy is outstanding, or rejects it if this node is no longer the primary. */
 function tryCompleteReplication(state: ElasticState, kernel: Kernel, node: NodeState, replication: Replication): void {
-  const { shard: key, request, coordinator } = replication
-  const shard = shardByKey(node.applied, key)
-  const local = localCopy(node, key)
+  const { shardKey, requestId, coordinator } = replication
+  const shard = shardByKey(node.appliedState, shardKey)
+  const localCopy = localCopyOf(node, shardKey)
   const ownCopy = shard?.copies.find(c => c.node === node.index)
-  const finish = (refused: boolean) => {
+  const finish = (isRefused: boolean) => {
     node.replications = node.replications.filter(r => r !== replication)
-    if (coordinator !== NOBODY)
-      send(state, kernel, node.index, coordinator, 'PrimaryOpResponse', { request, refused, misrouted: refused })
+    if (coordinator !== NO_NODE)
+      send(state, kernel, node.index, coordinator, 'PrimaryOpResponse', {
+        requestId,
+        isRefused,
+        isMisrouted: isRefused,
+      })
   }
-  if (!shard || !local?.active || !ownCopy?.primary || ownCopy.allocation !== local.allocation) return finish(true)
-  const assigned = shard.copies.filter(c => c.node !== NOBODY).map(c => c.allocation)
-  replication.waiting = replication.waiting.filter(a => assigned.includes(a) || shard.inSync.includes(a))
-  if (replication.waiting.length === 0) return finish(false)
+  if (!shard || !localCopy?.isOpen || !ownCopy?.isPrimary || ownCopy.allocationId !== localCopy.allocationId)
+    return finish(true)
+  const assignedIds = shard.copies.filter(c => c.node !== NO_NODE).map(c => c.allocationId)
+  replication.unackedAllocationIds = replication.unackedAllocationIds.filter(
+    id => assignedIds.includes(id) || shard.inSyncIds.includes(id),
+  )
+  if (replication.unackedAllocationIds.length === 0) return finish(false)
   // An unassigned copy blocks the acknowledgement until the master removes it from the in-sync set.
-  for (const a of replication.waiting)
-    if (!assigned.includes(a)) reportToMaster(state, kernel, node, 'ShardFailed', key, a)
+  for (const allocationId of replication.unackedAllocationIds)
+    if (!assignedIds.includes(allocationId)) reportToMaster(state, kernel, node, 'ShardFailed', shardKey, allocationId)
 }
 
 /** Tells the master which shard copies are on this node's disk. */
-export function handleListStores(state: ElasticState, kernel: Kernel, node: NodeState, m: Message): void {
-  const stores = node.copies.map(c => ({ shard: c.shard, allocation: c.allocation }))
-  send(state, kernel, node.index, m.from, 'Stores', { term: m.term, stores })
+export function handleListStores(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
+  const storedCopies = node.copies.map(c => ({ shardKey: c.shardKey, allocationId: c.allocationId }))
+  send(state, kernel, node.index, message.from, 'Stores', { term: message.term, storedCopies })
 }
 
-export function handleStores(state: ElasticState, kernel: Kernel, leader: NodeState, m: Message): void {
-  if (leader.mode !== Mode.Leader || m.term !== leader.term || leader.stores[m.from] !== null) return
-  leader.stores[m.from] = m.stores
-  submit(state, kernel, leader, { kind: 'reroute' })
+export function handleStores(state: ElasticState, kernel: Kernel, leader: NodeState, message: Message): void {
+  if (leader.mode !== Mode.Leader || message.term !== leader.term || leader.storedCopiesByNode[message.from] !== null)
+    return
+  leader.storedCopiesByNode[message.from] = message.storedCopies
+  submitTasks(state, kernel, leader, { kind: 'reroute' })
 }

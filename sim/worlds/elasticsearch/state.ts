@@ -1,12 +1,15 @@
 /**
- * State of the Elasticsearch world, as plain data. A node persists its term, its last accepted cluster state and its
- * shard copies; a restart resets the rest. `ClusterState` is immutable, so nodes and messages share it.
+ * State of the simulated Elasticsearch cluster, as plain data. A node persists its term, its last accepted cluster
+ * state and its shard copies; a restart resets the rest. `ClusterState` is immutable, so nodes and messages share it.
+ *
+ * A node is referred to by its position in `ElasticState.nodes`. As in Elasticsearch, "leader" means the elected
+ * master.
  */
 import type { Network } from '../../kernel/network.ts'
 import type { Stream } from '../../kernel/random.ts'
 import type { ClientDescription, ElasticSettings, IndexDescription } from './description.ts'
 
-export const NOBODY = -1
+export const NO_NODE = -1
 
 export const Mode = { Candidate: 0, Leader: 1, Follower: 2 } as const
 export type Mode = (typeof Mode)[keyof typeof Mode]
@@ -16,25 +19,25 @@ export type CopyStatus = (typeof CopyStatus)[keyof typeof CopyStatus]
 
 /** One copy of a shard in the routing table. */
 export interface Copy {
-  readonly primary: boolean
-  /** `NOBODY` while it is unassigned. */
+  readonly isPrimary: boolean
+  /** `NO_NODE` while it is unassigned. */
   readonly node: number
   readonly status: CopyStatus
-  /** Allocation id, which identifies this copy's data. 0 while unassigned. */
-  readonly allocation: number
+  /** Identifies this copy's data. 0 while unassigned. */
+  readonly allocationId: number
   /** End of the allocation delay, µs, or 0 if there is none. */
   readonly delayedUntil: number
   /** Set on the target of a relocation: the allocation id of the copy it will replace. */
-  readonly replaces?: number
+  readonly sourceAllocationId?: number
 }
 
 export interface Shard {
-  readonly index: number
-  readonly no: number
-  /** Primary term. Incremented for each new primary, so that writes from an older one are rejected. */
-  readonly term: number
+  readonly indexId: number
+  readonly shardId: number
+  /** Incremented for each new primary, so that writes from an older one are rejected. */
+  readonly primaryTerm: number
   /** Allocation ids of the copies that hold every acknowledged operation. */
-  readonly inSync: readonly number[]
+  readonly inSyncIds: readonly number[]
   readonly copies: readonly Copy[]
 }
 
@@ -44,12 +47,11 @@ export interface ClusterState {
   readonly version: number
   readonly master: number
   readonly nodes: readonly number[]
-  /** Last committed voting configuration. `config` is this state's own; they differ during a reconfiguration. */
-  readonly committed: readonly number[]
-  readonly config: readonly number[]
+  /** The nodes whose votes count: as last committed, and in this state. They differ during a reconfiguration. */
+  readonly committedConfig: readonly number[]
+  readonly votingConfig: readonly number[]
   readonly shards: readonly Shard[]
-  /** Last allocation id issued. */
-  readonly allocations: number
+  readonly lastAllocationId: number
 }
 
 /** A vote for `to` in a term, and how recent the voter's state is. */
@@ -63,76 +65,80 @@ export interface Join {
 
 /** Data of a shard on a node's disk. */
 export interface LocalCopy {
-  readonly shard: number
-  allocation: number
-  term: number
-  primary: boolean
+  readonly shardKey: number
+  allocationId: number
+  primaryTerm: number
+  isPrimary: boolean
   /** False when the copy is closed and only its data remains on disk. */
-  active: boolean
+  isOpen: boolean
   /** The copy has all its data and can serve reads, even before the master marks it as started. */
-  recovered: boolean
-  started: boolean
+  isRecovered: boolean
+  isStarted: boolean
   /** The documents, represented by the ids of their write requests. */
-  ops: number[]
+  docIds: number[]
 }
 
-/** A write on the primary that is waiting for replicas. `request` is -1 for a new primary's resync. */
+/** Replaces the request id when a new primary sends all its documents to the other copies (a resync). */
+export const RESYNC = -1
+
+/** A write on the primary that is waiting for replicas, or a resync if `requestId` is `RESYNC`. */
 export interface Replication {
   readonly id: number
-  readonly request: number
-  readonly shard: number
+  readonly requestId: number
+  readonly shardKey: number
   readonly coordinator: number
-  /** Allocation ids that have not answered. */
-  waiting: number[]
+  unackedAllocationIds: number[]
 }
 
 /** A client request pending on its coordinating node. */
 export interface PendingRequest {
-  readonly request: number
-  /** Node the request was forwarded to, or `NOBODY` while it waits for a master or a primary. */
+  readonly requestId: number
+  /** Node the request was forwarded to, or `NO_NODE` while it waits for a master or a primary. */
   sentTo: number
   /** Nodes that a read has tried, or the last that a write was sent to. */
-  tried: number[]
+  triedNodes: number[]
 }
 
 /** Fault detection state for one peer: sequence number of the current check, and consecutive failures. */
-export interface Check {
+export interface PeerCheck {
   readonly node: number
   seq: number
-  failures: number
+  failureCount: number
 }
 
+/** The master's progress in getting one cluster state accepted, committed and applied. */
 export interface Publication {
   readonly state: ClusterState
   readonly targets: readonly number[]
   /** Master-eligible nodes that have accepted it. */
   votes: number[]
-  accepted: number[]
-  /** Nodes that have applied the state. The master no longer waits for those in `faulty`. */
-  acked: number[]
-  faulty: number[]
-  committed: boolean
+  acceptedBy: number[]
+  appliedBy: number[]
+  /** Nodes that the master no longer waits for. */
+  faultyNodes: number[]
+  isCommitted: boolean
 }
 
+/** A change to the cluster state, queued on the master. `started` and `failed` are about a shard copy. */
 export type Task =
   | { readonly kind: 'joined'; readonly node: number }
-  | { readonly kind: 'left'; readonly node: number; readonly why: number }
-  | { readonly kind: 'started'; readonly shard: number; readonly allocation: number }
-  /** `stale` means that the copy missed a write and must also leave the in-sync set. */
+  | { readonly kind: 'left'; readonly node: number; readonly reason: number }
+  | { readonly kind: 'started'; readonly shardKey: number; readonly allocationId: number }
+  /** `isStale` means that the copy missed a write and must also leave the in-sync set. */
   | {
       readonly kind: 'failed'
-      readonly shard: number
-      readonly allocation: number
-      readonly stale: boolean
+      readonly shardKey: number
+      readonly allocationId: number
+      readonly isStale: boolean
       readonly reporter: number
     }
-  | { readonly kind: 'create'; readonly index: number }
+  | { readonly kind: 'create'; readonly indexId: number }
   | { readonly kind: 'elected' }
   | { readonly kind: 'reroute' }
 
 export interface StoredCopy {
-  readonly shard: number
-  readonly allocation: number
+  readonly shardKey: number
+  readonly allocationId: number
 }
 
 export interface NodeState {
@@ -141,52 +147,49 @@ export interface NodeState {
   /** Random node id, as in Elasticsearch. Used to break ties. */
   readonly id: number
   readonly site: number
-  readonly master: boolean
-  readonly votingOnly: boolean
-  readonly data: boolean
+  readonly isMasterEligible: boolean
+  readonly isVotingOnly: boolean
+  readonly isDataNode: boolean
   readonly electionRandom: Stream
-  /** `term`, `accepted` and `copies` are persisted. */
+  /** `term`, `acceptedState` and `copies` are persisted. */
   term: number
-  accepted: ClusterState
+  acceptedState: ClusterState
   copies: LocalCopy[]
   /** The machine has no power, so connections to it time out instead of being refused. */
-  poweredOff: boolean
+  isPoweredOff: boolean
   /** This field and the following ones are reset by a restart. */
   mode: Mode
   leader: number
   maxTermSeen: number
   /** Last committed state the node has applied, or null if none. */
-  applied: ClusterState | null
-  startedJoin: boolean
+  appliedState: ClusterState | null
+  hasJoinedSinceStart: boolean
   joins: Join[]
   lastJoin: Join | null
-  electionWon: boolean
+  hasWonElection: boolean
   /** Nodes that asked to join while this node was a candidate. */
-  joiners: number[]
-  /** Discovered peers and the time of their last message. */
-  peers: { node: number; at: number }[]
-  /** Generation of peer discovery, used to ignore stale timers. */
-  discovery: number
+  pendingJoiners: number[]
+  peers: { node: number; lastSeenAt: number }[]
+  /** Incremented when peer discovery stops or restarts, so that its earlier timers are ignored. */
+  discoveryGeneration: number
   attempt: number
-  /** Generation of the election scheduler, used to ignore stale timers. */
-  scheduler: number
-  scheduling: boolean
-  preVote: { round: number; joins: Join[]; over: boolean }
-  leaderCheck: Check | null
-  followerChecks: Check[]
+  /** Incremented when the election scheduler stops, so that its earlier timers are ignored. */
+  schedulerGeneration: number
+  isSchedulingElections: boolean
+  preVote: { round: number; joins: Join[]; isFinished: boolean }
+  leaderCheck: PeerCheck | null
+  followerChecks: PeerCheck[]
   publication: Publication | null
   tasks: Task[]
-  /** Version that each node is known to have applied. */
-  acks: number[]
+  appliedVersionByNode: number[]
   /** On the master: the shard copies on each node's disk, or null until the node has reported them. */
-  stores: (readonly StoredCopy[] | null)[]
+  storedCopiesByNode: (readonly StoredCopy[] | null)[]
   /** Encoded (shard, reason) pairs already logged as staying unassigned. */
   loggedUnassigned: number[]
-  /** A timer is pending to reconcile the local copies with the routing table again. */
-  rechecking: boolean
+  isReconcileScheduled: boolean
   replications: Replication[]
-  nextReplication: number
-  coordinated: PendingRequest[]
+  nextReplicationId: number
+  pendingRequests: PendingRequest[]
 }
 
 export const Outcome = { Waiting: 0, Ok: 1, Failed: 2, Unknown: 3 } as const
@@ -196,19 +199,19 @@ export interface Request {
   readonly id: number
   readonly client: number
   readonly kind: 'index' | 'count'
-  readonly index: number
+  readonly indexId: number
   readonly sentAt: number
   node: number
   outcome: Outcome
-  /** An `EndReason`. */
-  why: number
+  endReason: number
   answeredAt: number
   /** Documents that a read counted. */
-  docs: number
+  docCount: number
 }
 
 export interface Client {
   readonly index: number
+  /** Address in the simulated network, where clients are numbered after the nodes. */
   readonly endpoint: number
   readonly description: ClientDescription
   readonly nodes: readonly number[]
@@ -221,7 +224,7 @@ export interface ElasticState {
   readonly nodes: NodeState[]
   readonly clients: Client[]
   readonly requests: Request[]
-  delivered: number
+  deliveredMessageCount: number
 }
 
 /** Kinds of entry in the simulator's event queue: message deliveries and timers. */
@@ -230,30 +233,44 @@ export const ScheduledKind = {
   Start: 1,
   FindPeers: 2,
   Election: 3,
-  CheckNext: 4,
-  CheckTimeout: 5,
+  FollowerCheckNext: 4,
+  FollowerCheckTimeout: 5,
   LeaderCheckNext: 6,
   LeaderCheckTimeout: 7,
   PublishTimeout: 8,
-  Lag: 9,
+  LagTimeout: 9,
   Reroute: 10,
   CreateIndex: 11,
-  Recovered: 12,
-  Retry: 13,
+  RecoveryDone: 12,
+  ReplicationRetry: 13,
   RequestTimeout: 14,
   ClientDeadline: 15,
   RecoveryRetry: 16,
-  Recheck: 17,
+  ReconcileCopies: 17,
   RetryRequests: 18,
 } as const
 
 /** Immutable properties that snapshots of the simulation share instead of copying (see `World.shared`). */
-export const SHARED: readonly string[] = ['body', 'accepted', 'applied', 'description', 'settings', 'indices']
+export const SHARED_PROPERTIES: readonly string[] = [
+  'body',
+  'acceptedState',
+  'appliedState',
+  'description',
+  'settings',
+  'indices',
+]
 
-export const isRelocationTarget = (copy: Copy) => copy.replaces !== undefined
+export const isRelocationTarget = (copy: Copy) => copy.sourceAllocationId !== undefined
 
 export const relocationTargetOf = ({ copies }: Shard, source: Copy) =>
-  copies.find(c => c.replaces === source.allocation)
+  copies.find(c => c.sourceAllocationId === source.allocationId)
 
-/** Identifies a shard across indices. */
-export const shardKey = (index: number, no: number) => index * 16 + no
+const SHARD_KEYS_PER_INDEX = 16
+
+/** Packs an index and a shard number into one integer, which identifies the shard across indices. */
+export const toShardKey = (indexId: number, shardId: number) => indexId * SHARD_KEYS_PER_INDEX + shardId
+
+export const fromShardKey = (shardKey: number) => ({
+  indexId: Math.floor(shardKey / SHARD_KEYS_PER_INDEX),
+  shardId: shardKey % SHARD_KEYS_PER_INDEX,
+})

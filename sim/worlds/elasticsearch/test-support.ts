@@ -11,8 +11,8 @@ import { elasticsearch } from './world.ts'
 
 export type ElasticEngine = Engine<ElasticState>
 
-/** Describes `count` sites with one master-eligible node each (a, b, c…). `more` overrides any field. */
-export function nodesOnSites(count: number, more: Partial<ElasticDescription> = {}): ElasticDescription {
+/** Describes `count` sites with one master-eligible node each (a, b, c…). */
+export function nodesOnSites(count: number, overrides: Partial<ElasticDescription> = {}): ElasticDescription {
   const sites = Array.from({ length: count }, (_, i) => 'ABCDE'[i])
   return {
     sites: sites.map(name => ({ name })),
@@ -20,7 +20,7 @@ export function nodesOnSites(count: number, more: Partial<ElasticDescription> = 
     indices: [],
     clients: [],
     nodes: sites.map(site => ({ name: site.toLowerCase(), site, roles: ['master'] })),
-    ...more,
+    ...overrides,
   }
 }
 
@@ -35,11 +35,16 @@ export const applyAction = mustApply<ElasticAction>
 
 /** Decodes the events of one kind from `since` onwards. `at` and `event` override fields with the same name. */
 export function eventsOf({ state, kernel: { trace } }: ElasticEngine, name: string, since = 0): LoggedEvent[] {
-  return Array.from({ length: trace.count }, (_, no) => rowAt(trace, no)).flatMap(({ at, code, fields }) => {
-    // The trace holds only numbers: `vocabulary` names the event and its fields, and `words` names their values.
-    const kind = elasticsearch.vocabulary[code]
-    if (kind.name !== name || at < since) return []
-    const words = kind.fields.map(([field, of], i) => [field, elasticsearch.words(state, of)?.[fields[i]] ?? fields[i]])
-    return [{ ...Object.fromEntries(words), at, event: name } as LoggedEvent]
-  })
+  return Array.from({ length: trace.count }, (_, position) => rowAt(trace, position)).flatMap(
+    ({ at, code, fields }) => {
+      // The trace holds only numbers: `vocabulary` names the event and its fields, and `words` names their values.
+      const kind = elasticsearch.vocabulary[code]
+      if (kind.name !== name || at < since) return []
+      const namedFields = kind.fields.map(([field, fieldType], i) => [
+        field,
+        elasticsearch.words(state, fieldType)?.[fields[i]] ?? fields[i],
+      ])
+      return [{ ...Object.fromEntries(namedFields), at, event: name } as LoggedEvent]
+    },
+  )
 }

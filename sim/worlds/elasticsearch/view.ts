@@ -6,9 +6,18 @@ import { pendingEntries } from '../../kernel/queue.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { healthOf } from './allocation.ts'
 import { backoffWindow } from './elections.ts'
-import { ERRORS, labelOf } from './labels.ts'
-import { isBlocked, localCopy, shardByKey } from './shards.ts'
-import { CopyStatus, ScheduledKind, isRelocationTarget, Mode, NOBODY, shardKey } from './state.ts'
+import { ERROR_MESSAGES, requestLabelOf } from './labels.ts'
+import { isWriteBlocked, localCopyOf, shardByKey } from './shards.ts'
+import {
+  CopyStatus,
+  ScheduledKind,
+  isRelocationTarget,
+  Mode,
+  NO_NODE,
+  Outcome,
+  fromShardKey,
+  toShardKey,
+} from './state.ts'
 import type { ClusterState, Copy, ElasticState, NodeState, Request } from './state.ts'
 import { isUp } from './transport.ts'
 import type { Message } from './transport.ts'
@@ -19,6 +28,7 @@ export type { LinkView } from '../../topology/view.ts'
 export interface CopyView {
   readonly index: string
   readonly shard: number
+  /** Primary or replica, as in `_cat/shards`. */
   readonly prirep: 'p' | 'r'
   readonly state: 'STARTED' | 'RELOCATING' | 'INITIALIZING' | 'UNASSIGNED'
   readonly docs: number
@@ -34,6 +44,7 @@ export interface NodeView {
   readonly name: string
   readonly site: string
   readonly status: 'up' | 'down' | 'paused'
+  /** The node has the master role. */
   readonly eligible: boolean
   readonly votingOnly: boolean
   readonly data: boolean
@@ -67,6 +78,7 @@ export interface ClusterView {
   readonly version: number
   readonly health: 'green' | 'yellow' | 'red'
   readonly nodes: readonly string[]
+  /** The voting configuration, and the number of votes that a decision needs. */
   readonly voters: readonly string[]
   readonly quorum: number
   readonly shards: readonly CopyView[]
@@ -103,6 +115,7 @@ export interface ClientView {
   readonly name: string
   readonly site: string
   readonly requests: readonly RequestView[]
+  /** Numbers of successful requests and of all requests; `requests` holds only the latest. */
   readonly ok: number
   readonly total: number
 }
@@ -126,20 +139,19 @@ export interface ElasticView {
 
 const MODES = ['candidate', 'master', 'follower'] as const
 const HEALTHS = ['green', 'yellow', 'red'] as const
-const COPIES = ['UNASSIGNED', 'INITIALIZING', 'STARTED'] as const
+const COPY_STATES = ['UNASSIGNED', 'INITIALIZING', 'STARTED'] as const
 const OUTCOMES = ['waiting', 'ok', 'failed', 'unknown'] as const
-/** Maximum number of requests per client in a frame. */
-const REQUESTS = 12
+const MAX_REQUESTS_PER_CLIENT = 12
 
 export function view(state: ElasticState, kernel: Kernel): ElasticView {
-  const newest = newestCommitted(state)
+  const newest = newestCommittedState(state)
   return {
     sites: state.network.sites,
     nodes: state.nodes.map(n => nodeView(state, kernel, n, newest)),
     cluster: newest && clusterView(state, kernel, newest),
     masters: state.nodes.flatMap(n => {
-      const own = n.mode === Mode.Leader && isUp(kernel, n.index) ? committedBy(state, n) : undefined
-      return own ? [clusterView(state, kernel, own)] : []
+      const committed = n.mode === Mode.Leader && isUp(kernel, n.index) ? latestStateCommittedBy(state, n) : undefined
+      return committed ? [clusterView(state, kernel, committed)] : []
     }),
     minimumMasterNodes: state.settings.minimumMasterNodes ?? 0,
     awareness: state.settings.awareness,
@@ -148,71 +160,74 @@ export function view(state: ElasticState, kernel: Kernel): ElasticView {
     messages: messageViews(state, kernel),
     links: linkViews(state.network),
     clients: state.clients.map(({ index, description: { name, site } }) => {
-      const own = state.requests.filter(r => r.client === index)
+      const requests = state.requests.filter(r => r.client === index)
       return {
         name,
         site,
-        requests: own.slice(-REQUESTS).map(r => requestView(state, r)),
-        ok: own.filter(r => r.outcome === 1).length,
-        total: own.length,
+        requests: requests.slice(-MAX_REQUESTS_PER_CLIENT).map(r => requestView(state, r)),
+        ok: requests.filter(r => r.outcome === Outcome.Ok).length,
+        total: requests.length,
       }
     }),
   }
 }
 
-export function newestCommitted({ nodes }: ElasticState): ClusterState | null {
+export function newestCommittedState({ nodes }: ElasticState): ClusterState | null {
   return nodes.reduce<ClusterState | null>(
-    (best, { applied }) =>
-      applied !== null &&
+    (best, { appliedState }) =>
+      appliedState !== null &&
       (best === null ||
-        applied.version > best.version ||
-        (applied.version === best.version && applied.term > best.term))
-        ? applied
+        appliedState.version > best.version ||
+        (appliedState.version === best.version && appliedState.term > best.term))
+        ? appliedState
         : best,
     null,
   )
 }
 
 /** A master's latest committed state. Looks at all nodes, because the master applies a state last. */
-function committedBy({ nodes }: ElasticState, master: NodeState): ClusterState | undefined {
+function latestStateCommittedBy({ nodes }: ElasticState, master: NodeState): ClusterState | undefined {
   return nodes
-    .flatMap(({ applied }) => (applied?.term === master.term && applied.master === master.index ? [applied] : []))
+    .flatMap(({ appliedState }) =>
+      appliedState?.term === master.term && appliedState.master === master.index ? [appliedState] : [],
+    )
     .toSorted((a, b) => b.version - a.version)[0]
 }
 
 const nameOf = (state: ElasticState, node: number) => state.nodes[node]?.name ?? ''
 
 function nodeView(state: ElasticState, kernel: Kernel, node: NodeState, newest: ClusterState | null): NodeView {
-  const { name, site, master, votingOnly, data, mode, term } = node
-  const up = isUp(kernel, node.index)
+  const { name, site, isMasterEligible, isVotingOnly, isDataNode, mode, term } = node
+  const isRunning = isUp(kernel, node.index)
   return {
     name,
     site: state.network.sites[site],
     status: statusOf(kernel, node.index),
-    eligible: master,
-    votingOnly,
-    data,
-    roles: `${data ? 'd' : ''}${master ? 'm' : ''}${votingOnly ? 'v' : ''}`,
-    mode: up ? MODES[mode] : 'candidate',
+    eligible: isMasterEligible,
+    votingOnly: isVotingOnly,
+    data: isDataNode,
+    roles: `${isDataNode ? 'd' : ''}${isMasterEligible ? 'm' : ''}${isVotingOnly ? 'v' : ''}`,
+    mode: isRunning ? MODES[mode] : 'candidate',
     term,
-    accepted: node.accepted.version,
-    applied: node.applied?.version ?? 0,
-    master: up ? nameOf(state, node.leader) : '',
-    voter: (newest ?? node.accepted).config.includes(node.index),
-    blocked: isBlocked(node),
-    votes: up && mode === Mode.Candidate ? node.joins.length : 0,
-    votedFor: up && node.lastJoin?.term === term ? nameOf(state, node.lastJoin.to) : '',
-    electionWindow: up && node.scheduling ? backoffWindow(node.attempt - 1) : 0,
+    accepted: node.acceptedState.version,
+    applied: node.appliedState?.version ?? 0,
+    master: isRunning ? nameOf(state, node.leader) : '',
+    voter: (newest ?? node.acceptedState).votingConfig.includes(node.index),
+    blocked: isWriteBlocked(node),
+    votes: isRunning && mode === Mode.Candidate ? node.joins.length : 0,
+    votedFor: isRunning && node.lastJoin?.term === term ? nameOf(state, node.lastJoin.to) : '',
+    electionWindow: isRunning && node.isSchedulingElections ? backoffWindow(node.attempt - 1) : 0,
     copies: node.copies.map(c => ({
-      // Unpacks a `shardKey`.
-      index: state.indices[c.shard >> 4].name,
-      shard: c.shard & 15,
-      prirep: c.primary ? 'p' : 'r',
+      index: state.indices[fromShardKey(c.shardKey).indexId].name,
+      shard: fromShardKey(c.shardKey).shardId,
+      prirep: c.isPrimary ? 'p' : 'r',
       node: name,
-      docs: c.ops.length,
+      docs: c.docIds.length,
       delay: 0,
-      state: !c.active ? 'UNASSIGNED' : c.started ? 'STARTED' : 'INITIALIZING',
-      ...(up && c.active && relocationView(state, shardByKey(node.applied, c.shard)?.copies ?? [], c.allocation)),
+      state: !c.isOpen ? 'UNASSIGNED' : c.isStarted ? 'STARTED' : 'INITIALIZING',
+      ...(isRunning &&
+        c.isOpen &&
+        relocationView(state, shardByKey(node.appliedState, c.shardKey)?.copies ?? [], c.allocationId)),
     })),
   }
 }
@@ -225,23 +240,23 @@ function clusterView(state: ElasticState, { now }: Kernel, cluster: ClusterState
     version: cluster.version,
     health: HEALTHS[healthOf(cluster)],
     nodes: cluster.nodes.map(n => nameOf(state, n)),
-    voters: cluster.config.map(n => nameOf(state, n)),
-    quorum: minimumMasterNodes ?? Math.floor(cluster.config.length / 2) + 1,
-    shards: cluster.shards.flatMap(({ index, no, copies }) =>
+    voters: cluster.votingConfig.map(n => nameOf(state, n)),
+    quorum: minimumMasterNodes ?? Math.floor(cluster.votingConfig.length / 2) + 1,
+    shards: cluster.shards.flatMap(({ indexId, shardId, copies }) =>
       copies
         .filter(c => !isRelocationTarget(c))
         .map((c): CopyView => ({
-          index: state.indices[index].name,
-          shard: no,
-          prirep: c.primary ? 'p' : 'r',
-          state: COPIES[c.status],
+          index: state.indices[indexId].name,
+          shard: shardId,
+          prirep: c.isPrimary ? 'p' : 'r',
+          state: COPY_STATES[c.status],
           node: nameOf(state, c.node),
           docs:
-            c.node === NOBODY || c.status !== CopyStatus.Started
+            c.node === NO_NODE || c.status !== CopyStatus.Started
               ? 0
-              : (localCopy(state.nodes[c.node], shardKey(index, no))?.ops.length ?? 0),
+              : (localCopyOf(state.nodes[c.node], toShardKey(indexId, shardId))?.docIds.length ?? 0),
           delay: Math.max(0, c.delayedUntil - now),
-          ...relocationView(state, copies, c.allocation),
+          ...relocationView(state, copies, c.allocationId),
         })),
     ),
   }
@@ -249,25 +264,25 @@ function clusterView(state: ElasticState, { now }: Kernel, cluster: ClusterState
 
 /** The fields that differ when the copy with this allocation id is relocating. */
 function relocationView(state: ElasticState, copies: readonly Copy[], allocation: number) {
-  const target = copies.find(c => c.replaces === allocation)
+  const target = copies.find(c => c.sourceAllocationId === allocation)
   return target && { state: 'RELOCATING' as const, relocatingTo: nameOf(state, target.node) }
 }
 
 function messageViews(state: ElasticState, kernel: Kernel): MessageView[] {
   const views: MessageView[] = []
-  const end = (i: number) => state.network.endpoints[i].name
+  const endpointName = (i: number) => state.network.endpoints[i].name
   for (const { kind, seq, at, body } of pendingEntries(kernel.queue)) {
     if (kind !== ScheduledKind.Message) continue
-    const { from, to, term, version, refused, sentAt, kind: type } = body as Message
+    const { from, to, term, version, isRefused, sentAt, kind: type } = body as Message
     if (from === to || (type >= Msg.FollowerCheck && type <= Msg.Disconnected)) continue
     views.push({
       id: seq,
-      from: end(from),
-      to: end(to),
+      from: endpointName(from),
+      to: endpointName(to),
       type: ENUM_NAMES.message[type],
       term,
       version,
-      refused,
+      refused: isRefused,
       sentAt,
       arrivesAt: at,
       doomed: isLostInTransit(state.network, from, to, sentAt) || (to < state.nodes.length && !isUp(kernel, to)),
@@ -276,16 +291,16 @@ function messageViews(state: ElasticState, kernel: Kernel): MessageView[] {
   return views
 }
 
-function requestView(state: ElasticState, r: Request): RequestView {
+function requestView(state: ElasticState, request: Request): RequestView {
   return {
-    id: r.id,
-    kind: r.kind,
-    label: labelOf(state, r),
-    node: nameOf(state, r.node),
-    sentAt: r.sentAt,
-    answeredAt: r.answeredAt,
-    outcome: OUTCOMES[r.outcome],
-    error: ERRORS[r.why],
-    docs: r.docs,
+    id: request.id,
+    kind: request.kind,
+    label: requestLabelOf(state, request),
+    node: nameOf(state, request.node),
+    sentAt: request.sentAt,
+    answeredAt: request.answeredAt,
+    outcome: OUTCOMES[request.outcome],
+    error: ERROR_MESSAGES[request.endReason],
+    docs: request.docCount,
   }
 }

@@ -1,17 +1,18 @@
 /**
- * Entry point of the Elasticsearch model: master election, cluster state publication, shard allocation and client
- * requests. Dispatches timers and messages to their handlers.
+ * Entry point of the simulated Elasticsearch cluster: master election, cluster state publication, shard allocation and
+ * client requests. Implements `World`, the interface of every simulated system, and dispatches timers and messages to
+ * their handlers.
  */
 import { NOBODY } from '../../kernel/queue.ts'
 import type { Scheduled } from '../../kernel/queue.ts'
 import { schedule } from '../../kernel/world.ts'
 import type { Kernel, World } from '../../kernel/world.ts'
-import { act, start } from './actions.ts'
+import { act, startNode } from './actions.ts'
 import type { ElasticAction } from './actions.ts'
 import { build } from './build.ts'
 import {
-  handleCheckNext,
-  handleCheckTimeout,
+  handleFollowerCheckNext,
+  handleFollowerCheckTimeout,
   handleDisconnected,
   handleFollowerCheck,
   handleFollowerCheckResponse,
@@ -45,39 +46,39 @@ import {
   handlePreVoteResponse,
   handleStartJoin,
 } from './elections.ts'
-import { GROUPS, eventMethods } from './events.ts'
+import { EVENT_GROUPS, eventMethods } from './events.ts'
 import { actionSchemas, validateAction } from './schema.ts'
 import { explain, modelLimits } from './french.ts'
 import { inspect } from './inspect.ts'
 import {
   handleApplyCommit,
   handleCommitAck,
-  handleLag,
+  handleLagTimeout,
   handlePublish,
   handlePublishResponse,
   handlePublishTimeout,
-  submit,
+  submitTasks,
 } from './publication.ts'
 import {
   requestRecovery,
   failCopiesOnPeer,
   handleListStores,
-  handleRecheck,
-  handleRecovered,
+  handleReconcileTimer,
+  handleRecoveryDone,
   handleRecoveryData,
   handleReplicate,
   handleReplicateAck,
-  handleRetry,
+  handleReplicationRetry,
   handleShardReport,
   handleStartRecovery,
   handleStores,
   handlePrimaryOp,
 } from './shards.ts'
-import { ScheduledKind, Mode, SHARED } from './state.ts'
+import { ScheduledKind, Mode, SHARED_PROPERTIES } from './state.ts'
 import type { ElasticState, NodeState } from './state.ts'
-import { hold, isUp, refuseConnection, wasLost } from './transport.ts'
+import { holdWhilePaused, isUp, refuseConnection, dropIfLinkWasCut } from './transport.ts'
 import type { Message } from './transport.ts'
-import { newestCommitted, view } from './view.ts'
+import { newestCommittedState, view } from './view.ts'
 import type { ElasticView } from './view.ts'
 import { Msg, ENUM_NAMES } from './enums.ts'
 
@@ -86,26 +87,25 @@ export const elasticsearch: World<ElasticDescription, ElasticState, ElasticActio
   // The event used to count messages.
   sent: 'message-sent',
   ...eventMethods,
-  words,
+  words: valueNamesOf,
   validateDescription,
   validateAction,
   schemas: { description: descriptionSchema, actions: actionSchemas },
   build,
   act,
   handle,
-  hold,
+  hold: holdWhilePaused,
   view,
-  groups: GROUPS,
+  groups: EVENT_GROUPS,
   inspect,
   modelLimits,
   explain,
-  // Immutable properties, which state snapshots need not copy.
-  shared: SHARED,
+  shared: SHARED_PROPERTIES,
 }
 export default elasticsearch
 
 /** Names for the numeric values of an event field of this kind; null for plain numbers. */
-function words(state: ElasticState, kind: string): readonly string[] | null {
+function valueNamesOf(state: ElasticState, kind: string): readonly string[] | null {
   if (kind === 'node') return ['nobody', ...state.nodes.map(n => n.name), ...state.clients.map(c => c.description.name)]
   if (kind === 'client') return state.clients.map(c => c.description.name)
   if (kind === 'index') return state.indices.map(i => i.name)
@@ -114,7 +114,7 @@ function words(state: ElasticState, kind: string): readonly string[] | null {
 }
 
 /** Index creation is retried at this interval until it is committed, µs. */
-const CREATE_INDEX_RETRY = 1_000_000
+const CREATE_INDEX_RETRY_DELAY = 1_000_000
 
 function handle(state: ElasticState, kernel: Kernel, { kind, owner, body }: Scheduled): void {
   const node = state.nodes[owner]
@@ -122,35 +122,35 @@ function handle(state: ElasticState, kernel: Kernel, { kind, owner, body }: Sche
     case ScheduledKind.Message:
       return receive(state, kernel, body as Message)
     case ScheduledKind.Start:
-      return isUp(kernel, body as number) ? undefined : start(state, kernel, state.nodes[body as number])
+      return isUp(kernel, body as number) ? undefined : startNode(state, kernel, state.nodes[body as number])
     case ScheduledKind.FindPeers:
       return findPeers(state, kernel, node, body as number)
     case ScheduledKind.Election:
       return attemptElection(state, kernel, node, body as number)
-    case ScheduledKind.CheckNext:
-      return handleCheckNext(state, kernel, node, body as never)
-    case ScheduledKind.CheckTimeout:
-      return handleCheckTimeout(state, kernel, node, body as never)
+    case ScheduledKind.FollowerCheckNext:
+      return handleFollowerCheckNext(state, kernel, node, body as never)
+    case ScheduledKind.FollowerCheckTimeout:
+      return handleFollowerCheckTimeout(state, kernel, node, body as never)
     case ScheduledKind.LeaderCheckNext:
       return handleLeaderCheckNext(state, kernel, node, body as never)
     case ScheduledKind.LeaderCheckTimeout:
       return handleLeaderCheckTimeout(state, kernel, node, body as never)
     case ScheduledKind.PublishTimeout:
       return handlePublishTimeout(state, kernel, node, body as number)
-    case ScheduledKind.Lag:
-      return handleLag(state, kernel, node, body as number)
+    case ScheduledKind.LagTimeout:
+      return handleLagTimeout(state, kernel, node, body as number)
     case ScheduledKind.Reroute:
-      return submit(state, kernel, node, { kind: 'reroute' })
+      return submitTasks(state, kernel, node, { kind: 'reroute' })
     case ScheduledKind.CreateIndex:
       return createIndex(state, kernel, body as number)
-    case ScheduledKind.Recovered:
-      return handleRecovered(state, kernel, node, body as number)
-    case ScheduledKind.Recheck:
-      return handleRecheck(state, kernel, node)
+    case ScheduledKind.RecoveryDone:
+      return handleRecoveryDone(state, kernel, node, body as number)
+    case ScheduledKind.ReconcileCopies:
+      return handleReconcileTimer(state, kernel, node)
     case ScheduledKind.RecoveryRetry:
       return requestRecovery(state, kernel, node, body as never)
-    case ScheduledKind.Retry:
-      return handleRetry(state, kernel, node, body as number)
+    case ScheduledKind.ReplicationRetry:
+      return handleReplicationRetry(state, kernel, node, body as number)
     case ScheduledKind.RetryRequests:
       return retryPendingRequests(state, kernel, node)
     case ScheduledKind.RequestTimeout:
@@ -162,29 +162,31 @@ function handle(state: ElasticState, kernel: Kernel, { kind, owner, body }: Sche
   }
 }
 
-function createIndex(state: ElasticState, kernel: Kernel, index: number): void {
-  if (newestCommitted(state)?.shards.some(s => s.index === index)) return
-  const master = state.nodes.find(n => n.mode === Mode.Leader && isUp(kernel, n.index) && n.applied?.term === n.term)
-  if (master) submit(state, kernel, master, { kind: 'create', index })
-  schedule(kernel, CREATE_INDEX_RETRY, ScheduledKind.CreateIndex, NOBODY, index)
+function createIndex(state: ElasticState, kernel: Kernel, indexId: number): void {
+  if (newestCommittedState(state)?.shards.some(s => s.indexId === indexId)) return
+  const master = state.nodes.find(
+    n => n.mode === Mode.Leader && isUp(kernel, n.index) && n.appliedState?.term === n.term,
+  )
+  if (master) submitTasks(state, kernel, master, { kind: 'create', indexId })
+  schedule(kernel, CREATE_INDEX_RETRY_DELAY, ScheduledKind.CreateIndex, NOBODY, indexId)
 }
 
-function receive(state: ElasticState, kernel: Kernel, m: Message): void {
-  if (wasLost(state, kernel, m)) return
-  if (m.to >= state.nodes.length) return deliverToClient(state, kernel, m)
-  if (!isUp(kernel, m.to)) return refuseConnection(state, kernel, m)
-  state.delivered++
-  handleMessage(state, kernel, state.nodes[m.to], m)
+function receive(state: ElasticState, kernel: Kernel, message: Message): void {
+  if (dropIfLinkWasCut(state, kernel, message)) return
+  if (message.to >= state.nodes.length) return deliverToClient(state, kernel, message)
+  if (!isUp(kernel, message.to)) return refuseConnection(state, kernel, message)
+  state.deliveredMessageCount++
+  handleMessage(state, kernel, state.nodes[message.to], message)
 }
 
-function deliverToClient(state: ElasticState, kernel: Kernel, m: Message): void {
-  if (m.kind === Msg.Answer) handleAnswer(state, kernel, m)
-  else handleConnectionLost(state, kernel, state.clients[m.to - state.nodes.length], m.from)
+function deliverToClient(state: ElasticState, kernel: Kernel, message: Message): void {
+  if (message.kind === Msg.Answer) handleAnswer(state, kernel, message)
+  else handleConnectionLost(state, kernel, state.clients[message.to - state.nodes.length], message.from)
 }
 
-type Handler = (state: ElasticState, kernel: Kernel, node: NodeState, m: Message) => void
+type Handler = (state: ElasticState, kernel: Kernel, node: NodeState, message: Message) => void
 
-const handlers: Readonly<Record<number, Handler>> = {
+const MESSAGE_HANDLERS: Readonly<Record<number, Handler>> = {
   [Msg.PeersRequest]: handlePeersRequest,
   [Msg.PeersResponse]: handlePeersResponse,
   [Msg.PreVoteRequest]: handlePreVoteRequest,
@@ -215,8 +217,8 @@ const handlers: Readonly<Record<number, Handler>> = {
   [Msg.Request]: handleRequest,
 }
 
-function handleMessage(state: ElasticState, kernel: Kernel, node: NodeState, m: Message): void {
-  handlers[m.kind](state, kernel, node, m)
+function handleMessage(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
+  MESSAGE_HANDLERS[message.kind](state, kernel, node, message)
 }
 
 function handleConnectionClosed(state: ElasticState, kernel: Kernel, node: NodeState, { from }: Message): void {
