@@ -1,17 +1,20 @@
 <script setup lang="ts">
-/** Asks what a dump cannot tell: the sites of the nodes, where etcd runs, VM failover and the reach of storage. */
+/**
+ * Asks what the user's kubectl output cannot tell the cluster audit: the sites of the nodes, where etcd runs, VM
+ * failover and the reach of storage. `setup` holds the imported cluster.
+ */
 import { computed, ref, watch } from 'vue'
 import type { Answers, ClusterNode, Setup } from '../../sim/audit/types.ts'
 
 const { setup } = defineProps<{ setup: Setup }>()
 const emit = defineEmits<{ answer: [changes: Answers] }>()
 
-const etcd = ref<'' | 'stacked' | 'managed' | 'external'>('')
+const etcdLocation = ref<'' | 'stacked' | 'managed' | 'external'>('')
 const etcdSites = ref('')
 const failover = ref<Answers['failover']>('none')
 const storageSurvives = ref(false)
 const nameFilter = ref('')
-const commonSite = ref('')
+const siteToAssign = ref('')
 /** Edited locally, so that a render during a simulation does not erase what is being typed. */
 const nodeSites = ref(setup.cluster.nodes.map(({ name, zone }: ClusterNode) => ({ name, site: zone })))
 
@@ -19,18 +22,18 @@ const listedNodes = computed(() => nodeSites.value.filter(node => node.name.incl
 const hasUnlabelledNodes = setup.cluster.nodes.some(node => node.zone === '')
 
 function submit(): void {
-  const members = etcdSites.value.split(',').map(site => site.trim())
+  const memberSites = etcdSites.value.split(',').map(site => site.trim())
   emit('answer', {
-    etcd: etcd.value === 'external' ? members.filter(Boolean) : etcd.value || undefined,
+    etcd: etcdLocation.value === 'external' ? memberSites.filter(Boolean) : etcdLocation.value || undefined,
     failover: failover.value,
     storageSurvives: storageSurvives.value,
     sites: Object.fromEntries(nodeSites.value.map(({ name, site }) => [name, site])),
   })
 }
-watch([etcd, failover, storageSurvives], submit)
+watch([etcdLocation, failover, storageSurvives], submit)
 
 function assignListedNodes(): void {
-  for (const node of listedNodes.value) node.site = commonSite.value
+  for (const node of listedNodes.value) node.site = siteToAssign.value
   submit()
 }
 </script>
@@ -40,14 +43,14 @@ function assignListedNodes(): void {
     <h2>Ce que kubectl ne dit pas</h2>
     <label class="audit-field">
       Où tourne etcd ?
-      <select v-model="etcd">
+      <select v-model="etcdLocation">
         <option value="">À déduire du cluster</option>
         <option value="stacked">Sur les control planes</option>
         <option value="external">Sur d’autres machines</option>
         <option value="managed">Géré, sur trois zones</option>
       </select>
     </label>
-    <label v-if="etcd === 'external'" class="audit-field">
+    <label v-if="etcdLocation === 'external'" class="audit-field">
       Site de chaque membre
       <input v-model="etcdSites" placeholder="A, A, B" @change="submit" />
     </label>
@@ -65,7 +68,7 @@ function assignListedNodes(): void {
         <summary>Sur quel site est chaque nœud ?</summary>
         <form class="assign" @submit.prevent="assignListedNodes">
           <label>Nom contenant <input v-model.trim="nameFilter" /></label>
-          <label>Leur site <input v-model.trim="commonSite" maxlength="63" required /></label>
+          <label>Leur site <input v-model.trim="siteToAssign" maxlength="63" required /></label>
           <button type="submit">Placer</button>
         </form>
         <div class="audit-stack nodes">

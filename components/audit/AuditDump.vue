@@ -7,25 +7,25 @@ const { load } = defineProps<{ load: (files: readonly Blob[]) => Promise<boolean
 
 const DUMP_COMMAND = 'kubectl get nodes,pods,deploy,sts,ds,pv,pvc -A -o json'
 const TABLE_COMMAND = 'kubectl get nodes -L topology.kubernetes.io/zone'
-/** Laying out more characters than this in a text area freezes the page. */
-const MAX_DISPLAYED = 1_000_000
+/** Laying out a longer text in a text area freezes the page. */
+const MAX_DISPLAYED_CHARACTERS = 1_000_000
 
 const text = ref('')
-const picker = useTemplateRef('picker')
+const fileInput = useTemplateRef('fileInput')
 
 async function submit(): Promise<void> {
   if (await load([new Blob([text.value])])) text.value = ''
 }
 
-function paste(event: ClipboardEvent): void {
+function loadLargePaste(event: ClipboardEvent): void {
   const pasted = event.clipboardData?.getData('text') ?? ''
-  if (pasted.length <= MAX_DISPLAYED) return
+  if (pasted.length <= MAX_DISPLAYED_CHARACTERS) return
   event.preventDefault()
   void load([new Blob([pasted])])
 }
 
 function openFiles(): void {
-  const input = picker.value!
+  const input = fileInput.value!
   if (input.files?.length) void load(Array.from(input.files))
   input.value = ''
 }
@@ -43,12 +43,12 @@ function openFiles(): void {
       spellcheck="false"
       autocomplete="off"
       wrap="off"
-      @paste="paste"
+      @paste="loadLargePaste"
     />
     <div class="audit-row">
       <button type="submit" class="audit-primary">Analyser</button>
-      <button type="button" @click="picker?.click()">Ouvrir un fichier</button>
-      <input ref="picker" type="file" multiple hidden @change="openFiles" />
+      <button type="button" @click="fileInput?.click()">Ouvrir un fichier</button>
+      <input ref="fileInput" type="file" multiple hidden @change="openFiles" />
       <small>JSON ou YAML, {{ LIMITS.bytes / 1e6 }} Mo au plus.</small>
     </div>
     <small

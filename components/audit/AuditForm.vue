@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Describes a cluster by its number of machines on each site. */
+/** Lets a user without kubectl output describe the cluster to audit by its number of machines on each site. */
 import { reactive, toRaw } from 'vue'
 import { createForm, SETTING_FIELDS, SITE_FIELDS } from '../../composables/audit/presentation.ts'
 import type { Form } from '../../sim/audit/form.ts'

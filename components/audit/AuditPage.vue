@@ -2,7 +2,7 @@
 /** The `/chez-vous` page: replays the loss of each site on the visitor's own cluster. */
 import { ref, shallowRef } from 'vue'
 import { useEventListener } from '@vueuse/core'
-import type { Selection } from '../../composables/audit/tasks.ts'
+import type { ReportSelection } from '../../composables/audit/tasks.ts'
 import { useAudit } from '../../composables/audit/useAudit.ts'
 import { hrefOf, LAB } from '../../composables/place.ts'
 import { slidesTitle } from '../../composables/slidev.ts'
@@ -14,9 +14,9 @@ import AuditReplay from './AuditReplay.vue'
 import AuditSummary from './AuditSummary.vue'
 import AuditZone from './AuditZone.vue'
 
-const { worker, origin, setup, report, load, answer } = useAudit()
+const { worker, sourceKind, setup, report, load, updateAnswers } = useAudit()
 const usesForm = ref(false)
-const selection = shallowRef<Selection | null>(null)
+const selection = shallowRef<ReportSelection | null>(null)
 
 document.title = `Et chez vous ? · ${slidesTitle}`
 void load({ kind: 'example' })
@@ -34,7 +34,7 @@ function loadDump(files: readonly Blob[]): Promise<boolean> {
   return load({ kind: 'dump', files })
 }
 
-function drop(event: DragEvent): void {
+function loadDroppedFiles(event: DragEvent): void {
   const files = Array.from(event.dataTransfer?.files ?? [])
   if (files.length === 0) return
   event.preventDefault()
@@ -43,7 +43,7 @@ function drop(event: DragEvent): void {
 </script>
 
 <template>
-  <main class="audit" @dragover.prevent @drop="drop">
+  <main class="audit" @dragover.prevent @drop="loadDroppedFiles">
     <header class="audit-row">
       <h1>Et chez vous ?</h1>
       <nav class="audit-row screen-only" aria-label="Ailleurs">
@@ -66,12 +66,12 @@ function drop(event: DragEvent): void {
         <AuditForm v-show="usesForm" @submit="load({ kind: 'form', form: $event })" />
         <AuditProgress v-if="!selection" :worker="worker" />
       </section>
-      <AuditAnswers v-if="setup" :setup="setup" @answer="answer" />
+      <AuditAnswers v-if="setup" :setup="setup" @answer="updateAnswers" />
     </div>
     <template v-if="setup && report">
-      <AuditSummary :report="report" :cluster="setup.cluster" :origin="origin" @show="selection = $event" />
+      <AuditSummary :report="report" :cluster="setup.cluster" :source-kind="sourceKind" @show="selection = $event" />
       <div v-if="report.zones[0]?.workloads.length" class="audit-stack audit-details">
-        <AuditZone v-for="zone in report.zones" :key="zone.zone" :zone="zone" @show="selection = $event" />
+        <AuditZone v-for="zone in report.zones" :key="zone.zone" :zone-report="zone" @show="selection = $event" />
       </div>
       <AuditReplay v-if="selection" v-bind="{ worker, setup, selection }" @close="selection = null" />
     </template>

@@ -4,13 +4,13 @@ import type { AuditWorker } from '../../composables/audit/useAuditWorker.ts'
 
 defineProps<{ worker: AuditWorker }>()
 
-const LABELS = { read: 'Lecture…', audit: 'Simulation…', replay: 'Simulation…' }
+const TASK_LABELS = { read: 'Lecture…', audit: 'Simulation…', replay: 'Simulation…' }
 </script>
 
 <template>
   <div v-if="worker.progress.value" class="audit-row">
     <label class="audit-row">
-      {{ LABELS[worker.progress.value.task] }}
+      {{ TASK_LABELS[worker.progress.value.task] }}
       <progress max="100" :value="worker.progress.value.percent" />
     </label>
     <button type="button" @click="worker.cancel">Annuler</button>

@@ -6,13 +6,13 @@
 import { computed, onMounted, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import { useIntervalFn, usePreferredReducedMotion } from '@vueuse/core'
 import { durationText } from '../../composables/audit/presentation.ts'
-import type { Selection, TaskResult } from '../../composables/audit/tasks.ts'
+import type { ReportSelection, TaskResult } from '../../composables/audit/tasks.ts'
 import type { AuditWorker } from '../../composables/audit/useAuditWorker.ts'
 import type { Fix, Setup } from '../../sim/audit/types.ts'
 import AuditProgress from './AuditProgress.vue'
 import AuditScene from './AuditScene.vue'
 
-const { worker, setup, selection } = defineProps<{ worker: AuditWorker; setup: Setup; selection: Selection }>()
+const { worker, setup, selection } = defineProps<{ worker: AuditWorker; setup: Setup; selection: ReportSelection }>()
 const emit = defineEmits<{ close: [] }>()
 
 const STEP_MS = 1_800
@@ -23,40 +23,42 @@ const FIX_LABELS: Record<Fix, string> = {
 }
 
 const dialog = useTemplateRef('dialog')
-const motion = usePreferredReducedMotion()
+const motionPreference = usePreferredReducedMotion()
 const fixes = ref<Fix[]>([])
-const before = shallowRef<TaskResult<'replay'> | null>(null)
-const after = shallowRef<TaskResult<'replay'> | null>(null)
-const position = ref(0)
+const withoutFixes = shallowRef<TaskResult<'replay'> | null>(null)
+const withFixes = shallowRef<TaskResult<'replay'> | null>(null)
+const stepIndex = ref(0)
 
-const times = computed(() => {
-  const steps = [before.value, after.value].flatMap(result => result?.replay.steps ?? [])
-  return [...new Set(steps.map(step => step.seconds))].sort((a, b) => a - b)
+const stepSeconds = computed(() => {
+  const steps = [withoutFixes.value, withFixes.value].flatMap(result => result?.replay.steps ?? [])
+  return [...new Set(steps.map(step => step.secondsSinceLoss))].sort((a, b) => a - b)
 })
-const last = computed(() => times.value.length - 1)
-const seconds = computed(() => times.value[position.value] ?? -1)
-const clock = computed(() => (seconds.value < 0 ? 'Avant la panne' : `Panne + ${durationText(seconds.value)}`))
+const lastStepIndex = computed(() => stepSeconds.value.length - 1)
+const secondsSinceLoss = computed(() => stepSeconds.value[stepIndex.value] ?? -1)
+const clockText = computed(() =>
+  secondsSinceLoss.value < 0 ? 'Avant la panne' : `Panne + ${durationText(secondsSinceLoss.value)}`,
+)
 const { isActive, pause, resume } = useIntervalFn(advance, STEP_MS, { immediate: false })
 
 function advance(): void {
-  position.value++
-  if (position.value >= last.value) pause()
+  stepIndex.value++
+  if (stepIndex.value >= lastStepIndex.value) pause()
 }
 
 function play(): void {
-  if (position.value >= last.value) position.value = 0
+  if (stepIndex.value >= lastStepIndex.value) stepIndex.value = 0
   resume()
 }
 
 async function simulate(): Promise<void> {
   pause()
-  position.value = 0
-  after.value = null
+  stepIndex.value = 0
+  withFixes.value = null
   const result = await worker.run('replay', { ...selection, setup: { ...setup, fixes: [...fixes.value] } })
   if (result === null) return
-  if (fixes.value.length > 0) after.value = result
-  else before.value = result
-  if (motion.value === 'reduce') position.value = last.value
+  if (fixes.value.length > 0) withFixes.value = result
+  else withoutFixes.value = result
+  if (motionPreference.value === 'reduce') stepIndex.value = lastStepIndex.value
   else play()
 }
 
@@ -71,35 +73,40 @@ onMounted(() => dialog.value?.showModal())
         <h2 id="audit-replay-title">{{ selection.workload?.name ?? 'L’API' }} sans le site {{ selection.site }}</h2>
         <button type="button" @click="dialog?.close()">Fermer</button>
       </header>
-      <div v-if="before?.replay.world === 'platform'" class="audit-row" role="group" aria-label="Remèdes">
+      <div v-if="withoutFixes?.replay.world === 'platform'" class="audit-row" role="group" aria-label="Remèdes">
         <strong>Essayer un remède :</strong>
         <label v-for="(label, fix) in FIX_LABELS" :key="fix"
           ><input v-model="fixes" type="checkbox" :value="fix" />{{ label }}</label
         >
       </div>
-      <div v-if="before" class="audit-row controls">
+      <div v-if="withoutFixes" class="audit-row controls">
         <button type="button" class="audit-primary" @click="isActive ? pause() : play()">
           {{ isActive ? 'Pause' : 'Jouer' }}
         </button>
         <input
-          :key="last"
-          v-model.number="position"
+          :key="lastStepIndex"
+          v-model.number="stepIndex"
           type="range"
-          :max="last"
+          :max="lastStepIndex"
           aria-label="Étape"
-          :aria-valuetext="clock"
+          :aria-valuetext="clockText"
           @input="pause"
         />
-        <strong>{{ clock }}</strong>
+        <strong>{{ clockText }}</strong>
       </div>
       <AuditProgress :worker="worker" />
-      <div v-if="before" class="audit-columns">
-        <AuditScene title="Aujourd’hui" v-bind="before" :seconds="seconds" :workload="selection.workload" />
+      <div v-if="withoutFixes" class="audit-columns">
         <AuditScene
-          v-if="after"
+          title="Aujourd’hui"
+          v-bind="withoutFixes"
+          :seconds-since-loss="secondsSinceLoss"
+          :workload="selection.workload"
+        />
+        <AuditScene
+          v-if="withFixes"
           title="Avec le remède"
-          v-bind="after"
-          :seconds="seconds"
+          v-bind="withFixes"
+          :seconds-since-loss="secondsSinceLoss"
           :workload="selection.workload"
         />
       </div>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Draws the audited cluster `seconds` after a site loss, above the final outcome of one workload and of the cluster.
- * `AuditReplay.vue` shows two side by side, without and with fixes.
+ * Draws the audited cluster `secondsSinceLoss` after a site loss, above the final outcome of one workload and of the
+ * cluster. `AuditReplay.vue` shows two side by side, without and with fixes.
  */
 import { computed, ref } from 'vue'
 import { useMediaQuery } from '@vueuse/core'
@@ -11,24 +11,28 @@ import type { WorkloadId, ZoneReport } from '../../sim/audit/types.ts'
 import { useRenderer } from '../stage/worlds.ts'
 import AuditTally from './AuditTally.vue'
 
-const { replay, zone, seconds, workload } = defineProps<{
+const { replay, zoneReport, secondsSinceLoss, workload } = defineProps<{
   title: string
   replay: Replay
-  zone: ZoneReport
-  seconds: number
+  zoneReport: ZoneReport
+  secondsSinceLoss: number
   workload: WorkloadId | undefined
 }>()
 
-const hasFailed = ref(false)
+const MICROS_PER_SECOND = 1_000_000
+
+const hasRendererFailed = ref(false)
 const renderer = useRenderer(
   () => replay.world,
-  () => (hasFailed.value = true),
+  () => (hasRendererFailed.value = true),
 )
 const portrait = useMediaQuery('(max-width: 640px)')
-const step = computed(() => replay.steps.findLast(each => each.seconds <= seconds) ?? replay.steps[0])
-/** The other side may have steps in between, during which this side's clock keeps running. */
-const at = computed(() => step.value.at + (seconds - step.value.seconds) * 1_000_000)
-const result = computed(() => groupByCause(zone.workloads.filter(line => isSameWorkload(line, workload))).at(0))
+const step = computed(() => replay.steps.findLast(each => each.secondsSinceLoss <= secondsSinceLoss) ?? replay.steps[0])
+/** Simulated time, µs. The other scene may have steps in between, during which this one's clock keeps running. */
+const at = computed(() => step.value.at + (secondsSinceLoss - step.value.secondsSinceLoss) * MICROS_PER_SECOND)
+const causeGroup = computed(() =>
+  groupByCause(zoneReport.workloads.filter(report => isSameWorkload(report, workload))).at(0),
+)
 </script>
 
 <template>
@@ -44,18 +48,18 @@ const result = computed(() => groupByCause(zone.workloads.filter(line => isSameW
         :portrait="portrait"
       />
     </div>
-    <p v-else-if="hasFailed" role="alert">La scène n’a pas pu être chargée.</p>
+    <p v-else-if="hasRendererFailed" role="alert">La scène n’a pas pu être chargée.</p>
     <p aria-live="polite">
       <strong>{{ step.caption }}</strong>
     </p>
-    <p v-if="result">
-      <span class="audit-badge" :data-outcome="result.lines[0].outcome">{{
-        OUTCOME_LABELS[result.lines[0].outcome]
+    <p v-if="causeGroup">
+      <span class="audit-badge" :data-outcome="causeGroup.reports[0].outcome">{{
+        OUTCOME_LABELS[causeGroup.reports[0].outcome]
       }}</span>
-      {{ result.title }}. {{ result.lines[0].reason }}
+      {{ causeGroup.title }}. {{ causeGroup.reports[0].reason }}
     </p>
     <h4>Bilan pour tout le cluster</h4>
-    <AuditTally :zone="zone" />
+    <AuditTally :zone-report="zoneReport" />
   </section>
 </template>
 

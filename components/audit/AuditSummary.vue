@@ -1,17 +1,17 @@
 <script setup lang="ts">
 /** Summary of the cluster audit: the result of losing each site, and the main fixes. It is the first printed page. */
 import { computed } from 'vue'
-import { cutText, headlineOf, listPriorities } from '../../composables/audit/presentation.ts'
-import type { Selection, Source } from '../../composables/audit/tasks.ts'
+import { isolationText, headlineOf, listPriorities } from '../../composables/audit/presentation.ts'
+import type { ReportSelection, ClusterSource } from '../../composables/audit/tasks.ts'
 import { plural } from '../../composables/plural.ts'
 import type { Cluster, Report } from '../../sim/audit/types.ts'
 import AuditRemedy from './AuditRemedy.vue'
 import AuditTally from './AuditTally.vue'
 
-const { report } = defineProps<{ report: Report; cluster: Cluster; origin: Source['kind'] }>()
-const emit = defineEmits<{ show: [selection: Selection] }>()
+const { report } = defineProps<{ report: Report; cluster: Cluster; sourceKind: ClusterSource['kind'] }>()
+const emit = defineEmits<{ show: [selection: ReportSelection] }>()
 
-const ORIGINS = { example: 'Exemple fictif', dump: 'Votre export', form: 'Votre description' }
+const SOURCE_LABELS = { example: 'Exemple fictif', dump: 'Votre export', form: 'Votre description' }
 const MAX_PRIORITIES = 4
 
 const priorities = computed(() => listPriorities(report).slice(0, MAX_PRIORITIES))
@@ -28,7 +28,7 @@ function download(): void {
 <template>
   <section class="audit-stack" aria-label="Synthèse">
     <p>
-      <mark class="audit-badge">{{ ORIGINS[origin] }}</mark>
+      <mark class="audit-badge">{{ SOURCE_LABELS[sourceKind] }}</mark>
       {{ plural(cluster.nodes.length, 'nœud', 'nœuds') }},
       {{ plural((report.zones[0] ?? cluster).workloads.length, 'application', 'applications') }}. Simulation du
       {{ today }}.
@@ -37,14 +37,14 @@ function download(): void {
     <div class="audit-columns">
       <div v-for="zone in report.zones" :key="zone.zone" class="audit-card">
         <h3 class="roof">Si le site {{ zone.zone }} tombe</h3>
-        <AuditTally :zone="zone" />
+        <AuditTally :zone-report="zone" />
         <p v-if="zone.api !== 'unknown'" class="screen-only">
           <button type="button" @click="emit('show', { site: zone.zone })">Voir et essayer un remède</button>
         </p>
       </div>
     </div>
     <ul>
-      <li v-for="cut in report.cuts" :key="cut.zone">{{ cutText(cut) }}</li>
+      <li v-for="cut in report.cuts" :key="cut.zone">{{ isolationText(cut) }}</li>
     </ul>
     <template v-if="priorities.length > 0">
       <h3>À traiter d’abord</h3>

@@ -1,23 +1,24 @@
 <script setup lang="ts">
-/** The result of one site's loss: the API, and the number of workloads with each outcome. */
+/** In the cluster audit report: whether the API survives one site's loss, and how many workloads have each outcome. */
 import { computed } from 'vue'
 import { API_LABELS, OUTCOME_LABELS, OUTCOMES } from '../../composables/audit/presentation.ts'
 import type { ZoneReport } from '../../sim/audit/types.ts'
 
-const { zone } = defineProps<{ zone: ZoneReport }>()
-const counts = computed(() =>
-  OUTCOMES.map(outcome => ({ outcome, count: zone.workloads.filter(line => line.outcome === outcome).length })).filter(
-    ({ count }) => count > 0,
-  ),
+const { zoneReport } = defineProps<{ zoneReport: ZoneReport }>()
+const outcomeCounts = computed(() =>
+  OUTCOMES.map(outcome => ({
+    outcome,
+    count: zoneReport.workloads.filter(report => report.outcome === outcome).length,
+  })).filter(({ count }) => count > 0),
 )
 </script>
 
 <template>
   <p>
-    <strong class="api" :class="zone.api">{{ API_LABELS[zone.api] }}.</strong> {{ zone.apiReason }}
+    <strong class="api" :class="zoneReport.api">{{ API_LABELS[zoneReport.api] }}.</strong> {{ zoneReport.apiReason }}
   </p>
-  <ul v-if="counts.length > 0" class="audit-row" aria-label="Applications">
-    <li v-for="{ outcome, count } in counts" :key="outcome" class="audit-badge" :data-outcome="outcome">
+  <ul v-if="outcomeCounts.length > 0" class="audit-row" aria-label="Applications">
+    <li v-for="{ outcome, count } in outcomeCounts" :key="outcome" class="audit-badge" :data-outcome="outcome">
       {{ OUTCOME_LABELS[outcome] }} : {{ count }}
     </li>
   </ul>

@@ -1,60 +1,67 @@
 <script setup lang="ts">
-/** Every workload after the loss of one site, grouped by cause, worst first. */
+/** In the cluster audit report: every workload after the loss of one site, grouped by cause, worst first. */
 import { computed, reactive, ref } from 'vue'
 import { useEventListener } from '@vueuse/core'
 import { countsText, groupByCause, OUTCOME_LABELS } from '../../composables/audit/presentation.ts'
-import type { Selection } from '../../composables/audit/tasks.ts'
+import type { ReportSelection } from '../../composables/audit/tasks.ts'
 import type { ZoneReport } from '../../sim/audit/types.ts'
 import AuditRemedy from './AuditRemedy.vue'
 
-const { zone } = defineProps<{ zone: ZoneReport }>()
-const emit = defineEmits<{ show: [selection: Selection] }>()
+const { zoneReport } = defineProps<{ zoneReport: ZoneReport }>()
+const emit = defineEmits<{ show: [selection: ReportSelection] }>()
 
-const COLLAPSED_LINES = 12
+const MAX_COLLAPSED_REPORTS = 12
 
-const expanded = reactive(new Set<string>())
+const expandedCauses = reactive(new Set<string>())
 const isPrinting = ref(false)
 useEventListener(['beforeprint', 'afterprint'], ({ type }) => (isPrinting.value = type === 'beforeprint'))
 const groups = computed(() =>
-  groupByCause(zone.workloads).map(group => ({
+  groupByCause(zoneReport.workloads).map(group => ({
     ...group,
-    shown: isPrinting.value || expanded.has(group.cause) ? group.lines : group.lines.slice(0, COLLAPSED_LINES),
+    visibleReports:
+      isPrinting.value || expandedCauses.has(group.cause)
+        ? group.reports
+        : group.reports.slice(0, MAX_COLLAPSED_REPORTS),
   })),
 )
 </script>
 
 <template>
-  <section class="audit-stack" :aria-label="`Perte du site ${zone.zone}`">
-    <h2 class="audit-headline">Perte du site {{ zone.zone }}</h2>
+  <section class="audit-stack" :aria-label="`Perte du site ${zoneReport.zone}`">
+    <h2 class="audit-headline">Perte du site {{ zoneReport.zone }}</h2>
     <div v-for="group in groups" :key="group.cause" class="audit-card">
       <h3>{{ group.title }}</h3>
       <AuditRemedy :cause="group" />
       <ul>
-        <li v-for="(line, i) in group.shown" :key="i" class="line">
+        <li v-for="(report, i) in group.visibleReports" :key="i" class="line">
           <p class="name">
-            <strong>{{ line.name }}</strong><br /><small v-if="line.namespace"
-              >{{ line.kind }}, {{ line.namespace }}</small
+            <strong>{{ report.name }}</strong><br /><small v-if="report.namespace"
+              >{{ report.kind }}, {{ report.namespace }}</small
             >
           </p>
           <p>
-            <span class="audit-badge" :data-outcome="line.outcome">{{ OUTCOME_LABELS[line.outcome] }}</span>
+            <span class="audit-badge" :data-outcome="report.outcome">{{ OUTCOME_LABELS[report.outcome] }}</span>
           </p>
           <p class="reason">
-            {{ line.reason }}<br /><small>{{ countsText(line) }}</small>
+            {{ report.reason }}<br /><small>{{ countsText(report) }}</small>
           </p>
           <button
-            v-if="line.outcome !== 'unknown'"
+            v-if="report.outcome !== 'unknown'"
             type="button"
             class="screen-only"
-            :aria-label="`Voir ${line.name}`"
-            @click="emit('show', { site: zone.zone, workload: line })"
+            :aria-label="`Voir ${report.name}`"
+            @click="emit('show', { site: zoneReport.zone, workload: report })"
           >
             Voir
           </button>
         </li>
       </ul>
-      <button v-if="group.shown.length < group.lines.length" type="button" @click="expanded.add(group.cause)">
-        Afficher les {{ group.lines.length }} lignes
+      <button
+        v-if="group.visibleReports.length < group.reports.length"
+        type="button"
+        @click="expandedCauses.add(group.cause)"
+      >
+        Afficher les {{ group.reports.length }} lignes
       </button>
     </div>
   </section>

@@ -1,21 +1,21 @@
-/** Web Worker that runs the audit's tasks. Terminate it to cancel. */
+/** Web Worker that runs the tasks of the cluster audit page. Terminate it to cancel. */
 import { InputError } from '../../sim/audit/input/limits.ts'
 import { tasks } from './tasks.ts'
-import type { Reply, TaskName } from './tasks.ts'
+import type { WorkerReply, TaskName } from './tasks.ts'
 
-const reply = (message: Reply) => self.postMessage(message)
+const postReply = (message: WorkerReply) => self.postMessage(message)
 
 async function runTask(name: TaskName, input: never): Promise<void> {
   let percent = 0
   function reportProgress(share: number): void {
     if (Math.floor(share * 100) === percent) return
     percent = Math.floor(share * 100)
-    reply({ percent })
+    postReply({ percent })
   }
   try {
-    reply({ result: await tasks[name](input, reportProgress) })
+    postReply({ result: await tasks[name](input, reportProgress) })
   } catch (error) {
-    reply({ error: error instanceof InputError ? error.message : `Le calcul a échoué : ${String(error)}` })
+    postReply({ error: error instanceof InputError ? error.message : `Le calcul a échoué : ${String(error)}` })
   }
 }
 

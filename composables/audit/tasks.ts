@@ -13,13 +13,13 @@ import { replayLoss } from '../../sim/audit/replay.ts'
 import type { Setup, WorkloadId } from '../../sim/audit/types.ts'
 import { decodeText } from '../../sim/formats/text-file.ts'
 
-export type Source =
+export type ClusterSource =
   | { readonly kind: 'example' }
   | { readonly kind: 'dump'; readonly files: readonly Blob[] }
   | { readonly kind: 'form'; readonly form: Form }
 
 /** A line of the report: what losing `site` does to a workload or, without `workload`, to the Kubernetes API. */
-export interface Selection {
+export interface ReportSelection {
   readonly site: string
   readonly workload?: WorkloadId
 }
@@ -27,7 +27,7 @@ export interface Selection {
 type OnProgress = (share: number) => void
 
 export const tasks = {
-  async read(source: Source, onProgress: OnProgress) {
+  async read(source: ClusterSource, onProgress: OnProgress) {
     if (source.kind === 'example') return importCluster(collectObjects(createExample()))
     if (source.kind === 'form') return importForm(source.form)
     checkSize(source.files.reduce((sum, file) => sum + file.size, 0))
@@ -37,8 +37,8 @@ export const tasks = {
     return importCluster(readDump(texts.join('\n'), onProgress))
   },
   audit: auditCluster,
-  replay: ({ setup, site, workload }: Selection & { setup: Setup }, onProgress: OnProgress) => ({
-    zone: auditSite(setup, site, onProgress),
+  replay: ({ setup, site, workload }: ReportSelection & { setup: Setup }, onProgress: OnProgress) => ({
+    zoneReport: auditSite(setup, site, onProgress),
     replay: replayLoss(setup, site, workload),
   }),
 }
@@ -46,4 +46,4 @@ export const tasks = {
 export type TaskName = keyof typeof tasks
 export type TaskInput<N extends TaskName> = Parameters<(typeof tasks)[N]>[0]
 export type TaskResult<N extends TaskName> = Awaited<ReturnType<(typeof tasks)[N]>>
-export type Reply = { readonly percent: number } | { readonly result: unknown } | { readonly error: string }
+export type WorkerReply = { readonly percent: number } | { readonly result: unknown } | { readonly error: string }

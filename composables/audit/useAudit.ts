@@ -4,34 +4,34 @@
  */
 import { ref, shallowRef } from 'vue'
 import type { Answers, Report, Setup } from '../../sim/audit/types.ts'
-import type { Source } from './tasks.ts'
+import type { ClusterSource } from './tasks.ts'
 import { useAuditWorker } from './useAuditWorker.ts'
 
 export function useAudit() {
   const worker = useAuditWorker()
-  const origin = ref<Source['kind']>('example')
+  const sourceKind = ref<ClusterSource['kind']>('example')
   const setup = shallowRef<Setup | null>(null)
   const report = shallowRef<Report | null>(null)
 
   /** Resolves to whether the source could be read. The old report is cleared so that it cannot pass for the new one. */
-  async function load(source: Source): Promise<boolean> {
-    origin.value = source.kind
+  async function load(source: ClusterSource): Promise<boolean> {
+    sourceKind.value = source.kind
     setup.value = null
     report.value = null
     const cluster = await worker.run('read', source)
-    if (cluster) void audit({ cluster, answers: {} })
+    if (cluster) void runAudit({ cluster, answers: {} })
     return cluster !== null
   }
 
-  async function audit(next: Setup): Promise<void> {
-    setup.value = next
+  async function runAudit(nextSetup: Setup): Promise<void> {
+    setup.value = nextSetup
     report.value = null
-    report.value = await worker.run('audit', next)
+    report.value = await worker.run('audit', nextSetup)
   }
 
-  function answer(changes: Answers): void {
-    if (setup.value) void audit({ ...setup.value, answers: { ...setup.value.answers, ...changes } })
+  function updateAnswers(changes: Answers): void {
+    if (setup.value) void runAudit({ ...setup.value, answers: { ...setup.value.answers, ...changes } })
   }
 
-  return { worker, origin, setup, report, load, answer }
+  return { worker, sourceKind, setup, report, load, updateAnswers }
 }

@@ -1,6 +1,6 @@
 /** Runs one audit task at a time in a Web Worker. A new task cancels the one in progress. */
 import { onScopeDispose, ref } from 'vue'
-import type { Reply, TaskInput, TaskName, TaskResult } from './tasks.ts'
+import type { WorkerReply, TaskInput, TaskName, TaskResult } from './tasks.ts'
 
 export function useAuditWorker() {
   const progress = ref<{ task: TaskName; percent: number } | null>(null)
@@ -8,28 +8,28 @@ export function useAuditWorker() {
   let worker: Worker | undefined
   let resolveTask: (result: unknown) => void = () => {}
 
-  function finish(result: unknown, message = ''): void {
+  function finish(result: unknown, errorMessage = ''): void {
     progress.value = null
-    error.value = message
+    error.value = errorMessage
     resolveTask(result)
   }
 
-  function stop(message = ''): void {
+  function stop(errorMessage = ''): void {
     worker?.terminate()
     worker = undefined
-    finish(null, message)
+    finish(null, errorMessage)
   }
 
   function startWorker(): Worker {
-    const started = new Worker(new URL('./audit-worker.ts', import.meta.url), { type: 'module' })
-    started.addEventListener('error', () => stop('Le calcul a échoué. Rechargez la page.'))
-    started.addEventListener('message', ({ data }: MessageEvent<Reply>) => {
-      if (worker !== started || progress.value === null) return
+    const newWorker = new Worker(new URL('./audit-worker.ts', import.meta.url), { type: 'module' })
+    newWorker.addEventListener('error', () => stop('Le calcul a échoué. Rechargez la page.'))
+    newWorker.addEventListener('message', ({ data }: MessageEvent<WorkerReply>) => {
+      if (worker !== newWorker || progress.value === null) return
       if ('percent' in data) progress.value.percent = data.percent
       else if ('error' in data) finish(null, data.error)
       else finish(data.result)
     })
-    return started
+    return newWorker
   }
 
   /** Resolves to null if the task fails or is cancelled. */

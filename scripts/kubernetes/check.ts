@@ -1,4 +1,7 @@
-/** `npm run check:kubernetes`: compares the simulator with a real control plane. See docs/check-kubernetes.md. */
+/**
+ * `npm run check:kubernetes`: compares the simulator with a real control plane. A plan is a test case: a cluster and
+ * timed faults. See docs/check-kubernetes.md.
+ */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import process from 'node:process'
@@ -51,10 +54,10 @@ async function main(): Promise<void> {
     values.recorded,
   )
   const recordings = values.recorded ? names.map(readRecording) : await playAll(names, { ...values, jobs })
-  let matching = 0
-  for (const recording of recordings) if (await report(recording)) matching++
-  console.log(`${matching} of ${names.length} clusters match the simulator.`)
-  process.exitCode = matching === names.length ? 0 : 1
+  let matchingCount = 0
+  for (const recording of recordings) if (await printComparison(recording)) matchingCount++
+  console.log(`${matchingCount} of ${names.length} clusters match the simulator.`)
+  process.exitCode = matchingCount === names.length ? 0 : 1
   if (!values.recorded && !values.random && positionals.length === 0) await checkKubernetesSnippets()
 }
 
@@ -68,7 +71,7 @@ async function playAll(names: readonly string[], options: { jobs: number; record
   const queue = await Promise.all(plans.map(async plan => ({ plan, machines: await planMachines(plan) })))
   const recordings: Recording[] = []
 
-  async function work(): Promise<void> {
+  async function playQueuedPlans(): Promise<void> {
     for (let next = queue.shift(); next; next = queue.shift()) {
       const { plan, machines } = next
       const result = await playWithRetries(plan, machines)
@@ -83,7 +86,7 @@ async function playAll(names: readonly string[], options: { jobs: number; record
     }
   }
   process.setMaxListeners(3 * MAX_JOBS)
-  await Promise.all(Array.from({ length: options.jobs }, work))
+  await Promise.all(Array.from({ length: options.jobs }, playQueuedPlans))
   return recordings
 }
 
@@ -96,10 +99,12 @@ function parseSeeds(range: string | undefined): number[] {
 }
 
 function selectNames(requested: string[], fromRecordings = false): string[] {
-  const known = fromRecordings ? listRecordings() : kubernetesScenarios.map(({ id }) => id)
-  const unknown = requested.find(name => !known.includes(name) && (fromRecordings || !/^random-\d{1,9}$/.test(name)))
-  if (unknown !== undefined) throw new Error(`Unknown scenario "${unknown}". Known: ${known.join(', ')}.`)
-  return requested.length > 0 ? requested : known
+  const knownNames = fromRecordings ? listRecordings() : kubernetesScenarios.map(({ id }) => id)
+  const unknownName = requested.find(
+    name => !knownNames.includes(name) && (fromRecordings || !/^random-\d{1,9}$/.test(name)),
+  )
+  if (unknownName !== undefined) throw new Error(`Unknown scenario "${unknownName}". Known: ${knownNames.join(', ')}.`)
+  return requested.length > 0 ? requested : knownNames
 }
 
 async function createPlan(name: string): Promise<Plan> {
@@ -123,15 +128,15 @@ async function playWithRetries(plan: Plan, machines: MachinePlan): Promise<RealR
 }
 
 /** Prints the differences and returns whether there were none. */
-async function report(recording: Recording): Promise<boolean> {
+async function printComparison(recording: Recording): Promise<boolean> {
   const { plan, versions, changes } = recording
   const differences = await compareWithSimulator(recording)
-  const size = `${plan.description.workloads!.length} workloads, ${changes.filter(([at]) => at >= 0).length} changes`
+  const sizeText = `${plan.description.workloads!.length} workloads, ${changes.filter(([at]) => at >= 0).length} changes`
   console.log(
-    `${plan.name}: ${differences.length > 0 ? 'differs from' : 'matches'} Kubernetes ${versions.kubernetes} (${size})`,
+    `${plan.name}: ${differences.length > 0 ? 'differs from' : 'matches'} Kubernetes ${versions.kubernetes} (${sizeText})`,
   )
-  for (const { what, real, simulated } of differences)
-    console.log(`  ${what}\n    real:      ${real}\n    simulator: ${simulated}`)
+  for (const { label, real, simulated } of differences)
+    console.log(`  ${label}\n    real:      ${real}\n    simulator: ${simulated}`)
   return differences.length === 0
 }
 

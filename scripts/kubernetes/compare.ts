@@ -3,24 +3,26 @@
  * and the same changes must occur at nearly the same times.
  */
 import { settingsOf } from '../../sim/worlds/platform/description.ts'
+import { kindOf, subjectOf, timeOf } from './observation.ts'
 import type { Change, Outcome } from './observation.ts'
 import { MICROS_PER_SECOND } from './plan.ts'
 import type { Plan } from './plan.ts'
 
 export interface Difference {
   readonly aspect: 'status' | 'changes' | 'timing'
-  readonly what: string
+  /** Names the workload or the change that differs. */
+  readonly label: string
   readonly real: string
   readonly simulated: string
 }
 
-/** Seconds that API calls and watches may take. A real run with longer delays is discarded. */
-const LATENCY = 3
+/** What API calls and watches may take. A real run with longer delays is discarded. */
+const LATENCY_SECONDS = 3
 /** A standby polls the leader's Lease every 2 to 4.4 s: one poll sees the last renewal, another sees it expired. */
-const ELECTION_POLLS = 2 * 4.4
-const POD_GC_PERIOD = 20
-/** An endpoint count that lasts fewer seconds than this is not compared. */
-const BRIEF = 1.5
+const ELECTION_POLL_SECONDS = 2 * 4.4
+const POD_GC_PERIOD_SECONDS = 20
+/** An endpoint count that lasts less is not compared. */
+const MIN_ENDPOINT_COUNT_SECONDS = 1.5
 
 export function compareOutcomes(plan: Plan, real: Outcome, simulated: Outcome): Difference[] {
   const [realChanges, simulatedChanges] = [real, simulated].map(({ changes }) => dropBriefEndpointCounts(changes))
@@ -29,9 +31,11 @@ export function compareOutcomes(plan: Plan, real: Outcome, simulated: Outcome): 
 
 /** When several pods change together, the intermediate counts depend on how the controller batches its writes. */
 function dropBriefEndpointCounts(changes: readonly Change[]): Change[] {
-  const counts = changes.filter(([, kind]) => kind === 'endpoints')
-  const lasting = counts.filter(([at], i) => (counts[i + 1]?.[0] ?? Infinity) - at >= BRIEF)
-  const distinct = lasting.filter(([, , count], i) => count !== lasting[i - 1]?.[2])
+  const counts = changes.filter(change => kindOf(change) === 'endpoints')
+  const lasting = counts.filter(
+    (count, i) => i === counts.length - 1 || timeOf(counts[i + 1]) - timeOf(count) >= MIN_ENDPOINT_COUNT_SECONDS,
+  )
+  const distinct = lasting.filter((count, i) => i === 0 || subjectOf(count) !== subjectOf(lasting[i - 1]))
   return changes.filter(change => !counts.includes(change) || distinct.includes(change))
 }
 
@@ -39,42 +43,43 @@ function compareStatuses({ checkpoints, description }: Plan, ...outcomes: [Outco
   return checkpoints.flatMap((at, checkpoint) =>
     description.workloads!.flatMap(({ name }): Difference[] => {
       const [real, simulated] = outcomes.map(({ statuses }) => statuses[checkpoint][name] ?? 'no pod')
-      return real === simulated ? [] : [{ aspect: 'status', what: `${name} at ${at} s`, real, simulated }]
+      return real === simulated ? [] : [{ aspect: 'status', label: `${name} at ${at} s`, real, simulated }]
     }),
   )
 }
 
-function compareChanges(plan: Plan, ...sides: [readonly Change[], readonly Change[]]): Difference[] {
+function compareChanges(plan: Plan, realChanges: readonly Change[], simulatedChanges: readonly Change[]): Difference[] {
+  const sides = [realChanges, simulatedChanges]
   const keyOf = ([, ...key]: Change) => key.join(' ')
   const formatTimes = (changes: readonly Change[]) =>
     changes.map(([at]) => (at < 0 ? 'initially' : `${at} s`)).join(', ') || 'never'
-  return [...new Set(sides.flat().map(keyOf))].flatMap((what): Difference[] => {
-    const [real, simulated] = sides.map(changes => changes.filter(change => keyOf(change) === what))
+  return [...new Set(sides.flat().map(keyOf))].flatMap((label): Difference[] => {
+    const [real, simulated] = sides.map(changes => changes.filter(change => keyOf(change) === label))
     const isSameCount = real.length === simulated.length
     const isOnTime = (change: Change, i: number) =>
-      Math.abs(change[0] - simulated[i][0]) <= toleranceOf(change, plan, sides[0])
+      Math.abs(timeOf(change) - timeOf(simulated[i])) <= toleranceSecondsOf(change, plan, realChanges)
     if (isSameCount && real.every(isOnTime)) return []
     return [
-      { aspect: isSameCount ? 'timing' : 'changes', what, real: formatTimes(real), simulated: formatTimes(simulated) },
+      { aspect: isSameCount ? 'timing' : 'changes', label, real: formatTimes(real), simulated: formatTimes(simulated) },
     ]
   })
 }
 
 /** The sum of the periods of the control loops that lead to a change, in seconds. Their phases are arbitrary. */
-function toleranceOf([at, kind, subject]: Change, plan: Plan, realChanges: readonly Change[]): number {
+function toleranceSecondsOf([at, kind, subject]: Change, plan: Plan, realChanges: readonly Change[]): number {
   // A stopped process on loopback refuses connections at once, whereas a lost machine lets them time out.
-  if (kind === 'kubectl') return subject === 'failed' ? Infinity : LATENCY
+  if (kind === 'kubectl') return subject === 'failed' ? Infinity : LATENCY_SECONDS
   const monitorPeriod = settingsOf(plan.description).nodeMonitorPeriod / MICROS_PER_SECOND
   // One pass of the node controller marks a node NotReady, and the same pass or the next one taints it.
   const monitorPasses = kind === 'elected' ? 0 : kind === 'node-not-ready' ? 1 : 2
-  const followsElection = realChanges.some(([electedAt, other]) => other === 'elected' && electedAt <= at)
+  const followsElection = realChanges.some(([electedAt, otherKind]) => otherKind === 'elected' && electedAt <= at)
   const followsPodGc = plan.actions.some(
     step => step.at <= at && ['out-of-service', 'delete-node'].includes(step.action.type),
   )
   return (
-    LATENCY +
+    LATENCY_SECONDS +
     monitorPasses * monitorPeriod +
-    (followsElection ? ELECTION_POLLS : 0) +
-    (followsPodGc ? POD_GC_PERIOD : 0)
+    (followsElection ? ELECTION_POLL_SECONDS : 0) +
+    (followsPodGc ? POD_GC_PERIOD_SECONDS : 0)
   )
 }

@@ -16,7 +16,7 @@ interface PodState {
   readonly ready: boolean
   readonly terminating: boolean
   /** The scheduler's last message about an unscheduled pod, without its sentences on claims and preemption. */
-  readonly unschedulable: string
+  readonly schedulingError: string
 }
 
 export interface ClusterState {
@@ -27,10 +27,15 @@ export interface ClusterState {
 /** `subject` is a node, a workload, a count or an outcome, depending on `kind`. Only pod changes have a `node`. */
 export type Change = readonly [at: number, kind: string, subject: string, node?: string]
 
+export const timeOf = ([at]: Change) => at
+export const kindOf = ([, kind]: Change) => kind
+export const subjectOf = ([, , subject]: Change) => subject
+export const nodeOf = ([, , , node]: Change) => node
+
 export interface Outcome {
   /** Changes before time 0 belong to the creation of the workloads. */
   readonly changes: readonly Change[]
-  /** For each checkpoint of the plan, the status of each workload, such as "2 Ready; 1 Terminating". */
+  /** At each of the test case's checkpoints, the status of each workload, such as "2 Ready; 1 Terminating". */
   readonly statuses: readonly Readonly<Record<string, string>>[]
 }
 
@@ -38,24 +43,25 @@ export const EMPTY_CLUSTER: ClusterState = { nodes: [], pods: [] }
 
 export function listChanges(at: number, before: ClusterState, after: ClusterState): Change[] {
   const changes: Change[] = []
-  for (const old of before.nodes) {
-    const node = after.nodes.find(({ name }) => name === old.name)
+  for (const oldNode of before.nodes) {
+    const node = after.nodes.find(({ name }) => name === oldNode.name)
     if (!node) continue
-    if (node.ready !== old.ready) changes.push([at, node.ready ? 'node-ready' : 'node-not-ready', node.name])
-    if (node.tainted !== old.tainted) changes.push([at, node.tainted ? 'node-tainted' : 'node-untainted', node.name])
+    if (node.ready !== oldNode.ready) changes.push([at, node.ready ? 'node-ready' : 'node-not-ready', node.name])
+    if (node.tainted !== oldNode.tainted)
+      changes.push([at, node.tainted ? 'node-tainted' : 'node-untainted', node.name])
   }
-  const add = (kind: string, pod: PodState) => changes.push([at, kind, pod.workload, pod.node])
+  const addPodChange = (kind: string, pod: PodState) => changes.push([at, kind, pod.workload, pod.node])
   const oldPods = new Map(before.pods.filter(pod => pod.node).map(pod => [pod.id, pod]))
   for (const pod of after.pods.filter(({ node }) => node)) {
-    const old = oldPods.get(pod.id)
+    const oldPod = oldPods.get(pod.id)
     oldPods.delete(pod.id)
-    if (!old) add('pod-bound', pod)
-    if (pod.ready && !pod.terminating && !old?.ready) add('pod-ready', pod)
-    if (pod.terminating && !old?.terminating) add('pod-terminating', pod)
+    if (!oldPod) addPodChange('pod-bound', pod)
+    if (pod.ready && !pod.terminating && !oldPod?.ready) addPodChange('pod-ready', pod)
+    if (pod.terminating && !oldPod?.terminating) addPodChange('pod-terminating', pod)
   }
-  for (const old of oldPods.values()) {
-    if (!old.terminating) add('pod-terminating', old)
-    add('pod-gone', old)
+  for (const oldPod of oldPods.values()) {
+    if (!oldPod.terminating) addPodChange('pod-terminating', oldPod)
+    addPodChange('pod-gone', oldPod)
   }
   return changes
 }
@@ -78,6 +84,6 @@ export const firstSentence = (message: string) => message.split(/\.(?: |$)/)[0]
 
 function statusOf(pod: PodState): string {
   if (pod.terminating) return 'Terminating'
-  if (!pod.node) return `Pending (${pod.unschedulable})`
+  if (!pod.node) return `Pending (${pod.schedulingError})`
   return pod.ready ? 'Ready' : 'NotReady'
 }

@@ -13,6 +13,7 @@ import type { PlatformView } from '../../sim/worlds/platform/view.ts'
 
 export const MICROS_PER_SECOND = 1_000_000
 
+const FIRST_CHECKPOINT_SECONDS = 20
 /** Time after a scenario's last step, so that the consequences of that step are compared too. */
 const TAIL_SECONDS = 85
 
@@ -51,23 +52,24 @@ export const kubernetesScenarios = scenarios.filter(
 export async function planScenario(scenario: Scenario): Promise<Plan> {
   const run = openInternalRun(await loadWorld(scenario.world), scenario as InternalScenario)
   playStory(run)
-  const lastStep = Math.max(...[...run.actions, ...run.cues].map(({ at }) => at / MICROS_PER_SECOND))
+  // `cues` are the scenario's captions.
+  const lastStepSeconds = Math.max(...[...run.actions, ...run.cues].map(({ at }) => at / MICROS_PER_SECOND))
   return {
     name: scenario.id,
     world: scenario.world,
     seed: scenario.seed,
     description: scenario.description as PlatformDescription,
     actions: run.actions.map(({ at, action }) => ({ at: at / MICROS_PER_SECOND, action: action as PlatformAction })),
-    checkpoints: [20, Math.ceil(lastStep) + TAIL_SECONDS],
+    checkpoints: [FIRST_CHECKPOINT_SECONDS, Math.ceil(lastStepSeconds) + TAIL_SECONDS],
   }
 }
 
 export function toScenario({ name, world, seed, description, actions, checkpoints }: Plan): Scenario {
-  const delay = (at: number, step: number) => Math.round((at - (actions[step - 1]?.at ?? 0)) * MICROS_PER_SECOND)
+  const delayMicros = (at: number, step: number) => Math.round((at - (actions[step - 1]?.at ?? 0)) * MICROS_PER_SECOND)
   // The scenario's script. `plus` is the delay in µs after the previous step; the final caption marks the end.
   const story = [
-    ...actions.map(({ at, action }, step) => ({ act: action, plus: delay(at, step) })),
-    { cue: 'Fin.', plus: delay(checkpoints.at(-1)!, actions.length) },
+    ...actions.map(({ at, action }, step) => ({ act: action, plus: delayMicros(at, step) })),
+    { cue: 'Fin.', plus: delayMicros(checkpoints.at(-1)!, actions.length) },
   ]
   return { id: name, title: name, world, seed, description, story }
 }
@@ -94,11 +96,11 @@ function toMachineSteps(event: Event, events: readonly Event[]): MachineStep[] {
   const vm = String(event.vm)
   if (event.event === 'vm-lost') return [{ at, type: 'stop', vm }]
   if (event.event !== 'vm-started') return []
-  const earlier = events.slice(0, events.indexOf(event)).filter(other => other.vm === vm)
-  const source = earlier.findLast(other => other.event === 'vm-booting')?.from ?? 'disk'
-  if (source === 'disk') return [{ at, type: 'start', vm }]
+  const earlierVmEvents = events.slice(0, events.indexOf(event)).filter(other => other.vm === vm)
+  const bootSource = earlierVmEvents.findLast(other => other.event === 'vm-booting')?.from ?? 'disk'
+  if (bootSource === 'disk') return [{ at, type: 'start', vm }]
   // The copies that exist when a run begins have no event.
-  const copiedAtMs = earlier.findLast(other => other.event === 'copied' && other.kind === source)?.ms ?? 0
+  const copiedAtMs = earlierVmEvents.findLast(other => other.event === 'copied' && other.kind === bootSource)?.ms ?? 0
   return [
     { at: copiedAtMs / 1_000, type: 'copy-disk', vm },
     { at, type: 'start-from-copy', vm },

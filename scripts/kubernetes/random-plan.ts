@@ -1,4 +1,7 @@
-/** Seeded random clusters: site A or one of its hosts is lost, then an operator intervenes or the machines return. */
+/**
+ * Generates a test case (a plan) from a seed: a random cluster in which site A or one of its hosts is lost, then an
+ * operator intervenes or the machines return.
+ */
 import { randomInt, createRandom, happens, streamOf } from '../../sim/kernel/random.ts'
 import type { Stream } from '../../sim/kernel/random.ts'
 import type { PlatformAction } from '../../sim/worlds/platform/actions.ts'
@@ -18,7 +21,7 @@ const WORKLOADS_PER_CLUSTER = 12
 const UNREACHABLE = 'node.kubernetes.io/unreachable'
 
 /** Each phase lasts until its last eviction has settled and the scheduler has retried the Pending pods. */
-const CHECKPOINTS = [41, 185, 320]
+const CHECKPOINT_SECONDS = { beforeFailure: 41, beforeResponse: 185, end: 320 }
 
 const SETTINGS = {
   minor: 34,
@@ -75,10 +78,10 @@ export function generatePlan(seed: number): Plan {
     seed,
     description: { sites, hosts, vms, workloads, settings: SETTINGS },
     actions: [
-      { at: CHECKPOINTS[0] + 1, action: failure },
-      ...responses[seed % responses.length].map(action => ({ at: CHECKPOINTS[1] + 1, action })),
+      { at: CHECKPOINT_SECONDS.beforeFailure + 1, action: failure },
+      ...responses[seed % responses.length].map(action => ({ at: CHECKPOINT_SECONDS.beforeResponse + 1, action })),
     ],
-    checkpoints: CHECKPOINTS,
+    checkpoints: Object.values(CHECKPOINT_SECONDS),
     retriesPendingPods: true,
   }
   // Drops the undefined fields, as a recording does.
@@ -122,35 +125,38 @@ function generateMachines(random: Stream): VmDescription[] {
   return [...controlPlanes, ...workers]
 }
 
-function generateWorkload(random: Stream, number: number): WorkloadDescription {
-  const name = `w${number}`
+function generateWorkload(random: Stream, workloadNumber: number): WorkloadDescription {
+  const name = `w${workloadNumber}`
   const kind = happens(random, 0.6)
     ? 'deployment'
     : pick(random, ['statefulset', 'statefulset', 'statefulset', 'daemonset', 'pod'])
-  const requests = { cpu: pick(random, ['100m', '500m', '1', '1500m']), memory: pick(random, ['128Mi', '1Gi', '3Gi']) }
-  const common: WorkloadDescription = {
+  const resourceRequests = {
+    cpu: pick(random, ['100m', '500m', '1', '1500m']),
+    memory: pick(random, ['128Mi', '1Gi', '3Gi']),
+  }
+  const commonFields: WorkloadDescription = {
     name,
     kind,
     start: 3 * MICROS_PER_SECOND,
-    resources: maybe(random, 0.5, { requests }),
+    resources: maybe(random, 0.5, { requests: resourceRequests }),
     nodeSelector: maybe(random, 0.15, pick<Record<string, string>>(random, [{ disk: 'ssd' }, { [ZONE_LABEL]: 'A' }])),
     tolerations: maybe(random, 0.4, [pick(random, TOLERATIONS)]),
   }
-  if (kind === 'daemonset') return common
+  if (kind === 'daemonset') return commonFields
   const replicas = kind === 'pod' ? 1 : 1 + randomInt(random, kind === 'deployment' ? 5 : 3)
   const hasOneVolumePerPod = kind === 'statefulset' || replicas === 1
   return {
-    ...common,
+    ...commonFields,
     replicas,
     podManagementPolicy: kind === 'statefulset' ? maybe(random, 0.3, 'Parallel') : undefined,
     volume: hasOneVolumePerPod ? maybe(random, 0.6, pick(random, ['zone', 'zone', 'single', 'shared'])) : undefined,
-    affinity: maybe(random, 0.5, generateAffinity(random, number)),
+    affinity: maybe(random, 0.5, generateAffinity(random, workloadNumber)),
     topologySpreadConstraints: maybe(random, 0.4, [generateSpread(random, name)]),
   }
 }
 
 /** Pod affinity terms select the workload itself or an earlier one. */
-function generateAffinity(random: Stream, number: number): Affinity {
+function generateAffinity(random: Stream, workloadNumber: number): Affinity {
   const requirePodsOf = (target: number) => ({
     requiredDuringSchedulingIgnoredDuringExecution: [
       {
@@ -162,9 +168,9 @@ function generateAffinity(random: Stream, number: number): Affinity {
   const nodeSelectorTerms = [{ matchExpressions: [pick(random, NODE_REQUIREMENTS)] }]
   return pick<Affinity>(random, [
     { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } } },
-    { podAntiAffinity: requirePodsOf(number) },
-    { podAntiAffinity: requirePodsOf(1 + randomInt(random, number)) },
-    { podAffinity: requirePodsOf(1 + randomInt(random, number)) },
+    { podAntiAffinity: requirePodsOf(workloadNumber) },
+    { podAntiAffinity: requirePodsOf(1 + randomInt(random, workloadNumber)) },
+    { podAffinity: requirePodsOf(1 + randomInt(random, workloadNumber)) },
   ])
 }
 

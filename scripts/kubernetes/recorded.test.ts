@@ -14,17 +14,17 @@ const KNOWN_DIFFERENCES: Record<string, string[]> = knownDifferences
 
 it.each(listRecordings())('the simulator matches the recording of %s, apart from known differences', async name => {
   const differences = await compareWithSimulator(readRecording(name))
-  expect(differences.map(({ aspect, what }) => `${aspect}: ${what}`)).toEqual(KNOWN_DIFFERENCES[name] ?? [])
+  expect(differences.map(({ aspect, label }) => `${aspect}: ${label}`)).toEqual(KNOWN_DIFFERENCES[name] ?? [])
 })
 
 it.each(kubernetesScenarios)('$id is recorded with its current machines, workloads and actions', async scenario => {
-  const essentials = ({ description: { hosts, vms, workloads }, actions }: Plan) => ({
+  const comparedFields = ({ description: { hosts, vms, workloads }, actions }: Plan) => ({
     hosts,
     vms,
     workloads,
     actions: actions.map(({ action }) => action),
   })
-  expect(essentials(readRecording(scenario.id).plan)).toEqual(essentials(await planScenario(scenario)))
+  expect(comparedFields(readRecording(scenario.id).plan)).toEqual(comparedFields(await planScenario(scenario)))
 })
 
 it('each random recording holds the plan of its seed', () => {
@@ -38,8 +38,8 @@ it('each random recording holds the plan of its seed', () => {
 describe('the comparison fails', () => {
   const recording = readRecording('spread-trap')
   const { plan, changes } = recording
-  const differingAspects = async (altered: Partial<Recording>) => [
-    ...new Set((await compareWithSimulator({ ...recording, ...altered })).map(({ aspect }) => aspect)),
+  const differingAspects = async (overrides: Partial<Recording>) => [
+    ...new Set((await compareWithSimulator({ ...recording, ...overrides })).map(({ aspect }) => aspect)),
   ]
   const withDescription = (fields: Partial<PlatformDescription>) => ({
     plan: { ...plan, description: { ...plan.description, ...fields } },

@@ -1,4 +1,4 @@
-/** `recorded/NAME.json` holds a plan and what the real control plane did. It holds no result of the simulator. */
+/** `recorded/NAME.json` holds a test case (`plan`) and what a real control plane did, but no simulator result. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import type { Outcome } from './observation.ts'
 import type { Plan } from './plan.ts'

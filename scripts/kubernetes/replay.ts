@@ -7,12 +7,13 @@ import { createRandom, nextUint32, streamOf } from '../../sim/kernel/random.ts'
 import type { VmDescription, WorkloadDescription } from '../../sim/worlds/platform/description.ts'
 import { compareOutcomes } from './compare.ts'
 import type { Difference } from './compare.ts'
+import { kindOf, nodeOf } from './observation.ts'
 import type { Change } from './observation.ts'
 import type { Recording } from './recordings.ts'
 import { playSimulated } from './simulated.ts'
 
 /** How many orders of the workloads are tried. One order must explain the whole cluster. */
-const MAX_ORDERS = 12
+const MAX_WORKLOAD_ORDERS = 12
 const PENDING_RETRY_MICROS = 30_000_000
 /** Long enough for the simulator to create and schedule a replacement. */
 const EVICTION_INTERVAL_MICROS = 300_000
@@ -36,39 +37,50 @@ export async function compareWithSimulator(recording: Recording): Promise<Differ
     evictionInterval: isBoundBetweenEvictions(changes, workload.name) ? EVICTION_INTERVAL_MICROS : 0,
     prefer: listBoundNodes(changes, workload.name),
   }))
-  const first = await simulate(workloads)
-  let best = compareOutcomes(plan, recording, first)
+  const firstOutcome = await simulate(workloads)
+  let fewestDifferences = compareOutcomes(plan, recording, firstOutcome)
 
   // Reordering must not change where the simulator placed the initial pods.
-  const initial = first.changes.filter(([at]) => at < 0)
-  const placed = workloads.map(workload => ({ ...workload, on: listBoundNodes(initial, workload.name) }))
-  for (let seed = 1; seed < MAX_ORDERS && best.some(({ aspect }) => aspect !== 'timing') && placed.length > 1; seed++) {
-    const differences = compareOutcomes(plan, recording, await simulate(shuffle(placed, seed)))
-    if (differences.length < best.length) best = differences
+  const initialChanges = firstOutcome.changes.filter(([at]) => at < 0)
+  const placedWorkloads = workloads.map(workload => ({
+    ...workload,
+    on: listBoundNodes(initialChanges, workload.name),
+  }))
+  for (
+    let seed = 1;
+    seed < MAX_WORKLOAD_ORDERS &&
+    fewestDifferences.some(({ aspect }) => aspect !== 'timing') &&
+    placedWorkloads.length > 1;
+    seed++
+  ) {
+    const differences = compareOutcomes(plan, recording, await simulate(shuffle(placedWorkloads, seed)))
+    if (differences.length < fewestDifferences.length) fewestDifferences = differences
   }
-  return best
+  return fewestDifferences
 }
 
 function listBoundNodes(changes: readonly Change[], workload: string): string[] {
-  return changes.filter(([, kind, subject]) => kind === 'pod-bound' && subject === workload).map(change => change[3]!)
+  return changes
+    .filter(([, kind, subject]) => kind === 'pod-bound' && subject === workload)
+    .map(change => nodeOf(change)!)
 }
 
 /** If the real controller stopped tainting the lost nodes, how many got through first. The model allows two. */
 function countTaintsBeforeStop(changes: readonly Change[]): number {
-  const [lost, tainted] = ['node-not-ready', 'node-tainted'].map(
-    kind => changes.filter(change => change[1] === kind).length,
+  const [lostCount, taintedCount] = ['node-not-ready', 'node-tainted'].map(
+    kind => changes.filter(change => kindOf(change) === kind).length,
   )
-  return tainted < lost ? Math.min(tainted, 2) : 0
+  return taintedCount < lostCount ? Math.min(taintedCount, 2) : 0
 }
 
 /** Whether a pod of the workload was bound between two of its evictions from the same node. */
 function isBoundBetweenEvictions(changes: readonly Change[], workload: string): boolean {
-  const own = changes.filter(([, , subject]) => subject === workload)
-  const evictedNodes = (part: Change[]) =>
-    part.filter(([, kind]) => kind === 'pod-terminating').map(change => change[3])
-  return own.some(
+  const workloadChanges = changes.filter(([, , subject]) => subject === workload)
+  const evictedNodes = (part: Change[]) => part.filter(([, kind]) => kind === 'pod-terminating').map(nodeOf)
+  return workloadChanges.some(
     ([, kind], i) =>
-      kind === 'pod-bound' && evictedNodes(own.slice(0, i)).some(node => evictedNodes(own.slice(i)).includes(node)),
+      kind === 'pod-bound' &&
+      evictedNodes(workloadChanges.slice(0, i)).some(node => evictedNodes(workloadChanges.slice(i)).includes(node)),
   )
 }
 

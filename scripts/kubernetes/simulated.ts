@@ -9,28 +9,28 @@ import type { Plan } from './plan.ts'
 
 export async function playSimulated(plan: Plan): Promise<Outcome> {
   const run = await openRun(toScenario(plan))
-  const end = plan.checkpoints.at(-1)!
-  const { events, violations } = run.report(end * 1_000)
+  const endSeconds = plan.checkpoints.at(-1)!
+  const { events, violations } = run.report(endSeconds * 1_000)
   if (violations.length > 0) throw new Error(`${plan.name}: the simulator violates ${violations[0].invariant}.`)
   const viewAt = (seconds: number) => run.frameAt<PlatformView>(Math.round(seconds * 1_000)).view
 
   let state = toClusterState(viewAt(0))
-  let endpoints = viewAt(0).service?.endpoints.length
+  let endpointCount = viewAt(0).service?.endpoints.length
   const changes = listChanges(-1, EMPTY_CLUSTER, state).filter(([, kind]) => kind === 'pod-bound')
   const statuses: Record<string, string>[] = []
   // Some changes have no event, so the state is also read every second.
-  const everySecond = Array.from({ length: end }, (_, i) => i + 1)
-  const atPodEvents = events.filter(({ event }) => event.startsWith('pod-')).map(({ ms }) => Math.ceil(ms) / 1_000)
-  for (const second of [...new Set([...everySecond, ...atPodEvents])].sort((a, b) => a - b)) {
-    const previous = state
+  const everySecond = Array.from({ length: endSeconds }, (_, i) => i + 1)
+  const podEventSeconds = events.filter(({ event }) => event.startsWith('pod-')).map(({ ms }) => Math.ceil(ms) / 1_000)
+  for (const second of [...new Set([...everySecond, ...podEventSeconds])].sort((a, b) => a - b)) {
+    const previousState = state
     const view = viewAt(second)
     state = toClusterState(view)
-    if (view.service && view.service.endpoints.length !== endpoints) {
-      endpoints = view.service.endpoints.length
-      changes.push([second, 'endpoints', String(endpoints)])
+    if (view.service && view.service.endpoints.length !== endpointCount) {
+      endpointCount = view.service.endpoints.length
+      changes.push([second, 'endpoints', String(endpointCount)])
     }
     // The view lacks the Ready condition, so the time at which a pod becomes ready comes from its event.
-    changes.push(...listChanges(second, previous, state).filter(([, kind]) => kind !== 'pod-ready'))
+    changes.push(...listChanges(second, previousState, state).filter(([, kind]) => kind !== 'pod-ready'))
     if (plan.checkpoints.includes(second)) statuses.push(summarizePods(state.pods))
   }
   changes.push(...events.filter(({ ms }) => ms > 0).flatMap(toChanges))
@@ -48,7 +48,7 @@ function toClusterState(view: PlatformView): ClusterState {
       // The view has kubectl's READY column, which stays 1/1 on a NotReady node while the Ready condition is false.
       ready: pod.ready === '1/1' && nodes.some(node => node.name === pod.node && node.ready),
       terminating: pod.status === 'Terminating',
-      unschedulable: firstSentence(pod.message),
+      schedulingError: firstSentence(pod.message),
     })),
   }
 }

@@ -1,6 +1,6 @@
 /**
  * Simulates the loss of a site for the Kafka and Elasticsearch clusters that a user described in the audit's form. Each
- * runs in its own simulator (`world`), and yields a line of the report and the snapshots that replay it.
+ * runs in its own simulator (`world`), and yields a report and the snapshots that replay it.
  */
 import { SECOND } from '../kernel/time.ts'
 import { createEngine, runUntil } from '../kernel/world.ts'
@@ -19,7 +19,7 @@ import { listMachines } from './form.ts'
 import type { Form } from './form.ts'
 import type { Replay, ReplayStep } from './replay.ts'
 import type { WorkloadReport } from './types.ts'
-import { appendCaveats, outcomeOfSurvivor } from './verdict.ts'
+import { appendCaveats, outcomeOfSurvivor } from './workload-report.ts'
 import { durationText } from './wording.ts'
 
 const LOSS_AT = 30 * SECOND
@@ -34,16 +34,23 @@ interface Application {
   readonly machines: readonly { readonly site: string }[]
   readonly caveats: readonly Caveat[]
   /** Why writes cannot be relied on, if they cannot. */
-  findWriteBlocker(view: unknown): Cause | undefined
+  findWriteObstacle(view: unknown): Cause | undefined
 }
 
-export function auditApplications(form: Form, site: string): { line: WorkloadReport; replay: Replay }[] {
-  const outageOf = ({ line }: { line: WorkloadReport }) => line.outageSeconds ?? DURATION_SECONDS + 1
+interface ApplicationResult {
+  readonly report: WorkloadReport
+  readonly replay: Replay
+}
+
+export function auditApplications(form: Form, site: string): ApplicationResult[] {
+  const outageSecondsOf = ({ report }: ApplicationResult) => report.outageSeconds ?? DURATION_SECONDS + 1
   return [describeKafka(form, site), describeElasticsearch(form)]
     .filter(application => application.machines.length > 0)
     .map(
       application =>
-        SEEDS.map(seed => simulateApplication(application, site, seed)).sort((a, b) => outageOf(b) - outageOf(a))[0],
+        SEEDS.map(seed => simulateApplication(application, site, seed)).sort(
+          (a, b) => outageSecondsOf(b) - outageSecondsOf(a),
+        )[0],
     )
 }
 
@@ -53,17 +60,17 @@ function describeKafka(form: Form, lostSite: string): Application {
   // One partition per broker covers every placement, unless each broker has a replica anyway.
   const partitions = replicationFactor === brokers.length ? 1 : brokers.length
   const topics = [{ name: 'commandes', partitions, replicationFactor, minInsyncReplicas }]
-  const lostBrokers = brokers.filter(broker => broker.site === lostSite).length
-  const otherRacks = form.sites.filter(site => site.brokers > 0 && site.name !== lostSite).length
+  const lostBrokerCount = brokers.filter(broker => broker.site === lostSite).length
+  const otherRackCount = form.sites.filter(site => site.brokers > 0 && site.name !== lostSite).length
   return {
     name: 'Kafka',
     world: kafka,
     description: { sites: form.sites, links: [], controllers, brokers, topics, producers: [], consumers: [] },
     machines: [...controllers, ...brokers],
     caveats: caveatsWhere({
-      acks: Math.min(lostBrokers, Math.max(1, replicationFactor - otherRacks)) >= minInsyncReplicas,
+      acks: Math.min(lostBrokerCount, Math.max(1, replicationFactor - otherRackCount)) >= minInsyncReplicas,
     }),
-    findWriteBlocker(view: KafkaView) {
+    findWriteObstacle(view: KafkaView) {
       if (view.quorums.some(quorum => quorum.active === '' || quorum.up < quorum.needed)) return 'kafka-quorum'
       // With acks=all, a write waits for a lost broker until it leaves the ISR. `led`: the leader is running.
       const isUp = (name: string) => view.brokers.some(broker => broker.name === name && broker.status === 'up')
@@ -89,23 +96,19 @@ function describeElasticsearch(form: Form): Application {
     description: { sites: form.sites, links: [], nodes, indices, clients: [], settings: { awareness: form.awareness } },
     machines: nodes,
     caveats: caveatsWhere({ awareness: !form.awareness }),
-    findWriteBlocker({ masters }: ElasticView) {
+    findWriteObstacle({ masters }: ElasticView) {
       if (masters.length !== 1) return 'elastic-quorum'
       return masters[0].health === 'red' ? 'elastic-shards' : undefined
     },
   }
 }
 
-function simulateApplication(
-  application: Application,
-  site: string,
-  seed: number,
-): { line: WorkloadReport; replay: Replay } {
+function simulateApplication(application: Application, site: string, seed: number): ApplicationResult {
   const { name, world, description, machines, caveats } = application
   const engine = createEngine(world, description, { seed })
   const { state, kernel } = engine
-  const capture = (seconds: number, caption: string): ReplayStep => ({
-    seconds,
+  const capture = (secondsSinceLoss: number, caption: string): ReplayStep => ({
+    secondsSinceLoss,
     at: kernel.now,
     caption,
     view: world.view(state, kernel),
@@ -117,29 +120,29 @@ function simulateApplication(
   let obstacle: Cause | undefined
   let outageSeconds = 0
   for (let second = 1; second <= DURATION_SECONDS; second++) {
-    obstacle = application.findWriteBlocker(world.view(state, kernel))
+    obstacle = application.findWriteObstacle(world.view(state, kernel))
     if (obstacle) outageSeconds = second
     runUntil(engine, LOSS_AT + second * SECOND)
   }
-  const recovery =
+  const recoveryText =
     outageSeconds > 0
       ? `Les écritures reprennent après environ ${durationText(outageSeconds)}.`
       : 'Les écritures restent possibles.'
-  steps.push(capture(DURATION_SECONDS, obstacle ? `${CAUSES[obstacle].title}.` : recovery))
-  const survivors = machines.filter(machine => machine.site !== site).length
-  const line: WorkloadReport = {
+  steps.push(capture(DURATION_SECONDS, obstacle ? `${CAUSES[obstacle].title}.` : recoveryText))
+  const survivorCount = machines.filter(machine => machine.site !== site).length
+  const report: WorkloadReport = {
     namespace: '',
     kind: name,
     name,
     desired: machines.length,
-    readyAfterLoss: survivors,
-    readyAtEnd: survivors,
-    readyAtBest: survivors,
+    readyAfterLoss: survivorCount,
+    readyAtEnd: survivorCount,
+    readyAtBest: survivorCount,
     outcome: obstacle ? 'down' : outcomeOfSurvivor(outageSeconds, caveats),
     outageSeconds: obstacle ? null : outageSeconds,
     cause: obstacle ?? (outageSeconds > 0 ? 'election' : 'none'),
     caveats,
-    reason: appendCaveats(obstacle ? 'Les écritures ne sont plus assurées.' : recovery, caveats),
+    reason: appendCaveats(obstacle ? 'Les écritures ne sont plus assurées.' : recoveryText, caveats),
   }
-  return { line, replay: { world: world.id, steps } }
+  return { report, replay: { world: world.id, steps } }
 }

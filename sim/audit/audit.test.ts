@@ -23,8 +23,8 @@ const setupOf = (objects: object[], answers: Answers = {}, fixes: Fix[] = []) =>
   answers,
   fixes,
 })
-const web = (spec = {}, nodes = ['a', 'b']) => createWorkload('Deployment', 'web', nodes, spec)
-const requesting = (requests: object) => ({ containers: [{ resources: { requests } }] })
+const webDeployment = (spec = {}, nodes = ['a', 'b']) => createWorkload('Deployment', 'web', nodes, spec)
+const specRequesting = (requests: object) => ({ containers: [{ resources: { requests } }] })
 const replaceInJson = (objects: object[], from: string, to: string) =>
   JSON.parse(JSON.stringify(objects).replaceAll(from, to)) as object[]
 const auditWebWithoutSiteA = (objects: object[], answers?: Answers, fixes?: Fix[]) =>
@@ -33,7 +33,7 @@ const auditWebWithoutSiteA = (objects: object[], answers?: Answers, fixes?: Fix[
   )!
 
 describe('the control plane', () => {
-  it.each<[string, Answers, string]>([
+  it.each<[sites: string, answers: Answers, api: string]>([
     ['AAB', {}, 'down'],
     ['ABB', {}, 'up'],
     ['AABB', {}, 'down'],
@@ -70,15 +70,15 @@ describe('a workload', () => {
   const statefulSet = (spec = {}) => createWorkload('StatefulSet', 'web', ['a'], spec)
   const sidecar = { restartPolicy: 'Always', resources: { requests: { cpu: 5 } } }
 
-  it.each<[string, string, number, object[]]>([
-    ['serving', 'none', 2, web()],
+  it.each<[outcome: string, cause: string, readyAtEnd: number, objects: object[]]>([
+    ['serving', 'none', 2, webDeployment()],
     ['serving', 'none', 1, createWorkload('DaemonSet', 'web', ['a', 'b'])],
-    ['recovers', 'one-site', 1, web({}, ['a'])],
-    ['degraded', 'spread', 1, web(spreadOverZones('web'))],
-    ['degraded', 'resources', 1, web({ ...requesting({ cpu: 5 }), initContainers: [sidecar] })],
-    ['degraded', 'unready', 1, [...web(), { ...web()[2], ...NOT_READY }]],
+    ['recovers', 'one-site', 1, webDeployment({}, ['a'])],
+    ['degraded', 'spread', 1, webDeployment(spreadOverZones('web'))],
+    ['degraded', 'resources', 1, webDeployment({ ...specRequesting({ cpu: 5 }), initContainers: [sidecar] })],
+    ['degraded', 'unready', 1, [...webDeployment(), { ...webDeployment()[2], ...NOT_READY }]],
     ['manual', 'fencing', 0, statefulSet()],
-    ['manual', 'fencing', 0, [...web(mountClaim('data'), ['a']), ...createVolume('data')]],
+    ['manual', 'fencing', 0, [...webDeployment(mountClaim('data'), ['a']), ...createVolume('data')]],
     ['down', 'volume-zone', 0, [...statefulSet(mountClaim('data')), ...createVolume('data', ['A'])]],
   ])('is %s because of %s, with %i pods', (outcome, cause, readyAtEnd, objects) => {
     expect(auditWebWithoutSiteA(objects)).toMatchObject({ outcome, cause, readyAtEnd })
@@ -86,56 +86,68 @@ describe('a workload', () => {
 
   it('returns after the grace period and its toleration', () => {
     const tolerations = [{ operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 900 }]
-    expect(auditWebWithoutSiteA(web({ tolerations }, ['a'])).outageSeconds).toBeCloseTo(980, -2)
+    expect(auditWebWithoutSiteA(webDeployment({ tolerations }, ['a'])).outageSeconds).toBeCloseTo(980, -2)
   })
 })
 
-describe('no false all-clear', () => {
-  const other = (spec: object) => createWorkload('Deployment', 'other', ['a'], spec)
+describe('a workload with something that is not modelled', () => {
+  const otherDeployment = (spec: object) => createWorkload('Deployment', 'other', ['a'], spec)
   const term = { topologyKey: 'rack', labelSelector: {}, namespaceSelector: { matchLabels: { team: 'x' } } }
 
   it.each<[string, object[]]>([
-    ['scheduler', web({ schedulerName: 'volcano' })],
-    ['scheduler', web({ nodeName: 'a' }, ['a'])],
+    ['scheduler', webDeployment({ schedulerName: 'volcano' })],
+    ['scheduler', webDeployment({ nodeName: 'a' }, ['a'])],
     ['operator', createWorkload('Cluster', 'web', ['b'])],
     ['owner', createWorkload('Cluster', 'web', ['a', 'b'])],
-    ['devices', web(requesting({ 'nvidia.com/gpu': 1 }))],
-    ['devices', web({ containers: [{ ports: [{ hostPort: 80 }] }] })],
-    ['selector', web({ affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } } })],
-    ['storage', [...web(mountClaim('data'), ['b']), ...createVolume('data')]],
-    ['storage', [...web(mountClaim('data'), ['b']), ...createVolume('data', ['A', 'B'])]],
-    ['storage', web({ volumes: [{ name: 'data', nfs: {} }] })],
-    ['local-disk', web({ volumes: [{ name: 'data', hostPath: {} }] })],
-    ['no-volume', web(mountClaim('data'))],
-    ['no-pods', web().slice(0, 1)],
-    ['no-pods', web({}, ['b', 'absent'])],
-    ['no-controller', web().slice(1)],
-    ['no-site', [...web(), createNode('c', '')]],
-    ['mismatch', web({}, ['b', ''])],
-    ['mixed', [...web(), web({ nodeSelector: { disk: 'ssd' } })[0]]],
+    ['devices', webDeployment(specRequesting({ 'nvidia.com/gpu': 1 }))],
+    ['devices', webDeployment({ containers: [{ ports: [{ hostPort: 80 }] }] })],
+    [
+      'selector',
+      webDeployment({ affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } } }),
+    ],
+    ['storage', [...webDeployment(mountClaim('data'), ['b']), ...createVolume('data')]],
+    ['storage', [...webDeployment(mountClaim('data'), ['b']), ...createVolume('data', ['A', 'B'])]],
+    ['storage', webDeployment({ volumes: [{ name: 'data', nfs: {} }] })],
+    ['local-disk', webDeployment({ volumes: [{ name: 'data', hostPath: {} }] })],
+    ['no-volume', webDeployment(mountClaim('data'))],
+    ['no-pods', webDeployment().slice(0, 1)],
+    ['no-pods', webDeployment({}, ['b', 'absent'])],
+    ['no-controller', webDeployment().slice(1)],
+    ['no-site', [...webDeployment(), createNode('c', '')]],
+    ['mismatch', webDeployment({}, ['b', ''])],
+    ['mixed', [...webDeployment(), webDeployment({ nodeSelector: { disk: 'ssd' } })[0]]],
     ['quorum', createWorkload('StatefulSet', 'web', ['a', 'b'])],
-    ['preemption', [...web(requesting({ cpu: 9 }), ['b']), ...other({ ...requesting({ cpu: 9 }), priority: 10 })]],
-    ['order', [...web(requesting({ cpu: 9 }), ['a']), ...other(requesting({ cpu: 9 }))]],
-    ['contention', [...web(requesting({ cpu: 9 }), ['a']), ...other(requesting({ cpu: 1 }))]],
-    ['dns', [...web(), ...replaceInJson(other({}), '"app":"other"', '"k8s-app":"kube-dns"')]],
-  ])('flags %s', (caveat, objects) => {
+    [
+      'preemption',
+      [
+        ...webDeployment(specRequesting({ cpu: 9 }), ['b']),
+        ...otherDeployment({ ...specRequesting({ cpu: 9 }), priority: 10 }),
+      ],
+    ],
+    ['order', [...webDeployment(specRequesting({ cpu: 9 }), ['a']), ...otherDeployment(specRequesting({ cpu: 9 }))]],
+    [
+      'contention',
+      [...webDeployment(specRequesting({ cpu: 9 }), ['a']), ...otherDeployment(specRequesting({ cpu: 1 }))],
+    ],
+    ['dns', [...webDeployment(), ...replaceInJson(otherDeployment({}), '"app":"other"', '"k8s-app":"kube-dns"')]],
+  ])('gets the caveat %s and is not reported safe', (caveat, objects) => {
     const report = auditWebWithoutSiteA(objects)
     expect(report.caveats).toContain(caveat)
     expect(isSafe(report)).toBe(false)
   })
 
-  it('clears a cluster only when its pods and sites are known', () => {
-    const clusters = [[...NODES, ...web()], NODES, [createNode('a', ''), ...web({}, ['a'])]]
+  it('reports that a cluster survives only when its pods and sites are known', () => {
+    const clusters = [[...NODES, ...webDeployment()], NODES, [createNode('a', ''), ...webDeployment({}, ['a'])]]
     expect(clusters.map(objects => auditCluster(setupOf(objects)).survives)).toEqual([true, false, false])
   })
 })
 
-it.each<[Fix[], string, number]>([
+it.each<[fixes: Fix[], api: string, pods: number]>([
   [[], 'down', 2],
   [['third-zone'], 'up', 2],
   [['third-zone', 'honor'], 'up', 4],
   [['failover', 'honor'], 'up', 4],
-])('replays the example with the fixes %j as it reports it', (fixes, api, pods) => {
+])('the example’s animation ends with the pod count of its report, with the fixes %j', (fixes, api, pods) => {
   const setup = setupOf(createExample(), {}, fixes)
   const zone = auditSite(setup, 'Paris')
   const report = zone.workloads.find(({ name }) => name === 'boutique')!
@@ -143,7 +155,7 @@ it.each<[Fix[], string, number]>([
   expect([zone.api, report.readyAtEnd, view.workloads[0].alive]).toEqual([api, pods, pods])
 })
 
-it('runs each part of the form in its world', () => {
+it('reports on the Kubernetes, Kafka and Elasticsearch clusters described in the form', () => {
   const causesOf = (site: string, settings = {}) => {
     const { workloads } = auditSite({ cluster: importForm({ ...createForm(), ...settings }), answers: {} }, site)
     return Object.fromEntries(workloads.map(report => [report.name, report.cause]))

@@ -6,7 +6,7 @@ export interface CauseText {
   readonly slide?: string
 }
 
-const TEXTS = {
+const CAUSE_TEXTS = {
   'api': {
     title: 'Sans API, rien n’est remplacé',
     remedy: 'Répartissez etcd et les control planes sur trois zones, ou faites basculer leurs VM.',
@@ -96,5 +96,5 @@ const TEXTS = {
   'none': { title: 'Aucun blocage dans la simulation' },
 } satisfies Record<string, CauseText>
 
-export type Cause = keyof typeof TEXTS
-export const CAUSES: Readonly<Record<Cause, CauseText>> = TEXTS
+export type Cause = keyof typeof CAUSE_TEXTS
+export const CAUSES: Readonly<Record<Cause, CauseText>> = CAUSE_TEXTS

@@ -32,19 +32,19 @@ export async function runAudit(input: AsyncIterable<Uint8Array<ArrayBuffer>>, fl
 function toAnswers(cluster: Cluster, { site = [], etcd, failover = 'none', ...flags }: Flags): Answers {
   if (failover !== 'none' && failover !== 'control-plane' && failover !== 'all')
     throw new InputError('--failover attend none, control-plane ou all.')
-  const sites = site.map(toPlainText).flatMap(value => {
+  const nodeSites = site.map(toPlainText).flatMap(value => {
     const [, name, nodes] = /^([^=]+)=(.+)$/.exec(value) ?? []
     if (!name) throw new InputError('--site attend SITE=NODE,NODE.')
     return nodes.split(',').map(node => [node, name] as const)
   })
-  const unknown = sites.find(([name]) => !cluster.nodes.some(node => node.name === name))
-  if (unknown) throw new InputError(`Nœud inconnu : « ${unknown[0]} ».`)
+  const unknownNode = nodeSites.map(([name]) => name).find(name => !cluster.nodes.some(node => node.name === name))
+  if (unknownNode !== undefined) throw new InputError(`Nœud inconnu : « ${unknownNode} ».`)
   const isKeyword = etcd === undefined || etcd === 'stacked' || etcd === 'managed'
-  const knownSites = [...cluster.nodes.map(node => node.zone), ...sites.map(([, name]) => name)]
+  const knownSites = [...cluster.nodes.map(node => node.zone), ...nodeSites.map(([, name]) => name)]
   if (!isKeyword && !etcd.includes(',') && !knownSites.includes(etcd))
     throw new InputError('--etcd attend stacked, managed, ou les sites des membres, séparés par des virgules.')
   return {
-    sites: Object.fromEntries(sites),
+    sites: Object.fromEntries(nodeSites),
     etcd: isKeyword
       ? etcd
       : toPlainText(etcd)

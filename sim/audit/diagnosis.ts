@@ -2,11 +2,11 @@
  * Inspects a simulated cluster after a site loss: why each workload lacks pods, and which results are
  * uncertain because pods compete for nodes. In the model, node indexes and timestamps are -1 when unset.
  */
-import { groupPods, PENDING_REASON_NAMES } from '../worlds/platform/kubernetes/api-objects.ts'
+import { groupPods, isBound, isTerminating, PENDING_REASON_NAMES } from '../worlds/platform/kubernetes/api-objects.ts'
 import type { Pod } from '../worlds/platform/kubernetes/api-objects.ts'
 import { filterNodes } from '../worlds/platform/kubernetes/scheduler/filters.ts'
 import { createSnapshot } from '../worlds/platform/kubernetes/scheduler/snapshot.ts'
-import { isRunning } from '../worlds/platform/reachability.ts'
+import { isRunning, vmOfNode } from '../worlds/platform/reachability.ts'
 import type { PlatformState } from '../worlds/platform/state.ts'
 import type { Cause } from './causes.ts'
 import { caveatsWhere } from './caveats.ts'
@@ -32,16 +32,16 @@ const podsByWorkload = ({ engine, workloadIndexes }: SiteLossSimulation) => [
   ...groupPods(engine.state.objects, 'workload', workloadIndexes).values(),
 ]
 
-/** What blocks each workload, if anything does. */
+/** What keeps each workload's pods from returning, if anything does. */
 export function findObstacles(simulation: SiteLossSimulation): (Cause | undefined)[] {
   return podsByWorkload(simulation).map(pods => obstacleOf(simulation.engine.state, pods))
 }
 
 function obstacleOf(state: PlatformState, pods: readonly Pod[]): Cause | undefined {
   if (!state.apiUp) return 'api'
-  const podsOnStoppedNodes = pods.filter(pod => pod.node >= 0 && !isRunning(state.vms[state.nodes[pod.node]]))
-  const notEvicted = podsOnStoppedNodes.find(pod => pod.deletedAt < 0)
-  if (notEvicted) return state.objects.nodes[notEvicted.node].taintedAt < 0 ? 'evictions-stopped' : 'toleration'
+  const podsOnStoppedNodes = pods.filter(pod => isBound(pod) && !isRunning(vmOfNode(state, pod.node)))
+  const unevictedPod = podsOnStoppedNodes.find(pod => !isTerminating(pod))
+  if (unevictedPod) return state.objects.nodes[unevictedPod.node].taintedAt < 0 ? 'evictions-stopped' : 'toleration'
   const pending = pods.map(pod => PENDING_CAUSES[PENDING_REASON_NAMES[pod.pendingReason]]).find(Boolean)
   return pending ?? (podsOnStoppedNodes.length > 0 ? 'fencing' : undefined)
 }
@@ -54,47 +54,53 @@ export function findContentionCaveats(
 ): Caveat[][] {
   const { state } = simulation.engine
   const caveats = workloads.map((): Caveat[] => [])
-  const positions = new Map(simulation.workloadIndexes.map((index, i) => [index, i]))
+  const positionByModelIndex = new Map(simulation.workloadIndexes.map((index, i) => [index, i]))
   const lowestPriority = Math.min(...workloads.map(workload => workload.priority))
-  const rescheduledWorkloads = new Set([...workloads.keys()].filter(i => podStats[i].atEnd > podStats[i].afterLoss))
-  const flagRival = (rival: number, priority: number, competes: boolean) =>
-    caveats[rival].push(
+  const rescheduledWorkloads = new Set(
+    [...workloads.keys()].filter(i => podStats[i].servingAtEnd > podStats[i].servingAfterLoss),
+  )
+  const flagCompetitor = (competitor: number, priority: number, isCompeting: boolean) =>
+    caveats[competitor].push(
       ...caveatsWhere({
-        preemption: workloads[rival].priority < priority,
-        contention: competes && rescheduledWorkloads.has(rival),
+        preemption: workloads[competitor].priority < priority,
+        contention: isCompeting && rescheduledWorkloads.has(competitor),
       }),
     )
   /** The other workloads whose pods count in this one's placement rules. */
-  function rivalsOf(i: number): number[] {
+  function competitorsOf(i: number): number[] {
     const { spread, podAffinity, podAntiAffinity, existingAntiAffinity } = state.podSpecs[simulation.workloadIndexes[i]]
     return [...spread, ...podAffinity, ...podAntiAffinity, ...existingAntiAffinity]
-      .flatMap(term => term.workloads.flatMap(index => positions.get(index) ?? []))
-      .filter(rival => rival !== i)
+      .flatMap(term => term.workloads.flatMap(index => positionByModelIndex.get(index) ?? []))
+      .filter(competitor => competitor !== i)
   }
   let highestUnschedulablePriority = -Infinity
   for (const [i, pods] of podsByWorkload(simulation).entries()) {
-    const pending = pods.filter(pod => pod.node < 0)
-    if (!state.apiUp || pending.length === 0 || podStats[i].afterLoss === podStats[i].before) continue
+    const pending = pods.filter(pod => !isBound(pod))
+    if (!state.apiUp || pending.length === 0 || podStats[i].servingAfterLoss === podStats[i].servingBefore) continue
     const { priority } = workloads[i]
     if (pending.some(pod => /Insufficient|Too many pods/.test(pod.schedulingError))) {
       highestUnschedulablePriority = Math.max(highestUnschedulablePriority, priority)
       if (priority > lowestPriority) caveats[i].push('preemption')
     }
-    for (const rival of rivalsOf(i)) flagRival(rival, priority, true)
+    for (const competitor of competitorsOf(i)) flagCompetitor(competitor, priority, true)
   }
   for (const i of rescheduledWorkloads)
-    if (rivalsOf(i).some(rival => rescheduledWorkloads.has(rival))) caveats[i].push('contention')
+    if (competitorsOf(i).some(competitor => rescheduledWorkloads.has(competitor))) caveats[i].push('contention')
   if (highestUnschedulablePriority > -Infinity) {
     for (const [i, index] of simulation.workloadIndexes.entries())
-      flagRival(i, highestUnschedulablePriority, state.podSpecs[index].milliCpu + state.podSpecs[index].memoryBytes > 0)
+      flagCompetitor(
+        i,
+        highestUnschedulablePriority,
+        state.podSpecs[index].milliCpu + state.podSpecs[index].memoryBytes > 0,
+      )
   }
   if (rescheduledWorkloads.size > 1 || highestUnschedulablePriority > -Infinity)
-    for (const i of findTightFits(simulation, [...rescheduledWorkloads])) caveats[i].push('contention')
+    for (const i of findWorkloadsWithoutSpareRoom(simulation, [...rescheduledWorkloads])) caveats[i].push('contention')
   return caveats
 }
 
 /** The workloads for which no node has room left: their replacements might not fit if the others land elsewhere. */
-function findTightFits(
+function findWorkloadsWithoutSpareRoom(
   { engine: { state }, workloadIndexes }: SiteLossSimulation,
   candidates: readonly number[],
 ): number[] {

@@ -3,7 +3,7 @@ import { ZONE_LABEL } from '../worlds/platform/kubernetes/node-spec.ts'
 
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane'
 const NAMESPACE = 'production'
-const conditions = [{ type: 'Ready', status: 'True' }]
+const READY_CONDITIONS = [{ type: 'Ready', status: 'True' }]
 
 export function createExample(): object[] {
   return [
@@ -23,7 +23,7 @@ export function createNode(name: string, zone: string, isControlPlane = false): 
     kind: 'Node',
     metadata: { name, labels: { ...(zone && { [ZONE_LABEL]: zone }), ...(isControlPlane && { [CONTROL_PLANE]: '' }) } },
     spec: { taints: isControlPlane ? [{ key: CONTROL_PLANE, effect: 'NoSchedule' }] : [] },
-    status: { conditions, allocatable: { cpu: '16', memory: '64Gi', pods: '110' } },
+    status: { conditions: READY_CONDITIONS, allocatable: { cpu: '16', memory: '64Gi', pods: '110' } },
   }
 }
 
@@ -37,7 +37,7 @@ export function createWorkload(kind: string, name: string, nodes: readonly strin
       kind: 'Pod',
       metadata: { namespace: NAMESPACE, name: `${name}-${i}`, labels, ownerReferences: [owner] },
       spec: { ...spec, nodeName },
-      status: { conditions },
+      status: { conditions: READY_CONDITIONS },
     })),
   ]
 }

@@ -3,6 +3,8 @@ import { ZONE_LABEL } from '../worlds/platform/kubernetes/node-spec.ts'
 import { InputError } from './input/limits.ts'
 import type { Cluster, ClusterNode, Workload } from './types.ts'
 
+const OPERATOR_CHECK_INTERVAL_MICROS = 10_000_000
+
 export const SITE_FIELDS = {
   controlPlanes: { label: 'Control planes', max: 5 },
   workers: { label: 'Workers', max: 50 },
@@ -22,7 +24,9 @@ export const SETTING_FIELDS = {
 
 export interface Form extends Record<keyof typeof SETTING_FIELDS, number> {
   sites: ({ name: string } & Record<SiteField, number>)[]
+  /** An operator fails the database over. */
   hasOperator: boolean
+  /** Elasticsearch's shard allocation awareness, by zone. */
   awareness: boolean
 }
 
@@ -55,7 +59,8 @@ export function importForm(input: Form): Cluster {
     ({ site }, i) => workersOn(site)[i % workersOn(site).length],
   )
   const hasDatabase = databaseNodes.length > 0
-  const operator = hasDatabase && form.hasOperator ? { workload: 'operateur', every: 10_000_000 } : undefined
+  const operator =
+    hasDatabase && form.hasOperator ? { workload: 'operateur', every: OPERATOR_CHECK_INTERVAL_MICROS } : undefined
   const workloads = [
     toWorkload(
       'Deployment',
@@ -101,19 +106,27 @@ function validateForm({ sites, replicationFactor, minInsyncReplicas }: Form): vo
     ],
     [hasOnlyOneOf('masters', 'dataNodes'), 'Elasticsearch a besoin de masters et de nœuds de données.'],
   ]
-  const broken = rules.find(([isBroken]) => isBroken)
-  if (broken) throw new InputError(broken[1])
+  for (const [isBroken, message] of rules) if (isBroken) throw new InputError(message)
 }
 
 function toNode({ name, site }: { name: string; site: string }, isControlPlane: boolean): ClusterNode {
   const taints = isControlPlane ? [{ key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' } as const] : []
-  const fields = { labels: { [ZONE_LABEL]: site }, taints }
-  return { name, zone: site, ready: true, runsApiServer: isControlPlane, runsEtcd: isControlPlane, fields }
+  const nodeFields = { labels: { [ZONE_LABEL]: site }, taints }
+  return { name, zone: site, ready: true, runsApiServer: isControlPlane, runsEtcd: isControlPlane, nodeFields }
 }
 
-function toWorkload(kind: 'Deployment' | 'StatefulSet', name: string, on: string[]): Workload {
+function toWorkload(kind: 'Deployment' | 'StatefulSet', name: string, podNodes: string[]): Workload {
   const type =
     kind === 'Deployment' ? ({ kind: 'deployment' } as const) : ({ kind: 'statefulset', volume: 'zone' } as const)
-  const model = { ...type, name, replicas: on.length, on }
-  return { namespace: 'default', kind, name, desired: on.length, priority: 0, model, caveats: [], volumeAffinities: [] }
+  const model = { ...type, name, replicas: podNodes.length, on: podNodes }
+  return {
+    namespace: 'default',
+    kind,
+    name,
+    desired: podNodes.length,
+    priority: 0,
+    model,
+    caveats: [],
+    volumeAffinities: [],
+  }
 }

@@ -73,8 +73,8 @@ export function failoverOf({ answers: { failover = 'none' }, fixes }: Setup) {
 export function describeInfrastructure(
   setup: Setup,
   lostSite?: string,
-): { description: PlatformDescription; preparation: PlatformAction[] } {
-  const { nodes, minor } = setup.cluster
+): { description: PlatformDescription; initialActions: PlatformAction[] } {
+  const { nodes, minorVersion } = setup.cluster
   const failover = failoverOf(setup)
   const voters = chooseVoters(setup, lostSite)
   const extraVoters = voters.filter(voter => !nodes.some(node => node.name === voter.name))
@@ -87,7 +87,7 @@ export function describeInfrastructure(
     return { name, host, role: isVoter ? 'control-plane' : 'node', disk: ready && failsOver ? 'stretched' : 'local' }
   }
   const vms = [
-    ...nodes.map(node => ({ ...toVm(node.name, siteOfNode(setup, node), node.ready), ...node.fields })),
+    ...nodes.map(node => ({ ...toVm(node.name, siteOfNode(setup, node), node.ready), ...node.nodeFields })),
     ...extraVoters.map(({ name, site }) => ({
       ...toVm(name, site, true),
       labels: { [ZONE_LABEL]: site },
@@ -103,17 +103,17 @@ export function describeInfrastructure(
       hosts: [...hosts].map(([name, site]) => ({ name, site })),
       vms,
       storage: failover === 'none' ? undefined : { witness: WITNESS_SITE },
-      settings: { zones: false, ha: failover !== 'none', leaseSpread: 0, ...(minor && { minor }) },
+      settings: { zones: false, ha: failover !== 'none', leaseSpread: 0, ...(minorVersion && { minor: minorVersion }) },
     },
-    preparation: [
+    initialActions: [
       ...votersWithoutNode.map(({ name }) => ({ type: 'delete-node', node: name }) as const),
       ...[...hosts.keys()].filter(host => host.startsWith('down/')).map(host => ({ type: 'lose-host', host }) as const),
     ],
   }
 }
 
-const votersAmong = (setup: Setup, test: (node: ClusterNode) => boolean) =>
-  setup.cluster.nodes.filter(test).map(node => ({ name: node.name, site: siteOfNode(setup, node) }))
+const votersAmong = (setup: Setup, predicate: (node: ClusterNode) => boolean) =>
+  setup.cluster.nodes.filter(predicate).map(node => ({ name: node.name, site: siteOfNode(setup, node) }))
 
 /** The model runs etcd and the API server together. When they are apart, it is given the one that this loss stops. */
 function chooseVoters(setup: Setup, lostSite?: string): Voter[] {

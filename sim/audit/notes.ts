@@ -6,18 +6,27 @@ import type { Setup } from './types.ts'
 
 export function listNotes(setup: Setup): string[] {
   const { cluster, answers } = setup
-  const has = (caveat: Caveat) => cluster.workloads.some(workload => workload.caveats.includes(caveat))
-  const unplaced = nodesWithoutSite(setup).length
-  const unready = cluster.nodes.filter(node => !node.ready).length
+  const someWorkloadHas = (caveat: Caveat) => cluster.workloads.some(workload => workload.caveats.includes(caveat))
+  const unplacedNodeCount = nodesWithoutSite(setup).length
+  const unreadyNodeCount = cluster.nodes.filter(node => !node.ready).length
   const emptySites = listSites(setup).filter(site => !cluster.nodes.some(node => siteOfNode(setup, node) === site))
   const notes: [applies: unknown, text: string][] = [
-    [unplaced, `${plural(unplaced, 'nœud', 'nœuds')} sans label de zone : précisez le site de chacun.`],
-    [unready, `${plural(unready, 'nœud', 'nœuds')} déjà hors service avant la panne.`],
+    [
+      unplacedNodeCount,
+      `${plural(unplacedNodeCount, 'nœud', 'nœuds')} sans label de zone : précisez le site de chacun.`,
+    ],
+    [unreadyNodeCount, `${plural(unreadyNodeCount, 'nœud', 'nœuds')} déjà hors service avant la panne.`],
     [emptySites.length, `Aucun nœud sur ${emptySites.join(', ')} : vérifiez qu’il s’agit bien d’un site distinct.`],
     [!cluster.hasPods, 'L’export ne contient aucun pod : seul le control plane est évalué.'],
     [cluster.hasPods && !cluster.form, 'Hypothèse : l’export couvre tous les namespaces.'],
-    [has('no-controller'), 'Des contrôleurs manquent dans l’export : leurs applications sont déduites des pods.'],
-    [has('no-volume'), 'Des PV ou des PVC manquent dans l’export : leurs applications ne sont pas évaluées.'],
+    [
+      someWorkloadHas('no-controller'),
+      'Des contrôleurs manquent dans l’export : leurs applications sont déduites des pods.',
+    ],
+    [
+      someWorkloadHas('no-volume'),
+      'Des PV ou des PVC manquent dans l’export : leurs applications ne sont pas évaluées.',
+    ],
     [!answers.etcd && etcdMembers(setup).length > 0, 'Hypothèse : etcd tourne sur les nœuds du control plane.'],
     [answers.storageSurvives, 'Selon votre réponse, le stockage partagé survit à la perte de chaque site.'],
     [

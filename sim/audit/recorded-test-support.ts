@@ -18,20 +18,31 @@ export interface RecordedLoss {
 
 /** Takes the recording of a random cluster, which loses site A or host A1. */
 export function toRecordedLoss(dump: string, { plan, statuses }: Recording): RecordedLoss {
+  const [, afterLoss] = statuses
   const hostPrefix = plan.actions[0].action.type === 'lose-site' ? 'A' : 'A1'
   const lostNodes = plan.description.vms.filter(vm => vm.host.startsWith(hostPrefix)).map(vm => vm.name)
-  return { name: plan.name, dump, lostNodes, statuses: statuses[1] }
+  return { name: plan.name, dump, lostNodes, statuses: afterLoss }
 }
 
 export function compareWithRecording({ name, dump, lostNodes, statuses }: RecordedLoss) {
   const answers = { sites: Object.fromEntries(lostNodes.map(node => [node, 'lost'])), storageSurvives: true }
   const { workloads } = auditSite({ cluster: importCluster(readDump(dump)), answers }, 'lost')
   return Object.entries(statuses).map(([workload, status]) => {
-    const line = workloads.find(report => report.name === (report.kind === 'Pod' ? `${workload}-1` : workload))
-    const real = Number(/(\d+) Ready/.exec(status)?.[1] ?? 0)
-    const isFalselySafe = line !== undefined && isSafe(line) && real < line.readyAtEnd!
+    const prediction = workloads.find(report => report.name === (report.kind === 'Pod' ? `${workload}-1` : workload))
+    const realReadyCount = Number(/(\d+) Ready/.exec(status)?.[1] ?? 0)
+    const isFalselySafe = prediction !== undefined && isSafe(prediction) && realReadyCount < prediction.readyAtEnd!
     // `readyAtEnd` and `readyAtBest` are the worst and the best predicted counts.
-    const isInRange = line?.readyAtEnd != null && line.readyAtEnd <= real && real <= line.readyAtBest!
-    return { isInRange, id: `${name}/${workload}`, real, line, matches: line?.readyAtEnd === real, isFalselySafe }
+    const isInRange =
+      prediction?.readyAtEnd != null &&
+      prediction.readyAtEnd <= realReadyCount &&
+      realReadyCount <= prediction.readyAtBest!
+    return {
+      isInRange,
+      id: `${name}/${workload}`,
+      realReadyCount,
+      prediction,
+      matches: prediction?.readyAtEnd === realReadyCount,
+      isFalselySafe,
+    }
   })
 }

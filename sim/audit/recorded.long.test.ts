@@ -23,7 +23,7 @@ it.each(losses)('predicts how the workloads of $name end, and is never optimisti
   const results = compareWithRecording(loss)
   expect(results.length).toBeGreaterThan(0)
   expect(results.filter(result => result.isFalselySafe || !result.isInRange)).toEqual([])
-  expect(results.filter(result => !result.matches).map(result => result.line?.name)).toEqual(
+  expect(results.filter(result => !result.matches).map(result => result.prediction?.name)).toEqual(
     BETTER_THAN_REPORTED[loss.name] ?? [],
   )
 })

@@ -12,15 +12,16 @@ import type { Setup, WorkloadId } from './types.ts'
 import { isSameWorkload } from './wording.ts'
 
 export interface ReplayStep<View = unknown> {
-  /** Time since the loss; -1 before it. */
-  readonly seconds: number
-  /** Virtual time of the view, µs. */
+  /** -1 before the loss. */
+  readonly secondsSinceLoss: number
+  /** Simulated time of the view, µs. */
   readonly at: number
   readonly caption: string
   readonly view: View
 }
 
 export interface Replay {
+  /** The id of the simulator that produced the views, which selects their renderer. */
   readonly world: string
   readonly steps: readonly ReplayStep[]
 }
@@ -32,16 +33,17 @@ const MAX_NODES_DRAWN = 8
 export function replayLoss(setup: Setup, site: string, target?: WorkloadId): Replay {
   const { form, workloads } = setup.cluster
   const isTarget = (workload: WorkloadId) => isSameWorkload(workload, target)
-  const index = workloads.findIndex(isTarget)
-  if (form && target && index < 0) return auditApplications(form, site).find(({ line }) => isTarget(line))!.replay
+  const workloadIndex = workloads.findIndex(isTarget)
+  if (form && target && workloadIndex < 0)
+    return auditApplications(form, site).find(({ report }) => isTarget(report))!.replay
 
   const simulation =
-    index < 0
+    workloadIndex < 0
       ? startSimulation(setup, site, 0)
-      : startSimulation(setup, site, findWorstOrder(setup, site, index), index)
+      : startSimulation(setup, site, findWorstOrder(setup, site, workloadIndex), workloadIndex)
   const { state, kernel } = simulation.engine
   const steps: ReplayStep<PlatformView>[] = []
-  function capture(isLast = false): void {
+  function captureStep(isLast = false): void {
     const clusterView = platform.view(state, kernel)
     const view = {
       ...clusterView,
@@ -50,13 +52,13 @@ export function replayLoss(setup: Setup, site: string, target?: WorkloadId): Rep
       pods: clusterView.pods.filter(({ workload }) => workload === target?.name),
     }
     const caption = describeView(view)
-    const seconds = steps.length === 0 ? -1 : (kernel.now - LOSS_AT) / SECOND
-    if (isLast || seconds <= 0 || caption !== steps.at(-1)?.caption)
-      steps.push({ seconds, at: kernel.now, caption, view })
+    const secondsSinceLoss = steps.length === 0 ? -1 : (kernel.now - LOSS_AT) / SECOND
+    if (isLast || secondsSinceLoss <= 0 || caption !== steps.at(-1)?.caption)
+      steps.push({ secondsSinceLoss, at: kernel.now, caption, view })
   }
-  capture()
-  simulateLoss(simulation, capture)
-  capture(true)
+  captureStep()
+  simulateLoss(simulation, captureStep)
+  captureStep(true)
   const usedNodes = new Set(steps.flatMap(step => step.view.pods.map(pod => pod.node)))
   return { world: platform.id, steps: steps.map(step => ({ ...step, view: keepNodes(step.view, usedNodes) })) }
 }
@@ -86,12 +88,12 @@ function describeView({ controlPlane, workloads, pods, service }: PlatformView):
   const api = controlPlane.answers ? 'L’API répond.' : 'L’API ne répond plus.'
   if (workloads.length === 0) return api
   // `why` is the reason for which a pod is Pending.
-  const waiting = pods.filter(pod => pod.why !== 'none').length
-  const evicted = pods.filter(pod => pod.status === 'Terminating').length
-  const counts = [
+  const pendingCount = pods.filter(pod => pod.why !== 'none').length
+  const evictedCount = pods.filter(pod => pod.status === 'Terminating').length
+  const countTexts = [
     `${plural(workloads[0].alive, 'pod', 'pods')} en service`,
-    evicted > 0 && plural(evicted, 'évincé', 'évincés'),
-    waiting > 0 && `${waiting} en attente`,
+    evictedCount > 0 && plural(evictedCount, 'évincé', 'évincés'),
+    pendingCount > 0 && `${pendingCount} en attente`,
   ]
-  return `${api} ${counts.filter(Boolean).join(', ')}.${service?.failed ? ' Des requêtes échouent.' : ''}`
+  return `${api} ${countTexts.filter(Boolean).join(', ')}.${service?.failed ? ' Des requêtes échouent.' : ''}`
 }

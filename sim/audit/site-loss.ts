@@ -17,6 +17,9 @@ const SAMPLE_PERIOD = 10 * SECOND
 const QUIET_PERIOD = 240 * SECOND
 const MAX_DURATION = 4 * 3_600 * SECOND
 const SMALL_CLUSTER_PODS = 300
+const ORDER_COUNTS = { smallCluster: 12, largeCluster: 2 }
+const FIRST_SHUFFLED_ORDER = 2
+const FIRST_ORDER_WITH_RANDOM_NODES = 8
 
 export interface SiteLossSimulation {
   readonly engine: Engine<PlatformState>
@@ -25,26 +28,26 @@ export interface SiteLossSimulation {
   readonly workloadIndexes: readonly number[]
 }
 
-/** Counts of serving pods. Times are seconds after the loss. */
+/** Counts of one workload's serving pods. `settledSeconds` is the time from the loss to their last change. */
 export interface ServingPodStats {
-  readonly before: number
-  readonly afterLoss: number
-  atEnd: number
+  readonly servingBefore: number
+  readonly servingAfterLoss: number
+  servingAtEnd: number
   outageSeconds: number
   settledSeconds: number
 }
 
-/** Kubernetes is not deterministic, so each loss is played in several orders; fewer in a large cluster. */
+/** Kubernetes is not deterministic, so each loss is played in several eviction orders. */
 export function countEvictionOrders({ cluster }: Setup): number {
-  const pods = cluster.workloads.reduce((sum, { desired }) => sum + desired, 0)
-  return pods <= SMALL_CLUSTER_PODS ? 12 : 2
+  const podCount = cluster.workloads.reduce((sum, { desired }) => sum + desired, 0)
+  return podCount <= SMALL_CLUSTER_PODS ? ORDER_COUNTS.smallCluster : ORDER_COUNTS.largeCluster
 }
 
 /**
  * Builds the cluster and runs it up to the loss.
  * @param order 0 keeps the dump's order of nodes and workloads, 1 reverses it, and others shuffle it. It also selects
  *   the outcome of the model's two eviction races.
- * @param workloadWithTraffic the index of a workload that gets users, for the scene
+ * @param workloadWithTraffic the index of a workload that gets user traffic, for the report's animation
  */
 export function startSimulation(
   setup: Setup,
@@ -53,25 +56,30 @@ export function startSimulation(
   workloadWithTraffic?: number,
 ): SiteLossSimulation {
   const { cluster } = setup
-  const { description: infrastructure, preparation } = describeInfrastructure(setup, site)
+  const { description: infrastructure, initialActions } = describeInfrastructure(setup, site)
   const random = streamOf(createRandom(order), 'audit')
   function reorder<T>(items: readonly T[]): T[] {
-    const ranked = items.map((item, i) => ({ item, rank: order < 2 ? -order * i : randomInt(random, 1_000_000) }))
+    const ranked = items.map((item, i) => ({
+      item,
+      rank: order < FIRST_SHUFFLED_ORDER ? -order * i : randomInt(random, 1_000_000),
+    }))
     return ranked.sort((a, b) => a.rank - b.rank).map(({ item }) => item)
   }
-  const survivors = cluster.nodes.filter(node => siteOfNode(setup, node) !== site)
-  const servedName = workloadWithTraffic === undefined ? undefined : cluster.workloads[workloadWithTraffic].name
+  const survivingNodes = cluster.nodes.filter(node => siteOfNode(setup, node) !== site)
+  const serviceName = workloadWithTraffic === undefined ? undefined : cluster.workloads[workloadWithTraffic].name
   const models = [...cluster.workloads.map(({ model }) => adaptWorkload(setup, site, model)), ...cluster.otherPods].map(
     (model, i) => {
       const { name, on = [] } = model
       // `on` and `prefer`: current and preferred nodes. Scoring is simplified, so the last orders add random ones.
-      const choices =
-        order >= 8 && survivors.length > 0 ? on.map(() => survivors[randomInt(random, survivors.length)].name) : []
+      const randomNodes =
+        order >= FIRST_ORDER_WITH_RANDOM_NODES && survivingNodes.length > 0
+          ? on.map(() => survivingNodes[randomInt(random, survivingNodes.length)].name)
+          : []
       // A service finds its workload by name, whatever the namespace.
       return {
         ...model,
-        name: name === servedName && i !== workloadWithTraffic ? `${name}/${i}` : name,
-        prefer: [...on, ...choices],
+        name: name === serviceName && i !== workloadWithTraffic ? `${name}/${i}` : name,
+        prefer: [...on, ...randomNodes],
         evictionInterval: order % 4 >= 2 ? SECOND / 2 : 0,
       }
     },
@@ -88,10 +96,10 @@ export function startSimulation(
     },
     workloads,
     database: cluster.database,
-    service: servedName ? { name: servedName, workload: servedName, rate: 100, capacity: 1_000 } : undefined,
+    service: serviceName ? { name: serviceName, workload: serviceName, rate: 100, capacity: 1_000 } : undefined,
   }
   const engine = createEngine(platform, description, { seed: 1 })
-  for (const action of preparation) platform.act(engine.state, engine.kernel, action)
+  for (const action of initialActions) platform.act(engine.state, engine.kernel, action)
   runUntil(engine, LOSS_AT)
   const positions = new Map(workloads.map((model, i) => [model, i]))
   return { engine, site, workloadIndexes: cluster.workloads.map((_, i) => positions.get(models[i])!) }
@@ -100,21 +108,21 @@ export function startSimulation(
 /** Loses the site and runs, with no human action, until nothing more can change. */
 export function simulateLoss(simulation: SiteLossSimulation, onSample?: () => void): ServingPodStats[] {
   const { state, kernel } = simulation.engine
-  const before = countServing(simulation)
+  const servingBefore = countServing(simulation)
   platform.act(state, kernel, { type: 'lose-site', site: simulation.site })
-  const podStats = countServing(simulation).map((afterLoss, i) => ({
-    before: before[i],
-    afterLoss,
-    atEnd: afterLoss,
+  const podStats = countServing(simulation).map((servingAfterLoss, i) => ({
+    servingBefore: servingBefore[i],
+    servingAfterLoss,
+    servingAtEnd: servingAfterLoss,
     outageSeconds: 0,
     settledSeconds: 0,
   }))
   onSample?.()
   runUntilSettled(simulation, counts => {
     for (const [i, stats] of podStats.entries()) {
-      if (stats.atEnd === 0) stats.outageSeconds += SAMPLE_PERIOD / SECOND
-      if (stats.atEnd !== counts[i]) stats.settledSeconds = (kernel.now - LOSS_AT) / SECOND
-      stats.atEnd = counts[i]
+      if (stats.servingAtEnd === 0) stats.outageSeconds += SAMPLE_PERIOD / SECOND
+      if (stats.servingAtEnd !== counts[i]) stats.settledSeconds = (kernel.now - LOSS_AT) / SECOND
+      stats.servingAtEnd = counts[i]
     }
     onSample?.()
   })
@@ -129,9 +137,8 @@ export function simulateFencing(simulation: SiteLossSimulation): number[] {
   return countServing(simulation)
 }
 
-/** Sorts the worst measure first. */
 export const compareWorstFirst = (a: ServingPodStats, b: ServingPodStats) =>
-  a.atEnd - b.atEnd || b.outageSeconds - a.outageSeconds || b.settledSeconds - a.settledSeconds
+  a.servingAtEnd - b.servingAtEnd || b.outageSeconds - a.outageSeconds || b.settledSeconds - a.settledSeconds
 
 function adaptWorkload(setup: Setup, site: string, model: WorkloadDescription): WorkloadDescription {
   const { nodes, database } = setup.cluster
@@ -157,12 +164,12 @@ function adaptWorkload(setup: Setup, site: string, model: WorkloadDescription): 
 function runUntilSettled(simulation: SiteLossSimulation, onSample?: (counts: readonly number[]) => void): void {
   const { state, kernel } = simulation.engine
   const deadline = kernel.now + MAX_DURATION
-  let previous = countServing(simulation)
-  for (let activeAt = kernel.now; kernel.now < Math.min(deadline, activeAt + QUIET_PERIOD);) {
+  let previousCounts = countServing(simulation)
+  for (let lastActivityAt = kernel.now; kernel.now < Math.min(deadline, lastActivityAt + QUIET_PERIOD);) {
     runUntil(simulation.engine, kernel.now + SAMPLE_PERIOD)
     const counts = countServing(simulation)
-    if (isEvicting(state) || counts.some((count, i) => count !== previous[i])) activeAt = kernel.now
-    previous = counts
+    if (isEvicting(state) || counts.some((count, i) => count !== previousCounts[i])) lastActivityAt = kernel.now
+    previousCounts = counts
     onSample?.(counts)
   }
 }

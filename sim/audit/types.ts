@@ -12,7 +12,7 @@ export interface ClusterNode {
   readonly ready: boolean
   readonly runsApiServer: boolean
   readonly runsEtcd: boolean
-  readonly fields: NodeFields
+  readonly nodeFields: NodeFields
 }
 
 export interface WorkloadId {
@@ -24,8 +24,9 @@ export interface WorkloadId {
 export interface Workload extends WorkloadId {
   readonly desired: number
   readonly priority: number
-  /** `on` lists the nodes of the pods that are ready in the dump. */
+  /** The simulator's description of it. `on` lists the nodes of the pods that are ready in the dump. */
   readonly model: WorkloadDescription & { readonly on: readonly string[] }
+  /** What the simulator does not model about it. */
   readonly caveats: readonly Caveat[]
   /** The node affinity of each of its volumes that has one. */
   readonly volumeAffinities: readonly NodeSelector[]
@@ -36,7 +37,8 @@ export interface Cluster {
   readonly workloads: readonly Workload[]
   /** Pods that take room but count for no workload: unready, terminating, or part of the control plane. */
   readonly otherPods: readonly WorkloadDescription[]
-  readonly minor?: number
+  /** The Kubernetes version, such as 34 for 1.34. */
+  readonly minorVersion?: number
   readonly hasPods: boolean
   readonly hasUnreadyControlPlanePod: boolean
   readonly database?: DatabaseDescription
@@ -56,14 +58,17 @@ export interface Answers {
   readonly storageSurvives?: boolean
 }
 
+/** What-if changes: control planes in three zones, failover of their VMs, or `nodeTaintsPolicy: Honor`. */
 export type Fix = 'third-zone' | 'failover' | 'honor'
 
+/** Everything that an audit takes as input. */
 export interface Setup {
   readonly cluster: Cluster
   readonly answers: Answers
   readonly fixes?: readonly Fix[]
 }
 
+/** `manual` waits for a person. `conditional` survives in the simulation, but has caveats. */
 export type Outcome = 'down' | 'manual' | 'degraded' | 'unknown' | 'conditional' | 'recovers' | 'serving'
 
 export interface WorkloadReport extends WorkloadId {
@@ -83,6 +88,7 @@ export interface WorkloadReport extends WorkloadId {
   readonly reason: string
 }
 
+/** The result of losing one site. */
 export interface ZoneReport {
   readonly zone: string
   readonly api: 'up' | 'down' | 'unknown'

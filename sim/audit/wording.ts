@@ -23,13 +23,14 @@ export const isSameWorkload = (a: WorkloadId, b?: WorkloadId) =>
   a.namespace === b?.namespace && a.kind === b.kind && a.name === b.name
 
 export function durationText(seconds: number): string {
-  const [minutes, rest] = [Math.floor(seconds / 60), seconds % 60]
-  if (minutes === 0) return `${rest} s`
-  return rest === 0 ? `${minutes} min` : `${minutes} min ${rest} s`
+  const [minutes, remainingSeconds] = [Math.floor(seconds / 60), seconds % 60]
+  if (minutes === 0) return `${remainingSeconds} s`
+  return remainingSeconds === 0 ? `${minutes} min` : `${minutes} min ${remainingSeconds} s`
 }
 
 export function headlineOf({ survives, zones }: Report): string {
-  const hasOutcome = (outcome: Outcome) => zones.some(zone => zone.workloads.some(line => line.outcome === outcome))
+  const hasOutcome = (outcome: Outcome) =>
+    zones.some(zone => zone.workloads.some(workload => workload.outcome === outcome))
   if (survives && hasOutcome('recovers')) return 'Ce cluster se remet seul de la perte d’un site, après une coupure.'
   if (survives) return 'Ce cluster survit à la perte d’un site.'
   if (zones[0]?.api === 'down') return `Ce cluster ne survit pas à la perte du site ${zones[0].zone}.`
@@ -38,7 +39,7 @@ export function headlineOf({ survives, zones }: Report): string {
   return 'Il reste des points à vérifier avant de conclure.'
 }
 
-export function cutText({ zone, apiZones }: CutReport): string {
+export function isolationText({ zone, apiZones }: CutReport): string {
   const subject = `Lien coupé entre ${zone} et le reste`
   if (apiZones === null) return `${subject} : non évalué.`
   if (apiZones.length === 0) return `${subject} : aucun côté ne garde l’API.`
@@ -48,30 +49,34 @@ export function cutText({ zone, apiZones }: CutReport): string {
 export const countsText = ({ readyAfterLoss, readyAtEnd, desired }: WorkloadReport) =>
   readyAtEnd === null ? '' : `En marche : ${readyAfterLoss}/${desired} à la panne, ${readyAtEnd}/${desired} à la fin`
 
-export const sortWorstFirst = (lines: readonly WorkloadReport[]) =>
-  lines.toSorted((a, b) => OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome))
+export const sortWorstFirst = (reports: readonly WorkloadReport[]) =>
+  reports.toSorted((a, b) => OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome))
 
-/** Groups are in the order of their worst line. */
+/** Groups are in the order of their worst outcome. */
 export function groupByCause(workloads: readonly WorkloadReport[]) {
   const sorted = sortWorstFirst(workloads)
-  const causes = [...new Set(sorted.map(line => line.cause))]
-  return causes.map(cause => ({ cause, ...CAUSES[cause], lines: sorted.filter(line => line.cause === cause) }))
+  const causes = [...new Set(sorted.map(workload => workload.cause))]
+  return causes.map(cause => ({
+    cause,
+    ...CAUSES[cause],
+    reports: sorted.filter(workload => workload.cause === cause),
+  }))
 }
 
 /** The causes that have a remedy, across all sites, each with a few of its workloads. A lost API comes first. */
 export function listPriorities({ zones }: Report) {
-  const lines = sortWorstFirst(zones.flatMap(zone => zone.workloads))
-  const first = zones.some(zone => zone.api === 'down') ? (['api'] as const) : []
-  return [...new Set([...first, ...lines.map(line => line.cause)])]
+  const reports = sortWorstFirst(zones.flatMap(zone => zone.workloads))
+  const apiCause = zones.some(zone => zone.api === 'down') ? (['api'] as const) : []
+  return [...new Set([...apiCause, ...reports.map(workload => workload.cause)])]
     .filter(cause => CAUSES[cause].remedy)
     .map(cause => {
-      const names = [...new Set(lines.filter(line => line.cause === cause).map(line => line.name))]
+      const names = [...new Set(reports.filter(workload => workload.cause === cause).map(workload => workload.name))]
       return { ...CAUSES[cause], names: names.slice(0, 3).join(', ') + (names.length > 3 ? '…' : '') }
     })
 }
 
 export function formatReport(report: Report): string {
-  const sections = [[headlineOf(report)], ...report.zones.map(formatZone), report.cuts.map(cutText), report.notes]
+  const sections = [[headlineOf(report)], ...report.zones.map(formatZone), report.cuts.map(isolationText), report.notes]
   return `${sections
     .filter(lines => lines.length > 0)
     .map(lines => lines.join('\n'))
@@ -81,11 +86,11 @@ export function formatReport(report: Report): string {
 function formatZone({ zone, api, apiReason, workloads }: ZoneReport): string[] {
   return [
     `Perte du site ${zone}. ${API_LABELS[api]}. ${apiReason}`,
-    ...groupByCause(workloads).flatMap(({ title, remedy, slide, lines }) => [
+    ...groupByCause(workloads).flatMap(({ title, remedy, slide, reports }) => [
       `  ${[`${title}.`, remedy, slide && `(diapositive /${slide})`].filter(Boolean).join(' ')}`,
-      ...lines.flatMap(line => [
-        `    [${OUTCOME_LABELS[line.outcome]}] ${line.kind} ${line.namespace}/${line.name}  ${countsText(line)}`,
-        `      ${line.reason}`,
+      ...reports.flatMap(workload => [
+        `    [${OUTCOME_LABELS[workload.outcome]}] ${workload.kind} ${workload.namespace}/${workload.name}  ${countsText(workload)}`,
+        `      ${workload.reason}`,
       ]),
     ]),
   ]

@@ -8,16 +8,19 @@ import KubeTable from './KubeTable.vue'
 const { view } = defineProps<{ view: PlatformView }>()
 const TITLE = 'kubectl get events'
 const HEADINGS = ['LAST SEEN', 'TYPE']
-const UNDER = ['REASON OBJECT', 'MESSAGE']
-const seen = (e: EventView) =>
+const EXTRA_HEADINGS = ['REASON OBJECT', 'MESSAGE']
+/** `first` and `last` are the ages of the first and last occurrences, µs. */
+const lastSeenText = (e: EventView) =>
   e.count > 1 ? `${ageText(e.last)} (x${e.count} over ${ageText(e.first)})` : ageText(e.last)
 const rows = computed(() =>
-  view.events
-    .toReversed()
-    .map(e => ({ cells: [seen(e), e.type], lines: [`${e.reason} ${e.object}`, e.message], odd: e.type === 'Warning' })),
+  view.events.toReversed().map(e => ({
+    cells: [lastSeenText(e), e.type],
+    extraLines: [`${e.reason} ${e.object}`, e.message],
+    isAbnormal: e.type === 'Warning',
+  })),
 )
 </script>
 
 <template>
-  <KubeTable :view="view" :title="TITLE" :headings="HEADINGS" :under="UNDER" :rows="rows" />
+  <KubeTable :view="view" :title="TITLE" :headings="HEADINGS" :extra-headings="EXTRA_HEADINGS" :rows="rows" />
 </template>

@@ -5,7 +5,7 @@ import Panel from '../Panel.vue'
 import { countText, percentText, secondsText } from '../../scene/platform/labels.ts'
 
 defineProps<{ view: PlatformView }>()
-const KINDS = {
+const RECOVERY_LABELS = {
   restart: 'redémarrage à froid',
   replica: 'réplique',
   backup: 'sauvegarde',
@@ -27,7 +27,7 @@ const KINDS = {
     <div v-if="view.recoveries.length === 0">Aucune.</div>
     <dl v-for="(r, i) in view.recoveries" :key="i">
       <dt>{{ r.vm }}</dt>
-      <dd>{{ KINDS[r.kind] }}</dd>
+      <dd>{{ RECOVERY_LABELS[r.kind] }}</dd>
       <dt>RPO</dt>
       <dd>{{ secondsText(r.rpo) }}</dd>
       <dt>RTO</dt>

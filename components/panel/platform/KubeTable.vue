@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
  * A kubectl-style table. Long columns go on extra lines below their row, and the `-o wide` column is hidden when space
- * is short. An `odd` row is abnormal, and highlighted. `controlPlane.answers` is false while the API server is down.
+ * is short. An abnormal row is highlighted. `controlPlane.answers` is false while the API server is down.
  */
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import Panel from '../Panel.vue'
@@ -11,14 +11,17 @@ defineProps<{
   view: PlatformView
   title: string
   headings: readonly string[]
-  /** Headings of the `lines` under each row. */
-  under?: readonly string[]
+  /** Headings of the `extraLines` under each row. */
+  extraHeadings?: readonly string[]
   /** The last column is one of `-o wide`. */
   wide?: boolean
-  rows: readonly { readonly cells: readonly string[]; readonly lines?: readonly string[]; readonly odd: boolean }[]
+  rows: readonly {
+    readonly cells: readonly string[]
+    readonly extraLines?: readonly string[]
+    readonly isAbnormal: boolean
+  }[]
 }>()
-/** kubectl's message for an empty list. */
-const NONE = 'No resources found in default namespace.'
+const EMPTY_LIST_MESSAGE = 'No resources found in default namespace.'
 </script>
 
 <template>
@@ -33,20 +36,20 @@ const NONE = 'No resources found in default namespace.'
           <tr>
             <th v-for="h in headings" :key="h" scope="col">{{ h }}</th>
           </tr>
-          <tr v-for="h in under" :key="h">
+          <tr v-for="h in extraHeadings" :key="h">
             <th class="line" scope="col" :colspan="headings.length">{{ h }}</th>
           </tr>
         </thead>
-        <tbody v-for="(row, i) in rows" :key="i" :class="{ odd: row.odd }">
+        <tbody v-for="(row, i) in rows" :key="i" :class="{ odd: row.isAbnormal }">
           <tr>
             <td v-for="(cell, k) in row.cells" :key="k">{{ cell }}</td>
           </tr>
-          <tr v-for="line in row.lines" :key="line">
+          <tr v-for="line in row.extraLines" :key="line">
             <td class="line" :colspan="headings.length">{{ line }}</td>
           </tr>
         </tbody>
       </table>
-      <p v-if="rows.length === 0" lang="en">{{ NONE }}</p>
+      <p v-if="rows.length === 0" lang="en">{{ EMPTY_LIST_MESSAGE }}</p>
     </ScrollArea>
   </Panel>
 </template>

@@ -10,7 +10,7 @@ const nodes = computed(() =>
 )
 const TITLE = 'kubectl get nodes'
 const HEADINGS = ['NAME', 'STATUS', 'READY']
-const UNDER = ['REASON']
+const EXTRA_HEADINGS = ['REASON']
 </script>
 
 <template>
@@ -18,12 +18,12 @@ const UNDER = ['REASON']
     :view="view"
     :title="TITLE"
     :headings="HEADINGS"
-    :under="UNDER"
+    :extra-headings="EXTRA_HEADINGS"
     :rows="
       nodes.map(n => ({
         cells: [n.name, n.ready ? 'Ready' : 'NotReady', n.condition.status],
-        lines: [n.condition.reason],
-        odd: !n.ready,
+        extraLines: [n.condition.reason],
+        isAbnormal: !n.ready,
       }))
     "
   />

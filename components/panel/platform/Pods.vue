@@ -7,16 +7,18 @@ import KubeTable from './KubeTable.vue'
 
 const { view } = defineProps<{ view: PlatformView }>()
 const HEADINGS = ['NAME', 'READY', 'STATUS', 'NODE']
-const dead = computed(() => view.pods.filter(isStaleRunning).length)
+const deadPodCount = computed(() => view.pods.filter(isStaleRunning).length)
 const rows = computed(() =>
-  view.pods.map(p => ({ cells: [p.name, p.ready, p.status, p.node || '<none>'], odd: isStaleRunning(p) })),
+  view.pods.map(p => ({ cells: [p.name, p.ready, p.status, p.node || '<none>'], isAbnormal: isStaleRunning(p) })),
 )
 </script>
 
 <template>
   <KubeTable :view="view" title="Pods, vus par l’API" :headings="HEADINGS" :rows="rows" wide>
-    <div v-if="dead" class="note">
-      {{ dead > 1 ? `${dead} pods « Running » ne tournent plus.` : '1 pod « Running » ne tourne plus.' }}
+    <div v-if="deadPodCount" class="note">
+      {{
+        deadPodCount > 1 ? `${deadPodCount} pods « Running » ne tournent plus.` : '1 pod « Running » ne tourne plus.'
+      }}
     </div>
   </KubeTable>
 </template>

@@ -8,36 +8,36 @@ import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import type { Frame } from '../../../sim/run/run.ts'
 import { useTimeline } from '../../../composables/run/useTimeline.ts'
 import type { Stage } from '../../../composables/run/useStage.ts'
-import { recoveryOf, stripOf } from './recovery.ts'
+import { recoveryTimesOf, layOutStrip } from './recovery.ts'
 
 const { frame, stage } = defineProps<{ frame: Frame<PlatformView>; stage: Stage<PlatformView> }>()
 
 const timeline = useTimeline(stage)
-const cues = computed(() => timeline.value?.cues.map(({ at }) => at) ?? [frame.at])
-const strip = computed(() => stripOf(recoveryOf(frame.view, frame.at), frame.at, cues.value))
-const left = (share: number) => ({ left: `${100 * share}%` })
-const between = ({ from, to }: { from: number; to: number }) => ({
+const cueTimes = computed(() => timeline.value?.cues.map(({ at }) => at) ?? [frame.at])
+const strip = computed(() => layOutStrip(recoveryTimesOf(frame.view, frame.at), frame.at, cueTimes.value))
+const markStyle = (position: number) => ({ left: `${100 * position}%` })
+const rangeStyle = ({ from, to }: { from: number; to: number }) => ({
   left: `${100 * from}%`,
   width: `${100 * (to - from)}%`,
 })
-const spoken = computed(() =>
-  [...strip.value.marks.map(m => m.text), ...strip.value.stretches.map(s => s.text)].join(' ; '),
+const accessibleText = computed(() =>
+  [...strip.value.marks.map(m => m.text), ...strip.value.spans.map(s => s.text)].join(' ; '),
 )
 </script>
 
 <template>
-  <div class="recovery-strip" role="img" :aria-label="spoken">
+  <div class="recovery-strip" role="img" :aria-label="accessibleText">
     <span
-      v-for="part in strip.parts"
-      :key="`${part.id}${part.from}`"
+      v-for="segment in strip.segments"
+      :key="`${segment.id}${segment.from}`"
       class="part"
-      :class="part.id"
-      :style="between(part)"
+      :class="segment.id"
+      :style="rangeStyle(segment)"
     />
-    <span v-for="mark in strip.marks" :key="mark.id" class="mark" :class="mark.id" :style="left(mark.share)"
+    <span v-for="mark in strip.marks" :key="mark.id" class="mark" :class="mark.id" :style="markStyle(mark.position)"
       ><b>{{ mark.text }}</b></span
     >
-    <span v-for="s in strip.stretches" :key="s.id" class="stretch" :class="s.id" :style="between(s)"
+    <span v-for="s in strip.spans" :key="s.id" class="stretch" :class="s.id" :style="rangeStyle(s)"
       ><b>{{ s.text }}</b></span
     >
   </div>

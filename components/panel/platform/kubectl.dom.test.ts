@@ -10,6 +10,7 @@ import { ageText } from './kubectl.ts'
 import Nodes from './Nodes.vue'
 import Pods from './Pods.vue'
 
+/** The cluster at a scenario's nth caption (cue), from 0. */
 function viewAt(id: string, cue: number): PlatformView {
   const run = openRun(
     platform,
@@ -18,7 +19,7 @@ function viewAt(id: string, cue: number): PlatformView {
   playStory(run)
   return frameAt<PlatformView>(run, run.cues[cue].at).view
 }
-const cells = (component: typeof Pods | typeof Nodes | typeof Events, view: PlatformView) =>
+const renderCells = (component: typeof Pods | typeof Nodes | typeof Events, view: PlatformView) =>
   mount(component, { props: { view } })
     .findAll('tbody tr')
     .map(row => row.findAll('td').map(cell => cell.text()))
@@ -33,20 +34,20 @@ it.each([
   [10_800, '3h'],
   [12_660, '3h31m'],
   [29_000, '8h'],
-])('%i s is written %s', (seconds, text) => {
+])('an age of %i s is written %s', (seconds, text) => {
   expect(ageText(seconds * 1_000_000)).toBe(text)
 })
 
 it('shows an unreachable node as NotReady with condition Unknown, and its pods as Running 1/1', () => {
   const view = viewAt('site-loss', 2)
-  expect(cells(Nodes, view).slice(0, 2)).toEqual([['cp1', 'NotReady', 'Unknown'], ['NodeStatusUnknown']])
-  expect(cells(Nodes, view).slice(14, 16)).toEqual([['n5', 'Ready', 'True'], ['KubeletReady']])
-  expect(cells(Pods, view)[0]).toEqual(['vitrine-1', '1/1', 'Running', 'n3'])
+  expect(renderCells(Nodes, view).slice(0, 2)).toEqual([['cp1', 'NotReady', 'Unknown'], ['NodeStatusUnknown']])
+  expect(renderCells(Nodes, view).slice(14, 16)).toEqual([['n5', 'Ready', 'True'], ['KubeletReady']])
+  expect(renderCells(Pods, view)[0]).toEqual(['vitrine-1', '1/1', 'Running', 'n3'])
   expect(mount(Pods, { props: { view } }).text()).toContain('4 pods')
 })
 
 it('events come newest first, with type, reason, object and the scheduler’s message', () => {
-  const rows = cells(Events, viewAt('spread-trap', 2))
+  const rows = renderCells(Events, viewAt('spread-trap', 2))
   expect(rows[0].slice(1)).toEqual(['Warning'])
   expect(rows[1]).toEqual(['FailedScheduling pod/web-6'])
   expect(rows[2]).toEqual([

@@ -7,7 +7,7 @@ import { scenarios } from '../../../sim/catalogue/platform/index.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import { platform } from '../../../sim/worlds/platform/world.ts'
 import { frameAt, openRun, playStory } from '../../../sim/run/run.ts'
-import { recoveryOf, stripOf } from './recovery.ts'
+import { recoveryTimesOf, layOutStrip } from './recovery.ts'
 
 const withPlainSpaces = (text: string) => text.replaceAll(/[\u00A0\u202F]/g, ' ')
 
@@ -18,10 +18,10 @@ function stripsOf(id: string) {
   )
   playStory(run)
   const cues = run.cues.map(({ at }) => at)
-  return cues.map(at => stripOf(recoveryOf(frameAt<PlatformView>(run, at).view, at), at, cues))
+  return cues.map(at => layOutStrip(recoveryTimesOf(frameAt<PlatformView>(run, at).view, at), at, cues))
 }
-const textsOf = ({ marks, stretches }: ReturnType<typeof stripOf>) =>
-  [...marks, ...stretches].map(m => withPlainSpaces(m.text))
+const textsOf = ({ marks, spans }: ReturnType<typeof layOutStrip>) =>
+  [...marks, ...spans].map(m => withPlainSpaces(m.text))
 
 describe.each([
   [
@@ -47,18 +47,18 @@ describe.each([
   })
 
   it('fills the width without gaps, and aligns spans with marks', () => {
-    for (const { parts, stretches, marks } of strips) {
-      expect(parts[0].from).toBe(0)
-      expect(parts.at(-1)?.to).toBe(1)
-      for (const [i, part] of parts.slice(1).entries()) expect(part.from).toBe(parts[i].to)
-      for (const s of stretches) expect([s.from, s.to].every(end => marks.some(m => m.share === end))).toBe(true)
+    for (const { segments, spans, marks } of strips) {
+      expect(segments[0].from).toBe(0)
+      expect(segments.at(-1)?.to).toBe(1)
+      for (const [i, segment] of segments.slice(1).entries()) expect(segment.from).toBe(segments[i].to)
+      for (const s of spans) expect([s.from, s.to].every(end => marks.some(m => m.position === end))).toBe(true)
     }
   })
 
   it('does not move existing marks on later clicks', () => {
-    const [, lost, back] = strips
-    expect(back.marks.slice(0, 2)).toEqual(lost.marks)
-    expect(back.stretches[0]).toEqual(lost.stretches[0])
+    const [, afterLoss, afterRecovery] = strips
+    expect(afterRecovery.marks.slice(0, 2)).toEqual(afterLoss.marks)
+    expect(afterRecovery.spans[0]).toEqual(afterLoss.spans[0])
   })
 })
 
@@ -69,6 +69,6 @@ it('shows no RPO when the VM has no copy', () => {
   )
   playStory(run)
   const at = run.cues[1].at
-  expect(recoveryOf(frameAt<PlatformView>(run, at).view, at)).toMatchObject({ copied: null, back: null })
-  expect(stripOf(recoveryOf(frameAt<PlatformView>(run, at).view, at), at, [0, at]).stretches).toEqual([])
+  expect(recoveryTimesOf(frameAt<PlatformView>(run, at).view, at)).toMatchObject({ copiedAt: null, recoveredAt: null })
+  expect(layOutStrip(recoveryTimesOf(frameAt<PlatformView>(run, at).view, at), at, [0, at]).spans).toEqual([])
 })

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Draws the traffic of the Kubernetes platform scene: customer requests, database calls and VM disk replication. */
 import { computed } from 'vue'
-import { TRANSFER } from '../../../sim/worlds/platform/constants.ts'
+import { TRANSFER_ANIMATION } from '../../../sim/worlds/platform/constants.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import { centreOf, linkName, pathThrough, pointAlong } from '../kit/layout.ts'
 import { inkOf } from '../kit/tones.ts'
@@ -12,25 +12,26 @@ import KitArrow from '../kit/KitArrow.vue'
 import KitChip from '../kit/KitChip.vue'
 import KitMessage from '../kit/KitMessage.vue'
 
-const { view, at, layout, arrows, playing } = defineProps<{
+const { view, at, layout, showsArrows, isPlaying } = defineProps<{
   view: PlatformView
+  /** Simulated time, µs. */
   at: number
   layout: PlatformLayout
   /** The sites are side by side and their pods in one row, which leaves a clear path to each. */
-  arrows: boolean
-  playing: boolean
+  showsArrows: boolean
+  isPlaying: boolean
 }>()
 
 const DOT_SPACING = 26
-/** Virtual time for a dot to reach the next one's place, µs. */
-const DOT_PERIOD = 1_700_000
+/** Simulated time for a dot to reach the next one's place. */
+const DOT_PERIOD_MICROS = 1_700_000
 
 /** One route per endpoint. Those to pods would clutter a still picture, so they show only during playback. */
 const routes = stable(() =>
-  (arrows ? (view.service?.endpoints ?? []) : [])
+  (showsArrows ? (view.service?.endpoints ?? []) : [])
     .flatMap(({ name, alive }) => {
       const vm = view.vms.find(each => each.name === name && each.role === 'app')
-      const box = vm ? vmBox(layout, name, vm.site) : playing ? podBox(layout, name) : undefined
+      const box = vm ? vmBox(layout, name, vm.site) : isPlaying ? podBox(layout, name) : undefined
       if (!box || (!alive && view.service!.failed === 0)) return []
       const [from, to, y] = [centreOf(layout.result).x, centreOf(box).x, layout.footer.y - 12]
       const path = pathThrough([
@@ -45,10 +46,10 @@ const routes = stable(() =>
 )
 
 /** From the nearest caller on another site to the database's primary. */
-const call = computed(() => {
-  const target = arrows ? podBox(layout, view.primary) : undefined
+const databaseCall = computed(() => {
+  const target = showsArrows ? podBox(layout, view.primary) : undefined
   if (!target) return null
-  const [caller] = layout.places
+  const [caller] = layout.siteLayouts
     .filter(({ pods }) => !pods.some(pod => pod.name === view.primary))
     .flatMap(({ pods }) => pods.filter(pod => view.service?.endpoints.some(({ name }) => name === pod.name)))
     .sort((a, b) => Math.abs(a.box.x - target.x) - Math.abs(b.box.x - target.x))
@@ -64,14 +65,14 @@ const call = computed(() => {
   }
 })
 
-const copies = computed(() =>
-  layout.places.flatMap(({ site, storage }) =>
+const copiesInTransit = computed(() =>
+  layout.siteLayouts.flatMap(({ site, storage }) =>
     storage.flatMap(item => {
       if (item.kind !== 'copies') return []
       const vm = view.vms.find(({ name }) => name === item.vm)!
       const { takenAt } = vm.copies.find(({ kind }) => kind === item.copy)!
       const [from, link] = [vmBox(layout, vm.name, vm.site), layout.links[linkName({ from: vm.site, to: site })]]
-      const progress = (at - takenAt) / TRANSFER.span
+      const progress = (at - takenAt) / TRANSFER_ANIMATION.span
       if (!from || !link || takenAt === 0 || progress >= 1) return []
       return [pointAlong([centreOf(from), ...link.points, centreOf(item.box)], progress)]
     }),
@@ -86,20 +87,25 @@ const copies = computed(() =>
       stroke-width="11"
       stroke-linecap="round"
       :stroke-dasharray="`0 ${DOT_SPACING}`"
-      :stroke-dashoffset="DOT_SPACING * (1 - ((at / DOT_PERIOD) % 1))"
+      :stroke-dashoffset="DOT_SPACING * (1 - ((at / DOT_PERIOD_MICROS) % 1))"
     >
       <path v-for="({ path, alive }, i) in routes" :key="i" :d="path" :stroke="inkOf(alive ? 'good' : 'bad')" />
     </g>
     <g
-      v-if="call"
+      v-if="databaseCall"
       class="service"
-      :class="{ dead: call.dead }"
+      :class="{ dead: databaseCall.dead }"
       role="img"
-      :aria-label="`Service : vise ${view.primary}${call.dead ? ', qui est mort' : ''}`"
+      :aria-label="`Service : vise ${view.primary}${databaseCall.dead ? ', qui est mort' : ''}`"
     >
-      <KitArrow :points="call.points" :tone="call.dead ? 'bad' : 'ink'" :dashed="call.dead" />
-      <KitChip text="Service" v-bind="pointAlong(call.points, 0.55)" :tone="call.dead ? 'bad' : 'ink'" round />
+      <KitArrow :points="databaseCall.points" :tone="databaseCall.dead ? 'bad' : 'ink'" :dashed="databaseCall.dead" />
+      <KitChip
+        text="Service"
+        v-bind="pointAlong(databaseCall.points, 0.55)"
+        :tone="databaseCall.dead ? 'bad' : 'ink'"
+        round
+      />
     </g>
-    <KitMessage v-for="(point, i) in copies" :key="i" v-bind="point" icon="hard-drive" />
+    <KitMessage v-for="(point, i) in copiesInTransit" :key="i" v-bind="point" icon="hard-drive" />
   </g>
 </template>

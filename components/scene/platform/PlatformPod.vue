@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A pod fitted in its box, alone, above a caption, or beside its name and kubectl status. */
+/** Draws a pod in its box: without text, above a caption, or beside its name and kubectl status. */
 import { computed } from 'vue'
 import { centreOf } from '../kit/layout.ts'
 import type { Box } from '../kit/layout.ts'
@@ -12,33 +12,37 @@ import KitOutcome from '../kit/KitOutcome.vue'
 import KitPod from '../kit/KitPod.vue'
 import KitText from '../kit/KitText.vue'
 
-const { pod, text } = defineProps<{
+const { pod, textMode } = defineProps<{
   pod: PodAppearance
-  text: 'none' | 'caption' | 'status'
+  textMode: 'none' | 'caption' | 'status'
   highlight: boolean
   overloaded?: boolean
   /** There is room beside the pod to say that the API still reports it as Running. */
-  showsStale?: boolean
+  showsStaleStatus?: boolean
   interactive: boolean
 }>()
 const emit = defineEmits<{ open: [target: Target, box: Box] }>()
 
-const hasCaption = computed(() => text === 'caption' && Math.min(pod.box.width, pod.box.height) >= 90)
+const MIN_SIZE_WITH_CAPTION = 90
+
+const hasCaption = computed(
+  () => textMode === 'caption' && Math.min(pod.box.width, pod.box.height) >= MIN_SIZE_WITH_CAPTION,
+)
 const shape = computed(() => {
   const { box } = pod
   const { x, y } = centreOf(box)
-  if (text === 'status') return { x: box.x + 22, y, r: 21 }
-  const below = hasCaption.value ? 28 : 0
-  return { x, y: y - below / 2, r: Math.min(48, box.width * 0.47, (box.height - below) * 0.46) }
+  if (textMode === 'status') return { x: box.x + 22, y, r: 21 }
+  const captionHeight = hasCaption.value ? 28 : 0
+  return { x, y: y - captionHeight / 2, r: Math.min(48, box.width * 0.47, (box.height - captionHeight) * 0.46) }
 })
-const isLong = computed(() => pod.caption.length > 12)
-const lost = computed(() => pod.displayState === 'dead' || pod.displayState === 'replaced')
+const isCaptionLong = computed(() => pod.caption.length > 12)
+const isLost = computed(() => pod.displayState === 'dead' || pod.displayState === 'replaced')
 </script>
 
 <template>
   <KitButton
     class="pod"
-    :class="[pod.displayState, { stale: pod.stale }]"
+    :class="[pod.displayState, { stale: pod.isStale }]"
     :box="pod.box"
     :label="pod.label"
     :interactive="interactive"
@@ -49,7 +53,7 @@ const lost = computed(() => pod.displayState === 'dead' || pod.displayState === 
       :icon="pod.icon"
       :tone="overloaded || pod.displayState === 'blocked' ? 'bad' : pod.displayState === 'released' ? 'vote' : 'good'"
       :pending="pod.displayState === 'starting' || pod.displayState === 'unscheduled'"
-      :lost="lost"
+      :lost="isLost"
       :highlight="highlight"
     />
     <KitText
@@ -57,13 +61,13 @@ const lost = computed(() => pod.displayState === 'dead' || pod.displayState === 
       :text="pod.caption"
       :x="shape.x"
       :y="shape.y + shape.r + 21"
-      :size="isLong ? 16 : 24"
+      :size="isCaptionLong ? 16 : 24"
       :width="pod.box.width - 4"
-      :lines="isLong ? 2 : 1"
+      :lines="isCaptionLong ? 2 : 1"
     />
     <KitOutcome
-      v-if="text === 'status'"
-      :class="{ 'on-dark': pod.nodeLost }"
+      v-if="textMode === 'status'"
+      :class="{ 'on-dark': pod.isNodeLost }"
       :box="splitLeft(pod.box, 48)[1]"
       :lines="[
         { text: pod.name, size: 20 },
@@ -71,7 +75,7 @@ const lost = computed(() => pod.displayState === 'dead' || pod.displayState === 
       ]"
     />
   </KitButton>
-  <g v-if="showsStale && pod.stale && hasCaption" aria-hidden="true">
+  <g v-if="showsStaleStatus && pod.isStale && hasCaption" aria-hidden="true">
     <KitChip text="Running" :x="shape.x + 146" :y="shape.y" :size="32" mono />
     <KitText text="dernier état lu" :x="shape.x + 146" :y="shape.y + shape.r + 21" :size="24" regular />
   </g>

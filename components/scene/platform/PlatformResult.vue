@@ -8,7 +8,7 @@ import { briefText } from '../../../composables/times.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import { boxAround, centreOf, grid, inset } from '../kit/layout.ts'
 import type { Box } from '../kit/layout.ts'
-import { groupingOf } from './contents.ts'
+import { podGroupingOf } from './contents.ts'
 import { iconOf } from './pod-appearance.ts'
 import { customersText, secondsText } from './labels.ts'
 import KitButton from '../kit/KitButton.vue'
@@ -21,38 +21,45 @@ const { view, box, detail } = defineProps<{
   view: PlatformView
   box: Box
   highlight: boolean
+  /** Keeps the API's downtime displayed once the failure is fully repaired. */
   detail: boolean
   interactive: boolean
 }>()
 const emit = defineEmits<{ open: [service: string] }>()
 
+/** A shorter outage is not rounded down to whole seconds. */
+const SHORT_OUTAGE_MICROS = 10_000_000
+
 const area = computed(() => boxAround(centreOf(box), Math.min(440, box.width), box.height))
 const applications = computed(() => {
-  if (groupingOf(view) !== 'workload') return []
+  if (podGroupingOf(view) !== 'workload') return []
   const cells = grid(area.value, view.workloads.length)
-  return view.workloads.map(({ name, alive }, i) => {
-    const isPartial = name === view.service?.name && view.service.failed > 0
+  return view.workloads.map(({ name, alive: runningPodCount }, i) => {
+    const isPartlyFailing = name === view.service?.name && view.service.failed > 0
     const [face, tone] =
-      alive === 0
+      runningPodCount === 0
         ? (['smiley-sad', 'bad'] as const)
-        : isPartial
+        : isPartlyFailing
           ? (['smiley-meh', 'warning'] as const)
           : (['smiley', 'good'] as const)
-    return { name, alive, face, tone, icon: iconOf(view, name), ...centreOf(cells[i]) }
+    return { name, isServing: runningPodCount > 0, face, tone, icon: iconOf(view, name), ...centreOf(cells[i]) }
   })
 })
-const label = computed(() =>
-  applications.value.map(({ name, alive }) => `${name} : ${alive ? 'répond' : 'sans réponse'}`).join(', '),
+const applicationsLabel = computed(() =>
+  applications.value.map(({ name, isServing }) => `${name} : ${isServing ? 'répond' : 'sans réponse'}`).join(', '),
 )
 const apiLines = computed(() => {
-  const { answers, downtime, up, members } = view.controlPlane
-  const duration = answers && downtime < 10_000_000 ? briefText(downtime) : secondsText(downtime)
-  const state = { text: answers ? 'L’API répond' : 'API arrêtée', tone: answers ? 'good' : 'bad', size: 44 } as const
-  // Slides hide the downtime once the failure is fully repaired. The detailed view keeps it.
-  const isRepaired = answers && up === members && !view.sites.some(site => site.lost)
+  const { answers: isApiUp, downtime, up: runningCount, members: memberCount } = view.controlPlane
+  const duration = isApiUp && downtime < SHORT_OUTAGE_MICROS ? briefText(downtime) : secondsText(downtime)
+  const statusLine = {
+    text: isApiUp ? 'L’API répond' : 'API arrêtée',
+    tone: isApiUp ? 'good' : 'bad',
+    size: 44,
+  } as const
+  const isRepaired = isApiUp && runningCount === memberCount && !view.sites.some(site => site.lost)
   return downtime === 0 || (isRepaired && !detail)
-    ? [state]
-    : [state, { text: answers ? `arrêt : ${duration}` : `depuis ${duration}`, size: 36 }]
+    ? [statusLine]
+    : [statusLine, { text: isApiUp ? `arrêt : ${duration}` : `depuis ${duration}`, size: 36 }]
 })
 </script>
 
@@ -62,7 +69,7 @@ const apiLines = computed(() => {
     v-if="view.service"
     class="users"
     :box="area"
-    :label="label || customersText(view.service)"
+    :label="applicationsLabel || customersText(view.service)"
     :interactive="interactive"
     @open="emit('open', view.service.name)"
   >

@@ -42,15 +42,18 @@ describe('the scene', () => {
     expect(scene.get('.users').text()).toMatch(/1\D+3/)
   })
 
-  it('adds request rates and the reasons of Pending pods in the lab', () => {
+  it('adds request rates and the reasons of Pending pods in the detailed view', () => {
     expect(drawCue('cold-open', 2, true).text()).toContain('100 en échec')
     expect(drawCue('site-loss', 3, true).text()).toMatch(/imprimante-2 Pending \(matériel/)
     expect(drawCue('spread-trap', 2).findAll('.pending-pods .pod')).toHaveLength(2)
   })
 
   it('draws recovery times of different runs on the same scale', () => {
+    const [backupRtoMinutes, mirrorRtoMinutes] = [6 * 60, 15]
     const width = (id: string) => Number(drawCue(id, -1).get('.rto .bar').attributes('width'))
-    expect(width('active-passive-backup') / width('active-passive-mirror')).toBeCloseTo((6 * 60) / 15)
+    expect(width('active-passive-backup') / width('active-passive-mirror')).toBeCloseTo(
+      backupRtoMinutes / mirrorRtoMinutes,
+    )
   })
 
   it('shows the load of each running site', () => {
@@ -106,8 +109,8 @@ describe('the scene', () => {
 
 describe('service and VM menus', () => {
   const view = viewAt(playScenario('active-active'), 0)
-  const actionsOf = (target: Parameters<typeof menuItemsFor>[1], of = view) =>
-    menuItemsFor(of, target).flatMap(c => ('action' in c ? [c.action] : []))
+  const actionsOf = (target: Parameters<typeof menuItemsFor>[1], clusterView = view) =>
+    menuItemsFor(clusterView, target).flatMap(c => ('action' in c ? [c.action] : []))
 
   it('clicking the users offers to multiply or divide the request rate by 1.5', async () => {
     expect(actionsOf({ kind: 'service', name: 'boutique' })).toEqual([
@@ -125,8 +128,8 @@ describe('service and VM menus', () => {
       vm: 'boutique-a',
       host: 'esx-b',
     })
-    const lost = viewAt(playScenario('active-active'), 1)
-    expect(actionsOf({ kind: 'vm', name: 'boutique-a' }, lost).map(a => a.type)).not.toContain('migrate')
+    const viewAfterLoss = viewAt(playScenario('active-active'), 1)
+    expect(actionsOf({ kind: 'vm', name: 'boutique-a' }, viewAfterLoss).map(a => a.type)).not.toContain('migrate')
   })
 })
 
@@ -138,10 +141,10 @@ describe.each(scenarios.map(s => s.id))('%s', id => {
       const { view } = frameAt<PlatformView>(run, at)
       for (const target of targetsOf(view)) {
         expect(titleOf(target)).not.toBe('')
-        for (const choice of menuItemsFor(view, target)) {
-          const refusal = 'action' in choice ? refusalOf(run, at, choice.action) : null
+        for (const item of menuItemsFor(view, target)) {
+          const refusal = 'action' in item ? refusalOf(run, at, item.action) : null
           if (refusal !== null)
-            expect(['no-api', 'site-down', 'member-of-quorum'], `${choice.label}: ${refusal.refused}`).toContain(
+            expect(['no-api', 'site-down', 'member-of-quorum'], `${item.label}: ${refusal.refused}`).toContain(
               refusal.refused,
             )
         }
@@ -150,8 +153,8 @@ describe.each(scenarios.map(s => s.id))('%s', id => {
   })
 
   it('has a screen reader description without missing values', () => {
-    const words = renderer.describeScene(viewAt(run, run.cues.length - 1))
-    expect(words.lists.some(l => l.items.some(i => i.startsWith('Site A')))).toBe(true)
-    expect(JSON.stringify(words)).not.toMatch(/undefined|NaN|\bnull\b/)
+    const sceneText = renderer.describeScene(viewAt(run, run.cues.length - 1))
+    expect(sceneText.lists.some(l => l.items.some(i => i.startsWith('Site A')))).toBe(true)
+    expect(JSON.stringify(sceneText)).not.toMatch(/undefined|NaN|\bnull\b/)
   })
 })

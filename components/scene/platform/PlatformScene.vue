@@ -4,7 +4,7 @@
  * operators and customers.
  */
 import { computed } from 'vue'
-import { TRANSFER } from '../../../sim/worlds/platform/constants.ts'
+import { TRANSFER_ANIMATION } from '../../../sim/worlds/platform/constants.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import { boxAround, centreOf, linkName, pointAlong } from '../kit/layout.ts'
 import type { Box } from '../kit/layout.ts'
@@ -24,31 +24,33 @@ const { view, at, focus, portrait = false, detail = false } = defineProps<SceneP
 const emit = defineEmits<{ open: [target: Target, x: number, y: number]; inspect: [message: number] }>()
 
 // The `stable*` helpers are computed values that change only when their content does, which avoids rerendering.
-const platform = stableFields(() => view)
-/** An upright phone has no room for the detail layer; the lab's panels give the same information. */
-const detailed = computed(() => detail && !portrait)
-const layout = stable(() => layoutOf(platform, portrait, detailed.value))
-const links = stableItems(() => platform.links)
-const focused = computed(() => focus ?? [])
+const stableView = stableFields(() => view)
+/** An upright phone has no room for pod names and statistics; the side panels give the same information. */
+const isDetailed = computed(() => detail && !portrait)
+const layout = stable(() => layoutOf(stableView, portrait, isDetailed.value))
+const links = stableItems(() => stableView.links)
+/** Names of the elements to highlight. `focus` is set only while playback is paused. */
+const highlightedNames = computed(() => focus ?? [])
 
 /** A VM that restarts on another site slides there from its initial place. */
-const machines = stableItems(() =>
-  platform.vms
+const placedVms = stableItems(() =>
+  stableView.vms
     .filter(vm => vm.role !== 'node')
     .map(vm => {
       const [from, to] = [vm.initialSite, vm.site].map(site => vmBox(layout.value, vm.name, site)!)
-      const progress = vm.status === 'booting' && vm.disk === 'stretched' ? (at - vm.since) / TRANSFER.span : 1
+      const progress =
+        vm.status === 'booting' && vm.disk === 'stretched' ? (at - vm.since) / TRANSFER_ANIMATION.span : 1
       return {
         vm,
         box: boxAround(pointAlong([centreOf(from), centreOf(to)], progress), to.width, to.height),
-        member: platform.store?.members.find(({ name }) => name === vm.name),
-        overloaded: platform.service?.loads.some(load => load.site === vm.site && load.collapsed),
+        member: stableView.store?.members.find(({ name }) => name === vm.name),
+        overloaded: stableView.service?.loads.some(load => load.site === vm.site && load.collapsed),
       }
     }),
 )
 
-const openAt = createMenuOpener<Target>(emit, layout)
-const open = (target: Target, box: Box) => openAt(target, centreOf(box))
+const openMenuAt = createMenuOpener<Target>(emit, layout)
+const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
 </script>
 
 <template>
@@ -59,36 +61,36 @@ const open = (target: Target, box: Box) => openAt(target, centreOf(box))
       :link="link"
       :place="layout.links[linkName(link)]"
       :interactive="interactive"
-      :highlight="focused.includes(linkName(link))"
-      @open="open({ kind: 'link', from: link.from, to: link.to }, layout.links[linkName(link)].hit)"
+      :highlight="highlightedNames.includes(linkName(link))"
+      @open="openMenu({ kind: 'link', from: link.from, to: link.to }, layout.links[linkName(link)].hit)"
     />
     <PlatformSite
-      v-for="(site, index) in platform.sites"
+      v-for="(site, index) in stableView.sites"
       :key="site.name"
-      v-bind="{ view: platform, at, layout, index, interactive }"
-      :focus="focused"
-      :detail="detailed"
-      @open="open"
+      v-bind="{ view: stableView, at, layout, index, interactive }"
+      :focus="highlightedNames"
+      :detail="isDetailed"
+      @open="openMenu"
     />
     <PlatformFlows
-      v-bind="{ view: platform, at, layout }"
-      :arrows="!portrait && layout.grouping === 'site'"
-      :playing="!focus"
+      v-bind="{ view: stableView, at, layout }"
+      :shows-arrows="!portrait && layout.grouping === 'site'"
+      :is-playing="!focus"
     />
     <PlatformVm
-      v-for="machine in machines"
-      :key="machine.vm.name"
-      v-bind="machine"
-      :highlight="focused.includes(machine.vm.name)"
-      :detail="detailed"
+      v-for="placedVm in placedVms"
+      :key="placedVm.vm.name"
+      v-bind="placedVm"
+      :highlight="highlightedNames.includes(placedVm.vm.name)"
+      :detail="isDetailed"
       :interactive="interactive"
-      @open="open"
+      @open="openMenu"
     />
     <PlatformFooter
-      v-bind="{ view: platform, at, layout, interactive }"
-      :focus="focused"
-      :detail="detailed"
-      @open="open"
+      v-bind="{ view: stableView, at, layout, interactive }"
+      :focus="highlightedNames"
+      :detail="isDetailed"
+      @open="openMenu"
     />
   </SceneFrame>
 </template>

@@ -7,41 +7,42 @@ import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import { centreOf } from '../kit/layout.ts'
 import type { Box } from '../kit/layout.ts'
-import type { Storage } from './contents.ts'
-import { COPIES, oldWord, secondsText } from './labels.ts'
+import type { StorageItem } from './contents.ts'
+import { COPY_LABELS, oldAdjectiveFor, secondsText } from './labels.ts'
 import KitButton from '../kit/KitButton.vue'
 import KitText from '../kit/KitText.vue'
 import KitThing from '../kit/KitThing.vue'
 
 const { view, at, storage } = defineProps<{
   view: PlatformView
+  /** Simulated time, µs. */
   at: number
-  storage: Storage & { box: Box }
+  storage: StorageItem & { box: Box }
   lost: boolean
   highlight: boolean
   interactive: boolean
 }>()
 const emit = defineEmits<{ open: [vm: string] }>()
 
-const owner = computed(() => (storage.kind === 'copies' ? storage.vm : ''))
+const ownerVm = computed(() => (storage.kind === 'copies' ? storage.vm : ''))
 const lines = computed(() => {
   if (storage.kind !== 'copies') return storage.kind === 'witness' ? ['témoin du', 'stockage'] : ['disques']
   const vm = view.vms.find(({ name }) => name === storage.vm)!
   const { kind, site, takenAt } = vm.copies.find(copy => copy.kind === storage.copy)!
-  if (site === vm.site && kind !== 'snapshot') return [COPIES[kind], '']
+  if (site === vm.site && kind !== 'snapshot') return [COPY_LABELS[kind], '']
   // The age stands for the data at risk, so it stops growing when the VM is lost. Until then, `lostAt` is negative.
   const age = secondsText(Math.max(0, (vm.lostAt < 0 ? at : vm.lostAt) - takenAt))
   // The copy that exists when the simulation starts is outside the backup schedule, so its age is not shown.
-  if (takenAt === 0 && vm.role === 'app' && vm.lostAt < 0) return [COPIES[kind], '']
-  return [COPIES[kind], storage.box.width < 220 ? age : `${oldWord(kind)} de ${age}`]
+  if (takenAt === 0 && vm.role === 'app' && vm.lostAt < 0) return [COPY_LABELS[kind], '']
+  return [COPY_LABELS[kind], storage.box.width < 220 ? age : `${oldAdjectiveFor(kind)} de ${age}`]
 })
 const icon = computed(() => {
   const { x, y } = centreOf(storage.box)
-  const below = lines.value.length * 26
+  const textHeight = lines.value.length * 26
   return {
     x,
-    y: y - below / 2,
-    size: Math.max(16, Math.min(104, storage.box.width * 0.6, (storage.box.height - below) * 0.7)),
+    y: y - textHeight / 2,
+    size: Math.max(16, Math.min(104, storage.box.width * 0.6, (storage.box.height - textHeight) * 0.7)),
   }
 })
 </script>
@@ -50,9 +51,9 @@ const icon = computed(() => {
   <KitButton
     class="storage"
     :box="storage.box"
-    :label="[...lines, owner].filter(Boolean).join(' ')"
-    :interactive="interactive && owner !== ''"
-    @open="emit('open', owner)"
+    :label="[...lines, ownerVm].filter(Boolean).join(' ')"
+    :interactive="interactive && ownerVm !== ''"
+    @open="emit('open', ownerVm)"
   >
     <KitThing :icon="storage.kind === 'witness' ? 'scales' : 'hard-drive'" v-bind="{ ...icon, lost, highlight }" />
     <template v-for="(line, i) in lines" :key="i"

@@ -10,7 +10,7 @@ import { centreOf, inset } from '../kit/layout.ts'
 import type { Box } from '../kit/layout.ts'
 import { splitTop } from './layout.ts'
 import type { Target } from './menu-items.ts'
-import { describeMember, describeVm, DISKS, vmWord } from './labels.ts'
+import { describeMember, describeVm, DISK_LABELS, vmStatusText } from './labels.ts'
 import KitButton from '../kit/KitButton.vue'
 import KitChip from '../kit/KitChip.vue'
 import KitIcon from '../kit/KitIcon.vue'
@@ -21,6 +21,7 @@ import KitVoter from '../kit/KitVoter.vue'
 const { vm, box, member, overloaded, detail } = defineProps<{
   vm: VmView
   box: Box
+  /** The etcd member on this control plane, if etcd is simulated. */
   member?: MemberView
   overloaded?: boolean
   highlight: boolean
@@ -29,12 +30,13 @@ const { vm, box, member, overloaded, detail } = defineProps<{
 }>()
 const emit = defineEmits<{ open: [target: Target, box: Box] }>()
 
-const lost = computed(() => vm.status === 'lost' || vm.status === 'stuck')
-const booting = computed(() => vm.status === 'booting')
+/** A `stuck` VM is one that the hypervisor cannot restart. */
+const isLost = computed(() => vm.status === 'lost' || vm.status === 'stuck')
+const isBooting = computed(() => vm.status === 'booting')
 const label = computed(() => `${describeVm(vm)}${member ? `, ${describeMember(member)}` : ''}`)
 const warning = computed(() => {
   if (member?.panicked) return 'panique'
-  return booting.value || (vm.isolated && !lost.value) ? vmWord(vm) : ''
+  return isBooting.value || (vm.isolated && !isLost.value) ? vmStatusText(vm) : ''
 })
 
 /** An etcd member sits lower in its box, under the room for its crown. */
@@ -44,12 +46,12 @@ const circle = computed(() => {
   return { x: x - (box.width < 100 ? 6 : 0), y: y + (member ? r * 0.4 : -6), r }
 })
 const card = computed(() => inset(box, 4, 8))
-const shop = computed(() => ({
+const shopIcon = computed(() => ({
   ...centreOf(splitTop(card.value, warning.value || detail ? 10 : 36)[1]),
   size: card.value.height * (warning.value || detail ? 0.4 : 0.6),
-  name: booting.value ? ('hourglass-medium' as const) : ('storefront' as const),
+  name: isBooting.value ? ('hourglass-medium' as const) : ('storefront' as const),
 }))
-const tone = computed(() => (lost.value ? 'lost' : booting.value ? 'warning' : overloaded ? 'bad' : 'good'))
+const tone = computed(() => (isLost.value ? 'lost' : isBooting.value ? 'warning' : overloaded ? 'bad' : 'good'))
 </script>
 
 <template>
@@ -63,7 +65,7 @@ const tone = computed(() => (lost.value ? 'lost' : booting.value ? 'warning' : o
   >
     <KitVoter
       v-if="vm.role === 'control-plane'"
-      v-bind="{ ...circle, lost, highlight }"
+      v-bind="{ ...circle, lost: isLost, highlight }"
       :name="vm.name"
       :leader="member?.role === 'leader'"
       :tone="warning ? 'warning' : member?.role === 'candidate' ? 'vote' : 'ink'"
@@ -79,12 +81,12 @@ const tone = computed(() => (lost.value ? 'lost' : booting.value ? 'warning' : o
       />
       <KitIcon v-if="detail && vm.acts" name="steering-wheel" :y="circle.r * 0.66" :size="22" />
     </KitVoter>
-    <KitVm v-else :box="card" :name="vm.name" :lost="lost" :highlight="highlight">
-      <KitIcon v-bind="shop" :tone="tone" />
+    <KitVm v-else :box="card" :name="vm.name" :lost="isLost" :highlight="highlight">
+      <KitIcon v-bind="shopIcon" :tone="tone" />
       <KitText
         v-if="warning || detail"
-        :text="warning || DISKS[vm.disk]"
-        :x="shop.x"
+        :text="warning || DISK_LABELS[vm.disk]"
+        :x="shopIcon.x"
         :y="card.y + card.height - 22"
         :size="24"
         :width="card.width - 12"

@@ -1,96 +1,107 @@
 <script setup lang="ts">
 /**
- * Draws one note next to a site's control planes. `kind` picks the first that applies: a vSphere HA failover, a zone
- * without workers, a blocked database operator, the API's status, the quorum count or the time of day.
+ * Draws one note next to a site's control planes. `noteKind` picks the first that applies: a vSphere HA failover, a
+ * zone without workers, a blocked database operator, the API's status, the quorum count or the time of day.
  */
 import { computed } from 'vue'
 import type { PlatformView, VmView } from '../../../sim/worlds/platform/view.ts'
 import { boxAround, centreOf } from '../kit/layout.ts'
 import type { Box } from '../kit/layout.ts'
-import { isSiteLost, spreadOf, votesAt } from './contents.ts'
+import { isSiteLost, soleSpreadConstraintOf, countReachableVotes } from './contents.ts'
 import type { PlatformLayout } from './layout.ts'
 import KitArrow from '../kit/KitArrow.vue'
 import KitChip from '../kit/KitChip.vue'
 import KitOutcome from '../kit/KitOutcome.vue'
 import KitText from '../kit/KitText.vue'
 
-const { view, minutes, layout, site, box } = defineProps<{
+const { view, minutesAfterMidnight, layout, site, box } = defineProps<{
   view: PlatformView
-  /** Time of day, in whole minutes after midnight. */
-  minutes: number
+  minutesAfterMidnight: number
   layout: PlatformLayout
   site: string
   box: Box
 }>()
 
 const centre = computed(() => centreOf(box))
-const planes = computed(() => view.vms.filter(vm => vm.role === 'control-plane'))
+const controlPlanes = computed(() => view.vms.filter(vm => vm.role === 'control-plane'))
 
-const isSplit = computed(() => view.links.some(link => link.cut) && !isSiteLost(view, site))
-const planeNode = computed(() => view.controlPlaneNodes.find(node => node.site === site))
+const isPartitioned = computed(() => view.links.some(link => link.cut) && !isSiteLost(view, site))
+const controlPlaneNode = computed(() => view.controlPlaneNodes.find(node => node.site === site))
 
-const kind = computed(() => {
-  const hasPlane = planes.value.some(vm => vm.site === site)
-  const restartedElsewhere = (vm: VmView) =>
+const noteKind = computed(() => {
+  const hasControlPlane = controlPlanes.value.some(vm => vm.site === site)
+  const hasRestartedElsewhere = (vm: VmView) =>
     vm.disk === 'stretched' && vm.initialSite === site && vm.site !== site && vm.since > 0
-  if (isSiteLost(view, site) && planes.value.some(restartedElsewhere)) return 'failover'
-  if (spreadOf(view) && planeNode.value?.zone && !view.nodes.some(node => node.site === site)) return 'no-worker'
-  if (view.operatorBlocked && !hasPlane) return 'operator'
-  if (planes.value.length === 1 && hasPlane) return 'api'
-  const tallySite = layout.places.findLast(place => place.note && !isSiteLost(view, place.site))?.site
-  if (planes.value.length > 1 && (site === tallySite || isSplit.value)) return 'tally'
+  if (isSiteLost(view, site) && controlPlanes.value.some(hasRestartedElsewhere)) return 'failover'
+  if (soleSpreadConstraintOf(view) && controlPlaneNode.value?.zone && !view.nodes.some(node => node.site === site))
+    return 'no-worker'
+  if (view.operatorBlocked && !hasControlPlane) return 'operator'
+  if (controlPlanes.value.length === 1 && hasControlPlane) return 'api'
+  const quorumCountSite = layout.siteLayouts.findLast(
+    siteLayout => siteLayout.note && !isSiteLost(view, siteLayout.site),
+  )?.site
+  if (controlPlanes.value.length > 1 && (site === quorumCountSite || isPartitioned.value)) return 'tally'
   return view.startsAt === null ? 'none' : 'clock'
 })
 
 /** The quorum count, as text: one icon per vote inside a site would look like that site's own members. */
-const tally = computed(() => {
-  const [votes, { quorum }] = [votesAt(view, site), view.controlPlane]
+const quorumCount = computed(() => {
+  const [votes, { quorum }] = [countReachableVotes(view, site), view.controlPlane]
   return votes >= quorum
-    ? ({ text: `${votes} voix sur ${planes.value.length}`, tone: 'good' } as const)
+    ? ({ text: `${votes} voix sur ${controlPlanes.value.length}`, tone: 'good' } as const)
     : ({ text: `${votes} voix, il en faut ${quorum}`, tone: 'bad' } as const)
 })
 const card = computed(() => boxAround({ ...centre.value, y: centre.value.y + 8 }, Math.min(300, box.width), 88))
 const zoneLines = computed(() => {
-  const { zone, taintEffects } = planeNode.value!
+  const { zone, taintEffects } = controlPlaneNode.value!
   const taint = taintEffects.length > 0 ? ['taint', taintEffects[0]] : []
   return [{ text: `zone=${zone}`, size: 28 }, ...taint.map(text => ({ text, size: 24, tone: 'warning' as const }))]
 })
 
-const time = computed(() => `${Math.floor(minutes / 60) % 24}\u00A0h\u00A0${String(minutes % 60).padStart(2, '0')}`)
-/** Points at the other data site. */
-const arrow = computed(() => {
+const timeOfDayText = computed(
+  () =>
+    `${Math.floor(minutesAfterMidnight / 60) % 24}\u00A0h\u00A0${String(minutesAfterMidnight % 60).padStart(2, '0')}`,
+)
+const arrowToOtherSite = computed(() => {
   const points = [box.x + 16, box.x + box.width - 16].map(x => ({ x, y: centre.value.y + 24 }))
   return site === view.sites[0].name ? points : points.toReversed()
 })
 const apiLines = computed(() => {
-  const { answers } = view.controlPlane
+  const { answers: isApiUp } = view.controlPlane
   return [
     { text: 'control plane', size: 30 },
-    { text: answers ? 'l’API répond' : 'plus d’API', size: 30, tone: answers ? 'good' : 'bad' },
+    { text: isApiUp ? 'l’API répond' : 'plus d’API', size: 30, tone: isApiUp ? 'good' : 'bad' },
   ] as const
 })
 </script>
 
 <template>
-  <g v-if="kind === 'tally'" class="tally">
+  <g v-if="noteKind === 'tally'" class="tally">
     <rect v-bind="card" rx="12" fill="var(--surface)" stroke="var(--link)" stroke-width="2" />
     <KitText
-      :text="isSplit ? 'vu de ce site' : 'tous sites réunis'"
+      :text="isPartitioned ? 'vu de ce site' : 'tous sites réunis'"
       :x="centre.x"
       :y="card.y + 24"
       :size="24"
       regular
     />
-    <KitText v-bind="tally" :x="centre.x" :y="card.y + 60" :size="32" :width="card.width - 16" />
+    <KitText v-bind="quorumCount" :x="centre.x" :y="card.y + 60" :size="32" :width="card.width - 16" />
   </g>
-  <KitOutcome v-else-if="kind === 'no-worker'" :box="box" :lines="zoneLines" />
-  <KitOutcome v-else-if="kind === 'api'" :box="box" :lines="apiLines" />
-  <KitText v-else-if="kind === 'clock'" class="clock" :text="time" v-bind="centre" :size="64" :width="box.width" />
-  <g v-else-if="kind === 'failover'">
+  <KitOutcome v-else-if="noteKind === 'no-worker'" :box="box" :lines="zoneLines" />
+  <KitOutcome v-else-if="noteKind === 'api'" :box="box" :lines="apiLines" />
+  <KitText
+    v-else-if="noteKind === 'clock'"
+    class="clock"
+    :text="timeOfDayText"
+    v-bind="centre"
+    :size="64"
+    :width="box.width"
+  />
+  <g v-else-if="noteKind === 'failover'">
     <KitText text="vSphere HA" :x="centre.x" :y="centre.y - 16" :size="38" :width="box.width" tone="gold" />
-    <KitArrow :points="arrow" tone="gold" />
+    <KitArrow :points="arrowToOtherSite" tone="gold" />
   </g>
-  <g v-else-if="kind === 'operator'">
+  <g v-else-if="noteKind === 'operator'">
     <KitText
       text="« API, passe au réplica ! »"
       :x="centre.x"
@@ -99,7 +110,7 @@ const apiLines = computed(() => {
       :width="box.width"
       tone="bad"
     />
-    <KitArrow :points="arrow" tone="bad" dashed />
-    <KitChip text="sans réponse" :x="centre.x" :y="arrow[0].y" tone="bad" round />
+    <KitArrow :points="arrowToOtherSite" tone="bad" dashed />
+    <KitChip text="sans réponse" :x="centre.x" :y="arrowToOtherSite[0].y" tone="bad" round />
   </g>
 </template>

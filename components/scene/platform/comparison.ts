@@ -1,5 +1,5 @@
 /**
- * Derives alternatives to a Kubernetes cluster's configuration (`description`), which the lab page simulates beside the
+ * Derives alternatives to a Kubernetes cluster's configuration (`description`), which a user can simulate beside the
  * original. Each changes one of VM storage, pod topology spread or Kubernetes version.
  */
 import type { Disk, PlatformDescription, WorkloadDescription } from '../../../sim/worlds/platform/description.ts'
@@ -7,14 +7,14 @@ import type { ComparisonVariant } from '../../stage/renderer.ts'
 
 type Variant = ComparisonVariant & { readonly description: PlatformDescription }
 
-const STORES = { site: 'Disque du site', replicated: 'Disque répliqué', stretched: 'Stockage étiré' } as const
-const SPREADS = {
+const DISK_TITLES = { site: 'Disque du site', replicated: 'Disque répliqué', stretched: 'Stockage étiré' } as const
+const SPREAD_TITLES = {
   hard: 'DoNotSchedule',
   honor: 'nodeTaintsPolicy à Honor',
   soft: 'ScheduleAnyway',
 } as const satisfies Record<NonNullable<WorkloadDescription['spread']>, string>
-/** vSphere Replication's shortest period, µs. */
-const REPLICATION_INTERVAL = 300_000_000
+/** vSphere Replication's shortest period. */
+const REPLICATION_INTERVAL_MICROS = 300_000_000
 
 export const variantsOf = (description: PlatformDescription): readonly Variant[] => [
   ...storageVariants(description),
@@ -27,18 +27,21 @@ function storageVariants(description: PlatformDescription): readonly Variant[] {
   const { vms } = description
   const current = vms.find(vm => vm.role !== 'node' && vm.disk !== undefined)?.disk
   if (current === undefined) return []
-  const others = (Object.keys(STORES) as (keyof typeof STORES)[]).filter(disk => disk !== current)
+  const others = (Object.keys(DISK_TITLES) as (keyof typeof DISK_TITLES)[]).filter(disk => disk !== current)
   return others.map(disk => ({
     id: disk,
-    title: STORES[disk],
-    description: { ...withStore(description, disk), vms: vms.map(vm => (vm.disk === current ? { ...vm, disk } : vm)) },
+    title: DISK_TITLES[disk],
+    description: {
+      ...withStorageFor(description, disk),
+      vms: vms.map(vm => (vm.disk === current ? { ...vm, disk } : vm)),
+    },
   }))
 }
 
 /** Adds the settings a kind of disk requires: a replication interval, or a witness on a third site. */
-function withStore(description: PlatformDescription, disk: Disk): PlatformDescription {
+function withStorageFor(description: PlatformDescription, disk: Disk): PlatformDescription {
   const { sites, storage } = description
-  if (disk === 'replicated') return { ...description, storage: { every: REPLICATION_INTERVAL, ...storage } }
+  if (disk === 'replicated') return { ...description, storage: { every: REPLICATION_INTERVAL_MICROS, ...storage } }
   if (disk !== 'stretched') return description
   const witness = sites[2]?.name ?? 'C'
   return {
@@ -52,10 +55,10 @@ function spreadVariants(description: PlatformDescription): readonly Variant[] {
   const { workloads = [] } = description
   const current = workloads.find(w => w.spread !== undefined)?.spread
   if (current === undefined) return []
-  const others = (Object.keys(SPREADS) as (keyof typeof SPREADS)[]).filter(spread => spread !== current)
+  const others = (Object.keys(SPREAD_TITLES) as (keyof typeof SPREAD_TITLES)[]).filter(spread => spread !== current)
   return others.map(spread => ({
     id: spread,
-    title: SPREADS[spread],
+    title: SPREAD_TITLES[spread],
     description: { ...description, workloads: workloads.map(w => (w.spread === current ? { ...w, spread } : w)) },
   }))
 }
@@ -63,12 +66,12 @@ function spreadVariants(description: PlatformDescription): readonly Variant[] {
 /** The node monitor grace period is 40 s before Kubernetes 1.32, and 50 s from then on. */
 function versionVariants(description: PlatformDescription): readonly Variant[] {
   if (!description.vms.some(vm => vm.role === 'node')) return []
-  const minor = (description.settings?.minor ?? 32) < 32 ? 32 : 31
+  const otherMinorVersion = (description.settings?.minor ?? 32) < 32 ? 32 : 31
   return [
     {
       id: 'version',
-      title: `Kubernetes 1.${minor}`,
-      description: { ...description, settings: { ...description.settings, minor } },
+      title: `Kubernetes 1.${otherMinorVersion}`,
+      description: { ...description, settings: { ...description.settings, minor: otherMinorVersion } },
     },
   ]
 }

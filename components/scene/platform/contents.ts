@@ -4,55 +4,55 @@
  */
 import type { PlatformView, VmView } from '../../../sim/worlds/platform/view.ts'
 
-/** Pods are drawn loose on their site, in one row per workload, or inside their nodes. */
+/** Pods are drawn directly on their site, in one row per workload, or inside their nodes. */
 export type PodGrouping = 'site' | 'workload' | 'node'
 
 /** A copy of a VM, one side of the stretched storage, or its witness. */
-export type Storage =
+export type StorageItem =
   | { readonly kind: 'disks' | 'witness' }
   | { readonly kind: 'copies'; readonly vm: string; readonly copy: VmView['copies'][number]['kind'] }
 
 const MAX_WORKLOAD_ROWS = 4
 
 /** Returns the topology spread constraint if the cluster has a single workload. The scene then focuses on it. */
-export const spreadOf = ({ workloads }: PlatformView) =>
+export const soleSpreadConstraintOf = ({ workloads }: PlatformView) =>
   workloads.length === 1 ? workloads[0].topologySpreadConstraints.at(0) : undefined
 
-export function groupingOf(view: PlatformView): PodGrouping {
-  if (spreadOf(view)) return 'node'
+export function podGroupingOf(view: PlatformView): PodGrouping {
+  if (soleSpreadConstraintOf(view)) return 'node'
   const { length } = view.workloads
   return view.database === '' && length > 1 && length <= MAX_WORKLOAD_ROWS ? 'workload' : 'site'
 }
 
-/** `planes` and `apps` include the VMs that may restart on the site, so that nothing moves when they arrive. */
-export function contentsOf(view: PlatformView, site: string) {
+/** `controlPlanes` and `appVms` include VMs that may restart on the site, so that nothing moves when they arrive. */
+export function siteContentsOf(view: PlatformView, site: string) {
   const isWitness = view.sites.some(({ name, witness }) => name === site && witness)
   const mayRunHere = (vm: VmView) =>
     [vm.site, vm.initialSite].includes(site) ||
     (vm.disk === 'stretched' && !isWitness) ||
     (vm.role === 'app' && vm.copies.some(copy => copy.site === site))
-  const planes = view.vms.filter(vm => vm.role === 'control-plane' && mayRunHere(vm))
+  const controlPlanes = view.vms.filter(vm => vm.role === 'control-plane' && mayRunHere(vm))
   const nodes = view.nodes.filter(node => node.site === site)
-  const storage: Storage[] = view.vms.flatMap(vm =>
+  const storage: StorageItem[] = view.vms.flatMap(vm =>
     vm.copies.filter(copy => copy.site === site).map(copy => ({ kind: 'copies', vm: vm.name, copy: copy.kind })),
   )
   if (isWitness) storage.push({ kind: 'witness' })
-  else if (planes.some(vm => vm.disk === 'stretched')) storage.push({ kind: 'disks' })
+  else if (controlPlanes.some(vm => vm.disk === 'stretched')) storage.push({ kind: 'disks' })
   return {
-    planes,
+    controlPlanes,
     nodes,
     storage,
-    apps: view.vms.filter(vm => vm.role === 'app' && mayRunHere(vm)),
+    appVms: view.vms.filter(vm => vm.role === 'app' && mayRunHere(vm)),
     pods: view.pods.filter(pod => nodes.some(node => node.name === pod.node)),
   }
 }
 
-export type SiteContents = ReturnType<typeof contentsOf>
+export type SiteContents = ReturnType<typeof siteContentsOf>
 
 export const isSiteLost = ({ sites }: PlatformView, site: string) => sites.some(s => s.name === site && s.lost)
 
-/** The running control planes that a site can reach. */
-export function votesAt({ vms, links, store }: PlatformView, site: string): number {
+/** Counts the running control planes that a site can reach. `store` is etcd, or null when it is not simulated. */
+export function countReachableVotes({ vms, links, store }: PlatformView, site: string): number {
   const isCutOff = (other: string) =>
     links.some(({ from, to, cut }) => cut && ((from === site && to === other) || (from === other && to === site)))
   const hasPanicked = (name: string) => store?.members.some(member => member.name === name && member.panicked)

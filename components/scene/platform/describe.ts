@@ -6,21 +6,21 @@ import type { PlatformView, VmView } from '../../../sim/worlds/platform/view.ts'
 import type { SceneText } from '../../stage/renderer.ts'
 import {
   apiText,
-  COPIES,
+  COPY_LABELS,
   describeMember,
   describeVm,
-  nodeWord,
-  oldWord,
+  nodeStatusText,
+  oldAdjectiveFor,
   percentText,
-  podWord,
+  podStatusText,
   rateText,
   secondsText,
-  whyWord,
+  pendingReasonText,
 } from './labels.ts'
 
 export function describeScene(view: PlatformView): SceneText {
   return {
-    lead: leadOf(view),
+    lead: summaryOf(view),
     tables: [
       ...(view.nodes.length > 0
         ? [
@@ -30,7 +30,7 @@ export function describeScene(view: PlatformView): SceneText {
               rows: view.nodes.map(n => [
                 n.name,
                 n.site,
-                nodeWord(n),
+                nodeStatusText(n),
                 // Time since the node last renewed its Lease.
                 `il y a ${secondsText(n.silent)}`,
                 n.running ? 'tourne' : 'arrêté',
@@ -46,7 +46,7 @@ export function describeScene(view: PlatformView): SceneText {
               rows: view.pods.map(p => [
                 p.name,
                 p.node || 'aucun',
-                whyWord(p) ? `${p.status}, ${whyWord(p)}` : podWord(p, view),
+                pendingReasonText(p) ? `${p.status}, ${pendingReasonText(p)}` : podStatusText(p, view),
                 p.alive ? 'tourne' : 'ne tourne pas',
               ]),
             },
@@ -61,7 +61,7 @@ export function describeScene(view: PlatformView): SceneText {
           ...view.links.map(l => `De ${l.from} à ${l.to} : ${l.cut ? 'coupé' : 'ouvert'}.`),
         ],
       },
-      { title: 'Machines', items: view.vms.filter(vm => vm.role !== 'node').map(machine) },
+      { title: 'Machines', items: view.vms.filter(vm => vm.role !== 'node').map(describeVmWithCopies) },
       {
         // `store` is the etcd cluster, or null when etcd is not simulated.
         title: view.store === null ? '' : `${view.store.name}, mandat ${view.store.term}`,
@@ -88,15 +88,15 @@ export function describeScene(view: PlatformView): SceneText {
   }
 }
 
-const machine = (vm: VmView) =>
-  `${describeVm(vm)}${vm.copies.map(c => ` ; ${COPIES[c.kind]} sur ${c.site}, ${oldWord(c.kind)} de ${secondsText(c.age)}`).join('')}.`
+const describeVmWithCopies = (vm: VmView) =>
+  `${describeVm(vm)}${vm.copies.map(c => ` ; ${COPY_LABELS[c.kind]} sur ${c.site}, ${oldAdjectiveFor(c.kind)} de ${secondsText(c.age)}`).join('')}.`
 
-function leadOf(view: PlatformView): string {
+function summaryOf(view: PlatformView): string {
   const { service } = view
   const api = apiText(view)
-  const users =
+  const trafficSummary =
     service === null
       ? ''
       : `${service.name} : sur ${rateText(service.rate)} requêtes par seconde, ${rateText(service.served)} servies, ${rateText(service.degraded)} en retard, ${rateText(service.failed)} en échec ; ${percentText(service.availability)} servies depuis le début.`
-  return [api && `${api}.`, users].filter(Boolean).join(' ')
+  return [api && `${api}.`, trafficSummary].filter(Boolean).join(' ')
 }

@@ -11,27 +11,27 @@ export const secondsText = (micros: number) => spanText(micros - (micros % 1_000
 
 /** Formats a fraction ("68,7 %"), rounded down so that any failure shows as less than 100 %. */
 export function percentText(share: number): string {
-  const shown = Math.floor(share * 1_000) / 10
-  return `${String(shown).replace('.', ',')}\u00A0%`
+  const percent = Math.floor(share * 1_000) / 10
+  return `${String(percent).replace('.', ',')}\u00A0%`
 }
 
-const counts = new Intl.NumberFormat('fr-FR')
+const countFormat = new Intl.NumberFormat('fr-FR')
 /** "2 880 000", with its no-break spaces. */
-export const countText = (count: number) => counts.format(count)
+export const countText = (count: number) => countFormat.format(count)
 
 export const rateText = (rate: number) => String(Math.round(rate))
 
-const VM_WORDS = { running: 'tourne', booting: 'démarre', lost: 'perdue', stuck: 'bloquée' } as const
-export const vmWord = (vm: VmView) => (vm.isolated && vm.status === 'running' ? 'hôte isolé' : VM_WORDS[vm.status])
+const VM_STATUS_LABELS = { running: 'tourne', booting: 'démarre', lost: 'perdue', stuck: 'bloquée' } as const
+export const vmStatusText = (vm: VmView) =>
+  vm.isolated && vm.status === 'running' ? 'hôte isolé' : VM_STATUS_LABELS[vm.status]
 
-export function nodeWord(node: NodeView): string {
+export function nodeStatusText(node: NodeView): string {
   if (!node.registered) return 'supprimé'
   if (node.outOfService) return 'hors serv.'
   return node.ready ? 'Ready' : 'NotReady'
 }
 
-/** Reasons for which a pod cannot be scheduled or started. */
-const WHY = {
+const PENDING_REASON_LABELS = {
   'none': '',
   'no-node': 'aucun nœud',
   'hardware': 'matériel perdu',
@@ -44,10 +44,11 @@ const WHY = {
   'volume-attached': 'volume attaché ailleurs',
   'no-label': 'nœuds sans étiquette de zone',
 } as const
-export const whyWord = (pod: PodView) => WHY[pod.why]
+/** Why the pod cannot be scheduled or started; empty if nothing blocks it. */
+export const pendingReasonText = (pod: PodView) => PENDING_REASON_LABELS[pod.why]
 
 /** Returns the pod's kubectl status, with its role if it is the primary or a blocked operator. */
-export function podWord(
+export function podStatusText(
   pod: PodView,
   { primary, operator, operatorBlocked }: Pick<PlatformView, 'primary' | 'operator' | 'operatorBlocked'>,
 ): string {
@@ -65,40 +66,42 @@ export const isStaleRunning = (pod: PodView) => pod.status === 'Running' && pod.
 /** Whether the pod is running but not yet ready. */
 export const isStarting = (pod: PodView) => pod.status === 'Running' && pod.ready === '0/1'
 
-export function apiText({ controlPlane: { members, up, quorum, answers } }: PlatformView): string {
-  if (members === 0) return ''
-  if (!answers && up >= quorum) return 'API\u00A0: aucun leader'
-  return answers ? `API : répond (${up}/${members})` : `API : muette (${up}/${members})`
+export function apiText({ controlPlane }: PlatformView): string {
+  const { members: memberCount, up: runningCount, quorum, answers: isApiUp } = controlPlane
+  if (memberCount === 0) return ''
+  if (!isApiUp && runningCount >= quorum) return 'API\u00A0: aucun leader'
+  return isApiUp ? `API : répond (${runningCount}/${memberCount})` : `API : muette (${runningCount}/${memberCount})`
 }
 
-/** @param shown the visible text, which must start the accessible name (WCAG 2.5.3) */
-export function describePod(pod: PodView, shown: readonly string[]): string {
-  const status = shown.length === 1 && pod.status === 'Running' ? ', Running' : ''
-  const truth = isStaleRunning(pod) ? ', arrêté en vrai' : ''
-  const why = whyWord(pod)
-  return `${shown.join(', ')}${status}${truth}${why ? ` : ${why}` : ''}`
+/** @param visibleTexts must start the accessible name (WCAG 2.5.3) */
+export function describePod(pod: PodView, visibleTexts: readonly string[]): string {
+  const status = visibleTexts.length === 1 && pod.status === 'Running' ? ', Running' : ''
+  const staleNote = isStaleRunning(pod) ? ', arrêté en vrai' : ''
+  const pendingReason = pendingReasonText(pod)
+  return `${visibleTexts.join(', ')}${status}${staleNote}${pendingReason ? ` : ${pendingReason}` : ''}`
 }
 
 /** A node's accessible name. `silent` is the time since it last renewed its Lease. */
 export function describeNode(node: NodeView): string {
-  return `${node.name}${node.tainted ? ', taint' : ''}, ${nodeWord(node)}, dernier bail il y a ${secondsText(node.silent)}`
+  return `${node.name}${node.tainted ? ', taint' : ''}, ${nodeStatusText(node)}, dernier bail il y a ${secondsText(node.silent)}`
 }
 
-export const DISKS = {
+export const DISK_LABELS = {
   local: 'disque local',
   site: 'disque du site',
   replicated: 'disque répliqué',
   stretched: 'disque étiré',
 } as const
-export const COPIES = { replica: 'réplique', backup: 'sauvegarde', snapshot: 'snapshot' } as const
-export const oldWord = (kind: VmView['copies'][number]['kind']) => (kind === 'snapshot' ? 'vieux' : 'vieille')
+export const COPY_LABELS = { replica: 'réplique', backup: 'sauvegarde', snapshot: 'snapshot' } as const
+/** « vieux » or « vieille », to agree with the copy's French name. */
+export const oldAdjectiveFor = (kind: VmView['copies'][number]['kind']) => (kind === 'snapshot' ? 'vieux' : 'vieille')
 export function describeVm(vm: VmView): string {
-  return `${vm.name}, ${vmWord(vm)}, ${DISKS[vm.disk]}, hôte ${vm.host}${vm.isolated ? ' isolé' : ''}`
+  return `${vm.name}, ${vmStatusText(vm)}, ${DISK_LABELS[vm.disk]}, hôte ${vm.host}${vm.isolated ? ' isolé' : ''}`
 }
 
-const ROLES = { '': 'arrêté', 'leader': 'leader', 'follower': 'follower', 'candidate': 'candidat' } as const
+const ROLE_LABELS = { '': 'arrêté', 'leader': 'leader', 'follower': 'follower', 'candidate': 'candidat' } as const
 export function describeMember({ role, panicked }: MemberView): string {
-  return `membre ${panicked ? 'arrêté en panique' : ROLES[role]}`
+  return `membre ${panicked ? 'arrêté en panique' : ROLE_LABELS[role]}`
 }
 
 /** Says how many customers get no answer, as « 1 client sur 3 » when the share is a simple fraction. */
@@ -106,18 +109,19 @@ export function customersText({ rate, failed, degraded }: ServiceView): string {
   const share = failed / rate
   if (share < 0.001) return degraded > 0 ? 'les clients attendent' : 'tous les clients servis'
   if (share > 0.999) return 'aucun client servi'
-  const total = [2, 3, 4, 5, 6].find(n => Math.abs(share * n - Math.round(share * n)) < 0.002)
-  if (total === undefined) return `${percentText(share)} sans réponse`
-  const count = Math.round(share * total)
-  return `${count} client${count > 1 ? 's' : ''} sur ${total} sans réponse`
+  const denominator = [2, 3, 4, 5, 6].find(n => Math.abs(share * n - Math.round(share * n)) < 0.002)
+  if (denominator === undefined) return `${percentText(share)} sans réponse`
+  const numerator = Math.round(share * denominator)
+  return `${numerator} client${numerator > 1 ? 's' : ''} sur ${denominator} sans réponse`
 }
 
 /** The current request rates, then the totals since the run began. */
-export function trafficText({ rate, served, degraded, failed, availability, down, lost }: ServiceView): string {
+export function trafficText(service: ServiceView): string {
+  const { rate, served, degraded, failed, availability, down: downtime, lost: lostRequests } = service
   return [
     `${rate} requêtes/s : ${rateText(served)} servies, ${rateText(degraded)} en retard, ${rateText(failed)} en échec`,
     `depuis le début : ${percentText(availability)} servies`,
-    ...(down > 0 ? [`arrêt ${secondsText(down)}`] : []),
-    ...(lost > 0 ? [`${countText(lost)} perdues`] : []),
+    ...(downtime > 0 ? [`arrêt ${secondsText(downtime)}`] : []),
+    ...(lostRequests > 0 ? [`${countText(lostRequests)} perdues`] : []),
   ].join(' · ')
 }

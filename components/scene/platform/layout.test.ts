@@ -9,7 +9,7 @@ import type { Box } from '../kit/layout.ts'
 import { layoutOf, podBox, vmBox } from './layout.ts'
 import type { PlatformLayout } from './layout.ts'
 
-const overlap = (a: Box, b: Box) =>
+const doOverlap = (a: Box, b: Box) =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
 const contains = (a: Box, b: Box) =>
   a.x <= b.x && a.y <= b.y && b.x + b.width <= a.x + a.width && b.y + b.height <= a.y + a.height
@@ -17,24 +17,25 @@ const contains = (a: Box, b: Box) =>
 function expectSeparateBoxes(view: PlatformView, layout: PlatformLayout): void {
   expect(view.pods.filter(pod => pod.node !== '' && !podBox(layout, pod.name))).toEqual([])
   expect(view.vms.filter(vm => vm.role !== 'node' && !vmBox(layout, vm.name, vm.site))).toEqual([])
-  for (const { site, vms, pods, workloads, storage, note, load } of layout.places) {
+  for (const { site, vms, pods, workloads, storage, note, load } of layout.siteLayouts) {
     const boxes = [...[...vms, ...pods, ...workloads, ...storage].map(({ box }) => box), note ?? [], load ?? []].flat()
     expect(boxes.filter(box => Math.min(box.width, box.height) < 40 || !contains(layout.sites[site], box))).toEqual([])
-    expect(boxes.filter((box, i) => boxes.slice(0, i).some(other => overlap(inset(box, 1), other)))).toEqual([])
+    expect(boxes.filter((box, i) => boxes.slice(0, i).some(other => doOverlap(inset(box, 1), other)))).toEqual([])
   }
 }
 
-// A `-raft` scenario has the same layout as its original.
+// A `-raft` scenario adds a simulated etcd, and has the same layout as its original.
 it.each(scenarios.filter(({ world, id }) => world.startsWith('platform') && !id.endsWith('-raft')))(
-  '$id: elements stay inside their site without overlap, on a slide, in the lab and on a phone',
+  '$id: elements stay inside their site without overlap, on a slide, in the detailed view and on a phone',
   async scenario => {
     const run = openRun(await loadWorld(scenario.world), scenario)
     playStory(run)
+    // The cluster at each caption (cue) of the scenario.
     const views = run.cues.map(({ at }) => frameAt<PlatformView>(run, at).view)
     for (const view of views) {
-      const slide = layoutOf(view, false, false)
-      expect(slide).toMatchObject({ ...CANVAS, sites: layoutOf(views[0], false, false).sites })
-      for (const layout of [slide, layoutOf(view, false, true), layoutOf(view, true, false)])
+      const slideLayout = layoutOf(view, false, false)
+      expect(slideLayout).toMatchObject({ ...CANVAS, sites: layoutOf(views[0], false, false).sites })
+      for (const layout of [slideLayout, layoutOf(view, false, true), layoutOf(view, true, false)])
         expectSeparateBoxes(view, layout)
     }
   },

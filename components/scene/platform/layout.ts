@@ -1,83 +1,85 @@
 /**
  * Computes a box for each VM, node, pod and storage item in the drawing of the Kubernetes cluster. Components fit their
- * shapes and labels in it. `planes` are control plane VMs, and `apps` are application VMs.
+ * shapes and labels in it.
  */
 import type { PlatformView, PodView } from '../../../sim/worlds/platform/view.ts'
 import { boxAround, centreOf, grid, inset, interiorOf, sceneLayout } from '../kit/layout.ts'
 import type { Box, SceneLayout } from '../kit/layout.ts'
-import { contentsOf, groupingOf, spreadOf } from './contents.ts'
-import type { PodGrouping, SiteContents, Storage } from './contents.ts'
+import { siteContentsOf, podGroupingOf, soleSpreadConstraintOf } from './contents.ts'
+import type { PodGrouping, SiteContents, StorageItem } from './contents.ts'
 
 interface NamedBox {
   readonly name: string
   readonly box: Box
 }
 
-interface SitePlaces {
+interface SiteLayout {
   readonly site: string
   readonly vms: NamedBox[]
   readonly nodes: NamedBox[]
   readonly pods: NamedBox[]
   /** The label at the end of each workload's row. */
   readonly workloads: NamedBox[]
-  readonly storage: (Storage & { readonly box: Box })[]
-  /** Room for the vote tally, the clock or a short note. */
+  readonly storage: (StorageItem & { readonly box: Box })[]
+  /** Room for the quorum count, the clock or a short note. */
   note?: Box
   load?: Box
 }
 
 export interface PlatformLayout extends SceneLayout {
   readonly grouping: PodGrouping
-  readonly places: readonly SitePlaces[]
+  readonly siteLayouts: readonly SiteLayout[]
 }
 
-interface Context {
+interface LayoutContext {
   readonly view: PlatformView
   readonly grouping: PodGrouping
   readonly portrait: boolean
+  /** Makes room for pod names, statuses and statistics, which slides leave out. */
   readonly detail: boolean
 }
 
-const PLANE = { width: 124, height: 150, narrow: 92 }
+const CONTROL_PLANE_SIZE = { width: 124, height: 150, narrowWidth: 92 }
 const NOTE_WIDTH = 236
 const LOAD_HEIGHT = 64
 const ROW_HEIGHT = 120
-const NODE = { height: 130, heading: 46, podRow: 52, gap: 10 }
-const WORKLOAD = { height: 64, labelWidth: 190 }
-/** Height of the two lines of statistics under the footer. */
-const FIGURES_HEIGHT = 60
+const NODE_SIZE = { height: 130, headingHeight: 46, podRowHeight: 52, gap: 10 }
+const WORKLOAD_SIZE = { height: 64, labelWidth: 190 }
+/** Two lines under the footer. */
+const STATISTICS_HEIGHT = 60
 
 export function layoutOf(view: PlatformView, portrait: boolean, detail: boolean): PlatformLayout {
-  const grouping = detail && view.nodes.length > 0 ? 'node' : groupingOf(view)
+  const grouping = detail && view.nodes.length > 0 ? 'node' : podGroupingOf(view)
   const context = { view, grouping, portrait, detail }
-  const contents = new Map(view.sites.map(({ name }) => [name, contentsOf(view, name)]))
-  const hasCommand = view.vms.some(vm => vm.role === 'control-plane' || vm.copies.length > 0)
+  const contents = new Map(view.sites.map(({ name }) => [name, siteContentsOf(view, name)]))
+  const hasTerminalOrTimeline = view.vms.some(vm => vm.role === 'control-plane' || vm.copies.length > 0)
   const scene = sceneLayout([...contents.keys()], {
     portrait,
-    footer: spreadOf(view) ? (portrait ? 190 : 214) : view.service ? 120 : 140,
-    commandWidth: hasCommand ? 764 : 0,
+    footer: soleSpreadConstraintOf(view) ? (portrait ? 190 : 214) : view.service ? 120 : 140,
+    commandWidth: hasTerminalOrTimeline ? 764 : 0,
     heightOf: site => heightOf(contents.get(site)!, context),
     shareOf(site) {
-      const { nodes, apps, planes } = contents.get(site)!
-      const isSmall = site === view.sites[2]?.name && nodes.length + apps.length === 0 && planes.length < 2
+      const { nodes, appVms, controlPlanes } = contents.get(site)!
+      const isSmall = site === view.sites[2]?.name && nodes.length + appVms.length === 0 && controlPlanes.length < 2
       if (!isSmall) return 1
-      return spreadOf(view) ? 0.8 : 0.42
+      return soleSpreadConstraintOf(view) ? 0.8 : 0.42
     },
   })
   return {
     ...scene,
-    height: scene.height + (detail ? FIGURES_HEIGHT : 0),
+    height: scene.height + (detail ? STATISTICS_HEIGHT : 0),
     grouping,
-    places: [...contents].map(([site, own]) => placeSite(site, own, interiorOf(scene.sites[site]), context)),
+    siteLayouts: [...contents].map(([site, siteContents]) =>
+      placeSite(site, siteContents, interiorOf(scene.sites[site]), context),
+    ),
   }
 }
 
-/** The box of a VM on a site. */
-export const vmBox = ({ places }: PlatformLayout, vm: string, site: string) =>
-  places.find(place => place.site === site)?.vms.find(({ name }) => name === vm)?.box
+export const vmBox = ({ siteLayouts }: PlatformLayout, vm: string, site: string) =>
+  siteLayouts.find(siteLayout => siteLayout.site === site)?.vms.find(({ name }) => name === vm)?.box
 
-export const podBox = ({ places }: PlatformLayout, pod: string) =>
-  places.flatMap(place => place.pods).find(({ name }) => name === pod)?.box
+export const podBox = ({ siteLayouts }: PlatformLayout, pod: string) =>
+  siteLayouts.flatMap(siteLayout => siteLayout.pods).find(({ name }) => name === pod)?.box
 
 export const splitTop = (box: Box, height: number): [Box, Box] => [
   { ...box, height },
@@ -90,106 +92,140 @@ export const splitLeft = (box: Box, width: number): [Box, Box] => [
 ]
 
 /** Centred cells, at most `maxWidth` wide, in as many rows as makes them largest. */
-export function pack(box: Box, count: number, maxWidth = Infinity): Box[] {
-  const sideWith = (columns: number) => Math.min(box.width / columns, box.height / Math.ceil(count / columns))
-  let best = count
-  for (let columns = count - 1; columns > 0; columns--) if (sideWith(columns) > sideWith(best)) best = columns
-  return grid(boxAround(centreOf(box), Math.min(box.width, best * maxWidth), box.height), count, best)
+export function packCells(box: Box, count: number, maxWidth = Infinity): Box[] {
+  const cellSizeWith = (columns: number) => Math.min(box.width / columns, box.height / Math.ceil(count / columns))
+  let bestColumnCount = count
+  for (let columns = count - 1; columns > 0; columns--)
+    if (cellSizeWith(columns) > cellSizeWith(bestColumnCount)) bestColumnCount = columns
+  return grid(
+    boxAround(centreOf(box), Math.min(box.width, bestColumnCount * maxWidth), box.height),
+    count,
+    bestColumnCount,
+  )
 }
 
-const named = (items: readonly { name: string }[], boxes: readonly Box[]) =>
+const toNamedBoxes = (items: readonly { name: string }[], boxes: readonly Box[]) =>
   items.map(({ name }, i) => ({ name, box: boxes[i] }))
 
 const podsOn = (pods: readonly PodView[], node: string) => pods.filter(pod => pod.node === node)
 
-const nodeHeight = (pods: number) => NODE.heading + Math.max(1, Math.ceil(pods / 2)) * NODE.podRow + NODE.gap
+const nodeHeight = (podCount: number) =>
+  NODE_SIZE.headingHeight + Math.max(1, Math.ceil(podCount / 2)) * NODE_SIZE.podRowHeight + NODE_SIZE.gap
 
-function heightOf({ planes, nodes, pods, apps, storage }: SiteContents, context: Context): number {
+function heightOf({ controlPlanes, nodes, pods, appVms, storage }: SiteContents, context: LayoutContext): number {
   const { view, grouping, detail, portrait } = context
-  const machines = apps.length > 0 ? LOAD_HEIGHT + ROW_HEIGHT : storage.length > 0 ? ROW_HEIGHT : 0
-  const stackedPlanes = !portrait && (detail || grouping === 'site') && planes.length > 0 ? PLANE.height : 0
+  const vmRowsHeight = appVms.length > 0 ? LOAD_HEIGHT + ROW_HEIGHT : storage.length > 0 ? ROW_HEIGHT : 0
+  const controlPlanesHeight =
+    !portrait && (detail || grouping === 'site') && controlPlanes.length > 0 ? CONTROL_PLANE_SIZE.height : 0
   if (nodes.length === 0 || grouping === 'site')
-    return Math.max(ROW_HEIGHT, machines + (apps.length > 0 ? stackedPlanes : 0))
-  if (detail) return nodes.reduce((sum, n) => sum + nodeHeight(podsOn(pods, n.name).length), PLANE.height + machines)
-  if (grouping === 'node') return machines + Math.ceil(nodes.length / 2) * NODE.height
-  return machines + Math.ceil(view.workloads.length / (portrait ? 2 : 1)) * WORKLOAD.height
+    return Math.max(ROW_HEIGHT, vmRowsHeight + (appVms.length > 0 ? controlPlanesHeight : 0))
+  if (detail)
+    return nodes.reduce(
+      (sum, n) => sum + nodeHeight(podsOn(pods, n.name).length),
+      CONTROL_PLANE_SIZE.height + vmRowsHeight,
+    )
+  if (grouping === 'node') return vmRowsHeight + Math.ceil(nodes.length / 2) * NODE_SIZE.height
+  return vmRowsHeight + Math.ceil(view.workloads.length / (portrait ? 2 : 1)) * WORKLOAD_SIZE.height
 }
 
-function placeSite(site: string, contents: SiteContents, interior: Box, context: Context): SitePlaces {
+function placeSite(site: string, contents: SiteContents, interior: Box, context: LayoutContext): SiteLayout {
   const { view, grouping } = context
-  const { apps, storage, nodes } = contents
-  const places: SitePlaces = { site, vms: [], nodes: [], pods: [], workloads: [], storage: [] }
-  let rest = placePlanes(places, contents, interior, context)
+  const { appVms, storage, nodes } = contents
+  const siteLayout: SiteLayout = { site, vms: [], nodes: [], pods: [], workloads: [], storage: [] }
+  let remainingBox = placeControlPlanes(siteLayout, contents, interior, context)
   const sharesLoad = view.vms.filter(vm => vm.role === 'app').length > 1
-  if (apps.length > 0 && (context.detail || sharesLoad)) [places.load, rest] = splitTop(rest, LOAD_HEIGHT)
+  if (appVms.length > 0 && (context.detail || sharesLoad))
+    [siteLayout.load, remainingBox] = splitTop(remainingBox, LOAD_HEIGHT)
 
   const isGrouped = grouping !== 'site' && nodes.length > 0
   // The database's callers come first, so that their arrow to the other site crosses no pod.
-  const isCaller = (pod: PodView) => Number(![view.database, view.operator].includes(pod.workload))
-  const loosePods = isGrouped ? [] : contents.pods.toSorted((a, b) => isCaller(b) - isCaller(a))
-  const count = storage.length + apps.length + loosePods.length
-  const [row, groups] = splitTop(rest, isGrouped ? Math.sign(count) * ROW_HEIGHT : rest.height)
-  const cells = pack(row, count, count > loosePods.length ? 256 : 150)
-  places.storage.push(...storage.map(item => ({ ...item, box: cells.shift()! })))
-  places.vms.push(...named(apps, cells))
-  places.pods.push(...named(loosePods, cells.slice(apps.length)))
+  const callerRank = (pod: PodView) => Number(![view.database, view.operator].includes(pod.workload))
+  const ungroupedPods = isGrouped ? [] : contents.pods.toSorted((a, b) => callerRank(b) - callerRank(a))
+  const count = storage.length + appVms.length + ungroupedPods.length
+  const [row, groupsBox] = splitTop(remainingBox, isGrouped ? Math.sign(count) * ROW_HEIGHT : remainingBox.height)
+  const cells = packCells(row, count, count > ungroupedPods.length ? 256 : 150)
+  siteLayout.storage.push(...storage.map(item => ({ ...item, box: cells.shift()! })))
+  siteLayout.vms.push(...toNamedBoxes(appVms, cells))
+  siteLayout.pods.push(...toNamedBoxes(ungroupedPods, cells.slice(appVms.length)))
 
-  if (isGrouped && grouping === 'node') placeNodes(places, contents, groups, context)
-  else if (isGrouped) placeWorkloads(places, contents, groups, context)
-  return places
+  if (isGrouped && grouping === 'node') placeNodes(siteLayout, contents, groupsBox, context)
+  else if (isGrouped) placeWorkloads(siteLayout, contents, groupsBox, context)
+  return siteLayout
 }
 
 /** Places the control planes and the note, and returns the room that is left. */
-function placePlanes(places: SitePlaces, contents: SiteContents, interior: Box, context: Context): Box {
+function placeControlPlanes(
+  siteLayout: SiteLayout,
+  contents: SiteContents,
+  interior: Box,
+  context: LayoutContext,
+): Box {
   const { view, grouping, portrait, detail } = context
-  const { planes, nodes, storage, apps } = contents
-  const put = (box: Box) => places.vms.push(...named(planes, pack(box, planes.length, 160)))
-  if (view.controlPlane.members === 0 || planes.length + nodes.length === 0) return interior
+  const { controlPlanes, nodes, storage, appVms } = contents
+  const placeIn = (box: Box) =>
+    siteLayout.vms.push(...toNamedBoxes(controlPlanes, packCells(box, controlPlanes.length, 160)))
+  if (view.controlPlane.members === 0 || controlPlanes.length + nodes.length === 0) return interior
 
   if (portrait || (grouping !== 'site' && !detail)) {
-    const columns = portrait ? Math.min(4, planes.length) : Math.ceil(planes.length / 2)
-    const [left, rest] = splitLeft(interior, columns * PLANE.narrow)
-    const isAlone = nodes.length + storage.length + apps.length === 0
-    if (isAlone && spreadOf(view)) places.note = rest
-    put(isAlone && !places.note ? boxAround(centreOf(interior), left.width, left.height) : left)
-    return rest
+    const columns = portrait ? Math.min(4, controlPlanes.length) : Math.ceil(controlPlanes.length / 2)
+    const [left, remainingBox] = splitLeft(interior, columns * CONTROL_PLANE_SIZE.narrowWidth)
+    const hasOnlyControlPlanes = nodes.length + storage.length + appVms.length === 0
+    if (hasOnlyControlPlanes && soleSpreadConstraintOf(view)) siteLayout.note = remainingBox
+    placeIn(hasOnlyControlPlanes && !siteLayout.note ? boxAround(centreOf(interior), left.width, left.height) : left)
+    return remainingBox
   }
 
-  const [top, rest] = splitTop(interior, PLANE.height)
-  if (view.nodes.length + apps.length === 0 && rest.width - storage.length * PLANE.width >= NOTE_WIDTH) {
-    const [left, note] = splitLeft(rest, storage.length * PLANE.width)
-    places.note = note
-    put(top)
+  const [top, remainingBox] = splitTop(interior, CONTROL_PLANE_SIZE.height)
+  if (
+    view.nodes.length + appVms.length === 0 &&
+    remainingBox.width - storage.length * CONTROL_PLANE_SIZE.width >= NOTE_WIDTH
+  ) {
+    const [left, note] = splitLeft(remainingBox, storage.length * CONTROL_PLANE_SIZE.width)
+    siteLayout.note = note
+    placeIn(top)
     return left
   }
-  const spare = top.width - planes.length * PLANE.width
-  const [left, note] = splitLeft(top, planes.length === 0 ? 0 : top.width - (NOTE_WIDTH + spare) / 2)
-  if (spare >= NOTE_WIDTH) places.note = note
-  put(places.note ? left : top)
-  return rest
+  const spareWidth = top.width - controlPlanes.length * CONTROL_PLANE_SIZE.width
+  const [left, note] = splitLeft(top, controlPlanes.length === 0 ? 0 : top.width - (NOTE_WIDTH + spareWidth) / 2)
+  if (spareWidth >= NOTE_WIDTH) siteLayout.note = note
+  placeIn(siteLayout.note ? left : top)
+  return remainingBox
 }
 
-function placeNodes(places: SitePlaces, { nodes, pods }: SiteContents, area: Box, { detail }: Context): void {
-  const cells = grid(area, nodes.length, Math.min(2, nodes.length), 2 * NODE.gap)
-  let y = area.y + NODE.gap
+function placeNodes(siteLayout: SiteLayout, { nodes, pods }: SiteContents, area: Box, { detail }: LayoutContext): void {
+  const cells = grid(area, nodes.length, Math.min(2, nodes.length), 2 * NODE_SIZE.gap)
+  let y = area.y + NODE_SIZE.gap
   for (const [i, { name }] of nodes.entries()) {
-    const own = podsOn(pods, name)
-    const box = detail ? { ...area, y, height: nodeHeight(own.length) - NODE.gap } : inset(cells[i], 0, 4)
-    y += nodeHeight(own.length)
-    const body = inset(splitTop(box, NODE.heading - 4)[1], 6, 3)
-    places.nodes.push({ name, box })
-    places.pods.push(...named(own, detail ? grid(body, own.length, Math.min(2, own.length)) : pack(body, own.length)))
+    const nodePods = podsOn(pods, name)
+    const box = detail ? { ...area, y, height: nodeHeight(nodePods.length) - NODE_SIZE.gap } : inset(cells[i], 0, 4)
+    y += nodeHeight(nodePods.length)
+    const body = inset(splitTop(box, NODE_SIZE.headingHeight - 4)[1], 6, 3)
+    siteLayout.nodes.push({ name, box })
+    siteLayout.pods.push(
+      ...toNamedBoxes(
+        nodePods,
+        detail ? grid(body, nodePods.length, Math.min(2, nodePods.length)) : packCells(body, nodePods.length),
+      ),
+    )
   }
 }
 
-function placeWorkloads(places: SitePlaces, { pods }: SiteContents, area: Box, { view, portrait }: Context): void {
+function placeWorkloads(
+  siteLayout: SiteLayout,
+  { pods }: SiteContents,
+  area: Box,
+  { view, portrait }: LayoutContext,
+): void {
   for (const [i, row] of grid(area, view.workloads.length, portrait ? 2 : 1).entries()) {
     const { name } = view.workloads[i]
-    const own = pods.filter(pod => pod.workload === name)
-    if (own.length === 0) continue
-    const width = Math.min(own.length * row.height, Math.max(row.width / 2.2, row.width - WORKLOAD.labelWidth))
+    const workloadPods = pods.filter(pod => pod.workload === name)
+    if (workloadPods.length === 0) continue
+    const width = Math.min(
+      workloadPods.length * row.height,
+      Math.max(row.width / 2.2, row.width - WORKLOAD_SIZE.labelWidth),
+    )
     const [left, box] = splitLeft(row, width)
-    places.pods.push(...named(own, pack(left, own.length)))
-    places.workloads.push({ name, box })
+    siteLayout.pods.push(...toNamedBoxes(workloadPods, packCells(left, workloadPods.length)))
+    siteLayout.workloads.push({ name, box })
   }
 }

@@ -1,6 +1,6 @@
 /**
  * Context menu items of the platform scene. The platform is the simulated Kubernetes cluster with its VMs and
- * hypervisors.
+ * hypervisors. A `Target` is the element that was clicked. Items marked `more` are secondary.
  */
 import type { NodeView, PlatformView, VmView } from '../../../sim/worlds/platform/view.ts'
 import { inspectItem } from '../../stage/renderer.ts'
@@ -9,6 +9,9 @@ import { linkBetween, linkTargets, linkItems, namedTargets, siteItem } from '../
 import type { TargetOf } from '../topology/menu-items.ts'
 
 export type Target = TargetOf<'vm' | 'node' | 'pod' | 'client' | 'host' | 'service'>
+
+const RATE_STEP_FACTOR = 1.5
+const MAX_REQUESTS_PER_SECOND = 100_000
 
 export function targetsOf(view: PlatformView): readonly Target[] {
   return [
@@ -53,13 +56,13 @@ export function menuItemsFor(view: PlatformView, target: Target): readonly MenuI
 }
 
 function hostItems(view: PlatformView, host: string): readonly ActionItem[] {
-  const known = view.hosts.find(h => h.name === host)
-  if (view.sites.some(s => s.name === known?.site && s.lost)) return []
-  if (!known?.up) return [{ label: `Redémarrer l’hôte ${host}`, action: { type: 'restore-host', host } }]
-  const network: ActionItem = known.isolated
+  const hostView = view.hosts.find(h => h.name === host)
+  if (view.sites.some(s => s.name === hostView?.site && s.lost)) return []
+  if (!hostView?.up) return [{ label: `Redémarrer l’hôte ${host}`, action: { type: 'restore-host', host } }]
+  const isolationItem: ActionItem = hostView.isolated
     ? { label: `Rendre le réseau à ${host}`, action: { type: 'rejoin-host', host } }
     : { label: `Isoler l’hôte ${host}`, action: { type: 'isolate-host', host }, more: true }
-  return [{ label: `Arrêter l’hôte ${host}`, action: { type: 'lose-host', host } }, network]
+  return [{ label: `Arrêter l’hôte ${host}`, action: { type: 'lose-host', host } }, isolationItem]
 }
 
 function vmItems(view: PlatformView, name: string): readonly ActionItem[] {
@@ -92,7 +95,7 @@ function vmItems(view: PlatformView, name: string): readonly ActionItem[] {
 
 /** Returns the other running hosts that can access the VM's disk. */
 function migrationTargets(view: PlatformView, { host, site, disk }: VmView): readonly string[] {
-  const alive = (name: string) =>
+  const hasStretchedStorage = (name: string) =>
     view.sites.some(s => s.name === name && !s.lost && !s.witness) &&
     !view.links.some(l => l.cut && [l.from, l.to].includes(name))
   return view.hosts
@@ -102,16 +105,17 @@ function migrationTargets(view: PlatformView, { host, site, disk }: VmView): rea
         !h.isolated &&
         h.name !== host &&
         disk !== 'local' &&
-        (disk === 'stretched' ? alive(h.site) : h.site === site),
+        (disk === 'stretched' ? hasStretchedStorage(h.site) : h.site === site),
     )
     .map(h => h.name)
 }
 
 function serviceItems({ service }: PlatformView): readonly ActionItem[] {
   if (service === null) return []
-  const rates = [Math.round(service.rate * 1.5), Math.max(1, Math.round(service.rate / 1.5))].filter(
-    rate => rate !== service.rate && rate <= 100_000,
-  )
+  const rates = [
+    Math.round(service.rate * RATE_STEP_FACTOR),
+    Math.max(1, Math.round(service.rate / RATE_STEP_FACTOR)),
+  ].filter(rate => rate !== service.rate && rate <= MAX_REQUESTS_PER_SECOND)
   return rates.map(rate => ({ label: `Passer la charge à ${rate} requêtes/s`, action: { type: 'set-rate', rate } }))
 }
 
@@ -146,23 +150,23 @@ function podItems(view: PlatformView, name: string): readonly ActionItem[] {
 }
 
 function clientItems(view: PlatformView, client: string): readonly ActionItem[] {
-  const ask = (verb: string, more = {}) => ({ type: 'kubectl', client, verb, ...more })
+  const kubectlAction = (verb: string, fields = {}) => ({ type: 'kubectl', client, verb, ...fields })
   return [
     ...['pods', 'nodes', 'events'].map(resource => ({
       label: `kubectl get ${resource}`,
-      action: ask('get', { resource }),
+      action: kubectlAction('get', { resource }),
     })),
     ...view.workloads
       .filter(w => w.kind === 'deployment')
       .map(w => ({
         label: `kubectl rollout restart deployment/${w.name}`,
-        action: ask('deploy', { workload: w.name }),
+        action: kubectlAction('deploy', { workload: w.name }),
       })),
     ...view.workloads
       .filter(w => w.kind === 'deployment' || w.kind === 'statefulset')
       .map(w => ({
         label: `kubectl scale ${w.kind}/${w.name} --replicas=${w.replicas + 1}`,
-        action: ask('scale', { workload: w.name, replicas: w.replicas + 1 }),
+        action: kubectlAction('scale', { workload: w.name, replicas: w.replicas + 1 }),
         more: true as const,
       })),
   ]

@@ -4,7 +4,7 @@ import type { IconName } from '../kit/icons.ts'
 import type { Box } from '../kit/layout.ts'
 import { podDisplayOf } from './pod-display.ts'
 import type { PodDisplayState } from './pod-display.ts'
-import { describePod, isStaleRunning, podWord } from './labels.ts'
+import { describePod, isStaleRunning, podStatusText } from './labels.ts'
 
 export interface PodAppearance {
   readonly name: string
@@ -13,16 +13,17 @@ export interface PodAppearance {
   readonly displayState: PodDisplayState
   /** Shown under the pod on a slide. */
   readonly caption: string
-  /** Shown beside the pod in the lab. */
+  /** Shown beside the pod in the detailed view. */
   readonly status: string
+  /** The accessible name. */
   readonly label: string
   /** The pod is dead but the API still reports it as Running. */
-  readonly stale: boolean
-  readonly nodeLost: boolean
+  readonly isStale: boolean
+  readonly isNodeLost: boolean
 }
 
-/** The shop's applications that have an icon of their own. */
-const ICONS = new Map<string, IconName>([
+/** For the applications of the talk's example shop. */
+const ICONS_BY_WORKLOAD = new Map<string, IconName>([
   ['photos', 'camera'],
   ['imprimante', 'printer'],
 ])
@@ -30,14 +31,14 @@ const ICONS = new Map<string, IconName>([
 export function iconOf({ workloads, operator }: PlatformView, workload: string): IconName {
   if (workload === operator) return 'gear'
   const isStateful = workloads.some(({ name, kind }) => name === workload && kind === 'statefulset')
-  return ICONS.get(workload) ?? (isStateful ? 'database' : 'storefront')
+  return ICONS_BY_WORKLOAD.get(workload) ?? (isStateful ? 'database' : 'storefront')
 }
 
-export function lookOf(view: PlatformView, pod: PodView, box: Box, detail: boolean): PodAppearance {
-  const { displayState, word } = podDisplayOf(view, pod)
-  const status = podWord(pod, view)
+export function podAppearanceOf(view: PlatformView, pod: PodView, box: Box, detail: boolean): PodAppearance {
+  const { displayState, note } = podDisplayOf(view, pod)
+  const status = podStatusText(pod, view)
   const role = pod.workload === view.operator ? 'opérateur' : pod.workload
-  const caption = ['alive', 'released', 'starting'].includes(displayState) && word ? word : role
+  const caption = ['alive', 'released', 'starting'].includes(displayState) && note ? note : role
   return {
     name: pod.name,
     box,
@@ -46,7 +47,7 @@ export function lookOf(view: PlatformView, pod: PodView, box: Box, detail: boole
     caption,
     status,
     label: describePod(pod, [...(detail || pod.name.startsWith(caption) ? [] : [caption]), pod.name, status]),
-    stale: isStaleRunning(pod),
-    nodeLost: view.nodes.some(node => node.name === pod.node && !node.running),
+    isStale: isStaleRunning(pod),
+    isNodeLost: view.nodes.some(node => node.name === pod.node && !node.running),
   }
 }

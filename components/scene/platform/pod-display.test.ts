@@ -19,8 +19,8 @@ function podsAt(id: string, cue: number): readonly string[] {
   const { view } = frameAt<PlatformView>(run, run.cues[cue].at)
   const siteOf = (node: string) => view.nodes.find(n => n.name === node)?.site ?? '–'
   return view.pods.map(pod => {
-    const { displayState, word } = podDisplayOf(view, pod)
-    return [siteOf(pod.node), pod.name, displayState, word].filter(Boolean).join(' ')
+    const { displayState, note } = podDisplayOf(view, pod)
+    return [siteOf(pod.node), pod.name, displayState, note].filter(Boolean).join(' ')
   })
 }
 
@@ -53,12 +53,12 @@ it('does not list a pending pod that its dead predecessor already represents', (
   )
   playStory(run)
   expect(unscheduledPods(frameAt<PlatformView>(run, run.cues[4].at).view)).toEqual([])
-  const trap = openRun(
+  const spreadTrapRun = openRun(
     platform,
     scenarios.find(s => s.id === 'spread-trap')!,
   )
-  playStory(trap)
-  expect(unscheduledPods(frameAt<PlatformView>(trap, trap.cues[0].at).view)).toEqual([])
+  playStory(spreadTrapRun)
+  expect(unscheduledPods(frameAt<PlatformView>(spreadTrapRun, spreadTrapRun.cues[0].at).view)).toEqual([])
 })
 
 it('marks a new release, a blocked operator and a database replica', () => {

@@ -1,5 +1,5 @@
 /**
- * Derives a pod's display state from its API status and whether it is really running. A dead pod may be
+ * Derives a pod's display state from its API status and whether it really runs (`alive`). A dead pod may be
  * undetected, waiting for something, or already replaced.
  */
 import type { PlatformView, PodView } from '../../../sim/worlds/platform/view.ts'
@@ -19,16 +19,16 @@ export type PodDisplayState =
 
 interface PodDisplay {
   readonly displayState: PodDisplayState
-  /** Short note below the name; '' if the icon is enough. */
-  readonly word: string
+  /** Shown below the name; '' if the icon is enough. */
+  readonly note: string
 }
 
 type PodContext = Pick<PlatformView, 'nodes' | 'pods' | 'workloads' | 'primary' | 'operator' | 'operatorBlocked'>
 
 export function podDisplayOf(view: PodContext, pod: PodView): PodDisplay {
   const workload = view.workloads.find(w => w.name === pod.workload)
-  const display = (displayState: PodDisplayState, word = ''): PodDisplay => ({ displayState, word })
-  if (pod.status === 'Pending') return display('unscheduled', PENDING_REASONS[pod.why])
+  const display = (displayState: PodDisplayState, note = ''): PodDisplay => ({ displayState, note })
+  if (pod.status === 'Pending') return display('unscheduled', PENDING_NOTES[pod.why])
   if (pod.alive && pod.status !== 'Terminating') {
     if (view.operatorBlocked && pod.workload === view.operator) return display('blocked', 'sans réponse')
     if (pod.release > 1) return display('released', 'redéployé')
@@ -43,11 +43,12 @@ export function podDisplayOf(view: PodContext, pod: PodView): PodDisplay {
     )
   const replacements = replacementsOf(view, pod)
   if (replacements.some(p => p.node !== '')) return display('replaced')
-  if (replacements.length > 0) return display('dead', PENDING_REASONS[replacements[0].why])
+  if (replacements.length > 0) return display('dead', PENDING_NOTES[replacements[0].why])
   return display('dead', workload?.kind === 'statefulset' ? 'attend quelqu’un' : '')
 }
 
-const PENDING_REASONS: Readonly<Record<PodView['why'], string>> = {
+/** By `pod.why`, the reason for which a pod cannot be scheduled or started. */
+const PENDING_NOTES: Readonly<Record<PodView['why'], string>> = {
   'none': 'cherche un nœud',
   'no-node': 'aucun nœud',
   'hardware': 'attend son nœud',

@@ -1,6 +1,6 @@
 /**
- * Connects the platform scene, panels, menus and descriptions to the run UI. The platform is the simulated Kubernetes
- * cluster with its VMs and hypervisors.
+ * Connects the platform scene, panels, menus and descriptions to the simulation player. The platform is the simulated
+ * Kubernetes cluster with its VMs and hypervisors. `panels` go beside the drawing, and `strips` below it.
  */
 import { defineAsyncComponent } from 'vue'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'

@@ -2,11 +2,12 @@
 import type { TopologySpreadConstraint } from '../../../sim/worlds/platform/kubernetes/api-types.ts'
 import type { PlatformView, PodView, RequestView } from '../../../sim/worlds/platform/view.ts'
 import type { TerminalLine } from '../kit/text.ts'
-import { groupingOf, spreadOf } from './contents.ts'
+import { podGroupingOf, soleSpreadConstraintOf } from './contents.ts'
 
-/** How long a successful command stays displayed before the default content returns, µs. */
-const REPLY_SHOWN_FOR = 1_500_000
-const WAITING: TerminalLine = { text: '…' }
+/** Simulated time for which a command and its reply stay displayed before the default content returns. */
+const REPLY_DISPLAY_MICROS = 1_500_000
+const MAX_SPREAD_LINES = 5
+const ELLIPSIS: TerminalLine = { text: '…' }
 
 const command = (text: string): TerminalLine => ({ kind: 'command', text })
 
@@ -14,29 +15,29 @@ const command = (text: string): TerminalLine => ({ kind: 'command', text })
 export function terminalLines(view: PlatformView, at: number, focus: readonly string[]): TerminalLine[] {
   if (focus.includes('labels')) return labelLines(view)
   const request = view.clients.flatMap(client => client.requests).sort((a, b) => b.id - a.id)[0]
-  const spread = spreadOf(view)
-  const tainted = view.nodes.filter(node => node.outOfService).map(node => node.name)
+  const spread = soleSpreadConstraintOf(view)
+  const outOfServiceNodes = view.nodes.filter(node => node.outOfService).map(node => node.name)
   if (request) {
-    const isRecent = request.outcome === 'waiting' || at - request.answeredAt < REPLY_SHOWN_FOR
-    const stillHolds = (request.outcome === 'ok') === view.controlPlane.answers
-    if (isRecent || (stillHolds && !spread && tainted.length === 0))
+    const isRecent = request.outcome === 'waiting' || at - request.answeredAt < REPLY_DISPLAY_MICROS
+    const matchesApiStatus = (request.outcome === 'ok') === view.controlPlane.answers
+    if (isRecent || (matchesApiStatus && !spread && outOfServiceNodes.length === 0))
       return [command(request.label), ...replyTo(request, view)]
   }
-  if (tainted.length > 0) return taintLines(tainted)
+  if (outOfServiceNodes.length > 0) return taintLines(outOfServiceNodes)
   if (spread) return spreadLines(spread, focus)
-  const isBeforeEvictions = groupingOf(view) === 'workload' && view.pods.every(pod => pod.status === 'Running')
+  const isBeforeEvictions = podGroupingOf(view) === 'workload' && view.pods.every(pod => pod.status === 'Running')
   const resource = view.workloads.length === 0 || isBeforeEvictions ? 'nodes' : 'pods'
-  return [command(`kubectl get ${resource}`), ...listing(view, resource)]
+  return [command(`kubectl get ${resource}`), ...listingLines(view, resource)]
 }
 
 function labelLines(view: PlatformView): TerminalLine[] {
   const nodes = [...view.controlPlaneNodes, ...view.nodes]
   const zones = [...new Set(nodes.map(node => node.zone))].filter(Boolean)
   return zones.slice(0, 2).flatMap(zone => {
-    const own = nodes.filter(node => node.zone === zone)
-    const { region } = own[0]
+    const zoneNodes = nodes.filter(node => node.zone === zone)
+    const { region } = zoneNodes[0]
     return [
-      command(`kubectl label node ${own.map(node => node.name).join(' ')} \\`),
+      command(`kubectl label node ${zoneNodes.map(node => node.name).join(' ')} \\`),
       ...(region ? [{ text: `    topology.kubernetes.io/region=${region} \\` }] : []),
       { kind: 'changed' as const, text: `    topology.kubernetes.io/zone=${zone}` },
     ]
@@ -48,7 +49,10 @@ function spreadLines(spread: TopologySpreadConstraint, focus: readonly string[])
     const flowYaml = JSON.stringify(value).replaceAll('"', '').replace(/[:,]/g, '$& ')
     return { text: `${i === 0 ? '-' : ' '} ${key}: ${flowYaml}`, kind: focus.includes(key) ? 'changed' : 'output' }
   })
-  return [{ text: 'topologySpreadConstraints:' }, ...(fields.length > 5 ? [...fields.slice(0, 4), WAITING] : fields)]
+  return [
+    { text: 'topologySpreadConstraints:' },
+    ...(fields.length > MAX_SPREAD_LINES ? [...fields.slice(0, MAX_SPREAD_LINES - 1), ELLIPSIS] : fields),
+  ]
 }
 
 /** The last line is not indented, so that a shell joins it to the taint's key. */
@@ -58,12 +62,12 @@ const taintLines = (nodes: readonly string[]): TerminalLine[] => [
   { kind: 'changed', text: 'nodeshutdown:NoExecute' },
 ]
 
-function replyTo({ outcome, error, command: sent }: RequestView, view: PlatformView): TerminalLine[] {
-  if (outcome === 'waiting') return [WAITING]
+function replyTo({ outcome, error, command: sentCommand }: RequestView, view: PlatformView): TerminalLine[] {
+  if (outcome === 'waiting') return [ELLIPSIS]
   if (outcome === 'failed') return [errorLine(error)]
-  if (sent.verb === 'get') return listing(view, sent.resource)
-  const { kind, name } = view.workloads[sent.workload]
-  return [{ kind: 'success', text: `${kind}.apps/${name} ${sent.verb === 'scale' ? 'scaled' : 'restarted'}` }]
+  if (sentCommand.verb === 'get') return listingLines(view, sentCommand.resource)
+  const { kind, name } = view.workloads[sentCommand.workload]
+  return [{ kind: 'success', text: `${kind}.apps/${name} ${sentCommand.verb === 'scale' ? 'scaled' : 'restarted'}` }]
 }
 
 /** Keeps the first clause of kubectl's message. */
@@ -73,15 +77,15 @@ const errorLine = (error: string): TerminalLine => ({
 })
 
 /** The first rows of `kubectl get`. An ellipsis marks a list that goes on. */
-function listing(view: PlatformView, resource: string): TerminalLine[] {
-  const { answers, up, quorum, error } = view.controlPlane
-  if (!answers) return [up >= quorum ? WAITING : errorLine(error)]
-  const all = rowsOf(view, resource)
-  const shown = all.slice(0, view.service ? 2 : 3)
-  const width = Math.max(...shown.map(({ name }) => name.length))
-  return shown.map(({ name, status, healthy }, i) => ({
+function listingLines(view: PlatformView, resource: string): TerminalLine[] {
+  const { answers: isApiUp, up: runningCount, quorum, error } = view.controlPlane
+  if (!isApiUp) return [runningCount >= quorum ? ELLIPSIS : errorLine(error)]
+  const rows = rowsOf(view, resource)
+  const visibleRows = rows.slice(0, view.service ? 2 : 3)
+  const width = Math.max(...visibleRows.map(({ name }) => name.length))
+  return visibleRows.map(({ name, status, healthy }, i) => ({
     kind: healthy ? 'success' : 'error',
-    text: `${name.padEnd(width)}   ${status}${i === shown.length - 1 && all.length > shown.length ? '   …' : ''}`,
+    text: `${name.padEnd(width)}   ${status}${i === visibleRows.length - 1 && rows.length > visibleRows.length ? '   …' : ''}`,
   }))
 }
 

@@ -56,12 +56,12 @@ const RELIST_DELAY_MS = 500
 
 export class Api {
   private readonly agent = new Agent({ keepAlive: true })
-  private readonly closing = new AbortController()
+  private readonly closeController = new AbortController()
   private readonly server: { port: number; token: string; certificateFile: string }
 
   constructor(server: Api['server']) {
     this.server = server
-    setMaxListeners(0, this.closing.signal)
+    setMaxListeners(0, this.closeController.signal)
   }
 
   /** @throws Error with the server's message unless the request succeeds */
@@ -73,7 +73,7 @@ export class Api {
   watch<T extends ApiObject>(path: string, onChange: () => void = () => {}): ReadonlyMap<string, T> {
     const objects = new Map<string, T>()
     void (async () => {
-      while (!this.closing.signal.aborted) {
+      while (!this.closeController.signal.aborted) {
         // Scenarios stop the API server on purpose: a failed watch is started again.
         await this.listAndWatch(path, objects, onChange).catch(() => {})
         await sleep(RELIST_DELAY_MS)
@@ -83,12 +83,12 @@ export class Api {
   }
 
   close(): void {
-    this.closing.abort()
+    this.closeController.abort()
     this.agent.destroy()
   }
 
   private async listAndWatch<T extends ApiObject>(path: string, objects: Map<string, T>, onChange: () => void) {
-    const { signal } = this.closing
+    const { signal } = this.closeController
     const list = (await json(await this.open('GET', path, signal))) as {
       items: T[]
       metadata: { resourceVersion: string }
@@ -115,9 +115,9 @@ export class Api {
       'content-length': Buffer.byteLength(payload),
     }
     const ca = readFileSync(certificateFile)
-    const response = await new Promise<IncomingMessage>((done, fail) => {
-      request({ host: LOOPBACK, port, method, path, headers, ca, signal, agent: this.agent }, done)
-        .on('error', fail)
+    const response = await new Promise<IncomingMessage>((resolve, reject) => {
+      request({ host: LOOPBACK, port, method, path, headers, ca, signal, agent: this.agent }, resolve)
+        .on('error', reject)
         .end(payload)
     })
     if (response.statusCode! >= 300) throw new Error(`${method} ${path}: ${await text(response)}`)

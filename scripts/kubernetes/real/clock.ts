@@ -10,7 +10,7 @@ export class Clock {
 
   readonly now = (): number => this.pausedAt ?? (performance.now() - this.originMs) / 1_000
 
-  set(seconds: number): void {
+  setTime(seconds: number): void {
     this.originMs = performance.now() - seconds * 1_000
   }
 
@@ -21,7 +21,7 @@ export class Clock {
   async pauseDuring(work: Promise<void>): Promise<void> {
     this.pausedAt = this.now()
     await work
-    this.set(this.pausedAt)
+    this.setTime(this.pausedAt)
     this.pausedAt = null
   }
 }

@@ -29,7 +29,7 @@ export class ControlPlane {
   readonly api: Api
   private readonly sandbox: Sandbox
   private readonly options: ControlPlaneOptions
-  private readonly running = new Set<string>()
+  private readonly runningMachines = new Set<string>()
 
   constructor(sandbox: Sandbox, options: ControlPlaneOptions) {
     this.sandbox = sandbox
@@ -54,7 +54,7 @@ export class ControlPlane {
   /** Resolves once the machines have booted: the API is ready and their controllers are candidates for the leases. */
   async start(machines: readonly string[]): Promise<void> {
     for (const machine of machines) {
-      this.running.add(machine)
+      this.runningMachines.add(machine)
       this.startEtcd(machine)
     }
     this.startApiServer()
@@ -64,9 +64,9 @@ export class ControlPlane {
   }
 
   stop(machine: string): void {
-    this.running.delete(machine)
+    this.runningMachines.delete(machine)
     for (const program of ['etcd', ...ELECTED_PROGRAMS]) this.sandbox.kill(`${program}-${machine}`)
-    if (this.running.size === 0) this.sandbox.kill('kube-apiserver')
+    if (this.runningMachines.size === 0) this.sandbox.kill('kube-apiserver')
   }
 
   /** Takes a crash-consistent copy of etcd's data, as a hypervisor does. */
@@ -83,26 +83,29 @@ export class ControlPlane {
   }
 
   async moveEtcdLeader(target: string): Promise<void> {
-    const call = (machine: string, method: string, body = {}) =>
+    const callMaintenance = (machine: string, method: string, body = {}) =>
       fetch(`${this.etcdUrl(machine, 'client')}/v3/maintenance/${method}`, {
         method: 'POST',
         body: JSON.stringify(body),
       })
     await waitFor(`${target} to lead etcd`, async () => {
-      const status = (await (await call(target, 'status')).json()) as { leader: string; header: { member_id: string } }
+      const status = (await (await callMaintenance(target, 'status')).json()) as {
+        leader: string
+        header: { member_id: string }
+      }
       const targetID = status.header.member_id
       if (status.leader === targetID) return true
       // Only the leader accepts the request.
-      for (const machine of this.running) await call(machine, 'transfer-leadership', { targetID })
+      for (const machine of this.runningMachines) await callMaintenance(machine, 'transfer-leadership', { targetID })
       return false
     })
   }
 
   kubectl(args: readonly string[]): Promise<{ ok: boolean; output: string }> {
     const id = `kubectl-${randomUUID()}`
-    return new Promise(done =>
+    return new Promise(resolve =>
       this.sandbox.start(id, 'kubectl', ['--kubeconfig=kubeconfig', ...args], code =>
-        done({ ok: code === 0, output: this.sandbox.output(id) }),
+        resolve({ ok: code === 0, output: this.sandbox.output(id) }),
       ),
     )
   }
@@ -112,8 +115,8 @@ export class ControlPlane {
     return waitFor(`${ids.join(', ')} to log ${pattern}`, () => ids.every(id => pattern.test(this.sandbox.output(id))))
   }
 
-  private etcdUrl(machine: string, use: 'client' | 'peer'): string {
-    return `http://${LOOPBACK}:${this.sandbox.port + 2 * this.options.machines.indexOf(machine) + (use === 'client' ? 1 : 2)}`
+  private etcdUrl(machine: string, purpose: 'client' | 'peer'): string {
+    return `http://${LOOPBACK}:${this.sandbox.port + 2 * this.options.machines.indexOf(machine) + (purpose === 'client' ? 1 : 2)}`
   }
 
   private startEtcd(machine: string): void {
@@ -155,7 +158,7 @@ export class ControlPlane {
   }
 
   private startElected(program: ElectedProgram, machine: string): void {
-    if (!this.running.has(machine)) return
+    if (!this.runningMachines.has(machine)) return
     const id = `${program}-${machine}`
     const args = ['--kubeconfig=kubeconfig', '--secure-port=0', ...(this.options.flags[program] ?? [])]
     // The default plugin folder is under /usr, and the controller-manager creates it.

@@ -7,7 +7,7 @@ import { attachedVolumeName } from './storage.ts'
 interface KubeletContext {
   readonly api: Api
   readonly observer: Observer
-  readonly leaseSeconds: number
+  readonly leaseRenewSeconds: number
   readonly startupSeconds: (workload: string) => number
   /** Reports how long a Lease renewal took, successful or not. */
   readonly onRenewal: (durationMs: number) => void
@@ -29,7 +29,7 @@ export class Kubelet {
   private readonly name: string
   private readonly context: KubeletContext
   private readonly bootedAt: number
-  private renewedPeriod = NaN
+  private lastRenewalPeriod = NaN
   /** By pod uid. */
   private readonly containers = new Map<string, { readyAt: number; podIP: string }>()
   private readonly pathsInFlight = new Set<string>()
@@ -50,12 +50,12 @@ export class Kubelet {
     const { nodes, pods } = this.context.observer
     const node = nodes.get(this.name)
     if (!node) return
-    const period = Math.floor((now - this.bootedAt) / this.context.leaseSeconds)
-    if (period !== this.renewedPeriod) void this.sendHeartbeat(node)
-    this.renewedPeriod = period
-    const ownPods = [...pods.values()].filter(pod => pod.spec.nodeName === this.name)
-    for (const pod of ownPods) this.syncPod(pod, node, now)
-    const volumesInUse = [...new Set(ownPods.flatMap(volumesOf))].sort()
+    const period = Math.floor((now - this.bootedAt) / this.context.leaseRenewSeconds)
+    if (period !== this.lastRenewalPeriod) void this.sendHeartbeat(node)
+    this.lastRenewalPeriod = period
+    const nodePods = [...pods.values()].filter(pod => pod.spec.nodeName === this.name)
+    for (const pod of nodePods) this.syncPod(pod, node, now)
+    const volumesInUse = [...new Set(nodePods.flatMap(volumesOf))].sort()
     if (volumesInUse.join() !== (node.status.volumesInUse ?? []).join())
       void this.write('PATCH', `${PATHS.nodes}/${this.name}/status`, { status: { volumesInUse } })
   }

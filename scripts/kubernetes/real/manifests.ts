@@ -16,7 +16,7 @@ import { ZONE_LABEL } from './storage.ts'
 export const HOSTNAME_LABEL = 'kubernetes.io/hostname'
 export const CONTROL_PLANE_ROLE = 'node-role.kubernetes.io/control-plane'
 
-const KINDS = { deployment: 'Deployment', statefulset: 'StatefulSet', daemonset: 'DaemonSet' } as const
+const API_KINDS = { deployment: 'Deployment', statefulset: 'StatefulSet', daemonset: 'DaemonSet' } as const
 
 /** A setting that the description omits gets no flag, so that the real default applies. */
 export function timingFlags({ description: { settings }, retriesPendingPods }: Plan): ControlPlaneOptions['flags'] {
@@ -79,7 +79,7 @@ export function workloadManifests(workload: WorkloadDescription, replicas: numbe
       ? { serviceName: name, podManagementPolicy, volumeClaimTemplates: claim && [claim] }
       : {}),
   }
-  return [...manifests, [`${PATHS.apps}/${kind}s`, { kind: KINDS[kind], metadata: { name }, spec: ownerSpec }]]
+  return [...manifests, [`${PATHS.apps}/${kind}s`, { kind: API_KINDS[kind], metadata: { name }, spec: ownerSpec }]]
 }
 
 function claimManifest(name: string, storageClassName: string) {
@@ -87,6 +87,7 @@ function claimManifest(name: string, storageClassName: string) {
   return { metadata: { name }, spec: { storageClassName, accessModes, resources: { requests: { storage: '1Gi' } } } }
 }
 
+/** `pinned` (a node name) and `spread` (over zones) are the simulator's shorthands for Kubernetes fields. */
 function podSpec(workload: WorkloadDescription) {
   const { name, spread, pinned, resources, affinity, tolerations, topologySpreadConstraints = [] } = workload
   const zoneSpread = {

@@ -21,7 +21,7 @@ export class Observer {
     this.watchLeader(api)
   }
 
-  log(kind: string, subject: string): void {
+  logChange(kind: string, subject: string): void {
     this.changes.push([this.now(), kind, subject])
   }
 
@@ -40,7 +40,7 @@ export class Observer {
         node: pod.spec.nodeName ?? '',
         ready: isReady(pod),
         terminating: pod.metadata.deletionTimestamp !== undefined,
-        unschedulable: firstSentence(findCondition(pod, 'PodScheduled')?.message ?? ''),
+        schedulingError: firstSentence(findCondition(pod, 'PodScheduled')?.message ?? ''),
       })),
     }
     this.changes.push(...listChanges(this.now(), this.state, state))
@@ -48,22 +48,24 @@ export class Observer {
   }
 
   private watchEndpoints(api: Api): void {
-    let count = 0
+    let lastReadyCount = 0
     const slices: ReadonlyMap<string, EndpointSlice> = api.watch(PATHS.endpointSlices, () => {
-      const ready = [...slices.values()].flatMap(slice => slice.endpoints ?? []).filter(e => e.conditions.ready).length
-      if (ready !== count) this.log('endpoints', String(ready))
-      count = ready
+      const readyCount = [...slices.values()]
+        .flatMap(slice => slice.endpoints ?? [])
+        .filter(e => e.conditions.ready).length
+      if (readyCount !== lastReadyCount) this.logChange('endpoints', String(readyCount))
+      lastReadyCount = readyCount
     })
   }
 
   private watchLeader(api: Api): void {
     // A restored disk brings back an earlier holder, which is not an election.
-    const holders = new Set<string>()
+    const seenHolders = new Set<string>()
     const leases: ReadonlyMap<string, ApiObject<{ holderIdentity: string }>> = api.watch(PATHS.leaderLeases, () => {
       const holder = leases.get('kube-controller-manager')?.spec.holderIdentity
-      if (!holder || holders.has(holder)) return
-      holders.add(holder)
-      this.log('elected', 'kube-controller-manager')
+      if (!holder || seenHolders.has(holder)) return
+      seenHolders.add(holder)
+      this.logChange('elected', 'kube-controller-manager')
     })
   }
 }

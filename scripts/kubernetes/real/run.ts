@@ -2,7 +2,7 @@
  * Plays a test case (a plan: a cluster and timed faults) on a real Kubernetes control plane and records its changes.
  */
 import type { PlatformAction } from '../../../sim/worlds/platform/actions.ts'
-import { DEFAULT_START, settingsOf } from '../../../sim/worlds/platform/description.ts'
+import { DEFAULT_STARTUP_DURATION, settingsOf } from '../../../sim/worlds/platform/description.ts'
 import { summarizePods } from '../observation.ts'
 import type { Outcome } from '../observation.ts'
 import { MACHINE_ACTIONS, MICROS_PER_SECOND } from '../plan.ts'
@@ -17,8 +17,8 @@ import { Sandbox, waitFor } from './sandbox.ts'
 import { startStorage } from './storage.ts'
 import { createWorkloads } from './workloads.ts'
 
-const SYNC_MS = 200
-/** A run is spoiled when this process, or a write to a healthy API, is delayed for longer. */
+const KUBELET_SYNC_INTERVAL_MS = 200
+/** A run is discarded when this process, or a write to a healthy API, is delayed for longer. */
 const MAX_DELAY_MS = 3_000
 /** How long the API may be slow, and controllers may exit, after a control-plane machine stops or starts. */
 const RECOVERY_SECONDS = 30
@@ -54,21 +54,22 @@ export async function playReal(plan: Plan, machines: MachinePlan): Promise<RealR
  * they are only Nodes then, which saves most of the CPU.
  */
 function selectControlPlanes({ world, description }: Plan, steps: readonly MachineStep[]): string[] {
-  const all = description.vms.filter(vm => vm.role === 'control-plane').map(vm => vm.name)
-  const stopped = all.filter(name => steps.some(({ vm }) => vm === name))
-  const needsStandbys = world === 'platform-etcd' || stopped.includes(all[0]) || stopped.length >= all.length / 2
-  return needsStandbys ? all : [all[0]]
+  const allNames = description.vms.filter(vm => vm.role === 'control-plane').map(vm => vm.name)
+  const stoppedNames = allNames.filter(name => steps.some(({ vm }) => vm === name))
+  const needsStandbys =
+    world === 'platform-etcd' || stoppedNames.includes(allNames[0]) || stoppedNames.length >= allNames.length / 2
+  return needsStandbys ? allNames : [allNames[0]]
 }
 
 class RealRun {
   private readonly plan: Plan
   private readonly clock = new Clock()
-  private readonly failure = new AbortController()
+  private readonly abortController = new AbortController()
   private readonly controlPlaneNames: readonly string[]
   private readonly controlPlane: ControlPlane
   private readonly observer: Observer
   private readonly kubelets = new Map<string, Kubelet>()
-  private readonly syncTimer = setInterval(() => this.syncKubelets(), SYNC_MS)
+  private readonly syncTimer = setInterval(() => this.syncKubelets(), KUBELET_SYNC_INTERVAL_MS)
   private lastSyncMs = Date.now()
   private controlPlaneChangedAt = -Infinity
 
@@ -89,10 +90,10 @@ class RealRun {
     const { description } = this.plan
     const bootstrap = lastBootstrap.then(() => controlPlane.bootstrap())
     lastBootstrap = bootstrap.catch(() => {})
-    const failed = new Promise(done => this.failure.signal.addEventListener('abort', done))
-    await Promise.race([bootstrap, failed])
-    this.failure.signal.throwIfAborted()
-    await startStorage(controlPlane.api, observer.nodes, error => this.failure.abort(error))
+    const aborted = new Promise(resolve => this.abortController.signal.addEventListener('abort', resolve))
+    await Promise.race([bootstrap, aborted])
+    this.abortController.signal.throwIfAborted()
+    await startStorage(controlPlane.api, observer.nodes, error => this.abortController.abort(error))
     const nodes = description.vms.filter(vm => vm.role !== 'app')
     for (const vm of nodes) await this.startKubelet(vm.name, 0).register(nodeManifest(vm, description))
     await waitFor('the nodes', () => observer.nodes.size === nodes.length)
@@ -100,7 +101,7 @@ class RealRun {
     const { ok, output } = await controlPlane.kubectl(['get', 'nodes,pods,deploy,sts,ds,pv,pvc', '-A', '-o', 'json'])
     if (!ok) throw new Error(`kubectl failed: ${output}`)
     if (observer.changes.some(([, kind]) => kind === 'node-not-ready')) this.invalidate('a node missed its Lease')
-    // A world without etcd has no elections: the last control plane, which the plans keep longest, leads.
+    // A simulation without etcd has no elections: the last control plane, which the plans keep longest, leads.
     await controlPlane.moveEtcdLeader(etcdLeader ?? this.controlPlaneNames.at(-1)!)
     return output
   }
@@ -109,13 +110,13 @@ class RealRun {
     const { actions, checkpoints } = this.plan
     const statuses: Record<string, string>[] = []
     const instants = new Set([...checkpoints, ...[...steps, ...actions].map(({ at }) => at)])
-    this.clock.set(0)
+    this.clock.setTime(0)
     for (const instant of [...instants].sort((a, b) => a - b)) {
       await this.advanceTo(instant)
       // A Lease renewal that is due just before a machine stops must still be sent.
       this.syncKubelets()
       await this.changeMachines(steps.filter(({ at }) => at === instant))
-      for (const { at, action } of actions) if (at === instant) await this.act(action)
+      for (const { at, action } of actions) if (at === instant) await this.applyAction(action)
       if (checkpoints.includes(instant)) statuses.push(summarizePods(this.observer.state.pods))
     }
     // Of the set-up, only the scheduler's choices matter.
@@ -130,15 +131,15 @@ class RealRun {
 
   /** Skips most of a wait during which no controller has a timer running: before any action, or without quorum. */
   private async advanceTo(instant: number): Promise<void> {
-    const { clock, failure } = this
+    const { clock, abortController } = this
     const isIdle = instant <= this.plan.actions[0].at || !this.controlPlane.hasQuorum()
     // Whole minutes keep the phase of the Leases and of the controllers' periods.
-    const skipped = isIdle ? Math.floor((instant - clock.now() - IDLE_SECONDS) / 60) * 60 : 0
-    if (skipped > 0) {
-      await clock.sleepUntil(instant - skipped, failure.signal)
-      clock.set(instant)
+    const skippedSeconds = isIdle ? Math.floor((instant - clock.now() - IDLE_SECONDS) / 60) * 60 : 0
+    if (skippedSeconds > 0) {
+      await clock.sleepUntil(instant - skippedSeconds, abortController.signal)
+      clock.setTime(instant)
     }
-    await clock.sleepUntil(instant, failure.signal)
+    await clock.sleepUntil(instant, abortController.signal)
   }
 
   private async changeMachines(steps: readonly MachineStep[]): Promise<void> {
@@ -152,21 +153,21 @@ class RealRun {
       if (type === 'copy-disk') await controlPlane.copyDisk(vm)
       if (type === 'start-from-copy') controlPlane.restoreDisk(vm)
     }
-    const starting = controlPlaneSteps.filter(isStart).map(({ vm }) => vm)
-    if (starting.length > 0) {
+    const startingVms = controlPlaneSteps.filter(isStart).map(({ vm }) => vm)
+    if (startingVms.length > 0) {
       // The plan's boot time includes the start of these processes. The clock can only pause while no controller runs.
-      if (controlPlane.hasQuorum()) controlPlane.start(starting).catch(error => this.failure.abort(error))
-      else await clock.pauseDuring(controlPlane.start(starting))
+      if (controlPlane.hasQuorum()) controlPlane.start(startingVms).catch(error => this.abortController.abort(error))
+      else await clock.pauseDuring(controlPlane.start(startingVms))
     }
     for (const { vm, at } of steps.filter(isStart)) this.startKubelet(vm, at)
   }
 
-  private async act(action: PlatformAction): Promise<void> {
+  private async applyAction(action: PlatformAction): Promise<void> {
     const { api } = this.controlPlane
     if (action.type === 'kubectl') {
       void this.controlPlane
         .kubectl(this.kubectlArguments(action))
-        .then(({ ok }) => this.observer.log('kubectl', ok ? 'ok' : 'failed'))
+        .then(({ ok }) => this.observer.logChange('kubectl', ok ? 'ok' : 'failed'))
     } else if (action.type === 'out-of-service') {
       const taint = { key: 'node.kubernetes.io/out-of-service', value: 'nodeshutdown', effect: 'NoExecute' }
       const taints = [taint, ...(this.observer.nodes.get(action.node)!.spec.taints ?? [])]
@@ -195,9 +196,9 @@ class RealRun {
     const kubelet = new Kubelet(name, bootedAt, {
       api: this.controlPlane.api,
       observer: this.observer,
-      leaseSeconds: settingsOf(this.plan.description).nodeLeaseRenewInterval / MICROS_PER_SECOND,
+      leaseRenewSeconds: settingsOf(this.plan.description).nodeLeaseRenewInterval / MICROS_PER_SECOND,
       startupSeconds: workload =>
-        this.clock.now() < 0 ? 0 : (this.findWorkload(workload).start ?? DEFAULT_START) / MICROS_PER_SECOND,
+        this.clock.now() < 0 ? 0 : (this.findWorkload(workload).start ?? DEFAULT_STARTUP_DURATION) / MICROS_PER_SECOND,
       onRenewal: durationMs => this.checkDelay('a Lease renewal', durationMs),
     })
     this.kubelets.set(name, kubelet)
@@ -214,20 +215,21 @@ class RealRun {
     return this.controlPlane.hasQuorum() && this.clock.now() - this.controlPlaneChangedAt > RECOVERY_SECONDS
   }
 
-  private checkDelay(what: string, delayMs: number): void {
-    const isTimed = this.clock.now() >= this.plan.actions[0].at
-    if (delayMs > MAX_DELAY_MS && isTimed && this.shouldBeHealthy()) this.invalidate(`${what} took ${delayMs} ms`)
+  private checkDelay(operation: string, delayMs: number): void {
+    const isAfterFirstAction = this.clock.now() >= this.plan.actions[0].at
+    if (delayMs > MAX_DELAY_MS && isAfterFirstAction && this.shouldBeHealthy())
+      this.invalidate(`${operation} took ${delayMs} ms`)
   }
 
   private handleExit(program: string, machine: string, output: string): void {
-    if (program === 'etcd' && output.includes('tocommit')) this.observer.log('etcd-panicked', machine)
+    if (program === 'etcd' && output.includes('tocommit')) this.observer.logChange('etcd-panicked', machine)
     else if (!/leaderelection lost/i.test(output))
-      this.failure.abort(new Error(`${program} exited:\n${output.slice(-1_000)}`))
+      this.abortController.abort(new Error(`${program} exited:\n${output.slice(-1_000)}`))
     else if (this.shouldBeHealthy()) this.invalidate(`${program} lost its lease although etcd had quorum`)
-    else this.observer.log('lease-lost', program)
+    else this.observer.logChange('lease-lost', program)
   }
 
   private invalidate(reason: string): void {
-    this.failure.abort(new InvalidRunError(`The machine is too busy: ${reason}.`))
+    this.abortController.abort(new InvalidRunError(`The machine is too busy: ${reason}.`))
   }
 }

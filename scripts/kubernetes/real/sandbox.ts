@@ -37,7 +37,7 @@ export function readVersions(): { kubernetes: string; etcd: string } {
 }
 
 /** Polls a condition. A rejection counts as "not yet", since servers refuse connections while they start. */
-export async function waitFor(what: string, condition: () => unknown): Promise<void> {
+export async function waitFor(description: string, condition: () => unknown): Promise<void> {
   let lastError = ''
   for (const deadline = Date.now() + WAIT_LIMIT_MS; Date.now() < deadline; await sleep(250)) {
     try {
@@ -46,7 +46,7 @@ export async function waitFor(what: string, condition: () => unknown): Promise<v
       lastError = ` Last error: ${(error as Error).message}`
     }
   }
-  throw new Error(`Timed out waiting for ${what}.${lastError}`)
+  throw new Error(`Timed out waiting for ${description}.${lastError}`)
 }
 
 export class Sandbox {
@@ -105,9 +105,9 @@ export class Sandbox {
     return readFileSync(this.path(`${id}.log`), 'utf8')
   }
 
-  async whilePaused(id: string, work: () => Promise<void>): Promise<void> {
+  async whilePaused(id: string, task: () => Promise<void>): Promise<void> {
     this.processes.get(id)?.kill('SIGSTOP')
-    await work().finally(() => this.processes.get(id)?.kill('SIGCONT'))
+    await task().finally(() => this.processes.get(id)?.kill('SIGCONT'))
   }
 
   kill(id: string): void {

@@ -17,19 +17,19 @@ export async function startStorage(api: Api, nodes: ReadonlyMap<string, ApiNode>
       provisioner: DRIVER,
       volumeBindingMode: 'WaitForFirstConsumer',
     })
-  const handled = new Set<string>()
+  const handledUids = new Set<string>()
   const claims: ReadonlyMap<string, Claim> = api.watch(PATHS.claims, () => {
     for (const claim of claims.values()) {
       const node = nodes.get(claim.metadata.annotations?.['volume.kubernetes.io/selected-node'] ?? '')
-      if (!node || handled.has(claim.metadata.uid)) continue
-      handled.add(claim.metadata.uid)
+      if (!node || handledUids.has(claim.metadata.uid)) continue
+      handledUids.add(claim.metadata.uid)
       api.send('POST', PATHS.volumes, volumeManifest(claim, node)).catch(onError)
     }
   })
   const attachments: ReadonlyMap<string, ApiObject> = api.watch(PATHS.attachments, () => {
     for (const { metadata } of attachments.values()) {
-      if (handled.has(metadata.uid)) continue
-      handled.add(metadata.uid)
+      if (handledUids.has(metadata.uid)) continue
+      handledUids.add(metadata.uid)
       api.send('PATCH', `${PATHS.attachments}/${metadata.name}/status`, { status: { attached: true } }).catch(onError)
     }
   })

@@ -8,22 +8,22 @@ import type { Observer } from './observer.ts'
 import { waitFor } from './sandbox.ts'
 
 /** Longer than the scheduler's first back-off, after which a pod that was refused may still be placed. */
-const RETRY_MS = 3_000
+const SCHEDULER_RETRY_DELAY_MS = 3_000
 
 export async function createWorkloads(api: Api, observer: Observer, { workloads = [], service }: PlatformDescription) {
   await waitFor('the nodes to lose their not-ready taint', () => countTainted(observer, 'not-ready') === 0)
   for (const workload of workloads) {
-    const { kind, name, on = [], replicas = 1 } = workload
+    const { kind, name, on: initialNodes = [], replicas = 1 } = workload
     const scale = (count: number) => api.send('PATCH', `${PATHS.apps}/${kind}s/${name}`, { spec: { replicas: count } })
-    for (const [path, manifest] of workloadManifests(workload, on.length > 0 ? 0 : replicas))
+    for (const [path, manifest] of workloadManifests(workload, initialNodes.length > 0 ? 0 : replicas))
       await api.send('POST', path, manifest)
     // `on` names the node of each initial replica. Cordoning all other nodes forces that placement.
-    for (const [index, node] of on.entries()) {
+    for (const [index, node] of initialNodes.entries()) {
       await cordon(api, observer, other => other !== node)
       await scale(index + 1)
       await waitForPods(api, observer, { ...workload, replicas: index + 1 })
     }
-    if (on.length > 0) {
+    if (initialNodes.length > 0) {
       await cordon(api, observer, () => false)
       await scale(replicas)
     }
@@ -34,7 +34,7 @@ export async function createWorkloads(api: Api, observer: Observer, { workloads 
       metadata: { name: service.name },
       spec: { selector: { app: service.workload }, ports: [{ port: 80 }] },
     })
-  await sleep(RETRY_MS)
+  await sleep(SCHEDULER_RETRY_DELAY_MS)
 }
 
 function countTainted({ nodes }: Observer, taint: string): number {
@@ -55,12 +55,12 @@ async function waitForPods(api: Api, observer: Observer, workload: WorkloadDescr
   const hasPendingPod = () => listPods().some(pod => !pod.node)
   const isOrdered = workload.kind === 'statefulset' && workload.podManagementPolicy !== 'Parallel'
   const isSettled = async () => {
-    const desired = await countDesiredPods(api, workload)
-    const isComplete = listPods().length === desired || (isOrdered && hasPendingPod())
-    return isComplete && listPods().every(pod => pod.ready || pod.unschedulable)
+    const desiredCount = await countDesiredPods(api, workload)
+    const isComplete = listPods().length === desiredCount || (isOrdered && hasPendingPod())
+    return isComplete && listPods().every(pod => pod.ready || pod.schedulingError)
   }
   await waitFor(`the pods of ${workload.name}`, isSettled)
-  if (hasPendingPod()) await sleep(RETRY_MS)
+  if (hasPendingPod()) await sleep(SCHEDULER_RETRY_DELAY_MS)
   await waitFor(`the pods of ${workload.name}`, isSettled)
 }
 

@@ -7,28 +7,28 @@ import { parseDocument } from 'yaml'
 import { formatPosition, positionAt } from '../../formats/text-file.ts'
 import { InputError, LIMITS } from './limits.ts'
 
-export interface Parsed {
+export interface ParsedValue {
   readonly value: unknown
   /** Offset of the end of the value in the text. */
   readonly end: number
 }
 
-const TRUNCATED = 'le fichier est tronqué. Refaites l’export en le redirigeant vers un fichier'
-const TOO_DEEP = `l’imbrication dépasse ${LIMITS.depth} niveaux`
-const DEEP_YAML = new RegExp(`^[ ?-]{${4 * LIMITS.depth}}|(?:[[{] ?){${LIMITS.depth + 1}}`, 'm')
+const TRUNCATED_MESSAGE = 'le fichier est tronqué. Refaites l’export en le redirigeant vers un fichier'
+const TOO_DEEP_MESSAGE = `l’imbrication dépasse ${LIMITS.depth} niveaux`
+const TOO_DEEP_YAML_PATTERN = new RegExp(`^[ ?-]{${4 * LIMITS.depth}}|(?:[[{] ?){${LIMITS.depth + 1}}`, 'm')
 
 const errorAt = (text: string, offset: number, cause: string) =>
   new InputError(`Lecture impossible ${formatPosition(positionAt(text, offset))} : ${cause}.`)
 
 /** Reads one JSON value, or several in a row. */
-export function* readJson(text: string): Generator<Parsed> {
+export function* readJson(text: string): Generator<ParsedValue> {
   let [depth, start] = [0, 0]
   for (let i = 0; i < text.length; i++) {
     const character = text[i]
     if (character === '"') {
       for (i++; i < text.length && text[i] !== '"'; i++) if (text[i] === '\\') i++
     } else if (character === '{' || character === '[') {
-      if (++depth > LIMITS.depth) throw errorAt(text, i, TOO_DEEP)
+      if (++depth > LIMITS.depth) throw errorAt(text, i, TOO_DEEP_MESSAGE)
     } else if ((character === '}' || character === ']') && --depth <= 0) {
       yield { value: parseJsonRange(text, start, i + 1), end: i }
       start = i + 1
@@ -45,31 +45,32 @@ function parseJsonRange(text: string, start: number, end: number): unknown {
     // The native message differs between engines and quotes the input.
     const onError = (_code: number, offset: number, length: number) => {
       const isAtEnd = end === text.length && range.slice(offset + length).trim() === ''
-      throw errorAt(text, start + offset, isAtEnd ? TRUNCATED : 'ce n’est pas du JSON valide')
+      throw errorAt(text, start + offset, isAtEnd ? TRUNCATED_MESSAGE : 'ce n’est pas du JSON valide')
     }
     visit(range, { onError }, { disallowComments: true })
     throw errorAt(text, start, 'ce n’est pas du JSON valide')
   }
 }
 
-export function* readYaml(text: string): Generator<Parsed> {
+export function* readYaml(text: string): Generator<ParsedValue> {
   // The second alternative separates lists that were appended with `>>`.
   for (const [start, end] of splitBefore(text, 0, text.length, /^---(?=\s)|^apiVersion: v1\nitems:/gm)) {
     const document = text.slice(start, end)
-    const items = /^items:\n(?=- )/m.exec(document)
+    const itemsHeader = /^items:\n(?=- )/m.exec(document)
     // kubectl writes `kind` after the items. Without this check, a list cut short would be valid YAML.
-    if (/^items:/m.test(document) && !/^kind: +["']?\w*List/m.test(document)) throw errorAt(text, end, TRUNCATED)
-    if (items === null || /[:-] &[\w-]+(?: |$)/m.test(document)) {
+    if (/^items:/m.test(document) && !/^kind: +["']?\w*List/m.test(document))
+      throw errorAt(text, end, TRUNCATED_MESSAGE)
+    if (itemsHeader === null || /[:-] &[\w-]+(?: |$)/m.test(document)) {
       yield { value: parseYamlRange(text, start, end), end }
       continue
     }
     // One item at a time, because the parser's syntax tree is many times larger than its text.
-    const first = start + items.index + items[0].length
-    const length = text.slice(first, end).search(/^(?:kind|metadata|apiVersion):/m)
-    const last = length < 0 ? end : first + length
-    for (const [from, to] of splitBefore(text, first, last, /^- /gm))
+    const itemsStart = start + itemsHeader.index + itemsHeader[0].length
+    const length = text.slice(itemsStart, end).search(/^(?:kind|metadata|apiVersion):/m)
+    const itemsEnd = length < 0 ? end : itemsStart + length
+    for (const [from, to] of splitBefore(text, itemsStart, itemsEnd, /^- /gm))
       yield { value: parseYamlRange(text, from, to), end: to }
-    yield { value: parseYamlRange(text, last, end), end }
+    yield { value: parseYamlRange(text, itemsEnd, end), end }
   }
 }
 
@@ -83,11 +84,11 @@ function* splitBefore(text: string, start: number, end: number, pattern: RegExp)
 }
 
 function parseYamlRange(text: string, start: number, end: number): unknown {
-  if (end - start > LIMITS.yamlChunk)
-    throw errorAt(text, start, `cet objet YAML dépasse ${LIMITS.yamlChunk / 1e6} Mo. Exportez en JSON`)
+  if (end - start > LIMITS.yamlChunkCharacters)
+    throw errorAt(text, start, `cet objet YAML dépasse ${LIMITS.yamlChunkCharacters / 1e6} Mo. Exportez en JSON`)
   const range = text.slice(start, end)
-  const tooDeep = range.search(DEEP_YAML)
-  if (tooDeep >= 0) throw errorAt(text, start + tooDeep, TOO_DEEP)
+  const tooDeepOffset = range.search(TOO_DEEP_YAML_PATTERN)
+  if (tooDeepOffset >= 0) throw errorAt(text, start + tooDeepOffset, TOO_DEEP_MESSAGE)
   const document = parseDocument(range, { merge: true, prettyErrors: false, logLevel: 'error' })
   const [error] = document.errors
   if (error) throw errorAt(text, start + error.pos[0], 'ce YAML est tronqué, mal indenté ou répète un champ')

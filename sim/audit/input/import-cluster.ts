@@ -41,7 +41,7 @@ export function importCluster(dump: Dump): Cluster {
     otherPods: pods
       .filter(pod => dump.Node.has(pod.spec.nodeName) && (isSystemStaticPod(pod) || !isServing(dump, pod)))
       .map(pod => ({ ...toPodFields([pod]), name: pod.metadata.name, kind: 'pod', on: [pod.spec.nodeName] })),
-    minor: Number(/^v1\.(\d+)/.exec(version)?.[1]) || undefined,
+    minorVersion: Number(/^v1\.(\d+)/.exec(version)?.[1]) || undefined,
     hasPods: pods.length > 0,
     hasUnreadyControlPlanePod: [...etcdPods, ...apiPods].some(pod => isOnReadyNode(dump, pod) && !isServing(dump, pod)),
   }
@@ -65,7 +65,7 @@ function importNodes(dump: Dump, etcdPods: readonly Pod[], apiPods: readonly Pod
       runsEtcd: assumesStackedEtcd
         ? runsApiServer
         : hasRole(node, 'etcd') || etcdPods.some(pod => pod.spec.nodeName === name),
-      fields: { ...node.spec, labels, allocatable: { cpu, memory, pods } },
+      nodeFields: { ...node.spec, labels, allocatable: { cpu, memory, pods } },
     }
   })
 }
@@ -118,16 +118,16 @@ function findPerPodLabels({ namespace, pods }: PodGroup): string[] {
 
 function toWorkload(dump: Dump, group: PodGroup, perPodLabels: ReadonlySet<string>): Workload {
   const { namespace, kind, name, controller } = group
-  const declared = kind === 'DaemonSet' ? controller?.status.desiredNumberScheduled : controller?.spec.replicas
-  const identity = { namespace, kind, name, desired: declared ?? Math.max(1, group.pods.length) }
+  const declaredPodCount = kind === 'DaemonSet' ? controller?.status.desiredNumberScheduled : controller?.spec.replicas
+  const identity = { namespace, kind, name, desired: declaredPodCount ?? Math.max(1, group.pods.length) }
   if (group.pods.length === 0) {
     const model = { name, kind: 'pod', replicas: 0, on: [] } as const
     return { ...identity, priority: 0, model, caveats: ['no-pods'], volumeAffinities: [] }
   }
   const ordinalOf = (pod: Pod) => (kind === 'StatefulSet' ? Number(pod.metadata.name.split('-').at(-1)) : 0)
-  const serving = group.pods.filter(pod => isServing(dump, pod)).sort((a, b) => ordinalOf(a) - ordinalOf(b))
-  const pending = group.pods.filter(pod => !pod.spec.nodeName)
-  const pods = [...new Set([...serving, ...pending, ...group.pods])]
+  const servingPods = group.pods.filter(pod => isServing(dump, pod)).sort((a, b) => ordinalOf(a) - ordinalOf(b))
+  const pendingPods = group.pods.filter(pod => !pod.spec.nodeName)
+  const pods = [...new Set([...servingPods, ...pendingPods, ...group.pods])]
   const storage = importStorage(dump, pods)
   const isBuiltIn = CONTROLLER_KINDS.some(builtIn => builtIn === kind)
   const modelKind = modelKindOf(kind)
@@ -141,9 +141,12 @@ function toWorkload(dump: Dump, group: PodGroup, perPodLabels: ReadonlySet<strin
       name,
       kind: modelKind,
       // A pod that has a node but is not ready is left out: nothing says that its replacement would work.
-      replicas: Math.max(serving.length, isReplaced ? Math.min(identity.desired, serving.length + pending.length) : 0),
-      on: serving.map(pod => pod.spec.nodeName),
-      podNames: serving.map(pod => pod.metadata.name),
+      replicas: Math.max(
+        servingPods.length,
+        isReplaced ? Math.min(identity.desired, servingPods.length + pendingPods.length) : 0,
+      ),
+      on: servingPods.map(pod => pod.spec.nodeName),
+      podNames: servingPods.map(pod => pod.metadata.name),
       podManagementPolicy: controller?.spec.podManagementPolicy,
       ...(isBuiltIn && isReplaced && { volume: storage.volume, persistentVolumes: storage.persistentVolumes }),
     },
@@ -156,7 +159,7 @@ function toWorkload(dump: Dump, group: PodGroup, perPodLabels: ReadonlySet<strin
         'owner': !isBuiltIn && kind !== 'Pod',
         'operator': isReplaced && (!isBuiltIn || Boolean(controller?.metadata.ownerReferences.length)),
         'quorum': kind === 'StatefulSet' && identity.desired > 1,
-        'mixed': serving.length > identity.desired,
+        'mixed': servingPods.length > identity.desired,
       }),
     ],
   }

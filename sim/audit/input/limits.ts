@@ -3,7 +3,7 @@
 export const LIMITS = {
   bytes: 300_000_000,
   /** Characters given to the YAML parser at once: one list item, or a whole document if it uses anchors. */
-  yamlChunk: 3_000_000,
+  yamlChunkCharacters: 3_000_000,
   depth: 64,
   aliases: 100,
   nodes: 1_000,

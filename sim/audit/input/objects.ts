@@ -1,4 +1,4 @@
-/** The fields that the audit keeps. Parsing drops all others: environment, annotations, commands, images. */
+/** The fields of Kubernetes objects that the audit keeps. It drops all others: env, annotations, commands, images. */
 import * as v from 'valibot'
 import { QUANTITY_PATTERN } from '../../worlds/platform/kubernetes/quantity.ts'
 
@@ -20,7 +20,7 @@ const effect = v.picklist(['NoSchedule', 'PreferNoSchedule', 'NoExecute'])
 const policy = optional(v.picklist(['Honor', 'Ignore']))
 const conditions = list(object({ type: text, status: text }))
 /** Records that a field exists, and nothing of its content. */
-const present = optional(object({}))
+const presenceOnly = optional(object({}))
 
 const requirements = list(
   object({
@@ -141,7 +141,7 @@ export const SCHEMAS = {
     spec: object({
       accessModes: list(text),
       nodeAffinity: optional(object({ required: nodeSelector })),
-      hostPath: present,
+      hostPath: presenceOnly,
     }),
   }),
   PersistentVolumeClaim: object({ metadata, spec: object({ volumeName: optional(text) }) }),

@@ -1,6 +1,6 @@
-/** Translates a Pod into the model's fields, and lists what the model cannot express. */
+/** Translates a Pod into the simulator's fields, and lists what the simulator cannot express (its caveats). */
 import type { PodAffinityTerm, PodFields } from '../../worlds/platform/kubernetes/api-types.ts'
-import { parseQuantity } from '../../worlds/platform/kubernetes/quantity.ts'
+import { MILLI_SCALE, parseQuantity } from '../../worlds/platform/kubernetes/quantity.ts'
 import { requirementsOf } from '../../worlds/platform/kubernetes/selectors.ts'
 import { caveatsWhere } from '../caveats.ts'
 import type { Caveat } from '../caveats.ts'
@@ -11,7 +11,7 @@ type Spec = Pod['spec']
 /** Pods are read rather than templates, because admission adds sidecars, requests and tolerations. */
 export function toPodFields(pods: readonly Pod[]): PodFields {
   const [{ metadata, spec }] = pods
-  const largest = (resource: string, scale: number) =>
+  const largestRequest = (resource: string, scale: number) =>
     Math.max(...pods.map(pod => requestOf(pod.spec, resource, scale)))
   // Namespace labels are not in the dump, so such a term is assumed to repel the pods of every namespace.
   const antiAffinity = termsOf(spec, 'podAntiAffinity').map(term =>
@@ -20,7 +20,12 @@ export function toPodFields(pods: readonly Pod[]): PodFields {
   return {
     namespace: metadata.namespace,
     labels: metadata.labels,
-    resources: { requests: { cpu: `${BigInt(largest('cpu', 3))}m`, memory: `${BigInt(largest('memory', 0))}` } },
+    resources: {
+      requests: {
+        cpu: `${BigInt(largestRequest('cpu', MILLI_SCALE))}m`,
+        memory: `${BigInt(largestRequest('memory', 0))}`,
+      },
+    },
     nodeSelector: spec.nodeSelector,
     tolerations: spec.tolerations,
     affinity: { ...spec.affinity, podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: antiAffinity } },
@@ -99,19 +104,21 @@ function isStricter(template: Spec, pod: Spec): boolean {
     countRules(template) > countRules(pod) ||
     Object.entries(template.nodeSelector).some(([key, value]) => pod.nodeSelector[key] !== value) ||
     (nodeAffinity !== undefined && JSON.stringify(nodeAffinity) !== JSON.stringify(pod.affinity.nodeAffinity)) ||
-    ['cpu', 'memory'].some(resource => requestOf(template, resource, 3) > requestOf(pod, resource, 3))
+    ['cpu', 'memory'].some(
+      resource => requestOf(template, resource, MILLI_SCALE) > requestOf(pod, resource, MILLI_SCALE),
+    )
   )
 }
 
 /** Init containers run one at a time, beside the sidecars that started before them. */
 function requestOf(spec: Spec, resource: string, scale: number): number {
-  const read = (quantities: Record<string, string>) =>
+  const quantityIn = (quantities: Record<string, string>) =>
     Math.min(Number.MAX_SAFE_INTEGER, parseQuantity(quantities[resource] ?? '0', scale))
-  let [running, peak] = [0, 0]
+  let [runningTotal, initPeak] = [0, 0]
   for (const { resources, restartPolicy } of spec.initContainers) {
-    peak = Math.max(peak, running + read(resources.requests))
-    if (restartPolicy === 'Always') running += read(resources.requests)
+    initPeak = Math.max(initPeak, runningTotal + quantityIn(resources.requests))
+    if (restartPolicy === 'Always') runningTotal += quantityIn(resources.requests)
   }
-  for (const { resources } of spec.containers) running += read(resources.requests)
-  return Math.max(peak, running, read(spec.resources.requests)) + read(spec.overhead)
+  for (const { resources } of spec.containers) runningTotal += quantityIn(resources.requests)
+  return Math.max(initPeak, runningTotal, quantityIn(spec.resources.requests)) + quantityIn(spec.overhead)
 }

@@ -42,10 +42,10 @@ it('removes terminal escapes from names', () => {
 })
 
 it('reads the older zone and master labels', () => {
-  const old = json
+  const jsonWithOldLabels = json
     .replaceAll('topology.kubernetes', 'failure-domain.beta.kubernetes')
     .replaceAll('control-plane', 'master')
-  expect(importCluster(readDump(old)).nodes[0]).toMatchObject({ zone: 'Paris', runsEtcd: true })
+  expect(importCluster(readDump(jsonWithOldLabels)).nodes[0]).toMatchObject({ zone: 'Paris', runsEtcd: true })
 })
 
 it.each(['$&', '\t'])('reads a table of nodes, aligned or not (%j)', separator => {
@@ -60,7 +60,7 @@ it.each(['$&', '\t'])('reads a table of nodes, aligned or not (%j)', separator =
   ])
 })
 
-const aliases = Array.from({ length: 30 }, (_, i) => `a${i + 1}: &a${i + 1} [*a${i}, *a${i}]`).join('\n')
+const exponentialAliases = Array.from({ length: 30 }, (_, i) => `a${i + 1}: &a${i + 1} [*a${i}, *a${i}]`).join('\n')
 
 it.each([
   ['truncated JSON', json.slice(0, json.indexOf(SECRET) + SECRET.length), /ligne \d+.*tronqué/],
@@ -72,7 +72,7 @@ it.each([
   ['prose', SECRET, /ligne 1/],
   ['deep JSON', '['.repeat(100_000), /imbrication/],
   ['deep YAML', `kind: ${'['.repeat(100_000)}`, /imbrication/],
-  ['expanding aliases', `kind: &a0 x\n${aliases}`, /alias/],
+  ['expanding aliases', `kind: &a0 x\n${exponentialAliases}`, /alias/],
   ['a circular alias', 'kind: List\nitems: &a [*a]', /imbrication|alias/],
 ])('refuses %s without quoting it', (_, text, cause) => {
   expect(() => readDump(text)).toThrow(InputError)

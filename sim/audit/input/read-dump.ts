@@ -7,7 +7,7 @@ import { SCHEMAS, toPlainText } from './objects.ts'
 import type { Dump, Kind } from './objects.ts'
 
 /** Unindented lines that a terminal or a chat adds: code fences, warnings, commands and bare prompts. */
-const NOISE = [
+const NOISE_PATTERNS = [
   /^(?:```|Warning: |[EWI]\d{4} \d\d:).*/gm,
   /^(?:(?![\s{"]|- |\[\s*\{).{0,200}?[\s$>#%])?(?:kubectl|oc|k)(?:\.exe)? (?:.{0,200} )?get .*/gm,
   /^(?:(?![\s{"]|- |\w+: ).{0,200})?[$>#%❯] *$/gm,
@@ -18,9 +18,9 @@ export function readDump(source: string, onProgress?: (share: number) => void): 
   checkSize(source.length)
   const text = removeNoise(source)
   if (text.trim() === '') throw new InputError('Il n’y a rien à lire : le texte est vide.')
-  const refusal = /^(?:Error from server|error:|Unable to connect|The connection to the server)/m.exec(text)
-  if (refusal) {
-    const line = text.slice(0, refusal.index).split('\n').length
+  const kubectlError = /^(?:Error from server|error:|Unable to connect|The connection to the server)/m.exec(text)
+  if (kubectlError) {
+    const line = text.slice(0, kubectlError.index).split('\n').length
     throw new InputError(`La ligne ${line} est une erreur de kubectl : l’export est incomplet.`)
   }
   const isJson = /^\s*[[{]/.test(text)
@@ -46,13 +46,13 @@ export function collectObjects(values: Iterable<unknown>): Dump {
   return dump
 }
 
-/** Keeps the line numbers. */
+/** Empties lines instead of deleting them, so that errors give the right line numbers. */
 function removeNoise(source: string): string {
   const text = source
     .replace(/\uFEFF/g, '')
     .replace(/\r\n?/g, '\n')
     .replace(/\u00A0/g, ' ')
-  return NOISE.reduce((cleaned, pattern) => cleaned.replace(pattern, ''), text)
+  return NOISE_PATTERNS.reduce((cleaned, pattern) => cleaned.replace(pattern, ''), text)
 }
 
 /** @param listedKind the kind of the items of a typed list, such as a NodeList, in which they omit it */

@@ -10,23 +10,23 @@ import type { Dump, ObjectOf, Pod } from './objects.ts'
 export const ZONE_LABELS = ['topology.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/zone']
 
 /** Volume types that need no storage outside the node. */
-const NODE_VOLUMES = ['emptyDir', 'configMap', 'secret', 'projected', 'downwardAPI', 'hostPath', 'image']
+const NODE_LOCAL_VOLUME_TYPES = ['emptyDir', 'configMap', 'secret', 'projected', 'downwardAPI', 'hostPath', 'image']
 
 export function importStorage(dump: Dump, pods: readonly Pod[]) {
-  const byPod = pods.map(pod => volumesOf(dump, pod))
-  const volumes = byPod.flat().filter(volume => volume !== undefined)
+  const volumesByPod = pods.map(pod => volumesOf(dump, pod))
+  const volumes = volumesByPod.flat().filter(volume => volume !== undefined)
   const isExclusive = volumes.some(
     ({ spec }) => !spec.accessModes.includes('ReadWriteMany') && spec.accessModes.join() !== 'ReadOnlyMany',
   )
   const hasInlineStorage = pods.some(({ spec }) =>
-    spec.volumes.some(({ type, claim }) => !claim && !NODE_VOLUMES.includes(type)),
+    spec.volumes.some(({ type, claim }) => !claim && !NODE_LOCAL_VOLUME_TYPES.includes(type)),
   )
   return {
     volume: isExclusive ? ('single' as const) : undefined,
-    persistentVolumes: byPod.map(own => intersect(dump, own.flatMap(affinityOf))),
+    persistentVolumes: volumesByPod.map(podVolumes => mergeVolumeAffinities(dump, podVolumes.flatMap(affinityOf))),
     affinities: volumes.flatMap(affinityOf),
     caveats: caveatsWhere({
-      'no-volume': byPod.flat().includes(undefined),
+      'no-volume': volumesByPod.flat().includes(undefined),
       'storage': hasInlineStorage || volumes.some(volume => affinityOf(volume).length === 0),
       'local-disk': volumes.some(({ spec }) => spec.hostPath && !spec.nodeAffinity),
     }),
@@ -52,7 +52,7 @@ function affinityOf(volume: ObjectOf<'PersistentVolume'> | undefined): NodeSelec
 }
 
 /** The model gives each pod one volume, so several become one that only their common nodes can mount. */
-function intersect(dump: Dump, selectors: readonly NodeSelector[]): PersistentVolume {
+function mergeVolumeAffinities(dump: Dump, selectors: readonly NodeSelector[]): PersistentVolume {
   if (selectors.length === 0) return {}
   if (new Set(selectors.map(selector => JSON.stringify(selector))).size === 1)
     return { nodeAffinity: { required: selectors[0] } }

@@ -18,8 +18,9 @@ export const twoOneFailover: Scenario = {
     storage: { witness: 'C', preferred: 'A' },
     clients: [{ name: 'kubectl', site: 'B' }],
   } satisfies PlatformDescription,
+  // Timed steps: `act` applies an action, and `cue` pauses on a caption and highlights `focus`.
+  // A step happens `plus` µs after its `event`, or else after the previous step.
   story: [
-    // `plus`: µs to wait after the step's event, or else after the previous step.
     { cue: 'Stockage hyperconvergé : chaque disque est écrit sur A et sur B.', focus: ['disks'], plus: 25 * SECOND },
     { act: { type: 'lose-site', site: 'A' }, plus: 5 * SECOND },
     { cue: 'A s’éteint. Une voix sur trois : le quorum est perdu.', focus: ['cp3'], plus: 17_500_000 },

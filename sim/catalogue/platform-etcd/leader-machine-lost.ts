@@ -1,10 +1,11 @@
 /** Two control planes on A, one on B, and their etcd: the leader's machine is lost, then all of A. */
+import { SECOND } from '../../kernel/time.ts'
 import type { PlatformDescription } from '../../worlds/platform/description.ts'
 import type { Scenario } from '../../run/scenario.ts'
-import { threePods } from '../platform/sites.ts'
+import { threePodShop, UNTIL_AFTER_LEASE_RENEWAL } from '../platform/sites.ts'
 
-const plane = (name: string, host: string) => ({ name, host, role: 'control-plane', disk: 'site' }) as const
-const node = (name: string, host: string) => ({ name, host, role: 'node' }) as const
+const controlPlaneVm = (name: string, host: string) => ({ name, host, role: 'control-plane', disk: 'site' }) as const
+const workerVm = (name: string, host: string) => ({ name, host, role: 'node' }) as const
 
 export const leaderMachineLost: Scenario = {
   id: 'leader-machine-lost',
@@ -12,7 +13,7 @@ export const leaderMachineLost: Scenario = {
   world: 'platform-etcd',
   seed: 2,
   description: {
-    ...threePods,
+    ...threePodShop,
     sites: [{ name: 'A' }, { name: 'B' }],
     hosts: [
       { name: 'esx-a1', site: 'A' },
@@ -20,21 +21,22 @@ export const leaderMachineLost: Scenario = {
       { name: 'esx-b', site: 'B' },
     ],
     vms: [
-      plane('cp1', 'esx-a1'),
-      plane('cp2', 'esx-a2'),
-      plane('cp3', 'esx-b'),
-      node('n1', 'esx-a2'),
-      node('n2', 'esx-b'),
-      node('n3', 'esx-b'),
+      controlPlaneVm('cp1', 'esx-a1'),
+      controlPlaneVm('cp2', 'esx-a2'),
+      controlPlaneVm('cp3', 'esx-b'),
+      workerVm('n1', 'esx-a2'),
+      workerVm('n2', 'esx-b'),
+      workerVm('n3', 'esx-b'),
     ],
   } satisfies PlatformDescription,
+  // Timed steps: `act` applies an action, and `cue` pauses on a caption and highlights `focus`.
+  // A step happens `plus` µs after its `event`, or else after the previous step.
   story: [
     {
       cue: 'Trois control planes, un membre d’etcd sur chacun. cp1 est leader ; l’API écrit par lui.',
-      // `plus`: µs to wait after the step's event, or else after the previous step.
-      plus: 25_000_000,
+      plus: 25 * SECOND,
     },
-    { act: { type: 'lose-host', host: 'esx-a1' }, plus: 5_050_000 },
+    { act: { type: 'lose-host', host: 'esx-a1' }, plus: UNTIL_AFTER_LEASE_RENEWAL },
     {
       act: { type: 'kubectl', client: 'kubectl', verb: 'scale', workload: 'boutique', replicas: 4 },
       event: 'api-lost',
@@ -54,19 +56,19 @@ export const leaderMachineLost: Scenario = {
       cue: 'cp1 a redémarré sur l’autre hôte de A, avec son disque : il suit le nouveau leader, à jour.',
       event: 'recovered',
       where: { vm: 'cp1' },
-      plus: 5_000_000,
+      plus: 5 * SECOND,
     },
-    { act: { type: 'lose-site', site: 'A' }, plus: 20_000_000 },
+    { act: { type: 'lose-site', site: 'A' }, plus: 20 * SECOND },
     {
       cue: 'A tombe, avec deux membres sur trois. cp3 tourne, et n’aura jamais deux voix : plus d’API.',
       event: 'api-lost',
-      plus: 8_000_000,
+      plus: 8 * SECOND,
     },
-    { act: { type: 'restore-site', site: 'A' }, plus: 300_000_000 },
+    { act: { type: 'restore-site', site: 'A' }, plus: 300 * SECOND },
     {
       cue: 'A revient. Ses machines démarrent, ses membres votent : l’API répond.',
       event: 'api-restored',
-      plus: 2_000_000,
+      plus: 2 * SECOND,
     },
   ],
 }

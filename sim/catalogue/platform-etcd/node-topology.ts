@@ -2,6 +2,7 @@
  * A strict spread constraint counts every labelled zone, even one where no pod can run: a lost site, or a zone that
  * holds only a control plane. `nodeTaintsPolicy: Honor` leaves both out.
  */
+import { UNTIL_AFTER_LEASE_RENEWAL } from '../platform/sites.ts'
 import { SECOND } from '../../kernel/time.ts'
 import type { Scenario, Step } from '../../run/scenario.ts'
 import type { PlatformDescription } from '../../worlds/platform/description.ts'
@@ -10,14 +11,14 @@ import { controlPlanesOn, hostOf, sitesWithHosts } from './layouts.ts'
 const labels = { 'topology.kubernetes.io/region': 'paris' }
 
 /** A shop with one pod on each worker. `planes` and `workers` give the site of each VM. */
-function spreadShop(planes: string[], workers: string[], spread: 'hard' | 'honor'): PlatformDescription {
-  const nodes = workers.map((site, i) => ({ name: `n${i + 1}`, host: hostOf(site), role: 'node' as const }))
-  const on = nodes.map(node => node.name)
+function spreadShop(controlPlaneSites: string[], workerSites: string[], spread: 'hard' | 'honor'): PlatformDescription {
+  const nodes = workerSites.map((site, i) => ({ name: `n${i + 1}`, host: hostOf(site), role: 'node' as const }))
+  const nodeNames = nodes.map(node => node.name)
   return {
-    ...sitesWithHosts(...new Set(planes)),
-    vms: [...controlPlanesOn(planes), ...nodes].map(vm => ({ ...vm, labels })),
-    workloads: [{ name: 'boutique', kind: 'deployment', replicas: on.length, on, spread }],
-    service: { name: 'boutique', rate: 75 * on.length, workload: 'boutique', capacity: 100 },
+    ...sitesWithHosts(...new Set(controlPlaneSites)),
+    vms: [...controlPlanesOn(controlPlaneSites), ...nodes].map(vm => ({ ...vm, labels })),
+    workloads: [{ name: 'boutique', kind: 'deployment', replicas: nodeNames.length, on: nodeNames, spread }],
+    service: { name: 'boutique', rate: 75 * nodeNames.length, workload: 'boutique', capacity: 100 },
     clients: [{ name: 'kubectl', site: 'A' }],
     settings: { leaseSpread: 0 },
   }
@@ -26,9 +27,8 @@ function spreadShop(planes: string[], workers: string[], spread: 'hard' | 'honor
 const onTwoSites = (spread: 'hard' | 'honor') => spreadShop(['A', 'A', 'B'], ['A', 'A', 'B', 'B'], spread)
 
 /** B holds the minority of control planes, so the scheduler keeps running. */
-const loseB = (cue: string): Step[] => [
-  // `plus`: µs to wait after the step's event, or else after the previous step.
-  { act: { type: 'lose-site', site: 'B' }, plus: 5_050_000 },
+const loseSiteB = (cue: string): Step[] => [
+  { act: { type: 'lose-site', site: 'B' }, plus: UNTIL_AFTER_LEASE_RENEWAL },
   { cue, focus: ['clients'], event: 'overloaded', plus: 2 * SECOND },
 ]
 
@@ -38,10 +38,12 @@ export const topologyTrap: Scenario = {
   world: 'platform-etcd',
   seed: 2,
   description: onTwoSites('hard'),
+  // Timed steps: `act` applies an action, and `cue` pauses on a caption and highlights `focus`.
+  // A step happens `plus` µs after its `event`, or else after the previous step.
   story: [
     { cue: 'Chez vous, c’est à vous d’étiqueter les nœuds : un site, une zone.', focus: ['labels'], plus: 24 * SECOND },
     { cue: 'La contrainte : au plus un pod d’écart entre les zones.', focus: ['maxSkew', 'boutique'], plus: SECOND },
-    ...loseB('B s’éteint. Le quorum tient, mais les deux pods de A sont débordés.'),
+    ...loseSiteB('B s’éteint. Le quorum tient, mais les deux pods de A sont débordés.'),
     {
       cue: 'La zone morte compte pour 0 pod : les remplaçants restent Pending.',
       focus: ['whenUnsatisfiable', 'pending'],
@@ -65,7 +67,7 @@ export const topologyHonor: Scenario = {
       focus: ['nodeTaintsPolicy'],
       plus: 25 * SECOND,
     },
-    ...loseB('Même panne : B s’éteint, et Kubernetes attend cinq minutes.'),
+    ...loseSiteB('Même panne : B s’éteint, et Kubernetes attend cinq minutes.'),
     {
       cue: 'La zone morte ne compte plus : les remplaçants démarrent sur A.',
       focus: ['nodeTaintsPolicy', 'boutique-5', 'boutique-6'],

@@ -1,7 +1,8 @@
 /** One control plane per site. One of them is restarted from a replica a few minutes old, and its etcd panics. */
+import { SECOND } from '../../kernel/time.ts'
 import type { PlatformDescription } from '../../worlds/platform/description.ts'
 import type { Scenario } from '../../run/scenario.ts'
-import { threePods } from '../platform/sites.ts'
+import { threePodShop } from '../platform/sites.ts'
 
 export const replicaAmongMembers: Scenario = {
   id: 'replica-among-members',
@@ -9,7 +10,7 @@ export const replicaAmongMembers: Scenario = {
   world: 'platform-etcd',
   seed: 1,
   description: {
-    ...threePods,
+    ...threePodShop,
     sites: [{ name: 'A' }, { name: 'B' }, { name: 'C' }],
     hosts: [
       { name: 'esx-a', site: 'A' },
@@ -25,26 +26,28 @@ export const replicaAmongMembers: Scenario = {
       { name: 'n3', host: 'esx-b', role: 'node' },
     ],
     // `every`: the disk replication interval, µs.
-    storage: { every: 300_000_000 },
+    storage: { every: 300 * SECOND },
   } satisfies PlatformDescription,
+  // Timed steps: `act` applies an action, and `cue` pauses on a caption and highlights `focus`.
+  // A step happens `plus` µs after its `event`, or else after the previous step.
   story: [
     {
       cue: 'Un control plane par site, un membre d’etcd sur chacun. Toutes les 5 min, cp1 est répliqué sur B.',
-      // `plus`: µs to wait after the step's event, or else after the previous step.
-      plus: 305_000_000,
+      plus: 305 * SECOND,
     },
-    { act: { type: 'lose-site', site: 'A' }, plus: 240_000_000 },
+    { act: { type: 'lose-site', site: 'A' }, plus: 240 * SECOND },
     {
       cue: 'A tombe. Ce n’était pas le leader : deux membres sur trois restent, l’API répond sans s’arrêter.',
       event: 'site-lost',
-      plus: 2_000_000,
+      plus: 2 * SECOND,
     },
-    { act: { type: 'fail-over', vm: 'cp1' }, event: 'vm-stuck', where: { vm: 'cp1' }, plus: 60_000_000 },
+    { act: { type: 'fail-over', vm: 'cp1' }, event: 'vm-stuck', where: { vm: 'cp1' }, plus: 60 * SECOND },
     {
       cue: 'Quelqu’un démarre la réplique de cp1. Le leader lui annonce ce que son disque n’a plus : etcd panique.',
       event: 'etcd-panicked',
       where: { member: 'cp1' },
       plus: 500_000,
+      // A question to the audience. The right answer is the one whose event happens first.
       bet: {
         question: 'La réplique de cp1 a quatre minutes de retard. Que fait son etcd ?',
         answers: [
@@ -53,6 +56,6 @@ export const replicaAmongMembers: Scenario = {
         ],
       },
     },
-    { cue: 'La machine tourne, son membre non. Les deux autres n’ont rien remarqué : l’API répond.', plus: 5_000_000 },
+    { cue: 'La machine tourne, son membre non. Les deux autres n’ont rien remarqué : l’API répond.', plus: 5 * SECOND },
   ],
 }

@@ -1,6 +1,6 @@
 /**
- * Checks that the scenarios of Kubernetes with a simulated etcd do what their captions say. `cue(n)` is the cluster at
- * the nth caption, from 0. In it, `store` is etcd and `controlPlane.answers` means that the API is up.
+ * Checks that the scenarios of Kubernetes with a simulated etcd do what their captions say. `viewAtCue(n)` is the
+ * cluster at the nth caption, from 0. In it, `store` is etcd and `controlPlane.answers` means that the API is up.
  */
 import { describe, expect, it } from 'vitest'
 import { platformEtcd } from '../../worlds/platform-etcd/world.ts'
@@ -37,7 +37,7 @@ function playScenario(id: string) {
     run,
     state: state as PlatformEtcdState,
     events: (event: string) => rows.filter(r => r.event === event),
-    cue: (index: number) => frameAt<PlatformView>(run, run.cues[index].at).view,
+    viewAtCue: (index: number) => frameAt<PlatformView>(run, run.cues[index].at).view,
     narrations: (event: string) =>
       rows.filter(r => r.event === event).map(r => platformEtcd.narrate(state as never, r.code, r.fields)),
   }
@@ -49,9 +49,18 @@ describe('leader-machine-lost', () => {
   const timeout = heartbeatInterval * electionTicks
 
   it('the API is out from the loss of cp1 to the election of cp2: one to two election timeouts', () => {
-    expect(result.cue(0)).toMatchObject({ store: { leader: 'cp1', term: 1 }, controlPlane: { answers: true, up: 3 } })
-    expect(result.cue(1)).toMatchObject({ store: { leader: '' }, controlPlane: { answers: false, up: 2, quorum: 2 } })
-    expect(result.cue(2)).toMatchObject({ store: { leader: 'cp2', term: 2 }, controlPlane: { answers: true, up: 2 } })
+    expect(result.viewAtCue(0)).toMatchObject({
+      store: { leader: 'cp1', term: 1 },
+      controlPlane: { answers: true, up: 3 },
+    })
+    expect(result.viewAtCue(1)).toMatchObject({
+      store: { leader: '' },
+      controlPlane: { answers: false, up: 2, quorum: 2 },
+    })
+    expect(result.viewAtCue(2)).toMatchObject({
+      store: { leader: 'cp2', term: 2 },
+      controlPlane: { answers: true, up: 2 },
+    })
     const [lost, restored] = [result.events('api-lost')[0].at, result.events('api-restored')[1].at]
     expect(restored - lost).toBeGreaterThan(timeout - heartbeatInterval)
     expect(restored - lost).toBeLessThan(2 * timeout)
@@ -63,23 +72,26 @@ describe('leader-machine-lost', () => {
   it('cp1 restarts on the site’s other host and follows the new leader', () => {
     expect(result.events('vm-booting')[0]).toMatchObject({ vm: 'cp1', host: 'esx-a2' })
     // A host is declared lost 18 s after its last heartbeat, and sends one per second.
-    const silent = result.events('vm-booting')[0].at - result.events('host-lost')[0].at
-    expect(silent).toBeGreaterThan(17_000_000)
-    expect(silent).toBeLessThanOrEqual(18_000_000)
-    expect(result.cue(3).store?.members.map(m => m.role)).toEqual(['follower', 'leader', 'follower'])
+    const detectionDelay = result.events('vm-booting')[0].at - result.events('host-lost')[0].at
+    expect(detectionDelay).toBeGreaterThan(17_000_000)
+    expect(detectionDelay).toBeLessThanOrEqual(18_000_000)
+    expect(result.viewAtCue(3).store?.members.map(m => m.role)).toEqual(['follower', 'leader', 'follower'])
     const back = result.events('etcd-started').find(e => e.member === 'cp1' && e.life === 2)
-    const leads = result.events('etcd-role-changed').find(e => e.to === 'leader' && e.member === 'cp2')
-    expect(back?.at).toBeGreaterThan(leads?.at ?? Infinity)
+    const leaderElection = result.events('etcd-role-changed').find(e => e.to === 'leader' && e.member === 'cp2')
+    expect(back?.at).toBeGreaterThan(leaderElection?.at ?? Infinity)
   })
 
   it('after A is lost, cp3 campaigns without success until A returns', () => {
-    expect(result.cue(4)).toMatchObject({ controlPlane: { answers: false, up: 1, quorum: 2 }, store: { leader: '' } })
+    expect(result.viewAtCue(4)).toMatchObject({
+      controlPlane: { answers: false, up: 1, quorum: 2 },
+      store: { leader: '' },
+    })
     const [lost, back] = [result.events('site-lost')[0].at, result.events('site-restored')[0].at]
-    const between = result.events('etcd-role-changed').filter(e => e.at > lost && e.at < back)
-    expect(between.some(e => e.member === 'cp3' && e.to === 'pre-candidate')).toBe(true)
-    expect(between.some(e => e.to === 'leader' || e.to === 'candidate')).toBe(false)
+    const roleChangesDuringOutage = result.events('etcd-role-changed').filter(e => e.at > lost && e.at < back)
+    expect(roleChangesDuringOutage.some(e => e.member === 'cp3' && e.to === 'pre-candidate')).toBe(true)
+    expect(roleChangesDuringOutage.some(e => e.to === 'leader' || e.to === 'candidate')).toBe(false)
     expect(result.narrations('api-lost')[1]).toContain('il en faut 2')
-    expect(result.cue(5).controlPlane.answers).toBe(true)
+    expect(result.viewAtCue(5).controlPlane.answers).toBe(true)
   })
 })
 
@@ -88,7 +100,10 @@ describe('replica-among-members', () => {
 
   it('losing A removes only a follower, so the API stays up', () => {
     expect(result.events('api-lost')).toEqual([])
-    expect(result.cue(1)).toMatchObject({ controlPlane: { answers: true, up: 2 }, store: { leader: 'cp3', term: 1 } })
+    expect(result.viewAtCue(1)).toMatchObject({
+      controlPlane: { answers: true, up: 2 },
+      store: { leader: 'cp3', term: 1 },
+    })
   })
 
   it('the restored member panics with etcd’s tocommit message', () => {
@@ -99,9 +114,9 @@ describe('replica-among-members', () => {
     const [{ rpo }] = result.events('recovered')
     expect(rpo).toBe(240_000)
     expect(result.narrations('recovered')[0]).toMatch(/son disque a 4.min de retard/)
-    expect(result.cue(3)).toMatchObject({ controlPlane: { answers: true, up: 2, members: 3 } })
-    expect(result.cue(3).store?.members[0]).toMatchObject({ role: '', panicked: true })
-    expect(result.cue(3).vms[0]).toMatchObject({ status: 'running', site: 'B' })
+    expect(result.viewAtCue(3)).toMatchObject({ controlPlane: { answers: true, up: 2, members: 3 } })
+    expect(result.viewAtCue(3).store?.members[0]).toMatchObject({ role: '', panicked: true })
+    expect(result.viewAtCue(3).vms[0]).toMatchObject({ status: 'running', site: 'B' })
   })
 
   it('the restored member never catches up, so the question to the audience has one right answer', () => {
@@ -112,22 +127,23 @@ describe('replica-among-members', () => {
 
 describe('surviving a site loss', () => {
   it('VM failover restores the API after detection, boot and an election, without losing data', () => {
-    const { cue } = playScenario('two-one-failover')
-    expect([0, 1, 2, 3].map(i => cue(i).controlPlane.answers)).toEqual([true, false, false, true])
-    expect(cue(3).vms.map(vm => vm.site)).toEqual(['B', 'B', 'B'])
-    expect(cue(3).recoveries.map(({ rpo }) => rpo)).toEqual([0, 0])
-    expect(Math.floor(cue(3).controlPlane.downtime / 1_000_000)).toBe(18 + 120)
+    const [detectionSeconds, bootSeconds] = [18, 120]
+    const { viewAtCue } = playScenario('two-one-failover')
+    expect([0, 1, 2, 3].map(i => viewAtCue(i).controlPlane.answers)).toEqual([true, false, false, true])
+    expect(viewAtCue(3).vms.map(vm => vm.site)).toEqual(['B', 'B', 'B'])
+    expect(viewAtCue(3).recoveries.map(({ rpo }) => rpo)).toEqual([0, 0])
+    expect(Math.floor(viewAtCue(3).controlPlane.downtime / 1_000_000)).toBe(detectionSeconds + bootSeconds)
   })
 
   it('three zones interrupt the API only when the leader is lost', () => {
-    const { cue } = playScenario('each-zone-lost')
-    for (const i of [1, 3, 5]) expect(cue(i).controlPlane).toMatchObject({ answers: true, up: 2 })
-    expect([1, 3, 5].map(i => Math.ceil(cue(i).controlPlane.downtime / 1_000_000))).toEqual([2, 2, 0])
+    const { viewAtCue } = playScenario('each-zone-lost')
+    for (const i of [1, 3, 5]) expect(viewAtCue(i).controlPlane).toMatchObject({ answers: true, up: 2 })
+    expect([1, 3, 5].map(i => Math.ceil(viewAtCue(i).controlPlane.downtime / 1_000_000))).toEqual([2, 2, 0])
   })
 
-  it('2/2 needs its witness', () => {
-    const { cue } = playScenario('two-two-witness')
-    expect([1, 2, 3].map(i => cue(i).controlPlane.answers)).toEqual([true, false, true])
+  it('two members on each site survive a site loss only with a fifth elsewhere', () => {
+    const { viewAtCue } = playScenario('two-two-witness')
+    expect([1, 2, 3].map(i => viewAtCue(i).controlPlane.answers)).toEqual([true, false, true])
   })
 })
 
@@ -137,14 +153,14 @@ describe('a strict spread constraint', () => {
     ['topology-honor', 2, 4],
     ['topology-third-zone', 1, 2],
   ])('%s: at cue %i, %i pods out of four run', (id, cue, alive) => {
-    const { workloads, pods } = playScenario(id).cue(cue)
+    const { workloads, pods } = playScenario(id).viewAtCue(cue)
     expect(workloads[0]).toMatchObject({ replicas: 4, alive })
     expect(pods.filter(pod => pod.why === 'spread')).toHaveLength(4 - alive)
   })
 
   it('ignores a zone without workers under nodeTaintsPolicy: Honor', () => {
-    const strict = JSON.stringify(scenarios.find(({ id }) => id === 'topology-third-zone'))
-    const run = openRun(platformEtcd, JSON.parse(strict.replace('"hard"', '"honor"')))
+    const strictScenarioJson = JSON.stringify(scenarios.find(({ id }) => id === 'topology-third-zone'))
+    const run = openRun(platformEtcd, JSON.parse(strictScenarioJson.replace('"hard"', '"honor"')))
     expect(frameAt<PlatformView>(run, 50_000_000).view.workloads[0].alive).toBe(4)
   })
 })

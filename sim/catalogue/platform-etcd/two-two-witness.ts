@@ -9,8 +9,9 @@ export const twoTwoWitness: Scenario = {
   world: 'platform-etcd',
   seed: 2,
   description: { ...sitesWithHosts('A', 'B', 'C'), vms: controlPlanesOn(['A', 'A', 'B', 'B', 'C']) },
+  // Timed steps: `act` applies an action, and `cue` pauses on a caption and highlights `focus`.
+  // A step happens `plus` µs after its `event`, or else after the previous step.
   story: [
-    // `plus`: µs to wait after the step's event, or else after the previous step.
     { cue: 'Deux voix par site. Le témoin, sur C, est un membre comme les autres.', focus: ['cp5'], plus: 25 * SECOND },
     { act: { type: 'lose-site', site: 'C' }, plus: 5 * SECOND },
     { cue: 'Le témoin s’éteint : il reste un 2/2, et l’API répond.', focus: ['C'], plus: 5 * SECOND },

@@ -1,4 +1,5 @@
 /** Variants of three Kubernetes scenarios that also simulate an etcd member, running Raft, on each control plane. */
+import { SECOND } from '../../kernel/time.ts'
 import type { Scenario } from '../../run/scenario.ts'
 import { threeZero } from '../platform/operator.ts'
 import { siteLoss } from '../platform/site-loss.ts'
@@ -19,18 +20,19 @@ export const siteLossRaft = withRaft(siteLoss, 'Quatre applications, avec etcd 
 const [opening, loseA, , deploy, ...ending] = thirdZone.story
 /**
  * Site A fails before an 11:00 release. The caption (`cue`) after the failure is moved to 10:59, past the pod's
- * eviction, so that the next click goes straight to the release.
+ * eviction, so that the presenter's next click goes straight to the release.
  */
 export const thirdZoneRaft: Scenario = {
   ...withRaft(thirdZone, 'Trois zones, avec etcd : la mise en production passe', 2),
+  // Timed steps: `act` applies an action, and `cue` pauses on a caption and highlights `focus`.
+  // A step happens `plus` µs after its `event`, or else after the previous step.
   story: [
     opening,
     loseA,
     {
       cue: 'A s’éteint, mais B et C gardent le quorum : le pod perdu est remplacé.',
       focus: ['cp2', 'cp3'],
-      // `plus`: µs to wait after the step's event, or else after the previous step.
-      plus: 410_000_000,
+      plus: 410 * SECOND,
     },
     { ...deploy, plus: 9_950_000 },
     ...ending,

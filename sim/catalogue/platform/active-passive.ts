@@ -1,4 +1,5 @@
 /** Active/passive: the age of the copy sets the RPO, and the manual recovery sets the RTO. */
+import { SECOND } from '../../kernel/time.ts'
 import type { Scenario } from '../../run/scenario.ts'
 import { HOUR, MINUTE, shopHosts } from './sites.ts'
 
@@ -19,11 +20,12 @@ export const activePassiveBackup: Scenario = {
     vms: [{ name: 'boutique', host: 'esx-a', role: 'app', disk: 'site' }],
     storage: { backup: { first: 2 * HOUR, every: 24 * HOUR, to: 'B', restore: 4 * HOUR - 2 * MINUTE } },
   },
+  // Timed steps: `act` applies an action, and `cue` pauses on a caption and highlights `focus`.
+  // A step happens `plus` µs after its `event`, or else after the previous step.
   story: [
     {
       cue: 'La boutique tourne sur A. Chaque nuit, à 2 h, une copie part sur B.',
       focus: ['copies'],
-      // `plus`: µs to wait after the step's event, or else after the previous step.
       plus: 2 * HOUR + MINUTE,
     },
     { act: { type: 'lose-site', site: 'A' }, plus: 8 * HOUR - MINUTE },
@@ -31,9 +33,9 @@ export const activePassiveBackup: Scenario = {
       cue: 'À 10 h, A brûle : huit heures de commandes sont perdues.',
       focus: ['rpo'],
       event: 'vm-stuck',
-      plus: 12_000_000,
+      plus: 12 * SECOND,
     },
-    { act: { type: 'restore-backup', vm: 'boutique' }, plus: 2 * HOUR - 30_000_000 },
+    { act: { type: 'restore-backup', vm: 'boutique' }, plus: 2 * HOUR - 30 * SECOND },
     {
       cue: 'À 16 h, la boutique rouvre sur B, après six heures porte close.',
       focus: ['boutique', 'rto'],
@@ -67,14 +69,14 @@ export const activePassiveMirror: Scenario = {
       cue: 'À 10 h 03, A brûle : trois minutes de commandes sont perdues.',
       focus: ['rpo'],
       event: 'vm-stuck',
-      plus: 12_000_000,
+      plus: 12 * SECOND,
     },
-    { act: { type: 'fail-over', vm: 'boutique' }, plus: 12 * MINUTE + 30_000_000 },
+    { act: { type: 'fail-over', vm: 'boutique' }, plus: 12 * MINUTE + 30 * SECOND },
     {
       cue: 'À 10 h 18, la boutique rouvre sur B : un quart d’heure d’arrêt.',
       focus: ['boutique', 'rto'],
       event: 'recovered',
-      plus: 30_000_000,
+      plus: 30 * SECOND,
     },
   ],
 }
@@ -82,16 +84,23 @@ export const activePassiveMirror: Scenario = {
 /**
  * Adds an opening caption (`cue`) just before the disk is copied, so that the first click shows the copy in transit.
  */
-function fromBeforeCopy(scenario: Scenario, cue: string): Scenario {
+function startingBeforeCopy(scenario: Scenario, cue: string): Scenario {
   const [afterCopy, ...rest] = scenario.story
-  const lead = MINUTE + 500_000
+  const timeBeforeCopy = MINUTE + 500_000
   return {
     ...scenario,
     id: `${scenario.id}-copy`,
     title: `${scenario.title}, dès la copie`,
-    story: [{ cue, focus: ['boutique'], plus: afterCopy.plus! - lead }, { ...afterCopy, plus: lead }, ...rest],
+    story: [
+      { cue, focus: ['boutique'], plus: afterCopy.plus! - timeBeforeCopy },
+      { ...afterCopy, plus: timeBeforeCopy },
+      ...rest,
+    ],
   }
 }
 
-export const backupFromCopy = fromBeforeCopy(activePassiveBackup, 'A sert les clients. B ne garde qu’une sauvegarde.')
-export const mirrorFromCopy = fromBeforeCopy(activePassiveMirror, 'A sert les clients. B tient une réplique prête.')
+export const backupFromCopy = startingBeforeCopy(
+  activePassiveBackup,
+  'A sert les clients. B ne garde qu’une sauvegarde.',
+)
+export const mirrorFromCopy = startingBeforeCopy(activePassiveMirror, 'A sert les clients. B tient une réplique prête.')

@@ -2,8 +2,9 @@
  * The talk's opening: the only control plane is lost with site A, just before an 11:00 release. Pods still show as
  * Running and nothing can be changed. `third-zone` replays the same failure with three zones.
  */
+import { SECOND } from '../../kernel/time.ts'
 import type { Scenario } from '../../run/scenario.ts'
-import { morning, threeNodes, threePods } from './sites.ts'
+import { morningSettings, threeWorkers, threePodShop, UNTIL_AFTER_LEASE_RENEWAL } from './sites.ts'
 
 export const coldOpen: Scenario = {
   id: 'cold-open',
@@ -11,28 +12,29 @@ export const coldOpen: Scenario = {
   world: 'platform',
   seed: 1,
   description: {
-    ...threePods,
+    ...threePodShop,
     sites: [{ name: 'A' }, { name: 'B' }],
     hosts: [
       { name: 'esx-a', site: 'A' },
       { name: 'esx-b', site: 'B' },
     ],
-    vms: [{ name: 'cp1', host: 'esx-a', role: 'control-plane', disk: 'site' }, ...threeNodes],
-    settings: morning,
+    vms: [{ name: 'cp1', host: 'esx-a', role: 'control-plane', disk: 'site' }, ...threeWorkers],
+    settings: morningSettings,
   },
+  // Timed steps: `act` applies an action, and `cue` pauses on a caption and highlights `focus`.
+  // A step happens `plus` µs after its `event`, or else after the previous step.
   story: [
     {
       cue: 'La boutique tourne. À onze heures, mise en production.',
       focus: ['cp1'],
-      // `plus`: µs to wait after the step's event, or else after the previous step.
-      plus: 25_000_000,
+      plus: 25 * SECOND,
     },
-    { act: { type: 'lose-site', site: 'A' }, plus: 5_050_000 },
+    { act: { type: 'lose-site', site: 'A' }, plus: UNTIL_AFTER_LEASE_RENEWAL },
     {
       cue: 'A s’éteint : un client sur trois n’a plus de réponse.',
       focus: ['clients'],
-      // After the hypervisor has given up, so that the next click goes straight to the release.
-      plus: 55_000_000,
+      // After the hypervisor has given up, so that the presenter's next click goes straight to the release.
+      plus: 55 * SECOND,
     },
     // Eleven o'clock.
     { act: { type: 'kubectl', client: 'kubectl', verb: 'deploy', workload: 'boutique' }, plus: 364_950_000 },

@@ -1,6 +1,6 @@
 /**
- * Checks that the VM and Kubernetes scenarios produce the figures given in their captions. `cue(n)` is the cluster at
- * the nth caption, from 0, and `view()` at the end. A pod is `alive` if it really runs, whatever the API says.
+ * Checks that the VM and Kubernetes scenarios produce the figures given in their captions. `viewAtCue(n)` is the
+ * cluster at the nth caption, from 0, and `view()` at the end. An `alive` pod really runs, whatever the API says.
  */
 import { describe, expect, it } from 'vitest'
 import { rowAt } from '../../kernel/trace.ts'
@@ -32,23 +32,22 @@ function playScenario(id: string) {
       ),
     } as { at: number; event: string } & Record<string, string | number>
   })
-  const lost = rows.find(r => r.event === 'site-lost')?.at ?? 0
+  const siteLostAt = rows.find(r => r.event === 'site-lost')?.at ?? 0
   return {
     run,
-    lost,
+    siteLostAt,
     end,
     events: (event: string) => rows.filter(r => r.event === event),
-    /** Seconds after the loss of the site. */
-    after: (event: string) => rows.filter(r => r.event === event).map(r => Math.round(r.at - lost)),
+    secondsAfterLoss: (event: string) => rows.filter(r => r.event === event).map(r => Math.round(r.at - siteLostAt)),
     view: (at = end) => frameAt<PlatformView>(run, at).view,
-    cue: (index: number) => frameAt<PlatformView>(run, run.cues[index].at).view,
+    viewAtCue: (index: number) => frameAt<PlatformView>(run, run.cues[index].at).view,
   }
 }
 
 describe('cold-open', () => {
   const result = playScenario('cold-open')
   it('B’s pods run, a third of the requests fails, and nothing changes for seven minutes', () => {
-    const [before, afterLoss, later] = [0, 1, 2].map(result.cue)
+    const [before, afterLoss, later] = [0, 1, 2].map(result.viewAtCue)
     expect(before.service).toMatchObject({ served: 300, failed: 0 })
     expect(afterLoss.service).toMatchObject({ served: 200, failed: 100 })
     expect(later.pods).toEqual(afterLoss.pods)
@@ -57,52 +56,52 @@ describe('cold-open', () => {
   })
 
   it('the dead pod still shows as Running, and kubectl fails', () => {
-    expect(result.cue(2).pods.map(p => [p.status, p.alive])).toEqual([
+    expect(result.viewAtCue(2).pods.map(p => [p.status, p.alive])).toEqual([
       ['Running', false],
       ['Running', true],
       ['Running', true],
     ])
-    expect(result.cue(2).clients[0].requests.map(r => r.outcome)).toEqual(['failed'])
+    expect(result.viewAtCue(2).clients[0].requests.map(r => r.outcome)).toEqual(['failed'])
     for (const event of ['endpoints-changed', 'pod-created', 'node-not-ready']) expect(result.events(event)).toEqual([])
   })
 })
 
 describe('third-zone', () => {
   const result = playScenario('third-zone')
-  const opening = playScenario('cold-open')
+  const coldOpen = playScenario('cold-open')
   it('has the same pods, nodes and failure time as cold-open', () => {
-    const placed = (view: PlatformView) => view.pods.map(p => [p.name, p.node])
-    expect(placed(result.cue(0))).toEqual(placed(opening.cue(0)))
-    expect(result.lost).toBe(opening.lost)
-    expect(result.cue(1).service!.failed).toBe(opening.cue(1).service!.failed)
-    expect(result.cue(1).controlPlane).toMatchObject({ up: 2, quorum: 2, answers: true })
+    const placementsOf = (view: PlatformView) => view.pods.map(p => [p.name, p.node])
+    expect(placementsOf(result.viewAtCue(0))).toEqual(placementsOf(coldOpen.viewAtCue(0)))
+    expect(result.siteLostAt).toBe(coldOpen.siteLostAt)
+    expect(result.viewAtCue(1).service!.failed).toBe(coldOpen.viewAtCue(1).service!.failed)
+    expect(result.viewAtCue(1).controlPlane).toMatchObject({ up: 2, quorum: 2, answers: true })
   })
 
   it('the 11:00 rollout succeeds and places no pod on A', () => {
     const lastRequest = (view: PlatformView) => view.clients[0].requests.at(-1)!
-    const eleven = 11 * HOUR
+    const elevenOClock = 11 * HOUR
     expect(
-      [opening, result].map(s =>
-        Math.round((lastRequest(s.view()).sentAt + (s.view().startsAt ?? 0) - eleven) / SECOND),
+      [coldOpen, result].map(s =>
+        Math.round((lastRequest(s.view()).sentAt + (s.view().startsAt ?? 0) - elevenOClock) / SECOND),
       ),
     ).toEqual([0, 0])
-    expect(lastRequest(opening.cue(2)).outcome).toBe('failed')
-    expect(lastRequest(result.cue(2)).outcome).toBe('ok')
-    const living = result.cue(2).pods.filter(p => p.alive)
-    expect(living.map(p => [p.release, p.node === 'n1'])).toEqual([
+    expect(lastRequest(coldOpen.viewAtCue(2)).outcome).toBe('failed')
+    expect(lastRequest(result.viewAtCue(2)).outcome).toBe('ok')
+    const alivePods = result.viewAtCue(2).pods.filter(p => p.alive)
+    expect(alivePods.map(p => [p.release, p.node === 'n1'])).toEqual([
       [2, false],
       [2, false],
       [2, false],
     ])
-    expect(result.cue(3).service).toMatchObject({ served: 300, failed: 0, down: 0 })
+    expect(result.viewAtCue(3).service).toMatchObject({ served: 300, failed: 0, down: 0 })
   })
 })
 
 describe('site-loss', () => {
   const result = playScenario('site-loss')
   it('marks nodes NotReady at 50 s, then evicts one node every 10 s, the control plane taking the first turn', () => {
-    expect(result.after('node-not-ready')).toEqual([50, 50, 50, 50, 50])
-    expect(result.events('pod-evicted').map(e => [Math.round(e.at - result.lost), e.node])).toEqual([
+    expect(result.secondsAfterLoss('node-not-ready')).toEqual([50, 50, 50, 50, 50])
+    expect(result.events('pod-evicted').map(e => [Math.round(e.at - result.siteLostAt), e.node])).toEqual([
       [360, 'n1'],
       [370, 'n2'],
       [380, 'n3'],
@@ -111,7 +110,7 @@ describe('site-loss', () => {
   })
 
   it('the movable pod restarts on B, the pinned pod stays Pending, and the replicated service stays up', () => {
-    const view = result.cue(3)
+    const view = result.viewAtCue(3)
     expect(view.pods.find(p => p.name === 'photos-2')).toMatchObject({ status: 'Running', alive: true })
     expect(['n5', 'n6']).toContain(view.pods.find(p => p.name === 'photos-2')?.node)
     expect(view.pods.find(p => p.name === 'imprimante-2')).toMatchObject({ status: 'Pending', why: 'hardware' })
@@ -119,10 +118,10 @@ describe('site-loss', () => {
   })
 
   it('the StatefulSet pod is recreated only after its node is tainted out-of-service', () => {
-    expect(result.cue(3).pods.filter(p => p.workload === 'commandes')).toMatchObject([
+    expect(result.viewAtCue(3).pods.filter(p => p.workload === 'commandes')).toMatchObject([
       { name: 'commandes-0', status: 'Terminating', alive: false },
     ])
-    expect(result.cue(4).pods.filter(p => p.workload === 'commandes')).toMatchObject([
+    expect(result.viewAtCue(4).pods.filter(p => p.workload === 'commandes')).toMatchObject([
       { name: 'commandes-0', status: 'Running', alive: true },
     ])
     const firstReady = result.events('pod-ready').find(e => e.workload === 'commandes')
@@ -150,25 +149,29 @@ describe('active/passive', () => {
 describe('active/active', () => {
   const result = playScenario('active-active')
   it('at 40% load, the surviving site serves every request', () => {
-    expect(result.cue(0).service?.loads).toMatchObject([
+    expect(result.viewAtCue(0).service?.loads).toMatchObject([
       { inflow: 200, capacity: 500 },
       { inflow: 200, capacity: 500 },
     ])
-    expect(result.cue(1).service?.loads).toMatchObject([{ site: 'B', inflow: 400, capacity: 500, collapsed: false }])
-    expect(result.cue(1).service).toMatchObject({ availability: 1, down: 0, lost: 0 })
-    expect(result.cue(1).recoveries).toMatchObject([{ kind: 'restart', rpo: 0, rto: 138 * SECOND }])
+    expect(result.viewAtCue(1).service?.loads).toMatchObject([
+      { site: 'B', inflow: 400, capacity: 500, collapsed: false },
+    ])
+    expect(result.viewAtCue(1).service).toMatchObject({ availability: 1, down: 0, lost: 0 })
+    expect(result.viewAtCue(1).recoveries).toMatchObject([{ kind: 'restart', rpo: 0, rto: 138 * SECOND }])
   })
 
   it('at 60% load, the surviving site receives 120% and fails entirely after 50 s', () => {
-    expect(result.cue(2).service?.loads).toMatchObject([
+    expect(result.viewAtCue(2).service?.loads).toMatchObject([
       { site: 'A', inflow: 300, capacity: 500 },
       { site: 'B', inflow: 300, capacity: 500 },
     ])
-    expect(result.cue(2).service).toMatchObject({ served: 600, degraded: 0, failed: 0, availability: 1 })
+    expect(result.viewAtCue(2).service).toMatchObject({ served: 600, degraded: 0, failed: 0, availability: 1 })
     const [, lost] = result.events('site-lost')
     expect(result.events('overloaded').map(e => Math.round(e.at - lost.at))).toEqual([50])
-    expect(result.cue(3).service).toMatchObject({ served: 0, degraded: 0, failed: 600 })
-    expect(result.cue(3).service?.loads).toMatchObject([{ site: 'B', inflow: 600, capacity: 500, collapsed: true }])
+    expect(result.viewAtCue(3).service).toMatchObject({ served: 0, degraded: 0, failed: 600 })
+    expect(result.viewAtCue(3).service?.loads).toMatchObject([
+      { site: 'B', inflow: 600, capacity: 500, collapsed: true },
+    ])
   })
 })
 
@@ -181,7 +184,7 @@ describe('a single control plane', () => {
 
   it('forgets the changes made since its replica was taken', () => {
     const result = playScenario('mono-cp-replicated')
-    expect(result.cue(1).workloads[0]).toMatchObject({ replicas: 5, alive: 5 })
+    expect(result.viewAtCue(1).workloads[0]).toMatchObject({ replicas: 5, alive: 5 })
     expect(result.view().workloads[0]).toMatchObject({ replicas: 3, alive: 2 })
     const [{ rpo }] = result.view().recoveries
     expect(rpo).toBeGreaterThan(180 * SECOND)
@@ -205,7 +208,7 @@ describe('a database operator without an API', () => {
   ] as const)('%s: pods on B run, but the Service points at the dead primary until A returns', (id, quorum) => {
     const result = playScenario(id)
     const { cues } = result.run
-    const last = result.cue(cues.length - 1)
+    const last = result.viewAtCue(cues.length - 1)
     expect(last).toMatchObject({
       operatorBlocked: true,
       primary: 'base-0',
@@ -214,9 +217,11 @@ describe('a database operator without an API', () => {
     expect(last.service).toMatchObject({ served: 0, failed: 200 })
     expect(last.pods.filter(p => p.node !== 'n1').every(p => p.alive)).toBe(true)
     expect(result.events('vm-booting')).toEqual([])
-    const back = forkRun(result.run, [{ at: result.end, id: 'back', action: { type: 'restore-site', site: 'A' } }])
-    expect(frameAt<PlatformView>(back, result.end + 100 * SECOND).view.primary).toBe('base-0')
-    expect(frameAt<PlatformView>(back, result.end + 180 * SECOND).view).toMatchObject({
+    const restoredRun = forkRun(result.run, [
+      { at: result.end, id: 'back', action: { type: 'restore-site', site: 'A' } },
+    ])
+    expect(frameAt<PlatformView>(restoredRun, result.end + 100 * SECOND).view.primary).toBe('base-0')
+    expect(frameAt<PlatformView>(restoredRun, result.end + 180 * SECOND).view).toMatchObject({
       primary: 'base-1',
       operatorBlocked: false,
       service: { failed: 0 },
@@ -228,19 +233,19 @@ describe('a database operator without an API', () => {
     expect(result.events('vm-stuck').map(e => e.why)).toEqual(['site-lost', 'site-lost'])
     // A container that crashes is started again by its kubelet, which needs no API for that.
     expect(result.events('container-crashed')).toMatchObject([{ pod: 'boutique-1', node: 'n2' }])
-    expect(result.cue(2).pods.find(p => p.name === 'boutique-1')).toMatchObject({ alive: true, node: 'n2' })
-    const { clients, controlPlane } = result.cue(2)
+    expect(result.viewAtCue(2).pods.find(p => p.name === 'boutique-1')).toMatchObject({ alive: true, node: 'n2' })
+    const { clients, controlPlane } = result.viewAtCue(2)
     expect(clients[0].requests).toMatchObject([{ outcome: 'failed' }])
     expect(controlPlane.members).toBe(1)
   })
 
   it('with three control planes, the API survives one host loss, and no VM restarts without HA', () => {
     const result = playScenario('three-zero')
-    expect(result.cue(1)).toMatchObject({
+    expect(result.viewAtCue(1)).toMatchObject({
       controlPlane: { members: 3, up: 2, answers: true },
       service: { served: 200, failed: 0 },
     })
-    expect(result.cue(1).controlPlane.holder).not.toBe('cp1')
+    expect(result.viewAtCue(1).controlPlane.holder).not.toBe('cp1')
     expect(result.events('vm-stuck').map(e => e.why)).toEqual(Array.from({ length: 4 }, () => 'no-failover'))
   })
 })

@@ -2,6 +2,8 @@
  * A site is lost while the control plane keeps quorum. Of four applications, one has a second replica, one is
  * rescheduled, one is pinned to a lost node, and one needs an administrator.
  */
+import { UNTIL_AFTER_LEASE_RENEWAL } from './sites.ts'
+import { SECOND } from '../../kernel/time.ts'
 import type { Scenario } from '../../run/scenario.ts'
 
 export const siteLoss: Scenario = {
@@ -27,6 +29,7 @@ export const siteLoss: Scenario = {
       { name: 'n5', host: 'esx-b', role: 'node' },
       { name: 'n6', host: 'esx-b', role: 'node' },
     ],
+    // `on`: initial nodes. `pinned`: the only possible node. A `shared` volume is ReadWriteMany, a `single` one RWO.
     workloads: [
       { name: 'vitrine', kind: 'deployment', replicas: 2, on: ['n3', 'n5'], spread: 'soft' },
       { name: 'photos', kind: 'deployment', replicas: 1, on: ['n1'], volume: 'shared' },
@@ -37,33 +40,35 @@ export const siteLoss: Scenario = {
     // Kubelets renew their Leases together, so A's nodes become NotReady together.
     settings: { leaseSpread: 0 },
   },
+  // Timed steps: `act` applies an action, and `cue` pauses on a caption and highlights `focus`.
+  // A step happens `plus` µs after its `event`, or else after the previous step.
   story: [
     {
       cue: 'Quatre applications de la boutique. Si A tombe, que deviennent-elles ?',
       focus: ['vitrine'],
-      // `plus`: µs to wait after the step's event, or else after the previous step.
-      plus: 25_000_000,
+      plus: 25 * SECOND,
     },
-    { act: { type: 'lose-site', site: 'A' }, plus: 5_050_000 },
+    { act: { type: 'lose-site', site: 'A' }, plus: UNTIL_AFTER_LEASE_RENEWAL },
     {
       cue: 'A s’éteint. La vitrine, en double, répond encore depuis B.',
       focus: ['vitrine-2'],
       event: 'service-changed',
-      plus: 3_000_000,
+      plus: 3 * SECOND,
     },
     {
       cue: 'Passé 50 s, Kubernetes sait que A ne répond plus. Il attend 5 min.',
       focus: ['kubectl'],
       event: 'node-not-ready',
       nth: 4,
-      plus: 1_000_000,
+      plus: SECOND,
     },
     {
       cue: 'Les photos renaissent sur B. L’imprimante attend son nœud.',
       focus: ['photos-2', 'imprimante'],
       event: 'pod-evicted',
       where: { workload: 'imprimante' },
-      plus: 3_000_000,
+      plus: 3 * SECOND,
+      // A question to the audience. The right answer is the one whose event happens first.
       bet: {
         question: 'Qui renaît le premier sur B ?',
         answers: [
@@ -73,7 +78,7 @@ export const siteLoss: Scenario = {
         ].map(([text, workload]) => ({ text, event: 'pod-ready', where: { workload } })),
       },
     },
-    { act: { type: 'out-of-service', node: 'n2' }, plus: 30_000_000 },
+    { act: { type: 'out-of-service', node: 'n2' }, plus: 30 * SECOND },
     {
       cue: 'Machine éteinte, vérifié : le taint out-of-service libère les commandes.',
       focus: ['commandes', 'kubectl'],

@@ -1,18 +1,21 @@
 /** The same site loss with a strict topology spread constraint, then with each of its two fixes. */
+import { UNTIL_AFTER_LEASE_RENEWAL } from './sites.ts'
+import { SECOND } from '../../kernel/time.ts'
 import type { PlatformDescription } from '../../worlds/platform/description.ts'
 import type { Affinity } from '../../worlds/platform/kubernetes/api-types.ts'
 import type { Scenario, Step } from '../../run/scenario.ts'
 
 const OVERLOAD_CAPTION = 'A tombe, Kubernetes attend. Deux pods sur quatre : 300 requêtes, de la place pour 200.'
-const before: readonly Step[] = [
-  // `plus`: µs to wait after the step's event, or else after the previous step.
-  { cue: 'Quatre pods, deux par zone, maxSkew 1. Il en faut trois pour servir tout le monde.', plus: 25_000_000 },
-  { act: { type: 'lose-site', site: 'A' }, plus: 5_050_000 },
-  { cue: OVERLOAD_CAPTION, event: 'overloaded', plus: 2_000_000 },
+// Timed steps: `act` applies an action, and `cue` pauses on a caption and highlights `focus`.
+// A step happens `plus` µs after its `event`, or else after the previous step.
+const siteLossSteps: readonly Step[] = [
+  { cue: 'Quatre pods, deux par zone, maxSkew 1. Il en faut trois pour servir tout le monde.', plus: 25 * SECOND },
+  { act: { type: 'lose-site', site: 'A' }, plus: UNTIL_AFTER_LEASE_RENEWAL },
+  { cue: OVERLOAD_CAPTION, event: 'overloaded', plus: 2 * SECOND },
 ]
 
 /** Without it zone C, which holds only a control plane, would count too: two pods would be Pending from the start. */
-const WORKER_ZONES: Affinity = {
+const WORKER_ZONE_AFFINITY: Affinity = {
   nodeAffinity: {
     requiredDuringSchedulingIgnoredDuringExecution: {
       nodeSelectorTerms: [
@@ -22,12 +25,12 @@ const WORKER_ZONES: Affinity = {
   },
 }
 
-const spreadOver = (
+const spreadScenario = (
   id: string,
   title: string,
   // hard: DoNotSchedule. honor: the same with nodeTaintsPolicy: Honor. soft: ScheduleAnyway.
   spread: 'hard' | 'honor' | 'soft',
-  after: readonly Step[],
+  endingSteps: readonly Step[],
 ): Scenario => ({
   id,
   title,
@@ -50,41 +53,48 @@ const spreadOver = (
       { name: 'n4', host: 'esx-b', role: 'node' },
     ],
     workloads: [
-      { name: 'web', kind: 'deployment', replicas: 4, on: ['n1', 'n3', 'n2', 'n4'], spread, affinity: WORKER_ZONES },
+      {
+        name: 'web',
+        kind: 'deployment',
+        replicas: 4,
+        on: ['n1', 'n3', 'n2', 'n4'],
+        spread,
+        affinity: WORKER_ZONE_AFFINITY,
+      },
     ],
     service: { name: 'web', rate: 300, workload: 'web', capacity: 100 },
     settings: { leaseSpread: 0 },
   } satisfies PlatformDescription,
-  story: [...before, ...after],
+  story: [...siteLossSteps, ...endingSteps],
 })
 
-export const spreadTrap = spreadOver('spread-trap', 'topologySpreadConstraints : le piège', 'hard', [
+export const spreadTrap = spreadScenario('spread-trap', 'topologySpreadConstraints : le piège', 'hard', [
   {
     cue: 'Les remplaçants restent Pending : la zone morte compte encore, à 0 pod. B est pris pour plein.',
     event: 'pod-pending',
     where: { why: 'spread' },
     nth: 2,
-    plus: 15_000_000,
+    plus: 15 * SECOND,
   },
 ])
-export const spreadHonor = spreadOver('spread-honor', 'Remède : nodeTaintsPolicy à Honor', 'honor', [
+export const spreadHonor = spreadScenario('spread-honor', 'Remède : nodeTaintsPolicy à Honor', 'honor', [
   {
     cue: 'Avec nodeTaintsPolicy à Honor, la zone morte ne compte plus : les remplaçants naissent sur B.',
     event: 'relieved',
-    plus: 2_000_000,
+    plus: 2 * SECOND,
   },
 ])
-export const spreadAnyway = spreadOver('spread-anyway', 'Remède : ScheduleAnyway', 'soft', [
+export const spreadAnyway = spreadScenario('spread-anyway', 'Remède : ScheduleAnyway', 'soft', [
   {
     cue: 'Avec ScheduleAnyway, l’écart n’est qu’un souhait : les remplaçants naissent sur B.',
     event: 'relieved',
-    plus: 2_000_000,
+    plus: 2 * SECOND,
   },
-  { act: { type: 'restore-site', site: 'A' }, plus: 30_000_000 },
+  { act: { type: 'restore-site', site: 'A' }, plus: 30 * SECOND },
   {
     cue: 'A revient : rien ne se rééquilibre tout seul, les quatre pods restent sur B.',
     event: 'pod-gone',
     nth: 2,
-    plus: 15_000_000,
+    plus: 15 * SECOND,
   },
 ])

@@ -7,8 +7,8 @@ import { twoSites } from '../sites.ts'
 import {
   ACKNOWLEDGED,
   act,
-  after,
-  cluster,
+  afterEvent,
+  etcdCluster,
   cue,
   deployV1,
   ELECTED,
@@ -21,7 +21,7 @@ import {
   setImage,
   AFTER_REPLICATION,
   TIMED_OUT,
-  typeCommand,
+  runCommand,
 } from './steps.ts'
 
 /** A question for the audience: which member will be the first to take the role `to`? */
@@ -29,12 +29,12 @@ const betOnRole = (question: string, to: string, members: readonly string[]): Be
   question,
   answers: members.map(member => ({ text: member, event: 'role-changed', where: { member, to } })),
 })
-const M3_STEPS_DOWN = after('role-changed', { member: 'm3', why: 'quorum-silent' })
+const M3_STEPS_DOWN = afterEvent('role-changed', { member: 'm3', why: 'quorum-silent' })
 
 const bootstrap: Scenario = {
   id: 'shop-bootstrap',
   title: 'Premier démarrage raté : on efface tout',
-  ...cluster([kubectlOnA, opsOnB], {
+  ...etcdCluster([kubectlOnA, opsOnB], {
     members: twoSites.members.map((m, i) => (i === 0 ? m : { ...m, startAt: null })),
   }),
   story: [
@@ -43,7 +43,7 @@ const bootstrap: Scenario = {
     act({ type: 'crash', member: 'm1' }),
     act({ type: 'wipe-disk', member: 'm1' }),
     cue('Rien à garder : on efface les restes de cet essai, avant de recommencer.', AFTER_REPLICATION, 'm1'),
-    ...twoSites.members.map(({ name }, i) => typeCommand(`etcd --name ${name}`, i === 0 ? 50_000 : 0)),
+    ...twoSites.members.map(({ name }, i) => runCommand(`etcd --name ${name}`, i === 0 ? 50_000 : 0)),
     cue('Cette fois, on démarre les trois : un leader est élu.', ELECTED, 'm2', 'm3'),
     setImage('v1'),
     cue('Le quorum est là : la boutique se déploie.', ACKNOWLEDGED, 'kubectl'),
@@ -53,7 +53,7 @@ const bootstrap: Scenario = {
 const followerLost: Scenario = {
   id: 'shop-follower-lost',
   title: 'Déployer avec un follower en moins',
-  ...cluster([kubectlOnA]),
+  ...etcdCluster([kubectlOnA]),
   story: [
     deployV1(),
     cue('m1 est leader, m2 et m3 le suivent.', ACKNOWLEDGED),
@@ -63,7 +63,7 @@ const followerLost: Scenario = {
     act({ type: 'restart', member: 'm2' }),
     cue(
       'm2 revient avec son disque : le leader lui envoie ce qu’il a manqué.',
-      after('applied', { member: 'm2', index: 3 }),
+      afterEvent('applied', { member: 'm2', index: 3 }),
       'm2',
     ),
   ],
@@ -72,18 +72,18 @@ const followerLost: Scenario = {
 const leaderLost: Scenario = {
   id: 'shop-leader-lost',
   title: 'Déployer pendant une élection',
-  ...cluster([{ ...kubectlOnA, endpoints: ['m2'] }]),
+  ...etcdCluster([{ ...kubectlOnA, endpoints: ['m2'] }]),
   seed: 37,
   story: [
     deployV1(),
     cue('m1 est leader. kubectl passe par m2, qui lui transmet.', ACKNOWLEDGED),
     act({ type: 'crash', member: 'm1' }),
     cue('m1 tombe. Les autres ne le savent pas encore : ils attendent.', AFTER_REPLICATION, 'm1'),
-    { ...setImage('v2'), ...after('role-changed', { to: 'candidate' }, 100) },
+    { ...setImage('v2'), ...afterEvent('role-changed', { to: 'candidate' }, 100) },
     {
       ...cue(
         'm2 se présente le premier. Sans leader, le déploiement attend.',
-        after('message-sent', { message: 'MsgVote' }, 900),
+        afterEvent('message-sent', { message: 'MsgVote' }, 900),
         'm2',
       ),
       bet: betOnRole('Qui se présentera le premier ?', 'candidate', ['m2', 'm3']),
@@ -95,7 +95,7 @@ const leaderLost: Scenario = {
 const writeLost: Scenario = {
   id: 'shop-write-lost',
   title: 'La mise en production qui n’a pas eu lieu',
-  ...cluster(kubectlOnEachSite),
+  ...etcdCluster(kubectlOnEachSite),
   story: [
     deployV1('kubectl A'),
     cue('m1 est leader. Son réseau va se couper au mauvais moment.', ACKNOWLEDGED),
@@ -103,7 +103,7 @@ const writeLost: Scenario = {
     setImage('v2', 'kubectl A'),
     cue(
       'La v2 n’est que dans le journal de m1 : elle n’est pas commitée.',
-      after('sync-ended', { member: 'm1' }),
+      afterEvent('sync-ended', { member: 'm1' }),
       'm1',
     ),
     act({ type: 'crash', member: 'm1' }),
@@ -114,7 +114,7 @@ const writeLost: Scenario = {
     act({ type: 'restart', member: 'm1' }),
     cue(
       'm1 revient et s’aligne : la mise en production n’a pas eu lieu.',
-      after('applied', { member: 'm1', index: 4 }),
+      afterEvent('applied', { member: 'm1', index: 4 }),
       'm1',
       'kubectl A',
     ),
@@ -124,7 +124,7 @@ const writeLost: Scenario = {
 const quorumLost: Scenario = {
   id: 'shop-quorum-lost',
   title: 'Sans quorum, kubectl attend',
-  ...cluster([{ ...kubectlOnB, deadline: 8_000_000 }, opsOnB]),
+  ...etcdCluster([{ ...kubectlOnB, deadline: 8_000_000 }, opsOnB]),
   seed: 14,
   story: [
     deployV1(),
@@ -145,7 +145,7 @@ const quorumLost: Scenario = {
 const partition: Scenario = {
   id: 'shop-partition',
   title: 'Deux leaders, un seul quorum',
-  ...cluster(kubectlOnEachSite),
+  ...etcdCluster(kubectlOnEachSite),
   seed: 4,
   story: [
     deployV1('kubectl B'),
@@ -153,14 +153,19 @@ const partition: Scenario = {
     cue('m3 est leader, seul sur B. Un kubectl de chaque côté.', { ...ACKNOWLEDGED, plus: 400_000 }),
     act({ type: 'cut', from: 'A', to: 'B' }),
     setImage('v2', 'kubectl B'),
-    cue('Le lien est coupé. Seul, m3 ne peut pas commiter la v2.', after('sync-ended', { member: 'm3' }), 'A–B', 'm3'),
+    cue(
+      'Le lien est coupé. Seul, m3 ne peut pas commiter la v2.',
+      afterEvent('sync-ended', { member: 'm3' }),
+      'A–B',
+      'm3',
+    ),
     cue('A élit un leader. Il y en a deux, mais un seul a le quorum.', ELECTED, 'm2'),
     scale('5', 'kubectl A'),
     cue('m3 démissionne. On écrit sur A, on attend sur B.', M3_STEPS_DOWN, 'm3', 'kubectl A'),
     act({ type: 'heal', from: 'A', to: 'B' }),
     cue(
       'Le lien revient : m3 s’aligne. La v2 n’avait jamais été confirmée.',
-      after('applied', { member: 'm3', index: 4 }),
+      afterEvent('applied', { member: 'm3', index: 4 }),
       'm3',
       'kubectl B',
     ),

@@ -7,8 +7,8 @@ import { withSpare } from '../sites.ts'
 import {
   ACKNOWLEDGED,
   act,
-  after,
-  cluster,
+  afterEvent,
+  etcdCluster,
   cue,
   deployV1,
   ELECTED,
@@ -19,27 +19,31 @@ import {
   readImage,
   setImage,
   TIMED_OUT,
-  typeCommand,
+  runCommand,
 } from './steps.ts'
 
 const write: Scenario = {
   id: 'shop-write',
   title: 'Un déploiement, jusqu’au quorum',
   // Slow enough for the entry to be visibly on its way to m3 when it commits.
-  ...cluster([kubectlOnB], { links: [{ between: ['A', 'B'], latency: 3_500 }] }),
+  ...etcdCluster([kubectlOnB], { links: [{ between: ['A', 'B'], latency: 3_500 }] }),
   story: [
     deployV1(),
     cue('La boutique tourne en v1. Depuis B, on va déployer la v2.', ACKNOWLEDGED),
     setImage('v2'),
-    cue('m3 n’est pas leader : il transmet la demande à m1.', after('message-sent', { message: 'MsgProp' }, 700), 'm3'),
+    cue(
+      'm3 n’est pas leader : il transmet la demande à m1.',
+      afterEvent('message-sent', { message: 'MsgProp' }, 700),
+      'm3',
+    ),
     cue(
       'm1 l’ajoute à son journal : une seule copie, rien n’est commité.',
-      after('appended', { member: 'm1' }, 150),
+      afterEvent('appended', { member: 'm1' }, 150),
       'm1',
     ),
     cue(
       'm2 l’a aussi : à deux sur trois, elle est commitée, sans attendre m3.',
-      after('committed', { member: 'm2' }, 20),
+      afterEvent('committed', { member: 'm2' }, 20),
       'm2',
     ),
     cue('m3 l’apprend ensuite : kubectl reçoit « OK » et rend la main.', ACKNOWLEDGED, 'kubectl'),
@@ -49,7 +53,7 @@ const write: Scenario = {
 const reads: Scenario = {
   id: 'shop-reads',
   title: 'Quelle image tourne ? Deux façons de lire',
-  ...cluster([kubectlOnA, opsOnB]),
+  ...etcdCluster([kubectlOnA, opsOnB]),
   story: [
     deployV1(),
     { ...readImage(false), ...ACKNOWLEDGED },
@@ -70,7 +74,7 @@ const REPLICATED_TO_B = { ...ACKNOWLEDGED, plus: 60_000 }
 const latency: Scenario = {
   id: 'shop-latency',
   title: 'Ce que la distance coûte à chaque écriture',
-  ...cluster(kubectlOnEachSite, { links: [{ between: ['A', 'B'], latency: 20_000 }] }),
+  ...etcdCluster(kubectlOnEachSite, { links: [{ between: ['A', 'B'], latency: 20_000 }] }),
   story: [
     deployV1('kubectl A'),
     cue('Le quorum est sur A : une écriture faite sur A n’attend pas B.', REPLICATED_TO_B, 'A–B', 'kubectl A'),
@@ -89,7 +93,7 @@ const addM4 = act({ type: 'ask', client: 'ops', call: { kind: 'member-add', name
 const replaceMember: Scenario = {
   id: 'shop-member-replaced',
   title: 'Remplacer un membre, commande par commande',
-  ...cluster([kubectlOnA, { ...opsOnB, endpoints: ['m1'] }], withSpare),
+  ...etcdCluster([kubectlOnA, { ...opsOnB, endpoints: ['m1'] }], withSpare),
   story: [
     deployV1(),
     // etcd refuses membership changes until its members have been connected for 5 s.
@@ -98,22 +102,26 @@ const replaceMember: Scenario = {
     addM4,
     cue(
       'Ajouter m4 d’abord ? Refusé : à quatre, il faudrait trois voix.',
-      after('request-ended', { why: 'unhealthy' }),
+      afterEvent('request-ended', { why: 'unhealthy' }),
       'ops',
     ),
     act({ type: 'ask', client: 'ops', call: { kind: 'member-remove', name: 'm3' } }),
     cue('On retire d’abord m3 : il reste deux membres, et les deux répondent.', ACKNOWLEDGED, 'm3'),
     addM4,
     cue('On ajoute m4 ensuite : il compte déjà, sans avoir démarré.', ACKNOWLEDGED, 'm4'),
-    typeCommand('etcd --name m4 --initial-cluster-state existing'),
-    cue('m4 démarre et reçoit le journal : trois voix sur trois.', after('applied', { member: 'm4' }, 50_000), 'm4'),
+    runCommand('etcd --name m4 --initial-cluster-state existing'),
+    cue(
+      'm4 démarre et reçoit le journal : trois voix sur trois.',
+      afterEvent('applied', { member: 'm4' }, 50_000),
+      'm4',
+    ),
   ],
 }
 
 const twoOne: Scenario = {
   id: 'shop-two-one',
   title: '2/1 : sans A, plus de déploiement',
-  ...cluster([kubectlOnB]),
+  ...etcdCluster([kubectlOnB]),
   story: [
     deployV1(),
     cue('Deux membres sur A, un sur B : m3 a une voix sur trois.', ACKNOWLEDGED),
@@ -121,7 +129,7 @@ const twoOne: Scenario = {
     setImage('v2'),
     cue(
       'A est perdu. m3 se présente : il a une voix, il lui en faut deux.',
-      after('role-changed', { member: 'm3', to: 'candidate' }),
+      afterEvent('role-changed', { member: 'm3', to: 'candidate' }),
       'm3',
     ),
     cue('m3 recommence, élection après élection. kubectl abandonne.', TIMED_OUT, 'm3', 'kubectl'),

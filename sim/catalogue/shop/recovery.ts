@@ -8,8 +8,8 @@ import { twoSites } from '../sites.ts'
 import {
   ACKNOWLEDGED,
   act,
-  after,
-  cluster,
+  afterEvent,
+  etcdCluster,
   cue,
   deployV1,
   ELECTED,
@@ -19,7 +19,7 @@ import {
   setImage,
   AFTER_REPLICATION,
   TIMED_OUT,
-  typeCommand,
+  runCommand,
 } from './steps.ts'
 
 const settings = { version: '3.6.14' }
@@ -27,19 +27,19 @@ const spareOnB = (name: string) => ({ name, site: 'B', spare: true })
 const clients = [{ ...kubectlOnB, endpoints: ['m4', 'm3'] }, opsOnB]
 const COMMAND_ENDED = { event: 'command-ended', ...AFTER_REPLICATION }
 /** etcd refuses membership changes until its members have been connected for 5 s, µs. */
-const CONNECTED = 5_600_000
+const MEMBERSHIP_CHANGE_DELAY = 5_600_000
 
 const loseA = act({ type: 'lose-site', site: 'A' }, 500_000)
 const stopM3 = act({ type: 'crash', member: 'm3' })
 const wipeM3 = act({ type: 'wipe-disk', member: 'm3' })
 const revertM3 = act({ type: 'roll-back-disk', member: 'm3', entries: 1 })
-const save = (member: string) => typeCommand(`etcdctl --endpoints=${member}:2379 snapshot save f.db`)
-const join = (member: string) => typeCommand(`etcd --name ${member} --initial-cluster-state existing`)
-const add = (member: string, via: string) =>
-  typeCommand(`etcdctl --endpoints=${via}:2379 member add ${member} --peer-urls=http://${member}:2380`)
-const caughtUp = (member: string) => after('applied', { member }, 50_000)
-const restoreOn = (member: string) =>
-  typeCommand(
+const saveSnapshot = (member: string) => runCommand(`etcdctl --endpoints=${member}:2379 snapshot save f.db`)
+const startAsExistingMember = (member: string) => runCommand(`etcd --name ${member} --initial-cluster-state existing`)
+const addMember = (member: string, endpointMember: string) =>
+  runCommand(`etcdctl --endpoints=${endpointMember}:2379 member add ${member} --peer-urls=http://${member}:2380`)
+const afterCatchUp = (member: string) => afterEvent('applied', { member }, 50_000)
+const restoreSnapshotOn = (member: string) =>
+  runCommand(
     `etcdutl snapshot restore f.db --name ${member} --data-dir /var/lib/etcd-${member} ` +
       `--initial-cluster ${member}=http://${member}:2380 --initial-advertise-peer-urls http://${member}:2380 ` +
       '--initial-cluster-token reprise-1 --bump-revision 1000000000 --mark-compacted',
@@ -48,11 +48,11 @@ const restoreOn = (member: string) =>
 const snapshotAmongMembers: Scenario = {
   id: 'shop-vm-snapshot',
   title: 'Une VM revenue en arrière : panique, puis réparation',
-  ...cluster([kubectlOnA, { ...opsOnB, endpoints: ['m1'] }]),
+  ...etcdCluster([kubectlOnA, { ...opsOnB, endpoints: ['m1'] }]),
   story: [
     deployV1(),
     // `plus`: µs to wait after the step's event, or else after the previous step.
-    { ...setImage('v2'), plus: CONNECTED },
+    { ...setImage('v2'), plus: MEMBERSHIP_CHANGE_DELAY },
     cue('La boutique est en v2. Le snapshot de la VM de m3 date de la v1.', ACKNOWLEDGED),
     stopM3,
     revertM3,
@@ -61,9 +61,10 @@ const snapshotAmongMembers: Scenario = {
     {
       ...cue(
         'Le leader lui parle d’une entrée qu’il n’a plus : m3 panique.',
-        after('panicked', { member: 'm3' }),
+        afterEvent('panicked', { member: 'm3' }),
         'm3',
       ),
+      // A question to the audience. The right answer is the one whose event happens first.
       bet: {
         question: 'm3 redémarre : que fait-il ?',
         answers: [
@@ -76,17 +77,17 @@ const snapshotAmongMembers: Scenario = {
     cue('Pour réparer, on le retire d’abord du cluster.', ACKNOWLEDGED, 'm3'),
     wipeM3,
     cue('Ensuite seulement, on vide son disque.', AFTER_REPLICATION, 'm3'),
-    add('m3', 'm1'),
+    addMember('m3', 'm1'),
     cue('On le déclare de nouveau, comme un membre neuf.', COMMAND_ENDED, 'm3'),
-    join('m3'),
-    cue('Il démarre, et reçoit tout du leader.', caughtUp('m3'), 'm3'),
+    startAsExistingMember('m3'),
+    cue('Il démarre, et reçoit tout du leader.', afterCatchUp('m3'), 'm3'),
   ],
 }
 
 const forceNewCluster: Scenario = {
   id: 'shop-force-new-cluster',
   title: 'Repartir du snapshot de la dernière VM',
-  ...cluster([kubectlOnB, opsOnB], { settings }),
+  ...etcdCluster([kubectlOnB, opsOnB], { settings }),
   story: [
     deployV1(),
     setImage('v2'),
@@ -100,28 +101,28 @@ const forceNewCluster: Scenario = {
     ),
     revertM3,
     cue('Faute de disque sain, on remet le snapshot : il date de la v1.', AFTER_REPLICATION, 'm3'),
-    typeCommand('etcd --name m3 --force-new-cluster'),
+    runCommand('etcd --name m3 --force-new-cluster'),
     cue('Forcé, m3 est le quorum à lui seul. Ce qui a suivi le snapshot est perdu.', ELECTED, 'm3'),
     setImage('v2'),
     cue('kubectl répond de nouveau : on redéploie la v2.', ACKNOWLEDGED, 'kubectl'),
   ],
 }
 
-const withTwoSpares = cluster(clients, { settings, members: [...twoSites.members, spareOnB('m4'), spareOnB('m5')] })
+const withTwoSpares = etcdCluster(clients, { settings, members: [...twoSites.members, spareOnB('m4'), spareOnB('m5')] })
 
 const restoreSteps: readonly Step[] = [
   deployV1(),
   loseA,
   setImage('v2'),
   cue('A est perdu pour de bon. m3 survit, seul, et plus rien ne s’écrit.', TIMED_OUT),
-  save('m3'),
+  saveSnapshot('m3'),
   cue('On sauvegarde m3 : cela marche même sans quorum.', COMMAND_ENDED, 'm3'),
   act({ type: 'stop-client', client: 'kubectl' }),
   stopM3,
   cue('On arrête l’ancien control plane : API servers et etcd.', AFTER_REPLICATION, 'm3', 'kubectl'),
-  restoreOn('m4'),
+  restoreSnapshotOn('m4'),
   cue('On restaure la sauvegarde sur une machine neuve, m4.', AFTER_REPLICATION, 'm4'),
-  typeCommand('etcd --name m4'),
+  runCommand('etcd --name m4'),
   cue('m4 démarre, seul dans un nouveau cluster : il est le quorum.', ELECTED, 'm4'),
   act({ type: 'start-client', client: 'kubectl' }),
   setImage('v2'),
@@ -144,7 +145,7 @@ const withoutCues = (steps: readonly Step[]) =>
     return [{ ...step, event: previous.event, ...(previous.where && { where: previous.where }) }]
   })
 
-const regrow: Scenario = {
+const growBackToThree: Scenario = {
   id: 'shop-regrow',
   title: 'Après la reprise : de un à trois membres',
   ...withTwoSpares,
@@ -153,13 +154,13 @@ const regrow: Scenario = {
     cue('Un seul membre : la prochaine panne arrêterait tout.', ACKNOWLEDGED, 'm4'),
     wipeM3,
     cue('On vide le disque de m3 : il appartient à l’ancien cluster.', AFTER_REPLICATION, 'm3'),
-    add('m3', 'm4'),
+    addMember('m3', 'm4'),
     cue('m3 est déclaré, pas démarré : sans sa voix, plus rien ne s’écrit !', COMMAND_ENDED, 'm3'),
-    join('m3'),
+    startAsExistingMember('m3'),
     cue('m3 démarre et reçoit les données : le quorum est revenu.', { plus: 550_000 }, 'm3'),
-    { ...add('m5', 'm4'), plus: CONNECTED },
+    { ...addMember('m5', 'm4'), plus: MEMBERSHIP_CHANGE_DELAY },
     cue('On déclare m5 : cette fois, deux voix sur trois suffisent.', COMMAND_ENDED, 'm5'),
-    join('m5'),
+    startAsExistingMember('m5'),
     cue('m5 démarre : trois membres, tous sur B en attendant un autre site.', { plus: 550_000 }, 'm5'),
   ],
 }
@@ -167,26 +168,29 @@ const regrow: Scenario = {
 const learnerOnB: Scenario = {
   id: 'shop-learner',
   title: 'Un learner sur B : une copie, pas une voix',
-  ...cluster([{ ...kubectlOnB, endpoints: ['m1', 'm5'] }, opsOnB], {
+  ...etcdCluster([{ ...kubectlOnB, endpoints: ['m1', 'm5'] }, opsOnB], {
     settings,
     members: [...twoSites.members.map(m => ({ ...m, site: 'A' })), spareOnB('m4'), spareOnB('m5')],
   }),
   story: [
     deployV1(),
-    act({ type: 'ask', client: 'ops', call: { kind: 'member-add', name: 'm4', learner: true } }, CONNECTED),
+    act(
+      { type: 'ask', client: 'ops', call: { kind: 'member-add', name: 'm4', learner: true } },
+      MEMBERSHIP_CHANGE_DELAY,
+    ),
     act({ type: 'start', member: 'm4', state: 'existing' }),
-    cue('Trois votants sur A. Sur B, m4 est learner : il copie tout, sans voter.', caughtUp('m4'), 'm4'),
+    cue('Trois votants sur A. Sur B, m4 est learner : il copie tout, sans voter.', afterCatchUp('m4'), 'm4'),
     loseA,
     setImage('v2'),
     cue('A est perdu. Promouvoir m4 demanderait le quorum : rien ne bascule.', TIMED_OUT, 'm4'),
-    save('m4'),
+    saveSnapshot('m4'),
     cue('Tant qu’il tourne, on peut en tirer une sauvegarde toute fraîche.', COMMAND_ENDED, 'm4'),
     act({ type: 'crash', member: 'm4' }),
-    restoreOn('m5'),
+    restoreSnapshotOn('m5'),
     cue('On l’arrête, et on restaure sa sauvegarde sur m5.', AFTER_REPLICATION, 'm5'),
-    typeCommand('etcd --name m5'),
+    runCommand('etcd --name m5'),
     cue('m5 repart seul : les données sont sauves, mais il a fallu un humain.', ELECTED, 'm5'),
   ],
 }
 
-export const recoveryScenarios = [snapshotAmongMembers, forceNewCluster, restore, regrow, learnerOnB]
+export const recoveryScenarios = [snapshotAmongMembers, forceNewCluster, restore, growBackToThree, learnerOnB]

@@ -15,7 +15,7 @@ export const kubectlOnEachSite = [
 export const opsOnB = { ...kubectlOnB, name: 'ops' }
 
 /** Two members on A and one on B. With this seed, m1 wins the first election. */
-export function cluster(
+export function etcdCluster(
   clients: readonly ClientDescription[],
   changes: Partial<EtcdDescription> = {},
 ): Pick<Scenario, 'world' | 'seed' | 'description'> {
@@ -29,7 +29,7 @@ export const REPLICATION_DELAY = 20_000
 export const act = (action: Extract<Step, { act: unknown }>['act'], plus = 50_000): Step => ({ act: action, plus })
 export const setImage = (value: string, client = 'kubectl') => act({ type: 'write', client, key: 'image', value })
 export const scale = (value: string, client = 'kubectl') => act({ type: 'write', client, key: 'replicas', value })
-export const typeCommand = (line: string, plus?: number) => act({ type: 'etcdctl', client: 'ops', line }, plus)
+export const runCommand = (line: string, plus?: number) => act({ type: 'etcdctl', client: 'ops', line }, plus)
 export const readImage = (serializable: boolean) =>
   act({ type: 'ask', client: 'ops', call: { kind: 'range', key: 'image', serializable } })
 
@@ -38,16 +38,16 @@ export function cue(caption: string, wait: Wait, ...focus: string[]): Extract<St
   return { cue: caption, ...wait, ...(focus.length > 0 && { focus }) }
 }
 
-export const after = (event: string, where: NonNullable<Wait['where']>, plus = REPLICATION_DELAY): Wait => ({
+/** Waits for the next `event` whose fields match `where`, then `plus` µs more. */
+export const afterEvent = (event: string, where: NonNullable<Wait['where']>, plus = REPLICATION_DELAY): Wait => ({
   event,
   where,
   plus,
 })
-// `plus`: µs to wait after the step's event, or else after the previous step.
 export const AFTER_REPLICATION: Wait = { plus: REPLICATION_DELAY }
-export const ACKNOWLEDGED = after('request-ended', { outcome: 'ok' })
-export const TIMED_OUT = after('request-ended', { why: 'deadline' })
-export const ELECTED = after('role-changed', { to: 'leader' })
+export const ACKNOWLEDGED = afterEvent('request-ended', { outcome: 'ok' })
+export const TIMED_OUT = afterEvent('request-ended', { why: 'deadline' })
+export const ELECTED = afterEvent('role-changed', { to: 'leader' })
 
 /** Deploys the first version once the cluster has a leader. */
 export const deployV1 = (client?: string): Step => ({ ...setImage('v1', client), ...ELECTED, plus: 550_000 })

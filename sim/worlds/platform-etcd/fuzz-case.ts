@@ -45,15 +45,15 @@ export function generateFuzzCase(seed: number, duration = DEFAULT_DURATION): Fuz
     clients: [{ name: 'admin', site: pick(sites) }],
     settings: { sample: 60 * SECOND },
   }
-  const link = () => {
+  const randomLink = () => {
     const from = pick(sites)
     return { from, to: pick(sites.filter(s => s !== from)) }
   }
-  const singleAction = (draw: () => PlatformAction) => () => [draw()]
+  const singleAction = (generate: () => PlatformAction) => () => [generate()]
   const generators: readonly (() => readonly PlatformAction[])[] = [
     singleAction(() => ({ type: pick(['lose-site', 'restore-site', 'restore-site']), site: pick(sites) })),
     singleAction(() => ({ type: pick(['lose-host', 'restore-host', 'restore-host']), host: pick(hosts).name })),
-    singleAction(() => ({ type: pick(['cut', 'heal', 'heal']), ...link() })),
+    singleAction(() => ({ type: pick(['cut', 'heal', 'heal']), ...randomLink() })),
     () => {
       const controlPlane = pick(controlPlanes)
       return [

@@ -46,8 +46,8 @@ function checkRecovery({ state, kernel }: Engine<PlatformEtcdState>, restoredCou
   const { members, requests } = state.store
   if (members.length - restoredCount < majorityOf(members.length)) return null
   if (!state.platform.apiUp) return failure('api-returns', 'the API does not answer though all is repaired')
-  const applied = Math.max(...members.map(m => m.store.revision))
-  return requests.length > 0 && applied <= 1
+  const latestRevision = Math.max(...members.map(m => m.store.revision))
+  return requests.length > 0 && latestRevision <= 1
     ? failure('writes-return', `${requests.length} writes were asked for, none is stored`)
     : null
 }

@@ -34,7 +34,8 @@ export const mutants: readonly Mutant[] = [
     seed: 2,
     replace: (actual: typeof reach): Partial<typeof reach> => ({
       canReachApi: () => true,
-      activeController: state => state.vms.find(vm => vm.role === 'control-plane' && actual.isRunning(vm)) ?? null,
+      activeControllerManager: state =>
+        state.vms.find(vm => vm.role === 'control-plane' && actual.isRunning(vm)) ?? null,
     }),
   },
   {

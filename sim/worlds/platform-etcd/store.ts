@@ -17,7 +17,7 @@ import { moveEndpoint, setSiteCut } from '../../kernel/network.ts'
 import { majorityOf, Role } from '../../raft/index.ts'
 import type { ControlPlaneStore, StoreView } from '../platform/store.ts'
 
-/** The platform's journal shows etcd's elections and restarts, not its messages. */
+/** The on-screen event log shows etcd's elections and restarts, not its messages. */
 const NARRATED_EVENTS = new Set([
   Code.RoleChanged,
   Code.VoteGranted,

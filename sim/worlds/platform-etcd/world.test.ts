@@ -1,4 +1,4 @@
-/** How the simulated etcd determines the availability and contents of the API. */
+/** Tests how the simulated etcd (`store`) determines the Kubernetes API's availability (`answers`) and contents. */
 import { describe, expect, it } from 'vitest'
 import { readFields } from '../../kernel/event-table.ts'
 import { firstKept, rowAt } from '../../kernel/trace.ts'

@@ -96,7 +96,7 @@ export function act(state: PlatformState, kernel: Kernel, action: PlatformAction
     case 'migrate':
       return moveVm(state, kernel, action.vm, action.host)
     case 'set-rate':
-      return changeRate(state, kernel, action.rate)
+      return changeRequestRate(state, kernel, action.rate)
     case 'crash-pod':
       return crashPod(state, kernel, action.pod)
     case 'force-delete':
@@ -254,7 +254,7 @@ function moveVm(state: PlatformState, kernel: Kernel, name: string, to: string):
   return null
 }
 
-function changeRate(state: PlatformState, kernel: Kernel, rate: number): Refusal | null {
+function changeRequestRate(state: PlatformState, kernel: Kernel, rate: number): Refusal | null {
   if (state.description.service === undefined) return refuse('no-service', '')
   if (state.traffic.rate === rate) return refuse('same-rate', String(rate))
   state.traffic.rate = rate

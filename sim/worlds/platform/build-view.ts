@@ -1,37 +1,38 @@
 /** Converts the state of the simulated VMs and Kubernetes cluster into display data, documented in `view.ts`. */
 import type { Kernel } from '../../kernel/world.ts'
 import { findRestartHost } from './hypervisor.ts'
-import { ContainerStatus, PENDING_REASON_NAMES } from './kubernetes/api-objects.ts'
+import { ContainerStatus, isBound, isTerminating, PENDING_REASON_NAMES } from './kubernetes/api-objects.ts'
 import type { NodeObject, Pod } from './kubernetes/api-objects.ts'
 import { diagnoseApi, ERROR_SUMMARIES } from './kubernetes/kubectl-errors.ts'
 import { REGION_LABEL, ZONE_LABEL } from './kubernetes/node-spec.ts'
 import { podTemplateOf } from './kubernetes/pod-template.ts'
 import {
-  activeController,
+  activeControllerManager,
+  areLinked,
   controlPlanes,
   controlPlanesWithQuorum,
   isRunning,
-  areLinked,
   siteOf,
+  vmOfNode,
 } from './reachability.ts'
-import { majority } from './rules.ts'
+import { majorityOf } from './rules.ts'
 import { findReadyContainer } from './services.ts'
 import { RequestOutcome, VmPhase } from './state.ts'
 import type { PlatformState, Vm } from './state.ts'
 import type { NodeView, PlatformView, PodView, ServiceView, VmView } from './view.ts'
 
-const READY = { status: 'True', reason: 'KubeletReady' } as const
-const UNKNOWN = { status: 'Unknown', reason: 'NodeStatusUnknown' } as const
-const STATUSES = ['running', 'booting', 'lost', 'stuck'] as const
-const OUTCOMES = ['waiting', 'ok', 'failed'] as const
-/** Number of recent requests per client in a frame. */
+const READY_CONDITION = { status: 'True', reason: 'KubeletReady' } as const
+const UNKNOWN_CONDITION = { status: 'Unknown', reason: 'NodeStatusUnknown' } as const
+const VM_STATUSES = ['running', 'booting', 'lost', 'stuck'] as const
+const REQUEST_OUTCOMES = ['waiting', 'ok', 'failed'] as const
+/** Recent requests shown per client. */
 const MAX_REQUESTS = 24
-/** Number of recent Kubernetes Events in a frame. */
+/** Recent Kubernetes Events shown. */
 const MAX_EVENTS = 24
 
 export function view(state: PlatformState, kernel: Kernel): PlatformView {
   const { sites, hosts, vms, description } = state
-  const active = activeController(state)
+  const activeControllerVm = activeControllerManager(state)
   const controlPlaneVms = controlPlanes(state)
   const readyContainers = vms.filter(isRunning).flatMap(vm => vm.containers.filter(container => container.ready))
   const alivePods = new Set(readyContainers.map(container => container.pod))
@@ -51,7 +52,7 @@ export function view(state: PlatformState, kernel: Kernel): PlatformView {
       sites.slice(a + 1).map((to, i) => ({ from, to, cut: state.linkCuts[a * sites.length + a + 1 + i] === 1 })),
     ),
     hosts: hosts.map(h => ({ name: h.name, site: sites[h.site], up: h.up, isolated: h.isolated })),
-    vms: vms.map(vm => vmView(state, kernel, vm, vm === active)),
+    vms: vms.map(vm => vmView(state, kernel, vm, vm === activeControllerVm)),
     nodes: nodesOf('node'),
     controlPlaneNodes: nodesOf('control-plane'),
     workloads: state.workloads.map((workload, i) => ({
@@ -71,8 +72,8 @@ export function view(state: PlatformState, kernel: Kernel): PlatformView {
         object,
         message,
         count,
-        first: wholeSeconds(kernel.now - firstAt),
-        last: wholeSeconds(kernel.now - lastAt),
+        first: floorToSecond(kernel.now - firstAt),
+        last: floorToSecond(kernel.now - lastAt),
       })),
     // Containers that still run although their Pod object is gone.
     strays: vms
@@ -83,10 +84,10 @@ export function view(state: PlatformState, kernel: Kernel): PlatformView {
     controlPlane: {
       members: controlPlaneVms.length,
       up: controlPlaneVms.filter(vm => vm.phase === VmPhase.Running).length,
-      quorum: majority(controlPlaneVms.length),
+      quorum: majorityOf(controlPlaneVms.length),
       answers: controlPlanesWithQuorum(state).length > 0,
       downtime: apiDowntime(state, kernel),
-      holder: active?.name ?? '',
+      holder: activeControllerVm?.name ?? '',
       error: controlPlanesWithQuorum(state).length > 0 ? '' : ERROR_SUMMARIES[diagnoseApi(controlPlaneVms, kernel.now)],
     },
     store: null,
@@ -111,7 +112,7 @@ export function view(state: PlatformState, kernel: Kernel): PlatformView {
                   command: entry.command,
                   sentAt: entry.sentAt,
                   answeredAt: entry.endedAt,
-                  outcome: OUTCOMES[entry.outcome],
+                  outcome: REQUEST_OUTCOMES[entry.outcome],
                   error: entry.outcome === RequestOutcome.Failed ? entry.error : '',
                 },
               ]
@@ -123,16 +124,16 @@ export function view(state: PlatformState, kernel: Kernel): PlatformView {
 }
 
 /** Ages are rounded down so that a view changes at most once a second. */
-const wholeSeconds = (micros: number) => Math.floor(micros / 1_000_000) * 1_000_000
+const floorToSecond = (micros: number) => Math.floor(micros / 1_000_000) * 1_000_000
 
 function apiDowntime({ apiUp, apiLostAt, apiRestoredAt, vms }: PlatformState, kernel: Kernel): number {
   if (apiLostAt < 0) return 0
-  if (!apiUp) return wholeSeconds(kernel.now - apiLostAt)
+  if (!apiUp) return floorToSecond(kernel.now - apiLostAt)
   return vms.some(vm => vm.lostAt > apiRestoredAt) ? 0 : apiRestoredAt - apiLostAt
 }
 
 function vmView(state: PlatformState, kernel: Kernel, vm: Vm, isActiveController: boolean): VmView {
-  const newest = (['replica', 'backup', 'snapshot'] as const).flatMap(kind =>
+  const newestCopies = (['replica', 'backup', 'snapshot'] as const).flatMap(kind =>
     vm.copies.filter(copy => copy.kind === kind).slice(-1),
   )
   return {
@@ -141,16 +142,16 @@ function vmView(state: PlatformState, kernel: Kernel, vm: Vm, isActiveController
     host: state.hosts[vm.host].name,
     site: state.sites[siteOf(state, vm)],
     initialSite: state.description.hosts.find(host => host.name === state.description.vms[vm.index].host)!.site,
-    status: STATUSES[vm.phase],
+    status: VM_STATUSES[vm.phase],
     since: vm.phaseStartedAt,
     disk: vm.disk,
     isolated: state.hosts[vm.host].isolated,
     lostAt: vm.lostAt,
     acts: isActiveController,
-    copies: newest.map(copy => ({
+    copies: newestCopies.map(copy => ({
       kind: copy.kind,
       site: state.sites[copy.kind === 'snapshot' ? siteOf(state, vm) : copy.site],
-      age: wholeSeconds(kernel.now - copy.takenAt),
+      age: floorToSecond(kernel.now - copy.takenAt),
       takenAt: copy.takenAt,
       usable:
         copy.kind !== 'snapshot'
@@ -172,28 +173,27 @@ function nodeView(state: PlatformState, kernel: Kernel, node: NodeObject): NodeV
     region: labels.get(REGION_LABEL) ?? '',
     registered: node.registered,
     ready: node.ready,
-    condition: node.ready ? READY : UNKNOWN,
+    condition: node.ready ? READY_CONDITION : UNKNOWN_CONDITION,
     taintEffects: taints.map(taint => taint.effect),
     tainted: node.taintedAt >= 0,
     outOfService: node.outOfService,
-    silent: wholeSeconds(kernel.now - node.leaseRenewedAt),
+    silent: floorToSecond(kernel.now - node.leaseRenewedAt),
     running: isRunning(vm),
   }
 }
 
 function podView(state: PlatformState, pod: Pod, alive: boolean): PodView {
-  const status =
-    pod.deletedAt >= 0
-      ? 'Terminating'
-      : pod.node < 0
-        ? 'Pending'
-        : pod.containerStatus === ContainerStatus.NotStarted
-          ? 'ContainerCreating'
-          : 'Running'
+  const status = isTerminating(pod)
+    ? 'Terminating'
+    : !isBound(pod)
+      ? 'Pending'
+      : pod.containerStatus === ContainerStatus.NotStarted
+        ? 'ContainerCreating'
+        : 'Running'
   return {
     name: state.podNames[pod.id],
     workload: state.workloads[pod.workload].name,
-    node: pod.node < 0 ? '' : state.vms[state.nodes[pod.node]].name,
+    node: !isBound(pod) ? '' : vmOfNode(state, pod.node).name,
     status,
     ready: pod.containerStatus === ContainerStatus.Ready ? '1/1' : '0/1',
     alive,

@@ -7,7 +7,7 @@ import type { Kernel } from '../../kernel/world.ts'
 import { createCopy } from './disk-copies.ts'
 import { DEFAULT_BOOT, settingsOf } from './description.ts'
 import type { PlatformDescription } from './description.ts'
-import { Component } from './kubernetes/controller-state.ts'
+import { ElectedComponent } from './kubernetes/controller-state.ts'
 import { createInitialPods } from './kubernetes/initial-pods.ts'
 import { startLeaderElection } from './kubernetes/leader-election.ts'
 import { createNodeSpec, UNLABELLED_ZONE } from './kubernetes/node-spec.ts'
@@ -54,7 +54,7 @@ function createState(description: PlatformDescription): PlatformState {
     lostAt: -1,
     data: { writtenRequests: 0, writtenAt: 0 },
     copies: [],
-    booting: null,
+    bootCopy: null,
     containers: [],
   }))
   const nodeSpecs = nodes.map(i =>
@@ -97,12 +97,12 @@ function createState(description: PlatformDescription): PlatformState {
       events: [],
     },
     volumes: new Map(),
-    leaderLeases: Object.values(Component).map(() => ({ holder: -1, renewedAt: 0, observations: new Map() })),
+    leaderLeases: Object.values(ElectedComponent).map(() => ({ holder: -1, renewedAt: 0, observations: new Map() })),
     controllerManager: {
       startedAt: -1,
       nodeLeases: [],
       taintQueues: [],
-      allZonesDown: false,
+      areAllZonesDown: false,
       evictionDeadlines: new Map(),
       missingSince: new Map(),
     },
@@ -115,8 +115,8 @@ function createState(description: PlatformDescription): PlatformState {
     requests: [],
     blockedRequests: new Map(),
     recoveries: [],
-    forceDeleted: new Set(),
-    operator: { failures: 0, blocked: false },
+    forceDeletedPodNames: new Set(),
+    operator: { failureCount: 0, blocked: false },
     workQueue: null,
     nextEventRow: 0,
     needsRefresh: true,

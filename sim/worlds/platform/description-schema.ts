@@ -156,8 +156,8 @@ function validateReferences({
     ['database.workload', workloads.filter(w => w.kind === 'statefulset'), database?.workload, 'un StatefulSet'],
     ['database.operator.workload', workloads, database?.operator?.workload, 'une charge'],
   ]
-  const invalid = checks.find(([, items, reference]) => !exists(items, reference))
-  if (invalid) return `« ${invalid[0]} » ne nomme pas ${invalid[3]}, mais « ${invalid[2]} »`
+  for (const [path, items, reference, expected] of checks)
+    if (!exists(items, reference)) return `« ${path} » ne nomme pas ${expected}, mais « ${reference} »`
   if (service && (service.workload === undefined) === (service.vms === undefined))
     return '« service » est servi par une charge ou par des machines'
   if (service?.workload !== undefined && service.capacity === undefined) return '« service.capacity » manque'

@@ -15,4 +15,4 @@ export const StuckReason = { LocalDisk: 0, SiteLost: 1, NeedsManualFailover: 2, 
 /** The VM's own disk, or a copy. The lower-case keys are the values of `DiskCopy.kind`. */
 export const BootSource = { Disk: 0, replica: 1, backup: 2, snapshot: 3 } as const
 /** Why a Pod object was removed. Named by `ENUM_NAMES.gone`. */
-export const RemovalCause = { Stopped: 0, Forced: 1, NeverPlaced: 2, OutOfService: 3, NodeDeleted: 4 } as const
+export const RemovalCause = { Stopped: 0, Forced: 1, NeverBound: 2, OutOfService: 3, NodeDeleted: 4 } as const

@@ -2,6 +2,7 @@
  * French texts outside the event tables: reasons, refusals and the note on model limits.
  * No-break spaces: U+00A0 before a colon and inside guillemets, U+202F before ; ! ?
  */
+import { vmOfNode } from './reachability.ts'
 import type { EventFields } from '../../kernel/event-table.ts'
 import { createExplainer } from '../../kernel/refusals.ts'
 import { spanText } from '../../kernel/durations.ts'
@@ -32,7 +33,7 @@ export function namesOf(state: PlatformState): Names {
     site: i => state.sites[i],
     host: i => state.hosts[i].name,
     vm: i => state.vms[i].name,
-    node: i => state.vms[state.nodes[i]].name,
+    node: i => vmOfNode(state, i).name,
     pod: i => state.podNames[i],
     client: i => state.description.clients?.[i].name ?? '',
     workload: i => state.workloads[i].name,

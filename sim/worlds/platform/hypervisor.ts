@@ -16,7 +16,7 @@ import { holdsDiskLock, isRunning, siteOf, isStretchedStorageAvailable } from '.
 import {
   DECLARED_LOST,
   ISOLATION_DELAY,
-  lastHeartbeat,
+  lastHeartbeatTime,
   PRIMARY_ISOLATION_DELAY,
   NETWORK_HEARTBEAT_TIMEOUT,
 } from './rules.ts'
@@ -27,12 +27,12 @@ import { BootSource, StuckReason } from './enums.ts'
 export function loseHost(state: PlatformState, kernel: Kernel, index: number): void {
   const host = state.hosts[index]
   host.up = false
-  if (host.lastHeartbeatAt < 0) host.lastHeartbeatAt = lastHeartbeat(kernel.now)
+  if (host.lastHeartbeatAt < 0) host.lastHeartbeatAt = lastHeartbeatTime(kernel.now)
   // An isolated host sent datastore heartbeats until now, so it is declared lost 15 s after the last of those.
   else if (host.isolated)
     host.lastHeartbeatAt = Math.max(
       host.lastHeartbeatAt,
-      lastHeartbeat(kernel.now) - (DECLARED_LOST - NETWORK_HEARTBEAT_TIMEOUT),
+      lastHeartbeatTime(kernel.now) - (DECLARED_LOST - NETWORK_HEARTBEAT_TIMEOUT),
     )
   record(kernel.trace, kernel.now, Code.HostLost, index)
   const detectionDelay = Math.max(0, host.lastHeartbeatAt + NETWORK_HEARTBEAT_TIMEOUT - kernel.now)
@@ -45,7 +45,8 @@ export function isolateHost(state: PlatformState, kernel: Kernel, index: number)
   const host = state.hosts[index]
   const isolationDelay = state.primaryHost.host === index ? PRIMARY_ISOLATION_DELAY : ISOLATION_DELAY
   host.isolated = true
-  if (host.lastHeartbeatAt < 0) host.lastHeartbeatAt = lastHeartbeat(kernel.now)
+  if (host.lastHeartbeatAt < 0) host.lastHeartbeatAt = lastHeartbeatTime(kernel.now)
+  // `HostCut` logs the fault itself. `HostIsolated` follows later, when the host notices it.
   record(kernel.trace, kernel.now, Code.HostCut, index)
   startPrimaryElection(state, kernel, host.lastHeartbeatAt)
   schedule(kernel, host.lastHeartbeatAt + isolationDelay - kernel.now, ScheduledKind.IsolationCheck, NOBODY, {
@@ -157,7 +158,7 @@ export function handlePrimaryElected(state: PlatformState, kernel: Kernel, elect
 
 function restartVm(state: PlatformState, kernel: Kernel, vm: Vm): void {
   const host = findRestartHost(state, vm)
-  if (host >= 0) return bootVm(state, kernel, vm, host, vm.booting)
+  if (host >= 0) return bootVm(state, kernel, vm, host, vm.bootCopy)
   if (vm.phase === VmPhase.Stuck) return
   vm.phase = VmPhase.Stuck
   record(kernel.trace, kernel.now, Code.VmStuck, vm.index, stuckReason(state, vm))
@@ -165,14 +166,16 @@ function restartVm(state: PlatformState, kernel: Kernel, vm: Vm): void {
 
 /**
  * The least loaded host that is up, connected and able to read the VM's disk; -1 if none. Without HA, only the VM's own
- * host qualifies, unless the restart is `manual`.
+ * host qualifies, unless the restart is manual.
  */
-export function findRestartHost(state: PlatformState, vm: Vm, manual = false): number {
-  const load = (host: number) => state.vms.filter(v => v.host === host && v.phase !== VmPhase.Stuck).length
+export function findRestartHost(state: PlatformState, vm: Vm, isManual = false): number {
+  const vmCountOn = (host: number) => state.vms.filter(v => v.host === host && v.phase !== VmPhase.Stuck).length
   const eligibleHosts = state.hosts.flatMap((host, i) =>
-    host.up && !host.isolated && (manual || state.settings.ha || i === vm.host) && canReadDisk(state, vm, i) ? [i] : [],
+    host.up && !host.isolated && (isManual || state.settings.ha || i === vm.host) && canReadDisk(state, vm, i)
+      ? [i]
+      : [],
   )
-  return eligibleHosts.reduce((best, i) => (best < 0 || load(i) < load(best) ? i : best), -1)
+  return eligibleHosts.reduce((best, i) => (best < 0 || vmCountOn(i) < vmCountOn(best) ? i : best), -1)
 }
 
 export function canReadDisk(state: PlatformState, vm: Vm, host: number): boolean {
@@ -212,7 +215,7 @@ export function bootVm(
   delay = 0,
 ): void {
   vm.host = host
-  vm.booting = sourceCopy
+  vm.bootCopy = sourceCopy
   // Snapshots belong to the old disk, even if this boot never completes.
   if (sourceCopy !== null && sourceCopy.kind !== 'snapshot') vm.copies = vm.copies.filter(c => c.kind !== 'snapshot')
   setPhase(state, kernel, vm, VmPhase.Booting)
@@ -244,11 +247,11 @@ export function handleBooted(
 ): void {
   const vm = state.vms[index]
   if (vm.phase !== VmPhase.Booting || kernel.processes[index].life !== life) return
-  const copy = vm.booting
+  const copy = vm.bootCopy
   const rpo = copy === null ? 0 : rpoOf(vm, copy)
   if (copy !== null) restoreFromCopy(state, vm, copy)
   setPhase(state, kernel, vm, VmPhase.Running)
-  vm.booting = null
+  vm.bootCopy = null
   record(kernel.trace, kernel.now, Code.VmStarted, index, vm.host)
   const rto = kernel.now - vm.lostAt
   state.recoveries.push({ vm: index, kind: copy?.kind ?? 'restart', rpo, rto, at: kernel.now })

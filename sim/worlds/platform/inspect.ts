@@ -6,7 +6,7 @@ import { spanText } from '../../kernel/durations.ts'
 import type { Inspection, InspectionSection, Kernel, Subject } from '../../kernel/world.ts'
 import { PENDING_REASON_TEXTS } from './french.ts'
 import type { Pod } from './kubernetes/api-objects.ts'
-import { Component } from './kubernetes/controller-state.ts'
+import { ElectedComponent } from './kubernetes/controller-state.ts'
 import type { PlatformState, Vm } from './state.ts'
 import { view } from './build-view.ts'
 import type { PlatformView, PodView, VmView } from './view.ts'
@@ -132,7 +132,11 @@ function controlPlaneSection(
       isActiveController ? 'actifs ici' : holder === '' ? 'actifs nulle part' : `actifs sur ${holder}`,
       `un bail de ${spanText(settings.leaderElectLeaseDuration)} les tient`,
     ],
-    ['renouvelé', `il y a ${spanText(kernel.now - leaderLeases[Component.ControllerManager].renewedAt)}`, 'ce bail'],
+    [
+      'renouvelé',
+      `il y a ${spanText(kernel.now - leaderLeases[ElectedComponent.ControllerManager].renewedAt)}`,
+      'ce bail',
+    ],
   ])
 }
 

@@ -19,8 +19,8 @@ const delaysAfterSiteLoss = (hosts: Parameters<typeof singleVmPlatform>[0]) => {
   run.at(30, { type: 'lose-site', site: 'A' })
   run.at(300)
   return {
-    booting: run.events('vm-booting').map(e => e.at - 30),
-    elected: run.events('primary-host-elected').map(e => [e.host, e.at - 30]),
+    bootDelays: run.events('vm-booting').map(e => e.at - 30),
+    elections: run.events('primary-host-elected').map(e => [e.host, e.at - 30]),
   }
 }
 
@@ -31,7 +31,7 @@ describe('the VMs of a lost site restart', () => {
         ['a1', 'A'],
         ['b1', 'B'],
       ]),
-    ).toEqual({ booting: [18], elected: [] })
+    ).toEqual({ bootDelays: [18], elections: [] })
   })
 
   it('after 50 s if the primary is lost: 25 s to elect another, 25 s for hosts to report', () => {
@@ -40,14 +40,14 @@ describe('the VMs of a lost site restart', () => {
         ['b1', 'B'],
         ['a1', 'A'],
       ]),
-    ).toEqual({ booting: [50], elected: [['b1', 25]] })
+    ).toEqual({ bootDelays: [50], elections: [['b1', 25]] })
     expect(
       delaysAfterSiteLoss([
         ['b1', 'B'],
         ['a1', 'A'],
         ['a2', 'A'],
       ]),
-    ).toEqual({ booting: [50], elected: [['b1', 25]] })
+    ).toEqual({ bootDelays: [50], elections: [['b1', 25]] })
   })
 })
 

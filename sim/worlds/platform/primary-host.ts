@@ -13,7 +13,7 @@ import { DECLARED_LOST, PRIMARY_ELECTION_DELAY, NETWORK_HEARTBEAT_TIMEOUT, HOST_
 import { ScheduledKind } from './state.ts'
 import type { Host, PlatformState } from './state.ts'
 
-const canLead = ({ up, isolated }: Host) => up && !isolated
+const canBePrimary = ({ up, isolated }: Host) => up && !isolated
 
 /**
  * Number of datastores shared by a site's hosts, including one that only holds copies. They carry datastore heartbeats,
@@ -31,18 +31,18 @@ function countSharedDatastores({ vms, hosts, sites, description: { storage } }: 
 
 /** The host that would win an election now; -1 if none is eligible. */
 export function bestPrimaryCandidate(state: PlatformState): number {
-  const counts = state.hosts.map(host => (canLead(host) ? countSharedDatastores(state, host.site) : -1))
+  const counts = state.hosts.map(host => (canBePrimary(host) ? countSharedDatastores(state, host.site) : -1))
   return counts.reduce((best, n, i) => (n >= 0 && (best < 0 || n >= counts[best]) ? i : best), -1)
 }
 
 /** Starts an election, unless the primary is healthy or an election is already under way. */
 export function startPrimaryElection(state: PlatformState, kernel: Kernel, silentSince = kernel.now): void {
   const { primaryHost: primary } = state
-  if (!state.settings.ha || (primary.host >= 0 && canLead(state.hosts[primary.host]))) return
+  if (!state.settings.ha || (primary.host >= 0 && canBePrimary(state.hosts[primary.host]))) return
   if (primary.host < 0 && primary.electedAt > kernel.now) return
   const electedAt = silentSince + PRIMARY_ELECTION_DELAY
   state.primaryHost = { host: -1, electedAt }
-  schedule(kernel, Math.max(0, electedAt - kernel.now), ScheduledKind.PrimaryHost, NOBODY, electedAt)
+  schedule(kernel, Math.max(0, electedAt - kernel.now), ScheduledKind.PrimaryHostElectionEnd, NOBODY, electedAt)
 }
 
 /** Ends the election. Returns whether a new primary was elected. */

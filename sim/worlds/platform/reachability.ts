@@ -1,6 +1,6 @@
 /** Pure queries on connectivity: links between sites, control-plane quorum, and access to the API and to storage. */
-import { Component } from './kubernetes/controller-state.ts'
-import { majority } from './rules.ts'
+import { ElectedComponent } from './kubernetes/controller-state.ts'
+import { majorityOf } from './rules.ts'
 import { VmPhase } from './state.ts'
 import type { PlatformState, Vm } from './state.ts'
 
@@ -11,6 +11,8 @@ export function areLinked({ sites, isSiteLost, linkCuts }: PlatformState, from: 
 
 export const siteOf = ({ hosts }: PlatformState, vm: Vm) => hosts[vm.host].site
 
+export const vmOfNode = ({ vms, nodes }: PlatformState, node: number) => vms[nodes[node]]
+
 export const isRunning = (vm: Vm) => vm.phase === VmPhase.Running
 
 /** A host keeps the lock on a running VM's disk even while it is isolated. */
@@ -19,8 +21,8 @@ export const holdsDiskLock = ({ hosts }: PlatformState, vm: Vm) => isRunning(vm)
 export const controlPlanes = (state: PlatformState) => state.controlPlanes.map(index => state.vms[index])
 
 /**
- * Control planes whose API server can write. A simulated store decides this; without one, they are those that reach a
- * majority of the control planes, themselves included.
+ * Control planes whose API server can write. A simulated etcd (`store`) decides; without one, they are those that
+ * reach a majority of the control planes, themselves included.
  */
 export function controlPlanesWithQuorum(state: PlatformState): readonly Vm[] {
   const allControlPlanes = controlPlanes(state)
@@ -30,7 +32,7 @@ export function controlPlanesWithQuorum(state: PlatformState): readonly Vm[] {
   return runningControlPlanes.filter(
     cp =>
       runningControlPlanes.filter(other => areLinked(state, siteOf(state, cp), siteOf(state, other))).length >=
-      majority(allControlPlanes.length),
+      majorityOf(allControlPlanes.length),
   )
 }
 
@@ -39,14 +41,14 @@ export function canReachApi(state: PlatformState, site: number): boolean {
   return controlPlanesWithQuorum(state).some(cp => areLinked(state, site, siteOf(state, cp)))
 }
 
-/** The control plane on which a `Component` holds its Lease and can write to the API, or null. */
+/** The control plane on which an `ElectedComponent` holds its Lease and can write to the API, or null. */
 export function activeLeader(state: PlatformState, component: number): Vm | null {
   const { holder, renewedAt } = state.leaderLeases[component]
   // After a reboot, the process on the same VM is no longer the one that holds the Lease.
   return controlPlanesWithQuorum(state).find(vm => vm.index === holder && vm.phaseStartedAt <= renewedAt) ?? null
 }
 
-export const activeController = (state: PlatformState) => activeLeader(state, Component.ControllerManager)
+export const activeControllerManager = (state: PlatformState) => activeLeader(state, ElectedComponent.ControllerManager)
 
 /**
  * Stretched storage needs two votes out of three: this site, the other data site and the witness. When the data sites

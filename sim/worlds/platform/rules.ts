@@ -4,7 +4,7 @@ import type { Micros } from '../../kernel/time.ts'
 import type { PlatformState } from './state.ts'
 
 /** ⌊n/2⌋ + 1 */
-export const majority = (members: number) => Math.floor(members / 2) + 1
+export const majorityOf = (memberCount: number) => Math.floor(memberCount / 2) + 1
 
 /**
  * A vSphere HA host sends one heartbeat per second. It is declared lost after 15 s without one, or after 18 s when
@@ -20,7 +20,7 @@ export const PRIMARY_ISOLATION_DELAY = 5_000_000
 export const PRIMARY_ELECTION_DELAY = 25_000_000
 export const HOST_REPORT_DELAY = 25_000_000
 /** Heartbeats are sent on whole seconds. */
-export const lastHeartbeat = (now: number) => now - (now % HEARTBEAT_INTERVAL)
+export const lastHeartbeatTime = (now: number) => now - (now % HEARTBEAT_INTERVAL)
 
 /** --secondary-node-eviction-rate of 0.01 node per second, as an interval in µs. */
 const SECONDARY_TAINT_INTERVAL = 100_000_000
@@ -29,11 +29,11 @@ const LARGE_ZONE_SIZE = 50
 /** --unhealthy-zone-threshold */
 const UNHEALTHY_ZONE_SHARE = 0.55
 
-export const isGracePeriodOver = ({ settings }: PlatformState, silentFor: Micros) =>
-  silentFor > settings.nodeMonitorGracePeriod
+export const isGracePeriodOver = ({ settings }: PlatformState, silenceDuration: Micros) =>
+  silenceDuration > settings.nodeMonitorGracePeriod
 
-export const isLeaseExpired = ({ settings }: PlatformState, unchangedFor: Micros) =>
-  unchangedFor > settings.leaderElectLeaseDuration
+export const isLeaseExpired = ({ settings }: PlatformState, timeSinceRenewal: Micros) =>
+  timeSinceRenewal > settings.leaderElectLeaseDuration
 
 export const normalTaintInterval = ({ settings }: PlatformState): Micros =>
   Math.round(SECOND / settings.nodeEvictionRate)
@@ -42,7 +42,8 @@ export const normalTaintInterval = ({ settings }: PlatformState): Micros =>
  * Time between two NoExecute taints in a zone. A zone that is entirely down is tainted at the normal rate. When at
  * least 3 nodes and 55% are down, but not all, evictions slow down in a large zone and stop (null) in a small one.
  */
-export function taintInterval(notReady: number, total: number, normalInterval: Micros): Micros | null {
-  if (notReady <= 2 || notReady === total || notReady / total < UNHEALTHY_ZONE_SHARE) return normalInterval
-  return total > LARGE_ZONE_SIZE ? SECONDARY_TAINT_INTERVAL : null
+export function taintInterval(notReadyCount: number, nodeCount: number, normalInterval: Micros): Micros | null {
+  if (notReadyCount <= 2 || notReadyCount === nodeCount || notReadyCount / nodeCount < UNHEALTHY_ZONE_SHARE)
+    return normalInterval
+  return nodeCount > LARGE_ZONE_SIZE ? SECONDARY_TAINT_INTERVAL : null
 }

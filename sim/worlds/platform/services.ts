@@ -2,6 +2,7 @@
  * Service endpoints and the database operator. Endpoints change only while the API is up; each site's kube-proxy keeps
  * the last ones it received. The operator also needs the API to point the database's Service at a new primary.
  */
+import { isTerminating } from './kubernetes/api-objects.ts'
 import { NOBODY } from '../../kernel/queue.ts'
 import { record } from '../../kernel/trace.ts'
 import { schedule } from '../../kernel/world.ts'
@@ -25,7 +26,7 @@ export function syncEndpoints(state: PlatformState, kernel: Kernel): void {
   const readyPodsOf = (workload: string | undefined) => {
     if (workload === undefined) return []
     const index = workloads.findIndex(w => w.name === workload)
-    return objects.pods.filter(pod => pod.workload === index && pod.ready && pod.deletedAt < 0)
+    return objects.pods.filter(pod => pod.workload === index && pod.ready && !isTerminating(pod))
   }
   const endpoints = readyPodsOf(service?.workload).map(pod => pod.id)
   const primaryPod = readyPodsOf(database?.workload).find(pod => pod.ordinal === objects.primaryOrdinal)?.id ?? -1
@@ -81,14 +82,14 @@ export function runOperatorCheck(state: PlatformState, kernel: Kernel): void {
   const site = siteOf(state, operatorVm)
   const primary = findReadyContainer(state, state.objects.primaryPod)
   if (primary !== null && areLinked(state, site, siteOf(state, primary.vm))) {
-    state.operator = { failures: 0, blocked: false }
+    state.operator = { failureCount: 0, blocked: false }
     return
   }
-  state.operator.failures++
-  if (state.operator.failures >= FAILURE_THRESHOLD) promote(state, kernel, site)
+  state.operator.failureCount++
+  if (state.operator.failureCount >= FAILURE_THRESHOLD) promoteNewPrimary(state, kernel, site)
 }
 
-function promote(state: PlatformState, kernel: Kernel, site: number): void {
+function promoteNewPrimary(state: PlatformState, kernel: Kernel, site: number): void {
   if (!canReachApi(state, site)) {
     if (!state.operator.blocked) record(kernel.trace, kernel.now, Code.OperatorBlocked)
     state.operator.blocked = true
@@ -96,12 +97,12 @@ function promote(state: PlatformState, kernel: Kernel, site: number): void {
   }
   const workload = state.workloads.findIndex(w => w.name === state.description.database?.workload)
   const candidate = state.objects.pods.find(pod => {
-    const location = pod.workload === workload && pod.deletedAt < 0 ? findReadyContainer(state, pod.id) : null
+    const location = pod.workload === workload && !isTerminating(pod) ? findReadyContainer(state, pod.id) : null
     return location !== null && areLinked(state, site, siteOf(state, location.vm))
   })
   if (candidate === undefined) return
   state.objects.primaryOrdinal = candidate.ordinal
-  state.operator = { failures: 0, blocked: false }
+  state.operator = { failureCount: 0, blocked: false }
   record(kernel.trace, kernel.now, Code.PrimaryChanged, candidate.id, candidate.workload)
   enqueueAll(state, kernel)
 }

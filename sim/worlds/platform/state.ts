@@ -16,15 +16,14 @@ export const ScheduledKind = {
   Booted: 1,
   Replicate: 2,
   Backup: 3,
-  /** A round of leader election. */
-  LeaderElection: 4,
+  LeaderElectionRound: 4,
   RenewNodeLease: 5,
   NodeMonitor: 6,
-  Taint: 7,
-  Evict: 8,
+  TaintNodes: 7,
+  EvictPods: 8,
   Reconcile: 9,
   ContainerReady: 10,
-  Detach: 11,
+  ForceDetach: 11,
   OperatorCheck: 12,
   QueueThreshold: 13,
   RequestAnswered: 14,
@@ -33,8 +32,7 @@ export const ScheduledKind = {
   IsolationCheck: 16,
   SilentHostCheck: 17,
   RetryRequests: 18,
-  /** The election of a primary host ends. */
-  PrimaryHost: 19,
+  PrimaryHostElectionEnd: 19,
   /** A pass of the pod garbage collector. */
   PodGc: 20,
   LeaderExit: 21,
@@ -42,6 +40,7 @@ export const ScheduledKind = {
   RetryPendingPods: 23,
 } as const
 
+/** A `Lost` VM becomes `Stuck` when the hypervisor finds no host on which to restart it. */
 export const VmPhase = { Running: 0, Booting: 1, Lost: 2, Stuck: 3 } as const
 export type VmPhase = (typeof VmPhase)[keyof typeof VmPhase]
 
@@ -78,7 +77,7 @@ export interface Container {
   readonly workload: number
   readonly ordinal: number
   ready: boolean
-  starts: number
+  startCount: number
 }
 
 export interface Vm {
@@ -97,8 +96,8 @@ export interface Vm {
   lostAt: Micros
   data: DiskContents
   copies: DiskCopy[]
-  /** The copy being booted; null for the VM's own disk. */
-  booting: DiskCopy | null
+  /** Null unless the VM is being started from a copy instead of its own disk. */
+  bootCopy: DiskCopy | null
   containers: Container[]
 }
 
@@ -153,14 +152,14 @@ export interface Traffic {
 export const RESOURCES = ['pods', 'nodes', 'events'] as const
 export type Resource = (typeof RESOURCES)[number]
 
-export type Command =
+export type KubectlCommand =
   | { readonly verb: 'get'; readonly resource: Resource }
   | { readonly verb: 'deploy'; readonly workload: number }
   | { readonly verb: 'scale'; readonly workload: number; readonly replicas: number }
 
-export interface Request {
+export interface KubectlRequest {
   readonly client: number
-  readonly command: Command
+  readonly command: KubectlCommand
   readonly text: string
   /** What kubectl prints if the request fails. */
   readonly error: string
@@ -208,10 +207,10 @@ export interface PlatformState {
   objects: ApiObjects
   /** By claim; see `volumeOf`. */
   readonly volumes: Map<number, Volume>
-  /** By `Component`. */
+  /** By `ElectedComponent`. */
   readonly leaderLeases: readonly LeaderLease[]
   controllerManager: ControllerManager
-  /** Whether each control plane's store member would acknowledge a write; null without a simulated store. */
+  /** Whether each control plane's etcd member would acknowledge a write; null when etcd is not simulated. */
   store: { serving: readonly boolean[] } | null
   /** Whether at least one API server has quorum. */
   apiUp: boolean
@@ -221,13 +220,13 @@ export interface PlatformState {
   /** The pod ids that each site's kube-proxy last received. */
   routes: { servicePods: readonly number[]; databasePod: number }[]
   traffic: Traffic
-  requests: Request[]
+  requests: KubectlRequest[]
   /** Commands that are waiting for the API, by request id. */
-  readonly blockedRequests: Map<number, Command>
+  readonly blockedRequests: Map<number, KubectlCommand>
   recoveries: Recovery[]
   /** Names of the pods that were removed without their kubelet's confirmation. */
-  readonly forceDeleted: Set<string>
-  operator: { failures: number; blocked: boolean }
+  readonly forceDeletedPodNames: Set<string>
+  operator: { failureCount: number; blocked: boolean }
   /** Null while no pass of the control loops is scheduled. */
   workQueue: WorkQueue | null
   /** The first trace row not yet turned into Kubernetes Events. */
@@ -243,7 +242,7 @@ export const IMMUTABLE_PROPERTIES = [
   'podNames[]',
   'copies[]',
   'data',
-  'booting',
+  'bootCopy',
   'recoveries[]',
   'flow',
   'total',

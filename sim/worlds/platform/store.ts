@@ -13,7 +13,7 @@ export interface MemberView {
   readonly panicked: boolean
 }
 
-/** The store as shown in a frame. */
+/** What the UI shows of the store. */
 export interface StoreView {
   readonly name: string
   /** Empty when there is no leader; `term` is then the highest known. */
@@ -47,7 +47,7 @@ export interface ControlPlaneStore<StoreState, StoreDisk> extends WorldMethods<S
   readonly maxMembers: number
   /** The event that records a sent message (see `World.sent`). */
   readonly sent: string
-  /** The journal filter for the store's events. */
+  /** The event log's filter for the store's events. */
   readonly group: EventGroup
   /** French fragments to insert into the platform's note on model limits. */
   readonly modelLimits: { readonly modelled: string; readonly leftOut: string }

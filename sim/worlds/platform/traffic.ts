@@ -57,11 +57,11 @@ export function accumulateTraffic(state: PlatformState, kernel: Kernel): void {
 }
 
 /** Records served requests on the disks of the service's running VMs. */
-function writeData(state: PlatformState, kernel: Kernel, written: number): void {
-  if (written === 0) return
+function writeData(state: PlatformState, kernel: Kernel, writtenRequests: number): void {
+  if (writtenRequests === 0) return
   for (const vm of appVms(state)) {
     // Machines on stretched storage share one volume.
-    if (isRunning(vm)) vm.data = { writtenRequests: vm.data.writtenRequests + written, writtenAt: kernel.now }
+    if (isRunning(vm)) vm.data = { writtenRequests: vm.data.writtenRequests + writtenRequests, writtenAt: kernel.now }
   }
 }
 
@@ -101,19 +101,19 @@ function routeRequests(state: PlatformState): number {
   if (entrySites.length === 0) return rate
   let failed = 0
   for (const [i, site] of entrySites.entries())
-    failed += routeFromSite(state, site, portion(rate, entrySites.length, i))
+    failed += routeFromSite(state, site, integerShare(rate, entrySites.length, i))
   return failed
 }
 
 /** The i-th of n integer shares that add up to `rate`. */
-const portion = (rate: number, n: number, i: number) => Math.floor(rate / n) + (i < rate % n ? 1 : 0)
+const integerShare = (rate: number, n: number, i: number) => Math.floor(rate / n) + (i < rate % n ? 1 : 0)
 
 function routeFromSite(state: PlatformState, site: number, rate: number): number {
   const targets = state.description.service?.vms === undefined ? podTargets(state, site) : hostTargets(state, site)
   if (targets.length === 0) return rate
   let failed = 0
   for (const [i, target] of targets.entries()) {
-    const share = portion(rate, targets.length, i)
+    const share = integerShare(rate, targets.length, i)
     if (target === null) failed += share
     else target.inflow += share
   }
@@ -199,8 +199,8 @@ function siteOfServer(state: PlatformState, { id }: Server): number {
   return location === null ? 0 : siteOf(state, location.vm)
 }
 
-export function handleQueueThreshold(state: PlatformState, threshold: number): void {
-  if (threshold === state.traffic.queueTimerId) state.needsRefresh = true
+export function handleQueueThreshold(state: PlatformState, timerId: number): void {
+  if (timerId === state.traffic.queueTimerId) state.needsRefresh = true
 }
 
 function flowOf({ traffic: { servers } }: PlatformState, unrouted: number): RequestCounts {

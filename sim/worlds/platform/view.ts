@@ -1,9 +1,9 @@
-/** The platform as shown in a frame: immutable plain data, with names instead of indexes. */
+/** What the UI shows of the simulated VMs and cluster at one time: plain data, with names instead of indexes. */
 import type { Disk, WorkloadDescription } from './description.ts'
 import type { PENDING_REASON_NAMES } from './kubernetes/api-objects.ts'
 import type { KubeEvent } from './kubernetes/api-objects.ts'
 import type { TopologySpreadConstraint } from './kubernetes/api-types.ts'
-import type { Command, DiskCopy } from './state.ts'
+import type { KubectlCommand, DiskCopy } from './state.ts'
 import type { StoreView } from './store.ts'
 
 export interface SiteView {
@@ -61,6 +61,7 @@ export interface PodView {
   readonly ready: '0/1' | '1/1'
   /** The container really runs and is ready, whatever the API says. */
   readonly alive: boolean
+  /** Why the pod has no node or no container yet. */
   readonly why: (typeof PENDING_REASON_NAMES)[number]
   /** The scheduler's FailedScheduling message; empty unless the pod is unschedulable. */
   readonly message: string
@@ -81,6 +82,7 @@ export interface NodeView {
   readonly condition: { readonly status: 'True' | 'Unknown'; readonly reason: 'KubeletReady' | 'NodeStatusUnknown' }
   /** Effects of the taints that the node is created with, such as a control plane's NoSchedule. */
   readonly taintEffects: readonly string[]
+  /** Has the unreachable:NoExecute taint. */
   readonly tainted: boolean
   readonly outOfService: boolean
   /** Time since the last Lease renewal, µs, rounded down to the second. */
@@ -90,6 +92,7 @@ export interface NodeView {
 }
 
 export interface EventView extends Pick<KubeEvent, 'type' | 'reason' | 'object' | 'message' | 'count'> {
+  /** Ages of the first and last occurrences, µs. */
   readonly first: number
   readonly last: number
 }
@@ -118,6 +121,7 @@ export interface ServiceView extends FlowView {
     readonly site: string
     readonly inflow: number
     readonly capacity: number
+    /** The queue exceeds the users' timeout, so requests fail. */
     readonly collapsed: boolean
   }[]
 }
@@ -126,7 +130,9 @@ interface WorkloadView {
   readonly name: string
   readonly kind: WorkloadDescription['kind']
   readonly replicas: number
+  /** Number of its pods that really run and are ready. */
   readonly alive: number
+  /** The only node that can run its pods; empty if none. */
   readonly pinned: string
   readonly topologySpreadConstraints: readonly TopologySpreadConstraint[]
 }
@@ -135,7 +141,7 @@ export interface RequestView {
   readonly id: number
   readonly label: string
   /** Its `workload` is an index into the view's `workloads`. */
-  readonly command: Command
+  readonly command: KubectlCommand
   readonly sentAt: number
   readonly answeredAt: number
   readonly outcome: 'waiting' | 'ok' | 'failed'
@@ -161,10 +167,13 @@ export interface PlatformView {
   /** Containers that run though the API has no such pod any more. */
   readonly strays: readonly { readonly name: string; readonly node: string }[]
   readonly controlPlane: {
+    /** Numbers of control planes: in total, running, and needed for a majority. */
     readonly members: number
     readonly up: number
     readonly quorum: number
+    /** The API is up. */
     readonly answers: boolean
+    /** The VM that runs the active controller manager; empty if none. */
     readonly holder: string
     /** Length of the current or latest API outage, µs; 0 if there was none since a VM was last lost. */
     readonly downtime: number

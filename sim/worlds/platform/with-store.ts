@@ -2,8 +2,6 @@
  * Combines the simulations of Kubernetes (the platform) and of its data store (etcd). Each store member stops, starts
  * and moves with its control-plane VM, and link cuts apply to both. API writes go to the store, and the API is up only
  * where the store would acknowledge a write, so it is down during an election.
- *
- * `S` is the store's state, and `I` an image of a member's disk.
  */
 import { readFields } from '../../kernel/event-table.ts'
 import { buildWithin, createNest, dueWithin, nestedKernel, within } from '../../kernel/nest.ts'
@@ -35,33 +33,38 @@ export interface ControlPlaneImage<StoreDisk> {
 }
 
 /** The state of a control-plane VM as last passed to the store. */
-interface SyncedVm<I> {
+interface SyncedVm<StoreDisk> {
   running: boolean
   site: number
   data: DiskContents
   copies: readonly DiskCopy[]
   /** One image for each of `copies`. */
-  images: readonly ControlPlaneImage<I>[]
+  images: readonly ControlPlaneImage<StoreDisk>[]
   /** The image being booted; null for the VM's own disk. */
-  bootImage: ControlPlaneImage<I> | null
+  bootImage: ControlPlaneImage<StoreDisk> | null
 }
 
-export interface StateWithStore<StoreState, I> {
+export interface StateWithStore<StoreState, StoreDisk> {
   readonly platform: PlatformState
   readonly store: StoreState
   /** Offsets that keep the store's timer kinds, process ids and event codes apart from the platform's. */
   readonly storeOffsets: Nest
-  readonly syncedVms: SyncedVm<I>[]
+  readonly syncedVms: SyncedVm<StoreDisk>[]
   /** The platform's `linkCuts` as last passed to the store. */
-  cuts: readonly number[]
+  syncedLinkCuts: readonly number[]
   /** Counts the events that may have changed the platform, so that invariants can skip the others. */
   platformChangeCount: number
   /** The latest revision reported by a leader. */
   revision: number
-  restoredImages: readonly ControlPlaneImage<I>[]
+  restoredImages: readonly ControlPlaneImage<StoreDisk>[]
 }
 
-type WorldWithStore<S, I> = World<PlatformDescription, StateWithStore<S, I>, PlatformAction, PlatformView>
+type WorldWithStore<StoreState, StoreDisk> = World<
+  PlatformDescription,
+  StateWithStore<StoreState, StoreDisk>,
+  PlatformAction,
+  PlatformView
+>
 
 const PLATFORM_EVENT_COUNT = platform.vocabulary.length
 
@@ -167,7 +170,7 @@ function build<StoreState, StoreDisk>(
     platform: platformState,
     store: storeState,
     storeOffsets: nest,
-    cuts: platformState.linkCuts.slice(),
+    syncedLinkCuts: platformState.linkCuts.slice(),
     platformChangeCount: 0,
     revision: 0,
     restoredImages: [],
@@ -232,12 +235,12 @@ function syncLinks<StoreState, StoreDisk>(
   const {
     platform: { linkCuts, sites },
   } = state
-  if (linkCuts.every((cut, i) => cut === state.cuts[i])) return
+  if (linkCuts.every((cut, i) => cut === state.syncedLinkCuts[i])) return
   for (const [i, cut] of linkCuts.entries()) {
-    if (cut !== state.cuts[i])
+    if (cut !== state.syncedLinkCuts[i])
       store.setCut(state.store, kernel, Math.floor(i / sites.length), i % sites.length, cut === 1)
   }
-  state.cuts = linkCuts.slice()
+  state.syncedLinkCuts = linkCuts.slice()
 }
 
 const imageOf = <StoreState, StoreDisk>(
@@ -271,7 +274,7 @@ function syncVm<StoreState, StoreDisk>(
     store.move(storeState, memberIndex, (synced.site = siteOf(platformState, vm)))
   if (vm.phase === VmPhase.Booting)
     synced.bootImage =
-      vm.booting === null ? null : (synced.images[synced.copies.indexOf(vm.booting)] ?? synced.bootImage)
+      vm.bootCopy === null ? null : (synced.images[synced.copies.indexOf(vm.bootCopy)] ?? synced.bootImage)
   if (!synced.running && isRunning(vm)) {
     store.start(storeState, kernel, memberIndex, synced.bootImage?.disk ?? null)
     if (synced.bootImage !== null) state.restoredImages = [...state.restoredImages, synced.bootImage]
@@ -285,10 +288,12 @@ function syncWrites<StoreState, StoreDisk>(
   { platform: platformState, store: storeState, syncedVms }: StateWithStore<StoreState, StoreDisk>,
   kernel: Kernel,
 ): void {
-  const machines = controlPlanes(platformState)
-  const writer = machines.findIndex((vm, i) => vm.data !== syncedVms[i].data && vm.data.writtenAt === kernel.now)
-  for (const [i, synced] of syncedVms.entries()) synced.data = machines[i].data
-  if (writer >= 0) store.write(storeState, kernel, writer)
+  const controlPlaneVms = controlPlanes(platformState)
+  const writerIndex = controlPlaneVms.findIndex(
+    (vm, i) => vm.data !== syncedVms[i].data && vm.data.writtenAt === kernel.now,
+  )
+  for (const [i, synced] of syncedVms.entries()) synced.data = controlPlaneVms[i].data
+  if (writerIndex >= 0) store.write(storeState, kernel, writerIndex)
 }
 
 /**

@@ -35,7 +35,7 @@ import { reconcile } from './kubernetes/reconcile.ts'
 import { syncEvictions } from './kubernetes/taint-eviction.ts'
 import { enqueueAll } from './kubernetes/work-queue.ts'
 import { controlPlanes, controlPlanesWithQuorum } from './reachability.ts'
-import { majority } from './rules.ts'
+import { majorityOf } from './rules.ts'
 import { runOperatorCheck } from './services.ts'
 import { ScheduledKind, RequestOutcome, VmPhase, IMMUTABLE_PROPERTIES } from './state.ts'
 import type { PlatformState } from './state.ts'
@@ -63,6 +63,7 @@ export const platform: World<PlatformDescription, PlatformState, PlatformAction,
   groups: GROUPS,
   modelLimits,
   explain,
+  // How long a scenario's step may wait for its event, µs.
   stepTimeout: 3_600_000_000,
   // Immutable state properties, which snapshots need not copy.
   shared: IMMUTABLE_PROPERTIES,
@@ -123,7 +124,7 @@ export function refreshAvailability(state: PlatformState, kernel: Kernel): void 
       kernel.now,
       isApiUp ? Code.ApiRestored : Code.ApiLost,
       controlPlaneVms.filter(vm => vm.phase === VmPhase.Running).length,
-      majority(controlPlaneVms.length),
+      majorityOf(controlPlaneVms.length),
     )
   }
   refreshTraffic(state, kernel)
@@ -139,21 +140,21 @@ function dispatchTimer(state: PlatformState, kernel: Kernel, { kind, owner, body
       return handleReplicate(state, kernel, state.vms[body as number])
     case ScheduledKind.Backup:
       return handleBackup(state, kernel, state.vms[body as number])
-    case ScheduledKind.LeaderElection:
+    case ScheduledKind.LeaderElectionRound:
       return tickLeaderElection(state, kernel)
     case ScheduledKind.RenewNodeLease:
       return renewNodeLease(state, kernel, state.vms[owner])
     case ScheduledKind.NodeMonitor:
       return tickNodeMonitor(state, kernel, body as number)
-    case ScheduledKind.Taint:
+    case ScheduledKind.TaintNodes:
       return taintQueuedNodes(state, kernel)
-    case ScheduledKind.Evict:
+    case ScheduledKind.EvictPods:
       return syncEvictions(state, kernel, [body as number])
     case ScheduledKind.Reconcile:
       return reconcile(state, kernel)
     case ScheduledKind.ContainerReady:
       return markContainerReady(state, kernel, state.vms[owner], body as ContainerStart)
-    case ScheduledKind.Detach:
+    case ScheduledKind.ForceDetach:
     case ScheduledKind.RetryPendingPods:
       return enqueueAll(state, kernel)
     case ScheduledKind.OperatorCheck:
@@ -170,7 +171,7 @@ function dispatchTimer(state: PlatformState, kernel: Kernel, { kind, owner, body
       return retryBlockedRequests(state, kernel)
     case ScheduledKind.RequestTimeout:
       return timeOutRequest(state, kernel, body as number)
-    case ScheduledKind.PrimaryHost:
+    case ScheduledKind.PrimaryHostElectionEnd:
       return handlePrimaryElected(state, kernel, body as number)
     case ScheduledKind.PodGc:
       return tickPodGc(state, kernel, body as number)

@@ -5,7 +5,7 @@
 import { defineEvents } from '../../../kernel/event-table.ts'
 import { plural } from '../../../kernel/plural.ts'
 import type { Names } from '../french.ts'
-import { Component } from '../kubernetes/controller-state.ts'
+import { ElectedComponent } from '../kubernetes/controller-state.ts'
 import { RequestOutcome } from '../state.ts'
 import { VM } from './fields.ts'
 
@@ -104,6 +104,6 @@ export const CONTROL_PLANE_EVENTS = defineEvents<Names>()({
     group: 'machines',
     importance: 2,
     narrate: (event, names) =>
-      `Sur ${names.vm(event.vm)}, le ${event.component === Component.Scheduler ? 'scheduler' : 'controller-manager'} n’a pas pu renouveler son bail : il s’arrête.`,
+      `Sur ${names.vm(event.vm)}, le ${event.component === ElectedComponent.Scheduler ? 'scheduler' : 'controller-manager'} n’a pas pu renouveler son bail : il s’arrête.`,
   },
 })

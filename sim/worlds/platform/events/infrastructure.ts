@@ -6,7 +6,7 @@ import { fault, repair, defineEvents } from '../../../kernel/event-table.ts'
 import { BOOT_SOURCE_TEXTS, durationText, STUCK_REASON_TEXTS } from '../french.ts'
 import type { Names } from '../french.ts'
 import { BootSource } from '../enums.ts'
-import { TRANSFER } from '../constants.ts'
+import { TRANSFER_ANIMATION } from '../constants.ts'
 import { VM, VM_ON_HOST } from './fields.ts'
 
 export const INFRASTRUCTURE_EVENTS = defineEvents<Names>()({
@@ -76,7 +76,7 @@ export const INFRASTRUCTURE_EVENTS = defineEvents<Names>()({
   'vm-booting': {
     fields: [...VM_ON_HOST, ['from', 'copy']],
     group: 'machines',
-    screenTime: () => TRANSFER,
+    screenTime: () => TRANSFER_ANIMATION,
     importance: 2,
     narrate: (event, names) =>
       event.from === BootSource.Disk
@@ -87,7 +87,7 @@ export const INFRASTRUCTURE_EVENTS = defineEvents<Names>()({
   'copied': {
     fields: [...VM, ['kind', 'copy'], ['site', 'site']],
     group: 'machines',
-    screenTime: () => TRANSFER,
+    screenTime: () => TRANSFER_ANIMATION,
     importance: 1,
     narrate: (event, names) =>
       event.kind === BootSource.snapshot
@@ -112,6 +112,7 @@ export const INFRASTRUCTURE_EVENTS = defineEvents<Names>()({
     importance: 2,
     narrate: (event, names) => `${names.vm(event.vm)} passe sur l’hôte ${names.host(event.host)}, sans s’arrêter.`,
   },
+  // The host's management network is cut. It does not know it yet: see 'host-isolated'.
   'host-cut': {
     fields: [['host', 'host']],
     group: 'failures',
@@ -128,6 +129,7 @@ export const INFRASTRUCTURE_EVENTS = defineEvents<Names>()({
     narrate: (event, names) => `L’hôte ${names.host(event.host)} retrouve le réseau de l’hyperviseur.`,
     landmark: (event, names) => repair(`${names.host(event.host)} rejoint`),
   },
+  // Some time after 'host-cut', the host detects that it is isolated.
   'host-isolated': {
     fields: [['host', 'host']],
     group: 'failures',
@@ -135,6 +137,7 @@ export const INFRASTRUCTURE_EVENTS = defineEvents<Names>()({
     narrate: (event, names) =>
       `${names.host(event.host)} n’entend plus aucun hôte : il se sait isolé, et laisse tourner ses machines.`,
   },
+  // An isolated host still locks the VM's disk, so the VM is not restarted elsewhere.
   'lock-held': {
     fields: VM_ON_HOST,
     group: 'failures',

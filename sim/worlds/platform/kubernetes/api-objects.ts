@@ -6,9 +6,9 @@ export interface ApiObjects {
   nodes: NodeObject[]
   /** Sorted by id. */
   pods: Pod[]
-  /** Desired number of pods, by workload. */
+  /** Desired number of pods, by workload index. */
   replicas: number[]
-  /** Current rollout revision, by workload. */
+  /** Current rollout revision, by workload index. */
   generations: number[]
   /** Ids of the service's ready pods. */
   endpoints: number[]
@@ -20,6 +20,7 @@ export interface ApiObjects {
 }
 
 export interface NodeObject {
+  /** VM index. */
   readonly vm: number
   /** False once the Node is deleted. The entry stays, so that node indexes are stable. */
   registered: boolean
@@ -33,6 +34,7 @@ export interface NodeObject {
 
 export interface Pod {
   readonly id: number
+  /** Index of the Deployment, StatefulSet or other workload that the pod belongs to. */
   readonly workload: number
   /** The ordinal of a StatefulSet pod, the target node of a DaemonSet pod, otherwise 0. */
   readonly ordinal: number
@@ -67,10 +69,12 @@ export const ContainerStatus = { NotStarted: 0, Running: 1, Ready: 2 } as const
 export const PendingReason = {
   None: 0,
   NoNode: 1,
+  /** The pod is pinned to a node that cannot take it. */
   Hardware: 2,
   VolumeZone: 3,
   Spread: 4,
   VolumeAttached: 5,
+  /** No node has the topology key of the pod's spread constraint. */
   NoLabel: 6,
   Resources: 7,
   NodeAffinity: 8,
@@ -92,6 +96,10 @@ export const PENDING_REASON_NAMES = [
   'pod-affinity',
   'pod-anti-affinity',
 ] as const
+
+export const isBound = (pod: Pod) => pod.node >= 0
+
+export const isTerminating = (pod: Pod) => pod.deletedAt >= 0
 
 /** Position of a pod in `pods`, by binary search; -1 if it no longer exists. */
 export function findPodIndex({ pods }: ApiObjects, id: number): number {

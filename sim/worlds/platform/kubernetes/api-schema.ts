@@ -1,4 +1,4 @@
-/** Validation of the Kubernetes fields of a description; their types are in `api-types.ts`. */
+/** Validates the Kubernetes fields of a simulated cluster's configuration. Their types are in `api-types.ts`. */
 import * as v from 'valibot'
 import { fields, list, options, text, integer } from '../../../kernel/schema.ts'
 import { QUANTITY_PATTERN } from './quantity.ts'
@@ -18,10 +18,10 @@ const optionalFields = <E extends v.ObjectEntries>(entries: E) => v.optional(opt
 const optionalList = <S extends v.GenericSchema>(item: S) => v.optional(list(item, 0, MAX_ITEMS))
 
 // Kubernetes' own limits: a 253-character prefix, a slash and a 63-character name.
-const labelKey = text(317)
-const labelValue = text(63, 0)
+const labelKeySchema = text(317)
+const labelValueSchema = text(63, 0)
 const namespace = text(63)
-const labels = v.optional(options(v.record(labelKey, labelValue, 'est un objet')))
+const labels = v.optional(options(v.record(labelKeySchema, labelValueSchema, 'est un objet')))
 const quantity = v.optional(
   v.pipe(
     v.string('doit être un texte'),
@@ -34,7 +34,7 @@ const policy = v.optional(oneOf(['Honor', 'Ignore']))
 
 const SET_OPERATORS = ['In', 'NotIn', 'Exists', 'DoesNotExist'] as const
 const requirements = (operators: readonly [string, ...string[]]) =>
-  optionalList(fields({ key: labelKey, operator: oneOf(operators), values: optionalList(text(253, 0)) }))
+  optionalList(fields({ key: labelKeySchema, operator: oneOf(operators), values: optionalList(text(253, 0)) }))
 
 const labelSelector = optionalFields({ matchLabels: labels, matchExpressions: requirements(SET_OPERATORS) })
 const nodeSelectorTerm = options(
@@ -47,7 +47,7 @@ const nodeSelector = fields({ nodeSelectorTerms: list(nodeSelectorTerm, 1, MAX_I
 const podAffinity = optionalFields({
   requiredDuringSchedulingIgnoredDuringExecution: optionalList(
     fields({
-      topologyKey: labelKey,
+      topologyKey: labelKeySchema,
       labelSelector,
       namespaces: optionalList(namespace),
       namespaceSelector: labelSelector,
@@ -58,7 +58,7 @@ const toleration = options(
   fields({
     key: v.optional(text(317, 0)),
     operator: v.optional(oneOf(['Equal', 'Exists'])),
-    value: v.optional(labelValue),
+    value: v.optional(labelValueSchema),
     effect: v.optional(effect),
     tolerationSeconds: v.optional(integer(0, MAX_INT32, { unit: 'secondes' })),
   }),
@@ -66,7 +66,7 @@ const toleration = options(
 
 export const nodeEntries = {
   labels,
-  taints: optionalList(fields({ key: labelKey, value: v.optional(labelValue), effect })),
+  taints: optionalList(fields({ key: labelKeySchema, value: v.optional(labelValueSchema), effect })),
   unschedulable: v.optional(v.boolean('est vrai ou faux')),
   allocatable: optionalFields({ cpu: quantity, memory: quantity, pods: quantity }),
 }
@@ -85,7 +85,7 @@ export const podEntries = {
   topologySpreadConstraints: optionalList(
     fields({
       maxSkew: integer(1, MAX_INT32),
-      topologyKey: labelKey,
+      topologyKey: labelKeySchema,
       whenUnsatisfiable: oneOf(['DoNotSchedule', 'ScheduleAnyway']),
       labelSelector,
       minDomains: v.optional(integer(1, MAX_INT32)),

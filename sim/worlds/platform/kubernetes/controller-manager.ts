@@ -1,18 +1,19 @@
 /**
  * Starts a newly elected controller manager and drives its periodic loops.
  * A leader is identified by its `startedAt` time, which its timers carry so that they stop once it is replaced.
+ * A time or a VM index of -1 means none.
  */
 import { NOBODY } from '../../../kernel/queue.ts'
 import type { Micros } from '../../../kernel/time.ts'
 import { schedule } from '../../../kernel/world.ts'
 import type { Kernel } from '../../../kernel/world.ts'
-import { activeController } from '../reachability.ts'
+import { activeControllerManager } from '../reachability.ts'
 import { normalTaintInterval } from '../rules.ts'
 import { ScheduledKind } from '../state.ts'
 import type { PlatformState } from '../state.ts'
-import { Component } from './controller-state.ts'
+import { ElectedComponent } from './controller-state.ts'
 import { monitorNodes } from './node-lifecycle.ts'
-import { collectPods, POD_GC_PERIOD } from './pod-gc.ts'
+import { collectGarbagePods, POD_GC_PERIOD } from './pod-gc.ts'
 
 /** The monitor period starts when the previous pass ends, and a pass takes a moment, µs. */
 const MONITOR_PASS_DURATION = 5_000
@@ -27,11 +28,11 @@ export function startControllerManager(state: PlatformState, kernel: Kernel): vo
     nodeLeases: state.objects.nodes.map(node => ({ renewedAt: node.leaseRenewedAt, observedAt: kernel.now })),
     taintQueues: state.zones.map(() => ({
       nodes: new Set(),
-      nextAt: 0,
+      nextTaintAt: 0,
       taintsLeft: 0,
       interval: normalTaintInterval(state),
     })),
-    allZonesDown: false,
+    areAllZonesDown: false,
     evictionDeadlines: new Map(),
     missingSince: new Map(),
   }
@@ -50,14 +51,14 @@ export function tickNodeMonitor(state: PlatformState, kernel: Kernel, startedAt:
     NOBODY,
     startedAt,
   )
-  if (activeController(state) !== null) monitorNodes(state, kernel)
+  if (activeControllerManager(state) !== null) monitorNodes(state, kernel)
 }
 
 export function tickPodGc(state: PlatformState, kernel: Kernel, startedAt: Micros): void {
   if (!isStillLeader(state, startedAt)) return
   schedule(kernel, POD_GC_PERIOD, ScheduledKind.PodGc, NOBODY, startedAt)
-  if (activeController(state) !== null) collectPods(state, kernel)
+  if (activeControllerManager(state) !== null) collectGarbagePods(state, kernel)
 }
 
 const isStillLeader = ({ controllerManager, leaderLeases }: PlatformState, startedAt: Micros) =>
-  controllerManager.startedAt === startedAt && leaderLeases[Component.ControllerManager].holder >= 0
+  controllerManager.startedAt === startedAt && leaderLeases[ElectedComponent.ControllerManager].holder >= 0

@@ -2,7 +2,7 @@
 import type { Micros } from '../../../kernel/time.ts'
 
 /** The components that elect a leader; indexes into `PlatformState.leaderLeases`. */
-export const Component = { ControllerManager: 0, Scheduler: 1 } as const
+export const ElectedComponent = { ControllerManager: 0, Scheduler: 1 } as const
 
 export interface LeaderLease {
   /** VM index of the leader; -1 if there is none. */
@@ -21,7 +21,8 @@ interface LeaseObservation {
 /** The rate-limited queue of a zone's nodes that await the NoExecute taint. */
 interface TaintQueue {
   readonly nodes: Set<number>
-  nextAt: Micros
+  /** The earliest time of the next taint. */
+  nextTaintAt: Micros
   /** Time between two taints; null while evictions are stopped. */
   interval: Micros | null
   /** How many more nodes are tainted although evictions are stopped (`taintsBeforeEvictionsStop`). */
@@ -35,7 +36,7 @@ export interface ControllerManager {
   nodeLeases: LeaseObservation[]
   /** By zone index. */
   readonly taintQueues: readonly TaintQueue[]
-  allZonesDown: boolean
+  areAllZonesDown: boolean
   /** When each pod on a tainted node will be evicted, by pod id. */
   readonly evictionDeadlines: Map<number, Micros>
   /** When the pod garbage collector first found each deleted Node missing, by node index. */
@@ -44,7 +45,7 @@ export interface ControllerManager {
 
 /** What has changed since the control loops last ran. */
 export interface WorkQueue {
-  everything: boolean
+  isFullResync: boolean
   readonly workloads: Set<number>
   readonly nodes: Set<number>
 }

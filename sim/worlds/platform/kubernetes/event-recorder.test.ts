@@ -1,4 +1,7 @@
-/** Conditions, columns and Events as kubectl shows them. */
+/**
+ * Tests conditions, columns and Events as kubectl shows them. `threeSites` takes the worker counts of sites A and B;
+ * `run.at(seconds, action)` advances the simulation, then applies the action. An `alive` pod really runs.
+ */
 import { describe, expect, it } from 'vitest'
 import { startRun, threeSites } from '../test-support.ts'
 

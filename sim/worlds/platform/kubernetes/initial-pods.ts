@@ -1,6 +1,7 @@
-/** Creates the pods that are already running when a run starts. */
+/** Creates the pods that are already running when a simulation starts. */
+import { vmOfNode } from '../reachability.ts'
 import type { PlatformState } from '../state.ts'
-import { ContainerStatus, PendingReason } from './api-objects.ts'
+import { ContainerStatus, isBound, PendingReason } from './api-objects.ts'
 import type { Pod } from './api-objects.ts'
 import { mountVolume } from './kubelet.ts'
 import { bindPod, createPod } from './pods.ts'
@@ -11,40 +12,40 @@ import { daemonNodes } from './workload-controllers.ts'
 /** Pods whose node is given (a workload's `on` list) are bound first; the scheduler places the others around them. */
 export function createInitialPods(state: PlatformState): void {
   const nodeByName = new Map(state.nodeSpecs.map(({ name }, node) => [name, node]))
-  for (const [workload, { on = [] }] of state.workloads.entries())
+  for (const [workload, { on: presetNodeNames = [] }] of state.workloads.entries())
     createPodsOf(
       state,
       workload,
-      on.flatMap(name => nodeByName.get(name) ?? []),
+      presetNodeNames.flatMap(name => nodeByName.get(name) ?? []),
     )
   scheduleRemainingPods(state)
-  state.objects.pods = state.objects.pods.filter(pod => pod.node >= 0 || !awaitsLowerOrdinal(state, pod))
-  for (const pod of state.objects.pods) if (pod.node >= 0) startReady(state, pod)
+  state.objects.pods = state.objects.pods.filter(pod => isBound(pod) || !awaitsLowerOrdinal(state, pod))
+  for (const pod of state.objects.pods) if (isBound(pod)) startAsReady(state, pod)
 }
 
-function createPodsOf(state: PlatformState, workload: number, givenNodes: readonly number[]): void {
+function createPodsOf(state: PlatformState, workload: number, presetNodes: readonly number[]): void {
   const { kind, replicas = 1, podNames = [] } = state.workloads[workload]
   const ordinals =
     kind === 'daemonset'
-      ? [...new Set([...givenNodes, ...daemonNodes(state, workload)])]
+      ? [...new Set([...presetNodes, ...daemonNodes(state, workload)])]
       : Array.from({ length: replicas }, (_, i) => (kind === 'statefulset' ? i : 0))
   state.objects.replicas[workload] = ordinals.length
   for (const [i, ordinal] of ordinals.entries()) {
     const pod = createPod(state, workload, ordinal, kind === 'statefulset' ? undefined : podNames[i])
-    if (i < givenNodes.length) bindPod(state, pod, givenNodes[i])
+    if (i < presetNodes.length) bindPod(state, pod, presetNodes[i])
   }
 }
 
 /** Repeats until nothing more fits, because a pod may require one that is described after it. */
 function scheduleRemainingPods(state: PlatformState): void {
   const snapshot = createSnapshot(state)
-  for (let progressed = true; progressed;) {
-    progressed = false
+  for (let hasBoundPod = true; hasBoundPod;) {
+    hasBoundPod = false
     // Ties between nodes depend on earlier pods only, so appending a workload does not move the others.
     for (const node of snapshot.nodes) node.activePods = 0
     for (const pod of state.objects.pods) {
-      if (pod.node >= 0) snapshot.nodes[pod.node].activePods++
-      else if (!awaitsLowerOrdinal(state, pod) && tryToBind(state, snapshot, pod) === null) progressed = true
+      if (isBound(pod)) snapshot.nodes[pod.node].activePods++
+      else if (!awaitsLowerOrdinal(state, pod) && tryToBind(state, snapshot, pod) === null) hasBoundPod = true
     }
   }
 }
@@ -52,14 +53,14 @@ function scheduleRemainingPods(state: PlatformState): void {
 /** An OrderedReady StatefulSet never creates the pods that follow a Pending one. */
 function awaitsLowerOrdinal({ workloads, objects }: PlatformState, { id, workload, ordinal }: Pod): boolean {
   const { kind, podManagementPolicy } = workloads[workload]
-  return kind === 'statefulset' && podManagementPolicy !== 'Parallel' && ordinal > 0 && objects.pods[id - 1].node < 0
+  return kind === 'statefulset' && podManagementPolicy !== 'Parallel' && ordinal > 0 && !isBound(objects.pods[id - 1])
 }
 
-function startReady(state: PlatformState, pod: Pod): void {
-  const vm = state.vms[state.nodes[pod.node]]
+function startAsReady(state: PlatformState, pod: Pod): void {
+  const vm = vmOfNode(state, pod.node)
   pod.pendingReason = mountVolume(state, vm, pod)
   if (pod.pendingReason !== PendingReason.None) return
   pod.ready = true
   pod.containerStatus = ContainerStatus.Ready
-  vm.containers.push({ pod: pod.id, workload: pod.workload, ordinal: pod.ordinal, ready: true, starts: 1 })
+  vm.containers.push({ pod: pod.id, workload: pod.workload, ordinal: pod.ordinal, ready: true, startCount: 1 })
 }

@@ -1,7 +1,7 @@
 /** The three ways in which kubectl fails when the API is down, with their delays and texts. */
 import type { Micros } from '../../../kernel/time.ts'
 import { isRunning } from '../reachability.ts'
-import type { Command, PlatformState, Vm } from '../state.ts'
+import type { KubectlCommand, PlatformState, Vm } from '../state.ts'
 
 /** No machine answers; a machine answers but its API server has exited; an API server runs but etcd has no quorum. */
 type ApiFailure = 'unreachable' | 'refused' | 'no-quorum'
@@ -26,17 +26,18 @@ export const ERROR_SUMMARIES: Readonly<Record<ApiFailure, string>> = {
 /** An API server that starts without quorum exits after this long, µs. Measured once, on Kubernetes 1.34.3. */
 const STARTUP_TIMEOUT = 72_000_000
 
-/** @param reachable the control planes on the sites that the client can reach; none of them has quorum */
-export function diagnoseApi(reachable: readonly Vm[], now: Micros): ApiFailure {
-  const running = reachable.filter(isRunning)
-  if (running.length === 0) return 'unreachable'
+/** @param reachableVms the control planes on the sites that the client can reach; none of them has quorum */
+export function diagnoseApi(reachableVms: readonly Vm[], now: Micros): ApiFailure {
+  const runningVms = reachableVms.filter(isRunning)
+  if (runningVms.length === 0) return 'unreachable'
+  // Only a control plane with quorum writes to its disk. `phaseStartedAt` is when the VM finished booting.
   const hadQuorumSinceBoot = (vm: Vm) => vm.data.writtenAt >= vm.phaseStartedAt
-  return running.some(vm => hadQuorumSinceBoot(vm) || now - vm.phaseStartedAt < STARTUP_TIMEOUT)
+  return runningVms.some(vm => hadQuorumSinceBoot(vm) || now - vm.phaseStartedAt < STARTUP_TIMEOUT)
     ? 'no-quorum'
     : 'refused'
 }
 
-export function errorText({ workloads }: PlatformState, failure: ApiFailure, command: Command): string {
+export function errorText({ workloads }: PlatformState, failure: ApiFailure, command: KubectlCommand): string {
   const summary = ERROR_SUMMARIES[failure]
   if (failure === 'unreachable') return `${summary}: dial tcp ${API_ADDRESS}: i/o timeout`
   if (failure === 'refused') return `${summary} - did you specify the right host or port?`

@@ -7,18 +7,17 @@ import { recordApiWrite } from '../disk-copies.ts'
 import { Code } from '../events/index.ts'
 import { canReachApi, controlPlanes, areLinked, siteOf } from '../reachability.ts'
 import { ScheduledKind, RequestOutcome } from '../state.ts'
-import type { Command, PlatformState } from '../state.ts'
+import type { KubectlCommand, PlatformState } from '../state.ts'
 import { diagnoseApi, errorText, FAILURE_DELAYS } from './kubectl-errors.ts'
 import { enqueueAll } from './work-queue.ts'
 
-/** µs */
-const RESPONSE_TIME = 50_000
+const RESPONSE_DELAY_MICROS = 50_000
 
-export function sendRequest(state: PlatformState, kernel: Kernel, client: number, command: Command): void {
+export function sendRequest(state: PlatformState, kernel: Kernel, client: number, command: KubectlCommand): void {
   const id = state.requests.length
   const site = clientSite(state, client)
-  const reachable = controlPlanes(state).filter(vm => areLinked(state, site, siteOf(state, vm)))
-  const failure = canReachApi(state, site) ? null : diagnoseApi(reachable, kernel.now)
+  const reachableVms = controlPlanes(state).filter(vm => areLinked(state, site, siteOf(state, vm)))
+  const failure = canReachApi(state, site) ? null : diagnoseApi(reachableVms, kernel.now)
   const error = failure === null ? '' : errorText(state, failure, command)
   state.requests.push({
     client,
@@ -57,7 +56,7 @@ export function endRequest(state: PlatformState, kernel: Kernel, id: number, out
 const clientSite = ({ sites, description }: PlatformState, client: number) =>
   sites.indexOf(description.clients?.[client].site ?? '')
 
-function commandLine(state: PlatformState, command: Command): string {
+function commandLine(state: PlatformState, command: KubectlCommand): string {
   if (command.verb === 'get') return `kubectl get ${command.resource}`
   const { kind, name } = state.workloads[command.workload]
   return command.verb === 'scale'
@@ -65,8 +64,8 @@ function commandLine(state: PlatformState, command: Command): string {
     : `kubectl rollout restart ${kind}/${name}`
 }
 
-function execute(state: PlatformState, kernel: Kernel, id: number, command: Command): void {
-  schedule(kernel, RESPONSE_TIME, ScheduledKind.RequestAnswered, NOBODY, id)
+function execute(state: PlatformState, kernel: Kernel, id: number, command: KubectlCommand): void {
+  schedule(kernel, RESPONSE_DELAY_MICROS, ScheduledKind.RequestAnswered, NOBODY, id)
   if (command.verb === 'get') return
   if (command.verb === 'scale') {
     state.objects.replicas[command.workload] = command.replicas

@@ -6,26 +6,27 @@ import { record } from '../../../kernel/trace.ts'
 import { schedule } from '../../../kernel/world.ts'
 import type { Kernel } from '../../../kernel/world.ts'
 import { recordApiWrite } from '../disk-copies.ts'
-import { DEFAULT_START } from '../description.ts'
+import { DEFAULT_STARTUP_DURATION } from '../description.ts'
 import { Code } from '../events/index.ts'
-import { canReachApi, isRunning, siteOf } from '../reachability.ts'
+import { canReachApi, isRunning, siteOf, vmOfNode } from '../reachability.ts'
 import { ScheduledKind } from '../state.ts'
 import type { Container, PlatformState, Vm } from '../state.ts'
 import { RemovalCause } from '../enums.ts'
-import { ContainerStatus, groupPods, PendingReason } from './api-objects.ts'
+import { ContainerStatus, groupPods, isTerminating, PendingReason } from './api-objects.ts'
 import type { Pod } from './api-objects.ts'
 import { removePod } from './pods.ts'
 import { volumeOf } from './volumes.ts'
 import { enqueueAll, enqueuePod } from './work-queue.ts'
 
 /** Identifies one start of a container, so that the readiness timer of a crashed one is ignored. */
-export type ContainerStart = Pick<Container, 'pod' | 'starts'>
+export type ContainerStart = Pick<Container, 'pod' | 'startCount'>
 
 export function renewNodeLease(state: PlatformState, kernel: Kernel, vm: Vm): void {
   schedule(kernel, state.settings.nodeLeaseRenewInterval, ScheduledKind.RenewNodeLease, vm.index, null)
   if (!canReachApi(state, siteOf(state, vm))) return
   const nodeObject = state.objects.nodes[vm.node]
   // A kubelet registers its Node only when it starts: a deleted Node comes back after a reboot, not before.
+  // `phaseStartedAt` is when the VM finished booting.
   const hasJustStarted = nodeObject.leaseRenewedAt < vm.phaseStartedAt
   if (!nodeObject.registered && !hasJustStarted) return
   nodeObject.leaseRenewedAt = kernel.now
@@ -39,11 +40,11 @@ export function renewNodeLease(state: PlatformState, kernel: Kernel, vm: Vm): vo
 
 export function syncKubelets(state: PlatformState, kernel: Kernel, nodes: readonly number[]): void {
   for (const [node, pods] of groupPods(state.objects, 'node', nodes)) {
-    const vm = state.vms[state.nodes[node]]
+    const vm = vmOfNode(state, node)
     if (!isRunning(vm) || !canReachApi(state, siteOf(state, vm))) continue
-    const assigned = new Set(pods.map(pod => pod.id))
+    const assignedPodIds = new Set(pods.map(pod => pod.id))
     const containers = new Map(vm.containers.map(container => [container.pod, container]))
-    for (const [pod, container] of containers) if (!assigned.has(pod)) stopContainer(state, kernel, vm, container)
+    for (const [pod, container] of containers) if (!assignedPodIds.has(pod)) stopContainer(state, kernel, vm, container)
     for (const pod of pods) syncPod(state, kernel, vm, pod, containers.get(pod.id))
   }
 }
@@ -59,8 +60,10 @@ export function mountVolume(state: PlatformState, vm: Vm, pod: Pod): number {
   return PendingReason.None
 }
 
-export function markContainerReady(state: PlatformState, kernel: Kernel, vm: Vm, start: ContainerStart): void {
-  const container = vm.containers.find(({ pod, starts }) => pod === start.pod && starts === start.starts)
+export function markContainerReady(state: PlatformState, kernel: Kernel, vm: Vm, containerStart: ContainerStart): void {
+  const container = vm.containers.find(
+    ({ pod, startCount }) => pod === containerStart.pod && startCount === containerStart.startCount,
+  )
   if (container === undefined) return
   container.ready = true
   state.needsRefresh = true
@@ -70,7 +73,7 @@ export function markContainerReady(state: PlatformState, kernel: Kernel, vm: Vm,
 /** The container's process exits and the kubelet restarts it, with or without the API. */
 export function crashContainer(state: PlatformState, kernel: Kernel, vm: Vm, container: Container): void {
   container.ready = false
-  container.starts++
+  container.startCount++
   state.needsRefresh = true
   record(kernel.trace, kernel.now, Code.ContainerCrashed, container.pod, container.workload, vm.node)
   scheduleReadiness(state, kernel, vm, container)
@@ -78,7 +81,7 @@ export function crashContainer(state: PlatformState, kernel: Kernel, vm: Vm, con
 }
 
 function syncPod(state: PlatformState, kernel: Kernel, vm: Vm, pod: Pod, container: Container | undefined): void {
-  if (pod.deletedAt >= 0) {
+  if (isTerminating(pod)) {
     if (container) stopContainer(state, kernel, vm, container)
     return removePod(state, kernel, pod, RemovalCause.Stopped)
   }
@@ -99,18 +102,35 @@ function startContainer(state: PlatformState, kernel: Kernel, vm: Vm, pod: Pod):
       record(kernel.trace, kernel.now, Code.PodPending, pod.id, pod.workload, pod.pendingReason)
     return
   }
-  const container: Container = { pod: pod.id, workload: pod.workload, ordinal: pod.ordinal, ready: false, starts: 1 }
+  const container: Container = {
+    pod: pod.id,
+    workload: pod.workload,
+    ordinal: pod.ordinal,
+    ready: false,
+    startCount: 1,
+  }
   vm.containers.push(container)
   pod.containerStatus = ContainerStatus.Running
   record(kernel.trace, kernel.now, Code.ContainerStarted, pod.id, pod.workload, vm.node)
   scheduleReadiness(state, kernel, vm, container)
 }
 
-function scheduleReadiness(state: PlatformState, kernel: Kernel, vm: Vm, { pod, workload, starts }: Container): void {
-  schedule(kernel, state.workloads[workload].start ?? DEFAULT_START, ScheduledKind.ContainerReady, vm.index, {
-    pod,
-    starts,
-  })
+function scheduleReadiness(
+  state: PlatformState,
+  kernel: Kernel,
+  vm: Vm,
+  { pod, workload, startCount }: Container,
+): void {
+  schedule(
+    kernel,
+    state.workloads[workload].start ?? DEFAULT_STARTUP_DURATION,
+    ScheduledKind.ContainerReady,
+    vm.index,
+    {
+      pod,
+      startCount,
+    },
+  )
 }
 
 function stopContainer(state: PlatformState, kernel: Kernel, vm: Vm, container: Container): void {

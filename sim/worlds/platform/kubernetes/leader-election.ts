@@ -13,20 +13,20 @@ import { isLeaseExpired } from '../rules.ts'
 import { ScheduledKind } from '../state.ts'
 import type { PlatformState, Vm } from '../state.ts'
 import { startControllerManager } from './controller-manager.ts'
-import { Component } from './controller-state.ts'
+import { ElectedComponent } from './controller-state.ts'
 import { enqueueAll } from './work-queue.ts'
 
 /** The first control plane starts as the leader of both components. */
 export function startLeaderElection(state: PlatformState, kernel: Kernel): void {
-  const [first] = controlPlanesWithQuorum(state)
-  if (first === undefined) return
-  for (const component of state.leaderLeases.keys()) becomeLeader(state, kernel, component, first)
-  schedule(kernel, 0, ScheduledKind.LeaderElection, NOBODY, null)
+  const [firstControlPlane] = controlPlanesWithQuorum(state)
+  if (firstControlPlane === undefined) return
+  for (const component of state.leaderLeases.keys()) becomeLeader(state, kernel, component, firstControlPlane)
+  schedule(kernel, 0, ScheduledKind.LeaderElectionRound, NOBODY, null)
 }
 
 /** Runs once per retry period. */
 export function tickLeaderElection(state: PlatformState, kernel: Kernel): void {
-  schedule(kernel, state.settings.leaderElectRetryPeriod, ScheduledKind.LeaderElection, NOBODY, null)
+  schedule(kernel, state.settings.leaderElectRetryPeriod, ScheduledKind.LeaderElectionRound, NOBODY, null)
   const candidates = controlPlanesWithQuorum(state)
   for (const [component, lease] of state.leaderLeases.entries()) {
     if (lease.holder >= 0) renewOrStepDown(state, kernel, component)
@@ -46,7 +46,7 @@ function renewOrStepDown(state: PlatformState, kernel: Kernel, component: number
     lease.holder = -1
     lease.observations.delete(vm.index)
     // The scheduler first tries to release its Lease; that request times out after half the renew deadline.
-    const exitDelay = component === Component.Scheduler ? Math.floor(leaderElectRenewDeadline / 2) : 0
+    const exitDelay = component === ElectedComponent.Scheduler ? Math.floor(leaderElectRenewDeadline / 2) : 0
     schedule(kernel, exitDelay, ScheduledKind.LeaderExit, vm.index, component)
   }
 }
@@ -54,17 +54,22 @@ function renewOrStepDown(state: PlatformState, kernel: Kernel, component: number
 /** A process that has just started waits a full lease duration, however old the Lease is. */
 function tryAcquire(state: PlatformState, kernel: Kernel, component: number, vm: Vm): void {
   const { holder, renewedAt, observations } = state.leaderLeases[component]
-  const last = observations.get(vm.index)
-  if (last === undefined || last.observedAt < vm.phaseStartedAt || last.renewedAt !== renewedAt)
+  const lastObservation = observations.get(vm.index)
+  if (
+    lastObservation === undefined ||
+    lastObservation.observedAt < vm.phaseStartedAt ||
+    lastObservation.renewedAt !== renewedAt
+  )
     observations.set(vm.index, { renewedAt, observedAt: kernel.now })
-  else if (holder < 0 && isLeaseExpired(state, kernel.now - last.observedAt)) becomeLeader(state, kernel, component, vm)
+  else if (holder < 0 && isLeaseExpired(state, kernel.now - lastObservation.observedAt))
+    becomeLeader(state, kernel, component, vm)
 }
 
 function becomeLeader(state: PlatformState, kernel: Kernel, component: number, vm: Vm): void {
   const lease = state.leaderLeases[component]
   lease.holder = vm.index
   lease.renewedAt = kernel.now
-  const isScheduler = component === Component.Scheduler
+  const isScheduler = component === ElectedComponent.Scheduler
   record(kernel.trace, kernel.now, isScheduler ? Code.SchedulerElected : Code.ControllerElected, vm.index)
   if (!isScheduler) startControllerManager(state, kernel)
   enqueueAll(state, kernel)

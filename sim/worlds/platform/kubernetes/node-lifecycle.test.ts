@@ -1,4 +1,7 @@
-/** Timing of NotReady, taints and evictions after a site is lost. */
+/**
+ * Tests the timing of NotReady, taints and evictions after a site is lost. `threeSites` takes the worker counts of
+ * sites A and B; `run.at(seconds, action)` advances the simulation, then applies the action.
+ */
 import { describe, expect, it } from 'vitest'
 import { taintInterval } from '../rules.ts'
 import { startRun, threeSites } from '../test-support.ts'
@@ -54,9 +57,9 @@ describe('a site is lost and the control plane keeps quorum', () => {
     const run = startAndLoseSiteA(20)
     run.at(700)
     expect(Math.round(Number(run.events('pod-evicted').at(-1)?.at) - FAILURE_AT)).toBe(550)
-    const old = startAndLoseSiteA(1, { minor: 31 })
-    old.at(700)
-    expect(Math.round(old.events('pod-evicted')[0].at - FAILURE_AT)).toBe(350)
+    const runBefore132 = startAndLoseSiteA(1, { minor: 31 })
+    runBefore132.at(700)
+    expect(Math.round(runBefore132.events('pod-evicted')[0].at - FAILURE_AT)).toBe(350)
   })
 
   it('nodes that come back in time keep their pods', () => {
@@ -76,9 +79,9 @@ describe('a site is lost and the control plane keeps quorum', () => {
     run.at(900)
     // hB's VMs take 2 min to reboot; only then can a leader be elected.
     const [, elected] = run.events('controller-elected')
-    const first = run.events('node-not-ready')[0].at
-    expect(first - elected.at).toBeGreaterThan(50)
-    expect(first - elected.at).toBeLessThan(61)
+    const firstNotReadyAt = run.events('node-not-ready')[0].at
+    expect(firstNotReadyAt - elected.at).toBeGreaterThan(50)
+    expect(firstNotReadyAt - elected.at).toBeLessThan(61)
   })
 })
 
@@ -101,22 +104,22 @@ describe('the leader’s host is lost', () => {
   })
 })
 
-describe('the 55 % rule', () => {
-  const run = (labelled: boolean) => {
-    const platform = startRun(threeSites(6, 3, { workloads: onePodPerWorker(6), settings: { zones: labelled } }))
-    platform.at(FAILURE_AT, { type: 'lose-site', site: 'A' })
-    platform.at(900)
-    return platform
+describe('the unhealthy zone threshold of 55 %', () => {
+  const runAfterSiteLoss = (hasZoneLabels: boolean) => {
+    const run = startRun(threeSites(6, 3, { workloads: onePodPerWorker(6), settings: { zones: hasZoneLabels } }))
+    run.at(FAILURE_AT, { type: 'lose-site', site: 'A' })
+    run.at(900)
+    return run
   }
 
   it('a zone that is entirely down is evicted at the normal rate', () => {
-    expect(run(true).events('pod-evicted')).toHaveLength(6)
-    expect(run(true).events('evictions-stopped')).toEqual([])
+    expect(runAfterSiteLoss(true).events('pod-evicted')).toHaveLength(6)
+    expect(runAfterSiteLoss(true).events('evictions-stopped')).toEqual([])
   })
 
   it('without labels the cluster is one zone: 7 Nodes of 12, control planes included, stop all evictions', () => {
-    expect(run(false).events('evictions-stopped')).toMatchObject([{ lost: 7, of: 12 }])
-    expect(run(false).events('pod-evicted')).toEqual([])
+    expect(runAfterSiteLoss(false).events('evictions-stopped')).toMatchObject([{ lost: 7, of: 12 }])
+    expect(runAfterSiteLoss(false).events('pod-evicted')).toEqual([])
   })
 
   it.each([

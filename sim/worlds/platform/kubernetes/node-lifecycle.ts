@@ -1,6 +1,7 @@
 /**
  * The node lifecycle controller (node_lifecycle_controller.go). It marks a node NotReady when its Lease is not renewed
  * within the grace period, then adds the NoExecute taint at a limited rate per zone. Control planes count like workers.
+ * `taintedAt` is -1 on a node without that taint.
  */
 import { NOBODY } from '../../../kernel/queue.ts'
 import { record } from '../../../kernel/trace.ts'
@@ -8,7 +9,7 @@ import { schedule } from '../../../kernel/world.ts'
 import type { Kernel } from '../../../kernel/world.ts'
 import { recordApiWrite } from '../disk-copies.ts'
 import { Code } from '../events/index.ts'
-import { activeController } from '../reachability.ts'
+import { activeControllerManager } from '../reachability.ts'
 import { isGracePeriodOver, normalTaintInterval, taintInterval } from '../rules.ts'
 import { ScheduledKind } from '../state.ts'
 import type { PlatformState } from '../state.ts'
@@ -35,19 +36,19 @@ export function monitorNodes(state: PlatformState, kernel: Kernel): void {
 
 /** Taints the next node of each zone whose rate limit allows it. Nodes queue by index; the real order varies. */
 export function taintQueuedNodes(state: PlatformState, kernel: Kernel): void {
-  if (activeController(state) === null) return
+  if (activeControllerManager(state) === null) return
   for (const queue of state.controllerManager.taintQueues) {
     for (const node of queue.nodes) if (!needsTaint(state, node)) queue.nodes.delete(node)
     const interval = queue.taintsLeft > 0 ? normalTaintInterval(state) : queue.interval
-    if (interval === null || queue.nodes.size === 0 || kernel.now < queue.nextAt) continue
+    if (interval === null || queue.nodes.size === 0 || kernel.now < queue.nextTaintAt) continue
     if (queue.taintsLeft > 0) queue.taintsLeft--
     const [node] = queue.nodes
     queue.nodes.delete(node)
-    queue.nextAt = kernel.now + interval
+    queue.nextTaintAt = kernel.now + interval
     state.objects.nodes[node].taintedAt = kernel.now
     record(kernel.trace, kernel.now, Code.NodeTainted, node, millisSinceLease(state, kernel, node))
     syncEvictions(state, kernel, [node])
-    schedule(kernel, interval, ScheduledKind.Taint, NOBODY, null)
+    schedule(kernel, interval, ScheduledKind.TaintNodes, NOBODY, null)
   }
 }
 
@@ -79,24 +80,24 @@ function updateEvictionRates(
   zones: readonly { total: number; notReady: number }[],
 ): void {
   const manager = state.controllerManager
-  const allZonesDown = zones.some(zone => zone.total > 0) && zones.every(zone => zone.notReady === zone.total)
-  if (manager.allZonesDown && !allZonesDown)
+  const areAllZonesDown = zones.some(zone => zone.total > 0) && zones.every(zone => zone.notReady === zone.total)
+  if (manager.areAllZonesDown && !areAllZonesDown)
     manager.nodeLeases = manager.nodeLeases.map(lease => ({ ...lease, observedAt: kernel.now }))
-  if (!manager.allZonesDown && allZonesDown) {
+  if (!manager.areAllZonesDown && areAllZonesDown) {
     for (const node of state.objects.nodes) node.taintedAt = -1
     enqueueAll(state, kernel)
   }
-  manager.allZonesDown = allZonesDown
+  manager.areAllZonesDown = areAllZonesDown
 
-  const normal = normalTaintInterval(state)
+  const normalInterval = normalTaintInterval(state)
   for (const [zone, queue] of manager.taintQueues.entries()) {
     const { notReady, total } = zones[zone]
-    const interval = allZonesDown ? null : taintInterval(notReady, total, normal)
-    if (allZonesDown) queue.taintsLeft = 0
+    const interval = areAllZonesDown ? null : taintInterval(notReady, total, normalInterval)
+    if (areAllZonesDown) queue.taintsLeft = 0
     if (interval === queue.interval) continue
     queue.interval = interval
-    queue.taintsLeft = interval === null && !allZonesDown ? state.settings.taintsBeforeEvictionsStop : 0
-    if (interval === normal) record(kernel.trace, kernel.now, Code.EvictionsResumed, zone)
+    queue.taintsLeft = interval === null && !areAllZonesDown ? state.settings.taintsBeforeEvictionsStop : 0
+    if (interval === normalInterval) record(kernel.trace, kernel.now, Code.EvictionsResumed, zone)
     else
       record(
         kernel.trace,

@@ -1,8 +1,8 @@
-/** The labels, taints and capacity of a Node, derived once from its VM's description. */
+/** The labels, taints and capacity of a Node, derived once from its VM's configuration (`VmDescription`). */
 import type { VmDescription } from '../description.ts'
 import type { NodeObject } from './api-objects.ts'
 import type { Quantity, Taint } from './api-types.ts'
-import { parseQuantity } from './quantity.ts'
+import { MILLI_SCALE, parseQuantity } from './quantity.ts'
 import { toLabelMap } from './selectors.ts'
 import type { LabelMap } from './selectors.ts'
 
@@ -50,7 +50,7 @@ export function createNodeSpec(vm: VmDescription, defaultZone: string | null): N
     labels,
     taints: unschedulable ? [...taints, UNSCHEDULABLE_TAINT] : taints,
     unschedulable,
-    allocatable: { milliCpu: parseLimit(cpu, 3), memoryBytes: parseLimit(memory), pods: parseLimit(pods) },
+    allocatable: { milliCpu: parseLimit(cpu, MILLI_SCALE), memoryBytes: parseLimit(memory), pods: parseLimit(pods) },
     zone: zoneOf(labels),
   }
 }

@@ -1,15 +1,16 @@
 /** The pod garbage collector (gc_controller.go) force-deletes pods whose kubelet will never confirm their end. */
+import { isBound, isTerminating } from './api-objects.ts'
 import type { Kernel } from '../../../kernel/world.ts'
 import type { PlatformState } from '../state.ts'
 import { RemovalCause } from '../enums.ts'
 import { forceDeletePod } from './pods.ts'
 
-/** gcCheckPeriod, µs. */
+/** Kubernetes' gcCheckPeriod, µs. */
 export const POD_GC_PERIOD = 20_000_000
-/** quarantineTime: how long a Node must be missing before its pods are deleted, µs. */
-const QUARANTINE = 40_000_000
+/** Kubernetes' quarantineTime: how long a Node must be missing before its pods are deleted, µs. */
+const QUARANTINE_DURATION = 40_000_000
 
-export function collectPods(state: PlatformState, kernel: Kernel): void {
+export function collectGarbagePods(state: PlatformState, kernel: Kernel): void {
   const { nodes, pods } = state.objects
   const { missingSince } = state.controllerManager
   for (const [node, { registered }] of nodes.entries()) {
@@ -17,10 +18,10 @@ export function collectPods(state: PlatformState, kernel: Kernel): void {
     else if (!missingSince.has(node)) missingSince.set(node, kernel.now)
   }
   if (missingSince.size === 0 && !nodes.some(node => node.outOfService)) return
-  for (const pod of pods.filter(({ node }) => node >= 0)) {
+  for (const pod of pods.filter(isBound)) {
     const { ready, outOfService } = nodes[pod.node]
-    const missingFor = kernel.now - (missingSince.get(pod.node) ?? kernel.now)
-    if (missingFor >= QUARANTINE) forceDeletePod(state, kernel, pod, RemovalCause.NodeDeleted)
-    else if (pod.deletedAt >= 0 && outOfService && !ready) forceDeletePod(state, kernel, pod, RemovalCause.OutOfService)
+    const missingDuration = kernel.now - (missingSince.get(pod.node) ?? kernel.now)
+    if (missingDuration >= QUARANTINE_DURATION) forceDeletePod(state, kernel, pod, RemovalCause.NodeDeleted)
+    else if (isTerminating(pod) && outOfService && !ready) forceDeletePod(state, kernel, pod, RemovalCause.OutOfService)
   }
 }

@@ -14,7 +14,7 @@ import type {
 import type { NodeSpec } from './node-spec.ts'
 import { admittedTolerations, podTemplateOf } from './pod-template.ts'
 import type { PodTemplate } from './pod-template.ts'
-import { parseQuantity } from './quantity.ts'
+import { MILLI_SCALE, parseQuantity } from './quantity.ts'
 import { matchesLabels, matchesNodeSelector, requirementsOf, toLabelMap } from './selectors.ts'
 
 /** The pods of these workloads, grouped by the value of a node label. */
@@ -48,12 +48,15 @@ export function createPodSpecs(
   const templates = workloads.map(podTemplateOf)
   const findWorkloads = createWorkloadFinder(templates)
   const specs = templates.map((template, i) =>
-    compile({ ...template, tolerations: admittedTolerations(workloads[i], defaultTolerationSeconds) }, findWorkloads),
+    compilePodSpec(
+      { ...template, tolerations: admittedTolerations(workloads[i], defaultTolerationSeconds) },
+      findWorkloads,
+    ),
   )
   for (const [owner, spec] of specs.entries()) {
-    for (const { topologyKey, workloads: selected } of spec.podAntiAffinity) {
-      const reversed = { topologyKey, workloads: [owner] }
-      for (const workload of selected) specs[workload].existingAntiAffinity.push(reversed)
+    for (const { topologyKey, workloads: selectedWorkloads } of spec.podAntiAffinity) {
+      const reversedTerm = { topologyKey, workloads: [owner] }
+      for (const workload of selectedWorkloads) specs[workload].existingAntiAffinity.push(reversedTerm)
     }
   }
   return specs
@@ -64,7 +67,7 @@ export function matchesNodeAffinity({ nodeSelector, nodeAffinity }: PodSpec, nod
   return matchesLabels(nodeSelector, node.labels) && (nodeAffinity === null || matchesNodeSelector(nodeAffinity, node))
 }
 
-function compile(template: PodTemplate, findWorkloads: WorkloadFinder): PodSpec {
+function compilePodSpec(template: PodTemplate, findWorkloads: WorkloadFinder): PodSpec {
   const { namespace, resources, tolerations, affinity } = template
   const resolve = (terms: readonly PodAffinityTerm[] = []) =>
     terms.map(term => ({ topologyKey: term.topologyKey, workloads: findWorkloads(term, namespace) }))
@@ -73,7 +76,7 @@ function compile(template: PodTemplate, findWorkloads: WorkloadFinder): PodSpec 
   const matchesAllTerms = (workload: number) => affinityTerms.every(term => term.workloads.includes(workload))
   return {
     namespace,
-    milliCpu: parseQuantity(resources.requests?.cpu ?? '0', 3),
+    milliCpu: parseQuantity(resources.requests?.cpu ?? '0', MILLI_SCALE),
     memoryBytes: parseQuantity(resources.requests?.memory ?? '0'),
     tolerations,
     nodeSelector: requirementsOf({ matchLabels: template.nodeSelector }),
@@ -83,7 +86,7 @@ function compile(template: PodTemplate, findWorkloads: WorkloadFinder): PodSpec 
       // Unlike an affinity term, a spread constraint with an empty selector counts no pod.
       .map(constraint => ({
         ...constraint,
-        workloads: isEmpty(constraint.labelSelector) ? [] : findWorkloads(constraint, namespace),
+        workloads: isEmptySelector(constraint.labelSelector) ? [] : findWorkloads(constraint, namespace),
       })),
     podAffinity: affinityTerms.map(term => ({ ...term, workloads: term.workloads.filter(matchesAllTerms) })),
     podAntiAffinity: resolve(affinity.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution),
@@ -91,7 +94,7 @@ function compile(template: PodTemplate, findWorkloads: WorkloadFinder): PodSpec 
   }
 }
 
-const isEmpty = (selector: LabelSelector = {}) => requirementsOf(selector).length === 0
+const isEmptySelector = (selector: LabelSelector = {}) => requirementsOf(selector).length === 0
 
 function createWorkloadFinder(templates: readonly PodTemplate[]): WorkloadFinder {
   const labels = templates.map(template => toLabelMap(template.labels))
@@ -99,9 +102,9 @@ function createWorkloadFinder(templates: readonly PodTemplate[]): WorkloadFinder
   const byLabel = new Map<string, number[]>()
   for (const workload of allWorkloads) {
     for (const [key, value] of labels[workload]) {
-      const labelled = byLabel.get(`${key}=${value}`) ?? []
-      labelled.push(workload)
-      byLabel.set(`${key}=${value}`, labelled)
+      const workloadsWithLabel = byLabel.get(`${key}=${value}`) ?? []
+      workloadsWithLabel.push(workload)
+      byLabel.set(`${key}=${value}`, workloadsWithLabel)
     }
   }
   return (term, ownNamespace) => {
@@ -119,10 +122,13 @@ function createWorkloadFinder(templates: readonly PodTemplate[]): WorkloadFinder
 
 function selectsNamespace(
   { namespaces = [], namespaceSelector }: PodAffinityTerm,
-  own: string,
-  candidate: string,
+  ownNamespace: string,
+  candidateNamespace: string,
 ): boolean {
-  if (namespaces.includes(candidate)) return true
-  if (namespaceSelector === undefined) return namespaces.length === 0 && candidate === own
-  return matchesLabels(requirementsOf(namespaceSelector), toLabelMap({ 'kubernetes.io/metadata.name': candidate }))
+  if (namespaces.includes(candidateNamespace)) return true
+  if (namespaceSelector === undefined) return namespaces.length === 0 && candidateNamespace === ownNamespace
+  return matchesLabels(
+    requirementsOf(namespaceSelector),
+    toLabelMap({ 'kubernetes.io/metadata.name': candidateNamespace }),
+  )
 }

@@ -5,16 +5,16 @@ import { HOSTNAME_LABEL, ZONE_LABEL } from './node-spec.ts'
 
 export type PodTemplate = Required<PodFields>
 
-const tolerate = (effect: Toleration['effect'], names: readonly string[]) =>
+const tolerationsFor = (effect: Toleration['effect'], names: readonly string[]) =>
   names.map((name): Toleration => ({ key: `node.kubernetes.io/${name}`, operator: 'Exists', effect }))
 
-const NODE_FAILURE_TOLERATIONS = tolerate('NoExecute', ['not-ready', 'unreachable'])
+const NODE_FAILURE_TOLERATIONS = tolerationsFor('NoExecute', ['not-ready', 'unreachable'])
 const DAEMON_TOLERATIONS = [
   ...NODE_FAILURE_TOLERATIONS,
-  ...tolerate('NoSchedule', ['disk-pressure', 'memory-pressure', 'pid-pressure', 'unschedulable']),
+  ...tolerationsFor('NoSchedule', ['disk-pressure', 'memory-pressure', 'pid-pressure', 'unschedulable']),
 ]
 
-/** The template as a manifest would state it, with `pinned` and `spread` translated into Kubernetes fields. */
+/** The template as a manifest would state it, with the shorthands `pinned` (to a node) and `spread` expanded. */
 export function podTemplateOf(workload: WorkloadDescription): PodTemplate {
   const { name, pinned, spread, namespace = 'default', labels = { app: name } } = workload
   const { resources = {}, affinity = {}, tolerations = [], topologySpreadConstraints = [] } = workload
@@ -43,12 +43,19 @@ export function admittedTolerations(
 ): readonly Toleration[] {
   if (kind === 'daemonset') {
     const isOverridden = ({ key, effect, operator }: Toleration) =>
-      operator === 'Exists' && DAEMON_TOLERATIONS.some(added => added.key === key && added.effect === effect)
+      operator === 'Exists' &&
+      DAEMON_TOLERATIONS.some(defaultToleration => defaultToleration.key === key && defaultToleration.effect === effect)
     return [...tolerations.filter(toleration => !isOverridden(toleration)), ...DAEMON_TOLERATIONS]
   }
-  const missing = NODE_FAILURE_TOLERATIONS.filter(
-    added =>
-      !tolerations.some(({ key, effect }) => (!key || key === added.key) && (!effect || effect === added.effect)),
+  const missingTolerations = NODE_FAILURE_TOLERATIONS.filter(
+    defaultToleration =>
+      !tolerations.some(
+        ({ key, effect }) =>
+          (!key || key === defaultToleration.key) && (!effect || effect === defaultToleration.effect),
+      ),
   )
-  return [...tolerations, ...missing.map(toleration => ({ ...toleration, tolerationSeconds: defaultSeconds }))]
+  return [
+    ...tolerations,
+    ...missingTolerations.map(toleration => ({ ...toleration, tolerationSeconds: defaultSeconds })),
+  ]
 }

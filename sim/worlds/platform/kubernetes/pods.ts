@@ -4,7 +4,7 @@ import type { Kernel } from '../../../kernel/world.ts'
 import { Code } from '../events/index.ts'
 import type { PlatformState } from '../state.ts'
 import { RemovalCause } from '../enums.ts'
-import { ContainerStatus, findPodIndex, PendingReason } from './api-objects.ts'
+import { ContainerStatus, findPodIndex, isBound, PendingReason } from './api-objects.ts'
 import type { Pod } from './api-objects.ts'
 import { claimVolume } from './volumes.ts'
 import { enqueueAll, enqueuePod } from './work-queue.ts'
@@ -37,7 +37,7 @@ export function bindPod(state: PlatformState, pod: Pod, node: number): void {
 
 /** Sets deletionTimestamp. The pod stays Terminating until its kubelet confirms that the container has stopped. */
 export function deletePod(state: PlatformState, kernel: Kernel, pod: Pod): void {
-  if (pod.node < 0) return removePod(state, kernel, pod, RemovalCause.NeverPlaced)
+  if (!isBound(pod)) return removePod(state, kernel, pod, RemovalCause.NeverBound)
   pod.deletedAt = kernel.now
   pod.ready = false
   enqueuePod(state, kernel, pod)
@@ -45,7 +45,7 @@ export function deletePod(state: PlatformState, kernel: Kernel, pod: Pod): void 
 
 /** Removes the object without the kubelet's confirmation, so its container may still be running. */
 export function forceDeletePod(state: PlatformState, kernel: Kernel, pod: Pod, cause: number): void {
-  state.forceDeleted.add(state.podNames[pod.id])
+  state.forceDeletedPodNames.add(state.podNames[pod.id])
   removePod(state, kernel, pod, cause)
 }
 

@@ -10,12 +10,17 @@ import takeover from './fixtures/takeover.json' with { type: 'json' }
 import twoZones from './fixtures/two-zones.json' with { type: 'json' }
 import zoneWithoutWorker from './fixtures/zone-without-worker.json' with { type: 'json' }
 
-const LAST_LEASE = 30
-const MONITOR_PERIOD = 5
+const LAST_LEASE_SECONDS = 30
+const MONITOR_PERIOD_SECONDS = 5
 
-function expectTimes(events: readonly { at: number }[], recorded: readonly number[], tolerance = MONITOR_PERIOD) {
-  expect(events).toHaveLength(recorded.length)
-  for (const [i, { at }] of events.entries()) expect(Math.abs(at - LAST_LEASE - recorded[i])).toBeLessThan(tolerance)
+function expectTimes(
+  events: readonly { at: number }[],
+  recordedSeconds: readonly number[],
+  tolerance = MONITOR_PERIOD_SECONDS,
+) {
+  expect(events).toHaveLength(recordedSeconds.length)
+  for (const [i, { at }] of events.entries())
+    expect(Math.abs(at - LAST_LEASE_SECONDS - recordedSeconds[i])).toBeLessThan(tolerance)
 }
 
 describe('a two-zone cluster with 16 workloads loses zone A', () => {
@@ -30,8 +35,8 @@ describe('a two-zone cluster with 16 workloads loses zone A', () => {
 
   function playUntil(seconds: number) {
     const run = startRun(twoZones.description as PlatformDescription)
-    for (const [at, action] of actions) if (at <= seconds) expect(run.at(LAST_LEASE + at, action)).toBeNull()
-    run.at(LAST_LEASE + seconds)
+    for (const [at, action] of actions) if (at <= seconds) expect(run.at(LAST_LEASE_SECONDS + at, action)).toBeNull()
+    run.at(LAST_LEASE_SECONDS + seconds)
     return run
   }
 

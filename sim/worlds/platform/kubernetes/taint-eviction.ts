@@ -8,10 +8,10 @@ import { record } from '../../../kernel/trace.ts'
 import { schedule } from '../../../kernel/world.ts'
 import type { Kernel } from '../../../kernel/world.ts'
 import { Code } from '../events/index.ts'
-import { activeController } from '../reachability.ts'
+import { activeControllerManager } from '../reachability.ts'
 import { ScheduledKind } from '../state.ts'
 import type { PlatformState } from '../state.ts'
-import { groupPods } from './api-objects.ts'
+import { groupPods, isTerminating } from './api-objects.ts'
 import type { Pod } from './api-objects.ts'
 import { currentTaints } from './node-spec.ts'
 import { deletePod } from './pods.ts'
@@ -19,10 +19,10 @@ import { toleratedSeconds } from './selectors.ts'
 
 /** Starts, cancels and fires the eviction timers of the pods on these nodes. */
 export function syncEvictions(state: PlatformState, kernel: Kernel, nodes: readonly number[]): void {
-  if (activeController(state) === null) return
+  if (activeControllerManager(state) === null) return
   const deadlines = state.controllerManager.evictionDeadlines
   for (const [node, pods] of groupPods(state.objects, 'node', nodes)) {
-    const activePods = pods.filter(pod => pod.deletedAt < 0)
+    const activePods = pods.filter(pod => !isTerminating(pod))
     // Deleting a Node does not cancel the timers that are already running.
     if (state.objects.nodes[node].registered) updateDeadlines(state, kernel, node, activePods)
     for (const pod of activePods) if ((deadlines.get(pod.id) ?? Infinity) <= kernel.now) evict(state, kernel, pod)
@@ -48,7 +48,7 @@ function updateDeadlines(state: PlatformState, kernel: Kernel, node: number, pod
       newDelays.add(delay + offset)
     }
   }
-  for (const delay of newDelays) schedule(kernel, delay, ScheduledKind.Evict, NOBODY, node)
+  for (const delay of newDelays) schedule(kernel, delay, ScheduledKind.EvictPods, NOBODY, node)
 }
 
 function evict(state: PlatformState, kernel: Kernel, pod: Pod): void {

@@ -73,9 +73,9 @@ it('a new controller manager restarts the six-minute detach timer', () => {
   run.at(HOUR + 300, { type: 'lose-host', host: 'hB' })
   run.at(HOUR + 301, { type: 'restore-host', host: 'hB' })
   run.at(2 * HOUR)
-  const elected = Number(run.events('controller-elected').at(-1)?.at)
-  expect(elected).toBeGreaterThan(HOUR + 300)
-  expect(detachedAt(run)[0] - elected).toBeCloseTo(360, 0)
+  const electedAt = Number(run.events('controller-elected').at(-1)?.at)
+  expect(electedAt).toBeGreaterThan(HOUR + 300)
+  expect(detachedAt(run)[0] - electedAt).toBeCloseTo(360, 0)
 })
 
 describe('the out-of-service taint', () => {

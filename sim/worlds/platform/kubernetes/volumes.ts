@@ -1,10 +1,13 @@
-/** ReadWriteOnce volumes: provisioning, and the attach-detach controller (reconciler.go). */
+/**
+ * ReadWriteOnce volumes: provisioning, and the attach-detach controller (reconciler.go). A `zone` volume can be mounted
+ * on one site only, and a `single` volume on any. A node, site or time of -1 means none.
+ */
 import { NOBODY } from '../../../kernel/queue.ts'
 import { record } from '../../../kernel/trace.ts'
 import { schedule } from '../../../kernel/world.ts'
 import type { Kernel } from '../../../kernel/world.ts'
 import { Code } from '../events/index.ts'
-import { canReachApi, isRunning, siteOf } from '../reachability.ts'
+import { canReachApi, isRunning, siteOf, vmOfNode } from '../reachability.ts'
 import { ScheduledKind } from '../state.ts'
 import type { PlatformState, Volume } from '../state.ts'
 import type { Pod } from './api-objects.ts'
@@ -13,26 +16,27 @@ import { enqueueAll } from './work-queue.ts'
 /** How long an unused volume stays attached to an unreachable node, µs. */
 const FORCE_DETACH_DELAY = 360_000_000
 
-type Claimant = Pick<Pod, 'workload' | 'ordinal'>
+type VolumeUser = Pick<Pod, 'workload' | 'ordinal'>
 
 /** A StatefulSet has one claim per ordinal, which outlives its pod. Pods of any other kind share claim 0. */
-export const claimIndex = (state: PlatformState, { workload, ordinal }: Claimant) =>
+export const claimIndex = (state: PlatformState, { workload, ordinal }: VolumeUser) =>
   state.workloads[workload].kind === 'statefulset' ? ordinal : 0
 
-const claimKey = (state: PlatformState, pod: Claimant) => claimIndex(state, pod) * state.workloads.length + pod.workload
+const claimKey = (state: PlatformState, pod: VolumeUser) =>
+  claimIndex(state, pod) * state.workloads.length + pod.workload
 
-export const volumeOf = (state: PlatformState, pod: Claimant) => state.volumes.get(claimKey(state, pod))
+export const volumeOf = (state: PlatformState, pod: VolumeUser) => state.volumes.get(claimKey(state, pod))
 
 /** Called when a pod is bound. As with WaitForFirstConsumer, a missing volume is created on the site of its node. */
 export function claimVolume(state: PlatformState, pod: Pod): void {
   const { volume: type } = state.workloads[pod.workload]
-  const existing = volumeOf(state, pod)
-  if (existing?.attachedNode === pod.node) existing.releasedAt = -1
-  if (existing !== undefined || (type !== 'zone' && type !== 'single')) return
+  const existingVolume = volumeOf(state, pod)
+  if (existingVolume?.attachedNode === pod.node) existingVolume.releasedAt = -1
+  if (existingVolume !== undefined || (type !== 'zone' && type !== 'single')) return
   state.volumes.set(claimKey(state, pod), {
     workload: pod.workload,
     ordinal: claimIndex(state, pod),
-    site: type === 'zone' ? siteOf(state, state.vms[state.nodes[pod.node]]) : -1,
+    site: type === 'zone' ? siteOf(state, vmOfNode(state, pod.node)) : -1,
     attachedNode: -1,
     releasedAt: -1,
   })
@@ -45,11 +49,11 @@ export function claimVolume(state: PlatformState, pod: Pod): void {
  */
 export function syncAttachments(state: PlatformState, kernel: Kernel): void {
   const { pods, nodes } = state.objects
-  const inUse = new Set(
+  const volumesInUse = new Set(
     pods.filter(pod => volumeOf(state, pod)?.attachedNode === pod.node).map(pod => volumeOf(state, pod)),
   )
   for (const volume of state.volumes.values()) {
-    if (volume.attachedNode < 0 || inUse.has(volume)) {
+    if (volume.attachedNode < 0 || volumesInUse.has(volume)) {
       volume.releasedAt = -1
       continue
     }
@@ -58,14 +62,14 @@ export function syncAttachments(state: PlatformState, kernel: Kernel): void {
       detachVolume(state, kernel, volume, false)
     } else if (volume.releasedAt < 0) {
       volume.releasedAt = kernel.now
-      schedule(kernel, FORCE_DETACH_DELAY, ScheduledKind.Detach, NOBODY, null)
+      schedule(kernel, FORCE_DETACH_DELAY, ScheduledKind.ForceDetach, NOBODY, null)
     } else if (!(ready && registered) && kernel.now - volume.releasedAt >= FORCE_DETACH_DELAY) {
       detachVolume(state, kernel, volume, true)
     }
   }
 }
 
-export function detachVolume(state: PlatformState, kernel: Kernel, volume: Volume, forced: boolean): void {
+export function detachVolume(state: PlatformState, kernel: Kernel, volume: Volume, isForced: boolean): void {
   record(
     kernel.trace,
     kernel.now,
@@ -73,7 +77,7 @@ export function detachVolume(state: PlatformState, kernel: Kernel, volume: Volum
     volume.workload,
     volume.ordinal,
     volume.attachedNode,
-    Number(forced),
+    Number(isForced),
   )
   volume.attachedNode = -1
   volume.releasedAt = -1
@@ -82,7 +86,7 @@ export function detachVolume(state: PlatformState, kernel: Kernel, volume: Volum
 
 /** Whether the node's kubelet reports that no container mounts the volume. */
 function isUnmounted(state: PlatformState, volume: Volume): boolean {
-  const vm = state.vms[state.nodes[volume.attachedNode]]
+  const vm = vmOfNode(state, volume.attachedNode)
   if (!isRunning(vm) || !canReachApi(state, siteOf(state, vm))) return false
   return !vm.containers.some(container => volumeOf(state, container) === volume)
 }

@@ -11,19 +11,19 @@ import type { WorkQueue } from './controller-state.ts'
 const WATCH_DELAY = 100_000
 
 export function enqueueAll(state: PlatformState, kernel: Kernel): void {
-  openQueue(state, kernel).everything = true
+  getOrCreateQueue(state, kernel).isFullResync = true
 }
 
-/** Queues only the pod's workload and node, which keeps passes cheap in a large cluster. */
+/** Queues only the pod's workload and node (-1 if it has none), which keeps passes cheap in a large cluster. */
 export function enqueuePod(state: PlatformState, kernel: Kernel, pod: Pick<Pod, 'workload' | 'node'>): void {
-  const queue = openQueue(state, kernel)
+  const queue = getOrCreateQueue(state, kernel)
   queue.workloads.add(pod.workload)
   if (pod.node >= 0) queue.nodes.add(pod.node)
 }
 
-function openQueue(state: PlatformState, kernel: Kernel): WorkQueue {
+function getOrCreateQueue(state: PlatformState, kernel: Kernel): WorkQueue {
   if (state.workQueue === null) {
-    state.workQueue = { everything: false, workloads: new Set(), nodes: new Set() }
+    state.workQueue = { isFullResync: false, workloads: new Set(), nodes: new Set() }
     schedule(kernel, WATCH_DELAY, ScheduledKind.Reconcile, NOBODY, null)
   }
   return state.workQueue

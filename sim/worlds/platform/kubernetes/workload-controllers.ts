@@ -6,7 +6,7 @@ import { record } from '../../../kernel/trace.ts'
 import type { Kernel } from '../../../kernel/world.ts'
 import { Code } from '../events/index.ts'
 import type { PlatformState } from '../state.ts'
-import { groupPods } from './api-objects.ts'
+import { groupPods, isBound, isTerminating } from './api-objects.ts'
 import type { Pod } from './api-objects.ts'
 import { currentTaints } from './node-spec.ts'
 import { matchesNodeAffinity } from './pod-spec.ts'
@@ -38,22 +38,22 @@ export function daemonNodes({ objects, nodeSpecs, podSpecs }: PlatformState, wor
 function syncDeployment(state: PlatformState, kernel: Kernel, workload: number, pods: readonly Pod[]): void {
   const { replicas, generations } = state.objects
   const isOutdated = (pod: Pod) => pod.generation !== generations[workload]
-  const active = pods.filter(pod => pod.deletedAt < 0)
-  const outdated = active.filter(isOutdated)
-  const missing = replicas[workload] + (outdated.length > 0 ? 1 : 0) - active.length
-  if (missing > 0) {
+  const activePods = pods.filter(pod => !isTerminating(pod))
+  const outdatedPods = activePods.filter(isOutdated)
+  const missingCount = replicas[workload] + (outdatedPods.length > 0 ? 1 : 0) - activePods.length
+  if (missingCount > 0) {
     // Half of the missing pods per pass: like the real controller's batches, n pods take about log2(n) rounds.
-    for (let i = 0; i < missing / 2; i++) addPod(state, kernel, workload, 0)
-  } else if (missing < 0) {
-    deletePod(state, kernel, pickPodToDelete(active))
-  } else if (outdated.length > 0 && active.every(pod => pod.ready || isOutdated(pod))) {
-    deletePod(state, kernel, pickPodToDelete(outdated))
+    for (let i = 0; i < missingCount / 2; i++) addPod(state, kernel, workload, 0)
+  } else if (missingCount < 0) {
+    deletePod(state, kernel, pickPodToDelete(activePods))
+  } else if (outdatedPods.length > 0 && activePods.every(pod => pod.ready || isOutdated(pod))) {
+    deletePod(state, kernel, pickPodToDelete(outdatedPods))
   }
 }
 
 /** Unscheduled pods first, then unready ones, then the newest. */
 function pickPodToDelete(pods: readonly Pod[]): Pod {
-  const rank = (pod: Pod) => (pod.node < 0 ? 0 : pod.ready ? 2 : 1)
+  const rank = (pod: Pod) => (!isBound(pod) ? 0 : pod.ready ? 2 : 1)
   return pods.toSorted((a, b) => rank(a) - rank(b) || b.id - a.id)[0]
 }
 
@@ -67,22 +67,23 @@ function syncStatefulSet(state: PlatformState, kernel: Kernel, workload: number,
     if (pod === undefined) addPod(state, kernel, workload, ordinal)
     if (isOrdered && !pod?.ready) return
   }
-  const surplus = pods.filter(pod => pod.ordinal >= replicas).toSorted((a, b) => b.ordinal - a.ordinal)
-  for (const pod of isOrdered ? surplus.slice(0, 1) : surplus) if (pod.deletedAt < 0) deletePod(state, kernel, pod)
+  const surplusPods = pods.filter(pod => pod.ordinal >= replicas).toSorted((a, b) => b.ordinal - a.ordinal)
+  for (const pod of isOrdered ? surplusPods.slice(0, 1) : surplusPods)
+    if (!isTerminating(pod)) deletePod(state, kernel, pod)
 }
 
 function syncDaemonSet(state: PlatformState, kernel: Kernel, workload: number, pods: readonly Pod[]): void {
   const nodes = daemonNodes(state, workload)
-  const covered = new Set(pods.map(pod => pod.ordinal))
+  const nodesWithPod = new Set(pods.map(pod => pod.ordinal))
   state.objects.replicas[workload] = nodes.length
-  for (const node of nodes) if (!covered.has(node)) addPod(state, kernel, workload, node)
-  for (const pod of pods) if (pod.deletedAt < 0 && !mayKeepDaemonPod(state, pod)) deletePod(state, kernel, pod)
+  for (const node of nodes) if (!nodesWithPod.has(node)) addPod(state, kernel, workload, node)
+  for (const pod of pods) if (!isTerminating(pod) && !mayKeepDaemonPod(state, pod)) deletePod(state, kernel, pod)
 }
 
 /** A NoSchedule taint only prevents new pods. A pod bound to a deleted Node is left to the garbage collector. */
 function mayKeepDaemonPod({ objects, nodeSpecs, podSpecs }: PlatformState, pod: Pod): boolean {
   const [object, nodeSpec, spec] = [objects.nodes[pod.ordinal], nodeSpecs[pod.ordinal], podSpecs[pod.workload]]
-  if (!object.registered) return pod.node >= 0
+  if (!object.registered) return isBound(pod)
   return matchesNodeAffinity(spec, nodeSpec) && toleratedSeconds(currentTaints(nodeSpec, object), spec.tolerations) > 0
 }
 

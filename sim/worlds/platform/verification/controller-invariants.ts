@@ -17,7 +17,7 @@ const onePerOrdinal = defineInvariant('one-per-ordinal', () => state => {
     for (const { pod, workload } of vm.containers) {
       if (state.workloads[workload].kind !== 'statefulset') continue
       const name = state.podNames[pod]
-      if (running.has(name) && !state.forceDeleted.has(name)) return `two containers of ${name} run`
+      if (running.has(name) && !state.forceDeletedPodNames.has(name)) return `two containers of ${name} run`
       running.add(name)
     }
   }
@@ -92,9 +92,9 @@ const leaderWaitsForLease = defineInvariant('leader-waits-for-lease', () => {
     for (const [component, readElections] of readers.entries()) {
       const lease = state.leaderLeases[component]
       for (const { vm } of readElections(kernel)) {
-        const waited = kernel.now - Math.max(renewedAt[component], state.vms[vm].phaseStartedAt)
-        if (lease.renewedAt > 0 && waited < state.settings.leaderElectLeaseDuration)
-          return `${state.vms[vm].name} became leader after only ${waited / SECOND} s`
+        const waitDuration = kernel.now - Math.max(renewedAt[component], state.vms[vm].phaseStartedAt)
+        if (lease.renewedAt > 0 && waitDuration < state.settings.leaderElectLeaseDuration)
+          return `${state.vms[vm].name} became leader after only ${waitDuration / SECOND} s`
       }
       renewedAt[component] = lease.renewedAt
     }
@@ -112,10 +112,11 @@ const evictionNotEarly = defineInvariant('eviction-not-early', () => {
       const otherTaints = [...state.nodeSpecs[node].taints, OUT_OF_SERVICE_TAINT]
       if (otherTaints.some(taint => findToleration(tolerations, taint)?.tolerationSeconds)) continue
       const toleration = findToleration(tolerations, { ...UNREACHABLE_TAINT, effect: 'NoExecute' })
-      const tolerated = toleration ? (toleration.tolerationSeconds ?? Infinity) : 0
+      const toleratedSeconds = toleration ? (toleration.tolerationSeconds ?? Infinity) : 0
       const notReadyAt = state.objects.nodes[node].leaseRenewedAt + state.settings.nodeMonitorGracePeriod
-      const waited = (kernel.now - Math.max(notReadyAt, state.controllerManager.startedAt)) / SECOND
-      if (waited < tolerated) return `${state.podNames[pod]} tolerates ${tolerated} s but was evicted after ${waited} s`
+      const waitDuration = (kernel.now - Math.max(notReadyAt, state.controllerManager.startedAt)) / SECOND
+      if (waitDuration < toleratedSeconds)
+        return `${state.podNames[pod]} tolerates ${toleratedSeconds} s but was evicted after ${waitDuration} s`
     }
     return null
   }
@@ -128,13 +129,14 @@ const evictionRate = defineInvariant('eviction-rate', () => {
   return (state, kernel) => {
     for (const { node } of readTaints(kernel)) {
       const { zone } = state.nodeSpecs[node]
-      const last = lastTaints.get(zone)
+      const lastTaint = lastTaints.get(zone)
       const isSlowed = isLargeAndPartlyDown(state, zone)
       lastTaints.set(zone, { at: kernel.now, wasSlowed: isSlowed })
-      if (last === undefined || last.at < state.controllerManager.startedAt) continue
-      const minimum = last.wasSlowed && isSlowed ? 100 * SECOND : Math.floor(SECOND / state.settings.nodeEvictionRate)
-      if (kernel.now - last.at < minimum)
-        return `two nodes of one zone tainted within ${(kernel.now - last.at) / SECOND} s`
+      if (lastTaint === undefined || lastTaint.at < state.controllerManager.startedAt) continue
+      const minInterval =
+        lastTaint.wasSlowed && isSlowed ? 100 * SECOND : Math.floor(SECOND / state.settings.nodeEvictionRate)
+      if (kernel.now - lastTaint.at < minInterval)
+        return `two nodes of one zone tainted within ${(kernel.now - lastTaint.at) / SECOND} s`
     }
     return null
   }
@@ -159,11 +161,11 @@ const orphansQuarantined = defineInvariant('orphans-quarantined', () => {
     for (const { node } of readDeletions(kernel))
       for (const pod of state.objects.pods)
         if (pod.node === node && !orphanedAt.has(pod.id)) orphanedAt.set(pod.id, kernel.now)
-    const early = readRemovals(kernel).find(
+    const earlyRemoval = readRemovals(kernel).find(
       ({ pod, how: cause }) =>
         cause === RemovalCause.NodeDeleted && kernel.now - (orphanedAt.get(pod) ?? 0) < 40 * SECOND,
     )
-    return early ? `${state.podNames[early.pod]} was removed less than 40 s after its Node` : null
+    return earlyRemoval ? `${state.podNames[earlyRemoval.pod]} was removed less than 40 s after its Node` : null
   }
 })
 

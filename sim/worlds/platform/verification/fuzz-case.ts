@@ -45,10 +45,10 @@ function generatePlatform(random: Sampler, isLarge: boolean): PlatformDescriptio
   const pickHostOn = (site: string) => random.pick(hosts.filter(h => h.site === site)).name
   const controlPlaneCount = random.pick([1, 1, 2, 3, 3, 5])
   const workerCount = random.between(2, 8)
-  const disk = (): Disk => random.pick(['local', 'site', 'replicated', 'stretched'])
-  /** The witness's site cannot use the stretched storage. */
-  const diskOn = (site: string): Disk => {
-    const diskType = disk()
+  const randomDisk = (): Disk => random.pick(['local', 'site', 'replicated', 'stretched'])
+  /** Site C is the storage witness, and cannot use the stretched storage. */
+  const randomDiskForSite = (site: string): Disk => {
+    const diskType = randomDisk()
     return site === 'C' && diskType === 'stretched' ? 'site' : diskType
   }
   const vms: VmDescription[] = [
@@ -56,20 +56,20 @@ function generatePlatform(random: Sampler, isLarge: boolean): PlatformDescriptio
       name: `cp${i + 1}`,
       host: pickHostOn(sites[i % sites.length]),
       role: 'control-plane' as const,
-      disk: diskOn(sites[i % sites.length]),
+      disk: randomDiskForSite(sites[i % sites.length]),
       boot: random.between(20, 120) * SECOND,
     })),
     ...Array.from({ length: isLarge ? 52 : workerCount }, (_, i) => ({
       name: `n${i + 1}`,
       host: pickHostOn(random.pick(isLarge ? ['A', 'A', 'B'] : ['A', 'B'])),
       role: 'node' as const,
-      disk: random.chance(0.7) ? ('local' as const) : disk(),
+      disk: random.chance(0.7) ? ('local' as const) : randomDisk(),
     })),
     ...Array.from({ length: random.between(1, 2) }, (_, i) => ({
       name: `app${i + 1}`,
       host: pickHostOn(i === 0 ? 'A' : 'B'),
       role: 'app' as const,
-      disk: disk(),
+      disk: randomDisk(),
     })),
   ]
   const nodes = vms.filter(vm => vm.role === 'node').map(vm => vm.name)
@@ -104,14 +104,14 @@ function generatePlatform(random: Sampler, isLarge: boolean): PlatformDescriptio
 }
 
 function generateWorkloads(random: Sampler, nodes: readonly string[]): readonly WorkloadDescription[] {
-  const volume = () => random.pick(['none', 'zone', 'shared', 'single'] as const)
+  const randomVolume = () => random.pick(['none', 'zone', 'shared', 'single'] as const)
   const spread = random.pick([undefined, 'hard', 'honor', 'soft'] as const)
   return [
     { name: 'web', kind: 'deployment', replicas: random.between(1, 6), ...(spread ? { spread } : {}) },
-    { name: 'db', kind: 'statefulset', replicas: random.between(1, 3), volume: volume() },
+    { name: 'db', kind: 'statefulset', replicas: random.between(1, 3), volume: randomVolume() },
     { name: 'op', kind: 'deployment', replicas: 1 },
     { name: 'wiki', kind: 'deployment', replicas: 1, volume: random.pick(['zone', 'shared', 'single'] as const) },
-    { name: 'gpu', kind: 'deployment', replicas: 1, pinned: random.pick(nodes), on: [], volume: volume() },
+    { name: 'gpu', kind: 'deployment', replicas: 1, pinned: random.pick(nodes), on: [], volume: randomVolume() },
   ]
 }
 
@@ -124,7 +124,7 @@ function generateActions(
   const siteNames = sites.map(s => s.name)
   const nodes = vms.filter(vm => vm.role === 'node').map(vm => vm.name)
   const workload = () => random.pick(['web', 'db', 'op'])
-  const link = () => {
+  const randomLink = () => {
     const from = random.pick(siteNames)
     return { from, to: random.pick(siteNames.filter(n => n !== from)) }
   }
@@ -132,7 +132,7 @@ function generateActions(
     () => ({ type: random.pick(['lose-site', 'restore-site', 'restore-site']), site: random.pick(siteNames) }),
     () => ({ type: random.pick(['lose-host', 'restore-host', 'restore-host']), host: random.pick(hosts).name }),
     () => ({ type: random.pick(['isolate-host', 'isolate-host', 'rejoin-host']), host: random.pick(hosts).name }),
-    () => ({ type: random.pick(['cut', 'heal', 'heal']), ...link() }),
+    () => ({ type: random.pick(['cut', 'heal', 'heal']), ...randomLink() }),
     () => ({ type: random.pick(['fail-over', 'restore-backup']), vm: random.pick(vms).name }),
     () => ({ type: random.pick(['snapshot', 'revert-snapshot']), vm: random.pick(vms).name }),
     () => ({ type: 'crash-pod', pod: `${workload()}-${random.between(0, 6)}` }),
@@ -179,7 +179,7 @@ function generateDisasterRecovery(
   const recoveryWindow = until > RECOVERY_WINDOW ? RECOVERY_WINDOW : Math.floor(until / 2)
   const timeScale = recoveryWindow / RECOVERY_WINDOW
   const siteLostAt = random.between(1, until - recoveryWindow)
-  const starts = vms
+  const startActions = vms
     .filter(vm => vm.role !== 'node' && random.chance(0.7))
     .map((vm): TimedAction => ({
       at: siteLostAt + Math.ceil(random.between(1, 150) * SECOND * timeScale),
@@ -188,7 +188,11 @@ function generateDisasterRecovery(
   const snapshots = vms
     .filter(() => random.chance(0.3))
     .map((vm): TimedAction => ({ at: random.between(1, siteLostAt), action: { type: 'snapshot', vm: vm.name } }))
-  return [{ at: siteLostAt, action: { type: 'lose-site', site: random.pick(['A', 'B']) } }, ...starts, ...snapshots]
+  return [
+    { at: siteLostAt, action: { type: 'lose-site', site: random.pick(['A', 'B']) } },
+    ...startActions,
+    ...snapshots,
+  ]
 }
 
 function generateNodeDeletions(random: Sampler, { vms }: PlatformDescription, until: number): readonly TimedAction[] {

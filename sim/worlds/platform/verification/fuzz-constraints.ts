@@ -43,19 +43,19 @@ function constrainNode({ chance, pick }: Sampler, vm: VmDescription): VmDescript
 }
 
 function generateWorkload({ between, chance, pick }: Sampler, name: string): WorkloadDescription {
-  const term = () => ({
+  const randomTerm = () => ({
     topologyKey: pick([ZONE_LABEL, HOSTNAME_LABEL, 'rack']),
     labelSelector: { matchLabels: { app: chance(0.6) ? name : pick(['web', ...WORKLOAD_NAMES]) } },
   })
-  const spread = (): TopologySpreadConstraint => ({
-    ...term(),
+  const randomSpread = (): TopologySpreadConstraint => ({
+    ...randomTerm(),
     maxSkew: between(1, 2),
     minDomains: between(1, 3),
     whenUnsatisfiable: 'DoNotSchedule',
     nodeAffinityPolicy: pick(['Honor', 'Ignore']),
     nodeTaintsPolicy: pick(['Honor', 'Ignore']),
   })
-  const racks = (): NodeSelector => ({
+  const randomRackSelector = (): NodeSelector => ({
     nodeSelectorTerms: [
       { matchExpressions: [{ key: 'rack', operator: pick(['In', 'NotIn', 'Gt', 'Lt']), values: ['2'] }] },
     ],
@@ -68,13 +68,13 @@ function generateWorkload({ between, chance, pick }: Sampler, name: string): Wor
     ...(kind === 'statefulset' && { podManagementPolicy: pick(['OrderedReady', 'Parallel']) }),
     resources: { requests: { cpu: pick(['0', '100m', '700m']), memory: pick(['64Mi', '1Gi']) } },
     tolerations: TOLERATIONS.filter(() => chance(0.15)),
-    topologySpreadConstraints: Array.from({ length: pick([0, 0, 1, 2]) }, spread),
+    topologySpreadConstraints: Array.from({ length: pick([0, 0, 1, 2]) }, randomSpread),
     ...(chance(0.1) && { nodeSelector: { [ZONE_LABEL]: pick(['A', 'B']) } }),
-    ...(chance(0.15) && { persistentVolumes: [{ nodeAffinity: { required: racks() } }] }),
+    ...(chance(0.15) && { persistentVolumes: [{ nodeAffinity: { required: randomRackSelector() } }] }),
     affinity: {
-      ...(chance(0.2) && { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: racks() } }),
-      ...(chance(0.2) && { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term()] } }),
-      ...(chance(0.3) && { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term()] } }),
+      ...(chance(0.2) && { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: randomRackSelector() } }),
+      ...(chance(0.2) && { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [randomTerm()] } }),
+      ...(chance(0.3) && { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [randomTerm()] } }),
     },
   }
 }

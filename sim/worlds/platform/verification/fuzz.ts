@@ -46,12 +46,12 @@ function repairEverything({ state, kernel }: Engine<PlatformState>): void {
 /** After repair, all VMs must run, the API must be up, and every workload that can run must do so. */
 function checkRecovery({ state, kernel }: Engine<PlatformState>): FuzzFailure | null {
   const failure = (property: string, message: string): FuzzFailure => ({ at: kernel.now, property, sentence: message })
-  const down = state.vms.find(vm => vm.phase !== VmPhase.Running)
-  if (down) return failure('machines-return', `${down.name} does not run though everything has been repaired`)
+  const stoppedVm = state.vms.find(vm => vm.phase !== VmPhase.Running)
+  if (stoppedVm) return failure('machines-return', `${stoppedVm.name} does not run though everything has been repaired`)
   if (controlPlanesWithQuorum(state).length === 0)
     return failure('api-returns', 'no control plane has a majority though all run')
-  const unsettled = state.objects.pods.find(pod => !isSettled(state, pod))
-  if (unsettled) return failure('pods-settle', `${state.podNames[unsettled.id]} is neither gone nor ready`)
+  const unsettledPod = state.objects.pods.find(pod => !isSettled(state, pod))
+  if (unsettledPod) return failure('pods-settle', `${state.podNames[unsettledPod.id]} is neither gone nor ready`)
   for (const [workload, { name, kind }] of state.workloads.entries()) {
     const pods = state.objects.pods.filter(pod => pod.workload === workload)
     const desired = state.objects.replicas[workload]

@@ -57,9 +57,9 @@ export const mutants: readonly Mutant[] = [
     caughtBy: 'orphans-quarantined',
     seed: 2,
     replace: (actual: typeof podGc): Partial<typeof podGc> => ({
-      collectPods(state, kernel) {
+      collectGarbagePods(state, kernel) {
         for (const node of state.nodes.keys()) state.controllerManager.missingSince.set(node, 0)
-        actual.collectPods(state, kernel)
+        actual.collectGarbagePods(state, kernel)
       },
     }),
   },
@@ -121,7 +121,7 @@ export const mutants: readonly Mutant[] = [
     caughtBy: 'nothing-without-api',
     seed: 8,
     replace: (_: typeof rules): Partial<typeof rules> => ({
-      majority: members => Math.max(1, Math.floor(members / 2)),
+      majorityOf: members => Math.max(1, Math.floor(members / 2)),
     }),
   },
   {
@@ -259,7 +259,7 @@ export const mutants: readonly Mutant[] = [
     replace: (_: typeof services): Partial<typeof services> => ({
       findReadyContainer: (state, pod) => ({
         vm: state.vms[0],
-        container: { pod, workload: 0, ordinal: 0, ready: true, starts: 1 },
+        container: { pod, workload: 0, ordinal: 0, ready: true, startCount: 1 },
       }),
     }),
   },

@@ -4,7 +4,7 @@
  */
 import { findPod } from '../kubernetes/api-objects.ts'
 import type { Pod } from '../kubernetes/api-objects.ts'
-import { Component } from '../kubernetes/controller-state.ts'
+import { ElectedComponent } from '../kubernetes/controller-state.ts'
 import { currentTaints } from '../kubernetes/node-spec.ts'
 import { matchesNodeAffinity } from '../kubernetes/pod-spec.ts'
 import type { PodSpec, TopologyTerm } from '../kubernetes/pod-spec.ts'
@@ -49,11 +49,11 @@ const pendingFitsNowhere = defineInvariant('pending-fits-nowhere', () => {
   return state => {
     const becameIdle = wasBusy && state.workQueue === null
     wasBusy = state.workQueue !== null
-    if (!becameIdle || activeLeader(state, Component.Scheduler) === null) return null
-    const others = boundPods(state)
+    if (!becameIdle || activeLeader(state, ElectedComponent.Scheduler) === null) return null
+    const otherPods = boundPods(state)
     for (const pod of state.objects.pods.filter(({ node }) => node < 0)) {
-      const fitting = state.nodeSpecs.find((_, node) => findBrokenRule(state, pod, node, others) === undefined)
-      if (fitting) return `${state.podNames[pod.id]} is Pending although it fits ${fitting.name}`
+      const fittingNode = state.nodeSpecs.find((_, node) => findBrokenRule(state, pod, node, otherPods) === undefined)
+      if (fittingNode) return `${state.podNames[pod.id]} is Pending although it fits ${fittingNode.name}`
     }
     return null
   }
@@ -109,20 +109,21 @@ function reachesVolume({ state, pod, node }: Binding): boolean {
 
 function respectsSkew(binding: Binding, constraint: PodSpec['spread'][number]): boolean {
   const { state, pod, spec, others } = binding
-  const eligible = [...state.nodes.keys()].filter(
+  const eligibleNodes = [...state.nodes.keys()].filter(
     node =>
       state.objects.nodes[node].registered &&
       spec.spread.every(term => domainOf(state, node, term) !== undefined) &&
       (constraint.nodeAffinityPolicy === 'Ignore' || matchesNodeAffinity(spec, state.nodeSpecs[node])) &&
       (constraint.nodeTaintsPolicy !== 'Honor' || toleratesTaints({ ...binding, node })),
   )
-  if (!eligible.includes(binding.node)) return false
-  const counted = others.filter(
-    other => other.deletedAt < 0 && constraint.workloads.includes(other.workload) && eligible.includes(other.node),
+  if (!eligibleNodes.includes(binding.node)) return false
+  const countedPods = others.filter(
+    other => other.deletedAt < 0 && constraint.workloads.includes(other.workload) && eligibleNodes.includes(other.node),
   )
-  const countAround = (node: number) => counted.filter(other => shareDomain(state, node, other.node, constraint)).length
-  const domainCount = new Set(eligible.map(node => domainOf(state, node, constraint))).size
-  const minimum = domainCount < (constraint.minDomains ?? 1) ? 0 : Math.min(...eligible.map(countAround))
+  const countAround = (node: number) =>
+    countedPods.filter(other => shareDomain(state, node, other.node, constraint)).length
+  const domainCount = new Set(eligibleNodes.map(node => domainOf(state, node, constraint))).size
+  const minimum = domainCount < (constraint.minDomains ?? 1) ? 0 : Math.min(...eligibleNodes.map(countAround))
   return countAround(binding.node) + Number(constraint.workloads.includes(pod.workload)) - minimum <= constraint.maxSkew
 }
 

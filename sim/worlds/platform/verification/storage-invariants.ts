@@ -43,11 +43,11 @@ const rpoAsReplicated = defineInvariant('rpo-as-replicated', () => {
     for (const vm of state.vms) {
       const { site } = state.hosts[vm.host]
       disks[vm.index] = { data: vm.data, site: vm.phase === VmPhase.Running ? site : disks[vm.index].site }
-      const recorded = (copies[vm.index] ??= [])
+      const recordedCopies = (copies[vm.index] ??= [])
       for (const { kind, takenAt, data, objects } of vm.copies) {
-        if (recorded.some(copy => copy.takenAt === takenAt && copy.kind === kind)) continue
+        if (recordedCopies.some(copy => copy.takenAt === takenAt && copy.kind === kind)) continue
         if (data.writtenRequests > vm.data.writtenRequests) return `a copy of ${vm.name} holds more than the VM had`
-        recorded.push({ kind, takenAt, site, data, objects: objects === null ? null : JSON.stringify(objects) })
+        recordedCopies.push({ kind, takenAt, site, data, objects: objects === null ? null : JSON.stringify(objects) })
       }
     }
     return violation ?? null
@@ -89,7 +89,7 @@ const claimId = ({ workloads }: PlatformState, { workload, ordinal }: Claimant) 
   (workloads[workload].kind === 'statefulset' ? ordinal : 0) * workloads.length + workload
 
 /** A pod with a zonal volume is bound, and runs, only on the site where that volume was first used. */
-const boundZone = defineInvariant('bound-volume-bound-zone', () => {
+const volumeStaysInZone = defineInvariant('bound-volume-bound-zone', () => {
   const readBindings = createEventReader('pod-bound')
   const volumeSites = new Map<number, number>()
   return (state, kernel) => {
@@ -100,8 +100,9 @@ const boundZone = defineInvariant('bound-volume-bound-zone', () => {
       return volumeSites.get(claim) !== site
     }
     for (const { containers, host, name } of state.vms) {
-      const misplaced = containers.find(container => isOnWrongSite(container, host))
-      if (misplaced) return `${state.podNames[misplaced.pod]} runs on ${name}, outside the zone of its volume`
+      const misplacedContainer = containers.find(container => isOnWrongSite(container, host))
+      if (misplacedContainer)
+        return `${state.podNames[misplacedContainer.pod]} runs on ${name}, outside the zone of its volume`
     }
     for (const event of readBindings(kernel)) {
       const pod = findPod(state.objects, event.pod)
@@ -113,7 +114,7 @@ const boundZone = defineInvariant('bound-volume-bound-zone', () => {
 })
 
 /** A volume is force-detached only after no pod on its node has used it for six minutes (kubernetes#65392). */
-const volumeKept = defineInvariant('volume-kept', () => {
+const noEarlyForceDetach = defineInvariant('volume-kept', () => {
   const readDetachments = createEventReader('volume-detached')
   const lastUsedAt = new Map<number, number>()
   return (state, kernel) => {
@@ -132,17 +133,18 @@ const volumeKept = defineInvariant('volume-kept', () => {
 /** Stretched storage is used only on a site that reaches another, and never on both sides of a cut. */
 const stretchedNeedsTwo = defineInvariant('stretched-needs-two', () => state => {
   const { vms, hosts, sites, isSiteLost, linkCuts } = state
-  const connected = (a: number, b: number) => !isSiteLost[a] && !isSiteLost[b] && linkCuts[a * sites.length + b] === 0
+  const areConnected = (a: number, b: number) =>
+    !isSiteLost[a] && !isSiteLost[b] && linkCuts[a * sites.length + b] === 0
   const sitesInUse = new Set<number>()
   for (const vm of vms) {
     if (vm.disk !== 'stretched' || vm.phase !== VmPhase.Running) continue
     const { site } = hosts[vm.host]
     sitesInUse.add(site)
-    if (!sites.some((_, other) => other !== site && connected(site, other)))
+    if (!sites.some((_, other) => other !== site && areConnected(site, other)))
       return `${vm.name} runs on an isolated site`
   }
   const [a, b] = sitesInUse
-  return b !== undefined && !connected(a, b) ? 'stretched storage is used on both sides of a cut' : null
+  return b !== undefined && !areConnected(a, b) ? 'stretched storage is used on both sides of a cut' : null
 })
 
-export const storageInvariants = [rpoAsReplicated, boundZone, volumeKept, stretchedNeedsTwo]
+export const storageInvariants = [rpoAsReplicated, volumeStaysInZone, noEarlyForceDetach, stretchedNeedsTwo]

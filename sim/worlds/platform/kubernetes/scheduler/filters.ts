@@ -70,11 +70,12 @@ function filterByNodeAffinity(node: NodeInfo, spec: PodSpec): Rejection[] | null
 
 /** Reports every missing resource. A resource that the pod does not request is not checked. */
 function filterByResources({ requested, spec: { allocatable } }: NodeInfo, pod: PodSpec): Rejection[] | null {
-  const missing: Rejection[] = []
-  if (requested.pods + 1 > allocatable.pods) missing.push('pods')
-  if (pod.milliCpu > 0 && requested.milliCpu + pod.milliCpu > allocatable.milliCpu) missing.push('cpu')
-  if (pod.memoryBytes > 0 && requested.memoryBytes + pod.memoryBytes > allocatable.memoryBytes) missing.push('memory')
-  return missing.length > 0 ? missing : null
+  const missingResources: Rejection[] = []
+  if (requested.pods + 1 > allocatable.pods) missingResources.push('pods')
+  if (pod.milliCpu > 0 && requested.milliCpu + pod.milliCpu > allocatable.milliCpu) missingResources.push('cpu')
+  if (pod.memoryBytes > 0 && requested.memoryBytes + pod.memoryBytes > allocatable.memoryBytes)
+    missingResources.push('memory')
+  return missingResources.length > 0 ? missingResources : null
 }
 
 function filterByVolume(node: NodeInfo, { volumeSite, volumeAffinity }: PodToSchedule): Rejection[] | null {

@@ -7,24 +7,24 @@ import type { NodeInfo, Snapshot } from './snapshot.ts'
 type OccupiedDomains = readonly [topologyKey: string, values: ReadonlySet<string | undefined>]
 
 export function createPodAffinityFilter(snapshot: Snapshot, workload: number, spec: PodSpec): Filter {
-  const required = findOccupiedDomains(snapshot, spec.podAffinity)
-  const forbidden = findOccupiedDomains(snapshot, spec.podAntiAffinity)
+  const requiredDomains = findOccupiedDomains(snapshot, spec.podAffinity)
+  const forbiddenDomains = findOccupiedDomains(snapshot, spec.podAntiAffinity)
   const forbiddenByOthers = findOccupiedDomains(snapshot, spec.existingAntiAffinity)
   // Pods with an affinity to themselves could never start, so the first one may go to any domain.
   const isFirstOfGroup =
-    required.every(([, values]) => values.size === 0) &&
+    requiredDomains.every(([, values]) => values.size === 0) &&
     spec.podAffinity.every(term => term.workloads.includes(workload))
   return node => {
     const hasAffinity = isFirstOfGroup
-      ? required.every(([topologyKey]) => node.spec.labels.has(topologyKey))
-      : required.every(domains => contains(domains, node))
+      ? requiredDomains.every(([topologyKey]) => node.spec.labels.has(topologyKey))
+      : requiredDomains.every(domains => containsNode(domains, node))
     if (!hasAffinity) return ['pod-affinity']
-    if (forbidden.some(domains => contains(domains, node))) return ['pod-anti-affinity']
-    return forbiddenByOthers.some(domains => contains(domains, node)) ? ['existing-anti-affinity'] : null
+    if (forbiddenDomains.some(domains => containsNode(domains, node))) return ['pod-anti-affinity']
+    return forbiddenByOthers.some(domains => containsNode(domains, node)) ? ['existing-anti-affinity'] : null
   }
 }
 
-const contains = ([topologyKey, values]: OccupiedDomains, node: NodeInfo) =>
+const containsNode = ([topologyKey, values]: OccupiedDomains, node: NodeInfo) =>
   values.has(node.spec.labels.get(topologyKey))
 
 function findOccupiedDomains(snapshot: Snapshot, terms: readonly TopologyTerm[]): OccupiedDomains[] {

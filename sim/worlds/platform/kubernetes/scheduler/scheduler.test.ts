@@ -67,7 +67,7 @@ describe('node filters', () => {
 
 describe('topology spread', () => {
   const nodeSelector = { [ZONE_LABEL]: 'A' }
-  it.each<[Partial<TopologySpreadConstraint>, Overrides, number]>([
+  it.each<[constraint: Partial<TopologySpreadConstraint>, fields: Overrides, runningPods: number]>([
     [{}, {}, 2],
     [{ maxSkew: 2 }, {}, 4],
     [{ nodeTaintsPolicy: 'Honor' }, {}, 6],

@@ -6,7 +6,7 @@ import type { Kernel } from '../../../../kernel/world.ts'
 import { Code } from '../../events/index.ts'
 import { ScheduledKind } from '../../state.ts'
 import type { PlatformState } from '../../state.ts'
-import { PendingReason } from '../api-objects.ts'
+import { isBound, PendingReason } from '../api-objects.ts'
 import type { Pod } from '../api-objects.ts'
 import { OUT_OF_SERVICE_TAINT, UNREACHABLE_TAINT } from '../node-spec.ts'
 import type { TopologyTerm } from '../pod-spec.ts'
@@ -24,29 +24,29 @@ import type { Snapshot } from './snapshot.ts'
 /** Tries the Pending pods that a change in these workloads may have unblocked. */
 export function schedulePods(state: PlatformState, kernel: Kernel, changedWorkloads: ReadonlySet<number>): void {
   const hasChanged = (term: TopologyTerm) => term.workloads.some(workload => changedWorkloads.has(workload))
-  const pending = state.objects.pods.filter(({ node, workload }) => {
+  const pendingPods = state.objects.pods.filter(({ node, workload }) => {
     if (node >= 0) return false
     const { spread, podAffinity } = state.podSpecs[workload]
     return changedWorkloads.has(workload) || spread.some(hasChanged) || podAffinity.some(hasChanged)
   })
-  if (pending.length === 0) return
+  if (pendingPods.length === 0) return
   const snapshot = createSnapshot(state)
   // Identical pods fail identically until some pod is bound.
   const failures = new Map<string, RejectionCounts>()
-  for (const pod of pending) {
-    const identity = `${pod.workload}/${pod.ordinal}`
-    const rejections = failures.get(identity) ?? tryToBind(state, snapshot, pod)
+  for (const pod of pendingPods) {
+    const podKey = `${pod.workload}/${pod.ordinal}`
+    const rejections = failures.get(podKey) ?? tryToBind(state, snapshot, pod)
     if (rejections === null) {
       failures.clear()
       record(kernel.trace, kernel.now, Code.PodBound, pod.id, pod.workload, pod.node)
       enqueuePod(state, kernel, pod)
     } else {
-      failures.set(identity, rejections)
+      failures.set(podKey, rejections)
       reportUnschedulable(state, kernel, pod, rejections, snapshot.nodes.length)
     }
   }
   // A binding can change why other pods are Pending, but the scheduler only notices when it retries them on a timer.
-  if (pending.some(pod => pod.node >= 0) && state.objects.pods.some(pod => pod.node < 0))
+  if (pendingPods.some(isBound) && state.objects.pods.some(pod => !isBound(pod)))
     schedule(kernel, state.settings.pendingPodRetryDelay, ScheduledKind.RetryPendingPods, NOBODY, null)
 }
 
@@ -55,8 +55,10 @@ export function tryToBind(state: PlatformState, snapshot: Snapshot, pod: Pod): R
   const candidate = toPodToSchedule(state, pod)
   const { feasible, rejections } = filterNodes(snapshot, candidate)
   if (feasible.length === 0) return rejections
-  const preferred = state.workloads[pod.workload].prefer?.[state.bindingCounts[pod.workload]]
-  const node = feasible.find(({ spec }) => spec.name === preferred) ?? pickBestNode(snapshot, candidate, feasible)
+  // `prefer` replays a real scheduler's choices: it gives the node of each successive binding.
+  const preferredNodeName = state.workloads[pod.workload].prefer?.[state.bindingCounts[pod.workload]]
+  const node =
+    feasible.find(({ spec }) => spec.name === preferredNodeName) ?? pickBestNode(snapshot, candidate, feasible)
   bindPod(state, pod, node.index)
   snapshot.add(pod)
   return null
@@ -83,8 +85,9 @@ function reportUnschedulable(
   const message = formatFitError(rejections, nodeCount, state.settings.minor)
   if (message === pod.schedulingError) return
   pod.schedulingError = message
-  pod.pendingReason = mainReason(state, pod, rejections)
-  const itemized: Rejection[] = [
+  pod.pendingReason = mainPendingReason(state, pod, rejections)
+  // The 'pod-pending' event counts the nodes rejected for each of these reasons, then all others together.
+  const itemizedRejections: Rejection[] = [
     UNREACHABLE_TAINT,
     OUT_OF_SERVICE_TAINT,
     'node-affinity',
@@ -92,7 +95,7 @@ function reportUnschedulable(
     'spread-label',
     'spread',
   ]
-  const counts = itemized.map(rejection => rejections.get(rejection) ?? 0)
+  const counts = itemizedRejections.map(rejection => rejections.get(rejection) ?? 0)
   const [unreachable, outOfService, affinity, volume, label, spread] = counts
   const other = counts.reduce((rest, count) => rest - count, nodeCount)
   recordLong(
@@ -112,15 +115,15 @@ function reportUnschedulable(
   )
 }
 
-/** The one reason shown to the audience: what stopped the nodes that came closest to fitting. */
-function mainReason(state: PlatformState, pod: Pod, rejections: RejectionCounts): number {
-  const has = (...reasons: Rejection[]) => reasons.some(reason => rejections.has(reason))
-  if (has('pod-anti-affinity', 'existing-anti-affinity')) return PendingReason.PodAntiAffinity
-  if (has('pod-affinity')) return PendingReason.PodAffinity
-  if (has('spread')) return PendingReason.Spread
-  if (has('spread-label')) return PendingReason.NoLabel
-  if (has('volume')) return PendingReason.VolumeZone
-  if (has('cpu', 'memory', 'pods')) return PendingReason.Resources
+/** The one reason that the UI shows: what stopped the nodes that came closest to fitting. */
+function mainPendingReason(state: PlatformState, pod: Pod, rejections: RejectionCounts): number {
+  const wasRejectedFor = (...reasons: Rejection[]) => reasons.some(reason => rejections.has(reason))
+  if (wasRejectedFor('pod-anti-affinity', 'existing-anti-affinity')) return PendingReason.PodAntiAffinity
+  if (wasRejectedFor('pod-affinity')) return PendingReason.PodAffinity
+  if (wasRejectedFor('spread')) return PendingReason.Spread
+  if (wasRejectedFor('spread-label')) return PendingReason.NoLabel
+  if (wasRejectedFor('volume')) return PendingReason.VolumeZone
+  if (wasRejectedFor('cpu', 'memory', 'pods')) return PendingReason.Resources
   if (state.workloads[pod.workload].pinned !== undefined) return PendingReason.Hardware
-  return has('node-affinity') ? PendingReason.NodeAffinity : PendingReason.NoNode
+  return wasRejectedFor('node-affinity') ? PendingReason.NodeAffinity : PendingReason.NoNode
 }

@@ -1,6 +1,7 @@
 /** The scheduler's view of the cluster during one pass: built once, then updated as pods are bound. */
 import { siteOf } from '../../reachability.ts'
 import type { PlatformState } from '../../state.ts'
+import { isBound, isTerminating } from '../api-objects.ts'
 import type { Pod } from '../api-objects.ts'
 import type { Taint } from '../api-types.ts'
 import { currentTaints } from '../node-spec.ts'
@@ -35,39 +36,39 @@ export interface Snapshot {
 }
 
 export function createSnapshot(state: PlatformState): Snapshot {
-  const byIndex = state.nodeSpecs.map((_, index) => createNodeInfo(state, index))
+  const nodesByIndex = state.nodeSpecs.map((_, index) => createNodeInfo(state, index))
   const podsByWorkload = state.workloads.map((): Pod[] => [])
   // Filled on demand, because a pass looks at few workloads.
   const placements = new Map<number, Map<number, Placement>>()
 
-  function count(byNode: Map<number, Placement> | undefined, pod: Pod): void {
-    const node = byIndex[pod.node]
+  function countPlacement(byNode: Map<number, Placement> | undefined, pod: Pod): void {
+    const node = nodesByIndex[pod.node]
     if (byNode === undefined || node === null) return
     const placement = byNode.get(pod.node) ?? { node, activePods: 0 }
-    if (pod.deletedAt < 0) placement.activePods++
+    if (!isTerminating(pod)) placement.activePods++
     byNode.set(pod.node, placement)
   }
 
   function add(pod: Pod): void {
-    const node = byIndex[pod.node]
+    const node = nodesByIndex[pod.node]
     if (node === null) return
-    reserve(node, pod, state.podSpecs[pod.workload])
+    reserveResources(node, pod, state.podSpecs[pod.workload])
     podsByWorkload[pod.workload].push(pod)
-    count(placements.get(pod.workload), pod)
+    countPlacement(placements.get(pod.workload), pod)
   }
 
   function placementsOf(workload: number): Iterable<Placement> {
     let byNode = placements.get(workload)
     if (byNode === undefined) {
       byNode = new Map()
-      for (const pod of podsByWorkload[workload]) count(byNode, pod)
+      for (const pod of podsByWorkload[workload]) countPlacement(byNode, pod)
       placements.set(workload, byNode)
     }
     return byNode.values()
   }
 
-  for (const pod of state.objects.pods) if (pod.node >= 0) add(pod)
-  return { nodes: byIndex.filter(node => node !== null), placementsOf, add }
+  for (const pod of state.objects.pods) if (isBound(pod)) add(pod)
+  return { nodes: nodesByIndex.filter(node => node !== null), placementsOf, add }
 }
 
 function createNodeInfo(state: PlatformState, index: number): NodeInfo | null {
@@ -83,9 +84,9 @@ function createNodeInfo(state: PlatformState, index: number): NodeInfo | null {
   }
 }
 
-function reserve(node: NodeInfo, pod: Pod, spec: PodSpec): void {
+function reserveResources(node: NodeInfo, pod: Pod, spec: PodSpec): void {
   node.requested.milliCpu += spec.milliCpu
   node.requested.memoryBytes += spec.memoryBytes
   node.requested.pods++
-  if (pod.deletedAt < 0) node.activePods++
+  if (!isTerminating(pod)) node.activePods++
 }
