@@ -13,23 +13,23 @@ const { view, at } = defineProps<{ view: FleetView; at: number }>()
 const rows = computed(() => {
   const { data } = view
   // Times are negative until known. During an outage, show the time elapsed so far.
-  const since =
+  const rtoText =
     data.lostAt >= 0 && data.rto < 0 ? `${spanText(at - data.lostAt)}…` : data.rto >= 0 ? spanText(data.rto) : '–'
   return [
     ['Primaire', data.primaries.join(' et ') || 'aucun'],
     ['Écritures confirmées', String(data.acked)],
-    ['Retour (RTO)', since],
+    ['Retour (RTO)', rtoText],
     ['Pas copié (RPO)', data.rpo < 0 ? '–' : spanText(data.rpo)],
     ['Puis perdues', String(data.lostWrites)],
     ['Bascule par', failoverText(view)],
   ]
 })
-const split = computed(() => view.data.primaries.length > 1)
+const isSplitBrain = computed(() => view.data.primaries.length > 1)
 </script>
 
 <template>
   <Panel title="Service et données">
-    <p v-if="split" class="split" role="status">Deux primaires : un split brain.</p>
+    <p v-if="isSplitBrain" class="split" role="status">Deux primaires : un split brain.</p>
     <dl tabindex="0" aria-label="Ce que donne la simulation">
       <div v-for="[name, value] in rows" :key="name">
         <dt>{{ name }}</dt>

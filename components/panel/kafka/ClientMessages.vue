@@ -1,10 +1,10 @@
 <script setup lang="ts">
-/** A Kafka producer's latest messages with their outcomes, or a consumer's read status. */
+/** A Kafka producer's latest messages with their outcomes (`fate`), or a consumer's read status. */
 import type { ClientView } from '../../../sim/worlds/kafka/view.ts'
 import { countsText, DELIVERY_LABELS, readText } from '../../scene/kafka/labels.ts'
 
 defineProps<{ client: ClientView }>()
-const LAST = 12
+const MAX_MESSAGES = 12
 </script>
 
 <template>
@@ -16,9 +16,9 @@ const LAST = 12
       {{ readText(client) }}<span v-if="client.error" class="bad" lang="en"> {{ client.error }}</span>
     </p>
     <template v-else>
-      <p>{{ countsText(client, 7) || 'rien envoyé' }}</p>
+      <p>{{ countsText(client, Infinity) || 'rien envoyé' }}</p>
       <ol>
-        <li v-for="m in client.sent.slice(-LAST).reverse()" :key="m.number">
+        <li v-for="m in client.sent.slice(-MAX_MESSAGES).reverse()" :key="m.number">
           <b>{{ m.number }}</b>
           <span :class="{ bad: m.fate === 'lost' || m.fate === 'refused' }">{{ DELIVERY_LABELS[m.fate].one }}</span>
           <span v-if="m.error" class="error" lang="en">{{ m.error }}</span>

@@ -18,7 +18,7 @@ const sources = [...new Set(versions.map(v => v.source))].join(', ')
           <i class="kraft" :class="v.kraft" aria-hidden="true" />
           <span
             >{{ v.title }}<template v-if="v.date">, {{ v.date }}</template
-            ><span v-if="v.gone" class="gone"> : {{ v.gone }}</span
+            ><span v-if="v.restriction" class="gone"> : {{ v.restriction }}</span
             ><span v-if="v.detail" class="detail">{{ v.detail }}</span></span
           >
         </li>

@@ -7,14 +7,13 @@ export interface Version {
   /** The main change. Must fit on one line of a slide's panel. */
   readonly title: string
   readonly detail?: string
-  /** A restriction introduced by this version. */
-  readonly gone?: string
+  readonly restriction?: string
   readonly zookeeper: 'on' | 'deprecated' | 'off'
   readonly kraft: 'early' | 'ready'
   readonly source: string
 }
 
-const UPGRADE = 'kafka.apache.org, upgrade'
+const UPGRADE_GUIDE = 'kafka.apache.org, upgrade'
 
 export const versions: readonly Version[] = [
   {
@@ -23,9 +22,9 @@ export const versions: readonly Version[] = [
     detail: 'Les métadonnées sans ZooKeeper (KIP-500).',
     zookeeper: 'on',
     kraft: 'early',
-    source: UPGRADE,
+    source: UPGRADE_GUIDE,
   },
-  { version: '3.0', title: 'préversion', zookeeper: 'on', kraft: 'early', source: UPGRADE },
+  { version: '3.0', title: 'préversion', zookeeper: 'on', kraft: 'early', source: UPGRADE_GUIDE },
   {
     version: '3.3',
     title: 'KRaft en production',
@@ -34,14 +33,14 @@ export const versions: readonly Version[] = [
     kraft: 'ready',
     source: 'KIP-833',
   },
-  { version: '3.5', title: 'ZooKeeper déprécié', zookeeper: 'deprecated', kraft: 'ready', source: UPGRADE },
+  { version: '3.5', title: 'ZooKeeper déprécié', zookeeper: 'deprecated', kraft: 'ready', source: UPGRADE_GUIDE },
   {
     version: '3.6',
     title: 'migration prête',
     detail: 'Un cluster peut passer de l’un à l’autre.',
     zookeeper: 'deprecated',
     kraft: 'ready',
-    source: UPGRADE,
+    source: UPGRADE_GUIDE,
   },
   {
     version: '3.9',
@@ -49,16 +48,16 @@ export const versions: readonly Version[] = [
     detail: 'Dernière avec ZooKeeper : on monte en 3.9 d’abord.',
     zookeeper: 'deprecated',
     kraft: 'ready',
-    source: UPGRADE,
+    source: UPGRADE_GUIDE,
   },
   {
     version: '4.0',
     title: 'sans ZooKeeper',
-    gone: 'on n’y monte qu’en KRaft',
+    restriction: 'on n’y monte qu’en KRaft',
     detail: 'Et depuis 3.3 au moins.',
     zookeeper: 'off',
     kraft: 'ready',
-    source: `${UPGRADE} (4.0)`,
+    source: `${UPGRADE_GUIDE} (4.0)`,
   },
   {
     version: '4.4',

@@ -41,7 +41,7 @@ const headings = stable(() => sites.value.map(siteHeading))
 const clusters = stableItems(() => fleet.clusters)
 const links = stableItems(() => fleet.links)
 const routes = stable(() => (portrait ? [] : fleet.users.map(({ name, to }) => routeBetween(layout.value, name, to))))
-const flights = computed(() =>
+const messagesInFlight = computed(() =>
   // Messages would hide the labels while paused on a caption, which is when `focus` is set. In portrait, users'
   // requests would cross other sites.
   (focus && !detail ? [] : view.messages)
@@ -87,6 +87,6 @@ const open = createMenuOpener<FleetTarget>(emit, layout)
       @open="open({ kind: 'users', name: users.name }, centreOf(layout.users[users.name]))"
     />
     <KitText v-if="lossText(fleet)" class="loss" :text="lossText(fleet)" v-bind="layout.loss" tone="bad" />
-    <KitMessage v-for="{ key, ...flight } in flights" :key="key" v-bind="flight" />
+    <KitMessage v-for="{ key, ...flight } in messagesInFlight" :key="key" v-bind="flight" />
   </SceneFrame>
 </template>

@@ -10,12 +10,15 @@ import KitChip from '../kit/KitChip.vue'
 import KitText from '../kit/KitText.vue'
 import { centreOf, linkName } from '../kit/layout.ts'
 import { stable } from '../stable.ts'
-import { rowsOf } from './layout.ts'
+import { ROW, rowsOf } from './layout.ts'
 import type { FleetLayout } from './layout.ts'
 
 const { view, layout } = defineProps<{ view: FleetView; layout: FleetLayout }>()
 
-const delivery = computed(() => ({ x: layout.width / 2, y: centreOf(rowsOf(layout.sites[view.sites[0].name])[1]).y }))
+const spinnakerPosition = computed(() => ({
+  x: layout.width / 2,
+  y: centreOf(rowsOf(layout.sites[view.sites[0].name])[ROW.app]).y,
+}))
 // `stable` is a `computed` that changes only when its content does.
 const sides = stable(() =>
   view.sites.slice(0, 2).map(site => {
@@ -24,21 +27,21 @@ const sides = stable(() =>
     const { points, middle } = layout.links[name]
     const registered = view.clusters.some(cluster => cluster.name === site.cluster && cluster.registered)
     const cut = view.links.some(link => link.cut && linkName(link) === name)
-    return { points, middle, up: site.up, pulls: registered && site.decides && hub.hub?.up && !cut }
+    return { points, middle, up: site.up, isPulling: registered && site.decides && hub.hub?.up && !cut }
   }),
 )
 </script>
 
 <template>
   <g pointer-events="none">
-    <template v-for="({ points, middle, up, pulls }, i) in sides" :key="i">
-      <g v-if="pulls" class="pull">
+    <template v-for="({ points, middle, up, isPulling }, i) in sides" :key="i">
+      <g v-if="isPulling" class="pull">
         <KitArrow :points="points" tone="vote" />
         <KitText text="pull" :x="middle.x" :y="middle.y + 30" tone="vote" />
       </g>
-      <KitArrow v-if="up" :points="[delivery, { x: points[0].x, y: delivery.y }]" />
+      <KitArrow v-if="up" :points="[spinnakerPosition, { x: points[0].x, y: spinnakerPosition.y }]" />
     </template>
-    <KitChip text="Spinnaker déploie" v-bind="delivery" tone="ink" hollow round />
-    <KitText text="Submariner relie" :x="delivery.x" :y="delivery.y + 128" :size="26" />
+    <KitChip text="Spinnaker déploie" v-bind="spinnakerPosition" tone="ink" hollow round />
+    <KitText text="Submariner relie" :x="spinnakerPosition.x" :y="spinnakerPosition.y + 128" :size="26" />
   </g>
 </template>

@@ -13,11 +13,11 @@ export function variantsOf(
   if (clusters.length === 0) return edgeVariants(description)
   const parts = clusters.flatMap(c => c.parts)
   const hasClusterPerSite = clusters.length > 1
-  const [first] = parts
+  const [firstPart] = parts
   const variant: FleetDescription = hasClusterPerSite
     ? {
         ...description,
-        clusters: [{ name: 'étiré', parts: parts.map(p => ({ ...p, voters: p === first ? 2 : 1 })) }],
+        clusters: [{ name: 'étiré', parts: parts.map(p => ({ ...p, voters: p === firstPart ? 2 : 1 })) }],
         hub: description.hub && { ...description.hub, manages: ['étiré'] },
         data: { ...data, mode: 'sync', failover: 'operator' },
       }
@@ -45,7 +45,7 @@ export function variantsOf(
   ]
 }
 
-const TITLES = {
+const EDGE_VARIANT_TITLES = {
   probe: 'Qui se sondent seulement',
   fencing: 'Qui s’éteignent l’un l’autre',
   arbiter: 'Avec un arbitre',
@@ -63,7 +63,7 @@ function edgeVariants(
       const arbiter = failover === 'arbiter' ? { arbiter: 'arbitre' } : {}
       return {
         id: failover,
-        title: TITLES[failover],
+        title: EDGE_VARIANT_TITLES[failover],
         description: {
           ...description,
           sites: failover === 'arbiter' ? [...machines, { name: 'arbitre' }] : machines,

@@ -1,6 +1,6 @@
 /**
- * Tests the fleet's menus and descriptions, at each cue and at times in between. A fleet is a set of Kubernetes
- * clusters with a management hub, or of edge machines.
+ * Tests the fleet's menus and descriptions, at each captioned time (cue) and at times in between. A fleet is a set of
+ * Kubernetes clusters with a management hub, or of edge machines.
  */
 import { describe, expect, it } from 'vitest'
 import { scenarios } from '../../../sim/catalogue/fleet/index.ts'
@@ -10,7 +10,7 @@ import type { FleetView } from '../../../sim/worlds/fleet/view.ts'
 import { frameAt, openRun, playStory, refusalOf } from '../../../sim/run/run.ts'
 import { menuItemsFor, targetsOf, titleOf } from './menu-items.ts'
 import { variantsOf } from './comparison.ts'
-import { fleetWords } from './labels.ts'
+import { describeScene } from './labels.ts'
 
 describe.each(scenarios)('$id', scenario => {
   const run = openRun(fleet, scenario)
@@ -26,19 +26,19 @@ describe.each(scenarios)('$id', scenario => {
       frameAt(run, at)
       for (const target of targetsOf(view)) {
         expect(titleOf(target)).not.toContain('undefined')
-        const choices = menuItemsFor(view, target)
-        expect(new Set(choices.map(c => c.label)).size).toBe(choices.length)
-        for (const choice of choices)
-          if ('action' in choice) expect(refusalOf(run, at, choice.action), `${at}: ${choice.label}`).toBeNull()
+        const items = menuItemsFor(view, target)
+        expect(new Set(items.map(c => c.label)).size).toBe(items.length)
+        for (const item of items)
+          if ('action' in item) expect(refusalOf(run, at, item.action), `${at}: ${item.label}`).toBeNull()
       }
     }
   })
 
   it('has a complete screen reader description', () => {
     for (const { view } of frames) {
-      const { lead, tables, lists } = fleetWords(view)
-      const all = [lead, ...tables.flatMap(t => t.rows.flat()), ...lists.flatMap(l => l.items)].join(' ')
-      expect(all).not.toMatch(/undefined|NaN/)
+      const { lead, tables, lists } = describeScene(view)
+      const fullText = [lead, ...tables.flatMap(t => t.rows.flat()), ...lists.flatMap(l => l.items)].join(' ')
+      expect(fullText).not.toMatch(/undefined|NaN/)
       for (const table of tables) for (const row of table.rows) expect(row).toHaveLength(table.headings.length)
       expect(tables[0].rows.map(r => r[0])).toEqual(view.sites.map(s => s.name))
     }

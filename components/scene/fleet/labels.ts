@@ -7,7 +7,7 @@ import type {
   ClusterView,
   FleetView,
   FlightView,
-  HolderView,
+  DatabaseNodeView,
   SiteView,
   UsersView,
 } from '../../../sim/worlds/fleet/view.ts'
@@ -24,7 +24,7 @@ function clusterText({ up, cluster, decides }: SiteView, { restored }: ClusterVi
 }
 
 /** A database instance's status. A `silent` primary rejects writes; a replica that `doubts` has lost its primary. */
-export function holderText({ role, seq, behind, silent, doubts }: HolderView, up: boolean): string {
+export function databaseStatusText({ role, seq, behind, silent, doubts }: DatabaseNodeView, up: boolean): string {
   if (!up) return role === 'arbiter' ? 'voix perdue' : 'base hors d’atteinte'
   if (role === 'arbiter') return '3ᵉ voix, sans données'
   if (role === 'primary') return silent ? `primaire muet, n° ${seq}` : `primaire, n° ${seq}`
@@ -32,7 +32,7 @@ export function holderText({ role, seq, behind, silent, doubts }: HolderView, up
   return behind > 0 ? `copie, n° ${seq} (−${behind})` : `copie, n° ${seq}`
 }
 
-export function holderRole({ role, silent }: HolderView, up: boolean): string {
+export function databaseRoleText({ role, silent }: DatabaseNodeView, up: boolean): string {
   if (!up) return 'injoignable'
   if (role === 'primary') return silent ? 'primaire muet' : 'primaire'
   return role === 'arbiter' ? '3ᵉ voix' : 'copie'
@@ -69,25 +69,25 @@ const MESSAGE_LABELS: Partial<Readonly<Record<FlightView['parcel'], string>>> = 
 export const messageKindLabel = ({ parcel }: FlightView) => MESSAGE_LABELS[parcel] ?? ''
 
 export function usersText({ served, failed, downSince }: UsersView, at: number): readonly [string, string] {
-  const first =
+  const totals =
     failed === 0
       ? plural(served, 'servie', 'servies')
       : `${plural(served, 'servie', 'servies')}, ${plural(failed, 'échec', 'échecs')}`
-  return [first, downSince >= 0 ? `✕ écritures : ${spanText(Math.max(0, at - downSince))}` : '✓ écritures servies']
+  return [totals, downSince >= 0 ? `✕ écritures : ${spanText(Math.max(0, at - downSince))}` : '✓ écritures servies']
 }
 
-const FAILOVERS = {
+const FAILOVER_LABELS = {
   person: 'une personne',
   operator: 'l’opérateur du cluster',
   probe: 'la copie, sur un silence',
   fencing: 'la copie, l’autre éteint',
   arbiter: 'la copie et l’arbitre',
 } as const
-export const failoverText = ({ data }: FleetView) => FAILOVERS[data.failover]
+export const failoverText = ({ data }: FleetView) => FAILOVER_LABELS[data.failover]
 
-export function fleetWords(view: FleetView): SceneText {
+export function describeScene(view: FleetView): SceneText {
   const { sites, clusters, users, links, messages, data } = view
-  const labelled = messages.filter(m => messageKindLabel(m) !== '')
+  const labelledMessages = messages.filter(m => messageKindLabel(m) !== '')
   return {
     lead: `Bascule décidée par : ${failoverText(view)}. ${data.primaries.length > 1 ? `Deux primaires : ${data.primaries.join(' et ')}.` : data.primaries.length === 0 ? 'Aucun primaire.' : `Primaire : ${data.primaries[0]}.`}`,
     tables: [
@@ -100,7 +100,7 @@ export function fleetWords(view: FleetView): SceneText {
             s.name,
             s.up ? 'en marche' : s.managed ? 'machine arrêtée' : 'perdu',
             cluster ? clusterText(s, cluster) : 'aucun',
-            s.holder ? holderText(s.holder, s.up) : 'aucune',
+            s.holder ? databaseStatusText(s.holder, s.up) : 'aucune',
             s.hub ? (s.hub.up ? `en marche, règle ${s.hub.policy}` : 'arrêté') : 'non',
           ]
         }),
@@ -120,7 +120,7 @@ export function fleetWords(view: FleetView): SceneText {
         ),
       },
       { title: 'Les liens', items: links.map(linkSentence) },
-      { title: 'En chemin', items: labelled.map(m => `De ${m.from} à ${m.to} : ${messageKindLabel(m)}.`) },
+      { title: 'En chemin', items: labelledMessages.map(m => `De ${m.from} à ${m.to} : ${messageKindLabel(m)}.`) },
     ],
   }
 }

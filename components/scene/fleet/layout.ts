@@ -12,31 +12,34 @@ export type FleetLayout = ReturnType<typeof fleetLayout>
 const HUB_HEIGHT = 168
 const USERS_HEIGHT = 108
 
+/** Indexes into the result of `rowsOf`. */
+export const ROW = { controlPlane: 0, app: 1, database: 2 }
 export const rowsOf = (site: Box) => grid(interiorOf(site), 3, 1)
 
 export function fleetLayout({ sites, users }: FleetView, portrait: boolean, detail: boolean) {
   const names = sites.map(site => site.name)
-  const hubOnly = sites.find(site => site.hub && !site.cluster && !site.holder)?.name
-  const hasTools = !portrait && sites.length === 3 && names[2] === hubOnly && sites.slice(0, 2).every(s => s.cluster)
+  const hubOnlySite = sites.find(site => site.hub && !site.cluster && !site.holder)?.name
+  const hasTools =
+    !portrait && sites.length === 3 && names[2] === hubOnlySite && sites.slice(0, 2).every(s => s.cluster)
   const base = sceneLayout(names, {
     portrait,
     commandWidth: 0,
     gap: sites.length > 3 ? 48 : 100,
     shareOf: site => (sites.length === 3 && site === names[2] ? 0.8 : 1),
-    heightOf: site => (site === hubOnly ? 64 : 180),
+    heightOf: site => (site === hubOnlySite ? 64 : 180),
   })
   const scene = hasTools ? alignLinksWithRows(base, names) : base
-  const row = { ...scene.footer, y: scene.height - USERS_HEIGHT, height: USERS_HEIGHT }
+  const usersRow = { ...scene.footer, y: scene.height - USERS_HEIGHT, height: USERS_HEIGHT }
   const bottom = scene.height + (detail ? 32 : 0)
-  const lossBetweenUsers = !portrait && users.length === 2
-  const cells = grid(row, users.length, users.length, lossBetweenUsers ? 476 : 12)
+  const isLossBetweenUsers = !portrait && users.length === 2
+  const userBoxes = grid(usersRow, users.length, users.length, isLossBetweenUsers ? 476 : 12)
   return {
     ...scene,
     hasTools,
-    height: bottom + (lossBetweenUsers ? 0 : 48),
-    users: Object.fromEntries(users.map(({ name }, i) => [name, cells[i]])),
-    loss: lossBetweenUsers
-      ? { ...centreOf(row), width: 430, size: 38, lines: 2 }
+    height: bottom + (isLossBetweenUsers ? 0 : 48),
+    users: Object.fromEntries(users.map(({ name }, i) => [name, userBoxes[i]])),
+    loss: isLossBetweenUsers
+      ? { ...centreOf(usersRow), width: 430, size: 38, lines: 2 }
       : { x: scene.width / 2, y: bottom + 26, width: scene.width, size: 32 },
   }
 }
@@ -63,8 +66,8 @@ function alignLinksWithRows(scene: SceneLayout, [left, right, hub]: readonly str
     links[linkName({ from, to })] = straightLink(ends[0], ends[1])
     links[linkName({ from: to, to: from })] = straightLink(ends[1], ends[0])
   }
-  connect(left, hub, 0)
-  connect(hub, right, 0)
-  connect(left, right, 2)
+  connect(left, hub, ROW.controlPlane)
+  connect(hub, right, ROW.controlPlane)
+  connect(left, right, ROW.database)
   return { ...scene, links, sites: { ...scene.sites, [hub]: { ...scene.sites[hub], height: HUB_HEIGHT } } }
 }

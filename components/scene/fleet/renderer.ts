@@ -10,7 +10,7 @@ import type { FleetTarget } from './menu-items.ts'
 import Scene from './FleetScene.vue'
 import { variantsOf } from './comparison.ts'
 import { verdictOf } from './verdict.ts'
-import { fleetWords } from './labels.ts'
+import { describeScene } from './labels.ts'
 
 const Service = defineAsyncComponent(() => import('../../panel/fleet/FleetService.vue'))
 
@@ -28,6 +28,6 @@ export const renderer: Renderer<FleetView, FleetTarget> = {
   titleOf,
   menuItemsFor,
   variantsOf,
-  describeScene: fleetWords,
+  describeScene,
   verdictOf,
 }

@@ -17,19 +17,19 @@ export function verdictOf(view: FleetView, at: number): Verdict {
     return { tone: 'bad', headline: 'Deux primaires', detail: `${primaries.join(' et ')} écrivent chacun de leur côté` }
   const [primary] = primaries
   // `downSince` is negative while a group's writes succeed.
-  const down = users.filter(u => u.downSince >= 0)
-  if (down.length > 0) {
-    const since = `depuis ${briefText(Math.max(0, at - Math.min(...down.map(u => u.downSince))))}`
-    const isPartial = down.length < users.length && primary !== undefined
-    const who = isPartial ? `« ${down.map(u => u.name).join(', ')} » n’écrit plus` : 'Personne n’écrit'
+  const failingGroups = users.filter(u => u.downSince >= 0)
+  if (failingGroups.length > 0) {
+    const sinceText = `depuis ${briefText(Math.max(0, at - Math.min(...failingGroups.map(u => u.downSince))))}`
+    const isPartial = failingGroups.length < users.length && primary !== undefined
+    const who = isPartial ? `« ${failingGroups.map(u => u.name).join(', ')} » n’écrit plus` : 'Personne n’écrit'
     // A Kubernetes operator cannot fail over while its own cluster has no quorum.
     const isStuck = failover === 'person' || (failover === 'operator' && clusters.some(c => !c.decides))
     return {
       tone: isStuck ? 'bad' : 'waiting',
-      headline: `${who} ${since}${isPartial ? ` ; ${primary} est primaire` : ''}`,
+      headline: `${who} ${sinceText}${isPartial ? ` ; ${primary} est primaire` : ''}`,
       spoken: `${who}.`,
       ...(isPartial ? { isPartialOutage: true } : {}),
-      ...remedyOf(view, down),
+      ...remedyOf(view, failingGroups),
     }
   }
   const who = primary === undefined ? 'tout est servi' : `on écrit sur ${primary}`
@@ -45,17 +45,20 @@ export function verdictOf(view: FleetView, at: number): Verdict {
 /**
  * Suggests the menu action that restores service: restore the link, reroute users, promote a replica or restore quorum.
  */
-function remedyOf({ sites, clusters, data, links }: FleetView, down: readonly UsersView[]): Pick<Verdict, 'remedy'> {
+function remedyOf(
+  { sites, clusters, data, links }: FleetView,
+  failingGroups: readonly UsersView[],
+): Pick<Verdict, 'remedy'> {
   const [primary] = data.primaries
-  const misrouted = down.filter(u => u.to !== primary)
-  if (down.some(u => u.to === primary)) return links.some(l => l.cut) ? { remedy: 'Rétablissez le lien.' } : {}
+  const misrouted = failingGroups.filter(u => u.to !== primary)
+  if (failingGroups.some(u => u.to === primary)) return links.some(l => l.cut) ? { remedy: 'Rétablissez le lien.' } : {}
   if (primary !== undefined)
     return misrouted.length > 0 ? { remedy: `Envoyez « ${misrouted[0].name} » vers ${primary}.` } : {}
-  const copy =
+  const promotable =
     data.failover === 'person' || data.failover === 'probe'
       ? sites.find(s => s.up && s.holder?.role === 'copy')
       : undefined
-  if (copy) return { remedy: `Faites de ${copy.name} le primaire.` }
+  if (promotable) return { remedy: `Faites de ${promotable.name} le primaire.` }
   const survivingSite = sites.find(s => s.up && s.voters > 0 && clusters.some(c => c.name === s.cluster && !c.decides))
   return survivingSite ? { remedy: `Restaurez le quorum sur ${survivingSite.name}.` } : {}
 }

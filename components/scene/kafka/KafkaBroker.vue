@@ -11,36 +11,38 @@ import KitText from '../kit/KitText.vue'
 import KitThing from '../kit/KitThing.vue'
 import type { Box } from '../kit/layout.ts'
 import KafkaLog from './KafkaLog.vue'
-import { ROW } from './layout.ts'
+import { BROKER_HEIGHTS } from './layout.ts'
 import type { RecordColumn } from './records.ts'
-import { describeBroker, isDown, lagText, ISR_STATUS_LABELS, stateOf } from './labels.ts'
+import { describeBroker, isDown, lagText, ISR_STATUS_LABELS, brokerStateText } from './labels.ts'
 
-const { broker, box, columns, stacked, labelled, detail } = defineProps<{
+const { broker, box, columns, isCompact, hasLogLabels, detail } = defineProps<{
   broker: BrokerView
   box: Box
   columns: Readonly<Record<string, readonly RecordColumn[]>>
   /** Logs go under the name instead of beside it. */
-  stacked: boolean
-  labelled: boolean
+  isCompact: boolean
+  hasLogLabels: boolean
   detail: boolean
   highlight?: boolean
 }>()
 defineEmits<{ open: [] }>()
 
-const state = computed(() => stateOf(broker))
-const down = computed(() => isDown(broker))
-const headingY = computed(() => (stacked ? 72 : box.height / 2 + 10))
+const state = computed(() => brokerStateText(broker))
+const isBrokerDown = computed(() => isDown(broker))
+const headingY = computed(() => (isCompact ? 72 : box.height / 2 + 10))
 const logs = computed(() => {
-  const [x, step] = [stacked ? 80 : 130, ROW.log + (labelled ? ROW.label : 0)]
-  const top = stacked ? ROW.heading - (labelled ? 12 : 24) : headingY.value - (step * broker.replicas.length) / 2
-  return { x, y: top + ROW.log / 2 - (labelled ? 14 : 0), step, width: box.width - x - 14 }
+  const [x, step] = [isCompact ? 80 : 130, BROKER_HEIGHTS.log + (hasLogLabels ? BROKER_HEIGHTS.label : 0)]
+  const top = isCompact
+    ? BROKER_HEIGHTS.heading - (hasLogLabels ? 12 : 24)
+    : headingY.value - (step * broker.replicas.length) / 2
+  return { x, y: top + BROKER_HEIGHTS.log / 2 - (hasLogLabels ? 14 : 0), step, width: box.width - x - 14 }
 })
 
 function labelOf(replica: ReplicaView): string {
-  const several = Object.keys(columns).length > 1
+  const hasSeveralPartitions = Object.keys(columns).length > 1
   const standing = replica.standing === 'isr' ? 'ISR' : ISR_STATUS_LABELS[replica.standing]
   const offsets = `HW ${replica.highWatermark}, fin ${replica.end}`
-  const parts = several
+  const parts = hasSeveralPartitions
     ? [replica.partition, standing]
     : [replica.standing === 'elr' && 'ELR', `époque ${replica.epoch}`]
   return [...parts, detail && offsets, lagText(replica)].filter(Boolean).join(' · ')
@@ -51,10 +53,10 @@ function labelOf(replica: ReplicaView): string {
   <g :transform="`translate(${box.x} ${box.y})`" aria-hidden="true">
     <KitThing
       :icon="broker.status === 'paused' ? 'pause' : 'hard-drives'"
-      v-bind="{ x: 42, y: headingY, size: 46, lost: down, highlight: highlight && state !== 'leader' }"
+      v-bind="{ x: 42, y: headingY, size: 46, lost: isBrokerDown, highlight: highlight && state !== 'leader' }"
     />
     <KitCrown v-if="state === 'leader'" :x="42" :y="headingY - 21" :size="highlight ? 42 : 34" />
-    <KitText :text="broker.name" :x="82" :y="stacked ? 30 : headingY" :width="box.width - 96" anchor="start" />
+    <KitText :text="broker.name" :x="82" :y="isCompact ? 30 : headingY" :width="box.width - 96" anchor="start" />
     <KitText
       v-if="detail && state && state !== 'leader'"
       v-bind="{ text: state, x: 42, y: headingY + 38, size: 20 }"
@@ -65,9 +67,9 @@ function labelOf(replica: ReplicaView): string {
       :key="replica.partition"
       :transform="`translate(${logs.x} ${logs.y + i * logs.step})`"
     >
-      <KafkaLog v-bind="{ replica, down, detail }" :columns="columns[replica.partition]" :width="logs.width" />
+      <KafkaLog v-bind="{ replica, isBrokerDown, detail }" :columns="columns[replica.partition]" :width="logs.width" />
       <KitText
-        v-if="labelled"
+        v-if="hasLogLabels"
         :text="labelOf(replica)"
         v-bind="{ y: 38, size: detail ? 20 : 24, width: logs.width }"
         :tone="replica.standing === 'isr' ? 'ink' : 'bad'"
@@ -75,7 +77,7 @@ function labelOf(replica: ReplicaView): string {
         regular
       />
       <KitText
-        v-else-if="replica.standing === 'elr' && !down && !stacked"
+        v-else-if="replica.standing === 'elr' && !isBrokerDown && !isCompact"
         class="eligible"
         text="hors ISR, mais éligible (ELR)"
         v-bind="{ y: 40, size: 24, width: logs.width }"

@@ -10,30 +10,33 @@ import KitText from '../kit/KitText.vue'
 import { inkOf } from '../kit/tones.ts'
 import type { RecordColumn } from './records.ts'
 
-const { replica, columns, width, down, detail } = defineProps<{
+const { replica, columns, width, isBrokerDown, detail } = defineProps<{
   replica: ReplicaView
   columns: readonly RecordColumn[]
   width: number
-  down: boolean
+  isBrokerDown: boolean
   detail: boolean
 }>()
 
-const pitch = computed(() => Math.min(50, width / columns.length))
+const columnWidth = computed(() => Math.min(50, width / columns.length))
 /** The detailed view shrinks the icon to leave room for the record's number. */
-const shape = computed(() => (detail ? { y: -10, size: Math.min(34, pitch.value) } : { y: 0, size: pitch.value }))
-const holds = ({ number }: RecordColumn) => replica.cells.some(cell => cell.number === number)
-const toneOf = ({ lost, committed }: RecordColumn) => (lost ? 'bad' : down ? 'quiet' : committed ? 'good' : 'warning')
+const shape = computed(() =>
+  detail ? { y: -10, size: Math.min(34, columnWidth.value) } : { y: 0, size: columnWidth.value },
+)
+const hasRecord = ({ number }: RecordColumn) => replica.cells.some(cell => cell.number === number)
+const toneOf = ({ isLost, isCommitted }: RecordColumn) =>
+  isLost ? 'bad' : isBrokerDown ? 'quiet' : isCommitted ? 'good' : 'warning'
 </script>
 
 <template>
   <g class="replica" :class="replica.standing">
-    <g v-for="(column, i) in columns" :key="column.number" :transform="`translate(${(i + 0.5) * pitch} 0)`">
+    <g v-for="(column, i) in columns" :key="column.number" :transform="`translate(${(i + 0.5) * columnWidth} 0)`">
       <KitIcon
-        v-if="holds(column) || column.lost"
-        :class="{ 'lost-record': column.lost }"
-        :name="column.lost ? 'x-circle' : column.committed ? 'package' : 'hourglass-medium'"
+        v-if="hasRecord(column) || column.isLost"
+        :class="{ 'lost-record': column.isLost }"
+        :name="column.isLost ? 'x-circle' : column.isCommitted ? 'package' : 'hourglass-medium'"
         :y="shape.y"
-        :size="shape.size * (column.committed ? 1 : 0.8)"
+        :size="shape.size * (column.isCommitted ? 1 : 0.8)"
         :tone="toneOf(column)"
       />
       <circle
@@ -42,12 +45,12 @@ const toneOf = ({ lost, committed }: RecordColumn) => (lost ? 'bad' : down ? 'qu
         :cy="shape.y"
         :r="shape.size * 0.35"
         fill="none"
-        :stroke="inkOf(column.committed && !down ? 'bad' : 'quiet')"
+        :stroke="inkOf(column.isCommitted && !isBrokerDown ? 'bad' : 'quiet')"
         stroke-width="3"
         pathLength="60"
         stroke-dasharray="6 4"
       />
-      <KitText v-if="detail" :text="`${column.number}`" :y="16" :size="20" :width="pitch" />
+      <KitText v-if="detail" :text="`${column.number}`" :y="16" :size="20" :width="columnWidth" />
     </g>
   </g>
 </template>

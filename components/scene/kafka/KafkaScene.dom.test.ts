@@ -15,23 +15,24 @@ import { menuItemsFor, targetsOf } from './menu-items.ts'
 import { describeScene } from './describe.ts'
 import KafkaScene from './KafkaScene.vue'
 
-const shown = new Map<string, readonly KafkaView[]>()
+const cueViewsByScenario = new Map<string, readonly KafkaView[]>()
 beforeAll(() => {
   for (const scenario of scenarios) {
     const run = openRun(kafka, scenario)
     playStory(run)
-    shown.set(
+    cueViewsByScenario.set(
       scenario.id,
       run.cues.map(cue => frameAt<KafkaView>(run, cue.at).view),
     )
   }
 })
-const viewOf = (id: string, cue: number) => shown.get(id)![cue]
-const draw = (view: KafkaView, more = {}) => mount(KafkaScene, { props: { view, at: 0, interactive: true, ...more } })
+const viewOf = (id: string, cue: number) => cueViewsByScenario.get(id)![cue]
+const draw = (view: KafkaView, extraProps = {}) =>
+  mount(KafkaScene, { props: { view, at: 0, interactive: true, ...extraProps } })
 
 describe('<KafkaScene>', () => {
   it.each(scenarios.map(s => s.id))('%s: draws every machine, producer and partition in both orientations', id => {
-    for (const view of shown.get(id)!) {
+    for (const view of cueViewsByScenario.get(id)!) {
       for (const portrait of [false, true]) {
         const scene = draw(view, { portrait })
         expect(scene.findAll('.broker')).toHaveLength(view.brokers.length)
@@ -44,19 +45,19 @@ describe('<KafkaScene>', () => {
   })
 
   it('shows the ISR shrinking to A, the records that B lacks, then their loss', () => {
-    const [healthy, , exposed, burnt, forced] = shown.get('kafka-two-two')!.map(view => draw(view))
+    const [healthy, , onlyOnA, destroyed, forced] = cueViewsByScenario.get('kafka-two-two')!.map(view => draw(view))
     expect(healthy.get('.highlight').text()).toContain('4 sur 4')
-    expect(exposed.get('.highlight').text()).toContain('2 sur 4')
-    expect(exposed.findAll('.replica').map(log => log.findAll('.missing-record').length)).toEqual([0, 0, 3, 3])
-    expect(exposed.get('.outcome').text()).toMatch(/3.ne sont que sur A/)
-    expect(burnt.get('.replica').findAll('.lost-record')).toHaveLength(3)
-    expect(burnt.find('.crown').exists()).toBe(false)
-    expect(burnt.get('.terminal').text()).not.toContain('unclean')
+    expect(onlyOnA.get('.highlight').text()).toContain('2 sur 4')
+    expect(onlyOnA.findAll('.replica').map(log => log.findAll('.missing-record').length)).toEqual([0, 0, 3, 3])
+    expect(onlyOnA.get('.outcome').text()).toMatch(/3.ne sont que sur A/)
+    expect(destroyed.get('.replica').findAll('.lost-record')).toHaveLength(3)
+    expect(destroyed.find('.crown').exists()).toBe(false)
+    expect(destroyed.get('.terminal').text()).not.toContain('unclean')
     expect(forced.get('.terminal').text()).toContain('unclean')
   })
 
   it('shows refusals and no loss under the same failure with a minimum of 3', () => {
-    for (const view of shown.get('kafka-min-three-saturated')!.slice(1)) {
+    for (const view of cueViewsByScenario.get('kafka-min-three-saturated')!.slice(1)) {
       const scene = draw(view)
       expect(scene.get('.highlight').text()).toContain('2 sur 4')
       expect(scene.get('.terminal').text()).toContain('NOT_ENOUGH_REPLICAS')
@@ -77,21 +78,21 @@ describe('<KafkaScene>', () => {
       { kind: 'machine', name: 'b1' },
       { kind: 'partition', name: 'commandes' },
     ])
-    const still = draw(viewOf('kafka-two-two', 0), { interactive: false })
-    await still.findAll('.broker')[0].trigger('click')
-    expect(still.emitted('open')).toBeUndefined()
-    expect(still.find('[tabindex]').exists()).toBe(false)
+    const nonInteractive = draw(viewOf('kafka-two-two', 0), { interactive: false })
+    await nonInteractive.findAll('.broker')[0].trigger('click')
+    expect(nonInteractive.emitted('open')).toBeUndefined()
+    expect(nonInteractive.find('[tabindex]').exists()).toBe(false)
   })
 })
 
 describe('menu items', () => {
   it('are valid actions at every cue', () => {
-    for (const views of shown.values()) {
+    for (const views of cueViewsByScenario.values()) {
       for (const view of views) {
         for (const target of targetsOf(view)) {
           expect(titleOf(target).length).toBeGreaterThan(0)
-          for (const choice of menuItemsFor(view, target))
-            if ('action' in choice) expect(kafka.validateAction(choice.action), choice.label).toBeNull()
+          for (const item of menuItemsFor(view, target))
+            if ('action' in item) expect(kafka.validateAction(item.action), item.label).toBeNull()
         }
       }
     }
@@ -110,7 +111,7 @@ it('panels and descriptions are complete and use Kafka’s error names', () => {
   expect(messages.text()).toContain('NOT_ENOUGH_REPLICAS')
   const partitions = mount(Partitions, { props: { view: viewOf('kafka-controllers-lost', 1) } })
   expect(partitions.text()).toContain('1 sur 3 en marche, 2 nécessaires. Aucun actif.')
-  for (const views of shown.values()) {
+  for (const views of cueViewsByScenario.values()) {
     for (const view of views) {
       const { lead, tables, lists } = describeScene(view)
       expect([lead, ...tables.flatMap(t => t.rows.flat()), ...lists.flatMap(l => l.items)].join(' ')).not.toMatch(

@@ -25,7 +25,7 @@ import KafkaController from './KafkaController.vue'
 import { isrFrames, kafkaLayout } from './layout.ts'
 import type { Target } from './menu-items.ts'
 import { recordColumns } from './records.ts'
-import { clientHistory, describeClient, isDown, messageLook, partitionText, siteHeading } from './labels.ts'
+import { clientHistory, describeClient, isDown, messageProps, partitionText, siteHeading } from './labels.ts'
 
 const { view, at, focus = null, portrait = false, detail = false } = defineProps<SceneProps & { view: KafkaView }>()
 const emit = defineEmits<{ open: [target: Target, x: number, y: number]; inspect: [message: number] }>()
@@ -41,27 +41,27 @@ const cluster = stable<KafkaView>(() => ({
 }))
 // `stable` and `stableItems` are computed values that change only when their content does.
 const layout = stable(() => kafkaLayout(cluster.value, portrait, detail))
-const sites = stable(() => layout.value.names.map(name => siteHeading(cluster.value, name)))
+const sites = stable(() => layout.value.siteNames.map(name => siteHeading(cluster.value, name)))
 // Nothing flows to a lost site, so its link is not drawn as saturated.
 const links = stableItems(() =>
   cluster.value.links.map(link => {
-    const idle = sites.value.some(({ name, lost }) => lost && (name === link.from || name === link.to))
-    return idle ? { ...link, bandwidth: link.normalBandwidth } : link
+    const touchesLostSite = sites.value.some(({ name, lost }) => lost && (name === link.from || name === link.to))
+    return touchesLostSite ? { ...link, bandwidth: link.normalBandwidth } : link
   }),
 )
 /** Controllers placed on a site's title bar (its roof) are hidden on slides until they lose their quorum. */
-const hideControllers = computed(
-  () => layout.value.onRoof && cluster.value.quorums.every(({ up, needed }) => up >= needed),
+const areControllersHidden = computed(
+  () => layout.value.hasControllersOnRoof && cluster.value.quorums.every(({ up, needed }) => up >= needed),
 )
 const brokers = stableItems(() => cluster.value.brokers)
 const controllers = stableItems(() => cluster.value.controllers)
 const columns = stable(() => recordColumns(cluster.value))
-const frames = stable(() => isrFrames(cluster.value, layout.value, portrait))
+const isrBoxes = stable(() => isrFrames(cluster.value, layout.value, portrait))
 /** A dead broker stays in the ISR until its session expires. */
 const isrLabel = computed(() => {
   const [{ isr, replicas }] = cluster.value.partitions
-  const dead = cluster.value.brokers.filter(broker => isr.includes(broker.name) && isDown(broker)).length
-  return dead > 0 ? `ISR : ${isr.length}, dont ${dead} en panne` : `ISR : ${isr.length} sur ${replicas}`
+  const downCount = cluster.value.brokers.filter(broker => isr.includes(broker.name) && isDown(broker)).length
+  return downCount > 0 ? `ISR : ${isr.length}, dont ${downCount} en panne` : `ISR : ${isr.length} sur ${replicas}`
 })
 const settings = stable(() => settingLines(cluster.value))
 const partitionBoxes = stable(() => grid(layout.value.command, cluster.value.partitions.length, 1))
@@ -70,12 +70,12 @@ const producers = stableItems(() =>
     .filter(client => client.kind === 'producer')
     .map(client => ({ name: client.name, label: describeClient(client), lines: outcomeLines(cluster.value, client) })),
 )
-const flights = computed(() =>
+const messagesInFlight = computed(() =>
   // While paused on a caption (`focus` is set), a slow message would hide the records that the caption is about.
   (focus && !detail ? [] : view.messages).flatMap(message => {
     const ends = [layout.value.boxes[message.from], layout.value.boxes[message.to]]
     if (!ends.every(Boolean)) return []
-    return { key: message.id, ...messageLook(message, detail), ...transitPoint(ends.map(centreOf), message, at) }
+    return { key: message.id, ...messageProps(message, detail), ...transitPoint(ends.map(centreOf), message, at) }
   }),
 )
 
@@ -89,7 +89,7 @@ const openOn = (kind: 'machine' | 'client', name: string) => open({ kind, name }
       <KafkaController
         v-for="controller in controllers.filter(c => c.site === site)"
         :key="controller.name"
-        :class="{ 'pointer-only': hideControllers }"
+        :class="{ 'pointer-only': areControllersHidden }"
         v-bind="{ controller, interactive, detail }"
         :box="layout.boxes[controller.name]"
         :highlight="focus?.includes(controller.name)"
@@ -98,13 +98,20 @@ const openOn = (kind: 'machine' | 'client', name: string) => open({ kind, name }
       <KafkaBroker
         v-for="broker in brokers.filter(b => b.site === site)"
         :key="broker.name"
-        v-bind="{ broker, columns, interactive, detail, stacked: layout.stacked, labelled: layout.labelled }"
+        v-bind="{
+          broker,
+          columns,
+          interactive,
+          detail,
+          isCompact: layout.isCompact,
+          hasLogLabels: layout.hasLogLabels,
+        }"
         :box="layout.boxes[broker.name]"
         :highlight="focus?.includes(broker.name)"
         @open="openOn('machine', broker.name)"
       />
     </KitSiteMap>
-    <KitHighlight v-for="(box, i) in frames" :key="i" :box="box" :label="isrLabel" />
+    <KitHighlight v-for="(box, i) in isrBoxes" :key="i" :box="box" :label="isrLabel" />
     <KitTerminal :box="layout.command" :lines="settings" />
     <KitButton
       v-for="(box, i) in partitionBoxes"
@@ -124,13 +131,13 @@ const openOn = (kind: 'machine' | 'client', name: string) => open({ kind, name }
       />
     </template>
     <KitText
-      v-for="(lane, i) in layout.lanes"
+      v-for="(row, i) in layout.clientRows"
       :key="i"
       :text="clientHistory(cluster.clients[i])"
-      v-bind="{ y: lane.y + 26, size: 22, width: lane.width }"
+      v-bind="{ y: row.y + 26, size: 22, width: row.width }"
       anchor="start"
       regular
     />
-    <KitMessage v-for="{ key, ...flight } in flights" :key="key" v-bind="flight" />
+    <KitMessage v-for="{ key, ...flight } in messagesInFlight" :key="key" v-bind="flight" />
   </SceneFrame>
 </template>

@@ -9,23 +9,23 @@ type Variant = ComparisonVariant & { readonly description: KafkaDescription }
 
 export function variantsOf(description: KafkaDescription): readonly Variant[] {
   const { topics, producers, settings } = description
-  const unclean = topics.some(t => t.uncleanLeaderElection ?? settings?.uncleanLeaderElection ?? false)
-  const all = producers.some(p => (p.acks ?? 'all') === 'all')
+  const allowsUnclean = topics.some(t => t.uncleanLeaderElection ?? settings?.uncleanLeaderElection ?? false)
+  const usesAcksAll = producers.some(p => (p.acks ?? 'all') === 'all')
   return [
     ...minIsrVariants(description),
     {
       id: 'unclean',
-      title: unclean ? 'Sans élection unclean' : 'Avec élection unclean',
-      description: { ...description, topics: topics.map(t => ({ ...t, uncleanLeaderElection: !unclean })) },
+      title: allowsUnclean ? 'Sans élection unclean' : 'Avec élection unclean',
+      description: { ...description, topics: topics.map(t => ({ ...t, uncleanLeaderElection: !allowsUnclean })) },
     },
     ...(producers.length > 0
       ? [
           {
             id: 'acks',
-            title: all ? 'Avec acks=1' : 'Avec acks=all',
+            title: usesAcksAll ? 'Avec acks=1' : 'Avec acks=all',
             description: {
               ...description,
-              producers: producers.map(p => ({ ...p, acks: all ? (1 as const) : ('all' as const) })),
+              producers: producers.map(p => ({ ...p, acks: usesAcksAll ? (1 as const) : ('all' as const) })),
             },
           },
         ]
@@ -36,21 +36,28 @@ export function variantsOf(description: KafkaDescription): readonly Variant[] {
 /** Changes min.insync.replicas on the first replicated topic, and on the others that have the same value. */
 function minIsrVariants(description: KafkaDescription): readonly Variant[] {
   const { topics, settings } = description
-  const copies = (t: TopicDescription) =>
+  const replicationFactorOf = (t: TopicDescription) =>
     t.replicas?.length ?? t.replicationFactor ?? settings?.defaultReplicationFactor ?? 1
   const minIsr = (t: TopicDescription) => t.minInsyncReplicas ?? settings?.minInsyncReplicas ?? 1
-  const first = topics.find(t => copies(t) > 1)
-  if (!first) return []
-  const [before, after] = [minIsr(first), otherMinimum(minIsr(first), copies(first))]
-  const changed = (t: TopicDescription) =>
-    copies(t) > 1 && minIsr(t) === before ? { ...t, minInsyncReplicas: after } : t
+  const replicatedTopic = topics.find(t => replicationFactorOf(t) > 1)
+  if (!replicatedTopic) return []
+  const [before, after] = [
+    minIsr(replicatedTopic),
+    otherMinimum(minIsr(replicatedTopic), replicationFactorOf(replicatedTopic)),
+  ]
+  const withNewMinimum = (t: TopicDescription) =>
+    replicationFactorOf(t) > 1 && minIsr(t) === before ? { ...t, minInsyncReplicas: after } : t
   return [
-    { id: 'min-isr', title: `Avec minimum ${after}`, description: { ...description, topics: topics.map(changed) } },
+    {
+      id: 'min-isr',
+      title: `Avec minimum ${after}`,
+      description: { ...description, topics: topics.map(withNewMinimum) },
+    },
   ]
 }
 
 /** Picks a contrasting minimum. From 2: 3 with four or more replicas, which forces a cross-site copy, otherwise 1. */
-function otherMinimum(minIsr: number, copies: number): number {
+function otherMinimum(minIsr: number, replicationFactor: number): number {
   if (minIsr !== 2) return 2
-  return copies > 3 ? 3 : 1
+  return replicationFactor > 3 ? 3 : 1
 }

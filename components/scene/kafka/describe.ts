@@ -2,15 +2,22 @@
 import type { KafkaView } from '../../../sim/worlds/kafka/view.ts'
 import type { SceneText } from '../../stage/renderer.ts'
 import { linkSentence } from '../topology/labels.ts'
-import { describeClient, describeController, describeMessage, lagText, ISR_STATUS_LABELS, stateOf } from './labels.ts'
+import {
+  describeClient,
+  describeController,
+  describeMessage,
+  lagText,
+  ISR_STATUS_LABELS,
+  brokerStateText,
+} from './labels.ts'
 
 export function describeScene(view: KafkaView): SceneText {
-  const active = view.quorums.map(
+  const quorumSentences = view.quorums.map(
     q =>
       `${q.active === '' ? 'Aucun contrôleur actif' : `Contrôleur actif : ${q.active}`}, ${q.up} sur ${q.voters} en marche, ${q.needed} nécessaires.`,
   )
   return {
-    lead: active.join(' '),
+    lead: quorumSentences.join(' '),
     tables: [
       {
         caption: 'Les partitions',
@@ -31,7 +38,7 @@ export function describeScene(view: KafkaView): SceneText {
           b.replicas.map(r => [
             b.name,
             b.site,
-            stateOf(b) || 'follower',
+            brokerStateText(b) || 'follower',
             r.partition,
             [ISR_STATUS_LABELS[r.standing], lagText(r)].filter(Boolean).join(', '),
             String(r.highWatermark),

@@ -34,20 +34,20 @@ export function settingLines({ partitions, clients }: KafkaView): TerminalLine[]
 
 export function outcomeLines(view: KafkaView, client: ClientView): OutcomeLine[] {
   const { counts } = client
-  const confirmed = counts.acknowledged + counts.copied + counts['out-of-reach'] + counts.lost
+  const confirmedCount = counts.acknowledged + counts.copied + counts['out-of-reach'] + counts.lost
   const isOnlyProducer = view.clients.filter(({ kind }) => kind === 'producer').length === 1
   const noun = view.partitions[0].topic === 'commandes' ? 'commande' : 'écriture'
   const total = isOnlyProducer
-    ? plural(confirmed, `${noun} confirmée`, `${noun}s confirmées`)
-    : `${client.name} : ${plural(confirmed, 'confirmée', 'confirmées')}`
+    ? plural(confirmedCount, `${noun} confirmée`, `${noun}s confirmées`)
+    : `${client.name} : ${plural(confirmedCount, 'confirmée', 'confirmées')}`
   // Refused records are in no log, so the hourglasses in the logs need their own count.
-  const uncommitted = Object.values(recordColumns(view))
+  const uncommittedCount = Object.values(recordColumns(view))
     .flat()
-    .filter(column => !column.committed).length
-  if (isOnlyProducer && uncommitted > 0 && counts.lost === 0 && lastAnswer(client)?.fate === 'refused')
+    .filter(column => !column.isCommitted).length
+  if (isOnlyProducer && uncommittedCount > 0 && counts.lost === 0 && lastAnswer(client)?.fate === 'refused')
     return [
       { text: total, tone: 'good', size: 28 },
-      { text: plural(uncommitted, 'écrite, non confirmée', 'écrites, non confirmées'), tone: 'warning', size: 26 },
+      { text: plural(uncommittedCount, 'écrite, non confirmée', 'écrites, non confirmées'), tone: 'warning', size: 26 },
       { ...worstOutcome(view, client), size: 34 },
     ]
   return [
@@ -59,22 +59,22 @@ export function outcomeLines(view: KafkaView, client: ClientView): OutcomeLine[]
 function worstOutcome(view: KafkaView, client: ClientView): OutcomeLine {
   const { lost, refused, unknown, waiting } = client.counts
   if (lost > 0) return { text: `dont ${plural(lost, 'perdue', 'perdues')}`, tone: 'bad' }
-  const last = lastAnswer(client)?.fate
-  if (last === 'refused') return { text: `${plural(refused, 'refusée', 'refusées')}, 0 perdue`, tone: 'bad' }
-  if (last === 'unknown') return { text: `${unknown} sans réponse`, tone: 'bad' }
-  if (last === 'out-of-reach') return { text: 'pas de leader', tone: 'warning' }
-  const exposure = singleSiteRecords(view)
-  if (exposure) return { text: exposure, tone: 'bad' }
+  const lastStatus = lastAnswer(client)?.fate
+  if (lastStatus === 'refused') return { text: `${plural(refused, 'refusée', 'refusées')}, 0 perdue`, tone: 'bad' }
+  if (lastStatus === 'unknown') return { text: `${unknown} sans réponse`, tone: 'bad' }
+  if (lastStatus === 'out-of-reach') return { text: 'pas de leader', tone: 'warning' }
+  const singleSiteText = singleSiteRecordsText(view)
+  if (singleSiteText) return { text: singleSiteText, tone: 'bad' }
   return waiting > 0 ? { text: `${waiting} en attente`, tone: 'warning' } : { text: '0 perdue', tone: 'good' }
 }
 
 const lastAnswer = ({ sent }: ClientView) => sent.findLast(({ fate }) => fate !== 'waiting')
 
 /** Describes the committed records that have not left the leader's site. Empty if there are none. */
-function singleSiteRecords({ partitions, brokers }: KafkaView): string {
+function singleSiteRecordsText({ partitions, brokers }: KafkaView): string {
   const leader = brokers.find(({ name }) => name === partitions[0].leader)
   if (!leader || partitions.length > 1) return ''
-  const remote = brokers.flatMap(b => (b.site === leader.site || b.status === 'destroyed' ? [] : b.replicas))
-  const count = leader.replicas[0].highWatermark - Math.max(0, ...remote.map(replica => replica.end))
+  const remoteReplicas = brokers.flatMap(b => (b.site === leader.site || b.status === 'destroyed' ? [] : b.replicas))
+  const count = leader.replicas[0].highWatermark - Math.max(0, ...remoteReplicas.map(replica => replica.end))
   return count > 0 ? `${plural(count, 'n’est', 'ne sont')} que sur ${leader.site}` : ''
 }

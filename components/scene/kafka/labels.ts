@@ -1,4 +1,7 @@
-/** French labels and screen reader descriptions for the Kafka scene. */
+/**
+ * French labels and screen reader descriptions for the drawing of a Kafka cluster. A record's `fate` is its delivery
+ * status, and a replica's `standing` says whether it is in sync (ISR) or eligible as leader (ELR).
+ */
 import type {
   BrokerView,
   ClientView,
@@ -23,8 +26,7 @@ export const DELIVERY_LABELS: Readonly<
   'out-of-reach': { mark: '–', one: 'hors d’atteinte', many: 'hors d’atteinte' },
   'lost': { mark: '✕', one: 'perdu', many: 'perdus' },
 }
-/** Most severe first. */
-const ORDER: readonly DeliveryStatus[] = [
+const STATUSES_WORST_FIRST: readonly DeliveryStatus[] = [
   'lost',
   'out-of-reach',
   'refused',
@@ -35,11 +37,13 @@ const ORDER: readonly DeliveryStatus[] = [
 ]
 
 /** Counts the most severe outcomes: "5 perdus, 6 acquittés". */
-export function countsText({ counts }: ClientView, most = 2): string {
-  const some = ORDER.filter(fate => counts[fate] > 0)
-  return some
-    .slice(0, most)
-    .map(fate => `${counts[fate]} ${counts[fate] > 1 ? DELIVERY_LABELS[fate].many : DELIVERY_LABELS[fate].one}`)
+export function countsText({ counts }: ClientView, maxStatuses = 2): string {
+  const presentStatuses = STATUSES_WORST_FIRST.filter(status => counts[status] > 0)
+  return presentStatuses
+    .slice(0, maxStatuses)
+    .map(
+      status => `${counts[status]} ${counts[status] > 1 ? DELIVERY_LABELS[status].many : DELIVERY_LABELS[status].one}`,
+    )
     .join(', ')
 }
 
@@ -48,7 +52,7 @@ export function readText({ readCount, error }: ClientView): string {
   return readCount > 1 ? `${readCount} lus` : `${readCount} lu`
 }
 
-export function stateOf({ status, fenced, replicas }: BrokerView): string {
+export function brokerStateText({ status, fenced, replicas }: BrokerView): string {
   if (status === 'destroyed') return 'détruit'
   if (status === 'down') return 'arrêté'
   if (status === 'paused') return 'figé'
@@ -72,14 +76,14 @@ export function describeBroker(broker: BrokerView): string {
     r =>
       `${r.partition}, ${r.role === 'leader' ? 'leader' : 'follower'}, ${ISR_STATUS_LABELS[r.standing]}, ${r.end} ${r.end > 1 ? 'messages' : 'message'}`,
   )
-  return [`${broker.name} ${stateOf(broker)}`.trim(), `broker, site ${broker.site}`, ...replicas].join(' ; ')
+  return [`${broker.name} ${brokerStateText(broker)}`.trim(), `broker, site ${broker.site}`, ...replicas].join(' ; ')
 }
 
-const ROLES = { active: 'contrôleur actif', candidate: 'candidat', follower: 'contrôleur' } as const
+const CONTROLLER_ROLE_LABELS = { active: 'contrôleur actif', candidate: 'candidat', follower: 'contrôleur' } as const
 export function describeController({ name, site, status, role }: ControllerView): string {
   const state =
     status === 'up'
-      ? ROLES[role]
+      ? CONTROLLER_ROLE_LABELS[role]
       : status === 'paused'
         ? 'contrôleur figé'
         : status === 'down'
@@ -88,11 +92,11 @@ export function describeController({ name, site, status, role }: ControllerView)
   return `${name}, ${state}, site ${site}`
 }
 
-const KINDS = { producer: 'producteur', consumer: 'consommateur', mirror: 'MirrorMaker 2' } as const
+const CLIENT_KIND_LABELS = { producer: 'producteur', consumer: 'consommateur', mirror: 'MirrorMaker 2' } as const
 export function describeClient(client: ClientView): string {
   const { name, kind, site, acks } = client
-  const done = kind === 'consumer' ? readText(client) : countsText(client, 7) || 'rien envoyé'
-  return `${name}, ${KINDS[kind]}, ${site === 'Clients' ? 'hors des sites' : `site ${site}`}${kind === 'consumer' ? '' : `, acks=${acks}`} : ${done}`
+  const activity = kind === 'consumer' ? readText(client) : countsText(client, Infinity) || 'rien envoyé'
+  return `${name}, ${CLIENT_KIND_LABELS[kind]}, ${site === 'Clients' ? 'hors des sites' : `site ${site}`}${kind === 'consumer' ? '' : `, acks=${acks}`} : ${activity}`
 }
 
 /** A client's totals, then its latest records. */
@@ -122,8 +126,8 @@ const MESSAGE_TONES = {
   control: 'vote',
 } as const
 
-/** Props of `KitMessage`. Records travel as parcels, or as their number in the detail layer. */
-export function messageLook(message: MessageView, detail: boolean) {
+/** Props of `KitMessage`. Records are drawn as a parcel icon, or as their number in the detailed view. */
+export function messageProps(message: MessageView, detail: boolean) {
   const carriesRecords = !detail && (message.kind === 'produce' || message.kind === 'copy')
   const content = carriesRecords ? { icon: 'package' as const } : { text: messageText(message) }
   // `doomed`: the message will be lost in transit.

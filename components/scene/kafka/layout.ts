@@ -1,65 +1,74 @@
 /**
  * Computes positions in the Kafka drawing. Each site is drawn as a building with one row per broker. Its controllers go
- * on the roof if they fit, otherwise under the brokers.
+ * on the roof if they fit, otherwise under the brokers. The detailed view (`detail`) adds one row per client.
  */
 import type { KafkaView } from '../../../sim/worlds/kafka/view.ts'
 import { boxAround, CHIMNEY, grid, inset, interiorOf, ROOF, sceneLayout } from '../kit/layout.ts'
 import type { Box } from '../kit/layout.ts'
 
 /** Heights of a broker's heading when it is above its logs, of one log, and of a log's label. */
-export const ROW = { heading: 72, log: 50, label: 28 }
-const CONTROLLER_ROW = 60
-const CLIENT_ROW = 40
-/** Room for the label under the ISR frame. */
-const ISR_LABEL = 22
+export const BROKER_HEIGHTS = { heading: 72, log: 50, label: 28 }
+const CONTROLLER_ROW_HEIGHT = 60
+const CLIENT_ROW_HEIGHT = 40
+const ISR_LABEL_HEIGHT = 22
 
 type KafkaLayout = ReturnType<typeof kafkaLayout>
 
 export function kafkaLayout(view: KafkaView, portrait: boolean, detail: boolean) {
   const brokersIn = (site: string) => view.brokers.filter(broker => broker.site === site)
   const controllersIn = (site: string) => view.controllers.filter(controller => controller.site === site)
-  const names = view.sites.filter(site => brokersIn(site).length + controllersIn(site).length > 0)
+  const siteNames = view.sites.filter(site => brokersIn(site).length + controllersIn(site).length > 0)
   const machines = [...view.brokers, ...view.controllers]
-  const isCompact = (!portrait && names.length > 2) || machines.some(m => m.name.length > 2 || m.site.length > 2)
-  const onRoof = !isCompact && names.every(site => controllersIn(site).length <= 3)
-  const labelled = detail || view.partitions.length > 1
-  const logs = Math.max(1, ...view.brokers.map(broker => broker.replicas.length))
-  const rowHeight = logs * (ROW.log + (labelled ? ROW.label : 0)) + (isCompact ? ROW.heading + 8 : labelled ? 54 : 66)
-  const reserved = ISR_LABEL + (onRoof ? 0 : CONTROLLER_ROW)
+  const isCompact = (!portrait && siteNames.length > 2) || machines.some(m => m.name.length > 2 || m.site.length > 2)
+  const hasControllersOnRoof = !isCompact && siteNames.every(site => controllersIn(site).length <= 3)
+  const hasLogLabels = detail || view.partitions.length > 1
+  const maxLogsPerBroker = Math.max(1, ...view.brokers.map(broker => broker.replicas.length))
+  const rowHeight =
+    maxLogsPerBroker * (BROKER_HEIGHTS.log + (hasLogLabels ? BROKER_HEIGHTS.label : 0)) +
+    (isCompact ? BROKER_HEIGHTS.heading + 8 : hasLogLabels ? 54 : 66)
+  const reservedHeight = ISR_LABEL_HEIGHT + (hasControllersOnRoof ? 0 : CONTROLLER_ROW_HEIGHT)
   const producers = view.clients.filter(client => client.kind === 'producer')
-  const scene = sceneLayout(names, {
+  const scene = sceneLayout(siteNames, {
     portrait,
     shareOf: () => 1,
-    heightOf: site => brokersIn(site).length * rowHeight + reserved,
+    heightOf: site => brokersIn(site).length * rowHeight + reservedHeight,
     footer: Math.max(portrait ? 104 : 120, 36 * view.partitions.length, 60 * producers.length),
   })
 
   const boxes: Record<string, Box> = {}
-  for (const site of names) {
-    const [building, room] = [scene.sites[site], interiorOf(scene.sites[site])]
+  for (const site of siteNames) {
+    const [siteBox, interior] = [scene.sites[site], interiorOf(scene.sites[site])]
     const [brokers, controllers] = [brokersIn(site), controllersIn(site)]
-    const height = Math.min(room.height - reserved, brokers.length * Math.max(rowHeight, 120))
-    const rows = grid({ ...inset(room, 6, 0), y: room.y + 4, height }, brokers.length, 1)
+    const height = Math.min(interior.height - reservedHeight, brokers.length * Math.max(rowHeight, 120))
+    const rows = grid({ ...inset(interior, 6, 0), y: interior.y + 4, height }, brokers.length, 1)
     brokers.forEach(({ name }, i) => (boxes[name] = rows[i]))
-    const controllerBoxes = grid({ ...room, y: room.y + height + ISR_LABEL + 10, height: 52 }, controllers.length)
+    const controllerBoxes = grid(
+      { ...interior, y: interior.y + height + ISR_LABEL_HEIGHT + 10, height: 52 },
+      controllers.length,
+    )
     controllers.forEach(({ name }, i) => {
-      const x = building.x + building.width - 28 - (controllers.length - i) * 54
-      boxes[name] = onRoof ? boxAround({ x, y: building.y + CHIMNEY + ROOF / 2 }, 52) : controllerBoxes[i]
+      const x = siteBox.x + siteBox.width - 28 - (controllers.length - i) * 54
+      boxes[name] = hasControllersOnRoof ? boxAround({ x, y: siteBox.y + CHIMNEY + ROOF / 2 }, 52) : controllerBoxes[i]
     })
   }
-  const lanes = { x: 0, y: scene.height, width: scene.width, height: detail ? view.clients.length * CLIENT_ROW : 0 }
-  const laneBoxes = detail ? grid(lanes, view.clients.length, 1) : []
-  laneBoxes.forEach((box, i) => (boxes[view.clients[i].name] = box))
+  const clientArea = {
+    x: 0,
+    y: scene.height,
+    width: scene.width,
+    height: detail ? view.clients.length * CLIENT_ROW_HEIGHT : 0,
+  }
+  const clientRows = detail ? grid(clientArea, view.clients.length, 1) : []
+  clientRows.forEach((box, i) => (boxes[view.clients[i].name] = box))
   grid(scene.result, producers.length, 1).forEach((box, i) => (boxes[producers[i].name] = box))
   return {
     ...scene,
-    height: scene.height + lanes.height,
-    names,
+    height: scene.height + clientArea.height,
+    siteNames,
     boxes,
-    lanes: laneBoxes,
-    onRoof,
-    stacked: isCompact,
-    labelled,
+    clientRows,
+    hasControllersOnRoof,
+    isCompact,
+    hasLogLabels,
   }
 }
 
@@ -72,7 +81,7 @@ export function isrFrames({ brokers, partitions }: KafkaView, { boxes }: KafkaLa
   const bySite = [...new Set(inSync.map(b => b.site))].map(site => inSync.filter(b => b.site === site))
   const grouped = (portrait ? [bySite] : [[inSync], bySite])
     .map(groups => groups.map(group => enclose(group.map(({ name }) => boxes[name]))))
-    .find(frames => frames.every(frame => !others.some(other => overlap(frame, other))))
+    .find(frames => frames.every(frame => !others.some(other => overlaps(frame, other))))
   return grouped ?? inSync.map(({ name }) => boxes[name])
 }
 
@@ -82,5 +91,5 @@ function enclose(boxes: readonly Box[]): Box {
   return { x, y, width, height: Math.max(...boxes.map(box => box.y + box.height)) - y }
 }
 
-const overlap = (a: Box, b: Box) =>
+const overlaps = (a: Box, b: Box) =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height

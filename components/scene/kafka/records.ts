@@ -6,17 +6,19 @@ import type { KafkaView } from '../../../sim/worlds/kafka/view.ts'
 
 export interface RecordColumn {
   readonly number: number
-  readonly committed: boolean
+  readonly isCommitted: boolean
   /** Acknowledged, then lost. */
-  readonly lost: boolean
+  readonly isLost: boolean
 }
 
-const COLUMNS = 8
-const CONFIRMED = ['acknowledged', 'copied', 'out-of-reach', 'lost']
+const MAX_COLUMNS = 8
+const ONCE_ACKNOWLEDGED_STATUSES = ['acknowledged', 'copied', 'out-of-reach', 'lost']
 
 /** Returns the columns by partition name. */
 export function recordColumns({ partitions, brokers, clients }: KafkaView): Record<string, RecordColumn[]> {
-  const confirmed = clients.flatMap(client => client.sent).filter(({ fate }) => CONFIRMED.includes(fate))
+  const confirmed = clients
+    .flatMap(client => client.sent)
+    .filter(({ fate }) => ONCE_ACKNOWLEDGED_STATUSES.includes(fate))
   const replicas = brokers.flatMap(broker => broker.replicas)
   const columnsOf = (partition: string) => {
     const cells = replicas.flatMap(replica => (replica.partition === partition ? replica.cells : []))
@@ -24,11 +26,11 @@ export function recordColumns({ partitions, brokers, clients }: KafkaView): Reco
     const deliveryStatuses = new Map(confirmed.filter(m => m.partition === partition).map(m => [m.number, m.fate]))
     return [...new Set([...cells.map(cell => cell.number), ...deliveryStatuses.keys()])]
       .sort((a, b) => a - b)
-      .slice(-COLUMNS)
+      .slice(-MAX_COLUMNS)
       .map(number => ({
         number,
-        committed: deliveryStatuses.has(number) || cells.some(cell => cell.number === number && cell.committed),
-        lost: deliveryStatuses.get(number) === 'lost',
+        isCommitted: deliveryStatuses.has(number) || cells.some(cell => cell.number === number && cell.committed),
+        isLost: deliveryStatuses.get(number) === 'lost',
       }))
   }
   return Object.fromEntries(partitions.map(({ name }) => [name, columnsOf(name)]))

@@ -12,9 +12,9 @@ import Scene from '../etcd/EtcdScene.vue'
 import { linkTargets, linkItems, namedTargets } from '../topology/menu-items.ts'
 import { verdictOf } from './verdict.ts'
 
-type CounterView = EtcdView & { readonly note: string }
+type NoQuorumView = EtcdView & { readonly note: string }
 
-function menuItemsFor(view: CounterView, target: Target): readonly MenuItem[] {
+function menuItemsFor(view: NoQuorumView, target: Target): readonly MenuItem[] {
   if (target.kind === 'message')
     return [{ label: 'Tout savoir de ce message', viewOptions: { subject: { kind: 'message', id: target.id } } }]
   if (target.kind === 'client') {
@@ -29,7 +29,7 @@ function menuItemsFor(view: CounterView, target: Target): readonly MenuItem[] {
   return link?.kind === 'site' ? linkItems({ from, to, cut: link.cut !== 'none' }) : []
 }
 
-export const renderer: Renderer<CounterView, Target> = {
+export const renderer: Renderer<NoQuorumView, Target> = {
   scene: Scene,
   panels: panels.filter(({ id }) => id === 'logs' || id === 'clients'),
   targetsOf: view => [

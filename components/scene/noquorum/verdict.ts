@@ -1,15 +1,18 @@
-/** Reports the status of the store without a quorum: split brain, or the acknowledged writes it lost. */
+/** Builds the status line (verdict) of the store without a quorum: split brain, or the acknowledged writes it lost. */
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
 import type { Verdict } from '../../stage/renderer.ts'
 
 export function verdictOf({ members, clients }: EtcdView): Verdict {
   const primaries = members.filter(m => m.role === 'leader').map(m => m.name)
   if (primaries.length > 1) return { tone: 'bad', headline: `${primaries.join(' et ')} décident chacun de leur côté` }
-  const lost = clients.flatMap(c => c.requests).filter(r => r.lost).length
-  if (lost > 0)
+  const lostWriteCount = clients.flatMap(c => c.requests).filter(r => r.lost).length
+  if (lostWriteCount > 0)
     return {
       tone: 'bad',
-      headline: lost > 1 ? `${lost} écritures confirmées sont perdues` : 'Une écriture confirmée est perdue',
+      headline:
+        lostWriteCount > 1
+          ? `${lostWriteCount} écritures confirmées sont perdues`
+          : 'Une écriture confirmée est perdue',
       // The incident has ended, and the loss cannot be repaired.
       over: true,
     }

@@ -5,10 +5,10 @@
 import type { FleetDescription } from '../../worlds/fleet/description.ts'
 
 const REQUEST_INTERVAL = 200_000
-const CAPACITY = 20
+const MAX_REQUESTS_PER_SECOND = 20
 
 /** `every`: µs between requests. `writes: 2` makes every second request a write. */
-const usersOfBoth = [
+const usersOfBothSites = [
   { name: 'clients A', to: 'A', every: REQUEST_INTERVAL, writes: 2 },
   { name: 'clients B', to: 'B', every: REQUEST_INTERVAL, writes: 2 },
 ] as const
@@ -17,9 +17,9 @@ const usersOfBoth = [
 export const twoClusters = {
   sites: [{ name: 'A' }, { name: 'B' }, { name: 'Hub' }],
   links: [],
-  clusters: ['A', 'B'].map(site => ({ name: site, parts: [{ site, voters: 3, capacity: CAPACITY }] })),
+  clusters: ['A', 'B'].map(site => ({ name: site, parts: [{ site, voters: 3, capacity: MAX_REQUESTS_PER_SECOND }] })),
   hub: { site: 'Hub', manages: ['A'] },
-  users: usersOfBoth,
+  users: usersOfBothSites,
   // `silence`: the failure detection timeout, µs.
   data: { primary: 'A', copies: ['B'], mode: 'async', every: 1_000_000, failover: 'person', silence: 1_000_000 },
 } satisfies FleetDescription
@@ -32,12 +32,12 @@ export const stretched = {
     {
       name: 'étiré',
       parts: [
-        { site: 'A', voters: 2, capacity: CAPACITY },
-        { site: 'B', voters: 1, capacity: CAPACITY },
+        { site: 'A', voters: 2, capacity: MAX_REQUESTS_PER_SECOND },
+        { site: 'B', voters: 1, capacity: MAX_REQUESTS_PER_SECOND },
       ],
     },
   ],
-  users: usersOfBoth,
+  users: usersOfBothSites,
   data: { primary: 'A', copies: ['B'], mode: 'sync', failover: 'operator', silence: 1_000_000 },
 } satisfies FleetDescription
 

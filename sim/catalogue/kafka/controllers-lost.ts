@@ -3,7 +3,7 @@
  * leads, the ISR cannot shrink, so acks=all waits for dead brokers.
  */
 import type { Scenario } from '../../run/scenario.ts'
-import { CLIENTS, producer, twoSites } from './sites.ts'
+import { CLIENTS_SITE, producer, twoSites } from './sites.ts'
 
 export const controllersLost: Scenario = {
   id: 'kafka-controllers-lost',
@@ -27,7 +27,7 @@ export const controllersLost: Scenario = {
       { name: 'mesures', replicas: ['b2', 'b3', 'b1'], minInsyncReplicas: 2 },
     ],
     producers: [producer, { ...producer, name: 'capteur', topic: 'mesures', from: 5_000_000 }],
-    consumers: [{ name: 'lecteur', site: CLIENTS, topic: 'mesures' }],
+    consumers: [{ name: 'lecteur', site: CLIENTS_SITE, topic: 'mesures' }],
   },
   story: [
     {

@@ -1,6 +1,6 @@
 /** With Kafka's defaults (one replica, min.insync.replicas=1), acks=all can mean a single copy. */
 import type { Scenario } from '../../run/scenario.ts'
-import { CLIENTS, producer, twoSites } from './sites.ts'
+import { CLIENTS_SITE, producer, twoSites } from './sites.ts'
 
 export const defaults: Scenario = {
   id: 'kafka-defaults',
@@ -16,7 +16,7 @@ export const defaults: Scenario = {
     // Both topics use the default min.insync.replicas. The second also uses the default replication factor.
     topics: [{ name: 'commandes', replicas: ['b1', 'b2'] }, { name: 'mesures' }],
     producers: [producer, { ...producer, name: 'capteur', topic: 'mesures', from: 4_500_000 }],
-    consumers: [{ name: 'lecteur', site: CLIENTS, topic: 'commandes' }],
+    consumers: [{ name: 'lecteur', site: CLIENTS_SITE, topic: 'commandes' }],
   },
   story: [
     {

@@ -1,6 +1,6 @@
 /** A cluster on each site, MirrorMaker 2 between them: asynchronous, so what is not copied yet is the RPO. */
 import type { Scenario } from '../../run/scenario.ts'
-import { CLIENTS, SATURATED_BANDWIDTH, producer } from './sites.ts'
+import { CLIENTS_SITE, SATURATED_BANDWIDTH, producer } from './sites.ts'
 
 const onA = { cluster: 'paris', site: 'A' } as const
 const onB = { cluster: 'lyon', site: 'B' } as const
@@ -11,7 +11,7 @@ export const mirror: Scenario = {
   world: 'kafka',
   seed: 2,
   description: {
-    sites: [{ name: 'A' }, { name: 'B' }, { name: CLIENTS }],
+    sites: [{ name: 'A' }, { name: 'B' }, { name: CLIENTS_SITE }],
     links: [],
     controllers: [
       { name: 'k1', ...onA },

@@ -6,15 +6,14 @@ import type { Scenario, Step } from '../../run/scenario.ts'
 import { consumer, allBrokers, producer, twoSites } from './sites.ts'
 
 /** One message every ten seconds, so that all messages fit on the slide. */
-const EVERY = 10_000_000
+const PRODUCE_INTERVAL = 10_000_000
 /** Bytes per second: half the producer's rate. */
 const SATURATED_BANDWIDTH = 50_000
 
 export const fourReplicas = (minInsyncReplicas: number) => ({
   ...twoSites,
   topics: [{ name: 'commandes', replicas: allBrokers, minInsyncReplicas }],
-  // `every`: µs between the client's background writes.
-  producers: [{ ...producer, name: 'boutique', every: EVERY }],
+  producers: [{ ...producer, name: 'boutique', every: PRODUCE_INTERVAL }],
   consumers: [consumer],
 })
 

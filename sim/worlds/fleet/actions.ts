@@ -29,24 +29,24 @@ export type FleetAction =
   | { readonly type: 'restore-quorum'; readonly cluster: string; readonly site: string }
 
 const name = text(LIMITS.name)
-const site = { site: name }
-const link = { from: name, to: name }
+const siteFields = { site: name }
+const linkFields = { from: name, to: name }
 
 /** Schemas keyed by action type. */
 export const actionSchemas = createActionSchemas({
-  'lose-site': site,
-  'stop-machine': site,
-  'restore-site': site,
-  'promote': site,
-  'cut': link,
-  'heal': link,
+  'lose-site': siteFields,
+  'stop-machine': siteFields,
+  'restore-site': siteFields,
+  'promote': siteFields,
+  'cut': linkFields,
+  'heal': linkFields,
   'stop-hub': {},
   'start-hub': {},
   'set-policy': {},
   'register': { cluster: name },
   'deploy': { cluster: name },
   'route': { users: name, to: name },
-  'restore-quorum': { cluster: name, ...site },
+  'restore-quorum': { cluster: name, ...siteFields },
 } satisfies Record<FleetAction['type'], object>)
 export const validateAction = createActionValidator(actionSchemas)
 
@@ -89,10 +89,10 @@ function applyAction(state: FleetState, kernel: Kernel, action: FleetAction): Re
     case 'deploy':
       return changeCluster(state, kernel, action.type, action.cluster)
     case 'route': {
-      const [users, to] = [state.users.findIndex(u => u.name === action.users), siteOf(action.to)]
+      const [users, to] = [state.userGroups.findIndex(u => u.name === action.users), siteOf(action.to)]
       if (users < 0) return refuse('unknown-users', action.users)
       if (to < 0) return refuse('unknown-site', action.to)
-      state.users[users].to = to
+      state.userGroups[users].targetSite = to
       record(kernel.trace, kernel.now, Code.Routed, users, to)
       return null
     }
@@ -105,48 +105,48 @@ function applyAction(state: FleetState, kernel: Kernel, action: FleetAction): Re
   }
 }
 
-function stopSite(state: FleetState, kernel: Kernel, index: number, powerLoss: boolean): Refusal | null {
+function stopSite(state: FleetState, kernel: Kernel, index: number, isPowerLoss: boolean): Refusal | null {
   const site = state.sites[index]
-  if (!site.up && site.bmcReachable !== powerLoss) return refuse('already-down', site.name)
-  const wasUp = site.up
-  site.up = false
-  if (powerLoss) site.bmcReachable = false
+  if (!site.isUp && site.isBmcReachable !== isPowerLoss) return refuse('already-down', site.name)
+  const wasUp = site.isUp
+  site.isUp = false
+  if (isPowerLoss) site.isBmcReachable = false
   // Traces call a power cut `dark`.
-  record(kernel.trace, kernel.now, Code.SiteLost, index, enumCode('loss', powerLoss ? 'dark' : 'machine'))
+  record(kernel.trace, kernel.now, Code.SiteLost, index, enumCode('loss', isPowerLoss ? 'dark' : 'machine'))
   const node = nodeAt(state, index)
   if (wasUp && node?.role === 'primary' && node.epoch === state.epoch)
-    Object.assign(state.metrics, { lostAt: kernel.now, rto: -1 })
+    Object.assign(state.metrics, { primaryLostAt: kernel.now, rto: -1 })
   return null
 }
 
 function restoreSite(state: FleetState, kernel: Kernel, index: number): Refusal | null {
   const site = state.sites[index]
-  if (site.up) return refuse('already-up', site.name)
-  site.up = site.bmcReachable = true
+  if (site.isUp) return refuse('already-up', site.name)
+  site.isUp = site.isBmcReachable = true
   record(kernel.trace, kernel.now, Code.SiteRestored, index)
   const node = nodeAt(state, index)
   if (!node) return null
   // Backdate contacts past the failure detection timeout (`silence`): a restarted node has stale information. A primary
   // suspends writes until it knows that it was not replaced. A replica (`copy`) restarts its timeout.
-  node.lastContact = node.lastContact.map(() => kernel.now - state.description.data.silence - 1)
+  node.lastContactAt = node.lastContactAt.map(() => kernel.now - state.description.data.silence - 1)
   node.waitingSince = -1
-  if (node.role === 'primary') Object.assign(node, { suspended: true, lastInSync: false, waitingSince: kernel.now })
+  if (node.role === 'primary') Object.assign(node, { isSuspended: true, isLastInSync: false, waitingSince: kernel.now })
   else if (node.role === 'copy')
-    Object.assign(node, { lastContact: node.lastContact.map(() => kernel.now), members: [] })
+    Object.assign(node, { lastContactAt: node.lastContactAt.map(() => kernel.now), announcedSyncReplicas: [] })
   return null
 }
 
 function changeHub(state: FleetState, kernel: Kernel, type: 'stop-hub' | 'start-hub' | 'set-policy'): Refusal | null {
   const { hub } = state
   if (!hub) return refuse('no-hub', 'hub')
-  if (type !== 'start-hub' && !(hub.up && state.sites[hub.site].up)) return refuse('hub-down', 'hub')
-  if (type === 'start-hub' && hub.up) return refuse('hub-up', 'hub')
+  if (type !== 'start-hub' && !(hub.isUp && state.sites[hub.site].isUp)) return refuse('hub-down', 'hub')
+  if (type === 'start-hub' && hub.isUp) return refuse('hub-up', 'hub')
   if (type === 'set-policy') {
-    hub.policy++
-    record(kernel.trace, kernel.now, Code.PolicySet, hub.policy)
+    hub.policyVersion++
+    record(kernel.trace, kernel.now, Code.PolicySet, hub.policyVersion)
   } else {
-    hub.up = type === 'start-hub'
-    record(kernel.trace, kernel.now, hub.up ? Code.HubStarted : Code.HubStopped)
+    hub.isUp = type === 'start-hub'
+    record(kernel.trace, kernel.now, hub.isUp ? Code.HubStarted : Code.HubStopped)
   }
   return null
 }
@@ -159,17 +159,17 @@ function changeCluster(
 ): Refusal | null {
   const index = state.clusters.findIndex(c => c.name === cluster)
   if (index < 0) return refuse('unknown-cluster', cluster)
-  const found = state.clusters[index]
-  if (quorumSites(state, found).length === 0) return refuse('no-quorum', cluster)
+  const target = state.clusters[index]
+  if (quorumSites(state, target).length === 0) return refuse('no-quorum', cluster)
   if (type === 'deploy') {
-    found.revision++
-    record(kernel.trace, kernel.now, Code.Deployed, index, found.revision)
+    target.revision++
+    record(kernel.trace, kernel.now, Code.Deployed, index, target.revision)
     return null
   }
   if (!state.hub) return refuse('no-hub', 'hub')
-  if (!(state.hub.up && state.sites[state.hub.site].up)) return refuse('hub-down', 'hub')
-  if (found.registered) return refuse('already-registered', cluster)
-  found.registered = true
+  if (!(state.hub.isUp && state.sites[state.hub.site].isUp)) return refuse('hub-down', 'hub')
+  if (target.isRegistered) return refuse('already-registered', cluster)
+  target.isRegistered = true
   record(kernel.trace, kernel.now, Code.Registered, index)
   return null
 }
@@ -177,8 +177,8 @@ function changeCluster(
 function promoteManually(state: FleetState, kernel: Kernel, site: number, name: string): Refusal | null {
   const node = site < 0 ? undefined : nodeAt(state, site)
   if (!node || node.role === 'arbiter') return refuse('no-copy', name)
-  if (!state.sites[site].up) return refuse('site-down', name)
-  if (node.role === 'primary' && !node.suspended) return refuse('already-primary', name)
+  if (!state.sites[site].isUp) return refuse('site-down', name)
+  if (node.role === 'primary' && !node.isSuspended) return refuse('already-primary', name)
   // Bypassing an automatic failover could lose acknowledged writes. The refusal codes, which are public, name what
   // promotes instead: the operator, or a "proof" that the primary is out (confirmed fencing or the arbiter's vote).
   const { failover } = state.description.data
@@ -195,12 +195,12 @@ function restoreQuorum(state: FleetState, kernel: Kernel, cluster: string, site:
   const { parts } = state.clusters[index]
   const part = parts.find(p => p.site === site)
   if (!part || part.voters === 0) return refuse('no-member', name)
-  if (!state.sites[site].up) return refuse('site-down', name)
+  if (!state.sites[site].isUp) return refuse('site-down', name)
   // The code `decides` means that the cluster still has quorum.
   if (quorumSites(state, state.clusters[index]).length > 0) return refuse('decides', cluster)
   if (hasVotersElsewhere(state, state.clusters[index], site)) return refuse('others-alive', cluster)
   for (const other of parts) if (other.site !== site) other.voters = 0
-  state.clusters[index].restored = true
+  state.clusters[index].wasQuorumRestored = true
   record(kernel.trace, kernel.now, Code.QuorumRestored, index, site)
   return null
 }

@@ -20,6 +20,7 @@ export interface FleetDescription {
   readonly sites: readonly { readonly name: string }[]
   readonly links: readonly {
     readonly between: readonly [string, string]
+    /** One-way delay, µs. */
     readonly latency: number
     readonly jitter?: number
   }[]
@@ -29,7 +30,8 @@ export interface FleetDescription {
     readonly parts: readonly {
       readonly site: string
       readonly voters: number
-      /** Requests per second that this site can serve. */ readonly capacity: number
+      /** Requests per second that this site can serve. */
+      readonly capacity: number
     }[]
   }[]
   /** The hub's site and the clusters that are initially registered with it. */
@@ -41,6 +43,7 @@ export interface FleetDescription {
     readonly every: number
     readonly writes: number
   }[]
+  /** The database: the sites of its primary and of its replicas (`copies`), and how it fails over. */
   readonly data: {
     readonly primary: string
     readonly copies: readonly string[]
@@ -104,7 +107,7 @@ function validateNames({ sites, links, clusters, hub, users, data }: FleetDescri
     firstDuplicate([...clusters, ...users].map(t => t.name)) ??
     firstDuplicate(clusters.flatMap(c => c.parts.map(p => p.site)))
   if (duplicate !== undefined) return `« ${duplicate} » est nommé deux fois`
-  const used = [
+  const referencedSites = [
     ...links.flatMap(l => l.between),
     ...clusters.flatMap(c => c.parts.map(p => p.site)),
     ...users.map(u => u.to),
@@ -113,15 +116,15 @@ function validateNames({ sites, links, clusters, hub, users, data }: FleetDescri
     ...(hub ? [hub.site] : []),
     ...(data.arbiter === undefined ? [] : [data.arbiter]),
   ]
-  const unknownSite = used.find(n => !names.includes(n))
+  const unknownSite = referencedSites.find(n => !names.includes(n))
   if (unknownSite !== undefined) return `« ${unknownSite} » n’est pas un site`
-  const unknown = hub?.manages.find(n => !clusters.some(c => c.name === n))
-  if (unknown !== undefined) return `« ${unknown} » n’est pas un cluster`
+  const unknownCluster = hub?.manages.find(n => !clusters.some(c => c.name === n))
+  if (unknownCluster !== undefined) return `« ${unknownCluster} » n’est pas un cluster`
   const databaseSites = [data.primary, ...data.copies, ...(data.arbiter === undefined ? [] : [data.arbiter])]
-  const double = firstDuplicate(databaseSites)
-  if (double !== undefined) return `« ${double} » tient deux rôles pour les données`
-  const empty = clusters.find(c => c.parts.every(p => p.voters === 0))
-  if (empty) return `« ${empty.name} » n’a aucun control plane`
+  const siteWithTwoRoles = firstDuplicate(databaseSites)
+  if (siteWithTwoRoles !== undefined) return `« ${siteWithTwoRoles} » tient deux rôles pour les données`
+  const clusterWithoutVoters = clusters.find(c => c.parts.every(p => p.voters === 0))
+  if (clusterWithoutVoters) return `« ${clusterWithoutVoters.name} » n’a aucun control plane`
   if ((data.failover === 'arbiter') !== (data.arbiter !== undefined))
     return '« data.arbiter » va avec « failover: arbiter »'
   return null
@@ -133,7 +136,7 @@ const firstDuplicate = (names: readonly string[]) => names.find((n, i) => names.
 export const DEFAULT_LINK = { latency: 2_500, jitter: 300 }
 /** Default period of asynchronous replication, µs. Illustrative value. */
 export const DEFAULT_REPLICATION_PERIOD = 500_000
-/** Period at which agents poll the hub, µs. Illustrative value. */
-export const AGENT_PERIOD = 1_000_000
+/** Period at which each cluster's agent polls the hub, µs. Illustrative value. */
+export const AGENT_POLL_PERIOD = 1_000_000
 /** Timeout of user requests, µs. Illustrative value. */
 export const REQUEST_TIMEOUT = 1_000_000

@@ -30,4 +30,4 @@ export const ENUM_NAMES: Readonly<Record<string, readonly string[]>> = {
   failover: ['person', 'operator', 'probe', 'fencing', 'arbiter'],
 }
 /** Numeric code of an enumerated value. */
-export const enumCode = (kind: keyof typeof ENUM_NAMES, word: string) => ENUM_NAMES[kind].indexOf(word)
+export const enumCode = (kind: keyof typeof ENUM_NAMES, valueName: string) => ENUM_NAMES[kind].indexOf(valueName)

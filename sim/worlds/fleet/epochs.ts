@@ -14,7 +14,7 @@ import type { FleetState, DatabaseNode, EpochOrigin } from './state.ts'
 /** Counts the primary itself and the peers that responded within the timeout. */
 export function countVotes(state: FleetState, kernel: Kernel, primary: DatabaseNode): number {
   const { silence } = state.description.data
-  return state.nodes.filter((n, i) => n === primary || kernel.now - primary.lastContact[i] <= silence).length
+  return state.nodes.filter((n, i) => n === primary || kernel.now - primary.lastContactAt[i] <= silence).length
 }
 
 /**
@@ -22,10 +22,10 @@ export function countVotes(state: FleetState, kernel: Kernel, primary: DatabaseN
  * node (LINBIT, “DRBD Quorum Implementation Updates”).
  */
 export function mayServe(state: FleetState, kernel: Kernel, node: DatabaseNode): boolean {
-  if (node.role !== 'primary' || node.suspended) return false
+  if (node.role !== 'primary' || node.isSuspended) return false
   return (
     state.description.data.failover !== 'arbiter' ||
-    node.lastInSync ||
+    node.isLastInSync ||
     countVotes(state, kernel, node) >= majorityOf(state.nodes.length)
   )
 }
@@ -42,75 +42,84 @@ export function replicatedSeq({ nodes }: FleetState, primary: DatabaseNode): num
  * Sequence number of the last write that two histories share. Like a PostgreSQL timeline, each epoch branches from the
  * last write that its primary had.
  */
-export function commonPrefix(
+export function lastCommonSeq(
   epochOrigins: readonly EpochOrigin[],
   one: { readonly epoch: number; readonly seq: number },
   other: { readonly epoch: number; readonly seq: number },
 ): number {
   if (one.epoch === other.epoch) return Math.min(one.seq, other.seq)
   const [older, newer] = one.epoch < other.epoch ? [one, other] : [other, one]
-  const { from, base } = epochOrigins[newer.epoch - 1]
-  return commonPrefix(epochOrigins, older, { epoch: from, seq: Math.min(newer.seq, base) })
+  const { parentEpoch, branchSeq } = epochOrigins[newer.epoch - 1]
+  return lastCommonSeq(epochOrigins, older, { epoch: parentEpoch, seq: Math.min(newer.seq, branchSeq) })
 }
 
-export function promote(state: FleetState, kernel: Kernel, node: DatabaseNode, by: Failover): void {
-  const { acked, metrics } = state
-  const old = state.nodes.find(n => n.role === 'primary' && n.epoch === state.epoch)
-  const retained = commonPrefix(state.epochOrigins, { epoch: state.epoch, seq: acked.length }, node)
-  const lost = acked.length - retained
-  metrics.rpo = lost === 0 ? 0 : acked[acked.length - 1] - (retained > 0 ? acked[retained - 1] : 0)
-  metrics.lostWrites += lost
+export function promote(state: FleetState, kernel: Kernel, node: DatabaseNode, strategy: Failover): void {
+  const { writeAckTimes, metrics } = state
+  const oldPrimary = state.nodes.find(n => n.role === 'primary' && n.epoch === state.epoch)
+  const retainedWrites = lastCommonSeq(state.epochOrigins, { epoch: state.epoch, seq: writeAckTimes.length }, node)
+  const lostWrites = writeAckTimes.length - retainedWrites
+  metrics.rpo =
+    lostWrites === 0
+      ? 0
+      : writeAckTimes[writeAckTimes.length - 1] - (retainedWrites > 0 ? writeAckTimes[retainedWrites - 1] : 0)
+  metrics.lostWrites += lostWrites
   state.epoch++
-  state.epochOrigins.push({ from: node.epoch, base: node.seq })
-  acked.length = retained
-  while (acked.length < node.seq) acked.push(kernel.now)
+  state.epochOrigins.push({ parentEpoch: node.epoch, branchSeq: node.seq })
+  writeAckTimes.length = retainedWrites
+  while (writeAckTimes.length < node.seq) writeAckTimes.push(kernel.now)
   Object.assign(node, {
     role: 'primary',
     epoch: state.epoch,
-    leader: node.site,
-    suspended: false,
+    primarySite: node.site,
+    isSuspended: false,
     waitingSince: -1,
-    leaving: [],
+    replicasToDrop: [],
     syncReplicas: [],
-    lastInSync: by === 'arbiter',
+    isLastInSync: strategy === 'arbiter',
     fenceAttempts: 0,
-    staleWrites: 0,
+    staleWriteCount: 0,
   })
   node.confirmedSeq = state.nodes.map(() => 0)
-  node.lastContact = state.nodes.map(() => kernel.now)
+  node.lastContactAt = state.nodes.map(() => kernel.now)
   record(
     kernel.trace,
     kernel.now,
     Code.Promoted,
     node.site,
     state.epoch,
-    lost,
+    lostWrites,
     metrics.rpo,
-    FAILOVERS.indexOf(by),
-    old?.site ?? node.site,
+    FAILOVERS.indexOf(strategy),
+    oldPrimary?.site ?? node.site,
   )
-  if (old && state.sites[old.site].up && !old.suspended && by !== 'arbiter')
-    record(kernel.trace, kernel.now, Code.TwoPrimaries, old.site, node.site)
+  if (oldPrimary && state.sites[oldPrimary.site].isUp && !oldPrimary.isSuspended && strategy !== 'arbiter')
+    record(kernel.trace, kernel.now, Code.TwoPrimaries, oldPrimary.site, node.site)
 }
 
 /**
  * Adopts an epoch and discards divergent writes. An older primary steps down, losing the writes it acknowledged after
  * it was replaced.
  */
-export function adoptEpoch(state: FleetState, kernel: Kernel, node: DatabaseNode, epoch: number, leader: number): void {
+export function adoptEpoch(
+  state: FleetState,
+  kernel: Kernel,
+  node: DatabaseNode,
+  epoch: number,
+  primarySite: number,
+): void {
   if (node.role === 'primary' && epoch > node.epoch) {
-    record(kernel.trace, kernel.now, Code.Demoted, node.site, node.staleWrites)
-    state.metrics.lostWrites += node.staleWrites
+    record(kernel.trace, kernel.now, Code.Demoted, node.site, node.staleWriteCount)
+    state.metrics.lostWrites += node.staleWriteCount
     node.role = 'copy'
-    node.staleWrites = 0
-    node.suspended = false
-    node.leaving = []
-    state.pending = state.pending.filter(p => p.site !== node.site)
+    node.staleWriteCount = 0
+    node.isSuspended = false
+    node.replicasToDrop = []
+    state.pendingWrites = state.pendingWrites.filter(p => p.site !== node.site)
   }
   if (epoch > node.epoch) node.votedFor = -1
-  node.seq = commonPrefix(state.epochOrigins, node, { epoch, seq: node.seq })
+  node.seq = lastCommonSeq(state.epochOrigins, node, { epoch, seq: node.seq })
   node.epoch = epoch
-  node.leader = leader
+  node.primarySite = primarySite
   node.waitingSince = -1
   node.fenceAttempts = 0
 }

@@ -6,7 +6,7 @@ import { codesOf, fault, repair, defineEvents, createEventMethods } from '../../
 import { spanText } from '../../kernel/durations.ts'
 import type { EventGroup, SlowMotion } from '../../kernel/world.ts'
 import { FAILOVERS } from './description.ts'
-import { counted, narrateRequestEnd, namesOf, narratePromotion } from './french.ts'
+import { countText, narrateRequestEnd, namesOf, narratePromotion } from './french.ts'
 import type { Names } from './french.ts'
 import { enumCode, ENUM_NAMES } from './enums.ts'
 
@@ -18,11 +18,11 @@ export const GROUPS: readonly EventGroup[] = [
 ]
 
 /** A slow motion stretches `span` µs of simulated time over `wall` ms on screen. */
-const BRIEF: SlowMotion = { span: 5_000, wall: 500 }
-const TURNING_POINT: SlowMotion = { span: 10_000, wall: 1_400 }
+const SHORT_SLOW_MOTION: SlowMotion = { span: 5_000, wall: 500 }
+const LONG_SLOW_MOTION: SlowMotion = { span: 10_000, wall: 1_400 }
 
 /** Message kinds (`parcel`) shown in slow motion: replication, fencing, vote request, vote and policy update. */
-const ANIMATED_MESSAGES = ['copy', 'fence', 'ballot', 'voice', 'orders'].map(word => enumCode('parcel', word))
+const ANIMATED_MESSAGES = ['copy', 'fence', 'ballot', 'voice', 'orders'].map(kind => enumCode('parcel', kind))
 
 /** The timeline shows one leadership period per primary epoch, and only write requests. */
 export const EVENTS = defineEvents<Names>()({
@@ -33,7 +33,7 @@ export const EVENTS = defineEvents<Names>()({
       ['how', 'loss'],
     ],
     group: 'faults',
-    screenTime: TURNING_POINT,
+    screenTime: LONG_SLOW_MOTION,
     importance: 3,
     narrate: (event, names) =>
       ENUM_NAMES.loss[event.how] === 'dark'
@@ -44,7 +44,7 @@ export const EVENTS = defineEvents<Names>()({
   'site-restored': {
     fields: [['site', 'site']],
     group: 'faults',
-    screenTime: TURNING_POINT,
+    screenTime: LONG_SLOW_MOTION,
     importance: 3,
     narrate: (event, names) => `${names.site(event.site)} revient, avec les disques qu’il avait.`,
     landmark: (event, names) => repair(`${names.site(event.site)} revenu`),
@@ -55,7 +55,7 @@ export const EVENTS = defineEvents<Names>()({
       ['to', 'site'],
     ],
     group: 'faults',
-    screenTime: TURNING_POINT,
+    screenTime: LONG_SLOW_MOTION,
     importance: 3,
     narrate: (event, names) =>
       `Le lien entre ${names.site(event.from)} et ${names.site(event.to)} est coupé : chacun ignore si l’autre vit.`,
@@ -67,7 +67,7 @@ export const EVENTS = defineEvents<Names>()({
       ['to', 'site'],
     ],
     group: 'faults',
-    screenTime: TURNING_POINT,
+    screenTime: LONG_SLOW_MOTION,
     importance: 3,
     narrate: (event, names) => `Le lien entre ${names.site(event.from)} et ${names.site(event.to)} est rétabli.`,
     landmark: (event, names) => repair(`${names.site(event.from)}–${names.site(event.to)} rétabli`),
@@ -75,7 +75,7 @@ export const EVENTS = defineEvents<Names>()({
   'hub-stopped': {
     fields: [],
     group: 'faults',
-    screenTime: TURNING_POINT,
+    screenTime: LONG_SLOW_MOTION,
     importance: 3,
     narrate: () => 'Le méta-cluster tombe : plus d’administration, mais rien de ce qui tourne n’en dépend.',
     landmark: () => fault('hub perdu'),
@@ -83,7 +83,7 @@ export const EVENTS = defineEvents<Names>()({
   'hub-started': {
     fields: [],
     group: 'faults',
-    screenTime: TURNING_POINT,
+    screenTime: LONG_SLOW_MOTION,
     importance: 3,
     narrate: () => 'Le méta-cluster revient : les agents lui demanderont ce qui a changé.',
     landmark: () => repair('hub revenu'),
@@ -91,7 +91,7 @@ export const EVENTS = defineEvents<Names>()({
   'registered': {
     fields: [['cluster', 'cluster']],
     group: 'clusters',
-    screenTime: BRIEF,
+    screenTime: SHORT_SLOW_MOTION,
     importance: 2,
     narrate: (event, names) =>
       `Le cluster ${names.cluster(event.cluster)} est enregistré : son agent interroge désormais le méta-cluster.`,
@@ -99,7 +99,7 @@ export const EVENTS = defineEvents<Names>()({
   'policy-set': {
     fields: [['policy', 'int']],
     group: 'clusters',
-    screenTime: BRIEF,
+    screenTime: SHORT_SLOW_MOTION,
     importance: 1,
     narrate: event => `Une règle est demandée au méta-cluster : version ${event.policy}.`,
   },
@@ -109,7 +109,7 @@ export const EVENTS = defineEvents<Names>()({
       ['policy', 'int'],
     ],
     group: 'clusters',
-    screenTime: BRIEF,
+    screenTime: SHORT_SLOW_MOTION,
     importance: 2,
     narrate: (event, names) =>
       `L’agent du cluster ${names.cluster(event.cluster)} a lu la règle : version ${event.policy} appliquée.`,
@@ -120,7 +120,7 @@ export const EVENTS = defineEvents<Names>()({
       ['revision', 'int'],
     ],
     group: 'clusters',
-    screenTime: BRIEF,
+    screenTime: SHORT_SLOW_MOTION,
     importance: 2,
     narrate: (event, names) => `Un déploiement sur le cluster ${names.cluster(event.cluster)} : sa propre API décide.`,
   },
@@ -129,11 +129,12 @@ export const EVENTS = defineEvents<Names>()({
       ['cluster', 'cluster'],
       // Whether the cluster now has quorum.
       ['decides', 'yes'],
+      // Available voters, out `of` the total.
       ['voices', 'int'],
       ['of', 'int'],
     ],
     group: 'clusters',
-    screenTime: TURNING_POINT,
+    screenTime: LONG_SLOW_MOTION,
     importance: 3,
     narrate: (event, names) =>
       event.voices === 0
@@ -148,7 +149,7 @@ export const EVENTS = defineEvents<Names>()({
       ['site', 'site'],
     ],
     group: 'clusters',
-    screenTime: TURNING_POINT,
+    screenTime: LONG_SLOW_MOTION,
     importance: 3,
     narrate: (event, names) =>
       `Quelqu’un fait de ${names.site(event.site)} le cluster ${names.cluster(event.cluster)} à lui seul : son API répond de nouveau.`,
@@ -204,7 +205,7 @@ export const EVENTS = defineEvents<Names>()({
       ['primary', 'site'],
     ],
     group: 'data',
-    screenTime: TURNING_POINT,
+    screenTime: LONG_SLOW_MOTION,
     importance: 3,
     narrate: (event, names) =>
       `${names.site(event.site)} n’entend plus ${names.site(event.primary)}. Mort, ou lien coupé ? D’ici, c’est le même silence.`,
@@ -220,7 +221,7 @@ export const EVENTS = defineEvents<Names>()({
       ['old', 'site'],
     ],
     group: 'data',
-    screenTime: TURNING_POINT,
+    screenTime: LONG_SLOW_MOTION,
     importance: 3,
     narrate: (event, names) => narratePromotion(names.site(event.site), event.lost, event.rpo, FAILOVERS[event.by]),
     landmark: (event, names) => ({
@@ -237,7 +238,7 @@ export const EVENTS = defineEvents<Names>()({
       ['new', 'site'],
     ],
     group: 'data',
-    screenTime: TURNING_POINT,
+    screenTime: LONG_SLOW_MOTION,
     importance: 3,
     narrate: (event, names) =>
       `${names.site(event.old)} vivait encore : deux primaires acceptent des écritures, ${names.site(event.old)} et ${names.site(event.new)}.`,
@@ -248,11 +249,11 @@ export const EVENTS = defineEvents<Names>()({
       ['lost', 'int'],
     ],
     group: 'data',
-    screenTime: TURNING_POINT,
+    screenTime: LONG_SLOW_MOTION,
     importance: 3,
     narrate: (event, names) =>
       event.lost > 0
-        ? `${names.site(event.site)} apprend qu’un autre est primaire et redevient copie : ${counted(event.lost, 'écriture confirmée est perdue', 'écritures confirmées sont perdues')}.`
+        ? `${names.site(event.site)} apprend qu’un autre est primaire et redevient copie : ${countText(event.lost, 'écriture confirmée est perdue', 'écritures confirmées sont perdues')}.`
         : `${names.site(event.site)} apprend qu’un autre est primaire et redevient copie.`,
     landmark: event => ({ kind: 'leadership-ended', owner: event.site }),
   },
@@ -262,7 +263,7 @@ export const EVENTS = defineEvents<Names>()({
       ['by', 'site'],
     ],
     group: 'data',
-    screenTime: TURNING_POINT,
+    screenTime: LONG_SLOW_MOTION,
     importance: 3,
     narrate: (event, names) =>
       `${names.site(event.by)} fait éteindre ${names.site(event.site)} par sa carte de gestion : il ne peut plus rien écrire.`,
@@ -274,7 +275,7 @@ export const EVENTS = defineEvents<Names>()({
       ['by', 'site'],
     ],
     group: 'data',
-    screenTime: TURNING_POINT,
+    screenTime: LONG_SLOW_MOTION,
     importance: 3,
     narrate: (event, names) =>
       `La carte de gestion de ${names.site(event.site)} ne répond pas à ${names.site(event.by)} : sans preuve de sa mort, pas de bascule.`,
@@ -282,14 +283,14 @@ export const EVENTS = defineEvents<Names>()({
   'copy-dropped': {
     fields: [['site', 'site']],
     group: 'data',
-    screenTime: BRIEF,
+    screenTime: SHORT_SLOW_MOTION,
     importance: 2,
     narrate: (event, names) => `Le primaire n’attend plus la copie de ${names.site(event.site)}, qui ne répond pas.`,
   },
   'copy-back': {
     fields: [['site', 'site']],
     group: 'data',
-    screenTime: BRIEF,
+    screenTime: SHORT_SLOW_MOTION,
     importance: 1,
     narrate: (event, names) => `La copie de ${names.site(event.site)} est à jour : le primaire l’attend de nouveau.`,
   },
@@ -299,14 +300,14 @@ export const EVENTS = defineEvents<Names>()({
       ['site', 'site'],
     ],
     group: 'users',
-    screenTime: TURNING_POINT,
+    screenTime: LONG_SLOW_MOTION,
     importance: 3,
     narrate: (event, names) => `Quelqu’un envoie ${names.users(event.users)} vers ${names.site(event.site)}.`,
   },
   'recovered': {
     fields: [['rto', 'int']],
     group: 'users',
-    screenTime: TURNING_POINT,
+    screenTime: LONG_SLOW_MOTION,
     importance: 3,
     narrate: event => `Une écriture est de nouveau confirmée, ${spanText(event.rto)} après la panne du primaire.`,
   },

@@ -11,25 +11,30 @@ import { fence } from './fencing.ts'
 import { Code } from './events.ts'
 import { send } from './transport.ts'
 import { promote } from './epochs.ts'
-import { clusterAt, quorumSites, nodeAt, reaches } from './state.ts'
+import { clusterAt, quorumSites, nodeAt, canReach } from './state.ts'
 import type { Message, FleetState, DatabaseNode } from './state.ts'
 
 /** Each replica checks whether its primary has timed out, and each primary checks its in-sync replicas. */
 export function detectFailures(state: FleetState, kernel: Kernel): void {
   const { failover, silence } = state.description.data
   for (const node of state.nodes) {
-    if (!state.sites[node.site].up || node.role === 'arbiter') continue
+    if (!state.sites[node.site].isUp || node.role === 'arbiter') continue
     if (node.role === 'copy') {
-      const leader = state.nodes.findIndex(n => n.site === node.leader)
-      if (kernel.now - node.lastContact[leader] > silence) handlePrimaryTimeout(state, kernel, node)
+      const primaryIndex = state.nodes.findIndex(n => n.site === node.primarySite)
+      if (kernel.now - node.lastContactAt[primaryIndex] > silence) handlePrimaryTimeout(state, kernel, node)
     } else {
       state.nodes.forEach((replica, i) => {
-        if (replica !== node && node.syncReplicas.includes(replica.site) && kernel.now - node.lastContact[i] > silence)
+        if (
+          replica !== node &&
+          node.syncReplicas.includes(replica.site) &&
+          kernel.now - node.lastContactAt[i] > silence
+        )
           handleReplicaTimeout(state, kernel, node, replica)
       })
       // A restarted primary resumes writes if no peer reports a newer epoch in time. With fencing it waits for its
       // peer, which may have been primary meanwhile (corosync's wait_for_all).
-      if (node.suspended && failover !== 'fencing' && kernel.now - node.waitingSince > silence) node.suspended = false
+      if (node.isSuspended && failover !== 'fencing' && kernel.now - node.waitingSince > silence)
+        node.isSuspended = false
     }
   }
 }
@@ -37,10 +42,10 @@ export function detectFailures(state: FleetState, kernel: Kernel): void {
 /** Starts or continues a failover on a replica whose primary has timed out. */
 function handlePrimaryTimeout(state: FleetState, kernel: Kernel, replica: DatabaseNode): void {
   const { failover, silence, arbiter } = state.description.data
-  const first = replica.waitingSince < 0
-  if (first) {
+  const isFirstTimeout = replica.waitingSince < 0
+  if (isFirstTimeout) {
     replica.waitingSince = kernel.now
-    record(kernel.trace, kernel.now, Code.Suspected, replica.site, replica.leader)
+    record(kernel.trace, kernel.now, Code.Suspected, replica.site, replica.primarySite)
   }
   switch (failover) {
     case 'person':
@@ -52,37 +57,41 @@ function handlePrimaryTimeout(state: FleetState, kernel: Kernel, replica: Databa
     case 'arbiter': {
       const arbiterSite = state.sites.findIndex(s => s.name === arbiter)
       // An isolated replica loses quorum. Only its primary can restore it, not a diskless arbiter (DRBD 9).
-      if (!reaches(state, replica.site, arbiterSite)) replica.members = []
-      if (replica.members.includes(replica.site))
-        send(state, kernel, 'ballot', replica.site, arbiterSite, { leader: replica.leader })
+      if (!canReach(state, replica.site, arbiterSite)) replica.announcedSyncReplicas = []
+      if (replica.announcedSyncReplicas.includes(replica.site))
+        send(state, kernel, 'ballot', replica.site, arbiterSite, { primarySite: replica.primarySite })
       return
     }
     // The replica waits one more timeout, so that the primary wins a fencing race (Pacemaker's priority-fencing-delay).
     // A replica that does not know itself to be in sync never fences.
     case 'fencing':
-      if (!first && replica.members.includes(replica.site) && kernel.now - replica.waitingSince > silence)
-        fence(state, kernel, replica, replica.leader)
+      if (
+        !isFirstTimeout &&
+        replica.announcedSyncReplicas.includes(replica.site) &&
+        kernel.now - replica.waitingSince > silence
+      )
+        fence(state, kernel, replica, replica.primarySite)
   }
 }
 
 /** Promotes the most advanced eligible replica on the side that has quorum, unless the primary is on that side. */
 function promoteByOperator(state: FleetState, kernel: Kernel, replica: DatabaseNode): void {
   const cluster = clusterAt(state, replica.site)
-  const side = cluster ? quorumSites(state, cluster) : []
+  const majoritySites = cluster ? quorumSites(state, cluster) : []
   const primary = state.nodes.find(n => n.role === 'primary' && n.epoch === state.epoch)
-  if (!side.includes(replica.site) || (primary && side.includes(primary.site))) return
+  if (!majoritySites.includes(replica.site) || (primary && majoritySites.includes(primary.site))) return
   const inSync = primary?.syncReplicas ?? []
   const candidates = state.nodes.filter(
     n =>
       n.role === 'copy' &&
-      side.includes(n.site) &&
+      majoritySites.includes(n.site) &&
       (state.description.data.mode === 'async' || inSync.includes(n.site)),
   )
-  const best = candidates.reduce<DatabaseNode | null>(
+  const mostAdvanced = candidates.reduce<DatabaseNode | null>(
     (a, b) => (a === null || b.epoch > a.epoch || (b.epoch === a.epoch && b.seq > a.seq) ? b : a),
     null,
   )
-  if (best) promote(state, kernel, best, 'operator')
+  if (mostAdvanced) promote(state, kernel, mostAdvanced, 'operator')
 }
 
 /** Lets a synchronous primary continue without a replica that has timed out, if the strategy allows it. */
@@ -96,14 +105,19 @@ function handleReplicaTimeout(state: FleetState, kernel: Kernel, primary: Databa
     case 'probe':
       return dropReplica(state, kernel, primary, replica.site)
     case 'operator': {
-      const side = cluster ? quorumSites(state, cluster) : []
+      const majoritySites = cluster ? quorumSites(state, cluster) : []
       // A primary from an older epoch must not continue alone.
-      if (primary.epoch === state.epoch && side.includes(primary.site) && !side.includes(replica.site))
+      if (
+        primary.epoch === state.epoch &&
+        majoritySites.includes(primary.site) &&
+        !majoritySites.includes(replica.site)
+      )
         dropReplica(state, kernel, primary, replica.site)
       return
     }
     case 'arbiter':
-      if (!primary.leaving.includes(replica.site)) primary.leaving = [...primary.leaving, replica.site]
+      if (!primary.replicasToDrop.includes(replica.site))
+        primary.replicasToDrop = [...primary.replicasToDrop, replica.site]
       return
     case 'fencing':
       if (primary.waitingSince < 0 || kernel.now - primary.waitingSince > silence)
@@ -114,19 +128,20 @@ function handleReplicaTimeout(state: FleetState, kernel: Kernel, primary: Databa
 /** The arbiter votes for one in-sync replica, and only if it has also lost contact with the primary. */
 export function onVoteRequest(state: FleetState, kernel: Kernel, { from, to, body }: Message): void {
   const arbiter = nodeAt(state, to) as DatabaseNode
-  const { leader } = body as { readonly leader: number }
-  const primaryIndex = state.nodes.findIndex(n => n.site === leader)
+  const { primarySite } = body as { readonly primarySite: number }
+  const primaryIndex = state.nodes.findIndex(n => n.site === primarySite)
   const mayVote =
     arbiter.votedFor < 0 &&
-    kernel.now - arbiter.lastContact[primaryIndex] > state.description.data.silence &&
-    arbiter.members.includes(from)
-  if (arbiter.leader !== leader || !(mayVote || arbiter.votedFor === from)) return
+    kernel.now - arbiter.lastContactAt[primaryIndex] > state.description.data.silence &&
+    arbiter.announcedSyncReplicas.includes(from)
+  if (arbiter.primarySite !== primarySite || !(mayVote || arbiter.votedFor === from)) return
   arbiter.votedFor = from
-  send(state, kernel, 'voice', to, from, { leader })
+  send(state, kernel, 'voice', to, from, { primarySite })
 }
 
 export function onVote(state: FleetState, kernel: Kernel, { to, body }: Message): void {
   const node = nodeAt(state, to) as DatabaseNode
-  const { leader } = body as { readonly leader: number }
-  if (node.role === 'copy' && node.waitingSince >= 0 && node.leader === leader) promote(state, kernel, node, 'arbiter')
+  const { primarySite } = body as { readonly primarySite: number }
+  if (node.role === 'copy' && node.waitingSince >= 0 && node.primarySite === primarySite)
+    promote(state, kernel, node, 'arbiter')
 }

@@ -13,17 +13,17 @@ import { nodeAt } from './state.ts'
 import type { Message, FleetState, DatabaseNode } from './state.ts'
 
 /** Asks the peer's BMC to power it off. Called again until the BMC answers. */
-export function fence(state: FleetState, kernel: Kernel, node: DatabaseNode, other: number): void {
-  if (node.fenceAttempts++ > 0) record(kernel.trace, kernel.now, Code.FenceFailed, other, node.site)
+export function fence(state: FleetState, kernel: Kernel, node: DatabaseNode, peerSite: number): void {
+  if (node.fenceAttempts++ > 0) record(kernel.trace, kernel.now, Code.FenceFailed, peerSite, node.site)
   node.waitingSince = kernel.now
-  send(state, kernel, 'fence', node.site, other, null)
+  send(state, kernel, 'fence', node.site, peerSite, null)
 }
 
 /** The BMC powers off its machine unconditionally and confirms. */
 export function onFence(state: FleetState, kernel: Kernel, { from, to }: Message): void {
   const site = state.sites[to]
-  if (site.up) {
-    site.up = false
+  if (site.isUp) {
+    site.isUp = false
     record(kernel.trace, kernel.now, Code.Fenced, to, from)
     updateQuorum(state, kernel)
   }
@@ -36,5 +36,5 @@ export function onFenced(state: FleetState, kernel: Kernel, { from, to }: Messag
   node.waitingSince = -1
   node.fenceAttempts = 0
   if (node.role === 'primary') dropReplica(state, kernel, node, from)
-  else if (node.leader === from) promote(state, kernel, node, 'fencing')
+  else if (node.primarySite === from) promote(state, kernel, node, 'fencing')
 }

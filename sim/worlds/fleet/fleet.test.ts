@@ -21,7 +21,7 @@ interface DecodedEvent {
   readonly [field: string]: number | string
 }
 
-/** Plays a scenario's steps, then replays its actions to decode the events, which `all` and `first` query. */
+/** Plays a scenario's steps (its story), then replays its actions to decode the events. */
 function play(id: string) {
   const scenario = scenarios.find(s => s.id === id)!
   const run = openRun(fleet, scenario)
@@ -36,92 +36,102 @@ function play(id: string) {
   }
   runUntil(engine, end)
   const { trace } = engine.kernel
-  const events = Array.from({ length: trace.count }, (_, no): DecodedEvent => {
-    const { at, code, fields } = rowAt(trace, no)
-    const { name, fields: kinds } = fleet.vocabulary[code]
+  const events = Array.from({ length: trace.count }, (_, rowIndex): DecodedEvent => {
+    const { at, code, fields } = rowAt(trace, rowIndex)
+    const { name, fields: fieldDefinitions } = fleet.vocabulary[code]
     return {
       at,
       event: name,
       ...Object.fromEntries(
-        kinds.map(([field, kind], i) => [field, fleet.words(engine.state, kind)?.[fields[i]] ?? fields[i]]),
+        fieldDefinitions.map(([field, kind], i) => [field, fleet.words(engine.state, kind)?.[fields[i]] ?? fields[i]]),
       ),
     }
   })
-  const all = (event: string, where: object = {}) =>
+  const eventsOf = (event: string, where: object = {}) =>
     events.filter(e => e.event === event && Object.entries(where).every(([k, v]) => e[k] === v))
-  return { run, end, state: engine.state, all, first: (event: string, where: object = {}) => all(event, where)[0] }
+  return {
+    run,
+    end,
+    state: engine.state,
+    eventsOf,
+    firstEvent: (event: string, where: object = {}) => eventsOf(event, where)[0],
+  }
 }
 
 describe('one cluster per site', () => {
-  const { state, all, first } = play('two-clusters')
+  const { state, eventsOf, firstEvent } = play('two-clusters')
 
   it('applies the hub’s policy on B only after B is registered', () => {
-    const [registered] = all('registered')
-    expect(all('registered').map(e => e.cluster)).toEqual(['B'])
-    expect(all('message-sent', { parcel: 'poll', from: 'B' }).every(e => e.at > registered.at)).toBe(true)
+    const [registered] = eventsOf('registered')
+    expect(eventsOf('registered').map(e => e.cluster)).toEqual(['B'])
+    expect(eventsOf('message-sent', { parcel: 'poll', from: 'B' }).every(e => e.at > registered.at)).toBe(true)
     expect(
-      all('policy-applied')
+      eventsOf('policy-applied')
         .map(e => [e.cluster, e.policy])
         .sort(),
     ).toEqual([
       ['A', 1],
       ['B', 1],
     ])
-    expect(all('policy-applied', { cluster: 'B' })[0].at).toBeGreaterThan(registered.at)
+    expect(eventsOf('policy-applied', { cluster: 'B' })[0].at).toBeGreaterThan(registered.at)
   })
 
   it('keeps serving requests and accepting deployments without the hub', () => {
-    const [stopped, lost] = [first('hub-stopped').at, first('site-lost').at]
-    const meanwhile = all('request-ended').filter(e => e.at > stopped && e.at < lost)
-    expect(meanwhile.length).toBeGreaterThan(20)
-    expect(meanwhile.every(e => e.why === 'served')).toBe(true)
-    expect(all('deployed').map(e => e.cluster)).toEqual(['A', 'B'])
-    expect(all('quorum-changed').map(e => [e.cluster, e.decides])).toEqual([['A', 'no']])
+    const [stopped, lost] = [firstEvent('hub-stopped').at, firstEvent('site-lost').at]
+    const requestsWithoutHub = eventsOf('request-ended').filter(e => e.at > stopped && e.at < lost)
+    expect(requestsWithoutHub.length).toBeGreaterThan(20)
+    expect(requestsWithoutHub.every(e => e.why === 'served')).toBe(true)
+    expect(eventsOf('deployed').map(e => e.cluster)).toEqual(['A', 'B'])
+    expect(eventsOf('quorum-changed').map(e => [e.cluster, e.decides])).toEqual([['A', 'no']])
   })
 
   it('serves reads on B after losing A, but no writes until a manual promotion', () => {
-    const [lost, promoted] = [first('site-lost').at, first('promoted')]
-    const ofB = all('request-ended', { users: 'clients B' }).filter(e => e.at > lost + 1_100_000 && e.at < promoted.at)
-    expect(ofB.filter(e => e.write === 'no').every(e => e.why === 'served')).toBe(true)
-    expect(ofB.filter(e => e.write === 'yes').every(e => e.why === 'timeout')).toBe(true)
+    const [lost, promoted] = [firstEvent('site-lost').at, firstEvent('promoted')]
+    const requestsOfB = eventsOf('request-ended', { users: 'clients B' }).filter(
+      e => e.at > lost + 1_100_000 && e.at < promoted.at,
+    )
+    expect(requestsOfB.filter(e => e.write === 'no').every(e => e.why === 'served')).toBe(true)
+    expect(requestsOfB.filter(e => e.write === 'yes').every(e => e.why === 'timeout')).toBe(true)
     expect(promoted).toMatchObject({ site: 'B', by: 'person', old: 'A' })
     expect(promoted.at - lost).toBeGreaterThan(5_000_000)
   })
 
   it('has an RPO within the replication period and an RTO that includes the manual step', () => {
-    const promoted = first('promoted')
+    const promoted = firstEvent('promoted')
     expect(promoted.lost).toBeGreaterThan(0)
     expect(promoted.rpo).toBeGreaterThan(0)
     expect(promoted.rpo).toBeLessThanOrEqual(1_000_000)
     expect(state.metrics.lostWrites).toBe(promoted.lost)
-    expect(state.metrics.rto).toBe(first('recovered').rto)
-    expect(state.metrics.rto).toBeGreaterThan((promoted.at as number) - first('site-lost').at)
+    expect(state.metrics.rto).toBe(firstEvent('recovered').rto)
+    expect(state.metrics.rto).toBeGreaterThan((promoted.at as number) - firstEvent('site-lost').at)
   })
 })
 
 describe('one stretched cluster', () => {
-  const { state, all, first } = play('stretched-lost')
+  const { state, eventsOf, firstEvent } = play('stretched-lost')
 
   it('continues writes automatically after losing B, since A has two of three voters', () => {
-    const dropped = first('copy-dropped')
+    const dropped = firstEvent('copy-dropped')
     expect(dropped.site).toBe('B')
-    const after = all('request-ended', { users: 'clients A', write: 'yes' }).filter(
-      e => e.at > dropped.at && e.at < first('site-lost', { site: 'A' }).at,
+    const after = eventsOf('request-ended', { users: 'clients A', write: 'yes' }).filter(
+      e => e.at > dropped.at && e.at < firstEvent('site-lost', { site: 'A' }).at,
     )
     expect(after.length).toBeGreaterThan(5)
     expect(after.every(e => e.why === 'served')).toBe(true)
   })
 
   it('stops writes after losing A until quorum is restored, without data loss', () => {
-    const lost = first('site-lost', { site: 'A' })
-    const quorum = first('quorum-changed', { decides: 'no' })
+    const lost = firstEvent('site-lost', { site: 'A' })
+    const quorum = firstEvent('quorum-changed', { decides: 'no' })
     expect(quorum).toMatchObject({ at: lost.at, voices: 1, of: 3 })
-    const restored = first('quorum-restored')
+    const restored = firstEvent('quorum-restored')
     expect(
-      all('request-ended', { write: 'yes', why: 'served' }).filter(e => e.at > lost.at + 20_000 && e.at < restored.at),
+      eventsOf('request-ended', { write: 'yes', why: 'served' }).filter(
+        e => e.at > lost.at + 20_000 && e.at < restored.at,
+      ),
     ).toEqual([])
-    expect(first('promoted')).toMatchObject({ site: 'B', by: 'operator', lost: 0, rpo: 0 })
-    expect(first('promoted').at).toBeGreaterThan(restored.at)
+    expect(firstEvent('promoted')).toMatchObject({ site: 'B', by: 'operator', lost: 0, rpo: 0 })
+    expect(firstEvent('promoted').at).toBeGreaterThan(restored.at)
     expect(state.metrics).toMatchObject({ lostWrites: 0, rpo: 0 })
   })
 
@@ -136,50 +146,50 @@ describe('one stretched cluster', () => {
 
 describe('edge pairs', () => {
   it('promotion on timeout causes split brain and data loss when only the link is cut', () => {
-    const { all, first, state } = play('edge-probe')
-    expect(all('promoted').map(e => [e.site, e.by])).toEqual([
+    const { eventsOf, firstEvent, state } = play('edge-probe')
+    expect(eventsOf('promoted').map(e => [e.site, e.by])).toEqual([
       ['n2', 'probe'],
       ['n1', 'probe'],
     ])
-    expect(first('two-primaries')).toMatchObject({ old: 'n2', new: 'n1' })
-    const healed = first('link-healed').at
-    const split = all('request-ended', { write: 'yes', why: 'served' }).filter(
-      e => e.at > first('two-primaries').at && e.at < healed,
+    expect(firstEvent('two-primaries')).toMatchObject({ old: 'n2', new: 'n1' })
+    const healed = firstEvent('link-healed').at
+    const split = eventsOf('request-ended', { write: 'yes', why: 'served' }).filter(
+      e => e.at > firstEvent('two-primaries').at && e.at < healed,
     )
     expect(new Set(split.map(e => e.users))).toEqual(new Set(['caisse 1', 'caisse 2']))
-    expect(all('demoted').map(e => e.site)).toEqual(['n1', 'n2'])
-    expect(all('demoted').at(-1)!.lost).toBeGreaterThan(0)
+    expect(eventsOf('demoted').map(e => e.site)).toEqual(['n1', 'n2'])
+    expect(eventsOf('demoted').at(-1)!.lost).toBeGreaterThan(0)
     expect(state.metrics.lostWrites).toBeGreaterThan(0)
   })
 
   it('a lost primary is suspected within 20 percent of the configured timeout', () => {
-    const { first } = play('edge-probe')
-    const detectionTime = first('suspected').at - first('site-lost').at
+    const { firstEvent } = play('edge-probe')
+    const detectionTime = firstEvent('suspected').at - firstEvent('site-lost').at
     expect(detectionTime).toBeGreaterThan(800_000)
     expect(detectionTime).toBeLessThanOrEqual(1_200_000)
   })
 
   it('fencing loses no write, but stops writes when the BMC is unreachable', () => {
-    const { all, first, state } = play('edge-fencing')
-    expect(all('promoted').map(e => [e.site, e.by, e.lost])).toEqual([['n2', 'fencing', 0]])
-    const [cut, healed] = [first('link-cut').at, first('link-healed').at]
+    const { eventsOf, firstEvent, state } = play('edge-fencing')
+    expect(eventsOf('promoted').map(e => [e.site, e.by, e.lost])).toEqual([['n2', 'fencing', 0]])
+    const [cut, healed] = [firstEvent('link-cut').at, firstEvent('link-healed').at]
     expect(
-      all('request-ended', { write: 'yes', why: 'served' }).filter(e => e.at > cut + 20_000 && e.at < healed),
+      eventsOf('request-ended', { write: 'yes', why: 'served' }).filter(e => e.at > cut + 20_000 && e.at < healed),
     ).toEqual([])
-    expect(all('two-primaries')).toEqual([])
+    expect(eventsOf('two-primaries')).toEqual([])
     expect(state.metrics.lostWrites).toBe(0)
-    expect(all('request-ended', { write: 'yes', why: 'served' }).some(e => e.at > healed)).toBe(true)
+    expect(eventsOf('request-ended', { write: 'yes', why: 'served' }).some(e => e.at > healed)).toBe(true)
   })
 
   it('an arbiter keeps a single primary and never promotes a stale replica', () => {
-    const { all, first, state } = play('edge-arbiter')
-    expect(all('promoted').map(e => [e.site, e.by, e.lost])).toEqual([['n2', 'arbiter', 0]])
-    const [cut, lost] = [first('link-cut').at, first('site-lost', { site: 'n2' }).at]
-    const served = all('request-ended', { write: 'yes', why: 'served' }).filter(
+    const { eventsOf, firstEvent, state } = play('edge-arbiter')
+    expect(eventsOf('promoted').map(e => [e.site, e.by, e.lost])).toEqual([['n2', 'arbiter', 0]])
+    const [cut, lost] = [firstEvent('link-cut').at, firstEvent('site-lost', { site: 'n2' }).at]
+    const served = eventsOf('request-ended', { write: 'yes', why: 'served' }).filter(
       e => e.at > cut + 1_500_000 && e.at < lost,
     )
     expect(new Set(served.map(e => e.users))).toEqual(new Set(['caisse 2']))
-    expect(all('request-ended', { write: 'yes', why: 'served' }).filter(e => e.at > lost + 20_000)).toEqual([])
+    expect(eventsOf('request-ended', { write: 'yes', why: 'served' }).filter(e => e.at > lost + 20_000)).toEqual([])
     expect(state.metrics.lostWrites).toBe(0)
   })
 })
@@ -194,8 +204,8 @@ describe('a diskless arbiter (DRBD 9)', () => {
       for (const [type, site] of actions) expect(fleet.act(state, kernel, { type, site }), site).toBeNull()
       runUntil(engine, kernel.now + 3_000_000)
       return state.nodes
-        .filter(h => state.sites[h.site].up && mayServe(state, kernel, h))
-        .map(h => state.sites[h.site].name)
+        .filter(node => state.sites[node.site].isUp && mayServe(state, kernel, node))
+        .map(node => state.sites[node.site].name)
     })
   }
 
@@ -226,14 +236,16 @@ describe('a diskless arbiter (DRBD 9)', () => {
 })
 
 describe('quorum and validation', () => {
-  const engineOf = (parts: readonly number[]) =>
+  const engineOf = (votersPerSite: readonly number[]) =>
     createEngine(
       fleet,
       {
         sites: ['A', 'B', 'C'].map(name => ({ name })),
         links: [],
         users: [],
-        clusters: [{ name: 'K', parts: ['A', 'B', 'C'].map((site, i) => ({ site, voters: parts[i], capacity: 10 })) }],
+        clusters: [
+          { name: 'K', parts: ['A', 'B', 'C'].map((site, i) => ({ site, voters: votersPerSite[i], capacity: 10 })) },
+        ],
         data: { primary: 'A', copies: [], mode: 'async', failover: 'person', silence: 1_000_000 },
       },
       { seed: 1 },
@@ -327,8 +339,8 @@ describe('quorum and validation', () => {
     for (const { id } of scenarios) {
       const { state, run } = play(id)
       const { trace } = run.recorder.kernel
-      for (let no = 0; no < trace.count; no++) {
-        const { code, fields } = rowAt(trace, no)
+      for (let rowIndex = 0; rowIndex < trace.count; rowIndex++) {
+        const { code, fields } = rowAt(trace, rowIndex)
         const sentence = fleet.narrate(state, code, fields)
         if (fleet.importance(code, fields) > 0) expect(sentence, fleet.vocabulary[code].name).toMatch(/[.?]$/)
         if (sentence !== null) expect(sentence).not.toContain('undefined')

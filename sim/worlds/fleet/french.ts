@@ -16,34 +16,34 @@ export interface Names {
   readonly epoch: number
 }
 
-export const namesOf = ({ sites, clusters, users, epoch }: FleetState): Names => ({
+export const namesOf = ({ sites, clusters, userGroups, epoch }: FleetState): Names => ({
   site: index => sites[index].name,
   cluster: index => clusters[index].name,
-  users: index => users[index].name,
+  users: index => userGroups[index].name,
   epoch,
 })
 
-export const counted = (n: number, one: string, many: string) => `${n} ${n > 1 ? many : one}`
+export const countText = (n: number, one: string, many: string) => `${n} ${n > 1 ? many : one}`
 
 /** Narrates a failed request. Returns null for a successful one, since those are too frequent. */
-export function narrateRequestEnd(why: string, write: boolean, users: string): string | null {
-  const what = write ? 'Une écriture' : 'Une lecture'
-  if (why === 'timeout') return `${what} de ${users} reste sans réponse.`
-  if (why === 'overload') return `${what} de ${users} est refusée : le site est plein.`
-  return why === 'no-primary' ? `${what} de ${users} est refusée : pas de primaire ici.` : null
+export function narrateRequestEnd(result: string, isWrite: boolean, users: string): string | null {
+  const subject = isWrite ? 'Une écriture' : 'Une lecture'
+  if (result === 'timeout') return `${subject} de ${users} reste sans réponse.`
+  if (result === 'overload') return `${subject} de ${users} est refusée : le site est plein.`
+  return result === 'no-primary' ? `${subject} de ${users} est refusée : pas de primaire ici.` : null
 }
 
-export function narratePromotion(site: string, lost: number, rpo: number, by: string): string {
-  const who = {
+export function narratePromotion(site: string, lostWrites: number, rpo: number, strategy: string): string {
+  const decision = {
     person: `Quelqu’un décide : ${site} devient primaire`,
     operator: `L’opérateur du cluster, qui décide encore, promeut ${site}`,
     probe: `${site} se promeut seul, sur un silence`,
     fencing: `L’autre est éteint, c’est sûr : ${site} se promeut`,
     arbiter: `Deux voix sur trois : ${site} devient primaire`,
-  }[by as (typeof FAILOVERS)[number]]
-  return lost > 0
-    ? `${who}. ${counted(lost, 'écriture confirmée manque', 'écritures confirmées manquent')} à sa copie : ${spanText(rpo)} de travail.`
-    : `${who}. Sa copie avait tout.`
+  }[strategy as (typeof FAILOVERS)[number]]
+  return lostWrites > 0
+    ? `${decision}. ${countText(lostWrites, 'écriture confirmée manque', 'écritures confirmées manquent')} à sa copie : ${spanText(rpo)} de travail.`
+    : `${decision}. Sa copie avait tout.`
 }
 
 export const explain = createExplainer({

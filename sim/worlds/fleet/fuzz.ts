@@ -1,6 +1,6 @@
 /**
- * Generates and runs fleet fuzz cases. Invariants are checked after every event. Then all faults are repaired, and
- * writes must succeed again.
+ * Generates and runs fuzz cases of the multi-cluster (fleet) simulation. Invariants are checked after every event. Then
+ * all faults are repaired, and writes must succeed again. Times are in µs.
  */
 import { SECOND } from '../../kernel/time.ts'
 import { randomInt, createRandom, streamOf } from '../../kernel/random.ts'
@@ -21,12 +21,14 @@ export interface FuzzCase {
 
 /** Time allowed for recovery after all faults are repaired, µs. */
 const RECOVERY_TIMEOUT = 20 * SECOND
+/** Site M hosts the management hub. */
 const SITES = ['A', 'B', 'C', 'M']
 
 export function generateFuzzCase(seed: number, until: number): FuzzCase {
+  // The stream's name is part of the seed: another name would generate other cases.
   const random = streamOf(createRandom(seed), 'storm')
-  const roll = (n: number) => randomInt(random, n)
-  const pick = <T>(items: readonly T[]): T => items[roll(items.length)]
+  const randomBelow = (n: number) => randomInt(random, n)
+  const pick = <T>(items: readonly T[]): T => items[randomBelow(items.length)]
   const failover = pick(FAILOVERS)
   const mode =
     failover === 'person' || failover === 'probe'
@@ -35,46 +37,55 @@ export function generateFuzzCase(seed: number, until: number): FuzzCase {
         ? pick(['async', 'sync'] as const)
         : 'sync'
   const dataSites =
-    failover === 'arbiter' || failover === 'fencing' ? ['A', 'B'] : ['A', 'B', 'C'].slice(0, 2 + roll(2))
-  const stretched = failover === 'operator' || roll(3) === 0
-  const parts = ['A', 'B', 'C'].map(site => ({ site, voters: roll(3), capacity: 5 + roll(40) }))
-  const clusters = stretched
+    failover === 'arbiter' || failover === 'fencing' ? ['A', 'B'] : ['A', 'B', 'C'].slice(0, 2 + randomBelow(2))
+  const isStretched = failover === 'operator' || randomBelow(3) === 0
+  const parts = ['A', 'B', 'C'].map(site => ({ site, voters: randomBelow(3), capacity: 5 + randomBelow(40) }))
+  const clusters = isStretched
     ? [{ name: 'K', parts: parts.some(p => p.voters > 0) ? parts : parts.map(p => ({ ...p, voters: 1 })) }]
-    : parts.map(p => ({ name: `K${p.site}`, parts: [{ ...p, voters: 1 + roll(3) }] }))
+    : parts.map(p => ({ name: `K${p.site}`, parts: [{ ...p, voters: 1 + randomBelow(3) }] }))
   const description: FleetDescription = {
     sites: SITES.map(name => ({ name })),
     links: SITES.flatMap((a, i) =>
-      SITES.slice(i + 1).map(b => ({ between: [a, b] as const, latency: 500 + roll(20_000), jitter: roll(5_000) })),
+      SITES.slice(i + 1).map(b => ({
+        between: [a, b] as const,
+        latency: 500 + randomBelow(20_000),
+        jitter: randomBelow(5_000),
+      })),
     ),
     clusters,
-    hub: { site: 'M', manages: clusters.filter(() => roll(2) === 0).map(c => c.name) },
-    users: ['A', 'B'].map(to => ({ name: `u${to}`, to, every: 100_000 + roll(300_000), writes: 1 + roll(3) })),
+    hub: { site: 'M', manages: clusters.filter(() => randomBelow(2) === 0).map(c => c.name) },
+    users: ['A', 'B'].map(to => ({
+      name: `u${to}`,
+      to,
+      every: 100_000 + randomBelow(300_000),
+      writes: 1 + randomBelow(3),
+    })),
     data: {
       primary: 'A',
       copies: dataSites.slice(1),
       mode,
-      every: 100_000 + roll(900_000),
+      every: 100_000 + randomBelow(900_000),
       failover,
       // `silence`: the failure detection timeout, µs.
-      silence: 300_000 + roll(1_000_000),
+      silence: 300_000 + randomBelow(1_000_000),
       ...(failover === 'arbiter' ? { arbiter: 'C' } : {}),
     },
   }
   const actions: { at: number; action: FleetAction }[] = []
-  for (let at = SECOND; at < until; at += 100_000 + roll(2_000_000))
-    actions.push({ at, action: randomAction(description, roll, pick) })
+  for (let at = SECOND; at < until; at += 100_000 + randomBelow(2_000_000))
+    actions.push({ at, action: randomAction(description, randomBelow, pick) })
   return { description, actions, until }
 }
 
 function randomAction(
   { clusters }: FleetDescription,
-  roll: (n: number) => number,
+  randomBelow: (n: number) => number,
   pick: <T>(items: readonly T[]) => T,
 ): FleetAction {
   const site = pick(SITES)
   // Half of the link faults separate the two data sites, where split brain can occur.
-  const [from, to] = roll(2) === 0 ? ['A', 'B'] : [site, pick(SITES)]
-  switch (roll(10)) {
+  const [from, to] = randomBelow(2) === 0 ? ['A', 'B'] : [site, pick(SITES)]
+  switch (randomBelow(10)) {
     case 0:
       return { type: 'lose-site', site }
     case 1:
@@ -93,7 +104,9 @@ function randomAction(
     case 8:
       return { type: 'route', users: pick(['uA', 'uB']), to: pick(['A', 'B', 'C']) }
     default:
-      return roll(2) === 0 ? { type: 'promote', site } : { type: 'restore-quorum', cluster: pick(clusters).name, site }
+      return randomBelow(2) === 0
+        ? { type: 'promote', site }
+        : { type: 'restore-quorum', cluster: pick(clusters).name, site }
   }
 }
 
@@ -128,9 +141,9 @@ function checkLiveness(world: AnyWorld, engine: Engine<FleetState>, watch: Watch
     const failure = watch(engine, kernel.now + RECOVERY_TIMEOUT / 2)
     if (failure) return failure
   }
-  const until = kernel.now
+  const repairedAt = kernel.now
   const primaries = state.nodes.filter(n => n.role === 'primary')
-  if (primaries.length !== 1 || primaries[0].suspended)
+  if (primaries.length !== 1 || primaries[0].isSuspended)
     return {
       at: kernel.now,
       property: 'calm/one-primary',
@@ -143,23 +156,23 @@ function checkLiveness(world: AnyWorld, engine: Engine<FleetState>, watch: Watch
       property: 'calm/decides',
       sentence: `Après les réparations, le cluster ${withoutQuorum.name} ne décide pas.`,
     }
-  const outdated = state.clusters.find(c => c.registered && c.policy !== state.hub?.policy)
-  if (outdated)
+  const outdatedCluster = state.clusters.find(c => c.isRegistered && c.policyVersion !== state.hub?.policyVersion)
+  if (outdatedCluster)
     return {
       at: kernel.now,
       property: 'calm/policy',
-      sentence: `Après les réparations, le cluster ${outdated.name} n’applique pas la dernière règle.`,
+      sentence: `Après les réparations, le cluster ${outdatedCluster.name} n’applique pas la dernière règle.`,
     }
-  const behind = state.nodes.find(n => n.epoch !== state.epoch)
-  if (behind)
+  const outdatedNode = state.nodes.find(n => n.epoch !== state.epoch)
+  if (outdatedNode)
     return {
       at: kernel.now,
       property: 'calm/one-reign',
-      sentence: `${sites[behind.site].name} suit encore le règne ${behind.epoch}.`,
+      sentence: `${sites[outdatedNode.site].name} suit encore le règne ${outdatedNode.epoch}.`,
     }
-  const acknowledged = state.acked.length
-  runUntil(engine, until + RECOVERY_TIMEOUT)
-  return state.acked.length === acknowledged
+  const acknowledgedBefore = state.writeAckTimes.length
+  runUntil(engine, repairedAt + RECOVERY_TIMEOUT)
+  return state.writeAckTimes.length === acknowledgedBefore
     ? {
         at: kernel.now,
         property: 'calm/progress',

@@ -21,41 +21,51 @@ export function pollAll(state: FleetState, kernel: Kernel): void {
   const { hub } = state
   if (!hub) return
   state.clusters.forEach((cluster, i) => {
-    const [agent] = quorumSites(state, cluster)
-    if (cluster.registered && agent !== undefined)
-      send(state, kernel, 'poll', agent, hub.site, { cluster: i } satisfies Poll)
+    const [agentSite] = quorumSites(state, cluster)
+    if (cluster.isRegistered && agentSite !== undefined)
+      send(state, kernel, 'poll', agentSite, hub.site, { cluster: i } satisfies Poll)
   })
 }
 
 export function onPoll(state: FleetState, kernel: Kernel, { from, to, body }: Message): void {
   const { hub } = state
   const { cluster } = body as Poll
-  if (hub?.up) send(state, kernel, 'orders', to, from, { cluster, policy: hub.policy } satisfies PolicyUpdate)
+  if (hub?.isUp) send(state, kernel, 'orders', to, from, { cluster, policy: hub.policyVersion } satisfies PolicyUpdate)
 }
 
 /** A policy is applied through the cluster's own API, so it needs quorum. */
 export function onPolicyUpdate(state: FleetState, kernel: Kernel, { to, body }: Message): void {
   const { cluster: index, policy } = body as PolicyUpdate
   const cluster = state.clusters[index]
-  if (policy <= cluster.policy || !quorumSites(state, cluster).includes(to)) return
-  cluster.policy = policy
+  if (policy <= cluster.policyVersion || !quorumSites(state, cluster).includes(to)) return
+  cluster.policyVersion = policy
   record(kernel.trace, kernel.now, Code.PolicyApplied, index, policy)
 }
 
 /** Whether the cluster has running voters outside `site`, which makes restoring quorum there unsafe. */
 export function hasVotersElsewhere({ sites }: FleetState, { parts }: Cluster, site: number): boolean {
-  return parts.some(p => p.site !== site && p.voters > 0 && sites[p.site].up)
+  return parts.some(p => p.site !== site && p.voters > 0 && sites[p.site].isUp)
 }
 
 /** Recomputes each cluster's quorum and traces the changes. */
 export function updateQuorum(state: FleetState, kernel: Kernel): void {
   state.clusters.forEach((cluster, i) => {
-    const side = quorumSites(state, cluster)
-    const hasQuorum = side.length > 0
+    const majoritySites = quorumSites(state, cluster)
+    const hasQuorum = majoritySites.length > 0
     if (hasQuorum === cluster.hasQuorum) return
     cluster.hasQuorum = hasQuorum
-    const up = cluster.parts.filter(p => state.sites[p.site].up && (!hasQuorum || side.includes(p.site)))
-    const sum = (parts: typeof cluster.parts) => parts.reduce((n, p) => n + p.voters, 0)
-    record(kernel.trace, kernel.now, Code.QuorumChanged, i, Number(hasQuorum), sum(up), sum(cluster.parts))
+    const countedParts = cluster.parts.filter(
+      p => state.sites[p.site].isUp && (!hasQuorum || majoritySites.includes(p.site)),
+    )
+    const countVoters = (parts: typeof cluster.parts) => parts.reduce((n, p) => n + p.voters, 0)
+    record(
+      kernel.trace,
+      kernel.now,
+      Code.QuorumChanged,
+      i,
+      Number(hasQuorum),
+      countVoters(countedParts),
+      countVoters(cluster.parts),
+    )
   })
 }

@@ -7,16 +7,16 @@ import type { Inspection, InspectionSection, Kernel, Subject } from '../../kerne
 import { nodeAt } from './state.ts'
 import type { FleetState, DatabaseNode } from './state.ts'
 import { view } from './view.ts'
-import type { ClusterView, FleetView, HolderView, SiteView, UsersView } from './view.ts'
+import type { ClusterView, FleetView, DatabaseNodeView, SiteView, UsersView } from './view.ts'
 
-const pairs = (title: string, rows: InspectionSection['rows']): InspectionSection => ({
+const keyValueSection = (title: string, rows: InspectionSection['rows']): InspectionSection => ({
   title,
   columns: [],
   rows,
   empty: '',
 })
 const ROLES = { primary: 'primaire', copy: 'copie', arbiter: 'arbitre' } as const
-const yes = (is: boolean) => (is ? 'oui' : 'non')
+const yesOrNo = (value: boolean) => (value ? 'oui' : 'non')
 
 export function inspect(state: FleetState, kernel: Kernel, subject: Subject): Inspection | null {
   if (subject.kind === 'message') return null
@@ -36,23 +36,29 @@ function inspectSite(state: FleetState, kernel: Kernel, index: number, { sites, 
     sections: [
       ...(cluster ? [clusterSection(site, cluster, state)] : []),
       ...(node && site.holder ? databaseSections(state, kernel, node, site.holder) : []),
-      ...(site.hub ? [hub(site.hub, clusters)] : []),
+      ...(site.hub ? [hubSection(site.hub, clusters)] : []),
     ],
   }
 }
 
 function clusterSection(
   { voters, decides, capacity }: SiteView,
-  { name, voters: all, needed, revision, registered, policy, restored }: ClusterView,
-  { hub: known }: FleetState,
+  { name, voters: totalVoters, needed, revision, registered, policy, restored }: ClusterView,
+  { hub: hubState }: FleetState,
 ): InspectionSection {
-  return pairs(`Cluster ${name}`, [
-    ['décide ici', yes(decides), `${needed} voix sur ${all} nécessaires, ${voters} sur ce site`],
+  return keyValueSection(`Cluster ${name}`, [
+    ['décide ici', yesOrNo(decides), `${needed} voix sur ${totalVoters} nécessaires, ${voters} sur ce site`],
     ['révision', String(revision), 'changements que son API a acceptés'],
     ['capacité', String(capacity), 'requêtes par seconde'],
-    ...(known === null
+    ...(hubState === null
       ? []
-      : [['enregistré', yes(registered), policy > 0 ? `applique la règle ${policy} du hub` : 'aucune règle du hub']]),
+      : [
+          [
+            'enregistré',
+            yesOrNo(registered),
+            policy > 0 ? `applique la règle ${policy} du hub` : 'aucune règle du hub',
+          ],
+        ]),
     ...(restored ? [['restauré', 'oui', 'quelqu’un en a fait un cluster à lui seul']] : []),
   ])
 }
@@ -61,11 +67,11 @@ function clusterSection(
 function databaseSections(
   state: FleetState,
   kernel: Kernel,
-  { lastContact, confirmedSeq, syncReplicas, fenceAttempts }: DatabaseNode,
-  { role, epoch, seq, behind, silent, doubts }: HolderView,
+  { lastContactAt, confirmedSeq, syncReplicas, fenceAttempts }: DatabaseNode,
+  { role, epoch, seq, behind, silent, doubts }: DatabaseNodeView,
 ): readonly InspectionSection[] {
   const others = state.nodes.flatMap((other, i) =>
-    i === state.nodes.findIndex(h => h.lastContact === lastContact) ? [] : [{ other, i }],
+    i === state.nodes.findIndex(n => n.lastContactAt === lastContactAt) ? [] : [{ other, i }],
   )
   const statusNote = silent
     ? 'muet : il ne sait pas s’il est seul'
@@ -73,7 +79,7 @@ function databaseSections(
       ? 'il n’entend plus son primaire, et ne sait pas pourquoi'
       : ''
   return [
-    pairs('Base de données', [
+    keyValueSection('Base de données', [
       ['rôle', ROLES[role], statusNote],
       ['règne', String(epoch), 'le plus récent a raison'],
       ...(role === 'arbiter'
@@ -96,7 +102,7 @@ function databaseSections(
       columns: ['site', 'entendu', ...(role === 'primary' ? ['écritures connues'] : [])],
       rows: others.map(({ other, i }) => [
         state.sites[other.site].name,
-        lastContact[i] < 0 ? 'jamais' : `il y a ${spanText(kernel.now - lastContact[i])}`,
+        lastContactAt[i] < 0 ? 'jamais' : `il y a ${spanText(kernel.now - lastContactAt[i])}`,
         ...(role === 'primary' ? [String(confirmedSeq[i] ?? 0)] : []),
       ]),
       empty: 'Personne.',
@@ -104,11 +110,11 @@ function databaseSections(
   ]
 }
 
-function hub({ up, policy }: NonNullable<SiteView['hub']>, clusters: readonly ClusterView[]): InspectionSection {
+function hubSection({ up, policy }: NonNullable<SiteView['hub']>, clusters: readonly ClusterView[]): InspectionSection {
   return {
     title: `Méta-cluster ${up ? 'en marche' : 'arrêté'}, règle ${policy}`,
     columns: ['cluster', 'enregistré', 'règle appliquée'],
-    rows: clusters.map(c => [c.name, yes(c.registered), c.policy > 0 ? String(c.policy) : 'aucune']),
+    rows: clusters.map(c => [c.name, yesOrNo(c.registered), c.policy > 0 ? String(c.policy) : 'aucune']),
     empty: 'Il n’administre rien.',
   }
 }
@@ -117,7 +123,7 @@ function inspectUsers({ now }: Kernel, { name, to, sent, served, failed, downSin
   return {
     title: `${name} · envoyés vers ${to}`,
     sections: [
-      pairs('Requêtes', [
+      keyValueSection('Requêtes', [
         ['envoyées', String(sent), ''],
         ['servies', String(served), ''],
         ['en échec', String(failed), ''],

@@ -5,7 +5,7 @@
  */
 import type { Invariant } from '../../kernel/world.ts'
 import { REQUEST_TIMEOUT } from './description.ts'
-import { trackWrites, majorityGroups, connected, trackVoters } from './oracle.ts'
+import { trackWrites, majorityGroups, areConnected, trackVoters } from './oracle.ts'
 import type { WriteHistory } from './oracle.ts'
 import type { FleetState, DatabaseNode } from './state.ts'
 
@@ -24,7 +24,7 @@ const historyInvariant = (
 })
 
 /** Whether the strategy guarantees a single writer. Manual and timeout-based promotions do not. */
-const isExclusive = ({
+const guaranteesSingleWriter = ({
   description: {
     data: { failover, mode },
   },
@@ -41,11 +41,11 @@ export const invariants: readonly Invariant<FleetState>[] = [
     start: () => {
       const readVoters = trackVoters()
       return state => {
-        const { now } = readVoters(state)
+        const { after: voters } = readVoters(state)
         const offender = state.clusters.find(
           (c, i) =>
-            c.hasQuorum !== majorityGroups(state, i, now[i]).length > 0 ||
-            c.parts.some(p => p.voters !== (now[i].get(p.site) ?? 0)),
+            c.hasQuorum !== majorityGroups(state, i, voters[i]).length > 0 ||
+            c.parts.some(p => p.voters !== (voters[i].get(p.site) ?? 0)),
         )
         return offender
           ? `Le cluster ${offender.name} se dit ${offender.hasQuorum ? 'maître de décider' : 'sans majorité'} : ses voix disent le contraire.`
@@ -58,16 +58,16 @@ export const invariants: readonly Invariant<FleetState>[] = [
     id: 'restored-alone',
     start: () => {
       const readVoters = trackVoters()
-      let restored: readonly boolean[] = []
+      let wasRestored: readonly boolean[] = []
       return state => {
-        const { before, now } = readVoters(state)
+        const { before, after } = readVoters(state)
         const splitCluster = state.clusters.find(
           (c, i) =>
-            c.restored &&
-            !restored[i] &&
-            [...before[i]].some(([site, voters]) => voters > 0 && !now[i].has(site) && state.sites[site].up),
+            c.wasQuorumRestored &&
+            !wasRestored[i] &&
+            [...before[i]].some(([site, voters]) => voters > 0 && !after[i].has(site) && state.sites[site].isUp),
         )
-        restored = state.clusters.map(c => c.restored)
+        wasRestored = state.clusters.map(c => c.wasQuorumRestored)
         return splitCluster
           ? `Le cluster ${splitCluster.name} est restauré alors que d’autres membres vivent : il y en a deux.`
           : null
@@ -75,33 +75,36 @@ export const invariants: readonly Invariant<FleetState>[] = [
     },
   },
   // A single-writer strategy loses no acknowledged write.
-  historyInvariant('nothing-lost', (state, { lost }) =>
-    isExclusive(state) && lost > 0
-      ? `Des écritures confirmées sont perdues : ${lost}, sous « ${state.description.data.failover} ».`
+  historyInvariant('nothing-lost', (state, { lostWriteCount }) =>
+    guaranteesSingleWriter(state) && lostWriteCount > 0
+      ? `Des écritures confirmées sont perdues : ${lostWriteCount}, sous « ${state.description.data.failover} ».`
       : null,
   ),
   // With a single-writer strategy, a replaced primary acknowledges no write.
   historyInvariant('one-serves', (state, { staleWriters }) =>
-    isExclusive(state) && staleWriters.length > 0
+    guaranteesSingleWriter(state) && staleWriters.length > 0
       ? `${staleWriters.map(site => state.sites[site].name).join(', ')} confirme une écriture, et un autre règne.`
       : null,
   ),
   // Every in-sync replica has all acknowledged writes.
-  historyInvariant('sync-keeps-all', (state, { confirmed, has }) => {
-    if (state.description.data.mode !== 'sync' || !isExclusive(state)) return null
+  historyInvariant('sync-keeps-all', (state, { ackTimes, hasFirstWrites }) => {
+    if (state.description.data.mode !== 'sync' || !guaranteesSingleWriter(state)) return null
     const primary = latestPrimary(state)
-    const behind = state.nodes.find(
-      copy => primary?.syncReplicas.includes(copy.site) && copy.epoch === primary.epoch && !has(copy, confirmed.length),
+    const laggingReplica = state.nodes.find(
+      node =>
+        primary?.syncReplicas.includes(node.site) &&
+        node.epoch === primary.epoch &&
+        !hasFirstWrites(node, ackTimes.length),
     )
-    return behind
-      ? `${nameOf(state, behind)} n’a pas les ${confirmed.length} écritures confirmées, et le primaire l’attend.`
+    return laggingReplica
+      ? `${nameOf(state, laggingReplica)} n’a pas les ${ackTimes.length} écritures confirmées, et le primaire l’attend.`
       : null
   }),
   // The latest primary has all acknowledged writes that were not reported as lost.
-  historyInvariant('primary-has-all', (state, { confirmed, has }) => {
+  historyInvariant('primary-has-all', (state, { ackTimes, hasFirstWrites }) => {
     const primary = latestPrimary(state)
-    return primary && !has(primary, confirmed.length)
-      ? `${nameOf(state, primary)} règne sans les ${confirmed.length} écritures confirmées.`
+    return primary && !hasFirstWrites(primary, ackTimes.length)
+      ? `${nameOf(state, primary)} règne sans les ${ackTimes.length} écritures confirmées.`
       : null
   }),
   {
@@ -111,7 +114,7 @@ export const invariants: readonly Invariant<FleetState>[] = [
       const primaryByEpoch = new Map<number, number>()
       return state => {
         for (const { role, epoch, site } of state.nodes) {
-          if (role !== 'primary' || !state.sites[site].up) continue
+          if (role !== 'primary' || !state.sites[site].isUp) continue
           if ((primaryByEpoch.get(epoch) ?? site) !== site) return `Deux primaires d’un même règne, ${epoch}.`
           primaryByEpoch.set(epoch, site)
         }
@@ -129,26 +132,32 @@ export const invariants: readonly Invariant<FleetState>[] = [
       return (state, kernel) => {
         const { failover, silence } = state.description.data
         const { promotions } = history(state, kernel.now)
-        const { now } = readVoters(state)
+        const { after: voters } = readVoters(state)
         // Tracks since when the arbiter has been continuously connected to each node.
         const arbiter = state.nodes.find(n => n.role === 'arbiter')
         for (const n of state.nodes) {
-          if (!arbiter || !connected(state, n.site, arbiter.site)) connectedSince.delete(n)
+          if (!arbiter || !areConnected(state, n.site, arbiter.site)) connectedSince.delete(n)
           else if (!connectedSince.has(n)) connectedSince.set(n, kernel.now)
         }
-        const offender = promotions.find(({ node, old }) => {
+        const offender = promotions.find(({ node, oldPrimary }) => {
           switch (failover) {
             case 'operator':
               return !state.clusters.some((_, i) =>
-                majorityGroups(state, i, now[i]).some(
-                  group => group.includes(node.site) && !(old && group.includes(old.site)),
+                majorityGroups(state, i, voters[i]).some(
+                  group => group.includes(node.site) && !(oldPrimary && group.includes(oldPrimary.site)),
                 ),
               )
             case 'fencing':
-              return state.nodes.some(n => n !== node && n.role === 'primary' && state.sites[n.site].up && !n.suspended)
+              return state.nodes.some(
+                n => n !== node && n.role === 'primary' && state.sites[n.site].isUp && !n.isSuspended,
+              )
             // Five heartbeats are sent per timeout (`silence`), so one must have arrived within two timeouts.
             case 'arbiter':
-              return old !== undefined && connectedSince.has(old) && kernel.now - connectedSince.get(old)! > 2 * silence
+              return (
+                oldPrimary !== undefined &&
+                connectedSince.has(oldPrimary) &&
+                kernel.now - connectedSince.get(oldPrimary)! > 2 * silence
+              )
             default:
               return false
           }
@@ -160,26 +169,26 @@ export const invariants: readonly Invariant<FleetState>[] = [
     },
   },
   // The reported RPO and number of lost writes match those computed from the responses to users.
-  historyInvariant('rpo-counts', ({ metrics, acked }, { lost, rpo, confirmed }) => {
-    if (acked.length !== confirmed.length || acked.at(-1) !== confirmed.at(-1))
-      return `${confirmed.length} écritures ont été confirmées, ${acked.length} sont comptées.`
-    if (metrics.lostWrites !== lost)
-      return `${lost} écritures confirmées sont perdues, ${metrics.lostWrites} sont comptées.`
+  historyInvariant('rpo-counts', ({ metrics, writeAckTimes }, { lostWriteCount, rpo, ackTimes }) => {
+    if (writeAckTimes.length !== ackTimes.length || writeAckTimes.at(-1) !== ackTimes.at(-1))
+      return `${ackTimes.length} écritures ont été confirmées, ${writeAckTimes.length} sont comptées.`
+    if (metrics.lostWrites !== lostWriteCount)
+      return `${lostWriteCount} écritures confirmées sont perdues, ${metrics.lostWrites} sont comptées.`
     return metrics.rpo === rpo ? null : `Le RPO est de ${rpo} µs, ${metrics.rpo} est affiché.`
   }),
   {
     // A cluster applies only policies that its hub has issued, and never returns to an older one.
     id: 'hub-does-not-run',
     start: () => {
-      let policies: readonly number[] | null = null
+      let previousVersions: readonly number[] | null = null
       return ({ hub, clusters }) => {
-        const now = clusters.map(c => c.policy)
-        const ahead = clusters.some(c => c.policy > (c.registered ? (hub?.policy ?? 0) : 0))
-        const regressed = policies?.some((p, i) => now[i] < p) ?? false
-        policies = now
-        return ahead
+        const versions = clusters.map(c => c.policyVersion)
+        const isAheadOfHub = clusters.some(c => c.policyVersion > (c.isRegistered ? (hub?.policyVersion ?? 0) : 0))
+        const hasRegressed = previousVersions?.some((p, i) => versions[i] < p) ?? false
+        previousVersions = versions
+        return isAheadOfHub
           ? 'Un cluster applique une règle que personne ne lui a demandée.'
-          : regressed
+          : hasRegressed
             ? 'Une règle a reculé.'
             : null
       }
@@ -189,15 +198,16 @@ export const invariants: readonly Invariant<FleetState>[] = [
     id: 'deploys-need-quorum',
     start: () => {
       const readVoters = trackVoters()
-      let before: readonly { revision: number; policy: number }[] | null = null
+      let before: readonly { revision: number; policyVersion: number }[] | null = null
       return state => {
-        const { now } = readVoters(state)
-        const changed = state.clusters.findIndex(
-          (c, i) => before !== null && (c.revision !== before[i].revision || c.policy !== before[i].policy),
+        const { after: voters } = readVoters(state)
+        const changedIndex = state.clusters.findIndex(
+          (c, i) =>
+            before !== null && (c.revision !== before[i].revision || c.policyVersion !== before[i].policyVersion),
         )
-        before = state.clusters.map(({ revision, policy }) => ({ revision, policy }))
-        return changed >= 0 && majorityGroups(state, changed, now[changed]).length === 0
-          ? `Le cluster ${state.clusters[changed].name} a changé sans majorité.`
+        before = state.clusters.map(({ revision, policyVersion }) => ({ revision, policyVersion }))
+        return changedIndex >= 0 && majorityGroups(state, changedIndex, voters[changedIndex]).length === 0
+          ? `Le cluster ${state.clusters[changedIndex].name} a changé sans majorité.`
           : null
       }
     },
@@ -207,11 +217,12 @@ export const invariants: readonly Invariant<FleetState>[] = [
     id: 'requests-are-told',
     start:
       () =>
-      ({ users, open }, { now }) => {
-        const allCounted = users.every(
-          (u, i) => u.sent === u.served + u.failed + open.filter(r => r.users === i).length,
+      ({ userGroups, pendingRequests }, { now }) => {
+        const allCounted = userGroups.every(
+          (u, i) =>
+            u.sentCount === u.servedCount + u.failedCount + pendingRequests.filter(r => r.userGroup === i).length,
         )
-        return allCounted && open.every(r => now - r.sentAt <= REQUEST_TIMEOUT)
+        return allCounted && pendingRequests.every(r => now - r.sentAt <= REQUEST_TIMEOUT)
           ? null
           : 'Des requêtes ne sont ni servies, ni échouées, ni en attente.'
       },

@@ -11,7 +11,7 @@ import { dropReplica } from './replication.ts'
 import type * as replication from './replication.ts'
 import type * as failover from './failover.ts'
 import type * as fencing from './fencing.ts'
-import { answer, send } from './transport.ts'
+import { sendAnswer, send } from './transport.ts'
 import { promote } from './epochs.ts'
 import type * as epochs from './epochs.ts'
 import type * as requests from './requests.ts'
@@ -20,10 +20,10 @@ import type * as state from './state.ts'
 const ignoreQuorum = {
   module: './state.ts',
   replace: (_: typeof state): Partial<typeof state> => ({
-    quorumSites: ({ sites }, { parts }) => parts.map(p => p.site).filter(site => sites[site].up),
+    quorumSites: ({ sites }, { parts }) => parts.map(p => p.site).filter(site => sites[site].isUp),
   }),
 }
-const acknowledgedAlone = {
+const skipReplication = {
   module: './epochs.ts',
   replace: (_: typeof epochs): Partial<typeof epochs> => ({ replicatedSeq: () => Infinity }),
 }
@@ -31,8 +31,8 @@ const acknowledgedAlone = {
 const skipFencing = {
   module: './fencing.ts',
   replace: (_: typeof fencing): Partial<typeof fencing> => ({
-    fence: (s, kernel, node, other) =>
-      node.role === 'copy' ? promote(s, kernel, node, 'fencing') : dropReplica(s, kernel, node, other),
+    fence: (s, kernel, node, peerSite) =>
+      node.role === 'copy' ? promote(s, kernel, node, 'fencing') : dropReplica(s, kernel, node, peerSite),
   }),
 }
 
@@ -52,7 +52,7 @@ const mutants: readonly Mutant[] = [
     seed: 7,
     replace: (original: typeof state): Partial<typeof state> => ({
       quorumSites: (s, cluster) => {
-        const up = cluster.parts.filter(p => s.sites[p.site].up)
+        const up = cluster.parts.filter(p => s.sites[p.site].isUp)
         const votes = (parts: typeof up) => parts.reduce((sum, p) => sum + p.voters, 0)
         return 2 * votes(up) >= votes(cluster.parts) ? up.map(p => p.site) : original.quorumSites(s, cluster)
       },
@@ -74,10 +74,10 @@ const mutants: readonly Mutant[] = [
     seed: 277,
     replace: (_: typeof hub): Partial<typeof hub> => ({ hasVotersElsewhere: () => false }),
   },
-  { rule: 'a primary acknowledges unreplicated writes', ...acknowledgedAlone, caughtBy: 'sync-keeps-all', seed: 6 },
+  { rule: 'a primary acknowledges unreplicated writes', ...skipReplication, caughtBy: 'sync-keeps-all', seed: 6 },
   {
     rule: 'a primary acknowledges unreplicated writes and then fails',
-    ...acknowledgedAlone,
+    ...skipReplication,
     caughtBy: 'nothing-lost',
     seed: 14,
   },
@@ -119,7 +119,7 @@ const mutants: readonly Mutant[] = [
     caughtBy: 'primary-has-all',
     seed: 1,
     replace: (_: typeof replication): Partial<typeof replication> => ({
-      write: (s, kernel, site, request) => answer(s, kernel, site, request, 'served'),
+      write: (s, kernel, site, request) => sendAnswer(s, kernel, site, request, 'served'),
     }),
   },
   {
@@ -129,7 +129,7 @@ const mutants: readonly Mutant[] = [
     seed: 1,
     replace: (_: typeof epochs): Partial<typeof epochs> => ({
       promote: (_state, _kernel, node) =>
-        void Object.assign(node, { role: 'primary', leader: node.site, suspended: false, waitingSince: -1 }),
+        void Object.assign(node, { role: 'primary', primarySite: node.site, isSuspended: false, waitingSince: -1 }),
     }),
   },
   {
@@ -138,9 +138,9 @@ const mutants: readonly Mutant[] = [
     caughtBy: 'rpo-counts',
     seed: 1,
     replace: (original: typeof epochs): Partial<typeof epochs> => ({
-      promote: (s, kernel, node, by) => {
+      promote: (s, kernel, node, strategy) => {
         const { lostWrites } = s.metrics
-        original.promote(s, kernel, node, by)
+        original.promote(s, kernel, node, strategy)
         s.metrics.lostWrites = lostWrites
       },
     }),
@@ -151,8 +151,8 @@ const mutants: readonly Mutant[] = [
     caughtBy: 'rpo-counts',
     seed: 1,
     replace: (original: typeof epochs): Partial<typeof epochs> => ({
-      promote: (s, kernel, node, by) => {
-        original.promote(s, kernel, node, by)
+      promote: (s, kernel, node, strategy) => {
+        original.promote(s, kernel, node, strategy)
         s.metrics.rpo = 0
       },
     }),
@@ -163,8 +163,8 @@ const mutants: readonly Mutant[] = [
     caughtBy: 'rpo-counts',
     seed: 4,
     replace: (original: typeof epochs): Partial<typeof epochs> => ({
-      adoptEpoch: (s, kernel, node, epoch, leader) =>
-        original.adoptEpoch(s, kernel, Object.assign(node, { staleWrites: 0 }), epoch, leader),
+      adoptEpoch: (s, kernel, node, epoch, primarySite) =>
+        original.adoptEpoch(s, kernel, Object.assign(node, { staleWriteCount: 0 }), epoch, primarySite),
     }),
   },
   {
@@ -173,7 +173,7 @@ const mutants: readonly Mutant[] = [
     caughtBy: 'hub-does-not-run',
     seed: 2,
     replace: (_: typeof hub): Partial<typeof hub> => ({
-      onPolicyUpdate: (s, _kernel, { body }) => void s.clusters[(body as { cluster: number }).cluster].policy++,
+      onPolicyUpdate: (s, _kernel, { body }) => void s.clusters[(body as { cluster: number }).cluster].policyVersion++,
     }),
   },
   {
@@ -201,7 +201,7 @@ const mutants: readonly Mutant[] = [
     replace: (original: typeof requests): Partial<typeof requests> => ({
       onAnswer: (s, kernel, message) => {
         original.onAnswer(s, kernel, message)
-        s.users[-1 - message.to].served++
+        s.userGroups[-1 - message.to].servedCount++
       },
     }),
   },
@@ -225,8 +225,8 @@ const mutants: readonly Mutant[] = [
     caughtBy: 'calm/one-primary',
     seed: 1,
     replace: (original: typeof epochs): Partial<typeof epochs> => ({
-      adoptEpoch: (s, kernel, node, epoch, leader) =>
-        node.role === 'primary' ? undefined : original.adoptEpoch(s, kernel, node, epoch, leader),
+      adoptEpoch: (s, kernel, node, epoch, primarySite) =>
+        node.role === 'primary' ? undefined : original.adoptEpoch(s, kernel, node, epoch, primarySite),
     }),
   },
   {
@@ -235,8 +235,8 @@ const mutants: readonly Mutant[] = [
     caughtBy: 'calm/one-reign',
     seed: 17,
     replace: (original: typeof epochs): Partial<typeof epochs> => ({
-      adoptEpoch: (s, kernel, node, epoch, leader) =>
-        node.role === 'arbiter' ? undefined : original.adoptEpoch(s, kernel, node, epoch, leader),
+      adoptEpoch: (s, kernel, node, epoch, primarySite) =>
+        node.role === 'arbiter' ? undefined : original.adoptEpoch(s, kernel, node, epoch, primarySite),
     }),
   },
   {

@@ -1,12 +1,14 @@
 /**
- * Test oracle for the invariants. Recomputes quorum from the topology, and acknowledged and lost writes from the
- * responses sent to users, without calling the code under test.
+ * Test oracle for the invariants of the multi-cluster (fleet) simulation. Recomputes quorum from the topology, and
+ * acknowledged and lost writes from the responses sent to users, without calling the code under test. An epoch is the
+ * tenure of one database primary, and `seq` the sequence number of a write.
  */
 import { isCut } from '../../kernel/network.ts'
-import type { FleetState, DatabaseNode } from './state.ts'
+import type { FleetState, DatabaseNode, EpochOrigin } from './state.ts'
+import type { Answer } from './transport.ts'
 
-export const connected = ({ sites, network }: FleetState, a: number, b: number): boolean =>
-  sites[a].up && sites[b].up && (a === b || (!isCut(network, a, b) && !isCut(network, b, a)))
+export const areConnected = ({ sites, network }: FleetState, a: number, b: number): boolean =>
+  sites[a].isUp && sites[b].isUp && (a === b || (!isCut(network, a, b) && !isCut(network, b, a)))
 
 /** Number of voters on each site of a cluster. */
 type VotersBySite = ReadonlyMap<number, number>
@@ -18,11 +20,11 @@ export function majorityGroups(
   votersBySite: VotersBySite,
 ): readonly (readonly number[])[] {
   const sites = state.clusters[cluster].parts.map(p => p.site)
-  const all = [...votersBySite.values()].reduce((a, b) => a + b, 0)
+  const totalVoters = [...votersBySite.values()].reduce((a, b) => a + b, 0)
   return [...votersBySite]
     .filter(([, voters]) => voters > 0)
-    .map(([leaderSite]) => sites.filter(site => connected(state, leaderSite, site)))
-    .filter(group => 2 * group.reduce((sum, site) => sum + (votersBySite.get(site) ?? 0), 0) > all)
+    .map(([leaderSite]) => sites.filter(site => areConnected(state, leaderSite, site)))
+    .filter(group => 2 * group.reduce((sum, site) => sum + (votersBySite.get(site) ?? 0), 0) > totalVoters)
 }
 
 /**
@@ -31,42 +33,43 @@ export function majorityGroups(
  */
 export function trackVoters(): (state: FleetState) => {
   readonly before: readonly VotersBySite[]
-  readonly now: readonly VotersBySite[]
+  readonly after: readonly VotersBySite[]
 } {
-  let retained: VotersBySite[] | null = null
-  let restored: readonly boolean[] = []
+  let latestVoters: VotersBySite[] | null = null
+  let wasRestored: readonly boolean[] = []
   return state => {
     const siteOf = (name: string) => state.sites.findIndex(s => s.name === name)
     const before =
-      retained ?? state.description.clusters.map(({ parts }) => new Map(parts.map(p => [siteOf(p.site), p.voters])))
-    const now = before.map((votersBySite, i): VotersBySite => {
-      const { restored: isRestored, parts } = state.clusters[i]
-      if (!isRestored || restored[i]) return votersBySite
+      latestVoters ?? state.description.clusters.map(({ parts }) => new Map(parts.map(p => [siteOf(p.site), p.voters])))
+    const after = before.map((votersBySite, i): VotersBySite => {
+      const { wasQuorumRestored: isRestored, parts } = state.clusters[i]
+      if (!isRestored || wasRestored[i]) return votersBySite
       return new Map([...votersBySite].filter(([site]) => parts.some(p => p.site === site && p.voters > 0)))
     })
-    retained = now
-    restored = state.clusters.map(c => c.restored)
-    return { before, now }
+    latestVoters = after
+    wasRestored = state.clusters.map(c => c.wasQuorumRestored)
+    return { before, after }
   }
 }
 
 /** A new primary and the one it replaces. */
 interface Promotion {
   readonly node: DatabaseNode
-  readonly old: DatabaseNode | undefined
+  readonly oldPrimary: DatabaseNode | undefined
 }
 
 export interface WriteHistory {
   /** Acknowledgement times of the writes in the current epoch's history, indexed by sequence number - 1. */
-  readonly confirmed: readonly number[]
-  /** Number of acknowledged writes lost. `rpo` is the time span lost by the last promotion, µs, or -1. */
-  readonly lost: number
+  readonly ackTimes: readonly number[]
+  /** Counts only acknowledged writes. */
+  readonly lostWriteCount: number
+  /** Time span of the writes lost by the last promotion, µs, or -1. */
   readonly rpo: number
   readonly promotions: readonly Promotion[]
   /** Sites of replaced primaries that acknowledged a write during the last event. */
   readonly staleWriters: readonly number[]
   /** Whether the node has the first n writes of the current epoch's history. */
-  readonly has: (node: DatabaseNode, n: number) => boolean
+  readonly hasFirstWrites: (node: DatabaseNode, n: number) => boolean
 }
 
 /** The end of a node's write history. */
@@ -77,50 +80,52 @@ interface LogPosition {
 
 /** Tracks the writes acknowledged to users, and those lost through promotions and demotions. */
 export function trackWrites(): (state: FleetState, now: number) => WriteHistory {
-  const epochOrigins: { readonly from: number; readonly base: number }[] = [{ from: 0, base: 0 }]
-  const confirmed: number[] = []
-  const staleWrites: number[] = []
+  const epochOrigins: EpochOrigin[] = [{ parentEpoch: 0, branchSeq: 0 }]
+  const ackTimes: number[] = []
+  const staleWritesBySite: number[] = []
   let lastMessageId = 0
-  let lost = 0
+  let lostWriteCount = 0
   let rpo = -1
-  const previous: (LogPosition & { primary: boolean })[] = []
+  const previousNodes: (LogPosition & { isPrimary: boolean })[] = []
 
-  function commonPrefix(a: LogPosition, b: LogPosition): number {
+  function lastCommonSeq(a: LogPosition, b: LogPosition): number {
     if (a.epoch === b.epoch) return Math.min(a.seq, b.seq)
-    if (a.epoch > b.epoch) return commonPrefix(b, a)
-    const { from, base } = epochOrigins[b.epoch - 1]
-    return commonPrefix(a, { epoch: from, seq: Math.min(base, b.seq) })
+    if (a.epoch > b.epoch) return lastCommonSeq(b, a)
+    const { parentEpoch, branchSeq } = epochOrigins[b.epoch - 1]
+    return lastCommonSeq(a, { epoch: parentEpoch, seq: Math.min(branchSeq, b.seq) })
   }
 
   function recordPromotion(node: DatabaseNode, { nodes }: FleetState, now: number): Promotion {
-    const position = previous[nodes.indexOf(node)]
-    const old = nodes.find((n, i) => n !== node && previous[i].primary && previous[i].epoch === epochOrigins.length)
-    const retained = commonPrefix({ epoch: epochOrigins.length, seq: confirmed.length }, position)
-    rpo = retained < confirmed.length ? confirmed[confirmed.length - 1] - (confirmed[retained - 1] ?? 0) : 0
-    lost += confirmed.length - retained
-    confirmed.length = retained
-    while (confirmed.length < position.seq) confirmed.push(now)
-    epochOrigins.push({ from: position.epoch, base: position.seq })
-    staleWrites[node.site] = 0
-    return { node, old }
+    const position = previousNodes[nodes.indexOf(node)]
+    const oldPrimary = nodes.find(
+      (n, i) => n !== node && previousNodes[i].isPrimary && previousNodes[i].epoch === epochOrigins.length,
+    )
+    const retainedWrites = lastCommonSeq({ epoch: epochOrigins.length, seq: ackTimes.length }, position)
+    rpo = retainedWrites < ackTimes.length ? ackTimes[ackTimes.length - 1] - (ackTimes[retainedWrites - 1] ?? 0) : 0
+    lostWriteCount += ackTimes.length - retainedWrites
+    ackTimes.length = retainedWrites
+    while (ackTimes.length < position.seq) ackTimes.push(now)
+    epochOrigins.push({ parentEpoch: position.epoch, branchSeq: position.seq })
+    staleWritesBySite[node.site] = 0
+    return { node, oldPrimary }
   }
 
   /**
-   * Finds new write acknowledgements among the messages in flight (`parcel` is a message's kind). Returns the sites
-   * that sent one as a replaced primary, that is, from an outdated epoch.
+   * Finds new write acknowledgements among the messages in flight. Returns the sites that sent one as
+   * a replaced primary, that is, from an outdated epoch.
    */
-  function recordAcknowledgements({ flights, nodes }: FleetState, now: number): readonly number[] {
-    let first = flights.length
-    while (first > 0 && flights[first - 1].id > lastMessageId) first--
+  function recordAcknowledgements({ messagesInFlight, nodes }: FleetState, now: number): readonly number[] {
+    let firstNewIndex = messagesInFlight.length
+    while (firstNewIndex > 0 && messagesInFlight[firstNewIndex - 1].id > lastMessageId) firstNewIndex--
     const staleWriters: number[] = []
-    for (let i = first; i < flights.length; i++) {
-      const { parcel, from, body } = flights[i]
-      if (parcel !== 'answer') continue
-      const { request, why } = body as { readonly request: { readonly write: boolean }; readonly why: string }
-      if (!request.write || why !== 'served') continue
-      if (nodes.find(n => n.site === from)?.epoch === epochOrigins.length) confirmed.push(now)
+    for (let i = firstNewIndex; i < messagesInFlight.length; i++) {
+      const { kind, from, body } = messagesInFlight[i]
+      if (kind !== 'answer') continue
+      const { request, result } = body as Answer
+      if (!request.isWrite || result !== 'served') continue
+      if (nodes.find(n => n.site === from)?.epoch === epochOrigins.length) ackTimes.push(now)
       else {
-        staleWrites[from] = (staleWrites[from] ?? 0) + 1
+        staleWritesBySite[from] = (staleWritesBySite[from] ?? 0) + 1
         staleWriters.push(from)
       }
     }
@@ -129,29 +134,29 @@ export function trackWrites(): (state: FleetState, now: number) => WriteHistory 
 
   return (state, now) => {
     const { nodes } = state
-    for (let i = previous.length; i < nodes.length; i++)
-      previous.push({ epoch: nodes[i].epoch, seq: nodes[i].seq, primary: nodes[i].role === 'primary' })
+    for (let i = previousNodes.length; i < nodes.length; i++)
+      previousNodes.push({ epoch: nodes[i].epoch, seq: nodes[i].seq, isPrimary: nodes[i].role === 'primary' })
     const newPrimaries = nodes
-      .filter((n, i) => n.role === 'primary' && (!previous[i].primary || n.epoch > previous[i].epoch))
+      .filter((n, i) => n.role === 'primary' && (!previousNodes[i].isPrimary || n.epoch > previousNodes[i].epoch))
       .sort((a, b) => a.epoch - b.epoch)
     const promotions = newPrimaries.map(node => recordPromotion(node, state, now))
     const staleWriters = recordAcknowledgements(state, now)
-    lastMessageId = state.sent
+    lastMessageId = state.lastMessageId
     nodes.forEach(({ role, site, epoch, seq }, i) => {
-      const primary = role === 'primary'
-      if (previous[i].primary && !primary) {
-        lost += staleWrites[site] ?? 0
-        staleWrites[site] = 0
+      const isPrimary = role === 'primary'
+      if (previousNodes[i].isPrimary && !isPrimary) {
+        lostWriteCount += staleWritesBySite[site] ?? 0
+        staleWritesBySite[site] = 0
       }
-      Object.assign(previous[i], { epoch, seq, primary })
+      Object.assign(previousNodes[i], { epoch, seq, isPrimary })
     })
     return {
-      confirmed,
-      lost,
+      ackTimes,
+      lostWriteCount,
       rpo,
       promotions,
       staleWriters,
-      has: (node, n) => commonPrefix({ epoch: epochOrigins.length, seq: n }, node) >= n,
+      hasFirstWrites: (node, n) => lastCommonSeq({ epoch: epochOrigins.length, seq: n }, node) >= n,
     }
   }
 }

@@ -11,24 +11,24 @@ import type { Kernel } from '../../kernel/world.ts'
 import { REQUEST_TIMEOUT } from './description.ts'
 import { write } from './replication.ts'
 import { Code } from './events.ts'
-import { answer, addressOfUsers, send } from './transport.ts'
+import { sendAnswer, addressOfUsers, send } from './transport.ts'
 import type { Answer, RequestResult } from './transport.ts'
 import { clusterAt, ScheduledKind, nodeAt } from './state.ts'
 import type { Message, FleetState, Request } from './state.ts'
 import { enumCode } from './enums.ts'
 
 export function sendNextRequest(state: FleetState, kernel: Kernel, index: number): void {
-  const users = state.users[index]
-  schedule(kernel, users.every, ScheduledKind.NextRequest, NOBODY, index)
+  const group = state.userGroups[index]
+  schedule(kernel, group.requestInterval, ScheduledKind.NextRequest, NOBODY, index)
   const request: Request = {
-    id: ++state.requests,
-    users: index,
-    write: ++users.sent % users.writes === 0,
+    id: ++state.lastRequestId,
+    userGroup: index,
+    isWrite: ++group.sentCount % group.requestsPerWrite === 0,
     sentAt: kernel.now,
   }
-  state.open.push(request)
-  record(kernel.trace, kernel.now, Code.RequestSent, index, request.id, users.to, Number(request.write))
-  send(state, kernel, 'request', addressOfUsers(index), users.to, request)
+  state.pendingRequests.push(request)
+  record(kernel.trace, kernel.now, Code.RequestSent, index, request.id, group.targetSite, Number(request.isWrite))
+  send(state, kernel, 'request', addressOfUsers(index), group.targetSite, request)
   schedule(kernel, REQUEST_TIMEOUT, ScheduledKind.RequestTimeout, NOBODY, request.id)
 }
 
@@ -36,21 +36,21 @@ export function onRequest(state: FleetState, kernel: Kernel, { to, body }: Messa
   const request = body as Request
   const site = state.sites[to]
   const capacity = clusterAt(state, to)?.parts.find(p => p.site === to)?.capacity ?? Infinity
-  if (kernel.now - site.since >= SECOND) {
-    site.since = kernel.now - (kernel.now % SECOND)
-    site.load = 0
+  if (kernel.now - site.windowStartedAt >= SECOND) {
+    site.windowStartedAt = kernel.now - (kernel.now % SECOND)
+    site.requestsInWindow = 0
   }
-  if (site.load >= capacity) return answer(state, kernel, to, request, 'overload')
-  site.load++
-  if (!request.write) return answer(state, kernel, to, request, 'served')
-  const leader = nodeAt(state, to)?.leader ?? state.nodes[0].leader
-  if (leader === to) write(state, kernel, to, request)
-  else send(state, kernel, 'forward', to, leader, request)
+  if (site.requestsInWindow >= capacity) return sendAnswer(state, kernel, to, request, 'overload')
+  site.requestsInWindow++
+  if (!request.isWrite) return sendAnswer(state, kernel, to, request, 'served')
+  const primarySite = nodeAt(state, to)?.primarySite ?? state.nodes[0].primarySite
+  if (primarySite === to) write(state, kernel, to, request)
+  else send(state, kernel, 'forward', to, primarySite, request)
 }
 
 export function onAnswer(state: FleetState, kernel: Kernel, { body }: Message): void {
-  const { request, why } = body as Answer
-  endRequest(state, kernel, request.id, why)
+  const { request, result } = body as Answer
+  endRequest(state, kernel, request.id, result)
 }
 
 /** Ends a request that is still pending at its deadline. */
@@ -58,36 +58,36 @@ export function handleRequestTimeout(state: FleetState, kernel: Kernel, id: numb
   endRequest(state, kernel, id, 'timeout')
 }
 
-function endRequest(state: FleetState, kernel: Kernel, id: number, why: RequestResult): void {
-  const at = state.open.findIndex(r => r.id === id)
-  if (at < 0) return
-  const [request] = state.open.splice(at, 1)
-  const users = state.users[request.users]
-  const served = why === 'served'
-  const kind = Number(request.write)
-  users.consecutiveFailures[kind] = served ? 0 : users.consecutiveFailures[kind] + 1
+function endRequest(state: FleetState, kernel: Kernel, id: number, result: RequestResult): void {
+  const index = state.pendingRequests.findIndex(r => r.id === id)
+  if (index < 0) return
+  const [request] = state.pendingRequests.splice(index, 1)
+  const group = state.userGroups[request.userGroup]
+  const isServed = result === 'served'
+  const kind = request.isWrite ? 'write' : 'read'
+  group.consecutiveFailures[kind] = isServed ? 0 : group.consecutiveFailures[kind] + 1
   record(
     kernel.trace,
     kernel.now,
     Code.RequestEnded,
-    request.users,
+    request.userGroup,
     id,
-    enumCode('outcome', served ? 'ok' : why === 'timeout' ? 'unknown' : 'failed'),
-    enumCode('why', why),
-    kind,
-    users.consecutiveFailures[kind],
+    enumCode('outcome', isServed ? 'ok' : result === 'timeout' ? 'unknown' : 'failed'),
+    enumCode('why', result),
+    Number(request.isWrite),
+    group.consecutiveFailures[kind],
   )
-  if (served) users.served++
-  else users.failed++
-  if (!request.write) return
-  if (!served) {
-    if (users.downSince < 0) users.downSince = request.sentAt
+  if (isServed) group.servedCount++
+  else group.failedCount++
+  if (!request.isWrite) return
+  if (!isServed) {
+    if (group.writesFailingSince < 0) group.writesFailingSince = request.sentAt
     return
   }
-  users.downSince = -1
+  group.writesFailingSince = -1
   const { metrics } = state
-  if (metrics.lostAt >= 0 && metrics.rto < 0 && request.sentAt > metrics.lostAt) {
-    metrics.rto = kernel.now - metrics.lostAt
+  if (metrics.primaryLostAt >= 0 && metrics.rto < 0 && request.sentAt > metrics.primaryLostAt) {
+    metrics.rto = kernel.now - metrics.primaryLostAt
     record(kernel.trace, kernel.now, Code.Recovered, metrics.rto)
   }
 }

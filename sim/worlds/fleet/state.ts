@@ -9,35 +9,35 @@ import type { FleetDescription } from './description.ts'
 
 export interface Site {
   readonly name: string
-  /** The site's machines are running. */
-  up: boolean
-  /** The management controllers (BMC) are reachable. False when the site has no power. */
-  bmcReachable: boolean
-  /** Start of the current one-second window. `load` counts the requests accepted in it. */
-  since: Micros
-  load: number
+  isUp: boolean
+  /** The machines' management controllers (BMC) answer unless the site has no power. */
+  isBmcReachable: boolean
+  /** Start of the one-second window over which the site's capacity is counted. */
+  windowStartedAt: Micros
+  requestsInWindow: number
 }
 
 export interface Cluster {
   readonly name: string
+  /** On each site: the control plane nodes that vote, and the requests per second that can be served. */
   readonly parts: { readonly site: number; voters: number; readonly capacity: number }[]
-  registered: boolean
+  /** With the management hub. */
+  isRegistered: boolean
   /** Version of the hub policy that the cluster has applied, or 0. */
-  policy: number
+  policyVersion: number
   /** Number of changes accepted by the cluster's API. */
   revision: number
-  /** The cluster has quorum. */
   hasQuorum: boolean
   /** Quorum was manually restored on a single site. */
-  restored: boolean
+  wasQuorumRestored: boolean
 }
 
 export type Role = 'primary' | 'copy' | 'arbiter'
 
-/** The parent epoch (`from`) and the sequence number (`base`) at which an epoch branches. 0 for the first epoch. */
+/** Where an epoch's history branches from its parent's. Both fields are 0 for the first epoch. */
 export interface EpochOrigin {
-  readonly from: number
-  readonly base: number
+  readonly parentEpoch: number
+  readonly branchSeq: number
 }
 
 /** A primary, a replica (role `copy`) or an arbiter. */
@@ -49,48 +49,48 @@ export interface DatabaseNode {
   /** Sequence number of the node's last write, starting at 1. */
   seq: number
   /** Site of the primary known to this node. */
-  leader: number
+  primarySite: number
   /** Last contact with each node, by node index. For a heartbeat response, the time the heartbeat was sent. */
-  lastContact: Micros[]
+  lastContactAt: Micros[]
   /** Last sequence number confirmed by each node, by node index. */
   confirmedSeq: number[]
   /** In-sync replica sites, as last announced by the primary. Only they can fence or get the arbiter's vote. */
-  members: readonly number[]
+  announcedSyncReplicas: readonly number[]
   /** On the arbiter: the site it voted for in this epoch, or -1. */
   votedFor: number
   /** Replicas that the primary will drop once the arbiter has been informed. */
-  leaving: readonly number[]
+  replicasToDrop: readonly number[]
   /** On the primary: sites of the replicas that must confirm a synchronous write. */
   syncReplicas: readonly number[]
   /** The primary has dropped all its replicas, so it keeps quorum even if the arbiter fails. */
-  lastInSync: boolean
+  isLastInSync: boolean
   /** The primary has restarted and rejects writes, because it may have been replaced. */
-  suspended: boolean
+  isSuspended: boolean
   /** Writes acknowledged after a newer primary was promoted. */
-  staleWrites: number
+  staleWriteCount: number
   /** Time at which the node began a failover or began waiting for its peers, or -1. */
   waitingSince: Micros
   /** Consecutive attempts to fence the peer. */
   fenceAttempts: number
 }
 
-/** A group of users. It sends a request to site `to` every `every` µs; one request in `writes` is a write. */
-interface Users {
+interface UserGroup {
   readonly name: string
-  to: number
-  readonly every: Micros
-  readonly writes: number
-  sent: number
-  served: number
-  failed: number
-  /** Consecutive failures. */ consecutiveFailures: [reads: number, writes: number]
-  /** Send time of the first failed write since the last successful one, or -1. */ downSince: Micros
+  targetSite: number
+  readonly requestInterval: Micros
+  readonly requestsPerWrite: number
+  sentCount: number
+  servedCount: number
+  failedCount: number
+  consecutiveFailures: { read: number; write: number }
+  /** Send time of the first failed write since the last successful one, or -1. */
+  writesFailingSince: Micros
 }
 
 export interface Request {
   readonly id: number
-  readonly users: number
-  readonly write: boolean
+  readonly userGroup: number
+  readonly isWrite: boolean
   readonly sentAt: Micros
 }
 
@@ -123,10 +123,10 @@ export type MessageKind =
   | 'poll'
   | 'orders'
 
-/** A message in flight; `parcel` is its kind. An address is a site index, or `-1 - i` for user group i. */
+/** A message in flight. An address is a site index, or `-1 - i` for user group i. */
 export interface Message {
   readonly id: number
-  readonly parcel: MessageKind
+  readonly kind: MessageKind
   readonly from: number
   readonly to: number
   readonly sentAt: Micros
@@ -136,8 +136,8 @@ export interface Message {
 
 interface RecoveryMetrics {
   /** Time at which the primary was lost, or -1. */
-  lostAt: Micros
-  /** Time from `lostAt` to the next successful write, or -1 until then. */
+  primaryLostAt: Micros
+  /** Time from `primaryLostAt` to the next successful write, or -1 until then. */
   rto: Micros
   /** Time span of the acknowledged writes lost by the last promotion, or -1 before any promotion. */
   rpo: Micros
@@ -149,27 +149,24 @@ export interface FleetState {
   readonly network: Network
   readonly sites: Site[]
   readonly clusters: Cluster[]
-  hub: { readonly site: number; up: boolean; policy: number } | null
-  readonly users: Users[]
+  hub: { readonly site: number; isUp: boolean; policyVersion: number } | null
+  readonly userGroups: UserGroup[]
   readonly nodes: DatabaseNode[]
   /** Acknowledgement times of the writes in the current epoch's history, indexed by sequence number - 1. */
-  acked: Micros[]
+  writeAckTimes: Micros[]
   /** The latest epoch. */
   epoch: number
   /** Indexed by epoch - 1. */
   readonly epochOrigins: EpochOrigin[]
-  /** User requests that have not ended. */
-  open: Request[]
-  pending: PendingWrite[]
-  /** Messages in flight. */
-  flights: Message[]
-  /** Counters that give ids to requests and to messages. */
-  requests: number
-  sent: number
+  pendingRequests: Request[]
+  pendingWrites: PendingWrite[]
+  messagesInFlight: Message[]
+  lastRequestId: number
+  lastMessageId: number
   readonly metrics: RecoveryMetrics
 }
 
-/** Kinds of scheduled events: user request, delivery, timeout, replication, heartbeat, failure check, hub poll. */
+/** Kinds of entries in the simulator's event queue. */
 export const ScheduledKind = {
   NextRequest: 1,
   Message: 2,
@@ -180,15 +177,21 @@ export const ScheduledKind = {
   Poll: 7,
 } as const
 
-/** Properties with immutable values, which saved copies of the state can share. */
-export const SHARED: SharedNames = ['flights[]', 'open[]', 'pending[]', 'epochOrigins[]', 'description']
+/** Properties with immutable values, which saved copies of the state can share. `name[]` means its items. */
+export const SHARED: SharedNames = [
+  'messagesInFlight[]',
+  'pendingRequests[]',
+  'pendingWrites[]',
+  'epochOrigins[]',
+  'description',
+]
 
 /** Smallest majority of `voters`. */
 export const majorityOf = (voters: number) => Math.floor(voters / 2) + 1
 
 /** Whether both sites are up and the link is open in this direction. */
-export function reaches({ sites, network }: FleetState, from: number, to: number): boolean {
-  return sites[from].up && sites[to].up && (from === to || network.siteCuts[from * network.sites.length + to] === 0)
+export function canReach({ sites, network }: FleetState, from: number, to: number): boolean {
+  return sites[from].isUp && sites[to].isUp && (from === to || network.siteCuts[from * network.sites.length + to] === 0)
 }
 
 /**
@@ -196,13 +199,14 @@ export function reaches({ sites, network }: FleetState, from: number, to: number
  * others, as a leader would.
  */
 export function quorumSites(state: FleetState, { parts }: Cluster): readonly number[] {
-  const all = parts.reduce((sum, p) => sum + p.voters, 0)
+  const totalVoters = parts.reduce((sum, p) => sum + p.voters, 0)
   for (const { site, voters } of parts) {
     if (voters === 0) continue
-    const side = parts
-      .filter(p => reaches(state, site, p.site) && reaches(state, p.site, site))
+    const reachableParts = parts
+      .filter(p => canReach(state, site, p.site) && canReach(state, p.site, site))
       .sort((a, b) => Number(b.site === site) - Number(a.site === site))
-    if (side.reduce((sum, p) => sum + p.voters, 0) >= majorityOf(all)) return side.map(p => p.site)
+    if (reachableParts.reduce((sum, p) => sum + p.voters, 0) >= majorityOf(totalVoters))
+      return reachableParts.map(p => p.site)
   }
   return []
 }
@@ -212,4 +216,4 @@ export const clusterAt = ({ clusters }: FleetState, site: number) =>
 export const nodeAt = ({ nodes }: FleetState, site: number) => nodes.find(n => n.site === site)
 /** Running nodes that consider themselves primary and have not suspended writes. */
 export const activePrimaries = (state: FleetState) =>
-  state.nodes.filter(n => n.role === 'primary' && state.sites[n.site].up && !n.suspended)
+  state.nodes.filter(n => n.role === 'primary' && state.sites[n.site].isUp && !n.isSuspended)

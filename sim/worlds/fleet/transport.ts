@@ -1,6 +1,6 @@
 /**
- * Message transport over the kernel's network. A message is lost if its link is cut or its destination is down.
- * `parcel` is the name that traces give to a message's kind.
+ * Carries messages between the simulated sites and user groups. A message is lost if its link is cut or its destination
+ * is down.
  */
 import { isLostInTransit, transmit } from '../../kernel/network.ts'
 import { NOBODY } from '../../kernel/queue.ts'
@@ -15,42 +15,50 @@ import { enumCode } from './enums.ts'
 export type RequestResult = 'served' | 'overload' | 'timeout' | 'no-primary'
 export interface Answer {
   readonly request: Request
-  readonly why: RequestResult
+  readonly result: RequestResult
 }
 
 /** Sites are addressed by their index, and user groups by negative numbers. */
-export const addressOfUsers = (users: number) => -1 - users
+export const addressOfUsers = (userGroup: number) => -1 - userGroup
 
+/** Converts an address to an index in the network, which numbers sites first and then user groups. */
 const endpointOf = ({ sites }: FleetState, address: number) => (address >= 0 ? address : sites.length - 1 - address)
 
 export function send(
   state: FleetState,
   kernel: Kernel,
-  parcel: MessageKind,
+  kind: MessageKind,
   from: number,
   to: number,
   body: unknown,
 ): void {
   const arrivesAt = transmit(state.network, kernel.now, endpointOf(state, from), endpointOf(state, to))
   if (arrivesAt < 0) return
-  const id = ++state.sent
-  state.flights.push({ id, parcel, from, to, sentAt: kernel.now, arrivesAt, body })
+  const id = ++state.lastMessageId
+  state.messagesInFlight.push({ id, kind, from, to, sentAt: kernel.now, arrivesAt, body })
+  // Only messages between sites are traced. Traces call a message's kind `parcel`.
   if (from >= 0 && to >= 0)
-    record(kernel.trace, kernel.now, Code.MessageSent, from, to, enumCode('parcel', parcel), arrivesAt - kernel.now)
+    record(kernel.trace, kernel.now, Code.MessageSent, from, to, enumCode('parcel', kind), arrivesAt - kernel.now)
   schedule(kernel, arrivesAt - kernel.now, ScheduledKind.Message, NOBODY, id)
 }
 
 /** Removes a message from the network. Returns null if it is lost. A BMC receives while its machine is off. */
 export function receive(state: FleetState, id: number): Message | null {
-  const at = state.flights.findIndex(f => f.id === id)
-  const [message] = state.flights.splice(at, 1)
-  const { parcel, from, to, sentAt } = message
+  const index = state.messagesInFlight.findIndex(f => f.id === id)
+  const [message] = state.messagesInFlight.splice(index, 1)
+  const { kind, from, to, sentAt } = message
   if (isLostInTransit(state.network, endpointOf(state, from), endpointOf(state, to), sentAt)) return null
   if (to < 0) return message
   const site = state.sites[to]
-  return (parcel === 'fence' ? site.bmcReachable : site.up) ? message : null
+  return (kind === 'fence' ? site.isBmcReachable : site.isUp) ? message : null
 }
 
-export function answer(state: FleetState, kernel: Kernel, from: number, request: Request, why: RequestResult): void {
-  send(state, kernel, 'answer', from, addressOfUsers(request.users), { request, why } satisfies Answer)
+export function sendAnswer(
+  state: FleetState,
+  kernel: Kernel,
+  from: number,
+  request: Request,
+  result: RequestResult,
+): void {
+  send(state, kernel, 'answer', from, addressOfUsers(request.userGroup), { request, result } satisfies Answer)
 }

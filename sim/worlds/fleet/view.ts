@@ -17,12 +17,13 @@ export interface SiteView {
   /** The site is on the side of its cluster that has quorum. */
   readonly decides: boolean
   readonly capacity: number
-  readonly holder: HolderView | null
+  /** The database node on this site. */
+  readonly holder: DatabaseNodeView | null
   readonly hub: { readonly up: boolean; readonly policy: number } | null
 }
 
 /** A site's database node. `epoch` numbers the primary that it follows, and `seq` its last write. */
-export interface HolderView {
+export interface DatabaseNodeView {
   readonly role: Role
   readonly epoch: number
   readonly seq: number
@@ -38,11 +39,15 @@ export interface ClusterView {
   readonly name: string
   readonly sites: readonly string[]
   readonly registered: boolean
+  /** Version of the hub policy that the cluster has applied, or 0. */
   readonly policy: number
+  /** Number of changes accepted by the cluster's API. */
   readonly revision: number
+  /** The cluster has quorum, which takes `needed` of its `voters`. */
   readonly decides: boolean
   readonly voters: number
   readonly needed: number
+  /** Quorum was manually restored on a single site. */
   readonly restored: boolean
 }
 
@@ -52,8 +57,10 @@ export interface UsersView {
   readonly sent: number
   readonly served: number
   readonly failed: number
-  /** Time since which writes have been failing, µs, or -1. */ readonly downSince: number
-  /** Number of pending requests. */ readonly waiting: number
+  /** Time since which writes have been failing, µs, or -1. */
+  readonly downSince: number
+  /** Number of pending requests. */
+  readonly waiting: number
 }
 export interface LinkView {
   readonly from: string
@@ -61,10 +68,12 @@ export interface LinkView {
   readonly cut: boolean
   readonly latency: number
 }
+/** A message in flight. */
 export interface FlightView {
   readonly id: number
   readonly parcel: MessageKind
-  /** Name of a site or a user group. */ readonly from: string
+  /** Name of a site or a user group. */
+  readonly from: string
   readonly to: string
   readonly sentAt: number
   readonly arrivesAt: number
@@ -81,9 +90,10 @@ export interface FleetView {
     readonly failover: Failover
     /** Sites that accept writes. More than one means split brain. */
     readonly primaries: readonly string[]
+    /** Number of acknowledged writes. */
     readonly acked: number
     readonly lostWrites: number
-    /** This field and the next two are in µs, or -1 until measured. */
+    /** The RPO, the RTO and the time at which the primary was lost are in µs, or -1 until measured. */
     readonly rpo: number
     readonly rto: number
     readonly lostAt: number
@@ -91,10 +101,10 @@ export interface FleetView {
 }
 
 export function view(state: FleetState, kernel: Kernel): FleetView {
-  const { sites, clusters, users, flights, metrics, network, description, acked } = state
-  const nameOf = (place: number) => (place >= 0 ? sites[place].name : users[-1 - place].name)
+  const { sites, clusters, userGroups, messagesInFlight, metrics, network, description, writeAckTimes } = state
+  const nameOf = (address: number) => (address >= 0 ? sites[address].name : userGroups[-1 - address].name)
   return {
-    sites: sites.map(({ name, up, bmcReachable: managed }, i) => {
+    sites: sites.map(({ name, isUp: up, isBmcReachable: managed }, i) => {
       const cluster = clusterAt(state, i)
       const part = cluster?.parts.find(p => p.site === i)
       return {
@@ -105,8 +115,8 @@ export function view(state: FleetState, kernel: Kernel): FleetView {
         voters: part?.voters ?? 0,
         capacity: part?.capacity ?? 0,
         decides: cluster !== undefined && quorumSites(state, cluster).includes(i),
-        holder: holderView(state, kernel, i),
-        hub: state.hub?.site === i ? { up: state.hub.up && up, policy: state.hub.policy } : null,
+        holder: databaseNodeView(state, kernel, i),
+        hub: state.hub?.site === i ? { up: state.hub.isUp && up, policy: state.hub.policyVersion } : null,
       }
     }),
     links: sites.flatMap((a, i) =>
@@ -122,25 +132,25 @@ export function view(state: FleetState, kernel: Kernel): FleetView {
       return {
         name: c.name,
         sites: c.parts.map(p => sites[p.site].name),
-        registered: c.registered,
-        policy: c.policy,
+        registered: c.isRegistered,
+        policy: c.policyVersion,
         revision: c.revision,
         decides: c.hasQuorum,
         voters,
         needed: majorityOf(voters),
-        restored: c.restored,
+        restored: c.wasQuorumRestored,
       }
     }),
-    users: users.map((u, i) => ({
+    users: userGroups.map((u, i) => ({
       name: u.name,
-      to: sites[u.to].name,
-      sent: u.sent,
-      served: u.served,
-      failed: u.failed,
-      downSince: u.downSince,
-      waiting: state.open.filter(r => r.users === i).length,
+      to: sites[u.targetSite].name,
+      sent: u.sentCount,
+      served: u.servedCount,
+      failed: u.failedCount,
+      downSince: u.writesFailingSince,
+      waiting: state.pendingRequests.filter(r => r.userGroup === i).length,
     })),
-    messages: flights.map(({ id, parcel, from, to, sentAt, arrivesAt }) => ({
+    messages: messagesInFlight.map(({ id, kind: parcel, from, to, sentAt, arrivesAt }) => ({
       id,
       parcel,
       from: nameOf(from),
@@ -151,30 +161,30 @@ export function view(state: FleetState, kernel: Kernel): FleetView {
     data: {
       mode: description.data.mode,
       failover: description.data.failover,
-      primaries: activePrimaries(state).map(h => sites[h.site].name),
-      acked: acked.length,
+      primaries: activePrimaries(state).map(node => sites[node.site].name),
+      acked: writeAckTimes.length,
       lostWrites: metrics.lostWrites,
       rpo: metrics.rpo,
       rto: metrics.rto,
-      lostAt: metrics.lostAt,
+      lostAt: metrics.primaryLostAt,
     },
   }
 }
 
-function holderView(state: FleetState, kernel: Kernel, site: number): HolderView | null {
-  const holder = nodeAt(state, site)
-  if (!holder) return null
-  const { role, epoch, seq, waitingSince, suspended: silent } = holder
-  const alone =
+function databaseNodeView(state: FleetState, kernel: Kernel, site: number): DatabaseNodeView | null {
+  const node = nodeAt(state, site)
+  if (!node) return null
+  const { role, epoch, seq, waitingSince, isSuspended } = node
+  const lacksMajority =
     role === 'primary' &&
     state.description.data.failover === 'arbiter' &&
-    countVotes(state, kernel, holder) < majorityOf(state.nodes.length)
+    countVotes(state, kernel, node) < majorityOf(state.nodes.length)
   return {
     role,
     epoch,
     seq,
-    behind: role === 'arbiter' ? 0 : Math.max(0, state.acked.length - seq),
-    silent: silent || alone,
+    behind: role === 'arbiter' ? 0 : Math.max(0, state.writeAckTimes.length - seq),
+    silent: isSuspended || lacksMajority,
     doubts: role === 'copy' && waitingSince >= 0,
   }
 }

@@ -21,7 +21,7 @@ import {
   write,
 } from './replication.ts'
 import {
-  AGENT_PERIOD,
+  AGENT_POLL_PERIOD,
   DEFAULT_REPLICATION_PERIOD,
   DEFAULT_LINK,
   descriptionSchema,
@@ -46,7 +46,7 @@ export const fleet: World<FleetDescription, FleetState, FleetAction, FleetView> 
   // The event that is counted to report the number of messages.
   sent: 'message-sent',
   ...eventMethods,
-  words,
+  words: fieldValueNames,
   validateDescription,
   validateAction,
   schemas: { description: descriptionSchema, actions: actionSchemas },
@@ -65,20 +65,20 @@ export const fleet: World<FleetDescription, FleetState, FleetAction, FleetView> 
 export default fleet
 
 /** The names for the numeric values of an event field of this kind; null for plain numbers. */
-function words({ sites, clusters, users }: FleetState, kind: string): readonly string[] | null {
+function fieldValueNames({ sites, clusters, userGroups }: FleetState, kind: string): readonly string[] | null {
   if (kind === 'site') return sites.map(s => s.name)
   if (kind === 'cluster') return clusters.map(c => c.name)
-  if (kind === 'users') return users.map(u => u.name)
+  if (kind === 'users') return userGroups.map(u => u.name)
   return ENUM_NAMES[kind] ?? null
 }
 
 /** Pseudo-site for users. Its links are never cut. */
-const OUTSIDE = 'dehors'
+const USERS_SITE = 'dehors'
 
 function build(description: FleetDescription, kernel: Kernel): FleetState {
   const { sites, clusters, users, data, hub, links } = description
   const siteOf = (name: string) => sites.findIndex(s => s.name === name)
-  const between = (a: number, b: number) =>
+  const linkBetween = (a: number, b: number) =>
     links.find(
       l =>
         (siteOf(l.between[0]) === a && siteOf(l.between[1]) === b) ||
@@ -88,11 +88,11 @@ function build(description: FleetDescription, kernel: Kernel): FleetState {
     ...sites.map(({ name }, site) => ({ name, site })),
     ...users.map(({ name }) => ({ name, site: sites.length })),
   ]
-  const network = createNetwork(kernel.random, [...sites.map(s => s.name), OUTSIDE], endpoints, (a, b) => {
-    const own = between(a, b)
+  const network = createNetwork(kernel.random, [...sites.map(s => s.name), USERS_SITE], endpoints, (a, b) => {
+    const link = linkBetween(a, b)
     return {
-      latency: own?.latency ?? DEFAULT_LINK.latency,
-      jitter: own ? (own.jitter ?? 0) : DEFAULT_LINK.jitter,
+      latency: link?.latency ?? DEFAULT_LINK.latency,
+      jitter: link ? (link.jitter ?? 0) : DEFAULT_LINK.jitter,
       loss: 0,
       duplicates: 0,
       reorders: 0,
@@ -110,75 +110,81 @@ function build(description: FleetDescription, kernel: Kernel): FleetState {
     role,
     epoch: 1,
     seq: 0,
-    leader: primary,
-    lastContact: roles.map(() => 0),
+    primarySite: primary,
+    lastContactAt: roles.map(() => 0),
     confirmedSeq: roles.map(() => 0),
     syncReplicas: role === 'primary' ? copies : [],
-    members: copies,
-    leaving: [],
+    announcedSyncReplicas: copies,
+    replicasToDrop: [],
     votedFor: -1,
-    lastInSync: false,
-    suspended: false,
-    staleWrites: 0,
+    isLastInSync: false,
+    isSuspended: false,
+    staleWriteCount: 0,
     waitingSince: -1,
     fenceAttempts: 0,
   }))
   users.forEach(({ name, every }, i) =>
     schedule(kernel, randomInt(streamOf(kernel.random, `${name}/first`), every), ScheduledKind.NextRequest, NOBODY, i),
   )
-  for (const [period, kind] of periods(description)) schedule(kernel, period, kind, NOBODY, null)
+  for (const { period, kind } of recurringTimers(description)) schedule(kernel, period, kind, NOBODY, null)
   return {
     description,
     network,
     nodes,
-    sites: sites.map(({ name }) => ({ name, up: true, bmcReachable: true, since: 0, load: 0 })),
+    sites: sites.map(({ name }) => ({
+      name,
+      isUp: true,
+      isBmcReachable: true,
+      windowStartedAt: 0,
+      requestsInWindow: 0,
+    })),
     clusters: clusters.map(({ name, parts }) => ({
       name,
       parts: parts.map(p => ({ site: siteOf(p.site), voters: p.voters, capacity: p.capacity })),
-      registered: hub?.manages.includes(name) ?? false,
-      policy: 0,
+      isRegistered: hub?.manages.includes(name) ?? false,
+      policyVersion: 0,
       revision: 0,
       hasQuorum: true,
-      restored: false,
+      wasQuorumRestored: false,
     })),
-    hub: hub ? { site: siteOf(hub.site), up: true, policy: 0 } : null,
-    users: users.map(({ name, to, every, writes }) => ({
+    hub: hub ? { site: siteOf(hub.site), isUp: true, policyVersion: 0 } : null,
+    userGroups: users.map(({ name, to, every, writes }) => ({
       name,
-      to: siteOf(to),
-      every,
-      writes,
-      sent: 0,
-      served: 0,
-      failed: 0,
-      consecutiveFailures: [0, 0],
-      downSince: -1,
+      targetSite: siteOf(to),
+      requestInterval: every,
+      requestsPerWrite: writes,
+      sentCount: 0,
+      servedCount: 0,
+      failedCount: 0,
+      consecutiveFailures: { read: 0, write: 0 },
+      writesFailingSince: -1,
     })),
-    acked: [],
+    writeAckTimes: [],
     epoch: 1,
-    epochOrigins: [{ from: 0, base: 0 }],
-    open: [],
-    pending: [],
-    flights: [],
-    requests: 0,
-    sent: 0,
-    metrics: { lostAt: -1, rto: -1, rpo: -1, lostWrites: 0 },
+    epochOrigins: [{ parentEpoch: 0, branchSeq: 0 }],
+    pendingRequests: [],
+    pendingWrites: [],
+    messagesInFlight: [],
+    lastRequestId: 0,
+    lastMessageId: 0,
+    metrics: { primaryLostAt: -1, rto: -1, rpo: -1, lostWrites: 0 },
   }
 }
 
-/** Recurring timers as [period, kind]. Heartbeats are sent five times per failure detection timeout. */
-function periods({ data, hub }: FleetDescription): readonly (readonly [number, number])[] {
+/** Heartbeats are sent five times per failure detection timeout (`silence`). Periods are in µs. */
+function recurringTimers({ data, hub }: FleetDescription): readonly { period: number; kind: number }[] {
   const heartbeatInterval = Math.floor(data.silence / 5)
   return [
-    [data.every ?? DEFAULT_REPLICATION_PERIOD, ScheduledKind.Replicate],
-    [heartbeatInterval, ScheduledKind.Heartbeat],
-    [heartbeatInterval, ScheduledKind.DetectFailures],
-    ...(hub ? [[AGENT_PERIOD, ScheduledKind.Poll] as const] : []),
+    { period: data.every ?? DEFAULT_REPLICATION_PERIOD, kind: ScheduledKind.Replicate },
+    { period: heartbeatInterval, kind: ScheduledKind.Heartbeat },
+    { period: heartbeatInterval, kind: ScheduledKind.DetectFailures },
+    ...(hub ? [{ period: AGENT_POLL_PERIOD, kind: ScheduledKind.Poll }] : []),
   ]
 }
 
 function handle(state: FleetState, kernel: Kernel, { kind, body }: Scheduled): void {
-  const recurring = periods(state.description).find(([, k]) => k === kind)
-  if (recurring) schedule(kernel, recurring[0], kind, NOBODY, null)
+  const recurring = recurringTimers(state.description).find(timer => timer.kind === kind)
+  if (recurring) schedule(kernel, recurring.period, kind, NOBODY, null)
   switch (kind) {
     case ScheduledKind.NextRequest:
       return sendNextRequest(state, kernel, body as number)
@@ -194,7 +200,7 @@ function handle(state: FleetState, kernel: Kernel, { kind, body }: Scheduled): v
       return pollAll(state, kernel)
     case ScheduledKind.Message: {
       const message = receive(state, body as number)
-      if (message) MESSAGE_HANDLERS[message.parcel](state, kernel, message)
+      if (message) MESSAGE_HANDLERS[message.kind](state, kernel, message)
     }
   }
 }

@@ -40,7 +40,7 @@ export function act(state: KafkaState, kernel: Kernel, action: KafkaAction): Ref
     case 'configure':
       return alterConfig(state, kernel, action)
     case 'elect-unclean':
-      return elect(state, kernel, action.topic)
+      return forceUncleanElection(state, kernel, action.topic)
     default:
       return applyTopologyAction(topologyOf(state, kernel), action)
   }
@@ -59,20 +59,20 @@ function topologyOf(state: KafkaState, kernel: Kernel): Topology<'machine'> {
     firstId: 0,
     stop: i => stop(state, kernel, machines[i]),
     start(i) {
-      if (machines[i].destroyed) return refuse('destroyed', machines[i].name)
+      if (machines[i].isDestroyed) return refuse('destroyed', machines[i].name)
       start(state, kernel, machines[i])
       return null
     },
-    isDestroyed: i => machines[i].destroyed,
+    isDestroyed: i => machines[i].isDestroyed,
     cutsClients: true,
     delayDefaults: {},
-    recordDelay(ways, latency) {
-      for (const way of ways)
+    recordDelay(directions, latency) {
+      for (const direction of directions)
         record(
           kernel.trace,
           kernel.now,
           Code.LinkSet,
-          ...(way.map(i => network.endpoints[i].site) as [number, number]),
+          ...(direction.map(i => network.endpoints[i].site) as [number, number]),
           latency,
         )
     },
@@ -82,7 +82,7 @@ function topologyOf(state: KafkaState, kernel: Kernel): Topology<'machine'> {
 function destroySite(state: KafkaState, kernel: Kernel, name: string): Refusal | null {
   const site = state.network.sites.indexOf(name)
   if (site < 0) return refuse('unknown-site', name)
-  const machines = machinesOf(state).filter(m => state.network.endpoints[m.index].site === site && !m.destroyed)
+  const machines = machinesOf(state).filter(m => state.network.endpoints[m.index].site === site && !m.isDestroyed)
   if (machines.length === 0) return refuse('site-already-lost', name)
   destroyAll(state, kernel, machines)
   return null
@@ -101,9 +101,9 @@ function throttle(
     [a, b],
     [b, a],
   ]) {
-    const way = x * sites.length + y
-    state.bandwidth[way] = bandwidth ?? state.initialBandwidth[way]
-    record(kernel.trace, kernel.now, Code.BandwidthSet, x, y, Math.round(state.bandwidth[way] / 1_000))
+    const linkIndex = x * sites.length + y
+    state.bandwidth[linkIndex] = bandwidth ?? state.initialBandwidth[linkIndex]
+    record(kernel.trace, kernel.now, Code.BandwidthSet, x, y, Math.round(state.bandwidth[linkIndex] / 1_000))
   }
   return null
 }
@@ -112,7 +112,7 @@ function produceNow(state: KafkaState, kernel: Kernel, name: string): Refusal | 
   const client = state.clients.find(c => c.name === name)
   if (client?.kind !== 'producer') return refuse('unknown-producer', name)
   if (state.messages.length >= LIMITS.messages) return refuse('too-many-messages', name)
-  produce(state, kernel, client, client.into[client.written % client.into.length])
+  produce(state, kernel, client, client.targetPartitions[client.producedCount % client.targetPartitions.length])
   return null
 }
 
@@ -121,34 +121,33 @@ function alterConfig(
   kernel: Kernel,
   { topic, minInsyncReplicas, uncleanLeaderElection }: Extract<KafkaAction, { type: 'configure' }>,
 ): Refusal | null {
-  const found = topicOf(state, kernel, topic)
+  const found = findTopicAndController(state, kernel, topic)
   if ('refused' in found) return found
-  const { number, controller } = found
-  const before = controller.active.draft.topics[number]
-  configure(state, kernel, controller, number, {
-    ...before,
-    minInsyncReplicas: minInsyncReplicas ?? before.minInsyncReplicas,
-    unclean: uncleanLeaderElection ?? before.unclean,
+  const { topicIndex, controller } = found
+  const currentConfig = controller.active.draft.topics[topicIndex]
+  configure(state, kernel, controller, topicIndex, {
+    ...currentConfig,
+    minInsyncReplicas: minInsyncReplicas ?? currentConfig.minInsyncReplicas,
+    allowsUncleanElection: uncleanLeaderElection ?? currentConfig.allowsUncleanElection,
   })
   return null
 }
 
-function elect(state: KafkaState, kernel: Kernel, topic: string): Refusal | null {
-  const found = topicOf(state, kernel, topic)
+function forceUncleanElection(state: KafkaState, kernel: Kernel, topic: string): Refusal | null {
+  const found = findTopicAndController(state, kernel, topic)
   if ('refused' in found) return found
-  const { number, controller } = found
-  let elected = false
+  const { topicIndex, controller } = found
+  let hasElected = false
   for (const [p, partition] of controller.active.draft.partitions.entries()) {
-    if (partition?.topic === number && partition.leader < 0 && electUnclean(state, kernel, controller, p))
-      elected = true
+    if (partition?.topic === topicIndex && partition.leader < 0 && electUnclean(state, kernel, controller, p))
+      hasElected = true
   }
-  return elected ? null : refuse('election-not-needed', topic)
+  return hasElected ? null : refuse('election-not-needed', topic)
 }
 
-/** Finds a topic and the active controller needed to change it, or returns a refusal. */
-function topicOf(state: KafkaState, kernel: Kernel, name: string) {
-  const number = state.topics.findIndex(t => t.name === name)
-  if (number < 0) return refuse('unknown-topic', name)
-  const controller = activeControllerOf(state, kernel, state.topics[number].cluster)
-  return controller === null ? refuse('no-controller', name) : { number, controller }
+function findTopicAndController(state: KafkaState, kernel: Kernel, name: string) {
+  const topicIndex = state.topics.findIndex(t => t.name === name)
+  if (topicIndex < 0) return refuse('unknown-topic', name)
+  const controller = activeControllerOf(state, kernel, state.topics[topicIndex].cluster)
+  return controller === null ? refuse('no-controller', name) : { topicIndex, controller }
 }

@@ -1,6 +1,6 @@
 /**
  * A Kafka broker sends heartbeats to the active controller, and leads or follows partitions according to its copy of
- * the cluster metadata (`meta.image`). `life` counts the starts of its process, and so identifies an incarnation.
+ * the cluster metadata (`metadata.image`). `life` counts the starts of its process, and so identifies an incarnation.
  * Simplification: its logs survive a crash, whereas real Kafka can lose writes still in the page cache.
  */
 import { schedule } from '../../kernel/world.ts'
@@ -16,7 +16,7 @@ import { send } from './transport.ts'
 
 export function startBroker(state: KafkaState, kernel: Kernel, broker: Broker): void {
   broker.startedAt = kernel.now
-  broker.checkedAt = kernel.now
+  broker.isrCheckedAt = kernel.now
   schedule(kernel, 0, ScheduledKind.Heartbeat, broker.index, null)
   schedule(kernel, isrCheckPeriod(state), ScheduledKind.IsrCheck, broker.index, null)
   for (const replica of broker.replicas) {
@@ -34,8 +34,8 @@ export function handleHeartbeatDue(state: KafkaState, kernel: Kernel, broker: Br
   if (controller < 0) return
   send(state, kernel, broker.index, controller, {
     kind: 'heartbeat',
-    life: kernel.processes[broker.index].life,
-    applied: broker.meta.applied,
+    incarnation: kernel.processes[broker.index].life,
+    appliedIndex: broker.metadata.appliedIndex,
   })
 }
 
@@ -49,14 +49,14 @@ export function handleMetadataRecord(
   if (record === null) return
   // Also runs while the log is replayed after a restart, so the last record determines each replica's role.
   for (const replica of broker.replicas) {
-    if (record.kind !== 'partition' || record.number === replica.partition)
+    if (record.kind !== 'partition' || record.partitionIndex === replica.partition)
       updateReplicaRole(state, kernel, broker, replica)
   }
 }
 
 /** Makes the replica leader, follower or idle according to the metadata. */
 function updateReplicaRole(state: KafkaState, kernel: Kernel, broker: Broker, replica: Replica): void {
-  const partition = broker.meta.image.partitions[replica.partition] as Partition
+  const partition = broker.metadata.image.partitions[replica.partition] as Partition
   if (partition.leaderEpoch > replica.leaderEpoch) {
     replica.leaderEpoch = partition.leaderEpoch
     stopLeading(state, kernel, broker, replica)
@@ -69,12 +69,12 @@ function updateReplicaRole(state: KafkaState, kernel: Kernel, broker: Broker, re
     } else if (partition.leader >= 0) {
       becomeFollower(state, kernel, broker, replica, partition.leader)
     }
-  } else if (replica.leading !== null) {
+  } else if (replica.leaderState !== null) {
     adoptIsr(state, kernel, broker, replica, partition)
   }
 }
 
 /** A restarted broker replays old records and must ignore leadership granted to its previous incarnation. */
 function isIncarnationRegistered(kernel: Kernel, broker: Broker): boolean {
-  return broker.meta.image.brokers[broker.index]?.life === kernel.processes[broker.index].life
+  return broker.metadata.image.brokers[broker.index]?.incarnation === kernel.processes[broker.index].life
 }

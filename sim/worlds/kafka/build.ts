@@ -10,31 +10,34 @@ import { NOBODY } from '../../kernel/queue.ts'
 import { streamOf } from '../../kernel/random.ts'
 import { schedule } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
-import { DEFAULT_LINK, MESSAGE_SIZE, settingsOf } from './description.ts'
+import { DEFAULT_LINK, DEFAULT_MESSAGE_BYTES, settingsOf } from './description.ts'
 import type { KafkaDescription, LinkDescription, TopicDescription } from './description.ts'
-import { NOBODY as NO_LEADER } from './image.ts'
+import { NO_LEADER } from './image.ts'
 import type { Image, Partition } from './image.ts'
 import { placeReplicas } from './placement.ts'
-import { createMeta } from './quorum.ts'
-import { ScheduledKind, ErrorCode } from './state.ts'
-import type { Broker, Client, KafkaState, Replica } from './state.ts'
+import { createMetadataNode } from './quorum.ts'
+import { ACKS_ALL, ScheduledKind, ErrorCode } from './state.ts'
+import type { Broker, Client, KafkaState, Refetch, Replica } from './state.ts'
 
 export function build(description: KafkaDescription, kernel: Kernel): KafkaState {
   const settings = settingsOf(description)
   const { controllers, brokers, topics } = description
   const sites = description.sites.map(s => s.name)
-  const names = [...new Set(controllers.map(c => c.cluster))]
-  const clusterOf = (thing: { readonly cluster?: string }) => names.indexOf(thing.cluster)
-  const own = clientDescriptions(description)
-  const endpoints = [...controllers, ...brokers, ...own].map(e => ({ name: e.name, site: sites.indexOf(e.site) }))
+  const clusterNames = [...new Set(controllers.map(c => c.cluster))]
+  const clusterOf = (item: { readonly cluster?: string }) => clusterNames.indexOf(item.cluster)
+  const clientConfigs = clientConfigsOf(description)
+  const endpoints = [...controllers, ...brokers, ...clientConfigs].map(e => ({
+    name: e.name,
+    site: sites.indexOf(e.site),
+  }))
   const linkAt = (a: number, b: number) => linkBetween(description, sites[a], sites[b])
   const bandwidth = sites.flatMap((_, a) => sites.map((_, b) => linkAt(a, b)?.bandwidth ?? DEFAULT_LINK.bandwidth))
   const partitions = topics.flatMap((t, topic) =>
-    assignReplicas(description, kernel, t).map((replicas, p) => ({ topic, replicas, p })),
+    assignReplicas(description, kernel, t).map((replicas, indexInTopic) => ({ topic, replicas, indexInTopic })),
   )
-  const images = names.map((_, cluster): Image => ({
+  const images = clusterNames.map((_, cluster): Image => ({
     brokers: [...controllers, ...brokers].map((b, i) =>
-      i >= controllers.length && clusterOf(b) === cluster ? { life: 1, fenced: false } : undefined,
+      i >= controllers.length && clusterOf(b) === cluster ? { incarnation: 1, isFenced: false } : undefined,
     ),
     partitions: partitions.map(({ topic, replicas }) =>
       clusterOf(topics[topic]) === cluster ? initialPartition(topic, replicas) : undefined,
@@ -42,10 +45,10 @@ export function build(description: KafkaDescription, kernel: Kernel): KafkaState
     topics: topics.map(t => ({
       name: t.name,
       minInsyncReplicas: t.minInsyncReplicas ?? settings.minInsyncReplicas,
-      unclean: t.uncleanLeaderElection ?? settings.uncleanLeaderElection,
+      allowsUncleanElection: t.uncleanLeaderElection ?? settings.uncleanLeaderElection,
     })),
   }))
-  const machine = (m: (typeof brokers)[number], index: number) => {
+  const createMachine = (m: (typeof brokers)[number], index: number) => {
     kernel.processes.push(createProcess())
     schedule(kernel, 0, ScheduledKind.Start, NOBODY, index)
     const cluster = clusterOf(m)
@@ -53,46 +56,47 @@ export function build(description: KafkaDescription, kernel: Kernel): KafkaState
       index,
       name: m.name,
       cluster,
-      destroyed: false,
+      isDestroyed: false,
       stoppedAt: -1,
-      meta: createMeta(kernel, m.name, images[cluster]),
+      metadata: createMetadataNode(kernel, m.name, images[cluster]),
     }
   }
-  const partitionName = ({ topic, p }: (typeof partitions)[number]) =>
-    (topics[topic].partitions ?? 1) > 1 ? `${topics[topic].name}-${p}` : topics[topic].name
-  const first = controllers.length + brokers.length
+  const partitionName = ({ topic, indexInTopic }: (typeof partitions)[number]) =>
+    (topics[topic].partitions ?? 1) > 1 ? `${topics[topic].name}-${indexInTopic}` : topics[topic].name
+  const firstClientEndpoint = controllers.length + brokers.length
   const state: KafkaState = {
     settings,
     bandwidth: [...bandwidth],
     initialBandwidth: bandwidth,
     network: createNetwork(kernel.random, sites, endpoints, (a, b) => settingsBetween(linkAt(a, b), a === b)),
-    clusters: names.map((name, c) => ({
+    clusters: clusterNames.map((name, c) => ({
       name: name ?? '',
-      origin: initialSnapshot(description, images[c], c, clusterOf),
+      initialSnapshot: createInitialSnapshot(description, images[c], c, clusterOf),
       tracedIndex: 0,
     })),
-    controllers: controllers.map((c, i) => ({ ...machine(c, i), active: null })),
+    controllers: controllers.map((c, i) => ({ ...createMachine(c, i), active: null })),
     brokers: brokers.map((b, i): Broker => ({
-      ...machine(b, controllers.length + i),
+      ...createMachine(b, controllers.length + i),
       rack: b.rack ?? b.site,
       startedAt: 0,
-      checkedAt: 0,
+      isrCheckedAt: 0,
       replicas: partitions.flatMap(({ replicas }, partition) =>
         replicas.includes(controllers.length + i) ? [emptyReplica(partition)] : [],
       ),
     })),
-    clients: own.map((c, index) => createClient(c, index, first + index, topics, partitions)),
+    clients: clientConfigs.map((c, index) => createClient(c, index, firstClientEndpoint + index, topics, partitions)),
     messages: [],
     topics: topics.map(t => ({ name: t.name, cluster: clusterOf(t) })),
     partitions: partitions.map(p => ({ cluster: clusterOf(topics[p.topic]), topic: p.topic, name: partitionName(p) })),
-    lost: partitions.map(() => 0),
-    unclean: partitions.map(() => 0),
-    forced: partitions.map(() => -1),
+    lostMessageCounts: partitions.map(() => 0),
+    lossyElectionCounts: partitions.map(() => 0),
+    forcedElectionEpochs: partitions.map(() => -1),
   }
-  for (const { index, kind, every } of state.clients) {
-    if (kind === 'producer' && every > 0) schedule(kernel, own[index].from ?? 0, ScheduledKind.Traffic, NOBODY, index)
-    for (const { partition, token } of state.clients[index].positions)
-      schedule(kernel, 0, ScheduledKind.Refetch, NOBODY, { client: index, partition, token })
+  for (const { index, kind, produceInterval } of state.clients) {
+    if (kind === 'producer' && produceInterval > 0)
+      schedule(kernel, clientConfigs[index].firstProduceAt ?? 0, ScheduledKind.PeriodicProduce, NOBODY, index)
+    for (const { partition, correlationId } of state.clients[index].positions)
+      schedule(kernel, 0, ScheduledKind.Refetch, NOBODY, { client: index, partition, correlationId } satisfies Refetch)
   }
   return state
 }
@@ -112,8 +116,8 @@ const emptyReplica = (partition: number): Replica => ({
   records: [],
   highWatermark: 0,
   leaderEpoch: -1,
-  leading: null,
-  following: null,
+  leaderState: null,
+  fetcherState: null,
 })
 
 /** Returns the process indexes of the brokers that host each partition of a topic. */
@@ -126,11 +130,11 @@ function assignReplicas(
   const indexOf = (name: string) => controllers.length + brokers.findIndex(b => b.name === name)
   const partitions = topic.partitions ?? 1
   if (topic.replicas) return Array.from({ length: partitions }, () => topic.replicas?.map(indexOf) ?? [])
-  const own = brokers
+  const clusterBrokers = brokers
     .filter(b => b.cluster === topic.cluster)
     .map(b => ({ index: indexOf(b.name), rack: b.rack ?? b.site }))
   return placeReplicas(
-    own,
+    clusterBrokers,
     topic.replicationFactor ?? settingsOf(description).defaultReplicationFactor,
     partitions,
     streamOf(kernel.random, `${topic.name}/placement`),
@@ -138,21 +142,21 @@ function assignReplicas(
 }
 
 /** Initial snapshot of the metadata log. Controllers are Raft voters and brokers are learners. */
-function initialSnapshot(
+function createInitialSnapshot(
   { controllers, brokers }: KafkaDescription,
   image: Image,
   cluster: number,
-  clusterOf: (thing: { readonly cluster?: string }) => number,
+  clusterOf: (item: { readonly cluster?: string }) => number,
 ) {
-  const ids = (things: readonly { readonly cluster?: string }[], before: number) =>
-    things.flatMap((t, i) => (clusterOf(t) === cluster ? [before + i + 1] : []))
+  const raftIds = (items: readonly { readonly cluster?: string }[], firstIndex: number) =>
+    items.flatMap((t, i) => (clusterOf(t) === cluster ? [firstIndex + i + 1] : []))
   return {
     index: 0,
     term: 0,
     data: image,
     confState: {
-      voters: ids(controllers, 0),
-      learners: ids(brokers, controllers.length),
+      voters: raftIds(controllers, 0),
+      learners: raftIds(brokers, controllers.length),
       votersOutgoing: [],
       learnersNext: [],
       autoLeave: false,
@@ -164,59 +168,59 @@ interface ClientConfig {
   readonly kind: Client['kind']
   readonly name: string
   readonly site: string
-  readonly reads: readonly string[]
-  readonly writes: readonly string[]
+  readonly sourceTopics: readonly string[]
+  readonly targetTopics: readonly string[]
   readonly acks: Client['acks']
-  readonly every: number
-  readonly from?: number
-  readonly size: number
-  readonly retries: boolean
+  readonly produceInterval: number
+  readonly firstProduceAt?: number
+  readonly messageBytes: number
+  readonly canRetry: boolean
 }
 
-function clientDescriptions({ producers, consumers, mirrors = [] }: KafkaDescription): readonly ClientConfig[] {
-  const defaults = { acks: -1, every: 0, size: MESSAGE_SIZE, retries: true } as const
+function clientConfigsOf({ producers, consumers, mirrors = [] }: KafkaDescription): readonly ClientConfig[] {
+  const defaults = { acks: ACKS_ALL, produceInterval: 0, messageBytes: DEFAULT_MESSAGE_BYTES, canRetry: true } as const
   return [
     ...producers.map(
-      ({ name, site, topic, acks = 'all', every = 0, from, size = MESSAGE_SIZE, retries }): ClientConfig => ({
+      ({ name, site, topic, acks = 'all', every = 0, from, size = DEFAULT_MESSAGE_BYTES, retries }): ClientConfig => ({
         kind: 'producer',
         name,
         site,
-        reads: [],
-        writes: [topic],
-        acks: acks === 'all' ? -1 : acks,
-        every,
-        from,
-        size,
-        retries: retries !== 0,
+        sourceTopics: [],
+        targetTopics: [topic],
+        acks: acks === 'all' ? ACKS_ALL : acks,
+        produceInterval: every,
+        firstProduceAt: from,
+        messageBytes: size,
+        canRetry: retries !== 0,
       }),
     ),
     ...consumers.map(({ name, site, topic }): ClientConfig => ({
       kind: 'consumer',
       name,
       site,
-      reads: [topic],
-      writes: [],
+      sourceTopics: [topic],
+      targetTopics: [],
       ...defaults,
     })),
     ...mirrors.map(({ name, site, topic, into }): ClientConfig => ({
       kind: 'mirror',
       name,
       site,
-      reads: [topic],
-      writes: [into],
+      sourceTopics: [topic],
+      targetTopics: [into],
       ...defaults,
     })),
   ]
 }
 
 function createClient(
-  { kind, name, reads, writes, acks, every, size, retries }: ClientConfig,
+  { kind, name, sourceTopics, targetTopics, acks, produceInterval, messageBytes, canRetry }: ClientConfig,
   index: number,
   endpoint: number,
   topics: KafkaDescription['topics'],
   partitions: readonly { readonly topic: number }[],
 ): Client {
-  const numbers = (names: readonly string[]) =>
+  const partitionsOf = (names: readonly string[]) =>
     partitions.flatMap(({ topic }, p) => (names.includes(topics[topic].name) ? [p] : []))
   return {
     index,
@@ -224,20 +228,20 @@ function createClient(
     name,
     kind,
     acks,
-    every,
-    size,
-    retries,
-    written: 0,
-    queued: [],
-    backoff: 0,
-    flushScheduled: false,
-    into: numbers(writes),
-    positions: numbers(reads).map(partition => ({
+    produceInterval,
+    messageBytes,
+    canRetry,
+    producedCount: 0,
+    queuedMessageIds: [],
+    flushRetryCount: 0,
+    isFlushScheduled: false,
+    targetPartitions: partitionsOf(targetTopics),
+    positions: partitionsOf(sourceTopics).map(partition => ({
       partition,
       offset: 0,
       lastEpoch: -1,
-      token: 0,
-      read: [],
+      correlationId: 0,
+      readMessageIds: [],
       error: ErrorCode.None,
     })),
   }
@@ -247,12 +251,12 @@ function linkBetween({ links }: KafkaDescription, a: string, b: string): LinkDes
   return links.find(l => (l.between[0] === a && l.between[1] === b) || (l.between[0] === b && l.between[1] === a))
 }
 
-function settingsBetween(own: LinkDescription | undefined, inside: boolean): LinkSettings {
-  const standard = inside ? DEFAULT_LINK.inside : DEFAULT_LINK.between
+function settingsBetween(link: LinkDescription | undefined, isSameSite: boolean): LinkSettings {
+  const defaultLink = isSameSite ? DEFAULT_LINK.sameSite : DEFAULT_LINK.crossSite
   return {
-    latency: own?.latency ?? standard.latency,
-    jitter: own?.jitter ?? (own ? 0 : standard.jitter),
-    loss: own?.loss ?? 0,
+    latency: link?.latency ?? defaultLink.latency,
+    jitter: link?.jitter ?? (link ? 0 : defaultLink.jitter),
+    loss: link?.loss ?? 0,
     duplicates: 0,
     reorders: 0,
   }

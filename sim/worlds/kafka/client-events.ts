@@ -6,7 +6,7 @@
  */
 import { defineEvents } from '../../kernel/event-table.ts'
 import { plural } from '../../kernel/plural.ts'
-import { narrateOutcome, error, message, Message } from './french.ts'
+import { narrateOutcome, errorText, messageText, capitalizedMessageText } from './french.ts'
 import type { Names } from './french.ts'
 import { Outcome } from './state.ts'
 
@@ -22,7 +22,7 @@ export const CLIENT_EVENTS = defineEvents<Names>()({
     importance: 1,
     narrate: (event, names) =>
       event.copyOf >= 0
-        ? `${names.endpoint(event.client)} recopie ${message(event.copyOf)} vers ${names.partition(event.partition)}.`
+        ? `${names.endpoint(event.client)} recopie ${messageText(event.copyOf)} vers ${names.partition(event.partition)}.`
         : null,
     landmark: event => ({ kind: 'asked', request: event.number, by: event.client, text: `${event.number + 1}` }),
   },
@@ -35,7 +35,7 @@ export const CLIENT_EVENTS = defineEvents<Names>()({
     group: 'clients',
     importance: 2,
     narrate: (event, names) =>
-      `${names.endpoint(event.client)} réessaiera ${message(event.number)} : ${error(event.error)}.`,
+      `${names.endpoint(event.client)} réessaiera ${messageText(event.number)} : ${errorText(event.error)}.`,
   },
   'no-leader': {
     fields: [
@@ -46,7 +46,7 @@ export const CLIENT_EVENTS = defineEvents<Names>()({
     group: 'clients',
     importance: 2,
     narrate: (event, names) =>
-      `${Message(event.number)} attend chez ${names.endpoint(event.client)} : ${names.partition(event.partition)} n’a pas de leader joignable.`,
+      `${capitalizedMessageText(event.number)} attend chez ${names.endpoint(event.client)} : ${names.partition(event.partition)} n’a pas de leader joignable.`,
   },
   'ended': {
     fields: [
@@ -76,7 +76,7 @@ export const CLIENT_EVENTS = defineEvents<Names>()({
     group: 'clients',
     importance: 1,
     narrate: (event, names) =>
-      `${names.endpoint(event.client)} lit ${event.count > 1 ? `${event.count} messages` : message(event.number)} de ${names.partition(event.partition)}.`,
+      `${names.endpoint(event.client)} lit ${event.count > 1 ? `${event.count} messages` : messageText(event.number)} de ${names.partition(event.partition)}.`,
   },
   'unreadable': {
     fields: [
@@ -88,7 +88,7 @@ export const CLIENT_EVENTS = defineEvents<Names>()({
     screenTime: 300,
     importance: 3,
     narrate: (event, names) =>
-      `${names.endpoint(event.client)} ne peut plus lire ${names.partition(event.partition)} : ${error(event.error)}.`,
+      `${names.endpoint(event.client)} ne peut plus lire ${names.partition(event.partition)} : ${errorText(event.error)}.`,
   },
   'consumer-moved': {
     fields: [

@@ -7,20 +7,20 @@ import { describe, expect, it } from 'vitest'
 import { runChecked, createMonitor } from '../../check/properties.ts'
 import { act } from './actions.ts'
 import type { KafkaSettings } from './description.ts'
-import { cluster, eventsOf, runFor, applyAction, startCluster } from './test-support.ts'
+import { describeCluster, eventsOf, runFor, applyAction, startCluster } from './test-support.ts'
 import type { KafkaEngine } from './test-support.ts'
 import { kafka } from './verification.ts'
 
 const partitionOf = ({ state }: KafkaEngine) =>
-  state.controllers.find(c => c.active !== null)!.meta.image.partitions[0]!
+  state.controllers.find(c => c.active !== null)!.metadata.image.partitions[0]!
 const leaderOf = (engine: KafkaEngine) =>
   engine.state.brokers.find(b => b.index === partitionOf(engine).leader)?.name ?? ''
-const lostOf = (engine: KafkaEngine) => eventsOf(engine, 'messages-lost')
+const lossEventsOf = (engine: KafkaEngine) => eventsOf(engine, 'messages-lost')
 
 /** Brokers b1 on site A and b2 on B, one controller per site (k1 to k3), and a producer on C. */
-const pair = (minInsyncReplicas: number, settings: Partial<KafkaSettings> = {}) =>
+const startTwoBrokers = (minInsyncReplicas: number, settings: Partial<KafkaSettings> = {}) =>
   startCluster(
-    cluster({
+    describeCluster({
       brokers: [1, 1],
       controllers: [1, 1, 1],
       topic: { minInsyncReplicas },
@@ -31,7 +31,7 @@ const pair = (minInsyncReplicas: number, settings: Partial<KafkaSettings> = {}) 
 
 describe('changing min.insync.replicas', () => {
   it('clears the ELR, so that a stale replica cannot be elected', () => {
-    const engine = pair(2)
+    const engine = startTwoBrokers(2)
     runFor(engine, 5)
     applyAction(engine, { type: 'cut', from: 'b1', to: 'b2' })
     runFor(engine, 50)
@@ -47,11 +47,11 @@ describe('changing min.insync.replicas', () => {
     applyAction(engine, { type: 'restart', machine: 'b1' })
     runFor(engine, 20)
     expect(leaderOf(engine)).toBe('b1')
-    expect(lostOf(engine)).toEqual([])
+    expect(lossEventsOf(engine)).toEqual([])
   })
 
   it('on a leaderless partition leaves it offline until an unclean election is forced', () => {
-    const engine = pair(2)
+    const engine = startTwoBrokers(2)
     runFor(engine, 5)
     applyAction(engine, { type: 'lose-site', site: 'A' })
     applyAction(engine, { type: 'lose-site', site: 'B' })
@@ -66,30 +66,30 @@ describe('changing min.insync.replicas', () => {
     applyAction(engine, { type: 'elect-unclean', topic: 't' })
     runFor(engine, 1)
     expect(leaderOf(engine)).toBe('b1')
-    expect(lostOf(engine)).toEqual([])
+    expect(lossEventsOf(engine)).toEqual([])
   })
 
   it('has no effect on a leader until it receives the metadata record', () => {
-    const engine = pair(1)
+    const engine = startTwoBrokers(1)
     runFor(engine, 5)
     applyAction(engine, { type: 'crash', machine: 'b2' })
     runFor(engine, 15)
     for (const from of ['k1', 'k2', 'k3']) applyAction(engine, { type: 'cut', from, to: 'b1', oneWay: true })
     applyAction(engine, { type: 'configure', topic: 't', minInsyncReplicas: 2 })
-    const since = engine.kernel.now
-    expect(runChecked(engine, since + 4_000_000, createMonitor(kafka)).violations).toEqual([])
-    const ended = () =>
+    const changedAt = engine.kernel.now
+    expect(runChecked(engine, changedAt + 4_000_000, createMonitor(kafka)).violations).toEqual([])
+    const outcomesSinceChange = () =>
       eventsOf(engine, 'ended')
-        .filter(e => e.at > since)
+        .filter(e => e.at > changedAt)
         .map(e => e.outcome)
-    expect(new Set(ended())).toEqual(new Set(['acknowledged']))
+    expect(new Set(outcomesSinceChange())).toEqual(new Set(['acknowledged']))
     for (const from of ['k1', 'k2', 'k3']) applyAction(engine, { type: 'heal', from, to: 'b1', oneWay: true })
     runFor(engine, 4)
-    expect(ended().at(-1)).toBe('refused')
+    expect(outcomesSinceChange().at(-1)).toBe('refused')
   })
 
   it('to the same value keeps the ELR', () => {
-    const engine = pair(2)
+    const engine = startTwoBrokers(2)
     runFor(engine, 5)
     applyAction(engine, { type: 'crash', machine: 'b2' })
     runFor(engine, 15)
@@ -103,8 +103,8 @@ describe('changing min.insync.replicas', () => {
 
 describe('unclean.leader.election.enable', () => {
   /** Returns a cluster whose only in-sync replica b1 is down, while the stale replica b2 is up. */
-  function leaderless(settings?: Partial<KafkaSettings>) {
-    const engine = pair(1, settings)
+  function startLeaderless(settings?: Partial<KafkaSettings>) {
+    const engine = startTwoBrokers(1, settings)
     runFor(engine, 5)
     applyAction(engine, { type: 'crash', machine: 'b2' })
     runFor(engine, 20)
@@ -114,35 +114,39 @@ describe('unclean.leader.election.enable', () => {
     expect(leaderOf(engine)).toBe('')
     return engine
   }
-  const seconds = (engine: KafkaEngine, event: string) => (eventsOf(engine, event).at(-1)!.at as number) / 1_000_000
+  const lastEventSeconds = (engine: KafkaEngine, event: string) =>
+    (eventsOf(engine, event).at(-1)!.at as number) / 1_000_000
 
   it('takes effect at the periodic check, five minutes after the controller became active', () => {
-    const engine = leaderless()
+    const engine = startLeaderless()
     applyAction(engine, { type: 'configure', topic: 't', uncleanLeaderElection: true })
     runFor(engine, 200)
     expect(leaderOf(engine)).toBe('')
     runFor(engine, 100)
     expect(leaderOf(engine)).toBe('b2')
-    expect(seconds(engine, 'leader-elected') - seconds(engine, 'controller-active')).toBeCloseTo(300, 0)
-    expect(lostOf(engine).length).toBeGreaterThan(0)
+    expect(lastEventSeconds(engine, 'leader-elected') - lastEventSeconds(engine, 'controller-active')).toBeCloseTo(
+      300,
+      0,
+    )
+    expect(lossEventsOf(engine).length).toBeGreaterThan(0)
   })
 
   it('takes effect five minutes after the partition went offline in Kafka 3.9', () => {
-    const engine = leaderless({ version: '3.9' })
+    const engine = startLeaderless({ version: '3.9' })
     applyAction(engine, { type: 'configure', topic: 't', uncleanLeaderElection: true })
     runFor(engine, 320)
-    expect(seconds(engine, 'leader-elected') - seconds(engine, 'offline')).toBeCloseTo(300, 0)
+    expect(lastEventSeconds(engine, 'leader-elected') - lastEventSeconds(engine, 'offline')).toBeCloseTo(300, 0)
   })
 
   it('takes effect when a broker returns, and is not needed for a forced election', () => {
-    const engine = leaderless()
+    const engine = startLeaderless()
     applyAction(engine, { type: 'configure', topic: 't', uncleanLeaderElection: true })
     applyAction(engine, { type: 'crash', machine: 'b2' })
     runFor(engine, 12)
     applyAction(engine, { type: 'restart', machine: 'b2' })
     runFor(engine, 5)
     expect(leaderOf(engine)).toBe('b2')
-    const forced = leaderless()
+    const forced = startLeaderless()
     expect(act(forced.state, forced.kernel, { type: 'elect-unclean', topic: 't' })).toBeNull()
     runFor(forced, 0.1)
     expect(leaderOf(forced)).toBe('b2')
@@ -150,7 +154,7 @@ describe('unclean.leader.election.enable', () => {
 })
 
 it('moves leadership back to an in-sync preferred replica at the next periodic check', () => {
-  const engine = pair(1)
+  const engine = startTwoBrokers(1)
   runFor(engine, 5)
   applyAction(engine, { type: 'crash', machine: 'b1' })
   runFor(engine, 30)
@@ -160,5 +164,5 @@ it('moves leadership back to an in-sync preferred replica at the next periodic c
   expect(partitionOf(engine).isr).toHaveLength(2)
   runFor(engine, 60)
   expect(leaderOf(engine)).toBe('b1')
-  expect(lostOf(engine)).toEqual([])
+  expect(lossEventsOf(engine)).toEqual([])
 })

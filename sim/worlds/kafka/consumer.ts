@@ -11,67 +11,81 @@ import { LIMITS } from './description.ts'
 import { Code } from './events.ts'
 import { lookUpLeader, produce } from './producer.ts'
 import { ScheduledKind, ErrorCode } from './state.ts'
-import type { Client, Fetched, KafkaState, Position, Refetch } from './state.ts'
+import type { Client, FetchResponse, KafkaState, ConsumerPosition, Refetch } from './state.ts'
 import { send } from './transport.ts'
 
 /** Delay before retrying a fetch, µs. Always the maximum backoff. */
-const BACKOFF = 1_000_000
+const RETRY_DELAY = 1_000_000
 
-export function handleConsumerRefetch(state: KafkaState, kernel: Kernel, { client, partition, token }: Refetch): void {
-  const own = state.clients[client]
-  const position = own.positions.find(p => p.partition === partition)
-  if (position && position.token === token) consume(state, kernel, own, position)
+export function handleConsumerRefetch(
+  state: KafkaState,
+  kernel: Kernel,
+  { client, partition, correlationId }: Refetch,
+): void {
+  const consumer = state.clients[client]
+  const position = consumer.positions.find(p => p.partition === partition)
+  if (position && position.correlationId === correlationId) consume(state, kernel, consumer, position)
 }
 
-/** Fetches from the current offset. Each fetch gets a new `token`, so that stale answers and retries are ignored. */
-export function consume(state: KafkaState, kernel: Kernel, client: Client, position: Position): void {
+/** Fetches from the current offset. A new correlation id makes stale responses and retries recognizable. */
+export function consume(state: KafkaState, kernel: Kernel, client: Client, position: ConsumerPosition): void {
   const { partition, offset, lastEpoch } = position
-  const known = lookUpLeader(state, kernel, client, partition)
-  position.token++
-  if (known === null || known.leader < 0)
+  const leaderInfo = lookUpLeader(state, kernel, client, partition)
+  position.correlationId++
+  if (leaderInfo === null || leaderInfo.leader < 0)
     return handleFetchError(kernel, client, position, ErrorCode.LeaderNotAvailable)
-  send(state, kernel, client.endpoint, known.leader, {
+  send(state, kernel, client.endpoint, leaderInfo.leader, {
     kind: 'fetch',
     partition,
-    leaderEpoch: known.epoch,
+    leaderEpoch: leaderInfo.epoch,
     offset,
     lastEpoch,
-    life: -1,
-    token: position.token,
+    incarnation: -1,
+    correlationId: position.correlationId,
   })
 }
 
 /** Schedules a retry. Consecutive identical errors are traced once. */
-function handleFetchError(kernel: Kernel, client: Client, position: Position, error: ErrorCode): void {
+function handleFetchError(kernel: Kernel, client: Client, position: ConsumerPosition, error: ErrorCode): void {
   if (position.error !== error)
     record(kernel.trace, kernel.now, Code.Unreadable, client.endpoint, position.partition, error)
   position.error = error
   scheduleRefetch(kernel, client, position)
 }
 
-function scheduleRefetch(kernel: Kernel, client: Client, { partition, token }: Position): void {
-  const body: Refetch = { client: client.index, partition, token }
-  schedule(kernel, BACKOFF, ScheduledKind.Refetch, NOBODY, body)
+function scheduleRefetch(kernel: Kernel, client: Client, { partition, correlationId }: ConsumerPosition): void {
+  const body: Refetch = { client: client.index, partition, correlationId }
+  schedule(kernel, RETRY_DELAY, ScheduledKind.Refetch, NOBODY, body)
 }
 
-export function handleConsumerBroken(kernel: Kernel, client: Client, partition: number, token: number): void {
+export function handleConsumerConnectionError(
+  kernel: Kernel,
+  client: Client,
+  partition: number,
+  correlationId: number,
+): void {
   const position = client.positions.find(p => p.partition === partition)
-  if (position?.token === token) handleFetchError(kernel, client, position, ErrorCode.NetworkException)
+  if (position?.correlationId === correlationId) handleFetchError(kernel, client, position, ErrorCode.NetworkException)
 }
 
-export function handleRead(state: KafkaState, kernel: Kernel, client: Client, answer: Fetched): void {
-  const position = client.positions.find(p => p.partition === answer.partition)
-  if (position?.token !== answer.token) return
-  if (answer.divergence !== null) {
-    seek(kernel, client, position, answer.divergence.end, answer.divergence.epoch)
-  } else if (answer.error === ErrorCode.OffsetOutOfRange) {
+export function handleConsumerFetched(
+  state: KafkaState,
+  kernel: Kernel,
+  client: Client,
+  response: FetchResponse,
+): void {
+  const position = client.positions.find(p => p.partition === response.partition)
+  if (position?.correlationId !== response.correlationId) return
+  if (response.divergence !== null) {
+    seek(kernel, client, position, response.divergence.endOffset, response.divergence.epoch)
+  } else if (response.error === ErrorCode.OffsetOutOfRange) {
     // auto.offset.reset=latest.
-    seek(kernel, client, position, answer.highWatermark, -1)
-  } else if (answer.error !== ErrorCode.None) {
-    return handleFetchError(kernel, client, position, answer.error)
+    seek(kernel, client, position, response.highWatermark, -1)
+  } else if (response.error !== ErrorCode.None) {
+    return handleFetchError(kernel, client, position, response.error)
   }
   position.error = ErrorCode.None
-  consumeRecords(state, kernel, client, position, answer)
+  consumeRecords(state, kernel, client, position, response)
   consume(state, kernel, client, position)
 }
 
@@ -79,8 +93,8 @@ function consumeRecords(
   state: KafkaState,
   kernel: Kernel,
   client: Client,
-  position: Position,
-  { records }: Fetched,
+  position: ConsumerPosition,
+  { records }: FetchResponse,
 ): void {
   if (records.length === 0) return
   const last = records[records.length - 1]
@@ -91,19 +105,25 @@ function consumeRecords(
     client.endpoint,
     position.partition,
     position.offset,
-    records[0].message,
+    records[0].messageId,
     records.length,
   )
   for (const r of records) {
-    position.read.push(r.message)
+    position.readMessageIds.push(r.messageId)
     if (client.kind === 'mirror' && state.messages.length < LIMITS.messages)
-      produce(state, kernel, client, client.into[client.written % client.into.length], r.message)
+      produce(
+        state,
+        kernel,
+        client,
+        client.targetPartitions[client.producedCount % client.targetPartitions.length],
+        r.messageId,
+      )
   }
   position.offset += records.length
   position.lastEpoch = last.epoch
 }
 
-function seek(kernel: Kernel, client: Client, position: Position, to: number, epoch: number): void {
+function seek(kernel: Kernel, client: Client, position: ConsumerPosition, to: number, epoch: number): void {
   if (to !== position.offset)
     record(kernel.trace, kernel.now, Code.ConsumerMoved, client.endpoint, position.partition, position.offset, to)
   position.offset = to

@@ -1,7 +1,7 @@
 /**
  * Kafka's active controller (QuorumController). It registers brokers, fences those whose session has expired (9 s
  * without a heartbeat), validates ISR changes and elects leaders. Every decision is a record in the metadata log;
- * `draft` is the metadata including uncommitted records. `life` counts a broker's starts, to tell incarnations apart.
+ * `draft` is the metadata including uncommitted records. An incarnation numbers the starts of a broker's process.
  */
 import type { Kernel } from '../../kernel/world.ts'
 import { record } from '../../kernel/trace.ts'
@@ -9,7 +9,7 @@ import type { KafkaSettings } from './description.ts'
 import { changePartition, validateAlterPartition } from './election.ts'
 import type { ChangeRequest } from './election.ts'
 import { Code } from './events.ts'
-import { apply, ElectionSource, NOBODY } from './image.ts'
+import { applyRecord, ElectionSource, NO_LEADER } from './image.ts'
 import type { MetadataRecord, Partition, TopicConfig } from './image.ts'
 import { append } from './quorum.ts'
 import { ErrorCode } from './state.ts'
@@ -18,14 +18,14 @@ import { send } from './transport.ts'
 
 /** A new active controller restarts the session timeout of every broker. */
 export function becomeActive(kernel: Kernel, controller: Controller): void {
-  const { image } = controller.meta
+  const { image } = controller.metadata
   controller.active = {
     since: kernel.now,
     draft: image,
     electionIntervalStarts: PERIODIC_ELECTIONS.map(() => kernel.now),
     lastHeartbeats: image.brokers.map(() => kernel.now),
   }
-  record(kernel.trace, kernel.now, Code.ControllerActive, controller.index, controller.meta.hardState.term)
+  record(kernel.trace, kernel.now, Code.ControllerActive, controller.index, controller.metadata.hardState.term)
 }
 
 export function stopBeingActive(controller: Controller): void {
@@ -36,19 +36,19 @@ export function stopBeingActive(controller: Controller): void {
 export function checkSessions(state: KafkaState, kernel: Kernel, controller: Controller): void {
   const active = controller.active as ActiveControllerState
   const expired = active.draft.brokers.flatMap((b, i) =>
-    b?.fenced === false && kernel.now - active.lastHeartbeats[i] > state.settings.sessionTimeout ? [i] : [],
+    b?.isFenced === false && kernel.now - active.lastHeartbeats[i] > state.settings.sessionTimeout ? [i] : [],
   )
   // Oldest heartbeat first.
   expired.sort((a, b) => active.lastHeartbeats[a] - active.lastHeartbeats[b])
   for (const broker of expired) {
     proposeRecords(state, kernel, controller, draft => {
-      const moved = partitionRecords(
+      const partitionChanges = partitionRecords(
         state,
         draft,
         p => p.isr.includes(broker),
-        p => ({ isr: without(p.isr, broker), leaving: broker }),
+        p => ({ isr: without(p.isr, broker), brokerToFence: broker }),
       )
-      return [{ kind: 'fence', broker }, ...moved]
+      return [{ kind: 'fence', broker }, ...partitionChanges]
     })
   }
 }
@@ -58,15 +58,15 @@ export function handleHeartbeat(
   kernel: Kernel,
   controller: Controller,
   broker: number,
-  { life, applied }: { readonly life: number; readonly applied: number },
+  { incarnation, appliedIndex }: { readonly incarnation: number; readonly appliedIndex: number },
 ): void {
   const { active } = controller
-  const registered = active?.draft.brokers[broker]
-  if (active === null || registered === undefined || life < registered.life) return
+  const registration = active?.draft.brokers[broker]
+  if (active === null || registration === undefined || incarnation < registration.incarnation) return
   const sinceHeartbeat = kernel.now - active.lastHeartbeats[broker]
-  if (life !== registered.life) {
+  if (incarnation !== registration.incarnation) {
     // The broker's previous incarnation may still be alive, so its session must expire first.
-    if (!registered.fenced && sinceHeartbeat <= state.settings.sessionTimeout) {
+    if (!registration.isFenced && sinceHeartbeat <= state.settings.sessionTimeout) {
       record(
         kernel.trace,
         kernel.now,
@@ -79,7 +79,7 @@ export function handleHeartbeat(
     }
     active.lastHeartbeats[broker] = kernel.now
     proposeRecords(state, kernel, controller, draft => [
-      { kind: 'register', broker, life },
+      { kind: 'register', broker, incarnation },
       // After an unclean shutdown the broker may have lost data, so it also leaves the ELR (KIP-966).
       ...partitionRecords(
         state,
@@ -87,22 +87,22 @@ export function handleHeartbeat(
         p => p.isr.includes(broker) || p.elr.includes(broker),
         p => ({
           isr: without(p.isr, broker),
-          ...(state.settings.eligibleLeaderReplicas ? { uncleanShutdown: broker } : { leaving: broker }),
+          ...(state.settings.eligibleLeaderReplicas ? { crashedBroker: broker } : { brokerToFence: broker }),
         }),
       ),
     ])
     return
   }
   active.lastHeartbeats[broker] = kernel.now
-  if (!registered.fenced || applied < controller.meta.applied) return
+  if (!registration.isFenced || appliedIndex < controller.metadata.appliedIndex) return
   proposeRecords(state, kernel, controller, draft => {
-    const unfenced = apply(draft, { kind: 'unfence', broker })
+    const unfenced = applyRecord(draft, { kind: 'unfence', broker })
     return [
       { kind: 'unfence', broker },
       ...partitionRecords(
         state,
         unfenced,
-        p => p.leader === NOBODY,
+        p => p.leader === NO_LEADER,
         p => ({ isr: p.isr }),
       ),
     ]
@@ -156,58 +156,64 @@ export function configure(
   config: TopicConfig,
 ): void {
   proposeRecords(state, kernel, controller, draft => {
-    const stale = (p: Partition | undefined) => p?.topic === topic && (p.elr.length > 0 || p.lastKnownLeader !== NOBODY)
-    const cleared =
+    const hasElrState = (p: Partition | undefined) =>
+      p?.topic === topic && (p.elr.length > 0 || p.lastKnownLeader !== NO_LEADER)
+    const clearElrRecords =
       draft.topics[topic].minInsyncReplicas === config.minInsyncReplicas
         ? []
-        : draft.partitions.flatMap((p, number) =>
-            p && stale(p)
+        : draft.partitions.flatMap((p, partitionIndex) =>
+            p && hasElrState(p)
               ? [
                   {
                     kind: 'partition' as const,
-                    number,
-                    how: ElectionSource.Isr,
-                    to: { ...p, elr: [], lastKnownLeader: NOBODY, partitionEpoch: p.partitionEpoch + 1 },
+                    partitionIndex,
+                    electedFrom: ElectionSource.Isr,
+                    updated: { ...p, elr: [], lastKnownLeader: NO_LEADER, partitionEpoch: p.partitionEpoch + 1 },
                   },
                 ]
               : [],
           )
-    return [{ kind: 'config', topic, config }, ...cleared]
+    return [{ kind: 'config', topic, config }, ...clearElrRecords]
   })
 }
 
 /** An election that the controller runs periodically on the partitions matching `appliesTo`. */
 interface PeriodicElection {
-  readonly every: (settings: KafkaSettings) => number
+  readonly intervalOf: (settings: KafkaSettings) => number
   readonly appliesTo: (partition: Partition) => boolean
   readonly change: Partial<ChangeRequest>
-  readonly onlyUnclean: boolean
+  readonly needsUncleanTopic: boolean
 }
 const PERIODIC_ELECTIONS: readonly PeriodicElection[] = [
   // maybeElectUncleanLeaders: elects any live replica of a leaderless partition, if the topic allows it.
-  { every: s => s.uncleanElectionInterval, appliesTo: p => p.leader === NOBODY, change: {}, onlyUnclean: true },
+  {
+    intervalOf: s => s.uncleanElectionInterval,
+    appliesTo: p => p.leader === NO_LEADER,
+    change: {},
+    needsUncleanTopic: true,
+  },
   // maybeBalancePartitionLeaders: moves leadership back to the preferred replica.
   {
-    every: s => s.leaderImbalanceInterval,
+    intervalOf: s => s.leaderImbalanceInterval,
     appliesTo: p => p.leader !== p.replicas[0],
-    change: { preferred: true, unclean: false },
-    onlyUnclean: false,
+    change: { electPreferred: true, allowUnclean: false },
+    needsUncleanTopic: false,
   },
 ]
 
 /** Intervals start when the controller becomes active or, in Kafka 3.9, when a matching partition first appears. */
 export function runPeriodicElections(state: KafkaState, kernel: Kernel, controller: Controller): void {
   const active = controller.active as ActiveControllerState
-  for (const [i, { every, appliesTo, change, onlyUnclean }] of PERIODIC_ELECTIONS.entries()) {
+  for (const [i, { intervalOf, appliesTo, change, needsUncleanTopic }] of PERIODIC_ELECTIONS.entries()) {
     if (state.settings.version === '3.9' && !active.draft.partitions.some(p => p !== undefined && appliesTo(p)))
       active.electionIntervalStarts[i] = kernel.now
-    if (kernel.now - active.electionIntervalStarts[i] < every(state.settings)) continue
+    if (kernel.now - active.electionIntervalStarts[i] < intervalOf(state.settings)) continue
     active.electionIntervalStarts[i] = kernel.now
     proposeRecords(state, kernel, controller, draft =>
       partitionRecords(
         state,
         draft,
-        p => appliesTo(p) && (!onlyUnclean || draft.topics[p.topic].unclean),
+        p => appliesTo(p) && (!needsUncleanTopic || draft.topics[p.topic].allowsUncleanElection),
         p => ({ isr: p.isr, ...change }),
       ),
     )
@@ -215,13 +221,18 @@ export function runPeriodicElections(state: KafkaState, kernel: Kernel, controll
 }
 
 /** kafka-leader-election.sh --election-type unclean. Returns false if no leader is elected. */
-export function electUnclean(state: KafkaState, kernel: Kernel, controller: Controller, number: number): boolean {
+export function electUnclean(
+  state: KafkaState,
+  kernel: Kernel,
+  controller: Controller,
+  partitionIndex: number,
+): boolean {
   return proposeRecords(state, kernel, controller, draft =>
     partitionRecords(
       state,
       draft,
-      p => p === draft.partitions[number],
-      p => ({ isr: p.isr, unclean: true }),
+      p => p === draft.partitions[partitionIndex],
+      p => ({ isr: p.isr, allowUnclean: true }),
     ),
   )
 }
@@ -229,17 +240,19 @@ export function electUnclean(state: KafkaState, kernel: Kernel, controller: Cont
 /** Builds a record for each matching partition that the request changes. */
 function partitionRecords(
   { settings }: KafkaState,
-  image: Controller['meta']['image'],
+  image: Controller['metadata']['image'],
   appliesTo: (partition: Partition) => boolean,
-  wanted: (partition: Partition) => Omit<ChangeRequest, 'unclean'> & Partial<ChangeRequest>,
+  changeRequestFor: (partition: Partition) => Omit<ChangeRequest, 'allowUnclean'> & Partial<ChangeRequest>,
 ): MetadataRecord[] {
-  return image.partitions.flatMap((partition, number) => {
+  return image.partitions.flatMap((partition, partitionIndex) => {
     if (partition === undefined || !appliesTo(partition)) return []
     const change = changePartition(image, partition, settings.eligibleLeaderReplicas, {
-      unclean: image.topics[partition.topic].unclean,
-      ...wanted(partition),
+      allowUnclean: image.topics[partition.topic].allowsUncleanElection,
+      ...changeRequestFor(partition),
     })
-    return change === null ? [] : [{ kind: 'partition' as const, number, to: change.to, how: change.how }]
+    return change === null
+      ? []
+      : [{ kind: 'partition' as const, partitionIndex, updated: change.updated, electedFrom: change.electedFrom }]
   })
 }
 
@@ -252,7 +265,7 @@ function proposeRecords(
 ): boolean {
   const active = controller.active as ActiveControllerState
   const records = buildRecords(active.draft)
-  active.draft = records.reduce(apply, active.draft)
+  active.draft = records.reduce(applyRecord, active.draft)
   append(state, kernel, controller, records)
   return records.length > 0
 }

@@ -105,11 +105,11 @@ export interface KafkaDescription {
   readonly settings?: Partial<KafkaSettings>
 }
 
-const NEWEST = '4.3'
+const DEFAULT_VERSION = '4.3'
 
 /** Kafka's defaults with the description's overrides. ELR is enabled in new clusters since 4.1. */
 export function settingsOf(description: KafkaDescription): KafkaSettings {
-  const version = description.settings?.version ?? NEWEST
+  const version = description.settings?.version ?? DEFAULT_VERSION
   return {
     version,
     eligibleLeaderReplicas: version !== '3.9' && version !== '4.0',
@@ -130,12 +130,11 @@ export function settingsOf(description: KafkaDescription): KafkaSettings {
 
 /** Default link: RTT 0.5 ms inside a site and 5 ms between sites, 100 MB/s. */
 export const DEFAULT_LINK = {
-  inside: { latency: 250, jitter: 100 },
-  between: { latency: 2_500, jitter: 300 },
+  sameSite: { latency: 250, jitter: 100 },
+  crossSite: { latency: 2_500, jitter: 300 },
   bandwidth: 100_000_000,
 }
-/** Default message size in bytes. */
-export const MESSAGE_SIZE = 1_000
+export const DEFAULT_MESSAGE_BYTES = 1_000
 
 export const LIMITS = {
   sites: 10,
@@ -153,74 +152,74 @@ export const LIMITS = {
 } as const
 
 /** Name of a site, a process, a topic or a client. */
-export const name = text(LIMITS.name)
-const flag = v.boolean('est vrai ou faux')
-const duration = v.optional(micros(1))
-const count = (most: number) => v.optional(integer(1, most))
+export const nameSchema = text(LIMITS.name)
+const booleanSchema = v.boolean('est vrai ou faux')
+const optionalDuration = v.optional(micros(1))
+const optionalCount = (max: number) => v.optional(integer(1, max))
 
 const settingsSchema = fields({
   version: v.optional(
     v.picklist(['3.9', '4.0', '4.1', '4.2', '4.3'], 'n’est pas une version de Kafka connue ici (3.9 à 4.3)'),
   ),
-  eligibleLeaderReplicas: v.optional(flag),
-  replicaLagTimeMax: duration,
-  sessionTimeout: duration,
+  eligibleLeaderReplicas: v.optional(booleanSchema),
+  replicaLagTimeMax: optionalDuration,
+  sessionTimeout: optionalDuration,
   heartbeatInterval: v.optional(micros(1_000, 'est plus court qu’une milliseconde')),
   controllerTimeout: v.optional(micros(10_000, 'est plus court que dix millisecondes')),
-  requestTimeout: duration,
-  deliveryTimeout: duration,
-  defaultReplicationFactor: count(LIMITS.brokers),
-  minInsyncReplicas: count(LIMITS.brokers),
-  uncleanLeaderElection: v.optional(flag),
-  uncleanElectionInterval: duration,
-  leaderImbalanceInterval: duration,
+  requestTimeout: optionalDuration,
+  deliveryTimeout: optionalDuration,
+  defaultReplicationFactor: optionalCount(LIMITS.brokers),
+  minInsyncReplicas: optionalCount(LIMITS.brokers),
+  uncleanLeaderElection: v.optional(booleanSchema),
+  uncleanElectionInterval: optionalDuration,
+  leaderImbalanceInterval: optionalDuration,
 })
 
-const client = { name, site: name, topic: name }
-const process = { name, site: name, cluster: v.optional(name) }
+const clientFields = { name: nameSchema, site: nameSchema, topic: nameSchema }
+const processFields = { name: nameSchema, site: nameSchema, cluster: v.optional(nameSchema) }
 
 export const descriptionSchema = fields({
-  sites: list(fields({ name }), 1, LIMITS.sites),
+  sites: list(fields({ name: nameSchema }), 1, LIMITS.sites),
   links: list(
     fields({
-      between: v.strictTuple([name, name], 'est une paire de sites'),
+      between: v.strictTuple([nameSchema, nameSchema], 'est une paire de sites'),
       latency: micros(),
       jitter: v.optional(micros()),
       loss: v.optional(fraction()),
-      bandwidth: count(LIMITS.bytes),
+      bandwidth: optionalCount(LIMITS.bytes),
     }),
     0,
     LIMITS.links,
   ),
-  controllers: list(fields(process), 1, LIMITS.controllers),
-  brokers: list(fields({ ...process, rack: v.optional(text(LIMITS.name, 0)) }), 1, LIMITS.brokers),
+  controllers: list(fields(processFields), 1, LIMITS.controllers),
+  brokers: list(fields({ ...processFields, rack: v.optional(text(LIMITS.name, 0)) }), 1, LIMITS.brokers),
   topics: list(
     fields({
-      name,
-      cluster: v.optional(name),
-      partitions: count(LIMITS.partitions),
-      replicationFactor: count(LIMITS.brokers),
-      replicas: v.optional(list(name, 1, LIMITS.brokers)),
-      minInsyncReplicas: count(LIMITS.brokers),
-      uncleanLeaderElection: v.optional(flag),
+      name: nameSchema,
+      cluster: v.optional(nameSchema),
+      partitions: optionalCount(LIMITS.partitions),
+      replicationFactor: optionalCount(LIMITS.brokers),
+      replicas: v.optional(list(nameSchema, 1, LIMITS.brokers)),
+      minInsyncReplicas: optionalCount(LIMITS.brokers),
+      uncleanLeaderElection: v.optional(booleanSchema),
     }),
     1,
     LIMITS.topics,
   ),
   producers: list(
     fields({
-      ...client,
+      ...clientFields,
       acks: v.optional(v.picklist([0, 1, 'all'], 'est 0, 1 ou « all »')),
       every: v.optional(micros(100_000, 'est plus court qu’un dixième de seconde')),
       from: v.optional(micros()),
-      size: count(LIMITS.bytes),
+      size: optionalCount(LIMITS.bytes),
       retries: v.optional(v.literal(0, 'ne peut être que 0')),
     }),
     0,
     LIMITS.clients,
   ),
-  consumers: list(fields(client), 0, LIMITS.clients),
-  mirrors: v.optional(list(fields({ ...client, into: name }), 0, LIMITS.clients)),
+  consumers: list(fields(clientFields), 0, LIMITS.clients),
+  mirrors: v.optional(list(fields({ ...clientFields, into: nameSchema }), 0, LIMITS.clients)),
   settings: v.optional(options(settingsSchema)),
 })
 
@@ -255,8 +254,8 @@ function validateNames({
   if (duplicateLink !== undefined) return `le lien ${duplicateLink} est décrit deux fois`
   const invalidClient = [...producers, ...consumers, ...mirrors].find(c => !topics.some(t => t.name === c.topic))
   if (invalidClient) return `« ${invalidClient.name} » s’adresse à un topic inconnu, « ${invalidClient.topic} »`
-  const into = mirrors.find(m => m.into === m.topic || !topics.some(t => t.name === m.into))
-  return into ? `« ${into.name} » recopie vers un topic inconnu, « ${into.into} »` : null
+  const invalidMirror = mirrors.find(m => m.into === m.topic || !topics.some(t => t.name === m.into))
+  return invalidMirror ? `« ${invalidMirror.name} » recopie vers un topic inconnu, « ${invalidMirror.into} »` : null
 }
 
 /** Every cluster needs at least one controller and one broker. */
@@ -268,9 +267,9 @@ function validateClusters({ controllers, brokers, topics }: KafkaDescription): s
 
 function validateTopics(description: KafkaDescription): string | null {
   const settings = settingsOf(description)
-  let partitions = 0
+  let partitionCount = 0
   for (const topic of description.topics) {
-    partitions += topic.partitions ?? 1
+    partitionCount += topic.partitions ?? 1
     const brokers = description.brokers.filter(b => b.cluster === topic.cluster).map(b => b.name)
     const factor = topic.replicas?.length ?? topic.replicationFactor ?? settings.defaultReplicationFactor
     if (factor > brokers.length)
@@ -279,7 +278,7 @@ function validateTopics(description: KafkaDescription): string | null {
     if (invalidReplica !== undefined)
       return `le topic « ${topic.name} » ne peut pas placer de réplique sur « ${invalidReplica} »`
   }
-  return partitions > LIMITS.partitions ? `le cluster compte plus de ${LIMITS.partitions} partitions` : null
+  return partitionCount > LIMITS.partitions ? `le cluster compte plus de ${LIMITS.partitions} partitions` : null
 }
 
 const firstDuplicate = (names: readonly string[]) => names.find((n, i) => names.indexOf(n) !== i)

@@ -1,11 +1,11 @@
 /**
- * Partition leader election (PartitionChangeBuilder). The controller picks the first unfenced replica from:
+ * Kafka's partition leader election (PartitionChangeBuilder). The controller picks the first unfenced replica from:
  * 1. the in-sync replicas (ISR), in assignment order;
  * 2. the eligible leader replicas (ELR, KIP-966);
  * 3. the last known leader;
  * 4. all replicas, if unclean elections are allowed. This can lose messages.
  */
-import { ElectionSource, isActive, minIsrOf, NOBODY } from './image.ts'
+import { ElectionSource, isUnfenced, minIsrOf, NO_LEADER } from './image.ts'
 import type { Image, Partition } from './image.ts'
 import { ErrorCode } from './state.ts'
 import type { AlterPartition } from './state.ts'
@@ -13,18 +13,18 @@ import type { AlterPartition } from './state.ts'
 export interface ChangeRequest {
   readonly isr: readonly number[]
   /** Lets a replica that is not in sync lead, if no other can. */
-  readonly unclean: boolean
+  readonly allowUnclean: boolean
   /** Elects the first replica of the assignment if it is in sync. */
-  readonly preferred?: boolean
+  readonly electPreferred?: boolean
   /** A broker that restarted after a crash. It can neither lead nor stay in the ELR. */
-  readonly uncleanShutdown?: number
-  /** A broker that is about to be fenced and must not lead. */
-  readonly leaving?: number
+  readonly crashedBroker?: number
+  /** It must not lead. */
+  readonly brokerToFence?: number
 }
 
 export interface Change {
-  readonly to: Partition
-  readonly how: ElectionSource
+  readonly updated: Partition
+  readonly electedFrom: ElectionSource
 }
 
 /** Returns the updated partition, or null if nothing changes. */
@@ -34,35 +34,35 @@ export function changePartition(
   elrEnabled: boolean,
   request: ChangeRequest,
 ): Change | null {
-  const canLead = (b: number) => isActive(image, b) && b !== request.leaving && b !== request.uncleanShutdown
+  const canLead = (b: number) => isUnfenced(image, b) && b !== request.brokerToFence && b !== request.crashedBroker
   let isr = request.isr
-  let elr = elrEnabled ? eligible(image, partition, request) : []
+  let elr = elrEnabled ? nextElr(image, partition, request) : []
   const elected = elect(partition, isr, elr, elrEnabled, request, canLead)
-  const { leader, how } = elected
-  if (leader !== partition.leader && leader !== NOBODY && how !== ElectionSource.Isr) {
+  const { leader, electedFrom } = elected
+  if (leader !== partition.leader && leader !== NO_LEADER && electedFrom !== ElectionSource.Isr) {
     // A leader elected from outside the ISR becomes its only member.
     isr = [leader]
-    elr = how === ElectionSource.Elr ? elr.filter(b => b !== leader) : []
+    elr = electedFrom === ElectionSource.Elr ? elr.filter(b => b !== leader) : []
   }
   // Without ELR, the last replica in sync stays in the ISR: it alone may lead again.
   if (isr.length === 0 && !elrEnabled) isr = partition.isr
   const lastKnownLeader =
-    !elrEnabled || leader !== NOBODY
-      ? NOBODY
-      : isr.length === 0 && partition.isr.length > 0 && partition.leader !== NOBODY
+    !elrEnabled || leader !== NO_LEADER
+      ? NO_LEADER
+      : isr.length === 0 && partition.isr.length > 0 && partition.leader !== NO_LEADER
         ? partition.leader
         : partition.lastKnownLeader
   const leaderChanged = leader !== partition.leader
   if (
     !leaderChanged &&
-    same(isr, partition.isr) &&
-    same(elr, partition.elr) &&
+    areEqual(isr, partition.isr) &&
+    areEqual(elr, partition.elr) &&
     lastKnownLeader === partition.lastKnownLeader
   )
     return null
   return {
-    how,
-    to: {
+    electedFrom,
+    updated: {
       ...partition,
       isr,
       elr,
@@ -75,10 +75,10 @@ export function changePartition(
 }
 
 /** Replicas that leave an ISR below min.insync.replicas stay eligible until the ISR reaches the minimum again. */
-function eligible(image: Image, partition: Partition, { isr, uncleanShutdown }: ChangeRequest): readonly number[] {
+function nextElr(image: Image, partition: Partition, { isr, crashedBroker }: ChangeRequest): readonly number[] {
   if (isr.length >= minIsrOf(image, partition)) return []
   const candidates = [...new Set([...partition.elr, ...partition.isr])]
-  return candidates.filter(b => !isr.includes(b) && b !== uncleanShutdown)
+  return candidates.filter(b => !isr.includes(b) && b !== crashedBroker)
 }
 
 function elect(
@@ -86,22 +86,24 @@ function elect(
   isr: readonly number[],
   elr: readonly number[],
   elrEnabled: boolean,
-  { unclean, preferred }: ChangeRequest,
+  { allowUnclean, electPreferred }: ChangeRequest,
   canLead: (broker: number) => boolean,
-): { readonly leader: number; readonly how: ElectionSource } {
+): { readonly leader: number; readonly electedFrom: ElectionSource } {
   const { leader, replicas, lastKnownLeader } = partition
-  const inSync = (b: number) => isr.includes(b) && canLead(b)
-  if (preferred && inSync(replicas[0])) return { leader: replicas[0], how: ElectionSource.Isr }
-  if (inSync(leader)) return { leader, how: ElectionSource.Isr }
-  const next = replicas.find(inSync)
-  if (next !== undefined) return { leader: next, how: ElectionSource.Isr }
+  const isInSync = (b: number) => isr.includes(b) && canLead(b)
+  if (electPreferred && isInSync(replicas[0])) return { leader: replicas[0], electedFrom: ElectionSource.Isr }
+  if (isInSync(leader)) return { leader, electedFrom: ElectionSource.Isr }
+  const fromIsr = replicas.find(isInSync)
+  if (fromIsr !== undefined) return { leader: fromIsr, electedFrom: ElectionSource.Isr }
   const fromElr = isr.length === 0 ? replicas.find(b => elr.includes(b) && canLead(b)) : undefined
-  if (fromElr !== undefined) return { leader: fromElr, how: ElectionSource.Elr }
-  if (elrEnabled && isr.length === 0 && elr.length === 0 && lastKnownLeader !== NOBODY && canLead(lastKnownLeader)) {
-    return { leader: lastKnownLeader, how: ElectionSource.LastKnown }
+  if (fromElr !== undefined) return { leader: fromElr, electedFrom: ElectionSource.Elr }
+  if (elrEnabled && isr.length === 0 && elr.length === 0 && lastKnownLeader !== NO_LEADER && canLead(lastKnownLeader)) {
+    return { leader: lastKnownLeader, electedFrom: ElectionSource.LastKnown }
   }
-  const any = unclean ? replicas.find(canLead) : undefined
-  return any === undefined ? { leader: NOBODY, how: ElectionSource.Isr } : { leader: any, how: ElectionSource.Unclean }
+  const fromAnyReplica = allowUnclean ? replicas.find(canLead) : undefined
+  return fromAnyReplica === undefined
+    ? { leader: NO_LEADER, electedFrom: ElectionSource.Isr }
+    : { leader: fromAnyReplica, electedFrom: ElectionSource.Unclean }
 }
 
 /** Validates an AlterPartition request and returns its error code. */
@@ -114,8 +116,10 @@ export function validateAlterPartition(
   if (leaderEpoch !== partition.leaderEpoch || from !== partition.leader) return ErrorCode.FencedLeaderEpoch
   if (partitionEpoch !== partition.partitionEpoch) return ErrorCode.InvalidUpdateVersion
   // Each member must be unfenced and registered with its current broker epoch (KIP-903).
-  const eligible = isr.every(r => isActive(image, r.broker) && image.brokers[r.broker]?.life === r.life)
-  return eligible ? ErrorCode.None : ErrorCode.IneligibleReplica
+  const areAllEligible = isr.every(
+    r => isUnfenced(image, r.broker) && image.brokers[r.broker]?.incarnation === r.incarnation,
+  )
+  return areAllEligible ? ErrorCode.None : ErrorCode.IneligibleReplica
 }
 
-const same = (a: readonly number[], b: readonly number[]) => a.length === b.length && a.every((x, i) => x === b[i])
+const areEqual = (a: readonly number[], b: readonly number[]) => a.length === b.length && a.every((x, i) => x === b[i])

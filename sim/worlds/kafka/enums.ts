@@ -1,7 +1,7 @@
 /** Numeric codes used in Kafka events, and their readable names. The simulator's event log stores only integers. */
 import type { Rpc } from './state.ts'
 
-const KINDS = [
+const RPC_KINDS = [
   'raft',
   'heartbeat',
   'alter-partition',
@@ -13,18 +13,18 @@ const KINDS = [
   'broken',
 ] as const
 /** Numeric code of each RPC kind. */
-export const RPC_CODES = Object.fromEntries(KINDS.map((kind, no) => [kind, no])) as Readonly<
+export const RPC_CODES = Object.fromEntries(RPC_KINDS.map((kind, code) => [kind, code])) as Readonly<
   Record<Rpc['kind'], number>
 >
 
 /** Why an RPC was lost. `Sender` means that the sender stopped during the transfer. */
-export const Loss = { Random: 0, Cut: 1, Down: 2, Sender: 3 } as const
+export const LossReason = { Random: 0, Cut: 1, Down: 2, Sender: 3 } as const
 /** Why a replica leaves the ISR. `None` is used when the ISR expands. */
 export const LeaveReason = { None: 0, Lag: 1, Fenced: 2 } as const
 export type LeaveReason = (typeof LeaveReason)[keyof typeof LeaveReason]
 
 /** Kafka's error names, indexed by `ErrorCode`. */
-export const ERRORS = [
+export const ERROR_NAMES = [
   'NONE',
   'NOT_ENOUGH_REPLICAS',
   'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
@@ -48,12 +48,12 @@ export const ERRORS = [
  * set that a partition leader was elected from, and `leave` the reason for leaving the in-sync replicas (ISR).
  */
 export const ENUM_NAMES: Readonly<Record<string, readonly string[]>> = {
-  rpc: KINDS,
+  rpc: RPC_KINDS,
   role: ['follower', 'candidate', 'leader', 'pre-candidate'],
   why: ['none', 'timeout', 'majority', 'votes-lost', 'higher-term', 'leader-of-term', 'quorum-silent'],
   loss: ['random-loss', 'link-cut', 'process-down', 'sender-down'],
   how: ['isr', 'elr', 'last-known', 'unclean'],
   leave: ['none', 'lag', 'fenced'],
   outcome: ['waiting', 'acknowledged', 'refused', 'unknown'],
-  error: ERRORS,
+  error: ERROR_NAMES,
 }

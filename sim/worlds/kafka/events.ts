@@ -15,10 +15,10 @@ import type { EventFields } from '../../kernel/event-table.ts'
 import { plural } from '../../kernel/plural.ts'
 import type { EventGroup, Landmark } from '../../kernel/world.ts'
 import { Role } from '../../raft/index.ts'
-import { ELECTION_EXPLANATIONS, error, message, namesOf, narrateRoleChange, narrateMessage } from './french.ts'
+import { ELECTION_EXPLANATIONS, errorText, messageText, namesOf, narrateRoleChange, narrateMessage } from './french.ts'
 import { CLIENT_EVENTS } from './client-events.ts'
 import type { Names } from './french.ts'
-import { ERRORS, RPC_CODES, LeaveReason } from './enums.ts'
+import { ERROR_NAMES, RPC_CODES, LeaveReason } from './enums.ts'
 
 /** Filters offered in the event log. */
 export const GROUPS: readonly EventGroup[] = [
@@ -28,47 +28,44 @@ export const GROUPS: readonly EventGroup[] = [
   { id: 'failures', title: 'Pannes' },
 ]
 
-const machine = [['machine', 'endpoint']] as const
-const pair = [
+const machineFields = [['machine', 'endpoint']] as const
+const endpointPairFields = [
   ['from', 'endpoint'],
   ['to', 'endpoint'],
 ] as const
-const sites = [
+const sitePairFields = [
   ['from', 'site'],
   ['to', 'site'],
 ] as const
-const onBroker = [
+const replicaFields = [
   ['broker', 'endpoint'],
   ['partition', 'partition'],
 ] as const
 
-/** Screen time of a message in flight, ms. */
+/** How long a message in flight stays on screen. A fetch response that carries records takes longer. */
 const FLIGHT_MS = 450
-/** Screen time of a fetch response that carries records, ms. */
-const COPY = 600
+const REPLICATION_FLIGHT_MS = 600
+const SATURATED_BELOW_KB_PER_SECOND = 1_000
 
 /** Timeline landmark for a leader epoch. Names the partition if there are several. */
 function epochLandmark(event: EventFields<'broker' | 'partition' | 'epoch'>, names: Names): Landmark {
-  const [leader, partition, epoch, of] = [
-    names.endpoint(event.broker),
-    event.partition,
-    event.epoch,
-    names.prefix(event.partition),
-  ]
+  const { partition, epoch } = event
+  const leader = names.endpoint(event.broker)
+  const prefix = names.partitionPrefix(partition)
   return {
     kind: 'leadership-started',
     owner: partition,
     no: epoch,
     text: leader,
-    labels: [`${of}époque ${epoch} · ${leader}`, `${epoch} · ${leader}`, leader],
-    spoken: `${of}époque ${epoch}, leader ${leader}`,
+    labels: [`${prefix}époque ${epoch} · ${leader}`, `${epoch} · ${leader}`, leader],
+    spoken: `${prefix}époque ${epoch}, leader ${leader}`,
   }
 }
 
 const CLUSTER_EVENTS = defineEvents<Names>()({
   // `life` counts the starts of the process: 1 is the initial boot, which is not shown.
   'started': {
-    fields: [...machine, ['life', 'int']],
+    fields: [...machineFields, ['life', 'int']],
     group: 'failures',
     screenTime: event => (event.life === 1 ? null : 300),
     importance: event => (event.life === 1 ? 0 : 2),
@@ -76,7 +73,7 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
     landmark: (event, names) => (event.life === 1 ? null : repair(`${names.endpoint(event.machine)} redémarré`)),
   },
   'stopped': {
-    fields: machine,
+    fields: machineFields,
     group: 'failures',
     screenTime: 400,
     importance: 3,
@@ -84,7 +81,7 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
     landmark: (event, names) => fault(`${names.endpoint(event.machine)} arrêté`),
   },
   'paused': {
-    fields: machine,
+    fields: machineFields,
     group: 'failures',
     screenTime: 400,
     importance: 3,
@@ -92,7 +89,7 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
     landmark: (event, names) => fault(`${names.endpoint(event.machine)} figé`),
   },
   'resumed': {
-    fields: machine,
+    fields: machineFields,
     group: 'failures',
     screenTime: 300,
     importance: 2,
@@ -100,44 +97,53 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
     landmark: (event, names) => repair(`${names.endpoint(event.machine)} repris`),
   },
   'destroyed': {
-    fields: machine,
+    fields: machineFields,
     group: 'failures',
     screenTime: 400,
     importance: 3,
     narrate: (event, names) => `${names.endpoint(event.machine)} est détruit, ses disques avec lui.`,
     landmark: (event, names) => fault(`${names.endpoint(event.machine)} détruit`),
   },
-  ...linkEvents<Names>(pair, (names, i) => names.endpoint(i), 300),
+  ...linkEvents<Names>(endpointPairFields, (names, i) => names.endpoint(i), 300),
   /** `rate` is in kB/s. The `latency` of the next event is in µs. */
   'bandwidth-set': {
-    fields: [...sites, ['rate', 'int']],
+    fields: [...sitePairFields, ['rate', 'int']],
     group: 'failures',
     screenTime: 400,
     importance: 3,
     narrate: (event, names) =>
       `Du site ${names.site(event.from)} au site ${names.site(event.to)}, il passe désormais ${event.rate} ko par seconde.`,
     landmark: (event, names) =>
-      event.rate < 1_000
+      event.rate < SATURATED_BELOW_KB_PER_SECOND
         ? fault(`${linkLabel(names.site(event.from), names.site(event.to))} saturé`)
         : repair(`${linkLabel(names.site(event.from), names.site(event.to))} fluide`),
   },
   'link-set': {
-    fields: [...sites, ['latency', 'int']],
+    fields: [...sitePairFields, ['latency', 'int']],
     group: 'failures',
     importance: 2,
     narrate: (event, names) =>
       `Du site ${names.site(event.from)} au site ${names.site(event.to)}, un message met désormais ${String(event.latency / 1_000).replace('.', ',')} ms.`,
   },
   'message-sent': {
-    fields: [...pair, ['message', 'rpc'], ['partition', 'partition'], ['number', 'int'], ['delay', 'int']],
+    fields: [
+      ...endpointPairFields,
+      ['message', 'rpc'],
+      ['partition', 'partition'],
+      ['number', 'int'],
+      ['delay', 'int'],
+    ],
     group: event =>
       event.message === RPC_CODES.produce || event.message === RPC_CODES.produced ? 'clients' : 'copies',
-    screenTime: event => ({ span: event.delay, wall: event.message === RPC_CODES.fetched ? COPY : FLIGHT_MS }),
+    screenTime: event => ({
+      span: event.delay,
+      wall: event.message === RPC_CODES.fetched ? REPLICATION_FLIGHT_MS : FLIGHT_MS,
+    }),
     importance: event => (event.message === RPC_CODES.produced ? 0 : 1),
     narrate: narrateMessage,
   },
   'message-lost': {
-    fields: [...pair, ['message', 'rpc'], ['why', 'loss']],
+    fields: [...endpointPairFields, ['message', 'rpc'], ['why', 'loss']],
     group: 'failures',
     importance: 1,
     narrate: (event, names) =>
@@ -177,7 +183,7 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
     group: 'control',
     importance: 2,
     narrate: (event, names) =>
-      `${names.endpoint(event.controller)} ne réenregistre pas encore ${names.endpoint(event.broker)} : ${ERRORS[event.error]}, sa session d’avant court toujours.`,
+      `${names.endpoint(event.controller)} ne réenregistre pas encore ${names.endpoint(event.broker)} : ${ERROR_NAMES[event.error]}, sa session d’avant court toujours.`,
   },
   'registered': {
     fields: [
@@ -195,7 +201,7 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
     screenTime: 500,
     importance: 2,
     narrate: (event, names) =>
-      `${names.endpoint(event.broker)} n’a pas donné signe de vie depuis ${names.session} : le contrôleur l’écarte.`,
+      `${names.endpoint(event.broker)} n’a pas donné signe de vie depuis ${names.sessionTimeout} : le contrôleur l’écarte.`,
   },
   'unfenced': {
     fields: [['broker', 'endpoint']],
@@ -204,7 +210,7 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
     narrate: (event, names) => `${names.endpoint(event.broker)} est de nouveau admis.`,
   },
   'leader-elected': {
-    fields: [...onBroker, ['epoch', 'int'], ['how', 'how']],
+    fields: [...replicaFields, ['epoch', 'int'], ['how', 'how']],
     group: 'copies',
     screenTime: 600,
     importance: 3,
@@ -224,15 +230,15 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
     landmark: event => ({ kind: 'leadership-ended', owner: event.partition }),
   },
   'isr-left': {
-    fields: [...onBroker, ['size', 'int'], ['why', 'leave']],
+    fields: [...replicaFields, ['size', 'int'], ['why', 'leave']],
     group: 'copies',
     screenTime: 500,
     importance: 3,
     narrate: (event, names) =>
-      `${names.endpoint(event.broker)} sort de l’ISR de ${names.partition(event.partition)} : ${event.why === LeaveReason.Lag ? `plus de ${names.lag} sans avoir tout reçu` : 'il est écarté'}. L’ISR compte ${plural(event.size, 'réplique', 'répliques')}.`,
+      `${names.endpoint(event.broker)} sort de l’ISR de ${names.partition(event.partition)} : ${event.why === LeaveReason.Lag ? `plus de ${names.maxReplicaLag} sans avoir tout reçu` : 'il est écarté'}. L’ISR compte ${plural(event.size, 'réplique', 'répliques')}.`,
   },
   'isr-joined': {
-    fields: [...onBroker, ['size', 'int']],
+    fields: [...replicaFields, ['size', 'int']],
     group: 'copies',
     screenTime: 400,
     importance: 2,
@@ -240,14 +246,14 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
       `${names.endpoint(event.broker)} a tout rattrapé : il revient dans l’ISR de ${names.partition(event.partition)}, qui compte ${plural(event.size, 'réplique', 'répliques')}.`,
   },
   'elr-joined': {
-    fields: [...onBroker, ['size', 'int']],
+    fields: [...replicaFields, ['size', 'int']],
     group: 'copies',
     importance: 2,
     narrate: (event, names) =>
       `${names.endpoint(event.broker)} reste éligible (ELR) pour ${names.partition(event.partition)} : il a tout ce qui est acquitté.`,
   },
   'elr-left': {
-    fields: [...onBroker, ['size', 'int']],
+    fields: [...replicaFields, ['size', 'int']],
     group: 'copies',
     importance: 2,
     narrate: (event, names) =>
@@ -274,10 +280,10 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
     group: 'control',
     importance: 2,
     narrate: (event, names) =>
-      `${names.endpoint(event.controller)} refuse de changer l’ISR de ${names.partition(event.partition)} : ${ERRORS[event.error]}.`,
+      `${names.endpoint(event.controller)} refuse de changer l’ISR de ${names.partition(event.partition)} : ${ERROR_NAMES[event.error]}.`,
   },
   'leads': {
-    fields: [...onBroker, ['epoch', 'int'], ['end', 'int'], ['highWatermark', 'int']],
+    fields: [...replicaFields, ['epoch', 'int'], ['end', 'int'], ['highWatermark', 'int']],
     group: 'copies',
     importance: 1,
     narrate: (event, names) =>
@@ -287,28 +293,28 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
     landmark: epochLandmark,
   },
   'appended': {
-    fields: [...onBroker, ['offset', 'int'], ['number', 'int'], ['epoch', 'int']],
+    fields: [...replicaFields, ['offset', 'int'], ['number', 'int'], ['epoch', 'int']],
     group: 'copies',
     importance: 1,
     narrate: (event, names) =>
-      `${names.endpoint(event.broker)} écrit ${message(event.number)} dans ${names.partition(event.partition)}.`,
+      `${names.endpoint(event.broker)} écrit ${messageText(event.number)} dans ${names.partition(event.partition)}.`,
   },
   'replicated': {
-    fields: [...onBroker, ['offset', 'int'], ['number', 'int'], ['count', 'int']],
+    fields: [...replicaFields, ['offset', 'int'], ['number', 'int'], ['count', 'int']],
     group: 'copies',
     importance: 1,
     narrate: (event, names) =>
       `${names.endpoint(event.broker)} a ${names.partition(event.partition)} jusqu’au message ${event.number + 1}.`,
   },
   'high-watermark': {
-    fields: [...onBroker, ['before', 'int'], ['to', 'int']],
+    fields: [...replicaFields, ['before', 'int'], ['to', 'int']],
     group: 'copies',
     importance: 1,
     narrate: (event, names) =>
       `${names.partition(event.partition)} : toute l’ISR a ${event.to > 1 ? `les ${event.to} premiers messages, ils sont lisibles` : 'le premier message, il est lisible'}.`,
   },
   'truncated': {
-    fields: [...onBroker, ['to', 'int'], ['end', 'int']],
+    fields: [...replicaFields, ['to', 'int'], ['end', 'int']],
     group: 'copies',
     screenTime: 500,
     importance: 3,
@@ -316,12 +322,12 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
       `${names.endpoint(event.broker)} efface ${plural(event.end - event.to, 'message', 'messages')} de ${names.partition(event.partition)} que son leader n’a jamais eus.`,
   },
   'produce-refused': {
-    fields: [...onBroker, ['number', 'int'], ['error', 'error']],
+    fields: [...replicaFields, ['number', 'int'], ['error', 'error']],
     group: 'clients',
     screenTime: 400,
     importance: 2,
     narrate: (event, names) =>
-      `${names.endpoint(event.broker)} refuse ${message(event.number)} : ${error(event.error)}.`,
+      `${names.endpoint(event.broker)} refuse ${messageText(event.number)} : ${errorText(event.error)}.`,
   },
 })
 

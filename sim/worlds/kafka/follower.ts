@@ -9,11 +9,11 @@ import { Code } from './events.ts'
 import { truncationOffset, lastEpochOf } from './log.ts'
 import { countLosses } from './losses.ts'
 import { ScheduledKind, ErrorCode, replicaOf } from './state.ts'
-import type { Broker, Fetched, KafkaState, Refetch, Replica, Rpc } from './state.ts'
+import type { Broker, FetchResponse, KafkaState, Refetch, Replica, Rpc } from './state.ts'
 import { send } from './transport.ts'
 
 /** replica.fetch.backoff.ms, µs. */
-const FETCH_BACKOFF = 1_000_000
+const FETCH_RETRY_DELAY = 1_000_000
 
 export function becomeFollower(
   state: KafkaState,
@@ -22,56 +22,70 @@ export function becomeFollower(
   replica: Replica,
   leader: number,
 ): void {
-  replica.following = { leader, token: 0 }
+  replica.fetcherState = { leader, correlationId: 0 }
   fetch(state, kernel, broker, replica)
 }
 
 export function stopFollowing(replica: Replica): void {
-  replica.following = null
+  replica.fetcherState = null
 }
 
 function fetch(state: KafkaState, kernel: Kernel, broker: Broker, replica: Replica): void {
-  const { following, records, partition, leaderEpoch } = replica
-  if (following === null) return
-  // The token identifies the latest fetch, so that responses and retries of earlier ones are ignored.
-  following.token++
+  const { fetcherState, records, partition, leaderEpoch } = replica
+  if (fetcherState === null) return
+  // Responses and retries of earlier fetches will be ignored.
+  fetcherState.correlationId++
   const body: Rpc = {
     kind: 'fetch',
     partition,
     leaderEpoch,
     offset: records.length,
     lastEpoch: lastEpochOf(records),
-    life: kernel.processes[broker.index].life,
-    token: following.token,
+    incarnation: kernel.processes[broker.index].life,
+    correlationId: fetcherState.correlationId,
   }
-  send(state, kernel, broker.index, following.leader, body)
+  send(state, kernel, broker.index, fetcherState.leader, body)
 }
 
-function fetchAgain(kernel: Kernel, broker: Broker, { partition, following }: Replica): void {
+function scheduleRefetch(kernel: Kernel, broker: Broker, { partition, fetcherState }: Replica): void {
   // `client: -1` marks a retry by a broker rather than by a consumer.
-  const body: Refetch = { client: -1, partition, token: following?.token ?? 0 }
-  schedule(kernel, FETCH_BACKOFF, ScheduledKind.Refetch, broker.index, body)
+  const body: Refetch = { client: -1, partition, correlationId: fetcherState?.correlationId ?? 0 }
+  schedule(kernel, FETCH_RETRY_DELAY, ScheduledKind.Refetch, broker.index, body)
 }
 
-export function handleRefetch(state: KafkaState, kernel: Kernel, broker: Broker, { partition, token }: Refetch): void {
+export function handleRefetch(
+  state: KafkaState,
+  kernel: Kernel,
+  broker: Broker,
+  { partition, correlationId }: Refetch,
+): void {
   const replica = replicaOf(broker, partition)
-  if (replica?.following?.token === token) fetch(state, kernel, broker, replica)
+  if (replica?.fetcherState?.correlationId === correlationId) fetch(state, kernel, broker, replica)
 }
 
-/** Retries a fetch after a connection failure. */
-export function handleFetchBroken(kernel: Kernel, broker: Broker, partition: number, token: number): void {
+export function handleFetchConnectionError(
+  kernel: Kernel,
+  broker: Broker,
+  partition: number,
+  correlationId: number,
+): void {
   const replica = replicaOf(broker, partition)
-  if (replica?.following?.token === token) fetchAgain(kernel, broker, replica)
+  if (replica?.fetcherState?.correlationId === correlationId) scheduleRefetch(kernel, broker, replica)
 }
 
-export function handleFetched(state: KafkaState, kernel: Kernel, broker: Broker, answer: Fetched): void {
-  const replica = replicaOf(broker, answer.partition)
-  if (!replica || replica.following?.token !== answer.token || replica.leaderEpoch !== answer.leaderEpoch) return
-  if (answer.error !== ErrorCode.None) return fetchAgain(kernel, broker, replica)
-  if (answer.divergence !== null)
-    truncate(state, kernel, broker, replica, truncationOffset(replica.records, answer.divergence))
-  for (const r of answer.records) replica.records.push(r)
-  if (answer.records.length > 0) {
+export function handleFetched(state: KafkaState, kernel: Kernel, broker: Broker, response: FetchResponse): void {
+  const replica = replicaOf(broker, response.partition)
+  if (
+    !replica ||
+    replica.fetcherState?.correlationId !== response.correlationId ||
+    replica.leaderEpoch !== response.leaderEpoch
+  )
+    return
+  if (response.error !== ErrorCode.None) return scheduleRefetch(kernel, broker, replica)
+  if (response.divergence !== null)
+    truncate(state, kernel, broker, replica, truncationOffset(replica.records, response.divergence))
+  for (const r of response.records) replica.records.push(r)
+  if (response.records.length > 0) {
     record(
       kernel.trace,
       kernel.now,
@@ -79,21 +93,21 @@ export function handleFetched(state: KafkaState, kernel: Kernel, broker: Broker,
       broker.index,
       replica.partition,
       replica.records.length - 1,
-      answer.records[answer.records.length - 1].message,
-      answer.records.length,
+      response.records[response.records.length - 1].messageId,
+      response.records.length,
     )
   }
-  replica.highWatermark = Math.max(replica.highWatermark, Math.min(answer.highWatermark, replica.records.length))
+  replica.highWatermark = Math.max(replica.highWatermark, Math.min(response.highWatermark, replica.records.length))
   fetch(state, kernel, broker, replica)
 }
 
-/** Truncates the log to offset `to`, where it diverges from the leader's. */
-function truncate(state: KafkaState, kernel: Kernel, broker: Broker, replica: Replica, to: number): void {
+/** Truncates the log to the offset at which it diverges from the leader's. */
+function truncate(state: KafkaState, kernel: Kernel, broker: Broker, replica: Replica, offset: number): void {
   const { records, partition } = replica
-  const end = records.length
-  if (to >= end) return
-  records.length = to
-  replica.highWatermark = Math.min(replica.highWatermark, to)
-  record(kernel.trace, kernel.now, Code.Truncated, broker.index, partition, to, end)
+  const previousEnd = records.length
+  if (offset >= previousEnd) return
+  records.length = offset
+  replica.highWatermark = Math.min(replica.highWatermark, offset)
+  record(kernel.trace, kernel.now, Code.Truncated, broker.index, partition, offset, previousEnd)
   countLosses(state, kernel)
 }

@@ -1,5 +1,5 @@
 /**
- * French text for the longer event narrations, Kafka errors and refused actions.
+ * French text of the Kafka simulation: the longer event captions, Kafka's errors, and why an action is refused.
  *
  * No-break spaces: U+00A0 before a colon and inside guillemets, U+202F before ; ! ?
  */
@@ -9,7 +9,7 @@ import { spanText } from '../../kernel/durations.ts'
 import { Role } from '../../raft/index.ts'
 import { Outcome } from './state.ts'
 import type { KafkaState } from './state.ts'
-import { ERRORS, RPC_CODES } from './enums.ts'
+import { ERROR_NAMES, RPC_CODES } from './enums.ts'
 
 /** Resolves the numeric ids in events to names. */
 export interface Names {
@@ -18,9 +18,9 @@ export interface Names {
   readonly partition: (number: number) => string
   readonly topic: (number: number) => string
   /** Sentence prefix that names the partition. Empty if there is only one. */
-  readonly prefix: (partition: number) => string
-  readonly lag: string
-  readonly session: string
+  readonly partitionPrefix: (partition: number) => string
+  readonly maxReplicaLag: string
+  readonly sessionTimeout: string
 }
 
 export function namesOf({ network, partitions, topics, settings }: KafkaState): Names {
@@ -29,11 +29,11 @@ export function namesOf({ network, partitions, topics, settings }: KafkaState): 
     site: index => network.sites[index],
     partition: number => partitions[number].name,
     topic: number => topics[number].name,
-    prefix: partition => (partitions.length > 1 ? `${partitions[partition].name} : ` : ''),
-    get lag() {
+    partitionPrefix: partition => (partitions.length > 1 ? `${partitions[partition].name} : ` : ''),
+    get maxReplicaLag() {
       return spanText(settings.replicaLagTimeMax)
     },
-    get session() {
+    get sessionTimeout() {
       return spanText(settings.sessionTimeout)
     },
   }
@@ -41,11 +41,10 @@ export function namesOf({ network, partitions, topics, settings }: KafkaState): 
 
 type Sentence<Field extends string> = (event: EventFields<Field>, names: Names) => string | null
 
-export const message = (id: number) => `le message ${id + 1}`
-export const Message = (id: number) => `Le message ${id + 1}`
+export const messageText = (id: number) => `le message ${id + 1}`
+export const capitalizedMessageText = (id: number) => `Le message ${id + 1}`
 
-/** Explanations of the errors that clients receive. */
-const meanings: Partial<Record<(typeof ERRORS)[number], string>> = {
+const ERROR_EXPLANATIONS: Partial<Record<(typeof ERROR_NAMES)[number], string>> = {
   NOT_ENOUGH_REPLICAS: 'moins de répliques à jour que min.insync.replicas, rien n’est écrit',
   NOT_ENOUGH_REPLICAS_AFTER_APPEND: 'écrit, mais l’ISR a rétréci sous min.insync.replicas',
   NOT_LEADER_OR_FOLLOWER: 'ce broker ne dirige pas, ou plus, la partition',
@@ -54,15 +53,15 @@ const meanings: Partial<Record<(typeof ERRORS)[number], string>> = {
   LEADER_NOT_AVAILABLE: 'la partition n’a pas de leader',
   TIMEOUT_EXCEPTION: 'le temps accordé au message est passé',
 }
-export const error = (no: number) => {
-  const name = ERRORS[no]
-  const meaning = meanings[name]
+export const errorText = (code: number) => {
+  const name = ERROR_NAMES[code]
+  const meaning = ERROR_EXPLANATIONS[name]
   return meaning === undefined ? name : `${name}, ${meaning}`
 }
 
-const messages: Partial<Record<number, Sentence<'from' | 'to' | 'partition' | 'number' | 'delay'>>> = {
+const SENTENCE_BY_RPC: Partial<Record<number, Sentence<'from' | 'to' | 'partition' | 'number' | 'delay'>>> = {
   [RPC_CODES.produce]: (event, names) =>
-    `${names.endpoint(event.from)} envoie ${message(event.number)} à ${names.endpoint(event.to)}, leader de ${names.partition(event.partition)}.`,
+    `${names.endpoint(event.from)} envoie ${messageText(event.number)} à ${names.endpoint(event.to)}, leader de ${names.partition(event.partition)}.`,
   [RPC_CODES.fetched]: (event, names) =>
     `${names.endpoint(event.to)} va chercher chez ${names.endpoint(event.from)} la suite de ${names.partition(event.partition)}, à partir du message ${event.number + 1}${event.delay > 1_000_000 ? ` : ${spanText(event.delay)} de transfert` : ''}.`,
   [RPC_CODES['alter-partition']]: (event, names) =>
@@ -70,9 +69,9 @@ const messages: Partial<Record<number, Sentence<'from' | 'to' | 'partition' | 'n
 }
 
 export const narrateMessage: Sentence<'from' | 'to' | 'message' | 'partition' | 'number' | 'delay'> = (event, names) =>
-  messages[event.message]?.(event, names) ?? null
+  SENTENCE_BY_RPC[event.message]?.(event, names) ?? null
 
-const roles: Partial<Record<number, Sentence<'controller' | 'term'>>> = {
+const SENTENCE_BY_ROLE: Partial<Record<number, Sentence<'controller' | 'term'>>> = {
   [Role.Candidate]: (event, names) =>
     `${names.endpoint(event.controller)} n’entend plus de contrôleur actif : il se présente pour l’époque ${event.term}.`,
   [Role.Leader]: (event, names) =>
@@ -82,7 +81,7 @@ const roles: Partial<Record<number, Sentence<'controller' | 'term'>>> = {
 export const narrateRoleChange: Sentence<'controller' | 'from' | 'to' | 'term'> = (event, names) =>
   event.from === Role.Leader
     ? `${names.endpoint(event.controller)} n’est plus le contrôleur actif.`
-    : (roles[event.to]?.(event, names) ?? null)
+    : (SENTENCE_BY_ROLE[event.to]?.(event, names) ?? null)
 
 /** Explanations indexed by `ElectionSource`. */
 export const ELECTION_EXPLANATIONS = [
@@ -94,10 +93,10 @@ export const ELECTION_EXPLANATIONS = [
 
 export const narrateOutcome: Sentence<'client' | 'number' | 'outcome' | 'error'> = (event, names) => {
   if (event.outcome === Outcome.Acknowledged)
-    return `${names.endpoint(event.client)} : ${message(event.number)} est acquitté.`
+    return `${names.endpoint(event.client)} : ${messageText(event.number)} est acquitté.`
   if (event.outcome === Outcome.Refused)
-    return `${names.endpoint(event.client)} : ${message(event.number)} est refusé (${error(event.error)}).`
-  return `${names.endpoint(event.client)} ne sait pas si ${message(event.number)} est écrit (${error(event.error)}).`
+    return `${names.endpoint(event.client)} : ${messageText(event.number)} est refusé (${errorText(event.error)}).`
+  return `${names.endpoint(event.client)} ne sait pas si ${messageText(event.number)} est écrit (${errorText(event.error)}).`
 }
 
 /** Shown next to every run: what is simulated and what is left out. */

@@ -1,6 +1,7 @@
 /**
- * Generates a fuzz case from a seed: a cluster with crashes, pauses, partitions, saturated links, site losses,
- * configuration changes and forced elections. An action that is invalid when its time comes is refused.
+ * Generates a fuzz case from a seed: a Kafka cluster with crashes, pauses, link cuts, saturated links, site losses,
+ * configuration changes and forced elections. An action that is invalid when its time comes is refused. Times and
+ * latencies are in µs.
  */
 import { randomInt, createRandom, happens, streamOf } from '../../kernel/random.ts'
 import type { Stream } from '../../kernel/random.ts'
@@ -23,14 +24,15 @@ export interface FuzzCase {
 const SITES = ['A', 'B', 'C']
 
 export function generateFuzzCase(seed: number, seconds = 25): FuzzCase {
+  // Stream names are part of the seed: other names would generate other cases.
   const random = streamOf(createRandom(seed), 'storm')
   const until = seconds * 1_000_000
-  const sites = SITES.slice(0, between(random, 2, 3))
-  const brokers = Array.from({ length: between(random, 2, 5) }, (_, i): BrokerDescription => ({
+  const sites = SITES.slice(0, randomBetween(random, 2, 3))
+  const brokers = Array.from({ length: randomBetween(random, 2, 5) }, (_, i): BrokerDescription => ({
     name: `b${i + 1}`,
     site: sites[i % sites.length],
   }))
-  const factor = between(random, 1, brokers.length)
+  const replicationFactor = randomBetween(random, 1, brokers.length)
   const loss = pick(random, [0, 0, 0, 0.01, 0.05])
   const description: KafkaDescription = {
     sites: sites.map(name => ({ name })),
@@ -50,9 +52,9 @@ export function generateFuzzCase(seed: number, seconds = 25): FuzzCase {
     topics: [
       {
         name: 't',
-        replicationFactor: factor,
-        partitions: between(random, 1, 2),
-        minInsyncReplicas: between(random, 1, factor),
+        replicationFactor,
+        partitions: randomBetween(random, 1, 2),
+        minInsyncReplicas: randomBetween(random, 1, replicationFactor),
         uncleanLeaderElection: happens(random, 0.1),
       },
     ],
@@ -74,18 +76,18 @@ export function generateFuzzCase(seed: number, seconds = 25): FuzzCase {
   }
   const machines = [...description.controllers, ...brokers].map(m => m.name)
   const actions = randomFaults(random, machines, sites, until)
-  const other = randomMirror(streamOf(createRandom(seed), 'storm/mirror'), sites, until)
-  if (other === null) return { description, until, actions: sortByTime(actions) }
+  const mirrorCluster = randomMirror(streamOf(createRandom(seed), 'storm/mirror'), sites, until)
+  if (mirrorCluster === null) return { description, until, actions: sortByTime(actions) }
   return {
     until,
-    actions: sortByTime([...actions, ...other.actions]),
+    actions: sortByTime([...actions, ...mirrorCluster.actions]),
     description: {
       ...description,
-      controllers: [...description.controllers, ...other.controllers],
-      brokers: [...brokers, ...other.brokers],
-      topics: [...description.topics, other.topic],
-      consumers: [...description.consumers, other.consumer],
-      mirrors: [other.mirror],
+      controllers: [...description.controllers, ...mirrorCluster.controllers],
+      brokers: [...brokers, ...mirrorCluster.brokers],
+      topics: [...description.topics, mirrorCluster.topic],
+      consumers: [...description.consumers, mirrorCluster.consumer],
+      mirrors: [mirrorCluster.mirror],
     },
   }
 }
@@ -95,18 +97,18 @@ const sortByTime = (actions: readonly TimedAction[]) => actions.toSorted((a, b) 
 /** In one case out of three, adds a second cluster, a mirror that feeds it, and more faults. */
 function randomMirror(random: Stream, sites: readonly string[], until: number) {
   if (!happens(random, 1 / 3)) return null
-  const own = { cluster: 'other' } as const
+  const inOtherCluster = { cluster: 'other' } as const
   const controllers = Array.from({ length: pick(random, [1, 3]) }, (_, i) => ({
-    ...own,
+    ...inOtherCluster,
     name: `l${i + 1}`,
     site: pick(random, sites),
   }))
-  const brokers = Array.from({ length: between(random, 1, 3) }, (_, i) => ({
-    ...own,
+  const brokers = Array.from({ length: randomBetween(random, 1, 3) }, (_, i) => ({
+    ...inOtherCluster,
     name: `d${i + 1}`,
     site: pick(random, sites),
   }))
-  const factor = between(random, 1, brokers.length)
+  const replicationFactor = randomBetween(random, 1, brokers.length)
   const actions = randomFaults(
     random,
     [...controllers, ...brokers].map(m => m.name),
@@ -116,7 +118,7 @@ function randomMirror(random: Stream, sites: readonly string[], until: number) {
   // Saturates a link and then destroys a site, so that the mirror can be behind when its source is lost.
   if (happens(random, 0.6)) {
     const [from, to] = [pick(random, sites), pick(random, sites)]
-    const at = between(random, 2_000_000, until)
+    const at = randomBetween(random, 2_000_000, until)
     actions.push(
       { at, action: { type: 'throttle', from, to, bandwidth: 30_000 } },
       { at: at + 6_000_000, action: { type: 'burn-site', site: from } },
@@ -126,7 +128,12 @@ function randomMirror(random: Stream, sites: readonly string[], until: number) {
     controllers,
     brokers,
     actions,
-    topic: { ...own, name: 'other.t', replicationFactor: factor, minInsyncReplicas: between(random, 1, factor) },
+    topic: {
+      ...inOtherCluster,
+      name: 'other.t',
+      replicationFactor,
+      minInsyncReplicas: randomBetween(random, 1, replicationFactor),
+    },
     consumer: { name: 'oc', site: pick(random, sites), topic: 'other.t' },
     mirror: { name: 'mm', site: pick(random, sites), topic: 't', into: 'other.t' },
   }
@@ -153,20 +160,20 @@ function randomFaults(
   sites: readonly string[],
   until: number,
 ): TimedAction[] {
-  const timed: TimedAction[] = []
+  const actions: TimedAction[] = []
   const addFault = (fault: KafkaAction, repair: KafkaAction | null) => {
-    const at = between(random, 2_000_000, until)
-    timed.push({ at, action: fault })
+    const at = randomBetween(random, 2_000_000, until)
+    actions.push({ at, action: fault })
     if (repair !== null && happens(random, 0.85))
-      timed.push({ at: at + between(random, 10_000, 8_000_000), action: repair })
+      actions.push({ at: at + randomBetween(random, 10_000, 8_000_000), action: repair })
   }
-  for (let n = between(random, 3, 14); n > 0; n--) {
+  for (let n = randomBetween(random, 3, 14); n > 0; n--) {
     const machine = pick(random, machines)
     const site = pick(random, sites)
     const [from, to] = [machine, pick(random, machines)]
     const [a, b] = [site, pick(random, sites)]
     const oneWay = happens(random, 0.4)
-    switch (between(random, 0, 9)) {
+    switch (randomBetween(random, 0, 9)) {
       case 0:
       case 1:
         addFault({ type: 'crash', machine }, { type: 'restart', machine })
@@ -200,21 +207,22 @@ function randomFaults(
         addRareFault(random, addFault, site)
     }
   }
-  return timed
+  return actions
 }
 
 function addRareFault(random: Stream, addFault: (fault: KafkaAction, repair: null) => void, site: string): void {
-  switch (between(random, 0, 3)) {
+  switch (randomBetween(random, 0, 3)) {
     case 0:
       return addFault({ type: 'burn-site', site }, null)
     case 1:
       return addFault({ type: 'elect-unclean', topic: 't' }, null)
     case 2:
-      return addFault({ type: 'configure', topic: 't', minInsyncReplicas: between(random, 1, 3) }, null)
+      return addFault({ type: 'configure', topic: 't', minInsyncReplicas: randomBetween(random, 1, 3) }, null)
     default:
       return addFault({ type: 'configure', topic: 't', uncleanLeaderElection: happens(random, 0.5) }, null)
   }
 }
 
-const between = (random: Stream, from: number, to: number) => from + randomInt(random, to - from + 1)
+/** Includes both bounds. */
+const randomBetween = (random: Stream, from: number, to: number) => from + randomInt(random, to - from + 1)
 const pick = <T>(random: Stream, list: readonly T[]): T => list[randomInt(random, list.length)]

@@ -35,12 +35,12 @@ describe('the fuzz case generator', () => {
   const cases = Array.from({ length: 300 }, (_, i) => generateFuzzCase(i + 1))
 
   it('covers cluster sizes, versions and fault actions', () => {
-    const valuesOf = <T>(of: (s: (typeof cases)[number]) => T) => new Set(cases.map(of))
+    const valuesOf = <T>(select: (s: (typeof cases)[number]) => T) => new Set(cases.map(select))
     expect(valuesOf(s => s.description.sites.length)).toEqual(new Set([2, 3]))
-    const own = <T extends { readonly cluster?: string }>(list: readonly T[]) =>
+    const countInMainCluster = <T extends { readonly cluster?: string }>(list: readonly T[]) =>
       list.filter(x => x.cluster === undefined).length
-    expect(valuesOf(s => own(s.description.brokers))).toEqual(new Set([2, 3, 4, 5]))
-    expect(valuesOf(s => own(s.description.controllers))).toEqual(new Set([1, 3, 5]))
+    expect(valuesOf(s => countInMainCluster(s.description.brokers))).toEqual(new Set([2, 3, 4, 5]))
+    expect(valuesOf(s => countInMainCluster(s.description.controllers))).toEqual(new Set([1, 3, 5]))
     expect(valuesOf(s => s.description.settings?.version)).toEqual(new Set(['3.9', '4.0', '4.1', '4.3']))
     // `produce` is absent because producers send messages periodically.
     expect(new Set(cases.flatMap(s => s.actions.map(a => a.action.type)))).toEqual(
@@ -70,7 +70,7 @@ describe('the fuzz case generator', () => {
     for (const { description, actions, until, seed } of mirrored) {
       const { state, kernel } = play(description, actions, until, seed)
       const deliveryStatuses = state.messages.filter(m => m.copyOf < 0).map(m => deliveryStatusOf(state, kernel, m))
-      for (const fate of ['copied', 'lost'] as const) if (deliveryStatuses.includes(fate)) covered[fate]++
+      for (const status of ['copied', 'lost'] as const) if (deliveryStatuses.includes(status)) covered[status]++
     }
     expect(covered.copied).toBeGreaterThan(5)
     expect(covered.lost).toBeGreaterThan(20)

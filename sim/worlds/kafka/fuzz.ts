@@ -1,5 +1,5 @@
 /**
- * Runs a fuzz case, checking the invariants after every event. Then repairs everything that was not destroyed and
+ * Runs a Kafka fuzz case, checking the invariants after every event. Then repairs everything that was not destroyed and
  * checks liveness: partitions get a leader and a full ISR, writes succeed, consumers catch up and logs match.
  */
 import { setLink } from '../../kernel/network.ts'
@@ -14,14 +14,16 @@ import { minIsrOf } from './image.ts'
 import type { Partition } from './image.ts'
 import { leaderOf } from './losses.ts'
 import { newestImage } from './quorum.ts'
-import { Outcome } from './state.ts'
+import { ACKS_ALL, Outcome } from './state.ts'
 import type { KafkaState } from './state.ts'
 import type { FuzzCase } from './fuzz-case.ts'
 import { kafka } from './world.ts'
 
 /** Time allowed for recovery, µs. Covers a session timeout followed by log catch-up. */
 const RECOVERY_TIMEOUT = 120_000_000
-const POLL = 500_000
+const LIVENESS_CHECK_INTERVAL = 500_000
+/** In records. Producers keep writing, so consumers may stay slightly behind. */
+const MAX_CONSUMER_LAG = 5
 
 /** Returns the first violation, or null. `watch` advances the simulation to a time while checking the invariants. */
 export function fuzz(seed: number, { description, actions, until }: FuzzCase, watch: Watcher): FuzzFailure | null {
@@ -30,13 +32,13 @@ export function fuzz(seed: number, { description, actions, until }: FuzzCase, wa
   const failure = playWatched(engine, actions, until, watch)
   if (failure) return failure
   repairAll(state, engine)
-  const since = kernel.now
+  const repairedAt = kernel.now
   for (;;) {
-    const problem = findLivenessProblem(state, engine, since)
+    const problem = findLivenessProblem(state, engine, repairedAt)
     if (problem === null) return null
-    if (kernel.now - since > RECOVERY_TIMEOUT) return { at: kernel.now, property: 'progress', sentence: problem }
-    const found = watch(engine, kernel.now + POLL)
-    if (found) return found
+    if (kernel.now - repairedAt > RECOVERY_TIMEOUT) return { at: kernel.now, property: 'progress', sentence: problem }
+    const violation = watch(engine, kernel.now + LIVENESS_CHECK_INTERVAL)
+    if (violation) return violation
   }
 }
 
@@ -65,22 +67,22 @@ function repairAll(state: KafkaState, { kernel }: Engine<KafkaState>): void {
 }
 
 /** Describes the first unmet liveness condition, or returns null. Ignores partitions that cannot recover. */
-function findLivenessProblem(state: KafkaState, { kernel }: Engine<KafkaState>, since: number): string | null {
-  const down = [...state.controllers, ...state.brokers].find(
-    m => !m.destroyed && kernel.processes[m.index].status !== ProcessStatus.Up,
+function findLivenessProblem(state: KafkaState, { kernel }: Engine<KafkaState>, repairedAt: number): string | null {
+  const downMachine = [...state.controllers, ...state.brokers].find(
+    m => !m.isDestroyed && kernel.processes[m.index].status !== ProcessStatus.Up,
   )
-  if (down) return `${down.name} is down`
-  for (const [number, { name, cluster }] of state.partitions.entries()) {
+  if (downMachine) return `${downMachine.name} is down`
+  for (const [partitionIndex, { name, cluster }] of state.partitions.entries()) {
     if (!canReachQuorum(state, cluster)) continue
     const image = newestImage(state, cluster)
     const problem = findPartitionProblem(
       state,
       kernel,
-      number,
+      partitionIndex,
       name,
-      image.partitions[number] as Partition,
-      minIsrOf(image, image.partitions[number] as Partition),
-      since,
+      image.partitions[partitionIndex] as Partition,
+      minIsrOf(image, image.partitions[partitionIndex] as Partition),
+      repairedAt,
     )
     if (problem !== null) return problem
   }
@@ -89,22 +91,22 @@ function findLivenessProblem(state: KafkaState, { kernel }: Engine<KafkaState>, 
 
 /** Whether a majority of the cluster's controllers still exists. */
 function canReachQuorum({ controllers }: KafkaState, cluster: number): boolean {
-  const own = controllers.filter(c => c.cluster === cluster)
-  return own.filter(c => !c.destroyed).length >= majorityOf(own.length)
+  const voters = controllers.filter(c => c.cluster === cluster)
+  return voters.filter(c => !c.isDestroyed).length >= majorityOf(voters.length)
 }
 
 function findPartitionProblem(
   state: KafkaState,
   kernel: Engine['kernel'],
-  number: number,
+  partitionIndex: number,
   name: string,
   { replicas, isr, elr, lastKnownLeader }: Partition,
-  minimum: number,
-  since: number,
+  minIsr: number,
+  repairedAt: number,
 ): string | null {
-  const isDestroyed = (b: number) => state.brokers.some(x => x.index === b && x.destroyed)
+  const isDestroyed = (b: number) => state.brokers.some(x => x.index === b && x.isDestroyed)
   const surviving = replicas.filter(b => !isDestroyed(b))
-  const leader = leaderOf(state, kernel, number)
+  const leader = leaderOf(state, kernel, partitionIndex)
   if (leader === null) {
     // A partition may stay offline if its eligible replicas were destroyed.
     const candidates = [...isr, ...elr, lastKnownLeader].filter(b => b >= 0)
@@ -113,20 +115,27 @@ function findPartitionProblem(
       ? null
       : `${name} has no leader`
   }
-  const absent = surviving.find(b => !isr.includes(b))
-  if (absent !== undefined) return `${state.network.endpoints[absent].name} is not in the ISR of ${name}`
-  if (surviving.length < minimum) return null
-  const recent = state.messages.filter(m => m.partition === number && m.sentAt > since)
+  const missingFromIsr = surviving.find(b => !isr.includes(b))
+  if (missingFromIsr !== undefined)
+    return `${state.network.endpoints[missingFromIsr].name} is not in the ISR of ${name}`
+  if (surviving.length < minIsr) return null
+  const recent = state.messages.filter(m => m.partition === partitionIndex && m.sentAt > repairedAt)
   const { records, highWatermark } = leader.replica
   // A mirror produces nothing while its source topic is idle.
-  const hasTraffic = recent.length > 0 || state.clients.some(c => c.kind === 'producer' && c.into.includes(number))
-  if (hasTraffic && !recent.some(m => m.acks === -1 && m.outcome === Outcome.Acknowledged))
+  const hasTraffic =
+    recent.length > 0 || state.clients.some(c => c.kind === 'producer' && c.targetPartitions.includes(partitionIndex))
+  if (hasTraffic && !recent.some(m => m.acks === ACKS_ALL && m.outcome === Outcome.Acknowledged))
     return `no message of ${name} is acknowledged`
   for (const b of state.brokers) {
-    const own = surviving.includes(b.index) ? b.replicas.find(r => r.partition === number) : undefined
-    if (own && own.records.slice(0, highWatermark).some((r, i) => r !== records[i] && r.message !== records[i].message))
+    const own = surviving.includes(b.index) ? b.replicas.find(r => r.partition === partitionIndex) : undefined
+    if (
+      own &&
+      own.records.slice(0, highWatermark).some((r, i) => r !== records[i] && r.messageId !== records[i].messageId)
+    )
       return `${b.name} has another log of ${name}`
   }
-  const behind = state.clients.find(c => c.positions.some(p => p.partition === number && p.offset < highWatermark - 5))
-  return behind ? `${behind.name} does not read ${name} to its end` : null
+  const laggingClient = state.clients.find(c =>
+    c.positions.some(p => p.partition === partitionIndex && p.offset < highWatermark - MAX_CONSUMER_LAG),
+  )
+  return laggingClient ? `${laggingClient.name} does not read ${name} to its end` : null
 }

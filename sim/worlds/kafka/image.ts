@@ -5,9 +5,9 @@
 
 interface Registration {
   /** Incarnation of the broker process that is registered (Kafka's broker epoch). */
-  readonly life: number
+  readonly incarnation: number
   /** The broker missed its heartbeats or has not caught up with the metadata. It cannot lead or join an ISR. */
-  readonly fenced: boolean
+  readonly isFenced: boolean
 }
 
 export interface Partition {
@@ -17,7 +17,7 @@ export interface Partition {
   readonly isr: readonly number[]
   /** Eligible leader replicas: they left an ISR that fell below the minimum, and are still safe to elect (KIP-966). */
   readonly elr: readonly number[]
-  /** The previous leader while the partition is offline, otherwise `NOBODY`. */
+  /** The previous leader while the partition is offline, otherwise `NO_LEADER`. */
   readonly lastKnownLeader: number
   readonly leader: number
   /** Incremented on every leader change. */
@@ -29,7 +29,7 @@ export interface Partition {
 export interface TopicConfig {
   readonly name: string
   readonly minInsyncReplicas: number
-  readonly unclean: boolean
+  readonly allowsUncleanElection: boolean
 }
 
 export interface Image {
@@ -40,7 +40,7 @@ export interface Image {
   readonly topics: readonly TopicConfig[]
 }
 
-export const NOBODY = -1
+export const NO_LEADER = -1
 
 /** The set of replicas from which a leader was elected. */
 export const ElectionSource = { Isr: 0, Elr: 1, LastKnown: 2, Unclean: 3 } as const
@@ -48,22 +48,33 @@ export type ElectionSource = (typeof ElectionSource)[keyof typeof ElectionSource
 
 /** A record of the metadata log. */
 export type MetadataRecord =
-  | { readonly kind: 'register'; readonly broker: number; readonly life: number }
+  | { readonly kind: 'register'; readonly broker: number; readonly incarnation: number }
   | { readonly kind: 'fence' | 'unfence'; readonly broker: number }
-  | { readonly kind: 'partition'; readonly number: number; readonly to: Partition; readonly how: ElectionSource }
+  | {
+      readonly kind: 'partition'
+      readonly partitionIndex: number
+      readonly updated: Partition
+      readonly electedFrom: ElectionSource
+    }
   | { readonly kind: 'config'; readonly topic: number; readonly config: TopicConfig }
 
-export function apply(image: Image, record: MetadataRecord): Image {
+export function applyRecord(image: Image, record: MetadataRecord): Image {
   switch (record.kind) {
     case 'register':
-      return { ...image, brokers: image.brokers.with(record.broker, { life: record.life, fenced: true }) }
+      return {
+        ...image,
+        brokers: image.brokers.with(record.broker, { incarnation: record.incarnation, isFenced: true }),
+      }
     case 'fence':
     case 'unfence': {
-      const life = image.brokers[record.broker]?.life ?? 0
-      return { ...image, brokers: image.brokers.with(record.broker, { life, fenced: record.kind === 'fence' }) }
+      const incarnation = image.brokers[record.broker]?.incarnation ?? 0
+      return {
+        ...image,
+        brokers: image.brokers.with(record.broker, { incarnation, isFenced: record.kind === 'fence' }),
+      }
     }
     case 'partition':
-      return { ...image, partitions: image.partitions.with(record.number, record.to) }
+      return { ...image, partitions: image.partitions.with(record.partitionIndex, record.updated) }
     case 'config':
       return { ...image, topics: image.topics.with(record.topic, record.config) }
   }
@@ -74,4 +85,4 @@ export function minIsrOf(image: Image, partition: Partition): number {
   return Math.min(image.topics[partition.topic].minInsyncReplicas, partition.replicas.length)
 }
 
-export const isActive = (image: Image, broker: number) => image.brokers[broker]?.fenced === false
+export const isUnfenced = (image: Image, broker: number) => image.brokers[broker]?.isFenced === false

@@ -10,15 +10,15 @@ import type { Broker, Controller, KafkaState } from './state.ts'
 import { view } from './view.ts'
 import type { BrokerView, ControllerView } from './view.ts'
 
-const pairs = (title: string, rows: InspectionSection['rows']): InspectionSection => ({
+const keyValueSection = (title: string, rows: InspectionSection['rows']): InspectionSection => ({
   title,
   columns: [],
   rows,
   empty: '',
 })
 const STATUSES = { up: 'en marche', down: 'arrêté', paused: 'figé', destroyed: 'détruit' } as const
-const ROLES = { active: 'contrôleur actif', candidate: 'candidat', follower: 'suit' } as const
-const REPLICAS = { leader: 'leader', follower: 'suit', idle: 'attend' } as const
+const CONTROLLER_ROLES = { active: 'contrôleur actif', candidate: 'candidat', follower: 'suit' } as const
+const REPLICA_ROLES = { leader: 'leader', follower: 'suit', idle: 'attend' } as const
 const ISR_STATUS_LABELS = { isr: 'ISR', elr: 'ELR', out: 'hors de l’ISR' } as const
 
 export function inspect(state: KafkaState, kernel: Kernel, subject: Subject): Inspection | null {
@@ -33,16 +33,18 @@ export function inspect(state: KafkaState, kernel: Kernel, subject: Subject): In
 }
 
 function inspectBroker(state: KafkaState, kernel: Kernel, broker: Broker, machineView: BrokerView): Inspection {
-  const contact = activeControllerOf(state, kernel, broker.cluster)?.active?.lastHeartbeats[broker.index]
+  const lastHeartbeatAt = activeControllerOf(state, kernel, broker.cluster)?.active?.lastHeartbeats[broker.index]
   return {
     title: `${machineView.name} · broker ${STATUSES[machineView.status]}, site ${machineView.site}`,
     sections: [
-      pairs('Broker', [
+      keyValueSection('Broker', [
         ['broker.rack', machineView.rack || 'non dit', 'où Kafka place les répliques'],
         ['fenced', machineView.fenced ? 'oui' : 'non', 'écarté par le contrôleur : ne peut pas être leader'],
         [
           'heartbeat',
-          contact === undefined || contact < 0 ? 'inconnu' : `il y a ${spanText(kernel.now - contact)}`,
+          lastHeartbeatAt === undefined || lastHeartbeatAt < 0
+            ? 'inconnu'
+            : `il y a ${spanText(kernel.now - lastHeartbeatAt)}`,
           `le dernier que le contrôleur actif a reçu ; au-delà de ${spanText(state.settings.sessionTimeout)}, il l’écarte`,
         ],
       ]),
@@ -51,7 +53,7 @@ function inspectBroker(state: KafkaState, kernel: Kernel, broker: Broker, machin
         columns: ['partition', 'rôle', 'époque', 'fin', 'HW', 'place'],
         rows: machineView.replicas.map(r => [
           r.partition,
-          REPLICAS[r.role],
+          REPLICA_ROLES[r.role],
           String(r.epoch),
           String(r.end),
           String(r.highWatermark),
@@ -60,30 +62,30 @@ function inspectBroker(state: KafkaState, kernel: Kernel, broker: Broker, machin
         empty: 'Aucune partition n’est placée ici.',
       },
       ...broker.replicas.flatMap(replica =>
-        replica.leading === null
+        replica.leaderState === null
           ? []
-          : [followersOf(state, kernel, replica.partition, replica.records.length, replica.leading)],
+          : [followersSection(state, kernel, replica.partition, replica.records.length, replica.leaderState)],
       ),
     ],
   }
 }
 
 /** The leader's view of its followers: log end offset and time since each was last caught up. */
-function followersOf(
+function followersSection(
   state: KafkaState,
   kernel: Kernel,
   partition: number,
   end: number,
-  { followers, waiting }: NonNullable<Broker['replicas'][number]['leading']>,
+  { followers, delayedProduces }: NonNullable<Broker['replicas'][number]['leaderState']>,
 ): InspectionSection {
   const isr = newestImage(state, state.partitions[partition].cluster).partitions[partition]?.isr ?? []
   return {
-    title: `Followers de ${state.partitions[partition].name}, ${waiting.length} envois en attente de l’ISR`,
+    title: `Followers de ${state.partitions[partition].name}, ${delayedProduces.length} envois en attente de l’ISR`,
     columns: ['broker', 'fin', 'à jour', 'ISR'],
     rows: followers.map(f => [
       state.network.endpoints[f.broker].name,
-      f.end < 0 ? 'inconnue' : String(f.end),
-      f.end === end ? 'oui' : f.caughtUpAt < 0 ? 'jamais vu' : `il y a ${spanText(kernel.now - f.caughtUpAt)}`,
+      f.logEndOffset < 0 ? 'inconnue' : String(f.logEndOffset),
+      f.logEndOffset === end ? 'oui' : f.caughtUpAt < 0 ? 'jamais vu' : `il y a ${spanText(kernel.now - f.caughtUpAt)}`,
       isr.includes(f.broker) ? 'oui' : 'non',
     ]),
     empty: 'Aucun : la partition n’a qu’une copie.',
@@ -93,16 +95,16 @@ function followersOf(
 function inspectController(
   state: KafkaState,
   kernel: Kernel,
-  { meta, active, cluster }: Controller,
+  { metadata, active, cluster }: Controller,
   machineView: ControllerView,
 ): Inspection {
   const voters = state.controllers.filter(c => c.cluster === cluster).length
-  const { node } = meta
+  const { node } = metadata
   const brokers = state.brokers.filter(b => b.cluster === cluster)
   return {
-    title: `${machineView.name} · ${machineView.status === 'up' ? ROLES[machineView.role] : `contrôleur ${STATUSES[machineView.status]}`}, site ${machineView.site}`,
+    title: `${machineView.name} · ${machineView.status === 'up' ? CONTROLLER_ROLES[machineView.role] : `contrôleur ${STATUSES[machineView.status]}`}, site ${machineView.site}`,
     sections: [
-      pairs('Quorum KRaft', [
+      keyValueSection('Quorum KRaft', [
         ['CurrentVoters', String(voters), `${majorityOf(voters)} voix font la majorité`],
         ['LeaderEpoch', String(machineView.term), 'le mandat qu’il connaît'],
         ...(node === null

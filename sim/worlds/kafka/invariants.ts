@@ -1,6 +1,7 @@
 /**
- * Safety invariants, checked after every event. They are Kafka's documented guarantees (design.html, KIP-101, KIP-497,
- * KIP-966), verified on the logs rather than on the protocol steps.
+ * Safety invariants of the Kafka simulation, checked after every event. They are Kafka's documented guarantees
+ * (design.html, KIP-101, KIP-497, KIP-966), verified on the logs rather than on the protocol steps. The trace is the
+ * simulator's log of events.
  */
 import { readFields } from '../../kernel/event-table.ts'
 import { ProcessStatus } from '../../kernel/process.ts'
@@ -12,17 +13,20 @@ import { minIsrOf } from './image.ts'
 import type { Partition } from './image.ts'
 import { deliveryStatusOf } from './losses.ts'
 import { newestImage } from './quorum.ts'
-import { brokerOf, Outcome, replicaOf } from './state.ts'
+import { ACKS_ALL, brokerOf, Outcome, replicaOf } from './state.ts'
 import type { Broker, KafkaState, Machine, Message, Replica } from './state.ts'
 
 /**
  * Describes a violation, or returns null. Most durability checks skip a partition once it has had an election that may
- * lose data (counted in `state.unclean`).
+ * lose data (counted in `state.lossyElectionCounts`).
  */
 type Check = (state: KafkaState, kernel: Kernel) => string | null
 
 /** Returns the first violation that `examine` finds on any replica. */
-function eachReplica(state: KafkaState, examine: (broker: Broker, replica: Replica) => string | null): string | null {
+function checkEachReplica(
+  state: KafkaState,
+  examine: (broker: Broker, replica: Replica) => string | null,
+): string | null {
   for (const broker of state.brokers) {
     for (const replica of broker.replicas) {
       const violation = examine(broker, replica)
@@ -33,24 +37,23 @@ function eachReplica(state: KafkaState, examine: (broker: Broker, replica: Repli
 }
 
 const nameOf = (state: KafkaState, partition: number) => state.partitions[partition].name
-const holds = ({ records }: Replica, id: number) => records.some(r => r.message === id)
-/** Replicas of a partition on brokers that were not destroyed. */
-function disksOf(state: KafkaState, partition: number): readonly Replica[] {
-  return state.brokers.filter(b => !b.destroyed).flatMap(b => b.replicas.filter(r => r.partition === partition))
+const hasMessage = ({ records }: Replica, id: number) => records.some(r => r.messageId === id)
+function survivingReplicas(state: KafkaState, partition: number): readonly Replica[] {
+  return state.brokers.filter(b => !b.isDestroyed).flatMap(b => b.replicas.filter(r => r.partition === partition))
 }
-const destroyedReplicas = (state: KafkaState, partition: number) =>
-  state.brokers.filter(b => b.destroyed && b.replicas.some(r => r.partition === partition)).length
+const countDestroyedReplicas = (state: KafkaState, partition: number) =>
+  state.brokers.filter(b => b.isDestroyed && b.replicas.some(r => r.partition === partition)).length
 
 /** At most one broker leads a partition in an epoch. */
 function oneLeader(): Check {
   const leaders = new Map<string, number>()
   return state =>
-    eachReplica(state, (broker, { partition, leading, leaderEpoch }) => {
-      if (leading === null) return null
+    checkEachReplica(state, (broker, { partition, leaderState, leaderEpoch }) => {
+      if (leaderState === null) return null
       const key = `${partition}/${leaderEpoch}`
-      const known = leaders.get(key)
-      leaders.set(key, known ?? broker.index)
-      return known === undefined || known === broker.index
+      const firstLeader = leaders.get(key)
+      leaders.set(key, firstLeader ?? broker.index)
+      return firstLeader === undefined || firstLeader === broker.index
         ? null
         : `two leaders of ${nameOf(state, partition)} in epoch ${leaderEpoch}`
     })
@@ -68,15 +71,20 @@ interface AcknowledgedMessage {
  */
 function trackMinIsr() {
   const minIsrByMessage = new Map<number, number>()
-  let rows = -1
+  let nextRow = -1
   return (state: KafkaState, { trace }: Kernel) => {
-    for (rows = Math.max(rows, firstKept(trace)); rows < trace.count; rows++) {
-      if (codeAt(trace, rows) !== Code.HighWatermark) continue
-      const { broker: index, partition, before, to } = readFields(EVENTS['high-watermark'], rowAt(trace, rows).fields)
+    for (nextRow = Math.max(nextRow, firstKept(trace)); nextRow < trace.count; nextRow++) {
+      if (codeAt(trace, nextRow) !== Code.HighWatermark) continue
+      const {
+        broker: index,
+        partition,
+        before,
+        to,
+      } = readFields(EVENTS['high-watermark'], rowAt(trace, nextRow).fields)
       const broker = brokerOf(state, index)
-      const minCopies = minIsrOf(broker.meta.image, broker.meta.image.partitions[partition] as Partition)
-      for (const { message } of replicaOf(broker, partition)?.records.slice(before, to) ?? [])
-        minIsrByMessage.set(message, minCopies)
+      const minCopies = minIsrOf(broker.metadata.image, broker.metadata.image.partitions[partition] as Partition)
+      for (const { messageId } of replicaOf(broker, partition)?.records.slice(before, to) ?? [])
+        minIsrByMessage.set(messageId, minCopies)
     }
     return minIsrByMessage
   }
@@ -84,16 +92,17 @@ function trackMinIsr() {
 
 /** Tracks the messages acknowledged with acks=all, in acknowledgement order. */
 function trackAcknowledged() {
-  let seen = 0
-  let open: Message[] = []
+  let nextMessageId = 0
+  let pendingMessages: Message[] = []
   const acknowledged: AcknowledgedMessage[] = []
   const readMinIsr = trackMinIsr()
   return (state: KafkaState, kernel: Kernel): readonly AcknowledgedMessage[] => {
     const minIsrByMessage = readMinIsr(state, kernel)
-    for (; seen < state.messages.length; seen++) if (state.messages[seen].acks === -1) open.push(state.messages[seen])
-    const ended = open.filter(m => m.outcome !== Outcome.Waiting)
+    for (; nextMessageId < state.messages.length; nextMessageId++)
+      if (state.messages[nextMessageId].acks === ACKS_ALL) pendingMessages.push(state.messages[nextMessageId])
+    const ended = pendingMessages.filter(m => m.outcome !== Outcome.Waiting)
     if (ended.length === 0) return acknowledged
-    open = open.filter(m => m.outcome === Outcome.Waiting)
+    pendingMessages = pendingMessages.filter(m => m.outcome === Outcome.Waiting)
     for (const message of ended) {
       if (message.outcome !== Outcome.Acknowledged) continue
       acknowledged.push({ message, minCopies: minIsrByMessage.get(message.id) ?? 1 })
@@ -105,17 +114,17 @@ function trackAcknowledged() {
 /** A message acknowledged with acks=all is on at least min.insync.replicas disks, counting destroyed ones. */
 function enoughCopies(): Check {
   const readAcknowledged = trackAcknowledged()
-  let checked = 0
+  let checkedCount = 0
   return (state, kernel) => {
     const acknowledged = readAcknowledged(state, kernel)
-    for (; checked < acknowledged.length; checked++) {
+    for (; checkedCount < acknowledged.length; checkedCount++) {
       const {
         message: { id, partition },
         minCopies,
-      } = acknowledged[checked]
-      if (state.unclean[partition] > 0) continue
-      const copies = disksOf(state, partition).filter(r => holds(r, id)).length
-      if (copies + destroyedReplicas(state, partition) < minCopies)
+      } = acknowledged[checkedCount]
+      if (state.lossyElectionCounts[partition] > 0) continue
+      const copies = survivingReplicas(state, partition).filter(r => hasMessage(r, id)).length
+      if (copies + countDestroyedReplicas(state, partition) < minCopies)
         return `message ${id} is acknowledged with ${copies} copies, ${minCopies} were asked for`
     }
     return null
@@ -126,23 +135,23 @@ function enoughCopies(): Check {
 function nothingLost(): Check {
   const readAcknowledged = trackAcknowledged()
   const lengths = new Map<Replica, number>()
-  let checked = 0
+  let checkedCount = 0
   return (state, kernel) => {
     const acknowledged = readAcknowledged(state, kernel)
     // Earlier messages only need checking again after a log has shrunk.
     for (const { replicas } of state.brokers) {
       for (const replica of replicas) {
-        if (replica.records.length < (lengths.get(replica) ?? 0)) checked = 0
+        if (replica.records.length < (lengths.get(replica) ?? 0)) checkedCount = 0
         lengths.set(replica, replica.records.length)
       }
     }
-    for (; checked < acknowledged.length; checked++) {
+    for (; checkedCount < acknowledged.length; checkedCount++) {
       const {
         message: { id, partition },
         minCopies,
-      } = acknowledged[checked]
-      if (state.unclean[partition] > 0 || destroyedReplicas(state, partition) >= minCopies) continue
-      if (!disksOf(state, partition).some(r => holds(r, id)))
+      } = acknowledged[checkedCount]
+      if (state.lossyElectionCounts[partition] > 0 || countDestroyedReplicas(state, partition) >= minCopies) continue
+      if (!survivingReplicas(state, partition).some(r => hasMessage(r, id)))
         return `message ${id} of ${nameOf(state, partition)} is acknowledged, and on no disk`
     }
     return null
@@ -152,22 +161,22 @@ function nothingLost(): Check {
 /** The leader has every acknowledged message, except after an unclean election or the loss of too many disks. */
 function leaderComplete(): Check {
   const readAcknowledged = trackAcknowledged()
-  const checked = new Map<string, number>()
+  const checkedCountByEpoch = new Map<string, number>()
   return (state, kernel) => {
     const acknowledged = readAcknowledged(state, kernel)
-    return eachReplica(state, (broker, replica) => {
-      const { partition, leading, leaderEpoch } = replica
-      if (leading === null || state.unclean[partition] > 0) return null
-      const now = newestImage(state, broker.cluster).partitions[partition] as Partition
-      if (leaderEpoch < now.leaderEpoch) return null
+    return checkEachReplica(state, (broker, replica) => {
+      const { partition, leaderState, leaderEpoch } = replica
+      if (leaderState === null || state.lossyElectionCounts[partition] > 0) return null
+      const latest = newestImage(state, broker.cluster).partitions[partition] as Partition
+      if (leaderEpoch < latest.leaderEpoch) return null
       const key = `${partition}/${leaderEpoch}`
-      for (let i = checked.get(key) ?? 0; i < acknowledged.length; i++) {
+      for (let i = checkedCountByEpoch.get(key) ?? 0; i < acknowledged.length; i++) {
         const { message, minCopies } = acknowledged[i]
-        if (message.partition !== partition || destroyedReplicas(state, partition) >= minCopies) continue
-        if (!holds(replica, message.id))
+        if (message.partition !== partition || countDestroyedReplicas(state, partition) >= minCopies) continue
+        if (!hasMessage(replica, message.id))
           return `${broker.name} leads ${nameOf(state, partition)} without message ${message.id}, which is acknowledged`
       }
-      checked.set(key, acknowledged.length)
+      checkedCountByEpoch.set(key, acknowledged.length)
       return null
     })
   }
@@ -176,13 +185,13 @@ function leaderComplete(): Check {
 /** A leader's high watermark never decreases, and a new leader's log reaches every earlier high watermark. */
 function highWatermarkMonotonic(): Check {
   /** High watermark reached, by partition and leader epoch. */
-  const reached: number[][] = []
+  const highWatermarks: number[][] = []
   return state =>
-    eachReplica(state, (broker, { partition, leading, leaderEpoch, records, highWatermark }) => {
+    checkEachReplica(state, (broker, { partition, leaderState, leaderEpoch, records, highWatermark }) => {
       if (highWatermark > records.length)
         return `${broker.name} has a high watermark of ${nameOf(state, partition)} beyond its log`
-      if (leading === null || state.unclean[partition] > 0) return null
-      const epochs = (reached[partition] ??= [])
+      if (leaderState === null || state.lossyElectionCounts[partition] > 0) return null
+      const epochs = (highWatermarks[partition] ??= [])
       const before = epochs.at(leaderEpoch)
       epochs[leaderEpoch] = highWatermark
       if (before !== undefined)
@@ -199,22 +208,22 @@ function highWatermarkMonotonic(): Check {
 /** Below their high watermarks, replicas agree (KIP-101). */
 function logsMatch(): Check {
   const committed: (number[] | undefined)[] = []
-  const checked = new Map<Replica, number>()
+  const checkedOffsets = new Map<Replica, number>()
   return state =>
-    eachReplica(state, (broker, replica) => {
+    checkEachReplica(state, (broker, replica) => {
       const { partition, records, highWatermark } = replica
-      if (state.unclean[partition] > 0) return null
-      const known = (committed[partition] ??= [])
+      if (state.lossyElectionCounts[partition] > 0) return null
+      const committedIds = (committed[partition] ??= [])
       for (
-        let i = Math.min(checked.get(replica) ?? 0, highWatermark);
+        let i = Math.min(checkedOffsets.get(replica) ?? 0, highWatermark);
         i < Math.min(highWatermark, records.length);
         i++
       ) {
-        known[i] ??= records[i].message
-        if (known[i] !== records[i].message)
-          return `${broker.name} has message ${records[i].message} at offset ${i} of ${nameOf(state, partition)}, where ${known[i]} is committed`
+        committedIds[i] ??= records[i].messageId
+        if (committedIds[i] !== records[i].messageId)
+          return `${broker.name} has message ${records[i].messageId} at offset ${i} of ${nameOf(state, partition)}, where ${committedIds[i]} is committed`
       }
-      checked.set(replica, Math.min(highWatermark, records.length))
+      checkedOffsets.set(replica, Math.min(highWatermark, records.length))
       return null
     })
 }
@@ -232,10 +241,10 @@ function isrCaughtUp(): Check {
         lastUnavailable.set(broker, kernel.now)
         continue
       }
-      if (kernel.now - Math.max(broker.checkedAt, lastUnavailable.get(broker) ?? 0) > isrCheckPeriod(state))
+      if (kernel.now - Math.max(broker.isrCheckedAt, lastUnavailable.get(broker) ?? 0) > isrCheckPeriod(state))
         return `${broker.name} has not looked at its ISRs in time`
-      if (lastChecks.get(broker) === broker.checkedAt) continue
-      lastChecks.set(broker, broker.checkedAt)
+      if (lastChecks.get(broker) === broker.isrCheckedAt) continue
+      lastChecks.set(broker, broker.isrCheckedAt)
       const violation = checkIsrMembers(state, kernel, broker)
       if (violation !== null) return violation
     }
@@ -244,40 +253,40 @@ function isrCaughtUp(): Check {
 }
 
 function checkIsrMembers(state: KafkaState, kernel: Kernel, broker: Broker): string | null {
-  for (const { partition, leading, leaderEpoch, records } of broker.replicas) {
-    const { isr, leader, leaderEpoch: epoch } = broker.meta.image.partitions[partition] as Partition
-    if (leading === null || leader !== broker.index || epoch !== leaderEpoch) continue
+  for (const { partition, leaderState, leaderEpoch, records } of broker.replicas) {
+    const { isr, leader, leaderEpoch: epoch } = broker.metadata.image.partitions[partition] as Partition
+    if (leaderState === null || leader !== broker.index || epoch !== leaderEpoch) continue
     if (!isr.includes(broker.index)) return `${broker.name} leads ${nameOf(state, partition)} and is not in its ISR`
-    const late = leading.followers.find(
+    const lagging = leaderState.followers.find(
       f =>
         isr.includes(f.broker) &&
-        f.end !== records.length &&
+        f.logEndOffset !== records.length &&
         kernel.now - f.caughtUpAt > state.settings.replicaLagTimeMax,
     )
-    if (late && leading.pending === null)
-      return `${state.network.endpoints[late.broker].name} stays in the ISR of ${nameOf(state, partition)}, ${(kernel.now - late.caughtUpAt) / 1e6} s late`
+    if (lagging && leaderState.pendingIsrChange === null)
+      return `${state.network.endpoints[lagging.broker].name} stays in the ISR of ${nameOf(state, partition)}, ${(kernel.now - lagging.caughtUpAt) / 1e6} s late`
   }
   return null
 }
 
 /** A replica that joins the ISR has every committed message. */
 function joinersComplete(): Check {
-  const before = new Map<Replica, readonly number[]>()
+  const previousIsrs = new Map<Replica, readonly number[]>()
   return state =>
-    eachReplica(state, (broker, replica) => {
-      const { partition, leading, leaderEpoch, highWatermark } = replica
-      const now = broker.meta.image.partitions[partition] as Partition
-      if (leading === null || now.leaderEpoch !== leaderEpoch) {
-        before.delete(replica)
+    checkEachReplica(state, (broker, replica) => {
+      const { partition, leaderState, leaderEpoch, highWatermark } = replica
+      const current = broker.metadata.image.partitions[partition] as Partition
+      if (leaderState === null || current.leaderEpoch !== leaderEpoch) {
+        previousIsrs.delete(replica)
         return null
       }
-      const known = before.get(replica)
-      before.set(replica, now.isr)
-      if (known === undefined || known === now.isr) return null
-      for (const b of now.isr) {
-        if (known.includes(b)) continue
+      const previousIsr = previousIsrs.get(replica)
+      previousIsrs.set(replica, current.isr)
+      if (previousIsr === undefined || previousIsr === current.isr) return null
+      for (const b of current.isr) {
+        if (previousIsr.includes(b)) continue
         const joined = state.brokers
-          .find(x => x.index === b && !x.destroyed)
+          .find(x => x.index === b && !x.isDestroyed)
           ?.replicas.find(r => r.partition === partition)
         if (joined && joined.records.length < highWatermark)
           return `${state.network.endpoints[b].name} joins the ISR of ${nameOf(state, partition)} without all that is committed`
@@ -295,12 +304,17 @@ function copiedElsewhere(): Check {
     const copies = state.messages.filter(m => m.copyOf >= 0 && m.outcome === Outcome.Acknowledged)
     const mirrored = new Set(state.messages.flatMap(m => (m.copyOf >= 0 ? [m.copyOf] : [])))
     for (const id of mirrored) {
-      const fate = deliveryStatusOf(state, kernel, state.messages[id])
-      if (fate !== 'copied' && fate !== 'lost') continue
-      const disks = copies.filter(m => m.copyOf === id).map(m => disksOf(state, m.partition).map(r => holds(r, m.id)))
-      if (fate === 'copied' && !disks.some(all => all.includes(true)))
+      const status = deliveryStatusOf(state, kernel, state.messages[id])
+      if (status !== 'copied' && status !== 'lost') continue
+      const disks = copies
+        .filter(m => m.copyOf === id)
+        .map(m => survivingReplicas(state, m.partition).map(r => hasMessage(r, m.id)))
+      if (status === 'copied' && !disks.some(presenceByDisk => presenceByDisk.includes(true)))
         return `message ${id} counts as copied, and no disk of the other cluster has it acknowledged`
-      if (fate === 'lost' && disks.some(all => all.length > 0 && !all.includes(false)))
+      if (
+        status === 'lost' &&
+        disks.some(presenceByDisk => presenceByDisk.length > 0 && !presenceByDisk.includes(false))
+      )
         return `message ${id} counts as lost, and every disk of the other cluster has it acknowledged`
     }
     return null
@@ -310,20 +324,20 @@ function copiedElsewhere(): Check {
 /** Processes that have applied the same record of the metadata log have applied the same log. */
 function metadataAgrees(): Check {
   const terms: (number | undefined)[][] = []
-  const checked = new Map<Machine, number>()
+  const checkedIndexes = new Map<Machine, number>()
   const examine = (machine: Machine): string | null => {
     const {
       name,
       cluster,
-      meta: { applied, entries },
+      metadata: { appliedIndex, entries },
     } = machine
-    const before = checked.get(machine) ?? 0
-    if (before === applied) return null
-    checked.set(machine, applied)
-    const known = (terms[cluster] ??= [])
-    for (let i = Math.min(before, applied); i < applied; i++) {
-      known[i] ??= entries[i].term
-      if (known[i] !== entries[i].term) return `${name} has applied another record ${i + 1} than others`
+    const before = checkedIndexes.get(machine) ?? 0
+    if (before === appliedIndex) return null
+    checkedIndexes.set(machine, appliedIndex)
+    const clusterTerms = (terms[cluster] ??= [])
+    for (let i = Math.min(before, appliedIndex); i < appliedIndex; i++) {
+      clusterTerms[i] ??= entries[i].term
+      if (clusterTerms[i] !== entries[i].term) return `${name} has applied another record ${i + 1} than others`
     }
     return null
   }
@@ -342,11 +356,11 @@ function metadataAgrees(): Check {
 function onTraceChange(start: () => Check): () => Check {
   return () => {
     const check = start()
-    let rows = -1
+    let checkedRowCount = -1
     return (state, kernel) => {
       const { count } = kernel.trace
-      if (count === rows) return null
-      rows = count
+      if (count === checkedRowCount) return null
+      checkedRowCount = count
       return check(state, kernel)
     }
   }

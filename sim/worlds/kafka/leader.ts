@@ -12,24 +12,24 @@ import type { Partition } from './image.ts'
 import { hasMinIsr, highWatermarkOf, maximalIsr, partitionAt } from './isr.ts'
 import { findDivergence } from './log.ts'
 import type { Divergence } from './log.ts'
-import { ScheduledKind, ErrorCode, isClient, replicaOf } from './state.ts'
+import { ACKS_ALL, ScheduledKind, ErrorCode, isClient, replicaOf } from './state.ts'
 import type {
   Broker,
-  Fetch,
+  FetchRequest,
   FollowerState,
   KafkaState,
   LeaderState,
   LogRecord,
   DelayedFetch,
-  ProduceWait,
+  ProduceTimeout,
   Replica,
 } from './state.ts'
 import { send } from './transport.ts'
 
 /** replica.fetch.wait.max.ms and fetch.max.wait.ms, µs. */
-const FETCH_WAIT = 500_000
+const MAX_FETCH_WAIT = 500_000
 /** replica.fetch.max.bytes and max.partition.fetch.bytes. The first record is sent even if it is larger. */
-const FETCH_BYTES = 1_048_576
+const MAX_FETCH_BYTES = 1_048_576
 
 export function becomeLeader(
   state: KafkaState,
@@ -38,20 +38,20 @@ export function becomeLeader(
   replica: Replica,
   { replicas, isr }: Partition,
 ): void {
-  replica.leading = {
-    start: replica.records.length,
-    pending: null,
-    waiting: [],
-    parked: [],
+  replica.leaderState = {
+    epochStartOffset: replica.records.length,
+    pendingIsrChange: null,
+    delayedProduces: [],
+    delayedFetches: [],
     followers: replicas
       .filter(b => b !== broker.index)
       .map(b => ({
         broker: b,
-        end: -1,
-        life: -1,
+        logEndOffset: -1,
+        incarnation: -1,
         caughtUpAt: isr.includes(b) ? kernel.now : -Infinity,
         lastFetchAt: -Infinity,
-        lastFetchEnd: 0,
+        lastFetchLeaderEndOffset: 0,
       })),
   }
   record(
@@ -69,11 +69,12 @@ export function becomeLeader(
 
 /** Fails the pending produce and fetch requests, so that their senders look for the new leader. */
 export function stopLeading(state: KafkaState, kernel: Kernel, broker: Broker, replica: Replica): void {
-  const { leading } = replica
-  if (leading === null) return
-  replica.leading = null
-  for (const w of leading.waiting) answerProduce(state, kernel, broker, w, ErrorCode.NotLeaderOrFollower, -1)
-  for (const p of leading.parked)
+  const { leaderState } = replica
+  if (leaderState === null) return
+  replica.leaderState = null
+  for (const w of leaderState.delayedProduces)
+    answerProduce(state, kernel, broker, w, ErrorCode.NotLeaderOrFollower, -1)
+  for (const p of leaderState.delayedFetches)
     answerFetch(state, kernel, broker, replica, p.from, p.fetch, ErrorCode.NotLeaderOrFollower)
 }
 
@@ -85,28 +86,38 @@ export function adoptIsr(
   replica: Replica,
   partition: Partition,
 ): void {
-  const leading = replica.leading as LeaderState
-  if (leading.pending !== null && partition.partitionEpoch > leading.pending.partitionEpoch) leading.pending = null
+  const leaderState = replica.leaderState as LeaderState
+  if (leaderState.pendingIsrChange !== null && partition.partitionEpoch > leaderState.pendingIsrChange.partitionEpoch)
+    leaderState.pendingIsrChange = null
   advanceHighWatermark(state, kernel, broker, replica)
 }
 
 /** Recomputes the high watermark and completes the requests that were waiting for it. */
 function advanceHighWatermark(state: KafkaState, kernel: Kernel, broker: Broker, replica: Replica): void {
-  const leading = replica.leading as LeaderState
-  const before = replica.highWatermark
+  const leaderState = replica.leaderState as LeaderState
+  const previousHighWatermark = replica.highWatermark
   replica.highWatermark = highWatermarkOf(state, kernel, broker, replica)
-  const moved = replica.highWatermark > before
-  if (moved)
-    record(kernel.trace, kernel.now, Code.HighWatermark, broker.index, replica.partition, before, replica.highWatermark)
-  if (leading.waiting.length > 0) {
-    const done = leading.waiting.filter(w => w.end <= replica.highWatermark)
-    if (done.length > 0) leading.waiting = leading.waiting.filter(w => w.end > replica.highWatermark)
-    const error = hasMinIsr(broker, replica, maximalIsr(partitionAt(broker, replica), leading))
+  const hasAdvanced = replica.highWatermark > previousHighWatermark
+  if (hasAdvanced)
+    record(
+      kernel.trace,
+      kernel.now,
+      Code.HighWatermark,
+      broker.index,
+      replica.partition,
+      previousHighWatermark,
+      replica.highWatermark,
+    )
+  if (leaderState.delayedProduces.length > 0) {
+    const completed = leaderState.delayedProduces.filter(w => w.requiredOffset <= replica.highWatermark)
+    if (completed.length > 0)
+      leaderState.delayedProduces = leaderState.delayedProduces.filter(w => w.requiredOffset > replica.highWatermark)
+    const error = hasMinIsr(broker, replica, maximalIsr(partitionAt(broker, replica), leaderState))
       ? ErrorCode.None
       : ErrorCode.NotEnoughReplicasAfterAppend
-    for (const w of done) answerProduce(state, kernel, broker, w, error, w.end - 1)
+    for (const w of completed) answerProduce(state, kernel, broker, w, error, w.requiredOffset - 1)
   }
-  if (moved) completeDelayedFetches(state, kernel, broker, replica)
+  if (hasAdvanced) completeDelayedFetches(state, kernel, broker, replica)
 }
 
 export function handleProduce(
@@ -117,44 +128,47 @@ export function handleProduce(
   id: number,
   attempt: number,
 ): void {
-  const { partition, size, acks } = state.messages[id]
+  const { partition, sizeBytes, acks } = state.messages[id]
   const replica = replicaOf(broker, partition)
   const reply = { message: id, attempt, from }
-  if (replica === undefined || replica.leading === null)
+  if (replica === undefined || replica.leaderState === null)
     return answerProduce(state, kernel, broker, reply, ErrorCode.NotLeaderOrFollower, -1)
-  if (acks === -1 && !hasMinIsr(broker, replica, partitionAt(broker, replica).isr)) {
+  if (acks === ACKS_ALL && !hasMinIsr(broker, replica, partitionAt(broker, replica).isr)) {
     record(kernel.trace, kernel.now, Code.ProduceRefused, broker.index, partition, id, ErrorCode.NotEnoughReplicas)
     return answerProduce(state, kernel, broker, reply, ErrorCode.NotEnoughReplicas, -1)
   }
   // Producers are idempotent: a retried message is appended only once.
-  let end = replica.records.findIndex(r => r.message === id) + 1
+  let end = replica.records.findIndex(r => r.messageId === id) + 1
   if (end === 0) {
-    const appended: LogRecord = { message: id, epoch: replica.leaderEpoch, size }
+    const appended: LogRecord = { messageId: id, epoch: replica.leaderEpoch, sizeBytes }
     replica.records.push(appended)
     end = replica.records.length
     record(kernel.trace, kernel.now, Code.Appended, broker.index, partition, end - 1, id, replica.leaderEpoch)
   }
   if (acks === 1) answerProduce(state, kernel, broker, reply, ErrorCode.None, end - 1)
-  if (acks === -1) {
-    replica.leading.waiting = [...replica.leading.waiting, { ...reply, end, since: kernel.now }]
-    const body: ProduceWait = { partition, message: id, attempt }
-    schedule(kernel, state.settings.requestTimeout, ScheduledKind.ProduceWait, broker.index, body)
+  if (acks === ACKS_ALL) {
+    replica.leaderState.delayedProduces = [
+      ...replica.leaderState.delayedProduces,
+      { ...reply, requiredOffset: end, since: kernel.now },
+    ]
+    const body: ProduceTimeout = { partition, message: id, attempt }
+    schedule(kernel, state.settings.requestTimeout, ScheduledKind.ProduceTimeout, broker.index, body)
   }
   advanceHighWatermark(state, kernel, broker, replica)
   completeDelayedFetches(state, kernel, broker, replica)
 }
 
-export function handleProduceWait(
+export function handleProduceTimeout(
   state: KafkaState,
   kernel: Kernel,
   broker: Broker,
-  { partition, message, attempt }: ProduceWait,
+  { partition, message, attempt }: ProduceTimeout,
 ): void {
-  const leading = replicaOf(broker, partition)?.leading
-  const late = leading?.waiting.find(w => w.message === message && w.attempt === attempt)
-  if (!leading || !late) return
-  leading.waiting = leading.waiting.filter(w => w !== late)
-  answerProduce(state, kernel, broker, late, ErrorCode.RequestTimedOut, -1)
+  const leaderState = replicaOf(broker, partition)?.leaderState
+  const expired = leaderState?.delayedProduces.find(w => w.message === message && w.attempt === attempt)
+  if (!leaderState || !expired) return
+  leaderState.delayedProduces = leaderState.delayedProduces.filter(w => w !== expired)
+  answerProduce(state, kernel, broker, expired, ErrorCode.RequestTimedOut, -1)
 }
 
 function answerProduce(
@@ -169,9 +183,15 @@ function answerProduce(
   send(state, kernel, broker.index, from, { kind: 'produced', message, attempt, error, offset })
 }
 
-export function handleFetch(state: KafkaState, kernel: Kernel, broker: Broker, from: number, fetch: Fetch): void {
+export function handleFetch(
+  state: KafkaState,
+  kernel: Kernel,
+  broker: Broker,
+  from: number,
+  fetch: FetchRequest,
+): void {
   const replica = replicaOf(broker, fetch.partition)
-  if (replica === undefined || replica.leading === null) {
+  if (replica === undefined || replica.leaderState === null) {
     if (replica !== undefined) answerFetch(state, kernel, broker, replica, from, fetch, ErrorCode.NotLeaderOrFollower)
     return
   }
@@ -186,10 +206,10 @@ export function handleFetch(state: KafkaState, kernel: Kernel, broker: Broker, f
       fetch.leaderEpoch < replica.leaderEpoch ? ErrorCode.FencedLeaderEpoch : ErrorCode.UnknownLeaderEpoch,
     )
   }
-  const diverged = findDivergence(replica.records, fetch.offset, fetch.lastEpoch)
-  if (diverged !== null) return answerFetch(state, kernel, broker, replica, from, fetch, ErrorCode.None, diverged)
-  const consumer = isClient(state, from)
-  if (consumer && fetch.offset > replica.highWatermark) {
+  const divergence = findDivergence(replica.records, fetch.offset, fetch.lastEpoch)
+  if (divergence !== null) return answerFetch(state, kernel, broker, replica, from, fetch, ErrorCode.None, divergence)
+  const isConsumer = isClient(state, from)
+  if (isConsumer && fetch.offset > replica.highWatermark) {
     return answerFetch(
       state,
       kernel,
@@ -200,41 +220,46 @@ export function handleFetch(state: KafkaState, kernel: Kernel, broker: Broker, f
       fetch.offset > replica.records.length ? ErrorCode.OffsetOutOfRange : ErrorCode.OffsetNotAvailable,
     )
   }
-  if (!consumer) updateFollowerState(state, kernel, broker, replica, from, fetch)
-  if (readableEnd(replica, consumer) > fetch.offset)
+  if (!isConsumer) updateFollowerState(state, kernel, broker, replica, from, fetch)
+  if (readableEnd(replica, isConsumer) > fetch.offset)
     return answerFetch(state, kernel, broker, replica, from, fetch, ErrorCode.None)
-  const parked: DelayedFetch = {
+  const delayedFetch: DelayedFetch = {
     owner: broker.index,
     partition: fetch.partition,
     leaderEpoch: fetch.leaderEpoch,
     from,
     fetch,
   }
-  replica.leading.parked = [...replica.leading.parked, parked]
-  schedule(kernel, FETCH_WAIT, ScheduledKind.FetchWait, broker.index, parked)
+  replica.leaderState.delayedFetches = [...replica.leaderState.delayedFetches, delayedFetch]
+  schedule(kernel, MAX_FETCH_WAIT, ScheduledKind.FetchTimeout, broker.index, delayedFetch)
 }
 
 /** Followers can read the whole log, consumers only up to the high watermark. */
-const readableEnd = ({ records, highWatermark }: Replica, consumer: boolean) =>
-  consumer ? highWatermark : records.length
+const readableEnd = ({ records, highWatermark }: Replica, isConsumer: boolean) =>
+  isConsumer ? highWatermark : records.length
 
 function completeDelayedFetches(state: KafkaState, kernel: Kernel, broker: Broker, replica: Replica): void {
-  const leading = replica.leading
-  if (leading === null || leading.parked.length === 0) return
-  const { parked } = leading
-  leading.parked = []
-  for (const p of parked) {
+  const leaderState = replica.leaderState
+  if (leaderState === null || leaderState.delayedFetches.length === 0) return
+  const { delayedFetches } = leaderState
+  leaderState.delayedFetches = []
+  for (const p of delayedFetches) {
     if (readableEnd(replica, isClient(state, p.from)) > p.fetch.offset)
       answerDelayedFetch(state, kernel, broker, replica, p)
-    else leading.parked.push(p)
+    else leaderState.delayedFetches.push(p)
   }
 }
 
-export function handleFetchWait(state: KafkaState, kernel: Kernel, broker: Broker, parked: DelayedFetch): void {
-  const replica = replicaOf(broker, parked.partition)
-  if (!replica?.leading?.parked.includes(parked)) return
-  replica.leading.parked = replica.leading.parked.filter(p => p !== parked)
-  answerDelayedFetch(state, kernel, broker, replica, parked)
+export function handleFetchTimeout(
+  state: KafkaState,
+  kernel: Kernel,
+  broker: Broker,
+  delayedFetch: DelayedFetch,
+): void {
+  const replica = replicaOf(broker, delayedFetch.partition)
+  if (!replica?.leaderState?.delayedFetches.includes(delayedFetch)) return
+  replica.leaderState.delayedFetches = replica.leaderState.delayedFetches.filter(p => p !== delayedFetch)
+  answerDelayedFetch(state, kernel, broker, replica, delayedFetch)
 }
 
 function answerDelayedFetch(
@@ -255,18 +280,19 @@ function updateFollowerState(
   broker: Broker,
   replica: Replica,
   from: number,
-  { offset, life }: Fetch,
+  { offset, incarnation }: FetchRequest,
 ): void {
-  const follower = replica.leading?.followers.find(f => f.broker === from)
-  if (!follower || life < follower.life) return
+  const follower = replica.leaderState?.followers.find(f => f.broker === from)
+  if (!follower || incarnation < follower.incarnation) return
   const end = replica.records.length
   if (offset >= end) follower.caughtUpAt = Math.max(follower.caughtUpAt, kernel.now)
-  else if (offset >= follower.lastFetchEnd) follower.caughtUpAt = Math.max(follower.caughtUpAt, follower.lastFetchAt)
+  else if (offset >= follower.lastFetchLeaderEndOffset)
+    follower.caughtUpAt = Math.max(follower.caughtUpAt, follower.lastFetchAt)
   Object.assign(follower, {
-    end: offset,
-    life,
+    logEndOffset: offset,
+    incarnation,
     lastFetchAt: kernel.now,
-    lastFetchEnd: end,
+    lastFetchLeaderEndOffset: end,
   } satisfies Partial<FollowerState>)
   maybeExpandIsr(state, kernel, broker, replica, follower)
   advanceHighWatermark(state, kernel, broker, replica)
@@ -278,7 +304,7 @@ function answerFetch(
   broker: Broker,
   replica: Replica,
   to: number,
-  { partition, token, offset, leaderEpoch }: Fetch,
+  { partition, correlationId, offset, leaderEpoch }: FetchRequest,
   error: ErrorCode,
   divergence: Divergence | null = null,
 ): void {
@@ -286,15 +312,15 @@ function answerFetch(
   if (error === ErrorCode.None && divergence === null) {
     let bytes = 0
     for (const r of replica.records.slice(offset, readableEnd(replica, isClient(state, to)))) {
-      bytes += r.size
-      if (records.length > 0 && bytes > FETCH_BYTES) break
+      bytes += r.sizeBytes
+      if (records.length > 0 && bytes > MAX_FETCH_BYTES) break
       records.push(r)
     }
   }
   send(state, kernel, broker.index, to, {
     kind: 'fetched',
     partition,
-    token,
+    correlationId,
     leaderEpoch,
     error,
     records,
@@ -314,11 +340,11 @@ export function handleAlterRefused(
   const replica = replicaOf(broker, partition)
   // Ignore stale responses. After NOT_CONTROLLER, the request stays pending and is resent.
   if (
-    !replica?.leading?.pending ||
-    replica.leading.pending.partitionEpoch !== partitionEpoch ||
+    !replica?.leaderState?.pendingIsrChange ||
+    replica.leaderState.pendingIsrChange.partitionEpoch !== partitionEpoch ||
     error === ErrorCode.NotController
   )
     return
-  replica.leading.pending = null
+  replica.leaderState.pendingIsrChange = null
   advanceHighWatermark(state, kernel, broker, replica)
 }

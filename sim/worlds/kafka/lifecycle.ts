@@ -33,37 +33,38 @@ export function stop(state: KafkaState, kernel: Kernel, machine: Machine): void 
 function terminate(state: KafkaState, kernel: Kernel, machine: Machine): void {
   const process = kernel.processes[machine.index]
   // Messages and timers that were buffered while the process was paused.
-  const unread = process.waiting
+  const bufferedEvents = process.waiting
   process.status = ProcessStatus.Down
   machine.stoppedAt = kernel.now
   process.waiting = []
   // Drops the in-memory Raft node of the metadata log. Its persisted entries survive.
-  machine.meta.node = null
+  machine.metadata.node = null
   if (isController(state, machine.index)) {
     state.controllers[machine.index].active = null
   } else {
     for (const replica of brokerOf(state, machine.index).replicas) {
       breakConnections(state, kernel, machine, replica)
-      replica.leading = null
+      replica.leaderState = null
       stopFollowing(replica)
     }
   }
-  for (const due of unread) if (due.kind === ScheduledKind.Message) receive(state, kernel, due.body as Envelope)
+  for (const scheduled of bufferedEvents)
+    if (scheduled.kind === ScheduledKind.Message) receive(state, kernel, scheduled.body as Envelope)
 }
 
 /** Resets the connections of the produce and fetch requests waiting at this leader. */
-function breakConnections(state: KafkaState, kernel: Kernel, { index }: Machine, { leading }: Replica): void {
-  if (leading === null) return
-  for (const { message, attempt, from } of leading.waiting)
+function breakConnections(state: KafkaState, kernel: Kernel, { index }: Machine, { leaderState }: Replica): void {
+  if (leaderState === null) return
+  for (const { message, attempt, from } of leaderState.delayedProduces)
     resetConnection(state, kernel, index, from, { kind: 'produce', message, attempt })
-  for (const { from, fetch } of leading.parked) resetConnection(state, kernel, index, from, fetch)
+  for (const { from, fetch } of leaderState.delayedFetches) resetConnection(state, kernel, index, from, fetch)
 }
 
 /** Stops the machine permanently and erases its logs. */
 export function destroy(state: KafkaState, kernel: Kernel, machine: Machine): void {
   record(kernel.trace, kernel.now, Code.Destroyed, machine.index)
   if (kernel.processes[machine.index].status !== ProcessStatus.Down) terminate(state, kernel, machine)
-  machine.destroyed = true
+  machine.isDestroyed = true
   if (!isController(state, machine.index)) {
     for (const replica of brokerOf(state, machine.index).replicas) {
       replica.records.length = 0
@@ -79,8 +80,10 @@ export function destroyAll(state: KafkaState, kernel: Kernel, machines: readonly
 }
 
 /** Buffers an event for a paused process, safe from later link cuts. Returns null for a message lost in flight. */
-export function hold(state: KafkaState, kernel: Kernel, due: Scheduled): Scheduled | null {
-  if (due.kind !== ScheduledKind.Message) return due
-  const envelope = due.body as Envelope
-  return receive(state, kernel, envelope) ? { ...due, body: { ...envelope, sentAt: ARRIVED } satisfies Envelope } : null
+export function hold(state: KafkaState, kernel: Kernel, scheduled: Scheduled): Scheduled | null {
+  if (scheduled.kind !== ScheduledKind.Message) return scheduled
+  const envelope = scheduled.body as Envelope
+  return receive(state, kernel, envelope)
+    ? { ...scheduled, body: { ...envelope, sentAt: ARRIVED } satisfies Envelope }
+    : null
 }

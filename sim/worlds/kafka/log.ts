@@ -15,19 +15,19 @@ function endOfEpoch(records: readonly LogRecord[], epoch: number): number {
 }
 
 export interface Divergence {
-  /** Latest epoch that both logs may share, or -1. `end` is its end offset on the leader. */
+  /** Latest epoch that both logs may share, or -1. `endOffset` is where it ends on the leader. */
   readonly epoch: number
-  readonly end: number
+  readonly endOffset: number
 }
 
 /** Where a log ending at `offset` in `lastEpoch` diverges from the leader's, or null if it is a prefix. */
-export function findDivergence(leader: readonly LogRecord[], offset: number, lastEpoch: number): Divergence | null {
+export function findDivergence(leaderLog: readonly LogRecord[], offset: number, lastEpoch: number): Divergence | null {
   if (offset === 0 || lastEpoch < 0) return null
-  const end = endOfEpoch(leader, lastEpoch)
-  const epoch = lastEpochOf(leader, end)
-  return epoch === lastEpoch && end >= offset ? null : { epoch, end }
+  const endOffset = endOfEpoch(leaderLog, lastEpoch)
+  const epoch = lastEpochOf(leaderLog, endOffset)
+  return epoch === lastEpoch && endOffset >= offset ? null : { epoch, endOffset }
 }
 
 /** Offset to which a follower truncates. Several fetches may be needed to remove all divergent records. */
-export const truncationOffset = (own: readonly LogRecord[], { epoch, end }: Divergence) =>
-  Math.min(end, endOfEpoch(own, epoch))
+export const truncationOffset = (followerLog: readonly LogRecord[], { epoch, endOffset }: Divergence) =>
+  Math.min(endOffset, endOfEpoch(followerLog, epoch))

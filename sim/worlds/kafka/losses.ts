@@ -1,6 +1,6 @@
 /**
- * Classifies acknowledged messages: readable on the leader, on disk without a leader, saved by a mirror, or lost. A
- * message is lost when no disk has it or the current leader lacks it.
+ * Classifies acknowledged Kafka messages: readable on the leader, on disk without a leader, saved by a mirror, or lost.
+ * A message is lost when no disk has it or the current leader lacks it.
  */
 import { ProcessStatus } from '../../kernel/process.ts'
 import { record } from '../../kernel/trace.ts'
@@ -11,6 +11,7 @@ import { newestImage } from './quorum.ts'
 import { Outcome, replicaOf } from './state.ts'
 import type { Broker, KafkaState, Message, Replica } from './state.ts'
 
+/** `copied`: only a mirror still has the message. `out-of-reach`: a disk has it, but the partition has no leader. */
 export type DeliveryStatus = 'waiting' | 'refused' | 'unknown' | 'acknowledged' | 'copied' | 'out-of-reach' | 'lost'
 
 /** The partition's current leader, or null if none is running. */
@@ -19,16 +20,16 @@ export function leaderOf(
   kernel: Kernel,
   partition: number,
 ): { readonly broker: Broker; readonly replica: Replica } | null {
-  const now = newestImage(state, state.partitions[partition].cluster).partitions[partition]
-  const broker = state.brokers.find(b => b.index === now?.leader)
+  const latest = newestImage(state, state.partitions[partition].cluster).partitions[partition]
+  const broker = state.brokers.find(b => b.index === latest?.leader)
   if (!broker || kernel.processes[broker.index].status !== ProcessStatus.Up) return null
   const replica = replicaOf(broker, partition)
-  return replica !== undefined && replica.leading !== null && replica.leaderEpoch === now?.leaderEpoch
+  return replica !== undefined && replica.leaderState !== null && replica.leaderEpoch === latest?.leaderEpoch
     ? { broker, replica }
     : null
 }
 
-const holds = ({ records }: Replica, message: number) => records.some(r => r.message === message)
+const hasMessage = ({ records }: Replica, message: number) => records.some(r => r.messageId === message)
 
 export function deliveryStatusOf(state: KafkaState, kernel: Kernel, message: Message): DeliveryStatus {
   if (message.outcome === Outcome.Waiting) return 'waiting'
@@ -36,8 +37,10 @@ export function deliveryStatusOf(state: KafkaState, kernel: Kernel, message: Mes
   if (message.outcome === Outcome.Unknown) return 'unknown'
   const status = storageStatus(state, kernel, message)
   if (status !== 'lost') return status
-  const copied = state.messages.some(m => m.copyOf === message.id && countsAsCopy(m, storageStatus(state, kernel, m)))
-  return copied ? 'copied' : 'lost'
+  const isMirrored = state.messages.some(
+    m => m.copyOf === message.id && countsAsCopy(m, storageStatus(state, kernel, m)),
+  )
+  return isMirrored ? 'copied' : 'lost'
 }
 
 /** Status of a message in its own cluster, ignoring mirrors. */
@@ -45,21 +48,28 @@ export type StorageStatus = 'acknowledged' | 'out-of-reach' | 'lost'
 
 function storageStatus(state: KafkaState, kernel: Kernel, { id, partition }: Message): StorageStatus {
   const leader = leaderOf(state, kernel, partition)
-  if (leader !== null) return holds(leader.replica, id) ? 'acknowledged' : 'lost'
-  const anywhere = state.brokers.some(
-    b => !b.destroyed && b.replicas.some(r => r.partition === partition && holds(r, id)),
+  if (leader !== null) return hasMessage(leader.replica, id) ? 'acknowledged' : 'lost'
+  const isOnAnyDisk = state.brokers.some(
+    b => !b.isDestroyed && b.replicas.some(r => r.partition === partition && hasMessage(r, id)),
   )
-  return anywhere ? 'out-of-reach' : 'lost'
+  return isOnAnyDisk ? 'out-of-reach' : 'lost'
 }
 
 /** Traces any increase in the number of lost acknowledged messages per partition, mirror targets included. */
 export function countLosses(state: KafkaState, kernel: Kernel): void {
   for (const [partition] of state.partitions.entries()) {
-    const lost = state.messages.filter(
+    const lostCount = state.messages.filter(
       m => m.partition === partition && deliveryStatusOf(state, kernel, m) === 'lost',
     ).length
-    if (lost > state.lost[partition])
-      record(kernel.trace, kernel.now, Code.MessagesLost, partition, lost - state.lost[partition], lost)
-    state.lost[partition] = Math.max(state.lost[partition], lost)
+    if (lostCount > state.lostMessageCounts[partition])
+      record(
+        kernel.trace,
+        kernel.now,
+        Code.MessagesLost,
+        partition,
+        lostCount - state.lostMessageCounts[partition],
+        lostCount,
+      )
+    state.lostMessageCounts[partition] = Math.max(state.lostMessageCounts[partition], lostCount)
   }
 }

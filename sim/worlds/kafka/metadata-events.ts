@@ -5,71 +5,84 @@
 import { record } from '../../kernel/trace.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { Code } from './events.ts'
-import { ElectionSource, isActive, NOBODY } from './image.ts'
+import { ElectionSource, isUnfenced, NO_LEADER } from './image.ts'
 import type { Image, MetadataRecord, Partition } from './image.ts'
 import type { KafkaState } from './state.ts'
 import { LeaveReason } from './enums.ts'
 
-export function traceMetadataRecord(state: KafkaState, kernel: Kernel, written: MetadataRecord, before: Image): void {
+export function traceMetadataRecord(
+  state: KafkaState,
+  kernel: Kernel,
+  metadataRecord: MetadataRecord,
+  before: Image,
+): void {
   const { trace, now } = kernel
-  switch (written.kind) {
+  switch (metadataRecord.kind) {
     case 'register':
-      return record(trace, now, Code.Registered, written.broker, written.life)
+      return record(trace, now, Code.Registered, metadataRecord.broker, metadataRecord.incarnation)
     case 'fence':
-      return record(trace, now, Code.Fenced, written.broker)
+      return record(trace, now, Code.Fenced, metadataRecord.broker)
     case 'unfence':
-      return record(trace, now, Code.Unfenced, written.broker)
+      return record(trace, now, Code.Unfenced, metadataRecord.broker)
     case 'config':
       return record(
         trace,
         now,
         Code.Configured,
-        written.topic,
-        written.config.minInsyncReplicas,
-        written.config.unclean ? 1 : 0,
+        metadataRecord.topic,
+        metadataRecord.config.minInsyncReplicas,
+        metadataRecord.config.allowsUncleanElection ? 1 : 0,
       )
     case 'partition': {
-      // `to` is the new state of partition `number`. Elections by `LastKnown` or `Unclean` may lose data.
-      const { number, to, how } = written
+      // Elections by `LastKnown` or `Unclean` may lose data.
+      const { partitionIndex, updated, electedFrom } = metadataRecord
       if (
-        to.leader >= 0 &&
-        how >= ElectionSource.LastKnown &&
-        to.leaderEpoch !== before.partitions[number]?.leaderEpoch
+        updated.leader >= 0 &&
+        electedFrom >= ElectionSource.LastKnown &&
+        updated.leaderEpoch !== before.partitions[partitionIndex]?.leaderEpoch
       )
-        state.unclean[number]++
+        state.lossyElectionCounts[partitionIndex]++
       // The topic forbids unclean elections, so an administrator forced this one.
-      if (how === ElectionSource.Unclean && !before.topics[to.topic].unclean) state.forced[number] = to.leaderEpoch
-      tracePartitionChange(kernel, number, before, before.partitions[number] as Partition, to, how)
+      if (electedFrom === ElectionSource.Unclean && !before.topics[updated.topic].allowsUncleanElection)
+        state.forcedElectionEpochs[partitionIndex] = updated.leaderEpoch
+      tracePartitionChange(
+        kernel,
+        partitionIndex,
+        before,
+        before.partitions[partitionIndex] as Partition,
+        updated,
+        electedFrom,
+      )
     }
   }
 }
 
 function tracePartitionChange(
   { trace, now }: Kernel,
-  number: number,
+  partitionIndex: number,
   image: Image,
   from: Partition,
   to: Partition,
-  how: ElectionSource,
+  electedFrom: ElectionSource,
 ): void {
   // The record does not say why a replica left the ISR, so the reason is inferred from its broker's state.
-  for (const b of missing(from.isr, to.isr))
+  for (const b of difference(from.isr, to.isr))
     record(
       trace,
       now,
       Code.IsrLeft,
       b,
-      number,
+      partitionIndex,
       to.isr.length,
-      isActive(image, b) ? LeaveReason.Lag : LeaveReason.Fenced,
+      isUnfenced(image, b) ? LeaveReason.Lag : LeaveReason.Fenced,
     )
-  for (const b of missing(to.isr, from.isr)) record(trace, now, Code.IsrJoined, b, number, to.isr.length)
-  for (const b of missing(to.elr, from.elr)) record(trace, now, Code.ElrJoined, b, number, to.elr.length)
-  for (const b of missing(from.elr, to.elr)) record(trace, now, Code.ElrLeft, b, number, to.elr.length)
+  for (const b of difference(to.isr, from.isr)) record(trace, now, Code.IsrJoined, b, partitionIndex, to.isr.length)
+  for (const b of difference(to.elr, from.elr)) record(trace, now, Code.ElrJoined, b, partitionIndex, to.elr.length)
+  for (const b of difference(from.elr, to.elr)) record(trace, now, Code.ElrLeft, b, partitionIndex, to.elr.length)
   if (to.leaderEpoch === from.leaderEpoch) return
-  if (to.leader === NOBODY) record(trace, now, Code.Offline, number, to.leaderEpoch)
-  else record(trace, now, Code.LeaderElected, to.leader, number, to.leaderEpoch, how)
+  if (to.leader === NO_LEADER) record(trace, now, Code.Offline, partitionIndex, to.leaderEpoch)
+  else record(trace, now, Code.LeaderElected, to.leader, partitionIndex, to.leaderEpoch, electedFrom)
 }
 
-/** The brokers of the first list that are not in the second. */
-const missing = (some: readonly number[], others: readonly number[]) => some.filter(b => !others.includes(b))
+const difference = (brokers: readonly number[], excluded: readonly number[]) =>
+  brokers.filter(b => !excluded.includes(b))

@@ -6,7 +6,7 @@ import type { StorageStatus } from './losses.ts'
 import { Outcome } from './state.ts'
 import type { Message } from './state.ts'
 
-/** @param where status of the copy in the target cluster */
-export function countsAsCopy({ outcome }: Message, where: StorageStatus): boolean {
-  return outcome === Outcome.Acknowledged && where !== 'lost'
+/** @param storageStatus status of the copy in the target cluster */
+export function countsAsCopy({ outcome }: Message, storageStatus: StorageStatus): boolean {
+  return outcome === Outcome.Acknowledged && storageStatus !== 'lost'
 }

@@ -1,6 +1,6 @@
 /**
- * Mutation tests. Each mutant replaces one exported function, and names the invariant and the fuzz seed that must catch
- * it.
+ * Mutation tests of the Kafka simulation. Each mutant replaces one exported function to introduce the bug that `rule`
+ * describes, and names the invariant and the fuzz seed that must catch it.
  */
 import { expect, it, vi } from 'vitest'
 import { describeMutants } from '../../../test-support/mutants.ts'
@@ -10,7 +10,7 @@ import type * as follower from './follower.ts'
 import type * as isr from './isr.ts'
 import type * as log from './log.ts'
 import type * as mirror from './mirror.ts'
-import { isActive } from './image.ts'
+import { ElectionSource, isUnfenced } from './image.ts'
 import type * as vote from '../../raft/vote.ts'
 import { ErrorCode, Outcome } from './state.ts'
 
@@ -39,13 +39,21 @@ const mutants: readonly Mutant[] = [
     caughtBy: 'leader-complete',
     seed: 38,
     replace: (original: typeof election): Partial<typeof election> => ({
-      changePartition(image, partition, elrEnabled, wanted) {
-        const change = original.changePartition(image, partition, elrEnabled, wanted)
-        if (change === null || change.to.leader < 0 || change.to.leader === partition.leader) return change
-        const up =
-          partition.replicas.find(b => isActive(image, b) && b !== wanted.leaving && b !== wanted.uncleanShutdown) ??
-          change.to.leader
-        return { ...change, to: { ...change.to, leader: up, isr: [...new Set([...change.to.isr, up])] } }
+      changePartition(image, partition, elrEnabled, request) {
+        const change = original.changePartition(image, partition, elrEnabled, request)
+        if (change === null || change.updated.leader < 0 || change.updated.leader === partition.leader) return change
+        const firstLiveReplica =
+          partition.replicas.find(
+            b => isUnfenced(image, b) && b !== request.brokerToFence && b !== request.crashedBroker,
+          ) ?? change.updated.leader
+        return {
+          ...change,
+          updated: {
+            ...change.updated,
+            leader: firstLiveReplica,
+            isr: [...new Set([...change.updated.isr, firstLiveReplica])],
+          },
+        }
       },
     }),
   },
@@ -55,9 +63,9 @@ const mutants: readonly Mutant[] = [
     caughtBy: 'high-watermark-stands',
     seed: 65,
     replace: (original: typeof election): Partial<typeof election> => ({
-      changePartition(image, partition, elrEnabled, wanted) {
-        const change = original.changePartition(image, partition, elrEnabled, { ...wanted, unclean: true })
-        return change === null ? null : { ...change, how: 0 }
+      changePartition(image, partition, elrEnabled, request) {
+        const change = original.changePartition(image, partition, elrEnabled, { ...request, allowUnclean: true })
+        return change === null ? null : { ...change, electedFrom: ElectionSource.Isr }
       },
     }),
   },
@@ -68,7 +76,13 @@ const mutants: readonly Mutant[] = [
     seed: 3,
     replace: (_: typeof follower): Partial<typeof follower> => ({
       becomeFollower(_state, _kernel, _broker, replica) {
-        replica.leading = { start: 0, followers: [], pending: null, waiting: [], parked: [] }
+        replica.leaderState = {
+          epochStartOffset: 0,
+          followers: [],
+          pendingIsrChange: null,
+          delayedProduces: [],
+          delayedFetches: [],
+        }
       },
     }),
   },
@@ -105,7 +119,9 @@ const mutants: readonly Mutant[] = [
     module: './mirror.ts',
     caughtBy: 'copied-elsewhere',
     seed: 19,
-    replace: (_: typeof mirror): Partial<typeof mirror> => ({ countsAsCopy: (_copy, where) => where !== 'lost' }),
+    replace: (_: typeof mirror): Partial<typeof mirror> => ({
+      countsAsCopy: (_copy, storageStatus) => storageStatus !== 'lost',
+    }),
   },
   {
     rule: 'a mirrored copy counts after it is lost',
@@ -136,8 +152,8 @@ const mutants: readonly Mutant[] = [
     caughtBy: 'progress',
     seed: 1,
     replace: (original: typeof election): Partial<typeof election> => ({
-      changePartition: (image, partition, elrEnabled, wanted) =>
-        partition.leader < 0 ? null : original.changePartition(image, partition, elrEnabled, wanted),
+      changePartition: (image, partition, elrEnabled, request) =>
+        partition.leader < 0 ? null : original.changePartition(image, partition, elrEnabled, request),
     }),
   },
 ]

@@ -11,25 +11,25 @@ interface Placeable {
   readonly rack: string
 }
 
-/** Returns each partition's replicas, preferred leader first. `factor` must not exceed `brokers.length`. */
+/** Returns each partition's replicas, preferred leader first. Needs at least `replicationFactor` brokers. */
 export function placeReplicas(
   brokers: readonly Placeable[],
-  factor: number,
-  partitions: number,
+  replicationFactor: number,
+  partitionCount: number,
   stream: Stream,
 ): readonly (readonly number[])[] {
-  const racked = brokers.every(b => b.rack !== '')
-  const names = racked ? [...new Set(brokers.map(b => b.rack))] : ['']
-  const racks = names.map(rack => brokers.filter(b => !racked || b.rack === rack).map(b => b.index))
-  const first = randomInt(stream, racks.length)
+  const allHaveRacks = brokers.every(b => b.rack !== '')
+  const rackNames = allHaveRacks ? [...new Set(brokers.map(b => b.rack))] : ['']
+  const racks = rackNames.map(rack => brokers.filter(b => !allHaveRacks || b.rack === rack).map(b => b.index))
+  const firstRack = randomInt(stream, racks.length)
   const offsets = racks.map(rack => randomInt(stream, rack.length))
-  return Array.from({ length: partitions }, (_, partition) => {
+  return Array.from({ length: partitionCount }, (_, partition) => {
     const chosen: number[] = []
-    const turns = racks.map(() => 0)
-    for (let i = first + partition; chosen.length < factor; i++) {
+    const usedPerRack = racks.map(() => 0)
+    for (let i = firstRack + partition; chosen.length < replicationFactor; i++) {
       const r = i % racks.length
       const rack = racks[r]
-      if (turns[r] < rack.length) chosen.push(rack[(offsets[r] + partition + turns[r]++) % rack.length])
+      if (usedPerRack[r] < rack.length) chosen.push(rack[(offsets[r] + partition + usedPerRack[r]++) % rack.length])
     }
     return chosen
   })

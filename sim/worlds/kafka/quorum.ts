@@ -28,26 +28,26 @@ import type { Entry, Message, RaftNode } from '../../raft/index.ts'
 import { traceMetadataRecord } from './metadata-events.ts'
 import { becomeActive, stopBeingActive } from './controller.ts'
 import { Code } from './events.ts'
-import { apply } from './image.ts'
+import { applyRecord } from './image.ts'
 import type { Image, MetadataRecord } from './image.ts'
 import { handleMetadataRecord } from './broker.ts'
 import { brokerOf, ScheduledKind, isController } from './state.ts'
-import type { ActiveControllerState, Controller, KafkaState, Machine, MetaNode } from './state.ts'
+import type { ActiveControllerState, Controller, KafkaState, Machine, MetadataNode } from './state.ts'
 import { send } from './transport.ts'
 
 /** Ticks per controller.quorum.fetch.timeout.ms, which sets the resolution of random election timeouts. */
 const ELECTION_TICKS = 10
 
-export function createMeta(kernel: Kernel, name: string, image: Image): MetaNode {
+export function createMetadataNode(kernel: Kernel, name: string, image: Image): MetadataNode {
   return {
-    election: streamOf(kernel.random, `${name}/election`),
-    clockPhase: streamOf(kernel.random, `${name}/clock`),
+    electionRandom: streamOf(kernel.random, `${name}/election`),
+    tickOffsetRandom: streamOf(kernel.random, `${name}/clock`),
     node: null,
     hardState: { term: 0, vote: NONE, commit: 0 },
     entries: [],
-    phase: 0,
+    firstTickAt: 0,
     image,
-    applied: 0,
+    appliedIndex: 0,
   }
 }
 
@@ -55,13 +55,12 @@ const tickPeriod = ({ settings }: KafkaState) => Math.round(settings.controllerT
 
 /** Starts the Raft node from its persisted state. */
 export function startNode(state: KafkaState, kernel: Kernel, machine: Machine): void {
-  const { meta, cluster, index } = machine
-  // The snapshot that holds the cluster's initial metadata.
-  const { origin } = state.clusters[cluster]
+  const { metadata, cluster, index } = machine
+  const { initialSnapshot } = state.clusters[cluster]
   // Random numbers for election timeouts, which the Raft node needs to be given in advance.
   const draws: number[] = []
-  refillTimeouts(meta, draws)
-  meta.node = createNode(
+  refillTimeouts(metadata, draws)
+  metadata.node = createNode(
     // Pre-vote came with 4.0 (KIP-996).
     {
       id: index + 1,
@@ -70,26 +69,26 @@ export function startNode(state: KafkaState, kernel: Kernel, machine: Machine): 
       checkQuorum: true,
       preVote: state.settings.version !== '3.9',
     },
-    { hardState: meta.hardState, snapshot: origin, entries: meta.entries },
+    { hardState: metadata.hardState, snapshot: initialSnapshot, entries: metadata.entries },
     draws,
   )
-  meta.image = origin.data as Image
-  meta.applied = 0
+  metadata.image = initialSnapshot.data as Image
+  metadata.appliedIndex = 0
   const period = tickPeriod(state)
-  // Time of the first tick, randomized so that machines do not tick together.
-  meta.phase = kernel.now + 1 + randomInt(meta.clockPhase, period)
-  schedule(kernel, meta.phase - kernel.now, ScheduledKind.Tick, index, null)
+  // Randomized so that machines do not tick together.
+  metadata.firstTickAt = kernel.now + 1 + randomInt(metadata.tickOffsetRandom, period)
+  schedule(kernel, metadata.firstTickAt - kernel.now, ScheduledKind.Tick, index, null)
 }
 
-function refillTimeouts(meta: MetaNode, draws: number[]): void {
-  while (draws.length < DRAWS_AHEAD) draws.push(randomInt(meta.election, ELECTION_TICKS))
+function refillTimeouts(metadata: MetadataNode, draws: number[]): void {
+  while (draws.length < DRAWS_AHEAD) draws.push(randomInt(metadata.electionRandom, ELECTION_TICKS))
 }
 
 export function handleTick(state: KafkaState, kernel: Kernel, machine: Machine): void {
-  const { meta, index } = machine
+  const { metadata, index } = machine
   const period = tickPeriod(state)
   // After a pause, the process gets a single tick instead of all those it missed.
-  schedule(kernel, period - ((kernel.now - meta.phase) % period), ScheduledKind.Tick, index, null)
+  schedule(kernel, period - ((kernel.now - metadata.firstTickAt) % period), ScheduledKind.Tick, index, null)
   tick(nodeOf(machine))
   processReady(state, kernel, machine)
 }
@@ -108,38 +107,39 @@ export function append(state: KafkaState, kernel: Kernel, machine: Machine, reco
 
 /** Drains the Raft node's Ready state. Must be called after every input. */
 export function processReady(state: KafkaState, kernel: Kernel, machine: Machine): void {
-  const { meta } = machine
+  const { metadata } = machine
   const node = nodeOf(machine)
   for (;;) {
-    if (node.draws.length < DRAWS_AHEAD) refillTimeouts(meta, node.draws)
+    if (node.draws.length < DRAWS_AHEAD) refillTimeouts(metadata, node.draws)
     if (node.notes.count > 0) traceRoleChanges(state, kernel, machine, node)
     if (!hasReady(node)) return
-    const todo = ready(node)
-    if (todo.hardState !== null) meta.hardState = todo.hardState
-    if (todo.entries.length > 0) {
-      meta.entries.length = todo.entries[0].index - 1
-      for (const e of todo.entries) meta.entries.push(e)
+    const batch = ready(node)
+    if (batch.hardState !== null) metadata.hardState = batch.hardState
+    if (batch.entries.length > 0) {
+      metadata.entries.length = batch.entries[0].index - 1
+      for (const e of batch.entries) metadata.entries.push(e)
     }
-    for (const m of todo.messages) send(state, kernel, machine.index, m.to - 1, { kind: 'raft', message: m })
-    advance(node, todo)
-    for (const entry of todo.committed) applyEntry(state, kernel, machine, entry)
+    for (const m of batch.messages) send(state, kernel, machine.index, m.to - 1, { kind: 'raft', message: m })
+    advance(node, batch)
+    for (const entry of batch.committed) applyEntry(state, kernel, machine, entry)
   }
 }
 
 function applyEntry(state: KafkaState, kernel: Kernel, machine: Machine, { index, term, data }: Entry): void {
-  const { meta, cluster } = machine
-  const before = meta.image
-  const written = data as MetadataRecord | null
-  meta.applied = index
-  if (written !== null) meta.image = apply(before, written)
-  const first = index > state.clusters[cluster].tracedIndex
-  if (first) {
+  const { metadata, cluster } = machine
+  const before = metadata.image
+  const metadataRecord = data as MetadataRecord | null
+  metadata.appliedIndex = index
+  if (metadataRecord !== null) metadata.image = applyRecord(before, metadataRecord)
+  const isFirstToApply = index > state.clusters[cluster].tracedIndex
+  if (isFirstToApply) {
     state.clusters[cluster].tracedIndex = index
-    if (written !== null) traceMetadataRecord(state, kernel, written, before)
+    if (metadataRecord !== null) traceMetadataRecord(state, kernel, metadataRecord, before)
   }
-  if (!isController(state, machine.index)) handleMetadataRecord(state, kernel, brokerOf(state, machine.index), written)
+  if (!isController(state, machine.index))
+    handleMetadataRecord(state, kernel, brokerOf(state, machine.index), metadataRecord)
   // A Raft leader becomes the active controller after applying the first entry of its term, when it is up to date.
-  else if (written === null && meta.node?.role === Role.Leader && meta.node.term === term)
+  else if (metadataRecord === null && metadata.node?.role === Role.Leader && metadata.node.term === term)
     becomeActive(kernel, state.controllers[machine.index])
 }
 
@@ -148,20 +148,21 @@ function traceRoleChanges(state: KafkaState, kernel: Kernel, machine: Machine, n
   if (!isController(state, machine.index)) return
   for (const n of notes) {
     if (n.note !== Note.RoleChanged) continue
-    const [from, to, term, why] = [n.a, n.b, n.c, n.d]
-    record(kernel.trace, kernel.now, Code.RoleChanged, machine.index, from, to, term, why)
+    // A note is the Raft node's report of a transition. Its fields `a` to `d` depend on its kind.
+    const [from, to, term, reason] = [n.a, n.b, n.c, n.d]
+    record(kernel.trace, kernel.now, Code.RoleChanged, machine.index, from, to, term, reason)
     if (from === Role.Leader) stopBeingActive(state.controllers[machine.index])
   }
 }
 
 /** Process index of the active controller according to this machine, or -1. */
-export function controllerKnownTo({ meta }: Machine): number {
-  return meta.node === null ? -1 : meta.node.lead - 1
+export function controllerKnownTo({ metadata }: Machine): number {
+  return metadata.node === null ? -1 : metadata.node.lead - 1
 }
 
-export function nodeOf({ meta, name }: Machine): RaftNode {
-  if (meta.node === null) throw new Error(`invariant machine/up: ${name} is down and was asked to act`)
-  return meta.node
+export function nodeOf({ metadata, name }: Machine): RaftNode {
+  if (metadata.node === null) throw new Error(`invariant machine/up: ${name} is down and was asked to act`)
+  return metadata.node
 }
 
 /** The running active controller with the highest term, or null. */
@@ -179,11 +180,16 @@ export function activeControllerOf(
 
 /** The most recent metadata image on any machine of the cluster that was not destroyed. */
 export function newestImage(state: KafkaState, cluster: number): Image {
-  let newest: MetaNode | null = null
+  let newest: MetadataNode | null = null
   for (const machines of [state.controllers, state.brokers]) {
-    for (const { cluster: own, meta, destroyed } of machines) {
-      if (own === cluster && !destroyed && (newest === null || meta.applied > newest.applied)) newest = meta
+    for (const { cluster: machineCluster, metadata, isDestroyed } of machines) {
+      if (
+        machineCluster === cluster &&
+        !isDestroyed &&
+        (newest === null || metadata.appliedIndex > newest.appliedIndex)
+      )
+        newest = metadata
     }
   }
-  return newest?.image ?? (state.clusters[cluster].origin.data as Image)
+  return newest?.image ?? (state.clusters[cluster].initialSnapshot.data as Image)
 }

@@ -5,21 +5,24 @@
 import * as v from 'valibot'
 import { topologyActionFields } from '../../topology/actions.ts'
 import { createActionSchemas, createActionValidator, integer } from '../../kernel/schema.ts'
-import { LIMITS, name } from './description.ts'
+import { LIMITS, nameSchema } from './description.ts'
 
-const flag = v.optional(v.boolean('est vrai ou faux'))
+const optionalBoolean = v.optional(v.boolean('est vrai ou faux'))
 
 /** Fields of each action other than `type`. */
-const kinds: Readonly<Record<string, v.ObjectEntries>> = {
-  ...topologyActionFields('machine', name),
+const fieldsByActionType: Readonly<Record<string, v.ObjectEntries>> = {
+  ...topologyActionFields('machine', nameSchema),
   // Destroys the site's machines and their disks for good.
-  'burn-site': { site: name },
-  'throttle': { from: name, to: name, bandwidth: v.optional(integer(1, LIMITS.bytes)) },
-  'produce': { client: name },
-  'configure': { topic: name, minInsyncReplicas: v.optional(integer(1, LIMITS.brokers)), uncleanLeaderElection: flag },
-  'elect-unclean': { topic: name },
+  'burn-site': { site: nameSchema },
+  'throttle': { from: nameSchema, to: nameSchema, bandwidth: v.optional(integer(1, LIMITS.bytes)) },
+  'produce': { client: nameSchema },
+  'configure': {
+    topic: nameSchema,
+    minInsyncReplicas: v.optional(integer(1, LIMITS.brokers)),
+    uncleanLeaderElection: optionalBoolean,
+  },
+  'elect-unclean': { topic: nameSchema },
 }
 
-/** Schemas keyed by action type. */
-export const actionSchemas = createActionSchemas(kinds)
+export const actionSchemas = createActionSchemas(fieldsByActionType)
 export const validateAction = createActionValidator(actionSchemas)

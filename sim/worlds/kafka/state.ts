@@ -2,7 +2,8 @@
  * State of the Kafka world, as plain data: controllers, brokers, replicas, clients and messages.
  *
  * A machine's process index is also its network endpoint. Controllers come first, then brokers, then client endpoints.
- * Its Raft id is its process index + 1.
+ * Its Raft id is its process index + 1. An incarnation numbers the starts of a broker's process (Kafka's broker epoch).
+ * Times and durations are in µs.
  */
 import type { Network } from '../../kernel/network.ts'
 import type { Stream } from '../../kernel/random.ts'
@@ -23,16 +24,16 @@ export const ScheduledKind = {
   Heartbeat: 3,
   /** A leader checks for lagging followers. */
   IsrCheck: 4,
-  /** An AlterPartition request times out. Body: `AlterWait`. */
-  AlterWait: 5,
+  /** An AlterPartition request times out. Body: `AlterPartitionTimeout`. */
+  AlterPartitionTimeout: 5,
   /** A delayed fetch reaches its maximum wait. Body: `DelayedFetch`. */
-  FetchWait: 6,
+  FetchTimeout: 6,
   /** A follower or a consumer fetches again. Body: `Refetch`. */
   Refetch: 7,
-  /** An acks=all request times out on the leader. Body: `ProduceWait`. */
-  ProduceWait: 8,
+  /** An acks=all request times out on the leader. Body: `ProduceTimeout`. */
+  ProduceTimeout: 8,
   /** A producer sends its next periodic message. Body: client index. */
-  Traffic: 9,
+  PeriodicProduce: 9,
   /** A producer retries a message. Body: message id. */
   Retry: 10,
   /** request.timeout.ms expires. Body: `Attempt`. */
@@ -57,7 +58,7 @@ export const ARRIVED = Infinity
 export type Rpc =
   | { readonly kind: 'raft'; readonly message: RaftMessage }
   /** BrokerHeartbeat. Also serves as BrokerRegistration for a new incarnation. */
-  | { readonly kind: 'heartbeat'; readonly life: number; readonly applied: number }
+  | { readonly kind: 'heartbeat'; readonly incarnation: number; readonly appliedIndex: number }
   | AlterPartition
   | {
       readonly kind: 'alter-refused'
@@ -65,8 +66,8 @@ export type Rpc =
       readonly partitionEpoch: number
       readonly error: ErrorCode
     }
-  | Fetch
-  | Fetched
+  | FetchRequest
+  | FetchResponse
   | { readonly kind: 'produce'; readonly message: number; readonly attempt: number }
   | {
       readonly kind: 'produced'
@@ -76,17 +77,17 @@ export type Rpc =
       readonly offset: number
     }
   /** The connection was refused or reset. */
-  | { readonly kind: 'broken'; readonly about: Rpc }
+  | { readonly kind: 'broken'; readonly failedRpc: Rpc }
 
 export interface AlterPartition {
   readonly kind: 'alter-partition'
   readonly partition: number
   readonly leaderEpoch: number
   readonly partitionEpoch: number
-  readonly isr: readonly { readonly broker: number; readonly life: number }[]
+  readonly isr: readonly { readonly broker: number; readonly incarnation: number }[]
 }
 
-export interface Fetch {
+export interface FetchRequest {
   readonly kind: 'fetch'
   readonly partition: number
   readonly leaderEpoch: number
@@ -94,16 +95,16 @@ export interface Fetch {
   /** Epoch of the record before `offset`, or -1. Lets the leader detect divergence (KIP-595, KIP-320). */
   readonly lastEpoch: number
   /** Incarnation of the follower's process, or -1 for a consumer. */
-  readonly life: number
-  /** Correlation id, used to ignore responses to earlier fetches. */
-  readonly token: number
+  readonly incarnation: number
+  /** Used to ignore responses to earlier fetches. */
+  readonly correlationId: number
 }
 
-export interface Fetched {
+export interface FetchResponse {
   readonly kind: 'fetched'
   readonly partition: number
   readonly leaderEpoch: number
-  readonly token: number
+  readonly correlationId: number
   readonly error: ErrorCode
   readonly records: readonly LogRecord[]
   readonly highWatermark: number
@@ -111,7 +112,7 @@ export interface Fetched {
   readonly divergence: Divergence | null
 }
 
-/** The Kafka errors that are simulated. `ERRORS` has their names. */
+/** The Kafka errors that are simulated. `ERROR_NAMES` has their names. */
 export const ErrorCode = {
   None: 0,
   NotEnoughReplicas: 1,
@@ -133,26 +134,26 @@ export const ErrorCode = {
 export type ErrorCode = (typeof ErrorCode)[keyof typeof ErrorCode]
 
 export interface LogRecord {
-  readonly message: number
+  readonly messageId: number
   /** Leader epoch under which it was appended. */
   readonly epoch: number
-  readonly size: number
+  readonly sizeBytes: number
 }
 
 /** A machine's Raft node in the metadata log. */
-export interface MetaNode {
-  readonly election: Stream
-  readonly clockPhase: Stream
+export interface MetadataNode {
+  readonly electionRandom: Stream
+  readonly tickOffsetRandom: Stream
   /** Null while the process is down. */
   node: RaftNode | null
   /** `hardState` and `entries` are persisted. */
   hardState: HardState
   entries: Entry[]
   /** Time of the first Raft tick since the last start, µs. */
-  phase: number
-  /** Metadata after applying the log up to index `applied`. */
+  firstTickAt: number
+  /** Metadata after applying the log up to `appliedIndex`. */
   image: Image
-  applied: number
+  appliedIndex: number
 }
 
 export interface Machine {
@@ -160,9 +161,9 @@ export interface Machine {
   readonly index: number
   readonly name: string
   readonly cluster: number
-  readonly meta: MetaNode
+  readonly metadata: MetadataNode
   /** The machine has lost its disks and cannot restart. */
-  destroyed: boolean
+  isDestroyed: boolean
   /** Time of the last stop, µs, or -1. */
   stoppedAt: number
 }
@@ -185,8 +186,7 @@ export interface Controller extends Machine {
 export interface Broker extends Machine {
   readonly rack: string
   startedAt: number
-  /** Time of the last check for lagging followers. */
-  checkedAt: number
+  isrCheckedAt: number
   /** One replica for each partition assigned to this broker. */
   readonly replicas: Replica[]
 }
@@ -197,41 +197,42 @@ export interface Replica {
   highWatermark: number
   /** Latest leader epoch known to this replica, or -1. */
   leaderEpoch: number
-  /** Null unless it leads. */
-  leading: LeaderState | null
-  /** Null unless it follows. */
-  following: FetcherState | null
+  leaderState: LeaderState | null
+  fetcherState: FetcherState | null
 }
 
 export interface LeaderState {
   /** Log end offset when this leader epoch began. */
-  readonly start: number
+  readonly epochStartOffset: number
   readonly followers: FollowerState[]
   /** ISR change requested from the controller and not committed yet. */
-  pending: { readonly isr: readonly number[]; readonly partitionEpoch: number; readonly why: LeaveReason } | null
+  pendingIsrChange: {
+    readonly isr: readonly number[]
+    readonly partitionEpoch: number
+    readonly leaveReason: LeaveReason
+  } | null
   /** Produce requests that wait for the in-sync replicas. */
-  waiting: {
+  delayedProduces: {
     readonly message: number
     readonly attempt: number
     readonly from: number
-    readonly end: number
+    readonly requiredOffset: number
     readonly since: number
   }[]
-  /** Fetches waiting for new records. */
-  parked: DelayedFetch[]
+  /** Fetches that wait for new records. */
+  delayedFetches: DelayedFetch[]
 }
 
 /** What a leader knows of a follower (Kafka's Replica state). */
 export interface FollowerState {
   readonly broker: number
-  /** Log end offset, or -1 before the first fetch. */
-  end: number
-  life: number
+  /** -1 before the first fetch. */
+  logEndOffset: number
+  incarnation: number
   /** Last time the follower had the leader's whole log. */
   caughtUpAt: number
   lastFetchAt: number
-  /** End of the leader's log at its last fetch. */
-  lastFetchEnd: number
+  lastFetchLeaderEndOffset: number
 }
 
 export interface DelayedFetch {
@@ -239,34 +240,38 @@ export interface DelayedFetch {
   readonly partition: number
   readonly leaderEpoch: number
   readonly from: number
-  readonly fetch: Fetch
+  readonly fetch: FetchRequest
 }
 
 interface FetcherState {
   readonly leader: number
-  /** Correlation id of the fetch in flight. */
-  token: number
+  /** Identifies the fetch in flight. */
+  correlationId: number
 }
 
-export interface AlterWait {
+export interface AlterPartitionTimeout {
   readonly partition: number
   readonly leaderEpoch: number
   readonly partitionEpoch: number
 }
-export interface ProduceWait {
+export interface ProduceTimeout {
   readonly partition: number
   readonly message: number
   readonly attempt: number
 }
 export interface Refetch {
+  /** Index of the consumer, or -1 for a follower. */
   readonly client: number
   readonly partition: number
-  readonly token: number
+  readonly correlationId: number
 }
 export interface Attempt {
   readonly message: number
   readonly attempt: number
 }
+
+/** Wire value of acks=all. */
+export const ACKS_ALL = -1
 
 export const Outcome = { Waiting: 0, Acknowledged: 1, Refused: 2, Unknown: 3 } as const
 export type Outcome = (typeof Outcome)[keyof typeof Outcome]
@@ -276,8 +281,8 @@ export interface Message {
   readonly id: number
   readonly client: number
   readonly partition: number
-  readonly size: number
-  /** Required copies: 0, 1, or -1 for all that are in sync. */
+  readonly sizeBytes: number
+  /** The producer's `acks` setting: 0, 1 or `ACKS_ALL`. */
   readonly acks: 0 | 1 | -1
   /** Id of the source message for a mirrored copy, otherwise -1. */
   readonly copyOf: number
@@ -288,21 +293,19 @@ export interface Message {
   attempts: number
   /** A failed attempt may still have been appended. */
   maybeWritten: boolean
-  /** A produce request is in flight. */
-  inFlight: boolean
+  isInFlight: boolean
   endedAt: number
   offset: number
 }
 
-/** A consumer's position in a partition. */
-export interface Position {
+export interface ConsumerPosition {
   readonly partition: number
   /** Next offset. */
   offset: number
   lastEpoch: number
-  token: number
-  /** Messages read, in order. */
-  read: number[]
+  correlationId: number
+  /** In reading order. */
+  readMessageIds: number[]
   /** Error of the last fetch. */
   error: ErrorCode
 }
@@ -312,19 +315,19 @@ export interface Client {
   readonly endpoint: number
   readonly name: string
   readonly kind: 'producer' | 'consumer' | 'mirror'
-  /** Partitions it writes to; none for a consumer. */
-  readonly into: readonly number[]
-  readonly positions: readonly Position[]
+  /** Empty for a consumer. */
+  readonly targetPartitions: readonly number[]
+  readonly positions: readonly ConsumerPosition[]
   readonly acks: 0 | 1 | -1
-  readonly every: number
-  readonly size: number
-  readonly retries: boolean
-  /** Number of messages produced. */
-  written: number
-  /** Messages waiting for a leader, in order. The next two fields are the retry count and the retry timer's state. */
-  queued: number[]
-  backoff: number
-  flushScheduled: boolean
+  /** 0 if the client does not produce periodically. */
+  readonly produceInterval: number
+  readonly messageBytes: number
+  readonly canRetry: boolean
+  producedCount: number
+  /** Messages waiting for a leader, in order. A flush tries to send them again. */
+  queuedMessageIds: number[]
+  flushRetryCount: number
+  isFlushScheduled: boolean
 }
 
 export interface KafkaState {
@@ -334,7 +337,7 @@ export interface KafkaState {
   readonly bandwidth: number[]
   readonly initialBandwidth: readonly number[]
   /** An unnamed cluster has the name ''. `tracedIndex` is the last metadata record that was traced. */
-  readonly clusters: readonly { readonly name: string; readonly origin: Snapshot; tracedIndex: number }[]
+  readonly clusters: readonly { readonly name: string; readonly initialSnapshot: Snapshot; tracedIndex: number }[]
   readonly controllers: Controller[]
   readonly brokers: Broker[]
   readonly clients: Client[]
@@ -343,16 +346,18 @@ export interface KafkaState {
   /** Cluster and topic of each partition, and its name ("commandes", "commandes-1"). */
   readonly partitions: readonly { readonly cluster: number; readonly topic: number; readonly name: string }[]
   /** Acknowledged messages lost so far, by partition. */
-  readonly lost: number[]
-  /** Number of elections that could lose data, by partition. */
-  readonly unclean: number[]
+  readonly lostMessageCounts: number[]
+  /** Elections that could lose data (unclean, or of the last known leader), by partition. */
+  readonly lossyElectionCounts: number[]
   /** By partition: epoch of the last unclean election forced against the topic's setting, or -1. */
-  readonly forced: number[]
+  readonly forcedElectionEpochs: number[]
 }
 
 /** Immutable properties, which state snapshots share instead of copying. `name[]` means the items of `name`. */
 export const SHARED: readonly string[] = [
+  // In scheduled events.
   'body',
+  // In Raft nodes.
   'afterAppend[]',
   'toSelf[]',
   'notes[]',
@@ -367,14 +372,16 @@ export const SHARED: readonly string[] = [
   'lastSoftState',
   'readStates[]',
   'hardState',
+  // In the types of this file.
+  'pendingIsrChange',
   'settings',
-  'origin',
+  'initialSnapshot',
   'image',
   'draft',
   'records[]',
-  'parked[]',
-  'waiting[]',
-  'into',
+  'delayedFetches[]',
+  'delayedProduces[]',
+  'targetPartitions',
   'initialBandwidth',
   'partitions',
   'topics',

@@ -1,4 +1,4 @@
-/** Helpers to start a test cluster and read its trace. */
+/** Helpers to start a simulated Kafka cluster in tests and to read its event log (trace). */
 import { mustApply } from '../../topology/test-support.ts'
 import type { LoggedEvent } from '../../topology/test-support.ts'
 import { rowAt } from '../../kernel/trace.ts'
@@ -32,22 +32,22 @@ export interface ClusterOptions {
 const SITES = ['A', 'B', 'C', 'D', 'E']
 
 /** A cluster with one topic on all its brokers, a producer on the last site and a consumer there. */
-export function cluster({ brokers, controllers, topic, producer, settings }: ClusterOptions): KafkaDescription {
+export function describeCluster({ brokers, controllers, topic, producer, settings }: ClusterOptions): KafkaDescription {
   const sites = SITES.slice(0, Math.max(brokers.length, controllers?.length ?? 0))
-  const named = (letter: string, of: readonly number[]): BrokerDescription[] =>
-    of
+  const createMachines = (prefix: string, countsPerSite: readonly number[]): BrokerDescription[] =>
+    countsPerSite
       .flatMap((n, s) => Array.from({ length: n }, () => sites[s]))
-      .map((site, i) => ({ name: `${letter}${i + 1}`, site }))
-  const own = named('b', brokers)
-  const last = sites[brokers.length - 1]
+      .map((site, i) => ({ name: `${prefix}${i + 1}`, site }))
+  const brokerList = createMachines('b', brokers)
+  const lastSite = sites[brokers.length - 1]
   return {
     sites: sites.map(name => ({ name })),
     links: [],
-    brokers: own,
-    controllers: named('k', controllers ?? sites.map(() => 1)),
-    topics: [{ name: 't', replicas: own.map(b => b.name), ...topic }],
-    producers: [{ name: 'p', site: last, topic: 't', ...producer }],
-    consumers: [{ name: 'c', site: last, topic: 't' }],
+    brokers: brokerList,
+    controllers: createMachines('k', controllers ?? sites.map(() => 1)),
+    topics: [{ name: 't', replicas: brokerList.map(b => b.name), ...topic }],
+    producers: [{ name: 'p', site: lastSite, topic: 't', ...producer }],
+    consumers: [{ name: 'c', site: lastSite, topic: 't' }],
     settings,
   }
 }
@@ -64,8 +64,8 @@ export const applyAction = mustApply<KafkaAction>
 /** Decodes the whole trace, with names instead of numeric ids. */
 export function decodeTrace(engine: KafkaEngine): LoggedEvent[] {
   const { trace } = engine.kernel as { trace: Trace }
-  return Array.from({ length: trace.count }, (_, no) => {
-    const { at, code, fields } = rowAt(trace, no)
+  return Array.from({ length: trace.count }, (_, rowIndex) => {
+    const { at, code, fields } = rowAt(trace, rowIndex)
     const kind = kafka.vocabulary[code]
     return Object.fromEntries([
       ['at', at],

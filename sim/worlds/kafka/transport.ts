@@ -10,10 +10,10 @@ import type { Kernel } from '../../kernel/world.ts'
 import { Code } from './events.ts'
 import { ARRIVED, ScheduledKind, isClient, machineOf } from './state.ts'
 import type { Envelope, KafkaState, Rpc } from './state.ts'
-import { RPC_CODES, Loss } from './enums.ts'
+import { RPC_CODES, LossReason } from './enums.ts'
 
 /** Time to detect a lost fetch request or response, µs. */
-const RESEND = 1_000_000
+const LOST_FETCH_TIMEOUT = 1_000_000
 
 /** Returns false if the link is cut or drops the message. */
 export function send(state: KafkaState, kernel: Kernel, from: number, to: number, body: Rpc): boolean {
@@ -28,12 +28,12 @@ export function send(state: KafkaState, kernel: Kernel, from: number, to: number
         from,
         to,
         RPC_CODES[body.kind],
-        arrival === CUT ? Loss.Cut : Loss.Random,
+        arrival === CUT ? LossReason.Cut : LossReason.Random,
       )
     retryLostFetch(state, kernel, from, to, body)
     return false
   }
-  const at = arrival + transferTime(state, from, to, bytesOf(state, body))
+  const arrivesAt = arrival + transferTime(state, from, to, bytesOf(state, body))
   if (isTraced(body)) {
     record(
       kernel.trace,
@@ -44,12 +44,12 @@ export function send(state: KafkaState, kernel: Kernel, from: number, to: number
       RPC_CODES[body.kind],
       partitionOf(state, body),
       messageIdOf(body),
-      at - kernel.now,
+      arrivesAt - kernel.now,
     )
   }
   // Clients have no process (`NOBODY`). `ANY_LIFE` delivers the message even if the receiver restarts meanwhile.
   const envelope: Envelope = { from, to, body, sentAt: kernel.now }
-  enqueue(kernel.queue, at, ScheduledKind.Message, isClient(state, to) ? NOBODY : to, ANY_LIFE, envelope)
+  enqueue(kernel.queue, arrivesAt, ScheduledKind.Message, isClient(state, to) ? NOBODY : to, ANY_LIFE, envelope)
   return true
 }
 
@@ -66,8 +66,8 @@ function transferTime(
 
 /** Only record data consumes bandwidth. */
 function bytesOf(state: KafkaState, body: Rpc): number {
-  if (body.kind === 'produce') return state.messages[body.message].size
-  return body.kind === 'fetched' ? body.records.reduce((sum, r) => sum + r.size, 0) : 0
+  if (body.kind === 'produce') return state.messages[body.message].sizeBytes
+  return body.kind === 'fetched' ? body.records.reduce((sum, r) => sum + r.sizeBytes, 0) : 0
 }
 
 /** Heartbeats, Raft messages and empty fetches are too frequent to be traced. */
@@ -100,13 +100,13 @@ export function partitionOf(state: KafkaState, body: Rpc): number {
 /** Id of the first produced message that an RPC refers to, or -1. */
 export function messageIdOf(body: Rpc): number {
   if (body.kind === 'produce' || body.kind === 'produced') return body.message
-  return body.kind === 'fetched' && body.records.length > 0 ? body.records[0].message : -1
+  return body.kind === 'fetched' && body.records.length > 0 ? body.records[0].messageId : -1
 }
 
 /** Returns whether the RPC can be delivered. If not, traces the loss and notifies the requester where TCP would. */
 export function receive(state: KafkaState, kernel: Kernel, { from, to, body, sentAt }: Envelope): boolean {
-  const cut = isBroken(state, { from, to, body, sentAt })
-  if (!cut && (isClient(state, to) || kernel.processes[to].status !== ProcessStatus.Down)) return true
+  const wasLostInTransfer = isLostInTransfer(state, { from, to, body, sentAt })
+  if (!wasLostInTransfer && (isClient(state, to) || kernel.processes[to].status !== ProcessStatus.Down)) return true
   if (isTraced(body))
     record(
       kernel.trace,
@@ -115,15 +115,19 @@ export function receive(state: KafkaState, kernel: Kernel, { from, to, body, sen
       from,
       to,
       RPC_CODES[body.kind],
-      !cut ? Loss.Down : isLostInTransit(state.network, from, to, sentAt) ? Loss.Cut : Loss.Sender,
+      !wasLostInTransfer
+        ? LossReason.Down
+        : isLostInTransit(state.network, from, to, sentAt)
+          ? LossReason.Cut
+          : LossReason.Sender,
     )
-  if (cut) retryLostFetch(state, kernel, from, to, body)
+  if (wasLostInTransfer) retryLostFetch(state, kernel, from, to, body)
   else resetConnection(state, kernel, to, from, body)
   return false
 }
 
 /** Whether the link was cut, or the sender stopped, during the transfer. */
-export function isBroken(state: KafkaState, { from, to, body, sentAt }: Envelope): boolean {
+export function isLostInTransfer(state: KafkaState, { from, to, body, sentAt }: Envelope): boolean {
   return isLostInTransit(state.network, from, to, sentAt) || isInterrupted(state, { from, to, body, sentAt })
 }
 
@@ -132,17 +136,17 @@ export function isInterrupted(state: KafkaState, { from, body, sentAt }: Envelop
 }
 
 /** Resets the connection of a request to a stopped process. The reset does not cross a cut link. */
-export function resetConnection(state: KafkaState, kernel: Kernel, from: number, to: number, about: Rpc): void {
-  if (about.kind !== 'produce' && about.kind !== 'fetch') return
+export function resetConnection(state: KafkaState, kernel: Kernel, from: number, to: number, failedRpc: Rpc): void {
+  if (failedRpc.kind !== 'produce' && failedRpc.kind !== 'fetch') return
   if (!isCut(state.network, from, to))
-    notifyConnectionError(state, kernel, from, to, about, settingsOf(state.network, from, to).latency)
-  else retryLostFetch(state, kernel, to, from, about)
+    notifyConnectionError(state, kernel, from, to, failedRpc, settingsOf(state.network, from, to).latency)
+  else retryLostFetch(state, kernel, to, from, failedRpc)
 }
 
 /** Makes the fetcher retry after a lost request or response, standing in for TCP retransmission. */
 function retryLostFetch(state: KafkaState, kernel: Kernel, from: number, to: number, body: Rpc): void {
-  if (body.kind === 'fetch') notifyConnectionError(state, kernel, to, from, body, RESEND)
-  else if (body.kind === 'fetched') notifyConnectionError(state, kernel, from, to, body, RESEND)
+  if (body.kind === 'fetch') notifyConnectionError(state, kernel, to, from, body, LOST_FETCH_TIMEOUT)
+  else if (body.kind === 'fetched') notifyConnectionError(state, kernel, from, to, body, LOST_FETCH_TIMEOUT)
 }
 
 function notifyConnectionError(
@@ -150,13 +154,13 @@ function notifyConnectionError(
   kernel: Kernel,
   from: number,
   to: number,
-  about: Rpc,
-  after: number,
+  failedRpc: Rpc,
+  delay: number,
 ): void {
-  const envelope: Envelope = { from, to, body: { kind: 'broken', about }, sentAt: ARRIVED }
+  const envelope: Envelope = { from, to, body: { kind: 'broken', failedRpc }, sentAt: ARRIVED }
   enqueue(
     kernel.queue,
-    kernel.now + after,
+    kernel.now + delay,
     ScheduledKind.Message,
     isClient(state, to) ? NOBODY : to,
     ANY_LIFE,

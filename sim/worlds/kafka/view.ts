@@ -1,19 +1,19 @@
-/** Builds the read-only view of the Kafka clusters for a frame, with names instead of numeric ids. */
+/** Builds what the UI draws of the simulated Kafka clusters at one instant, with names instead of numeric ids. */
 import { linkViews, statusOf } from '../../topology/view.ts'
 import type { LinkView as TopologyLink } from '../../topology/view.ts'
 import { ProcessStatus } from '../../kernel/process.ts'
 import { pendingEntries } from '../../kernel/queue.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { majorityOf, Role } from '../../raft/index.ts'
-import { isActive, minIsrOf } from './image.ts'
+import { isUnfenced, minIsrOf } from './image.ts'
 import type { Partition } from './image.ts'
 import { deliveryStatusOf, leaderOf } from './losses.ts'
 import type { DeliveryStatus } from './losses.ts'
 import { activeControllerOf, newestImage } from './quorum.ts'
-import { ScheduledKind, ErrorCode, isClient } from './state.ts'
+import { ACKS_ALL, ScheduledKind, ErrorCode, isClient } from './state.ts'
 import type { Broker, Client, Envelope, KafkaState, Machine, Message, Replica } from './state.ts'
-import { isBroken, isInterrupted, isTraced, messageIdOf } from './transport.ts'
-import { ERRORS } from './enums.ts'
+import { isLostInTransfer, isInterrupted, isTraced, messageIdOf } from './transport.ts'
+import { ERROR_NAMES } from './enums.ts'
 
 export type Status = 'up' | 'down' | 'paused' | 'destroyed'
 
@@ -27,7 +27,7 @@ export interface ControllerView {
   readonly term: number
 }
 
-interface CellView {
+interface LogRecordView {
   /** Number of the message, from 1. */
   readonly number: number
   readonly epoch: number
@@ -39,13 +39,15 @@ export interface ReplicaView {
   readonly partition: string
   readonly role: 'leader' | 'follower' | 'idle'
   readonly epoch: number
+  /** Log end offset. */
   readonly end: number
   readonly highWatermark: number
+  /** In sync, out of sync but eligible as leader (KIP-966), or neither. */
   readonly standing: 'isr' | 'elr' | 'out'
   /** Time since the replica was last caught up, µs. 0 if it is caught up or there is no leader. */
   readonly lag: number
-  /** The last `CELLS` records of the log. */
-  readonly cells: readonly CellView[]
+  /** The last `MAX_LOG_RECORDS` records of the log. */
+  readonly cells: readonly LogRecordView[]
 }
 
 export interface BrokerView {
@@ -68,8 +70,10 @@ export interface PartitionView {
   readonly epoch: number
   readonly isr: readonly string[]
   readonly elr: readonly string[]
+  /** Replication factor. */
   readonly replicas: number
   readonly minInsync: number
+  /** unclean.leader.election.enable. */
   readonly unclean: boolean
   /** The leader comes from a manually forced unclean election. */
   readonly forced: boolean
@@ -77,7 +81,7 @@ export interface PartitionView {
   readonly lost: number
 }
 
-interface SentView {
+interface SentMessageView {
   readonly number: number
   readonly partition: string
   readonly fate: DeliveryStatus
@@ -92,11 +96,11 @@ export interface ClientView {
   readonly site: string
   readonly kind: Client['kind']
   readonly acks: '0' | '1' | 'all'
-  /** The last `SENT` messages produced. */
-  readonly sent: readonly SentView[]
+  /** The last `MAX_CLIENT_MESSAGES` messages produced. */
+  readonly sent: readonly SentMessageView[]
   /** Totals over all messages produced. */
   readonly counts: Readonly<Record<DeliveryStatus, number>>
-  /** The last `SENT` messages consumed. */
+  /** The last `MAX_CLIENT_MESSAGES` messages consumed. */
   readonly read: readonly number[]
   readonly readCount: number
   /** Current fetch error, or ''. */
@@ -123,6 +127,7 @@ export interface LinkView extends TopologyLink {
 
 interface QuorumView {
   readonly cluster: string
+  /** Numbers of controllers: in all, for a majority, and running. */
   readonly voters: number
   readonly needed: number
   readonly up: number
@@ -141,8 +146,8 @@ export interface KafkaView {
   readonly links: readonly LinkView[]
 }
 
-const CELLS = 10
-const SENT = 20
+const MAX_LOG_RECORDS = 10
+const MAX_CLIENT_MESSAGES = 20
 
 export function view(state: KafkaState, kernel: Kernel): KafkaView {
   return {
@@ -153,10 +158,10 @@ export function view(state: KafkaState, kernel: Kernel): KafkaView {
       role:
         c.active !== null
           ? 'active'
-          : c.meta.node?.role === Role.Candidate || c.meta.node?.role === Role.PreCandidate
+          : c.metadata.node?.role === Role.Candidate || c.metadata.node?.role === Role.PreCandidate
             ? 'candidate'
             : 'follower',
-      term: c.meta.node?.term ?? c.meta.hardState.term,
+      term: c.metadata.node?.term ?? c.metadata.hardState.term,
     })),
     brokers: state.brokers.map(b => brokerView(state, kernel, b)),
     partitions: state.partitions.map((_, number) => partitionView(state, kernel, number)),
@@ -166,13 +171,13 @@ export function view(state: KafkaState, kernel: Kernel): KafkaView {
   }
 }
 
-function machineView(state: KafkaState, kernel: Kernel, { index, name, cluster, destroyed }: Machine) {
+function machineView(state: KafkaState, kernel: Kernel, { index, name, cluster, isDestroyed }: Machine) {
   const { endpoints, sites } = state.network
   return {
     name,
     site: sites[endpoints[index].site],
     cluster: state.clusters[cluster].name,
-    status: destroyed ? ('destroyed' as const) : statusOf(kernel, index),
+    status: isDestroyed ? ('destroyed' as const) : statusOf(kernel, index),
   }
 }
 
@@ -194,7 +199,7 @@ function brokerView(state: KafkaState, kernel: Kernel, broker: Broker): BrokerVi
   return {
     ...machineView(state, kernel, broker),
     rack: broker.rack,
-    fenced: !isActive(image, broker.index),
+    fenced: !isUnfenced(image, broker.index),
     replicas: broker.replicas.map(r =>
       replicaView(state, kernel, broker, r, image.partitions[r.partition] as Partition),
     ),
@@ -210,41 +215,44 @@ function replicaView(
 ): ReplicaView {
   const { partition, records, highWatermark, leaderEpoch } = replica
   const leader = leaderOf(state, kernel, partition)?.replica
-  const known = leader?.leading?.followers.find(f => f.broker === index)
-  const first = Math.max(0, records.length - CELLS)
+  const follower = leader?.leaderState?.followers.find(f => f.broker === index)
+  const firstOffset = Math.max(0, records.length - MAX_LOG_RECORDS)
   return {
     partition: state.partitions[partition].name,
     epoch: leaderEpoch,
     end: records.length,
     highWatermark,
-    role: replica.leading !== null ? 'leader' : replica.following !== null ? 'follower' : 'idle',
+    role: replica.leaderState !== null ? 'leader' : replica.fetcherState !== null ? 'follower' : 'idle',
     standing: isr.includes(index) ? 'isr' : elr.includes(index) ? 'elr' : 'out',
-    lag: known && known.end !== leader?.records.length && known.caughtUpAt > 0 ? kernel.now - known.caughtUpAt : 0,
+    lag:
+      follower && follower.logEndOffset !== leader?.records.length && follower.caughtUpAt > 0
+        ? kernel.now - follower.caughtUpAt
+        : 0,
     cells: records
-      .slice(first)
-      .map((r, i) => ({ number: r.message + 1, epoch: r.epoch, committed: first + i < highWatermark })),
+      .slice(firstOffset)
+      .map((r, i) => ({ number: r.messageId + 1, epoch: r.epoch, committed: firstOffset + i < highWatermark })),
   }
 }
 
-function partitionView(state: KafkaState, kernel: Kernel, number: number): PartitionView {
-  const { cluster, topic, name } = state.partitions[number]
+function partitionView(state: KafkaState, kernel: Kernel, partitionIndex: number): PartitionView {
+  const { cluster, topic, name } = state.partitions[partitionIndex]
   const image = newestImage(state, cluster)
-  const partition = image.partitions[number] as Partition
-  const named = (b: number) => state.network.endpoints[b].name
+  const partition = image.partitions[partitionIndex] as Partition
+  const nameOf = (b: number) => state.network.endpoints[b].name
   return {
     name,
     topic: state.topics[topic].name,
     cluster: state.clusters[cluster].name,
-    leader: partition.leader < 0 ? '' : named(partition.leader),
-    led: leaderOf(state, kernel, number) !== null,
+    leader: partition.leader < 0 ? '' : nameOf(partition.leader),
+    led: leaderOf(state, kernel, partitionIndex) !== null,
     epoch: partition.leaderEpoch,
-    isr: partition.isr.map(named),
-    elr: partition.elr.map(named),
+    isr: partition.isr.map(nameOf),
+    elr: partition.elr.map(nameOf),
     replicas: partition.replicas.length,
     minInsync: minIsrOf(image, partition),
-    unclean: image.topics[partition.topic].unclean,
-    forced: state.forced[number] === partition.leaderEpoch,
-    lost: state.lost[number],
+    unclean: image.topics[partition.topic].allowsUncleanElection,
+    forced: state.forcedElectionEpochs[partitionIndex] === partition.leaderEpoch,
+    lost: state.lostMessageCounts[partitionIndex],
   }
 }
 
@@ -258,38 +266,44 @@ function clientView(state: KafkaState, kernel: Kernel, client: Client): ClientVi
     'out-of-reach': 0,
     'lost': 0,
   }
-  const own = state.messages.filter(m => m.client === client.index)
-  const deliveryStatuses = own.map(m => deliveryStatusOf(state, kernel, m))
-  for (const fate of deliveryStatuses) counts[fate]++
-  const read = client.positions.flatMap(p => p.read)
+  const produced = state.messages.filter(m => m.client === client.index)
+  const deliveryStatuses = produced.map(m => deliveryStatusOf(state, kernel, m))
+  for (const status of deliveryStatuses) counts[status]++
+  const read = client.positions.flatMap(p => p.readMessageIds)
   return {
     name: client.name,
     site: state.network.sites[state.network.endpoints[client.endpoint].site],
     kind: client.kind,
-    acks: client.acks === -1 ? 'all' : client.acks === 1 ? '1' : '0',
-    sent: own
-      .slice(-SENT)
-      .map((m, i) => sentView(state, m, deliveryStatuses[deliveryStatuses.length - Math.min(SENT, own.length) + i])),
+    acks: client.acks === ACKS_ALL ? 'all' : client.acks === 1 ? '1' : '0',
+    sent: produced
+      .slice(-MAX_CLIENT_MESSAGES)
+      .map((m, i) =>
+        sentMessageView(
+          state,
+          m,
+          deliveryStatuses[deliveryStatuses.length - Math.min(MAX_CLIENT_MESSAGES, produced.length) + i],
+        ),
+      ),
     counts,
-    read: read.slice(-SENT).map(id => id + 1),
+    read: read.slice(-MAX_CLIENT_MESSAGES).map(id => id + 1),
     readCount: read.length,
-    error: ERRORS[client.positions.find(p => p.error !== ErrorCode.None)?.error ?? ErrorCode.None].replace(
+    error: ERROR_NAMES[client.positions.find(p => p.error !== ErrorCode.None)?.error ?? ErrorCode.None].replace(
       /^NONE$/,
       '',
     ),
   }
 }
 
-function sentView(
+function sentMessageView(
   state: KafkaState,
   { id, partition, error, sentAt, endedAt }: Message,
   fate: DeliveryStatus,
-): SentView {
+): SentMessageView {
   return {
     number: id + 1,
     partition: state.partitions[partition].name,
     fate,
-    error: error === ErrorCode.None ? '' : ERRORS[error],
+    error: error === ErrorCode.None ? '' : ERROR_NAMES[error],
     sentAt,
     endedAt,
   }
@@ -297,27 +311,27 @@ function sentView(
 
 function messageViews(state: KafkaState, kernel: Kernel): MessageView[] {
   const views: MessageView[] = []
-  for (const due of pendingEntries(kernel.queue)) {
-    if (due.kind !== ScheduledKind.Message) continue
-    const { from, to, body, sentAt } = due.body as Envelope
+  for (const scheduled of pendingEntries(kernel.queue)) {
+    if (scheduled.kind !== ScheduledKind.Message) continue
+    const { from, to, body, sentAt } = scheduled.body as Envelope
     // A transfer disappears when its sender stops.
-    if (!isTraced(body) || isInterrupted(state, due.body as Envelope)) continue
+    if (!isTraced(body) || isInterrupted(state, scheduled.body as Envelope)) continue
     const number = messageIdOf(body)
     views.push({
-      id: due.seq,
+      id: scheduled.seq,
       from: state.network.endpoints[from].name,
       to: state.network.endpoints[to].name,
-      kind: kindOf(state, due.body as Envelope),
+      kind: kindOf(state, scheduled.body as Envelope),
       label:
         body.kind === 'produced' && body.error !== ErrorCode.None
-          ? ERRORS[body.error]
+          ? ERROR_NAMES[body.error]
           : number < 0
             ? ''
             : `${number + 1}`,
       sentAt,
-      arrivesAt: due.at,
+      arrivesAt: scheduled.at,
       doomed:
-        isBroken(state, due.body as Envelope) ||
+        isLostInTransfer(state, scheduled.body as Envelope) ||
         (!isClient(state, to) && kernel.processes[to].status === ProcessStatus.Down),
     })
   }
@@ -331,6 +345,6 @@ function kindOf(state: KafkaState, { to, body }: Envelope): MessageView['kind'] 
 }
 
 function withBandwidth({ network: { sites }, bandwidth, initialBandwidth }: KafkaState, link: TopologyLink): LinkView {
-  const way = sites.indexOf(link.from) * sites.length + sites.indexOf(link.to)
-  return { ...link, bandwidth: bandwidth[way], normalBandwidth: initialBandwidth[way] }
+  const linkIndex = sites.indexOf(link.from) * sites.length + sites.indexOf(link.to)
+  return { ...link, bandwidth: bandwidth[linkIndex], normalBandwidth: initialBandwidth[linkIndex] }
 }

@@ -1,20 +1,21 @@
-/** Tests validation, placement, elections, log divergence, acks and broker sessions on small clusters. */
+/** Tests validation, placement, elections, log divergence, acks and broker sessions on small Kafka clusters. */
 import { describe, expect, it } from 'vitest'
 import { createRandom, streamOf } from '../../kernel/random.ts'
 import { act } from './actions.ts'
 import type { KafkaAction } from './actions.ts'
 import type { KafkaDescription } from './description.ts'
+import { RPC_CODES } from './enums.ts'
 import { GROUPS } from './events.ts'
 import { changePartition } from './election.ts'
-import { ElectionSource, NOBODY } from './image.ts'
+import { ElectionSource, NO_LEADER } from './image.ts'
 import type { Image, Partition } from './image.ts'
 import { findDivergence } from './log.ts'
 import { placeReplicas } from './placement.ts'
 import { ErrorCode, Outcome } from './state.ts'
-import { cluster, eventsOf, runFor, applyAction, startCluster } from './test-support.ts'
+import { describeCluster, eventsOf, runFor, applyAction, startCluster } from './test-support.ts'
 import { kafka } from './world.ts'
 
-const twoByTwo = cluster({ brokers: [2, 2], topic: { minInsyncReplicas: 2 } })
+const twoByTwo = describeCluster({ brokers: [2, 2], topic: { minInsyncReplicas: 2 } })
 
 describe('a description', () => {
   const errorFor = (change: Partial<KafkaDescription>) => kafka.validateDescription({ ...twoByTwo, ...change })
@@ -42,17 +43,18 @@ describe('events and actions', () => {
         GROUPS.map(g => g.id),
         name,
       ).toContain(kafka.group!(code, fields))
-      const of =
+      // Zeros are not meaningful values for these three events.
+      const sampleFields =
         name === 'message-sent'
-          ? [0, 1, 6, 0, 0, 0]
+          ? [0, 1, RPC_CODES.produce, 0, 0, 0]
           : name === 'started'
             ? [3, 2]
             : name === 'role-changed'
               ? [0, 0, 2, 1]
               : fields
       applyAction(engine, { type: 'produce', client: 'p' })
-      if (kafka.narrate(engine.state, code, of) !== null && name !== 'ended')
-        expect(kafka.importance(code, of), name).toBeGreaterThan(0)
+      if (kafka.narrate(engine.state, code, sampleFields) !== null && name !== 'ended')
+        expect(kafka.importance(code, sampleFields), name).toBeGreaterThan(0)
     }
   })
 
@@ -109,26 +111,26 @@ describe('placement', () => {
 
   it('without racks may put two copies on one site', () => {
     const rackless = brokers.map(b => ({ ...b, rack: '' }))
-    const drawn = Array.from(
+    const placements = Array.from(
       { length: 50 },
       (_, seed) => placeReplicas(rackless, 2, 1, streamOf(createRandom(seed), 'p'))[0],
     )
-    expect(drawn.some(replicas => new Set(racksOf(replicas)).size === 1)).toBe(true)
+    expect(placements.some(replicas => new Set(racksOf(replicas)).size === 1)).toBe(true)
   })
 })
 
 describe('an election', () => {
   const image = (fenced: readonly number[]): Image => ({
-    brokers: [0, 1, 2].map(b => ({ life: 1, fenced: fenced.includes(b) })),
+    brokers: [0, 1, 2].map(b => ({ incarnation: 1, isFenced: fenced.includes(b) })),
     partitions: [],
-    topics: [{ name: 't', minInsyncReplicas: 2, unclean: false }],
+    topics: [{ name: 't', minInsyncReplicas: 2, allowsUncleanElection: false }],
   })
   const partition: Partition = {
     topic: 0,
     replicas: [0, 1, 2],
     isr: [0, 1, 2],
     elr: [],
-    lastKnownLeader: NOBODY,
+    lastKnownLeader: NO_LEADER,
     leader: 0,
     leaderEpoch: 3,
     partitionEpoch: 7,
@@ -136,71 +138,77 @@ describe('an election', () => {
   const change = (
     fenced: readonly number[],
     from: Partial<Partition>,
-    wanted: { isr: readonly number[]; unclean?: boolean; leaving?: number; uncleanShutdown?: number },
+    request: { isr: readonly number[]; allowUnclean?: boolean; brokerToFence?: number; crashedBroker?: number },
     elr = true,
-  ) => changePartition(image(fenced), { ...partition, ...from }, elr, { unclean: false, ...wanted })
+  ) => changePartition(image(fenced), { ...partition, ...from }, elr, { allowUnclean: false, ...request })
 
   it('prefers the ISR in the order of the assignment, and raises both epochs', () => {
-    expect(change([], {}, { isr: [1, 2], leaving: 0 })).toMatchObject({
-      how: ElectionSource.Isr,
-      to: { leader: 1, leaderEpoch: 4, partitionEpoch: 8, isr: [1, 2], elr: [] },
+    expect(change([], {}, { isr: [1, 2], brokerToFence: 0 })).toMatchObject({
+      electedFrom: ElectionSource.Isr,
+      updated: { leader: 1, leaderEpoch: 4, partitionEpoch: 8, isr: [1, 2], elr: [] },
     })
   })
 
   it('keeps the leader and its epoch when the ISR shrinks', () => {
-    expect(change([], {}, { isr: [0, 1] })!.to).toMatchObject({ leader: 0, leaderEpoch: 3, partitionEpoch: 8 })
+    expect(change([], {}, { isr: [0, 1] })!.updated).toMatchObject({ leader: 0, leaderEpoch: 3, partitionEpoch: 8 })
     expect(change([], {}, { isr: [0, 1, 2] })).toBeNull()
   })
 
   it('can elect a replica that left an ISR below the minimum (KIP-966)', () => {
-    const alone = change([1], { isr: [0, 1] }, { isr: [0] })!.to
-    expect(alone).toMatchObject({ isr: [0], elr: [1], leader: 0 })
-    const offline = change([0, 1], alone, { isr: [], leaving: 0 })!.to
-    expect(offline).toMatchObject({ isr: [], elr: [1, 0], leader: NOBODY, lastKnownLeader: 0 })
+    const leaderOnly = change([1], { isr: [0, 1] }, { isr: [0] })!.updated
+    expect(leaderOnly).toMatchObject({ isr: [0], elr: [1], leader: 0 })
+    const offline = change([0, 1], leaderOnly, { isr: [], brokerToFence: 0 })!.updated
+    expect(offline).toMatchObject({ isr: [], elr: [1, 0], leader: NO_LEADER, lastKnownLeader: 0 })
     expect(change([0], offline, { isr: [] })).toMatchObject({
-      how: ElectionSource.Elr,
-      to: { leader: 1, isr: [1], elr: [0] },
+      electedFrom: ElectionSource.Elr,
+      updated: { leader: 1, isr: [1], elr: [0] },
     })
   })
 
   it('without ELR, keeps the last ISR member as the only candidate', () => {
-    const offline = change([0], { isr: [0] }, { isr: [], leaving: 0 }, false)!.to
-    expect(offline).toMatchObject({ isr: [0], elr: [], leader: NOBODY })
+    const offline = change([0], { isr: [0] }, { isr: [], brokerToFence: 0 }, false)!.updated
+    expect(offline).toMatchObject({ isr: [0], elr: [], leader: NO_LEADER })
     expect(change([0], offline, { isr: [0] }, false)).toBeNull()
-    expect(change([], offline, { isr: [0] }, false)).toMatchObject({ how: ElectionSource.Isr, to: { leader: 0 } })
+    expect(change([], offline, { isr: [0] }, false)).toMatchObject({
+      electedFrom: ElectionSource.Isr,
+      updated: { leader: 0 },
+    })
   })
 
   it('elects the last known leader when no other replica is eligible', () => {
-    const empty = { isr: [], elr: [], leader: NOBODY, lastKnownLeader: 2 }
+    const empty = { isr: [], elr: [], leader: NO_LEADER, lastKnownLeader: 2 }
     expect(change([2], empty, { isr: [] })).toBeNull()
-    expect(change([], empty, { isr: [] })).toMatchObject({ how: ElectionSource.LastKnown, to: { leader: 2, isr: [2] } })
+    expect(change([], empty, { isr: [] })).toMatchObject({
+      electedFrom: ElectionSource.LastKnown,
+      updated: { leader: 2, isr: [2] },
+    })
   })
 
   it('elects any unfenced replica as the only ISR member when unclean elections are allowed', () => {
-    expect(change([0, 1], { isr: [0, 1], leader: NOBODY }, { isr: [0, 1], unclean: true })).toMatchObject({
-      how: ElectionSource.Unclean,
-      to: { leader: 2, isr: [2], elr: [] },
+    expect(change([0, 1], { isr: [0, 1], leader: NO_LEADER }, { isr: [0, 1], allowUnclean: true })).toMatchObject({
+      electedFrom: ElectionSource.Unclean,
+      updated: { leader: 2, isr: [2], elr: [] },
     })
   })
 })
 
 describe('log divergence', () => {
-  const log = (...epochs: number[]) => epochs.map((epoch, message) => ({ message, epoch, size: 1 }))
+  const log = (...epochs: number[]) => epochs.map((epoch, messageId) => ({ messageId, epoch, sizeBytes: 1 }))
   it.each([
     ['an empty follower log', log(0, 0), 0, -1, null],
     ['a prefix of the leader’s log', log(0, 0, 1), 2, 0, null],
-    ['more of an epoch than the leader has', log(0, 0, 1), 3, 0, { epoch: 0, end: 2 }],
-    ['an epoch that the leader never had', log(0, 0, 2), 3, 1, { epoch: 0, end: 2 }],
-    ['an empty leader log', log(), 2, 0, { epoch: -1, end: 0 }],
-  ] as const)('%s', (_, leader, offset, lastEpoch, parts) => {
-    expect(findDivergence(leader, offset, lastEpoch)).toEqual(parts)
+    ['more of an epoch than the leader has', log(0, 0, 1), 3, 0, { epoch: 0, endOffset: 2 }],
+    ['an epoch that the leader never had', log(0, 0, 2), 3, 1, { epoch: 0, endOffset: 2 }],
+    ['an empty leader log', log(), 2, 0, { epoch: -1, endOffset: 0 }],
+  ] as const)('finds where a follower must truncate, given %s', (_, leader, offset, lastEpoch, divergence) => {
+    expect(findDivergence(leader, offset, lastEpoch)).toEqual(divergence)
   })
 })
 
 describe('acks', () => {
   const send = (acks: 0 | 1 | 'all', injectFault: (engine: ReturnType<typeof startCluster>) => void) => {
     const engine = startCluster(
-      cluster({ brokers: [1, 1], topic: { minInsyncReplicas: 2 }, producer: { acks, retries: 0, site: 'A' } }),
+      describeCluster({ brokers: [1, 1], topic: { minInsyncReplicas: 2 }, producer: { acks, retries: 0, site: 'A' } }),
     )
     runFor(engine, 5)
     injectFault(engine)
@@ -208,19 +216,19 @@ describe('acks', () => {
     runFor(engine, 1)
     return { message: engine.state.messages[0], engine }
   }
-  const shrink = (engine: ReturnType<typeof startCluster>) => {
+  const shrinkIsr = (engine: ReturnType<typeof startCluster>) => {
     applyAction(engine, { type: 'crash', machine: 'b2' })
     runFor(engine, 12)
   }
 
   it('all: refused below the minimum, and nothing is written', () => {
-    const { message, engine } = send('all', shrink)
+    const { message, engine } = send('all', shrinkIsr)
     expect(message).toMatchObject({ outcome: Outcome.Refused, error: ErrorCode.NotEnoughReplicas })
     expect(engine.state.brokers[0].replicas[0].records).toEqual([])
   })
 
   it('1: acknowledged below the minimum, but the high watermark does not advance', () => {
-    const { message, engine } = send(1, shrink)
+    const { message, engine } = send(1, shrinkIsr)
     expect(message.outcome).toBe(Outcome.Acknowledged)
     expect(engine.state.brokers[0].replicas[0]).toMatchObject({ highWatermark: 0 })
     expect(engine.state.brokers[0].replicas[0].records).toHaveLength(1)
@@ -233,7 +241,7 @@ describe('acks', () => {
 
   it('all: times out while an in-sync follower is paused, and the retry is not appended twice', () => {
     const engine = startCluster(
-      cluster({
+      describeCluster({
         brokers: [1, 1, 1],
         topic: { minInsyncReplicas: 1 },
         producer: { site: 'A' },
@@ -281,8 +289,13 @@ describe('sessions', () => {
   })
 })
 
-it('ELR is on by default from 4.1 on', () => {
-  const on = (version: '3.9' | '4.0' | '4.1' | '4.3') =>
+it('eligible leader replicas (ELR) are enabled by default since Kafka 4.1', () => {
+  const isElrEnabled = (version: '3.9' | '4.0' | '4.1' | '4.3') =>
     startCluster({ ...twoByTwo, settings: { version } }).state.settings.eligibleLeaderReplicas
-  expect([on('3.9'), on('4.0'), on('4.1'), on('4.3')]).toEqual([false, false, true, true])
+  expect([isElrEnabled('3.9'), isElrEnabled('4.0'), isElrEnabled('4.1'), isElrEnabled('4.3')]).toEqual([
+    false,
+    false,
+    true,
+    true,
+  ])
 })

@@ -8,38 +8,38 @@ import type { Kernel, World } from '../../kernel/world.ts'
 import { act } from './actions.ts'
 import type { KafkaAction } from './actions.ts'
 import { handleHeartbeatDue } from './broker.ts'
-import { handleAlterWait, handleIsrCheck } from './alter-partition.ts'
+import { handleAlterPartitionTimeout, handleIsrCheck } from './alter-partition.ts'
 import { build } from './build.ts'
-import { handleConsumerBroken, handleConsumerRefetch, handleRead } from './consumer.ts'
+import { handleConsumerConnectionError, handleConsumerRefetch, handleConsumerFetched } from './consumer.ts'
 import { checkSessions, handleAlterPartition, handleHeartbeat, runPeriodicElections } from './controller.ts'
 import { descriptionSchema, validateDescription } from './description.ts'
 import type { KafkaDescription } from './description.ts'
 import { GROUPS, eventMethods } from './events.ts'
-import { handleFetchBroken, handleFetched, handleRefetch } from './follower.ts'
+import { handleFetchConnectionError, handleFetched, handleRefetch } from './follower.ts'
 import { actionSchemas, validateAction } from './schema.ts'
 import { explain, modelLimits } from './french.ts'
 import { inspect } from './inspect.ts'
-import { handleAlterRefused, handleFetch, handleFetchWait, handleProduce, handleProduceWait } from './leader.ts'
+import { handleAlterRefused, handleFetch, handleFetchTimeout, handleProduce, handleProduceTimeout } from './leader.ts'
 import { hold, start } from './lifecycle.ts'
 import {
   handleDeliveryTimeout,
   handleFlush,
-  handleProduceBroken,
+  handleProduceConnectionError,
   handleProduced,
   handleRequestTimeout,
   handleRetry,
-  handleTraffic,
+  handlePeriodicProduce,
 } from './producer.ts'
 import { handleRaft, handleTick } from './quorum.ts'
 import { brokerOf, clientOf, ScheduledKind, isClient, isController, machineOf, SHARED } from './state.ts'
 import type {
-  AlterWait,
+  AlterPartitionTimeout,
   Attempt,
   Client,
   Envelope,
   KafkaState,
   DelayedFetch,
-  ProduceWait,
+  ProduceTimeout,
   Refetch,
   Rpc,
 } from './state.ts'
@@ -53,7 +53,7 @@ export const kafka: World<KafkaDescription, KafkaState, KafkaAction, KafkaView> 
   // The event that is counted as one sent message.
   sent: 'message-sent',
   ...eventMethods,
-  words,
+  words: fieldValueNames,
   validateDescription,
   validateAction,
   schemas: { description: descriptionSchema, actions: actionSchemas },
@@ -72,7 +72,7 @@ export const kafka: World<KafkaDescription, KafkaState, KafkaAction, KafkaView> 
 export default kafka
 
 /** Readable names for the integers in event fields of this kind, indexed by value; null for plain numbers. */
-function words(state: KafkaState, kind: string): readonly string[] | null {
+function fieldValueNames(state: KafkaState, kind: string): readonly string[] | null {
   if (kind === 'endpoint') return state.network.endpoints.map(e => e.name)
   if (kind === 'site') return state.network.sites
   if (kind === 'partition') return state.partitions.map(p => p.name)
@@ -94,7 +94,7 @@ function handle(state: KafkaState, kernel: Kernel, { kind, owner, body }: Schedu
     }
     case ScheduledKind.Start: {
       const machine = machineOf(state, body as number)
-      if (kernel.processes[machine.index].status === ProcessStatus.Down && !machine.destroyed)
+      if (kernel.processes[machine.index].status === ProcessStatus.Down && !machine.isDestroyed)
         start(state, kernel, machine)
       return
     }
@@ -102,18 +102,18 @@ function handle(state: KafkaState, kernel: Kernel, { kind, owner, body }: Schedu
       return handleHeartbeatDue(state, kernel, brokerOf(state, owner))
     case ScheduledKind.IsrCheck:
       return handleIsrCheck(state, kernel, brokerOf(state, owner))
-    case ScheduledKind.AlterWait:
-      return handleAlterWait(state, kernel, brokerOf(state, owner), body as AlterWait)
-    case ScheduledKind.FetchWait:
-      return handleFetchWait(state, kernel, brokerOf(state, owner), body as DelayedFetch)
-    case ScheduledKind.ProduceWait:
-      return handleProduceWait(state, kernel, brokerOf(state, owner), body as ProduceWait)
+    case ScheduledKind.AlterPartitionTimeout:
+      return handleAlterPartitionTimeout(state, kernel, brokerOf(state, owner), body as AlterPartitionTimeout)
+    case ScheduledKind.FetchTimeout:
+      return handleFetchTimeout(state, kernel, brokerOf(state, owner), body as DelayedFetch)
+    case ScheduledKind.ProduceTimeout:
+      return handleProduceTimeout(state, kernel, brokerOf(state, owner), body as ProduceTimeout)
     case ScheduledKind.Refetch:
       return (body as Refetch).client < 0
         ? handleRefetch(state, kernel, brokerOf(state, owner), body as Refetch)
         : handleConsumerRefetch(state, kernel, body as Refetch)
-    case ScheduledKind.Traffic:
-      return handleTraffic(state, kernel, state.clients[body as number])
+    case ScheduledKind.PeriodicProduce:
+      return handlePeriodicProduce(state, kernel, state.clients[body as number])
     case ScheduledKind.Retry:
       return handleRetry(state, kernel, body as number)
     case ScheduledKind.RequestTimeout:
@@ -130,7 +130,7 @@ function handle(state: KafkaState, kernel: Kernel, { kind, owner, body }: Schedu
 function handleMessage(state: KafkaState, kernel: Kernel, envelope: Envelope): void {
   if (!receive(state, kernel, envelope)) return
   const { from, to, body } = envelope
-  if (isClient(state, to)) return clientReceives(state, kernel, clientOf(state, to), body)
+  if (isClient(state, to)) return handleClientMessage(state, kernel, clientOf(state, to), body)
   if (body.kind === 'raft') return handleRaft(state, kernel, machineOf(state, to), body.message)
   if (isController(state, to)) {
     const controller = state.controllers[to]
@@ -149,9 +149,9 @@ function handleMessage(state: KafkaState, kernel: Kernel, envelope: Envelope): v
     case 'alter-refused':
       return handleAlterRefused(state, kernel, broker, body.partition, body.partitionEpoch, body.error)
     case 'broken': {
-      const { about } = body
-      if (about.kind === 'fetch' || about.kind === 'fetched')
-        handleFetchBroken(kernel, broker, about.partition, about.token)
+      const { failedRpc } = body
+      if (failedRpc.kind === 'fetch' || failedRpc.kind === 'fetched')
+        handleFetchConnectionError(kernel, broker, failedRpc.partition, failedRpc.correlationId)
       return
     }
     default:
@@ -159,12 +159,12 @@ function handleMessage(state: KafkaState, kernel: Kernel, envelope: Envelope): v
   }
 }
 
-function clientReceives(state: KafkaState, kernel: Kernel, client: Client, body: Rpc): void {
+function handleClientMessage(state: KafkaState, kernel: Kernel, client: Client, body: Rpc): void {
   if (body.kind === 'produced') return handleProduced(state, kernel, client, body)
-  if (body.kind === 'fetched') return handleRead(state, kernel, client, body)
+  if (body.kind === 'fetched') return handleConsumerFetched(state, kernel, client, body)
   if (body.kind !== 'broken') throw new Error(`invariant kafka/message-known: a client has no use for a ${body.kind}`)
-  const { about } = body
-  if (about.kind === 'produce') handleProduceBroken(state, kernel, client, about)
-  else if (about.kind === 'fetch' || about.kind === 'fetched')
-    handleConsumerBroken(kernel, client, about.partition, about.token)
+  const { failedRpc } = body
+  if (failedRpc.kind === 'produce') handleProduceConnectionError(state, kernel, client, failedRpc)
+  else if (failedRpc.kind === 'fetch' || failedRpc.kind === 'fetched')
+    handleConsumerConnectionError(kernel, client, failedRpc.partition, failedRpc.correlationId)
 }

@@ -1,19 +1,18 @@
 /**
- * The events logged by the simulated store without quorum, which demonstrates split brain. Each can have a French
- * sentence, a time for which playback dwells on it (`screenTime`) and a timeline mark (`landmark`).
+ * The events logged by the simulated store without quorum, which demonstrates split brain. Each lists its `fields` as
+ * [name, type] and can have a French sentence (`narrate`), a timeline mark (`landmark`) and a `screenTime`: a duration
+ * in ms, or `span` µs of simulated time stretched over `wall` ms.
  */
 import { createExplainer } from '../../kernel/refusals.ts'
 import { codesOf, fault, repair, defineEvents, createEventMethods } from '../../kernel/event-table.ts'
 import type { EventGroup } from '../../kernel/world.ts'
 import type { State } from './state.ts'
 
-export const MESSAGES = ['beat', 'write', 'state'] as const
+export const MESSAGE_KINDS = ['beat', 'write', 'state'] as const
 
-/** Warning displayed wherever this world is shown. */
-export const LABEL = 'Contre-modèle\u00a0: ce système n’existe pas dans etcd'
-/** Shorter warning for the scene. */
-export const NOTE = 'Contre-modèle\u00a0: n’existe pas dans etcd'
-export const modelLimits = `${LABEL}. Une réplication sans majorité\u00a0: un primaire confirme seul, un réplica qui n’en entend plus se nomme primaire, et quand deux se retrouvent la dernière écriture gagne. Sans panne ni disque.`
+export const NOT_ETCD_WARNING = 'Contre-modèle\u00a0: ce système n’existe pas dans etcd'
+export const SHORT_NOT_ETCD_WARNING = 'Contre-modèle\u00a0: n’existe pas dans etcd'
+export const modelLimits = `${NOT_ETCD_WARNING}. Une réplication sans majorité\u00a0: un primaire confirme seul, un réplica qui n’en entend plus se nomme primaire, et quand deux se retrouvent la dernière écriture gagne. Sans panne ni disque.`
 
 export const GROUPS: readonly EventGroup[] = [
   { id: 'primaries', title: 'Primaires' },
@@ -21,39 +20,40 @@ export const GROUPS: readonly EventGroup[] = [
   { id: 'failures', title: 'Pannes' },
 ]
 
-const phrase = (state: State, request: number) => {
+const requestPhrase = (state: State, request: number) => {
   const { key, value } = state.requests[request]
   return value === null ? `lire ${key}` : `${key}\u00a0=\u00a0${value}`
 }
 /** Short request label: "x=7" for a write, "x ?" for a read. */
-export function labelOf({ requests }: State, request: number): string {
+export function requestLabel({ requests }: State, request: number): string {
   const { key, value } = requests[request]
   return value === null ? `${key} ?` : `${key}=${value}`
 }
 
 /** Resolves the numeric ids in events to names. Member 0 means none. */
 interface Names {
-  readonly node: (place: number) => string
+  readonly member: (memberId: number) => string
   readonly site: (index: number) => string
   readonly client: (index: number) => string
-  readonly request: (id: number) => string
-  readonly label: (request: number) => string
+  readonly requestPhrase: (id: number) => string
+  readonly requestLabel: (request: number) => string
 }
 
 const namesOf = (state: State): Names => ({
-  node: place => state.members[place - 1]?.name ?? 'personne',
+  member: memberId => state.members[memberId - 1]?.name ?? 'personne',
   site: index => state.network.sites[index],
   client: index => state.clients[index].name,
-  request: id => phrase(state, id),
-  label: request => labelOf(state, request),
+  requestPhrase: id => requestPhrase(state, id),
+  requestLabel: request => requestLabel(state, request),
 })
 
-const member = ['member', 'node'] as const
-const pair = [
+/** The field type `node` is a member id. */
+const memberField = ['member', 'node'] as const
+const memberPairFields = [
   ['from', 'node'],
   ['to', 'node'],
 ] as const
-const sites = [
+const sitePairFields = [
   ['from', 'site'],
   ['to', 'site'],
 ] as const
@@ -63,36 +63,36 @@ export const EVENTS = defineEvents<Names>()({
     fields: [],
     group: 'primaries',
     importance: 3,
-    narrate: () => `${LABEL}. Chacun s’y compte pour une majorité.`,
+    narrate: () => `${NOT_ETCD_WARNING}. Chacun s’y compte pour une majorité.`,
   },
   'primary-became': {
-    fields: [member, ['epoch', 'int']],
+    fields: [memberField, ['epoch', 'int']],
     group: 'primaries',
     screenTime: 600,
     importance: 3,
     narrate: (event, names) =>
       event.epoch === 1
-        ? `${names.node(event.member)} est primaire, les autres le suivent.`
-        : `${names.node(event.member)} n’entend plus de primaire\u00a0: il se nomme primaire, sans demander de voix.`,
+        ? `${names.member(event.member)} est primaire, les autres le suivent.`
+        : `${names.member(event.member)} n’entend plus de primaire\u00a0: il se nomme primaire, sans demander de voix.`,
     landmark: (event, names) => ({
       kind: 'leadership-started',
       owner: event.member,
       no: event.epoch,
-      text: names.node(event.member),
-      labels: [`primaire ${names.node(event.member)}`, names.node(event.member)],
+      text: names.member(event.member),
+      labels: [`primaire ${names.member(event.member)}`, names.member(event.member)],
     }),
   },
   'primary-gone': {
-    fields: [member, ['to', 'node'], ['epoch', 'int']],
+    fields: [memberField, ['to', 'node'], ['epoch', 'int']],
     group: 'primaries',
     screenTime: 600,
     importance: 3,
     narrate: (event, names) =>
-      `${names.node(event.member)} rencontre ${names.node(event.to)}, nommé après lui\u00a0: il redevient réplica.`,
+      `${names.member(event.member)} rencontre ${names.member(event.to)}, nommé après lui\u00a0: il redevient réplica.`,
     landmark: event => ({ kind: 'leadership-ended', owner: event.member }),
   },
   'sites-cut': {
-    fields: sites,
+    fields: sitePairFields,
     group: 'failures',
     screenTime: 600,
     importance: 3,
@@ -101,7 +101,7 @@ export const EVENTS = defineEvents<Names>()({
       event.from < event.to ? fault(`${names.site(event.from)}–${names.site(event.to)} coupé`) : null,
   },
   'sites-healed': {
-    fields: sites,
+    fields: sitePairFields,
     group: 'failures',
     importance: 3,
     narrate: (event, names) => `Le lien du site ${names.site(event.from)} au site ${names.site(event.to)} est rétabli.`,
@@ -109,47 +109,47 @@ export const EVENTS = defineEvents<Names>()({
       event.from < event.to ? repair(`${names.site(event.from)}–${names.site(event.to)} rétabli`) : null,
   },
   'message-sent': {
-    fields: [...pair, ['message', 'message'], ['epoch', 'int'], ['delay', 'int']],
+    fields: [...memberPairFields, ['message', 'message'], ['epoch', 'int'], ['delay', 'int']],
     group: 'primaries',
-    // Heartbeats (message 0) do not slow playback. Other messages take 800 ms on screen.
-    screenTime: event => (event.message === 0 ? null : { span: event.delay, wall: 800 }),
+    // Heartbeats do not slow playback.
+    screenTime: event => (MESSAGE_KINDS[event.message] === 'beat' ? null : { span: event.delay, wall: 800 }),
   },
   'written': {
-    fields: [member, ['request', 'int'], ['epoch', 'int']],
+    fields: [memberField, ['request', 'int'], ['epoch', 'int']],
     group: 'clients',
     importance: 2,
     narrate: (event, names) =>
-      `${names.node(event.member)} accepte ${names.request(event.request)} sans attendre personne.`,
+      `${names.member(event.member)} accepte ${names.requestPhrase(event.request)} sans attendre personne.`,
   },
   'discarded': {
-    fields: [member, ['request', 'int'], ['kept', 'int']],
+    fields: [memberField, ['request', 'int'], ['kept', 'int']],
     group: 'clients',
     screenTime: 600,
     importance: 3,
     narrate: (event, names) =>
-      `${names.node(event.member)} jette ${names.request(event.request)}, pourtant confirmée\u00a0: ${names.request(event.kept)} est plus récente.`,
+      `${names.member(event.member)} jette ${names.requestPhrase(event.request)}, pourtant confirmée\u00a0: ${names.requestPhrase(event.kept)} est plus récente.`,
   },
   'request-sent': {
-    fields: [['client', 'client'], ['request', 'int'], member, ['delay', 'int']],
+    fields: [['client', 'client'], ['request', 'int'], memberField, ['delay', 'int']],
     group: 'clients',
     importance: 2,
     screenTime: event => ({ span: event.delay, wall: 800 }),
     narrate: (event, names) =>
-      `${names.client(event.client)} envoie ${names.request(event.request)} à ${names.node(event.member)}.`,
+      `${names.client(event.client)} envoie ${names.requestPhrase(event.request)} à ${names.member(event.member)}.`,
     landmark: (event, names) => ({
       kind: 'asked',
       request: event.request,
       by: event.client,
-      text: names.label(event.request),
+      text: names.requestLabel(event.request),
     }),
   },
   'request-ended': {
-    fields: [['client', 'client'], ['request', 'int'], member],
+    fields: [['client', 'client'], ['request', 'int'], memberField],
     group: 'clients',
     screenTime: 300,
     importance: 2,
     narrate: (event, names) =>
-      `${names.client(event.client)} reçoit «\u00a0OK\u00a0» pour ${names.request(event.request)}.`,
+      `${names.client(event.client)} reçoit «\u00a0OK\u00a0» pour ${names.requestPhrase(event.request)}.`,
     landmark: event => ({ kind: 'ended', request: event.request, outcome: 'ok' }),
   },
 })
@@ -157,6 +157,7 @@ export const EVENTS = defineEvents<Names>()({
 export const Code = codesOf(EVENTS)
 export const eventMethods = createEventMethods(EVENTS, namesOf)
 
+/** French sentence for each reason to refuse an action. */
 export const explain = createExplainer({
   'out-of-reach': s => `${s} ne joint aucun membre.`,
   'too-many-requests': s => `${s} a déjà trop écrit dans cette simulation.`,

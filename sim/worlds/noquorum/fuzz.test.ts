@@ -8,7 +8,7 @@ import { createWatcher } from '../../commands/fuzz.ts'
 import { fuzz, generateFuzzCase } from './fuzz.ts'
 import type * as member from './member.ts'
 import { noLostWrites, onePrimary } from './invariants.ts'
-import type { Version } from './state.ts'
+import type { LogEntry } from './state.ts'
 import { noquorum } from './verification.ts'
 
 const DURATION = 15_000_000
@@ -27,11 +27,11 @@ it('merges logs that have the same length but different entries', () => {
 
 it.each([onePrimary, noLostWrites])('violates the etcd guarantee $id', invariant => {
   const world = { ...noquorum, invariants: [invariant] }
-  const broken = Array.from(
+  const violatedIds = Array.from(
     { length: 20 },
     (_, i) => fuzz(world, i + 1, generateFuzzCase(i + 1, DURATION), createWatcher(world))?.property,
   )
-  expect(broken).toContain(invariant.id)
+  expect(violatedIds).toContain(invariant.id)
 })
 
 const mutants: readonly {
@@ -43,11 +43,11 @@ const mutants: readonly {
     rule: 'the last write received wins instead of the newest',
     caughtBy: 'noquorum/newest-stands',
     replace: ({ receive }) => ({
-      receive(state, kernel, own, envelope) {
-        receive(state, kernel, own, envelope)
+      receive(state, kernel, receiver, envelope) {
+        receive(state, kernel, receiver, envelope)
         const { message } = envelope
-        const receivedVersions: readonly Version[] = message.kind === 'state' ? message.entries : []
-        for (const entry of receivedVersions) own.store.set(entry.key, entry)
+        const receivedVersions: readonly LogEntry[] = message.kind === 'state' ? message.entries : []
+        for (const entry of receivedVersions) receiver.store.set(entry.key, entry)
       },
     }),
   },
@@ -55,8 +55,8 @@ const mutants: readonly {
     rule: 'a primary never steps down',
     caughtBy: 'calm/one-primary',
     replace: ({ receive }) => ({
-      receive(state, kernel, own, envelope) {
-        if (!own.primary || envelope.message.kind === 'state') receive(state, kernel, own, envelope)
+      receive(state, kernel, receiver, envelope) {
+        if (!receiver.isPrimary || envelope.message.kind === 'state') receive(state, kernel, receiver, envelope)
       },
     }),
   },
@@ -64,8 +64,8 @@ const mutants: readonly {
     rule: 'logs are never merged',
     caughtBy: 'calm/one-value',
     replace: ({ receive }) => ({
-      receive(state, kernel, own, envelope) {
-        if (envelope.message.kind !== 'state') receive(state, kernel, own, envelope)
+      receive(state, kernel, receiver, envelope) {
+        if (envelope.message.kind !== 'state') receive(state, kernel, receiver, envelope)
       },
     }),
   },
@@ -73,11 +73,11 @@ const mutants: readonly {
     rule: 'queued requests are never retried',
     caughtBy: 'calm/progress',
     replace: ({ receive }) => ({
-      receive(state, kernel, own, envelope) {
-        const { waiting } = own
-        own.waiting = []
-        receive(state, kernel, own, envelope)
-        own.waiting = waiting
+      receive(state, kernel, receiver, envelope) {
+        const { queuedRequestIds } = receiver
+        receiver.queuedRequestIds = []
+        receive(state, kernel, receiver, envelope)
+        receiver.queuedRequestIds = queuedRequestIds
       },
     }),
   },
@@ -95,15 +95,15 @@ describe('fuzzing catches the mutant in which', () => {
       const actual = await original<typeof member>()
       return { ...actual, ...replace(actual) }
     })
-    const [{ noquorum: broken }, { fuzz }, { createWatcher }] = [
+    const [{ noquorum: mutatedWorld }, { fuzz }, { createWatcher }] = [
       await import('./verification.ts'),
       await import('./fuzz.ts'),
       await import('../../commands/fuzz.ts'),
     ]
-    const found = Array.from(
+    const violatedIds = Array.from(
       { length: 40 },
-      (_, i) => fuzz(broken, i + 1, generateFuzzCase(i + 1, DURATION), createWatcher(broken))?.property,
+      (_, i) => fuzz(mutatedWorld, i + 1, generateFuzzCase(i + 1, DURATION), createWatcher(mutatedWorld))?.property,
     )
-    expect(found).toContain(caughtBy)
+    expect(violatedIds).toContain(caughtBy)
   })
 })

@@ -1,6 +1,6 @@
 /**
  * Generates and runs fuzz cases with partitions, writes and reads. After all links are restored, the store must
- * converge on one primary and one value per key. Lost writes are expected in this world.
+ * converge on one primary and one value per key. Lost writes are expected, since this simulated store has no quorum.
  */
 import { randomInt, createRandom, streamOf } from '../../kernel/random.ts'
 import { playWatched } from '../../kernel/fuzz.ts'
@@ -22,8 +22,9 @@ const RECOVERY_TIMEOUT = 5_000_000
 
 /** The duration is in µs. */
 export function generateFuzzCase(seed: number, duration: number): FuzzCase {
+  // The stream's name is part of the seed: another name would generate other cases.
   const random = streamOf(createRandom(seed), 'storm')
-  const pick = <T>(of: readonly T[]): T => of[randomInt(random, of.length)]
+  const pick = <T>(items: readonly T[]): T => items[randomInt(random, items.length)]
   const sites = ['A', 'B', 'C'].slice(0, 2 + randomInt(random, 2))
   const members = Array.from({ length: 2 + randomInt(random, 4) }, (_, i) => ({
     name: `m${i + 1}`,
@@ -67,8 +68,9 @@ export function fuzz(
   return watch(engine, kernel.now + RECOVERY_TIMEOUT) ?? checkConvergence(engine)
 }
 
+/** In the reported property ids, `calm/` means "after all links are restored". */
 function checkConvergence({ state: { members, requests }, kernel: { now } }: Engine<State>): FuzzFailure | null {
-  const primaries = members.filter(m => m.primary).map(m => m.name)
+  const primaries = members.filter(m => m.isPrimary).map(m => m.name)
   if (primaries.length !== 1)
     return {
       at: now,
@@ -76,15 +78,15 @@ function checkConvergence({ state: { members, requests }, kernel: { now } }: Eng
       sentence: `${primaries.length} primaries once all is healed: ${primaries.join(', ')}`,
     }
   const keys = new Set(members.flatMap(m => [...m.store.keys()]))
-  const divergent = [...keys].find(key => new Set(members.map(m => m.store.get(key)?.request)).size > 1)
-  if (divergent !== undefined)
+  const divergentKey = [...keys].find(key => new Set(members.map(m => m.store.get(key)?.requestId)).size > 1)
+  if (divergentKey !== undefined)
     return {
       at: now,
       property: 'calm/one-value',
-      sentence: `members hold different values of ${divergent} once all is healed`,
+      sentence: `members hold different values of ${divergentKey} once all is healed`,
     }
-  const stuck = requests.find(r => r.answeredAt < 0 && members.some(m => m.waiting.includes(r.id)))
-  return stuck === undefined
+  const stuckRequest = requests.find(r => r.answeredAt < 0 && members.some(m => m.queuedRequestIds.includes(r.id)))
+  return stuckRequest === undefined
     ? null
-    : { at: now, property: 'calm/progress', sentence: `request ${stuck.id} still waits once all is healed` }
+    : { at: now, property: 'calm/progress', sentence: `request ${stuckRequest.id} still waits once all is healed` }
 }

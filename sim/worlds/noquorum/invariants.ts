@@ -1,6 +1,7 @@
 /**
- * This world guarantees only that each member stores the latest write it has received for each key. The other two
- * invariants are etcd's guarantees; tests use them to show that this world violates them.
+ * The simulated store without quorum guarantees only that each member stores the latest write it has received for each
+ * key. The other two invariants are etcd's guarantees; tests use them to show that this store violates them. `start`
+ * creates a check that runs after every event and describes a violation, or returns null.
  */
 import type { Invariant } from '../../kernel/world.ts'
 import { isNewer } from './member.ts'
@@ -12,9 +13,9 @@ export const lastWriteWins: Invariant<State> = {
     () =>
     ({ members }) => {
       for (const { name, log, store } of members) {
-        const older = log.find(entry => isNewer(entry, store.get(entry.key)))
-        if (older)
-          return `${name} holds ${store.get(older.key)?.value ?? 'nothing'} for ${older.key}, but has received the newer value ${older.value}`
+        const newerEntry = log.find(entry => isNewer(entry, store.get(entry.key)))
+        if (newerEntry)
+          return `${name} holds ${store.get(newerEntry.key)?.value ?? 'nothing'} for ${newerEntry.key}, but has received the newer value ${newerEntry.value}`
       }
       return null
     },
@@ -26,7 +27,7 @@ export const onePrimary: Invariant<State> = {
   start:
     () =>
     ({ members }) => {
-      const primaries = members.filter(m => m.primary).map(m => m.name)
+      const primaries = members.filter(m => m.isPrimary).map(m => m.name)
       return primaries.length > 1 ? `${primaries.join(' and ')} both accept writes` : null
     },
 }
@@ -35,22 +36,22 @@ export const onePrimary: Invariant<State> = {
 export const noLostWrites: Invariant<State> = {
   id: 'noquorum/acknowledged-stays',
   start: () => {
-    const seenBefore = new Map<number, readonly number[]>()
+    const predecessorsByWrite = new Map<number, readonly number[]>()
     return ({ members, requests }) => {
       // For each write, record the earlier writes in its primary's log. It may overwrite only those.
       for (const { log } of members)
-        for (const [i, { request }] of log.entries())
-          if (!seenBefore.has(request))
-            seenBefore.set(
-              request,
-              log.slice(0, i).map(e => e.request),
+        for (const [i, { requestId }] of log.entries())
+          if (!predecessorsByWrite.has(requestId))
+            predecessorsByWrite.set(
+              requestId,
+              log.slice(0, i).map(e => e.requestId),
             )
       for (const { name, log, store } of members) {
-        for (const { key, request } of log) {
+        for (const { key, requestId } of log) {
           const stored = store.get(key)
-          if (requests[request].answeredAt < 0 || stored === undefined || stored.request === request) continue
-          if (!overwrites(seenBefore, stored.request, request))
-            return `${name} has thrown away request ${request} for ${stored.request}, which knew nothing of it`
+          if (requests[requestId].answeredAt < 0 || stored === undefined || stored.requestId === requestId) continue
+          if (!hadSeen(predecessorsByWrite, stored.requestId, requestId))
+            return `${name} has thrown away request ${requestId} for ${stored.requestId}, which knew nothing of it`
         }
       }
       return null
@@ -58,5 +59,5 @@ export const noLostWrites: Invariant<State> = {
   },
 }
 
-const overwrites = (seenBefore: ReadonlyMap<number, readonly number[]>, later: number, earlier: number) =>
-  seenBefore.get(later)?.includes(earlier) ?? false
+const hadSeen = (predecessorsByWrite: ReadonlyMap<number, readonly number[]>, later: number, earlier: number) =>
+  predecessorsByWrite.get(later)?.includes(earlier) ?? false

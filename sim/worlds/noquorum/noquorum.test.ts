@@ -10,40 +10,40 @@ import { createEngine, runUntil } from '../../kernel/world.ts'
 import type { Engine, Invariant } from '../../kernel/world.ts'
 import { openRun, playStory } from '../../run/run.ts'
 import type { Action, Description } from './description.ts'
-import { modelLimits, LABEL } from './events.ts'
+import { Code, modelLimits, NOT_ETCD_WARNING } from './events.ts'
 import { noLostWrites, lastWriteWins, onePrimary } from './invariants.ts'
 import type { State } from './state.ts'
 import { view } from './view.ts'
 import { noquorum } from './verification.ts'
 
 const description = splitBrainWithoutQuorum.description as Description
-const open = (seed = 3) => createEngine(noquorum, description, { seed, keepTrace: true })
+const startEngine = (seed = 3) => createEngine(noquorum, description, { seed, keepTrace: true })
 
 function act({ state, kernel }: Engine<State>, action: Action): void {
   expect(noquorum.act(state, kernel, action)).toBeNull()
 }
 const advance = (engine: Engine<State>, micros: number) => runUntil(engine, engine.kernel.now + micros)
-const values = ({ state }: Engine<State>) => state.members.map(m => m.store.get('x')?.value ?? null)
-const primaries = ({ state }: Engine<State>) => state.members.filter(m => m.primary).map(m => m.name)
+const valuesOfX = ({ state }: Engine<State>) => state.members.map(m => m.store.get('x')?.value ?? null)
+const primaries = ({ state }: Engine<State>) => state.members.filter(m => m.isPrimary).map(m => m.name)
 
-/** Plays the catalogue scenario and returns the ids of the violated invariants. */
+/** Replays the actions of the built-in split-brain scenario and returns the ids of the violated invariants. */
 function violationsOf(...invariants: Invariant<State>[]): readonly string[] {
   const run = openRun(noquorum, splitBrainWithoutQuorum)
   const end = playStory(run)
-  const engine = open(splitBrainWithoutQuorum.seed)
-  const watch = createMonitor({ ...noquorum, invariants })
-  const found: string[] = []
+  const engine = startEngine(splitBrainWithoutQuorum.seed)
+  const monitor = createMonitor({ ...noquorum, invariants })
+  const violatedIds: string[] = []
   for (const { at, action } of run.actions) {
-    found.push(...runChecked(engine, at, watch).violations.map(v => v.invariant))
+    violatedIds.push(...runChecked(engine, at, monitor).violations.map(v => v.invariant))
     noquorum.act(engine.state, engine.kernel, action as Action)
   }
-  found.push(...runChecked(engine, end, watch).violations.map(v => v.invariant))
-  return found
+  violatedIds.push(...runChecked(engine, end, monitor).violations.map(v => v.invariant))
+  return violatedIds
 }
 
 /** Cuts the link and writes a different value on each side. */
-function split(): Engine<State> {
-  const engine = open()
+function createSplitBrain(): Engine<State> {
+  const engine = startEngine()
   act(engine, { type: 'write', client: 'c1', value: '1' })
   advance(engine, 300_000)
   act(engine, { type: 'cut', from: 'A', to: 'B' })
@@ -57,17 +57,17 @@ function split(): Engine<State> {
 
 describe('a store without quorum', () => {
   it('acknowledges conflicting writes on both sides of a partition', () => {
-    const engine = split()
+    const engine = createSplitBrain()
     expect(primaries(engine)).toEqual(['m1', 'm3'])
-    expect(values(engine)).toEqual(['9', '9', '7'])
+    expect(valuesOfX(engine)).toEqual(['9', '9', '7'])
     expect(engine.state.requests.every(r => r.answeredAt >= 0)).toBe(true)
   })
 
   it('discards the older acknowledged write when the partition heals', () => {
-    const engine = split()
+    const engine = createSplitBrain()
     act(engine, { type: 'heal', from: 'A', to: 'B' })
     advance(engine, 500_000)
-    expect([primaries(engine), values(engine)]).toEqual([['m3'], ['7', '7', '7']])
+    expect([primaries(engine), valuesOfX(engine)]).toEqual([['m3'], ['7', '7', '7']])
     const [, , m3] = view(engine.state, engine.kernel).members
     expect(m3.log.map(cell => [cell.label, cell.committed])).toEqual([
       ['x=1', true],
@@ -76,11 +76,11 @@ describe('a store without quorum', () => {
     ])
     act(engine, { type: 'read', client: 'c1' })
     advance(engine, 100_000)
-    expect(engine.state.requests.at(-1)?.found).toBe('7')
+    expect(engine.state.requests.at(-1)?.foundValue).toBe('7')
   })
 
   it('queues a request on an isolated replica until that replica promotes itself', () => {
-    const engine = open()
+    const engine = startEngine()
     act(engine, { type: 'cut', from: 'A', to: 'B' })
     act(engine, { type: 'write', client: 'c2', value: '7' })
     advance(engine, 500_000)
@@ -90,11 +90,11 @@ describe('a store without quorum', () => {
   })
 
   it('rejects invalid actions and descriptions', () => {
-    const { state, kernel } = open()
-    const refused = (action: Action) => noquorum.act(state, kernel, action)?.refused
-    expect(refused({ type: 'heal', from: 'A', to: 'B' })).toBe('not-cut')
-    expect(refused({ type: 'cut', from: 'A', to: 'C' })).toBe('unknown-link')
-    expect(refused({ type: 'write', client: 'c9' })).toBe('unknown-client')
+    const { state, kernel } = startEngine()
+    const refusalCodeOf = (action: Action) => noquorum.act(state, kernel, action)?.refused
+    expect(refusalCodeOf({ type: 'heal', from: 'A', to: 'B' })).toBe('not-cut')
+    expect(refusalCodeOf({ type: 'cut', from: 'A', to: 'C' })).toBe('unknown-link')
+    expect(refusalCodeOf({ type: 'write', client: 'c9' })).toBe('unknown-client')
     for (const type of ['crash', 'etcdctl'])
       expect(noquorum.validateAction({ type })).toContain('n’est pas une action connue')
     expect(noquorum.validateDescription(description)).toBeNull()
@@ -104,17 +104,17 @@ describe('a store without quorum', () => {
   })
 
   it('says that it is not etcd in the view, the event log and the note on model limits', () => {
-    const { state, kernel } = open()
-    expect(LABEL).toBe('Contre-modèle\u00a0: ce système n’existe pas dans etcd')
+    const { state, kernel } = startEngine()
+    expect(NOT_ETCD_WARNING).toBe('Contre-modèle\u00a0: ce système n’existe pas dans etcd')
     expect(view(state, kernel).note).toBe('Contre-modèle\u00a0: n’existe pas dans etcd')
-    expect(noquorum.narrate(state, 0, [])).toContain(LABEL)
-    expect(modelLimits).toContain(LABEL)
+    expect(noquorum.narrate(state, Code.Began, [])).toContain(NOT_ETCD_WARNING)
+    expect(modelLimits).toContain(NOT_ETCD_WARNING)
   })
 
   it('has a view compatible with the etcd scene', () => {
-    const { state, kernel } = split()
-    const seen: EtcdView = view(state, kernel)
-    expect(seen.members.map(m => [m.role, m.log.map(c => c.label)])).toEqual([
+    const { state, kernel } = createSplitBrain()
+    const etcdView: EtcdView = view(state, kernel)
+    expect(etcdView.members.map(m => [m.role, m.log.map(c => c.label)])).toEqual([
       ['leader', ['x=1', 'x=9']],
       ['follower', ['x=1', 'x=9']],
       ['leader', ['x=1', 'x=7']],
@@ -125,11 +125,11 @@ describe('a store without quorum', () => {
     const run = openRun(noquorum, splitBrainWithoutQuorum)
     const end = playStory(run)
     expect(run.actions).toHaveLength(4)
-    expect(findSharedMutation(open(), run.actions, end, 1)).toBeNull()
+    expect(findSharedMutation(startEngine(), run.actions, end, 1)).toBeNull()
   })
 
   it('narrates every event except message-sent', () => {
-    const { state } = split()
+    const { state } = createSplitBrain()
     const narrated = noquorum.vocabulary
       .filter((_, code) => noquorum.narrate(state, code, [1, 1, 1, 0, 0]) !== null)
       .map(e => e.name)
@@ -146,12 +146,12 @@ describe('the checkers detect violations of', () => {
     const run = openRun(noquorum, splitBrainWithoutQuorum)
     playStory(run)
     const { requests } = (run.recorder as unknown as Engine<State>).state
-    const history: Operation<string | null, string | null>[] = requests.map(r => ({
-      client: r.client,
+    const scenarioHistory: Operation<string | null, string | null>[] = requests.map(r => ({
+      client: r.clientIndex,
       call: r.sentAt,
       return: r.answeredAt,
       input: r.value,
-      output: r.found,
+      output: r.foundValue,
     }))
     const register: Model<string | null, string | null, string | null> = {
       initial: null,
@@ -159,24 +159,24 @@ describe('the checkers detect violations of', () => {
       step: (value, written, found) => (written !== null ? [written] : found === value ? [value] : []),
     }
     // Reading on both sides during the partition returns 9 after 7 was acknowledged.
-    const engine = split()
+    const engine = createSplitBrain()
     for (const client of ['c2', 'c1']) act(engine, { type: 'read', client })
     advance(engine, 100_000)
-    const read = engine.state.requests.map((r): Operation<string | null, string | null> => ({
-      client: r.client,
+    const historyWithReads = engine.state.requests.map((r): Operation<string | null, string | null> => ({
+      client: r.clientIndex,
       call: r.sentAt,
       return: r.answeredAt,
       input: r.value,
-      output: r.found,
+      output: r.foundValue,
     }))
-    expect(checkLinearizable(register, read).verdict).toBe('not linearizable')
+    expect(checkLinearizable(register, historyWithReads).verdict).toBe('not linearizable')
     // The scenario itself has no read that reveals the lost write.
-    expect(checkLinearizable(register, history).verdict).toBe('linearizable')
+    expect(checkLinearizable(register, scenarioHistory).verdict).toBe('linearizable')
   })
 
   it('last-write-wins, when a member stores an older value', () => {
     expect(violationsOf(lastWriteWins)).toEqual([])
-    const { state, kernel } = split()
+    const { state, kernel } = createSplitBrain()
     state.members[2].store.set('x', state.members[2].log[0])
     expect(lastWriteWins.start()(state, kernel)).toContain('m3 holds 1 for x')
   })

@@ -1,6 +1,7 @@
 /**
  * State of a replicated store without quorum, as plain data. It uses asynchronous primary–backup replication, failover
- * on timeout, and last-write-wins conflict resolution.
+ * on timeout, and last-write-wins conflict resolution. Each promotion starts a new epoch, like a Raft term. Times are
+ * in µs.
  */
 import type { Network } from '../../kernel/network.ts'
 import type { Stream } from '../../kernel/random.ts'
@@ -24,25 +25,25 @@ export const HEARTBEAT_INTERVAL = 100_000
 export const MIN_FAILOVER_TIMEOUT = 1_000_000
 
 /** A written value. The later timestamp wins, then the higher member id. */
-export interface Version {
+export interface LogEntry {
   readonly key: string
   readonly value: string
-  readonly at: number
+  readonly writtenAt: number
   /** Id of the primary that accepted the write. */
-  readonly by: number
-  /** Id of the client request. */
-  readonly request: number
+  readonly primaryId: number
+  readonly requestId: number
   /** Epoch of the primary that accepted the write. */
   readonly epoch: number
 }
 
 export type Message =
-  /** Heartbeat. `entries` is a hash of the primary's log, so that replicas can detect divergence. */
-  | { readonly kind: 'beat'; readonly epoch: number; readonly entries: number }
-  | { readonly kind: 'write'; readonly epoch: number; readonly entry: Version }
+  /** Heartbeat. The hash of the primary's log lets replicas detect divergence. */
+  | { readonly kind: 'beat'; readonly epoch: number; readonly logHash: number }
+  | { readonly kind: 'write'; readonly epoch: number; readonly entry: LogEntry }
   /** The sender's whole log, to be merged. */
-  | { readonly kind: 'state'; readonly epoch: number; readonly entries: readonly Version[] }
+  | { readonly kind: 'state'; readonly epoch: number; readonly entries: readonly LogEntry[] }
 
+/** A message in flight between two members, given by id. */
 export interface Envelope {
   readonly from: number
   readonly to: number
@@ -50,44 +51,45 @@ export interface Envelope {
   readonly sentAt: number
 }
 
+/** A request on its way to a member, or that member's response. */
 export interface ClientMessage {
-  readonly request: number
-  readonly member: number
+  readonly requestId: number
+  readonly memberId: number
   readonly sentAt: number
 }
 
 export interface Member {
-  /** One-based. The network endpoint is `id - 1`. */
+  /** One-based. */
   readonly id: number
   readonly name: string
-  readonly stream: Stream
-  primary: boolean
+  readonly random: Stream
+  isPrimary: boolean
   epoch: number
-  /** Id of the member's primary, or 0. */
-  follows: number
-  heardAt: number
+  /** The primary that this member follows, or `NO_MEMBER` if it is a primary itself. */
+  primaryId: number
+  primaryHeardAt: number
   /** Time without a heartbeat after which the member promotes itself, µs. */
   failoverTimeout: number
   /** Writes in arrival order. */
-  log: readonly Version[]
+  log: readonly LogEntry[]
   /** Requests queued while the primary is unreachable. */
-  waiting: readonly number[]
+  queuedRequestIds: readonly number[]
   /** Newest version of each key. */
-  readonly store: Map<string, Version>
+  readonly store: Map<string, LogEntry>
 }
 
 export interface Request {
   readonly id: number
-  readonly client: number
+  readonly clientIndex: number
   readonly key: string
   /** Null for a read. */
   readonly value: string | null
   readonly sentAt: number
-  member: number
+  memberId: number
   /** µs, or -1 while pending. */
   answeredAt: number
   /** Value read, or null if the key does not exist. */
-  found: string | null
+  foundValue: string | null
 }
 
 export interface State {
@@ -95,8 +97,16 @@ export interface State {
   readonly members: Member[]
   readonly clients: readonly {
     readonly name: string
-    readonly endpoint: number
+    readonly networkAddress: number
+    /** The members that the client can call, in order of preference. */
     readonly memberIds: readonly number[]
   }[]
+  /** Indexed by request id. */
   readonly requests: Request[]
 }
+
+export const NO_MEMBER = 0
+
+/** A member's index in the simulated network, which numbers members first and then clients. */
+export const networkAddressOf = (memberId: number) => memberId - 1
+export const memberById = ({ members }: State, id: number) => members[id - 1]

@@ -6,35 +6,36 @@ import { linkViews } from '../../topology/view.ts'
 import { isLostInTransit } from '../../kernel/network.ts'
 import { pendingEntries } from '../../kernel/queue.ts'
 import type { Kernel } from '../../kernel/world.ts'
-import { labelOf, NOTE } from './events.ts'
+import { requestLabel, SHORT_NOT_ETCD_WARNING } from './events.ts'
 import { isNewer } from './member.ts'
-import { ScheduledKind } from './state.ts'
+import { ScheduledKind, memberById, networkAddressOf } from './state.ts'
 import type { ClientMessage, Envelope, Member, Request, State } from './state.ts'
 
-/** Number of latest log entries shown per member. */
-const CELLS = 8
+/** Only the latest log entries of each member, and the latest requests of each client, are shown. */
+const MAX_LOG_ENTRIES = 8
+const MAX_REQUESTS = 24
 
 export type View = ReturnType<typeof view>
 
 export function view(state: State, kernel: Kernel) {
   const { network, members, clients } = state
   return {
-    note: NOTE,
+    note: SHORT_NOT_ETCD_WARNING,
     sites: network.sites,
     members: members.map(m => memberView(state, m)),
     messages: messageViews(state, kernel),
     links: linkViews(network, members.length),
-    clients: clients.map(({ name, endpoint }, i) => {
-      const own = state.requests.filter(r => r.client === i)
-      const ended = own.filter(r => r.answeredAt >= 0).length
+    clients: clients.map(({ name, networkAddress }, i) => {
+      const clientRequests = state.requests.filter(r => r.clientIndex === i)
+      const ended = clientRequests.filter(r => r.answeredAt >= 0).length
       return {
         name,
-        site: siteOf(state, endpoint),
+        site: siteOf(state, networkAddress),
         stopped: false,
-        requests: own.slice(-24).map(r => requestView(state, r)),
+        requests: clientRequests.slice(-MAX_REQUESTS).map(r => requestView(state, r)),
         ok: ended,
         ended,
-        total: own.length,
+        total: clientRequests.length,
       }
     }),
     consoles: [],
@@ -47,24 +48,24 @@ export function view(state: State, kernel: Kernel) {
   }
 }
 
-const siteOf = ({ network }: State, endpoint: number) => network.sites[network.endpoints[endpoint].site]
+const siteOf = ({ network }: State, networkAddress: number) => network.sites[network.endpoints[networkAddress].site]
 
 function memberView(state: State, m: Member) {
-  const last = m.log.length
+  const lastIndex = m.log.length
   return {
     name: m.name,
-    site: siteOf(state, m.id - 1),
+    site: siteOf(state, networkAddressOf(m.id)),
     status: 'up' as const,
     standing: 'voter' as const,
     hasData: true,
-    role: m.primary ? ('leader' as const) : ('follower' as const),
+    role: m.isPrimary ? ('leader' as const) : ('follower' as const),
     term: m.epoch,
     vote: '',
-    leader: m.primary ? m.name : (state.members[m.follows - 1]?.name ?? ''),
-    commit: last,
-    applied: last,
+    leader: m.isPrimary ? m.name : (state.members[m.primaryId - 1]?.name ?? ''),
+    commit: lastIndex,
+    applied: lastIndex,
     firstIndex: 1,
-    lastIndex: last,
+    lastIndex,
     progress: [],
     log: m.log
       .map((entry, i) => ({
@@ -76,7 +77,7 @@ function memberView(state: State, m: Member) {
         // An entry that arrived after a newer write to its key is drawn as uncommitted.
         committed: !m.log.slice(0, i).some(earlier => earlier.key === entry.key && isNewer(earlier, entry)),
       }))
-      .slice(-CELLS),
+      .slice(-MAX_LOG_ENTRIES),
     votes: { granted: 0, refused: 0, needed: 1 },
     elapsed: 0,
     timeout: 0,
@@ -88,12 +89,12 @@ function memberView(state: State, m: Member) {
 
 /** The messages in flight. A `doomed` one will be lost to a link cut. */
 function messageViews(state: State, kernel: Kernel) {
-  const nothing = { term: 0, entries: 0, commit: 0, index: 0, refused: false, label: '' }
+  const defaults = { term: 0, entries: 0, commit: 0, index: 0, refused: false, label: '' }
   return pendingEntries(kernel.queue)
-    .flatMap(due => {
-      const common = { ...nothing, id: due.seq, arrivesAt: due.at }
-      if (due.kind === ScheduledKind.Message) {
-        const { from, to, message, sentAt } = due.body as Envelope
+    .flatMap(scheduled => {
+      const common = { ...defaults, id: scheduled.seq, arrivesAt: scheduled.at }
+      if (scheduled.kind === ScheduledKind.Message) {
+        const { from, to, message, sentAt } = scheduled.body as Envelope
         const label =
           message.kind === 'write'
             ? `${message.entry.key}=${message.entry.value}`
@@ -103,32 +104,32 @@ function messageViews(state: State, kernel: Kernel) {
         return [
           {
             ...common,
-            from: state.members[from - 1].name,
-            to: state.members[to - 1].name,
+            from: memberById(state, from).name,
+            to: memberById(state, to).name,
             type: message.kind === 'beat' ? 'MsgHeartbeat' : 'MsgApp',
             term: message.epoch,
             entries: message.kind === 'beat' ? 0 : 1,
             label,
             sentAt,
-            doomed: isLostInTransit(state.network, from - 1, to - 1, sentAt),
+            doomed: isLostInTransit(state.network, networkAddressOf(from), networkAddressOf(to), sentAt),
           },
         ]
       }
-      if (due.kind !== ScheduledKind.Request && due.kind !== ScheduledKind.Answer) return []
-      const { request, member, sentAt } = due.body as ClientMessage
-      const { name, endpoint } = state.clients[state.requests[request].client]
-      const asks = due.kind === ScheduledKind.Request
-      const [from, to] = asks ? [name, state.members[member - 1].name] : [state.members[member - 1].name, name]
-      const [a, b] = asks ? [endpoint, member - 1] : [member - 1, endpoint]
+      if (scheduled.kind !== ScheduledKind.Request && scheduled.kind !== ScheduledKind.Answer) return []
+      const { requestId, memberId, sentAt } = scheduled.body as ClientMessage
+      const client = state.clients[state.requests[requestId].clientIndex]
+      const isRequest = scheduled.kind === ScheduledKind.Request
+      const member = { name: memberById(state, memberId).name, networkAddress: networkAddressOf(memberId) }
+      const [sender, receiver] = isRequest ? [client, member] : [member, client]
       return [
         {
           ...common,
-          from,
-          to,
-          type: asks ? 'request' : 'answer',
-          label: labelOf(state, request),
+          from: sender.name,
+          to: receiver.name,
+          type: isRequest ? 'request' : 'answer',
+          label: requestLabel(state, requestId),
           sentAt,
-          doomed: isLostInTransit(state.network, a, b, sentAt),
+          doomed: isLostInTransit(state.network, sender.networkAddress, receiver.networkAddress, sentAt),
         },
       ]
     })
@@ -136,24 +137,24 @@ function messageViews(state: State, kernel: Kernel) {
 }
 
 /** Whether a write was discarded in favour of a newer one whose primary had not seen it. */
-function isLost({ members }: State, request: number): boolean {
+function isLost({ members }: State, requestId: number): boolean {
   return members.some(({ id, log }) => {
-    const place = log.findIndex(entry => entry.request === request)
+    const logIndex = log.findIndex(entry => entry.requestId === requestId)
     return log
-      .slice(0, Math.max(0, place))
-      .some(earlier => earlier.by === id && earlier.key === log[place].key && isNewer(earlier, log[place]))
+      .slice(0, Math.max(0, logIndex))
+      .some(earlier => earlier.primaryId === id && earlier.key === log[logIndex].key && isNewer(earlier, log[logIndex]))
   })
 }
 
 function requestView(state: State, r: Request) {
-  const label = r.value === null && r.answeredAt >= 0 ? `${r.key} → ${r.found ?? '∅'}` : labelOf(state, r.id)
+  const label = r.value === null && r.answeredAt >= 0 ? `${r.key} → ${r.foundValue ?? '∅'}` : requestLabel(state, r.id)
   return {
     id: r.id,
     label,
     call:
       r.value === null ? { kind: 'range' as const, key: r.key } : { kind: 'put' as const, key: r.key, value: r.value },
-    ...(typeof r.found === 'string' && { found: r.found }),
-    member: state.members[r.member - 1]?.name ?? '',
+    ...(typeof r.foundValue === 'string' && { found: r.foundValue }),
+    member: state.members[r.memberId - 1]?.name ?? '',
     sentAt: r.sentAt,
     answeredAt: r.answeredAt,
     outcome: r.answeredAt >= 0 ? ('ok' as const) : ('waiting' as const),

@@ -13,33 +13,36 @@ import { schedule } from '../../kernel/world.ts'
 import type { Kernel, Refusal, World } from '../../kernel/world.ts'
 import { actionSchemas, descriptionSchema, validateAction, validateDescription } from './description.ts'
 import type { Action, Description } from './description.ts'
-import { Code, explain, modelLimits, GROUPS, MESSAGES, eventMethods } from './events.ts'
+import { Code, explain, modelLimits, GROUPS, MESSAGE_KINDS, eventMethods } from './events.ts'
 import { tick, randomizeTimeout, handleRequest, receive } from './member.ts'
-import { HEARTBEAT_INTERVAL, ScheduledKind } from './state.ts'
+import { HEARTBEAT_INTERVAL, ScheduledKind, NO_MEMBER, memberById, networkAddressOf } from './state.ts'
 import type { ClientMessage, Envelope, Member, State } from './state.ts'
 import { view } from './view.ts'
 import type { View } from './view.ts'
 
-/** Same latencies as the etcd world, µs. */
-const INSIDE = { latency: 250, jitter: 100, loss: 0, duplicates: 0, reorders: 0 }
-const BETWEEN = { latency: 2_500, jitter: 300, loss: 0, duplicates: 0, reorders: 0 }
-/** Maximum number of requests per run. */
-const REQUEST_LIMIT = 10_000
+/** One-way latency and jitter in µs, the same as in the etcd simulation. */
+const SAME_SITE_LINK = { latency: 250, jitter: 100, loss: 0, duplicates: 0, reorders: 0 }
+const CROSS_SITE_LINK = { latency: 2_500, jitter: 300, loss: 0, duplicates: 0, reorders: 0 }
+const MAX_REQUESTS_PER_RUN = 10_000
+const INITIAL_PRIMARY_ID = 1
+const INITIAL_EPOCH = 1
+/** Seeds each member's random failover timeouts. Another string would change every recorded simulation. */
+const FAILOVER_TIMEOUT_STREAM = 'patience'
 
 export const noquorum: World<Description, State, Action, View> = {
   id: 'noquorum',
   // The event that is counted as one sent message.
   sent: 'message-sent',
   ...eventMethods,
-  words,
+  words: fieldValueNames,
   validateDescription,
   validateAction,
   schemas: { description: descriptionSchema, actions: actionSchemas },
   build,
   act,
   handle,
-  // An event that is due for a paused process is kept unchanged until it resumes.
-  hold: (_state, _kernel, due) => due,
+  // `hold` buffers the events of a paused process. This simulation never pauses one.
+  hold: (_state, _kernel, scheduled) => scheduled,
   view,
   groups: GROUPS,
   modelLimits,
@@ -50,44 +53,44 @@ export const noquorum: World<Description, State, Action, View> = {
 export default noquorum
 
 /** Readable names for the integers in event fields of this kind, indexed by value; null for plain numbers. */
-function words(state: State, kind: string): readonly string[] | null {
+function fieldValueNames(state: State, kind: string): readonly string[] | null {
   if (kind === 'node') return ['nobody', ...state.members.map(m => m.name)]
   if (kind === 'client') return state.clients.map(c => c.name)
-  return kind === 'site' ? state.network.sites : kind === 'message' ? MESSAGES : null
+  return kind === 'site' ? state.network.sites : kind === 'message' ? MESSAGE_KINDS : null
 }
 
 function build(description: Description, kernel: Kernel): State {
   const sites = description.sites.map(s => s.name)
-  const endpoints = [...description.members, ...description.clients].map(e => ({
+  const networkNodes = [...description.members, ...description.clients].map(e => ({
     name: e.name,
     site: sites.indexOf(e.site),
   }))
   const state: State = {
-    network: createNetwork(kernel.random, sites, endpoints, (a, b) => (a === b ? INSIDE : BETWEEN)),
+    network: createNetwork(kernel.random, sites, networkNodes, (a, b) => (a === b ? SAME_SITE_LINK : CROSS_SITE_LINK)),
     members: description.members.map(({ name }, i): Member => ({
       id: i + 1,
       name,
-      stream: streamOf(kernel.random, `${name}/patience`),
-      primary: i === 0,
-      epoch: 1,
-      follows: i === 0 ? 0 : 1,
-      heardAt: 0,
+      random: streamOf(kernel.random, `${name}/${FAILOVER_TIMEOUT_STREAM}`),
+      isPrimary: i === 0,
+      epoch: INITIAL_EPOCH,
+      primaryId: i === 0 ? NO_MEMBER : INITIAL_PRIMARY_ID,
+      primaryHeardAt: 0,
       failoverTimeout: 0,
       log: [],
-      waiting: [],
+      queuedRequestIds: [],
       store: new Map(),
     })),
     clients: description.clients.map(({ name, endpoints: memberNames }, i) => ({
       name,
-      endpoint: description.members.length + i,
-      memberIds: memberNames.map(e => description.members.findIndex(m => m.name === e) + 1),
+      networkAddress: description.members.length + i,
+      memberIds: memberNames.map(memberName => description.members.findIndex(m => m.name === memberName) + 1),
     })),
     requests: [],
   }
   schedule(kernel, 0, ScheduledKind.Begin, NOBODY, null)
   for (const member of state.members) {
     randomizeTimeout(member)
-    schedule(kernel, randomInt(member.stream, HEARTBEAT_INTERVAL), ScheduledKind.Heartbeat, NOBODY, member.id)
+    schedule(kernel, randomInt(member.random, HEARTBEAT_INTERVAL), ScheduledKind.Heartbeat, NOBODY, member.id)
   }
   return state
 }
@@ -110,7 +113,7 @@ function act(state: State, kernel: Kernel, action: Action): Refusal | null {
   }
 }
 
-function changeLink({ network }: State, kernel: Kernel, from: string, to: string, cut: boolean): Refusal | null {
+function changeLink({ network }: State, kernel: Kernel, from: string, to: string, shouldCut: boolean): Refusal | null {
   const [a, b] = [network.sites.indexOf(from), network.sites.indexOf(to)]
   if (a < 0 || b < 0 || a === b) return refuse('unknown-link', `${from}–${to}`)
   return cutSites(
@@ -119,48 +122,52 @@ function changeLink({ network }: State, kernel: Kernel, from: string, to: string
       [a, b],
       [b, a],
     ],
-    cut,
+    shouldCut,
   )
     ? null
-    : refuse(cut ? 'already-cut' : 'not-cut', `${from}–${to}`)
+    : refuse(shouldCut ? 'already-cut' : 'not-cut', `${from}–${to}`)
 }
 
-/** Sends a request to the client's first reachable endpoint. */
+/** Sends a request to the first of the client's members that it can reach. A null value makes it a read. */
 function sendRequest(state: State, kernel: Kernel, name: string, key: string, value: string | null): Refusal | null {
-  const client = state.clients.findIndex(c => c.name === name)
-  if (client < 0) return refuse('unknown-client', name)
-  if (state.requests.length >= REQUEST_LIMIT) return refuse('too-many-requests', name)
-  const { endpoint, memberIds } = state.clients[client]
-  const member = memberIds.find(place => !isCut(state.network, endpoint, place - 1))
-  if (member === undefined) return refuse('out-of-reach', name)
+  const clientIndex = state.clients.findIndex(c => c.name === name)
+  if (clientIndex < 0) return refuse('unknown-client', name)
+  if (state.requests.length >= MAX_REQUESTS_PER_RUN) return refuse('too-many-requests', name)
+  const { networkAddress, memberIds } = state.clients[clientIndex]
+  const memberId = memberIds.find(id => !isCut(state.network, networkAddress, networkAddressOf(id)))
+  if (memberId === undefined) return refuse('out-of-reach', name)
   const id = state.requests.length
-  state.requests.push({ id, client, key, value, sentAt: kernel.now, member, answeredAt: -1, found: null })
-  const arrival = transmit(state.network, kernel.now, endpoint, member - 1)
-  record(kernel.trace, kernel.now, Code.RequestSent, client, id, member, arrival - kernel.now)
-  enqueue(kernel.queue, arrival, ScheduledKind.Request, NOBODY, ANY_LIFE, {
-    request: id,
-    member,
+  state.requests.push({ id, clientIndex, key, value, sentAt: kernel.now, memberId, answeredAt: -1, foundValue: null })
+  const arrivesAt = transmit(state.network, kernel.now, networkAddress, networkAddressOf(memberId))
+  record(kernel.trace, kernel.now, Code.RequestSent, clientIndex, id, memberId, arrivesAt - kernel.now)
+  enqueue(kernel.queue, arrivesAt, ScheduledKind.Request, NOBODY, ANY_LIFE, {
+    requestId: id,
+    memberId,
     sentAt: kernel.now,
   } satisfies ClientMessage)
   return null
 }
 
-function handle(state: State, kernel: Kernel, due: Scheduled): void {
-  if (due.kind === ScheduledKind.Begin) {
+function handle(state: State, kernel: Kernel, scheduled: Scheduled): void {
+  if (scheduled.kind === ScheduledKind.Begin) {
     record(kernel.trace, kernel.now, Code.Began)
-    record(kernel.trace, kernel.now, Code.PrimaryBecame, 1, 1)
+    record(kernel.trace, kernel.now, Code.PrimaryBecame, INITIAL_PRIMARY_ID, INITIAL_EPOCH)
     return
   }
-  if (due.kind === ScheduledKind.Heartbeat) return tick(state, kernel, state.members[(due.body as number) - 1])
-  if (due.kind === ScheduledKind.Message) {
-    const envelope = due.body as Envelope
-    if (!isLostInTransit(state.network, envelope.from - 1, envelope.to - 1, envelope.sentAt))
-      receive(state, kernel, state.members[envelope.to - 1], envelope)
+  if (scheduled.kind === ScheduledKind.Heartbeat)
+    return tick(state, kernel, memberById(state, scheduled.body as number))
+  if (scheduled.kind === ScheduledKind.Message) {
+    const envelope = scheduled.body as Envelope
+    if (
+      !isLostInTransit(state.network, networkAddressOf(envelope.from), networkAddressOf(envelope.to), envelope.sentAt)
+    )
+      receive(state, kernel, memberById(state, envelope.to), envelope)
     return
   }
-  const { request, member } = due.body as ClientMessage
-  if (due.kind === ScheduledKind.Request) return handleRequest(state, kernel, state.members[member - 1], request)
-  const { client } = state.requests[request]
-  state.requests[request] = { ...state.requests[request], answeredAt: kernel.now }
-  record(kernel.trace, kernel.now, Code.RequestEnded, client, request, member)
+  const { requestId, memberId } = scheduled.body as ClientMessage
+  if (scheduled.kind === ScheduledKind.Request)
+    return handleRequest(state, kernel, memberById(state, memberId), requestId)
+  const { clientIndex } = state.requests[requestId]
+  state.requests[requestId] = { ...state.requests[requestId], answeredAt: kernel.now }
+  record(kernel.trace, kernel.now, Code.RequestEnded, clientIndex, requestId, memberId)
 }
