@@ -7,7 +7,6 @@ import { campaign } from './campaign.ts'
 import {
   compactLog,
   groupOf,
-  handleReady,
   dropMessages,
   nodeOf,
   receive,
@@ -21,7 +20,7 @@ import { ProgressState, isPaused } from './progress.ts'
 import { propose, proposeConfChange } from './propose.ts'
 import { advance, ready } from './ready.ts'
 import { reportUnreachable } from './replicate.ts'
-import { elect, entries, feed, makeNode, msg, ofType, settle, takeNotes, ticks } from './test-support.ts'
+import { allSequences, elect, entries, feed, makeNode, msg, ofType, settle, takeNotes, ticks } from './test-support.ts'
 import { ConfChangeType, MsgType, NONE, Note, Role, Reason } from './types.ts'
 
 const ack = (node: RaftNode, from: number, index: number) =>
@@ -112,45 +111,50 @@ describe('the window of in-flight appends', () => {
     expect(node.progress[1].inflights.bytes).toBe(120)
   })
 
-  it('pauses only the slow member, which later catches up', () => {
-    const group = createLedGroup({ maxInflightMsgs: 3 })
-    const [first] = group.nodes
-    const proposeThree = (from: number) => {
-      for (let i = from; i < from + 3; i++) propose(first, [`p${i}`])
-    }
-    proposeThree(12)
-    handleReady(group, 1)
-    for (const id of [2, 3])
-      expect(peerStatus(group, 1, id)).toMatchObject({ match: 11, next: 15, inflight: 3, full: true, paused: true })
-    stabilize(group, 1, 2)
-    expect(dropMessages(group, 3)).toHaveLength(3)
-    proposeThree(15)
-    expect(peerStatus(group, 1, 3)).toMatchObject({ match: 11, next: 15, inflight: 3, paused: true })
-    stabilize(group, 1, 2)
-    expect(peerStatus(group, 1, 2)).toMatchObject({ match: 17, paused: false, inflight: 0 })
-    ticks(first, 1).forEach(m => group.wire.push(m))
-    stabilize(group)
-    for (const id of [2, 3])
-      expect(peerStatus(group, 1, id)).toMatchObject({
-        state: ProgressState.Replicate,
-        match: 17,
-        next: 18,
-        inflight: 0,
-        paused: false,
-      })
-  })
+  describe.each([1, 2, 5])('of size %i, towards a member that receives nothing', maxInflightMsgs => {
+    const payloads = [...'abcdefgh']
 
-  it('leads to a snapshot when its lost entries have been compacted', () => {
-    const group = createLedGroup({ maxInflightMsgs: 2 })
-    const [first] = group.nodes
-    for (let i = 12; i < 16; i++) propose(first, [`p${i}`])
-    stabilize(group, 1, 2)
-    expect(dropMessages(group, 3)).toHaveLength(2)
-    compactLog(group, 1, 14)
-    ticks(first, 1).forEach(m => group.wire.push(m))
-    stabilize(group)
-    expect(peerStatus(group, 1, 3)).toMatchObject({ state: ProgressState.Replicate, match: 15, next: 16 })
-    expect(group.applied[3]).toEqual(group.applied[1])
+    /** Members 1 and 3 commit every payload, while the appends to member 2 are lost. */
+    function createGroupWithFullWindow() {
+      const group = createLedGroup({ maxInflightMsgs })
+      const matchBefore = nodeOf(group, 1).log.committed
+      for (const payload of payloads) {
+        propose(nodeOf(group, 1), [payload])
+        stabilize(group, 1, 3)
+      }
+      return { group, matchBefore, lostAppends: dropMessages(group, 2).filter(m => m.entries.length > 0) }
+    }
+
+    it('limits the appends to that member without delaying the others', () => {
+      const { group, matchBefore, lostAppends } = createGroupWithFullWindow()
+      expect(lostAppends).toHaveLength(maxInflightMsgs)
+      expect(peerStatus(group, 1, 2)).toMatchObject({
+        match: matchBefore,
+        next: matchBefore + maxInflightMsgs + 1,
+        inflight: maxInflightMsgs,
+        full: true,
+        paused: true,
+      })
+      expect(peerStatus(group, 1, 3)).toMatchObject({ inflight: 0, paused: false })
+      expect(group.applied[3]).toEqual(payloads)
+    })
+
+    it('reopens after one heartbeat, with a snapshot exactly when a lost entry has been compacted', () => {
+      for (const compactedCount of [0, 1, payloads.length]) {
+        const { group, matchBefore } = createGroupWithFullWindow()
+        compactLog(group, 1, matchBefore + compactedCount)
+        group.wire.push(...ticks(nodeOf(group, 1), 1))
+        stabilize(group)
+        expect(group.applied[2]).toEqual(payloads)
+        expect(takeNotes(nodeOf(group, 2)).some(n => n.note === Note.SnapshotRestored)).toBe(compactedCount > 0)
+        expect(peerStatus(group, 1, 2)).toMatchObject({
+          state: ProgressState.Replicate,
+          match: matchBefore + payloads.length,
+          inflight: 0,
+          paused: false,
+        })
+      }
+    })
   })
 })
 
@@ -171,25 +175,23 @@ describe('the size of an append', () => {
 })
 
 describe('the limit on uncommitted entries', () => {
-  // raft_test.go TestUncommittedEntryLimit.
-  it('drops further proposals until entries are applied', () => {
-    const node = leader({ maxUncommittedEntriesSize: 100 })
-    feed(node, ack(node, 3, 1))
-    takeNotes(node)
-    expect(propose(node, [{ size: 60 }])).toBe(true)
-    expect(propose(node, [{ size: 60 }])).toBe(false)
-    expect(takeNotes(node)).toContainEqual({
-      note: Note.ProposalDropped,
-      a: 1,
-      b: Reason.TooMuchUncommitted,
-      c: 0,
-      d: 0,
-    })
-    expect(propose(node, [{ size: 40 }])).toBe(true)
-    settle(node)
-    feed(node, ack(node, 2, 3))
-    expect(node.uncommittedSize).toBe(0)
-    expect(propose(node, [{ size: 60 }])).toBe(true)
+  it('drops exactly the proposals that would exceed it, and is freed when entries are applied', () => {
+    const limit = 7
+    const dropNote = { note: Note.ProposalDropped, a: 1, b: Reason.TooMuchUncommitted, c: 0, d: 0 }
+    for (const sizes of allSequences([1, 3, limit], 3)) {
+      const node = leader({ maxUncommittedEntriesSize: limit })
+      let freeBytes = limit
+      for (const size of sizes) {
+        const fits = size <= freeBytes
+        if (fits) freeBytes -= size
+        expect(propose(node, [{ size }]), `sizes ${sizes}`).toBe(fits)
+        expect(takeNotes(node).filter(n => n.note === Note.ProposalDropped)).toEqual(fits ? [] : [dropNote])
+      }
+      settle(node)
+      feed(node, ack(node, 2, node.log.entries.length))
+      expect(node.uncommittedSize).toBe(0)
+      expect(propose(node, [{ size: limit }])).toBe(true)
+    }
   })
 
   it('accepts a first proposal of any size, and empty proposals', () => {

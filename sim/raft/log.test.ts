@@ -13,7 +13,7 @@ import {
   termAt,
   truncateFrom,
 } from './log.ts'
-import { entries, makeNode, msg, termsOf } from './test-support.ts'
+import { allLogs, entries, makeNode, msg, termsOf } from './test-support.ts'
 import { MsgType } from './types.ts'
 
 fc.configureGlobal({ seed: 20_261_120 })
@@ -40,7 +40,7 @@ describe('the log', () => {
     expect([4, 5, 6].map(i => matchesTerm(log, i, termAt(log, i)))).toEqual([false, true, true])
     expect(lastIndex(log)).toBe(7)
     expect(entriesBetween(log, 7, 7).map(e => e.index)).toEqual([7])
-    // Where no term is known the logs may agree (log_test.go TestFindConflictByTerm).
+    // The search stops at the first compacted index, where the logs may agree.
     expect(findConflictByTerm(log, 7, 1)).toBe(4)
     expect(findConflictByTerm(log, 7, 2)).toBe(5)
   })
@@ -64,45 +64,32 @@ describe('matching (paper §5.3)', () => {
     expect(matchesTerm(log, 3, 0)).toBe(false)
   })
 
-  // log_test.go TestFindConflict, over the log [1, 2, 3].
-  it.each([
-    [[], 1, 0],
-    [[1, 2, 3], 1, 0],
-    [[2, 3], 2, 0],
-    [[3], 3, 0],
-    [[1, 2, 3, 4, 4], 1, 4],
-    [[2, 3, 4, 4], 2, 4],
-    [[3, 4, 4], 3, 4],
-    [[4, 4], 4, 4],
-    [[4, 4], 1, 1],
-    [[1, 4, 4], 2, 2],
-    [[1, 2, 4, 4], 3, 3],
-  ])('finds the first conflict of %j from index %i at %i', (terms, first, conflict) => {
-    expect(findConflict(logOf(1, 2, 3), entries(terms, first))).toBe(conflict)
+  it('reports as a conflict the first received entry that the log does not hold, or 0', () => {
+    const logs = allLogs({ maxLength: 3, maxTerm: 2 })
+    for (const stored of logs) {
+      const storedPayloads = new Set(entries(stored).map(entry => entry.data))
+      for (const terms of logs) {
+        for (let first = 1; first <= stored.length + 1; first++) {
+          const received = entries(terms, first)
+          // A test entry's payload is "index@term", which identifies it.
+          const expected = received.find(entry => !storedPayloads.has(entry.data))?.index ?? 0
+          expect(findConflict(logOf(...stored), received), `${terms} from ${first} in ${stored}`).toBe(expected)
+        }
+      }
+    }
   })
 })
 
 describe('findConflictByTerm', () => {
-  it.each([
-    // The log of raft.go's worked example for conflict hints, and log_test.go's.
-    [[1, 1, 2, 2, 2, 5], 6, 4, 5],
-    [[1, 1, 2, 2, 2, 5], 6, 5, 6],
-    [[1, 1, 2, 2, 2, 5], 5, 1, 2],
-    [[2, 2, 5, 5], 4, 1, 0],
-    [[], 0, 3, 0],
-  ])('in %j at or below %i, of term at most %i: %i', (terms, index, term, found) => {
-    expect(findConflictByTerm(logOf(...terms), index, term)).toBe(found)
-  })
-
-  it('is the largest index whose term is at most the given one', () => {
-    fc.assert(
-      fc.property(someTerms, fc.nat(12), fc.integer({ min: 0, max: 6 }), (terms, at, term) => {
-        const index = Math.min(at, terms.length)
-        let expected = 0
-        for (let i = 1; i <= index; i++) if (terms[i - 1] <= term) expected = i
-        expect(findConflictByTerm(logOf(...terms), index, term)).toBe(expected)
-      }),
-    )
+  it('is the largest index, up to the given one, whose term is at most the given term', () => {
+    for (const terms of allLogs({ maxLength: 4, maxTerm: 3 })) {
+      for (let index = 0; index <= terms.length; index++) {
+        for (let maxTerm = 0; maxTerm <= 4; maxTerm++) {
+          const expected = terms.slice(0, index).filter(term => term <= maxTerm).length
+          expect(findConflictByTerm(logOf(...terms), index, maxTerm), `${terms}: ${index}, ${maxTerm}`).toBe(expected)
+        }
+      }
+    }
   })
 })
 

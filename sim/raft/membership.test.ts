@@ -4,26 +4,17 @@
  */
 import { describe, expect, it } from 'vitest'
 import { campaign } from './campaign.ts'
-import {
-  addNode,
-  emptyGroup,
-  groupOf,
-  handleReady,
-  nodeOf,
-  receive,
-  stabilize,
-  peerStatus,
-} from './conformance/group-support.ts'
+import { addNode, groupOf, handleReady, nodeOf, receive, stabilize, peerStatus } from './conformance/group-support.ts'
 import type { Group, GroupOptions } from './conformance/group-support.ts'
 import { applyConfChange } from './membership.ts'
 import { ProgressState } from './progress.ts'
 import { propose, proposeConfChange } from './propose.ts'
 import { advance, hasReady, ready } from './ready.ts'
 import { step } from './step.ts'
-import { elect, entries, feed, makeNode, msg, ofType, settle, takeNotes, ticks } from './test-support.ts'
+import { elect, entries, feed, idsUpTo, makeNode, msg, ofType, settle, takeNotes, ticks } from './test-support.ts'
 import { transferLeader } from './transfer.ts'
 import { ConfChangeType, EntryType, MsgType, NONE, Note, Role, Reason } from './types.ts'
-import type { ConfChangeV2, Entry } from './types.ts'
+import type { Entry } from './types.ts'
 
 const { AddNode, RemoveNode, AddLearnerNode } = ConfChangeType
 const add = (nodeId: number) => ({ type: AddNode, nodeId })
@@ -51,17 +42,18 @@ const confsOf = (group: Group) => group.nodes.map(n => n.conf)
 const typesOf = (group: Group, id: number) => nodeOf(group, id).log.entries.map(e => e.type)
 
 describe('a simple change (Ongaro’s thesis, §4.1)', () => {
-  it('adds a voter with an empty log and catches it up with a snapshot', () => {
-    const group = emptyGroup()
-    addNode(group, { index: 2, conf: { voters: [1] } })
-    campaign(nodeOf(group, 1))
-    handleReady(group, 1)
-    expect(proposeConfChange(nodeOf(group, 1), add(2))).toBe(true)
-    addNode(group)
+  it.each([1, 2, 3, 4])('adds an empty node to %i voters, and catches it up with a snapshot', size => {
+    const group = createLedGroup(size)
+    const [leader] = group.nodes
+    propose(leader, ['before joining'])
+    const newcomer = addNode(group)
+    expect(proposeConfChange(leader, add(newcomer))).toBe(true)
+    const changeIndex = leader.pendingConfIndex
     stabilize(group)
-    expect(confsOf(group)).toEqual([conf({ voters: [1, 2] }), conf({ voters: [1, 2] })])
-    expect(peerStatus(group, 1, 2)).toMatchObject({ state: ProgressState.Replicate, match: 4, next: 5 })
-    expect(nodeOf(group, 2).log).toMatchObject({ offset: 4, committed: 4, applied: 4 })
+    expect(confsOf(group)).toEqual(new Array(size + 1).fill(conf({ voters: idsUpTo(size + 1) })))
+    expect(peerStatus(group, 1, newcomer)).toMatchObject({ state: ProgressState.Replicate, match: changeIndex })
+    expect(nodeOf(group, newcomer).log).toMatchObject({ offset: changeIndex, applied: changeIndex })
+    expect(group.applied[newcomer]).toEqual(['before joining'])
   })
 
   it('takes effect at each member when that member applies it, not before', () => {
@@ -192,27 +184,21 @@ describe('one change at a time', () => {
 })
 
 describe('joint consensus (paper §6; unused by etcd’s server)', () => {
-  const double = (transition: ConfChangeV2['transition']): ConfChangeV2 => ({ transition, changes: [add(2), add(3)] })
-
   it.each(['auto', 'joint-implicit'] as const)(
-    'adds two voters through a joint configuration that is left automatically (%s)',
+    'replaces a voter, and leaves the joint configuration once a majority of the new voters agrees (%s)',
     transition => {
-      const group = emptyGroup()
-      addNode(group, { index: 2, conf: { voters: [1] } })
-      campaign(nodeOf(group, 1))
-      handleReady(group, 1)
-      proposeConfChange(nodeOf(group, 1), double(transition))
-      addNode(group)
-      addNode(group)
-      handleReady(group, 1)
-      handleReady(group, 1)
-      expect(nodeOf(group, 1).conf).toEqual(conf({ voters: [1, 2, 3], votersOutgoing: [1], autoLeave: true }))
-      expect(nodeOf(group, 1).log.entries.at(-1)).toMatchObject({ index: 5, type: EntryType.ConfChangeV2, data: null })
-      // Leaving needs both halves, so two of the incoming voters must store the entry.
-      stabilize(group, 1)
-      expect(nodeOf(group, 1).log.committed).toBe(4)
+      const group = createLedGroup(2)
+      const [leader] = group.nodes
+      proposeConfChange(leader, { transition, changes: [remove(2), add(addNode(group))] })
+      const enterIndex = leader.pendingConfIndex
+      stabilize(group, 1, 2)
+      expect(leader.conf).toEqual(conf({ voters: [1, 3], votersOutgoing: [1, 2], autoLeave: true }))
+      // Both old voters store the entry that leaves, but it also needs member 3.
+      const leaveEntry = { index: enterIndex + 1, type: EntryType.ConfChangeV2, data: null }
+      expect(nodeOf(group, 2).log.entries.at(-1)).toMatchObject(leaveEntry)
+      expect(leader.log.committed).toBe(enterIndex)
       stabilize(group)
-      expect(confsOf(group)).toEqual(new Array(3).fill(conf({ voters: [1, 2, 3] })))
+      expect(confsOf(group)).toEqual(new Array(3).fill(conf({ voters: [1, 3] })))
     },
   )
 
@@ -313,26 +299,18 @@ describe('joint consensus (paper §6; unused by etcd’s server)', () => {
     expect(node.role).toBe(Role.Follower)
   })
 
-  it('leaves the joint configuration only once despite concurrent proposals', () => {
-    const group = createLedGroup(3)
+  it.each([0, 1, 4])('proposes to leave only once when %i writes follow the change', writeCount => {
+    // One entry per `Ready`, so that the leader considers leaving after each write that it applies.
+    const group = createLedGroup(4, { maxCommittedSizePerReady: 0 })
     const [leader] = group.nodes
-    proposeConfChange(leader, { transition: 'auto', changes: [remove(2), remove(3)] })
-    handleReady(group, 1)
-    for (const id of [2, 3]) {
-      receive(group, id)
-      handleReady(group, id)
-    }
-    propose(leader, ['foo'])
-    propose(leader, ['bar'])
+    const writes = Array.from({ length: writeCount }, (_, i) => `write ${i}`)
+    proposeConfChange(leader, { transition: 'joint-implicit', changes: [addLearner(4)] })
+    for (const write of writes) propose(leader, [write])
     stabilize(group)
-    expect(typesOf(group, 1)).toEqual([
-      EntryType.Normal,
-      EntryType.ConfChangeV2,
-      EntryType.Normal,
-      EntryType.Normal,
-      EntryType.ConfChangeV2,
-    ])
-    expect([leader.conf, group.applied[1]]).toEqual([conf({ voters: [1] }), ['foo', 'bar']])
+    const { Normal, ConfChangeV2 } = EntryType
+    expect(typesOf(group, 1)).toEqual([Normal, ConfChangeV2, ...writes.map(() => Normal), ConfChangeV2])
+    expect(leader.conf).toEqual(conf({ voters: [1, 2, 3], learners: [4] }))
+    expect(group.applied[4]).toEqual(writes)
   })
 
   it('postpones leaving until a leadership transfer has ended', () => {
@@ -371,7 +349,7 @@ describe('joint consensus (paper §6; unused by etcd’s server)', () => {
 
 describe('a leader that is removed', () => {
   const removed = (options: GroupOptions = {}) => {
-    const group = createLedGroup(3, { index: 2, ...options })
+    const group = createLedGroup(3, options)
     proposeConfChange(nodeOf(group, 1), remove(1))
     stabilize(group)
     return group
@@ -391,21 +369,17 @@ describe('a leader that is removed', () => {
     expect([leader.role, leader.term]).toEqual([Role.Follower, term])
   })
 
-  it('still commits its earlier proposals, without counting itself', () => {
-    const group = createLedGroup(3, { index: 2 })
-    const [leader] = group.nodes
-    proposeConfChange(leader, remove(1))
-    propose(leader, ['foo'])
-    handleReady(group, 1)
-    stabilize(group, 2)
-    propose(leader, ['bar'])
-    stabilize(group, 1)
-    stabilize(group, 2)
-    stabilize(group, 1)
-    // Member 1 no longer counts, so member 3 must store the last entry as well as member 2.
-    expect([leader.conf.voters, leader.log.committed]).toEqual([[2, 3], leader.log.entries.at(-1)!.index - 1])
-    stabilize(group)
-    expect(group.applied[2]).toEqual(['foo', 'bar'])
+  it.each([2, 3, 4, 5])('from %i voters commits an earlier proposal on a majority of the others', size => {
+    const leader = makeNode({ voters: idsUpTo(size) })
+    elect(leader)
+    propose(leader, ['before removal'])
+    settle(leader)
+    applyConfChange(leader, remove(1))
+    const index = leader.log.entries.length
+    leader.conf.voters.forEach((from, i) => {
+      feed(leader, msg({ type: MsgType.AppResp, from, to: 1, term: leader.term, index }))
+      expect(leader.log.committed, `${i + 1} acknowledgements`).toBe(i + 1 > (size - 1) / 2 ? index : 0)
+    })
   })
 
   it('steps down with stepDownOnRemoval', () => {

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { committedIndex, jointCommittedIndex, jointVoteResult, majorityOf, VoteResult, voteResult } from './quorum.ts'
+import { allSequences } from './test-support.ts'
 
 fc.configureGlobal({ seed: 20_261_120 })
 
@@ -68,19 +69,11 @@ describe('the result of a vote', () => {
 })
 
 describe('a joint quorum (paper §6)', () => {
-  // quorum/testdata/joint_commit.txt: an empty half leaves the other alone to decide; both must agree.
-  it.each([
-    [[], [], Infinity],
-    [[100], [], 100],
-    [[], [100], 100],
-    [[13], [100], 13],
-    [[5, 0, 0], [5, 5], 0],
-    [[9, 9, 0], [9, 0, 0], 0],
-    [[12, 5, 7], [3, 8], 3],
-    [[50, 60, 70], [10, 20, 30, 40], 20],
-  ])('with match indexes %j and %j commits %i', (incoming, outgoing, index) => {
-    expect(jointCommittedIndex(incoming, outgoing)).toBe(index)
-    expect(jointCommittedIndex(outgoing, incoming)).toBe(index)
+  it('commits what the other half does when one half is empty', () => {
+    for (const matches of [0, 1, 2, 3].flatMap(size => allSequences([0, 4, 6], size))) {
+      expect(jointCommittedIndex(matches, [])).toBe(committedIndex(matches))
+      expect(jointCommittedIndex([], matches)).toBe(committedIndex(matches))
+    }
   })
 
   it('commits an index exactly when a majority of each half has it', () => {

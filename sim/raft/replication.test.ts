@@ -14,6 +14,8 @@ import { propose } from './propose.ts'
 import { reportUnreachable } from './replicate.ts'
 import { step } from './step.ts'
 import {
+  allLogPairs,
+  allLogs,
   deliver,
   elect,
   entries,
@@ -137,27 +139,10 @@ describe('replicating', () => {
   })
 })
 
+// conformance/paper-5.3.test.ts checks every append between short logs.
 describe('a follower', () => {
   const append = (index: number, logTerm: number, terms: readonly number[], commit = 0, term = 5) =>
     msg({ type: MsgType.App, from: 2, to: 1, term, index, logTerm, entries: entries(terms, index + 1), commit })
-
-  // raft_test.go TestHandleMsgApp, over the log [1, 2].
-  it.each([
-    ['previous log mismatch', append(2, 3, [], 3), 2, 0, true],
-    ['previous log does not exist', append(3, 3, [], 3), 2, 0, true],
-    ['nothing new, commit learnt', append(1, 1, [], 1), 2, 1, false],
-    ['everything replaced', append(0, 0, [3], 1), 1, 1, false],
-    ['two appended', append(2, 2, [3, 3], 3), 4, 3, false],
-    ['one appended, commit to the last new entry', append(2, 2, [3], 4), 3, 3, false],
-    ['duplicate entry', append(1, 1, [2], 4), 2, 2, false],
-    ['commit limited by the append itself', append(1, 1, [], 3), 2, 1, false],
-    ['commit limited by the last new entry', append(1, 1, [2], 3), 2, 2, false],
-  ])('%s', (_, m, last, commit, refused) => {
-    const node = makeNode({ log: [1, 2] })
-    const answers = feed(node, m)
-    expect(answers).toMatchObject([{ type: MsgType.AppResp, to: 2, term: 5, reject: refused }])
-    expect([node.log.entries.length, node.log.committed]).toEqual([last, commit])
-  })
 
   it('acknowledges the last entry of the append, not the end of its own log', () => {
     expect(feed(makeNode({ log: [1, 1, 1] }), append(0, 0, [1]))).toMatchObject([{ index: 1, reject: false }])
@@ -205,15 +190,16 @@ describe('finding where two logs agree', () => {
     return appends
   }
 
-  // raft_test.go TestFastLogRejection: the examples of its comments.
-  it.each([
-    [[1, 3, 3, 3, 3, 3, 5, 5, 5], [1, 1, 1, 1, 1, 1], 3],
-    [[1, 2, 2, 3, 5, 5, 5], [1, 2, 2, 3, 4, 4, 4], 2],
-    [[1, 3, 3, 3, 3, 5, 5, 5], [1, 2, 2, 2, 2, 4, 4, 4], 3],
-    [[1, 1, 1, 1, 1, 1], [1, 1, 1, 1, 1, 1], 1],
-    [[1, 1, 1, 1, 1, 1], [1, 1], 2],
-  ])('leader %j, follower %j: at most %i appends', (leaderTerms, followerTerms, most) => {
-    expect(countProbes(leaderTerms, followerTerms)).toBeLessThanOrEqual(most)
+  it('costs at most one rejection per term in the divergent part of either log', () => {
+    // Each entry is tripled, so that stepping back one entry at a time would exceed the bound.
+    const logs = allLogs({ maxLength: 2, maxTerm: 3 }).map(log => log.flatMap(term => [term, term, term]))
+    for (const { leaderLog, followerLog, sharedLength } of allLogPairs(logs)) {
+      const countDivergentTerms = (log: number[]) => new Set(log.slice(sharedLength)).size
+      // The follower may also reject once because its log is too short.
+      const maxRejections = Math.min(countDivergentTerms(leaderLog), countDivergentTerms(followerLog) + 1)
+      const rejections = countProbes(leaderLog, followerLog) - 1
+      expect(rejections, `${leaderLog} over ${followerLog}`).toBeLessThanOrEqual(maxRejections)
+    }
   })
 
   it('takes at most one probe per term, however long the terms are', () => {

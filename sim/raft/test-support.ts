@@ -133,3 +133,30 @@ export function deliver(
     if (to && passes(m)) wire.push(...feed(to, m))
   }
 }
+
+export const idsUpTo = (count: number): NodeId[] => Array.from({ length: count }, (_, i) => i + 1)
+
+/** Every list of exactly `length` items taken from `choices`, with repetition. */
+export function allSequences<T>(choices: readonly T[], length: number): T[][] {
+  if (length === 0) return [[]]
+  return allSequences(choices, length - 1).flatMap(prefix => choices.map(choice => [...prefix, choice]))
+}
+
+/** Every log within these limits, the empty one included, written as its entries' terms, which never decrease. */
+export function allLogs({ maxLength, maxTerm }: { maxLength: number; maxTerm: number }): number[][] {
+  const terms = Array.from({ length: maxTerm }, (_, i) => i + 1)
+  return Array.from({ length: maxLength + 1 }, (_, length) => allSequences(terms, length))
+    .flat()
+    .filter(log => log.every((term, i) => i === 0 || log[i - 1] <= term))
+}
+
+/** Every pair of these logs that can coexist: once they differ, they never agree again (Log Matching, paper §5.3). */
+export function allLogPairs(logs: readonly number[][]) {
+  return logs.flatMap(leaderLog =>
+    logs.flatMap(followerLog => {
+      const sharedLength = leaderLog.filter((term, i) => term === followerLog[i]).length
+      const sharesOnlyPrefix = leaderLog.slice(0, sharedLength).every((term, i) => term === followerLog[i])
+      return sharesOnlyPrefix ? [{ leaderLog, followerLog, sharedLength }] : []
+    }),
+  )
+}

@@ -80,23 +80,17 @@ describe('one vote per term', () => {
 })
 
 describe('a candidate’s log', () => {
-  // raft_test.go TestRecvMsgVote and TestVoter: (own log, candidate's last index, its term, refused).
+  // conformance/paper-5.4.test.ts checks the decision for every pair of short logs.
   it.each([
-    [[1], 1, 1, false],
-    [[1], 2, 1, false],
-    [[1, 1], 1, 1, true],
-    [[1], 1, 2, false],
-    [[1], 2, 2, false],
-    [[1, 1], 1, 2, false],
-    [[2], 1, 1, true],
-    [[2], 2, 1, true],
-    [[2], 9, 1, true],
-    [[1, 2], 1, 1, true],
-  ])('against %j, ending at index %i of term %i: refused %s', (own, index, term, refused) => {
-    const node = makeNode({ log: own, term: 3 })
-    expect(feed(node, voteRequest(2, 4, index, term))).toMatchObject([{ reject: refused }])
-    const behind = takeNotes(node).filter(n => n.note === Note.VoteRefused)
-    expect(behind).toEqual(refused ? [{ note: Note.VoteRefused, a: 2, b: 4, c: Reason.LogBehind, d: own.length }] : [])
+    { candidate: 'ends in an earlier term, though it is longer', index: 12, logTerm: 4, reject: true },
+    { candidate: 'ends in the same term and is shorter', index: 3, logTerm: 5, reject: true },
+    { candidate: 'ends with the same entry', index: 4, logTerm: 5, reject: false },
+    { candidate: 'ends in a later term, though it is shorter', index: 2, logTerm: 6, reject: false },
+  ])('is reported as behind ($reject) when it $candidate', ({ index, logTerm, reject }) => {
+    const node = makeNode({ log: [2, 2, 5, 5] })
+    expect(feed(node, voteRequest(3, 7, index, logTerm))).toMatchObject([{ reject }])
+    const refusals = takeNotes(node).filter(n => n.note === Note.VoteRefused)
+    expect(refusals).toEqual(reject ? [{ note: Note.VoteRefused, a: 3, b: 7, c: Reason.LogBehind, d: 4 }] : [])
   })
 
   it('is compared by last term first, then by length', () => {

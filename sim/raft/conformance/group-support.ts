@@ -1,6 +1,6 @@
 /**
- * Helpers for testing a group of nodes, in the style of etcd-io/raft's interaction tests. Disks are instantaneous, and
- * messages wait in `wire` until the test delivers or drops them.
+ * Helpers for testing a group of nodes. Disks are instantaneous, and messages wait in `wire` until the test delivers or
+ * drops them.
  *
  * Each node takes a snapshot after every applied entry, so a leader always sends its latest state.
  */

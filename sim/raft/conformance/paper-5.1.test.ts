@@ -1,59 +1,46 @@
+/** Raft paper §5.1: terms are a logical clock. `feed` delivers a message and lets the node finish its pending work. */
 import { describe, expect, it } from 'vitest'
 import { campaign } from '../campaign.ts'
 import type { RaftNode } from '../node.ts'
+import { status } from '../status.ts'
 import { elect, entries, feed, makeNode, msg, settle, termsOf } from '../test-support.ts'
-import { MsgType, NONE, Role } from '../types.ts'
+import { MsgType, Role } from '../types.ts'
 
-/** Paper §5.1, Raft basics: terms as a logical clock. Claims as in etcd-io/raft's raft_paper_test.go. */
-const roles: readonly (readonly [string, () => RaftNode])[] = [
-  ['follower', () => makeNode({ term: 1 })],
-  [
-    'candidate',
-    () => {
-      const node = makeNode()
-      campaign(node)
-      settle(node)
-      return node
-    },
-  ],
-  [
-    'leader',
-    () => {
-      const node = makeNode()
-      elect(node)
-      return node
-    },
-  ],
-]
+const TERM = 6
+const { App, AppResp, Heartbeat, HeartbeatResp, Snap, TimeoutNow, Vote, VoteResp } = MsgType
 
-describe.each(roles)('a %s', (_, make) => {
-  it.each([MsgType.App, MsgType.Heartbeat, MsgType.AppResp, MsgType.HeartbeatResp, MsgType.Vote, MsgType.VoteResp])(
-    'adopts a higher term from a message of type %i and becomes a follower',
-    type => {
-      const node = make()
-      expect(node.term).toBe(1)
-      node.lead = NONE
-      feed(node, msg({ type, from: 2, to: 1, term: 2, reject: true }))
-      expect([node.term, node.role]).toEqual([2, Role.Follower])
-    },
-  )
+function createNodeInRole(role: Role): RaftNode {
+  // Without check-quorum, so that no leader lease hides a vote request.
+  const config = { checkQuorum: false, preVote: role === Role.PreCandidate }
+  const incrementsTerm = role === Role.Candidate || role === Role.Leader
+  const node = makeNode({ term: incrementsTerm ? TERM - 1 : TERM, config })
+  if (role === Role.Leader) elect(node)
+  else if (role !== Role.Follower) campaign(node)
+  settle(node)
+  expect(node).toMatchObject({ role, term: TERM })
+  return node
+}
 
-  it('ignores messages with a lower term', () => {
-    const node = make()
-    feed(node, msg({ type: MsgType.Heartbeat, from: 3, to: 1, term: 4 }))
-    const before = { terms: termsOf(node), commit: node.log.committed, vote: node.vote, lead: node.lead }
-    for (const type of [
-      MsgType.App,
-      MsgType.Heartbeat,
-      MsgType.Vote,
-      MsgType.VoteResp,
-      MsgType.AppResp,
-      MsgType.Snap,
-      MsgType.TimeoutNow,
-    ]) {
-      feed(node, msg({ type, from: 2, to: 1, term: 3, entries: type === MsgType.App ? entries([3]) : [], commit: 1 }))
+describe.each(Object.entries(Role))('a node in the %s role', (_, role) => {
+  it('becomes a follower in any later term that a request or response carries', () => {
+    for (const type of [App, AppResp, Heartbeat, HeartbeatResp, Vote, VoteResp]) {
+      for (const term of [TERM + 1, TERM + 20]) {
+        const node = createNodeInRole(role)
+        feed(node, msg({ type, from: 3, to: 1, term }))
+        expect(node, `message type ${type}`).toMatchObject({ role: Role.Follower, term })
+      }
     }
-    expect({ terms: termsOf(node), commit: node.log.committed, vote: node.vote, lead: node.lead }).toEqual(before)
-    expect([node.term, node.role]).toEqual([4, Role.Follower])
+  })
+
+  it('is not changed by a message of any earlier term', () => {
+    const node = createNodeInRole(role)
+    const stateOf = () => ({ ...status(node), log: termsOf(node) })
+    const before = stateOf()
+    for (const type of [App, AppResp, Heartbeat, HeartbeatResp, Snap, TimeoutNow, Vote, VoteResp]) {
+      for (let term = 1; term < TERM; term++) {
+        feed(node, msg({ type, from: 3, to: 1, term, entries: type === App ? entries([term]) : [], commit: 1 }))
+        expect(stateOf(), `message type ${type} of term ${term}`).toEqual(before)
+      }
+    }
   })
 })

@@ -1,127 +1,103 @@
+/**
+ * Raft paper §5.2, leader election. A `draw` is the random number of ticks added to an election timeout. `ticks` and
+ * `feed` (deliver a message) return the messages that the node sends.
+ */
 import { describe, expect, it } from 'vitest'
 import { campaign } from '../campaign.ts'
-import { becomeCandidate, becomeFollower } from '../node.ts'
 import type { RaftNode } from '../node.ts'
-import { elect, feed, makeNode, msg, refill, settle, ticks } from '../test-support.ts'
-import { MsgType, NONE, Role, Reason } from '../types.ts'
+import { allSequences, deliver, elect, feed, idsUpTo, makeNode, msg, settle, ticks } from '../test-support.ts'
+import { MsgType, NONE, Role } from '../types.ts'
 
-/**
- * Raft paper §5.2, leader election. Claims as in etcd-io/raft's raft_paper_test.go. A `draw` is the random number of
- * ticks added to an election timeout. `ticks` and `feed` (deliver a message) return the messages that the node sends.
- */
-const ELECTION = 10
-const voters = (n: number) => Array.from({ length: n }, (_, i) => i + 1)
+/** The `electionTick` of `makeNode`. */
+const ELECTION_TICKS = 10
+const DRAWS = Array.from({ length: ELECTION_TICKS }, (_, draw) => draw)
 
-it('a server begins as a follower', () => {
-  expect(makeNode().role).toBe(Role.Follower)
-})
-
-it('a leader’s heartbeat goes to every other server and carries no entries or log position', () => {
-  const node = makeNode({ log: [1, 1, 1] })
-  elect(node)
-  expect(ticks(node, 1)).toEqual([2, 3].map(to => msg({ type: MsgType.Heartbeat, from: 1, to, term: 2, entries: [] })))
-})
-
-it.each([
-  ['follower', (node: RaftNode) => becomeFollower(node, 1, 2, Reason.None)],
-  ['candidate', (node: RaftNode) => becomeCandidate(node)],
-])('on an election timeout, a %s increments its term, votes for itself and requests votes', (_, prepare) => {
-  const node = makeNode({ draw: 9 })
-  prepare(node)
-  refill(node, 9)
-  expect(ticks(node, 2 * ELECTION - 2)).toEqual([])
-  expect(ticks(node, 1)).toEqual([2, 3].map(to => msg({ type: MsgType.Vote, from: 1, to, term: 2 })))
-  expect([node.role, node.term, node.vote, node.votes]).toEqual([Role.Candidate, 2, 1, [1, 0, 0]])
-})
-
-describe('one round of votes', () => {
-  const { Leader, Follower, Candidate } = Role
-  it.each([
-    [1, {}, Leader],
-    [3, { 2: true, 3: true }, Leader],
-    [3, { 2: true }, Leader],
-    [5, { 2: true, 3: true, 4: true, 5: true }, Leader],
-    [5, { 2: true, 3: true, 4: true }, Leader],
-    [5, { 2: true, 3: true }, Leader],
-    [3, { 2: false, 3: false }, Follower],
-    [5, { 2: false, 3: false, 4: false, 5: false }, Follower],
-    [5, { 2: true, 3: false, 4: false, 5: false }, Follower],
-    [3, {}, Candidate],
-    [5, { 2: true }, Candidate],
-    [5, { 2: false, 3: false }, Candidate],
-    [5, {}, Candidate],
-  ] as const)('with %i voters and responses %j ends in role %i', (size, votes, role) => {
-    const node = makeNode({ voters: voters(size) })
-    campaign(node)
-    settle(node)
-    for (const [from, granted] of Object.entries(votes)) {
-      feed(node, msg({ type: MsgType.VoteResp, from: Number(from), to: 1, term: node.term, reject: !granted }))
-    }
-    expect([node.role, node.term]).toEqual([role, 1])
-  })
-})
-
-it.each([
-  [NONE, 2, false],
-  [NONE, 3, false],
-  [2, 2, false],
-  [3, 3, false],
-  [2, 3, true],
-  [3, 2, true],
-])(
-  'a follower votes for one candidate in a term, first come first served: voted for %i, asked by %i, refuses %s',
-  (vote, candidate, reject) => {
-    const node = makeNode({ term: 1, vote })
-    expect(feed(node, msg({ type: MsgType.Vote, from: candidate, to: 1, term: 1 }))).toEqual([
-      msg({ type: MsgType.VoteResp, from: 1, to: candidate, term: 1, reject }),
-    ])
-  },
-)
-
-it.each([1, 2])('a candidate of term 1 reverts to follower on an append from a leader of term %i', term => {
-  const node = makeNode()
+function createCandidate(options: Parameters<typeof makeNode>[0]): RaftNode {
+  const node = makeNode(options)
   campaign(node)
   settle(node)
-  expect([node.role, node.term]).toEqual([Role.Candidate, 1])
-  feed(node, msg({ type: MsgType.App, from: 2, to: 1, term }))
-  expect([node.role, node.term, node.lead]).toEqual([Role.Follower, term, 2])
+  return node
+}
+
+it('a node restarts as a follower without a leader, even if it had voted for itself', () => {
+  expect(makeNode({ id: 2, term: 7, vote: 2, log: [7] })).toMatchObject({ role: Role.Follower, lead: NONE, term: 7 })
 })
 
-describe.each([
-  ['follower', (node: RaftNode) => becomeFollower(node, node.term + 1, 2, Reason.None)],
-  ['candidate', (node: RaftNode) => becomeCandidate(node)],
-])('the election timeout of a %s', (_, become) => {
-  const timeout = (node: RaftNode, draw: number) => {
-    node.draws.splice(0, Infinity, draw, 0, 0, 0, 0)
-    become(node)
-    settle(node)
-    for (let t = 1; ; t++) if (ticks(node, 1).length > 0) return t
-  }
-
-  it('covers [electionTick, 2 × electionTick), one value per random draw', () => {
-    const node = makeNode()
-    expect(Array.from({ length: ELECTION }, (_, draw) => timeout(node, draw))).toEqual(
-      Array.from({ length: ELECTION }, (_, i) => ELECTION + i),
-    )
-  })
-
-  it('usually expires first on only one of five servers', () => {
-    let conflicts = 0
-    let rounds = 0
-    // Samples every 211th of the 10⁵ combinations of five random draws.
-    for (let code = 0; code < 10 ** 5; code += 211) {
-      const nodes = [...String(code).padStart(5, '0')].map((draw, i) => {
-        const node = makeNode({ id: i + 1, voters: voters(5) })
-        node.draws.splice(0, Infinity, Number(draw), 0, 0, 0, 0)
-        become(node)
-        settle(node)
-        return node
-      })
-      let expired = 0
-      while (expired === 0) expired = nodes.filter(node => ticks(node, 1).length > 0).length
-      if (expired > 1) conflicts++
-      rounds++
+it('an idle leader sends each follower one heartbeat per interval, without entries or log position', () => {
+  for (const heartbeatTick of [1, 2, 4]) {
+    const leader = makeNode({ id: 3, voters: idsUpTo(4), log: [2, 5], config: { heartbeatTick } })
+    elect(leader)
+    const heartbeats = [1, 2, 4].map(to => msg({ type: MsgType.Heartbeat, from: 3, to, term: 6 }))
+    for (let interval = 0; interval < 2; interval++) {
+      expect(ticks(leader, heartbeatTick - 1)).toEqual([])
+      expect(ticks(leader, 1)).toEqual(heartbeats)
     }
-    expect(conflicts / rounds).toBeLessThan(0.3)
+  }
+})
+
+describe('the election timeout', () => {
+  it.each(DRAWS)('starts a campaign in a new term after electionTick + %i ticks, and again if nobody answers', draw => {
+    const node = makeNode({ id: 2, voters: idsUpTo(4), term: 4, draw })
+    for (const term of [5, 6]) {
+      expect(ticks(node, ELECTION_TICKS + draw - 1)).toEqual([])
+      expect(ticks(node, 1)).toEqual([1, 3, 4].map(to => msg({ type: MsgType.Vote, from: 2, to, term })))
+      expect(node).toMatchObject({ role: Role.Candidate, term, vote: 2, votes: [0, 1, 0, 0] })
+    }
   })
+
+  it('lets the node with the shortest timeout win before any other campaigns', () => {
+    for (const draws of allSequences([0, 1, 4, 9], 3)) {
+      const shortest = Math.min(...draws)
+      if (draws.indexOf(shortest) !== draws.lastIndexOf(shortest)) continue
+      const nodes = draws.map((draw, i) => makeNode({ id: i + 1, draw }))
+      for (let t = 0; t < 2 * ELECTION_TICKS; t++) {
+        const sent = nodes.flatMap(node => ticks(node, 1))
+        deliver(nodes, sent)
+      }
+      const winner = { lead: draws.indexOf(shortest) + 1, term: 1 }
+      expect(nodes, `draws ${draws}`).toMatchObject([winner, winner, winner])
+    }
+  })
+})
+
+describe('a candidate', () => {
+  it.each(idsUpTo(6))(
+    'among %i voters wins with a majority, loses once none is possible, and otherwise waits',
+    size => {
+      for (const answers of allSequences(['grant', 'reject', 'silent'], size - 1)) {
+        const node = createCandidate({ voters: idsUpTo(size), term: 2 })
+        answers.forEach((answer, i) => {
+          if (answer === 'silent') return
+          feed(node, msg({ type: MsgType.VoteResp, from: i + 2, to: 1, term: 3, reject: answer === 'reject' }))
+        })
+        const countOf = (answer: string) => answers.filter(each => each === answer).length
+        const hasWon = 1 + countOf('grant') > size / 2
+        const hasLost = countOf('reject') >= size / 2
+        const role = hasWon ? Role.Leader : hasLost ? Role.Follower : Role.Candidate
+        expect({ role: node.role, term: node.term }, answers.join()).toEqual({ role, term: 3 })
+      }
+    },
+  )
+
+  it('follows a leader exactly when the leader’s term is at least its own', () => {
+    for (const type of [MsgType.App, MsgType.Heartbeat]) {
+      for (let term = 1; term <= 7; term++) {
+        const node = createCandidate({ term: 3 })
+        feed(node, msg({ type, from: 3, to: 1, term }))
+        expect(node, `message type ${type} of term ${term}`).toMatchObject(
+          term >= 4 ? { role: Role.Follower, lead: 3, term } : { role: Role.Candidate, lead: NONE, term: 4 },
+        )
+      }
+    }
+  })
+})
+
+it('within a term, a follower grants only the requests of the first candidate that asked', () => {
+  for (const candidates of allSequences([2, 3, 4], 3)) {
+    const node = makeNode({ voters: idsUpTo(4), term: 8 })
+    const responses = candidates.flatMap(from => feed(node, msg({ type: MsgType.Vote, from, to: 1, term: 8 })))
+    expect(responses, `requests from ${candidates}`).toEqual(
+      candidates.map(to => msg({ type: MsgType.VoteResp, from: 1, to, term: 8, reject: to !== candidates[0] })),
+    )
+  }
 })

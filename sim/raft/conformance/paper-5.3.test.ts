@@ -1,158 +1,146 @@
+/**
+ * Raft paper §5.3, log replication. A log is written as its entries' terms. `settle` (finish pending work) and `feed`
+ * (deliver, then settle) return the messages that the node sends.
+ */
 import { describe, expect, it } from 'vitest'
 import type { RaftNode } from '../node.ts'
 import { propose } from '../propose.ts'
-import { advance, hasReady, ready } from '../ready.ts'
+import { ready } from '../ready.ts'
 import { step } from '../step.ts'
-import { deliver, elect, entries, feed, makeNode, msg, ofType, settle, termsOf } from '../test-support.ts'
-import { campaign } from '../campaign.ts'
-import { EntryType, MsgType, Role } from '../types.ts'
-import type { Entry, Message } from '../types.ts'
+import {
+  allLogPairs,
+  allLogs,
+  allSequences,
+  deliver,
+  elect,
+  entries,
+  feed,
+  idsUpTo,
+  makeNode,
+  msg,
+  ofType,
+  settle,
+  termsOf,
+} from '../test-support.ts'
+import { EntryType, MsgType } from '../types.ts'
+import type { Message } from '../types.ts'
 
-/**
- * Raft paper §5.3, log replication. Claims as in etcd-io/raft's raft_paper_test.go. A log is written as its entries'
- * terms. `settle` (finish pending work) and `feed` (deliver, then settle) return the messages that the node sends.
- */
-const voters = (n: number) => Array.from({ length: n }, (_, i) => i + 1)
-const accepted = (m: Message) =>
+const LOGS = allLogs({ maxLength: 3, maxTerm: 2 })
+/** Later than every term in `LOGS`. */
+const LEADER_TERM = 5
+
+const ackOf = (m: Message) =>
   msg({ type: MsgType.AppResp, from: m.to, to: m.from, term: m.term, index: m.index + m.entries.length })
 
-/** An idle leader of term 1 whose empty entry is replicated and committed. */
-function createLeader(size = 3): RaftNode {
-  const node = makeNode({ voters: voters(size) })
-  feed(node, ...ofType(elect(node), MsgType.App).map(accepted))
-  settle(node)
-  expect(node.log.committed).toBe(1)
-  return node
+/** A leader whose followers have acknowledged `log` and the empty entry that starts its term. */
+function createIdleLeader(log: readonly number[], size: number): RaftNode {
+  const leader = makeNode({ log, voters: idsUpTo(size), term: LEADER_TERM - 1 })
+  feed(leader, ...ofType(elect(leader), MsgType.App).map(ackOf))
+  return leader
 }
 
-it('a leader appends a proposal and broadcasts it with the index and term of the previous entry', () => {
-  const node = createLeader()
-  propose(node, ['some data'])
-  const batch = ready(node)
-  const entry = { index: 2, term: 1, type: EntryType.Normal, data: 'some data' }
-  expect(batch.messages).toEqual(
-    [2, 3].map(to =>
-      msg({ type: MsgType.App, from: 1, to, term: 1, index: 1, logTerm: 1, entries: [entry], commit: 1 }),
-    ),
-  )
-  expect([batch.entries, batch.mustSync, node.log.committed]).toEqual([[entry], true, 1])
-})
-
-it('a leader applies a replicated entry and broadcasts the commit index', () => {
-  const node = createLeader()
-  propose(node, ['some data'])
-  for (const m of settle(node)) step(node, accepted(m))
-  const batch = ready(node)
-  expect(batch.committed).toMatchObject([{ index: 2, data: 'some data' }])
-  expect(batch.messages.map(m => [m.type, m.to, m.commit])).toEqual([
-    [MsgType.App, 2, 2],
-    [MsgType.App, 3, 2],
-  ])
-})
-
-it.each([
-  [1, [], true],
-  [3, [], false],
-  [3, [2], true],
-  [3, [2, 3], true],
-  [5, [], false],
-  [5, [2], false],
-  [5, [2, 3], true],
-  [5, [2, 3, 4], true],
-  [5, [2, 3, 4, 5], true],
-] as const)('with %i voters and acknowledgements from %j, an entry is committed: %s', (size, acceptors, committed) => {
-  const node = createLeader(size)
-  propose(node, ['some data'])
-  for (const m of settle(node)) if (acceptors.includes(m.to as never)) feed(node, accepted(m))
-  expect(node.log.committed > 1).toBe(committed)
-})
-
-it.each([[[]], [[2]], [[1, 2]], [[1]]])(
-  'committing an entry commits all earlier ones, including those of previous leaders: %j',
-  log => {
-    const node = makeNode({ log, term: 2 })
-    campaign(node)
-    settle(node)
-    step(node, msg({ type: MsgType.VoteResp, from: 2, to: 1, term: 3 }))
-    propose(node, ['some data'])
-    const applied: Entry[] = []
-    while (hasReady(node)) {
-      const batch = ready(node)
-      applied.push(...batch.committed)
-      advance(node, batch)
-      for (const m of ofType(batch.messages, MsgType.App)) step(node, accepted(m))
+describe('a leader', () => {
+  it('persists a proposal at the end of any log, and sends it with the position of the previous entry', () => {
+    for (const log of LOGS) {
+      const leader = createIdleLeader(log, 4)
+      const previous = log.length + 1
+      propose(leader, ['put'])
+      const entry = { index: previous + 1, term: LEADER_TERM, type: EntryType.Normal, data: 'put' }
+      const append = { type: MsgType.App, from: 1, term: LEADER_TERM, index: previous, logTerm: LEADER_TERM }
+      expect(ready(leader), `log ${log}`).toMatchObject({
+        entries: [entry],
+        mustSync: true,
+        committed: [],
+        messages: [2, 3, 4].map(to => msg({ ...append, to, entries: [entry], commit: previous })),
+      })
     }
-    const opened = { index: log.length + 1, term: 3, type: EntryType.Normal, data: null }
-    expect(applied).toEqual([...entries(log), opened, { ...opened, index: log.length + 2, data: 'some data' }])
-  },
-)
+  })
 
-it.each([
-  [['a'], 1],
-  [['a', 'b'], 2],
-  [['b', 'a'], 2],
-  [['a', 'b'], 1],
-])('a follower applies %j in order up to commit index %i', (data, commit) => {
-  const node = makeNode({ term: 1 })
-  const sent = data.map((d, i) => ({ index: i + 1, term: 1, type: EntryType.Normal, data: d }))
-  step(node, msg({ type: MsgType.App, from: 2, to: 1, term: 1, entries: sent, commit }))
-  expect([node.log.committed, ready(node).committed]).toEqual([commit, sent.slice(0, commit)])
+  it.each(idsUpTo(6))('of %i voters applies an entry exactly when more than half of them store it', size => {
+    for (const isStoredByFollower of allSequences([false, true], size - 1)) {
+      const leader = createIdleLeader([], size)
+      propose(leader, ['put'])
+      const receivedAppends = settle(leader).filter((_, i) => isStoredByFollower[i])
+      feed(leader, ...receivedAppends.map(ackOf))
+      const copies = 1 + receivedAppends.length
+      expect(leader.log.applied, isStoredByFollower.join()).toBe(copies > size / 2 ? 2 : 1)
+    }
+  })
+
+  it('applies every inherited entry, in order, with the first entry of its term, and announces the commit', () => {
+    for (const log of LOGS) {
+      const leader = makeNode({ log, term: LEADER_TERM - 1 })
+      const [append] = ofType(elect(leader), MsgType.App)
+      step(leader, ackOf(append))
+      const firstOfTerm = { index: log.length + 1, term: LEADER_TERM, type: EntryType.Normal, data: null }
+      expect(ready(leader), `log ${log}`).toMatchObject({
+        committed: [...entries(log), firstOfTerm],
+        messages: [{ type: MsgType.App, to: append.to, commit: firstOfTerm.index }],
+      })
+    }
+  })
+
+  it('makes any follower’s log equal to its own, whether entries are missing, extra or both', () => {
+    for (const { leaderLog, followerLog } of allLogPairs(LOGS)) {
+      const leader = makeNode({ log: leaderLog, term: LEADER_TERM - 1 })
+      const follower = makeNode({ id: 2, log: followerLog })
+      deliver([leader, follower], elect(leader))
+      expect({ log: termsOf(follower), applied: follower.log.applied }, `${leaderLog} over ${followerLog}`).toEqual({
+        log: [...leaderLog, LEADER_TERM],
+        applied: leaderLog.length + 1,
+      })
+    }
+  })
 })
 
-it.each([
-  // The log has terms [1, 2], with entry 1 committed. Columns: previous term, previous index, response index, rejected,
-  // hint, term of the hint.
-  [0, 0, 1, false, 0, 0],
-  [1, 1, 1, false, 0, 0],
-  [2, 2, 2, false, 0, 0],
-  [1, 2, 2, true, 1, 1],
-  [3, 3, 3, true, 2, 2],
-])(
-  'a follower checks the previous entry: term %i at index %i',
-  (logTerm, before, index, reject, rejectHint, hintTerm) => {
-    const node = makeNode({ log: [1, 2], commit: 1 })
-    expect(feed(node, msg({ type: MsgType.App, from: 2, to: 1, term: 2, logTerm, index: before }))).toEqual([
-      msg({ type: MsgType.AppResp, from: 1, to: 2, term: 2, index, reject, rejectHint, logTerm: hintTerm }),
-    ])
-  },
-)
+describe('a follower (AppendEntries in figure 2)', () => {
+  /** Every slice of a leader's log, sent to every follower. The slice holds the entries `previous` + 1 to `last`. */
+  const appends = allLogPairs(LOGS).flatMap(({ leaderLog, followerLog, sharedLength }) =>
+    allSequences([0, ...idsUpTo(leaderLog.length)], 2)
+      .filter(([previous, last]) => previous <= last)
+      .map(([previous, last]) => ({ leaderLog, followerLog, sharedLength, previous, last })),
+  )
 
-it.each([
-  [2, 2, [3], [1, 2, 3], [3]],
-  [1, 1, [3, 4], [1, 3, 4], [3, 4]],
-  [0, 0, [1], [1, 2], []],
-  [0, 0, [3], [3], [3]],
-])(
-  'a follower deletes what conflicts with an append after %i (term %i) of %j, and adds what is new',
-  (index, logTerm, sent, log, persisted) => {
-    const node = makeNode({ log: [1, 2] })
-    step(node, msg({ type: MsgType.App, from: 2, to: 1, term: 2, index, logTerm, entries: entries(sent, index + 1) }))
-    expect([termsOf(node), ready(node).entries.map(e => e.term)]).toEqual([log, persisted])
-  },
-)
+  function receive({ leaderLog, followerLog, previous, last }: (typeof appends)[number], commit: number) {
+    const follower = makeNode({ log: followerLog })
+    const position = { index: previous, logTerm: leaderLog[previous - 1] ?? 0 }
+    const slice = entries(leaderLog).slice(previous, last)
+    step(follower, msg({ type: MsgType.App, from: 2, to: 1, term: LEADER_TERM, ...position, entries: slice, commit }))
+    const batch = ready(follower)
+    return {
+      log: termsOf(follower),
+      toPersist: batch.entries,
+      toApply: batch.committed,
+      responses: batch.messages,
+    }
+  }
+  const response = { type: MsgType.AppResp, from: 1, to: 2, term: LEADER_TERM }
 
-describe('a leader brings any follower’s log into line with its own (figure 7)', () => {
-  it.each([
-    ['a', [1, 1, 1, 4, 4, 5, 5, 6, 6]],
-    ['b', [1, 1, 1, 4]],
-    ['c', [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6]],
-    ['d', [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7]],
-    ['e', [1, 1, 1, 4, 4, 4, 4]],
-    ['f', [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3]],
-  ])('(%s) %j', (_, log) => {
-    const lead = makeNode({ log: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6], term: 8, commit: 10 })
-    settle(lead)
-    const follower = makeNode({ id: 2, log, term: 7 })
-    campaign(lead)
-    settle(lead)
-    // Member 3 provides the vote, since member 2's log may be ahead of the candidate's.
-    const sent = feed(lead, msg({ type: MsgType.VoteResp, from: 3, to: 1, term: 9 }))
-    expect(lead.role).toBe(Role.Leader)
-    deliver([lead, follower], sent)
-    propose(lead, ['x'])
-    deliver([lead, follower], settle(lead))
-    expect(termsOf(follower)).toEqual([1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 9, 9])
-    expect(follower.log.entries.slice(-2)).toEqual(lead.log.entries.slice(-2))
-    expect(follower.log.committed).toBe(12)
+  it('that lacks the previous entry changes nothing, and hints at its last entry that could still match', () => {
+    for (const append of appends.filter(({ previous, sharedLength }) => previous > sharedLength)) {
+      const { leaderLog, followerLog, previous } = append
+      const possibleMatches = followerLog.slice(0, previous).filter(term => term <= leaderLog[previous - 1])
+      const hint = { rejectHint: possibleMatches.length, logTerm: possibleMatches.at(-1) ?? 0 }
+      expect(receive(append, leaderLog.length), JSON.stringify(append)).toEqual({
+        log: followerLog,
+        toPersist: [],
+        toApply: [],
+        responses: [msg({ ...response, index: previous, reject: true, ...hint })],
+      })
+    }
+  })
+
+  it('that has the previous entry stores only what is new, and applies what is both committed and verified', () => {
+    for (const append of appends.filter(({ previous, sharedLength }) => previous <= sharedLength)) {
+      const { leaderLog, followerLog, sharedLength, last } = append
+      for (const commit of new Set([Math.max(0, last - 1), leaderLog.length])) {
+        expect(receive(append, commit), JSON.stringify({ ...append, commit })).toEqual({
+          log: last > sharedLength ? leaderLog.slice(0, last) : followerLog,
+          toPersist: entries(leaderLog).slice(sharedLength, last),
+          toApply: entries(leaderLog).slice(0, Math.min(commit, last)),
+          responses: [msg({ ...response, index: last })],
+        })
+      }
+    }
   })
 })

@@ -1,54 +1,42 @@
-import { describe, expect, it } from 'vitest'
+/**
+ * Raft paper §5.4, safety; figure 8 is in replication.test.ts. A log is written as its entries' terms. `feed` delivers
+ * a message and returns the node's responses.
+ */
+import { expect, it } from 'vitest'
+import { campaign } from '../campaign.ts'
 import { propose } from '../propose.ts'
-import { elect, entries, feed, makeNode, msg, settle, ticks } from '../test-support.ts'
+import { allLogs, elect, feed, makeNode, msg, settle } from '../test-support.ts'
 import { MsgType } from '../types.ts'
 
-/**
- * Raft paper §5.4, safety. Claims as in etcd-io/raft's raft_paper_test.go; figure 8 is in replication.test.ts. A log is
- * written as its entries' terms. `feed` delivers a message and returns the node's responses.
- */
-describe('the election restriction (§5.4.1)', () => {
-  it.each([
-    [[1], 2],
-    [[1, 2], 3],
-  ])('a vote request carries the candidate’s last index and term: log %j, term %i', (log, term) => {
-    const node = makeNode()
-    feed(node, msg({ type: MsgType.App, from: 2, to: 1, term: term - 1, entries: entries(log) }))
-    expect(ticks(node, 19)).toEqual(
-      [2, 3].map(to => msg({ type: MsgType.Vote, from: 1, to, term, index: log.length, logTerm: log.at(-1) })),
-    )
-  })
+const MAX_TERM = 2
+const LOGS = allLogs({ maxLength: 3, maxTerm: MAX_TERM })
 
-  it.each([
-    [[1], 1, 1, false],
-    [[1], 1, 2, false],
-    [[1, 1], 1, 1, true],
-    [[1], 2, 1, false],
-    [[1], 2, 2, false],
-    [[1, 1], 2, 1, false],
-    [[2], 1, 1, true],
-    [[2], 1, 2, true],
-    [[2, 2], 1, 1, true],
-  ])('a voter with %j refuses a candidate whose log ends in term %i at %i: %s', (log, logTerm, index, reject) => {
-    const node = makeNode({ voters: [1, 2], log })
-    expect(feed(node, msg({ type: MsgType.Vote, from: 2, to: 1, term: 3, logTerm, index }))).toMatchObject([
-      { type: MsgType.VoteResp, reject },
-    ])
-  })
+it('a candidate gets a vote exactly when its log is at least as up to date as the voter’s (§5.4.1)', () => {
+  // Lengths have one digit, so this orders logs by last term, then by length.
+  const rankOf = (log: readonly number[]) => 10 * (log.at(-1) ?? 0) + log.length
+  for (const candidateLog of LOGS) {
+    const candidate = makeNode({ log: candidateLog, term: MAX_TERM })
+    campaign(candidate)
+    const [request] = settle(candidate)
+    expect(request).toMatchObject({ type: MsgType.Vote, index: candidateLog.length, logTerm: candidateLog.at(-1) ?? 0 })
+    for (const voterLog of LOGS) {
+      const voter = makeNode({ id: request.to, log: voterLog })
+      expect(feed(voter, request), `${candidateLog} asks ${voterLog}`).toMatchObject([
+        { type: MsgType.VoteResp, reject: rankOf(candidateLog) < rankOf(voterLog) },
+      ])
+    }
+  }
 })
 
-it.each([
-  [1, 0],
-  [2, 0],
-  [3, 3],
-])(
-  'only entries of the leader’s own term are committed by counting (§5.4.2): on a majority up to %i, committed %i',
-  (index, commit) => {
-    const node = makeNode({ voters: [1, 2], log: [1, 2], term: 2 })
-    elect(node)
-    propose(node, ['x'])
-    settle(node)
-    feed(node, msg({ type: MsgType.AppResp, from: 2, to: 1, term: 3, index }))
-    expect(node.log.committed).toBe(commit)
-  },
-)
+it('a majority commits an index only if its entry is of the leader’s term (§5.4.2)', () => {
+  for (const inheritedLog of LOGS) {
+    const leader = makeNode({ log: inheritedLog, term: MAX_TERM })
+    elect(leader)
+    propose(leader, ['put', 'delete'])
+    settle(leader)
+    for (const { index } of leader.log.entries) {
+      feed(leader, msg({ type: MsgType.AppResp, from: 3, to: 1, term: leader.term, index }))
+      expect(leader.log.committed, `log ${inheritedLog}, index ${index}`).toBe(index > inheritedLog.length ? index : 0)
+    }
+  }
+})
