@@ -2,10 +2,10 @@
  * A strict spread constraint counts every labelled zone, even one where no pod can run: a lost site, or a zone that
  * holds only a control plane. `nodeTaintsPolicy: Honor` leaves both out.
  */
-import { UNTIL_AFTER_LEASE_RENEWAL } from '../platform/sites.ts'
 import { SECOND } from '../../kernel/time.ts'
 import type { Scenario, Step } from '../../run/scenario.ts'
 import type { PlatformDescription } from '../../worlds/platform/description.ts'
+import { UNTIL_AFTER_LEASE_RENEWAL } from '../platform/sites.ts'
 import { controlPlanesOn, hostOf, sitesWithHosts } from './layouts.ts'
 
 const labels = { 'topology.kubernetes.io/region': 'paris' }

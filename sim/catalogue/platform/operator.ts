@@ -2,10 +2,10 @@
  * A database operator on B cannot fail over because the API was lost with site A, which held the only control plane or
  * all three. No VM restarts on B: the disks are on A, and the second scenario has no HA licence either.
  */
-import { UNTIL_AFTER_LEASE_RENEWAL } from './sites.ts'
 import { SECOND } from '../../kernel/time.ts'
 import type { PlatformDescription } from '../../worlds/platform/description.ts'
 import type { Scenario } from '../../run/scenario.ts'
+import { UNTIL_AFTER_LEASE_RENEWAL } from './sites.ts'
 
 /** A shop with its database primary on A, and both a replica and the operator on B. */
 const shopWithDatabase = {

@@ -2,9 +2,9 @@
  * A site is lost while the control plane keeps quorum. Of four applications, one has a second replica, one is
  * rescheduled, one is pinned to a lost node, and one needs an administrator.
  */
-import { UNTIL_AFTER_LEASE_RENEWAL } from './sites.ts'
 import { SECOND } from '../../kernel/time.ts'
 import type { Scenario } from '../../run/scenario.ts'
+import { UNTIL_AFTER_LEASE_RENEWAL } from './sites.ts'
 
 export const siteLoss: Scenario = {
   id: 'site-loss',

@@ -1,9 +1,9 @@
 /** The same site loss with a strict topology spread constraint, then with each of its two fixes. */
-import { UNTIL_AFTER_LEASE_RENEWAL } from './sites.ts'
 import { SECOND } from '../../kernel/time.ts'
 import type { PlatformDescription } from '../../worlds/platform/description.ts'
 import type { Affinity } from '../../worlds/platform/kubernetes/api-types.ts'
 import type { Scenario, Step } from '../../run/scenario.ts'
+import { UNTIL_AFTER_LEASE_RENEWAL } from './sites.ts'
 
 const OVERLOAD_CAPTION = 'A tombe, Kubernetes attend. Deux pods sur quatre : 300 requêtes, de la place pour 200.'
 // Timed steps: `act` applies an action, and `cue` pauses on a caption and highlights `focus`.

@@ -2,13 +2,13 @@
  * French texts outside the event tables: reasons, refusals and the note on model limits.
  * No-break spaces: U+00A0 before a colon and inside guillemets, U+202F before ; ! ?
  */
-import { vmOfNode } from './reachability.ts'
 import type { EventFields } from '../../kernel/event-table.ts'
 import { createExplainer } from '../../kernel/refusals.ts'
 import { spanText } from '../../kernel/durations.ts'
 import { SECOND } from '../../kernel/time.ts'
 import { PendingReason } from './kubernetes/api-objects.ts'
 import { UNLABELLED_ZONE } from './kubernetes/node-spec.ts'
+import { vmOfNode } from './reachability.ts'
 import type { PlatformState } from './state.ts'
 import { BootSource, StuckReason } from './enums.ts'
 

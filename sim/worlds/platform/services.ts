@@ -2,12 +2,12 @@
  * Service endpoints and the database operator. Endpoints change only while the API is up; each site's kube-proxy keeps
  * the last ones it received. The operator also needs the API to point the database's Service at a new primary.
  */
-import { isTerminating } from './kubernetes/api-objects.ts'
 import { NOBODY } from '../../kernel/queue.ts'
 import { record } from '../../kernel/trace.ts'
 import { schedule } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { Code } from './events/index.ts'
+import { isTerminating } from './kubernetes/api-objects.ts'
 import { enqueueAll } from './kubernetes/work-queue.ts'
 import { canReachApi, isRunning, areLinked, siteOf } from './reachability.ts'
 import { ScheduledKind } from './state.ts'

@@ -1,8 +1,8 @@
 /** The pod garbage collector (gc_controller.go) force-deletes pods whose kubelet will never confirm their end. */
-import { isBound, isTerminating } from './api-objects.ts'
 import type { Kernel } from '../../../kernel/world.ts'
 import type { PlatformState } from '../state.ts'
 import { RemovalCause } from '../enums.ts'
+import { isBound, isTerminating } from './api-objects.ts'
 import { forceDeletePod } from './pods.ts'
 
 /** Kubernetes' gcCheckPeriod, µs. */
