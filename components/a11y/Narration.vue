@@ -1,66 +1,73 @@
 <script setup lang="ts">
 /**
- * ARIA live region that narrates a run: a batch of events every few seconds while playing, then the caption and recent
- * events when paused. Renders nothing unless `live`.
+ * ARIA live region that narrates a simulation for screen readers: a batch of events every few seconds while playing,
+ * then the caption and recent events when paused.
  */
 import { onUnmounted, ref, watch } from 'vue'
 import type { NarratedEvent } from '../../sim/run/narration.ts'
-import { nextBatch, BATCH_INTERVAL, PAUSE_DEBOUNCE } from './speech.ts'
+import { nextBatch, BATCH_INTERVAL_MS, PAUSE_DEBOUNCE_MS } from './speech.ts'
 import type { Announced, Step } from './speech.ts'
 
 const props = defineProps<{
+  /** False while the simulation is not being viewed, as in print. Nothing is then rendered or announced. */
   live: boolean
   playing: boolean
   /** The playhead, µs. */
   at: number
   caption: string
-  /** The cluster's status sentence, on pages that show one. */
+  /** The cluster's status, such as « Plus de leader », on pages that show it. */
   verdict?: string
   /** The selected step in reduced-motion mode. */
   step: Step | null
-  /** Returns up to `limit` sentences about the most important events in (`from`, `to`], µs. */
+  /** Returns the `limit` most important events, each with its text, in (`from`, `to`], µs. */
   narrate: (from: number, to: number, limit: number) => readonly NarratedEvent[]
 }>()
 
 const text = ref('')
+/** `upTo: Infinity` skips all the events that precede the first announcement. */
 let announced: Announced = { upTo: Infinity, caption: '' }
 let timer: ReturnType<typeof setTimeout> | undefined
 let timerIsDebounce = false
-let spokenAt = -Infinity
+let lastSpokenAtMs = -Infinity
 
 function speak(): void {
   timer = undefined
   const batch = nextBatch(announced, props, props.narrate)
   announced = batch.announced
-  spokenAt = performance.now()
+  lastSpokenAtMs = performance.now()
   if (batch.text !== '') text.value = batch.text
 }
 
-function stop(): void {
+function cancelTimer(): void {
   clearTimeout(timer)
   timer = undefined
 }
 
 watch(
-  () => [props.live, props.playing, props.at, props.caption] as const,
-  ([live, playing], before) => {
-    if (!live) {
-      stop()
+  () => ({ enabled: props.live, playing: props.playing, at: props.at, caption: props.caption }),
+  ({ enabled, playing }, previous) => {
+    if (!enabled) {
+      cancelTimer()
       text.value = ''
-      // When live again, repeat the caption but skip the events missed in between.
+      // When enabled again, repeat the caption but skip the events missed in between.
       announced = { upTo: Infinity, caption: '' }
       return
     }
-    if (playing && before?.[1] !== true)
-      announced = { ...announced, upTo: Math.min(announced.upTo, before?.[2] ?? props.at) }
-    if (playing && timer !== undefined && !timerIsDebounce) return
-    stop()
+    const hasStartedPlaying = playing && !previous?.playing
+    // The first batch covers the events since the position where playback started.
+    if (hasStartedPlaying) announced = { ...announced, upTo: Math.min(announced.upTo, previous?.at ?? props.at) }
+    const isBatchScheduled = timer !== undefined && !timerIsDebounce
+    if (playing && isBatchScheduled) return
+    cancelTimer()
     timerIsDebounce = !playing
-    timer = setTimeout(speak, playing ? Math.max(0, spokenAt + BATCH_INTERVAL - performance.now()) : PAUSE_DEBOUNCE)
+    timer = setTimeout(
+      speak,
+      playing ? Math.max(0, lastSpokenAtMs + BATCH_INTERVAL_MS - performance.now()) : PAUSE_DEBOUNCE_MS,
+    )
   },
   { immediate: true },
 )
-onUnmounted(stop)
+onUnmounted(cancelTimer)
 </script>
 
 <template>

@@ -14,13 +14,13 @@ const runOf = (id: string) =>
     world,
     scenarios.find(s => s.id === id)!,
   )
-const shownAt = (id: string, at: (run: ReturnType<typeof runOf>) => number) => {
+const propsAt = (id: string, at: (run: ReturnType<typeof runOf>) => number) => {
   const run = runOf(id)
   const instant = at(run)
   return { view: frameAt<EtcdView>(run, instant).view, at: instant }
 }
-const atCue = (id: string, cue: number) => shownAt(id, run => cueInstant(run, cue))
-const plain = (text: string) => text.replaceAll(/\s+/g, ' ').trim()
+const atCue = (id: string, cue: number) => propsAt(id, run => cueInstant(run, cue))
+const collapseSpaces = (text: string) => text.replaceAll(/\s+/g, ' ').trim()
 
 describe('<SceneDescription>', () => {
   it('has a row for each member under headings that name its cells', () => {
@@ -37,7 +37,9 @@ describe('<SceneDescription>', () => {
       'Leader connu',
     ])
     expect(description.findAll('thead th').every(h => h.attributes('scope') === 'col')).toBe(true)
-    const rows = description.findAll('tbody tr').map(row => row.findAll('th, td').map(cell => plain(cell.text())))
+    const rows = description
+      .findAll('tbody tr')
+      .map(row => row.findAll('th, td').map(cell => collapseSpaces(cell.text())))
     // A stopped member shows its on-disk state, which does not yet record entry 2 as committed.
     expect(rows).toEqual([
       ['m1', 'A', 'arrêté', '1', 'entrée 2, x=1', '1', 'aucun'],
@@ -45,7 +47,7 @@ describe('<SceneDescription>', () => {
       ['m3', 'B', 'follower', '1', 'entrée 2, x=1', '2', 'm1'],
     ])
     expect(description.findAll('tbody th').every(h => h.attributes('scope') === 'row')).toBe(true)
-    expect(plain(description.get('p').text())).toBe('Pour décider, il faut 2 voix sur 3.')
+    expect(collapseSpaces(description.get('p').text())).toBe('Pour décider, il faut 2 voix sur 3.')
   })
 
   it('says which client is stopped', () => {
@@ -53,7 +55,7 @@ describe('<SceneDescription>', () => {
       props: { ...atCue('recovery', 2), describeScene: describeEtcdScene, still: true },
     })
       .findAll('li')
-      .map(item => plain(item.text()))
+      .map(item => collapseSpaces(item.text()))
     expect(items.find(item => item.startsWith('api'))).toMatch(/^api, site B, arrêté :/)
     expect(items.find(item => item.startsWith('contrôleur'))).toMatch(/^contrôleur, site B :/)
   })
@@ -62,7 +64,7 @@ describe('<SceneDescription>', () => {
     const description = mount(SceneDescription, {
       props: { ...atCue('two-sites-cut', 1), describeScene: describeEtcdScene, still: true },
     })
-    const items = description.findAll('li').map(item => plain(item.text()))
+    const items = description.findAll('li').map(item => collapseSpaces(item.text()))
     expect(items).toContain('Du site A au site B : coupé dans les deux sens.')
     expect(items).toContain('c1, site A : n’a encore rien demandé.')
     expect(items.find(item => item.startsWith('c2, site B'))).toBe(
@@ -72,17 +74,17 @@ describe('<SceneDescription>', () => {
 
   it('reports the direction of a cut and an abnormal latency', () => {
     const { view } = atCue('two-sites-cut', 0)
-    const links = (over: Partial<EtcdView['links'][number]>) =>
+    const links = (overrides: Partial<EtcdView['links'][number]>) =>
       mount(SceneDescription, {
         props: {
-          view: { ...view, links: view.links.map(l => (l.kind === 'site' ? { ...l, ...over } : l)) },
+          view: { ...view, links: view.links.map(l => (l.kind === 'site' ? { ...l, ...overrides } : l)) },
           at: 0,
           describeScene: describeEtcdScene,
           still: true,
         },
       })
         .findAll('li')
-        .map(item => plain(item.text()))[0]
+        .map(item => collapseSpaces(item.text()))[0]
     expect(links({ cut: 'forward' })).toBe('Du site A au site B : coupé de A vers B, ouvert de B vers A.')
     expect(links({ cut: 'backward' })).toBe('Du site A au site B : coupé de B vers A, ouvert de A vers B.')
     expect(links({ roundTrip: 45_000, normal: 5_000 })).toBe(
@@ -91,15 +93,15 @@ describe('<SceneDescription>', () => {
   })
 
   it('lists in-flight messages except heartbeats', () => {
-    const vote = shownAt('election', run => {
+    const vote = propsAt('election', run => {
       cueInstant(run, 1)
       return run.cues[1].at
     })
     const description = mount(SceneDescription, { props: { ...vote, describeScene: describeEtcdScene, still: true } })
       .findAll('li')
-      .map(item => plain(item.text()))
-    const flying = vote.view.messages.filter(m => !m.type.startsWith('MsgHeartbeat'))
-    expect(description.filter(w => w.includes('«'))).toHaveLength(flying.length)
+      .map(item => collapseSpaces(item.text()))
+    const messagesInFlight = vote.view.messages.filter(m => !m.type.startsWith('MsgHeartbeat'))
+    expect(description.filter(w => w.includes('«'))).toHaveLength(messagesInFlight.length)
   })
 
   it('updates only while playback is paused', async () => {

@@ -16,21 +16,21 @@ const props = defineProps<{
   still: boolean
 }>()
 
-const shown = shallowRef({ view: props.view, at: props.at })
+const describedFrame = shallowRef({ view: props.view, at: props.at })
 watch(
   () => [props.view, props.still] as const,
   ([view, still]) => {
-    if (still) shown.value = { view, at: props.at }
+    if (still) describedFrame.value = { view, at: props.at }
   },
 )
-const sceneText = computed(() => props.describeScene(shown.value.view as never))
+const sceneText = computed(() => props.describeScene(describedFrame.value.view as never))
 const lists = computed(() => sceneText.value.lists.filter(({ items }) => items.length > 0))
 </script>
 
 <template>
   <!-- Props change on every frame; v-memo skips those renders. -->
-  <section v-memo="[shown]" class="scene-description" aria-label="La scène, décrite">
-    <h2>La scène à {{ clockText(shown.at) }}</h2>
+  <section v-memo="[describedFrame]" class="scene-description" aria-label="La scène, décrite">
+    <h2>La scène à {{ clockText(describedFrame.at) }}</h2>
     <p v-if="sceneText.lead">{{ sceneText.lead }}</p>
     <table v-for="table in sceneText.tables" :key="table.caption">
       <caption>
@@ -53,7 +53,7 @@ const lists = computed(() => sceneText.value.lists.filter(({ items }) => items.l
     <template v-for="list in lists" :key="list.title">
       <h3>{{ list.title }}</h3>
       <ul>
-        <li v-for="(sentence, i) in list.items" :key="i">{{ sentence }}</li>
+        <li v-for="(item, i) in list.items" :key="i">{{ item }}</li>
       </ul>
     </template>
   </section>

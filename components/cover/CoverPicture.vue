@@ -8,7 +8,7 @@ import KitSite from '../scene/kit/KitSite.vue'
 import KitText from '../scene/kit/KitText.vue'
 import KitVoter from '../scene/kit/KitVoter.vue'
 import type { Verdict } from '../stage/renderer.ts'
-import { coverLayout, RADIUS } from './positions.ts'
+import { coverLayout, MEMBER_RADIUS } from './positions.ts'
 
 const LiveCluster = defineAsyncComponent(() => import('./LiveCluster.vue'))
 
@@ -29,7 +29,7 @@ onMounted(() =>
     isIdle.value = true
   }),
 )
-const alive = ref(false)
+const isSimulationLoaded = ref(false)
 </script>
 
 <template>
@@ -48,7 +48,7 @@ const alive = ref(false)
       <KitText text="?" :x="580" :y="180" :size="64" tone="quiet" />
     </g>
     <KitSite v-for="(box, name, i) in layout.sites" :key="name" :name="name" :index="i" :box="box" />
-    <g v-if="!alive">
+    <g v-if="!isSimulationLoaded">
       <KitVoter
         v-for="({ x, y }, name) in layout.members"
         :key="name"
@@ -56,15 +56,15 @@ const alive = ref(false)
         :leader="name === 'm1'"
         :x="x"
         :y="y"
-        :r="RADIUS"
+        :r="MEMBER_RADIUS"
       />
     </g>
     <LiveCluster
       v-if="live && isIdle"
       :layout="layout"
-      :live="live"
-      :alone="alone"
-      @alive="alive = $event"
+      :running="live"
+      :interactive="alone"
+      @loaded="isSimulationLoaded = $event"
       @verdict="emit('verdict', $event)"
     />
   </svg>

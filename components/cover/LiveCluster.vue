@@ -1,96 +1,105 @@
 <script setup lang="ts">
 /**
- * The simulated etcd members on the title slide. A visitor browsing `alone`, with no audience, can click one to stop or
- * restart it (`touch`). Emits `alive` once the simulation has loaded, and the cluster's status as `verdict`.
+ * The simulated etcd members on the title slide. If `interactive`, the visitor can click one to stop or restart it.
+ * Emits `loaded` once the simulation has loaded, and the cluster's status as `verdict`.
  */
 import { computed, onBeforeUnmount, ref, watch } from 'vue'
 import { useCover } from '../../composables/run/useCover.ts'
 import type { EtcdView, MemberView } from '../../sim/worlds/etcd/view/view.ts'
 import EtcdMessage from '../scene/etcd/EtcdMessage.vue'
-import { flightsOf } from '../scene/etcd/flights.ts'
+import { placeMessages } from '../scene/etcd/flights.ts'
 import { isCandidate, isLeader } from '../scene/etcd/tally.ts'
 import { verdictOf } from '../scene/etcd/verdict.ts'
 import KitChip from '../scene/kit/KitChip.vue'
 import KitVoter from '../scene/kit/KitVoter.vue'
 import type { Verdict } from '../stage/renderer.ts'
-import { RADIUS } from './positions.ts'
+import { MEMBER_RADIUS } from './positions.ts'
 import type { CoverLayout } from './positions.ts'
 import { verdictText } from '../stage/verdict-text.ts'
 
-const props = defineProps<{ live: boolean; alone: boolean; layout: CoverLayout }>()
-const emit = defineEmits<{ alive: [is: boolean]; verdict: [verdict: Verdict | null] }>()
+const props = defineProps<{ running: boolean; interactive: boolean; layout: CoverLayout }>()
+const emit = defineEmits<{ loaded: [isLoaded: boolean]; verdict: [verdict: Verdict | null] }>()
 const { frame, touch } = useCover<EtcdView>(
-  computed(() => props.live),
-  computed(() => props.alone),
+  computed(() => props.running),
+  computed(() => props.interactive),
 )
 
 const members = computed(() => frame.value?.view.members ?? [])
-const flights = computed(() =>
-  frame.value ? flightsOf(frame.value.view.messages, props.layout, frame.value.at).filter(({ text }) => text) : [],
+const placedMessages = computed(() =>
+  frame.value ? placeMessages(frame.value.view.messages, props.layout, frame.value.at).filter(({ text }) => text) : [],
 )
 const actionLabel = ({ name, status, role }: MemberView) =>
   status === 'up' ? `Arrêter ${name}${role === 'leader' ? ', le leader' : ''}` : `Relancer ${name}`
-const kindOf = ({ status, role }: MemberView) =>
+const cssClassOf = ({ status, role }: MemberView) =>
   status !== 'up' ? 'stopped' : role === 'leader' ? 'leader' : role === 'follower' ? 'member' : 'candidate'
+
+const BUBBLE_HALF_WIDTH = 192
 
 /** The hint's speech bubble sits above the site and points at the member. */
 function createBubble(name: string, text: string) {
   const { x } = props.layout.members[name]
-  return { text, x: Math.min(Math.max(x, 192), props.layout.width - 192), tail: `M${x + 14} 50h26L${x + 14} 132z` }
+  return {
+    text,
+    x: Math.min(Math.max(x, BUBBLE_HALF_WIDTH), props.layout.width - BUBBLE_HALF_WIDTH),
+    tail: `M${x + 14} 50h26L${x + 14} 132z`,
+  }
 }
 
-const touched = ref(false)
+const hasInteracted = ref(false)
 const hint = computed(() => {
-  if (!props.alone) return null
-  const down = members.value.filter(m => m.status !== 'up')
+  if (!props.interactive) return null
+  const stoppedMembers = members.value.filter(m => m.status !== 'up')
   const leader = members.value.find(m => m.role === 'leader')
   // Suggest a restart only once the outcome is visible: a new leader, or a lost quorum.
-  if (down.length > 0) return leader || down.length > 1 ? createBubble(down[0].name, 'Relancez-moi.') : null
-  return leader && !touched.value ? createBubble(leader.name, 'Arrêtez-moi. Essayez.') : null
+  if (stoppedMembers.length > 0)
+    return leader || stoppedMembers.length > 1 ? createBubble(stoppedMembers[0].name, 'Relancez-moi.') : null
+  return leader && !hasInteracted.value ? createBubble(leader.name, 'Arrêtez-moi. Essayez.') : null
 })
 
-function press(name: string): void {
-  if (!props.alone) return
-  touched.value = true
+function onMemberPress(name: string): void {
+  if (!props.interactive) return
+  hasInteracted.value = true
   touch(name)
 }
 
-const verdict = computed(() => (touched.value && frame.value ? verdictOf(frame.value.view, frame.value.at) : null))
+const verdict = computed(() =>
+  hasInteracted.value && frame.value ? verdictOf(frame.value.view, frame.value.at) : null,
+)
 watch(
   () => verdict.value && verdictText(verdict.value),
   () => emit('verdict', verdict.value),
 )
 watch(
   () => frame.value !== null,
-  isReady => emit('alive', isReady),
+  isReady => emit('loaded', isReady),
 )
 onBeforeUnmount(() => {
-  emit('alive', false)
+  emit('loaded', false)
   emit('verdict', null)
 })
 </script>
 
 <template>
   <g v-if="frame" class="live-cluster">
-    <EtcdMessage v-for="flight in flights" :key="flight.message.id" :flight="flight" />
+    <EtcdMessage v-for="placed in placedMessages" :key="placed.message.id" :placed="placed" />
     <g
       v-for="m in members"
       :key="m.name"
       class="touch"
       :transform="`translate(${layout.members[m.name].x} ${layout.members[m.name].y})`"
-      :role="alone ? 'button' : undefined"
-      :tabindex="alone ? 0 : undefined"
-      :aria-label="alone ? actionLabel(m) : undefined"
+      :role="interactive ? 'button' : undefined"
+      :tabindex="interactive ? 0 : undefined"
+      :aria-label="interactive ? actionLabel(m) : undefined"
       @pointerdown.prevent
-      @click="press(m.name)"
-      @keydown.enter.stop.prevent="press(m.name)"
-      @keydown.space.stop.prevent="press(m.name)"
+      @click="onMemberPress(m.name)"
+      @keydown.enter.stop.prevent="onMemberPress(m.name)"
+      @keydown.space.stop.prevent="onMemberPress(m.name)"
     >
-      <circle v-if="alone" class="hit" :r="RADIUS + 14" />
+      <circle v-if="interactive" class="hit" :r="MEMBER_RADIUS + 14" />
       <KitVoter
-        :class="kindOf(m)"
+        :class="cssClassOf(m)"
         :name="m.name"
-        :r="RADIUS"
+        :r="MEMBER_RADIUS"
         :leader="isLeader(m)"
         :lost="m.status !== 'up'"
         :highlight="isCandidate(m)"

@@ -7,12 +7,12 @@ export interface CoverLayout extends EndpointPositions {
   readonly sites: { readonly A: Box; readonly B: Box }
 }
 
-export const RADIUS = 48
+export const MEMBER_RADIUS = 48
 
 export function coverLayout(narrow = false): CoverLayout {
   const leftOfB = narrow ? 520 : 696
   const site = (x: number, width: number) => ({ x, y: 64, width, height: 248 })
-  const member = (x: number) => ({ x, y: 238, form: { radius: RADIUS } })
+  const member = (x: number) => ({ x, y: 238, outline: { radius: MEMBER_RADIUS } })
   return {
     width: leftOfB + 284,
     sites: { A: site(43, 421), B: site(leftOfB, 241) },

@@ -4,15 +4,21 @@ import { useEventListener, useResizeObserver } from '@vueuse/core'
 
 /** Bottom of the free corner above the drawing of site B, in canvas px. */
 const CORNER_BOTTOM = 96
+const MIN_NAMES_FONT_PX = 14
+const MIN_TITLE_FONT_PX = 28
 
 export function useFittedText(cover: Readonly<Ref<HTMLElement | null>>): void {
   function fit(): void {
     const root = cover.value
     if (!root) return
-    shrinkWhile(root.querySelector('.speakers'), 14, names => names.offsetTop + names.offsetHeight > CORNER_BOTTOM)
+    shrinkWhile(
+      root.querySelector('.speakers'),
+      MIN_NAMES_FONT_PX,
+      names => names.offsetTop + names.offsetHeight > CORNER_BOTTOM,
+    )
     shrinkWhile(
       root.querySelector('h1'),
-      28,
+      MIN_TITLE_FONT_PX,
       title => root.scrollHeight > root.clientHeight || title.scrollWidth > title.clientWidth,
     )
   }

@@ -1,19 +1,25 @@
 <script setup lang="ts">
 /**
  * Acting on a simulation forks its scripted scenario into a branch. These buttons switch branch, undo, or return to the
- * scenario. `shown` is the current branch's id, or '' for the scenario.
+ * scenario. `currentBranch` is an id, or '' for the scenario.
  */
 import { plural } from '../../composables/plural.ts'
 import type { Branch } from '../../composables/run/playback.ts'
 
-defineProps<{ branches: readonly Branch[]; shown: string }>()
+defineProps<{ branches: readonly Branch[]; currentBranch: string }>()
 const emit = defineEmits<{ show: [id: string]; undo: []; back: [] }>()
 </script>
 
 <template>
   <div class="branches">
     <div role="radiogroup" aria-label="Suites">
-      <button type="button" role="radio" :aria-checked="shown === ''" @pointerdown.prevent @click="emit('show', '')">
+      <button
+        type="button"
+        role="radio"
+        :aria-checked="currentBranch === ''"
+        @pointerdown.prevent
+        @click="emit('show', '')"
+      >
         Scénario
       </button>
       <button
@@ -21,7 +27,7 @@ const emit = defineEmits<{ show: [id: string]; undo: []; back: [] }>()
         :key="b.id"
         type="button"
         role="radio"
-        :aria-checked="shown === b.id"
+        :aria-checked="currentBranch === b.id"
         :aria-label="`Suite ${i + 1}, ${plural(b.log.length, 'action', 'actions')}`"
         @pointerdown.prevent
         @click="emit('show', b.id)"
@@ -29,7 +35,7 @@ const emit = defineEmits<{ show: [id: string]; undo: []; back: [] }>()
         Suite {{ i + 1 }}
       </button>
     </div>
-    <button v-if="shown !== ''" type="button" @pointerdown.prevent @click="emit('undo')">Annuler</button>
+    <button v-if="currentBranch !== ''" type="button" @pointerdown.prevent @click="emit('undo')">Annuler</button>
     <button type="button" class="back" @pointerdown.prevent @click="emit('back')">Revenir au scénario</button>
   </div>
 </template>

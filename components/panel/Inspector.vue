@@ -4,18 +4,17 @@ import type { Inspection } from '../../sim/kernel/world.ts'
 import Panel from './Panel.vue'
 import ScrollArea from './ScrollArea.vue'
 
-const { inspection, gone = 'Ce message est arrivé, ou perdu.' } = defineProps<{
+const { inspection, missingText = 'Ce message est arrivé, ou perdu.' } = defineProps<{
   /** Null if the subject no longer exists. */
   inspection: Inspection | null
-  /** Message shown when `inspection` is null. */
-  gone?: string
+  missingText?: string
 }>()
 const emit = defineEmits<{ close: [] }>()
 </script>
 
 <template>
   <Panel :title="inspection?.title ?? 'Plus rien à montrer'" closable @close="emit('close')">
-    <p v-if="!inspection">{{ gone }}</p>
+    <p v-if="!inspection">{{ missingText }}</p>
     <ScrollArea v-else :label="inspection.title">
       <table v-for="s in inspection.sections" :key="s.title">
         <caption>

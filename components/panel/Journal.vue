@@ -13,12 +13,12 @@ const { groups = [], group = '' } = defineProps<{
 }>()
 const emit = defineEmits<{ filter: [group: string] }>()
 
-const open = ref(false)
+const isFilterOpen = ref(false)
 const choices = computed(() => [{ id: '', title: 'Tout' }, ...groups])
-const chosen = computed(() => choices.value.find(c => c.id === group)?.title)
+const selectedTitle = computed(() => choices.value.find(c => c.id === group)?.title)
 
 function choose(id: string): void {
-  open.value = false
+  isFilterOpen.value = false
   emit('filter', id)
 }
 </script>
@@ -26,15 +26,15 @@ function choose(id: string): void {
 <template>
   <section class="journal" aria-label="Journal de la simulation">
     <div v-if="groups.length" class="filter">
-      <button type="button" :aria-expanded="open" @pointerdown.prevent @click="open = !open">
-        Filtre : {{ chosen }} {{ open ? '▴' : '▾' }}
+      <button type="button" :aria-expanded="isFilterOpen" @pointerdown.prevent @click="isFilterOpen = !isFilterOpen">
+        Filtre : {{ selectedTitle }} {{ isFilterOpen ? '▴' : '▾' }}
       </button>
       <div
-        v-if="open"
+        v-if="isFilterOpen"
         class="choices"
         role="group"
         aria-label="Ce que montre le journal"
-        @keydown.esc.stop="open = false"
+        @keydown.esc.stop="isFilterOpen = false"
       >
         <button
           v-for="c in choices"
@@ -50,7 +50,7 @@ function choose(id: string): void {
     </div>
     <p v-if="sentences.length === 0" class="none">Il ne s’est encore rien passé{{ group ? ' de cet ordre' : '' }}.</p>
     <!-- Not live, since Narration.vue announces new events. The role is on a wrapper to keep list semantics. -->
-    <div role="log" aria-live="off" :aria-label="group ? chosen : undefined">
+    <div role="log" aria-live="off" :aria-label="group ? selectedTitle : undefined">
       <ol>
         <!-- Newest first in the DOM but last on screen, so the oldest entries overflow. -->
         <li v-for="s in sentences" :key="s.no">

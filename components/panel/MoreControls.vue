@@ -11,6 +11,7 @@ defineProps<{
   speed: Speed
   panel: string
   messages: ViewOptions['messages']
+  /** Note on what the simulation models and omits. */
   modelLimits: string
   panels: readonly { readonly id: string; readonly title: string }[]
   /** Cluster-wide outcomes the user can request, such as a split vote. */
@@ -97,8 +98,14 @@ const MESSAGES = [
     </div>
     <div>
       <button type="button" @pointerdown.prevent @click="emit('list')">Toutes les actions <kbd>/</kbd></button>
-      <button v-for="w in goalItems" :key="w.label" type="button" @pointerdown.prevent @click="emit('choose', w)">
-        {{ w.label }}
+      <button
+        v-for="goal in goalItems"
+        :key="goal.label"
+        type="button"
+        @pointerdown.prevent
+        @click="emit('choose', goal)"
+      >
+        {{ goal.label }}
       </button>
       <button type="button" @pointerdown.prevent @click="emit('share')">Partager…</button>
       <slot />

@@ -4,18 +4,18 @@ import type { ShownTimeline } from '../../composables/run/useTimeline.ts'
 import Timeline from './Timeline.vue'
 
 defineProps<{
+  /** The playhead, in simulated µs. */
   at: number
-  live: boolean
+  interactive: boolean
   playing: boolean
   timeline: ShownTimeline | null
   noLeaderLabel?: string
   /** Whether there is an action to undo. */
   undoable: boolean
-  /** Accessible labels of the back and forward buttons. */
-  back: string
-  forward: string
+  backLabel: string
+  forwardLabel: string
   /** Whether the « … » popup is open. */
-  opened: boolean
+  moreOpen: boolean
 }>()
 const emit = defineEmits<{ toggle: []; seek: [at: number]; undo: []; back: []; forward: []; more: [] }>()
 </script>
@@ -25,16 +25,16 @@ const emit = defineEmits<{ toggle: []; seek: [at: number]; undo: []; back: []; f
     <div class="time">
       <Timeline
         v-if="timeline"
-        :shown="timeline"
+        :data="timeline"
         :at="at"
-        :live="live"
+        :interactive="interactive"
         :no-leader-label="noLeaderLabel"
         slim
         @seek="emit('seek', $event)"
       />
     </div>
     <div class="buttons">
-      <button type="button" :aria-label="back" @pointerdown.prevent @click="emit('back')">
+      <button type="button" :aria-label="backLabel" @pointerdown.prevent @click="emit('back')">
         <svg viewBox="0 0 32 32" aria-hidden="true"><path d="M15 6 4 16l11 10M28 6 17 16l11 10" /></svg>
       </button>
       <button
@@ -61,7 +61,7 @@ const emit = defineEmits<{ toggle: []; seek: [at: number]; undo: []; back: []; f
         type="button"
         aria-label="Plus de commandes"
         aria-haspopup="dialog"
-        :aria-expanded="opened"
+        :aria-expanded="moreOpen"
         @pointerdown.prevent
         @click="emit('more')"
       >
@@ -71,7 +71,7 @@ const emit = defineEmits<{ toggle: []; seek: [at: number]; undo: []; back: []; f
           <circle cx="26" cy="16" r="3.2" />
         </svg>
       </button>
-      <button type="button" :aria-label="forward" @pointerdown.prevent @click="emit('forward')">
+      <button type="button" :aria-label="forwardLabel" @pointerdown.prevent @click="emit('forward')">
         <svg viewBox="0 0 32 32" aria-hidden="true"><path d="M4 6l11 10L4 26M17 6l11 10-11 10" /></svg>
       </button>
     </div>

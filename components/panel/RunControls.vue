@@ -11,14 +11,18 @@ import Timeline from './Timeline.vue'
 const MoreControls = defineAsyncComponent(() => import('./MoreControls.vue'))
 
 const { renderer, timeline, presenting } = defineProps<{
+  /** The UI of the simulated system: its panels, menus and labels. */
   renderer: AnyRenderer
+  /** The playhead, in simulated µs. */
   at: number
-  live: boolean
+  /** False in print and previews, where only the timeline and the clock are shown. */
+  interactive: boolean
   playing: boolean
   timeline: ShownTimeline | null
   speed: Speed
   panel: string
   messages: ViewOptions['messages']
+  /** Note on what the simulation models and omits. */
   modelLimits: string
   /** Slide mode: the timeline hides future events, and the controls appear only during pointer activity. */
   presenting?: boolean
@@ -34,15 +38,15 @@ const emit = defineEmits<{
   choose: [goal: MenuItem]
   share: []
 }>()
-const opened = ref(false)
+const isMoreOpen = ref(false)
 /** Reserves the clock's maximum width so the timeline does not resize. */
-const long = computed(() => timeline !== null && timeline.axis.end >= LONG)
+const isLongRun = computed(() => timeline !== null && timeline.axis.end >= LONG)
 const panels = computed(() => [...(presenting ? [NO_PANEL] : []), JOURNAL, ...renderer.panels])
 </script>
 
 <template>
-  <div class="run-controls" :class="{ opened, presenting }">
-    <template v-if="live">
+  <div class="run-controls" :class="{ opened: isMoreOpen, presenting }">
+    <template v-if="interactive">
       <button
         type="button"
         :aria-label="playing ? 'Mettre en pause' : 'Lire la suite'"
@@ -63,27 +67,29 @@ const panels = computed(() => [...(presenting ? [NO_PANEL] : []), JOURNAL, ...re
     <slot name="steps" />
     <Timeline
       v-if="timeline"
-      :shown="timeline"
+      :data="timeline"
       :at="at"
-      :live="live"
+      :interactive="interactive"
       :no-leader-label="renderer.noLeaderLabel"
       :presenting="presenting"
       @seek="emit('seek', $event)"
     />
-    <output class="clock" :class="{ long }" aria-label="Temps simulé" aria-live="off">t = {{ clockText(at) }}</output>
+    <output class="clock" :class="{ long: isLongRun }" aria-label="Temps simulé" aria-live="off"
+      >t = {{ clockText(at) }}</output
+    >
     <button
-      v-if="live"
+      v-if="interactive"
       type="button"
       aria-label="Plus de commandes"
       aria-haspopup="dialog"
-      :aria-expanded="opened"
+      :aria-expanded="isMoreOpen"
       @pointerdown.prevent
-      @click="opened = !opened"
+      @click="isMoreOpen = !isMoreOpen"
     >
       <svg viewBox="0 0 20 20" aria-hidden="true"><path d="M2 8h4v4H2zM8 8h4v4H8zM14 8h4v4h-4z" /></svg>
     </button>
     <MoreControls
-      v-if="opened && live"
+      v-if="isMoreOpen && interactive"
       :speed="speed"
       :panel="panel"
       :messages="messages"
@@ -92,12 +98,12 @@ const panels = computed(() => [...(presenting ? [NO_PANEL] : []), JOURNAL, ...re
       :goal-items="renderer.goalItems ?? []"
       :filterable="renderer.hasProtocol ?? false"
       @speed="emit('speed', $event)"
-      @panel="((opened = false), emit('panel', $event))"
+      @panel="((isMoreOpen = false), emit('panel', $event))"
       @messages="emit('messages', $event)"
-      @close="opened = false"
-      @list="((opened = false), emit('list'))"
-      @choose="((opened = false), emit('choose', $event))"
-      @share="((opened = false), emit('share'))"
+      @close="isMoreOpen = false"
+      @list="((isMoreOpen = false), emit('list'))"
+      @choose="((isMoreOpen = false), emit('choose', $event))"
+      @share="((isMoreOpen = false), emit('share'))"
       ><slot name="more"
     /></MoreControls>
   </div>

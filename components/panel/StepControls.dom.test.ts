@@ -12,28 +12,28 @@ import { cueInstant, frameAt, openRun } from '../../sim/run/run.ts'
 import { stepsBetween } from '../../sim/run/steps.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
 import { clicks, isPrintMode, resetSlide } from '../../test-support/slidev-client.ts'
-import { PAUSE_DEBOUNCE } from '../a11y/speech.ts'
+import { PAUSE_DEBOUNCE_MS } from '../a11y/speech.ts'
 import Run from '../stage/SlideRun.vue'
 
 const ID = 'leader-lost'
 const scenario = scenarios.find(s => s.id === ID)!
-const reference = openRun(await loadWorld('etcd'), scenario)
+const referenceRun = openRun(await loadWorld('etcd'), scenario)
 const CUE = 2
-const stepTimes = stepsBetween(reference, cueInstant(reference, CUE - 1), cueInstant(reference, CUE))
-const digestAt = (at: number) => digestOf(frameAt(reference, at))
+const stepTimes = stepsBetween(referenceRun, cueInstant(referenceRun, CUE - 1), cueInstant(referenceRun, CUE))
+const digestAt = (at: number) => digestOf(frameAt(referenceRun, at))
 
 let run: VueWrapper
-let reduced: boolean
-let animate: ReturnType<typeof vi.spyOn>
+let prefersReducedMotion: boolean
+let animationFrameSpy: ReturnType<typeof vi.spyOn>
 
 beforeEach(async () => {
   vi.useFakeTimers()
-  reduced = true
-  animate = vi.spyOn(globalThis, 'requestAnimationFrame')
+  prefersReducedMotion = true
+  animationFrameSpy = vi.spyOn(globalThis, 'requestAnimationFrame')
   vi.spyOn(window, 'matchMedia').mockImplementation(
     query =>
       ({
-        matches: reduced && query.includes('reduce'),
+        matches: prefersReducedMotion && query.includes('reduce'),
         media: query,
         addEventListener() {},
         removeEventListener() {},
@@ -57,11 +57,11 @@ async function mountRun(): Promise<void> {
 async function goTo(click: number): Promise<void> {
   clicks.value = click
   await flushPromises()
-  await vi.advanceTimersByTimeAsync(PAUSE_DEBOUNCE)
+  await vi.advanceTimersByTimeAsync(PAUSE_DEBOUNCE_MS)
 }
 async function press(label: string): Promise<void> {
   await run.get(`.steps button[aria-label="${label}"]`).trigger('click')
-  await vi.advanceTimersByTimeAsync(PAUSE_DEBOUNCE)
+  await vi.advanceTimersByTimeAsync(PAUSE_DEBOUNCE_MS)
 }
 const stepLabel = () => run.get('.steps span').text()
 const announcement = () => run.get('[aria-live="polite"]').text()
@@ -84,7 +84,7 @@ it('with reduced motion, a click jumps to its cue and each step is a narrated fr
   await press('Étape précédente')
   expect(digest()).toBe(digestAt(stepTimes.at(-2)!))
   expect(announcement()).toContain(`Étape ${stepTimes.length - 1} sur ${stepTimes.length}.`)
-  expect(animate).not.toHaveBeenCalled()
+  expect(animationFrameSpy).not.toHaveBeenCalled()
 })
 
 it('most steps announce events as well as their number', async () => {
@@ -112,7 +112,7 @@ it.each([
   [
     'with motion',
     () => {
-      reduced = false
+      prefersReducedMotion = false
     },
     CUE,
   ],

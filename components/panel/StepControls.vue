@@ -1,46 +1,46 @@
 <script setup lang="ts">
 /**
- * Reduced-motion controls (« Étape n/N ») that step through the transition to a cue. The last step wraps to the first.
- * `stage` is the simulation's playback controller.
+ * Reduced-motion controls (« Étape n/N ») that replace the animation to a captioned time (`cue`) with still frames. The
+ * last step wraps to the first.
  */
 import { computed } from 'vue'
 import { useSteps } from '../../composables/run/useSteps.ts'
 import type { Stage } from '../../composables/run/useStage.ts'
 import type { Step } from '../a11y/speech.ts'
 
-const { stage, cue, at } = defineProps<{ stage: Stage<unknown>; cue: number; at: number }>()
+const { controller, cue, at } = defineProps<{ controller: Stage<unknown>; cue: number; at: number }>()
 const emit = defineEmits<{ step: [step: Step] }>()
 
-const stills = useSteps(stage, () => cue)
+const stillFrames = useSteps(controller, () => cue)
 /** The step that is shown, from 1; 0 before the first. */
-const no = computed(() => stills.value.findLastIndex(s => s.at <= at) + 1)
-const isLast = computed(() => no.value === stills.value.length)
+const stepNumber = computed(() => stillFrames.value.findLastIndex(s => s.at <= at) + 1)
+const isLast = computed(() => stepNumber.value === stillFrames.value.length)
 
-function show(next: number): void {
-  const still = stills.value[next - 1]
-  if (!still) return
-  emit('step', { no: next, of: stills.value.length, ...still })
-  stage.seek(still.at)
+function showStep(targetNumber: number): void {
+  const step = stillFrames.value[targetNumber - 1]
+  if (!step) return
+  emit('step', { number: targetNumber, total: stillFrames.value.length, ...step })
+  controller.seek(step.at)
 }
 </script>
 
 <template>
-  <div v-if="stills.length > 1" class="steps" role="group" aria-label="Étapes jusqu’à ce repère">
+  <div v-if="stillFrames.length > 1" class="steps" role="group" aria-label="Étapes jusqu’à ce repère">
     <button
       type="button"
       aria-label="Étape précédente"
-      :aria-disabled="no <= 1"
+      :aria-disabled="stepNumber <= 1"
       @pointerdown.prevent
-      @click="show(no - 1)"
+      @click="showStep(stepNumber - 1)"
     >
       <svg viewBox="0 0 20 20" aria-hidden="true"><path d="M14 3 5 10l9 7z" /></svg>
     </button>
-    <span>Étape {{ no }}/{{ stills.length }}</span>
+    <span>Étape {{ stepNumber }}/{{ stillFrames.length }}</span>
     <button
       type="button"
       :aria-label="isLast ? 'Revoir depuis la première étape' : 'Étape suivante'"
       @pointerdown.prevent
-      @click="show(isLast ? 1 : no + 1)"
+      @click="showStep(isLast ? 1 : stepNumber + 1)"
     >
       <svg viewBox="0 0 20 20" aria-hidden="true">
         <path :d="isLast ? 'M10 3a7 7 0 1 0 7 7h-3a4 4 0 1 1-4-4v3l6-4.5-6-4.5z' : 'M6 3l9 7-9 7z'" />

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
  * A simulation's seek slider, showing leaders, faults, elections, requests and captioned times. The axis follows
- * playback time, so slowed-down moments take more width. `at` is in simulated µs; a `share` is a fraction of the axis.
+ * playback time, so slowed-down moments take more width. `at` is the playhead, in simulated µs.
  */
 import { computed, ref, useTemplateRef } from 'vue'
 import { useElementSize } from '@vueuse/core'
@@ -11,9 +11,9 @@ import { slimTimeline, layOutTimeline, clipTimeline } from './timeline-layout.ts
 import TimelineTrack from './TimelineTrack.vue'
 
 const props = defineProps<{
-  shown: ShownTimeline
+  data: ShownTimeline
   at: number
-  live: boolean
+  interactive: boolean
   /** Screen reader text for a time with no leader. */
   noLeaderLabel?: string
   /** Slide mode: uses large marks and hides everything after the playhead. */
@@ -24,54 +24,60 @@ const props = defineProps<{
 const emit = defineEmits<{ seek: [at: number] }>()
 
 const track = useTemplateRef('track')
-/** Defaults to the width on a slide, because printed pages are never measured. */
-const measured = useElementSize(track, { width: 560, height: 0 })
-const width = computed(() => measured.width.value || 560)
-const layout = computed(() => layOutTimeline(props.shown, width.value))
-const share = computed(() => props.shown.axis.shareOf(props.at))
-const period = computed(() =>
-  props.shown.timeline.leaderPeriods.findLast(e => e.from <= props.at && (e.to === null || e.to > props.at)),
+/** The width on a slide, because printed pages are never measured. */
+const DEFAULT_WIDTH_PX = 560
+const measuredSize = useElementSize(track, { width: DEFAULT_WIDTH_PX, height: 0 })
+const width = computed(() => measuredSize.width.value || DEFAULT_WIDTH_PX)
+const layout = computed(() => layOutTimeline(props.data, width.value))
+const playheadFraction = computed(() => props.data.axis.shareOf(props.at))
+const leaderPeriod = computed(() =>
+  props.data.timeline.leaderPeriods.findLast(e => e.from <= props.at && (e.to === null || e.to > props.at)),
 )
-const spoken = computed(() =>
-  [clockText(props.at), period.value?.spoken ?? props.noLeaderLabel].filter(Boolean).join(', '),
+const valueText = computed(() =>
+  [clockText(props.at), leaderPeriod.value?.spoken ?? props.noLeaderLabel].filter(Boolean).join(', '),
 )
 
-const drawn = computed(() =>
+const visibleLayout = computed(() =>
   props.presenting
-    ? clipTimeline(layout.value, share.value * width.value)
+    ? clipTimeline(layout.value, playheadFraction.value * width.value)
     : props.slim
       ? slimTimeline(layout.value)
       : layout.value,
 )
 
-const dragged = ref(false)
+const isDragging = ref(false)
 
 function seekTo(event: PointerEvent): void {
   const box = track.value!.getBoundingClientRect()
-  emit('seek', props.shown.axis.instantAt((event.clientX - box.left) / box.width))
+  emit('seek', props.data.axis.instantAt((event.clientX - box.left) / box.width))
 }
 
-function press(event: PointerEvent): void {
-  if (!props.live || event.button !== 0) return
-  dragged.value = true
+function startDrag(event: PointerEvent): void {
+  if (!props.interactive || event.button !== 0) return
+  isDragging.value = true
   track.value!.setPointerCapture?.(event.pointerId)
   seekTo(event)
 }
 
-const STEPS: Readonly<Record<string, number>> = { ArrowLeft: -0.01, ArrowDown: -0.01, ArrowRight: 0.01, ArrowUp: 0.01 }
+const ARROW_KEY_STEPS: Readonly<Record<string, number>> = {
+  ArrowLeft: -0.01,
+  ArrowDown: -0.01,
+  ArrowRight: 0.01,
+  ArrowUp: 0.01,
+}
 
-/** PageUp and PageDown are left to the clicker. */
-function key(event: KeyboardEvent): void {
-  const { axis } = props.shown
+/** PageUp and PageDown are left to the presentation remote. */
+function onKey(event: KeyboardEvent): void {
+  const { axis } = props.data
   const to =
     event.key === 'Home'
       ? 0
       : event.key === 'End'
         ? axis.end
-        : event.key in STEPS
-          ? axis.instantAt(share.value + STEPS[event.key])
+        : event.key in ARROW_KEY_STEPS
+          ? axis.instantAt(playheadFraction.value + ARROW_KEY_STEPS[event.key])
           : null
-  if (!props.live || to === null) return
+  if (!props.interactive || to === null) return
   event.stopPropagation()
   event.preventDefault()
   emit('seek', to)
@@ -83,24 +89,31 @@ function key(event: KeyboardEvent): void {
     ref="track"
     class="timeline"
     :class="{ presenting, slim }"
-    :role="live ? 'slider' : 'img'"
-    :tabindex="live ? 0 : undefined"
+    :role="interactive ? 'slider' : 'img'"
+    :tabindex="interactive ? 0 : undefined"
     aria-label="Ligne de temps"
-    :aria-valuemin="live ? 0 : undefined"
-    :aria-valuemax="live ? Math.round(shown.axis.end / 1000) : undefined"
-    :aria-valuenow="live ? Math.round(at / 1000) : undefined"
-    :aria-valuetext="live ? spoken : undefined"
-    @pointerdown.prevent="press"
-    @pointermove="dragged && seekTo($event)"
-    @pointerup="dragged = false"
-    @pointercancel="dragged = false"
-    @keydown="key"
+    :aria-valuemin="interactive ? 0 : undefined"
+    :aria-valuemax="interactive ? Math.round(data.axis.end / 1000) : undefined"
+    :aria-valuenow="interactive ? Math.round(at / 1000) : undefined"
+    :aria-valuetext="interactive ? valueText : undefined"
+    @pointerdown.prevent="startDrag"
+    @pointermove="isDragging && seekTo($event)"
+    @pointerup="isDragging = false"
+    @pointercancel="isDragging = false"
+    @keydown="onKey"
   >
-    <TimelineTrack :layout="drawn" :plain="noLeaderLabel === undefined && layout.leaderBars.length === 0" />
-    <span class="head" :style="{ left: `${share * 100}%` }" />
-    <span v-if="slim && dragged" class="instant" aria-hidden="true" :style="{ left: `${share * 100}%` }">{{
-      briefText(at)
-    }}</span>
+    <TimelineTrack
+      :layout="visibleLayout"
+      :leaderless="noLeaderLabel === undefined && layout.leaderBars.length === 0"
+    />
+    <span class="head" :style="{ left: `${playheadFraction * 100}%` }" />
+    <span
+      v-if="slim && isDragging"
+      class="instant"
+      aria-hidden="true"
+      :style="{ left: `${playheadFraction * 100}%` }"
+      >{{ briefText(at) }}</span
+    >
   </div>
 </template>
 

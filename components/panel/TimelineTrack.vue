@@ -8,28 +8,28 @@ import type { TimelineLayout } from './timeline-layout.ts'
 
 const { layout } = defineProps<{
   layout: TimelineLayout
-  /** The world has no leader role, so gaps are not drawn as outages. */
-  plain?: boolean
+  /** The simulated system has no leader role, so gaps are not drawn as outages. */
+  leaderless?: boolean
 }>()
 
 /** Uses percentages so positions stay correct in print, where the width is not measured. */
-const share = (px: number) => `${Math.round((px / layout.width) * 1e5) / 1e3}%`
+const percentOf = (px: number) => `${Math.round((px / layout.width) * 1e5) / 1e3}%`
 </script>
 
 <template>
   <div class="track">
-    <span class="rail" :class="{ plain }" :style="{ width: share(layout.end) }" />
+    <span class="rail" :class="{ plain: leaderless }" :style="{ width: percentOf(layout.end) }" />
     <span
-      v-for="b in layout.bars"
+      v-for="b in layout.requestBars"
       :key="b.key"
       class="bar"
       :class="b.outcome"
       :title="b.title"
       :style="{
-        left: share(b.left),
-        width: share(b.width),
-        top: `${(b.lane * 10) / layout.lanes}px`,
-        height: `${10 / layout.lanes - 1}px`,
+        left: percentOf(b.left),
+        width: percentOf(b.width),
+        top: `${(b.lane * 10) / layout.laneCount}px`,
+        height: `${10 / layout.laneCount - 1}px`,
       }"
     />
     <span
@@ -37,19 +37,19 @@ const share = (px: number) => `${Math.round((px / layout.width) * 1e5) / 1e3}%`
       :key="b.key"
       class="leader-bar"
       :class="{ late: b.lane === 1 }"
-      :style="{ left: share(b.left), width: share(b.width), background: hueOf(b.no) }"
+      :style="{ left: percentOf(b.left), width: percentOf(b.width), background: hueOf(b.term) }"
       >{{ b.label }}</span
     >
-    <span v-for="left in layout.ticks" :key="left" class="tick" :style="{ left: share(left) }" />
+    <span v-for="left in layout.ticks" :key="left" class="tick" :style="{ left: percentOf(left) }" />
     <span
-      v-for="f in layout.flags"
-      :key="f.key"
+      v-for="marker in layout.markers"
+      :key="marker.key"
       class="flag"
-      :class="f.kind"
-      :style="{ left: share(f.left) }"
-      :title="f.title"
+      :class="marker.kind"
+      :style="{ left: percentOf(marker.left) }"
+      :title="marker.title"
     />
-    <span v-for="l in layout.labels" :key="l.key" class="label" :class="l.kind" :style="{ left: share(l.left) }">{{
+    <span v-for="l in layout.labels" :key="l.key" class="label" :class="l.kind" :style="{ left: percentOf(l.left) }">{{
       l.text
     }}</span>
   </div>

@@ -8,36 +8,41 @@ const { present, needed, voters, label } = defineProps<{
   /** Text alternative. */
   label: string
 }>()
-const BOX = 32
+const BOX_WIDTH = 32
 </script>
 
 <template>
   <svg
     class="gauge"
-    :viewBox="`0 -6 ${Math.max(voters, 3) * BOX + 4} 64`"
-    :style="{ maxWidth: `${Math.max(voters, 3) * BOX + 4}px` }"
+    :viewBox="`0 -6 ${Math.max(voters, 3) * BOX_WIDTH + 4} 64`"
+    :style="{ maxWidth: `${Math.max(voters, 3) * BOX_WIDTH + 4}px` }"
     role="img"
     :aria-label="`Jauge : ${label}`"
   >
     <rect
       v-for="n in voters"
       :key="n"
-      :x="(n - 1) * BOX + 3"
+      :x="(n - 1) * BOX_WIDTH + 3"
       y="18"
-      :width="BOX - 4"
+      :width="BOX_WIDTH - 4"
       height="34"
       rx="5"
       :class="n <= present ? 'present' : needed !== null && n <= needed ? 'missing' : 'spare'"
     />
     <g v-for="n in voters" :key="n">
-      <text v-if="n <= present" :x="(n - 1) * BOX + 2 + BOX / 2 - 1" y="41" class="tick">✓</text>
-      <text v-else-if="needed !== null && n <= needed" :x="(n - 1) * BOX + 2 + BOX / 2 - 1" y="41" class="missing-vote">
+      <text v-if="n <= present" :x="(n - 1) * BOX_WIDTH + 2 + BOX_WIDTH / 2 - 1" y="41" class="tick">✓</text>
+      <text
+        v-else-if="needed !== null && n <= needed"
+        :x="(n - 1) * BOX_WIDTH + 2 + BOX_WIDTH / 2 - 1"
+        y="41"
+        class="missing-vote"
+      >
         ?
       </text>
     </g>
     <template v-if="needed !== null">
-      <path :d="`M${needed * BOX + 1} 14V56`" class="threshold" />
-      <text :x="needed * BOX + 1" y="12" :text-anchor="needed < 2 ? 'start' : 'end'" class="needed">
+      <path :d="`M${needed * BOX_WIDTH + 1} 14V56`" class="threshold" />
+      <text :x="needed * BOX_WIDTH + 1" y="12" :text-anchor="needed < 2 ? 'start' : 'end'" class="needed">
         seuil : {{ needed }}
       </text>
     </template>

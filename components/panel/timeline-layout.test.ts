@@ -13,12 +13,13 @@ const worlds = new Map(
   await Promise.all(worldNames.map(async (name: string) => [name, await loadWorld(name)] as const)),
 )
 const WIDTH = 560
+const HALF_CHAR_WIDTH = 4.1
 
 const cache = new Map<string, { readonly run: Run; readonly axis: Axis }>()
 
 function playScenario(id: string) {
-  const found = cache.get(id)
-  if (found) return found
+  const cached = cache.get(id)
+  if (cached) return cached
   const scenario = scenarios.find(s => s.id === id)!
   const run = openRun(worlds.get(scenario.world)!, scenario)
   const fresh = { run, axis: axisOf(run, playStory(run)) }
@@ -36,26 +37,26 @@ describe.each(scenarios.map(s => s.id))('%s', id => {
     const fullLayout = layOut(id)
     for (const share of [0, 0.3, 0.7]) {
       const end = share * WIDTH
-      const { leaderBars, flags, labels } = clipTimeline(fullLayout, end)
+      const { leaderBars, markers: flags, labels } = clipTimeline(fullLayout, end)
       expect(Math.max(0, ...flags.map(f => f.left), ...leaderBars.map(b => b.left + b.width))).toBeLessThanOrEqual(end)
       expect(labels).toEqual([])
     }
     const clipped = clipTimeline(fullLayout, WIDTH)
     expect(clipped.leaderBars.map(b => b.key)).toEqual(fullLayout.leaderBars.map(b => b.key))
-    expect(clipped.flags).toEqual(fullLayout.flags.filter(f => f.kind !== 'cue'))
+    expect(clipped.markers).toEqual(fullLayout.markers.filter(f => f.kind !== 'cue'))
   })
 
   it.each([280, WIDTH, 1_400])('fits in %i px without overlapping labels', width => {
-    const { leaderBars, bars, flags, labels, ticks } = layOut(id, width)
+    const { leaderBars, requestBars: bars, markers: flags, labels, ticks } = layOut(id, width)
     for (const { left, width: w } of [...leaderBars, ...bars]) {
       expect(left).toBeGreaterThanOrEqual(0)
       expect(left + w).toBeLessThanOrEqual(width + 6)
     }
     for (const { left } of flags) expect(left >= 0 && left <= width).toBe(true)
-    const places = labels
-      .map(l => [l.left - l.text.length * 4.1, l.left + l.text.length * 4.1])
+    const labelRanges = labels
+      .map(l => [l.left - l.text.length * HALF_CHAR_WIDTH, l.left + l.text.length * HALF_CHAR_WIDTH])
       .sort((a, b) => a[0] - b[0])
-    for (const [i, [from]] of places.entries()) if (i > 0) expect(from).toBeGreaterThan(places[i - 1][1])
+    for (const [i, [from]] of labelRanges.entries()) if (i > 0) expect(from).toBeGreaterThan(labelRanges[i - 1][1])
     expect(ticks.every((t, i) => i === 0 || t - ticks[i - 1] >= 3)).toBe(true)
   })
 })
@@ -75,15 +76,15 @@ it.each([
 
 it('puts a stale leader’s overlap with its successor on the second lane', () => {
   const { leaderBars } = layOut('two-sites-cut')
-  const late = leaderBars.find(b => b.lane === 1)!
-  expect(leaderBars.filter(b => b.lane === 0).map(b => b.no)).toEqual([1, 2])
-  expect(late.no).toBe(1)
-  const second = leaderBars.find(b => b.no === 2)!
-  expect(late.left).toBe(second.left)
+  const overlapBar = leaderBars.find(b => b.lane === 1)!
+  expect(leaderBars.filter(b => b.lane === 0).map(b => b.term)).toEqual([1, 2])
+  expect(overlapBar.term).toBe(1)
+  const second = leaderBars.find(b => b.term === 2)!
+  expect(overlapBar.left).toBe(second.left)
 })
 
-it('clients have a lane each', () => {
-  const { bars, lanes } = layOut('two-sites-cut')
+it('puts each client’s requests on its own lane', () => {
+  const { requestBars: bars, laneCount: lanes } = layOut('two-sites-cut')
   expect(lanes).toBe(2)
   expect(new Set(bars.map(b => b.lane))).toEqual(new Set([0, 1]))
   expect(bars.map(b => b.title)).toContain('x=9\u00A0: confirmée')

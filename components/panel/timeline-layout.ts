@@ -6,17 +6,19 @@ import type { ShownTimeline } from '../../composables/run/useTimeline.ts'
 import type { TimelineRequest, LeaderPeriod } from '../../sim/run/timeline.ts'
 import { tickText } from '../../composables/times.ts'
 
-/** A leadership period. `no` is its term or epoch. */
+/** A leadership period. */
 interface LeaderBar {
   readonly key: string
-  readonly no: number
+  /** Raft term, or the equivalent epoch. */
+  readonly term: number
   readonly left: number
   readonly width: number
   readonly label: string
+  /** 1 for the time during which a replaced leader still believes that it leads. */
   readonly lane: 0 | 1
 }
 /** A client request, from sending to response. */
-export interface Bar {
+export interface RequestBar {
   readonly key: number
   readonly left: number
   readonly width: number
@@ -25,7 +27,7 @@ export interface Bar {
   readonly lane: number
 }
 /** A marker at one point in time. */
-export interface Flag {
+export interface Marker {
   readonly key: string
   readonly left: number
   /** 'contest': a member stands for election. 'cue': a captioned time. 'action': a user action. */
@@ -45,37 +47,43 @@ export interface TimelineLayout {
   /** Position up to which the timeline is drawn, px. */
   readonly end: number
   readonly leaderBars: readonly LeaderBar[]
-  readonly bars: readonly Bar[]
-  readonly flags: readonly Flag[]
+  readonly requestBars: readonly RequestBar[]
+  readonly markers: readonly Marker[]
   readonly labels: readonly Label[]
   /** One tick per 100 ms of simulated time. Wide gaps show where playback slows down. */
   readonly ticks: readonly number[]
   /** Number of request lanes, one per client. */
-  readonly lanes: number
+  readonly laneCount: number
 }
 
 /** Average character width at a 16 px font size. */
 const CHAR_WIDTH = 8.2
 /** Average character width at the 20 px size used on slides. */
 const LARGE_CHAR_WIDTH = 10.2
-const GAP = 8
+const LABEL_GAP = 8
+const MIN_TIME_LABEL_GAP_PX = 70
 
-const OUTCOMES = { ok: 'confirmée', failed: 'refusée', unknown: 'résultat inconnu', waiting: 'en attente' } as const
+const OUTCOME_LABELS = {
+  ok: 'confirmée',
+  failed: 'refusée',
+  unknown: 'résultat inconnu',
+  waiting: 'en attente',
+} as const
 
 /** @param width px */
 export function layOutTimeline({ axis, timeline, cues, actions }: ShownTimeline, width: number): TimelineLayout {
   const x = (at: number) => axis.shareOf(at) * width
   const leaderBars = leaderBarsOf(timeline.leaderPeriods, axis.end, x)
   const clients = [...new Set(timeline.requests.map(r => r.by))].sort((a, b) => a - b)
-  const bars = timeline.requests.map(r => ({
+  const requestBars = timeline.requests.map(r => ({
     key: r.request,
     lane: clients.indexOf(r.by),
     left: x(r.from),
     width: Math.max(6, x(r.to ?? axis.end) - x(r.from)),
     outcome: r.outcome,
-    title: `${r.text}\u00A0: ${OUTCOMES[r.outcome]}`,
+    title: `${r.text}\u00A0: ${OUTCOME_LABELS[r.outcome]}`,
   }))
-  const flags: Flag[] = [
+  const markers: Marker[] = [
     ...timeline.marks.map((m, i) => ({
       key: `${m.kind}${i}`,
       left: x(m.at),
@@ -89,30 +97,30 @@ export function layOutTimeline({ axis, timeline, cues, actions }: ShownTimeline,
     width,
     end: width,
     leaderBars,
-    bars,
-    flags,
-    labels: labelsOf(flags, axis.seconds(70 / width), width),
+    requestBars,
+    markers,
+    labels: labelsOf(markers, axis.seconds(MIN_TIME_LABEL_GAP_PX / width), width),
     ticks: ticksOf(axis.end, x),
-    lanes: Math.max(1, clients.length),
+    laneCount: Math.max(1, clients.length),
   }
 }
 
 /** Slide variant: keeps only the marks up to `end` (px), and the leader labels that fit. */
 export function clipTimeline(layout: TimelineLayout, end: number): TimelineLayout {
-  const before = ({ left }: { readonly left: number }) => left <= end
+  const isBeforeEnd = ({ left }: { readonly left: number }) => left <= end
   return {
     ...layout,
     end,
-    bars: [],
+    requestBars: [],
     labels: [],
     ticks: [],
-    flags: layout.flags.filter(f => f.kind !== 'cue' && before(f)),
-    leaderBars: layout.leaderBars.filter(before).map(leaderBar => {
+    markers: layout.markers.filter(f => f.kind !== 'cue' && isBeforeEnd(f)),
+    leaderBars: layout.leaderBars.filter(isBeforeEnd).map(leaderBar => {
       const width = Math.min(leaderBar.width, end - leaderBar.left)
       return {
         ...leaderBar,
         width,
-        label: leaderBar.label.length * LARGE_CHAR_WIDTH + GAP <= width ? leaderBar.label : '',
+        label: leaderBar.label.length * LARGE_CHAR_WIDTH + LABEL_GAP <= width ? leaderBar.label : '',
       }
     }),
   }
@@ -122,10 +130,10 @@ export function clipTimeline(layout: TimelineLayout, end: number): TimelineLayou
 export function slimTimeline(layout: TimelineLayout): TimelineLayout {
   return {
     ...layout,
-    bars: [],
+    requestBars: [],
     labels: [],
     ticks: [],
-    flags: layout.flags.filter(({ kind }) => kind === 'fault' || kind === 'cue' || kind === 'action'),
+    markers: layout.markers.filter(({ kind }) => kind === 'fault' || kind === 'cue' || kind === 'action'),
     leaderBars: layout.leaderBars.map(leaderBar => ({ ...leaderBar, label: '' })),
   }
 }
@@ -142,17 +150,17 @@ function leaderBarsOf(leaderPeriods: readonly LeaderPeriod[], end: number, x: (a
       const width = Math.max(3, x(overlapsNext ? next.from : endsAt) - left)
       const leaderBar = {
         key: `${period.owner}-${period.no}`,
-        no: period.no,
+        term: period.no,
         left,
         width,
         label: firstThatFits(period.labels, width),
         lane: 0 as const,
       }
-      const rest = overlapsNext
+      const overlapBars = overlapsNext
         ? [
             {
               key: `${leaderBar.key}-late`,
-              no: period.no,
+              term: period.no,
               left: x(next.from),
               width: Math.max(3, x(endsAt) - x(next.from)),
               label: '',
@@ -160,45 +168,48 @@ function leaderBarsOf(leaderPeriods: readonly LeaderPeriod[], end: number, x: (a
             },
           ]
         : []
-      return [leaderBar, ...rest]
+      return [leaderBar, ...overlapBars]
     })
     .flat()
 }
 
 function firstThatFits(texts: readonly string[], width: number): string {
-  return texts.find(text => text.length * CHAR_WIDTH + GAP <= width) ?? ''
+  return texts.find(text => text.length * CHAR_WIDTH + LABEL_GAP <= width) ?? ''
 }
 
-const TENTH = 100_000
-/** Minimum distance for ticks to be distinguishable, px. */
-const TICK_GAP = 3
+const TICK_INTERVAL_MICROS = 100_000
+const MIN_TICK_GAP_PX = 3
+/** Runs of this length or more use a linear axis, which needs no ticks. */
+const LINEAR_AXIS_MICROS = 60_000_000
 
 function ticksOf(end: number, x: (at: number) => number): number[] {
   const ticks: number[] = []
-  // Long runs use a linear axis, which needs no ticks.
-  for (let at = TENTH; at < end && end < 60_000_000; at += TENTH) {
+  for (let at = TICK_INTERVAL_MICROS; at < end && end < LINEAR_AXIS_MICROS; at += TICK_INTERVAL_MICROS) {
     const left = x(at)
-    if (left - (ticks.at(-1) ?? -TICK_GAP) >= TICK_GAP) ticks.push(left)
+    if (left - (ticks.at(-1) ?? -MIN_TICK_GAP_PX) >= MIN_TICK_GAP_PX) ticks.push(left)
   }
   return ticks
 }
 
 /** Places fault labels first, then time labels, skipping any that would overlap. */
 function labelsOf(
-  flags: readonly Flag[],
+  markers: readonly Marker[],
   seconds: readonly { readonly at: number; readonly share: number }[],
   width: number,
 ): Label[] {
   const placed: Label[] = []
-  const taken: (readonly [number, number])[] = []
+  const occupiedRanges: (readonly [start: number, end: number])[] = []
   const place = (kind: Label['kind'], key: string, at: number, text: string): void => {
-    const half = (text.length * CHAR_WIDTH) / 2
-    const left = Math.min(Math.max(at, half), width - half)
-    if (taken.some(([a, b]) => left - half < b + GAP && left + half > a - GAP)) return
-    taken.push([left - half, left + half])
+    const halfWidth = (text.length * CHAR_WIDTH) / 2
+    const left = Math.min(Math.max(at, halfWidth), width - halfWidth)
+    if (
+      occupiedRanges.some(([start, end]) => left - halfWidth < end + LABEL_GAP && left + halfWidth > start - LABEL_GAP)
+    )
+      return
+    occupiedRanges.push([left - halfWidth, left + halfWidth])
     placed.push({ key, left, text, kind })
   }
-  for (const f of flags) if (f.kind === 'fault') place('fault', f.key, f.left, `✕ ${f.title}`)
-  for (const { at, share } of seconds) place('second', `s${at}`, share * width, tickText(at))
+  for (const f of markers) if (f.kind === 'fault') place('fault', f.key, f.left, `✕ ${f.title}`)
+  for (const { at, share: fraction } of seconds) place('second', `s${at}`, fraction * width, tickText(at))
   return placed
 }

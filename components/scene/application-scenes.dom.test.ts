@@ -11,7 +11,7 @@ import { renderer as kafka } from './kafka/renderer.ts'
 const RENDERERS = { kafka, elasticsearch, fleet }
 
 /** Returns, for each cue, a function that mounts its scene. */
-async function cuesOf(id: string, rename = (json: string) => json) {
+async function sceneMountersOf(id: string, rename = (json: string) => json) {
   const scenario = scenarios.find(candidate => candidate.id === id)!
   const run = openRun(await loadWorld(scenario.world), scenario)
   playStory(run)
@@ -25,13 +25,13 @@ async function cuesOf(id: string, rename = (json: string) => json) {
 it.each(scenarios.filter(({ world }) => world in RENDERERS))(
   '$id: keeps its size between cues and has no overlaps',
   async ({ id }) => {
-    const cues = await cuesOf(id)
+    const cues = await sceneMountersOf(id)
     for (const props of [{}, { portrait: true }, { detail: true }]) {
-      const scenes = cues.map(draw => draw(props))
-      const frames = new Set(scenes.map(scene => scene.attributes('viewBox')!))
-      expect(frames.size).toBe(1)
+      const scenes = cues.map(mountScene => mountScene(props))
+      const viewBoxes = new Set(scenes.map(scene => scene.attributes('viewBox')!))
+      expect(viewBoxes.size).toBe(1)
       for (const scene of scenes) expect(scene.element.outerHTML).not.toMatch(/undefined|NaN/)
-      const [, , width, height] = [...frames][0].split(' ').map(Number)
+      const [, , width, height] = [...viewBoxes][0].split(' ').map(Number)
       const boxes = scenes[0].findAll('.kit-button:not(.site-name):not(.link) > .hit').map(hit => {
         const [x, y, w, h] = ['x', 'y', 'width', 'height'].map(name => Number(hit.attributes(name)))
         return { left: x, top: y, right: x + w - 1, bottom: y + h - 1 }
@@ -54,45 +54,45 @@ it.each([
   ['es-tiebreaker', 'es-b'],
   ['edge-probe', 'n1'],
 ])('%s: does not truncate %s when renamed to 20 characters', async (id, name) => {
-  const long = 'serveur-paris-est-01'
-  const [draw] = await cuesOf(id, json => json.replaceAll(`"${name}"`, `"${long}"`))
-  for (const portrait of [false, true]) expect(draw({ portrait }).text()).toContain(long)
+  const longName = 'serveur-paris-est-01'
+  const [mountScene] = await sceneMountersOf(id, json => json.replaceAll(`"${name}"`, `"${longName}"`))
+  for (const portrait of [false, true]) expect(mountScene({ portrait }).text()).toContain(longName)
 })
 
 it('marks the Kafka replicas that stay eligible outside the ISR', async () => {
-  const eligible = async (id: string) => (await cuesOf(id))[1]().findAll('.eligible')
+  const eligible = async (id: string) => (await sceneMountersOf(id))[1]().findAll('.eligible')
   expect(await eligible('kafka-min-three-saturated')).toHaveLength(2)
   expect(await eligible('kafka-two-two')).toHaveLength(0)
 })
 
 describe('Elasticsearch', () => {
   it('loses both copies and the quorum with A when nothing is configured', async () => {
-    const scene = (await cuesOf('es-no-tiebreaker'))[1]()
+    const scene = (await sceneMountersOf('es-no-tiebreaker'))[1]()
     expect(scene.findAll('.site.off .copy')).toHaveLength(2)
     expect(scene.get('.outcome').text()).toContain('quorum perdu')
     expect(scene.text()).not.toContain('awareness')
   })
 
   it('shows each setting when it takes effect', async () => {
-    const settings = (await cuesOf('es-tiebreaker')).map(draw => draw().get('.terminal').text())
+    const settings = (await sceneMountersOf('es-tiebreaker')).map(mountScene => mountScene().get('.terminal').text())
     expect(settings[0]).toContain('"number_of_replicas":1')
     expect(settings[1]).toContain('voting_only')
     expect(settings[3]).toContain('force.zone.values: A,B')
   })
 
   it('shows a split vote, then a master', async () => {
-    const scenes = (await cuesOf('es-collision')).map(draw => draw())
+    const scenes = (await sceneMountersOf('es-collision')).map(mountScene => mountScene())
     expect(scenes.map(scene => scene.findAll('.crown').length)).toEqual([1, 0, 1])
     expect(scenes[1].text().match(/pour soi/g)).toHaveLength(2)
   })
 
   it('names the destination of relocating copies', async () => {
-    const scene = (await cuesOf('es-crowded'))[3]()
+    const scene = (await sceneMountersOf('es-crowded'))[3]()
     expect(scene.findAll('.copy').filter(copy => /→\sa\d/.test(copy.text()))).toHaveLength(2)
   })
 
   it('opens the menus of nodes and clients', async () => {
-    const scene = (await cuesOf('es-tiebreaker'))[1]()
+    const scene = (await sceneMountersOf('es-tiebreaker'))[1]()
     await scene.get('.node').trigger('click')
     await scene.get('.client').trigger('keydown', { key: 'Enter' })
     expect(scene.emitted<unknown[]>('open')!.map(([target]) => target)).toEqual([
@@ -104,13 +104,13 @@ describe('Elasticsearch', () => {
 
 describe('fleet', () => {
   it('shows registered clusters pulling while the hub runs, and the manual promotion', async () => {
-    const scenes = (await cuesOf('two-clusters')).map(draw => draw())
+    const scenes = (await sceneMountersOf('two-clusters')).map(mountScene => mountScene())
     expect(scenes.map(scene => scene.findAll('.pull').length)).toEqual([1, 2, 0, 0, 0])
     expect(scenes.map(scene => scene.findAll('.operator').length)).toEqual([0, 0, 0, 0, 1])
   })
 
   it('shows two database primaries, then the writes lost to that split brain', async () => {
-    const cues = await cuesOf('edge-probe')
+    const cues = await sceneMountersOf('edge-probe')
     expect(cues[2]().findAll('.crown')).toHaveLength(2)
     expect(cues[3]().get('.loss').text()).toMatch(/^12\s/)
   })

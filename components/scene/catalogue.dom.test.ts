@@ -21,7 +21,7 @@ const visibleContent = (markup: string) => markup.replaceAll(/ aria-[\w-]+="[^"]
 describe.each(someOf(scenarios, 12))('$id', scenario => {
   let run: Run
   let renderer: AnyRenderer
-  let atCues: string[]
+  let markupAtCues: string[]
 
   const draw = (at: number) =>
     renderToString(h(renderer.scene, { view: frameAt(run, at).view, at, interactive: false }))
@@ -30,18 +30,18 @@ describe.each(someOf(scenarios, 12))('$id', scenario => {
     run = openRun(await loadWorld(scenario.world), scenario)
     renderer = await loadRenderer(scenario.world)
     playStory(run)
-    atCues = await Promise.all(run.cues.map(({ at }) => draw(at)))
+    markupAtCues = await Promise.all(run.cues.map(({ at }) => draw(at)))
   }, 60_000)
 
   it('keeps the canvas and the sites in place between clicks', () => {
-    const places = atCues.map(markup =>
+    const places = markupAtCues.map(markup =>
       markup.match(/viewBox="[^"]*"|(?<=class="site[ "][^<]*<rect )x="[^"]*"/g)!.join(),
     )
     expect([...new Set(places)]).toEqual([places[0]])
   })
 
   it('uses no fading, literal colour or missing value', () => {
-    expect(atCues.flatMap(markup => markup.match(/opacity|="#[\da-f]+"|NaN|undefined/g) ?? [])).toEqual([])
+    expect(markupAtCues.flatMap(markup => markup.match(/opacity|="#[\da-f]+"|NaN|undefined/g) ?? [])).toEqual([])
   })
 
   it('changes the picture or reaches the cue within a second of each click', async () => {
@@ -49,7 +49,7 @@ describe.each(someOf(scenarios, 12))('$id', scenario => {
       const tempo = tempoWithin(run, run.cues[previous].at, cue.at, Infinity)
       let changed = tempoLength(tempo) <= 1_000
       for (let ms = 1_000; ms > 0 && !changed; ms -= 200)
-        changed = visibleContent(await draw(virtualAt(tempo, ms))) !== visibleContent(atCues[previous])
+        changed = visibleContent(await draw(virtualAt(tempo, ms))) !== visibleContent(markupAtCues[previous])
       expect.soft(changed, `click ${previous + 1}`).toBe(true)
     }
   })

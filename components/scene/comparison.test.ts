@@ -84,7 +84,7 @@ describe('effects of variants', () => {
     ['spread-trap', 'honor', /maxSkew/, /place web-5 sur n3/],
     ['site-loss', 'version', /^$/, /aucun bail depuis 40/],
     ['mono-cp-local', 'stretched', /n’existe que sur le site perdu/, /redémarre à froid sur esx-b/],
-  ])('%s, %s: the first difference', (id, kind, left, right) => {
+  ])('in %s, the %s variant first differs from the original at the expected event', (id, kind, left, right) => {
     const { difference } = sideBySide(id, kind)
     expect(difference!.left ?? '').toMatch(left)
     expect(difference!.right ?? '').toMatch(right)

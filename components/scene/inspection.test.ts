@@ -92,9 +92,9 @@ describe('the inspector shows', () => {
   })
 
   it('a node’s stale lease and taint, and a dead pod reported as Running', () => {
-    const silent = inspectAt('site-loss', 2, 'n1')
-    expect(value(silent, 'Nœud', 'Ready')).toBe('Unknown')
-    expect(value(silent, 'Nœud', 'Lease')).toMatch(/^il y a 5\d/)
+    const unreachableNode = inspectAt('site-loss', 2, 'n1')
+    expect(value(unreachableNode, 'Nœud', 'Ready')).toBe('Unknown')
+    expect(value(unreachableNode, 'Nœud', 'Lease')).toMatch(/^il y a 5\d/)
     expect(value(inspectAt('site-loss', 4, 'n1'), 'Nœud', 'unreachable')).toMatch(/^depuis/)
     expect(inspectAt('cold-open', 2, 'boutique-1').title).toContain('arrêté en vrai')
     expect(section(inspectAt('active-passive-backup', 1, 'boutique'), 'Copies').rows).toEqual([

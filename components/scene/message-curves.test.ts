@@ -23,7 +23,7 @@ describe('a message in flight', () => {
     .map(([[a, b], placement, portrait]) => {
       const layout = layoutOf(placement, portrait ? 'portrait' : 'detail')
       const positionOf = (name: string) => layout.members[name] ?? layout.clients[name]
-      const radius = (name: string) => layout.members[name]?.form.radius ?? CLIENT_RADIUS
+      const radius = (name: string) => layout.members[name]?.outline.radius ?? CLIENT_RADIUS
       return {
         layout,
         from: a.name,

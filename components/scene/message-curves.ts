@@ -16,14 +16,14 @@ export interface MessageCurve {
 
 /** The positions and radii of senders and receivers. */
 export interface EndpointPositions {
-  readonly members: Readonly<Record<string, Point & { readonly form: { readonly radius: number } }>>
+  readonly members: Readonly<Record<string, Point & { readonly outline: { readonly radius: number } }>>
   readonly clients: Readonly<Record<string, Point>>
 }
 
 export const CLIENT_RADIUS = 17
 
 /** Curve height for each direction, so that opposite messages do not overlap. `SLOPE` adds height with length. */
-const CURVE_HEIGHTS = [18, 44]
+const CURVE_HEIGHTS = { backward: 18, forward: 44 }
 const SLOPE = 0.22
 /** Replaces `SLOPE` for members on different rows, which have no member between them. */
 const CROSS_ROW_SLOPE = 0.06
@@ -47,18 +47,19 @@ function computeCurve(layout: EndpointPositions, from: string, to: string): Mess
   if (from in layout.members && to in layout.members) {
     const [dx, dy] = [b.x - a.x, b.y - a.y]
     const length = Math.hypot(dx, dy) || 1
-    const steep = Math.abs(dy) > Math.abs(dx)
+    const isSteep = Math.abs(dy) > Math.abs(dx)
     // Horizontal curves bend up and vertical ones bend right, in both directions.
-    const isForward = steep ? dy > 0 : dx > 0
-    const curveHeight = CURVE_HEIGHTS[isForward ? 1 : 0] + length * (Math.abs(dy) > 1 ? CROSS_ROW_SLOPE : SLOPE)
+    const isForward = isSteep ? dy > 0 : dx > 0
+    const curveHeight =
+      CURVE_HEIGHTS[isForward ? 'forward' : 'backward'] + length * (Math.abs(dy) > 1 ? CROSS_ROW_SLOPE : SLOPE)
     controlPoint.x += ((isForward ? dy : -dy) / length) * curveHeight
     controlPoint.y -= ((isForward ? dx : -dx) / length) * curveHeight
   }
   const curve = { from: a, controlPoint, to: b }
   return {
     ...curve,
-    startParameter: edgeOf(curve, a.radius),
-    endParameter: 1 - edgeOf({ from: b, controlPoint, to: a }, b.radius),
+    startParameter: parameterAtRadius(curve, a.radius),
+    endParameter: 1 - parameterAtRadius({ from: b, controlPoint, to: a }, b.radius),
   }
 }
 
@@ -67,14 +68,14 @@ function circleOf(
   name: string,
 ): (Point & { readonly radius: number }) | undefined {
   const member = members[name]
-  if (member) return { x: member.x, y: member.y, radius: member.form.radius }
+  if (member) return { x: member.x, y: member.y, radius: member.outline.radius }
   return clients[name] && { x: clients[name].x, y: clients[name].y, radius: CLIENT_RADIUS }
 }
 
 type Curve = Pick<MessageCurve, 'from' | 'controlPoint' | 'to'>
 
 /** Finds by bisection the parameter at which the curve is `radius` from its start, short of its middle. */
-function edgeOf(curve: Curve, radius: number): number {
+function parameterAtRadius(curve: Curve, radius: number): number {
   let [low, high] = [0, 0.45]
   for (let i = 0; i < 12; i++) {
     const share = (low + high) / 2

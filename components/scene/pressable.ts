@@ -34,10 +34,10 @@ const TOUCH_TARGET_PX = 44
 
 /** Finds the button closest to a missed tap, within half a touch target. */
 export function nearestButton(scene: Element, x: number, y: number): Element | undefined {
-  const near = [...scene.querySelectorAll('[role="button"]')].map(button => {
+  const candidates = [...scene.querySelectorAll('[role="button"]')].map(button => {
     const { left, right, top, bottom } = (button.querySelector('.hit') ?? button).getBoundingClientRect()
     return { button, distance: Math.hypot(Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom)) }
   })
-  return near.filter(({ distance }) => distance <= TOUCH_TARGET_PX / 2).sort((a, b) => a.distance - b.distance)[0]
+  return candidates.filter(({ distance }) => distance <= TOUCH_TARGET_PX / 2).sort((a, b) => a.distance - b.distance)[0]
     ?.button
 }

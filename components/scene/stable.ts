@@ -18,18 +18,19 @@ function isEqual(a: unknown, b: unknown): boolean {
 }
 
 /** Returns the previous value if it equals the new one. */
-const same = <T>(before: T | undefined, now: T): T => (isEqual(before, now) ? (before as T) : now)
+const reuseIfEqual = <T>(previous: T | undefined, current: T): T =>
+  isEqual(previous, current) ? (previous as T) : current
 
 /** A computed value that changes only when its content does. */
-export function stable<T extends object>(make: () => T): ComputedRef<T> {
-  return computed<T>(before => same(before, make()))
+export function stable<T extends object>(getter: () => T): ComputedRef<T> {
+  return computed<T>(previous => reuseIfEqual(previous, getter()))
 }
 
 /** Like `stable` for an array, and also preserves the identity of each unchanged item. */
-export function stableItems<T extends object>(make: () => readonly T[]): ComputedRef<readonly T[]> {
-  return computed<readonly T[]>(before => {
-    const items = make().map((item, i) => same(before?.[i], item))
-    return before?.length === items.length && items.every((item, i) => item === before[i]) ? before : items
+export function stableItems<T extends object>(getter: () => readonly T[]): ComputedRef<readonly T[]> {
+  return computed<readonly T[]>(previous => {
+    const items = getter().map((item, i) => reuseIfEqual(previous?.[i], item))
+    return previous?.length === items.length && items.every((item, i) => item === previous[i]) ? previous : items
   })
 }
 
@@ -42,9 +43,9 @@ export function stableFields<T extends object>(source: () => T): T {
   for (const key in source()) {
     // A nested object may have become null before its readers are unmounted.
     const read = () => source()?.[key]
-    const field = computed<unknown>(before => {
-      if (!isRecord(read())) return same(before, read())
-      return isRecord(before) ? before : stableFields(read as () => Fields)
+    const field = computed<unknown>(previous => {
+      if (!isRecord(read())) return reuseIfEqual(previous, read())
+      return isRecord(previous) ? previous : stableFields(read as () => Fields)
     })
     Object.defineProperty(fields, key, { enumerable: true, get: () => field.value })
   }

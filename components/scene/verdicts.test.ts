@@ -17,14 +17,14 @@ import { adviceOf } from './etcd/advice.ts'
 import { verdictOf as elasticVerdict } from './elasticsearch/verdict.ts'
 import { verdictOf as fleetVerdict } from './fleet/verdict.ts'
 import { verdictOf as kafkaVerdict } from './kafka/verdict.ts'
-import { verdictOf as counterVerdict } from './noquorum/verdict.ts'
+import { verdictOf as noQuorumVerdict } from './noquorum/verdict.ts'
 import { verdictOf as platformVerdict } from './platform/verdict.ts'
 import { verdictOf as etcdVerdict } from './etcd/verdict.ts'
 import { verdictText } from '../stage/verdict-text.ts'
 
 const VERDICTS: Readonly<Record<string, (view: never, at: number) => Verdict>> = {
   'etcd': etcdVerdict,
-  'noquorum': counterVerdict,
+  'noquorum': noQuorumVerdict,
   'kafka': kafkaVerdict,
   'elasticsearch': elasticVerdict,
   'fleet': fleetVerdict,
@@ -128,20 +128,20 @@ it('an early member addition is refused with a retry time at which it succeeds',
   const adviceAt = (
     requestedAt: number,
     at: number,
-    ...before: { at: number; id: string; action: { type: string } }[]
+    ...earlierActions: { at: number; id: string; action: { type: string } }[]
   ) => {
-    const run = openRun(worlds.etcd, scenario, [...before, addMemberAt(requestedAt)])
+    const run = openRun(worlds.etcd, scenario, [...earlierActions, addMemberAt(requestedAt)])
     playStory(run)
     return adviceOf(frameAt<EtcdView>(run, at).view, at)?.text.replaceAll(/\s/g, ' ') ?? ''
   }
-  const early = adviceAt(2_500_000, 2_900_000)
-  const when = /Réessayez à partir de t = ([\d,]+) s\.$/.exec(early)?.[1]
-  expect(early).toMatch(/^etcd refuse .* \(unhealthy cluster\) : les membres doivent s’entendre depuis 5 s\./)
-  const then = Number(when!.replace(',', '.')) * 1_000_000
-  expect(adviceAt(then, then + 400_000)).toBe('')
+  const earlyAdvice = adviceAt(2_500_000, 2_900_000)
+  const retrySeconds = /Réessayez à partir de t = ([\d,]+) s\.$/.exec(earlyAdvice)?.[1]
+  expect(earlyAdvice).toMatch(/^etcd refuse .* \(unhealthy cluster\) : les membres doivent s’entendre depuis 5 s\./)
+  const retryAt = Number(retrySeconds!.replace(',', '.')) * 1_000_000
+  expect(adviceAt(retryAt, retryAt + 400_000)).toBe('')
   // A request sent before the first election waits for a leader and is then refused.
-  expect(adviceAt(1_000_000, 2_900_000)).toBe(early)
-  const earlierAction = (type: string, more: object) => ({ at: 8_000_000, id: 'first', action: { type, ...more } })
+  expect(adviceAt(1_000_000, 2_900_000)).toBe(earlyAdvice)
+  const earlierAction = (type: string, fields: object) => ({ at: 8_000_000, id: 'first', action: { type, ...fields } })
   expect(adviceAt(9_000_000, 9_400_000, earlierAction('cut', { from: 'm1', to: 'm2' }))).toMatch(
     /m1 et m2 ne s’entendent pas\. Rétablissez leur lien d’abord\.$/,
   )

@@ -1,38 +1,47 @@
-<script setup lang="ts" generic="O extends { readonly label: string; readonly more?: true }">
+<script setup lang="ts" generic="Item extends { readonly label: string; readonly more?: true }">
 /** Context menu of a scene element. Tab and the arrow keys navigate; Escape or an outside click closes it. */
 import { computed, nextTick, onMounted, ref, useTemplateRef } from 'vue'
 import { onClickOutside } from '@vueuse/core'
 
-const props = defineProps<{ title: string; items: readonly O[]; x: number; y: number; keyboard: boolean }>()
-const emit = defineEmits<{ choose: [item: O]; close: [] }>()
+const props = defineProps<{
+  title: string
+  /** Items marked `more` stay hidden until the user expands the menu. */
+  items: readonly Item[]
+  /** Position of the clicked element, as fractions of the scene's size. */
+  x: number
+  y: number
+  /** Whether the menu was opened with the keyboard. */
+  keyboard: boolean
+}>()
+const emit = defineEmits<{ choose: [item: Item]; close: [] }>()
 const menu = useTemplateRef('menu')
-const all = ref(false)
-const shown = computed(() => (all.value ? props.items : props.items.filter(o => !o.more)))
-const hidden = computed(() => props.items.length - shown.value.length)
+const isExpanded = ref(false)
+const visibleItems = computed(() => (isExpanded.value ? props.items : props.items.filter(o => !o.more)))
+const hiddenCount = computed(() => props.items.length - visibleItems.value.length)
 
 /** Reveals the secondary items and, for keyboard users, focuses the first of them. */
 function showAll(): void {
-  const first = shown.value.length
-  all.value = true
-  if (props.keyboard) void nextTick(() => menu.value?.querySelectorAll('button')[first]?.focus())
+  const firstSecondaryIndex = visibleItems.value.length
+  isExpanded.value = true
+  if (props.keyboard) void nextTick(() => menu.value?.querySelectorAll('button')[firstSecondaryIndex]?.focus())
 }
 
 /** Moves focus to the next or previous item, wrapping around. */
-function step(by: 1 | -1): void {
+function moveFocus(direction: 1 | -1): void {
   const buttons = [...(menu.value?.querySelectorAll('button') ?? [])]
-  const at = buttons.findIndex(button => button === document.activeElement)
-  buttons.at((at + by) % buttons.length)?.focus()
+  const focusedIndex = buttons.findIndex(button => button === document.activeElement)
+  buttons.at((focusedIndex + direction) % buttons.length)?.focus()
 }
 
 // Open towards the centre of the scene, without covering the target.
-const side = computed(() =>
+const horizontalPosition = computed(() =>
   props.x > 0.55 ? { right: `calc(${(1 - props.x) * 100}% + 44px)` } : { left: `calc(${props.x * 100}% + 44px)` },
 )
 
 onClickOutside(menu, () => emit('close'))
 onMounted(() =>
   nextTick(() => {
-    // Take focus only when opened by keyboard. After a mouse click, focus would block the clicker.
+    // Take focus only when opened by keyboard. After a mouse click, focus would block the presentation remote.
     if (props.keyboard) menu.value?.querySelector('button')?.focus()
   }),
 )
@@ -44,23 +53,23 @@ onMounted(() =>
     class="action-menu"
     role="menu"
     :aria-label="title"
-    :style="{ ...side, top: all ? '0' : `${Math.min(y, 0.5) * 100}%` }"
+    :style="{ ...horizontalPosition, top: isExpanded ? '0' : `${Math.min(y, 0.5) * 100}%` }"
     @keydown.esc.stop="emit('close')"
-    @keydown.down.stop.prevent="step(1)"
-    @keydown.up.stop.prevent="step(-1)"
+    @keydown.down.stop.prevent="moveFocus(1)"
+    @keydown.up.stop.prevent="moveFocus(-1)"
   >
     <strong>{{ title }}</strong>
     <button
-      v-for="offer in shown"
-      :key="offer.label"
+      v-for="item in visibleItems"
+      :key="item.label"
       type="button"
       role="menuitem"
       @pointerdown.prevent
-      @click="emit('choose', offer)"
+      @click="emit('choose', item)"
     >
-      {{ offer.label }}
+      {{ item.label }}
     </button>
-    <button v-if="hidden > 0" type="button" role="menuitem" class="others" @pointerdown.prevent @click="showAll">
+    <button v-if="hiddenCount > 0" type="button" role="menuitem" class="others" @pointerdown.prevent @click="showAll">
       Autres actions…
     </button>
   </div>

@@ -7,8 +7,12 @@ import { computed } from 'vue'
 import type { Stage } from '../../composables/run/useStage.ts'
 import BetChoices from './BetChoices.vue'
 
-const { stage, cue, arrived, chosen } = defineProps<{
-  /** The simulation's playback controller. */
+const {
+  stage: controller,
+  cue,
+  arrived,
+  chosen,
+} = defineProps<{
   stage: Stage<unknown>
   cue: number
   /** Whether playback has reached the cue. */
@@ -17,12 +21,12 @@ const { stage, cue, arrived, chosen } = defineProps<{
 }>()
 const emit = defineEmits<{ choose: [answer: number] }>()
 
-const asked = computed(() => (arrived ? stage.betAt(cue + 1)?.bet : undefined))
-const verdict = computed(() => {
-  const settled = arrived ? stage.betAt(cue) : null
-  const answer = settled?.answer() ?? -1
-  if (!settled || answer < 0) return ''
-  const { question, answers } = settled.bet
+const nextBet = computed(() => (arrived ? controller.betAt(cue + 1)?.bet : undefined))
+const resultText = computed(() => {
+  const settledBet = arrived ? controller.betAt(cue) : null
+  const answer = settledBet?.answer() ?? -1
+  if (!settledBet || answer < 0) return ''
+  const { question, answers } = settledBet.bet
   if (chosen < 0) return `${question} ${answers[answer].text}.`
   return chosen === answer
     ? `Pari gagné : ${answers[answer].text}.`
@@ -32,15 +36,15 @@ const verdict = computed(() => {
 
 <template>
   <BetChoices
-    v-if="asked"
-    :question="asked.question"
-    :answers="asked.answers.map(({ text }) => text)"
+    v-if="nextBet"
+    :question="nextBet.question"
+    :answers="nextBet.answers.map(({ text }) => text)"
     :chosen="chosen"
     @choose="emit('choose', $event)"
   >
     <template v-if="$slots.default" #default><slot /></template>
   </BetChoices>
-  <p v-else-if="verdict" class="bet verdict" :class="{ chosen: chosen >= 0 }" role="status">{{ verdict }}</p>
+  <p v-else-if="resultText" class="bet verdict" :class="{ chosen: chosen >= 0 }" role="status">{{ resultText }}</p>
 </template>
 
 <style scoped>

@@ -41,8 +41,8 @@ describe('<CommandList>', () => {
     ['couper', 'Couper le lien'],
     ['coupure réseau m2', 'Isoler m2 du réseau'],
     ['tue', 'Arrêter m1'],
-  ])('ranks synonyms: %j finds %j first', (typed, label) => {
-    expect(searchCommands(commandsOf(etcd, startCluster().view()), typed)[0]?.items[0].label).toBe(label)
+  ])('ranks synonyms: %j finds %j first', (query, label) => {
+    expect(searchCommands(commandsOf(etcd, startCluster().view()), query)[0]?.items[0].label).toBe(label)
   })
 
   it('finds a member by role, and a stopped member by synonyms of restart', () => {
@@ -52,8 +52,8 @@ describe('<CommandList>', () => {
       `Arrêter ${leader}`,
     ])
     cluster.act({ type: 'crash', member: leader })
-    for (const typed of ['relancer', 'rallumer', 'RELANCE', 'redémarrer un nœud']) {
-      expect(searchCommands(commandsOf(etcd, cluster.view()), typed)[0]?.items[0].label, typed).toBe(
+    for (const query of ['relancer', 'rallumer', 'RELANCE', 'redémarrer un nœud']) {
+      expect(searchCommands(commandsOf(etcd, cluster.view()), query)[0]?.items[0].label, query).toBe(
         `Redémarrer ${leader}`,
       )
     }
@@ -90,17 +90,17 @@ describe('<CommandList>', () => {
     list.unmount()
   })
 
-  it.each(['PageDown', 'PageUp'])('lets only the clicker key %s propagate', key => {
+  it.each(['PageDown', 'PageUp'])('lets only the presentation remote’s key %s propagate', key => {
     const list = mountList()
     const propagatedKeys: string[] = []
-    const hear = (event: KeyboardEvent) => propagatedKeys.push(event.key)
-    window.addEventListener('keydown', hear)
+    const recordKey = (event: KeyboardEvent) => propagatedKeys.push(event.key)
+    window.addEventListener('keydown', recordKey)
     for (const each of [key, 'ArrowRight', 'b']) {
       const event = new KeyboardEvent('keydown', { key: each, bubbles: true, cancelable: true })
       list.get('input').element.dispatchEvent(event)
       expect(event.defaultPrevented).toBe(false)
     }
-    window.removeEventListener('keydown', hear)
+    window.removeEventListener('keydown', recordKey)
     expect(propagatedKeys).toEqual([key])
     list.unmount()
   })

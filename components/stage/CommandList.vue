@@ -10,53 +10,53 @@ import type { CommandGroup } from './command-list.ts'
 const props = defineProps<{ commands: readonly CommandGroup[] }>()
 const emit = defineEmits<{ choose: [item: ActionItem]; close: [] }>()
 
-const typed = ref('')
-const active = ref(0)
+const query = ref('')
+const activeIndex = ref(0)
 const box = useTemplateRef('box')
 const input = useTemplateRef('input')
 // Capture the commands on open, so the list does not change while the user is choosing.
-const frozen = props.commands
+const commandsAtOpen = props.commands
 const groups = computed(() => {
-  let no = 0
-  return searchCommands(frozen, typed.value).map(({ title, items }) => ({
+  let nextIndex = 0
+  return searchCommands(commandsAtOpen, query.value).map(({ title, items }) => ({
     title,
-    items: items.map(item => ({ item, no: no++ })),
+    items: items.map(item => ({ item, index: nextIndex++ })),
   }))
 })
-const all = computed(() => groups.value.flatMap(g => g.items))
+const matches = computed(() => groups.value.flatMap(g => g.items))
 
-watch(typed, () => {
-  active.value = 0
+watch(query, () => {
+  activeIndex.value = 0
 })
 onMounted(() => input.value?.focus())
 onClickOutside(box, () => emit('close'))
 
-function move(to: number): void {
-  const count = all.value.length
+function selectOption(to: number): void {
+  const count = matches.value.length
   if (count === 0) return
-  active.value = (to + count) % count
+  activeIndex.value = (to + count) % count
   void nextTick(() => box.value?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest' }))
 }
 
-function choose(no: number): void {
-  const found = all.value[no]
-  if (found) emit('choose', found.item)
+function choose(index: number): void {
+  const match = matches.value[index]
+  if (match) emit('choose', match.item)
 }
 
-const KEYS: Readonly<Record<string, () => void>> = {
-  ArrowDown: () => move(active.value + 1),
-  ArrowUp: () => move(active.value - 1),
-  Enter: () => choose(active.value),
+const KEY_HANDLERS: Readonly<Record<string, () => void>> = {
+  ArrowDown: () => selectOption(activeIndex.value + 1),
+  ArrowUp: () => selectOption(activeIndex.value - 1),
+  Enter: () => choose(activeIndex.value),
   Escape: () => emit('close'),
 }
 
-/** Keeps keys from reaching Slidev, except the clicker's. */
+/** Keeps keys from reaching Slidev, except those of the presentation remote. */
 function onKey(event: KeyboardEvent): void {
   if (isPageKey(event)) return
   event.stopPropagation()
-  if (!(event.key in KEYS) || event.isComposing) return
+  if (!(event.key in KEY_HANDLERS) || event.isComposing) return
   event.preventDefault()
-  KEYS[event.key]()
+  KEY_HANDLERS[event.key]()
 }
 </script>
 
@@ -64,7 +64,7 @@ function onKey(event: KeyboardEvent): void {
   <div ref="box" class="command-list" role="dialog" aria-label="Toutes les actions">
     <input
       ref="input"
-      v-model="typed"
+      v-model="query"
       type="text"
       role="combobox"
       aria-label="Chercher une action"
@@ -74,25 +74,31 @@ function onKey(event: KeyboardEvent): void {
       aria-expanded="true"
       aria-controls="command-list-options"
       aria-autocomplete="list"
-      :aria-activedescendant="all.length ? `command-${active}` : undefined"
+      :aria-activedescendant="matches.length ? `command-${activeIndex}` : undefined"
       @keydown="onKey"
     />
     <p class="count" role="status">
-      {{ all.length === 0 ? 'Aucune action ne correspond.' : all.length === 1 ? '1 action' : `${all.length} actions` }}
+      {{
+        matches.length === 0
+          ? 'Aucune action ne correspond.'
+          : matches.length === 1
+            ? '1 action'
+            : `${matches.length} actions`
+      }}
     </p>
     <div id="command-list-options" role="listbox" aria-label="Actions possibles">
       <div v-for="g in groups" :key="g.title" role="group" :aria-label="g.title">
         <strong aria-hidden="true">{{ g.title }}</strong>
         <div
-          v-for="{ item, no } in g.items"
-          :id="`command-${no}`"
+          v-for="{ item, index } in g.items"
+          :id="`command-${index}`"
           :key="item.label"
           class="option"
           role="option"
-          :aria-selected="no === active"
-          @pointermove="active = no"
+          :aria-selected="index === activeIndex"
+          @pointermove="activeIndex = index"
           @pointerdown.prevent
-          @click="choose(no)"
+          @click="choose(index)"
         >
           {{ item.label }}
         </div>

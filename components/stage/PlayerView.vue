@@ -29,12 +29,21 @@ const CommandList = defineAsyncComponent(() => import('./CommandList.vue'))
 const MoreControls = defineAsyncComponent(() => import('../panel/MoreControls.vue'))
 const StepControls = defineAsyncComponent(() => import('../panel/StepControls.vue'))
 
-const { renderer, stage, frame, caption, cue, cues, live } = defineProps<{
+const {
+  renderer,
+  stage: controller,
+  frame,
+  caption,
+  cue,
+  cues,
+  live,
+} = defineProps<{
+  /** The UI of the simulated system: its drawing, panels and menus. */
   renderer: AnyRenderer
-  /** The simulation's playback controller. */
   stage: Stage<unknown>
   frame: Frame<unknown>
   caption: string
+  /** Index of the current cue. */
   cue: number
   /** Number of cues in the scenario. */
   cues: number
@@ -44,9 +53,9 @@ const { renderer, stage, frame, caption, cue, cues, live } = defineProps<{
 const emit = defineEmits<{ revert: []; share: []; go: [cue: number] }>()
 
 const portrait = useMediaQuery('(orientation: portrait)')
-const timeline = useTimeline(stage)
-const playback = computed(() => stage.playback.value)
-const interaction = useInteraction(() => ({ renderer, stage, frame, cue, live, page: true }))
+const timeline = useTimeline(controller)
+const playback = computed(() => controller.playback.value)
+const interaction = useInteraction(() => ({ renderer, stage: controller, frame, cue, live, page: true }))
 const {
   menu,
   menuItems,
@@ -63,31 +72,31 @@ const {
   spokenVerdict,
   refused,
 } = interaction
-const latestEvent = useLatestEvent(stage, () => caption === '')
-const prompt = computed(() => (stage.branch.value ? 'À vous de jouer.' : ''))
-const shownCaption = computed(() => caption || latestEvent.value || prompt.value)
+const latestEvent = useLatestEvent(controller, () => caption === '')
+const branchPrompt = computed(() => (controller.branch.value ? 'À vous de jouer.' : ''))
+const shownCaption = computed(() => caption || latestEvent.value || branchPrompt.value)
 
 /** Back and forward step by cue in the scripted run, and by event on a branch or beyond the cues. */
-const isScripted = computed(() => stage.branch.value === '')
-const hasNext = computed(() => isScripted.value && cue < cues - 1)
-const hasBefore = computed(() => isScripted.value && cue > 0)
-const forward = () => (hasNext.value ? emit('go', cue + 1) : stage.stepEvent(1))
-const back = () => (hasBefore.value ? emit('go', cue - 1) : stage.stepEvent(-1))
+const isScripted = computed(() => controller.branch.value === '')
+const hasNextCue = computed(() => isScripted.value && cue < cues - 1)
+const hasPreviousCue = computed(() => isScripted.value && cue > 0)
+const stepForward = () => (hasNextCue.value ? emit('go', cue + 1) : controller.stepEvent(1))
+const stepBack = () => (hasPreviousCue.value ? emit('go', cue - 1) : controller.stepEvent(-1))
 
 // `look`: the display options, such as the open panel and the message filter.
 const panel = computed(() => playback.value?.look.panel || 'none')
 const hasPanel = computed(() => live && (panel.value !== 'none' || playback.value?.look.subject != null))
-const motion = usePreferredReducedMotion()
+const motionPreference = usePreferredReducedMotion()
 const step = shallowRef<Step | null>(null)
 /** The detail layer makes the text smaller, so a phone shows it on request. */
-const detail = ref(false)
-const opened = ref(false)
-const more = useTemplateRef('more')
+const showsDetail = ref(false)
+const isMoreOpen = ref(false)
+const moreSheet = useTemplateRef('moreSheet')
 const player = useTemplateRef('player')
 onClickOutside(
-  more,
+  moreSheet,
   () => {
-    opened.value = false
+    isMoreOpen.value = false
   },
   { ignore: ['.player-bar'] },
 )
@@ -95,13 +104,13 @@ watch([() => cue, () => live], () => {
   step.value = null
 })
 // Only one overlay is open at a time.
-watch([menu, commandListOpen], ([now, lists]) => {
-  if (now || lists) opened.value = false
+watch([menu, commandListOpen], ([openedMenu, isListOpen]) => {
+  if (openedMenu || isListOpen) isMoreOpen.value = false
 })
 
-function show(id: string): void {
-  opened.value = false
-  stage.setViewOptions({ panel: id, subject: null })
+function showPanel(id: string): void {
+  isMoreOpen.value = false
+  controller.setViewOptions({ panel: id, subject: null })
   player.value?.scrollIntoView?.({ block: 'nearest' })
 }
 
@@ -120,7 +129,7 @@ defineExpose({ list })
         :focus="focus"
         :messages="playback?.look.messages ?? 'all'"
         :portrait="portrait"
-        :detail="detail"
+        :detail="showsDetail"
         @open="open"
         @inspect="inspectMessage"
       />
@@ -130,83 +139,90 @@ defineExpose({ list })
       <p v-if="refused === ''" :class="{ 'latest-event': caption === '' }">{{ shownCaption }}</p>
       <BetBar
         v-if="isScripted && live"
-        :stage="stage"
+        :stage="controller"
         :cue="cue"
-        :arrived="!stage.playing.value"
+        :arrived="!controller.playing.value"
         :chosen="playback!.look.bet"
-        @choose="stage.setViewOptions({ bet: $event })"
+        @choose="controller.setViewOptions({ bet: $event })"
       />
     </div>
     <Narration
       :live="live"
-      :playing="stage.playing.value"
+      :playing="controller.playing.value"
       :at="frame.at"
-      :caption="caption || prompt"
+      :caption="caption || branchPrompt"
       :verdict="spokenVerdict"
       :step="step"
-      :narrate="stage.narrate"
+      :narrate="controller.narrate"
     />
     <SceneDescription
       v-if="live"
       :describe-scene="renderer.describeScene"
       :view="frame.view"
       :at="frame.at"
-      :still="!stage.playing.value"
+      :still="!controller.playing.value"
     />
 
     <div v-if="hasPanel" class="sheet side">
-      <SidePanel class="stage-panel" :renderer="renderer" :stage="stage" :frame="frame" :panel="panel" :live="live" />
+      <SidePanel
+        class="stage-panel"
+        :renderer="renderer"
+        :stage="controller"
+        :frame="frame"
+        :panel="panel"
+        :live="live"
+      />
       <button
         v-if="playback?.look.subject == null"
         type="button"
         class="close-panel"
         aria-label="Fermer le panneau"
         @pointerdown.prevent
-        @click="show('none')"
+        @click="showPanel('none')"
       >
         ✕
       </button>
     </div>
-    <div v-if="opened && live" ref="more" class="sheet more-sheet">
+    <div v-if="isMoreOpen && live" ref="moreSheet" class="sheet more-sheet">
       <Branches
-        v-if="stage.forked.value"
+        v-if="controller.forked.value"
         :branches="playback!.branches"
-        :shown="stage.branch.value"
-        @show="stage.showBranch"
-        @undo="stage.undo"
-        @back="((opened = false), emit('revert'))"
+        :current-branch="controller.branch.value"
+        @show="controller.showBranch"
+        @undo="controller.undo"
+        @back="((isMoreOpen = false), emit('revert'))"
       />
       <BetBar
         v-else-if="isScripted"
-        :stage="stage"
+        :stage="controller"
         :cue="cue"
-        :arrived="!stage.playing.value"
+        :arrived="!controller.playing.value"
         :chosen="playback!.look.bet"
-        @choose="((opened = false), stage.setViewOptions({ bet: $event }))"
+        @choose="((isMoreOpen = false), controller.setViewOptions({ bet: $event }))"
       />
       <StepControls
-        v-if="motion === 'reduce' && isScripted"
-        :stage="stage"
+        v-if="motionPreference === 'reduce' && isScripted"
+        :controller="controller"
         :cue="cue"
         :at="frame.at"
         @step="step = $event"
       />
-      <label class="option detail-toggle"><input v-model="detail" type="checkbox" />Détails dans la scène</label>
+      <label class="option detail-toggle"><input v-model="showsDetail" type="checkbox" />Détails dans la scène</label>
       <MoreControls
-        :speed="stage.speed.value"
+        :speed="controller.speed.value"
         :panel="panel"
         :messages="playback?.look.messages ?? 'all'"
-        :model-limits="stage.modelLimits.value"
+        :model-limits="controller.modelLimits.value"
         :panels="[JOURNAL, ...renderer.panels]"
         :goal-items="renderer.goalItems ?? []"
         :filterable="renderer.hasProtocol ?? false"
-        @speed="stage.setSpeed"
-        @panel="show"
-        @messages="stage.setViewOptions({ messages: $event })"
-        @close="opened = false"
-        @list="((opened = false), list())"
-        @choose="((opened = false), choose($event))"
-        @share="((opened = false), emit('share'))"
+        @speed="controller.setSpeed"
+        @panel="showPanel"
+        @messages="controller.setViewOptions({ messages: $event })"
+        @close="isMoreOpen = false"
+        @list="((isMoreOpen = false), list())"
+        @choose="((isMoreOpen = false), choose($event))"
+        @share="((isMoreOpen = false), emit('share'))"
         ><slot name="more"
       /></MoreControls>
     </div>
@@ -232,20 +248,20 @@ defineExpose({ list })
     <PlayerBar
       class="bar"
       :at="frame.at"
-      :live="live"
-      :playing="stage.playing.value"
+      :interactive="live"
+      :playing="controller.playing.value"
       :timeline="timeline"
       :no-leader-label="renderer.noLeaderLabel"
-      :undoable="stage.branch.value !== ''"
-      :opened="opened"
-      :back="hasBefore ? 'Repère précédent' : 'Événement précédent'"
-      :forward="hasNext ? 'Repère suivant' : 'Événement suivant'"
-      @toggle="stage.toggle"
-      @seek="stage.seek"
-      @undo="stage.undo"
-      @back="back"
-      @forward="forward"
-      @more="opened = !opened"
+      :undoable="controller.branch.value !== ''"
+      :more-open="isMoreOpen"
+      :back-label="hasPreviousCue ? 'Repère précédent' : 'Événement précédent'"
+      :forward-label="hasNextCue ? 'Repère suivant' : 'Événement suivant'"
+      @toggle="controller.toggle"
+      @seek="controller.seek"
+      @undo="controller.undo"
+      @back="stepBack"
+      @forward="stepForward"
+      @more="isMoreOpen = !isMoreOpen"
     />
   </div>
 </template>

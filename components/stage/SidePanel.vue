@@ -13,9 +13,14 @@ import type { AnyRenderer } from './renderer.ts'
 // Loaded on demand.
 const Inspector = defineAsyncComponent(() => import('../panel/Inspector.vue'))
 
-const { renderer, stage, frame, panel, live } = defineProps<{
+const {
+  renderer,
+  stage: controller,
+  frame,
+  panel,
+  live: interactive,
+} = defineProps<{
   renderer: AnyRenderer
-  /** The simulation's playback controller. */
   stage: Stage<unknown>
   frame: Frame<unknown>
   panel: string
@@ -23,30 +28,40 @@ const { renderer, stage, frame, panel, live } = defineProps<{
   live: boolean
 }>()
 
+/** The event group that the journal is filtered on; '' for all. */
 const group = ref('')
 // `look`: the display options, such as the open panel and the message filter.
-const subject = computed(() => stage.playback.value?.look.subject ?? null)
+const subject = computed(() => controller.playback.value?.look.subject ?? null)
 /** Expensive and recomputed on every frame, so evaluated only while the inspector is open. */
-const inspection = computed(() => (subject.value && frame ? stage.inspect(subject.value) : null))
-const SENTENCES = 9
+const inspection = computed(() => (subject.value && frame ? controller.inspect(subject.value) : null))
+const MAX_JOURNAL_ENTRIES = 9
 /** Reuses the previous array when the entries are equal, to avoid rerendering the journal. */
-const entries = computed<readonly JournalEntry[]>(before => {
-  const now = frame ? stage.sentences(SENTENCES, group.value) : []
-  return before?.length === now.length && now.every((s, i) => s.no === before[i].no && s.text === before[i].text)
-    ? before
-    : now
+const entries = computed<readonly JournalEntry[]>(previous => {
+  const current = frame ? controller.sentences(MAX_JOURNAL_ENTRIES, group.value) : []
+  return previous?.length === current.length &&
+    current.every((s, i) => s.no === previous[i].no && s.text === previous[i].text)
+    ? previous
+    : current
 })
 /** The selected panel among those specific to this simulated system. If undefined, the journal is shown. */
-const shown = computed(() => renderer.panels.find(p => p.id === panel))
+const selectedPanel = computed(() => renderer.panels.find(p => p.id === panel))
 </script>
 
 <template>
-  <Inspector v-if="subject && live" :inspection="inspection" @close="stage.setViewOptions({ subject: null })" />
-  <component :is="shown.component" v-else-if="shown" v-bind="shown.propsOf({ frame, stage, live })" />
+  <Inspector
+    v-if="subject && interactive"
+    :inspection="inspection"
+    @close="controller.setViewOptions({ subject: null })"
+  />
+  <component
+    :is="selectedPanel.component"
+    v-else-if="selectedPanel"
+    v-bind="selectedPanel.propsOf({ frame, stage: controller, interactive })"
+  />
   <Journal
     v-else
     :sentences="entries"
-    :groups="live ? stage.run().world.groups : []"
+    :groups="interactive ? controller.run().world.groups : []"
     :group="group"
     @filter="group = $event"
   />

@@ -57,8 +57,8 @@ describe('user actions', () => {
   it('arrow keys cycle through the menu without propagating', async () => {
     await show()
     await member('m1').trigger('click')
-    const outside = vi.fn()
-    window.addEventListener('keydown', outside)
+    const windowListener = vi.fn()
+    window.addEventListener('keydown', windowListener)
     const items = run.findAll<HTMLElement>('[role="menuitem"]')
     const last = items.length - 1
     items[0].element.focus()
@@ -73,8 +73,8 @@ describe('user actions', () => {
       await items[from].trigger('keydown', { key })
       expect(document.activeElement).toBe(items[to].element)
     }
-    window.removeEventListener('keydown', outside)
-    expect(outside).not.toHaveBeenCalled()
+    window.removeEventListener('keydown', windowListener)
+    expect(windowListener).not.toHaveBeenCalled()
   })
 
   it('stopping m1 creates a branch and shows the reset button', async () => {
@@ -182,23 +182,23 @@ describe('user actions', () => {
 
 describe('keyboard use', () => {
   /** Keys that reach the window are Slidev's. */
-  let slidev: string[]
-  const listen = (event: KeyboardEvent) => {
-    slidev.push(event.key)
+  let keysReachingSlidev: string[]
+  const recordKey = (event: KeyboardEvent) => {
+    keysReachingSlidev.push(event.key)
   }
   beforeEach(() => {
-    slidev = []
-    window.addEventListener('keydown', listen)
+    keysReachingSlidev = []
+    window.addEventListener('keydown', recordKey)
   })
   afterEach(() => {
-    window.removeEventListener('keydown', listen)
+    window.removeEventListener('keydown', recordKey)
   })
 
-  async function press(thing: Pick<DOMWrapper<Element>, 'element'>, key: string): Promise<KeyboardEvent> {
-    ;(thing.element as HTMLElement).focus()
-    expect(document.activeElement).toBe(thing.element)
+  async function press(target: Pick<DOMWrapper<Element>, 'element'>, key: string): Promise<KeyboardEvent> {
+    ;(target.element as HTMLElement).focus()
+    expect(document.activeElement).toBe(target.element)
     const event = new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true })
-    thing.element.dispatchEvent(event)
+    target.element.dispatchEvent(event)
     await pass(0)
     return event
   }
@@ -214,7 +214,7 @@ describe('keyboard use', () => {
     const event = await press(run.get(selector), key)
     expect(menu().attributes('aria-label')).toBe(title)
     expect(document.activeElement).toBe(run.findAll('[role="menuitem"]')[0].element)
-    expect(slidev).toEqual([])
+    expect(keysReachingSlidev).toEqual([])
     expect(event.defaultPrevented, 'the page does not scroll').toBe(true)
   })
 
@@ -229,7 +229,7 @@ describe('keyboard use', () => {
   it.each(['PageDown', 'ArrowRight', 'ArrowLeft'])('%s on a member reaches Slidev', async key => {
     await show()
     await press(run.get('.member'), key)
-    expect(slidev).toEqual([key])
+    expect(keysReachingSlidev).toEqual([key])
   })
 
   it('Escape closes the menu without reaching Slidev', async () => {
@@ -237,7 +237,7 @@ describe('keyboard use', () => {
     await press(run.get('.member'), 'Enter')
     await press(run.findAll('[role="menuitem"]')[0], 'Escape')
     expect(menu().exists()).toBe(false)
-    expect(slidev).toEqual([])
+    expect(keysReachingSlidev).toEqual([])
   })
 
   it('a button pressed with the mouse takes no focus', async () => {
@@ -276,8 +276,8 @@ describe('accessibility', () => {
     await choose('m1', 'Arrêter m1')
     await pass(100)
     await member('m1').trigger('click')
-    const things = run.findAll('button, a, input, [role="button"], [role="menuitem"], [tabindex]')
-    const names = things.map(t => t.attributes('aria-label') ?? t.text())
+    const controls = run.findAll('button, a, input, [role="button"], [role="menuitem"], [tabindex]')
+    const names = controls.map(t => t.attributes('aria-label') ?? t.text())
     expect(
       names.every(name => name.length > 1),
       names.join(' | '),
@@ -285,7 +285,7 @@ describe('accessibility', () => {
     expect(new Set(names).size, names.join(' | ')).toBe(names.length)
     // 3 members, 2 sites, 1 link, 1 client, the timeline, 9 buttons and 4 menu items.
     expect(names).toHaveLength(21)
-    for (const t of things)
+    for (const t of controls)
       expect(t.element.tagName === 'BUTTON' || t.attributes('tabindex') === '0', t.html()).toBe(true)
   })
 
@@ -310,11 +310,11 @@ describe('accessibility', () => {
 
   it('on an inactive slide, members are images with the same names', async () => {
     await show()
-    const words = run.findAll('.member').map(m => m.attributes('aria-label'))
+    const memberLabels = run.findAll('.member').map(m => m.attributes('aria-label'))
     currentSlideNo.value++
     await pass(0)
     expect(run.findAll('.member').map(m => [m.attributes('role'), m.attributes('aria-label')])).toEqual(
-      words.map(w => ['img', w]),
+      memberLabels.map(w => ['img', w]),
     )
   })
 })

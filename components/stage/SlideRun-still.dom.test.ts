@@ -33,13 +33,13 @@ import { loadRenderer } from './worlds.ts'
 
 useSlide()
 
-const stillAt = async (matter: Record<string, unknown> = {}) => {
-  resetSlide({ scenario: ID, still: true, ...matter })
+const showStillSlide = async (frontmatter: Record<string, unknown> = {}) => {
+  resetSlide({ scenario: ID, still: true, ...frontmatter })
   await show()
 }
 
 it('shows each cue immediately in both directions, without timers or animation', async () => {
-  await stillAt()
+  await showStillSlide()
   const cues = cuesOf(scenario)
   for (const cue of [...cues.keys(), 1, 0, 3]) {
     clicks.value = cue
@@ -56,7 +56,7 @@ it('shows each cue immediately in both directions, without timers or animation',
 })
 
 it('has a single control: a lab link to the current cue', async () => {
-  await stillAt()
+  await showStillSlide()
   await goTo(2, 0)
   expect(run.findAll('button, input, [role="button"], [role="slider"], [tabindex]')).toHaveLength(0)
   await member('m1').trigger('click')
@@ -75,7 +75,7 @@ it('has a single control: a lab link to the current cue', async () => {
 })
 
 it('hides the lab link in the presenter’s window', async () => {
-  await stillAt()
+  await showStillSlide()
   isPresenter.value = true
   await flushPromises()
   expect(run.findAll('a')).toHaveLength(0)
@@ -83,7 +83,7 @@ it('hides the lab link in the presenter’s window', async () => {
 })
 
 it('describes the scene and announces the caption on the active slide', async () => {
-  await stillAt()
+  await showStillSlide()
   expect(run.get('.scene-description').text()).toContain('m3')
   const before = run.get('.scene-description').text()
   await goTo(3, 0)
@@ -101,20 +101,20 @@ it('prints the same frame without the link or description', async () => {
 })
 
 it('shows the journal only when the frontmatter asks for it', async () => {
-  await stillAt({ panel: 'journal' })
+  await showStillSlide({ panel: 'journal' })
   expect(run.find('[role="log"]').exists()).toBe(true)
   run.unmount()
-  await stillAt()
+  await showStillSlide()
   await flushPromises()
   expect(run.find('[role="log"]').exists()).toBe(false)
   expect(run.get('.still-row').element.children).toHaveLength(1)
 })
 
 it('shows a strip instead of the panel and timeline', async () => {
-  const story = scenarios.find(s => s.id === 'active-passive-backup')!
-  await prepare(story)
-  await loadRenderer(story.world)
-  resetSlide({ scenario: story.id, still: true, panel: 'recovery' })
+  const backupScenario = scenarios.find(s => s.id === 'active-passive-backup')!
+  await prepare(backupScenario)
+  await loadRenderer(backupScenario.world)
+  resetSlide({ scenario: backupScenario.id, still: true, panel: 'recovery' })
   await show()
   await vi.dynamicImportSettled()
   const strip = () => run.get('.recovery-strip').attributes('aria-label')!.replaceAll('\u00A0', ' ')
@@ -125,6 +125,6 @@ it('shows a strip instead of the panel and timeline', async () => {
 })
 
 it('shows an error for an unknown scenario', async () => {
-  await stillAt({ scenario: 'replicaton' })
+  await showStillSlide({ scenario: 'replicaton' })
   expect(run.get('[role="alert"]').text()).toContain('Scénario inconnu')
 })

@@ -39,7 +39,7 @@ describe('with another window', () => {
   const KEY = `1/${ID}`
   let bus: BroadcastBus
   let localSession: Session
-  let other: Session
+  let presenterSession: Session
 
   beforeEach(() => {
     bus = createBroadcastBus()
@@ -52,22 +52,22 @@ describe('with another window', () => {
         channel: bus.channel,
       })
     localSession = open(false)
-    other = open(true)
+    presenterSession = open(true)
     bus.deliver()
     setSession(localSession)
   })
   afterEach(() => {
     localSession.close()
-    other.close()
+    presenterSession.close()
   })
 
   const crash: TimedAction = { at: 1_500_000, id: 'theirs', action: { type: 'crash', member: 'm1' } }
-  function branchedPlayback(more: Partial<Playback> & { readonly log?: readonly TimedAction[] } = {}): Playback {
-    const log = more.log ?? [crash]
-    const { log: _, ...rest } = more
+  function branchedPlayback(overrides: Partial<Playback> & { readonly log?: readonly TimedAction[] } = {}): Playback {
+    const log = overrides.log ?? [crash]
+    const { log: _, ...rest } = overrides
     return {
       cue: 0,
-      epoch: `${more.cue ?? 0}/theirs`,
+      epoch: `${overrides.cue ?? 0}/theirs`,
       branches: log.length > 0 ? [{ id: 'fork', born: 1, log }] : [],
       branch: log.length > 0 ? 'fork' : '',
       gone: [], // Undone actions.
@@ -77,7 +77,7 @@ describe('with another window', () => {
       since: null, // Wall-clock start time; null while paused.
       to: null,
       version: 5,
-      by: other.id, // Id of the window that made the last change.
+      by: presenterSession.id, // Id of the window that made the last change.
       ...rest,
     }
   }
@@ -87,7 +87,7 @@ describe('with another window', () => {
     bus.deliver()
   }
   async function receive(playback: Playback): Promise<void> {
-    other.publishRun(KEY, playback)
+    presenterSession.publishRun(KEY, playback)
     bus.deliver()
     await pass(0)
   }
@@ -114,7 +114,7 @@ describe('with another window', () => {
     await button('Mettre en pause')!.trigger('click')
     await waitForPresenterTimeout()
     await pass(0)
-    const remotePlayback = JSON.parse(JSON.stringify(other.runs[KEY])) as Playback
+    const remotePlayback = JSON.parse(JSON.stringify(presenterSession.runs[KEY])) as Playback
     expect(logOf(remotePlayback)).toMatchObject([{ action: { type: 'pause', member: 'm2' } }])
     expect(remotePlayback.since).toBeNull()
     expect(digestAt(remotePlayback.from, logOf(remotePlayback))).toBe(digest())
@@ -126,7 +126,7 @@ describe('with another window', () => {
     vi.advanceTimersToNextFrame()
     await flushPromises()
     bus.deliver()
-    const remotePlayback = JSON.parse(JSON.stringify(other.runs[KEY])) as Playback
+    const remotePlayback = JSON.parse(JSON.stringify(presenterSession.runs[KEY])) as Playback
     expect(remotePlayback).toMatchObject({
       cue: 1,
       branches: [],
@@ -141,8 +141,8 @@ describe('with another window', () => {
     await receive(branchedPlayback())
     await choose('m2', 'Figer m2')
     await waitForPresenterTimeout()
-    expect(logOf(other.runs[KEY]).map(a => a.action.type)).toEqual(['crash', 'pause'])
-    expect(other.runs[KEY].version).toBe(6)
+    expect(logOf(presenterSession.runs[KEY]).map(a => a.action.type)).toEqual(['crash', 'pause'])
+    expect(presenterSession.runs[KEY].version).toBe(6)
   })
 
   it('returns to the cue when the session is reset', async () => {
@@ -150,12 +150,12 @@ describe('with another window', () => {
     const viewOptions = { ...DEFAULT_VIEW_OPTIONS, panel: 'quorum' }
     await receive(branchedPlayback({ cue: 0, look: viewOptions }))
     expect(member('m1').classes()).toContain('down')
-    other.reset()
+    presenterSession.reset()
     bus.deliver()
     await pass(0)
     expect(digest()).toBe(digestAt(cueInstant(reference, 0)))
     expect(button('Revenir au scénario')).toBeUndefined()
-    expect([localSession.runs, other.runs]).toEqual([{}, {}])
+    expect([localSession.runs, presenterSession.runs]).toEqual([{}, {}])
     // Versions restart after a reset, so version 1 is accepted.
     await receive(branchedPlayback({ version: 1 }))
     expect(member('m1').classes()).toContain('down')
@@ -201,13 +201,13 @@ describe('with another window', () => {
   })
 
   it('explains a refused action and leaves the run unchanged', async () => {
-    const full = Array.from({ length: LOG_LIMIT }, (_, i): TimedAction => ({
+    const fullLog = Array.from({ length: LOG_LIMIT }, (_, i): TimedAction => ({
       at: 1_500_000 + i * 1_000,
       id: `a${i}`,
       action: { type: 'restart', member: 'm1' },
     }))
     await show()
-    await receive(branchedPlayback({ log: full, from: 2_100_000 }))
+    await receive(branchedPlayback({ log: fullLog, from: 2_100_000 }))
     const before = digest()
     await choose('m1', 'Arrêter m1')
     await pass(0)
@@ -233,8 +233,8 @@ describe('with another window', () => {
     await receive(branchedPlayback({ cue: 2 }))
     await choose('m2', 'Figer m2')
     await waitForPresenterTimeout()
-    expect(other.runs[KEY].version).toBe(6)
-    expect(logOf(other.runs[KEY]).map(a => a.action.type)).toEqual(['pause'])
+    expect(presenterSession.runs[KEY].version).toBe(6)
+    expect(logOf(presenterSession.runs[KEY]).map(a => a.action.type)).toEqual(['pause'])
   })
 
   it('versions a local click above a remote playback for another click', async () => {
@@ -242,7 +242,7 @@ describe('with another window', () => {
     await receive(branchedPlayback({ cue: 2 }))
     await goTo(1, 0)
     bus.deliver()
-    expect(other.runs[KEY]).toMatchObject({ version: 6, cue: 1, branches: [] })
+    expect(presenterSession.runs[KEY]).toMatchObject({ version: 6, cue: 1, branches: [] })
   })
 
   it('restores focus when a menu opened by keyboard closes', async () => {

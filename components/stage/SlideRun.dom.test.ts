@@ -60,17 +60,17 @@ describe('the scenario of the slide', () => {
   it.each([
     [{ scenario: 'replicaton' }, 'Scénario inconnu'],
     [{}, 'sans «'],
-  ])('shows an error for frontmatter %j', async (matter, sentence) => {
-    resetSlide(matter)
+  ])('shows an error for frontmatter %j', async (frontmatter, errorText) => {
+    resetSlide(frontmatter)
     await show()
-    expect(run.get('[role="alert"]').text()).toContain(sentence)
+    expect(run.get('[role="alert"]').text()).toContain(errorText)
     expect(run.get('[role="alert"]').text()).toContain(ID)
     expect(run.find('.scene').exists()).toBe(false)
     expect(run.findAll('button, [role="button"], [role="status"]')).toHaveLength(0)
   })
 })
 
-describe('when the slide is not live', () => {
+describe('when the slide is not being viewed', () => {
   const contexts: [string, () => void][] = [
     [
       'in print',
@@ -136,14 +136,14 @@ describe('when the slide is not live', () => {
 
   it.each(someOf(scenarios, 8).map(s => [s.id, s] as const))(
     '%s prints the frames computed in Node',
-    async (id, printed) => {
+    async (id, printedScenario) => {
       isPrintMode.value = true
       resetSlide({ scenario: id })
       isPrintMode.value = true
-      const expected = openRun(await prepare(printed), printed)
-      await loadRenderer(printed.world)
+      const expected = openRun(await prepare(printedScenario), printedScenario)
+      await loadRenderer(printedScenario.world)
       await show()
-      for (const [cue, caption] of cuesOf(printed).entries()) {
+      for (const [cue, caption] of cuesOf(printedScenario).entries()) {
         clicks.value = cue
         await flushPromises()
         expect(digest(), `click ${cue}`).toBe(digestOf(frameAt(expected, cueInstant(expected, cue))))
@@ -160,14 +160,16 @@ describe('when the slide is not live', () => {
     await loadRenderer(recovery.world)
     await show()
     await vi.dynamicImportSettled()
-    const typed: string[] = []
+    const stripTexts: string[] = []
     for (const cue of [0, 1, 2, 3]) {
       clicks.value = cue
       await flushPromises()
       await vi.dynamicImportSettled()
-      typed.push(run.find('.console-strip').exists() ? run.get('.console-strip').text().replaceAll('\u00A0', ' ') : '')
+      stripTexts.push(
+        run.find('.console-strip').exists() ? run.get('.console-strip').text().replaceAll('\u00A0', ' ') : '',
+      )
     }
-    expect(typed).toEqual([
+    expect(stripTexts).toEqual([
       '',
       '$ etcdctl endpoint status → no leader',
       '',
@@ -261,7 +263,7 @@ describe('on the active slide', () => {
 
   it('the caption is removed at the click, and the next is shown and announced on its cue', async () => {
     await show()
-    const live = run.get('[aria-live="polite"]')
+    const liveRegion = run.get('[aria-live="polite"]')
     const cues = cuesOf(scenario)
     for (const [cue, caption] of cues.entries()) {
       await goTo(cue, 20)
@@ -272,8 +274,8 @@ describe('on the active slide', () => {
       }
       await pass(LONG)
       expect(run.get('.run-caption').text()).toBe(caption)
-      expect(run.get('[aria-live="polite"]').element).toBe(live.element)
-      expect(live.text().startsWith(caption)).toBe(true)
+      expect(run.get('[aria-live="polite"]').element).toBe(liveRegion.element)
+      expect(liveRegion.text().startsWith(caption)).toBe(true)
     }
   })
 

@@ -26,11 +26,12 @@ const run = useRun($frontmatter.scenario, {
   still,
   clickDurations: $frontmatter.clickDurations as readonly number[] | undefined,
 })
-// `watched`: the slide is being viewed, not previewed or printed. `live`: it is watched and not `still`.
+// `live`: the slide is being viewed, not previewed or printed, and is not `still`. `step` is its current click.
+// `digest` is a hash of the frame, for browser tests.
 const { frame, error, caption, live, watched, step, digest } = run
 const panel = computed(() => {
-  const { panel: named, panelAt } = $frontmatter
-  return typeof named === 'string' && (!Array.isArray(panelAt) || panelAt.includes(step.value)) ? named : 'none'
+  const { panel: panelId, panelAt } = $frontmatter
+  return typeof panelId === 'string' && (!Array.isArray(panelAt) || panelAt.includes(step.value)) ? panelId : 'none'
 })
 const renderer = useRenderer(
   () => run.world,
@@ -41,13 +42,13 @@ const renderer = useRenderer(
 )
 const reservesStrip = computed(() => renderer.value?.strips?.some(({ id }) => id === $frontmatter.panel))
 const view = useTemplateRef('view')
-const sharing = ref(false)
-const phone = useMediaQuery(PHONE)
-const stays = ref(false)
+const isSharing = ref(false)
+const isPhone = useMediaQuery(PHONE)
+const isPhonePromptDismissed = ref(false)
 
 // Close the share dialog when the talk moves on.
 watch([step, live], () => {
-  sharing.value = false
+  isSharing.value = false
 })
 
 onStageKey('scenario', () => {
@@ -59,7 +60,7 @@ onStageKey('actions', () => view.value?.list())
 <template>
   <div
     class="run"
-    :class="{ prompting: phone && !stays }"
+    :class="{ prompting: isPhone && !isPhonePromptDismissed }"
     data-waitfor=".scene, .run-error"
     :data-digest="digest"
     :data-at="frame?.at"
@@ -70,7 +71,7 @@ onStageKey('actions', () => view.value?.list())
     <StillView
       v-else-if="still"
       :renderer="renderer"
-      :stage="run"
+      :controller="run"
       :frame="frame"
       :caption="caption"
       :cue="step"
@@ -89,17 +90,17 @@ onStageKey('actions', () => view.value?.list())
       :panel="panel"
       :reserves-strip="reservesStrip"
       @revert="run.revert"
-      @share="sharing = true"
+      @share="isSharing = true"
     >
       <template v-if="$slots.default" #strip><slot /></template>
       <template #more><LabLink :stage="run" /></template>
       <template #beside><RunPrintLink :scenario-id="frame.scenario" :click="step" /></template>
     </StageView>
-    <RunShare v-if="sharing && live && renderer" :renderer="renderer" :stage="run" @close="sharing = false" />
+    <RunShare v-if="isSharing && live && renderer" :renderer="renderer" :stage="run" @close="isSharing = false" />
     <PhonePrompt
-      v-if="phone && live && frame && !stays && replayLayout !== 'portrait'"
+      v-if="isPhone && live && frame && !isPhonePromptDismissed && replayLayout !== 'portrait'"
       :stage="run"
-      @stay="stays = true"
+      @stay="isPhonePromptDismissed = true"
     />
   </div>
 </template>

@@ -31,7 +31,7 @@ const StepControls = defineAsyncComponent(() => import('../panel/StepControls.vu
 
 const {
   renderer,
-  stage,
+  stage: controller,
   frame,
   caption,
   cue,
@@ -39,11 +39,12 @@ const {
   panel = 'journal',
   page = false,
 } = defineProps<{
+  /** The UI of the simulated system: its drawing, panels and menus. */
   renderer: AnyRenderer
-  /** The simulation's playback controller. */
   stage: Stage<unknown>
   frame: Frame<unknown>
   caption: string
+  /** Index of the current cue. */
   cue: number
   /** Whether the simulation is being viewed, rather than previewed or printed. */
   live: boolean
@@ -56,27 +57,27 @@ const {
 }>()
 const emit = defineEmits<{ revert: []; share: [] }>()
 
-const timeline = useTimeline(stage)
-const shownCaption = computed(() => caption || (stage.branch.value ? 'À vous de jouer.' : ''))
+const timeline = useTimeline(controller)
+const shownCaption = computed(() => caption || (controller.branch.value ? 'À vous de jouer.' : ''))
 /** The lab has no speaker, so it narrates between cues. */
 const isNarrating = computed(() => page && shownCaption.value === '')
-const latestEvent = useLatestEvent(stage, () => isNarrating.value)
-const playback = computed(() => stage.playback.value)
+const latestEvent = useLatestEvent(controller, () => isNarrating.value)
+const playback = computed(() => controller.playback.value)
 // `look`: the display options, such as the open panel and the message filter.
 const shownPanel = computed(() => playback.value?.look.panel || panel)
 /** Slides show the default panel as a one-line strip if it has one. Selecting the panel opens the full version. */
 const strip = computed(() =>
   page || playback.value?.look.panel ? undefined : renderer.strips?.find(({ id }) => id === panel),
 )
-const hasSide = computed(
+const hasSidePanel = computed(
   () => (shownPanel.value !== 'none' && !strip.value) || (live && playback.value?.look.subject != null),
 )
 /** The replay player has its own bar, so the run's controls appear only once the visitor has acted. */
-const hasControls = computed(() => page || (live && (!replayLayout.value || stage.branch.value !== '')))
+const hasControls = computed(() => page || (live && (!replayLayout.value || controller.branch.value !== '')))
 const isPortrait = computed(() => live && replayLayout.value === 'portrait')
-const motion = usePreferredReducedMotion()
+const motionPreference = usePreferredReducedMotion()
 /** With reduced motion, step controls replace the animation of the scripted run. */
-const steps = computed(() => live && motion.value === 'reduce' && stage.branch.value === '')
+const hasStepControls = computed(() => live && motionPreference.value === 'reduce' && controller.branch.value === '')
 const step = shallowRef<Step | null>(null)
 const {
   menu,
@@ -93,7 +94,7 @@ const {
   next,
   spokenVerdict,
   refused,
-} = useInteraction(() => ({ renderer, stage, frame, cue, live, page }))
+} = useInteraction(() => ({ renderer, stage: controller, frame, cue, live, page }))
 
 watch([() => cue, () => live], () => {
   step.value = null
@@ -104,7 +105,7 @@ defineExpose({ list })
 
 <template>
   <VerdictLine v-if="verdict" :verdict="verdict" :next="next" />
-  <div class="stage-row" :class="{ page, alone: !hasSide }">
+  <div class="stage-row" :class="{ page, alone: !hasSidePanel }">
     <div class="stage-scene">
       <component
         :is="renderer.scene"
@@ -137,11 +138,11 @@ defineExpose({ list })
         @close="close"
       />
     </div>
-    <div v-if="hasSide" class="stage-side">
+    <div v-if="hasSidePanel" class="stage-side">
       <SidePanel
         class="stage-panel"
         :renderer="renderer"
-        :stage="stage"
+        :stage="controller"
         :frame="frame"
         :panel="shownPanel"
         :live="live"
@@ -152,73 +153,76 @@ defineExpose({ list })
   <div class="run-caption" :class="{ page }">
     <p v-if="page && live" class="refused" role="status">{{ refused }}</p>
     <slot v-if="!page" name="caption"
-      ><SlideCaption :text="shownCaption" :cues="stage.forked.value ? [] : stage.captions.value"
+      ><SlideCaption :text="shownCaption" :cues="controller.forked.value ? [] : controller.captions.value"
     /></slot>
     <p v-else-if="refused === ''">{{ isNarrating ? latestEvent : shownCaption }}</p>
-    <slot v-if="!hasSide" name="beside" />
+    <slot v-if="!hasSidePanel" name="beside" />
     <Branches
-      v-if="stage.forked.value && live"
+      v-if="controller.forked.value && live"
       :branches="playback!.branches"
-      :shown="stage.branch.value"
-      @show="stage.showBranch"
-      @undo="stage.undo"
+      :current-branch="controller.branch.value"
+      @show="controller.showBranch"
+      @undo="controller.undo"
       @back="emit('revert')"
     />
     <BetBar
       v-else-if="live && !replayLayout"
-      :stage="stage"
+      :stage="controller"
       :cue="cue"
-      :arrived="!stage.playing.value"
+      :arrived="!controller.playing.value"
       :chosen="playback!.look.bet"
-      @choose="stage.setViewOptions({ bet: $event })"
+      @choose="controller.setViewOptions({ bet: $event })"
     />
   </div>
   <Narration
     :live="live"
-    :playing="stage.playing.value"
+    :playing="controller.playing.value"
     :at="frame.at"
     :caption="shownCaption"
     :verdict="spokenVerdict"
     :step="step"
-    :narrate="stage.narrate"
+    :narrate="controller.narrate"
   />
   <SceneDescription
     v-if="live"
     :describe-scene="renderer.describeScene"
     :view="frame.view"
     :at="frame.at"
-    :still="!stage.playing.value"
+    :still="!controller.playing.value"
   />
-  <p v-if="live && !page" class="run-refusal" role="status">{{ stage.refusal.value }}</p>
+  <p v-if="live && !page" class="run-refusal" role="status">{{ controller.refusal.value }}</p>
   <div v-if="strip || reservesStrip || $slots.strip" class="stage-strip">
     <slot name="strip"
-      ><component :is="strip.component" v-if="strip" v-bind="strip.propsOf({ frame, stage, live })"
+      ><component
+        :is="strip.component"
+        v-if="strip"
+        v-bind="strip.propsOf({ frame, stage: controller, interactive: live })"
     /></slot>
   </div>
   <RunControls
     v-if="hasControls"
     :renderer="renderer"
     :at="frame.at"
-    :live="live"
-    :playing="stage.playing.value"
+    :interactive="live"
+    :playing="controller.playing.value"
     :timeline="timeline"
-    :speed="stage.speed.value"
-    :model-limits="stage.modelLimits.value"
+    :speed="controller.speed.value"
+    :model-limits="controller.modelLimits.value"
     :presenting="!page"
     :panel="shownPanel"
     :messages="playback?.look.messages ?? 'all'"
-    @toggle="stage.toggle"
-    @step="stage.stepEvent"
-    @seek="stage.seek"
-    @speed="stage.setSpeed"
-    @panel="stage.setViewOptions({ panel: $event, subject: null })"
-    @messages="stage.setViewOptions({ messages: $event })"
+    @toggle="controller.toggle"
+    @step="controller.stepEvent"
+    @seek="controller.seek"
+    @speed="controller.setSpeed"
+    @panel="controller.setViewOptions({ panel: $event, subject: null })"
+    @messages="controller.setViewOptions({ messages: $event })"
     @list="list"
     @choose="choose"
     @share="emit('share')"
   >
     <template #steps
-      ><StepControls v-if="steps" :stage="stage" :cue="cue" :at="frame.at" @step="step = $event"
+      ><StepControls v-if="hasStepControls" :controller="controller" :cue="cue" :at="frame.at" @step="step = $event"
     /></template>
     <template #more><slot name="more" /></template>
   </RunControls>

@@ -17,14 +17,13 @@ import type { AnyRenderer } from './renderer.ts'
 
 const {
   renderer,
-  stage,
+  controller,
   frame,
   cue,
   panel = 'journal',
 } = defineProps<{
   renderer: AnyRenderer
-  /** The simulation's playback controller. */
-  stage: Stage<unknown>
+  controller: Stage<unknown>
   frame: Frame<unknown>
   caption: string
   cue: number
@@ -34,7 +33,7 @@ const {
   panel?: string
 }>()
 
-const focus = computed(() => stage.focusAt(cue))
+const focus = computed(() => controller.focusAt(cue))
 const strip = computed(() => renderer.strips?.find(({ id }) => id === panel))
 const hasPanel = computed(() => panel !== 'none' && !strip.value)
 </script>
@@ -55,19 +54,19 @@ const hasPanel = computed(() => panel !== 'none' && !strip.value)
       v-if="hasPanel"
       class="still-panel"
       :renderer="renderer"
-      :stage="stage"
+      :stage="controller"
       :frame="frame"
       :panel="panel"
       :live="false"
     />
   </div>
   <div class="run-caption">
-    <SlideCaption :text="caption" :cues="stage.captions.value" :announced="watched" />
+    <SlideCaption :text="caption" :cues="controller.captions.value" :announced="watched" />
     <RunPrintLink class="still-print" :scenario-id="frame.scenario" :click="cue" />
   </div>
   <SceneDescription v-if="watched" :describe-scene="renderer.describeScene" :view="frame.view" :at="frame.at" still />
   <div v-if="strip" class="still-foot">
-    <component :is="strip.component" v-bind="strip.propsOf({ frame, stage, live: false })" />
+    <component :is="strip.component" v-bind="strip.propsOf({ frame, stage: controller, interactive: false })" />
   </div>
   <div v-if="watched && !replayLayout" class="still-where">
     <span class="clock">{{ briefText(frame.at) }}</span>

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Status banner above the scene, with text, icon and colour. `Narration.vue` announces it to screen readers. */
+/**
+ * Status banner (the verdict) above a simulation, with text, icon and colour. `Narration.vue` announces it to screen
+ * readers.
+ */
 import { computed } from 'vue'
 import type { Verdict } from './renderer.ts'
 import { verdictParts } from './verdict-text.ts'
@@ -12,14 +15,19 @@ const { verdict, next } = defineProps<{
   mobile?: boolean
 }>()
 const parts = computed(() => verdictParts(verdict))
-/** Whether either line exceeds the characters that fit on the narrowest phone. */
-const isLong = computed(() => parts.value.headline.length > 29 || parts.value.detail.length + next.length > 40)
-const SIGNS = { good: '✓', waiting: '…', bad: '✕' } as const
+/** Characters that fit on the narrowest phone. */
+const MAX_HEADLINE_LENGTH = 29
+const MAX_DETAIL_LENGTH = 40
+const isLong = computed(
+  () =>
+    parts.value.headline.length > MAX_HEADLINE_LENGTH || parts.value.detail.length + next.length > MAX_DETAIL_LENGTH,
+)
+const TONE_SYMBOLS = { good: '✓', waiting: '…', bad: '✕' } as const
 </script>
 
 <template>
   <p class="verdict-line" :class="[verdict.tone, { mobile, long: isLong }]">
-    <span class="sign" aria-hidden="true">{{ SIGNS[verdict.tone] }}</span>
+    <span class="sign" aria-hidden="true">{{ TONE_SYMBOLS[verdict.tone] }}</span>
     <span
       ><strong
         >{{ parts.headline }}<span v-if="parts.detail" class="rest">{{ ` ${parts.detail}` }}</span></strong

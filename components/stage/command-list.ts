@@ -60,16 +60,18 @@ const SYNONYMS: readonly (readonly [stems: string, types: readonly string[]])[] 
   ['intercept bloqu jet', LOSE],
   ['allong ralent lent latenc', ['throttle', 'delay', 'slow-disk']],
 ]
+/** Lower ranks are listed first. */
+const RANKS = { literal: { primary: 0, secondary: 1 }, synonym: { primary: 2, secondary: 3 } } as const
 const MESSAGE_ACTIONS = new Set(['lose-message', 'double-message', 'delay-message'])
 const STOP_WORDS = new Set(['le', 'la', 'les', 'l', 'un', 'une', 'du', 'de', 'des', 'd', 'en', 'au'])
 /** Generic words that match a machine in any world. */
-const MACHINE = /^(?:noeuds?|serveurs?|machines?|membres?|brokers?|instances?)$/
+const MACHINE_WORD = /^(?:noeuds?|serveurs?|machines?|membres?|brokers?|instances?)$/
 
 /** Generic words for a network message. */
-const MESSAGE = /^(?:messages?|paquets?|trames?|requetes?|demandes?)$/
+const MESSAGE_WORD = /^(?:messages?|paquets?|trames?|requetes?|demandes?)$/
 
 /** Whether a word is a synonym for an action type. Prefixes match, since the user may still be typing. */
-function means(word: string, type: string): boolean {
+function isSynonymFor(word: string, type: string): boolean {
   return (
     word.length > 2 &&
     SYNONYMS.some(
@@ -83,23 +85,24 @@ function means(word: string, type: string): boolean {
  * Filters and ranks commands. Literal matches on the title or label come before synonym matches (« tuer le leader »
  * finds « Arrêter m1 »). Within each, primary items come first.
  */
-export function searchCommands(groups: readonly CommandGroup[], typed: string): readonly CommandGroup[] {
-  const words = searchTermsOf(typed.replaceAll(/['’]/g, ' '))
+export function searchCommands(groups: readonly CommandGroup[], query: string): readonly CommandGroup[] {
+  const words = searchTermsOf(query.replaceAll(/['’]/g, ' '))
   if (words.length === 0) return groups
-  const significant = words.filter(word => !STOP_WORDS.has(word))
+  const significantWords = words.filter(word => !STOP_WORDS.has(word))
   const rankOf = ({ title, keywords = [] }: CommandGroup, { label, more, action, searchAs }: ActionItem): number => {
-    const folded = foldedText(label)
-    const text = `${foldedText(title)} ${folded.replaceAll("'", ' ')}`
+    const priority = more ? 'secondary' : 'primary'
+    const foldedLabel = foldedText(label)
+    const text = `${foldedText(title)} ${foldedLabel.replaceAll("'", ' ')}`
     // « perdre m2 » should rank stopping m2 above dropping its next message.
-    const isUnrequestedMessageItem = MESSAGE_ACTIONS.has(action.type) && !words.some(word => MESSAGE.test(word))
-    if (!isUnrequestedMessageItem && words.every(word => text.includes(word))) return more ? 1 : 0
+    const isUnrequestedMessageItem = MESSAGE_ACTIONS.has(action.type) && !words.some(word => MESSAGE_WORD.test(word))
+    if (!isUnrequestedMessageItem && words.every(word => text.includes(word))) return RANKS.literal[priority]
     const matches = (word: string) =>
       text.includes(word) ||
-      means(word, searchAs ?? action.type) ||
-      (keywords.length > 0 && MACHINE.test(word)) ||
-      (MESSAGE.test(word) && MESSAGE_ACTIONS.has(action.type)) ||
+      isSynonymFor(word, searchAs ?? action.type) ||
+      (keywords.length > 0 && MACHINE_WORD.test(word)) ||
+      (MESSAGE_WORD.test(word) && MESSAGE_ACTIONS.has(action.type)) ||
       keywords.some(each => each.split(/[ ,]+/).includes(word))
-    return significant.length > 0 && significant.every(matches) ? (more ? 3 : 2) : Infinity
+    return significantWords.length > 0 && significantWords.every(matches) ? RANKS.synonym[priority] : Infinity
   }
   return groups
     .map(group => {

@@ -48,7 +48,7 @@ function isClientRequest({ type, call, verb }: Run['actions'][number]['action'])
 }
 
 export function hadNoIntervention({ actions }: Pick<Run, 'actions'>, at: Micros): boolean {
-  const done = actions.filter(a => a.at <= at).map(a => a.action)
-  const first = done.findIndex(a => FAULTS.has(a.type))
-  return first >= 0 && done.slice(first).every(a => FAULTS.has(a.type) || isClientRequest(a))
+  const pastActions = actions.filter(a => a.at <= at).map(a => a.action)
+  const firstFaultIndex = pastActions.findIndex(a => FAULTS.has(a.type))
+  return firstFaultIndex >= 0 && pastActions.slice(firstFaultIndex).every(a => FAULTS.has(a.type) || isClientRequest(a))
 }

@@ -22,15 +22,15 @@ export function forecastRecovery(
   const verdict = verdictOf(view as never, at)
   // `over`: service is back but data was lost for good, so there is nothing to wait for.
   if (verdict.tone === 'good' || verdict.over) return { verdict, next: '' }
-  const hasRecovered = (later: unknown, then: number) => {
-    const { tone, over, isPartialOutage } = verdictOf(later as never, then)
-    return tone === 'good' || over === true || (isPartialOutage === true && !verdict.isPartialOutage)
+  const hasRecovered = (laterView: unknown, laterAt: number) => {
+    const { tone, over: isDataLost, isPartialOutage } = verdictOf(laterView as never, laterAt)
+    return tone === 'good' || isDataLost === true || (isPartialOutage === true && !verdict.isPartialOutage)
   }
-  const recovers =
+  const willRecover =
     happensWithoutIntervention(run, at, verdict.isPartialOutage ? 'all' : 'some', hasRecovered) ??
     verdict.tone === 'waiting'
   return {
-    verdict: { ...verdict, tone: recovers ? 'waiting' : 'bad' },
-    next: recovers ? 'Attendez : cela se fait tout seul.' : (verdict.remedy ?? 'Il faut intervenir.'),
+    verdict: { ...verdict, tone: willRecover ? 'waiting' : 'bad' },
+    next: willRecover ? 'Attendez : cela se fait tout seul.' : (verdict.remedy ?? 'Il faut intervenir.'),
   }
 }

@@ -44,12 +44,12 @@ export interface PanelDefinition<V> {
   readonly id: string
   readonly title: string
   readonly component: Component
-  /** When `live` is false, the panel must render without controls. */
-  readonly propsOf: (shown: {
+  /** Builds the component's props. */
+  readonly propsOf: (context: {
     readonly frame: Frame<V>
-    /** The simulation's playback controller. */
     readonly stage: Stage<V>
-    readonly live: boolean
+    /** False in print and previews, where the panel must render without controls. */
+    readonly interactive: boolean
   }) => Record<string, unknown>
 }
 

@@ -12,12 +12,16 @@ import { forecastRecovery } from './recovery-forecast.ts'
 import { hadNoIntervention } from './intervention.ts'
 import { verdictText } from './verdict-text.ts'
 
+const REFUSAL_BASE_MS = 5_000
+const REFUSAL_MS_PER_CHARACTER = 100
+
 interface InteractionContext {
   readonly renderer: AnyRenderer
-  /** The simulation's playback controller. */
   readonly stage: Stage<unknown>
   readonly frame: Frame<unknown>
+  /** Index of the scenario's current captioned time. */
   readonly cue: number
+  /** Whether the simulation is being viewed, rather than previewed or printed. */
   readonly live: boolean
   /** True on a standalone page, false on a slide. */
   readonly page: boolean
@@ -34,7 +38,9 @@ interface Interaction {
   readonly menuItems: ComputedRef<readonly MenuItem[]>
   readonly commandListOpen: Readonly<Ref<boolean>>
   readonly openedByKeyboard: Readonly<Ref<boolean>>
+  /** Opens the context menu of a scene element. */
   readonly open: (target: unknown, x: number, y: number) => void
+  /** Opens the command palette. */
   readonly list: () => void
   readonly close: () => void
   readonly choose: (item: MenuItem) => void
@@ -64,14 +70,18 @@ export function useInteraction(context: () => InteractionContext): Interaction {
 
   /** Only pages show a verdict. On a slide, the speaker gives it. */
   const forecast = computed(() => {
-    const { page, renderer, stage, frame } = context()
-    return page && renderer.verdictOf ? forecastRecovery(renderer.verdictOf, stage.run(), frame.view, frame.at) : null
+    const { page, renderer, stage: controller, frame } = context()
+    return page && renderer.verdictOf
+      ? forecastRecovery(renderer.verdictOf, controller.run(), frame.view, frame.at)
+      : null
   })
   const verdict = computed(() => forecast.value?.verdict ?? null)
-  const recoveredAlone = computed(
+  const recoveredWithoutIntervention = computed(
     () => verdict.value?.tone === 'good' && hadNoIntervention(context().stage.run(), context().frame.at),
   )
-  const next = computed(() => (recoveredAlone.value ? 'Personne n’a eu à intervenir.' : (forecast.value?.next ?? '')))
+  const next = computed(() =>
+    recoveredWithoutIntervention.value ? 'Personne n’a eu à intervenir.' : (forecast.value?.next ?? ''),
+  )
   const spokenVerdict = computed(() =>
     verdict.value ? `${verdict.value.spoken ?? verdictText(verdict.value)} ${next.value}`.trim() : undefined,
   )
@@ -81,7 +91,7 @@ export function useInteraction(context: () => InteractionContext): Interaction {
     () => {
       context().stage.refusal.value = ''
     },
-    () => 5_000 + 100 * refused.value.length,
+    () => REFUSAL_BASE_MS + REFUSAL_MS_PER_CHARACTER * refused.value.length,
     { immediate: false },
   )
   watch(
@@ -93,8 +103,8 @@ export function useInteraction(context: () => InteractionContext): Interaction {
   )
   /** Advice for a refused user request. Scripted refusals are explained by their captions. */
   const advice = computed(() => {
-    const { page, live, stage, renderer, frame } = context()
-    return page && live && stage.branch.value !== '' ? (renderer.adviceOf?.(frame.view, frame.at) ?? null) : null
+    const { page, live, stage: controller, renderer, frame } = context()
+    return page && live && controller.branch.value !== '' ? (renderer.adviceOf?.(frame.view, frame.at) ?? null) : null
   })
   watch(
     () => advice.value?.id,
@@ -121,10 +131,10 @@ export function useInteraction(context: () => InteractionContext): Interaction {
   function open(target: unknown, x: number, y: number): void {
     opener = document.activeElement
     openedByKeyboard.value = opener?.matches(':focus-visible') ?? false
-    const { renderer, stage } = context()
-    if (renderer.isTransient?.(target) && stage.playing.value) {
-      pausedForMenu = { to: stage.playback.value?.to ?? null }
-      stage.pause()
+    const { renderer, stage: controller } = context()
+    if (renderer.isTransient?.(target) && controller.playing.value) {
+      pausedForMenu = { to: controller.playback.value?.to ?? null }
+      controller.pause()
     }
     menu.value = { target, x, y }
   }
@@ -139,13 +149,14 @@ export function useInteraction(context: () => InteractionContext): Interaction {
 
   /** Returns keyboard focus to the opener, or to the scene's first button if the opener is transient. */
   function close(): void {
-    const { renderer, stage } = context()
+    const { renderer, stage: controller } = context()
     const wasTransient = menu.value !== null && renderer.isTransient?.(menu.value.target) === true
     menu.value = null
     commandListOpen.value = false
-    const back = wasTransient ? opener?.closest('svg')?.querySelector('[role="button"]') : opener
-    if (openedByKeyboard.value && (back instanceof HTMLElement || back instanceof SVGElement)) back.focus()
-    if (pausedForMenu) stage.resume(pausedForMenu.to)
+    const focusTarget = wasTransient ? opener?.closest('svg')?.querySelector('[role="button"]') : opener
+    if (openedByKeyboard.value && (focusTarget instanceof HTMLElement || focusTarget instanceof SVGElement))
+      focusTarget.focus()
+    if (pausedForMenu) controller.resume(pausedForMenu.to)
     pausedForMenu = null
   }
 
@@ -153,17 +164,17 @@ export function useInteraction(context: () => InteractionContext): Interaction {
     // Do not resume: an action restarts playback itself, and inspecting needs it paused.
     pausedForMenu = null
     close()
-    const { stage } = context()
-    if ('action' in item) stage.act(item.action, item.now)
-    else if ('goal' in item) stage.steerTowards(item.goal)
-    else stage.setViewOptions(item.viewOptions)
+    const { stage: controller } = context()
+    if ('action' in item) controller.act(item.action, item.now)
+    else if ('goal' in item) controller.steerTowards(item.goal)
+    else controller.setViewOptions(item.viewOptions)
   }
 
   /** Pauses first, since the message would otherwise arrive and disappear. */
   function inspectMessage(id: number): void {
-    const { stage } = context()
-    stage.pause()
-    stage.setViewOptions({ subject: { kind: 'message', id } })
+    const { stage: controller } = context()
+    controller.pause()
+    controller.setViewOptions({ subject: { kind: 'message', id } })
   }
 
   return {

@@ -52,9 +52,9 @@ async function settle(): Promise<void> {
 }
 const button = (name: string) =>
   page.findAll('button').find(b => b.text() === name || b.attributes('aria-label') === name)
-const states = () => page.findAll('.lamp').map(l => l.classes('lit'))
+const litLamps = () => page.findAll('.lamp').map(l => l.classes('lit'))
 
-async function onSlide(panel?: string): Promise<void> {
+async function mountSlide(panel?: string): Promise<void> {
   resetSlide({ scenario: evening.id, ...(panel ? { panel } : {}) })
   await prepare(evening)
   page = mount(Run, { attachTo: document.body })
@@ -70,26 +70,26 @@ it('rejects an unknown world by name', async () => {
 })
 
 it('a slide shows a new world’s scene, panel, menu and description', async () => {
-  await onSlide('count')
-  expect(states()).toEqual([false, false])
+  await mountSlide('count')
+  expect(litLamps()).toEqual([false, false])
   expect(page.get('.count-of-lamps').text()).toBe('0 sur 2')
   expect(page.get('.scene-description').text()).toContain('cuisine')
   await page.findAll('.lamp')[1].trigger('click')
   expect(page.get('[role="menu"]').attributes('aria-label')).toBe('Lampe cuisine')
   await page.get('[role="menuitem"]').trigger('click')
   await settle()
-  expect(states()).toEqual([false, true])
+  expect(litLamps()).toEqual([false, true])
   expect(page.get('.count-of-lamps').text()).toBe('1 sur 2')
   expect(page.get('.scene-description').text().replaceAll(/\s+/g, ' ')).toMatch(/cuisine ?allumée/)
   // The action's timer fires: the lamp turns off a second later.
   await button('Événement suivant')!.trigger('click')
   await settle()
-  expect(states()).toEqual([false, false])
+  expect(litLamps()).toEqual([false, false])
   expect(page.text()).not.toContain('undefined')
 })
 
 it('offers only the controls that the world supports', async () => {
-  await onSlide()
+  await mountSlide()
   expect(page.find('.journal').exists()).toBe(false)
   await button('Plus de commandes')!.trigger('click')
   await settle()
@@ -122,7 +122,7 @@ it('the lab lists and opens a new world without the tools of other worlds', asyn
   page = mount(Lab, { attachTo: document.body })
   await settle()
   expect(page.get('h2').text()).toBe('Le soir')
-  expect(states()).toEqual([false, false])
+  expect(litLamps()).toEqual([false, false])
   for (const name of [
     'Construire ce cluster',
     'Comparer avec une variante',
@@ -133,11 +133,11 @@ it('the lab lists and opens a new world without the tools of other worlds', asyn
     expect(button(name), name).toBeUndefined()
   await button('Repère suivant')!.trigger('click')
   await settle()
-  expect(states()).toEqual([true, false])
+  expect(litLamps()).toEqual([true, false])
 })
 
 it('falls back to the journal for a panel the world does not have', async () => {
-  await onSlide('quorum')
+  await mountSlide('quorum')
   expect(DEFAULT_VIEW_OPTIONS.panel).toBe('')
   expect(page.find('.journal').exists()).toBe(true)
 })

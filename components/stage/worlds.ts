@@ -30,29 +30,29 @@ export const WORLDS: Readonly<Record<string, Entry>> = {
   },
 } satisfies Record<WorldId, Entry>
 
-const loaded = shallowReactive(new Map<string, AnyRenderer>())
+const loadedRenderers = shallowReactive(new Map<string, AnyRenderer>())
 
 /** Loads a world's renderer, once per window. Rejects for an unknown world. */
 export async function loadRenderer(world: string): Promise<AnyRenderer> {
-  const known = loaded.get(world)
-  if (known) return known
+  const cached = loadedRenderers.get(world)
+  if (cached) return cached
   if (!Object.hasOwn(WORLDS, world)) throw new Error(`Aucun dessin pour le monde « ${world} ».`)
   const { renderer } = await WORLDS[world].load()
-  loaded.set(world, renderer)
+  loadedRenderers.set(world, renderer)
   return renderer
 }
 
 /** The world's renderer; null while it loads or if no world is given. */
 export function useRenderer(
   world: () => string | undefined,
-  failed: (reason: unknown) => void,
+  onError: (reason: unknown) => void,
 ): ComputedRef<AnyRenderer | null> {
   watch(
     world,
     name => {
-      if (name !== undefined) loadRenderer(name).catch(failed)
+      if (name !== undefined) loadRenderer(name).catch(onError)
     },
     { immediate: true },
   )
-  return computed(() => loaded.get(world() ?? '') ?? null)
+  return computed(() => loadedRenderers.get(world() ?? '') ?? null)
 }

@@ -66,9 +66,9 @@ describe('<Clients>', () => {
     expect(availabilityOf({ clients, served })[1].share).toBe(1)
     cluster.act({ type: 'lose-site', site: 'A' }, 10_000_000)
     const after = cluster.view()
-    const [, possible] = availabilityOf(after)
-    expect(possible.share).toBeCloseTo(served.could / (served.of + 10_000_000), 9)
-    expect(mountPanel(cluster).text()).toContain(possible.text)
+    const [, writableTime] = availabilityOf(after)
+    expect(writableTime.share).toBeCloseTo(served.could / (served.of + 10_000_000), 9)
+    expect(mountPanel(cluster).text()).toContain(writableTime.text)
   })
 
   it('counts all requests, including those no longer displayed', () => {

@@ -3,29 +3,29 @@
 import { computed } from 'vue'
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
 import { stableItems } from '../../scene/stable.ts'
-import { availabilityOf, durationText, lanesOf, OUTCOMES, spanOf } from './clients.ts'
+import { availabilityOf, durationText, lanesOf, OUTCOMES, axisDurationOf } from './clients.ts'
 import Panel from '../Panel.vue'
 import ScrollArea from '../ScrollArea.vue'
 
 const { view, at } = defineProps<{ view: EtcdView; at: number }>()
 const lanes = computed(() => lanesOf(view.clients, at))
-const shares = stableItems(() => availabilityOf(view))
+const availabilityRatios = stableItems(() => availabilityOf(view))
 const hasRequests = computed(() => lanes.value.some(lane => lane.bars.length > 0))
 </script>
 
 <template>
   <Panel title="Clients">
     <dl>
-      <div v-for="s in shares" :key="s.name">
-        <dt>{{ s.name }}</dt>
-        <dd>{{ s.text }}</dd>
-        <span class="meter" aria-hidden="true"><span :style="{ width: `${s.share * 100}%` }" /></span>
+      <div v-for="ratio in availabilityRatios" :key="ratio.name">
+        <dt>{{ ratio.name }}</dt>
+        <dd>{{ ratio.text }}</dd>
+        <span class="meter" aria-hidden="true"><span :style="{ width: `${ratio.share * 100}%` }" /></span>
       </div>
     </dl>
     <p v-if="view.clients.length === 0" class="none">Ce cluster n’a pas de client.</p>
     <template v-else>
       <p v-if="hasRequests" class="axis" aria-hidden="true">
-        <span>il y a {{ durationText(spanOf(view.clients, at)) }}</span
+        <span>il y a {{ durationText(axisDurationOf(view.clients, at)) }}</span
         ><span>maintenant</span>
       </p>
       <ScrollArea label="Demandes des clients, la dernière d’abord">
@@ -38,7 +38,7 @@ const hasRequests = computed(() => lanes.value.some(lane => lane.bars.length > 0
               <span class="track" aria-hidden="true">
                 <span
                   class="bar"
-                  :class="[bar.request.outcome, { earlier: bar.earlier }]"
+                  :class="[bar.request.outcome, { earlier: bar.startsBeforeAxis }]"
                   :style="{ left: `${bar.from * 100}%`, width: `${(bar.to - bar.from) * 100}%` }"
                 />
               </span>

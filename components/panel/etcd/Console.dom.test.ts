@@ -9,7 +9,7 @@ import Console from './Console.vue'
 
 const propsOf = (cluster: TestCluster) => ({
   client: 'c1',
-  live: true,
+  interactive: true,
   consoles: cluster.view().consoles,
   complete: (line: string) => etcd.complete!(cluster.engine.state, line),
 })
@@ -17,8 +17,8 @@ const mountConsole = (cluster: TestCluster) => mount(Console, { props: propsOf(c
 const lineOf = (panel: VueWrapper) => (panel.get('input').element as HTMLInputElement).value
 
 /** Presses a key in the prompt. Returns whether its default action was prevented. */
-function press(panel: VueWrapper, key: string, more: KeyboardEventInit = {}): boolean {
-  const event = new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true, ...more })
+function press(panel: VueWrapper, key: string, modifiers: KeyboardEventInit = {}): boolean {
+  const event = new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true, ...modifiers })
   panel.get('input').element.dispatchEvent(event)
   return event.defaultPrevented
 }
@@ -53,13 +53,13 @@ describe('<Console>', () => {
     cluster.act({ type: 'etcdctl', client: 'c1', line: 'etcdctl get x' })
     const panel = mountConsole(cluster)
     await panel.get('input').setValue('etcd')
-    const seen: string[] = []
+    const recalledLines: string[] = []
     for (const key of ['ArrowUp', 'ArrowUp', 'ArrowUp', 'ArrowDown', 'ArrowDown']) {
       press(panel, key)
       await panel.vm.$nextTick()
-      seen.push(lineOf(panel))
+      recalledLines.push(lineOf(panel))
     }
-    expect(seen).toEqual(['etcdctl get x', 'etcdctl put x 1', 'etcdctl put x 1', 'etcdctl get x', 'etcd'])
+    expect(recalledLines).toEqual(['etcdctl get x', 'etcdctl put x 1', 'etcdctl put x 1', 'etcdctl get x', 'etcd'])
     panel.unmount()
   })
 
@@ -140,22 +140,24 @@ describe('<Console>', () => {
     panel.unmount()
   })
 
-  it('shows only output, with nothing focusable, when not live', async () => {
+  it('shows only output, with nothing focusable, when not interactive', async () => {
     const cluster = startCluster()
-    const panel = mount(Console, { props: { ...propsOf(cluster), live: false } })
-    const words = () => panel.get('.screen').text().replaceAll(/\s+/g, ' ')
-    expect(words()).toBe('c1 $')
+    const panel = mount(Console, { props: { ...propsOf(cluster), interactive: false } })
+    const screenText = () => panel.get('.screen').text().replaceAll(/\s+/g, ' ')
+    expect(screenText()).toBe('c1 $')
     cluster.act({ type: 'etcdctl', client: 'c1', line: 'etcdctl put x 7' })
-    await panel.setProps({ ...propsOf(cluster), live: false })
-    expect(words()).toBe('c1 $c1 $ etcdctl put x 7OK')
+    await panel.setProps({ ...propsOf(cluster), interactive: false })
+    expect(screenText()).toBe('c1 $c1 $ etcdctl put x 7OK')
     cluster.act({ type: 'etcdctl', client: 'c1', line: 'etcdctl watch x' })
-    await panel.setProps({ ...propsOf(cluster), live: false })
-    expect(words(), 'no empty prompt while a command runs').toMatch(/^c1 \$ etcdctl put x 7OK ?c1 \$ etcdctl watch x$/)
+    await panel.setProps({ ...propsOf(cluster), interactive: false })
+    expect(screenText(), 'no empty prompt while a command runs').toMatch(
+      /^c1 \$ etcdctl put x 7OK ?c1 \$ etcdctl watch x$/,
+    )
     expect(panel.find('input, button, form, [tabindex], [role="status"]').exists()).toBe(false)
     panel.unmount()
   })
 
-  it.each(['PageDown', 'PageUp'])('lets only the clicker key %s propagate', key => {
+  it.each(['PageDown', 'PageUp'])('lets only the presentation remote’s key %s propagate', key => {
     const panel = mountConsole(startCluster())
     const propagatedKeys: string[] = []
     const recordKey = (event: KeyboardEvent) => propagatedKeys.push(event.key)

@@ -1,28 +1,34 @@
 <script setup lang="ts">
 /**
  * A client's etcdctl terminal, with history (↑ ↓), completion (Tab) and interrupt (Ctrl-C). Pasted lines wait for
- * Enter, as with bracketed paste. When not live, it shows only the latest output.
+ * Enter, as with bracketed paste. When not interactive, it shows only the latest output.
  */
 import { computed, nextTick, ref, watch } from 'vue'
 import { isPageKey } from '../../../composables/focus.ts'
 import type { ConsoleView } from '../../../sim/worlds/etcd/console/console-view.ts'
 import type { Completion } from '../../../sim/kernel/world.ts'
-import { applyCompletion, encodeLineBreaks, insertText, lineCount, recall, decodeLineBreaks } from './prompt.ts'
+import {
+  applyCompletion,
+  encodeLineBreaks,
+  insertText,
+  lineCount,
+  recallFromHistory,
+  decodeLineBreaks,
+} from './prompt.ts'
 import Panel from '../Panel.vue'
 
 const {
   client,
   consoles,
   complete,
-  live,
+  interactive,
   refusal = '',
 } = defineProps<{
   client: string
   consoles: readonly ConsoleView[]
-  /** `World.complete`. */
+  /** Returns the candidates for Tab completion. */
   complete: (line: string) => Completion
-  /** Whether input is enabled. */
-  live: boolean
+  interactive: boolean
   /** Why the last command was rejected; '' if it was accepted. */
   refusal?: string
 }>()
@@ -37,50 +43,52 @@ const EXAMPLE = 'etcdctl member list'
 const line = ref('')
 const choices = ref<readonly string[]>([])
 const commands = computed(() => consoles.find(c => c.name === client)?.commands ?? [])
-const running = computed(() => commands.value.some(c => c.running))
-const history = computed(() => commands.value.map(c => c.line).filter((typed, i, all) => typed !== all[i - 1]))
-const pasted = computed(() =>
+const isRunning = computed(() => commands.value.some(c => c.running))
+const history = computed(() =>
+  commands.value.map(c => c.line).filter((commandLine, i, all) => commandLine !== all[i - 1]),
+)
+const pasteHint = computed(() =>
   lineCount(line.value) < 2 ? '' : `${lineCount(line.value)} lignes collées : Entrée les tape l’une après l’autre.`,
 )
-let place = 0
+let historyIndex = 0
 let draft = ''
 watch(
   () => history.value.length,
   length => {
-    place = length
+    historyIndex = length
   },
   { immediate: true },
 )
 
 function send(): void {
-  if (running.value || line.value.trim() === '') return
+  if (isRunning.value || line.value.trim() === '') return
   emit('act', { type: 'etcdctl', client, line: decodeLineBreaks(line.value) })
   line.value = draft = ''
   choices.value = []
-  place = history.value.length
+  historyIndex = history.value.length
 }
 
 /** Preserves line breaks, which a single-line input would drop. */
 async function paste(event: ClipboardEvent): Promise<void> {
   const text = encodeLineBreaks(event.clipboardData?.getData('text') ?? '')
-  if (lineCount(text) < 2 || running.value) return
+  if (lineCount(text) < 2 || isRunning.value) return
   event.preventDefault()
   const field = event.target as HTMLInputElement
-  const put = insertText(line.value, text, field.selectionStart, field.selectionEnd)
-  line.value = put.line
+  const inserted = insertText(line.value, text, field.selectionStart, field.selectionEnd)
+  line.value = inserted.line
   await nextTick()
-  field.setSelectionRange(put.caret, put.caret)
+  field.setSelectionRange(inserted.caret, inserted.caret)
 }
 
 function interrupt(): void {
-  if (running.value) emit('act', { type: 'interrupt', client })
+  if (isRunning.value) emit('act', { type: 'interrupt', client })
   else line.value = draft = ''
   choices.value = []
 }
 
 function browseHistory(step: -1 | 1): void {
-  if (place === history.value.length) draft = line.value
-  ;({ place, line: line.value } = recall(history.value, place, step, draft))
+  if (historyIndex === history.value.length) draft = line.value
+  ;({ historyIndex, line: line.value } = recallFromHistory(history.value, historyIndex, step, draft))
 }
 
 /** With nothing to complete, Tab moves focus as usual. */
@@ -96,8 +104,9 @@ function onTab(event: KeyboardEvent): void {
 function onKey(event: KeyboardEvent): void {
   if (isPageKey(event)) return
   event.stopPropagation()
-  const selected = event.target instanceof HTMLInputElement && event.target.selectionStart !== event.target.selectionEnd
-  if (event.ctrlKey && event.key === 'c' && !selected) interrupt()
+  const hasSelection =
+    event.target instanceof HTMLInputElement && event.target.selectionStart !== event.target.selectionEnd
+  if (event.ctrlKey && event.key === 'c' && !hasSelection) interrupt()
   else if (event.key === 'ArrowUp') browseHistory(-1)
   else if (event.key === 'ArrowDown') browseHistory(1)
   else if (event.key === 'Tab') return onTab(event)
@@ -110,8 +119,8 @@ function onKey(event: KeyboardEvent): void {
 <template>
   <Panel :title="`Console de ${client}`">
     <div class="screen on-dark">
-      <p v-if="!live && !running" class="prompt">{{ client }} $</p>
-      <form v-if="live" @submit.prevent="send">
+      <p v-if="!interactive && !isRunning" class="prompt">{{ client }} $</p>
+      <form v-if="interactive" @submit.prevent="send">
         <label :for="`console-${client}`">{{ client }} $</label>
         <input
           :id="`console-${client}`"
@@ -123,31 +132,31 @@ function onKey(event: KeyboardEvent): void {
           autocapitalize="off"
           :aria-label="`Commande de ${client}`"
           :aria-describedby="`console-${client}-state`"
-          :readonly="running"
+          :readonly="isRunning"
           @keydown="onKey"
           @paste="paste"
           @focus="emit('focus')"
           @blur="emit('blur')"
         />
-        <button v-if="running" type="button" @pointerdown.prevent @click="interrupt">Ctrl-C</button>
+        <button v-if="isRunning" type="button" @pointerdown.prevent @click="interrupt">Ctrl-C</button>
       </form>
-      <p v-if="live" :id="`console-${client}-state`" class="state" :class="{ refusal }" role="status">
+      <p v-if="interactive" :id="`console-${client}-state`" class="state" :class="{ refusal }" role="status">
         {{
           refusal ||
-          (running
+          (isRunning
             ? 'La commande tourne : Ctrl-C l’interrompt.'
-            : choices.join('  ') || pasted || (commands.length ? '' : 'Tab complète, ↑ rappelle, Échap sort.'))
+            : choices.join('  ') || pasteHint || (commands.length ? '' : 'Tab complète, ↑ rappelle, Échap sort.'))
         }}
       </p>
       <div
         class="past"
-        :class="{ still: !live }"
+        :class="{ still: !interactive }"
         role="log"
-        :tabindex="live ? 0 : undefined"
+        :tabindex="interactive ? 0 : undefined"
         :aria-label="`Sortie de la console de ${client}`"
       >
         <div>
-          <p v-if="live && commands.length === 0" class="state">
+          <p v-if="interactive && commands.length === 0" class="state">
             Rien n’a encore été tapé ici. Essayez : <code lang="en">{{ EXAMPLE }}</code>
           </p>
           <article v-for="c in commands" :key="c.id">

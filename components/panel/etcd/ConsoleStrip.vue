@@ -6,12 +6,12 @@ import { lastError, lastCommands } from './console-strip.ts'
 
 const { consoles } = defineProps<{ consoles: readonly ConsoleView[] }>()
 const lines = computed(() => lastCommands(consoles))
-const answer = computed(() => lastError(consoles))
+const error = computed(() => lastError(consoles))
 </script>
 
 <template>
   <p v-if="lines.length > 0" class="console-strip" lang="en">
-    <b aria-hidden="true">$</b> {{ lines.join('\u00A0; ') }}<b v-if="answer"> → {{ answer }}</b>
+    <b aria-hidden="true">$</b> {{ lines.join('\u00A0; ') }}<b v-if="error"> → {{ error }}</b>
   </p>
 </template>
 

@@ -1,21 +1,22 @@
 <script setup lang="ts">
-/**
- * A console with a client selector. When not live, shows the first console that has been used. `stage` is the
- * simulation's playback controller.
- */
+/** An etcdctl console with a client selector. When not interactive, shows the first console that has been used. */
 import { computed, ref } from 'vue'
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
 import type { Stage } from '../../../composables/run/useStage.ts'
 import Console from './Console.vue'
 
-const { stage, view, live } = defineProps<{ stage: Stage<EtcdView>; view: EtcdView; live: boolean }>()
+const { controller, view, interactive } = defineProps<{
+  controller: Stage<EtcdView>
+  view: EtcdView
+  interactive: boolean
+}>()
 const client = ref('')
-const selected = computed(() => (live ? client.value : view.consoles[0]?.name) || view.clients[0]?.name || '')
+const selected = computed(() => (interactive ? client.value : view.consoles[0]?.name) || view.clients[0]?.name || '')
 </script>
 
 <template>
   <div class="consoles">
-    <div v-if="live && view.clients.length > 1" role="radiogroup" aria-label="Console de quel client ?">
+    <div v-if="interactive && view.clients.length > 1" role="radiogroup" aria-label="Console de quel client ?">
       <button
         v-for="c in view.clients"
         :key="c.name"
@@ -32,10 +33,10 @@ const selected = computed(() => (live ? client.value : view.consoles[0]?.name) |
       :key="selected"
       :client="selected"
       :consoles="view.consoles"
-      :complete="stage.complete"
-      :live="live"
-      :refusal="stage.refusal.value"
-      @act="stage.act"
+      :complete="controller.complete"
+      :interactive="interactive"
+      :refusal="controller.refusal.value"
+      @act="controller.act"
     />
   </div>
 </template>

@@ -24,8 +24,8 @@ describe('<LogTable>', () => {
 
   it('shows commit indexes and the leader’s replication progress', () => {
     const cluster = startCluster()
-    const other = ['m1', 'm2', 'm3'].find(name => name !== cluster.leader())!
-    cluster.act({ type: 'crash', member: other })
+    const follower = ['m1', 'm2', 'm3'].find(name => name !== cluster.leader())!
+    cluster.act({ type: 'crash', member: follower })
     cluster.act({ type: 'write', client: 'c1', key: 'x', value: '7' })
     const view = cluster.view()
     const table = mount(LogTable, { props: { view } })
@@ -34,12 +34,14 @@ describe('<LogTable>', () => {
         .findAll('tfoot tr')
         .map(tr => [tr.get('th').text().split(' ').at(-1)!, tr.findAll('td').map(td => td.text())]),
     )
-    const at = view.members.findIndex(m => m.name === other)
+    const followerColumn = view.members.findIndex(m => m.name === follower)
     expect(rows.get('commit')).toEqual(view.members.map(m => String(m.commit)))
-    expect(Number(rows.get('match')![at])).toBeLessThan(view.members.find(m => m.name === cluster.leader())!.lastIndex)
-    expect(rows.get('état')![at]).toMatch(/^probe/)
+    expect(Number(rows.get('match')![followerColumn])).toBeLessThan(
+      view.members.find(m => m.name === cluster.leader())!.lastIndex,
+    )
+    expect(rows.get('état')![followerColumn]).toMatch(/^probe/)
     expect(rows.get('état')!.filter(state => state === 'lui')).toHaveLength(1)
-    expect(table.findAll('tbody tr').at(-1)!.findAll('td')[at].text()).toContain('absente')
+    expect(table.findAll('tbody tr').at(-1)!.findAll('td')[followerColumn].text()).toContain('absente')
   })
 
   it('marks entries that are neither persisted nor committed', () => {
@@ -57,9 +59,9 @@ describe('<LogTable>', () => {
 
   it('shows the last eight entries and marks compacted ones', () => {
     const cluster = startCluster('AAB', { settings: { snapshotCount: 6, catchUpEntries: 1 } })
-    const other = ['m1', 'm2', 'm3'].find(name => name !== cluster.leader())!
+    const follower = ['m1', 'm2', 'm3'].find(name => name !== cluster.leader())!
     for (let i = 0; i < 10; i++) cluster.act({ type: 'write', client: 'c1', key: 'x', value: String(i) }, 50_000)
-    cluster.act({ type: 'pause', member: other })
+    cluster.act({ type: 'pause', member: follower })
     for (let i = 0; i < 4; i++) cluster.act({ type: 'write', client: 'c1', key: 'x', value: String(i) }, 50_000)
     const table = mount(LogTable, { props: { view: cluster.view() } })
     expect(table.findAll('tbody tr')).toHaveLength(8)

@@ -6,20 +6,20 @@
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
 import { hueOf } from '../../scene/hues.ts'
 import { stable } from '../../scene/stable.ts'
-import { cellText } from '../../scene/etcd/labels.ts'
+import { abbreviateEntry } from '../../scene/etcd/labels.ts'
 import { describeCell, tableOf } from './log-table.ts'
 import type { EntryState } from './log-table.ts'
 import Panel from '../Panel.vue'
 
 const { view } = defineProps<{ view: EtcdView }>()
 
-// `stable` is a `computed` that ignores equal results. `table.viewer` is the leader whose progress is shown.
+// `stable` is a `computed` that ignores equal results.
 const table = stable(() => tableOf(view))
 
 /** Fields of Raft's per-follower progress. */
-const KNOWN = ['match', 'next'] as const
+const PROGRESS_FIELDS = ['match', 'next'] as const
 
-const SHORT = { probe: 'probe', replicate: 'repl.', snapshot: 'snap.' } as const
+const SHORT_PROGRESS_STATES = { probe: 'probe', replicate: 'repl.', snapshot: 'snap.' } as const
 
 const classOf = (cell: EntryState) =>
   typeof cell === 'string' ? cell : { committed: cell.committed, volatile: !cell.durable }
@@ -41,10 +41,10 @@ const hueOfCell = (cell: EntryState) => (typeof cell === 'string' ? undefined : 
         <thead>
           <tr>
             <th scope="col"><abbr title="numéro de l’entrée">n°</abbr></th>
-            <th v-for="m in table.columns" :key="m.name" scope="col" :class="{ down: m.down }">
+            <th v-for="m in table.columns" :key="m.name" scope="col" :class="{ down: m.isDown }">
               {{ m.name
-              }}<template v-if="m.name === table.viewer"> ♛<span class="visually-hidden">, leader</span></template
-              ><span v-if="m.down" class="visually-hidden">, arrêté</span>
+              }}<template v-if="m.name === table.leaderName"> ♛<span class="visually-hidden">, leader</span></template
+              ><span v-if="m.isDown" class="visually-hidden">, arrêté</span>
             </th>
           </tr>
         </thead>
@@ -60,7 +60,7 @@ const hueOfCell = (cell: EntryState) => (typeof cell === 'string' ? undefined : 
               >
                 <span v-if="typeof cell !== 'string'" aria-hidden="true"
                   ><b>{{ cell.term }}</b
-                  >{{ cellText(cell.label)
+                  >{{ abbreviateEntry(cell.label)
                   }}<span v-if="row.index <= table.columns[i].applied" class="applied">✓</span></span
                 >
                 <span v-else-if="cell === 'snapshot'" aria-hidden="true">▤</span>
@@ -78,22 +78,24 @@ const hueOfCell = (cell: EntryState) => (typeof cell === 'string' ? undefined : 
             <th scope="row">appliqué</th>
             <td v-for="m in table.columns" :key="m.name">{{ m.applied }}</td>
           </tr>
-          <template v-if="table.viewer">
-            <tr v-for="known in KNOWN" :key="known" class="seen">
+          <template v-if="table.leaderName">
+            <tr v-for="field in PROGRESS_FIELDS" :key="field" class="seen">
               <th scope="row">
-                <span class="visually-hidden">Vu par {{ table.viewer }} : </span>{{ known }}
+                <span class="visually-hidden">Vu par {{ table.leaderName }} : </span>{{ field }}
               </th>
-              <td v-for="m in table.columns" :key="m.name">{{ m.known ? m.known[known] : '–' }}</td>
+              <td v-for="m in table.columns" :key="m.name">{{ m.progress ? m.progress[field] : '–' }}</td>
             </tr>
             <tr>
               <th scope="row">
-                <span class="visually-hidden">Vu par {{ table.viewer }} : </span>état
+                <span class="visually-hidden">Vu par {{ table.leaderName }} : </span>état
               </th>
               <td v-for="m in table.columns" :key="m.name" class="state">
-                <template v-if="!m.known">–</template><template v-else-if="m.name === table.viewer">lui</template
+                <template v-if="!m.progress">–</template><template v-else-if="m.name === table.leaderName">lui</template
                 ><template v-else
-                  ><span class="whole">{{ m.known.state }}</span
-                  ><abbr :title="m.known.state" aria-hidden="true">{{ SHORT[m.known.state] }}</abbr></template
+                  ><span class="whole">{{ m.progress.state }}</span
+                  ><abbr :title="m.progress.state" aria-hidden="true">{{
+                    SHORT_PROGRESS_STATES[m.progress.state]
+                  }}</abbr></template
                 >
               </td>
             </tr>

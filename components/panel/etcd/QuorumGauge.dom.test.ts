@@ -39,8 +39,8 @@ describe('<QuorumGauge>', () => {
     const leader = cluster.leader()
     cluster.act({ type: 'isolate', member: leader }, 200_000)
     const quorum = quorumOf(cluster.view())
-    expect(quorum).toMatchObject({ present: 2, missing: 0, leads: false, stale: [leader] })
-    expect(quorum.centre).not.toBe(leader)
+    expect(quorum).toMatchObject({ present: 2, missing: 0, hasWorkingLeader: false, staleLeaders: [leader] })
+    expect(quorum.countedFrom).not.toBe(leader)
     const gauge = mount(QuorumGauge, { props: { view: cluster.view() } })
     expect(gauge.get('.verdict').text()).toContain('un leader peut être élu.')
     expect(gauge.get('.stale').text()).toContain(`${leader}\u00A0: se croit encore leader`)
@@ -61,7 +61,9 @@ describe('<QuorumGauge>', () => {
       for (let i = 0; i < 8; i++) {
         cluster.act({ type: 'write', client: 'c1' }, 331_000)
         // `served.can` is the simulator's own record of whether writes can commit.
-        expect(quorumOf(cluster.view()).leads, `${JSON.stringify(action)} ${i}`).toBe(cluster.view().served.can)
+        expect(quorumOf(cluster.view()).hasWorkingLeader, `${JSON.stringify(action)} ${i}`).toBe(
+          cluster.view().served.can,
+        )
       }
     }
   })

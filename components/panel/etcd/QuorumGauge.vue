@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Quorum panel: reachable votes against the majority, then each voter's status by site. Votes are counted from the
- * 'centre': the leader if it has a majority, otherwise the best-connected voter.
+ * Quorum panel: reachable votes against the majority, then each voter's status by site. Votes are counted from one
+ * member, whose presence is 'centre': the leader if it has a majority, otherwise the best-connected voter.
  */
 import { computed } from 'vue'
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
@@ -18,19 +18,19 @@ const text = computed(() => quorumText(quorum.value))
 <template>
   <Panel title="Majorité">
     <VoteGauge
-      v-if="quorum.voters"
+      v-if="quorum.voterCount"
       :present="quorum.present"
       :needed="quorum.needed"
-      :voters="quorum.voters"
+      :voters="quorum.voterCount"
       :label="text"
     />
-    <p class="verdict" :class="{ lost: quorum.missing > 0 || quorum.voters === 0 }" role="status">{{ text }}</p>
+    <p class="verdict" :class="{ lost: quorum.missing > 0 || quorum.voterCount === 0 }" role="status">{{ text }}</p>
     <ul tabindex="0" aria-label="Qui compte">
       <li v-for="s in quorum.sites.filter(site => site.voters.length)" :key="s.name">
         <b>Site {{ s.name }}</b>
         <span v-for="v in s.voters" :key="v.name" class="who" :class="v.presence">
           <span aria-hidden="true">{{ PRESENCES[v.presence].mark }}</span> {{ v.name
-          }}<small v-if="v.presence === 'centre' && quorum.leads"> leader</small
+          }}<small v-if="v.presence === 'centre' && quorum.hasWorkingLeader"> leader</small
           ><small v-else-if="v.presence !== 'present' && v.presence !== 'centre'">
             {{ PRESENCES[v.presence].word }}</small
           >
@@ -43,8 +43,8 @@ const text = computed(() => quorumText(quorum.value))
           }}<small v-if="l.presence !== 'present'"> {{ PRESENCES[l.presence].word }}</small></span
         >
       </li>
-      <li v-if="quorum.stale.length" class="stale">
-        {{ quorum.stale.join(', ') }} : se croit encore leader, sans majorité.
+      <li v-if="quorum.staleLeaders.length" class="stale">
+        {{ quorum.staleLeaders.join(', ') }} : se croit encore leader, sans majorité.
       </li>
     </ul>
   </Panel>

@@ -6,15 +6,15 @@ import { briefQuorum, quorumOf } from './quorum.ts'
 
 const { view } = defineProps<{ view: EtcdView }>()
 // Like `computed`, but an equal result does not trigger a render.
-const brief = stable(() => briefQuorum(quorumOf(view), view))
+const summary = stable(() => briefQuorum(quorumOf(view), view))
 </script>
 
 <template>
-  <div class="quorum-strip" :class="{ lost: brief.lost }">
-    <span v-for="{ name, present } in brief.voters" :key="name" class="vote" :class="{ present }"
+  <div class="quorum-strip" :class="{ lost: summary.isLost }">
+    <span v-for="{ name, present } in summary.voters" :key="name" class="vote" :class="{ present }"
       >{{ name }} {{ present ? '✓' : '✕' }}</span
     >
-    <p>{{ brief.text }}</p>
+    <p>{{ summary.text }}</p>
   </div>
 </template>
 

@@ -6,18 +6,16 @@ import type { ClientView, EtcdView, RequestView } from '../../../sim/worlds/etcd
 import { spanText } from '../../../composables/times.ts'
 import { lastActivityAt } from '../../scene/etcd/labels.ts'
 
-/** Requests shown per client, then the bounds of the axis length. */
-const ROWS = 10
-const SHORTEST = 10_000
-const LONGEST = 20_000_000
+const MAX_REQUESTS_PER_CLIENT = 10
+const MIN_AXIS_MICROS = 10_000
+const MAX_AXIS_MICROS = 20_000_000
 
-export interface Bar {
+export interface RequestBar {
   readonly request: RequestView
   /** Start and end as fractions of the axis. */
   readonly from: number
   readonly to: number
-  /** Whether the request was sent before the start of the axis. */
-  readonly earlier: boolean
+  readonly startsBeforeAxis: boolean
   /** Formatted duration so far: "3,2 ms". */
   readonly elapsedText: string
 }
@@ -25,32 +23,35 @@ export interface Bar {
 export interface Lane {
   readonly client: ClientView
   /** Newest first. */
-  readonly bars: readonly Bar[]
+  readonly bars: readonly RequestBar[]
 }
 
 /** Returns the axis length needed to include the oldest displayed request. */
-export function spanOf(clients: readonly ClientView[], at: number): number {
-  const oldest = Math.min(at, ...clients.flatMap(c => c.requests.slice(-ROWS).map(r => r.sentAt)))
-  return Math.min(LONGEST, Math.max(SHORTEST, at - oldest))
+export function axisDurationOf(clients: readonly ClientView[], at: number): number {
+  const oldestSentAt = Math.min(
+    at,
+    ...clients.flatMap(c => c.requests.slice(-MAX_REQUESTS_PER_CLIENT).map(r => r.sentAt)),
+  )
+  return Math.min(MAX_AXIS_MICROS, Math.max(MIN_AXIS_MICROS, at - oldestSentAt))
 }
 
 /** Returns one lane per client, most recently active first. */
 export function lanesOf(clients: readonly ClientView[], at: number): readonly Lane[] {
-  const span = spanOf(clients, at)
-  const share = (instant: number) => Math.min(1, Math.max(0, 1 - (at - instant) / span))
-  const newest = [...clients].sort((a, b) => lastActivity(b) - lastActivity(a))
-  return newest.map(client => ({
+  const axisDuration = axisDurationOf(clients, at)
+  const axisFraction = (instant: number) => Math.min(1, Math.max(0, 1 - (at - instant) / axisDuration))
+  const byRecentActivity = [...clients].sort((a, b) => lastActivity(b) - lastActivity(a))
+  return byRecentActivity.map(client => ({
     client,
     bars: client.requests
-      .slice(-ROWS)
+      .slice(-MAX_REQUESTS_PER_CLIENT)
       .reverse()
       .map(request => {
         const end = request.outcome === 'waiting' ? at : request.answeredAt
         return {
           request,
-          from: share(request.sentAt),
-          to: share(end),
-          earlier: at - request.sentAt > span,
+          from: axisFraction(request.sentAt),
+          to: axisFraction(end),
+          startsBeforeAxis: at - request.sentAt > axisDuration,
           elapsedText: durationText(end - request.sentAt),
         }
       }),
@@ -67,28 +68,31 @@ export const OUTCOMES = {
 } as const satisfies Record<RequestView['outcome'], { mark: string; word: string }>
 
 /** Whole per cent, rounded down: 100 means all. */
-export const percent = (part: number, of: number) => `${Math.floor((100 * part) / of)}\u00A0%`
+export const percent = (part: number, total: number) => `${Math.floor((100 * part) / total)}\u00A0%`
 
 /** "3,66 ms", "201 ms", "1,2 s", "2 min 30 s" from µs. */
 export function durationText(micros: number): string {
   if (micros >= 60_000_000) return spanText(micros)
-  if (micros >= 1_000_000) return `${seconds.format(micros / 1_000_000)}\u00A0s`
-  return `${(micros < 10_000 ? fine : whole).format(micros / 1_000)}\u00A0ms`
+  if (micros >= 1_000_000) return `${oneDecimal.format(micros / 1_000_000)}\u00A0s`
+  return `${(micros < 10_000 ? twoDecimals : noDecimals).format(micros / 1_000)}\u00A0ms`
 }
 
-const fine = new Intl.NumberFormat('fr-FR', { maximumFractionDigits: 2 })
-const whole = new Intl.NumberFormat('fr-FR', { maximumFractionDigits: 0 })
-const seconds = new Intl.NumberFormat('fr-FR', { maximumFractionDigits: 1, minimumFractionDigits: 1 })
+const twoDecimals = new Intl.NumberFormat('fr-FR', { maximumFractionDigits: 2 })
+const noDecimals = new Intl.NumberFormat('fr-FR', { maximumFractionDigits: 0 })
+const oneDecimal = new Intl.NumberFormat('fr-FR', { maximumFractionDigits: 1, minimumFractionDigits: 1 })
 
-export interface Share {
+export interface AvailabilityRatio {
   readonly name: string
   readonly share: number
   readonly text: string
 }
 
 /** Returns two ratios: successful requests among finished ones, and writable time (`could`) over total (`of`). */
-export function availabilityOf({ clients, served }: Pick<EtcdView, 'clients' | 'served'>): readonly Share[] {
-  const sum = (of: 'ok' | 'ended') => clients.reduce((total, c) => total + c[of], 0)
+export function availabilityOf({
+  clients,
+  served,
+}: Pick<EtcdView, 'clients' | 'served'>): readonly AvailabilityRatio[] {
+  const sum = (counter: 'ok' | 'ended') => clients.reduce((total, c) => total + c[counter], 0)
   const [ok, ended] = [sum('ok'), sum('ended')]
   return [
     {

@@ -2,7 +2,7 @@
 import type { ConsoleView } from '../../../sim/worlds/etcd/console/console-view.ts'
 
 /** Commands entered within this interval are shown together, µs. */
-const GROUP_INTERVAL = 600_000
+const GROUP_INTERVAL_MICROS = 600_000
 const MAX_COMMANDS = 2
 
 /**
@@ -12,13 +12,13 @@ const MAX_COMMANDS = 2
  */
 export function shortenCommand(line: string): string {
   const words = line.split(/\s+/).filter(word => !/^--[^=]+=/.test(word))
-  const options = words.findIndex(word => word.startsWith('--'))
-  if (options < 0) return words.join(' ')
-  if (options > 1) return words.slice(0, options).join(' ')
-  const name = words.indexOf('--name')
+  const firstFlagIndex = words.findIndex(word => word.startsWith('--'))
+  if (firstFlagIndex < 0) return words.join(' ')
+  if (firstFlagIndex > 1) return words.slice(0, firstFlagIndex).join(' ')
+  const nameFlagIndex = words.indexOf('--name')
   return [
     words[0],
-    ...(name > 0 ? words.slice(name, name + 2) : []),
+    ...(nameFlagIndex > 0 ? words.slice(nameFlagIndex, nameFlagIndex + 2) : []),
     ...words.filter(word => word === '--force-new-cluster'),
   ].join(' ')
 }
@@ -34,11 +34,11 @@ export function lastError(consoles: readonly ConsoleView[]): string {
 
 /** Returns the last command, preceded by the previous one if they were entered together. */
 export function lastCommands(consoles: readonly ConsoleView[]): readonly string[] {
-  const typed = consoles.flatMap(c => c.commands).sort((a, b) => a.at - b.at)
-  const last = typed.at(-1)
+  const commands = consoles.flatMap(c => c.commands).sort((a, b) => a.at - b.at)
+  const last = commands.at(-1)
   return last
-    ? typed
-        .filter(c => last.at - c.at < GROUP_INTERVAL)
+    ? commands
+        .filter(c => last.at - c.at < GROUP_INTERVAL_MICROS)
         .slice(-MAX_COMMANDS)
         .map(c => shortenCommand(c.line))
     : []

@@ -2,7 +2,7 @@
 import type { EtcdView, LogCell, MemberView, ProgressView } from '../../../sim/worlds/etcd/view/view.ts'
 
 /** Matches the number of log entries per member in a view. */
-const ROWS = 8
+const MAX_ROWS = 8
 
 export type EntryState = LogCell | 'snapshot' | 'absent'
 
@@ -15,7 +15,7 @@ interface LogRow {
 /** The last rows, newest last; none while every log is empty. */
 function rowsOf({ members }: Pick<EtcdView, 'members'>): readonly LogRow[] {
   const last = Math.max(0, ...members.map(m => m.lastIndex))
-  const first = Math.max(1, last - ROWS + 1)
+  const first = Math.max(1, last - MAX_ROWS + 1)
   return Array.from({ length: last - first + 1 }, (_, i) => ({
     index: first + i,
     cells: members.map(m => entryAt(m, first + i)),
@@ -30,30 +30,30 @@ function entryAt(member: MemberView, index: number): EntryState {
 
 interface LogColumn {
   readonly name: string
-  readonly down: boolean
+  readonly isDown: boolean
   readonly commit: number
   readonly applied: number
   /** The leader's progress record for this member. Null if there is no leader or it does not track the member. */
-  readonly known: ProgressView | null
+  readonly progress: ProgressView | null
 }
 
 interface LogTableData {
   readonly columns: readonly LogColumn[]
   readonly rows: readonly LogRow[]
   /** Name of the leader whose progress records are shown; '' if there is none. */
-  readonly viewer: string
+  readonly leaderName: string
 }
 
 export function tableOf(view: Pick<EtcdView, 'members'>): LogTableData {
-  const viewer = leaderOf(view)
+  const leader = leaderOf(view)
   const columns = view.members.map(({ name, status, commit, applied }) => ({
     name,
-    down: status === 'down',
+    isDown: status === 'down',
     commit,
     applied,
-    known: viewer?.progress.find(p => p.name === name) ?? null,
+    progress: leader?.progress.find(p => p.name === name) ?? null,
   }))
-  return { columns, rows: rowsOf(view), viewer: viewer?.name ?? '' }
+  return { columns, rows: rowsOf(view), leaderName: leader?.name ?? '' }
 }
 
 /** The leader of the highest term, whose view of the others is shown. */

@@ -2,14 +2,14 @@
 import type { Completion } from '../../../sim/kernel/world.ts'
 
 /** Moves back (-1) or forward (1) in the history. Moving past the end restores `draft`, the unsent input. */
-export function recall(
+export function recallFromHistory(
   history: readonly string[],
-  place: number,
+  historyIndex: number,
   step: -1 | 1,
   draft: string,
-): { place: number; line: string } {
-  const next = Math.min(history.length, Math.max(0, place + step))
-  return { place: next, line: next === history.length ? draft : history[next] }
+): { historyIndex: number; line: string } {
+  const next = Math.min(history.length, Math.max(0, historyIndex + step))
+  return { historyIndex: next, line: next === history.length ? draft : history[next] }
 }
 
 /** Extends the line by the candidates' common prefix, and returns the candidates if there are several. */
@@ -20,20 +20,20 @@ export function applyCompletion(
   if (words.length === 0) return { line, choices: [] }
   if (words.length === 1)
     return { line: line.slice(0, from) + words[0] + (words[0].endsWith('=') ? '' : ' '), choices: [] }
-  const common = words.reduce((a, b) => {
+  const commonPrefix = words.reduce((a, b) => {
     let n = 0
     while (n < a.length && a[n] === b[n]) n++
     return a.slice(0, n)
   })
-  return { line: line.slice(0, from) + common, choices: words }
+  return { line: line.slice(0, from) + commonPrefix, choices: words }
 }
 
 /** Stands for a line break in the single-line input. */
-const RETURN = '⏎'
+const LINE_BREAK_SYMBOL = '⏎'
 
-export const encodeLineBreaks = (pasted: string) => pasted.trim().replace(/\s*(?:\r\n?|\n)/g, ` ${RETURN} `)
-export const decodeLineBreaks = (line: string) => line.replaceAll(new RegExp(` ?${RETURN} ?`, 'g'), '\n')
-export const lineCount = (line: string) => line.split(RETURN).length
+export const encodeLineBreaks = (pasted: string) => pasted.trim().replace(/\s*(?:\r\n?|\n)/g, ` ${LINE_BREAK_SYMBOL} `)
+export const decodeLineBreaks = (line: string) => line.replaceAll(new RegExp(` ?${LINE_BREAK_SYMBOL} ?`, 'g'), '\n')
+export const lineCount = (line: string) => line.split(LINE_BREAK_SYMBOL).length
 
 /** Replaces the selection with `text`. Returns the new line and caret position. */
 export function insertText(

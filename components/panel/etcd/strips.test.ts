@@ -24,7 +24,7 @@ describe('shortenCommand', () => {
 
 describe('briefQuorum', () => {
   const summary = (view: EtcdView) => {
-    const { text, voters, lost } = briefQuorum(quorumOf(view), view)
+    const { text, voters, isLost: lost } = briefQuorum(quorumOf(view), view)
     return [text.replaceAll('\u00A0', ' '), voters.map(v => `${v.name}${v.present ? '✓' : '✕'}`).join(' '), lost]
   }
 

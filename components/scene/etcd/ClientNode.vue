@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** A client of etcd with its latest response, or with its last few requests in the lab. */
+/**
+ * A client of etcd with its latest response, or with its last few requests if `detail` is set. The client named `ops`
+ * is the operator.
+ */
 import { computed } from 'vue'
 import type { ClientView } from '../../../sim/worlds/etcd/view/view.ts'
 import KitButton from '../kit/KitButton.vue'
@@ -17,17 +20,17 @@ const { client, place, detail, served } = defineProps<{
   interactive: boolean
   highlight?: boolean
   detail?: boolean
-  /** Whether the cluster can commit writes, and since when, µs. */
+  /** Whether the cluster `can` commit writes, and `since` when, µs. */
   served: { can: boolean; since: number }
 }>()
 const emit = defineEmits<{ open: [] }>()
 
 const MAX_REQUESTS = 6
 const width = computed(() => place.cell.width / place.scale)
-const name = computed(() =>
+const nameLayout = computed(() =>
   place.inline ? { x: 26, anchor: 'start' as const, width: width.value - 48 } : { y: 40, width: width.value },
 )
-const hit = computed(() =>
+const hitBox = computed(() =>
   place.inline ? { x: -22, y: -28, width: 160, height: 60 } : { x: -60, y: -30, width: 120, height: 92 },
 )
 
@@ -39,14 +42,14 @@ const chips = computed(() => {
       const { word, mark, tone } = responseTo(request)
       return { text: detail ? `${request.seen ?? request.label} ${mark}` : word, tone }
     })
-  const shown = client.stopped ? [{ text: 'arrêté', tone: 'quiet' as const }] : responses
+  const visibleChips = client.stopped ? [{ text: 'arrêté', tone: 'quiet' as const }] : responses
   const widthOf = (items: readonly { text: string }[]) =>
     items.reduce((sum, { text }) => sum + Math.min(width.value, measureText(text, size) + size + 6), 0)
-  while (widthOf(shown) > width.value) shown.shift()
-  return shown.map((chip, i) => ({
+  while (widthOf(visibleChips) > width.value) visibleChips.shift()
+  return visibleChips.map((chip, i) => ({
     ...chip,
     size,
-    ...(place.inline ? { x: widthOf(shown.slice(0, i)) + widthOf([chip]) / 2 - 22, y: 42 } : { y: 77 }),
+    ...(place.inline ? { x: widthOf(visibleChips.slice(0, i)) + widthOf([chip]) / 2 - 22, y: 42 } : { y: 77 }),
   }))
 })
 </script>
@@ -60,7 +63,7 @@ const chips = computed(() => {
     <KitButton
       class="square"
       :class="{ stopped: client.stopped }"
-      :box="hit"
+      :box="hitBox"
       :label="describeClient(client)"
       :interactive="interactive"
       @open="emit('open')"
@@ -72,7 +75,7 @@ const chips = computed(() => {
         :tone="highlight ? 'black' : 'ink'"
         :lost="client.stopped"
       />
-      <KitText :text="client.name" :size="24" v-bind="name" :lines="client.name.length > 14 ? 2 : 1" />
+      <KitText :text="client.name" :size="24" v-bind="nameLayout" :lines="client.name.length > 14 ? 2 : 1" />
     </KitButton>
     <g aria-hidden="true" pointer-events="none">
       <KitChip v-for="(chip, i) in chips" :key="i" class="chip" v-bind="chip" :width="width" round />

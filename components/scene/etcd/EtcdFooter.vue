@@ -13,31 +13,34 @@ import { CANVAS, centreOf } from '../kit/layout.ts'
 import { stable } from '../stable.ts'
 import type { Layout } from './layout.ts'
 import LostWrite from './LostWrite.vue'
-import { consequenceOf, consistencyOf, latestExchange } from './responses.ts'
+import { consequenceOf, consistencyOf, latestClientRequest } from './responses.ts'
 import { tallyOf } from './tally.ts'
 import { terminalLines } from './terminal.ts'
 
 const { view, layout, focus, half } = defineProps<{
+  /** `note` is set only by the store without a quorum, to warn that it is not etcd. It replaces the tally. */
   view: EtcdView & { readonly note?: string }
   layout: Layout
   focus?: readonly string[] | null
   half?: boolean
 }>()
 
-const exchange = computed(() => latestExchange(view, focus))
-const lines = stable(() => terminalLines(view, exchange.value))
-const tally = stable(() => tallyOf(view, focus, exchange.value?.request.member))
-const consequence = stable(() => (half ? consistencyOf(view) : consequenceOf(view, exchange.value?.request)))
-const middle = computed(() => centreOf(layout.footer))
-const seatsWidth = computed(() => Math.min(126, 42 * tally.value.total))
+const TALLY_HEIGHT = 92
+
+const clientRequest = computed(() => latestClientRequest(view, focus))
+const lines = stable(() => terminalLines(view, clientRequest.value))
+const tally = stable(() => tallyOf(view, focus, clientRequest.value?.request.member))
+const consequence = stable(() => (half ? consistencyOf(view) : consequenceOf(view, clientRequest.value?.request)))
+const footerCentre = computed(() => centreOf(layout.footer))
+const voteMarksWidth = computed(() => Math.min(126, 42 * tally.value.total))
 
 /** A lost write takes the whole footer while the caption is about its client. */
 const lostWrite = computed(() => {
-  if (!exchange.value || layout.width < CANVAS.width) return null
-  const { client, request } = exchange.value
+  if (!clientRequest.value || layout.width < CANVAS.width) return null
+  const { client, request } = clientRequest.value
   if (!request.lost || !focus?.includes(client.name)) return null
   const { x, y, shape, scale } = layout.members[request.member]
-  return { request, y: middle.value.y, from: { x, y: y + (shape.valueY + 34) * scale } }
+  return { request, y: footerCentre.value.y, from: { x, y: y + (shape.valueY + 34) * scale } }
 })
 </script>
 
@@ -49,14 +52,14 @@ const lostWrite = computed(() => {
       class="consequence"
       :text="consequence.text"
       :tone="consequence.tone"
-      :x="middle.x"
-      :y="middle.y - 10"
+      :x="footerCentre.x"
+      :y="footerCentre.y - 10"
       :size="48"
       :width="layout.width"
     />
     <g
       v-else-if="view.clients.length === 0"
-      :transform="`translate(${middle.x} ${middle.y}) scale(${layout.result.height / 92})`"
+      :transform="`translate(${footerCentre.x} ${footerCentre.y}) scale(${layout.result.height / TALLY_HEIGHT})`"
     >
       <KitTally v-bind="tally" :width="400" />
     </g>
@@ -75,12 +78,12 @@ const lostWrite = computed(() => {
           tone="bad"
         />
         <template v-else>
-          <KitTally v-bind="tally" text="" :x="seatsWidth / 2" :y="-4" :width="seatsWidth" />
+          <KitTally v-bind="tally" text="" :x="voteMarksWidth / 2" :y="-4" :width="voteMarksWidth" />
           <KitText
             :text="tally.text"
-            :x="seatsWidth + 10"
+            :x="voteMarksWidth + 10"
             :y="-28"
-            :width="layout.result.width - seatsWidth - 10"
+            :width="layout.result.width - voteMarksWidth - 10"
             anchor="start"
           />
         </template>

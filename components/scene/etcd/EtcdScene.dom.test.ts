@@ -9,18 +9,19 @@ import { stepEngine } from '../../../sim/kernel/world.ts'
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
 import { startCluster } from '../../../test-support/cluster.ts'
 import type { TestCluster } from '../../../test-support/cluster.ts'
-import { messageTone } from './labels.ts'
+import { messageCategory } from './labels.ts'
 import Scene from './EtcdScene.vue'
 
 const propsOf = (cluster: TestCluster) => ({ view: cluster.view(), at: cluster.at(), interactive: true })
-const mountScene = (cluster: TestCluster, more = {}) => mount(Scene, { props: { ...propsOf(cluster), ...more } })
+const mountScene = (cluster: TestCluster, extraProps = {}) =>
+  mount(Scene, { props: { ...propsOf(cluster), ...extraProps } })
 const names = (elements: DOMWrapper<Element>[]) => elements.map(t => t.get('.name, text').text())
 
 /** Advances the simulation until messages of all these types are in flight at once. */
 function runUntilInFlight(cluster: TestCluster, ...types: string[]): TestCluster {
   for (let i = 0; i < 50_000; i++) {
-    const flying = cluster.view().messages.map(m => m.type)
-    if (types.every(type => flying.includes(type))) return cluster
+    const typesInFlight = cluster.view().messages.map(m => m.type)
+    if (types.every(type => typesInFlight.includes(type))) return cluster
     stepEngine(cluster.engine, Infinity)
   }
   throw new Error(`never together: ${types.join(', ')}`)
@@ -47,19 +48,19 @@ describe('<Scene>', () => {
     const cluster = runUntilInFlight(startCluster(), 'MsgHeartbeat')
     const scene = mountScene(cluster)
     const [first] = cluster.view().messages
-    const mark = scene.get('.message-grip')
-    expect(mark.attributes()).toMatchObject({
+    const messageButton = scene.get('.message-grip')
+    expect(messageButton.attributes()).toMatchObject({
       'role': 'button',
       'tabindex': '0',
       'aria-haspopup': 'menu',
       'aria-label': `MsgHeartbeat de ${first.from} à ${first.to}`,
     })
-    await mark.trigger('click')
-    await mark.trigger('keydown', { key: 'Enter' })
-    await mark.trigger('keydown', { key: ' ' })
+    await messageButton.trigger('click')
+    await messageButton.trigger('keydown', { key: 'Enter' })
+    await messageButton.trigger('keydown', { key: ' ' })
     const target = { kind: 'message', id: first.id, from: first.from, to: first.to }
     expect(scene.emitted('open')!.map(([opened]) => opened)).toEqual([target, target, target])
-    const { width, height } = mark.get('rect').attributes()
+    const { width, height } = messageButton.get('rect').attributes()
     expect(Math.min(Number(width), Number(height))).toBeGreaterThanOrEqual(44)
   })
 
@@ -77,7 +78,7 @@ describe('<Scene>', () => {
     const { messages } = cluster.view()
     expect(messages.map(m => m.type)).toEqual(expect.arrayContaining(['MsgApp', 'request']))
     expect(mountScene(cluster).findAll('.message')).toHaveLength(messages.length)
-    const protocol = messages.filter(m => !['client', 'beat'].includes(messageTone(m)))
+    const protocol = messages.filter(m => !['client', 'beat'].includes(messageCategory(m)))
     expect(mountScene(cluster, { messages: 'protocol' }).findAll('.message')).toHaveLength(protocol.length)
     const { from, to } = messages.find(m => m.type === 'MsgApp')!
     const pair = messages.filter(m => [from, to].includes(m.from) && [from, to].includes(m.to))

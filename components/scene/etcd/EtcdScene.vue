@@ -18,14 +18,14 @@ import { curveBetween } from '../message-curves.ts'
 import ClientNode from './ClientNode.vue'
 import EtcdFooter from './EtcdFooter.vue'
 import EtcdMessage from './EtcdMessage.vue'
-import { flightsOf } from './flights.ts'
+import { placeMessages } from './flights.ts'
 import { layoutOf, placementOf } from './layout.ts'
 import { memberStatuses } from './member-status.ts'
 import MemberCut from './MemberCut.vue'
 import MemberDetail from './MemberDetail.vue'
 import MemberNode from './MemberNode.vue'
 import type { Target } from './menu-items.ts'
-import { isOff } from './labels.ts'
+import { isSiteLost } from './labels.ts'
 
 /** `half`: the scene shares its slide with another one. */
 const {
@@ -43,17 +43,17 @@ const format = computed(() => (portrait ? 'portrait' : half ? 'half' : detail ? 
 // `stable` and `stableItems` are like `computed`, but reuse equal values so that children do not rerender.
 const placement = stable(() => placementOf(view))
 const layout = computed(() => layoutOf(placement.value, format.value))
-const open = createMenuOpener<Target>(emit, layout)
+const openMenu = createMenuOpener<Target>(emit, layout)
 
 const statuses = stableItems(() => memberStatuses(view, at, focus))
-const members = stableItems(() => (format.value === 'detail' ? view.members : []))
+const detailedMembers = stableItems(() => (format.value === 'detail' ? view.members : []))
 const clients = stableItems(() => view.clients)
 // Whether the cluster can commit writes, and since when.
 const served = stable(() => ({ can: view.served.can, since: view.served.since }))
 const siteLinks = stableItems(() => view.links.filter(l => l.kind === 'site' && linkName(l) in layout.value.links))
-const lostSites = stable(() => view.sites.filter(site => isOff(view.members, site)))
-const flights = computed(() =>
-  flightsOf(
+const lostSites = stable(() => view.sites.filter(site => isSiteLost(view.members, site)))
+const placedMessages = computed(() =>
+  placeMessages(
     view.messages.filter(m => matchesMessageMode(messages, m)),
     layout.value,
     at,
@@ -67,7 +67,7 @@ const memberCuts = computed(() =>
 )
 
 /** Slides show election timers only while the cluster is waiting for one to expire. */
-const timerOf = ({ status, standing, elapsed, timeout }: MemberView) =>
+const electionTimerProgress = ({ status, standing, elapsed, timeout }: MemberView) =>
   status === 'up' && standing === 'voter' && timeout > 0 && (detail || !view.served.can) ? elapsed / timeout : undefined
 
 function crossesCutSiteLink({ from, to }: LinkEnds): boolean {
@@ -87,16 +87,16 @@ function crossesCutSiteLink({ from, to }: LinkEnds): boolean {
       :lost="lostSites.includes(name)"
       :highlight="focus?.includes(name)"
       :interactive="interactive"
-      @open="open({ kind: 'site', name }, { x: layout.sites[name].x + 80, y: layout.sites[name].y + 40 })"
+      @open="openMenu({ kind: 'site', name }, { x: layout.sites[name].x + 80, y: layout.sites[name].y + 40 })"
     />
     <!-- Messages pass under links, members and clients, which stay readable and clickable. -->
     <EtcdMessage
-      v-for="flight in flights"
-      :key="flight.message.id"
-      :flight="flight"
-      :resting="!!focus && !detail"
+      v-for="placed in placedMessages"
+      :key="placed.message.id"
+      :placed="placed"
+      :paused-on-caption="!!focus && !detail"
       :interactive="interactive && !half"
-      @open="open($event, flight.point)"
+      @open="openMenu($event, placed.point)"
     />
     <MemberCut
       v-for="{ link, curve } in memberCuts"
@@ -104,7 +104,7 @@ function crossesCutSiteLink({ from, to }: LinkEnds): boolean {
       :link="link"
       :curve="curve"
       :interactive="interactive"
-      @open="open({ kind: 'link', from: link.from, to: link.to }, curve.controlPoint)"
+      @open="openMenu({ kind: 'link', from: link.from, to: link.to }, curve.controlPoint)"
     />
     <KitLink
       v-for="link in siteLinks"
@@ -114,19 +114,19 @@ function crossesCutSiteLink({ from, to }: LinkEnds): boolean {
       :detail="detail || portrait || focus?.includes(linkName(link))"
       :highlight="focus?.includes(linkName(link))"
       :interactive="interactive"
-      @open="open({ kind: 'link', from: link.from, to: link.to }, layout.links[linkName(link)].middle)"
+      @open="openMenu({ kind: 'link', from: link.from, to: link.to }, layout.links[linkName(link)].middle)"
     />
     <g v-for="({ name, site }, i) in placement.members" :key="name" :class="{ 'on-dark': lostSites.includes(site) }">
       <MemberNode
         :status="statuses[i]"
         :term="clients.length === 0 && format !== 'detail' ? view.members[i].term : undefined"
-        :timer="timerOf(view.members[i])"
+        :timer="electionTimerProgress(view.members[i])"
         :place="layout.members[name]"
         :highlight="focus?.includes(name)"
         :interactive="interactive && !half"
-        @open="open({ kind: 'member', name }, layout.members[name])"
+        @open="openMenu({ kind: 'member', name }, layout.members[name])"
       />
-      <MemberDetail v-if="members[i]" :member="members[i]" :place="layout.members[name]" />
+      <MemberDetail v-if="detailedMembers[i]" :member="detailedMembers[i]" :place="layout.members[name]" />
     </g>
     <ClientNode
       v-for="client in clients"
@@ -138,7 +138,7 @@ function crossesCutSiteLink({ from, to }: LinkEnds): boolean {
       :detail="format === 'detail'"
       :highlight="focus?.includes(client.name)"
       :interactive="interactive"
-      @open="open({ kind: 'client', name: client.name }, layout.clients[client.name])"
+      @open="openMenu({ kind: 'client', name: client.name }, layout.clients[client.name])"
     />
     <EtcdFooter :view="view" :layout="layout" :focus="focus" :half="half" />
   </SceneFrame>

@@ -5,7 +5,7 @@ import KitChip from '../kit/KitChip.vue'
 import KitIcon from '../kit/KitIcon.vue'
 import KitText from '../kit/KitText.vue'
 import type { Point } from '../kit/layout.ts'
-import { writeText } from './labels.ts'
+import { formatKeyValue } from './labels.ts'
 
 /** `y` is the middle of the footer, and `from` a point under the member that received the write. */
 defineProps<{ request: RequestView; y: number; from: Point }>()
@@ -21,7 +21,7 @@ defineProps<{ request: RequestView; y: number; from: Point }>()
       stroke-linecap="round"
       stroke-dasharray="3 11"
     />
-    <KitChip :text="writeText(request.label)" :x="270" :y="y - 6" :size="52" :width="430" tone="bad" mono struck />
+    <KitChip :text="formatKeyValue(request.label)" :x="270" :y="y - 6" :size="52" :width="430" tone="bad" mono struck />
     <KitText text="perdue" :x="660" :y="y - 8" :size="88" tone="bad" />
     <KitIcon name="user" :x="880" :y="y" :size="76" />
     <KitText

@@ -12,7 +12,7 @@ const props = defineProps<{ link: LinkView; curve: MessageCurve; interactive: bo
 const emit = defineEmits<{ open: [] }>()
 
 const middle = computed(() => pointOn(props.curve, 0.5))
-const which = computed(() => {
+const endsLabel = computed(() => {
   const { from, to, cut } = props.link
   return cut === 'both' ? `${from} et ${to}` : cut === 'forward' ? `${from} vers ${to}` : `${to} vers ${from}`
 })
@@ -23,7 +23,7 @@ const which = computed(() => {
   <KitButton
     class="member-cut"
     :box="boxAround(middle, 48)"
-    :label="`Lien coupé, ${which}`"
+    :label="`Lien coupé, ${endsLabel}`"
     :interactive="interactive"
     @open="emit('open')"
   >

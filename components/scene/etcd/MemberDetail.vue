@@ -9,24 +9,24 @@ import { hueOf } from '../hues.ts'
 import KitText from '../kit/KitText.vue'
 import type { MemberPlace } from './layout.ts'
 import { isCandidate, votesWon } from './tally.ts'
-import { cellText } from './labels.ts'
+import { abbreviateEntry } from './labels.ts'
 
 const { member, place } = defineProps<{ member: MemberView; place: MemberPlace }>()
 
-const PITCH = 46
+const ENTRY_SPACING = 46
 const width = computed(() => place.cell.width / place.scale - 8)
-const entries = computed(() => member.log.slice(-Math.floor(width.value / PITCH)))
-const ballot = computed(() => `${votesWon(member)} ${member.role === 'candidate' ? 'voix' : 'au pré-vote'}`)
-const term = computed(() => `mandat ${member.term}${isCandidate(member) ? ` · ${ballot.value}` : ''}`)
+const entries = computed(() => member.log.slice(-Math.floor(width.value / ENTRY_SPACING)))
+const votesLabel = computed(() => `${votesWon(member)} ${member.role === 'candidate' ? 'voix' : 'au pré-vote'}`)
+const termLabel = computed(() => `mandat ${member.term}${isCandidate(member) ? ` · ${votesLabel.value}` : ''}`)
 </script>
 
 <template>
   <g :transform="`translate(${place.x} ${place.y}) scale(${place.scale})`" aria-hidden="true" pointer-events="none">
-    <KitText class="term" :text="term" :y="188" :size="22" :width="width" regular />
+    <KitText class="term" :text="termLabel" :y="188" :size="22" :width="width" regular />
     <g
       v-for="(entry, i) in entries"
       :key="entry.index"
-      :transform="`translate(${(i - (entries.length - 1) / 2) * PITCH} 204)`"
+      :transform="`translate(${(i - (entries.length - 1) / 2) * ENTRY_SPACING} 204)`"
     >
       <rect
         x="-21"
@@ -38,7 +38,7 @@ const term = computed(() => `mandat ${member.term}${isCandidate(member) ? ` · $
         stroke-width="2"
         :stroke-dasharray="entry.durable ? undefined : '4 3'"
       />
-      <KitText :text="cellText(entry.label)" :y="13" :size="20" :width="42" tone="black" />
+      <KitText :text="abbreviateEntry(entry.label)" :y="13" :size="20" :width="42" tone="black" />
       <KitText :text="`${entry.term}`" :y="34" :size="20" tone="black" regular />
     </g>
   </g>

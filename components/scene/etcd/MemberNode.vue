@@ -12,6 +12,7 @@ import type { MemberPlace } from './layout.ts'
 import type { MemberStatus } from './member-status.ts'
 
 const { status, place } = defineProps<{
+  /** Its labels. The kind 'unborn' is a stopped member without data. */
   status: MemberStatus
   place: MemberPlace
   interactive: boolean
@@ -23,16 +24,16 @@ const { status, place } = defineProps<{
 }>()
 const emit = defineEmits<{ open: [] }>()
 
-const REMARKS = {
+const VALUE_REMARKS = {
   committed: '',
   offline: '',
   uncommitted: 'non commitée',
   behind: 'en retard',
   diverged: 'autre vérité',
 }
-const r = computed(() => place.shape.r)
+const radius = computed(() => place.shape.radius)
 const width = computed(() => place.cell.width / place.scale - 4)
-const remark = computed(() => (status.wiped ? 'aucune donnée' : status.value && REMARKS[status.value.state]))
+const remark = computed(() => (status.isWiped ? 'aucune donnée' : status.value && VALUE_REMARKS[status.value.state]))
 </script>
 
 <template>
@@ -44,16 +45,16 @@ const remark = computed(() => (status.wiped ? 'aucune donnée' : status.value &&
     <g
       class="member"
       :class="status.kind"
-      :aria-label="status.label"
+      :aria-label="status.accessibleName"
       v-bind="pressable(interactive, () => emit('open'))"
     >
       <KitVoter
         class="name"
         :name="status.name"
-        :r="r"
+        :r="radius"
         :tone="status.state.tone === 'vote' ? 'vote' : 'ink'"
-        :leader="status.kind === 'leader' && !status.isolatedLeader"
-        :learner="status.learner || status.kind === 'unborn'"
+        :leader="status.kind === 'leader' && !status.isIsolatedLeader"
+        :learner="status.isLearner || status.kind === 'unborn'"
         :lost="status.kind === 'down'"
         :highlight="highlight"
       />{{ ' ' }}
@@ -65,14 +66,14 @@ const remark = computed(() => (status.wiped ? 'aucune donnée' : status.value &&
         :size="24"
         :width="width"
       />
-      <circle class="hit" :r="r + 8" fill="transparent" />
+      <circle class="hit" :r="radius + 8" fill="transparent" />
     </g>
     <!-- Outside the button, whose accessible name must start with all of its visible text. -->
     <g aria-hidden="true" pointer-events="none">
       <circle
         v-if="timer !== undefined"
         class="timer"
-        :r="r - 6"
+        :r="radius - 6"
         transform="rotate(-90)"
         fill="none"
         stroke="var(--vote)"
@@ -80,25 +81,28 @@ const remark = computed(() => (status.wiped ? 'aucune donnée' : status.value &&
         pathLength="100"
         :stroke-dasharray="`${100 * timer} 100`"
       />
-      <g v-if="status.isolatedLeader" :transform="`translate(0 ${-r - (highlight ? 32 : 24)}) scale(${r / 48})`">
+      <g
+        v-if="status.isIsolatedLeader"
+        :transform="`translate(0 ${-radius - (highlight ? 32 : 24)}) scale(${radius / 48})`"
+      >
         <KitIcon class="crown" name="crown" :size="50" tone="quiet" />
         <path d="M-28 16L28 -16" stroke="var(--surface)" stroke-width="9" />
         <path d="M-28 16L28 -16" stroke="var(--bad)" stroke-width="5" stroke-linecap="round" />
       </g>
-      <g v-if="status.state.icon" :transform="`translate(${r * 1.1} ${-r * 0.6})`">
-        <circle :r="r * 0.56" :fill="fillOf(status.state.tone)" stroke="var(--surface)" stroke-width="3" />
-        <KitIcon :name="status.state.icon" :size="r * 0.76" tone="white" />
+      <g v-if="status.state.icon" :transform="`translate(${radius * 1.1} ${-radius * 0.6})`">
+        <circle :r="radius * 0.56" :fill="fillOf(status.state.tone)" stroke="var(--surface)" stroke-width="3" />
+        <KitIcon :name="status.state.icon" :size="radius * 0.76" tone="white" />
       </g>
       <KitChip
-        v-if="status.elections > 0"
-        :text="`élection n° ${status.elections}`"
-        :y="22 - place.shape.above"
+        v-if="status.electionCount > 0"
+        :text="`élection n° ${status.electionCount}`"
+        :y="22 - place.shape.centreY"
         :size="24"
         :width="width"
         tone="vote"
         round
       />
-      <KitDisk v-if="status.wiped" :y="place.shape.valueY + 2" :size="r * 1.1" wiped />
+      <KitDisk v-if="status.isWiped" :y="place.shape.valueY + 2" :size="radius * 1.1" wiped />
       <KitChip
         v-else-if="status.value"
         class="value"

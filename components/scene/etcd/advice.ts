@@ -3,33 +3,46 @@ import { briefText } from '../../../composables/times.ts'
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
 import type { Advice } from '../../stage/renderer.ts'
 
-/** How long members must have been connected, µs (HealthInterval in etcd's server/etcdserver/server.go). */
-const HEALTH_INTERVAL = 5_000_000
+/** How long members must have been connected (HealthInterval in etcd's server/etcdserver/server.go). */
+const HEALTH_INTERVAL_MICROS = 5_000_000
+/** Added to the suggested retry time, which is displayed rounded. */
+const RETRY_MARGIN_MICROS = 100_000
 
 export function adviceOf(view: EtcdView, at: number): Advice | null {
-  const last = view.clients
+  // Only reads, writes and watches have a `kind`. `answeredAt` is negative while a request is pending.
+  const lastAdminRequest = view.clients
     .flatMap(c => c.requests)
     .filter(r => r.answeredAt >= 0 && r.kind === undefined)
     .sort((a, b) => b.answeredAt - a.answeredAt || b.id - a.id)
     .at(0)
-  if (last?.ended !== 'unhealthy') return null
-  const refused = `etcd refuse ${last.label} (unhealthy cluster) :`
+  if (lastAdminRequest?.ended !== 'unhealthy') return null
+  const refusalPrefix = `etcd refuse ${lastAdminRequest.label} (unhealthy cluster) :`
   const voters = view.members.filter(m => view.voters.includes(m.name))
   const stoppedNames = voters.filter(m => m.status === 'down').map(m => m.name)
   if (stoppedNames.length === 1)
-    return { id: last.id, text: `${refused} ${stoppedNames[0]} est arrêté. Redémarrez-le, ou retirez-le d’abord.` }
-  if (stoppedNames.length > 1)
-    return { id: last.id, text: `${refused} ${stoppedNames.join(' et ')} sont arrêtés. Redémarrez-les d’abord.` }
-  const frozen = voters.find(m => m.status === 'paused')
-  if (frozen) return { id: last.id, text: `${refused} ${frozen.name} est figé. Reprenez-le d’abord.` }
-  const isVoter = (name: string) => voters.some(m => m.name === name)
-  const cut = view.links.find(l => l.kind === 'member' && l.cut !== 'none' && isVoter(l.from) && isVoter(l.to))
-  if (cut)
     return {
-      id: last.id,
-      text: `${refused} ${cut.from} et ${cut.to} ne s’entendent pas. Rétablissez leur lien d’abord.`,
+      id: lastAdminRequest.id,
+      text: `${refusalPrefix} ${stoppedNames[0]} est arrêté. Redémarrez-le, ou retirez-le d’abord.`,
     }
-  const from = Math.max(0, ...voters.map(m => m.restartedAt ?? 0)) + HEALTH_INTERVAL
-  const when = from > at ? `à partir de t = ${briefText(from + 100_000)}` : 'dans 5 s'
-  return { id: last.id, text: `${refused} les membres doivent s’entendre depuis 5 s. Réessayez ${when}.` }
+  if (stoppedNames.length > 1)
+    return {
+      id: lastAdminRequest.id,
+      text: `${refusalPrefix} ${stoppedNames.join(' et ')} sont arrêtés. Redémarrez-les d’abord.`,
+    }
+  const pausedVoter = voters.find(m => m.status === 'paused')
+  if (pausedVoter)
+    return { id: lastAdminRequest.id, text: `${refusalPrefix} ${pausedVoter.name} est figé. Reprenez-le d’abord.` }
+  const isVoter = (name: string) => voters.some(m => m.name === name)
+  const cutLink = view.links.find(l => l.kind === 'member' && l.cut !== 'none' && isVoter(l.from) && isVoter(l.to))
+  if (cutLink)
+    return {
+      id: lastAdminRequest.id,
+      text: `${refusalPrefix} ${cutLink.from} et ${cutLink.to} ne s’entendent pas. Rétablissez leur lien d’abord.`,
+    }
+  const healthyAt = Math.max(0, ...voters.map(m => m.restartedAt ?? 0)) + HEALTH_INTERVAL_MICROS
+  const retryTimeText = healthyAt > at ? `à partir de t = ${briefText(healthyAt + RETRY_MARGIN_MICROS)}` : 'dans 5 s'
+  return {
+    id: lastAdminRequest.id,
+    text: `${refusalPrefix} les membres doivent s’entendre depuis 5 s. Réessayez ${retryTimeText}.`,
+  }
 }

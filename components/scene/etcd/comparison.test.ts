@@ -30,12 +30,12 @@ it('every variant of a scenario or custom cluster is valid and differs from the 
 
 it.each(VERSIONS)('inverts the default pre-vote setting of %s', version => {
   const { settings, ...rest } = customCluster({ version })
-  const { preVote: _, ...others } = settings!
-  const description = { ...rest, settings: others }
-  const before = settingsOf(description).preVote
+  const { preVote: _, ...otherSettings } = settings!
+  const description = { ...rest, settings: otherSettings }
+  const hadPreVote = settingsOf(description).preVote
   const { title, description: other } = variant(description, 'pre-vote')
-  expect(settingsOf(other).preVote).toBe(!before)
-  expect(title).toBe(before ? 'Sans pré-vote' : 'Avec pré-vote')
+  expect(settingsOf(other).preVote).toBe(!hadPreVote)
+  expect(title).toBe(hadPreVote ? 'Sans pré-vote' : 'Avec pré-vote')
 })
 
 it.each<[members: number[], title: string, founders: number]>([
@@ -43,10 +43,10 @@ it.each<[members: number[], title: string, founders: number]>([
   [[1], 'À cinq membres', 5],
   [[2, 2, 1], 'À trois membres', 3],
   [[2, 2], 'À trois membres', 3],
-])('resizes %j (%s) and keeps the spare machines', (members, title, founders) => {
+])('resizes %j (%s) and keeps the spare machines', (members, title, initialMemberCount) => {
   const { title: actual, description } = variant(customCluster({ members, spare: true }), 'members')
   expect(actual).toBe(title)
-  expect(description.members.filter(m => !m.spare)).toHaveLength(founders)
+  expect(description.members.filter(m => !m.spare)).toHaveLength(initialMemberCount)
   expect(description.members.filter(m => m.spare)).toHaveLength(members.length)
   for (const client of description.clients) expect(client.endpoints.length).toBeGreaterThan(0)
 })

@@ -1,6 +1,11 @@
-/** etcd variants for the lab's comparison. Each changes one of pre-vote, member count, site count or disk speed. */
+/**
+ * Variants of an etcd cluster's configuration (`description`), which the lab page runs side by side with the original.
+ * Each changes one of pre-vote, member count, site count or disk speed. A `spare` is a machine not yet in the cluster.
+ */
 import type { EtcdDescription } from '../../../sim/worlds/etcd/description.ts'
 import type { ComparisonVariant } from '../../stage/renderer.ts'
+
+const DEFAULT_FSYNC_MICROS = 1_000
 
 /** Versions before 3.5 have no pre-vote unless it is set. */
 const hasPreVote = ({ settings }: EtcdDescription) => settings?.preVote ?? !(settings?.version ?? '').startsWith('3.4')
@@ -12,12 +17,12 @@ export function variantsOf(
   const { members, sites, clients, settings } = description
   const preVote = hasPreVote(description)
   const initialMembers = members.filter(m => !m.spare)
-  const grows = initialMembers.length <= 3
-  const removedMembers = grows ? [] : initialMembers.slice(3)
-  const resized = grows
+  const shouldGrow = initialMembers.length <= 3
+  const removedMembers = shouldGrow ? [] : initialMembers.slice(3)
+  const resizedMembers = shouldGrow
     ? [...members, ...createMembers(description, 5 - initialMembers.length)]
     : members.filter(m => !removedMembers.includes(m))
-  const names = resized.map(m => m.name)
+  const names = resizedMembers.map(m => m.name)
   const addsSite = sites.length < 3
   return [
     {
@@ -27,10 +32,10 @@ export function variantsOf(
     },
     {
       id: 'members',
-      title: grows ? 'À cinq membres' : 'À trois membres',
+      title: shouldGrow ? 'À cinq membres' : 'À trois membres',
       description: {
         ...description,
-        members: resized,
+        members: resizedMembers,
         clients: clients
           .map(c => ({ ...c, endpoints: c.endpoints.filter(e => names.includes(e)) }))
           .map(c => (c.endpoints.length > 0 ? c : { ...c, endpoints: names })),
@@ -44,46 +49,46 @@ export function variantsOf(
     {
       id: 'disk',
       title: 'Disques dix fois plus lents',
-      description: { ...description, settings: { ...settings, fsync: 10 * (settings?.fsync ?? 1_000) } },
+      description: { ...description, settings: { ...settings, fsync: 10 * (settings?.fsync ?? DEFAULT_FSYNC_MICROS) } },
     },
   ]
 }
 
 /** Creates `count` members, assigned to sites round-robin. */
 function createMembers({ members, sites }: EtcdDescription, count: number) {
-  const free = Array.from({ length: members.length + count }, (_, i) => `m${i + 1}`).filter(
+  const unusedNames = Array.from({ length: members.length + count }, (_, i) => `m${i + 1}`).filter(
     name => !members.some(m => m.name === name),
   )
-  return free.slice(0, count).map((name, i) => ({ name, site: sites[(members.length + i) % sites.length].name }))
+  return unusedNames.slice(0, count).map((name, i) => ({ name, site: sites[(members.length + i) % sites.length].name }))
 }
 
 /** Adds a site with the same latency as the others, and moves one member there from the largest site. */
 export function onOneMoreSite(description: EtcdDescription): EtcdDescription {
   const { sites, links, members } = description
   const initialMembers = members.filter(m => !m.spare)
-  const size = (site: string) => initialMembers.filter(m => m.site === site).length
-  const last = initialMembers.toSorted((a, b) => size(a.site) - size(b.site)).at(-1)
+  const memberCountOf = (site: string) => initialMembers.filter(m => m.site === site).length
+  const movedMember = initialMembers.toSorted((a, b) => memberCountOf(a.site) - memberCountOf(b.site)).at(-1)
   const name = ['A', 'B', 'C'].find(n => !sites.some(s => s.name === n)) ?? 'C'
-  const between = links.find(l => l.between[0] !== l.between[1])
-  const newLinks = between ? sites.map(s => ({ ...between, between: [s.name, name] as const })) : []
+  const interSiteLink = links.find(l => l.between[0] !== l.between[1])
+  const newLinks = interSiteLink ? sites.map(s => ({ ...interSiteLink, between: [s.name, name] as const })) : []
   return {
     ...description,
     sites: [...sites, { name }],
     links: [...links, ...newLinks],
-    members: members.map(m => (m === last ? { ...m, site: name } : m)),
+    members: members.map(m => (m === movedMember ? { ...m, site: name } : m)),
   }
 }
 
 /** Removes the third site and moves its members and clients to the second. */
 function onTwoSites(description: EtcdDescription): EtcdDescription {
   const remainingSites = description.sites.slice(0, 2)
-  const move = <T extends { readonly site: string }>(item: T): T =>
+  const moveToRemainingSite = <T extends { readonly site: string }>(item: T): T =>
     remainingSites.some(s => s.name === item.site) ? item : { ...item, site: remainingSites[1].name }
   return {
     ...description,
     sites: remainingSites,
     links: description.links.filter(l => l.between.every(n => remainingSites.some(s => s.name === n))),
-    members: description.members.map(move),
-    clients: description.clients.map(move),
+    members: description.members.map(moveToRemainingSite),
+    clients: description.clients.map(moveToRemainingSite),
   }
 }

@@ -9,10 +9,10 @@ import { cuesOf } from '../../../sim/run/scenario.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
 import { memberStatuses } from './member-status.ts'
-import { isOutdated, latestExchange, responseTo } from './responses.ts'
+import { isOutdated, latestClientRequest, responseTo } from './responses.ts'
 import { tallyOf } from './tally.ts'
 import { terminalLines } from './terminal.ts'
-import { isOff } from './labels.ts'
+import { isSiteLost } from './labels.ts'
 
 const world = await loadWorld('etcd')
 
@@ -21,13 +21,13 @@ function sceneAt(id: string, cue: number) {
   const run = openRun(world, scenario)
   const { view, at } = frameAt<EtcdView>(run, cueInstant(run, cue))
   const { focus } = scenario.story.filter(step => 'cue' in step)[cue]
-  const exchange = latestExchange(view, focus)
+  const clientRequest = latestClientRequest(view, focus)
   return {
     view,
     members: Object.fromEntries(memberStatuses(view, at, focus).map(status => [status.name, status])),
-    tally: tallyOf(view, focus, exchange?.request.member),
-    request: exchange?.request,
-    terminal: terminalLines(view, exchange).map(line => line.text),
+    tally: tallyOf(view, focus, clientRequest?.request.member),
+    request: clientRequest?.request,
+    terminal: terminalLines(view, clientRequest).map(line => line.text),
   }
 }
 
@@ -63,23 +63,28 @@ it.each([
   ['shop-quorum-lost', 3, 'ops'],
 ])('in %s at cue %i, drops the response that %s got during the outage', (id, cue, client) => {
   const views = [cue - 1, cue].map(each => sceneAt(id, each).view)
-  expect(views.map(view => isOutdated(latestExchange(view, [client])!.request, view.served))).toEqual([false, true])
+  expect(views.map(view => isOutdated(latestClientRequest(view, [client])!.request, view.served))).toEqual([
+    false,
+    true,
+  ])
 })
 
 describe('a member', () => {
   it('looks different after a restart with its disk, a rollback and a wipe', () => {
     expect(sceneAt('shop-follower-lost', 2).members.m2.state.icon).toBe('hard-drive')
     expect(sceneAt('shop-vm-snapshot', 1).members.m3.state.icon).toBe('camera')
-    expect(sceneAt('shop-vm-snapshot', 4).members.m3).toMatchObject({ wiped: true, value: undefined })
+    expect(sceneAt('shop-vm-snapshot', 4).members.m3).toMatchObject({ isWiped: true, value: undefined })
     expect(sceneAt('shop-vm-snapshot', 6).members.m3.state).toEqual({ text: 'follower', tone: 'ink' })
   })
 
   it('has no readable value before its VM is reverted as a last resort', () => {
-    expect(sceneAt('shop-force-new-cluster', 0).members.m3).toMatchObject({ state: { tone: 'bad' }, value: undefined })
+    const { m3 } = sceneAt('shop-force-new-cluster', 0).members
+    expect(m3.state.tone).toBe('bad')
+    expect(m3.value).toBeUndefined()
   })
 
   it('counts its repeated elections', () => {
-    expect([0, 1, 2].map(cue => sceneAt('shop-two-one', cue).members.m3.elections)).toEqual([0, 1, 3])
+    expect([0, 1, 2].map(cue => sceneAt('shop-two-one', cue).members.m3.electionCount)).toEqual([0, 1, 3])
   })
 
   it('holds an uncommitted value until the new leader’s replaces it', () => {
@@ -88,16 +93,18 @@ describe('a member', () => {
   })
 
   it('is still drawn as leader while partitioned, although another leader is elected', () => {
-    expect(sceneAt('shop-partition', 2).members).toMatchObject({
-      m2: { kind: 'leader', isolatedLeader: false },
-      m3: { kind: 'leader', isolatedLeader: true, state: { tone: 'bad' } },
+    const { members } = sceneAt('shop-partition', 2)
+    expect(members.m3.state.tone).toBe('bad')
+    expect(members).toMatchObject({
+      m2: { kind: 'leader', isIsolatedLeader: false },
+      m3: { kind: 'leader', isIsolatedLeader: true },
     })
   })
 })
 
 it('marks a site as lost after a site failure, but not when its members were stopped one by one', () => {
   const { view } = sceneAt('shop-restore', 3)
-  expect(view.sites.filter(site => isOff(view.members, site))).toEqual(['A'])
+  expect(view.sites.filter(site => isSiteLost(view.members, site))).toEqual(['A'])
 })
 
 it.each([
@@ -112,8 +119,9 @@ it.each([
 })
 
 it('shows a write latency of zero, one or two round trips between the sites', () => {
+  const roundTripMicros = 40_000
   const requests = [0, 1, 2, 3].map(cue => sceneAt('shop-latency', cue).request!)
-  expect(requests.map(r => Math.floor((r.answeredAt - r.sentAt) / 40_000))).toEqual([0, 1, 1, 2])
+  expect(requests.map(r => Math.floor((r.answeredAt - r.sentAt) / roundTripMicros))).toEqual([0, 1, 1, 2])
 })
 
 describe('the terminal', () => {
@@ -131,7 +139,7 @@ describe('the terminal', () => {
     expect(sceneAt(id, cue).terminal.join(' ')).toContain(text)
   })
 
-  it('fits its box at every cue of the talk', () => {
+  it('fits in 42 columns at every cue of the talk', () => {
     const lines = scenarios
       .filter(({ id }) => id.startsWith('shop-'))
       .flatMap(s => cuesOf(s).flatMap((_, cue) => sceneAt(s.id, cue).terminal))

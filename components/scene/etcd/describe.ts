@@ -12,7 +12,7 @@ import type {
 } from '../../../sim/worlds/etcd/view/view.ts'
 import type { SceneText } from '../../stage/renderer.ts'
 import { linkState } from '../topology/labels.ts'
-import { messageText, messageTone, roleOf } from './labels.ts'
+import { messageText, messageCategory, detailedRoleLabel } from './labels.ts'
 
 /** A row of the member table. `cells` are the columns after the name. */
 interface MemberRow {
@@ -36,9 +36,9 @@ function memberRow(m: MemberView): MemberRow {
     name: m.name,
     cells: [
       m.site,
-      roleOf(m) + standing,
+      detailedRoleLabel(m) + standing,
       String(m.term),
-      m.lastIndex === 0 ? 'vide' : logEnd(m),
+      m.lastIndex === 0 ? 'vide' : describeLastEntry(m),
       String(m.commit),
       m.leader || 'aucun',
     ],
@@ -46,18 +46,18 @@ function memberRow(m: MemberView): MemberRow {
 }
 
 /** "entrée 3, x=7"; "entrée 3, x=7, pas encore sur disque". */
-function logEnd(m: MemberView): string {
+function describeLastEntry(m: MemberView): string {
   const last = m.log.at(-1)
   const label = last === undefined || last.label === '' ? '' : `, ${last.label}`
   return `entrée ${m.lastIndex}${label}${last === undefined || last.durable ? '' : ', pas encore sur disque'}`
 }
 
 /** Describes every link between sites, and the member links that are cut. */
-function linkSentences(view: EtcdView): string[] {
-  return view.links.filter(l => l.kind === 'site' || l.cut !== 'none').map(linkSentence)
+function describeLinks(view: EtcdView): string[] {
+  return view.links.filter(l => l.kind === 'site' || l.cut !== 'none').map(describeLink)
 }
 
-function linkSentence(l: LinkView): string {
+function describeLink(l: LinkView): string {
   const ends = l.kind === 'site' ? `Du site ${l.from} au site ${l.to}` : `De ${l.from} à ${l.to}`
   switch (l.cut) {
     case 'both':
@@ -73,36 +73,37 @@ function linkSentence(l: LinkView): string {
 
 /** Number of recent requests described per client. */
 const MAX_REQUESTS = 4
-const OUTCOMES = {
+const OUTCOME_LABELS = {
   ok: 'confirmée',
   waiting: 'en attente',
   unknown: 'sans réponse : résultat inconnu',
   failed: 'refusée',
 } as const
 
-export function clientSentence(c: ClientView): string {
-  const begin = `${c.name}, site ${c.site}${c.stopped ? ', arrêté' : ''} : `
-  if (c.total === 0) return `${begin}n’a encore rien demandé.`
-  const counted = `${c.ok} ${c.ok > 1 ? 'demandes confirmées' : 'demande confirmée'} sur ${c.total}`
-  return `${begin}${counted}. Les dernières : ${c.requests.slice(-MAX_REQUESTS).map(requestText).join(' ; ')}.`
+export function describeClientRequests(c: ClientView): string {
+  const prefix = `${c.name}, site ${c.site}${c.stopped ? ', arrêté' : ''} : `
+  if (c.total === 0) return `${prefix}n’a encore rien demandé.`
+  const successCountText = `${c.ok} ${c.ok > 1 ? 'demandes confirmées' : 'demande confirmée'} sur ${c.total}`
+  return `${prefix}${successCountText}. Les dernières : ${c.requests.slice(-MAX_REQUESTS).map(requestText).join(' ; ')}.`
 }
 
-const requestText = (r: RequestView) => `${r.label}${r.member === '' ? '' : ` par ${r.member}`}, ${OUTCOMES[r.outcome]}`
+const requestText = (r: RequestView) =>
+  `${r.label}${r.member === '' ? '' : ` par ${r.member}`}, ${OUTCOME_LABELS[r.outcome]}`
 
 /** Describes in-flight messages, except heartbeats. */
-export function messageSentences(view: EtcdView): string[] {
-  return view.messages.filter(m => messageTone(m) !== 'beat').map(messageSentence)
+export function describeMessagesInFlight(view: EtcdView): string[] {
+  return view.messages.filter(m => messageCategory(m) !== 'beat').map(describeMessageInFlight)
 }
 
-function messageSentence(m: MessageView): string {
+function describeMessageInFlight(m: MessageView): string {
   // `doomed`: the message will be lost in transit.
   return `De ${m.from} à ${m.to} : « ${messageText(m)} »${m.doomed ? ', qui n’arrivera pas' : ''}.`
 }
 
 export function describeEtcdScene(view: EtcdView): SceneText {
-  const voters = view.members.filter(m => m.standing === 'voter').length
+  const voterCount = view.members.filter(m => m.standing === 'voter').length
   return {
-    lead: `Pour décider, il faut ${view.quorum} voix sur ${voters}.`,
+    lead: `Pour décider, il faut ${view.quorum} voix sur ${voterCount}.`,
     tables: [
       {
         caption: 'Les membres du cluster',
@@ -111,9 +112,9 @@ export function describeEtcdScene(view: EtcdView): SceneText {
       },
     ],
     lists: [
-      { title: 'Les liens', items: linkSentences(view) },
-      { title: 'Les clients', items: view.clients.map(clientSentence) },
-      { title: 'En chemin', items: messageSentences(view) },
+      { title: 'Les liens', items: describeLinks(view) },
+      { title: 'Les clients', items: view.clients.map(describeClientRequests) },
+      { title: 'En chemin', items: describeMessagesInFlight(view) },
     ],
   }
 }
@@ -121,7 +122,7 @@ export function describeEtcdScene(view: EtcdView): SceneText {
 /** Returns a client's accessible name. */
 export function describeClient({ name, site, stopped, requests }: ClientView): string {
   const last = requests.at(-1)
-  const outcome = last && (last.outcome === 'unknown' ? 'résultat inconnu' : OUTCOMES[last.outcome])
+  const outcome = last && (last.outcome === 'unknown' ? 'résultat inconnu' : OUTCOME_LABELS[last.outcome])
   const summary = last
     ? `dernière écriture ${last.label}, ${outcome}${last.lost ? ', et perdue' : ''}`
     : 'aucune écriture'

@@ -1,14 +1,14 @@
 /**
- * Places and labels the messages in flight between etcd members and clients.
+ * Places and labels the messages in placed between etcd members and clients.
  */
 import type { MessageView } from '../../../sim/worlds/etcd/view/view.ts'
 import type { Point } from '../kit/layout.ts'
 import { measureText } from '../kit/text.ts'
 import { positionAt, curveBetween } from '../message-curves.ts'
 import type { EndpointPositions, MessageCurve } from '../message-curves.ts'
-import { messageText, messageTone, writeText } from './labels.ts'
+import { messageText, messageCategory, formatKeyValue } from './labels.ts'
 
-export interface Flight {
+export interface PlacedMessage {
   readonly message: MessageView
   readonly curve: MessageCurve
   readonly point: Point
@@ -20,32 +20,34 @@ export interface Flight {
 const LABEL_HEIGHT = 40
 
 /** Without `detail`, acknowledgements are dots, and so is a message whose label would cover another. */
-export function flightsOf(
+export function placeMessages(
   messages: readonly MessageView[],
   layout: EndpointPositions,
   at: number,
   detail = false,
-): Flight[] {
-  const flights: Flight[] = []
+): PlacedMessage[] {
+  const placedMessages: PlacedMessage[] = []
   for (const message of messages.toSorted((a, b) => a.id - b.id)) {
     const curve = curveBetween(layout, message.from, message.to)
     if (!curve) continue
-    const text = detail ? messageText(message) : plainText(message)
+    const text = detail ? messageText(message) : simplifiedText(message)
     const point = positionAt(curve, message.sentAt, message.arrivesAt, at)
-    const flight = { message, curve, point, text, width: measureText(text, 24) + 24 }
-    const covers = !detail && flights.some(other => other.text && overlap(flight, other))
+    const placed = { message, curve, point, text, width: measureText(text, 24) + 24 }
+    const coversAnotherLabel = !detail && placedMessages.some(other => other.text && overlap(placed, other))
     // Prepended, so that the dot passes under the label.
-    if (covers) flights.unshift({ ...flight, text: '', width: 0 })
-    else flights.push(flight)
+    if (coversAnotherLabel) placedMessages.unshift({ ...placed, text: '', width: 0 })
+    else placedMessages.push(placed)
   }
-  return flights
+  return placedMessages
 }
 
-function plainText(message: MessageView): string {
-  if (messageTone(message) === 'ack') return ''
+function simplifiedText(message: MessageView): string {
+  if (messageCategory(message) === 'ack') return ''
   // A new leader's empty entry would mean nothing to a newcomer.
-  return message.type === 'MsgApp' && message.label === '' ? `${message.to}, suis-moi` : writeText(messageText(message))
+  return message.type === 'MsgApp' && message.label === ''
+    ? `${message.to}, suis-moi`
+    : formatKeyValue(messageText(message))
 }
 
-const overlap = (a: Flight, b: Flight) =>
+const overlap = (a: PlacedMessage, b: PlacedMessage) =>
   Math.abs(a.point.x - b.point.x) < (a.width + b.width) / 2 && Math.abs(a.point.y - b.point.y) < LABEL_HEIGHT

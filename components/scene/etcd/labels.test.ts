@@ -8,7 +8,7 @@ import { rowAt } from '../../../sim/kernel/trace.ts'
 import { frameAt, openRun, playStory } from '../../../sim/run/run.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
 import { hueOf } from '../hues.ts'
-import { cellText, describeMember, messageText, messageTone, roleOf } from './labels.ts'
+import { abbreviateEntry, describeMember, messageText, messageCategory, detailedRoleLabel } from './labels.ts'
 
 const message: MessageView = {
   id: 1,
@@ -72,13 +72,13 @@ describe('a message', () => {
     ['MsgHeartbeatResp', {}, '', 'beat'],
     ['MsgHeartbeat', { checks: true }, 'tu me suis\u202F?', 'vote'],
     ['MsgHeartbeatResp', { checks: true }, 'oui', 'vote'],
-  ] as const)('%s %j has label « %s » and tone %s', (type, more, text, tone) => {
-    expect(messageText({ ...message, type, ...more })).toBe(text)
-    expect(messageTone({ ...message, type, ...more })).toBe(tone)
+  ] as const)('%s %j has label « %s » and category %s', (type, overrides, text, category) => {
+    expect(messageText({ ...message, type, ...overrides })).toBe(text)
+    expect(messageCategory({ ...message, type, ...overrides })).toBe(category)
   })
 
   it('has an empty label exactly when it is styled as a heartbeat', () => {
-    const any = fc
+    const arbitraryMessage = fc
       .record({
         type: fc.constantFrom(...ENUM_NAMES.message, 'request', 'answer'),
         entries: fc.nat(3),
@@ -89,8 +89,8 @@ describe('a message', () => {
       })
       .filter(m => m.label !== '' || !['MsgProp', 'request'].includes(m.type))
     fc.assert(
-      fc.property(any, m => {
-        expect(messageText({ ...message, ...m }) === '').toBe(messageTone({ ...message, ...m }) === 'beat')
+      fc.property(arbitraryMessage, m => {
+        expect(messageText({ ...message, ...m }) === '').toBe(messageCategory({ ...message, ...m }) === 'beat')
       }),
       { numRuns: 500 },
     )
@@ -139,15 +139,15 @@ describe('the short label of a log entry', () => {
     ['note=bonjour', 'bo…'],
     ['abcd', 'ab…'],
   ])('of %j shows %j', (label, text) => {
-    expect(cellText(label)).toBe(text)
+    expect(abbreviateEntry(label)).toBe(text)
   })
 
   it('shows three characters at most', () => {
     const text = fc.string({ maxLength: 40 })
     fc.assert(
       fc.property(text, text, (key, value) => {
-        expect(cellText(`${key}=${value}`).length).toBeLessThanOrEqual(3)
-        expect(cellText(key).length).toBeLessThanOrEqual(3)
+        expect(abbreviateEntry(`${key}=${value}`).length).toBeLessThanOrEqual(3)
+        expect(abbreviateEntry(key).length).toBeLessThanOrEqual(3)
       }),
       { numRuns: 500 },
     )
@@ -161,8 +161,8 @@ describe('a member', () => {
     [{ role: 'candidate' }, 'candidat 1/2'],
     [{ status: 'down', role: 'leader' }, 'arrêté'],
     [{ status: 'paused', role: 'leader' }, 'figé'],
-  ] as const)('%j is named « %s »', (more, word) => {
-    expect(roleOf({ ...member, ...more } as MemberView)).toBe(word)
+  ] as const)('%j is named « %s »', (overrides, word) => {
+    expect(detailedRoleLabel({ ...member, ...overrides } as MemberView)).toBe(word)
   })
 
   it('has an accessible name with its role, term, site and log position', () => {
@@ -176,8 +176,8 @@ describe('a member', () => {
 describe('a Raft term', () => {
   it('has a different colour from the previous six', () => {
     for (let term = 1; term <= 30; term++) {
-      const six = [1, 2, 3, 4, 5, 6].filter(n => n <= term).map(n => hueOf(term - n))
-      expect(six, `term ${term}`).not.toContain(hueOf(term))
+      const previousHues = [1, 2, 3, 4, 5, 6].filter(n => n <= term).map(n => hueOf(term - n))
+      expect(previousHues, `term ${term}`).not.toContain(hueOf(term))
     }
   })
 

@@ -2,9 +2,11 @@
 import type { MemberView, MessageView, RequestView } from '../../../sim/worlds/etcd/view/view.ts'
 import { isCandidate } from './tally.ts'
 
-type MessageTone = 'vote' | 'entry' | 'ack' | 'client' | 'beat'
+/** Selects a message's colour and is its CSS class. 'beat' is a heartbeat. */
+type MessageCategory = 'vote' | 'entry' | 'ack' | 'client' | 'beat'
 
-export function roleOf(m: MemberView): string {
+/** Returns the Raft role, with a candidate's vote count, unless the member is stopped or paused. */
+export function detailedRoleLabel(m: MemberView): string {
   if (m.status === 'down') return 'arrêté'
   if (m.status === 'paused') return 'figé'
   if (m.role === 'pre-candidate') return `pré-vote ${m.votes.granted}/${m.votes.needed}`
@@ -12,36 +14,32 @@ export function roleOf(m: MemberView): string {
   return m.role
 }
 
-/** Returns the state label for slides: the role without vote counts, or why the member is down. */
-export function stateOf(m: MemberView): string {
+/** Returns the label for slides: the role without vote counts, or why the member is down. */
+export function briefRoleLabel(m: MemberView): string {
   if (m.exit === 'panicked') return 'panique'
   if (m.exit === 'removed') return 'retiré'
-  if (isUninitialized(m)) return 'pas démarré'
+  if (isStoppedWithoutData(m)) return 'pas démarré'
   // A follower with no leader is waiting for its election timeout.
   if (m.status === 'up' && m.role === 'follower' && m.leader === '') return 'attend'
-  return isCandidate(m) ? 'candidat' : roleOf(m)
+  return isCandidate(m) ? 'candidat' : detailedRoleLabel(m)
 }
 
 /** Whether a stopped member has no data, because it never ran or its disk was wiped. */
-export const isUninitialized = (m: Pick<MemberView, 'status' | 'unborn' | 'hasData'>) =>
-  // `unborn`: the member has never run.
+export const isStoppedWithoutData = (m: Pick<MemberView, 'status' | 'unborn' | 'hasData'>) =>
+  // The simulator sets `unborn` on a member that has never run.
   m.status === 'down' && (m.unborn || !m.hasData)
 
 /** Whether the site was lost and none of its members has restarted since. */
-export function isOff(members: readonly MemberView[], site: string): boolean {
-  const local = members.filter(m => m.site === site)
-  return local.every(m => m.status === 'down') && local.some(m => m.exit === 'site-lost')
+export function isSiteLost(members: readonly MemberView[], site: string): boolean {
+  const siteMembers = members.filter(m => m.site === site)
+  return siteMembers.every(m => m.status === 'down') && siteMembers.some(m => m.exit === 'site-lost')
 }
 
-/**
- * Returns a member's accessible name. It starts with the visible text, for voice control (WCAG 2.5.3).
- *
- * @param shown the visible state label
- */
-export function describeMember(m: MemberView, shown = roleOf(m)): string {
+/** Returns a member's accessible name. It starts with the visible text, for voice control (WCAG 2.5.3). */
+export function describeMember(m: MemberView, visibleLabel = detailedRoleLabel(m)): string {
   const log =
     m.lastIndex === 0 ? 'journal vide' : `journal jusqu’à l’entrée ${m.lastIndex}, commitée jusqu’à ${m.commit}`
-  return `${m.name}, ${shown}, mandat ${m.term}, site ${m.site}, ${log}`
+  return `${m.name}, ${visibleLabel}, mandat ${m.term}, site ${m.site}, ${log}`
 }
 
 /** Returns a message's short label. Empty for a plain heartbeat. */
@@ -83,7 +81,7 @@ export function messageText(m: MessageView): string {
 /** Time of the response, or of the request while it is pending, µs. */
 export const lastActivityAt = (r: RequestView) => Math.max(r.sentAt, r.answeredAt)
 
-export function messageTone(m: MessageView): MessageTone {
+export function messageCategory(m: MessageView): MessageCategory {
   switch (m.type) {
     case 'MsgVote':
     case 'MsgVoteResp':
@@ -113,16 +111,16 @@ export function messageTone(m: MessageView): MessageTone {
 /** Returns an in-flight message's accessible name, starting with its visible text. */
 export function describeMessage(m: MessageView): string {
   const label = messageText(m)
-  const what = m.type === 'request' ? 'requête' : m.type === 'answer' ? 'réponse' : m.type
+  const typeLabel = m.type === 'request' ? 'requête' : m.type === 'answer' ? 'réponse' : m.type
   // `doomed`: the message will be lost in transit.
-  return `${label ? `${label}, ` : ''}${what} de ${m.from} à ${m.to}${m.doomed ? ', n’arrivera pas' : ''}`
+  return `${label ? `${label}, ` : ''}${typeLabel} de ${m.from} à ${m.to}${m.doomed ? ', n’arrivera pas' : ''}`
 }
 
 /** Formats a write's label like the captions: "image: v2" for a named key, "x = 7" for a one-letter key. */
-export const writeText = (label: string) => label.replace('=', label.indexOf('=') > 1 ? ': ' : ' = ')
+export const formatKeyValue = (label: string) => label.replace('=', label.indexOf('=') > 1 ? ': ' : ' = ')
 
 /** Fits a label into three characters: "x=7", the value alone, or the truncated value. */
-export function cellText(label: string): string {
+export function abbreviateEntry(label: string): string {
   if (label === '') return '–'
   if (label.length <= 3) return label
   const value = label.slice(label.indexOf('=') + 1)

@@ -2,7 +2,7 @@
 import { centreOf, grid, inset, interiorOf, sceneLayout } from '../kit/layout.ts'
 import type { Box, Point, SceneLayout } from '../kit/layout.ts'
 
-interface Placed {
+interface SiteOccupant {
   readonly name: string
   readonly site: string
 }
@@ -10,27 +10,32 @@ interface Placed {
 /** The part of a view that decides positions. It does not change during a run. */
 export interface Placement {
   readonly sites: readonly string[]
-  readonly members: readonly Placed[]
-  readonly clients: readonly Placed[]
+  readonly members: readonly SiteOccupant[]
+  readonly clients: readonly SiteOccupant[]
 }
 
-/** `half`: one of two scenes side by side on a slide. */
+/** `detail`: the lab page, with terms and logs. `portrait`: a phone. `half`: one of two scenes on a slide. */
 export type Format = 'slide' | 'detail' | 'portrait' | 'half'
 
-/** A member's size before scaling. `stateY` and `valueY` are measured from the centre of its circle. */
-const FULL = { r: 48, above: 100, stateY: 78, valueY: 122, height: 270, compact: false }
-const COMPACT = { r: 36, above: 76, stateY: 62, valueY: 101, height: 198, compact: true }
+/** A member's size before scaling. `centreY` is from the top of its cell; `stateY` and `valueY` from that centre. */
+const FULL_SHAPE = { radius: 48, centreY: 100, stateY: 78, valueY: 122, height: 270, compact: false }
+const COMPACT_SHAPE = { radius: 36, centreY: 76, stateY: 62, valueY: 101, height: 198, compact: true }
 /** Without clients nothing is written, so the circle takes the value's room. */
-const LARGE = { ...FULL, r: 64, above: 126, stateY: 94, valueY: 126 }
-const SHAPES = { slide: FULL, detail: { ...FULL, height: 350 }, portrait: COMPACT, half: COMPACT }
+const LARGE_SHAPE = { ...FULL_SHAPE, radius: 64, centreY: 126, stateY: 94, valueY: 126 }
+const SHAPES = {
+  slide: FULL_SHAPE,
+  detail: { ...FULL_SHAPE, height: 350 },
+  portrait: COMPACT_SHAPE,
+  half: COMPACT_SHAPE,
+}
 
 export interface MemberPlace extends Point {
   readonly cell: Box
-  readonly shape: typeof FULL
+  readonly shape: typeof FULL_SHAPE
   /** Below 1 in a crowded site. */
   readonly scale: number
   /** Distance from the centre at which messages start and end. */
-  readonly form: { readonly radius: number }
+  readonly outline: { readonly radius: number }
 }
 
 /** The point is the centre of the client's icon. */
@@ -49,48 +54,53 @@ export interface Layout extends SceneLayout {
 const MEMBER_MIN_WIDTH = 136
 const CLIENT_COLUMN = { width: 136, height: 134 }
 const CLIENT_ROW = { width: 160, height: 84 }
-const HALF = { canvas: { width: 568, height: 452 }, gap: 36, footer: 56, commandWidth: 0 }
+const HALF_WIDTH_OPTIONS = { canvas: { width: 568, height: 452 }, gap: 36, footer: 56, commandWidth: 0 }
 
 export function placementOf({ sites, members, clients }: Placement): Placement {
-  const placed = ({ name, site }: Placed) => ({ name, site })
-  return { sites, members: members.map(placed), clients: clients.map(placed) }
+  const nameAndSite = ({ name, site }: SiteOccupant) => ({ name, site })
+  return { sites, members: members.map(nameAndSite), clients: clients.map(nameAndSite) }
 }
 
 export function layoutOf(placement: Placement, format: Format = 'slide'): Layout {
-  const shape = format === 'slide' && placement.clients.length === 0 ? LARGE : SHAPES[format]
+  const shape = format === 'slide' && placement.clients.length === 0 ? LARGE_SHAPE : SHAPES[format]
   const portrait = format === 'portrait'
-  const inline = format === 'detail' || format === 'half'
+  const hasClientsBelow = format === 'detail' || format === 'half'
   const membersIn = (site: string) => placement.members.filter(m => m.site === site)
   const clientsIn = (site: string) => placement.clients.filter(c => c.site === site)
-  const clientsHeight = inline && placement.clients.length > 0 ? CLIENT_ROW.height : 0
+  const clientsHeight = hasClientsBelow && placement.clients.length > 0 ? CLIENT_ROW.height : 0
   const scene = sceneLayout(placement.sites, {
     portrait,
     gap: 72,
-    shareOf: site => 0.15 + Math.max(1, membersIn(site).length + (!inline && clientsIn(site).length > 0 ? 0.7 : 0)),
+    // Relative width of a site: 1 per member, 0.7 for a column of clients, and 0.15 for margins.
+    shareOf: site =>
+      0.15 + Math.max(1, membersIn(site).length + (!hasClientsBelow && clientsIn(site).length > 0 ? 0.7 : 0)),
     heightOf(site) {
       if (portrait) return shape.height * (membersIn(site).length > 4 ? 2 : 1)
       return format === 'detail' ? shape.height + clientsHeight : 0
     },
     ...(placement.clients.length === 0 && { commandWidth: 0 }),
     ...(portrait && { footer: 104 }),
-    ...(format === 'half' && HALF),
+    ...(format === 'half' && HALF_WIDTH_OPTIONS),
   })
   const members: [string, MemberPlace][] = []
   const clients: [string, ClientPlace][] = []
   for (const [index, site] of placement.sites.entries()) {
     const interior = inset(interiorOf(scene.sites[site]), -6, 0)
     // A phone's site is too low for two clients with their names under their icons.
-    const clientShape = inline || (portrait && clientsIn(site).length > 1) ? CLIENT_ROW : CLIENT_COLUMN
+    const clientShape = hasClientsBelow || (portrait && clientsIn(site).length > 1) ? CLIENT_ROW : CLIENT_COLUMN
     const isRow = clientShape === CLIENT_ROW
     const clientsWidth = clientsIn(site).length > 0 ? Math.min(clientShape.width, interior.width * 0.4) : 0
-    const [memberArea, clientArea] = inline
+    const [memberArea, clientArea] = hasClientsBelow
       ? splitRows(interior, clientsHeight)
       : splitColumns(interior, clientsWidth, index === 0 && !portrait)
-    for (const { name, cell, scale } of pack(membersIn(site), memberArea, { ...shape, width: MEMBER_MIN_WIDTH })) {
-      const form = { radius: (shape.r + 14) * scale }
-      members.push([name, { x: centreOf(cell).x, y: cell.y + shape.above * scale, cell, scale, shape, form }])
+    for (const { name, cell, scale } of packInGrid(membersIn(site), memberArea, {
+      ...shape,
+      width: MEMBER_MIN_WIDTH,
+    })) {
+      const outline = { radius: (shape.radius + 14) * scale }
+      members.push([name, { x: centreOf(cell).x, y: cell.y + shape.centreY * scale, cell, scale, shape, outline }])
     }
-    for (const { name, cell, scale } of pack(clientsIn(site), clientArea, clientShape)) {
+    for (const { name, cell, scale } of packInGrid(clientsIn(site), clientArea, clientShape)) {
       const { x, y } = centreOf(cell)
       const icon = isRow ? { x: cell.x + 22 * scale, y: y - 16 * scale } : { x, y: y - 38 * scale }
       clients.push([name, { ...icon, cell, scale, inline: isRow }])
@@ -116,7 +126,7 @@ function splitColumns(box: Box, width: number, onLeft: boolean): [rest: Box, col
 }
 
 /** Lays items out in the grid that shrinks them least, preferring fewer rows. */
-function pack(items: readonly Placed[], area: Box, size: Pick<Box, 'width' | 'height'>) {
+function packInGrid(items: readonly SiteOccupant[], area: Box, size: Pick<Box, 'width' | 'height'>) {
   const scaleOf = ([cell]: Box[]) => Math.min(1, cell.width / size.width, cell.height / size.height)
   const [cells] = items
     .map((_, i) => grid(area, items.length, items.length - i))

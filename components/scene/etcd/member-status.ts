@@ -1,12 +1,16 @@
-/** Decides what is written around an etcd member: its state, what happened to its disk, and its latest value. */
+/**
+ * Decides what is written around an etcd member's circle: its role or why it is stopped, what happened to its disk, and
+ * its latest value. `view` is the state of the simulated cluster at time `at`, in µs.
+ */
 import type { EtcdView, MemberView } from '../../../sim/worlds/etcd/view/view.ts'
 import type { IconName } from '../kit/icons.ts'
 import type { Tone } from '../kit/tones.ts'
 import { isSplitBrain } from './responses.ts'
-import { hasQuorum, isCandidate, isLeader, referenceMember, votersOf } from './tally.ts'
-import { describeMember, isUninitialized, stateOf, writeText } from './labels.ts'
+import { hasQuorum, isCandidate, isLeader, findLeaderOrFallback, votersOf } from './tally.ts'
+import { describeMember, isStoppedWithoutData, briefRoleLabel, formatKeyValue } from './labels.ts'
 
-interface State {
+/** The word under a member, such as « leader » or « disque vidé », with its colour (`tone`). */
+interface StatusLabel {
   readonly text: string
   readonly tone: Tone
   readonly icon?: IconName
@@ -17,92 +21,105 @@ type ValueState = 'committed' | 'uncommitted' | 'diverged' | 'behind' | 'offline
 
 export interface MemberStatus {
   readonly name: string
+  /** Also its CSS class. 'unborn': stopped and without data, because it never ran or its disk was wiped. */
   readonly kind: MemberView['role'] | 'down' | 'paused' | 'unborn'
-  /** Accessible name. */
-  readonly label: string
-  readonly state: State
-  readonly learner: boolean
+  readonly accessibleName: string
+  readonly state: StatusLabel
+  readonly isLearner: boolean
   /** It believes that it leads, but cannot reach a quorum. */
-  readonly isolatedLeader: boolean
+  readonly isIsolatedLeader: boolean
   /** It is stopped and its data directory was erased. */
-  readonly wiped: boolean
+  readonly isWiped: boolean
   /** For a candidate: elections since the last leader that it knew. Otherwise 0. */
-  readonly elections: number
+  readonly electionCount: number
   readonly value?: { readonly text: string; readonly state: ValueState }
 }
 
-/** How long after a restart a member shows which disk it started from, µs. */
-const RECENT_RESTART = 3_000_000
-const BROKEN_DISK: State = { text: 'disque illisible', tone: 'bad', icon: 'x-circle' }
-const DISK_STATES = {
+/** How long after a restart a member shows which disk it started from. */
+const RECENT_RESTART_MICROS = 3_000_000
+const BROKEN_DISK_LABEL: StatusLabel = { text: 'disque illisible', tone: 'bad', icon: 'x-circle' }
+const DISK_LABELS = {
   'intact': { text: 'disque intact', tone: 'good', icon: 'hard-drive' },
   'wiped': { text: 'disque vidé', tone: 'bad', icon: 'eraser' },
   'rolled-back': { text: 'ancien disque', tone: 'warning', icon: 'camera' },
   'restored': { text: 'restauré', tone: 'good', icon: 'database' },
   'forced': { text: 'forcé', tone: 'warning', icon: 'user-gear' },
-} as const satisfies Record<string, State>
+} as const satisfies Record<string, StatusLabel>
 
 /**
  * `focus` lists what the current step of the scenario highlights. The simulator does not model disk corruption, so a
  * scenario depicts it by listing `broken-disk` and a stopped member there.
  */
 export function memberStatuses(view: EtcdView, at: number, focus?: readonly string[] | null): MemberStatus[] {
-  const reference = referenceMember(view)
-  return view.members.map(member => {
+  // Members can disagree on the member list and the log, so each is compared with the leader. Without a leader, another
+  // running member is used. Undefined if all are stopped.
+  const leaderOrFallback = findLeaderOrFallback(view)
+  return view.members.map((member): MemberStatus => {
     const { name, status, role, term, log } = member
-    const isBroken = status === 'down' && focus?.includes('broken-disk') && focus.includes(name)
-    const state = isBroken ? BROKEN_DISK : memberState(view, member, reference, at)
+    const hasBrokenDisk = status === 'down' && focus?.includes('broken-disk') && focus.includes(name)
+    const label = hasBrokenDisk ? BROKEN_DISK_LABEL : statusLabelOf(view, member, leaderOrFallback, at)
     return {
       name,
-      kind: status === 'up' ? role : isUninitialized(member) ? 'unborn' : status,
-      label: describeMember(member, state.text),
-      state,
-      // `standing`: voter, learner, or 'stranger' for a machine outside the membership.
-      learner: member.standing === 'learner',
-      isolatedLeader: isLeader(member) && !hasQuorum(view, member),
-      wiped: !member.hasData && member.diskChange?.kind === 'wiped',
-      elections: status === 'up' && role === 'candidate' ? term - (log.at(-1)?.term ?? 0) : 0,
-      value: isBroken ? undefined : latestValue(view, member, reference),
+      kind: status === 'up' ? role : isStoppedWithoutData(member) ? 'unborn' : status,
+      accessibleName: describeMember(member, label.text),
+      state: label,
+      isLearner: member.standing === 'learner',
+      isIsolatedLeader: isLeader(member) && !hasQuorum(view, member),
+      isWiped: !member.hasData && member.diskChange?.kind === 'wiped',
+      electionCount: status === 'up' && role === 'candidate' ? term - (log.at(-1)?.term ?? 0) : 0,
+      value: hasBrokenDisk ? undefined : latestValue(view, member, leaderOrFallback),
     }
   })
 }
 
-function memberState(view: EtcdView, member: MemberView, reference: MemberView | undefined, at: number): State {
+function statusLabelOf(
+  view: EtcdView,
+  member: MemberView,
+  leaderOrFallback: MemberView | undefined,
+  at: number,
+): StatusLabel {
   const { status, diskChange, restartedAt } = member
-  const text = stateOf(member)
+  const text = briefRoleLabel(member)
   if (status === 'paused') return { text, tone: 'warning', icon: 'pause' }
   if (status === 'down') {
-    const isListed = [...votersOf(view, reference), ...view.learners].includes(member.name)
-    if (isUninitialized(member) && isListed && (reference || !diskChange)) return { text: 'déclaré', tone: 'warning' }
-    if (diskChange) return DISK_STATES[diskChange.kind]
-    if (!isListed) return { text: member.hasData ? 'retiré' : 'en réserve', tone: 'quiet' }
+    const isInMemberList = [...votersOf(view, leaderOrFallback), ...view.learners].includes(member.name)
+    // As after `member add`. If the whole cluster is stopped, what happened to the disk is shown instead.
+    const awaitsFirstStart = isStoppedWithoutData(member) && isInMemberList && (leaderOrFallback || !diskChange)
+    if (awaitsFirstStart) return { text: 'déclaré', tone: 'warning' }
+    if (diskChange) return DISK_LABELS[diskChange.kind]
+    if (!isInMemberList) return { text: member.hasData ? 'retiré' : 'en réserve', tone: 'quiet' }
     return member.panic ? { text, tone: 'bad', icon: 'warning' } : { text, tone: 'quiet' }
   }
   if (isCandidate(member)) return { text, tone: 'vote' }
   if (isLeader(member) && !hasQuorum(view, member)) return { text: 'sans quorum', tone: 'bad' }
   // A wiped member that has received a log is an ordinary member again.
-  const isRefilled = diskChange?.kind === 'wiped' && member.lastIndex > 0
-  if (!isRefilled && restartedAt !== undefined && at - restartedAt < RECENT_RESTART) {
-    const disk = DISK_STATES[diskChange?.kind ?? 'intact']
-    if (isLeader(member)) return { ...disk, text }
-    return diskChange?.kind === 'wiped' ? { ...disk, text: 'reparti à vide', tone: 'quiet' } : disk
+  const hasRefilledLog = diskChange?.kind === 'wiped' && member.lastIndex > 0
+  if (!hasRefilledLog && restartedAt !== undefined && at - restartedAt < RECENT_RESTART_MICROS) {
+    const diskLabel = DISK_LABELS[diskChange?.kind ?? 'intact']
+    if (isLeader(member)) return { ...diskLabel, text }
+    return diskChange?.kind === 'wiped' ? { ...diskLabel, text: 'reparti à vide', tone: 'quiet' } : diskLabel
   }
   return { text: member.standing === 'learner' ? 'learner' : text, tone: 'ink' }
 }
 
-function latestValue(view: EtcdView, member: MemberView, reference?: MemberView): MemberStatus['value'] {
-  // In the store without a quorum, an uncommitted entry has been overwritten and will never commit.
-  const entry = member.log.findLast(e => e.write && (e.committed || !('note' in view)))
-  const label = entry?.label ?? member.store.at(-1)?.join('=')
-  if (label === undefined) return undefined
-  const text = writeText(label)
+function latestValue(view: EtcdView, member: MemberView, leaderOrFallback?: MemberView): MemberStatus['value'] {
+  // This scene also draws a store without a quorum, which demonstrates split brain. Only its view has a `note` banner.
+  const isQuorumlessStore = 'note' in view
+  // In that store, an uncommitted entry has been overwritten and will never commit.
+  const latestWrite = member.log.findLast(e => e.write && (e.committed || !isQuorumlessStore))
+  // The view has only the end of the log. If that holds no write, the key-value store is used.
+  const keyValue = latestWrite?.label ?? member.store.at(-1)?.join('=')
+  if (keyValue === undefined) return undefined
+  const text = formatKeyValue(keyValue)
   if (member.status === 'down') return { text, state: member.diskChange?.kind === 'rolled-back' ? 'behind' : 'offline' }
-  if (entry && !entry.committed) return { text, state: 'uncommitted' }
-  if (entry && isSplitBrain(view)) {
-    const first = view.members.find(isLeader)!
-    const rival = first.log.findLast(e => e.write && e.committed)
-    if (member.leader !== first.name && rival?.label !== label) return { text, state: 'diverged' }
+  if (latestWrite && !latestWrite.committed) return { text, state: 'uncommitted' }
+  if (latestWrite && isSplitBrain(view)) {
+    // Neither side is right. The first leader listed is the baseline, and the other side is marked as diverged.
+    const baselineLeader = view.members.find(isLeader)!
+    const baselineWrite = baselineLeader.log.findLast(e => e.write && e.committed)
+    if (member.leader !== baselineLeader.name && baselineWrite?.label !== keyValue) return { text, state: 'diverged' }
   }
-  const newest = reference?.log.findLast(e => e.write && e.committed)
-  return { text, state: newest && !isLeader(member) && newest.index > member.lastIndex ? 'behind' : 'committed' }
+  const newestCommittedWrite = leaderOrFallback?.log.findLast(e => e.write && e.committed)
+  const isBehind = newestCommittedWrite && !isLeader(member) && newestCommittedWrite.index > member.lastIndex
+  return { text, state: isBehind ? 'behind' : 'committed' }
 }

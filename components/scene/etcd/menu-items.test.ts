@@ -31,10 +31,10 @@ function openScenario(id: string): { run: Run; at: number } {
 function afterAction(
   { run, at }: { run: Run; at: number },
   action: ActionItem['action'],
-  pause = 1_000,
+  waitMicros = 1_000,
 ): { run: Run; at: number } {
   expect(refusalOf(run, at, action), JSON.stringify(action)).toBeNull()
-  return { run: openRun(world, run.scenario, withAction(run, { at, id: `a${at}`, action })), at: at + pause }
+  return { run: openRun(world, run.scenario, withAction(run, { at, id: `a${at}`, action })), at: at + waitMicros }
 }
 
 const primaryLabels = ({ run, at }: { run: Run; at: number }, target: Target) =>
@@ -173,24 +173,24 @@ describe('menus reflect the current state', () => {
   })
 
   it('a paused member can be resumed and paused again', () => {
-    const frozen = choose(openScenario('replication'), m2, 'Figer m2')
-    expect(primaryLabels(frozen, m2)).toEqual(['Arrêter m2', 'Reprendre m2', 'Isoler m2 du réseau'])
-    expect(primaryLabels(choose(frozen, m2, 'Reprendre m2'), m2)).toEqual(
+    const paused = choose(openScenario('replication'), m2, 'Figer m2')
+    expect(primaryLabels(paused, m2)).toEqual(['Arrêter m2', 'Reprendre m2', 'Isoler m2 du réseau'])
+    expect(primaryLabels(choose(paused, m2, 'Reprendre m2'), m2)).toEqual(
       primaryLabels(openScenario('replication'), m2),
     )
   })
 
   it('an isolated member can rejoin and be isolated again', () => {
-    const alone = choose(openScenario('replication'), m2, 'Isoler m2 du réseau')
-    expect(primaryLabels(alone, m2)).toEqual(['Arrêter m2', 'Figer m2', 'Rejoindre m2 au réseau'])
-    expect(primaryLabels(choose(alone, m2, 'Rejoindre m2 au réseau'), m2)).toEqual(
+    const isolated = choose(openScenario('replication'), m2, 'Isoler m2 du réseau')
+    expect(primaryLabels(isolated, m2)).toEqual(['Arrêter m2', 'Figer m2', 'Rejoindre m2 au réseau'])
+    expect(primaryLabels(choose(isolated, m2, 'Rejoindre m2 au réseau'), m2)).toEqual(
       primaryLabels(openScenario('replication'), m2),
     )
   })
 
   it('isolating one member does not mark another as isolated', () => {
-    const alone = choose(openScenario('replication'), { kind: 'member', name: 'm1' }, 'Isoler m1 du réseau')
-    expect(primaryLabels(alone, m2)).toEqual(['Arrêter m2', 'Figer m2', 'Isoler m2 du réseau'])
+    const isolated = choose(openScenario('replication'), { kind: 'member', name: 'm1' }, 'Isoler m1 du réseau')
+    expect(primaryLabels(isolated, m2)).toEqual(['Arrêter m2', 'Figer m2', 'Isoler m2 du réseau'])
   })
 
   it('a site offers failure when up, restoration when down, and both when partly down', () => {

@@ -1,4 +1,7 @@
-/** Context menu items of the etcd scene. */
+/**
+ * Context menu items of the etcd drawing. A target is the element that was clicked. An item marked `more` stays hidden
+ * until the user expands the menu.
+ */
 import type { EtcdView, LinkView } from '../../../sim/worlds/etcd/view/view.ts'
 import type { MenuItem, ActionItem } from '../../stage/renderer.ts'
 import {
@@ -81,8 +84,7 @@ function primaryItems(view: EtcdView, target: Target): readonly ActionItem[] {
   }
 }
 
-/** Whether traffic from one site to the other is blocked. */
-export function isClosed(view: EtcdView, from?: string, to?: string): boolean {
+export function isSiteTrafficBlocked(view: EtcdView, from?: string, to?: string): boolean {
   return view.links.some(
     l =>
       l.kind === 'site' &&
@@ -97,7 +99,7 @@ function clientItems(view: EtcdView, client: string): readonly ActionItem[] {
   return [
     { label: 'Écrire x', action: { type: 'write', client } },
     ...view.members
-      .filter(m => m.status !== 'down' && !isClosed(view, site, m.site))
+      .filter(m => m.status !== 'down' && !isSiteTrafficBlocked(view, site, m.site))
       .map(m => ({ label: `Écrire x par ${m.name}`, action: { type: 'write', client, member: m.name } })),
     { label: `Arrêter ${client}`, action: { type: 'stop-client', client } },
   ]
@@ -111,10 +113,10 @@ function memberItems(view: EtcdView, member: string): readonly ActionItem[] {
     l =>
       l.kind === 'member' &&
       (l.from === member || l.to === member) &&
-      !isClosed(view, siteOf(l.from), siteOf(l.to)) &&
-      !isClosed(view, siteOf(l.to), siteOf(l.from)),
+      !isSiteTrafficBlocked(view, siteOf(l.from), siteOf(l.to)) &&
+      !isSiteTrafficBlocked(view, siteOf(l.to), siteOf(l.from)),
   )
-  const network =
+  const isolationItems =
     memberLinks.length === 0
       ? []
       : [
@@ -124,7 +126,7 @@ function memberItems(view: EtcdView, member: string): readonly ActionItem[] {
             memberLinks.every(l => l.cut === 'both'),
           ),
         ]
-  return [...machineItems('member', member, status), ...network]
+  return [...machineItems('member', member, status), ...isolationItems]
 }
 
 /** Finds a site or member link. Undefined for members whose sites are partitioned, as its own state is unknown. */
@@ -132,5 +134,7 @@ export function linkOf(view: EtcdView, from: string, to: string): LinkView | und
   const link = linkBetween(view.links, { from, to })
   if (link?.kind !== 'member') return link
   const siteOf = (name: string) => view.members.find(m => m.name === name)?.site
-  return isClosed(view, siteOf(from), siteOf(to)) || isClosed(view, siteOf(to), siteOf(from)) ? undefined : link
+  return isSiteTrafficBlocked(view, siteOf(from), siteOf(to)) || isSiteTrafficBlocked(view, siteOf(to), siteOf(from))
+    ? undefined
+    : link
 }

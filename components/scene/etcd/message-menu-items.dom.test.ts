@@ -34,31 +34,31 @@ function* sampleMessages(run: Run): Generator<{ at: number; type: string; items:
 it('every message action is accepted at the exact playhead time', () => {
   const run = openRun(world, scenario)
   playStory(run)
-  const seen = new Map<string, readonly string[]>()
+  const labelsByType = new Map<string, readonly string[]>()
   for (const { at, type, items } of sampleMessages(run)) {
     for (const { action, now } of items.filter(isActionItem))
       expect([refusalOf(run, at, action), now], `${type} at ${at}`).toEqual([null, true])
     if (items.length > 1)
-      seen.set(
+      labelsByType.set(
         type,
         items.map(c => c.label.replaceAll(/\s/g, ' ')),
       )
   }
-  expect(seen.get('MsgApp')).toEqual(['Perdre', 'Doubler', 'Retarder de 2 s', 'Tout savoir de ce message'])
+  expect(labelsByType.get('MsgApp')).toEqual(['Perdre', 'Doubler', 'Retarder de 2 s', 'Tout savoir de ce message'])
   // Duplicating a client request would be a second write.
-  expect(seen.get('request')).toEqual(['Perdre', 'Retarder de 2 s', 'Tout savoir de ce message'])
-  expect([...seen.keys()]).toEqual(expect.arrayContaining(['MsgAppResp', 'answer']))
+  expect(labelsByType.get('request')).toEqual(['Perdre', 'Retarder de 2 s', 'Tout savoir de ce message'])
+  expect([...labelsByType.keys()]).toEqual(expect.arrayContaining(['MsgAppResp', 'answer']))
 })
 
 it('message actions replay identically from links and traces', async () => {
-  const plain = openRun(world, scenario)
-  const { at, items } = [...sampleMessages(plain)].find(
+  const originalRun = openRun(world, scenario)
+  const { at, items } = [...sampleMessages(originalRun)].find(
     c => c.type === 'MsgApp' && c.items.length > 2 && c.at % 1_000 !== 0,
   )!
   const later = at + 2_000_000
-  const hashes = new Set([hashAt(plain, later)])
+  const hashes = new Set([hashAt(originalRun, later)])
   for (const [i, { action }] of items.filter(isActionItem).entries()) {
-    const log = withAction(plain, { at, id: 'lien-1', action })
+    const log = withAction(originalRun, { at, id: 'lien-1', action })
     const run = openRun(world, scenario, log)
     const shared = { scenario, seed: scenario.seed, settings: {}, log, at: later }
     const fragment = encodeLink(shared)
@@ -86,7 +86,7 @@ it.each([
   ['perdre une demande de c1', 'Perdre le prochain message de c1'],
   // Without the word « message », the query targets the member.
   ['perdre m2', 'Arrêter m2'],
-])('the command list finds %j: %j', (typed, label) => {
-  const [first] = searchCommands(commandsOf(renderer, startCluster().view()), typed)
+])('the command list finds %j: %j', (query, label) => {
+  const [first] = searchCommands(commandsOf(renderer, startCluster().view()), query)
   expect(first?.items[0].label.replaceAll(/\s/g, ' ')).toBe(label)
 })

@@ -7,9 +7,9 @@ import type { MenuItem, ActionItem } from '../../stage/renderer.ts'
 /** Never duplicated, since that would mean a second write or a second snapshot transfer. */
 const NEVER_DUPLICATED = ['request', 'answer', 'MsgProp', 'MsgSnap']
 
-/** Longer than any randomized election timeout, so a member waiting for the message starts an election. In µs. */
-const longDelay = ({ electionTimeout }: EtcdView) => 2 * electionTimeout
-const secondsOf = (micros: number) =>
+/** Longer than any randomized election timeout, so a member waiting for the message starts an election. */
+const longDelayMicros = ({ electionTimeout }: EtcdView) => 2 * electionTimeout
+const formatSeconds = (micros: number) =>
   `${(micros / 1_000_000).toLocaleString('fr', { maximumFractionDigits: 1 })}\u00A0s`
 
 /** Returns the menu of an in-flight message. Empty once it has arrived. */
@@ -23,13 +23,17 @@ export function messageItems(view: EtcdView, id: number): readonly MenuItem[] {
   // `doomed`: the message will be lost in transit.
   if (message.doomed) return [inspectItem]
   const selector = selectorOf(view, message)
-  const by = longDelay(view)
+  const delayMicros = longDelayMicros(view)
   return [
     { label: 'Perdre', action: { type: 'lose-message', ...selector }, now: true },
     ...(NEVER_DUPLICATED.includes(message.type)
       ? []
       : [{ label: 'Doubler', action: { type: 'double-message', ...selector }, now: true } as const]),
-    { label: `Retarder de ${secondsOf(by)}`, action: { type: 'delay-message', ...selector, by }, now: true },
+    {
+      label: `Retarder de ${formatSeconds(delayMicros)}`,
+      action: { type: 'delay-message', ...selector, by: delayMicros },
+      now: true,
+    },
     inspectItem,
   ]
 }
@@ -43,13 +47,17 @@ function selectorOf({ messages }: EtcdView, { id, from, to, type }: MessageView)
 
 /** Targets the sender's next non-heartbeat message, for users who cannot click a moving one. */
 export function nextMessageItems(view: EtcdView, from: string): readonly ActionItem[] {
-  const by = longDelay(view)
-  const next = `le prochain message de ${from}`
+  const by = longDelayMicros(view)
+  const nextMessageText = `le prochain message de ${from}`
   return [
-    { label: `Perdre ${next}`, action: { type: 'lose-message', from }, more: true },
+    { label: `Perdre ${nextMessageText}`, action: { type: 'lose-message', from }, more: true },
     ...(view.members.some(m => m.name === from)
-      ? [{ label: `Doubler ${next}`, action: { type: 'double-message', from }, more: true } as const]
+      ? [{ label: `Doubler ${nextMessageText}`, action: { type: 'double-message', from }, more: true } as const]
       : []),
-    { label: `Retarder de ${secondsOf(by)} ${next}`, action: { type: 'delay-message', from, by }, more: true },
+    {
+      label: `Retarder de ${formatSeconds(by)} ${nextMessageText}`,
+      action: { type: 'delay-message', from, by },
+      more: true,
+    },
   ]
 }

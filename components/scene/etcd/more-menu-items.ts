@@ -5,21 +5,19 @@
 import type { EtcdView, MemberView } from '../../../sim/worlds/etcd/view/view.ts'
 import type { ActionItem } from '../../stage/renderer.ts'
 import { delayItems, secondaryItem } from '../topology/menu-items.ts'
-import { isClosed, linkOf } from './menu-items.ts'
+import { isSiteTrafficBlocked, linkOf } from './menu-items.ts'
 import type { Target } from './menu-items.ts'
 import { nextMessageItems } from './message-menu-items.ts'
 
-/** Slow and normal fsync durations, µs. */
-const SLOW_DISK = 300_000
-const DISK = 1_000
-/** One-way latency of a slowed link, µs. */
-const SLOW_LINK = 40_000
+const SLOW_FSYNC_MICROS = 300_000
+const NORMAL_FSYNC_MICROS = 1_000
+const SLOW_ONE_WAY_LATENCY_MICROS = 40_000
 /** Number of log entries lost by rolling a disk back. */
 const ROLLED_BACK_ENTRIES = 3
 
 export function secondaryItems(view: EtcdView, target: Target): readonly ActionItem[] {
   if (target.kind === 'client') return readItems(view, target.name)
-  if (target.kind === 'link') return delayItems(linkOf(view, target.from, target.to), SLOW_LINK)
+  if (target.kind === 'link') return delayItems(linkOf(view, target.from, target.to), SLOW_ONE_WAY_LATENCY_MICROS)
   const member = target.kind === 'member' ? view.members.find(m => m.name === target.name) : undefined
   return member === undefined
     ? []
@@ -34,16 +32,16 @@ export function secondaryItems(view: EtcdView, target: Target): readonly ActionI
 function readItems(view: EtcdView, client: string): readonly ActionItem[] {
   const { site, stopped } = view.clients.find(c => c.name === client) ?? {}
   if (stopped) return []
-  const reachable = view.members.filter(m => m.status !== 'down' && !isClosed(view, site, m.site))
-  const read = (serializable: boolean, member?: string) => ({
+  const reachable = view.members.filter(m => m.status !== 'down' && !isSiteTrafficBlocked(view, site, m.site))
+  const readAction = (serializable: boolean, member?: string) => ({
     type: 'ask',
     client,
     call: { kind: 'range', key: 'x', ...(serializable ? { serializable } : {}) },
     ...(member ? { member } : {}),
   })
   return [
-    secondaryItem('Lire x', read(false)),
-    ...reachable.map(m => secondaryItem(`Lire x sur ${m.name} sans demander au leader`, read(true, m.name))),
+    secondaryItem('Lire x', readAction(false)),
+    ...reachable.map(m => secondaryItem(`Lire x sur ${m.name} sans demander au leader`, readAction(true, m.name))),
     ...nextMessageItems(view, client),
   ]
 }
@@ -51,19 +49,22 @@ function readItems(view: EtcdView, client: string): readonly ActionItem[] {
 /** Membership and leadership changes, sent through the first client that can reach the leader. */
 function membershipItems(view: EtcdView, { name, standing, status, role }: MemberView): readonly ActionItem[] {
   const leader = view.members.find(m => m.role === 'leader' && m.status === 'up')
-  const operator = view.clients.find(c => leader !== undefined && !c.stopped && !isClosed(view, c.site, leader.site))
+  const operator = view.clients.find(
+    c => leader !== undefined && !c.stopped && !isSiteTrafficBlocked(view, c.site, leader.site),
+  )
   if (leader === undefined || operator === undefined) return []
-  const ask = (call: object) => ({ type: 'ask', client: operator.name, call, member: leader.name })
+  const requestAction = (call: object) => ({ type: 'ask', client: operator.name, call, member: leader.name })
   if (standing === 'stranger') {
     return [
-      secondaryItem(`Ajouter ${name} au cluster`, ask({ kind: 'member-add', name })),
-      secondaryItem(`Ajouter ${name} comme learner`, ask({ kind: 'member-add', name, learner: true })),
+      secondaryItem(`Ajouter ${name} au cluster`, requestAction({ kind: 'member-add', name })),
+      secondaryItem(`Ajouter ${name} comme learner`, requestAction({ kind: 'member-add', name, learner: true })),
     ]
   }
-  const items = [secondaryItem(`Retirer ${name} du cluster`, ask({ kind: 'member-remove', name }))]
-  if (standing === 'learner') items.unshift(secondaryItem(`Promouvoir ${name}`, ask({ kind: 'member-promote', name })))
+  const items = [secondaryItem(`Retirer ${name} du cluster`, requestAction({ kind: 'member-remove', name }))]
+  if (standing === 'learner')
+    items.unshift(secondaryItem(`Promouvoir ${name}`, requestAction({ kind: 'member-promote', name })))
   else if (role !== 'leader' && status === 'up')
-    items.unshift(secondaryItem(`Passer la main à ${name}`, ask({ kind: 'move-leader', name })))
+    items.unshift(secondaryItem(`Passer la main à ${name}`, requestAction({ kind: 'move-leader', name })))
   return items
 }
 
@@ -84,23 +85,23 @@ function memberLinkItems(view: EtcdView, { name }: MemberView): readonly ActionI
 }
 
 function diskItems({ name, status, fsync, lastIndex, hasData }: MemberView): readonly ActionItem[] {
-  const speed =
-    fsync >= SLOW_DISK
+  const speedItem =
+    fsync >= SLOW_FSYNC_MICROS
       ? {
           ...secondaryItem(`Rendre sa vitesse au disque de ${name}`, {
             type: 'slow-disk',
             member: name,
-            fsync: DISK,
-            jitter: DISK,
+            fsync: NORMAL_FSYNC_MICROS,
+            jitter: NORMAL_FSYNC_MICROS,
           }),
           searchAs: 'restore-speed' as const,
         }
-      : secondaryItem(`Ralentir le disque de ${name}`, { type: 'slow-disk', member: name, fsync: SLOW_DISK })
-  if (status !== 'down') return [speed]
+      : secondaryItem(`Ralentir le disque de ${name}`, { type: 'slow-disk', member: name, fsync: SLOW_FSYNC_MICROS })
+  if (status !== 'down') return [speedItem]
   if (!hasData)
     return [
       secondaryItem(`Démarrer ${name} dans le cluster existant`, { type: 'start', member: name, state: 'existing' }),
-      speed,
+      speedItem,
     ]
   return [
     ...(lastIndex > ROLLED_BACK_ENTRIES
@@ -117,6 +118,6 @@ function diskItems({ name, status, fsync, lastIndex, hasData }: MemberView): rea
       ...secondaryItem(`Forcer un cluster de ${name} seul`, { type: 'start', member: name, forceNewCluster: true }),
       searchAs: 'force-new-cluster',
     },
-    speed,
+    speedItem,
   ]
 }

@@ -1,6 +1,6 @@
 /**
  * The panels beside the drawing of the etcd cluster, each loaded on first use. `propsOf` builds a panel's props from
- * the simulated state on screen (`frame`), the playback controller (`stage`) and whether controls are enabled (`live`).
+ * the simulated state on screen (`frame`).
  */
 import { defineAsyncComponent } from 'vue'
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
@@ -29,7 +29,7 @@ export const panels: readonly PanelDefinition<EtcdView>[] = [
     id: 'console',
     title: 'Console',
     component: defineAsyncComponent(() => import('../../panel/etcd/Consoles.vue')),
-    propsOf: ({ frame, stage, live }) => ({ view: frame.view, stage, live }),
+    propsOf: ({ frame, stage: controller, interactive }) => ({ view: frame.view, controller, interactive }),
   },
 ]
 

@@ -6,19 +6,21 @@ import type { ClientView, EtcdView, RequestView } from '../../../sim/worlds/etcd
 import type { IconName } from '../kit/icons.ts'
 import type { Tone } from '../kit/tones.ts'
 import { hasQuorum, isLeader } from './tally.ts'
-import { lastActivityAt, writeText } from './labels.ts'
+import { lastActivityAt, formatKeyValue } from './labels.ts'
 
-export interface Exchange {
+export interface ClientRequest {
   readonly client: ClientView
   readonly request: RequestView
 }
 
+/** What the cluster's state means for its users, such as « écritures bloquées ». */
 interface Consequence {
   readonly text: string
   readonly tone: Tone
   readonly icon: IconName
 }
 
+/** `word` is shown on slides, and `mark` after the request in the detailed view. `local` is a serializable read. */
 const RESPONSES = {
   ok: { word: 'OK', mark: '✓', tone: 'good' },
   waiting: { word: 'attend…', mark: '…', tone: 'warning' },
@@ -36,12 +38,19 @@ export function responseTo(request: RequestView) {
   return { kind, ...RESPONSES[kind] }
 }
 
-/** `alone` marks a serializable read. `instead` is the newer value that a stale read missed. */
-function responseKind({ lost, stale, instead, kind, seen, alone, outcome }: RequestView): keyof typeof RESPONSES {
+function responseKind({
+  lost,
+  stale,
+  instead: missedValue,
+  kind,
+  seen,
+  alone: isSerializable,
+  outcome,
+}: RequestView): keyof typeof RESPONSES {
   if (lost) return 'lost'
-  if (stale || instead !== undefined) return 'stale'
+  if (stale || missedValue !== undefined) return 'stale'
   if (kind === 'watch') return seen ? 'notified' : 'watching'
-  return alone && outcome === 'ok' ? 'local' : outcome
+  return isSerializable && outcome === 'ok' ? 'local' : outcome
 }
 
 /** Whether a response would mislead: a success from before the outage, or a failure from before the recovery. */
@@ -55,46 +64,53 @@ export const latestRequests = ({ requests }: ClientView, count: number) =>
   requests.toSorted((a, b) => lastActivityAt(a) - lastActivityAt(b) || a.id - b.id).slice(-count)
 
 /** The latest request of the highlighted clients (those named in `focus`), or of all clients if none is highlighted. */
-export function latestExchange({ clients }: EtcdView, focus?: readonly string[] | null): Exchange | undefined {
-  const named = clients.filter(client => focus?.includes(client.name))
-  return (named.length > 0 ? named : clients)
+export function latestClientRequest(
+  { clients }: EtcdView,
+  focus?: readonly string[] | null,
+): ClientRequest | undefined {
+  const highlightedClients = clients.filter(client => focus?.includes(client.name))
+  return (highlightedClients.length > 0 ? highlightedClients : clients)
     .flatMap(client => latestRequests(client, 1).map(request => ({ client, request })))
     .sort((a, b) => lastActivityAt(a.request) - lastActivityAt(b.request))
     .at(-1)
 }
 
 export function consequenceOf(view: EtcdView, request?: RequestView): Consequence {
-  const bad = (text: string, icon: IconName = 'smiley-sad'): Consequence => ({ text, tone: 'bad', icon })
+  const badConsequence = (text: string, icon: IconName = 'smiley-sad'): Consequence => ({ text, tone: 'bad', icon })
   const kind = request && responseKind(request)
-  if (request?.lost) return bad(`${writeText(request.label)} perdue`)
-  if (isSplitBrain(view)) return bad('split brain', 'warning')
-  if (kind === 'stale') return bad('lecture périmée', 'clock')
-  if (!view.served.can) return kind === 'local' ? bad('peut-être périmée', 'clock') : bad('écritures bloquées')
+  if (request?.lost) return badConsequence(`${formatKeyValue(request.label)} perdue`)
+  if (isSplitBrain(view)) return badConsequence('split brain', 'warning')
+  if (kind === 'stale') return badConsequence('lecture périmée', 'clock')
+  if (!view.served.can)
+    return kind === 'local' ? badConsequence('peut-être périmée', 'clock') : badConsequence('écritures bloquées')
   if (kind === 'waiting') {
     const sender = view.clients.find(client => client.requests.includes(request!))
     return { text: `${sender?.name ?? 'le client'} attend`, tone: 'warning', icon: 'hourglass-medium' }
   }
   const panicked = view.members.find(m => m.panic && m.panic.at > (request?.answeredAt ?? 0))
-  if (panicked) return bad(`${panicked.name} hors service`, 'warning')
+  if (panicked) return badConsequence(`${panicked.name} hors service`, 'warning')
   // A response from before a recovery or a disk operation says nothing about the cluster now.
   const changedAt = Math.max(view.served.since, ...view.members.map(m => m.diskChange?.at ?? 0))
   const isCurrent = request !== undefined && request.answeredAt >= changedAt
-  if (isCurrent && kind === 'failed') return bad('demande refusée')
-  if (isCurrent && kind === 'unknown') return bad('sans réponse', 'question')
-  const success = isCurrent && kind === 'ok' ? request.kind : undefined
-  const text = success === 'write' ? 'écriture commitée' : success === 'read' ? 'lecture à jour' : 'on peut écrire'
+  if (isCurrent && kind === 'failed') return badConsequence('demande refusée')
+  if (isCurrent && kind === 'unknown') return badConsequence('sans réponse', 'question')
+  const successfulKind = isCurrent && kind === 'ok' ? request.kind : undefined
+  const text =
+    successfulKind === 'write' ? 'écriture commitée' : successfulKind === 'read' ? 'lecture à jour' : 'on peut écrire'
   return { text, tone: 'good', icon: 'smiley' }
 }
 
 /** Sums a cluster up for a side-by-side comparison, where only lost writes and rival leaders matter. */
 export function consistencyOf(view: EtcdView): Consequence {
-  const lost = view.clients.flatMap(client => client.requests).findLast(r => r.lost && r.outcome === 'ok')
-  const consequence = consequenceOf(view, lost)
+  const lostWrite = view.clients.flatMap(client => client.requests).findLast(r => r.lost && r.outcome === 'ok')
+  const consequence = consequenceOf(view, lostWrite)
   return consequence.tone === 'good' ? { ...consequence, text: 'une seule vérité' } : consequence
 }
 
 /** Whether several leaders can each commit. A deposed leader that has not heard of its successor cannot. */
 export function isSplitBrain(view: EtcdView): boolean {
-  const followers = (name: string) => view.members.filter(m => m.leader === name).length
-  return view.members.filter(m => isLeader(m) && hasQuorum(view, m) && followers(m.name) >= m.votes.needed).length > 1
+  const followerCount = (name: string) => view.members.filter(m => m.leader === name).length
+  return (
+    view.members.filter(m => isLeader(m) && hasQuorum(view, m) && followerCount(m.name) >= m.votes.needed).length > 1
+  )
 }

@@ -5,36 +5,37 @@
 import type { ConsoleCommandView } from '../../../sim/worlds/etcd/console/console-view.ts'
 import type { ClientView, EtcdView, MemberView, RequestView } from '../../../sim/worlds/etcd/view/view.ts'
 import type { TerminalLine } from '../kit/text.ts'
-import type { Exchange } from './responses.ts'
-import { lastActivityAt, writeText } from './labels.ts'
+import type { ClientRequest } from './responses.ts'
+import { lastActivityAt, formatKeyValue } from './labels.ts'
 
+/** Something that the terminal can show, and when it happened, µs. */
 interface Activity {
   readonly at: number
   readonly lines: readonly TerminalLine[]
 }
 
-const COLUMNS = 42
-const ROWS = 3
+const MAX_COLUMNS = 42
+const MAX_ROWS = 3
 /** Flags that only give addresses and paths. They are replaced by an ellipsis; the console panel shows them. */
 const ADDRESS_FLAGS = / --(endpoints|peer-urls|data-dir|initial-(cluster|cluster-token|advertise-peer-urls))[= ]\S+/g
 
-export function terminalLines(view: EtcdView, exchange?: Exchange): readonly TerminalLine[] {
+export function terminalLines(view: EtcdView, clientRequest?: ClientRequest): readonly TerminalLine[] {
   // On a tie the last one wins, so a typed command hides the request that it sent.
   const activities: Activity[] = [
     { at: -1, lines: [{ kind: 'command', text: '' }] },
-    ...(exchange ? [requestActivity(view, exchange)] : []),
+    ...(clientRequest ? [requestActivity(view, clientRequest)] : []),
     ...view.members.flatMap(member => memberActivities(view, member)),
     ...view.clients.flatMap(client => shutdownActivities(view, client)),
     ...view.consoles.map(({ commands }) => consoleActivity(commands)),
   ]
-  return activities.reduce((latest, next) => (next.at >= latest.at ? next : latest)).lines.slice(0, ROWS)
+  return activities.reduce((latest, next) => (next.at >= latest.at ? next : latest)).lines.slice(0, MAX_ROWS)
 }
 
 /** Commands typed at the same instant are shown together. */
 function consoleActivity(commands: readonly ConsoleCommandView[]): Activity {
   const batch = commands.filter(({ at }) => at === commands.at(-1)!.at).map(commandActivity)
   const lines = batch.flatMap(activity => activity.lines)
-  return lines.length <= ROWS ? { ...batch.at(-1)!, lines } : batch.at(-1)!
+  return lines.length <= MAX_ROWS ? { ...batch.at(-1)!, lines } : batch.at(-1)!
 }
 
 function shutdownActivities({ members }: EtcdView, { name, site, stoppedAt }: ClientView): Activity[] {
@@ -45,19 +46,24 @@ function shutdownActivities({ members }: EtcdView, { name, site, stoppedAt }: Cl
 }
 
 function commandActivity({ at, endedAt, line, output, exit }: ConsoleCommandView): Activity {
-  const short = line.replace(ADDRESS_FLAGS, '')
-  const first = output.at(0)?.text ?? ''
+  const shortLine = line.replace(ADDRESS_FLAGS, '')
+  const firstOutputLine = output.at(0)?.text ?? ''
   // Long output, such as a table, is left to the console panel.
   const result =
-    exit > 0 ? wrap(output.at(-1)?.text ?? '', 'error') : wrap(first.length <= COLUMNS ? first : '', 'output')
-  return { at: Math.max(at, endedAt), lines: [...wrap(short === line ? line : `${short} …`, 'command'), ...result] }
+    exit > 0
+      ? wrap(output.at(-1)?.text ?? '', 'error')
+      : wrap(firstOutputLine.length <= MAX_COLUMNS ? firstOutputLine : '', 'output')
+  return {
+    at: Math.max(at, endedAt),
+    lines: [...wrap(shortLine === line ? line : `${shortLine} …`, 'command'), ...result],
+  }
 }
 
 function memberActivities(view: EtcdView, { name, diskChange, panic }: MemberView): Activity[] {
   if (diskChange?.kind === 'wiped') {
-    const neverServed =
+    const neverHadQuorum =
       view.members.every(m => m.commit === 0) && view.clients.every(c => c.requests.every(r => r.outcome !== 'ok'))
-    const reason = wrap(neverServed ? '# jamais de quorum : rien à garder' : '', 'output')
+    const reason = wrap(neverHadQuorum ? '# jamais de quorum : rien à garder' : '', 'output')
     return [{ at: diskChange.at, lines: [...reason, ...wrap(`ssh ${name} rm -rf /var/lib/etcd`, 'command')] }]
   }
   if (diskChange?.kind === 'rolled-back')
@@ -68,7 +74,7 @@ function memberActivities(view: EtcdView, { name, diskChange, panic }: MemberVie
 }
 
 /** A client whose name starts with "kubectl" stands for kubectl and the API server that it talks to. */
-function requestActivity(view: EtcdView, { client, request }: Exchange): Activity {
+function requestActivity(view: EtcdView, { client, request }: ClientRequest): Activity {
   const isApply = client.name.startsWith('kubectl') && request.call.kind === 'put'
   const command = isApply ? 'kubectl apply -f boutique.yaml' : commandFor(request)
   return {
@@ -113,14 +119,14 @@ function commandFor({ call, label }: RequestView): string {
 }
 
 function responseLines(request: RequestView, served: EtcdView['served']): TerminalLine[] {
-  // `instead` and `missed` hold the newer value that a stale read or a stale watch did not see.
-  const { call, label, outcome, error, found, instead, seen, missed } = request
+  // `found` is what a read returned and `seen` what a watch got. `missedValue` and `missed` are the newer values.
+  const { call, label, outcome, error, found, instead: missedValue, seen, missed } = request
   if (call.kind === 'watch') return missed ? wrap(`# n’a pas vu ${missed}`, 'error') : wrap(seen ?? '', 'success')
   if (outcome === 'failed') return wrap(error, 'error')
-  const subject = call.kind === 'put' ? `${writeText(label)} · ` : ''
+  const subject = call.kind === 'put' ? `${formatKeyValue(label)} · ` : ''
   if (outcome === 'waiting') return wrap(`# ${subject}en attente…`, 'output')
   if (outcome === 'unknown') return wrap(`# ${subject}sans réponse`, 'error')
-  if (instead !== undefined) return wrap(`${found ?? ''} # au lieu de ${instead}`, 'error')
+  if (missedValue !== undefined) return wrap(`${found ?? ''} # au lieu de ${missedValue}`, 'error')
   if (call.kind === 'range') return wrap(found ?? '', 'output')
   if (!served.can && request.answeredAt < served.since) return wrap(`# ${subject}avant la panne`, 'output')
   return wrap(`# ${subject}OK en ${Math.ceil((request.answeredAt - request.sentAt) / 1_000)} ms`, 'success')
@@ -132,7 +138,7 @@ function wrap(text: string, kind: TerminalLine['kind']): TerminalLine[] {
   const rows: string[] = []
   for (const piece of text.split(isCommand ? / (?=--)/ : ' ').filter(Boolean)) {
     const joined = `${rows.at(-1)} ${piece}`
-    if (rows.length > 0 && joined.length <= COLUMNS) rows[rows.length - 1] = joined
+    if (rows.length > 0 && joined.length <= MAX_COLUMNS) rows[rows.length - 1] = joined
     else rows.push(piece)
   }
   return rows.map((row, i) => (isCommand && i > 0 ? { text: `    ${row}` } : { text: row, kind }))

@@ -37,31 +37,31 @@ const {
   highlight?: boolean
 }>()
 
-const plate = computed(() => {
-  const [across, height] = [Math.min(width, measureText(text, size, mono) + size), size * (round ? 1.65 : 2)]
-  return { x: -across / 2, y: -height / 2, width: across, height, rx: round ? height / 2 : size * 0.3 }
+const background = computed(() => {
+  const [chipWidth, height] = [Math.min(width, measureText(text, size, mono) + size), size * (round ? 1.65 : 2)]
+  return { x: -chipWidth / 2, y: -height / 2, width: chipWidth, height, rx: round ? height / 2 : size * 0.3 }
 })
-const outlined = computed(() => hollow || struck || lost)
+const isOutlined = computed(() => hollow || struck || lost)
 const textTone = computed(() => {
-  if (outlined.value) return lost ? 'lost' : tone
+  if (isOutlined.value) return lost ? 'lost' : tone
   return tone === 'gold' ? 'black' : 'white'
 })
 </script>
 
 <template>
   <g :transform="`translate(${x} ${y})${struck ? ' rotate(-5)' : ''}`">
-    <rect v-if="highlight" v-bind="plate" fill="none" stroke="var(--gold)" stroke-width="18" />
+    <rect v-if="highlight" v-bind="background" fill="none" stroke="var(--gold)" stroke-width="18" />
     <rect
-      v-bind="plate"
-      :fill="lost ? 'var(--lost)' : outlined ? 'var(--surface)' : fillOf(tone)"
-      :stroke="outlined ? inkOf(textTone) : 'none'"
+      v-bind="background"
+      :fill="lost ? 'var(--lost)' : isOutlined ? 'var(--surface)' : fillOf(tone)"
+      :stroke="isOutlined ? inkOf(textTone) : 'none'"
       :stroke-width="size / 8"
       :stroke-dasharray="lost ? '8 8' : undefined"
     />
     <KitText :text="text" :size="size" :width="width - size / 2" :tone="textTone" :mono="mono" />
     <path
       v-if="struck"
-      :d="`M${plate.x + size / 3} 0H${-plate.x - size / 3}`"
+      :d="`M${background.x + size / 3} 0H${-background.x - size / 3}`"
       :stroke="inkOf(textTone)"
       :stroke-width="size / 10"
     />

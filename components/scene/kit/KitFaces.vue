@@ -13,17 +13,19 @@ const {
   count = 6,
 } = defineProps<{ box: Box; served: number; waiting?: number; count?: number; text?: string; tone?: Tone }>()
 
+const EPSILON = 1e-6
+
 /** Rounding must not turn a partial outage into none or into a total one. */
-function facesFor(share: number): number {
-  if (share < 1e-6) return 0
-  return share > 1 - 1e-6 ? count : Math.max(1, Math.min(count - 1, Math.round(share * count)))
+function faceCountFor(share: number): number {
+  if (share < EPSILON) return 0
+  return share > 1 - EPSILON ? count : Math.max(1, Math.min(count - 1, Math.round(share * count)))
 }
 
-const pitch = computed(() => Math.min(70, box.width / count))
+const spacing = computed(() => Math.min(70, box.width / count))
 const faces = computed(() =>
   Array.from({ length: count }, (_, i) => {
-    if (i < facesFor(1 - served - waiting)) return { name: 'smiley-sad', tone: 'bad' } as const
-    if (i < facesFor(1 - served)) return { name: 'smiley-meh', tone: 'warning' } as const
+    if (i < faceCountFor(1 - served - waiting)) return { name: 'smiley-sad', tone: 'bad' } as const
+    if (i < faceCountFor(1 - served)) return { name: 'smiley-meh', tone: 'warning' } as const
     return { name: 'smiley', tone: 'good' } as const
   }),
 )
@@ -35,9 +37,9 @@ const faces = computed(() =>
       v-for="(face, i) in faces"
       :key="i"
       v-bind="face"
-      :x="(i - (count - 1) / 2) * pitch"
+      :x="(i - (count - 1) / 2) * spacing"
       :y="text ? -22 : 0"
-      :size="pitch * 0.95"
+      :size="spacing * 0.95"
     />
     <KitText v-if="text" :text="text" :y="34" :width="box.width" :tone="tone" />
   </g>

@@ -4,7 +4,7 @@ import { computed } from 'vue'
 import KitButton from './KitButton.vue'
 import KitIcon from './KitIcon.vue'
 import KitText from './KitText.vue'
-import { blockedDirection, isCut, isFull, isSlowed, linkState, linkWord } from '../topology/labels.ts'
+import { blockedDirection, isCut, isSaturated, isSlowed, linkState, linkLabel } from '../topology/labels.ts'
 import type { AnyLink } from '../topology/labels.ts'
 import { pathThrough } from './layout.ts'
 import type { LinkPlace } from './layout.ts'
@@ -22,10 +22,10 @@ const { link, place, machines, detail } = defineProps<{
 const emit = defineEmits<{ open: [] }>()
 
 const cut = computed(() => isCut(link))
-const slow = computed(() => isFull(link) || isSlowed(link))
+const isSlow = computed(() => isSaturated(link) || isSlowed(link))
 const path = computed(() => pathThrough(place.points))
-const word = computed(() => blockedDirection(link)?.join('→') ?? linkWord(link))
-const label = computed(
+const visibleLabel = computed(() => blockedDirection(link)?.join('→') ?? linkLabel(link))
+const accessibleName = computed(
   () => `Lien entre ${machines ? '' : 'les sites '}${link.from} et ${link.to} : ${linkState(link)}`,
 )
 </script>
@@ -33,9 +33,9 @@ const label = computed(
 <template>
   <KitButton
     class="link"
-    :class="{ cut, full: isFull(link) }"
+    :class="{ cut, full: isSaturated(link) }"
     :box="place.hit"
-    :label="label"
+    :label="accessibleName"
     :interactive="interactive"
     @open="emit('open')"
   >
@@ -46,20 +46,20 @@ const label = computed(
       :stroke="cut ? 'var(--bad)' : 'var(--link)'"
       stroke-width="8"
       stroke-linejoin="round"
-      :stroke-dasharray="cut || slow ? '7 9' : undefined"
+      :stroke-dasharray="cut || isSlow ? '7 9' : undefined"
     />
-    <template v-if="cut || slow">
+    <template v-if="cut || isSlow">
       <circle :cx="place.middle.x" :cy="place.middle.y" r="23" fill="var(--paper)" />
       <KitIcon :name="cut ? 'x-circle' : 'hourglass-medium'" v-bind="place.middle" :size="cut ? 54 : 42" tone="bad" />
     </template>
     <KitText
-      v-if="word && place.label"
+      v-if="visibleLabel && place.label"
       class="outlined"
-      :class="{ 'pointer-only': !cut && !slow && !detail }"
-      :text="word"
+      :class="{ 'pointer-only': !cut && !isSlow && !detail }"
+      :text="visibleLabel"
       v-bind="place.label"
       :size="24"
-      :tone="cut || slow ? 'bad' : 'quiet'"
+      :tone="cut || isSlow ? 'bad' : 'quiet'"
     />
   </KitButton>
 </template>

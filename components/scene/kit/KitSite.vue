@@ -32,11 +32,11 @@ const walls = computed(() => ({
   height: box.height - CHIMNEY - 8,
 }))
 const roofFill = computed(() => (lost ? 'var(--lost-roof)' : fillOf(siteTone(index))))
-const words = computed(() => [title ?? `Site ${name}`, status ?? (lost ? 'éteint' : '')].filter(Boolean))
-const room = computed(() => box.width - (lost ? 80 : 40))
+const headingParts = computed(() => [title ?? `Site ${name}`, status ?? (lost ? 'éteint' : '')].filter(Boolean))
+const headingWidth = computed(() => box.width - (lost ? 80 : 40))
 const heading = computed(() => {
-  const whole = words.value.join(' · ')
-  return measureText(whole, 24) <= room.value ? whole : words.value[0]
+  const fullHeading = headingParts.value.join(' · ')
+  return measureText(fullHeading, 24) <= headingWidth.value ? fullHeading : headingParts.value[0]
 })
 </script>
 
@@ -51,6 +51,7 @@ const heading = computed(() => {
       stroke-dasharray="10 8"
     />
     <rect v-if="highlight" v-bind="walls" rx="8" fill="none" stroke="var(--gold)" stroke-width="10" />
+    <!-- Two chimneys. -->
     <rect
       v-for="offset in [138, 86]"
       :key="offset"
@@ -61,9 +62,22 @@ const heading = computed(() => {
       rx="4"
       :fill="roofFill"
     />
-    <KitButton class="site-name" :box="roof" :label="words.join(' : ')" :interactive="interactive" @open="emit('open')">
+    <KitButton
+      class="site-name"
+      :box="roof"
+      :label="headingParts.join(' : ')"
+      :interactive="interactive"
+      @open="emit('open')"
+    >
       <rect v-bind="roof" rx="8" :fill="roofFill" />
-      <KitText :text="heading" :x="box.x + 24" :y="roof.y + ROOF / 2" :width="room" anchor="start" tone="white" />
+      <KitText
+        :text="heading"
+        :x="box.x + 24"
+        :y="roof.y + ROOF / 2"
+        :width="headingWidth"
+        anchor="start"
+        tone="white"
+      />
       <KitIcon
         v-if="lost"
         name="lightning-slash"

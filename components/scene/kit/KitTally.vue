@@ -23,37 +23,37 @@ const {
 }>()
 
 const quorum = computed(() => needed ?? Math.floor(total / 2) + 1)
-const reached = computed(() => votes >= quorum.value)
-const pitch = computed(() => Math.min(56, width / total))
-const xOf = (seat: number) => (seat - (total + 1) / 2) * pitch.value
+const hasQuorum = computed(() => votes >= quorum.value)
+const spacing = computed(() => Math.min(56, width / total))
+const xOf = (voter: number) => (voter - (total + 1) / 2) * spacing.value
 const summary = computed(() =>
-  reached.value ? `${votes} voix sur ${total}` : `${votes} voix, il en faut ${quorum.value}`,
+  hasQuorum.value ? `${votes} voix sur ${total}` : `${votes} voix, il en faut ${quorum.value}`,
 )
 </script>
 
 <template>
   <g class="tally" :transform="`translate(${x} ${y})`">
-    <template v-for="seat in total" :key="seat">
+    <template v-for="voter in total" :key="voter">
       <KitIcon
-        v-if="seat <= votes"
+        v-if="voter <= votes"
         name="check-circle"
-        :x="xOf(seat)"
+        :x="xOf(voter)"
         :y="-24"
-        :size="pitch * 0.94"
-        :tone="reached ? 'good' : 'ink'"
+        :size="spacing * 0.94"
+        :tone="hasQuorum ? 'good' : 'ink'"
       />
       <circle
         v-else
-        :cx="xOf(seat)"
+        :cx="xOf(voter)"
         cy="-24"
-        :r="pitch * 0.35"
+        :r="spacing * 0.35"
         fill="none"
-        :stroke="inkOf(reached ? 'quiet' : 'bad')"
+        :stroke="inkOf(hasQuorum ? 'quiet' : 'bad')"
         stroke-width="4"
         pathLength="60"
         stroke-dasharray="6 4"
       />
     </template>
-    <KitText :text="text ?? summary" :y="28" :width="width" :tone="reached ? 'good' : 'bad'" />
+    <KitText :text="text ?? summary" :y="28" :width="width" :tone="hasQuorum ? 'good' : 'bad'" />
   </g>
 </template>

@@ -26,11 +26,15 @@ const {
   anchor?: 'start' | 'middle' | 'end'
   tone?: Tone
   mono?: boolean
+  /** Regular weight instead of bold. */
   regular?: boolean
 }>()
 
 const fitted = computed(() => fitText(text, { size, width, lines, mono }))
-const baseline = (row: number) => y + fitted.value.size * (0.34 + 1.15 * (row - (fitted.value.lines.length - 1) / 2))
+const LINE_HEIGHT_EM = 1.15
+const CENTRE_TO_BASELINE_EM = 0.34
+const baseline = (row: number) =>
+  y + fitted.value.size * (CENTRE_TO_BASELINE_EM + LINE_HEIGHT_EM * (row - (fitted.value.lines.length - 1) / 2))
 // UnoCSS would read a `font-size` attribute as a utility class.
 const style = computed(() => ({
   fontSize: `${fitted.value.size}px`,

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** An icon with a label under it: a database, a server, an order, the operator. */
+/** An icon with a label under it, such as a database, a server or an operator. Centred on (x, y). */
 import { computed } from 'vue'
 import KitIcon from './KitIcon.vue'
 import KitText from './KitText.vue'
@@ -17,15 +17,18 @@ const {
   x?: number
   y?: number
   size?: number
+  /** A named colour. */
   tone?: Tone
   label?: string
   /** Room for the label. */
   width?: number
+  /** Draws it dark and dashed. */
   lost?: boolean
+  /** Adds a gold outline. */
   highlight?: boolean
 }>()
 
-const plate = computed(() => ({
+const background = computed(() => ({
   x: -size * 0.55,
   y: -size * 0.55,
   width: size * 1.1,
@@ -38,7 +41,7 @@ const plate = computed(() => ({
   <g :transform="`translate(${x} ${y})`">
     <rect
       v-if="highlight"
-      v-bind="plate"
+      v-bind="background"
       fill="var(--surface)"
       stroke="var(--gold)"
       stroke-width="18"
@@ -46,7 +49,7 @@ const plate = computed(() => ({
     />
     <rect
       v-if="lost"
-      v-bind="plate"
+      v-bind="background"
       fill="var(--lost)"
       stroke="var(--lost-ink)"
       stroke-width="3"

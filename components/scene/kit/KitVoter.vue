@@ -26,9 +26,10 @@ const {
   highlight?: boolean
 }>()
 
+const MAX_ONE_LINE_CHARACTERS = 7
 /** A long name wraps in a narrower block, whose corners stay inside the circle. */
-const fit = computed(() =>
-  name.length > 7
+const nameLayout = computed(() =>
+  name.length > MAX_ONE_LINE_CHARACTERS
     ? { size: Math.max(16, r * 0.42), width: r * 1.5, lines: 3 }
     : { size: Math.max(24, r * 0.62), width: 2 * r - 12 },
 )
@@ -45,7 +46,7 @@ const fit = computed(() =>
       stroke-width="5"
       :stroke-dasharray="lost ? '9 9' : learner ? '3 6' : undefined"
     />
-    <KitText :text="name" v-bind="fit" :tone="lost ? 'lost' : 'ink'" />
+    <KitText :text="name" v-bind="nameLayout" :tone="lost ? 'lost' : 'ink'" />
     <KitCrown v-if="leader" :y="-r - (highlight ? 14 : 4)" :size="Math.min(58, r * 1.12)" />
     <slot />
   </g>

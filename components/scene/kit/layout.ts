@@ -58,15 +58,15 @@ export interface SceneLayout {
 /** The room between a slide's title and its caption. */
 export const CANVAS = { width: 1168, height: 500 } as const
 const PORTRAIT_WIDTH = 600
-/** Parts of a site's building: heights of the chimneys and of the roof (its title bar), then the roof's overhang. */
+/** A site is drawn as a building, whose roof is its title bar. */
 export const CHIMNEY = 14
 export const ROOF = 48
 export const EAVES = 8
 
 const PADDING = 12
-const SITE_OVERHEAD = CHIMNEY + ROOF + 2 * PADDING
+const ROOF_AND_PADDING_HEIGHT = CHIMNEY + ROOF + 2 * PADDING
 /** Room for the link from A to B to pass the third zone. */
-const BYPASS = 56
+const BYPASS_GAP = 56
 
 export const linkName = ({ from, to }: LinkEnds) => `${from}–${to}`
 export const centreOf = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 })
@@ -101,11 +101,11 @@ export function grid(box: Box, count: number, columns = count, gap = 0): Box[] {
 /** The point at `share` (0 to 1) of a polyline's length. */
 export function pointAlong(points: readonly Point[], share: number): Point {
   const lengths = points.slice(1).map((to, i) => Math.hypot(to.x - points[i].x, to.y - points[i].y))
-  let left = Math.max(0, share) * lengths.reduce((sum, length) => sum + length, 0)
+  let remainingLength = Math.max(0, share) * lengths.reduce((sum, length) => sum + length, 0)
   for (const [i, length] of lengths.entries()) {
-    const [from, to, part] = [points[i], points[i + 1], left / length]
-    if (left < length) return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part }
-    left -= length
+    const [from, to, part] = [points[i], points[i + 1], remainingLength / length]
+    if (remainingLength < length) return { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part }
+    remainingLength -= length
   }
   return points[points.length - 1]
 }
@@ -127,35 +127,38 @@ export function sceneLayout(names: readonly string[], options: LayoutOptions = {
 }
 
 function landscapeLayout(order: readonly string[], options: LayoutOptions): SceneLayout {
-  const third = order.length === 3 ? order[1] : undefined
+  const thirdZone = order.length === 3 ? order[1] : undefined
   const {
-    shareOf = site => (site === third ? 0.6 : 1),
+    shareOf = site => (site === thirdZone ? 0.6 : 1),
     heightOf = () => 0,
     footer = 120,
     commandWidth = 716,
     gap = 64,
     canvas = CANVAS,
   } = options
-  const bypassOf = (site: string) => (site === third ? BYPASS : 0)
-  const below = footer > 0 ? footer + 24 : 6
-  const height = Math.max(canvas.height - below, ...order.map(site => heightOf(site) + SITE_OVERHEAD + bypassOf(site)))
-  const unit = (canvas.width - gap * (order.length - 1)) / order.reduce((sum, site) => sum + shareOf(site), 0)
+  const bypassOf = (site: string) => (site === thirdZone ? BYPASS_GAP : 0)
+  const heightBelowSites = footer > 0 ? footer + 24 : 6
+  const height = Math.max(
+    canvas.height - heightBelowSites,
+    ...order.map(site => heightOf(site) + ROOF_AND_PADDING_HEIGHT + bypassOf(site)),
+  )
+  const widthPerShare = (canvas.width - gap * (order.length - 1)) / order.reduce((sum, site) => sum + shareOf(site), 0)
   let x = 0
   const boxes = order.map(site => {
-    const box = { x, y: 0, width: unit * shareOf(site), height: height - bypassOf(site) }
+    const box = { x, y: 0, width: widthPerShare * shareOf(site), height: height - bypassOf(site) }
     x += box.width + gap
     return box
   })
-  const connect = (a: Box, b: Box, adjacent: boolean): LinkPlace => {
-    const y = adjacent ? height / 2 + 10 : height - 24
+  const connect = (a: Box, b: Box, areAdjacent: boolean): LinkPlace => {
+    const y = areAdjacent ? height / 2 + 10 : height - 24
     const link = straightLink({ x: a.x + a.width - EAVES, y }, { x: b.x + EAVES, y })
-    return adjacent ? link : { ...link, label: { x: link.middle.x + 32, y: y + 22, anchor: 'start' } }
+    return areAdjacent ? link : { ...link, label: { x: link.middle.x + 32, y: y + 22, anchor: 'start' } }
   }
-  const row = { x: 0, y: height + below - footer, width: canvas.width, height: footer }
+  const row = { x: 0, y: height + heightBelowSites - footer, width: canvas.width, height: footer }
   const resultX = commandWidth > 0 ? commandWidth + 36 : 0
   return {
     width: canvas.width,
-    height: height + below,
+    height: height + heightBelowSites,
     ...nameSitesAndLinks(order, boxes, connect),
     footer: row,
     command: { ...row, width: commandWidth },
@@ -170,14 +173,19 @@ function portraitLayout(order: readonly string[], options: LayoutOptions): Scene
   let y = 0
   const boxes = order.map((site, i) => {
     const isThird = order.length === 3 && i === 1
-    const box = { x: 0, y, width: width - (isThird ? BYPASS + 16 : 0), height: heightOf(site) + SITE_OVERHEAD }
+    const box = {
+      x: 0,
+      y,
+      width: width - (isThird ? BYPASS_GAP + 16 : 0),
+      height: heightOf(site) + ROOF_AND_PADDING_HEIGHT,
+    }
     y += box.height + gap
     return box
   })
-  const connect = (a: Box, b: Box, adjacent: boolean): LinkPlace => {
-    const x = adjacent ? width / 2 : width - 34
+  const connect = (a: Box, b: Box, areAdjacent: boolean): LinkPlace => {
+    const x = areAdjacent ? width / 2 : width - 34
     const link = straightLink({ x, y: a.y + a.height }, { x, y: b.y + CHIMNEY })
-    return adjacent ? link : { ...link, label: { x: x - 14, y: a.y + a.height + 18, anchor: 'end' } }
+    return areAdjacent ? link : { ...link, label: { x: x - 14, y: a.y + a.height + 18, anchor: 'end' } }
   }
   // The result comes first, because a short screen may have to scroll to what is last.
   const result = { x: 0, y: y - gap + 12, width, height: footer }
@@ -196,7 +204,7 @@ function portraitLayout(order: readonly string[], options: LayoutOptions): Scene
 function nameSitesAndLinks(
   order: readonly string[],
   boxes: readonly Box[],
-  connect: (a: Box, b: Box, adjacent: boolean) => LinkPlace,
+  connect: (a: Box, b: Box, areAdjacent: boolean) => LinkPlace,
 ): Pick<SceneLayout, 'sites' | 'links'> {
   const links: Record<string, LinkPlace> = {}
   for (const [i, from] of order.entries()) {

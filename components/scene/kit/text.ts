@@ -16,7 +16,7 @@ export interface OutcomeLine {
   readonly regular?: boolean
 }
 
-interface Fit {
+interface FitOptions {
   readonly size: number
   readonly width: number
   readonly lines?: number
@@ -31,14 +31,14 @@ export const measureText = (text: string, size: number, mono = false): number =>
   mono ? [...text].length * size * MONO_ADVANCE_EM : textWidth(text, size)
 
 /** Returns the lines and the largest size, up to `size`, at which the text fits. */
-export function fitText(text: string, { size, width, lines = 1, mono }: Fit): { size: number; lines: string[] } {
-  const fitsAt = (tried: number) => (line: string) => measureText(line, tried, mono) <= width
+export function fitText(text: string, { size, width, lines = 1, mono }: FitOptions): { size: number; lines: string[] } {
+  const fitsAt = (candidateSize: number) => (line: string) => measureText(line, candidateSize, mono) <= width
   if (width === Infinity || fitsAt(size)(text)) return { size, lines: [text] }
   const smallest = Math.min(size, MIN_SIZE)
   const words = lines === 1 ? [text] : text.split(/(?<=[ -])/)
-  for (let tried = Math.floor(size); tried >= smallest; tried--) {
-    const rows = wrap(words, fitsAt(tried))
-    if (rows.length <= lines && rows.every(fitsAt(tried))) return { size: tried, lines: rows }
+  for (let candidateSize = Math.floor(size); candidateSize >= smallest; candidateSize--) {
+    const rows = wrap(words, fitsAt(candidateSize))
+    if (rows.length <= lines && rows.every(fitsAt(candidateSize))) return { size: candidateSize, lines: rows }
   }
   const fits = fitsAt(smallest)
   const rows = wrap([...text], fits)

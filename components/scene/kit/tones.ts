@@ -1,26 +1,27 @@
 /** Maps the named colours of drawings (tones) to the CSS variables (tokens) of `styles/colours.css`. */
 
-/** For each tone: the token for text and strokes, then the token for a filled background under white text. */
+/** `ink` is for text and strokes, and `fill` for a background under white text. `a`, `b` and `c` are the sites. */
 const TOKENS = {
-  ink: ['ink', 'ink-fill'],
-  quiet: ['ink-quiet', 'site-c'],
-  good: ['good', 'good-fill'],
-  warning: ['warning', 'warning-fill'],
-  bad: ['bad', 'bad-fill'],
-  vote: ['vote', 'vote-fill'],
-  a: ['site-a-text', 'site-a'],
-  b: ['site-b-text', 'site-b'],
-  c: ['ink-quiet', 'site-c'],
-  lost: ['lost-ink', 'lost'],
-  gold: ['gold', 'gold'],
-  crown: ['crown', 'crown'],
-  white: ['white', 'white'],
-  black: ['black', 'black'],
+  ink: { ink: 'ink', fill: 'ink-fill' },
+  quiet: { ink: 'ink-quiet', fill: 'site-c' },
+  good: { ink: 'good', fill: 'good-fill' },
+  warning: { ink: 'warning', fill: 'warning-fill' },
+  bad: { ink: 'bad', fill: 'bad-fill' },
+  vote: { ink: 'vote', fill: 'vote-fill' },
+  a: { ink: 'site-a-text', fill: 'site-a' },
+  b: { ink: 'site-b-text', fill: 'site-b' },
+  c: { ink: 'ink-quiet', fill: 'site-c' },
+  lost: { ink: 'lost-ink', fill: 'lost' },
+  gold: { ink: 'gold', fill: 'gold' },
+  crown: { ink: 'crown', fill: 'crown' },
+  white: { ink: 'white', fill: 'white' },
+  black: { ink: 'black', fill: 'black' },
 } as const
 
 export type Tone = keyof typeof TOKENS
 
-export const inkOf = (tone: Tone) => `var(--${TOKENS[tone][0]})`
-export const fillOf = (tone: Tone) => `var(--${TOKENS[tone][1]})`
+export const inkOf = (tone: Tone) => `var(--${TOKENS[tone].ink})`
+export const fillOf = (tone: Tone) => `var(--${TOKENS[tone].fill})`
 export const siteTone = (index: number): Tone => (['a', 'b'] as const)[index] ?? 'c'
+/** The pale background of the site at this index. */
 export const tintOf = (index: number) => `var(--site-${siteTone(index)}-tint)`

@@ -14,7 +14,7 @@ export interface AnyLink
 }
 
 export const isCut = ({ cut }: AnyLink) => cut !== 'none' && cut !== false
-export const isFull = ({ bandwidth = 0, normalBandwidth = 0 }: AnyLink) => bandwidth < normalBandwidth
+export const isSaturated = ({ bandwidth = 0, normalBandwidth = 0 }: AnyLink) => bandwidth < normalBandwidth
 export const isSlowed = ({ roundTrip, normal }: AnyLink) => normal !== undefined && roundTrip !== 2 * normal
 
 /** Returns the blocked direction of a one-way cut as [from, to], otherwise null. */
@@ -22,19 +22,22 @@ export const blockedDirection = ({ cut, from, to }: AnyLink) =>
   cut === 'forward' ? [from, to] : cut === 'backward' ? [to, from] : null
 
 /** Returns the link's visible label, which may be empty. */
-export function linkWord(link: AnyLink): string {
+export function linkLabel(link: AnyLink): string {
   if (isCut(link)) return 'coupé'
-  if (isFull(link)) return 'saturé'
+  if (isSaturated(link)) return 'saturé'
   return link.latency === undefined ? '' : latencyText(link.roundTrip ?? 2 * link.latency)
 }
 
 /** Describes the link's state for screen readers. */
 export function linkState(link: AnyLink): string {
-  const [word, closed] = [linkWord(link), blockedDirection(link)]
-  if (closed) return `coupé de ${closed[0]} vers ${closed[1]}`
-  if (word === '') return 'ouvert'
-  if (isCut(link) || isFull(link)) return word
-  return `${word} aller-retour${isSlowed(link) ? `, au lieu de ${latencyText(2 * link.normal!)}` : ''}`
+  const [label, blocked] = [linkLabel(link), blockedDirection(link)]
+  if (blocked) {
+    const [from, to] = blocked
+    return `coupé de ${from} vers ${to}`
+  }
+  if (label === '') return 'ouvert'
+  if (isCut(link) || isSaturated(link)) return label
+  return `${label} aller-retour${isSlowed(link) ? `, au lieu de ${latencyText(2 * link.normal!)}` : ''}`
 }
 
 export const linkSentence = (link: AnyLink) => `De ${link.from} à ${link.to} : ${linkState(link)}.`

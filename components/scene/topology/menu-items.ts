@@ -17,8 +17,8 @@ export function titleOf(target: TargetOf<string>): string {
   return target.kind === 'site' ? `Site ${target.name}` : target.name
 }
 
-export const namedTargets = <K extends string>(kind: K, things: readonly (string | { readonly name: string })[]) =>
-  things.map(thing => ({ kind, name: typeof thing === 'string' ? thing : thing.name }))
+export const namedTargets = <K extends string>(kind: K, elements: readonly (string | { readonly name: string })[]) =>
+  elements.map(element => ({ kind, name: typeof element === 'string' ? element : element.name }))
 export const linkTargets = (links: readonly LinkEnds[]) =>
   links.map(({ from, to }) => ({ kind: 'link' as const, from, to }))
 export const linkBetween = <L extends LinkEnds>(links: readonly L[], { from, to }: LinkEnds) =>
@@ -72,28 +72,28 @@ export function linkItems(link: AnyLink | undefined): ActionItem[] {
   if (link === undefined) return []
   const { from, to, cut } = link
   const heal = { label: 'Rétablir le lien', action: { type: 'heal', from, to } }
-  const both = { label: 'Couper le lien', action: { type: 'cut', from, to } }
-  const oneWay = (a: string, b: string) => ({
+  const cutBothWays = { label: 'Couper le lien', action: { type: 'cut', from, to } }
+  const cutOneWay = (a: string, b: string) => ({
     label: `Couper de ${a} vers ${b}`,
     action: { type: 'cut', from: a, to: b, oneWay: true },
   })
   switch (cut) {
     case false:
-      return [both]
+      return [cutBothWays]
     case 'none':
-      return [both, oneWay(from, to), oneWay(to, from)]
+      return [cutBothWays, cutOneWay(from, to), cutOneWay(to, from)]
     case 'forward':
-      return [both, oneWay(to, from), heal]
+      return [cutBothWays, cutOneWay(to, from), heal]
     case 'backward':
-      return [both, oneWay(from, to), heal]
+      return [cutBothWays, cutOneWay(from, to), heal]
     case true:
     case 'both':
       return [heal]
   }
 }
 
-/** @param slow a one-way latency that is slow relative to this world's timeouts, µs */
-export function delayItems(link: LinkView | undefined, slow: number): ActionItem[] {
+/** @param slowLatencyMicros a one-way latency that is slow relative to this world's timeouts */
+export function delayItems(link: LinkView | undefined, slowLatencyMicros: number): ActionItem[] {
   if (link === undefined) return []
   const { from, to, latency, normal } = link
   if (latency > normal)
@@ -103,9 +103,9 @@ export function delayItems(link: LinkView | undefined, slow: number): ActionItem
         searchAs: 'restore-speed' as const,
       },
     ]
-  const slowed = { type: 'delay', from, to, latency: Math.max(slow, 2 * normal) }
+  const slowDownAction = { type: 'delay', from, to, latency: Math.max(slowLatencyMicros, 2 * normal) }
   return [
-    secondaryItem('Ralentir le lien', slowed),
-    secondaryItem(`Ralentir de ${from} vers ${to}`, { ...slowed, oneWay: true }),
+    secondaryItem('Ralentir le lien', slowDownAction),
+    secondaryItem(`Ralentir de ${from} vers ${to}`, { ...slowDownAction, oneWay: true }),
   ]
 }
