@@ -123,7 +123,7 @@ describe('the fuzz command', () => {
 
   const ignoreLaggingFollowers = {
     module: '/sim/worlds/kafka/isr.ts',
-    search: 'isr.includes(f.broker) && f.end !== end',
+    search: 'isr.includes(f.broker) && f.logEndOffset !== end',
     replacement: 'false',
   }
 
