@@ -31,7 +31,7 @@ function generateDump(nodeCount: number, format: string): string {
   return `items:\n${items.map(item => stringify([item])).join('')}kind: List\n`
 }
 
-function measure<T>(work: () => T): [result: T, seconds: number] {
+function timeCpu<T>(work: () => T): [result: T, seconds: number] {
   const start = process.cpuUsage()
   const result = work()
   const { user, system } = process.cpuUsage(start)
@@ -40,7 +40,7 @@ function measure<T>(work: () => T): [result: T, seconds: number] {
 
 const [nodes = '50', format = 'json'] = process.argv.slice(2)
 const text = generateDump(Number(nodes), format)
-const [cluster, readSeconds] = measure(() => importCluster(readDump(text)))
-const [, auditSeconds] = measure(() => auditCluster({ cluster, answers: {} }))
+const [cluster, readSeconds] = timeCpu(() => importCluster(readDump(text)))
+const [, auditSeconds] = timeCpu(() => auditCluster({ cluster, answers: {} }))
 const [inputMb, peakMb] = [text.length / 1e6, process.resourceUsage().maxRSS / 1e3].map(Math.round)
 console.log(JSON.stringify({ nodes, format, inputMb, readSeconds, auditSeconds, peakMb }))

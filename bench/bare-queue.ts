@@ -7,29 +7,29 @@
 import TinyQueue from 'tinyqueue'
 import { threadSeconds } from './clock.ts'
 
-const OBJECTS = 64
-const WARM_UP = 1_000_000
-const EVENTS = 8_000_000
+const QUEUE_SIZE = 64
+const WARM_UP_EVENTS = 1_000_000
+const MEASURED_EVENTS = 8_000_000
 
 let seed = 12_345
 /** 0 to 65,535 (Numerical Recipes' linear congruential generator, its middle bits). */
-function delay(): number {
+function randomDelay(): number {
   seed = (Math.imul(seed, 1_664_525) + 1_013_904_223) | 0
   return (seed >>> 8) & 0xffff
 }
 
 const queue = new TinyQueue<{ at: number; kind: number }>([], (a, b) => a.at - b.at)
-for (let i = 0; i < OBJECTS; i++) queue.push({ at: delay(), kind: i })
+for (let i = 0; i < QUEUE_SIZE; i++) queue.push({ at: randomDelay(), kind: i })
 
-function pass(events: number): void {
+function processEvents(events: number): void {
   for (let i = 0; i < events; i++) {
     const event = queue.pop()!
-    event.at += delay()
+    event.at += randomDelay()
     queue.push(event)
   }
 }
 
-pass(WARM_UP)
+processEvents(WARM_UP_EVENTS)
 const start = threadSeconds()
-pass(EVENTS)
-console.log(JSON.stringify({ events: EVENTS, seconds: threadSeconds() - start }))
+processEvents(MEASURED_EVENTS)
+console.log(JSON.stringify({ events: MEASURED_EVENTS, seconds: threadSeconds() - start }))

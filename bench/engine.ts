@@ -3,39 +3,40 @@ import { scenarios } from '../sim/catalogue/etcd.ts'
 import { SECOND } from '../sim/kernel/time.ts'
 import { etcd } from '../sim/worlds/etcd/world.ts'
 import { frameAt, openRun, playStory } from '../sim/run/run.ts'
-import { busyScenario, deliver, idle, settled, SETTLED } from './cluster.ts'
+import { busyScenario, runAndCountMessages, idleCluster, createSteadyEngine, STEADY_STATE_AT } from './cluster.ts'
 import { figure, median } from './figures.ts'
 import type { Figure } from './figures.ts'
 
 const REPEATS = 7
-const IDLE_TIME = 600 * SECOND
-/** Virtual time between two frames, as at constant speed on a screen of 60 Hz. */
-const FRAME = 16_000
-const FRAMES = 200
+const IDLE_DURATION = 600 * SECOND
+/** Virtual µs between two frames, as at constant speed on a screen of 60 Hz. */
+const FRAME_INTERVAL = 16_000
+const FRAME_COUNT = 200
 
 /** Durations in ms. The baseline is the time of one event in `bare-queue.ts`. */
-export function engineFigures(bareEventsPerSecond: number): Figure[] {
-  const cost = (name: string, seconds: number) => figure(name, 'ms', seconds * 1000, 1000 / bareEventsPerSecond)
-  const idleSeconds = secondsOf(() => {
-    const engine = settled(idle)
-    return () => deliver(engine, IDLE_TIME)
+export function measureEngine(bareEventsPerSecond: number): Figure[] {
+  const durationFigure = (name: string, seconds: number) =>
+    figure(name, 'ms', seconds * 1000, 1000 / bareEventsPerSecond)
+  const idleSeconds = medianSeconds(() => {
+    const engine = createSteadyEngine(idleCluster)
+    return () => runAndCountMessages(engine, IDLE_DURATION)
   })
-  const { forwards, backwards } = frameSeconds()
+  const { forwards, backwards } = measureFrameSeconds()
   return [
-    cost('idle-second', idleSeconds / (IDLE_TIME / SECOND)),
+    durationFigure('idle-second', idleSeconds / (IDLE_DURATION / SECOND)),
     ...scenarios.map(s =>
-      cost(
+      durationFigure(
         `story-${s.id}`,
-        secondsOf(() => () => playStory(openRun(etcd, s))),
+        medianSeconds(() => () => playStory(openRun(etcd, s))),
       ),
     ),
-    cost('frame-next', forwards),
-    cost('frame-before', backwards),
+    durationFigure('frame-next', forwards),
+    durationFigure('frame-before', backwards),
   ]
 }
 
 /** Median duration of the function that `prepare` returns, after one warm-up run. */
-function secondsOf(prepare: () => () => unknown): number {
+function medianSeconds(prepare: () => () => unknown): number {
   const times: number[] = []
   for (let i = 0; i <= REPEATS; i++) {
     const work = prepare()
@@ -47,25 +48,25 @@ function secondsOf(prepare: () => () => unknown): number {
 }
 
 /** Mean time to compute the next and the previous frame, at varying distances from a saved engine snapshot. */
-function frameSeconds(): { forwards: number; backwards: number } {
-  const instants = Array.from({ length: FRAMES }, (_, i) => SETTLED + i * FRAME)
-  const recorded = (at: number) => {
+function measureFrameSeconds(): { forwards: number; backwards: number } {
+  const frameTimes = Array.from({ length: FRAME_COUNT }, (_, i) => STEADY_STATE_AT + i * FRAME_INTERVAL)
+  const openRecordedRunAt = (at: number) => {
     const run = openRun(etcd, busyScenario)
-    frameAt(run, instants[FRAMES - 1])
+    frameAt(run, frameTimes[FRAME_COUNT - 1])
     frameAt(run, at)
     return run
   }
-  const forwards = secondsOf(() => {
-    const run = recorded(instants[0])
+  const forwards = medianSeconds(() => {
+    const run = openRecordedRunAt(frameTimes[0])
     return () => {
-      for (const at of instants) frameAt(run, at)
+      for (const at of frameTimes) frameAt(run, at)
     }
   })
-  const backwards = secondsOf(() => {
-    const run = recorded(instants[FRAMES - 1])
+  const backwards = medianSeconds(() => {
+    const run = openRecordedRunAt(frameTimes[FRAME_COUNT - 1])
     return () => {
-      for (const at of instants.toReversed()) frameAt(run, at)
+      for (const at of frameTimes.toReversed()) frameAt(run, at)
     }
   })
-  return { forwards: forwards / FRAMES, backwards: backwards / FRAMES }
+  return { forwards: forwards / FRAME_COUNT, backwards: backwards / FRAME_COUNT }
 }

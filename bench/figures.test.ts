@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { SECOND } from '../sim/kernel/time.ts'
 import { hashOf, markOf } from '../sim/kernel/trace.ts'
-import { busy, deliver, idle, settled } from './cluster.ts'
+import { busyCluster, runAndCountMessages, idleCluster, createSteadyEngine } from './cluster.ts'
 import { figure, median, summarizeRounds, perSecond, quantile } from './figures.ts'
 
 describe('a ratio', () => {
@@ -54,20 +54,23 @@ describe('the benchmark cluster', () => {
     // Per second: 10 heartbeats to 4 followers, with replies. Each of 20 writes takes 17 messages: an append and a
     // commit to 4 followers, with replies, and one forward because m1 is not the leader.
     const expected = 10 * (10 * 8 + 20 * 17)
-    const [first, second] = [settled(busy), settled(busy)]
-    expect([deliver(first, 10 * SECOND), deliver(second, 10 * SECOND)]).toEqual([expected, expected])
+    const [first, second] = [createSteadyEngine(busyCluster), createSteadyEngine(busyCluster)]
+    expect([runAndCountMessages(first, 10 * SECOND), runAndCountMessages(second, 10 * SECOND)]).toEqual([
+      expected,
+      expected,
+    ])
     // Both runs logged the same events: their traces have the same hash.
     expect(hashOf(markOf(first.kernel.trace))).toBe(hashOf(markOf(second.kernel.trace)))
   })
 
   it('keeps its leader and acknowledges its writes', () => {
-    const engine = settled(busy)
-    deliver(engine, 10 * SECOND)
+    const engine = createSteadyEngine(busyCluster)
+    runAndCountMessages(engine, 10 * SECOND)
     expect(engine.state.requests.filter(r => r.answeredAt < 0).length).toBeLessThanOrEqual(1)
     expect(new Set(engine.state.members.map(m => m.node?.term)).size).toBe(1)
   })
 
   it('sends only heartbeats when idle', () => {
-    expect(deliver(settled(idle), 10 * SECOND)).toBe(10 * 10 * 8)
+    expect(runAndCountMessages(createSteadyEngine(idleCluster), 10 * SECOND)).toBe(10 * 10 * 8)
   })
 })

@@ -3,6 +3,7 @@
  * run, so that ratios are comparable between machines.
  */
 
+/** One benchmark result. */
 export interface Figure {
   readonly name: string
   readonly value: number
@@ -34,9 +35,9 @@ export function median(values: readonly number[]): number {
 }
 
 /** Nearest-rank quantile of a non-empty list. */
-export function quantile(values: readonly number[], share: number): number {
+export function quantile(values: readonly number[], fraction: number): number {
   const sorted = values.toSorted((a, b) => a - b)
-  return sorted[Math.max(0, Math.ceil(sorted.length * share) - 1)]
+  return sorted[Math.max(0, Math.ceil(sorted.length * fraction) - 1)]
 }
 
 /** Divides each round by its own baseline, so that a lasting slowdown cancels out. */

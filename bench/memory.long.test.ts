@@ -7,9 +7,9 @@ it.each([
   ['ten minutes', 'long', 25_000_000],
 ])(
   'a seekable run with %s of traffic stays within its memory budget',
-  async (_, what, maximum) => {
-    const { bytes, engineBytes } = await runBenchmark<Record<string, number>>('memory.ts', what)
-    expect(bytes).toBeLessThanOrEqual(maximum)
+  async (_, mode, maxBytes) => {
+    const { bytes, engineBytes } = await runBenchmark<Record<string, number>>('memory.ts', mode)
+    expect(bytes).toBeLessThanOrEqual(maxBytes)
     // Guards against measuring nothing.
     expect(bytes).toBeGreaterThan(engineBytes)
   },

@@ -1,10 +1,11 @@
 /**
- * Measures the memory of a run (heap and array buffers, after garbage collection) and of its engine alone.
+ * Measures the memory (heap and array buffers, after garbage collection) of a run, which is a simulation with the
+ * history needed to seek through it. The baseline is its engine: the same simulation without that history.
  *
  * Usage: `node --expose-gc bench/memory.ts MODE`
  * - `run`, `long`: bytes and seek time of a run of 30 seconds, or of ten minutes
  * - `hour`: bytes added per request over an hour
- * - `calm`: bytes added per heartbeat
+ * - `calm`: bytes added per heartbeat message in an idle cluster, which has no client
  */
 import process from 'node:process'
 import { getHeapSpaceStatistics } from 'node:v8'
@@ -16,48 +17,49 @@ import type { EtcdState } from '../sim/worlds/etcd/state.ts'
 import { JOURNAL_LIMIT, journalOf } from '../sim/run/journal.ts'
 import { frameAt, openRun, recordTo } from '../sim/run/run.ts'
 import type { Run } from '../sim/run/run.ts'
-import { busy, busyScenario, idle } from './cluster.ts'
+import { busyCluster, busyScenario, idleCluster } from './cluster.ts'
 import { median } from './figures.ts'
 
-const collect = (globalThis as { gc?: () => void }).gc
-if (!collect) throw new Error('run with --expose-gc')
+const collectGarbage = (globalThis as { gc?: () => void }).gc
+if (!collectGarbage) throw new Error('run with --expose-gc')
 
 /** V8's code spaces are excluded: their size depends on the timing of the compiler thread. */
-const CODE = /^(code|trusted|shared_trusted)_/
+const CODE_SPACE_NAME = /^(code|trusted|shared_trusted)_/
 
 function usedBytes(): number {
-  for (let i = 0; i < 4; i++) collect!()
-  const objects = getHeapSpaceStatistics().filter(space => !CODE.test(space.space_name))
-  return objects.reduce((sum, space) => sum + space.space_used_size, process.memoryUsage().arrayBuffers)
+  for (let i = 0; i < 4; i++) collectGarbage!()
+  const dataSpaces = getHeapSpaceStatistics().filter(space => !CODE_SPACE_NAME.test(space.space_name))
+  return dataSpaces.reduce((sum, space) => sum + space.space_used_size, process.memoryUsage().arrayBuffers)
 }
 
-/** Bytes retained by the result of `make`. Warm it up first, or V8's type feedback is counted. */
-function bytesOf<T>(make: () => T): { bytes: number; made: T } {
+/** Bytes retained by the result of `create`. Warm it up first, or V8's type feedback is counted. */
+function measureRetained<T>(create: () => T): { bytes: number; value: T } {
   const before = usedBytes()
-  const made = make()
-  return { bytes: usedBytes() - before, made }
+  const value = create()
+  return { bytes: usedBytes() - before, value }
 }
 
-const engineOnly = (description: EtcdDescription, until: number) => () => {
+const engineFactory = (description: EtcdDescription, until: number) => () => {
   const engine = createEngine(etcd, description, { seed: 1 })
   runUntil(engine, until)
   return engine
 }
 
-/** Deterministic times spread over a run. */
-const instants = (count: number, until: number) => Array.from({ length: count }, (_, i) => (i * 7_919_777_777) % until)
+/** Deterministic times spread over a run, in µs. The large multiplier makes successive times land far apart. */
+const scatteredTimes = (count: number, until: number) =>
+  Array.from({ length: count }, (_, i) => (i * 7_919_777_777) % until)
 
-/** A run whose caches have been filled by seeking throughout it. */
-function seekedRun(until: number): Run {
+/** Fills the caches by seeking throughout the run and reading its event log (the journal). */
+function createRunWithFullCaches(until: number): Run {
   const run = openRun(etcd, busyScenario)
   recordTo(run, until)
-  for (const at of instants(40, until)) journalOf(run, frameAt(run, at).rows, JOURNAL_LIMIT)
+  for (const at of scatteredTimes(40, until)) journalOf(run, frameAt(run, at).rows, JOURNAL_LIMIT)
   return run
 }
 
-function seekMs(run: Run, until: number): number {
+function medianSeekMs(run: Run, until: number): number {
   return median(
-    instants(200, until).map(at => {
+    scatteredTimes(200, until).map(at => {
       const start = performance.now()
       frameAt(run, at)
       return performance.now() - start
@@ -66,59 +68,66 @@ function seekMs(run: Run, until: number): number {
 }
 
 /** A run played forward without seeking. */
-const playedRun = (description: EtcdDescription, until: number) => () => {
+const playedRunFactory = (description: EtcdDescription, until: number) => () => {
   const run = openRun(etcd, { ...busyScenario, description })
-  playOn(run, 0, until)
+  playForward(run, 0, until)
   return run
 }
 
-function playOn(run: Run, from: number, until: number): void {
+function playForward(run: Run, from: number, until: number): void {
   for (let at = from; at <= until; at += SECOND) frameAt(run, at)
 }
 
 const HOUR = 3_600 * SECOND
-const requests = (run: Run) => (run.recorder.state as EtcdState).requests.length
+/** Ten heartbeats to each of four followers, and their responses. */
+const HEARTBEAT_MESSAGES_PER_SECOND = 10 * 4 * 2
+const requestCountOf = (run: Run) => (run.recorder.state as EtcdState).requests.length
 
 function measureRun(until: number): object {
-  for (let i = 0; i < 2; i++) seekMs(seekedRun(until), until)
-  const { bytes, made } = bytesOf(() => seekedRun(until))
+  for (let i = 0; i < 2; i++) medianSeekMs(createRunWithFullCaches(until), until)
+  const { bytes, value } = measureRetained(() => createRunWithFullCaches(until))
   return {
     bytes,
-    engineBytes: bytesOf(engineOnly(busy, until)).bytes,
-    seekMs: seekMs(made, until),
+    engineBytes: measureRetained(engineFactory(busyCluster, until)).bytes,
+    seekMs: medianSeekMs(value, until),
     // Keyframes are the engine snapshots that a run keeps for seeking.
-    keyframes: made.keyframes.length,
+    keyframes: value.keyframes.length,
   }
 }
 
 /** Compares 10 and 60 minutes, when the WAL has the same length: snapshots truncate it every 10,000 entries. */
 function measureHour(): object {
-  const short = 10 * 60 * SECOND
-  for (let i = 0; i < 2; i++) playedRun(busy, short)()
-  const [first, whole] = [bytesOf(playedRun(busy, short)), bytesOf(playedRun(busy, HOUR))]
-  const addedRequests = requests(whole.made) - requests(first.made)
-  const alone = bytesOf(engineOnly(busy, HOUR)).bytes - bytesOf(engineOnly(busy, short)).bytes
+  const tenMinutes = 10 * 60 * SECOND
+  for (let i = 0; i < 2; i++) playedRunFactory(busyCluster, tenMinutes)()
+  const [afterTenMinutes, afterOneHour] = [
+    measureRetained(playedRunFactory(busyCluster, tenMinutes)),
+    measureRetained(playedRunFactory(busyCluster, HOUR)),
+  ]
+  const addedRequests = requestCountOf(afterOneHour.value) - requestCountOf(afterTenMinutes.value)
+  const addedEngineBytes =
+    measureRetained(engineFactory(busyCluster, HOUR)).bytes -
+    measureRetained(engineFactory(busyCluster, tenMinutes)).bytes
   return {
     requests: addedRequests,
-    perRequest: (whole.bytes - first.bytes) / addedRequests,
-    enginePerRequest: alone / addedRequests,
+    perRequest: (afterOneHour.bytes - afterTenMinutes.bytes) / addedRequests,
+    enginePerRequest: addedEngineBytes / addedRequests,
   }
 }
 
 /** Growth of an idle cluster between its third and sixth hours. */
 function measureIdle(): object {
-  const run = playedRun(idle, 3 * HOUR)()
+  const run = playedRunFactory(idleCluster, 3 * HOUR)()
   const before = usedBytes()
-  playOn(run, 3 * HOUR, 6 * HOUR)
-  return { perHeartbeat: (usedBytes() - before) / (((3 * HOUR) / SECOND) * 10 * 8) }
+  playForward(run, 3 * HOUR, 6 * HOUR)
+  return { perHeartbeat: (usedBytes() - before) / (((3 * HOUR) / SECOND) * HEARTBEAT_MESSAGES_PER_SECOND) }
 }
 
-const measures: Record<string, () => object> = {
+const MEASURE_BY_MODE: Record<string, () => object> = {
   run: () => measureRun(30 * SECOND),
   long: () => measureRun(600 * SECOND),
   hour: measureHour,
   calm: measureIdle,
 }
-const measure = measures[process.argv[2]]
+const measure = MEASURE_BY_MODE[process.argv[2]]
 if (!measure) throw new Error('run, long, hour or calm?')
 console.log(JSON.stringify(measure()))

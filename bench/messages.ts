@@ -1,6 +1,6 @@
 /**
  * Simulation throughput of five members under traffic. Each sample is one virtual minute on a new cluster, setup
- * excluded. `checked` adds keyframes and checks every invariant after each event.
+ * excluded. `exact` only simulates; `checked` also saves snapshots and checks every invariant after each event.
  *
  * `node bench/messages.ts [exact|checked] [samples]` prints `{ events, seconds }`; events are delivered messages.
  */
@@ -14,38 +14,38 @@ import type { Engine, Keyframe } from '../sim/kernel/world.ts'
 import type { EtcdState } from '../sim/worlds/etcd/state.ts'
 import { nextKeyframeDue } from '../sim/run/keyframes.ts'
 import { threadSeconds } from './clock.ts'
-import { busy, deliver, settled } from './cluster.ts'
+import { busyCluster, runAndCountMessages, createSteadyEngine } from './cluster.ts'
 
 const SAMPLE_DURATION = 60 * SECOND
-const CHECKED = process.argv[2] === 'checked'
+const IS_CHECKED = process.argv[2] === 'checked'
 /** An equal number of warm-up samples comes first. `--trace-opt` shows that the JIT needs about twenty. */
-const SAMPLES = Number(process.argv[3] ?? (CHECKED ? 30 : 60))
+const SAMPLE_COUNT = Number(process.argv[3] ?? (IS_CHECKED ? 30 : 60))
 
-function deliverChecked(engine: Engine<EtcdState>, time: Micros): number {
+function runCheckedAndCountMessages(engine: Engine<EtcdState>, duration: Micros): number {
   const { kernel, state } = engine
-  const watch = createMonitor(engine.world)
+  const monitor = createMonitor(engine.world)
   const before = state.delivered
-  const end = kernel.now + time
+  const end = kernel.now + duration
   const keyframes: Keyframe[] = []
-  let due = 0
+  let nextKeyframeEventCount = 0
   while (kernel.now < end) {
-    const [violation] = runChecked(engine, Math.min(end, kernel.now + SECOND / 10), watch).violations
+    const [violation] = runChecked(engine, Math.min(end, kernel.now + SECOND / 10), monitor).violations
     if (violation) throw new Error(violation.sentence)
-    if (handledCount(kernel.queue) < due) continue
+    if (handledCount(kernel.queue) < nextKeyframeEventCount) continue
     // A keyframe is an engine snapshot, which playback saves regularly in order to seek.
     keyframes.push(saveKeyframe(engine))
-    due = nextKeyframeDue(handledCount(kernel.queue))
+    nextKeyframeEventCount = nextKeyframeDue(handledCount(kernel.queue))
   }
   return state.delivered - before
 }
 
-const work = CHECKED ? deliverChecked : deliver
+const runSample = IS_CHECKED ? runCheckedAndCountMessages : runAndCountMessages
 let messages = 0
 let seconds = 0
-for (let i = -SAMPLES; i < SAMPLES; i++) {
-  const engine = settled(busy)
+for (let i = -SAMPLE_COUNT; i < SAMPLE_COUNT; i++) {
+  const engine = createSteadyEngine(busyCluster)
   const start = threadSeconds()
-  const delivered = work(engine, SAMPLE_DURATION)
+  const delivered = runSample(engine, SAMPLE_DURATION)
   if (i < 0) continue
   seconds += threadSeconds() - start
   messages += delivered

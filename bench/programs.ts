@@ -26,7 +26,7 @@ async function bundle(program: string): Promise<string> {
 
 const pathOf = (program: string) => fileURLToPath(new URL(program, import.meta.url))
 
-function run<T>(script: readonly string[], args: readonly string[], input = ''): T {
+function runNode<T>(script: readonly string[], args: readonly string[], input = ''): T {
   return JSON.parse(
     execFileSync(process.execPath, ['--expose-gc', ...script, ...args], { encoding: 'utf8', input }),
   ) as T
@@ -35,16 +35,16 @@ function run<T>(script: readonly string[], args: readonly string[], input = ''):
 /** Runs a script of this folder and parses its JSON output. */
 export async function runBenchmark<T>(program: string, ...args: string[]): Promise<T> {
   const script = await (bundles.get(program) ?? bundles.set(program, bundle(program)).get(program)!)
-  return run(['--input-type=module', '-'], args, script)
+  return runNode(['--input-type=module', '-'], args, script)
 }
 
 /** Measures the baseline's events/s, then the simulator's messages/s. */
-export async function messagesRound(how: 'exact' | 'checked', ...samples: string[]): Promise<Round> {
-  const bare = perSecond(run<Throughput>([pathOf('bare-queue.ts')], []))
-  return [perSecond(await runBenchmark<Throughput>('messages.ts', how, ...samples)), bare]
+export async function measureMessagesRound(mode: 'exact' | 'checked', ...samples: string[]): Promise<Round> {
+  const bareEventsPerSecond = perSecond(runNode<Throughput>([pathOf('bare-queue.ts')], []))
+  return [perSecond(await runBenchmark<Throughput>('messages.ts', mode, ...samples)), bareEventsPerSecond]
 }
 
 /** Rounds of the cost per message with a large cluster or log, with a small one as the baseline. */
-export async function scaleRounds(what: 'members' | 'log'): Promise<Round[]> {
-  return (await runBenchmark<[number, number][]>('scale.ts', what)).map(([small, large]) => [large, small])
+export async function measureScaleRounds(dimension: 'members' | 'log'): Promise<Round[]> {
+  return (await runBenchmark<[number, number][]>('scale.ts', dimension)).map(([small, large]) => [large, small])
 }

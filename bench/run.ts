@@ -1,9 +1,9 @@
 /** `npm run bench [-- --json]`: prints each benchmark with its baseline. A missed target does not make it fail. */
 import { parseArgs } from 'node:util'
-import { engineFigures } from './engine.ts'
+import { measureEngine } from './engine.ts'
 import { figure, median, summarizeRounds } from './figures.ts'
 import type { Figure } from './figures.ts'
-import { messagesRound, scaleRounds, runBenchmark } from './programs.ts'
+import { measureMessagesRound, measureScaleRounds, runBenchmark } from './programs.ts'
 import { measureScene } from './scene.ts'
 import { measureStage } from './stage.ts'
 
@@ -18,39 +18,45 @@ async function repeatMeasurement<T>(count: number, measure: (i: number) => Promi
 
 /** Message throughput over several rounds, each with its own baseline. */
 async function measureThroughput(): Promise<Figure[]> {
-  const rounds = await repeatMeasurement(
-    ROUNDS,
-    async () => [await messagesRound('exact'), await messagesRound('checked')] as const,
-  )
+  const rounds = await repeatMeasurement(ROUNDS, async () => ({
+    exact: await measureMessagesRound('exact'),
+    checked: await measureMessagesRound('checked'),
+  }))
   return [
-    figure('queue', 'events/s', median(rounds.flat().map(([, bare]) => bare))),
+    figure(
+      'queue',
+      'events/s',
+      median(
+        rounds.flatMap(({ exact, checked }) => [exact, checked]).map(([, bareEventsPerSecond]) => bareEventsPerSecond),
+      ),
+    ),
     summarizeRounds(
       'raft-5x20',
       'messages/s',
-      rounds.map(([exact]) => exact),
+      rounds.map(({ exact }) => exact),
     ),
     summarizeRounds(
       'raft-5x20-checked',
       'messages/s',
-      rounds.map(([, checked]) => checked),
+      rounds.map(({ checked }) => checked),
     ),
   ]
 }
 
 async function measureMemory(msPerBareEvent: number): Promise<Figure[]> {
-  const [run, long] = await repeatMeasurement(2, i =>
+  const [thirtySecondRun, tenMinuteRun] = await repeatMeasurement(2, i =>
     runBenchmark<{ bytes: number; engineBytes: number; seekMs: number }>('memory.ts', i === 0 ? 'run' : 'long'),
   )
   const hour = await runBenchmark<{ perRequest: number; enginePerRequest: number }>('memory.ts', 'hour')
-  const calm = await runBenchmark<{ perHeartbeat: number }>('memory.ts', 'calm')
-  const opens = await repeatMeasurement(5, () => runBenchmark<{ ms: number }>('open.ts'))
+  const idle = await runBenchmark<{ perHeartbeat: number }>('memory.ts', 'calm')
+  const coldStarts = await repeatMeasurement(5, () => runBenchmark<{ ms: number }>('open.ts'))
   return [
-    figure('run-memory', 'bytes', run.bytes, run.engineBytes),
-    figure('run-memory-long', 'bytes', long.bytes, long.engineBytes),
+    figure('run-memory', 'bytes', thirtySecondRun.bytes, thirtySecondRun.engineBytes),
+    figure('run-memory-long', 'bytes', tenMinuteRun.bytes, tenMinuteRun.engineBytes),
     figure('run-hour', 'bytes/request', hour.perRequest, hour.enginePerRequest),
-    figure('run-calm', 'bytes/heartbeat', calm.perHeartbeat),
-    figure('seek', 'ms', run.seekMs, msPerBareEvent),
-    figure('open', 'ms', median(opens.map(({ ms }) => ms)), msPerBareEvent),
+    figure('run-calm', 'bytes/heartbeat', idle.perHeartbeat),
+    figure('seek', 'ms', thirtySecondRun.seekMs, msPerBareEvent),
+    figure('open', 'ms', median(coldStarts.map(({ ms }) => ms)), msPerBareEvent),
   ]
 }
 
@@ -59,15 +65,16 @@ async function measure(): Promise<Figure[]> {
   return [
     queue,
     ...throughputs,
-    summarizeRounds('members-51', 'µs', await scaleRounds('members')),
-    summarizeRounds('log-100k', 'µs', await scaleRounds('log')),
+    summarizeRounds('members-51', 'µs', await measureScaleRounds('members')),
+    summarizeRounds('log-100k', 'µs', await measureScaleRounds('log')),
     ...(await measureMemory(1000 / queue.value)),
-    ...engineFigures(queue.value),
+    ...measureEngine(queue.value),
     ...(await measureScene()),
     ...(await measureStage()),
   ]
 }
 
+/** By result name. "Over" introduces the baseline, "likewise" repeats the previous one, and targets are in brackets. */
 const DESCRIPTIONS: Readonly<Record<string, string>> = {
   'queue': 'the bare queue',
   'raft-5x20': 'five members, 20 writes/s, headless; over the bare queue (≥ 0.13)',
@@ -97,15 +104,15 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
 function formatRow({ name, value, unit, ratio }: Figure): string {
   const cells = [
     name.padEnd(24),
-    round(value).padStart(14),
+    formatNumber(value).padStart(14),
     unit.padEnd(15),
-    (ratio === null ? '' : round(ratio)).padStart(12),
+    (ratio === null ? '' : formatNumber(ratio)).padStart(12),
   ]
   return `${cells.join(' ')}  ${DESCRIPTIONS[name] ?? ''}`.trimEnd()
 }
 
 /** Keeps at least three significant digits. */
-function round(n: number): string {
+function formatNumber(n: number): string {
   return Math.abs(n) >= 100 ? Math.round(n).toLocaleString('en') : String(Number(n.toPrecision(3)))
 }
 

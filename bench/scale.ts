@@ -11,57 +11,63 @@ import { restoreKeyframe, saveKeyframe } from '../sim/kernel/world.ts'
 import type { Engine } from '../sim/kernel/world.ts'
 import type { EtcdState } from '../sim/worlds/etcd/state.ts'
 import { etcd } from '../sim/worlds/etcd/world.ts'
-import { clusterOf, deliver, settled } from './cluster.ts'
+import { clusterOf, runAndCountMessages, createSteadyEngine } from './cluster.ts'
 
 const ROUNDS = 9
-const WARM_UP = 4
+const WARM_UP_ROUNDS = 4
 /** A thousand writes a second: a log of 10⁵ entries within two minutes. */
-const HEAVY = SECOND / 1000
-const ENTRIES = 100_000
+const WRITE_INTERVAL = SECOND / 1000
+const LARGE_LOG_ENTRIES = 100_000
 
 type EngineFactory = () => Engine<EtcdState>
 
-/** Returns a function that restores the engine to its current state. */
-function startingFrom(engine: Engine<EtcdState>): EngineFactory {
+/** Returns a function that restores the engine to its current state, from a snapshot (a keyframe). */
+function factoryFromCurrentState(engine: Engine<EtcdState>): EngineFactory {
   const keyframe = saveKeyframe(engine)
   return () => restoreKeyframe(etcd, keyframe) as Engine<EtcdState>
 }
 
-function perMessage(make: EngineFactory, time: Micros): number {
-  const engine = make()
+function measureMicrosPerMessage(createEngine: EngineFactory, duration: Micros): number {
+  const engine = createEngine()
   const start = performance.now()
-  const messages = deliver(engine, time)
+  const messages = runAndCountMessages(engine, duration)
   return ((performance.now() - start) * 1000) / messages
 }
 
 /** Alternates the two sizes. The durations should give similar message counts. */
-function alternate(
+function measureAlternately(
   small: EngineFactory,
-  smallTime: Micros,
+  smallDuration: Micros,
   large: EngineFactory,
-  largeTime: Micros,
+  largeDuration: Micros,
 ): [number, number][] {
   const rounds: [number, number][] = []
-  for (let i = -WARM_UP; i < ROUNDS; i++) {
-    const round: [number, number] = [perMessage(small, smallTime), perMessage(large, largeTime)]
+  for (let i = -WARM_UP_ROUNDS; i < ROUNDS; i++) {
+    const round: [number, number] = [
+      measureMicrosPerMessage(small, smallDuration),
+      measureMicrosPerMessage(large, largeDuration),
+    ]
     if (i >= 0) rounds.push(round)
   }
   return rounds
 }
 
 function measureClusterSizes(): [number, number][] {
-  const [small, large] = [3, 51].map(size => startingFrom(settled(clusterOf(size, SECOND / 20))))
-  return alternate(small, 500 * SECOND, large, 20 * SECOND)
+  const [small, large] = [3, 51].map(size => factoryFromCurrentState(createSteadyEngine(clusterOf(size, SECOND / 20))))
+  return measureAlternately(small, 500 * SECOND, large, 20 * SECOND)
 }
 
 function measureLogSizes(): [number, number][] {
-  const engine = settled(clusterOf(5, HEAVY))
-  const small = startingFrom(engine)
-  deliver(engine, ENTRIES * HEAVY)
-  return alternate(small, 5 * SECOND, startingFrom(engine), 5 * SECOND)
+  const engine = createSteadyEngine(clusterOf(5, WRITE_INTERVAL))
+  const small = factoryFromCurrentState(engine)
+  runAndCountMessages(engine, LARGE_LOG_ENTRIES * WRITE_INTERVAL)
+  return measureAlternately(small, 5 * SECOND, factoryFromCurrentState(engine), 5 * SECOND)
 }
 
-const measures: Record<string, () => [number, number][]> = { members: measureClusterSizes, log: measureLogSizes }
-const measure = measures[process.argv[2]]
+const MEASURE_BY_DIMENSION: Record<string, () => [number, number][]> = {
+  members: measureClusterSizes,
+  log: measureLogSizes,
+}
+const measure = MEASURE_BY_DIMENSION[process.argv[2]]
 if (!measure) throw new Error('members or log?')
 console.log(JSON.stringify(measure()))

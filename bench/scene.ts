@@ -6,23 +6,24 @@ import { figure, median, quantile } from './figures.ts'
 import type { Figure } from './figures.ts'
 import type * as Entry from './pages/scene.ts'
 
-const FRAMES = 360
+const FRAME_COUNT = 360
 const ENTRY = fileURLToPath(new URL('pages/scene.ts', import.meta.url))
 
+/** The exports of `ENTRY`, a global that exists only in the browser. */
 declare const page: typeof Entry
 
-export async function measureScene(frames = FRAMES): Promise<Figure[]> {
+export async function measureScene(frameCount = FRAME_COUNT): Promise<Figure[]> {
   const browser = await launchBrowser()
   try {
-    const standalone = await openEntry(browser, ENTRY)
-    const nothing = await standalone.page.evaluate(count => page.measure(false, count), frames)
-    const drawing = standalone.page.evaluate(count => page.measure(true, count), frames)
-    await standalone.page.waitForFunction(() => page.drawnMarks() > 0)
-    const drawn = await drawing
-    if (standalone.browserErrors.length > 0) throw new Error(standalone.browserErrors.join('\n'))
+    const tab = await openEntry(browser, ENTRY)
+    const baselineTimesMs = await tab.page.evaluate(count => page.measure(false, count), frameCount)
+    const pendingTimes = tab.page.evaluate(count => page.measure(true, count), frameCount)
+    await tab.page.waitForFunction(() => page.countRenderedElements() > 0)
+    const renderedTimesMs = await pendingTimes
+    if (tab.browserErrors.length > 0) throw new Error(tab.browserErrors.join('\n'))
     return [
-      figure('scene', 'ms', median(drawn), median(nothing)),
-      figure('scene-p95', 'ms', quantile(drawn, 0.95), quantile(nothing, 0.95)),
+      figure('scene', 'ms', median(renderedTimesMs), median(baselineTimesMs)),
+      figure('scene-p95', 'ms', quantile(renderedTimesMs, 0.95), quantile(baselineTimesMs, 0.95)),
     ]
   } finally {
     await browser.close()

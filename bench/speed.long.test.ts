@@ -5,23 +5,23 @@
 import { describe, expect, it } from 'vitest'
 import { summarizeRounds } from './figures.ts'
 import type { Round } from './figures.ts'
-import { messagesRound, scaleRounds } from './programs.ts'
+import { measureMessagesRound, measureScaleRounds } from './programs.ts'
 
 /**
- * Returns the first acceptable ratio in up to `tries` attempts, or else the first one measured. Other processes can
+ * Returns the first acceptable ratio within `maxAttempts`, or else the first one measured. Other processes can
  * only worsen the ratio, through shared caches and memory, so one good round is enough.
  */
 async function firstAcceptableRatio(
   measure: () => Promise<number>,
   isAcceptable: (ratio: number) => boolean,
-  tries: number,
+  maxAttempts: number,
 ): Promise<number> {
-  let found = await measure()
-  for (let i = 1; i < tries && !isAcceptable(found); i++) {
+  let result = await measure()
+  for (let i = 1; i < maxAttempts && !isAcceptable(result); i++) {
     const ratio = await measure()
-    if (isAcceptable(ratio)) found = ratio
+    if (isAcceptable(ratio)) result = ratio
   }
-  return found
+  return result
 }
 
 const ratioOf = (rounds: readonly Round[]) => summarizeRounds('', '', rounds).ratio as number
@@ -32,10 +32,10 @@ describe('message throughput', () => {
     ['checked', 0.06],
   ] as const)(
     '%s: reaches its target fraction of the baseline',
-    async (how, minimum) => {
+    async (mode, minimum) => {
       const isAcceptable = (ratio: number) => ratio >= minimum
       expect(
-        await firstAcceptableRatio(async () => ratioOf([await messagesRound(how, '30')]), isAcceptable, 16),
+        await firstAcceptableRatio(async () => ratioOf([await measureMessagesRound(mode, '30')]), isAcceptable, 16),
       ).toBeGreaterThanOrEqual(minimum)
     },
     240_000,
@@ -46,10 +46,10 @@ describe('message throughput', () => {
     ['log', 1.2],
   ] as const)(
     '%s: the cost per message barely grows with size',
-    async (what, maximum) => {
+    async (dimension, maximum) => {
       const isAcceptable = (ratio: number) => ratio <= maximum
       expect(
-        await firstAcceptableRatio(async () => ratioOf(await scaleRounds(what)), isAcceptable, 3),
+        await firstAcceptableRatio(async () => ratioOf(await measureScaleRounds(dimension)), isAcceptable, 3),
       ).toBeLessThanOrEqual(maximum)
     },
     240_000,

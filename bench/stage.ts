@@ -13,26 +13,27 @@ import type * as Entry from './pages/stage.ts'
 import { stages } from './stages.ts'
 import type { StageName } from './stages.ts'
 
-const FRAMES = 360
+const FRAME_COUNT = 360
 const ENTRY = fileURLToPath(new URL('pages/stage.ts', import.meta.url))
-/** Every world at 'tempo', the slides' speed that slows down around important events, and etcd in real time too. */
-const MEASURED: readonly (readonly [name: string, stage: StageName, speed: Speed])[] = [
-  ...Object.keys(stages).map(stage => [stage, stage as StageName, 'tempo'] as const),
-  ['stage-7x50-1x', 'stage-7x50', 1],
+/** Every workload at 'tempo', the slides' speed that slows down around important events, and etcd in real time too. */
+const CASES: readonly { name: string; stage: StageName; speed: Speed }[] = [
+  ...Object.keys(stages).map(name => ({ name, stage: name as StageName, speed: 'tempo' as const })),
+  { name: 'stage-7x50-1x', stage: 'stage-7x50', speed: 1 },
 ]
 
+/** The exports of `ENTRY`, a global that exists only in the browser. */
 declare const page: typeof Entry
 
 export async function measureStage(): Promise<Figure[]> {
   const browser = await launchBrowser()
   const figures: Figure[] = []
   try {
-    for (const [name, stage, speed] of MEASURED) {
-      const nothing = await timesOf(browser, stage, false, speed, FRAMES)
-      const drawn = await timesOf(browser, stage, true, speed, FRAMES)
+    for (const { name, stage, speed } of CASES) {
+      const baselineTimesMs = await timesOf(browser, stage, false, speed, FRAME_COUNT)
+      const renderedTimesMs = await timesOf(browser, stage, true, speed, FRAME_COUNT)
       figures.push(
-        figure(name, 'ms', median(drawn), median(nothing)),
-        figure(`${name}-p95`, 'ms', quantile(drawn, 0.95), quantile(nothing, 0.95)),
+        figure(name, 'ms', median(renderedTimesMs), median(baselineTimesMs)),
+        figure(`${name}-p95`, 'ms', quantile(renderedTimesMs, 0.95), quantile(baselineTimesMs, 0.95)),
       )
     }
     return figures
@@ -45,22 +46,23 @@ export async function measureStage(): Promise<Figure[]> {
 export async function timesOf(
   browser: Browser,
   stage: StageName,
-  drawn: boolean,
+  shouldRender: boolean,
   speed: Speed,
-  frames: number,
+  frameCount: number,
 ): Promise<number[]> {
-  const standalone = await openEntry(browser, ENTRY)
-  const times = await standalone.page.evaluate(([name, draws, s, count]) => page.measure(name, draws, s, count), [
+  const tab = await openEntry(browser, ENTRY)
+  const times = await tab.page.evaluate(args => page.measure(...args), [
     stage,
-    drawn,
+    shouldRender,
     speed,
-    frames,
+    frameCount,
   ] as const)
-  const seen = await standalone.page.evaluate(() => page.seen)
-  await standalone.close()
-  if (standalone.browserErrors.length > 0) throw new Error(standalone.browserErrors.join('\n'))
-  for (const [what, minimum] of Object.entries(stages[stage].minimum)) {
-    if (drawn && seen[what] < minimum) throw new Error(`measured ${stage} with ${seen[what]} of ${minimum} ${what}`)
+  const elementCounts = await tab.page.evaluate(() => page.maxElementCounts)
+  await tab.close()
+  if (tab.browserErrors.length > 0) throw new Error(tab.browserErrors.join('\n'))
+  for (const [selector, minimum] of Object.entries(stages[stage].minElementCounts)) {
+    if (shouldRender && elementCounts[selector] < minimum)
+      throw new Error(`measured ${stage} with ${elementCounts[selector]} of ${minimum} ${selector}`)
   }
   return times
 }

@@ -8,17 +8,17 @@ import type { KafkaDescription } from '../sim/worlds/kafka/description.ts'
 import { SECOND } from '../sim/kernel/time.ts'
 import type { PlatformDescription } from '../sim/worlds/platform/description.ts'
 import type { Scenario, Step } from '../sim/run/scenario.ts'
-import { crowdedScenario } from './cluster.ts'
+import { sevenMemberScenario } from './cluster.ts'
 
-export interface BusyStage {
+export interface StageWorkload {
   readonly scenario: Scenario
-  /** The panel shown beside the scene, above the journal. */
+  /** The panel shown beside the scene, above the event log (the journal). */
   readonly panel: string
   /** Minimum number of simultaneous matches for each selector. */
-  readonly minimum: Readonly<Record<string, number>>
+  readonly minElementCounts: Readonly<Record<string, number>>
 }
 
-const busyRun = (world: string, description: unknown, story: readonly Step[]): Scenario => ({
+const createScenario = (world: string, description: unknown, story: readonly Step[]): Scenario => ({
   id: `bench-${world}`,
   title: 'Beaucoup à la fois',
   world,
@@ -26,18 +26,19 @@ const busyRun = (world: string, description: unknown, story: readonly Step[]): S
   description,
   story,
 })
-const steadyTrafficCue = (plus: number): Step => ({ cue: 'Le trafic est établi.', plus })
+/** A step that shows a caption (a cue). Measurements start there. */
+const steadyTrafficCue = (delayMicros: number): Step => ({ cue: 'Le trafic est établi.', plus: delayMicros })
 
 const sites = [{ name: 'A' }, { name: 'B' }]
-const numbers = (count: number) => Array.from({ length: count }, (_, i) => i + 1)
+const oneTo = (count: number) => Array.from({ length: count }, (_, i) => i + 1)
 const siteOf = (i: number) => (i % 2 === 1 ? 'A' : 'B')
 
 /** Four brokers, two topics on all of them, two producers of ten messages a second each, and their consumers. */
 const kafka: KafkaDescription = {
   sites,
   links: [],
-  controllers: numbers(3).map(i => ({ name: `k${i}`, site: siteOf(i) })),
-  brokers: numbers(4).map(i => ({ name: `b${i}`, site: siteOf(i) })),
+  controllers: oneTo(3).map(i => ({ name: `k${i}`, site: siteOf(i) })),
+  brokers: oneTo(4).map(i => ({ name: `b${i}`, site: siteOf(i) })),
   topics: ['commandes', 'mesures'].map(name => ({ name, replicationFactor: 4, minInsyncReplicas: 2 })),
   producers: ['commandes', 'mesures'].map((topic, i) => ({
     name: `p${i + 1}`,
@@ -53,7 +54,7 @@ const kafka: KafkaDescription = {
 const elastic: ElasticDescription = {
   sites,
   links: [],
-  nodes: numbers(6).map(i => ({ name: `n${i}`, site: siteOf(i), roles: ['master', 'data'] })),
+  nodes: oneTo(6).map(i => ({ name: `n${i}`, site: siteOf(i), roles: ['master', 'data'] })),
   indices: ['logs', 'mesures'].map(name => ({ name, shards: 2, replicas: 1 })),
   clients: [
     { name: 'cA', site: 'A', nodes: ['n1', 'n3'] },
@@ -61,7 +62,7 @@ const elastic: ElasticDescription = {
   ],
   settings: { awareness: true },
 }
-const requests: readonly Step[] = numbers(100).map(i => ({
+const elasticRequests: readonly Step[] = oneTo(100).map(i => ({
   act: { type: i % 5 === 0 ? 'count' : 'index', client: i % 2 === 0 ? 'cA' : 'cB' },
   // `plus`: µs to wait after the step's event, or else after the previous step.
   plus: SECOND / 10,
@@ -73,7 +74,7 @@ const platform: PlatformDescription = {
   hosts: ['A', 'B', 'C'].map(site => ({ name: `esx-${site.toLowerCase()}`, site })),
   vms: [
     ...['b', 'a', 'c'].map((site, i) => ({ name: `cp${i + 1}`, host: `esx-${site}`, role: 'control-plane' as const })),
-    ...numbers(8).map(i => ({ name: `n${i}`, host: i % 2 === 1 ? 'esx-a' : 'esx-b', role: 'node' as const })),
+    ...oneTo(8).map(i => ({ name: `n${i}`, host: i % 2 === 1 ? 'esx-a' : 'esx-b', role: 'node' as const })),
   ],
   workloads: [
     { name: 'web', kind: 'deployment', replicas: 12, spread: 'soft' },
@@ -95,37 +96,37 @@ const fleet: FleetDescription = {
 
 export const stages = {
   'stage-7x50': {
-    scenario: crowdedScenario,
+    scenario: sevenMemberScenario,
     panel: 'logs',
-    minimum: { '.scene .member': 7, '.panel tbody tr': 8, '.journal li': 9, '.timeline .bar': 20 },
+    minElementCounts: { '.scene .member': 7, '.panel tbody tr': 8, '.journal li': 9, '.timeline .bar': 20 },
   },
   'stage-kafka': {
-    scenario: busyRun('kafka', kafka, [steadyTrafficCue(10 * SECOND)]),
+    scenario: createScenario('kafka', kafka, [steadyTrafficCue(10 * SECOND)]),
     panel: 'messages',
-    minimum: { '.scene .broker': 4, '.panel li': 20, '.journal li': 9, '.timeline .bar': 20 },
+    minElementCounts: { '.scene .broker': 4, '.panel li': 20, '.journal li': 9, '.timeline .bar': 20 },
   },
   'stage-elasticsearch': {
-    scenario: busyRun('elasticsearch', elastic, [steadyTrafficCue(10 * SECOND), ...requests]),
+    scenario: createScenario('elasticsearch', elastic, [steadyTrafficCue(10 * SECOND), ...elasticRequests]),
     panel: 'cat-shards',
-    minimum: { '.scene .node': 6, '.panel tbody tr': 8, '.journal li': 9, '.timeline .bar': 5 },
+    minElementCounts: { '.scene .node': 6, '.panel tbody tr': 8, '.journal li': 9, '.timeline .bar': 5 },
   },
   'stage-platform': {
-    scenario: busyRun('platform', platform, [
+    scenario: createScenario('platform', platform, [
       steadyTrafficCue(25 * SECOND),
       { act: { type: 'lose-site', site: 'A' }, plus: SECOND },
     ]),
     panel: 'pods',
-    minimum: { '.scene .pod': 16, '.panel tbody tr': 16, '.journal li': 5, '.timeline .flag': 1 },
+    minElementCounts: { '.scene .pod': 16, '.panel tbody tr': 16, '.journal li': 5, '.timeline .flag': 1 },
   },
   'stage-fleet': {
-    scenario: busyRun('fleet', fleet, [
+    scenario: createScenario('fleet', fleet, [
       { act: { type: 'set-policy' }, plus: 2 * SECOND },
       steadyTrafficCue(SECOND),
       { act: { type: 'lose-site', site: 'A' }, plus: SECOND / 2 },
     ]),
     panel: 'service',
-    minimum: { '.scene .site': 3, '.panel dt': 5, '.journal li': 2, '.timeline .bar': 20 },
+    minElementCounts: { '.scene .site': 3, '.panel dt': 5, '.journal li': 2, '.timeline .bar': 20 },
   },
-} as const satisfies Readonly<Record<string, BusyStage>>
+} as const satisfies Readonly<Record<string, StageWorkload>>
 
 export type StageName = keyof typeof stages

@@ -10,48 +10,49 @@ import type { EtcdView } from '../../sim/worlds/etcd/view/view.ts'
 import { journalOf } from '../../sim/run/journal.ts'
 import { frameAt, openRun } from '../../sim/run/run.ts'
 import type { Frame } from '../../sim/run/run.ts'
-import { busyScenario, SETTLED } from '../cluster.ts'
+import { busyScenario, STEADY_STATE_AT } from '../cluster.ts'
 
-/** Sentences that a slide's journal shows. */
-const SENTENCES = 9
+/** As many as the event log (`Journal`) shows on a slide. */
+const EVENT_LOG_LINES = 9
 /** Frames excluded from the results, to skip compilation and the first layout. */
-const WARM_UP = 60
-/** A fixed 60 Hz step in ms, so that every measurement renders the same frames. */
-const STEP = 1000 / 60
+const WARM_UP_FRAMES = 60
+/** A fixed 60 Hz step, so that every measurement renders the same frames. */
+const FRAME_INTERVAL_MS = 1000 / 60
 
 /**
  * Returns the script time of each frame, in ms.
  *
- * @param drawn false to compute frames without rendering them
+ * @param shouldRender false to compute frames without rendering them
  */
-export async function measure(drawn: boolean, frames: number): Promise<number[]> {
+export async function measure(shouldRender: boolean, frameCount: number): Promise<number[]> {
   const run = openRun(etcd, busyScenario)
-  const playback: Playback = { ...atCue(run, 0, 1, 'bench'), from: SETTLED, since: 0 }
-  const at = (frame: number) => frameAt<EtcdView>(run, playheadAt(run, playback, frame * STEP).at)
-  const shown = shallowRef<Frame<EtcdView>>(at(0))
+  const playback: Playback = { ...atCue(run, 0, 1, 'bench'), from: STEADY_STATE_AT, since: 0 }
+  const computeFrame = (frameIndex: number) =>
+    frameAt<EtcdView>(run, playheadAt(run, playback, frameIndex * FRAME_INTERVAL_MS).at)
+  const currentFrame = shallowRef<Frame<EtcdView>>(computeFrame(0))
   const app = createApp({
     render: () =>
-      drawn
+      shouldRender
         ? h('div', { style: 'display: grid; grid-template-columns: 1fr 256px; height: 400px' }, [
-            h(Scene, { view: shown.value.view, at: shown.value.at, interactive: true }),
-            h(Journal, { sentences: journalOf(run, shown.value.rows, SENTENCES) }),
+            h(Scene, { view: currentFrame.value.view, at: currentFrame.value.at, interactive: true }),
+            h(Journal, { sentences: journalOf(run, currentFrame.value.rows, EVENT_LOG_LINES) }),
           ])
         : null,
   })
   app.mount('#app')
-  const times: number[] = []
-  for (let i = 1 - WARM_UP; i <= frames; i++) {
+  const frameTimesMs: number[] = []
+  for (let i = 1 - WARM_UP_FRAMES; i <= frameCount; i++) {
     await new Promise(requestAnimationFrame)
     const start = performance.now()
-    shown.value = at(i + WARM_UP)
+    currentFrame.value = computeFrame(i + WARM_UP_FRAMES)
     await nextTick()
-    if (i > 0) times.push(performance.now() - start)
+    if (i > 0) frameTimesMs.push(performance.now() - start)
   }
   app.unmount()
-  return times
+  return frameTimesMs
 }
 
 /** Counts rendered elements, to guard against timing an empty page. */
-export function drawnMarks(): number {
+export function countRenderedElements(): number {
   return document.querySelectorAll('.scene .member, .scene .message, .journal li').length
 }

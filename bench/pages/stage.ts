@@ -13,22 +13,26 @@ import type { Speed } from '../../composables/run/playback.ts'
 import { prepare } from '../../composables/run/runs.ts'
 import { useStage } from '../../composables/run/useStage.ts'
 import { stages } from '../stages.ts'
-import type { BusyStage, StageName } from '../stages.ts'
+import type { StageWorkload, StageName } from '../stages.ts'
 
 /** Frames excluded from the results, to skip loading, compilation and the first layout. */
-const WARM_UP = 60
-/** Frame interval at 60 Hz, in ms. */
-const STEP = 1000 / 60
-const START = 1_767_225_600_000
+const WARM_UP_FRAMES = 60
+const FRAME_INTERVAL_MS = 1000 / 60
+const FAKE_CLOCK_START_MS = 1_767_225_600_000
 
 /**
  * Returns the script time of each frame in ms, Vue's DOM update included.
  *
- * @param draws false to compute frames without rendering them
+ * @param shouldRender false to compute frames without rendering them
  */
-export async function measure(name: StageName, draws: boolean, speed: Speed, frames: number): Promise<number[]> {
-  const busy: BusyStage = stages[name]
-  const { scenario } = busy
+export async function measure(
+  name: StageName,
+  shouldRender: boolean,
+  speed: Speed,
+  frameCount: number,
+): Promise<number[]> {
+  const workload: StageWorkload = stages[name]
+  const { scenario } = workload
   await prepare(scenario)
   const renderer = await loadRenderer(scenario.world)
   const {
@@ -37,8 +41,8 @@ export async function measure(name: StageName, draws: boolean, speed: Speed, fra
     cancelAnimationFrame,
   } = globalThis
   const nextFrame = () => new Promise(done => requestAnimationFrame(done))
-  const times: number[] = []
-  let wall = START
+  const frameTimesMs: number[] = []
+  let fakeNowMs = FAKE_CLOCK_START_MS
   let pendingFrame: (() => void) | null = null
   const stage = useStage<unknown>({
     scenario: shallowRef(scenario),
@@ -47,31 +51,34 @@ export async function measure(name: StageName, draws: boolean, speed: Speed, fra
     reducedMotion: ref(false),
     by: () => 'bench',
   })
-  const app = createApp(draws ? viewOf(renderer, stage, busy.panel) : { render: () => null })
+  const app = createApp(shouldRender ? createStageComponent(renderer, stage, workload.panel) : { render: () => null })
   try {
     stage.show({ ...atCue(stage.run(), 0, 1, 'bench'), speed })
     app.mount('#app')
     await nextFrame()
-    Date.now = () => wall
+    Date.now = () => fakeNowMs
     globalThis.requestAnimationFrame = callback => {
-      pendingFrame = () => callback(wall)
+      pendingFrame = () => callback(fakeNowMs)
       return 1
     }
     globalThis.cancelAnimationFrame = () => {
       pendingFrame = null
     }
-    stage.show({ ...stage.playback.value!, since: wall })
-    for (let i = 1 - WARM_UP; i <= frames; i++) {
+    stage.show({ ...stage.playback.value!, since: fakeNowMs })
+    for (let i = 1 - WARM_UP_FRAMES; i <= frameCount; i++) {
       await nextFrame()
       const start = performance.now()
-      wall += STEP
+      fakeNowMs += FRAME_INTERVAL_MS
       const draw = pendingFrame as (() => void) | null
       pendingFrame = null
       draw?.()
       await nextTick()
-      if (i > 0) times.push(performance.now() - start)
-      for (const what of Object.keys(busy.minimum))
-        seen[what] = Math.max(seen[what] ?? 0, document.querySelectorAll(what).length)
+      if (i > 0) frameTimesMs.push(performance.now() - start)
+      for (const selector of Object.keys(workload.minElementCounts))
+        maxElementCounts[selector] = Math.max(
+          maxElementCounts[selector] ?? 0,
+          document.querySelectorAll(selector).length,
+        )
     }
   } finally {
     Date.now = now
@@ -80,10 +87,10 @@ export async function measure(name: StageName, draws: boolean, speed: Speed, fra
     app.unmount()
   }
   if (stage.error.value !== '') throw new Error(stage.error.value)
-  return times
+  return frameTimesMs
 }
 
-function viewOf(renderer: AnyRenderer, stage: ReturnType<typeof useStage<unknown>>, panel: string) {
+function createStageComponent(renderer: AnyRenderer, stage: ReturnType<typeof useStage<unknown>>, panel: string) {
   return defineComponent({
     render: () =>
       h(
@@ -120,4 +127,4 @@ function viewOf(renderer: AnyRenderer, stage: ReturnType<typeof useStage<unknown
 }
 
 /** Highest number of simultaneous matches for each selector. */
-export const seen: Record<string, number> = {}
+export const maxElementCounts: Record<string, number> = {}

@@ -1,6 +1,6 @@
 /** Raft nodes whose messages and Ready batches are handled only on request. Methods return the lines to print. */
 import * as raft from '../../sim/raft/index.ts'
-import { formatEntry, formatMessage, formatReady, indent, nameIn } from './notation.ts'
+import { formatEntry, formatMessage, formatReady, indent, constantName } from './notation.ts'
 
 const MAX_ROUNDS = 1_000
 
@@ -86,7 +86,7 @@ export class Cluster {
 
   private takeMessages(id: number, type?: string): raft.Message[] {
     const taken = this.inFlight.filter(
-      message => message.to === id && (!type || type === `Msg${nameIn(raft.MsgType, message.type)}`),
+      message => message.to === id && (!type || type === `Msg${constantName(raft.MsgType, message.type)}`),
     )
     this.inFlight = this.inFlight.filter(message => !taken.includes(message))
     return taken

@@ -3,7 +3,7 @@ import * as raft from '../../sim/raft/index.ts'
 import { createMessage } from '../../sim/raft/node.ts'
 import { isVoter } from '../../sim/raft/tracker.ts'
 import { Cluster } from './cluster.ts'
-import { formatProgress, nameIn, parseChanges } from './notation.ts'
+import { formatProgress, constantName, parseChanges } from './notation.ts'
 import { isEnabled, positionalsOf, valuesOf } from './script.ts'
 import type { Command } from './script.ts'
 
@@ -61,7 +61,7 @@ function execute(cluster: Cluster, command: Command): string[] | undefined {
     case 'raft-log':
       return cluster.formatPersistedLog(id)
     case 'raft-state':
-      return cluster.ids.map(each => formatState(cluster.node(each)))
+      return cluster.ids.map(nodeId => formatState(cluster.node(nodeId)))
     case 'status':
       return cluster.node(id).role === raft.Role.Leader ? cluster.node(id).progress.map(formatProgress) : []
     case 'process-ready':
@@ -120,5 +120,5 @@ function deliverMessages(cluster: Cluster, command: Command): string[] {
 
 function formatState(node: raft.RaftNode): string {
   const { id, role, term, lead } = raft.status(node)
-  return `${id}: State${nameIn(raft.Role, role)} (${isVoter(node, id) ? 'Voter' : 'Non-Voter'}) Term:${term} Lead:${lead}`
+  return `${id}: State${constantName(raft.Role, role)} (${isVoter(node, id) ? 'Voter' : 'Non-Voter'}) Term:${term} Lead:${lead}`
 }

@@ -17,10 +17,10 @@ import { isPaused } from '../../sim/raft/progress.ts'
 /** Indexed by `ConfChangeType`: voter, remove, update, learner. */
 const CHANGE_LETTERS = 'vrul'
 
-export const nameIn = (constants: Record<string, number>, value: number) =>
+export const constantName = (constants: Record<string, number>, value: number) =>
   Object.keys(constants).find(key => constants[key] === value)
 export const indent = (lines: readonly string[]) => lines.map(line => `  ${line}`)
-const joinPresent = (...words: (string | false)[]) => words.filter(Boolean).join(' ')
+const joinNonEmpty = (...words: (string | false)[]) => words.filter(Boolean).join(' ')
 const section = (title: string, lines: readonly string[]) => (lines.length > 0 ? [`${title}:`, ...lines] : [])
 
 /** "v2 r1" adds voter 2 and removes member 1. */
@@ -36,14 +36,14 @@ export function formatEntry({ term, index, type, data }: Entry): string {
     type === EntryType.Normal
       ? [JSON.stringify(data ?? '')]
       : asV2(data as ConfChange | null).changes.map(change => CHANGE_LETTERS[change.type] + change.nodeId)
-  return joinPresent(`${term}/${index} Entry${nameIn(EntryType, type)}`, ...content)
+  return joinNonEmpty(`${term}/${index} Entry${constantName(EntryType, type)}`, ...content)
 }
 
 export function formatMessage(message: Message): string[] {
   const { from, to, type, term, logTerm, index, commit, snapshot } = message
   const entries = message.entries.map(formatEntry)
-  const head = joinPresent(
-    `${from}->${to} Msg${nameIn(MsgType, type)} Term:${term} Log:${logTerm}/${index}`,
+  const head = joinNonEmpty(
+    `${from}->${to} Msg${constantName(MsgType, type)} Term:${term} Log:${logTerm}/${index}`,
     message.reject && `Rejected (Hint: ${message.rejectHint})`,
     commit > 0 && `Commit:${commit}`,
     entries.length === 1 && `Entries:[${entries[0]}]`,
@@ -62,9 +62,9 @@ export function formatReady({
   mustSync,
 }: Ready): string[] {
   const lines = [
-    softState && `Lead:${softState.lead} State:State${nameIn(Role, softState.role)}`,
+    softState && `Lead:${softState.lead} State:State${constantName(Role, softState.role)}`,
     hardState &&
-      joinPresent(
+      joinNonEmpty(
         `HardState Term:${hardState.term}`,
         hardState.vote > 0 && `Vote:${hardState.vote}`,
         `Commit:${hardState.commit}`,
@@ -79,8 +79,8 @@ export function formatReady({
 
 export function formatProgress(progress: Progress): string {
   const { id, flow, match, next, pendingSnapshot, inflights } = progress
-  return joinPresent(
-    `${id}: State${nameIn(ProgressState, flow)} match=${match} next=${next}`,
+  return joinNonEmpty(
+    `${id}: State${constantName(ProgressState, flow)} match=${match} next=${next}`,
     progress.isLearner && 'learner',
     isPaused(progress) && 'paused',
     pendingSnapshot > 0 && `pendingSnap=${pendingSnapshot}`,
@@ -91,7 +91,7 @@ export function formatProgress(progress: Progress): string {
 
 export function formatConfiguration({ voters, votersOutgoing, learners, learnersNext, autoLeave }: ConfState): string {
   const list = (prefix: string, ids: readonly number[]) => (ids.length > 0 ? `${prefix}(${ids.join(' ')})` : '')
-  return joinPresent(
+  return joinNonEmpty(
     list('voters=', voters) + list('&&', votersOutgoing),
     list('learners=', learners),
     list('learners_next=', learnersNext),

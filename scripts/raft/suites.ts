@@ -1,7 +1,7 @@
 /** The three folders of scripts in etcd-io/raft: how each is run on sim/raft, and which lines are compared. */
 import * as raft from '../../sim/raft/index.ts'
 import { createInteractionDriver } from './interaction.ts'
-import { formatConfiguration, formatProgress, nameIn, parseChanges } from './notation.ts'
+import { formatConfiguration, formatProgress, constantName, parseChanges } from './notation.ts'
 import { isEnabled, valuesOf } from './script.ts'
 import type { Command } from './script.ts'
 
@@ -63,7 +63,7 @@ function createConfChangeDriver(): (command: Command) => string[] {
 
 function changeConfiguration(current: raft.Membership, command: Command, lastIndex: number): raft.ChangeResult {
   const changes = parseChanges(command.input)
-  const context = { lastIndex, window: raft.DEFAULT_LIMITS }
+  const context = { lastIndex, inflightLimits: raft.DEFAULT_LIMITS }
   if (command.name === 'simple') return raft.applySimpleChange(current, changes, context)
   if (command.name === 'enter-joint') return raft.enterJoint(current, isEnabled(command, 'autoleave'), changes, context)
   if (command.name === 'leave-joint') return raft.leaveJoint(current)
@@ -84,5 +84,5 @@ function runQuorumCommand(command: Command): string[] {
   const [incoming, outgoing] = valuesByHalf('votes').map(votes =>
     raft.voteResult(votes.length, votes.filter(vote => vote === 'y').length, votes.filter(vote => vote === 'n').length),
   )
-  return [`Vote${nameIn(raft.VoteResult, raft.jointVoteResult(incoming, outgoing))}`]
+  return [`Vote${constantName(raft.VoteResult, raft.jointVoteResult(incoming, outgoing))}`]
 }

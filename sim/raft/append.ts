@@ -38,15 +38,15 @@ export function handleAppend(node: RaftNode, m: Message): void {
 export function acceptAppend(node: RaftNode, m: Message): boolean {
   const { log } = node
   if (!matchesTerm(log, m.index, m.logTerm)) return false
-  const conflict = findConflict(log, m.entries)
-  if (conflict > 0) {
-    const known = conflict - m.index - 1
-    const fresh = known === 0 ? m.entries : m.entries.slice(known)
-    if (conflict <= lastIndex(log)) {
-      emitNote(node, Note.ConflictRemoved, conflict, termAt(log, conflict), fresh[0].term)
-      truncateFrom(log, conflict)
+  const conflictIndex = findConflict(log, m.entries)
+  if (conflictIndex > 0) {
+    const alreadyStoredCount = conflictIndex - m.index - 1
+    const newEntries = alreadyStoredCount === 0 ? m.entries : m.entries.slice(alreadyStoredCount)
+    if (conflictIndex <= lastIndex(log)) {
+      emitNote(node, Note.ConflictRemoved, conflictIndex, termAt(log, conflictIndex), newEntries[0].term)
+      truncateFrom(log, conflictIndex)
     }
-    append(log, fresh)
+    append(log, newEntries)
   }
   learnCommit(node, Math.min(m.commit, m.index + m.entries.length))
   return true
@@ -58,6 +58,6 @@ export function handleHeartbeat(node: RaftNode, m: Message): void {
 }
 
 function learnCommit(node: RaftNode, index: number): void {
-  const before = node.log.committed
-  if (commitTo(node.log, index)) emitNote(node, Note.Committed, before, index, node.term)
+  const previousCommit = node.log.committed
+  if (commitTo(node.log, index)) emitNote(node, Note.Committed, previousCommit, index, node.term)
 }

@@ -56,11 +56,11 @@ function startElection(node: RaftNode): void {
 }
 
 function askForVotes(node: RaftNode, requestType: MsgType, responseType: MsgType, term: number, context = 0): void {
-  const { id: own } = node.config
+  const { id: ownId } = node.config
   for (const { id } of node.progress) {
     if (!isVoter(node, id)) continue
     // The node's own vote counts only once it is persisted, like any other.
-    if (id === own) sendAfterAppend(node, createMessage(node, responseType, own, 0, 0, 0, term))
+    if (id === ownId) sendAfterAppend(node, createMessage(node, responseType, ownId, 0, 0, 0, term))
     else send(node, createMessage(node, requestType, id, lastIndex(node.log), lastTerm(node.log), 0, term, context))
   }
 }
@@ -92,8 +92,8 @@ export function handleVoteResponse(node: RaftNode, m: Message): void {
   const position = positionOf(node, m.from)
   if (position < 0 || node.votes[position] !== 0) return
   node.votes[position] = m.reject ? -1 : 1
-  const granted = node.votes.filter((vote, i) => vote === 1 && !node.progress[i].isLearner).length
-  emitNote(node, Note.VoteCounted, m.from, m.reject ? 0 : 1, granted, majorityOf(node.incoming.length))
+  const grantedCount = node.votes.filter((vote, i) => vote === 1 && !node.progress[i].isLearner).length
+  emitNote(node, Note.VoteCounted, m.from, m.reject ? 0 : 1, grantedCount, majorityOf(node.incoming.length))
   const result = tally(node, node.votes)
   if (result === VoteResult.Won && node.role === Role.PreCandidate) {
     startElection(node)

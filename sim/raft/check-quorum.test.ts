@@ -8,8 +8,9 @@ import { tick } from './step.ts'
 import { elect, feed, makeNode, msg, settle, takeNotes, ticks } from './test-support.ts'
 import { MsgType, NONE, Note, Role, Reason } from './types.ts'
 
-const ELECTION = 10
-const answer = (node: RaftNode, from: number) => msg({ type: MsgType.HeartbeatResp, from, to: 1, term: node.term })
+const ELECTION_TICKS = 10
+const heartbeatResponse = (node: RaftNode, from: number) =>
+  msg({ type: MsgType.HeartbeatResp, from, to: 1, term: node.term })
 
 /** How many ticks a leader keeps leading after the members `from` stop responding, at tick `activeTicks`. */
 function ticksAfterSilence(activeTicks: number, from: readonly number[], voters: readonly number[]): number {
@@ -17,7 +18,7 @@ function ticksAfterSilence(activeTicks: number, from: readonly number[], voters:
   elect(node)
   for (let t = 1; t <= activeTicks; t++) {
     ticks(node, 1)
-    feed(node, ...from.map(id => answer(node, id)))
+    feed(node, ...from.map(id => heartbeatResponse(node, id)))
   }
   for (let t = 1; t <= 100; t++) {
     ticks(node, 1)
@@ -28,11 +29,11 @@ function ticksAfterSilence(activeTicks: number, from: readonly number[], voters:
 
 describe('check-quorum', () => {
   it('makes an isolated leader step down after 11 to 20 ticks, depending on when it was isolated', () => {
-    const all = Array.from({ length: 40 }, (_, i) => ticksAfterSilence(i + 1, [2, 3], [1, 2, 3]))
-    expect(Math.min(...all)).toBe(ELECTION + 1)
-    expect(Math.max(...all)).toBe(2 * ELECTION)
+    const stepDownDelays = Array.from({ length: 40 }, (_, i) => ticksAfterSilence(i + 1, [2, 3], [1, 2, 3]))
+    expect(Math.min(...stepDownDelays)).toBe(ELECTION_TICKS + 1)
+    expect(Math.max(...stepDownDelays)).toBe(2 * ELECTION_TICKS)
     // Every phase of the check occurs, one tick apart.
-    expect([...new Set(all)].sort((a, b) => a - b)).toEqual([11, 12, 13, 14, 15, 16, 17, 18, 19, 20])
+    expect([...new Set(stepDownDelays)].sort((a, b) => a - b)).toEqual([11, 12, 13, 14, 15, 16, 17, 18, 19, 20])
   })
 
   it('keeps a leader of five while two followers respond, but not one', () => {
@@ -40,12 +41,12 @@ describe('check-quorum', () => {
     elect(node)
     for (let t = 0; t < 100; t++) {
       ticks(node, 1)
-      feed(node, answer(node, 4), answer(node, 5))
+      feed(node, heartbeatResponse(node, 4), heartbeatResponse(node, 5))
     }
     expect(node.role).toBe(Role.Leader)
-    for (let t = 0; t < 2 * ELECTION; t++) {
+    for (let t = 0; t < 2 * ELECTION_TICKS; t++) {
       ticks(node, 1)
-      feed(node, answer(node, 4))
+      feed(node, heartbeatResponse(node, 4))
     }
     expect(node.role).toBe(Role.Follower)
   })
@@ -54,7 +55,7 @@ describe('check-quorum', () => {
     const node = makeNode()
     elect(node)
     takeNotes(node)
-    ticks(node, ELECTION)
+    ticks(node, ELECTION_TICKS)
     expect([node.role, node.term, node.vote, node.lead]).toEqual([Role.Follower, 1, 1, NONE])
     expect(takeNotes(node)).toContainEqual({
       note: Note.RoleChanged,
@@ -68,7 +69,7 @@ describe('check-quorum', () => {
   it('counts a rejected append as activity', () => {
     const node = makeNode()
     elect(node)
-    const refusal = msg({
+    const rejection = msg({
       type: MsgType.AppResp,
       from: 2,
       to: 1,
@@ -80,7 +81,7 @@ describe('check-quorum', () => {
     })
     for (let t = 0; t < 50; t++) {
       ticks(node, 1)
-      feed(node, refusal)
+      feed(node, rejection)
     }
     expect(node.role).toBe(Role.Leader)
   })

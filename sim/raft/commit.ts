@@ -3,6 +3,8 @@
  * majority holds it *and* its entry is of the leader's own term; in a joint configuration a majority
  * of each half. An older entry commits only with a newer one on top: counting its copies is not
  * enough (paper, figure 8).
+ *
+ * `emitNote` records a trace event; `Note` in types.ts lists the fields of each kind.
  */
 import { commitTo, termAt } from './log.ts'
 import { emitNote } from './node.ts'
@@ -12,10 +14,10 @@ import { Note } from './types.ts'
 
 /** Raises the leader's commit index as far as the rule allows; true when it moved. */
 export function maybeCommit(node: RaftNode): boolean {
-  const before = node.log.committed
-  const index = quorumMatch(node, before)
-  if (index <= before || termAt(node.log, index) !== node.term) return false
+  const previousCommit = node.log.committed
+  const index = quorumMatch(node, previousCommit)
+  if (index <= previousCommit || termAt(node.log, index) !== node.term) return false
   commitTo(node.log, index)
-  emitNote(node, Note.Committed, before, index, node.term)
+  emitNote(node, Note.Committed, previousCommit, index, node.term)
   return true
 }

@@ -22,7 +22,7 @@ import type { ConfChangeSingle, ConfState, NodeId } from './types.ts'
 const { AddNode, AddLearnerNode, RemoveNode, UpdateNode } = ConfChangeType
 const IDS = [1, 2, 3]
 const LIMITS = { maxInflightMsgs: 10, maxInflightBytes: Infinity }
-const CONTEXT: ChangeContext = { lastIndex: 30, window: LIMITS }
+const CONTEXT: ChangeContext = { lastIndex: 30, inflightLimits: LIMITS }
 /** The `next` index of existing members, which tells their progress from a newly created one. */
 const EXISTING_NEXT = 17
 

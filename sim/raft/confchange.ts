@@ -22,7 +22,7 @@ export interface Membership {
 export interface ChangeContext {
   /** Last index of the log, where probing of a new member starts. */
   readonly lastIndex: number
-  readonly window: InflightLimits
+  readonly inflightLimits: InflightLimits
 }
 
 /** The next configuration, or the reason the change is invalid. */
@@ -69,10 +69,10 @@ export function applySimpleChange(
   const draft = draftOf(from)
   const error = apply(draft, changes, context)
   if (error !== null) return { error }
-  const moved =
+  const changedVoterCount =
     [...draft.voters].filter(id => !from.conf.voters.includes(id)).length +
     from.conf.voters.filter(id => !draft.voters.has(id)).length
-  if (moved > 1) return { error: 'more than one voter changed without entering joint config' }
+  if (changedVoterCount > 1) return { error: 'more than one voter changed without entering joint config' }
   return finishDraft(draft)
 }
 
@@ -113,25 +113,25 @@ export function leaveJoint(from: Membership): ChangeResult {
 
 /** Builds a configuration from scratch. For a joint one, adds the outgoing voters and then enters joint consensus. */
 export function restore(conf: ConfState, context: ChangeContext): ChangeResult {
-  const add = (type: ConfChangeType) => (nodeId: NodeId) => ({ type, nodeId })
-  const incoming = [
-    ...conf.votersOutgoing.map(add(ConfChangeType.RemoveNode)),
-    ...conf.voters.map(add(ConfChangeType.AddNode)),
-    ...conf.learners.map(add(ConfChangeType.AddLearnerNode)),
-    ...conf.learnersNext.map(add(ConfChangeType.AddLearnerNode)),
+  const changeOfType = (type: ConfChangeType) => (nodeId: NodeId) => ({ type, nodeId })
+  const incomingChanges = [
+    ...conf.votersOutgoing.map(changeOfType(ConfChangeType.RemoveNode)),
+    ...conf.voters.map(changeOfType(ConfChangeType.AddNode)),
+    ...conf.learners.map(changeOfType(ConfChangeType.AddLearnerNode)),
+    ...conf.learnersNext.map(changeOfType(ConfChangeType.AddLearnerNode)),
   ]
   const joint = isJoint(conf)
   let result: ChangeResult = EMPTY_MEMBERSHIP
-  for (const single of joint ? conf.votersOutgoing.map(add(ConfChangeType.AddNode)) : incoming) {
+  for (const single of joint ? conf.votersOutgoing.map(changeOfType(ConfChangeType.AddNode)) : incomingChanges) {
     result = applySimpleChange(result, [single], context)
     if (result.error !== undefined) return result
   }
-  return joint ? enterJoint(result, conf.autoLeave, incoming, context) : result
+  return joint ? enterJoint(result, conf.autoLeave, incomingChanges, context) : result
 }
 
 function apply(draft: Draft, changes: readonly ConfChangeSingle[], context: ChangeContext): string | null {
   for (const { type, nodeId } of changes) {
-    // A host cancels a committed change by setting its node id to 0.
+    // The code that embeds the node cancels a committed change by setting its node id to 0.
     if (nodeId === 0) continue
     if (type === ConfChangeType.AddNode) makeVoter(draft, nodeId, context)
     else if (type === ConfChangeType.AddLearnerNode) makeLearner(draft, nodeId, context)
@@ -179,10 +179,10 @@ function remove(draft: Draft, id: NodeId): void {
   if (!draft.votersOutgoing.has(id)) draft.progress.delete(id)
 }
 
-function addMember(draft: Draft, id: NodeId, isLearner: boolean, { lastIndex, window }: ChangeContext): void {
+function addMember(draft: Draft, id: NodeId, isLearner: boolean, { lastIndex, inflightLimits }: ChangeContext): void {
   if (isLearner) draft.learners.add(id)
   else draft.voters.add(id)
-  const progress = createProgress(id, Math.max(lastIndex, 1), isLearner, window)
+  const progress = createProgress(id, Math.max(lastIndex, 1), isLearner, inflightLimits)
   // A new member has had no time to respond, so check-quorum must not count it as inactive.
   progress.recentActive = true
   draft.progress.set(id, progress)

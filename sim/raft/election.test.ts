@@ -144,10 +144,10 @@ describe('a campaign', () => {
     const nodes = voters.map(id => makeNode({ id, voters, draw: id }))
     campaign(nodes[0])
     campaign(nodes[3])
-    const asked = [...settle(nodes[0]), ...settle(nodes[3])]
+    const voteRequests = [...settle(nodes[0]), ...settle(nodes[3])]
     // 2 hears candidate 1 first, 3 hears candidate 4 first.
-    const near = (m: { from: number; to: number }) => (m.from === 1) === m.to <= 2
-    deliver(nodes, [...asked.filter(near), ...asked.filter(m => !near(m))])
+    const isWithinPair = (m: { from: number; to: number }) => (m.from === 1) === m.to <= 2
+    deliver(nodes, [...voteRequests.filter(isWithinPair), ...voteRequests.filter(m => !isWithinPair(m))])
     expect(nodes.map(n => n.vote)).toEqual([1, 1, 4, 4])
     expect(nodes.filter(n => n.role === Role.Leader)).toEqual([])
     for (let t = 0; t < 20 && !nodes.some(n => n.role === Role.Leader); t++) {
@@ -204,8 +204,8 @@ describe('the term rule', () => {
         return n
       },
     ],
-  ])('a higher term turns a %s into a follower', (_, make) => {
-    const node = make()
+  ])('a higher term turns a %s into a follower', (_, createNodeInRole) => {
+    const node = createNodeInRole()
     feed(node, msg({ type: MsgType.AppResp, from: 2, to: 1, term: 7, reject: true }))
     expect([node.role, node.term, node.vote, node.lead]).toEqual([Role.Follower, 7, NONE, NONE])
   })
@@ -226,14 +226,14 @@ describe('the term rule', () => {
   it.each([MsgType.Heartbeat, MsgType.App])(
     'a leader of a past term (message %i) gets an AppResp of the higher term, which deposes it',
     type => {
-      const old = makeNode({ id: 2, term: 1 })
-      elect(old)
+      const staleLeader = makeNode({ id: 2, term: 1 })
+      elect(staleLeader)
       const node = makeNode({ term: 5 })
-      const answers = feed(node, msg({ type, from: 2, to: 1, term: old.term }))
-      expect(answers).toMatchObject([{ type: MsgType.AppResp, to: 2, term: 5 }])
+      const responses = feed(node, msg({ type, from: 2, to: 1, term: staleLeader.term }))
+      expect(responses).toMatchObject([{ type: MsgType.AppResp, to: 2, term: 5 }])
       expect([node.lead, node.electionElapsed]).toEqual([NONE, 0])
-      feed(old, ...answers)
-      expect([old.role, old.term, old.lead]).toEqual([Role.Follower, 5, NONE])
+      feed(staleLeader, ...responses)
+      expect([staleLeader.role, staleLeader.term, staleLeader.lead]).toEqual([Role.Follower, 5, NONE])
     },
   )
 
@@ -254,12 +254,12 @@ describe('an isolated candidate', () => {
   it('keeps campaigning, with a higher term and a new timeout each time', () => {
     const node = makeNode({ draw: 3 })
     node.draws.splice(0, Infinity, 2, 5, 9, 0, 7)
-    const campaigns: number[] = []
-    for (let t = 1; campaigns.length < 5; t++) {
+    const campaignTicks: number[] = []
+    for (let t = 1; campaignTicks.length < 5; t++) {
       ticks(node, 1)
-      if (node.term > campaigns.length) campaigns.push(t)
+      if (node.term > campaignTicks.length) campaignTicks.push(t)
     }
-    expect(campaigns.map((t, i) => t - (campaigns[i - 1] ?? 0))).toEqual([13, 12, 15, 19, 10])
+    expect(campaignTicks.map((t, i) => t - (campaignTicks[i - 1] ?? 0))).toEqual([13, 12, 15, 19, 10])
     expect([node.role, node.term]).toEqual([Role.Candidate, 5])
   })
 })

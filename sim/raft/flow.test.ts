@@ -1,5 +1,5 @@
 /**
- * Tests a Raft leader's flow control. In a `Group`, logs start after index 10, and messages wait in `wire` until
+ * Tests a Raft leader's flow control. In a `Group`, logs start after index 10, and messages wait in `inFlight` until
  * `stabilize` delivers them. Notes are a node's trace events; `Note` in types.ts lists their fields `a` to `d`.
  */
 import { describe, expect, it } from 'vitest'
@@ -36,20 +36,20 @@ function createLedGroup(options: GroupOptions): Group {
 }
 
 /** The leader of three members, with member 2 in the Replicate state. */
-function leader(config: NonNullable<Parameters<typeof makeNode>[0]>['config']): RaftNode {
+function createLeader(config: NonNullable<Parameters<typeof makeNode>[0]>['config']): RaftNode {
   const node = makeNode({ config })
   elect(node)
   feed(node, ack(node, 2, 1))
   return node
 }
 
-const sentTo2 = (node: RaftNode) => ofType(settle(node), MsgType.App).filter(m => m.to === 2)
+const takeAppendsToMember2 = (node: RaftNode) => ofType(settle(node), MsgType.App).filter(m => m.to === 2)
 
 describe('the window of in-flight appends', () => {
   it('holds entries back when full, and sends them after an acknowledgement', () => {
-    const node = leader({ maxInflightMsgs: 3 })
+    const node = createLeader({ maxInflightMsgs: 3 })
     for (const data of ['a', 'b', 'c', 'd', 'e']) propose(node, [data])
-    expect(sentTo2(node).map(m => m.entries.length)).toEqual([1, 1, 1])
+    expect(takeAppendsToMember2(node).map(m => m.entries.length)).toEqual([1, 1, 1])
     expect(isPaused(node.progress[1])).toBe(true)
     const sent = feed(node, ack(node, 2, 2)).filter(m => m.to === 2)
     expect(sent.map(m => [m.index, m.entries.map(e => e.index)])).toEqual([[4, [5, 6]]])
@@ -57,7 +57,7 @@ describe('the window of in-flight appends', () => {
   })
 
   it('emits a note when it becomes full', () => {
-    const node = leader({ maxInflightMsgs: 2 })
+    const node = createLeader({ maxInflightMsgs: 2 })
     takeNotes(node)
     for (const data of ['a', 'b', 'c']) propose(node, [data])
     expect(takeNotes(node).filter(n => n.note === Note.FlowPaused)).toEqual([
@@ -66,7 +66,7 @@ describe('the window of in-flight appends', () => {
   })
 
   it('frees every append that an acknowledgement covers', () => {
-    const node = leader({ maxInflightMsgs: 3 })
+    const node = createLeader({ maxInflightMsgs: 3 })
     for (const data of ['a', 'b', 'c']) propose(node, [data])
     settle(node)
     feed(node, ack(node, 2, 3))
@@ -76,7 +76,7 @@ describe('the window of in-flight appends', () => {
   })
 
   it('allows one empty append per heartbeat response when full, to detect lost appends', () => {
-    const node = leader({ maxInflightMsgs: 2 })
+    const node = createLeader({ maxInflightMsgs: 2 })
     for (const data of ['a', 'b', 'c']) propose(node, [data])
     settle(node)
     for (let i = 0; i < 3; i++) {
@@ -84,10 +84,10 @@ describe('the window of in-flight appends', () => {
         [MsgType.App, 2, 0, 3],
       ])
       propose(node, ['x'])
-      expect(sentTo2(node)).toEqual([])
+      expect(takeAppendsToMember2(node)).toEqual([])
     }
     // The follower's rejection reveals that the appends were lost.
-    const again = feed(
+    const resent = feed(
       node,
       msg({
         type: MsgType.AppResp,
@@ -100,14 +100,14 @@ describe('the window of in-flight appends', () => {
         logTerm: 1,
       }),
     )
-    expect(again.filter(m => m.to === 2).map(m => m.entries[0].index)).toEqual([2])
+    expect(resent.filter(m => m.to === 2).map(m => m.entries[0].index)).toEqual([2])
     expect(node.progress[1]).toMatchObject({ flow: ProgressState.Probe, inflights: { count: 0 } })
   })
 
   it('has a byte limit, which one append may exceed', () => {
-    const node = leader({ maxInflightBytes: 100, maxSizePerMsg: 100 })
+    const node = createLeader({ maxInflightBytes: 100, maxSizePerMsg: 100 })
     for (let i = 0; i < 4; i++) propose(node, [{ size: 60 }])
-    expect(sentTo2(node)).toHaveLength(2)
+    expect(takeAppendsToMember2(node)).toHaveLength(2)
     expect(node.progress[1].inflights.bytes).toBe(120)
   })
 
@@ -143,7 +143,7 @@ describe('the window of in-flight appends', () => {
       for (const compactedCount of [0, 1, payloads.length]) {
         const { group, matchBefore } = createGroupWithFullWindow()
         compactLog(group, 1, matchBefore + compactedCount)
-        group.wire.push(...ticks(nodeOf(group, 1), 1))
+        group.inFlight.push(...ticks(nodeOf(group, 1), 1))
         stabilize(group)
         expect(group.applied[2]).toEqual(payloads)
         expect(takeNotes(nodeOf(group, 2)).some(n => n.note === Note.SnapshotRestored)).toBe(compactedCount > 0)
@@ -160,17 +160,17 @@ describe('the window of in-flight appends', () => {
 
 describe('the size of an append', () => {
   it('is limited, and the remaining entries follow the next acknowledgement', () => {
-    const node = leader({ maxSizePerMsg: 130 })
+    const node = createLeader({ maxSizePerMsg: 130 })
     propose(node, new Array(5).fill({ size: 50 }))
-    expect(sentTo2(node).map(m => m.entries.map(e => e.index))).toEqual([[2, 3]])
+    expect(takeAppendsToMember2(node).map(m => m.entries.map(e => e.index))).toEqual([[2, 3]])
     const sent = feed(node, ack(node, 2, 3)).filter(m => m.to === 2)
     expect(sent.map(m => m.entries.map(e => e.index))).toEqual([[4, 5], [6]])
   })
 
   it('always allows one entry, whatever its size', () => {
-    const node = leader({ maxSizePerMsg: 0 })
+    const node = createLeader({ maxSizePerMsg: 0 })
     propose(node, [{ size: 1_000 }, { size: 1_000 }])
-    expect(sentTo2(node).map(m => m.entries.map(e => e.index))).toEqual([[2]])
+    expect(takeAppendsToMember2(node).map(m => m.entries.map(e => e.index))).toEqual([[2]])
   })
 })
 
@@ -179,7 +179,7 @@ describe('the limit on uncommitted entries', () => {
     const limit = 7
     const dropNote = { note: Note.ProposalDropped, a: 1, b: Reason.TooMuchUncommitted, c: 0, d: 0 }
     for (const sizes of allSequences([1, 3, limit], 3)) {
-      const node = leader({ maxUncommittedEntriesSize: limit })
+      const node = createLeader({ maxUncommittedEntriesSize: limit })
       let freeBytes = limit
       for (const size of sizes) {
         const fits = size <= freeBytes
@@ -195,7 +195,7 @@ describe('the limit on uncommitted entries', () => {
   })
 
   it('accepts a first proposal of any size, and empty proposals', () => {
-    const node = leader({ maxUncommittedEntriesSize: 100 })
+    const node = createLeader({ maxUncommittedEntriesSize: 100 })
     expect(propose(node, [{ size: 1_000 }])).toBe(true)
     expect(propose(node, [null])).toBe(true)
     expect(propose(node, ['x'])).toBe(false)
@@ -203,21 +203,21 @@ describe('the limit on uncommitted entries', () => {
   })
 
   it('does not count a rejected configuration change', () => {
-    const node = leader({ maxUncommittedEntriesSize: 100 })
+    const node = createLeader({ maxUncommittedEntriesSize: 100 })
     const change = { transition: 'auto' as const, changes: [{ type: ConfChangeType.UpdateNode, nodeId: 2 }] }
     feed(node, ack(node, 3, 1))
     expect(proposeConfChange(node, change)).toBe(true)
-    const waiting = node.uncommittedSize
+    const sizeWithOneChange = node.uncommittedSize
     // One change is already pending, so these are replaced by empty entries.
     for (let i = 0; i < 3; i++) expect(proposeConfChange(node, change)).toBe(true)
-    expect([waiting > 0, node.uncommittedSize]).toEqual([true, waiting])
+    expect([sizeWithOneChange > 0, node.uncommittedSize]).toEqual([true, sizeWithOneChange])
     settle(node)
     feed(node, ack(node, 2, 5))
     expect(node.uncommittedSize).toBe(0)
   })
 
   it('is reset by a new term and does not apply to followers', () => {
-    const node = leader({ maxUncommittedEntriesSize: 100 })
+    const node = createLeader({ maxUncommittedEntriesSize: 100 })
     propose(node, [{ size: 90 }])
     feed(node, msg({ type: MsgType.Heartbeat, from: 2, to: 1, term: 2 }))
     expect(node.uncommittedSize).toBe(0)
@@ -231,18 +231,18 @@ it('committed entries are returned in batches of limited size', () => {
     { hardState: { term: 1, vote: NONE, commit: 5 }, snapshot: null, entries: entries([1, 1, 1, 1, 1]) },
     [0, 0],
   )
-  const portions: number[][] = []
+  const batchIndexes: number[][] = []
   for (let i = 0; i < 3; i++) {
     const batch = ready(node)
-    portions.push(batch.committed.map(e => e.index))
+    batchIndexes.push(batch.committed.map(e => e.index))
     advance(node, batch)
   }
-  expect(portions).toEqual([[1, 2], [3, 4], [5]])
+  expect(batchIndexes).toEqual([[1, 2], [3, 4], [5]])
 })
 
 describe('propagation of the commit index', () => {
   it('sends an empty append only to followers that have not been sent the index yet', () => {
-    const node = leader({})
+    const node = createLeader({})
     feed(node, ack(node, 3, 1))
     propose(node, ['a'])
     settle(node)
@@ -256,12 +256,12 @@ describe('propagation of the commit index', () => {
 
   it('reaches a lagging follower when it catches up', () => {
     const group = createLedGroup({})
-    const [first] = group.nodes
-    propose(first, ['a'])
+    const [leaderNode] = group.nodes
+    propose(leaderNode, ['a'])
     stabilize(group, 1, 2)
-    const late = dropMessages(group, 3)
-    expect(late.map(m => m.commit)).toEqual([11, 12])
-    ticks(first, 1).forEach(m => group.wire.push(m))
+    const lostAppends = dropMessages(group, 3)
+    expect(lostAppends.map(m => m.commit)).toEqual([11, 12])
+    ticks(leaderNode, 1).forEach(m => group.inFlight.push(m))
     stabilize(group)
     expect(nodeOf(group, 3).log.committed).toBe(12)
   })
@@ -269,10 +269,10 @@ describe('propagation of the commit index', () => {
 
 it('an up-to-date member reported unreachable returns to Replicate after the next heartbeat', () => {
   const group = createLedGroup({})
-  const [first] = group.nodes
-  reportUnreachable(first, 2)
+  const [leaderNode] = group.nodes
+  reportUnreachable(leaderNode, 2)
   expect(peerStatus(group, 1, 2)).toMatchObject({ state: ProgressState.Probe, match: 11, next: 12 })
-  ticks(first, 1).forEach(m => group.wire.push(m))
+  ticks(leaderNode, 1).forEach(m => group.inFlight.push(m))
   stabilize(group)
   expect(peerStatus(group, 1, 2)).toMatchObject({ state: ProgressState.Replicate, match: 11, next: 12 })
 })

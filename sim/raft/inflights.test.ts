@@ -44,20 +44,21 @@ describe('the window of in-flight appends', () => {
   })
 
   it('behaves like a plain list as the ring buffer wraps and grows', () => {
-    const limits = fc.record({ size: fc.integer({ min: 1, max: 6 }), maxBytes: fc.integer({ min: 1, max: 40 }) })
-    const acts = fc.array(fc.record({ add: fc.boolean(), by: fc.nat(9) }), { maxLength: 60 })
+    const anyLimits = fc.record({ size: fc.integer({ min: 1, max: 6 }), maxBytes: fc.integer({ min: 1, max: 40 }) })
+    // `amount` is the size of an added append, or how many of the latest appends stay unacknowledged.
+    const anyOperations = fc.array(fc.record({ add: fc.boolean(), amount: fc.nat(9) }), { maxLength: 60 })
     fc.assert(
-      fc.property(limits, acts, ({ size, maxBytes }, list) => {
+      fc.property(anyLimits, anyOperations, ({ size, maxBytes }, operations) => {
         const window = createInflights(size, maxBytes)
         let model: { index: number; bytes: number }[] = []
-        let last = 0
-        for (const { add, by } of list) {
+        let lastIndex = 0
+        for (const { add, amount } of operations) {
           if (add && !isFull(window)) {
-            addInflight(window, ++last, by)
-            model.push({ index: last, bytes: by })
+            addInflight(window, ++lastIndex, amount)
+            model.push({ index: lastIndex, bytes: amount })
           } else if (!add) {
-            freeUpTo(window, last - by)
-            model = model.filter(m => m.index > last - by)
+            freeUpTo(window, lastIndex - amount)
+            model = model.filter(m => m.index > lastIndex - amount)
           }
           const bytes = model.reduce((sum, m) => sum + m.bytes, 0)
           expect([window.count, window.bytes]).toEqual([model.length, bytes])

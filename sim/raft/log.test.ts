@@ -1,3 +1,4 @@
+/** Tests a Raft node's log. A log is written as its entries' terms, from index 1. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { acceptAppend } from './append.ts'
@@ -22,7 +23,7 @@ const CONF = { voters: [1], votersOutgoing: [], learners: [], learnersNext: [], 
 const logOf = (...terms: number[]) => createLog(entries(terms), 0)
 
 /** The terms of a valid log, which never decrease. */
-const someTerms = fc.array(fc.integer({ min: 1, max: 5 }), { maxLength: 12 }).map(list => list.sort((a, b) => a - b))
+const anyLogTerms = fc.array(fc.integer({ min: 1, max: 5 }), { maxLength: 12 }).map(list => list.sort((a, b) => a - b))
 
 describe('the log', () => {
   it('knows index and term of its last entry, and 0 for both when empty', () => {
@@ -94,8 +95,8 @@ describe('findConflictByTerm', () => {
 })
 
 describe('acceptAppend', () => {
-  const append = (own: number[], index: number, logTerm: number, terms: number[], commit = 0) => {
-    const node = makeNode({ log: own })
+  const append = (followerTerms: number[], index: number, logTerm: number, terms: number[], commit = 0) => {
+    const node = makeNode({ log: followerTerms })
     const before = [...node.log.entries]
     const accepted = acceptAppend(
       node,
@@ -118,10 +119,10 @@ describe('acceptAppend', () => {
   })
 
   it('rejects the append and changes nothing when the previous entry does not match', () => {
-    for (const [index, logTerm] of [
-      [4, 3],
-      [5, 2],
-      [2, 2],
+    for (const { index, logTerm } of [
+      { index: 4, logTerm: 3 },
+      { index: 5, logTerm: 2 },
+      { index: 2, logTerm: 2 },
     ]) {
       const { node, before, accepted } = append([1, 1, 2, 2], index, logTerm, [3])
       expect(accepted).toBe(false)
@@ -136,20 +137,21 @@ describe('acceptAppend', () => {
 
   it('copies the leader’s entries, and keeps later entries only if nothing conflicted', () => {
     fc.assert(
-      fc.property(someTerms, someTerms, fc.nat(12), fc.nat(12), (own, leaders, from, length) => {
-        const index = Math.min(from, leaders.length)
-        const fresh = leaders.slice(index, index + length)
-        const { node, accepted } = append(own, index, leaders[index - 1] ?? 0, fresh)
-        const matched = index <= own.length && (index === 0 || own[index - 1] === leaders[index - 1])
+      fc.property(anyLogTerms, anyLogTerms, fc.nat(12), fc.nat(12), (followerTerms, leaderTerms, from, length) => {
+        const index = Math.min(from, leaderTerms.length)
+        const sentTerms = leaderTerms.slice(index, index + length)
+        const { node, accepted } = append(followerTerms, index, leaderTerms[index - 1] ?? 0, sentTerms)
+        const matched =
+          index <= followerTerms.length && (index === 0 || followerTerms[index - 1] === leaderTerms[index - 1])
         expect(accepted).toBe(matched)
         if (!matched) {
-          expect(termsOf(node)).toEqual(own)
+          expect(termsOf(node)).toEqual(followerTerms)
           return
         }
-        const end = index + fresh.length
-        const conflicts = fresh.some((term, i) => own[index + i] !== term)
-        const prefix = [...own.slice(0, index), ...fresh]
-        expect(termsOf(node)).toEqual(conflicts ? prefix : [...prefix, ...own.slice(end)])
+        const end = index + sentTerms.length
+        const conflicts = sentTerms.some((term, i) => followerTerms[index + i] !== term)
+        const prefix = [...followerTerms.slice(0, index), ...sentTerms]
+        expect(termsOf(node)).toEqual(conflicts ? prefix : [...prefix, ...followerTerms.slice(end)])
       }),
     )
   })

@@ -1,7 +1,7 @@
 /**
  * A member's log: its entries, how far they are persisted, committed and applied, and the snapshot that replaces
  * compacted entries (Raft paper §5.3 and §7; etcd's log.go). `offset` and `offsetTerm` are the index and term of the
- * entry just before `entries[0]`.
+ * entry just before `entries[0]`. The host is the code that embeds the node and owns its disk and state machine.
  *
  * Invariants: applied ≤ applying ≤ committed ≤ last; offset ≤ committed; offset ≤ applying unless a snapshot is
  * pending; committed never decreases; a committed entry is never replaced.
@@ -22,9 +22,10 @@ export interface RaftLog {
   lastSentToStorage: number
   /** The latest snapshot created or received. It is sent to members whose next entry has been compacted. */
   snapshot: Snapshot | null
-  /** A received snapshot that the host has not yet applied. `snapshotHanded` is true once a `Ready` has carried it. */
+  /** A received snapshot that the host has not yet applied. */
   pending: Snapshot | null
-  snapshotHanded: boolean
+  /** A `Ready` has already carried that received snapshot to the host. */
+  isSnapshotSentToStorage: boolean
   /** Incremented whenever `entries` changes, so that invariant checks and views can detect changes cheaply. */
   revision: number
 }
@@ -46,7 +47,7 @@ export function createLog(entries: readonly Entry[], committed: number, snapshot
     lastSentToStorage: offset + entries.length,
     snapshot,
     pending: null,
-    snapshotHanded: false,
+    isSnapshotSentToStorage: false,
     revision: 0,
   }
 }
@@ -139,7 +140,7 @@ export function restoreTo(log: RaftLog, snapshot: Snapshot): void {
   log.lastSentToStorage = snapshot.index
   log.snapshot = snapshot
   log.pending = snapshot
-  log.snapshotHanded = false
+  log.isSnapshotSentToStorage = false
   log.revision++
 }
 

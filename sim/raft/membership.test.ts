@@ -96,8 +96,8 @@ describe('a simple change (Ongaro’s thesis, §4.1)', () => {
     const group = createLedGroup(3)
     proposeConfChange(nodeOf(group, 1), remove(3))
     stabilize(group)
-    expect(group.refused.length).toBeGreaterThan(0)
-    expect(group.refused.every(m => m.from === 3)).toBe(true)
+    expect(group.refusedResponses.length).toBeGreaterThan(0)
+    expect(group.refusedResponses.every(m => m.from === 3)).toBe(true)
     propose(nodeOf(group, 1), ['x'])
     expect(settle(nodeOf(group, 1)).map(m => m.to)).toEqual([2])
   })
@@ -348,7 +348,7 @@ describe('joint consensus (paper §6; unused by etcd’s server)', () => {
 })
 
 describe('a leader that is removed', () => {
-  const removed = (options: GroupOptions = {}) => {
+  const createGroupWithRemovedLeader = (options: GroupOptions = {}) => {
     const group = createLedGroup(3, options)
     proposeConfChange(nodeOf(group, 1), remove(1))
     stabilize(group)
@@ -356,7 +356,7 @@ describe('a leader that is removed', () => {
   }
 
   it('keeps leading but drops proposals, and cannot campaign once deposed', () => {
-    const group = removed()
+    const group = createGroupWithRemovedLeader()
     const [leader] = group.nodes
     expect([leader.role, leader.conf.voters]).toEqual([Role.Leader, [2, 3]])
     takeNotes(leader)
@@ -383,7 +383,7 @@ describe('a leader that is removed', () => {
   })
 
   it('steps down with stepDownOnRemoval', () => {
-    const group = removed({ stepDownOnRemoval: true })
+    const group = createGroupWithRemovedLeader({ stepDownOnRemoval: true })
     expect([nodeOf(group, 1).role, nodeOf(group, 1).lead]).toEqual([Role.Follower, NONE])
   })
 
@@ -399,11 +399,11 @@ describe('a leader that is removed', () => {
 })
 
 describe('a learner', () => {
-  const withLearner = (options: GroupOptions = {}) =>
+  const createGroupWithLearner = (options: GroupOptions = {}) =>
     createLedGroup(3, { conf: { voters: [1, 2], learners: [3] }, ...options })
 
   it('receives every entry but does not count towards the quorum', () => {
-    const group = withLearner()
+    const group = createGroupWithLearner()
     const [leader] = group.nodes
     propose(leader, ['x'])
     stabilize(group, 1, 3)
@@ -435,23 +435,23 @@ describe('a learner', () => {
   })
 
   it('does not count for check-quorum', () => {
-    const group = withLearner({ checkQuorum: true })
+    const group = createGroupWithLearner({ checkQuorum: true })
     const [leader] = group.nodes
     for (let t = 0; t < 8 && leader.role === Role.Leader; t++) {
-      ticks(leader, 1).forEach(m => group.wire.push(m))
+      ticks(leader, 1).forEach(m => group.inFlight.push(m))
       stabilize(group, 1, 3)
     }
     expect(leader.role).toBe(Role.Follower)
   })
 
   it('cannot be the target of a leadership transfer', () => {
-    const group = withLearner()
+    const group = createGroupWithLearner()
     transferLeader(nodeOf(group, 1), 3)
     expect(nodeOf(group, 1).leadTransferee).toBe(NONE)
   })
 
   it('is promoted by AddNode and keeps its progress', () => {
-    const group = withLearner()
+    const group = createGroupWithLearner()
     proposeConfChange(nodeOf(group, 1), add(3))
     stabilize(group)
     expect(confsOf(group)).toEqual(new Array(3).fill(conf({ voters: [1, 2, 3] })))

@@ -2,6 +2,8 @@
  * Applies configuration changes to a node (raft.go applyConfChange, switchToConfig, promotable, appliedTo). A change
  * takes effect on each member when that member applies its entry. etcd's server makes only simple changes; joint
  * consensus is a feature of the library.
+ *
+ * The host is the code that embeds the node. `emitNote` records a trace event (see `Note` in types.ts).
  */
 import { asV2, applyChange } from './confchange.ts'
 import type { Membership } from './confchange.ts'
@@ -11,7 +13,7 @@ import { becomeFollower, emitNote } from './node.ts'
 import type { RaftNode } from './node.ts'
 import { proposeConfChange } from './propose.ts'
 import { broadcastAppend, sendAppend } from './replicate.ts'
-import { isJoint, isVoter, positionOf, progressOf, track } from './tracker.ts'
+import { isJoint, isVoter, positionOf, progressOf, setMembership } from './tracker.ts'
 import { abortTransfer } from './transfer.ts'
 import { EntryType, NONE, Note, Role, Reason } from './types.ts'
 import type { ConfChange, ConfChangeV2, ConfState } from './types.ts'
@@ -22,16 +24,16 @@ import type { ConfChange, ConfChangeV2, ConfState } from './types.ts'
  *
  * @throws when the change is invalid in the current configuration
  */
-export function applyConfChange(node: RaftNode, applied: ConfChange | ConfChangeV2 | null): ConfState {
-  const changed = applyChange(node, asV2(applied), { lastIndex: lastIndex(node.log), window: node.config })
-  if (changed.error !== undefined) throw new Error(`invariant confchange/possible: ${changed.error}`)
-  return switchToConfig(node, changed)
+export function applyConfChange(node: RaftNode, change: ConfChange | ConfChangeV2 | null): ConfState {
+  const result = applyChange(node, asV2(change), { lastIndex: lastIndex(node.log), inflightLimits: node.config })
+  if (result.error !== undefined) throw new Error(`invariant confchange/possible: ${result.error}`)
+  return switchToConfig(node, result)
 }
 
 /** Installs a configuration. A leader then rechecks its own role, the commit index and any leadership transfer. */
 export function switchToConfig(node: RaftNode, { conf, progress }: Membership): ConfState {
   const votes = progress.map(({ id }) => node.votes[positionOf(node, id)] ?? 0)
-  track(node, conf, [...progress])
+  setMembership(node, conf, [...progress])
   node.votes = votes
   emitNote(
     node,
@@ -42,8 +44,8 @@ export function switchToConfig(node: RaftNode, { conf, progress }: Membership): 
     conf.votersOutgoing.length,
   )
   if (node.role !== Role.Leader) return conf
-  const own = progressOf(node, node.config.id)
-  if (own === undefined || own.isLearner) {
+  const ownProgress = progressOf(node, node.config.id)
+  if (ownProgress === undefined || ownProgress.isLearner) {
     // By default, a removed leader keeps leading until the others elect a new one.
     if (node.config.stepDownOnRemoval) becomeFollower(node, node.term, NONE, Reason.NotMember)
     return conf
@@ -61,8 +63,8 @@ export function switchToConfig(node: RaftNode, { conf, progress }: Membership): 
 
 /** A node may campaign if it is a voter and has no snapshot waiting to be applied. */
 export function promotable(node: RaftNode): boolean {
-  const own = progressOf(node, node.config.id)
-  return own !== undefined && !own.isLearner && node.log.pending === null
+  const ownProgress = progressOf(node, node.config.id)
+  return ownProgress !== undefined && !ownProgress.isLearner && node.log.pending === null
 }
 
 /** While a committed configuration change is unapplied, the node does not know who the voters are. */

@@ -1,9 +1,9 @@
 /**
  * A member's Raft state and its role transitions (raft.go becomeX, reset). Role and term change only in this file.
  *
- * The node generates no random numbers. The host keeps `draws` filled with random integers in [0, electionTick), and
- * each transition consumes one. The election timeout is thus uniform in [electionTick, 2·electionTick − 1] (raft.go
- * resetRandomizedElectionTimeout).
+ * The node generates no random numbers. Its host (the code that embeds it) keeps `draws` filled with random integers in
+ * [0, electionTick), and each transition consumes one. The election timeout is thus uniform in
+ * [electionTick, 2·electionTick − 1] (raft.go resetRandomizedElectionTimeout).
  */
 import { configOf } from './config.ts'
 import type { RaftConfig, RaftOptions } from './config.ts'
@@ -14,7 +14,7 @@ import type { RaftLog } from './log.ts'
 import type { MutableReady } from './ready.ts'
 import { createProgress, becomeReplicate } from './progress.ts'
 import type { PendingRead, ReadState } from './reads.ts'
-import { EMPTY_CONF, progressOf, track } from './tracker.ts'
+import { EMPTY_CONF, progressOf, setMembership } from './tracker.ts'
 import type { Tracker } from './tracker.ts'
 import { EntryType, MsgType, NONE, Note, Role, Reason } from './types.ts'
 import type { Entry, HardState, Message, NodeId, NoteRow, Snapshot } from './types.ts'
@@ -44,6 +44,7 @@ export interface RaftNode extends Tracker {
   afterAppend: Message[]
   /** The node's messages to itself, stepped after their `ready` is persisted. */
   toSelf: Message[]
+  /** Trace events that the host has not read yet. */
   readonly notes: Notes
   /** The target of a leadership transfer in progress, or `NONE`. */
   leadTransferee: NodeId
@@ -143,9 +144,11 @@ export function createNode(
     },
   }
   const restored: ChangeResult =
-    snapshot === null ? EMPTY_MEMBERSHIP : restore(snapshot.confState, { lastIndex: lastIndex(log), window: config })
+    snapshot === null
+      ? EMPTY_MEMBERSHIP
+      : restore(snapshot.confState, { lastIndex: lastIndex(log), inflightLimits: config })
   if (restored.error !== undefined) throw new Error(`invariant node/configuration: ${restored.error}`)
-  track(node, restored.conf, [...restored.progress])
+  setMembership(node, restored.conf, [...restored.progress])
   if (applied !== undefined && applied > log.applied) appliedTo(log, applied)
   reset(node, node.term)
   return node
@@ -155,12 +158,13 @@ export function createNode(
 export const DRAWS_AHEAD = 4
 
 export function becomeFollower(node: RaftNode, term: number, lead: NodeId, reason: Reason): void {
-  const from = node.role
-  const newTerm = term !== node.term
+  const previousRole = node.role
+  const isNewTerm = term !== node.term
   reset(node, term)
   node.role = Role.Follower
   node.lead = lead
-  if (from !== Role.Follower || newTerm) emitNote(node, Note.RoleChanged, from, Role.Follower, term, reason)
+  if (previousRole !== Role.Follower || isNewTerm)
+    emitNote(node, Note.RoleChanged, previousRole, Role.Follower, term, reason)
   if (lead !== NONE) emitNote(node, Note.LeaderKnown, lead, term)
 }
 
@@ -170,37 +174,37 @@ export function becomeFollower(node: RaftNode, term: number, lead: NodeId, reaso
  */
 export function becomePreCandidate(node: RaftNode): void {
   if (node.role === Role.Leader) throw new Error('invariant role/leader-never-candidate: a leader campaigns')
-  const from = node.role
+  const previousRole = node.role
   node.role = Role.PreCandidate
   node.lead = NONE
   clearVotes(node)
-  emitNote(node, Note.RoleChanged, from, Role.PreCandidate, node.term, Reason.Timeout)
+  emitNote(node, Note.RoleChanged, previousRole, Role.PreCandidate, node.term, Reason.Timeout)
 }
 
 export function becomeCandidate(node: RaftNode, reason: Reason = Reason.Timeout): void {
   if (node.role === Role.Leader) throw new Error('invariant role/leader-never-candidate: a leader campaigns')
-  const from = node.role
+  const previousRole = node.role
   reset(node, node.term + 1)
   node.vote = node.config.id
   node.role = Role.Candidate
-  emitNote(node, Note.RoleChanged, from, Role.Candidate, node.term, reason)
+  emitNote(node, Note.RoleChanged, previousRole, Role.Candidate, node.term, reason)
 }
 
 /** A new leader appends an empty entry, since it cannot commit entries of earlier terms directly (paper §5.4.2). */
 export function becomeLeader(node: RaftNode): void {
   if (node.role === Role.Follower)
     throw new Error('invariant role/follower-never-leader: a follower leads without a vote')
-  const from = node.role
+  const previousRole = node.role
   reset(node, node.term)
   node.role = Role.Leader
   node.lead = node.config.id
-  const own = progressOf(node, node.config.id)
-  if (own === undefined) throw new Error('invariant role/leader-is-member: a stranger leads')
-  becomeReplicate(own)
-  own.recentActive = true
+  const ownProgress = progressOf(node, node.config.id)
+  if (ownProgress === undefined) throw new Error('invariant role/leader-is-member: a stranger leads')
+  becomeReplicate(ownProgress)
+  ownProgress.recentActive = true
   // Assumes that an unapplied entry may be a configuration change: waiting is cheaper than scanning the log.
   node.pendingConfIndex = lastIndex(node.log)
-  emitNote(node, Note.RoleChanged, from, Role.Leader, node.term, Reason.Majority)
+  emitNote(node, Note.RoleChanged, previousRole, Role.Leader, node.term, Reason.Majority)
   emitNote(node, Note.LeaderKnown, node.config.id, node.term)
   appendAsLeader(node, [EMPTY_ENTRY])
 }
@@ -323,16 +327,17 @@ export interface Notes {
   readonly words: number[]
 }
 
+/** A note's kind, then its four fields. */
 export const NOTE_WORDS = 5
 
 export function emitNote({ notes }: RaftNode, kind: Note, a = 0, b = 0, c = 0, d = 0): void {
   const { words } = notes
-  const at = NOTE_WORDS * notes.count++
-  words[at] = kind
-  words[at + 1] = a
-  words[at + 2] = b
-  words[at + 3] = c
-  words[at + 4] = d
+  const offset = NOTE_WORDS * notes.count++
+  words[offset] = kind
+  words[offset + 1] = a
+  words[offset + 2] = b
+  words[offset + 3] = c
+  words[offset + 4] = d
 }
 
 /** Returns the buffered notes as objects and clears the buffer. */

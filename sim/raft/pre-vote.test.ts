@@ -10,7 +10,7 @@ import { MsgType, NONE, Role } from './types.ts'
 import type { Message } from './types.ts'
 
 const config = { preVote: true }
-const base = {
+const EMPTY_FIELDS = {
   logTerm: 0,
   index: 0,
   entries: [],
@@ -21,7 +21,7 @@ const base = {
   snapshot: null,
 } as const
 const preVote = (overrides: Partial<Message>): Message => ({
-  ...base,
+  ...EMPTY_FIELDS,
   type: MsgType.PreVote,
   from: 2,
   to: 1,
@@ -45,13 +45,13 @@ describe('a pre-vote (Ongaro’s thesis, §9.6)', () => {
 
   it('keeps the election timeout, so an isolated pre-candidate campaigns at a constant period', () => {
     const node = makeNode({ config, draw: 4 })
-    const campaigns: number[] = []
+    const campaignTicks: number[] = []
     for (let t = 1; t <= 70; t++) {
       node.draws.fill(t % 10)
       tick(node)
-      if (settle(node).some(m => m.type === MsgType.PreVote)) campaigns.push(t)
+      if (settle(node).some(m => m.type === MsgType.PreVote)) campaignTicks.push(t)
     }
-    expect(campaigns).toEqual([14, 28, 42, 56, 70])
+    expect(campaignTicks).toEqual([14, 28, 42, 56, 70])
     expect(node.term).toBe(0)
   })
 
@@ -96,18 +96,18 @@ describe('a pre-vote (Ongaro’s thesis, §9.6)', () => {
   it('is rejected if its term is stale, and the candidate adopts the current term', () => {
     const node = makeNode({ log: [5], term: 9, config })
     step(node, preVote({ term: 6 }))
-    const [answer] = settle(node)
-    expect([answer.type, answer.term, answer.reject]).toEqual([MsgType.PreVoteResp, 9, true])
+    const [response] = settle(node)
+    expect([response.type, response.term, response.reject]).toEqual([MsgType.PreVoteResp, 9, true])
     const candidate = makeNode({ id: 2, log: [5], config })
     campaign(candidate)
     settle(candidate)
-    step(candidate, answer)
+    step(candidate, response)
     expect([candidate.role, candidate.term]).toEqual([Role.Follower, 9])
   })
 
   it('is ignored by a follower that holds a leader lease', () => {
     const node = makeNode({ log: [5, 5, 5], config })
-    step(node, { ...base, type: MsgType.Heartbeat, from: 3, to: 1, term: 5 })
+    step(node, { ...EMPTY_FIELDS, type: MsgType.Heartbeat, from: 3, to: 1, term: 5 })
     settle(node)
     step(node, preVote({}))
     expect(settle(node)).toEqual([])
@@ -118,7 +118,7 @@ describe('a pre-vote (Ongaro’s thesis, §9.6)', () => {
     const node = makeNode({ log: [5], config })
     campaign(node)
     settle(node)
-    step(node, { ...base, type: MsgType.Heartbeat, from: 3, to: 1, term: 5 })
+    step(node, { ...EMPTY_FIELDS, type: MsgType.Heartbeat, from: 3, to: 1, term: 5 })
     expect([node.role, node.lead]).toEqual([Role.Follower, 3])
   })
 })

@@ -16,6 +16,7 @@ export interface Progress {
   match: number
   /** Next index to send. Greater than `match`, except with `probesBelowMatch`. */
   next: number
+  /** The replication state, etcd's `Progress.State`. */
   flow: ProgressState
   /** No append is sent until an append or heartbeat response arrives (MsgAppFlowPaused). */
   paused: boolean
@@ -37,7 +38,7 @@ export interface InflightLimits {
   readonly maxInflightBytes: number
 }
 
-export function createProgress(id: NodeId, next: number, isLearner: boolean, window: InflightLimits): Progress {
+export function createProgress(id: NodeId, next: number, isLearner: boolean, limits: InflightLimits): Progress {
   return {
     id,
     match: 0,
@@ -49,7 +50,7 @@ export function createProgress(id: NodeId, next: number, isLearner: boolean, win
     recentActive: false,
     isLearner,
     readAck: 0,
-    inflights: createInflights(window.maxInflightMsgs, window.maxInflightBytes),
+    inflights: createInflights(limits.maxInflightMsgs, limits.maxInflightBytes),
   }
 }
 
@@ -62,10 +63,10 @@ function resetState(progress: Progress, flow: ProgressState): void {
 
 /** Resumes probing after the match index, or after a delivered snapshot. */
 export function becomeProbe(progress: Progress): void {
-  const after =
+  const lastKnownIndex =
     progress.flow === ProgressState.Snapshot ? Math.max(progress.match, progress.pendingSnapshot) : progress.match
   resetState(progress, ProgressState.Probe)
-  progress.next = after + 1
+  progress.next = lastKnownIndex + 1
   progress.sentCommit = Math.min(progress.sentCommit, progress.next - 1)
 }
 
@@ -87,15 +88,15 @@ export function isPaused(progress: Progress): boolean {
 }
 
 /** Records a sent append: its number of entries, their size and its commit index. */
-export function recordSentAppend(progress: Progress, entries: number, bytes: number, commit: number): void {
+export function recordSentAppend(progress: Progress, entryCount: number, bytes: number, commit: number): void {
   if (progress.flow === ProgressState.Replicate) {
-    if (entries > 0) {
-      progress.next += entries
+    if (entryCount > 0) {
+      progress.next += entryCount
       addInflight(progress.inflights, progress.next - 1, bytes)
     }
     // With a full window, the leader waits for a response before sending again.
     progress.paused = isFull(progress.inflights)
-  } else if (entries > 0) {
+  } else if (entryCount > 0) {
     progress.paused = true
   }
   progress.sentCommit = commit
@@ -121,28 +122,28 @@ export function freeAcknowledged(progress: Progress, index: number): void {
 }
 
 /**
- * Lowers `next` after the follower rejected the append following index `rejected`. Returns false if the rejection is
+ * Lowers `next` after the follower rejected the append following `rejectedIndex`. Returns false if the rejection is
  * stale (MaybeDecrTo).
  *
  * If the next probe would be identical, it waits for a heartbeat response. That only happens when a follower has lost
  * acknowledged entries or has a divergent history. Since 3.6, etcd retries at once and adds one retry loop per
  * heartbeat, limited only by CPU. Processing takes no time in the simulator, so those loops would never end.
  *
- * @param lowest lower bound for `next`: `match` + 1, or 1
+ * @param minNext lower bound for `next`: `match` + 1, or 1
  */
 export function maybeDecreaseTo(
   progress: Progress,
-  rejected: number,
+  rejectedIndex: number,
   hint: number,
-  lowest = progress.match + 1,
+  minNext = progress.match + 1,
 ): boolean {
   if (progress.flow === ProgressState.Replicate) {
-    if (rejected <= progress.match) return false
+    if (rejectedIndex <= progress.match) return false
     progress.next = progress.match + 1
   } else {
-    if (progress.next - 1 !== rejected) return false
-    progress.next = Math.max(Math.min(rejected, hint + 1), lowest)
-    progress.paused = progress.next - 1 === rejected
+    if (progress.next - 1 !== rejectedIndex) return false
+    progress.next = Math.max(Math.min(rejectedIndex, hint + 1), minNext)
+    progress.paused = progress.next - 1 === rejectedIndex
   }
   progress.sentCommit = Math.min(progress.sentCommit, progress.next - 1)
   return true

@@ -2,6 +2,8 @@
  * Proposals (MsgProp in raft.go stepLeader and stepFollower). A leader appends them, a follower forwards them, and a
  * node without a leader drops them. While a configuration change may still be unapplied, a second one is silently
  * replaced by an empty entry.
+ *
+ * `emitNote` records a trace event; `Note` in types.ts lists the fields of each kind.
  */
 import { asV2 } from './confchange.ts'
 import { lastIndex } from './log.ts'
@@ -59,8 +61,8 @@ function proposeAsLeader(node: RaftNode, entries: readonly Entry[]): boolean {
   // Nothing more is appended while the successor catches up.
   if (node.leadTransferee !== NONE) return drop(node, entries, Reason.Transferring)
   const first = lastIndex(node.log) + 1
-  const changes = entries.some(entry => entry.type !== EntryType.Normal)
-  const accepted: readonly ProposedEntry[] = changes
+  const hasConfChange = entries.some(entry => entry.type !== EntryType.Normal)
+  const accepted: readonly ProposedEntry[] = hasConfChange
     ? entries.map((entry, i) => (entry.type === EntryType.Normal ? entry : admitConfChange(node, entry, first + i)))
     : entries
   if (!increaseUncommitted(node, accepted)) return drop(node, entries, Reason.TooMuchUncommitted)
@@ -71,12 +73,12 @@ function proposeAsLeader(node: RaftNode, entries: readonly Entry[]): boolean {
 
 /** Returns the configuration change if it is allowed now, or else an empty entry to replace it. */
 function admitConfChange(node: RaftNode, entry: Entry, index: number): ProposedEntry {
-  const leaves = asV2(entry.data as ConfChange | ConfChangeV2 | null).changes.length === 0
+  const isLeavingJoint = asV2(entry.data as ConfChange | ConfChangeV2 | null).changes.length === 0
   const joint = isJoint(node.conf)
   let reason: Reason = Reason.None
   if (node.pendingConfIndex > node.log.applied) reason = Reason.ChangePending
-  else if (joint && !leaves) reason = Reason.Joint
-  else if (!joint && leaves) reason = Reason.NotJoint
+  else if (joint && !isLeavingJoint) reason = Reason.Joint
+  else if (!joint && isLeavingJoint) reason = Reason.NotJoint
   if (reason === Reason.None || node.config.disableConfChangeValidation) {
     node.pendingConfIndex = index
     return entry

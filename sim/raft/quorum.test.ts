@@ -38,9 +38,9 @@ describe('the committed index', () => {
     const matches = fc.array(fc.nat(20), { minLength: 1, maxLength: 51 })
     fc.assert(
       fc.property(matches, all => {
-        const reached = (index: number) => all.filter(m => m >= index).length >= majorityOf(all.length)
+        const isOnMajority = (index: number) => all.filter(m => m >= index).length >= majorityOf(all.length)
         let expected = 0
-        while (reached(expected + 1)) expected++
+        while (isOnMajority(expected + 1)) expected++
         expect(committedIndex(all)).toBe(expected)
       }),
     )
@@ -80,10 +80,10 @@ describe('a joint quorum (paper §6)', () => {
     const half = fc.array(fc.nat(12), { maxLength: 7 })
     fc.assert(
       fc.property(half, half, (incoming, outgoing) => {
-        const reached = (matches: readonly number[], index: number) =>
+        const isOnMajority = (matches: readonly number[], index: number) =>
           matches.length === 0 || matches.filter(m => m >= index).length > matches.length / 2
         const index = jointCommittedIndex(incoming, outgoing)
-        for (let i = 1; i <= 13; i++) expect(reached(incoming, i) && reached(outgoing, i)).toBe(i <= index)
+        for (let i = 1; i <= 13; i++) expect(isOnMajority(incoming, i) && isOnMajority(outgoing, i)).toBe(i <= index)
       }),
     )
   })

@@ -4,9 +4,9 @@
  * everything, so that it behaves like the other one alone.
  */
 
-/** Votes needed among `voters` members, whether or not they are reachable: ⌊N/2⌋ + 1. */
-export function majorityOf(voters: number): number {
-  return (voters >> 1) + 1
+/** Votes needed among `voterCount` members, whether or not they are reachable: ⌊N/2⌋ + 1. */
+export function majorityOf(voterCount: number): number {
+  return (voterCount >> 1) + 1
 }
 
 /** Scratch array, reused because `committedIndex` may run for every append response. */
@@ -22,9 +22,9 @@ export function committedIndex(matches: readonly number[]): number {
   // Insertion sort, highest first: groups are small and nearly sorted.
   for (let i = 0; i < n; i++) {
     const match = matches[i]
-    let at = i
-    for (; at > 0 && sorted[at - 1] < match; at--) sorted[at] = sorted[at - 1]
-    sorted[at] = match
+    let slot = i
+    for (; slot > 0 && sorted[slot - 1] < match; slot--) sorted[slot] = sorted[slot - 1]
+    sorted[slot] = match
   }
   return sorted[majorityOf(n) - 1]
 }
@@ -38,11 +38,11 @@ export const VoteResult = { Pending: 0, Won: 1, Lost: 2 } as const
 export type VoteResult = (typeof VoteResult)[keyof typeof VoteResult]
 
 /** The result of a vote so far. A vote with no voters is won. */
-export function voteResult(voters: number, granted: number, refused: number): VoteResult {
-  if (voters === 0) return VoteResult.Won
-  const needed = majorityOf(voters)
-  if (granted >= needed) return VoteResult.Won
-  return voters - refused < needed ? VoteResult.Lost : VoteResult.Pending
+export function voteResult(voterCount: number, grantedCount: number, rejectedCount: number): VoteResult {
+  if (voterCount === 0) return VoteResult.Won
+  const needed = majorityOf(voterCount)
+  if (grantedCount >= needed) return VoteResult.Won
+  return voterCount - rejectedCount < needed ? VoteResult.Lost : VoteResult.Pending
 }
 
 /** Won when both halves are won, lost as soon as one is. */

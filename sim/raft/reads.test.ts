@@ -24,14 +24,14 @@ function createLeader(): RaftNode {
 
 /** Processes every pending `Ready` and returns the confirmed reads. */
 function takeConfirmedReads(node: RaftNode): ReadState[] {
-  const out: ReadState[] = []
+  const confirmedReads: ReadState[] = []
   while (hasReady(node)) {
     const batch = ready(node)
-    out.push(...batch.readStates)
+    confirmedReads.push(...batch.readStates)
     refill(node)
     advance(node, batch)
   }
-  return out
+  return confirmedReads
 }
 
 const heartbeatResponse = (from: number, context: number) =>
@@ -138,22 +138,22 @@ describe('a linearizable read (paper §8)', () => {
   })
 
   it('is confirmed at once by a sole voter', () => {
-    const alone = makeNode({ voters: [1] })
-    elect(alone)
-    readIndex(alone, 7)
-    expect(takeConfirmedReads(alone)).toEqual([{ index: 1, context: 7 }])
+    const soleVoter = makeNode({ voters: [1] })
+    elect(soleVoter)
+    readIndex(soleVoter, 7)
+    expect(takeConfirmedReads(soleVoter)).toEqual([{ index: 1, context: 7 }])
   })
 
   it.each([
     [false, 'is confirmed before the first commit of the term, and may be stale', 1],
     [true, 'waits for the first commit of the term', 3],
   ])('on a sole voter with loneReadsWait=%s %s', (loneReadsWait, _, index) => {
-    const lone = makeNode({ voters: [1], log: [1, 1], commit: 1, config: { loneReadsWait } })
-    campaign(lone)
-    advance(lone, ready(lone))
-    expect(lone.role).toBe(Role.Leader)
-    readIndex(lone, 7)
-    expect(takeConfirmedReads(lone)).toEqual([{ index, context: 7 }])
+    const soleVoter = makeNode({ voters: [1], log: [1, 1], commit: 1, config: { loneReadsWait } })
+    campaign(soleVoter)
+    advance(soleVoter, ready(soleVoter))
+    expect(soleVoter.role).toBe(Role.Leader)
+    readIndex(soleVoter, 7)
+    expect(takeConfirmedReads(soleVoter)).toEqual([{ index, context: 7 }])
   })
 
   it('is forwarded by a follower to its leader, and refused if there is none', () => {
@@ -162,12 +162,12 @@ describe('a linearizable read (paper §8)', () => {
     expect(readIndex(follower, 9)).toBe(false)
     feed(follower, msg({ type: MsgType.Heartbeat, from: 1, to: 2, term: 1 }))
     expect(readIndex(follower, 9)).toBe(true)
-    const [asked] = settle(follower)
-    expect([asked.type, asked.to, asked.term, asked.context]).toEqual([MsgType.ReadIndex, 1, 0, 9])
-    feed(leader, asked)
-    const [answer] = ofType(feed(leader, heartbeatResponse(3, 1)), MsgType.ReadIndexResp)
-    expect([answer.to, answer.index, answer.context]).toEqual([2, 1, 9])
-    step(follower, answer)
+    const [request] = settle(follower)
+    expect([request.type, request.to, request.term, request.context]).toEqual([MsgType.ReadIndex, 1, 0, 9])
+    feed(leader, request)
+    const [response] = ofType(feed(leader, heartbeatResponse(3, 1)), MsgType.ReadIndexResp)
+    expect([response.to, response.index, response.context]).toEqual([2, 1, 9])
+    step(follower, response)
     expect(takeConfirmedReads(follower)).toEqual([{ index: 1, context: 9 }])
   })
 

@@ -5,6 +5,8 @@
  *
  * Reads get sequence numbers, and acknowledging one confirms all earlier ones (etcd-io/raft since v3.7). Lease-based
  * mode skips the heartbeats and relies on the followers' leases, which is safe only with bounded clock drift.
+ *
+ * `emitNote` records a trace event; `Note` in types.ts lists the fields of each kind.
  */
 import { termAt } from './log.ts'
 import { createMessage, emitNote, send } from './node.ts'
@@ -60,8 +62,8 @@ export function handleReadAsLeader(node: RaftNode, m: Message): void {
     answerRead(node, m.from, m.context, committed)
   } else {
     node.reads.push({ from: m.from, context: m.context, index: committed })
-    const own = progressOf(node, node.config.id)
-    if (own !== undefined) own.readAck = lastReadSequence(node)
+    const ownProgress = progressOf(node, node.config.id)
+    if (ownProgress !== undefined) ownProgress.readAck = lastReadSequence(node)
     for (const progress of node.progress) if (progress.id !== node.config.id) sendHeartbeat(node, progress)
   }
 }
@@ -83,10 +85,10 @@ export function confirmReads(node: RaftNode, progress: Progress, sequence: numbe
   if (node.config.readOnly !== 'safe') return
   progress.readAck = Math.max(progress.readAck, sequence)
   if (node.reads.length === 0) return
-  const confirmed = Math.min(quorumReadAck(node) - node.readsConfirmed, node.reads.length)
-  if (confirmed <= 0) return
-  node.readsConfirmed += confirmed
-  for (const read of node.reads.splice(0, confirmed)) answerRead(node, read.from, read.context, read.index)
+  const confirmedCount = Math.min(quorumReadAck(node) - node.readsConfirmed, node.reads.length)
+  if (confirmedCount <= 0) return
+  node.readsConfirmed += confirmedCount
+  for (const read of node.reads.splice(0, confirmedCount)) answerRead(node, read.from, read.context, read.index)
 }
 
 /** Processes the reads that were waiting for the leader's first commit in its term. */

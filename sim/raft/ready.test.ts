@@ -92,7 +92,7 @@ describe('ready', () => {
     const node = makeNode({ term: 1 })
     const persisted: number[] = []
     const applied: number[] = []
-    const take = () => {
+    const drainReady = () => {
       while (hasReady(node)) {
         const batch = ready(node)
         persisted.push(...batch.entries.map(e => e.index))
@@ -100,14 +100,14 @@ describe('ready', () => {
         advance(node, batch)
       }
     }
-    for (const [terms, commit, index] of [
-      [[1], 0, 0],
-      [[1, 1, 1], 2, 0],
-      [[1], 3, 2],
-      [[1], 4, 3],
-    ] as const) {
+    for (const { terms, commit, index } of [
+      { terms: [1], commit: 0, index: 0 },
+      { terms: [1, 1, 1], commit: 2, index: 0 },
+      { terms: [1], commit: 3, index: 2 },
+      { terms: [1], commit: 4, index: 3 },
+    ]) {
       step(node, append(terms, commit, index))
-      take()
+      drainReady()
     }
     expect(persisted).toEqual([1, 2, 3, 4])
     expect(applied).toEqual([1, 2, 3, 4])

@@ -1,8 +1,8 @@
 /**
- * A node's outputs (rawnode.go Ready, MustSync, Advance). The host handles one `Ready` at a time: it persists
- * `hardState`, `entries` and `snapshot`, sends `messages`, applies `snapshot` and `committed`, then calls `advance`. A
- * leader's host may send while it writes (Ongaro's thesis, §10.2.1), because the leader's own acknowledgement waits in
- * `toSelf` until `advance`.
+ * A node's outputs (rawnode.go Ready, MustSync, Advance). The host (the code that embeds the node) handles one `Ready`
+ * at a time: it persists `hardState`, `entries` and `snapshot`, sends `messages`, applies `snapshot` and `committed`,
+ * then calls `advance`. A leader's host may send while it writes (Ongaro's thesis, §10.2.1), because the leader's own
+ * acknowledgement waits in `toSelf` until `advance`.
  */
 import { appliedTo, entriesBetween, lastIndex } from './log.ts'
 import type { RaftLog } from './log.ts'
@@ -49,7 +49,7 @@ export function hasReady(node: RaftNode): boolean {
     last.commit !== log.committed ||
     soft.lead !== node.lead ||
     soft.role !== node.role ||
-    (log.pending !== null && !log.snapshotHanded)
+    (log.pending !== null && !log.isSnapshotSentToStorage)
   )
 }
 
@@ -76,8 +76,8 @@ export function takeReady(node: RaftNode): Ready {
     soft.lead !== node.lead || soft.role !== node.role
       ? (node.lastSoftState = { lead: node.lead, role: node.role })
       : null
-  batch.snapshot = log.snapshotHanded ? null : log.pending
-  if (batch.snapshot !== null) log.snapshotHanded = true
+  batch.snapshot = log.isSnapshotSentToStorage ? null : log.pending
+  if (batch.snapshot !== null) log.isSnapshotSentToStorage = true
   const entries = entriesBetween(log, log.lastSentToStorage + 1, lastIndex(log))
   batch.entries = entries
   log.lastSentToStorage = lastIndex(log)
@@ -104,18 +104,18 @@ function clearInPlace<T>(list: T[]): T[] {
 }
 
 /** The host has persisted and applied the last `ready`: the node's own acknowledgements take effect. */
-export function advance(node: RaftNode, done: Ready): void {
+export function advance(node: RaftNode, batch: Ready): void {
   const { log } = node
-  for (let i = 0; i < done.toSelf.length; i++) stepOwn(node, done.toSelf[i])
-  if (done.snapshot !== null) {
+  for (let i = 0; i < batch.toSelf.length; i++) stepOwn(node, batch.toSelf[i])
+  if (batch.snapshot !== null) {
     // A newer snapshot may have arrived since the `ready`.
-    if (log.pending === done.snapshot) log.pending = null
-    appliedTo(log, Math.max(log.applied, done.snapshot.index))
+    if (log.pending === batch.snapshot) log.pending = null
+    appliedTo(log, Math.max(log.applied, batch.snapshot.index))
     maybeLeaveJoint(node)
   }
-  if (done.committed.length > 0) {
-    appliedTo(log, Math.max(log.applied, done.committed[done.committed.length - 1].index))
+  if (batch.committed.length > 0) {
+    appliedTo(log, Math.max(log.applied, batch.committed[batch.committed.length - 1].index))
     maybeLeaveJoint(node)
-    reduceUncommitted(node, done.committed)
+    reduceUncommitted(node, batch.committed)
   }
 }

@@ -2,6 +2,8 @@
  * The leader's side of replication (raft.go maybeSendAppend, sendHeartbeat, stepLeader). It probes until the logs match
  * and then pipelines appends, sends a snapshot when the needed entries are compacted, and advances the commit index on
  * acknowledgements.
+ *
+ * The host is the code that embeds the node. `emitNote` records a trace event (see `Note` in types.ts).
  */
 import { maybeCommit } from './commit.ts'
 import { isFull } from './inflights.ts'
@@ -38,11 +40,11 @@ export function sendAppend(node: RaftNode, progress: Progress, sendIfEmpty: bool
   const last = lastIndex(log)
   // Fast path: everything has been sent already.
   if ((progress.next > last && !sendIfEmpty) || isPaused(progress)) return false
-  const previous = progress.next - 1
-  if (!knowsTerm(log, previous)) return sendSnapshot(node, progress)
+  const previousIndex = progress.next - 1
+  if (!knowsTerm(log, previousIndex)) return sendSnapshot(node, progress)
   // With a full window, an empty append is still sent; otherwise lost appends would never be detected.
-  const full = progress.flow === ProgressState.Replicate && isFull(progress.inflights)
-  const entries = full ? NO_ENTRIES : entriesBetween(log, progress.next, last, config.maxSizePerMsg)
+  const isWindowFull = progress.flow === ProgressState.Replicate && isFull(progress.inflights)
+  const entries = isWindowFull ? NO_ENTRIES : entriesBetween(log, progress.next, last, config.maxSizePerMsg)
   if (entries.length === 0 && !sendIfEmpty) return false
   const commit = log.committed
   // Same field order as `createMessage`: a single object shape keeps property access fast.
@@ -51,8 +53,8 @@ export function sendAppend(node: RaftNode, progress: Progress, sendIfEmpty: bool
     from: config.id,
     to: progress.id,
     term: node.term,
-    logTerm: termAt(log, previous),
-    index: previous,
+    logTerm: termAt(log, previousIndex),
+    index: previousIndex,
     entries,
     commit,
     reject: false,
@@ -95,8 +97,11 @@ export function handleAppendResponse(node: RaftNode, progress: Progress, m: Mess
     return false
   }
   const wasProbingBelowMatch = progress.next <= progress.match
-  const advanced = maybeUpdate(progress, m.index)
-  if (!advanced && (wasProbingBelowMatch || progress.match !== m.index || progress.flow !== ProgressState.Probe))
+  const hasMatchAdvanced = maybeUpdate(progress, m.index)
+  if (
+    !hasMatchAdvanced &&
+    (wasProbingBelowMatch || progress.match !== m.index || progress.flow !== ProgressState.Probe)
+  )
     return false
   if (progress.flow === ProgressState.Replicate) {
     freeAcknowledged(progress, m.index)
@@ -148,7 +153,7 @@ const progressIfLeader = (node: RaftNode, to: NodeId) => (node.role === Role.Lea
 /** Returns whether a quorum has responded since the last check, and resets the followers' activity flags. */
 export function checkQuorum(node: RaftNode): boolean {
   const { progress, config } = node
-  const active = quorumActive(node)
+  const isQuorumActive = quorumActive(node)
   for (let i = 0; i < progress.length; i++) if (progress[i].id !== config.id) progress[i].recentActive = false
-  return active
+  return isQuorumActive
 }

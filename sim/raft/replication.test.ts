@@ -44,7 +44,7 @@ const proposeAndSettle = (node: RaftNode, ...payloads: string[]) => {
 }
 
 /** A leader whose log has these terms, then its own empty entry. */
-function leader(log: readonly number[] = [], config: Partial<RaftOptions> = {}, voters = [1, 2, 3]): RaftNode {
+function createLeader(log: readonly number[] = [], config: Partial<RaftOptions> = {}, voters = [1, 2, 3]): RaftNode {
   const node = makeNode({ log, voters, config })
   elect(node)
   return node
@@ -52,7 +52,7 @@ function leader(log: readonly number[] = [], config: Partial<RaftOptions> = {}, 
 
 describe('a probe', () => {
   it('allows one append in flight, so new proposals wait for its response', () => {
-    const node = leader()
+    const node = createLeader()
     expect(ofType(proposeAndSettle(node, 'a'), MsgType.App)).toEqual([])
     expect(node.progress[1]).toMatchObject({ flow: ProgressState.Probe, paused: true, match: 0, next: 1 })
     const sent = feed(node, ack(node, 2, 1))
@@ -64,30 +64,30 @@ describe('a probe', () => {
   })
 
   it('is sent once more when a heartbeat is answered: the append may have been lost', () => {
-    const node = leader()
-    const again = feed(node, heartbeatResponse(node, 2))
-    expect(again).toMatchObject([{ type: MsgType.App, to: 2, index: 0, entries: [{ index: 1 }] }])
+    const node = createLeader()
+    const resent = feed(node, heartbeatResponse(node, 2))
+    expect(resent).toMatchObject([{ type: MsgType.App, to: 2, index: 0, entries: [{ index: 1 }] }])
   })
 
   it('switches to Replicate when acknowledged', () => {
-    const node = leader()
+    const node = createLeader()
     feed(node, ack(node, 2, 1))
     expect(node.progress[1]).toMatchObject({ flow: ProgressState.Replicate, match: 1, next: 2 })
   })
 })
 
 describe('replicating', () => {
-  const replicating = () => {
-    const node = leader()
+  const createReplicatingLeader = () => {
+    const node = createLeader()
     feed(node, ack(node, 2, 1), ack(node, 3, 1))
     return node
   }
 
   it('pipelines appends, sending each entry once', () => {
-    const node = replicating()
+    const node = createReplicatingLeader()
     const sent = ['a', 'b', 'c'].flatMap(data => proposeAndSettle(node, data))
-    const to2 = ofType(sent, MsgType.App).filter(m => m.to === 2)
-    expect(to2.map(m => [m.index, m.entries.map(e => e.index)])).toEqual([
+    const appendsToMember2 = ofType(sent, MsgType.App).filter(m => m.to === 2)
+    expect(appendsToMember2.map(m => [m.index, m.entries.map(e => e.index)])).toEqual([
       [1, [2]],
       [2, [3]],
       [3, [4]],
@@ -96,7 +96,7 @@ describe('replicating', () => {
   })
 
   it('falls back to probing from the last known match when a follower refuses', () => {
-    const node = replicating()
+    const node = createReplicatingLeader()
     proposeAndSettle(node, 'a')
     proposeAndSettle(node, 'b')
     const sent = feed(node, reject(node, 2, 2, 1, 1))
@@ -105,7 +105,7 @@ describe('replicating', () => {
   })
 
   it('falls back to probing when the host could not deliver', () => {
-    const node = replicating()
+    const node = createReplicatingLeader()
     proposeAndSettle(node, 'a')
     reportUnreachable(node, 2)
     expect(node.progress[1]).toMatchObject({ flow: ProgressState.Probe, match: 1, next: 2 })
@@ -113,24 +113,24 @@ describe('replicating', () => {
   })
 
   it('ignores stale rejections at or below the match index', () => {
-    const node = replicating()
+    const node = createReplicatingLeader()
     feed(node, reject(node, 2, 1, 0, 0), reject(node, 2, 0, 0, 0))
     expect(node.progress[1]).toMatchObject({ flow: ProgressState.Replicate, match: 1, next: 2 })
   })
 
   it('resends what a follower lost once it answers a heartbeat', () => {
-    const node = replicating()
+    const node = createReplicatingLeader()
     proposeAndSettle(node, 'a')
     // The append to member 3 was lost. Its heartbeat response triggers an empty append, which it rejects.
-    const [nudge] = feed(node, heartbeatResponse(node, 3))
-    expect(nudge).toMatchObject({ type: MsgType.App, to: 3, index: 2, entries: [] })
+    const [emptyAppend] = feed(node, heartbeatResponse(node, 3))
+    expect(emptyAppend).toMatchObject({ type: MsgType.App, to: 3, index: 2, entries: [] })
     expect(feed(node, reject(node, 3, 2, 1, 1))).toMatchObject([
       { to: 3, index: 1, entries: [{ index: 2, data: 'a' }] },
     ])
   })
 
   it('ignores a stale acknowledgement', () => {
-    const node = replicating()
+    const node = createReplicatingLeader()
     proposeAndSettle(node, 'a')
     feed(node, ack(node, 2, 2))
     feed(node, ack(node, 2, 1))
@@ -179,14 +179,14 @@ describe('a follower', () => {
 describe('finding where two logs agree', () => {
   /** Counts the probes that the leader sends before the follower's log matches its own. */
   function countProbes(leaderTerms: readonly number[], followerTerms: readonly number[]): number {
-    const a = makeNode({ id: 1, log: leaderTerms, term: 10, voters: [1, 2, 3] })
-    const b = makeNode({ id: 2, log: followerTerms, term: 10, voters: [1, 2, 3] })
+    const leader = makeNode({ id: 1, log: leaderTerms, term: 10, voters: [1, 2, 3] })
+    const follower = makeNode({ id: 2, log: followerTerms, term: 10, voters: [1, 2, 3] })
     let appends = 0
-    deliver([a, b], elect(a), m => {
-      if (m.type === MsgType.App && !(a.progress[1].flow === ProgressState.Replicate)) appends++
+    deliver([leader, follower], elect(leader), m => {
+      if (m.type === MsgType.App && leader.progress[1].flow !== ProgressState.Replicate) appends++
       return true
     })
-    expect(termsOf(b)).toEqual(termsOf(a))
+    expect(termsOf(follower)).toEqual(termsOf(leader))
     return appends
   }
 
@@ -203,12 +203,12 @@ describe('finding where two logs agree', () => {
   })
 
   it('takes at most one probe per term, however long the terms are', () => {
-    const long = (terms: number[]) => terms.flatMap(t => new Array<number>(40).fill(t))
-    expect(countProbes(long([1, 3, 5, 7]), long([1, 2, 4, 6, 8]))).toBeLessThanOrEqual(5)
+    const withLongTerms = (terms: number[]) => terms.flatMap(t => new Array<number>(40).fill(t))
+    expect(countProbes(withLongTerms([1, 3, 5, 7]), withLongTerms([1, 2, 4, 6, 8]))).toBeLessThanOrEqual(5)
   })
 
   it('ignores a rejection that does not answer the current probe', () => {
-    const node = leader([1, 1, 1])
+    const node = createLeader([1, 1, 1])
     const before = { ...node.progress[1] }
     expect(before).toMatchObject({ next: 4, paused: true })
     expect(feed(node, reject(node, 2, 1, 0, 0))).toEqual([])
@@ -216,7 +216,7 @@ describe('finding where two logs agree', () => {
   })
 
   it('never probes below the match index', () => {
-    const node = leader([1, 1, 1])
+    const node = createLeader([1, 1, 1])
     feed(node, ack(node, 2, 2))
     reportUnreachable(node, 2)
     feed(node, heartbeatResponse(node, 2), reject(node, 2, 2, 0, 0))
@@ -224,7 +224,7 @@ describe('finding where two logs agree', () => {
   })
 
   it('waits for a heartbeat response before repeating a probe rejected at the match index', () => {
-    const node = leader([1, 1, 1])
+    const node = createLeader([1, 1, 1])
     feed(node, ack(node, 2, 2))
     reportUnreachable(node, 2)
     expect(feed(node, heartbeatResponse(node, 2))).toMatchObject([{ type: MsgType.App, to: 2, index: 2 }])
@@ -233,19 +233,19 @@ describe('finding where two logs agree', () => {
   })
 
   it('probes below the match index with probesBelowMatch (etcd 3.5 and earlier), resending lost entries', () => {
-    const node = leader([1, 1, 1], { probesBelowMatch: true })
+    const node = createLeader([1, 1, 1], { probesBelowMatch: true })
     feed(node, ack(node, 2, 2))
     reportUnreachable(node, 2)
     feed(node, heartbeatResponse(node, 2))
-    const [again] = feed(node, reject(node, 2, 2, 1, 1))
-    expect(again).toMatchObject({ type: MsgType.App, to: 2, index: 1 })
-    expect(again.entries.map(e => e.index)).toEqual([2, 3, 4])
+    const [resent] = feed(node, reject(node, 2, 2, 1, 1))
+    expect(resent).toMatchObject({ type: MsgType.App, to: 2, index: 1 })
+    expect(resent.entries.map(e => e.index)).toEqual([2, 3, 4])
     feed(node, ack(node, 2, 4))
     expect(node.progress[1]).toMatchObject({ flow: ProgressState.Replicate, match: 4, next: 5 })
   })
 
   it('sends nothing more when a probe below the match index is acknowledged without progress', () => {
-    const node = leader([1, 1, 1], { probesBelowMatch: true })
+    const node = createLeader([1, 1, 1], { probesBelowMatch: true })
     feed(node, ack(node, 2, 2))
     reportUnreachable(node, 2)
     // A follower with a divergent history rejects appends after its commit index, and returns that index for earlier
@@ -258,7 +258,7 @@ describe('finding where two logs agree', () => {
 
 describe('committing', () => {
   it('needs the entry on a majority of disks, including the leader’s', () => {
-    const node = leader([], {}, [1, 2, 3, 4, 5])
+    const node = createLeader([], {}, [1, 2, 3, 4, 5])
     feed(node, ack(node, 2, 1))
     expect(node.log.committed).toBe(0)
     feed(node, ack(node, 3, 1))
@@ -266,7 +266,7 @@ describe('committing', () => {
   })
 
   it('does not count the leader until it has persisted the entry, and can commit without it', () => {
-    const node = leader()
+    const node = createLeader()
     feed(node, ack(node, 2, 1), ack(node, 3, 1))
     propose(node, ['a'])
     ready(node)
@@ -277,7 +277,7 @@ describe('committing', () => {
   })
 
   it('broadcasts the new commit index immediately', () => {
-    const node = leader()
+    const node = createLeader()
     feed(node, ack(node, 2, 1), ack(node, 3, 1))
     proposeAndSettle(node, 'a')
     const sent = feed(node, ack(node, 3, 2))
@@ -285,7 +285,7 @@ describe('committing', () => {
   })
 
   it('never counts copies of an older term’s entry; one of its own term commits all before it (§5.4.2)', () => {
-    const node = leader([1, 2, 2])
+    const node = createLeader([1, 2, 2])
     feed(node, ack(node, 2, 3), ack(node, 3, 3))
     expect(node.log.committed).toBe(0)
     expect(maybeCommit(node)).toBe(false)
@@ -294,7 +294,7 @@ describe('committing', () => {
   })
 
   it('sends no follower a commit index above its match on a heartbeat', () => {
-    const node = leader()
+    const node = createLeader()
     feed(node, ack(node, 2, 1), ack(node, 3, 1))
     proposeAndSettle(node, 'a')
     feed(node, ack(node, 2, 2))
@@ -306,7 +306,7 @@ describe('committing', () => {
   })
 
   it('resends the commit index to a follower whose last heartbeat carried a lower one', () => {
-    const node = leader()
+    const node = createLeader()
     feed(node, ack(node, 2, 1), ack(node, 3, 1))
     proposeAndSettle(node, 'a')
     feed(node, ack(node, 3, 2))
@@ -336,7 +336,7 @@ describe('a proposal', () => {
   })
 
   it('gets its index and term from the leader', () => {
-    const node = leader([1])
+    const node = createLeader([1])
     feed(
       node,
       msg({ type: MsgType.Prop, from: 2, to: 1, entries: [{ index: 0, term: 0, type: EntryType.Normal, data: 'a' }] }),
@@ -345,7 +345,7 @@ describe('a proposal', () => {
   })
 
   it('is forwarded to the new leader by a deposed one', () => {
-    const node = leader()
+    const node = createLeader()
     feed(node, msg({ type: MsgType.Heartbeat, from: 3, to: 1, term: 2 }))
     expect(feed(node, msg({ type: MsgType.Prop, from: 2, to: 1, entries: entries([0], 0) }))).toMatchObject([
       { type: MsgType.Prop, to: 3 },
@@ -373,71 +373,71 @@ describe('figure 8', () => {
   const expireLeases = (nodes: readonly RaftNode[]) => {
     for (const n of nodes) ticks(n, 12)
   }
-  const onlyAppends = (m: Message) => m.type === MsgType.App || m.type === MsgType.AppResp
-  const cutTo = (m: Message, count: number): Message => ({ ...m, entries: m.entries.slice(0, count) })
+  const isReplicationMessage = (m: Message) => m.type === MsgType.App || m.type === MsgType.AppResp
+  const withFirstEntries = (m: Message, count: number): Message => ({ ...m, entries: m.entries.slice(0, count) })
 
   /** Campaigns until elected by these voters; returns what the new leader sends, undelivered. */
   function electBy(candidate: RaftNode, by: readonly RaftNode[]): Message[] {
     for (let i = 0; i < 3; i++) {
       campaign(candidate)
       refill(candidate, 9)
-      const asked = settle(candidate)
-      const answers = asked.flatMap(m => by.filter(n => n.config.id === m.to).flatMap(n => feed(n, m)))
-      const sent = answers.flatMap(m => feed(candidate, m))
+      const voteRequests = settle(candidate)
+      const voteResponses = voteRequests.flatMap(m => by.filter(n => n.config.id === m.to).flatMap(n => feed(n, m)))
+      const sent = voteResponses.flatMap(m => feed(candidate, m))
       if (candidate.role === Role.Leader) return ofType(sent, MsgType.App)
     }
     return []
   }
 
   /** Up to (c): S1 leads term 4, and its entry of term 2 is on S1, S2 and S3: a majority. */
-  function upToC() {
+  function playUntilStepC() {
     const nodes = voters.map(id => makeNode({ id, voters, log: [1], commit: 1, draw: 9 }))
-    const [first, s2, s3, s4, fifth] = nodes
+    const [s1BeforeCrash, s2, s3, s4, s5BeforeCrash] = nodes
     // (a) S1 leads term 2 and has its entry on S2 only.
-    const a = electBy(first, [s2, s3, s4, fifth])
+    const term2Appends = electBy(s1BeforeCrash, [s2, s3, s4, s5BeforeCrash])
     deliver(
-      [first, s2],
-      a.filter(m => m.to === 2),
-      onlyAppends,
+      [s1BeforeCrash, s2],
+      term2Appends.filter(m => m.to === 2),
+      isReplicationMessage,
     )
     expect(nodes.map(termsOf)).toEqual([[1, 2], [1, 2], [1], [1], [1]])
     // (b) S1 stops; S5 leads term 3 with the votes of S3 and S4, another entry at index 2, on S5 only.
-    electBy(fifth, [s3, s4])
-    expect([fifth.role, fifth.term, termsOf(fifth)]).toEqual([Role.Leader, 3, [1, 3]])
+    electBy(s5BeforeCrash, [s3, s4])
+    expect([s5BeforeCrash.role, s5BeforeCrash.term, termsOf(s5BeforeCrash)]).toEqual([Role.Leader, 3, [1, 3]])
     // (c) S5 stops; S1 is back, leads term 4, and goes on replicating its entry of term 2.
-    const s5 = restart(fifth)
-    const s1 = restart(first)
+    const s5 = restart(s5BeforeCrash)
+    const s1 = restart(s1BeforeCrash)
     expireLeases([s2, s3, s4])
-    const c = electBy(s1, [s2, s3, s4])
+    const term4Appends = electBy(s1, [s2, s3, s4])
     expect([s1.role, s1.term]).toEqual([Role.Leader, 4])
-    const to = (id: number) => c.find(m => m.to === id) as Message
+    const appendTo = (id: number) => term4Appends.find(m => m.to === id) as Message
     // The appends are cut short, as a size limit would do: S2 and S3 get nothing after the entry of term 2.
-    feed(s1, ...feed(s2, cutTo(to(2), 0)))
-    const [retry] = feed(s1, ...feed(s3, to(3))).filter(m => m.to === 3)
-    feed(s1, ...feed(s3, cutTo(retry, 1)))
+    feed(s1, ...feed(s2, withFirstEntries(appendTo(2), 0)))
+    const [retry] = feed(s1, ...feed(s3, appendTo(3))).filter(m => m.to === 3)
+    feed(s1, ...feed(s3, withFirstEntries(retry, 1)))
     expect([s1, s2, s3, s4, s5].map(termsOf)).toEqual([[1, 2, 4], [1, 2], [1, 2], [1], [1, 3]])
     return { s1, s2, s3, s4, s5 }
   }
 
   it('(c) the entry of term 2 is on a majority, and is not committed', () => {
-    const { s1 } = upToC()
+    const { s1 } = playUntilStepC()
     expect(s1.progress.map(p => p.match)).toEqual([3, 2, 2, 0, 0])
     expect(s1.log.committed).toBe(1)
   })
 
-  it('(d) indeed S5 may still be elected and overwrite it everywhere', () => {
-    const { s1, s2, s3, s4, s5 } = upToC()
+  it('(d) S5 may still be elected and overwrite it everywhere', () => {
+    const { s1, s2, s3, s4, s5 } = playUntilStepC()
     expireLeases([s2, s3, s4])
     const sent = electBy(s5, [s2, s3, s4])
     expect([s5.role, s5.term]).toEqual([Role.Leader, 5])
-    const old = restart(s1)
-    deliver([old, s2, s3, s4, s5], sent)
-    expect([old, s2, s3, s4, s5].map(termsOf)).toEqual(new Array(5).fill([1, 3, 5]))
+    const restartedS1 = restart(s1)
+    deliver([restartedS1, s2, s3, s4, s5], sent)
+    expect([restartedS1, s2, s3, s4, s5].map(termsOf)).toEqual(new Array(5).fill([1, 3, 5]))
     expect(s5.log.committed).toBe(3)
   })
 
   it('(e) once an entry of term 4 is on a majority, both are committed, and S5 can no longer win', () => {
-    const { s1, s2, s3, s4, s5 } = upToC()
+    const { s1, s2, s3, s4, s5 } = playUntilStepC()
     deliver([s1, s2, s3], feed(s1, heartbeatResponse(s1, 2), heartbeatResponse(s1, 3)))
     expect(s1.log.committed).toBe(3)
     expireLeases([s2, s3, s4])

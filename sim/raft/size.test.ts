@@ -20,17 +20,17 @@ describe('the size of a payload', () => {
 
 // pb.Entry encoded: a tag and a varint each for type, term and index, and the data with its length.
 it.each([
-  [1, 1, null, 6],
-  [1, 1, 'a', 9],
-  [127, 127, 'a', 9],
-  [128, 300, 'a', 11],
-  [1, 1, 'x'.repeat(200), 209],
-])('an entry of term %i at %i with %j is encoded in %i bytes', (term, index, data, size) => {
+  { term: 1, index: 1, data: null, size: 6 },
+  { term: 1, index: 1, data: 'a', size: 9 },
+  { term: 127, index: 127, data: 'a', size: 9 },
+  { term: 128, index: 300, data: 'a', size: 11 },
+  { term: 1, index: 1, data: 'x'.repeat(200), size: 209 },
+])('an entry of term $term at index $index with $data is encoded in $size bytes', ({ term, index, data, size }) => {
   expect(entrySize({ index, term, type: EntryType.Normal, data })).toBe(size)
 })
 
 describe('entries within a number of bytes', () => {
-  // Each `n@1` entry takes 6 + 2 + 3 bytes.
+  // Each entry takes 11 bytes: 6 for type, term and index, and 5 for its three-character payload.
   const { log } = makeNode({ log: [1, 1, 1, 1, 1] })
   it.each([
     [0, 1],

@@ -23,12 +23,13 @@ export function payloadsSize(entries: readonly Pick<Entry, 'data'>[]): number {
 
 /** The encoded size of an entry (pb.Entry.Size). */
 export function entrySize(entry: Entry): number {
-  const payload = payloadSize(entry.data)
-  const data = payload === 0 ? 0 : 1 + varint(payload) + payload
-  return 2 + 1 + varint(entry.term) + 1 + varint(entry.index) + data
+  const payloadBytes = payloadSize(entry.data)
+  const dataFieldBytes = payloadBytes === 0 ? 0 : 1 + varintSize(payloadBytes) + payloadBytes
+  // Each field has a one-byte tag. The fields are type (one byte), term, index and data.
+  return 2 + 1 + varintSize(entry.term) + 1 + varintSize(entry.index) + dataFieldBytes
 }
 
-function varint(n: number): number {
+function varintSize(n: number): number {
   let bytes = 1
   for (let rest = n; rest >= 128; rest = Math.floor(rest / 128)) bytes++
   return bytes

@@ -36,7 +36,7 @@ const snapshotAt = (index: number, term: number, voters: readonly number[] = [1,
   confState: { ...EMPTY_CONF, voters },
   data: `up to ${index}`,
 })
-const sentBy2 = (snapshot: Snapshot, term = snapshot.term) =>
+const snapshotFromMember2 = (snapshot: Snapshot, term = snapshot.term) =>
   msg({ type: MsgType.Snap, from: 2, to: 1, term, snapshot })
 
 /** Three members after a snapshot at 10, led by 1, with entry 11 on all. */
@@ -147,8 +147,13 @@ describe('compaction', () => {
   it('snapshots the configuration given by the host, or else the current one', () => {
     const node = createSoleLeader()
     expect(createSnapshot(node, 4, null).confState.voters).toEqual([1])
-    const then = { ...EMPTY_CONF, voters: [1, 2] }
-    expect(createSnapshot(node, 4, null, then)).toEqual({ index: 4, term: 1, confState: then, data: null })
+    const earlierConf = { ...EMPTY_CONF, voters: [1, 2] }
+    expect(createSnapshot(node, 4, null, earlierConf)).toEqual({
+      index: 4,
+      term: 1,
+      confState: earlierConf,
+      data: null,
+    })
   })
 
   it('keeps the remaining entries of a long log without copying them', () => {
@@ -156,10 +161,10 @@ describe('compaction', () => {
     elect(node)
     propose(node, new Array<string>(5_100).fill('x'))
     settle(node)
-    const kept = node.log.entries.at(-1)
+    const lastEntry = node.log.entries.at(-1)
     createSnapshot(node, 5_101, null)
     compact(node, 101)
-    expect([node.log.entries.length, node.log.entries.at(-1) === kept]).toEqual([5_000, true])
+    expect([node.log.entries.length, node.log.entries.at(-1) === lastEntry]).toEqual([5_000, true])
   })
 })
 
@@ -171,7 +176,7 @@ describe('a follower that needs a compacted entry', () => {
     dropMessages(group, 3)
     compactLog(group, 1, 13)
     takeNotes(nodeOf(group, 3))
-    ticks(nodeOf(group, 1), 1).forEach(m => group.wire.push(m))
+    ticks(nodeOf(group, 1), 1).forEach(m => group.inFlight.push(m))
     stabilize(group)
     expect(peerStatus(group, 1, 3)).toMatchObject({
       state: ProgressState.Replicate,
@@ -199,7 +204,7 @@ describe('a follower that needs a compacted entry', () => {
     stabilize(group, 1, 2)
     dropMessages(group, 3)
     compactLog(group, 1, 13)
-    ticks(nodeOf(group, 1), 1).forEach(m => group.wire.push(m))
+    ticks(nodeOf(group, 1), 1).forEach(m => group.inFlight.push(m))
     stabilize(group, 3)
     return group
   }
@@ -248,8 +253,8 @@ describe('a follower that needs a compacted entry', () => {
         pendingSnapshot: 0,
       })
       expect(ofType(settle(leader), MsgType.App).filter(m => m.to === 3)).toEqual([])
-      const again = feed(leader, msg({ type: MsgType.HeartbeatResp, from: 3, to: 1, term: leader.term }))
-      expect(again.map(m => m.type)).toEqual([delivered ? MsgType.App : MsgType.Snap])
+      const resent = feed(leader, msg({ type: MsgType.HeartbeatResp, from: 3, to: 1, term: leader.term }))
+      expect(resent.map(m => m.type)).toEqual([delivered ? MsgType.App : MsgType.Snap])
     }
   })
 
@@ -264,7 +269,7 @@ describe('a follower that needs a compacted entry', () => {
     propose(leader, ['b'])
     stabilize(group, 1, 2)
     dropMessages(group, 3)
-    ticks(leader, 1).forEach(m => group.wire.push(m))
+    ticks(leader, 1).forEach(m => group.inFlight.push(m))
     for (let i = 0; i < 3 && peerStatus(group, 1, 3)?.state !== ProgressState.Snapshot; i++) {
       stabilize(group, 3)
       receive(group, 1)
@@ -305,8 +310,8 @@ describe('a follower that needs a compacted entry', () => {
 describe('a received snapshot', () => {
   it('replaces the log, the commit index and the configuration', () => {
     const node = makeNode({ log: [1, 1, 2] })
-    const answers = feed(node, sentBy2(snapshotAt(7, 3, [1, 2])))
-    expect(answers).toMatchObject([{ type: MsgType.AppResp, to: 2, index: 7, reject: false }])
+    const responses = feed(node, snapshotFromMember2(snapshotAt(7, 3, [1, 2])))
+    expect(responses).toMatchObject([{ type: MsgType.AppResp, to: 2, index: 7, reject: false }])
     expect([termsOf(node), firstIndex(node.log), node.log.committed, node.log.applied, node.conf.voters]).toEqual([
       [],
       8,
@@ -318,7 +323,7 @@ describe('a received snapshot', () => {
 
   it('is returned to the host once, and later entries are applied only after it', () => {
     const node = makeNode({ log: [1] })
-    step(node, sentBy2(snapshotAt(7, 3)))
+    step(node, snapshotFromMember2(snapshotAt(7, 3)))
     step(
       node,
       msg({ type: MsgType.App, from: 2, to: 1, term: 3, index: 7, logTerm: 3, entries: entries([3], 8), commit: 8 }),
@@ -337,7 +342,7 @@ describe('a received snapshot', () => {
 
   it('prevents campaigning until it is applied', () => {
     const node = makeNode()
-    step(node, sentBy2(snapshotAt(7, 3)))
+    step(node, snapshotFromMember2(snapshotAt(7, 3)))
     const batch = ready(node)
     campaign(node)
     expect(node.role).toBe(Role.Follower)
@@ -354,7 +359,7 @@ describe('a received snapshot', () => {
     const node = makeNode({ log: [1, 1, 2, 2], commit: 2 })
     settle(node)
     takeNotes(node)
-    expect(feed(node, sentBy2(snapshot, 3))).toMatchObject([{ type: MsgType.AppResp, index: commit }])
+    expect(feed(node, snapshotFromMember2(snapshot, 3))).toMatchObject([{ type: MsgType.AppResp, index: commit }])
     expect([termsOf(node), node.log.committed, node.log.pending]).toEqual([[1, 1, 2, 2], commit, null])
     expect(takeNotes(node)).toContainEqual({
       note: Note.SnapshotIgnored,
@@ -369,7 +374,7 @@ describe('a received snapshot', () => {
     for (const overrides of [{ learners: [1] }, { votersOutgoing: [1] }]) {
       const node = makeNode()
       const snapshot = { ...snapshotAt(7, 3, [2, 3]), confState: { ...EMPTY_CONF, voters: [2, 3], ...overrides } }
-      feed(node, sentBy2(snapshot))
+      feed(node, snapshotFromMember2(snapshot))
       expect([node.log.offset, node.conf]).toEqual([7, snapshot.confState])
     }
   })
@@ -378,15 +383,15 @@ describe('a received snapshot', () => {
     const node = makeNode({ term: 2 })
     campaign(node)
     settle(node)
-    feed(node, sentBy2(snapshotAt(7, 3)))
+    feed(node, snapshotFromMember2(snapshotAt(7, 3)))
     expect([node.role, node.lead, node.electionElapsed, node.log.offset]).toEqual([Role.Follower, 2, 0, 7])
   })
 
   it('stays pending if it arrives while an older one is being applied', () => {
     const node = makeNode()
-    step(node, sentBy2(snapshotAt(7, 3)))
+    step(node, snapshotFromMember2(snapshotAt(7, 3)))
     const first = ready(node)
-    step(node, sentBy2(snapshotAt(9, 3)))
+    step(node, snapshotFromMember2(snapshotAt(9, 3)))
     advance(node, first)
     expect([node.log.applied, node.log.pending?.index]).toEqual([7, 9])
     settle(node)

@@ -2,6 +2,8 @@
  * Snapshots and compaction (paper §7; raft.go handleSnapshot and restore, storage.go CreateSnapshot and Compact). A
  * snapshot of the host's state at an applied index replaces the entries up to that index, which can then be discarded.
  * A follower that needs a discarded entry receives the snapshot instead.
+ *
+ * The host is the code that embeds the node. `emitNote` records a trace event (see `Note` in types.ts).
  */
 import { restore } from './confchange.ts'
 import { commitTo, compactTo, lastIndex, matchesTerm, restoreTo, termAt } from './log.ts'
@@ -68,18 +70,18 @@ function checkSnapshot(node: RaftNode, { index, term, confState }: Snapshot): Re
   const { voters, learners, votersOutgoing } = confState
   if (![voters, learners, votersOutgoing].some(ids => ids.includes(node.config.id))) return Reason.NotMember
   if (!matchesTerm(log, index, term)) return Reason.None
-  const before = log.committed
+  const previousCommit = log.committed
   commitTo(log, index)
-  emitNote(node, Note.Committed, before, index, node.term)
+  emitNote(node, Note.Committed, previousCommit, index, node.term)
   return Reason.FastForward
 }
 
 /** Replaces the log and configuration. The host receives the snapshot in the next `ready`. */
 function restoreSnapshot(node: RaftNode, snapshot: Snapshot): void {
-  const before = node.log.committed
+  const previousCommit = node.log.committed
   restoreTo(node.log, snapshot)
-  emitNote(node, Note.Committed, before, snapshot.index, node.term)
-  const restored = restore(snapshot.confState, { lastIndex: lastIndex(node.log), window: node.config })
+  emitNote(node, Note.Committed, previousCommit, snapshot.index, node.term)
+  const restored = restore(snapshot.confState, { lastIndex: lastIndex(node.log), inflightLimits: node.config })
   if (restored.error !== undefined) throw new Error(`invariant snapshot/configuration: ${restored.error}`)
   switchToConfig(node, restored)
 }

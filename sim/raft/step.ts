@@ -2,6 +2,8 @@
  * A node's inputs (raft.go Step, stepLeader, stepCandidate, stepFollower, tickElection, tickHeartbeat). A message's
  * term is checked first: a higher term makes the node a follower, and a lower one is answered only when the sender
  * would otherwise be stuck.
+ *
+ * `emitNote` records a trace event; `Note` in types.ts lists the fields of each kind.
  */
 import { handleAppend, handleHeartbeat } from './append.ts'
 import { campaign, campaignByTransfer, handleVote, handleVoteResponse } from './campaign.ts'
@@ -69,15 +71,14 @@ export function step(node: RaftNode, m: Message): StepError | null {
 const isLocal = (type: number) =>
   type < MsgType.Prop || (type > MsgType.HeartbeatResp && type < MsgType.TransferLeader) || type > MsgType.PreVoteResp
 
-/** Bit mask of the response types. */
-const RESPONSES = [
+const RESPONSE_TYPE_MASK = [
   MsgType.AppResp,
   MsgType.HeartbeatResp,
   MsgType.VoteResp,
   MsgType.PreVoteResp,
   MsgType.ReadIndexResp,
 ].reduce((bits, type) => bits | (1 << type), 0)
-const isResponse = (type: number) => type < 32 && ((RESPONSES >> type) & 1) !== 0
+const isResponse = (type: number) => type < 32 && ((RESPONSE_TYPE_MASK >> type) & 1) !== 0
 
 /** Handles the node's own acknowledgement, after the acknowledged state is persisted. */
 export function stepOwn(node: RaftNode, m: Message): void {
@@ -112,15 +113,15 @@ function dispatchInfrequent(node: RaftNode, m: Message): boolean {
 /** Handles a message whose term differs from the node's. Returns false if it needs no further processing. */
 function handleOtherTerm(node: RaftNode, m: Message): boolean {
   if (m.term > node.term) {
-    const campaigning = m.type === MsgType.Vote || m.type === MsgType.PreVote
-    if (campaigning && m.context !== BY_TRANSFER && holdsLease(node)) {
+    const isVoteRequest = m.type === MsgType.Vote || m.type === MsgType.PreVote
+    if (isVoteRequest && m.context !== BY_TRANSFER && holdsLease(node)) {
       emitNote(node, Note.LeaseHeld, m.type, m.from, m.term, node.config.electionTick - node.electionElapsed)
       return false
     }
     // Pre-vote requests and grants carry a future term, which is not adopted. A rejection carries a real term.
     if (m.type !== MsgType.PreVote && !(m.type === MsgType.PreVoteResp && !m.reject)) {
-      const fromLeader = m.type === MsgType.App || m.type === MsgType.Heartbeat || m.type === MsgType.Snap
-      becomeFollower(node, m.term, fromLeader ? m.from : NONE, Reason.HigherTerm)
+      const isFromLeader = m.type === MsgType.App || m.type === MsgType.Heartbeat || m.type === MsgType.Snap
+      becomeFollower(node, m.term, isFromLeader ? m.from : NONE, Reason.HigherTerm)
     }
     return true
   }
@@ -152,9 +153,9 @@ function stepLeader(node: RaftNode, m: Message): void {
   const progress = progressOf(node, m.from)
   if (progress === undefined) return
   if (m.type === MsgType.AppResp) {
-    const advanced = handleAppendResponse(node, progress, m)
+    const hasMatchAdvanced = handleAppendResponse(node, progress, m)
     // The transfer target has caught up and can now campaign.
-    if (advanced && m.from === node.leadTransferee && progress.match === lastIndex(node.log))
+    if (hasMatchAdvanced && m.from === node.leadTransferee && progress.match === lastIndex(node.log))
       sendTimeoutNow(node, m.from)
   } else if (m.type === MsgType.HeartbeatResp) {
     handleHeartbeatResponse(node, progress, m)

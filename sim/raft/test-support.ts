@@ -21,7 +21,7 @@ interface NodeOptions {
   readonly commit?: number
   /** Terms of the log's entries, from index 1. */
   readonly log?: readonly number[]
-  /** Every timeout is `electionTick` + this. */
+  /** Stands for the random part of election timeouts, which all last `electionTick` + `draw` ticks. */
   readonly draw?: number
   readonly config?: Partial<RaftOptions>
   /** Other configuration fields, such as learners. */
@@ -59,15 +59,15 @@ export function refill(node: RaftNode, draw = 0): void {
 
 /** Processes every pending `Ready` and returns the messages sent. */
 export function settle(node: RaftNode): Message[] {
-  const out: Message[] = []
+  const sent: Message[] = []
   while (hasReady(node)) {
     const batch = ready(node)
-    out.push(...batch.messages)
+    sent.push(...batch.messages)
     refill(node)
     advance(node, batch)
   }
   refill(node)
-  return out
+  return sent
 }
 
 /** Steps each message and settles the node; returns the messages sent. */
@@ -80,16 +80,16 @@ export function feed(node: RaftNode, ...messages: readonly Message[]): Message[]
 
 /** Ticks `n` times, settling after each; returns the messages sent. */
 export function ticks(node: RaftNode, n: number): Message[] {
-  const out: Message[] = []
+  const sent: Message[] = []
   for (let i = 0; i < n; i++) {
     tick(node)
-    out.push(...settle(node))
+    sent.push(...settle(node))
   }
-  return out
+  return sent
 }
 
 /** A message whose omitted fields are zero or empty. */
-export function msg(given: Partial<Message> & Pick<Message, 'type' | 'from' | 'to'>): Message {
+export function msg(fields: Partial<Message> & Pick<Message, 'type' | 'from' | 'to'>): Message {
   return {
     term: 0,
     logTerm: 0,
@@ -100,7 +100,7 @@ export function msg(given: Partial<Message> & Pick<Message, 'type' | 'from' | 't
     rejectHint: 0,
     context: 0,
     snapshot: null,
-    ...given,
+    ...fields,
   }
 }
 
@@ -119,18 +119,18 @@ export { takeNotes } from './node.ts'
 export const termsOf = (node: RaftNode): number[] => node.log.entries.map(e => e.term)
 export const ofType = (messages: readonly Message[], type: MsgType): Message[] => messages.filter(m => m.type === type)
 
-/** Delivers messages among these nodes until none is left, dropping those for which `passes` is false. */
+/** Delivers messages among these nodes until none is left, dropping those for which `shouldDeliver` is false. */
 export function deliver(
   nodes: readonly RaftNode[],
   first: readonly Message[],
-  passes: (m: Message) => boolean = () => true,
+  shouldDeliver: (m: Message) => boolean = () => true,
 ): void {
-  const wire = [...first]
-  for (let limit = 0; wire.length > 0; limit++) {
-    if (limit > 10_000) throw new Error('the nodes never fall quiet')
-    const m = wire.shift() as Message
+  const inFlight = [...first]
+  for (let deliveredCount = 0; inFlight.length > 0; deliveredCount++) {
+    if (deliveredCount > 10_000) throw new Error('the nodes never fall quiet')
+    const m = inFlight.shift() as Message
     const to = nodes.find(n => n.config.id === m.to)
-    if (to && passes(m)) wire.push(...feed(to, m))
+    if (to && shouldDeliver(m)) inFlight.push(...feed(to, m))
   }
 }
 

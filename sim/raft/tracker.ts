@@ -53,7 +53,7 @@ export function progressOf(tracker: Tracker, id: NodeId): Progress | undefined {
 }
 
 /** Replaces the tracked configuration and progress. */
-export function track(tracker: Tracker, conf: ConfState, progress: Progress[]): void {
+export function setMembership(tracker: Tracker, conf: ConfState, progress: Progress[]): void {
   tracker.conf = conf
   tracker.progress = progress
   tracker.incoming = conf.voters.map(id => positionOf(tracker, id))
@@ -87,9 +87,9 @@ export function quorumMatch({ progress, incoming, outgoing }: Tracker, floor: nu
 function hasMajorityAbove(progress: readonly Progress[], half: readonly number[], floor: number): boolean {
   if (half.length === 0) return true
   const needed = majorityOf(half.length)
-  let above = 0
+  let aboveCount = 0
   for (let i = 0; i < half.length; i++) {
-    if (progress[half[i]].match > floor && ++above === needed) return true
+    if (progress[half[i]].match > floor && ++aboveCount === needed) return true
   }
   return false
 }
@@ -102,14 +102,14 @@ export function quorumReadAck({ progress, incoming, outgoing }: Tracker): number
 
 /** The election result so far. `votes` is indexed like `progress`: 1 granted, -1 rejected, 0 none yet. */
 export function tally({ incoming, outgoing }: Tracker, votes: readonly number[]): VoteResult {
-  const half = (places: readonly number[]) => {
+  const half = (positions: readonly number[]) => {
     let granted = 0
-    let refused = 0
-    for (const place of places) {
-      if (votes[place] > 0) granted++
-      else if (votes[place] < 0) refused++
+    let rejected = 0
+    for (const position of positions) {
+      if (votes[position] > 0) granted++
+      else if (votes[position] < 0) rejected++
     }
-    return voteResult(places.length, granted, refused)
+    return voteResult(positions.length, granted, rejected)
   }
   return jointVoteResult(half(incoming), half(outgoing))
 }
@@ -120,7 +120,7 @@ export function quorumActive({ progress, incoming, outgoing }: Tracker): boolean
 }
 
 function tallyActive(progress: readonly Progress[], half: readonly number[]): VoteResult {
-  let active = 0
-  for (let i = 0; i < half.length; i++) if (progress[half[i]].recentActive) active++
-  return voteResult(half.length, active, half.length - active)
+  let activeCount = 0
+  for (let i = 0; i < half.length; i++) if (progress[half[i]].recentActive) activeCount++
+  return voteResult(half.length, activeCount, half.length - activeCount)
 }

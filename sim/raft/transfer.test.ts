@@ -1,3 +1,7 @@
+/**
+ * Tests Raft leadership transfer. `ticks`, `feed` (deliver messages to one node) and `settle` (finish pending work)
+ * return the messages that the node sends; `deliver` passes messages among nodes until none is left.
+ */
 import { describe, expect, it } from 'vitest'
 import { propose } from './propose.ts'
 import { forgetLeader } from './step.ts'
@@ -6,7 +10,7 @@ import { deliver, elect, feed, makeNode, msg, ofType, settle, ticks } from './te
 import { MsgType, NONE, Role } from './types.ts'
 
 /** Three nodes, the first leads and all are up to date. */
-function threeNodes() {
+function createLedNodes() {
   const nodes = [1, 2, 3].map(id => makeNode({ id, config: { preVote: true }, draw: id }))
   const [leader] = nodes
   leader.electionElapsed = leader.randomizedElectionTimeout - 1
@@ -17,19 +21,19 @@ function threeNodes() {
 
 describe('a transfer of leadership (Ongaro’s thesis, §3.10)', () => {
   it('sends TimeoutNow to an up-to-date target, which wins the next term without a pre-vote', () => {
-    const nodes = threeNodes()
+    const nodes = createLedNodes()
     const [leader, successor] = nodes
     transferLeader(leader, 2)
     const sent = settle(leader)
     expect(sent.map(m => [m.type, m.to])).toEqual([[MsgType.TimeoutNow, 2]])
-    const asked = feed(successor, ...sent)
-    expect(asked.map(m => m.type)).toEqual([MsgType.Vote, MsgType.Vote])
-    deliver(nodes, asked)
+    const voteRequests = feed(successor, ...sent)
+    expect(voteRequests.map(m => m.type)).toEqual([MsgType.Vote, MsgType.Vote])
+    deliver(nodes, voteRequests)
     expect([leader.role, successor.role, successor.term]).toEqual([Role.Follower, Role.Leader, 2])
   })
 
   it('bypasses the followers’ leader leases', () => {
-    const nodes = threeNodes()
+    const nodes = createLedNodes()
     deliver(nodes, ticks(nodes[0], 1))
     expect(nodes[2].electionElapsed).toBe(0)
     transferLeader(nodes[0], 2)
@@ -38,14 +42,14 @@ describe('a transfer of leadership (Ongaro’s thesis, §3.10)', () => {
   })
 
   it('first catches up a lagging target', () => {
-    const nodes = threeNodes()
+    const nodes = createLedNodes()
     const [leader] = nodes
     propose(leader, ['x'])
     deliver(nodes, settle(leader), m => m.from !== 2 && m.to !== 2)
     transferLeader(leader, 2)
     const sent = settle(leader)
     expect(ofType(sent, MsgType.TimeoutNow)).toEqual([])
-    const answer = feed(
+    const responses = feed(
       nodes[1],
       ...leader.log.entries
         .slice(-1)
@@ -53,11 +57,11 @@ describe('a transfer of leadership (Ongaro’s thesis, §3.10)', () => {
           msg({ type: MsgType.App, from: 1, to: 2, term: 1, index: entry.index - 1, logTerm: 1, entries: [entry] }),
         ),
     )
-    expect(ofType(feed(leader, ...answer), MsgType.TimeoutNow).map(m => m.to)).toEqual([2])
+    expect(ofType(feed(leader, ...responses), MsgType.TimeoutNow).map(m => m.to)).toEqual([2])
   })
 
   it('drops proposals until it is aborted after an election timeout', () => {
-    const [leader] = threeNodes()
+    const [leader] = createLedNodes()
     transferLeader(leader, 2)
     settle(leader)
     expect(propose(leader, ['x'])).toBe(false)
@@ -70,7 +74,7 @@ describe('a transfer of leadership (Ongaro’s thesis, §3.10)', () => {
   })
 
   it('does nothing if the target is the leader, a non-member or the current target', () => {
-    const [leader] = threeNodes()
+    const [leader] = createLedNodes()
     for (const to of [1, 9]) transferLeader(leader, to)
     expect([settle(leader), leader.leadTransferee]).toEqual([[], NONE])
     transferLeader(leader, 3)
@@ -80,7 +84,7 @@ describe('a transfer of leadership (Ongaro’s thesis, §3.10)', () => {
   })
 
   it('is forwarded by a follower to its leader, and dropped if there is none', () => {
-    const [, follower] = threeNodes()
+    const [, follower] = createLedNodes()
     transferLeader(follower, 3)
     expect(settle(follower).map(m => [m.type, m.from, m.to])).toEqual([[MsgType.TransferLeader, 3, 1]])
     forgetLeader(follower)

@@ -2,6 +2,8 @@
  * Leadership transfer (Ongaro's thesis, §3.10; raft.go MsgTransferLeader, MsgTimeoutNow). The leader brings the target
  * up to date, then tells it to campaign at once. Proposals are dropped meanwhile, and the transfer is aborted after one
  * election timeout.
+ *
+ * `emitNote` records a trace event; `Note` in types.ts lists the fields of each kind.
  */
 import { lastIndex } from './log.ts'
 import { createMessage, emitNote, send } from './node.ts'

@@ -1,6 +1,6 @@
 /**
- * Helpers for testing a group of nodes. Disks are instantaneous, and messages wait in `wire` until the test delivers or
- * drops them.
+ * Helpers for testing a group of nodes. Disks are instantaneous, and messages wait in `inFlight` until the test
+ * delivers or drops them.
  *
  * Each node takes a snapshot after every applied entry, so a leader always sends its latest state.
  */
@@ -21,13 +21,13 @@ import type { ConfChange, ConfChangeV2, ConfState, Message, NodeId, Snapshot } f
 
 export interface Group {
   readonly nodes: RaftNode[]
-  readonly wire: Message[]
+  readonly inFlight: Message[]
   /** Applied payloads, by member id. */
   readonly applied: unknown[][]
   /** The last applied configuration, by member id. */
   readonly confs: ConfState[]
   /** Responses that were refused because their sender is not a member. */
-  readonly refused: Message[]
+  readonly refusedResponses: Message[]
 }
 
 export interface GroupOptions extends Partial<RaftOptions> {
@@ -36,7 +36,7 @@ export interface GroupOptions extends Partial<RaftOptions> {
 }
 
 export function emptyGroup(): Group {
-  return { nodes: [], wire: [], applied: [[]], confs: [EMPTY_CONF], refused: [] }
+  return { nodes: [], inFlight: [], applied: [[]], confs: [EMPTY_CONF], refusedResponses: [] }
 }
 
 /** Members 1 to n, all voters by default, whose logs start after a snapshot of term 1. */
@@ -94,44 +94,44 @@ export function handleReady(group: Group, id: NodeId): Ready {
     else if (entry.data !== null) group.applied[id].push(entry.data)
     createSnapshot(node, entry.index, [...group.applied[id]], group.confs[id])
   }
-  group.wire.push(...batch.messages)
+  group.inFlight.push(...batch.messages)
   advance(node, batch)
   refill(node)
   return batch
 }
 
 /** Delivers and returns the pending messages for a member. */
-export function receive(group: Group, id: NodeId, which: (m: Message) => boolean = () => true): Message[] {
-  const received = group.wire.filter(m => m.to === id && which(m))
-  const rest = group.wire.filter(m => !received.includes(m))
-  group.wire.splice(0, Infinity, ...rest)
+export function receive(group: Group, id: NodeId, matches: (m: Message) => boolean = () => true): Message[] {
+  const received = group.inFlight.filter(m => m.to === id && matches(m))
+  const rest = group.inFlight.filter(m => !received.includes(m))
+  group.inFlight.splice(0, Infinity, ...rest)
   for (const m of received) {
     refill(nodeOf(group, id))
-    if (step(nodeOf(group, id), m) === StepError.PeerNotFound) group.refused.push(m)
+    if (step(nodeOf(group, id), m) === StepError.PeerNotFound) group.refusedResponses.push(m)
   }
   return received
 }
 
 /** Drops and returns the pending messages for a member. */
 export function dropMessages(group: Group, id: NodeId): Message[] {
-  const lost = group.wire.filter(m => m.to === id)
-  group.wire.splice(0, Infinity, ...group.wire.filter(m => m.to !== id))
+  const lost = group.inFlight.filter(m => m.to === id)
+  group.inFlight.splice(0, Infinity, ...group.inFlight.filter(m => m.to !== id))
   return lost
 }
 
 /** Processes messages and `Ready` batches for these members (all by default) until none is left. */
 export function stabilize(group: Group, ...ids: readonly NodeId[]): void {
-  const among = ids.length > 0 ? ids : group.nodes.map(n => n.config.id)
-  for (let round = 0, busy = true; busy; round++) {
+  const activeIds = ids.length > 0 ? ids : group.nodes.map(n => n.config.id)
+  for (let round = 0, isBusy = true; isBusy; round++) {
     if (round > 1_000) throw new Error('the group never falls quiet')
-    busy = false
-    for (const id of among) {
+    isBusy = false
+    for (const id of activeIds) {
       while (hasReady(nodeOf(group, id))) {
         handleReady(group, id)
-        busy = true
+        isBusy = true
       }
     }
-    for (const id of among) busy = receive(group, id).length > 0 || busy
+    for (const id of activeIds) isBusy = receive(group, id).length > 0 || isBusy
   }
 }
 

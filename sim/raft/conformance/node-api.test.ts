@@ -115,7 +115,7 @@ describe('forgetting the leader', () => {
       Role.Follower,
     ])
     forgetLeader(nodeOf(group, 2))
-    ticks(nodeOf(group, 3), 1).forEach(m => group.wire.push(m))
+    ticks(nodeOf(group, 3), 1).forEach(m => group.inFlight.push(m))
     stabilize(group)
     expect(nodeOf(group, 2).lead).toBe(3)
   })
@@ -183,16 +183,16 @@ describe('inspecting a node', () => {
       changes: [{ type: ConfChangeType.AddLearnerNode, nodeId: 3 }],
     })
     const clone = structuredClone(nodeOf(group, 1))
-    const answer = msg({ type: MsgType.AppResp, from: 2, to: 1, term: 2, index: 12 })
-    const both = [nodeOf(group, 1), clone].map(node => [settle(node), feed(node, answer), ticks(node, 1)])
-    expect(both[1]).toEqual(both[0])
+    const ack = msg({ type: MsgType.AppResp, from: 2, to: 1, term: 2, index: 12 })
+    const outputs = [nodeOf(group, 1), clone].map(node => [settle(node), feed(node, ack), ticks(node, 1)])
+    expect(outputs[1]).toEqual(outputs[0])
     expect(clone).toEqual(nodeOf(group, 1))
   })
 })
 
 describe('options', () => {
   const options: RaftOptions = { id: 1, electionTick: 10, heartbeatTick: 1, checkQuorum: true, preVote: false }
-  const make = (overrides: Partial<RaftOptions>) =>
+  const createWithOptions = (overrides: Partial<RaftOptions>) =>
     createNode(
       { ...options, ...overrides },
       { hardState: { term: 0, vote: NONE, commit: 0 }, snapshot: null, entries: [] },
@@ -200,9 +200,16 @@ describe('options', () => {
     )
 
   it('take their defaults when omitted', () => {
-    expect(make({ maxInflightMsgs: 7 }).config).toEqual({ ...DEFAULT_LIMITS, ...options, maxInflightMsgs: 7 })
+    expect(createWithOptions({ maxInflightMsgs: 7 }).config).toEqual({
+      ...DEFAULT_LIMITS,
+      ...options,
+      maxInflightMsgs: 7,
+    })
     // As in raft.go validate, maxCommittedSizePerReady defaults to maxSizePerMsg.
-    expect(make({ maxSizePerMsg: 10 }).config).toMatchObject({ maxSizePerMsg: 10, maxCommittedSizePerReady: 10 })
+    expect(createWithOptions({ maxSizePerMsg: 10 }).config).toMatchObject({
+      maxSizePerMsg: 10,
+      maxCommittedSizePerReady: 10,
+    })
   })
 
   it.each<[Partial<RaftOptions>, string]>([
@@ -213,11 +220,11 @@ describe('options', () => {
     [{ maxInflightBytes: 10 }, 'max inflight bytes must be >= max message size'],
     [{ readOnly: 'lease-based', checkQuorum: false }, 'lease-based reads need check-quorum'],
   ])('%j are rejected: %s', (overrides, reason) => {
-    expect(() => make(overrides)).toThrow(`invariant config/valid: ${reason}`)
+    expect(() => createWithOptions(overrides)).toThrow(`invariant config/valid: ${reason}`)
   })
 
   it('a node with an empty configuration votes but does not campaign', () => {
-    const node = make({})
+    const node = createWithOptions({})
     expect(ticks(node, 30)).toEqual([])
     expect(feed(node, msg({ type: MsgType.Vote, from: 2, to: 1, term: 1 }))).toMatchObject([
       { type: MsgType.VoteResp, reject: false },

@@ -1,3 +1,8 @@
+/**
+ * Fuzzes whole Raft groups: messages are lost, duplicated and reordered; members crash and are added, removed, demoted
+ * and promoted, by simple and joint changes; logs are compacted; every limit is small enough to be reached. The Raft
+ * paper's safety properties (figure 3) must hold after each step, and the group must recover once the faults stop.
+ */
 import { describe, expect, it } from 'vitest'
 import { someSeeds } from '../../../test-support/amount.ts'
 import { applyConfChange } from '../membership.ts'
@@ -15,11 +20,7 @@ import { transferLeader } from '../transfer.ts'
 import { ConfChangeType, EntryType, MsgType, NONE, Role } from '../types.ts'
 import type { ConfChange, ConfChangeV2, ConfState, Entry, HardState, Message, Snapshot } from '../types.ts'
 
-/**
- * Fuzzes whole groups: messages are lost, duplicated and reordered; members crash and are added, removed, demoted and
- * promoted, by simple and joint changes; logs are compacted; every limit is small enough to be reached. The paper's
- * safety properties (figure 3) must hold after each step, and the group must recover once the faults stop.
- */
+/** What embeds a node: its disk and its applied state. `node` is null after a crash. */
 interface Host {
   node: RaftNode | null
   readonly id: number
@@ -31,27 +32,32 @@ interface Host {
 }
 
 const IDS = [1, 2, 3, 4, 5, 6]
-const FIRST = { ...EMPTY_CONF, voters: [1, 2, 3] }
+const INITIAL_CONF = { ...EMPTY_CONF, voters: [1, 2, 3] }
+const { AddNode, AddLearnerNode, RemoveNode } = ConfChangeType
+/** Additions are twice as likely, so that the group does not shrink. */
+const CHANGE_TYPES = [AddNode, AddNode, RemoveNode, AddLearnerNode]
+/** Proposed after the faults have stopped. */
+const FINAL_PAYLOAD = 'last'
 
-class Walk {
+class RandomWalk {
   private seed: number
   private readonly preVote: boolean
   readonly hosts: Host[]
-  wire: Message[] = []
-  /** The entry applied at each index, by any member. `leaders` has the leader of each term. */
+  inFlight: Message[] = []
+  /** The entry applied at each index, by any member. */
   readonly applied = new Map<number, string>()
-  private readonly leaders = new Map<number, number>()
-  readonly reads = new Map<number, number>()
+  private readonly leaderByTerm = new Map<number, number>()
+  readonly minIndexByRead = new Map<number, number>()
   lastRequestId = 0
-  confChanges = 0
-  restores = 0
+  confChangeCount = 0
+  snapshotRestoreCount = 0
 
   constructor(seed: number, preVote: boolean) {
     this.seed = seed
     this.preVote = preVote
     this.hosts = IDS.map(id => {
       // Future members also get the initial configuration, since they may be sent the log from entry 1.
-      const snapshot = { index: 0, term: 0, confState: FIRST, data: null }
+      const snapshot = { index: 0, term: 0, confState: INITIAL_CONF, data: null }
       return {
         node: null,
         id,
@@ -65,6 +71,7 @@ class Walk {
     for (const host of this.hosts) this.start(host)
   }
 
+  /** An integer in [0, n), from a linear congruential generator. */
   randomInt(n: number): number {
     this.seed = (Math.imul(this.seed, 1_664_525) + 1_013_904_223) | 0
     return ((this.seed >>> 8) & 0xffff) % n
@@ -85,13 +92,14 @@ class Walk {
         maxUncommittedEntriesSize: 400,
       },
       { hardState: host.hardState, snapshot: host.snapshot, entries: host.entries },
-      this.draws([]),
+      this.refillDraws([]),
     )
     host.applied = host.snapshot.index
     host.conf = host.snapshot.confState
   }
 
-  private draws(list: number[]): number[] {
+  /** Refills the random numbers that a node adds to its election timeouts. */
+  private refillDraws(list: number[]): number[] {
     while (list.length < DRAWS_AHEAD) list.push(this.randomInt(5))
     return list
   }
@@ -107,7 +115,7 @@ class Walk {
         host.entries = []
         host.applied = batch.snapshot.index
         host.conf = batch.snapshot.confState
-        this.restores++
+        this.snapshotRestoreCount++
       }
       if (batch.entries.length > 0) {
         const base = host.snapshot.index
@@ -116,17 +124,19 @@ class Walk {
       }
       for (const entry of batch.committed) this.apply(host, node, entry)
       for (const m of batch.messages)
-        this.wire.push(m.type === MsgType.Snap ? this.withCurrentSnapshot(host, node, m) : m)
+        this.inFlight.push(m.type === MsgType.Snap ? this.withCurrentSnapshot(host, node, m) : m)
       for (const read of batch.readStates)
-        expect(read.index, `read ${read.context}`).toBeGreaterThanOrEqual(this.reads.get(read.context) ?? Infinity)
-      this.draws(node.draws)
+        expect(read.index, `read ${read.context}`).toBeGreaterThanOrEqual(
+          this.minIndexByRead.get(read.context) ?? Infinity,
+        )
+      this.refillDraws(node.draws)
       advance(node, batch)
       node.notes.count = 0
     }
-    this.draws(node.draws)
+    this.refillDraws(node.draws)
     if (node.role === Role.Leader) {
-      expect(this.leaders.get(node.term) ?? node.config.id, `leader of term ${node.term}`).toBe(node.config.id)
-      this.leaders.set(node.term, node.config.id)
+      expect(this.leaderByTerm.get(node.term) ?? node.config.id, `leader of term ${node.term}`).toBe(node.config.id)
+      this.leaderByTerm.set(node.term, node.config.id)
     }
   }
 
@@ -141,20 +151,20 @@ class Walk {
   private apply(host: Host, node: RaftNode, entry: Entry): void {
     expect(entry.index, `applied by ${host.id}`).toBe(host.applied + 1)
     host.applied = entry.index
-    const name = `${entry.term} ${JSON.stringify(entry.data)}`
-    expect(this.applied.get(entry.index) ?? name, `entry ${entry.index} at ${host.id}`).toBe(name)
-    this.applied.set(entry.index, name)
+    const fingerprint = `${entry.term} ${JSON.stringify(entry.data)}`
+    expect(this.applied.get(entry.index) ?? fingerprint, `entry ${entry.index} at ${host.id}`).toBe(fingerprint)
+    this.applied.set(entry.index, fingerprint)
     if (entry.type === EntryType.Normal) return
     host.conf = applyConfChange(node, entry.data as ConfChange | ConfChangeV2 | null)
-    this.confChanges++
+    this.confChangeCount++
   }
 
-  private readonly up = () => this.hosts.filter(h => h.node !== null)
-  private readonly leader = () => this.up().find(h => h.node?.role === Role.Leader)
+  private readonly runningHosts = () => this.hosts.filter(h => h.node !== null)
+  private readonly leader = () => this.runningHosts().find(h => h.node?.role === Role.Leader)
 
-  private changeGroup(node: RaftNode): void {
+  private proposeRandomConfChange(node: RaftNode): void {
     const randomChange = () => ({
-      type: [0, 0, 1, 3][this.randomInt(4)] as ConfChangeType,
+      type: CHANGE_TYPES[this.randomInt(CHANGE_TYPES.length)],
       nodeId: 1 + this.randomInt(IDS.length),
     })
     const canRemoveVoters = node.conf.voters.length > 2
@@ -167,36 +177,37 @@ class Walk {
         changes: [randomChange(), randomChange()],
       })
     else if (canRemoveVoters) proposeConfChange(node, randomChange())
-    else proposeConfChange(node, { type: ConfChangeType.AddNode, nodeId: 1 + this.randomInt(IDS.length) })
+    else proposeConfChange(node, { type: AddNode, nodeId: 1 + this.randomInt(IDS.length) })
   }
 
-  act(): void {
-    const up = this.up()
+  /** Takes one random step. `roll` is a percentile: 68% of the steps handle a message, 8% tick, and so on. */
+  takeRandomStep(): void {
+    const runningHosts = this.runningHosts()
     const host = this.hosts[this.randomInt(this.hosts.length)]
     const { node } = host
     const roll = this.randomInt(100)
     if (roll < 68) {
-      if (this.wire.length === 0) return
-      const [m] = this.wire.splice(this.randomInt(Math.min(this.wire.length, 6)), 1)
-      if (this.randomInt(100) < 8) this.wire.push(m)
-      if (this.randomInt(100) < 8) return this.fail(m)
+      if (this.inFlight.length === 0) return
+      const [m] = this.inFlight.splice(this.randomInt(Math.min(this.inFlight.length, 6)), 1)
+      if (this.randomInt(100) < 8) this.inFlight.push(m)
+      if (this.randomInt(100) < 8) return this.dropMessage(m)
       this.deliver(m)
     } else if (roll < 76) {
-      for (const h of up) if (this.randomInt(3) > 0) this.input(h, tick)
+      for (const h of runningHosts) if (this.randomInt(3) > 0) this.runInput(h, tick)
     } else if (roll < 81) {
-      if (node) this.input(host, n => propose(n, [`p${++this.lastRequestId}`]))
+      if (node) this.runInput(host, n => propose(n, [`p${++this.lastRequestId}`]))
     } else if (roll < 87) {
       const leader = this.leader()
-      if (leader?.node) this.input(leader, n => this.changeGroup(n))
+      if (leader?.node) this.runInput(leader, n => this.proposeRandomConfChange(n))
     } else if (roll < 88) {
-      if (node) this.input(host, n => transferLeader(n, 1 + this.randomInt(IDS.length)))
+      if (node) this.runInput(host, n => transferLeader(n, 1 + this.randomInt(IDS.length)))
     } else if (roll < 91) {
       if (node)
-        this.input(host, n => {
+        this.runInput(host, n => {
           // A linearizable read must see everything that any member had applied when it was requested.
-          const name = ++this.lastRequestId
-          this.reads.set(name, Math.max(0, ...this.applied.keys()))
-          readIndex(n, name)
+          const readId = ++this.lastRequestId
+          this.minIndexByRead.set(readId, Math.max(0, ...this.applied.keys()))
+          readIndex(n, readId)
         })
     } else if (roll < 96) {
       if (node && host.applied > host.snapshot.index) {
@@ -212,24 +223,24 @@ class Walk {
     }
   }
 
-  private input(host: Host, act: (node: RaftNode) => void): void {
+  private runInput(host: Host, act: (node: RaftNode) => void): void {
     act(host.node as RaftNode)
     this.settle(host)
   }
 
   deliver(m: Message): void {
     const to = this.hosts[m.to - 1]
-    if (to.node === null) return this.fail(m)
-    this.input(to, node => step(node, m))
-    this.report(m, true)
+    if (to.node === null) return this.dropMessage(m)
+    this.runInput(to, node => step(node, m))
+    this.reportDelivery(m, true)
   }
 
-  private fail(m: Message): void {
-    this.report(m, false)
+  private dropMessage(m: Message): void {
+    this.reportDelivery(m, false)
   }
 
   /** Reports snapshot results and failed deliveries to the sender, as a transport does. */
-  private report(m: Message, delivered: boolean): void {
+  private reportDelivery(m: Message, delivered: boolean): void {
     const from = this.hosts[m.from - 1].node
     if (from === null) return
     if (m.type === MsgType.Snap) reportSnapshot(from, m.to, delivered)
@@ -240,18 +251,18 @@ class Walk {
   recover(): boolean {
     for (const host of this.hosts) if (host.node === null) this.start(host)
     for (let t = 0; t < 400; t++) {
-      for (const host of this.hosts) this.input(host, tick)
-      for (let i = 0; i < 500 && this.wire.length > 0; i++) this.deliver(this.wire.shift() as Message)
+      for (const host of this.hosts) this.runInput(host, tick)
+      for (let i = 0; i < 500 && this.inFlight.length > 0; i++) this.deliver(this.inFlight.shift() as Message)
       const leader = this.leader()
       if (leader?.node && t % 20 === 19) {
         const { conf } = leader.node
         const members = [...conf.voters, ...conf.votersOutgoing, ...conf.learners]
         if (
           members.every(id => this.hosts[id - 1].applied === leader.applied) &&
-          this.applied.get(leader.applied)?.includes('calm')
+          this.applied.get(leader.applied)?.includes(FINAL_PAYLOAD)
         )
           return true
-        this.input(leader, n => propose(n, ['calm']))
+        this.runInput(leader, n => propose(n, [FINAL_PAYLOAD]))
       }
     }
     return false
@@ -264,18 +275,18 @@ describe('on a random walk', () => {
     preVote => {
       // 40 of the seeds 1 to 200, or all of them in `npm run test:long`.
       const seeds = someSeeds(40, 200)
-      let changes = 0
-      let restores = 0
+      let confChangeCount = 0
+      let snapshotRestoreCount = 0
       for (const seed of seeds) {
-        const walk = new Walk(seed * 7_919, preVote)
-        for (let i = 0; i < 3_000; i++) walk.act()
-        changes += walk.confChanges
-        restores += walk.restores
-        expect(walk.recover(), `seed ${seed}: calm brings progress`).toBe(true)
+        const walk = new RandomWalk(seed * 7_919, preVote)
+        for (let i = 0; i < 3_000; i++) walk.takeRandomStep()
+        confChangeCount += walk.confChangeCount
+        snapshotRestoreCount += walk.snapshotRestoreCount
+        expect(walk.recover(), `seed ${seed}: the group commits again once the faults stop`).toBe(true)
       }
       // Checks that the walks exercised configuration changes and snapshots.
-      expect(changes).toBeGreaterThan(15 * seeds.length)
-      expect(restores).toBeGreaterThan(2.5 * seeds.length)
+      expect(confChangeCount).toBeGreaterThan(15 * seeds.length)
+      expect(snapshotRestoreCount).toBeGreaterThan(2.5 * seeds.length)
     },
     60_000,
   )
