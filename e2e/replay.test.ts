@@ -3,8 +3,8 @@
  * `replay.long.test.ts` has the other screens and inputs.
  */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { control, slideNo, visitPlayer } from './replay-support.ts'
-import { settle, startDeck } from './support.ts'
+import { control, SCREENS, slideNo, visitPlayer } from './replay-support.ts'
+import { findOverflows, settle, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
 let deck: Deck
@@ -14,6 +14,28 @@ beforeAll(async () => {
 afterAll(() => deck.close())
 
 it('follows the talk by touch on a phone', () => visitPlayer(deck, 'phone', 'touch'))
+
+it('lays out a picture and the quorum board for an upright phone, and restores the slide when it is turned', async () => {
+  const { context, browserErrors } = await deck.open(SCREENS.phone)
+  const page = await context.newPage()
+  const [board, picture] = [slideNo(deck, 'faites-vos-jeux'), slideNo(deck, 'contexte')]
+  await page.goto(`${deck.url}${board}?replay`)
+  await control(page, 'Suivant').waitFor()
+  const addButton = page.getByRole('button', { name: 'Un control plane de plus sur B' })
+  expect((await addButton.boundingBox())!.height).toBeGreaterThanOrEqual(40)
+  await addButton.tap()
+  await page.getByRole('button', { name: 'cp4, site B' }).waitFor()
+  expect(await findOverflows(page, board)).toEqual([])
+
+  await page.goto(`${deck.url}${picture}?replay`)
+  const drawing = page.locator(`.slidev-page-${picture} .picture-drawing`)
+  const aspectRatio = () => drawing.boundingBox().then(box => box!.width / box!.height)
+  await expect.poll(aspectRatio).toBeLessThan(1)
+  await page.setViewportSize({ width: 844, height: 390 })
+  await expect.poll(aspectRatio).toBeGreaterThan(2)
+  expect(browserErrors).toEqual([])
+  await context.close()
+})
 
 it('loads only on request on localhost, checks a quiz answer, and closes when a presenter window opens', async () => {
   const { context, browserErrors } = await deck.open()

@@ -10,7 +10,7 @@ import type { Verdict } from '../components/stage/renderer.ts'
 import { useOnStage } from '../composables/windows/onStage.ts'
 import { hrefOf, LAB } from '../composables/place.ts'
 import { requestReplay } from '../composables/replay/mode.ts'
-import { replayLayout } from '../composables/replay/state.ts'
+import { isPortrait, replayLayout } from '../composables/replay/state.ts'
 import { useLive, useNav } from '../composables/slidev.ts'
 
 defineOptions({ inheritAttrs: false })
@@ -27,7 +27,7 @@ useFittedText(useTemplateRef('cover'))
 
 <template>
   <div ref="cover" class="slidev-layout cover" :class="$attrs.class">
-    <CoverPicture :live="live" :alone="alone" @verdict="verdict = $event" />
+    <CoverPicture :live="live" :alone="alone" :narrow="isPortrait" @verdict="verdict = $event" />
     <div class="heading" :class="{ 'has-verdict': verdict }">
       <slot /><Speakers /><Logos :class="{ lowered: alone }" />
       <CoverVerdict :verdict="verdict" />

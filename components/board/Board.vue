@@ -6,7 +6,7 @@
 import { computed, useTemplateRef } from 'vue'
 import { isLost } from '../../composables/board.ts'
 import type { Site } from '../../composables/board.ts'
-import { currentBoard, exposeToPlayer } from '../../composables/replay/state.ts'
+import { currentBoard, exposeToPlayer, isPortrait } from '../../composables/replay/state.ts'
 import { useBoard } from '../../composables/useBoard.ts'
 import KitSite from '../scene/kit/KitSite.vue'
 import { pathThrough } from '../scene/kit/layout.ts'
@@ -32,7 +32,7 @@ const {
 const state = useBoard(name, placings)
 const { board, changed, live, move, reset } = state
 exposeToPlayer(currentBoard, () => (bet && live.value ? state : null))
-const layout = computed(() => boardLayout(board.value))
+const layout = computed(() => boardLayout(board.value, isPortrait.value))
 const svg = useTemplateRef('svg')
 
 function siteAt({ x, y }: Point): Site | undefined {

@@ -1,16 +1,18 @@
 /** Computes the SVG positions of the sites and control planes on the interactive quorum board. */
 import type { Board } from '../../composables/board.ts'
-import { CANVAS, centreOf, grid, interiorOf, sceneLayout } from '../scene/kit/layout.ts'
+import { CANVAS, centreOf, grid, interiorOf, PORTRAIT_WIDTH, sceneLayout } from '../scene/kit/layout.ts'
 import type { Point } from '../scene/kit/layout.ts'
 
 export interface VoterPlace extends Point {
   readonly r: number
 }
 
-export function boardLayout({ sites, controlPlanes }: Board) {
+export function boardLayout({ sites, controlPlanes }: Board, isPortrait = false) {
   // A single site leaves room for the table of quorum sizes.
   const height = sites.length === 1 ? 210 : 310
-  const layout = sceneLayout(sites, { footer: CANVAS.height - height - 20 })
+  // On a phone the sites stay side by side, which leaves room for the controls.
+  const narrow = { canvas: { ...CANVAS, width: PORTRAIT_WIDTH }, gap: 28 }
+  const layout = sceneLayout(sites, { footer: CANVAS.height - height - 20, ...(isPortrait && narrow) })
   const voters: Record<string, VoterPlace> = {}
   for (const site of sites) {
     const names = controlPlanes.filter(each => each.site === site).map(({ name }) => name)

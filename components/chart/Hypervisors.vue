@@ -6,6 +6,7 @@
 import { computed, shallowRef, watch } from 'vue'
 import { recoveries } from '../../composables/study/recoveries.ts'
 import type { Recovery } from '../../composables/study/recoveries.ts'
+import { isPortrait } from '../../composables/replay/state.ts'
 import { useNav, useSlideContext, useIsDisplayed } from '../../composables/slidev.ts'
 import KitIcon from '../scene/kit/KitIcon.vue'
 import KitText from '../scene/kit/KitText.vue'
@@ -13,7 +14,7 @@ import KitThing from '../scene/kit/KitThing.vue'
 import { fillOf } from '../scene/kit/tones.ts'
 import WithHand from '../figure/WithHand.vue'
 import StoryLink from '../share/StoryLink.vue'
-import { STORAGE_LABELS, layOutRecoveries, FRAME } from './recovery-layout.ts'
+import { STORAGE_LABELS, layOutRecoveries, FRAME, PORTRAIT_FRAME } from './recovery-layout.ts'
 
 defineProps<{ alt: string }>()
 const { $clicks } = useSlideContext()
@@ -37,7 +38,8 @@ watch(
   { immediate: true },
 )
 
-const drawing = computed(() => (measured.value.length > 0 ? layOutRecoveries(measured.value) : null))
+const frame = computed(() => (isPortrait.value ? PORTRAIT_FRAME : FRAME))
+const drawing = computed(() => (measured.value.length > 0 ? layOutRecoveries(measured.value, frame.value) : null))
 const rows = computed(() =>
   (drawing.value?.lanes ?? []).map((lane, i) => ({
     ...lane,
@@ -49,20 +51,29 @@ const rows = computed(() =>
 // Recovery phases: failure detection (`silence`), the operator's reaction (`person`), VM boot, API available.
 const TONES = { silence: 'ink', person: 'warning', boot: 'bad', api: 'good' } as const
 const ICONS = { silence: null, person: 'user-gear', boot: 'hourglass-medium', api: null } as const
-const axisY = FRAME.top + 3 * FRAME.row
+const FIGURE_LABELS = { rpo: 'perdu (RPO)', rto: 'arrêt (RTO)' }
 </script>
 
 <template>
   <figure class="hypervisors" data-waitfor=".lanes, .failure" role="group" :aria-label="alt">
     <p v-if="failure" class="failure" role="alert">{{ failure }}</p>
-    <svg v-else-if="drawing" class="lanes" :viewBox="`0 0 ${FRAME.width} ${FRAME.height}`" aria-hidden="true">
+    <svg v-else-if="drawing" class="lanes" :viewBox="`0 0 ${frame.width} ${frame.height}`" aria-hidden="true">
       <g v-for="tick in drawing.ticks" :key="tick.text">
-        <path :d="`M${tick.x} ${axisY}v10`" stroke="var(--link)" stroke-width="3" />
-        <KitText :text="tick.text" :x="tick.x" :y="axisY + 26" :size="24" regular />
+        <path :d="`M${tick.x} ${frame.axisY}v10`" stroke="var(--link)" stroke-width="3" />
+        <KitText :text="tick.text" :x="tick.x" :y="frame.axisY + 26" :size="24" regular />
       </g>
-      <path :d="`M${FRAME.left} ${axisY}H${FRAME.right}`" stroke="var(--link)" stroke-width="3" />
-      <KitText text="perdu (RPO)" :x="FRAME.rpo" :y="32" :width="110" :lines="2" />
-      <KitText text="arrêt (RTO)" :x="FRAME.rto" :y="32" :width="110" :lines="2" />
+      <path :d="`M${frame.left} ${frame.axisY}H${frame.right}`" stroke="var(--link)" stroke-width="3" />
+      <template v-if="!isPortrait">
+        <KitText
+          v-for="(label, figure) in FIGURE_LABELS"
+          :key="figure"
+          :text="label"
+          :x="frame[figure].x"
+          :y="32"
+          :width="110"
+          :lines="2"
+        />
+      </template>
       <g
         v-for="(row, i) in rows"
         :key="row.scenario"
@@ -70,14 +81,14 @@ const axisY = FRAME.top + 3 * FRAME.row
         class="lane"
         :data-lane="row.scenario"
       >
-        <KitThing :icon="row.icon" :x="56" :y="56" :highlight="$clicks === i + 1" />
-        <KitText :text="`${row.name} : ${row.copyText}`" :x="FRAME.left" :y="10" :size="30" anchor="start" />
+        <KitThing :icon="row.icon" v-bind="frame.icon" :highlight="$clicks === i + 1" />
+        <KitText :text="`${row.name} : ${row.copyText}`" v-bind="frame.title" :size="30" anchor="start" />
         <rect
           v-if="!row.isRevealed"
           class="empty"
-          :x="FRAME.left"
+          :x="frame.left"
           y="34"
-          :width="FRAME.right - FRAME.left"
+          :width="frame.right - frame.left"
           height="48"
           fill="var(--surface)"
           stroke="var(--link)"
@@ -89,8 +100,23 @@ const axisY = FRAME.top + 3 * FRAME.row
           <KitText v-if="kind === 'api'" :text="text" :x="x + 44" :y="58" tone="white" />
           <KitText v-else :text="text" :x="x" :y="100" :size="24" anchor="start" :tone="TONES[kind]" />
         </g>
-        <KitText class="figure" :text="row.isRevealed ? row.rpo : '?'" :x="FRAME.rpo" :y="58" :size="40" />
-        <KitText class="figure" :text="row.isRevealed ? row.rto : '?'" :x="FRAME.rto" :y="58" :size="40" />
+        <template v-for="(label, figure) in FIGURE_LABELS" :key="figure">
+          <KitText
+            v-if="isPortrait"
+            :text="label"
+            :x="frame[figure].x - 70"
+            :y="frame[figure].y"
+            :size="24"
+            anchor="end"
+            regular
+          />
+          <KitText
+            class="figure"
+            :text="row.isRevealed ? row[figure] : '?'"
+            v-bind="frame[figure]"
+            :size="isPortrait ? 36 : 40"
+          />
+        </template>
       </g>
     </svg>
     <p v-else role="status">Calcul…</p>

@@ -2,7 +2,10 @@
 import type { Recovery } from '../../composables/study/recoveries.ts'
 import { spanText } from '../../composables/times.ts'
 
-/** `left` and `right` bound the time axis, `row` is a lane's height, and `rpo` and `rto` are the x of those columns. */
+/**
+ * `left` and `right` bound the time axis, `top` is the first lane's y and `row` a lane's height. The positions of the
+ * icon, title, RPO and RTO are relative to their lane.
+ */
 export const FRAME = {
   width: 1168,
   height: 500,
@@ -10,8 +13,25 @@ export const FRAME = {
   right: 860,
   top: 40,
   row: 140,
-  rpo: 945,
-  rto: 1095,
+  axisY: 460,
+  icon: { x: 56, y: 56 },
+  title: { x: 130, y: 10 },
+  rpo: { x: 945, y: 58 },
+  rto: { x: 1095, y: 58 },
+} as const
+/** On an upright phone, the title goes above the lane and the figures under it. */
+export const PORTRAIT_FRAME = {
+  width: 600,
+  height: 750,
+  left: 44,
+  right: 600,
+  top: 56,
+  row: 226,
+  axisY: 696,
+  icon: { x: 44, y: -12, size: 60 },
+  title: { x: 100, y: -12, width: 500, lines: 2 },
+  rpo: { x: 250, y: 144 },
+  rto: { x: 536, y: 144 },
 } as const
 const MINUTE = 60_000_000
 /** Extra axis length after the slowest recovery, for the « API » label. */
@@ -63,9 +83,9 @@ export const STORAGE_LABELS = {
 const minutesText = (micros: number) => (micros === 0 ? '0' : `${Math.round(micros / MINUTE)}\u00A0min`)
 
 /** The scale covers all lanes, so revealing one does not move the others. */
-export function layOutRecoveries(recoveries: readonly Recovery[]) {
+export function layOutRecoveries(recoveries: readonly Recovery[], frame: typeof FRAME | typeof PORTRAIT_FRAME = FRAME) {
   const axisDuration = Math.max(...recoveries.map(r => r.apiRestoredAt)) + AXIS_TAIL
-  const xOf = (at: number) => FRAME.left + (at / axisDuration) * (FRAME.right - FRAME.left)
+  const xOf = (at: number) => frame.left + (at / axisDuration) * (frame.right - frame.left)
   const segment = (kind: Segment['kind'], from: number, to: number, text: string): Segment => ({
     kind,
     x: xOf(from),
@@ -76,7 +96,7 @@ export function layOutRecoveries(recoveries: readonly Recovery[]) {
     const bootStart = r.operatorActedAt ?? r.declaredLostAt
     return {
       scenario: r.scenario,
-      y: FRAME.top + i * FRAME.row,
+      y: frame.top + i * frame.row,
       rpo: minutesText(r.rpo),
       rto: minutesText(r.rto),
       segments: [

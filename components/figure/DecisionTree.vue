@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A two-question decision tree. It fills a slide, or covers the scene when it is placed inside `<Run>`. */
 import { computed } from 'vue'
-import type { Picture } from './picture.ts'
+import { inBothOrientations } from './orientation.ts'
 import PictureDrawing from './PictureDrawing.vue'
 import { box, icon, text } from './shapes.ts'
 
@@ -15,30 +15,48 @@ const { questions, ends, path, alt } = defineProps<{
   alt: string
 }>()
 
-const picture = computed((): Picture => {
-  const answers = path.join()
-  return {
-    alt,
-    size: [1168, 500],
-    zones: [],
-    things: [
-      box('bar', questions[0], [130, 10, 540, 84], { size: 36 }),
-      box('bar', questions[1], [520, 170, 540, 84], { size: 36 }),
-      icon('check-circle', 170, 226, 100, { tone: 'good', highlight: path[0] === 'oui' }),
-      text(ends[0], 170, 326, 340, { size: 34, tone: 'good' }),
-      icon('eraser', 560, 378, 88, { tone: 'warning', highlight: answers === 'non,non' }),
-      text(ends[1], 560, 468, 470, { size: 34, tone: 'warning' }),
-      icon('warning', 990, 378, 88, { tone: 'bad', highlight: answers === 'non,oui' }),
-      text(ends[2], 990, 468, 350, { size: 34, tone: 'bad' }),
-    ],
-    arrows: [
-      { way: [290, 106, 232, 158], label: 'oui', labelAt: [214, 122] },
-      { way: [570, 106, 630, 158], label: 'non', labelAt: [654, 122] },
-      { way: [680, 266, 622, 318], label: 'non', labelAt: [600, 282] },
-      { way: [870, 266, 928, 318], label: 'oui', labelAt: [948, 282] },
-    ],
-  }
-})
+const picture = computed(() =>
+  inBothOrientations(choose => {
+    const answers = path.join()
+    return {
+      alt,
+      size: choose([1168, 500], [600, 810]),
+      zones: [],
+      things: [
+        box('bar', questions[0], [choose(130, 30), 10, 540, 84], { size: 36 }),
+        box('bar', questions[1], [...choose([520, 170], [30, 420]), 540, 84], { size: 36 }),
+        icon('check-circle', 170, 226, 100, { tone: 'good', highlight: path[0] === 'oui' }),
+        text(ends[0], 170, 326, 340, { size: 34, tone: 'good' }),
+        icon('eraser', ...choose([560, 378], [150, 646]), 88, { tone: 'warning', highlight: answers === 'non,non' }),
+        text(ends[1], ...choose([560, 468, 470], [150, 752, 290]), { size: 34, tone: 'warning' }),
+        icon('warning', ...choose([990, 378], [450, 646]), 88, { tone: 'bad', highlight: answers === 'non,oui' }),
+        text(ends[2], ...choose([990, 468, 350], [450, 752, 290]), { size: 34, tone: 'bad' }),
+      ],
+      arrows: [
+        {
+          way: choose([290, 106, 232, 158], [170, 106, 170, 158]),
+          label: 'oui',
+          labelAt: choose([214, 122], [120, 128]),
+        },
+        {
+          way: choose([570, 106, 630, 158], [450, 106, 450, 406]),
+          label: 'non',
+          labelAt: choose([654, 122], [500, 128]),
+        },
+        {
+          way: choose([680, 266, 622, 318], [150, 516, 150, 574]),
+          label: 'non',
+          labelAt: choose([600, 282], [100, 540]),
+        },
+        {
+          way: choose([870, 266, 928, 318], [450, 516, 450, 574]),
+          label: 'oui',
+          labelAt: choose([948, 282], [500, 540]),
+        },
+      ],
+    }
+  }),
+)
 </script>
 
 <template>

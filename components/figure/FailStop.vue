@@ -5,9 +5,12 @@
  */
 import { computed } from 'vue'
 import { useSlideContext } from '../../composables/slidev.ts'
+import type { TerminalLine } from '../scene/kit/text.ts'
+import { fullSlide, inBothOrientations, wrapForPortrait } from './orientation.ts'
+import type { Choose } from './orientation.ts'
 import type { Picture, Shape } from './picture.ts'
 import PictureDrawing from './PictureDrawing.vue'
-import { box, FULL_SLIDE, icon, member, text } from './shapes.ts'
+import { box, icon, member, text } from './shapes.ts'
 
 const { panic, alt } = defineProps<{
   /** etcd's message: "… tocommit(405) … lastIndex(104) …". */
@@ -18,43 +21,58 @@ const { panic, alt } = defineProps<{
 const { $clicks } = useSlideContext()
 const TITLES = ['Il s’arrête', 'Avec le même disque', 'Avec un disque ancien']
 
-function disk(left: number, entries: number, committed: number): Shape[] {
-  const tone = entries < committed ? 'bad' : 'good'
-  return [
-    icon('hard-drive', left + 64, 286, 84),
-    box('bar', '', [left + 116, 262, (228 * entries) / committed, 24], { tone }),
-    text(`${entries} entrées`, left + 194, 308, 228, { tone }),
-  ]
-}
-
-const picture = computed((): Picture => {
+function draw(choose: Choose): Picture {
   const [committed, last] = /tocommit\((\d+)\).*lastIndex\((\d+)\)/.exec(panic)?.slice(1).map(Number) ?? []
+  // The panels are columns in landscape and rows in portrait.
+  const memberIn = (panel: number, name: string, options?: Partial<Shape>) =>
+    member(name, ...choose([186 + 398 * panel, 160], [110, 140 + 232 * panel]), 62, options)
+  const outcomeIn = (panel: number, outcome: string, tone?: Shape['tone']) =>
+    text(outcome, ...choose([186 + 398 * panel, 372], [400, 184 + 232 * panel]), 340, { size: 42, tone })
+  function diskIn(panel: number, entries: number): Shape[] {
+    const [x, y] = choose([64 + 398 * panel, 286], [270, 108 + 232 * panel])
+    const tone = entries < committed ? 'bad' : 'good'
+    return [
+      icon('hard-drive', x, y, 84),
+      box('bar', '', [x + 52, y - 24, (228 * entries) / committed, 24], { tone }),
+      text(`${entries} entrées`, x + 130, y + 22, 228, { tone }),
+    ]
+  }
+  const message: TerminalLine[] = [{ text: panic, kind: 'error' }]
   return {
     alt,
-    size: FULL_SLIDE,
-    zones: TITLES.map((label, i) => ({ id: label, label, at: [398 * i, 8, 372, 410], tone: 'plain' })),
+    size: fullSlide(choose),
+    zones: TITLES.map((label, i) => ({
+      id: label,
+      label,
+      at: choose([398 * i, 8, 372, 410], [0, 232 * i, 600, 220]),
+      tone: 'plain',
+    })),
     things: [
-      member('m3', 186, 160, 62, { state: 'lost' }),
-      ...disk(0, committed, committed),
-      text('il se tait', 186, 372, 340, { size: 42 }),
-      member('m3', 584, 160, 62),
-      ...disk(398, committed, committed),
-      text('il reprend', 584, 372, 340, { size: 42, tone: 'good' }),
-      member('?', 982, 160, 62, { id: 'restored' }),
+      memberIn(0, 'm3', { state: 'lost' }),
+      ...diskIn(0, committed),
+      outcomeIn(0, 'il se tait'),
+      memberIn(1, 'm3'),
+      ...diskIn(1, committed),
+      outcomeIn(1, 'il reprend', 'good'),
+      memberIn(2, '?', { id: 'restored' }),
     ],
     arrows: [],
     steps: [
       {
         things: { restored: { label: 'm3', state: 'lost', highlight: true } },
         addThings: [
-          ...disk(796, last, committed),
-          text('il panique', 982, 372, 340, { size: 42, tone: 'bad' }),
-          box('terminal', '', [0, 440, 1168, 84], { lines: [{ text: panic, kind: 'error' }] }),
+          ...diskIn(2, last),
+          outcomeIn(2, 'il panique', 'bad'),
+          box('terminal', '', choose([0, 440, 1168, 84], [0, 700, 600, 110]), {
+            lines: choose(message, wrapForPortrait(message)),
+          }),
         ],
       },
     ],
   }
-})
+}
+
+const picture = computed(() => inBothOrientations(draw))
 </script>
 
 <template>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** Who votes for Kafka on two sites. It opens on ZooKeeper; click 1 replaces it with KRaft, click 2 loses site A. */
 import { computed } from 'vue'
+import { isPortrait } from '../../composables/replay/state.ts'
 import { useSlideContext } from '../../composables/slidev.ts'
 import KitHighlight from '../scene/kit/KitHighlight.vue'
 import KitSiteMap from '../scene/kit/KitSiteMap.vue'
@@ -27,47 +28,77 @@ const KRAFT: TerminalLine[] = [
   { text: '# prêt en 3.3, seul mode depuis la 4.0' },
   { kind: 'changed', text: 'process.roles=controller' },
 ]
-const VOTERS = [
-  { id: 1, site: 'A', x: 150 },
-  { id: 2, site: 'A', x: 350 },
-  { id: 3, site: 'B', x: 892 },
-]
+const VOTER_SITES = ['A', 'A', 'B']
 const LINKS = [{ from: 'A', to: 'B', cut: false }]
-const layout = sceneLayout(['A', 'B'])
+
+/** `brokers` is relative to a site's corner. `highlights` frame the voters alone, then voters and brokers. */
+const LANDSCAPE = {
+  layout: sceneLayout(['A', 'B']),
+  viewBox: '0 0 1168 552',
+  voters: [
+    { x: 150, y: 154 },
+    { x: 350, y: 154 },
+    { x: 892, y: 154 },
+  ],
+  brokers: { y: 286, label: { x: 240, anchor: 'start' } },
+  highlights: [
+    { x: 28, y: 82, width: 1112, height: 146 },
+    { x: 28, y: 82, width: 1112, height: 254 },
+  ],
+  caption: { y: 530, size: 34 },
+} as const
+const PORTRAIT = {
+  layout: sceneLayout(['A', 'B'], { portrait: true, heightOf: () => 160, footer: 104 }),
+  viewBox: '0 0 600 844',
+  voters: [
+    { x: 384, y: 154 },
+    { x: 504, y: 154 },
+    { x: 444, y: 426 },
+  ],
+  brokers: { y: 130, label: { x: 150, y: 58 } },
+  highlights: [
+    { x: 316, y: 80, width: 256, height: 428 },
+    { x: 12, y: 80, width: 576, height: 428 },
+  ],
+  caption: { y: 808, size: 28, width: 600, lines: 2 },
+} as const
 
 const { $clicks } = useSlideContext()
 const step = computed(() => Math.min($clicks.value, CAPTIONS.length - 1))
 const isLost = (site: string) => step.value === 2 && site === 'A'
 const sites = computed(() => ['A', 'B'].map(name => ({ name, lost: isLost(name) })))
+const geometry = computed(() => (isPortrait.value ? PORTRAIT : LANDSCAPE))
+const layout = computed(() => geometry.value.layout)
+const voters = computed(() => VOTER_SITES.map((site, i) => ({ id: i + 1, site, ...geometry.value.voters[i] })))
 </script>
 
 <template>
-  <svg class="kraft-quorum" viewBox="0 0 1168 552" role="img" :aria-label="alt">
+  <svg class="kraft-quorum" :viewBox="geometry.viewBox" role="img" :aria-label="alt">
     <KitSiteMap v-slot="{ site }" :layout="layout" :sites="sites" :links="LINKS" :interactive="false">
       <KitVoter
-        v-for="{ id, x } in VOTERS.filter(voter => voter.site === site)"
+        v-for="{ id, x, y } in voters.filter(voter => voter.site === site)"
         :key="id"
         :name="`${step === 0 ? 'z' : 'k'}${id}`"
-        v-bind="{ x, y: 154, lost: isLost(site) }"
+        v-bind="{ x, y, lost: isLost(site) }"
         :tone="step === 0 ? 'vote' : 'ink'"
       />
-      <g :transform="`translate(${layout.sites[site].x} 286)`">
+      <g :transform="`translate(${layout.sites[site].x} ${layout.sites[site].y + geometry.brokers.y})`">
         <KitThing v-for="x in [110, 190]" :key="x" icon="hard-drives" :x="x" :size="60" :lost="isLost(site)" />
-        <KitText text="brokers Kafka" :x="240" anchor="start" />
+        <KitText text="brokers Kafka" v-bind="geometry.brokers.label" />
       </g>
     </KitSiteMap>
     <KitHighlight
-      :box="{ x: 28, y: 82, width: 1112, height: step === 0 ? 146 : 254 }"
+      :box="geometry.highlights[Math.min(step, 1)]"
       :label="step === 0 ? 'ZooKeeper, à part' : 'Kafka seul, avec KRaft'"
     />
     <KitTerminal :box="layout.command" :lines="step === 0 ? ZOOKEEPER : KRAFT" />
     <KitTally
       v-bind="centreOf(layout.result)"
-      :votes="VOTERS.filter(voter => !isLost(voter.site)).length"
-      :total="VOTERS.length"
+      :votes="voters.filter(voter => !isLost(voter.site)).length"
+      :total="voters.length"
       :width="layout.result.width"
     />
-    <KitText :text="CAPTIONS[step]" :y="530" :size="34" anchor="start" regular />
+    <KitText :text="CAPTIONS[step]" v-bind="geometry.caption" anchor="start" regular />
   </svg>
 </template>
 

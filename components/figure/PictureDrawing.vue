@@ -1,9 +1,10 @@
 <script setup lang="ts">
 /**
  * Draws an illustration as it is after `click` slide clicks. Its coordinates are scaled to the canvas that all drawings
- * share, so text has one size everywhere.
+ * share, so text has one size everywhere. On an upright phone it draws the illustration's portrait version.
  */
 import { computed } from 'vue'
+import { isPortrait } from '../../composables/replay/state.ts'
 import KitArrow from '../scene/kit/KitArrow.vue'
 import KitSite from '../scene/kit/KitSite.vue'
 import KitText from '../scene/kit/KitText.vue'
@@ -14,12 +15,17 @@ import PictureThing from './PictureThing.vue'
 
 const { picture, click = 0 } = defineProps<{ picture: Picture; click?: number }>()
 
-const scale = computed(() => CANVAS.width / picture.size[0])
-const height = computed(() => picture.size[1] * scale.value)
+const portrait = computed(() => (isPortrait.value ? picture.portrait : undefined))
+const width = computed(() => portrait.value?.size[0] ?? CANVAS.width)
+const scale = computed(() => (portrait.value ? 1 : CANVAS.width / picture.size[0]))
+const height = computed(() => (portrait.value ?? picture).size[1] * scale.value)
+const captionStyle = computed(() =>
+  portrait.value ? { y: height.value - 34, size: 28, lines: 2 } : { y: height.value - 22, size: 34 },
+)
 const pointOf = (x: number, y: number) => ({ x: x * scale.value, y: y * scale.value })
 const boxOf = ([x, y, w, h]: Bounds) => ({ ...pointOf(x, y), width: w * scale.value, height: h * scale.value })
 
-const frame = computed(() => frameAt(picture, click))
+const frame = computed(() => frameAt(portrait.value ?? picture, click))
 const zones = computed(() => frame.value.zones.map(zone => ({ ...zone, box: boxOf(zone.at) })))
 const arrows = computed(() =>
   frame.value.arrows.map(({ way: [x1, y1, x2, y2], label, labelAt, tone }) => ({
@@ -32,7 +38,7 @@ const arrows = computed(() =>
 </script>
 
 <template>
-  <svg class="picture-drawing" :viewBox="`0 0 ${CANVAS.width} ${height}`" role="img" :aria-label="picture.alt">
+  <svg class="picture-drawing" :viewBox="`0 0 ${width} ${height}`" role="img" :aria-label="picture.alt">
     <g v-for="{ id, box, label, tone, lost } in zones" :key="id" class="zone" aria-hidden="true">
       <template v-if="tone === 'plain'">
         <rect v-bind="box" rx="16" fill="var(--site-c-tint)" />
@@ -45,15 +51,7 @@ const arrows = computed(() =>
       <KitArrow :points="points" :tone="tone" />
       <KitText v-if="label" :text="label" v-bind="labelPoint" :size="26" :tone="tone" />
     </g>
-    <KitText
-      v-if="frame.caption"
-      :text="frame.caption"
-      :y="height - 22"
-      :size="34"
-      :width="CANVAS.width"
-      anchor="start"
-      regular
-    />
+    <KitText v-if="frame.caption" :text="frame.caption" v-bind="captionStyle" :width="width" anchor="start" regular />
   </svg>
 </template>
 

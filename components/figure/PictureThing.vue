@@ -67,7 +67,7 @@ const label = computed(() => ({
     <rect v-else-if="thing.kind === 'link'" v-bind="box" fill="var(--link)" />
     <template v-else-if="thing.kind === 'bar'">
       <rect v-bind="box" :rx="Math.min(12, box.width / 4)" :fill="fillOf(label.tone)" />
-      <KitText v-if="thing.label" v-bind="label" tone="white" />
+      <KitText v-if="thing.label" v-bind="label" :lines="box.height > box.width ? 2 : 1" tone="white" />
     </template>
     <template v-else-if="thing.kind === 'group'">
       <rect v-if="thing.highlight" v-bind="box" rx="22" fill="none" stroke="var(--gold)" stroke-width="18" />

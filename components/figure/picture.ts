@@ -82,7 +82,7 @@ export interface Picture {
   /** Text alternative of two or three sentences, covering all steps. */
   readonly alt: string
   readonly size: readonly [width: number, height: number]
-  /** One line along the bottom edge. */
+  /** Along the bottom edge: one line, or two in portrait. */
   readonly caption?: string
   readonly zones: readonly Zone[]
   /** In drawing order: containers come before their contents. */
@@ -90,6 +90,8 @@ export interface Picture {
   readonly arrows: readonly Arrow[]
   /** The n-th is applied at click n, on top of those before it. */
   readonly steps?: readonly Step[]
+  /** The same picture arranged for an upright phone. Without it, this one is scaled down. */
+  readonly portrait?: Picture
 }
 
 type PictureFrame = Pick<Picture, 'zones' | 'things' | 'arrows' | 'caption'>

@@ -15,8 +15,24 @@ const names = readdirSync(folder)
 describe.each(names)('picture %s', name => {
   const load = async () => ((await import(`./pictures/${name}.ts`)) as { default: Picture }).default
 
-  it('has valid ids and labels that fit, at every click', async () => {
+  it('has the same members, settings and commands in portrait, at every click', async () => {
     const picture = await load()
+    const contentAt = (version: Picture, click: number) => {
+      const { zones, things, caption } = frameAt(version, click)
+      const labels = [...zones, ...things.filter(({ kind }) => !['text', 'icon'].includes(kind))].map(
+        each => each.label,
+      )
+      const words = things.flatMap(({ lines = [] }) => lines.flatMap(({ text }) => text.split(' ')))
+      return { caption, labels: labels.filter(Boolean), words: words.filter(Boolean).sort() }
+    }
+    for (let click = 0; click <= (picture.steps?.length ?? 0); click++)
+      expect(contentAt(picture.portrait ?? picture, click)).toEqual(contentAt(picture, click))
+  })
+
+  it.each(['landscape', 'portrait'])('has valid ids and labels that fit in %s, at every click', async orientation => {
+    const landscape = await load()
+    const picture = (orientation === 'portrait' && landscape.portrait) || landscape
+    const captionFit = picture === landscape ? { size: 34, lines: 1 } : { size: 28, lines: 2 }
     const [width, height] = picture.size
     for (let click = 0; click <= (picture.steps?.length ?? 0); click++) {
       const { zones, things, caption = '' } = frameAt(picture, click)
@@ -31,7 +47,7 @@ describe.each(names)('picture %s', name => {
         expect([x >= 0, y >= 0, x + w <= width, y + h <= height], label).toEqual([true, true, true, true])
         if (kind === 'text') expect(fitText(label, { size, width: w, lines: 2 }).size, label).toBe(size)
       }
-      expect(fitText(caption, { size: 34, width }).size, caption).toBe(34)
+      expect(fitText(caption, { ...captionFit, width }).size, caption).toBe(captionFit.size)
     }
     for (const step of picture.steps ?? []) {
       expect(picture.things.map(({ id }) => id)).toEqual(expect.arrayContaining(Object.keys(step.things ?? {})))

@@ -1,11 +1,9 @@
 /** Shorthands for the data of a picture. `x` and `y` are a shape's centre. */
 import type { IconName } from '../scene/kit/icons.ts'
-import type { Arrow, Bounds, Picture, Shape, Zone } from './picture.ts'
+import type { Choose } from './orientation.ts'
+import type { Arrow, Bounds, Shape, Zone } from './picture.ts'
 
 type Options = Partial<Shape>
-
-/** The room under a slide's title. A caption takes the last 60 units. */
-export const FULL_SLIDE: Picture['size'] = [1168, 530]
 
 const around = (x: number, y: number, width: number, height = width): Bounds => [
   x - width / 2,
@@ -42,13 +40,15 @@ export function worker(label: string, x: number, y: number): Shape[] {
   return [box('vm', label, around(x, y, 190, 164)), pod(x, y + 20)]
 }
 
-/** Site A from 0 to 530 and site B from 638 to 1168. */
-export function twoSites(height: number): Zone[] {
+/** Sites A and B side by side, centred on x = 265 and 903, or 129 and 471 in portrait. */
+export function twoSites(choose: Choose, height: number): Zone[] {
+  const width = choose(530, 258)
   return [
-    { id: 'A', at: [0, 0, 530, height], label: 'Site A', tone: 'a' },
-    { id: 'B', at: [638, 0, 530, height], label: 'Site B', tone: 'b' },
+    { id: 'A', at: [0, 0, width, height], label: 'Site A', tone: 'a' },
+    { id: 'B', at: [choose(638, 342), 0, width, height], label: 'Site B', tone: 'b' },
   ]
 }
 
 /** The network link between `twoSites`. */
-export const siteLink = (y: number): Shape => box('link', '', [522, y - 4, 124, 8])
+export const siteLink = (choose: Choose, y: number): Shape =>
+  box('link', '', [choose(522, 250), y - 4, choose(124, 100), 8])

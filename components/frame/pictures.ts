@@ -1,99 +1,127 @@
-/**
- * The drawings of the two sites that open the chapters. Each shows the chapter's question, not its answer.
- * Boxes are `[x, y, width, height]` in SVG units.
- */
+/** The drawings of the two sites that open the chapters. Each shows the chapter's question, not its answer. */
+import { chooseLandscape, choosePortrait } from '../figure/orientation.ts'
+import type { Choose } from '../figure/orientation.ts'
 import type { Picture, Shape, Zone } from '../figure/picture.ts'
 import { box, icon, member, pod, siteLink, twoSites } from '../figure/shapes.ts'
 
-const WIDTH = 1168
-const HEIGHT = 300
-const VOTER_RADIUS = 58
-/** The middle of each site's interior. */
-const SITE_A_X = 265
-const SITE_B_X = 903
-const CENTER_Y = 186
-const [SITE_A, SITE_B] = twoSites(HEIGHT)
 const LOST = { state: 'lost' } as const
 
-const voter = (name: string, x: number, options?: Partial<Shape>) => member(name, x, CENTER_Y, VOTER_RADIUS, options)
-const pods = (x: number) => [pod(x - 70, CENTER_Y + 12), pod(x + 70, CENTER_Y + 12)]
-
-function createPicture(
-  alt: string,
-  things: Shape[],
-  zones: Zone[] = [SITE_A, SITE_B],
-  links = [siteLink(CENTER_Y)],
-): Picture {
-  return { alt, size: [WIDTH, HEIGHT], zones, things: [...links, ...things], arrows: [] }
+/** Shorthands for one orientation. A site's contents are in a row in landscape and in a column in portrait. */
+function shapesFor(choose: Choose) {
+  const height = choose(300, 560)
+  /** The middle of each site's interior. */
+  const [A, B, Y] = choose([265, 903, 186], [129, 471, 316])
+  const inSite = (x: number, offset: number) => choose([x + offset, Y], [x, Y + offset])
+  const podIn = (site: number, offset: number, options?: Partial<Shape>) => {
+    const [x, y] = inSite(site, offset)
+    // A label under the pod needs room.
+    return pod(x, y + (options?.sub ? -24 : 12), options)
+  }
+  const voter = (name: string, site: number, offset = 0, options?: Partial<Shape>) =>
+    member(name, ...inSite(site, offset), 58, options)
+  const pods = (site: number) => [podIn(site, -70), podIn(site, 70)]
+  const draw = (
+    alt: string,
+    things: Shape[],
+    zones = twoSites(choose, height),
+    links = [siteLink(choose, Y)],
+  ): Picture => ({
+    alt,
+    size: [choose(1168, 600), height],
+    zones,
+    things: [...links, ...things],
+    arrows: [],
+  })
+  return { choose, height, A, B, Y, podIn, voter, pods, draw }
 }
 
-const PICTURES: Record<string, Picture> = {
-  'contexte': createPicture('Deux sites reliés, un seul Kubernetes étendu sur les deux.', [
-    box('group', 'Un seul Kubernetes', [40, 106, 1088, 166]),
-    ...pods(SITE_A_X),
-    ...pods(SITE_B_X),
-  ]),
-  'disponibilite': createPicture('Un service actif sur le site A, sa copie passive sur le site B.', [
-    pod(SITE_A_X, CENTER_Y - 24, { sub: 'actif' }),
-    pod(SITE_B_X, CENTER_Y - 24, { sub: 'passif', state: 'pending' }),
-  ]),
-  'mono-control-plane': createPicture('Un seul control plane, sur le site A.', [
-    voter('cp', SITE_A_X),
-    ...pods(SITE_B_X),
-  ]),
-  'multi-control-plane': createPicture('Trois control planes, tous sur le site A.', [
-    voter('cp1', SITE_A_X - 156),
-    voter('cp2', SITE_A_X),
-    voter('cp3', SITE_A_X + 156),
-    ...pods(SITE_B_X),
-  ]),
-  'etcd-et-raft': createPicture('Trois membres d’etcd : m1, leader, et m2 sur le site A ; m3 sur le site B.', [
-    voter('m1', SITE_A_X - 100, { state: 'leader' }),
-    voter('m2', SITE_A_X + 100),
-    voter('m3', SITE_B_X),
-  ]),
-  'pannes': createPicture(
-    'm1 est arrêté sur le site A, et le lien entre les sites est coupé.',
-    [
-      voter('m1', SITE_A_X - 100, LOST),
-      voter('m2', SITE_A_X + 100),
-      voter('m3', SITE_B_X),
-      icon('x-circle', 584, CENTER_Y, 68, { tone: 'bad' }),
-    ],
-    [SITE_A, SITE_B],
-    [522, 620].map(x => box('bar', '', [x, CENTER_Y - 4, 26, 8], { tone: 'bad' })),
-  ),
-  'reprise': createPicture(
-    'Le site A est éteint avec m1 et m2 ; m3 reste seul sur le site B.',
-    [voter('m1', SITE_A_X - 100, LOST), voter('m2', SITE_A_X + 100, LOST), voter('m3', SITE_B_X)],
-    [{ ...SITE_A, lost: true }, SITE_B],
-  ),
-  'applications': createPicture(
-    'Kafka et Elasticsearch, chacun sur les deux sites.',
-    [SITE_A_X, SITE_B_X].flatMap(x => [
-      pod(x - 110, CENTER_Y - 24, { icon: 'package', sub: 'Kafka' }),
-      pod(x + 110, CENTER_Y - 24, { icon: 'magnifying-glass', sub: 'Elasticsearch' }),
+function picturesFor({
+  choose,
+  height,
+  A,
+  B,
+  Y,
+  podIn,
+  voter,
+  pods,
+  draw,
+}: ReturnType<typeof shapesFor>): Record<string, Picture> {
+  const [siteA, siteB] = twoSites(choose, height)
+  const middle = (A + B) / 2
+  const threeSites: Zone[] = [
+    { ...siteA, at: [0, 0, choose(400, 190), height] },
+    { id: 'C', label: 'Site C', tone: 'c', at: choose([464, 0, 240, height], [215, 0, 170, height]) },
+    { ...siteB, at: choose([768, 0, 400, height], [410, 0, 190, height]) },
+  ]
+  return {
+    'contexte': draw('Deux sites reliés, un seul Kubernetes étendu sur les deux.', [
+      box('group', 'Un seul Kubernetes', choose([40, 106, 1088, 166], [24, 130, 552, 380])),
+      ...pods(A),
+      ...pods(B),
     ]),
-  ),
-  'conclusion': createPicture(
-    'Deux control planes sur le site A, un sur le site B, et une troisième zone, encore vide.',
-    [voter('cp1', 120), voter('cp2', 280), icon('question', 584, CENTER_Y, 110), voter('cp3', 968)],
-    [
-      { ...SITE_A, at: [0, 0, 400, HEIGHT] },
-      { id: 'C', label: 'Site C', tone: 'c', at: [464, 0, 240, HEIGHT] },
-      { ...SITE_B, at: [768, 0, 400, HEIGHT] },
-    ],
-    [392, 696].map(x => box('link', '', [x, CENTER_Y - 4, 80, 8])),
-  ),
-  'ouverture': createPicture('Un cluster Kubernetes par site.', [
-    box('group', 'Kubernetes A', [40, 106, 450, 166]),
-    box('group', 'Kubernetes B', [678, 106, 450, 166]),
-    ...pods(SITE_A_X),
-    ...pods(SITE_B_X),
-  ]),
+    'disponibilite': draw('Un service actif sur le site A, sa copie passive sur le site B.', [
+      podIn(A, 0, { sub: 'actif' }),
+      podIn(B, 0, { sub: 'passif', state: 'pending' }),
+    ]),
+    'mono-control-plane': draw('Un seul control plane, sur le site A.', [voter('cp', A), ...pods(B)]),
+    'multi-control-plane': draw('Trois control planes, tous sur le site A.', [
+      voter('cp1', A, -156),
+      voter('cp2', A),
+      voter('cp3', A, 156),
+      ...pods(B),
+    ]),
+    'etcd-et-raft': draw('Trois membres d’etcd : m1, leader, et m2 sur le site A ; m3 sur le site B.', [
+      voter('m1', A, -100, { state: 'leader' }),
+      voter('m2', A, 100),
+      voter('m3', B),
+    ]),
+    'pannes': draw(
+      'm1 est arrêté sur le site A, et le lien entre les sites est coupé.',
+      [
+        voter('m1', A, -100, LOST),
+        voter('m2', A, 100),
+        voter('m3', B),
+        icon('x-circle', middle, Y, 68, { tone: 'bad' }),
+      ],
+      [siteA, siteB],
+      [middle - 62, middle + 36].map(x => box('bar', '', [x, Y - 4, 26, 8], { tone: 'bad' })),
+    ),
+    'reprise': draw(
+      'Le site A est éteint avec m1 et m2 ; m3 reste seul sur le site B.',
+      [voter('m1', A, -100, LOST), voter('m2', A, 100, LOST), voter('m3', B)],
+      [{ ...siteA, lost: true }, siteB],
+    ),
+    'applications': draw(
+      'Kafka et Elasticsearch, chacun sur les deux sites.',
+      [A, B].flatMap(site => [
+        podIn(site, -110, { icon: 'package', sub: 'Kafka' }),
+        podIn(site, 110, { icon: 'magnifying-glass', sub: 'Elasticsearch' }),
+      ]),
+    ),
+    'conclusion': draw(
+      'Deux control planes sur le site A, un sur le site B, et une troisième zone, encore vide.',
+      [
+        ...[-80, 80].map((offset, i) => voter(`cp${i + 1}`, choose(200, 95), offset)),
+        icon('question', middle, Y, 110),
+        voter('cp3', choose(968, 505)),
+      ],
+      threeSites,
+      choose([392, 696], [182, 377]).map(x => box('link', '', [x, Y - 4, choose(80, 41), 8])),
+    ),
+    'ouverture': draw('Un cluster Kubernetes par site.', [
+      box('group', 'Kubernetes A', choose([40, 106, 450, 166], [20, 130, 218, 380])),
+      box('group', 'Kubernetes B', choose([678, 106, 450, 166], [362, 130, 218, 380])),
+      ...pods(A),
+      ...pods(B),
+    ]),
+  }
 }
+
+const LANDSCAPE = picturesFor(shapesFor(chooseLandscape))
+const PORTRAIT = picturesFor(shapesFor(choosePortrait))
 
 /** The picture named by `picture:`. A numeric `chapter:` selects one by its position in the list above. */
 export function pictureOf({ picture, chapter }: Record<string, unknown>): Picture | undefined {
-  return Object.entries(PICTURES).find(([name], index) => (picture ? name === picture : index + 1 === chapter))?.[1]
+  const found = Object.entries(LANDSCAPE).find(([name], index) => (picture ? name === picture : index + 1 === chapter))
+  return found && { ...found[1], portrait: PORTRAIT[found[0]] }
 }

@@ -34,8 +34,9 @@ const leftFrame = beside.frame
 const [left, right] = [useRenderer(() => beside.world, fail), useRenderer(() => run.world, fail)]
 const titles = [beside.world, run.world].map(world => (world ? WORLDS[world].title : ''))
 
+const captions = computed(() => (caption.value ? [beside.captions[step.value], caption.value] : []))
 const scene = (props: SceneProps & { view: EtcdView }) =>
-  h(PairScene, { ...props, left: leftFrame.value!.view, titles })
+  h(PairScene, { ...props, left: leftFrame.value!.view, titles, captions: captions.value })
 // Otherwise Vue would attach the listeners a second time.
 scene.inheritAttrs = false
 const renderer = computed((): AnyRenderer | null => {
@@ -88,8 +89,7 @@ onStageKey('actions', () => stageView.value?.list())
       >
         <template v-if="caption" #caption>
           <div class="captions">
-            <p>{{ beside.captions[step] }}</p>
-            <p>{{ caption }}</p>
+            <p v-for="(text, i) in captions" :key="i">{{ text }}</p>
           </div>
         </template>
         <template #more>

@@ -1,16 +1,19 @@
 <script setup lang="ts">
-/** Draws two etcd scenes side by side, with the props of a single scene. `view` is the right-hand cluster's state. */
+/**
+ * Draws two etcd scenes side by side, with the props of a single scene. `view` is the right-hand cluster's state. In
+ * portrait they are stacked, each above its own caption.
+ */
 import type { EtcdView } from '../../sim/worlds/etcd/view/view.ts'
 import EtcdScene from '../scene/etcd/EtcdScene.vue'
 import type { Target } from '../scene/etcd/menu-items.ts'
 import type { SceneProps } from '../scene/kit/props.ts'
 
-defineProps<SceneProps & { view: EtcdView; left: EtcdView; titles: readonly string[] }>()
+defineProps<SceneProps & { view: EtcdView; left: EtcdView; titles: readonly string[]; captions: readonly string[] }>()
 const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
 </script>
 
 <template>
-  <div class="sides">
+  <div class="sides" :class="{ portrait }">
     <section v-for="(side, i) in [left, view]" :key="i" :aria-label="titles[i]">
       <p class="title">{{ titles[i] }}</p>
       <EtcdScene
@@ -22,6 +25,7 @@ const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
         half
         @open="(target, x, y) => emit('open', target, (i + x) / 2, y)"
       />
+      <p v-if="portrait" class="caption">{{ captions[i] }}</p>
     </section>
   </div>
 </template>
@@ -43,6 +47,16 @@ section {
   font-size: 26px;
   font-weight: 700;
   line-height: 34px;
+  text-align: center;
+}
+.portrait {
+  grid-template: repeat(2, minmax(0, 1fr)) / minmax(0, 1fr);
+  gap: 6px;
+  background-size: 100% 2px;
+}
+.sides.portrait p {
+  font-size: 15px;
+  line-height: 20px;
   text-align: center;
 }
 </style>

@@ -6,13 +6,14 @@
 import { onUnmounted, shallowRef, watchEffect } from 'vue'
 import { onKeyStroke, useMediaQuery } from '@vueuse/core'
 import { SPEEDS, usePreferences } from '../../composables/replay/preferences.ts'
-import { replayLayout, replaySpeed, revealsLayout } from '../../composables/replay/state.ts'
+import { currentBoard, replayLayout, replaySpeed } from '../../composables/replay/state.ts'
 import { useNav } from '../../composables/slidev.ts'
 import ReplayBar from './ReplayBar.vue'
 import ReplayDialog from './ReplayDialog.vue'
 import ReplayKeys from './ReplayKeys.vue'
 import ReplayMenu from './ReplayMenu.vue'
 import ReplaySpeech from './ReplaySpeech.vue'
+import { canReflow } from './reflow.ts'
 import { useAutoplay } from './useAutoplay.ts'
 import { usePosition } from './usePosition.ts'
 
@@ -21,17 +22,24 @@ const preferences = usePreferences()
 const position = usePosition()
 const autoplay = useAutoplay(position)
 
+/** `page.css` gives some kinds of slide their own height. */
+function slideKind(): string {
+  if (currentLayout.value === 'cover') return 'cover'
+  if (currentBoard.value) return 'bet'
+  return currentFrontmatter.value.beside ? 'pair' : 'other'
+}
+
 const isUpright = useMediaQuery('(orientation: portrait) and (max-width: 700px)')
 const { dataset } = document.documentElement
 watchEffect(() => {
-  // Only a single simulation and the site-loss chart (which sets `revealsLayout`) have a portrait layout.
-  const { scenario, beside } = currentFrontmatter.value
-  const hasPortrait = currentLayout.value === 'scene' && ((scenario && !beside) || revealsLayout.value)
+  const hasPortrait = canReflow(currentLayout.value, currentFrontmatter.value)
   dataset.replay = replayLayout.value = isUpright.value && hasPortrait ? 'portrait' : 'scaled'
+  dataset.replaySlide = slideKind()
   replaySpeed.value = SPEEDS.includes(preferences.value.speed) ? preferences.value.speed : 1
 })
 onUnmounted(() => {
   delete dataset.replay
+  delete dataset.replaySlide
   replayLayout.value = null
   replaySpeed.value = 1
 })
@@ -70,3 +78,4 @@ onKeyStroke(({ key, ctrlKey, metaKey, altKey, repeat }) => {
 
 <style src="./page.css"></style>
 <style src="./portrait.css"></style>
+<style src="./portrait-figures.css"></style>

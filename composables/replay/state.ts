@@ -2,13 +2,14 @@
  * State shared between the current slide and the replay player, which plays the talk for online visitors. Slides import
  * this instead of the player.
  */
-import { shallowRef, watch } from 'vue'
+import { computed, shallowRef, watch } from 'vue'
 import type { ShallowRef } from 'vue'
 import type { SlideRun } from '../run/useRun.ts'
 import type { BoardOnSlide } from '../useBoard.ts'
 
 /** Null without the player. `portrait` lays the slide out for an upright screen; `scaled` keeps its shape. */
 export const replayLayout = shallowRef<'scaled' | 'portrait' | null>(null)
+export const isPortrait = computed(() => replayLayout.value === 'portrait')
 /** Multiplies the speed of the animation between two clicks. */
 export const replaySpeed = shallowRef(1)
 

@@ -1,6 +1,7 @@
 /** Checks that the built slides fit the screen, and that the handout fits its pages. */
 import { afterAll, beforeAll, it } from 'vitest'
 import { measureHandout } from '../../e2e/handout-sheets.ts'
+import { checkPortrait } from '../../e2e/portrait-checks.ts'
 import { checkSlides, SCREEN_SIZES } from '../../e2e/slide-checks.ts'
 import { startDeck } from '../../e2e/support.ts'
 import type { Deck } from '../../e2e/support.ts'
@@ -27,6 +28,13 @@ it.each([...SCREEN_SIZES.keys()].slice(0, howMany(1, SCREEN_SIZES.length)))(
     )
   },
 )
+
+it('every click fills and fits an upright phone in the replay player', async () => {
+  failOnProblems(
+    await checkPortrait(deck, 10),
+    'Open these slides with ?replay in a 390 × 844 window, and shorten them.',
+  )
+})
 
 it('the handout is legible, with no clipped text or half-empty page', async () => {
   const { sheets, browserErrors } = await measureHandout(deck)

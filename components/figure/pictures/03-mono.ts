@@ -1,24 +1,28 @@
 /** A single control plane VM on site A, with worker nodes on both sites. */
-import type { Picture } from '../picture.ts'
-import { arrow, box, FULL_SLIDE, icon, twoSites, worker } from '../shapes.ts'
+import { fullSlide, inBothOrientations } from '../orientation.ts'
+import { arrow, box, icon, twoSites, worker } from '../shapes.ts'
 
-export default {
+export default inBothOrientations(choose => ({
   alt: 'Un seul control plane, dans une VM du site A : l’API, le scheduler et les contrôleurs. Les nœuds qui portent les applications sont sur les deux sites, et ceux de B reçoivent leurs ordres de A.',
-  size: FULL_SLIDE,
+  size: fullSlide(choose),
   caption: 'Le plus naïf : un seul control plane, dans une VM, sur A.',
-  zones: twoSites(476),
+  zones: twoSites(choose, choose(476, 734)),
   things: [
-    box('vm', 'control plane', [32, 84, 466, 176], { highlight: true }),
-    icon('steering-wheel', 100, 168, 72, { label: 'API' }),
-    icon('git-branch', 240, 168, 72, { label: 'scheduler' }),
-    icon('arrows-clockwise', 406, 168, 72, { label: 'contrôleurs' }),
-    ...worker('nœud 1', 265, 382),
-    ...worker('nœud 2', 903, 172),
-    ...worker('nœud 3', 903, 382),
+    box('vm', 'control plane', choose([32, 84, 466, 176], [22, 84, 214, 410]), { highlight: true }),
+    icon('steering-wheel', ...choose([100, 168], [129, 164]), choose(72, 56), { label: 'API' }),
+    icon('git-branch', ...choose([240, 168], [129, 286]), choose(72, 56), { label: 'scheduler' }),
+    icon('arrows-clockwise', ...choose([406, 168], [129, 408]), choose(72, 56), { label: 'contrôleurs' }),
+    ...worker('nœud 1', ...choose([265, 382], [129, 640])),
+    ...worker('nœud 2', ...choose([903, 172], [471, 220])),
+    ...worker('nœud 3', ...choose([903, 382], [471, 470])),
   ],
   arrows: [
-    { way: [516, 172, 792, 172], label: 'ordres', labelAt: [584, 144] },
-    arrow(516, 220, 792, 370),
-    arrow(440, 280, 376, 350),
+    {
+      way: choose([516, 172, 792, 172], [254, 220, 362, 220]),
+      label: 'ordres',
+      labelAt: choose([584, 144], [300, 186]),
+    },
+    arrow(...choose([516, 220, 792, 370], [254, 330, 362, 440])),
+    arrow(...choose([440, 280, 376, 350], [129, 510, 129, 548])),
   ],
-} satisfies Picture
+}))

@@ -1,35 +1,45 @@
 /** A restore moves etcd's revision backwards, unless it is bumped. 454 and 355 come from a recorded restore. */
-import type { Picture } from '../picture.ts'
-import { arrow, box, FULL_SLIDE, icon, text } from '../shapes.ts'
+import type { TerminalLine } from '../../scene/kit/text.ts'
+import { fullSlide, inBothOrientations, wrapForPortrait } from '../orientation.ts'
+import { arrow, box, icon, text } from '../shapes.ts'
 
 const STAGES = [
-  { x: 150, label: 'Avant la panne', revision: '454', tone: 'ink', sub: 'caches à jour' },
-  { x: 540, label: 'Restauré tel quel', revision: '355', tone: 'bad', sub: 'les caches mentent' },
-  { x: 970, label: 'Avec les deux options', revision: '1 000 000 355', tone: 'good', sub: 'chacun relit tout' },
+  { label: 'Avant la panne', revision: '454', tone: 'ink', sub: 'caches à jour' },
+  { label: 'Restauré tel quel', revision: '355', tone: 'bad', sub: 'les caches mentent' },
+  { label: 'Avec les deux options', revision: '1 000 000 355', tone: 'good', sub: 'chacun relit tout' },
 ] as const
 
-export default {
+const RESTORE: TerminalLine[] = [
+  { text: 'etcdutl snapshot restore sauvegarde.db … \\', kind: 'command' },
+  { text: '  --bump-revision 1000000000 --mark-compacted', kind: 'changed' },
+]
+const SCRIPT: TerminalLine[] = [{ text: 'sudo -E /usr/local/bin/quorum-restore.sh', kind: 'command' }]
+
+export default inBothOrientations(choose => ({
   alt: 'Avant la panne, etcd en est à la révision 454. Restauré tel quel, il revient à 355, et les caches des contrôleurs mentent. Deux options font sauter le compteur d’un milliard et obligent chacun à tout relire. Sans sauvegarde, OpenShift fournit un script, à lancer sur un seul hôte.',
-  size: FULL_SLIDE,
+  size: fullSlide(choose),
   zones: [],
   things: [
-    ...STAGES.flatMap(({ x, label, revision, tone, sub }) => [
-      text(label, x, 26, 300),
-      icon('database', x, 104, 108, { tone }),
-      text(revision, x, 192, Math.min(390, 2 * x), { size: 52, tone }),
-      text(sub, x, 246, 300, { tone, regular: true }),
-    ]),
-    text('ou', 755, 104, 80, { size: 34 }),
-    box('terminal', '', [0, 288, 1168, 116], {
-      lines: [
-        { text: 'etcdutl snapshot restore sauvegarde.db … \\', kind: 'command' },
-        { text: '  --bump-revision 1000000000 --mark-compacted', kind: 'changed' },
-      ],
+    ...STAGES.flatMap(({ label, revision, tone, sub }, i) => {
+      const x = choose([150, 540, 970], [140, 140, 444])[i]
+      const top = choose(0, i === 0 ? 0 : 270)
+      return [
+        text(label, x, top + choose(26, 20), choose(300, 280), { size: choose(28, 26) }),
+        icon('database', x, top + choose(104, 78), choose(108, 84), { tone }),
+        text(revision, x, top + choose(192, 146), Math.min(choose(390, 310), 2 * x), { size: choose(52, 40), tone }),
+        text(sub, x, top + choose(246, 188), choose(300, 280), { tone, regular: true }),
+      ]
     }),
-    text('OpenShift, sans sauvegarde, sur un seul hôte :', 196, 472, 392),
-    box('terminal', '', [410, 430, 758, 84], {
-      lines: [{ text: 'sudo -E /usr/local/bin/quorum-restore.sh', kind: 'command' }],
+    text('ou', ...choose([755, 104], [292, 348]), 80, { size: 34 }),
+    box('terminal', '', choose([0, 288, 1168, 116], [0, 490, 600, 160]), {
+      lines: choose(RESTORE, wrapForPortrait(RESTORE)),
+    }),
+    text('OpenShift, sans sauvegarde, sur un seul hôte :', ...choose([196, 472, 392], [300, 688, 600]), {
+      size: choose(28, 25),
+    }),
+    box('terminal', '', choose([410, 430, 758, 84], [0, 714, 600, 96]), {
+      lines: choose(SCRIPT, wrapForPortrait(SCRIPT)),
     }),
   ],
-  arrows: [arrow(250, 104, 440, 104)],
-} satisfies Picture
+  arrows: [arrow(...choose([250, 104, 440, 104], [140, 214, 140, 258]))],
+}))

@@ -57,7 +57,7 @@ export interface SceneLayout {
 
 /** The room between a slide's title and its caption. */
 export const CANVAS = { width: 1168, height: 500 } as const
-const PORTRAIT_WIDTH = 600
+export const PORTRAIT_WIDTH = 600
 /** A site is drawn as a building, whose roof is its title bar. */
 export const CHIMNEY = 14
 export const ROOF = 48
