@@ -61,7 +61,7 @@ export function createSteadyEngine(description: EtcdDescription): Engine<EtcdSta
 
 /** Advances by `duration` and returns the number of Raft messages delivered. */
 export function runAndCountMessages(engine: Engine<EtcdState>, duration: Micros): number {
-  const before = engine.state.delivered
+  const before = engine.state.deliveredMessageCount
   runUntil(engine, engine.kernel.now + duration)
-  return engine.state.delivered - before
+  return engine.state.deliveredMessageCount - before
 }

@@ -1,7 +1,7 @@
 /** Tests the benchmark statistics, and that the benchmarked etcd cluster does the expected work. */
 import { describe, expect, it } from 'vitest'
 import { SECOND } from '../sim/kernel/time.ts'
-import { hashOf, markOf } from '../sim/kernel/trace.ts'
+import { hashOf, checkpointOf } from '../sim/kernel/trace.ts'
 import { busyCluster, runAndCountMessages, idleCluster, createSteadyEngine } from './cluster.ts'
 import { figure, median, summarizeRounds, perSecond, quantile } from './figures.ts'
 
@@ -60,7 +60,7 @@ describe('the benchmark cluster', () => {
       expected,
     ])
     // Both runs logged the same events: their traces have the same hash.
-    expect(hashOf(markOf(first.kernel.trace))).toBe(hashOf(markOf(second.kernel.trace)))
+    expect(hashOf(checkpointOf(first.kernel.trace))).toBe(hashOf(checkpointOf(second.kernel.trace)))
   })
 
   it('keeps its leader and acknowledges its writes', () => {

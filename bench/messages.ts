@@ -24,7 +24,7 @@ const SAMPLE_COUNT = Number(process.argv[3] ?? (IS_CHECKED ? 30 : 60))
 function runCheckedAndCountMessages(engine: Engine<EtcdState>, duration: Micros): number {
   const { kernel, state } = engine
   const monitor = createMonitor(engine.world)
-  const before = state.delivered
+  const before = state.deliveredMessageCount
   const end = kernel.now + duration
   const keyframes: Keyframe[] = []
   let nextKeyframeEventCount = 0
@@ -36,7 +36,7 @@ function runCheckedAndCountMessages(engine: Engine<EtcdState>, duration: Micros)
     keyframes.push(saveKeyframe(engine))
     nextKeyframeEventCount = nextKeyframeDue(handledCount(kernel.queue))
   }
-  return state.delivered - before
+  return state.deliveredMessageCount - before
 }
 
 const runSample = IS_CHECKED ? runCheckedAndCountMessages : runAndCountMessages

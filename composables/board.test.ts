@@ -19,7 +19,12 @@ describe('parseBoard', () => {
     ['1/1/1 −C', 3, 2, 2],
     ['3/0 −A −1', 3, 0, 2],
   ])('%s: %i declared, %i left, %i needed', (placement, declared, present, needed) => {
-    expect(votesOf(parseBoard(placement))).toEqual({ declared, present, needed, decides: present >= needed })
+    expect(votesOf(parseBoard(placement))).toEqual({
+      configured: declared,
+      present,
+      needed,
+      hasQuorum: present >= needed,
+    })
   })
 
   it.each(['', '0/0', '4/4', '1/1/1/1', '2,1', '2/1 A', '2/1 −C', '2/1 −4', '-1/3'])('rejects « %s »', placement => {
@@ -37,9 +42,9 @@ describe('applyMove', () => {
 
   it('toggles the loss of a site or control plane', () => {
     const lost = applyMove(board, { type: 'toggle-site', site: 'A' })
-    expect(votesOf(lost)).toMatchObject({ present: 1, decides: false })
-    expect(votesOf(applyMove(lost, { type: 'toggle-site', site: 'A' }))).toMatchObject({ present: 3, decides: true })
-    expect(votesOf(applyMove(board, { type: 'toggle', name: 'cp3' }))).toMatchObject({ present: 2, decides: true })
+    expect(votesOf(lost)).toMatchObject({ present: 1, hasQuorum: false })
+    expect(votesOf(applyMove(lost, { type: 'toggle-site', site: 'A' }))).toMatchObject({ present: 3, hasQuorum: true })
+    expect(votesOf(applyMove(board, { type: 'toggle', name: 'cp3' }))).toMatchObject({ present: 2, hasQuorum: true })
   })
 
   it('adds the third site, and removes it with its control planes', () => {

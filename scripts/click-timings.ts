@@ -5,7 +5,7 @@
 import { clickDurationsOf } from '../components/speaker/click-durations.ts'
 import { scenarios } from '../sim/catalogue/index.ts'
 import { cueInstant, openRun } from '../sim/run/run.ts'
-import { tempoLength, tempoWithin } from '../sim/run/tempo.ts'
+import { playbackLengthMs, shortenedTempoBetween } from '../sim/run/tempo.ts'
 import { loadWorld } from '../sim/run/worlds.ts'
 import type { Problem, SourceSlide } from './deck.ts'
 import { cuesOf } from '../sim/run/scenario.ts'
@@ -61,7 +61,9 @@ async function animationSeconds(scenario: Scenario | undefined, speakingSeconds:
     .map((seconds, click) =>
       click === 0
         ? 0
-        : tempoLength(tempoWithin(run, cueInstant(run, click - 1), cueInstant(run, click), 1000 * seconds)) / 1000,
+        : playbackLengthMs(
+            shortenedTempoBetween(run, cueInstant(run, click - 1), cueInstant(run, click), 1000 * seconds),
+          ) / 1000,
     )
 }
 

@@ -128,12 +128,12 @@ describe.each(readFixture<Scenario[]>('36fe56c/scenarios'))('a scenario file of 
   it('keeps the names and fields of its events', async () => {
     const world = await loadWorld(scenario.world)
     const { state } = createEngine(world, scenario.description, { seed: scenario.seed })
-    // `vocabulary` lists the kinds of event. A field is printed as a string if `words` has labels for its values.
+    // `eventTypes` lists the kinds of event. A field is printed as a string if `valueLabels` has labels for its values.
     const current = Object.fromEntries(
-      world.vocabulary.map(({ name, fields }) => [
+      world.eventTypes.map(({ name, fields }) => [
         name,
         Object.fromEntries(
-          fields.map(([field, fieldType]) => [field, world.words(state, fieldType) ? 'string' : 'number']),
+          fields.map(([field, fieldType]) => [field, world.valueLabels(state, fieldType) ? 'string' : 'number']),
         ),
       ]),
     )

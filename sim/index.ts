@@ -13,7 +13,7 @@ import {
   openRun as openInternalRun,
   playStory,
   recordTo,
-  refusalOf,
+  dryRunAction,
   StoppedRun,
   withAction,
 } from './run/run.ts'
@@ -178,10 +178,10 @@ function toPublicRun(run: InternalRun): Run {
     },
     act(ms, action) {
       const at = toMicros(ms)
-      const refusal = simulate(() => refusalOf(run, at, action))
+      const refusal = simulate(() => dryRunAction(run, at, action))
       if (refusal) {
         const code = refusal.refused === 'malformed' ? 'invalid-action' : 'action-refused'
-        throw new SimError(code, run.world.explain(refusal))
+        throw new SimError(code, run.world.explainRefusal(refusal))
       }
       return toPublicRun(
         openInternalRun(run.world, run.scenario, withAction(run, { at, id: `${run.log.length}`, action })),

@@ -3,8 +3,8 @@
  * violate no invariant. Seeds run in batches so that the test runner shows progress.
  */
 import { describe, expect, it } from 'vitest'
-import { replayCommand, createWatcher } from '../sim/commands/fuzz.ts'
-import type { Watcher, FuzzFailure } from '../sim/kernel/fuzz.ts'
+import { replayCommand, createCheckedRunner } from '../sim/commands/fuzz.ts'
+import type { CheckedRunner, FuzzFailure } from '../sim/kernel/fuzz.ts'
 import type { WorldWithInvariants } from '../sim/kernel/world.ts'
 import { someSeeds } from './amount.ts'
 
@@ -15,7 +15,7 @@ interface FuzzSuite<S> {
   /** Duration of each case in virtual seconds, for the replay command. */
   readonly seconds: number
   readonly generate: (seed: number) => S
-  readonly fuzz: (seed: number, generate: S, watch: Watcher) => FuzzFailure | null
+  readonly fuzz: (seed: number, generate: S, watch: CheckedRunner) => FuzzFailure | null
 }
 
 const BATCH_SIZE = 100
@@ -37,7 +37,7 @@ export function describeFuzzCases<S extends { readonly description: unknown }>({
       (_, batch) => {
         const violations: string[] = []
         for (const seed of batch) {
-          const failure = fuzz(seed, generate(seed), createWatcher(world))
+          const failure = fuzz(seed, generate(seed), createCheckedRunner(world))
           if (failure)
             violations.push(
               `${failure.at} µs: ${failure.property}: ${failure.sentence} Again: ${replayCommand(world.id, seed, seconds)}`,

@@ -29,11 +29,11 @@ const LIT_DURATION = 1_000_000
 
 export const lamps: World<readonly string[], LampsState, LightAction, LampsView> = {
   id: 'lamps',
-  vocabulary: [
+  eventTypes: [
     { name: 'lit', fields: [['lamp', 'int']] },
     { name: 'out', fields: [['lamp', 'int']] },
   ],
-  words: () => null,
+  valueLabels: () => null,
   validateDescription: () => null,
   validateAction: () => null,
   build: names => ({ names, lit: names.map(() => false) }),
@@ -50,16 +50,16 @@ export const lamps: World<readonly string[], LampsState, LightAction, LampsView>
     record(kernel.trace, kernel.now, OUT_EVENT, body as number)
   },
   // An event that is due for a paused process is kept unchanged until it resumes.
-  hold: (_state, _kernel, due) => due,
+  deferWhilePaused: (_state, _kernel, due) => due,
   view: ({ names, lit }) => ({ lamps: names.map((name, i) => ({ name, lit: lit[i] })) }),
   // Plays the 1,000 simulated µs after each event in 400 ms.
-  slowMotionOf: () => ({ span: 1_000, wall: 400 }),
+  slowMotionOf: () => ({ virtualDuration: 1_000, playbackMs: 400 }),
   importance: () => 2,
   narrate: ({ names }, code, fields) => `La lampe ${names[fields[0]]} ${code === LIT_EVENT ? 's’allume' : 's’éteint'}.`,
   landmark: () => null,
   modelLimits: 'Des lampes.',
-  explain: ({ subject }) => `La lampe ${subject} est déjà allumée.`,
-  shared: [],
+  explainRefusal: ({ subject }) => `La lampe ${subject} est déjà allumée.`,
+  immutableProperties: [],
 }
 
 export const evening: Scenario = {

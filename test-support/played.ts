@@ -60,7 +60,7 @@ export function playScenario(id: string): PlayedScenario {
     requests: state.requests.map(r => [
       clients[r.client].description.name,
       labelOf(r.call),
-      ENUM_NAMES.outcome[r.outcome] + (END_REASONS[r.ended].text ? `: ${END_REASONS[r.ended].text}` : ''),
+      ENUM_NAMES.outcome[r.outcome] + (END_REASONS[r.endReason].text ? `: ${END_REASONS[r.endReason].text}` : ''),
     ]),
   }
 }

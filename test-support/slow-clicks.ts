@@ -4,11 +4,11 @@
  */
 import { clickDurationsOf } from '../components/speaker/click-durations.ts'
 import type { SourceSlide } from '../scripts/deck.ts'
-import { positionAfter, rowOf } from '../sim/run/rows.ts'
+import { firstRowAfter, rowOf } from '../sim/run/rows.ts'
 import { cueInstant, openRun } from '../sim/run/run.ts'
 import type { Run } from '../sim/run/run.ts'
 import { cuesOf } from '../sim/run/scenario.ts'
-import { tempoWithin, wallAt } from '../sim/run/tempo.ts'
+import { shortenedTempoBetween, playbackMsAt } from '../sim/run/tempo.ts'
 import { loadWorld } from '../sim/run/worlds.ts'
 
 const FAULTS = ['lose-site', 'burn-site', 'crash', 'cut', 'stop-machine', 'throttle']
@@ -34,14 +34,14 @@ export async function findSlowClicks(slides: readonly SourceSlide[]): Promise<st
 /** Screen time in ms until both the first visible event and the click's fault, if any, have been shown. */
 function waitAfterClick(run: Run, click: number, spokenSeconds: number): number {
   const [from, to] = [cueInstant(run, click - 1), cueInstant(run, click)]
-  const firstEventIndex = positionAfter(run, from)
+  const firstEventIndex = firstRowAfter(run, from)
   // The events logged between the two cues. Those that playback slows down for count as visible.
-  const events = Array.from({ length: positionAfter(run, to) - firstEventIndex }, (_, i) =>
+  const events = Array.from({ length: firstRowAfter(run, to) - firstEventIndex }, (_, i) =>
     rowOf(run, firstEventIndex + i),
   )
   const visibleAt = events.find(({ code, fields }) => run.world.slowMotionOf(code, fields))?.at ?? to
   const firstAction = run.actions.find(({ at, action }) => at > from && at <= to && !REPAIRS.includes(action.type))
   const faultAt = firstAction && FAULTS.includes(firstAction.action.type) ? firstAction.at : from
   // Converts simulated time to playback time.
-  return wallAt(tempoWithin(run, from, to, 1_000 * spokenSeconds), Math.max(visibleAt, faultAt))
+  return playbackMsAt(shortenedTempoBetween(run, from, to, 1_000 * spokenSeconds), Math.max(visibleAt, faultAt))
 }

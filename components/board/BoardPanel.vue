@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /**
- * Under the interactive quorum board: the vote count, whether quorum holds (`decides`), and buttons as an alternative
+ * Under the interactive quorum board: the vote count, whether quorum holds, and buttons as an alternative
  * to dragging. `bet` hides the answer so that the audience can guess; `live` enables the buttons.
  */
 import { computed } from 'vue'
@@ -21,8 +21,8 @@ const countOn = (site: string) => board.controlPlanes.filter(c => c.site === sit
 <template>
   <div class="panel" :class="{ 'several-sites': board.sites.length > 1 }">
     <strong v-if="bet" class="placing">{{ proposedLayout(board).join('/') }}</strong>
-    <BoardVotes v-else class="votes" :present="votes.present" :declared="votes.declared" />
-    <p class="verdict" :class="{ stopped: !bet && !votes.decides }" role="status">{{ verdict }}</p>
+    <BoardVotes v-else class="votes" :present="votes.present" :declared="votes.configured" />
+    <p class="verdict" :class="{ stopped: !bet && !votes.hasQuorum }" role="status">{{ verdict }}</p>
     <WithHand v-if="live" class="manual-controls">
       <div v-for="site in board.sites" :key="site" class="site" role="group" :aria-label="`Site ${site}`">
         <b>{{ site }} : {{ countOn(site) }}</b>

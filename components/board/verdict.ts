@@ -2,7 +2,7 @@
 import type { VoteCount } from '../../sim/study/layout.ts'
 
 /** @param bet hides the quorum size so the audience can guess */
-export function verdictOf({ present, needed, declared, decides: hasQuorum }: VoteCount, bet: boolean): string {
+export function verdictOf({ present, needed, configured: declared, hasQuorum }: VoteCount, bet: boolean): string {
   const there = `${present} sur ${declared}`
   if (bet) return present === declared ? 'est-ce possible\u202F?' : `${there}\u00A0: ont-ils le droit de décider\u202F?`
   return hasQuorum

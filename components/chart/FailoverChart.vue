@@ -45,8 +45,8 @@ const rows = computed(() => [
           </td>
           <td>{{ secondsText(summary.maxMs) }}</td>
           <td>
-            <template v-if="key === 'real'">{{ summary.again }} sur {{ summary.runs }}</template>
-            <template v-else>{{ percentText(summary.again / summary.runs) }}</template>
+            <template v-if="key === 'real'">{{ summary.multiCampaignCount }} sur {{ summary.runs }}</template>
+            <template v-else>{{ percentText(summary.multiCampaignCount / summary.runs) }}</template>
           </td>
         </tr>
         <tr v-if="rows.length < 2" class="none" aria-hidden="true">

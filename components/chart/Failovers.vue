@@ -36,7 +36,7 @@ const ended = computed(() => studies.every(({ study }) => ['done', 'stopped', 'f
         v-for="{ preVote, study } in studies"
         :key="String(preVote)"
         :pre-vote="preVote"
-        :simulated="showsSimulated ? study.pieces.value : []"
+        :simulated="showsSimulated ? study.results.value : []"
       />
     </div>
     <StudyBar

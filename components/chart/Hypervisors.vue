@@ -4,7 +4,7 @@
  * one. The simulations also run in print and previews.
  */
 import { computed, shallowRef, watch } from 'vue'
-import { recoveries } from '../../composables/study/recoveries.ts'
+import { loadRecoveries } from '../../composables/study/recoveries.ts'
 import type { Recovery } from '../../composables/study/recoveries.ts'
 import { isPortrait } from '../../composables/replay/state.ts'
 import { useNav, useSlideContext, useIsDisplayed } from '../../composables/slidev.ts'
@@ -26,7 +26,7 @@ watch(
   isDisplayed,
   displayed => {
     if (displayed && measured.value.length === 0)
-      recoveries().then(
+      loadRecoveries().then(
         all => {
           measured.value = all
         },

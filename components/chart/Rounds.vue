@@ -20,7 +20,9 @@ study.start()
 
 const rows = computed(() =>
   DELAYS_MS.map(delayMs => {
-    const attemptCounts = study.pieces.value.filter(result => result.delayMs === delayMs).map(result => result.attempts)
+    const attemptCounts = study.results.value
+      .filter(result => result.delayMs === delayMs)
+      .map(result => result.attempts)
     return {
       delayMs,
       sources: [

@@ -72,7 +72,7 @@ const ended = computed(() => ['done', 'stopped', 'failed'].includes(study.state.
 /** Layouts for which the formula falls within the confidence interval of the simulation. */
 const confirmedCount = computed(
   () =>
-    study.pieces.value.filter((estimate, i) => {
+    study.results.value.filter((estimate, i) => {
       const { low, high } = confidenceIntervalOf(estimate)
       const expected = availabilityOf(LAYOUTS[i], SITE_AVAILABILITY)
       return low <= expected && expected <= high

@@ -40,7 +40,7 @@ function dotsOf(count: number, width: number) {
 
 const sites = computed(() =>
   tileSites(layout.length, 58).map((box, index) => {
-    const keepsQuorum = votesWithout(layout, [index]).decides
+    const keepsQuorum = votesWithout(layout, [index]).hasQuorum
     const state: keyof typeof INDICATORS = !revealed ? 'off' : keepsQuorum ? 'holds' : 'stops'
     return { box, keepsQuorum, state, name: 'ABC'[index], voters: dotsOf(layout[index], box.width) }
   }),

@@ -1,7 +1,7 @@
 /** Tests the chart of data loss (RPO) and downtime (RTO) after a site loss, with one lane per kind of VM storage. */
 import { flushPromises, mount } from '@vue/test-utils'
 import { beforeEach, expect, it } from 'vitest'
-import { recoveries, SCENARIO_IDS } from '../../composables/study/recoveries.ts'
+import { loadRecoveries, SCENARIO_IDS } from '../../composables/study/recoveries.ts'
 import { clicks, currentSlideNo, page, resetSlide } from '../../test-support/slidev-client.ts'
 import { layOutRecoveries } from './recovery-layout.ts'
 import Hypervisors from './Hypervisors.vue'
@@ -9,7 +9,7 @@ import Hypervisors from './Hypervisors.vue'
 beforeEach(() => resetSlide())
 
 async function mountChart() {
-  await recoveries()
+  await loadRecoveries()
   const figure = mount(Hypervisors, { props: { alt: 'Trois hyperviseurs.' } })
   await flushPromises()
   return figure
@@ -17,7 +17,7 @@ async function mountChart() {
 
 it('reveals one lane with its RPO and RTO per click', async () => {
   const figure = await mountChart()
-  const rpoAndRto = layOutRecoveries(await recoveries()).lanes.map(l => [l.rpo, l.rto])
+  const rpoAndRto = layOutRecoveries(await loadRecoveries()).lanes.map(l => [l.rpo, l.rto])
   const texts = () => figure.findAll('.lane').map(lane => lane.findAll('.figure').map(f => f.text()))
   const unrevealed = ['?', '?']
   for (const click of [0, 1, 2, 3]) {

@@ -49,7 +49,7 @@ export function nodesOf({ system, state }: SystemStatus): readonly Node[] {
   })
 }
 
-export const tallyText = ({ votes }: SystemStatus) => `${votes.present} sur ${votes.declared}`
+export const tallyText = ({ votes }: SystemStatus) => `${votes.present} sur ${votes.configured}`
 
 export function tileAriaLabel(status: SystemStatus): string {
   const { name, voters } = PRODUCTS[status.system.id]
@@ -112,7 +112,7 @@ function systemNote({
   votes,
 }: SystemStatus): string {
   const { name } = PRODUCTS[id]
-  if (!hasQuorum && votes.decides) return `${name}\u00A0: un témoin sans disque ne rend pas un quorum perdu.`
+  if (!hasQuorum && votes.hasQuorum) return `${name}\u00A0: un témoin sans disque ne rend pas un quorum perdu.`
   if (reconfiguration === 'promotes' && voters.some(index => nodes[index].kind === 'standby'))
     return `${name} a promu un suppléant.`
   return reconfiguration === 'shrinks' && voters.length < nodes.length

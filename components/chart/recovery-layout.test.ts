@@ -3,14 +3,14 @@
  * failure detection ('silence'), the operator's reaction ('person'), 'boot', and 'api' once the API is back.
  */
 import { beforeAll, describe, expect, it } from 'vitest'
-import { recoveries } from '../../composables/study/recoveries.ts'
+import { loadRecoveries } from '../../composables/study/recoveries.ts'
 import type { Recovery } from '../../composables/study/recoveries.ts'
 import { STORAGE_LABELS, layOutRecoveries, FRAME } from './recovery-layout.ts'
 import type { Lane } from './recovery-layout.ts'
 
 let measured: readonly Recovery[]
 beforeAll(async () => {
-  measured = await recoveries()
+  measured = await loadRecoveries()
 })
 
 const endOf = (lane: Lane, kind: string) => lane.segments.filter(s => s.kind === kind).map(s => s.x + s.width)[0]

@@ -65,12 +65,13 @@ export const STORAGE_LABELS = {
   backup: {
     name: 'Sans réplication',
     icon: 'hard-drive',
-    describeCopy: ({ every }: Recovery) => `une sauvegarde par ${every === 60 * MINUTE ? 'heure' : spanText(every)}`,
+    describeCopy: ({ copyInterval: every }: Recovery) =>
+      `une sauvegarde par ${every === 60 * MINUTE ? 'heure' : spanText(every)}`,
   },
   replica: {
     name: 'Asynchrone',
     icon: 'arrows-clockwise',
-    describeCopy: ({ every }: Recovery) => `une réplique toutes les ${spanText(every)}`,
+    describeCopy: ({ copyInterval: every }: Recovery) => `une réplique toutes les ${spanText(every)}`,
   },
   disk: {
     name: 'Synchrone',

@@ -58,9 +58,9 @@ const restart = () => lab.open({ scenario: challenge.scenario, seed: challenge.s
         <button
           v-if="result.status === 'playing' && result.moves > 0 && !challenge.placement"
           type="button"
-          @click="lab.seek(playhead + challenge.wait)"
+          @click="lab.seek(playhead + challenge.effectDelay)"
         >
-          Attendre {{ tickText(challenge.wait) }}
+          Attendre {{ tickText(challenge.effectDelay) }}
         </button>
       </template>
       <button v-if="result.moves > 0" type="button" @click="restart">Rejouer</button>

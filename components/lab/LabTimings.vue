@@ -34,7 +34,7 @@ const conditions = computed(() => {
 // A study runs many simulations in a worker. The only result arrives in `pieces[0]`.
 const study = computed(() => useStudy<'timings'>({ kind: 'timings', ...conditions.value, cluster }))
 watch(study, current => current.start(), { immediate: true })
-const result = computed(() => study.value.pieces.value[0])
+const result = computed(() => study.value.results.value[0])
 const formatResult = (ms: number | null | undefined) =>
   result.value === undefined ? '…' : ms === null || ms === undefined ? 'jamais' : millisText(ms)
 

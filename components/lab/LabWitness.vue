@@ -25,11 +25,11 @@ const rtt = computed(() => RTT_STEPS_MS[sliderIndex.value])
 // A study runs many simulations in a worker. Its only result arrives in `pieces[0]`.
 const study = computed(() =>
   threeZoneCluster
-    ? useStudy<'witness'>({ kind: 'witness', rtt: rtt.value, cluster: threeZoneCluster, near: mainSitesRttMs })
+    ? useStudy<'witness'>({ kind: 'witness', rtt: rtt.value, cluster: threeZoneCluster, mainZonesRtt: mainSitesRttMs })
     : null,
 )
 watch(study, current => current?.start(), { immediate: true })
-const result = computed(() => study.value?.pieces.value[0])
+const result = computed(() => study.value?.results.value[0])
 const formatResult = (ms: number | null | undefined) =>
   result.value === undefined ? '…' : ms === null || ms === undefined ? 'jamais' : millisText(ms)
 // Each vendor's round-trip limit.
@@ -52,7 +52,7 @@ const budgets = computed(() => BUDGETS.map(budget => ({ ...budget, isMet: isWith
     <dl v-if="threeZoneCluster" :aria-busy="result === undefined">
       <div>
         <dt>Écrire, {{ zones[0] }} et {{ zones[1] }} présents</dt>
-        <dd>{{ formatResult(result?.together) }}</dd>
+        <dd>{{ formatResult(result?.withAllZones) }}</dd>
       </div>
       <div>
         <dt>Écrire, {{ zones[1] }} perdu</dt>
@@ -75,9 +75,9 @@ const budgets = computed(() => BUDGETS.map(budget => ({ ...budget, isMet: isWith
         </tr>
       </thead>
       <tbody>
-        <tr v-for="b in budgets" :key="b.what">
-          <th scope="row">{{ b.what }}</th>
-          <td>{{ b.strict ? 'moins de' : 'au plus' }} {{ millisText(b.rtt) }}</td>
+        <tr v-for="b in budgets" :key="b.label">
+          <th scope="row">{{ b.label }}</th>
+          <td>{{ b.isExclusive ? 'moins de' : 'au plus' }} {{ millisText(b.rtt) }}</td>
           <td>{{ b.isMet ? '✓ tenu' : '✕ dépassé' }}</td>
         </tr>
       </tbody>

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { etcd } from '../../sim/worlds/etcd/world.ts'
 import Journal from './Journal.vue'
 
-const sentences = [{ no: 8, at: 1_208_000, text: 'm2 donne sa voix à m1.' }]
+const sentences = [{ rowIndex: 8, at: 1_208_000, text: 'm2 donne sa voix à m1.' }]
 const groups = etcd.groups!
 
 it('shows each entry with its time', () => {

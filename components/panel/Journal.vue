@@ -5,7 +5,7 @@ import type { EventGroup } from '../../sim/kernel/world.ts'
 import { clockText } from '../../composables/times.ts'
 
 const { groups = [], group = '' } = defineProps<{
-  sentences: readonly { no: number; at: number; text: string }[]
+  sentences: readonly { rowIndex: number; at: number; text: string }[]
   /** Available filters. The filter is hidden if there are none. */
   groups?: readonly EventGroup[]
   /** Id of the selected group; '' for all events. */
@@ -53,7 +53,7 @@ function choose(id: string): void {
     <div role="log" aria-live="off" :aria-label="group ? selectedTitle : undefined">
       <ol>
         <!-- Newest first in the DOM but last on screen, so the oldest entries overflow. -->
-        <li v-for="s in sentences" :key="s.no">
+        <li v-for="s in sentences" :key="s.rowIndex">
           <time>{{ clockText(s.at) }}</time> {{ s.text }}
         </li>
       </ol>

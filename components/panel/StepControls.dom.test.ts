@@ -9,7 +9,7 @@ import { prepare } from '../../composables/run/runs.ts'
 import { scenarios } from '../../sim/catalogue/index.ts'
 import { digestOf } from '../../sim/run/digest.ts'
 import { cueInstant, frameAt, openRun } from '../../sim/run/run.ts'
-import { stepsBetween } from '../../sim/run/steps.ts'
+import { stillFrameTimes } from '../../sim/run/steps.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
 import { clicks, isPrintMode, resetSlide } from '../../test-support/slidev-client.ts'
 import { PAUSE_DEBOUNCE_MS } from '../a11y/speech.ts'
@@ -19,7 +19,7 @@ const ID = 'leader-lost'
 const scenario = scenarios.find(s => s.id === ID)!
 const referenceRun = openRun(await loadWorld('etcd'), scenario)
 const CUE = 2
-const stepTimes = stepsBetween(referenceRun, cueInstant(referenceRun, CUE - 1), cueInstant(referenceRun, CUE))
+const stepTimes = stillFrameTimes(referenceRun, cueInstant(referenceRun, CUE - 1), cueInstant(referenceRun, CUE))
 const digestAt = (at: number) => digestOf(frameAt(referenceRun, at))
 
 let run: VueWrapper

@@ -29,12 +29,12 @@ const DEFAULT_WIDTH_PX = 560
 const measuredSize = useElementSize(track, { width: DEFAULT_WIDTH_PX, height: 0 })
 const width = computed(() => measuredSize.width.value || DEFAULT_WIDTH_PX)
 const layout = computed(() => layOutTimeline(props.data, width.value))
-const playheadFraction = computed(() => props.data.axis.shareOf(props.at))
+const playheadFraction = computed(() => props.data.axis.fractionAt(props.at))
 const leaderPeriod = computed(() =>
   props.data.timeline.leaderPeriods.findLast(e => e.from <= props.at && (e.to === null || e.to > props.at)),
 )
 const valueText = computed(() =>
-  [clockText(props.at), leaderPeriod.value?.spoken ?? props.noLeaderLabel].filter(Boolean).join(', '),
+  [clockText(props.at), leaderPeriod.value?.ariaLabel ?? props.noLeaderLabel].filter(Boolean).join(', '),
 )
 
 const visibleLayout = computed(() =>

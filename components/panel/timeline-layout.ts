@@ -72,12 +72,12 @@ const OUTCOME_LABELS = {
 
 /** @param width px */
 export function layOutTimeline({ axis, timeline, cues, actions }: ShownTimeline, width: number): TimelineLayout {
-  const x = (at: number) => axis.shareOf(at) * width
+  const x = (at: number) => axis.fractionAt(at) * width
   const leaderBars = leaderBarsOf(timeline.leaderPeriods, axis.end, x)
-  const clients = [...new Set(timeline.requests.map(r => r.by))].sort((a, b) => a - b)
+  const clients = [...new Set(timeline.requests.map(r => r.client))].sort((a, b) => a - b)
   const requestBars = timeline.requests.map(r => ({
     key: r.request,
-    lane: clients.indexOf(r.by),
+    lane: clients.indexOf(r.client),
     left: x(r.from),
     width: Math.max(6, x(r.to ?? axis.end) - x(r.from)),
     outcome: r.outcome,
@@ -99,7 +99,7 @@ export function layOutTimeline({ axis, timeline, cues, actions }: ShownTimeline,
     leaderBars,
     requestBars,
     markers,
-    labels: labelsOf(markers, axis.seconds(MIN_TIME_LABEL_GAP_PX / width), width),
+    labels: labelsOf(markers, axis.ticks(MIN_TIME_LABEL_GAP_PX / width), width),
     ticks: ticksOf(axis.end, x),
     laneCount: Math.max(1, clients.length),
   }
@@ -149,8 +149,8 @@ function leaderBarsOf(leaderPeriods: readonly LeaderPeriod[], end: number, x: (a
       const left = x(period.from)
       const width = Math.max(3, x(overlapsNext ? next.from : endsAt) - left)
       const leaderBar = {
-        key: `${period.owner}-${period.no}`,
-        term: period.no,
+        key: `${period.owner}-${period.term}`,
+        term: period.term,
         left,
         width,
         label: firstThatFits(period.labels, width),
@@ -160,7 +160,7 @@ function leaderBarsOf(leaderPeriods: readonly LeaderPeriod[], end: number, x: (a
         ? [
             {
               key: `${leaderBar.key}-late`,
-              term: period.no,
+              term: period.term,
               left: x(next.from),
               width: Math.max(3, x(endsAt) - x(next.from)),
               label: '',

@@ -8,7 +8,7 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { scenarios } from '../../sim/catalogue/index.ts'
 import { frameAt, openRun, playStory } from '../../sim/run/run.ts'
 import type { Run } from '../../sim/run/run.ts'
-import { tempoLength, tempoWithin, virtualAt } from '../../sim/run/tempo.ts'
+import { playbackLengthMs, shortenedTempoBetween, virtualTimeAt } from '../../sim/run/tempo.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
 import { someOf } from '../../test-support/amount.ts'
 import type { AnyRenderer } from '../stage/renderer.ts'
@@ -46,10 +46,10 @@ describe.each(someOf(scenarios, 12))('$id', scenario => {
 
   it('changes the picture or reaches the cue within a second of each click', async () => {
     for (const [previous, cue] of run.cues.slice(1).entries()) {
-      const tempo = tempoWithin(run, run.cues[previous].at, cue.at, Infinity)
-      let changed = tempoLength(tempo) <= 1_000
+      const tempo = shortenedTempoBetween(run, run.cues[previous].at, cue.at, Infinity)
+      let changed = playbackLengthMs(tempo) <= 1_000
       for (let ms = 1_000; ms > 0 && !changed; ms -= 200)
-        changed = visibleContent(await draw(virtualAt(tempo, ms))) !== visibleContent(markupAtCues[previous])
+        changed = visibleContent(await draw(virtualTimeAt(tempo, ms))) !== visibleContent(markupAtCues[previous])
       expect.soft(changed, `click ${previous + 1}`).toBe(true)
     }
   })

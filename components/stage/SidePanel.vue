@@ -39,7 +39,7 @@ const MAX_JOURNAL_ENTRIES = 9
 const entries = computed<readonly JournalEntry[]>(previous => {
   const current = frame ? controller.sentences(MAX_JOURNAL_ENTRIES, group.value) : []
   return previous?.length === current.length &&
-    current.every((s, i) => s.no === previous[i].no && s.text === previous[i].text)
+    current.every((s, i) => s.rowIndex === previous[i].rowIndex && s.text === previous[i].text)
     ? previous
     : current
 })

@@ -20,9 +20,9 @@ export interface LayoutResult {
 export function settleLayoutBet(name: string): LayoutResult {
   const layout = name.split('/').map(Number)
   const losses = layout.map((_, index) => ({ site: SITES[index], ...votesWithout(layout, [index]) }))
-  const fatalSites = losses.filter(loss => !loss.decides).map(loss => loss.site)
+  const fatalSites = losses.filter(loss => !loss.hasQuorum).map(loss => loss.site)
   const outcomes = losses.map(
-    ({ site, present, declared, decides }) =>
+    ({ site, present, configured: declared, hasQuorum: decides }) =>
       `${decides ? 'tient' : 's’arrête'} sans ${site} (${present}\u00A0voix sur ${declared})`,
   )
   return {

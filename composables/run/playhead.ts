@@ -6,7 +6,7 @@
 import type { Micros } from '../../sim/kernel/time.ts'
 import { cueInstant, recordAhead } from '../../sim/run/run.ts'
 import type { Run } from '../../sim/run/run.ts'
-import { tempoBetween, tempoLength, tempoWithin, virtualAt } from '../../sim/run/tempo.ts'
+import { fullTempoBetween, playbackLengthMs, shortenedTempoBetween, virtualTimeAt } from '../../sim/run/tempo.ts'
 import type { Tempo } from '../../sim/run/tempo.ts'
 import { DEFAULT_VIEW_OPTIONS } from './playback.ts'
 import type { Playback } from './playback.ts'
@@ -73,8 +73,9 @@ function tempoOf(run: Run, cache: TempoCache, from: Micros, to: Micros, key: str
   if (cached) return cached.tempo
   // The run may stop before `to`.
   const end = Math.max(from, recordAhead(run, to))
-  const tempo = budgetMs === Infinity ? tempoBetween(run, from, end) : tempoWithin(run, from, end, budgetMs)
-  cache.durationsMs.set(key, tempoLength(tempo))
+  const tempo =
+    budgetMs === Infinity ? fullTempoBetween(run, from, end) : shortenedTempoBetween(run, from, end, budgetMs)
+  cache.durationsMs.set(key, playbackLengthMs(tempo))
   cache.tempos = [{ key, tempo }, ...cache.tempos].slice(0, MAX_CACHED_TEMPOS)
   return tempo
 }
@@ -113,9 +114,10 @@ export function playheadAt(
   while (start < end) {
     const stop = Math.min(to === null ? start + RECORDING_CHUNK : to, end)
     const key = `${start}-${stop}-${appliedBudgetMs}`
-    const durationMs = cache.durationsMs.get(key) ?? tempoLength(tempoOf(run, cache, start, stop, key, appliedBudgetMs))
+    const durationMs =
+      cache.durationsMs.get(key) ?? playbackLengthMs(tempoOf(run, cache, start, stop, key, appliedBudgetMs))
     if (elapsedMs < durationMs)
-      return { at: virtualAt(tempoOf(run, cache, start, stop, key, appliedBudgetMs), elapsedMs), arrived: false }
+      return { at: virtualTimeAt(tempoOf(run, cache, start, stop, key, appliedBudgetMs), elapsedMs), arrived: false }
     elapsedMs -= durationMs
     start = stop
   }

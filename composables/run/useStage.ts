@@ -15,7 +15,7 @@ import { journalOf } from '../../sim/run/journal.ts'
 import { narrationOf } from '../../sim/run/narration.ts'
 import type { NarratedEvent } from '../../sim/run/narration.ts'
 import type { JournalEntry } from '../../sim/run/journal.ts'
-import { findActionFor, frameAt, recordAhead, recordTo, refusalOf } from '../../sim/run/run.ts'
+import { findActionFor, frameAt, recordAhead, recordTo, dryRunAction } from '../../sim/run/run.ts'
 import type { Frame, Run, TimedAction } from '../../sim/run/run.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
 import type { Bet, Scenario } from '../../sim/run/scenario.ts'
@@ -222,9 +222,9 @@ export function useStage<V>({
     captureErrors(() => {
       // Links are shorter with whole milliseconds: most actions can wait for the next one.
       const at = exactly ? playhead() : Math.ceil(playhead() / 1_000) * 1_000
-      const refusalCode = refusalOf(run(), at, action)
+      const refusalCode = dryRunAction(run(), at, action)
       if (refusalCode) {
-        refusal.value = run().world.explain(refusalCode)
+        refusal.value = run().world.explainRefusal(refusalCode)
         return
       }
       // Acting before an existing action forks, so both histories are kept.

@@ -6,7 +6,7 @@ import { computed } from 'vue'
 import type { ComputedRef } from 'vue'
 import type { Micros } from '../../sim/kernel/time.ts'
 import { cueInstant } from '../../sim/run/run.ts'
-import { stepsBetween } from '../../sim/run/steps.ts'
+import { stillFrameTimes } from '../../sim/run/steps.ts'
 import type { Stage } from './useStage.ts'
 
 /** A still frame at time `at`. Its narration covers the events since `from`. */
@@ -25,7 +25,7 @@ export function useSteps<V>(controller: Stage<V>, cue: () => number): ComputedRe
     const run = controller.run()
     try {
       const from = cueInstant(run, cue() - 1)
-      const steps = stepsBetween(run, from, cueInstant(run, cue()))
+      const steps = stillFrameTimes(run, from, cueInstant(run, cue()))
       return steps.map((at, i) => ({ at, from: steps[i - 1] ?? from }))
     } catch {
       return []

@@ -31,7 +31,7 @@ function scenarioEnd(run: Run): Micros {
   try {
     return playStory(run)
   } catch {
-    return recordAhead(run, run.stepFrom + HALF_SECOND)
+    return recordAhead(run, run.stepWaitStart + HALF_SECOND)
   }
 }
 

@@ -6,7 +6,7 @@ import type { Micros } from '../../sim/kernel/time.ts'
 import { journalOf } from '../../sim/run/journal.ts'
 import { frameAt, recordAhead } from '../../sim/run/run.ts'
 import type { Cue, Frame, Run, TimedAction } from '../../sim/run/run.ts'
-import { tempoLength, tempoWithin, virtualAt, wallAt } from '../../sim/run/tempo.ts'
+import { playbackLengthMs, shortenedTempoBetween, virtualTimeAt, playbackMsAt } from '../../sim/run/tempo.ts'
 import type { Tempo } from '../../sim/run/tempo.ts'
 import { timelineOf } from '../../sim/run/timeline.ts'
 import type { Speed } from '../run/playback.ts'
@@ -60,23 +60,23 @@ const fitsMaxDuration = (run: Run) => (clip: Clip) => timingOf(run, clip).durati
 /** The run should already be simulated up to `to`: any remainder is simulated synchronously. */
 export function timingOf(run: Run, { from, to, speed }: Clip): VideoTiming {
   const end = Math.max(from, recordAhead(run, to))
-  // A piecewise linear map from video ms (`wall`) to simulated µs (`virtual`).
+  // A piecewise linear map from video ms (`playbackTimes`) to simulated µs (`virtualTimes`).
   const tempo: Tempo =
     speed === 'tempo'
-      ? tempoWithin(run, from, end, TARGET_MS)
-      : { wall: [0, (end - from) / speed / 1_000], virtual: [from, end] }
+      ? shortenedTempoBetween(run, from, end, TARGET_MS)
+      : { playbackTimes: [0, (end - from) / speed / 1_000], virtualTimes: [from, end] }
   // A caption only shows on its cue, so the video pauses there.
   const pauseStartsMs = run.cues
     .filter(({ at }) => speed === 'tempo' && at > from && at < end)
-    .map(({ at }) => wallAt(tempo, at))
+    .map(({ at }) => playbackMsAt(tempo, at))
   const withoutPauses = (ms: number) =>
     pauseStartsMs.reduce(
       (remainingMs, start) => (remainingMs > start ? Math.max(start, remainingMs - CUE_PAUSE_MS) : remainingMs),
       ms,
     )
   return {
-    durationMs: OPENING_HOLD_MS + tempoLength(tempo) + pauseStartsMs.length * CUE_PAUSE_MS + ENDING_HOLD_MS,
-    simulatedTimeAt: ms => virtualAt(tempo, withoutPauses(ms - OPENING_HOLD_MS)),
+    durationMs: OPENING_HOLD_MS + playbackLengthMs(tempo) + pauseStartsMs.length * CUE_PAUSE_MS + ENDING_HOLD_MS,
+    simulatedTimeAt: ms => virtualTimeAt(tempo, withoutPauses(ms - OPENING_HOLD_MS)),
   }
 }
 

@@ -9,7 +9,7 @@ import { platform } from '../../sim/worlds/platform/world.ts'
 import { frameAt, openRun, playStory } from '../../sim/run/run.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
 import { DECLARED_LOST } from '../../sim/worlds/platform/rules.ts'
-import { recoveries, recoveryOf, SCENARIO_IDS } from './recoveries.ts'
+import { loadRecoveries, recoveryOf, SCENARIO_IDS } from './recoveries.ts'
 
 const findScenario = (id: string) => scenarios.find(s => s.id === id) as Scenario
 const MINUTE = 60_000_000
@@ -38,7 +38,7 @@ it.each(SCENARIO_IDS)('%s: RPO and RTO computed from events match those that the
 })
 
 it('RPO and RTO improve from backup to replica to stretched storage, and only the last is automatic', async () => {
-  const [backup, replica, stretched] = await recoveries()
+  const [backup, replica, stretched] = await loadRecoveries()
   expect([backup, replica, stretched].map(r => r.from)).toEqual(['backup', 'replica', 'disk'])
   expect([backup.operatorActedAt, replica.operatorActedAt, stretched.operatorActedAt].map(at => at !== null)).toEqual([
     true,
@@ -46,9 +46,9 @@ it('RPO and RTO improve from backup to replica to stretched storage, and only th
     false,
   ])
   expect(stretched.rpo).toBe(0)
-  expect(replica.rpo).toBeLessThanOrEqual(replica.every)
+  expect(replica.rpo).toBeLessThanOrEqual(replica.copyInterval)
   expect(backup.rpo).toBeGreaterThan(replica.rpo)
-  expect(backup.rpo).toBeLessThanOrEqual(backup.every)
+  expect(backup.rpo).toBeLessThanOrEqual(backup.copyInterval)
   expect(backup.rto).toBeGreaterThan(replica.rto)
   expect(replica.rto).toBeGreaterThan(stretched.rto)
   expect(stretched.rto).toBeLessThan(5 * MINUTE)

@@ -16,7 +16,7 @@ export interface Recovery {
   /** What the VM was restored from. */
   readonly from: 'disk' | 'replica' | 'backup'
   /** Interval between copies; 0 when the VM restarts from its own disk. */
-  readonly every: number
+  readonly copyInterval: number
   /** The witness's site, where the disk needs one. */
   readonly witness: string | null
   /** When the hypervisor's HA declares the host lost. */
@@ -61,7 +61,7 @@ export function recoveryOf(run: Run): Recovery {
   return {
     scenario: run.scenario.id,
     from,
-    every: { disk: 0, replica: storage?.every ?? 0, backup: storage?.backup?.every ?? 0 }[from],
+    copyInterval: { disk: 0, replica: storage?.every ?? 0, backup: storage?.backup?.every ?? 0 }[from],
     witness: from === 'disk' ? (storage?.witness ?? null) : null,
     declaredLostAt,
     operatorActedAt: operatorAction ? operatorAction.at - lostAtMs * 1_000 : null,
@@ -79,7 +79,7 @@ function requireEvent(event: TraceEvent | undefined, name: string): TraceEvent {
 let cached: Promise<readonly Recovery[]> | undefined
 
 /** Loads the simulator and plays the three scenarios. The result is cached. */
-export function recoveries(): Promise<readonly Recovery[]> {
+export function loadRecoveries(): Promise<readonly Recovery[]> {
   return (cached ??= Promise.all(
     SCENARIO_IDS.map(async id => {
       const scenario = scenarioOf(id)

@@ -38,7 +38,7 @@ it('collects results and terminates the worker after the last batch', () => {
   study.start()
   const worker = newest()
   worker.step()
-  expect([study.state.value, study.progress.value, study.pieces.value.length]).toEqual(['running', 0.5, 50])
+  expect([study.state.value, study.progress.value, study.results.value.length]).toEqual(['running', 0.5, 50])
   worker.step()
   expect([study.state.value, study.progress.value, worker.isTerminated]).toEqual(['done', 1, true])
 })
@@ -57,13 +57,13 @@ it('keeps partial results when stopped, and reproduces them on restart', () => {
   study.start()
   const first = newest()
   first.step()
-  const before = study.pieces.value
+  const before = study.results.value
   study.stop()
-  expect([study.state.value, first.isTerminated, study.pieces.value.length]).toEqual(['stopped', true, 50])
+  expect([study.state.value, first.isTerminated, study.results.value.length]).toEqual(['stopped', true, 50])
   study.start()
-  expect(study.pieces.value).toEqual([])
+  expect(study.results.value).toEqual([])
   newest().step()
-  expect(study.pieces.value).toEqual(before)
+  expect(study.results.value).toEqual(before)
 })
 
 it('reports a worker failure', () => {

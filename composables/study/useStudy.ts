@@ -9,7 +9,7 @@ import type { TaskResult, Task, TaskKind } from '../../sim/study/task.ts'
 
 export interface Study<K extends TaskKind> {
   /** Results received so far. */
-  readonly pieces: Readonly<ShallowRef<readonly TaskResult<K>[]>>
+  readonly results: Readonly<ShallowRef<readonly TaskResult<K>[]>>
   readonly state: Readonly<Ref<'idle' | 'running' | 'stopped' | 'done' | 'failed'>>
   /** From 0 to 1. */
   readonly progress: ComputedRef<number>
@@ -29,7 +29,7 @@ export function useStudy<K extends TaskKind>(task: Task<K>): Study<K> {
 }
 
 function openStudy(task: Task): Study<TaskKind> {
-  const pieces = shallowRef<readonly TaskResult<TaskKind>[]>([])
+  const results = shallowRef<readonly TaskResult<TaskKind>[]>([])
   const state = ref<Study<TaskKind>['state']['value']>('idle')
   const expectedResultCount = resultCount(task)
   let worker: Worker | undefined
@@ -42,22 +42,22 @@ function openStudy(task: Task): Study<TaskKind> {
 
   function start(): void {
     if (state.value === 'running' || state.value === 'done') return
-    pieces.value = []
+    results.value = []
     state.value = 'running'
     worker = new Worker(new URL('./study-worker.ts', import.meta.url), { type: 'module' })
     worker.addEventListener('message', ({ data }: MessageEvent<readonly TaskResult<TaskKind>[]>) => {
-      pieces.value = [...pieces.value, ...data]
-      if (pieces.value.length >= expectedResultCount) finish('done')
+      results.value = [...results.value, ...data]
+      if (results.value.length >= expectedResultCount) finish('done')
     })
     worker.addEventListener('error', () => finish('failed'))
     worker.postMessage(task)
   }
 
   return {
-    pieces,
+    results,
     state,
     start,
-    progress: computed(() => pieces.value.length / expectedResultCount),
+    progress: computed(() => results.value.length / expectedResultCount),
     stop: () => {
       if (state.value === 'running') finish('stopped')
     },

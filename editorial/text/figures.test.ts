@@ -3,14 +3,14 @@ import { expect, it } from 'vitest'
 import { downtimeText, secondsText } from '../../components/chart/number-formats.ts'
 import { spanText } from '../../composables/times.ts'
 import { parseBoard } from '../../composables/board.ts'
-import { recoveries } from '../../composables/study/recoveries.ts'
+import { loadRecoveries } from '../../composables/study/recoveries.ts'
 import { recordedFailovers, summaryOf } from '../../sim/study/failovers.ts'
 import {
   availabilityOf,
   countVotes,
   LAYOUTS,
   nameOf,
-  toleranceOf,
+  faultToleranceOf,
   votesWithout,
   MINUTES_PER_YEAR,
 } from '../../sim/study/layout.ts'
@@ -35,7 +35,7 @@ function checkFigures({ file, line, raw }: SourceSlide, figures: string[]): void
 
 it('gives the RPO and RTO of each hypervisor', async () => {
   for (const slide of slidesWith('<Hypervisors'))
-    for (const { rpo, rto, from, every } of await recoveries())
+    for (const { rpo, rto, from, copyInterval: every } of await loadRecoveries())
       checkFigures(slide, [
         `RPO ${spanText(rpo)}, RTO ${spanText(rto)}`,
         ...(from === 'replica' ? [spanText(every)] : []),
@@ -45,7 +45,7 @@ it('gives the RPO and RTO of each hypervisor', async () => {
 it('gives the recorded failover times and the number of simulated runs', () => {
   for (const slide of slidesWith('<Failovers')) {
     for (const preVote of [false, true]) {
-      const { medianMs, maxMs, again, runs } = summaryOf(recordedFailovers(preVote))
+      const { medianMs, maxMs, multiCampaignCount: again, runs } = summaryOf(recordedFailovers(preVote))
       checkFigures(slide, [secondsText(medianMs), secondsText(maxMs), `${again} fois sur ${runs}`])
     }
     const runCount = /:runs="(\d+)"/.exec(slide.content)?.[1]
@@ -73,7 +73,7 @@ it('gives the majority and fault tolerance of one to seven members', () => {
   for (const slide of slides.filter(({ frontmatter }) => frontmatter.routeAlias === 'majorite'))
     checkFigures(slide, [
       sizes.map(size => countVotes(size, size).needed).join(' | '),
-      sizes.map(toleranceOf).join(' | '),
+      sizes.map(faultToleranceOf).join(' | '),
     ])
 })
 

@@ -165,8 +165,8 @@ function countSentMessages(run: Run): number {
       kernel: { trace },
     },
   } = run
-  // `world.sent` names the event of a sent message. An event's code is its index in `vocabulary`.
-  const code = world.vocabulary.findIndex(({ name }) => name === world.sent)
+  // `world.messageSentEvent` names the event of a sent message. An event's code is its index in `eventTypes`.
+  const code = world.eventTypes.findIndex(({ name }) => name === world.messageSentEvent)
   if (code < 0) throw new Error(`World ${world.id}: \`sent\` must name the event that records a sent message.`)
   let count = 0
   for (let position = 0; position < trace.count; position++) if (rowOf(run, position).code === code) count++

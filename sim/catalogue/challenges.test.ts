@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { menuItemsFor, targetsOf } from '../../components/scene/etcd/menu-items.ts'
 import { createJudge, withPlacement } from '../run/challenge.ts'
-import { cueInstant, frameAt, openRun, refusalOf } from '../run/run.ts'
+import { cueInstant, frameAt, openRun, dryRunAction } from '../run/run.ts'
 import type { TimedAction } from '../run/run.ts'
 import { loadWorld } from '../run/worlds.ts'
 import type { EtcdView } from '../worlds/etcd/view/view.ts'
@@ -22,13 +22,13 @@ async function play(name: string, moves: readonly Move[], placement?: string) {
   for (const move of moves) {
     if (typeof move === 'number') at += move * 1_000_000
     else {
-      expect(refusalOf(openRun(world, scenario, log), at, move)).toBeNull()
+      expect(dryRunAction(openRun(world, scenario, log), at, move)).toBeNull()
       log.push({ at, id: String(log.length), action: move })
     }
   }
   const run = openRun(world, scenario, log)
   const judge = createJudge(challenge, run)
-  return { ...judge(at + challenge.wait), judge, start, view: frameAt<EtcdView>(run, start).view }
+  return { ...judge(at + challenge.effectDelay), judge, start, view: frameAt<EtcdView>(run, start).view }
 }
 
 const lose = (site: string) => ({ type: 'lose-site', site })

@@ -35,7 +35,7 @@ const stopWrites: Challenge = {
   hint: 'Il faut retirer trois voix, et une seule panne peut en retirer deux.',
   explanation: 'À cinq membres, il faut trois voix : le cluster survit à un site, pas à trois membres perdus.',
   slide: 'majorite-perdue',
-  wait: 10 * SECOND,
+  effectDelay: 10 * SECOND,
   maxMoves: 2,
   rule: {
     allows: type => !['etcdctl', 'ask', 'stop-client'].includes(type),
@@ -58,7 +58,7 @@ const twoLeaders: Challenge = {
   hint: 'Arrêté, un leader oublie son rôle. Isolé, il le garde un court instant. Et figé ?',
   explanation: 'L’ancien leader ignore qu’il est remplacé, mais sans majorité il ne peut confirmer aucune écriture.',
   slide: 'partition',
-  wait: 5 * SECOND,
+  effectDelay: 5 * SECOND,
   // A member restarted with --force-new-cluster leads another cluster, with its own voters.
   isMet: ({ members }: EtcdView) => {
     const leaders = members.filter(member => member.role === 'leader' && member.status !== 'down')
@@ -80,7 +80,7 @@ const placeMembers: Challenge = {
   explanation:
     'Aucun site ne porte plus de deux voix : il en reste toujours trois, ce que deux sites ne permettent pas.',
   slide: 'trois-sites',
-  wait: 10 * SECOND,
+  effectDelay: 10 * SECOND,
   placement: true,
   isMet: ({ served }: EtcdView) => served.can,
 }
@@ -118,7 +118,7 @@ const recoverStatefulSet: Challenge = {
   explanation:
     'Un StatefulSet ne remplace son pod qu’une fois l’ancien supprimé : à vous de garantir qu’il est éteint.',
   slide: 'trois-classes',
-  wait: 180 * SECOND,
+  effectDelay: 180 * SECOND,
   rule: { allows: type => !['restore-site', 'restore-host'].includes(type), text: 'Ce qui est perdu ne revient pas.' },
   isMet: ({ pods }: PlatformView) => pods.some(pod => pod.name === 'base-0' && pod.alive),
 }
@@ -143,7 +143,7 @@ const loseMessage: Challenge = {
   hint: 'Saturez le lien et attendez que A confirme seul. Perdez A, puis forcez l’élection dans le menu du cadre acks=all.',
   explanation: 'acks=all n’attend que les copies à jour : avec un minimum de 2, elles peuvent être sur un seul site.',
   slide: 'kafka',
-  wait: 60 * SECOND,
+  effectDelay: 60 * SECOND,
   // `lost` counts lost messages. Requiring a running leader (`led`) rules out simply destroying every copy.
   isMet: ({ partitions }: KafkaView) => partitions.some(partition => partition.lost > 0 && partition.led),
 }
@@ -170,7 +170,7 @@ const restoreQuorum: Challenge = {
   explanation: 'Seul dans sa nouvelle liste de membres, m3 a la majorité ; ce qu’il n’avait pas reçu est perdu.',
   slide: 'force-new-cluster',
   panel: 'console',
-  wait: 5 * SECOND,
+  effectDelay: 5 * SECOND,
   rule: {
     allows: type => ['etcdctl', 'interrupt', 'crash', 'write', 'ask'].includes(type),
     text: 'La réparation se fait à la console.',

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { createProcess } from '../kernel/process.ts'
-import { enqueue, ANY_LIFE, NOBODY } from '../kernel/queue.ts'
+import { enqueue, ANY_INCARNATION, NOBODY } from '../kernel/queue.ts'
 import { createEngine } from '../kernel/world.ts'
 import type { Invariant, Verification, World } from '../kernel/world.ts'
 import { runChecked, createMonitor } from './properties.ts'
@@ -18,20 +18,20 @@ function counterWorld(
 ): World<null, CounterState, { readonly type: string }, CounterState> & Verification<CounterState> {
   return {
     id: 'counting',
-    vocabulary: [],
-    words: () => null,
+    eventTypes: [],
+    valueLabels: () => null,
     validateDescription: () => null,
     validateAction: () => null,
     build(_, kernel) {
       kernel.processes.push(createProcess())
-      for (let i = 1; i <= 8; i++) enqueue(kernel.queue, i * 10, 0, NOBODY, ANY_LIFE, null)
+      for (let i = 1; i <= 8; i++) enqueue(kernel.queue, i * 10, 0, NOBODY, ANY_INCARNATION, null)
       return { value: 0 }
     },
     act(state) {
       state.value += 100
       return null
     },
-    hold: (_state, _kernel, entry) => entry,
+    deferWhilePaused: (_state, _kernel, entry) => entry,
     modelLimits: '',
     handle(state) {
       state.value++
@@ -41,9 +41,9 @@ function counterWorld(
     importance: () => 0,
     narrate: () => null,
     landmark: () => null,
-    explain: refusal => refusal.refused,
+    explainRefusal: refusal => refusal.refused,
     invariants,
-    shared: [],
+    immutableProperties: [],
   }
 }
 

@@ -70,7 +70,7 @@ const errorResult = (text: string): CommandResult => ({ out: [], err: [text], ex
 
 function applyAction(engine: Engine<EtcdState>, action: unknown): CommandResult {
   const refusal = etcd.act(engine.state, engine.kernel, action as never)
-  return refusal ? errorResult(etcd.explain(refusal)) : { out: [], err: [], exit: 0 }
+  return refusal ? errorResult(etcd.explainRefusal(refusal)) : { out: [], err: [], exit: 0 }
 }
 
 function runCommand(engine: Engine<EtcdState>, client: string, line: string, timeout: number): CommandResult {

@@ -4,13 +4,13 @@
  */
 import { runChecked, createMonitor } from '../check/properties.ts'
 import { shrink } from '../check/shrink.ts'
-import type { FuzzFinding, FuzzAction, FuzzCaseGenerator, RunnableFuzzCase, Watcher } from '../kernel/fuzz.ts'
+import type { FuzzFinding, FuzzAction, FuzzCaseGenerator, RunnableFuzzCase, CheckedRunner } from '../kernel/fuzz.ts'
 import type { WorldWithInvariants } from '../kernel/world.ts'
 import type { WorldId } from '../run/worlds.ts'
 import { loadWorldWithInvariants, TOOLING } from './tooling.ts'
 
 /** Checks all invariants, or only the given one, after every event. It is stateful: create one per fuzz case. */
-export function createWatcher(world: WorldWithInvariants, onlyInvariantId?: string): Watcher {
+export function createCheckedRunner(world: WorldWithInvariants, onlyInvariantId?: string): CheckedRunner {
   const monitor = createMonitor(
     onlyInvariantId === undefined
       ? world
@@ -23,7 +23,7 @@ export function createWatcher(world: WorldWithInvariants, onlyInvariantId?: stri
 }
 
 export async function loadFuzzer(id: WorldId): Promise<FuzzCaseGenerator> {
-  return TOOLING[id].loadFuzzer(await loadWorldWithInvariants(id), createWatcher)
+  return TOOLING[id].loadFuzzer(await loadWorldWithInvariants(id), createCheckedRunner)
 }
 
 /** The command that reproduces a fuzz case. etcd is the default world. */

@@ -3,7 +3,7 @@ import { runChecked, createMonitor } from '../check/properties.ts'
 import type { Violation } from '../check/properties.ts'
 import { labelEvent } from '../kernel/labelled-event.ts'
 import type { LabelledEvent } from '../kernel/labelled-event.ts'
-import { hashOf, markOf, rowAt } from '../kernel/trace.ts'
+import { hashOf, checkpointOf, rowAt } from '../kernel/trace.ts'
 import type { Micros } from '../kernel/time.ts'
 import { createEngine } from '../kernel/world.ts'
 import type { Run } from '../run/run.ts'
@@ -41,11 +41,11 @@ export function createRunReport(
   const { trace } = engine.kernel
   let messages = 0
   for (let rowIndex = 0; rowIndex < trace.count; rowIndex++)
-    if (world.vocabulary[rowAt(trace, rowIndex).code].name === world.sent) messages++
+    if (world.eventTypes[rowAt(trace, rowIndex).code].name === world.messageSentEvent) messages++
   return {
     *events() {
       for (let rowIndex = 0; rowIndex < trace.count; rowIndex++) yield labelEvent(engine, rowAt(trace, rowIndex))
     },
-    summary: { type: 'summary', hash: hashOf(markOf(trace)), virtualMs: end / 1_000, messages, violations },
+    summary: { type: 'summary', hash: hashOf(checkpointOf(trace)), virtualMs: end / 1_000, messages, violations },
   }
 }

@@ -15,7 +15,7 @@ import { checksum, fromBase64url, toBase64url } from './bytes.ts'
 import { ENGINE_VERSION, LINK_LIMIT, LOG_LIMIT } from '../run/limits.ts'
 import { encodeLink, playedScenario } from './link.ts'
 import type { SharedRun } from './link.ts'
-import { openRun, playStory, refusalOf, runHash, withAction } from '../run/run.ts'
+import { openRun, playStory, dryRunAction, runHash, withAction } from '../run/run.ts'
 import type { TimedAction } from '../run/run.ts'
 import { cuesOf } from '../run/scenario.ts'
 import type { Scenario } from '../run/scenario.ts'
@@ -224,7 +224,7 @@ describe('link length for a catalogue scenario', () => {
       at += Math.max(1, randomInt(random, 3_000_000 / timeStepMicros)) * timeStepMicros
       const run = openRun(etcd, scenario, entries)
       let entry = randomAction()
-      while (refusalOf(run, at, entry) !== null) entry = randomAction()
+      while (dryRunAction(run, at, entry) !== null) entry = randomAction()
       entries = withAction(run, { at, id: `a${entries.length}`, action: entry })
     }
     return [...entries]

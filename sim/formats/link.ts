@@ -18,7 +18,7 @@
  *
  * Decoded data is untrusted and is validated like a file (`../run/validate.ts`).
  */
-import { firstIssue, options, text } from '../kernel/schema.ts'
+import { firstIssue, rejectArrays, text } from '../kernel/schema.ts'
 import type { Micros } from '../kernel/time.ts'
 import type { AnyWorld } from '../kernel/world.ts'
 import * as v from 'valibot'
@@ -208,7 +208,7 @@ export function validateScenarioRef(scenarioSource: LinkPayload['story']): strin
 }
 
 /** Settings are numbers, booleans or strings. The world validates their meaning. */
-export const settingsOverridesSchema = options(
+export const settingsOverridesSchema = rejectArrays(
   v.record(v.string(), v.union([v.number(), v.boolean(), v.string()], 'n’est pas un réglage')),
 )
 

@@ -31,9 +31,9 @@ function normalizeWait<W extends Wait>(world: AnyWorld, state: unknown, wait: W)
   const { where } = wait
   const event = matchName(
     wait.event ?? '',
-    world.vocabulary.map(kind => kind.name),
+    world.eventTypes.map(kind => kind.name),
   )
-  const eventType = world.vocabulary.find(kind => kind.name === event)
+  const eventType = world.eventTypes.find(kind => kind.name === event)
   if (!eventType) return wait
   if (!where) return { ...wait, event }
   const kindByField = new Map(eventType.fields)
@@ -42,7 +42,7 @@ function normalizeWait<W extends Wait>(world: AnyWorld, state: unknown, wait: W)
       const field = matchName(inputName, [...kindByField.keys()])
       const kind = kindByField.get(field)
       if (kind === undefined || typeof value === 'number') return [field, value]
-      const labels = world.words(state, kind)
+      const labels = world.valueLabels(state, kind)
       return [field, labels ? matchName(value, labels) : (parseNumber(value) ?? value)]
     }),
   )

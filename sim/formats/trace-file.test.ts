@@ -5,7 +5,7 @@
 import { describe, expect, it, vi } from 'vitest'
 import { scenarios } from '../catalogue/index.ts'
 import { etcd } from '../worlds/etcd/world.ts'
-import { hashOf, markOf } from '../kernel/trace.ts'
+import { hashOf, checkpointOf } from '../kernel/trace.ts'
 import { createEngine, runUntil } from '../kernel/world.ts'
 import { ENGINE_VERSION } from '../run/limits.ts'
 import type { SharedRun } from './link.ts'
@@ -75,7 +75,7 @@ it('the hash at an instant ignores events recorded after it', () => {
   const engine = createEngine(etcd, election.description, { seed: election.seed })
   const at = cueInstant(openShared(storyOnly, etcd), 0)
   runUntil(engine, at)
-  const expected = hashOf(markOf(engine.kernel.trace))
+  const expected = hashOf(checkpointOf(engine.kernel.trace))
   const fresh = openShared(storyOnly, etcd)
   expect(hashAt(fresh, at)).toBe(expected)
   const longerRun = openShared(storyOnly, etcd)

@@ -8,7 +8,7 @@
 import * as v from 'valibot'
 import { labelEvent } from '../kernel/labelled-event.ts'
 import { fields, firstIssue, list, text, VALUE_LIMIT, integer } from '../kernel/schema.ts'
-import { hashOf, markOf } from '../kernel/trace.ts'
+import { hashOf, checkpointOf } from '../kernel/trace.ts'
 import type { Micros } from '../kernel/time.ts'
 import type { AnyWorld } from '../kernel/world.ts'
 import { validateRun } from '../run/validate.ts'
@@ -72,7 +72,7 @@ export function openShared(run: SharedRun, world: AnyWorld): Run {
 /** The hash of all events up to an instant. `frameAt` is called to move `run.player` to that instant. */
 export function hashAt(run: Run, at: Micros): string {
   frameAt(run, at)
-  return hashOf(markOf(run.player.engine.kernel.trace))
+  return hashOf(checkpointOf(run.player.engine.kernel.trace))
 }
 
 /**

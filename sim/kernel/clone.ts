@@ -7,11 +7,11 @@
  */
 
 /** Names of properties: `x`, `x[]` or `x[flag]`. */
-export type SharedNames = readonly string[]
+export type ImmutableProperties = readonly string[]
 
 type PlainObject = Record<string, unknown>
 
-export function cloneState<T>(state: T, immutableProperties: SharedNames): T {
+export function cloneState<T>(state: T, immutableProperties: ImmutableProperties): T {
   const immutable = new Set(immutableProperties)
   const flagByProperty = new Map(
     immutableProperties

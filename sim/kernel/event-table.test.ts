@@ -23,7 +23,8 @@ const EVENTS = defineEvents<Names>()({
       ['delay', 'int'],
     ],
     group: event => (event.about === 1 ? 'clients' : 'copies'),
-    screenTime: event => (event.about === 1 ? { span: event.delay, wall: 700 } : event.about === 2 ? 50 : null),
+    screenTime: event =>
+      event.about === 1 ? { virtualDuration: event.delay, playbackMs: 700 } : event.about === 2 ? 50 : null,
     importance: event => (event.about === 1 ? 1 : 0),
     narrate: () => null,
   },
@@ -33,8 +34,8 @@ const eventMethods = createEventMethods(EVENTS, (names: readonly string[]) => ({
 
 test('numbers events in table order, under PascalCase names', () => {
   expect(codesOf(EVENTS)).toEqual({ Stopped: 0, MessageSent: 1, Ticked: 2 })
-  expect(eventMethods.vocabulary.map(kind => kind.name)).toEqual(['stopped', 'message-sent', 'ticked'])
-  expect(eventMethods.vocabulary[1].fields).toEqual([
+  expect(eventMethods.eventTypes.map(kind => kind.name)).toEqual(['stopped', 'message-sent', 'ticked'])
+  expect(eventMethods.eventTypes[1].fields).toEqual([
     ['about', 'int'],
     ['delay', 'int'],
   ])
@@ -42,7 +43,7 @@ test('numbers events in table order, under PascalCase names', () => {
 
 test('derives the event methods from a definition and the state’s names', () => {
   expect(eventMethods.group(0, [1])).toBe('failures')
-  expect(eventMethods.slowMotionOf(0, [1])).toEqual({ span: 0, wall: 400 })
+  expect(eventMethods.slowMotionOf(0, [1])).toEqual({ virtualDuration: 0, playbackMs: 400 })
   expect(eventMethods.importance(0, [1])).toBe(3)
   expect(eventMethods.narrate(['m1', 'm2'], 0, [1])).toBe('m2 s’arrête.')
   expect(eventMethods.landmark(['m1', 'm2'], 0, [1])).toEqual({ kind: 'fault', text: 'm2' })
@@ -51,8 +52,8 @@ test('derives the event methods from a definition and the state’s names', () =
 test('passes field values to callbacks', () => {
   expect([1, 2, 3].map(about => eventMethods.group(1, [about, 9]))).toEqual(['clients', 'copies', 'copies'])
   expect([1, 2, 3].map(about => eventMethods.slowMotionOf(1, [about, 9]))).toEqual([
-    { span: 9, wall: 700 },
-    { span: 0, wall: 50 },
+    { virtualDuration: 9, playbackMs: 700 },
+    { virtualDuration: 0, playbackMs: 50 },
     null,
   ])
   expect([1, 2, 3].map(about => eventMethods.importance(1, [about, 9]))).toEqual([1, 0, 0])

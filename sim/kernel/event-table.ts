@@ -69,7 +69,7 @@ export function readFields<Fields extends FieldList>(
 type EventMethods<S> = Required<
   Pick<
     World<unknown, S, unknown, unknown>,
-    'vocabulary' | 'group' | 'slowMotionOf' | 'importance' | 'narrate' | 'landmark'
+    'eventTypes' | 'group' | 'slowMotionOf' | 'importance' | 'narrate' | 'landmark'
   >
 >
 
@@ -84,7 +84,7 @@ export function createEventMethods<S, Names, T extends Record<string, FieldList>
     typeof screenTime === 'function' ? screenTime : toSlowMotion(screenTime),
   )
   return {
-    vocabulary: Object.keys(events).map((name, code) => ({ name, fields: definitions[code].fields })),
+    eventTypes: Object.keys(events).map((name, code) => ({ name, fields: definitions[code].fields })),
     group(code, fieldValues) {
       const { group } = definitions[code]
       return typeof group === 'function' ? group(views[code](fieldValues)) : group
@@ -163,7 +163,7 @@ function createFieldView(fields: FieldList): (fieldValues: PackedFields) => Even
 }
 
 function toSlowMotion(time: ScreenTime): SlowMotion | null {
-  return typeof time === 'number' ? { span: 0, wall: time } : time
+  return typeof time === 'number' ? { virtualDuration: 0, playbackMs: time } : time
 }
 
 function toPascalCase(name: string): string {

@@ -13,18 +13,18 @@ export interface FuzzFailure {
 }
 
 /** Runs an engine to an instant (µs), and checks its world's invariants after every event. */
-export type Watcher = (engine: Engine, until: Micros) => FuzzFailure | null
+export type CheckedRunner = (engine: Engine, until: Micros) => FuzzFailure | null
 
 /**
  * Applies time-ordered actions and runs to `until`. Returns the first failure, or null.
  *
  * @param onApplied called for each action that was not refused
  */
-export function playWatched<A extends { readonly type: string }>(
+export function playChecked<A extends { readonly type: string }>(
   engine: Engine,
   actions: readonly { readonly at: Micros; readonly action: A }[],
   until: Micros,
-  runAndCheck: Watcher,
+  runAndCheck: CheckedRunner,
   onApplied?: (action: A) => void,
 ): FuzzFailure | null {
   const { world, state, kernel } = engine

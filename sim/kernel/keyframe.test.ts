@@ -6,7 +6,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { etcd } from '../worlds/etcd/world.ts'
 import { cluster } from '../worlds/etcd/test-support.ts'
-import { hashOf, markOf } from './trace.ts'
+import { hashOf, checkpointOf } from './trace.ts'
 import { createEngine, restoreKeyframe, runUntil, saveKeyframe } from './world.ts'
 import type { Engine } from './world.ts'
 
@@ -15,7 +15,7 @@ fc.configureGlobal({ seed: 20_261_120 })
 const END = 6_000_000
 const busyCluster = cluster({ members: 3, loss: 0.05, client: { every: 50_000, from: 1_000_000 } })
 const startEngine = (seed: number, keepTrace = false) => createEngine(etcd, busyCluster, { seed, keepTrace })
-const hash = (engine: Engine) => hashOf(markOf(engine.kernel.trace))
+const hash = (engine: Engine) => hashOf(checkpointOf(engine.kernel.trace))
 /** Everything but the trace. */
 const stateWithoutTrace = ({ kernel, state }: Engine) => ({ kernel: { ...kernel, trace: null }, state })
 

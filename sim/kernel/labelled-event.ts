@@ -14,7 +14,10 @@ export interface LabelledEvent {
 }
 
 export function labelEvent({ world, state }: Engine, { at, code, fields }: TraceRow): LabelledEvent {
-  const event = world.vocabulary[code]
-  const labelled = event.fields.map(([name, kind], i) => [name, world.words(state, kind)?.[fields[i]] ?? fields[i]])
+  const event = world.eventTypes[code]
+  const labelled = event.fields.map(([name, kind], i) => [
+    name,
+    world.valueLabels(state, kind)?.[fields[i]] ?? fields[i],
+  ])
   return { ms: at / 1_000, event: event.name, ...Object.fromEntries(labelled) }
 }

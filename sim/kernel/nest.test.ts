@@ -1,10 +1,10 @@
 /** Tests one simulated system (a world) running inside another, on the same clock, event queue and trace. */
 import { describe, expect, it } from 'vitest'
-import { buildWithin, createNest, dueWithin, within } from './nest.ts'
+import { buildNested, createNest, toNestedEntry, runNested } from './nest.ts'
 import type { Nest } from './nest.ts'
 import { createProcess } from './process.ts'
 import { NOBODY, pendingEntries } from './queue.ts'
-import { firstKept, record, rowAt } from './trace.ts'
+import { firstRetainedRow, record, rowAt } from './trace.ts'
 import { createEngine, restoreKeyframe, runUntil, saveKeyframe, schedule } from './world.ts'
 import type { AnyWorld, Engine, Kernel } from './world.ts'
 
@@ -26,17 +26,17 @@ const tick = (kernel: Kernel, tickTimes: number[], interval: number) => {
 
 const outerWorld: Partial<AnyWorld> = {
   id: 'outer',
-  vocabulary: [
+  eventTypes: [
     { name: 'outer', fields: [] },
     { name: 'inner', fields: [] },
   ],
-  shared: [],
+  immutableProperties: [],
   build(_: unknown, kernel: Kernel): Outer {
-    kernel.processes.push({ ...createProcess(), life: 1 })
+    kernel.processes.push({ ...createProcess(), incarnation: 1 })
     schedule(kernel, 10, 0, 0, null)
     const context = createNest(kernel, 1)
-    const inner = buildWithin(kernel, context, innerKernel => {
-      innerKernel.processes.push({ ...createProcess(), life: 7 })
+    const inner = buildNested(kernel, context, innerKernel => {
+      innerKernel.processes.push({ ...createProcess(), incarnation: 7 })
       schedule(innerKernel, 15, 0, 0, null)
       schedule(innerKernel, 15, 0, NOBODY, 'nobody')
       return { tickTimes: [] as number[] }
@@ -44,11 +44,11 @@ const outerWorld: Partial<AnyWorld> = {
     return { context, inner, tickTimes: [] }
   },
   handle(state: Outer, kernel: Kernel, entry: Parameters<AnyWorld['handle']>[2]) {
-    const inner = dueWithin(state.context, entry)
+    const inner = toNestedEntry(state.context, entry)
     if (inner === null) return tick(kernel, state.tickTimes, 10)
     expect([0, NOBODY]).toContain(inner.owner)
     expect(inner.kind).toBe(0)
-    if (inner.owner === 0) within(kernel, state.context, innerKernel => tick(innerKernel, state.inner.tickTimes, 15))
+    if (inner.owner === 0) runNested(kernel, state.context, innerKernel => tick(innerKernel, state.inner.tickTimes, 15))
   },
 }
 const world = outerWorld as AnyWorld
@@ -59,7 +59,10 @@ const startEngine = (): Engine<Outer> => {
   return engine
 }
 const recordedCodes = ({ kernel: { trace } }: Engine<Outer>) =>
-  Array.from({ length: trace.count - firstKept(trace) }, (_, i) => rowAt(trace, firstKept(trace) + i).code)
+  Array.from(
+    { length: trace.count - firstRetainedRow(trace) },
+    (_, i) => rowAt(trace, firstRetainedRow(trace) + i).code,
+  )
 
 describe('a nested world', () => {
   it('numbers from 0, and the kernel offsets its kinds, owners and codes', () => {
@@ -83,7 +86,7 @@ describe('a nested world', () => {
   it('loses its timers when its process restarts', () => {
     const engine = startEngine()
     runUntil(engine, 16)
-    engine.state.context.processes[0].life++
+    engine.state.context.processes[0].incarnation++
     runUntil(engine, 60)
     expect(engine.state.inner.tickTimes).toEqual([15])
     expect(engine.state.tickTimes).toHaveLength(6)
@@ -104,7 +107,7 @@ describe('a nested world', () => {
       state: { context },
     } = startEngine()
     expect(() =>
-      within(kernel, context, () => {
+      runNested(kernel, context, () => {
         throw new Error('inner')
       }),
     ).toThrow('inner')

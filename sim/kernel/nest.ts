@@ -36,14 +36,14 @@ export function createNest(kernel: Kernel, outerEventCount: number): Nest {
 }
 
 /** Builds the inner world and appends its processes to the kernel's. */
-export function buildWithin<S>(kernel: Kernel, context: Nest, build: (innerKernel: Kernel) => S): S {
-  const innerState = within(kernel, context, build)
+export function buildNested<S>(kernel: Kernel, context: Nest, build: (innerKernel: Kernel) => S): S {
+  const innerState = runNested(kernel, context, build)
   kernel.processes.push(...context.processes)
   return innerState
 }
 
 /** Runs `work` with a kernel that uses the inner world's numbering. */
-export function within<T>(kernel: Kernel, context: Nest, work: (innerKernel: Kernel) => T): T {
+export function runNested<T>(kernel: Kernel, context: Nest, work: (innerKernel: Kernel) => T): T {
   const { queue, trace } = kernel
   queue.kindOffset = context.kindOffset
   queue.ownerOffset = context.ownerOffset
@@ -73,7 +73,7 @@ export function nestedKernel(
 }
 
 /** Converts a queue entry to the inner world's numbering; null if it belongs to the outer world. */
-export function dueWithin({ kindOffset, ownerOffset }: Nest, entry: Scheduled): Scheduled | null {
+export function toNestedEntry({ kindOffset, ownerOffset }: Nest, entry: Scheduled): Scheduled | null {
   if (entry.kind < kindOffset) return null
   return { ...entry, kind: entry.kind - kindOffset, owner: entry.owner === NOBODY ? NOBODY : entry.owner - ownerOffset }
 }

@@ -1,10 +1,10 @@
 /**
  * Tests how timers and messages reach a simulated process. Its `incarnation` counts its starts: a timer belongs to one
- * incarnation, while a message (`ANY_LIFE`) survives restarts.
+ * incarnation, while a message (`ANY_INCARNATION`) survives restarts.
  */
 import { describe, expect, it } from 'vitest'
 import { createProcess, ProcessStatus } from './process.ts'
-import { ANY_LIFE, enqueue, NOBODY } from './queue.ts'
+import { ANY_INCARNATION, enqueue, NOBODY } from './queue.ts'
 import { createEngine, releaseWaiting, runUntil, schedule, stepEngine } from './world.ts'
 import type { Engine, World } from './world.ts'
 
@@ -15,16 +15,16 @@ interface LogState {
 /** A world with one running process that logs every entry it handles. */
 const loggingWorld: World<null, LogState, never, null> = {
   id: 'logging',
-  vocabulary: [],
-  words: () => null,
+  eventTypes: [],
+  valueLabels: () => null,
   validateDescription: () => null,
   validateAction: () => null,
   build(_, kernel) {
-    kernel.processes.push({ ...createProcess(), status: ProcessStatus.Up, life: 1 })
+    kernel.processes.push({ ...createProcess(), status: ProcessStatus.Up, incarnation: 1 })
     return { handled: [] }
   },
   act: () => null,
-  hold: (_state, _kernel, entry) => entry,
+  deferWhilePaused: (_state, _kernel, entry) => entry,
   modelLimits: '',
   handle(state, kernel, entry) {
     state.handled.push([kernel.now, entry.body])
@@ -34,13 +34,14 @@ const loggingWorld: World<null, LogState, never, null> = {
   importance: () => 0,
   narrate: () => null,
   landmark: () => null,
-  explain: refusal => refusal.refused,
-  shared: [],
+  explainRefusal: refusal => refusal.refused,
+  immutableProperties: [],
 }
 
 const startEngine = () => createEngine(loggingWorld, null, { seed: 1 })
 const setTimer = ({ kernel }: Engine, at: number, body: string) => schedule(kernel, at - kernel.now, 0, 0, body)
-const sendMessage = ({ kernel }: Engine, at: number, body: string) => enqueue(kernel.queue, at, 0, 0, ANY_LIFE, body)
+const sendMessage = ({ kernel }: Engine, at: number, body: string) =>
+  enqueue(kernel.queue, at, 0, 0, ANY_INCARNATION, body)
 const handledEntries = (engine: Engine<LogState>) => engine.state.handled
 
 function restart({
@@ -49,12 +50,12 @@ function restart({
   },
 }: Engine) {
   process.status = ProcessStatus.Up
-  process.life++
+  process.incarnation++
 }
 
 describe('a process', () => {
   it('is initially down, with no starts', () => {
-    expect(createProcess()).toEqual({ status: ProcessStatus.Down, life: 0, waiting: [] })
+    expect(createProcess()).toEqual({ status: ProcessStatus.Down, incarnation: 0, waiting: [] })
   })
 
   it('gets no timer while down', () => {
@@ -122,7 +123,7 @@ describe('a process', () => {
 describe('the event loop', () => {
   it('handles all events up to and including an instant, and leaves the clock there', () => {
     const engine = startEngine()
-    for (const at of [5, 10, 11]) enqueue(engine.kernel.queue, at, 0, NOBODY, ANY_LIFE, at)
+    for (const at of [5, 10, 11]) enqueue(engine.kernel.queue, at, 0, NOBODY, ANY_INCARNATION, at)
     runUntil(engine, 10)
     expect([handledEntries(engine).map(s => s[1]), engine.kernel.now]).toEqual([[5, 10], 10])
     runUntil(engine, 10)

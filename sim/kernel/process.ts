@@ -11,11 +11,11 @@ export type ProcessStatus = (typeof ProcessStatus)[keyof typeof ProcessStatus]
 export interface Process {
   status: ProcessStatus
   /** Number of starts; 0 for a process that never started. */
-  life: number
+  incarnation: number
   /** Queue entries deferred while the process is paused. */
   waiting: Scheduled[]
 }
 
 export function createProcess(): Process {
-  return { status: ProcessStatus.Down, life: 0, waiting: [] }
+  return { status: ProcessStatus.Down, incarnation: 0, waiting: [] }
 }

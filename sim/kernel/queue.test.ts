@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
-  ANY_LIFE,
+  ANY_INCARNATION,
   createQueue,
   dequeue,
   enqueue,
@@ -16,7 +16,8 @@ import type { EventQueue, Scheduled } from './queue.ts'
 
 fc.configureGlobal({ seed: 20_261_120 })
 
-const enqueueAt = (queue: EventQueue, at: number, body: unknown = null) => enqueue(queue, at, 0, NOBODY, ANY_LIFE, body)
+const enqueueAt = (queue: EventQueue, at: number, body: unknown = null) =>
+  enqueue(queue, at, 0, NOBODY, ANY_INCARNATION, body)
 const dequeueNext = (queue: EventQueue) => dequeue(queue) as Scheduled
 const drain = (queue: EventQueue) => {
   const all: Scheduled[] = []

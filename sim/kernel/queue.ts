@@ -11,7 +11,7 @@ export const NOBODY = -1
 export const ANYONE = -2
 
 /** The `incarnation` of an entry that survives its owner's restarts, such as a message in flight. */
-export const ANY_LIFE = -1
+export const ANY_INCARNATION = -1
 
 export interface Scheduled {
   readonly at: Micros
@@ -21,7 +21,7 @@ export interface Scheduled {
   readonly kind: number
   /** Process the entry belongs to, or `NOBODY`. */
   readonly owner: number
-  /** The owner's `Process.incarnation` when scheduled, or `ANY_LIFE`. Timers set before a restart never fire. */
+  /** The owner's `Process.incarnation` when scheduled, or `ANY_INCARNATION`. Timers set before a restart never fire. */
   readonly incarnation: number
   readonly body: unknown
   /** For a message: the sender's id and the send time (µs). */

@@ -177,7 +177,7 @@ export function fields<E extends v.ObjectEntries>(entries: E) {
 }
 
 /** Rejects arrays, which valibot would accept as an object with no required field. */
-export function options<F extends v.GenericSchema<object>>(schema: F) {
+export function rejectArrays<F extends v.GenericSchema<object>>(schema: F) {
   return v.pipe(
     v.custom<v.InferInput<F> & object>(value => !Array.isArray(value), 'est un objet'),
     schema,

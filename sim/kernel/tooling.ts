@@ -2,7 +2,7 @@
  * What the CLI, the package API and the tests need from each simulated system (a world): its schemas, invariants and
  * fuzzer. Each world exports them from its own `tooling.ts`, which browser code never imports.
  */
-import type { FuzzCaseGenerator, Watcher } from './fuzz.ts'
+import type { FuzzCaseGenerator, CheckedRunner } from './fuzz.ts'
 import type { AnyWorld, WorldWithInvariants } from './world.ts'
 
 /** English descriptions for the JSON Schema, keyed by field name, or by `parent.name` where a name is ambiguous. */
@@ -17,6 +17,6 @@ export interface WorldTooling {
   loadWithInvariants(): Promise<{ readonly default: WorldWithInvariants }>
   loadFuzzer(
     world: WorldWithInvariants,
-    createCheckedRunner: (world: WorldWithInvariants) => Watcher,
+    createCheckedRunner: (world: WorldWithInvariants) => CheckedRunner,
   ): Promise<FuzzCaseGenerator>
 }

@@ -1,5 +1,5 @@
 /**
- * Tests the trace: a packed log with one row per event, and a running hash. `markOf` captures its position and hash
+ * Tests the trace: a packed log with one row per event, and a running hash. `checkpointOf` captures its position and hash
  * state (a checkpoint), from which `resumeTrace` resumes.
  */
 import fc from 'fast-check'
@@ -7,9 +7,9 @@ import { describe, expect, it } from 'vitest'
 import {
   codeAt,
   createTrace,
-  firstKept,
+  firstRetainedRow,
   hashOf,
-  markOf,
+  checkpointOf,
   firstRetainedRowAfter,
   record,
   recordLong,
@@ -33,7 +33,7 @@ function traceOf(rows: readonly Row[], retainedRows = Infinity): Trace {
   for (const [at, code, ...fields] of rows) write(trace, at, code, fields)
   return trace
 }
-const hash = (rows: readonly Row[]) => hashOf(markOf(traceOf(rows)))
+const hash = (rows: readonly Row[]) => hashOf(checkpointOf(traceOf(rows)))
 
 const int32 = fc.integer({ min: -0x8000_0000, max: 0x7fff_ffff })
 const rowArbitrary: fc.Arbitrary<Row> = fc.tuple(
@@ -89,7 +89,7 @@ describe('the trace’s hash', () => {
 
   it('has no collision among 60,000 rows that differ little', () => {
     const hashes = new Set<string>()
-    const start = markOf(createTrace())
+    const start = checkpointOf(createTrace())
     for (let at = 0; at < 20; at++) {
       for (let code = 0; code < 30; code++) {
         for (let field = 0; field < 10; field++) {
@@ -98,7 +98,7 @@ describe('the trace’s hash', () => {
             fields[field] = value
             const trace = resumeTrace(start)
             write(trace, at, code, fields)
-            hashes.add(hashOf(markOf(trace)))
+            hashes.add(hashOf(checkpointOf(trace)))
           }
         }
       }
@@ -126,7 +126,7 @@ describe('a trace that keeps only the last rows', () => {
     for (const count of [0, 1, 4095, 4096, 4097, 10_000]) {
       const list: Row[] = Array.from({ length: count }, (_, i) => [i * 3, i % 7, i, -i])
       const [fullTrace, boundedTrace] = [traceOf(list), traceOf(list, 4096)]
-      expect(markOf(boundedTrace)).toEqual(markOf(fullTrace))
+      expect(checkpointOf(boundedTrace)).toEqual(checkpointOf(fullTrace))
     }
   })
 
@@ -135,8 +135,8 @@ describe('a trace that keeps only the last rows', () => {
     const trace = traceOf(list, 4096)
     expect(rowAt(trace, 4999)).toMatchObject({ rowIndex: 4999, at: 4999, fields: expect.arrayContaining([4999]) })
     expect(rowAt(trace, 5000 - 4096).at).toBe(5000 - 4096)
-    expect(firstKept(trace)).toBeLessThanOrEqual(5000 - 4096)
-    expect(() => rowAt(trace, firstKept(trace) - 1)).toThrow('is not kept any more')
+    expect(firstRetainedRow(trace)).toBeLessThanOrEqual(5000 - 4096)
+    expect(() => rowAt(trace, firstRetainedRow(trace) - 1)).toThrow('is not kept any more')
     expect(() => rowAt(trace, 5000)).toThrow('is not written yet')
   })
 
@@ -201,9 +201,9 @@ describe('a trace', () => {
 
   it('resumes from a checkpoint with the same row numbers and hash', () => {
     const list: Row[] = Array.from({ length: 40 }, (_, i) => [i, i, i])
-    const resumed = resumeTrace(markOf(traceOf(list.slice(0, 17))))
+    const resumed = resumeTrace(checkpointOf(traceOf(list.slice(0, 17))))
     for (const [at, code, field] of list.slice(17)) record(resumed, at, code, field)
-    expect(markOf(resumed)).toEqual(markOf(traceOf(list)))
+    expect(checkpointOf(resumed)).toEqual(checkpointOf(traceOf(list)))
     expect(rowAt(resumed, 20).at).toBe(20)
     expect(firstRetainedRowAfter(resumed, 25)).toBe(26)
     expect(() => rowAt(resumed, 16)).toThrow('is not kept any more')
@@ -211,7 +211,7 @@ describe('a trace', () => {
 
   it('resumes from a mid-page checkpoint across several pages', () => {
     const list: Row[] = Array.from({ length: 3000 }, (_, i) => [i * 3, i % 60, i])
-    const resumed = resumeTrace(markOf(traceOf(list.slice(0, 700))), Infinity)
+    const resumed = resumeTrace(checkpointOf(traceOf(list.slice(0, 700))), Infinity)
     for (const [at, code, field] of list.slice(700)) record(resumed, at, code, field)
     for (let rowIndex = 700; rowIndex < 3000; rowIndex++)
       expect(rowAt(resumed, rowIndex)).toMatchObject({ rowIndex, at: rowIndex * 3, code: rowIndex % 60 })

@@ -257,7 +257,7 @@ function hashWords({ currentPage, usedWords, hashedWords, hashLanes }: Trace): v
 const HASH_CHUNK = 64
 
 /** Number of the oldest retained row. */
-export function firstKept(trace: Trace): number {
+export function firstRetainedRow(trace: Trace): number {
   return trace.pages.length > 0 ? trace.pages[0].firstRow : trace.currentPageFirstRow
 }
 
@@ -284,7 +284,7 @@ export function codeAt(trace: Trace, rowIndex: number): number {
 
 /** Position of the first retained row later than `at`. */
 export function firstRetainedRowAfter(trace: Trace, at: Micros): number {
-  let low = firstKept(trace)
+  let low = firstRetainedRow(trace)
   let high = trace.count
   while (low < high) {
     const middle = (low + high) >> 1
@@ -363,7 +363,7 @@ function extendIndex(index: PageIndex, words: Int32Array, usedWords: number): vo
   index.wordsRead = offset
 }
 
-export function markOf(trace: Trace): TraceCheckpoint {
+export function checkpointOf(trace: Trace): TraceCheckpoint {
   hashWords(trace)
   trace.hashedWords = trace.usedWords
   return { rowCount: trace.count, lastTime: trace.lastTime, hashLanes: Array.from(trace.hashLanes) }

@@ -8,15 +8,15 @@
  */
 import type { GenericSchema } from 'valibot'
 import type { ActionSchemas } from './schema.ts'
-import { ANY_LIFE, createQueue, dequeue, enqueue, NOBODY } from './queue.ts'
+import { ANY_INCARNATION, createQueue, dequeue, enqueue, NOBODY } from './queue.ts'
 import type { EventQueue, Scheduled } from './queue.ts'
 import { createRandom } from './random.ts'
 import type { RandomSource } from './random.ts'
 import { ProcessStatus } from './process.ts'
 import type { Process } from './process.ts'
 import { cloneState } from './clone.ts'
-import type { SharedNames } from './clone.ts'
-import { createTrace, markOf, MAX_CODES, resumeTrace } from './trace.ts'
+import type { ImmutableProperties } from './clone.ts'
+import { createTrace, checkpointOf, MAX_CODES, resumeTrace } from './trace.ts'
 import type { Trace, TraceCheckpoint } from './trace.ts'
 import type { Micros } from './time.ts'
 
@@ -103,9 +103,9 @@ export interface Completion {
 export interface World<Description, State, Action, View> {
   readonly id: string
   /** Event codes are indexes into this list. */
-  readonly vocabulary: readonly EventType[]
+  readonly eventTypes: readonly EventType[]
   /** Labels for the values of a field kind, indexed by value; null for plain numbers. */
-  words(state: State, kind: string): readonly string[] | null
+  valueLabels(state: State, kind: string): readonly string[] | null
   /** Validates an untrusted description. Returns an error message, or null. */
   validateDescription(description: unknown): string | null
   /** Validates the shape of an untrusted action. Returns an error message, or null. */
@@ -118,7 +118,7 @@ export interface World<Description, State, Action, View> {
   /** Handles a queue entry that is due, such as a timer or a message delivery. */
   handle(state: State, kernel: Kernel, entry: Scheduled): void
   /** Called when an entry is due for a paused process. Returns the entry to handle on resume, or null to drop it. */
-  hold(state: State, kernel: Kernel, entry: Scheduled): Scheduled | null
+  deferWhilePaused(state: State, kernel: Kernel, entry: Scheduled): Scheduled | null
   /** What the UI may show of the current state. */
   view(state: State, kernel: Kernel): View
   /** How playback slows down for an event; null if it does not. */
@@ -142,18 +142,18 @@ export interface World<Description, State, Action, View> {
   /** Tab completion, for worlds that have a console. */
   complete?(state: State, line: string): Completion
   /** Name of the event recorded when a message or request is sent, used to count messages. */
-  readonly sent?: string
+  readonly messageSentEvent?: string
   /** What the world models and what it leaves out, in French, for the audience. */
   readonly modelLimits: string
   /** Formats a refusal as a French sentence. */
-  explain(refusal: Refusal): string
+  explainRefusal(refusal: Refusal): string
   /** How long a scenario step may wait for its event, µs. Default: `STEP_TIMEOUT`. */
   readonly stepTimeout?: Micros
   /**
    * Immutable state properties, which keyframes share with the engine instead of copying (syntax: `clone.ts`). A check
    * in sim/check detects a listed property that does change.
    */
-  readonly shared: SharedNames
+  readonly immutableProperties: ImmutableProperties
 }
 
 /** A world's invariants, for tests and the CLI. Separate from `World` so that browsers do not download them. */
@@ -169,8 +169,8 @@ export type Importance = 0 | 1 | 2 | 3
 
 /** The `virtualDuration` that follows an event takes `playbackMs` on screen. A duration of 0 makes a pause. */
 export interface SlowMotion {
-  readonly span: Micros
-  readonly wall: number
+  readonly virtualDuration: Micros
+  readonly playbackMs: number
 }
 
 /**
@@ -185,7 +185,7 @@ export type Landmark =
       readonly no: number
       readonly text: string
       readonly labels: readonly string[]
-      readonly spoken?: string
+      readonly ariaLabel?: string
     }
   | { readonly kind: 'leadership-ended'; readonly owner: number }
   /** An election starts. */
@@ -216,7 +216,7 @@ interface EngineOptions {
 
 /** Schedules a timer for a process (or `NOBODY`). It does not fire if the process stops or restarts first. */
 export function schedule(kernel: Kernel, delay: Micros, kind: number, owner: number, body: unknown): void {
-  const incarnation = owner === NOBODY ? ANY_LIFE : kernel.processes[owner].life
+  const incarnation = owner === NOBODY ? ANY_INCARNATION : kernel.processes[owner].incarnation
   enqueue(kernel.queue, kernel.now + delay, kind, owner, incarnation, body)
 }
 
@@ -225,7 +225,7 @@ export function createEngine<Description, State, Action, View>(
   description: Description,
   options: EngineOptions,
 ): Engine<State> {
-  if (world.vocabulary.length > MAX_CODES)
+  if (world.eventTypes.length > MAX_CODES)
     throw new Error(`invariant world/vocabulary: ${world.id} names more than ${MAX_CODES} events`)
   const kernel: Kernel = {
     now: 0,
@@ -252,10 +252,13 @@ export function stepEngine(engine: Engine, until: Micros): boolean {
 /** Whether the owner can handle the entry now. Drops it if the owner has stopped, and defers it if paused. */
 function acceptOrDefer({ world, state, kernel }: Engine, entry: Scheduled): boolean {
   const process = kernel.processes[entry.owner]
-  if (entry.incarnation !== ANY_LIFE && (entry.incarnation !== process.life || process.status === ProcessStatus.Down))
+  if (
+    entry.incarnation !== ANY_INCARNATION &&
+    (entry.incarnation !== process.incarnation || process.status === ProcessStatus.Down)
+  )
     return false
   if (process.status !== ProcessStatus.Paused) return true
-  const deferred = world.hold(state, kernel, entry)
+  const deferred = world.deferWhilePaused(state, kernel, entry)
   if (deferred) process.waiting.push(deferred)
   return false
 }
@@ -276,7 +279,7 @@ export function releaseWaiting(kernel: Kernel, owner: number): void {
 }
 
 /** Queue entries are immutable. */
-const KERNEL_IMMUTABLE_PROPERTIES: SharedNames = ['waiting[]', 'scheduled[]']
+const KERNEL_IMMUTABLE_PROPERTIES: ImmutableProperties = ['waiting[]', 'scheduled[]']
 
 /** A snapshot of an engine that a run can seek back to. */
 export interface Keyframe {
@@ -288,8 +291,8 @@ export interface Keyframe {
 export function saveKeyframe({ world, kernel: { trace, ...kernel }, state }: Engine): Keyframe {
   return {
     at: kernel.now,
-    traceCheckpoint: markOf(trace),
-    snapshot: cloneState({ kernel, state }, [...KERNEL_IMMUTABLE_PROPERTIES, ...world.shared]),
+    traceCheckpoint: checkpointOf(trace),
+    snapshot: cloneState({ kernel, state }, [...KERNEL_IMMUTABLE_PROPERTIES, ...world.immutableProperties]),
   }
 }
 
@@ -299,6 +302,6 @@ export function restoreKeyframe(
   { snapshot, traceCheckpoint }: Keyframe,
   retainedRows?: number,
 ): Engine {
-  const { kernel, state } = cloneState(snapshot, [...KERNEL_IMMUTABLE_PROPERTIES, ...world.shared])
+  const { kernel, state } = cloneState(snapshot, [...KERNEL_IMMUTABLE_PROPERTIES, ...world.immutableProperties])
   return { world, kernel: { ...kernel, trace: resumeTrace(traceCheckpoint, retainedRows) }, state }
 }

@@ -6,19 +6,19 @@
 import type { Micros } from '../kernel/time.ts'
 import { recordTo } from './run.ts'
 import type { Run } from './run.ts'
-import { tempoBetween, tempoLength, virtualAt, wallAt } from './tempo.ts'
+import { fullTempoBetween, playbackLengthMs, virtualTimeAt, playbackMsAt } from './tempo.ts'
 import type { Tempo } from './tempo.ts'
 
 export interface Axis {
   readonly end: Micros
   /** Position from 0 to 1, clamped. */
-  readonly shareOf: (at: Micros) => number
+  readonly fractionAt: (at: Micros) => number
   readonly instantAt: (fraction: number) => Micros
   /**
    * Tick marks at least `minGap` (a fraction of the width) apart: seconds, or larger units for a long run. `share` is a
    * tick's position, from 0 to 1.
    */
-  readonly seconds: (minGap: number) => readonly { readonly at: Micros; readonly share: number }[]
+  readonly ticks: (minGap: number) => readonly { readonly at: Micros; readonly share: number }[]
 }
 
 const WINDOW: Micros = 10_000_000
@@ -31,7 +31,7 @@ function cachedTempo(run: Run, from: Micros, to: Micros): Tempo {
   const windows = tempoCache.get(run) ?? new Map<string, Tempo>()
   tempoCache.set(run, windows)
   const key = `${from}-${to}`
-  const tempo = windows.get(key) ?? tempoBetween(run, from, to)
+  const tempo = windows.get(key) ?? fullTempoBetween(run, from, to)
   windows.set(key, tempo)
   return tempo
 }
@@ -40,7 +40,7 @@ function cachedTempo(run: Run, from: Micros, to: Micros): Tempo {
 export function axisOf(run: Run, end: Micros): Axis {
   if (end <= TEMPO_LIMIT) recordTo(run, end)
   const windows = end > TEMPO_LIMIT ? [] : windowsUntil(run, end)
-  const durationsMs = windows.map(tempoLength)
+  const durationsMs = windows.map(playbackLengthMs)
   const totalMs = durationsMs.reduce((a, b) => a + b, 0) || 1
   const fractionAt = (at: Micros): number => {
     if (at <= 0) return 0
@@ -48,19 +48,19 @@ export function axisOf(run: Run, end: Micros): Axis {
     if (windows.length === 0) return at / end
     const i = Math.floor(at / WINDOW)
     const earlierWindowsMs = durationsMs.slice(0, i).reduce((a, b) => a + b, 0)
-    return (earlierWindowsMs + wallAt(windows[i], at)) / totalMs
+    return (earlierWindowsMs + playbackMsAt(windows[i], at)) / totalMs
   }
   const instantAt = (fraction: number): Micros => {
     const clamped = Math.min(Math.max(fraction, 0), 1)
     if (windows.length === 0) return Math.round(clamped * end)
     let remainingMs = clamped * totalMs
     for (const [i, durationMs] of durationsMs.entries()) {
-      if (remainingMs <= durationMs || i === durationsMs.length - 1) return virtualAt(windows[i], remainingMs)
+      if (remainingMs <= durationMs || i === durationsMs.length - 1) return virtualTimeAt(windows[i], remainingMs)
       remainingMs -= durationMs
     }
     return end
   }
-  return { end, shareOf: fractionAt, instantAt, seconds: minGap => ticksOf(fractionAt, end, minGap) }
+  return { end, fractionAt, instantAt, ticks: minGap => ticksOf(fractionAt, end, minGap) }
 }
 
 function windowsUntil(run: Run, end: Micros): Tempo[] {

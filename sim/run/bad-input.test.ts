@@ -19,7 +19,7 @@ import { validateForWorld, validateLog, validateRun } from './validate.ts'
 import { checksum, fromBase64url, toBase64url } from '../formats/bytes.ts'
 import { encodeLink, playedScenario } from '../formats/link.ts'
 import { compileEventMatcher } from './match.ts'
-import { frameAt, openRun, refusalOf, withAction } from './run.ts'
+import { frameAt, openRun, dryRunAction, withAction } from './run.ts'
 import type { Run, TimedAction } from './run.ts'
 import type { Scenario, Step } from './scenario.ts'
 
@@ -53,7 +53,7 @@ function playBriefly(scenario: Scenario, events: number): void {
     if (!('act' in step)) continue
     stepEvents(engine, events)
     const refusal = etcd.act(engine.state, engine.kernel, step.act as never)
-    if (refusal) expect(etcd.explain(refusal)).toMatch(FRENCH_MESSAGE)
+    if (refusal) expect(etcd.explainRefusal(refusal)).toMatch(FRENCH_MESSAGE)
   }
   stepEvents(engine, events)
   expectRenderable(engine)
@@ -112,9 +112,9 @@ describe(`${TOTAL_COUNT} inputs`, () => {
       const run = pick(random, runs)
       const at = randomInt(random, 12) > 0 ? randomInt(random, 40) * 100_000 : pick<unknown>(random, INVALID_TIMES)
       const action = mutate(random, pick(random, ACTIONS)) as TimedAction['action']
-      const refusal = refusalOf(run, at as number, action)
+      const refusal = dryRunAction(run, at as number, action)
       countOutcome('actions', refusal === null ? 'accepted' : refusal.refused === 'malformed' ? 'malformed' : 'refused')
-      if (refusal) expect(etcd.explain(refusal)).toMatch(FRENCH_MESSAGE)
+      if (refusal) expect(etcd.explainRefusal(refusal)).toMatch(FRENCH_MESSAGE)
       if (i % 40 === 0) tryFork(run, { at: at as number, id: pick(random, IDS) as string, action })
     }
   }, 60_000)
@@ -155,7 +155,7 @@ describe(`${TOTAL_COUNT} inputs`, () => {
 describe('regression cases: rejects', () => {
   const election = scenarios.find(scenario => scenario.id === 'election')!
   const run = () => openRun(etcd, election)
-  const refusalFor = (at: unknown, action: unknown) => refusalOf(run(), at as number, action as never)
+  const refusalFor = (at: unknown, action: unknown) => dryRunAction(run(), at as number, action as never)
   const crash = { type: 'crash', member: 'm1' }
 
   it.each<[what: string, sentence: string, change: object]>([

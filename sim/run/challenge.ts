@@ -4,7 +4,7 @@
  */
 import type { Micros } from '../kernel/time.ts'
 import type { AnyWorld } from '../kernel/world.ts'
-import { positionAfter, rowOf } from './rows.ts'
+import { firstRowAfter, rowOf } from './rows.ts'
 import { cueInstant, frameAt, openRun, recordTo } from './run.ts'
 import type { Run, TimedAction } from './run.ts'
 import type { Scenario } from './scenario.ts'
@@ -21,7 +21,7 @@ export interface Challenge {
   /** Side panel to open at the start. */
   readonly panel?: string
   /** How long a move takes to show its effect, µs. */
-  readonly wait: Micros
+  readonly effectDelay: Micros
   readonly maxMoves?: number
   /** A move whose action type is not allowed loses, with `text` as the reason. */
   readonly rule?: { readonly allows: (type: string) => boolean; readonly text: string }
@@ -92,7 +92,7 @@ function instantsToCheck(run: Run, from: Micros, to: Micros): Micros[] {
   const { state, kernel } = run.recorder
   const instants = new Set<Micros>()
   for (let at = from - (from % CHECK_INTERVAL) + CHECK_INTERVAL; at <= to; at += CHECK_INTERVAL) instants.add(at)
-  for (let row = positionAfter(run, from); row < kernel.trace.count; row++) {
+  for (let row = firstRowAfter(run, from); row < kernel.trace.count; row++) {
     const { at, code, fields } = rowOf(run, row)
     if (at > to) break
     if (run.world.narrate(state, code, fields) !== null) instants.add(at)
@@ -105,7 +105,7 @@ function evaluatePlacement(challenge: Challenge, world: AnyWorld, scenario: Scen
   const initial = (challenge.scenario.description as Placement).members
   const moves = members.filter((member, i) => member.site !== initial[i].site).length
   const start = cueInstant(openRun(world, scenario), 0)
-  const end = start + challenge.wait
+  const end = start + challenge.effectDelay
   const fatalSite = sites.find(({ name }) => {
     const loss: TimedAction = { at: start, id: 'loss', action: { type: 'lose-site', site: name } }
     return !challenge.isMet(frameAt<never>(openRun(world, scenario, [loss]), end).view, end)

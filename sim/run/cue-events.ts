@@ -5,7 +5,7 @@
  */
 import type { Micros } from '../kernel/time.ts'
 import type { Importance, Landmark } from '../kernel/world.ts'
-import { positionAfter, rowOf } from './rows.ts'
+import { firstRowAfter, rowOf } from './rows.ts'
 import type { Run } from './run.ts'
 
 /** The importance of events such as a new leader or a lost site. */
@@ -45,7 +45,7 @@ export function keyMomentsOf(run: Run, from: Micros, to: Micros): KeyMoments {
   const narratedTimes: Micros[] = []
   let firstSlowedEventAt = to
   let firstTopEventAt = to
-  for (let rowIndex = positionAfter(run, from); rowIndex < count; rowIndex++) {
+  for (let rowIndex = firstRowAfter(run, from); rowIndex < count; rowIndex++) {
     const { at, code, fields } = rowOf(run, rowIndex)
     if (at > to) break
     const importance = world.importance(code, fields)

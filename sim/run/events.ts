@@ -2,9 +2,9 @@
  * Step-by-step playback (« pas à pas »): finds the next and previous narrated event, that is, one that has a sentence
  * in the on-screen log.
  */
-import { firstKept } from '../kernel/trace.ts'
+import { firstRetainedRow } from '../kernel/trace.ts'
 import type { Micros } from '../kernel/time.ts'
-import { positionAfter, rowOf } from './rows.ts'
+import { firstRowAfter, rowOf } from './rows.ts'
 import { recordAhead, recordTo } from './run.ts'
 import type { Run } from './run.ts'
 
@@ -18,7 +18,7 @@ export function eventAfter(run: Run, at: Micros): Micros | null {
     until = recordAhead(run, Math.min(until + 1_000_000, at + LOOK_AHEAD))
     if (until <= from) return null
     const { count } = run.recorder.kernel.trace
-    for (let rowIndex = positionAfter(run, from); rowIndex < count; rowIndex++) {
+    for (let rowIndex = firstRowAfter(run, from); rowIndex < count; rowIndex++) {
       const row = rowOf(run, rowIndex)
       if (row.at > until) break
       if (isNarrated(run, row.code, row.fields)) return row.at
@@ -30,11 +30,11 @@ export function eventAfter(run: Run, at: Micros): Micros | null {
 /** Instant of the last narrated event before `at`, or null. */
 export function eventBefore(run: Run, at: Micros): Micros | null {
   recordTo(run, at)
-  for (let rowIndex = positionAfter(run, Math.max(0, at - 1)) - 1; rowIndex >= 0; rowIndex--) {
+  for (let rowIndex = firstRowAfter(run, Math.max(0, at - 1)) - 1; rowIndex >= 0; rowIndex--) {
     const row = rowOf(run, rowIndex)
     if (row.at < at && isNarrated(run, row.code, row.fields)) return row.at
     // Evicted rows need a replay, so stop rather than replay hours of heartbeats.
-    if (rowIndex < firstKept(run.recorder.kernel.trace) && at - row.at > LOOK_AHEAD) return null
+    if (rowIndex < firstRetainedRow(run.recorder.kernel.trace) && at - row.at > LOOK_AHEAD) return null
   }
   return null
 }

@@ -10,7 +10,7 @@ import { rowOf } from './rows.ts'
 import type { Run } from './run.ts'
 
 export interface JournalEntry {
-  readonly no: number
+  readonly rowIndex: number
   readonly at: Micros
   readonly text: string
   /** Id of the event's group; empty if the world has no groups. */
@@ -63,5 +63,5 @@ function entryAt(run: Run, rowIndex: number, acceptsGroup: (group: string) => bo
   const group = world.group?.(code, fields) ?? ''
   if (!acceptsGroup(group)) return null
   const text = world.narrate(recorder.state, code, fields)
-  return text === null ? null : { no: rowIndex, at, text, group }
+  return text === null ? null : { rowIndex, at, text, group }
 }

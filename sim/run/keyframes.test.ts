@@ -58,7 +58,8 @@ describe('keyframes', () => {
     })
     recordTo(run, 180_000_000)
     const delivered = run.keyframes.map(
-      ({ keyframe }) => (restoreKeyframe(etcd, keyframe).state as { delivered: number }).delivered,
+      ({ keyframe }) =>
+        (restoreKeyframe(etcd, keyframe).state as { deliveredMessageCount: number }).deliveredMessageCount,
     )
     expect(delivered.length).toBeGreaterThan(2)
     expect(Math.max(...gaps(delivered))).toBeLessThanOrEqual(8_000)

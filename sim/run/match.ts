@@ -15,13 +15,13 @@ export interface EventMatcher {
 
 /** Throws if the condition names an unknown event, field or value. */
 export function compileEventMatcher(world: AnyWorld, state: unknown, condition: Wait): EventMatcher {
-  const code = world.vocabulary.findIndex(eventType => eventType.name === condition.event)
+  const code = world.eventTypes.findIndex(eventType => eventType.name === condition.event)
   if (code < 0) throw new Error(`l’événement « ${condition.event} » n’existe pas`)
-  const eventType = world.vocabulary[code]
+  const eventType = world.eventTypes[code]
   const fields = Object.entries(condition.where ?? {}).map(([name, value]) => {
     const position = eventType.fields.findIndex(([field]) => field === name)
     if (position < 0) throw new Error(`l’événement « ${condition.event} » n’a pas de champ « ${name} »`)
-    const labels = world.words(state, eventType.fields[position][1])
+    const labels = world.valueLabels(state, eventType.fields[position][1])
     const encodedValue = typeof value === 'number' ? value : labels ? labels.indexOf(value) : -1
     if (encodedValue < 0 && typeof value === 'string')
       throw new Error(`« ${value} » n’est pas une valeur de « ${name} »`)

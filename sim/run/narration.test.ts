@@ -125,8 +125,8 @@ describe('importance', () => {
     for (let rowIndex = 0; rowIndex < trace.count; rowIndex++) {
       const { code, fields } = rowAt(trace, rowIndex)
       if (etcd.narrate(state as EtcdState, code, fields) === null) continue
-      narrated.add(etcd.vocabulary[code].name)
-      expect(etcd.importance(code, fields), etcd.vocabulary[code].name).toBeGreaterThan(0)
+      narrated.add(etcd.eventTypes[code].name)
+      expect(etcd.importance(code, fields), etcd.eventTypes[code].name).toBeGreaterThan(0)
     }
     expect(narrated.size).toBeGreaterThanOrEqual(8)
   })

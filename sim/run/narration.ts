@@ -7,7 +7,7 @@
  */
 import type { Importance } from '../kernel/world.ts'
 import type { Micros } from '../kernel/time.ts'
-import { positionAfter, rowOf } from './rows.ts'
+import { firstRowAfter, rowOf } from './rows.ts'
 import type { Run } from './run.ts'
 
 export interface NarratedEvent {
@@ -27,9 +27,9 @@ const MAX_SCANNED_ROWS = 4_096
  */
 export function narrationOf(run: Run, from: Micros, to: Micros, limit: number): readonly NarratedEvent[] {
   const { world, recorder } = run
-  const end = positionAfter(run, to)
+  const end = firstRowAfter(run, to)
   const merged = new Map<string, NarratedEvent>()
-  for (let rowIndex = Math.max(positionAfter(run, from), end - MAX_SCANNED_ROWS); rowIndex < end; rowIndex++) {
+  for (let rowIndex = Math.max(firstRowAfter(run, from), end - MAX_SCANNED_ROWS); rowIndex < end; rowIndex++) {
     const { at, code, fields } = rowOf(run, rowIndex)
     const importance = world.importance(code, fields)
     if (importance === 0) continue

@@ -25,7 +25,7 @@ const BATCH_TIME: Micros = 250_000
 export class StoppedRun extends Error {}
 
 /** The run's end time. Valid once the story is over. */
-export function endTimeOf({ stepFrom, log, scenario }: Run): Micros {
+export function endTimeOf({ stepWaitStart: stepFrom, log, scenario }: Run): Micros {
   return Math.max(stepFrom, log.at(-1)?.at ?? 0) + (scenario.tail ?? DEFAULT_TAIL)
 }
 
@@ -51,7 +51,7 @@ export function advanceStory(run: Run): void {
     run.isStoryOver = true
   } else if (at < 0) {
     const timeout = run.world.stepTimeout ?? STEP_TIMEOUT
-    if (kernel.now - run.stepFrom > timeout) failStep(run, `« ${step.event} » n’arrive pas en ${timeout / 1e6} s`)
+    if (kernel.now - run.stepWaitStart > timeout) failStep(run, `« ${step.event} » n’arrive pas en ${timeout / 1e6} s`)
     awaitEvent(run, step, Math.min(kernel.now + BATCH_TIME, firstUserActionAt))
   } else if (advanceRecorder(run, at)) {
     executeStep(run, step, at)
@@ -60,7 +60,7 @@ export function advanceStory(run: Run): void {
 
 /** When the step is due: `plus` µs after its event, or else after the previous step. -1 until that event comes. */
 function stepDueTime(run: Run, step: Step): Micros {
-  if (step.event === undefined) return run.stepFrom + (step.plus ?? 0)
+  if (step.event === undefined) return run.stepWaitStart + (step.plus ?? 0)
   try {
     run.matcher ??= compileEventMatcher(run.world, run.recorder.state, step)
   } catch (error) {
@@ -89,7 +89,7 @@ function executeStep(run: Run, step: Step, at: Micros): void {
     addKeyframe(run)
   }
   run.stepIndex++
-  run.stepFrom = at
+  run.stepWaitStart = at
   run.matcher = null
   run.matchCount = 0
   run.awaitedEventAt = -1

@@ -7,14 +7,14 @@ import { describe, expect, it } from 'vitest'
 import { twoSites } from '../worlds/etcd/test-support.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { scenarios } from '../catalogue/index.ts'
-import { firstKept, firstRetainedRowAfter as positionIn, rowAt } from '../kernel/trace.ts'
+import { firstRetainedRow, firstRetainedRowAfter as positionIn, rowAt } from '../kernel/trace.ts'
 import type { Trace } from '../kernel/trace.ts'
 import { createEngine, runUntil } from '../kernel/world.ts'
 import { journalOf, JOURNAL_LIMIT } from './journal.ts'
-import { positionAfter, rowOf } from './rows.ts'
+import { firstRowAfter, rowOf } from './rows.ts'
 import { forkRun, frameAt, openRun, playStory, recordTo } from './run.ts'
 import type { Run, TimedAction } from './run.ts'
-import { tempoBetween } from './tempo.ts'
+import { fullTempoBetween } from './tempo.ts'
 import { timelineOf } from './timeline.ts'
 import { loadWorld } from './worlds.ts'
 
@@ -63,7 +63,7 @@ describe.each([
   it('exceed what the recorder retains', () => {
     expect(run.actions.length).toBe(log.length + 1)
     expect(trace.count).toBe(fullTrace.count)
-    expect(firstKept(trace)).toBeGreaterThan(20_000)
+    expect(firstRetainedRow(trace)).toBeGreaterThan(20_000)
   })
 
   it('are the same for forward, backward and random access', () => {
@@ -82,7 +82,7 @@ describe.each([
   it('have the right position for any instant', () => {
     for (let i = 0; i < 60; i++) {
       const at = (i * 777_777_777) % END
-      expect(positionAfter(run, at), `at ${at}`).toBe(positionIn(fullTrace, at))
+      expect(firstRowAfter(run, at), `at ${at}`).toBe(positionIn(fullTrace, at))
       expect(frameAt(run, at).rows, `at ${at}`).toBe(positionIn(fullTrace, at))
     }
   })
@@ -95,7 +95,7 @@ describe.each([
         kernel: { trace },
       },
     } of run.replays)
-      expect(trace.count - firstKept(trace)).toBeLessThanOrEqual(4_096 + 512)
+      expect(trace.count - firstRetainedRow(trace)).toBeLessThanOrEqual(4_096 + 512)
   })
 
   it('give the same on-screen log and playback pacing after eviction', () => {
@@ -105,7 +105,7 @@ describe.each([
       expect(frameAt(run, at).rows).toBe(rows)
       expect(journalOf(run, rows, JOURNAL_LIMIT), `at ${at}`).toEqual(journalOf(fresh, rows, JOURNAL_LIMIT))
       recordTo(fresh, at + 1_000_000)
-      expect(tempoBetween(run, at, at + 500_000)).toEqual(tempoBetween(fresh, at, at + 500_000))
+      expect(fullTempoBetween(run, at, at + 500_000)).toEqual(fullTempoBetween(fresh, at, at + 500_000))
     }
   })
 })

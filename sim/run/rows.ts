@@ -3,7 +3,7 @@
  * retain the rows since its last keyframe (a saved copy of its state). Older rows are recomputed by deterministic
  * replay from the preceding keyframe.
  */
-import { firstKept, firstRetainedRowAfter as positionIn, rowAt, lastEvictedTime } from '../kernel/trace.ts'
+import { firstRetainedRow, firstRetainedRowAfter as positionIn, rowAt, lastEvictedTime } from '../kernel/trace.ts'
 import type { TraceRow } from '../kernel/trace.ts'
 import { createEngine, restoreKeyframe, runUntil, stepEngine } from '../kernel/world.ts'
 import type { Engine } from '../kernel/world.ts'
@@ -25,11 +25,14 @@ const CACHED_REPLAYS = 2
 /** The row at a position, which must be recorded. */
 export function rowOf(run: Run, rowIndex: number): TraceRow {
   const { trace } = run.recorder.kernel
-  return rowAt(rowIndex >= firstKept(trace) ? trace : replayContaining(run, rowIndex).engine.kernel.trace, rowIndex)
+  return rowAt(
+    rowIndex >= firstRetainedRow(trace) ? trace : replayContaining(run, rowIndex).engine.kernel.trace,
+    rowIndex,
+  )
 }
 
 /** First position whose instant is later than `at`, which must be recorded. */
-export function positionAfter(run: Run, at: Micros): number {
+export function firstRowAfter(run: Run, at: Micros): number {
   const { trace } = run.recorder.kernel
   if (at >= lastEvictedTime(trace)) return positionIn(trace, at)
   let rowIndex = keyframeBeforeTime(run.keyframes, at).keyframe.traceCheckpoint.rowCount
@@ -44,7 +47,7 @@ function replayContaining(run: Run, rowIndex: number): Replay {
       engine: {
         kernel: { trace },
       },
-    }) => rowIndex >= firstKept(trace) && rowIndex < trace.count,
+    }) => rowIndex >= firstRetainedRow(trace) && rowIndex < trace.count,
   )
   if (index === 0) return run.replays[0]
   const replay = index > 0 ? run.replays[index] : replayTo(run, rowIndex)

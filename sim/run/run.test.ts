@@ -8,10 +8,20 @@ import { howMany } from '../../test-support/amount.ts'
 import { scenarios } from '../catalogue/etcd.ts'
 import { decodeEvents, twoSites } from '../worlds/etcd/test-support.ts'
 import { etcd } from '../worlds/etcd/world.ts'
-import { hashOf, markOf } from '../kernel/trace.ts'
+import { hashOf, checkpointOf } from '../kernel/trace.ts'
 import { createEngine, runUntil } from '../kernel/world.ts'
 import { digestOf } from './digest.ts'
-import { cueInstant, frameAt, LOG_LIMIT, openRun, playStory, recordTo, refusalOf, runHash, withAction } from './run.ts'
+import {
+  cueInstant,
+  frameAt,
+  LOG_LIMIT,
+  openRun,
+  playStory,
+  recordTo,
+  dryRunAction,
+  runHash,
+  withAction,
+} from './run.ts'
 import type { Frame, Run, TimedAction } from './run.ts'
 import { KEYFRAME_LIMIT } from './keyframes.ts'
 import { DEFAULT_TAIL } from './scenario.ts'
@@ -40,7 +50,7 @@ function referenceHash(run: Run, until: number): string {
     etcd.act(engine.state, engine.kernel, action as never)
   }
   runUntil(engine, until)
-  return hashOf(markOf(engine.kernel.trace))
+  return hashOf(checkpointOf(engine.kernel.trace))
 }
 
 /** A story that mixes event waits and delays in quick succession. */
@@ -272,7 +282,7 @@ describe('the log of user actions', () => {
       ...scenarioWith({ cue: 'm1 démarre.', event: 'started', where: { member: 'm1' }, plus: 100 }),
       description: { ...twoSites(), members },
     }
-    expect(refusalOf(openEtcdRun(starting), startAt, crash('m3'))).toBeNull()
+    expect(dryRunAction(openEtcdRun(starting), startAt, crash('m3'))).toBeNull()
     const forked = openEtcdRun(starting, [userAction(startAt, crash('m3'))])
     const until = playStory(forked)
     expect(forked.actions).toEqual([{ at: startAt, action: crash('m3') }])
@@ -297,14 +307,17 @@ describe('the log of user actions', () => {
     expect(forked.log).toEqual(log)
   })
 
-  it('is unchanged by refusalOf, as are the trace and frames', () => {
+  it('is unchanged by dryRunAction, as are the trace and frames', () => {
     const before = { hash: runHash(run), log: run.log, digest: digestOf(frameAt(run, secondCueAt)) }
-    expect(refusalOf(run, secondCueAt, { type: 'restart', member: 'm1' })).toEqual({
+    expect(dryRunAction(run, secondCueAt, { type: 'restart', member: 'm1' })).toEqual({
       refused: 'already-up',
       subject: 'm1',
     })
-    expect(refusalOf(run, secondCueAt, crash('m1'))).toBeNull()
-    expect(refusalOf(run, 1_000, { type: 'crash', member: 'm9' })).toEqual({ refused: 'unknown-member', subject: 'm9' })
+    expect(dryRunAction(run, secondCueAt, crash('m1'))).toBeNull()
+    expect(dryRunAction(run, 1_000, { type: 'crash', member: 'm9' })).toEqual({
+      refused: 'unknown-member',
+      subject: 'm9',
+    })
     expect({ hash: runHash(run), log: run.log, digest: digestOf(frameAt(run, secondCueAt)) }).toEqual(before)
   })
 
@@ -318,10 +331,10 @@ describe('the log of user actions', () => {
 
   it('refuses actions when full', () => {
     const log = Array.from({ length: LOG_LIMIT }, (_, i) => userAction(1_000 + i, crash('m1')))
-    expect(refusalOf(openEtcdRun(scenario, log), 2_000_000, crash('m2'))).toEqual({
+    expect(dryRunAction(openEtcdRun(scenario, log), 2_000_000, crash('m2'))).toEqual({
       refused: 'log-full',
       subject: String(LOG_LIMIT),
     })
-    expect(refusalOf(openEtcdRun(scenario, log.slice(1)), 2_000_000, crash('m2'))).toBeNull()
+    expect(dryRunAction(openEtcdRun(scenario, log.slice(1)), 2_000_000, crash('m2'))).toBeNull()
   })
 })

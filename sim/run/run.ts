@@ -8,7 +8,7 @@
  *
  * The first user action forks the run: the remaining story steps are dropped.
  */
-import { hashOf, markOf } from '../kernel/trace.ts'
+import { hashOf, checkpointOf } from '../kernel/trace.ts'
 import { handledCount } from '../kernel/queue.ts'
 import { createEngine, restoreKeyframe, runUntil, saveKeyframe } from '../kernel/world.ts'
 import type { AnyWorld, Engine, Refusal, Goal } from '../kernel/world.ts'
@@ -58,9 +58,9 @@ export interface Run {
   /** Story and user actions applied so far, in order. */
   readonly actions: { readonly at: Micros; readonly action: TimedAction['action'] }[]
   readonly cues: Cue[]
-  /** Index of the next story step. It waits from instant `stepFrom`, and has searched the trace up to `scannedRows`. */
+  /** Index of the next story step. It waits from instant `stepWaitStart`, and has searched the trace up to `scannedRows`. */
   stepIndex: number
-  stepFrom: Micros
+  stepWaitStart: Micros
   scannedRows: number
   matchCount: number
   matcher: EventMatcher | null
@@ -103,7 +103,7 @@ export function openRun(world: AnyWorld, scenario: Scenario, log: readonly Timed
     actions: [],
     cues: [],
     stepIndex: 0,
-    stepFrom: 0,
+    stepWaitStart: 0,
     scannedRows: 0,
     matchCount: 0,
     matcher: null,
@@ -146,7 +146,7 @@ export function forkRun(run: Run, log: readonly TimedAction[]): Run {
     actions,
     cues: run.cues.filter(c => c.at <= forkAt),
     stepIndex: run.scenario.story.length,
-    stepFrom: 0,
+    stepWaitStart: 0,
     scannedRows: 0,
     matchCount: 0,
     matcher: null,
@@ -226,7 +226,7 @@ export function cueInstant(run: Run, cueIndex: number): Micros {
 }
 
 /** Tries an action on a copy of the engine. Returns the refusal, or null if it would be applied. */
-export function refusalOf(run: Run, at: Micros, action: TimedAction['action']): Refusal | null {
+export function dryRunAction(run: Run, at: Micros, action: TimedAction['action']): Refusal | null {
   if (run.log.length >= LOG_LIMIT) return { refused: 'log-full', subject: String(LOG_LIMIT) }
   const error = validateTimedAction(run.world, at, action)
   if (error) return { refused: 'malformed', subject: error }
@@ -275,5 +275,5 @@ function seek(run: Run, at: Micros): Run['player'] {
 
 /** The hash of everything recorded so far. */
 export function runHash(run: Run): string {
-  return hashOf(markOf(run.recorder.kernel.trace))
+  return hashOf(checkpointOf(run.recorder.kernel.trace))
 }

@@ -110,7 +110,7 @@ describe('a step’s condition', () => {
 
   it('compiles labels to field positions and values', () => {
     const { code, fields } = compileCondition({ event: 'role-changed', where: { member: 'm3', to: 'leader', term: 4 } })
-    expect(etcd.vocabulary[code].name).toBe('role-changed')
+    expect(etcd.eventTypes[code].name).toBe('role-changed')
     expect(fields).toEqual([
       [0, 3],
       [2, 2],

@@ -6,7 +6,7 @@
  * Durations are in µs of virtual time. A scenario is plain data and can be stored in a file.
  */
 import * as v from 'valibot'
-import { dayMicros, fields, firstIssue, list, micros, options, text, integer } from '../kernel/schema.ts'
+import { dayMicros, fields, firstIssue, list, micros, rejectArrays, text, integer } from '../kernel/schema.ts'
 import type { Micros } from '../kernel/time.ts'
 import {
   ANSWER_LIMIT,
@@ -81,7 +81,7 @@ const eventFilterSchema = v.pipe(
 const betSchema = fields({
   question: text(CAPTION_LIMIT),
   answers: list(
-    fields({ text: text(TITLE_LIMIT), event: text(ID_LIMIT), where: v.optional(options(eventFilterSchema)) }),
+    fields({ text: text(TITLE_LIMIT), event: text(ID_LIMIT), where: v.optional(rejectArrays(eventFilterSchema)) }),
     2,
     ANSWER_LIMIT,
   ),
@@ -89,7 +89,7 @@ const betSchema = fields({
 const stepSchema = v.pipe(
   fields({
     event: v.optional(text(ID_LIMIT)),
-    where: v.optional(options(eventFilterSchema)),
+    where: v.optional(rejectArrays(eventFilterSchema)),
     nth: v.optional(integer(1, 1_000_000, { below: 'compte à partir de 1' })),
     plus: v.optional(dayMicros()),
     // Code tells steps apart with `'cue' in step`, so an explicit undefined is invalid.

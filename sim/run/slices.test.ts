@@ -73,8 +73,8 @@ describe('recording in slices', () => {
 /** A world where each event schedules another with no delay, so time never advances. */
 const endlessWorld: World<null, object, never, null> = {
   id: 'standstill',
-  vocabulary: [],
-  words: () => null,
+  eventTypes: [],
+  valueLabels: () => null,
   validateDescription: () => null,
   validateAction: () => null,
   build(_, kernel) {
@@ -83,15 +83,15 @@ const endlessWorld: World<null, object, never, null> = {
   },
   act: () => null,
   handle: (_, kernel) => schedule(kernel, 0, 0, NOBODY, null),
-  hold: (_state, _kernel, entry) => entry,
+  deferWhilePaused: (_state, _kernel, entry) => entry,
   view: () => null,
   slowMotionOf: () => null,
   importance: () => 0,
   narrate: () => null,
   landmark: () => null,
   modelLimits: '',
-  explain: r => r.refused,
-  shared: [],
+  explainRefusal: r => r.refused,
+  immutableProperties: [],
 }
 
 it('stops an endless run at the event limit', () => {

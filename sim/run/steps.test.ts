@@ -1,6 +1,6 @@
 /**
  * With reduced motion, a click shows a few still frames in place of the animation from one cue (captioned instant) to
- * the next. `stepsBetween` picks their times, in simulated µs.
+ * the next. `stillFrameTimes` picks their times, in simulated µs.
  */
 import { describe, expect, it } from 'vitest'
 import { scenarios } from '../catalogue/etcd.ts'
@@ -8,7 +8,7 @@ import { decodeEvents, twoSites } from '../worlds/etcd/test-support.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { frameAt, openRun, playStory, recordTo } from './run.ts'
 import type { Run } from './run.ts'
-import { MAX_STILL_FRAMES, stepsBetween } from './steps.ts'
+import { MAX_STILL_FRAMES, stillFrameTimes } from './steps.ts'
 import type { EtcdView } from '../worlds/etcd/view/view.ts'
 
 const finishedRuns = scenarios.map(scenario => {
@@ -21,7 +21,7 @@ const clicks = finishedRuns.flatMap(({ id, run }) =>
 
 describe('reduced-motion stills', () => {
   it.each(clicks)('of $label are ordered, in range and limited, and end on the cue', ({ run, from, to }) => {
-    const stillTimes = stepsBetween(run, from, to)
+    const stillTimes = stillFrameTimes(run, from, to)
     expect(stillTimes.at(-1)).toBe(to)
     expect(stillTimes.length).toBeLessThanOrEqual(MAX_STILL_FRAMES)
     for (const [i, at] of stillTimes.entries()) {
@@ -31,7 +31,7 @@ describe('reduced-motion stills', () => {
   })
 
   it.each(clicks)('of $label show every new leader, stop and reply', ({ run, from, to }) => {
-    const stillTimes = stepsBetween(run, from, to)
+    const stillTimes = stillFrameTimes(run, from, to)
     const frames = stillTimes.map(at => frameAt<EtcdView>(run, at).view)
     for (const event of decodeEvents(run.recorder.kernel.trace)) {
       if (event.at <= from || event.at > to) continue
@@ -55,7 +55,7 @@ describe('reduced-motion stills', () => {
   it('show votes and entries in flight', () => {
     const { run } = finishedRuns.find(p => p.id === 'election')!
     const messageTypes = new Set(
-      stepsBetween(run, run.cues[0].at, run.cues.at(-1)!.at).flatMap(at =>
+      stillFrameTimes(run, run.cues[0].at, run.cues.at(-1)!.at).flatMap(at =>
         frameAt<EtcdView>(run, at).view.messages.map(m => m.type),
       ),
     )
@@ -68,12 +68,12 @@ describe('reduced-motion stills', () => {
     const elected = decodeEvents(run.recorder.kernel.trace).find(
       event => event.event === 'role-changed' && event.to === 'leader' && event.at > from,
     )!
-    const threeStills = stepsBetween(run, from, to, 3)
+    const threeStills = stillFrameTimes(run, from, to, 3)
     expect(threeStills).toHaveLength(3)
     expect(
       frameAt<EtcdView>(run, threeStills.at(-1)!).view.members.find(m => m.name === `m${elected.member}`)?.role,
     ).toBe('leader')
-    expect(stepsBetween(run, from, to, 1)).toEqual([to])
+    expect(stillFrameTimes(run, from, to, 1)).toEqual([to])
   })
 
   it('are only the target for an idle or empty interval', () => {
@@ -86,9 +86,9 @@ describe('reduced-motion stills', () => {
       story: [{ cue: 'Début.' }],
     })
     recordTo(idleRun, 20_000_000)
-    expect(stepsBetween(idleRun, 10_000_000, 20_000_000)).toEqual([20_000_000])
-    expect(stepsBetween(idleRun, 5_000_000, 5_000_000)).toEqual([5_000_000])
-    expect(stepsBetween(idleRun, 5_000_000, 4_000_000)).toEqual([4_000_000])
+    expect(stillFrameTimes(idleRun, 10_000_000, 20_000_000)).toEqual([20_000_000])
+    expect(stillFrameTimes(idleRun, 5_000_000, 5_000_000)).toEqual([5_000_000])
+    expect(stillFrameTimes(idleRun, 5_000_000, 4_000_000)).toEqual([4_000_000])
   })
 
   it('are capped under heavy traffic', () => {
@@ -103,6 +103,6 @@ describe('reduced-motion stills', () => {
       story: [{ cue: 'Début.' }],
     })
     recordTo(run, 12_000_000)
-    expect(stepsBetween(run, 2_000_000, 12_000_000)).toHaveLength(MAX_STILL_FRAMES)
+    expect(stillFrameTimes(run, 2_000_000, 12_000_000)).toHaveLength(MAX_STILL_FRAMES)
   })
 })

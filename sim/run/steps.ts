@@ -3,9 +3,9 @@
  * (µs), `playbackMs` is the time into the animation (ms), and a `Tempo` maps one to the other.
  */
 import type { Micros } from '../kernel/time.ts'
-import { positionAfter, rowOf } from './rows.ts'
+import { firstRowAfter, rowOf } from './rows.ts'
 import type { Run } from './run.ts'
-import { tempoBetween, wallAt } from './tempo.ts'
+import { fullTempoBetween, playbackMsAt } from './tempo.ts'
 import type { Tempo } from './tempo.ts'
 
 /** Minimum playback time between two stills, ms. Closer stills look the same. */
@@ -22,9 +22,9 @@ interface Candidate {
  * Up to `max` instants in the recorded interval (`from`, `to`], in time order and ending with `to`. The most important
  * events are preferred, then the earliest. A message is shown halfway through its flight.
  */
-export function stepsBetween(run: Run, from: Micros, to: Micros, max = MAX_STILL_FRAMES): readonly Micros[] {
+export function stillFrameTimes(run: Run, from: Micros, to: Micros, max = MAX_STILL_FRAMES): readonly Micros[] {
   if (to <= from) return [to]
-  const tempo = tempoBetween(run, from, to)
+  const tempo = fullTempoBetween(run, from, to)
   const chosen: { at: Micros; playbackMs: number }[] = [{ at: to, playbackMs: playbackMsAfterPause(tempo, to) }]
   for (const { at } of rankCandidates(run, from, to)) {
     if (chosen.length >= max) break
@@ -39,12 +39,12 @@ function rankCandidates(run: Run, from: Micros, to: Micros): Candidate[] {
   const { world, recorder } = run
   const candidates: Candidate[] = []
   const { count } = recorder.kernel.trace
-  for (let rowIndex = positionAfter(run, from); rowIndex < count; rowIndex++) {
+  for (let rowIndex = firstRowAfter(run, from); rowIndex < count; rowIndex++) {
     const { at, code, fields } = rowOf(run, rowIndex)
     if (at >= to) break
     const slowMotion = world.slowMotionOf(code, fields)
     if (slowMotion === null) continue
-    const midpoint = at + Math.floor(slowMotion.span / 2)
+    const midpoint = at + Math.floor(slowMotion.virtualDuration / 2)
     if (midpoint < to) candidates.push({ at: midpoint, importance: world.importance(code, fields) })
   }
   return candidates.sort((a, b) => b.importance - a.importance || a.at - b.at)
@@ -52,6 +52,6 @@ function rankCandidates(run: Run, from: Micros, to: Micros): Candidate[] {
 
 /** Playback time at the end of any pause on this instant, since what directly follows a pause looks the same. */
 function playbackMsAfterPause(tempo: Tempo, at: Micros): number {
-  const last = tempo.virtual.lastIndexOf(at)
-  return last < 0 ? wallAt(tempo, at) : tempo.wall[last]
+  const last = tempo.virtualTimes.lastIndexOf(at)
+  return last < 0 ? playbackMsAt(tempo, at) : tempo.playbackTimes[last]
 }

@@ -10,7 +10,7 @@ import { etcd } from '../worlds/etcd/world.ts'
 import { openRun, playStory, recordTo } from './run.ts'
 import type { Run, TimedAction } from './run.ts'
 import { keyMomentsOf } from './cue-events.ts'
-import { tempoBetween, tempoLength, tempoWithin, virtualAt, wallAt } from './tempo.ts'
+import { fullTempoBetween, playbackLengthMs, shortenedTempoBetween, virtualTimeAt, playbackMsAt } from './tempo.ts'
 import type { Tempo } from './tempo.ts'
 
 fc.configureGlobal({ seed: 20_261_120 })
@@ -19,7 +19,7 @@ const finishedRuns = scenarios.map(scenario => {
   const run = openRun(etcd, scenario)
   return { id: scenario.id, run, end: playStory(run) }
 })
-const tempoOf = (run: Run, from: number, to: number) => tempoBetween(run, from, to)
+const tempoOf = (run: Run, from: number, to: number) => fullTempoBetween(run, from, to)
 const isNonDecreasing = (list: readonly number[]) => list.every((x, i) => i === 0 || x >= list[i - 1])
 
 /** An idle cluster: only heartbeats follow its election. */
@@ -45,7 +45,7 @@ describe('the full tempo', () => {
   it.each(finishedRuns)('of $id has non-decreasing breakpoints that cover the interval', ({ run, end }) => {
     const boundaries = [0, ...run.cues.map(c => c.at), end]
     for (const [from, to] of [...boundaries.slice(1).map((to, i) => [boundaries[i], to]), [0, end]]) {
-      const { wall, virtual } = tempoOf(run, from, to)
+      const { playbackTimes: wall, virtualTimes: virtual } = tempoOf(run, from, to)
       expect([isNonDecreasing(wall), isNonDecreasing(virtual)]).toEqual([true, true])
       expect([wall[0], virtual[0], virtual.at(-1)]).toEqual([0, from, to])
     }
@@ -61,16 +61,16 @@ describe('the full tempo', () => {
         fc.double({ min: 0, max: 1, noNaN: true }),
         (timeA, timeB, fractionA, fractionB) => {
           const [early, late] = [Math.min(timeA, timeB), Math.max(timeA, timeB)]
-          expect(wallAt(tempo, late)).toBeGreaterThanOrEqual(wallAt(tempo, early))
-          const length = tempoLength(tempo)
+          expect(playbackMsAt(tempo, late)).toBeGreaterThanOrEqual(playbackMsAt(tempo, early))
+          const length = playbackLengthMs(tempo)
           const [earlierMs, laterMs] = [
             Math.min(fractionA, fractionB) * length,
             Math.max(fractionA, fractionB) * length,
           ]
-          expect(virtualAt(tempo, laterMs)).toBeGreaterThanOrEqual(virtualAt(tempo, earlierMs))
-          expect(Number.isInteger(virtualAt(tempo, earlierMs))).toBe(true)
+          expect(virtualTimeAt(tempo, laterMs)).toBeGreaterThanOrEqual(virtualTimeAt(tempo, earlierMs))
+          expect(Number.isInteger(virtualTimeAt(tempo, earlierMs))).toBe(true)
           // The round trip is exact to the µs.
-          expect(virtualAt(tempo, wallAt(tempo, timeA))).toBe(timeA)
+          expect(virtualTimeAt(tempo, playbackMsAt(tempo, timeA))).toBe(timeA)
         },
       ),
       { numRuns: 60 },
@@ -79,25 +79,27 @@ describe('the full tempo', () => {
 
   it.each(finishedRuns)('of $id round-trips every breakpoint', ({ run, end }) => {
     const tempo = tempoOf(run, 0, end)
-    expect(tempo.virtual.length).toBeGreaterThan(20)
-    for (const at of tempo.virtual) expect(virtualAt(tempo, wallAt(tempo, at))).toBe(at)
+    expect(tempo.virtualTimes.length).toBeGreaterThan(20)
+    for (const at of tempo.virtualTimes) expect(virtualTimeAt(tempo, playbackMsAt(tempo, at))).toBe(at)
   })
 
   it('clamps times outside its range', () => {
     const { run } = finishedRuns[0]
     const tempo = tempoOf(run, 100_000, 200_000)
-    expect([virtualAt(tempo, -5), virtualAt(tempo, 0), virtualAt(tempo, 1e9)]).toEqual([100_000, 100_000, 200_000])
-    expect([wallAt(tempo, 0), wallAt(tempo, 1e9)]).toEqual([0, tempoLength(tempo)])
+    expect([virtualTimeAt(tempo, -5), virtualTimeAt(tempo, 0), virtualTimeAt(tempo, 1e9)]).toEqual([
+      100_000, 100_000, 200_000,
+    ])
+    expect([playbackMsAt(tempo, 0), playbackMsAt(tempo, 1e9)]).toEqual([0, playbackLengthMs(tempo)])
   })
 
   it('plays one idle second within 1 s and ten within 2 s', () => {
     const run = idleRun()
     for (let from = 3_000_000; from < 10_000_000; from += 370_000) {
-      const length = tempoLength(tempoOf(run, from, from + 1_000_000))
+      const length = playbackLengthMs(tempoOf(run, from, from + 1_000_000))
       expect(length).toBeGreaterThan(0)
       expect(length).toBeLessThanOrEqual(1_000)
     }
-    expect(tempoLength(tempoOf(run, 5_000_000, 15_000_000))).toBeLessThanOrEqual(2_000)
+    expect(playbackLengthMs(tempoOf(run, 5_000_000, 15_000_000))).toBeLessThanOrEqual(2_000)
   })
 
   it.each(['MsgVote', 'MsgVoteResp', 'MsgApp'])('gives each %s half a second of flight at least', message => {
@@ -108,9 +110,10 @@ describe('the full tempo', () => {
         const [at, delay] = [event.at, event.delay as number]
         if (event.event !== 'message-sent' || event.message !== message || at + delay > end) continue
         messageCount++
-        expect(wallAt(tempo, at + delay) - wallAt(tempo, at), `${run.scenario.id} at ${at}`).toBeGreaterThanOrEqual(
-          499.999,
-        )
+        expect(
+          playbackMsAt(tempo, at + delay) - playbackMsAt(tempo, at),
+          `${run.scenario.id} at ${at}`,
+        ).toBeGreaterThanOrEqual(499.999)
       }
     }
     expect(messageCount).toBeGreaterThan(10)
@@ -119,7 +122,7 @@ describe('the full tempo', () => {
   it('pauses on a new leader or a stopped member', () => {
     for (const { run, end } of finishedRuns) {
       const tempo = tempoOf(run, 0, end)
-      const pausesAt = (at: number) => tempo.virtual.filter(v => v === at).length > 1
+      const pausesAt = (at: number) => tempo.virtualTimes.filter(v => v === at).length > 1
       for (const event of decodeEvents(run.recorder.kernel.trace)) {
         if (event.at === 0 || event.at >= end) continue
         if (event.event === 'stopped' || (event.event === 'role-changed' && event.to === 'leader'))
@@ -131,8 +134,8 @@ describe('the full tempo', () => {
   /** Asserts that two tempos match up to `at`. */
   function expectSameUntil(at: number, expected: Tempo, actual: Tempo): void {
     for (let i = 0; i <= 200; i++) {
-      const instant = Math.round(expected.virtual[0] + ((at - expected.virtual[0]) * i) / 200)
-      expect(wallAt(actual, instant), `at ${instant}`).toBeCloseTo(wallAt(expected, instant), 6)
+      const instant = Math.round(expected.virtualTimes[0] + ((at - expected.virtualTimes[0]) * i) / 200)
+      expect(playbackMsAt(actual, instant), `at ${instant}`).toBeCloseTo(playbackMsAt(expected, instant), 6)
     }
   }
 
@@ -162,28 +165,30 @@ describe('the shortened tempo between two cues', () => {
 
   it.each(finishedRuns)('of $id only shortens the opening wait when the full tempo fits', ({ run }) => {
     for (const { from, to } of clicksOf(run)) {
-      const full = tempoBetween(run, from, to)
-      const fitted = tempoWithin(run, from, to, tempoLength(full))
+      const full = fullTempoBetween(run, from, to)
+      const fitted = shortenedTempoBetween(run, from, to, playbackLengthMs(full))
       expect([
-        isNonDecreasing(fitted.wall),
-        isNonDecreasing(fitted.virtual),
-        fitted.virtual[0],
-        fitted.virtual.at(-1),
+        isNonDecreasing(fitted.playbackTimes),
+        isNonDecreasing(fitted.virtualTimes),
+        fitted.virtualTimes[0],
+        fitted.virtualTimes.at(-1),
       ]).toEqual([true, true, from, to])
       const { mainEventAt } = keyMomentsOf(run, from, to)
-      expect(wallAt(fitted, mainEventAt)).toBeCloseTo(Math.min(800, wallAt(full, mainEventAt)), 6)
-      const savedMs = wallAt(full, mainEventAt) - wallAt(fitted, mainEventAt)
+      expect(playbackMsAt(fitted, mainEventAt)).toBeCloseTo(Math.min(800, playbackMsAt(full, mainEventAt)), 6)
+      const savedMs = playbackMsAt(full, mainEventAt) - playbackMsAt(fitted, mainEventAt)
       // These scenarios have no later wait over three seconds.
-      for (const at of full.virtual.filter(at => at > mainEventAt))
-        expect(wallAt(fitted, at)).toBeCloseTo(wallAt(full, at) - savedMs, 6)
+      for (const at of full.virtualTimes.filter(at => at > mainEventAt))
+        expect(playbackMsAt(fitted, at)).toBeCloseTo(playbackMsAt(full, at) - savedMs, 6)
     }
   })
 
   it.each(finishedRuns)('of $id drops less important events as the time budget shrinks', ({ run }) => {
     for (const { from, to } of clicksOf(run)) {
-      const lengths = [Infinity, 8_000, 4_000, 2_000, 0].map(ms => tempoLength(tempoWithin(run, from, to, ms)))
+      const lengths = [Infinity, 8_000, 4_000, 2_000, 0].map(ms =>
+        playbackLengthMs(shortenedTempoBetween(run, from, to, ms)),
+      )
       expect(lengths.every((length, n) => n === 0 || length <= lengths[n - 1])).toBe(true)
-      expect(lengths.at(-1)).toBeLessThanOrEqual(tempoLength(tempoBetween(run, from, to, 3)) + 1e-6)
+      expect(lengths.at(-1)).toBeLessThanOrEqual(playbackLengthMs(fullTempoBetween(run, from, to, 3)) + 1e-6)
     }
   })
 
@@ -204,8 +209,8 @@ describe('the shortened tempo between two cues', () => {
     })
     playStory(run)
     const [from, to] = run.cues.map(({ at }) => at)
-    expect(tempoLength(tempoBetween(run, from, to))).toBeGreaterThan(30_000)
+    expect(playbackLengthMs(fullTempoBetween(run, from, to))).toBeGreaterThan(30_000)
     // 35 ms until m2 stops, a 400 ms pause on it, then the capped wait.
-    expect(wallAt(tempoWithin(run, from, to, Infinity), to - 1)).toBeCloseTo(35 + 400 + 3_000, 6)
+    expect(playbackMsAt(shortenedTempoBetween(run, from, to, Infinity), to - 1)).toBeCloseTo(35 + 400 + 3_000, 6)
   })
 })

@@ -8,14 +8,14 @@
  */
 import type { Micros } from '../kernel/time.ts'
 import type { Importance } from '../kernel/world.ts'
-import { positionAfter, rowOf } from './rows.ts'
+import { firstRowAfter, rowOf } from './rows.ts'
 import type { Run } from './run.ts'
 import { keyMomentsOf } from './cue-events.ts'
 
 export interface Tempo {
   /** The map's breakpoints, as parallel non-decreasing arrays. A repeated virtual time is a pause. */
-  readonly wall: readonly number[]
-  readonly virtual: readonly Micros[]
+  readonly playbackTimes: readonly number[]
+  readonly virtualTimes: readonly Micros[]
 }
 
 /**
@@ -42,7 +42,7 @@ interface SlowMotionSpan {
  * The tempo of an already simulated interval, however long it takes to play. Each event gets the slow motion or pause
  * that its world asks for, unless its importance (0 to 3) is below `minImportance`.
  */
-export function tempoBetween(run: Run, from: Micros, to: Micros, minImportance: Importance = 0): Tempo {
+export function fullTempoBetween(run: Run, from: Micros, to: Micros, minImportance: Importance = 0): Tempo {
   const { spans, pauseMsByTime } = collectSlowMotions(run, from, to, minImportance)
   const boundaries = [...new Set([from, to, ...pauseMsByTime.keys(), ...spans.flatMap(s => [s.from, s.to])])]
     .filter(at => at >= from && at <= to)
@@ -75,7 +75,7 @@ export function tempoBetween(run: Run, from: Micros, to: Micros, minImportance: 
       addBreakpoint(at)
     }
   }
-  return { wall: playbackTimes, virtual: virtualTimes }
+  return { playbackTimes, virtualTimes }
 }
 
 /**
@@ -85,16 +85,16 @@ export function tempoBetween(run: Run, from: Micros, to: Micros, minImportance: 
  * later events. Then it stops slowing down for events, least important first. Events of the highest importance, such as
  * a new leader, keep their time even if that exceeds the budget.
  */
-export function tempoWithin(run: Run, from: Micros, to: Micros, budgetMs: number): Tempo {
+export function shortenedTempoBetween(run: Run, from: Micros, to: Micros, budgetMs: number): Tempo {
   const { mainEventAt, narratedTimes } = keyMomentsOf(run, from, to)
   const keyTimes = [mainEventAt, ...narratedTimes.filter(at => at > mainEventAt && at < to), to]
   const tempoWithoutEventsBelow = (minImportance: Importance) =>
-    shortenWaits(tempoBetween(run, from, to, minImportance), keyTimes)
+    shortenWaits(fullTempoBetween(run, from, to, minImportance), keyTimes)
   let shortest = tempoWithoutEventsBelow(0)
   for (const minImportance of [1, 2, 3] as const) {
-    if (tempoLength(shortest) <= budgetMs) break
+    if (playbackLengthMs(shortest) <= budgetMs) break
     const tempo = tempoWithoutEventsBelow(minImportance)
-    if (tempoLength(tempo) < tempoLength(shortest)) shortest = tempo
+    if (playbackLengthMs(tempo) < playbackLengthMs(shortest)) shortest = tempo
   }
   return shortest
 }
@@ -104,7 +104,7 @@ export function tempoWithin(run: Run, from: Micros, to: Micros, budgetMs: number
  * `MAX_WAIT_MS`.
  */
 function shortenWaits(tempo: Tempo, keyTimes: readonly Micros[]): Tempo {
-  const { wall: playbackTimes, virtual: virtualTimes } = withBreakpoints(tempo, keyTimes)
+  const { playbackTimes, virtualTimes } = withBreakpoints(tempo, keyTimes)
   const shortenedTimes = [0]
   let i = 0
   for (const [keyIndex, keyTime] of keyTimes.entries()) {
@@ -119,18 +119,18 @@ function shortenWaits(tempo: Tempo, keyTimes: readonly Micros[]): Tempo {
     for (; virtualTimes[i + 1] === keyTime; i++)
       shortenedTimes.push(shortenedTimes[i] + playbackTimes[i + 1] - playbackTimes[i])
   }
-  return { wall: shortenedTimes, virtual: virtualTimes }
+  return { playbackTimes: shortenedTimes, virtualTimes }
 }
 
 /** The same tempo with a breakpoint at each of these instants. */
 function withBreakpoints(tempo: Tempo, keyTimes: readonly Micros[]): Tempo {
-  const existing = new Set(tempo.virtual)
+  const existing = new Set(tempo.virtualTimes)
   const points = [
-    ...tempo.virtual.map((at, i) => ({ at, ms: tempo.wall[i] })),
-    ...keyTimes.filter(at => !existing.has(at)).map(at => ({ at, ms: wallAt(tempo, at) })),
+    ...tempo.virtualTimes.map((at, i) => ({ at, ms: tempo.playbackTimes[i] })),
+    ...keyTimes.filter(at => !existing.has(at)).map(at => ({ at, ms: playbackMsAt(tempo, at) })),
   ]
   points.sort((a, b) => a.at - b.at || a.ms - b.ms)
-  return { wall: points.map(({ ms }) => ms), virtual: points.map(({ at }) => at) }
+  return { playbackTimes: points.map(({ ms }) => ms), virtualTimes: points.map(({ at }) => at) }
 }
 
 /**
@@ -164,28 +164,32 @@ function collectSlowMotions(run: Run, from: Micros, to: Micros, minImportance: I
   const pauseMsByTime = new Map<Micros, number>()
   // A message sent shortly before `from` may still be in flight.
   const { count } = run.recorder.kernel.trace
-  for (let rowIndex = positionAfter(run, from - 1_000_000); rowIndex < count; rowIndex++) {
+  for (let rowIndex = firstRowAfter(run, from - 1_000_000); rowIndex < count; rowIndex++) {
     const { at, code, fields } = rowOf(run, rowIndex)
     if (at >= to) break
     const slowMotion = run.world.slowMotionOf(code, fields)
     if (slowMotion === null || (minImportance > 0 && run.world.importance(code, fields) < minImportance)) continue
-    if (slowMotion.span > 0) {
-      if (at + slowMotion.span > from)
-        spans.push({ from: at, to: at + slowMotion.span, msPerMicro: slowMotion.wall / slowMotion.span })
+    if (slowMotion.virtualDuration > 0) {
+      if (at + slowMotion.virtualDuration > from)
+        spans.push({
+          from: at,
+          to: at + slowMotion.virtualDuration,
+          msPerMicro: slowMotion.playbackMs / slowMotion.virtualDuration,
+        })
     } else if (at > from) {
-      pauseMsByTime.set(at, Math.max(pauseMsByTime.get(at) ?? 0, slowMotion.wall))
+      pauseMsByTime.set(at, Math.max(pauseMsByTime.get(at) ?? 0, slowMotion.playbackMs))
     }
   }
   return { spans, pauseMsByTime }
 }
 
-export function tempoLength(tempo: Tempo): number {
-  return tempo.wall[tempo.wall.length - 1]
+export function playbackLengthMs(tempo: Tempo): number {
+  return tempo.playbackTimes[tempo.playbackTimes.length - 1]
 }
 
 /** The virtual time after `ms` of playback, in integer µs. */
-export function virtualAt(tempo: Tempo, ms: number): Micros {
-  const { wall: playbackTimes, virtual: virtualTimes } = tempo
+export function virtualTimeAt(tempo: Tempo, ms: number): Micros {
+  const { playbackTimes, virtualTimes } = tempo
   if (ms <= 0) return virtualTimes[0]
   const i = lastIndexAtMost(playbackTimes, ms)
   if (i >= playbackTimes.length - 1) return virtualTimes[virtualTimes.length - 1]
@@ -194,8 +198,8 @@ export function virtualAt(tempo: Tempo, ms: number): Micros {
 }
 
 /** The playback time at which virtual time `at` is first reached. */
-export function wallAt(tempo: Tempo, at: Micros): number {
-  const { wall: playbackTimes, virtual: virtualTimes } = tempo
+export function playbackMsAt(tempo: Tempo, at: Micros): number {
+  const { playbackTimes, virtualTimes } = tempo
   let i = lastIndexAtMost(virtualTimes, at)
   if (i >= virtualTimes.length - 1 || at <= virtualTimes[0])
     return playbackTimes[at <= virtualTimes[0] ? 0 : playbackTimes.length - 1]

@@ -8,7 +8,7 @@ import { axisOf, tickIntervalFor, TEMPO_LIMIT } from './axis.ts'
 import { eventAfter, eventBefore, LOOK_AHEAD } from './events.ts'
 import { frameAt, openRun, playStory, recordTo } from './run.ts'
 import type { Run, TimedAction } from './run.ts'
-import { tempoBetween, tempoLength, virtualAt, wallAt } from './tempo.ts'
+import { fullTempoBetween, playbackLengthMs, virtualTimeAt, playbackMsAt } from './tempo.ts'
 import { TIMELINE_LIMIT, timelineOf } from './timeline.ts'
 import { loadWorld } from './worlds.ts'
 
@@ -25,7 +25,7 @@ describe('the timeline', () => {
     const run = openById('leader-lost')
     playStory(run)
     const { leaderPeriods, marks, requests } = timelineOf(run)
-    expect(leaderPeriods.map(period => [period.no, period.text])).toEqual([
+    expect(leaderPeriods.map(period => [period.term, period.text])).toEqual([
       [1, 'm1'],
       [2, 'm2'],
     ])
@@ -54,7 +54,7 @@ describe('the timeline', () => {
     const { leaderPeriods, marks } = timelineOf(run)
     const [old, next] = leaderPeriods
     expect(old.to).toBeGreaterThan(next.from)
-    expect(next.no).toBeGreaterThan(old.no)
+    expect(next.term).toBeGreaterThan(old.term)
     expect(marks.filter(m => m.kind === 'fault').map(m => m.text)).toEqual(['A–B coupé'])
   })
 
@@ -108,12 +108,14 @@ describe('the axis', () => {
     const axis = axisOf(run, end)
     let previousFraction = 0
     for (let at = 0; at <= end; at += 37_003) {
-      const fraction = axis.shareOf(at)
+      const fraction = axis.fractionAt(at)
       expect(fraction).toBeGreaterThanOrEqual(previousFraction)
       expect(Math.abs(axis.instantAt(fraction) - at)).toBeLessThanOrEqual(2)
       previousFraction = fraction
     }
-    expect([axis.shareOf(0), axis.shareOf(end), axis.shareOf(-5), axis.shareOf(end + 5)]).toEqual([0, 1, 0, 1])
+    expect([axis.fractionAt(0), axis.fractionAt(end), axis.fractionAt(-5), axis.fractionAt(end + 5)]).toEqual([
+      0, 1, 0, 1,
+    ])
     expect([axis.instantAt(-1), axis.instantAt(2)]).toEqual([0, end])
   })
 
@@ -121,23 +123,23 @@ describe('the axis', () => {
     const run = openById('leader-lost')
     const axis = axisOf(run, playStory(run))
     const [, second] = timelineOf(run).leaderPeriods
-    const electionWidth = axis.shareOf(second.from) - axis.shareOf(second.from - 10_000)
-    const idleWidth = axis.shareOf(second.from - 500_000) - axis.shareOf(second.from - 600_000)
+    const electionWidth = axis.fractionAt(second.from) - axis.fractionAt(second.from - 10_000)
+    const idleWidth = axis.fractionAt(second.from - 500_000) - axis.fractionAt(second.from - 600_000)
     expect(electionWidth).toBeGreaterThan(2 * idleWidth)
   })
 
   it('spaces ticks in whole seconds, and is linear for a long run', () => {
     const run = openById('leader-lost')
-    const ticks = axisOf(run, playStory(run)).seconds(0.1)
+    const ticks = axisOf(run, playStory(run)).ticks(0.1)
     expect(ticks.length).toBeGreaterThan(0)
     for (const [i, s] of ticks.entries()) {
       expect(s.at % 1_000_000).toBe(0)
       if (i > 0) expect(s.share - ticks[i - 1].share).toBeGreaterThanOrEqual(0.1)
     }
     const longAxis = axisOf(openById('election'), TEMPO_LIMIT + 1)
-    expect(longAxis.shareOf((TEMPO_LIMIT + 1) / 2)).toBeCloseTo(0.5, 6)
+    expect(longAxis.fractionAt((TEMPO_LIMIT + 1) / 2)).toBeCloseTo(0.5, 6)
     expect(longAxis.instantAt(0.25)).toBeCloseTo(TEMPO_LIMIT / 4, -2)
-    const marks = longAxis.seconds(0.1)
+    const marks = longAxis.ticks(0.1)
     expect(marks.map(m => m.at / 1_000_000)).toEqual([30, 60, 90])
   })
 
@@ -182,18 +184,18 @@ describe('step by step', () => {
   })
 })
 
-it('wallAt gives the playback time at which a simulated instant is first shown', () => {
+it('playbackMsAt gives the playback time at which a simulated instant is first shown', () => {
   const run = openById('leader-lost')
   const end = playStory(run)
-  const tempo = tempoBetween(run, 0, end)
+  const tempo = fullTempoBetween(run, 0, end)
   for (let at = 1; at < end; at += 11_003) {
-    const ms = wallAt(tempo, at)
-    expect(virtualAt(tempo, ms)).toBe(at)
-    expect(virtualAt(tempo, ms - 1e-3)).toBeLessThanOrEqual(at)
+    const ms = playbackMsAt(tempo, at)
+    expect(virtualTimeAt(tempo, ms)).toBe(at)
+    expect(virtualTimeAt(tempo, ms - 1e-3)).toBeLessThanOrEqual(at)
   }
-  for (const at of [...tempo.virtual]) {
-    const ms = wallAt(tempo, at)
-    if (ms > 0) expect(virtualAt(tempo, ms - 0.01)).toBeLessThanOrEqual(at)
+  for (const at of [...tempo.virtualTimes]) {
+    const ms = playbackMsAt(tempo, at)
+    if (ms > 0) expect(virtualTimeAt(tempo, ms - 0.01)).toBeLessThanOrEqual(at)
   }
-  expect([wallAt(tempo, 0), wallAt(tempo, end)]).toEqual([0, tempoLength(tempo)])
+  expect([playbackMsAt(tempo, 0), playbackMsAt(tempo, end)]).toEqual([0, playbackLengthMs(tempo)])
 })

@@ -11,11 +11,11 @@ export interface LeaderPeriod {
   /** Id of the leader, and `text` its name. */
   readonly owner: number
   /** Raft term, or its equivalent in other worlds. */
-  readonly no: number
+  readonly term: number
   readonly text: string
   /** Alternative labels, longest first. The first that fits is shown. */
   readonly labels: readonly string[]
-  readonly spoken: string
+  readonly ariaLabel: string
   readonly from: Micros
   /** Null until the period ends. */
   readonly to: Micros | null
@@ -31,7 +31,7 @@ export interface Mark {
 export interface TimelineRequest {
   readonly request: number
   /** Id of the client. */
-  readonly by: number
+  readonly client: number
   readonly text: string
   readonly from: Micros
   /** Null while the request is pending. */
@@ -123,10 +123,10 @@ function addLandmark(
       endLeaderPeriod(leaderPeriods, landmark.owner, at)
       leaderPeriods.push({
         owner: landmark.owner,
-        no: landmark.no,
+        term: landmark.no,
         text: landmark.text,
         labels: landmark.labels,
-        spoken: landmark.spoken ?? landmark.labels[0],
+        ariaLabel: landmark.ariaLabel ?? landmark.labels[0],
         from: at,
         to: null,
       })
@@ -144,7 +144,7 @@ function addLandmark(
       if (!requests.some(r => r.request === landmark.request)) {
         requests.push({
           request: landmark.request,
-          by: landmark.by,
+          client: landmark.by,
           text: landmark.text,
           from: at,
           to: null,

@@ -5,7 +5,7 @@ import { loadWorld, worldNames } from './worlds.ts'
 
 describe.each(worldNames)('the world %s', name => {
   it('explains the refusals common to all worlds', async () => {
-    const { explain } = await loadWorld(name)
+    const { explainRefusal: explain } = await loadWorld(name)
     expect(explain({ refused: 'log-full', subject: '2000' })).toMatch(/plein \(2000\)/)
     expect(explain({ refused: 'malformed', subject: 'x' })).toMatch(/mal formée\s: x/)
     expect(explain({ refused: 'unknown-action', subject: 'x' })).toMatch(/«\sx\s» n’existe pas/)

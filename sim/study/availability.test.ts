@@ -9,7 +9,7 @@ const namedLayouts = LAYOUTS.map(layout => [nameOf(layout), layout] as const)
 it.each(namedLayouts)('%s: a write succeeds exactly when the surviving sites have quorum', (_, layout) => {
   for (let lostMask = 0; lostMask < 1 << layout.length; lostMask++) {
     const lost = sitesInMask(lostMask, layout.length)
-    expect(acceptsWritesWithout(layout, lost, 17), `without ${lost.join()}`).toBe(votesWithout(layout, lost).decides)
+    expect(acceptsWritesWithout(layout, lost, 17), `without ${lost.join()}`).toBe(votesWithout(layout, lost).hasQuorum)
   }
 })
 

@@ -1,18 +1,18 @@
 /** Vendor limits on the RTT to a witness or third member (Broadcom, etcd's tuning guide, Red Hat). */
 interface Budget {
-  readonly what: string
+  readonly label: string
   /** Round trip, ms. */
   readonly rtt: number
-  readonly strict: boolean
+  readonly isExclusive: boolean
 }
 
 export const BUDGETS: readonly Budget[] = [
-  { what: 'Témoin vSAN, 10 hôtes par site au plus', rtt: 200, strict: false },
-  { what: 'etcd : un dixième du délai d’élection par défaut', rtt: 100, strict: false },
-  { what: 'OpenShift, entre membres etcd', rtt: 50, strict: true },
-  { what: 'OpenShift, site arbitre', rtt: 10, strict: true },
+  { label: 'Témoin vSAN, 10 hôtes par site au plus', rtt: 200, isExclusive: false },
+  { label: 'etcd : un dixième du délai d’élection par défaut', rtt: 100, isExclusive: false },
+  { label: 'OpenShift, entre membres etcd', rtt: 50, isExclusive: true },
+  { label: 'OpenShift, site arbitre', rtt: 10, isExclusive: true },
 ]
 
-export function isWithinBudget({ rtt, strict }: Budget, actualRtt: number): boolean {
+export function isWithinBudget({ rtt, isExclusive: strict }: Budget, actualRtt: number): boolean {
   return strict ? actualRtt < rtt : actualRtt <= rtt
 }

@@ -7,8 +7,13 @@ import type { Task } from './task.ts'
 
 describe('failovers recorded on real etcd', () => {
   it('have the statistics quoted in the talk', () => {
-    expect(summaryOf(recordedFailovers(false))).toEqual({ runs: 30, medianMs: 1_264.5, maxMs: 2_560, again: 3 })
-    expect(summaryOf(recordedFailovers(true))).toMatchObject({ runs: 30, maxMs: 1_785, again: 4 })
+    expect(summaryOf(recordedFailovers(false))).toEqual({
+      runs: 30,
+      medianMs: 1_264.5,
+      maxMs: 2_560,
+      multiCampaignCount: 3,
+    })
+    expect(summaryOf(recordedFailovers(true))).toMatchObject({ runs: 30, maxMs: 1_785, multiCampaignCount: 4 })
     expect(summaryOf(recordedFailovers(true)).medianMs / 1_000).toBeCloseTo(1.16, 2)
   })
 })

@@ -13,7 +13,7 @@ export interface FailoverSummary {
   readonly runs: number
   readonly medianMs: number
   readonly maxMs: number
-  readonly again: number
+  readonly multiCampaignCount: number
 }
 
 /** The thirty failovers recorded on etcd 3.4.23 with or without pre-vote. */
@@ -28,7 +28,7 @@ export function summaryOf(failovers: readonly Failover[]): FailoverSummary {
     runs: times.length,
     medianMs: quantile(times, 0.5),
     maxMs: times.reduce((a, b) => Math.max(a, b)),
-    again: failovers.filter(f => f.campaigns > 1).length,
+    multiCampaignCount: failovers.filter(f => f.campaigns > 1).length,
   }
 }
 

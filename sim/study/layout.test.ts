@@ -1,6 +1,14 @@
 /** Tests the quorum formulas. A layout is the number of members per site: 2/1 has two on A and one on B. */
 import { describe, expect, it } from 'vitest'
-import { availabilityOf, countVotes, LAYOUTS, nameOf, toleranceOf, votesWithout, MINUTES_PER_YEAR } from './layout.ts'
+import {
+  availabilityOf,
+  countVotes,
+  LAYOUTS,
+  nameOf,
+  faultToleranceOf,
+  votesWithout,
+  MINUTES_PER_YEAR,
+} from './layout.ts'
 import type { Layout } from './layout.ts'
 
 /** Whether each layout survives the loss of A, B and C, as stated in the talk. */
@@ -18,7 +26,7 @@ describe('the layouts compared in the talk', () => {
   it.each(LAYOUTS.map(layout => [nameOf(layout), layout] as const))(
     '%s survives the expected site losses',
     (name, layout) => {
-      expect(layout.map((_, site) => votesWithout(layout, [site]).decides)).toEqual(SURVIVES[name])
+      expect(layout.map((_, site) => votesWithout(layout, [site]).hasQuorum)).toEqual(SURVIVES[name])
     },
   )
 
@@ -55,7 +63,7 @@ it('computes the yearly downtimes quoted in the talk', () => {
 })
 
 it('matches the quorum and fault tolerance table of etcd’s FAQ', () => {
-  const rows = [1, 2, 3, 4, 5, 6, 7, 8, 9].map(n => [countVotes(n, n).needed, toleranceOf(n)])
+  const rows = [1, 2, 3, 4, 5, 6, 7, 8, 9].map(n => [countVotes(n, n).needed, faultToleranceOf(n)])
   expect(rows).toEqual([
     [1, 0],
     [2, 0],
@@ -70,5 +78,5 @@ it('matches the quorum and fault tolerance table of etcd’s FAQ', () => {
 })
 
 it('an empty cluster has no quorum', () => {
-  expect(countVotes(0, 0)).toEqual({ present: 0, needed: 0, declared: 0, decides: false })
+  expect(countVotes(0, 0)).toEqual({ present: 0, needed: 0, configured: 0, hasQuorum: false })
 })

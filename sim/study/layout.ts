@@ -35,17 +35,17 @@ export const memberCountOf = (layout: Layout): number => layout.reduce((a, b) =>
 export interface VoteCount {
   readonly present: number
   readonly needed: number
-  readonly declared: number
-  readonly decides: boolean
+  readonly configured: number
+  readonly hasQuorum: boolean
 }
 
 export function countVotes(configured: number, present: number): VoteCount {
   const needed = configured === 0 ? 0 : majorityOf(configured)
-  return { present, needed, declared: configured, decides: configured > 0 && present >= needed }
+  return { present, needed, configured, hasQuorum: configured > 0 && present >= needed }
 }
 
 /** Number of members that can fail without losing quorum. */
-export const toleranceOf = (memberCount: number): number => memberCount - majorityOf(memberCount)
+export const faultToleranceOf = (memberCount: number): number => memberCount - majorityOf(memberCount)
 
 /** Counts the votes left after losing the sites at these indexes. */
 export function votesWithout(layout: Layout, lost: readonly number[]): VoteCount {
@@ -57,7 +57,7 @@ export function availabilityOf(layout: Layout, siteAvailability: number): number
   let total = 0
   for (let lostMask = 0; lostMask < 1 << layout.length; lostMask++) {
     const lost = sitesInMask(lostMask, layout.length)
-    if (!votesWithout(layout, lost).decides) continue
+    if (!votesWithout(layout, lost).hasQuorum) continue
     let probability = 1
     for (let index = 0; index < layout.length; index++)
       probability *= lost.includes(index) ? 1 - siteAvailability : siteAvailability

@@ -89,15 +89,15 @@ describe('Dqlite: three voters plus stand-bys', () => {
   const votes = (...steps: QuorumStep[]) => votesOf(six, stateAfter(six, steps))
 
   it('stops when two voters fail together, even with six nodes', () => {
-    expect(votes()).toMatchObject({ declared: 3, needed: 2 })
-    expect(votes(lose('A'), lose('B'))).toMatchObject({ present: 1, decides: false })
-    expect(votes(lose('A'), lose('B'), wait)).toMatchObject({ present: 1, decides: false })
+    expect(votes()).toMatchObject({ configured: 3, needed: 2 })
+    expect(votes(lose('A'), lose('B'))).toMatchObject({ present: 1, hasQuorum: false })
+    expect(votes(lose('A'), lose('B'), wait)).toMatchObject({ present: 1, hasQuorum: false })
   })
 
   it('survives successive losses if it has time to promote a stand-by', () => {
-    expect(votes(lose('A'))).toMatchObject({ present: 2, declared: 3 })
-    expect(votes(lose('A'), wait)).toMatchObject({ present: 3, declared: 3 })
-    expect(votes(lose('A'), wait, lose('C'))).toMatchObject({ present: 2, decides: true })
+    expect(votes(lose('A'))).toMatchObject({ present: 2, configured: 3 })
+    expect(votes(lose('A'), wait)).toMatchObject({ present: 3, configured: 3 })
+    expect(votes(lose('A'), wait, lose('C'))).toMatchObject({ present: 2, hasQuorum: true })
   })
 
   it('prefers a stand-by in a zone without a voter', () => {
@@ -134,7 +134,7 @@ describe('DRBD’s diskless tiebreaker', () => {
   const drbd = systemById('drbd')
   it('is not needed by the last data node, until its peer returns or it fails', () => {
     const leaveOneDataNode = [lose('A'), wait, lose('C')]
-    expect(votesOf(drbd, stateAfter(drbd, leaveOneDataNode))).toMatchObject({ declared: 1, decides: true })
+    expect(votesOf(drbd, stateAfter(drbd, leaveOneDataNode))).toMatchObject({ configured: 1, hasQuorum: true })
     expect(keepsQuorum(drbd, lose('C'), wait, lose('A'))).toBe(false)
     expect(keepsQuorum(drbd, ...leaveOneDataNode, restore('A'), lose('A'))).toBe(false)
     expect(keepsQuorum(drbd, ...leaveOneDataNode, lose('B'), restore('A'), restore('C'))).toBe(false)
@@ -144,7 +144,7 @@ describe('DRBD’s diskless tiebreaker', () => {
     expect(keepsQuorum(drbd, lose('A'))).toBe(true)
     expect(keepsQuorum(drbd, lose('A'), lose('C'))).toBe(false)
     expect(keepsQuorum(drbd, lose('A'), lose('C'), restore('C'))).toBe(false)
-    expect(votesOf(drbd, stateAfter(drbd, [lose('A'), lose('C'), restore('C')])).decides).toBe(true)
+    expect(votesOf(drbd, stateAfter(drbd, [lose('A'), lose('C'), restore('C')])).hasQuorum).toBe(true)
     expect(keepsQuorum(drbd, lose('A'), lose('C'), restore('C'), restore('A'))).toBe(true)
     expect(keepsQuorum(systemById('kubernetes'), lose('A'), lose('C'), restore('C'))).toBe(true)
   })
@@ -154,14 +154,14 @@ describe('Elasticsearch’s voting configuration', () => {
   const elastic = systemById('elasticsearch')
   const votes = (...steps: QuorumStep[]) => votesOf(elastic, stateAfter(elastic, steps))
   it('shrinks from five to three but no further', () => {
-    expect(votes()).toMatchObject({ declared: 5, needed: 3 })
-    expect(votes(lose('A'))).toMatchObject({ declared: 5, present: 3 })
-    expect(votes(lose('A'), wait)).toMatchObject({ declared: 3, present: 3 })
-    expect(votes(lose('A'), wait, lose('C'), wait)).toMatchObject({ declared: 3, present: 2, decides: true })
-    expect(votes(lose('A'), wait, restore('A'), wait)).toMatchObject({ declared: 5, present: 5 })
+    expect(votes()).toMatchObject({ configured: 5, needed: 3 })
+    expect(votes(lose('A'))).toMatchObject({ configured: 5, present: 3 })
+    expect(votes(lose('A'), wait)).toMatchObject({ configured: 3, present: 3 })
+    expect(votes(lose('A'), wait, lose('C'), wait)).toMatchObject({ configured: 3, present: 2, hasQuorum: true })
+    expect(votes(lose('A'), wait, restore('A'), wait)).toMatchObject({ configured: 5, present: 5 })
   })
   it('stays odd when four nodes are left', () =>
-    expect(votes(lose('C'), wait)).toMatchObject({ declared: 3, present: 3 }))
+    expect(votes(lose('C'), wait)).toMatchObject({ configured: 3, present: 3 }))
   it('does not shrink once the majority is lost', () =>
-    expect(votes(lose('A'), lose('C'), wait)).toMatchObject({ declared: 5, present: 2, decides: false }))
+    expect(votes(lose('A'), lose('C'), wait)).toMatchObject({ configured: 5, present: 2, hasQuorum: false }))
 })

@@ -139,7 +139,7 @@ function updateLeader(system: QuorumSystem, before: QuorumState, { lost, voters 
   // “A node that has lost quorum cannot regain quorum by connecting to a diskless node” (DRBD 9 user guide).
   const countedVoters = before.hasQuorum ? alive : alive.filter(index => nodes[index].kind !== 'diskless')
   const eligibleLeaders = alive.filter(index => nodes[index].kind === 'voter' || nodes[index].kind === 'standby')
-  const hasQuorum = countVotes(voters.length, countedVoters.length).decides && eligibleLeaders.length > 0
+  const hasQuorum = countVotes(voters.length, countedVoters.length).hasQuorum && eligibleLeaders.length > 0
   return {
     lost,
     voters,

@@ -59,9 +59,13 @@ describe('a custom cluster', () => {
   }, 60_000)
 
   it('pays the third zone’s RTT when quorum depends on it', () => {
-    const { together, withoutB } = measureWitness({ rtt: 100, near: 5, cluster: cluster('AABBC') })
+    const { withAllZones: together, withoutB } = measureWitness({
+      rtt: 100,
+      mainZonesRtt: 5,
+      cluster: cluster('AABBC'),
+    })
     expect(withoutB! / together!).toBeGreaterThan(5)
-    expect(measureWitness({ rtt: 100, near: 5, cluster: cluster('ABBBC') }).withoutB).toBeNull()
+    expect(measureWitness({ rtt: 100, mainZonesRtt: 5, cluster: cluster('ABBBC') }).withoutB).toBeNull()
   }, 60_000)
 })
 

@@ -9,7 +9,7 @@ import { measureWitness } from './witness.ts'
 describe('the RTT to the third zone', () => {
   it('affects write latency only once B is lost', () => {
     const [near, far] = [measureWitness({ rtt: 5 }), measureWitness({ rtt: 49 })]
-    expect(far.together! - near.together!).toBeLessThan(2)
+    expect(far.withAllZones! - near.withAllZones!).toBeLessThan(2)
     expect(far.withoutB! - near.withoutB!).toBeGreaterThan(42)
     expect(far.withoutB! - near.withoutB!).toBeLessThan(50)
     expect([near.spuriousElections, far.spuriousElections]).toEqual([0, 0])

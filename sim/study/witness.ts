@@ -15,12 +15,12 @@ export interface WitnessConditions {
   /** A three-site cluster. Defaults to one member per zone. */
   readonly cluster?: EtcdDescription
   /** RTT between the first two zones, ms. Defaults to 5. */
-  readonly near?: number
+  readonly mainZonesRtt?: number
 }
 
 /** Median write latency with the client and the leader on the first site, ms. Null if writes fail. */
 export interface WitnessTimings {
-  readonly together: number | null
+  readonly withAllZones: number | null
   /** After the loss of the second zone. */
   readonly withoutB: number | null
   /** Leader changes during one minute without faults. A stable cluster has none. */
@@ -42,7 +42,11 @@ const ONE_PER_ZONE: EtcdDescription = {
 }
 
 /** Measures the cluster with all zones, then without the second. */
-export function measureWitness({ rtt, cluster = ONE_PER_ZONE, near = 5 }: WitnessConditions): WitnessTimings {
+export function measureWitness({
+  rtt,
+  cluster = ONE_PER_ZONE,
+  mainZonesRtt: near = 5,
+}: WitnessConditions): WitnessTimings {
   const [first, second, third] = cluster.sites.map(s => s.name)
   const engine: Engine<EtcdState> = createEngine(
     etcd,
@@ -51,13 +55,13 @@ export function measureWitness({ rtt, cluster = ONE_PER_ZONE, near = 5 }: Witnes
   )
   runUntil(engine, MINUTE)
   const spuriousElections = countLeaderChanges(engine)
-  if (!moveLeaderTo(engine, first)) return { together: null, withoutB: null, spuriousElections }
+  if (!moveLeaderTo(engine, first)) return { withAllZones: null, withoutB: null, spuriousElections }
   const together = medianWriteMs(engine, first)
   etcd.act(engine.state, engine.kernel, { type: 'lose-site', site: second })
   runUntil(engine, engine.kernel.now + MINUTE)
   // Leadership may have moved to the third zone. Without quorum, the transfer has no effect.
   moveLeaderTo(engine, first)
-  return { together, withoutB: medianWriteMs(engine, first), spuriousElections }
+  return { withAllZones: together, withoutB: medianWriteMs(engine, first), spuriousElections }
 }
 
 function countLeaderChanges(engine: Engine<EtcdState>): number {

@@ -81,7 +81,7 @@ it.each(WORLDS)('$id applies and refuses topology actions', (world, machineField
     expect(refusal?.refused ?? null, JSON.stringify(action)).toBe(
       expectedRefusal === 'unknown' ? `unknown-${machineField}` : expectedRefusal,
     )
-    if (refusal) expect(world.explain(refusal)).not.toContain('Action impossible')
+    if (refusal) expect(world.explainRefusal(refusal)).not.toContain('Action impossible')
   }
   const view = world.view(state, kernel) as Record<string, readonly { readonly status: string }[]> & {
     readonly links: readonly LinkView[]

@@ -5,7 +5,7 @@ import type { Engine } from '../kernel/world.ts'
 /** Applies an action, and throws if it is refused. */
 export function mustApply<A extends { readonly type: string }>({ world, state, kernel }: Engine, action: A): void {
   const refusal = world.act(state, kernel, action)
-  if (refusal !== null) throw new Error(world.explain(refusal))
+  if (refusal !== null) throw new Error(world.explainRefusal(refusal))
 }
 
 /** Advances virtual time. */

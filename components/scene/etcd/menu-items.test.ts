@@ -4,7 +4,7 @@ import { scenarios } from '../../../sim/catalogue/etcd.ts'
 import type { EtcdDescription } from '../../../sim/worlds/etcd/description.ts'
 import type { EtcdView, MemberView } from '../../../sim/worlds/etcd/view/view.ts'
 import type { AnyWorld } from '../../../sim/kernel/world.ts'
-import { cueInstant, frameAt, openRun, playStory, refusalOf, withAction } from '../../../sim/run/run.ts'
+import { cueInstant, frameAt, openRun, playStory, dryRunAction, withAction } from '../../../sim/run/run.ts'
 import type { Run } from '../../../sim/run/run.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
 import { howMany } from '../../../test-support/amount.ts'
@@ -33,7 +33,7 @@ function afterAction(
   action: ActionItem['action'],
   waitMicros = 1_000,
 ): { run: Run; at: number } {
-  expect(refusalOf(run, at, action), JSON.stringify(action)).toBeNull()
+  expect(dryRunAction(run, at, action), JSON.stringify(action)).toBeNull()
   return { run: openRun(world, run.scenario, withAction(run, { at, id: `a${at}`, action })), at: at + waitMicros }
 }
 
@@ -61,7 +61,7 @@ function refusedItems(run: Run, at: number): string[] {
   const view = viewAt(run, at)
   return targetsOf(view).flatMap(target =>
     actionItemsFor(view, target).flatMap(({ label, action }) => {
-      const refusal = refusalOf(run, at, action)
+      const refusal = dryRunAction(run, at, action)
       return refusal ? [`${titleOf(target)}: ${label} (${refusal.refused})`] : []
     }),
   )

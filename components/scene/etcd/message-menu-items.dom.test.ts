@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { scenarios } from '../../../sim/catalogue/etcd.ts'
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
 import { encodeLink } from '../../../sim/formats/link.ts'
-import { cueInstant, frameAt, openRun, playStory, refusalOf, withAction } from '../../../sim/run/run.ts'
+import { cueInstant, frameAt, openRun, playStory, dryRunAction, withAction } from '../../../sim/run/run.ts'
 import type { Run } from '../../../sim/run/run.ts'
 import { hashAt, openShared, readTrace, verifyTrace, writeTrace } from '../../../sim/formats/trace-file.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
@@ -37,7 +37,7 @@ it('every message action is accepted at the exact playhead time', () => {
   const labelsByType = new Map<string, readonly string[]>()
   for (const { at, type, items } of sampleMessages(run)) {
     for (const { action, now } of items.filter(isActionItem))
-      expect([refusalOf(run, at, action), now], `${type} at ${at}`).toEqual([null, true])
+      expect([dryRunAction(run, at, action), now], `${type} at ${at}`).toEqual([null, true])
     if (items.length > 1)
       labelsByType.set(
         type,

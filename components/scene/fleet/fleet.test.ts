@@ -7,7 +7,7 @@ import { scenarios } from '../../../sim/catalogue/fleet/index.ts'
 import type { FleetDescription } from '../../../sim/worlds/fleet/description.ts'
 import { fleet } from '../../../sim/worlds/fleet/world.ts'
 import type { FleetView } from '../../../sim/worlds/fleet/view.ts'
-import { frameAt, openRun, playStory, refusalOf } from '../../../sim/run/run.ts'
+import { frameAt, openRun, playStory, dryRunAction } from '../../../sim/run/run.ts'
 import { menuItemsFor, targetsOf, titleOf } from './menu-items.ts'
 import { variantsOf } from './comparison.ts'
 import { describeScene } from './labels.ts'
@@ -29,7 +29,7 @@ describe.each(scenarios)('$id', scenario => {
         const items = menuItemsFor(view, target)
         expect(new Set(items.map(c => c.label)).size).toBe(items.length)
         for (const item of items)
-          if ('action' in item) expect(refusalOf(run, at, item.action), `${at}: ${item.label}`).toBeNull()
+          if ('action' in item) expect(dryRunAction(run, at, item.action), `${at}: ${item.label}`).toBeNull()
       }
     }
   })

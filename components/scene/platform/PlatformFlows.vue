@@ -72,7 +72,7 @@ const copiesInTransit = computed(() =>
       const vm = view.vms.find(({ name }) => name === item.vm)!
       const { takenAt } = vm.copies.find(({ kind }) => kind === item.copy)!
       const [from, link] = [vmBox(layout, vm.name, vm.site), layout.links[linkName({ from: vm.site, to: site })]]
-      const progress = (at - takenAt) / TRANSFER_ANIMATION.span
+      const progress = (at - takenAt) / TRANSFER_ANIMATION.virtualDuration
       if (!from || !link || takenAt === 0 || progress >= 1) return []
       return [pointAlong([centreOf(from), ...link.points, centreOf(item.box)], progress)]
     }),

@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest'
 import { scenarios } from '../../../sim/catalogue/platform/index.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import { platform } from '../../../sim/worlds/platform/world.ts'
-import { frameAt, openRun, playStory, refusalOf } from '../../../sim/run/run.ts'
+import { frameAt, openRun, playStory, dryRunAction } from '../../../sim/run/run.ts'
 import type { Run } from '../../../sim/run/run.ts'
 import { titleOf } from '../topology/menu-items.ts'
 import { menuItemsFor, targetsOf } from './menu-items.ts'
@@ -142,7 +142,7 @@ describe.each(scenarios.map(s => s.id))('%s', id => {
       for (const target of targetsOf(view)) {
         expect(titleOf(target)).not.toBe('')
         for (const item of menuItemsFor(view, target)) {
-          const refusal = 'action' in item ? refusalOf(run, at, item.action) : null
+          const refusal = 'action' in item ? dryRunAction(run, at, item.action) : null
           if (refusal !== null)
             expect(['no-api', 'site-down', 'member-of-quorum'], `${item.label}: ${refusal.refused}`).toContain(
               refusal.refused,

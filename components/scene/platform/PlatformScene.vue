@@ -39,7 +39,7 @@ const placedVms = stableItems(() =>
     .map(vm => {
       const [from, to] = [vm.initialSite, vm.site].map(site => vmBox(layout.value, vm.name, site)!)
       const progress =
-        vm.status === 'booting' && vm.disk === 'stretched' ? (at - vm.since) / TRANSFER_ANIMATION.span : 1
+        vm.status === 'booting' && vm.disk === 'stretched' ? (at - vm.since) / TRANSFER_ANIMATION.virtualDuration : 1
       return {
         vm,
         box: boxAround(pointAlong([centreOf(from), centreOf(to)], progress), to.width, to.height),

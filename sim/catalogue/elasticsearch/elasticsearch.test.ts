@@ -17,9 +17,10 @@ function play(id: string) {
   const state = run.recorder.state as ElasticState
   const { trace } = run.recorder.kernel
   const events = Array.from({ length: trace.count }, (_, no) => rowAt(trace, no)).map(({ at, code, fields }) => {
-    // The trace holds only numbers: `vocabulary` names the event and its fields, and `words` names their values.
-    const kind = elasticsearch.vocabulary[code]
-    const valueOf = (i: number, fieldType: string) => elasticsearch.words(state, fieldType)?.[fields[i]] ?? fields[i]
+    // The trace holds only numbers: `eventTypes` names the event and its fields, and `valueLabels` names their values.
+    const kind = elasticsearch.eventTypes[code]
+    const valueOf = (i: number, fieldType: string) =>
+      elasticsearch.valueLabels(state, fieldType)?.[fields[i]] ?? fields[i]
     return {
       at,
       name: kind.name,

@@ -27,14 +27,14 @@ function decodeTrace({
 }: Run): DecodedEvent[] {
   return Array.from({ length: trace.count }, (_, rowIndex) => {
     const { at, code, fields } = rowAt(trace, rowIndex)
-    const { name, fields: fieldDefinitions } = kafka.vocabulary[code]
+    const { name, fields: fieldDefinitions } = kafka.eventTypes[code]
     return {
       at,
       event: name,
       fields: Object.fromEntries(
         fieldDefinitions.map(([field, kind], i) => [
           field,
-          kafka.words(state as KafkaState, kind)?.[fields[i]] ?? fields[i],
+          kafka.valueLabels(state as KafkaState, kind)?.[fields[i]] ?? fields[i],
         ]),
       ),
     }

@@ -22,14 +22,14 @@ function playScenario(id: string) {
   } = run.recorder
   const rows = Array.from({ length: trace.count }, (_, index) => {
     const { at, code, fields } = rowOf(run, index)
-    const { name, fields: kinds } = platformEtcd.vocabulary[code]
+    const { name, fields: kinds } = platformEtcd.eventTypes[code]
     return {
       at,
       event: name,
       code,
       fields,
       ...Object.fromEntries(
-        kinds.map(([f, kind], i) => [f, platformEtcd.words(state as never, kind)?.[fields[i]] ?? fields[i]]),
+        kinds.map(([f, kind], i) => [f, platformEtcd.valueLabels(state as never, kind)?.[fields[i]] ?? fields[i]]),
       ),
     } as { at: number; event: string; code: number; fields: readonly number[] } & Record<string, unknown>
   })

@@ -23,12 +23,12 @@ function playScenario(id: string) {
   } = run.recorder
   const rows = Array.from({ length: trace.count }, (_, index) => {
     const { at, code, fields } = rowAt(trace, index)
-    const { name, fields: kinds } = platform.vocabulary[code]
+    const { name, fields: kinds } = platform.eventTypes[code]
     return {
       at: at / SECOND,
       event: name,
       ...Object.fromEntries(
-        kinds.map(([f, kind], i) => [f, platform.words(state as never, kind)?.[fields[i]] ?? fields[i]]),
+        kinds.map(([f, kind], i) => [f, platform.valueLabels(state as never, kind)?.[fields[i]] ?? fields[i]]),
       ),
     } as { at: number; event: string } & Record<string, string | number>
   })

@@ -1,6 +1,6 @@
 /** A refused action returns a reason and leaves the state unchanged. */
 import { expect, it } from 'vitest'
-import { hashOf, markOf } from '../../kernel/trace.ts'
+import { hashOf, checkpointOf } from '../../kernel/trace.ts'
 import { saveKeyframe } from '../../kernel/world.ts'
 import { act } from './actions.ts'
 import type { ElasticAction } from './actions.ts'
@@ -49,12 +49,12 @@ it.each<[string, unknown]>([
   const engine = startDegradedCluster()
   const { state, kernel } = engine
   // The hash of the events recorded so far, and a copy of the whole simulation state.
-  const snapshot = () => [hashOf(markOf(kernel.trace)), saveKeyframe(engine)]
+  const snapshot = () => [hashOf(checkpointOf(kernel.trace)), saveKeyframe(engine)]
   const before = snapshot()
   const refusal = act(state, kernel, action as ElasticAction)
   expect(refusal?.refused).toBe(reason)
   expect(snapshot()).toEqual(before)
-  expect(elasticsearch.explain(refusal!)).not.toContain('Action impossible')
+  expect(elasticsearch.explainRefusal(refusal!)).not.toContain('Action impossible')
 })
 
 it('refuses a request to a node that the client cannot reach', () => {

@@ -54,12 +54,12 @@ function topologyOf(state: ElasticState, kernel: Kernel): Topology<'node'> {
 export function startNode(state: ElasticState, kernel: Kernel, node: NodeState): void {
   const process = kernel.processes[node.index]
   process.status = ProcessStatus.Up
-  // `life` counts the process's starts; timers set during an earlier life never fire.
-  process.life++
+  // `incarnation` counts the process's starts; timers set during an earlier incarnation never fire.
+  process.incarnation++
   node.isPoweredOff = false
   for (const copy of node.copies) Object.assign(copy, { isOpen: false, isPrimary: false, isStarted: false })
-  recordEvent(kernel, EventCode.Started, node.index + 1, process.life, node.term, node.acceptedState.version)
-  if (process.life > 1) disconnectAll(state, kernel, node.index)
+  recordEvent(kernel, EventCode.Started, node.index + 1, process.incarnation, node.term, node.acceptedState.version)
+  if (process.incarnation > 1) disconnectAll(state, kernel, node.index)
   startCoordinator(state, kernel, node)
 }
 

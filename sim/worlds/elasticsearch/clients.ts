@@ -8,7 +8,7 @@
  * TransportReplicationAction.
  */
 import { CUT, LOST, transmit } from '../../kernel/network.ts'
-import { ANY_LIFE, enqueue, NOBODY as NO_OWNER } from '../../kernel/queue.ts'
+import { ANY_INCARNATION, enqueue, NOBODY as NO_OWNER } from '../../kernel/queue.ts'
 import { schedule } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { WRITE_TIMEOUT } from './description.ts'
@@ -72,7 +72,7 @@ function sendRequest(state: ElasticState, kernel: Kernel, request: Request, node
       arrivesAt,
       ScheduledKind.Message,
       to,
-      ANY_LIFE,
+      ANY_INCARNATION,
       createMessage(Msg.Request, endpoint, to, kernel.now, request.id),
     )
     return
@@ -253,7 +253,7 @@ function respond(
   const arrivesAt = transmit(state.network, kernel.now, node.index, endpoint)
   if (arrivesAt === CUT || arrivesAt === LOST) return
   recordEvent(kernel, EventCode.AnswerSent, node.index + 1, id, outcome, arrivesAt - kernel.now)
-  enqueue(kernel.queue, arrivesAt, ScheduledKind.Message, NO_OWNER, ANY_LIFE, {
+  enqueue(kernel.queue, arrivesAt, ScheduledKind.Message, NO_OWNER, ANY_INCARNATION, {
     ...createMessage(Msg.Answer, node.index, endpoint, kernel.now, id),
     // All messages share one shape, so an answer carries its results in these unrelated numeric fields.
     seq: docCount,

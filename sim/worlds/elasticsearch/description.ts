@@ -4,7 +4,7 @@
  * leaves”.
  */
 import * as v from 'valibot'
-import { fields, firstIssue, list, micros, options, text, integer } from '../../kernel/schema.ts'
+import { fields, firstIssue, list, micros, rejectArrays, text, integer } from '../../kernel/schema.ts'
 
 export interface NodeDescription {
   readonly name: string
@@ -149,7 +149,7 @@ export const descriptionSchema = fields({
     LIMITS.clients,
   ),
   settings: v.optional(
-    options(
+    rejectArrays(
       fields({
         autoShrink: optionalBoolean,
         awareness: optionalBoolean,

@@ -33,7 +33,7 @@ const SITE_PAIR_FIELDS = [
   ['to', 'site'],
 ] as const
 
-/** Real time (`wall`) over which playback stretches the network delay (`span`) of a secondary message. */
+/** Real time (`playbackMs`) over which playback stretches the network delay (`virtualDuration`) of a secondary message. */
 const SECONDARY_MESSAGE_ANIMATION_MS = 400
 
 const PROMINENT_MESSAGES: readonly number[] = [
@@ -63,7 +63,7 @@ function termLandmark(event: EventFields<'node' | 'from' | 'to' | 'term'>, names
       no: term,
       text: master,
       labels: [`mandat ${term} · ${master}`, `${term} · ${master}`, String(term)],
-      spoken: `mandat ${term}, master ${master}`,
+      ariaLabel: `mandat ${term}, master ${master}`,
     }
   }
   return event.from === Mode.Leader ? { kind: 'leadership-ended', owner: event.node } : null
@@ -119,9 +119,9 @@ const COORDINATION_EVENTS = defineEvents<Names>()({
     group: event => (event.message <= Msg.Join ? 'votes' : event.message <= Msg.CommitAck ? 'state' : 'shards'),
     screenTime: event =>
       PROMINENT_MESSAGES.includes(event.message)
-        ? { span: event.delay, wall: MESSAGE_ANIMATION_MS }
+        ? { virtualDuration: event.delay, playbackMs: MESSAGE_ANIMATION_MS }
         : SECONDARY_MESSAGES.includes(event.message)
-          ? { span: event.delay, wall: SECONDARY_MESSAGE_ANIMATION_MS }
+          ? { virtualDuration: event.delay, playbackMs: SECONDARY_MESSAGE_ANIMATION_MS }
           : null,
     importance: event => (PROMINENT_MESSAGES.includes(event.message) ? 1 : 0),
     narrate: narrateMessage,

@@ -37,17 +37,21 @@ it('fuzz cases cover even and odd cluster sizes and voting configurations', () =
   expect(covered.shrinksFromEvenSize).toBeGreaterThan(20)
 })
 
-/** State snapshots do not copy the properties listed in `shared`. Returns the path of one that changed, or null. */
-const findMutation = (seed: number, shared = elasticsearch.shared) => {
+/** State snapshots do not copy the properties listed in `immutableProperties`. Returns the path of one that changed, or null. */
+const findMutation = (seed: number, shared = elasticsearch.immutableProperties) => {
   const { description, actions, until } = generateFuzzCase(seed, 30)
-  return findSharedMutation(createEngine({ ...elasticsearch, shared }, description, { seed }), actions, until)
+  return findSharedMutation(
+    createEngine({ ...elasticsearch, immutableProperties: shared }, description, { seed }),
+    actions,
+    until,
+  )
 }
 
 it('never mutates state shared with snapshots, and detects a mutable property declared as shared', () => {
   for (let seed = 1; seed <= 12; seed++) expect(findMutation(seed), `seed ${seed}`).toBeNull()
   for (const name of ['copies[]', 'followerChecks[]', 'pendingRequests[]']) {
     expect(
-      [1, 2, 3, 4, 5, 6].some(seed => findMutation(seed, [...elasticsearch.shared, name]) !== null),
+      [1, 2, 3, 4, 5, 6].some(seed => findMutation(seed, [...elasticsearch.immutableProperties, name]) !== null),
       name,
     ).toBe(true)
   }

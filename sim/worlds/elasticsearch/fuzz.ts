@@ -2,8 +2,8 @@
  * Runs a fuzz case, checking the invariants after every event. Then repairs all faults and checks liveness: the cluster
  * must elect a master, allocate and balance shards and acknowledge a write.
  */
-import { playWatched } from '../../kernel/fuzz.ts'
-import type { Watcher, FuzzFailure } from '../../kernel/fuzz.ts'
+import { playChecked } from '../../kernel/fuzz.ts'
+import type { CheckedRunner, FuzzFailure } from '../../kernel/fuzz.ts'
 import { createEngine } from '../../kernel/world.ts'
 import type { Engine } from '../../kernel/world.ts'
 import { act } from './actions.ts'
@@ -22,13 +22,13 @@ const POLL_INTERVAL = 5_000_000
 export function fuzz(
   seed: number,
   { description, actions, until }: FuzzCase,
-  runWithChecks: Watcher,
+  runWithChecks: CheckedRunner,
 ): FuzzFailure | null {
   const engine = createEngine(elasticsearch, description, { seed }) as Engine<ElasticState>
-  return playWatched(engine, actions, until, runWithChecks) ?? checkLiveness(engine, runWithChecks)
+  return playChecked(engine, actions, until, runWithChecks) ?? checkLiveness(engine, runWithChecks)
 }
 
-function checkLiveness(engine: Engine<ElasticState>, runWithChecks: Watcher): FuzzFailure | null {
+function checkLiveness(engine: Engine<ElasticState>, runWithChecks: CheckedRunner): FuzzFailure | null {
   const { state, kernel } = engine
   repairAllFaults(engine)
   const repairedAt = kernel.now

@@ -128,14 +128,14 @@ it.each(mutants)(
     vi.resetModules()
     vi.doMock(module, async original => ({ ...(await original<object>()), ...overrides }))
     const { fuzz } = await import('./fuzz.ts')
-    const { createWatcher } = await import('../../commands/fuzz.ts')
+    const { createCheckedRunner } = await import('../../commands/fuzz.ts')
     const { elasticsearch } = await import('./verification.ts')
     const worldWithOneInvariant = {
       ...elasticsearch,
       invariants: elasticsearch.invariants.filter(({ id }) => id === caughtBy),
     }
     for (let seed = 1; seed <= 300; seed++) {
-      const failure = fuzz(seed, generateFuzzCase(seed, 60), createWatcher(worldWithOneInvariant))
+      const failure = fuzz(seed, generateFuzzCase(seed, 60), createCheckedRunner(worldWithOneInvariant))
       if (failure?.property === caughtBy) return expect(failure.sentence.length).toBeGreaterThan(10)
     }
     expect.fail(`none of 300 fuzz cases violates ${caughtBy}`)

@@ -15,7 +15,7 @@ const SHARD_FIELDS = [
   ['shard', 'int'],
 ] as const
 
-/** Real time (`wall`, ms) over which playback stretches a message's simulated delay (`span`). */
+/** Real time (`playbackMs`, ms) over which playback stretches a message's simulated delay (`virtualDuration`). */
 export const MESSAGE_ANIMATION_MS = 700
 
 export const SHARD_EVENTS = defineEvents<Names>()({
@@ -85,7 +85,7 @@ export const SHARD_EVENTS = defineEvents<Names>()({
     ],
     group: 'clients',
     importance: 2,
-    screenTime: event => ({ span: event.delay, wall: MESSAGE_ANIMATION_MS }),
+    screenTime: event => ({ virtualDuration: event.delay, playbackMs: MESSAGE_ANIMATION_MS }),
     narrate: (event, names) =>
       `${names.client(event.client)} demande à ${names.node(event.node)} : ${names.request(event.request)}.`,
     landmark: (event, names) => ({
@@ -106,7 +106,7 @@ export const SHARD_EVENTS = defineEvents<Names>()({
   'answer-sent': {
     fields: [...NODE_FIELD, ['request', 'int'], ['outcome', 'outcome'], ['delay', 'int']],
     group: 'clients',
-    screenTime: event => ({ span: event.delay, wall: MESSAGE_ANIMATION_MS }),
+    screenTime: event => ({ virtualDuration: event.delay, playbackMs: MESSAGE_ANIMATION_MS }),
   },
   'request-ended': {
     fields: [

@@ -250,7 +250,7 @@ export const ScheduledKind = {
   RetryRequests: 18,
 } as const
 
-/** Immutable properties that snapshots of the simulation share instead of copying (see `World.shared`). */
+/** Immutable properties that snapshots of the simulation share instead of copying (see `World.immutableProperties`). */
 export const SHARED_PROPERTIES: readonly string[] = [
   'body',
   'acceptedState',

@@ -5,7 +5,7 @@
  * `kernel` holds the virtual clock, the timers and the event log. Events number nodes from 1, hence `+ 1`.
  */
 import { CUT, LOST, isLostInTransit, transmit } from '../../kernel/network.ts'
-import { ANY_LIFE, enqueue } from '../../kernel/queue.ts'
+import { ANY_INCARNATION, enqueue } from '../../kernel/queue.ts'
 import type { Scheduled } from '../../kernel/queue.ts'
 import { ProcessStatus } from '../../kernel/process.ts'
 import type { Kernel } from '../../kernel/world.ts'
@@ -71,7 +71,7 @@ export function send(
   const kind = Msg[name]
   const message: Message = { ...DEFAULT_FIELDS, ...body, kind, from, to, sentAt: kernel.now }
   if (from === to) {
-    enqueue(kernel.queue, kernel.now, ScheduledKind.Message, to, kernel.processes[to].life, message)
+    enqueue(kernel.queue, kernel.now, ScheduledKind.Message, to, kernel.processes[to].incarnation, message)
     return
   }
   // The arrival time, or `CUT` or `LOST`.
@@ -101,8 +101,8 @@ export function send(
     )
   }
   const owner = to < state.nodes.length ? to : NO_OWNER
-  // `ANY_LIFE`: the message is delivered even if its recipient restarts in the meantime.
-  enqueue(kernel.queue, arrivesAt, ScheduledKind.Message, owner, ANY_LIFE, message)
+  // `ANY_INCARNATION`: the message is delivered even if its recipient restarts in the meantime.
+  enqueue(kernel.queue, arrivesAt, ScheduledKind.Message, owner, ANY_INCARNATION, message)
 }
 
 /** Owner of events addressed to clients, which have no process. */

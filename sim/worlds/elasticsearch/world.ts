@@ -85,22 +85,22 @@ import { Msg, ENUM_NAMES } from './enums.ts'
 export const elasticsearch: World<ElasticDescription, ElasticState, ElasticAction, ElasticView> = {
   id: 'elasticsearch',
   // The event used to count messages.
-  sent: 'message-sent',
+  messageSentEvent: 'message-sent',
   ...eventMethods,
-  words: valueNamesOf,
+  valueLabels: valueNamesOf,
   validateDescription,
   validateAction,
   schemas: { description: descriptionSchema, actions: actionSchemas },
   build,
   act,
   handle,
-  hold: holdWhilePaused,
+  deferWhilePaused: holdWhilePaused,
   view,
   groups: EVENT_GROUPS,
   inspect,
   modelLimits,
-  explain,
-  shared: SHARED_PROPERTIES,
+  explainRefusal: explain,
+  immutableProperties: SHARED_PROPERTIES,
 }
 export default elasticsearch
 

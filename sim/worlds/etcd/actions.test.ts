@@ -1,6 +1,6 @@
 /** Tests user actions (crash, cut, write…) on a simulated etcd cluster, and the reasons for refusing invalid ones. */
 import { describe, expect, it } from 'vitest'
-import { hashOf, markOf } from '../../kernel/trace.ts'
+import { hashOf, checkpointOf } from '../../kernel/trace.ts'
 import { saveKeyframe } from '../../kernel/world.ts'
 import { REQUEST_LIMIT, TEXT_LIMIT } from './actions.ts'
 import type { EtcdAction } from './actions.ts'
@@ -70,7 +70,7 @@ describe('a refused action', () => {
     const refusal = etcd.act(engine.state, engine.kernel, action as EtcdAction)
     expect(refusal).toMatchObject({ refused: reason, subject: expect.any(String) })
     expect(saveKeyframe(engine)).toEqual(before)
-    expect(hashOf(markOf(engine.kernel.trace))).toBe(hashOf(before.traceCheckpoint))
+    expect(hashOf(checkpointOf(engine.kernel.trace))).toBe(hashOf(before.traceCheckpoint))
   })
 
   it('carries a subject short enough to be shown', () => {
@@ -108,7 +108,7 @@ describe('a refused action', () => {
   it.each(REFUSED_ACTIONS)('is explained in a French sentence: %s', (_, action) => {
     const engine = degradedCluster()
     const refusal = etcd.act(engine.state, engine.kernel, action as EtcdAction)
-    expect(refusal && etcd.explain(refusal)).toMatch(/^\S.{8,}[.!?]$/)
+    expect(refusal && etcd.explainRefusal(refusal)).toMatch(/^\S.{8,}[.!?]$/)
   })
 })
 

@@ -3,7 +3,7 @@
  * from etcd (server/embed/config.go) or from the machine on which real etcd sessions were recorded.
  */
 import * as v from 'valibot'
-import { fields, firstIssue, list, micros, options, fraction, text, integer } from '../../kernel/schema.ts'
+import { fields, firstIssue, list, micros, rejectArrays, fraction, text, integer } from '../../kernel/schema.ts'
 import { DEFAULT_VERSION, rulesOf, VERSION_INPUT, normalizeVersion } from './versions.ts'
 
 interface SiteDescription {
@@ -201,7 +201,7 @@ export const descriptionSchema = fields({
     0,
     LIMITS.clients,
   ),
-  settings: v.optional(options(settingsSchema)),
+  settings: v.optional(rejectArrays(settingsSchema)),
 })
 
 /** Returns an error message for an invalid description, or null. */

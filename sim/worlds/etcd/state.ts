@@ -259,7 +259,7 @@ export interface Request {
   /** Times it was sent. */
   attempts: number
   outcome: Outcome
-  ended: EndReason
+  endReason: EndReason
   answeredAt: number
   /** Log index, once some member has applied it; 0 before. */
   index: number
@@ -385,7 +385,7 @@ export interface EtcdState {
   /** Message faults waiting for a matching message, and the first queue sequence number not yet searched. */
   waitingFaults: { readonly actions: readonly MessageAction[]; readonly nextSeqToSearch: number }
   /** Raft messages delivered to members since the run began. */
-  delivered: number
+  deliveredMessageCount: number
   /** Number of lineages created: see `Cluster.lineage`. */
   lineageCount: number
   readonly availability: Availability

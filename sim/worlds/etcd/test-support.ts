@@ -144,7 +144,7 @@ export function decodeEvents(trace: Trace, from = 0): DecodedEvent[] {
   const events: DecodedEvent[] = []
   for (let no = from; no < trace.count; no++) {
     const { at, code, fields: numbers } = rowAt(trace, no)
-    const { name, fields } = etcd.vocabulary[code]
+    const { name, fields } = etcd.eventTypes[code]
     const values = fields.map(([field, kind], i) => [field, ENUM_NAMES[kind]?.[numbers[i]] ?? numbers[i]])
     events.push({ no, at, event: name, ...(Object.fromEntries(values) as object) })
   }

@@ -76,23 +76,23 @@ const EMPTY_MEMBERSHIP: Membership = { members: [], removed: [], noSpace: [] }
 export const etcd: World<EtcdDescription, EtcdState, EtcdAction, EtcdView> = {
   id: 'etcd',
   ...eventMethods,
-  sent: 'message-sent',
-  words: enumNamesOf,
+  messageSentEvent: 'message-sent',
+  valueLabels: enumNamesOf,
   validateDescription,
   validateAction,
   schemas: { description: descriptionSchema, actions: actionSchemas },
   build,
   act,
   handle,
-  hold: bufferWhilePaused,
+  deferWhilePaused: bufferWhilePaused,
   view,
   actionForGoal,
   groups: GROUPS,
   inspect,
   complete,
   modelLimits,
-  explain,
-  shared: SHARED_PROPERTIES,
+  explainRefusal: explain,
+  immutableProperties: SHARED_PROPERTIES,
 }
 export default etcd
 
@@ -145,7 +145,7 @@ function build(description: EtcdDescription, kernel: Kernel): EtcdState {
     usedRaftIds: [true, ...description.members.map(member => !member.spare)],
     publishedAt: new Map(),
     waitingFaults: { actions: [], nextSeqToSearch: 0 },
-    delivered: 0,
+    deliveredMessageCount: 0,
     lineageCount: clusters.length,
     availability: createAvailability(),
   }

@@ -3,7 +3,7 @@
  * replicated database. A site is a failure domain, so each machine of an edge pair is its own site.
  */
 import * as v from 'valibot'
-import { fields, firstIssue, list, micros, options, text, integer } from '../../kernel/schema.ts'
+import { fields, firstIssue, list, micros, rejectArrays, text, integer } from '../../kernel/schema.ts'
 
 /**
  * How a replica is promoted to primary:
@@ -82,7 +82,7 @@ export const descriptionSchema = fields({
     0,
     LIMITS.clusters,
   ),
-  hub: v.optional(options(fields({ site: name, manages: list(name, 0, LIMITS.clusters) }))),
+  hub: v.optional(rejectArrays(fields({ site: name, manages: list(name, 0, LIMITS.clusters) }))),
   users: list(fields({ name, to: name, every: micros(MIN_PERIOD), writes: integer(1, 1_000) }), 0, LIMITS.users),
   data: fields({
     primary: name,

@@ -17,9 +17,9 @@ export const GROUPS: readonly EventGroup[] = [
   { id: 'users', title: 'Utilisateurs' },
 ]
 
-/** A slow motion stretches `span` µs of simulated time over `wall` ms on screen. */
-const SHORT_SLOW_MOTION: SlowMotion = { span: 5_000, wall: 500 }
-const LONG_SLOW_MOTION: SlowMotion = { span: 10_000, wall: 1_400 }
+/** A slow motion stretches `virtualDuration` µs of simulated time over `playbackMs` ms on screen. */
+const SHORT_SLOW_MOTION: SlowMotion = { virtualDuration: 5_000, playbackMs: 500 }
+const LONG_SLOW_MOTION: SlowMotion = { virtualDuration: 10_000, playbackMs: 1_400 }
 
 /** Message kinds (`parcel`) shown in slow motion: replication, fencing, vote request, vote and policy update. */
 const ANIMATED_MESSAGES = ['copy', 'fence', 'ballot', 'voice', 'orders'].map(kind => enumCode('parcel', kind))
@@ -197,7 +197,9 @@ export const EVENTS = defineEvents<Names>()({
     ],
     group: 'clusters',
     screenTime: event =>
-      ANIMATED_MESSAGES.includes(event.parcel) ? { span: Math.max(1_000, event.delay), wall: 350 } : null,
+      ANIMATED_MESSAGES.includes(event.parcel)
+        ? { virtualDuration: Math.max(1_000, event.delay), playbackMs: 350 }
+        : null,
   },
   'suspected': {
     fields: [

@@ -8,7 +8,7 @@ import { edgeArbiter } from '../../catalogue/fleet/sites.ts'
 import { rowAt } from '../../kernel/trace.ts'
 import { createEngine, runUntil } from '../../kernel/world.ts'
 import type { Engine } from '../../kernel/world.ts'
-import { openRun, playStory, refusalOf } from '../../run/run.ts'
+import { openRun, playStory, dryRunAction } from '../../run/run.ts'
 import type { FleetAction } from './actions.ts'
 import { mayServe } from './epochs.ts'
 import { quorumSites } from './state.ts'
@@ -38,12 +38,15 @@ function play(id: string) {
   const { trace } = engine.kernel
   const events = Array.from({ length: trace.count }, (_, rowIndex): DecodedEvent => {
     const { at, code, fields } = rowAt(trace, rowIndex)
-    const { name, fields: fieldDefinitions } = fleet.vocabulary[code]
+    const { name, fields: fieldDefinitions } = fleet.eventTypes[code]
     return {
       at,
       event: name,
       ...Object.fromEntries(
-        fieldDefinitions.map(([field, kind], i) => [field, fleet.words(engine.state, kind)?.[fields[i]] ?? fields[i]]),
+        fieldDefinitions.map(([field, kind], i) => [
+          field,
+          fleet.valueLabels(engine.state, kind)?.[fields[i]] ?? fields[i],
+        ]),
       ),
     }
   })
@@ -136,11 +139,13 @@ describe('one stretched cluster', () => {
   })
 
   it('refuses manual promotion, and refuses to restore a quorum that is not lost', () => {
-    expect(refusalOf(openRun(fleet, scenarios[1]), 1_000_000, { type: 'promote', site: 'B' })?.refused).toBe(
+    expect(dryRunAction(openRun(fleet, scenarios[1]), 1_000_000, { type: 'promote', site: 'B' })?.refused).toBe(
       'operator-decides',
     )
     const { run } = play('stretched-lost')
-    expect(refusalOf(run, 1_000_000, { type: 'restore-quorum', cluster: 'étiré', site: 'B' })?.refused).toBe('decides')
+    expect(dryRunAction(run, 1_000_000, { type: 'restore-quorum', cluster: 'étiré', site: 'B' })?.refused).toBe(
+      'decides',
+    )
   })
 })
 
@@ -309,8 +314,8 @@ describe('quorum and validation', () => {
     for (const action of refused) {
       const refusal = fleet.act(state, kernel, action)
       expect(refusal, JSON.stringify(action)).not.toBeNull()
-      expect(fleet.explain(refusal!)).toMatch(/^[A-ZÉÀnN].*\.$/)
-      expect(fleet.explain(refusal!)).not.toContain('Refusé')
+      expect(fleet.explainRefusal(refusal!)).toMatch(/^[A-ZÉÀnN].*\.$/)
+      expect(fleet.explainRefusal(refusal!)).not.toContain('Refusé')
       expect(JSON.stringify(state)).toBe(before)
     }
     fleet.act(state, kernel, { type: 'lose-site', site: 'A' })
@@ -342,7 +347,7 @@ describe('quorum and validation', () => {
       for (let rowIndex = 0; rowIndex < trace.count; rowIndex++) {
         const { code, fields } = rowAt(trace, rowIndex)
         const sentence = fleet.narrate(state, code, fields)
-        if (fleet.importance(code, fields) > 0) expect(sentence, fleet.vocabulary[code].name).toMatch(/[.?]$/)
+        if (fleet.importance(code, fields) > 0) expect(sentence, fleet.eventTypes[code].name).toMatch(/[.?]$/)
         if (sentence !== null) expect(sentence).not.toContain('undefined')
       }
     }

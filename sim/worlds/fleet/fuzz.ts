@@ -4,8 +4,8 @@
  */
 import { SECOND } from '../../kernel/time.ts'
 import { randomInt, createRandom, streamOf } from '../../kernel/random.ts'
-import { playWatched } from '../../kernel/fuzz.ts'
-import type { Watcher, FuzzFailure } from '../../kernel/fuzz.ts'
+import { playChecked } from '../../kernel/fuzz.ts'
+import type { CheckedRunner, FuzzFailure } from '../../kernel/fuzz.ts'
 import { createEngine, runUntil } from '../../kernel/world.ts'
 import type { AnyWorld, Engine } from '../../kernel/world.ts'
 import type { FleetAction } from './actions.ts'
@@ -115,17 +115,17 @@ export function fuzz(
   world: AnyWorld,
   seed: number,
   { description, actions, until }: FuzzCase,
-  watch: Watcher,
+  watch: CheckedRunner,
 ): FuzzFailure | null {
   const engine = createEngine(world, description, { seed }) as Engine<FleetState>
-  return playWatched(engine, actions, until, watch) ?? checkLiveness(world, engine, watch)
+  return playChecked(engine, actions, until, watch) ?? checkLiveness(world, engine, watch)
 }
 
 /**
  * Repairs all faults, then expects a single primary, quorum everywhere (`decides`), the latest policy, one epoch on all
  * nodes (`one-reign`) and successful writes. In the reported property ids, `calm/` means "after the repairs".
  */
-function checkLiveness(world: AnyWorld, engine: Engine<FleetState>, watch: Watcher): FuzzFailure | null {
+function checkLiveness(world: AnyWorld, engine: Engine<FleetState>, watch: CheckedRunner): FuzzFailure | null {
   const { state, kernel } = engine
   const { sites } = state.description
   const repairs: FleetAction[] = [

@@ -254,12 +254,12 @@ describeMutants(mutants, {
   mock: (module, factory) => vi.doMock(module, factory),
   unmock: module => vi.doUnmock(module),
   async play(seed, only) {
-    const [{ fuzz, generateFuzzCase }, { fleet }, { createWatcher }] = [
+    const [{ fuzz, generateFuzzCase }, { fleet }, { createCheckedRunner }] = [
       await import('./fuzz.ts'),
       await import('./verification.ts'),
       await import('../../commands/fuzz.ts'),
     ]
-    return fuzz(fleet, seed, generateFuzzCase(seed, DURATION), createWatcher(fleet, only))
+    return fuzz(fleet, seed, generateFuzzCase(seed, DURATION), createCheckedRunner(fleet, only))
   },
 })
 

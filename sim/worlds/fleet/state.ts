@@ -4,7 +4,7 @@
  */
 import type { Network } from '../../kernel/network.ts'
 import type { Micros } from '../../kernel/time.ts'
-import type { SharedNames } from '../../kernel/clone.ts'
+import type { ImmutableProperties } from '../../kernel/clone.ts'
 import type { FleetDescription } from './description.ts'
 
 export interface Site {
@@ -178,7 +178,7 @@ export const ScheduledKind = {
 } as const
 
 /** Properties with immutable values, which saved copies of the state can share. `name[]` means its items. */
-export const SHARED: SharedNames = [
+export const SHARED: ImmutableProperties = [
   'messagesInFlight[]',
   'pendingRequests[]',
   'pendingWrites[]',

@@ -1,7 +1,7 @@
 /**
  * What the CLI and the package API need to check the multi-cluster (fleet) simulation: input schemas, and lazy loaders
  * for its invariants and its fuzzer. The fuzzer turns a seed into random actions, and plays them while the checker from
- * `createWatcher` tests the invariants.
+ * `createCheckedRunner` tests the invariants.
  */
 import { runnableFuzzCase } from '../../kernel/fuzz.ts'
 import { SECOND } from '../../kernel/time.ts'
@@ -14,12 +14,12 @@ export const tooling: WorldTooling = {
   schemas: { description: descriptionSchema, actions: actionSchemas },
   fieldDescriptions,
   loadWithInvariants: () => import('./verification.ts'),
-  async loadFuzzer(world, createWatcher) {
+  async loadFuzzer(world, createCheckedRunner) {
     const { fuzz, generateFuzzCase } = await import('./fuzz.ts')
     return (seed, seconds) => {
       const fuzzCase = generateFuzzCase(seed, seconds * SECOND)
       return runnableFuzzCase(seed, fuzzCase.actions, actions =>
-        fuzz(world, seed, { ...fuzzCase, actions }, createWatcher(world)),
+        fuzz(world, seed, { ...fuzzCase, actions }, createCheckedRunner(world)),
       )
     }
   },

@@ -44,23 +44,23 @@ import { ENUM_NAMES } from './enums.ts'
 export const fleet: World<FleetDescription, FleetState, FleetAction, FleetView> = {
   id: 'fleet',
   // The event that is counted to report the number of messages.
-  sent: 'message-sent',
+  messageSentEvent: 'message-sent',
   ...eventMethods,
-  words: fieldValueNames,
+  valueLabels: fieldValueNames,
   validateDescription,
   validateAction,
   schemas: { description: descriptionSchema, actions: actionSchemas },
   build,
   act,
   handle,
-  // `hold` buffers the events of a paused process. This simulation never pauses one.
-  hold: (_state, _kernel, due) => due,
+  // `deferWhilePaused` buffers the events of a paused process. This simulation never pauses one.
+  deferWhilePaused: (_state, _kernel, due) => due,
   view,
   groups: GROUPS,
   inspect,
   modelLimits,
-  explain,
-  shared: SHARED,
+  explainRefusal: explain,
+  immutableProperties: SHARED,
 }
 export default fleet
 

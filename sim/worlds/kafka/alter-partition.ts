@@ -1,7 +1,7 @@
 /**
  * A Kafka partition leader's requests to the controller to expand or shrink the in-sync replica set, or ISR
  * (AlterPartition, KIP-497). At most one change is pending. An incarnation numbers the starts of a broker's process
- * (its `life`), and stands for Kafka's broker epoch.
+ * and stands for Kafka's broker epoch.
  */
 import { schedule } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
@@ -76,7 +76,7 @@ function sendAlterPartition(state: KafkaState, kernel: Kernel, broker: Broker, r
   const { partition, leaderEpoch } = replica
   const incarnationOf = (b: number) =>
     b === broker.index
-      ? kernel.processes[b].life
+      ? kernel.processes[b].incarnation
       : (followers.find(f => f.broker === b && f.incarnation >= 0)?.incarnation ??
         broker.metadata.image.brokers[b]?.incarnation ??
         0)

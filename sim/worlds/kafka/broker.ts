@@ -1,6 +1,6 @@
 /**
  * A Kafka broker sends heartbeats to the active controller, and leads or follows partitions according to its copy of
- * the cluster metadata (`metadata.image`). `life` counts the starts of its process, and so identifies an incarnation.
+ * the cluster metadata (`metadata.image`). `incarnation` counts the starts of its process.
  * Simplification: its logs survive a crash, whereas real Kafka can lose writes still in the page cache.
  */
 import { schedule } from '../../kernel/world.ts'
@@ -34,7 +34,7 @@ export function handleHeartbeatDue(state: KafkaState, kernel: Kernel, broker: Br
   if (controller < 0) return
   send(state, kernel, broker.index, controller, {
     kind: 'heartbeat',
-    incarnation: kernel.processes[broker.index].life,
+    incarnation: kernel.processes[broker.index].incarnation,
     appliedIndex: broker.metadata.appliedIndex,
   })
 }
@@ -76,5 +76,5 @@ function updateReplicaRole(state: KafkaState, kernel: Kernel, broker: Broker, re
 
 /** A restarted broker replays old records and must ignore leadership granted to its previous incarnation. */
 function isIncarnationRegistered(kernel: Kernel, broker: Broker): boolean {
-  return broker.metadata.image.brokers[broker.index]?.incarnation === kernel.processes[broker.index].life
+  return broker.metadata.image.brokers[broker.index]?.incarnation === kernel.processes[broker.index].incarnation
 }

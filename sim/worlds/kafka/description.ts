@@ -3,7 +3,7 @@
  * ReplicationConfigs, ServerLogConfigs and ProducerConfig.
  */
 import * as v from 'valibot'
-import { fields, firstIssue, list, micros, options, fraction, text, integer } from '../../kernel/schema.ts'
+import { fields, firstIssue, list, micros, rejectArrays, fraction, text, integer } from '../../kernel/schema.ts'
 
 export interface LinkDescription {
   /** Two site names. Repeat a name to describe the network inside that site. */
@@ -220,7 +220,7 @@ export const descriptionSchema = fields({
   ),
   consumers: list(fields(clientFields), 0, LIMITS.clients),
   mirrors: v.optional(list(fields({ ...clientFields, into: nameSchema }), 0, LIMITS.clients)),
-  settings: v.optional(options(settingsSchema)),
+  settings: v.optional(rejectArrays(settingsSchema)),
 })
 
 /** Returns the first validation error as a French sentence, or null. */

@@ -58,7 +58,7 @@ function epochLandmark(event: EventFields<'broker' | 'partition' | 'epoch'>, nam
     no: epoch,
     text: leader,
     labels: [`${prefix}époque ${epoch} · ${leader}`, `${epoch} · ${leader}`, leader],
-    spoken: `${prefix}époque ${epoch}, leader ${leader}`,
+    ariaLabel: `${prefix}époque ${epoch}, leader ${leader}`,
   }
 }
 
@@ -136,8 +136,8 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
     group: event =>
       event.message === RPC_CODES.produce || event.message === RPC_CODES.produced ? 'clients' : 'copies',
     screenTime: event => ({
-      span: event.delay,
-      wall: event.message === RPC_CODES.fetched ? REPLICATION_FLIGHT_MS : FLIGHT_MS,
+      virtualDuration: event.delay,
+      playbackMs: event.message === RPC_CODES.fetched ? REPLICATION_FLIGHT_MS : FLIGHT_MS,
     }),
     importance: event => (event.message === RPC_CODES.produced ? 0 : 1),
     narrate: narrateMessage,

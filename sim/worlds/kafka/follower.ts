@@ -41,7 +41,7 @@ function fetch(state: KafkaState, kernel: Kernel, broker: Broker, replica: Repli
     leaderEpoch,
     offset: records.length,
     lastEpoch: lastEpochOf(records),
-    incarnation: kernel.processes[broker.index].life,
+    incarnation: kernel.processes[broker.index].incarnation,
     correlationId: fetcherState.correlationId,
   }
   send(state, kernel, broker.index, fetcherState.leader, body)

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { describeFuzzCases } from '../../../test-support/fuzz.ts'
 import { findSharedMutation } from '../../check/keyframes.ts'
 import { createEngine, runUntil } from '../../kernel/world.ts'
-import { createWatcher } from '../../commands/fuzz.ts'
+import { createCheckedRunner } from '../../commands/fuzz.ts'
 import type { KafkaDescription } from './description.ts'
 import { fuzz } from './fuzz.ts'
 import { deliveryStatusOf } from './losses.ts'
@@ -14,11 +14,11 @@ import { kafka } from './verification.ts'
 describeFuzzCases({ world: kafka, seeds: 600, seconds: 25, generate: generateFuzzCase, fuzz })
 
 it('raising min.insync.replicas while an acknowledgement is in flight violates no invariant', () => {
-  expect(fuzz(474, generateFuzzCase(474, 20), createWatcher(kafka))).toBeNull()
+  expect(fuzz(474, generateFuzzCase(474, 20), createCheckedRunner(kafka))).toBeNull()
 })
 
 it('recovers after the link within a site was delayed', () => {
-  expect(fuzz(347, generateFuzzCase(347, 25), createWatcher(kafka))).toBeNull()
+  expect(fuzz(347, generateFuzzCase(347, 25), createCheckedRunner(kafka))).toBeNull()
 })
 
 function play(description: KafkaDescription, actions: readonly TimedAction[], until: number, seed: number) {
@@ -78,12 +78,16 @@ describe('the fuzz case generator', () => {
 })
 
 /**
- * Keyframes are snapshots used to rewind. They do not copy the properties in `kafka.shared`, which must never change.
+ * Keyframes are snapshots used to rewind. They do not copy the properties in `kafka.immutableProperties`, which must never change.
  */
 describe('state shared with keyframes', () => {
-  const findMutation = (seed: number, shared = kafka.shared) => {
+  const findMutation = (seed: number, shared = kafka.immutableProperties) => {
     const { description, actions, until } = generateFuzzCase(seed)
-    return findSharedMutation(createEngine({ ...kafka, shared }, description, { seed }), actions, until)
+    return findSharedMutation(
+      createEngine({ ...kafka, immutableProperties: shared }, description, { seed }),
+      actions,
+      until,
+    )
   }
 
   it('is never mutated', () => {
@@ -93,7 +97,9 @@ describe('state shared with keyframes', () => {
   it.each(['messages[]', 'brokers[]', 'replicas[]', 'followers[]'])(
     'is reported as mutated if %s is declared as shared',
     name => {
-      expect([1, 2, 3].map(seed => findMutation(seed, [...kafka.shared, name])).some(path => path !== null)).toBe(true)
+      expect(
+        [1, 2, 3].map(seed => findMutation(seed, [...kafka.immutableProperties, name])).some(path => path !== null),
+      ).toBe(true)
     },
   )
 })

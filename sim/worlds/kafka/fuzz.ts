@@ -4,8 +4,8 @@
  */
 import { setLink } from '../../kernel/network.ts'
 import { ProcessStatus } from '../../kernel/process.ts'
-import { playWatched } from '../../kernel/fuzz.ts'
-import type { Watcher, FuzzFailure } from '../../kernel/fuzz.ts'
+import { playChecked } from '../../kernel/fuzz.ts'
+import type { CheckedRunner, FuzzFailure } from '../../kernel/fuzz.ts'
 import { createEngine } from '../../kernel/world.ts'
 import type { Engine } from '../../kernel/world.ts'
 import { majorityOf } from '../../raft/index.ts'
@@ -26,10 +26,14 @@ const LIVENESS_CHECK_INTERVAL = 500_000
 const MAX_CONSUMER_LAG = 5
 
 /** Returns the first violation, or null. `watch` advances the simulation to a time while checking the invariants. */
-export function fuzz(seed: number, { description, actions, until }: FuzzCase, watch: Watcher): FuzzFailure | null {
+export function fuzz(
+  seed: number,
+  { description, actions, until }: FuzzCase,
+  watch: CheckedRunner,
+): FuzzFailure | null {
   const engine: Engine<KafkaState> = createEngine(kafka, description, { seed })
   const { state, kernel } = engine
-  const failure = playWatched(engine, actions, until, watch)
+  const failure = playChecked(engine, actions, until, watch)
   if (failure) return failure
   repairAll(state, engine)
   const repairedAt = kernel.now

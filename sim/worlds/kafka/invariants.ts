@@ -5,7 +5,7 @@
  */
 import { readFields } from '../../kernel/event-table.ts'
 import { ProcessStatus } from '../../kernel/process.ts'
-import { codeAt, firstKept, rowAt } from '../../kernel/trace.ts'
+import { codeAt, firstRetainedRow, rowAt } from '../../kernel/trace.ts'
 import type { Invariant, Kernel } from '../../kernel/world.ts'
 import { isrCheckPeriod } from './broker.ts'
 import { Code, EVENTS } from './events.ts'
@@ -73,7 +73,7 @@ function trackMinIsr() {
   const minIsrByMessage = new Map<number, number>()
   let nextRow = -1
   return (state: KafkaState, { trace }: Kernel) => {
-    for (nextRow = Math.max(nextRow, firstKept(trace)); nextRow < trace.count; nextRow++) {
+    for (nextRow = Math.max(nextRow, firstRetainedRow(trace)); nextRow < trace.count; nextRow++) {
       if (codeAt(trace, nextRow) !== Code.HighWatermark) continue
       const {
         broker: index,

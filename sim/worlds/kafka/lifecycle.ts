@@ -15,9 +15,9 @@ import { receive, resetConnection } from './transport.ts'
 export function start(state: KafkaState, kernel: Kernel, machine: Machine): void {
   const process = kernel.processes[machine.index]
   process.status = ProcessStatus.Up
-  // `life` numbers the starts of the process; timers set before this start no longer fire.
-  process.life++
-  record(kernel.trace, kernel.now, Code.Started, machine.index, process.life)
+  // `incarnation` numbers the starts of the process; timers set before this start no longer fire.
+  process.incarnation++
+  record(kernel.trace, kernel.now, Code.Started, machine.index, process.incarnation)
   startNode(state, kernel, machine)
   if (!isController(state, machine.index)) startBroker(state, kernel, brokerOf(state, machine.index))
   processReady(state, kernel, machine)

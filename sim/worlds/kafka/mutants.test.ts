@@ -163,13 +163,13 @@ describeMutants(mutants, {
   unmock: module => vi.doUnmock(module),
   // Imports afresh so that the mock applies, then runs the seed's fuzz case. `only` names the one invariant to check.
   async play(seed, only) {
-    const [{ fuzz }, { generateFuzzCase }, { kafka }, { createWatcher }] = [
+    const [{ fuzz }, { generateFuzzCase }, { kafka }, { createCheckedRunner }] = [
       await import('./fuzz.ts'),
       await import('./fuzz-case.ts'),
       await import('./verification.ts'),
       await import('../../commands/fuzz.ts'),
     ]
-    return fuzz(seed, generateFuzzCase(seed), createWatcher(kafka, only))
+    return fuzz(seed, generateFuzzCase(seed), createCheckedRunner(kafka, only))
   },
 })
 

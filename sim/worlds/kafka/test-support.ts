@@ -66,7 +66,7 @@ export function decodeTrace(engine: KafkaEngine): LoggedEvent[] {
   const { trace } = engine.kernel as { trace: Trace }
   return Array.from({ length: trace.count }, (_, rowIndex) => {
     const { at, code, fields } = rowAt(trace, rowIndex)
-    const kind = kafka.vocabulary[code]
+    const kind = kafka.eventTypes[code]
     return Object.fromEntries([
       ['at', at],
       ['event', kind.name],
@@ -76,7 +76,7 @@ export function decodeTrace(engine: KafkaEngine): LoggedEvent[] {
 }
 
 function decodeField(state: KafkaState, kind: string, value: number): string | number {
-  return kafka.words(state, kind)?.[value] ?? ENUM_NAMES[kind]?.[value] ?? value
+  return kafka.valueLabels(state, kind)?.[value] ?? ENUM_NAMES[kind]?.[value] ?? value
 }
 
 /** Decoded events of the given kinds. */

@@ -9,14 +9,14 @@ export const tooling: WorldTooling = {
   schemas: { description: descriptionSchema, actions: actionSchemas },
   fieldDescriptions,
   loadWithInvariants: () => import('./verification.ts'),
-  async loadFuzzer(world, createWatcher) {
+  async loadFuzzer(world, createCheckedRunner) {
     const { fuzz } = await import('./fuzz.ts')
     const { generateFuzzCase } = await import('./fuzz-case.ts')
     return (seed, seconds) => {
       const fuzzCase = generateFuzzCase(seed, seconds)
       // The callback replays any subset of the actions under the invariant checker, so a failure can be shrunk.
       return runnableFuzzCase(seed, fuzzCase.actions, actions =>
-        fuzz(seed, { ...fuzzCase, actions }, createWatcher(world)),
+        fuzz(seed, { ...fuzzCase, actions }, createCheckedRunner(world)),
       )
     }
   },

@@ -4,7 +4,7 @@
  */
 import { CUT, isCut, isLostInTransit, settingsOf, transmit } from '../../kernel/network.ts'
 import { ProcessStatus } from '../../kernel/process.ts'
-import { ANY_LIFE, enqueue, NOBODY } from '../../kernel/queue.ts'
+import { ANY_INCARNATION, enqueue, NOBODY } from '../../kernel/queue.ts'
 import { record } from '../../kernel/trace.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { Code } from './events.ts'
@@ -47,9 +47,9 @@ export function send(state: KafkaState, kernel: Kernel, from: number, to: number
       arrivesAt - kernel.now,
     )
   }
-  // Clients have no process (`NOBODY`). `ANY_LIFE` delivers the message even if the receiver restarts meanwhile.
+  // Clients have no process (`NOBODY`). `ANY_INCARNATION` delivers the message even if the receiver restarts meanwhile.
   const envelope: Envelope = { from, to, body, sentAt: kernel.now }
-  enqueue(kernel.queue, arrivesAt, ScheduledKind.Message, isClient(state, to) ? NOBODY : to, ANY_LIFE, envelope)
+  enqueue(kernel.queue, arrivesAt, ScheduledKind.Message, isClient(state, to) ? NOBODY : to, ANY_INCARNATION, envelope)
   return true
 }
 
@@ -163,7 +163,7 @@ function notifyConnectionError(
     kernel.now + delay,
     ScheduledKind.Message,
     isClient(state, to) ? NOBODY : to,
-    ANY_LIFE,
+    ANY_INCARNATION,
     envelope,
   )
 }

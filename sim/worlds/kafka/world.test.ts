@@ -38,7 +38,7 @@ describe('events and actions', () => {
   it('every event has a group, and every narrated event has a positive importance', () => {
     const engine = startCluster(twoByTwo)
     const fields = [0, 0, 0, 0, 0, 0]
-    for (const [code, { name }] of kafka.vocabulary.entries()) {
+    for (const [code, { name }] of kafka.eventTypes.entries()) {
       expect(
         GROUPS.map(g => g.id),
         name,
@@ -81,7 +81,7 @@ describe('events and actions', () => {
     for (const action of invalidActions) {
       const refusal = act(engine.state, engine.kernel, action)
       expect(refusal, JSON.stringify(action)).not.toBeNull()
-      expect(kafka.explain(refusal!)).not.toContain('Action impossible')
+      expect(kafka.explainRefusal(refusal!)).not.toContain('Action impossible')
     }
     expect(engine.state).toEqual(before)
     applyAction(engine, { type: 'burn-site', site: 'A' })

@@ -51,23 +51,23 @@ import { ENUM_NAMES } from './enums.ts'
 export const kafka: World<KafkaDescription, KafkaState, KafkaAction, KafkaView> = {
   id: 'kafka',
   // The event that is counted as one sent message.
-  sent: 'message-sent',
+  messageSentEvent: 'message-sent',
   ...eventMethods,
-  words: fieldValueNames,
+  valueLabels: fieldValueNames,
   validateDescription,
   validateAction,
   schemas: { description: descriptionSchema, actions: actionSchemas },
   build,
   act,
   handle,
-  hold,
+  deferWhilePaused: hold,
   view,
   groups: GROUPS,
   inspect,
   modelLimits,
-  explain,
+  explainRefusal: explain,
   // Immutable state properties, which snapshots need not copy.
-  shared: SHARED,
+  immutableProperties: SHARED,
 }
 export default kafka
 

@@ -1,7 +1,7 @@
 /**
  * The events logged by the simulated store without quorum, which demonstrates split brain. Each lists its `fields` as
  * [name, type] and can have a French sentence (`narrate`), a timeline mark (`landmark`) and a `screenTime`: a duration
- * in ms, or `span` µs of simulated time stretched over `wall` ms.
+ * in ms, or `virtualDuration` µs of simulated time stretched over `playbackMs` ms.
  */
 import { createExplainer } from '../../kernel/refusals.ts'
 import { codesOf, fault, repair, defineEvents, createEventMethods } from '../../kernel/event-table.ts'
@@ -112,7 +112,8 @@ export const EVENTS = defineEvents<Names>()({
     fields: [...memberPairFields, ['message', 'message'], ['epoch', 'int'], ['delay', 'int']],
     group: 'primaries',
     // Heartbeats do not slow playback.
-    screenTime: event => (MESSAGE_KINDS[event.message] === 'beat' ? null : { span: event.delay, wall: 800 }),
+    screenTime: event =>
+      MESSAGE_KINDS[event.message] === 'beat' ? null : { virtualDuration: event.delay, playbackMs: 800 },
   },
   'written': {
     fields: [memberField, ['request', 'int'], ['epoch', 'int']],
@@ -133,7 +134,7 @@ export const EVENTS = defineEvents<Names>()({
     fields: [['client', 'client'], ['request', 'int'], memberField, ['delay', 'int']],
     group: 'clients',
     importance: 2,
-    screenTime: event => ({ span: event.delay, wall: 800 }),
+    screenTime: event => ({ virtualDuration: event.delay, playbackMs: 800 }),
     narrate: (event, names) =>
       `${names.client(event.client)} envoie ${names.requestPhrase(event.request)} à ${names.member(event.member)}.`,
     landmark: (event, names) => ({

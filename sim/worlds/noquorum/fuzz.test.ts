@@ -4,7 +4,7 @@
  */
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { describeFuzzCases } from '../../../test-support/fuzz.ts'
-import { createWatcher } from '../../commands/fuzz.ts'
+import { createCheckedRunner } from '../../commands/fuzz.ts'
 import { fuzz, generateFuzzCase } from './fuzz.ts'
 import type * as member from './member.ts'
 import { noLostWrites, onePrimary } from './invariants.ts'
@@ -22,14 +22,14 @@ describeFuzzCases({
 })
 
 it('merges logs that have the same length but different entries', () => {
-  expect(fuzz(noquorum, 7_016_251, generateFuzzCase(7_016_251, 60_000_000), createWatcher(noquorum))).toBeNull()
+  expect(fuzz(noquorum, 7_016_251, generateFuzzCase(7_016_251, 60_000_000), createCheckedRunner(noquorum))).toBeNull()
 })
 
 it.each([onePrimary, noLostWrites])('violates the etcd guarantee $id', invariant => {
   const world = { ...noquorum, invariants: [invariant] }
   const violatedIds = Array.from(
     { length: 20 },
-    (_, i) => fuzz(world, i + 1, generateFuzzCase(i + 1, DURATION), createWatcher(world))?.property,
+    (_, i) => fuzz(world, i + 1, generateFuzzCase(i + 1, DURATION), createCheckedRunner(world))?.property,
   )
   expect(violatedIds).toContain(invariant.id)
 })
@@ -95,14 +95,15 @@ describe('fuzzing catches the mutant in which', () => {
       const actual = await original<typeof member>()
       return { ...actual, ...replace(actual) }
     })
-    const [{ noquorum: mutatedWorld }, { fuzz }, { createWatcher }] = [
+    const [{ noquorum: mutatedWorld }, { fuzz }, { createCheckedRunner }] = [
       await import('./verification.ts'),
       await import('./fuzz.ts'),
       await import('../../commands/fuzz.ts'),
     ]
     const violatedIds = Array.from(
       { length: 40 },
-      (_, i) => fuzz(mutatedWorld, i + 1, generateFuzzCase(i + 1, DURATION), createWatcher(mutatedWorld))?.property,
+      (_, i) =>
+        fuzz(mutatedWorld, i + 1, generateFuzzCase(i + 1, DURATION), createCheckedRunner(mutatedWorld))?.property,
     )
     expect(violatedIds).toContain(caughtBy)
   })

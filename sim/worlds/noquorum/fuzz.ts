@@ -3,8 +3,8 @@
  * converge on one primary and one value per key. Lost writes are expected, since this simulated store has no quorum.
  */
 import { randomInt, createRandom, streamOf } from '../../kernel/random.ts'
-import { playWatched } from '../../kernel/fuzz.ts'
-import type { Watcher, FuzzFailure } from '../../kernel/fuzz.ts'
+import { playChecked } from '../../kernel/fuzz.ts'
+import type { CheckedRunner, FuzzFailure } from '../../kernel/fuzz.ts'
 import { createEngine } from '../../kernel/world.ts'
 import type { AnyWorld, Engine } from '../../kernel/world.ts'
 import type { Action, Description } from './description.ts'
@@ -57,11 +57,11 @@ export function fuzz(
   world: AnyWorld,
   seed: number,
   { description, actions, until }: FuzzCase,
-  watch: Watcher,
+  watch: CheckedRunner,
 ): FuzzFailure | null {
   const engine = createEngine(world, description, { seed }) as Engine<State>
   const { state, kernel } = engine
-  const failure = playWatched(engine, actions, until, watch)
+  const failure = playChecked(engine, actions, until, watch)
   if (failure) return failure
   for (const { name: from } of description.sites)
     for (const { name: to } of description.sites) world.act(state, kernel, { type: 'heal', from, to })

@@ -4,7 +4,7 @@
  * and they exchange their logs (`state` messages), which merge with last-write-wins.
  */
 import { isCut, transmit } from '../../kernel/network.ts'
-import { ANY_LIFE, enqueue, NOBODY } from '../../kernel/queue.ts'
+import { ANY_INCARNATION, enqueue, NOBODY } from '../../kernel/queue.ts'
 import { randomInt, mix } from '../../kernel/random.ts'
 import { record } from '../../kernel/trace.ts'
 import { schedule } from '../../kernel/world.ts'
@@ -55,7 +55,7 @@ function send(state: State, kernel: Kernel, member: Member, to: number, message:
     message.epoch,
     arrivesAt - kernel.now,
   )
-  enqueue(kernel.queue, arrivesAt, ScheduledKind.Message, NOBODY, ANY_LIFE, {
+  enqueue(kernel.queue, arrivesAt, ScheduledKind.Message, NOBODY, ANY_INCARNATION, {
     from: member.id,
     to,
     message,
@@ -130,7 +130,7 @@ export function handleRequest(state: State, kernel: Kernel, member: Member, requ
   }
   const arrivesAt = transmit(state.network, kernel.now, networkAddressOf(member.id), networkAddressOf(member.primaryId))
   const body: ClientMessage = { requestId, memberId: member.primaryId, sentAt: kernel.now }
-  enqueue(kernel.queue, arrivesAt, ScheduledKind.Request, NOBODY, ANY_LIFE, body)
+  enqueue(kernel.queue, arrivesAt, ScheduledKind.Request, NOBODY, ANY_INCARNATION, body)
 }
 
 function serve(state: State, kernel: Kernel, member: Member, id: number): void {
@@ -156,7 +156,7 @@ function serve(state: State, kernel: Kernel, member: Member, id: number): void {
     state.clients[clientIndex].networkAddress,
   )
   if (arrivesAt < 0) return
-  enqueue(kernel.queue, arrivesAt, ScheduledKind.Answer, NOBODY, ANY_LIFE, {
+  enqueue(kernel.queue, arrivesAt, ScheduledKind.Answer, NOBODY, ANY_INCARNATION, {
     requestId: id,
     memberId: member.id,
     sentAt: kernel.now,

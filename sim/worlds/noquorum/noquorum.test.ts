@@ -130,10 +130,10 @@ describe('a store without quorum', () => {
 
   it('narrates every event except message-sent', () => {
     const { state } = createSplitBrain()
-    const narrated = noquorum.vocabulary
+    const narrated = noquorum.eventTypes
       .filter((_, code) => noquorum.narrate(state, code, [1, 1, 1, 0, 0]) !== null)
       .map(e => e.name)
-    expect(narrated).toEqual(noquorum.vocabulary.map(e => e.name).filter(name => name !== 'message-sent'))
+    expect(narrated).toEqual(noquorum.eventTypes.map(e => e.name).filter(name => name !== 'message-sent'))
   })
 })
 

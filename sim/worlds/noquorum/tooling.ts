@@ -7,13 +7,13 @@ import { actionSchemas, descriptionSchema } from './description.ts'
 export const tooling: WorldTooling = {
   schemas: { description: descriptionSchema, actions: actionSchemas },
   loadWithInvariants: () => import('./verification.ts'),
-  async loadFuzzer(world, createWatcher) {
+  async loadFuzzer(world, createCheckedRunner) {
     const { fuzz, generateFuzzCase } = await import('./fuzz.ts')
     return (seed, seconds) => {
       const fuzzCase = generateFuzzCase(seed, seconds * SECOND)
       // The callback replays any subset of the actions under the invariant checker, so a failure can be shrunk.
       return runnableFuzzCase(seed, fuzzCase.actions, actions =>
-        fuzz(world, seed, { ...fuzzCase, actions }, createWatcher(world)),
+        fuzz(world, seed, { ...fuzzCase, actions }, createCheckedRunner(world)),
       )
     }
   },

@@ -4,7 +4,7 @@
  */
 import { cutSites } from '../../topology/actions.ts'
 import { createNetwork, isCut, isLostInTransit, transmit } from '../../kernel/network.ts'
-import { ANY_LIFE, enqueue, NOBODY } from '../../kernel/queue.ts'
+import { ANY_INCARNATION, enqueue, NOBODY } from '../../kernel/queue.ts'
 import type { Scheduled } from '../../kernel/queue.ts'
 import { randomInt, streamOf } from '../../kernel/random.ts'
 import { refuse } from '../../kernel/refusals.ts'
@@ -32,23 +32,23 @@ const FAILOVER_TIMEOUT_STREAM = 'patience'
 export const noquorum: World<Description, State, Action, View> = {
   id: 'noquorum',
   // The event that is counted as one sent message.
-  sent: 'message-sent',
+  messageSentEvent: 'message-sent',
   ...eventMethods,
-  words: fieldValueNames,
+  valueLabels: fieldValueNames,
   validateDescription,
   validateAction,
   schemas: { description: descriptionSchema, actions: actionSchemas },
   build,
   act,
   handle,
-  // `hold` buffers the events of a paused process. This simulation never pauses one.
-  hold: (_state, _kernel, scheduled) => scheduled,
+  // `deferWhilePaused` buffers the events of a paused process. This simulation never pauses one.
+  deferWhilePaused: (_state, _kernel, scheduled) => scheduled,
   view,
   groups: GROUPS,
   modelLimits,
-  explain,
+  explainRefusal: explain,
   // Immutable state properties, which snapshots need not copy.
-  shared: ['body', 'log', 'requests[]', 'clients'],
+  immutableProperties: ['body', 'log', 'requests[]', 'clients'],
 }
 export default noquorum
 
@@ -140,7 +140,7 @@ function sendRequest(state: State, kernel: Kernel, name: string, key: string, va
   state.requests.push({ id, clientIndex, key, value, sentAt: kernel.now, memberId, answeredAt: -1, foundValue: null })
   const arrivesAt = transmit(state.network, kernel.now, networkAddress, networkAddressOf(memberId))
   record(kernel.trace, kernel.now, Code.RequestSent, clientIndex, id, memberId, arrivesAt - kernel.now)
-  enqueue(kernel.queue, arrivesAt, ScheduledKind.Request, NOBODY, ANY_LIFE, {
+  enqueue(kernel.queue, arrivesAt, ScheduledKind.Request, NOBODY, ANY_INCARNATION, {
     requestId: id,
     memberId,
     sentAt: kernel.now,

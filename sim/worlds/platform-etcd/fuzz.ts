@@ -2,8 +2,8 @@
  * Runs a fuzz case against the invariants of Kubernetes and of etcd, then repairs everything. If a majority of etcd
  * members have kept their disks, the API must accept writes again.
  */
-import { playWatched } from '../../kernel/fuzz.ts'
-import type { Watcher, FuzzFailure } from '../../kernel/fuzz.ts'
+import { playChecked } from '../../kernel/fuzz.ts'
+import type { CheckedRunner, FuzzFailure } from '../../kernel/fuzz.ts'
 import { createEngine } from '../../kernel/world.ts'
 import type { Engine } from '../../kernel/world.ts'
 import { majorityOf } from '../../raft/index.ts'
@@ -18,11 +18,11 @@ const RECOVERY_TIME = 45_000_000
 export function fuzz(
   seed: number,
   { description, actions, until }: FuzzCase,
-  advanceAndCheck: Watcher,
+  advanceAndCheck: CheckedRunner,
 ): FuzzFailure | null {
   const engine = createEngine(platformEtcd, description, { seed })
   const restoredVms = new Set<string>()
-  const failure = playWatched(engine, actions, until, advanceAndCheck, action => {
+  const failure = playChecked(engine, actions, until, advanceAndCheck, action => {
     if (action.type === 'fail-over' || action.type === 'restore-backup' || action.type === 'revert-snapshot')
       restoredVms.add(action.vm)
   })

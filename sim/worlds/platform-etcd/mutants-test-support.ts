@@ -17,7 +17,7 @@ export const mutants: readonly Mutant[] = [
     caughtBy: 'api-needs-leader',
     seed: 1,
     replace: (_: typeof availability): Partial<typeof availability> => ({
-      acknowledgesAt: (_state, _kernel, member) => member.node !== null,
+      canAcknowledgeWritesVia: (_state, _kernel, member) => member.node !== null,
     }),
   },
   {

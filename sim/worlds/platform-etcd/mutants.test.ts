@@ -8,12 +8,12 @@ describeMutants(mutants, {
   unmock: module => vi.doUnmock(module),
   // Imports afresh so that the mock applies, then runs the seed's fuzz case. `only` names the one invariant to check.
   async play(seed, only) {
-    const [{ fuzz }, { generateFuzzCase }, { platformEtcd }, { createWatcher }] = [
+    const [{ fuzz }, { generateFuzzCase }, { platformEtcd }, { createCheckedRunner }] = [
       await import('./fuzz.ts'),
       await import('./fuzz-case.ts'),
       await import('./verification.ts'),
       await import('../../commands/fuzz.ts'),
     ]
-    return fuzz(seed, generateFuzzCase(seed), createWatcher(platformEtcd, only))
+    return fuzz(seed, generateFuzzCase(seed), createCheckedRunner(platformEtcd, only))
   },
 })

@@ -5,7 +5,7 @@
  */
 import { startClient, stopClient } from '../etcd/clients/client-process.ts'
 import { sendRequest } from '../etcd/clients/client.ts'
-import { acknowledgesAt } from '../etcd/clients/availability.ts'
+import { canAcknowledgeWritesVia } from '../etcd/clients/availability.ts'
 import { REQUEST_LIMIT } from '../etcd/actions.ts'
 import { imageOf, restoreDiskImage, startMember } from '../etcd/member/datadir.ts'
 import type { DiskImage } from '../etcd/member/datadir.ts'
@@ -39,8 +39,8 @@ export const store: ControlPlaneStore<EtcdState, DiskImage> = {
   // etcd recommends at most seven; two more are allowed for experiments.
   maxMembers: 9,
   group: { id: 'etcd', title: 'etcd' },
-  vocabulary: etcd.vocabulary,
-  words: etcd.words,
+  eventTypes: etcd.eventTypes,
+  valueLabels: etcd.valueLabels,
   handle: etcd.handle,
   slowMotionOf: (code, fields) => (PACED_EVENTS.has(code) ? etcd.slowMotionOf(code, fields) : null),
   importance: (code, fields) => (NARRATED_EVENTS.has(code) ? etcd.importance(code, fields) : 0),
@@ -55,7 +55,7 @@ export const store: ControlPlaneStore<EtcdState, DiskImage> = {
       ? null
       : mark
   },
-  shared: etcd.shared,
+  immutableProperties: etcd.immutableProperties,
   modelLimits: {
     modelled: 'etcd (un membre par control plane : votes, élections, réplication, disques remis)',
     leftOut: 'le contenu des objets dans etcd, le kubelet qui relance un etcd arrêté en panique, la latence de l’API',
@@ -93,7 +93,8 @@ export const store: ControlPlaneStore<EtcdState, DiskImage> = {
   },
   setCut: ({ network }, kernel, fromSite, toSite, cut) => setSiteCut(network, kernel.now, fromSite, toSite, cut),
   imageOf: (state, memberIndex) => imageOf(state.members[memberIndex]),
-  canAcknowledgeWrite: (state, kernel, memberIndex) => acknowledgesAt(state, kernel, state.members[memberIndex]),
+  canAcknowledgeWrite: (state, kernel, memberIndex) =>
+    canAcknowledgeWritesVia(state, kernel, state.members[memberIndex]),
   // A leader knows all committed entries once it has applied one from its own term (Raft paper, §8).
   leaderRevisionOf({ members }, memberIndex) {
     const {

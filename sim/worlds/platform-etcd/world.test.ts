@@ -1,7 +1,7 @@
 /** Tests how the simulated etcd (`store`) determines the Kubernetes API's availability (`answers`) and contents. */
 import { describe, expect, it } from 'vitest'
 import { readFields } from '../../kernel/event-table.ts'
-import { firstKept, rowAt } from '../../kernel/trace.ts'
+import { firstRetainedRow, rowAt } from '../../kernel/trace.ts'
 import { createEngine, runUntil } from '../../kernel/world.ts'
 import type { PlatformAction } from '../platform/actions.ts'
 import type { PlatformDescription, VmDescription } from '../platform/description.ts'
@@ -34,8 +34,8 @@ function startRun(description: PlatformDescription, seed = 1) {
   const engine = createEngine(platformEtcd, description, { seed, keepTrace: true })
   const { state, kernel } = engine
   const traceRows = () =>
-    Array.from({ length: kernel.trace.count - firstKept(kernel.trace) }, (_, i) =>
-      rowAt(kernel.trace, firstKept(kernel.trace) + i),
+    Array.from({ length: kernel.trace.count - firstRetainedRow(kernel.trace) }, (_, i) =>
+      rowAt(kernel.trace, firstRetainedRow(kernel.trace) + i),
     )
   return {
     state,
@@ -49,7 +49,7 @@ function startRun(description: PlatformDescription, seed = 1) {
     /** Times of the events with this name, µs. */
     eventTimes: (name: string) =>
       traceRows()
-        .filter(r => platformEtcd.vocabulary[r.code].name === name)
+        .filter(r => platformEtcd.eventTypes[r.code].name === name)
         .map(r => r.at),
     traceRows,
   }
@@ -155,11 +155,11 @@ describe('a control-plane VM restarts on another site', () => {
       {
         fields: [, commit, last],
       },
-    ] = run.traceRows().filter(r => platformEtcd.vocabulary[r.code].name === 'etcd-panicked')
+    ] = run.traceRows().filter(r => platformEtcd.eventTypes[r.code].name === 'etcd-panicked')
     expect(last).toBeLessThan(commit)
     expect(run.view().controlPlane).toMatchObject({ answers: true, up: 2 })
     // The platform world without etcd refuses this restore.
-    expect(platformEtcd.explain({ refused: 'member-of-quorum', subject: 'cp1' })).toContain('membre d’etcd')
+    expect(platformEtcd.explainRefusal({ refused: 'member-of-quorum', subject: 'cp1' })).toContain('membre d’etcd')
   })
 })
 
@@ -202,7 +202,7 @@ describe('two of three members start from old disks', () => {
     expect(rolledBack.length).toBeGreaterThan(0)
     for (const run of rolledBack) {
       expect(run.view().workloads[0].replicas).toBe(1)
-      const [rollback] = run.traceRows().filter(r => platformEtcd.vocabulary[r.code].name === 'went-back')
+      const [rollback] = run.traceRows().filter(r => platformEtcd.eventTypes[r.code].name === 'went-back')
       expect(readFields(EVENTS['went-back'], rollback.fields).writes).toBeGreaterThan(0)
     }
   })

@@ -20,7 +20,7 @@ import { createTraffic, refreshTraffic } from './traffic.ts'
 
 export function build(description: PlatformDescription, kernel: Kernel): PlatformState {
   const state = createState(description)
-  for (const _ of state.vms) kernel.processes.push({ ...createProcess(), status: ProcessStatus.Up, life: 1 })
+  for (const _ of state.vms) kernel.processes.push({ ...createProcess(), status: ProcessStatus.Up, incarnation: 1 })
   createInitialPods(state)
   initializeEndpoints(state)
   startTimers(state, kernel)

@@ -1,6 +1,6 @@
 /** Validates the initial layout of a simulation (sites, hosts, VMs, workloads), read from a file or a shared URL. */
 import * as v from 'valibot'
-import { dayMicros, fields, firstIssue, list, micros, options, text, integer } from '../../kernel/schema.ts'
+import { dayMicros, fields, firstIssue, list, micros, rejectArrays, text, integer } from '../../kernel/schema.ts'
 import { nodeEntries, oneOf, persistentVolumeSchema, podEntries } from './kubernetes/api-schema.ts'
 import { LIMITS, settingsOf } from './description.ts'
 import type { PlatformDescription, WorkloadDescription } from './description.ts'
@@ -49,7 +49,7 @@ export const descriptionSchema = fields({
   hosts: list(hostSchema, 1, LIMITS.hosts),
   vms: list(vmSchema, 1, LIMITS.vms),
   storage: v.optional(
-    options(
+    rejectArrays(
       fields({
         every: v.optional(
           dayMicros(
@@ -81,7 +81,7 @@ export const descriptionSchema = fields({
   ),
   clients: v.optional(list(fields({ name, site: name }), 0, LIMITS.clients)),
   settings: v.optional(
-    options(
+    rejectArrays(
       fields({
         minor: v.optional(integer(20, 99)),
         zones: v.optional(v.boolean('est vrai ou faux')),

@@ -117,8 +117,8 @@ function setPhase(state: PlatformState, kernel: Kernel, vm: Vm, phase: VmPhase):
   vm.phaseStartedAt = kernel.now
   state.needsRefresh = true
   process.status = phase === VmPhase.Running ? ProcessStatus.Up : ProcessStatus.Down
-  // `life` counts boots. Timers set before this boot no longer fire.
-  if (phase === VmPhase.Booting) process.life++
+  // `incarnation` counts boots. Timers set before this boot no longer fire.
+  if (phase === VmPhase.Booting) process.incarnation++
 }
 
 export function restoreHost(state: PlatformState, kernel: Kernel, index: number): void {
@@ -229,7 +229,7 @@ export function bootVm(
   )
   schedule(kernel, delay + vm.bootDuration, ScheduledKind.Booted, NOBODY, {
     vm: vm.index,
-    life: kernel.processes[vm.index].life,
+    incarnation: kernel.processes[vm.index].incarnation,
   })
 }
 
@@ -243,10 +243,10 @@ export function revertToSnapshot(state: PlatformState, kernel: Kernel, vm: Vm, h
 export function handleBooted(
   state: PlatformState,
   kernel: Kernel,
-  { vm: index, life }: { vm: number; life: number },
+  { vm: index, incarnation }: { vm: number; incarnation: number },
 ): void {
   const vm = state.vms[index]
-  if (vm.phase !== VmPhase.Booting || kernel.processes[index].life !== life) return
+  if (vm.phase !== VmPhase.Booting || kernel.processes[index].incarnation !== incarnation) return
   const copy = vm.bootCopy
   const rpo = copy === null ? 0 : rpoOf(vm, copy)
   if (copy !== null) restoreFromCopy(state, vm, copy)

@@ -33,7 +33,14 @@ export interface MemberPlacement {
 
 type WorldMethods<StoreState> = Pick<
   World<never, StoreState, never, unknown>,
-  'vocabulary' | 'words' | 'handle' | 'slowMotionOf' | 'importance' | 'narrate' | 'landmark' | 'shared'
+  | 'eventTypes'
+  | 'valueLabels'
+  | 'handle'
+  | 'slowMotionOf'
+  | 'importance'
+  | 'narrate'
+  | 'landmark'
+  | 'immutableProperties'
 >
 
 /**

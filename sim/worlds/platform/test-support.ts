@@ -1,5 +1,5 @@
 /** Test helpers that describe a small Kubernetes cluster, simulate it, and read its events with names for ids. */
-import { firstKept, rowAt } from '../../kernel/trace.ts'
+import { firstRetainedRow, rowAt } from '../../kernel/trace.ts'
 import { createEngine, runUntil } from '../../kernel/world.ts'
 import type { Engine, World } from '../../kernel/world.ts'
 import type { PlatformAction } from './actions.ts'
@@ -78,12 +78,12 @@ function startWorld<S>(world: PlatformWorld<S>, description: PlatformDescription
 
 function eventsNamed({ world, state, kernel: { trace } }: Engine, name: string): NamedEvent[] {
   const events: NamedEvent[] = []
-  for (let row = firstKept(trace); row < trace.count; row++) {
+  for (let row = firstRetainedRow(trace); row < trace.count; row++) {
     const { at, code, fields } = rowAt(trace, row)
-    const definition = world.vocabulary[code]
+    const definition = world.eventTypes[code]
     if (definition.name !== name) continue
     const entries = definition.fields.map(
-      ([field, kind], i) => [field, world.words(state, kind)?.[fields[i]] ?? fields[i]] as const,
+      ([field, kind], i) => [field, world.valueLabels(state, kind)?.[fields[i]] ?? fields[i]] as const,
     )
     events.push({ at: at / SECOND, event: name, ...Object.fromEntries(entries) })
   }

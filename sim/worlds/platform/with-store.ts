@@ -4,7 +4,7 @@
  * where the store would acknowledge a write, so it is down during an election.
  */
 import { readFields } from '../../kernel/event-table.ts'
-import { buildWithin, createNest, dueWithin, nestedKernel, within } from '../../kernel/nest.ts'
+import { buildNested, createNest, toNestedEntry, nestedKernel, runNested } from '../../kernel/nest.ts'
 import type { Nest } from '../../kernel/nest.ts'
 import type { Scheduled } from '../../kernel/queue.ts'
 import { record } from '../../kernel/trace.ts'
@@ -66,7 +66,7 @@ type WorldWithStore<StoreState, StoreDisk> = World<
   PlatformView
 >
 
-const PLATFORM_EVENT_COUNT = platform.vocabulary.length
+const PLATFORM_EVENT_COUNT = platform.eventTypes.length
 
 export function withStore<StoreState, StoreDisk>(
   id: string,
@@ -76,18 +76,18 @@ export function withStore<StoreState, StoreDisk>(
   const isPlatformEvent = (code: number) => code < PLATFORM_EVENT_COUNT
   return {
     id,
-    sent: `${store.id}-${store.sent}`,
-    vocabulary: [
-      ...platform.vocabulary,
-      ...store.vocabulary.map(({ name, fields }) => ({
+    messageSentEvent: `${store.id}-${store.sent}`,
+    eventTypes: [
+      ...platform.eventTypes,
+      ...store.eventTypes.map(({ name, fields }) => ({
         name: `${store.id}-${name}`,
         fields: fields.map(([field, kind]) => [field, prefix + kind] as const),
       })),
     ],
-    words: (state, kind) =>
+    valueLabels: (state, kind) =>
       kind.startsWith(prefix)
-        ? store.words(state.store, kind.slice(prefix.length))
-        : platform.words(state.platform, kind),
+        ? store.valueLabels(state.store, kind.slice(prefix.length))
+        : platform.valueLabels(state.platform, kind),
     validateDescription: description =>
       platform.validateDescription(description) ??
       validateControlPlanes(description as PlatformDescription, store.maxMembers),
@@ -96,7 +96,7 @@ export function withStore<StoreState, StoreDisk>(
     build: (description, kernel) => build(store, description, kernel),
     act: (state, kernel, action) => act(store, state, kernel, action),
     handle: (state, kernel, timer) => handle(store, state, kernel, timer),
-    hold: (_state, _kernel, timer) => timer,
+    deferWhilePaused: (_state, _kernel, timer) => timer,
     view: (state, kernel) =>
       viewOf(platform.view(state.platform, kernel), store.view(state.store, nestedKernel(kernel, state.storeOffsets))),
     slowMotionOf: (code, fields) =>
@@ -121,9 +121,18 @@ export function withStore<StoreState, StoreDisk>(
     groups: [...(platform.groups ?? []), store.group],
     group: (code, fields) => (isPlatformEvent(code) ? (platform.group?.(code, fields) ?? '') : store.group.id),
     modelLimits: modelLimitsWith(store.modelLimits.modelled, store.modelLimits.leftOut),
-    explain: platform.explain,
+    explainRefusal: platform.explainRefusal,
     ...(platform.stepTimeout === undefined ? {} : { stepTimeout: platform.stepTimeout }),
-    shared: [...new Set([...platform.shared, ...store.shared, 'copies', 'images', 'bootImage', 'restoredImages'])],
+    immutableProperties: [
+      ...new Set([
+        ...platform.immutableProperties,
+        ...store.immutableProperties,
+        'copies',
+        'images',
+        'bootImage',
+        'restoredImages',
+      ]),
+    ],
   }
 }
 
@@ -157,7 +166,7 @@ function build<StoreState, StoreDisk>(
   const platformState = platform.build(description, kernel)
   const nest = createNest(kernel, PLATFORM_EVENT_COUNT)
   const controlPlaneVms = controlPlanes(platformState)
-  const storeState = buildWithin(kernel, nest, storeKernel =>
+  const storeState = buildNested(kernel, nest, storeKernel =>
     store.build(
       platformState.sites,
       controlPlaneVms.map(vm => ({ name: vm.name, site: siteOf(platformState, vm) })),
@@ -202,9 +211,9 @@ function handle<StoreState, StoreDisk>(
   kernel: Kernel,
   timer: Scheduled,
 ): void {
-  const storeTimer = dueWithin(state.storeOffsets, timer)
+  const storeTimer = toNestedEntry(state.storeOffsets, timer)
   if (storeTimer !== null) {
-    within(kernel, state.storeOffsets, storeKernel => store.handle(state.store, storeKernel, storeTimer))
+    runNested(kernel, state.storeOffsets, storeKernel => store.handle(state.store, storeKernel, storeTimer))
     refreshServing(store, state, kernel)
   } else {
     platform.handle(state.platform, kernel, timer)
@@ -219,7 +228,7 @@ function syncStore<StoreState, StoreDisk>(
   kernel: Kernel,
 ): void {
   state.platformChangeCount++
-  within(kernel, state.storeOffsets, storeKernel => {
+  runNested(kernel, state.storeOffsets, storeKernel => {
     syncLinks(store, state, storeKernel)
     for (const memberIndex of state.syncedVms.keys()) syncVm(store, state, storeKernel, memberIndex)
     syncWrites(store, state, storeKernel)

@@ -47,9 +47,9 @@ import { ENUM_NAMES } from './enums.ts'
 export const platform: World<PlatformDescription, PlatformState, PlatformAction, PlatformView> = {
   id: 'platform',
   // The event that is counted as one sent message.
-  sent: 'request-sent',
+  messageSentEvent: 'request-sent',
   ...eventMethods,
-  words: fieldValueNames,
+  valueLabels: fieldValueNames,
   validateDescription,
   validateAction,
   schemas: { description: descriptionSchema, actions: actionSchemas },
@@ -57,16 +57,16 @@ export const platform: World<PlatformDescription, PlatformState, PlatformAction,
   act,
   handle,
   // An event that is due for a paused process is kept unchanged until it resumes.
-  hold: (_state, _kernel, timer) => timer,
+  deferWhilePaused: (_state, _kernel, timer) => timer,
   view,
   inspect,
   groups: GROUPS,
   modelLimits,
-  explain,
+  explainRefusal: explain,
   // How long a scenario's step may wait for its event, µs.
   stepTimeout: 3_600_000_000,
   // Immutable state properties, which snapshots need not copy.
-  shared: IMMUTABLE_PROPERTIES,
+  immutableProperties: IMMUTABLE_PROPERTIES,
 }
 export default platform
 
@@ -135,7 +135,7 @@ function dispatchTimer(state: PlatformState, kernel: Kernel, { kind, owner, body
     case ScheduledKind.HostDeclaredLost:
       return handleHostDeclaredLost(state, kernel, body as { vm: number; since: number })
     case ScheduledKind.Booted:
-      return handleBooted(state, kernel, body as { vm: number; life: number })
+      return handleBooted(state, kernel, body as { vm: number; incarnation: number })
     case ScheduledKind.Replicate:
       return handleReplicate(state, kernel, state.vms[body as number])
     case ScheduledKind.Backup:

@@ -1,7 +1,7 @@
 /** Tests the measurement of how long a simulated etcd cluster could acknowledge writes. */
 import { describe, expect, it } from 'vitest'
 import { createEngine, restoreKeyframe, runUntil, saveKeyframe, stepEngine } from '../../../kernel/world.ts'
-import { acknowledgesAt, canAcknowledgeWrites, availableTime } from './availability.ts'
+import { canAcknowledgeWritesVia, canAcknowledgeWrites, availableTime } from './availability.ts'
 import { act, followersOf, leaderOf, advanceBy, advanceUntil, stableCluster, randomFaults } from '../test-support.ts'
 import type { EtcdEngine } from '../test-support.ts'
 import { etcd } from '../world.ts'
@@ -96,7 +96,7 @@ describe('write availability', () => {
 
 describe('write availability at one member', () => {
   const isWritableAt = (engine: EtcdEngine, name: string) =>
-    acknowledgesAt(
+    canAcknowledgeWritesVia(
       engine.state,
       engine.kernel,
       engine.state.members.find(m => m.name === name)!,

@@ -59,7 +59,7 @@ export function canAcknowledgeWrites(state: EtcdState, kernel: Kernel): boolean 
 }
 
 /** Whether a write sent to this member would succeed: it is ready and reaches a leader that reaches a majority. */
-export function acknowledgesAt(state: EtcdState, kernel: Kernel, member: Member): boolean {
+export function canAcknowledgeWritesVia(state: EtcdState, kernel: Kernel, member: Member): boolean {
   const { network, machineIds, members } = state
   if (member.node === null || !member.acceptsClients || !isUp(kernel, member.id)) return false
   const leader = members[machineIds[member.node.lead] - 1]

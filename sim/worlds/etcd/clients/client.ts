@@ -5,7 +5,7 @@
  */
 import { CUT, isCut, isLostInTransit, transmit } from '../../../kernel/network.ts'
 import { ProcessStatus } from '../../../kernel/process.ts'
-import { ANY_LIFE, enqueue, NOBODY } from '../../../kernel/queue.ts'
+import { ANY_INCARNATION, enqueue, NOBODY } from '../../../kernel/queue.ts'
 import { randomInt } from '../../../kernel/random.ts'
 import { record } from '../../../kernel/trace.ts'
 import { schedule } from '../../../kernel/world.ts'
@@ -51,7 +51,7 @@ export function sendRequest(
     member,
     attempts: 0,
     outcome: Outcome.Waiting,
-    ended: EndReason.None,
+    endReason: EndReason.None,
     answeredAt: -1,
     index: 0,
     reply: null,
@@ -95,7 +95,7 @@ function attemptRequest(
   }
   record(kernel.trace, kernel.now, Code.RequestSent, client.index, id, member, arrivesAt - kernel.now)
   const body: RequestMessage = { request: id, member, sentAt: kernel.now }
-  enqueue(kernel.queue, arrivesAt, ScheduledKind.Request, member - 1, ANY_LIFE, body)
+  enqueue(kernel.queue, arrivesAt, ScheduledKind.Request, member - 1, ANY_INCARNATION, body)
 }
 
 /** A request's next attempt, unless it has ended meanwhile. */
@@ -182,7 +182,7 @@ export function sendAnswer(
     responder: responderOf(state, member, request),
     sentAt: kernel.now,
   }
-  enqueue(kernel.queue, arrivesAt, ScheduledKind.Answer, NOBODY, ANY_LIFE, body)
+  enqueue(kernel.queue, arrivesAt, ScheduledKind.Answer, NOBODY, ANY_INCARNATION, body)
 }
 
 export function handleAnswer(state: EtcdState, kernel: Kernel, body: Answer): void {
@@ -294,7 +294,7 @@ function endRequest(
   const position = client.pendingRequestIds.indexOf(request.id)
   if (position >= 0) removeAt(client.pendingRequestIds, position)
   request.outcome = outcome
-  request.ended = endReason
+  request.endReason = endReason
   request.answeredAt = kernel.now
   request.reply = reply
   request.final = true

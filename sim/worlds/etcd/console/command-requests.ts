@@ -194,7 +194,7 @@ export function handleRequestEnded(
   const operation = command.operation as ClusterOperation
   if (operation.call.kind === 'watch') {
     // On success the watch stays open, and its events are printed as they arrive.
-    if (request.ended !== EndReason.None) printWatch(state, kernel, command, operation, [], request.ended)
+    if (request.endReason !== EndReason.None) printWatch(state, kernel, command, operation, [], request.endReason)
   } else if (isKeepAliveLoop(operation)) {
     handleRenewal(state, kernel, command, operation, results[0])
   } else {
@@ -210,14 +210,14 @@ function resultOf(
   request: Request,
   responder: Responder | null,
 ): Result {
-  const { call, ended, sentAt, answeredAt } = request
+  const { call, endReason, sentAt, answeredAt } = request
   // Successful membership changes have no reply body.
-  const reply = request.reply ?? (ended === EndReason.None ? { kind: 'done' as const } : null)
+  const reply = request.reply ?? (endReason === EndReason.None ? { kind: 'done' as const } : null)
   const targetRaftId = call.kind === 'member-add' ? responder?.members.findLast(m => m.name === call.name)?.id : target
   return {
     endpoint,
     call,
-    endReason: ended,
+    endReason,
     reply,
     durationUs: answeredAt - sentAt,
     timeoutUs: timeout,

@@ -12,7 +12,7 @@ import { splitWords } from '../operator/words.ts'
 export type Environment = ReadonlyMap<string, string>
 
 type ShellLine =
-  /** `words` begin with the tool's name. */
+  /** `valueLabels` begin with the tool's name. */
   | { readonly kind: 'command'; readonly words: readonly string[]; readonly env: Environment }
   | { readonly kind: 'export'; readonly env: Environment }
   /** µs. */

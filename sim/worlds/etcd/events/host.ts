@@ -29,7 +29,7 @@ import {
   narrateCommandEnd,
 } from './host-narration.ts'
 
-/** Real time (`wall`, ms) over which playback stretches a message's simulated delay (`span`), to make it visible. */
+/** Real time (`playbackMs`, ms) over which playback stretches a message's simulated delay (`virtualDuration`), to make it visible. */
 const MESSAGE_ANIMATION_MS = 800
 const SHORT_MESSAGE_ANIMATION_MS = 500
 const DISK_SYNC_ANIMATION_MS = 300
@@ -51,11 +51,14 @@ function slowMotionOf(event: EventFields<'message' | 'entries' | 'delay'>): Slow
     case MsgType.PreVote:
     case MsgType.PreVoteResp:
     case MsgType.Prop:
-      return { span: delay, wall: MESSAGE_ANIMATION_MS }
+      return { virtualDuration: delay, playbackMs: MESSAGE_ANIMATION_MS }
     case MsgType.App:
-      return { span: delay, wall: event.entries > 0 ? MESSAGE_ANIMATION_MS : SHORT_MESSAGE_ANIMATION_MS }
+      return {
+        virtualDuration: delay,
+        playbackMs: event.entries > 0 ? MESSAGE_ANIMATION_MS : SHORT_MESSAGE_ANIMATION_MS,
+      }
     case MsgType.AppResp:
-      return { span: delay, wall: SHORT_MESSAGE_ANIMATION_MS }
+      return { virtualDuration: delay, playbackMs: SHORT_MESSAGE_ANIMATION_MS }
     default:
       return null
   }
@@ -136,7 +139,7 @@ export const hostEvents = defineEvents<Names>()({
   'sync-began': {
     fields: [...memberField, ['entries', 'int'], ['duration', 'int']],
     group: 'log',
-    screenTime: event => ({ span: event.duration, wall: DISK_SYNC_ANIMATION_MS }),
+    screenTime: event => ({ virtualDuration: event.duration, playbackMs: DISK_SYNC_ANIMATION_MS }),
   },
   'sync-ended': { fields: [...memberField, ['lastIndex', 'int']], group: 'log' },
   'applied': {
@@ -151,7 +154,7 @@ export const hostEvents = defineEvents<Names>()({
   'request-sent': {
     fields: [...clientField, ['request', 'int'], ['member', 'node'], ['delay', 'int']],
     group: 'clients',
-    screenTime: event => ({ span: event.delay, wall: MESSAGE_ANIMATION_MS }),
+    screenTime: event => ({ virtualDuration: event.delay, playbackMs: MESSAGE_ANIMATION_MS }),
     importance: 2,
     narrate: (event, names) =>
       `${names.client(event.client)} envoie ${names.request(event.request)} à ${names.member(event.member)}.`,
@@ -168,7 +171,7 @@ export const hostEvents = defineEvents<Names>()({
   'answer-sent': {
     fields: [...memberField, ['request', 'int'], ['outcome', 'outcome'], ['delay', 'int']],
     group: 'clients',
-    screenTime: event => ({ span: event.delay, wall: MESSAGE_ANIMATION_MS }),
+    screenTime: event => ({ virtualDuration: event.delay, playbackMs: MESSAGE_ANIMATION_MS }),
   },
   'request-ended': {
     fields: [...clientField, ['request', 'int'], ['outcome', 'outcome'], ['why', 'ended']],

@@ -4,7 +4,7 @@ import { Note } from '../../../raft/index.ts'
 import { Code, GROUPS, eventMethods } from './index.ts'
 import { ENUM_NAMES } from './enums.ts'
 
-const { group, vocabulary } = eventMethods
+const { group, eventTypes: vocabulary } = eventMethods
 
 describe('event codes', () => {
   it('follow the order of Raft’s notes', () => {

@@ -21,7 +21,7 @@ export function recordRaftEvents(
   member: Member,
   raft: RaftNode,
 ): void {
-  // `words` is a flat array with `NOTE_WORDS` numbers per note: its kind, then four fields.
+  // `valueLabels` is a flat array with `NOTE_WORDS` numbers per note: its kind, then four fields.
   const { count, words } = raft.notes
   raft.notes.count = 0
   // Raft ids equal machine ids until a member is added a second time.

@@ -5,7 +5,7 @@
  */
 import { transmit } from '../../../kernel/network.ts'
 import { ProcessStatus } from '../../../kernel/process.ts'
-import { ANY_LIFE, enqueue } from '../../../kernel/queue.ts'
+import { ANY_INCARNATION, enqueue } from '../../../kernel/queue.ts'
 import { record } from '../../../kernel/trace.ts'
 import { schedule } from '../../../kernel/world.ts'
 import type { Kernel } from '../../../kernel/world.ts'
@@ -89,7 +89,7 @@ function relayAnswer(
 function forward(state: EtcdState, kernel: Kernel, body: Forwarded): void {
   const arrivesAt = transmit(state.network, kernel.now, body.from - 1, body.to - 1)
   // If the message is lost, the server timeout ends the request.
-  if (arrivesAt >= 0) enqueue(kernel.queue, arrivesAt, ScheduledKind.Forward, body.to - 1, ANY_LIFE, body)
+  if (arrivesAt >= 0) enqueue(kernel.queue, arrivesAt, ScheduledKind.Forward, body.to - 1, ANY_INCARNATION, body)
 }
 
 /** Handles a forwarded request, or the leader's answer to one. */

@@ -35,7 +35,7 @@ export function startFromDisk(state: EtcdState, kernel: Kernel, member: Member):
   const data = member.data as DataDir
   process.status = ProcessStatus.Up
   // Counts the starts, so that the previous process's timers never fire.
-  process.life++
+  process.incarnation++
   state.availability.stale = true
   const { hardState, snapshot, entries } = recover(state, member)
   const electionDraws: number[] = []
@@ -59,7 +59,15 @@ export function startFromDisk(state: EtcdState, kernel: Kernel, member: Member):
   member.pausedAt = -1
   member.backend.nextFlushAt = kernel.now + BATCH_INTERVAL
   loadSnapshot(state, member, snapshot)
-  record(kernel.trace, kernel.now, Code.Started, member.id, process.life, lastIndex(member.node.log), hardState.term)
+  record(
+    kernel.trace,
+    kernel.now,
+    Code.Started,
+    member.id,
+    process.incarnation,
+    lastIndex(member.node.log),
+    hardState.term,
+  )
   dialPeers(state, kernel, member)
   // The first tick comes at a random time, so that members do not tick in step.
   member.tickPhase = kernel.now + 1 + randomInt(member.tickPhaseRandom, tickPeriod(state, member))

@@ -99,7 +99,7 @@ export function handleMessage(
 ): void {
   const message = body as Message
   if (!acceptMessage(state, kernel, member, message, from, sentAt)) return
-  state.delivered++
+  state.deliveredMessageCount++
   try {
     step(nodeOf(member), message)
   } catch (error) {

@@ -11,14 +11,14 @@ describe('removing a voter', () => {
     const engine = stableCluster(cluster({ members: 1 }))
     const request = ask(engine, { kind: 'member-remove', name: 'm1' })
     advanceBy(engine, 100_000)
-    expect([request.outcome, request.ended]).toEqual([Outcome.Failed, EndReason.NotEnoughStarted])
+    expect([request.outcome, request.endReason]).toEqual([Outcome.Failed, EndReason.NotEnoughStarted])
   })
 
   it('fails at apply time for the last one without --strict-reconfig-check', () => {
     const engine = stableCluster(cluster({ members: 1, settings: { strictReconfigCheck: false } }))
     const request = ask(engine, { kind: 'member-remove', name: 'm1' })
     advanceBy(engine, 100_000)
-    expect([request.outcome, request.ended]).toEqual([Outcome.Failed, EndReason.NotEnoughStarted])
+    expect([request.outcome, request.endReason]).toEqual([Outcome.Failed, EndReason.NotEnoughStarted])
     expect(leaderOf(engine)?.node?.conf.voters).toEqual([1])
   })
 

@@ -154,7 +154,7 @@ it.each<[EtcdAction, string]>([
   const before = engine.kernel.trace.count
   expect(etcd.act(engine.state, engine.kernel, action)?.refused).toBe(refused)
   expect(engine.kernel.trace.count).toBe(before)
-  expect(etcd.explain({ refused, subject: 'm1' })).toMatch(/\.$/)
+  expect(etcd.explainRefusal({ refused, subject: 'm1' })).toMatch(/\.$/)
 })
 
 it('limits the number of waiting message faults', () => {

@@ -2,7 +2,7 @@
  * Actions that drop, duplicate or delay a single message, either in flight or the next one sent. TCP prevents these
  * faults, but Raft tolerates all three (Raft paper §2 and §5.1).
  */
-import { ANY_LIFE, enqueue, pendingSince, pendingEntries, cancelEntry } from '../../../kernel/queue.ts'
+import { ANY_INCARNATION, enqueue, pendingSince, pendingEntries, cancelEntry } from '../../../kernel/queue.ts'
 import type { Scheduled } from '../../../kernel/queue.ts'
 import type { Micros } from '../../../kernel/time.ts'
 import { record } from '../../../kernel/trace.ts'
@@ -150,7 +150,7 @@ function dropMessage(state: EtcdState, kernel: Kernel, { seq, kind, owner, from,
 function duplicateMessage({ queue, trace, now }: Kernel, { at, owner, from, sentAt, body }: Scheduled): void {
   const { type, term } = body as Message
   record(trace, now, Code.MessageDoubled, from, owner + 1, type, term)
-  enqueue(queue, now + Math.max(1, at - sentAt), ScheduledKind.Message, owner, ANY_LIFE, body, from, now)
+  enqueue(queue, now + Math.max(1, at - sentAt), ScheduledKind.Message, owner, ANY_INCARNATION, body, from, now)
 }
 
 function delayMessage(state: EtcdState, { queue, trace, now }: Kernel, delivery: Scheduled, extraDelay: Micros): void {

@@ -28,7 +28,7 @@ describe('move-leader', () => {
     act(engine, { type: 'pause', member: transferee.name })
     const request = ask(engine, { kind: 'move-leader', name: transferee.name }, oldLeader?.name)
     advanceBy(engine, 6_000_000)
-    expect([request.ended, request.answeredAt - request.sentAt]).toEqual([EndReason.Deadline, 5_000_000])
+    expect([request.endReason, request.answeredAt - request.sentAt]).toEqual([EndReason.Deadline, 5_000_000])
     expect([leaderOf(engine), oldLeader?.transfer]).toEqual([oldLeader, null])
   })
 })

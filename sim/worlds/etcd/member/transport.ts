@@ -5,7 +5,7 @@
 import { CUT, drawDuplicate, isCut, isLostInTransit, mayDuplicate, transmit } from '../../../kernel/network.ts'
 import type { Network } from '../../../kernel/network.ts'
 import { ProcessStatus } from '../../../kernel/process.ts'
-import { ANY_LIFE, enqueue } from '../../../kernel/queue.ts'
+import { ANY_INCARNATION, enqueue } from '../../../kernel/queue.ts'
 import { record, recordLong } from '../../../kernel/trace.ts'
 import type { Micros } from '../../../kernel/time.ts'
 import { schedule } from '../../../kernel/world.ts'
@@ -50,7 +50,7 @@ function sendDuplicate(network: Network, kernel: Kernel, from: number, to: numbe
   if (message.type === MsgType.Prop || !drawDuplicate(network, from - 1, to - 1)) return
   const duplicateArrival = transmit(network, kernel.now, from - 1, to - 1)
   if (duplicateArrival >= 0)
-    enqueue(kernel.queue, duplicateArrival, ScheduledKind.Message, to - 1, ANY_LIFE, message, from, kernel.now)
+    enqueue(kernel.queue, duplicateArrival, ScheduledKind.Message, to - 1, ANY_INCARNATION, message, from, kernel.now)
 }
 
 function sendSnapshot(network: Network, kernel: Kernel, member: Member, to: number, original: Message): void {
@@ -78,7 +78,7 @@ function scheduleDelivery(kernel: Kernel, from: number, to: number, message: Mes
     message.reject ? message.rejectHint : -1,
     arrival - kernel.now,
   )
-  enqueue(kernel.queue, arrival, ScheduledKind.Message, to - 1, ANY_LIFE, message, from, kernel.now)
+  enqueue(kernel.queue, arrival, ScheduledKind.Message, to - 1, ANY_INCARNATION, message, from, kernel.now)
 }
 
 /**

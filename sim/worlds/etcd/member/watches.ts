@@ -9,7 +9,7 @@
  */
 import { isCut, isLostInTransit, transmit } from '../../../kernel/network.ts'
 import { ProcessStatus } from '../../../kernel/process.ts'
-import { ANY_LIFE, enqueue, NOBODY } from '../../../kernel/queue.ts'
+import { ANY_INCARNATION, enqueue, NOBODY } from '../../../kernel/queue.ts'
 import { record } from '../../../kernel/trace.ts'
 import { schedule } from '../../../kernel/world.ts'
 import type { Kernel } from '../../../kernel/world.ts'
@@ -149,7 +149,7 @@ function sendBatch(state: EtcdState, kernel: Kernel, member: Member, watch: Watc
     at: arrival,
     sentAt: kernel.now,
   }
-  enqueue(kernel.queue, arrival, ScheduledKind.WatchEvents, NOBODY, ANY_LIFE, body)
+  enqueue(kernel.queue, arrival, ScheduledKind.WatchEvents, NOBODY, ANY_INCARNATION, body)
   return content.cancelReason === EndReason.None
 }
 
@@ -239,7 +239,7 @@ export function handleWatchResume(state: EtcdState, kernel: Kernel, watcherId: n
     if (!isReachable || !member.acceptsClients || kernel.processes[member.id - 1].status !== ProcessStatus.Up) continue
     const arrival = transmit(state.network, kernel.now, client.endpoint, member.id - 1)
     if (arrival < 0) break
-    enqueue(kernel.queue, arrival, ScheduledKind.WatchOpen, member.id - 1, ANY_LIFE, watcherId)
+    enqueue(kernel.queue, arrival, ScheduledKind.WatchOpen, member.id - 1, ANY_INCARNATION, watcherId)
     return
   }
   scheduleResume(kernel, watcherId)
@@ -260,7 +260,7 @@ export function closeWatch(state: EtcdState, kernel: Kernel, watcher: Watcher): 
   record(kernel.trace, kernel.now, Code.WatchCancelled, client, watcherId, EndReason.Interrupted, 0)
   if (member === 0) return
   const arrival = transmit(state.network, kernel.now, state.clients[client].endpoint, member - 1)
-  if (arrival >= 0) enqueue(kernel.queue, arrival, ScheduledKind.WatchClose, member - 1, ANY_LIFE, watcherId)
+  if (arrival >= 0) enqueue(kernel.queue, arrival, ScheduledKind.WatchClose, member - 1, ANY_INCARNATION, watcherId)
 }
 
 export function handleWatchClose(member: Member, watcherId: number): void {

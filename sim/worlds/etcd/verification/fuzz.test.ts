@@ -1,7 +1,7 @@
 /** Fuzzes the simulated etcd, and checks that the generated cases cover every kind of fault and request. */
 import { describe, expect, it } from 'vitest'
 import { someSeeds } from '../../../../test-support/amount.ts'
-import { createWatcher } from '../../../commands/fuzz.ts'
+import { createCheckedRunner } from '../../../commands/fuzz.ts'
 import type { Call } from '../clients/calls.ts'
 import { fuzz, fuzzCaseOf } from './fuzz.ts'
 import { Outcome } from '../state.ts'
@@ -9,10 +9,10 @@ import type { EtcdState } from '../state.ts'
 import { withoutMessageFaults } from './fuzz-case.ts'
 
 /** Runs the random cluster, faults and load of a seed for 60 virtual seconds. `finding` is the violation, or null. */
-const runSeed = (seed: number) => fuzz(seed, fuzzCaseOf(seed, 60), createWatcher)
+const runSeed = (seed: number) => fuzz(seed, fuzzCaseOf(seed, 60), createCheckedRunner)
 
 /** Regression seeds only reproduce their bugs without single-message faults. */
-const runRegressionSeed = (seed: number) => fuzz(seed, withoutMessageFaults(fuzzCaseOf(seed, 60)), createWatcher)
+const runRegressionSeed = (seed: number) => fuzz(seed, withoutMessageFaults(fuzzCaseOf(seed, 60)), createCheckedRunner)
 
 /**
  * Seeds that exposed bugs: a watch skipped revisions when it had two streams from one member (two seeds), and the
@@ -133,7 +133,7 @@ describe('the fuzz case generator', () => {
       let state: EtcdState | undefined
       fuzz(seed, fuzzCaseOf(seed, 60), world => (engine, until) => {
         state = engine.state as EtcdState
-        return createWatcher({ ...world, invariants: world.invariants.slice(-1) })(engine, until)
+        return createCheckedRunner({ ...world, invariants: world.invariants.slice(-1) })(engine, until)
       })
       if (!state) continue
       const writes = state.requests.filter(r => r.call.kind === 'put')

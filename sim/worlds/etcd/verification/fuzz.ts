@@ -5,7 +5,7 @@
  * monotonic revisions.
  */
 import { createEngine } from '../../../kernel/world.ts'
-import type { FuzzFailure, FuzzResult, Watcher } from '../../../kernel/fuzz.ts'
+import type { FuzzFailure, FuzzResult, CheckedRunner } from '../../../kernel/fuzz.ts'
 import type { WorldWithInvariants, Engine, Kernel } from '../../../kernel/world.ts'
 import { act } from '../actions.ts'
 import type { Call } from '../clients/calls.ts'
@@ -53,7 +53,7 @@ export function fuzzCaseOf(seed: number, seconds: number): FuzzCase {
 export function fuzz(
   seed: number,
   fuzzCase: FuzzCase,
-  createInvariantRunner: (world: WorldWithInvariants) => Watcher,
+  createInvariantRunner: (world: WorldWithInvariants) => CheckedRunner,
 ): FuzzResult {
   const recorder = createRecorder()
   const world = withRecorder(recorder)
@@ -76,7 +76,7 @@ export function fuzz(
 interface FuzzRun {
   readonly engine: Engine<EtcdState>
   readonly recorder: Recorder
-  readonly runAndCheckUntil: Watcher
+  readonly runAndCheckUntil: CheckedRunner
 }
 
 /** The etcd world with an extra invariant that feeds the recorder. */

@@ -59,7 +59,7 @@ export function recordStep(recorder: Recorder, state: EtcdState, kernel: Kernel)
   }
   for (let i = 0; i < state.members.length; i++) {
     const { name, node, data, store, applied, membership } = state.members[i]
-    const { life } = kernel.processes[i]
+    const { incarnation } = kernel.processes[i]
     const recorded = (recorder.memberStates[i] ??= { revision: -1, startCount: 0, isRunning: false })
     if (node === null) {
       const wasRemoved = recorder.latestApplied?.membership.removed.includes(data?.raftId ?? 0)
@@ -68,16 +68,16 @@ export function recordStep(recorder: Recorder, state: EtcdState, kernel: Kernel)
       continue
     }
     recorded.isRunning = true
-    if (recorded.revision !== store.revision || recorded.startCount !== life) {
+    if (recorded.revision !== store.revision || recorded.startCount !== incarnation) {
       // `restored` marks a restart, after which the revision may be lower.
       recorder.revisions.push({
         member: i + 1,
         at: kernel.now,
         revision: store.revision,
-        restored: recorded.startCount !== life,
+        restored: recorded.startCount !== incarnation,
       })
       recorded.revision = store.revision
-      recorded.startCount = life
+      recorded.startCount = incarnation
       recordChanges(recorder, store)
     }
     if (recorder.latestApplied === null || applied > recorder.latestApplied.applied)

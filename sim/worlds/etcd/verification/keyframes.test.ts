@@ -1,6 +1,6 @@
 /**
  * Playback saves copies of the simulation's state (keyframes) so that it can rewind. The properties listed in
- * `etcd.shared` are shared with those copies instead of cloned, so mutating one would corrupt the past.
+ * `etcd.immutableProperties` are shared with those copies instead of cloned, so mutating one would corrupt the past.
  */
 import { describe, expect, it } from 'vitest'
 import { someSeeds } from '../../../../test-support/amount.ts'
@@ -25,7 +25,7 @@ describe('state that keyframes share', () => {
   it.each(['members[]', 'progress[]', 'inflights', 'votes', 'disk'])(
     'is reported if it includes the mutable property %s',
     name => {
-      const overSharing = { ...etcd, shared: [...etcd.shared, name] } as never
+      const overSharing = { ...etcd, immutableProperties: [...etcd.immutableProperties, name] } as never
       const mutatedPaths = [1, 2, 3].map(seed => findMutation(seed, overSharing))
       expect(mutatedPaths.some(path => path?.includes(name.replace('[]', '')))).toBe(true)
     },

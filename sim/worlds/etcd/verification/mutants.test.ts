@@ -39,7 +39,7 @@ describe('fuzzing detects that', () => {
     '$rule: $caughtBy, with seed $seed',
     async ({ module, replace, caughtBy, seed, needsElectionCase }) => {
       installMutant(module, replace)
-      const { createWatcher } = await import('../../../commands/fuzz.ts')
+      const { createCheckedRunner } = await import('../../../commands/fuzz.ts')
       const { fuzz, fuzzCaseOf } = await import('./fuzz.ts')
       const { withoutMessageFaults } = await import('./fuzz-case.ts')
       // Keep only the expected invariant, so that no other fires first, and the recorder, which comes last.
@@ -47,7 +47,7 @@ describe('fuzzing detects that', () => {
         seed,
         needsElectionCase ? generateElectionCase(seed) : withoutMessageFaults(fuzzCaseOf(seed, 60)),
         world =>
-          createWatcher({
+          createCheckedRunner({
             ...world,
             invariants: world.invariants.filter(({ id }, i, all) => id === caughtBy || i === all.length - 1),
           }),
@@ -59,10 +59,10 @@ describe('fuzzing detects that', () => {
   )
 
   it('the same seeds pass without the mutants', async () => {
-    const { createWatcher } = await import('../../../commands/fuzz.ts')
+    const { createCheckedRunner } = await import('../../../commands/fuzz.ts')
     const { fuzz, fuzzCaseOf } = await import('./fuzz.ts')
     for (const seed of new Set(mutants.filter(mutant => !mutant.needsElectionCase).map(mutant => mutant.seed)))
-      expect(fuzz(seed, fuzzCaseOf(seed, 60), createWatcher).finding).toBeNull()
+      expect(fuzz(seed, fuzzCaseOf(seed, 60), createCheckedRunner).finding).toBeNull()
   }, 60_000)
 })
 
@@ -90,11 +90,11 @@ it('every checker has a mutant', async () => {
 
 describe('election fuzz cases', () => {
   it('pass without mutants', async () => {
-    const { createWatcher } = await import('../../../commands/fuzz.ts')
+    const { createCheckedRunner } = await import('../../../commands/fuzz.ts')
     const { fuzz } = await import('./fuzz.ts')
     // 6 seeds in `npm test`, 24 in `npm run test:long`.
     for (const seed of someSeeds(6, 24))
-      expect(fuzz(seed, generateElectionCase(seed), createWatcher).finding).toBeNull()
+      expect(fuzz(seed, generateElectionCase(seed), createCheckedRunner).finding).toBeNull()
   }, 120_000)
 
   it('are deterministic and contain many crashes', () => {

@@ -59,8 +59,8 @@ export function requestView(state: EtcdState, request: Request, lost: boolean): 
     answeredAt: request.answeredAt,
     outcome: OUTCOMES[request.outcome],
     ...(lost && { lost }),
-    ended: END_REASONS[request.ended].name,
-    error: END_REASONS[request.ended].text || (request.reply?.kind === 'error' ? request.reply.error : ''),
+    ended: END_REASONS[request.endReason].name,
+    error: END_REASONS[request.endReason].text || (request.reply?.kind === 'error' ? request.reply.error : ''),
   }
 }
 

@@ -202,7 +202,7 @@ function memberView(state: EtcdState, kernel: Kernel, member: Member): MemberVie
     ownEntry === undefined ? ('stranger' as const) : ownEntry.learner ? ('learner' as const) : ('voter' as const)
   const store = [...member.store.newest.values()].filter(r => !r.deleted).map(r => [r.key, r.value] as const)
   const exit = status === 'down' ? EXIT_CAUSE_NAMES[member.exit] : undefined
-  const { life: startCount } = kernel.processes[member.id - 1]
+  const { incarnation: startCount } = kernel.processes[member.id - 1]
   const base = {
     name: member.name,
     site,

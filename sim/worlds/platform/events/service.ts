@@ -47,8 +47,8 @@ export const SERVICE_EVENTS = defineEvents<Names>()({
   'sampled': {
     fields: [...RATES, ['period', 'int']],
     group: 'service',
-    // Plays one sampling period (`span`, simulated µs) in `wall` ms of real time.
-    screenTime: event => ({ span: event.period * 1_000, wall: SAMPLE_SCREEN_TIME }),
+    // Plays one sampling period (`virtualDuration`, simulated µs) in `playbackMs` ms of real time.
+    screenTime: event => ({ virtualDuration: event.period * 1_000, playbackMs: SAMPLE_SCREEN_TIME }),
   },
   'overloaded': {
     fields: [['site', 'site']],

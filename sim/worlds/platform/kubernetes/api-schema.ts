@@ -1,6 +1,6 @@
 /** Validates the Kubernetes fields of a simulated cluster's configuration. Their types are in `api-types.ts`. */
 import * as v from 'valibot'
-import { fields, list, options, text, integer } from '../../../kernel/schema.ts'
+import { fields, list, rejectArrays, text, integer } from '../../../kernel/schema.ts'
 import { QUANTITY_PATTERN } from './quantity.ts'
 
 const MAX_ITEMS = 64
@@ -13,7 +13,7 @@ export function oneOf<const T extends readonly [string, ...string[]]>(values: T)
 }
 
 /** An optional object whose fields are all optional. */
-const optionalFields = <E extends v.ObjectEntries>(entries: E) => v.optional(options(fields(entries)))
+const optionalFields = <E extends v.ObjectEntries>(entries: E) => v.optional(rejectArrays(fields(entries)))
 
 const optionalList = <S extends v.GenericSchema>(item: S) => v.optional(list(item, 0, MAX_ITEMS))
 
@@ -21,7 +21,7 @@ const optionalList = <S extends v.GenericSchema>(item: S) => v.optional(list(ite
 const labelKeySchema = text(317)
 const labelValueSchema = text(63, 0)
 const namespace = text(63)
-const labels = v.optional(options(v.record(labelKeySchema, labelValueSchema, 'est un objet')))
+const labels = v.optional(rejectArrays(v.record(labelKeySchema, labelValueSchema, 'est un objet')))
 const quantity = v.optional(
   v.pipe(
     v.string('doit être un texte'),
@@ -37,7 +37,7 @@ const requirements = (operators: readonly [string, ...string[]]) =>
   optionalList(fields({ key: labelKeySchema, operator: oneOf(operators), values: optionalList(text(253, 0)) }))
 
 const labelSelector = optionalFields({ matchLabels: labels, matchExpressions: requirements(SET_OPERATORS) })
-const nodeSelectorTerm = options(
+const nodeSelectorTerm = rejectArrays(
   fields({
     matchExpressions: requirements([...SET_OPERATORS, 'Gt', 'Lt']),
     matchFields: requirements(['In', 'NotIn']),
@@ -54,7 +54,7 @@ const podAffinity = optionalFields({
     }),
   ),
 })
-const toleration = options(
+const toleration = rejectArrays(
   fields({
     key: v.optional(text(317, 0)),
     operator: v.optional(oneOf(['Equal', 'Exists'])),
@@ -95,4 +95,6 @@ export const podEntries = {
   ),
 }
 
-export const persistentVolumeSchema = options(fields({ nodeAffinity: v.optional(fields({ required: nodeSelector })) }))
+export const persistentVolumeSchema = rejectArrays(
+  fields({ nodeAffinity: v.optional(fields({ required: nodeSelector })) }),
+)

@@ -4,7 +4,7 @@
  */
 import { readFields } from '../../../kernel/event-table.ts'
 import type { EventFields } from '../../../kernel/event-table.ts'
-import { codeAt, firstKept, rowAt } from '../../../kernel/trace.ts'
+import { codeAt, firstRetainedRow, rowAt } from '../../../kernel/trace.ts'
 import type { Kernel } from '../../../kernel/world.ts'
 import { EVENTS } from '../events/index.ts'
 import { canReachApi, controlPlanesWithQuorum, siteOf, vmOfNode } from '../reachability.ts'
@@ -88,7 +88,7 @@ const EVENT_NAMES = Object.keys(EVENTS) as EventName[]
 
 /** Records the Events for the rows added to the trace since the last call. */
 export function recordKubeEvents(state: PlatformState, { now, trace }: Kernel): void {
-  for (let row = Math.max(state.nextEventRow, firstKept(trace)); row < trace.count; row++) {
+  for (let row = Math.max(state.nextEventRow, firstRetainedRow(trace)); row < trace.count; row++) {
     const name = EVENT_NAMES[codeAt(trace, row)]
     const translate = TRANSLATORS[name]
     if (translate === undefined || controlPlanesWithQuorum(state).length === 0) continue

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { describe, expect, it } from 'vitest'
 import { describeFuzzCases } from '../../../../test-support/fuzz.ts'
-import { createWatcher } from '../../../commands/fuzz.ts'
+import { createCheckedRunner } from '../../../commands/fuzz.ts'
 import { fuzz } from './fuzz.ts'
 import { generateFuzzCase } from './fuzz-case.ts'
 import { platform } from './verification.ts'
@@ -12,7 +12,7 @@ describeFuzzCases({ world: platform, seeds: 500, seconds: 1_200, generate: gener
 describe('respects the eviction rate when a node’s VM restarts on another site', () => {
   it('in a generated case', () => {
     const seed = 7_002_623
-    expect(fuzz(seed, generateFuzzCase(seed, 60_000_000), createWatcher(platform))).toBeNull()
+    expect(fuzz(seed, generateFuzzCase(seed, 60_000_000), createCheckedRunner(platform))).toBeNull()
   })
 
   it('after a site loss at the very start', () => {
@@ -29,7 +29,7 @@ describe('respects the eviction rate when a node’s VM restarts on another site
       ({ action }) => !pinnedActions.some(pinned => isDeepStrictEqual(pinned.action, action)),
     )
     const actions = [...pinnedActions, ...otherActions].sort((a, b) => a.at - b.at)
-    expect(fuzz(seed, { ...fuzzCase, actions }, createWatcher(platform))).toBeNull()
+    expect(fuzz(seed, { ...fuzzCase, actions }, createCheckedRunner(platform))).toBeNull()
   })
 })
 

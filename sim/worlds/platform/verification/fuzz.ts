@@ -1,6 +1,6 @@
 /** Runs a fuzz case, checking every invariant after every event, then repairs everything and checks recovery. */
-import { playWatched } from '../../../kernel/fuzz.ts'
-import type { Watcher, FuzzFailure } from '../../../kernel/fuzz.ts'
+import { playChecked } from '../../../kernel/fuzz.ts'
+import type { CheckedRunner, FuzzFailure } from '../../../kernel/fuzz.ts'
 import { createEngine } from '../../../kernel/world.ts'
 import type { Engine } from '../../../kernel/world.ts'
 import { PendingReason } from '../kubernetes/api-objects.ts'
@@ -19,10 +19,10 @@ const RECOVERY_TIME = 1_200_000_000
 export function fuzz(
   seed: number,
   { description, actions, until }: FuzzCase,
-  advanceAndCheck: Watcher,
+  advanceAndCheck: CheckedRunner,
 ): FuzzFailure | null {
   const engine = createEngine(platform, description, { seed })
-  const failure = playWatched(engine, actions, until, advanceAndCheck)
+  const failure = playChecked(engine, actions, until, advanceAndCheck)
   if (failure) return failure
   repairEverything(engine)
   const recoveryFailure = advanceAndCheck(engine, until + RECOVERY_TIME / 2)

@@ -1,7 +1,7 @@
 /** Building blocks of the platform's invariants. */
 import { readFields } from '../../../kernel/event-table.ts'
 import type { EventFields } from '../../../kernel/event-table.ts'
-import { codeAt, firstKept, rowAt } from '../../../kernel/trace.ts'
+import { codeAt, firstRetainedRow, rowAt } from '../../../kernel/trace.ts'
 import type { Invariant, Kernel } from '../../../kernel/world.ts'
 import { EVENTS } from '../events/index.ts'
 import { VmPhase } from '../state.ts'
@@ -20,7 +20,7 @@ export function createEventReader<Name extends keyof typeof EVENTS>(name: Name) 
   let row = 0
   return ({ trace }: Kernel) => {
     const events: EventFields<Fields[number][0]>[] = []
-    for (row = Math.max(row, firstKept(trace)); row < trace.count; row++)
+    for (row = Math.max(row, firstRetainedRow(trace)); row < trace.count; row++)
       if (codeAt(trace, row) === code) events.push(readFields<Fields>(EVENTS[name], rowAt(trace, row).fields))
     return events
   }

@@ -9,13 +9,13 @@ describeMutants(mutants, {
   unmock: module => vi.doUnmock(module),
   // Imports afresh so that the mock applies, then runs the seed's fuzz case. `only` names the one invariant to check.
   async play(seed, only) {
-    const [{ fuzz }, { generateFuzzCase }, { platform }, { createWatcher }] = [
+    const [{ fuzz }, { generateFuzzCase }, { platform }, { createCheckedRunner }] = [
       await import('./fuzz.ts'),
       await import('./fuzz-case.ts'),
       await import('./verification.ts'),
       await import('../../../commands/fuzz.ts'),
     ]
-    return fuzz(seed, generateFuzzCase(seed), createWatcher(platform, only))
+    return fuzz(seed, generateFuzzCase(seed), createCheckedRunner(platform, only))
   },
 })
 
