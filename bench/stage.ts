@@ -29,8 +29,8 @@ export async function measureStage(): Promise<Figure[]> {
   const figures: Figure[] = []
   try {
     for (const { name, stage, speed } of CASES) {
-      const baselineTimesMs = await timesOf(browser, stage, false, speed, FRAME_COUNT)
-      const renderedTimesMs = await timesOf(browser, stage, true, speed, FRAME_COUNT)
+      const baselineTimesMs = await measureFrameTimes(browser, stage, false, speed, FRAME_COUNT)
+      const renderedTimesMs = await measureFrameTimes(browser, stage, true, speed, FRAME_COUNT)
       figures.push(
         figure(name, 'ms', median(renderedTimesMs), median(baselineTimesMs)),
         figure(`${name}-p95`, 'ms', quantile(renderedTimesMs, 0.95), quantile(baselineTimesMs, 0.95)),
@@ -43,7 +43,7 @@ export async function measureStage(): Promise<Figure[]> {
 }
 
 /** Script time of each frame, in ms. Throws on a browser error or if expected elements were not rendered. */
-export async function timesOf(
+export async function measureFrameTimes(
   browser: Browser,
   stage: StageName,
   shouldRender: boolean,

@@ -4,9 +4,9 @@
 import type { Locator, Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { panels as etcdPanels } from '../components/scene/etcd/panels.ts'
-import { audit, AXE } from './audit.ts'
+import { audit, AXE_SOURCE } from './audit.ts'
 import { measureSvgContrast } from './contrast.ts'
-import { settle, startDeck } from './support.ts'
+import { waitForSlide, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
 let deck: Deck
@@ -18,19 +18,19 @@ afterAll(() => deck?.close())
 
 async function openPageWithAxe(): Promise<{ page: Page; close: () => Promise<void> }> {
   const { context } = await deck.open()
-  await context.addInitScript({ content: AXE })
+  await context.addInitScript({ content: AXE_SOURCE })
   return { page: await context.newPage(), close: () => context.close() }
 }
 
 it('finds no serious violation in the presenter view, on slides with and without a simulation', async () => {
   const { page, close } = await openPageWithAxe()
   // Slides with a `scenario` show a simulation.
-  const simulationSlide = deck.rows.find(r => r.scenario)!
-  const plainSlide = deck.rows.find(r => !r.scenario && r.clicks > 1)!
+  const simulationSlide = deck.slides.find(r => r.scenario)!
+  const plainSlide = deck.slides.find(r => !r.scenario && r.clicks > 1)!
   const problems: string[] = []
   for (const testedSlide of [simulationSlide, plainSlide]) {
     await page.goto(`${deck.url}presenter/${testedSlide.no}`)
-    await settle(page, testedSlide.no, 0)
+    await waitForSlide(page, testedSlide.no, 0)
     problems.push(...(await audit(page)).map(problem => `slide ${testedSlide.no} “${testedSlide.title}”: ${problem}`))
   }
   await close()
@@ -39,9 +39,9 @@ it('finds no serious violation in the presenter view, on slides with and without
 
 it('finds no serious violation in the menus, dialog, command list and panels of a run', async () => {
   const { page, close } = await openPageWithAxe()
-  const testedSlide = deck.rows.find(r => r.scenario === 'follower-lost')!
+  const testedSlide = deck.slides.find(r => r.scenario === 'follower-lost')!
   await page.goto(`${deck.url}${testedSlide.no}?clicks=1`)
-  await settle(page, testedSlide.no, 1)
+  await waitForSlide(page, testedSlide.no, 1)
   const slide = page.locator(`#slideshow .slidev-page-${testedSlide.no}`)
   const problems: string[] = []
   let auditCount = 0
@@ -89,7 +89,7 @@ it('finds no serious violation in the menus, dialog, command list and panels of 
 it('detects an unnamed button, low contrast in HTML and SVG, and a small target', async () => {
   const { page, close } = await openPageWithAxe()
   await page.goto(`${deck.url}2`)
-  await settle(page, 2, 0)
+  await waitForSlide(page, 2, 0)
   await page.locator('.slidev-page-2 .slidev-layout').evaluate(slide => {
     slide.insertAdjacentHTML(
       'beforeend',

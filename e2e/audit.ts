@@ -5,7 +5,7 @@ import type { AxeResults, RunOptions } from 'axe-core'
 import type { Page } from 'playwright-chromium'
 
 /** To pass to `addInitScript`. */
-export const AXE = readFileSync(fileURLToPath(import.meta.resolve('axe-core/axe.min.js')), 'utf8')
+export const AXE_SOURCE = readFileSync(fileURLToPath(import.meta.resolve('axe-core/axe.min.js')), 'utf8')
 
 /** Enables the opt-in target size rule. Disables `region`, which is slow and only of moderate impact. */
 const OPTIONS: RunOptions = {

@@ -6,7 +6,7 @@ import type { BrowserContextOptions, Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { readDeck, ROOT } from '../scripts/deck.ts'
 import { buildProject, copyProject } from '../test-support/project.ts'
-import { findOverflows, settle, startDeck } from './support.ts'
+import { findOverflows, waitForSlide, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'deck-authoring-'))
@@ -45,7 +45,7 @@ async function search(page: Page, query: string): Promise<void> {
 it('fits a long cover, Mermaid diagrams and the built-in layouts on their slides', async () => {
   const page = await openPage('1')
   for (const [index, { content }] of (await readDeck(root)).slides.entries()) {
-    await settle(page, index + 1, 0)
+    await waitForSlide(page, index + 1, 0)
     if (content.includes('```mermaid')) await page.locator(`.slidev-page-${index + 1} .mermaid svg`).waitFor()
     expect.soft(await findOverflows(page, index + 1), `slide ${index + 1}`).toEqual([])
     await page.keyboard.press('ArrowDown')
@@ -54,7 +54,7 @@ it('fits a long cover, Mermaid diagrams and the built-in layouts on their slides
 
 it('does not paint over global-bottom.vue', async () => {
   const page = await openPage('prose')
-  await settle(page, 4, 0)
+  await waitForSlide(page, 4, 0)
   const before = await page.screenshot()
   await page.locator('.fixture-footer').evaluate(footer => footer.remove())
   expect((await page.screenshot()).equals(before)).toBe(false)
@@ -62,10 +62,11 @@ it('does not paint over global-bottom.vue', async () => {
 
 it('plays a scenario file in both windows, jumps with G and returns from the other window', async () => {
   const presenter = await openPage('presenter/2')
-  await settle(presenter, 2, 0)
+  await waitForSlide(presenter, 2, 0)
   const projector = await presenter.context().newPage()
   await projector.goto(`${deck.url}2`)
-  const bothAt = (no: number, click: number) => Promise.all([presenter, projector].map(page => settle(page, no, click)))
+  const bothAt = (no: number, click: number) =>
+    Promise.all([presenter, projector].map(page => waitForSlide(page, no, click)))
   await bothAt(2, 0)
   await search(presenter, 'introuvable')
   await presenter.keyboard.press('ArrowRight')
@@ -93,10 +94,10 @@ it('has the custom captions in /lire and the handout, whose link opens the file 
 
 it('gives a phone room for the notes and a large Next button', async () => {
   const page = await openPage('presenter/2', { viewport: { width: 390, height: 760 }, hasTouch: true, isMobile: true })
-  await settle(page, 2, 0)
+  await waitForSlide(page, 2, 0)
   const next = page.locator('.phone-controls .primary')
   expect((await next.boundingBox())!.height).toBeGreaterThan(80)
   expect((await page.locator('.slidev-note').boundingBox())!.height).toBeGreaterThan(300)
   await next.tap()
-  await settle(page, 2, 1)
+  await waitForSlide(page, 2, 1)
 })

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { OutlineSlide } from '../scripts/running-order.ts'
 import { serveDist } from '../scripts/server.ts'
 import { BASE, buildPublicDeck, openDeepLinks, removeBuilds, withBuildPage } from './public-builds.ts'
-import { settle, displayedDigest, startDeck } from './support.ts'
+import { waitForSlide, displayedDigest, startDeck } from './support.ts'
 
 let buildFolder: string
 beforeAll(async () => {
@@ -32,11 +32,11 @@ it('two decks on one origin share no slide position, simulation state or blank s
       },
     )
     // The first slide with a simulation. Its digest is the hash of its displayed state, empty while it plays.
-    const { no } = deck.rows.find(slide => slide.scenario) as OutlineSlide
+    const { no } = deck.slides.find(slide => slide.scenario) as OutlineSlide
     const open = async (pageUrl: string) => {
       const page = await context.newPage()
       await page.goto(pageUrl)
-      await settle(page, no, 0)
+      await waitForSlide(page, no, 0)
       await expect.poll(() => displayedDigest(page, no), { timeout: 10_000 }).not.toBe('')
       return page
     }
@@ -53,17 +53,17 @@ it('two decks on one origin share no slide position, simulation state or blank s
     await rootWindows[0].keyboard.press('PageDown')
     await rootWindows[0].keyboard.press('b')
     await rootWindows[1].locator('.blank-screen').waitFor()
-    await Promise.all(rootWindows.map(page => settle(page, no, 1)))
+    await Promise.all(rootWindows.map(page => waitForSlide(page, no, 1)))
     for (const page of basePathWindows) {
-      await settle(page, no, 0)
+      await waitForSlide(page, no, 0)
       expect(await displayedDigest(page, no)).toBe(digest)
       expect(await page.locator('.blank-screen, .blank-mark').count()).toBe(0)
     }
     await basePathWindows[1].bringToFront()
     await basePathWindows[1].keyboard.press('PageDown')
     await basePathWindows[1].keyboard.press('PageDown')
-    await Promise.all(basePathWindows.map(page => settle(page, no, 2)))
-    for (const page of rootWindows) await settle(page, no, 1)
+    await Promise.all(basePathWindows.map(page => waitForSlide(page, no, 2)))
+    for (const page of rootWindows) await waitForSlide(page, no, 1)
     await context.close()
     expect(browserErrors).toEqual([])
   } finally {

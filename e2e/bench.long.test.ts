@@ -1,11 +1,11 @@
 /**
- * Checks that the rendering benchmark builds, and really draws each simulated system listed in `stages`. `timesOf`
+ * Checks that the rendering benchmark builds, and really draws each simulated system listed in `stages`. `measureFrameTimes`
  * returns the duration of each frame; its boolean turns rendering on, and 'tempo' is the adaptive playback speed.
  */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Browser } from 'playwright-chromium'
 import { median } from '../bench/figures.ts'
-import { timesOf } from '../bench/stage.ts'
+import { measureFrameTimes } from '../bench/stage.ts'
 import { stages } from '../bench/stages.ts'
 import type { StageName } from '../bench/stages.ts'
 import { launchBrowser } from '../scripts/browser.ts'
@@ -19,13 +19,13 @@ beforeAll(async () => {
 afterAll(() => browser.close())
 
 it.each(Object.keys(stages) as StageName[])('%s renders the expected elements and times every frame', async name => {
-  expect(await timesOf(browser, name, true, 'tempo', FRAME_COUNT)).toHaveLength(FRAME_COUNT)
+  expect(await measureFrameTimes(browser, name, true, 'tempo', FRAME_COUNT)).toHaveLength(FRAME_COUNT)
 })
 
 it('frames take longer with rendering than without', async () => {
   const [withoutRendering, withRendering] = [
-    await timesOf(browser, 'stage-fleet', false, 'tempo', FRAME_COUNT),
-    await timesOf(browser, 'stage-fleet', true, 'tempo', FRAME_COUNT),
+    await measureFrameTimes(browser, 'stage-fleet', false, 'tempo', FRAME_COUNT),
+    await measureFrameTimes(browser, 'stage-fleet', true, 'tempo', FRAME_COUNT),
   ]
   expect(median(withRendering) / median(withoutRendering)).toBeGreaterThan(1.5)
 })

@@ -1,7 +1,7 @@
 /** Solves a puzzle of the simulator's playground page (`/labo`), by touch on a phone and by keyboard on a desktop. */
 import type { Locator, Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { audit, AXE } from './audit.ts'
+import { audit, AXE_SOURCE } from './audit.ts'
 import { startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
@@ -16,7 +16,7 @@ it.each([
   ['keyboard', { viewport: { width: 1366, height: 768 } }],
 ])('wins the first challenge by %s, and goes on to the next', async (input, options) => {
   const { context, browserErrors } = await deck.open(options)
-  await context.addInitScript({ content: AXE })
+  await context.addInitScript({ content: AXE_SOURCE })
   const page = await context.newPage()
   const activate = (target: Locator) => (input === 'touch' ? target.tap() : target.press('Enter'))
   const activateByRole = (role: Parameters<Page['getByRole']>[0], name: string | RegExp) =>

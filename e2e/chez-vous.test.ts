@@ -7,7 +7,7 @@ import type { BrowserContextOptions } from 'playwright-chromium'
 import { extractText } from 'unpdf'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { createExample, createWorkload } from '../sim/audit/example.ts'
-import { audit, AXE } from './audit.ts'
+import { audit, AXE_SOURCE } from './audit.ts'
 import { startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
@@ -64,7 +64,7 @@ it('audits a dump, compares a fix and prints, without sending or storing anythin
 
   const { text: pages } = await extractText(new Uint8Array(await page.pdf({ preferCSSPageSize: true })))
   expect(pages[1]).toMatch(/^Perte du site Paris/)
-  await page.evaluate(AXE)
+  await page.evaluate(AXE_SOURCE)
   expect([...(await audit(page)), ...browserErrors]).toEqual([])
 })
 

@@ -12,7 +12,7 @@ import type { Pair } from './pair.ts'
 import { displayedDigest, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 import type { OutlineSlide } from '../scripts/running-order.ts'
-import { someOf } from '../test-support/amount.ts'
+import { sampleForSuite } from '../test-support/amount.ts'
 
 let deck: Deck
 let electionSlide: OutlineSlide
@@ -22,7 +22,7 @@ let projector: Page
 
 beforeAll(async () => {
   deck = await startDeck()
-  electionSlide = deck.rows.find(r => r.scenario === 'election') as OutlineSlide
+  electionSlide = deck.slides.find(r => r.scenario === 'election') as OutlineSlide
 })
 afterAll(() => deck?.close())
 beforeEach(async () => {
@@ -118,7 +118,7 @@ const interactions: Readonly<Record<string, (slide: Locator, page: Page) => Prom
   },
 }
 
-it.each(someOf(Object.keys(interactions), 3))(
+it.each(sampleForSuite(Object.keys(interactions), 3))(
   'after %s, in either window, PageDown advances in both',
   async interactionName => {
     await openInBoth(electionSlide)
@@ -137,7 +137,7 @@ it.each(['presenter', 'projector'])(
   async windowName => {
     await openInBoth(electionSlide)
     const page = windowName === 'presenter' ? presenter : projector
-    const target = deck.rows.find(({ no }) => no > electionSlide.no + 1) as OutlineSlide
+    const target = deck.slides.find(({ no }) => no > electionSlide.no + 1) as OutlineSlide
     const control = slideOf(page, electionSlide.no).getByRole('button', { name: 'Événement suivant' })
     await page.bringToFront()
     await control.press('Enter')
@@ -160,7 +160,7 @@ it.each(['presenter', 'projector'])(
 )
 
 it('a click during an animation skips to its end and starts the next one, in both windows', async () => {
-  const animatedSlide = deck.rows.find(({ scenario }) => scenario === 'three-zones') as OutlineSlide
+  const animatedSlide = deck.slides.find(({ scenario }) => scenario === 'three-zones') as OutlineSlide
   for (const page of pair.both) await page.emulateMedia({ reducedMotion: 'no-preference' })
   await openInBoth(animatedSlide)
   const recordings = pair.both.map(page => samplePlayback(page, animatedSlide.no, 3))
@@ -195,7 +195,7 @@ it('PageDown reveals the answer to an audience question (a bet) in both windows'
       ? Array.from({ length: 9 }, (_, cue) => cue).find(cue => cue > 0 && betOf(definition, cue))
       : undefined
   }
-  const betSlide = deck.rows.find(({ scenario, still }) => !still && betCueOf(scenario)) as OutlineSlide
+  const betSlide = deck.slides.find(({ scenario, still }) => !still && betCueOf(scenario)) as OutlineSlide
   const cue = betCueOf(betSlide.scenario)!
   await openInBoth(betSlide, cue - 1)
   await projector.bringToFront()

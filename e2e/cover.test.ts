@@ -2,7 +2,7 @@
 import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { isLongSuite } from '../test-support/amount.ts'
-import { settle, startDeck, disablePreloading } from './support.ts'
+import { waitForSlide, startDeck, disablePreloading } from './support.ts'
 import type { Deck } from './support.ts'
 
 let deck: Deck
@@ -35,11 +35,11 @@ it('lets a visitor stop members, shows the outcome and offers three ways to cont
       .evaluateAll(links => links.map(link => new URL((link as HTMLAnchorElement).href).pathname)),
   ).toEqual(['/lire', '/labo'])
   await page.keyboard.press('PageDown')
-  await settle(page, 2, 0)
+  await waitForSlide(page, 2, 0)
   await page.keyboard.press('PageUp')
   await startLinks.getByRole('button').click()
   await page.getByRole('button', { name: 'Suivant', exact: true }).click()
-  await settle(page, 2, 0)
+  await waitForSlide(page, 2, 0)
   await context.close()
   expect(browserErrors).toEqual([])
 })
@@ -60,7 +60,7 @@ it('hides the visitor prompts during a talk, and advances on the first click', a
   }
   expect(await projector.locator('.verdict').count()).toBe(0)
   await presenter.keyboard.press('PageDown')
-  await settle(projector, 2, 0)
+  await waitForSlide(projector, 2, 0)
   await context.close()
   expect(browserErrors).toEqual([])
 })

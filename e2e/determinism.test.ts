@@ -9,7 +9,7 @@ import { launchBrowser } from '../scripts/browser.ts'
 import { openEntry } from '../scripts/page.ts'
 import { digestOf } from '../sim/run/digest.ts'
 import { frameAt, openRun, playStory, recordTo, runHash } from '../sim/run/run.ts'
-import { howMany } from '../test-support/amount.ts'
+import { countForSuite } from '../test-support/amount.ts'
 import { fingerprints, userActions, openRuns } from './pages/hashes.ts'
 import type * as Entry from './pages/hashes.ts'
 
@@ -57,6 +57,6 @@ it.each(Object.keys(inNode))('%s: the trace does not depend on time steps or on 
       expect(runHash(run)).toBe(inNode[name].traceHash)
     }),
     // Two runs in `npm test`, more in the long suite.
-    { numRuns: howMany(2, name === 'bad-network' ? 5 : 20), seed: 20_261_120 },
+    { numRuns: countForSuite(2, name === 'bad-network' ? 5 : 20), seed: 20_261_120 },
   )
 })

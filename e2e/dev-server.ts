@@ -33,7 +33,7 @@ export async function startDevDeck(): Promise<Deck> {
     return {
       url,
       browser,
-      rows,
+      slides: rows,
       open: options => openContext(browser, url, options),
       close: async () => {
         await browser.close()

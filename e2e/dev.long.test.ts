@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Page } from 'playwright-chromium'
 import { startDevDeck } from './dev-server.ts'
 import { expectedDigest } from './frames.ts'
-import { settle, displayedDigest } from './support.ts'
+import { waitForSlide, displayedDigest } from './support.ts'
 import type { Deck } from './support.ts'
 import type { OutlineSlide } from '../scripts/running-order.ts'
 
@@ -12,13 +12,13 @@ let electionSlide: OutlineSlide
 
 beforeAll(async () => {
   deck = await startDevDeck()
-  electionSlide = deck.rows.find(r => r.scenario === 'election') as OutlineSlide
+  electionSlide = deck.slides.find(r => r.scenario === 'election') as OutlineSlide
 })
 afterAll(() => deck?.close())
 
 /** Waits until the slide is at this click, and the hash of its simulated state matches Node's. */
 async function expectClick(page: Page, click: number): Promise<void> {
-  await settle(page, electionSlide.no, click)
+  await waitForSlide(page, electionSlide.no, click)
   const expected = await expectedDigest(electionSlide.scenario as string, click)
   await expect.poll(() => displayedDigest(page, electionSlide.no), { timeout: 20_000 }).toBe(expected)
 }
@@ -60,7 +60,7 @@ it('sends clicks and user actions to another device, even one that joins late', 
   const lateFollower = await lateDevice.context.newPage()
   await lateFollower.goto(`${deck.url}1`)
   for (const page of [presenter, follower, lateFollower]) {
-    await settle(page, electionSlide.no, 1)
+    await waitForSlide(page, electionSlide.no, 1)
     await slideIn(page).locator('.member.down[aria-label^="m2,"]').waitFor()
     await slideIn(page).getByRole('radio', { name: 'Suite 1' }).waitFor()
   }

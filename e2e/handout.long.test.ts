@@ -33,12 +33,12 @@ afterAll(() => deck?.close())
 
 it('has every slide in order, on the page given by the table of contents', async () => {
   const texts = await pageTexts(HANDOUT)
-  expect([...pageByAlias.keys()]).toEqual(deck.rows.map(slide => slide.address))
+  expect([...pageByAlias.keys()]).toEqual(deck.slides.map(slide => slide.address))
   expect(texts).toHaveLength(sheets.length)
   texts.forEach((text, i) => expect(text.trim().endsWith(String(i + 1)), `number of page ${i + 1}`).toBe(true))
-  for (const outlineSlide of deck.rows) {
+  for (const outlineSlide of deck.slides) {
     const page = pageByAlias.get(outlineSlide.address)!
-    const nextSlidePage = pageByAlias.get(deck.rows[outlineSlide.no]?.address) ?? texts.length
+    const nextSlidePage = pageByAlias.get(deck.slides[outlineSlide.no]?.address) ?? texts.length
     expect(texts[page - 1], `slide ${outlineSlide.no}`).toContain(normalizeSpaces(outlineSlide.title))
     expect(texts.slice(page - 1, nextSlidePage).join(' '), `live version of slide ${outlineSlide.no}`).toContain(
       `/${outlineSlide.address}`,
@@ -54,7 +54,7 @@ it('opens with the pages of the summary, which is also exported on its own', asy
 
 it('prints the frames of the chosen cues, and the caption of every cue', async () => {
   const { slides } = await readDeck(FIXTURE_DECK)
-  const simulationSlides = deck.rows.filter(slide => slide.scenario)
+  const simulationSlides = deck.slides.filter(slide => slide.scenario)
   expect(sheets.flatMap(({ picturedCues: cuesOnSheet }) => cuesOnSheet)).toEqual(
     simulationSlides.flatMap(({ no, clicks }) =>
       picturedCues(slides[no - 1].frontmatter, clicks).map(cue => `${no}/${cue}`),
@@ -84,7 +84,7 @@ it('has a language, a title and bookmarks', async () => {
   expect(info.Language).toMatch(/^fr/)
   const root = (await pdf.getOutline()).at(-1)!
   expect(root.items.map(item => normalizeSpaces(item.title))).toEqual(
-    deck.rows.map(slide => normalizeSpaces(slide.title)),
+    deck.slides.map(slide => normalizeSpaces(slide.title)),
   )
 })
 

@@ -1,7 +1,7 @@
 /** A build with hash routing, a base path and a public URL, and without notes. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { BASE, buildPublicDeck, openDeepLinks, removeBuilds, withBuildPage } from './public-builds.ts'
-import { settle, startDeck } from './support.ts'
+import { waitForSlide, startDeck } from './support.ts'
 import type { OutlineSlide } from '../scripts/running-order.ts'
 
 const PUBLIC_URL = `exemple.org${BASE}`
@@ -13,7 +13,7 @@ beforeAll(async () => {
 afterAll(removeBuilds)
 
 it('works under a base path with hash routing, and says when it was built without notes', async () => {
-  await withBuildPage(buildFolder, async (page, { url, rows }) => {
+  await withBuildPage(buildFolder, async (page, { url, slides: rows }) => {
     await openDeepLinks(page, `${url}#/`)
     // The third slide's anchor on the reading page (`/lire`); `address` is the slide's alias.
     const thirdAnchor = `diapositive-${rows[2].address}`
@@ -39,7 +39,7 @@ it('works under a base path with hash routing, and says when it was built withou
 it('printed links of a hash-routed build open in both router modes', async () => {
   const printedLinks: string[] = []
   let simulationSlide: OutlineSlide
-  await withBuildPage(buildFolder, async (page, { url, rows }) => {
+  await withBuildPage(buildFolder, async (page, { url, slides: rows }) => {
     // A slide with a simulation. In print, it links to a replay of that simulation.
     simulationSlide = rows.find(slide => slide.scenario && slide.clicks > 0)!
     await page.goto(`${url}?print=clicks#/${simulationSlide.no}?clicks=1`)
@@ -61,7 +61,7 @@ it('printed links of a hash-routed build open in both router modes', async () =>
     await replayPage.locator('main.run svg.scene').waitFor()
     expect(await replayPage.locator('.error, .notice').count()).toBe(0)
     // Handout links open the slide at click 0.
-    await settle(slidePage, simulationSlide!.no, 0)
+    await waitForSlide(slidePage, simulationSlide!.no, 0)
     expect(browserErrors).toEqual([])
     await context.close()
     await deck.close()

@@ -5,7 +5,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { ExpectStatic } from 'vitest'
 import type { Page } from 'playwright-chromium'
-import { settle, startDeck } from './support.ts'
+import { waitForSlide, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 import type { OutlineSlide } from '../scripts/running-order.ts'
 
@@ -24,9 +24,11 @@ let textSlide: OutlineSlide
 beforeAll(async () => {
   deck = await startDeck()
   // An animated simulation slide that follows a plain one. Skip the slide next to the cover, which always animates.
-  simulationSlide = deck.rows.find((slide, i) => i > 1 && slide.scenario && !slide.still && !deck.rows[i - 1].scenario)!
-  previousSlide = deck.rows[simulationSlide.no - 2]
-  textSlide = deck.rows.find(slide => slide.no > 1 && !slide.scenario && slide.clicks === 0)!
+  simulationSlide = deck.slides.find(
+    (slide, i) => i > 1 && slide.scenario && !slide.still && !deck.slides[i - 1].scenario,
+  )!
+  previousSlide = deck.slides[simulationSlide.no - 2]
+  textSlide = deck.slides.find(slide => slide.no > 1 && !slide.scenario && slide.clicks === 0)!
 })
 afterAll(() => deck?.close())
 
@@ -45,7 +47,7 @@ async function openAt(slide: OutlineSlide, view = ''): Promise<{ page: Page; clo
   await context.addInitScript({ content: COUNT_CALLBACKS_SCRIPT })
   const page = await context.newPage()
   await page.goto(`${deck.url}${view}${slide.no}`)
-  await settle(page, slide.no, 0)
+  await waitForSlide(page, slide.no, 0)
   return {
     page,
     close: async () => {
@@ -97,7 +99,7 @@ it.concurrent('a playing simulation stops animating when its slide is left', asy
   const callsWhilePlaying = await countCallsDuring(page, 2_000)
   expect(callsWhilePlaying.requestAnimationFrame).toBeGreaterThan(10)
   await page.keyboard.press('PageUp')
-  await settle(page, previousSlide.no, previousSlide.clicks)
+  await waitForSlide(page, previousSlide.no, previousSlide.clicks)
   await expectIdle(page, expect)
   await close()
 })

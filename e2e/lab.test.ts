@@ -12,11 +12,11 @@ import { encodeLink, playedScenario } from '../sim/formats/link.ts'
 import type { SharedRun } from '../sim/formats/link.ts'
 import { cueInstant, frameAt, openRun } from '../sim/run/run.ts'
 import { loadWorld } from '../sim/run/worlds.ts'
-import { howMany } from '../test-support/amount.ts'
+import { countForSuite } from '../test-support/amount.ts'
 import { decodeLink } from '../test-support/links.ts'
 import { findScenario } from './frames.ts'
-import { audit, AXE } from './audit.ts'
-import { settle, startDeck } from './support.ts'
+import { audit, AXE_SOURCE } from './audit.ts'
+import { waitForSlide, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
 const DESKTOP = { viewport: { width: 1366, height: 768 } }
@@ -34,7 +34,7 @@ async function openPage(
   options: object = DESKTOP,
 ): Promise<{ page: Page; context: BrowserContext; browserErrors: string[] }> {
   const { context, browserErrors } = await deck.open(options)
-  await context.addInitScript({ content: AXE })
+  await context.addInitScript({ content: AXE_SOURCE })
   return { page: await context.newPage(), context, browserErrors }
 }
 
@@ -100,7 +100,7 @@ describe.each(
   [
     ['on a phone', PHONE],
     ['on a desktop', DESKTOP],
-  ].slice(0, howMany(1, 2)) as [string, typeof DESKTOP][],
+  ].slice(0, countForSuite(1, 2)) as [string, typeof DESKTOP][],
 )('%s', (_, options) => {
   it('everything fits, with each panel, menu and dialog, and axe finds nothing serious', async () => {
     const { page, context, browserErrors } = await openPage(options)
@@ -205,7 +205,7 @@ it.each(
   [
     ['on a phone', { ...PHONE, viewport: { width: 390, height: 844 } }],
     ['on a desktop', DESKTOP],
-  ].slice(0, howMany(1, 2)) as [string, typeof DESKTOP][],
+  ].slice(0, countForSuite(1, 2)) as [string, typeof DESKTOP][],
 )('shows the outcome when a visitor stops the leader, %s', async (_, options) => {
   const { page, context, browserErrors } = await openPage({ ...options, reducedMotion: 'no-preference' })
   await openLab(page)
@@ -257,7 +257,7 @@ it.each(
   [
     ['on a phone', PHONE],
     ['on a desktop', DESKTOP],
-  ].slice(0, howMany(1, 2)) as [string, typeof DESKTOP][],
+  ].slice(0, countForSuite(1, 2)) as [string, typeof DESKTOP][],
 )('with five members on three sites, %s: shows latencies, and no message covers a label', async (_, options) => {
   const { page, context } = await openPage({ ...options, reducedMotion: 'no-preference' })
   await openLab(page)
@@ -356,9 +356,9 @@ describe('sharing', () => {
 
   it('shares the run of a slide and opens it in the lab, without blocking the clicker', async () => {
     const { page, context, browserErrors } = await openPage()
-    const electionSlide = deck.rows.find(r => r.scenario === 'election')!
+    const electionSlide = deck.slides.find(r => r.scenario === 'election')!
     await page.goto(`${deck.url}${electionSlide.no}?clicks=1`)
-    await settle(page, electionSlide.no, 1)
+    await waitForSlide(page, electionSlide.no, 1)
     const slide = page.locator(`#slideshow .slidev-page-${electionSlide.no} .run`)
     const digest = await slide.getAttribute('data-digest')
     await slide.getByRole('button', { name: 'Plus de commandes' }).click()
@@ -374,11 +374,11 @@ describe('sharing', () => {
     expect(decodeUrl(labUrl).digest).toBe(digest)
     expect(new URL(labUrl).hash.length).toBeLessThanOrEqual(300)
     await page.keyboard.press('PageDown')
-    await settle(page, electionSlide.no, 2)
+    await waitForSlide(page, electionSlide.no, 2)
     await expect.poll(() => page.locator('dialog').count()).toBe(0)
     // The lab tab does not follow the talk's navigation.
     await page.keyboard.press('PageDown')
-    await settle(page, electionSlide.no, 3)
+    await waitForSlide(page, electionSlide.no, 3)
     expect(new URL(tab.url()).pathname).toBe('/labo')
     await context.close()
     expect(browserErrors).toEqual([])
@@ -386,9 +386,9 @@ describe('sharing', () => {
 
   it('on a phone a tap on a slide’s run offers the lab first', async () => {
     const { page, context, browserErrors } = await openPage({ ...PHONE, viewport: { width: 390, height: 844 } })
-    const electionSlide = deck.rows.find(r => r.scenario === 'election')!
+    const electionSlide = deck.slides.find(r => r.scenario === 'election')!
     await page.goto(`${deck.url}${electionSlide.no}`)
-    await settle(page, electionSlide.no, 0)
+    await waitForSlide(page, electionSlide.no, 0)
     const slide = page.locator(`#slideshow .slidev-page-${electionSlide.no} .run`)
     const tap = async () => {
       const box = (await slide.locator('svg.scene').boundingBox())!

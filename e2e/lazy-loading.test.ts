@@ -21,7 +21,7 @@ it('a slide downloads its own world and no other', async () => {
   const { context, browserErrors } = await deck.open()
   await context.addInitScript(disablePreloading)
   // The number and world of each slide that has a simulation.
-  const simulationSlides = deck.rows.flatMap(({ no, scenario }) =>
+  const simulationSlides = deck.slides.flatMap(({ no, scenario }) =>
     scenarios.filter(({ id }) => id === scenario).map(({ world }) => ({ no, world })),
   )
   const actual: string[] = []

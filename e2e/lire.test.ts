@@ -6,7 +6,7 @@ import { createRequire } from 'node:module'
 import type { Page } from 'playwright-chromium'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { scenarios } from '../sim/catalogue/index.ts'
-import { howMany, isLongSuite } from '../test-support/amount.ts'
+import { countForSuite, isLongSuite } from '../test-support/amount.ts'
 import { readLink } from '../test-support/links.ts'
 import { normalizeSpaces } from './pdf.ts'
 import { startDeck } from './support.ts'
@@ -33,7 +33,7 @@ it('has every slide in order, under its chapter, with headings in order and its 
   await openReadingPage(page)
   const titles = await page.locator('.lire-slide h3').allTextContents()
   expect(titles.map(title => normalizeSpaces(title).trim())).toEqual(
-    deck.rows.map(outlineSlide => normalizeSpaces(`${outlineSlide.no} ${outlineSlide.title}`)),
+    deck.slides.map(outlineSlide => normalizeSpaces(`${outlineSlide.no} ${outlineSlide.title}`)),
   )
   const levels = await page
     .locator('.lire :is(h1, h2, h3, h4, h5, h6):not([aria-hidden=true] *)')
@@ -42,7 +42,7 @@ it('has every slide in order, under its chapter, with headings in order and its 
   expect(levels[0]).toBe(1)
   expect(levels.filter((level, i) => i > 0 && level > levels[i - 1] + 1)).toEqual([])
   expect(levels.filter(level => level === 2)).toHaveLength(
-    new Set(deck.rows.map(outlineSlide => outlineSlide.chapter)).size + 2,
+    new Set(deck.slides.map(outlineSlide => outlineSlide.chapter)).size + 2,
   )
   for (const landmark of ['main', 'nav[aria-label]', '[role=search][aria-label]', 'header', '.skip'])
     expect(await page.locator(`.lire ${landmark}`).count(), landmark).toBeGreaterThan(0)
@@ -55,10 +55,10 @@ it('shows the notes with their clicks, without private notes or markers', async 
   const page = await context.newPage()
   await openReadingPage(page)
   const content = (await page.locator('.lire-slide').allTextContents()).map(normalizeSpaces)
-  expect(await page.locator('.lire-slide .spoken-notes').count()).toBe(deck.rows.length)
+  expect(await page.locator('.lire-slide .spoken-notes').count()).toBe(deck.slides.length)
   for (const text of content) expect(text).not.toMatch(/\[(?:click|privé|\/privé|A|B)\]|Si la scène ne bouge pas/)
   // One step per click, plus a « début » step for an embedded run.
-  for (const outlineSlide of deck.rows.filter(outlineSlide => outlineSlide.scenario)) {
+  for (const outlineSlide of deck.slides.filter(outlineSlide => outlineSlide.scenario)) {
     const steps = await page
       .locator(`#diapositive-${outlineSlide.address}`)
       .locator('xpath=..')
@@ -76,7 +76,7 @@ it('links each run to the lab, and each slide to the slideshow', async () => {
   const { context } = await deck.open()
   const page = await context.newPage()
   await openReadingPage(page)
-  for (const outlineSlide of deck.rows) {
+  for (const outlineSlide of deck.slides) {
     const slide = page.locator(`#diapositive-${outlineSlide.address}`).locator('xpath=..')
     const replay = slide.locator('a.replay')
     expect(await replay.count(), `slide ${outlineSlide.no}`).toBe(outlineSlide.scenario ? 1 : 0)
@@ -89,7 +89,7 @@ it('links each run to the lab, and each slide to the slideshow', async () => {
     })
   }
   await page
-    .locator(`#diapositive-${deck.rows[2].address}`)
+    .locator(`#diapositive-${deck.slides[2].address}`)
     .locator('xpath=..')
     .getByRole('link', { name: 'Voir la diapositive 3', exact: true })
     .click()
@@ -107,7 +107,7 @@ it('links the first use of a term on each slide to the glossary', async () => {
       href: a.getAttribute('href') as string,
     })),
   )
-  expect(hrefs.length).toBeGreaterThan(deck.rows.length)
+  expect(hrefs.length).toBeGreaterThan(deck.slides.length)
   expect(new Set(hrefs.map(({ slide, href }) => slide + href)).size).toBe(hrefs.length)
   const ids = await page.locator('.lire-glossary dt').evaluateAll(all => all.map(each => `#${each.id}`))
   expect(hrefs.filter(({ href }) => !ids.includes(href))).toEqual([])
@@ -226,7 +226,7 @@ it('searches regardless of case and accents, highlights and counts matches, and 
   await page.keyboard.press('/')
   expect(await page.evaluate(() => document.activeElement?.id)).toBe('lire-recherche')
   await page.keyboard.type('MAJORITE temoin')
-  await expect.poll(() => page.locator('.lire-slide').count()).toBeLessThan(deck.rows.length)
+  await expect.poll(() => page.locator('.lire-slide').count()).toBeLessThan(deck.slides.length)
   const slides = page.locator('.lire-slide')
   const count = await slides.count()
   expect(
@@ -246,7 +246,7 @@ it('searches regardless of case and accents, highlights and counts matches, and 
   await expect.poll(() => slides.count()).toBe(0)
   expect(await page.locator('.lire output[role=status]').textContent()).toBe('aucune diapositive')
   await page.locator('#lire-recherche').press('Escape')
-  await expect.poll(() => slides.count()).toBe(deck.rows.length)
+  await expect.poll(() => slides.count()).toBe(deck.slides.length)
   expect(await page.locator('mark').count()).toBe(0)
   await context.close()
   expect(browserErrors).toEqual([])
@@ -265,7 +265,7 @@ it('renders only the slides near the viewport, without animation', async () => {
         callback(now)
       })
   })
-  const simulationSlide = deck.rows.find(outlineSlide => outlineSlide.scenario)!
+  const simulationSlide = deck.slides.find(outlineSlide => outlineSlide.scenario)!
   await openReadingPage(page, `lire#diapositive-${simulationSlide.address}`)
   await page.locator('.still .run[data-digest]:not([data-digest=""])').first().waitFor()
   expect(await page.locator('.still .scaled').count()).toBeLessThanOrEqual(8)
@@ -286,7 +286,7 @@ describe.each(
     [360, 740],
     [390, 844],
     [1366, 768],
-  ].slice(0, howMany(1, 3)),
+  ].slice(0, countForSuite(1, 3)),
 )('at %i × %i', (width, height) => {
   it('fits the screen, and axe finds nothing serious', async () => {
     const { context, browserErrors } = await deck.open({ viewport: { width, height } })

@@ -7,7 +7,7 @@
 import process from 'node:process'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Page } from 'playwright-chromium'
-import { isLongSuite, someSeeds } from '../test-support/amount.ts'
+import { isLongSuite, seedsForSuite } from '../test-support/amount.ts'
 import { openPair } from './pair.ts'
 import type { Pair } from './pair.ts'
 import { startDeck } from './support.ts'
@@ -30,7 +30,7 @@ const REGRESSION_SEEDS = [1190, 1273, 1284, 1430, 7, 1605]
 /** A small set that covers every kind of action. */
 const QUICK_SEEDS = [...REGRESSION_SEEDS.slice(0, 4), 2]
 /** The long suite runs the seeds 1 to 50 too. */
-const DEFAULT_SEEDS = isLongSuite() ? [...new Set([...REGRESSION_SEEDS, ...someSeeds(50, 50)])] : QUICK_SEEDS
+const DEFAULT_SEEDS = isLongSuite() ? [...new Set([...REGRESSION_SEEDS, ...seedsForSuite(50, 50)])] : QUICK_SEEDS
 const { LOCKSTEP, LOCKSTEP_SEED } = process.env
 const SEEDS =
   LOCKSTEP === undefined && LOCKSTEP_SEED === undefined
@@ -50,7 +50,8 @@ beforeAll(async () => {
 afterAll(() => deck?.close())
 
 /** The slides with an animated simulation. */
-const targetSlides = (): TargetSlide[] => deck.rows.filter(slide => slide.scenario && !slide.still && slide.clicks > 0)
+const targetSlides = (): TargetSlide[] =>
+  deck.slides.filter(slide => slide.scenario && !slide.still && slide.clicks > 0)
 
 /** Pauses playback and waits until both windows show the same state twice in a row. */
 async function waitForSync({ no }: TargetSlide): Promise<readonly [WindowState, WindowState]> {

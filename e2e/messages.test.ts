@@ -92,8 +92,8 @@ it('drops, duplicates and delays a message in the lab, and undoes each action', 
 
 it('drops a message from the command list of a slide, in both windows', async () => {
   const { no } =
-    deck.rows.find(r => r.scenario === 'leader-lost' && !r.still) ??
-    deck.rows.find(r => r.scenario && !r.still && r.clicks > 0)!
+    deck.slides.find(r => r.scenario === 'leader-lost' && !r.still) ??
+    deck.slides.find(r => r.scenario && !r.still && r.clicks > 0)!
   const pair = await openPair(deck)
   await pair.open(no)
   await pair.projector.bringToFront()

@@ -1,6 +1,6 @@
 /** The presenter and projector windows, in one browser context. */
 import type { BrowserContextOptions, Page } from 'playwright-chromium'
-import { settle } from './support.ts'
+import { waitForSlide } from './support.ts'
 import type { Deck } from './support.ts'
 
 export interface Pair {
@@ -22,7 +22,7 @@ export async function openPair(deck: Deck, options?: BrowserContextOptions): Pro
   const [presenter, projector] = [await context.newPage(), await context.newPage()]
   const both = [presenter, projector] as const
   const settleBoth = async (no: number, click: number) =>
-    void (await Promise.all(both.map(page => settle(page, no, click))))
+    void (await Promise.all(both.map(page => waitForSlide(page, no, click))))
   return {
     presenter,
     projector,

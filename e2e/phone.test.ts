@@ -8,7 +8,7 @@ import { scenarios } from '../sim/catalogue/index.ts'
 import { encodeLink } from '../sim/formats/link.ts'
 import { cueInstant, openRun } from '../sim/run/run.ts'
 import { loadWorld } from '../sim/run/worlds.ts'
-import { howMany, isLongSuite } from '../test-support/amount.ts'
+import { countForSuite, isLongSuite } from '../test-support/amount.ts'
 import { startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
@@ -226,7 +226,7 @@ it.each(
   [
     [360, 640, 11],
     [640, 360, 9.5],
-  ].slice(0, howMany(1, 2)),
+  ].slice(0, countForSuite(1, 2)),
 )('every simulated system is legible at %i × %i, with text of at least %d px', async (width, height, minFontPx) => {
   const { context, browserErrors } = await deck.open({ viewport: { width, height }, hasTouch: true, isMobile: true })
   const page = await context.newPage()

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import type { Page } from 'playwright-chromium'
 import { expect } from 'vitest'
 import { buildProject, FIXTURE_PROJECT } from '../test-support/project.ts'
-import { settle, startDeck } from './support.ts'
+import { waitForSlide, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
 export const BASE = '/un/sous-dossier/'
@@ -48,12 +48,12 @@ export async function withBuildPage(folder: string, check: (page: Page, deck: De
 /** Opens a slide and the presenter view by URL, then reloads the slide. */
 export async function openDeepLinks(page: Page, url: string): Promise<void> {
   await page.goto(`${url}3`)
-  await settle(page, 3, 0)
+  await waitForSlide(page, 3, 0)
   await page.goto(`${url}presenter/1`)
   await page.locator('.slidev-presenter .slidev-page-1 .slidev-layout').first().waitFor()
   await page.goto(`${url}3`)
   await page.reload()
-  await settle(page, 3, 0)
+  await waitForSlide(page, 3, 0)
 }
 
 /** All JavaScript of a built deck. */

@@ -19,7 +19,7 @@ import { decodeLink } from '../test-support/links.ts'
 import { buildProject, FIXTURE_DECK, FIXTURE_PROJECT } from '../test-support/project.ts'
 import { expectedDigest } from './frames.ts'
 import type * as Reader from './pages/codes.ts'
-import { findOverflows, settle, startDeck } from './support.ts'
+import { findOverflows, waitForSlide, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
 declare const page: typeof Reader
@@ -37,7 +37,7 @@ beforeAll(async () => {
   // A trailing slash must be tolerated.
   await buildProject(FIXTURE_PROJECT, ['--out', buildFolder], { DECK_URL: `${PUBLIC_URL}/` })
   deck = await startDeck(buildFolder)
-  simulationSlides = deck.rows.filter(outlineSlide => outlineSlide.scenario)
+  simulationSlides = deck.slides.filter(outlineSlide => outlineSlide.scenario)
 })
 afterAll(async () => {
   await deck?.close()
@@ -85,7 +85,7 @@ async function expectReplayLink(link: Locator, outlineSlide: OutlineSlide, click
 
 async function openPrintedLink(page: Page, outlineSlide: OutlineSlide, click: number): Promise<Locator> {
   await page.goto(`${deck.url}${outlineSlide.no}?print=clicks&clicks=${click}`)
-  await settle(page, outlineSlide.no, click)
+  await waitForSlide(page, outlineSlide.no, click)
   return page.locator(`#slideshow .slidev-page-${outlineSlide.no} .run-address`)
 }
 
@@ -170,7 +170,7 @@ it('shows no replay link on screen', async () => {
   const { context } = await deck.open()
   const page = await context.newPage()
   await page.goto(`${deck.url}${simulationSlides[0].no}`)
-  await settle(page, simulationSlides[0].no, 0)
+  await waitForSlide(page, simulationSlides[0].no, 0)
   expect(await page.locator('.run-address').count()).toBe(0)
   await context.close()
 })
@@ -222,7 +222,7 @@ it('every QR code can be scanned and opens its run at its cue', async () => {
   cpSync(FIXTURE_DECK, buildFolder, { recursive: true })
   await exportDocument(buildFolder, 'pdf', buildFolder)
   await exportDocument(buildFolder, 'handout', buildFolder)
-  const cues = deck.rows
+  const cues = deck.slides
     .filter(outlineSlide => outlineSlide.scenario)
     .flatMap(outlineSlide =>
       Array.from({ length: outlineSlide.clicks + 1 }, (_, click) => ({ ...outlineSlide, click })),

@@ -3,7 +3,7 @@ import type { Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { aliasOfReleasedSlide } from '../composables/released-slides.ts'
 import type { OutlineSlide } from '../scripts/running-order.ts'
-import { settle, startDeck } from './support.ts'
+import { waitForSlide, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
 /** Route name by path. */
@@ -30,19 +30,19 @@ beforeAll(async () => {
   browserErrors = opened.browserErrors
   page = await opened.context.newPage()
   // A slide's `no` is its number from 1, and `address` its alias.
-  clickableSlide = deck.rows.find(each => each.clicks >= 3)!
+  clickableSlide = deck.slides.find(each => each.clicks >= 3)!
 })
 afterAll(() => deck?.close())
 
 it('opens a slide by number or alias at a given click, in both views', async () => {
   for (const path of [`${clickableSlide.no}`, clickableSlide.address].flatMap(name => [name, `presenter/${name}`])) {
     await page.goto(`${deck.url}${path}?clicks=3`)
-    await settle(page, clickableSlide.no, 3)
+    await waitForSlide(page, clickableSlide.no, 3)
   }
   await page.keyboard.press('ArrowDown')
-  await settle(page, clickableSlide.no + 1, 0)
+  await waitForSlide(page, clickableSlide.no + 1, 0)
   expect(new URL(page.url()).pathname, 'what one copies from the address bar').toBe(
-    `/presenter/${deck.rows[clickableSlide.no].address}`,
+    `/presenter/${deck.slides[clickableSlide.no].address}`,
   )
   expect(browserErrors).toEqual([])
 })
@@ -50,7 +50,7 @@ it('opens a slide by number or alias at a given click, in both views', async () 
 it('resolves every released path and slide alias to its route', async () => {
   const routeByPath = {
     ...ROUTE_BY_PATH,
-    ...Object.fromEntries(deck.rows.map(({ address }) => [`/${address}`, 'play'])),
+    ...Object.fromEntries(deck.slides.map(({ address }) => [`/${address}`, 'play'])),
   }
   const routeNames = await page.evaluate(paths => {
     const app = document.querySelector('#app') as unknown as {

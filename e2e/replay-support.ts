@@ -1,8 +1,8 @@
 /** Test helpers for the replay player, which shows a visitor the slides with their spoken text, on any device. */
 import type { BrowserContextOptions, Locator, Page } from 'playwright-chromium'
 import { expect } from 'vitest'
-import { audit, AXE } from './audit.ts'
-import { settle, TIMEOUT_MS } from './support.ts'
+import { audit, AXE_SOURCE } from './audit.ts'
+import { waitForSlide, TIMEOUT_MS } from './support.ts'
 import type { Deck } from './support.ts'
 
 export const SCREENS = {
@@ -26,12 +26,12 @@ const INPUTS = {
 export const control = (page: Page, name: string | RegExp) =>
   page.locator('.replay-player').getByRole('button', { name, exact: true })
 export const speechOf = (page: Page) => page.getByRole('region', { name: 'Ce qui se dit' })
-export const slideNo = (deck: Deck, alias: string) => deck.rows.find(row => row.address === alias)!.no
+export const slideNo = (deck: Deck, alias: string) => deck.slides.find(row => row.address === alias)!.no
 
 /** Advances one click, injects a fault into the simulation, resumes the talk, then opens a chapter. */
 export async function visitPlayer(deck: Deck, screen: keyof typeof SCREENS, input: keyof typeof INPUTS): Promise<void> {
   const { context, browserErrors } = await deck.open(SCREENS[screen])
-  await context.addInitScript(AXE)
+  await context.addInitScript(AXE_SOURCE)
   const page = await context.newPage()
   const press = INPUTS[input]
   const no = slideNo(deck, 'follower-perdu')
@@ -39,7 +39,7 @@ export async function visitPlayer(deck: Deck, screen: keyof typeof SCREENS, inpu
   const spoken = speechOf(page).locator('.spoken')
   const firstSpeech = await spoken.innerText()
   await press(control(page, 'Suivant'))
-  await settle(page, no, 1)
+  await waitForSlide(page, no, 1)
   expect(await spoken.innerText()).not.toBe(firstSpeech)
 
   const run = page.locator(`.slidev-page-${no} .run`)
@@ -62,7 +62,7 @@ export async function visitPlayer(deck: Deck, screen: keyof typeof SCREENS, inpu
   expect(await audit(page)).toEqual([])
   await press(page.getByRole('dialog').getByRole('listitem').getByRole('button').first())
   await press(control(page, /^Continuer/))
-  await settle(page, no, 1)
+  await waitForSlide(page, no, 1)
   expect(browserErrors).toEqual([])
   await context.close()
 }

@@ -5,7 +5,7 @@
 import type { Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { control, slideNo, speechOf, visitPlayer } from './replay-support.ts'
-import { openContext, settle, shownSlide, startDeck } from './support.ts'
+import { openContext, waitForSlide, currentSlideNo, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
 let deck: Deck
@@ -65,13 +65,13 @@ it('pauses when the simulation is touched, and plays on after « Reprendre »', 
   const page = await newPage()
   const no = slideNo(deck, 'follower-perdu')
   await page.goto(`${deck.url}${no}?replay`)
-  await settle(page, no, 0)
+  await waitForSlide(page, no, 0)
   await control(page, 'Lecture').click()
   await page.getByRole('button', { name: /^m1/ }).first().click()
   await page.getByRole('menuitem').first().click()
   await control(page, 'Reprendre').click()
   await page.evaluate(accelerateClocks, 10)
-  await settle(page, no, 2)
+  await waitForSlide(page, no, 2)
 })
 
 it('remembers the visitor’s bet on a site layout, and reveals the result on a later slide', async () => {
@@ -130,7 +130,7 @@ it('plays to the end unattended, and a further replay takes no more memory', { t
     await control(page, button).click()
     await control(page, 'Pause').waitFor()
     await control(page, 'Revoir').waitFor({ timeout: 280_000 })
-    expect(await shownSlide(page)).toBe(deck.rows.findLast(row => !row.appendix)!.no)
+    expect(await currentSlideNo(page)).toBe(deck.slides.findLast(row => !row.appendix)!.no)
     await devtools.send('HeapProfiler.collectGarbage')
     heapBytes.push((await devtools.send('Runtime.getHeapUsage')).usedSize)
   }

@@ -4,7 +4,7 @@
  */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { control, SCREENS, slideNo, visitPlayer } from './replay-support.ts'
-import { findOverflows, settle, startDeck } from './support.ts'
+import { findOverflows, waitForSlide, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
 let deck: Deck
@@ -43,7 +43,7 @@ it('loads only on request on localhost, checks a quiz answer, and closes when a 
   const downloads: string[] = []
   context.on('request', request => /ReplayPlayer.*\.js/.test(request.url()) && downloads.push(request.url()))
   await page.goto(deck.url)
-  await settle(page, 1, 0)
+  await waitForSlide(page, 1, 0)
   expect(downloads).toEqual([])
   await page.getByRole('button', { name: 'Voir la conférence' }).click()
   await control(page, 'Suivant').waitFor()

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { BrowserContext, Page } from 'playwright-chromium'
 import { FIXTURE_DIST } from '../test-support/project.ts'
 import { slideOf } from './pair.ts'
-import { settle, startDeck } from './support.ts'
+import { waitForSlide, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 import type { OutlineSlide } from '../scripts/running-order.ts'
 
@@ -12,7 +12,7 @@ let deck: Deck
 let electionSlide: OutlineSlide
 beforeAll(async () => {
   deck = await startDeck()
-  electionSlide = deck.rows.find(r => r.scenario === 'election') as OutlineSlide
+  electionSlide = deck.slides.find(r => r.scenario === 'election') as OutlineSlide
 })
 afterAll(() => deck?.close())
 
@@ -42,9 +42,9 @@ it('over plain HTTP, keeps two windows in sync and can stop a member on a slide 
   await presenter.goto(`${LAN_URL}presenter/${electionSlide.no}`)
   await projector.goto(`${LAN_URL}${electionSlide.no}`)
   expect(await projector.evaluate(() => isSecureContext)).toBe(false)
-  await Promise.all([presenter, projector].map(page => settle(page, electionSlide.no, 0)))
+  await Promise.all([presenter, projector].map(page => waitForSlide(page, electionSlide.no, 0)))
   await projector.keyboard.press('PageDown')
-  await Promise.all([presenter, projector].map(page => settle(page, electionSlide.no, 1)))
+  await Promise.all([presenter, projector].map(page => waitForSlide(page, electionSlide.no, 1)))
   await stopMember(projector, slideOf(projector, electionSlide.no))
   await slideOf(presenter, electionSlide.no).locator('.member.down[aria-label^="m2,"]').waitFor({ state: 'attached' })
   await projector.goto(`${LAN_URL}labo`)
@@ -66,12 +66,12 @@ it('works and warns once without storage or BroadcastChannel, and ignores an inv
   })
   const page = await context.newPage()
   await page.goto(`${deck.url}presenter/${electionSlide.no}?clicks=abc`)
-  await settle(page, electionSlide.no, 0)
+  await waitForSlide(page, electionSlide.no, 0)
   await page.getByText('Ce navigateur refuse').waitFor()
   expect(await page.locator('.notice p').count()).toBe(2)
   await page.getByRole('button', { name: 'Compris' }).click()
   await page.keyboard.press('PageDown')
-  await settle(page, electionSlide.no, 1)
+  await waitForSlide(page, electionSlide.no, 1)
   await stopMember(page, slideOf(page, electionSlide.no))
   expect(await page.locator('.notice').count()).toBe(0)
   await context.close()

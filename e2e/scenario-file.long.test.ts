@@ -6,7 +6,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { ROOT } from '../scripts/deck.ts'
 import { buildProject, copyProject } from '../test-support/project.ts'
 import { slideOf } from './pair.ts'
-import { openFile, settle, displayedDigest, startDeck } from './support.ts'
+import { openFile, waitForSlide, displayedDigest, startDeck } from './support.ts'
 
 it('plays from the single file, and its shared link opens even in a deck without the scenario', async () => {
   const root = mkdtempSync(join(tmpdir(), 'deck-scenario-file-'))
@@ -22,7 +22,7 @@ it('plays from the single file, and its shared link opens even in a deck without
   const speaker = await decks[0].open()
   const page = await speaker.context.newPage()
   await page.goto(`${decks[0].url}2`)
-  await settle(page, 2, 0)
+  await waitForSlide(page, 2, 0)
   await page.keyboard.press('PageDown')
   const slide = slideOf(page, 2)
   await slide.getByText('Deuxième repère').filter({ visible: true }).first().waitFor()

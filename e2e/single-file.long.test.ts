@@ -6,7 +6,7 @@ import type { Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { buildProject, FIXTURE_PROJECT } from '../test-support/project.ts'
 import { openPair, slideOf } from './pair.ts'
-import { openFile, settle, displayedDigest, startDeck } from './support.ts'
+import { openFile, waitForSlide, displayedDigest, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
 let folder: string
@@ -62,11 +62,11 @@ it('keeps two windows in sync at every click, and looks like the served deck', a
   // The cover looks different unless a presenter window is open.
   await (await context.newPage()).goto(`${servedDeck.url}presenter/1`)
   await servedPage.goto(`${servedDeck.url}1`)
-  for (const { no, clicks, scenario } of deck.rows) {
+  for (const { no, clicks, scenario } of deck.slides) {
     for (let click = 0; click <= clicks; click++) {
       if (no > 1 || click > 0)
         await Promise.all([pair.both[(no + click) % 2], servedPage].map(page => page.keyboard.press('PageDown')))
-      await Promise.all([pair.settle(no, click), settle(servedPage, no, click)])
+      await Promise.all([pair.settle(no, click), waitForSlide(servedPage, no, click)])
       const label = `slide ${no} at click ${click}`
       if (scenario)
         for (const page of pair.both)
@@ -113,7 +113,7 @@ it('includes the lab, shared links, the reading page and the licences', async ()
   await licences.waitForLoadState()
   expect(await licences.locator('body').textContent()).toMatch(/open font license/i)
   await page.getByRole('link', { name: 'Voir les diapositives' }).click()
-  await settle(page, 1, 0)
+  await waitForSlide(page, 1, 0)
   await context.close()
   expect(browserErrors).toEqual([])
 })

@@ -2,11 +2,11 @@
 import { readDeck } from '../scripts/deck.ts'
 import type { OutlineSlide } from '../scripts/running-order.ts'
 import { FIXTURE_DECK } from '../test-support/project.ts'
-import { audit, AXE } from './audit.ts'
+import { audit, AXE_SOURCE } from './audit.ts'
 import { measureSvgContrast } from './contrast.ts'
 import { expectedDigest } from './frames.ts'
 import { measureSlideText, legibilityProblems } from './legibility.ts'
-import { findOverflows, settle, displayedDigest, forEachClick } from './support.ts'
+import { findOverflows, waitForSlide, displayedDigest, forEachClick } from './support.ts'
 import type { Deck } from './support.ts'
 
 const LAPTOP = { width: 1366, height: 768 }
@@ -43,7 +43,7 @@ export async function checkSlides(
 ) {
   const { slides } = await readDeck(slidesFolder)
   const { context, browserErrors } = await deck.open()
-  await context.addInitScript({ content: AXE })
+  await context.addInitScript({ content: AXE_SOURCE })
   const page = await context.newPage()
   const problems: string[] = []
   const count = { clicks: 0, comparedDigests: 0, audits: 0, svgTexts: 0 }
@@ -55,7 +55,7 @@ export async function checkSlides(
     const resizeTo = async (viewport: typeof LAPTOP) => {
       if (page.viewportSize()?.width === viewport.width) return
       await page.setViewportSize(viewport)
-      await settle(page, outlineSlide.no, click)
+      await waitForSlide(page, outlineSlide.no, click)
     }
     await resizeTo(SCREEN_SIZES[(outlineSlide.no + pass) % SCREEN_SIZES.length])
     count.clicks += 1

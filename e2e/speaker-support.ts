@@ -1,7 +1,7 @@
 /** Setup and locators for tests of the speaker's tools: one server per file, fresh storage per test. */
 import { afterAll, afterEach, beforeAll, beforeEach, expect } from 'vitest'
 import type { BrowserContext, Page } from 'playwright-chromium'
-import { settle, startDeck } from './support.ts'
+import { waitForSlide, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
 export let deck: Deck
@@ -27,7 +27,7 @@ export function useSpeakerDeck(): void {
 export async function openWindow(path: string): Promise<Page> {
   const page = await context.newPage()
   await page.goto(deck.url + path)
-  await settle(page, Number(/\d+/.exec(path)?.[0]), Number(/clicks=(\d+)/.exec(path)?.[1] ?? 0))
+  await waitForSlide(page, Number(/\d+/.exec(path)?.[0]), Number(/clicks=(\d+)/.exec(path)?.[1] ?? 0))
   return page
 }
 
@@ -42,10 +42,10 @@ export async function setElapsedTime(page: Page, seconds: number): Promise<void>
 
 /** In seconds from the start of the talk. */
 export const plannedStartOf = (no: number) =>
-  deck.rows.filter(slide => slide.no < no).reduce((sum, { minutes }) => sum + 60 * minutes, 0)
+  deck.slides.filter(slide => slide.no < no).reduce((sum, { minutes }) => sum + 60 * minutes, 0)
 export const plannedEndOf = (no: number) => plannedStartOf(no + 1)
 /** An optional slide may be skipped when the talk runs late. */
-export const firstOptionalSlide = () => deck.rows.find(slide => slide.optional)!
+export const firstOptionalSlide = () => deck.slides.find(slide => slide.optional)!
 
 export const poll = <T>(read: () => Promise<T>) => expect.poll(read, { timeout: 10_000 })
 export const presenterBar = (page: Page) => page.locator('.presenter-bar')

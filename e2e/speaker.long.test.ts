@@ -17,7 +17,7 @@ import {
   useSpeakerDeck,
 } from './speaker-support.ts'
 import { slideOf } from './pair.ts'
-import { settle, shownSlide } from './support.ts'
+import { waitForSlide, currentSlideNo } from './support.ts'
 
 useSpeakerDeck()
 
@@ -36,7 +36,7 @@ it('the timer bar and the pacing panel fit the presenter view at each window siz
 
 async function expectFits(page: Page, width: number, height: number): Promise<void> {
   await page.setViewportSize({ width, height })
-  await settle(page, 24, 0)
+  await waitForSlide(page, 24, 0)
   const boxes = await Promise.all(
     ['nav', '.presenter-bar', '.pacing-panel', '.grid-section.note'].map(each =>
       page.locator(each).first().boundingBox(),
@@ -88,7 +88,7 @@ it('jumping to a slide keeps the projector blanked', async () => {
   expect(await blankScreen(projector).isVisible()).toBe(true)
   await presenter.keyboard.press('PageDown')
   await blankScreen(projector).waitFor({ state: 'detached' })
-  expect(await shownSlide(projector)).toBe(12)
+  expect(await currentSlideNo(projector)).toBe(12)
 })
 
 it.each(['presenter/24', '24'])('F5, Shift+F5 and Escape do not reload or leave %s', async path => {
@@ -118,7 +118,7 @@ it('Escape closes the overview and leaves the presenter where it is', async () =
   await close.waitFor()
   await page.keyboard.press('Escape')
   await close.waitFor({ state: 'hidden' })
-  expect(await shownSlide(page)).toBe(3)
+  expect(await currentSlideNo(page)).toBe(3)
 })
 
 it('translates Slidev’s controls into French in both windows', async () => {
@@ -189,7 +189,7 @@ it('two windows share one visit log, even when one is reloaded or closed', async
         }
         return visitLog.visits?.map(({ slide }) => slide) ?? []
       })
-      .then(slides => slides.map(address => deck.rows.find(outlineSlide => outlineSlide.address === address)?.no))
+      .then(slides => slides.map(address => deck.slides.find(outlineSlide => outlineSlide.address === address)?.no))
   const goToNextSlide = async (page: Page, no: number) => {
     await page.bringToFront()
     await page.keyboard.press('ArrowDown')
@@ -228,7 +228,7 @@ it('an audit finds nothing serious in the bar, the panel, the overlay and the re
   await audience.keyboard.press('p')
   await pacingPanel(audience).waitFor()
   expect(await audit(audience, '.pacing-overlay')).toEqual([])
-  const titles = deck.rows.map(({ title }) => title)
+  const titles = deck.slides.map(({ title }) => title)
   await audience.evaluate(all => {
     const seconds = Object.fromEntries(all.map((title, i) => [title, 20 + 3 * i]))
     localStorage.setItem(
@@ -240,7 +240,7 @@ it('an audit finds nothing serious in the bar, the panel, the overlay and the re
     )
   }, titles)
   await audience.goto(`${deck.url}repetition`)
-  await audience.getByRole('row').nth(deck.rows.length).waitFor()
+  await audience.getByRole('row').nth(deck.slides.length).waitFor()
   expect(await audit(audience, '.rehearsals')).toEqual([])
   expect(await audience.evaluate(() => document.documentElement.scrollWidth <= innerWidth)).toBe(true)
 })

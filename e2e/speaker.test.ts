@@ -18,7 +18,7 @@ import {
   useSpeakerDeck,
 } from './speaker-support.ts'
 import { slideOf } from './pair.ts'
-import { settle, shownSlide } from './support.ts'
+import { waitForSlide, currentSlideNo } from './support.ts'
 
 /** The sum of the fixture deck's `minutes`. */
 const TALK_LENGTH = '26:33'
@@ -69,7 +69,7 @@ it('sets the timer in both windows, and undoes a reset', async () => {
   await presenter.getByRole('button', { name: 'Revenir à 17:20' }).click()
   await bothShow('17:20')
   await presenter.keyboard.press('PageDown')
-  await projector.waitForURL(url => url.pathname === `/${deck.rows[3].address}`)
+  await projector.waitForURL(url => url.pathname === `/${deck.slides[3].address}`)
 })
 
 it('lists the optional slides, nearest first, and the time of each chapter', async () => {
@@ -82,15 +82,15 @@ it('lists the optional slides, nearest first, and the time of each chapter', asy
   expect(await optionalRows.first().innerText()).toMatch(new RegExp(`^${no}\\b`))
   const savedTimes = await optionalRows.locator('td:nth-child(3)').allInnerTexts()
   const seconds = savedTimes.map(each => each.split(':')).reduce((sum, [m, s]) => sum + 60 * Number(m) + Number(s), 0)
-  expect(seconds).toBe(deck.rows.filter(slide => slide.optional).reduce((sum, slide) => sum + 60 * slide.minutes, 0))
+  expect(seconds).toBe(deck.slides.filter(slide => slide.optional).reduce((sum, slide) => sum + 60 * slide.minutes, 0))
   const chapters = pacingPanel(page).locator('table').first().locator('tbody tr')
-  expect(await chapters.count()).toBe(Math.max(...deck.rows.map(slide => slide.chapter)))
+  expect(await chapters.count()).toBe(Math.max(...deck.slides.map(slide => slide.chapter)))
   expect(await chapters.locator('xpath=self::*[@aria-current]').innerText()).toMatch(
-    new RegExp(`^${deck.rows[no - 2].chapter} ·`),
+    new RegExp(`^${deck.slides[no - 2].chapter} ·`),
   )
   await page.keyboard.press('Escape')
   expect(await pacingPanel(page).count()).toBe(0)
-  expect(await shownSlide(page)).toBe(no - 1)
+  expect(await currentSlideNo(page)).toBe(no - 1)
 })
 
 it.each(['b', '.'])('%s toggles the blank screen from either window', async key => {
@@ -120,7 +120,7 @@ it('a click ends the blank screen without advancing', async () => {
     await Promise.all(
       [blankScreen(projector), blankIndicator(presenter)].map(each => each.waitFor({ state: 'detached' })),
     )
-    expect(await Promise.all([presenter, projector].map(shownSlide))).toEqual([3, 3])
+    expect(await Promise.all([presenter, projector].map(currentSlideNo))).toEqual([3, 3])
   }
   await projector.keyboard.press('PageDown')
   await slideOf(presenter, 4).waitFor()
@@ -130,25 +130,25 @@ it('announces each slide in a polite live region', async () => {
   const page = await openWindow('11')
   const region = page.locator('[role=status][aria-live=polite].announcer')
   await page.keyboard.press('ArrowDown')
-  await settle(page, 12, 0)
-  const { title } = deck.rows[11]
-  await poll(() => region.innerText()).toBe(`Diapositive 12 sur ${deck.rows.length} : ${title}`)
+  await waitForSlide(page, 12, 0)
+  const { title } = deck.slides[11]
+  await poll(() => region.innerText()).toBe(`Diapositive 12 sur ${deck.slides.length} : ${title}`)
   expect(await region.evaluate(element => element.closest('#app'))).toBeNull()
 })
 
 it('records rehearsal times across a reload and compares them', async () => {
   const page = await openWindow('presenter/1')
   await page.clock.install()
-  const titles = deck.rows.map(({ title }) => title)
+  const titles = deck.slides.map(({ title }) => title)
   const rehearse = async (firstSlideSeconds: number, secondSlideSeconds: number): Promise<void> => {
     await page.goto(`${deck.url}presenter/1`)
-    await settle(page, 1, 0)
+    await waitForSlide(page, 1, 0)
     await page.keyboard.press('p')
     await page.getByRole('button', { name: /Commencer/ }).click()
     await page.clock.fastForward(firstSlideSeconds * 1000)
     await page.keyboard.press('ArrowDown')
     await page.reload()
-    await settle(page, 2, 0)
+    await waitForSlide(page, 2, 0)
     await page.clock.fastForward(secondSlideSeconds * 1000)
     await poll(() => presenterBar(page).innerText()).toContain('Répétition')
     await page.keyboard.press('p')
@@ -171,7 +171,7 @@ it('records rehearsal times across a reload and compares them', async () => {
     })
   }
   const [planned, actual, difference, previous] = await secondsInRow(titles[0])
-  expect(planned).toBe(60 * deck.rows[0].minutes)
+  expect(planned).toBe(60 * deck.slides[0].minutes)
   expect(actual).toBeGreaterThanOrEqual(30)
   expect(actual).toBeLessThan(39)
   expect(difference).toBeCloseTo(actual - planned, -0.5)

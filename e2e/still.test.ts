@@ -4,7 +4,7 @@
  */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { expectedDigest } from './frames.ts'
-import { allDigests, settle, startDeck } from './support.ts'
+import { allDigests, waitForSlide, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 import type { OutlineSlide } from '../scripts/running-order.ts'
 
@@ -13,7 +13,7 @@ let simulationSlides: OutlineSlide[]
 
 beforeAll(async () => {
   deck = await startDeck()
-  simulationSlides = deck.rows.filter(r => r.scenario)
+  simulationSlides = deck.slides.filter(r => r.scenario)
 })
 afterAll(() => deck?.close())
 
@@ -34,7 +34,7 @@ it('the presenter’s preview shows the next click without advancing the slide',
   const { context, browserErrors } = await deck.open()
   const page = await context.newPage()
   await page.goto(`${deck.url}presenter/${firstSlide.no}`)
-  await settle(page, firstSlide.no, 0)
+  await waitForSlide(page, firstSlide.no, 0)
   const visibleDigests = () =>
     page
       .locator('.run')

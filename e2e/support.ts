@@ -18,7 +18,7 @@ export interface Deck {
   /** Address of the deck, ending with `/`. */
   url: string
   browser: Browser
-  rows: OutlineSlide[]
+  slides: OutlineSlide[]
   /** Opens a browser context, whose windows share storage, and records its errors. */
   open: (options?: BrowserContextOptions) => Promise<{ context: BrowserContext; browserErrors: string[] }>
   close: () => Promise<void>
@@ -40,7 +40,7 @@ export async function startDeck(dir = FIXTURE_DIST, base = '/', slidesFolder = F
   return {
     url: server.url,
     browser,
-    rows,
+    slides: rows,
     open: options => openContext(browser, server.url, options),
     close: async () => {
       await browser.close()
@@ -56,7 +56,7 @@ export async function openFile(file: string): Promise<Deck> {
   return {
     url: `${href}#/`,
     browser,
-    rows,
+    slides: rows,
     open: options => openContext(browser, href, options),
     close: () => browser.close(),
   }
@@ -108,10 +108,10 @@ export async function forEachClick(
   visit: (slide: OutlineSlide, click: number) => Promise<void>,
 ): Promise<void> {
   await page.goto(`${deck.url}1`)
-  for (const slide of deck.rows) {
+  for (const slide of deck.slides) {
     for (let click = 0; click <= slide.clicks; click++) {
       if (slide.no > 1 || click > 0) await page.keyboard.press('PageDown')
-      await settle(page, slide.no, click)
+      await waitForSlide(page, slide.no, click)
       await visit(slide, click)
     }
   }
@@ -147,7 +147,7 @@ export function isShown([wantedNo, wantedClick]: readonly [no: number, click: nu
 }
 
 /** Waits until the window shows this slide at this click, loaded and laid out. */
-export async function settle(page: Page, no: number, click: number): Promise<void> {
+export async function waitForSlide(page: Page, no: number, click: number): Promise<void> {
   await page.waitForFunction(isShown, [no, click] as const, { timeout: TIMEOUT_MS }).catch((cause: unknown) => {
     throw new Error(`Slide ${no} did not render at click ${click}; the window is at ${page.url()}`, { cause })
   })
@@ -158,7 +158,7 @@ export async function settle(page: Page, no: number, click: number): Promise<voi
 }
 
 /** The current slide's number, even if the URL has its alias. */
-export function shownSlide(page: Page): Promise<number> {
+export function currentSlideNo(page: Page): Promise<number> {
   return page.evaluate(() => {
     const visibleSlide = [...document.querySelectorAll('#slideshow [class*="slidev-page-"]')].find(slide =>
       slide.checkVisibility(),

@@ -1,6 +1,6 @@
 /** Every click of the fixture deck renders correctly. `editorial/browser` runs the same checks on the talk. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { howMany, someOf } from '../test-support/amount.ts'
+import { countForSuite, sampleForSuite } from '../test-support/amount.ts'
 import { FIXTURE_DECK } from '../test-support/project.ts'
 import { checkSlides, SCREEN_SIZES } from './slide-checks.ts'
 import { startDeck } from './support.ts'
@@ -14,16 +14,16 @@ beforeAll(async () => {
 afterAll(() => deck?.close())
 
 // Each pass gives a slide another screen size. `npm test` runs one pass, and the long suite all of them.
-it.each(Array.from({ length: howMany(1, SCREEN_SIZES.length) }, (_, i) => i))(
+it.each(Array.from({ length: countForSuite(1, SCREEN_SIZES.length) }, (_, i) => i))(
   'every click fits, shows the simulated state that Node computes and logs no error (pass %i)',
   async pass => {
     // Slides to audit for accessibility: six in `npm test`, all in the long suite.
-    const audited = pass > 0 ? [] : someOf(deck.rows, 6)
+    const audited = pass > 0 ? [] : sampleForSuite(deck.slides, 6)
     const { problems, count } = await checkSlides(deck, FIXTURE_DECK, pass, audited)
     expect(problems).toEqual([])
     // Guards against checks that silently did nothing.
     expect(count.comparedDigests).toBeGreaterThan(0)
-    expect(count.clicks).toBe(deck.rows.reduce((sum, { clicks }) => sum + clicks + 1, 0))
+    expect(count.clicks).toBe(deck.slides.reduce((sum, { clicks }) => sum + clicks + 1, 0))
     expect(count.svgTexts).toBeGreaterThanOrEqual(5 * count.audits)
     expect(count.audits).toBe(audited.length + audited.filter(slide => slide.scenario && slide.clicks > 0).length)
   },

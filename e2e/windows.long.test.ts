@@ -4,7 +4,7 @@ import type { Page } from 'playwright-chromium'
 import { expectedDigest } from './frames.ts'
 import { openPair, slideOf } from './pair.ts'
 import type { Pair } from './pair.ts'
-import { settle, displayedDigest, startDeck } from './support.ts'
+import { waitForSlide, displayedDigest, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 import type { OutlineSlide } from '../scripts/running-order.ts'
 
@@ -16,7 +16,7 @@ let projector: Page
 
 beforeAll(async () => {
   deck = await startDeck()
-  leaderLostSlide = deck.rows.find(r => r.scenario === 'leader-lost') as OutlineSlide
+  leaderLostSlide = deck.slides.find(r => r.scenario === 'leader-lost') as OutlineSlide
 })
 afterAll(() => deck?.close())
 
@@ -37,7 +37,7 @@ afterEach(async () => {
 
 /** Waits until the slide is at this click, and the hash of its simulated state matches Node's. */
 async function expectClick(page: Page, click: number): Promise<void> {
-  await settle(page, leaderLostSlide.no, click)
+  await waitForSlide(page, leaderLostSlide.no, click)
   const expected = await expectedDigest(leaderLostSlide.scenario as string, click)
   await expect.poll(() => displayedDigest(page, leaderLostSlide.no), { timeout: 20_000 }).toBe(expected)
 }

@@ -7,7 +7,7 @@ import { copyFileSync, cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, 
 import { dirname, join, resolve } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
-import { endWithNpm } from './ending.ts'
+import { exitWithNpm } from './ending.ts'
 import { selectCut } from './cut.ts'
 import { runMain } from './main.ts'
 import { checkDeck } from './outline.ts'
@@ -99,7 +99,7 @@ function takeOption(args: string[], ...names: string[]): { value?: string; rest:
 }
 
 async function main(): Promise<void> {
-  endWithNpm()
+  exitWithNpm()
   const { value: cut, rest } = takeOption(process.argv.slice(2), '--cut')
   selectCut(cut)
   await checkDeck()

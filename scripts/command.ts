@@ -6,7 +6,7 @@ import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { version } from '../package.json'
-import { endWithNpm } from './ending.ts'
+import { exitWithNpm } from './ending.ts'
 import { startupMessage, parsePort, serveDist } from './server.ts'
 
 /** Relative to the bundled file in `lib/` (see `scripts/package.ts`). */
@@ -27,7 +27,7 @@ async function serve(args: string[]): Promise<void> {
   })
   if (values.help) return console.log(USAGE)
   if (values.version) return console.log(version)
-  endWithNpm()
+  exitWithNpm()
   console.log(startupMessage(await serveDist(DECK_FOLDER, { port: parsePort(values.port) })))
 }
 

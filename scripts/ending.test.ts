@@ -3,7 +3,7 @@ import process from 'node:process'
 import { expect, it } from 'vitest'
 
 const MODULE_URL = new URL('ending.ts', import.meta.url).href
-const SERVER_CODE = `import(${JSON.stringify(MODULE_URL)}).then(({ endWithNpm }) => { endWithNpm(); setInterval(() => {}, 1000); console.log('up') })`
+const SERVER_CODE = `import(${JSON.stringify(MODULE_URL)}).then(({ exitWithNpm }) => { exitWithNpm(); setInterval(() => {}, 1000); console.log('up') })`
 /** Stands for npm's shell: it starts the server and does not forward signals. */
 const SHELL_CODE = `require('node:child_process').spawn(process.execPath, ['-e', process.argv[1]], { stdio: 'inherit' })`
 

@@ -5,7 +5,7 @@ import process from 'node:process'
 const POLL_MS = 500
 
 /** Exits on a signal or when the parent process dies: some shells do not forward the signal that npm sends them. */
-export function endWithNpm(): void {
+export function exitWithNpm(): void {
   // By convention, the exit code is 128 plus the signal's number.
   for (const [signal, code] of [
     ['SIGTERM', 143],

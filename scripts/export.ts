@@ -10,7 +10,7 @@ import { parseArgs } from 'node:util'
 import { withBuiltDeck } from './build.ts'
 import { selectCut, selectedCut } from './cut.ts'
 import { ROOT } from './deck.ts'
-import { endWithNpm } from './ending.ts'
+import { exitWithNpm } from './ending.ts'
 import { renderDocument, verifySingleFile } from './export/documents.ts'
 import type { DocumentFormat } from './export/documents.ts'
 import { runMain } from './main.ts'
@@ -86,7 +86,7 @@ function parseFormats(options: string[]): Format[] {
 }
 
 async function main(): Promise<void> {
-  endWithNpm()
+  exitWithNpm()
   const { values } = parseArgs({
     options: {
       cut: { type: 'string' },

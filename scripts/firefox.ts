@@ -13,7 +13,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { launch } from 'puppeteer-core'
 import { fingerprints, playAll, RATES } from '../e2e/pages/hashes.ts'
 import type * as Entry from '../e2e/pages/hashes.ts'
-import { endWithNpm } from './ending.ts'
+import { exitWithNpm } from './ending.ts'
 import { checkSingleFile } from './firefox-file.ts'
 import { bundle } from './page.ts'
 
@@ -110,7 +110,7 @@ async function check(): Promise<void> {
 }
 
 if (import.meta.main) {
-  endWithNpm()
+  exitWithNpm()
   check().catch((error: Error) => {
     console.error(error.message)
     process.exitCode = 1

@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url'
 import ts from 'typescript'
 import { build } from 'vite'
 import { withBuiltDeck } from './build.ts'
-import { endWithNpm } from './ending.ts'
+import { exitWithNpm } from './ending.ts'
 import { bundledLicences } from './licences.ts'
 import { checkDeck } from './outline.ts'
 
@@ -59,7 +59,7 @@ function declarationOf(file: string): string {
 }
 
 if (import.meta.main) {
-  endWithNpm()
+  exitWithNpm()
   await checkDeck()
   await withBuiltDeck([], async deck => {
     rmSync(LIB, { recursive: true, force: true })

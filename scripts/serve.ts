@@ -3,7 +3,7 @@ import { existsSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { buildDeck, DIST } from './build.ts'
-import { endWithNpm } from './ending.ts'
+import { exitWithNpm } from './ending.ts'
 import { selectCut } from './cut.ts'
 import { runMain } from './main.ts'
 import { checkDeck } from './outline.ts'
@@ -35,7 +35,7 @@ async function buildOrFallBack(args: string[]): Promise<string> {
 }
 
 async function main(): Promise<void> {
-  endWithNpm()
+  exitWithNpm()
   const { values } = parseArgs({
     options: {
       'port': { type: 'string', default: '3030' },

@@ -6,7 +6,7 @@
 import { createRequire } from 'node:module'
 import process from 'node:process'
 import { definePreparserSetup } from '@slidev/types'
-import { withoutPrivateCues } from '../components/handout/notes.ts'
+import { withoutPrivateNotes } from '../components/handout/notes.ts'
 import { clickDurationsOf } from '../components/speaker/click-durations.ts'
 import { isCut } from '../components/speaker/cut.ts'
 import { selectedCut } from '../scripts/cut.ts'
@@ -37,7 +37,7 @@ export default definePreparserSetup(({ filepath }) => [
           // Minutes during which the audience watches and nobody speaks.
           Number(frontmatter.watch ?? 0),
         )
-      return Promise.resolve(process.env.DECK_PUBLIC && note ? withoutPrivateCues(note) : undefined)
+      return Promise.resolve(process.env.DECK_PUBLIC && note ? withoutPrivateNotes(note) : undefined)
     },
   },
 ])

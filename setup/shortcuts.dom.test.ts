@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest'
 import { effectScope, watch } from 'vue'
 import type { EffectScope, Ref } from 'vue'
 import type { NavOperations, ShortcutOptions } from '@slidev/types'
-import { hold } from '../test-support/slidev-client.ts'
+import { setKeyPressed } from '../test-support/slidev-client.ts'
 import setup from './shortcuts.ts'
 
 let scope: EffectScope
@@ -26,13 +26,13 @@ beforeEach(() => {
 afterEach(() => scope.stop())
 
 function press(key: string, init: KeyboardEventInit): void {
-  // `hold` sets the key's state in the stub of Slidev's client.
-  hold(key, true)
+  // `setKeyPressed` sets the key's state in the stub of Slidev's client.
+  setKeyPressed(key, true)
   window.dispatchEvent(new KeyboardEvent('keydown', { key, ...init }))
   // Auto-repeat of a held key.
   window.dispatchEvent(new KeyboardEvent('keydown', { key, repeat: true, ...init }))
   window.dispatchEvent(new KeyboardEvent('keyup', { key, ...init }))
-  hold(key, false)
+  setKeyPressed(key, false)
 }
 
 it.each([

@@ -4,7 +4,7 @@ import type { Ref } from 'vue'
 import type { NavOperations, ShortcutOptions } from '@slidev/types'
 import { setSession } from '../composables/windows/session.ts'
 import type { NavigationIntent, Session } from '../composables/windows/session.ts'
-import { drawingEnabled, hold } from '../test-support/slidev-client.ts'
+import { drawingEnabled, setKeyPressed } from '../test-support/slidev-client.ts'
 import setup from './shortcuts.ts'
 
 const MOVES: readonly (readonly [string, NavigationIntent])[] = [
@@ -62,9 +62,9 @@ it('in drawing mode G still works, and R is left to the rectangle tool', () => {
   drawingEnabled.value = true
   const shortcuts = setup({} as NavOperations, [{ name: 'goto', key: ref(false), fn: () => {} }])
   const triggers = (name: string, ...keys: string[]): boolean => {
-    for (const key of keys) hold(key, true)
+    for (const key of keys) setKeyPressed(key, true)
     const isTriggered = toValue(shortcuts.find(shortcut => shortcut.name === name)?.key as Ref<boolean>)
-    for (const key of keys) hold(key, false)
+    for (const key of keys) setKeyPressed(key, false)
     return isTriggered
   }
   expect([triggers('goto', 'g'), triggers('goto', 'ctrl', 'g'), triggers('return_to_scenario', 'r')]).toEqual([

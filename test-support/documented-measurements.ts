@@ -11,7 +11,7 @@ interface DocumentedRow {
 }
 
 /** The rows of the etcd tables whose last cell is a behaviour id. */
-export const documented: readonly DocumentedRow[] = readFileSync(
+export const documentedRows: readonly DocumentedRow[] = readFileSync(
   new URL('../docs/fidelite.md', import.meta.url),
   'utf8',
 )
@@ -33,7 +33,7 @@ export const documented: readonly DocumentedRow[] = readFileSync(
   })
 
 /** A number as the document writes it: narrow spaces between thousands, a comma, one decimal below ten. */
-export function inFrench(value: number): string {
+export function formatFrenchNumber(value: number): string {
   const [integerPart, decimalPart] = (value < 10 ? value.toFixed(1) : value.toFixed(0)).split('.')
   return (
     integerPart.replace(/\B(?=(\d{3})+$)/g, '\u202F') +
@@ -42,6 +42,6 @@ export function inFrench(value: number): string {
 }
 
 /** "p1 – median – p99" of what was measured. */
-export function rangeOf(samples: readonly number[]): string {
-  return [0.01, 0.5, 0.99].map(q => inFrench(quantile(samples, q))).join(' – ')
+export function formatQuantiles(samples: readonly number[]): string {
+  return [0.01, 0.5, 0.99].map(q => formatFrenchNumber(quantile(samples, q))).join(' – ')
 }

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest'
 import { replayCommand, createCheckedRunner } from '../sim/commands/fuzz.ts'
 import type { CheckedRunner, FuzzFailure } from '../sim/kernel/fuzz.ts'
 import type { WorldWithInvariants } from '../sim/kernel/world.ts'
-import { someSeeds } from './amount.ts'
+import { seedsForSuite } from './amount.ts'
 
 interface FuzzSuite<S> {
   readonly world: WorldWithInvariants
@@ -27,7 +27,7 @@ export function describeFuzzCases<S extends { readonly description: unknown }>({
   generate,
   fuzz,
 }: FuzzSuite<S>): void {
-  const sampledSeeds = someSeeds(seeds / 10, seeds)
+  const sampledSeeds = seedsForSuite(seeds / 10, seeds)
   const batches = Array.from({ length: Math.ceil(sampledSeeds.length / BATCH_SIZE) }, (_, batch) =>
     sampledSeeds.slice(batch * BATCH_SIZE, (batch + 1) * BATCH_SIZE),
   )

@@ -76,7 +76,7 @@ export const valuesOf = ({ members }: EtcdState, key = 'x') =>
   Object.fromEntries(members.map(m => [m.name, valueOf(m, key)]))
 
 /** The first event with this name and these field values. Throws if there is none. */
-export function first(
+export function firstEvent(
   { events }: PlayedScenario,
   event: string,
   where: Readonly<Record<string, string | number>> = {},
@@ -89,6 +89,6 @@ export function first(
 }
 
 /** Whether the events occurred in the given order. */
-export function inOrder(...events: readonly DecodedEvent[]): boolean {
+export function areInOrder(...events: readonly DecodedEvent[]): boolean {
   return events.every((e, i) => i === 0 || e.no > events[i - 1].no)
 }

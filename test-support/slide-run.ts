@@ -13,27 +13,27 @@ import type { TimedAction } from '../sim/run/run.ts'
 import { loadWorld } from '../sim/run/worlds.ts'
 import { clicks, resetSlide } from './slidev-client.ts'
 
-export const ID = 'replication'
+export const SCENARIO_ID = 'replication'
 export const world = await loadWorld('etcd')
-export const scenario = scenarios.find(s => s.id === ID)!
+export const scenario = scenarios.find(s => s.id === SCENARIO_ID)!
 /** The same scenario simulated outside the component, to compute expected values. */
-export const reference = openRun(world, scenario)
+export const referenceRun = openRun(world, scenario)
 /** Expected hashes of what the slide shows, at a cue (the stop that a click leads to) or at a simulated time. */
-export const digestOfCue = (cue: number) => digestOf(frameAt(reference, cueInstant(reference, cue)))
+export const digestOfCue = (cue: number) => digestOf(frameAt(referenceRun, cueInstant(referenceRun, cue)))
 export const digestAt = (at: number, log: readonly TimedAction[] = []) =>
   digestOf(frameAt(openRun(world, scenario, log), at))
 /** Longer than any animation between two cues. */
-export const LONG = 60_000
+export const LONG_WAIT_MS = 60_000
 
 export let run: VueWrapper
-export let animate: ReturnType<typeof vi.spyOn>
+export let animationFrameSpy: ReturnType<typeof vi.spyOn>
 let prefersReducedMotion = false
 
 /** Registers hooks that reset the slide to click 0 before each test and unmount it afterwards. */
-export function useSlide(): void {
+export function registerSlideHooks(): void {
   beforeEach(async () => {
     vi.useFakeTimers()
-    animate = vi.spyOn(globalThis, 'requestAnimationFrame')
+    animationFrameSpy = vi.spyOn(globalThis, 'requestAnimationFrame')
     prefersReducedMotion = false
     vi.spyOn(window, 'matchMedia').mockImplementation(
       query =>
@@ -46,7 +46,7 @@ export function useSlide(): void {
     )
     // In happy-dom the body matches `:focus-visible`, which would look like keyboard focus.
     vi.spyOn(document.body, 'matches').mockReturnValue(false)
-    resetSlide({ scenario: ID, panel: 'journal' })
+    resetSlide({ scenario: SCENARIO_ID, panel: 'journal' })
     await prepare(scenario)
     await loadRenderer(scenario.world)
   })
@@ -68,32 +68,32 @@ export function mountRun(options: { attachTo?: HTMLElement } = {}): void {
   run = mount(SlideRun, options)
 }
 
-export async function show(): Promise<void> {
+export async function mountLoadedRun(): Promise<void> {
   mountRun({ attachTo: document.body })
   await flushPromises()
 }
 
 /** Navigates to a click and advances the timers. */
-export async function goTo(click: number, ms = LONG): Promise<void> {
+export async function goToClick(click: number, ms = LONG_WAIT_MS): Promise<void> {
   clicks.value = click
-  await pass(ms)
+  await advanceTimers(ms)
 }
 
-export async function pass(ms: number): Promise<void> {
+export async function advanceTimers(ms: number): Promise<void> {
   await flushPromises()
   await vi.advanceTimersByTimeAsync(ms)
   await flushPromises()
 }
 
-export const digest = () => run.attributes('data-digest')
-export const at = () => Number(run.attributes('data-at'))
+export const displayedDigest = () => run.attributes('data-digest')
+export const displayedTime = () => Number(run.attributes('data-at'))
 export const member = (name: string) => run.get(`.member[aria-label^="${name},"]`)
 export const menu = () => run.find('[role="menu"]')
 export const button = (label: string) =>
   run.findAll('button').find(b => b.text() === label || b.attributes('aria-label') === label)
 
 /** Opens the menu of the etcd member `name` and clicks the item with this label. */
-export async function choose(name: string, label: string): Promise<void> {
+export async function chooseMenuItem(name: string, label: string): Promise<void> {
   await member(name).trigger('click')
   const item = run.findAll('[role="menuitem"]').find(i => i.text() === label)
   if (!item) expect.unreachable(`« ${label} » is not in the menu: ${menu().text()}`)

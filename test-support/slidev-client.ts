@@ -164,7 +164,7 @@ export const fullscreen = { isFullscreen: ref(false) }
 
 const pressedKeys = reactive<Record<string, boolean>>({})
 
-export function hold(key: string, isPressed: boolean): void {
+export function setKeyPressed(key: string, isPressed: boolean): void {
   pressedKeys[key] = isPressed
 }
 export const magicKeys = new Proxy<Record<string, { value: boolean }>>(

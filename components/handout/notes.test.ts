@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { splitNotesByClick, spokenHtml, labelClicks, withoutPrivateCues } from './notes.ts'
+import { splitNotesByClick, spokenHtml, labelClicks, withoutPrivateNotes } from './notes.ts'
 
 describe('spokenHtml', () => {
   it('removes click marks', () => {
@@ -22,7 +22,7 @@ it.each([
   ['Dit. [Prive]chut[/PRIVÉ] [prive\u0301]chut', 'Dit.'],
   ['Rien de privé.', 'Rien de privé.'],
 ])('withoutPrivateNotes keeps only the public text of %j', (note, expected) => {
-  expect(withoutPrivateCues(note)).toBe(expected)
+  expect(withoutPrivateNotes(note)).toBe(expected)
 })
 
 it('labelClicks labels each click and removes private notes', () => {

@@ -7,7 +7,7 @@
  * Removes the text between `[privé]` and `[/privé]`, whatever their case or accent. Without a closing tag, it removes
  * the rest of the note.
  */
-export function withoutPrivateCues(note: string): string {
+export function withoutPrivateNotes(note: string): string {
   return note.replace(/\[priv(?:é|e\u0301?)\][\s\S]*?(?:\[\/priv(?:é|e\u0301?)\]|$)/gi, '').trimEnd()
 }
 
@@ -18,7 +18,7 @@ export function withoutPrivateCues(note: string): string {
  */
 export function spokenHtml(html: string): string {
   return (
-    withoutPrivateCues(html.replace(/<span class="slidev-note-click-mark"[^>]*><\/span>/g, ''))
+    withoutPrivateNotes(html.replace(/<span class="slidev-note-click-mark"[^>]*><\/span>/g, ''))
       // Removing a private note can leave an empty paragraph.
       .replace(/<p>\s*(?:<br\s*\/?>)?\s*<\/p>/g, '')
   )
@@ -39,7 +39,7 @@ const LEADING_MARKUP = /^(?:<[^>]+>|\s)*/
 export function splitNotesByClick(html: string, clickCount: number): string[] {
   const htmlByClick = Array.from({ length: clickCount + 1 }, () => '')
   // Alternates text and the number of the click that follows it.
-  const pieces = withoutPrivateCues(html).split(CLICK_MARK)
+  const pieces = withoutPrivateNotes(html).split(CLICK_MARK)
   let openTags: string[] = []
   let currentSpeaker = ''
   for (let i = 0; i < pieces.length; i += 2) {

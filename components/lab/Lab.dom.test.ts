@@ -15,7 +15,7 @@ import { cueInstant, frameAt, openRun } from '../../sim/run/run.ts'
 import type { AnyWorld } from '../../sim/kernel/world.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
-import { someOf } from '../../test-support/amount.ts'
+import { sampleForSuite } from '../../test-support/amount.ts'
 import { readLink } from '../../test-support/links.ts'
 import Timeline from '../panel/Timeline.vue'
 import { WORLDS } from '../stage/worlds.ts'
@@ -137,7 +137,7 @@ describe('the gallery', () => {
         .map(s => s.text())
         .toSorted(),
     ).toEqual(scenarios.map(s => s.title).toSorted())
-    for (const scenario of someOf(scenarios, 8)) {
+    for (const scenario of sampleForSuite(scenarios, 8)) {
       await openCard(scenario.title)
       expect(page.get('h2').text()).toBe(scenario.title)
       expect(runInUrl()).toMatchObject({

@@ -4,7 +4,7 @@ import { computed, ref } from 'vue'
 import { catalogue } from '../../composables/run/runs.ts'
 import { captionsOf } from '../../composables/run/story.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
-import { foldedText, searchTermsOf } from '../lire/fold.ts'
+import { normalizeForSearch, searchTermsOf } from '../lire/fold.ts'
 import { WORLDS } from '../stage/worlds.ts'
 import { FEATURED, QUESTIONS } from './questions.ts'
 import { keywordsOf } from './search-keywords.ts'
@@ -27,7 +27,7 @@ const searchTerms = computed(() => searchTermsOf(query.value))
 const searchTextById = new Map(
   catalogue.map(s => [
     s.id,
-    foldedText(
+    normalizeForSearch(
       [
         s.title,
         ...captionsOf(s.id),

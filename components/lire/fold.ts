@@ -29,7 +29,7 @@ export function normalizeWithOffsets(text: string): NormalizedText {
 }
 
 /** Same as `normalizeWithOffsets(text).text`, but fast enough for the whole deck. */
-export function foldedText(text: string): string {
+export function normalizeForSearch(text: string): string {
   return text
     .toLowerCase()
     .replaceAll(/[œæ’‑–]/g, character => EQUIVALENTS[character])
@@ -40,7 +40,7 @@ export function foldedText(text: string): string {
 
 /** Splits a query into normalized words. */
 export function searchTermsOf(query: string): string[] {
-  return foldedText(query)
+  return normalizeForSearch(query)
     .split(' ')
     .filter(term => term !== '')
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { GlossaryTerm } from 'virtual:deck-reading'
 import { readDeck } from '../../scripts/deck.ts'
 import { FIXTURE_DECK } from '../../test-support/project.ts'
-import { normalizeWithOffsets, foldedText, findMatches, searchTermsOf } from './fold.ts'
+import { normalizeWithOffsets, normalizeForSearch, findMatches, searchTermsOf } from './fold.ts'
 import { escapeHtml } from '../../composables/html.ts'
 import { linkTerms, highlight, createTermFinder, textOf } from './markup.ts'
 
@@ -25,8 +25,8 @@ describe('search', () => {
   it('normalizes to the same text with and without offsets', async () => {
     const { slides } = await readDeck(FIXTURE_DECK)
     for (const { content, note = '' } of slides)
-      expect(foldedText(content + note)).toBe(normalizeWithOffsets(content + note).text)
-    expect(foldedText('Œuvre\u2060\u202F: L’ÎLE – e\u0301')).toBe(
+      expect(normalizeForSearch(content + note)).toBe(normalizeWithOffsets(content + note).text)
+    expect(normalizeForSearch('Œuvre\u2060\u202F: L’ÎLE – e\u0301')).toBe(
       normalizeWithOffsets('Œuvre\u2060\u202F: L’ÎLE – e\u0301').text,
     )
   })

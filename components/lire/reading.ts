@@ -9,7 +9,7 @@ import type { Chapter } from '../frame/chapters.ts'
 import { groupByChapter } from '../frame/chapters.ts'
 import { labelClicks } from '../handout/notes.ts'
 import { stillClick } from '../handout/slide-content.ts'
-import { foldedText } from './fold.ts'
+import { normalizeForSearch } from './fold.ts'
 import { escapeHtml } from '../../composables/html.ts'
 import { withVoices } from '../../composables/voices.ts'
 import { linkTerms, createTermFinder, textOf } from './markup.ts'
@@ -99,7 +99,7 @@ function toArticleSlide(route: SlideRoute): ArticleSlide {
     slidePath: slidePath(alias, 0),
     inlineScenario,
     labPath: fragment && `${LAB}#${fragment}`,
-    searchText: foldedText([title, textOf(slideTextHtml), ...captions, textOf(notesHtml), source].join('\n')),
+    searchText: normalizeForSearch([title, textOf(slideTextHtml), ...captions, textOf(notesHtml), source].join('\n')),
   }
 }
 

@@ -10,7 +10,7 @@ import { frameAt, openRun, playStory } from '../../sim/run/run.ts'
 import type { Run } from '../../sim/run/run.ts'
 import { playbackLengthMs, shortenedTempoBetween, virtualTimeAt } from '../../sim/run/tempo.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
-import { someOf } from '../../test-support/amount.ts'
+import { sampleForSuite } from '../../test-support/amount.ts'
 import type { AnyRenderer } from '../stage/renderer.ts'
 import { loadRenderer } from '../stage/worlds.ts'
 
@@ -18,7 +18,7 @@ import { loadRenderer } from '../stage/worlds.ts'
 const visibleContent = (markup: string) => markup.replaceAll(/ aria-[\w-]+="[^"]*"|>\d+\sh\s\d+</g, '')
 
 // Samples 12 scenarios in `npm test`; `npm run test:long` checks them all.
-describe.each(someOf(scenarios, 12))('$id', scenario => {
+describe.each(sampleForSuite(scenarios, 12))('$id', scenario => {
   let run: Run
   let renderer: AnyRenderer
   let markupAtCues: string[]

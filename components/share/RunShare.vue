@@ -8,7 +8,7 @@ import { defaultClip, timingOf } from '../../composables/share/clip.ts'
 import { labUrl, toSharedRun, sourceOf, exportTrace } from '../../composables/share/sharing.ts'
 import type { RunSource } from '../../composables/share/sharing.ts'
 import type { Stage } from '../../composables/run/useStage.ts'
-import { foldedText } from '../lire/fold.ts'
+import { normalizeForSearch } from '../lire/fold.ts'
 import type { AnyRenderer } from '../stage/renderer.ts'
 import type { Downloads, ImageContent, VideoSource } from './downloads.ts'
 import { renderImageSvg } from './drawing.ts'
@@ -45,7 +45,7 @@ const renderOptions = {
 }
 
 /** File name parts, such as "un-follower-fige-puis-repris" and "3,5s". */
-const titleSlug = foldedText(title)
+const titleSlug = normalizeForSearch(title)
   .replaceAll(/[^a-z0-9]+/g, '-')
   .replaceAll(/^-|-$/g, '')
 const timeSlug = (at: number) => timeText(at).replaceAll(/\s/g, '')

@@ -2,13 +2,13 @@
  * Estimates how long each click lasts: the time to say its notes, plus its share of the slide's silent
  * minutes. Animations are paced to fit in that time.
  */
-import { withoutPrivateCues } from '../handout/notes.ts'
+import { withoutPrivateNotes } from '../handout/notes.ts'
 
 export const WORDS_PER_MINUTE = 145
 
 /** Counts spoken words, ignoring click and speaker markers, unspoken reminders (cues), markup and lone punctuation. */
 export function countWords(note: string): number {
-  return withoutPrivateCues(note)
+  return withoutPrivateNotes(note)
     .replace(/\[(?:click(?::\d+)?|[AB])\]/g, ' ')
     .replace(/<[^>]*>/g, ' ')
     .split(/\s+/)
@@ -17,7 +17,7 @@ export function countWords(note: string): number {
 
 /** The duration of each click in seconds, starting with click 0. */
 export function clickDurationsOf(note: string, clicks: number, silentMinutes: number): readonly number[] {
-  const textByClick = withoutPrivateCues(note).split(/\[click(?::\d+)?\]/)
+  const textByClick = withoutPrivateNotes(note).split(/\[click(?::\d+)?\]/)
   return Array.from(
     { length: clicks + 1 },
     (_, click) => 60 * (countWords(textByClick[click] ?? '') / WORDS_PER_MINUTE + silentMinutes / (clicks + 1)),

@@ -1,37 +1,37 @@
 /**
  * Tests user actions on a slide's simulation. An action starts a branch: a history that departs from the scripted
- * scenario. A cue is a captioned time in a scenario; each slide click leads to the next one. `pass` advances the fake
+ * scenario. A cue is a captioned time in a scenario; each slide click leads to the next one. `advanceTimers` advances the fake
  * timers.
  */
 import type { DOMWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { cuesOf } from '../../sim/run/scenario.ts'
 import {
-  LONG,
-  animate,
-  at,
+  LONG_WAIT_MS,
+  animationFrameSpy,
+  displayedTime,
   button,
-  choose,
-  digest,
+  chooseMenuItem,
+  displayedDigest,
   digestAt,
   digestOfCue,
-  goTo,
+  goToClick,
   member,
   menu,
-  pass,
+  advanceTimers,
   reduceMotion,
   run,
   scenario,
-  show,
-  useSlide,
+  mountLoadedRun,
+  registerSlideHooks,
 } from '../../test-support/slide-run.ts'
 import { currentSlideNo } from '../../test-support/slidev-client.ts'
 
-useSlide()
+registerSlideHooks()
 
 describe('user actions', () => {
   it('clicking a member opens its menu', async () => {
-    await show()
+    await mountLoadedRun()
     await member('m1').trigger('click')
     expect(menu().attributes('aria-label')).toBe('m1')
     expect(run.findAll('[role="menuitem"]').map(i => i.text())).toEqual([
@@ -48,14 +48,14 @@ describe('user actions', () => {
     ['the link between the sites', '.link', 'Lien A–B'],
     ['a client', '.client .square', 'c1'],
   ])('clicking %s opens its menu', async (_, selector, title) => {
-    await show()
+    await mountLoadedRun()
     await run.get(selector).trigger('click')
     expect(menu().attributes('aria-label')).toBe(title)
     expect(run.findAll('[role="menuitem"]').length).toBeGreaterThan(0)
   })
 
   it('arrow keys cycle through the menu without propagating', async () => {
-    await show()
+    await mountLoadedRun()
     await member('m1').trigger('click')
     const windowListener = vi.fn()
     window.addEventListener('keydown', windowListener)
@@ -78,10 +78,10 @@ describe('user actions', () => {
   })
 
   it('stopping m1 creates a branch and shows the reset button', async () => {
-    await show()
+    await mountLoadedRun()
     expect(button('Revenir au scénario')).toBeUndefined()
-    await choose('m1', 'Arrêter m1')
-    await pass(100)
+    await chooseMenuItem('m1', 'Arrêter m1')
+    await advanceTimers(100)
     expect(menu().exists()).toBe(false)
     expect(member('m1').classes()).toContain('down')
     expect(member('m1').find('circle[stroke-dasharray]').exists()).toBe(true)
@@ -92,47 +92,47 @@ describe('user actions', () => {
   })
 
   it('the branch keeps playing, and the other members elect a leader', async () => {
-    await show()
-    await choose('m1', 'Arrêter m1')
+    await mountLoadedRun()
+    await chooseMenuItem('m1', 'Arrêter m1')
     const leaders = () => ['m2', 'm3'].filter(name => member(name).classes().includes('leader'))
-    for (let second = 0; second < 20 && leaders().length === 0; second++) await pass(1_000)
+    for (let second = 0; second < 20 && leaders().length === 0; second++) await advanceTimers(1_000)
     expect(leaders()).toHaveLength(1)
     expect(run.get('[role="log"]').text()).toContain('a la majorité')
   })
 
   it('« Revenir au scénario » restores the cue’s frame', async () => {
-    await show()
-    await goTo(2)
-    await choose('m1', 'Arrêter m1')
-    await pass(3_000)
+    await mountLoadedRun()
+    await goToClick(2)
+    await chooseMenuItem('m1', 'Arrêter m1')
+    await advanceTimers(3_000)
     expect(member('m1').classes()).toContain('down')
     await button('Revenir au scénario')!.trigger('click')
-    await pass(0)
-    expect(digest()).toBe(digestOfCue(2))
+    await advanceTimers(0)
+    expect(displayedDigest()).toBe(digestOfCue(2))
     expect(member('m1').classes()).toContain('leader')
     expect(button('Revenir au scénario')).toBeUndefined()
     expect(run.get('.run-caption').text()).toBe(cuesOf(scenario)[2])
-    await pass(LONG)
-    expect(digest(), 'and stays').toBe(digestOfCue(2))
+    await advanceTimers(LONG_WAIT_MS)
+    expect(displayedDigest(), 'and stays').toBe(digestOfCue(2))
   })
 
   it('with reduced motion an action is drawn at once', async () => {
     reduceMotion()
-    await show()
-    await choose('m1', 'Arrêter m1')
-    await pass(0)
+    await mountLoadedRun()
+    await chooseMenuItem('m1', 'Arrêter m1')
+    await advanceTimers(0)
     expect(member('m1').classes()).toContain('down')
-    const log = [{ at: at(), id: 'any', action: { type: 'crash', member: 'm1' } }]
-    expect(digest()).toBe(digestAt(at(), log))
-    expect(animate).not.toHaveBeenCalled()
+    const log = [{ at: displayedTime(), id: 'any', action: { type: 'crash', member: 'm1' } }]
+    expect(displayedDigest()).toBe(digestAt(displayedTime(), log))
+    expect(animationFrameSpy).not.toHaveBeenCalled()
   })
 
   it('a second action adds to the first', async () => {
-    await show()
-    await choose('m1', 'Arrêter m1')
-    await pass(100)
-    await choose('m2', 'Figer m2')
-    await pass(100)
+    await mountLoadedRun()
+    await chooseMenuItem('m1', 'Arrêter m1')
+    await advanceTimers(100)
+    await chooseMenuItem('m2', 'Figer m2')
+    await advanceTimers(100)
     expect(member('m1').classes()).toContain('down')
     expect(member('m2').classes()).toContain('paused')
     await member('m1').trigger('click')
@@ -140,42 +140,42 @@ describe('user actions', () => {
   })
 
   it('the next slide click discards the branch', async () => {
-    await show()
-    await choose('m1', 'Arrêter m1')
-    await pass(500)
-    await goTo(1)
-    expect(digest()).toBe(digestOfCue(1))
+    await mountLoadedRun()
+    await chooseMenuItem('m1', 'Arrêter m1')
+    await advanceTimers(500)
+    await goToClick(1)
+    expect(displayedDigest()).toBe(digestOfCue(1))
     expect(button('Revenir au scénario')).toBeUndefined()
     expect(member('m1').classes()).toContain('leader')
   })
 
   it('the previous slide click discards the branch', async () => {
-    await show()
-    await goTo(2)
-    await choose('m1', 'Arrêter m1')
-    await goTo(1)
-    expect(digest()).toBe(digestOfCue(1))
+    await mountLoadedRun()
+    await goToClick(2)
+    await chooseMenuItem('m1', 'Arrêter m1')
+    await goToClick(1)
+    expect(displayedDigest()).toBe(digestOfCue(1))
     expect(button('Revenir au scénario')).toBeUndefined()
   })
 
   it('the menu closes on Escape, on a slide click and on leaving the slide', async () => {
-    await show()
+    await mountLoadedRun()
     const open = async () => {
       await member('m1').trigger('click')
       expect(menu().exists()).toBe(true)
     }
     await open()
     window.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape' }))
-    await pass(0)
+    await advanceTimers(0)
     expect(menu().exists(), 'after Escape').toBe(false)
     await open()
-    await goTo(1, 0)
+    await goToClick(1, 0)
     expect(menu().exists(), 'after a slide click').toBe(false)
     await open()
     currentSlideNo.value++
-    await pass(0)
+    await advanceTimers(0)
     currentSlideNo.value--
-    await pass(0)
+    await advanceTimers(0)
     expect(menu().exists(), 'after leaving the slide').toBe(false)
   })
 })
@@ -199,7 +199,7 @@ describe('keyboard use', () => {
     expect(document.activeElement).toBe(target.element)
     const event = new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true })
     target.element.dispatchEvent(event)
-    await pass(0)
+    await advanceTimers(0)
     return event
   }
 
@@ -210,7 +210,7 @@ describe('keyboard use', () => {
     ['Enter', 'the link', '.link', 'Lien A–B'],
     ['Enter', 'a client', '.client .square', 'c1'],
   ])('%j on %s opens and focuses its menu without reaching Slidev', async (key, _, selector, title) => {
-    await show()
+    await mountLoadedRun()
     const event = await press(run.get(selector), key)
     expect(menu().attributes('aria-label')).toBe(title)
     expect(document.activeElement).toBe(run.findAll('[role="menuitem"]')[0].element)
@@ -219,21 +219,21 @@ describe('keyboard use', () => {
   })
 
   it('a menu opened with the mouse does not take focus', async () => {
-    await show()
+    await mountLoadedRun()
     await member('m1').trigger('click')
-    await pass(0)
+    await advanceTimers(0)
     expect(menu().exists()).toBe(true)
     expect(document.activeElement).toBe(document.body)
   })
 
   it.each(['PageDown', 'ArrowRight', 'ArrowLeft'])('%s on a member reaches Slidev', async key => {
-    await show()
+    await mountLoadedRun()
     await press(run.get('.member'), key)
     expect(keysReachingSlidev).toEqual([key])
   })
 
   it('Escape closes the menu without reaching Slidev', async () => {
-    await show()
+    await mountLoadedRun()
     await press(run.get('.member'), 'Enter')
     await press(run.findAll('[role="menuitem"]')[0], 'Escape')
     expect(menu().exists()).toBe(false)
@@ -241,9 +241,9 @@ describe('keyboard use', () => {
   })
 
   it('a button pressed with the mouse takes no focus', async () => {
-    await show()
-    await choose('m1', 'Arrêter m1')
-    await pass(0)
+    await mountLoadedRun()
+    await chooseMenuItem('m1', 'Arrêter m1')
+    await advanceTimers(0)
     await member('m1').trigger('click')
     // Pause, 2 step buttons, more, 2 branches, undo, reset, the journal filter and 4 menu items.
     expect(run.findAll('button')).toHaveLength(13)
@@ -257,11 +257,11 @@ describe('keyboard use', () => {
 
 describe('accessibility', () => {
   it('« Limites de la simulation » toggles the note on the model’s limits', async () => {
-    await show()
+    await mountLoadedRun()
     expect(button('Limites de la simulation')).toBeUndefined()
     await button('Plus de commandes')!.trigger('click')
     await vi.dynamicImportSettled()
-    await pass(0)
+    await advanceTimers(0)
     const modelLimits = button('Limites de la simulation')
     expect(run.find('[role="note"]').exists()).toBe(false)
     await modelLimits?.trigger('click')
@@ -272,9 +272,9 @@ describe('accessibility', () => {
   })
 
   it('every control has a unique name and is focusable', async () => {
-    await show()
-    await choose('m1', 'Arrêter m1')
-    await pass(100)
+    await mountLoadedRun()
+    await chooseMenuItem('m1', 'Arrêter m1')
+    await advanceTimers(100)
     await member('m1').trigger('click')
     const controls = run.findAll('button, a, input, [role="button"], [role="menuitem"], [tabindex]')
     const names = controls.map(t => t.attributes('aria-label') ?? t.text())
@@ -290,29 +290,29 @@ describe('accessibility', () => {
   })
 
   it('the scene, its elements, the journal and the clock have accessible names', async () => {
-    await show()
+    await mountLoadedRun()
     expect(run.get('svg.scene').attributes('aria-label')).toMatch(/cluster/)
     expect(run.get('.journal').attributes('aria-label')).toMatch(/Journal/)
     expect(run.get('output').attributes('aria-label')).toMatch(/Temps/)
     expect(run.get('.link').attributes('aria-label')).toBe('Lien entre les sites A et B\u00A0: 5\u00A0ms aller-retour')
     expect(run.get('.client .square').attributes('aria-label')).toBe('Client c1, site A\u00A0: aucune écriture')
-    await goTo(1)
+    await goToClick(1)
     expect(run.get('.client .square').attributes('aria-label')).toMatch(/dernière écriture x=7, en attente$/)
     for (const m of run.findAll('.member'))
       expect(m.attributes('aria-label')).toMatch(/^m\d, .*, mandat \d, site [AB], /)
   })
 
   it('the clock is not a live region', async () => {
-    await show()
+    await mountLoadedRun()
     // An <output> is a live region unless it says otherwise.
     expect(run.get('output').attributes('aria-live')).toBe('off')
   })
 
   it('on an inactive slide, members are images with the same names', async () => {
-    await show()
+    await mountLoadedRun()
     const memberLabels = run.findAll('.member').map(m => m.attributes('aria-label'))
     currentSlideNo.value++
-    await pass(0)
+    await advanceTimers(0)
     expect(run.findAll('.member').map(m => [m.attributes('role'), m.attributes('aria-label')])).toEqual(
       memberLabels.map(w => ['img', w]),
     )

@@ -1,6 +1,6 @@
 /**
  * Tests slides with `still: true`, where each click jumps to the simulation's next captioned step (cue) without
- * animation. `pass` advances the fake timers.
+ * animation. `advanceTimers` advances the fake timers.
  */
 import { flushPromises } from '@vue/test-utils'
 import { expect, it, vi } from 'vitest'
@@ -11,31 +11,31 @@ import { cueInstant } from '../../sim/run/run.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
 import { decodeLink } from '../../test-support/links.ts'
 import {
-  animate,
-  at,
-  digest,
+  animationFrameSpy,
+  displayedTime,
+  displayedDigest,
   digestOfCue,
-  goTo,
-  ID,
-  LONG,
+  goToClick,
+  SCENARIO_ID,
+  LONG_WAIT_MS,
   member,
   menu,
-  pass,
-  reference,
+  advanceTimers,
+  referenceRun,
   run,
   scenario,
-  show,
-  useSlide,
+  mountLoadedRun,
+  registerSlideHooks,
   world,
 } from '../../test-support/slide-run.ts'
 import { clicks, isPresenter, isPrintMode, resetSlide } from '../../test-support/slidev-client.ts'
 import { loadRenderer } from './worlds.ts'
 
-useSlide()
+registerSlideHooks()
 
 const showStillSlide = async (frontmatter: Record<string, unknown> = {}) => {
-  resetSlide({ scenario: ID, still: true, ...frontmatter })
-  await show()
+  resetSlide({ scenario: SCENARIO_ID, still: true, ...frontmatter })
+  await mountLoadedRun()
 }
 
 it('shows each cue immediately in both directions, without timers or animation', async () => {
@@ -44,20 +44,20 @@ it('shows each cue immediately in both directions, without timers or animation',
   for (const cue of [...cues.keys(), 1, 0, 3]) {
     clicks.value = cue
     await flushPromises()
-    expect(digest(), `click ${cue}`).toBe(digestOfCue(cue))
-    expect(at()).toBe(cueInstant(reference, cue))
+    expect(displayedDigest(), `click ${cue}`).toBe(digestOfCue(cue))
+    expect(displayedTime()).toBe(cueInstant(referenceRun, cue))
     expect(run.get('.run-caption p').text()).toBe(cues[cue])
   }
   // Let Vue's own mount timers expire.
-  await pass(LONG)
+  await advanceTimers(LONG_WAIT_MS)
   expect(vi.getTimerCount()).toBe(0)
-  expect(digest()).toBe(digestOfCue(3))
-  expect(animate).not.toHaveBeenCalled()
+  expect(displayedDigest()).toBe(digestOfCue(3))
+  expect(animationFrameSpy).not.toHaveBeenCalled()
 })
 
 it('has a single control: a lab link to the current cue', async () => {
   await showStillSlide()
-  await goTo(2, 0)
+  await goToClick(2, 0)
   expect(run.findAll('button, input, [role="button"], [role="slider"], [tabindex]')).toHaveLength(0)
   await member('m1').trigger('click')
   expect(menu().exists()).toBe(false)
@@ -65,9 +65,9 @@ it('has a single control: a lab link to the current cue', async () => {
   expect(links.map(a => a.text())).toEqual(['Rejouer au labo'])
   const [place, fragment] = links[0].attributes('href')!.split('#')
   expect(place).toBe(LAB)
-  expect(decodeLink(fragment, id => (id === ID ? scenario : undefined), world)).toMatchObject({
+  expect(decodeLink(fragment, id => (id === SCENARIO_ID ? scenario : undefined), world)).toMatchObject({
     ok: true,
-    run: { log: [], cue: 2, at: cueInstant(reference, 2) },
+    run: { log: [], cue: 2, at: cueInstant(referenceRun, 2) },
   })
   const pressed = new Event('pointerdown', { bubbles: true, cancelable: true })
   links[0].element.dispatchEvent(pressed)
@@ -86,17 +86,17 @@ it('describes the scene and announces the caption on the active slide', async ()
   await showStillSlide()
   expect(run.get('.scene-description').text()).toContain('m3')
   const before = run.get('.scene-description').text()
-  await goTo(3, 0)
+  await goToClick(3, 0)
   expect(run.get('.scene-description').text()).not.toBe(before)
   expect(run.get('[aria-live="polite"]').text()).toBe(cuesOf(scenario)[3])
 })
 
 it('prints the same frame without the link or description', async () => {
-  resetSlide({ scenario: ID, still: true })
+  resetSlide({ scenario: SCENARIO_ID, still: true })
   isPrintMode.value = true
-  await show()
-  await goTo(2, 0)
-  expect(digest()).toBe(digestOfCue(2))
+  await mountLoadedRun()
+  await goToClick(2, 0)
+  expect(displayedDigest()).toBe(digestOfCue(2))
   expect(run.findAll('a, .run-caption [aria-live], .scene-description')).toHaveLength(0)
 })
 
@@ -115,12 +115,12 @@ it('shows a strip instead of the panel and timeline', async () => {
   await prepare(backupScenario)
   await loadRenderer(backupScenario.world)
   resetSlide({ scenario: backupScenario.id, still: true, panel: 'recovery' })
-  await show()
+  await mountLoadedRun()
   await vi.dynamicImportSettled()
   const strip = () => run.get('.recovery-strip').attributes('aria-label')!.replaceAll('\u00A0', ' ')
   expect(run.findAll('[role="log"], .timeline')).toHaveLength(0)
   expect(strip()).toBe('copie 2 h')
-  await goTo(2, 0)
+  await goToClick(2, 0)
   expect(strip()).toContain('RPO : 8 h perdues ; RTO : 6 h d’arrêt')
 })
 

@@ -1,6 +1,6 @@
 /**
  * Tests that a slide's simulation stays in sync with another browser window. Windows exchange a playback: the player's
- * position and its branches (histories created by user actions). `pass` advances the fake timers.
+ * position and its branches (histories created by user actions). `advanceTimers` advances the fake timers.
  */
 import { flushPromises } from '@vue/test-utils'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
@@ -14,29 +14,29 @@ import type { TimedAction } from '../../sim/run/run.ts'
 import { createBroadcastBus } from '../../test-support/fake-broadcast.ts'
 import type { BroadcastBus } from '../../test-support/fake-broadcast.ts'
 import {
-  at,
+  displayedTime,
   button,
-  choose,
-  digest,
+  chooseMenuItem,
+  displayedDigest,
   digestAt,
   digestOfCue,
-  goTo,
-  ID,
+  goToClick,
+  SCENARIO_ID,
   member,
-  pass,
-  reference,
+  advanceTimers,
+  referenceRun,
   run,
   scenario,
-  show,
-  useSlide,
+  mountLoadedRun,
+  registerSlideHooks,
   world,
 } from '../../test-support/slide-run.ts'
 import { clicks, currentSlideNo, isPrintMode } from '../../test-support/slidev-client.ts'
 
-useSlide()
+registerSlideHooks()
 
 describe('with another window', () => {
-  const KEY = `1/${ID}`
+  const KEY = `1/${SCENARIO_ID}`
   let bus: BroadcastBus
   let localSession: Session
   let presenterSession: Session
@@ -83,46 +83,46 @@ describe('with another window', () => {
   }
   /** The presenter displays no run and never acknowledges, so this window times out and applies the change. */
   const waitForPresenterTimeout = async () => {
-    await pass(ANSWER_TIME)
+    await advanceTimers(ANSWER_TIME)
     bus.deliver()
   }
   async function receive(playback: Playback): Promise<void> {
     presenterSession.publishRun(KEY, playback)
     bus.deliver()
-    await pass(0)
+    await advanceTimers(0)
   }
 
   it('shows a branch created in the other window', async () => {
-    await show()
+    await mountLoadedRun()
     await receive(branchedPlayback())
     expect(member('m1').classes()).toContain('down')
-    expect(digest()).toBe(digestAt(1_600_000, [crash]))
+    expect(displayedDigest()).toBe(digestAt(1_600_000, [crash]))
     expect(button('Revenir au scénario')).toBeDefined()
   })
 
   it('shows a branch created before the slide was mounted', async () => {
     await receive(branchedPlayback())
-    await show()
-    expect(digest()).toBe(digestAt(1_600_000, [crash]))
+    await mountLoadedRun()
+    expect(displayedDigest()).toBe(digestAt(1_600_000, [crash]))
   })
 
   it('publishes a local action, from which the other window computes the same frame', async () => {
-    await show()
-    await choose('m2', 'Figer m2')
+    await mountLoadedRun()
+    await chooseMenuItem('m2', 'Figer m2')
     await waitForPresenterTimeout()
-    await pass(700)
+    await advanceTimers(700)
     await button('Mettre en pause')!.trigger('click')
     await waitForPresenterTimeout()
-    await pass(0)
+    await advanceTimers(0)
     const remotePlayback = JSON.parse(JSON.stringify(presenterSession.runs[KEY])) as Playback
     expect(logOf(remotePlayback)).toMatchObject([{ action: { type: 'pause', member: 'm2' } }])
     expect(remotePlayback.since).toBeNull()
-    expect(digestAt(remotePlayback.from, logOf(remotePlayback))).toBe(digest())
+    expect(digestAt(remotePlayback.from, logOf(remotePlayback))).toBe(displayedDigest())
   })
 
   it('publishes a click’s transition, so both windows have the same playhead', async () => {
-    await show()
-    await goTo(1, 40)
+    await mountLoadedRun()
+    await goToClick(1, 40)
     vi.advanceTimersToNextFrame()
     await flushPromises()
     bus.deliver()
@@ -130,30 +130,33 @@ describe('with another window', () => {
     expect(remotePlayback).toMatchObject({
       cue: 1,
       branches: [],
-      from: cueInstant(reference, 0),
-      to: cueInstant(reference, 1),
+      from: cueInstant(referenceRun, 0),
+      to: cueInstant(referenceRun, 1),
     })
-    expect(playheadAt(openRun(world, scenario), remotePlayback, Date.now())).toEqual({ at: at(), arrived: false })
+    expect(playheadAt(openRun(world, scenario), remotePlayback, Date.now())).toEqual({
+      at: displayedTime(),
+      arrived: false,
+    })
   })
 
   it('adds a local action to the other window’s branch', async () => {
-    await show()
+    await mountLoadedRun()
     await receive(branchedPlayback())
-    await choose('m2', 'Figer m2')
+    await chooseMenuItem('m2', 'Figer m2')
     await waitForPresenterTimeout()
     expect(logOf(presenterSession.runs[KEY]).map(a => a.action.type)).toEqual(['crash', 'pause'])
     expect(presenterSession.runs[KEY].version).toBe(6)
   })
 
   it('returns to the cue when the session is reset', async () => {
-    await show()
+    await mountLoadedRun()
     const viewOptions = { ...DEFAULT_VIEW_OPTIONS, panel: 'quorum' }
     await receive(branchedPlayback({ cue: 0, look: viewOptions }))
     expect(member('m1').classes()).toContain('down')
     presenterSession.reset()
     bus.deliver()
-    await pass(0)
-    expect(digest()).toBe(digestAt(cueInstant(reference, 0)))
+    await advanceTimers(0)
+    expect(displayedDigest()).toBe(digestAt(cueInstant(referenceRun, 0)))
     expect(button('Revenir au scénario')).toBeUndefined()
     expect([localSession.runs, presenterSession.runs]).toEqual([{}, {}])
     // Versions restart after a reset, so version 1 is accepted.
@@ -162,42 +165,42 @@ describe('with another window', () => {
   })
 
   it('ignores an older playback, and one for another click', async () => {
-    await show()
+    await mountLoadedRun()
     await receive(branchedPlayback())
     await receive(branchedPlayback({ version: 4, log: [] }))
-    expect(digest()).toBe(digestAt(1_600_000, [crash]))
+    expect(displayedDigest()).toBe(digestAt(1_600_000, [crash]))
     await receive(branchedPlayback({ version: 9, cue: 2, log: [] }))
-    expect(digest()).toBe(digestAt(1_600_000, [crash]))
+    expect(displayedDigest()).toBe(digestAt(1_600_000, [crash]))
   })
 
   it('accepts the first remote change after the slide was skipped repeatedly', async () => {
-    await show()
+    await mountLoadedRun()
     currentSlideNo.value++
     // Slidev reports all clicks for a past slide and none for an upcoming one.
-    for (const past of [9, 0, 9, 0]) await goTo(past, 0)
+    for (const past of [9, 0, 9, 0]) await goToClick(past, 0)
     currentSlideNo.value--
-    await pass(0)
+    await advanceTimers(0)
     await receive(branchedPlayback({ version: 1 }))
     expect(member('m1').classes()).toContain('down')
   })
 
   it('adopts the shared playback when the slide becomes active again', async () => {
-    await show()
+    await mountLoadedRun()
     currentSlideNo.value++
-    await pass(0)
+    await advanceTimers(0)
     await receive(branchedPlayback())
-    expect(digest(), 'an inactive slide shows its cue').toBe(digestOfCue(0))
+    expect(displayedDigest(), 'an inactive slide shows its cue').toBe(digestOfCue(0))
     currentSlideNo.value--
-    await pass(0)
-    expect(digest()).toBe(digestAt(1_600_000, [crash]))
+    await advanceTimers(0)
+    expect(displayedDigest()).toBe(digestAt(1_600_000, [crash]))
   })
 
   it('ignores other windows in print', async () => {
     isPrintMode.value = true
     await receive(branchedPlayback())
-    await show()
+    await mountLoadedRun()
     await receive(branchedPlayback({ version: 6 }))
-    expect(digest()).toBe(digestOfCue(0))
+    expect(displayedDigest()).toBe(digestOfCue(0))
   })
 
   it('explains a refused action and leaves the run unchanged', async () => {
@@ -206,53 +209,53 @@ describe('with another window', () => {
       id: `a${i}`,
       action: { type: 'restart', member: 'm1' },
     }))
-    await show()
+    await mountLoadedRun()
     await receive(branchedPlayback({ log: fullLog, from: 2_100_000 }))
-    const before = digest()
-    await choose('m1', 'Arrêter m1')
-    await pass(0)
+    const before = displayedDigest()
+    await chooseMenuItem('m1', 'Arrêter m1')
+    await advanceTimers(0)
     expect(run.get('.run-refusal').text()).toBe(
       `Le journal des actions est plein (${LOG_LIMIT}). Revenez au scénario pour continuer.`,
     )
-    expect(digest()).toBe(before)
+    expect(displayedDigest()).toBe(before)
     expect(logOf(localSession.runs[KEY])).toHaveLength(LOG_LIMIT)
-    await goTo(1, 0)
+    await goToClick(1, 0)
     expect(run.get('.run-refusal').text()).not.toContain('plein')
   })
 
   it('adopts a playback that arrives before its click', async () => {
-    await show()
+    await mountLoadedRun()
     // Same order as when handling a `here` message: runs first, then the position.
     await receive(branchedPlayback({ cue: 2 }))
-    await goTo(2, 0)
-    expect(digest()).toBe(digestAt(1_600_000, [crash]))
+    await goToClick(2, 0)
+    expect(displayedDigest()).toBe(digestAt(1_600_000, [crash]))
   })
 
   it('versions a local action above a remote playback for another click', async () => {
-    await show()
+    await mountLoadedRun()
     await receive(branchedPlayback({ cue: 2 }))
-    await choose('m2', 'Figer m2')
+    await chooseMenuItem('m2', 'Figer m2')
     await waitForPresenterTimeout()
     expect(presenterSession.runs[KEY].version).toBe(6)
     expect(logOf(presenterSession.runs[KEY]).map(a => a.action.type)).toEqual(['pause'])
   })
 
   it('versions a local click above a remote playback for another click', async () => {
-    await show()
+    await mountLoadedRun()
     await receive(branchedPlayback({ cue: 2 }))
-    await goTo(1, 0)
+    await goToClick(1, 0)
     bus.deliver()
     expect(presenterSession.runs[KEY]).toMatchObject({ version: 6, cue: 1, branches: [] })
   })
 
   it('restores focus when a menu opened by keyboard closes', async () => {
-    await show()
+    await mountLoadedRun()
     const m = run.get('.member')
     ;(m.element as HTMLElement).focus()
     m.element.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }))
-    await pass(0)
+    await advanceTimers(0)
     await run.findAll('[role="menuitem"]')[0].trigger('click')
-    await pass(0)
+    await advanceTimers(0)
     expect(document.activeElement === m.element).toBe(true)
   })
 })

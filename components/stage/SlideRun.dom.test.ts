@@ -1,6 +1,6 @@
 /**
  * Tests playback of a slide's simulation. A cue is a captioned time in a scenario; each slide click leads to the next
- * one. Frames are compared by hash (digest), and `pass` advances the fake timers.
+ * one. Frames are compared by hash (digest), and `advanceTimers` advances the fake timers.
  */
 import { flushPromises } from '@vue/test-utils'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
@@ -10,27 +10,27 @@ import { digestOf } from '../../sim/run/digest.ts'
 import { journalOf } from '../../sim/run/journal.ts'
 import { cueInstant, frameAt, openRun } from '../../sim/run/run.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
-import { someOf } from '../../test-support/amount.ts'
+import { sampleForSuite } from '../../test-support/amount.ts'
 import {
-  LONG,
-  animate,
-  at,
+  LONG_WAIT_MS,
+  animationFrameSpy,
+  displayedTime,
   button,
-  digest,
+  displayedDigest,
   digestAt,
   digestOfCue,
-  goTo,
-  ID,
+  goToClick,
+  SCENARIO_ID,
   member,
   menu,
   mountRun,
-  pass,
+  advanceTimers,
   reduceMotion,
-  reference,
+  referenceRun,
   run,
   scenario,
-  show,
-  useSlide,
+  mountLoadedRun,
+  registerSlideHooks,
   world,
 } from '../../test-support/slide-run.ts'
 import {
@@ -44,7 +44,7 @@ import {
 import { clockText } from '../../composables/times.ts'
 import { loadRenderer } from './worlds.ts'
 
-useSlide()
+registerSlideHooks()
 
 describe('the scenario of the slide', () => {
   it('shows a loading message, then the scene', async () => {
@@ -62,9 +62,9 @@ describe('the scenario of the slide', () => {
     [{}, 'sans «'],
   ])('shows an error for frontmatter %j', async (frontmatter, errorText) => {
     resetSlide(frontmatter)
-    await show()
+    await mountLoadedRun()
     expect(run.get('[role="alert"]').text()).toContain(errorText)
-    expect(run.get('[role="alert"]').text()).toContain(ID)
+    expect(run.get('[role="alert"]').text()).toContain(SCENARIO_ID)
     expect(run.find('.scene').exists()).toBe(false)
     expect(run.findAll('button, [role="button"], [role="status"]')).toHaveLength(0)
   })
@@ -114,7 +114,7 @@ describe('when the slide is not being viewed', () => {
     beforeEach(() => enter())
 
     it('has no controls', async () => {
-      await show()
+      await mountLoadedRun()
       expect(run.find('.scene').exists()).toBe(true)
       expect(run.findAll('button, a, input, [role="button"], [role="menu"], [tabindex]')).toHaveLength(0)
       await member('m1').trigger('click')
@@ -122,19 +122,19 @@ describe('when the slide is not being viewed', () => {
     })
 
     it('shows each click’s cue without timers or animation', async () => {
-      await show()
+      await mountLoadedRun()
       for (const cue of cuesOf(scenario).keys()) {
         clicks.value = cue
         await flushPromises()
-        expect(digest(), `click ${cue}`).toBe(digestOfCue(cue))
-        expect(at()).toBe(cueInstant(reference, cue))
+        expect(displayedDigest(), `click ${cue}`).toBe(digestOfCue(cue))
+        expect(displayedTime()).toBe(cueInstant(referenceRun, cue))
       }
-      expect(animate).not.toHaveBeenCalled()
+      expect(animationFrameSpy).not.toHaveBeenCalled()
       expect(vi.getTimerCount()).toBe(0)
     })
   })
 
-  it.each(someOf(scenarios, 8).map(s => [s.id, s] as const))(
+  it.each(sampleForSuite(scenarios, 8).map(s => [s.id, s] as const))(
     '%s prints the frames computed in Node',
     async (id, printedScenario) => {
       isPrintMode.value = true
@@ -142,11 +142,11 @@ describe('when the slide is not being viewed', () => {
       isPrintMode.value = true
       const expected = openRun(await prepare(printedScenario), printedScenario)
       await loadRenderer(printedScenario.world)
-      await show()
+      await mountLoadedRun()
       for (const [cue, caption] of cuesOf(printedScenario).entries()) {
         clicks.value = cue
         await flushPromises()
-        expect(digest(), `click ${cue}`).toBe(digestOf(frameAt(expected, cueInstant(expected, cue))))
+        expect(displayedDigest(), `click ${cue}`).toBe(digestOf(frameAt(expected, cueInstant(expected, cue))))
         expect(run.get('.run-caption p').text()).toBe(caption)
       }
     },
@@ -158,7 +158,7 @@ describe('when the slide is not being viewed', () => {
     isPrintMode.value = true
     await prepare(recovery)
     await loadRenderer(recovery.world)
-    await show()
+    await mountLoadedRun()
     await vi.dynamicImportSettled()
     const stripTexts: string[] = []
     for (const cue of [0, 1, 2, 3]) {
@@ -179,58 +179,58 @@ describe('when the slide is not being viewed', () => {
   })
 
   it('leaving the slide mid-transition stops playback at the cue', async () => {
-    await show()
-    await goTo(1, 300)
-    expect(digest()).toBe('')
+    await mountLoadedRun()
+    await goToClick(1, 300)
+    expect(displayedDigest()).toBe('')
     currentSlideNo.value++
     await flushPromises()
-    expect(digest()).toBe(digestOfCue(1))
-    animate.mockClear()
-    await pass(LONG)
-    expect(animate).not.toHaveBeenCalled()
+    expect(displayedDigest()).toBe(digestOfCue(1))
+    animationFrameSpy.mockClear()
+    await advanceTimers(LONG_WAIT_MS)
+    expect(animationFrameSpy).not.toHaveBeenCalled()
   })
 })
 
 describe('on the active slide', () => {
   it('a click plays to the next cue and pauses there', async () => {
-    await show()
-    expect(digest()).toBe(digestOfCue(0))
+    await mountLoadedRun()
+    expect(displayedDigest()).toBe(digestOfCue(0))
     for (const cue of [...cuesOf(scenario).keys()].slice(1)) {
-      await goTo(cue, 50)
-      expect(at(), `on the way to ${cue}`).toBeGreaterThanOrEqual(cueInstant(reference, cue - 1))
-      expect(at(), `on the way to ${cue}`).toBeLessThan(cueInstant(reference, cue))
-      expect(digest()).toBe('')
-      await pass(LONG)
-      expect(digest(), `click ${cue}`).toBe(digestOfCue(cue))
+      await goToClick(cue, 50)
+      expect(displayedTime(), `on the way to ${cue}`).toBeGreaterThanOrEqual(cueInstant(referenceRun, cue - 1))
+      expect(displayedTime(), `on the way to ${cue}`).toBeLessThan(cueInstant(referenceRun, cue))
+      expect(displayedDigest()).toBe('')
+      await advanceTimers(LONG_WAIT_MS)
+      expect(displayedDigest(), `click ${cue}`).toBe(digestOfCue(cue))
     }
-    animate.mockClear()
-    await pass(LONG)
-    expect(animate).not.toHaveBeenCalled()
+    animationFrameSpy.mockClear()
+    await advanceTimers(LONG_WAIT_MS)
+    expect(animationFrameSpy).not.toHaveBeenCalled()
   })
 
   it('the playhead advances steadily', async () => {
-    await show()
-    await goTo(1, 0)
-    const instants = [at()]
+    await mountLoadedRun()
+    await goToClick(1, 0)
+    const instants = [displayedTime()]
     for (let i = 0; i < 10; i++) {
-      await pass(100)
-      instants.push(at())
+      await advanceTimers(100)
+      instants.push(displayedTime())
     }
     expect(instants).toEqual([...instants].sort((a, b) => a - b))
     expect(new Set(instants).size).toBeGreaterThan(5)
   })
 
   it('a click during a transition skips to its end and starts the next', async () => {
-    await show()
-    await goTo(1, 50)
-    expect(at()).toBeLessThan(cueInstant(reference, 1))
-    await goTo(2, 0)
-    expect(at()).toBe(cueInstant(reference, 1))
-    await pass(100)
-    expect(at()).toBeGreaterThan(cueInstant(reference, 1))
-    expect(at()).toBeLessThan(cueInstant(reference, 2))
-    await goTo(1, 0)
-    expect(digest()).toBe(digestOfCue(1))
+    await mountLoadedRun()
+    await goToClick(1, 50)
+    expect(displayedTime()).toBeLessThan(cueInstant(referenceRun, 1))
+    await goToClick(2, 0)
+    expect(displayedTime()).toBe(cueInstant(referenceRun, 1))
+    await advanceTimers(100)
+    expect(displayedTime()).toBeGreaterThan(cueInstant(referenceRun, 1))
+    expect(displayedTime()).toBeLessThan(cueInstant(referenceRun, 2))
+    await goToClick(1, 0)
+    expect(displayedDigest()).toBe(digestOfCue(1))
   })
 
   it.each([
@@ -239,40 +239,40 @@ describe('on the active slide', () => {
     ['two clicks on', 0, 2],
   ])('a jump (%s) is not animated', async (_, from, to) => {
     clicks.value = from
-    await show()
-    expect(digest()).toBe(digestOfCue(from))
-    await goTo(to, 0)
-    expect(digest()).toBe(digestOfCue(to))
-    expect(animate).not.toHaveBeenCalled()
+    await mountLoadedRun()
+    expect(displayedDigest()).toBe(digestOfCue(from))
+    await goToClick(to, 0)
+    expect(displayedDigest()).toBe(digestOfCue(to))
+    expect(animationFrameSpy).not.toHaveBeenCalled()
   })
 
   it('with reduced motion the next click is drawn at once', async () => {
     reduceMotion()
-    await show()
-    await goTo(1, 0)
-    expect(digest()).toBe(digestOfCue(1))
-    expect(animate).not.toHaveBeenCalled()
+    await mountLoadedRun()
+    await goToClick(1, 0)
+    expect(displayedDigest()).toBe(digestOfCue(1))
+    expect(animationFrameSpy).not.toHaveBeenCalled()
   })
 
   it('a slide opened at its third click shows it at once', async () => {
     clicks.value = 3
-    await show()
-    expect(digest()).toBe(digestOfCue(3))
-    expect(animate).not.toHaveBeenCalled()
+    await mountLoadedRun()
+    expect(displayedDigest()).toBe(digestOfCue(3))
+    expect(animationFrameSpy).not.toHaveBeenCalled()
   })
 
   it('the caption is removed at the click, and the next is shown and announced on its cue', async () => {
-    await show()
+    await mountLoadedRun()
     const liveRegion = run.get('[aria-live="polite"]')
     const cues = cuesOf(scenario)
     for (const [cue, caption] of cues.entries()) {
-      await goTo(cue, 20)
-      expect(at() < cueInstant(reference, cue)).toBe(cue > 0)
-      while (at() < cueInstant(reference, cue)) {
+      await goToClick(cue, 20)
+      expect(displayedTime() < cueInstant(referenceRun, cue)).toBe(cue > 0)
+      while (displayedTime() < cueInstant(referenceRun, cue)) {
         expect(run.get('.run-caption').text()).toBe('')
-        await pass(250)
+        await advanceTimers(250)
       }
-      await pass(LONG)
+      await advanceTimers(LONG_WAIT_MS)
       expect(run.get('.run-caption').text()).toBe(caption)
       expect(run.get('[aria-live="polite"]').element).toBe(liveRegion.element)
       expect(liveRegion.text().startsWith(caption)).toBe(true)
@@ -280,37 +280,39 @@ describe('on the active slide', () => {
   })
 
   it('shows no caption while paused between two cues', async () => {
-    await show()
-    await goTo(1, 200)
+    await mountLoadedRun()
+    await goToClick(1, 200)
     await run.get('[aria-label="Mettre en pause"]').trigger('click')
     expect(run.get('.run-caption').text()).toBe('')
   })
 
   it('the journal lists past events, newest first', async () => {
-    await show()
-    await goTo(2)
-    const { rows } = frameAt(reference, cueInstant(reference, 2))
-    const entries = run
-      .get('[role="log"]')
-      .findAll('li')
-      .map(li => li.text().replace(/\s+/g, ' '))
-    expect(entries).toEqual(journalOf(reference, rows, 9).map(e => `${clockText(e.at)} ${e.text}`.replace(/\s+/g, ' ')))
-    expect(entries.length).toBeGreaterThan(3)
-  })
-
-  it('the journal filter works after the run was evicted from the cache', async () => {
-    await show()
-    await goTo(2)
-    for (let seed = 100; seed < 120; seed++) runOf({ ...scenario, seed }, [])
-    await run.get('.filter > button').trigger('click')
-    await run.get('.choices button:last-child').trigger('click')
-    const { rows } = frameAt(reference, cueInstant(reference, 2))
+    await mountLoadedRun()
+    await goToClick(2)
+    const { rows } = frameAt(referenceRun, cueInstant(referenceRun, 2))
     const entries = run
       .get('[role="log"]')
       .findAll('li')
       .map(li => li.text().replace(/\s+/g, ' '))
     expect(entries).toEqual(
-      journalOf(reference, rows, 9, world.groups!.at(-1)!.id).map(e =>
+      journalOf(referenceRun, rows, 9).map(e => `${clockText(e.at)} ${e.text}`.replace(/\s+/g, ' ')),
+    )
+    expect(entries.length).toBeGreaterThan(3)
+  })
+
+  it('the journal filter works after the run was evicted from the cache', async () => {
+    await mountLoadedRun()
+    await goToClick(2)
+    for (let seed = 100; seed < 120; seed++) runOf({ ...scenario, seed }, [])
+    await run.get('.filter > button').trigger('click')
+    await run.get('.choices button:last-child').trigger('click')
+    const { rows } = frameAt(referenceRun, cueInstant(referenceRun, 2))
+    const entries = run
+      .get('[role="log"]')
+      .findAll('li')
+      .map(li => li.text().replace(/\s+/g, ' '))
+    expect(entries).toEqual(
+      journalOf(referenceRun, rows, 9, world.groups!.at(-1)!.id).map(e =>
         `${clockText(e.at)} ${e.text}`.replace(/\s+/g, ' '),
       ),
     )
@@ -318,23 +320,23 @@ describe('on the active slide', () => {
   })
 
   it('plays and pauses on demand', async () => {
-    await show()
+    await mountLoadedRun()
     await button('Lire la suite')!.trigger('click')
-    await pass(1_500)
-    expect(digest()).toBe('')
+    await advanceTimers(1_500)
+    expect(displayedDigest()).toBe('')
     await button('Mettre en pause')!.trigger('click')
-    await pass(0)
-    const paused = at()
-    expect(paused).toBeGreaterThan(cueInstant(reference, 0))
-    expect(digest()).toBe(digestAt(paused))
-    await pass(LONG)
-    expect(at()).toBe(paused)
+    await advanceTimers(0)
+    const paused = displayedTime()
+    expect(paused).toBeGreaterThan(cueInstant(referenceRun, 0))
+    expect(displayedDigest()).toBe(digestAt(paused))
+    await advanceTimers(LONG_WAIT_MS)
+    expect(displayedTime()).toBe(paused)
     expect(button('Lire la suite')).toBeDefined()
   })
 
   it('leaves no timer or animation frame after unmounting', async () => {
-    await show()
-    await goTo(1, 100)
+    await mountLoadedRun()
+    await goToClick(1, 100)
     run.unmount()
     expect(vi.getTimerCount()).toBe(0)
   })

@@ -1,5 +1,5 @@
 /** Lists the available actions grouped by target, and searches them with French synonyms. */
-import { foldedText, searchTermsOf } from '../lire/fold.ts'
+import { normalizeForSearch, searchTermsOf } from '../lire/fold.ts'
 import type { AnyRenderer, ActionItem } from './renderer.ts'
 
 export interface CommandGroup {
@@ -27,7 +27,7 @@ export function commandsOf(
         .filter(([name]) => name === title)
         .flatMap(([, ...cells]) => cells)
         .filter(cell => !names.has(cell))
-        .map(foldedText)
+        .map(normalizeForSearch)
       return {
         title,
         items: menuItemsFor(view, target).filter(item => 'action' in item),
@@ -91,8 +91,8 @@ export function searchCommands(groups: readonly CommandGroup[], query: string): 
   const significantWords = words.filter(word => !STOP_WORDS.has(word))
   const rankOf = ({ title, keywords = [] }: CommandGroup, { label, more, action, searchAs }: ActionItem): number => {
     const priority = more ? 'secondary' : 'primary'
-    const foldedLabel = foldedText(label)
-    const text = `${foldedText(title)} ${foldedLabel.replaceAll("'", ' ')}`
+    const foldedLabel = normalizeForSearch(label)
+    const text = `${normalizeForSearch(title)} ${foldedLabel.replaceAll("'", ' ')}`
     // « perdre m2 » should rank stopping m2 above dropping its next message.
     const isUnrequestedMessageItem = MESSAGE_ACTIONS.has(action.type) && !words.some(word => MESSAGE_WORD.test(word))
     if (!isUnrequestedMessageItem && words.every(word => text.includes(word))) return RANKS.literal[priority]

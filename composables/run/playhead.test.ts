@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { howMany } from '../../test-support/amount.ts'
+import { countForSuite } from '../../test-support/amount.ts'
 import { scenarios } from '../../sim/catalogue/etcd.ts'
 import type { AnyWorld } from '../../sim/kernel/world.ts'
 import { cueInstant, openRun, recordTo } from '../../sim/run/run.ts'
@@ -166,7 +166,7 @@ describe('two windows', () => {
           expect(other).toEqual(one)
         },
       ),
-      { numRuns: howMany(5, 40) },
+      { numRuns: countForSuite(5, 40) },
     )
   })
 })

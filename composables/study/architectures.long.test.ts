@@ -11,13 +11,13 @@ import { frameAt, openRun, playStory } from '../../sim/run/run.ts'
 import type { Scenario, Step } from '../../sim/run/scenario.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
 import type { FleetView } from '../../sim/worlds/fleet/view.ts'
-import { DEFAULT_BOOT } from '../../sim/worlds/platform/description.ts'
+import { DEFAULT_BOOT_DURATION } from '../../sim/worlds/platform/description.ts'
 import type { PlatformView } from '../../sim/worlds/platform/view.ts'
 import stored from './architectures.json' with { type: 'json' }
 
 const MINUTE = 60_000_000
 /** Durations that the runs take as given, µs. They are those of `mono-cp-local`, rounded to the minute. */
-const assumed = { decision: 5 * MINUTE, restore: 10 * MINUTE, boot: DEFAULT_BOOT, backupAge: 43 * MINUTE }
+const assumed = { decision: 5 * MINUTE, restore: 10 * MINUTE, boot: DEFAULT_BOOT_DURATION, backupAge: 43 * MINUTE }
 
 const loseA = (delay: number): Step => ({ act: { type: 'lose-site', site: 'A' }, plus: delay })
 

@@ -7,7 +7,7 @@ import { startDeck } from '../../e2e/support.ts'
 import type { Deck } from '../../e2e/support.ts'
 import { DIST } from '../../scripts/build.ts'
 import { ROOT } from '../../scripts/deck.ts'
-import { howMany } from '../../test-support/amount.ts'
+import { countForSuite } from '../../test-support/amount.ts'
 import { failOnProblems } from '../report.ts'
 
 let deck: Deck
@@ -17,11 +17,11 @@ beforeAll(async () => {
 afterAll(() => deck?.close())
 
 // Each pass gives a slide another screen size. Only the long suite runs more than one.
-it.each([...SCREEN_SIZES.keys()].slice(0, howMany(1, SCREEN_SIZES.length)))(
+it.each([...SCREEN_SIZES.keys()].slice(0, countForSuite(1, SCREEN_SIZES.length)))(
   'every click fits, is legible and logs no error (pass %i)',
   async pass => {
     // The first pass also audits every slide for accessibility.
-    const { problems } = await checkSlides(deck, ROOT, pass, pass === 0 ? deck.rows : [])
+    const { problems } = await checkSlides(deck, ROOT, pass, pass === 0 ? deck.slides : [])
     failOnProblems(
       problems,
       'Open these slides with “npm run dev”. Shorten or split what does not fit, and darken faint text.',

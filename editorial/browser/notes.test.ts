@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Page } from 'playwright-chromium'
 import { startDeck } from '../../e2e/support.ts'
 import type { Deck } from '../../e2e/support.ts'
-import { howMany } from '../../test-support/amount.ts'
+import { countForSuite } from '../../test-support/amount.ts'
 import { DIST } from '../../scripts/build.ts'
 import { ROOT } from '../../scripts/deck.ts'
 import { failOnProblems } from '../report.ts'
@@ -73,19 +73,19 @@ function problemsAt(page: Page, address: string, click: number, width: number): 
 it('the current notes and the next few words are visible at every click', async () => {
   const { context, browserErrors } = await deck.open({ viewport: SIZES[0] })
   const page = await context.newPage()
-  await page.goto(`${deck.url}presenter/${deck.rows[0].address}`)
+  await page.goto(`${deck.url}presenter/${deck.slides[0].address}`)
   await page.locator('.presenter-bar').waitFor()
   // Skip painting, for speed: only the layout of the notes is measured.
   await page.addStyleTag({ content: '#app { opacity: 0 } .slidev-slide-content { display: none !important }' })
   const problems: string[] = []
   let positionCount = 0
-  for (const { no, address, clicks } of deck.rows) {
+  for (const { no, address, clicks } of deck.slides) {
     for (let click = 0; click <= clicks; click++) {
       // After a click on the notes, the browser's default for PageDown is to scroll them.
       if (click === 1) await page.mouse.click(page.viewportSize()!.width - 40, 200)
       if (positionCount++ > 0) await page.keyboard.press('PageDown')
       // Rotate through the sizes; the long suite tries all of them at each click.
-      for (let i = 0; i < howMany(1, SIZES.length); i++) {
+      for (let i = 0; i < countForSuite(1, SIZES.length); i++) {
         const size = SIZES[(positionCount + i) % SIZES.length]
         await page.setViewportSize(size)
         const found = await problemsAt(page, address, click, size.width)
@@ -96,5 +96,5 @@ it('the current notes and the next few words are visible at every click', async 
   await context.close()
   failOnProblems(problems, 'Give each click some notes, short enough to fit the presenter view.')
   expect(browserErrors).toEqual([])
-  expect(positionCount).toBe(deck.rows.reduce((sum, { clicks }) => sum + clicks + 1, 0))
+  expect(positionCount).toBe(deck.slides.reduce((sum, { clicks }) => sum + clicks + 1, 0))
 })

@@ -12,7 +12,7 @@ import { execFileSync } from 'node:child_process'
 import process from 'node:process'
 import { parseArgs } from 'node:util'
 import { FULL_VERSION } from '../../sim/worlds/etcd/versions.ts'
-import { endWithNpm } from '../ending.ts'
+import { exitWithNpm } from '../ending.ts'
 import { checkRunbook } from '../summary/check-runbook.ts'
 import { generateSession } from './random-session.ts'
 import { RealCluster } from './real.ts'
@@ -151,7 +151,7 @@ async function main(): Promise<void> {
   if (!seeds && positionals.length === 0) await checkSummary(binary, version, false)
 }
 
-endWithNpm()
+exitWithNpm()
 main().catch((error: Error) => {
   console.error(error.message)
   process.exit(1)

@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { DEFAULT_VERSION } from '../../sim/worlds/etcd/versions.ts'
-import { someOf } from '../../test-support/amount.ts'
+import { sampleForSuite } from '../../test-support/amount.ts'
 import { Recordings } from './recordings.ts'
 import { play } from './play.ts'
 import { SEED, SimulatedCluster } from './simulated.ts'
@@ -35,7 +35,7 @@ const all = sessionsOf(recordings)
 it.each([
   ...all.filter(isAlwaysReplayed),
   // Nine of the other recordings in `npm test`, all of them in the long suite.
-  ...someOf(
+  ...sampleForSuite(
     all.filter(recording => !isAlwaysReplayed(recording)),
     9,
   ),

@@ -6,7 +6,7 @@
  */
 import PptxGenJS from 'pptxgenjs'
 import type { Browser } from 'playwright-chromium'
-import { withoutPrivateCues } from '../../components/handout/notes.ts'
+import { withoutPrivateNotes } from '../../components/handout/notes.ts'
 import type { SourceDeck } from '../deck.ts'
 import { withSheets } from './sheets.ts'
 import type { SheetSource } from './sheets.ts'
@@ -50,7 +50,7 @@ export function renderPptx(browser: Browser, source: SheetSource, deck: SourceDe
 
 /** The public part of a Markdown note, from click `from` to click `to` inclusive. */
 function notesBetween(note: string, from: number, to: number): string {
-  const [opening, ...rest] = withoutPrivateCues(note).split(/\[click(?::(\d+))?\]/i)
+  const [opening, ...rest] = withoutPrivateNotes(note).split(/\[click(?::(\d+))?\]/i)
   let text = from === 0 ? opening : ''
   let click = 0
   // `rest` alternates the count of a `[click:N]` marker and the text that follows it.

@@ -6,7 +6,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import process from 'node:process'
 import { parseArgs } from 'node:util'
-import { endWithNpm } from '../ending.ts'
+import { exitWithNpm } from '../ending.ts'
 import { checkKubernetesSnippets } from '../summary/check-kubernetes.ts'
 import { compareWithSimulator } from './replay.ts'
 import { kubernetesScenarios, planMachines, planScenario } from './plan.ts'
@@ -140,7 +140,7 @@ async function printComparison(recording: Recording): Promise<boolean> {
   return differences.length === 0
 }
 
-endWithNpm()
+exitWithNpm()
 main().catch((error: Error) => {
   console.error(error.message)
   process.exit(1)

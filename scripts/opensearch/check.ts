@@ -8,7 +8,7 @@
 import { writeFileSync } from 'node:fs'
 import process from 'node:process'
 import { parseArgs } from 'node:util'
-import { endWithNpm } from '../ending.ts'
+import { exitWithNpm } from '../ending.ts'
 import { CASES, summarize } from './cases.ts'
 import type { Allocation } from './cases.ts'
 import { OpenSearchCluster } from './cluster.ts'
@@ -41,7 +41,7 @@ async function main(): Promise<number> {
   return differenceCount === 0 ? 0 : 1
 }
 
-endWithNpm()
+exitWithNpm()
 main().then(process.exit, (error: Error) => {
   console.error(error.message)
   process.exit(1)

@@ -5,7 +5,7 @@
  * second start.
  */
 import { describe, expect, it } from 'vitest'
-import { first, inOrder, leadersOf, playScenario, valuesOf } from '../../test-support/played.ts'
+import { firstEvent, areInOrder, leadersOf, playScenario, valuesOf } from '../../test-support/played.ts'
 
 const OK = 'ok'
 const DEADLINE_EXCEEDED = 'unknown: context deadline exceeded'
@@ -26,13 +26,13 @@ describe('bootstrap', () => {
       ).length,
     ).toBeGreaterThanOrEqual(3)
     expect(
-      inOrder(
-        first(run, 'request-ended', { why: 'deadline' }),
-        first(run, 'data-changed', { member: 'm1', how: 'wiped' }),
-        first(run, 'started', { member: 'm2' }),
-        first(run, 'role-changed', { to: 'leader' }),
-        first(run, 'request-ended', { outcome: 'ok' }),
-        first(run, 'started', { member: 'm3' }),
+      areInOrder(
+        firstEvent(run, 'request-ended', { why: 'deadline' }),
+        firstEvent(run, 'data-changed', { member: 'm1', how: 'wiped' }),
+        firstEvent(run, 'started', { member: 'm2' }),
+        firstEvent(run, 'role-changed', { to: 'leader' }),
+        firstEvent(run, 'request-ended', { outcome: 'ok' }),
+        firstEvent(run, 'started', { member: 'm3' }),
       ),
     ).toBe(true)
     expect(valuesOf(run.end)).toEqual({ m1: '1', m2: '1', m3: '1' })
@@ -44,12 +44,12 @@ describe('bootstrap', () => {
       ['c1', 'x=1', DEADLINE_EXCEEDED],
       ['c1', 'x=2', OK],
     ])
-    expect(first(wrongToken, 'message-lost', { why: 'other-cluster' }).at).toBeLessThan(wrongToken.cues[1])
+    expect(firstEvent(wrongToken, 'message-lost', { why: 'other-cluster' }).at).toBeLessThan(wrongToken.cues[1])
     expect(
-      inOrder(
-        first(wrongToken, 'data-changed', { member: 'm3', how: 'wiped' }),
-        first(wrongToken, 'data-changed', { member: 'm3', how: 'joined' }),
-        first(wrongToken, 'role-changed', { to: 'leader' }),
+      areInOrder(
+        firstEvent(wrongToken, 'data-changed', { member: 'm3', how: 'wiped' }),
+        firstEvent(wrongToken, 'data-changed', { member: 'm3', how: 'joined' }),
+        firstEvent(wrongToken, 'role-changed', { to: 'leader' }),
       ),
     ).toBe(true)
     expect(valuesOf(wrongToken.end)).toEqual({ m1: '2', m2: null, m3: '2' })
@@ -61,7 +61,7 @@ describe('member failure', () => {
     const run = playScenario('follower-lost')
     expect(run.requests).toEqual([['c1', 'x=7', OK]])
     expect(
-      run.events.filter(e => e.event === 'role-changed' && e.at > first(run, 'stopped').at && e.to !== 'follower'),
+      run.events.filter(e => e.event === 'role-changed' && e.at > firstEvent(run, 'stopped').at && e.to !== 'follower'),
     ).toEqual([])
     expect(valuesOf(run.end)).toEqual({ m1: '7', m2: '7', m3: '7' })
   })
@@ -76,17 +76,17 @@ describe('member failure', () => {
     const [, forwarded, queued] = run.end.requests
     expect(toSeconds(forwarded.answeredAt - forwarded.sentAt)).toBeCloseTo(7, 2)
     expect(run.captions.at(-1)).toContain('7\u00A0s')
-    const crash = first(run, 'stopped', { member: 'm1' })
+    const crash = firstEvent(run, 'stopped', { member: 'm1' })
     expect(forwarded.sentAt).toBeGreaterThan(crash.at)
     expect(
-      inOrder(
+      areInOrder(
         crash,
-        first(run, 'role-changed', { member: 'm2', to: 'candidate' }),
-        first(run, 'request-blocked'),
-        first(run, 'role-changed', { member: 'm2', to: 'leader' }),
+        firstEvent(run, 'role-changed', { member: 'm2', to: 'candidate' }),
+        firstEvent(run, 'request-blocked'),
+        firstEvent(run, 'role-changed', { member: 'm2', to: 'leader' }),
       ),
     ).toBe(true)
-    expect(queued.answeredAt).toBeGreaterThan(first(run, 'role-changed', { member: 'm2', to: 'leader' }).at)
+    expect(queued.answeredAt).toBeGreaterThan(firstEvent(run, 'role-changed', { member: 'm2', to: 'leader' }).at)
     expect([leadersOf(run.end), valuesOf(run.end), valuesOf(run.end, 'y')]).toEqual([
       ['m2'],
       { m1: '2', m2: '2', m3: '2' },
@@ -97,12 +97,12 @@ describe('member failure', () => {
   it('a new leader resets the TTL of a lease', () => {
     const run = playScenario('lease-extended')
     const [granted, lost, extended, expired] = [
-      first(run, 'request-ended'),
-      first(run, 'stopped', { member: 'm1' }),
-      first(run, 'leases-extended'),
-      first(run, 'lease-expired'),
+      firstEvent(run, 'request-ended'),
+      firstEvent(run, 'stopped', { member: 'm1' }),
+      firstEvent(run, 'leases-extended'),
+      firstEvent(run, 'lease-expired'),
     ]
-    expect(inOrder(granted, lost, extended, expired)).toBe(true)
+    expect(areInOrder(granted, lost, extended, expired)).toBe(true)
     expect(Math.round(toSeconds(lost.at - granted.at))).toBe(6)
     // Measured on real etcd: 18.4 s after the grant, 11.1 s after the new leader.
     expect(toSeconds(expired.at - granted.at)).toBeGreaterThan(17.5)
@@ -131,8 +131,8 @@ describe('the three uncommitted-write scenarios', () => {
       ['c2', 'x=9', OK],
     ])
     expect(valuesOf(lost.end)).toEqual({ m1: '9', m2: '9', m3: '9' })
-    expect(first(lost, 'conflict-removed', { member: 'm1', index: 2 }).at).toBeGreaterThan(
-      first(lost, 'started', { member: 'm1', life: 2 }).at,
+    expect(firstEvent(lost, 'conflict-removed', { member: 'm1', index: 2 }).at).toBeGreaterThan(
+      firstEvent(lost, 'started', { member: 'm1', life: 2 }).at,
     )
 
     expect(kept.requests).toEqual([['c1', 'x=7', OK]])
@@ -152,15 +152,17 @@ describe('quorum loss', () => {
   it('blocks writes, linearizable reads and elections, but not serializable reads', () => {
     const run = playScenario('majority-lost')
     const [write, linearizableRead, serializableRead] = run.end.requests.slice(1)
-    const restarted = first(run, 'started', { member: 'm1', life: 2 })
+    const restarted = firstEvent(run, 'started', { member: 'm1', life: 2 })
     expect(serializableRead.answeredAt - serializableRead.sentAt).toBeLessThan(2_000)
     expect(serializableRead.answeredAt).toBeLessThan(restarted.at)
     for (const request of [write, linearizableRead])
-      expect(request.answeredAt).toBeGreaterThan(first(run, 'role-changed', { member: 'm3', to: 'leader', term: 4 }).at)
+      expect(request.answeredAt).toBeGreaterThan(
+        firstEvent(run, 'role-changed', { member: 'm3', to: 'leader', term: 4 }).at,
+      )
     expect(
-      inOrder(
-        first(run, 'role-changed', { why: 'quorum-silent' }),
-        first(run, 'role-changed', { member: 'm3', to: 'candidate', term: 3 }),
+      areInOrder(
+        firstEvent(run, 'role-changed', { why: 'quorum-silent' }),
+        firstEvent(run, 'role-changed', { member: 'm3', to: 'candidate', term: 3 }),
         restarted,
       ),
     ).toBe(true)
@@ -171,10 +173,10 @@ describe('quorum loss', () => {
   it('lets two leaders briefly coexist across a partition, but only one commits', () => {
     const run = playScenario('two-sites-cut')
     const [elected, steppedDown] = [
-      first(run, 'role-changed', { to: 'leader', term: 2 }),
-      first(run, 'role-changed', { member: 'm3', why: 'quorum-silent' }),
+      firstEvent(run, 'role-changed', { to: 'leader', term: 2 }),
+      firstEvent(run, 'role-changed', { member: 'm3', why: 'quorum-silent' }),
     ]
-    expect(inOrder(elected, steppedDown)).toBe(true)
+    expect(areInOrder(elected, steppedDown)).toBe(true)
     expect(leadersOf(run.stateAt(elected.at + 1))).toHaveLength(2)
     expect(run.requests.filter(([, , outcome]) => outcome === OK)).toEqual([['c1', 'x=9', OK]])
     expect(valuesOf(run.end)).toEqual({ m1: '9', m2: '9', m3: '9' })
@@ -186,7 +188,7 @@ describe('quorum loss', () => {
       ['c1', 'x=7', DEADLINE_EXCEEDED],
       ['c2', 'x=9', DEADLINE_EXCEEDED],
     ])
-    const healed = first(run, 'sites-healed')
+    const healed = firstEvent(run, 'sites-healed')
     expect(run.events.filter(e => e.event === 'role-changed' && e.to === 'leader').map(e => e.at > healed.at)).toEqual([
       false,
       true,
@@ -206,11 +208,11 @@ describe('quorum loss', () => {
     expect(valuesOf(splitState)).toEqual({ m1: '10', m2: '10', m3: '7' })
     expect(run.captions[3]).toMatch(/x = 7 .* x = 10/)
     expect(
-      inOrder(
-        first(run, 'data-changed', { how: 'forced' }),
-        first(run, 'sites-healed'),
-        first(run, 'gone', { member: 'm1' }),
-        first(run, 'gone', { member: 'm2' }),
+      areInOrder(
+        firstEvent(run, 'data-changed', { how: 'forced' }),
+        firstEvent(run, 'sites-healed'),
+        firstEvent(run, 'gone', { member: 'm1' }),
+        firstEvent(run, 'gone', { member: 'm2' }),
       ),
     ).toBe(true)
     expect(run.end.members.map(m => m.node !== null)).toEqual([false, false, true])
@@ -222,11 +224,11 @@ describe('partial failures', () => {
   it('a one-way cut makes the leader step down before any member campaigns', () => {
     const run = playScenario('asymmetric-cut')
     expect(
-      inOrder(
-        first(run, 'sites-cut'),
-        first(run, 'role-changed', { member: 'm3', why: 'quorum-silent' }),
-        first(run, 'role-changed', { to: 'candidate', term: 2 }),
-        first(run, 'sites-healed'),
+      areInOrder(
+        firstEvent(run, 'sites-cut'),
+        firstEvent(run, 'role-changed', { member: 'm3', why: 'quorum-silent' }),
+        firstEvent(run, 'role-changed', { to: 'candidate', term: 2 }),
+        firstEvent(run, 'sites-healed'),
       ),
     ).toBe(true)
     expect(run.events.filter(e => e.event === 'sites-cut')).toHaveLength(1)
@@ -249,10 +251,10 @@ describe('partial failures', () => {
     const run = playScenario('slow-disk')
     expect(run.events.filter(e => e.event === 'stopped')).toEqual([])
     expect(
-      inOrder(
-        first(run, 'disk-set'),
-        first(run, 'role-changed', { to: 'leader', term: 2 }),
-        first(run, 'role-changed', { member: 'm1', why: 'higher-term' }),
+      areInOrder(
+        firstEvent(run, 'disk-set'),
+        firstEvent(run, 'role-changed', { to: 'leader', term: 2 }),
+        firstEvent(run, 'role-changed', { member: 'm1', why: 'higher-term' }),
       ),
     ).toBe(true)
     expect([leadersOf(run.end), run.requests, valuesOf(run.end)]).toEqual([

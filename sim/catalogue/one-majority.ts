@@ -3,14 +3,14 @@
  * the same steps without quorum.
  */
 import type { Scenario } from '../run/scenario.ts'
-import { sameCluster, partitionSteps } from './partition-steps.ts'
+import { partitionCluster, partitionSteps } from './partition-steps.ts'
 
 export const oneMajority: Scenario = {
   id: 'one-majority',
   title: 'Lien coupé, deux écritures : un seul « OK »',
   world: 'etcd',
   seed: 17,
-  description: { ...sameCluster, links: [] },
+  description: { ...partitionCluster, links: [] },
   story: partitionSteps([
     'Pour écrire, il faut deux voix.',
     'm3, seul, demande des voix.',

@@ -27,7 +27,7 @@ export const partitionSteps = ([healthy, cut, requested, answered, healed]: read
 ]
 
 /** Three members on two sites. Each client only knows the members on its own site. */
-export const sameCluster = {
+export const partitionCluster = {
   sites: twoSites.sites,
   members: twoSites.members,
   clients: [

@@ -5,7 +5,7 @@
  */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { first, inOrder, leadersOf, playScenario, valuesOf } from '../../test-support/played.ts'
+import { firstEvent, areInOrder, leadersOf, playScenario, valuesOf } from '../../test-support/played.ts'
 import type { PlayedScenario } from '../../test-support/played.ts'
 
 const OK = 'ok'
@@ -70,11 +70,11 @@ describe('recovery: the runbook', () => {
 
   it('blocks writes between adding the second member and starting it', () => {
     const [added, steppedDown, started] = [
-      first(run, 'members-changed', { who: 'm3' }),
-      first(run, 'role-changed', { member: 'm4', why: 'quorum-silent' }),
-      first(run, 'started', { member: 'm3', life: 2 }),
+      firstEvent(run, 'members-changed', { who: 'm3' }),
+      firstEvent(run, 'role-changed', { member: 'm4', why: 'quorum-silent' }),
+      firstEvent(run, 'started', { member: 'm3', life: 2 }),
     ]
-    expect(inOrder(added, steppedDown, started)).toBe(true)
+    expect(areInOrder(added, steppedDown, started)).toBe(true)
     const blockedWrite = run.end.requests.find(r => r.call.kind === 'put' && r.call.value === '3')
     expect(blockedWrite?.sentAt).toBeGreaterThan(added.at)
     expect(blockedWrite?.answeredAt).toBeGreaterThan(started.at)
@@ -87,12 +87,12 @@ describe('recovery: the runbook', () => {
 
   it('keeps the API server stopped from before the restore until all members have joined', () => {
     const [stopped, restored, joined, started] = [
-      first(run, 'client-stopped'),
-      first(run, 'data-changed', { how: 'restored' }),
-      first(run, 'members-changed', { member: 'm1', who: 'm1' }),
-      first(run, 'client-started'),
+      firstEvent(run, 'client-stopped'),
+      firstEvent(run, 'data-changed', { how: 'restored' }),
+      firstEvent(run, 'members-changed', { member: 'm1', who: 'm1' }),
+      firstEvent(run, 'client-started'),
     ]
-    expect(inOrder(stopped, restored, joined, started)).toBe(true)
+    expect(areInOrder(stopped, restored, joined, started)).toBe(true)
     expect(
       run.events.filter(e => e.client === API_SERVER && e.no > stopped.no && e.no < started.no).map(e => e.event),
     ).not.toContain('request-sent')
@@ -100,11 +100,13 @@ describe('recovery: the runbook', () => {
 
   it('cancels the controller’s watch as compacted, and resumes it after a restart', () => {
     const [cancelled, stopped, watched] = [
-      first(run, 'watch-cancelled', { client: CONTROLLER, why: 'compacted' }),
-      first(run, 'client-stopped', { client: CONTROLLER }),
-      first(run, 'watched', { client: CONTROLLER }),
+      firstEvent(run, 'watch-cancelled', { client: CONTROLLER, why: 'compacted' }),
+      firstEvent(run, 'client-stopped', { client: CONTROLLER }),
+      firstEvent(run, 'watched', { client: CONTROLLER }),
     ]
-    expect(inOrder(first(run, 'client-started', { client: API_SERVER }), cancelled, stopped, watched)).toBe(true)
+    expect(areInOrder(firstEvent(run, 'client-started', { client: API_SERVER }), cancelled, stopped, watched)).toBe(
+      true,
+    )
     expect(watched.revision).toBe(1_000_000_005)
   })
 
@@ -123,13 +125,13 @@ describe('recovery-openshift: a single-member cluster from the survivor’s disk
   const run = playScenario('recovery-openshift')
 
   it('stops the other members and the local API server before forcing a new cluster', () => {
-    const forced = first(run, 'data-changed', { member: 'm3', how: 'forced' })
+    const forced = firstEvent(run, 'data-changed', { member: 'm3', how: 'forced' })
     const precedingEvents = [
-      first(run, 'stopped', { member: 'm1' }),
-      first(run, 'stopped', { member: 'm2' }),
-      first(run, 'sites-cut'),
+      firstEvent(run, 'stopped', { member: 'm1' }),
+      firstEvent(run, 'stopped', { member: 'm2' }),
+      firstEvent(run, 'sites-cut'),
       // Client 2 is the API server.
-      first(run, 'client-stopped', { client: 2 }),
+      firstEvent(run, 'client-stopped', { client: 2 }),
     ]
     for (const event of precedingEvents) expect(event.no).toBeLessThan(forced.no)
     expect(leadersOf(run.stateAt(run.cues[2]))).toEqual(['m3'])
@@ -148,9 +150,9 @@ describe('recovery-openshift: a single-member cluster from the survivor’s disk
   it('adds the other members one at a time, and they catch up', () => {
     expect(commandsOf(run).every(c => c.exit === 0)).toBe(true)
     expect(
-      inOrder(
-        first(run, 'data-changed', { member: 'm1', how: 'joined' }),
-        first(run, 'data-changed', { member: 'm2', how: 'joined' }),
+      areInOrder(
+        firstEvent(run, 'data-changed', { member: 'm1', how: 'joined' }),
+        firstEvent(run, 'data-changed', { member: 'm2', how: 'joined' }),
       ),
     ).toBe(true)
     expect(valuesOf(run.end)).toEqual({ m1: '4', m2: '4', m3: '4' })
@@ -162,15 +164,15 @@ describe('recovery-kubeadm: one snapshot, restored everywhere', () => {
 
   it('stops the API server and etcd, then starts etcd, the API server and the controller in order', () => {
     expect(
-      inOrder(
-        first(run, 'backup-saved'),
-        first(run, 'client-stopped', { client: API_SERVER }),
-        first(run, 'stopped', { member: 'm3' }),
-        ...['m1', 'm2', 'm3'].map(member => first(run, 'data-changed', { member, how: 'restored' })),
-        ...['m1', 'm2', 'm3'].map(member => first(run, 'started', { member, life: 2 })),
-        first(run, 'client-started', { client: API_SERVER }),
-        first(run, 'watch-cancelled', { client: CONTROLLER, why: 'compacted' }),
-        first(run, 'client-started', { client: CONTROLLER }),
+      areInOrder(
+        firstEvent(run, 'backup-saved'),
+        firstEvent(run, 'client-stopped', { client: API_SERVER }),
+        firstEvent(run, 'stopped', { member: 'm3' }),
+        ...['m1', 'm2', 'm3'].map(member => firstEvent(run, 'data-changed', { member, how: 'restored' })),
+        ...['m1', 'm2', 'm3'].map(member => firstEvent(run, 'started', { member, life: 2 })),
+        firstEvent(run, 'client-started', { client: API_SERVER }),
+        firstEvent(run, 'watch-cancelled', { client: CONTROLLER, why: 'compacted' }),
+        firstEvent(run, 'client-started', { client: CONTROLLER }),
       ),
     ).toBe(true)
   })
@@ -188,7 +190,7 @@ describe('recovery-kubeadm: one snapshot, restored everywhere', () => {
 describe('recovery mistakes', () => {
   it('vm-snapshot: the member panics at the indexes in the caption, and the others keep serving', () => {
     const run = playScenario('vm-snapshot')
-    const panic = first(run, 'panicked', { member: 'm3' })
+    const panic = firstEvent(run, 'panicked', { member: 'm3' })
     // The first entry of the term is empty, so write n has index n + 1.
     expect(run.captions[2].match(/(?<=x\s=\s)\d+/g)?.map(Number)).toEqual([
       Number(panic.commit) - 1,
@@ -196,11 +198,11 @@ describe('recovery mistakes', () => {
     ])
     expect(run.requests.map(([, , outcome]) => outcome).every(outcome => outcome === OK)).toBe(true)
     expect(
-      inOrder(
+      areInOrder(
         panic,
-        first(run, 'members-changed', { change: 'remove', who: 'm3' }),
-        first(run, 'data-changed', { how: 'wiped' }),
-        first(run, 'members-changed', { change: 'add', who: 'm3' }),
+        firstEvent(run, 'members-changed', { change: 'remove', who: 'm3' }),
+        firstEvent(run, 'data-changed', { how: 'wiped' }),
+        firstEvent(run, 'members-changed', { change: 'add', who: 'm3' }),
       ),
     ).toBe(true)
     expect(valuesOf(run.end)).toEqual({ m1: '5', m2: '5', m3: '5' })
@@ -216,9 +218,9 @@ describe('recovery mistakes', () => {
     expect(run.stateAt(run.cues[0]).members.map(m => m.store.revision)).toEqual([8, 8, 8])
     const [, ...lastIndexesInCaption] =
       /m1 s’arrête à l’entrée (\d), m2 à la (\d), m3 à la (\d)/.exec(run.captions[1]) ?? []
-    expect(['m1', 'm2', 'm3'].map(member => first(run, 'data-changed', { member, how: 'rolled-back' }).index)).toEqual(
-      lastIndexesInCaption.map(Number),
-    )
+    expect(
+      ['m1', 'm2', 'm3'].map(member => firstEvent(run, 'data-changed', { member, how: 'rolled-back' }).index),
+    ).toEqual(lastIndexesInCaption.map(Number))
     const stateAfterElection = run.stateAt(run.cues[2])
     expect([leadersOf(stateAfterElection), stateAfterElection.members[1].store.revision]).toEqual([['m2'], 6])
     // The new leader's log has x = 1 to 4, then 20. The writes of 5 to 7 are lost.
@@ -265,7 +267,7 @@ describe('recovery mistakes', () => {
       ['c1', 'x=1', OK],
       ['c1', 'x=2', OK],
     ])
-    expect(first(run, 'stopped', { member: 'm1' }).at).toBeGreaterThan(run.end.requests[1].answeredAt)
+    expect(firstEvent(run, 'stopped', { member: 'm1' }).at).toBeGreaterThan(run.end.requests[1].answeredAt)
     expect(findCommand(run, 'get x').output).toEqual(['x', '1'])
   })
 
@@ -275,7 +277,7 @@ describe('recovery mistakes', () => {
     expect(watchedRevisions).toEqual([3, 4, 5, 6])
     const restoredStore = run.end.members[3].store
     expect([restoredStore.revision, restoredStore.newest.get('x')?.value]).toEqual([6, '50'])
-    const restored = first(run, 'data-changed', { how: 'restored' })
+    const restored = firstEvent(run, 'data-changed', { how: 'restored' })
     // x = 20 and x = 30 were written, but the watcher was not notified.
     expect(
       run.requests.filter(([, label]) => ['x=20', 'x=30'].includes(label)).map(([, , outcome]) => outcome),
@@ -287,10 +289,10 @@ describe('recovery mistakes', () => {
   it('revision-bumped: the watch is cancelled as compacted, then restarted', () => {
     const run = playScenario('revision-bumped')
     expect(
-      inOrder(
-        first(run, 'data-changed', { how: 'restored' }),
-        first(run, 'watch-cancelled', { why: 'compacted' }),
-        first(run, 'watched', { revision: 1_000_000_003 }),
+      areInOrder(
+        firstEvent(run, 'data-changed', { how: 'restored' }),
+        firstEvent(run, 'watch-cancelled', { why: 'compacted' }),
+        firstEvent(run, 'watched', { revision: 1_000_000_003 }),
       ),
     ).toBe(true)
     expect(run.requests.some(([, , outcome]) => outcome === DEADLINE_EXCEEDED)).toBe(false)

@@ -1,12 +1,13 @@
 /** Checks which failures the three-zone scenarios survive, and the latency that the third zone adds. */
 import { describe, expect, it } from 'vitest'
-import { first, leadersOf, playScenario, valuesOf } from '../../test-support/played.ts'
+import { firstEvent, leadersOf, playScenario, valuesOf } from '../../test-support/played.ts'
 import type { PlayedScenario } from '../../test-support/played.ts'
 
 const OK = 'ok'
 const latenciesMsOf = (run: PlayedScenario) =>
   run.requests.map(
-    (_, request) => (first(run, 'request-ended', { request }).at - first(run, 'request-sent', { request }).at) / 1_000,
+    (_, request) =>
+      (firstEvent(run, 'request-ended', { request }).at - firstEvent(run, 'request-sent', { request }).at) / 1_000,
   )
 
 describe('one member per zone', () => {
@@ -33,7 +34,7 @@ describe('one member per zone', () => {
   })
 
   it('needs no election after losing the follower in C', () => {
-    const stopped = first(run, 'stopped', { member: 'm3' })
+    const stopped = firstEvent(run, 'stopped', { member: 'm3' })
     expect(run.events.filter(e => e.event === 'role-changed' && e.to === 'leader' && e.at > stopped.at)).toEqual([])
   })
 })

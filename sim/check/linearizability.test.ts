@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { howMany } from '../../test-support/amount.ts'
+import { countForSuite } from '../../test-support/amount.ts'
 import { createRandom, randomInt, happens, streamOf } from '../kernel/random.ts'
 import { checkLinearizable, STEP_BUDGET } from './linearizability.ts'
 import type { Model, Operation } from './linearizability.ts'
@@ -169,7 +169,7 @@ const operationArbitrary = fc
 
 it('agrees with brute force', () => {
   // The larger count is for `npm run test:long`.
-  const HISTORIES = howMany(300, 2_000)
+  const HISTORIES = countForSuite(300, 2_000)
   const verdictCounts = { true: 0, false: 0 }
   fc.assert(
     fc.property(fc.array(operationArbitrary, { maxLength: 7 }), history => {

@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { someOf } from '../../test-support/amount.ts'
+import { sampleForSuite } from '../../test-support/amount.ts'
 import { mutants } from '../worlds/etcd/verification/mutants-test-support.ts'
 import { worldNames } from '../run/worlds.ts'
 
@@ -97,7 +97,7 @@ describe('the fuzz command', () => {
     return { stdout, stderr, status }
   }
 
-  it.each(someOf(worldNames, 3))(
+  it.each(sampleForSuite(worldNames, 3))(
     'fuzzes %s and prints JSON',
     world => {
       expect(runCli(`fuzz --world ${world} --seeds 1..3 --seconds 10 --json`)).toEqual({

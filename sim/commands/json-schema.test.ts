@@ -6,14 +6,14 @@ import { validateForWorld } from '../run/validate.ts'
 import type { Scenario } from '../run/scenario.ts'
 import { loadWorld, worldNames } from '../run/worlds.ts'
 import { scenarioSchema } from './json-schema.ts'
-import { howMany } from '../../test-support/amount.ts'
+import { countForSuite } from '../../test-support/amount.ts'
 import { mutationStream, mutate, sampleScenario } from '../../test-support/mutate.ts'
 
 const schema = scenarioSchema()
 /**
  * Randomly altered scenarios per simulated system (world): 200, or 2,000 in the long suite. etcd gets ten times more.
  */
-const MUTATION_COUNT = howMany(200, 2_000)
+const MUTATION_COUNT = countForSuite(200, 2_000)
 const isValid = new Ajv2020({ strict: false, strictNumbers: true }).compile(schema)
 
 /** Error messages of the rules that JSON Schema cannot express. */

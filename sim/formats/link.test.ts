@@ -9,7 +9,7 @@ import { scenarios } from '../catalogue/etcd.ts'
 import type { EtcdDescription } from '../worlds/etcd/description.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { randomInt } from '../kernel/random.ts'
-import { howMany } from '../../test-support/amount.ts'
+import { countForSuite } from '../../test-support/amount.ts'
 import { ACTIONS, mutationStream, pick } from '../../test-support/mutate.ts'
 import { checksum, fromBase64url, toBase64url } from './bytes.ts'
 import { ENGINE_VERSION, LINK_LIMIT, LOG_LIMIT } from '../run/limits.ts'
@@ -108,7 +108,7 @@ describe('a link', () => {
           notice: null,
         })
       }),
-      { numRuns: howMany(200, 1_000) },
+      { numRuns: countForSuite(200, 1_000) },
     )
   })
 
@@ -247,7 +247,7 @@ describe('link length for a catalogue scenario', () => {
   it.each(scenarios)(
     '$id: at most 350 characters with 20 actions and a changed seed and settings',
     scenario => {
-      for (let seed = 1; seed <= howMany(1, 3); seed++) {
+      for (let seed = 1; seed <= countForSuite(1, 3); seed++) {
         expect(linkLength(scenario, seed, 1_000), 'at whole ms').toBeLessThanOrEqual(350)
         expect(linkLength(scenario, seed, 1), 'at any µs').toBeLessThanOrEqual(350)
       }

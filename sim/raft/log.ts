@@ -23,7 +23,7 @@ export interface RaftLog {
   /** The latest snapshot created or received. It is sent to members whose next entry has been compacted. */
   snapshot: Snapshot | null
   /** A received snapshot that the host has not yet applied. */
-  pending: Snapshot | null
+  pendingSnapshot: Snapshot | null
   /** A `Ready` has already carried that received snapshot to the host. */
   isSnapshotSentToStorage: boolean
   /** Incremented whenever `entries` changes, so that invariant checks and views can detect changes cheaply. */
@@ -46,7 +46,7 @@ export function createLog(entries: readonly Entry[], committed: number, snapshot
     applied: offset,
     lastSentToStorage: offset + entries.length,
     snapshot,
-    pending: null,
+    pendingSnapshot: null,
     isSnapshotSentToStorage: false,
     revision: 0,
   }
@@ -139,7 +139,7 @@ export function restoreTo(log: RaftLog, snapshot: Snapshot): void {
   log.committed = snapshot.index
   log.lastSentToStorage = snapshot.index
   log.snapshot = snapshot
-  log.pending = snapshot
+  log.pendingSnapshot = snapshot
   log.isSnapshotSentToStorage = false
   log.revision++
 }

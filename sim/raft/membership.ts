@@ -64,7 +64,7 @@ export function switchToConfig(node: RaftNode, { conf, progress }: Membership): 
 /** A node may campaign if it is a voter and has no snapshot waiting to be applied. */
 export function promotable(node: RaftNode): boolean {
   const ownProgress = progressOf(node, node.config.id)
-  return ownProgress !== undefined && !ownProgress.isLearner && node.log.pending === null
+  return ownProgress !== undefined && !ownProgress.isLearner && node.log.pendingSnapshot === null
 }
 
 /** While a committed configuration change is unapplied, the node does not know who the voters are. */

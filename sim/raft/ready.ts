@@ -49,13 +49,13 @@ export function hasReady(node: RaftNode): boolean {
     last.commit !== log.committed ||
     soft.lead !== node.lead ||
     soft.role !== node.role ||
-    (log.pending !== null && !log.isSnapshotSentToStorage)
+    (log.pendingSnapshot !== null && !log.isSnapshotSentToStorage)
   )
 }
 
 /** No entry is applied while a snapshot is pending. */
 function lastAppliableIndex(log: RaftLog): number {
-  return log.pending === null ? log.committed : log.applying
+  return log.pendingSnapshot === null ? log.committed : log.applying
 }
 
 /** Returns the pending work. The host must call `advance` before calling this again. */
@@ -76,7 +76,7 @@ export function takeReady(node: RaftNode): Ready {
     soft.lead !== node.lead || soft.role !== node.role
       ? (node.lastSoftState = { lead: node.lead, role: node.role })
       : null
-  batch.snapshot = log.isSnapshotSentToStorage ? null : log.pending
+  batch.snapshot = log.isSnapshotSentToStorage ? null : log.pendingSnapshot
   if (batch.snapshot !== null) log.isSnapshotSentToStorage = true
   const entries = entriesBetween(log, log.lastSentToStorage + 1, lastIndex(log))
   batch.entries = entries
@@ -109,7 +109,7 @@ export function advance(node: RaftNode, batch: Ready): void {
   for (let i = 0; i < batch.toSelf.length; i++) stepOwn(node, batch.toSelf[i])
   if (batch.snapshot !== null) {
     // A newer snapshot may have arrived since the `ready`.
-    if (log.pending === batch.snapshot) log.pending = null
+    if (log.pendingSnapshot === batch.snapshot) log.pendingSnapshot = null
     appliedTo(log, Math.max(log.applied, batch.snapshot.index))
     maybeLeaveJoint(node)
   }

@@ -360,7 +360,7 @@ describe('a received snapshot', () => {
     settle(node)
     takeNotes(node)
     expect(feed(node, snapshotFromMember2(snapshot, 3))).toMatchObject([{ type: MsgType.AppResp, index: commit }])
-    expect([termsOf(node), node.log.committed, node.log.pending]).toEqual([[1, 1, 2, 2], commit, null])
+    expect([termsOf(node), node.log.committed, node.log.pendingSnapshot]).toEqual([[1, 1, 2, 2], commit, null])
     expect(takeNotes(node)).toContainEqual({
       note: Note.SnapshotIgnored,
       a: snapshot.index,
@@ -393,8 +393,8 @@ describe('a received snapshot', () => {
     const first = ready(node)
     step(node, snapshotFromMember2(snapshotAt(9, 3)))
     advance(node, first)
-    expect([node.log.applied, node.log.pending?.index]).toEqual([7, 9])
+    expect([node.log.applied, node.log.pendingSnapshot?.index]).toEqual([7, 9])
     settle(node)
-    expect([node.log.applied, node.log.pending]).toEqual([9, null])
+    expect([node.log.applied, node.log.pendingSnapshot]).toEqual([9, null])
   })
 })

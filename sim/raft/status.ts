@@ -81,7 +81,7 @@ export interface LogStatus {
 }
 
 export function logStatus({ log }: RaftNode): LogStatus {
-  const { lastSentToStorage, applying, snapshot, pending } = log
+  const { lastSentToStorage, applying, snapshot, pendingSnapshot: pending } = log
   return { first: firstIndex(log), last: lastIndex(log), lastSentToStorage, applying, snapshot, pending }
 }
 

@@ -1,7 +1,7 @@
 /**
  * Fuzzes validation with seeded, almost-valid scenarios, actions and share links. Each must be accepted or rejected
  * with a French message. Engines run a bounded number of events. Past findings are kept below as regression cases.
- * `howMany(a, b)` is `a` by default and `b` in the long test suite (100,000 inputs in all).
+ * `countForSuite(a, b)` is `a` by default and `b` in the long test suite (100,000 inputs in all).
  */
 import { afterAll, describe, expect, it } from 'vitest'
 import { decodeLink } from '../../test-support/links.ts'
@@ -13,7 +13,7 @@ import type { Stream } from '../kernel/random.ts'
 import { rowAt } from '../kernel/trace.ts'
 import { createEngine, stepEngine } from '../kernel/world.ts'
 import type { Engine } from '../kernel/world.ts'
-import { howMany } from '../../test-support/amount.ts'
+import { countForSuite } from '../../test-support/amount.ts'
 import { ACTIONS, mutationStream, mutate, pick, sampleScenario } from '../../test-support/mutate.ts'
 import { validateForWorld, validateLog, validateRun } from './validate.ts'
 import { checksum, fromBase64url, toBase64url } from '../formats/bytes.ts'
@@ -69,10 +69,10 @@ function tryCompile(engine: Engine, step: Step): void {
   }
 }
 
-const SCENARIO_COUNT = howMany(1_200, 25_000)
-const DESCRIPTION_COUNT = howMany(1_000, 20_000)
-const ACTION_COUNT = howMany(1_200, 25_000)
-const LINK_COUNT = howMany(1_500, 30_000)
+const SCENARIO_COUNT = countForSuite(1_200, 25_000)
+const DESCRIPTION_COUNT = countForSuite(1_000, 20_000)
+const ACTION_COUNT = countForSuite(1_200, 25_000)
+const LINK_COUNT = countForSuite(1_500, 30_000)
 const TOTAL_COUNT = SCENARIO_COUNT + DESCRIPTION_COUNT + ACTION_COUNT + LINK_COUNT
 
 describe(`${TOTAL_COUNT} inputs`, () => {

@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { howMany } from '../../test-support/amount.ts'
+import { countForSuite } from '../../test-support/amount.ts'
 import { scenarios } from '../catalogue/etcd.ts'
 import { decodeEvents, twoSites } from '../worlds/etcd/test-support.ts'
 import { etcd } from '../worlds/etcd/world.ts'
@@ -177,7 +177,7 @@ describe('a frame', () => {
           const run = openEtcdRun(scenario)
           for (const at of times) expect(digestOf(frameAt(run, at)), `at ${at}`).toBe(freshDigest(scenario, at))
         }),
-        { numRuns: howMany(3, 12) },
+        { numRuns: countForSuite(3, 12) },
       )
     },
     60_000,
@@ -193,7 +193,7 @@ describe('a frame', () => {
         for (const time of times)
           expect(digestOf(frameAt(run, time)), `at ${time}`).toBe(freshDigest(scenario, time, log))
       }),
-      { numRuns: howMany(3, 12) },
+      { numRuns: countForSuite(3, 12) },
     )
   }, 60_000)
 

@@ -47,7 +47,7 @@ export function simulateAttemptCount(delayMs: number, seed: number): number {
   const winner = findNewMaster()
   if (!winner) throw new Error(`seed ${seed}: no new master within ${ELECTION_DEADLINE} µs`)
   // The counter includes the next attempt, which is scheduled in advance.
-  return winner.attempt - 1
+  return winner.electionAttemptCount - 1
 }
 
 /** Fraction of elections won within 1, 2, … `attempts` attempts. `attemptCounts` has one item per election. */

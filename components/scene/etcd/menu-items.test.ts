@@ -7,7 +7,7 @@ import type { AnyWorld } from '../../../sim/kernel/world.ts'
 import { cueInstant, frameAt, openRun, playStory, dryRunAction, withAction } from '../../../sim/run/run.ts'
 import type { Run } from '../../../sim/run/run.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
-import { howMany } from '../../../test-support/amount.ts'
+import { countForSuite } from '../../../test-support/amount.ts'
 import type { ActionItem } from '../../stage/renderer.ts'
 import { actionItemsFor, targetsOf, titleOf } from './menu-items.ts'
 import type { Target } from './menu-items.ts'
@@ -74,7 +74,7 @@ describe('the world accepts every menu action', () => {
       const { run } = openScenario(id)
       const end = playStory(run)
       const refused = new Set<string>()
-      for (let at = 0; at <= end; at += howMany(4_000_000, 100_000)) {
+      for (let at = 0; at <= end; at += countForSuite(4_000_000, 100_000)) {
         for (const item of refusedItems(run, at)) refused.add(item)
       }
       expect([...refused]).toEqual([])

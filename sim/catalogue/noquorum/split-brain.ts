@@ -3,14 +3,14 @@
  * afterwards. `one-majority.ts` plays the same partition on etcd.
  */
 import type { Scenario } from '../../run/scenario.ts'
-import { sameCluster, partitionSteps } from '../partition-steps.ts'
+import { partitionCluster, partitionSteps } from '../partition-steps.ts'
 
 export const splitBrainWithoutQuorum: Scenario = {
   id: 'split-brain-no-quorum',
   title: 'Contre-modèle : un split brain, sans quorum (pas etcd)',
   world: 'noquorum',
   seed: 17,
-  description: sameCluster,
+  description: partitionCluster,
   story: partitionSteps([
     'Pour écrire, une voix suffit.',
     'm3, seul, se nomme leader.',

@@ -4,7 +4,7 @@
  * paper's safety properties (figure 3) must hold after each step, and the group must recover once the faults stop.
  */
 import { describe, expect, it } from 'vitest'
-import { someSeeds } from '../../../test-support/amount.ts'
+import { seedsForSuite } from '../../../test-support/amount.ts'
 import { applyConfChange } from '../membership.ts'
 import { termAt } from '../log.ts'
 import { createNode, DRAWS_AHEAD } from '../node.ts'
@@ -274,7 +274,7 @@ describe('on a random walk', () => {
     'groups stay safe and recover afterwards (pre-vote %s)',
     preVote => {
       // 40 of the seeds 1 to 200, or all of them in `npm run test:long`.
-      const seeds = someSeeds(40, 200)
+      const seeds = seedsForSuite(40, 200)
       let confChangeCount = 0
       let snapshotRestoreCount = 0
       for (const seed of seeds) {

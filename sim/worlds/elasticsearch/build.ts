@@ -88,7 +88,7 @@ function createNode(
     pendingJoiners: [],
     peers: [],
     discoveryGeneration: 0,
-    attempt: 0,
+    electionAttemptCount: 0,
     schedulerGeneration: 0,
     isSchedulingElections: false,
     preVote: { round: 0, joins: [], isFinished: true },

@@ -150,7 +150,7 @@ function updateElectionScheduler(state: ElasticState, kernel: Kernel, node: Node
   stopScheduler(node)
   if (!canElect) return
   node.isSchedulingElections = true
-  node.attempt = 0
+  node.electionAttemptCount = 0
   scheduleElection(kernel, node, 0)
 }
 
@@ -161,10 +161,10 @@ function stopScheduler(node: NodeState): void {
 }
 
 function scheduleElection(kernel: Kernel, node: NodeState, minDelay: number): void {
-  const window = backoffWindow(node.attempt++)
+  const window = backoffWindow(node.electionAttemptCount++)
   // A whole number of milliseconds, from 1 to the window, converted to µs.
   const delay = minDelay + 1_000 * (1 + randomInt(node.electionRandom, window / 1_000))
-  recordEvent(kernel, EventCode.ElectionScheduled, node.index + 1, node.attempt, delay, window)
+  recordEvent(kernel, EventCode.ElectionScheduled, node.index + 1, node.electionAttemptCount, delay, window)
   schedule(kernel, delay, ScheduledKind.Election, node.index, node.schedulerGeneration)
 }
 
@@ -174,7 +174,7 @@ export function attemptElection(state: ElasticState, kernel: Kernel, node: NodeS
   scheduleElection(kernel, node, ELECTION_TIMING.duration)
   if (node.mode !== Mode.Candidate) return
   node.preVote = { round: node.preVote.round + 1, joins: [], isFinished: false }
-  recordEvent(kernel, EventCode.PreVoteBegan, node.index + 1, node.term, node.attempt - 1)
+  recordEvent(kernel, EventCode.PreVoteBegan, node.index + 1, node.term, node.electionAttemptCount - 1)
   for (const peer of discoveredPeers(kernel, node))
     send(state, kernel, node.index, peer, 'PreVoteRequest', { term: node.term, seq: node.preVote.round })
 }

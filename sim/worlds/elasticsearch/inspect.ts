@@ -74,7 +74,10 @@ function votingConfigSection(
   ])
 }
 
-function electionSection(state: ElasticState, { attempt, joins, preVote, peers }: NodeState): InspectionSection {
+function electionSection(
+  state: ElasticState,
+  { electionAttemptCount: attempt, joins, preVote, peers }: NodeState,
+): InspectionSection {
   const listNames = (nodes: readonly number[]) => nodes.map(n => state.nodes[n].name).join(', ') || 'personne'
   return keyValueSection('Élection', [
     ['essais', String(attempt), 'chacun attend plus longtemps, au hasard'],

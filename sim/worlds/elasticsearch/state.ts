@@ -172,7 +172,7 @@ export interface NodeState {
   peers: { node: number; lastSeenAt: number }[]
   /** Incremented when peer discovery stops or restarts, so that its earlier timers are ignored. */
   discoveryGeneration: number
-  attempt: number
+  electionAttemptCount: number
   /** Incremented when the election scheduler stops, so that its earlier timers are ignored. */
   schedulerGeneration: number
   isSchedulingElections: boolean

@@ -216,7 +216,7 @@ function nodeView(state: ElasticState, kernel: Kernel, node: NodeState, newest: 
     blocked: isWriteBlocked(node),
     votes: isRunning && mode === Mode.Candidate ? node.joins.length : 0,
     votedFor: isRunning && node.lastJoin?.term === term ? nameOf(state, node.lastJoin.to) : '',
-    electionWindow: isRunning && node.isSchedulingElections ? backoffWindow(node.attempt - 1) : 0,
+    electionWindow: isRunning && node.isSchedulingElections ? backoffWindow(node.electionAttemptCount - 1) : 0,
     copies: node.copies.map(c => ({
       index: state.indices[fromShardKey(c.shardKey).indexId].name,
       shard: fromShardKey(c.shardKey).shardId,

@@ -5,7 +5,7 @@ import { randomInt, streamOf } from '../../kernel/random.ts'
 import { schedule } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { createCopy } from './disk-copies.ts'
-import { DEFAULT_BOOT, settingsOf } from './description.ts'
+import { DEFAULT_BOOT_DURATION, settingsOf } from './description.ts'
 import type { PlatformDescription } from './description.ts'
 import { ElectedComponent } from './kubernetes/controller-state.ts'
 import { createInitialPods } from './kubernetes/initial-pods.ts'
@@ -47,7 +47,7 @@ function createState(description: PlatformDescription): PlatformState {
     name: vm.name,
     role: vm.role,
     disk: vm.disk ?? 'local',
-    bootDuration: vm.boot ?? DEFAULT_BOOT,
+    bootDuration: vm.boot ?? DEFAULT_BOOT_DURATION,
     host: description.hosts.findIndex(host => host.name === vm.host),
     phase: VmPhase.Running,
     phaseStartedAt: 0,

@@ -174,7 +174,7 @@ export function settingsOf(description: PlatformDescription): PlatformSettings {
 }
 
 /** These three defaults, in µs, are illustrative and not measured. */
-export const DEFAULT_BOOT = 120_000_000
+export const DEFAULT_BOOT_DURATION = 120_000_000
 export const DEFAULT_STARTUP_DURATION = 10_000_000
 export const DEFAULT_REQUEST_TIMEOUT = 10_000_000
 

@@ -14,7 +14,7 @@ import { enqueueAll } from './kubernetes/work-queue.ts'
 import { hostDeclaredLostAt, finishPrimaryElection, startPrimaryElection } from './primary-host.ts'
 import { holdsDiskLock, isRunning, siteOf, isStretchedStorageAvailable } from './reachability.ts'
 import {
-  DECLARED_LOST,
+  DATASTORE_HEARTBEAT_TIMEOUT,
   ISOLATION_DELAY,
   lastHeartbeatTime,
   PRIMARY_ISOLATION_DELAY,
@@ -32,7 +32,7 @@ export function loseHost(state: PlatformState, kernel: Kernel, index: number): v
   else if (host.isolated)
     host.lastHeartbeatAt = Math.max(
       host.lastHeartbeatAt,
-      lastHeartbeatTime(kernel.now) - (DECLARED_LOST - NETWORK_HEARTBEAT_TIMEOUT),
+      lastHeartbeatTime(kernel.now) - (DATASTORE_HEARTBEAT_TIMEOUT - NETWORK_HEARTBEAT_TIMEOUT),
     )
   record(kernel.trace, kernel.now, Code.HostLost, index)
   const detectionDelay = Math.max(0, host.lastHeartbeatAt + NETWORK_HEARTBEAT_TIMEOUT - kernel.now)
@@ -53,10 +53,16 @@ export function isolateHost(state: PlatformState, kernel: Kernel, index: number)
     host: index,
     lastHeartbeatAt: host.lastHeartbeatAt,
   })
-  schedule(kernel, host.lastHeartbeatAt + DECLARED_LOST - kernel.now, ScheduledKind.SilentHostCheck, NOBODY, {
-    host: index,
-    lastHeartbeatAt: host.lastHeartbeatAt,
-  })
+  schedule(
+    kernel,
+    host.lastHeartbeatAt + DATASTORE_HEARTBEAT_TIMEOUT - kernel.now,
+    ScheduledKind.SilentHostCheck,
+    NOBODY,
+    {
+      host: index,
+      lastHeartbeatAt: host.lastHeartbeatAt,
+    },
+  )
 }
 
 export function rejoinHost(state: PlatformState, kernel: Kernel, index: number): void {

@@ -9,7 +9,12 @@ import { record } from '../../kernel/trace.ts'
 import { schedule } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { Code } from './events/index.ts'
-import { DECLARED_LOST, PRIMARY_ELECTION_DELAY, NETWORK_HEARTBEAT_TIMEOUT, HOST_REPORT_DELAY } from './rules.ts'
+import {
+  DATASTORE_HEARTBEAT_TIMEOUT,
+  PRIMARY_ELECTION_DELAY,
+  NETWORK_HEARTBEAT_TIMEOUT,
+  HOST_REPORT_DELAY,
+} from './rules.ts'
 import { ScheduledKind } from './state.ts'
 import type { Host, PlatformState } from './state.ts'
 
@@ -63,7 +68,8 @@ export function hostDeclaredLostAt(state: PlatformState, host: Host): number | n
   const { primaryHost: primary } = state
   if (primary.host < 0) return null
   if (host.lastHeartbeatAt < 0) return 0
-  const heartbeatTimeout = countSharedDatastores(state, host.site) > 0 ? DECLARED_LOST : NETWORK_HEARTBEAT_TIMEOUT
+  const heartbeatTimeout =
+    countSharedDatastores(state, host.site) > 0 ? DATASTORE_HEARTBEAT_TIMEOUT : NETWORK_HEARTBEAT_TIMEOUT
   return Math.max(
     host.lastHeartbeatAt + heartbeatTimeout,
     primary.electedAt > host.lastHeartbeatAt ? primary.electedAt + HOST_REPORT_DELAY : 0,

@@ -12,7 +12,7 @@ export const majorityOf = (memberCount: number) => Math.floor(memberCount / 2) +
  */
 const HEARTBEAT_INTERVAL = 1_000_000
 export const NETWORK_HEARTBEAT_TIMEOUT = 15_000_000
-export const DECLARED_LOST = 18_000_000
+export const DATASTORE_HEARTBEAT_TIMEOUT = 18_000_000
 /** Since vSphere 5, a host declares itself isolated after 30 s, or 5 s if it is the primary (Broadcom KB 322784). */
 export const ISOLATION_DELAY = 30_000_000
 export const PRIMARY_ISOLATION_DELAY = 5_000_000

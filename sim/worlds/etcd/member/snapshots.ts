@@ -25,7 +25,7 @@ export function snapshotData({
 export function compactLog(state: EtcdState, kernel: Kernel, member: Member, node: RaftNode): void {
   const { settings, rules } = state
   // A snapshot from the leader is about to replace the applied state.
-  if (node.log.pending !== null) return
+  if (node.log.pendingSnapshot !== null) return
   const shouldSaveToDisk = member.applied - member.snapshotIndex >= settings.snapshotCount
   const compactIndex = member.applied - settings.catchUpEntries
   const shouldCompactMemory =

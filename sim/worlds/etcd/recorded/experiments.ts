@@ -356,7 +356,7 @@ export function catchUp(seed: number, entries: number): { readonly ms: number; r
   applyToMembers(engine, 'restart', follower)
   let usedSnapshot = false
   const ms = waitUntil(engine, () => {
-    usedSnapshot ||= (follower.node?.log.pending ?? null) !== null
+    usedSnapshot ||= (follower.node?.log.pendingSnapshot ?? null) !== null
     return follower.applied === leader.applied
   })
   return { ms, usedSnapshot }

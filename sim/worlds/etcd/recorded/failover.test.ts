@@ -1,9 +1,9 @@
 /**
- * Compares simulated leader failover times with those measured on a real etcd. `documented` holds the rows of
+ * Compares simulated leader failover times with those measured on a real etcd. `documentedRows` holds the rows of
  * docs/fidelite.md, which must quote the simulated range.
  */
 import { describe, expect, it } from 'vitest'
-import { documented, rangeOf } from '../../../../test-support/documented-measurements.ts'
+import { documentedRows, formatQuantiles } from '../../../../test-support/documented-measurements.ts'
 import { kolmogorovSmirnov } from '../../../check/statistics.ts'
 import { sampleFailover } from './failover.ts'
 import { withoutPreVote, withPreVote } from './recorded-failovers.ts'
@@ -25,8 +25,8 @@ describe.each([
         recorded.map(sample => sample[metric]),
       ).p,
     ).toBeGreaterThan(0.05)
-    const row = documented.find(r => r.id === (preVote ? `${id}-pre-vote` : id))
-    expect(row?.simulated ?? '').toContain(`${rangeOf(times)} ms`)
+    const row = documentedRows.find(r => r.id === (preVote ? `${id}-pre-vote` : id))
+    expect(row?.simulated ?? '').toContain(`${formatQuantiles(times)} ms`)
   })
 
   it('second-campaign: need one in 10 ± 2 % of cases', () => {

@@ -1,9 +1,9 @@
 /**
  * docs/fidelite.md compares the simulator with measurements of a real etcd. Checks that its table rows, parsed as
- * `documented`, quote those measurements correctly.
+ * `documentedRows`, quote those measurements correctly.
  */
 import { describe, expect, it } from 'vitest'
-import { documented, inFrench } from '../../../../test-support/documented-measurements.ts'
+import { documentedRows, formatFrenchNumber } from '../../../../test-support/documented-measurements.ts'
 import { scenarios } from '../../../catalogue/etcd.ts'
 import { recordedAnswers, recordedTimes } from './recorded-behaviours.ts'
 import type { RecordedBehaviour } from './recorded-behaviours.ts'
@@ -32,22 +32,23 @@ const behavioursById: Readonly<Record<string, RecordedBehaviour>> = {
 
 describe('docs/fidelite.md', () => {
   it('has a row for each recorded behaviour, and no other', () => {
-    expect(documented.map(row => row.id).sort()).toEqual(Object.keys(behavioursById).sort())
+    expect(documentedRows.map(row => row.id).sort()).toEqual(Object.keys(behavioursById).sort())
     expect(multiCampaignCount).toBe(7)
   })
 
   it('refers only to built-in scenarios that exist', () => {
-    const scenarioIds = documented.flatMap(row => row.scenario ?? [])
+    const scenarioIds = documentedRows.flatMap(row => row.scenario ?? [])
     expect(scenarioIds.length).toBeGreaterThan(20)
     for (const id of scenarioIds) expect(scenarios.map(s => s.id)).toContain(id)
   })
 
   it.each(Object.keys(behavioursById))('reports the recorded values of %s', id => {
     const { trials, ms, occurrences, messages } = behavioursById[id]
-    const cell = documented.find(row => row.id === id)?.recorded ?? ''
+    const cell = documentedRows.find(row => row.id === id)?.recorded ?? ''
     expect(cell).toContain(`n = ${trials}\u00A0:`)
     // To the millisecond, as it was recorded.
-    for (const boundMs of ms ? [Math.min(...ms), Math.max(...ms)] : []) expect(cell).toContain(inFrench(boundMs))
+    for (const boundMs of ms ? [Math.min(...ms), Math.max(...ms)] : [])
+      expect(cell).toContain(formatFrenchNumber(boundMs))
     if (occurrences !== undefined) expect(cell).toContain(`${occurrences}/${trials}`)
     for (const text of messages ?? []) expect(cell).toContain(`\`${text}\``)
   })

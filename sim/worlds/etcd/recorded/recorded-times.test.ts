@@ -6,7 +6,7 @@
  */
 import { describe, expect, it } from 'vitest'
 import { kolmogorovSmirnov, quantile } from '../../../check/statistics.ts'
-import { documented, rangeOf } from '../../../../test-support/documented-measurements.ts'
+import { documentedRows, formatQuantiles } from '../../../../test-support/documented-measurements.ts'
 import { recordedTimes } from './recorded-behaviours.ts'
 import {
   bootstrap,
@@ -32,7 +32,7 @@ type BehaviourId = keyof typeof recordedTimes
 
 /** docs/fidelite.md must report the simulated range. */
 function expectDocumented(id: BehaviourId, samples: readonly number[]): void {
-  expect(documented.find(row => row.id === id)?.simulated ?? '', id).toContain(`${rangeOf(samples)} ms`)
+  expect(documentedRows.find(row => row.id === id)?.simulated ?? '', id).toContain(`${formatQuantiles(samples)} ms`)
 }
 
 /** The recorded and simulated distributions must not differ significantly. */

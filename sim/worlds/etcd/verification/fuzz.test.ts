@@ -1,6 +1,6 @@
 /** Fuzzes the simulated etcd, and checks that the generated cases cover every kind of fault and request. */
 import { describe, expect, it } from 'vitest'
-import { someSeeds } from '../../../../test-support/amount.ts'
+import { seedsForSuite } from '../../../../test-support/amount.ts'
 import { createCheckedRunner } from '../../../commands/fuzz.ts'
 import type { Call } from '../clients/calls.ts'
 import { fuzz, fuzzCaseOf } from './fuzz.ts'
@@ -21,7 +21,7 @@ const runRegressionSeed = (seed: number) => fuzz(seed, withoutMessageFaults(fuzz
 const REGRESSION_SEEDS = [52303, 45771, 76540]
 
 // 40 seeds in `npm test`, 3,000 in `npm run test:long`.
-const SEEDS = someSeeds(40, 3_000)
+const SEEDS = seedsForSuite(40, 3_000)
 
 describe(`${SEEDS.length} fuzz cases of 60 virtual seconds`, () => {
   // Split into parts so that the test runner shows progress.

@@ -4,7 +4,7 @@
  * member that is due a snapshot while one from the leader is pending.
  */
 import { describe, expect, it } from 'vitest'
-import { someSeeds } from '../../../../test-support/amount.ts'
+import { seedsForSuite } from '../../../../test-support/amount.ts'
 import { runChecked, createMonitor } from '../../../check/properties.ts'
 import { randomInt, createRandom, happens, streamOf } from '../../../kernel/random.ts'
 import type { Stream } from '../../../kernel/random.ts'
@@ -221,7 +221,7 @@ describe.each([{ disasters: false }, { disasters: true }])(
   ({ disasters }) => {
     it('no invariant fails in any log history (lineage) for which Raft’s assumptions still hold', () => {
       // 20 seeds in `npm test`, 100 in `npm run test:long`.
-      const runs = someSeeds(20, 100).map(seed => runSeed(seed, disasters))
+      const runs = seedsForSuite(20, 100).map(seed => runSeed(seed, disasters))
       const runCount = runs.length
       expect(runs.flatMap(run => run.violations)).toEqual([])
       // Make sure that the runs exercised these features.

@@ -3,7 +3,7 @@
  * invariant alone must detect. Disk operations are covered by `invariant-observer.test.ts`.
  */
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { someSeeds } from '../../../../test-support/amount.ts'
+import { seedsForSuite } from '../../../../test-support/amount.ts'
 import { runChecked, createMonitor } from '../../../check/properties.ts'
 import type { Violation } from '../../../check/properties.ts'
 import { createEngine } from '../../../kernel/world.ts'
@@ -69,7 +69,7 @@ function runRestartingVoters(world: EtcdWorld, seed: number, invariants = world.
 
 describe('the invariants', () => {
   // 80 seeds in `npm test`, 1,000 in `npm run test:long`.
-  const seeds = someSeeds(80, 1_000)
+  const seeds = seedsForSuite(80, 1_000)
 
   it(`hold after every event of ${seeds.length} runs with random faults, on three and five members`, () => {
     const runs = seeds.map(seed => runRandomFaults(etcd, seed))

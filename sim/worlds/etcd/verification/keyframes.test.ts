@@ -3,7 +3,7 @@
  * `etcd.immutableProperties` are shared with those copies instead of cloned, so mutating one would corrupt the past.
  */
 import { describe, expect, it } from 'vitest'
-import { someSeeds } from '../../../../test-support/amount.ts'
+import { seedsForSuite } from '../../../../test-support/amount.ts'
 import { findSharedMutation } from '../../../check/keyframes.ts'
 import { createEngine } from '../../../kernel/world.ts'
 import type { World } from '../../../kernel/world.ts'
@@ -19,7 +19,7 @@ const findMutation = (seed: number, world: World<never, never, never, unknown> =
 describe('state that keyframes share', () => {
   it('is never mutated during fuzz cases', () => {
     // 4 seeds in `npm test`, 12 in `npm run test:long`.
-    for (const seed of someSeeds(4, 12)) expect(findMutation(seed), `seed ${seed}`).toBeNull()
+    for (const seed of seedsForSuite(4, 12)) expect(findMutation(seed), `seed ${seed}`).toBeNull()
   })
 
   it.each(['members[]', 'progress[]', 'inflights', 'votes', 'disk'])(

@@ -98,7 +98,7 @@ export const mutants: readonly EtcdMutant[] = [
     replace: (original: typeof ready): Partial<typeof ready> => ({
       takeReady(raftNode) {
         const batch = original.takeReady(raftNode)
-        if (raftNode.log.pending !== null) return batch
+        if (raftNode.log.pendingSnapshot !== null) return batch
         const uncommitted = raftNode.log.entries.slice(raftNode.log.applying - raftNode.log.offset)
         raftNode.log.applying += uncommitted.length
         return { ...batch, committed: [...batch.committed, ...uncommitted] }

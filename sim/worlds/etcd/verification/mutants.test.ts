@@ -2,7 +2,7 @@
  * Injects deliberate bugs (mutants) into the simulated etcd, and expects the fuzzer or a targeted test to detect each.
  */
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { someSeeds } from '../../../../test-support/amount.ts'
+import { seedsForSuite } from '../../../../test-support/amount.ts'
 import { readFields } from '../../../kernel/event-table.ts'
 import { rowAt } from '../../../kernel/trace.ts'
 import { createEngine, runUntil } from '../../../kernel/world.ts'
@@ -93,7 +93,7 @@ describe('election fuzz cases', () => {
     const { createCheckedRunner } = await import('../../../commands/fuzz.ts')
     const { fuzz } = await import('./fuzz.ts')
     // 6 seeds in `npm test`, 24 in `npm run test:long`.
-    for (const seed of someSeeds(6, 24))
+    for (const seed of seedsForSuite(6, 24))
       expect(fuzz(seed, generateElectionCase(seed), createCheckedRunner).finding).toBeNull()
   }, 120_000)
 
