@@ -8,7 +8,7 @@ import { useEventListener } from '@vueuse/core'
 import { notices } from './composables/notices.ts'
 import { useShowsPlayer } from './composables/replay/mode.ts'
 import { useNav } from './composables/slidev.ts'
-import { endBlank, useBlank } from './composables/speaker/key-actions.ts'
+import { endBlackScreen, useBlackScreen } from './composables/speaker/key-actions.ts'
 
 const SpeakerTools = defineAsyncComponent(() => import('./components/speaker/SpeakerTools.vue'))
 const ReplayPlayer = defineAsyncComponent(() => import('./components/replay/ReplayPlayer.vue'))
@@ -18,7 +18,7 @@ const { currentSlideNo, isEmbedded, isPresenter, isPrintMode } = useNav()
 const isEnabled = !isPrintMode.value && !isEmbedded.value
 const from = currentSlideNo.value
 const showsPlayer = isEnabled ? useShowsPlayer() : shallowRef(false)
-const blank = isEnabled ? useBlank().value : shallowRef(false)
+const blank = isEnabled ? useBlackScreen().value : shallowRef(false)
 
 /** The audience window loads its first slide before the tools. The presenter gets them at once. */
 const TOOLS_DELAY_MS = 3000
@@ -41,14 +41,14 @@ if (isEnabled && !isPresenter.value) {
 </script>
 
 <template>
-  <SpeakerTools v-if="showsTools" :from="from" />
+  <SpeakerTools v-if="showsTools" :initial-slide-no="from" />
   <ReplayPlayer v-if="showsPlayer" />
   <Notice v-if="isEnabled && isPresenter && notices.length > 0" />
   <Teleport v-if="blank" to="body">
     <div v-if="isPresenter" class="blank-mark" role="status">
       Écran noir dans la salle · <kbd>B</kbd> ou clic suivant pour revenir
     </div>
-    <div v-else class="blank-screen" role="img" aria-label="Écran noir" @pointerdown="endBlank" />
+    <div v-else class="blank-screen" role="img" aria-label="Écran noir" @pointerdown="endBlackScreen" />
   </Teleport>
 </template>
 

@@ -2,7 +2,7 @@
 import { flushPromises, mount } from '@vue/test-utils'
 import type { VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { prepare, scenarioOf } from '../composables/run/runs.ts'
+import { loadWorldOf, scenarioOf } from '../composables/run/runs.ts'
 import type { Scenario } from '../sim/run/scenario.ts'
 import { currentSlideNo, isPrintMode, page, renderContext, resetSlide } from '../test-support/slidev-client.ts'
 import Run from './Run.vue'
@@ -16,7 +16,7 @@ beforeEach(async () => {
       ({ matches: false, media: query, addEventListener() {}, removeEventListener() {} }) as unknown as MediaQueryList,
   )
   resetSlide({ scenario: 'replication' })
-  await prepare(scenarioOf('replication') as Scenario)
+  await loadWorldOf(scenarioOf('replication') as Scenario)
 })
 afterEach(() => {
   run.unmount()

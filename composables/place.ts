@@ -2,18 +2,18 @@
  * Builds the deck's paths and URLs. The public URL comes from `DECK_URL` at build time, otherwise from `publicUrl` in
  * the headmatter of `slides.md`. Paths work in any copy of the deck, even without a public URL.
  */
-import { publicAddress } from './public-address.ts'
+import { normalizePublicUrl } from './public-address.ts'
 import { configs, pathPrefix } from './slidev.ts'
 
 /** The lab is the simulator's sandbox page. It opens the run encoded in the URL fragment. */
-export const LAB = '/labo'
+export const LAB_PATH = '/labo'
 /** Fragment of the lab's URL that opens the first challenge (puzzle). */
 export const CHALLENGES_FRAGMENT = 'defis'
 
 /** Returns the deck's public URL without a trailing slash, or '' if none is configured. */
 export function publicUrl(): string {
   const { publicUrl: configured = '' } = (configs.themeConfig ?? {}) as { publicUrl?: string }
-  return publicAddress((import.meta.env.DECK_URL as string | undefined) || configured) ?? ''
+  return normalizePublicUrl((import.meta.env.DECK_URL as string | undefined) || configured) ?? ''
 }
 
 /** Returns the public URL of a path, for printing and sharing, or '' if the deck has no public URL. */
@@ -23,7 +23,7 @@ export function publicHref(path: string): string {
 }
 
 /** Matches a phone in either orientation. */
-export const PHONE = '(pointer: coarse) and (max-width: 640px), (pointer: coarse) and (max-height: 480px)'
+export const PHONE_MEDIA_QUERY = '(pointer: coarse) and (max-width: 640px), (pointer: coarse) and (max-height: 480px)'
 
 /**
  * Returns a slide's `routeAlias`, or its number if it has none. Links and stored data use the alias so that they

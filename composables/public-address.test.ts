@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { publicAddress } from './public-address.ts'
+import { normalizePublicUrl } from './public-address.ts'
 
 it.each([
   ['https://exemple.org/talk', 'https://exemple.org/talk'],
@@ -13,7 +13,7 @@ it.each([
   ['', ''],
   ['  ', ''],
 ])('normalizes “%s” to %s', (input, url) => {
-  expect(publicAddress(input)).toBe(url)
+  expect(normalizePublicUrl(input)).toBe(url)
 })
 
 it.each([
@@ -27,5 +27,5 @@ it.each([
   'un site.org',
   'file:///deck.html',
 ])('rejects “%s”', input => {
-  expect(publicAddress(input)).toBeNull()
+  expect(normalizePublicUrl(input)).toBeNull()
 })

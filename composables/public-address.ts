@@ -2,7 +2,7 @@
  * Normalizes the configured public URL: adds a missing scheme and removes trailing slashes. Returns '' for blank input
  * and null for an invalid URL.
  */
-export function publicAddress(input: string): string | null {
+export function normalizePublicUrl(input: string): string | null {
   const trimmed = input.trim()
   if (trimmed === '') return ''
   // “exemple.org:8080” has a port, not a scheme.

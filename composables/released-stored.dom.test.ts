@@ -66,11 +66,11 @@ describe.each(['36fe56c', '594a066'])('localStorage of %s', release => {
       deck: deckId,
       storage: localStorage,
       migrateKey: migrateRunKey,
-      presenter: () => true,
+      isPresenter: () => true,
       position: () => ({ no: 1, clicks: 0 }),
-      move: () => {},
+      navigate: () => {},
     })
-    expect(session.runs).toEqual({ 'leader-perdu/leader-lost': Object.values(stored('séance').runs)[0] })
+    expect(session.playbacks).toEqual({ 'leader-perdu/leader-lost': Object.values(stored('séance').runs)[0] })
     session.close()
   })
 })

@@ -13,7 +13,7 @@ import type { Layout } from '../sim/study/layout.ts'
 export interface BoardOnSlide {
   readonly board: ComputedRef<Board>
   /** Whether the user has edited the scripted placement. */
-  readonly changed: ComputedRef<boolean>
+  readonly isOverridden: ComputedRef<boolean>
   /** False in previews and print, where the board cannot be edited. */
   readonly live: ComputedRef<boolean>
   readonly move: (move: Move) => void

@@ -7,7 +7,7 @@ import { themeText } from './theme-config.ts'
 
 interface Voice {
   /** Displayed before the speaker's lines. */
-  readonly sign: string
+  readonly label: string
   /** Full name, for the legend and screen readers. */
   readonly name: string
   /** CSS class that sets the colour. */
@@ -15,8 +15,8 @@ interface Voice {
 }
 
 const SYMBOL_VOICES: readonly Voice[] = [
-  { sign: '●', name: 'première voix', tone: 'first' },
-  { sign: '○', name: 'seconde voix', tone: 'second' },
+  { label: '●', name: 'première voix', tone: 'first' },
+  { label: '○', name: 'seconde voix', tone: 'second' },
 ]
 const LETTERS = ['A', 'B']
 /** Accepted separators between names. */
@@ -32,7 +32,7 @@ export function voices(): readonly Voice[] {
   // Use first names unless they are identical.
   const firstNames = names.map(name => name.split(/\s+/)[0])
   const labels = firstNames[0] === firstNames[1] ? names : firstNames
-  return SYMBOL_VOICES.map(({ tone }, i) => ({ sign: labels[i], name: names[i], tone }))
+  return SYMBOL_VOICES.map(({ tone }, i) => ({ label: labels[i], name: names[i], tone }))
 }
 
 /** Symbols need a legend; names do not. */
@@ -41,8 +41,8 @@ export const needsLegend = (): boolean => voices() === SYMBOL_VOICES
 /** Replaces `[A]` and `[B]` in a note's HTML with speaker labels. */
 export function withVoices(html: string): string {
   return html.replaceAll(/\[([AB])\]/g, (_, letter: string) => {
-    const { sign, name, tone } = voices()[LETTERS.indexOf(letter)]
-    return `<b class="voice ${tone}" title="${escapeHtml(name)}">${escapeHtml(sign)}</b>`
+    const { label: label, name, tone } = voices()[LETTERS.indexOf(letter)]
+    return `<b class="voice ${tone}" title="${escapeHtml(name)}">${escapeHtml(label)}</b>`
   })
 }
 

@@ -1,4 +1,4 @@
-/** Exports the fixture deck to PDF and checks its pages. `rows` lists the slides; `address` is a slide's alias. */
+/** Exports the fixture deck to PDF and checks its pages. `address` is a slide's alias. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { PDFDict, PDFDocument, PDFName } from 'pdf-lib'
@@ -45,7 +45,7 @@ describe('npm run export', () => {
         const members = membersOf(outlineSlide.scenario, frame)
         const expected = [
           expectedCaption(outlineSlide.scenario, click),
-          ...members.flatMap((m, i) => [m.name, memberStatuses(frame.view as EtcdView, frame.at)[i].state.text]),
+          ...members.flatMap((m, i) => [m.name, memberStatuses(frame.view as EtcdView, frame.at)[i].label.text]),
         ]
         const label = `page ${page + 1}, slide ${outlineSlide.no} at click ${click}`
         expect(

@@ -17,7 +17,7 @@ import type { Deck } from './support.ts'
 
 const world = await loadWorld('etcd')
 const scenario = customClusterScenario(
-  { ...DEFAULT_CUSTOM_CLUSTER, members: [2, 2, 1], latency: 10, writesPerSecond: 5 },
+  { ...DEFAULT_CUSTOM_CLUSTER, membersPerSite: [2, 2, 1], latencyMs: 10, writesPerSecond: 5 },
   1,
 )
 let deck: Deck

@@ -7,8 +7,8 @@ import { useFittedText } from '../components/cover/useFittedText.ts'
 import Logos from '../components/frame/Logos.vue'
 import Speakers from '../components/frame/Speakers.vue'
 import type { Verdict } from '../components/stage/renderer.ts'
-import { useOnStage } from '../composables/windows/onStage.ts'
-import { hrefOf, LAB } from '../composables/place.ts'
+import { useIsPresenting } from '../composables/windows/useIsPresenting.ts'
+import { hrefOf, LAB_PATH } from '../composables/place.ts'
 import { requestReplay } from '../composables/replay/mode.ts'
 import { isPortrait, replayLayout } from '../composables/replay/state.ts'
 import { useLive, useNav } from '../composables/slidev.ts'
@@ -17,7 +17,7 @@ defineOptions({ inheritAttrs: false })
 
 const nav = useNav()
 const live = useLive()
-const onStage = useOnStage()
+const onStage = useIsPresenting()
 // The slide is on screen (`live`) and is not being presented to an audience (`onStage`).
 const alone = computed(() => live.value && !onStage.value && !nav.isPresenter.value && !nav.isEmbedded.value)
 // The interactive cluster's status message.
@@ -36,7 +36,7 @@ useFittedText(useTemplateRef('cover'))
           Voir la conférence
         </button>
         <a :href="hrefOf('/lire')">Lire le texte</a>
-        <a :href="hrefOf(LAB)">Ouvrir le labo</a>
+        <a :href="hrefOf(LAB_PATH)">Ouvrir le labo</a>
       </div>
     </div>
   </div>

@@ -1,14 +1,14 @@
 /** Makes the development server relay each window's messages to all other windows, across devices. */
 import type { Plugin } from 'vite'
-import { RELAYED } from '../composables/windows/channel.ts'
+import { RELAY_EVENT } from '../composables/windows/channel.ts'
 
 export function windowRelay(): Plugin {
   return {
     name: 'deck:windows',
     apply: 'serve',
     configureServer({ ws }) {
-      ws.on(RELAYED, (message: unknown, sender) => {
-        for (const other of ws.clients) if (other !== sender) other.send(RELAYED, message)
+      ws.on(RELAY_EVENT, (message: unknown, sender) => {
+        for (const other of ws.clients) if (other !== sender) other.send(RELAY_EVENT, message)
       })
     },
   }

@@ -1,7 +1,7 @@
 /** Adds Open Graph tags to the built page, so that shared links get a preview. */
 import process from 'node:process'
 import type { Plugin } from 'vite'
-import { publicAddress } from '../composables/public-address.ts'
+import { normalizePublicUrl } from '../composables/public-address.ts'
 import { readDeck } from './deck.ts'
 import { HASH_ROUTER_TAG } from './server.ts'
 
@@ -15,7 +15,7 @@ const SHARED_ROUTES = ['labo', 'lire']
 
 /** The normalized `DECK_URL`, or an empty string. Throws if it is invalid. */
 export function deckUrl({ DECK_URL: rawUrl = '' }: NodeJS.ProcessEnv = process.env): string {
-  return publicAddress(rawUrl) ?? throwInvalidUrl('DECK_URL', rawUrl)
+  return normalizePublicUrl(rawUrl) ?? throwInvalidUrl('DECK_URL', rawUrl)
 }
 
 function throwInvalidUrl(name: string, rawUrl: string): never {
@@ -43,7 +43,7 @@ export function sharedPage(): Plugin {
     async transformIndexHtml(html) {
       const { themeConfig } = (await readDeck()).headmatter as { themeConfig?: { publicUrl?: string } }
       const rawUrl = themeConfig?.publicUrl ?? ''
-      const siteUrl = deckUrl() || (publicAddress(rawUrl) ?? throwInvalidUrl('publicUrl, in slides.md,', rawUrl))
+      const siteUrl = deckUrl() || (normalizePublicUrl(rawUrl) ?? throwInvalidUrl('publicUrl, in slides.md,', rawUrl))
       const openGraph: Record<string, string> = {
         'og:type': 'website',
         'og:locale': 'fr_FR',

@@ -72,10 +72,10 @@ export default defineRootSetup(() => {
     trackPointerActivity()
     const session = openSession({
       deck,
-      move: navigate,
+      navigate,
       storage: safeStorage,
       migrateKey: migrateRunKey,
-      presenter: () => nav.isPresenter.value,
+      isPresenter: () => nav.isPresenter.value,
       isAudienceDevice: () => isRemote && !nav.isPresenter.value,
       position: () => ({ no: nav.currentSlideNo.value, clicks: nav.clicks.value }),
     })
@@ -86,7 +86,7 @@ export default defineRootSetup(() => {
     useEventListener(window, 'pageshow', event => {
       if (event.persisted) location.reload()
     })
-    void session.settled.then(() => {
+    void session.handshake.then(() => {
       applyRole()
       watch(nav.isPresenter, () => {
         session.announceRole()

@@ -10,7 +10,12 @@ import { useEventListener } from '@vueuse/core'
 import { useSession } from '../composables/windows/session.ts'
 import type { RelativeMove } from '../composables/windows/session.ts'
 import { plainKey, useDrawings } from '../composables/slidev.ts'
-import { emitSimulationShortcut, endBlank, isPacingVisible, useBlank } from '../composables/speaker/key-actions.ts'
+import {
+  emitSimulationShortcut,
+  endBlackScreen,
+  isPacingVisible,
+  useBlackScreen,
+} from '../composables/speaker/key-actions.ts'
 import { useJump } from '../composables/speaker/useJump.ts'
 
 /** The move requested by each of Slidev's navigation shortcuts. */
@@ -30,7 +35,7 @@ const MOVE_BY_SHORTCUT: Readonly<Record<string, RelativeMove>> = {
 const session = useSession()
 
 function toggleBlackScreen(): void {
-  if (!endBlank()) useBlank().set(true)
+  if (!endBlackScreen()) useBlackScreen().set(true)
 }
 
 /**
@@ -59,7 +64,7 @@ export default defineShortcutsSetup((_nav, base) => {
       return {
         ...shortcut,
         fn: () => {
-          if (!endBlank() && !session.value?.requestNavigation(MOVE_BY_SHORTCUT[name])) fn?.()
+          if (!endBlackScreen() && !session.value?.requestNavigation(MOVE_BY_SHORTCUT[name])) fn?.()
         },
       }
     }),

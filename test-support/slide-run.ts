@@ -4,7 +4,7 @@ import type { VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, vi } from 'vitest'
 import SlideRun from '../components/stage/SlideRun.vue'
 import { loadRenderer } from '../components/stage/worlds.ts'
-import { prepare } from '../composables/run/runs.ts'
+import { loadWorldOf } from '../composables/run/runs.ts'
 import { setSession } from '../composables/windows/session.ts'
 import { scenarios } from '../sim/catalogue/index.ts'
 import { digestOf } from '../sim/run/digest.ts'
@@ -47,7 +47,7 @@ export function registerSlideHooks(): void {
     // In happy-dom the body matches `:focus-visible`, which would look like keyboard focus.
     vi.spyOn(document.body, 'matches').mockReturnValue(false)
     resetSlide({ scenario: SCENARIO_ID, panel: 'journal' })
-    await prepare(scenario)
+    await loadWorldOf(scenario)
     await loadRenderer(scenario.world)
   })
   afterEach(() => {

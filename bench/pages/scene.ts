@@ -3,7 +3,7 @@ import { createApp, h, nextTick, shallowRef } from 'vue'
 import '../../styles/colours.css'
 import Journal from '../../components/panel/Journal.vue'
 import Scene from '../../components/scene/etcd/EtcdScene.vue'
-import { atCue, playheadAt } from '../../composables/run/playhead.ts'
+import { pausedAtCue, playheadAt } from '../../composables/run/playhead.ts'
 import type { Playback } from '../../composables/run/playback.ts'
 import { etcd } from '../../sim/worlds/etcd/world.ts'
 import type { EtcdView } from '../../sim/worlds/etcd/view/view.ts'
@@ -26,7 +26,7 @@ const FRAME_INTERVAL_MS = 1000 / 60
  */
 export async function measure(shouldRender: boolean, frameCount: number): Promise<number[]> {
   const run = openRun(etcd, busyScenario)
-  const playback: Playback = { ...atCue(run, 0, 1, 'bench'), from: STEADY_STATE_AT, since: 0 }
+  const playback: Playback = { ...pausedAtCue(run, 0, 1, 'bench'), from: STEADY_STATE_AT, since: 0 }
   const computeFrame = (frameIndex: number) =>
     frameAt<EtcdView>(run, playheadAt(run, playback, frameIndex * FRAME_INTERVAL_MS).at)
   const currentFrame = shallowRef<Frame<EtcdView>>(computeFrame(0))
@@ -35,7 +35,7 @@ export async function measure(shouldRender: boolean, frameCount: number): Promis
       shouldRender
         ? h('div', { style: 'display: grid; grid-template-columns: 1fr 256px; height: 400px' }, [
             h(Scene, { view: currentFrame.value.view, at: currentFrame.value.at, interactive: true }),
-            h(Journal, { sentences: journalOf(run, currentFrame.value.rows, EVENT_LOG_LINES) }),
+            h(Journal, { entries: journalOf(run, currentFrame.value.rows, EVENT_LOG_LINES) }),
           ])
         : null,
   })

@@ -5,13 +5,13 @@
 import { createApp, defineComponent, h, nextTick, ref, shallowRef } from 'vue'
 import '../../styles/colours.css'
 import SidePanel from '../../components/stage/SidePanel.vue'
-import StageView from '../../components/stage/StageView.vue'
+import DesktopPlayer from '../../components/stage/DesktopPlayer.vue'
 import type { AnyRenderer } from '../../components/stage/renderer.ts'
 import { loadRenderer } from '../../components/stage/worlds.ts'
-import { atCue } from '../../composables/run/playhead.ts'
+import { pausedAtCue } from '../../composables/run/playhead.ts'
 import type { Speed } from '../../composables/run/playback.ts'
-import { prepare } from '../../composables/run/runs.ts'
-import { useStage } from '../../composables/run/useStage.ts'
+import { loadWorldOf } from '../../composables/run/runs.ts'
+import { usePlaybackController } from '../../composables/run/usePlaybackController.ts'
 import { stages } from '../stages.ts'
 import type { StageWorkload, StageName } from '../stages.ts'
 
@@ -33,7 +33,7 @@ export async function measure(
 ): Promise<number[]> {
   const workload: StageWorkload = stages[name]
   const { scenario } = workload
-  await prepare(scenario)
+  await loadWorldOf(scenario)
   const renderer = await loadRenderer(scenario.world)
   const {
     Date: { now },
@@ -44,16 +44,18 @@ export async function measure(
   const frameTimesMs: number[] = []
   let fakeNowMs = FAKE_CLOCK_START_MS
   let pendingFrame: (() => void) | null = null
-  const stage = useStage<unknown>({
+  const controller = usePlaybackController<unknown>({
     scenario: shallowRef(scenario),
     ready: ref(true),
     live: ref(true),
     reducedMotion: ref(false),
-    by: () => 'bench',
+    windowId: () => 'bench',
   })
-  const app = createApp(shouldRender ? createStageComponent(renderer, stage, workload.panel) : { render: () => null })
+  const app = createApp(
+    shouldRender ? createStageComponent(renderer, controller, workload.panel) : { render: () => null },
+  )
   try {
-    stage.show({ ...atCue(stage.run(), 0, 1, 'bench'), speed })
+    controller.setPlayback({ ...pausedAtCue(controller.run(), 0, 1, 'bench'), speed })
     app.mount('#app')
     await nextFrame()
     Date.now = () => fakeNowMs
@@ -64,7 +66,7 @@ export async function measure(
     globalThis.cancelAnimationFrame = () => {
       pendingFrame = null
     }
-    stage.show({ ...stage.playback.value!, since: fakeNowMs })
+    controller.setPlayback({ ...controller.playback.value!, since: fakeNowMs })
     for (let i = 1 - WARM_UP_FRAMES; i <= frameCount; i++) {
       await nextFrame()
       const start = performance.now()
@@ -83,14 +85,18 @@ export async function measure(
   } finally {
     Date.now = now
     Object.assign(globalThis, { requestAnimationFrame, cancelAnimationFrame })
-    stage.stop()
+    controller.stop()
     app.unmount()
   }
-  if (stage.error.value !== '') throw new Error(stage.error.value)
+  if (controller.error.value !== '') throw new Error(controller.error.value)
   return frameTimesMs
 }
 
-function createStageComponent(renderer: AnyRenderer, stage: ReturnType<typeof useStage<unknown>>, panel: string) {
+function createStageComponent(
+  renderer: AnyRenderer,
+  controller: ReturnType<typeof usePlaybackController<unknown>>,
+  panel: string,
+) {
   return defineComponent({
     render: () =>
       h(
@@ -98,11 +104,11 @@ function createStageComponent(renderer: AnyRenderer, stage: ReturnType<typeof us
         { style: 'position: relative; display: flex; flex-direction: column; width: 980px; height: 480px; gap: 6px' },
         [
           h(
-            StageView,
+            DesktopPlayer,
             {
               renderer,
-              stage,
-              frame: stage.frame.value!,
+              controller,
+              frame: controller.frame.value!,
               caption: 'Le trafic est établi.',
               cue: 0,
               live: true,
@@ -114,10 +120,10 @@ function createStageComponent(renderer: AnyRenderer, stage: ReturnType<typeof us
                 h(SidePanel, {
                   class: 'stage-panel',
                   renderer,
-                  stage,
-                  frame: stage.frame.value!,
+                  controller,
+                  frame: controller.frame.value!,
                   panel: 'journal',
-                  live: true,
+                  interactive: true,
                 }),
             },
           ),

@@ -23,10 +23,10 @@ let narration: VueWrapper
 const announcement = () => narration.find('[aria-live]').text()
 
 function mountNarration(
-  props: Partial<{ live: boolean; playing: boolean; at: number; caption: string; verdict: string }> = {},
+  props: Partial<{ enabled: boolean; playing: boolean; at: number; caption: string; verdict: string }> = {},
 ): void {
   narration = mount(Narration, {
-    props: { live: true, playing: false, at: 0, caption: 'Début.', step: null, narrate, ...props },
+    props: { enabled: true, playing: false, at: 0, caption: 'Début.', step: null, narrate, ...props },
   })
 }
 
@@ -125,14 +125,14 @@ describe('the narration', () => {
   })
 
   it('renders nothing and leaves no timer while disabled, then starts with the caption', async () => {
-    mountNarration({ live: false })
+    mountNarration({ enabled: false })
     expect(narration.find('p').exists()).toBe(false)
     expect(vi.getTimerCount()).toBe(0)
-    await narration.setProps({ live: true, at: 5_000_000 })
+    await narration.setProps({ enabled: true, at: 5_000_000 })
     await vi.advanceTimersByTimeAsync(PAUSE_DEBOUNCE_MS)
     expect(announcement()).toBe('Début.')
     await narration.setProps({ playing: true, at: 5_100_000 })
-    await narration.setProps({ live: false })
+    await narration.setProps({ enabled: false })
     expect(vi.getTimerCount()).toBe(0)
   })
 

@@ -10,7 +10,7 @@ import type { Announced, Step } from './speech.ts'
 
 const props = defineProps<{
   /** False while the simulation is not being viewed, as in print. Nothing is then rendered or announced. */
-  live: boolean
+  enabled: boolean
   playing: boolean
   /** The playhead, µs. */
   at: number
@@ -44,7 +44,7 @@ function cancelTimer(): void {
 }
 
 watch(
-  () => ({ enabled: props.live, playing: props.playing, at: props.at, caption: props.caption }),
+  () => ({ enabled: props.enabled, playing: props.playing, at: props.at, caption: props.caption }),
   ({ enabled, playing }, previous) => {
     if (!enabled) {
       cancelTimer()
@@ -71,7 +71,7 @@ onUnmounted(cancelTimer)
 </script>
 
 <template>
-  <p v-if="live" class="visually-hidden" role="status" aria-live="polite" aria-atomic="true">{{ text }}</p>
+  <p v-if="enabled" class="visually-hidden" role="status" aria-live="polite" aria-atomic="true">{{ text }}</p>
 </template>
 
 <style scoped>

@@ -4,7 +4,7 @@ import { ref, shallowRef } from 'vue'
 import { useEventListener } from '@vueuse/core'
 import type { ReportSelection } from '../../composables/audit/tasks.ts'
 import { useAudit } from '../../composables/audit/useAudit.ts'
-import { hrefOf, LAB } from '../../composables/place.ts'
+import { hrefOf, LAB_PATH } from '../../composables/place.ts'
 import { slidesTitle } from '../../composables/slidev.ts'
 import AuditAnswers from './AuditAnswers.vue'
 import AuditDump from './AuditDump.vue'
@@ -47,7 +47,7 @@ function loadDroppedFiles(event: DragEvent): void {
     <header class="audit-row">
       <h1>Et chez vous ?</h1>
       <nav class="audit-row screen-only" aria-label="Ailleurs">
-        <a :href="hrefOf(LAB)">Labo</a>
+        <a :href="hrefOf(LAB_PATH)">Labo</a>
         <a :href="hrefOf('/lire')">Lire</a>
         <a :href="hrefOf('/1')">Présentation</a>
       </nav>

@@ -30,7 +30,7 @@ const {
 }>()
 
 const state = useBoard(name, placings)
-const { board, changed, live, move, reset } = state
+const { board, isOverridden: changed, live, move, reset } = state
 exposeToPlayer(currentBoard, () => (bet && live.value ? state : null))
 const layout = computed(() => boardLayout(board.value, isPortrait.value))
 const svg = useTemplateRef('svg')

@@ -6,7 +6,7 @@
 import { computed } from 'vue'
 import { MAX_CONTROL_PLANES, proposedLayout, votesOf } from '../../composables/board.ts'
 import type { Board, Move } from '../../composables/board.ts'
-import WithHand from '../figure/WithHand.vue'
+import PointerControls from '../figure/PointerControls.vue'
 import BoardVotes from './BoardVotes.vue'
 import { verdictOf } from './verdict.ts'
 
@@ -23,7 +23,7 @@ const countOn = (site: string) => board.controlPlanes.filter(c => c.site === sit
     <strong v-if="bet" class="placing">{{ proposedLayout(board).join('/') }}</strong>
     <BoardVotes v-else class="votes" :present="votes.present" :declared="votes.configured" />
     <p class="verdict" :class="{ stopped: !bet && !votes.hasQuorum }" role="status">{{ verdict }}</p>
-    <WithHand v-if="live" class="manual-controls">
+    <PointerControls v-if="live" class="manual-controls">
       <div v-for="site in board.sites" :key="site" class="site" role="group" :aria-label="`Site ${site}`">
         <b>{{ site }} : {{ countOn(site) }}</b>
         <button
@@ -59,7 +59,7 @@ const countOn = (site: string) => board.controlPlanes.filter(c => c.site === sit
         </button>
         <button v-if="changed" type="button" @pointerdown.prevent @click="emit('reset')">Revenir</button>
       </div>
-    </WithHand>
+    </PointerControls>
   </div>
 </template>
 

@@ -6,14 +6,14 @@
 import { computed } from 'vue'
 import { evaluateSystems, lostZonesOf, useQuorumSituation, zonesOf } from '../../composables/study/quorums.ts'
 import type { Zone } from '../../sim/study/quorums.ts'
-import WithHand from '../figure/WithHand.vue'
+import PointerControls from '../figure/PointerControls.vue'
 import { captionOf, MARK_LABELS } from './quorum-systems.ts'
 import NodeMark from './NodeMark.vue'
 import QuorumTile from './QuorumTile.vue'
 
 defineProps<{ alt: string }>()
 
-const { value: situation, changed, live, set, reset } = useQuorumSituation()
+const { value: situation, isOverridden: changed, live, set, reset } = useQuorumSituation()
 const statuses = computed(() => evaluateSystems(situation.value))
 const zones = computed(() => zonesOf(situation.value))
 const lostZones = computed(() => lostZonesOf(situation.value))
@@ -40,7 +40,7 @@ const resetWithSites = (sites: 2 | 3) => set({ sites, moves: [] })
           <svg viewBox="-14 -14 28 28"><NodeMark :mark="mark" /></svg>{{ MARK_LABELS[mark] }}
         </li>
       </ul>
-      <WithHand v-if="live" class="manual-controls">
+      <PointerControls v-if="live" class="manual-controls">
         <button
           v-for="n in [2, 3] as const"
           :key="n"
@@ -64,7 +64,7 @@ const resetWithSites = (sites: 2 | 3) => set({ sites, moves: [] })
         </button>
         <button type="button" @pointerdown.prevent @click="wait">Laisser le temps</button>
         <button v-if="changed" type="button" @pointerdown.prevent @click="reset">Revenir</button>
-      </WithHand>
+      </PointerControls>
     </div>
     <p class="caption" :class="{ long: caption.length > 76 }" role="status">{{ caption }}</p>
   </div>

@@ -10,9 +10,9 @@ import { isPortrait } from '../../composables/replay/state.ts'
 import { useNav, useSlideContext, useIsDisplayed } from '../../composables/slidev.ts'
 import KitIcon from '../scene/kit/KitIcon.vue'
 import KitText from '../scene/kit/KitText.vue'
-import KitThing from '../scene/kit/KitThing.vue'
+import KitLabelledIcon from '../scene/kit/KitLabelledIcon.vue'
 import { fillOf } from '../scene/kit/tones.ts'
-import WithHand from '../figure/WithHand.vue'
+import PointerControls from '../figure/PointerControls.vue'
 import StoryLink from '../share/StoryLink.vue'
 import { STORAGE_LABELS, layOutRecoveries, FRAME, PORTRAIT_FRAME } from './recovery-layout.ts'
 
@@ -81,7 +81,7 @@ const FIGURE_LABELS = { rpo: 'perdu (RPO)', rto: 'arrêt (RTO)' }
         class="lane"
         :data-lane="row.scenario"
       >
-        <KitThing :icon="row.icon" v-bind="frame.icon" :highlight="$clicks === i + 1" />
+        <KitLabelledIcon :icon="row.icon" v-bind="frame.icon" :highlight="$clicks === i + 1" />
         <KitText :text="`${row.name} : ${row.copyText}`" v-bind="frame.title" :size="30" anchor="start" />
         <rect
           v-if="!row.isRevealed"
@@ -121,10 +121,10 @@ const FIGURE_LABELS = { rpo: 'perdu (RPO)', rto: 'arrêt (RTO)' }
     </svg>
     <p v-else role="status">Calcul…</p>
     <figcaption>
-      <WithHand v-if="!isPresenter">
+      <PointerControls v-if="!isPresenter">
         Au labo :
         <StoryLink v-for="row in rows" :key="row.scenario" :scenario="row.scenario">{{ row.name }}</StoryLink>
-      </WithHand>
+      </PointerControls>
       <span class="example">Durées d’exemple</span>
     </figcaption>
   </figure>

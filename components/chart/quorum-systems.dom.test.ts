@@ -2,7 +2,7 @@
 import { mount } from '@vue/test-utils'
 import { nextTick } from 'vue'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { resetOverrides } from '../../composables/run/overrides.ts'
+import { clearFigureOverrides } from '../../composables/run/overrides.ts'
 import { clicks, isPrintMode, page, renderContext } from '../../test-support/slidev-client.ts'
 import EightNames from './EightNames.vue'
 import { captionOf, PRODUCTS, tileAriaLabel } from './quorum-systems.ts'
@@ -26,7 +26,7 @@ beforeEach(() => {
   page.value = 1
 })
 afterEach(() => {
-  resetOverrides()
+  clearFigureOverrides()
   isPrintMode.value = false
   renderContext.value = 'slide'
   document.body.innerHTML = ''

@@ -6,13 +6,13 @@ import { mount } from '@vue/test-utils'
 import { nextTick } from 'vue'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { parseBoard } from '../../composables/board.ts'
-import { resetOverrides } from '../../composables/run/overrides.ts'
+import { clearFigureOverrides } from '../../composables/run/overrides.ts'
 import { useBoard } from '../../composables/useBoard.ts'
 import { clicks, resetSlide } from '../../test-support/slidev-client.ts'
 import Survival from './Survival.vue'
 
 beforeEach(() => resetSlide())
-afterEach(resetOverrides)
+afterEach(clearFigureOverrides)
 
 const mountChart = () => mount(Survival, { props: { room: 'pari', instants: 100, alt: 'Sept répartitions.' } })
 const quorumIndicators = (figure: ReturnType<typeof mountChart>) =>

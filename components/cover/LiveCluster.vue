@@ -19,7 +19,7 @@ import { verdictText } from '../stage/verdict-text.ts'
 
 const props = defineProps<{ running: boolean; interactive: boolean; layout: CoverLayout }>()
 const emit = defineEmits<{ loaded: [isLoaded: boolean]; verdict: [verdict: Verdict | null] }>()
-const { frame, touch } = useCover<EtcdView>(
+const { frame, toggleMember: touch } = useCover<EtcdView>(
   computed(() => props.running),
   computed(() => props.interactive),
 )

@@ -8,7 +8,7 @@ import KitSiteMap from '../scene/kit/KitSiteMap.vue'
 import KitTally from '../scene/kit/KitTally.vue'
 import KitTerminal from '../scene/kit/KitTerminal.vue'
 import KitText from '../scene/kit/KitText.vue'
-import KitThing from '../scene/kit/KitThing.vue'
+import KitLabelledIcon from '../scene/kit/KitLabelledIcon.vue'
 import KitVoter from '../scene/kit/KitVoter.vue'
 import { centreOf, sceneLayout } from '../scene/kit/layout.ts'
 import type { TerminalLine } from '../scene/kit/text.ts'
@@ -83,7 +83,7 @@ const voters = computed(() => VOTER_SITES.map((site, i) => ({ id: i + 1, site, .
         :tone="step === 0 ? 'vote' : 'ink'"
       />
       <g :transform="`translate(${layout.sites[site].x} ${layout.sites[site].y + geometry.brokers.y})`">
-        <KitThing v-for="x in [110, 190]" :key="x" icon="hard-drives" :x="x" :size="60" :lost="isLost(site)" />
+        <KitLabelledIcon v-for="x in [110, 190]" :key="x" icon="hard-drives" :x="x" :size="60" :lost="isLost(site)" />
         <KitText text="brokers Kafka" v-bind="geometry.brokers.label" />
       </g>
     </KitSiteMap>

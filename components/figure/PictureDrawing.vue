@@ -11,7 +11,7 @@ import KitText from '../scene/kit/KitText.vue'
 import { CANVAS } from '../scene/kit/layout.ts'
 import { frameAt } from './picture.ts'
 import type { Bounds, Picture } from './picture.ts'
-import PictureThing from './PictureThing.vue'
+import PictureShape from './PictureShape.vue'
 
 const { picture, click = 0 } = defineProps<{ picture: Picture; click?: number }>()
 
@@ -46,7 +46,7 @@ const arrows = computed(() =>
       </template>
       <KitSite v-else :name="id" :title="label" :index="'abc'.indexOf(tone)" :box="box" :lost="lost" />
     </g>
-    <PictureThing v-for="(thing, i) in frame.things" :key="i" :thing="thing" :box="boxOf(thing.at)" />
+    <PictureShape v-for="(thing, i) in frame.things" :key="i" :thing="thing" :box="boxOf(thing.at)" />
     <g v-for="({ points, label, labelPoint, tone }, i) in arrows" :key="i">
       <KitArrow :points="points" :tone="tone" />
       <KitText v-if="label" :text="label" v-bind="labelPoint" :size="26" :tone="tone" />

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Links to the challenges: puzzles that visitors solve by acting on a simulated cluster. */
 import { challenges } from '../../composables/lab/challenges.ts'
-import { hrefOf, LAB } from '../../composables/place.ts'
+import { hrefOf, LAB_PATH } from '../../composables/place.ts'
 
 defineProps<{ current: string }>()
 </script>
@@ -12,7 +12,7 @@ defineProps<{ current: string }>()
     <a
       v-for="({ scenario }, i) in challenges"
       :key="scenario.id"
-      :href="`${hrefOf(LAB)}#${scenario.id}`"
+      :href="`${hrefOf(LAB_PATH)}#${scenario.id}`"
       :aria-current="scenario.id === current"
       >{{ i + 1 }}. {{ scenario.title }}</a
     >

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Form for building a custom etcd cluster to simulate: members per site, latency, disks, timings and load. */
 import { computed, reactive, watch } from 'vue'
-import { MAX_MEMBERS, WRITE_RATES, validateCustomCluster, SITE_NAMES, VERSIONS } from './custom-cluster.ts'
+import { MAX_MEMBERS, WRITE_RATES, validateCustomCluster, SITE_NAMES, ETCD_VERSIONS } from './custom-cluster.ts'
 import type { CustomCluster } from './custom-cluster.ts'
 
 const { cluster } = defineProps<{ cluster: CustomCluster }>()
@@ -13,24 +13,24 @@ watch(
   latest => Object.assign(draft, latest),
 )
 const error = computed(() => validateCustomCluster(draft))
-const memberCount = computed(() => draft.members.reduce((a, b) => a + b, 0))
+const memberCount = computed(() => draft.membersPerSite.reduce((a, b) => a + b, 0))
 
 function setSiteCount(sites: number): void {
-  const { members } = draft
+  const { membersPerSite: members } = draft
   // Members of a removed site move to the first site.
   const movedCount = members.slice(sites).reduce((a, b) => a + b, 0)
-  draft.members = Array.from({ length: sites }, (_, i) => (members[i] ?? 1) + (i === 0 ? movedCount : 0))
+  draft.membersPerSite = Array.from({ length: sites }, (_, i) => (members[i] ?? 1) + (i === 0 ? movedCount : 0))
 }
 
 function setMemberCount(site: number, members: number): void {
-  draft.members = draft.members.map((n, i) => (i === site ? members : n))
+  draft.membersPerSite = draft.membersPerSite.map((n, i) => (i === site ? members : n))
 }
 
 /** The form shows round-trip time, as `ping` does. The cluster stores one-way latency. */
 const roundTrip = computed({
-  get: () => 2 * draft.latency,
+  get: () => 2 * draft.latencyMs,
   set: ms => {
-    draft.latency = typeof ms === 'number' ? ms / 2 : ms
+    draft.latencyMs = typeof ms === 'number' ? ms / 2 : ms
   },
 })
 
@@ -46,13 +46,13 @@ const NUMBER_FIELDS = [
     <fieldset>
       <legend>Sites</legend>
       <label v-for="n in 3" :key="n"
-        ><input type="radio" name="sites" :checked="draft.members.length === n" @change="setSiteCount(n)" />
+        ><input type="radio" name="sites" :checked="draft.membersPerSite.length === n" @change="setSiteCount(n)" />
         {{ n }}</label
       >
     </fieldset>
     <fieldset>
       <legend>Membres</legend>
-      <div v-for="(n, i) in draft.members" :key="i" class="stepper">
+      <div v-for="(n, i) in draft.membersPerSite" :key="i" class="stepper">
         <span :id="`site-${i}`">Site {{ SITE_NAMES[i] }}</span>
         <button
           type="button"
@@ -95,10 +95,10 @@ const NUMBER_FIELDS = [
         <label
           >etcd
           <select v-model="draft.version">
-            <option v-for="version in VERSIONS" :key="version">{{ version }}</option>
+            <option v-for="version in ETCD_VERSIONS" :key="version">{{ version }}</option>
           </select></label
         >
-        <label><input v-model="draft.spare" type="checkbox" /> Une machine en réserve par site</label>
+        <label><input v-model="draft.hasSpares" type="checkbox" /> Une machine en réserve par site</label>
       </fieldset>
     </details>
     <p v-if="error" class="form-error" role="alert">{{ error }}</p>

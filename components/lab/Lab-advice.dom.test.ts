@@ -24,7 +24,7 @@ window.addEventListener('hashchange', event => event.stopImmediatePropagation(),
 afterEach(() => history.replaceState(null, '', '#'))
 
 it('explains why an early member addition is refused and when to retry', async () => {
-  const scenario = customClusterScenario({ ...DEFAULT_CUSTOM_CLUSTER, writesPerSecond: 0, spare: true }, 1)
+  const scenario = customClusterScenario({ ...DEFAULT_CUSTOM_CLUSTER, writesPerSecond: 0, hasSpares: true }, 1)
   history.replaceState(
     null,
     '',

@@ -2,7 +2,7 @@
 import { flushPromises, mount } from '@vue/test-utils'
 import type { VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { prepare } from '../../composables/run/runs.ts'
+import { loadWorldOf } from '../../composables/run/runs.ts'
 import { scenarios } from '../../sim/catalogue/index.ts'
 import { encodeLink } from '../../sim/formats/link.ts'
 import { cueInstant, openRun } from '../../sim/run/run.ts'
@@ -26,7 +26,7 @@ beforeEach(async () => {
         removeEventListener() {},
       }) as unknown as MediaQueryList,
   )
-  await prepare(leaderLost)
+  await loadWorldOf(leaderLost)
   history.replaceState(
     null,
     '',

@@ -5,7 +5,7 @@
 import { flushPromises, mount } from '@vue/test-utils'
 import type { VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { prepare } from '../../composables/run/runs.ts'
+import { loadWorldOf } from '../../composables/run/runs.ts'
 import { exportTrace } from '../../composables/share/sharing.ts'
 import { scenarios } from '../../sim/catalogue/index.ts'
 import { digestOf } from '../../sim/run/digest.ts'
@@ -75,7 +75,7 @@ beforeEach(async () => {
   HTMLDialogElement.prototype.showModal ??= function (this: HTMLDialogElement) {
     this.open = true
   }
-  await prepare(twoSitesCut)
+  await loadWorldOf(twoSitesCut)
 })
 afterEach(() => {
   page?.unmount()

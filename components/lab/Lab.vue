@@ -12,8 +12,8 @@ import type { TraceImport } from '../../composables/share/traceFile.ts'
 import { fragmentOf, useLab } from '../../composables/lab/useLab.ts'
 import ReplayProgress from '../share/ReplayProgress.vue'
 import TraceDrop from '../share/TraceDrop.vue'
-import PlayerView from '../stage/PlayerView.vue'
-import StageView from '../stage/StageView.vue'
+import MobilePlayer from '../stage/MobilePlayer.vue'
+import DesktopPlayer from '../stage/DesktopPlayer.vue'
 import { useRenderer } from '../stage/worlds.ts'
 import { customClusterScenario, defaultRun, customClusterOf } from './custom-cluster.ts'
 import type { CustomCluster } from './custom-cluster.ts'
@@ -36,7 +36,7 @@ const { frame, error, notice, source, cue, cueCaptions, live, digest, progress, 
 const renderer = useRenderer(
   () => (frame.value ? source.value.scenario.world : undefined),
   reason =>
-    lab.guarded(() => {
+    lab.captureErrors(() => {
       throw reason
     }),
 )
@@ -53,7 +53,7 @@ const caption = computed(() => {
   // After a user action (a branch), the scenario's scripted captions (cues) no longer apply.
   if (lab.branch.value) return ''
   if (customCluster.value) return hint.value
-  return cueCaptions.value.length === 1 || lab.restsAt(cue.value) ? cueCaptions.value[cue.value] : ''
+  return cueCaptions.value.length === 1 || lab.isPausedAtCue(cue.value) ? cueCaptions.value[cue.value] : ''
 })
 /** The same cluster with one setting changed, for comparison. A custom scenario may have none. */
 const variants = computed(() => renderer.value?.variantsOf?.(lab.scenario.value.description as never) ?? [])
@@ -161,27 +161,27 @@ function toggleComparison(): void {
         <p v-else-if="!frame || !renderer" role="status">
           {{ progress === null ? 'Chargement de la simulation…' : '' }}
         </p>
-        <PlayerView
+        <MobilePlayer
           v-else-if="isMobile"
           ref="view"
           :renderer="renderer"
-          :stage="lab"
+          :controller="lab"
           :frame="frame"
           :caption="caption"
           :cue="cue"
-          :cues="cueCaptions.length"
+          :cue-count="cueCaptions.length"
           :live="live"
           @revert="lab.revert"
           @share="isSharing = true"
           @go="lab.goToCue"
         >
           <template #more><a :href="hrefOf('/lire')">Lire</a><a :href="hrefOf('/1')">Présentation</a></template>
-        </PlayerView>
+        </MobilePlayer>
         <template v-else>
-          <StageView
+          <DesktopPlayer
             ref="view"
             :renderer="renderer"
-            :stage="lab"
+            :controller="lab"
             :frame="frame"
             :caption="caption"
             :cue="cue"
@@ -213,7 +213,7 @@ function toggleComparison(): void {
         <RunShare
           v-if="isSharing"
           :renderer="renderer"
-          :stage="lab"
+          :controller="lab"
           :source="source"
           :variant="selectedVariant?.id"
           :image="comparison"

@@ -6,7 +6,7 @@
 import { computed, ref, watch } from 'vue'
 import { challenges, createJudge } from '../../composables/lab/challenges.ts'
 import type { Lab } from '../../composables/lab/useLab.ts'
-import { hrefOf, LAB } from '../../composables/place.ts'
+import { hrefOf, LAB_PATH } from '../../composables/place.ts'
 import { plural } from '../../composables/plural.ts'
 import { useNav } from '../../composables/slidev.ts'
 import { tickText } from '../../composables/times.ts'
@@ -47,7 +47,7 @@ const restart = () => lab.open({ scenario: challenge.scenario, seed: challenge.s
     </p>
     <div class="lab-buttons">
       <template v-if="result.status === 'won'">
-        <a class="primary" :href="`${hrefOf(LAB)}#${nextChallengeId}`">{{
+        <a class="primary" :href="`${hrefOf(LAB_PATH)}#${nextChallengeId}`">{{
           nextChallengeId ? 'Défi suivant' : 'Retour au labo'
         }}</a>
         <a v-if="hasSlide" :href="hrefOf(`/${challenge.slide}`)">Voir la diapositive</a>
@@ -64,7 +64,7 @@ const restart = () => lab.open({ scenario: challenge.scenario, seed: challenge.s
         </button>
       </template>
       <button v-if="result.moves > 0" type="button" @click="restart">Rejouer</button>
-      <a v-else-if="nextChallengeId" :href="`${hrefOf(LAB)}#${nextChallengeId}`">Passer</a>
+      <a v-else-if="nextChallengeId" :href="`${hrefOf(LAB_PATH)}#${nextChallengeId}`">Passer</a>
     </div>
     <p v-if="showsHint && result.status !== 'won'" class="hint">{{ challenge.hint }}</p>
     <MemberPlacement

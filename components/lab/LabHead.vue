@@ -4,7 +4,7 @@
  * sections below.
  */
 import { useTemplateRef } from 'vue'
-import { CHALLENGES_FRAGMENT, hrefOf, LAB } from '../../composables/place.ts'
+import { CHALLENGES_FRAGMENT, hrefOf, LAB_PATH } from '../../composables/place.ts'
 
 const { isCustomCluster } = defineProps<{ title: string; isCustomCluster: boolean; mobile: boolean }>()
 const heading = useTemplateRef('heading')
@@ -19,7 +19,7 @@ const scrollToSection = (selector: string) => document.querySelector(selector)?.
     <a
       v-if="mobile"
       class="back"
-      :href="isCustomCluster ? hrefOf('/lire') : `${hrefOf(LAB)}#`"
+      :href="isCustomCluster ? hrefOf('/lire') : `${hrefOf(LAB_PATH)}#`"
       :aria-label="isCustomCluster ? 'Lire la présentation' : 'Toutes les histoires'"
     >
       <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M15 4 7 12l8 8" /></svg>
@@ -27,14 +27,14 @@ const scrollToSection = (selector: string) => document.querySelector(selector)?.
     <h1 :class="{ 'visually-hidden': mobile && !isCustomCluster }">Labo</h1>
     <h2 ref="heading" tabindex="-1" :class="{ 'visually-hidden': mobile && isCustomCluster }">{{ title }}</h2>
     <nav v-if="!mobile" aria-label="Ailleurs">
-      <a :href="`${hrefOf(LAB)}#${CHALLENGES_FRAGMENT}`">Défis</a>
-      <a v-if="!isCustomCluster" :href="`${hrefOf(LAB)}#`">Toutes les histoires</a>
+      <a :href="`${hrefOf(LAB_PATH)}#${CHALLENGES_FRAGMENT}`">Défis</a>
+      <a v-if="!isCustomCluster" :href="`${hrefOf(LAB_PATH)}#`">Toutes les histoires</a>
       <a :href="hrefOf('/chez-vous')">Et chez vous ?</a>
       <a :href="hrefOf('/lire')">Lire</a>
       <a :href="hrefOf('/1')">Présentation</a>
     </nav>
     <nav v-else-if="isCustomCluster" aria-label="Raccourcis">
-      <a :href="`${hrefOf(LAB)}#${CHALLENGES_FRAGMENT}`">Défis</a>
+      <a :href="`${hrefOf(LAB_PATH)}#${CHALLENGES_FRAGMENT}`">Défis</a>
       <button type="button" @click="scrollToSection('.lab .custom-cluster')">Régler</button>
       <button type="button" @click="scrollToSection('.lab .gallery')">Histoires</button>
     </nav>

@@ -15,25 +15,25 @@ import {
   MAX_MEMBERS,
   WRITE_RATES,
   validateCustomCluster,
-  VERSIONS,
+  ETCD_VERSIONS,
 } from './custom-cluster.ts'
 import type { CustomCluster } from './custom-cluster.ts'
 
 const world = await loadWorld('etcd')
 
 const anyValidCluster = fc.record<CustomCluster>({
-  members: fc.array(fc.nat(4), { minLength: 1, maxLength: 3 }).filter(m => {
+  membersPerSite: fc.array(fc.nat(4), { minLength: 1, maxLength: 3 }).filter(m => {
     const n = m.reduce((a, b) => a + b, 0)
     return n > 0 && n <= MAX_MEMBERS
   }),
-  latency: fc.constantFrom(0, 0.3, 2.5, 15, 200),
+  latencyMs: fc.constantFrom(0, 0.3, 2.5, 15, 200),
   writesPerSecond: fc.constantFrom(...WRITE_RATES),
   preVote: fc.boolean(),
   fsyncMs: fc.constantFrom(0.5, 1, 10, 300),
   heartbeatMs: fc.constantFrom(50, 100, 500),
   electionTimeoutMs: fc.constantFrom(2_500, 5_000),
-  version: fc.constantFrom(...VERSIONS),
-  spare: fc.boolean(),
+  version: fc.constantFrom(...ETCD_VERSIONS),
+  hasSpares: fc.boolean(),
 })
 
 it('every valid cluster gives a valid scenario that round-trips through a link', () => {
@@ -44,7 +44,7 @@ it('every valid cluster gives a valid scenario that round-trips through a link',
       expect([validateScenario(scenario), world.validateDescription(scenario.description)]).toEqual([null, null])
       // A single site has no link to store the latency in.
       expect(customClusterOf(scenario)).toEqual(
-        cluster.members.length > 1 ? cluster : { ...cluster, latency: DEFAULT_CUSTOM_CLUSTER.latency },
+        cluster.membersPerSite.length > 1 ? cluster : { ...cluster, latencyMs: DEFAULT_CUSTOM_CLUSTER.latencyMs },
       )
       const link = decodeLink(
         encodeLink({ scenario, seed, settings: {}, log: [], at: 0 }, { whole: true }),
@@ -60,7 +60,7 @@ it('every valid cluster gives a valid scenario that round-trips through a link',
 it('a custom cluster elects a leader and accepts writes', () => {
   const run = openRun(
     world,
-    customClusterScenario({ ...DEFAULT_CUSTOM_CLUSTER, members: [2, 2, 1], writesPerSecond: 20 }, 1),
+    customClusterScenario({ ...DEFAULT_CUSTOM_CLUSTER, membersPerSite: [2, 2, 1], writesPerSecond: 20 }, 1),
   )
   playStory(run)
   const { view } = frameAt<{ members: { role: string }[]; clients: { ok: number }[] }>(run, 6_000_000)
@@ -69,7 +69,7 @@ it('a custom cluster elects a leader and accepts writes', () => {
 })
 
 it('a spare machine becomes a voter once added and started', () => {
-  const scenario = customClusterScenario({ ...DEFAULT_CUSTOM_CLUSTER, spare: true }, 1)
+  const scenario = customClusterScenario({ ...DEFAULT_CUSTOM_CLUSTER, hasSpares: true }, 1)
   const action = (at: number, payload: object): TimedAction => ({
     at,
     id: `a${at}`,
@@ -87,9 +87,9 @@ it('a spare machine becomes a voter once added and started', () => {
 })
 
 it.each<[Partial<CustomCluster>, string]>([
-  [{ members: [0, 0] }, 'au moins un membre'],
-  [{ members: [5, 5] }, 'au plus 9'],
-  [{ latency: NaN }, 'aller-retour entre sites'],
+  [{ membersPerSite: [0, 0] }, 'au moins un membre'],
+  [{ membersPerSite: [5, 5] }, 'au plus 9'],
+  [{ latencyMs: NaN }, 'aller-retour entre sites'],
   [{ fsyncMs: 0 }, 'disque'],
   [{ heartbeatMs: 1 }, 'battement'],
   [{ electionTimeoutMs: 300 }, 'cinq battements'],

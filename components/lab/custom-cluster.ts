@@ -8,9 +8,9 @@ import type { Scenario } from '../../sim/run/scenario.ts'
 
 export interface CustomCluster {
   /** One to three sites. */
-  readonly members: readonly number[]
+  readonly membersPerSite: readonly number[]
   /** One-way delay between sites. */
-  readonly latency: number
+  readonly latencyMs: number
   /** Writes per second from each site's client; 0 for manual writes only. */
   readonly writesPerSecond: number
   readonly preVote: boolean
@@ -21,7 +21,7 @@ export interface CustomCluster {
   /** One of `ETCD_VERSIONS`. */
   readonly version: string
   /** Adds a spare machine to each site, which the user can add as a member. */
-  readonly spare: boolean
+  readonly hasSpares: boolean
 }
 
 export const SITE_NAMES = ['A', 'B', 'C'] as const
@@ -30,27 +30,27 @@ export const MAX_MEMBERS = 9
 export const CUSTOM_CLUSTER_ID = 'banc-libre'
 
 export const DEFAULT_CUSTOM_CLUSTER: CustomCluster = {
-  members: [2, 1],
-  latency: 2.5,
+  membersPerSite: [2, 1],
+  latencyMs: 2.5,
   writesPerSecond: 1,
   preVote: true,
   fsyncMs: 1,
   heartbeatMs: 100,
   electionTimeoutMs: 1_000,
   version: '3.6.11',
-  spare: false,
+  hasSpares: false,
 }
 
 /** The talk's recorded etcd version, and the latest modelled patch of each minor (`sim/worlds/etcd/versions.ts`). */
-export const VERSIONS = ['3.4.23', '3.5.30', '3.6.11', '3.7.0'] as const
+export const ETCD_VERSIONS = ['3.4.23', '3.5.30', '3.6.11', '3.7.0'] as const
 
 /** Choices for `writesPerSecond`. */
 export const WRITE_RATES = [0, 1, 5, 20, 50] as const
 
 /** Returns a user-facing error message, or null if the cluster is valid. */
 export function validateCustomCluster({
-  members,
-  latency,
+  membersPerSite: members,
+  latencyMs: latency,
   fsyncMs,
   heartbeatMs,
   electionTimeoutMs,
@@ -65,7 +65,7 @@ export function validateCustomCluster({
   // etcd refuses to start otherwise (server/embed/config.go).
   if (!(electionTimeoutMs >= 5 * heartbeatMs)) return 'etcd veut un délai d’élection d’au moins cinq battements.'
   if (electionTimeoutMs > 50_000) return 'Le délai d’élection va jusqu’à 50\u202F000\u00A0ms.'
-  if (!VERSIONS.some(known => known === version)) return 'Cette version d’etcd n’est pas au banc.'
+  if (!ETCD_VERSIONS.some(known => known === version)) return 'Cette version d’etcd n’est pas au banc.'
   return null
 }
 
@@ -88,10 +88,12 @@ export function defaultRun(): SharedRun {
 
 /** Builds the scenario for a valid cluster. */
 export function customClusterScenario(cluster: CustomCluster, seed: number): Scenario {
-  const sites = SITE_NAMES.slice(0, cluster.members.length).map(name => ({ name }))
-  const memberSites = cluster.members.flatMap((count, site) => Array.from({ length: count }, () => SITE_NAMES[site]))
+  const sites = SITE_NAMES.slice(0, cluster.membersPerSite.length).map(name => ({ name }))
+  const memberSites = cluster.membersPerSite.flatMap((count, site) =>
+    Array.from({ length: count }, () => SITE_NAMES[site]),
+  )
   const initialMembers = memberSites.map((site, i) => ({ name: `m${i + 1}`, site }))
-  const spares = cluster.spare
+  const spares = cluster.hasSpares
     ? sites.map((site, i) => ({ name: `m${initialMembers.length + i + 1}`, site: site.name, spare: true }))
     : []
   const members = [...initialMembers, ...spares]
@@ -108,8 +110,8 @@ export function customClusterScenario(cluster: CustomCluster, seed: number): Sce
     links: sites.flatMap((a, i) =>
       sites.slice(i + 1).map(b => ({
         between: [a.name, b.name] as const,
-        latency: toMicros(cluster.latency),
-        jitter: toMicros(cluster.latency / 8),
+        latency: toMicros(cluster.latencyMs),
+        jitter: toMicros(cluster.latencyMs / 8),
       })),
     ),
     members,
@@ -145,13 +147,13 @@ export function customClusterOf({ id, world, description }: Scenario): CustomClu
   const heartbeatMs = (settings?.heartbeatInterval ?? 100_000) / 1_000
   const every = clients[0]?.every
   const cluster: CustomCluster = {
-    members: sites.map(s => initialMembers.filter(m => m.site === s.name).length),
-    latency: (links[0]?.latency ?? 2_500) / 1_000,
+    membersPerSite: sites.map(s => initialMembers.filter(m => m.site === s.name).length),
+    latencyMs: (links[0]?.latency ?? 2_500) / 1_000,
     writesPerSecond: every ? Math.round(1_000_000 / every) : 0,
     preVote: settings?.preVote ?? true,
     fsyncMs: (settings?.fsync ?? 1_000) / 1_000,
     version: settings?.version ?? DEFAULT_CUSTOM_CLUSTER.version,
-    spare: initialMembers.length < members.length,
+    hasSpares: initialMembers.length < members.length,
     heartbeatMs,
     electionTimeoutMs: heartbeatMs * (settings?.electionTicks ?? 10),
   }

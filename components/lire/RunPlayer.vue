@@ -29,7 +29,7 @@ const { frame, playing, playback, refusal, branch } = run
 const renderer = useRenderer(
   () => (frame.value ? props.scenario.world : undefined),
   reason =>
-    run.guarded(() => {
+    run.captureErrors(() => {
       throw reason
     }),
 )
@@ -65,7 +65,7 @@ watch(run.step, cue => emit('cue', cue), { immediate: true })
 
 const { menu, menuItems, openedByKeyboard, open, close, choose, verdict, next, spokenVerdict } = useInteraction(() => ({
   renderer: renderer.value!,
-  stage: run,
+  controller: run,
   frame: frame.value!,
   cue: run.step.value,
   live: isDrawn.value && !isDocked.value,
@@ -75,7 +75,7 @@ const hasUserActions = computed(() => (playback.value?.branches.length ?? 0) > 0
 const caption = computed(
   () => refusal.value || run.caption.value || (branch.value ? 'À vous : la suite dépend de ce que vous faites.' : ''),
 )
-const playLabel = computed(() => (playing.value ? 'Pause' : run.over.value ? 'Revoir' : 'Suite'))
+const playLabel = computed(() => (playing.value ? 'Pause' : run.isFinished.value ? 'Revoir' : 'Suite'))
 /** The reading page has no panels, so its menus only list actions. */
 const actionItems = computed(() => menuItems.value.filter(choice => 'action' in choice))
 
@@ -138,7 +138,9 @@ function runAndRefocus(action: () => void): void {
           >{{ playLabel }}
         </button>
         <button v-if="branch" type="button" @click="runAndRefocus(run.revert)">Revenir au récit</button>
-        <button v-else-if="hasUserActions" type="button" @click="runAndRefocus(run.reopen)">Votre essai</button>
+        <button v-else-if="hasUserActions" type="button" @click="runAndRefocus(run.showLatestBranch)">
+          Votre essai
+        </button>
         <span v-else class="hint">Touchez ce que vous voulez casser.</span>
       </div>
       <template v-else>
@@ -148,7 +150,7 @@ function runAndRefocus(action: () => void): void {
         </button>
       </template>
       <Narration
-        :live="placement !== 'offscreen'"
+        :enabled="placement !== 'offscreen'"
         :playing="playing"
         :at="frame.at"
         :caption="caption"

@@ -1,9 +1,9 @@
 /** Builds the talk's article version (`/lire`) from the slides. A run is a slide's simulation. */
 import reading from 'virtual:deck-reading'
-import { slideAlias, LAB, slidePath } from '../../composables/place.ts'
+import { slideAlias, LAB_PATH, slidePath } from '../../composables/place.ts'
 import { aliasOfReleasedSlide } from '../../composables/released-slides.ts'
 import type { SlideRoute } from '../../composables/slidev.ts'
-import { captionsOf, inlineScenarioOf, storyFragment } from '../../composables/run/story.ts'
+import { captionsOf, inlineScenarioOf, scenarioFragment } from '../../composables/run/story.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
 import type { Chapter } from '../frame/chapters.ts'
 import { groupByChapter } from '../frame/chapters.ts'
@@ -72,7 +72,7 @@ function toArticleSlide(route: SlideRoute): ArticleSlide {
   const { title = '', html = '', alts = [], hasImage = false } = reading.slides[no - 1] ?? {}
   const captions = captionsOf(frontmatter.scenario, frontmatter.beside)
   const source = typeof frontmatter.source === 'string' ? frontmatter.source : ''
-  const fragment = captions.length > 0 ? storyFragment(frontmatter.scenario) : null
+  const fragment = captions.length > 0 ? scenarioFragment(frontmatter.scenario) : null
   const click = stillClick(frontmatter)
   const slideTextHtml = html + alts.map(alt => `<p>${escapeHtml(alt)}</p>`).join('')
   const inlineScenario = inlineScenarioOf(frontmatter)
@@ -98,7 +98,7 @@ function toArticleSlide(route: SlideRoute): ArticleSlide {
     notesHtml: linkTerms(notesHtml, finder, linkedTermIds),
     slidePath: slidePath(alias, 0),
     inlineScenario,
-    labPath: fragment && `${LAB}#${fragment}`,
+    labPath: fragment && `${LAB_PATH}#${fragment}`,
     searchText: normalizeForSearch([title, textOf(slideTextHtml), ...captions, textOf(notesHtml), source].join('\n')),
   }
 }

@@ -8,14 +8,14 @@ import type { EtcdView } from '../../sim/worlds/etcd/view/view.ts'
 import { useSecondRun } from '../../composables/run/useSecondRun.ts'
 import { useRun } from '../../composables/run/useRun.ts'
 import { useSlideContext } from '../../composables/slidev.ts'
-import { onStageKey } from '../../composables/speaker/key-actions.ts'
+import { onSimulationShortcut } from '../../composables/speaker/key-actions.ts'
 import SceneDescription from '../a11y/SceneDescription.vue'
 import type { SceneProps } from '../scene/kit/props.ts'
 import RunPrintLink from '../share/RunPrintLink.vue'
 import RunShare from '../share/RunShare.vue'
 import StoryLink from '../share/StoryLink.vue'
 import type { AnyRenderer } from '../stage/renderer.ts'
-import StageView from '../stage/StageView.vue'
+import DesktopPlayer from '../stage/DesktopPlayer.vue'
 import { useRenderer, WORLDS } from '../stage/worlds.ts'
 import PairScene from './PairScene.vue'
 
@@ -26,7 +26,7 @@ const run = useRun<EtcdView>($frontmatter.scenario, {
 })
 const { frame, error, caption, live, step, digest } = run
 const fail = (reason: unknown) =>
-  run.guarded(() => {
+  run.captureErrors(() => {
     throw reason
   })
 const beside = useSecondRun<EtcdView>($frontmatter.beside, run, fail)
@@ -50,15 +50,15 @@ const renderer = computed((): AnyRenderer | null => {
   }
 })
 
-const stageView = useTemplateRef('stageView')
+const desktopPlayer = useTemplateRef('desktopPlayer')
 const sharing = ref(false)
 watch([step, live], () => {
   sharing.value = false
 })
-onStageKey('scenario', () => {
+onSimulationShortcut('scenario', () => {
   if (live.value) run.revert()
 })
-onStageKey('actions', () => stageView.value?.list())
+onSimulationShortcut('actions', () => desktopPlayer.value?.list())
 </script>
 
 <template>
@@ -75,10 +75,10 @@ onStageKey('actions', () => stageView.value?.list())
         :at="frame.at"
         :still="!run.playing.value"
       />
-      <StageView
-        ref="stageView"
+      <DesktopPlayer
+        ref="desktopPlayer"
         :renderer="renderer"
-        :stage="run"
+        :controller="run"
         :frame="frame"
         :caption="caption"
         :cue="step"
@@ -104,8 +104,8 @@ onStageKey('actions', () => stageView.value?.list())
           <slot />
         </template>
         <template #beside><RunPrintLink :scenario-id="frame.scenario" :click="step" /></template>
-      </StageView>
-      <RunShare v-if="sharing && right" :renderer="right" :stage="run" @close="sharing = false" />
+      </DesktopPlayer>
+      <RunShare v-if="sharing && right" :renderer="right" :controller="run" @close="sharing = false" />
     </template>
   </div>
 </template>

@@ -4,7 +4,7 @@ import type { VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { scenarios } from '../../sim/catalogue/index.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
-import { prepare } from '../../composables/run/runs.ts'
+import { loadWorldOf } from '../../composables/run/runs.ts'
 import { clicks, isPrintMode, resetSlide } from '../../test-support/slidev-client.ts'
 import { loadRenderer } from '../stage/worlds.ts'
 import PairRun from './PairRun.vue'
@@ -14,7 +14,7 @@ let run: VueWrapper
 
 beforeEach(async () => {
   for (const story of pairedScenarios) {
-    await prepare(story)
+    await loadWorldOf(story)
     await loadRenderer(story.world)
   }
 })

@@ -1,20 +1,20 @@
-/** Tests the journal, the panel that lists a simulation's events as sentences. */
+/** Tests the journal, the panel that lists a simulation's events as entries. */
 import { mount } from '@vue/test-utils'
 import { expect, it } from 'vitest'
 import { etcd } from '../../sim/worlds/etcd/world.ts'
 import Journal from './Journal.vue'
 
-const sentences = [{ rowIndex: 8, at: 1_208_000, text: 'm2 donne sa voix à m1.' }]
+const entries = [{ rowIndex: 8, at: 1_208_000, text: 'm2 donne sa voix à m1.' }]
 const groups = etcd.groups!
 
 it('shows each entry with its time', () => {
-  const journal = mount(Journal, { props: { sentences } })
+  const journal = mount(Journal, { props: { entries } })
   expect(journal.findAll('li').map(li => li.text())).toEqual(['1,208\u00A0s m2 donne sa voix à m1.'])
   expect(journal.find('.filter').exists()).toBe(false)
 })
 
 it('shows the active filter and emits filter changes', async () => {
-  const journal = mount(Journal, { props: { sentences, groups, group: 'votes' } })
+  const journal = mount(Journal, { props: { entries, groups, group: 'votes' } })
   const filter = journal.get('.filter > button')
   expect(filter.text()).toContain('Votes')
   expect(filter.attributes('aria-expanded')).toBe('false')
@@ -30,8 +30,8 @@ it('shows the active filter and emits filter changes', async () => {
 })
 
 it('shows a placeholder when empty', () => {
-  expect(mount(Journal, { props: { sentences: [] } }).text()).toContain('Il ne s’est encore rien passé.')
-  expect(mount(Journal, { props: { sentences: [], groups, group: 'failures' } }).text()).toContain(
+  expect(mount(Journal, { props: { entries: [] } }).text()).toContain('Il ne s’est encore rien passé.')
+  expect(mount(Journal, { props: { entries: [], groups, group: 'failures' } }).text()).toContain(
     'rien passé de cet ordre.',
   )
 })

@@ -5,7 +5,7 @@ import type { EventGroup } from '../../sim/kernel/world.ts'
 import { clockText } from '../../composables/times.ts'
 
 const { groups = [], group = '' } = defineProps<{
-  sentences: readonly { rowIndex: number; at: number; text: string }[]
+  entries: readonly { rowIndex: number; at: number; text: string }[]
   /** Available filters. The filter is hidden if there are none. */
   groups?: readonly EventGroup[]
   /** Id of the selected group; '' for all events. */
@@ -48,12 +48,12 @@ function choose(id: string): void {
         </button>
       </div>
     </div>
-    <p v-if="sentences.length === 0" class="none">Il ne s’est encore rien passé{{ group ? ' de cet ordre' : '' }}.</p>
+    <p v-if="entries.length === 0" class="none">Il ne s’est encore rien passé{{ group ? ' de cet ordre' : '' }}.</p>
     <!-- Not live, since Narration.vue announces new events. The role is on a wrapper to keep list semantics. -->
     <div role="log" aria-live="off" :aria-label="group ? selectedTitle : undefined">
       <ol>
         <!-- Newest first in the DOM but last on screen, so the oldest entries overflow. -->
-        <li v-for="s in sentences" :key="s.rowIndex">
+        <li v-for="s in entries" :key="s.rowIndex">
           <time>{{ clockText(s.at) }}</time> {{ s.text }}
         </li>
       </ol>

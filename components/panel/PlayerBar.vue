@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Mobile playback bar: the timeline, then back, undo, play, more and forward. The buttons never move or disappear. */
-import type { ShownTimeline } from '../../composables/run/useTimeline.ts'
+import type { TimelineData } from '../../composables/run/useTimeline.ts'
 import Timeline from './Timeline.vue'
 
 defineProps<{
@@ -8,7 +8,7 @@ defineProps<{
   at: number
   interactive: boolean
   playing: boolean
-  timeline: ShownTimeline | null
+  timeline: TimelineData | null
   noLeaderLabel?: string
   /** Whether there is an action to undo. */
   undoable: boolean

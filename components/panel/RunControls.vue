@@ -2,10 +2,10 @@
 /** Playback controls of a scene: play, step, timeline, simulated clock and the « … » popup. */
 import { computed, defineAsyncComponent, ref } from 'vue'
 import type { ViewOptions, Speed } from '../../composables/run/playback.ts'
-import type { ShownTimeline } from '../../composables/run/useTimeline.ts'
+import type { TimelineData } from '../../composables/run/useTimeline.ts'
 import type { AnyRenderer, MenuItem } from '../stage/renderer.ts'
 import { JOURNAL, NO_PANEL } from '../stage/renderer.ts'
-import { clockText, LONG } from '../../composables/times.ts'
+import { clockText, LONG_FORMAT_THRESHOLD } from '../../composables/times.ts'
 import Timeline from './Timeline.vue'
 
 const MoreControls = defineAsyncComponent(() => import('./MoreControls.vue'))
@@ -18,7 +18,7 @@ const { renderer, timeline, presenting } = defineProps<{
   /** False in print and previews, where only the timeline and the clock are shown. */
   interactive: boolean
   playing: boolean
-  timeline: ShownTimeline | null
+  timeline: TimelineData | null
   speed: Speed
   panel: string
   messages: ViewOptions['messages']
@@ -40,7 +40,7 @@ const emit = defineEmits<{
 }>()
 const isMoreOpen = ref(false)
 /** Reserves the clock's maximum width so the timeline does not resize. */
-const isLongRun = computed(() => timeline !== null && timeline.axis.end >= LONG)
+const isLongRun = computed(() => timeline !== null && timeline.axis.end >= LONG_FORMAT_THRESHOLD)
 const panels = computed(() => [...(presenting ? [NO_PANEL] : []), JOURNAL, ...renderer.panels])
 </script>
 

@@ -5,7 +5,7 @@
 import { flushPromises, mount } from '@vue/test-utils'
 import type { VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { prepare } from '../../composables/run/runs.ts'
+import { loadWorldOf } from '../../composables/run/runs.ts'
 import { scenarios } from '../../sim/catalogue/index.ts'
 import { digestOf } from '../../sim/run/digest.ts'
 import { cueInstant, frameAt, openRun } from '../../sim/run/run.ts'
@@ -40,7 +40,7 @@ beforeEach(async () => {
       }) as unknown as MediaQueryList,
   )
   resetSlide({ scenario: ID })
-  await prepare(scenario)
+  await loadWorldOf(scenario)
 })
 afterEach(() => {
   run.unmount()

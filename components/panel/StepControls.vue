@@ -5,10 +5,10 @@
  */
 import { computed } from 'vue'
 import { useSteps } from '../../composables/run/useSteps.ts'
-import type { Stage } from '../../composables/run/useStage.ts'
+import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 import type { Step } from '../a11y/speech.ts'
 
-const { controller, cue, at } = defineProps<{ controller: Stage<unknown>; cue: number; at: number }>()
+const { controller, cue, at } = defineProps<{ controller: PlaybackController<unknown>; cue: number; at: number }>()
 const emit = defineEmits<{ step: [step: Step] }>()
 
 const stillFrames = useSteps(controller, () => cue)

@@ -5,13 +5,13 @@
  */
 import { computed, ref, useTemplateRef } from 'vue'
 import { useElementSize } from '@vueuse/core'
-import type { ShownTimeline } from '../../composables/run/useTimeline.ts'
+import type { TimelineData } from '../../composables/run/useTimeline.ts'
 import { briefText, clockText } from '../../composables/times.ts'
 import { slimTimeline, layOutTimeline, clipTimeline } from './timeline-layout.ts'
 import TimelineTrack from './TimelineTrack.vue'
 
 const props = defineProps<{
-  data: ShownTimeline
+  data: TimelineData
   at: number
   interactive: boolean
   /** Screen reader text for a time with no leader. */

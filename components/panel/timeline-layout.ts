@@ -2,7 +2,7 @@
  * Computes the positions of timeline marks for a given width, and which labels fit. Text width is estimated from the
  * character count.
  */
-import type { ShownTimeline } from '../../composables/run/useTimeline.ts'
+import type { TimelineData } from '../../composables/run/useTimeline.ts'
 import type { TimelineRequest, LeaderPeriod } from '../../sim/run/timeline.ts'
 import { tickText } from '../../composables/times.ts'
 
@@ -71,7 +71,7 @@ const OUTCOME_LABELS = {
 } as const
 
 /** @param width px */
-export function layOutTimeline({ axis, timeline, cues, actions }: ShownTimeline, width: number): TimelineLayout {
+export function layOutTimeline({ axis, timeline, cues, actions }: TimelineData, width: number): TimelineLayout {
   const x = (at: number) => axis.fractionAt(at) * width
   const leaderBars = leaderBarsOf(timeline.leaderPeriods, axis.end, x)
   const clients = [...new Set(timeline.requests.map(r => r.client))].sort((a, b) => a - b)

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** The bar of the player with which visitors go through the talk on their own: progress, links and controls. */
 import { computed } from 'vue'
-import { hrefOf, LAB } from '../../composables/place.ts'
+import { hrefOf, LAB_PATH } from '../../composables/place.ts'
 import { SPEEDS, usePreferences } from '../../composables/replay/preferences.ts'
 import { replaySpeed } from '../../composables/replay/state.ts'
-import { storyFragment } from '../../composables/run/story.ts'
+import { scenarioFragment } from '../../composables/run/story.ts'
 import { useNav } from '../../composables/slidev.ts'
 import { chapterLabel } from '../frame/chapters.ts'
 import ReplayChapters from './ReplayChapters.vue'
@@ -25,8 +25,8 @@ const playLabel = computed(() => {
 })
 const labPath = computed(() => {
   const { scenario } = currentFrontmatter.value
-  const fragment = scenario ? storyFragment(scenario) : null
-  return fragment ? `${LAB}#${fragment}` : LAB
+  const fragment = scenario ? scenarioFragment(scenario) : null
+  return fragment ? `${LAB_PATH}#${fragment}` : LAB_PATH
 })
 
 function cycleSpeed(): void {

@@ -36,9 +36,9 @@ function check(): void {
   <div class="replay-card">
     <BetBar
       v-if="run?.live.value && run.playback.value"
-      :stage="run"
+      :controller="run"
       :cue="run.step.value"
-      :arrived="run.restsAt(run.step.value)"
+      :arrived="run.isPausedAtCue(run.step.value)"
       :chosen="run.playback.value.look.bet"
       @choose="run.setViewOptions({ bet: $event })"
     >

@@ -119,7 +119,7 @@ it('after a restore, reports the cluster that accepts writes', () => {
 })
 
 it('an early member addition is refused with a retry time at which it succeeds', () => {
-  let scenario = customClusterScenario({ ...DEFAULT_CUSTOM_CLUSTER, spare: true }, 1)
+  let scenario = customClusterScenario({ ...DEFAULT_CUSTOM_CLUSTER, hasSpares: true }, 1)
   const addMemberAt = (at: number) => ({
     at,
     id: `a${at}`,
@@ -147,7 +147,7 @@ it('an early member addition is refused with a retry time at which it succeeds',
   )
   // Only 3.4 treats a paused member as disconnected.
   expect(adviceAt(14_000_000, 14_400_000, earlierAction('pause', { member: 'm3' }))).toBe('')
-  scenario = customClusterScenario({ ...DEFAULT_CUSTOM_CLUSTER, spare: true, version: '3.4.23' }, 1)
+  scenario = customClusterScenario({ ...DEFAULT_CUSTOM_CLUSTER, hasSpares: true, version: '3.4.23' }, 1)
   expect(adviceAt(14_000_000, 14_400_000, earlierAction('pause', { member: 'm3' }))).toMatch(
     /m3 est figé\. Reprenez-le d’abord\.$/,
   )

@@ -5,7 +5,7 @@
  * pointer is active.
  */
 import { computed } from 'vue'
-import { CHALLENGES_FRAGMENT, hrefOf, LAB, publicHref, publicUrl } from '../../composables/place.ts'
+import { CHALLENGES_FRAGMENT, hrefOf, LAB_PATH, publicHref, publicUrl } from '../../composables/place.ts'
 import { useNav, useSlideContext } from '../../composables/slidev.ts'
 import QrCode from './QrCode.vue'
 import AuditLink from '../audit/AuditLink.vue'
@@ -16,7 +16,7 @@ const { isPresenter, isPrintMode } = useNav()
 const baseUrl = publicUrl()
 const isLastClick = computed(() => $clicks.value === $clicksContext.total)
 const labUrl = computed(() => {
-  const path = `${LAB}#${CHALLENGES_FRAGMENT}`
+  const path = `${LAB_PATH}#${CHALLENGES_FRAGMENT}`
   if (baseUrl !== '') return publicHref(path)
   return isPresenter.value || isPrintMode.value ? undefined : hrefOf(path)
 })

@@ -6,9 +6,9 @@
 import { computed } from 'vue'
 import { labHref, toSharedRun, sourceOf } from '../../composables/share/sharing.ts'
 import { useNav } from '../../composables/slidev.ts'
-import type { Stage } from '../../composables/run/useStage.ts'
+import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 
-const { stage: controller } = defineProps<{ stage: Stage<unknown> }>()
+const { controller } = defineProps<{ controller: PlaybackController<unknown> }>()
 const { isPresenter } = useNav()
 const href = computed(() => labHref(toSharedRun(controller, sourceOf(controller))))
 </script>

@@ -4,10 +4,10 @@
  * full-screen lab page.
  */
 import { ref } from 'vue'
-import type { Stage } from '../../composables/run/useStage.ts'
+import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 import LabLink from './LabLink.vue'
 
-defineProps<{ stage: Stage<unknown> }>()
+defineProps<{ controller: PlaybackController<unknown> }>()
 const emit = defineEmits<{ stay: [] }>()
 const isPromptOpen = ref(false)
 </script>
@@ -23,7 +23,7 @@ const isPromptOpen = ref(false)
     />
     <div v-else class="offer" role="dialog" aria-label="Manipuler cette simulation">
       <p>Au labo, cette simulation tient sur votre écran.</p>
-      <LabLink :stage="stage" />
+      <LabLink :controller="controller" />
       <button type="button" @click="emit('stay')">Rester ici</button>
     </div>
   </div>

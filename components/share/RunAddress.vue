@@ -5,13 +5,13 @@
  */
 import { computed, ref, watchEffect } from 'vue'
 import { cueFragment } from '../../composables/run/story.ts'
-import { LAB, publicHref } from '../../composables/place.ts'
+import { LAB_PATH, publicHref } from '../../composables/place.ts'
 import QrCode from './QrCode.vue'
 
 const props = defineProps<{ scenarioId: string; click: number }>()
 const path = ref('')
 watchEffect(async () => {
-  path.value = `${LAB}#${await cueFragment(props.scenarioId, props.click)}`
+  path.value = `${LAB_PATH}#${await cueFragment(props.scenarioId, props.click)}`
 })
 const url = computed(() => publicHref(path.value))
 </script>

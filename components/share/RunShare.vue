@@ -7,7 +7,7 @@ import { getCurrentInstance } from 'vue'
 import { defaultClip, timingOf } from '../../composables/share/clip.ts'
 import { labUrl, toSharedRun, sourceOf, exportTrace } from '../../composables/share/sharing.ts'
 import type { RunSource } from '../../composables/share/sharing.ts'
-import type { Stage } from '../../composables/run/useStage.ts'
+import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 import { normalizeForSearch } from '../lire/fold.ts'
 import type { AnyRenderer } from '../stage/renderer.ts'
 import type { Downloads, ImageContent, VideoSource } from './downloads.ts'
@@ -15,14 +15,9 @@ import { renderImageSvg } from './drawing.ts'
 import SharePanel from './SharePanel.vue'
 import { timeText } from './typed-time.ts'
 
-const {
-  renderer,
-  stage: controller,
-  source,
-  image,
-} = defineProps<{
+const { renderer, controller, source, image } = defineProps<{
   renderer: AnyRenderer
-  stage: Stage<unknown>
+  controller: PlaybackController<unknown>
   /** Required when the run is not an unmodified catalogue scenario. */
   source?: RunSource
   /** Id of the variant being compared, and the image of that comparison. */

@@ -5,14 +5,14 @@
  * and has no target without one.
  */
 import { computed } from 'vue'
-import { hrefOf, LAB, publicHref } from '../../composables/place.ts'
+import { hrefOf, LAB_PATH, publicHref } from '../../composables/place.ts'
 import { useNav } from '../../composables/slidev.ts'
-import { storyFragment } from '../../composables/run/story.ts'
+import { scenarioFragment } from '../../composables/run/story.ts'
 
 const { scenario, at = 0, cue = 0 } = defineProps<{ scenario: string; at?: number; cue?: number }>()
 const { isPresenter, isPrintMode } = useNav()
-const fragment = computed(() => (isPresenter.value ? null : storyFragment(scenario, at, cue)))
-const labUrl = computed(() => (isPrintMode.value ? publicHref : hrefOf)(`${LAB}#${fragment.value}`) || undefined)
+const fragment = computed(() => (isPresenter.value ? null : scenarioFragment(scenario, at, cue)))
+const labUrl = computed(() => (isPrintMode.value ? publicHref : hrefOf)(`${LAB_PATH}#${fragment.value}`) || undefined)
 </script>
 
 <template>

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest'
 import { DEFAULT_VIEW_OPTIONS } from '../../composables/run/playback.ts'
 import { openSession, setSession } from '../../composables/windows/session.ts'
 import type { Session } from '../../composables/windows/session.ts'
-import { useBlank } from '../../composables/speaker/key-actions.ts'
+import { useBlackScreen } from '../../composables/speaker/key-actions.ts'
 import { createBroadcastBus } from '../../test-support/fake-broadcast.ts'
 import { drawingState } from '../../test-support/slidev-client.ts'
 import NewSession from './NewSession.vue'
@@ -14,13 +14,13 @@ let session: Session
 beforeEach(() => {
   session = openSession({
     deck: 'deck',
-    presenter: () => true,
+    isPresenter: () => true,
     position: () => ({ no: 1, clicks: 0 }),
-    move: () => {},
+    navigate: () => {},
     channel: createBroadcastBus().channel,
   })
   setSession(session)
-  session.publishRun(KEY, {
+  session.publishPlayback(KEY, {
     cue: 1,
     epoch: 'e',
     branches: [],
@@ -34,7 +34,7 @@ beforeEach(() => {
     version: 3,
     by: 'x', // Id of the window that made the last change.
   })
-  useBlank().set(true)
+  useBlackScreen().set(true)
   Object.assign(drawingState, { 3: '<path d="M0 0h9"/>', 12: '<path d="M0 0v9"/>' })
 })
 afterEach(() => {
@@ -51,7 +51,7 @@ function mountButton() {
       .trigger('click')
   return { panel, press }
 }
-const remainingState = () => [Object.keys(session.runs), useBlank().value.value]
+const remainingState = () => [Object.keys(session.playbacks), useBlackScreen().value.value]
 
 it('asks for confirmation and clears nothing when cancelled', async () => {
   const { panel, press } = mountButton()

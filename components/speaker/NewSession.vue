@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** The « Nouvelle séance » button: after a confirmation, clears what a rehearsal left in all windows. */
 import { nextTick, ref, useTemplateRef } from 'vue'
-import { resetOverrides } from '../../composables/run/overrides.ts'
+import { clearFigureOverrides } from '../../composables/run/overrides.ts'
 import { useSession } from '../../composables/windows/session.ts'
 import { useDrawings } from '../../composables/slidev.ts'
-import { useBlank } from '../../composables/speaker/key-actions.ts'
+import { useBlackScreen } from '../../composables/speaker/key-actions.ts'
 
 const emit = defineEmits<{ begin: [] }>()
 
@@ -25,8 +25,8 @@ function clearAll(): void {
   isConfirming.value = false
   isCleared.value = true
   session.value?.reset()
-  useBlank().set(false)
-  resetOverrides()
+  useBlackScreen().set(false)
+  clearFigureOverrides()
   for (const no of Object.keys(drawingState)) drawingState[Number(no)] = ''
   emit('begin')
 }

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** Large Previous and Next buttons for the presenter view on a phone. `styles/presenter-phone.css` shows them. */
 import { useNav } from '../../composables/slidev.ts'
-import { endBlank } from '../../composables/speaker/key-actions.ts'
+import { endBlackScreen } from '../../composables/speaker/key-actions.ts'
 
 const nav = useNav()
 
 /** As with the clicker, the first press on a black screen only brings the slide back. */
 function step(direction: 'prev' | 'next'): void {
-  if (!endBlank()) void nav[direction]()
+  if (!endBlackScreen()) void nav[direction]()
 }
 </script>
 

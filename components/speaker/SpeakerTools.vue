@@ -7,7 +7,7 @@ import { trackVisits } from '../../composables/speaker/visits.ts'
 import Announcer from './Announcer.vue'
 
 /** The slide on which the window opened is not announced. */
-defineProps<{ from: number }>()
+defineProps<{ initialSlideNo: number }>()
 
 const PresenterBar = defineAsyncComponent(() => import('./PresenterBar.vue'))
 const PacingOverlay = defineAsyncComponent(() => import('./PacingOverlay.vue'))
@@ -17,7 +17,7 @@ trackVisits()
 </script>
 
 <template>
-  <Announcer :initial-slide-no="from" />
+  <Announcer :initial-slide-no="initialSlideNo" />
   <PresenterBar v-if="isPresenter" />
   <PacingOverlay v-else-if="isPacingVisible" />
 </template>

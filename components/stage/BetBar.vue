@@ -4,16 +4,11 @@
  * shows the right answer, computed from the simulation. `chosen` is the index of the user's answer, or -1.
  */
 import { computed } from 'vue'
-import type { Stage } from '../../composables/run/useStage.ts'
+import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 import BetChoices from './BetChoices.vue'
 
-const {
-  stage: controller,
-  cue,
-  arrived,
-  chosen,
-} = defineProps<{
-  stage: Stage<unknown>
+const { controller, cue, arrived, chosen } = defineProps<{
+  controller: PlaybackController<unknown>
   cue: number
   /** Whether playback has reached the cue. */
   arrived: boolean

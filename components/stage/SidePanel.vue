@@ -6,26 +6,20 @@
 import { computed, defineAsyncComponent, ref } from 'vue'
 import type { JournalEntry } from '../../sim/run/journal.ts'
 import type { Frame } from '../../sim/run/run.ts'
-import type { Stage } from '../../composables/run/useStage.ts'
+import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 import Journal from '../panel/Journal.vue'
 import type { AnyRenderer } from './renderer.ts'
 
 // Loaded on demand.
 const Inspector = defineAsyncComponent(() => import('../panel/Inspector.vue'))
 
-const {
-  renderer,
-  stage: controller,
-  frame,
-  panel,
-  live: interactive,
-} = defineProps<{
+const { renderer, controller, frame, panel, interactive } = defineProps<{
   renderer: AnyRenderer
-  stage: Stage<unknown>
+  controller: PlaybackController<unknown>
   frame: Frame<unknown>
   panel: string
   /** When false, as in print, the panel has no controls. */
-  live: boolean
+  interactive: boolean
 }>()
 
 /** The event group that the journal is filtered on; '' for all. */
@@ -37,7 +31,7 @@ const inspection = computed(() => (subject.value && frame ? controller.inspect(s
 const MAX_JOURNAL_ENTRIES = 9
 /** Reuses the previous array when the entries are equal, to avoid rerendering the journal. */
 const entries = computed<readonly JournalEntry[]>(previous => {
-  const current = frame ? controller.sentences(MAX_JOURNAL_ENTRIES, group.value) : []
+  const current = frame ? controller.journalEntries(MAX_JOURNAL_ENTRIES, group.value) : []
   return previous?.length === current.length &&
     current.every((s, i) => s.rowIndex === previous[i].rowIndex && s.text === previous[i].text)
     ? previous
@@ -56,11 +50,11 @@ const selectedPanel = computed(() => renderer.panels.find(p => p.id === panel))
   <component
     :is="selectedPanel.component"
     v-else-if="selectedPanel"
-    v-bind="selectedPanel.propsOf({ frame, stage: controller, interactive })"
+    v-bind="selectedPanel.propsOf({ frame, controller, interactive })"
   />
   <Journal
     v-else
-    :sentences="entries"
+    :entries="entries"
     :groups="interactive ? controller.run().world.groups : []"
     :group="group"
     @filter="group = $event"

@@ -4,8 +4,8 @@
  */
 import { flushPromises } from '@vue/test-utils'
 import { expect, it, vi } from 'vitest'
-import { LAB } from '../../composables/place.ts'
-import { prepare } from '../../composables/run/runs.ts'
+import { LAB_PATH } from '../../composables/place.ts'
+import { loadWorldOf } from '../../composables/run/runs.ts'
 import { scenarios } from '../../sim/catalogue/index.ts'
 import { cueInstant } from '../../sim/run/run.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
@@ -64,7 +64,7 @@ it('has a single control: a lab link to the current cue', async () => {
   const links = run.findAll('a')
   expect(links.map(a => a.text())).toEqual(['Rejouer au labo'])
   const [place, fragment] = links[0].attributes('href')!.split('#')
-  expect(place).toBe(LAB)
+  expect(place).toBe(LAB_PATH)
   expect(decodeLink(fragment, id => (id === SCENARIO_ID ? scenario : undefined), world)).toMatchObject({
     ok: true,
     run: { log: [], cue: 2, at: cueInstant(referenceRun, 2) },
@@ -112,7 +112,7 @@ it('shows the journal only when the frontmatter asks for it', async () => {
 
 it('shows a strip instead of the panel and timeline', async () => {
   const backupScenario = scenarios.find(s => s.id === 'active-passive-backup')!
-  await prepare(backupScenario)
+  await loadWorldOf(backupScenario)
   await loadRenderer(backupScenario.world)
   resetSlide({ scenario: backupScenario.id, still: true, panel: 'recovery' })
   await mountLoadedRun()

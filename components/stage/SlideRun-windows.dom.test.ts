@@ -4,10 +4,10 @@
  */
 import { flushPromises } from '@vue/test-utils'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { ANSWER_TIME, openSession, setSession } from '../../composables/windows/session.ts'
+import { REPLY_TIMEOUT_MS, openSession, setSession } from '../../composables/windows/session.ts'
 import type { Session } from '../../composables/windows/session.ts'
 import { playheadAt } from '../../composables/run/playhead.ts'
-import { DEFAULT_VIEW_OPTIONS, logOf } from '../../composables/run/playback.ts'
+import { DEFAULT_VIEW_OPTIONS, actionLogOf } from '../../composables/run/playback.ts'
 import type { Playback } from '../../composables/run/playback.ts'
 import { cueInstant, LOG_LIMIT, openRun } from '../../sim/run/run.ts'
 import type { TimedAction } from '../../sim/run/run.ts'
@@ -46,9 +46,9 @@ describe('with another window', () => {
     const open = (presenter: boolean) =>
       openSession({
         deck: 'deck',
-        presenter: () => presenter,
+        isPresenter: () => presenter,
         position: () => ({ no: 1, clicks: clicks.value }),
-        move: () => {},
+        navigate: () => {},
         channel: bus.channel,
       })
     localSession = open(false)
@@ -83,11 +83,11 @@ describe('with another window', () => {
   }
   /** The presenter displays no run and never acknowledges, so this window times out and applies the change. */
   const waitForPresenterTimeout = async () => {
-    await advanceTimers(ANSWER_TIME)
+    await advanceTimers(REPLY_TIMEOUT_MS)
     bus.deliver()
   }
   async function receive(playback: Playback): Promise<void> {
-    presenterSession.publishRun(KEY, playback)
+    presenterSession.publishPlayback(KEY, playback)
     bus.deliver()
     await advanceTimers(0)
   }
@@ -114,10 +114,10 @@ describe('with another window', () => {
     await button('Mettre en pause')!.trigger('click')
     await waitForPresenterTimeout()
     await advanceTimers(0)
-    const remotePlayback = JSON.parse(JSON.stringify(presenterSession.runs[KEY])) as Playback
-    expect(logOf(remotePlayback)).toMatchObject([{ action: { type: 'pause', member: 'm2' } }])
+    const remotePlayback = JSON.parse(JSON.stringify(presenterSession.playbacks[KEY])) as Playback
+    expect(actionLogOf(remotePlayback)).toMatchObject([{ action: { type: 'pause', member: 'm2' } }])
     expect(remotePlayback.since).toBeNull()
-    expect(digestAt(remotePlayback.from, logOf(remotePlayback))).toBe(displayedDigest())
+    expect(digestAt(remotePlayback.from, actionLogOf(remotePlayback))).toBe(displayedDigest())
   })
 
   it('publishes a click’s transition, so both windows have the same playhead', async () => {
@@ -126,7 +126,7 @@ describe('with another window', () => {
     vi.advanceTimersToNextFrame()
     await flushPromises()
     bus.deliver()
-    const remotePlayback = JSON.parse(JSON.stringify(presenterSession.runs[KEY])) as Playback
+    const remotePlayback = JSON.parse(JSON.stringify(presenterSession.playbacks[KEY])) as Playback
     expect(remotePlayback).toMatchObject({
       cue: 1,
       branches: [],
@@ -144,8 +144,8 @@ describe('with another window', () => {
     await receive(branchedPlayback())
     await chooseMenuItem('m2', 'Figer m2')
     await waitForPresenterTimeout()
-    expect(logOf(presenterSession.runs[KEY]).map(a => a.action.type)).toEqual(['crash', 'pause'])
-    expect(presenterSession.runs[KEY].version).toBe(6)
+    expect(actionLogOf(presenterSession.playbacks[KEY]).map(a => a.action.type)).toEqual(['crash', 'pause'])
+    expect(presenterSession.playbacks[KEY].version).toBe(6)
   })
 
   it('returns to the cue when the session is reset', async () => {
@@ -158,7 +158,7 @@ describe('with another window', () => {
     await advanceTimers(0)
     expect(displayedDigest()).toBe(digestAt(cueInstant(referenceRun, 0)))
     expect(button('Revenir au scénario')).toBeUndefined()
-    expect([localSession.runs, presenterSession.runs]).toEqual([{}, {}])
+    expect([localSession.playbacks, presenterSession.playbacks]).toEqual([{}, {}])
     // Versions restart after a reset, so version 1 is accepted.
     await receive(branchedPlayback({ version: 1 }))
     expect(member('m1').classes()).toContain('down')
@@ -218,7 +218,7 @@ describe('with another window', () => {
       `Le journal des actions est plein (${LOG_LIMIT}). Revenez au scénario pour continuer.`,
     )
     expect(displayedDigest()).toBe(before)
-    expect(logOf(localSession.runs[KEY])).toHaveLength(LOG_LIMIT)
+    expect(actionLogOf(localSession.playbacks[KEY])).toHaveLength(LOG_LIMIT)
     await goToClick(1, 0)
     expect(run.get('.run-refusal').text()).not.toContain('plein')
   })
@@ -236,8 +236,8 @@ describe('with another window', () => {
     await receive(branchedPlayback({ cue: 2 }))
     await chooseMenuItem('m2', 'Figer m2')
     await waitForPresenterTimeout()
-    expect(presenterSession.runs[KEY].version).toBe(6)
-    expect(logOf(presenterSession.runs[KEY]).map(a => a.action.type)).toEqual(['pause'])
+    expect(presenterSession.playbacks[KEY].version).toBe(6)
+    expect(actionLogOf(presenterSession.playbacks[KEY]).map(a => a.action.type)).toEqual(['pause'])
   })
 
   it('versions a local click above a remote playback for another click', async () => {
@@ -245,7 +245,7 @@ describe('with another window', () => {
     await receive(branchedPlayback({ cue: 2 }))
     await goToClick(1, 0)
     bus.deliver()
-    expect(presenterSession.runs[KEY]).toMatchObject({ version: 6, cue: 1, branches: [] })
+    expect(presenterSession.playbacks[KEY]).toMatchObject({ version: 6, cue: 1, branches: [] })
   })
 
   it('restores focus when a menu opened by keyboard closes', async () => {

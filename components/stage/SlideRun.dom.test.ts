@@ -4,7 +4,7 @@
  */
 import { flushPromises } from '@vue/test-utils'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
-import { prepare, runOf } from '../../composables/run/runs.ts'
+import { loadWorldOf, runOf } from '../../composables/run/runs.ts'
 import { scenarios } from '../../sim/catalogue/index.ts'
 import { digestOf } from '../../sim/run/digest.ts'
 import { journalOf } from '../../sim/run/journal.ts'
@@ -140,7 +140,7 @@ describe('when the slide is not being viewed', () => {
       isPrintMode.value = true
       resetSlide({ scenario: id })
       isPrintMode.value = true
-      const expected = openRun(await prepare(printedScenario), printedScenario)
+      const expected = openRun(await loadWorldOf(printedScenario), printedScenario)
       await loadRenderer(printedScenario.world)
       await mountLoadedRun()
       for (const [cue, caption] of cuesOf(printedScenario).entries()) {
@@ -156,7 +156,7 @@ describe('when the slide is not being viewed', () => {
     const recovery = scenarios.find(s => s.id === 'recovery')!
     resetSlide({ scenario: 'recovery', panel: 'console', panelAt: [1, 3] })
     isPrintMode.value = true
-    await prepare(recovery)
+    await loadWorldOf(recovery)
     await loadRenderer(recovery.world)
     await mountLoadedRun()
     await vi.dynamicImportSettled()

@@ -7,11 +7,11 @@ import { computed, defineAsyncComponent, ref, useTemplateRef, watch } from 'vue'
 import { useMediaQuery } from '@vueuse/core'
 import { useRun } from '../../composables/run/useRun.ts'
 import { useSlideContext } from '../../composables/slidev.ts'
-import { onStageKey } from '../../composables/speaker/key-actions.ts'
-import { PHONE } from '../../composables/place.ts'
+import { onSimulationShortcut } from '../../composables/speaker/key-actions.ts'
+import { PHONE_MEDIA_QUERY } from '../../composables/place.ts'
 import { replayLayout } from '../../composables/replay/state.ts'
 import RunPrintLink from '../share/RunPrintLink.vue'
-import StageView from './StageView.vue'
+import DesktopPlayer from './DesktopPlayer.vue'
 import StillView from './StillView.vue'
 import { useRenderer } from './worlds.ts'
 
@@ -28,7 +28,7 @@ const run = useRun($frontmatter.scenario, {
 })
 // `live`: the slide is being viewed, not previewed or printed, and is not `still`. `step` is its current click.
 // `digest` is a hash of the frame, for browser tests.
-const { frame, error, caption, live, watched, step, digest } = run
+const { frame, error, caption, live, isViewed: watched, step, digest } = run
 const panel = computed(() => {
   const { panel: panelId, panelAt } = $frontmatter
   return typeof panelId === 'string' && (!Array.isArray(panelAt) || panelAt.includes(step.value)) ? panelId : 'none'
@@ -36,14 +36,14 @@ const panel = computed(() => {
 const renderer = useRenderer(
   () => run.world,
   reason =>
-    run.guarded(() => {
+    run.captureErrors(() => {
       throw reason
     }),
 )
 const reservesStrip = computed(() => renderer.value?.strips?.some(({ id }) => id === $frontmatter.panel))
 const view = useTemplateRef('view')
 const isSharing = ref(false)
-const isPhone = useMediaQuery(PHONE)
+const isPhone = useMediaQuery(PHONE_MEDIA_QUERY)
 const isPhonePromptDismissed = ref(false)
 
 // Close the share dialog when the talk moves on.
@@ -51,10 +51,10 @@ watch([step, live], () => {
   isSharing.value = false
 })
 
-onStageKey('scenario', () => {
+onSimulationShortcut('scenario', () => {
   if (live.value) run.revert()
 })
-onStageKey('actions', () => view.value?.list())
+onSimulationShortcut('actions', () => view.value?.list())
 </script>
 
 <template>
@@ -78,11 +78,11 @@ onStageKey('actions', () => view.value?.list())
       :watched="watched"
       :panel="panel"
     />
-    <StageView
+    <DesktopPlayer
       v-else
       ref="view"
       :renderer="renderer"
-      :stage="run"
+      :controller="run"
       :frame="frame"
       :caption="caption"
       :cue="step"
@@ -93,13 +93,13 @@ onStageKey('actions', () => view.value?.list())
       @share="isSharing = true"
     >
       <template v-if="$slots.default" #strip><slot /></template>
-      <template #more><LabLink :stage="run" /></template>
+      <template #more><LabLink :controller="run" /></template>
       <template #beside><RunPrintLink :scenario-id="frame.scenario" :click="step" /></template>
-    </StageView>
-    <RunShare v-if="isSharing && live && renderer" :renderer="renderer" :stage="run" @close="isSharing = false" />
+    </DesktopPlayer>
+    <RunShare v-if="isSharing && live && renderer" :renderer="renderer" :controller="run" @close="isSharing = false" />
     <PhonePrompt
       v-if="isPhone && live && frame && !isPhonePromptDismissed && replayLayout !== 'portrait'"
-      :stage="run"
+      :controller="run"
       @stay="isPhonePromptDismissed = true"
     />
   </div>

@@ -5,7 +5,7 @@
  */
 import { computed } from 'vue'
 import type { Frame } from '../../sim/run/run.ts'
-import type { Stage } from '../../composables/run/useStage.ts'
+import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 import SceneDescription from '../a11y/SceneDescription.vue'
 import { replayLayout } from '../../composables/replay/state.ts'
 import { briefText } from '../../composables/times.ts'
@@ -23,7 +23,7 @@ const {
   panel = 'journal',
 } = defineProps<{
   renderer: AnyRenderer
-  controller: Stage<unknown>
+  controller: PlaybackController<unknown>
   frame: Frame<unknown>
   caption: string
   cue: number
@@ -54,10 +54,10 @@ const hasPanel = computed(() => panel !== 'none' && !strip.value)
       v-if="hasPanel"
       class="still-panel"
       :renderer="renderer"
-      :stage="controller"
+      :controller="controller"
       :frame="frame"
       :panel="panel"
-      :live="false"
+      :interactive="false"
     />
   </div>
   <div class="run-caption">
@@ -66,7 +66,7 @@ const hasPanel = computed(() => panel !== 'none' && !strip.value)
   </div>
   <SceneDescription v-if="watched" :describe-scene="renderer.describeScene" :view="frame.view" :at="frame.at" still />
   <div v-if="strip" class="still-foot">
-    <component :is="strip.component" v-bind="strip.propsOf({ frame, stage: controller, interactive: false })" />
+    <component :is="strip.component" v-bind="strip.propsOf({ frame, controller, interactive: false })" />
   </div>
   <div v-if="watched && !replayLayout" class="still-where">
     <span class="clock">{{ briefText(frame.at) }}</span>

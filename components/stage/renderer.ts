@@ -5,7 +5,7 @@
  */
 import type { Component } from 'vue'
 import type { ViewOptions } from '../../composables/run/playback.ts'
-import type { Action, Stage } from '../../composables/run/useStage.ts'
+import type { Action, PlaybackController } from '../../composables/run/usePlaybackController.ts'
 import type { Goal } from '../../sim/kernel/world.ts'
 import type { Frame } from '../../sim/run/run.ts'
 
@@ -47,7 +47,7 @@ export interface PanelDefinition<V> {
   /** Builds the component's props. */
   readonly propsOf: (context: {
     readonly frame: Frame<V>
-    readonly stage: Stage<V>
+    readonly controller: PlaybackController<V>
     /** False in print and previews, where the panel must render without controls. */
     readonly interactive: boolean
   }) => Record<string, unknown>

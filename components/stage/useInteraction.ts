@@ -5,7 +5,7 @@
 import { computed, ref, shallowRef, watch } from 'vue'
 import type { ComputedRef, Ref, ShallowRef } from 'vue'
 import { useEventListener, useTimeoutFn } from '@vueuse/core'
-import type { Stage } from '../../composables/run/useStage.ts'
+import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 import type { Frame } from '../../sim/run/run.ts'
 import type { AnyRenderer, MenuItem, Verdict } from './renderer.ts'
 import { forecastRecovery } from './recovery-forecast.ts'
@@ -17,7 +17,7 @@ const REFUSAL_MS_PER_CHARACTER = 100
 
 interface InteractionContext {
   readonly renderer: AnyRenderer
-  readonly stage: Stage<unknown>
+  readonly controller: PlaybackController<unknown>
   readonly frame: Frame<unknown>
   /** Index of the scenario's current captioned time. */
   readonly cue: number
@@ -63,21 +63,21 @@ export function useInteraction(context: () => InteractionContext): Interaction {
   /** Set while playback is paused for a transient target's menu. Holds the time to resume playing to. */
   let pausedForMenu: { readonly to: number | null } | null = null
 
-  const focus = computed(() => context().stage.focusAt(context().cue))
+  const focus = computed(() => context().controller.focusAt(context().cue))
   const menuItems = computed(() =>
     menu.value ? context().renderer.menuItemsFor(context().frame.view, menu.value.target) : [],
   )
 
   /** Only pages show a verdict. On a slide, the speaker gives it. */
   const forecast = computed(() => {
-    const { page, renderer, stage: controller, frame } = context()
+    const { page, renderer, controller, frame } = context()
     return page && renderer.verdictOf
       ? forecastRecovery(renderer.verdictOf, controller.run(), frame.view, frame.at)
       : null
   })
   const verdict = computed(() => forecast.value?.verdict ?? null)
   const recoveredWithoutIntervention = computed(
-    () => verdict.value?.tone === 'good' && hadNoIntervention(context().stage.run(), context().frame.at),
+    () => verdict.value?.tone === 'good' && hadNoIntervention(context().controller.run(), context().frame.at),
   )
   const next = computed(() =>
     recoveredWithoutIntervention.value ? 'Personne n’a eu à intervenir.' : (forecast.value?.next ?? ''),
@@ -86,10 +86,10 @@ export function useInteraction(context: () => InteractionContext): Interaction {
     verdict.value ? `${verdict.value.spoken ?? verdictText(verdict.value)} ${next.value}`.trim() : undefined,
   )
 
-  const refused = computed(() => (context().page ? context().stage.refusal.value : ''))
+  const refused = computed(() => (context().page ? context().controller.refusal.value : ''))
   const refusalTimer = useTimeoutFn(
     () => {
-      context().stage.refusal.value = ''
+      context().controller.refusal.value = ''
     },
     () => REFUSAL_BASE_MS + REFUSAL_MS_PER_CHARACTER * refused.value.length,
     { immediate: false },
@@ -103,13 +103,13 @@ export function useInteraction(context: () => InteractionContext): Interaction {
   )
   /** Advice for a refused user request. Scripted refusals are explained by their captions. */
   const advice = computed(() => {
-    const { page, live, stage: controller, renderer, frame } = context()
+    const { page, live, controller, renderer, frame } = context()
     return page && live && controller.branch.value !== '' ? (renderer.adviceOf?.(frame.view, frame.at) ?? null) : null
   })
   watch(
     () => advice.value?.id,
     () => {
-      if (advice.value) context().stage.refusal.value = advice.value.text
+      if (advice.value) context().controller.refusal.value = advice.value.text
     },
   )
 
@@ -131,7 +131,7 @@ export function useInteraction(context: () => InteractionContext): Interaction {
   function open(target: unknown, x: number, y: number): void {
     opener = document.activeElement
     openedByKeyboard.value = opener?.matches(':focus-visible') ?? false
-    const { renderer, stage: controller } = context()
+    const { renderer, controller } = context()
     if (renderer.isTransient?.(target) && controller.playing.value) {
       pausedForMenu = { to: controller.playback.value?.to ?? null }
       controller.pause()
@@ -149,7 +149,7 @@ export function useInteraction(context: () => InteractionContext): Interaction {
 
   /** Returns keyboard focus to the opener, or to the scene's first button if the opener is transient. */
   function close(): void {
-    const { renderer, stage: controller } = context()
+    const { renderer, controller } = context()
     const wasTransient = menu.value !== null && renderer.isTransient?.(menu.value.target) === true
     menu.value = null
     commandListOpen.value = false
@@ -164,7 +164,7 @@ export function useInteraction(context: () => InteractionContext): Interaction {
     // Do not resume: an action restarts playback itself, and inspecting needs it paused.
     pausedForMenu = null
     close()
-    const { stage: controller } = context()
+    const { controller } = context()
     if ('action' in item) controller.act(item.action, item.now)
     else if ('goal' in item) controller.steerTowards(item.goal)
     else controller.setViewOptions(item.viewOptions)
@@ -172,7 +172,7 @@ export function useInteraction(context: () => InteractionContext): Interaction {
 
   /** Pauses first, since the message would otherwise arrive and disappear. */
   function inspectMessage(id: number): void {
-    const { stage: controller } = context()
+    const { controller } = context()
     controller.pause()
     controller.setViewOptions({ subject: { kind: 'message', id } })
   }

@@ -5,7 +5,7 @@
 import { computed, ref, watch } from 'vue'
 import type { Ref } from 'vue'
 import { refThrottled } from '@vueuse/core'
-import type { Stage } from '../../composables/run/useStage.ts'
+import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 
 /** Time needed to read a sentence. */
 const THROTTLE_MS = 1_200
@@ -14,7 +14,10 @@ const MAX_EVENT_AGE_MICROS = 10_000_000
 const MAX_EVENTS_SEARCHED = 24
 const HIGHEST_IMPORTANCE = 3
 
-export function useLatestEvent(controller: Stage<unknown>, isCaptionAreaFree: () => boolean): Readonly<Ref<string>> {
+export function useLatestEvent(
+  controller: PlaybackController<unknown>,
+  isCaptionAreaFree: () => boolean,
+): Readonly<Ref<string>> {
   const latest = ref('')
   const throttledPlayhead = refThrottled(
     // Constant while disabled, so that no timer starts.

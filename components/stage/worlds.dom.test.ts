@@ -3,7 +3,7 @@ import { flushPromises, mount } from '@vue/test-utils'
 import type { VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { DEFAULT_VIEW_OPTIONS } from '../../composables/run/playback.ts'
-import { prepare } from '../../composables/run/runs.ts'
+import { loadWorldOf } from '../../composables/run/runs.ts'
 import { resetSlide } from '../../test-support/slidev-client.ts'
 import { evening } from '../../test-support/lamps.ts'
 import Run from './SlideRun.vue'
@@ -56,7 +56,7 @@ const litLamps = () => page.findAll('.lamp').map(l => l.classes('lit'))
 
 async function mountSlide(panel?: string): Promise<void> {
   resetSlide({ scenario: evening.id, ...(panel ? { panel } : {}) })
-  await prepare(evening)
+  await loadWorldOf(evening)
   page = mount(Run, { attachTo: document.body })
   await settle()
 }

@@ -8,7 +8,7 @@ import { frameAt, playStory } from '../../sim/run/run.ts'
 import type { Frame, Run, TimedAction } from '../../sim/run/run.ts'
 import { createComparison } from '../../sim/run/comparison.ts'
 import type { Difference } from '../../sim/run/comparison.ts'
-import { logOf } from '../run/playback.ts'
+import { actionLogOf } from '../run/playback.ts'
 import { runOf } from '../run/runs.ts'
 import type { Lab } from './useLab.ts'
 
@@ -28,7 +28,9 @@ export function useComparison<V>(lab: Lab<V>, description: ComputedRef<unknown>,
     description: description.value,
     story: [{ cue: 'Variante' }],
   }))
-  const log = computed(() => (lab.playback.value ? [...scriptedActions(lab.run()), ...logOf(lab.playback.value)] : []))
+  const log = computed(() =>
+    lab.playback.value ? [...scriptedActions(lab.run()), ...actionLogOf(lab.playback.value)] : [],
+  )
   const variantRun = () => runOf(scenario.value, log.value)
 
   /** Returns the scenario's actions with the times at which they ran, so both runs get the same faults. */

@@ -17,18 +17,18 @@ import { cuesOf } from '../../sim/run/scenario.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
 import { challengeNamed } from './challenges.ts'
 import { largeClusterWarning } from './large-cluster.ts'
-import { logOf } from '../run/playback.ts'
-import { atCue, pausedAtStart, recordingTarget } from '../run/playhead.ts'
+import { actionLogOf } from '../run/playback.ts'
+import { pausedAtCue, pausedAtStart, recordingTarget } from '../run/playhead.ts'
 import { useReplays } from '../run/replay.ts'
 import type { ReplayOutcome } from '../run/replay.ts'
-import { findScenario, prepare, runOf } from '../run/runs.ts'
+import { findScenario, loadWorldOf, runOf } from '../run/runs.ts'
 import { fragmentOfRun, toSharedRun, VARIANT_SEPARATOR } from '../share/sharing.ts'
 import type { RunSource } from '../share/sharing.ts'
 import { applyChange } from '../run/change.ts'
-import { useStage } from '../run/useStage.ts'
-import type { Stage } from '../run/useStage.ts'
+import { usePlaybackController } from '../run/usePlaybackController.ts'
+import type { PlaybackController } from '../run/usePlaybackController.ts'
 
-export interface Lab<V> extends Stage<V> {
+export interface Lab<V> extends PlaybackController<V> {
   readonly source: ShallowRef<RunSource>
   readonly scenario: ComputedRef<Scenario>
   /** Message about the opened link, such as why it failed or what differs. Empty if there is none. */
@@ -82,17 +82,17 @@ export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
   let defaultRunRequest = -1
 
   const replays = useReplays()
-  const controller = useStage<V>({
+  const controller = usePlaybackController<V>({
     scenario,
     ready,
     live,
     reducedMotion,
-    by: () => WINDOW_ID,
+    windowId: () => WINDOW_ID,
     defer(change) {
       defaultRunRequest = -1
       if (change.kind === 'view-options') return false
       const next = applyChange(controller.playback.value!, change, Date.now(), WINDOW_ID)
-      whenRecorded(logOf(next), recordingTarget(next), () => controller.commitChange(change))
+      whenRecorded(actionLogOf(next), recordingTarget(next), () => controller.commitChange(change))
       return true
     },
   })
@@ -107,11 +107,11 @@ export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
     if (outcome === 'done') return callback()
     void outcome.then(
       result => {
-        if (result === 'done') controller.guarded(callback)
+        if (result === 'done') controller.captureErrors(callback)
         else if (result === 'cancelled') notice.value = CHANGE_CANCELLED
       },
       (reason: unknown) =>
-        controller.guarded(() => {
+        controller.captureErrors(() => {
           throw reason
         }),
     )
@@ -133,7 +133,7 @@ export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
   ): Promise<void> {
     controller.error.value = ''
     try {
-      await prepare(next.scenario)
+      await loadWorldOf(next.scenario)
       if (request !== latestRequest) return
       clear()
       source.value = { scenario: next.scenario, seed: next.seed, settings: next.settings }
@@ -144,11 +144,11 @@ export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
       if (request !== latestRequest) return
       if (outcome === 'cancelled') {
         notice.value = OPEN_CANCELLED
-        return controller.show(pausedAtStart(scriptedRun, 1, WINDOW_ID))
+        return controller.setPlayback(pausedAtStart(scriptedRun, 1, WINDOW_ID))
       }
-      const paused = atCue(scriptedRun, Math.min(cue, cuesOf(next.scenario).length - 1), 1, WINDOW_ID)
+      const paused = pausedAtCue(scriptedRun, Math.min(cue, cuesOf(next.scenario).length - 1), 1, WINDOW_ID)
       const branches = log.length > 0 ? [{ id: 'lien', born: 1, log }] : []
-      controller.show(
+      controller.setPlayback(
         at === undefined ? paused : { ...paused, branches, branch: branches[0]?.id ?? '', from: at, version: 2 },
       )
       notice.value = [message, scenarioError(scriptedRun), largeClusterWarning(next.scenario)].filter(Boolean).join(' ')
@@ -177,7 +177,7 @@ export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
     const request = (defaultRunRequest = ++latestRequest)
     await loadRun(run, request, '', run)
     if (request === defaultRunRequest && controller.playback.value && !reducedMotion.value)
-      controller.show({ ...controller.playback.value, since: Date.now() })
+      controller.setPlayback({ ...controller.playback.value, since: Date.now() })
   }
 
   async function openFragment(fragment: string): Promise<void> {
@@ -205,7 +205,7 @@ export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
   async function tryNextSeed(): Promise<void> {
     const { seed, settings, scenario: base } = source.value
     const request = ++latestRequest
-    const world = await prepare(base)
+    const world = await loadWorldOf(base)
     for (let i = 1; i <= MAX_SEED_ATTEMPTS && request === latestRequest; i++) {
       const next = (seed + i) % SEED_COUNT
       const run = openRun(world, playedScenario({ ...source.value, seed: next, log: [], at: 0 }))
@@ -228,7 +228,7 @@ export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
     whenRecorded([], 0, () => {
       const run = runOf(scenario.value, [])
       const isNextCue = cue === currentCue() + 1
-      const target = atCue(run, cue, before.version + 1, WINDOW_ID)
+      const target = pausedAtCue(run, cue, before.version + 1, WINDOW_ID)
       // Play from the current time or, when leaving a user's branch, from the previous cue.
       const from =
         controller.branch.value === ''
@@ -237,7 +237,7 @@ export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
       const movement = isNextCue && !reducedMotion.value ? { from, since: Date.now(), to: target.from } : {}
       // `look`: the display options, such as the open panel and the message filter.
       const { look, speed } = before
-      controller.show({
+      controller.setPlayback({
         ...target,
         ...movement,
         speed,

@@ -5,9 +5,9 @@
 import { computed, shallowRef, watch } from 'vue'
 import type { Ref } from 'vue'
 import type { AppContext } from '@slidev/types'
-import { PHONE } from '../place.ts'
+import { PHONE_MEDIA_QUERY } from '../place.ts'
 import { useNav } from '../slidev.ts'
-import { useOnStage } from '../windows/onStage.ts'
+import { useIsPresenting } from '../windows/useIsPresenting.ts'
 import { useSession } from '../windows/session.ts'
 
 type Router = AppContext['router']
@@ -33,19 +33,19 @@ function isPublished({ protocol, hostname }: Location): boolean {
 export function useShowsPlayer(): Readonly<Ref<boolean>> {
   const nav = useNav()
   const session = useSession()
-  const onStage = useOnStage()
+  const onStage = useIsPresenting()
 
   // A presenter's window needs a moment to answer.
   const isSettled = shallowRef(false)
-  watch(session, opened => void opened?.settled.then(() => (isSettled.value = true)), { immediate: true })
+  watch(session, opened => void opened?.handshake.then(() => (isSettled.value = true)), { immediate: true })
   // The projector must stay bare while the presenter's window reloads.
-  const hadPresenter = useLatch(() => session.value?.presenterPresent.value === true)
+  const hadPresenter = useLatch(() => session.value?.hasPresenter.value === true)
   // The cover has its own buttons, which are too small on a phone.
-  const hasStarted = useLatch(() => nav.currentLayout.value !== 'cover' || matchMedia(PHONE).matches)
+  const hasStarted = useLatch(() => nav.currentLayout.value !== 'cover' || matchMedia(PHONE_MEDIA_QUERY).matches)
 
   const request = computed(() => router.currentRoute.value.query.replay)
   watch(request, () => {
-    hadPresenter.value = session.value?.presenterPresent.value === true
+    hadPresenter.value = session.value?.hasPresenter.value === true
   })
   return computed(() => {
     if (!isSettled.value || onStage.value || hadPresenter.value || !nav.isPlaying.value) return false

@@ -5,7 +5,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { TimedAction } from '../../sim/run/run.ts'
-import { MAX_BRANCHES, DEFAULT_VIEW_OPTIONS, includesActionsOf, logOf, mergePlaybacks } from './playback.ts'
+import { MAX_BRANCHES, DEFAULT_VIEW_OPTIONS, includesActionsOf, actionLogOf, mergePlaybacks } from './playback.ts'
 import type { Playback } from './playback.ts'
 import { applyChange } from './change.ts'
 import type { Change } from './change.ts'
@@ -119,9 +119,11 @@ describe('an action', () => {
       NOW,
       'a',
     )
-    expect(logOf(switchedBack).map(a => a.id)).toEqual(['one', 'two'])
+    expect(actionLogOf(switchedBack).map(a => a.id)).toEqual(['one', 'two'])
     expect(
-      logOf(applyChange(switchedBack, { kind: 'switch-branch', baseVersion: 7, branch: 'no such', at: 8 }, NOW, 'a')),
+      actionLogOf(
+        applyChange(switchedBack, { kind: 'switch-branch', baseVersion: 7, branch: 'no such', at: 8 }, NOW, 'a'),
+      ),
     ).toEqual([])
   })
 
@@ -155,7 +157,7 @@ describe('undo', () => {
   it('removes the action and pauses at its time', () => {
     const playback = applyChanges(withTwoActions, { kind: 'undo', baseVersion: 5, branch: 'f-one', action: 'two' })
     expect(playback).toMatchObject({ branch: 'f-one', from: 9, since: null, gone: ['f-one/two'] })
-    expect(logOf(playback).map(a => a.id)).toEqual(['one'])
+    expect(actionLogOf(playback).map(a => a.id)).toEqual(['one'])
   })
 
   it('returns to the scripted run when the branch becomes empty', () => {
@@ -212,7 +214,7 @@ describe('mergePlaybacks', () => {
     )
     const remote = applyChange(base, { kind: 'undo', baseVersion: 4, branch: 'f-one', action: 'one' }, NOW, 'b')
     const merged = mergePlaybacks(local, remote)
-    expect(logOf(merged).map(a => a.id)).toEqual([])
+    expect(actionLogOf(merged).map(a => a.id)).toEqual([])
     expect(merged.branches.map(b => b.log.map(a => a.id))).toEqual([['mine']])
   })
 

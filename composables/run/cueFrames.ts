@@ -6,7 +6,7 @@ import { frameAt, openRun, playStory } from '../../sim/run/run.ts'
 import type { Cue, Frame } from '../../sim/run/run.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
 import { recordInSlices } from './replay.ts'
-import { prepare } from './runs.ts'
+import { loadWorldOf } from './runs.ts'
 
 export interface CueFrame {
   readonly cue: Cue
@@ -15,7 +15,7 @@ export interface CueFrame {
 
 /** Rejects with a user-facing message if the scenario cannot be played. */
 export async function cueFramesOf(scenario: Scenario): Promise<readonly CueFrame[]> {
-  const run = openRun(await prepare(scenario), scenario)
+  const run = openRun(await loadWorldOf(scenario), scenario)
   await recordInSlices(run, ['end'], new AbortController().signal, () => {})
   playStory(run)
   return run.cues.map(cue => ({ cue, frame: frameAt<unknown>(run, cue.at) }))

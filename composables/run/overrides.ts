@@ -21,7 +21,7 @@ function overrideOf(name: string): SharedValue<Override> {
 }
 
 /** Clears every override in all windows. */
-export function resetOverrides(): void {
+export function clearFigureOverrides(): void {
   for (const value of overridesByName.values()) value.set(null)
 }
 
@@ -33,7 +33,7 @@ export function useOverride<T>(name: string): ComputedRef<T | null> {
 
 export interface Overridable<T> {
   readonly value: ComputedRef<T>
-  readonly changed: ComputedRef<boolean>
+  readonly isOverridden: ComputedRef<boolean>
   readonly live: ComputedRef<boolean>
   readonly set: (value: T) => void
   /** Restores the scripted value. */
@@ -46,7 +46,7 @@ export function useOverridable<T>(name: string, click: ComputedRef<number>, scri
   const override = computed(() => (live.value ? overrideOf(name).value.value : null))
   const isOverridden = computed(() => override.value?.click === click.value)
   return {
-    changed: isOverridden,
+    isOverridden,
     live,
     value: computed(() => (isOverridden.value ? (override.value!.value as T) : scripted.value)),
     set: value => overrideOf(name).set({ click: click.value, value }),

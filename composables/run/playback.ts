@@ -88,7 +88,7 @@ export function displayedBranchId({ branch, branches }: Playback): string {
 }
 
 /** Returns the user's actions on the displayed branch. */
-export function logOf({ branch, branches }: Playback): readonly TimedAction[] {
+export function actionLogOf({ branch, branches }: Playback): readonly TimedAction[] {
   return branches.find(b => b.id === branch)?.log ?? EMPTY_LOG
 }
 

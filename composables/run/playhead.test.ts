@@ -12,7 +12,7 @@ import type { Run } from '../../sim/run/run.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
 import { DEFAULT_VIEW_OPTIONS, mergePlaybacks } from './playback.ts'
-import { atCue, MAX_PLAYHEAD, playheadAt, towardsCue } from './playhead.ts'
+import { pausedAtCue, MAX_PLAYHEAD, playheadAt, playingToCue } from './playhead.ts'
 import type { Playback } from './playback.ts'
 import { applyChange } from './change.ts'
 
@@ -57,7 +57,7 @@ describe('while paused', () => {
     const run = openScenario('replication')
     fc.assert(
       fc.property(anyWallClockTime, fc.nat(cuesOf(run.scenario).length - 1), (now, cue) => {
-        expect(playheadAt(run, atCue(run, cue, 1, 'a'), now)).toEqual({ at: cueInstant(run, cue), arrived: true })
+        expect(playheadAt(run, pausedAtCue(run, cue, 1, 'a'), now)).toEqual({ at: cueInstant(run, cue), arrived: true })
       }),
     )
   })
@@ -81,7 +81,7 @@ describe('towards a cue', () => {
 
   it.each(transitions)('%s: begins at the cue before %i, never goes back, stops on the cue exactly', (id, cue) => {
     const run = openScenario(id)
-    const playback = towardsCue(run, cue, NOON, 1, 'a')
+    const playback = playingToCue(run, cue, NOON, 1, 'a')
     const target = cueInstant(run, cue)
     expect(playheadAt(run, playback, NOON)).toEqual({ at: cueInstant(run, cue - 1), arrived: false })
     let before = playback.from
@@ -108,7 +108,7 @@ describe('towards a cue', () => {
       return ms
     }
     const run = openScenario('two-sites-cut')
-    const click = towardsCue(run, 2, NOON, 1, 'a')
+    const click = playingToCue(run, 2, NOON, 1, 'a')
     expect(durationMsOf(click, 4_000)).toBeLessThan(durationMsOf(click))
     const slowedDown = applyChange(
       click,
@@ -127,7 +127,7 @@ describe('towards a cue', () => {
 
   it('a window whose clock is behind waits at the start', () => {
     const run = openScenario('replication')
-    const playback = towardsCue(run, 2, NOON, 1, 'a')
+    const playback = playingToCue(run, 2, NOON, 1, 'a')
     expect(playheadAt(run, playback, NOON - 5_000)).toEqual({ at: cueInstant(run, 1), arrived: false })
   })
 })
@@ -144,7 +144,7 @@ describe('two windows', () => {
   ]
 
   it.each([
-    ['towards a cue', (run: Run) => towardsCue(run, 3, NOON, 4, 'a'), []],
+    ['towards a cue', (run: Run) => playingToCue(run, 3, NOON, 4, 'a'), []],
     ['in open-ended playback', () => playingFrom(1_500_000), []],
     ['after a user action', () => ({ ...playingFrom(1_900_000), log }), log],
   ] as const)('compute the same playhead at the same wall instant, %s', (_, playbackOf, actions) => {

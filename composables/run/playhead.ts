@@ -17,7 +17,7 @@ const RECORDING_CHUNK: Micros = 10_000_000
 export const MAX_PLAYHEAD: Micros = 600_000_000
 
 /** Creates a playback paused at a cue: one of the scenario's captioned times, given by index. */
-export function atCue(run: Run, cue: number, version: number, windowId: string): Playback {
+export function pausedAtCue(run: Run, cue: number, version: number, windowId: string): Playback {
   return pausedAt(cue, cueInstant(run, cue), version, windowId)
 }
 
@@ -49,9 +49,9 @@ export function recordingTarget({ from, since: startedAtMs, to }: Playback): Mic
 }
 
 /** Creates a playback that plays from the previous cue to this one. */
-export function towardsCue(run: Run, cue: number, nowMs: number, version: number, windowId: string): Playback {
+export function playingToCue(run: Run, cue: number, nowMs: number, version: number, windowId: string): Playback {
   return {
-    ...atCue(run, cue, version, windowId),
+    ...pausedAtCue(run, cue, version, windowId),
     from: cueInstant(run, cue - 1),
     since: nowMs,
     to: cueInstant(run, cue),

@@ -43,12 +43,12 @@ describe('scenario lookup', () => {
 
 describe('a world', () => {
   it('is loaded once for all its scenarios', async () => {
-    expect(await runs.prepare(second)).toBe(await runs.prepare(first))
+    expect(await runs.loadWorldOf(second)).toBe(await runs.loadWorldOf(first))
   })
 
   it('that is unknown rejects with the list of known worlds', async () => {
-    await expect(runs.prepare({ ...first, world: 'zookeeper' })).rejects.toThrow('zookeeper')
-    await expect(runs.prepare({ ...first, world: 'zookeeper' })).rejects.toThrow('etcd')
+    await expect(runs.loadWorldOf({ ...first, world: 'zookeeper' })).rejects.toThrow('zookeeper')
+    await expect(runs.loadWorldOf({ ...first, world: 'zookeeper' })).rejects.toThrow('etcd')
   })
 
   it('must be loaded before a run is opened', () => {
@@ -58,7 +58,7 @@ describe('a world', () => {
 
 describe('cached runs', () => {
   beforeEach(async () => {
-    await runs.prepare(first)
+    await runs.loadWorldOf(first)
   })
 
   it('are the same for the same scenario and log', () => {

@@ -40,7 +40,7 @@ export function clickCountOf(scenario: Scenario): number {
 }
 
 /** Loads the code of the system that a scenario simulates (its world), once per window. */
-export async function prepare(scenario: Scenario): Promise<AnyWorld> {
+export async function loadWorldOf(scenario: Scenario): Promise<AnyWorld> {
   const loaded = worlds.get(scenario.world)
   if (loaded) return loaded
   const world = await loadWorld(scenario.world)

@@ -7,13 +7,13 @@ import { encodeLink } from '../../sim/formats/link.ts'
 import { cueInstant } from '../../sim/run/run.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
-import { prepare, runOf, scenarioOf } from './runs.ts'
+import { loadWorldOf, runOf, scenarioOf } from './runs.ts'
 
 /**
  * Returns the link fragment of a scenario at a cue and its time (µs), or null for an unknown scenario. The defaults
  * mean "start at the first cue", whose time is only known once the world is loaded.
  */
-export function storyFragment(scenarioId: unknown, at = 0, cue = 0): string | null {
+export function scenarioFragment(scenarioId: unknown, at = 0, cue = 0): string | null {
   const scenario = scenarioOf(scenarioId)
   return typeof scenario === 'string'
     ? null
@@ -32,7 +32,7 @@ export function storyFragment(scenarioId: unknown, at = 0, cue = 0): string | nu
 export async function cueFragment(scenarioId: unknown, click: number): Promise<string> {
   const scenario = scenarioOf(scenarioId)
   if (typeof scenario === 'string') throw new Error(scenario)
-  await prepare(scenario)
+  await loadWorldOf(scenario)
   const at = cueInstant(runOf(scenario, []), click)
   return encodeLink({
     scenario,

@@ -7,10 +7,10 @@ import { computed, onScopeDispose, ref, watch } from 'vue'
 import type { ComputedRef } from 'vue'
 import { useIntervalFn, usePreferredReducedMotion } from '@vueuse/core'
 import { cover } from '../../sim/catalogue/cover.ts'
-import { atCue } from './playhead.ts'
-import { prepare, runOf } from './runs.ts'
-import { useStage } from './useStage.ts'
-import type { Stage } from './useStage.ts'
+import { pausedAtCue } from './playhead.ts'
+import { loadWorldOf, runOf } from './runs.ts'
+import { usePlaybackController } from './usePlaybackController.ts'
+import type { PlaybackController } from './usePlaybackController.ts'
 
 /** Seconds before the leader is stopped, then before it is restarted: slow enough to follow at a glance. */
 const UP_SECONDS = 12
@@ -25,9 +25,9 @@ interface CoverView {
 }
 
 export interface Cover<V> {
-  readonly frame: Stage<V>['frame']
+  readonly frame: PlaybackController<V>['frame']
   /** Stops a running member or restarts a stopped one. */
-  readonly touch: (member: string) => void
+  readonly toggleMember: (member: string) => void
 }
 
 /**
@@ -40,20 +40,20 @@ export function useCover<V extends CoverView>(
 ): Cover<V> {
   const ready = ref(false)
   const motion = usePreferredReducedMotion()
-  const controller = useStage<V>({
+  const controller = usePlaybackController<V>({
     scenario: ref(cover),
     ready,
     live: computed(() => live.value && ready.value),
     reducedMotion: computed(() => motion.value === 'reduce'),
-    by: () => WINDOW_ID,
+    windowId: () => WINDOW_ID,
   })
   onScopeDispose(() => controller.stop())
 
   function restart(): void {
-    const start = atCue(runOf(cover, []), 0, 1, WINDOW_ID)
-    controller.show(motion.value === 'reduce' ? start : { ...start, since: Date.now() })
+    const start = pausedAtCue(runOf(cover, []), 0, 1, WINDOW_ID)
+    controller.setPlayback(motion.value === 'reduce' ? start : { ...start, since: Date.now() })
   }
-  void prepare(cover).then(() => {
+  void loadWorldOf(cover).then(() => {
     ready.value = true
     restart()
   })
@@ -92,5 +92,5 @@ export function useCover<V extends CoverView>(
     if (!isPlaying && live.value && motion.value !== 'reduce') restart()
   })
 
-  return { frame: controller.frame, touch: toggleMember }
+  return { frame: controller.frame, toggleMember }
 }

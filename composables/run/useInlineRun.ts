@@ -10,10 +10,10 @@ import type { Scenario } from '../../sim/run/scenario.ts'
 import { cueInstant } from '../../sim/run/run.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
 import { savePlayback, loadPlayback } from './persisted-runs.ts'
-import { atCue } from './playhead.ts'
-import { prepare, runOf } from './runs.ts'
-import { useStage } from './useStage.ts'
-import type { Action, Stage } from './useStage.ts'
+import { pausedAtCue } from './playhead.ts'
+import { loadWorldOf, runOf } from './runs.ts'
+import { usePlaybackController } from './usePlaybackController.ts'
+import type { Action, PlaybackController } from './usePlaybackController.ts'
 
 const WINDOW_ID = 'texte'
 /** How far to skip ahead to show an action's outcome without animation, µs. */
@@ -21,7 +21,7 @@ const SKIP_AHEAD = 4_000_000
 
 let pauseActiveRun = () => {}
 
-interface InlineRun extends Stage<unknown> {
+interface InlineRun extends PlaybackController<unknown> {
   /** Whether the simulation is loaded and accepts user actions. */
   readonly live: ComputedRef<boolean>
   /** Last cue that the scenario has reached. */
@@ -31,13 +31,13 @@ interface InlineRun extends Stage<unknown> {
   /** The current cue's caption. Empty between cues and on a user's branch. */
   readonly caption: ComputedRef<string>
   /** Whether the last cue has been reached. */
-  readonly over: ComputedRef<boolean>
+  readonly isFinished: ComputedRef<boolean>
   /** Plays from the previous cue to this one. For cue 0, jumps to the start. */
   readonly goTo: (cue: number) => void
   readonly playOrPause: () => void
   /** Discards the user's actions and returns to the current cue. */
   readonly revert: () => void
-  readonly reopen: () => void
+  readonly showLatestBranch: () => void
 }
 
 /** @param slide the slide's anchor, used as the storage key */
@@ -47,21 +47,27 @@ export function useInlineRun(scenario: Scenario, slide: string): InlineRun {
   const reducedMotion = computed(() => motion.value === 'reduce')
   const live = computed(() => ready.value)
   const captions = cuesOf(scenario)
-  const controller = useStage<unknown>({ scenario: ref(scenario), ready, live, reducedMotion, by: () => WINDOW_ID })
+  const controller = usePlaybackController<unknown>({
+    scenario: ref(scenario),
+    ready,
+    live,
+    reducedMotion,
+    windowId: () => WINDOW_ID,
+  })
   const { playback, frame, playing } = controller
 
   function restoreOrStart(): void {
     ready.value = true
     const saved = loadPlayback(slide)
     try {
-      if (saved) return controller.show({ ...saved, since: null, to: null })
+      if (saved) return controller.setPlayback({ ...saved, since: null, to: null })
     } catch {
       // The playback was saved by an incompatible version of the deck, so start over.
     }
-    controller.guarded(() => controller.show(atCue(runOf(scenario, []), 0, 1, WINDOW_ID)))
+    controller.captureErrors(() => controller.setPlayback(pausedAtCue(runOf(scenario, []), 0, 1, WINDOW_ID)))
   }
-  prepare(scenario).then(restoreOrStart, (reason: unknown) =>
-    controller.guarded(() => {
+  loadWorldOf(scenario).then(restoreOrStart, (reason: unknown) =>
+    controller.captureErrors(() => {
       throw reason
     }),
   )
@@ -69,7 +75,7 @@ export function useInlineRun(scenario: Scenario, slide: string): InlineRun {
   const cue = computed(() => Math.max(0, frame.value?.cue ?? 0))
   // With a single cue, the caption invites the reader to act, so it stays visible during playback.
   const caption = computed(() =>
-    (captions.length === 1 && controller.branch.value === '') || controller.restsAt(cue.value)
+    (captions.length === 1 && controller.branch.value === '') || controller.isPausedAtCue(cue.value)
       ? captions[cue.value]
       : '',
   )
@@ -82,11 +88,11 @@ export function useInlineRun(scenario: Scenario, slide: string): InlineRun {
 
   /** Plays the scripted run up to cue `to`, keeping the user's branches. */
   function playToCue(to: number, from?: number): void {
-    controller.guarded(() => {
+    controller.captureErrors(() => {
       // `look`: the display options, such as the open panel and the message filter.
       const { version, look, branches, gone, epoch } = playback.value!
       const scriptedRun = runOf(scenario, [])
-      const target = { ...atCue(scriptedRun, to, version + 1, WINDOW_ID), look, branches, gone, epoch }
+      const target = { ...pausedAtCue(scriptedRun, to, version + 1, WINDOW_ID), look, branches, gone, epoch }
       const since = reducedMotion.value ? null : Date.now()
       // A scenario with a single cue plays without pausing.
       const movement =
@@ -94,7 +100,7 @@ export function useInlineRun(scenario: Scenario, slide: string): InlineRun {
           ? { from: from ?? cueInstant(scriptedRun, to - 1), since, to: target.from }
           : { since: captions.length > 1 ? null : since }
       controller.refusal.value = ''
-      controller.show({ ...target, ...movement })
+      controller.setPlayback({ ...target, ...movement })
     })
   }
 
@@ -151,10 +157,10 @@ export function useInlineRun(scenario: Scenario, slide: string): InlineRun {
     cue,
     step,
     caption,
-    over: isFinished,
+    isFinished,
     playOrPause,
     goTo: to => playToCue(to),
     revert: () => controller.backToScenario(cue.value),
-    reopen: showLatestBranch,
+    showLatestBranch,
   }
 }

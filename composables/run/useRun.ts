@@ -13,16 +13,16 @@ import { slideAlias } from '../place.ts'
 import { currentRun, exposeToPlayer, replaySpeed } from '../replay/state.ts'
 import { DEFAULT_VIEW_OPTIONS, isNewer, includesActionsOf } from './playback.ts'
 import type { Playback } from './playback.ts'
-import { atCue, towardsCue } from './playhead.ts'
-import { clickCountOf, prepare, runOf, scenarioOf } from './runs.ts'
+import { pausedAtCue, playingToCue } from './playhead.ts'
+import { clickCountOf, loadWorldOf, runOf, scenarioOf } from './runs.ts'
 import { useSession } from '../windows/session.ts'
 import { useLive, useSlideContext } from '../slidev.ts'
-import { useStage } from './useStage.ts'
-import type { Stage } from './useStage.ts'
+import { usePlaybackController } from './usePlaybackController.ts'
+import type { PlaybackController } from './usePlaybackController.ts'
 
-export type { Action } from './useStage.ts'
+export type { Action } from './usePlaybackController.ts'
 
-export interface SlideRun<V> extends Stage<V> {
+export interface SlideRun<V> extends PlaybackController<V> {
   /** World id. Undefined for an unknown scenario. */
   readonly world: string | undefined
   /** Empty between cues, and once a user action has branched off the scenario. */
@@ -32,7 +32,7 @@ export interface SlideRun<V> extends Stage<V> {
   /** Whether the simulation may animate and accept user actions. */
   readonly live: ComputedRef<boolean>
   /** Whether the slide is being viewed. Unlike `live`, also true for a `still` slide. */
-  readonly watched: ComputedRef<boolean>
+  readonly isViewed: ComputedRef<boolean>
   /** Returns to the scripted scenario at the current cue. */
   readonly revert: () => void
   /** Plays the current click again, without the user's actions. */
@@ -63,23 +63,23 @@ export function useRun<V = unknown>(
   const windowId = () => session.value?.id ?? 'seul'
 
   /** Latest playback version broadcast by any window, at any click. */
-  const latestVersion = () => session.value?.runs[key]?.version ?? 0
-  const publish = (playback: Playback) => session.value?.publishRun(key, playback)
+  const latestVersion = () => session.value?.playbacks[key]?.version ?? 0
+  const publish = (playback: Playback) => session.value?.publishPlayback(key, playback)
 
-  const controller = useStage<V>({
+  const controller = usePlaybackController<V>({
     scenario,
     ready,
     live,
     reducedMotion,
     clickDurations,
     transitionRate: () => replaySpeed.value,
-    by: windowId,
+    windowId,
     latestVersion,
     publish,
     // If a presenter's window is open, it applies the change and broadcasts the result.
     defer: change => session.value?.requestChange(key, change) ?? false,
   })
-  const { playback, error, refusal, guarded: captureErrors, show: setPlayback } = controller
+  const { playback, error, refusal, captureErrors, setPlayback } = controller
   if (typeof scenarioOrError === 'string') error.value = scenarioOrError
 
   const step = ref(0)
@@ -101,7 +101,7 @@ export function useRun<V = unknown>(
     } else {
       step.value = clicks
     }
-    prepare(scenario.value).then(start, (reason: unknown) =>
+    loadWorldOf(scenario.value).then(start, (reason: unknown) =>
       captureErrors(() => {
         throw reason
       }),
@@ -117,7 +117,7 @@ export function useRun<V = unknown>(
   function start(): void {
     if (isUnmounted) return
     ready.value = true
-    captureErrors(() => setPlayback(atCue(scriptedRun(), step.value, UNPUBLISHED, windowId())))
+    captureErrors(() => setPlayback(pausedAtCue(scriptedRun(), step.value, UNPUBLISHED, windowId())))
     watch(step, (now, before) => captureErrors(() => moveTo(now, before)))
     watch(live, onLiveChange, { immediate: true })
     watch(
@@ -128,12 +128,12 @@ export function useRun<V = unknown>(
       { immediate: true },
     )
     watch(
-      () => session.value?.runs[key],
+      () => session.value?.playbacks[key],
       (remote, before) =>
         captureErrors(() => {
           if (remote) adopt(remote)
           // The session was reset (« Nouvelle séance »), so versions restart from zero in all windows.
-          else if (before) setPlayback(atCue(scriptedRun(), step.value, UNPUBLISHED, windowId()))
+          else if (before) setPlayback(pausedAtCue(scriptedRun(), step.value, UNPUBLISHED, windowId()))
         }),
       { immediate: true },
     )
@@ -141,7 +141,7 @@ export function useRun<V = unknown>(
 
   function moveTo(cue: number, previousCue: number): void {
     refusal.value = ''
-    const remote = session.value?.runs[key]
+    const remote = session.value?.playbacks[key]
     // Another window's playback for this cue arrived before the click itself.
     if (
       live.value &&
@@ -152,8 +152,8 @@ export function useRun<V = unknown>(
     const version = live.value ? Math.max(playback.value?.version ?? 0, latestVersion()) + 1 : UNPUBLISHED
     const animates = live.value && cue === previousCue + 1 && !reducedMotion.value
     const scripted = animates
-      ? towardsCue(scriptedRun(), cue, Date.now(), version, windowId())
-      : atCue(scriptedRun(), cue, version, windowId())
+      ? playingToCue(scriptedRun(), cue, Date.now(), version, windowId())
+      : pausedAtCue(scriptedRun(), cue, version, windowId())
     // Keep the open panel. Keep the poll answer (`bet`, -1 for none) only for the next cue, which reveals the result.
     const viewOptions = playback.value?.look ?? DEFAULT_VIEW_OPTIONS
     const next = {
@@ -171,9 +171,9 @@ export function useRun<V = unknown>(
   function onLiveChange(isLive: boolean): void {
     captureErrors(() => {
       // An inactive slide shows its cue. When it becomes active, it resumes the shared playback.
-      const remote = session.value?.runs[key]
+      const remote = session.value?.playbacks[key]
       if (isLive && remote?.cue === step.value) setPlayback(remote)
-      else if (!isLive) setPlayback(atCue(scriptedRun(), step.value, UNPUBLISHED, windowId()))
+      else if (!isLive) setPlayback(pausedAtCue(scriptedRun(), step.value, UNPUBLISHED, windowId()))
     })
   }
 
@@ -191,7 +191,7 @@ export function useRun<V = unknown>(
     setPlayback(remote)
   }
 
-  const caption = computed(() => (controller.restsAt(step.value) ? controller.captions.value[step.value] : ''))
+  const caption = computed(() => (controller.isPausedAtCue(step.value) ? controller.captions.value[step.value] : ''))
 
   function finishStep(): void {
     const cueTime = cueInstant(scriptedRun(), step.value)
@@ -204,7 +204,7 @@ export function useRun<V = unknown>(
     caption,
     step,
     live,
-    watched: isViewed,
+    isViewed,
     revert: () => controller.backToScenario(step.value),
     restartStep: () => captureErrors(() => moveTo(step.value, Math.max(0, step.value - 1))),
     finishStep: () => captureErrors(finishStep),

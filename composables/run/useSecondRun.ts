@@ -4,8 +4,8 @@ import type { ComputedRef } from 'vue'
 import { frameAt } from '../../sim/run/run.ts'
 import type { Frame } from '../../sim/run/run.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
-import { prepare, runOf, scenarioOf } from './runs.ts'
-import type { Action, Stage } from './useStage.ts'
+import { loadWorldOf, runOf, scenarioOf } from './runs.ts'
+import type { Action, PlaybackController } from './usePlaybackController.ts'
 
 interface SecondRun<V> {
   /** Id of the simulated system, such as 'etcd'. Undefined for an unknown scenario. */
@@ -20,7 +20,7 @@ interface SecondRun<V> {
 /** @param onError called if the scenario is unknown or its world fails to load */
 export function useSecondRun<V>(
   scenarioId: unknown,
-  main: Pick<Stage<unknown>, 'frame' | 'run'>,
+  main: Pick<PlaybackController<unknown>, 'frame' | 'run'>,
   onError: (reason: unknown) => void,
 ): SecondRun<V> {
   const scenario = scenarioOf(scenarioId)
@@ -30,7 +30,7 @@ export function useSecondRun<V>(
     return { world: undefined, frame: computed(() => null), captions: [], accepts: () => false }
   }
   const ready = shallowRef(false)
-  prepare(scenario).then(() => {
+  loadWorldOf(scenario).then(() => {
     ready.value = true
   }, onError)
   const log = computed(() => (ready.value && main.frame.value ? main.run().log : null))

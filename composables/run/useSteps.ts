@@ -7,7 +7,7 @@ import type { ComputedRef } from 'vue'
 import type { Micros } from '../../sim/kernel/time.ts'
 import { cueInstant } from '../../sim/run/run.ts'
 import { stillFrameTimes } from '../../sim/run/steps.ts'
-import type { Stage } from './useStage.ts'
+import type { PlaybackController } from './usePlaybackController.ts'
 
 /** A still frame at time `at`. Its narration covers the events since `from`. */
 export interface Still {
@@ -19,7 +19,7 @@ export interface Still {
  * Returns the stills from the previous cue up to and including this one. Empty for the first cue, on a user's branch,
  * or if the scenario never reaches the cue.
  */
-export function useSteps<V>(controller: Stage<V>, cue: () => number): ComputedRef<readonly Still[]> {
+export function useSteps<V>(controller: PlaybackController<V>, cue: () => number): ComputedRef<readonly Still[]> {
   return computed(() => {
     if (cue() < 1 || !controller.playback.value || controller.branch.value !== '') return []
     const run = controller.run()

@@ -11,10 +11,10 @@ import { playStory, recordAhead } from '../../sim/run/run.ts'
 import type { Cue, Run } from '../../sim/run/run.ts'
 import { timelineOf } from '../../sim/run/timeline.ts'
 import type { Timeline } from '../../sim/run/timeline.ts'
-import { logOf } from './playback.ts'
-import type { Stage } from './useStage.ts'
+import { actionLogOf } from './playback.ts'
+import type { PlaybackController } from './usePlaybackController.ts'
 
-export interface ShownTimeline {
+export interface TimelineData {
   readonly axis: Axis
   readonly timeline: Timeline
   readonly cues: readonly Cue[]
@@ -35,9 +35,9 @@ function scenarioEnd(run: Run): Micros {
   }
 }
 
-export function useTimeline<V>(controller: Stage<V>): ComputedRef<ShownTimeline | null> {
+export function useTimeline<V>(controller: PlaybackController<V>): ComputedRef<TimelineData | null> {
   const axisEnds = new WeakMap<Run, Micros>()
-  let lastResult: (ShownTimeline & { readonly run: Run }) | null = null
+  let lastResult: (TimelineData & { readonly run: Run }) | null = null
 
   function axisEndOf(run: Run, at: Micros): Micros {
     const currentEnd = axisEnds.get(run) ?? scenarioEnd(run)
@@ -62,6 +62,6 @@ export function useTimeline<V>(controller: Stage<V>): ComputedRef<ShownTimeline 
     const axis = cached?.axis ?? axisOf(run, end)
     const timeline = timelineOf(run)
     if (cached?.timeline === timeline) return cached
-    return (lastResult = { run, axis, timeline, cues: run.cues, actions: logOf(playback.value).map(a => a.at) })
+    return (lastResult = { run, axis, timeline, cues: run.cues, actions: actionLogOf(playback.value).map(a => a.at) })
   })
 }

@@ -7,22 +7,22 @@ import { anchorOf, encodeLink } from '../../sim/formats/link.ts'
 import type { SharedRun } from '../../sim/formats/link.ts'
 import { isArchived } from '../../sim/formats/revisions.ts'
 import { openShared, writeTrace } from '../../sim/formats/trace-file.ts'
-import { hrefOf, LAB, publicHref } from '../place.ts'
-import { logOf } from '../run/playback.ts'
+import { hrefOf, LAB_PATH, publicHref } from '../place.ts'
+import { actionLogOf } from '../run/playback.ts'
 import { recordInSlices } from '../run/replay.ts'
-import { prepare } from '../run/runs.ts'
-import type { Stage } from '../run/useStage.ts'
+import { loadWorldOf } from '../run/runs.ts'
+import type { PlaybackController } from '../run/usePlaybackController.ts'
 
 /** The inputs of a run, excluding user actions. */
 export type RunSource = Pick<SharedRun, 'scenario' | 'seed' | 'settings'>
 
 /** Captures the displayed run: its source, its current time and the actions of the displayed branch. */
 export function toSharedRun<V>(
-  { frame, playback, run }: Pick<Stage<V>, 'frame' | 'playback' | 'run'>,
+  { frame, playback, run }: Pick<PlaybackController<V>, 'frame' | 'playback' | 'run'>,
   { scenario, seed, settings }: RunSource,
 ): SharedRun {
   const current = playback.value
-  const log = current ? logOf(current) : []
+  const log = current ? actionLogOf(current) : []
   const at = frame.value?.at ?? 0
   // The last cue (captioned time) up to the user's first action or the current time, whichever is earlier.
   const anchor = current
@@ -44,7 +44,7 @@ export function toSharedRun<V>(
 }
 
 /** Returns the inputs of the displayed run, which must be an unmodified built-in scenario. */
-export function sourceOf<V>(controller: Pick<Stage<V>, 'run'>): RunSource {
+export function sourceOf<V>(controller: Pick<PlaybackController<V>, 'run'>): RunSource {
   const { scenario } = controller.run()
   return { scenario, seed: scenario.seed, settings: {} }
 }
@@ -62,18 +62,18 @@ export function fragmentOfRun(run: SharedRun, variantId = ''): string {
 
 /** Returns the href that opens a run in this copy of the deck. */
 export function labHref(run: SharedRun): string {
-  return `${hrefOf(LAB)}#${fragmentOfRun(run)}`
+  return `${hrefOf(LAB_PATH)}#${fragmentOfRun(run)}`
 }
 
 /** Returns the absolute URL to share, on the public URL if one is configured. */
 export function labUrl(run: SharedRun, variantId = ''): string {
-  const path = `${LAB}#${fragmentOfRun(run, variantId)}`
+  const path = `${LAB_PATH}#${fragmentOfRun(run, variantId)}`
   return publicHref(path) || new URL(hrefOf(path), location.href).href
 }
 
 /** Returns the content of a run's trace file. Rejects if the run cannot be played up to its time. */
 export async function exportTrace(run: SharedRun): Promise<string> {
-  const replayed = openShared(run, await prepare(run.scenario))
+  const replayed = openShared(run, await loadWorldOf(run.scenario))
   await recordInSlices(replayed, [run.at], new AbortController().signal, () => {})
   return writeTrace(run, replayed)
 }

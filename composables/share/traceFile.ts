@@ -8,7 +8,7 @@ import type { SharedRun } from '../../sim/formats/link.ts'
 import { readTrace, verifyTrace } from '../../sim/formats/trace-file.ts'
 import { decodeText } from '../../sim/formats/text-file.ts'
 import { recordInSlices } from '../run/replay.ts'
-import { catalogue, prepare, runOf } from '../run/runs.ts'
+import { catalogue, loadWorldOf, runOf } from '../run/runs.ts'
 
 export type TraceImport =
   /** `fragment` opens the same run in the lab; `notice` is a sentence to show, or null. */
@@ -27,7 +27,7 @@ export async function importTrace(
   if (!trace.ok) return trace
   const { run } = trace
   try {
-    await prepare(run.scenario)
+    await loadWorldOf(run.scenario)
     // Go through the cache, so the lab reuses this recording.
     const replayed = runOf(playedScenario(run), run.log)
     await recordInSlices(replayed, [run.at, 'end'], signal, onProgress)

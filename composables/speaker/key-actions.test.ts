@@ -1,23 +1,23 @@
 /** Tests the speaker's shortcuts: the black screen, and the keys forwarded to the active simulation. */
 import { afterEach, expect, it, vi } from 'vitest'
 import { effectScope } from 'vue'
-import { emitSimulationShortcut, endBlank, onStageKey, useBlank } from './key-actions.ts'
+import { emitSimulationShortcut, endBlackScreen, onSimulationShortcut, useBlackScreen } from './key-actions.ts'
 
-afterEach(() => void endBlank())
+afterEach(() => void endBlackScreen())
 
 it('endBlackScreen returns true only if the screen was black', () => {
-  expect(endBlank()).toBe(false)
-  useBlank().set(true)
-  expect(endBlank()).toBe(true)
-  expect(useBlank().value.value).toBe(false)
-  expect(endBlank()).toBe(false)
+  expect(endBlackScreen()).toBe(false)
+  useBlackScreen().set(true)
+  expect(endBlackScreen()).toBe(true)
+  expect(useBlackScreen().value.value).toBe(false)
+  expect(endBlackScreen()).toBe(false)
 })
 
 it('emitSimulationShortcut calls registered handlers, but not removed or disposed ones', () => {
   const [scoped, unscoped] = [vi.fn(), vi.fn()]
   const scope = effectScope()
-  scope.run(() => onStageKey('scenario', scoped))
-  const remove = onStageKey('scenario', unscoped)
+  scope.run(() => onSimulationShortcut('scenario', scoped))
+  const remove = onSimulationShortcut('scenario', unscoped)
   emitSimulationShortcut('actions')
   emitSimulationShortcut('scenario')
   expect([scoped, unscoped].map(f => f.mock.calls.length)).toEqual([1, 1])

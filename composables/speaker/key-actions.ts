@@ -11,13 +11,13 @@ import type { SharedValue } from '../windows/shared-value.ts'
 let sharedBlackScreen: SharedValue<boolean> | undefined
 
 /** Whether the audience sees a black screen. Shared by all windows. */
-export function useBlank(): SharedValue<boolean> {
+export function useBlackScreen(): SharedValue<boolean> {
   return (sharedBlackScreen ??= shareValue(`${deckId} · écran noir`, false))
 }
 
 /** Ends the black screen. Returns whether it was on. */
-export function endBlank(): boolean {
-  const blackScreen = useBlank()
+export function endBlackScreen(): boolean {
+  const blackScreen = useBlackScreen()
   const wasOn = blackScreen.value.value
   if (wasOn) blackScreen.set(false)
   return wasOn
@@ -33,7 +33,7 @@ type Handler = () => void
 const handlers: Readonly<Record<SimulationShortcut, Set<Handler>>> = { scenario: new Set(), actions: new Set() }
 
 /** Registers a handler until the current scope is disposed or the returned function is called. */
-export function onStageKey(key: SimulationShortcut, handler: Handler): () => void {
+export function onSimulationShortcut(key: SimulationShortcut, handler: Handler): () => void {
   handlers[key].add(handler)
   const remove = () => {
     handlers[key].delete(handler)

@@ -5,7 +5,7 @@
 import { playStory } from '../../sim/run/run.ts'
 import type { Run } from '../../sim/run/run.ts'
 import { eventsOf } from '../../sim/formats/trace-file.ts'
-import { prepare, runOf, scenarioOf } from '../run/runs.ts'
+import { loadWorldOf, runOf, scenarioOf } from '../run/runs.ts'
 
 /** From worst to best: disk on A only, replicated periodically, written synchronously to both sites. */
 export const SCENARIO_IDS = ['mono-cp-local', 'mono-cp-replicated', 'mono-cp-stretched'] as const
@@ -84,7 +84,7 @@ export function loadRecoveries(): Promise<readonly Recovery[]> {
     SCENARIO_IDS.map(async id => {
       const scenario = scenarioOf(id)
       if (typeof scenario === 'string') throw new Error(scenario)
-      await prepare(scenario)
+      await loadWorldOf(scenario)
       return recoveryOf(runOf(scenario, []))
     }),
   ))

@@ -1,7 +1,7 @@
 /** Tests messaging between browser windows through the development server. */
 import { expect, it } from 'vitest'
 import { windowRelay } from '../../scripts/relay.ts'
-import { openRelayChannel, RELAYED } from './channel.ts'
+import { openRelayChannel, RELAY_EVENT } from './channel.ts'
 import type { Channel } from './channel.ts'
 
 type Listener = (data: unknown, sender: Client) => void
@@ -16,7 +16,7 @@ function createFakeServer() {
   const ws = {
     clients,
     on: (event: string, listener: Listener) => {
-      if (event === RELAYED) onServer = listener
+      if (event === RELAY_EVENT) onServer = listener
     },
   }
   const { configureServer } = windowRelay() as unknown as {

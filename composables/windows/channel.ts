@@ -13,7 +13,7 @@ export interface Channel {
 }
 
 /** Name of the Vite HMR event that carries relayed messages. */
-export const RELAYED = 'deck:windows'
+export const RELAY_EVENT = 'deck:windows'
 
 interface RelayedMessage {
   readonly name: string
@@ -35,10 +35,10 @@ export function openRelayChannel(hot: Pick<ViteHotContext, 'on' | 'off' | 'send'
   const receive = (message: RelayedMessage) => {
     if (message.name === name) for (const listener of listeners) listener({ data: message.data } as MessageEvent)
   }
-  hot.on(RELAYED, receive)
+  hot.on(RELAY_EVENT, receive)
   return {
-    postMessage: data => hot.send(RELAYED, { name, data } satisfies RelayedMessage),
+    postMessage: data => hot.send(RELAY_EVENT, { name, data } satisfies RelayedMessage),
     addEventListener: (_type, listener) => void listeners.add(listener),
-    close: () => hot.off(RELAYED, receive),
+    close: () => hot.off(RELAY_EVENT, receive),
   }
 }

@@ -8,7 +8,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { TimedAction } from '../../sim/run/run.ts'
 import { createBroadcastBus } from '../../test-support/fake-broadcast.ts'
 import type { BroadcastBus } from '../../test-support/fake-broadcast.ts'
-import { DEFAULT_VIEW_OPTIONS, logOf } from '../run/playback.ts'
+import { DEFAULT_VIEW_OPTIONS, actionLogOf } from '../run/playback.ts'
 import type { Playback } from '../run/playback.ts'
 import { openSession } from './session.ts'
 import { applyChange } from '../run/change.ts'
@@ -43,18 +43,18 @@ afterEach(() => {
 function openWindow(bus: BroadcastBus) {
   const session = openSession({
     deck: 'deck',
-    presenter: () => false,
+    isPresenter: () => false,
     position: () => ({ no: 4, clicks: 1 }),
-    move: () => {},
+    navigate: () => {},
     channel: bus.channel,
   })
-  const currentPlayback = () => session.runs[KEY] ?? initialPlayback
+  const currentPlayback = () => session.playbacks[KEY] ?? initialPlayback
   return {
     currentPlayback,
     /** Applies a change locally and broadcasts it, as `useRun` does when no presenter window is open. */
     apply(change: Change) {
       expect(session.requestChange(KEY, change)).toBe(false)
-      session.publishRun(KEY, applyChange(currentPlayback(), change, NOW, session.id))
+      session.publishPlayback(KEY, applyChange(currentPlayback(), change, NOW, session.id))
     },
   }
 }
@@ -84,7 +84,7 @@ it('concurrent actions on one branch reach both windows', () => {
   actOn(windows[1], 'theirs', 2, false)
   bus.deliver()
   for (const { currentPlayback } of windows)
-    expect(logOf(currentPlayback()).map(a => a.id)).toEqual(['first', 'theirs', 'mine'])
+    expect(actionLogOf(currentPlayback()).map(a => a.id)).toEqual(['first', 'theirs', 'mine'])
 })
 
 interface Operation {
@@ -119,7 +119,7 @@ it('windows converge without losing actions for any interleaving of changes and 
       operations.forEach(({ windowIndex, kind, at, deliveryCount }, i) => {
         const window = windows[windowIndex]
         const playback = window.currentPlayback()
-        const last = logOf(playback).at(-1)
+        const last = actionLogOf(playback).at(-1)
         if (kind === 'act' || kind === 'fork') {
           actOn(window, `a${i}`, at, kind === 'fork')
           appliedIds.add(`a${i}`)

@@ -11,7 +11,7 @@ const hasPresenter = ref(false)
 const positionKey = ref('3/0')
 let scope: EffectScope
 beforeEach(() => {
-  const session = { id: 'w', presenterPresent: hasPresenter } as unknown as Session
+  const session = { id: 'w', hasPresenter } as unknown as Session
   setSession(session)
   scope = effectScope()
   scope.run(() => guardProjectorWindow(session, () => positionKey.value))

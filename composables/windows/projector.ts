@@ -4,7 +4,7 @@
  */
 import { watch, watchEffect } from 'vue'
 import { useEventListener } from '@vueuse/core'
-import { useOnStage } from './onStage.ts'
+import { useIsPresenting } from './useIsPresenting.ts'
 import type { Session } from './session.ts'
 import { closeContextMenu, sharedState } from '../slidev.ts'
 
@@ -27,7 +27,7 @@ export function guardProjectorWindow(session: Session, positionKey: () => string
   )
   // When the presenter disappears, clear its cursor and its last update. Otherwise any change to the shared state would
   // move the deck back to the presenter's last position.
-  watch(session.presenterPresent, isPresent => {
+  watch(session.hasPresenter, isPresent => {
     if (!isPresent)
       Object.assign(sharedState, { cursor: null, lastUpdate: { id: session.id, type: 'viewer', time: 0 } })
   })
@@ -35,7 +35,7 @@ export function guardProjectorWindow(session: Session, positionKey: () => string
   useEventListener(window, 'keydown', closeContextMenu, { capture: true })
   watch(positionKey, closeContextMenu)
 
-  const isPresenting = useOnStage()
+  const isPresenting = useIsPresenting()
   for (const type of ['mousedown', 'mouseup', 'auxclick'] as const) {
     useEventListener(
       window,

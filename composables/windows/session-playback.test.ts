@@ -7,7 +7,7 @@ import { createBroadcastBus } from '../../test-support/fake-broadcast.ts'
 import type { BroadcastBus } from '../../test-support/fake-broadcast.ts'
 import { DEFAULT_VIEW_OPTIONS } from '../run/playback.ts'
 import type { Playback } from '../run/playback.ts'
-import { ANSWER_TIME, openSession } from './session.ts'
+import { REPLY_TIMEOUT_MS, openSession } from './session.ts'
 import type { Session } from './session.ts'
 import type { Change } from '../run/change.ts'
 
@@ -41,9 +41,9 @@ function openWindow(
   const session = openSession({
     deck,
     storage,
-    presenter: () => role === 'presenter',
+    isPresenter: () => role === 'presenter',
     position: () => ({ no: 4, clicks: 0 }),
-    move: () => {},
+    navigate: () => {},
     channel: bus.channel,
   })
   session.onChangeRequest(KEY, change => void appliedChanges.push(change))
@@ -73,7 +73,7 @@ describe('a change', () => {
     expect(requester.requestChange(KEY, pause(1))).toBe(true)
     expect(requester.requestChange(KEY, pause(2))).toBe(true)
     bus.deliver()
-    vi.advanceTimersByTime(10 * ANSWER_TIME)
+    vi.advanceTimersByTime(10 * REPLY_TIMEOUT_MS)
     expect([presenter.appliedChanges, requester.appliedChanges, other.appliedChanges]).toEqual([
       [pause(1), pause(2)],
       [],
@@ -100,7 +100,7 @@ describe('a change', () => {
     viewer.requestChange('9/other', pause(3))
     bus.deliver()
     expect(viewer.appliedChanges).toEqual([])
-    vi.advanceTimersByTime(ANSWER_TIME)
+    vi.advanceTimersByTime(REPLY_TIMEOUT_MS)
     expect([presenter.appliedChanges, viewer.appliedChanges]).toEqual([[], [pause(3)]])
   })
 
@@ -114,7 +114,7 @@ describe('a change', () => {
     openWindow('presenter')
     bus.deliver()
     viewer.requestChange('9/other', pause(3))
-    vi.advanceTimersByTime(ANSWER_TIME)
+    vi.advanceTimersByTime(REPLY_TIMEOUT_MS)
     expect([first, second]).toEqual([[], [pause(3)]])
   })
 })
@@ -124,30 +124,30 @@ describe('stored playback state', () => {
     const storage = createFakeStorage()
     const windows = [openWindow('presenter', storage), openWindow('viewer', storage)]
     bus.deliver()
-    windows[1].publishRun(KEY, playbackAt(7))
+    windows[1].publishPlayback(KEY, playbackAt(7))
     bus.deliver()
     for (const window of windows) window.close()
-    expect(openWindow('viewer', storage).runs[KEY]).toEqual(playbackAt(7))
+    expect(openWindow('viewer', storage).playbacks[KEY]).toEqual(playbackAt(7))
   })
 
   it('expires after a few hours and is not shared between decks', () => {
     const storage = createFakeStorage()
-    openWindow('presenter', storage).publishRun(KEY, playbackAt(7))
-    expect(openWindow('presenter', storage, 'another deck').runs).toEqual({})
+    openWindow('presenter', storage).publishPlayback(KEY, playbackAt(7))
+    expect(openWindow('presenter', storage, 'another deck').playbacks).toEqual({})
     vi.setSystemTime(Date.now() + 4 * 3_600_000)
     bus = createBroadcastBus()
-    expect(openWindow('presenter', storage).runs).toEqual({})
+    expect(openWindow('presenter', storage).playbacks).toEqual({})
   })
 
   it('survives setting the clock back an hour, but not a year', () => {
     const storage = createFakeStorage()
-    openWindow('presenter', storage).publishRun(KEY, playbackAt(7))
+    openWindow('presenter', storage).publishPlayback(KEY, playbackAt(7))
     bus = createBroadcastBus()
     vi.setSystemTime(Date.now() - 3_600_000)
-    expect(openWindow('presenter', storage).runs).toEqual({ [KEY]: playbackAt(7) })
+    expect(openWindow('presenter', storage).playbacks).toEqual({ [KEY]: playbackAt(7) })
     bus = createBroadcastBus()
     vi.setSystemTime(Date.now() - 365 * 24 * 3_600_000)
-    expect(openWindow('presenter', storage).runs).toEqual({})
+    expect(openWindow('presenter', storage).playbacks).toEqual({})
   })
 
   it.each([
@@ -165,7 +165,7 @@ describe('stored playback state', () => {
   ])('is empty when storage holds %j', text => {
     const storage = createFakeStorage()
     storage.entries.set('deck · séance', text.replace('NOW', String(Date.now())))
-    expect(openWindow('viewer', storage).runs).toEqual({})
+    expect(openWindow('viewer', storage).playbacks).toEqual({})
   })
 
   it('skips malformed playbacks and keeps the rest', () => {
@@ -182,18 +182,18 @@ describe('stored playback state', () => {
       'deck · séance',
       JSON.stringify({ savedAt: Date.now(), runs: { ...malformed, [KEY]: playbackAt(7) } }),
     )
-    expect(openWindow('viewer', storage).runs).toEqual({ [KEY]: playbackAt(7) })
+    expect(openWindow('viewer', storage).playbacks).toEqual({ [KEY]: playbackAt(7) })
   })
 
   it('is cleared by a reset, in every window and in storage', () => {
     const storage = createFakeStorage()
     const windows = [openWindow('presenter', storage), openWindow('viewer', storage)]
     bus.deliver()
-    windows[1].publishRun(KEY, playbackAt(7))
+    windows[1].publishPlayback(KEY, playbackAt(7))
     bus.deliver()
     windows[0].reset()
     bus.deliver()
-    expect(windows.map(w => w.runs)).toEqual([{}, {}])
+    expect(windows.map(w => w.playbacks)).toEqual([{}, {}])
     expect(storage.entries.size).toBe(0)
   })
 })

@@ -5,7 +5,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { createBroadcastBus } from '../../test-support/fake-broadcast.ts'
 import type { BroadcastBus } from '../../test-support/fake-broadcast.ts'
-import { ANSWER_TIME, openSession } from './session.ts'
+import { REPLY_TIMEOUT_MS, openSession } from './session.ts'
 import type { NavigationIntent } from './session.ts'
 import { DEFAULT_VIEW_OPTIONS } from '../run/playback.ts'
 import type { Playback } from '../run/playback.ts'
@@ -24,10 +24,10 @@ function openWindow(role: string) {
     moves,
     ...openSession({
       deck: 'deck',
-      presenter: () => role === 'presenter',
+      isPresenter: () => role === 'presenter',
       isAudienceDevice: () => role === 'device',
       position: () => ({ no: 1, clicks: 0 }),
-      move: to => void moves.push(to),
+      navigate: to => void moves.push(to),
       channel: bus.channel,
     }),
   }
@@ -51,7 +51,7 @@ it('duplicate acknowledgements do not count towards later intents', () => {
   viewer.requestNavigation('prev')
   viewer.requestNavigation('next')
   second.close()
-  vi.advanceTimersByTime(ANSWER_TIME)
+  vi.advanceTimersByTime(REPLY_TIMEOUT_MS)
   expect(viewer.moves).toEqual(['prev', 'next'])
 })
 it('forwards intents again after a late acknowledgement', () => {
@@ -59,7 +59,7 @@ it('forwards intents again after a late acknowledgement', () => {
   const viewer = openWindow('viewer')
   bus.deliver()
   viewer.requestNavigation('next')
-  vi.advanceTimersByTime(ANSWER_TIME)
+  vi.advanceTimersByTime(REPLY_TIMEOUT_MS)
   bus.deliver()
   expect(viewer.requestNavigation('next')).toBe(true)
 })
@@ -69,7 +69,7 @@ it('a slow presenter catches up with the viewer’s position', () => {
   bus.deliver()
   viewer.moves.length = 0
   viewer.requestNavigation('prevSlide')
-  vi.advanceTimersByTime(ANSWER_TIME)
+  vi.advanceTimersByTime(REPLY_TIMEOUT_MS)
   expect(viewer.moves).toEqual(['prevSlide'])
   const positions = [
     { no: 34, clicks: 0 },
@@ -98,19 +98,19 @@ const playbackAt = (version: number): Playback => ({
 
 it('an audience device receives all state, even when joining late, and publishes none', () => {
   const presenter = openWindow('presenter')
-  presenter.publishRun('4/election', playbackAt(3))
+  presenter.publishPlayback('4/election', playbackAt(3))
   const device = openWindow('device')
   bus.deliver()
-  expect([device.moves, device.runs]).toEqual([[{ no: 1, clicks: 0 }], { '4/election': playbackAt(3) }])
-  device.publishRun('4/election', playbackAt(99))
+  expect([device.moves, device.playbacks]).toEqual([[{ no: 1, clicks: 0 }], { '4/election': playbackAt(3) }])
+  device.publishPlayback('4/election', playbackAt(99))
   expect([
     device.requestNavigation('next'),
     device.requestChange('4/election', { kind: 'pause', baseVersion: 3, at: 0 }),
   ]).toEqual([false, false])
   bus.deliver()
-  expect([presenter.moves, presenter.runs]).toEqual([[], { '4/election': playbackAt(3) }])
-  presenter.publishRun('4/election', playbackAt(4))
+  expect([presenter.moves, presenter.playbacks]).toEqual([[], { '4/election': playbackAt(3) }])
+  presenter.publishPlayback('4/election', playbackAt(4))
   bus.deliver()
-  expect(device.runs).toEqual({ '4/election': playbackAt(4) })
+  expect(device.playbacks).toEqual({ '4/election': playbackAt(4) })
   expect(openWindow('presenter').moves, 'it does not publish its position').toEqual([])
 })

@@ -9,7 +9,7 @@ import { createBroadcastBus } from '../../test-support/fake-broadcast.ts'
 import type { BroadcastBus } from '../../test-support/fake-broadcast.ts'
 import { DEFAULT_VIEW_OPTIONS, isNewer } from '../run/playback.ts'
 import type { Playback } from '../run/playback.ts'
-import { ANSWER_TIME, openSession } from './session.ts'
+import { REPLY_TIMEOUT_MS, openSession } from './session.ts'
 import type { NavigationIntent, Position, Session } from './session.ts'
 
 interface FakeWindow extends Session {
@@ -38,9 +38,9 @@ function openWindow(
   const window = { role, position: initialPosition, moves } as FakeWindow
   const session = openSession({
     deck,
-    presenter: () => window.role === 'presenter',
+    isPresenter: () => window.role === 'presenter',
     position: () => window.position,
-    move(to) {
+    navigate(to) {
       moves.push(to)
       if (typeof to === 'object') window.position = to
     },
@@ -139,7 +139,7 @@ describe('a new window', () => {
 describe('session.handshake', () => {
   async function isSettled(window: Session): Promise<boolean> {
     let settled = false
-    void window.settled.then(() => {
+    void window.handshake.then(() => {
       settled = true
     })
     await Promise.resolve()
@@ -156,7 +156,7 @@ describe('session.handshake', () => {
 
   it('resolves on timeout', async () => {
     const alone = openWindow('viewer')
-    await vi.advanceTimersByTimeAsync(ANSWER_TIME - 1)
+    await vi.advanceTimersByTimeAsync(REPLY_TIMEOUT_MS - 1)
     expect(await isSettled(alone)).toBe(false)
     await vi.advanceTimersByTimeAsync(1)
     expect(await isSettled(alone)).toBe(true)
@@ -191,10 +191,10 @@ describe('a navigation intent', () => {
 
   it('is forwarded to a presenter that opened later', () => {
     const viewer = openWindow('viewer')
-    expect(viewer.presenterPresent.value).toBe(false)
+    expect(viewer.hasPresenter.value).toBe(false)
     openWindow('presenter')
     bus.deliver()
-    expect(viewer.presenterPresent.value).toBe(true)
+    expect(viewer.hasPresenter.value).toBe(true)
     expect(viewer.requestNavigation('next')).toBe(true)
   })
 
@@ -205,7 +205,7 @@ describe('a navigation intent', () => {
     expect(viewer.requestNavigation('next')).toBe(true)
     presenter.close()
     bus.deliver()
-    expect(viewer.presenterPresent.value).toBe(false)
+    expect(viewer.hasPresenter.value).toBe(false)
     expect(viewer.requestNavigation('next')).toBe(false)
   })
 
@@ -236,12 +236,12 @@ describe('the acknowledgement timeout', () => {
     viewer.moves.length = 0
     viewer.requestNavigation('next')
     viewer.requestNavigation(positionAt(4, 1))
-    vi.advanceTimersByTime(ANSWER_TIME - 1)
+    vi.advanceTimersByTime(REPLY_TIMEOUT_MS - 1)
     expect(viewer.moves).toEqual([])
     vi.advanceTimersByTime(1)
     expect(viewer.moves).toEqual(['next', positionAt(4, 1)])
     expect(viewer.requestNavigation('next'), 'later intents are not forwarded').toBe(false)
-    vi.advanceTimersByTime(10 * ANSWER_TIME)
+    vi.advanceTimersByTime(10 * REPLY_TIMEOUT_MS)
     expect(viewer.moves).toHaveLength(2)
   })
 
@@ -252,7 +252,7 @@ describe('the acknowledgement timeout', () => {
     for (const window of [presenter, viewer]) window.moves.length = 0
     for (const intent of ['next', 'next', 'prev'] as const) viewer.requestNavigation(intent)
     bus.deliver()
-    vi.advanceTimersByTime(10 * ANSWER_TIME)
+    vi.advanceTimersByTime(10 * REPLY_TIMEOUT_MS)
     expect([presenter.moves, viewer.moves]).toEqual([['next', 'next', 'prev'], []])
     expect(viewer.requestNavigation('next')).toBe(true)
   })
@@ -265,7 +265,7 @@ describe('the acknowledgement timeout', () => {
     viewer.requestNavigation('next')
     bus.deliver()
     viewer.requestNavigation('prev')
-    vi.advanceTimersByTime(ANSWER_TIME)
+    vi.advanceTimersByTime(REPLY_TIMEOUT_MS)
     expect(viewer.moves).toEqual(['prev'])
   })
 
@@ -278,10 +278,10 @@ describe('the acknowledgement timeout', () => {
     bus.deliver(1)
     expect(presenter.moves).toEqual(['next'])
     // The second intent is sent while the first acknowledgement is in flight. Then the presenter freezes.
-    vi.advanceTimersByTime(ANSWER_TIME / 2)
+    vi.advanceTimersByTime(REPLY_TIMEOUT_MS / 2)
     viewer.requestNavigation('prev')
     bus.deliver(1)
-    vi.advanceTimersByTime(ANSWER_TIME - 1)
+    vi.advanceTimersByTime(REPLY_TIMEOUT_MS - 1)
     expect(viewer.moves).toEqual([])
     vi.advanceTimersByTime(1)
     expect(viewer.moves).toEqual(['prev'])
@@ -297,7 +297,7 @@ describe('the acknowledgement timeout', () => {
     bus.deliver(1)
     second.requestNavigation('prev')
     bus.deliver(3)
-    vi.advanceTimersByTime(ANSWER_TIME)
+    vi.advanceTimersByTime(REPLY_TIMEOUT_MS)
     expect(second.moves).toEqual(['prev'])
   })
 
@@ -308,7 +308,7 @@ describe('the acknowledgement timeout', () => {
     viewer.moves.length = 0
     viewer.requestNavigation('next')
     viewer.close()
-    vi.advanceTimersByTime(10 * ANSWER_TIME)
+    vi.advanceTimersByTime(10 * REPLY_TIMEOUT_MS)
     expect(viewer.moves).toEqual([])
   })
 })
@@ -346,30 +346,30 @@ describe('playbacks', () => {
   it('reach every window, keyed by slide', () => {
     const windows = [openWindow('presenter'), openWindow('viewer'), openWindow('viewer')]
     bus.deliver()
-    windows[1].publishRun('4/election', playbackAt(1, 'b'))
-    windows[0].publishRun('5/replication', playbackAt(1, 'a'))
+    windows[1].publishPlayback('4/election', playbackAt(1, 'b'))
+    windows[0].publishPlayback('5/replication', playbackAt(1, 'a'))
     bus.deliver()
-    for (const { runs } of windows)
+    for (const { playbacks: runs } of windows)
       expect(toPlain(runs)).toEqual({ '4/election': playbackAt(1, 'b'), '5/replication': playbackAt(1, 'a') })
   })
 
   it('are sent to a window that opens late', () => {
-    openWindow('presenter').publishRun('4/election', playbackAt(3, 'a'))
+    openWindow('presenter').publishPlayback('4/election', playbackAt(3, 'a'))
     const late = openWindow('viewer')
     bus.deliver()
-    expect(toPlain(late.runs)).toEqual({ '4/election': playbackAt(3, 'a') })
+    expect(toPlain(late.playbacks)).toEqual({ '4/election': playbackAt(3, 'a') })
   })
 
   it('survive a reload of the window that published them', () => {
     const presenter = openWindow('presenter')
     openWindow('viewer')
     bus.deliver()
-    presenter.publishRun('4/election', playbackAt(3, 'a'))
+    presenter.publishPlayback('4/election', playbackAt(3, 'a'))
     bus.deliver()
     presenter.close()
     const reloaded = openWindow('presenter')
     bus.deliver()
-    expect(toPlain(reloaded.runs)).toEqual({ '4/election': playbackAt(3, 'a') })
+    expect(toPlain(reloaded.playbacks)).toEqual({ '4/election': playbackAt(3, 'a') })
   })
 
   it('converge on the newest version in any delivery order', () => {
@@ -381,14 +381,14 @@ describe('playbacks', () => {
         bus.deliver()
         const published = updates.map(({ window, version, delivered }) => {
           const playback = playbackAt(version, 'abc'[window])
-          windows[window].publishRun('4/election', playback)
+          windows[window].publishPlayback('4/election', playback)
           if (delivered) bus.deliver()
           return playback
         })
         const late = openWindow('viewer')
         bus.deliver()
         const newest = published.reduce((a, b) => (isNewer(a, b) ? a : b))
-        for (const { runs } of [...windows, late]) expect(toPlain(runs)).toEqual({ '4/election': newest })
+        for (const { playbacks: runs } of [...windows, late]) expect(toPlain(runs)).toEqual({ '4/election': newest })
       }),
     )
   })
@@ -399,16 +399,16 @@ describe('playbacks', () => {
     const log = reactive([{ at: 5_000, id: 'one', action: { type: 'crash', member: 'm1' } }])
     const playback = reactive({ ...playbackAt(1, 'a'), branches: [{ id: 'f', born: 1, log }] })
     expect(isReactive(playback.branches[0].log[0].action)).toBe(true)
-    sender.publishRun('4/election', playback)
+    sender.publishPlayback('4/election', playback)
     bus.deliver()
-    expect(toPlain(receiver.runs)['4/election']).toEqual({
+    expect(toPlain(receiver.playbacks)['4/election']).toEqual({
       ...playbackAt(1, 'a'),
       branches: [{ id: 'f', born: 1, log: [{ at: 5_000, id: 'one', action: { type: 'crash', member: 'm1' } }] }],
     })
     // The session's own copy is reactive too, and is sent to new windows.
     const late = openWindow('viewer')
     bus.deliver()
-    expect(toPlain(late.runs)).toEqual(toPlain(receiver.runs))
+    expect(toPlain(late.playbacks)).toEqual(toPlain(receiver.playbacks))
   })
 })
 
@@ -417,11 +417,11 @@ describe('decks', () => {
     const deckA = openWindow('presenter', positionAt(5, 2), 'deck /a/')
     const deckB = openWindow('viewer', positionAt(1), 'deck /b/')
     bus.deliver()
-    deckA.publishRun('4/election', playbackAt(1, 'a'))
+    deckA.publishPlayback('4/election', playbackAt(1, 'a'))
     expect(deckB.requestNavigation('next')).toBe(false)
     bus.deliver()
     expect(deckB.moves).toEqual([])
-    expect(toPlain(deckB.runs)).toEqual({})
+    expect(toPlain(deckB.playbacks)).toEqual({})
     expect(deckA.moves).toEqual([])
   })
 })
@@ -432,8 +432,8 @@ describe('a closed window', () => {
     bus.deliver()
     closing.close()
     expect(bus.posted.at(-1)).toEqual({ from: closing.id, kind: 'bye', isPresenter: false })
-    staying.publishRun('4/election', playbackAt(1, 'a'))
+    staying.publishPlayback('4/election', playbackAt(1, 'a'))
     bus.deliver()
-    expect(toPlain(closing.runs)).toEqual({})
+    expect(toPlain(closing.playbacks)).toEqual({})
   })
 })

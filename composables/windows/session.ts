@@ -50,10 +50,10 @@ interface SessionOptions {
   /** Unique to the deck on its origin. */
   readonly deck: string
   /** The role can change without a reload. */
-  readonly presenter: () => boolean
+  readonly isPresenter: () => boolean
   readonly position: () => Position
   /** Called when another window reports the current position or requests a move. */
-  readonly move: (to: NavigationIntent) => void
+  readonly navigate: (to: NavigationIntent) => void
   /** An audience device, such as a phone, receives updates but never sends its own. */
   readonly isAudienceDevice?: () => boolean
   readonly channel?: (name: string) => Channel
@@ -66,18 +66,18 @@ interface SessionOptions {
 export interface Session {
   readonly id: string
   /** Whether a presenter's window is open, this one included. */
-  readonly presenterPresent: Ref<boolean>
+  readonly hasPresenter: Ref<boolean>
   /** On an audience device, remote state always overrides local changes. */
   readonly isAudienceDevice: () => boolean
   /** Latest playback of each simulation, keyed by slide and scenario. */
-  readonly runs: Record<string, Playback>
+  readonly playbacks: Record<string, Playback>
   /** Resolves on the first reply to `hello`, or on timeout. */
-  readonly settled: Promise<void>
+  readonly handshake: Promise<void>
   /** Asks the presenter to navigate. Returns false if the caller should navigate locally instead. */
   readonly requestNavigation: (intent: NavigationIntent) => boolean
   /** Announces that this window became, or stopped being, the presenter. */
   readonly announceRole: () => void
-  readonly publishRun: (key: string, playback: Playback) => void
+  readonly publishPlayback: (key: string, playback: Playback) => void
   /** Asks the presenter to apply a playback change. Returns false if the caller should apply it instead. */
   readonly requestChange: (key: string, change: Change) => boolean
   /** Registers a simulation's handler for remote changes and timed-out local ones. Returns an unregister function. */
@@ -88,7 +88,7 @@ export interface Session {
 }
 
 /** Applies to `hello` and to each request. */
-export const ANSWER_TIME = 500
+export const REPLY_TIMEOUT_MS = 500
 /** Stored playbacks older than this belong to a previous talk. */
 const MAX_STORED_AGE_MS = 3 * 3_600_000
 
@@ -97,7 +97,7 @@ export function openSession(options: SessionOptions): Session {
   const channel = (options.channel ?? openChannel)(`${options.deck} · séance`)
   // Excludes this window.
   const presenterIds = new Set<string>()
-  const hasPresenter = ref(options.presenter())
+  const hasPresenter = ref(options.isPresenter())
   const playbacks = reactive<Record<string, Playback>>({})
   let endHandshake = () => {}
   let hasInitialPosition = false
@@ -105,7 +105,7 @@ export function openSession(options: SessionOptions): Session {
   const handshake = new Promise<void>(resolve => {
     endHandshake = resolve
   })
-  const handshakeTimer = setTimeout(endHandshake, ANSWER_TIME)
+  const handshakeTimer = setTimeout(endHandshake, REPLY_TIMEOUT_MS)
   // Local fallbacks for the requests not yet acknowledged, oldest first.
   let pendingFallbacks: (() => void)[] = []
   // A presenter that timed out may just be slow, and come back.
@@ -159,7 +159,7 @@ export function openSession(options: SessionOptions): Session {
   function fallBackToLocal(): void {
     presenterIds.clear()
     presenterTimedOut = true
-    hasPresenter.value = options.presenter()
+    hasPresenter.value = options.isPresenter()
     const fallbacks = pendingFallbacks
     pendingFallbacks = []
     for (const fallback of fallbacks) fallback()
@@ -174,7 +174,7 @@ export function openSession(options: SessionOptions): Session {
           from: id,
           kind: 'state',
           to: message.from,
-          isPresenter: options.presenter(),
+          isPresenter: options.isPresenter(),
           position: options.position(),
           playbacks,
         })
@@ -184,24 +184,24 @@ export function openSession(options: SessionOptions): Session {
         if (message.isPresenter) addPresenter(message.from)
         for (const [key, playback] of Object.entries(message.playbacks)) mergeAndSave(key, playback)
         // Always adopt a presenter's position. A new presenter also adopts the first viewer's.
-        if (message.isPresenter || (!hasInitialPosition && options.presenter())) options.move(message.position)
+        if (message.isPresenter || (!hasInitialPosition && options.isPresenter())) options.navigate(message.position)
         hasInitialPosition = true
         endHandshake()
         break
       case 'bye':
         presenterIds.delete(message.from)
-        hasPresenter.value = options.presenter() || presenterIds.size > 0
+        hasPresenter.value = options.isPresenter() || presenterIds.size > 0
         break
       case 'navigation-request':
-        if (!options.presenter()) return
+        if (!options.isPresenter()) return
         post({ from: id, kind: 'ack', to: message.from })
-        options.move(message.intent)
+        options.navigate(message.intent)
         break
       case 'navigated-locally':
-        if (options.presenter()) options.move(message.position)
+        if (options.isPresenter()) options.navigate(message.position)
         break
       case 'change-request': {
-        const applyChange = options.presenter() ? changeHandlers.get(message.key) : undefined
+        const applyChange = options.isPresenter() ? changeHandlers.get(message.key) : undefined
         // No acknowledgement if this simulation is not displayed here: the sender times out and applies the change.
         if (!applyChange) return
         post({ from: id, kind: 'ack', to: message.from })
@@ -216,34 +216,34 @@ export function openSession(options: SessionOptions): Session {
         addPresenter(message.from)
         clearTimeout(ackTimer)
         pendingFallbacks.shift()
-        if (pendingFallbacks.length > 0) ackTimer = setTimeout(fallBackToLocal, ANSWER_TIME)
+        if (pendingFallbacks.length > 0) ackTimer = setTimeout(fallBackToLocal, REPLY_TIMEOUT_MS)
         break
       case 'playback':
         mergeAndSave(message.key, message.playback)
     }
   }
   channel.addEventListener('message', event => receive(event.data as Message))
-  post({ from: id, kind: 'hello', isPresenter: options.presenter() })
+  post({ from: id, kind: 'hello', isPresenter: options.isPresenter() })
 
   function askPresenter(message: Message, fallback: () => void): boolean {
-    if (options.presenter() || isAudienceDevice() || !hasPresenter.value) return false
+    if (options.isPresenter() || isAudienceDevice() || !hasPresenter.value) return false
     pendingFallbacks.push(fallback)
-    if (pendingFallbacks.length === 1) ackTimer = setTimeout(fallBackToLocal, ANSWER_TIME)
+    if (pendingFallbacks.length === 1) ackTimer = setTimeout(fallBackToLocal, REPLY_TIMEOUT_MS)
     post(message)
     return true
   }
 
   return {
     id,
-    presenterPresent: hasPresenter,
-    runs: playbacks,
-    settled: handshake,
+    hasPresenter,
+    playbacks,
+    handshake,
     isAudienceDevice,
     requestNavigation(intent) {
       // A slow presenter will still process its queued intents, so also send it the final position.
       if (presenterTimedOut && typeof intent === 'object')
         post({ from: id, kind: 'navigated-locally', position: intent })
-      return askPresenter({ from: id, kind: 'navigation-request', intent }, () => options.move(intent))
+      return askPresenter({ from: id, kind: 'navigation-request', intent }, () => options.navigate(intent))
     },
     requestChange: (key, change) =>
       askPresenter({ from: id, kind: 'change-request', key, change }, () => changeHandlers.get(key)?.(change)),
@@ -258,13 +258,13 @@ export function openSession(options: SessionOptions): Session {
       post({ from: id, kind: 'reset' })
     },
     announceRole() {
-      const isPresenter = options.presenter()
+      const isPresenter = options.isPresenter()
       hasPresenter.value = isPresenter || presenterIds.size > 0
       // A viewer promoted to presenter keeps its position instead of adopting another viewer's.
       hasInitialPosition = true
       post(isPresenter ? { from: id, kind: 'hello', isPresenter } : { from: id, kind: 'bye', isPresenter: true })
     },
-    publishRun(key, playback) {
+    publishPlayback(key, playback) {
       if (isAudienceDevice()) return
       mergeAndSave(key, playback)
       post({ from: id, kind: 'playback', key, playback })
@@ -272,7 +272,7 @@ export function openSession(options: SessionOptions): Session {
     close() {
       clearTimeout(handshakeTimer)
       clearTimeout(ackTimer)
-      post({ from: id, kind: 'bye', isPresenter: options.presenter() })
+      post({ from: id, kind: 'bye', isPresenter: options.isPresenter() })
       isClosed = true
       channel.close()
     },

@@ -1,12 +1,12 @@
 /**
- * Plays the built-in scenarios through the real render loop (`useStage`) on a fake clock, and hashes what is shown, so
+ * Plays the built-in scenarios through the real render loop (`usePlaybackController`) on a fake clock, and hashes what is shown, so
  * that tests can compare frame rates. A scenario's `story` is its script: actions, and cues at which a slide pauses.
  */
 import { ref, shallowRef } from 'vue'
-import { atCue, towardsCue } from '../../composables/run/playhead.ts'
-import { prepare } from '../../composables/run/runs.ts'
-import { useStage } from '../../composables/run/useStage.ts'
-import type { Stage } from '../../composables/run/useStage.ts'
+import { pausedAtCue, playingToCue } from '../../composables/run/playhead.ts'
+import { loadWorldOf } from '../../composables/run/runs.ts'
+import { usePlaybackController } from '../../composables/run/usePlaybackController.ts'
+import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 import { scenarios } from '../../sim/catalogue/index.ts'
 import { SECOND } from '../../sim/kernel/time.ts'
 import { digestOf } from '../../sim/run/digest.ts'
@@ -86,7 +86,7 @@ function casesOf(seedCount: number): Map<string, Scenario> {
 export async function playAll(rate: number, seedCount: number): Promise<Record<string, PlayResult>> {
   const results: Record<string, PlayResult> = {}
   for (const [name, scenario] of casesOf(seedCount)) {
-    await prepare(scenario)
+    await loadWorldOf(scenario)
     results[name] = withClock(clock => play(scenario, rate, clock))
   }
   return results
@@ -104,66 +104,72 @@ function play(original: Scenario, rate: number, clock: Clock): PlayResult {
   }
 }
 
-function createStage(scenario: Scenario): Stage<unknown> {
-  const stage = useStage({
+function createController(scenario: Scenario): PlaybackController<unknown> {
+  const controller = usePlaybackController({
     scenario: shallowRef(scenario),
     ready: ref(true),
     live: ref(true),
     reducedMotion: ref(false),
-    by: () => 'nobody',
+    windowId: () => 'nobody',
   })
   // Runs are cached, and reusing the one from another rate would prove nothing.
-  if (stage.run().recorder.kernel.now > 0) throw new Error(`${scenario.id} has been played before`)
-  return stage
+  if (controller.run().recorder.kernel.now > 0) throw new Error(`${scenario.id} has been played before`)
+  return controller
 }
 
 /** Plays from cue to cue, as a slide does. */
 function playCues(scenario: Scenario, rate: number, clock: Clock): PlayResult {
-  const stage = createStage(scenario)
+  const controller = createController(scenario)
   const frames: string[] = []
   let drawn = 0
-  const run = stage.run()
-  stage.guarded(() => {
-    stage.show(atCue(run, 0, 1, 'test'))
-    frames.push(digestOf(stage.frame.value!))
+  const run = controller.run()
+  controller.captureErrors(() => {
+    controller.setPlayback(pausedAtCue(run, 0, 1, 'test'))
+    frames.push(digestOf(controller.frame.value!))
     for (let cue = 1; cue < cuesOf(scenario).length; cue++) {
       clock.now = START_MS + cue * MINUTE_MS
-      stage.show(towardsCue(run, cue, clock.now, cue + 1, 'test'))
-      drawn += renderFrames(stage, rate, clock, frames, Infinity)
-      frames.push(digestOf(stage.frame.value!))
+      controller.setPlayback(playingToCue(run, cue, clock.now, cue + 1, 'test'))
+      drawn += renderFrames(controller, rate, clock, frames, Infinity)
+      frames.push(digestOf(controller.frame.value!))
     }
   })
-  stage.stop()
-  return { error: stage.error.value, traceHash: runHash(run), digests: frames, frameCount: drawn }
+  controller.stop()
+  return { error: controller.error.value, traceHash: runHash(run), digests: frames, frameCount: drawn }
 }
 
 /** Fallback when a cue is not reached: applies the scripted actions one second apart, and plays at two speeds. */
 function playWithoutCues(original: Scenario, rate: number, clock: Clock): PlayResult {
   // `plus`: µs to wait after the step's event, or else after the previous step.
   const scenario = { ...original, id: `${original.id}, without its story`, story: [{ cue: original.title, plus: 0 }] }
-  const stage = createStage(scenario)
+  const controller = createController(scenario)
   const actions = original.story.flatMap(step => ('act' in step ? [step.act] : []))
   const log = actions.map((action, i) => ({ at: FIRST_ACTION_MICROS + i * SECOND, id: `a${i}`, action }))
   const frames: string[] = []
   const initialPlayback = {
-    ...atCue(stage.run(), 0, 1, 'test'),
+    ...pausedAtCue(controller.run(), 0, 1, 'test'),
     branches: log.length > 0 ? [{ id: 'b', born: 1, log }] : [],
     branch: log.length > 0 ? 'b' : '',
   }
   clock.now = START_MS
   // Setting `since`, the wall-clock start time, starts playback.
-  stage.show({ ...initialPlayback, since: clock.now })
-  const tempoFrameCount = renderFrames(stage, rate, clock, frames, TEMPO_MS)
+  controller.setPlayback({ ...initialPlayback, since: clock.now })
+  const tempoFrameCount = renderFrames(controller, rate, clock, frames, TEMPO_MS)
   clock.now = START_MS + MINUTE_MS
-  stage.show({ ...initialPlayback, since: clock.now, speed: 1, from: stage.frame.value!.at })
-  const drawn = tempoFrameCount + renderFrames(stage, rate, clock, frames, REAL_TIME_MS)
-  stage.stop()
-  if (stage.error.value !== '') throw new Error(stage.error.value)
-  return { error: '', traceHash: runHash(stage.run()), digests: frames, frameCount: drawn }
+  controller.setPlayback({ ...initialPlayback, since: clock.now, speed: 1, from: controller.frame.value!.at })
+  const drawn = tempoFrameCount + renderFrames(controller, rate, clock, frames, REAL_TIME_MS)
+  controller.stop()
+  if (controller.error.value !== '') throw new Error(controller.error.value)
+  return { error: '', traceHash: runHash(controller.run()), digests: frames, frameCount: drawn }
 }
 
 /** Renders until playback stops or `ms` have passed, and returns the number of frames. */
-function renderFrames(stage: Stage<unknown>, rate: number, clock: Clock, frames: string[], ms: number): number {
+function renderFrames(
+  controller: PlaybackController<unknown>,
+  rate: number,
+  clock: Clock,
+  frames: string[],
+  ms: number,
+): number {
   const start = clock.now
   let frameNo = 0
   // No frame is requested after playback ends or fails.
@@ -173,7 +179,7 @@ function renderFrames(stage: Stage<unknown>, rate: number, clock: Clock, frames:
     // A single division keeps the times shared by two rates bit-identical.
     clock.now = start + (++frameNo * 1000) / rate
     draw()
-    if (frameNo % (rate / COMMON_RATE) === 0 && stage.playing.value) frames.push(digestOf(stage.frame.value!))
+    if (frameNo % (rate / COMMON_RATE) === 0 && controller.playing.value) frames.push(digestOf(controller.frame.value!))
   }
   return frameNo
 }

@@ -2,11 +2,11 @@
 /** An etcdctl console with a client selector. When not interactive, shows the first console that has been used. */
 import { computed, ref } from 'vue'
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
-import type { Stage } from '../../../composables/run/useStage.ts'
+import type { PlaybackController } from '../../../composables/run/usePlaybackController.ts'
 import Console from './Console.vue'
 
 const { controller, view, interactive } = defineProps<{
-  controller: Stage<EtcdView>
+  controller: PlaybackController<EtcdView>
   view: EtcdView
   interactive: boolean
 }>()

@@ -1,18 +1,21 @@
 <script setup lang="ts">
 /**
- * Timeline of a VM's last copy, failure and recovery. The RPO and RTO spans appear once they are known. `stage` is the
+ * Timeline of a VM's last copy, failure and recovery. The RPO and RTO spans appear once they are known. `controller` is the
  * simulation's playback controller.
  */
 import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import type { Frame } from '../../../sim/run/run.ts'
 import { useTimeline } from '../../../composables/run/useTimeline.ts'
-import type { Stage } from '../../../composables/run/useStage.ts'
+import type { PlaybackController } from '../../../composables/run/usePlaybackController.ts'
 import { recoveryTimesOf, layOutStrip } from './recovery.ts'
 
-const { frame, stage } = defineProps<{ frame: Frame<PlatformView>; stage: Stage<PlatformView> }>()
+const { frame, controller } = defineProps<{
+  frame: Frame<PlatformView>
+  controller: PlaybackController<PlatformView>
+}>()
 
-const timeline = useTimeline(stage)
+const timeline = useTimeline(controller)
 const cueTimes = computed(() => timeline.value?.cues.map(({ at }) => at) ?? [frame.at])
 const strip = computed(() => layOutStrip(recoveryTimesOf(frame.view, frame.at), frame.at, cueTimes.value))
 const markStyle = (position: number) => ({ left: `${100 * position}%` })

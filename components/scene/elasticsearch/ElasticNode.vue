@@ -6,7 +6,7 @@ import KitButton from '../kit/KitButton.vue'
 import KitChip from '../kit/KitChip.vue'
 import KitIcon from '../kit/KitIcon.vue'
 import KitText from '../kit/KitText.vue'
-import KitThing from '../kit/KitThing.vue'
+import KitLabelledIcon from '../kit/KitLabelledIcon.vue'
 import KitVoter from '../kit/KitVoter.vue'
 import { COPY_ROW_HEIGHT } from './layout.ts'
 import type { NodePlacement } from './layout.ts'
@@ -50,7 +50,7 @@ function copyLabel(copy: CopyView): string {
       :learner="!node.voter"
       :tone="node.mode === 'candidate' && !isDown ? 'vote' : 'ink'"
     />
-    <KitThing
+    <KitLabelledIcon
       v-else
       icon="hard-drives"
       v-bind="{ ...place.centre, size: place.radius * 1.6, lost: isDown, highlight }"

@@ -9,7 +9,7 @@ import type {
   RequestView,
 } from '../../../sim/worlds/elasticsearch/view.ts'
 import type { SceneText } from '../../stage/renderer.ts'
-import { linkState } from '../topology/labels.ts'
+import { describeLinkState } from '../topology/labels.ts'
 import type { Tone } from '../kit/tones.ts'
 
 export function modeLabel(node: NodeView): string {
@@ -169,7 +169,10 @@ export function describeScene(view: ElasticView): SceneText {
       },
     ],
     lists: [
-      { title: 'Les liens', items: view.links.map(l => `Du site ${l.from} au site ${l.to} : ${linkState(l)}.`) },
+      {
+        title: 'Les liens',
+        items: view.links.map(l => `Du site ${l.from} au site ${l.to} : ${describeLinkState(l)}.`),
+      },
       { title: 'Les clients', items: view.clients.map(describeClient) },
       {
         title: 'En chemin',

@@ -8,7 +8,7 @@ import type { ClientView } from '../../../sim/worlds/etcd/view/view.ts'
 import KitButton from '../kit/KitButton.vue'
 import KitChip from '../kit/KitChip.vue'
 import KitText from '../kit/KitText.vue'
-import KitThing from '../kit/KitThing.vue'
+import KitLabelledIcon from '../kit/KitLabelledIcon.vue'
 import { measureText } from '../kit/text.ts'
 import { describeClient } from './describe.ts'
 import type { ClientPlace } from './layout.ts'
@@ -69,7 +69,7 @@ const chips = computed(() => {
       @open="emit('open')"
     >
       <circle v-if="highlight" :r="place.inline ? 22 : 28" fill="var(--gold)" />
-      <KitThing
+      <KitLabelledIcon
         :icon="client.name === 'ops' ? 'user-gear' : 'user'"
         :size="place.inline ? 36 : 46"
         :tone="highlight ? 'black' : 'ink'"

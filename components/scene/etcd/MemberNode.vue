@@ -52,7 +52,7 @@ const remark = computed(() => (status.isWiped ? 'aucune donnée' : status.value 
         class="name"
         :name="status.name"
         :r="radius"
-        :tone="status.state.tone === 'vote' ? 'vote' : 'ink'"
+        :tone="status.label.tone === 'vote' ? 'vote' : 'ink'"
         :leader="status.kind === 'leader' && !status.isIsolatedLeader"
         :learner="status.isLearner || status.kind === 'unborn'"
         :lost="status.kind === 'down'"
@@ -60,8 +60,8 @@ const remark = computed(() => (status.isWiped ? 'aucune donnée' : status.value 
       />{{ ' ' }}
       <KitText
         class="role"
-        :text="status.state.text"
-        :tone="status.state.tone"
+        :text="status.label.text"
+        :tone="status.label.tone"
         :y="place.shape.stateY"
         :size="24"
         :width="width"
@@ -89,9 +89,9 @@ const remark = computed(() => (status.isWiped ? 'aucune donnée' : status.value 
         <path d="M-28 16L28 -16" stroke="var(--surface)" stroke-width="9" />
         <path d="M-28 16L28 -16" stroke="var(--bad)" stroke-width="5" stroke-linecap="round" />
       </g>
-      <g v-if="status.state.icon" :transform="`translate(${radius * 1.1} ${-radius * 0.6})`">
-        <circle :r="radius * 0.56" :fill="fillOf(status.state.tone)" stroke="var(--surface)" stroke-width="3" />
-        <KitIcon :name="status.state.icon" :size="radius * 0.76" tone="white" />
+      <g v-if="status.label.icon" :transform="`translate(${radius * 1.1} ${-radius * 0.6})`">
+        <circle :r="radius * 0.56" :fill="fillOf(status.label.tone)" stroke="var(--surface)" stroke-width="3" />
+        <KitIcon :name="status.label.icon" :size="radius * 0.76" tone="white" />
       </g>
       <KitChip
         v-if="status.electionCount > 0"

@@ -7,7 +7,7 @@ import { scenarios } from '../../../sim/catalogue/etcd.ts'
 import type { EtcdDescription } from '../../../sim/worlds/etcd/description.ts'
 import { settingsOf } from '../../../sim/worlds/etcd/description.ts'
 import { etcd } from '../../../sim/worlds/etcd/world.ts'
-import { customClusterScenario, DEFAULT_CUSTOM_CLUSTER, VERSIONS } from '../../lab/custom-cluster.ts'
+import { customClusterScenario, DEFAULT_CUSTOM_CLUSTER, ETCD_VERSIONS } from '../../lab/custom-cluster.ts'
 import { variantsOf } from './comparison.ts'
 
 const customCluster = (layout: Partial<typeof DEFAULT_CUSTOM_CLUSTER>) =>
@@ -18,7 +18,7 @@ const membersPerSite = ({ members, sites }: EtcdDescription) =>
 
 it('every variant of a scenario or custom cluster is valid and differs from the original', () => {
   const customClusters = [[1], [3], [0, 2], [2, 1], [2, 2, 1], [3, 3, 3]].flatMap(members =>
-    [false, true].map(spare => customCluster({ members, spare, writesPerSecond: 5 })),
+    [false, true].map(spare => customCluster({ membersPerSite: members, hasSpares: spare, writesPerSecond: 5 })),
   )
   for (const description of [...scenarios.map(s => s.description as EtcdDescription), ...customClusters]) {
     for (const each of variantsOf(description)) {
@@ -28,7 +28,7 @@ it('every variant of a scenario or custom cluster is valid and differs from the 
   }
 })
 
-it.each(VERSIONS)('inverts the default pre-vote setting of %s', version => {
+it.each(ETCD_VERSIONS)('inverts the default pre-vote setting of %s', version => {
   const { settings, ...rest } = customCluster({ version })
   const { preVote: _, ...otherSettings } = settings!
   const description = { ...rest, settings: otherSettings }
@@ -44,7 +44,7 @@ it.each<[members: number[], title: string, founders: number]>([
   [[2, 2, 1], 'À trois membres', 3],
   [[2, 2], 'À trois membres', 3],
 ])('resizes %j (%s) and keeps the spare machines', (members, title, initialMemberCount) => {
-  const { title: actual, description } = variant(customCluster({ members, spare: true }), 'members')
+  const { title: actual, description } = variant(customCluster({ membersPerSite: members, hasSpares: true }), 'members')
   expect(actual).toBe(title)
   expect(description.members.filter(m => !m.spare)).toHaveLength(initialMemberCount)
   expect(description.members.filter(m => m.spare)).toHaveLength(members.length)
@@ -56,6 +56,6 @@ it.each<[members: number[], title: string, after: number[]]>([
   [[2, 1], 'Sur trois sites', [1, 1, 1]],
   [[2, 2, 1], 'Sur deux sites', [2, 3]],
 ])('changes the site count of %j (%s), giving %j members per site', (members, title, after) => {
-  const { title: actual, description } = variant(customCluster({ members, spare: true }), 'sites')
+  const { title: actual, description } = variant(customCluster({ membersPerSite: members, hasSpares: true }), 'sites')
   expect([actual, membersPerSite(description)]).toEqual([title, after])
 })

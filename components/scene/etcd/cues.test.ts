@@ -71,15 +71,15 @@ it.each([
 
 describe('a member', () => {
   it('looks different after a restart with its disk, a rollback and a wipe', () => {
-    expect(sceneAt('shop-follower-lost', 2).members.m2.state.icon).toBe('hard-drive')
-    expect(sceneAt('shop-vm-snapshot', 1).members.m3.state.icon).toBe('camera')
+    expect(sceneAt('shop-follower-lost', 2).members.m2.label.icon).toBe('hard-drive')
+    expect(sceneAt('shop-vm-snapshot', 1).members.m3.label.icon).toBe('camera')
     expect(sceneAt('shop-vm-snapshot', 4).members.m3).toMatchObject({ isWiped: true, value: undefined })
-    expect(sceneAt('shop-vm-snapshot', 6).members.m3.state).toEqual({ text: 'follower', tone: 'ink' })
+    expect(sceneAt('shop-vm-snapshot', 6).members.m3.label).toEqual({ text: 'follower', tone: 'ink' })
   })
 
   it('has no readable value before its VM is reverted as a last resort', () => {
     const { m3 } = sceneAt('shop-force-new-cluster', 0).members
-    expect(m3.state.tone).toBe('bad')
+    expect(m3.label.tone).toBe('bad')
     expect(m3.value).toBeUndefined()
   })
 
@@ -94,7 +94,7 @@ describe('a member', () => {
 
   it('is still drawn as leader while partitioned, although another leader is elected', () => {
     const { members } = sceneAt('shop-partition', 2)
-    expect(members.m3.state.tone).toBe('bad')
+    expect(members.m3.label.tone).toBe('bad')
     expect(members).toMatchObject({
       m2: { kind: 'leader', isIsolatedLeader: false },
       m3: { kind: 'leader', isIsolatedLeader: true },

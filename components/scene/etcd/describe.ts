@@ -11,7 +11,7 @@ import type {
   RequestView,
 } from '../../../sim/worlds/etcd/view/view.ts'
 import type { SceneText } from '../../stage/renderer.ts'
-import { linkState } from '../topology/labels.ts'
+import { describeLinkState } from '../topology/labels.ts'
 import { messageText, messageCategory, detailedRoleLabel } from './labels.ts'
 
 /** A row of the member table. `cells` are the columns after the name. */
@@ -67,7 +67,7 @@ function describeLink(l: LinkView): string {
     case 'backward':
       return `${ends} : coupé de ${l.to} vers ${l.from}, ouvert de ${l.from} vers ${l.to}.`
     case 'none':
-      return `${ends} : ${linkState(l)}.`
+      return `${ends} : ${describeLinkState(l)}.`
   }
 }
 

@@ -24,7 +24,7 @@ export interface MemberStatus {
   /** Also its CSS class. 'unborn': stopped and without data, because it never ran or its disk was wiped. */
   readonly kind: MemberView['role'] | 'down' | 'paused' | 'unborn'
   readonly accessibleName: string
-  readonly state: StatusLabel
+  readonly label: StatusLabel
   readonly isLearner: boolean
   /** It believes that it leads, but cannot reach a quorum. */
   readonly isIsolatedLeader: boolean
@@ -62,7 +62,7 @@ export function memberStatuses(view: EtcdView, at: number, focus?: readonly stri
       name,
       kind: status === 'up' ? role : isStoppedWithoutData(member) ? 'unborn' : status,
       accessibleName: describeMember(member, label.text),
-      state: label,
+      label,
       isLearner: member.standing === 'learner',
       isIsolatedLeader: isLeader(member) && !hasQuorum(view, member),
       isWiped: !member.hasData && member.diskChange?.kind === 'wiped',

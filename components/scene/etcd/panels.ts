@@ -29,7 +29,7 @@ export const panels: readonly PanelDefinition<EtcdView>[] = [
     id: 'console',
     title: 'Console',
     component: defineAsyncComponent(() => import('../../panel/etcd/Consoles.vue')),
-    propsOf: ({ frame, stage: controller, interactive }) => ({ view: frame.view, controller, interactive }),
+    propsOf: ({ frame, controller, interactive }) => ({ view: frame.view, controller, interactive }),
   },
 ]
 

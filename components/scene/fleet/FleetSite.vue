@@ -11,7 +11,7 @@ import KitHighlight from '../kit/KitHighlight.vue'
 import KitIcon from '../kit/KitIcon.vue'
 import KitPod from '../kit/KitPod.vue'
 import KitText from '../kit/KitText.vue'
-import KitThing from '../kit/KitThing.vue'
+import KitLabelledIcon from '../kit/KitLabelledIcon.vue'
 import KitVoter from '../kit/KitVoter.vue'
 import { centreOf, inset, interiorOf } from '../kit/layout.ts'
 import type { Box } from '../kit/layout.ts'
@@ -94,13 +94,13 @@ const databaseHighlight = computed(() => {
   </template>
   <template v-if="site.holder">
     <KitHighlight v-if="databaseHighlight" :box="databaseHighlight" />
-    <KitThing
+    <KitLabelledIcon
       :icon="site.holder.role === 'arbiter' ? 'scales' : 'database'"
       v-bind="{ ...database.icon, size: database.size, lost: !site.up }"
       :tone="isActivePrimary ? 'good' : 'ink'"
     >
       <KitCrown v-if="isActivePrimary" :y="-database.size * 0.45" :size="database.size * 0.55" />
-    </KitThing>
+    </KitLabelledIcon>
     <KitText
       :text="detail ? databaseStatusText(site.holder, site.up) : role"
       :lines="cluster && !detail ? 2 : 1"

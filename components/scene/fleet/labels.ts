@@ -13,7 +13,7 @@ import type {
 } from '../../../sim/worlds/fleet/view.ts'
 import type { SceneText } from '../../stage/renderer.ts'
 import { spanText } from '../../../composables/times.ts'
-import { linkSentence } from '../topology/labels.ts'
+import { describeLinkWithEnds } from '../topology/labels.ts'
 import { plural } from '../../../composables/plural.ts'
 
 /** Returns a cluster's status on one site: stopped, restored, with quorum or without. */
@@ -119,7 +119,7 @@ export function describeScene(view: FleetView): SceneText {
             `${c.name} : ${c.decides ? 'a le quorum' : `sans quorum, il faut ${c.needed} voix sur ${c.voters}`}, ${c.registered ? `enregistré, règle ${c.policy}` : 'non enregistré'}, ${plural(c.revision, 'déploiement', 'déploiements')}.`,
         ),
       },
-      { title: 'Les liens', items: links.map(linkSentence) },
+      { title: 'Les liens', items: links.map(describeLinkWithEnds) },
       { title: 'En chemin', items: labelledMessages.map(m => `De ${m.from} à ${m.to} : ${messageKindLabel(m)}.`) },
     ],
   }

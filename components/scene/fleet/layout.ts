@@ -4,7 +4,7 @@
  * site's `holder` is its database instance or arbiter.
  */
 import type { FleetView } from '../../../sim/worlds/fleet/view.ts'
-import { centreOf, EAVES, grid, interiorOf, linkName, sceneLayout, straightLink } from '../kit/layout.ts'
+import { centreOf, ROOF_OVERHANG, grid, interiorOf, linkName, sceneLayout, straightLink } from '../kit/layout.ts'
 import type { Box, Point, SceneLayout } from '../kit/layout.ts'
 
 export type FleetLayout = ReturnType<typeof fleetLayout>
@@ -60,8 +60,8 @@ function alignLinksWithRows(scene: SceneLayout, [left, right, hub]: readonly str
     const [a, b] = [scene.sites[from], scene.sites[to]]
     const { y } = centreOf(rowsOf(scene.sites[left])[row])
     const ends = [
-      { x: a.x + a.width - EAVES, y },
-      { x: b.x + EAVES, y },
+      { x: a.x + a.width - ROOF_OVERHANG, y },
+      { x: b.x + ROOF_OVERHANG, y },
     ]
     links[linkName({ from, to })] = straightLink(ends[0], ends[1])
     links[linkName({ from: to, to: from })] = straightLink(ends[1], ends[0])

@@ -8,7 +8,7 @@ import type { BrokerView, ReplicaView } from '../../../sim/worlds/kafka/view.ts'
 import KitButton from '../kit/KitButton.vue'
 import KitCrown from '../kit/KitCrown.vue'
 import KitText from '../kit/KitText.vue'
-import KitThing from '../kit/KitThing.vue'
+import KitLabelledIcon from '../kit/KitLabelledIcon.vue'
 import type { Box } from '../kit/layout.ts'
 import KafkaLog from './KafkaLog.vue'
 import { BROKER_HEIGHTS } from './layout.ts'
@@ -51,7 +51,7 @@ function labelOf(replica: ReplicaView): string {
 
 <template>
   <g :transform="`translate(${box.x} ${box.y})`" aria-hidden="true">
-    <KitThing
+    <KitLabelledIcon
       :icon="broker.status === 'paused' ? 'pause' : 'hard-drives'"
       v-bind="{ x: 42, y: headingY, size: 46, lost: isBrokerDown, highlight: highlight && state !== 'leader' }"
     />

@@ -1,7 +1,7 @@
 /** Describes the Kafka scene for screen readers. */
 import type { KafkaView } from '../../../sim/worlds/kafka/view.ts'
 import type { SceneText } from '../../stage/renderer.ts'
-import { linkSentence } from '../topology/labels.ts'
+import { describeLinkWithEnds } from '../topology/labels.ts'
 import {
   describeClient,
   describeController,
@@ -49,7 +49,7 @@ export function describeScene(view: KafkaView): SceneText {
     ],
     lists: [
       { title: 'Les contrôleurs', items: view.controllers.map(c => `${describeController(c)}.`) },
-      { title: 'Les liens', items: view.links.map(linkSentence) },
+      { title: 'Les liens', items: view.links.map(describeLinkWithEnds) },
       { title: 'Les clients', items: view.clients.map(c => `${describeClient(c)}.`) },
       { title: 'En chemin', items: view.messages.map(m => `${describeMessage(m)}.`) },
     ],

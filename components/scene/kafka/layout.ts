@@ -3,7 +3,7 @@
  * on the roof if they fit, otherwise under the brokers. The detailed view (`detail`) adds one row per client.
  */
 import type { KafkaView } from '../../../sim/worlds/kafka/view.ts'
-import { boxAround, CHIMNEY, grid, inset, interiorOf, ROOF, sceneLayout } from '../kit/layout.ts'
+import { boxAround, CHIMNEY_HEIGHT, grid, inset, interiorOf, ROOF_HEIGHT, sceneLayout } from '../kit/layout.ts'
 import type { Box } from '../kit/layout.ts'
 
 /** Heights of a broker's heading when it is above its logs, of one log, and of a log's label. */
@@ -48,7 +48,9 @@ export function kafkaLayout(view: KafkaView, portrait: boolean, detail: boolean)
     )
     controllers.forEach(({ name }, i) => {
       const x = siteBox.x + siteBox.width - 28 - (controllers.length - i) * 54
-      boxes[name] = hasControllersOnRoof ? boxAround({ x, y: siteBox.y + CHIMNEY + ROOF / 2 }, 52) : controllerBoxes[i]
+      boxes[name] = hasControllersOnRoof
+        ? boxAround({ x, y: siteBox.y + CHIMNEY_HEIGHT + ROOF_HEIGHT / 2 }, 52)
+        : controllerBoxes[i]
     })
   }
   const clientArea = {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A disk. A wiped one is red, struck out and marked with an eraser, so that it cannot pass for a restart. */
 import KitIcon from './KitIcon.vue'
-import KitThing from './KitThing.vue'
+import KitLabelledIcon from './KitLabelledIcon.vue'
 
 const { size = 64 } = defineProps<{
   x?: number
@@ -15,7 +15,7 @@ const { size = 64 } = defineProps<{
 </script>
 
 <template>
-  <KitThing
+  <KitLabelledIcon
     icon="hard-drive"
     :x="x"
     :y="y"
@@ -31,5 +31,5 @@ const { size = 64 } = defineProps<{
       <circle cx="22" cy="-20" r="17" fill="var(--surface)" />
       <KitIcon name="eraser" :x="22" :y="-20" :size="30" tone="bad" />
     </g>
-  </KitThing>
+  </KitLabelledIcon>
 </template>

@@ -4,7 +4,7 @@ import { computed } from 'vue'
 import KitButton from './KitButton.vue'
 import KitIcon from './KitIcon.vue'
 import KitText from './KitText.vue'
-import { blockedDirection, isCut, isSaturated, isSlowed, linkState, linkLabel } from '../topology/labels.ts'
+import { blockedDirection, isCut, isSaturated, isSlowed, describeLinkState, linkLabel } from '../topology/labels.ts'
 import type { AnyLink } from '../topology/labels.ts'
 import { pathThrough } from './layout.ts'
 import type { LinkPlace } from './layout.ts'
@@ -26,7 +26,7 @@ const isSlow = computed(() => isSaturated(link) || isSlowed(link))
 const path = computed(() => pathThrough(place.points))
 const visibleLabel = computed(() => blockedDirection(link)?.join('→') ?? linkLabel(link))
 const accessibleName = computed(
-  () => `Lien entre ${machines ? '' : 'les sites '}${link.from} et ${link.to} : ${linkState(link)}`,
+  () => `Lien entre ${machines ? '' : 'les sites '}${link.from} et ${link.to} : ${describeLinkState(link)}`,
 )
 </script>
 

@@ -4,7 +4,7 @@ import { computed } from 'vue'
 import KitButton from './KitButton.vue'
 import KitIcon from './KitIcon.vue'
 import KitText from './KitText.vue'
-import { CHIMNEY, EAVES, ROOF } from './layout.ts'
+import { CHIMNEY_HEIGHT, ROOF_OVERHANG, ROOF_HEIGHT } from './layout.ts'
 import type { Box } from './layout.ts'
 import { measureText } from './text.ts'
 import { fillOf, siteTone, tintOf } from './tones.ts'
@@ -24,12 +24,12 @@ const { name, index, box, lost, title, status } = defineProps<{
 }>()
 const emit = defineEmits<{ open: [] }>()
 
-const roof = computed(() => ({ ...box, y: box.y + CHIMNEY, height: ROOF }))
+const roof = computed(() => ({ ...box, y: box.y + CHIMNEY_HEIGHT, height: ROOF_HEIGHT }))
 const walls = computed(() => ({
-  x: box.x + EAVES,
+  x: box.x + ROOF_OVERHANG,
   y: roof.value.y + 8,
-  width: box.width - 2 * EAVES,
-  height: box.height - CHIMNEY - 8,
+  width: box.width - 2 * ROOF_OVERHANG,
+  height: box.height - CHIMNEY_HEIGHT - 8,
 }))
 const roofFill = computed(() => (lost ? 'var(--lost-roof)' : fillOf(siteTone(index))))
 const headingParts = computed(() => [title ?? `Site ${name}`, status ?? (lost ? 'éteint' : '')].filter(Boolean))
@@ -73,7 +73,7 @@ const heading = computed(() => {
       <KitText
         :text="heading"
         :x="box.x + 24"
-        :y="roof.y + ROOF / 2"
+        :y="roof.y + ROOF_HEIGHT / 2"
         :width="headingWidth"
         anchor="start"
         tone="white"
@@ -82,7 +82,7 @@ const heading = computed(() => {
         v-if="lost"
         name="lightning-slash"
         :x="box.x + box.width - 32"
-        :y="roof.y + ROOF / 2"
+        :y="roof.y + ROOF_HEIGHT / 2"
         :size="34"
         tone="gold"
       />

@@ -6,7 +6,7 @@
 import type { AnyLink } from '../topology/labels.ts'
 import KitLink from './KitLink.vue'
 import KitSite from './KitSite.vue'
-import { linkName, ROOF } from './layout.ts'
+import { linkName, ROOF_HEIGHT } from './layout.ts'
 import type { Point, SceneLayout } from './layout.ts'
 
 const { layout } = defineProps<{
@@ -22,7 +22,7 @@ const emit = defineEmits<{
   open: [target: { kind: 'site'; name: string } | { kind: 'link'; from: string; to: string }, at: Point]
 }>()
 
-const roofOf = (name: string) => ({ x: layout.sites[name].x + ROOF, y: layout.sites[name].y + ROOF })
+const roofOf = (name: string) => ({ x: layout.sites[name].x + ROOF_HEIGHT, y: layout.sites[name].y + ROOF_HEIGHT })
 </script>
 
 <template>

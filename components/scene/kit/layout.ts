@@ -59,12 +59,12 @@ export interface SceneLayout {
 export const CANVAS = { width: 1168, height: 500 } as const
 export const PORTRAIT_WIDTH = 600
 /** A site is drawn as a building, whose roof is its title bar. */
-export const CHIMNEY = 14
-export const ROOF = 48
-export const EAVES = 8
+export const CHIMNEY_HEIGHT = 14
+export const ROOF_HEIGHT = 48
+export const ROOF_OVERHANG = 8
 
 const PADDING = 12
-const ROOF_AND_PADDING_HEIGHT = CHIMNEY + ROOF + 2 * PADDING
+const ROOF_AND_PADDING_HEIGHT = CHIMNEY_HEIGHT + ROOF_HEIGHT + 2 * PADDING
 /** Room for the link from A to B to pass the third zone. */
 const BYPASS_GAP = 56
 
@@ -82,8 +82,8 @@ export function inset({ x, y, width, height }: Box, dx: number, dy = dx): Box {
 
 /** The usable area of a site, under its roof and clear of its walls. */
 export function interiorOf(site: Box): Box {
-  const top = CHIMNEY + ROOF
-  return inset({ ...site, y: site.y + top, height: site.height - top }, EAVES + PADDING, PADDING)
+  const top = CHIMNEY_HEIGHT + ROOF_HEIGHT
+  return inset({ ...site, y: site.y + top, height: site.height - top }, ROOF_OVERHANG + PADDING, PADDING)
 }
 
 /** Splits a box into `count` equal cells, row by row. */
@@ -151,7 +151,7 @@ function landscapeLayout(order: readonly string[], options: LayoutOptions): Scen
   })
   const connect = (a: Box, b: Box, areAdjacent: boolean): LinkPlace => {
     const y = areAdjacent ? height / 2 + 10 : height - 24
-    const link = straightLink({ x: a.x + a.width - EAVES, y }, { x: b.x + EAVES, y })
+    const link = straightLink({ x: a.x + a.width - ROOF_OVERHANG, y }, { x: b.x + ROOF_OVERHANG, y })
     return areAdjacent ? link : { ...link, label: { x: link.middle.x + 32, y: y + 22, anchor: 'start' } }
   }
   const row = { x: 0, y: height + heightBelowSites - footer, width: canvas.width, height: footer }
@@ -184,7 +184,7 @@ function portraitLayout(order: readonly string[], options: LayoutOptions): Scene
   })
   const connect = (a: Box, b: Box, areAdjacent: boolean): LinkPlace => {
     const x = areAdjacent ? width / 2 : width - 34
-    const link = straightLink({ x, y: a.y + a.height }, { x, y: b.y + CHIMNEY })
+    const link = straightLink({ x, y: a.y + a.height }, { x, y: b.y + CHIMNEY_HEIGHT })
     return areAdjacent ? link : { ...link, label: { x: x - 14, y: a.y + a.height + 18, anchor: 'end' } }
   }
   // The result comes first, because a short screen may have to scroll to what is last.

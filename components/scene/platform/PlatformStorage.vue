@@ -11,7 +11,7 @@ import type { StorageItem } from './contents.ts'
 import { COPY_LABELS, oldAdjectiveFor, secondsText } from './labels.ts'
 import KitButton from '../kit/KitButton.vue'
 import KitText from '../kit/KitText.vue'
-import KitThing from '../kit/KitThing.vue'
+import KitLabelledIcon from '../kit/KitLabelledIcon.vue'
 
 const { view, at, storage } = defineProps<{
   view: PlatformView
@@ -55,7 +55,10 @@ const icon = computed(() => {
     :interactive="interactive && ownerVm !== ''"
     @open="emit('open', ownerVm)"
   >
-    <KitThing :icon="storage.kind === 'witness' ? 'scales' : 'hard-drive'" v-bind="{ ...icon, lost, highlight }" />
+    <KitLabelledIcon
+      :icon="storage.kind === 'witness' ? 'scales' : 'hard-drive'"
+      v-bind="{ ...icon, lost, highlight }"
+    />
     <template v-for="(line, i) in lines" :key="i"
       ><KitText
         :text="line"

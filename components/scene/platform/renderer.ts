@@ -46,7 +46,7 @@ export const renderer: Renderer<PlatformView, Target> = {
       id: 'recovery',
       title: 'RPO et RTO',
       component: defineAsyncComponent({ loader: () => import('../../panel/platform/RecoveryStrip.vue'), delay: 0 }),
-      propsOf: ({ frame, stage }) => ({ frame, stage }),
+      propsOf: ({ frame, controller }) => ({ frame, controller }),
     },
   ],
   targetsOf,

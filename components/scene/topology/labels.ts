@@ -29,7 +29,7 @@ export function linkLabel(link: AnyLink): string {
 }
 
 /** Describes the link's state for screen readers. */
-export function linkState(link: AnyLink): string {
+export function describeLinkState(link: AnyLink): string {
   const [label, blocked] = [linkLabel(link), blockedDirection(link)]
   if (blocked) {
     const [from, to] = blocked
@@ -40,4 +40,4 @@ export function linkState(link: AnyLink): string {
   return `${label} aller-retour${isSlowed(link) ? `, au lieu de ${latencyText(2 * link.normal!)}` : ''}`
 }
 
-export const linkSentence = (link: AnyLink) => `De ${link.from} à ${link.to} : ${linkState(link)}.`
+export const describeLinkWithEnds = (link: AnyLink) => `De ${link.from} à ${link.to} : ${describeLinkState(link)}.`

@@ -20,9 +20,9 @@ import type { Frame, Run, TimedAction } from '../../sim/run/run.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
 import type { Bet, Scenario } from '../../sim/run/scenario.ts'
 import { newId } from '../windows/ids.ts'
-import { logOf, displayedBranchId } from './playback.ts'
+import { actionLogOf, displayedBranchId } from './playback.ts'
 import type { ViewOptions, Playback, Speed } from './playback.ts'
-import { atCue, playheadAt } from './playhead.ts'
+import { pausedAtCue, playheadAt } from './playhead.ts'
 import { runOf } from './runs.ts'
 import { applyChange } from './change.ts'
 import type { Change } from './change.ts'
@@ -44,7 +44,7 @@ interface PlaybackControllerOptions {
   /** Returns how much faster than normal a transition to a cue plays. */
   readonly transitionRate?: () => number
   /** Recorded as the author of changes. */
-  readonly by: () => string
+  readonly windowId: () => string
   /** Intercepts a change to apply it later or in another window. Return false to apply it immediately. */
   readonly defer?: (change: Change) => boolean
   /** Latest playback version broadcast by any window. */
@@ -53,14 +53,14 @@ interface PlaybackControllerOptions {
   readonly publish?: (playback: Playback) => void
 }
 
-export interface Stage<V> {
+export interface PlaybackController<V> {
   readonly frame: ShallowRef<Frame<V> | null>
   readonly playback: ShallowRef<Playback | null>
   readonly error: Ref<string>
   /** Why the last user action was refused, or ''. */
   readonly refusal: Ref<string>
   readonly playing: ComputedRef<boolean>
-  readonly forked: ComputedRef<boolean>
+  readonly hasBranches: ComputedRef<boolean>
   /** The branch shown; '' for the scenario. */
   readonly branch: ComputedRef<string>
   readonly speed: ComputedRef<Speed>
@@ -70,7 +70,7 @@ export interface Stage<V> {
   readonly digest: ComputedRef<string>
   /** The run shown; the scenario's world must be prepared. */
   readonly run: () => Run
-  readonly show: (playback: Playback) => void
+  readonly setPlayback: (playback: Playback) => void
   /** Applies a change that was deferred or requested by another window. */
   readonly commitChange: (change: Change) => void
   /** Plays or pauses. */
@@ -92,7 +92,7 @@ export interface Stage<V> {
   /** Discards the user's actions and pauses at this cue. */
   readonly backToScenario: (cue: number) => void
   /** Returns the latest event log entries. */
-  readonly sentences: (limit: number, group?: string) => readonly JournalEntry[]
+  readonly journalEntries: (limit: number, group?: string) => readonly JournalEntry[]
   /** Returns up to `limit` sentences for screen readers about the most important events in (`from`, `to`], µs. */
   readonly narrate: (from: number, to: number, limit: number) => readonly NarratedEvent[]
   /** Returns the detailed state of a member or message at the playhead. */
@@ -102,13 +102,13 @@ export interface Stage<V> {
   /** The scenario's captions, one per cue. */
   readonly captions: ComputedRef<readonly string[]>
   /** Whether the scenario is paused on this cue. Anywhere else, the cue's caption could contradict the picture. */
-  readonly restsAt: (cue: number) => boolean
+  readonly isPausedAtCue: (cue: number) => boolean
   /** Returns the names that a cue highlights while the scenario is paused on it, otherwise null. */
   readonly focusAt: (cue: number) => readonly string[] | null
   /** Returns the audience poll (bet) resolved at a cue, with the run's answer. Null if there is none. */
   readonly betAt: (cue: number) => { readonly bet: Bet; readonly answer: () => number } | null
   /** Runs `work` and stores any exception in `error` for the page to display. */
-  readonly guarded: (work: () => void) => void
+  readonly captureErrors: (work: () => void) => void
   /** Stops drawing for good. Call it on unmount. */
   readonly stop: () => void
 }
@@ -117,18 +117,18 @@ const NOTHING_AHEAD = 'Rien ne se passe dans les dix secondes qui suivent, hors 
 const GOAL_UNREACHABLE = 'Aucun tirage possible n’y mène d’ici : arrêtez d’abord le leader, puis réessayez.'
 const NOTHING_BEFORE = 'Rien ne s’est passé avant cet instant.'
 
-export function useStage<V>({
+export function usePlaybackController<V>({
   scenario,
   ready,
   live,
   reducedMotion,
   clickDurations,
   transitionRate = () => 1,
-  by: windowId,
+  windowId,
   defer,
   latestVersion,
   publish,
-}: PlaybackControllerOptions): Stage<V> {
+}: PlaybackControllerOptions): PlaybackController<V> {
   const frame = shallowRef<Frame<V> | null>(null)
   const playback = shallowRef<Playback | null>(null)
   const error = ref('')
@@ -136,7 +136,7 @@ export function useStage<V>({
   let animationFrameId = 0
   let isStopped = false
 
-  const run = (): Run => runOf(scenario.value!, playback.value ? logOf(playback.value) : [])
+  const run = (): Run => runOf(scenario.value!, playback.value ? actionLogOf(playback.value) : [])
 
   /**
    * Returns the run with its engine positioned at the displayed frame. Runs are cached and shared, so another
@@ -229,7 +229,7 @@ export function useStage<V>({
       }
       // Acting before an existing action forks, so both histories are kept.
       const branch = displayedBranchId(now)
-      const forkId = branch === '' || logOf(now).some(a => a.at > at) ? newId() : null
+      const forkId = branch === '' || actionLogOf(now).some(a => a.at > at) ? newId() : null
       requestChange({
         kind: 'act',
         branch,
@@ -266,7 +266,7 @@ export function useStage<V>({
 
   function undo(): void {
     const now = playback.value
-    const lastAction = now && logOf(now).at(-1)
+    const lastAction = now && actionLogOf(now).at(-1)
     if (lastAction) requestChange({ kind: 'undo', branch: now.branch, action: lastAction.id })
   }
 
@@ -276,15 +276,15 @@ export function useStage<V>({
     error,
     refusal,
     run,
-    show: setPlayback,
+    setPlayback,
     commitChange,
     act,
     undo,
     stepEvent,
-    guarded: captureErrors,
+    captureErrors,
     playing: computed(() => playback.value !== null && playback.value.since !== null),
     branch: computed(() => (playback.value ? displayedBranchId(playback.value) : '')),
-    forked: computed(() => (playback.value?.branches.length ?? 0) > 0),
+    hasBranches: computed(() => (playback.value?.branches.length ?? 0) > 0),
     speed: computed(() => playback.value?.speed ?? 'tempo'),
     modelLimits: computed(() => (frame.value && scenario.value ? run().world.modelLimits : '')),
     digest: computed(() => (frame.value && playback.value?.since === null ? digestOf(frame.value) : '')),
@@ -297,9 +297,11 @@ export function useStage<V>({
     setSpeed: speed => requestChange({ kind: 'speed', speed, at: playhead() }),
     showBranch: branch => requestChange({ kind: 'switch-branch', branch, at: playhead() }),
     backToScenario(cue) {
-      captureErrors(() => requestChange({ kind: 'reset', cue, at: atCue(runOf(scenario.value!, []), cue, 0, '').from }))
+      captureErrors(() =>
+        requestChange({ kind: 'reset', cue, at: pausedAtCue(runOf(scenario.value!, []), cue, 0, '').from }),
+      )
     },
-    sentences: (limit, group) =>
+    journalEntries: (limit, group) =>
       frame.value && scenario.value ? journalOf(runAtFrame(), frame.value.rows, limit, group || undefined) : [],
     narrate: (from, to, limit) => (scenario.value ? narrationOf(runAtFrame(), from, to, limit) : []),
     setViewOptions: options => requestChange({ kind: 'view-options', options }),
@@ -312,7 +314,7 @@ export function useStage<V>({
       return world.inspect?.(engine.state, engine.kernel, subject) ?? null
     },
     captions: computed(() => (scenario.value ? cuesOf(scenario.value) : [])),
-    restsAt: isPausedAtCue,
+    isPausedAtCue,
     focusAt: cue => (isPausedAtCue(cue) ? run().cues[cue].focus : null),
     betAt(cue) {
       const bet = scenario.value && betOf(scenario.value, cue)

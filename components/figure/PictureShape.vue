@@ -5,7 +5,7 @@ import KitChip from '../scene/kit/KitChip.vue'
 import KitPod from '../scene/kit/KitPod.vue'
 import KitTerminal from '../scene/kit/KitTerminal.vue'
 import KitText from '../scene/kit/KitText.vue'
-import KitThing from '../scene/kit/KitThing.vue'
+import KitLabelledIcon from '../scene/kit/KitLabelledIcon.vue'
 import KitVm from '../scene/kit/KitVm.vue'
 import KitVoter from '../scene/kit/KitVoter.vue'
 import type { IconName } from '../scene/kit/icons.ts'
@@ -53,7 +53,7 @@ const label = computed(() => ({
       :icon="thing.icon"
       :pending="thing.state === 'pending'"
     />
-    <KitThing
+    <KitLabelledIcon
       v-else-if="thing.kind === 'icon'"
       v-bind="{ ...centre, ...appearance }"
       :icon="thing.icon ?? 'question'"

@@ -7,7 +7,7 @@
 import { computed, defineAsyncComponent, shallowRef, watch } from 'vue'
 import { usePreferredReducedMotion } from '@vueuse/core'
 import type { Frame } from '../../sim/run/run.ts'
-import type { Stage } from '../../composables/run/useStage.ts'
+import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 import { replayLayout } from '../../composables/replay/state.ts'
 import { useTimeline } from '../../composables/run/useTimeline.ts'
 import Narration from '../a11y/Narration.vue'
@@ -31,7 +31,7 @@ const StepControls = defineAsyncComponent(() => import('../panel/StepControls.vu
 
 const {
   renderer,
-  stage: controller,
+  controller,
   frame,
   caption,
   cue,
@@ -41,7 +41,7 @@ const {
 } = defineProps<{
   /** The UI of the simulated system: its drawing, panels and menus. */
   renderer: AnyRenderer
-  stage: Stage<unknown>
+  controller: PlaybackController<unknown>
   frame: Frame<unknown>
   caption: string
   /** Index of the current cue. */
@@ -94,7 +94,7 @@ const {
   next,
   spokenVerdict,
   refused,
-} = useInteraction(() => ({ renderer, stage: controller, frame, cue, live, page }))
+} = useInteraction(() => ({ renderer, controller, frame, cue, live, page }))
 
 watch([() => cue, () => live], () => {
   step.value = null
@@ -142,10 +142,10 @@ defineExpose({ list })
       <SidePanel
         class="stage-panel"
         :renderer="renderer"
-        :stage="controller"
+        :controller="controller"
         :frame="frame"
         :panel="shownPanel"
-        :live="live"
+        :interactive="live"
       />
       <slot name="beside" />
     </div>
@@ -153,12 +153,12 @@ defineExpose({ list })
   <div class="run-caption" :class="{ page }">
     <p v-if="page && live" class="refused" role="status">{{ refused }}</p>
     <slot v-if="!page" name="caption"
-      ><SlideCaption :text="shownCaption" :cues="controller.forked.value ? [] : controller.captions.value"
+      ><SlideCaption :text="shownCaption" :cues="controller.hasBranches.value ? [] : controller.captions.value"
     /></slot>
     <p v-else-if="refused === ''">{{ isNarrating ? latestEvent : shownCaption }}</p>
     <slot v-if="!hasSidePanel" name="beside" />
     <Branches
-      v-if="controller.forked.value && live"
+      v-if="controller.hasBranches.value && live"
       :branches="playback!.branches"
       :current-branch="controller.branch.value"
       @show="controller.showBranch"
@@ -167,7 +167,7 @@ defineExpose({ list })
     />
     <BetBar
       v-else-if="live && !replayLayout"
-      :stage="controller"
+      :controller="controller"
       :cue="cue"
       :arrived="!controller.playing.value"
       :chosen="playback!.look.bet"
@@ -175,7 +175,7 @@ defineExpose({ list })
     />
   </div>
   <Narration
-    :live="live"
+    :enabled="live"
     :playing="controller.playing.value"
     :at="frame.at"
     :caption="shownCaption"
@@ -193,10 +193,7 @@ defineExpose({ list })
   <p v-if="live && !page" class="run-refusal" role="status">{{ controller.refusal.value }}</p>
   <div v-if="strip || reservesStrip || $slots.strip" class="stage-strip">
     <slot name="strip"
-      ><component
-        :is="strip.component"
-        v-if="strip"
-        v-bind="strip.propsOf({ frame, stage: controller, interactive: live })"
+      ><component :is="strip.component" v-if="strip" v-bind="strip.propsOf({ frame, controller, interactive: live })"
     /></slot>
   </div>
   <RunControls

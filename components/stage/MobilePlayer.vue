@@ -6,7 +6,7 @@
  */
 import { computed, defineAsyncComponent, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import { onClickOutside, useMediaQuery, usePreferredReducedMotion } from '@vueuse/core'
-import type { Stage } from '../../composables/run/useStage.ts'
+import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 import { useTimeline } from '../../composables/run/useTimeline.ts'
 import type { Frame } from '../../sim/run/run.ts'
 import Narration from '../a11y/Narration.vue'
@@ -31,22 +31,22 @@ const StepControls = defineAsyncComponent(() => import('../panel/StepControls.vu
 
 const {
   renderer,
-  stage: controller,
+  controller,
   frame,
   caption,
   cue,
-  cues,
+  cueCount: cues,
   live,
 } = defineProps<{
   /** The UI of the simulated system: its drawing, panels and menus. */
   renderer: AnyRenderer
-  stage: Stage<unknown>
+  controller: PlaybackController<unknown>
   frame: Frame<unknown>
   caption: string
   /** Index of the current cue. */
   cue: number
   /** Number of cues in the scenario. */
-  cues: number
+  cueCount: number
   /** Whether the simulation is being viewed, and so may animate and accept input. */
   live: boolean
 }>()
@@ -55,7 +55,7 @@ const emit = defineEmits<{ revert: []; share: []; go: [cue: number] }>()
 const portrait = useMediaQuery('(orientation: portrait)')
 const timeline = useTimeline(controller)
 const playback = computed(() => controller.playback.value)
-const interaction = useInteraction(() => ({ renderer, stage: controller, frame, cue, live, page: true }))
+const interaction = useInteraction(() => ({ renderer, controller, frame, cue, live, page: true }))
 const {
   menu,
   menuItems,
@@ -139,7 +139,7 @@ defineExpose({ list })
       <p v-if="refused === ''" :class="{ 'latest-event': caption === '' }">{{ shownCaption }}</p>
       <BetBar
         v-if="isScripted && live"
-        :stage="controller"
+        :controller="controller"
         :cue="cue"
         :arrived="!controller.playing.value"
         :chosen="playback!.look.bet"
@@ -147,7 +147,7 @@ defineExpose({ list })
       />
     </div>
     <Narration
-      :live="live"
+      :enabled="live"
       :playing="controller.playing.value"
       :at="frame.at"
       :caption="caption || branchPrompt"
@@ -167,10 +167,10 @@ defineExpose({ list })
       <SidePanel
         class="stage-panel"
         :renderer="renderer"
-        :stage="controller"
+        :controller="controller"
         :frame="frame"
         :panel="panel"
-        :live="live"
+        :interactive="live"
       />
       <button
         v-if="playback?.look.subject == null"
@@ -185,7 +185,7 @@ defineExpose({ list })
     </div>
     <div v-if="isMoreOpen && live" ref="moreSheet" class="sheet more-sheet">
       <Branches
-        v-if="controller.forked.value"
+        v-if="controller.hasBranches.value"
         :branches="playback!.branches"
         :current-branch="controller.branch.value"
         @show="controller.showBranch"
@@ -194,7 +194,7 @@ defineExpose({ list })
       />
       <BetBar
         v-else-if="isScripted"
-        :stage="controller"
+        :controller="controller"
         :cue="cue"
         :arrived="!controller.playing.value"
         :chosen="playback!.look.bet"

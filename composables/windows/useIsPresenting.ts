@@ -8,11 +8,11 @@ import { useMediaQuery } from '@vueuse/core'
 import { useSession } from './session.ts'
 import { fullscreen } from '../slidev.ts'
 
-export function useOnStage(): ComputedRef<boolean> {
+export function useIsPresenting(): ComputedRef<boolean> {
   const session = useSession()
   // Detects the browser's full screen (F11). Slidev's state only covers its own shortcut (F).
   const isBrowserFullscreen = useMediaQuery('(display-mode: fullscreen)')
   return computed(
-    () => session.value?.presenterPresent.value === true || fullscreen.isFullscreen.value || isBrowserFullscreen.value,
+    () => session.value?.hasPresenter.value === true || fullscreen.isFullscreen.value || isBrowserFullscreen.value,
   )
 }

@@ -6,16 +6,16 @@
 </script>
 
 <template>
-  <div class="with-hand"><slot /></div>
+  <div class="pointer-controls"><slot /></div>
 </template>
 
 <style scoped>
-.with-hand {
+.pointer-controls {
   display: flex;
   align-items: center;
   gap: 10px;
 }
-:root:not(.pointer-active) .with-hand:not(:focus-within) {
+:root:not(.pointer-active) .pointer-controls:not(:focus-within) {
   opacity: 0;
 }
 </style>
