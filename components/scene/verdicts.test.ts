@@ -66,15 +66,19 @@ it.each([
   [
     'kafka-min-three',
     2,
-    'bad: « commandes » refuse les écritures : 2 copies à jour, il en faut 3. Il faut intervenir.',
+    'bad: « commandes » refuse les écritures : 2 copies à jour, il en faut 3. Rétablissez les copies, sinon abaissez le minimum.',
   ],
   ['kafka-min-three', 3, 'good: On écrit : 2 copies à jour sur 4, c’est assez.'],
   [
     'kafka-controllers-lost',
     1,
-    'bad: Personne n’écrit dans « commandes » : 1 contrôleur sur 3, il en faut 2. Il faut intervenir.',
+    'bad: Personne n’écrit dans « commandes » : 1 contrôleur sur 3, il en faut 2. Trois sites, une voix chacun, auraient tenu. Rétablissez A, sinon basculez sur un autre cluster.',
   ],
-  ['es-two-one', 3, 'bad: Personne ne peut écrire : 1 voix sur 3, il en faut 2. Il faut intervenir.'],
+  [
+    'es-two-one',
+    3,
+    'bad: Personne ne peut écrire : 1 voix sur 3, il en faut 2. Trois sites, une voix chacun, auraient tenu. Rétablissez A, sinon repartez d’une sauvegarde.',
+  ],
   ['es-tiebreaker', 3, 'bad: es-b est master : on écrit, mais il manque une copie. Il faut intervenir.'],
   [
     'es-crowded',
@@ -108,7 +112,7 @@ it.each([
   [
     'three-zero',
     2,
-    'bad: « boutique » ne répond plus, et personne ne décide : 0 voix sur 3, il en faut 2. Il faut intervenir.',
+    'bad: « boutique » ne répond plus, et personne ne décide : 0 voix sur 3, il en faut 2. Trois sites, une voix chacun, auraient tenu. Rétablissez A, sinon repartez d’une sauvegarde.',
   ],
 ])('%s, cue %i: %s', (id, cue, verdict) => {
   expect(verdictAt(id, cue)).toBe(verdict)

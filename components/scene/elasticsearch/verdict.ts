@@ -1,6 +1,7 @@
 /** The verdict on an Elasticsearch cluster: a one-line French status with a colour, displayed above its drawing. */
-import type { ElasticView } from '../../../sim/worlds/elasticsearch/view.ts'
+import type { ClusterView, ElasticView } from '../../../sim/worlds/elasticsearch/view.ts'
 import type { Verdict } from '../../stage/renderer.ts'
+import { isSiteLost, siteLossRemedy } from '../topology/site-loss-remedy.ts'
 
 /** Reports master problems first, then index health. */
 export function verdictOf(view: ElasticView): Verdict {
@@ -19,6 +20,7 @@ export function verdictOf(view: ElasticView): Verdict {
         tone: 'bad',
         headline: 'Personne ne peut écrire',
         detail: `${votes} voix sur ${cluster.voters.length}, il en faut ${cluster.quorum}`,
+        ...remedyForLostSites(view, cluster, votes),
       }
     return { tone: 'waiting', headline: 'Plus de master', detail: 'on vote' }
   }
@@ -32,6 +34,20 @@ export function verdictOf(view: ElasticView): Verdict {
   if (health === 'yellow')
     return { tone: 'waiting', headline: `${master} est master`, detail: 'on écrit, mais il manque une copie' }
   return { tone: 'good', headline: 'Tout va bien', detail: `${master} est master` }
+}
+
+function remedyForLostSites(
+  { nodes }: ElasticView,
+  { voters, quorum }: ClusterView,
+  votes: number,
+): Pick<Verdict, 'remedy'> {
+  const lostVoters = nodes
+    .filter(node => voters.includes(node.name) && isSiteLost(nodes, node.site))
+    .map(({ site }) => ({ site, hasData: true }))
+  return siteLossRemedy(
+    { lostVoters, voterCount: voters.length, needed: quorum, missing: quorum - votes },
+    'repartez d’une sauvegarde',
+  )
 }
 
 /** Returns the largest number of running voters reachable from any one site. */

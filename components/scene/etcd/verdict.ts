@@ -7,6 +7,7 @@ import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
 import { quorumOf } from '../../panel/etcd/quorum.ts'
 import type { Quorum } from '../../panel/etcd/quorum.ts'
 import type { Verdict } from '../../stage/renderer.ts'
+import { siteLossRemedy } from '../topology/site-loss-remedy.ts'
 
 /** A shorter outage is reported without its duration. */
 const MIN_TIMED_OUTAGE_MICROS = 100_000
@@ -63,26 +64,16 @@ function remedyOf(view: EtcdView, quorum: Quorum): Pick<Verdict, 'remedy'> {
   if (restartableNames.length >= missing) return { remedy: `Redémarrez ${formatChoice(restartableNames)}.` }
   if (namesWith('paused').length >= missing) return { remedy: `Reprenez ${formatChoice(namesWith('paused'))}.` }
   if (namesWith('unreached').length >= missing) return { remedy: 'Rétablissez le lien.' }
-  return siteLossRemedy(view, quorum)
+  return remedyForLostSites(view, quorum)
 }
 
-/** Says how to recover from the loss of whole sites and, if a single one was fatal, what would have survived. */
-function siteLossRemedy(
+function remedyForLostSites(
   { members, voters }: EtcdView,
   { countedFrom, missing, needed }: Quorum,
 ): Pick<Verdict, 'remedy'> {
   const lostVoters = members.filter(m => m.exit === 'site-lost' && voters.includes(m.name))
-  const sites = [...new Set(lostVoters.map(m => m.site))]
-  if (sites.length === 0) return {}
-  const restorable = lostVoters.filter(m => m.hasData)
-  const sufficientSites = sites.filter(site => restorable.filter(m => m.site === site).length >= missing)
-  const sitesToRestoreText = sufficientSites.join(' ou ') || (restorable.length >= missing ? sites.join(' et ') : '')
   const survivor =
     countedFrom || members.find(m => voters.includes(m.name) && m.hasData && !lostVoters.includes(m))?.name
-  const restoreSourceText = survivor ? `d’une sauvegarde ou de ${survivor} seul` : 'd’une sauvegarde'
-  const recovery = sitesToRestoreText
-    ? `Rétablissez ${sitesToRestoreText}, sinon repartez ${restoreSourceText}.`
-    : `Repartez ${restoreSourceText}.`
-  const oneSiteBrokeQuorum = sites.length === 1 && voters.length - lostVoters.length < needed
-  return { remedy: oneSiteBrokeQuorum ? `Trois sites, une voix chacun, auraient tenu. ${recovery}` : recovery }
+  const lastResort = survivor ? `repartez d’une sauvegarde ou de ${survivor} seul` : 'repartez d’une sauvegarde'
+  return siteLossRemedy({ lostVoters, voterCount: voters.length, needed, missing }, lastResort)
 }

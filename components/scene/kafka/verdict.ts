@@ -4,8 +4,10 @@
  */
 import type { KafkaView, PartitionView } from '../../../sim/worlds/kafka/view.ts'
 import type { Verdict } from '../../stage/renderer.ts'
+import { isSiteLost, siteLossRemedy } from '../topology/site-loss-remedy.ts'
 
-export function verdictOf({ partitions, quorums, clients }: KafkaView): Verdict {
+export function verdictOf(view: KafkaView): Verdict {
+  const { partitions, quorums, clients } = view
   const lostCount = partitions.reduce((sum, p) => sum + p.lost, 0)
   const lossText = lostCount > 1 ? `${lostCount} messages acquittés sont perdus` : 'un message acquitté est perdu'
   // `led` is false when the designated leader is not actually serving the partition.
@@ -18,10 +20,16 @@ export function verdictOf({ partitions, quorums, clients }: KafkaView): Verdict 
         tone: 'bad',
         headline: outageText,
         detail: `${inactiveQuorum.up} ${inactiveQuorum.up > 1 ? 'contrôleurs' : 'contrôleur'} sur ${inactiveQuorum.voters}, il en faut ${inactiveQuorum.needed}`,
+        ...remedyForLostSites(view, inactiveQuorum),
       }
     // An eligible replica is elected automatically. If none is left, an operator must step in.
     return leaderless.leader === '' && !inactiveQuorum
-      ? { tone: 'bad', headline: outageText, detail: 'aucune copie à jour n’est là' }
+      ? {
+          tone: 'bad',
+          headline: outageText,
+          detail: 'aucune copie à jour n’est là',
+          remedy: 'Relancez-en une, sinon forcez l’élection, quitte à perdre des messages.',
+        }
       : { tone: 'waiting', headline: `${outageText} pour l’instant`, detail: 'pas de leader' }
   }
   const belowMinIsr = partitions.find(isBelowMinIsr)
@@ -34,6 +42,7 @@ export function verdictOf({ partitions, quorums, clients }: KafkaView): Verdict 
       tone: 'bad',
       headline: `« ${belowMinIsr.topic} » refuse les écritures`,
       detail: `${copiesText(belowMinIsr.isr.length)} à jour, il en faut ${belowMinIsr.minInsync}`,
+      remedy: 'Rétablissez les copies, sinon abaissez le minimum.',
     }
   // `over`: the outage has ended, and the loss cannot be repaired.
   if (lostCount > 0) return { tone: 'bad', headline: `On écrit, mais ${lossText}`, over: true }
@@ -51,6 +60,19 @@ export function verdictOf({ partitions, quorums, clients }: KafkaView): Verdict 
         detail: `${copiesText(underReplicated.isr.length)} à jour sur ${underReplicated.replicas}, c’est assez`,
       }
     : { tone: 'good', headline: 'Tout va bien', detail: 'toutes les copies sont à jour' }
+}
+
+function remedyForLostSites(
+  { controllers, brokers }: KafkaView,
+  { cluster, voters, needed, up }: KafkaView['quorums'][number],
+): Pick<Verdict, 'remedy'> {
+  const lostVoters = controllers
+    .filter(controller => controller.cluster === cluster && isSiteLost([...controllers, ...brokers], controller.site))
+    .map(({ site, status }) => ({ site, hasData: status !== 'destroyed' }))
+  return siteLossRemedy(
+    { lostVoters, voterCount: voters, needed, missing: needed - up },
+    'basculez sur un autre cluster',
+  )
 }
 
 const isBelowMinIsr = ({ isr, minInsync }: PartitionView) => isr.length < minInsync

@@ -1,8 +1,21 @@
 /** Builds the simulated Kubernetes cluster's status banner (`Verdict`): whether users are served and the API is up. */
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import type { Verdict } from '../../stage/renderer.ts'
+import { siteLossRemedy } from '../topology/site-loss-remedy.ts'
 
-export function verdictOf({ service, controlPlane, workloads }: PlatformView): Verdict {
+export function verdictOf(view: PlatformView): Verdict {
+  return { ...describeHealth(view), ...remedyForLostSites(view) }
+}
+
+function remedyForLostSites({ sites, vms, controlPlane }: PlatformView): Pick<Verdict, 'remedy'> {
+  const { members: voterCount, quorum: needed, up } = controlPlane
+  const lostVoters = vms
+    .filter(vm => vm.role === 'control-plane' && sites.some(site => site.name === vm.site && site.lost))
+    .map(({ site }) => ({ site, hasData: true }))
+  return siteLossRemedy({ lostVoters, voterCount, needed, missing: needed - up }, 'repartez d’une sauvegarde')
+}
+
+function describeHealth({ service, controlPlane, workloads }: PlatformView): Verdict {
   const { members: memberCount, up: runningCount, quorum } = controlPlane
   const isApiAvailable = memberCount === 0 || controlPlane.answers
   // With a majority running, an election restores the API. Otherwise someone must restart a member.

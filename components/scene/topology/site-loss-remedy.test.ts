@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest'
+import { isSiteLost, siteLossRemedy } from './site-loss-remedy.ts'
+
+/** The advice for three voters. Each letter is a lost voter's site, in lower case if its disk is destroyed. */
+function adviceWithout(lostSites: string) {
+  const lostVoters = [...lostSites].map(site => ({ site: site.toUpperCase(), hasData: site === site.toUpperCase() }))
+  const missing = 2 - (3 - lostVoters.length)
+  return siteLossRemedy({ lostVoters, voterCount: 3, needed: 2, missing }, 'restaurez').remedy
+}
+
+it('names the site to restore, and recommends three sites only if a single one was fatal', () => {
+  expect(adviceWithout('AA')).toMatch(/^Trois sites.* Rétablissez A, sinon restaurez\.$/)
+  expect(adviceWithout('AB')).toBe('Rétablissez A ou B, sinon restaurez.')
+})
+
+it('does not suggest restoring a site whose disks are destroyed', () => {
+  expect(adviceWithout('aB')).toBe('Rétablissez B, sinon restaurez.')
+  expect(adviceWithout('ab')).toBe('Restaurez.')
+})
+
+it('gives no advice while the quorum holds', () => {
+  expect(adviceWithout('A')).toBeUndefined()
+})
+
+it('does not count a site as lost while one of its machines is frozen', () => {
+  const machines = [
+    { site: 'A', status: 'down' },
+    { site: 'A', status: 'paused' },
+    { site: 'B', status: 'destroyed' },
+  ]
+  expect(['A', 'B'].filter(site => isSiteLost(machines, site))).toEqual(['B'])
+})

@@ -1,0 +1,34 @@
+/** The advice shown when the loss of whole sites has cost a system its quorum. It is the same rule in every world. */
+import type { Verdict } from '../../stage/renderer.ts'
+
+export interface SiteLoss {
+  /** The voters of the lost sites. One whose disk is destroyed does not come back with its site. */
+  readonly lostVoters: readonly { readonly site: string; readonly hasData: boolean }[]
+  readonly voterCount: number
+  /** Votes in a quorum, and how many of them are missing now. */
+  readonly needed: number
+  readonly missing: number
+}
+
+/**
+ * Says which sites to restore and, if a single one was fatal, what would have survived.
+ *
+ * @param lastResort what to do if the sites do not come back: a French imperative, in lower case
+ */
+export function siteLossRemedy(loss: SiteLoss, lastResort: string): Pick<Verdict, 'remedy'> {
+  const { lostVoters, voterCount, needed, missing } = loss
+  const sites = [...new Set(lostVoters.map(voter => voter.site))]
+  if (sites.length === 0 || missing <= 0) return {}
+  const restorable = lostVoters.filter(voter => voter.hasData)
+  const sufficientSites = sites.filter(site => restorable.filter(voter => voter.site === site).length >= missing)
+  const sitesToRestore = sufficientSites.join(' ou ') || (restorable.length >= missing ? sites.join(' et ') : '')
+  const recovery = sitesToRestore
+    ? `Rétablissez ${sitesToRestore}, sinon ${lastResort}.`
+    : `${lastResort[0].toUpperCase()}${lastResort.slice(1)}.`
+  const wasOneSiteFatal = sites.length === 1 && voterCount - lostVoters.length < needed
+  return { remedy: wasOneSiteFatal ? `Trois sites, une voix chacun, auraient tenu. ${recovery}` : recovery }
+}
+
+/** Whether no machine of a site is left running or frozen, for the worlds whose frames do not name the lost sites. */
+export const isSiteLost = (machines: readonly { site: string; status: string }[], site: string): boolean =>
+  machines.every(machine => machine.site !== site || !['up', 'paused'].includes(machine.status))
