@@ -97,7 +97,7 @@ const FIGURE_LABELS = { rpo: 'perdu (RPO)', rto: 'arrêt (RTO)' }
         <g v-for="{ kind, x, width, text } in row.isRevealed ? row.segments : []" :key="kind">
           <rect :x="x" y="34" :width="width - 3" height="48" :fill="fillOf(TONES[kind])" />
           <KitIcon v-if="ICONS[kind]" :name="ICONS[kind]!" :x="x + 32" :y="58" :size="38" tone="white" />
-          <KitText v-if="kind === 'api'" :text="text" :x="x + 44" :y="58" tone="white" />
+          <KitText v-if="kind === 'api'" :text="text" :x="x + Math.min(44, width / 2)" :y="58" tone="white" />
           <KitText v-else :text="text" :x="x" :y="100" :size="24" anchor="start" :tone="TONES[kind]" />
         </g>
         <template v-for="(label, figure) in FIGURE_LABELS" :key="figure">
