@@ -1,6 +1,7 @@
 /**
- * Checks that the rendering benchmark builds, and really draws each simulated system listed in `stages`. `measureFrameTimes`
- * returns the duration of each frame; its boolean turns rendering on, and 'tempo' is the adaptive playback speed.
+ * Checks that the rendering benchmark builds, and really draws each simulated system listed in `stages`.
+ * `measureFrameTimes` returns the duration of each frame; its boolean turns rendering on, and 'tempo' is the adaptive
+ * playback speed.
  */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Browser } from 'playwright-chromium'

@@ -34,7 +34,7 @@ const leaderPeriod = computed(() =>
   props.data.timeline.leaderPeriods.findLast(e => e.from <= props.at && (e.to === null || e.to > props.at)),
 )
 const valueText = computed(() =>
-  [clockText(props.at), leaderPeriod.value?.ariaLabel ?? props.noLeaderLabel].filter(Boolean).join(', '),
+  [clockText(props.at), leaderPeriod.value?.screenReaderText ?? props.noLeaderLabel].filter(Boolean).join(', '),
 )
 
 const visibleLayout = computed(() =>

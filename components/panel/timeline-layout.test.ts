@@ -70,7 +70,7 @@ it.each([
 ])('%s labels its leader with its own terminology', (id, label, spoken) => {
   const { run } = playScenario(id)
   const [period] = timelineOf(run).leaderPeriods
-  expect([period.labels[0], period.ariaLabel]).toEqual([label, spoken])
+  expect([period.labels[0], period.screenReaderText]).toEqual([label, spoken])
   expect(layOut(id, 1_400).leaderBars[0].label).toBe(label)
 })
 

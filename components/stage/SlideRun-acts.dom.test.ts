@@ -1,7 +1,7 @@
 /**
  * Tests user actions on a slide's simulation. An action starts a branch: a history that departs from the scripted
- * scenario. A cue is a captioned time in a scenario; each slide click leads to the next one. `advanceTimers` advances the fake
- * timers.
+ * scenario. A cue is a captioned time in a scenario; each slide click leads to the next one. `advanceTimers` advances
+ * the fake timers.
  */
 import type { DOMWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'

@@ -178,14 +178,14 @@ export interface SlowMotion {
  * stops or starts another. Owner and request ids are world-specific. Texts are a few words of French.
  */
 export type Landmark =
-  /** `text`: the leader. `labels`: alternatives, longest first. `ariaLabel`: screen reader text, if not `labels[0]`. */
+  /** `text`: the leader. `labels`: alternatives, longest first. `screenReaderText`: screen reader text, if not `labels[0]`. */
   | {
       readonly kind: 'leadership-started'
       readonly owner: number
       readonly no: number
       readonly text: string
       readonly labels: readonly string[]
-      readonly ariaLabel?: string
+      readonly screenReaderText?: string
     }
   | { readonly kind: 'leadership-ended'; readonly owner: number }
   /** An election starts. */

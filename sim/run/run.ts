@@ -58,7 +58,10 @@ export interface Run {
   /** Story and user actions applied so far, in order. */
   readonly actions: { readonly at: Micros; readonly action: TimedAction['action'] }[]
   readonly cues: Cue[]
-  /** Index of the next story step. It waits from instant `stepWaitStart`, and has searched the trace up to `scannedRows`. */
+  /**
+   * Index of the next story step. It waits from instant `stepWaitStart`, and has searched the trace up to
+   * `scannedRows`.
+   */
   stepIndex: number
   stepWaitStart: Micros
   scannedRows: number

@@ -15,7 +15,7 @@ export interface LeaderPeriod {
   readonly text: string
   /** Alternative labels, longest first. The first that fits is shown. */
   readonly labels: readonly string[]
-  readonly ariaLabel: string
+  readonly screenReaderText: string
   readonly from: Micros
   /** Null until the period ends. */
   readonly to: Micros | null
@@ -126,7 +126,7 @@ function addLandmark(
         term: landmark.no,
         text: landmark.text,
         labels: landmark.labels,
-        ariaLabel: landmark.ariaLabel ?? landmark.labels[0],
+        screenReaderText: landmark.screenReaderText ?? landmark.labels[0],
         from: at,
         to: null,
       })

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Timeline of a VM's last copy, failure and recovery. The RPO and RTO spans appear once they are known. `controller` is the
- * simulation's playback controller.
+ * Timeline of a VM's last copy, failure and recovery. The RPO and RTO spans appear once they are known. `controller` is
+ * the simulation's playback controller.
  */
 import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'

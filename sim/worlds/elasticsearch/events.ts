@@ -33,7 +33,9 @@ const SITE_PAIR_FIELDS = [
   ['to', 'site'],
 ] as const
 
-/** Real time (`playbackMs`) over which playback stretches the network delay (`virtualDuration`) of a secondary message. */
+/**
+ * Real time (`playbackMs`) over which playback stretches the network delay (`virtualDuration`) of a secondary message.
+ */
 const SECONDARY_MESSAGE_ANIMATION_MS = 400
 
 const PROMINENT_MESSAGES: readonly number[] = [
@@ -63,7 +65,7 @@ function termLandmark(event: EventFields<'node' | 'from' | 'to' | 'term'>, names
       no: term,
       text: master,
       labels: [`mandat ${term} · ${master}`, `${term} · ${master}`, String(term)],
-      ariaLabel: `mandat ${term}, master ${master}`,
+      screenReaderText: `mandat ${term}, master ${master}`,
     }
   }
   return event.from === Mode.Leader ? { kind: 'leadership-ended', owner: event.node } : null

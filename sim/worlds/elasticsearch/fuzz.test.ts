@@ -37,7 +37,10 @@ it('fuzz cases cover even and odd cluster sizes and voting configurations', () =
   expect(covered.shrinksFromEvenSize).toBeGreaterThan(20)
 })
 
-/** State snapshots do not copy the properties listed in `immutableProperties`. Returns the path of one that changed, or null. */
+/**
+ * State snapshots do not copy the properties listed in `immutableProperties`. Returns the path of one that changed, or
+ * null.
+ */
 const findMutation = (seed: number, shared = elasticsearch.immutableProperties) => {
   const { description, actions, until } = generateFuzzCase(seed, 30)
   return findSharedMutation(

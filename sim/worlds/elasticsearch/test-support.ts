@@ -37,7 +37,8 @@ export const applyAction = mustApply<ElasticAction>
 export function eventsOf({ state, kernel: { trace } }: ElasticEngine, name: string, since = 0): LoggedEvent[] {
   return Array.from({ length: trace.count }, (_, position) => rowAt(trace, position)).flatMap(
     ({ at, code, fields }) => {
-      // The trace holds only numbers: `eventTypes` names the event and its fields, and `valueLabels` names their values.
+      // The trace holds only numbers: `eventTypes` names the event and its fields, and `valueLabels` names their
+      // values.
       const kind = elasticsearch.eventTypes[code]
       if (kind.name !== name || at < since) return []
       const namedFields = kind.fields.map(([field, fieldType], i) => [

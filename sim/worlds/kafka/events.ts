@@ -58,7 +58,7 @@ function epochLandmark(event: EventFields<'broker' | 'partition' | 'epoch'>, nam
     no: epoch,
     text: leader,
     labels: [`${prefix}époque ${epoch} · ${leader}`, `${epoch} · ${leader}`, leader],
-    ariaLabel: `${prefix}époque ${epoch}, leader ${leader}`,
+    screenReaderText: `${prefix}époque ${epoch}, leader ${leader}`,
   }
 }
 

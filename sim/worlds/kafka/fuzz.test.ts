@@ -78,7 +78,8 @@ describe('the fuzz case generator', () => {
 })
 
 /**
- * Keyframes are snapshots used to rewind. They do not copy the properties in `kafka.immutableProperties`, which must never change.
+ * Keyframes are snapshots used to rewind. They do not copy the properties in `kafka.immutableProperties`, which must
+ * never change.
  */
 describe('state shared with keyframes', () => {
   const findMutation = (seed: number, shared = kafka.immutableProperties) => {

@@ -29,7 +29,10 @@ import {
   narrateCommandEnd,
 } from './host-narration.ts'
 
-/** Real time (`playbackMs`, ms) over which playback stretches a message's simulated delay (`virtualDuration`), to make it visible. */
+/**
+ * Real time (`playbackMs`, ms) over which playback stretches a message's simulated delay (`virtualDuration`), to make
+ * it visible.
+ */
 const MESSAGE_ANIMATION_MS = 800
 const SHORT_MESSAGE_ANIMATION_MS = 500
 const DISK_SYNC_ANIMATION_MS = 300
@@ -364,38 +367,5 @@ export const hostEvents = defineEvents<Names>()({
     importance: 2,
     narrate: (event, names) => `${names.client(event.client)} redémarre, caches vides : il relit ce qu’il observait.`,
     landmark: (event, names) => repair(`${names.client(event.client)} redémarré`),
-  },
-})
-
-/** Events numbered after Raft's. Add new events at the end, so that existing codes do not change. */
-export const messageFaultEvents = defineEvents<Names>()({
-  'message-doubled': {
-    fields: [...fromToFields, ['message', 'message'], ['term', 'int']],
-    group: 'failures',
-    screenTime: 400,
-    importance: 2,
-    narrate: (event, names) =>
-      `Un message de ${names.member(event.from)} à ${names.member(event.to)} est doublé exprès.`,
-    landmark: (event, names) => fault(`message ${names.member(event.from)}–${names.member(event.to)} doublé`),
-  },
-  'message-delayed': {
-    fields: [...fromToFields, ['message', 'message'], ['term', 'int'], ['by', 'int']],
-    group: 'failures',
-    screenTime: 400,
-    importance: 2,
-    narrate: (event, names) =>
-      `Un message de ${names.member(event.from)} à ${names.member(event.to)} est retardé exprès de ${formatDelay(event.by)}.`,
-    landmark: (event, names) => fault(`message ${names.member(event.from)}–${names.member(event.to)} retardé`),
-  },
-  'request-delayed': {
-    fields: [...clientField, ['request', 'int'], ['member', 'node'], ['answer', 'int'], ['by', 'int']],
-    group: 'failures',
-    screenTime: 400,
-    importance: 2,
-    narrate: (event, names) =>
-      event.answer === 1
-        ? `La réponse de ${names.member(event.member)} pour ${names.request(event.request)} est retardée exprès de ${formatDelay(event.by)}.`
-        : `${names.request(event.request)} arrivera chez ${names.member(event.member)} avec ${formatDelay(event.by)} de retard, exprès.`,
-    landmark: event => fault(event.answer === 1 ? 'réponse retardée' : 'demande retardée'),
   },
 })

@@ -6,7 +6,8 @@
  */
 import { codesOf, createEventMethods } from '../../../kernel/event-table.ts'
 import type { EventGroup } from '../../../kernel/world.ts'
-import { hostEvents, messageFaultEvents } from './host.ts'
+import { hostEvents } from './host.ts'
+import { messageFaultEvents } from './message-faults.ts'
 import { namesOf } from './phrases.ts'
 import { raftEvents } from './raft.ts'
 

@@ -46,7 +46,7 @@ function leadershipLandmark(event: EventFields<'member' | 'from' | 'to' | 'term'
       no: term,
       text: leader,
       labels: [`mandat ${term} · ${leader}`, `${term} · ${leader}`, String(term)],
-      ariaLabel: `mandat ${term}, leader ${leader}`,
+      screenReaderText: `mandat ${term}, leader ${leader}`,
     }
   }
   if (from === Role.Leader) return { kind: 'leadership-ended', owner: member }

@@ -1,0 +1,40 @@
+/**
+ * Events of a single etcd message that the user duplicates or delays. `narrate` gives the French log sentence,
+ * `screenTime` the playback pause in ms, and `landmark` the timeline marker.
+ */
+import { defineEvents, fault } from '../../../kernel/event-table.ts'
+import { clientField, formatDelay, fromToFields } from './phrases.ts'
+import type { Names } from './phrases.ts'
+
+/** Events numbered after Raft's. Add new events at the end, so that existing codes do not change. */
+export const messageFaultEvents = defineEvents<Names>()({
+  'message-doubled': {
+    fields: [...fromToFields, ['message', 'message'], ['term', 'int']],
+    group: 'failures',
+    screenTime: 400,
+    importance: 2,
+    narrate: (event, names) =>
+      `Un message de ${names.member(event.from)} à ${names.member(event.to)} est doublé exprès.`,
+    landmark: (event, names) => fault(`message ${names.member(event.from)}–${names.member(event.to)} doublé`),
+  },
+  'message-delayed': {
+    fields: [...fromToFields, ['message', 'message'], ['term', 'int'], ['by', 'int']],
+    group: 'failures',
+    screenTime: 400,
+    importance: 2,
+    narrate: (event, names) =>
+      `Un message de ${names.member(event.from)} à ${names.member(event.to)} est retardé exprès de ${formatDelay(event.by)}.`,
+    landmark: (event, names) => fault(`message ${names.member(event.from)}–${names.member(event.to)} retardé`),
+  },
+  'request-delayed': {
+    fields: [...clientField, ['request', 'int'], ['member', 'node'], ['answer', 'int'], ['by', 'int']],
+    group: 'failures',
+    screenTime: 400,
+    importance: 2,
+    narrate: (event, names) =>
+      event.answer === 1
+        ? `La réponse de ${names.member(event.member)} pour ${names.request(event.request)} est retardée exprès de ${formatDelay(event.by)}.`
+        : `${names.request(event.request)} arrivera chez ${names.member(event.member)} avec ${formatDelay(event.by)} de retard, exprès.`,
+    landmark: event => fault(event.answer === 1 ? 'réponse retardée' : 'demande retardée'),
+  },
+})
