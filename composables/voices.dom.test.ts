@@ -18,13 +18,13 @@ it.each([
   ['Ada Lovelace, Ada Yonath', ['Ada Lovelace', 'Ada Yonath']],
 ])('derives speaker labels from %s', (names, labels) => {
   setSpeakers(names)
-  expect(voices().map(({ label: sign }) => sign)).toEqual(labels)
+  expect(voices().map(({ label }) => label)).toEqual(labels)
   expect(needsLegend()).toBe(false)
 })
 
 it.each(['', 'Ada Lovelace', 'Ada, Bettina, Grace'])('falls back to symbols and a legend for « %s »', names => {
   setSpeakers(names)
-  expect(voices().map(({ label: sign }) => sign)).toEqual(['●', '○'])
+  expect(voices().map(({ label }) => label)).toEqual(['●', '○'])
   expect(needsLegend()).toBe(true)
 })
 

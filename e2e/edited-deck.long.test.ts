@@ -1,4 +1,11 @@
-/** Edits a copy of the deck as docs/personnaliser.md describes, builds and exports it, and checks every output. */
+/**
+ * Edits a copy of the deck as docs/personnaliser.md describes, builds and exports it, and checks every output.
+ *
+ * The edited slides are in `edited-deck/`. They have images, a hidden slide (« Masquée »), a slide that the 30-minute
+ * version leaves out (« Coupée », `--cut 30`), text revealed by a click (« Révélation »), a Mermaid diagram (« Lyon »),
+ * a private note (« Confidence »), and a simulation at `/mon-cas` whose first caption the frontmatter replaces. Some
+ * slides lack their planned duration (`minutes:`).
+ */
 import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -27,6 +34,11 @@ const TITLES = [
   'Diapositive 10',
   'Question',
 ]
+/** The PDF and the PPTX have one page per Slidev click. This is the index of each slide's first page. */
+const FIRST_PAGES = [0, 1, 2, 3, 4, 5, 6, 9, 12, 14, 15]
+const PAGE_COUNT = 16
+/** The presenter's timer starts at the sum of the remaining slides' `minutes:`. */
+const TALK_LENGTH = /^\s*6:00\s*$/
 const CHAPTERS = ['1 · Images', '2 · Textes', 'Annexes']
 /** Pairs of a slide's number and its image. */
 const SLIDE_IMAGES = [
@@ -45,7 +57,7 @@ beforeAll(async () => {
 })
 afterAll(() => rmSync(root, { recursive: true, force: true }))
 
-it('fails the outline on editorial rules', async () => {
+it('fails “npm run outline”, the check of the talk’s timing, when a slide has no duration', async () => {
   expect(await runScript(root, ['outline'])).toEqual({
     ok: false,
     output: expect.stringContaining('minutes are missing'),
@@ -84,7 +96,7 @@ describe('the export', () => {
   )
 
   it.each([
-    ['.pdf', [0, 1, 2, 3, 4, 5, 6, 9, 12, 14, 15]],
+    ['.pdf', FIRST_PAGES],
     ['-diapositives.pdf', [...TITLES.keys()]],
   ])('bookmarks the first page of each slide in %s', async (suffix, pages) => {
     const pdf = await getDocumentProxy(new Uint8Array(readFileSync(exportedFile(suffix))))
@@ -95,14 +107,14 @@ describe('the export', () => {
     expect(pdf.numPages).toBe(pages.at(-1)! + 1)
   })
 
-  it.each(['.pdf', '-livret.pdf'])('prints the replaced caption in %s', async suffix => {
+  it.each(['.pdf', '-livret.pdf'])('prints the caption given in the frontmatter in %s', async suffix => {
     expect((await textsOf(readFileSync(exportedFile(suffix)))).join(' ')).toContain('Légende remplacée.')
   })
 
   it('gives each click of the PPTX its picture and its notes, without private notes', async () => {
     const zip = await JSZip.loadAsync(readFileSync(exportedFile('.pptx')))
     const pictures = await Promise.all(zip.file(/media\/.*png$/).map(file => file.async('base64')))
-    expect(new Set(pictures).size).toBe(16)
+    expect(new Set(pictures).size).toBe(PAGE_COUNT)
     const notes = await Promise.all(zip.file(/notesSlide\d+\.xml$/).map(file => file.async('string')))
     const pagesWith = (text: string) => notes.flatMap((note, index) => (note.includes(text) ? index + 1 : []))
     expect(['Avant le clic', 'Après le clic', 'Confidence', '[click]'].map(pagesWith)).toEqual([[7], [8], [], []])
@@ -152,10 +164,7 @@ async function checkInBrowser(deck: Deck): Promise<void> {
   await page.goto(`${deck.url}mon-cas`)
   await page.getByText('Légende remplacée.').first().waitFor()
   await page.goto(`${deck.url}presenter/1`)
-  await page
-    .getByText(/^\s*6:00\s*$/)
-    .first()
-    .waitFor()
+  await page.getByText(TALK_LENGTH).first().waitFor()
 
   await page.setViewportSize({ width: 390, height: 760 })
   await page.goto(`${deck.url}lire`)

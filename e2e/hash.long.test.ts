@@ -13,15 +13,15 @@ beforeAll(async () => {
 afterAll(removeBuilds)
 
 it('works under a base path with hash routing, and says when it was built without notes', async () => {
-  await withBuildPage(buildFolder, async (page, { url, slides: rows }) => {
+  await withBuildPage(buildFolder, async (page, { url, slides }) => {
     await openDeepLinks(page, `${url}#/`)
     // The third slide's anchor on the reading page (`/lire`); `address` is the slide's alias.
-    const thirdAnchor = `diapositive-${rows[2].address}`
+    const thirdAnchor = `diapositive-${slides[2].address}`
     await page.goto(`${url}#/lire`)
     await page.locator('.lire-slide').first().waitFor()
     expect(await page.locator('.lire header').textContent()).toContain('sans les notes')
     expect(await page.locator('.lire .spoken-notes').count()).toBe(0)
-    expect(await page.locator('.lire-slide').count()).toBe(rows.length)
+    expect(await page.locator('.lire-slide').count()).toBe(slides.length)
     await page.locator(`a[href="#${thirdAnchor}"]`).click()
     expect(new URL(page.url()).hash).toBe(`#/lire#${thirdAnchor}`)
     // The anchor works in a new tab, and the scroll position survives a reload.
@@ -39,9 +39,9 @@ it('works under a base path with hash routing, and says when it was built withou
 it('printed links of a hash-routed build open in both router modes', async () => {
   const printedLinks: string[] = []
   let simulationSlide: OutlineSlide
-  await withBuildPage(buildFolder, async (page, { url, slides: rows }) => {
+  await withBuildPage(buildFolder, async (page, { url, slides }) => {
     // A slide with a simulation. In print, it links to a replay of that simulation.
-    simulationSlide = rows.find(slide => slide.scenario && slide.clicks > 0)!
+    simulationSlide = slides.find(slide => slide.scenario && slide.clicks > 0)!
     await page.goto(`${url}?print=clicks#/${simulationSlide.no}?clicks=1`)
     printedLinks.push(
       (await page.locator(`#slideshow .slidev-page-${simulationSlide.no} a.run-address`).getAttribute('href')) ?? '',

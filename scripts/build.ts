@@ -7,7 +7,7 @@ import { copyFileSync, cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, 
 import { dirname, join, resolve } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
-import { exitWithNpm } from './ending.ts'
+import { exitWithNpm } from './exit-with-npm.ts'
 import { selectCut } from './cut.ts'
 import { runMain } from './main.ts'
 import { checkDeck } from './outline.ts'

@@ -6,7 +6,7 @@ import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { version } from '../package.json'
-import { exitWithNpm } from './ending.ts'
+import { exitWithNpm } from './exit-with-npm.ts'
 import { startupMessage, parsePort, serveDist } from './server.ts'
 
 /** Relative to the bundled file in `lib/` (see `scripts/package.ts`). */

@@ -13,7 +13,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { launch } from 'puppeteer-core'
 import { fingerprints, playAll, RATES } from '../e2e/pages/hashes.ts'
 import type * as Entry from '../e2e/pages/hashes.ts'
-import { exitWithNpm } from './ending.ts'
+import { exitWithNpm } from './exit-with-npm.ts'
 import { checkSingleFile } from './firefox-file.ts'
 import { bundle } from './page.ts'
 

@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url'
 import ts from 'typescript'
 import { build } from 'vite'
 import { withBuiltDeck } from './build.ts'
-import { exitWithNpm } from './ending.ts'
+import { exitWithNpm } from './exit-with-npm.ts'
 import { bundledLicences } from './licences.ts'
 import { checkDeck } from './outline.ts'
 

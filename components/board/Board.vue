@@ -30,7 +30,7 @@ const {
 }>()
 
 const state = useBoard(name, placings)
-const { board, isOverridden: changed, live, move, reset } = state
+const { board, isOverridden, live, move, reset } = state
 exposeToPlayer(currentBoard, () => (bet && live.value ? state : null))
 const layout = computed(() => boardLayout(board.value, isPortrait.value))
 const svg = useTemplateRef('svg')
@@ -78,7 +78,7 @@ function drop(member: string, where: Point): void {
         @drop="where => drop(c.name, where)"
       />
     </svg>
-    <BoardPanel :board="board" :changed="changed" :live="live" :bet="bet" @move="move" @reset="reset" />
+    <BoardPanel :board="board" :changed="isOverridden" :live="live" :bet="bet" @move="move" @reset="reset" />
   </div>
 </template>
 

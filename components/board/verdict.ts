@@ -2,10 +2,11 @@
 import type { VoteCount } from '../../sim/study/layout.ts'
 
 /** @param bet hides the quorum size so the audience can guess */
-export function verdictOf({ present, needed, configured: declared, hasQuorum }: VoteCount, bet: boolean): string {
-  const there = `${present} sur ${declared}`
-  if (bet) return present === declared ? 'est-ce possible\u202F?' : `${there}\u00A0: ont-ils le droit de décider\u202F?`
+export function verdictOf({ present, needed, configured, hasQuorum }: VoteCount, bet: boolean): string {
+  const tally = `${present} sur ${configured}`
+  if (bet)
+    return present === configured ? 'est-ce possible\u202F?' : `${tally}\u00A0: ont-ils le droit de décider\u202F?`
   return hasQuorum
-    ? `${there}, il en faut ${needed}\u00A0: quorum atteint.`
-    : `${there}, il en faut ${needed}\u00A0: quorum perdu.`
+    ? `${tally}, il en faut ${needed}\u00A0: quorum atteint.`
+    : `${tally}, il en faut ${needed}\u00A0: quorum perdu.`
 }

@@ -13,7 +13,7 @@ import QuorumTile from './QuorumTile.vue'
 
 defineProps<{ alt: string }>()
 
-const { value: situation, isOverridden: changed, live, set, reset } = useQuorumSituation()
+const { value: situation, isOverridden, live, set, reset } = useQuorumSituation()
 const statuses = computed(() => evaluateSystems(situation.value))
 const zones = computed(() => zonesOf(situation.value))
 const lostZones = computed(() => lostZonesOf(situation.value))
@@ -63,7 +63,7 @@ const resetWithSites = (sites: 2 | 3) => set({ sites, moves: [] })
           Sans {{ zone }}
         </button>
         <button type="button" @pointerdown.prevent @click="wait">Laisser le temps</button>
-        <button v-if="changed" type="button" @pointerdown.prevent @click="reset">Revenir</button>
+        <button v-if="isOverridden" type="button" @pointerdown.prevent @click="reset">Revenir</button>
       </PointerControls>
     </div>
     <p class="caption" :class="{ long: caption.length > 76 }" role="status">{{ caption }}</p>

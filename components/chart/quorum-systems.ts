@@ -1,25 +1,28 @@
-/** French labels and captions for the eight quorum-based systems of `EightNames.vue`. */
+/**
+ * French labels and captions for the chart that compares eight quorum-based systems. A `Situation` is a topology (two
+ * sites or three zones) and the failures applied to it in order (`moves`); a `SystemStatus` is one system's result.
+ */
 import { evaluateSystems, lostZonesOf, zonesOf } from '../../composables/study/quorums.ts'
 import type { Situation, SystemStatus } from '../../composables/study/quorums.ts'
 import type { NodeKind } from '../../sim/study/quorums.ts'
 import type { LogoName } from '../figure/logos.ts'
 import type { IconName } from '../scene/kit/icons.ts'
 
-/** By system id. `voters` says what casts the votes in that product. */
+/** By system id. `votersLabel` says what casts the votes in that product. */
 export const PRODUCTS: Readonly<
-  Record<string, { readonly icon: IconName | LogoName; readonly name: string; readonly voters: string }>
+  Record<string, { readonly icon: IconName | LogoName; readonly name: string; readonly votersLabel: string }>
 > = {
-  kubernetes: { icon: 'kubernetes', name: 'Kubernetes', voters: 'membres etcd' },
-  swarm: { icon: 'docker', name: 'Docker Swarm', voters: 'managers' },
-  mesos: { icon: 'hard-drives', name: 'Mesos (retiré)', voters: 'serveurs ZooKeeper' },
-  microk8s: { icon: 'steering-wheel', name: 'MicroK8s', voters: 'votants Dqlite' },
-  ceph: { icon: 'ceph', name: 'Ceph', voters: 'moniteurs' },
-  drbd: { icon: 'hard-drive', name: 'DRBD', voters: 'nœuds' },
-  kafka: { icon: 'kafka', name: 'Kafka', voters: 'contrôleurs KRaft' },
-  elasticsearch: { icon: 'elasticsearch', name: 'Elasticsearch', voters: 'configuration de vote' },
+  kubernetes: { icon: 'kubernetes', name: 'Kubernetes', votersLabel: 'membres etcd' },
+  swarm: { icon: 'docker', name: 'Docker Swarm', votersLabel: 'managers' },
+  mesos: { icon: 'hard-drives', name: 'Mesos (retiré)', votersLabel: 'serveurs ZooKeeper' },
+  microk8s: { icon: 'steering-wheel', name: 'MicroK8s', votersLabel: 'votants Dqlite' },
+  ceph: { icon: 'ceph', name: 'Ceph', votersLabel: 'moniteurs' },
+  drbd: { icon: 'hard-drive', name: 'DRBD', votersLabel: 'nœuds' },
+  kafka: { icon: 'kafka', name: 'Kafka', votersLabel: 'contrôleurs KRaft' },
+  elasticsearch: { icon: 'elasticsearch', name: 'Elasticsearch', votersLabel: 'configuration de vote' },
 }
 
-/** The symbol drawn for a node. */
+/** A symbol of the chart and its legend: a kind of node, or the crown drawn on the leader. */
 export type Mark = NodeKind | 'leader'
 export const MARK_LABELS: Readonly<Record<Mark, string>> = {
   leader: 'leader',
@@ -52,7 +55,7 @@ export function nodesOf({ system, state }: SystemStatus): readonly Node[] {
 export const tallyText = ({ votes }: SystemStatus) => `${votes.present} sur ${votes.configured}`
 
 export function tileAriaLabel(status: SystemStatus): string {
-  const { name, voters } = PRODUCTS[status.system.id]
+  const { name, votersLabel: voters } = PRODUCTS[status.system.id]
   const nodes = nodesOf(status).map(
     ({ zone, mark, isLeader, isLost }) =>
       `${zone} ${isLeader ? MARK_LABELS.leader : MARK_LABELS[mark]}${isLost ? ' perdu' : ''}`,
@@ -112,7 +115,9 @@ function systemNote({
   votes,
 }: SystemStatus): string {
   const { name } = PRODUCTS[id]
+  // Enough votes are present, yet the system stays stopped: a diskless witness can keep a quorum but not regain one.
   if (!hasQuorum && votes.hasQuorum) return `${name}\u00A0: un témoin sans disque ne rend pas un quorum perdu.`
+  // After a loss, some systems give a standby the lost vote ('promotes'), others drop that voter ('shrinks').
   if (reconfiguration === 'promotes' && voters.some(index => nodes[index].kind === 'standby'))
     return `${name} a promu un suppléant.`
   return reconfiguration === 'shrinks' && voters.length < nodes.length

@@ -65,13 +65,13 @@ export const STORAGE_LABELS = {
   backup: {
     name: 'Sans réplication',
     icon: 'hard-drive',
-    describeCopy: ({ copyInterval: every }: Recovery) =>
-      `une sauvegarde par ${every === 60 * MINUTE ? 'heure' : spanText(every)}`,
+    describeCopy: ({ copyInterval }: Recovery) =>
+      `une sauvegarde par ${copyInterval === 60 * MINUTE ? 'heure' : spanText(copyInterval)}`,
   },
   replica: {
     name: 'Asynchrone',
     icon: 'arrows-clockwise',
-    describeCopy: ({ copyInterval: every }: Recovery) => `une réplique toutes les ${spanText(every)}`,
+    describeCopy: ({ copyInterval }: Recovery) => `une réplique toutes les ${spanText(copyInterval)}`,
   },
   disk: {
     name: 'Synchrone',

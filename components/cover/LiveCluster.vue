@@ -19,7 +19,7 @@ import { verdictText } from '../stage/verdict-text.ts'
 
 const props = defineProps<{ running: boolean; interactive: boolean; layout: CoverLayout }>()
 const emit = defineEmits<{ loaded: [isLoaded: boolean]; verdict: [verdict: Verdict | null] }>()
-const { frame, toggleMember: touch } = useCover<EtcdView>(
+const { frame, toggleMember } = useCover<EtcdView>(
   computed(() => props.running),
   computed(() => props.interactive),
 )
@@ -59,7 +59,7 @@ const hint = computed(() => {
 function onMemberPress(name: string): void {
   if (!props.interactive) return
   hasInteracted.value = true
-  touch(name)
+  toggleMember(name)
 }
 
 const verdict = computed(() =>

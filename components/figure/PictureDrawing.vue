@@ -46,7 +46,7 @@ const arrows = computed(() =>
       </template>
       <KitSite v-else :name="id" :title="label" :index="'abc'.indexOf(tone)" :box="box" :lost="lost" />
     </g>
-    <PictureShape v-for="(thing, i) in frame.things" :key="i" :thing="thing" :box="boxOf(thing.at)" />
+    <PictureShape v-for="(shape, i) in frame.things" :key="i" :shape="shape" :box="boxOf(shape.at)" />
     <g v-for="({ points, label, labelPoint, tone }, i) in arrows" :key="i">
       <KitArrow :points="points" :tone="tone" />
       <KitText v-if="label" :text="label" v-bind="labelPoint" :size="26" :tone="tone" />

@@ -14,7 +14,7 @@ import type { Box } from '../scene/kit/layout.ts'
 import { fillOf, inkOf } from '../scene/kit/tones.ts'
 import type { Shape } from './picture.ts'
 
-const { thing, box } = defineProps<{ thing: Shape; box: Box }>()
+const { shape, box } = defineProps<{ shape: Shape; box: Box }>()
 
 const CARD_ICONS: Partial<Record<Shape['kind'], IconName>> = {
   machine: 'hard-drives',
@@ -27,55 +27,55 @@ const CARD_ICONS: Partial<Record<Shape['kind'], IconName>> = {
 const MIN_CARD_HEIGHT = 90
 
 const centre = computed(() => centreOf(box))
-const appearance = computed(() => ({ tone: thing.tone, lost: thing.state === 'lost', highlight: thing.highlight }))
+const appearance = computed(() => ({ tone: shape.tone, lost: shape.state === 'lost', highlight: shape.highlight }))
 const label = computed(() => ({
   ...centre.value,
-  text: thing.label,
+  text: shape.label,
   width: box.width,
-  size: thing.size,
-  tone: thing.tone ?? 'ink',
+  size: shape.size,
+  tone: shape.tone ?? 'ink',
 }))
 </script>
 
 <template>
   <g class="thing">
     <KitVoter
-      v-if="thing.kind === 'member'"
+      v-if="shape.kind === 'member'"
       v-bind="{ ...centre, ...appearance }"
-      :name="thing.label"
+      :name="shape.label"
       :r="box.height / 2"
-      :leader="thing.state === 'leader'"
+      :leader="shape.state === 'leader'"
     />
     <KitPod
-      v-else-if="thing.kind === 'pod'"
+      v-else-if="shape.kind === 'pod'"
       v-bind="{ ...centre, ...appearance }"
       :r="box.height / 2"
-      :icon="thing.icon"
-      :pending="thing.state === 'pending'"
+      :icon="shape.icon"
+      :pending="shape.state === 'pending'"
     />
     <KitLabelledIcon
-      v-else-if="thing.kind === 'icon'"
+      v-else-if="shape.kind === 'icon'"
       v-bind="{ ...centre, ...appearance }"
-      :icon="thing.icon ?? 'question'"
+      :icon="shape.icon ?? 'question'"
       :size="box.height"
-      :label="thing.label"
+      :label="shape.label"
       :width="280"
     />
-    <KitText v-else-if="thing.kind === 'text'" v-bind="label" :lines="2" :regular="thing.regular" />
-    <KitChip v-else-if="thing.kind === 'code'" v-bind="label" mono />
-    <KitTerminal v-else-if="thing.kind === 'terminal'" :box="box" :lines="thing.lines ?? []" />
-    <rect v-else-if="thing.kind === 'link'" v-bind="box" fill="var(--link)" />
-    <template v-else-if="thing.kind === 'bar'">
+    <KitText v-else-if="shape.kind === 'text'" v-bind="label" :lines="2" :regular="shape.regular" />
+    <KitChip v-else-if="shape.kind === 'code'" v-bind="label" mono />
+    <KitTerminal v-else-if="shape.kind === 'terminal'" :box="box" :lines="shape.lines ?? []" />
+    <rect v-else-if="shape.kind === 'link'" v-bind="box" fill="var(--link)" />
+    <template v-else-if="shape.kind === 'bar'">
       <rect v-bind="box" :rx="Math.min(12, box.width / 4)" :fill="fillOf(label.tone)" />
-      <KitText v-if="thing.label" v-bind="label" :lines="box.height > box.width ? 2 : 1" tone="white" />
+      <KitText v-if="shape.label" v-bind="label" :lines="box.height > box.width ? 2 : 1" tone="white" />
     </template>
-    <template v-else-if="thing.kind === 'group'">
-      <rect v-if="thing.highlight" v-bind="box" rx="22" fill="none" stroke="var(--gold)" stroke-width="18" />
+    <template v-else-if="shape.kind === 'group'">
+      <rect v-if="shape.highlight" v-bind="box" rx="22" fill="none" stroke="var(--gold)" stroke-width="18" />
       <rect v-bind="box" rx="22" fill="none" :stroke="inkOf(label.tone)" stroke-width="5" />
       <KitChip v-bind="label" :y="box.y" :size="30" round />
     </template>
     <KitChip v-else-if="box.height < MIN_CARD_HEIGHT" v-bind="label" hollow />
-    <KitVm v-else v-bind="appearance" :box="box" :name="thing.label" :icon="thing.icon ?? CARD_ICONS[thing.kind]" />
-    <KitText v-if="thing.sub" :text="thing.sub" :x="centre.x" :y="box.y + box.height + 32" :size="26" />
+    <KitVm v-else v-bind="appearance" :box="box" :name="shape.label" :icon="shape.icon ?? CARD_ICONS[shape.kind]" />
+    <KitText v-if="shape.sub" :text="shape.sub" :x="centre.x" :y="box.y + box.height + 32" :size="26" />
   </g>
 </template>

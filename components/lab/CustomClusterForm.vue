@@ -16,10 +16,10 @@ const error = computed(() => validateCustomCluster(draft))
 const memberCount = computed(() => draft.membersPerSite.reduce((a, b) => a + b, 0))
 
 function setSiteCount(sites: number): void {
-  const { membersPerSite: members } = draft
+  const { membersPerSite } = draft
   // Members of a removed site move to the first site.
-  const movedCount = members.slice(sites).reduce((a, b) => a + b, 0)
-  draft.membersPerSite = Array.from({ length: sites }, (_, i) => (members[i] ?? 1) + (i === 0 ? movedCount : 0))
+  const movedCount = membersPerSite.slice(sites).reduce((a, b) => a + b, 0)
+  draft.membersPerSite = Array.from({ length: sites }, (_, i) => (membersPerSite[i] ?? 1) + (i === 0 ? movedCount : 0))
 }
 
 function setMemberCount(site: number, members: number): void {

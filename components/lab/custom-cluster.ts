@@ -49,17 +49,17 @@ export const WRITE_RATES = [0, 1, 5, 20, 50] as const
 
 /** Returns a user-facing error message, or null if the cluster is valid. */
 export function validateCustomCluster({
-  membersPerSite: members,
-  latencyMs: latency,
+  membersPerSite,
+  latencyMs,
   fsyncMs,
   heartbeatMs,
   electionTimeoutMs,
   version,
 }: CustomCluster): string | null {
-  const count = members.reduce((a, b) => a + b, 0)
+  const count = membersPerSite.reduce((a, b) => a + b, 0)
   if (count < 1) return 'Il faut au moins un membre.'
   if (count > MAX_MEMBERS) return `Le banc porte au plus ${MAX_MEMBERS} membres.`
-  if (!(latency >= 0 && latency <= 500)) return 'L’aller-retour entre sites va de 0 à 1\u202F000\u00A0ms.'
+  if (!(latencyMs >= 0 && latencyMs <= 500)) return 'L’aller-retour entre sites va de 0 à 1\u202F000\u00A0ms.'
   if (!(fsyncMs > 0 && fsyncMs <= 2_000)) return 'Une écriture sur disque prend de 0,1 à 2\u202F000\u00A0ms.'
   if (!(heartbeatMs >= 10 && heartbeatMs <= 5_000)) return 'Le battement va de 10 à 5\u202F000\u00A0ms.'
   // etcd refuses to start otherwise (server/embed/config.go).

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { GlossaryTerm } from 'virtual:deck-reading'
 import { readDeck } from '../../scripts/deck.ts'
 import { FIXTURE_DECK } from '../../test-support/project.ts'
-import { normalizeWithOffsets, normalizeForSearch, findMatches, searchTermsOf } from './fold.ts'
+import { normalizeWithOffsets, normalizeForSearch, findMatches, searchTermsOf } from './normalize.ts'
 import { escapeHtml } from '../../composables/html.ts'
 import { linkTerms, highlight, createTermFinder, textOf } from './markup.ts'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Draws two etcd scenes side by side, with the props of a single scene. `view` is the right-hand cluster's state. In
- * portrait they are stacked, each above its own caption.
+ * Draws two etcd scenes side by side, with the props of a single scene. `view` is the right-hand cluster's state, and
+ * `open` gives a menu's position as fractions of both scenes. In portrait they are stacked, each above its own caption.
  */
 import type { EtcdView } from '../../sim/worlds/etcd/view/view.ts'
 import EtcdScene from '../scene/etcd/EtcdScene.vue'

@@ -29,15 +29,7 @@ const CommandList = defineAsyncComponent(() => import('./CommandList.vue'))
 const MoreControls = defineAsyncComponent(() => import('../panel/MoreControls.vue'))
 const StepControls = defineAsyncComponent(() => import('../panel/StepControls.vue'))
 
-const {
-  renderer,
-  controller,
-  frame,
-  caption,
-  cue,
-  cueCount: cues,
-  live,
-} = defineProps<{
+const { renderer, controller, frame, caption, cue, cueCount, live } = defineProps<{
   /** The UI of the simulated system: its drawing, panels and menus. */
   renderer: AnyRenderer
   controller: PlaybackController<unknown>
@@ -78,7 +70,7 @@ const shownCaption = computed(() => caption || latestEvent.value || branchPrompt
 
 /** Back and forward step by cue in the scripted run, and by event on a branch or beyond the cues. */
 const isScripted = computed(() => controller.branch.value === '')
-const hasNextCue = computed(() => isScripted.value && cue < cues - 1)
+const hasNextCue = computed(() => isScripted.value && cue < cueCount - 1)
 const hasPreviousCue = computed(() => isScripted.value && cue > 0)
 const stepForward = () => (hasNextCue.value ? emit('go', cue + 1) : controller.stepEvent(1))
 const stepBack = () => (hasPreviousCue.value ? emit('go', cue - 1) : controller.stepEvent(-1))

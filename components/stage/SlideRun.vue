@@ -28,7 +28,7 @@ const run = useRun($frontmatter.scenario, {
 })
 // `live`: the slide is being viewed, not previewed or printed, and is not `still`. `step` is its current click.
 // `digest` is a hash of the frame, for browser tests.
-const { frame, error, caption, live, isViewed: watched, step, digest } = run
+const { frame, error, caption, live, isViewed, step, digest } = run
 const panel = computed(() => {
   const { panel: panelId, panelAt } = $frontmatter
   return typeof panelId === 'string' && (!Array.isArray(panelAt) || panelAt.includes(step.value)) ? panelId : 'none'
@@ -75,7 +75,7 @@ onSimulationShortcut('actions', () => view.value?.list())
       :frame="frame"
       :caption="caption"
       :cue="step"
-      :watched="watched"
+      :watched="isViewed"
       :panel="panel"
     />
     <DesktopPlayer

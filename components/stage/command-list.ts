@@ -1,5 +1,5 @@
 /** Lists the available actions grouped by target, and searches them with French synonyms. */
-import { normalizeForSearch, searchTermsOf } from '../lire/fold.ts'
+import { normalizeForSearch, searchTermsOf } from '../lire/normalize.ts'
 import type { AnyRenderer, ActionItem } from './renderer.ts'
 
 export interface CommandGroup {

@@ -22,8 +22,8 @@ export function settleLayoutBet(name: string): LayoutResult {
   const losses = layout.map((_, index) => ({ site: SITES[index], ...votesWithout(layout, [index]) }))
   const fatalSites = losses.filter(loss => !loss.hasQuorum).map(loss => loss.site)
   const outcomes = losses.map(
-    ({ site, present, configured: declared, hasQuorum: decides }) =>
-      `${decides ? 'tient' : 's’arrête'} sans ${site} (${present}\u00A0voix sur ${declared})`,
+    ({ site, present, configured, hasQuorum }) =>
+      `${hasQuorum ? 'tient' : 's’arrête'} sans ${site} (${present}\u00A0voix sur ${configured})`,
   )
   return {
     answer: fatalSites.length === 0 ? 0 : fatalSites.length === layout.length ? 1 : 2,

@@ -349,8 +349,8 @@ describe('playbacks', () => {
     windows[1].publishPlayback('4/election', playbackAt(1, 'b'))
     windows[0].publishPlayback('5/replication', playbackAt(1, 'a'))
     bus.deliver()
-    for (const { playbacks: runs } of windows)
-      expect(toPlain(runs)).toEqual({ '4/election': playbackAt(1, 'b'), '5/replication': playbackAt(1, 'a') })
+    for (const { playbacks } of windows)
+      expect(toPlain(playbacks)).toEqual({ '4/election': playbackAt(1, 'b'), '5/replication': playbackAt(1, 'a') })
   })
 
   it('are sent to a window that opens late', () => {
@@ -388,7 +388,7 @@ describe('playbacks', () => {
         const late = openWindow('viewer')
         bus.deliver()
         const newest = published.reduce((a, b) => (isNewer(a, b) ? a : b))
-        for (const { playbacks: runs } of [...windows, late]) expect(toPlain(runs)).toEqual({ '4/election': newest })
+        for (const { playbacks } of [...windows, late]) expect(toPlain(playbacks)).toEqual({ '4/election': newest })
       }),
     )
   })

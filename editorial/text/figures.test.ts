@@ -35,18 +35,18 @@ function checkFigures({ file, line, raw }: SourceSlide, figures: string[]): void
 
 it('gives the RPO and RTO of each hypervisor', async () => {
   for (const slide of slidesWith('<Hypervisors'))
-    for (const { rpo, rto, from, copyInterval: every } of await loadRecoveries())
+    for (const { rpo, rto, from, copyInterval } of await loadRecoveries())
       checkFigures(slide, [
         `RPO ${spanText(rpo)}, RTO ${spanText(rto)}`,
-        ...(from === 'replica' ? [spanText(every)] : []),
+        ...(from === 'replica' ? [spanText(copyInterval)] : []),
       ])
 })
 
 it('gives the recorded failover times and the number of simulated runs', () => {
   for (const slide of slidesWith('<Failovers')) {
     for (const preVote of [false, true]) {
-      const { medianMs, maxMs, multiCampaignCount: again, runs } = summaryOf(recordedFailovers(preVote))
-      checkFigures(slide, [secondsText(medianMs), secondsText(maxMs), `${again} fois sur ${runs}`])
+      const { medianMs, maxMs, multiCampaignCount, runs } = summaryOf(recordedFailovers(preVote))
+      checkFigures(slide, [secondsText(medianMs), secondsText(maxMs), `${multiCampaignCount} fois sur ${runs}`])
     }
     const runCount = /:runs="(\d+)"/.exec(slide.content)?.[1]
     if (runCount) checkFigures(slide, [Number(runCount).toLocaleString('fr')])

@@ -8,7 +8,7 @@
 import { writeFileSync } from 'node:fs'
 import process from 'node:process'
 import { parseArgs } from 'node:util'
-import { exitWithNpm } from '../ending.ts'
+import { exitWithNpm } from '../exit-with-npm.ts'
 import { CASES, summarize } from './cases.ts'
 import type { Allocation } from './cases.ts'
 import { OpenSearchCluster } from './cluster.ts'

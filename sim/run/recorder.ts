@@ -25,8 +25,8 @@ const BATCH_TIME: Micros = 250_000
 export class StoppedRun extends Error {}
 
 /** The run's end time. Valid once the story is over. */
-export function endTimeOf({ stepWaitStart: stepFrom, log, scenario }: Run): Micros {
-  return Math.max(stepFrom, log.at(-1)?.at ?? 0) + (scenario.tail ?? DEFAULT_TAIL)
+export function endTimeOf({ stepWaitStart, log, scenario }: Run): Micros {
+  return Math.max(stepWaitStart, log.at(-1)?.at ?? 0) + (scenario.tail ?? DEFAULT_TAIL)
 }
 
 /** Records one batch towards an instant or the story's end. Returns true once it is reached. */

@@ -45,9 +45,9 @@ describe('the full tempo', () => {
   it.each(finishedRuns)('of $id has non-decreasing breakpoints that cover the interval', ({ run, end }) => {
     const boundaries = [0, ...run.cues.map(c => c.at), end]
     for (const [from, to] of [...boundaries.slice(1).map((to, i) => [boundaries[i], to]), [0, end]]) {
-      const { playbackTimes: wall, virtualTimes: virtual } = tempoOf(run, from, to)
-      expect([isNonDecreasing(wall), isNonDecreasing(virtual)]).toEqual([true, true])
-      expect([wall[0], virtual[0], virtual.at(-1)]).toEqual([0, from, to])
+      const { playbackTimes, virtualTimes } = tempoOf(run, from, to)
+      expect([isNonDecreasing(playbackTimes), isNonDecreasing(virtualTimes)]).toEqual([true, true])
+      expect([playbackTimes[0], virtualTimes[0], virtualTimes.at(-1)]).toEqual([0, from, to])
     }
   })
 

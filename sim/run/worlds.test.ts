@@ -5,10 +5,10 @@ import { loadWorld, worldNames } from './worlds.ts'
 
 describe.each(worldNames)('the world %s', name => {
   it('explains the refusals common to all worlds', async () => {
-    const { explainRefusal: explain } = await loadWorld(name)
-    expect(explain({ refused: 'log-full', subject: '2000' })).toMatch(/plein \(2000\)/)
-    expect(explain({ refused: 'malformed', subject: 'x' })).toMatch(/mal formée\s: x/)
-    expect(explain({ refused: 'unknown-action', subject: 'x' })).toMatch(/«\sx\s» n’existe pas/)
+    const { explainRefusal } = await loadWorld(name)
+    expect(explainRefusal({ refused: 'log-full', subject: '2000' })).toMatch(/plein \(2000\)/)
+    expect(explainRefusal({ refused: 'malformed', subject: 'x' })).toMatch(/mal formée\s: x/)
+    expect(explainRefusal({ refused: 'unknown-action', subject: 'x' })).toMatch(/«\sx\s» n’existe pas/)
   })
 
   it('rejects malformed actions with the common messages', async () => {

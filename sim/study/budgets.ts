@@ -13,6 +13,6 @@ export const BUDGETS: readonly Budget[] = [
   { label: 'OpenShift, site arbitre', rtt: 10, isExclusive: true },
 ]
 
-export function isWithinBudget({ rtt, isExclusive: strict }: Budget, actualRtt: number): boolean {
-  return strict ? actualRtt < rtt : actualRtt <= rtt
+export function isWithinBudget({ rtt, isExclusive }: Budget, actualRtt: number): boolean {
+  return isExclusive ? actualRtt < rtt : actualRtt <= rtt
 }

@@ -59,12 +59,12 @@ describe('a custom cluster', () => {
   }, 60_000)
 
   it('pays the third zone’s RTT when quorum depends on it', () => {
-    const { withAllZones: together, withoutB } = measureWitness({
+    const { withAllZones, withoutB } = measureWitness({
       rtt: 100,
       mainZonesRtt: 5,
       cluster: cluster('AABBC'),
     })
-    expect(withoutB! / together!).toBeGreaterThan(5)
+    expect(withoutB! / withAllZones!).toBeGreaterThan(5)
     expect(measureWitness({ rtt: 100, mainZonesRtt: 5, cluster: cluster('ABBBC') }).withoutB).toBeNull()
   }, 60_000)
 })

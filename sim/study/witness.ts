@@ -45,23 +45,23 @@ const ONE_PER_ZONE: EtcdDescription = {
 export function measureWitness({
   rtt,
   cluster = ONE_PER_ZONE,
-  mainZonesRtt: near = 5,
+  mainZonesRtt: mainZonesRtt = 5,
 }: WitnessConditions): WitnessTimings {
   const [first, second, third] = cluster.sites.map(s => s.name)
   const engine: Engine<EtcdState> = createEngine(
     etcd,
-    idleClusterDescription(cluster, (a, b) => (a === third || b === third ? rtt : near)),
+    idleClusterDescription(cluster, (a, b) => (a === third || b === third ? rtt : mainZonesRtt)),
     { seed: 1 },
   )
   runUntil(engine, MINUTE)
   const spuriousElections = countLeaderChanges(engine)
   if (!moveLeaderTo(engine, first)) return { withAllZones: null, withoutB: null, spuriousElections }
-  const together = medianWriteMs(engine, first)
+  const withAllZones = medianWriteMs(engine, first)
   etcd.act(engine.state, engine.kernel, { type: 'lose-site', site: second })
   runUntil(engine, engine.kernel.now + MINUTE)
   // Leadership may have moved to the third zone. Without quorum, the transfer has no effect.
   moveLeaderTo(engine, first)
-  return { withAllZones: together, withoutB: medianWriteMs(engine, first), spuriousElections }
+  return { withAllZones, withoutB: medianWriteMs(engine, first), spuriousElections }
 }
 
 function countLeaderChanges(engine: Engine<EtcdState>): number {

@@ -18,7 +18,7 @@ const membersPerSite = ({ members, sites }: EtcdDescription) =>
 
 it('every variant of a scenario or custom cluster is valid and differs from the original', () => {
   const customClusters = [[1], [3], [0, 2], [2, 1], [2, 2, 1], [3, 3, 3]].flatMap(members =>
-    [false, true].map(spare => customCluster({ membersPerSite: members, hasSpares: spare, writesPerSecond: 5 })),
+    [false, true].map(hasSpares => customCluster({ membersPerSite: members, hasSpares, writesPerSecond: 5 })),
   )
   for (const description of [...scenarios.map(s => s.description as EtcdDescription), ...customClusters]) {
     for (const each of variantsOf(description)) {

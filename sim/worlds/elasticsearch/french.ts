@@ -105,7 +105,7 @@ export const modelLimits =
   'Laissé de côté : les disques, le contenu des documents, la durée réelle d’une copie.'
 
 /** The sentence shown when a user action is refused, by refusal code. */
-export const explain = createExplainer({
+export const explainRefusal = createExplainer({
   'unknown-node': name => `Il n’y a pas de nœud « ${name} ».`,
   'unknown-index': name => `Il n’y a pas d’index « ${name} ».`,
   'node-down': name => `${name} est arrêté : personne n’y répond.`,

@@ -41,10 +41,10 @@ it('fuzz cases cover even and odd cluster sizes and voting configurations', () =
  * State snapshots do not copy the properties listed in `immutableProperties`. Returns the path of one that changed, or
  * null.
  */
-const findMutation = (seed: number, shared = elasticsearch.immutableProperties) => {
+const findMutation = (seed: number, immutableProperties = elasticsearch.immutableProperties) => {
   const { description, actions, until } = generateFuzzCase(seed, 30)
   return findSharedMutation(
-    createEngine({ ...elasticsearch, immutableProperties: shared }, description, { seed }),
+    createEngine({ ...elasticsearch, immutableProperties }, description, { seed }),
     actions,
     until,
   )

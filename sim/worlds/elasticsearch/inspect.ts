@@ -76,11 +76,11 @@ function votingConfigSection(
 
 function electionSection(
   state: ElasticState,
-  { electionAttemptCount: attempt, joins, preVote, peers }: NodeState,
+  { electionAttemptCount, joins, preVote, peers }: NodeState,
 ): InspectionSection {
   const listNames = (nodes: readonly number[]) => nodes.map(n => state.nodes[n].name).join(', ') || 'personne'
   return keyValueSection('Élection', [
-    ['essais', String(attempt), 'chacun attend plus longtemps, au hasard'],
+    ['essais', String(electionAttemptCount), 'chacun attend plus longtemps, au hasard'],
     ['pairs entendus', listNames(peers.map(p => p.node)), 'à qui il peut demander'],
     ['pré-vote', listNames(preVote.joins.map(j => j.from)), 'lui donneraient leur voix'],
     ['voix', listNames(joins.map(j => j.from)), 'reçues dans ce mandat'],

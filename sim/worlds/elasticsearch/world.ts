@@ -48,7 +48,7 @@ import {
 } from './elections.ts'
 import { EVENT_GROUPS, eventMethods } from './events.ts'
 import { actionSchemas, validateAction } from './schema.ts'
-import { explain, modelLimits } from './french.ts'
+import { explainRefusal, modelLimits } from './french.ts'
 import { inspect } from './inspect.ts'
 import {
   handleApplyCommit,
@@ -99,7 +99,7 @@ export const elasticsearch: World<ElasticDescription, ElasticState, ElasticActio
   groups: EVENT_GROUPS,
   inspect,
   modelLimits,
-  explainRefusal: explain,
+  explainRefusal,
   immutableProperties: SHARED_PROPERTIES,
 }
 export default elasticsearch

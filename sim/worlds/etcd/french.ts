@@ -13,7 +13,7 @@ export const modelLimits =
   'Perdre, doubler ou retarder un seul message : un vrai réseau ne le fait pas, car la connexion garde l’ordre et renvoie ce qui manque. ' +
   'Les réglages suivent la version d’etcd du scénario, avec pré-vote depuis la 3.5.'
 
-export const explain = createExplainer({
+export const explainRefusal = createExplainer({
   'unknown-member': subject => `Il n’y a pas de membre « ${subject} ».`,
   'client-stopped': subject => `${subject} est arrêté : il ne demande rien.`,
   'client-already-stopped': subject => `${subject} est déjà arrêté.`,

@@ -39,7 +39,7 @@ import { actionForGoal } from './election-steering.ts'
 import { GROUPS, eventMethods } from './events/index.ts'
 import { ENUM_NAMES } from './events/enums.ts'
 import { actionSchemas, validateAction } from './schema.ts'
-import { explain, modelLimits } from './french.ts'
+import { explainRefusal, modelLimits } from './french.ts'
 import { inspect } from './view/inspect.ts'
 import { handleForward, handleForwardRetry } from './member/forward.ts'
 import { handleJoinPoll } from './member/join.ts'
@@ -91,7 +91,7 @@ export const etcd: World<EtcdDescription, EtcdState, EtcdAction, EtcdView> = {
   inspect,
   complete,
   modelLimits,
-  explainRefusal: explain,
+  explainRefusal,
   immutableProperties: SHARED_PROPERTIES,
 }
 export default etcd

@@ -1,6 +1,7 @@
 /**
  * French text of the multi-cluster (fleet) simulation: captions for failed requests and database promotions, the
- * message for each code of refused action (`explain`), and the note on what the model leaves out (`modelLimits`).
+ * message for each code of refused action (`explainRefusal`), and the note on what the model leaves out
+ * (`modelLimits`).
  */
 import { createExplainer } from '../../kernel/refusals.ts'
 import { spanText } from '../../kernel/durations.ts'
@@ -46,7 +47,7 @@ export function narratePromotion(site: string, lostWrites: number, rpo: number, 
     : `${decision}. Sa copie avait tout.`
 }
 
-export const explain = createExplainer({
+export const explainRefusal = createExplainer({
   'unknown-cluster': s => `Il n’y a pas de cluster « ${s} ».`,
   'unknown-users': s => `Il n’y a pas d’utilisateurs « ${s} ».`,
   'same-site': s => `${s} n’a pas de lien avec lui-même.`,

@@ -31,7 +31,7 @@ import type { FleetDescription } from './description.ts'
 import { GROUPS, eventMethods } from './events.ts'
 import { onVoteRequest, onVote, detectFailures } from './failover.ts'
 import { onFence, onFenced } from './fencing.ts'
-import { explain, modelLimits } from './french.ts'
+import { explainRefusal, modelLimits } from './french.ts'
 import { inspect } from './inspect.ts'
 import { receive } from './transport.ts'
 import { sendNextRequest, handleRequestTimeout, onAnswer, onRequest } from './requests.ts'
@@ -59,7 +59,7 @@ export const fleet: World<FleetDescription, FleetState, FleetAction, FleetView> 
   groups: GROUPS,
   inspect,
   modelLimits,
-  explainRefusal: explain,
+  explainRefusal,
   immutableProperties: SHARED,
 }
 export default fleet

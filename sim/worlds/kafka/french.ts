@@ -104,7 +104,7 @@ export const modelLimits =
   'Comme un vrai Kafka : fetch des followers, ISR, high watermark, époques, acks, min.insync.replicas, sessions des brokers, élections, ELR, contrôleurs qui votent. ' +
   'Laissé de côté : transactions, compaction, ordre entre messages, pertes du cache disque. Le Raft des contrôleurs pousse son journal, celui de Kafka le tire : mêmes votes.'
 
-export const explain = createExplainer({
+export const explainRefusal = createExplainer({
   'unknown-machine': s => `Il n’y a ni broker ni contrôleur « ${s} ».`,
   'unknown-producer': s => `Il n’y a pas de producteur « ${s} ».`,
   'unknown-topic': s => `Il n’y a pas de topic « ${s} ».`,

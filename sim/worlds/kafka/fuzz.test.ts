@@ -82,13 +82,9 @@ describe('the fuzz case generator', () => {
  * never change.
  */
 describe('state shared with keyframes', () => {
-  const findMutation = (seed: number, shared = kafka.immutableProperties) => {
+  const findMutation = (seed: number, immutableProperties = kafka.immutableProperties) => {
     const { description, actions, until } = generateFuzzCase(seed)
-    return findSharedMutation(
-      createEngine({ ...kafka, immutableProperties: shared }, description, { seed }),
-      actions,
-      until,
-    )
+    return findSharedMutation(createEngine({ ...kafka, immutableProperties }, description, { seed }), actions, until)
   }
 
   it('is never mutated', () => {

@@ -80,7 +80,7 @@ export function destroyAll(state: KafkaState, kernel: Kernel, machines: readonly
 }
 
 /** Buffers an event for a paused process, safe from later link cuts. Returns null for a message lost in flight. */
-export function hold(state: KafkaState, kernel: Kernel, scheduled: Scheduled): Scheduled | null {
+export function deferWhilePaused(state: KafkaState, kernel: Kernel, scheduled: Scheduled): Scheduled | null {
   if (scheduled.kind !== ScheduledKind.Message) return scheduled
   const envelope = scheduled.body as Envelope
   return receive(state, kernel, envelope)

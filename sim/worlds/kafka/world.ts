@@ -17,10 +17,10 @@ import type { KafkaDescription } from './description.ts'
 import { GROUPS, eventMethods } from './events.ts'
 import { handleFetchConnectionError, handleFetched, handleRefetch } from './follower.ts'
 import { actionSchemas, validateAction } from './schema.ts'
-import { explain, modelLimits } from './french.ts'
+import { explainRefusal, modelLimits } from './french.ts'
 import { inspect } from './inspect.ts'
 import { handleAlterRefused, handleFetch, handleFetchTimeout, handleProduce, handleProduceTimeout } from './leader.ts'
-import { hold, start } from './lifecycle.ts'
+import { deferWhilePaused, start } from './lifecycle.ts'
 import {
   handleDeliveryTimeout,
   handleFlush,
@@ -60,12 +60,12 @@ export const kafka: World<KafkaDescription, KafkaState, KafkaAction, KafkaView> 
   build,
   act,
   handle,
-  deferWhilePaused: hold,
+  deferWhilePaused,
   view,
   groups: GROUPS,
   inspect,
   modelLimits,
-  explainRefusal: explain,
+  explainRefusal,
   // Immutable state properties, which snapshots need not copy.
   immutableProperties: SHARED,
 }

@@ -159,7 +159,7 @@ export const Code = codesOf(EVENTS)
 export const eventMethods = createEventMethods(EVENTS, namesOf)
 
 /** French sentence for each reason to refuse an action. */
-export const explain = createExplainer({
+export const explainRefusal = createExplainer({
   'out-of-reach': s => `${s} ne joint aucun membre.`,
   'too-many-requests': s => `${s} a déjà trop écrit dans cette simulation.`,
 })

@@ -13,7 +13,7 @@ import { schedule } from '../../kernel/world.ts'
 import type { Kernel, Refusal, World } from '../../kernel/world.ts'
 import { actionSchemas, descriptionSchema, validateAction, validateDescription } from './description.ts'
 import type { Action, Description } from './description.ts'
-import { Code, explain, modelLimits, GROUPS, MESSAGE_KINDS, eventMethods } from './events.ts'
+import { Code, explainRefusal, modelLimits, GROUPS, MESSAGE_KINDS, eventMethods } from './events.ts'
 import { tick, randomizeTimeout, handleRequest, receive } from './member.ts'
 import { HEARTBEAT_INTERVAL, ScheduledKind, NO_MEMBER, memberById, networkAddressOf } from './state.ts'
 import type { ClientMessage, Envelope, Member, State } from './state.ts'
@@ -46,7 +46,7 @@ export const noquorum: World<Description, State, Action, View> = {
   view,
   groups: GROUPS,
   modelLimits,
-  explainRefusal: explain,
+  explainRefusal,
   // Immutable state properties, which snapshots need not copy.
   immutableProperties: ['body', 'log', 'requests[]', 'clients'],
 }

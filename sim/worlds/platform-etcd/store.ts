@@ -35,7 +35,7 @@ const REGISTRY = '/registry'
 
 export const store: ControlPlaneStore<EtcdState, DiskImage> = {
   id: 'etcd',
-  sent: 'message-sent',
+  messageSentEvent: 'message-sent',
   // etcd recommends at most seven; two more are allowed for experiments.
   maxMembers: 9,
   group: { id: 'etcd', title: 'etcd' },

@@ -76,7 +76,7 @@ export const STUCK_REASON_TEXTS: Readonly<Record<number, string>> = {
   [StuckReason.NoWitness]: 'sans témoin ni l’autre site, le stockage étiré s’arrête',
 }
 
-export const explain = createExplainer({
+export const explainRefusal = createExplainer({
   'unknown-host': subject => `Il n’y a pas d’hôte « ${subject} ».`,
   'unknown-vm': subject => `Il n’y a pas de machine « ${subject} ».`,
   'unknown-pod': subject => `L’API ne connaît pas de pod « ${subject} ».`,

@@ -4,7 +4,7 @@
  * `single` volume is ReadWriteOnce and reachable from every site.
  */
 import { describe, expect, it } from 'vitest'
-import { explain } from './french.ts'
+import { explainRefusal } from './french.ts'
 import { startRun, threeSites } from './test-support.ts'
 
 const FAILURE_AT = 30.05
@@ -229,7 +229,7 @@ it('every refusal has its own French message', () => {
   ]
   for (const refusal of refusals) {
     expect(refusal).not.toBeNull()
-    if (refusal) expect(explain(refusal), refusal.refused).toMatch(/^[A-ZÀ-Ý].*\.$|^\S+ .*\.$/)
-    if (refusal) expect(explain(refusal)).not.toContain('Action refusée')
+    if (refusal) expect(explainRefusal(refusal), refusal.refused).toMatch(/^[A-ZÀ-Ý].*\.$|^\S+ .*\.$/)
+    if (refusal) expect(explainRefusal(refusal)).not.toContain('Action refusée')
   }
 })

@@ -53,7 +53,7 @@ export interface ControlPlaneStore<StoreState, StoreDisk> extends WorldMethods<S
   readonly id: string
   readonly maxMembers: number
   /** The event that records a sent message (see `World.sent`). */
-  readonly sent: string
+  readonly messageSentEvent: string
   /** The event log's filter for the store's events. */
   readonly group: EventGroup
   /** French fragments to insert into the platform's note on model limits. */

@@ -2,6 +2,9 @@
  * Combines the simulations of Kubernetes (the platform) and of its data store (etcd). Each store member stops, starts
  * and moves with its control-plane VM, and link cuts apply to both. API writes go to the store, and the API is up only
  * where the store would acknowledge a write, so it is down during an election.
+ *
+ * Both simulations share one kernel (clock, timers and trace); `runNested` calls the store with its own numbering of
+ * timers and events. In the functions below, `store` is the store's implementation and `state.store` its data.
  */
 import { readFields } from '../../kernel/event-table.ts'
 import { buildNested, createNest, toNestedEntry, nestedKernel, runNested } from '../../kernel/nest.ts'
@@ -25,7 +28,7 @@ import type { PlatformView } from './view.ts'
 import { BootSource } from './enums.ts'
 import { refreshAvailability, platform } from './world.ts'
 
-/** A copy of a control plane's disk: the member's data, and the API objects at that revision. */
+/** What a backup or replica (`DiskCopy`) of a control plane holds: its member's disk, and the API objects then. */
 export interface ControlPlaneImage<StoreDisk> {
   readonly disk: StoreDisk
   readonly objects: ApiObjects
@@ -36,6 +39,7 @@ export interface ControlPlaneImage<StoreDisk> {
 interface SyncedVm<StoreDisk> {
   running: boolean
   site: number
+  /** Replaced on each API write, so comparing it detects one. */
   data: DiskContents
   copies: readonly DiskCopy[]
   /** One image for each of `copies`. */
@@ -76,7 +80,7 @@ export function withStore<StoreState, StoreDisk>(
   const isPlatformEvent = (code: number) => code < PLATFORM_EVENT_COUNT
   return {
     id,
-    messageSentEvent: `${store.id}-${store.sent}`,
+    messageSentEvent: `${store.id}-${store.messageSentEvent}`,
     eventTypes: [
       ...platform.eventTypes,
       ...store.eventTypes.map(({ name, fields }) => ({
@@ -138,6 +142,7 @@ export function withStore<StoreState, StoreDisk>(
 
 /** A control plane counts as up only if its store member runs. */
 function viewOf(view: PlatformView, store: StoreView): PlatformView {
+  // A stopped member has no role.
   const up = store.members.filter(m => m.role !== '').length
   return { ...view, store, controlPlane: { ...view.controlPlane, up } }
 }
@@ -263,6 +268,10 @@ const imageOf = <StoreState, StoreDisk>(
   revision: store.appliedRevisionOf(storeState, memberIndex),
 })
 
+/**
+ * Mirrors one VM in the store: captures the member's disk for each new backup or replica, then stops, moves or starts
+ * the member. A VM booted from a copy starts its member from the disk captured for that copy.
+ */
 function syncVm<StoreState, StoreDisk>(
   store: ControlPlaneStore<StoreState, StoreDisk>,
   state: StateWithStore<StoreState, StoreDisk>,
@@ -326,7 +335,8 @@ function detectRollback<StoreState, StoreDisk>(
   const restored = others.findLast(image => image.revision <= revision) ?? oldest
   platformState.objects = cloneObjects(restored.objects)
   state.platformChangeCount++
-  record(kernel.trace, kernel.now, Code.WentBack, before - revision)
+  const lostRevisionCount = before - revision
+  record(kernel.trace, kernel.now, Code.WentBack, lostRevisionCount)
   enqueueAll(platformState, kernel)
 }
 

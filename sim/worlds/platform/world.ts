@@ -15,7 +15,7 @@ import { handleBackup, handleReplicate } from './disk-copies.ts'
 import { descriptionSchema, validateDescription } from './description-schema.ts'
 import type { PlatformDescription } from './description.ts'
 import { Code, GROUPS, eventMethods } from './events/index.ts'
-import { explain, modelLimits } from './french.ts'
+import { explainRefusal, modelLimits } from './french.ts'
 import {
   handleBooted,
   handleHostDeclaredLost,
@@ -62,7 +62,7 @@ export const platform: World<PlatformDescription, PlatformState, PlatformAction,
   inspect,
   groups: GROUPS,
   modelLimits,
-  explainRefusal: explain,
+  explainRefusal,
   // How long a scenario's step may wait for its event, µs.
   stepTimeout: 3_600_000_000,
   // Immutable state properties, which snapshots need not copy.

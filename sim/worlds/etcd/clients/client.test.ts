@@ -21,7 +21,7 @@ import {
 } from '../test-support.ts'
 import type { EtcdEngine } from '../test-support.ts'
 
-const outcomeAndReason = ({ outcome, endReason: ended }: Request) => [outcome, ended]
+const outcomeAndReason = ({ outcome, endReason }: Request) => [outcome, endReason]
 const durationOf = (request: Request) => request.answeredAt - request.sentAt
 const clusterWithDeadline = (deadline: number) => stableCluster(cluster({ client: { deadline } }))
 const eventsOf = (engine: EtcdEngine, request: Request) =>

@@ -17,7 +17,7 @@ import { restore, startProcess, withDefaultFlags } from '../member/datadir.ts'
 import { EndReason } from '../end-reasons.ts'
 import { Code } from '../events/index.ts'
 import { ENUM_NAMES } from '../events/enums.ts'
-import { explain } from '../french.ts'
+import { explainRefusal } from '../french.ts'
 import { ExitCode, hostOf } from '../operator/operation.ts'
 import type {
   ToolOperation,
@@ -71,7 +71,15 @@ function runNextLine(
 ): void {
   const refusal = executeLine(state, kernel, client, text, queuedLines, lineNumber)
   if (refusal)
-    printUsage(state, kernel, client, text, queuedLines, { usage: explain(refusal), exit: ExitCode.Error }, lineNumber)
+    printUsage(
+      state,
+      kernel,
+      client,
+      text,
+      queuedLines,
+      { usage: explainRefusal(refusal), exit: ExitCode.Error },
+      lineNumber,
+    )
 }
 
 /** @param lineNumber line number within a multi-line input, otherwise 0 */

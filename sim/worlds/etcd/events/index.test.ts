@@ -4,7 +4,7 @@ import { Note } from '../../../raft/index.ts'
 import { Code, GROUPS, eventMethods } from './index.ts'
 import { ENUM_NAMES } from './enums.ts'
 
-const { group, eventTypes: vocabulary } = eventMethods
+const { group, eventTypes } = eventMethods
 
 describe('event codes', () => {
   it('follow the order of Raft’s notes', () => {
@@ -19,7 +19,7 @@ describe('event codes', () => {
 describe('event groups', () => {
   it('cover every event', () => {
     const ids = GROUPS.map(({ id }) => id)
-    for (const [code, { name }] of vocabulary.entries()) expect(ids, name).toContain(group(code, [1, 2, 3]))
+    for (const [code, { name }] of eventTypes.entries()) expect(ids, name).toContain(group(code, [1, 2, 3]))
   })
 
   it.each([

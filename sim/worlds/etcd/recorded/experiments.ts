@@ -98,7 +98,7 @@ export function applyToMembers(
 }
 
 export const durationMsOf = (request: Request) => (request.answeredAt - request.sentAt) / 1_000
-export const errorText = ({ endReason: ended }: Request) => END_REASONS[ended].text
+export const errorText = ({ endReason }: Request) => END_REASONS[endReason].text
 
 export function startPut(engine: EtcdEngine, member: Member, value = 'v', key = 'k'): Request {
   return ask(engine, { kind: 'put', key, value }, member.name)

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import process from 'node:process'
 import { expect, it } from 'vitest'
 
-const MODULE_URL = new URL('ending.ts', import.meta.url).href
+const MODULE_URL = new URL('exit-with-npm.ts', import.meta.url).href
 const SERVER_CODE = `import(${JSON.stringify(MODULE_URL)}).then(({ exitWithNpm }) => { exitWithNpm(); setInterval(() => {}, 1000); console.log('up') })`
 /** Stands for npm's shell: it starts the server and does not forward signals. */
 const SHELL_CODE = `require('node:child_process').spawn(process.execPath, ['-e', process.argv[1]], { stdio: 'inherit' })`
