@@ -178,7 +178,10 @@ export interface SlowMotion {
  * stops or starts another. Owner and request ids are world-specific. Texts are a few words of French.
  */
 export type Landmark =
-  /** `text`: the leader. `labels`: alternatives, longest first. `screenReaderText`: screen reader text, if not `labels[0]`. */
+  /**
+   * `text`: the leader. `labels`: alternatives, longest first. `screenReaderText`: screen reader text, if not
+   * `labels[0]`.
+   */
   | {
       readonly kind: 'leadership-started'
       readonly owner: number

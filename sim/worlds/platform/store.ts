@@ -52,7 +52,7 @@ type WorldMethods<StoreState> = Pick<
 export interface ControlPlaneStore<StoreState, StoreDisk> extends WorldMethods<StoreState> {
   readonly id: string
   readonly maxMembers: number
-  /** The event that records a sent message (see `World.sent`). */
+  /** The event that records a sent message (see `World.messageSentEvent`). */
   readonly messageSentEvent: string
   /** The event log's filter for the store's events. */
   readonly group: EventGroup

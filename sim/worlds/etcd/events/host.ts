@@ -13,7 +13,7 @@ import { MsgType } from '../../../raft/index.ts'
 import { END_REASONS } from '../end-reasons.ts'
 import { FATAL_MESSAGES } from '../errors.ts'
 import { Outcome } from '../state.ts'
-import { clientField, formatMillis, formatDelay, memberField, fromToFields } from './phrases.ts'
+import { clientField, formatMillis, memberField, fromToFields } from './phrases.ts'
 import type { Names } from './phrases.ts'
 import { Loss } from './enums.ts'
 import {
