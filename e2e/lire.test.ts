@@ -356,7 +356,7 @@ describe('the root URL', () => {
     await page.goto(deck.url)
     await page.locator('.lire-slide').first().waitFor()
     expect(new URL(page.url()).pathname).toBe('/lire')
-    await page.getByRole('link', { name: 'Voir les diapositives' }).click()
+    await page.getByRole('link', { name: 'Voir la conférence' }).click()
     await page.locator('#slideshow .slidev-page-1 .slidev-layout').waitFor()
     expect(new URL(page.url()).pathname).toBe('/1')
     await context.close()
@@ -374,7 +374,7 @@ describe('the root URL', () => {
     const { x, y, width, height } = (await page.getByRole('button', { name: 'Arrêter m1, le leader' }).boundingBox())!
     expect(Math.min(width, height)).toBeGreaterThanOrEqual(44)
     await page.evaluate(() => document.fonts.ready)
-    const below = () => page.getByRole('link', { name: 'Voir les diapositives' }).boundingBox()
+    const below = () => page.getByRole('link', { name: 'Voir la conférence' }).boundingBox()
     const before = await below()
     await page.touchscreen.tap(x + width / 2, y + height / 2)
     await page.locator('.lire-cover').getByText('Plus de leader depuis').waitFor()

@@ -28,7 +28,7 @@ export const control = (page: Page, name: string | RegExp) =>
 export const speechOf = (page: Page) => page.getByRole('region', { name: 'Ce qui se dit' })
 export const slideNo = (deck: Deck, alias: string) => deck.slides.find(row => row.address === alias)!.no
 
-/** Advances one click, injects a fault into the simulation, resumes the talk, then opens a chapter. */
+/** Advances one click, injects a fault into the simulation, resumes the talk, opens a chapter, then leaves and returns. */
 export async function visitPlayer(deck: Deck, screen: keyof typeof SCREENS, input: keyof typeof INPUTS): Promise<void> {
   const { context, browserErrors } = await deck.open(SCREENS[screen])
   await context.addInitScript(AXE_SOURCE)
@@ -63,6 +63,12 @@ export async function visitPlayer(deck: Deck, screen: keyof typeof SCREENS, inpu
   await press(page.getByRole('dialog').getByRole('listitem').getByRole('button').first())
   await press(control(page, /^Continuer/))
   await waitForSlide(page, no, 1)
+
+  // A phone that opens the root gets the reading page, where the same label is a link.
+  await page.goto(deck.url)
+  await press(page.getByText('Reprendre la conférence'))
+  await waitForSlide(page, no, 1)
+  await speechOf(page).waitFor()
   expect(browserErrors).toEqual([])
   await context.close()
 }

@@ -9,13 +9,15 @@ import Speakers from '../components/frame/Speakers.vue'
 import type { Verdict } from '../components/stage/renderer.ts'
 import { useIsPresenting } from '../composables/windows/useIsPresenting.ts'
 import { hrefOf, LAB_PATH } from '../composables/place.ts'
-import { requestReplay } from '../composables/replay/mode.ts'
+import { useRouter } from '../composables/replay/mode.ts'
 import { isPortrait, replayLayout } from '../composables/replay/state.ts'
+import { useWatchLink } from '../composables/replay/useWatchLink.ts'
 import { useLive, useNav } from '../composables/slidev.ts'
 
 defineOptions({ inheritAttrs: false })
 
 const nav = useNav()
+const watchLink = useWatchLink()
 const live = useLive()
 const onStage = useIsPresenting()
 // The slide is on screen (`live`) and is not being presented to an audience (`onStage`).
@@ -32,8 +34,8 @@ useFittedText(useTemplateRef('cover'))
       <slot /><Speakers /><Logos :class="{ lowered: alone }" />
       <CoverVerdict :verdict="verdict" />
       <div v-if="alone && !replayLayout" class="start-links" role="navigation" aria-label="Par où commencer">
-        <button type="button" class="first" @pointerdown.prevent @click="requestReplay(true)">
-          Voir la conférence
+        <button type="button" class="first" @pointerdown.prevent @click="useRouter().push(watchLink.playerPath)">
+          {{ watchLink.label }}
         </button>
         <a :href="hrefOf('/lire')">Lire le texte</a>
         <a :href="hrefOf(LAB_PATH)">Ouvrir le labo</a>

@@ -7,6 +7,7 @@ import { computed, defineAsyncComponent, nextTick, onMounted, ref, useTemplateRe
 import { useEventListener, useMediaQuery } from '@vueuse/core'
 import { challengeOf } from '../../composables/lab/challenges.ts'
 import { hrefOf } from '../../composables/place.ts'
+import { useWatchLink } from '../../composables/replay/useWatchLink.ts'
 import { slidesTitle } from '../../composables/slidev.ts'
 import type { TraceImport } from '../../composables/share/traceFile.ts'
 import { fragmentOf, useLab } from '../../composables/lab/useLab.ts'
@@ -41,6 +42,7 @@ const renderer = useRenderer(
     }),
 )
 
+const watchLink = useWatchLink()
 const isNarrow = useMediaQuery('(max-width: 700px)')
 const isTouchScreen = useMediaQuery('(pointer: coarse)')
 /** A phone or tablet in either orientation. */
@@ -144,7 +146,13 @@ function toggleComparison(): void {
 
 <template>
   <div ref="page" class="lab" :class="{ 'mobile': isMobile, 'with-challenge': challenge }" lang="fr">
-    <LabHead ref="head" :title="source.scenario.title" :is-custom-cluster="customCluster !== null" :mobile="isMobile" />
+    <LabHead
+      ref="head"
+      :title="source.scenario.title"
+      :is-custom-cluster="customCluster !== null"
+      :is-challenge="challenge !== undefined"
+      :mobile="isMobile"
+    />
     <p v-if="progress !== null" class="replaying" role="status">
       Simulation en cours… <ReplayProgress :progress="progress" @cancel="lab.cancel" />
     </p>
@@ -175,7 +183,9 @@ function toggleComparison(): void {
           @share="isSharing = true"
           @go="lab.goToCue"
         >
-          <template #more><a :href="hrefOf('/lire')">Lire</a><a :href="hrefOf('/1')">Présentation</a></template>
+          <template #more
+            ><a :href="hrefOf('/lire')">Lire</a><a :href="hrefOf(watchLink.path)">Présentation</a></template
+          >
         </MobilePlayer>
         <template v-else>
           <DesktopPlayer

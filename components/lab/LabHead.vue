@@ -5,8 +5,15 @@
  */
 import { useTemplateRef } from 'vue'
 import { CHALLENGES_FRAGMENT, hrefOf, LAB_PATH } from '../../composables/place.ts'
+import { useWatchLink } from '../../composables/replay/useWatchLink.ts'
 
-const { isCustomCluster } = defineProps<{ title: string; isCustomCluster: boolean; mobile: boolean }>()
+const { isCustomCluster } = defineProps<{
+  title: string
+  isCustomCluster: boolean
+  isChallenge: boolean
+  mobile: boolean
+}>()
+const watchLink = useWatchLink()
 const heading = useTemplateRef('heading')
 defineExpose({ heading })
 
@@ -31,12 +38,14 @@ const scrollToSection = (selector: string) => document.querySelector(selector)?.
       <a v-if="!isCustomCluster" :href="`${hrefOf(LAB_PATH)}#`">Toutes les histoires</a>
       <a :href="hrefOf('/chez-vous')">Et chez vous ?</a>
       <a :href="hrefOf('/lire')">Lire</a>
-      <a :href="hrefOf('/1')">Présentation</a>
+      <a :href="hrefOf(watchLink.path)">Présentation</a>
     </nav>
-    <nav v-else-if="isCustomCluster" aria-label="Raccourcis">
+    <nav v-else-if="!isChallenge" aria-label="Raccourcis">
       <a :href="`${hrefOf(LAB_PATH)}#${CHALLENGES_FRAGMENT}`">Défis</a>
-      <button type="button" @click="scrollToSection('.lab .custom-cluster')">Régler</button>
-      <button type="button" @click="scrollToSection('.lab .gallery')">Histoires</button>
+      <template v-if="isCustomCluster">
+        <button type="button" @click="scrollToSection('.lab .custom-cluster')">Régler</button>
+        <button type="button" @click="scrollToSection('.lab .gallery')">Histoires</button>
+      </template>
     </nav>
   </header>
 </template>

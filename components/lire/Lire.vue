@@ -4,6 +4,7 @@ import { computed, nextTick, onMounted, ref, useTemplateRef, watch } from 'vue'
 import { useMediaQuery, watchDebounced } from '@vueuse/core'
 import reading from 'virtual:deck-reading'
 import { hrefOf } from '../../composables/place.ts'
+import { useWatchLink } from '../../composables/replay/useWatchLink.ts'
 import { configs, slidesTitle, useNav } from '../../composables/slidev.ts'
 import { searchTermsOf } from './normalize.ts'
 import { chapterLabel } from '../frame/chapters.ts'
@@ -19,6 +20,7 @@ import { readingChapters, matchesQuery, readingMinutesOf, resolveAnchor } from '
 import { useReadingPosition } from './useReadingPosition.ts'
 
 const { slides } = useNav()
+const watchLink = useWatchLink()
 const description = unescapeHtml(String(configs.info || '').replace(/<[^>]+>/g, '')).trim()
 // Only a production build has this file.
 const licencesUrl = import.meta.env.PROD ? `${import.meta.env.BASE_URL}licences.txt` : ''
@@ -115,8 +117,9 @@ onMounted(() => {
       >
       <p v-else>{{ description }}</p>
       <p class="ways">
-        <a :href="hrefOf('/1')">Voir les diapositives</a> <a :href="hrefOf('/labo')">Ouvrir le labo</a>
-        <a href="#fiche">Fiche pratique</a> <a href="#glossaire">Glossaire</a>
+        <a class="watch" :href="hrefOf(watchLink.playerPath)">{{ watchLink.label }}</a>
+        <a :href="hrefOf('/labo')">Ouvrir le labo</a> <a href="#fiche">Fiche pratique</a>
+        <a href="#glossaire">Glossaire</a>
       </p>
       <p v-if="hasNotes">
         Une conférence à deux, à lire en {{ readingMinutes }} minutes environ : chaque image, puis ce qui s’y dit.
