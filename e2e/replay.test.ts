@@ -53,6 +53,10 @@ it('loads only on request on localhost, checks a quiz answer, and closes when a 
   await page.getByRole('radio', { name: 'Oui' }).click()
   await control(page, /^Vérifier/).click()
   await page.getByText(/Pari perdu/).waitFor()
+  await page
+    .locator('.board')
+    .getByText(/quorum perdu/)
+    .waitFor()
 
   await (await context.newPage()).goto(`${deck.url}presenter/1?replay`)
   await control(page, 'Suivant').waitFor({ state: 'detached' })

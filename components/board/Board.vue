@@ -4,9 +4,9 @@
  * whether a majority remains.
  */
 import { computed, useTemplateRef } from 'vue'
-import { isLost } from '../../composables/board.ts'
+import { isLost, proposedLayout } from '../../composables/board.ts'
 import type { Site } from '../../composables/board.ts'
-import { currentBoard, exposeToPlayer, isPortrait } from '../../composables/replay/state.ts'
+import { checkedLayout, currentBoard, exposeToPlayer, isPortrait } from '../../composables/replay/state.ts'
 import { useBoard } from '../../composables/useBoard.ts'
 import KitSite from '../scene/kit/KitSite.vue'
 import { pathThrough } from '../scene/kit/layout.ts'
@@ -33,6 +33,7 @@ const state = useBoard(name, placings)
 const { board, isOverridden, live, move, reset } = state
 exposeToPlayer(currentBoard, () => (bet && live.value ? state : null))
 const layout = computed(() => boardLayout(board.value, isPortrait.value))
+const hidesAnswer = computed(() => bet && checkedLayout.value !== proposedLayout(board.value).join('/'))
 const svg = useTemplateRef('svg')
 
 function siteAt({ x, y }: Point): Site | undefined {
@@ -78,7 +79,7 @@ function drop(member: string, where: Point): void {
         @drop="where => drop(c.name, where)"
       />
     </svg>
-    <BoardPanel :board="board" :changed="isOverridden" :live="live" :bet="bet" @move="move" @reset="reset" />
+    <BoardPanel :board="board" :changed="isOverridden" :live="live" :bet="hidesAnswer" @move="move" @reset="reset" />
   </div>
 </template>
 

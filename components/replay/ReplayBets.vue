@@ -3,24 +3,22 @@
  * Lets a visitor who replays the talk answer the speakers' audience polls (bets): what the current simulation (`run`)
  * will do next, or whether the control plane layout on the quorum board, such as "2/1", survives a site loss.
  */
-import { computed, shallowRef } from 'vue'
+import { computed } from 'vue'
 import { proposedLayout } from '../../composables/board.ts'
 import { LAYOUT_ANSWERS, settleLayoutBet } from '../../composables/replay/layout-bet.ts'
 import { usePreferences } from '../../composables/replay/preferences.ts'
-import { currentBoard, currentRun as run, revealsLayout } from '../../composables/replay/state.ts'
+import { checkedLayout, currentBoard, currentRun as run, revealsLayout } from '../../composables/replay/state.ts'
 import BetBar from '../stage/BetBar.vue'
 import BetChoices from '../stage/BetChoices.vue'
 
 const preferences = usePreferences()
 const layout = computed(() => (currentBoard.value ? proposedLayout(currentBoard.value.board.value).join('/') : ''))
 const chosen = computed(() => preferences.value.bets[layout.value] ?? -1)
-/** The layout whose result the visitor asked for, ahead of the slide that gives it. */
-const checkedLayout = shallowRef('')
 const settledLayouts = computed(() => Object.keys(preferences.value.bets).filter(name => revealsLayout.value?.(name)))
 
 function resultOf(name: string): string {
-  const { answer, explanation } = settleLayoutBet(name)
-  return `${answer === preferences.value.bets[name] ? 'Pari gagné' : 'Pari perdu'}\u00A0: ${explanation}`
+  const { rightAnswers, explanation } = settleLayoutBet(name)
+  return `${rightAnswers.includes(preferences.value.bets[name]) ? 'Pari gagné' : 'Pari perdu'}\u00A0: ${explanation}`
 }
 
 /** Gives the result, and fails the site that proves it on the board. */
@@ -47,7 +45,7 @@ function check(): void {
     <p v-else-if="layout && layout === checkedLayout" role="status">{{ resultOf(layout) }}</p>
     <template v-else-if="layout">
       <BetChoices
-        :question="`${layout} tient-il si un site tombe\u202F?`"
+        :question="`${layout} tient-il sans un site, n’importe lequel\u202F?`"
         :answers="LAYOUT_ANSWERS"
         :chosen="chosen"
         @choose="preferences.bets[layout] = $event"

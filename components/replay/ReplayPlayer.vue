@@ -6,7 +6,7 @@
 import { onUnmounted, shallowRef, watchEffect } from 'vue'
 import { onKeyStroke, useMediaQuery } from '@vueuse/core'
 import { SPEEDS, usePreferences } from '../../composables/replay/preferences.ts'
-import { currentBoard, replayLayout, replaySpeed } from '../../composables/replay/state.ts'
+import { checkedLayout, currentBoard, replayLayout, replaySpeed } from '../../composables/replay/state.ts'
 import { useNav } from '../../composables/slidev.ts'
 import ReplayBar from './ReplayBar.vue'
 import ReplayDialog from './ReplayDialog.vue'
@@ -41,6 +41,7 @@ onUnmounted(() => {
   delete dataset.replay
   delete dataset.replaySlide
   replayLayout.value = null
+  checkedLayout.value = ''
   replaySpeed.value = 1
 })
 

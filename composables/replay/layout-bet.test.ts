@@ -3,12 +3,12 @@ import { expect, it } from 'vitest'
 import { LAYOUT_ANSWERS, settleLayoutBet } from './layout-bet.ts'
 
 it.each([
-  ['2/1', 'Ça dépend du site', ['A']],
-  ['0/3', 'Ça dépend du site', ['B']],
-  ['2/2', 'Non', ['A', 'B']],
-  ['2/2/1', 'Oui', []],
-  ['2/1/1', 'Ça dépend du site', ['A']],
+  ['2/1', ['Non', 'Ça dépend du site'], ['A']],
+  ['0/3', ['Non', 'Ça dépend du site'], ['B']],
+  ['2/2', ['Non'], ['A', 'B']],
+  ['2/2/1', ['Oui'], []],
+  ['2/1/1', ['Non', 'Ça dépend du site'], ['A']],
 ])('settles the bet on %s', (name, expected, sites) => {
-  const { answer, fatalSites } = settleLayoutBet(name)
-  expect([LAYOUT_ANSWERS[answer], fatalSites]).toEqual([expected, sites])
+  const { rightAnswers, fatalSites } = settleLayoutBet(name)
+  expect([rightAnswers.map(index => LAYOUT_ANSWERS[index]), fatalSites]).toEqual([expected, sites])
 })

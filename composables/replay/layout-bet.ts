@@ -1,16 +1,16 @@
 /**
- * Answers the quiz that viewers bet on: does a layout of control planes keep its quorum (`decides`) when one site is
- * lost?
+ * Answers the quiz that viewers bet on: does a layout of control planes keep its quorum whichever site is lost?
  */
 import { votesWithout } from '../../sim/study/layout.ts'
 import { SITES } from '../board.ts'
 import type { Site } from '../board.ts'
 
 export const LAYOUT_ANSWERS = ['Oui', 'Non', 'Ça dépend du site']
+const [YES, NO, DEPENDS] = LAYOUT_ANSWERS.keys()
 
 export interface LayoutResult {
-  /** Index in `LAYOUT_ANSWERS`. */
-  readonly answer: number
+  /** Indices in `LAYOUT_ANSWERS`. If only some sites are fatal, both « Non » and « Ça dépend du site » are right. */
+  readonly rightAnswers: readonly number[]
   /** The sites whose loss stops the cluster. */
   readonly fatalSites: readonly Site[]
   readonly explanation: string
@@ -26,7 +26,7 @@ export function settleLayoutBet(name: string): LayoutResult {
       `${hasQuorum ? 'tient' : 's’arrête'} sans ${site} (${present}\u00A0voix sur ${configured})`,
   )
   return {
-    answer: fatalSites.length === 0 ? 0 : fatalSites.length === layout.length ? 1 : 2,
+    rightAnswers: fatalSites.length === 0 ? [YES] : fatalSites.length === layout.length ? [NO] : [NO, DEPENDS],
     fatalSites,
     explanation: `${name} ${outcomes.join(', ')}.`,
   }
