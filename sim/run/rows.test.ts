@@ -148,7 +148,7 @@ describe('the on-screen log, filtered to one group of events', () => {
         for (let rowIndex = rows - 1; rowIndex >= 0 && expected.length < JOURNAL_LIMIT; rowIndex--) {
           const { at: when, code, fields } = rowAt(fullTrace, rowIndex)
           const text = etcd.group!(code, fields) === id ? etcd.narrate(run.recorder.state as never, code, fields) : null
-          if (text !== null) expected.push({ no: rowIndex, at: when, text, group: id })
+          if (text !== null) expected.push({ rowIndex, at: when, text, group: id })
         }
         expect(journalOf(run, rows, JOURNAL_LIMIT, id), `${id} at ${at}`).toEqual(expected)
       }
