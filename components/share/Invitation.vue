@@ -2,14 +2,16 @@
 /**
  * Overlay on the talk's last click that leads to the puzzles (challenges) of the lab, the simulator's sandbox page. It
  * shows the public URL and a QR code, or just a local link if there is no public URL. It moves to a corner while the
- * pointer is active.
+ * pointer is active. The replay player has buttons under the scene instead.
  */
 import { computed } from 'vue'
 import { CHALLENGES_FRAGMENT, hrefOf, LAB_PATH, publicHref, publicUrl } from '../../composables/place.ts'
+import { replayLayout } from '../../composables/replay/state.ts'
 import { useNav, useSlideContext } from '../../composables/slidev.ts'
 import QrCode from './QrCode.vue'
 import AuditLink from '../audit/AuditLink.vue'
 import Feedback from '../frame/Feedback.vue'
+import FinaleLinks from '../replay/FinaleLinks.vue'
 
 const { $clicks, $clicksContext } = useSlideContext()
 const { isPresenter, isPrintMode } = useNav()
@@ -23,9 +25,10 @@ const labUrl = computed(() => {
 </script>
 
 <template>
-  <div class="invitation">
+  <div class="invitation" :class="{ replayed: replayLayout }">
     <slot />
-    <div v-if="isLastClick" class="poster">
+    <FinaleLinks v-if="isLastClick && replayLayout" />
+    <div v-else-if="isLastClick" class="poster">
       <a class="card" :href="labUrl" target="_blank" rel="noopener" @pointerdown.prevent>
         <QrCode v-if="baseUrl && labUrl" :text="labUrl" label="Code QR : les défis du labo" />
         <span class="words">
@@ -43,6 +46,11 @@ const labUrl = computed(() => {
 .invitation {
   position: relative;
   min-height: 0;
+}
+.replayed {
+  display: flex;
+  flex-direction: column;
+  gap: 4px;
 }
 /* Replaces the scene and leaves its caption visible. */
 .poster {

@@ -1,0 +1,45 @@
+<script setup lang="ts">
+/** Where a visitor can go after replaying the talk: the lab's challenges, the cluster audit and the feedback form. */
+import { CHALLENGES_FRAGMENT, hrefOf, LAB_PATH } from '../../composables/place.ts'
+import { linkTarget, themeText } from '../../composables/theme-config.ts'
+
+const feedbackUrl = themeText('feedbackUrl')
+</script>
+
+<template>
+  <div class="finale-links">
+    <a class="primary" :href="`${hrefOf(LAB_PATH)}#${CHALLENGES_FRAGMENT}`">Cassez-le&nbsp;: six défis</a>
+    <a :href="hrefOf('/chez-vous')">Et chez vous ?</a>
+    <a v-if="feedbackUrl" :href="linkTarget(feedbackUrl)" target="_blank" rel="noopener">Votre avis</a>
+  </div>
+</template>
+
+<style scoped>
+.finale-links {
+  display: flex;
+  flex: none;
+  gap: 0.5em;
+  font-size: 22px;
+}
+.finale-links a {
+  display: grid;
+  place-items: center;
+  min-height: 44px;
+  padding: 0 0.7em;
+  border: 2px solid var(--ink);
+  border-radius: 10px;
+  background: var(--surface);
+  color: var(--ink);
+  font-weight: 700;
+  line-height: 1.1;
+  text-align: center;
+  text-decoration: none;
+}
+.finale-links a:hover {
+  text-decoration: underline;
+}
+.finale-links .primary {
+  background: var(--ink);
+  color: var(--paper);
+}
+</style>
