@@ -54,6 +54,7 @@ export async function visitPlayer(deck: Deck, screen: keyof typeof SCREENS, inpu
   await press(page.getByRole('menuitem').first())
   const caption = () => run.locator('.slide-caption').innerText()
   await control(page, 'Reprendre').waitFor()
+  await expect.poll(() => page.locator('.latest-event').innerText(), { timeout: TIMEOUT_MS }).not.toBe('')
   const captionOffScript = await caption()
   await press(control(page, 'Reprendre'))
   await expect.poll(caption, { timeout: TIMEOUT_MS }).not.toBe(captionOffScript)

@@ -2,8 +2,9 @@
  * Tests when the replay player (the slides with their spoken text, for a visitor) appears, and one visit.
  * `replay.long.test.ts` has the other screens and inputs.
  */
+import type { Locator } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { control, SCREENS, slideNo, visitPlayer } from './replay-support.ts'
+import { control, SCREENS, slideNo, speechOf, visitPlayer } from './replay-support.ts'
 import { findOverflows, waitForSlide, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
@@ -15,7 +16,7 @@ afterAll(() => deck.close())
 
 it('follows the talk by touch on a phone', () => visitPlayer(deck, 'phone', 'touch'))
 
-it('lays out a picture and the quorum board for an upright phone, and restores the slide when it is turned', async () => {
+it('fits the board, a long speech and a picture on an upright phone, and restores the slide when it is turned', async () => {
   const { context, browserErrors } = await deck.open(SCREENS.phone)
   const page = await context.newPage()
   const [board, picture] = [slideNo(deck, 'faites-vos-jeux'), slideNo(deck, 'contexte')]
@@ -26,6 +27,16 @@ it('lays out a picture and the quorum board for an upright phone, and restores t
   await addButton.tap()
   await page.getByRole('button', { name: 'cp4, site B' }).waitFor()
   expect(await findOverflows(page, board)).toEqual([])
+
+  const more = control(page, /^Lire la suite/)
+  for (let taps = 0; taps === 0 || (await more.isVisible()); taps++) {
+    expect(taps, 'the end of the speech is never reached').toBeLessThan(10)
+    await more.tap()
+    await waitForSlide(page, board, 0)
+  }
+  const [speech, lastLine] = [speechOf(page), speechOf(page).locator('.spoken p').last()]
+  const bottomOf = (target: Locator) => target.boundingBox().then(box => box!.y + box!.height)
+  expect(await bottomOf(lastLine)).toBeLessThanOrEqual((await bottomOf(speech)) + 8)
 
   await page.goto(`${deck.url}${picture}?replay`)
   const drawing = page.locator(`.slidev-page-${picture} .picture-drawing`)

@@ -1,6 +1,8 @@
 <script setup lang="ts">
 /** What the speakers say at the current click, then what the visitor can do: resume, bet or return to the talk. */
-import { computed, useTemplateRef, watch } from 'vue'
+import { computed, shallowRef, useTemplateRef, watch } from 'vue'
+import { useResizeObserver } from '@vueuse/core'
+import { plural } from '../../composables/plural.ts'
 import { usePreferences } from '../../composables/replay/preferences.ts'
 import { currentRun } from '../../composables/replay/state.ts'
 import { useNav } from '../../composables/slidev.ts'
@@ -8,9 +10,13 @@ import { withVoices } from '../../composables/voices.ts'
 import { chapterLabel } from '../frame/chapters.ts'
 import VoicesLegend from '../frame/VoicesLegend.vue'
 import ReplayBets from './ReplayBets.vue'
+import ReplayOffScript from './ReplayOffScript.vue'
 import ReplayOptions from './ReplayOptions.vue'
 import type { Autoplay } from './useAutoplay.ts'
 import type { Position } from './usePosition.ts'
+
+/** The last paragraph's margin and the padding, which hold no text. */
+const MAX_HIDDEN_PX = 16
 
 const { position, autoplay } = defineProps<{
   position: Position
@@ -40,6 +46,19 @@ watch(
     text.value.scrollTo(0, (text.value.scrollHeight - text.value.clientHeight) * (2 * progress - 0.5))
   },
 )
+
+// A phone has room for a few lines only, and a cut between two of them looks like the end.
+const hasMoreText = shallowRef(false)
+function measureText(): void {
+  const box = text.value
+  hasMoreText.value = box !== null && box.scrollHeight - box.scrollTop - box.clientHeight > MAX_HIDDEN_PX
+}
+useResizeObserver(text, measureText)
+watch(() => position.key, measureText, { flush: 'post' })
+function scrollOnePage(): void {
+  stopScrolling()
+  text.value!.scrollBy({ top: 0.8 * text.value!.clientHeight })
+}
 </script>
 
 <!-- eslint-disable vue/no-v-html -- the deck's own notes, rendered when it is built -->
@@ -54,9 +73,13 @@ watch(
       @keydown.up.down.stop="stopScrolling"
       @wheel.passive="stopScrolling"
       @touchmove.passive="stopScrolling"
+      @scroll.passive="measureText"
     >
       <VoicesLegend v-if="isFirst && position.hasNotes" class="hint" />
       <p v-else-if="clicksTotal > 0" class="hint counter">Étape {{ position.click + 1 }} sur {{ clicksTotal + 1 }}</p>
+      <p v-if="position.click === 0 && position.skippedCount > 0" class="hint">
+        Version courte&nbsp;: {{ plural(position.skippedCount, 'diapositive sautée', 'diapositives sautées') }}.
+      </p>
       <div class="spoken" aria-live="polite" v-html="withVoices(position.step.html)" />
       <p v-if="!position.hasNotes" class="hint">Cette version est publiée sans le texte des orateurs.</p>
       <p v-if="isSmall && position.click === 0 && currentLayout !== 'chapter' && !isFirst" class="hint">
@@ -65,6 +88,9 @@ watch(
       <p v-else-if="position.click === 0 && currentRun?.live.value" class="hint">
         Dans l’image, touchez ce que vous voulez casser.
       </p>
+    </div>
+    <div v-if="hasMoreText" class="more">
+      <button type="button" @click="scrollOnePage">Lire la suite ↓</button>
     </div>
     <div v-if="isFirst && !autoplay.isPlaying" class="replay-card">
       <button
@@ -78,9 +104,7 @@ watch(
       <p v-else><b>Suivant</b> avance à votre rythme. <b>Lecture</b> déroule toute la conférence.</p>
       <ReplayOptions :has-short-version="position.hasShortVersion" :can-read-aloud="autoplay.canReadAloud" />
     </div>
-    <p v-if="autoplay.isOffScript" class="replay-card" role="status">
-      <span>Vous avez la main. <b>Reprendre</b> ramène à la conférence.</span>
-    </p>
+    <ReplayOffScript v-if="autoplay.isOffScript && currentRun" :key="position.slide.no" :controller="currentRun" />
     <ReplayBets v-else />
     <p v-if="position.isAtEnd && hasNext" class="replay-card" role="status">
       <span>Fin de la conférence. <b>Suivant</b> ouvre les annexes.</span>
@@ -113,6 +137,20 @@ watch(
 }
 .speech :deep(p) {
   margin: 0 0 0.6em;
+}
+.more {
+  position: relative;
+}
+.more button {
+  position: absolute;
+  right: 8px;
+  bottom: 2px;
+  padding: 4px 12px;
+  border-radius: 16px;
+  background: var(--ink);
+  color: var(--surface);
+  font-size: 15px;
+  font-weight: 600;
 }
 .hint {
   color: var(--ink-quiet);

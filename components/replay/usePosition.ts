@@ -52,6 +52,8 @@ export function usePosition() {
     key: computed(() => `${no.value}/${click.value}`),
     step: computed(() => slide.value.steps[click.value] ?? SILENT_STEP),
     secondsLeft: computed(() => secondsFrom(part.value, no.value, click.value)),
+    /** Slides that the short version leaves out just before this one. */
+    skippedCount: computed(() => no.value - 1 - (neighbourOf(slides.value, no.value, -1)?.no ?? 0)),
     hasShortVersion: computed(() => allSlides.value.some(each => !each.isInShortVersion)),
     hasNotes: computed(() => allSlides.value.some(each => each.steps.some(step => step.html !== ''))),
     /** Where the last visit stopped. */

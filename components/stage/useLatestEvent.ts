@@ -17,6 +17,7 @@ const HIGHEST_IMPORTANCE = 3
 export function useLatestEvent(
   controller: PlaybackController<unknown>,
   isCaptionAreaFree: () => boolean,
+  minImportance = HIGHEST_IMPORTANCE,
 ): Readonly<Ref<string>> {
   const latest = ref('')
   const throttledPlayhead = refThrottled(
@@ -36,7 +37,7 @@ export function useLatestEvent(
       const lastCueAt = controller.run().cues.findLast(cue => cue.at < at)?.at ?? 0
       const since = Math.max(0, at - MAX_EVENT_AGE_MICROS, controller.branch.value ? 0 : lastCueAt)
       const events = controller.narrate(since, at, MAX_EVENTS_SEARCHED)
-      latest.value = events.findLast(({ importance }) => importance === HIGHEST_IMPORTANCE)?.text ?? ''
+      latest.value = events.findLast(({ importance }) => importance >= minImportance)?.text ?? ''
     },
     { immediate: true },
   )
