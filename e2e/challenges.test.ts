@@ -38,6 +38,7 @@ it.each([
   await page.reload()
   await activateByRole('link', 'Défi suivant')
   await card.getByText('Défi 2/').waitFor()
+  expect(await page.getByRole('link', { name: /gagné/ }).allInnerTexts()).toEqual([expect.stringMatching(/^1\./)])
   await context.close()
   expect(browserErrors).toEqual([])
 })

@@ -1,9 +1,11 @@
 <script setup lang="ts">
 /** Links to the challenges: puzzles that visitors solve by acting on a simulated cluster. */
 import { challenges } from '../../composables/lab/challenges.ts'
+import { useWonChallenges } from '../../composables/lab/won-challenges.ts'
 import { hrefOf, LAB_PATH } from '../../composables/place.ts'
 
 defineProps<{ current: string }>()
+const wonIds = useWonChallenges()
 </script>
 
 <template>
@@ -14,7 +16,8 @@ defineProps<{ current: string }>()
       :key="scenario.id"
       :href="`${hrefOf(LAB_PATH)}#${scenario.id}`"
       :aria-current="scenario.id === current"
-      >{{ i + 1 }}. {{ scenario.title }}</a
+      >{{ i + 1 }}. {{ scenario.title
+      }}<span v-if="wonIds.includes(scenario.id)" role="img" aria-label="gagné">&nbsp;✓</span></a
     >
   </nav>
 </template>

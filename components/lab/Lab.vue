@@ -80,6 +80,7 @@ useEventListener(window, 'hashchange', async () => {
   // Move focus to the new content: the run's title, or the gallery when returning to it.
   const galleryHeading = fragmentOf(location.href) === '' ? page.value?.querySelector<HTMLElement>('.gallery h2') : null
   ;(galleryHeading ?? heading())?.focus()
+  galleryHeading?.scrollIntoView?.()
 })
 useEventListener(window, 'keydown', event => {
   if (event.key !== '/' || event.ctrlKey || event.metaKey || event.altKey || isTyping(event.target)) return
@@ -200,11 +201,21 @@ function toggleComparison(): void {
             @revert="lab.revert"
             @share="isSharing = true"
           />
-          <LabCues v-if="cueCaptions.length > 1" :cue="cue" :captions="cueCaptions" @go="lab.goToCue" />
         </template>
       </div>
-      <div v-if="variants.length > 0 && !challenge" class="lab-buttons">
-        <button type="button" :aria-expanded="!!selectedVariant" @click="toggleComparison">
+      <div class="lab-buttons">
+        <LabCues
+          v-if="!isMobile && frame && cueCaptions.length > 1"
+          :cue="cue"
+          :captions="cueCaptions"
+          @go="lab.goToCue"
+        />
+        <button
+          v-if="variants.length > 0 && !challenge"
+          type="button"
+          :aria-expanded="!!selectedVariant"
+          @click="toggleComparison"
+        >
           Comparer avec une variante
         </button>
       </div>
@@ -219,6 +230,7 @@ function toggleComparison(): void {
           :variants="variants"
           @choose="variantId = $event"
           @share="isSharing = true"
+          @close="toggleComparison"
         />
         <RunShare
           v-if="isSharing"

@@ -3,9 +3,10 @@
  * Shows the goal, hint, move count and result of a challenge, a puzzle solved by acting on a simulated cluster. `lab`
  * controls the simulation's playback.
  */
-import { computed, ref, watch } from 'vue'
+import { computed, ref, watch, watchEffect } from 'vue'
 import { challenges, createJudge } from '../../composables/lab/challenges.ts'
 import type { Lab } from '../../composables/lab/useLab.ts'
+import { useWonChallenges } from '../../composables/lab/won-challenges.ts'
 import { hrefOf, LAB_PATH } from '../../composables/place.ts'
 import { plural } from '../../composables/plural.ts'
 import { useNav } from '../../composables/slidev.ts'
@@ -26,6 +27,14 @@ const judge = computed(() => currentRun.value && createJudge(challenge, currentR
 const playhead = computed(() => lab.frame.value?.at ?? 0)
 const result = computed<ChallengeResult>(() => judge.value?.(playhead.value) ?? { status: 'playing', moves: 0 })
 const moves = computed(() => plural(result.value.moves, 'coup', 'coups'))
+
+const wonIds = useWonChallenges()
+watchEffect(() => {
+  const { id } = challenge.scenario
+  // While another challenge loads, the run is still the previous one's.
+  const isWon = result.value.status === 'won' && currentRun.value?.scenario.id === id
+  if (isWon && !wonIds.value.includes(id)) wonIds.value = [...wonIds.value, id]
+})
 
 const isShown = computed(() => currentRun.value !== null && lab.live.value)
 watch(isShown, shown => shown && challenge.panel && lab.setViewOptions({ panel: challenge.panel }), { immediate: true })

@@ -20,7 +20,7 @@ const { renderer, lab, frame, variant } = defineProps<{
   variant: ComparisonVariant
   variants: readonly ComparisonVariant[]
 }>()
-const emit = defineEmits<{ choose: [id: string]; share: [] }>()
+const emit = defineEmits<{ choose: [id: string]; share: []; close: [] }>()
 
 const {
   frame: variantFrame,
@@ -89,9 +89,10 @@ defineExpose({ sides, summary })
       </button>
       <button type="button" @click="lab.toggle">{{ lab.playing.value ? 'Pause' : 'Lecture' }}</button>
       <button type="button" @click="emit('share')">Partager la comparaison</button>
+      <button type="button" @click="emit('close')">Fermer la comparaison</button>
     </div>
     <details v-if="difference" class="lab-fold">
-      <summary>Premier écart à {{ clockText(difference.at) }}</summary>
+      <summary>Premier écart entre les deux journaux, à {{ clockText(difference.at) }}</summary>
       Origine : {{ difference.left ?? 'rien.' }} Variante : {{ difference.right ?? 'rien.' }}
     </details>
   </section>

@@ -7,7 +7,7 @@ import type { Scenario } from '../../sim/run/scenario.ts'
 import { normalizeForSearch, searchTermsOf } from '../lire/normalize.ts'
 import { WORLDS } from '../stage/worlds.ts'
 import { FEATURED, QUESTIONS } from './questions.ts'
-import { keywordsOf } from './search-keywords.ts'
+import { keywordsOf, topicsOf } from './search-keywords.ts'
 import StoryCard from './StoryCard.vue'
 
 const byId = (ids: readonly string[]) => ids.flatMap(id => catalogue.find(s => s.id === id) ?? [])
@@ -41,6 +41,7 @@ const searchTextById = new Map(
 const matches = computed<readonly Scenario[]>(() =>
   catalogue.filter(s => searchTerms.value.every(word => searchTextById.get(s.id)!.includes(word))),
 )
+const topics = computed(() => (matches.value.length > 0 ? topicsOf(searchTerms.value) : []))
 </script>
 
 <template>
@@ -69,6 +70,7 @@ const matches = computed<readonly Scenario[]>(() =>
         }}</output>
       </form>
     </header>
+    <p v-if="topics.length > 0">Même sans ce mot, sont retenues les histoires avec {{ topics.join(' ou ') }}.</p>
     <ul v-if="searchTerms.length > 0">
       <li v-for="s in matches" :key="s.id"><StoryCard :scenario="s" /></li>
     </ul>

@@ -38,8 +38,13 @@ function move(name: string, event: Event): void {
 .lab.mobile .placement > select {
   flex: 1;
   min-width: 0;
-  padding: 0;
+  padding: 0 12px 0 0;
   appearance: none;
+  /* A narrower arrow than the browser's. */
+  background:
+    conic-gradient(from -35deg at bottom, var(--ink) 70deg, transparent 0) right 3px center / 10px 7px no-repeat,
+    var(--surface);
+  font-size: 15px;
   text-align: center;
 }
 </style>

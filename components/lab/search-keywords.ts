@@ -1,19 +1,30 @@
 /** Words that visitors search for and that captions do not use, derived from what a scenario contains. */
 import type { Scenario } from '../../sim/run/scenario.ts'
+import { normalizeForSearch } from '../lire/normalize.ts'
 
-/** Each pattern is tested on the scenario's JSON. */
-const KEYWORDS: readonly (readonly [RegExp, string])[] = [
-  [/"database"|"statefulset"/, 'PostgreSQL MySQL MariaDB database bases de données StatefulSets'],
-  [/"role":"node"/, 'workers nodes nœuds pods Kubernetes k8s'],
-  [/"control-plane"/, 'control planes masters apiserver'],
-  [/"volume"/, 'volumes PVC stockage'],
-  [/"hosts"/, 'hyperviseurs VMware vSphere'],
-  [/"type":"(?:cut|isolate)"/, 'partition réseau network coupure'],
-  [/"type":"(?:lose|burn)-site"/, 'datacenter sinistre panne'],
-  [/backup|snapshot/, 'backup sauvegarde snapshot'],
+/** Each pattern is tested on the scenario's JSON. `topic` tells the visitor why such a scenario was found. */
+const KEYWORDS = [
+  {
+    pattern: /"database"|"statefulset"/,
+    topic: 'une base de données',
+    words: 'PostgreSQL MySQL MariaDB database bases de données StatefulSets',
+  },
+  { pattern: /"role":"node"/, topic: 'des nœuds Kubernetes', words: 'workers nodes nœuds pods Kubernetes k8s' },
+  { pattern: /"control-plane"/, topic: 'des control planes', words: 'control planes masters apiserver' },
+  { pattern: /"volume"/, topic: 'des volumes', words: 'volumes PVC stockage' },
+  { pattern: /"hosts"/, topic: 'des hyperviseurs', words: 'hyperviseurs VMware vSphere' },
+  { pattern: /"type":"(?:cut|isolate)"/, topic: 'une coupure du réseau', words: 'partition réseau network coupure' },
+  { pattern: /"type":"(?:lose|burn)-site"/, topic: 'la perte d’un site', words: 'datacenter sinistre panne' },
+  { pattern: /backup|snapshot/, topic: 'une sauvegarde', words: 'backup sauvegarde snapshot' },
 ]
 
 export function keywordsOf(scenario: Scenario): string[] {
   const json = JSON.stringify(scenario)
-  return [scenario.id, ...KEYWORDS.filter(([pattern]) => pattern.test(json)).map(([, words]) => words)]
+  return [scenario.id, ...KEYWORDS.filter(({ pattern }) => pattern.test(json)).map(({ words }) => words)]
+}
+
+/** The topics that normalized search terms stand for, such as databases for "postgres". */
+export function topicsOf(searchTerms: readonly string[]): string[] {
+  const startsAWord = (words: string) => searchTerms.some(term => ` ${normalizeForSearch(words)}`.includes(` ${term}`))
+  return KEYWORDS.filter(({ words }) => startsAWord(words)).map(({ topic }) => topic)
 }

@@ -1,0 +1,6 @@
+/** The ids of the lab's challenges (puzzles) that this visitor has won, saved in the browser. */
+import { createSharedComposable } from '@vueuse/core'
+import { deckId } from '../slidev.ts'
+import { usePersisted } from '../windows/persisted.ts'
+
+export const useWonChallenges = createSharedComposable(() => usePersisted<string[]>(`${deckId} · challenges`, [], ['']))
