@@ -89,9 +89,7 @@ function scrollOnePage(): void {
         Dans l’image, touchez ce que vous voulez casser.
       </p>
     </div>
-    <div v-if="hasMoreText" class="more">
-      <button type="button" @click="scrollOnePage">Lire la suite ↓</button>
-    </div>
+    <button v-if="hasMoreText" type="button" class="more" @click="scrollOnePage">Lire la suite ↓</button>
     <div v-if="isFirst && !autoplay.isPlaying" class="replay-card">
       <button
         v-if="position.savedSlide"
@@ -122,16 +120,12 @@ function scrollOnePage(): void {
   border-left: 1px solid var(--rule);
   background: var(--surface);
 }
-/* The shadow at the bottom shows that there is more to read; the first gradient covers it at the end of the text. */
 .speech {
   flex: 0 1 auto;
   min-height: 48px;
   padding: 56px 20px 4px;
   overflow-y: auto;
   outline-offset: -3px;
-  background:
-    linear-gradient(var(--surface), var(--surface)) bottom / 100% 14px no-repeat local,
-    linear-gradient(transparent, var(--edge)) bottom / 100% 14px no-repeat;
   font-size: clamp(17px, 1.35vw, 26px);
   overflow-wrap: anywhere;
 }
@@ -139,18 +133,12 @@ function scrollOnePage(): void {
   margin: 0 0 0.6em;
 }
 .more {
-  position: relative;
-}
-.more button {
-  position: absolute;
-  right: 8px;
-  bottom: 2px;
-  padding: 4px 12px;
-  border-radius: 16px;
-  background: var(--ink);
-  color: var(--surface);
+  flex: none;
+  min-height: 28px;
+  background: var(--accent-tint);
   font-size: 15px;
   font-weight: 600;
+  outline-offset: -3px;
 }
 .hint {
   color: var(--ink-quiet);
