@@ -5,9 +5,7 @@ import { useLatestEvent } from '../stage/useLatestEvent.ts'
 
 const { controller } = defineProps<{ controller: PlaybackController<unknown> }>()
 
-/** Low enough to include a fault that heals at once, such as a pod crash, which the scene barely shows. */
-const MIN_IMPORTANCE = 2
-const latestEvent = useLatestEvent(controller, () => true, MIN_IMPORTANCE)
+const latestEvent = useLatestEvent(controller, () => true)
 </script>
 
 <template>

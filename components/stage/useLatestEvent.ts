@@ -5,6 +5,7 @@
 import { computed, ref, watch } from 'vue'
 import type { Ref } from 'vue'
 import { refThrottled } from '@vueuse/core'
+import { actionLogOf } from '../../composables/run/playback.ts'
 import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 
 /** Time needed to read a sentence. */
@@ -17,7 +18,6 @@ const HIGHEST_IMPORTANCE = 3
 export function useLatestEvent(
   controller: PlaybackController<unknown>,
   isCaptionAreaFree: () => boolean,
-  minImportance = HIGHEST_IMPORTANCE,
 ): Readonly<Ref<string>> {
   const latest = ref('')
   const throttledPlayhead = refThrottled(
@@ -33,11 +33,15 @@ export function useLatestEvent(
       latest.value = ''
       const at = controller.frame.value?.at ?? 0
       if (!isCaptionAreaFree()) return
+      const playback = controller.playback.value
+      const lastAction = playback && actionLogOf(playback).findLast(action => action.at <= at)
       // Events up to the last cue belong to its caption.
       const lastCueAt = controller.run().cues.findLast(cue => cue.at < at)?.at ?? 0
-      const since = Math.max(0, at - MAX_EVENT_AGE_MICROS, controller.branch.value ? 0 : lastCueAt)
+      const since = lastAction ? lastAction.at - 1 : Math.max(0, at - MAX_EVENT_AGE_MICROS, lastCueAt)
+      // Sorted by importance. A user's action always gets an answer, even if it is a minor event such as a pod crash.
       const events = controller.narrate(since, at, MAX_EVENTS_SEARCHED)
-      latest.value = events.findLast(({ importance }) => importance >= minImportance)?.text ?? ''
+      const wanted = lastAction ? events[0]?.importance : HIGHEST_IMPORTANCE
+      latest.value = events.findLast(({ importance }) => importance === wanted)?.text ?? ''
     },
     { immediate: true },
   )
