@@ -89,7 +89,7 @@ function scrollOnePage(): void {
         Dans l’image, touchez ce que vous voulez casser.
       </p>
     </div>
-    <button v-if="hasMoreText" type="button" class="more" @click="scrollOnePage">Lire la suite ↓</button>
+    <button v-if="hasMoreText && !autoplay.isOffScript" type="button" class="more" @click="scrollOnePage">Lire la suite ↓</button>
     <div v-if="isFirst && !autoplay.isPlaying" class="replay-card">
       <button
         v-if="position.savedSlide"
