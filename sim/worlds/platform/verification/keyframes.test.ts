@@ -23,7 +23,7 @@ describe('properties shared between keyframes', () => {
   it.each(['nodes', 'pods[]', 'vms[]', 'traffic', 'volumes[]'])(
     'the check fails if "%s" is wrongly declared as shared',
     name => {
-      const overSharing = { ...platform, shared: [...platform.immutableProperties, name] } as never
+      const overSharing = { ...platform, immutableProperties: [...platform.immutableProperties, name] } as never
       const seeds = Array.from({ length: 24 }, (_, i) => i + 1)
       expect(seeds.some(seed => checkFuzzCase(seed, overSharing)?.includes(name.replace('[]', '')))).toBe(true)
     },
