@@ -28,7 +28,9 @@ export const control = (page: Page, name: string | RegExp) =>
 export const speechOf = (page: Page) => page.getByRole('region', { name: 'Ce qui se dit' })
 export const slideNo = (deck: Deck, alias: string) => deck.slides.find(row => row.address === alias)!.no
 
-/** Advances one click, injects a fault into the simulation, resumes the talk, opens a chapter, then leaves and returns. */
+/**
+ * Advances one click, injects a fault into the simulation, resumes the talk, opens a chapter, then leaves and returns.
+ */
 export async function visitPlayer(deck: Deck, screen: keyof typeof SCREENS, input: keyof typeof INPUTS): Promise<void> {
   const { context, browserErrors } = await deck.open(SCREENS[screen])
   await context.addInitScript(AXE_SOURCE)

@@ -26,7 +26,8 @@ const autoplay = useAutoplay(position)
 function slideKind(): string {
   if (currentLayout.value === 'cover') return 'cover'
   if (currentBoard.value) return 'bet'
-  return currentFrontmatter.value.beside ? 'pair' : 'other'
+  const { beside, portrait } = currentFrontmatter.value
+  return beside || portrait === 'tall' ? 'tall' : 'other'
 }
 
 const isUpright = useMediaQuery('(orientation: portrait) and (max-width: 700px)')

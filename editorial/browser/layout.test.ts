@@ -32,7 +32,7 @@ it.each([...SCREEN_SIZES.keys()].slice(0, countForSuite(1, SCREEN_SIZES.length))
 it('every click fills and fits an upright phone in the replay player', async () => {
   failOnProblems(
     await checkPortrait(deck, 10),
-    'Open these slides with ?replay in a 390 × 844 window, and shorten them.',
+    'Open these slides with ?replay in a 390 × 844 window. Shorten them or add “portrait: tall”.',
   )
 })
 
