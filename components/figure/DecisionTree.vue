@@ -15,6 +15,7 @@ const { questions, ends, path, alt } = defineProps<{
   alt: string
 }>()
 
+// `choose(a, b)` is `a` on a slide and `b` on an upright phone. An arrow's `way` is [x1, y1, x2, y2].
 const picture = computed(() =>
   inBothOrientations(choose => {
     const answers = path.join()

@@ -21,6 +21,7 @@ const { panic, alt } = defineProps<{
 const { $clicks } = useSlideContext()
 const TITLES = ['Il s’arrête', 'Avec le même disque', 'Avec un disque ancien']
 
+/** `choose(a, b)` is `a` on a slide and `b` on an upright phone. */
 function draw(choose: Choose): Picture {
   const [committed, last] = /tocommit\((\d+)\).*lastIndex\((\d+)\)/.exec(panic)?.slice(1).map(Number) ?? []
   // The panels are columns in landscape and rows in portrait.

@@ -6,10 +6,13 @@ import { box, icon, member, pod, siteLink, twoSites } from '../figure/shapes.ts'
 
 const LOST = { state: 'lost' } as const
 
-/** Shorthands for one orientation. A site's contents are in a row in landscape and in a column in portrait. */
+/**
+ * Shorthands for one orientation, which `choose(landscape, portrait)` selects. A site's contents are in a row in
+ * landscape and in a column in portrait, each at an `offset` from the site's middle.
+ */
 function shapesFor(choose: Choose) {
   const height = choose(300, 560)
-  /** The middle of each site's interior. */
+  /** The x of the middle of sites A and B, and the y of both. */
   const [A, B, Y] = choose([265, 903, 186], [129, 471, 316])
   const inSite = (x: number, offset: number) => choose([x + offset, Y], [x, Y + offset])
   const podIn = (site: number, offset: number, options?: Partial<Shape>) => {

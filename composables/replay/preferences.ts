@@ -9,6 +9,7 @@ export const usePreferences = createSharedComposable(() =>
   usePersisted(`${deckId} · replay`, {
     position: { alias: '', click: 0 },
     speed: 1,
+    /** Plays the 20-minute version. */
     isShort: false,
     readsAloud: false,
     /** Index of the answer chosen in the quorum quiz, by layout of control planes, such as "2/1". */

@@ -2,6 +2,8 @@
 import { fullSlide, inBothOrientations } from '../orientation.ts'
 import { icon, member, text } from '../shapes.ts'
 
+// `choose(a, b)` is `a` on a slide and `b` on an upright phone. A shape takes its centre (x, y), then its size or
+// width. A box is [left, top, width, height], and an arrow goes from (x1, y1) to (x2, y2).
 export default inBothOrientations(choose => ({
   alt: 'Les formes d’OpenShift. Standard : trois control planes. En bare metal : de trois à cinq. SNO : un seul. TNA : deux, et un arbitre sur place. TNF : deux, et l’un éteint l’autre.',
   size: fullSlide(choose),
@@ -23,17 +25,21 @@ export default inBothOrientations(choose => ({
     { id: 'tnf', at: choose([738, 268, 430, 256], [0, 606, 600, 204]), label: 'TNF : 2', tone: 'plain' },
   ],
   things: [
+    // Standard, then bare metal
     ...[1, 2, 3].map(n =>
       member(`cp${n}`, ...choose([160 * n - 60, 150], [160 * n - 20, 122]), 56, { highlight: true }),
     ),
     ...[1, 2, 3, 4, 5].map(n => member(`cp${n}`, ...choose([502 + 118 * n, 150], [114 * n - 42, 316]), 48)),
+    // Single node (SNO)
     member('cp1', ...choose([130, 398], [100, 500]), 50),
     text('un seul nœud', ...choose([130, 488, 240], [100, 572, 196]), { regular: true }),
+    // Two nodes with an arbiter (TNA)
     member('cp1', ...choose([376, 398], [284, 500]), 50),
     member('cp2', ...choose([502, 398], [410, 500]), 50),
     member('', ...choose([624, 398], [532, 500]), 42),
     icon('scales', ...choose([624, 396], [532, 498]), 52),
     text('l’arbitre vote, sur place', ...choose([499, 488, 410], [406, 572, 380]), { regular: true }),
+    // Two nodes with fencing (TNF)
     member('cp1', ...choose([830, 398], [170, 714]), 50),
     member('cp2', ...choose([1076, 398], [430, 714]), 50, { state: 'lost' }),
     icon('lightning-slash', ...choose([948, 370], [296, 692]), 48, { tone: 'bad' }),
