@@ -54,6 +54,7 @@ it.each<[string, unknown]>([
   const refusal = act(state, kernel, action as ElasticAction)
   expect(refusal?.refused).toBe(reason)
   expect(snapshot()).toEqual(before)
+  // 'Action impossible' is the fallback text for a refusal that has no explanation of its own.
   expect(elasticsearch.explainRefusal(refusal!)).not.toContain('Action impossible')
 })
 

@@ -122,6 +122,7 @@ function failCopy(
   // A former primary's writes are rejected by up-to-date copies, so its reports must be ignored.
   if (isStale && !shard.copies.some(c => c.isPrimary && c.node === reporter)) return shard
   const copy = shard.copies.find(c => c.allocationId === allocationId)
+  // Nothing to do for a primary reported as stale, or for an unassigned copy that need not leave the in-sync set.
   if ((isStale && copy?.isPrimary) || (!copy && !(isStale && shard.inSyncIds.includes(allocationId)))) return shard
   const updated = copy ? unassignCopies(kernel, leader, shard, c => c === copy, 0) : shard
   return isStale ? { ...updated, inSyncIds: updated.inSyncIds.filter(a => a !== allocationId) } : updated
@@ -152,6 +153,7 @@ function unassignCopies(
       return { ...c, sourceAllocationId: undefined }
     if (!isLost(c) && !(isPrimaryLost && c.status === CopyStatus.Initializing)) return c
     const hasRelocationTarget = relocationTargetOf(shard, c) !== undefined
+    // Only a started copy with no replacement under way waits for its node to return. 0 means no delay.
     const copyDelayedUntil =
       !hasRelocationTarget && c.status === CopyStatus.Started && delayedUntil > kernel.now ? delayedUntil : 0
     recordEvent(

@@ -104,7 +104,10 @@ function isBalanced(state: ElasticState, cluster: ClusterState): boolean {
   })
 }
 
-/** True once a write sent after `repairedAt` is acknowledged. Sends one if none is pending. */
+/**
+ * True once a write sent after `repairedAt` is acknowledged; sends one if none is pending. Also true if a shard has no
+ * started copy, since writes to it cannot succeed.
+ */
 function probeWrite({ state, kernel }: Engine<ElasticState>, repairedAt: number): boolean {
   if (newestCommittedState(state)?.shards.some(s => s.copies.every(c => c.status !== CopyStatus.Started))) return true
   const probes = state.requests.filter(r => r.sentAt >= repairedAt && r.kind === 'index')

@@ -287,6 +287,7 @@ function completePublication(
   { state: published, targets }: Publication,
 ): void {
   leader.publication = null
+  // -1 differs from every health, so a master that had applied no state always records one.
   const previousHealth = leader.appliedState === null ? -1 : healthOf(leader.appliedState)
   applyAcceptedState(state, kernel, leader)
   const health = healthOf(published)

@@ -57,6 +57,7 @@ describe('a quorum', () => {
   })
 })
 
+// The arguments of `reconfigure` are the state, the live nodes, the master and the current voters, by node index.
 describe('the voting configuration', () => {
   it.each([
     [1, 1],
@@ -136,7 +137,7 @@ describe('a vote', () => {
     expect(voterHasNewerState(createJoin(1, 1, 9), node)).toBe(false)
   })
 
-  it('elects a voting-only node only if no full master-eligible voter has the latest state', () => {
+  it('elects a voting-only node only if a full master-eligible voter has an older state', () => {
     const state = createCluster(3, {}, true)
     const tiebreaker = state.nodes[2]
     tiebreaker.acceptedState = { ...tiebreaker.acceptedState, term: 2, version: 7 }

@@ -43,8 +43,9 @@ export function voterHasNewerState(join: Join, { acceptedState }: NodeState): bo
 }
 
 /**
- * A voting-only node wins only when it alone holds the newest state: it then hands that state to a full
- * master-eligible node and steps down.
+ * A candidate needs a quorum. A voting-only one also needs the vote of a full master-eligible node whose state is older
+ * than its own: it wins only to hand its state over, then steps down. Before the first publication (term 0), any full
+ * node's vote will do.
  */
 export function canWinElection(state: ElasticState, node: NodeState, joins: readonly Join[]): boolean {
   if (
@@ -80,6 +81,7 @@ export function reconfigure(
   currentConfig: readonly number[],
 ): readonly number[] {
   const candidates = [...liveNodes, ...currentConfig.filter(n => !liveNodes.includes(n))]
+  // Lowest first: the master (0), live voters (1), other live nodes (2), departed voters (3).
   const rank = (n: number) => (n === master ? 0 : (liveNodes.includes(n) ? 1 : 3) + (currentConfig.includes(n) ? 0 : 1))
   candidates.sort((a, b) => rank(a) - rank(b) || state.nodes[a].id - state.nodes[b].id)
   const minSize = !state.settings.autoShrink ? currentConfig.length : currentConfig.length < 3 ? 1 : 3

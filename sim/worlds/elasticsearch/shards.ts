@@ -186,6 +186,7 @@ function reportToMaster(
       shardKey,
       allocationId,
       term: node.term,
+      // All messages share one shape, so a report carries `isClosed` in this field.
       isRefused: isClosed,
     })
 }
@@ -237,6 +238,7 @@ function writeDocument(kernel: Kernel, node: NodeState, localCopy: LocalCopy, re
   recordEvent(kernel, EventCode.Wrote, node.index + 1, indexId, shardId, requestId, localCopy.isPrimary ? 1 : 0)
 }
 
+/** Sends a write (or everything, for `RESYNC`) to the other copies. `coordinator` is the node to answer, if any. */
 function replicate(
   state: ElasticState,
   kernel: Kernel,

@@ -88,6 +88,7 @@ export function send(
       )
     return
   }
+  // Kinds from `Msg.Request` onwards are client traffic, which has its own events.
   if (!isFaultDetection(kind) && kind !== Msg.Disconnected && kind < Msg.Request) {
     recordEvent(
       kernel,

@@ -274,6 +274,7 @@ function messageViews(state: ElasticState, kernel: Kernel): MessageView[] {
   for (const { kind, seq, at, body } of pendingEntries(kernel.queue)) {
     if (kind !== ScheduledKind.Message) continue
     const { from, to, term, version, isRefused, sentAt, kind: type } = body as Message
+    // Not drawn: messages to self, fault detection checks and connection closures.
     if (from === to || (type >= Msg.FollowerCheck && type <= Msg.Disconnected)) continue
     views.push({
       id: seq,

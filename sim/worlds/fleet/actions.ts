@@ -107,6 +107,7 @@ function applyAction(state: FleetState, kernel: Kernel, action: FleetAction): Re
 
 function stopSite(state: FleetState, kernel: Kernel, index: number, isPowerLoss: boolean): Refusal | null {
   const site = state.sites[index]
+  // Refuses to repeat the fault that the site already has. A stopped machine can still lose its power.
   if (!site.isUp && site.isBmcReachable !== isPowerLoss) return refuse('already-down', site.name)
   const wasUp = site.isUp
   site.isUp = false
@@ -114,6 +115,7 @@ function stopSite(state: FleetState, kernel: Kernel, index: number, isPowerLoss:
   // Traces call a power cut `dark`.
   record(kernel.trace, kernel.now, Code.SiteLost, index, enumCode('loss', isPowerLoss ? 'dark' : 'machine'))
   const node = nodeAt(state, index)
+  // Losing the current primary restarts the measurement of the recovery time: `rto` is -1 until a write succeeds.
   if (wasUp && node?.role === 'primary' && node.epoch === state.epoch)
     Object.assign(state.metrics, { primaryLostAt: kernel.now, rto: -1 })
   return null

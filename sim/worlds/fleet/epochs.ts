@@ -11,7 +11,7 @@ import { Code } from './events.ts'
 import { majorityOf } from './state.ts'
 import type { FleetState, DatabaseNode, EpochOrigin } from './state.ts'
 
-/** Counts the primary itself and the peers that responded within the timeout. */
+/** Counts the primary itself and the peers that responded within the failure detection timeout (`silence`). */
 export function countVotes(state: FleetState, kernel: Kernel, primary: DatabaseNode): number {
   const { silence } = state.description.data
   return state.nodes.filter((n, i) => n === primary || kernel.now - primary.lastContactAt[i] <= silence).length
@@ -53,6 +53,10 @@ export function lastCommonSeq(
   return lastCommonSeq(epochOrigins, older, { epoch: parentEpoch, seq: Math.min(newer.seq, branchSeq) })
 }
 
+/**
+ * Makes the node primary of a new epoch. Acknowledged writes that it lacks are lost, and the time they span is the RPO.
+ * `writeAckTimes` has one entry per write, and is cut or extended to match the new primary's history.
+ */
 export function promote(state: FleetState, kernel: Kernel, node: DatabaseNode, strategy: Failover): void {
   const { writeAckTimes, metrics } = state
   const oldPrimary = state.nodes.find(n => n.role === 'primary' && n.epoch === state.epoch)
@@ -66,6 +70,7 @@ export function promote(state: FleetState, kernel: Kernel, node: DatabaseNode, s
   state.epoch++
   state.epochOrigins.push({ parentEpoch: node.epoch, branchSeq: node.seq })
   writeAckTimes.length = retainedWrites
+  // Writes that only the new primary's history has count as acknowledged from now on.
   while (writeAckTimes.length < node.seq) writeAckTimes.push(kernel.now)
   Object.assign(node, {
     role: 'primary',

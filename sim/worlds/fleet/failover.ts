@@ -3,6 +3,8 @@
  * `silence` timeout. What follows depends on the failover strategy: nothing (`person`, manual), self-promotion
  * (`probe`), promotion by the Kubernetes `operator`, `fencing` of the peer, or a vote by the `arbiter`, which is
  * requested by a `ballot` message and granted by a `voice` message.
+ *
+ * A node's `waitingSince` is when it began to fail over, to fence or to wait for its peers, or -1 if it is not waiting.
  */
 import { record } from '../../kernel/trace.ts'
 import type { Kernel } from '../../kernel/world.ts'
@@ -130,6 +132,7 @@ export function onVoteRequest(state: FleetState, kernel: Kernel, { from, to, bod
   const arbiter = nodeAt(state, to) as DatabaseNode
   const { primarySite } = body as { readonly primarySite: number }
   const primaryIndex = state.nodes.findIndex(n => n.site === primarySite)
+  // `votedFor` is -1 until the arbiter votes in this epoch. It repeats its vote if the same replica asks again.
   const mayVote =
     arbiter.votedFor < 0 &&
     kernel.now - arbiter.lastContactAt[primaryIndex] > state.description.data.silence &&

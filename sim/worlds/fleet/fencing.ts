@@ -30,8 +30,10 @@ export function onFence(state: FleetState, kernel: Kernel, { from, to }: Message
   send(state, kernel, 'fenced', to, from, null)
 }
 
+/** The peer is confirmed off: a primary stops waiting for that replica, and a replica takes over from that primary. */
 export function onFenced(state: FleetState, kernel: Kernel, { from, to }: Message): void {
   const node = nodeAt(state, to) as DatabaseNode
+  // -1: the node has stopped waiting, for example because it has heard from its peer since.
   if (node.waitingSince < 0) return
   node.waitingSince = -1
   node.fenceAttempts = 0

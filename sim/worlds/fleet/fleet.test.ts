@@ -61,6 +61,8 @@ function play(id: string) {
   }
 }
 
+// A has the primary and B an asynchronous replica. The scenario registers B with the hub, sets a policy, stops the hub,
+// deploys on both clusters, loses site A, and promotes B manually 5 s later.
 describe('one cluster per site', () => {
   const { state, eventsOf, firstEvent } = play('two-clusters')
 
@@ -110,6 +112,8 @@ describe('one cluster per site', () => {
   })
 })
 
+// The cluster 'étiré' has two voters and the primary on A, and one voter and a synchronous replica on B. The scenario
+// loses and restores B, then loses A and restores quorum on B.
 describe('one stretched cluster', () => {
   const { state, eventsOf, firstEvent } = play('stretched-lost')
 
@@ -149,6 +153,8 @@ describe('one stretched cluster', () => {
   })
 })
 
+// n1 is the primary and n2 its replica; they serve the users 'caisse 1' and 'caisse 2'. Each scenario stops and
+// restores n1, then cuts the link. 'edge-arbiter' then loses n2; the other two heal the link.
 describe('edge pairs', () => {
   it('promotion on timeout causes split brain and data loss when only the link is cut', () => {
     const { eventsOf, firstEvent, state } = play('edge-probe')
@@ -199,6 +205,7 @@ describe('edge pairs', () => {
   })
 })
 
+// In `edgeArbiter`, n1 is the primary, n2 its synchronous replica and 'arbitre' the arbiter.
 describe('a diskless arbiter (DRBD 9)', () => {
   /** Returns the nodes that can acknowledge writes 3 s after each step. */
   function writersAfter(...steps: readonly (readonly [type: 'stop-machine' | 'restore-site', site: string][])[]) {

@@ -70,9 +70,11 @@ function databaseSections(
   { lastContactAt, confirmedSeq, syncReplicas, fenceAttempts }: DatabaseNode,
   { role, epoch, seq, behind, silent, doubts }: DatabaseNodeView,
 ): readonly InspectionSection[] {
+  // Every node but this one, which is recognized by the identity of its `lastContactAt` array.
   const others = state.nodes.flatMap((other, i) =>
     i === state.nodes.findIndex(n => n.lastContactAt === lastContactAt) ? [] : [{ other, i }],
   )
+  // `silent`: a primary that rejects writes. `doubts`: a replica that has lost contact with its primary.
   const statusNote = silent
     ? 'muet : il ne sait pas s’il est seul'
     : doubts

@@ -80,6 +80,7 @@ interface LogPosition {
 
 /** Tracks the writes acknowledged to users, and those lost through promotions and demotions. */
 export function trackWrites(): (state: FleetState, now: number) => WriteHistory {
+  // Indexed by epoch - 1, so its length is the current epoch.
   const epochOrigins: EpochOrigin[] = [{ parentEpoch: 0, branchSeq: 0 }]
   const ackTimes: number[] = []
   const staleWritesBySite: number[] = []
@@ -88,6 +89,7 @@ export function trackWrites(): (state: FleetState, now: number) => WriteHistory 
   let rpo = -1
   const previousNodes: (LogPosition & { isPrimary: boolean })[] = []
 
+  /** Last write that two histories share. Each epoch branches from its parent's history at `branchSeq`. */
   function lastCommonSeq(a: LogPosition, b: LogPosition): number {
     if (a.epoch === b.epoch) return Math.min(a.seq, b.seq)
     if (a.epoch > b.epoch) return lastCommonSeq(b, a)

@@ -84,6 +84,7 @@ export function sendHeartbeats(state: FleetState, kernel: Kernel): void {
 export function onReplicate(state: FleetState, kernel: Kernel, { from, to, body }: Message): void {
   const node = nodeAt(state, to) as DatabaseNode
   const { epoch, seq } = body as LogPosition
+  // Tells a replaced primary about the newer epoch. No heartbeat is being answered, hence the placeholders -1 and [].
   if (epoch < node.epoch) return sendHeartbeatResponse(state, kernel, node, from, -1, [])
   adoptEpoch(state, kernel, node, epoch, from)
   node.seq = Math.max(node.seq, seq)
@@ -143,6 +144,8 @@ export function onHeartbeatResponse(state: FleetState, kernel: Kernel, { from, t
   node.waitingSince = -1
   node.fenceAttempts = 0
   node.replicasToDrop = node.replicasToDrop.filter(s => s !== from)
+  // The response echoes the announced in-sync set. A replica is dropped only once the arbiter knows that it is out of
+  // that set, and so will not vote for it.
   if (state.nodes[peerIndex].role === 'arbiter')
     for (const site of node.replicasToDrop.filter(s => !syncReplicas.includes(s)))
       dropReplica(state, kernel, node, site)

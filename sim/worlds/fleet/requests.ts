@@ -43,6 +43,7 @@ export function onRequest(state: FleetState, kernel: Kernel, { to, body }: Messa
   if (site.requestsInWindow >= capacity) return sendAnswer(state, kernel, to, request, 'overload')
   site.requestsInWindow++
   if (!request.isWrite) return sendAnswer(state, kernel, to, request, 'served')
+  // A site without a database node uses the primary known to the first node.
   const primarySite = nodeAt(state, to)?.primarySite ?? state.nodes[0].primarySite
   if (primarySite === to) write(state, kernel, to, request)
   else send(state, kernel, 'forward', to, primarySite, request)
@@ -86,6 +87,7 @@ function endRequest(state: FleetState, kernel: Kernel, id: number, result: Reque
   }
   group.writesFailingSince = -1
   const { metrics } = state
+  // Both metrics are -1 until set: the primary was lost, and this is the first successful write sent since.
   if (metrics.primaryLostAt >= 0 && metrics.rto < 0 && request.sentAt > metrics.primaryLostAt) {
     metrics.rto = kernel.now - metrics.primaryLostAt
     record(kernel.trace, kernel.now, Code.Recovered, metrics.rto)

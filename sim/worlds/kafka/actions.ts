@@ -56,6 +56,7 @@ function topologyOf(state: KafkaState, kernel: Kernel): Topology<'machine'> {
     network,
     machine: 'machine',
     codes: Code,
+    // Events number machines from 0.
     firstId: 0,
     stop: i => stop(state, kernel, machines[i]),
     start(i) {
@@ -64,7 +65,9 @@ function topologyOf(state: KafkaState, kernel: Kernel): Topology<'machine'> {
       return null
     },
     isDestroyed: i => machines[i].isDestroyed,
+    // `cut` and `heal` also accept client names.
     cutsClients: true,
+    // A `delay` action keeps the link's jitter and loss unless it sets them.
     delayDefaults: {},
     recordDelay(directions, latency) {
       for (const direction of directions)
@@ -103,6 +106,7 @@ function throttle(
   ]) {
     const linkIndex = x * sites.length + y
     state.bandwidth[linkIndex] = bandwidth ?? state.initialBandwidth[linkIndex]
+    // The event holds kB/s.
     record(kernel.trace, kernel.now, Code.BandwidthSet, x, y, Math.round(state.bandwidth[linkIndex] / 1_000))
   }
   return null

@@ -74,6 +74,7 @@ function sendAlterPartition(state: KafkaState, kernel: Kernel, broker: Broker, r
   const { pendingIsrChange, followers } = replica.leaderState as LeaderState
   if (pendingIsrChange === null) return
   const { partition, leaderEpoch } = replica
+  // Prefers the incarnation from the follower's last fetch (-1 before the first) to the one in the metadata.
   const incarnationOf = (b: number) =>
     b === broker.index
       ? kernel.processes[b].incarnation

@@ -20,6 +20,7 @@ export function startBroker(state: KafkaState, kernel: Kernel, broker: Broker): 
   schedule(kernel, 0, ScheduledKind.Heartbeat, broker.index, null)
   schedule(kernel, isrCheckPeriod(state), ScheduledKind.IsrCheck, broker.index, null)
   for (const replica of broker.replicas) {
+    // Older than any epoch, so that the replica takes its role from the metadata again.
     replica.leaderEpoch = -1
     updateReplicaRole(state, kernel, broker, replica)
   }

@@ -40,6 +40,7 @@ export function consume(state: KafkaState, kernel: Kernel, client: Client, posit
     leaderEpoch: leaderInfo.epoch,
     offset,
     lastEpoch,
+    // Only followers have an incarnation (broker epoch).
     incarnation: -1,
     correlationId: position.correlationId,
   })
@@ -79,7 +80,7 @@ export function handleConsumerFetched(
   if (response.divergence !== null) {
     seek(kernel, client, position, response.divergence.endOffset, response.divergence.epoch)
   } else if (response.error === ErrorCode.OffsetOutOfRange) {
-    // auto.offset.reset=latest.
+    // auto.offset.reset=latest. The epoch at that offset is unknown (-1).
     seek(kernel, client, position, response.highWatermark, -1)
   } else if (response.error !== ErrorCode.None) {
     return handleFetchError(kernel, client, position, response.error)

@@ -53,6 +53,10 @@ export function checkSessions(state: KafkaState, kernel: Kernel, controller: Con
   }
 }
 
+/**
+ * Renews a broker's session. A new incarnation is first registered, and starts fenced. A fenced broker is unfenced once
+ * it has caught up with the metadata log (`appliedIndex`), which may give offline partitions a leader.
+ */
 export function handleHeartbeat(
   state: KafkaState,
   kernel: Kernel,

@@ -46,6 +46,7 @@ export function changePartition(
   }
   // Without ELR, the last replica in sync stays in the ISR: it alone may lead again.
   if (isr.length === 0 && !elrEnabled) isr = partition.isr
+  // Only kept with ELR, while the partition is offline: the broker that was leading when the ISR became empty.
   const lastKnownLeader =
     !elrEnabled || leader !== NO_LEADER
       ? NO_LEADER

@@ -13,6 +13,7 @@ import { kafka } from './verification.ts'
 
 describeFuzzCases({ world: kafka, seeds: 600, seconds: 25, generate: generateFuzzCase, fuzz })
 
+// The seeds of the next two tests generate the situations in their titles.
 it('raising min.insync.replicas while an acknowledgement is in flight violates no invariant', () => {
   expect(fuzz(474, generateFuzzCase(474, 20), createCheckedRunner(kafka))).toBeNull()
 })
@@ -69,6 +70,7 @@ describe('the fuzz case generator', () => {
     const covered = { copied: 0, lost: 0 }
     for (const { description, actions, until, seed } of mirrored) {
       const { state, kernel } = play(description, actions, until, seed)
+      // `copyOf < 0` keeps the original messages. The status 'copied' means that only the mirror still has one.
       const deliveryStatuses = state.messages.filter(m => m.copyOf < 0).map(m => deliveryStatusOf(state, kernel, m))
       for (const status of ['copied', 'lost'] as const) if (deliveryStatuses.includes(status)) covered[status]++
     }

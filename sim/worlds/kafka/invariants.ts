@@ -192,6 +192,7 @@ function highWatermarkMonotonic(): Check {
         return `${broker.name} has a high watermark of ${nameOf(state, partition)} beyond its log`
       if (leaderState === null || state.lossyElectionCounts[partition] > 0) return null
       const epochs = (highWatermarks[partition] ??= [])
+      // Undefined the first time that this leader is seen.
       const before = epochs.at(leaderEpoch)
       epochs[leaderEpoch] = highWatermark
       if (before !== undefined)
@@ -306,6 +307,7 @@ function copiedElsewhere(): Check {
     for (const id of mirrored) {
       const status = deliveryStatusOf(state, kernel, state.messages[id])
       if (status !== 'copied' && status !== 'lost') continue
+      // For each acknowledged copy of the message: whether each surviving replica of its partition has it.
       const disks = copies
         .filter(m => m.copyOf === id)
         .map(m => survivingReplicas(state, m.partition).map(r => hasMessage(r, m.id)))

@@ -137,7 +137,7 @@ export function handleProduce(
     record(kernel.trace, kernel.now, Code.ProduceRefused, broker.index, partition, id, ErrorCode.NotEnoughReplicas)
     return answerProduce(state, kernel, broker, reply, ErrorCode.NotEnoughReplicas, -1)
   }
-  // Producers are idempotent: a retried message is appended only once.
+  // Producers are idempotent: a retried message is appended only once. `end` is the offset after it, or 0 if it is new.
   let end = replica.records.findIndex(r => r.messageId === id) + 1
   if (end === 0) {
     const appended: LogRecord = { messageId: id, epoch: replica.leaderEpoch, sizeBytes }
@@ -171,6 +171,7 @@ export function handleProduceTimeout(
   answerProduce(state, kernel, broker, expired, ErrorCode.RequestTimedOut, -1)
 }
 
+/** `offset` is where the message was appended, or -1 if the request failed. With acks=0 there is no response. */
 function answerProduce(
   state: KafkaState,
   kernel: Kernel,
@@ -286,6 +287,8 @@ function updateFollowerState(
   if (!follower || incarnation < follower.incarnation) return
   const end = replica.records.length
   if (offset >= end) follower.caughtUpAt = Math.max(follower.caughtUpAt, kernel.now)
+  // Under constant writes a follower never reaches the end. If it has all that the leader had at its previous fetch, it
+  // counts as caught up at that time.
   else if (offset >= follower.lastFetchLeaderEndOffset)
     follower.caughtUpAt = Math.max(follower.caughtUpAt, follower.lastFetchAt)
   Object.assign(follower, {

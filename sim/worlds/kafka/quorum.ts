@@ -1,6 +1,6 @@
 /**
  * Hosts one Raft node of the KRaft metadata log: ticks it, persists its entries, sends its messages and applies
- * committed records. Controllers are voters and brokers are learners.
+ * committed records. Controllers are voters and brokers are learners. A Raft id is the process index + 1; 0 means none.
  *
  * Simplifications: the leader pushes the log (KRaft followers pull it), disk writes take no time, and the log is never
  * compacted.

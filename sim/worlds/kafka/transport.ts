@@ -131,6 +131,7 @@ export function isLostInTransfer(state: KafkaState, { from, to, body, sentAt }: 
   return isLostInTransit(state.network, from, to, sentAt) || isInterrupted(state, { from, to, body, sentAt })
 }
 
+/** Whether the broker sending these records stopped after their transfer began. */
 export function isInterrupted(state: KafkaState, { from, body, sentAt }: Envelope): boolean {
   return body.kind === 'fetched' && body.records.length > 0 && machineOf(state, from).stoppedAt >= sentAt
 }
@@ -157,6 +158,7 @@ function notifyConnectionError(
   failedRpc: Rpc,
   delay: number,
 ): void {
+  // `ARRIVED` as the send time makes the notification immune to link cuts.
   const envelope: Envelope = { from, to, body: { kind: 'broken', failedRpc }, sentAt: ARRIVED }
   enqueue(
     kernel.queue,

@@ -15,6 +15,7 @@ import { ErrorCode, Outcome } from './state.ts'
 import { describeCluster, eventsOf, runFor, applyAction, startCluster } from './test-support.ts'
 import { kafka } from './world.ts'
 
+// Brokers b1, b2 on site A and b3, b4 on B, controllers k1 and k2, topic t on all brokers, producer p and consumer c.
 const twoByTwo = describeCluster({ brokers: [2, 2], topic: { minInsyncReplicas: 2 } })
 
 describe('a description', () => {
@@ -43,7 +44,8 @@ describe('events and actions', () => {
         GROUPS.map(g => g.id),
         name,
       ).toContain(kafka.group!(code, fields))
-      // Zeros are not meaningful values for these three events.
+      // Zeros are not meaningful values for these three events. The samples are a produce request, the second start of
+      // machine 3, and controller 0 going from follower (0) to leader (2) in term 1.
       const sampleFields =
         name === 'message-sent'
           ? [0, 1, RPC_CODES.produce, 0, 0, 0]
@@ -135,6 +137,10 @@ describe('an election', () => {
     leaderEpoch: 3,
     partitionEpoch: 7,
   }
+  /**
+   * Runs an election on `partition`, overridden by `from`, with the brokers in `fenced` fenced. `elr` enables eligible
+   * leader replicas.
+   */
   const change = (
     fenced: readonly number[],
     from: Partial<Partition>,
@@ -194,6 +200,8 @@ describe('an election', () => {
 
 describe('log divergence', () => {
   const log = (...epochs: number[]) => epochs.map((epoch, messageId) => ({ messageId, epoch, sizeBytes: 1 }))
+  // Columns: the case, the leader's log (the epoch of each record), the follower's end offset and last epoch, the
+  // result.
   it.each([
     ['an empty follower log', log(0, 0), 0, -1, null],
     ['a prefix of the leader’s log', log(0, 0, 1), 2, 0, null],

@@ -109,6 +109,7 @@ function handle(state: KafkaState, kernel: Kernel, { kind, owner, body }: Schedu
     case ScheduledKind.ProduceTimeout:
       return handleProduceTimeout(state, kernel, brokerOf(state, owner), body as ProduceTimeout)
     case ScheduledKind.Refetch:
+      // `client` is -1 when a follower broker fetches, and otherwise the index of a consumer.
       return (body as Refetch).client < 0
         ? handleRefetch(state, kernel, brokerOf(state, owner), body as Refetch)
         : handleConsumerRefetch(state, kernel, body as Refetch)

@@ -91,6 +91,7 @@ export const EVENTS = defineEvents<Names>()({
       `${names.member(event.member)} rencontre ${names.member(event.to)}, nommé après lui\u00a0: il redevient réplica.`,
     landmark: event => ({ kind: 'leadership-ended', owner: event.member }),
   },
+  // A cut or a repair is recorded once per direction. `from < to` keeps a single timeline mark for the pair.
   'sites-cut': {
     fields: sitePairFields,
     group: 'failures',
@@ -122,6 +123,7 @@ export const EVENTS = defineEvents<Names>()({
     narrate: (event, names) =>
       `${names.member(event.member)} accepte ${names.requestPhrase(event.request)} sans attendre personne.`,
   },
+  // `request` is the write that a log merge discards, and `kept` the newer write that wins.
   'discarded': {
     fields: [memberField, ['request', 'int'], ['kept', 'int']],
     group: 'clients',

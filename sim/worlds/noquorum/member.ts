@@ -67,6 +67,10 @@ function send(state: State, kernel: Kernel, member: Member, to: number, message:
 const outranks = (epoch: number, from: number, other: { epoch: number; id: number }) =>
   epoch > other.epoch || (epoch === other.epoch && from > other.id)
 
+/**
+ * Merges a `state` message. Any other comes from a primary: the member follows its sender if that is already its
+ * primary or outranks it, and steps down if it was primary itself.
+ */
 export function receive(state: State, kernel: Kernel, member: Member, { from, message }: Envelope): void {
   if (message.kind === 'state') {
     const lengthBeforeMerge = member.log.length

@@ -139,6 +139,7 @@ function messageViews(state: State, kernel: Kernel) {
 /** Whether a write was discarded in favour of a newer one whose primary had not seen it. */
 function isLost({ members }: State, requestId: number): boolean {
   return members.some(({ id, log }) => {
+    // Looks for a member that had itself accepted a newer write to the key before this one reached its log.
     const logIndex = log.findIndex(entry => entry.requestId === requestId)
     return log
       .slice(0, Math.max(0, logIndex))
