@@ -12,6 +12,7 @@ describe('a ratio', () => {
     expect(figure('open', 'ms', 2)).toEqual({ name: 'open', unit: 'ms', value: 2, baseline: null, ratio: null })
   })
 
+  // Each round is a [value, baseline] pair.
   it('is computed per round, so a uniform slowdown cancels out', () => {
     expect(
       summarizeRounds('raft', 'messages/s', [
@@ -66,6 +67,7 @@ describe('the benchmark cluster', () => {
   it('keeps its leader and acknowledges its writes', () => {
     const engine = createSteadyEngine(busyCluster)
     runAndCountMessages(engine, 10 * SECOND)
+    // `answeredAt` is negative until a request is answered. Only the latest write may still be pending.
     expect(engine.state.requests.filter(r => r.answeredAt < 0).length).toBeLessThanOrEqual(1)
     expect(new Set(engine.state.members.map(m => m.node?.term)).size).toBe(1)
   })

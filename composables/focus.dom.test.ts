@@ -117,6 +117,7 @@ describe('a clicker key or speaker shortcut', () => {
     document.addEventListener('keydown', recordFocus, { capture: true, once: true })
     window.addEventListener('keydown', recordFocus, { once: true })
     press(key)
+    // All three listeners see the body as focused, whose id is ''.
     expect(focusedIds).toEqual(['', '', ''])
   })
 

@@ -182,7 +182,7 @@ export function translateControls(): void {
 /** Translates a node and, by default, its descendants. */
 function translate(node: Node, includeDescendants = true): void {
   if (node instanceof Text) {
-    // Never translate the speaker's notes.
+    // Never translate the speaker's notes. The italic one is Slidev's own "No notes." placeholder.
     if (node.parentElement?.closest('.slidev-note:not(.italic)')) return
     const french = toFrench(node.data)
     if (french !== null && french !== node.data) node.data = french

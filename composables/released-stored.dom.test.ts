@@ -4,6 +4,10 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { effectScope } from 'vue'
 import type { Rehearsal } from './speaker/rehearsal.ts'
 
+/**
+ * Starts every storage key. The French names that follow are 'séance' (simulation states), 'répétitions' (rehearsals),
+ * 'passages' (slide visits) and 'chronomètre' (timer).
+ */
 const PREFIX = 'Deux sites, trois voix / · '
 const scope = effectScope()
 const readFixture = (path: string) => JSON.parse(readFileSync(`test-support/released/${path}.json`, 'utf8'))
@@ -37,6 +41,7 @@ describe.each(['36fe56c', '594a066'])('localStorage of %s', release => {
     expect(loaded.startedAt).toBe(saved.startedAt)
     expect(total(loaded)).toBeCloseTo(total(saved), 6)
     expect(Object.keys(loaded.seconds).filter(slide => !/^[a-z0-9-]+$/.test(slide))).toEqual([])
+    // 'leader-perdu' is the alias of what was then the 32nd slide.
     if (needsMigration) expect(loaded.seconds['leader-perdu']).toBe(Object.values(saved.seconds)[31])
     else expect(loaded).toEqual(saved)
   })

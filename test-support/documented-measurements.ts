@@ -4,7 +4,9 @@ import { quantile } from '../sim/check/statistics.ts'
 
 interface DocumentedRow {
   readonly id: string
+  /** The figure measured on a real etcd cluster. */
   readonly recorded: string
+  /** The simulator's figure. */
   readonly simulated: string
   /** Id of a built-in scenario that shows the behaviour, if any. */
   readonly scenario: string | null
@@ -18,6 +20,7 @@ export const documentedRows: readonly DocumentedRow[] = readFileSync(
   .split('\n## La plateforme')[0]
   .split('\n')
   .flatMap(line => {
+    // | behaviour | recorded | simulated | `scenario` | `id` |, so the first and last cells are empty.
     const cells = line.split('|').map(cell => cell.trim())
     const id = /^`([a-z-]+)`$/.exec(cells.at(-2) ?? '')?.[1]
     return id === undefined

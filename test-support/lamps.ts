@@ -42,6 +42,7 @@ export const lamps: World<readonly string[], LampsState, LightAction, LampsView>
     if (lit[lampIndex]) return { refused: 'already', subject: lamp }
     lit[lampIndex] = true
     record(kernel.trace, kernel.now, LIT_EVENT, lampIndex)
+    // `NOBODY`: the timer belongs to no process. `lampIndex` comes back as `body` in `handle`.
     schedule(kernel, LIT_DURATION, OUT_EVENT, NOBODY, lampIndex)
     return null
   },
@@ -54,8 +55,10 @@ export const lamps: World<readonly string[], LampsState, LightAction, LampsView>
   view: ({ names, lit }) => ({ lamps: names.map((name, i) => ({ name, lit: lit[i] })) }),
   // Plays the 1,000 simulated µs after each event in 400 ms.
   slowMotionOf: () => ({ virtualDuration: 1_000, playbackMs: 400 }),
+  // From 0 (routine) to 3 (major).
   importance: () => 2,
   narrate: ({ names }, code, fields) => `La lampe ${names[fields[0]]} ${code === LIT_EVENT ? 's’allume' : 's’éteint'}.`,
+  // No event is marked on the timeline.
   landmark: () => null,
   modelLimits: 'Des lampes.',
   explainRefusal: ({ subject }) => `La lampe ${subject} est déjà allumée.`,

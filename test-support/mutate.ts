@@ -227,6 +227,9 @@ export function mutate(stream: Stream, original: unknown, options: MutationOptio
   return root.root
 }
 
+/**
+ * Changes one random property: deletes, duplicates, replaces, wraps, nudges or resizes it, or gives it another type.
+ */
 function mutateOnce(stream: Stream, root: { root: unknown }, options: MutationOptions): void {
   const [parent, key] = pick(stream, listProperties(root))
   const value = (parent as Json)[key]

@@ -26,6 +26,8 @@ const FRAME_INTERVAL_MS = 1000 / 60
  */
 export async function measure(shouldRender: boolean, frameCount: number): Promise<number[]> {
   const run = openRun(etcd, busyScenario)
+  // Plays from the steady state on a fake wall clock that starts at 0 ms (`since`). `pausedAtCue` only supplies the
+  // other fields: caption index 0, version 1 and a window id.
   const playback: Playback = { ...pausedAtCue(run, 0, 1, 'bench'), from: STEADY_STATE_AT, since: 0 }
   const computeFrame = (frameIndex: number) =>
     frameAt<EtcdView>(run, playheadAt(run, playback, frameIndex * FRAME_INTERVAL_MS).at)
@@ -35,6 +37,7 @@ export async function measure(shouldRender: boolean, frameCount: number): Promis
       shouldRender
         ? h('div', { style: 'display: grid; grid-template-columns: 1fr 256px; height: 400px' }, [
             h(Scene, { view: currentFrame.value.view, at: currentFrame.value.at, interactive: true }),
+            // `rows` is the number of events logged up to this frame.
             h(Journal, { entries: journalOf(run, currentFrame.value.rows, EVENT_LOG_LINES) }),
           ])
         : null,

@@ -47,6 +47,7 @@ export async function measure(
   const controller = usePlaybackController<unknown>({
     scenario: shallowRef(scenario),
     ready: ref(true),
+    // The simulation is on screen, so it animates.
     live: ref(true),
     reducedMotion: ref(false),
     windowId: () => 'bench',
@@ -55,9 +56,11 @@ export async function measure(
     shouldRender ? createStageComponent(renderer, controller, workload.panel) : { render: () => null },
   )
   try {
+    // Mounts paused at the scenario's first caption (cue 0), as version 1 of the player's state.
     controller.setPlayback({ ...pausedAtCue(controller.run(), 0, 1, 'bench'), speed })
     app.mount('#app')
     await nextFrame()
+    // From here on, the player's animation frame is held in `pendingFrame`, and the loop below runs and times it.
     Date.now = () => fakeNowMs
     globalThis.requestAnimationFrame = callback => {
       pendingFrame = () => callback(fakeNowMs)
@@ -66,6 +69,7 @@ export async function measure(
     globalThis.cancelAnimationFrame = () => {
       pendingFrame = null
     }
+    // Setting `since`, the wall-clock start time, starts playback.
     controller.setPlayback({ ...controller.playback.value!, since: fakeNowMs })
     for (let i = 1 - WARM_UP_FRAMES; i <= frameCount; i++) {
       await nextFrame()

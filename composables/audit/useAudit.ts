@@ -29,6 +29,7 @@ export function useAudit() {
     report.value = await worker.run('audit', nextSetup)
   }
 
+  /** Audits again with the user's answers about what a dump cannot tell, such as where etcd runs. */
   function updateAnswers(changes: Answers): void {
     if (setup.value) void runAudit({ ...setup.value, answers: { ...setup.value.answers, ...changes } })
   }

@@ -17,7 +17,9 @@ export function challengeNamed(fragment: string): Challenge | undefined {
 export function challengeOf({ scenario, settings }: RunSource): Challenge | undefined {
   const challenge = challenges.find(each => each.scenario.id === scenario.id && each.scenario.world === scenario.world)
   if (!challenge || Object.keys(settings).length > 0) return undefined
+  // In a `placement` challenge the player assigns members to sites, so those may differ from the original.
   const sites = challenge.placement && (scenario.description as Placement).members.map(member => member.site)
   const expected = sites ? withPlacement(challenge.scenario, sites) : challenge.scenario
+  // A revision is a hash of the scenario's content.
   return revisionOf(expected) === revisionOf(scenario) ? challenge : undefined
 }

@@ -29,7 +29,9 @@ import { usePlaybackController } from '../run/usePlaybackController.ts'
 import type { PlaybackController } from '../run/usePlaybackController.ts'
 
 export interface Lab<V> extends PlaybackController<V> {
+  /** The chosen scenario, seed and settings. */
   readonly source: ShallowRef<RunSource>
+  /** That scenario with the seed and settings applied. */
   readonly scenario: ComputedRef<Scenario>
   /** Message about the opened link, such as why it failed or what differs. Empty if there is none. */
   readonly notice: Ref<string>
@@ -42,7 +44,7 @@ export interface Lab<V> extends PlaybackController<V> {
   readonly cancel: () => void
   /** Whether the run is loaded and the tab is visible. */
   readonly live: ComputedRef<boolean>
-  /** The cue being played to, otherwise the last one passed; -1 before the first. */
+  /** Index of the cue being played to, otherwise of the last one passed; -1 before the first. */
   readonly cue: ComputedRef<number>
   readonly cueCaptions: ComputedRef<readonly string[]>
   /** Restarts with another scenario, seed or settings. */
@@ -55,6 +57,7 @@ export interface Lab<V> extends PlaybackController<V> {
   /** Plays the default run. The URL is left unchanged until the user interacts. */
   readonly playDefaultRun: (run: SharedRun) => Promise<void>
   readonly goToCue: (cue: number) => void
+  /** Discards the user's actions and returns to the current cue. */
   readonly revert: () => void
 }
 
@@ -77,6 +80,7 @@ export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
   const notice = ref('')
   const variantId = ref('')
   const live = computed(() => ready.value && visibility.value === 'visible')
+  /** Id of the latest request to open a run. An asynchronous step gives up if its own id is no longer the latest. */
   let latestRequest = 0
   /** Id of the request that opened the default run; -1 once the user has interacted. */
   let defaultRunRequest = -1
@@ -88,6 +92,7 @@ export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
     live,
     reducedMotion,
     windowId: () => WINDOW_ID,
+    // Holds each user change until the run it leads to is recorded. Display options need no recording.
     defer(change) {
       defaultRunRequest = -1
       if (change.kind === 'view-options') return false
@@ -147,6 +152,7 @@ export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
         return controller.setPlayback(pausedAtStart(scriptedRun, 1, WINDOW_ID))
       }
       const paused = pausedAtCue(scriptedRun, Math.min(cue, cuesOf(next.scenario).length - 1), 1, WINDOW_ID)
+      // A link's actions become a branch (an alternative history), created (`born`) at playback version 1.
       const branches = log.length > 0 ? [{ id: 'lien', born: 1, log }] : []
       controller.setPlayback(
         at === undefined ? paused : { ...paused, branches, branch: branches[0]?.id ?? '', from: at, version: 2 },
@@ -235,7 +241,8 @@ export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
           ? (controller.frame.value?.at ?? before.from)
           : cueInstant(run, Math.max(0, cue - 1))
       const movement = isNextCue && !reducedMotion.value ? { from, since: Date.now(), to: target.from } : {}
-      // `look`: the display options, such as the open panel and the message filter.
+      // Keeps the display options (`look`), but closes the inspector (`subject`). The poll answer (`bet`, -1 for none)
+      // is kept only for the next cue, which reveals the result.
       const { look, speed } = before
       controller.setPlayback({
         ...target,

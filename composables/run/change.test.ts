@@ -26,6 +26,10 @@ const initialPlayback: Playback = {
   by: 'a', // Id of the window that made the last change.
 }
 const crash = (at: number, id: string, member = 'm1'): TimedAction => ({ at, id, action: { type: 'crash', member } })
+/**
+ * Applies an action to the scripted run (branch ''), which forks a new branch named `f-<action id>`. With `forkId:
+ * null` it extends `branch` instead. `baseVersion` is the playback version that the author saw.
+ */
 const actChange = (action: TimedAction, overrides: Partial<Extract<Change, { kind: 'act' }>> = {}): Change => ({
   kind: 'act',
   baseVersion: 3,
@@ -101,7 +105,7 @@ describe('an action', () => {
     expect(playback.branches).toEqual([{ id: 'f-one', born: 4, log: [crash(1, 'one'), crash(2, 'two')] }])
   })
 
-  it('before an existing action keeps both branches', () => {
+  it('placed before an existing action forks, and both branches stay selectable', () => {
     const playback = applyChanges(
       initialPlayback,
       actChange(crash(5, 'one')),

@@ -28,12 +28,14 @@ export function clearFigureOverrides(): void {
 /** Returns the named figure's override, whatever its click. Null if there is none or the slide is not live. */
 export function useOverride<T>(name: string): ComputedRef<T | null> {
   const live = useLive()
+  // The three `value`s are the shared value's ref, the override in that ref, and the user's value in that override.
   return computed(() => (live.value ? ((overrideOf(name).value.value?.value ?? null) as T | null) : null))
 }
 
 export interface Overridable<T> {
   readonly value: ComputedRef<T>
   readonly isOverridden: ComputedRef<boolean>
+  /** False in previews and print, where the figure cannot be changed. */
   readonly live: ComputedRef<boolean>
   readonly set: (value: T) => void
   /** Restores the scripted value. */

@@ -100,8 +100,8 @@ export function mergePlaybacks(a: Playback, b: Playback): Playback {
   const [newer, older] = isNewer(a, b) ? [a, b] : [b, a]
   if (newer.epoch !== older.epoch || includesActionsOf(newer, older)) return newer
   const tombstones = [...new Set([...newer.gone, ...older.gone])].sort()
-  const born = new Map([...newer.branches, ...older.branches].map(b => [b.id, b.born]))
-  const branches = [...born]
+  const bornByBranchId = new Map([...newer.branches, ...older.branches].map(b => [b.id, b.born]))
+  const branches = [...bornByBranchId]
     .flatMap(([id, born]) => {
       const log = mergeLogs(id, [newer, older], tombstones)
       return log.length > 0 ? [{ id, born, log }] : []

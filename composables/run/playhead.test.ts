@@ -25,6 +25,10 @@ beforeAll(async () => {
   world = await loadWorld('etcd')
 })
 
+/**
+ * Opens a built-in etcd scenario. In `pausedAtCue` and `playingToCue`, the last two arguments are the playback's
+ * version and the id of its window.
+ */
 function openScenario(id: string): Run {
   return openRun(
     world,
@@ -133,7 +137,7 @@ describe('towards a cue', () => {
 })
 
 describe('two windows', () => {
-  /** A window's history: how far it has recordedUntil, and the wall-clock times it has rendered. */
+  /** A window's history: how far it has simulated the run, and the wall-clock times it has rendered. */
   const anyHistory = fc.record({
     recordedUntil: fc.nat(40_000_000),
     renderedAtMs: fc.array(fc.nat(20_000), { maxLength: 4 }),

@@ -89,7 +89,7 @@ function startsAtPreviousCue(run: Run, { cue, from, to }: Playback): boolean {
 }
 
 /**
- * Returns the playhead at wall-clock time `now`, and whether it has reached its target.
+ * Returns the playhead at wall-clock time `nowMs`, and whether it has reached its target.
  *
  * @param budgetMs time budget for a click's transition, ms; ignored once the user changes the playback
  */
@@ -110,6 +110,8 @@ export function playheadAt(
   const cache = tempoCaches.get(run) ?? { durationsMs: new Map(), tempos: [] }
   tempoCaches.set(run, cache)
   const appliedBudgetMs = startsAtPreviousCue(run, playback) ? budgetMs : Infinity
+  // Walks the run interval by interval (a single one if `to` is set), subtracting each one's real duration until the
+  // elapsed time falls inside one.
   let start = from
   while (start < end) {
     const stop = Math.min(to === null ? start + RECORDING_CHUNK : to, end)

@@ -45,7 +45,7 @@ export async function cueFragment(scenarioId: unknown, click: number): Promise<s
   })
 }
 
-/** Returns one caption per cue, combined with those of the `beside` scenario if any. Empty for an unknown scenario. */
+/** Returns one caption per cue, merged with those of `besideId`, shown on the left. Empty for an unknown scenario. */
 export function captionsOf(scenarioId: unknown, besideId?: unknown): readonly string[] {
   const [captions, leftCaptions] = [scenarioId, besideId].map(id => {
     const scenario = scenarioOf(id)
@@ -59,6 +59,7 @@ export function captionsOf(scenarioId: unknown, besideId?: unknown): readonly st
 /** Returns the scenario a slide plays on the reading page. Null if it has none, or has two side by side. */
 export function inlineScenarioOf({ layout, scenario, beside }: Record<string, unknown>): Scenario | null {
   if (layout === 'cover') return cover
+  // `scenarioOf` returns an error message for an unknown id, so any string here means "no scenario".
   const found = beside === undefined ? scenarioOf(scenario) : ''
   return typeof found === 'string' ? null : found
 }

@@ -19,12 +19,13 @@ const WINDOW_ID = 'texte'
 /** How far to skip ahead to show an action's outcome without animation, µs. */
 const SKIP_AHEAD = 4_000_000
 
+/** Pauses the simulation that started playing last, so that only one plays at a time. */
 let pauseActiveRun = () => {}
 
 interface InlineRun extends PlaybackController<unknown> {
   /** Whether the simulation is loaded and accepts user actions. */
   readonly live: ComputedRef<boolean>
-  /** Last cue that the scenario has reached. */
+  /** Index of the last cue that the scenario has reached. */
   readonly cue: ComputedRef<number>
   /** The current cue, or the one being played to; -1 on a user's branch. */
   readonly step: ComputedRef<number>
@@ -79,6 +80,7 @@ export function useInlineRun(scenario: Scenario, slide: string): InlineRun {
       ? captions[cue.value]
       : '',
   )
+  // Branch '' is the scripted run. A playback's `to` is set only while it plays towards a cue.
   const step = computed(() =>
     controller.branch.value !== '' ? -1 : playback.value?.to != null ? playback.value.cue : cue.value,
   )
@@ -86,18 +88,18 @@ export function useInlineRun(scenario: Scenario, slide: string): InlineRun {
     () => controller.branch.value === '' && captions.length > 1 && cue.value === captions.length - 1,
   )
 
-  /** Plays the scripted run up to cue `to`, keeping the user's branches. */
-  function playToCue(to: number, from?: number): void {
+  /** Plays the scripted run up to a cue, from time `from` (µs) or else the previous cue. Keeps the user's branches. */
+  function playToCue(targetCue: number, from?: number): void {
     controller.captureErrors(() => {
-      // `look`: the display options, such as the open panel and the message filter.
+      // Carries over the display options (`look`), the undone actions (`gone`) and the id of this history (`epoch`).
       const { version, look, branches, gone, epoch } = playback.value!
       const scriptedRun = runOf(scenario, [])
-      const target = { ...pausedAtCue(scriptedRun, to, version + 1, WINDOW_ID), look, branches, gone, epoch }
+      const target = { ...pausedAtCue(scriptedRun, targetCue, version + 1, WINDOW_ID), look, branches, gone, epoch }
       const since = reducedMotion.value ? null : Date.now()
       // A scenario with a single cue plays without pausing.
       const movement =
-        to > 0 && since !== null
-          ? { from: from ?? cueInstant(scriptedRun, to - 1), since, to: target.from }
+        targetCue > 0 && since !== null
+          ? { from: from ?? cueInstant(scriptedRun, targetCue - 1), since, to: target.from }
           : { since: captions.length > 1 ? null : since }
       controller.refusal.value = ''
       controller.setPlayback({ ...target, ...movement })
@@ -159,7 +161,7 @@ export function useInlineRun(scenario: Scenario, slide: string): InlineRun {
     caption,
     isFinished,
     playOrPause,
-    goTo: to => playToCue(to),
+    goTo: targetCue => playToCue(targetCue),
     revert: () => controller.backToScenario(cue.value),
     showLatestBranch,
   }

@@ -68,7 +68,7 @@ export interface PlaybackController<V> {
   readonly modelLimits: ComputedRef<string>
   /** Hash of the frame, empty while playing. Lets tests compare the page with a run in Node. */
   readonly digest: ComputedRef<string>
-  /** The run shown; the scenario's world must be prepared. */
+  /** The run shown; the scenario's world must be loaded. */
   readonly run: () => Run
   readonly setPlayback: (playback: Playback) => void
   /** Applies a change that was deferred or requested by another window. */
@@ -168,6 +168,7 @@ export function usePlaybackController<V>({
     if (!current || isStopped) return
     const currentRun = run()
     // `since` is the wall-clock start time, null while paused. `to` is the simulated time to pause at, if any.
+    // A transition to a cue is sped up by scaling the elapsed wall-clock time.
     const wallClockMs =
       current.since === null || current.to === null
         ? Date.now()
@@ -178,9 +179,11 @@ export function usePlaybackController<V>({
       wallClockMs,
       1_000 * (clickDurations?.[current.cue] ?? Infinity),
     )
+    // Simulates up to the playhead, and returns an earlier time if the run stops first.
     const recordedUntil = recordAhead(currentRun, at)
     if (force || frame.value?.at !== recordedUntil || frame.value.scenario !== scenario.value!.id || arrived)
       frame.value = frameAt<V>(currentRun, recordedUntil)
+    // The simulation stopped before the playhead: say why. Playback then pauses, as it does on reaching its target.
     if (recordedUntil < at) refusal.value = stopReasonOf(currentRun, at)
     if (recordedUntil < at || (arrived && current.since !== null))
       playback.value = { ...current, from: recordedUntil, since: null, to: null }
@@ -198,11 +201,11 @@ export function usePlaybackController<V>({
   /** Simulated time of the displayed frame. */
   const playhead = () => frame.value?.at ?? playback.value?.from ?? 0
 
-  function requestChange(requestChange: WithoutBaseVersion<Change>): void {
-    const now = playback.value
-    if (!now || !live.value || !ready.value) return
+  function requestChange(change: WithoutBaseVersion<Change>): void {
+    const current = playback.value
+    if (!current || !live.value || !ready.value) return
     refusal.value = ''
-    const request = { ...requestChange, baseVersion: now.version } as Change
+    const request = { ...change, baseVersion: current.version } as Change
     captureErrors(() => {
       if (!defer?.(request)) commitChange(request)
     })
@@ -217,8 +220,8 @@ export function usePlaybackController<V>({
   }
 
   function act(action: Action, exactly = false): void {
-    const now = playback.value
-    if (!now || !live.value) return
+    const current = playback.value
+    if (!current || !live.value) return
     captureErrors(() => {
       // Links are shorter with whole milliseconds: most actions can wait for the next one.
       const at = exactly ? playhead() : Math.ceil(playhead() / 1_000) * 1_000
@@ -228,8 +231,8 @@ export function usePlaybackController<V>({
         return
       }
       // Acting before an existing action forks, so both histories are kept.
-      const branch = displayedBranchId(now)
-      const forkId = branch === '' || actionLogOf(now).some(a => a.at > at) ? newId() : null
+      const branch = displayedBranchId(current)
+      const forkId = branch === '' || actionLogOf(current).some(a => a.at > at) ? newId() : null
       requestChange({
         kind: 'act',
         branch,
@@ -259,15 +262,15 @@ export function usePlaybackController<V>({
   }
 
   function isPausedAtCue(cue: number): boolean {
-    const now = playback.value
-    if (!now || !frame.value || now.since !== null || displayedBranchId(now) !== '') return false
+    const current = playback.value
+    if (!current || !frame.value || current.since !== null || displayedBranchId(current) !== '') return false
     return runAtFrame().cues[cue]?.at === frame.value.at
   }
 
   function undo(): void {
-    const now = playback.value
-    const lastAction = now && actionLogOf(now).at(-1)
-    if (lastAction) requestChange({ kind: 'undo', branch: now.branch, action: lastAction.id })
+    const current = playback.value
+    const lastAction = current && actionLogOf(current).at(-1)
+    if (lastAction) requestChange({ kind: 'undo', branch: current.branch, action: lastAction.id })
   }
 
   return {

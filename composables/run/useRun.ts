@@ -27,7 +27,7 @@ export interface SlideRun<V> extends PlaybackController<V> {
   readonly world: string | undefined
   /** Empty between cues, and once a user action has branched off the scenario. */
   readonly caption: ComputedRef<string>
-  /** The slide's current click, which is the cue shown or being played to. */
+  /** The slide's current click, which is the index of the cue shown or being played to. */
   readonly step: Ref<number>
   /** Whether the simulation may animate and accept user actions. */
   readonly live: ComputedRef<boolean>
@@ -90,6 +90,7 @@ export function useRun<V = unknown>(
     // A run is loaded too late to register clicks: the slide's frontmatter says how many there are.
     const clicks = clickCountOf(scenario.value)
     const clicksInfo = $clicksContext.calculateSince('+1', clicks)
+    // `currentOffset` is 0 on the first click, so -1 before it. Without click information, show the last cue.
     if (clicksInfo) {
       watch(
         clicksInfo.currentOffset,
@@ -139,6 +140,7 @@ export function useRun<V = unknown>(
     )
   }
 
+  /** Follows a slide click: animates to the next cue or jumps to any other, and tells the other windows. */
   function moveTo(cue: number, previousCue: number): void {
     refusal.value = ''
     const remote = session.value?.playbacks[key]
@@ -180,7 +182,8 @@ export function useRun<V = unknown>(
   /** Shows the session's playback unless the local one supersedes it. */
   function adopt(remote: Playback): void {
     if (!live.value || remote.cue !== step.value || remote === playback.value) return
-    // Even an older playback is adopted if it contains a concurrent action that this window lacks.
+    // Even an older playback is adopted if it contains a concurrent action that this window lacks, unless a click or a
+    // reset has since started a new `epoch`. An audience device, such as a phone, always adopts.
     if (
       playback.value &&
       !session.value?.isAudienceDevice() &&
@@ -209,6 +212,7 @@ export function useRun<V = unknown>(
     restartStep: () => captureErrors(() => moveTo(step.value, Math.max(0, step.value - 1))),
     finishStep: () => captureErrors(finishStep),
   }
+  // Lets the self-paced replay of the talk control the run on the slide being viewed.
   exposeToPlayer(currentRun, () => (isViewed.value ? slideRun : null))
   return slideRun
 }

@@ -39,10 +39,12 @@ export function useTimeline<V>(controller: PlaybackController<V>): ComputedRef<T
   const axisEnds = new WeakMap<Run, Micros>()
   let lastResult: (TimelineData & { readonly run: Run }) | null = null
 
+  /** Returns the end of the axis: the scenario's end at first, extended whenever the playhead `at` reaches it. */
   function axisEndOf(run: Run, at: Micros): Micros {
     const currentEnd = axisEnds.get(run) ?? scenarioEnd(run)
     const extendedEnd = Math.ceil((at * AXIS_GROWTH) / HALF_SECOND) * HALF_SECOND
-    // `recordAhead` simulates up to a time, and returns an earlier one if the run stops first.
+    // Up to `TEMPO_LIMIT`, the axis is scaled by the run's events, so they must be simulated: `recordAhead` does that,
+    // and returns an earlier time if the run stops first. A longer axis is linear and needs no events.
     const end =
       at < currentEnd
         ? currentEnd

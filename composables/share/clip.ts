@@ -69,6 +69,7 @@ export function timingOf(run: Run, { from, to, speed }: Clip): VideoTiming {
   const pauseStartsMs = run.cues
     .filter(({ at }) => speed === 'tempo' && at > from && at < end)
     .map(({ at }) => playbackMsAt(tempo, at))
+  // Converts video time to playing time, which stands still during each pause.
   const withoutPauses = (ms: number) =>
     pauseStartsMs.reduce(
       (remainingMs, start) => (remainingMs > start ? Math.max(start, remainingMs - CUE_PAUSE_MS) : remainingMs),

@@ -57,6 +57,7 @@ export const VARIANT_SEPARATOR = '&variante='
 
 /** Returns the URL fragment of a link to a run. */
 export function fragmentOfRun(run: SharedRun, variantId = ''): string {
+  // `whole` embeds the scenario in the link instead of naming it.
   return encodeLink(run, { whole: isCustom(run) }) + (variantId && VARIANT_SEPARATOR + variantId)
 }
 

@@ -102,6 +102,7 @@ export function computePacing(
     lateSeconds: elapsed < start ? elapsed - start : Math.max(0, elapsed - slideEndSeconds),
     expectedSlide: plan[ends.findIndex(end => elapsed < end)] ?? plan[plan.length - 1],
     slideEndSeconds,
+    // When the current slide will end (earlier than planned if early, now if overdue), plus the later slides' time.
     projectedEndSeconds: Math.max(elapsed, slideEndSeconds - Math.max(0, start - elapsed)) + total - slideEndSeconds,
     chapters: paceChapters(plan, plan[index], secondsBySlide(visits, elapsed)),
     skips: skipsAfter(plan, index),

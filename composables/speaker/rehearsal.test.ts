@@ -27,6 +27,7 @@ const slide = (no: number, title: string, seconds: number, chapter: number): Pla
 const plan = [slide(1, 'Un', 30, 1), slide(2, 'Deux', 60, 1), slide(3, 'Trois', 90, 2)]
 
 const previousRehearsal = { startedAt: 1, seconds: { un: 20, deux: 70 } }
+// Started at time 2 and ended at 100 s on the timer. Slide 'un' is visited twice, and 'trois' never.
 const latestRehearsal = createRehearsal(
   plan,
   [

@@ -43,6 +43,7 @@ export function recordVisit(
   lastTimer: Timer = timer,
 ): VisitLog {
   const { visits, rehearsal, before } = visitLog
+  // The timer saved in `before` is back, so this is an undo: restore its log, and make the undo itself undoable.
   if (before && timer.status !== 'stopped' && timer.startedAt === before.timer.startedAt)
     return recordVisit(
       { visits: before.visits, rehearsal: before.rehearsal, ...saveUndoState(visitLog, lastTimer, now) },
@@ -50,6 +51,7 @@ export function recordVisit(
       slide,
       now,
     )
+  // A reset clears the log, and keeps the old one for undo.
   if (timer.status === 'stopped') {
     if (visits.length === 0 && rehearsal === null) return visitLog
     return lastTimer.status === 'stopped'

@@ -19,6 +19,7 @@ const MINUTE = 60_000_000
 /** Durations that the runs take as given, µs. They are those of `mono-cp-local`, rounded to the minute. */
 const assumed = { decision: 5 * MINUTE, restore: 10 * MINUTE, boot: DEFAULT_BOOT_DURATION, backupAge: 43 * MINUTE }
 
+/** A scenario step: site A is lost `delay` µs after the previous step. A `cue` step only marks where the run ends. */
 const loseA = (delay: number): Step => ({ act: { type: 'lose-site', site: 'A' }, plus: delay })
 
 /** Plays the steps and returns the final state. `manual` is true if an operator had to act after the site loss. */
@@ -29,11 +30,13 @@ async function play<View>(scenario: Pick<Scenario, 'world' | 'seed' | 'descripti
 
 async function measureCluster(scenario: Parameters<typeof play>[0], steps: Step[]) {
   const { view, manual } = await play<PlatformView>(scenario, [...steps, { cue: 'Fin.', event: 'api-restored' }])
+  // `answers`: the Kubernetes API is up.
   expect(view.controlPlane.answers).toBe(true)
   return {
     downtime: view.controlPlane.downtime,
     lost: Math.max(0, ...view.recoveries.map(({ rpo }) => rpo)),
     manual,
+    // Whether the figures depend on the assumed durations.
     assumed: view.recoveries.length > 0,
   }
 }

@@ -57,6 +57,7 @@ it('RPO and RTO improve from backup to replica to stretched storage, and only th
 it('does not recover automatically when the witness site is also lost', () => {
   const stretched = findScenario('mono-cp-stretched')
   expect(recoveryOf(openRun(platform, stretched)).witness).toBe('C')
+  // The scenario's first two steps are its opening caption and the loss of site A. Site C is lost between them.
   const [entry, loss] = stretched.story
   const run = openRun(platform, {
     ...stretched,

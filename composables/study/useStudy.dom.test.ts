@@ -4,7 +4,7 @@ import { runTask } from '../../sim/study/run-task.ts'
 import type { Task } from '../../sim/study/task.ts'
 import { useStudy } from './useStudy.ts'
 
-/** A fake Worker that delivers one batch per call to `step`. */
+/** A fake Worker that delivers one batch (50 results) per call to `step`. */
 class ManualWorker extends EventTarget {
   static readonly all: ManualWorker[] = []
   isTerminated = false

@@ -90,7 +90,9 @@ it('concurrent actions on one branch reach both windows', () => {
 interface Operation {
   windowIndex: number
   kind: 'act' | 'fork' | 'undo' | 'switch-branch' | 'seek'
+  /** Simulated time, µs. For 'switch-branch', it also picks the branch. */
   at: number
+  /** How many queued messages are delivered after the operation. */
   deliveryCount: number
 }
 /** Regression case: an undo empties a branch before a concurrent action on it is delivered. */
@@ -142,6 +144,7 @@ it('windows converge without losing actions for any interleaving of changes and 
       const [one, ...others] = windows.map(({ currentPlayback }) => currentPlayback())
       for (const other of others) expect(other).toEqual(one)
       for (const id of appliedIds) if (!undoneIds.has(id)) expect(allActionIds(one)).toContain(id)
+      // A fork copies actions, and an undo removes only one copy, so this holds only without forks.
       for (const id of undoneIds)
         if (!operations.some(d => d.kind === 'fork')) expect(allActionIds(one)).not.toContain(id)
     }),

@@ -14,7 +14,8 @@ export function restrictSyncToDeck(deckId: string): void {
       const channel = openChannel(`${deckId} · ${name}`)
       channel.addEventListener('message', ({ data }) => onUpdate(data))
       return (state, updating) => {
-        // Reactive proxies do not survive a structured clone.
+        // `updating`: the change came from another window, so it is not sent back. The JSON copy is needed because
+        // reactive proxies do not survive a structured clone.
         if (!updating) channel.postMessage(JSON.parse(JSON.stringify(state)))
       }
     },

@@ -18,6 +18,10 @@ beforeEach(() => {
 afterEach(() => {
   vi.useRealTimers()
 })
+/**
+ * `role` is 'presenter', 'viewer' or 'device' (an audience member's phone). `moves` records where the window was told
+ * to go. `requestNavigation` returns whether the intent was forwarded. Messages wait until `bus.deliver()`.
+ */
 function openWindow(role: string) {
   const moves: NavigationIntent[] = []
   return {

@@ -20,6 +20,7 @@ import type { Message } from './types.ts'
 
 export function handleAppend(node: RaftNode, m: Message): void {
   const { log } = node
+  // Committed entries are never replaced, so tell the leader to continue after them.
   if (m.index < log.committed) {
     sendAfterAppend(node, createMessage(node, MsgType.AppResp, m.from, log.committed))
     return
@@ -39,6 +40,7 @@ export function acceptAppend(node: RaftNode, m: Message): boolean {
   const { log } = node
   if (!matchesTerm(log, m.index, m.logTerm)) return false
   const conflictIndex = findConflict(log, m.entries)
+  // 0 means that every entry is already stored. Otherwise it is the first one that is missing or has another term.
   if (conflictIndex > 0) {
     const alreadyStoredCount = conflictIndex - m.index - 1
     const newEntries = alreadyStoredCount === 0 ? m.entries : m.entries.slice(alreadyStoredCount)
@@ -54,6 +56,7 @@ export function acceptAppend(node: RaftNode, m: Message): boolean {
 
 export function handleHeartbeat(node: RaftNode, m: Message): void {
   learnCommit(node, m.commit)
+  // Index, log term and commit are unused (0). Echoing `context` acknowledges the leader's pending reads.
   send(node, createMessage(node, MsgType.HeartbeatResp, m.from, 0, 0, 0, node.term, m.context))
 }
 

@@ -55,6 +55,7 @@ function startElection(node: RaftNode): void {
   askForVotes(node, MsgType.Vote, MsgType.VoteResp, node.term)
 }
 
+/** The zeros passed to `createMessage` are unused index, log term and commit fields. */
 function askForVotes(node: RaftNode, requestType: MsgType, responseType: MsgType, term: number, context = 0): void {
   const { id: ownId } = node.config
   for (const { id } of node.progress) {
@@ -72,6 +73,7 @@ function askForVotes(node: RaftNode, requestType: MsgType, responseType: MsgType
 export function handleVote(node: RaftNode, m: Message): void {
   const preVote = m.type === MsgType.PreVote
   const responseType = preVote ? MsgType.PreVoteResp : MsgType.VoteResp
+  // A pre-vote for a later term is allowed even after voting. 0 turns that exception off.
   const mayVote = canVote(node, m.from, preVote ? m.term : 0)
   if (mayVote && isUpToDate(node.log, m.index, m.logTerm)) {
     if (!preVote) {
@@ -90,6 +92,7 @@ export function handleVote(node: RaftNode, m: Message): void {
 
 export function handleVoteResponse(node: RaftNode, m: Message): void {
   const position = positionOf(node, m.from)
+  // Ignores non-members and repeated answers. In `votes`, 0 is no answer yet, 1 is granted and -1 is rejected.
   if (position < 0 || node.votes[position] !== 0) return
   node.votes[position] = m.reject ? -1 : 1
   const grantedCount = node.votes.filter((vote, i) => vote === 1 && !node.progress[i].isLearner).length

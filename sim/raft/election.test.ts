@@ -1,6 +1,9 @@
 /**
  * Tests Raft elections. A `draw` is the random number of ticks added to the election timeout. `ticks`, `feed` (deliver
  * messages) and `settle` (finish pending work) return the messages that the node sends.
+ *
+ * By default `makeNode` creates member 1 of three, with a timeout of 10 ticks; `log` lists its entries' terms. Notes
+ * are trace events: in `RoleChanged`, `a` to `d` are the old role, new role, term and reason.
  */
 import { describe, expect, it } from 'vitest'
 import { becomeCandidate, becomeLeader, createNode } from './node.ts'

@@ -28,6 +28,7 @@ const ack = (node: RaftNode, from: number, index: number) =>
 const heartbeatResponse = (node: RaftNode, from: number) =>
   msg({ type: MsgType.HeartbeatResp, from, to: 1, term: node.term })
 
+/** Three members led by member 1, with entry 11 committed on all. `stabilize(group, ...ids)` runs only those ids. */
 function createLedGroup(options: GroupOptions): Group {
   const group = groupOf(3, options)
   campaign(nodeOf(group, 1))
@@ -35,7 +36,10 @@ function createLedGroup(options: GroupOptions): Group {
   return group
 }
 
-/** The leader of three members, with member 2 in the Replicate state. */
+/**
+ * The leader of three members, with member 2 (`progress[1]`) in the Replicate state. Its log holds only the empty entry
+ * at index 1. `feed` (deliver messages) and `settle` (finish pending work) return the messages that it sends.
+ */
 function createLeader(config: NonNullable<Parameters<typeof makeNode>[0]>['config']): RaftNode {
   const node = makeNode({ config })
   elect(node)
@@ -289,6 +293,7 @@ describe('proposal forwarding', () => {
 
   it('preserves the type of a configuration change', () => {
     const group = createLedGroup({})
+    // Type 1 is RemoveNode.
     proposeConfChange(nodeOf(group, 2), { type: 1, nodeId: 3 })
     stabilize(group)
     expect([nodeOf(group, 1).conf.voters, nodeOf(group, 1).role]).toEqual([[1, 2], Role.Leader])

@@ -3,6 +3,7 @@
  * last index. It is limited in messages and in bytes; one message may exceed the byte limit.
  */
 export interface Inflights {
+  /** Position of the oldest message in the ring buffer. */
   start: number
   count: number
   bytes: number
@@ -12,6 +13,7 @@ export interface Inflights {
   readonly maxBytes: number
   /** The ring buffer, which grows on demand up to `size`. */
   readonly indexes: number[]
+  /** Bytes of each message, at the same position as in `indexes`. */
   readonly sizes: number[]
 }
 

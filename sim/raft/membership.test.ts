@@ -29,7 +29,10 @@ const conf = (overrides: object) => ({
   ...overrides,
 })
 
-/** A stable group of `n` members led by member 1. */
+/**
+ * A stable group of `n` members led by member 1. Logs start after a snapshot at 10, and entry 11 is committed. The
+ * election timeout is 3 ticks. `handleReady` processes one batch of a member's output, and `receive` its messages.
+ */
 function createLedGroup(n: number, options: GroupOptions = {}): Group {
   const group = groupOf(n, options)
   campaign(nodeOf(group, 1))

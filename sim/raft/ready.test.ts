@@ -10,6 +10,7 @@ import { step, tick } from './step.ts'
 import { elect, entries, feed, makeNode, msg, ofType, settle, ticks } from './test-support.ts'
 import { EntryType, MsgType, Role } from './types.ts'
 
+/** An append from member 2 in term 1, whose entries have these terms and follow `index`. */
 const append = (terms: readonly number[], commit = 0, index = 0) =>
   msg({
     type: MsgType.App,

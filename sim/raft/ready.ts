@@ -36,7 +36,7 @@ export interface Ready {
 export type MutableReady = { -readonly [P in keyof Ready]: Ready[P] } & { messages: Message[]; toSelf: Message[] }
 
 export function hasReady(node: RaftNode): boolean {
-  const { log, lastHardState: last, lastSoftState: soft } = node
+  const { log, lastHardState: lastHard, lastSoftState: lastSoft } = node
   return (
     node.messages.length > 0 ||
     node.afterAppend.length > 0 ||
@@ -44,11 +44,11 @@ export function hasReady(node: RaftNode): boolean {
     node.readStates.length > 0 ||
     log.lastSentToStorage < lastIndex(log) ||
     lastAppliableIndex(log) > log.applying ||
-    last.term !== node.term ||
-    last.vote !== node.vote ||
-    last.commit !== log.committed ||
-    soft.lead !== node.lead ||
-    soft.role !== node.role ||
+    lastHard.term !== node.term ||
+    lastHard.vote !== node.vote ||
+    lastHard.commit !== log.committed ||
+    lastSoft.lead !== node.lead ||
+    lastSoft.role !== node.role ||
     (log.pendingSnapshot !== null && !log.isSnapshotSentToStorage)
   )
 }
@@ -66,14 +66,14 @@ export function ready(node: RaftNode): Ready {
 
 /** Like `ready`, but reuses the same object and message arrays. The host must not keep them after `advance`. */
 export function takeReady(node: RaftNode): Ready {
-  const { log, lastHardState: last, lastSoftState: soft, batch, messages, afterAppend, toSelf } = node
-  const termOrVoteChanged = last.term !== node.term || last.vote !== node.vote
+  const { log, lastHardState: lastHard, lastSoftState: lastSoft, batch, messages, afterAppend, toSelf } = node
+  const termOrVoteChanged = lastHard.term !== node.term || lastHard.vote !== node.vote
   batch.hardState =
-    termOrVoteChanged || last.commit !== log.committed
+    termOrVoteChanged || lastHard.commit !== log.committed
       ? (node.lastHardState = { term: node.term, vote: node.vote, commit: log.committed })
       : null
   batch.softState =
-    soft.lead !== node.lead || soft.role !== node.role
+    lastSoft.lead !== node.lead || lastSoft.role !== node.role
       ? (node.lastSoftState = { lead: node.lead, role: node.role })
       : null
   batch.snapshot = log.isSnapshotSentToStorage ? null : log.pendingSnapshot

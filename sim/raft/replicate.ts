@@ -96,6 +96,8 @@ export function handleAppendResponse(node: RaftNode, progress: Progress, m: Mess
     }
     return false
   }
+  // An acknowledgement that does not advance `match` is stale, with one exception: at `match` itself, it ends a probe.
+  // That exception does not apply to a probe below `match`, which only `probesBelowMatch` allows.
   const wasProbingBelowMatch = progress.next <= progress.match
   const hasMatchAdvanced = maybeUpdate(progress, m.index)
   if (
@@ -119,6 +121,7 @@ export function handleAppendResponse(node: RaftNode, progress: Progress, m: Mess
   } else if (m.from !== node.config.id && canBumpCommit(progress, node.log.committed)) {
     sendAppend(node, progress, true)
   }
+  // Sends the remaining entries until none is left or the window is full.
   if (m.from !== node.config.id) while (sendAppend(node, progress, false));
   return true
 }
@@ -127,6 +130,7 @@ export function handleHeartbeatResponse(node: RaftNode, progress: Progress, m: M
   progress.recentActive = true
   progress.paused = false
   if (progress.match < lastIndex(node.log) || progress.flow === ProgressState.Probe) sendAppend(node, progress, true)
+  // `context` is the sequence number of the latest read that the heartbeat carried, or 0.
   if (m.context > 0) confirmReads(node, progress, m.context)
 }
 

@@ -34,6 +34,7 @@ import type { Message } from './types.ts'
 
 const ack = (node: RaftNode, from: number, index: number) =>
   msg({ type: MsgType.AppResp, from, to: 1, term: node.term, index })
+/** Rejects the append that follows `index`. The hint is the follower's last entry that may match, and its term. */
 const reject = (node: RaftNode, from: number, index: number, rejectHint: number, logTerm: number) =>
   msg({ type: MsgType.AppResp, from, to: 1, term: node.term, index, reject: true, rejectHint, logTerm })
 const heartbeatResponse = (node: RaftNode, from: number) =>
@@ -141,6 +142,7 @@ describe('replicating', () => {
 
 // conformance/paper-5.3.test.ts checks every append between short logs.
 describe('a follower', () => {
+  /** An append from member 2 whose entries have these `terms` and follow the entry (`index`, `logTerm`). */
   const append = (index: number, logTerm: number, terms: readonly number[], commit = 0, term = 5) =>
     msg({ type: MsgType.App, from: 2, to: 1, term, index, logTerm, entries: entries(terms, index + 1), commit })
 

@@ -39,7 +39,11 @@ const snapshotAt = (index: number, term: number, voters: readonly number[] = [1,
 const snapshotFromMember2 = (snapshot: Snapshot, term = snapshot.term) =>
   msg({ type: MsgType.Snap, from: 2, to: 1, term, snapshot })
 
-/** Three members after a snapshot at 10, led by 1, with entry 11 on all. */
+/**
+ * Three members after a snapshot at 10, led by 1, with entry 11 on all. Each takes a snapshot after every applied
+ * entry. `stabilize(group, ...ids)` runs only those members (all by default) until they are idle; `receive` delivers a
+ * member's pending messages, and `handleReady` processes one batch of its output.
+ */
 function createLedGroup(options: GroupOptions = {}): Group {
   const group = groupOf(3, options)
   campaign(nodeOf(group, 1))
@@ -76,16 +80,20 @@ describe('a log that begins after a snapshot', () => {
   })
 
   it('throws if the persisted state is inconsistent', () => {
-    const from = (commit: number, first: number) => () =>
+    const loaderOf = (commit: number, firstEntryIndex: number) => () =>
       createNode(
         { id: 1, electionTick: 10, heartbeatTick: 1, checkQuorum: true, preVote: false },
-        { hardState: { term: 3, vote: NONE, commit }, snapshot: snapshotAt(10, 3), entries: entries([3], first) },
+        {
+          hardState: { term: 3, vote: NONE, commit },
+          snapshot: snapshotAt(10, 3),
+          entries: entries([3], firstEntryIndex),
+        },
         [0, 0],
       )
-    expect(from(12, 11)).toThrow('invariant node/commit-on-disk: state.commit 12 is out of range [10, 11]')
-    expect(from(9, 11)).toThrow('invariant node/commit-on-disk')
-    expect(from(10, 12)).toThrow('invariant log/continuous')
-    expect(from(11, 11)).not.toThrow()
+    expect(loaderOf(12, 11)).toThrow('invariant node/commit-on-disk: state.commit 12 is out of range [10, 11]')
+    expect(loaderOf(9, 11)).toThrow('invariant node/commit-on-disk')
+    expect(loaderOf(10, 12)).toThrow('invariant log/continuous')
+    expect(loaderOf(11, 11)).not.toThrow()
   })
 
   it('matches, and finds conflicts, from its first index on', () => {

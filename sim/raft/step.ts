@@ -87,6 +87,7 @@ export function stepOwn(node: RaftNode, m: Message): void {
 
 /** Returns false if a proposal was dropped. Appends and heartbeats, the frequent types, take a fast path. */
 function dispatch(node: RaftNode, m: Message): boolean {
+  // Term 0 marks a forwarded proposal or read, which is valid in any term.
   if (m.term !== node.term && m.term > 0 && !handleOtherTerm(node, m)) return true
   if (
     m.type !== MsgType.App &&

@@ -11,6 +11,7 @@ import { isUpToDate } from './vote.ts'
 
 fc.configureGlobal({ seed: 20_261_120 })
 
+/** A request to member 1 from a candidate whose log ends at (`index`, `logTerm`). */
 const voteRequest = (from: number, term: number, index = 0, logTerm = 0) =>
   msg({ type: MsgType.Vote, from, to: 1, term, index, logTerm })
 const heartbeat = (from: number, term: number) => msg({ type: MsgType.Heartbeat, from, to: 1, term })
@@ -108,6 +109,7 @@ describe('a candidate’s log', () => {
 })
 
 describe('the lease of check-quorum', () => {
+  // The lease lasts 10 ticks. `draw: 9` delays the follower's own campaign until tick 19.
   const followerAfterTicks = (elapsed: number) => {
     const node = makeNode({ term: 3, draw: 9 })
     feed(node, heartbeat(2, 3))

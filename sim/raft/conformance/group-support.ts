@@ -31,11 +31,14 @@ export interface Group {
 }
 
 export interface GroupOptions extends Partial<RaftOptions> {
+  /** Index of the snapshot that the node starts from. */
   readonly index?: number
+  /** Configuration in that snapshot. */
   readonly conf?: Partial<ConfState>
 }
 
 export function emptyGroup(): Group {
+  // Member ids start at 1, so index 0 of `applied` and `confs` is a placeholder.
   return { nodes: [], inFlight: [], applied: [[]], confs: [EMPTY_CONF], refusedResponses: [] }
 }
 
@@ -69,6 +72,7 @@ export function addNode(group: Group, { index = 0, conf, ...options }: GroupOpti
       entries: [],
       applied: index,
     },
+    // The random ticks added to successive election timeouts: none.
     [0, 0, 0, 0, 0],
   )
   group.nodes.push(node)

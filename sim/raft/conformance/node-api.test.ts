@@ -1,6 +1,9 @@
 /**
  * Checks a Raft node's public API against the behaviour of etcd's RawNode. The host is the code that embeds the node;
- * notes are the trace events that the node reports to it.
+ * notes are the trace events that the node reports to it (`Note` in types.ts lists their fields `a` to `d`).
+ *
+ * `makeNode` creates member 1 of three; `after: [index, term]` starts it from a snapshot. `feed` (deliver messages),
+ * `ticks` and `settle` (finish pending work) return the messages that the node sends.
  */
 import { describe, expect, it } from 'vitest'
 import {
@@ -29,6 +32,7 @@ import { proposeConfChange } from '../propose.ts'
 import { elect, feed, makeNode, msg, settle, takeNotes, ticks } from '../test-support.ts'
 
 describe('a message from the network (rawnode.go Step)', () => {
+  // etcd's numbers for the messages that never cross the network, such as MsgHup, MsgBeat and the storage messages.
   it.each([0, 1, 10, 11, 12, 19, 20, 21, 22])('is refused if it has the local type %i', type => {
     const node = makeNode()
     expect(step(node, msg({ type: type as MsgType, from: 2, to: 1, term: 9 }))).toBe(StepError.LocalMessage)

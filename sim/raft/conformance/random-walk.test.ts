@@ -47,6 +47,7 @@ class RandomWalk {
   /** The entry applied at each index, by any member. */
   readonly applied = new Map<number, string>()
   private readonly leaderByTerm = new Map<number, number>()
+  /** By read id, the lowest index at which that read is linearizable. */
   readonly minIndexByRead = new Map<number, number>()
   lastRequestId = 0
   confChangeCount = 0
@@ -188,6 +189,7 @@ class RandomWalk {
     const roll = this.randomInt(100)
     if (roll < 68) {
       if (this.inFlight.length === 0) return
+      // Reorders among the six oldest messages, duplicates 8% of them and drops 8%.
       const [m] = this.inFlight.splice(this.randomInt(Math.min(this.inFlight.length, 6)), 1)
       if (this.randomInt(100) < 8) this.inFlight.push(m)
       if (this.randomInt(100) < 8) return this.dropMessage(m)
@@ -216,6 +218,7 @@ class RandomWalk {
         compact(node, Math.max(0, host.applied - this.randomInt(4)))
       }
     } else if (node !== null && roll < 97) {
+      // A crash: only the disk survives.
       host.node = null
     } else if (node === null) {
       this.start(host)
@@ -254,6 +257,7 @@ class RandomWalk {
       for (const host of this.hosts) this.runInput(host, tick)
       for (let i = 0; i < 500 && this.inFlight.length > 0; i++) this.deliver(this.inFlight.shift() as Message)
       const leader = this.leader()
+      // Every 20 ticks, checks whether all members have applied the final payload, and proposes it again if not.
       if (leader?.node && t % 20 === 19) {
         const { conf } = leader.node
         const members = [...conf.voters, ...conf.votersOutgoing, ...conf.learners]
