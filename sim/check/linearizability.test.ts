@@ -12,6 +12,10 @@ const register: Model<number, number | null, number> = {
   key: state => state,
 }
 type Op = Operation<number | null, number>
+/**
+ * `call` and `end` are times. An `end` of Infinity makes an unknown write: it may take effect at any later time, or
+ * never.
+ */
 const write = (client: number, call: number, end: number, value: number): Op => ({
   client,
   call,
@@ -216,6 +220,7 @@ it('accepts valid histories and detects one corrupted read', () => {
     expect(verdictOf(history)).toBe('linearizable')
     const reads = history.filter(operation => operation.input === null)
     const corruptedRead = reads[(seed * 7) % reads.length]
+    // Another read's value, or 1,000, which nobody wrote.
     const other =
       reads[(seed * 13) % reads.length].output === corruptedRead.output
         ? 1_000
@@ -227,6 +232,7 @@ it('accepts valid histories and detects one corrupted read', () => {
     )
       detectedCount++
   }
+  // A corrupted read can remain valid by chance.
   expect(detectedCount).toBeGreaterThanOrEqual(57)
 })
 

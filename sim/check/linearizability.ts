@@ -149,6 +149,7 @@ function search<S, I, O>(
   }
 
   pushPrefix(model.initial, new Uint32Array((openEnded.length + 31) >>> 5))
+  // Depth-first search with an explicit stack. Each iteration does one of the four things below.
   while (remaining.remainingCount > 0) {
     const prefix = prefixes[prefixes.length - 1]
     const node = prefix.nodes[prefix.nodeIndex]
@@ -157,14 +158,17 @@ function search<S, I, O>(
       return resultWith('unknown')
     }
     if (prefix.exploredCount < prefix.states.length) {
+      // Descend into the next state that the current operation can lead to.
       const state = prefix.states[prefix.exploredCount++]
       if (visit(state, node.appliedOpenEnded)) pushPrefix(state, node.appliedOpenEnded)
     } else if (prefix.states.length > 0) {
+      // All of its states failed: undo the operation and move to the next one.
       relink(remaining, prefix.operation)
       prefix.states = []
       prefix.exploredCount = 0
       prefix.operation = remaining.next[prefix.operation]
     } else if (prefix.operation !== remaining.sentinel && completed[prefix.operation].call <= prefix.earliestReturn) {
+      // Try this completed operation as the next in the order.
       const { input, output } = completed[prefix.operation]
       steps++
       const states = model.step(node.state, input, output)
@@ -177,6 +181,7 @@ function search<S, I, O>(
     } else {
       // No completed operation fits here, so try applying one more open-ended operation.
       for (let i = 0; i < openEnded.length && openEnded[i].call <= prefix.earliestReturn; i++) {
+        // Bit `i` is set if that operation has already taken effect.
         if ((node.appliedOpenEnded[i >>> 5] >>> (i & 31)) & 1) continue
         steps++
         const appliedOpenEnded = node.appliedOpenEnded.slice()

@@ -2,8 +2,9 @@
  * Decodes share links (a run packed into a URL) in format 1, which is no longer written. Strings are stored as indexes
  * into a table that starts with the strings that the scenario had at the time, frozen in `codebook-1.ts`.
  *
- * Fields, in order: engine version, scenario, seed, settings, displayed instant, cue, log of user actions. They are
- * encoded as in `link.ts`, except that the scenario is a single value: an id, or an inline scenario (`whole`).
+ * Fields, in order: engine version, scenario, seed, settings, displayed instant, index of the current caption (`cue`),
+ * log of user actions. They are encoded as in `link.ts`, except that the scenario (`story` in the result) is a single
+ * value: an id, or an inline scenario (`whole`).
  */
 import { readVarint } from './bytes.ts'
 import type { ByteReader } from './bytes.ts'
@@ -44,6 +45,7 @@ export function readFormat1(reader: ByteReader): LinkPayload | UnreadableLink {
   }
 }
 
+/** A scenario's revision number followed by its strings. An unknown id has revision 0 and no strings. */
 const codebookEntry = (id: string) => (Object.hasOwn(SCENARIO_TEXTS, id) ? SCENARIO_TEXTS[id] : ([0] as const))
 
 /** The revision implied by format 1 links and traces, which do not store one; 0 for an unknown id. */

@@ -45,15 +45,17 @@ describe('link encodings', () => {
   })
 
   it('flags bad indexes, excessive nesting and wrong counts without throwing', () => {
+    // A value starts with a header: even for an index into the string table, 7 for a text, 9 for a list, 11 for an
+    // object and 13 for an integer. An object's shape is its list of field names. Both tables are empty here.
     for (const bytes of [
-      [100],
-      [9, 255, 127],
-      new Array(60).fill(9).flatMap(n => [n, 1]),
-      [11, 50],
-      [11, 0, 1, 11, 1],
-      [13],
-      [7, 2, 255, 254],
-      [999],
+      [100], // unknown string index
+      [9, 255, 127], // more items than bytes
+      new Array(60).fill(9).flatMap(n => [n, 1]), // 60 nested lists
+      [11, 50], // unknown shape
+      [11, 0, 1, 11, 1], // a field name that is an object
+      [13], // missing integer
+      [7, 2, 255, 254], // invalid UTF-8
+      [999], // wraps to 231, a truncated varint
     ]) {
       const reader = { bytes: Uint8Array.from(bytes), offset: 0, isMalformed: false }
       readValue(reader, { texts: [], shapes: [] })
@@ -61,7 +63,7 @@ describe('link encodings', () => {
     }
   })
 
-  it('has no duplicate shape in the codebook', () => {
+  it('has no duplicate in the predefined lists of field names', () => {
     for (const list of [ACTION_SHAPES, OBJECT_SHAPES])
       expect(new Set(list.map(shape => shape.join())).size).toBe(list.length)
   })

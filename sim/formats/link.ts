@@ -1,5 +1,6 @@
 /**
- * Encodes a run in a URL fragment: format and engine versions, scenario, seed, settings, log and instant.
+ * Encodes a simulation run in a URL fragment: format and engine versions, scenario, seed, settings, log of user actions
+ * and instant shown. A cue is a captioned step of the scenario, stored here as its index.
  *
  *     fragment := format ('2'), then in base64url:
  *                 engine · scenario · seed · settings · anchor · at · cue · log · checksum (2 bytes)
@@ -50,6 +51,7 @@ export interface SharedRun {
   readonly log: readonly TimedAction[]
   /** Instant shown, µs. */
   readonly at: Micros
+  /** Index of the cue shown, if any. */
   readonly cue?: number
   readonly anchor?: Anchor
 }
@@ -78,7 +80,7 @@ export interface LinkPayload extends Omit<SharedRun, 'scenario' | 'seed'> {
   readonly seed: number | null
 }
 
-/** The scenario source is set if decoding got that far. */
+/** `story` is the link's scenario, if decoding got that far. */
 export interface UnreadableLink {
   readonly error: string
   readonly story: LinkPayload['story'] | null

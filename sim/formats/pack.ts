@@ -2,12 +2,10 @@
  * Compact binary encoding of JSON values, for links. Known strings and object shapes (lists of field names) are
  * written as table indexes. An unknown one is written in full once, then added to its table.
  *
- *     value  := n                  n even: text n / 2 of the table; odd: (n - 1) / 2 is
- *       0 null · 1 false · 2 true · 3 text: length, UTF-8 (added to the table) · 4 list: count, values
- *       5 object · 6 integer ≥ 0: number · 7 integer < 0: its negative · 8 other: its text
- *       9… the text of the integer 0…
- *     object := shape 0: count, names (values that are texts) (added to the table), or shape number;
- *               then its values
+ * A value starts with a varint `n`. If `n` is even, the value is the string at index n / 2 of the table. If it is odd,
+ * (n - 1) / 2 is a `TypeCode`, which says what follows.
+ *
+ * An object is its shape's index + 1, then its values. A new shape is written as 0, then a count and the field names.
  */
 import { writeVarint, readVarint, readString, writeString } from './bytes.ts'
 import type { ByteReader } from './bytes.ts'
@@ -22,12 +20,17 @@ const TypeCode = {
   Null: 0,
   False: 1,
   True: 2,
+  /** Followed by a byte length and UTF-8. The string is added to the table. */
   Text: 3,
+  /** Followed by a count and the values. */
   List: 4,
   Object: 5,
+  /** This and `Negative` are followed by the absolute value, as a varint. */
   Unsigned: 6,
   Negative: 7,
+  /** Followed by the number as a string. */
   Float: 8,
+  /** Code `Digits + k` is the string of the integer k, such as "42". Nothing follows. */
   Digits: 9,
 } as const
 

@@ -28,7 +28,9 @@ type LinkWithActions = Omit<SharedRun, 'scenario' | 'log'> & {
   readonly log: readonly { readonly at: number; readonly action: object }[]
   readonly fragment: string
 }
+/** Format 1 links that contain user actions, each with the run that it must decode to. */
 const linksWithActions = await readJsonFixture<LinkWithActions[]>('acted-1.json')
+/** Links of formats 1 and 2, each with its scenario id and its last user action, if it has one. */
 const releasedLinks = await readJsonFixture<{ id: string; action: object; fragment: string }[]>('links-1.json')
 releasedLinks.push(...(await readJsonFixture<typeof releasedLinks>('links-2.json')))
 
@@ -146,6 +148,7 @@ describe('a link from another engine version', async () => {
   const scenario = findScenario('leader-lost')!
   const world = await loadWorld(scenario.world)
   const cueTime = cueInstant(openRun(world, scenario), 2)
+  /** A run shared when cue 2 fell at `cueAt`. The `anchor` stores that time, so that the others can shift with it. */
   const runWithCueAt = (cueAt: number): SharedRun => ({
     scenario,
     seed: scenario.seed,

@@ -27,6 +27,7 @@ export interface ResolvedScenario {
 /** Never rejects: errors are returned as messages. `findScenario` looks up a current scenario by id. */
 export async function openLink(fragment: string, findScenario: ScenarioLookup): Promise<DecodedLink> {
   const payload = readPayload(fragment)
+  // `story` identifies the link's scenario. It is null if the link is too damaged to tell.
   const { story } = payload
   const isOtherEngine = 'engine' in payload && payload.engine !== ENGINE_VERSION
   const resolved =
@@ -92,6 +93,7 @@ export async function resolveScenario(
  */
 export function adaptToEngine(run: SharedRun, archived: Revision | null, world: AnyWorld): SharedRun {
   const { scenario, seed, settings, log, at } = run
+  // Archived cue times hold only for the scenario's own seed and settings.
   const anchor =
     run.anchor ??
     (archived && seed === archived.scenario.seed && Object.keys(settings).length === 0
@@ -104,6 +106,7 @@ export function adaptToEngine(run: SharedRun, archived: Revision | null, world: 
   } catch {
     if (archived) playableScenario = withFixedTimes(archived)
   }
+  // Nothing to shift without an anchor, with archived times, or if the replay never reaches the anchor's cue.
   if (!anchor || playableScenario !== scenario || replay.cues.length <= anchor.cue)
     return { ...run, scenario: playableScenario }
   const newAnchorTime = cueInstant(replay, anchor.cue)

@@ -146,7 +146,11 @@ function causeOf(text: string, { code, offset }: SyntaxIssue): string {
   return CAUSES[code] ?? `« ${word} » n’est ni un nombre ni un texte entre guillemets`
 }
 
-/** Matches a comment, a string in any kind of quotes, a keyword or unusual whitespace. */
+/**
+ * Matches, in order: a line comment, a block comment, a "string", a 'string', a “string”, a ‘string’, a keyword, or
+ * unusual whitespace. The three groups capture the content of the non-JSON strings. Since ’ is also an apostrophe, it
+ * closes a string only before a comma, a colon or a closing bracket.
+ */
 const TOKENS =
   /\/\/[^\n\r]*|\/\*(?:[^]*?\*\/|[^]*$)|"(?:[^"\\\n\r]|\\[^])*"|'((?:[^'\\\n\r]|\\[^])*)'|“([^“”\n\r]*)”|‘((?:[^‘\n\r](?!’\s{0,9}[,:\]}]))*[^‘\n\r])’(?=\s{0,9}[,:\]}])|\b(?:true|false|null|none)\b|[^\S \t\n\r]+/gi
 
@@ -155,6 +159,7 @@ function toPlainJson(text: string): string {
   return text.replace(TOKENS, (token: string, ...groups: (string | undefined)[]) => {
     const quoted = groups.slice(0, 3).find(group => group !== undefined)
     if (quoted !== undefined) return `"${quoted.replace(/\\'|"/g, quote => (quote === '"' ? '\\"' : "'"))}"`
+    // Comments and JSON strings are matched only so that their content stays unchanged.
     if (/^[/"]/.test(token)) return token
     return /^\s/.test(token) ? ' '.repeat(token.length) : token.toLowerCase().replace('none', 'null')
   })

@@ -15,9 +15,9 @@ export interface Disk<R> {
   settings: DiskSettings
   readonly stream: Stream
   readonly records: R[]
-  /** Records that survive a crash. */
+  /** Number of leading records that survive a crash. */
   durable: number
-  /** Records covered by the sync under way, or -1 when none is. */
+  /** Number of leading records that the sync under way covers, or -1 when there is no sync. */
   syncing: number
 }
 

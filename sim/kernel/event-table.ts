@@ -104,6 +104,7 @@ export function createEventMethods<S, Names, T extends Record<string, FieldList>
   }
 }
 
+/** Timeline marks for a failure and for its repair. */
 export const fault = (text: string): Landmark => ({ kind: 'fault', text })
 export const repair = (text: string): Landmark => ({ kind: 'repair', text })
 /** A link's label, the same in both directions. */
@@ -111,7 +112,12 @@ export const linkLabel = (a: string, b: string) => (a < b ? `${a}–${b}` : `${b
 
 type LinkFields = readonly [readonly ['from', string], readonly ['to', string]]
 
-/** The events for cutting and healing a link, between two processes and between two sites. */
+/**
+ * The events for cutting and healing a link, between two processes and between two sites.
+ *
+ * @param processFields the `from` and `to` fields, with the field kind that the world uses for its processes
+ * @param cutScreenTimeMs how long playback pauses on a cut between processes
+ */
 export function linkEvents<Names extends { readonly site: (index: number) => string }>(
   processFields: LinkFields,
   processName: (names: Names, index: number) => string,

@@ -13,6 +13,7 @@ import type { Engine } from './world.ts'
 fc.configureGlobal({ seed: 20_261_120 })
 
 const END = 6_000_000
+/** Three etcd members, all on site A, with 5 % message loss and a client that writes every 50 ms after 1 s. */
 const busyCluster = cluster({ members: 3, loss: 0.05, client: { every: 50_000, from: 1_000_000 } })
 const startEngine = (seed: number, keepTrace = false) => createEngine(etcd, busyCluster, { seed, keepTrace })
 const hash = (engine: Engine) => hashOf(checkpointOf(engine.kernel.trace))

@@ -1,4 +1,9 @@
-/** Tests one simulated system (a world) running inside another, on the same clock, event queue and trace. */
+/**
+ * Tests one simulated system (a world) running inside another, on the same clock, queue and trace. The outer world's
+ * process ticks every 10 µs and the inner world's every 15 µs.
+ *
+ * `schedule` takes a delay, a timer kind, the index of the owning process (`NOBODY` for none) and a payload.
+ */
 import { describe, expect, it } from 'vitest'
 import { buildNested, createNest, toNestedEntry, runNested } from './nest.ts'
 import type { Nest } from './nest.ts'
@@ -13,11 +18,13 @@ interface Inner {
   readonly tickTimes: number[]
 }
 interface Outer {
+  /** The offsets added to the inner world's numbers, and its processes. */
   readonly context: Nest
   readonly inner: Inner
   readonly tickTimes: number[]
 }
 
+/** Records event code 0, then sets the next timer, of kind 0 for process 0. */
 const tick = (kernel: Kernel, tickTimes: number[], interval: number) => {
   tickTimes.push(kernel.now)
   record(kernel.trace, kernel.now, 0, tickTimes.length)
@@ -55,6 +62,7 @@ const world = outerWorld as AnyWorld
 
 const startEngine = (): Engine<Outer> => {
   const engine = createEngine(world, null, { seed: 1 }) as Engine<Outer>
+  // Status 0 is `ProcessStatus.Up`: a process that is down gets no timers.
   for (const process of engine.kernel.processes) process.status = 0
   return engine
 }
@@ -65,14 +73,16 @@ const recordedCodes = ({ kernel: { trace } }: Engine<Outer>) =>
   )
 
 describe('a nested world', () => {
-  it('numbers from 0, and the kernel offsets its kinds, owners and codes', () => {
+  it('numbers from 0, and the kernel offsets its timer kinds, process indexes and event codes', () => {
     const engine = startEngine()
     runUntil(engine, 31)
     expect(engine.state.tickTimes).toEqual([10, 20, 30])
     expect(engine.state.inner.tickTimes).toEqual([15, 30])
+    // Code 0 is the outer world's event, and 1 the inner world's after its offset.
     // Both share one queue: at 30 the outer timer was scheduled later, so it fires second.
     expect(recordedCodes(engine)).toEqual([0, 1, 0, 1, 0])
     expect(engine.kernel.processes).toHaveLength(2)
+    // Each world's next timer. The inner one has its kind offset by 1,000 and its process index by 1.
     expect(
       pendingEntries(engine.kernel.queue)
         .map(entry => [entry.kind, entry.owner])
@@ -86,6 +96,7 @@ describe('a nested world', () => {
   it('loses its timers when its process restarts', () => {
     const engine = startEngine()
     runUntil(engine, 16)
+    // `incarnation` counts a process's starts, so this is a restart.
     engine.state.context.processes[0].incarnation++
     runUntil(engine, 60)
     expect(engine.state.inner.tickTimes).toEqual([15])

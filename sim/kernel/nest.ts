@@ -1,55 +1,55 @@
 /**
- * Runs one simulated system (a world) inside another, such as etcd inside Kubernetes. They share one kernel: clock,
- * queue, random streams and trace. Each world numbers its queue entry kinds, processes and event codes from 0. While
- * the inner world runs, the kernel offsets its numbers so that they follow those of the outer world.
+ * Runs one simulated system (a world) inside another, such as etcd inside Kubernetes. They share one kernel: the clock,
+ * the random streams, the queue of pending timers and messages (entries), and the trace that logs past events.
+ *
+ * Each world numbers three things from 0: its processes, its kinds of queue entries and its codes of trace events.
+ * While the inner world runs, offsets are added to its numbers so that they do not collide with the outer world's.
  */
 import { ANYONE, NOBODY } from './queue.ts'
 import type { Scheduled } from './queue.ts'
 import type { Process } from './process.ts'
 import type { Kernel } from './world.ts'
 
-/** Plain data, part of the outer world's state. */
+/** Where the inner world's numbers start in the shared kernel. Plain data, stored in the outer world's state. */
 export interface Nest {
-  /** Offsets of the inner world's entry kinds, event codes and process ids. */
+  /** Added to the `kind` of the inner world's queue entries. */
   readonly kindOffset: number
+  /** Added to the codes of the events that it records in the trace. */
   readonly codeOffset: number
+  /** Added to its process indexes. A queue entry's `owner` is the index of the process that will handle it. */
   readonly ownerOffset: number
   /** The inner world's processes: the same objects as the kernel's, from index `ownerOffset`. */
   readonly processes: Process[]
 }
 
-/** Larger than any world's number of entry kinds. */
+/** Larger than any world's number of queue entry kinds. */
 const INNER_KIND_OFFSET = 1_000
 
-/**
- * Call after the outer world has created its processes.
- *
- * @param outerEventCount number of event types in the outer world
- */
-export function createNest(kernel: Kernel, outerEventCount: number): Nest {
+/** Call after the outer world has created its processes, because the inner world's are numbered after them. */
+export function createNest(kernel: Kernel, outerEventTypeCount: number): Nest {
   return {
     kindOffset: INNER_KIND_OFFSET,
-    codeOffset: outerEventCount,
+    codeOffset: outerEventTypeCount,
     ownerOffset: kernel.processes.length,
     processes: [],
   }
 }
 
 /** Builds the inner world and appends its processes to the kernel's. */
-export function buildNested<S>(kernel: Kernel, context: Nest, build: (innerKernel: Kernel) => S): S {
-  const innerState = runNested(kernel, context, build)
-  kernel.processes.push(...context.processes)
+export function buildNested<S>(kernel: Kernel, nest: Nest, build: (innerKernel: Kernel) => S): S {
+  const innerState = runNested(kernel, nest, build)
+  kernel.processes.push(...nest.processes)
   return innerState
 }
 
-/** Runs `work` with a kernel that uses the inner world's numbering. */
-export function runNested<T>(kernel: Kernel, context: Nest, work: (innerKernel: Kernel) => T): T {
+/** Runs inner-world code. The offsets apply to everything that `work` enqueues or records. */
+export function runNested<T>(kernel: Kernel, nest: Nest, work: (innerKernel: Kernel) => T): T {
   const { queue, trace } = kernel
-  queue.kindOffset = context.kindOffset
-  queue.ownerOffset = context.ownerOffset
-  trace.codeOffset = context.codeOffset
+  queue.kindOffset = nest.kindOffset
+  queue.ownerOffset = nest.ownerOffset
+  trace.codeOffset = nest.codeOffset
   try {
-    return work(nestedKernel(kernel, context))
+    return work(nestedKernel(kernel, nest))
   } finally {
     queue.kindOffset = 0
     queue.ownerOffset = 0
@@ -57,7 +57,10 @@ export function runNested<T>(kernel: Kernel, context: Nest, work: (innerKernel: 
   }
 }
 
-/** A read-only view of the kernel for the inner world. Events that it does not own may affect any of its processes. */
+/**
+ * The kernel with only the inner world's processes, indexed from 0. On its own it is only safe for reading, as views
+ * and invariants do: the offsets are not set, so code that enqueues or records must go through `runNested`.
+ */
 export function nestedKernel(
   { now, queue, random, activeProcess, trace }: Kernel,
   { ownerOffset, processes }: Nest,
@@ -67,6 +70,8 @@ export function nestedKernel(
     queue,
     random,
     processes,
+    // `activeProcess` tells invariant checks which process has just changed. If it is not an inner process, the outer
+    // world may have changed any of them, which `ANYONE` means: check them all.
     activeProcess: activeProcess >= ownerOffset ? activeProcess - ownerOffset : ANYONE,
     trace,
   }
@@ -75,5 +80,6 @@ export function nestedKernel(
 /** Converts a queue entry to the inner world's numbering; null if it belongs to the outer world. */
 export function toNestedEntry({ kindOffset, ownerOffset }: Nest, entry: Scheduled): Scheduled | null {
   if (entry.kind < kindOffset) return null
+  // `NOBODY` marks an entry that belongs to no process. It is not an index, so it takes no offset.
   return { ...entry, kind: entry.kind - kindOffset, owner: entry.owner === NOBODY ? NOBODY : entry.owner - ownerOffset }
 }

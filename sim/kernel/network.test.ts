@@ -1,3 +1,7 @@
+/**
+ * Tests the simulated network. `transmit(network, now, from, to)` returns a message's arrival time in µs. Cuts also
+ * take `(network, now, from, to)`, with indexes of endpoints or sites. The default test latency is 100 µs.
+ */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
@@ -20,7 +24,7 @@ import { createRandom } from './random.ts'
 
 fc.configureGlobal({ seed: 20_261_120 })
 
-// Endpoints 0 and 1 are on site A, 2 on B, 3 on C.
+// Endpoints 0 (a) and 1 (b) are on site 0 (A), endpoint 2 (c) on site 1 (B), and endpoint 3 (d) on site 2 (C).
 const ENDPOINTS = [
   ['a', 0],
   ['b', 0],
@@ -133,6 +137,7 @@ describe('a cut', () => {
   it('loses what was on the wire in that direction, and nothing else', () => {
     const network = createTestNetwork()
     setEndpointCut(network, 50, 0, 2, true)
+    // The last argument is the time at which the message was sent.
     expect(isLostInTransit(network, 0, 2, 49)).toBe(true)
     expect(isLostInTransit(network, 0, 2, 50)).toBe(true)
     expect(isLostInTransit(network, 2, 0, 49)).toBe(false)

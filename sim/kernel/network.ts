@@ -26,11 +26,12 @@ export interface Endpoint {
   readonly site: number
 }
 
+/** Tables “per pair” are flattened square matrices: the index is `from * count + to`. */
 export interface Network {
   readonly sites: readonly string[]
   /** Replaced when an endpoint moves. */
   endpoints: readonly Endpoint[]
-  /** Settings per pair of sites, at index `from * sites.length + to`. */
+  /** Settings per pair of sites. Elsewhere, a link is a pair of endpoints. */
   readonly links: LinkSettings[]
   /** Overrides per pair of endpoints; usually all null. */
   readonly linkOverrides: (LinkSettings | null)[]
@@ -46,10 +47,11 @@ export interface Network {
   readonly openSince: Micros[]
   /** Latest arrival scheduled on each link, to keep delivery first-in, first-out. */
   readonly lastArrival: Micros[]
+  /** One random stream per link, so that traffic on one does not change the draws of another. */
   readonly streams: Stream[]
 }
 
-/** Returned by `transmit` for a message that will not arrive. */
+/** Returned by `transmit` in place of an arrival time: the message is lost at random, or its link is cut. */
 export const LOST = -1
 export const CUT = -2
 
@@ -141,6 +143,7 @@ export function transmit(network: Network, now: Micros, from: number, to: number
   if (happens(stream, settings.loss)) return LOST
   let arrivalTime = now + settings.latency
   if (settings.jitter > 0) arrivalTime += randomInt(stream, settings.jitter + 1)
+  // A reordered message is held for up to four more latencies, and later ones may overtake it.
   if (!inOrder && happens(stream, settings.reorders)) return arrivalTime + randomInt(stream, 4 * settings.latency + 1)
   if (arrivalTime < network.lastArrival[link]) arrivalTime = network.lastArrival[link]
   network.lastArrival[link] = arrivalTime

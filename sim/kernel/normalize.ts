@@ -6,6 +6,10 @@
 import * as v from 'valibot'
 import { parseDuration } from './parse-duration.ts'
 
+/**
+ * The parts of a valibot schema that are read here: an object's `entries`, an array's `item`, a tuple's `items`, an
+ * optional's `wrapped` schema, and the `options` of a union or a picklist.
+ */
 interface SchemaNode {
   readonly type: string
   readonly isDuration?: boolean
@@ -70,6 +74,7 @@ function normalizeFields(entries: Readonly<Record<string, SchemaNode>>, value: o
   return Object.fromEntries(
     Object.entries(value).map(([inputName, fieldValue]) => {
       const name = matchName(inputName, Object.keys(entries))
+      // If the correct spelling is present too, keep the variant so that validation reports it.
       const outputName = Object.hasOwn(value, name) ? inputName : name
       return [
         outputName,
@@ -79,6 +84,7 @@ function normalizeFields(entries: Readonly<Record<string, SchemaNode>>, value: o
   )
 }
 
+/** The value as normalized by the first option that then accepts it; otherwise unchanged. */
 function normalizeUnion(options: readonly unknown[] | undefined, value: unknown): unknown {
   for (const option of options ?? []) {
     if (typeof option !== 'object' || option === null) continue
@@ -88,6 +94,7 @@ function normalizeUnion(options: readonly unknown[] | undefined, value: unknown)
   return value
 }
 
+/** Reads "100 000", "0,5" or "1e6". Null for "1,500" and "1.500", where the separator may be decimal or thousands. */
 export function parseNumber(text: string): number | null {
   const ungrouped = text.trim().replace(/(\d)[\s_'’](?=\d{3}(?!\d))/g, '$1')
   if (!/^[+-]?\d+(?:[.,]\d+)?(?:e[+-]?\d+)?$/i.test(ungrouped) || /^[+-]?[1-9]\d{0,2}[.,]\d{3}$/.test(ungrouped))

@@ -39,6 +39,7 @@ const loggingWorld: World<null, LogState, never, null> = {
 }
 
 const startEngine = () => createEngine(loggingWorld, null, { seed: 1 })
+// The two zeros are the entry's kind, which this world ignores, and the index of its only process.
 const setTimer = ({ kernel }: Engine, at: number, body: string) => schedule(kernel, at - kernel.now, 0, 0, body)
 const sendMessage = ({ kernel }: Engine, at: number, body: string) =>
   enqueue(kernel.queue, at, 0, 0, ANY_INCARNATION, body)
@@ -123,6 +124,7 @@ describe('a process', () => {
 describe('the event loop', () => {
   it('handles all events up to and including an instant, and leaves the clock there', () => {
     const engine = startEngine()
+    // `NOBODY`: the entries belong to no process. Each carries its own time as its body.
     for (const at of [5, 10, 11]) enqueue(engine.kernel.queue, at, 0, NOBODY, ANY_INCARNATION, at)
     runUntil(engine, 10)
     expect([handledEntries(engine).map(s => s[1]), engine.kernel.now]).toEqual([[5, 10], 10])

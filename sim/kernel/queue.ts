@@ -1,13 +1,14 @@
 /**
- * The event queue, ordered by time and then by sequence number, so that simultaneous events run in scheduling order. It
- * is an array sorted latest first: most new entries are due soon, so insertion moves only a few.
+ * The queue of pending timers and message deliveries (entries), ordered by time and then by sequence number, so that
+ * simultaneous entries run in scheduling order. It is an array sorted latest first: most new entries are due soon, so
+ * insertion moves only a few.
  */
 import type { Micros } from './time.ts'
 
-/** Owner of an entry that belongs to no process. */
+/** The `owner` of an entry that belongs to no process. It is handled whichever processes are down or paused. */
 export const NOBODY = -1
 
-/** Value of `Kernel.activeProcess` when an event may have affected any process. */
+/** Never an `owner`. As `Kernel.activeProcess`, it says that the last entry may have changed any process. */
 export const ANYONE = -2
 
 /** The `incarnation` of an entry that survives its owner's restarts, such as a message in flight. */
@@ -19,9 +20,9 @@ export interface Scheduled {
   readonly seq: number
   /** World-specific type of the entry. */
   readonly kind: number
-  /** Process the entry belongs to, or `NOBODY`. */
+  /** Index of the process that the entry is for, or `NOBODY`. */
   readonly owner: number
-  /** The owner's `Process.incarnation` when scheduled, or `ANY_INCARNATION`. Timers set before a restart never fire. */
+  /** The owner's number of starts at scheduling time, or `ANY_INCARNATION`. Timers set before a restart never fire. */
   readonly incarnation: number
   readonly body: unknown
   /** For a message: the sender's id and the send time (µs). */

@@ -62,9 +62,9 @@ describe('the trace’s hash', () => {
         fc.nat(19),
         fc.nat(11),
         fc.integer({ min: 1, max: 1000 }),
-        (list, at, column, increment) => {
-          const i = at % list.length
-          // Shift the later rows too, to keep time increasing.
+        (list, randomIndex, column, increment) => {
+          const i = randomIndex % list.length
+          // Column 0 is the time. When it changes, shift the later rows too, to keep time increasing.
           const changed = list.map(
             (values, rowIndex) =>
               values.map((n, position) =>
@@ -181,6 +181,7 @@ describe('a trace', () => {
 
   it('packs rows: few fields take few words', () => {
     const trace = traceOf(Array.from({ length: 512 }, (_, i) => [i, 1, 7, 0, 0]))
+    // A page holds 512 rows. Each takes a header and one field, because trailing zeros are not stored.
     expect(trace.pages[0].usedWords).toBe(512 * 2)
   })
 

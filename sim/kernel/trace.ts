@@ -23,6 +23,7 @@ const ABSOLUTE_TIME_CODE = 0xff
 export const MAX_CODES = ABSOLUTE_TIME_CODE
 /** Page buffers are rounded up to this many words, so that an evicted buffer usually fits the next page. */
 const BUFFER_STEP = 512
+/** Worst case per row: a header, every field, and three words for an absolute instant. */
 const PAGE_WORDS = PAGE_ROWS * (1 + MAX_FIELDS + 3)
 /** Default number of rows retained. */
 const DEFAULT_RETAINED_ROWS = 4096
@@ -133,6 +134,7 @@ export function record(
   field4 = 0,
   field5 = 0,
 ): void {
+  // The position of the last non-zero field.
   const fieldCount =
     field4 !== 0 || field5 !== 0
       ? field5 !== 0
@@ -226,10 +228,12 @@ function endRow(trace: Trace, at: Micros, usedWords: number): void {
   if (trace.count % PAGE_ROWS === 0) closePage(trace)
 }
 
+/** Moves the full current page to `pages`, evicting old pages and reusing the buffer of one if it fits. */
 function closePage(trace: Trace): void {
   hashWords(trace)
   const { pages, currentPage, usedWords } = trace
   let evicted: Page | undefined
+  // The oldest page can go only if the page after it starts at or before the pinned row.
   while (
     pages.length >= trace.maxPages &&
     (pages.length > 1 ? pages[1].firstRow : trace.currentPageFirstRow) <= trace.pinnedFromRow

@@ -25,7 +25,10 @@ export interface Kernel {
   readonly queue: EventQueue
   readonly random: RandomSource
   readonly processes: Process[]
-  /** The process affected by the last event, or `NOBODY` or `ANYONE`. The event's owner, unless its handler sets it. */
+  /**
+   * Index of the process that the last queue entry changed, so that invariant checks can skip the others. It is the
+   * entry's `owner` unless the handler sets it. `NOBODY`: no process changed. `ANYONE`: any may have.
+   */
   activeProcess: number
   /** Not copied into keyframes, which store only a `TraceCheckpoint`. */
   trace: Trace
@@ -174,14 +177,12 @@ export interface SlowMotion {
 }
 
 /**
- * A mark on the timeline. A period of leadership, such as a Raft term, ends when its owner steps down,
- * stops or starts another. Owner and request ids are world-specific. Texts are a few words of French.
+ * A mark on the timeline. A period of leadership, such as a Raft term, ends when its leader steps down, stops or starts
+ * another. `owner` is the leader's id, and `no` the number of the term or its equivalent. Leader and request ids are
+ * world-specific. Texts are a few words of French.
  */
 export type Landmark =
-  /**
-   * `text`: the leader. `labels`: alternatives, longest first. `screenReaderText`: screen reader text, if not
-   * `labels[0]`.
-   */
+  /** `text`: the leader's name. `labels`: alternatives, longest first. `screenReaderText` defaults to `labels[0]`. */
   | {
       readonly kind: 'leadership-started'
       readonly owner: number
@@ -205,6 +206,7 @@ export type AnyWorld = World<any, any, any, any>
 // eslint-disable-next-line @typescript-eslint/no-explicit-any
 export type WorldWithInvariants = AnyWorld & Verification<any>
 
+/** One running simulation: a world's rules, the kernel and the world's current state. */
 export interface Engine<State = unknown> {
   readonly world: AnyWorld
   readonly kernel: Kernel
@@ -241,7 +243,7 @@ export function createEngine<Description, State, Action, View>(
   return { world, kernel, state: world.build(description, kernel) }
 }
 
-/** Handles the next event, if one is due by `until` (µs); false when none is. */
+/** Handles the next queue entry, if one is due by `until` (µs); false when none is. */
 export function stepEngine(engine: Engine, until: Micros): boolean {
   const { kernel } = engine
   const entry = dequeue(kernel.queue, until)
@@ -252,7 +254,10 @@ export function stepEngine(engine: Engine, until: Micros): boolean {
   return true
 }
 
-/** Whether the owner can handle the entry now. Drops it if the owner has stopped, and defers it if paused. */
+/**
+ * Whether the entry's process can handle it now. Drops a timer if the process has stopped or restarted since (its
+ * `incarnation` counts its starts). A message (`ANY_INCARNATION`) is left to the world. Defers both if it is paused.
+ */
 function acceptOrDefer({ world, state, kernel }: Engine, entry: Scheduled): boolean {
   const process = kernel.processes[entry.owner]
   if (
@@ -266,7 +271,7 @@ function acceptOrDefer({ world, state, kernel }: Engine, entry: Scheduled): bool
   return false
 }
 
-/** Handles all events up to and including `until` (µs), then sets the clock to `until`. */
+/** Handles all queue entries up to and including `until` (µs), then sets the clock to `until`. */
 export function runUntil(engine: Engine, until: Micros): void {
   while (stepEngine(engine, until));
   if (engine.kernel.now < until) engine.kernel.now = until

@@ -78,7 +78,7 @@ const TOTAL_COUNT = SCENARIO_COUNT + DESCRIPTION_COUNT + ACTION_COUNT + LINK_COU
 describe(`${TOTAL_COUNT} inputs`, () => {
   afterAll(() => expect(Object.keys(Object.prototype)).toEqual([]))
 
-  it(`${SCENARIO_COUNT} scenario files`, () => {
+  it(`${SCENARIO_COUNT} scenario files are each playable or rejected in French`, () => {
     const random = mutationStream(1)
     for (let i = 0; i < SCENARIO_COUNT; i++) {
       const candidate = mutate(random, sampleScenario(random))
@@ -90,7 +90,7 @@ describe(`${TOTAL_COUNT} inputs`, () => {
     }
   }, 60_000)
 
-  it(`${DESCRIPTION_COUNT} descriptions`, () => {
+  it(`${DESCRIPTION_COUNT} cluster descriptions are each playable or rejected in French`, () => {
     const random = mutationStream(2)
     for (let i = 0; i < DESCRIPTION_COUNT; i++) {
       const description = mutate(random, sampleScenario(random).description)
@@ -105,7 +105,7 @@ describe(`${TOTAL_COUNT} inputs`, () => {
     }
   }, 60_000)
 
-  it(`${ACTION_COUNT} actions on running worlds`, () => {
+  it(`${ACTION_COUNT} actions on running clusters are each accepted or refused in French`, () => {
     const random = mutationStream(3)
     const runs = scenarios.map(scenario => openRun(etcd, scenario))
     for (let i = 0; i < ACTION_COUNT; i++) {
@@ -119,7 +119,7 @@ describe(`${TOTAL_COUNT} inputs`, () => {
     }
   }, 60_000)
 
-  it(`${LINK_COUNT} links`, () => {
+  it(`${LINK_COUNT} links each decode to a valid run or are rejected in French`, () => {
     const random = mutationStream(4)
     for (let i = 0; i < LINK_COUNT; i++) {
       const fragment = mutatedFragment(random)
@@ -265,12 +265,14 @@ describe('regression cases: rejects', () => {
   })
 
   it('a link whose field names are objects', () => {
+    // A valid link without its last seven bytes: settings, four zeros (anchor, instant, cue, log) and checksum.
     const bytes = [
       ...(fromBase64url(
         encodeLink({ scenario: election, seed: 17, settings: {}, log: [], at: 0 }).slice(1),
       ) as Uint8Array),
     ].slice(0, -7)
-    // Settings with a new shape whose only field name is an object with a `toString` field.
+    // Settings with one new field (0, 1) whose name is an object (11) with one new field (0, 1), named by a text of
+    // eight bytes (7, 8) and set to null (1). Then the four zeros again. `../formats/pack.ts` defines these codes.
     const forged = [...bytes, 0, 1, 11, 0, 1, 7, 8, ...new TextEncoder().encode('toString'), 1, 0, 0, 0, 0]
     const sum = checksum(forged, forged.length)
     expect(decodeLink(`2${toBase64url([...forged, sum >> 8, sum & 255])}`, findScenario, etcd)).toMatchObject({
@@ -344,6 +346,7 @@ function mutatedFragment(random: Stream): string {
       const bytes = [...(fromBase64url(fragment.slice(1)) as Uint8Array)].slice(0, -2)
       for (let n = randomInt(random, 4); n > 0; n--) {
         const at = randomInt(random, bytes.length)
+        // Flip a bit, write a type code or a varint boundary, delete a byte, insert one, or repeat a range.
         const kind = randomInt(random, 5)
         if (kind === 0) bytes[at] ^= 1 << randomInt(random, 8)
         else if (kind === 1) bytes[at] = pick(random, [0, 1, 7, 9, 11, 127, 128, 255])

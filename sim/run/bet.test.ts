@@ -11,17 +11,18 @@ import type { Scenario } from './scenario.ts'
 import { loadWorld } from './worlds.ts'
 
 const world = await loadWorld('etcd')
+/** The leader, m1, crashes at cue 1. m2 is elected between cues 2 and 3. */
 const baseScenario = scenarios.find(s => s.id === 'leader-lost')!
 const leaderBet = {
   question: 'Qui sera leader\u00A0?',
   answers: ['m1', 'm2', 'm3'].map(member => ({ text: member, event: 'role-changed', where: { member, to: 'leader' } })),
 }
-const withBet = (bet: object, cue = 3): Scenario => {
+const withBet = (bet: object, betCueIndex = 3): Scenario => {
   let cueIndex = -1
   return {
     ...baseScenario,
     story: baseScenario.story.map(step =>
-      'cue' in step && ++cueIndex === cue ? { ...step, bet: bet as typeof leaderBet } : step,
+      'cue' in step && ++cueIndex === betCueIndex ? { ...step, bet: bet as typeof leaderBet } : step,
     ),
   }
 }

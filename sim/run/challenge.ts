@@ -27,6 +27,7 @@ export interface Challenge {
   readonly rule?: { readonly allows: (type: string) => boolean; readonly text: string }
   /** The player assigns members to sites, and the condition must hold after the loss of each site. */
   readonly placement?: true
+  /** The success condition. `view` is the world's visible state; `never` lets each challenge declare its own type. */
   readonly isMet: (view: never, at: Micros) => boolean
 }
 
@@ -37,6 +38,7 @@ export interface ChallengeResult {
   readonly reason?: string
 }
 
+/** The part of a scenario's description that a placement challenge reads and edits. */
 export interface Placement {
   readonly sites: readonly { readonly name: string }[]
   readonly members: readonly { readonly name: string; readonly site: string }[]
@@ -51,19 +53,21 @@ export function createJudge(challenge: Challenge, run: Run): (at: Micros) => Cha
     const result = evaluatePlacement(challenge, run.world, run.scenario)
     return () => result
   }
-  const violation = firstViolation(challenge, run)
+  const illegalMove = firstIllegalMove(challenge, run)
   const movesUntil = (at: Micros) => run.log.filter(move => move.at <= at).length
+  // `run.log` holds the player's moves. Nothing counts as a win before the first one.
   let checkedUntil = (run.log[0]?.at ?? Infinity) - 1
   let wonAt = Infinity
   return at => {
-    const until = Math.min(at, (violation?.at ?? Infinity) - 1)
+    const until = Math.min(at, (illegalMove?.at ?? Infinity) - 1)
     if (wonAt === Infinity && until > checkedUntil) {
       const isMetAt = (instant: Micros) => challenge.isMet(frameAt<never>(run, instant).view, instant)
       wonAt = instantsToCheck(run, checkedUntil, until).find(isMetAt) ?? Infinity
       checkedUntil = until
     }
     if (wonAt <= at) return { status: 'won', moves: movesUntil(wonAt) }
-    if (violation && violation.at <= at) return { status: 'lost', moves: movesUntil(at), reason: violation.reason }
+    if (illegalMove && illegalMove.at <= at)
+      return { status: 'lost', moves: movesUntil(at), reason: illegalMove.reason }
     return { status: 'playing', moves: movesUntil(at) }
   }
 }
@@ -75,7 +79,7 @@ export function withPlacement(scenario: Scenario, sites: readonly string[]): Sce
   return { ...scenario, description: { ...description, members } }
 }
 
-function firstViolation({ rule, maxMoves = Infinity }: Challenge, run: Run): { at: Micros; reason: string } | null {
+function firstIllegalMove({ rule, maxMoves = Infinity }: Challenge, run: Run): { at: Micros; reason: string } | null {
   const start = cueInstant(openRun(run.world, run.scenario), 0)
   for (const [i, { at, action }] of run.log.entries()) {
     // An earlier action would cancel the steps that set up the problem.
@@ -100,6 +104,7 @@ function instantsToCheck(run: Run, from: Micros, to: Micros): Micros[] {
   return [...instants].sort((a, b) => a - b)
 }
 
+/** Simulates the loss of each site in turn. A move is a member that is no longer on its initial site. */
 function evaluatePlacement(challenge: Challenge, world: AnyWorld, scenario: Scenario): ChallengeResult {
   const { sites, members } = scenario.description as Placement
   const initial = (challenge.scenario.description as Placement).members

@@ -17,7 +17,7 @@ interface KeyMoments {
   readonly narratedTimes: readonly Micros[]
 }
 
-/** An action, with the kinds of timeline marks that it caused. */
+/** An action, with the kinds of timeline marks (`Landmark`), such as a fault or a repair, recorded at its instant. */
 interface MarkedAction {
   readonly at: Micros
   readonly kinds: Set<Landmark['kind']>

@@ -48,12 +48,15 @@ function lookAhead(
   at: Micros,
   condition: (view: unknown, at: Micros) => boolean,
 ): Pick<Prediction, 'until' | 'isReached'> {
+  // Moves `run.player`, the engine behind the display, to `at`.
   frameAt(run, at)
   const { world, player } = run
+  // Saving and restoring a snapshot copies the engine. Its trace is never read, so it retains the minimum of rows.
   const copy = restoreKeyframe(world, saveKeyframe(player.engine), 1)
   const { kernel, state } = copy
   const horizon = Math.min(world.stepTimeout ?? DEFAULT_HORIZON, MAX_HORIZON)
   const stopAtEventCount = handledCount(kernel.queue) + MAX_EVENTS
+  // Instant of the previous sample if the condition held then, otherwise -1.
   let trueSince = -1
   for (let sample = 1; sample <= SAMPLES; sample++) {
     runUntil(copy, at + Math.floor((sample * horizon) / SAMPLES))

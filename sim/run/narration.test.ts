@@ -18,8 +18,8 @@ const finishedRuns = scenarios.map(scenario => {
   return { id: scenario.id, run, end: playStory(run) }
 })
 const runById = (id: string) => finishedRuns.find(p => p.id === id)!.run
-const narrateClick = (run: Run, cue: number, limit: number) =>
-  narrationOf(run, cueInstant(run, cue - 1), cueInstant(run, cue), limit)
+const narrateClick = (run: Run, cueIndex: number, maxSentences: number) =>
+  narrationOf(run, cueInstant(run, cueIndex - 1), cueInstant(run, cueIndex), maxSentences)
 const texts = (narration: readonly NarratedEvent[]) => narration.map(s => s.text)
 
 /** A cluster under steady writing. */
@@ -55,6 +55,7 @@ describe('the narration', () => {
   })
 
   it('puts leader changes before client replies', () => {
+    // In this scenario the leader m1 crashes at cue 1, m2 is elected at cue 3, and a write succeeds by cue 4.
     const run = runById('leader-lost')
     expect(texts(narrateClick(run, 1, 1))).toEqual(['m1 s’arrête net.'])
     expect(texts(narrateClick(run, 3, 1))).toEqual(['m2 a la majorité\u00a0: il est leader du mandat 2.'])
@@ -108,7 +109,7 @@ describe('the narration', () => {
     expect(narration.every(s => s.similarCount === 0)).toBe(true)
   })
 
-  it('is the same for retained and replayed rows', () => {
+  it('is the same after a long run has evicted the events and must replay them', () => {
     const run = busyRun(60_000_000)
     const fresh = busyRun(3_000_000)
     expect(narrationOf(run, 1_500_000, 2_500_000, 9)).toEqual(narrationOf(fresh, 1_500_000, 2_500_000, 9))

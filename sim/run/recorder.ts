@@ -24,7 +24,7 @@ const BATCH_TIME: Micros = 250_000
 /** Thrown when a story step fails or the run reaches `EVENT_LIMIT`. */
 export class StoppedRun extends Error {}
 
-/** The run's end time. Valid once the story is over. */
+/** The run's end time: `tail` µs after the last step or user action. Valid once the story is over. */
 export function endTimeOf({ stepWaitStart, log, scenario }: Run): Micros {
   return Math.max(stepWaitStart, log.at(-1)?.at ?? 0) + (scenario.tail ?? DEFAULT_TAIL)
 }
@@ -46,15 +46,17 @@ export function advanceStory(run: Run): void {
   }
   const { kernel } = run.recorder
   const firstUserActionAt = run.log[0]?.at ?? Infinity
-  const at = stepDueTime(run, step)
-  if (at > firstUserActionAt || (at < 0 && kernel.now >= firstUserActionAt)) {
+  // Negative while the step still waits for its event.
+  const dueAt = stepDueTime(run, step)
+  if (dueAt > firstUserActionAt || (dueAt < 0 && kernel.now >= firstUserActionAt)) {
+    // The user acts before this step, which drops the rest of the story.
     run.isStoryOver = true
-  } else if (at < 0) {
+  } else if (dueAt < 0) {
     const timeout = run.world.stepTimeout ?? STEP_TIMEOUT
     if (kernel.now - run.stepWaitStart > timeout) failStep(run, `« ${step.event} » n’arrive pas en ${timeout / 1e6} s`)
     awaitEvent(run, step, Math.min(kernel.now + BATCH_TIME, firstUserActionAt))
-  } else if (advanceRecorder(run, at)) {
-    executeStep(run, step, at)
+  } else if (advanceRecorder(run, dueAt)) {
+    executeStep(run, step, dueAt)
   }
 }
 
@@ -78,6 +80,7 @@ function awaitEvent(run: Run, step: Step, until: Micros): void {
   }
 }
 
+/** Applies the step's action, or records its cue: a captioned instant where playback stops. */
 function executeStep(run: Run, step: Step, at: Micros): void {
   // The next step searches from here, so it sees the events that this step causes.
   run.scannedRows = run.recorder.kernel.trace.count

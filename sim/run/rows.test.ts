@@ -18,6 +18,7 @@ import { fullTempoBetween } from './tempo.ts'
 import { timelineOf } from './timeline.ts'
 import { loadWorld } from './worlds.ts'
 
+/** The scripted steps: a `cue` is a captioned instant and an `act` is an action. A run with user actions is a fork. */
 const story = [
   { cue: 'Début.' },
   // `plus`: µs to wait after the step's event, or else after the previous step.
@@ -61,6 +62,7 @@ describe.each([
   const { trace } = run.recorder.kernel
 
   it('exceed what the recorder retains', () => {
+    // The user's actions, plus the story's pause.
     expect(run.actions.length).toBe(log.length + 1)
     expect(trace.count).toBe(fullTrace.count)
     expect(firstRetainedRow(trace)).toBeGreaterThan(20_000)
@@ -79,7 +81,7 @@ describe.each([
     }
   })
 
-  it('have the right position for any instant', () => {
+  it('are counted up to any instant as in the full trace', () => {
     for (let i = 0; i < 60; i++) {
       const at = (i * 777_777_777) % END
       expect(firstRowAfter(run, at), `at ${at}`).toBe(positionIn(fullTrace, at))
@@ -89,6 +91,7 @@ describe.each([
 
   it('are replayed with bounded memory', () => {
     for (let rowIndex = 0; rowIndex < fullTrace.count; rowIndex += 2_500) rowOf(run, rowIndex)
+    // `replays` caches the engines that recompute evicted rows. Each retains 4,096 rows plus its open page.
     expect(run.replays.length).toBeLessThanOrEqual(4)
     for (const {
       engine: {

@@ -22,7 +22,7 @@ export interface Replay {
 const MARGIN_ROWS = 2_048
 const CACHED_REPLAYS = 2
 
-/** The row at a position, which must be recorded. */
+/** The row at this index, which must be recorded already. */
 export function rowOf(run: Run, rowIndex: number): TraceRow {
   const { trace } = run.recorder.kernel
   return rowAt(
@@ -31,7 +31,7 @@ export function rowOf(run: Run, rowIndex: number): TraceRow {
   )
 }
 
-/** First position whose instant is later than `at`, which must be recorded. */
+/** Index of the first row later than `at`. The run must be recorded up to `at`. */
 export function firstRowAfter(run: Run, at: Micros): number {
   const { trace } = run.recorder.kernel
   if (at >= lastEvictedTime(trace)) return positionIn(trace, at)
@@ -49,6 +49,7 @@ function replayContaining(run: Run, rowIndex: number): Replay {
       },
     }) => rowIndex >= firstRetainedRow(trace) && rowIndex < trace.count,
   )
+  // Already the most recently used. An index of -1 is a cache miss.
   if (index === 0) return run.replays[0]
   const replay = index > 0 ? run.replays[index] : replayTo(run, rowIndex)
   run.replays = [replay, ...run.replays.filter(other => other !== replay)].slice(0, CACHED_REPLAYS)

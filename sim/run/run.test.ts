@@ -29,6 +29,10 @@ import type { Scenario, Step } from './scenario.ts'
 
 fc.configureGlobal({ seed: 20_261_120 })
 
+/**
+ * An etcd cluster with m1, m2 and client c1 on site A, and m3 on B. A step waits for the `nth` `event` that matches
+ * `where`, if it names one, and then for `plus` µs.
+ */
 const scenarioWith = (...steps: Step[]): Scenario => ({
   id: 'test',
   title: 'Essai',
@@ -38,6 +42,7 @@ const scenarioWith = (...steps: Step[]): Scenario => ({
   story: steps,
 })
 const openEtcdRun = (scenario: Scenario, log: readonly TimedAction[] = []) => openRun(etcd, scenario, log)
+/** The recorded events. Members appear as numeric ids: m3 is 3. */
 const eventsOf = (run: Run) => decodeEvents(run.recorder.kernel.trace)
 const userAction = (at: number, action: TimedAction['action'], id = `a${at}`): TimedAction => ({ at, id, action })
 const crash = (member: string) => ({ type: 'crash', member })
@@ -239,6 +244,7 @@ describe('a frame', () => {
 })
 
 describe('the log of user actions', () => {
+  // In this scenario m1 leads, and the only action is a write between the first two cues.
   const [scenario] = scenarios.filter(s => s.id === 'replication')
   const run = openEtcdRun(scenario)
   const end = playStory(run)

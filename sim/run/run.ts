@@ -42,7 +42,7 @@ export interface Cue {
 export interface Frame<V = unknown> {
   readonly scenario: string
   readonly at: Micros
-  /** Last cue at or before the instant; -1 before the first. */
+  /** Index of the last cue at or before the instant; -1 before the first. */
   readonly cue: number
   /** Number of events (trace rows) up to the instant. */
   readonly rows: number
@@ -53,18 +53,19 @@ export interface Frame<V = unknown> {
 export interface Run {
   readonly world: AnyWorld
   readonly scenario: Scenario
+  /** The user's actions in time order, including any that the world refuses. */
   readonly log: readonly TimedAction[]
   readonly recorder: Engine
   /** Story and user actions applied so far, in order. */
   readonly actions: { readonly at: Micros; readonly action: TimedAction['action'] }[]
   readonly cues: Cue[]
-  /**
-   * Index of the next story step. It waits from instant `stepWaitStart`, and has searched the trace up to
-   * `scannedRows`.
-   */
+  /** Index of the next story step. */
   stepIndex: number
+  /** Instant of the previous step, from which the next one waits. */
   stepWaitStart: Micros
+  /** Trace rows already searched for the event that the step waits for. */
   scannedRows: number
+  /** Matching events seen so far, for a step that waits for the n-th. */
   matchCount: number
   matcher: EventMatcher | null
   /** Instant of the event that the step waits for; -1 until it occurs. */
@@ -123,9 +124,11 @@ export function openRun(world: AnyWorld, scenario: Scenario, log: readonly Timed
 /** Equivalent to `openRun` with another log, but resumes from the last keyframe before the two logs diverge. */
 export function forkRun(run: Run, log: readonly TimedAction[]): Run {
   const sortedLog = [...log].sort((a, b) => a.at - b.at)
+  // -1 if the new log adds or changes nothing, in which case the run is reopened.
   const commonPrefixLength = sortedLog.findIndex((a, i) => run.log[i]?.id !== a.id || run.log[i].at !== a.at)
   const forkAt = sortedLog[commonPrefixLength]?.at ?? 0
-  // The story stops at the first action, so logs that differ in their first action play different steps.
+  // Reusable if the new log extends the old one, or replaces actions that come after the fork. In the second case the
+  // logs must share their first action: it ends the story, so a different one would play different steps.
   const canReusePrefix =
     commonPrefixLength === run.log.length || (commonPrefixLength > 0 && run.log[commonPrefixLength].at > forkAt)
   // A run that has not reached the fork cannot be reused.

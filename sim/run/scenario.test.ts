@@ -111,6 +111,7 @@ describe('a step’s condition', () => {
   it('compiles labels to field positions and values', () => {
     const { code, fields } = compileCondition({ event: 'role-changed', where: { member: 'm3', to: 'leader', term: 4 } })
     expect(etcd.eventTypes[code].name).toBe('role-changed')
+    // [position, value] of `member` (m3 is 3), `to` (the leader role is 2) and `term`.
     expect(fields).toEqual([
       [0, 3],
       [2, 2],

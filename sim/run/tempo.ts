@@ -60,6 +60,7 @@ export function fullTempoBetween(run: Run, from: Micros, to: Micros, minImportan
       const previous = boundaries[i - 1]
       const msPerMicro = msPerMicroBySegment[i - 1]
       const fastFrom = previous + FAST_FORWARD_AFTER
+      // 0 is an idle segment. A long one plays at idle speed first, then fast-forwards.
       if (msPerMicro === 0 && at > fastFrom) {
         elapsedMs += (FAST_FORWARD_AFTER * MS_PER_IDLE_SECOND) / 1_000_000
         addBreakpoint(fastFrom)
@@ -69,6 +70,7 @@ export function fullTempoBetween(run: Run, from: Micros, to: Micros, minImportan
       }
       addBreakpoint(at)
     }
+    // A pause on the last instant is left out, since playback stops there anyway.
     const pauseMs = at === to ? 0 : (pauseMsByTime.get(at) ?? 0)
     if (pauseMs > 0) {
       elapsedMs += pauseMs

@@ -13,6 +13,10 @@ import { TIMELINE_LIMIT, timelineOf } from './timeline.ts'
 import { loadWorld } from './worlds.ts'
 
 const world = await loadWorld('etcd')
+/**
+ * Opens a built-in etcd scenario, with m1 and m2 on site A and m3 on B. In `leader-lost`, the leader m1 crashes, m2
+ * replaces it and m1 restarts, while clients write three times. `playStory` plays all steps and returns the end time.
+ */
 const openById = (id: string, log: readonly TimedAction[] = []): Run =>
   openRun(
     world,
@@ -134,6 +138,7 @@ describe('the axis', () => {
     expect(ticks.length).toBeGreaterThan(0)
     for (const [i, s] of ticks.entries()) {
       expect(s.at % 1_000_000).toBe(0)
+      // `share` is the tick's position, as a fraction of the width.
       if (i > 0) expect(s.share - ticks[i - 1].share).toBeGreaterThanOrEqual(0.1)
     }
     const longAxis = axisOf(openById('election'), TEMPO_LIMIT + 1)

@@ -13,6 +13,7 @@ import { createEngine, runUntil, stepEngine } from '../kernel/world.ts'
 export function winProbabilityByFormula(delayMs: number, attempts: number): number {
   let allFailProbability = 1
   for (let attempt = 0; attempt < attempts; attempt++) {
+    // Two uniform times in a window w differ by at least d with probability (1 − d / w)².
     const marginFraction = Math.max(0, 1 - (delayMs * 1_000) / backoffWindow(attempt))
     allFailProbability *= 1 - marginFraction * marginFraction
   }

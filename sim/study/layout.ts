@@ -52,7 +52,7 @@ export function votesWithout(layout: Layout, lost: readonly number[]): VoteCount
   return countVotes(memberCountOf(layout), memberCountOf(layout.filter((_, site) => !lost.includes(site))))
 }
 
-/** Probability that the layout has quorum when each site is up with probability `site`. */
+/** Probability that the layout has quorum when each site is up with probability `siteAvailability`. */
 export function availabilityOf(layout: Layout, siteAvailability: number): number {
   let total = 0
   for (let lostMask = 0; lostMask < 1 << layout.length; lostMask++) {

@@ -1,4 +1,11 @@
-/** Applies the same zone failures to eight quorum systems, then tests the rules specific to each. */
+/**
+ * Applies the same zone failures to eight quorum systems, then tests the rules specific to each. Losses are
+ * simultaneous unless a `wait` separates them, which lets a system reconfigure its voters.
+ *
+ * Most systems have one voter in each of zones A, B and C. MicroK8s (Dqlite) adds a stand-by per zone. Ceph and
+ * Elasticsearch have two voters in A, two in B and a witness in C. DRBD has data in A and B, and a diskless node in C.
+ * `withTwoSites` moves the nodes of C to A, which then holds the majority.
+ */
 import { describe, expect, it } from 'vitest'
 import { QUORUM_SYSTEMS, withTwoSites, stateAfter, votesOf, ZONES } from './quorums.ts'
 import type { QuorumSystem, NodeKind, QuorumStep, Zone } from './quorums.ts'
@@ -51,6 +58,7 @@ describe('all eight systems', () => {
     for (const system of [...QUORUM_SYSTEMS, ...QUORUM_SYSTEMS.map(withTwoSites)]) {
       for (const zone of ZONES) {
         const { hasQuorum, leader, voters, lost } = stateAfter(system, [lose(zone), wait])
+        // `leader` and `voters` are indexes into `system.nodes`; -1 is no leader.
         if (!hasQuorum) expect(leader).toBe(-1)
         else
           expect(

@@ -117,6 +117,7 @@ const RECONFIGURATIONS: Readonly<
     const redundantVoter = voters.findLast(
       index => index !== leader && voters.some(other => other !== index && nodes[other].zone === nodes[index].zone),
     )
+    // Replace a lost voter with any stand-by. With none lost, only spread the votes over more zones.
     const [demoted, promoted] =
       lostVoter === undefined ? [redundantVoter, standbyInNewZone] : [lostVoter, standbyInNewZone ?? standbys[0]]
     return promoted === undefined ? voters : voters.map(index => (index === demoted ? promoted : index))
@@ -127,8 +128,14 @@ const RECONFIGURATIONS: Readonly<
     return dataNodes.length === 1 ? dataNodes : state.voters
   },
   'shrinks'({ nodes }, { lost, voters, leader }) {
-    const live = nodes.flatMap(({ zone }, index) => (lost.includes(zone) ? [] : [index]))
-    return reconfigure({ nodes: nodes.map((_, id) => ({ id })), settings: { autoShrink: true } }, live, leader, voters)
+    // Elasticsearch's own rule: an odd number of voters, live nodes first, shrinking to no fewer than three.
+    const liveNodes = nodes.flatMap(({ zone }, index) => (lost.includes(zone) ? [] : [index]))
+    return reconfigure(
+      { nodes: nodes.map((_, id) => ({ id })), settings: { autoShrink: true } },
+      liveNodes,
+      leader,
+      voters,
+    )
   },
 }
 

@@ -32,12 +32,20 @@ interface Link {
 
 const flag = v.optional(v.boolean('est vrai ou faux'))
 
-/** Schemas of each action's fields, other than `type`. */
+/**
+ * Schemas of each action's fields, other than `type`.
+ *
+ * @param machineField the action field that names a machine, such as "member"
+ */
 export function topologyActionFields(
-  machine: string,
-  name: v.GenericSchema,
+  machineField: string,
+  nameSchema: v.GenericSchema,
 ): Readonly<Record<TopologyAction<string>['type'], v.ObjectEntries>> {
-  const [machineFields, site, link] = [{ [machine]: name }, { site: name }, { from: name, to: name, oneWay: flag }]
+  const [machineFields, site, link] = [
+    { [machineField]: nameSchema },
+    { site: nameSchema },
+    { from: nameSchema, to: nameSchema, oneWay: flag },
+  ]
   return {
     'crash': machineFields,
     'restart': machineFields,
@@ -57,10 +65,11 @@ export function topologyActionFields(
 export interface Topology<K extends string> {
   readonly kernel: Kernel
   readonly network: Network
+  /** Name of the action field that holds a machine's name, such as "member". */
   readonly machine: K
   /** The world's numeric codes for the events that these actions record in the trace. */
   readonly codes: Readonly<Record<'LinkCut' | 'LinkHealed' | 'SitesCut' | 'SitesHealed' | 'Paused' | 'Resumed', number>>
-  /** Id of the first machine in events: 1 in worlds where 0 means none. */
+  /** Added to a machine's index to get its id in recorded events: 1 in worlds where id 0 means none. */
   readonly firstId: 0 | 1
   /** `siteLost`: the whole site stops with the machine. */
   readonly stop: (machine: number, siteLost: boolean) => void
@@ -111,6 +120,7 @@ export function applyTopologyAction<K extends string>(
 
 type AnyTopology = Topology<string>
 
+/** A machine's index, or -1. Endpoints past the last process are clients. */
 const findMachine = ({ kernel, network }: AnyTopology, name: string) =>
   network.endpoints.findIndex((e, i) => i < kernel.processes.length && e.name === name)
 
@@ -138,6 +148,7 @@ function changeMachine(
       const pause = type === 'pause'
       if (isDown) return refuse('already-down', name)
       if ((status === ProcessStatus.Paused) === pause) return refuse(pause ? 'already-paused' : 'not-paused', name)
+      // Call the world's own hook if it has one, otherwise the default.
       ;((pause ? topology.freeze : topology.thaw) ?? (m => setPaused(topology, m, pause)))(machine)
       return null
     }
@@ -243,6 +254,7 @@ function setDelay(
   const { network, delayDefaults = { jitter: 0, loss: 0 } } = topology
   const { sites, endpoints } = network
   if (from === to && !sites.includes(from)) return refuse('same-place', from)
+  // A site stands for all its endpoints.
   const endpointsOf = (name: string) => {
     const site = sites.indexOf(name)
     return site < 0 && topology.delaysMachines

@@ -17,15 +17,21 @@ export interface LinkView {
   readonly roundTrip: number
 }
 
+/** Indexed by `ProcessStatus`. */
 const STATUSES = ['up', 'down', 'paused'] as const
 export const statusOf = ({ processes }: Kernel, machine: number) => STATUSES[processes[machine].status]
 
-/** One link per pair of sites (measured between their first endpoints), then one per pair of machines. */
-export function linkViews(network: Network, machines = 0): LinkView[] {
+/**
+ * One link per pair of sites (measured between their first endpoints), then one per pair of machines.
+ *
+ * @param machineCount how many of the first endpoints are machines whose links are listed
+ */
+export function linkViews(network: Network, machineCount = 0): LinkView[] {
   const { sites, siteCuts, links, endpoints } = network
   const firstEndpoints = sites.map((_, site) => endpoints.findIndex(e => e.site === site))
   const siteLinks = unorderedPairs(sites.length).map(([from, to]) => {
     const [outbound, inbound] = [from * sites.length + to, to * sites.length + from]
+    // A site without endpoints (-1) has only its configured settings, in `links`.
     const settings =
       firstEndpoints[from] < 0 || firstEndpoints[to] < 0
         ? [links[outbound], links[inbound]]
@@ -44,7 +50,7 @@ export function linkViews(network: Network, machines = 0): LinkView[] {
   })
   return [
     ...siteLinks,
-    ...unorderedPairs(machines).map(([from, to]) =>
+    ...unorderedPairs(machineCount).map(([from, to]) =>
       linkView(
         'member',
         endpoints[from].name,
