@@ -30,13 +30,14 @@ export default defineRootSetup(() => {
   const deck = deckId
   registerSlideScenarios(nav.slides)
   restrictSyncToDeck(deck)
-  // A stored timer means that the deck has run in this browser.
+  // Sets which windows send and receive Slidev's state. A stored timer means that the deck has run in this browser.
   setSyncDirections(safeStorage.getItem(`${deck} · chronomètre`) !== null)
   persistTimer(deck)
   releaseFocusForShortcuts(() => nav.isPlaying.value || nav.isPresenter.value)
   maintainLandmarks()
 
-  // Slidev's controls are hidden at first in the audience window, and absent in print, so translation can wait.
+  // Translates Slidev's controls into French. They are hidden at first in the audience window, and absent in print, so
+  // this can wait.
   let isTranslationStarted = false
   function startTranslation(): void {
     if (isTranslationStarted || nav.isPrintMode.value) return
@@ -58,6 +59,7 @@ export default defineRootSetup(() => {
   let receivedPosition = ''
 
   function navigate(to: NavigationIntent): void {
+    // A string is the name of a relative move, such as 'next'.
     if (typeof to === 'string') void nav[to]()
     else if (positionKey(to.no, to.clicks) !== currentPosition()) {
       receivedPosition = positionKey(to.no, to.clicks)

@@ -2,6 +2,9 @@
 /**
  * Asks what the user's kubectl output cannot tell the cluster audit: the sites of the nodes, where etcd runs, VM
  * failover and the reach of storage. `setup` holds the imported cluster.
+ *
+ * `setup.cluster.form` is set when the user described the cluster in a form instead. The questions about storage and
+ * node sites are then hidden.
  */
 import { computed, ref, watch } from 'vue'
 import type { Answers, ClusterNode, Setup } from '../../sim/audit/types.ts'
@@ -9,6 +12,7 @@ import type { Answers, ClusterNode, Setup } from '../../sim/audit/types.ts'
 const { setup } = defineProps<{ setup: Setup }>()
 const emit = defineEmits<{ answer: [changes: Answers] }>()
 
+/** '' lets the audit infer it from the cluster. */
 const etcdLocation = ref<'' | 'stacked' | 'managed' | 'external'>('')
 const etcdSites = ref('')
 const failover = ref<Answers['failover']>('none')

@@ -14,8 +14,11 @@ import AuditReplay from './AuditReplay.vue'
 import AuditSummary from './AuditSummary.vue'
 import AuditZone from './AuditZone.vue'
 
+// `setup` is the imported cluster with the user's answers, and `report` the audit's result. Both are null while
+// pending.
 const { worker, sourceKind, setup, report, load, updateAnswers } = useAudit()
 const usesForm = ref(false)
+/** The report line whose replay dialog is open: a lost site and, optionally, a workload. */
 const selection = shallowRef<ReportSelection | null>(null)
 
 document.title = `Et chez vous ? · ${slidesTitle}`

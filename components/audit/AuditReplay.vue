@@ -29,6 +29,7 @@ const withoutFixes = shallowRef<TaskResult<'replay'> | null>(null)
 const withFixes = shallowRef<TaskResult<'replay'> | null>(null)
 const stepIndex = ref(0)
 
+/** The steps of both replays merged, in seconds since the site was lost. -1 is the state before the loss. */
 const stepSeconds = computed(() => {
   const steps = [withoutFixes.value, withFixes.value].flatMap(result => result?.replay.steps ?? [])
   return [...new Set(steps.map(step => step.secondsSinceLoss))].sort((a, b) => a - b)
@@ -55,6 +56,7 @@ async function simulate(): Promise<void> {
   stepIndex.value = 0
   withFixes.value = null
   const result = await worker.run('replay', { ...selection, setup: { ...setup, fixes: [...fixes.value] } })
+  // The task was cancelled or failed; `<AuditProgress>` shows any error.
   if (result === null) return
   if (fixes.value.length > 0) withFixes.value = result
   else withoutFixes.value = result

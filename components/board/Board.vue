@@ -22,7 +22,7 @@ const {
 } = defineProps<{
   /** Boards with the same name share their edits across slides and windows. */
   name: string
-  /** One placement per click: "2/1", "2/1 −A". */
+  /** One placement per click. "2/1 −A" means two control planes on A and one on B, with A lost. */
   placings: readonly string[]
   /** Hides the quorum size so the audience can guess. */
   bet?: boolean
@@ -30,9 +30,12 @@ const {
 }>()
 
 const state = useBoard(name, placings)
+// `isOverridden`: the user has edited the click's placement. `live`: editable, which previews and print are not.
 const { board, isOverridden, live, move, reset } = state
+// Lets the self-guided player ask an online visitor for their guess about this board.
 exposeToPlayer(currentBoard, () => (bet && live.value ? state : null))
 const layout = computed(() => boardLayout(board.value, isPortrait.value))
+/** `checkedLayout` is the count of control planes per site, such as "2/1", whose answer the visitor asked to see. */
 const hidesAnswer = computed(() => bet && checkedLayout.value !== proposedLayout(board.value).join('/'))
 const svg = useTemplateRef('svg')
 

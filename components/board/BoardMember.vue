@@ -9,7 +9,9 @@ const { name, site, lost, place, live, svg } = defineProps<{
   name: string
   site: string
   lost: boolean
+  /** Centre and radius, in SVG units. */
   place: VoterPlace
+  /** Whether it can be dragged and clicked. False in previews and print. */
   live: boolean
   /** The parent SVG, for converting pointer coordinates. */
   svg: SVGSVGElement | null

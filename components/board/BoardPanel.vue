@@ -2,6 +2,9 @@
 /**
  * Under the interactive quorum board: the vote count, whether quorum holds, and buttons as an alternative
  * to dragging. `bet` hides the answer so that the audience can guess; `live` enables the buttons.
+ *
+ * `changed` means that the user has edited the slide's placement. The move 'third' adds or removes site C, and
+ * `proposedLayout` counts the control planes per site.
  */
 import { computed } from 'vue'
 import { MAX_CONTROL_PLANES, proposedLayout, votesOf } from '../../composables/board.ts'

@@ -3,6 +3,8 @@ import { expect, it } from 'vitest'
 import { parseBoard, votesOf } from '../../composables/board.ts'
 import { verdictOf } from './verdict.ts'
 
+// Placement, bet mode, sentence. "2/1 −A": two control planes on A and one on B, with A lost. "4 −3 −4": four on one
+// site, with the third and fourth lost.
 it.each([
   ['3', false, '3 sur 3, il en faut 2\u00A0: quorum atteint.'],
   ['4 −3 −4', false, '2 sur 4, il en faut 3\u00A0: quorum perdu.'],

@@ -13,6 +13,8 @@ import QuorumTile from './QuorumTile.vue'
 
 defineProps<{ alt: string }>()
 
+// A situation is a number of sites and the losses, restorations and waits applied in order (`moves`). The user may
+// override the click's preset while `live`, which is false in previews and print.
 const { value: situation, isOverridden, live, set, reset } = useQuorumSituation()
 const statuses = computed(() => evaluateSystems(situation.value))
 const zones = computed(() => zonesOf(situation.value))

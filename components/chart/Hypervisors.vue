@@ -20,6 +20,7 @@ defineProps<{ alt: string }>()
 const { $clicks } = useSlideContext()
 const isDisplayed = useIsDisplayed()
 const { isPresenter } = useNav()
+/** One simulated recovery per kind of storage. Its `from` says what the VM restarted from: backup, replica or disk. */
 const measured = shallowRef<readonly Recovery[]>([])
 const failure = shallowRef('')
 watch(

@@ -39,6 +39,7 @@ const showsDowntime = computed(() => $clicks.value >= LAST_CLICK)
 const revealedCount = computed(
   () => REVEALED_TILES_BY_CLICK[Math.min($clicks.value, REVEALED_TILES_BY_CLICK.length - 1)],
 )
+/** Whether the current click is the one that reveals a layout, such as "2/1". An unlisted layout gets the last tile. */
 function isRevealedNow(name: string): boolean {
   const tile = [...LAYOUTS.map(nameOf), name].indexOf(name)
   return $clicks.value === REVEALED_TILES_BY_CLICK.findIndex(count => tile < count)

@@ -22,6 +22,7 @@ it('uses the same scale for bars and dots', () => {
   const { bars, dots } = layOutHistogram(real, real)
   for (const bar of bars) {
     const stack = dots.filter(d => d.x > bar.x && d.x < bar.x + bar.width)
+    // 30 recorded failovers, and the chart's full height stands for 22 % of them.
     expect(bar.height).toBeCloseTo((stack.length * (FRAME.base - FRAME.top)) / (30 * 0.22), 6)
   }
 })

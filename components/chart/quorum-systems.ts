@@ -45,6 +45,7 @@ export function nodesOf({ system, state }: SystemStatus): readonly Node[] {
     const isVoter = state.voters.includes(index)
     return {
       zone,
+      // `kind` is the node's initial role, so a standby that has been promoted is drawn as a voter.
       mark: !isVoter && kind !== 'diskless' ? 'standby' : kind === 'standby' ? 'voter' : kind,
       isLeader: state.leader === index,
       isLost: state.lost.includes(zone),

@@ -8,6 +8,7 @@ import type { Recovery } from '../../composables/study/recoveries.ts'
 import { STORAGE_LABELS, layOutRecoveries, FRAME } from './recovery-layout.ts'
 import type { Lane } from './recovery-layout.ts'
 
+/** Three simulated recoveries: from a backup and from a replica (both manual), then from a shared disk (automatic). */
 let measured: readonly Recovery[]
 beforeAll(async () => {
   measured = await loadRecoveries()

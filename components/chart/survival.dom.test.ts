@@ -15,6 +15,7 @@ beforeEach(() => resetSlide())
 afterEach(clearFigureOverrides)
 
 const mountChart = () => mount(Survival, { props: { room: 'pari', instants: 100, alt: 'Sept répartitions.' } })
+/** One text per tile. "2/1 ✕✓": two voters on A and one on B; quorum is lost without A and kept without B. */
 const quorumIndicators = (figure: ReturnType<typeof mountChart>) =>
   figure.findAll('.tile').map(tile =>
     [
@@ -35,6 +36,8 @@ it('reveals tiles click by click; only the three-site layouts survive any site l
   expect(figure.findAll('.safe strong').map(s => s.text())).toEqual(['1/1/1', '2/2/1'])
 })
 
+// Voters added on B to a 3/1 board, the resulting layout, and the tile count. The chart has seven tiles, and adds one
+// for a layout that is not among them.
 it.each([
   [1, '3/2', 7],
   [2, '3/3', 8],

@@ -8,6 +8,7 @@ const routesOf = (...frontmatters: Frontmatter[]) =>
   frontmatters.map(frontmatter => ({ meta: { slide: slide(frontmatter) } }))
 const openingSlide = (title: string, chapter?: unknown) => ({ layout: 'chapter', title, chapter })
 
+// Title, each slide's frontmatter, and the expected chapter label of each slide.
 it.each<[string, Frontmatter[], string[]]>([
   [
     'starts a chapter where the name changes',

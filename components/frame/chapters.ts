@@ -33,6 +33,7 @@ export function assignChapters(slides: readonly Slide[]): Chapter[] {
     const key = slide.frontmatter.chapter ?? previousKey
     const heading = headingOf(slide)
     const isRenamed = heading !== '' && chapter.title !== '' && heading !== chapter.title
+    // The slides so far share this object, so numbering it in place puts them in the first chapter too.
     if (chapter.no === 0) chapter.no = key !== undefined || heading !== '' ? 1 : 0
     else if (key !== previousKey || isRenamed) chapter = { no: chapter.no + 1, title: '' }
     chapter.title ||= heading || (typeof key === 'string' ? key : '')

@@ -17,6 +17,9 @@ const { row } = defineProps<{
   showsFrame: boolean
 }>()
 
+// A row is a list of steps: one per caption of a simulation, or a single one for any other slide. `index` is the step's
+// position in its slide. `frameKind` is 'run' for a simulation, and 'opening' for a chapter's first slide, which has no
+// picture.
 const [{ route, index, click, frameKind }] = row
 const { frontmatter } = route.meta.slide
 const picturedStep = row.find(step => step.hasFrame)!

@@ -11,6 +11,7 @@ import type { Row } from './steps.ts'
 const { rows, page } = defineProps<{ rows: readonly Row[]; page: number }>()
 const { slides } = useNav()
 const footerText = computed(() => {
+  // The page's first step. An `index` above 0 means that its slide started on an earlier page.
   const { route, index } = rows[0][0]
   const chapter = chapterOf(slides.value, route.no)
   return [...(chapter ? [chapterLabel(chapter)] : []), ...(index > 0 ? [`${titleOf(route)} (suite)`] : [])].join(' · ')

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { picturedCues } from './slide-content.ts'
 
-it('pictures the last cue, and evenly spaced earlier ones from four cues', () => {
+it('pictures the last cue, plus evenly spaced earlier ones when there are at least four', () => {
   expect([0, 2, 3, 6, 11].map(lastCue => picturedCues({}, lastCue))).toEqual([[0], [2], [1, 3], [3, 6], [3, 7, 11]])
 })
 

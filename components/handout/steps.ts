@@ -58,6 +58,7 @@ function stepsOf(route: SlideRoute): Step[] {
   const captions = captionsOf(frontmatter.scenario, frontmatter.beside)
   if (captions.length === 0) {
     const click = stillClick(frontmatter)
+    // The slide's text as HTML and the descriptions of its figures (`alts`), extracted when the deck is built.
     const { html = '', alts = [], hasImage } = reading.slides[no - 1] ?? {}
     const alt = html.includes('<table')
       ? null

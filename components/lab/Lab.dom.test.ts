@@ -28,8 +28,13 @@ const worlds = Object.fromEntries(
 )
 const worldOf = (scenario: Scenario) => worlds[scenario.world]
 
+/** Three etcd members and five cues: the link between sites A (m1, m2) and B (m3, the leader) is cut, then healed. */
 const twoSitesCut = scenarios.find(s => s.id === 'two-sites-cut')!
 const referenceRun = openRun(etcd, twoSitesCut)
+/**
+ * A link records a cue and its time, so that it can be shifted if another engine version reaches that cue later or
+ * earlier.
+ */
 const anchor = { cue: 2, at: cueInstant(referenceRun, 2) }
 const atThirdCue: SharedRun = {
   scenario: twoSitesCut,

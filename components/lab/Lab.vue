@@ -2,6 +2,9 @@
 /**
  * The lab, the simulator's sandbox page at `/labo`. Plays the scenario, challenge (puzzle) or custom cluster encoded in
  * the URL fragment. Without a fragment it shows a running default cluster, its settings form and the scenario gallery.
+ *
+ * A scenario is a script with captioned stops (cues). A user action leaves the script for an alternative history (a
+ * branch). `lab` controls playback: `lab.revert` discards the user's actions and returns to the current cue.
  */
 import { computed, defineAsyncComponent, nextTick, onMounted, ref, useTemplateRef, watchEffect } from 'vue'
 import { useEventListener, useMediaQuery } from '@vueuse/core'
@@ -32,8 +35,15 @@ const LabComparison = defineAsyncComponent(() => import('./LabComparison.vue'))
 const RunShare = defineAsyncComponent(() => import('../share/RunShare.vue'))
 
 const lab = useLab(defaultRun())
+// - `frame`: the simulated state on screen, null until a run is loaded. `source`: its scenario, seed and settings.
+// - `cue`: the index in `cueCaptions` of the cue being played to or last passed; -1 before the first.
+// - `live`: the run is loaded and the tab is visible, so the player may animate and accept input.
+// - `digest`: a hash of the frame, which only tests read. `notice`: a message about the opened link.
+// - `progress`: from 0 to 1 while a long run is being computed, otherwise null.
+// - `variantId`: the variant shown for comparison, or '' for none.
 const { frame, error, notice, source, cue, cueCaptions, live, digest, progress, variantId } = lab
 
+/** The drawing, panels and menus of the simulated system (`world`), such as etcd. Null while they load. */
 const renderer = useRenderer(
   () => (frame.value ? source.value.scenario.world : undefined),
   reason =>
@@ -42,6 +52,7 @@ const renderer = useRenderer(
     }),
 )
 
+/** Its `path` opens the slides where the visitor left them. */
 const watchLink = useWatchLink()
 const isNarrow = useMediaQuery('(max-width: 700px)')
 const isTouchScreen = useMediaQuery('(pointer: coarse)')
@@ -52,7 +63,7 @@ const hint = computed(() => `${isTouchScreen.value ? 'Touchez' : 'Cliquez'} un m
 const customCluster = computed(() => (lab.ready.value || error.value ? customClusterOf(source.value.scenario) : null))
 const challenge = computed(() => challengeOf(source.value))
 const caption = computed(() => {
-  // After a user action (a branch), the scenario's scripted captions (cues) no longer apply.
+  // After a user action, the scripted captions no longer apply.
   if (lab.branch.value) return ''
   if (customCluster.value) return hint.value
   return cueCaptions.value.length === 1 || lab.isPausedAtCue(cue.value) ? cueCaptions.value[cue.value] : ''
@@ -60,8 +71,10 @@ const caption = computed(() => {
 /** The same cluster with one setting changed, for comparison. A custom scenario may have none. */
 const variants = computed(() => renderer.value?.variantsOf?.(lab.scenario.value.description as never) ?? [])
 const selectedVariant = computed(() => variants.value.find(({ id }) => id === variantId.value))
+/** The open `<LabComparison>`. It exposes its two sides and summary, from which `<RunShare>` draws its `image`. */
 const comparison = useTemplateRef('comparison')
 const isSharing = ref(false)
+/** The mobile or desktop player. Its `list()` opens the searchable palette of actions. */
 const view = useTemplateRef('view')
 const page = useTemplateRef('page')
 const head = useTemplateRef('head')
@@ -82,6 +95,7 @@ useEventListener(window, 'hashchange', async () => {
   ;(galleryHeading ?? heading())?.focus()
   galleryHeading?.scrollIntoView?.()
 })
+// The slash key opens the palette of actions.
 useEventListener(window, 'keydown', event => {
   if (event.key !== '/' || event.ctrlKey || event.metaKey || event.altKey || isTyping(event.target)) return
   event.preventDefault()
@@ -123,6 +137,7 @@ function openFromUrl(): Promise<void> {
   return fragment === '' ? lab.playDefaultRun(defaultRun()) : lab.openFragment(fragment)
 }
 
+/** Opens a run that `<TraceDrop>` imported from a file. */
 function openTrace({ run, notice: message }: Extract<TraceImport, { ok: true }>): void {
   void lab.openShared(run, message)
   // The file picker is at the bottom of the page.

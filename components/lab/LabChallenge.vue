@@ -22,8 +22,11 @@ const nextChallengeId = computed(() => challenges[index.value + 1]?.scenario.id 
 /** An edited or shortened talk may not have the slide. */
 const hasSlide = computed(() => slides.value.some(({ meta }) => meta.slide.frontmatter.routeAlias === challenge.slide))
 
+/** Null while the lab is loading a run. */
 const currentRun = computed(() => (lab.playback.value ? lab.run() : null))
+/** A function that gives the result (playing, won or lost) and the number of moves at a simulated time. */
 const judge = computed(() => currentRun.value && createJudge(challenge, currentRun.value))
+/** The simulated time on screen, µs. */
 const playhead = computed(() => lab.frame.value?.at ?? 0)
 const result = computed<ChallengeResult>(() => judge.value?.(playhead.value) ?? { status: 'playing', moves: 0 })
 const moves = computed(() => plural(result.value.moves, 'coup', 'coups'))
@@ -36,6 +39,7 @@ watchEffect(() => {
   if (isWon && !wonIds.value.includes(id)) wonIds.value = [...wonIds.value, id]
 })
 
+/** `live`: the run is loaded and the tab is visible. Before that, the lab ignores a request to open a panel. */
 const isShown = computed(() => currentRun.value !== null && lab.live.value)
 watch(isShown, shown => shown && challenge.panel && lab.setViewOptions({ panel: challenge.panel }), { immediate: true })
 

@@ -22,6 +22,7 @@ const { renderer, lab, frame, variant } = defineProps<{
 }>()
 const emit = defineEmits<{ choose: [id: string]; share: []; close: [] }>()
 
+// `difference` is the first point at which the two event logs differ; null if there is none so far.
 const {
   frame: variantFrame,
   run: variantRun,
@@ -46,6 +47,7 @@ const summary = computed(() => {
   return left && right ? comparisonSummary(left, right) : ''
 })
 
+/** Whether the scenario has another captioned step (cue). `branch` is '' until a user action leaves its script. */
 const hasNextCue = computed(() => lab.branch.value === '' && lab.cue.value < lab.cueCaptions.value.length - 1)
 /** Shortcuts that lose or restore a site. Other faults are injected in the main scene. */
 const siteItems = computed(() =>
@@ -58,6 +60,7 @@ const siteItems = computed(() =>
 
 const root = useTemplateRef('root')
 onMounted(() => root.value?.scrollIntoView?.())
+// The share dialog builds its exported image from these.
 defineExpose({ sides, summary })
 </script>
 

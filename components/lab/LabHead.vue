@@ -13,6 +13,7 @@ const { isCustomCluster } = defineProps<{
   isChallenge: boolean
   mobile: boolean
 }>()
+/** Its `path` opens the slides where the visitor left them. */
 const watchLink = useWatchLink()
 const heading = useTemplateRef('heading')
 defineExpose({ heading })

@@ -22,6 +22,7 @@ const PROFILES = [
   { name: 'pour une seule salle', heartbeat: 20, election: 200 },
 ]
 
+/** The position of each control: an index into `RTT_STEPS_MS`, `FSYNC_STEPS_MS` and `PROFILES`. */
 const sliders = reactive({
   rtt: RTT_STEPS_MS.indexOf(initial.rtt ?? RTT_STEPS_MS[0]),
   fsync: FSYNC_STEPS_MS.indexOf(initial.fsync),
@@ -31,7 +32,7 @@ const conditions = computed(() => {
   const { heartbeat, election } = PROFILES[sliders.profile]
   return { rtt: RTT_STEPS_MS[sliders.rtt], fsync: FSYNC_STEPS_MS[sliders.fsync], heartbeat, election }
 })
-// A study runs many simulations in a worker. The only result arrives in `pieces[0]`.
+// A study runs many simulations in a worker. This one has a single result.
 const study = computed(() => useStudy<'timings'>({ kind: 'timings', ...conditions.value, cluster }))
 watch(study, current => current.start(), { immediate: true })
 const result = computed(() => study.value.results.value[0])

@@ -22,7 +22,7 @@ const hasAddedZones = threeZoneCluster !== null && threeZoneCluster.sites.length
 const RTT_STEPS_MS = withCurrentValue([1, 5, 9, 20, 49, 100, 150, 200, 300, 400], initial.rtt)
 const sliderIndex = ref(RTT_STEPS_MS.indexOf(initial.rtt ?? DEFAULT_THIRD_ZONE_RTT_MS))
 const rtt = computed(() => RTT_STEPS_MS[sliderIndex.value])
-// A study runs many simulations in a worker. Its only result arrives in `pieces[0]`.
+// A study runs many simulations in a worker. This one has a single result.
 const study = computed(() =>
   threeZoneCluster
     ? useStudy<'witness'>({ kind: 'witness', rtt: rtt.value, cluster: threeZoneCluster, mainZonesRtt: mainSitesRttMs })

@@ -20,6 +20,7 @@ import { readingChapters, matchesQuery, readingMinutesOf, resolveAnchor } from '
 import { useReadingPosition } from './useReadingPosition.ts'
 
 const { slides } = useNav()
+/** Label and path of the link that plays the talk from where the visitor left it. */
 const watchLink = useWatchLink()
 const description = unescapeHtml(String(configs.info || '').replace(/<[^>]+>/g, '')).trim()
 // Only a production build has this file.
@@ -67,6 +68,7 @@ async function goToAnchor(id: string): Promise<boolean> {
 }
 
 const termCard = useTemplateRef('termCard')
+// `headingId` is the last heading scrolled past. The callback runs on load when no reading position is saved.
 const { headingId, savePosition } = useReadingPosition(() => {
   const id = /#([\w-]+)$/.exec(location.href)?.[1]
   if (id) void goToAnchor(resolveAnchor(id))
@@ -88,12 +90,15 @@ const progressText = computed(() => {
   return `${index + 1} sur ${allSlides.value.length} · encore ${readingMinutesOf(allSlides.value.slice(index))} min · ${chapter.title}`
 })
 
+/** Handles in-page links: a glossary term opens its definition, and any other link scrolls to its target. */
 async function onClick(event: MouseEvent): Promise<void> {
   const link = (event.target as Element).closest<HTMLElement>('a[href^="#"]:not([href^="#/"])')
   if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return
   event.preventDefault()
+  // `detail` is 0 for a click made with the keyboard.
   if (link.matches('.term') && (await termCard.value?.toggle(link, event.detail === 0))) return
   const id = (link.getAttribute('href') as string).slice(1)
+  // The URL without its anchor. With hash routing, the `#/lire` part is kept.
   const page = location.href.replace(/#(?!\/).*$|(?<=#\/.*)#.*$/, '')
   // Save the position, so that Back returns to the link.
   savePosition()

@@ -2,6 +2,8 @@
 /**
  * The title slide's interactive cluster, repeated atop the talk's text version because phones open there. It runs only
  * while in view. Once the reader acts on it, its status (`verdict`) replaces the slot.
+ *
+ * `alone` lets the reader stop members, which an audience cannot do.
  */
 import { ref, useTemplateRef } from 'vue'
 import { useElementVisibility } from '@vueuse/core'

@@ -19,9 +19,11 @@ const DOCK_MARGIN_PX = 12
 const RunPlayer = defineAsyncComponent(() => import('./RunPlayer.vue'))
 
 const root = useTemplateRef('root')
-/** The cover's cluster has no cues to play, so its button invites the reader to break it. */
+/** Only the cover's cluster has no `labPath`. It has no cues to play, so its button invites the reader to break it. */
 const startLabel = computed(() => (props.slide.labPath ? 'Jouer' : 'Cassez ce cluster'))
+/** Initially true if the reader had started this player before a reload. */
 const isStarted = ref(loadPlayback(props.slide.anchor) !== null)
+/** The cue to play. Each request is a new object, so that the same cue can be replayed. */
 const request = shallowRef<{ readonly cue: number } | null>(null)
 const isPlayerDrawn = ref(false)
 /** After a reload, a started player only mounts once it is near the viewport. */
@@ -39,7 +41,8 @@ const { stop } = useIntersectionObserver(
 /**
  * Plays up to a cue.
  *
- * @param readElement keeps its position on screen unless the docked player would cover it
+ * @param readElement the pressed button in the notes. It keeps its position on screen, unless the player would cover it
+ * once docked at the top of the window.
  */
 async function play(cue: number, readElement?: HTMLElement): Promise<void> {
   const top =

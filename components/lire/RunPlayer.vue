@@ -24,7 +24,10 @@ const props = defineProps<{
 }>()
 const emit = defineEmits<{ drawn: []; cue: [cue: number] }>()
 
+// Controls playback. `run.cue` is the index of the last cue reached. `run.step` is that of the cue shown or being
+// played to, or -1 on a branch. `run.revert` discards the reader's actions.
 const run = useInlineRun(props.scenario, props.slideAnchor)
+// `refusal` says why the reader's last action was refused, or is ''.
 const { frame, playing, playback, refusal, branch } = run
 const renderer = useRenderer(
   () => (frame.value ? props.scenario.world : undefined),
@@ -63,6 +66,8 @@ watch(
 )
 watch(run.step, cue => emit('cue', cue), { immediate: true })
 
+// `open`, `close` and `choose` drive the context menu. `next` is the advice that follows the verdict. `live` accepts
+// input, and `page` enables the verdict, which slides do not show.
 const { menu, menuItems, openedByKeyboard, open, close, choose, verdict, next, spokenVerdict } = useInteraction(() => ({
   renderer: renderer.value!,
   controller: run,

@@ -56,6 +56,7 @@ describe('highlighting', () => {
 })
 
 describe('glossary links', () => {
+  /** `forms` are the spellings that link to the term. */
   const term = (id: string, ...forms: string[]): GlossaryTerm => ({
     id,
     forms,

@@ -22,6 +22,7 @@ export function textOf(html: string): string {
   return unescapeHtml(html.replaceAll(/<[^>]+>/g, ' '))
 }
 
+/** Applies `transform` to the text between tags, which is still escaped, and leaves the tags as they are. */
 function mapTextNodes(html: string, transform: (text: string, enclosingTags: readonly string[]) => string): string {
   const openTags: string[] = []
   return html.replaceAll(
@@ -54,7 +55,8 @@ export function highlight(html: string, searchTerms: readonly string[]): string 
 export interface TermFinder {
   /** Has one capture group per spelling of a term. */
   readonly pattern: RegExp
-  /** Term id by the index of its capture group. */ readonly idByGroup: ReadonlyMap<string, string>
+  /** Term id by the index of its capture group. */
+  readonly idByGroup: ReadonlyMap<string, string>
 }
 
 export function createTermFinder(terms: readonly GlossaryTerm[]): TermFinder {
@@ -64,6 +66,7 @@ export function createTermFinder(terms: readonly GlossaryTerm[]): TermFinder {
   )
   // The longest first: « entrée vide » before « entrée ».
   const forms = [...new Set(terms.flatMap(({ forms }) => forms))].sort((a, b) => b.length - a.length)
+  // Allows a plural ending after each word of a spelling (form), except in an acronym, which has no lower case.
   const alternatives = forms.map(
     form =>
       `(${escapeRegExp(form).replaceAll(/\\?[-\s/]+|$/g, separator => `${/[a-zéèà]/.test(form) ? '(?:e?s|x)?' : ''}${separator}`)})`,

@@ -69,6 +69,7 @@ function toArticleSlide(route: SlideRoute): ArticleSlide {
     },
   } = route
   const alias = slideAlias(route)
+  // The slide's text as HTML and the descriptions of its figures (`alts`), extracted when the deck is built.
   const { title = '', html = '', alts = [], hasImage = false } = reading.slides[no - 1] ?? {}
   const captions = captionsOf(frontmatter.scenario, frontmatter.beside)
   const source = typeof frontmatter.source === 'string' ? frontmatter.source : ''

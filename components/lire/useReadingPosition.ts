@@ -12,7 +12,8 @@ import { isRendered } from '../../composables/visibility.ts'
 interface ReadingPosition {
   /** The id of the last heading passed. */
   readonly id: string
-  /** The index of the current block under that heading. */ readonly line: number
+  /** The index of the current block under that heading. */
+  readonly line: number
   /** Fraction of the block above the reading line. If negative, its distance below that line in px. */
   readonly read: number
   /** The reading line, in px from the top of the window. */
@@ -86,6 +87,7 @@ export function useReadingPosition(scrollToAnchor: () => void): {
     measurePosition()
   }
 
+  /** Undefined if nothing is saved; null if the reader was above the first heading. */
   const loadPosition = () => (history.state as { reading?: ReadingPosition | null } | null)?.reading
 
   useEventListener(window, 'scroll', useThrottleFn(measurePosition, 150, true), { passive: true })
@@ -117,6 +119,7 @@ export function useReadingPosition(scrollToAnchor: () => void): {
     lastWindowWidth = innerWidth
     const positionBeforeResize = lastPosition
     await nextTick()
+    // A saved reading line below the default one means that a player was docked.
     requestAnimationFrame(() =>
       initialPosition === undefined
         ? scrollToPosition(

@@ -24,13 +24,17 @@ const run = useRun<EtcdView>($frontmatter.scenario, {
   still: $frontmatter.still === true,
   clickDurations: $frontmatter.clickDurations as readonly number[] | undefined,
 })
+// `live`: the slide is being viewed and may animate. `step` is its current click, which is also the index of the
+// caption (`cue`). `digest` is a hash of the frame, for browser tests.
 const { frame, error, caption, live, step, digest } = run
 const fail = (reason: unknown) =>
   run.captureErrors(() => {
     throw reason
   })
+/** The left-hand simulation. It follows the time and the user actions of `run`. */
 const beside = useSecondRun<EtcdView>($frontmatter.beside, run, fail)
 const leftFrame = beside.frame
+// Each side's renderer: the drawing and menus of its simulated system (`world`). Null while loading.
 const [left, right] = [useRenderer(() => beside.world, fail), useRenderer(() => run.world, fail)]
 const titles = [beside.world, run.world].map(world => (world ? WORLDS[world].title : ''))
 
@@ -39,6 +43,7 @@ const scene = (props: SceneProps & { view: EtcdView }) =>
   h(PairScene, { ...props, left: leftFrame.value!.view, titles, captions: captions.value })
 // Otherwise Vue would attach the listeners a second time.
 scene.inheritAttrs = false
+/** The right-hand renderer, changed to draw both sides and to offer only the actions that both accept. */
 const renderer = computed((): AnyRenderer | null => {
   const base = right.value
   if (!base) return null
@@ -55,6 +60,7 @@ const sharing = ref(false)
 watch([step, live], () => {
   sharing.value = false
 })
+// The R key discards the user's actions, and the slash key opens the palette of actions.
 onSimulationShortcut('scenario', () => {
   if (live.value) run.revert()
 })

@@ -9,6 +9,10 @@ import { clicks, isPrintMode, resetSlide } from '../../test-support/slidev-clien
 import { loadRenderer } from '../stage/worlds.ts'
 import PairRun from './PairRun.vue'
 
+/**
+ * The same incident with a quorum (left) and without (right). Click 1 cuts the link between A (m1, m2) and B (m3). At
+ * click 2, A writes x=9 and B x=7; click 3 shows the outcome, and click 4 heals the link.
+ */
 const pairedScenarios = ['one-majority', 'split-brain-no-quorum'].map(id => scenarios.find(s => s.id === id)!)
 let run: VueWrapper
 
@@ -20,8 +24,8 @@ beforeEach(async () => {
 })
 afterEach(() => run.unmount())
 
-async function mountPair(matter: Record<string, unknown> = {}): Promise<void> {
-  resetSlide({ scenario: pairedScenarios[1].id, beside: pairedScenarios[0].id, still: true, ...matter })
+async function mountPair(frontmatter: Record<string, unknown> = {}): Promise<void> {
+  resetSlide({ scenario: pairedScenarios[1].id, beside: pairedScenarios[0].id, still: true, ...frontmatter })
   run = mount(PairRun, { slots: { default: '<a href="#plus">Plus</a>' } })
   await flushPromises()
 }
@@ -30,6 +34,7 @@ const onEachSide = (selector: string) => run.findAll('svg.scene').map(side => si
 
 it('shows both runs at the click’s cue, forwards and backwards', async () => {
   await mountPair()
+  // For each click and each side, the value of x on m1, m2 and m3.
   const values = [
     ['', ''],
     ['', ''],

@@ -11,9 +11,14 @@ import { checkedLayout, currentBoard, currentRun as run, revealsLayout } from '.
 import BetBar from '../stage/BetBar.vue'
 import BetChoices from '../stage/BetChoices.vue'
 
+// `preferences.bets` maps each layout to the index of the visitor's answer. `run.playback.look.bet` is their answer
+// about the simulation, and `run.step` the slide's current click.
 const preferences = usePreferences()
+/** '' when the slide has no board to bet on. */
 const layout = computed(() => (currentBoard.value ? proposedLayout(currentBoard.value.board.value).join('/') : ''))
+/** -1 until the visitor answers. */
 const chosen = computed(() => preferences.value.bets[layout.value] ?? -1)
+/** The layouts bet on earlier whose result the current click reveals. */
 const settledLayouts = computed(() => Object.keys(preferences.value.bets).filter(name => revealsLayout.value?.(name)))
 
 function resultOf(name: string): string {
@@ -21,7 +26,7 @@ function resultOf(name: string): string {
   return `${rightAnswers.includes(preferences.value.bets[name]) ? 'Pari gagné' : 'Pari perdu'}\u00A0: ${explanation}`
 }
 
-/** Gives the result, and fails the site that proves it on the board. */
+/** Gives the result at once, and marks as lost on the board a site that breaks quorum, or else A. */
 function check(): void {
   const { board, move } = currentBoard.value!
   const [site = 'A'] = settleLayoutBet(layout.value).fatalSites

@@ -25,7 +25,9 @@ const autoplay = useAutoplay(position)
 /** `page.css` gives some kinds of slide their own height. */
 function slideKind(): string {
   if (currentLayout.value === 'cover') return 'cover'
+  // A quorum board that asks the visitor to guess.
   if (currentBoard.value) return 'bet'
+  // `beside` shows two simulations, which a phone stacks.
   const { beside, portrait } = currentFrontmatter.value
   return beside || portrait === 'tall' ? 'tall' : 'other'
 }
@@ -33,6 +35,8 @@ function slideKind(): string {
 const isUpright = useMediaQuery('(orientation: portrait) and (max-width: 700px)')
 const { dataset } = document.documentElement
 watchEffect(() => {
+  // 'portrait' lays the slide out again for an upright phone; 'scaled' keeps its shape. Slides read `replayLayout`, and
+  // `page.css` the data attributes.
   const hasPortrait = canReflow(currentLayout.value, currentFrontmatter.value)
   dataset.replay = replayLayout.value = isUpright.value && hasPortrait ? 'portrait' : 'scaled'
   dataset.replaySlide = slideKind()

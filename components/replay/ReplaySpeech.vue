@@ -1,5 +1,10 @@
 <script setup lang="ts">
-/** What the speakers say at the current click, then what the visitor can do: resume, bet or return to the talk. */
+/**
+ * What the speakers say at the current click, then what the visitor can do: resume, bet or return to the talk.
+ *
+ * A step is one slide click, and `position.key` changes at each. `currentRun` is the slide's simulation, if any; it is
+ * `live` when it accepts actions. After one, `autoplay.isOffScript` is true.
+ */
 import { computed, shallowRef, useTemplateRef, watch } from 'vue'
 import { useResizeObserver } from '@vueuse/core'
 import { plural } from '../../composables/plural.ts'
@@ -89,7 +94,9 @@ function scrollOnePage(): void {
         Dans l’image, touchez ce que vous voulez casser.
       </p>
     </div>
-    <button v-if="hasMoreText && !autoplay.isOffScript" type="button" class="more" @click="scrollOnePage">Lire la suite ↓</button>
+    <button v-if="hasMoreText && !autoplay.isOffScript" type="button" class="more" @click="scrollOnePage">
+      Lire la suite ↓
+    </button>
     <div v-if="isFirst && !autoplay.isPlaying" class="replay-card">
       <button
         v-if="position.savedSlide"

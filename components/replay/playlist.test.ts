@@ -10,7 +10,7 @@ const playlistOf = (...slides: [frontmatter: object, noteHTML?: string][]) =>
     ),
   )
 
-it('gives each click its speech, without private cues, and more time for more words', () => {
+it('gives each click its speech, without private notes, and more time for more words', () => {
   const click = '<span class="slidev-note-click-mark" data-clicks="1"></span>'
   const [{ steps }] = playlistOf([{}, `<p>${'one '.repeat(50)}</p><p>${click}two[privé]secret[/privé]</p>`])
   expect(steps[1].html).toBe('<p>two</p>')
@@ -20,6 +20,7 @@ it('gives each click its speech, without private cues, and more time for more wo
 it('times every click of a build without notes', () => {
   const slides = playlistOf([{}], [{ clicks: 2 }], [{}])
   expect(secondsFrom(slides)).toBe(5 * SILENT_STEP.seconds)
+  // From click 1 of slide 2.
   expect(secondsFrom(slides, 2, 1)).toBe(3 * SILENT_STEP.seconds)
 })
 

@@ -14,7 +14,7 @@ export const SHORT_MINUTES = 20
 const MIN_STEP_SECONDS = 4
 
 export interface Step {
-  /** The speech, without private cues. */
+  /** The speech, without private notes. */
   readonly html: string
   readonly seconds: number
 }

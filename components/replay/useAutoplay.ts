@@ -24,18 +24,22 @@ export function useAutoplay(position: Position) {
   const nav = useNav()
   const preferences = usePreferences()
   const voice = useReadAloud(replaySpeed)
+  /** 'paused': the visitor interrupted playback during this step, and is offered to resume. */
   const state = shallowRef<'stopped' | 'playing' | 'paused'>('stopped')
   const isPlaying = computed(() => state.value === 'playing')
   /** Whether the visitor has acted on the simulation, so that the speech no longer describes it. */
   const isOffScript = computed(() => Boolean(currentRun.value?.branch.value))
   const elapsedSeconds = shallowRef(0)
+  /** Time since the simulation stopped moving, or since the step began. */
   let secondsAtRest = 0
   let lastTickMs = 0
 
   const stepSeconds = computed(() => {
+    // `currentBoard` is set on a slide that asks the visitor to guess whether a layout keeps its quorum.
     const hasBet = currentBoard.value || currentRun.value?.betAt(position.click + 1)
     return position.step.seconds + (hasBet ? BET_SECONDS : 0)
   })
+  // Once the voice has finished, leave one second of speech time.
   watch(voice.state, now => {
     if (now === 'finished') elapsedSeconds.value = position.step.seconds - 1
   })

@@ -22,6 +22,7 @@ export function usePosition() {
   onScopeDispose(
     useRouter().beforeEach(({ params }) => {
       const target = allSlides.value.find(each => [each.alias, String(each.no)].includes(String(params.no)))
+      // Only a move to an adjacent slide is redirected, so that a direct link can still open a skipped one.
       if (!target || slides.value.includes(target) || Math.abs(target.no - no.value) !== 1) return true
       const neighbour = neighbourOf(slides.value, no.value, target.no - no.value)
       if (neighbour) void nav.go(neighbour.no, neighbour.no > no.value ? 0 : neighbour.steps.length - 1)
@@ -29,17 +30,18 @@ export function usePosition() {
     }),
   )
 
+  // Saves the position for the next visit. An empty alias means that there is nothing to resume.
   watch([no, click], () => {
     if (no.value > 1) preferences.value.position = { alias: isAtEnd.value ? '' : slide.value.alias, click: click.value }
   })
 
   const chapters = computed(() =>
     [...new Set(slides.value.map(each => each.chapter))].map(chapter => {
-      const members = slides.value.filter(each => each.chapter === chapter)
-      const seconds = secondsFrom(members)
+      const chapterSlides = slides.value.filter(each => each.chapter === chapter)
+      const seconds = secondsFrom(chapterSlides)
       const isCurrent = chapter === slide.value.chapter
-      const progress = isCurrent && isAtEnd.value ? 1 : 1 - secondsFrom(members, no.value, click.value) / seconds
-      return { ...chapter, firstSlide: members[0].no, seconds, isCurrent, progress }
+      const progress = isCurrent && isAtEnd.value ? 1 : 1 - secondsFrom(chapterSlides, no.value, click.value) / seconds
+      return { ...chapter, firstSlide: chapterSlides[0].no, seconds, isCurrent, progress }
     }),
   )
 

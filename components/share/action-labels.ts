@@ -19,6 +19,7 @@ export function labelActions(run: Run, renderer: AnyRenderer): readonly ActionLa
   const instants = [...new Set(run.log.map(a => a.at))].sort((a, b) => a - b)
   return instants
     .map(at => {
+      // The state 1 µs before the action, while its menu item still existed.
       const { view } = frameOf(run, Math.max(0, at - 1))
       const texts = run.log
         .filter(a => a.at === at)

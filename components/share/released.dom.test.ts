@@ -10,6 +10,8 @@ import { loadWorld } from '../../sim/run/worlds.ts'
 import SceneDescription from '../a11y/SceneDescription.vue'
 import { loadRenderer } from '../stage/worlds.ts'
 
+// For each version of the link format: a link's URL fragment, and the text that described its scene at the release.
+// Texts are compared without spaces, which is why the patterns below have none.
 const links = [1, 2].flatMap(format =>
   (
     JSON.parse(readFileSync(`sim/formats/released/links-${format}.json`, 'utf8')) as {

@@ -14,10 +14,12 @@ const SECONDS_INDEX = 3
 
 /** Returns µs, or null if invalid. A bare number is in seconds, or in the next smaller unit after another number. */
 export function parseTime(text: string): number | null {
+  // Drops a leading "t =" and the spaces that separate thousands.
   const normalized = text
     .toLowerCase()
     .replace(/^\s*t\s*=/, '')
     .replaceAll(/(\d)\s(?=\d{3}(?!\d))/g, '$1')
+  // Each part is a number and an optional unit. Together they must cover the whole text.
   const parts = [...normalized.matchAll(/\s*(\d+(?:[.,]\d*)?|[.,]\d+)\s*([a-z:′″'"]*)/g)]
   if (parts.length === 0 || parts.map(([whole]) => whole).join('') !== normalized.trimEnd()) return null
   let unitIndex = SECONDS_INDEX - 1

@@ -13,10 +13,13 @@ import type { usePacing } from './usePacing.ts'
 
 const props = defineProps<{ /** The talk's timer and pacing. */ talk: ReturnType<typeof usePacing> }>()
 
+// `plan` gives each slide's planned duration, and `elapsed` is in seconds. `visitLog` records when slides were shown;
+// its `rehearsal` is the start time of the rehearsal in progress, or null.
 const { visitLog, currentSlideNo, elapsed, pacing, plan, status } = props.talk
 const rehearsals = useRehearsals()
 const rehearsalsHref = hrefOf('/repetition')
 
+/** The groups of optional slides ahead that can be skipped to catch up. */
 const skips = computed(() =>
   pacing.value.skips.map(({ slides, ...skip }) => {
     const [first, last] = [slides[0].no, slides[slides.length - 1].no]

@@ -1,5 +1,10 @@
 <script setup lang="ts">
-/** A rehearsal's times per slide, grouped by chapter, with subtotals and a total. */
+/**
+ * A rehearsal's times per slide, grouped by chapter, with subtotals and a total.
+ *
+ * Times are in seconds. `actual` is null for a slide that was not shown, and `previous` comes from the rehearsal
+ * before.
+ */
 import { escapeFormula, formatTime, formatDifference } from '../../composables/speaker/rehearsal.ts'
 import type { RehearsalComparison } from '../../composables/speaker/rehearsal.ts'
 import { formatClock } from '../../composables/speaker/pacing.ts'
@@ -12,6 +17,7 @@ const paceClass = (difference: number | null) =>
   difference === null || Math.abs(difference) < HIGHLIGHT_SECONDS ? '' : difference > 0 ? 'late' : 'early'
 const formatTrend = (actual: number | null, previous: number | null) =>
   formatChange(actual === null || previous === null ? null : actual - previous)
+/** `escapeFormula` keeps a spreadsheet from reading the sign of a pasted cell as a formula. */
 const formatChange = (seconds: number | null) => escapeFormula(formatDifference(seconds))
 </script>
 

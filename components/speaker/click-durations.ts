@@ -6,7 +6,7 @@ import { withoutPrivateNotes } from '../handout/notes.ts'
 
 export const WORDS_PER_MINUTE = 145
 
-/** Counts spoken words, ignoring click and speaker markers, unspoken reminders (cues), markup and lone punctuation. */
+/** Counts spoken words, ignoring click and speaker markers, private notes, markup and lone punctuation. */
 export function countWords(note: string): number {
   return withoutPrivateNotes(note)
     .replace(/\[(?:click(?::\d+)?|[AB])\]/g, ' ')

@@ -4,6 +4,7 @@ const DAY_MS = 86_400_000
 
 /** Accepts « 37:20 », « 37 », « 37 min 20 », « 1 h 02 » and « −2:00 ». Returns null for invalid text. */
 export function parseRemainingSeconds(text: string): number | null {
+  // Captures the sign, hours, minutes and seconds. A digit is an hour only before « h » or before two colons.
   const match = /^([-−–]?)(?=\d)(?:(\d)(?:h|:(?=\d+:)))?(\d{1,3})?(?:(?:min|mn|m|[:.'’])(?:([0-5]\d)s?)?)?$/.exec(
     compact(text),
   )

@@ -1,4 +1,8 @@
-/** Tests the searchable palette of the actions that a user can apply to a simulation. */
+/**
+ * Tests the searchable palette of the actions that a user can apply to a simulation.
+ *
+ * `startCluster()` gives an etcd cluster with a leader: m1 and m2 on site A, m3 on site B, and a client c1.
+ */
 import { mount } from '@vue/test-utils'
 import type { VueWrapper } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'

@@ -63,7 +63,8 @@ const shownCaption = computed(() => caption || (controller.branch.value ? 'À vo
 const isNarrating = computed(() => page && shownCaption.value === '')
 const latestEvent = useLatestEvent(controller, () => isNarrating.value)
 const playback = computed(() => controller.playback.value)
-// `look`: the display options, such as the open panel and the message filter.
+// `look` holds the display options: the open `panel`, the machine or message being inspected (`subject`), the message
+// filter, and the user's answer to the quiz (`bet`).
 const shownPanel = computed(() => playback.value?.look.panel || panel)
 /** Slides show the default panel as a one-line strip if it has one. Selecting the panel opens the full version. */
 const strip = computed(() =>
@@ -72,13 +73,19 @@ const strip = computed(() =>
 const hasSidePanel = computed(
   () => (shownPanel.value !== 'none' && !strip.value) || (live && playback.value?.look.subject != null),
 )
-/** The replay player has its own bar, so the run's controls appear only once the visitor has acted. */
+/**
+ * `replayLayout` is set while an online visitor uses the self-guided player. That player has its own bar, so these
+ * controls appear only once the visitor has acted (`branch` is no longer '').
+ */
 const hasControls = computed(() => page || (live && (!replayLayout.value || controller.branch.value !== '')))
 const isPortrait = computed(() => live && replayLayout.value === 'portrait')
 const motionPreference = usePreferredReducedMotion()
 /** With reduced motion, step controls replace the animation of the scripted run. */
 const hasStepControls = computed(() => live && motionPreference.value === 'reduce' && controller.branch.value === '')
+/** The still frame selected in the step controls, for the narration. Null unless the user is stepping. */
 const step = shallowRef<Step | null>(null)
+// `open` opens an element's context menu and `list` the palette of all actions. `focus` names the elements to
+// highlight. `verdict` is the cluster's status and `next` the advice after it. `refused` says why an action failed.
 const {
   menu,
   menuItems,

@@ -48,6 +48,8 @@ const portrait = useMediaQuery('(orientation: portrait)')
 const timeline = useTimeline(controller)
 const playback = computed(() => controller.playback.value)
 const interaction = useInteraction(() => ({ renderer, controller, frame, cue, live, page: true }))
+// `open` opens an element's context menu and `list` the palette of all actions. `focus` names the elements to
+// highlight. `verdict` is the cluster's status and `next` the advice after it. `refused` says why an action failed.
 const {
   menu,
   menuItems,
@@ -75,10 +77,12 @@ const hasPreviousCue = computed(() => isScripted.value && cue > 0)
 const stepForward = () => (hasNextCue.value ? emit('go', cue + 1) : controller.stepEvent(1))
 const stepBack = () => (hasPreviousCue.value ? emit('go', cue - 1) : controller.stepEvent(-1))
 
-// `look`: the display options, such as the open panel and the message filter.
+// `look` holds the display options: the open `panel`, the machine or message being inspected (`subject`), the message
+// filter, and the user's answer to the quiz (`bet`).
 const panel = computed(() => playback.value?.look.panel || 'none')
 const hasPanel = computed(() => live && (panel.value !== 'none' || playback.value?.look.subject != null))
 const motionPreference = usePreferredReducedMotion()
+/** The still frame selected in the reduced-motion controls, for the narration. Null unless the user is stepping. */
 const step = shallowRef<Step | null>(null)
 /** The detail layer makes the text smaller, so a phone shows it on request. */
 const showsDetail = ref(false)

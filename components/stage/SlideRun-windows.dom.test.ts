@@ -1,6 +1,10 @@
 /**
  * Tests that a slide's simulation stays in sync with another browser window. Windows exchange a playback: the player's
  * position and its branches (histories created by user actions). `advanceTimers` advances the fake timers.
+ *
+ * `run` is the mounted slide. Its scenario follows one write through three etcd members: m1 (the leader) and m2 on site
+ * A, m3 on site B. `goToClick(click, ms)` goes to a click and waits `ms`. A digest is a hash of the simulated state,
+ * and `digestAt(µs, actions)` computes the expected one.
  */
 import { flushPromises } from '@vue/test-utils'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
@@ -62,6 +66,7 @@ describe('with another window', () => {
   })
 
   const crash: TimedAction = { at: 1_500_000, id: 'theirs', action: { type: 'crash', member: 'm1' } }
+  /** What the presenter's window would publish after stopping m1: paused at 1.6 s, at version 5. */
   function branchedPlayback(overrides: Partial<Playback> & { readonly log?: readonly TimedAction[] } = {}): Playback {
     const log = overrides.log ?? [crash]
     const { log: _, ...rest } = overrides
@@ -225,7 +230,7 @@ describe('with another window', () => {
 
   it('adopts a playback that arrives before its click', async () => {
     await mountLoadedRun()
-    // Same order as when handling a `here` message: runs first, then the position.
+    // Same order as when a window catches up with another: playbacks first, then the position.
     await receive(branchedPlayback({ cue: 2 }))
     await goToClick(2, 0)
     expect(displayedDigest()).toBe(digestAt(1_600_000, [crash]))

@@ -33,6 +33,7 @@ const panel = computed(() => {
   const { panel: panelId, panelAt } = $frontmatter
   return typeof panelId === 'string' && (!Array.isArray(panelAt) || panelAt.includes(step.value)) ? panelId : 'none'
 })
+/** The drawing, panels and menus of the simulated system (`world`), such as etcd. Null while they load. */
 const renderer = useRenderer(
   () => run.world,
   reason =>
@@ -40,6 +41,7 @@ const renderer = useRenderer(
       throw reason
     }),
 )
+/** Whether the panel has a one-line version (strip), whose room is kept even at the clicks that hide it. */
 const reservesStrip = computed(() => renderer.value?.strips?.some(({ id }) => id === $frontmatter.panel))
 const view = useTemplateRef('view')
 const isSharing = ref(false)
@@ -51,6 +53,7 @@ watch([step, live], () => {
   isSharing.value = false
 })
 
+// The R key discards the user's actions, and the slash key opens the palette of actions.
 onSimulationShortcut('scenario', () => {
   if (live.value) run.revert()
 })

@@ -2,6 +2,8 @@
 /**
  * Static picture of a simulation at one captioned step, of index `cue`, with a screen reader description and a link to
  * the interactive lab page.
+ *
+ * `replayLayout` is set while an online visitor uses the self-guided player, which has its own lab link.
  */
 import { computed } from 'vue'
 import type { Frame } from '../../sim/run/run.ts'
@@ -33,6 +35,7 @@ const {
   panel?: string
 }>()
 
+/** Names of the elements that this step highlights. */
 const focus = computed(() => controller.focusAt(cue))
 const strip = computed(() => renderer.strips?.find(({ id }) => id === panel))
 const hasPanel = computed(() => panel !== 'none' && !strip.value)

@@ -18,6 +18,8 @@ export function commandsOf(
   }: Pick<AnyRenderer, 'targetsOf' | 'titleOf' | 'menuItemsFor' | 'describeScene'>,
   view: unknown,
 ): readonly CommandGroup[] {
+  // Keywords come from the target's row in the scene's description. Cells that name another row are left out, so that «
+  // m1 » does not find every member whose leader is m1.
   const rows = describeScene(view).tables.flatMap(table => table.rows)
   const names = new Set(rows.map(([name]) => name))
   return targetsOf(view)
@@ -99,6 +101,7 @@ export function searchCommands(groups: readonly CommandGroup[], query: string): 
     const matches = (word: string) =>
       text.includes(word) ||
       isSynonymFor(word, searchAs ?? action.type) ||
+      // A target that has keywords, hence a row in the description, counts as a machine.
       (keywords.length > 0 && MACHINE_WORD.test(word)) ||
       (MESSAGE_WORD.test(word) && MESSAGE_ACTIONS.has(action.type)) ||
       keywords.some(each => each.split(/[ ,]+/).includes(word))

@@ -22,10 +22,13 @@ export function forecastRecovery(
   const verdict = verdictOf(view as never, at)
   // `over`: service is back but data was lost for good, so there is nothing to wait for.
   if (verdict.tone === 'good' || verdict.over) return { verdict, next: '' }
+  // A total outage also counts as recovered once it becomes partial.
   const hasRecovered = (laterView: unknown, laterAt: number) => {
     const { tone, over: isDataLost, isPartialOutage } = verdictOf(laterView as never, laterAt)
     return tone === 'good' || isDataLost === true || (isPartialOutage === true && !verdict.isPartialOutage)
   }
+  // 'all' and 'some' are cache keys: whether all or only some users must get service back. The result is null if the
+  // look-ahead gives up, and the verdict's own tone then decides.
   const willRecover =
     happensWithoutIntervention(run, at, verdict.isPartialOutage ? 'all' : 'some', hasRecovered) ??
     verdict.tone === 'waiting'

@@ -104,6 +104,7 @@ export function useInteraction(context: () => InteractionContext): Interaction {
   /** Advice for a refused user request. Scripted refusals are explained by their captions. */
   const advice = computed(() => {
     const { page, live, controller, renderer, frame } = context()
+    // `branch` is '' until a user action leaves the scenario's script.
     return page && live && controller.branch.value !== '' ? (renderer.adviceOf?.(frame.view, frame.at) ?? null) : null
   })
   watch(

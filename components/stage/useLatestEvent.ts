@@ -37,11 +37,12 @@ export function useLatestEvent(
       const lastAction = playback && actionLogOf(playback).findLast(action => action.at <= at)
       // Events up to the last cue belong to its caption.
       const lastCueAt = controller.run().cues.findLast(cue => cue.at < at)?.at ?? 0
+      // The range excludes its start, so begin 1 µs before the action.
       const since = lastAction ? lastAction.at - 1 : Math.max(0, at - MAX_EVENT_AGE_MICROS, lastCueAt)
       // Sorted by importance. A user's action always gets an answer, even if it is a minor event such as a pod crash.
       const events = controller.narrate(since, at, MAX_EVENTS_SEARCHED)
-      const wanted = lastAction ? events[0]?.importance : HIGHEST_IMPORTANCE
-      latest.value = events.findLast(({ importance }) => importance === wanted)?.text ?? ''
+      const requiredImportance = lastAction ? events[0]?.importance : HIGHEST_IMPORTANCE
+      latest.value = events.findLast(({ importance }) => importance === requiredImportance)?.text ?? ''
     },
     { immediate: true },
   )

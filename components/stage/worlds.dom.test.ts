@@ -1,4 +1,9 @@
-/** Checks that the UI works with any simulated system (a world), by registering a toy one made of lamps. */
+/**
+ * Checks that the UI works with any simulated system (a world), by registering a toy one made of lamps.
+ *
+ * Its scenario, `evening`, has two lamps, « salon » and « cuisine », and lights the first at its second caption. A lamp
+ * turns off a second after it is lit. The world's only panel, 'count', counts the lit lamps.
+ */
 import { flushPromises, mount } from '@vue/test-utils'
 import type { VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
