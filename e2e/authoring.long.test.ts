@@ -1,4 +1,8 @@
-/** A deck written by a speaker (`fixtures/authoring`), built with this project's layouts, components and scripts. */
+/**
+ * Tests a deck written by a speaker (`fixtures/authoring`), built with this project's layouts, components and scripts.
+ * Slide 2 plays a simulation from a YAML file, captioned « Deuxième repère » at click 1. Slide 3, « Une légende »,
+ * replaces a built-in caption with « Légende <b>remplacée</b> ». Slide 4 is plain text, at `/prose`.
+ */
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -36,6 +40,7 @@ async function openPage(path: string, options?: BrowserContextOptions): Promise<
 
 const waitForText = (page: Page, text: string) => page.getByText(text).filter({ visible: true }).first().waitFor()
 
+/** Jumps to the slide that matches `query` in the G dialog. */
 async function search(page: Page, query: string): Promise<void> {
   await page.keyboard.press('g')
   await page.locator('#slidev-goto-input:focus').fill(query)
@@ -68,6 +73,7 @@ it('plays a scenario file in both windows, jumps with G and returns from the oth
   const bothAt = (no: number, click: number) =>
     Promise.all([presenter, projector].map(page => waitForSlide(page, no, click)))
   await bothAt(2, 0)
+  // A search without a match stays on the slide and leaves the arrow keys working.
   await search(presenter, 'introuvable')
   await presenter.keyboard.press('ArrowRight')
   await bothAt(2, 1)
@@ -76,11 +82,12 @@ it('plays a scenario file in both windows, jumps with G and returns from the oth
   await bothAt(3, 0)
   await projector.keyboard.press('PageDown')
   await waitForText(projector, 'Légende <b>remplacée</b>')
+  // Backspace returns to the position before the jump.
   await projector.keyboard.press('Backspace')
   await bothAt(2, 1)
 })
 
-it('has the custom captions in /lire and the handout, whose link opens the file in the lab', async () => {
+it('has the custom captions on the reading page and in the handout, whose link replays the scenario file', async () => {
   const page = await openPage('1')
   for (const path of ['lire', 'handout?print']) {
     await page.goto(deck.url + path)

@@ -13,6 +13,10 @@ import type { Deck } from './support.ts'
 
 const SECRET = 'planted-secret'
 const MARKUP_NAME = '<img src=x>'
+/**
+ * kubectl output for an example cluster with two control planes in Paris and one in Lyon, plus a Deployment whose only
+ * pod is on n1 (Paris). Its name must be shown as text, and its secret must be kept nowhere.
+ */
 const DUMP = JSON.stringify([
   ...createExample(),
   ...createWorkload('Deployment', MARKUP_NAME, ['n1'], { containers: [{ env: [{ value: SECRET }] }] }),
@@ -70,10 +74,12 @@ it('audits a dump, compares a fix and prints, without sending or storing anythin
 
 it('audits a table of unlabelled nodes and the form, on a phone', async () => {
   const { page, summary, click, browserErrors } = await openPage({ viewport: { width: 360, height: 740 } })
+  // `kubectl get nodes` as PowerShell saves it: UTF-16 with a byte order mark, and CRLF.
   const rows = ['est-1', 'est-2', 'ouest-1'].map(name => `${name} Ready master 1d v1.30.1`)
   const buffer = Buffer.from(['\uFEFFNAME STATUS ROLES AGE VERSION ZONE', ...rows].join('\r\n'), 'utf16le')
   await page.locator('[type=file]').setInputFiles({ name: 'nodes.txt', mimeType: 'text/plain', buffer })
   await summary.getByText('3 nœuds sans label').waitFor()
+  // Assigns sites by node name: all three to Metz, then ouest-1 to Brest.
   for (const [filter, site] of [
     ['', 'Metz'],
     ['ouest', 'Brest'],

@@ -40,7 +40,7 @@ async function openInBoth({ no }: OutlineSlide, click = 0): Promise<void> {
   for (const page of pair.both) await expect.poll(() => displayedDigest(page, no), { timeout: 20_000 }).not.toBe('')
 }
 
-/** Samples the click and virtual time on each animation frame, until 20 frames into the last click. */
+/** Samples the click and simulated time (`at`) on each animation frame, until 20 frames into the last click. */
 function samplePlayback(
   page: Page,
   no: number,
@@ -171,6 +171,7 @@ it('a click during an animation skips to its end and starts the next one, in bot
   await presenter.waitForTimeout(400)
   await projector.bringToFront()
   await projector.keyboard.press('PageDown')
+  // The simulated time at which each click stops. Time must only advance, and stay within the current click's range.
   const cueTimes = await Promise.all([0, 1, 2, 3].map(async click => (await expectedFrame('three-zones', click)).at))
   for (const samples of await Promise.all(recordings)) {
     expect(samples.map(({ at }) => at)).toEqual(samples.map(({ at }) => at).sort((a, b) => a - b))
@@ -180,7 +181,7 @@ it('a click during an animation skips to its end and starts the next one, in bot
         true,
       ])
     // Each of the three transitions showed an intermediate frame.
-    expect(cueTimes.slice(1).map((cue, i) => samples.some(({ at }) => at > cueTimes[i] && at < cue))).toEqual([
+    expect(cueTimes.slice(1).map((end, i) => samples.some(({ at }) => at > cueTimes[i] && at < end))).toEqual([
       true,
       true,
       true,
@@ -189,20 +190,22 @@ it('a click during an animation skips to its end and starts the next one, in bot
 })
 
 it('PageDown reveals the answer to an audience question (a bet) in both windows', async () => {
-  const betCueOf = (scenario: string | null) => {
+  /** The click that reveals the answer to the scenario's first bet, if it has one. */
+  const answerClickOf = (scenario: string | null) => {
     const definition = scenarios.find(({ id }) => id === scenario)
     return definition
-      ? Array.from({ length: 9 }, (_, cue) => cue).find(cue => cue > 0 && betOf(definition, cue))
+      ? Array.from({ length: 9 }, (_, click) => click).find(click => click > 0 && betOf(definition, click))
       : undefined
   }
-  const betSlide = deck.slides.find(({ scenario, still }) => !still && betCueOf(scenario)) as OutlineSlide
-  const cue = betCueOf(betSlide.scenario)!
-  await openInBoth(betSlide, cue - 1)
+  // A `still` slide shows fixed frames instead of playing its simulation.
+  const betSlide = deck.slides.find(({ scenario, still }) => !still && answerClickOf(scenario)) as OutlineSlide
+  const answerClick = answerClickOf(betSlide.scenario)!
+  await openInBoth(betSlide, answerClick - 1)
   await projector.bringToFront()
   await slideOf(projector, betSlide.no).locator('.bet [role="radio"]').first().click()
   await slideOf(presenter, betSlide.no).locator('.bet [aria-checked="true"]').waitFor()
   await projector.keyboard.press('PageDown')
-  await pair.settle(betSlide.no, cue)
+  await pair.settle(betSlide.no, answerClick)
   for (const page of pair.both) await slideOf(page, betSlide.no).locator('.bet.verdict').waitFor()
 })
 
@@ -232,7 +235,7 @@ it('Tab visits every control in DOM order', async () => {
 
 it('user actions survive reloading both windows, until a new session starts', async () => {
   await openInBoth(electionSlide, 1)
-  const cueDigest = await displayedDigest(presenter, electionSlide.no)
+  const scriptedDigest = await displayedDigest(presenter, electionSlide.no)
   await projector.bringToFront()
   await interactions['an action chosen'](slideOf(projector, electionSlide.no), projector)
   await interactions['a panel chosen'](slideOf(projector, electionSlide.no), projector)
@@ -241,16 +244,16 @@ it('user actions survive reloading both windows, until a new session starts', as
     .poll(
       async () =>
         [await displayedDigest(presenter, electionSlide.no), await displayedDigest(projector, electionSlide.no)].map(
-          d => d !== '' && d !== cueDigest,
+          d => d !== '' && d !== scriptedDigest,
         ),
       { timeout: 10_000 },
     )
     .toEqual([true, true])
-  const branchDigest = await displayedDigest(projector, electionSlide.no)
+  const digestAfterAction = await displayedDigest(projector, electionSlide.no)
   await Promise.all([presenter.reload(), projector.reload()])
   await pair.settle(electionSlide.no, 1)
   for (const page of pair.both) {
-    await expect.poll(() => displayedDigest(page, electionSlide.no), { timeout: 20_000 }).toBe(branchDigest)
+    await expect.poll(() => displayedDigest(page, electionSlide.no), { timeout: 20_000 }).toBe(digestAfterAction)
     await slideOf(page, electionSlide.no).locator('.member.down[aria-label^="m2,"]').waitFor()
     await slideOf(page, electionSlide.no).getByRole('region', { name: 'Majorité' }).waitFor()
   }

@@ -13,6 +13,7 @@ import { countForSuite } from '../test-support/amount.ts'
 import { fingerprints, userActions, openRuns } from './pages/hashes.ts'
 import type * as Entry from './pages/hashes.ts'
 
+/** The exports of `ENTRY`, a global inside the browser. */
 declare const page: typeof Entry
 
 const ENTRY = fileURLToPath(new URL('pages/hashes.ts', import.meta.url))
@@ -34,6 +35,7 @@ it('the compared runs are distinct, and include a long one and one with user act
   // Two scenarios may share a trace and differ only in their cues or in what they display.
   expect(new Set(all.map(fingerprint => JSON.stringify(fingerprint))).size).toBe(all.length)
   expect(inNode['bad-network'].eventCount).toBeGreaterThan(20_000)
+  // `run.actions` lists the actions applied, scripted or the user's, once `playStory` has played to the end.
   const run = (await openRuns())['two-sites-cut, acted in']
   playStory(run)
   // The first user action precedes the scripted ones and so replaces them. None is refused.
@@ -42,12 +44,12 @@ it('the compared runs are distinct, and include a long one and one with user act
 
 it.each(Object.keys(inNode))('%s: the trace does not depend on time steps or on seeking', async name => {
   const reference = (await openRuns())[name]
-  const { world, scenario, log: userActions } = reference
+  const { world, scenario, log: referenceUserActions } = reference
   const end = playStory(reference)
   const instants = fc.array(fc.integer({ min: 0, max: end }), { minLength: 1, maxLength: 30 })
   fc.assert(
     fc.property(instants, fc.boolean(), (times, isSeeking) => {
-      const run = openRun(world, scenario, userActions)
+      const run = openRun(world, scenario, referenceUserActions)
       // Seeking goes in both directions; recording only goes forward.
       for (const at of isSeeking ? times : times.toSorted((a, b) => a - b)) {
         if (isSeeking) expect(digestOf(frameAt(run, at))).toBe(digestOf(frameAt(reference, at)))

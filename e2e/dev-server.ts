@@ -71,7 +71,11 @@ async function waitForServer(url: string): Promise<void> {
   throw new Error(`The development server did not answer at ${url}.`)
 }
 
-/** Loads both views once, ignoring errors: Vite reloads the page whenever it discovers a dependency to bundle. */
+/**
+ * Loads both views once, ignoring errors: Vite reloads the page whenever it discovers a dependency to bundle.
+ *
+ * @param no a slide with a simulation, which sets `data-digest` once it is drawn
+ */
 async function warmUp(browser: Browser, url: string, no: number): Promise<void> {
   const page = await browser.newPage()
   const deadline = Date.now() + 8 * TIMEOUT_MS

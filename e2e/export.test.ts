@@ -1,4 +1,7 @@
-/** Exports the fixture deck to PDF and checks its pages. `address` is a slide's alias. */
+/**
+ * Exports the fixture deck to PDF and checks its pages. `rows` lists the slides: `address` is a slide's alias, `clicks`
+ * its number of animation steps, and `scenario` the id of its simulation. A frame is the simulated state at one click.
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { PDFDict, PDFDocument, PDFName } from 'pdf-lib'
@@ -52,6 +55,7 @@ describe('npm run export', () => {
           expected.filter(expectedText => !texts[page].includes(normalizeSpaces(expectedText))),
           label,
         ).toEqual([])
+        // « Filtre » is a button of the simulation's event log.
         expect(texts[page], label).not.toContain('Filtre')
         comparedCount++
       }
@@ -61,6 +65,7 @@ describe('npm run export', () => {
 
   it('hides content until its click', async () => {
     const { rows } = await deckOutline(FIXTURE_DECK)
+    // This slide reveals a diagram with the word « recommandé » at its first click.
     const { no } = rows.find(({ address }) => address === 'on-etire') as OutlineSlide
     const page = rows.slice(0, no - 1).reduce((sum, { clicks }) => sum + clicks + 1, 0)
     const texts = await pageTexts(PDF)

@@ -1,6 +1,7 @@
 /**
  * Tests the lab, the simulator's playground page: its layout, the links to it from slides, and its sharing features.
- * `npm test` uses only a phone's screen; the long suite adds a desktop's.
+ * A run is one execution of a scenario, a cue (« repère ») the index of one of its captioned steps, and `at` a
+ * simulated time in µs. `npm test` uses only a phone's screen; the long suite adds a desktop's.
  */
 import { readFile } from 'node:fs/promises'
 import type { BrowserContext, Download, Page } from 'playwright-chromium'
@@ -46,7 +47,10 @@ function decodeUrl(labUrl: string): { run: SharedRun; digest: string } {
   return { run, digest: digestOf(frameAt(openRun(etcd, playedScenario(run), run.log), run.at)) }
 }
 
-/** Waits for playback to pause, then asserts that the page shows the frame encoded in its URL. */
+/**
+ * Waits for playback to pause, which sets `data-digest` to the hash of the displayed state. Then asserts that this is
+ * the state encoded in the page's URL, and returns the decoded URL.
+ */
 async function expectFrameOfUrl(page: Page): Promise<SharedRun> {
   await expect
     .poll(() => page.locator('main.run').evaluate(main => (main as HTMLElement).dataset.digest ?? ''), {
@@ -73,6 +77,7 @@ async function openScenario(page: Page, id: string): Promise<void> {
   await page.getByRole('button', { name: 'Repère suivant' }).waitFor()
 }
 
+/** A RegExp names a button. A string names a panel's radio button, except for the link to the lab. */
 const chooseFromMoreMenu = async (page: Page, name: string | RegExp) => {
   await page.getByRole('button', { name: 'Plus de commandes' }).click()
   await page
@@ -116,6 +121,7 @@ describe.each(
     await page.locator('.gallery .picture svg').first().waitFor()
     await page.locator('.gallery summary').first().click()
     await check('gallery')
+    // The playback controls must have scrolled away, so that they do not cover the gallery.
     for (const bar of await page.locator('.player-bar').all())
       expect(await bar.evaluate(element => element.getBoundingClientRect().bottom)).toBeLessThan(0)
     await openScenario(page, 'two-sites-cut')
@@ -147,6 +153,7 @@ describe.each(
   it('keeps the URL in sync with a custom cluster through an action, a reload and an undo', async () => {
     const { page, context, browserErrors } = await openPage(options)
     await openLab(page)
+    // Three sites.
     await page.getByLabel('3', { exact: true }).check()
     await page.getByText('Réglages avancés').click()
     await page.getByLabel('Une machine en réserve par site').check()
@@ -280,6 +287,7 @@ it.each(
   await page.addStyleTag({ content: '.message * { pointer-events: all }' })
   const covered = await scene.evaluate(async svg => {
     const found = new Set<string>()
+    // Counts only the animation frames in which a message is drawn.
     for (let frames = 0; frames < 60; frames += svg.querySelector('.message rect') ? 1 : 0) {
       await new Promise(requestAnimationFrame)
       for (const label of svg.querySelectorAll(

@@ -1,6 +1,9 @@
 /**
- * Opens valid, corrupted and markup-filled links in the lab. Each must be shown or rejected with a message, and its
- * text must never be rendered as HTML or executed.
+ * Opens valid, corrupted and markup-filled links in the lab, the simulator's playground page. Each must be shown or
+ * rejected with a message, and its text must never be rendered as HTML or executed.
+ *
+ * A link encodes a scenario, the user's actions (`log`) and a simulated time (`at`, µs). A `Stream` is a seeded random
+ * generator.
  */
 import type { Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
@@ -38,6 +41,7 @@ beforeAll(async () => {
 })
 afterAll(() => deck?.close())
 
+/** Up to 11 user actions in time order. With `isMutated`, each is randomly altered and may be invalid. */
 function randomLog(stream: Stream, isMutated = false): TimedAction[] {
   let at = 0
   return Array.from({ length: randomInt(stream, 12) }, (_, i) => {
@@ -112,6 +116,7 @@ function markupRun(stream: Stream): SharedRun {
       ],
       clients: [{ name: client, site: '<i>A', endpoints: [member, other] }],
     },
+    // The scenario's script. Each `cue` is a caption, and `bet` a question for the audience.
     story: [
       {
         cue: text(),
@@ -165,7 +170,9 @@ async function openLinks(page: Page, fragments: readonly string[]): Promise<Link
       for (;;) {
         await new Promise(done => setTimeout(done))
         const message = [...document.querySelectorAll('.notice, .error')].map(each => each.textContent).join(' ')
+        // `digest`, the hash of the displayed state, stays empty until the run is drawn and paused.
         const shown = document.querySelector('svg.scene') !== null && main.dataset.digest !== ''
+        // The lab has reacted (a message, or no gallery any more) and has finished (a scene, or an error).
         if ((message !== '' || !document.querySelector('.gallery')) && (shown || document.querySelector('.error'))) {
           outcomes.push({ shown, message })
           break
@@ -243,6 +250,7 @@ it(`shows the markup of ${MARKUP_COUNT} links as text in every panel`, async () 
     const [{ shown, message }] = await openLinks(page, [fragment])
     expect({ shown, message }).toEqual({ shown: true, message: '' })
     expect(await findInjected(page)).toEqual({ elements: [], ran: 0 })
+    // Only every twelfth link is also checked in each panel.
     if (i % 12 > 0) continue
     for (const panel of ['Journaux répliqués', 'Clients', 'Quorum', 'Console', 'Journal']) {
       await page.getByRole('button', { name: 'Plus de commandes' }).click()
@@ -257,6 +265,7 @@ it(`shows the markup of ${MARKUP_COUNT} links as text in every panel`, async () 
     await page.getByRole('button', { name: 'Comparer avec une variante' }).click()
     expect(await findInjected(page)).toEqual({ elements: [], ran: 0 })
     await page.getByRole('button', { name: 'Comparer avec une variante' }).click()
+    // The scenario's title shows its markup as text.
     expect(await page.locator('h2').first().textContent()).toMatch(/[<{&]/)
   }
   await context.close()

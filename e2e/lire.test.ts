@@ -41,6 +41,7 @@ it('has every slide in order, under its chapter, with headings in order and its 
   expect(levels.filter(level => level === 1)).toEqual([1])
   expect(levels[0]).toBe(1)
   expect(levels.filter((level, i) => i > 0 && level > levels[i - 1] + 1)).toEqual([])
+  // One h2 per chapter, plus the summary sheet and the glossary.
   expect(levels.filter(level => level === 2)).toHaveLength(
     new Set(deck.slides.map(outlineSlide => outlineSlide.chapter)).size + 2,
   )
@@ -56,6 +57,7 @@ it('shows the notes with their clicks, without private notes or markers', async 
   await openReadingPage(page)
   const content = (await page.locator('.lire-slide').allTextContents()).map(normalizeSpaces)
   expect(await page.locator('.lire-slide .spoken-notes').count()).toBe(deck.slides.length)
+  // [A] and [B] name the speakers, and [privé] … [/privé] encloses a private note.
   for (const text of content) expect(text).not.toMatch(/\[(?:click|privé|\/privé|A|B)\]|Si la scène ne bouge pas/)
   // One step per click, plus a « début » step for an embedded run.
   for (const outlineSlide of deck.slides.filter(outlineSlide => outlineSlide.scenario)) {
@@ -148,26 +150,27 @@ it('plays an embedded run, and keeps user actions and scroll position across a r
   const playerScripts: string[] = []
   page.on('request', request => playerScripts.push(...(request.url().match(/RunPlayer-.*js$/) ?? [])))
   await page.goto(deck.url)
-  const [first, second] = [page.locator('.run-picture').first(), page.locator('.run-picture').nth(1)]
-  const start = first.getByRole('button', { name: 'Cassez ce cluster' })
+  const [firstRun, secondRun] = [page.locator('.run-picture').first(), page.locator('.run-picture').nth(1)]
+  const start = firstRun.getByRole('button', { name: 'Cassez ce cluster' })
   await start.waitFor()
   expect(playerScripts).toEqual([])
   await start.tap()
-  await first.getByRole('button', { name: /^m1, leader/ }).tap()
-  await first.getByRole('menuitem', { name: 'Arrêter m1' }).tap()
-  await first.locator('.verdict-line.waiting').waitFor()
-  await first.locator('.visually-hidden', { hasText: /Plus de leader|2 voix sur 3/ }).waitFor({ state: 'attached' })
+  await firstRun.getByRole('button', { name: /^m1, leader/ }).tap()
+  await firstRun.getByRole('menuitem', { name: 'Arrêter m1' }).tap()
+  await firstRun.locator('.verdict-line.waiting').waitFor()
+  await firstRun.locator('.visually-hidden', { hasText: /Plus de leader|2 voix sur 3/ }).waitFor({ state: 'attached' })
 
-  // Tapping a step docks its scene and pauses the other run, without scrolling.
+  // Tapping a step of the notes pins its run on screen (`.docked`) and pauses the other run, without scrolling.
   const step = page.locator('.lire-slide').nth(1).getByRole('button', { name: 'clic 2' })
   await step.evaluate(each => each.scrollIntoView({ block: 'center' }))
   const top = () => step.evaluate(each => each.getBoundingClientRect().top)
   const before = await top()
   await step.tap()
-  await second.locator('.docked .scene').waitFor()
+  await secondRun.locator('.docked .scene').waitFor()
   expect(Math.abs((await top()) - before)).toBeLessThan(3)
   expect(await step.getAttribute('aria-current')).toBe('step')
-  expect(await first.locator('.on').textContent()).toContain('Suite')
+  // `.on` is the play button, which reads « Suite » while paused.
+  expect(await firstRun.locator('.on').textContent()).toContain('Suite')
   await page.waitForTimeout(600)
   await page.setViewportSize({ width: 844, height: 390 })
   await page.waitForTimeout(400)
@@ -178,9 +181,9 @@ it('plays an embedded run, and keeps user actions and scroll position across a r
   await page.reload()
   await expect.poll(async () => Math.abs((await top()) - before)).toBeLessThan(40)
   await page.evaluate(() => scrollTo(0, 0))
-  await first.getByRole('button', { name: 'Revenir au récit' }).press('Enter')
-  await first.locator('.verdict-line.good').waitFor()
-  expect(await first.locator('.on').evaluate(each => each === document.activeElement), 'the focus stays').toBe(true)
+  await firstRun.getByRole('button', { name: 'Revenir au récit' }).press('Enter')
+  await firstRun.locator('.verdict-line.good').waitFor()
+  expect(await firstRun.locator('.on').evaluate(each => each === document.activeElement), 'the focus stays').toBe(true)
 
   // Invalid stored state is ignored.
   await page.addInitScript(() => {
@@ -199,6 +202,7 @@ it('restores the scroll position after a reload and on return from the lab or gl
   const slide = page.locator('.lire-slide').nth(20)
   const top = () => slide.evaluate(each => each.getBoundingClientRect().top)
   await slide.evaluate(each => scrollTo(0, each.getBoundingClientRect().top + scrollY + 150))
+  // `.where` shows the reading position, as slide 21 of N.
   await expect.poll(() => page.locator('.lire-search .where').textContent()).toContain('21 sur ')
   await page.waitForTimeout(700)
   const expectSamePosition = () => expect.poll(async () => Math.abs((await top()) + 150)).toBeLessThan(20)
@@ -252,6 +256,7 @@ it('searches regardless of case and accents, highlights and counts matches, and 
   expect(browserErrors).toEqual([])
 })
 
+// `.still` is a slide's picture, which holds a `.scaled` copy of the slide while it is mounted.
 it('renders only the slides near the viewport, without animation', async () => {
   const { context, browserErrors } = await deck.open({ reducedMotion: 'no-preference' })
   const page = await context.newPage()
@@ -281,6 +286,7 @@ it('renders only the slides near the viewport, without animation', async () => {
   expect(browserErrors).toEqual([])
 })
 
+// `npm test` uses the first screen size, and the long suite all three.
 describe.each(
   [
     [360, 740],

@@ -1,6 +1,7 @@
 /**
  * Applies random actions to the presenter and projector windows. After each one, both must show the same slide, click,
- * frame, panel and branches. A failure prints its seed and actions.
+ * simulated state, panel and branches (the alternative timelines that user actions create). A failure prints its seed
+ * and actions.
  *
  * `LOCKSTEP=500` runs 500 sequences; `LOCKSTEP_SEED=1234 LOCKSTEP=1` replays one.
  */
@@ -75,7 +76,7 @@ async function waitForSync({ no }: TargetSlide): Promise<readonly [WindowState, 
   }
 }
 
-/** Jumps to the slide's first cue from the given window and clears the session. Sequences reuse the windows. */
+/** Jumps to the slide's click 0 from the given window and clears the session. Sequences reuse the windows. */
 async function resetSession({ no }: TargetSlide, page: Page): Promise<void> {
   await page.bringToFront()
   await page.keyboard.press('g')
@@ -98,6 +99,7 @@ async function runSequence(seed: number): Promise<void> {
   const slide = slideForSeed(seed)
   const firstWindow = pair.both[seed % 2]
   const performedSteps: string[] = []
+  /** `step` is null for the check made just after the reset. */
   const check = async (step: Step | null) => {
     const [presenter, projector] = await waitForSync(slide)
     const replayHint = `LOCKSTEP_SEED=${seed} LOCKSTEP=1: slide ${slide.no}\n${performedSteps.join('\n')}`

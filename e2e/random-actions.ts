@@ -25,7 +25,11 @@ export interface Step {
   readonly playMs: number
 }
 
-/** Relative frequency of each kind of action. */
+/**
+ * Relative frequency of each kind of action. 'mouse', 'keyboard' and 'list' act on the simulated cluster: by click, by
+ * key, or from the command list. 'drag' and 'slide keys' move the timeline's slider. 'jump' leaves the slide and
+ * returns, 'event' steps to a neighbouring event, and 'scenario' returns to the scripted run.
+ */
 const WEIGHTS = {
   'next': 5,
   'back': 3,
@@ -87,13 +91,14 @@ export async function performStep(
   const page = pages[windowIndex]
   const slide = page.locator(`#slideshow .slidev-page-${no}`)
   const click = Number(new URL(page.url()).searchParams.get('clicks') ?? 0)
+  /** The matching element that `draw`, in [0, 1), selects; null if none matches. */
   const pick = async (selector: string, draw: number) => {
     const found = slide.locator(selector)
     const count = await found.count()
     return count === 0 ? null : found.nth(Math.min(count - 1, Math.floor(draw * count)))
   }
   /** Dispatches a click directly, because Playwright would wait for a moving target to stop. */
-  const press = async (selector: string, draw = 0): Promise<boolean> => {
+  const tryClick = async (selector: string, draw = 0): Promise<boolean> => {
     const found = await pick(selector, draw)
     if (!found) return false
     // The target may disappear first, since playback continues.
@@ -111,10 +116,10 @@ export async function performStep(
     await page.mouse.up()
   }
   const chooseFromMoreMenu = async (group: string, draw: number) => {
-    await press('[aria-label="Plus de commandes"][aria-haspopup]')
+    await tryClick('[aria-label="Plus de commandes"][aria-haspopup]')
     await slide.locator(`.more [aria-label="${group}"]`).waitFor()
-    await press(`.more [aria-label="${group}"] button`, draw)
-    if ((await slide.locator('.more').count()) > 0) await press('[aria-label="Plus de commandes"][aria-haspopup]')
+    await tryClick(`.more [aria-label="${group}"] button`, draw)
+    if ((await slide.locator('.more').count()) > 0) await tryClick('[aria-label="Plus de commandes"][aria-haspopup]')
   }
 
   switch (kind) {
@@ -128,9 +133,9 @@ export async function performStep(
       await page.waitForTimeout(thirdDraw * 100)
       return page.keyboard.press('ArrowDown')
     case 'mouse':
-      if (!(await press('.scene [role="button"]', firstDraw))) return
-      if (!(await press('.action-menu [role="menuitem"]', secondDraw))) return
-      if ((await slide.locator('.action-menu').count()) > 0) await press('.action-menu [role="menuitem"]', thirdDraw)
+      if (!(await tryClick('.scene [role="button"]', firstDraw))) return
+      if (!(await tryClick('.action-menu [role="menuitem"]', secondDraw))) return
+      if ((await slide.locator('.action-menu').count()) > 0) await tryClick('.action-menu [role="menuitem"]', thirdDraw)
       return
     case 'keyboard': {
       const element = await pick('.scene [role="button"]', firstDraw)
@@ -156,19 +161,19 @@ export async function performStep(
         await page.keyboard.press(thirdDraw < 0.5 ? 'ArrowLeft' : 'ArrowRight')
       return slide.locator('.timeline').blur()
     case 'undo':
-      return void ((await press('.branches > button:not(.back)')) || (await drag()))
+      return void ((await tryClick('.branches > button:not(.back)')) || (await drag()))
     case 'branch':
-      return void ((await press('.branches [role="radio"]', firstDraw)) || (await drag()))
+      return void ((await tryClick('.branches [role="radio"]', firstDraw)) || (await drag()))
     case 'speed':
       return chooseFromMoreMenu('Vitesse', firstDraw)
     case 'panel':
       return chooseFromMoreMenu('Panneau', firstDraw)
     case 'event':
-      return void (await press('[aria-label^="Événement "]', firstDraw))
+      return void (await tryClick('[aria-label^="Événement "]', firstDraw))
     case 'scenario':
       return page.keyboard.press('r')
     case 'play':
-      return void (await press('[aria-label="Lire la suite"]'))
+      return void (await tryClick('[aria-label="Lire la suite"]'))
     case 'reload':
       return void (await page.reload())
     case 'both reload':
@@ -180,10 +185,13 @@ export async function performStep(
 export interface WindowState {
   readonly isVisible: boolean
   readonly click: number
-  /** Empty during playback. */
+  /** Hash of the displayed simulation state. Empty during playback. */
   readonly digest: string
+  /** Simulated time, µs. */
   readonly at: string
+  /** Label of the open panel; empty if there is none. */
   readonly panel: string
+  /** Label and selection state of each alternative timeline that user actions created. */
   readonly branches: readonly string[]
   /** The run's error message, if any. */
   readonly error: string

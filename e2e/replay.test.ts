@@ -16,30 +16,31 @@ afterAll(() => deck.close())
 
 it('follows the talk by touch on a phone', () => visitPlayer(deck, 'phone', 'touch'))
 
-it('fits the board, a long speech and a picture on an upright phone, and restores the slide when it is turned', async () => {
+it('fits the quorum board, a long speech and a picture on an upright phone, and restores the slide when it is turned', async () => {
   const { context, browserErrors } = await deck.open(SCREENS.phone)
   const page = await context.newPage()
-  const [board, picture] = [slideNo(deck, 'faites-vos-jeux'), slideNo(deck, 'contexte')]
-  await page.goto(`${deck.url}${board}?replay`)
+  // The board places control planes on two sites, starting with two on A and one on B.
+  const [boardSlideNo, pictureSlideNo] = [slideNo(deck, 'faites-vos-jeux'), slideNo(deck, 'contexte')]
+  await page.goto(`${deck.url}${boardSlideNo}?replay`)
   await control(page, 'Suivant').waitFor()
   const addButton = page.getByRole('button', { name: 'Un control plane de plus sur B' })
   expect((await addButton.boundingBox())!.height).toBeGreaterThanOrEqual(40)
   await addButton.tap()
   await page.getByRole('button', { name: 'cp4, site B' }).waitFor()
-  expect(await findOverflows(page, board)).toEqual([])
+  expect(await findOverflows(page, boardSlideNo)).toEqual([])
 
   const more = control(page, /^Lire la suite/)
   for (let taps = 0; taps === 0 || (await more.isVisible()); taps++) {
     expect(taps, 'the end of the speech is never reached').toBeLessThan(10)
     await more.tap()
-    await waitForSlide(page, board, 0)
+    await waitForSlide(page, boardSlideNo, 0)
   }
   const [speech, lastLine] = [speechOf(page), speechOf(page).locator('.spoken p').last()]
   const bottomOf = (target: Locator) => target.boundingBox().then(box => box!.y + box!.height)
   expect(await bottomOf(lastLine)).toBeLessThanOrEqual((await bottomOf(speech)) + 8)
 
-  await page.goto(`${deck.url}${picture}?replay`)
-  const drawing = page.locator(`.slidev-page-${picture} .picture-drawing`)
+  await page.goto(`${deck.url}${pictureSlideNo}?replay`)
+  const drawing = page.locator(`.slidev-page-${pictureSlideNo} .picture-drawing`)
   const aspectRatio = () => drawing.boundingBox().then(box => box!.width / box!.height)
   await expect.poll(aspectRatio).toBeLessThan(1)
   await page.setViewportSize({ width: 844, height: 390 })
@@ -61,6 +62,7 @@ it('loads only on request on localhost, checks a quiz answer, and closes when a 
   expect(downloads).toHaveLength(1)
 
   await page.goto(`${deck.url}${slideNo(deck, 'faites-vos-jeux')}?replay`)
+  // The quiz asks whether one control plane out of three may decide alone, so « Oui » is wrong.
   await page.getByRole('radio', { name: 'Oui' }).click()
   await control(page, /^Vérifier/).click()
   await page.getByText(/Pari perdu/).waitFor()
@@ -71,6 +73,7 @@ it('loads only on request on localhost, checks a quiz answer, and closes when a 
 
   await (await context.newPage()).goto(`${deck.url}presenter/1?replay`)
   await control(page, 'Suivant').waitFor({ state: 'detached' })
+  // One download per page load of the visitor's window, and none by the presenter's.
   expect(downloads).toHaveLength(2)
   expect(browserErrors).toEqual([])
   await context.close()

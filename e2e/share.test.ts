@@ -1,4 +1,7 @@
-/** Exporting a scene as SVG, PNG, video or GIF, and the share dialog. */
+/**
+ * Tests exporting a scene (the drawing of a simulated cluster) as SVG, PNG, video or GIF, and the share dialog. The
+ * exporters run in a standalone page, `pages/share.ts`.
+ */
 import type { Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { MARGIN } from '../components/share/svg.ts'
@@ -16,18 +19,24 @@ interface ExportedFile {
   bytes: number[]
 }
 interface ExportedVideo extends ExportedFile {
+  /** The error's name if the export failed. */
   extension: string
   progress: number[]
   /** Encoding time divided by the video's duration. */
   ratio: number
   durationMs: number
 }
+/** The exports of `pages/share.ts`. `cancelAt` is the progress, from 0 to 1, at which the export is aborted. */
 interface SharePage {
   svg: () => Promise<string>
   png: () => Promise<ExportedFile>
+  /** Hashes of the video's frames at these times, in ms. */
   pictures: (instants: readonly number[]) => Promise<string[]>
+  /** A video of the cluster while its leader crashes. */
   clipVideo: () => Promise<ExportedVideo>
+  /** A cheap video of a square that moves every 200 ms. */
   squareVideo: (durationMs: number, cancelAt?: number) => Promise<ExportedVideo>
+  /** The same square, in a browser without `VideoEncoder`. */
   withoutWebCodecs: (durationMs: number, cancelAt?: number) => Promise<ExportedVideo>
 }
 
@@ -87,6 +96,7 @@ it('exports a self-contained SVG with a text alternative, which looks like the s
       root: parsed.documentElement.localName,
       title: parsed.querySelector('svg > title')?.textContent,
       desc: parsed.querySelector('svg > desc')?.textContent,
+      // Counts the elements left with attributes of the live page, then the references to a missing id.
       left: [...parsed.querySelectorAll('[class], [tabindex], [role], [data-v-app]')].length,
       references: [...text.matchAll(/url\(#([^)]+)\)/g)].filter(([, id]) => parsed.getElementById(id) === null).length,
       fonts: [...text.matchAll(/@font-face\{font-family:"([^"]+)"[^}]*data:font\/woff2/g)].map(([, family]) => family),
@@ -116,6 +126,7 @@ it('exports a self-contained SVG with a text alternative, which looks like the s
 it('exports a PNG at twice the size', async () => {
   const { type, bytes } = await callPage('png')
   expect(type).toBe('image/png')
+  // Offsets of the width and the height in a PNG header.
   const [width, height] = [16, 20].map(at => Buffer.from(bytes).readUInt32BE(at))
   const box = await standalone.page.locator('svg.scene').evaluate(svg => ({
     width: (svg as SVGSVGElement).viewBox.baseVal.width,

@@ -33,7 +33,8 @@ const scenePositions = (scenes: Element[]) =>
 /**
  * @param slidesFolder the folder of the deck's `slides.md`
  * @param pass index in `SCREEN_SIZES` at which the rotation starts
- * @param auditedSlides slides to audit for accessibility, at their last click and at the start of their run
+ * @param auditedSlides slides to audit for accessibility, at their last click, and at click 0 if they have a simulation
+ * @returns the problems, and how much was checked
  */
 export async function checkSlides(
   deck: Deck,
@@ -78,7 +79,7 @@ export async function checkSlides(
           .locator(`#slideshow .slidev-page-${outlineSlide.no} .scene :is(rect, path)`)
           .evaluateAll(foreignReferences)),
       )
-      // The released slides put panels and text around their scenes, which scales the labels down.
+      // The fixture deck is exempt: its slides put panels and text around their scenes, which scales the labels down.
       if (slidesFolder !== FIXTURE_DECK)
         clickProblems.push(...legibilityProblems(await measureSlideText(page, outlineSlide.no)))
     }

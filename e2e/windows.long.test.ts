@@ -139,5 +139,6 @@ it('the presenter’s timer survives a reload', async () => {
     )
   })
   await presenter.reload()
+  // The timer counts down: ten minutes into the fixture deck's 26:33.
   await expect.poll(() => presenter.locator('body').innerText()).toMatch(/1[56]\s*:\s*\d\d/)
 })

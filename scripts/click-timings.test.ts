@@ -15,6 +15,7 @@ it('no animation in the fixture deck outlasts the notes of its click', async () 
 })
 
 it('reports an animation that outlasts its notes, with both durations', async () => {
+  // A slide with a built-in simulation. `watch` is in minutes, so it adds one second to each of clicks 0, 1 and 2.
   const slide = {
     file: 'pages/x.md',
     line: 3,

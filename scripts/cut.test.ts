@@ -1,4 +1,7 @@
-/** Tests `--cut MINUTES`, which leaves slides out to make a shorter talk. */
+/**
+ * Tests `--cut MINUTES`, which makes a shorter talk. A slide with `cut: N` is left out at N minutes or fewer. Below, A
+ * has no `cut:`, B has 45, D has 30, and C and D are imported by a slide with 20.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

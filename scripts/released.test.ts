@@ -48,18 +48,21 @@ async function runCommand(
 const RELEASES = ['36fe56c', '594a066']
 /** The same fixture from every release. */
 const readFromEachRelease = <T>(name: string) => RELEASES.map(release => readFixture<T>(`${release}/${name}`))
-const releasedOutputs = readFromEachRelease<Record<string, Shape>>('printed')
+const releasedOutputShapes = readFromEachRelease<Record<string, Shape>>('printed')
 
 describe.concurrent('the released command', () => {
   it.each(COMMANDS)('$line keeps its exit code and output', async command => {
     const { out, err, exit } = await runCommand(command)
     expect(exit, err).toBe(command.exit ?? 0)
-    if (command.line in releasedOutputs[0]) {
+    // A command either prints JSON lines, or is a console session that echoes its input, or must print an error.
+    if (command.line in releasedOutputShapes[0]) {
       const records = out
         .trim()
         .split('\n')
         .map(line => JSON.parse(line))
-      expect(releasedOutputs.flatMap(release => breakingChanges(release[command.line], shapeOf(records)))).toEqual([])
+      expect(releasedOutputShapes.flatMap(release => breakingChanges(release[command.line], shapeOf(records)))).toEqual(
+        [],
+      )
     } else if (command.input)
       for (const line of command.input.trim().split('\n')) expect(out).toContain(` ms] $ ${line}\n`)
     else expect(err).not.toBe('')
@@ -80,13 +83,14 @@ it('keeps the fields of outline --json, which accepts every released slide', asy
   const { out, err } = await runCommand({ line }, root)
   // Only the total length, reported on slides.md, is wrong: the fixture deck is half of the talk.
   expect(err).not.toContain('pages/')
-  expect(releasedOutputs.flatMap(release => breakingChanges(release[line], shapeOf(JSON.parse(out))))).toEqual([])
+  expect(releasedOutputShapes.flatMap(release => breakingChanges(release[line], shapeOf(JSON.parse(out))))).toEqual([])
 })
 
 it('keeps the names and fields of benchmark results', () => {
   expect(
     breakingChanges(
       { name: 'string', value: 'number', unit: 'string', baseline: 'null|number', ratio: 'null|number' },
+      // A result without a baseline and one with; the arguments are name, unit, value and baseline.
       shapeOf([figure('open', 'ms', 2), figure('open', 'ms', 2, 8)]),
     ),
   ).toEqual([])

@@ -18,7 +18,10 @@ const FULL_LENGTH = { duration: '51min' }
 
 let aliasCount = 0
 
-/** A valid slide, with the given overrides. */
+/**
+ * A slide that is a valid talk on its own: 51 minutes, optional, with notes of the right length. It starts at line 10,
+ * so `minutes` is on line 11 and the first other key on line 12.
+ */
 function slide(frontmatter: Record<string, unknown> = {}, overrides: Partial<SourceSlide> = {}): SourceSlide {
   const merged: Record<string, unknown> = { minutes: 51, ...frontmatter }
   merged.optional ??= true
@@ -212,6 +215,7 @@ describe('the notes', () => {
   })
 
   it('must fit the speaking time, within a third', () => {
+    // Speech is 145 words a minute, during `minutes` minus the silent `watch` minutes.
     const isWrongCount = (minutes: number, watch: number, noteWords: number) =>
       hasWrongWordCount({ minutes, watch, noteWords })
     expect([isWrongCount(1, 0, 97), isWrongCount(1, 0, 96), isWrongCount(1, 0, 193), isWrongCount(1, 0, 194)]).toEqual([

@@ -119,6 +119,7 @@ export function runningOrder(
   const problems: Problem[] = []
   const cueCountById = new Map(scenarios.map(({ id, cues }) => [id, cues.length]))
   const chapters = assignChapters(slides)
+  // A chapter whose first slide is a draft is a draft throughout.
   const draftChapters = new Set(
     chapters.filter((chapter, i) => chapter !== chapters[i - 1] && slides[i].frontmatter.draft === true),
   )
@@ -149,6 +150,7 @@ export function runningOrder(
       draft: frontmatter.draft === true || draftChapters.has(chapters[index]),
       appendix,
     }
+    // Only the appendix slides that end the deck are in the appendix chapter.
     if (appendix && !chapters[index].appendix)
       report('move this appendix slide after the last slide of the talk', 'appendix')
     if (frontmatter.minutes === undefined && !appendix) report('minutes are missing')
@@ -206,6 +208,10 @@ function parseDuration(duration: unknown): number | undefined {
   }
 }
 
+/**
+ * @param target the intended length, in seconds
+ * @param cut minutes given to `--cut`; undefined for the full talk
+ */
 function checkLength(
   rows: readonly OutlineSlide[],
   target: number | undefined,
@@ -253,6 +259,10 @@ function checkTypes(frontmatter: Record<string, unknown>, report: Report): void 
   }
 }
 
+/**
+ * Checks `clicks` against the cues of `scenario:` and `beside:` (a second scenario, shown next to it). `handoutCues`
+ * and `handoutClick` choose the clicks that the handout pictures, so they must be in range.
+ */
 function checkClicks(slide: SourceSlide, builtInCueCounts: Map<string, number>, report: Report): void {
   const cueCountById = new Map(builtInCueCounts)
   for (const key of ['scenario', 'beside'] as const) {

@@ -31,6 +31,7 @@ const LICENCES_LINK_SCRIPT = `addEventListener('click', (event) => {
 
 const FONT = /\.woff2$/
 
+/** Matches the creation of a module worker, and captures its file. */
 const WORKER = /new Worker\(new URL\('(\.\/[\w-]+\.ts)', import\.meta\.url\), \{ type: 'module' \}\)/
 
 /** The Vite settings specific to a single-file build. */
@@ -87,6 +88,7 @@ export async function inlineDeck(folder: string): Promise<void> {
       () =>
         `<script type="text/plain" id="licences">${escapeScript(read(LICENCES_FILE))}</script>\n<script>${LICENCES_LINK_SCRIPT}</script>\n<script type="module">${code}</script>`,
     )
+  // Outside the script, no relative `src`, `href` or CSS `url()` may remain.
   const externalReference = /(?:src|href)="\.\/[^"]*"|url\((?!#)[^)":]*\)/.exec(inlined.replace(code, ''))
   if (externalReference) throw new Error(`The single file still asks for another: ${externalReference[0]}.`)
   for (const name of readdirSync(folder)) rmSync(join(folder, name), { recursive: true })
@@ -99,6 +101,7 @@ function inlineStylesheet(folder: string, name: string): string {
     /url\((?:"((?:[^"\\]|\\.)*)"|((?:[^)\\]|\\.)*))\)/g,
     (match, quoted: string | undefined, bare: string) => {
       const url = (quoted ?? bare).replaceAll('\\', '')
+      // Fragments and URLs with a scheme, such as `data:`, name no file of the build.
       if (/^#|:/.test(url)) return match
       const path = PUBLISHED_IMAGE.exec(url)?.[0] ?? join(dirname(name), decodePercent(url))
       return `url(${toDataUrl(join(folder, path))})`

@@ -31,6 +31,7 @@ const MINUTE_MS = 60_000
 interface PlayResult {
   /** Why a cue was not reached with this seed; empty if all were. */
   readonly error: string
+  /** Hash of every simulated event. */
   readonly traceHash: string
   /** Hashes of the frames common to all rates, and of each cue. */
   readonly digests: readonly string[]
@@ -118,24 +119,25 @@ function createController(scenario: Scenario): PlaybackController<unknown> {
   return controller
 }
 
-/** Plays from cue to cue, as a slide does. */
+/** Plays from cue to cue, as a slide does. `cue` is the cue's index. */
 function playCues(scenario: Scenario, rate: number, clock: Clock): PlayResult {
   const controller = createController(scenario)
-  const frames: string[] = []
-  let drawn = 0
+  const digests: string[] = []
+  let drawnCount = 0
   const run = controller.run()
   controller.captureErrors(() => {
+    // The last two arguments are a version, which must increase with each change, and the id of the authoring window.
     controller.setPlayback(pausedAtCue(run, 0, 1, 'test'))
-    frames.push(digestOf(controller.frame.value!))
+    digests.push(digestOf(controller.frame.value!))
     for (let cue = 1; cue < cuesOf(scenario).length; cue++) {
       clock.now = START_MS + cue * MINUTE_MS
       controller.setPlayback(playingToCue(run, cue, clock.now, cue + 1, 'test'))
-      drawn += renderFrames(controller, rate, clock, frames, Infinity)
-      frames.push(digestOf(controller.frame.value!))
+      drawnCount += renderFrames(controller, rate, clock, digests, Infinity)
+      digests.push(digestOf(controller.frame.value!))
     }
   })
   controller.stop()
-  return { error: controller.error.value, traceHash: runHash(run), digests: frames, frameCount: drawn }
+  return { error: controller.error.value, traceHash: runHash(run), digests, frameCount: drawnCount }
 }
 
 /** Fallback when a cue is not reached: applies the scripted actions one second apart, and plays at two speeds. */
@@ -145,7 +147,8 @@ function playWithoutCues(original: Scenario, rate: number, clock: Clock): PlayRe
   const controller = createController(scenario)
   const actions = original.story.flatMap(step => ('act' in step ? [step.act] : []))
   const log = actions.map((action, i) => ({ at: FIRST_ACTION_MICROS + i * SECOND, id: `a${i}`, action }))
-  const frames: string[] = []
+  const digests: string[] = []
+  // Actions play on a branch, an alternative timeline: `born` is the version that created it, and '' selects none.
   const initialPlayback = {
     ...pausedAtCue(controller.run(), 0, 1, 'test'),
     branches: log.length > 0 ? [{ id: 'b', born: 1, log }] : [],
@@ -154,21 +157,24 @@ function playWithoutCues(original: Scenario, rate: number, clock: Clock): PlayRe
   clock.now = START_MS
   // Setting `since`, the wall-clock start time, starts playback.
   controller.setPlayback({ ...initialPlayback, since: clock.now })
-  const tempoFrameCount = renderFrames(controller, rate, clock, frames, TEMPO_MS)
+  const tempoFrameCount = renderFrames(controller, rate, clock, digests, TEMPO_MS)
   clock.now = START_MS + MINUTE_MS
   controller.setPlayback({ ...initialPlayback, since: clock.now, speed: 1, from: controller.frame.value!.at })
-  const drawn = tempoFrameCount + renderFrames(controller, rate, clock, frames, REAL_TIME_MS)
+  const drawnCount = tempoFrameCount + renderFrames(controller, rate, clock, digests, REAL_TIME_MS)
   controller.stop()
   if (controller.error.value !== '') throw new Error(controller.error.value)
-  return { error: '', traceHash: runHash(controller.run()), digests: frames, frameCount: drawn }
+  return { error: '', traceHash: runHash(controller.run()), digests, frameCount: drawnCount }
 }
 
-/** Renders until playback stops or `ms` have passed, and returns the number of frames. */
+/**
+ * Renders until playback stops or `ms` have passed, and returns the number of frames drawn. Appends to `digests` the
+ * hash of each frame that all rates have in common.
+ */
 function renderFrames(
   controller: PlaybackController<unknown>,
   rate: number,
   clock: Clock,
-  frames: string[],
+  digests: string[],
   ms: number,
 ): number {
   const start = clock.now
@@ -180,7 +186,8 @@ function renderFrames(
     // A single division keeps the times shared by two rates bit-identical.
     clock.now = start + (++frameNo * 1000) / rate
     draw()
-    if (frameNo % (rate / COMMON_RATE) === 0 && controller.playing.value) frames.push(digestOf(controller.frame.value!))
+    if (frameNo % (rate / COMMON_RATE) === 0 && controller.playing.value)
+      digests.push(digestOf(controller.frame.value!))
   }
   return frameNo
 }

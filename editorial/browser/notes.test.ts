@@ -44,10 +44,14 @@ function problemsAt(page: Page, address: string, click: number, width: number): 
       const walker = document.createTreeWalker(note, NodeFilter.SHOW_TEXT)
       while (walker.nextNode()) if (walker.currentNode.textContent!.trim()) texts.push(walker.currentNode as Text)
       const parentOf = (text: Text) => text.parentElement!
-      const current = texts.filter(text => !parentOf(text).closest('.slidev-note-fade, .private-cue'))
-      const last = current.at(-1)
-      const next = last && texts.slice(texts.indexOf(last) + 1).find(text => !parentOf(text).closest('.private-cue'))
+      // Slidev fades the notes of the other clicks. `.private-cue` is a reminder that is not spoken.
+      const currentTexts = texts.filter(text => !parentOf(text).closest('.slidev-note-fade, .private-cue'))
+      const lastCurrentText = currentTexts.at(-1)
+      const nextText =
+        lastCurrentText &&
+        texts.slice(texts.indexOf(lastCurrentText) + 1).find(text => !parentOf(text).closest('.private-cue'))
 
+      /** Whether the first `end` characters of the text are visible without scrolling. */
       const isInPane = (text: Text, end = text.length): boolean => {
         const range = new Range()
         range.setStart(text, 0)
@@ -56,10 +60,12 @@ function problemsAt(page: Page, address: string, click: number, width: number): 
       }
       return [
         ...(hasArrived() ? [] : ['the window does not get there']),
-        ...(current.length > 0 ? [] : ['nothing to say']),
-        ...current.filter(text => !isInPane(text)).map(text => `out of view: “${text.data.trim().slice(0, 40)}…”`),
-        ...(next && !isInPane(next, 12) ? [`how it goes on is out of view: “${next.data.trim().slice(0, 40)}…”`] : []),
-        ...(current.every(
+        ...(currentTexts.length > 0 ? [] : ['nothing to say']),
+        ...currentTexts.filter(text => !isInPane(text)).map(text => `out of view: “${text.data.trim().slice(0, 40)}…”`),
+        ...(nextText && !isInPane(nextText, 12)
+          ? [`how it goes on is out of view: “${nextText.data.trim().slice(0, 40)}…”`]
+          : []),
+        ...(currentTexts.every(
           text => Number.parseFloat(getComputedStyle(parentOf(text)).fontSize) >= 20 || parentOf(text).matches('code'),
         )
           ? []

@@ -25,6 +25,7 @@ const normalize = (text: string) => text.replaceAll('*', '').replaceAll(/\s+/g, 
 /** Formats an availability as the slides do: four decimals when two would round to 100 %. */
 const availabilityText = (share: number) => `${(share * 100).toFixed(share > 0.99995 ? 4 : 2).replace('.', ',')} %`
 
+/** Fails unless the slide's Markdown, notes included, contains each of these texts. */
 function checkFigures({ file, line, raw }: SourceSlide, figures: string[]): void {
   const missing = figures.filter(figure => !normalize(raw).includes(normalize(figure)))
   failOnProblems(
@@ -35,6 +36,7 @@ function checkFigures({ file, line, raw }: SourceSlide, figures: string[]): void
 
 it('gives the RPO and RTO of each hypervisor', async () => {
   for (const slide of slidesWith('<Hypervisors'))
+    // `from` is what the VM was restored from: its own disk, a replica or a backup.
     for (const { rpo, rto, from, copyInterval } of await loadRecoveries())
       checkFigures(slide, [
         `RPO ${spanText(rpo)}, RTO ${spanText(rto)}`,
@@ -53,8 +55,9 @@ it('gives the recorded failover times and the number of simulated runs', () => {
   }
 })
 
-it('gives the availability and remaining votes of each layout', () => {
+it('gives the availability and remaining votes of each site layout', () => {
   for (const slide of slidesWith('<Survival')) {
+    // A layout is the number of members on each site. Each site is assumed to be up 99.9 % of the time.
     for (const layout of LAYOUTS) {
       const availability = availabilityOf(layout, 0.999)
       checkFigures(slide, [
@@ -63,6 +66,7 @@ it('gives the availability and remaining votes of each layout', () => {
         downtimeText((1 - availability) * MINUTES_PER_YEAR),
       ])
     }
+    // The votes left after losing the first site.
     const votes = LAYOUTS.map(layout => String(votesWithout(layout, [0]).present))
     checkFigures(slide, [new Intl.ListFormat('fr').format(votes)])
   }
@@ -79,6 +83,7 @@ it('gives the majority and fault tolerance of one to seven members', () => {
 
 it('gives each control plane placement widget one valid placement per click', () => {
   for (const { file, line, content, frontmatter } of slidesWith(':placings=')) {
+    // A placement gives the control planes per site, and what is lost: '2/1 −A'.
     const placings = /:placings="([^"]*)"/.exec(content)?.[1].match(/'[^']*'/g) ?? []
     expect(frontmatter.clicks ?? 0, `${file}:${line}: write “clicks: ${placings.length - 1}”`).toBe(placings.length - 1)
     for (const placing of placings)

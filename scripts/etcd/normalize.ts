@@ -24,6 +24,7 @@ export class OutputNormalizer {
     this.learnIds(plain)
     const normalized = plain.map(line => this.normalizeLine(line))
     while (normalized.at(-1) === '') normalized.pop()
+    // The output of `alarm list` has one line per member that raised the alarm, and their number depends on timing.
     if (normalized[0]?.startsWith('memberID:')) return [...new Set(normalized)]
     // The order of these lines depends on ids or on timing.
     return normalized.some(line => UNORDERED_LINE.test(line)) ? normalized.sort() : normalized
@@ -50,6 +51,7 @@ export class OutputNormalizer {
     if (this.nameById.get(hex) !== name) this.nameById.set(hex, name)
   }
 
+  /** Masks what varies in one line, and replaces its ids with names. */
   normalizeLine(line: string): string {
     return (
       line
@@ -88,6 +90,7 @@ export class OutputNormalizer {
         .replace(/remaining\(\d+s/, 'remaining(…s')
         .replace(/(error validating peerURLs) \{.*\}: /, '$1 …: ')
         .replace(/(no match found for existing member|--initial-cluster has|tocommit).*/, '$1 …')
+        // `snapshot status` prints a hash, the revision, a key count and a size. Only the revision is compared.
         .replace(/^[0-9a-f]{1,8}, (\d+), \d+, [\d.]+ k?B/, '{hash}, $1, …')
         .replace(
           /^(ETCD_INITIAL_CLUSTER=)"(.*)"$/,
@@ -104,6 +107,7 @@ export class OutputNormalizer {
     )
   }
 
+  /** The placeholder for a hexadecimal id: `{lease1}` for a lease, `{m2}` for a member, otherwise `{id}`. */
   private nameOf(id: string): string {
     const lease = this.leases.indexOf(id.padStart(16, '0'))
     return lease >= 0 ? `{lease${lease + 1}}` : `{${this.nameById.get(id.replace(/^0+/, '')) ?? 'id'}}`

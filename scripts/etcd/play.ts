@@ -26,6 +26,7 @@ export async function play(cluster: ClusterDriver, lines: readonly string[], mem
   const normalizer = new OutputNormalizer()
   const exchanges: Exchange[] = []
   try {
+    // These outputs are not compared: they only give the normalizer the members' ids.
     normalizer.normalize(await cluster.type('etcdctl member list'))
     normalizer.normalize(await cluster.type('etcdctl endpoint status'))
     const m1Id = normalizer.idOf('m1')
@@ -63,6 +64,7 @@ async function runLine(cluster: ClusterDriver, line: string): Promise<readonly s
   return ['it never failed']
 }
 
+/** Replaces `{lease1}` with the first lease's id and `{m2}` with that member's id, or with 0 if it is not known. */
 function fillPlaceholders(line: string, normalizer: OutputNormalizer): string {
   return line
     .replace(/\{lease(\d+)\}/g, (_, n: string) => normalizer.leases[Number(n) - 1] ?? '0')

@@ -2,6 +2,9 @@
  * Generates seeded random console sessions from commands, common mistakes and faults, to find differences that the
  * written sessions miss. Most faults are followed by enough time for an election. Otherwise several outputs are
  * possible, so `check.ts` tries several simulator seeds.
+ *
+ * In a line, `{m2}` stands for that member's id and `{lease1}` for the id of the first lease granted. A JSON line is an
+ * action on a machine, such as a crash. `setup.quota` is the database's size limit in bytes, or 0 for etcd's default.
  */
 import { randomInt, createRandom, happens, streamOf } from '../../sim/kernel/random.ts'
 import type { Stream } from '../../sim/kernel/random.ts'
@@ -47,6 +50,7 @@ const maybeJson = (draft: SessionDraft) => (draft.setup.quota === 0 ? maybe(draf
 const etcdctl = (draft: SessionDraft, command: string) =>
   draft.lines.push(['etcdctl', endpointsFlag(draft), command].join(' ').replace(/ +/g, ' ').trim())
 
+/** Usually a lease that the session has granted, otherwise an unknown or malformed id. */
 function randomLeaseId(draft: SessionDraft): string {
   return draft.leaseCount > 0 && happens(draft.random, 0.9)
     ? `{lease${1 + randomInt(draft.random, draft.leaseCount)}}`
@@ -122,11 +126,12 @@ function start(draft: SessionDraft, name: string, flags = ''): void {
   draft.up.add(name)
 }
 
-const act = (draft: SessionDraft, type: string, member: string) => draft.lines.push(JSON.stringify({ type, member }))
+const addAction = (draft: SessionDraft, type: string, member: string) =>
+  draft.lines.push(JSON.stringify({ type, member }))
 
 function stop(draft: SessionDraft, name: string, type = 'crash'): void {
   if (!draft.up.has(name) || draft.paused.has(name)) return
-  act(draft, type, name)
+  addAction(draft, type, name)
   draft.up.delete(name)
 }
 
@@ -135,17 +140,17 @@ function injectFaultOrRepair(draft: SessionDraft): void {
   const down = initialMembers(draft).filter(name => !draft.up.has(name))
   const [paused] = draft.paused
   if (paused !== undefined && happens(draft.random, 0.6)) {
-    act(draft, 'resume', paused)
+    addAction(draft, 'resume', paused)
     draft.paused.delete(paused)
   } else if (down.length > 0 && happens(draft.random, 0.6)) {
     const name = oneOf(draft, down)
-    if (happens(draft.random, 0.2)) act(draft, 'wipe-disk', name)
+    if (happens(draft.random, 0.2)) addAction(draft, 'wipe-disk', name)
     start(draft, name, maybe(draft, ' --force-new-cluster', 0.15))
   } else {
     const name = oneOf(draft, initialMembers(draft))
     if (happens(draft.random, 0.75)) stop(draft, name, oneOf(draft, ['crash', 'crash', 'terminate']))
     else if (draft.up.has(name) && !draft.paused.has(name)) {
-      act(draft, 'pause', name)
+      addAction(draft, 'pause', name)
       draft.paused.add(name)
     }
   }
@@ -164,7 +169,7 @@ function restore(draft: SessionDraft): void {
   const token = maybe(draft, ' --initial-cluster-token new', 0.5)
   for (const name of hosts) stop(draft, name)
   for (const name of hosts) {
-    if (happens(draft.random, 0.95)) act(draft, 'wipe-disk', name)
+    if (happens(draft.random, 0.95)) addAction(draft, 'wipe-disk', name)
     draft.lines.push(
       `etcdctl snapshot restore ${oneOf(draft, draft.backups)} --name ${name} --initial-cluster ${initialCluster} --initial-advertise-peer-urls http://${name}:2380 --data-dir ${name}.etcd${token}`,
     )

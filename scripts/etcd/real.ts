@@ -25,6 +25,7 @@ interface Machine {
   process: ChildProcess | null
   /** The session stopped the process on purpose. */
   stoppedOnPurpose: boolean
+  /** Path of the latest process's log file. */
   log: string
 }
 
@@ -91,11 +92,16 @@ export class RealCluster implements ClusterDriver {
     return line.replace(/(?<![\w.-])([a-z][\w-]*:\d{2,5})\b/g, address => `127.0.0.1:${this.ports.get(address)}`)
   }
 
+  /** The reverse of `toLoopback`. */
   private restoreAddresses(text: string): string {
     const names = new Map([...this.ports].map(([address, port]) => [String(port), address]))
     return text.replace(/127\.0\.0\.1:(\d+)/g, (all, port: string) => names.get(port) ?? all)
   }
 
+  /**
+   * Runs a line of the session: `sleep N`, an action as JSON, `etcd …`, or an etcdctl or etcdutl command. Only the last
+   * kind has an output.
+   */
   async type(typed: string): Promise<readonly string[]> {
     const sleepMatch = /^sleep (\d+(?:\.\d+)?)$/.exec(typed)
     if (sleepMatch) {
@@ -193,14 +199,16 @@ export class RealCluster implements ClusterDriver {
     return this.restoreAddresses(lines.find(line => line !== '' && !line.startsWith('{')) ?? 'ended')
   }
 
+  /** Returns the tool's output without its log lines, followed by `[exit N]` if it failed. */
   private async run(tool: string, args: readonly string[], runsForever: boolean): Promise<string[]> {
     const endpoints = this.machines
       .slice(0, this.setup.members)
       .map(({ name }) => `127.0.0.1:${this.ports.get(`${name}:2379`)}`)
       .join(',')
     // Sessions give a transaction as arguments, but etcdctl reads it from standard input.
-    const txn = args.indexOf('txn') + 1
-    const [stdin, toolArgs] = txn > 0 ? [txnStdin(args.slice(txn)), args.slice(0, txn)] : ['', args]
+    const txnArgsStart = args.indexOf('txn') + 1
+    const [stdin, toolArgs] =
+      txnArgsStart > 0 ? [txnStdin(args.slice(txnArgsStart)), args.slice(0, txnArgsStart)] : ['', args]
     const env = {
       PATH: process.env.PATH,
       ETCDCTL_API: '3',
@@ -253,6 +261,7 @@ export class RealCluster implements ClusterDriver {
     machine.initialState = 'existing'
   }
 
+  /** "m1: reason" for each process that has exited on its own since the last call. */
   takeExits(): readonly string[] {
     return this.exits.splice(0)
   }

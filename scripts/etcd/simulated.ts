@@ -25,11 +25,13 @@ export class SimulatedCluster implements ClusterDriver {
   private readonly engine: Engine<EtcdState>
   /** Number of simulator events (trace rows) that `takeExits` has read. */
   private rowsRead = 0
+  /** "m1: reason" for each `etcd` command line that was rejected, until `takeExits` returns it. */
   private readonly refusedStarts: string[] = []
 
   constructor({ version, members, machines, quota }: ClusterSetup, seed = SEED) {
     const names = Array.from({ length: machines }, (_, i) => `m${i + 1}`)
     // Real members connect in no fixed order, and that order picks the successor of a leader that gets SIGTERM.
+    // To cover both orders, even seeds start m2 1 ms late.
     const lateMember = seed % 2 === 0 && members > 2 ? 'm2' : null
     const description = {
       sites: [{ name: 'A' }],
@@ -44,6 +46,7 @@ export class SimulatedCluster implements ClusterDriver {
       settings: { version, ...(quota > 0 && { quota }) },
     }
     this.engine = createEngine(etcd, description, { seed, keepTrace: true })
+    // `wait` advances simulated time synchronously, so there is nothing to await.
     void this.wait(WARM_UP_SECONDS)
   }
 
@@ -63,7 +66,8 @@ export class SimulatedCluster implements ClusterDriver {
     }
     // A failed start is reported as an exit, as it is for real etcd.
     if (line.startsWith('etcd ')) {
-      // Failures after the flags were accepted are in the trace, where `takeExits` finds them.
+      // `operation` is null when the flags were rejected. Later failures are in the trace, where `takeExits` finds
+      // them.
       if (exit !== 0 && !this.engine.state.commands[commandId]?.operation)
         this.refusedStarts.push(`${/--name[= ](\w+)/.exec(line)?.[1]}: ${err[0]}`)
       return []
@@ -71,6 +75,7 @@ export class SimulatedCluster implements ClusterDriver {
     return exit === 0 ? [...out, ...err] : [...out, ...err, `[exit ${exit}]`]
   }
 
+  /** "m1: reason" for each member that has exited on its own since the last call, worded as real etcd logs it. */
   takeExits(): readonly string[] {
     const { trace } = this.engine.kernel
     const exits = this.refusedStarts.splice(0)

@@ -24,12 +24,17 @@ const CONFIG_MODULE = /^\/@slidev\/configs$/
 const FRONTMATTER_JSON = /(?<=^export (?:const frontmatterData =|default) )\{.*\}$/m
 const NOTE_JSON = /(?<="noteHTML":)"(?:[^"\\]|\\.)*"/
 
+/** Prefix of the virtual modules that export a published image's URL. */
 const URL_MODULE = '\0deck-image:'
 
 export function slideImages(root: string = ROOT): Plugin {
   const images = new Map<string, Buffer>()
   let base = '/'
 
+  /**
+   * Registers an image for publishing and returns its URL, which starts with `prefix`. A remote or data URL is returned
+   * unchanged, and a missing file becomes an empty data URL.
+   */
   function publish(path: string, markdownFile: string, prefix: string): string {
     const file = findImage(path, markdownFile, root)
     // `checkImages` reports a missing file. It must not become an import, which would fail the whole build.

@@ -1,6 +1,7 @@
 /**
  * Compares the results of one test case (a plan) on real Kubernetes and on the simulator. Pod statuses must be equal,
- * and the same changes must occur at nearly the same times.
+ * and the same changes must occur at nearly the same times. A `Change` is [seconds, kind, subject, node]; negative
+ * times belong to the cluster's setup.
  */
 import { settingsOf } from '../../sim/worlds/platform/description.ts'
 import { kindOf, subjectOf, timeOf } from './observation.ts'
@@ -48,6 +49,7 @@ function compareStatuses({ checkpoints, description }: Plan, ...outcomes: [Outco
   )
 }
 
+/** Groups the changes by everything but their time. Each group must have as many on both sides, at close times. */
 function compareChanges(plan: Plan, realChanges: readonly Change[], simulatedChanges: readonly Change[]): Difference[] {
   const sides = [realChanges, simulatedChanges]
   const keyOf = ([, ...key]: Change) => key.join(' ')
@@ -72,6 +74,7 @@ function toleranceSecondsOf([at, kind, subject]: Change, plan: Plan, realChanges
   const monitorPeriod = settingsOf(plan.description).nodeMonitorPeriod / MICROS_PER_SECOND
   // One pass of the node controller marks a node NotReady, and the same pass or the next one taints it.
   const monitorPasses = kind === 'elected' ? 0 : kind === 'node-not-ready' ? 1 : 2
+  // 'elected' is the election of a kube-controller-manager leader.
   const followsElection = realChanges.some(([electedAt, otherKind]) => otherKind === 'elected' && electedAt <= at)
   const followsPodGc = plan.actions.some(
     step => step.at <= at && ['out-of-service', 'delete-node'].includes(step.action.type),

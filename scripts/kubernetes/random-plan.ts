@@ -24,8 +24,11 @@ const UNREACHABLE = 'node.kubernetes.io/unreachable'
 const CHECKPOINT_SECONDS = { beforeFailure: 41, beforeResponse: 185, end: 320 }
 
 const SETTINGS = {
+  // Kubernetes 1.34.
   minor: 34,
+  // The hypervisor does not restart the VMs of a lost host.
   ha: false,
+  // All kubelets renew their Leases at the same instant.
   leaseSpread: 0,
   nodeLeaseRenewInterval: 5 * MICROS_PER_SECOND,
   nodeMonitorPeriod: 2 * MICROS_PER_SECOND,
@@ -91,6 +94,7 @@ export function generatePlan(seed: number): Plan {
 /** A host is named after its site: A1 and A2 are in A. */
 function generateMachines(random: Stream): VmDescription[] {
   const boot = 10 * MICROS_PER_SECOND
+  // An empty list removes the default control-plane taint.
   const taints = maybe(random, 0.15, [])
   const allocatable = { cpu: '2', memory: '4Gi', pods: '110' }
   const controlPlanes = pick(random, CONTROL_PLANE_LAYOUTS).map((site, i): VmDescription => ({
@@ -137,6 +141,7 @@ function generateWorkload(random: Stream, workloadNumber: number): WorkloadDescr
   const commonFields: WorkloadDescription = {
     name,
     kind,
+    // From container start to ready.
     start: 3 * MICROS_PER_SECOND,
     resources: maybe(random, 0.5, { requests: resourceRequests }),
     nodeSelector: maybe(random, 0.15, pick<Record<string, string>>(random, [{ disk: 'ssd' }, { [ZONE_LABEL]: 'A' }])),
@@ -149,6 +154,7 @@ function generateWorkload(random: Stream, workloadNumber: number): WorkloadDescr
     ...commonFields,
     replicas,
     podManagementPolicy: kind === 'statefulset' ? maybe(random, 0.3, 'Parallel') : undefined,
+    // 'zone' is bound to one zone, 'single' is ReadWriteOnce on every site, and 'shared' is ReadWriteMany.
     volume: hasOneVolumePerPod ? maybe(random, 0.6, pick(random, ['zone', 'zone', 'single', 'shared'])) : undefined,
     affinity: maybe(random, 0.5, generateAffinity(random, workloadNumber)),
     topologySpreadConstraints: maybe(random, 0.4, [generateSpread(random, name)]),

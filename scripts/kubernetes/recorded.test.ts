@@ -36,6 +36,8 @@ it('each random recording holds the plan of its seed', () => {
 })
 
 describe('the comparison fails', () => {
+  // In this recording, the Deployment `web` has four pods, on n1 to n4, with a strict zone spread. Site A (n1, n2) is
+  // lost, and the two replacements stay Pending. Each test alters the real outcome or the simulator's input (`plan`).
   const recording = readRecording('spread-trap')
   const { plan, changes } = recording
   const differingAspects = async (overrides: Partial<Recording>) => [
@@ -57,6 +59,7 @@ describe('the comparison fails', () => {
     expect(await differingAspects({ changes: changes.filter(([, kind]) => kind !== 'pod-terminating') })).toEqual([
       'changes',
     ])
+    // A change is [seconds, kind, subject].
     expect(await differingAspects({ changes: [...changes, [200, 'node-ready', 'n1']] })).toEqual(['changes'])
   })
 
@@ -70,6 +73,7 @@ describe('the comparison fails', () => {
   })
 
   it('when the simulator’s filters accept a pod that the real scheduler left Pending', async () => {
+    // 'honor' adds `nodeTaintsPolicy: Honor`, which leaves the lost zone out of the spread.
     const workloads = plan.description.workloads!.map(workload => ({ ...workload, spread: 'honor' as const }))
     expect(await differingAspects(withDescription({ workloads }))).toContain('status')
   })

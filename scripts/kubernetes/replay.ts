@@ -12,12 +12,15 @@ import type { Change } from './observation.ts'
 import type { Recording } from './recordings.ts'
 import { playSimulated } from './simulated.ts'
 
-/** How many orders of the workloads are tried. One order must explain the whole cluster. */
+/**
+ * Workloads compete for nodes in an arbitrary order, so several orders are tried. One must explain the whole cluster.
+ */
 const MAX_WORKLOAD_ORDERS = 12
 const PENDING_RETRY_MICROS = 30_000_000
 /** Long enough for the simulator to create and schedule a replacement. */
 const EVICTION_INTERVAL_MICROS = 300_000
 
+/** Returns the differences, for the order of the workloads that has the fewest. */
 export async function compareWithSimulator(recording: Recording): Promise<Difference[]> {
   const { plan, changes, versions } = recording
   const settings = {
@@ -65,7 +68,10 @@ function listBoundNodes(changes: readonly Change[], workload: string): string[] 
     .map(change => nodeOf(change)!)
 }
 
-/** If the real controller stopped tainting the lost nodes, how many got through first. The model allows two. */
+/**
+ * The real controller stops tainting nodes in a zone that is mostly lost, but a few may be tainted before it does.
+ * Returns their number, capped at the two that the simulator allows, or 0 if every lost node was tainted.
+ */
 function countTaintsBeforeStop(changes: readonly Change[]): number {
   const [lostCount, taintedCount] = ['node-not-ready', 'node-tainted'].map(
     kind => changes.filter(change => kindOf(change) === kind).length,
@@ -89,6 +95,7 @@ function sortByTaintOrder(vms: readonly VmDescription[], changes: readonly Chang
   const leader = vms.find(vm => vm.role === 'control-plane')
   const rank = (vm: VmDescription) => {
     const index = changes.findIndex(([, kind, node]) => kind === 'node-tainted' && node === vm.name)
+    // VMs that were never tainted go last, except the leader, whose index of -1 puts it first.
     return index >= 0 || vm === leader ? index : changes.length
   }
   return vms.toSorted((a, b) => rank(a) - rank(b))

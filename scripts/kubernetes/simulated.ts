@@ -1,4 +1,7 @@
-/** Plays a test case (a plan) on the simulator and records its changes, for comparison with real Kubernetes. */
+/**
+ * Plays a test case (a plan) on the simulator and records its changes, for comparison with real Kubernetes. A `Change`
+ * is [seconds, kind, subject, node]. The view is the simulated cluster's state at one time; the simulator counts in ms.
+ */
 import { openRun } from '../../sim/index.ts'
 import type { Event } from '../../sim/index.ts'
 import type { PlatformView } from '../../sim/worlds/platform/view.ts'
@@ -16,6 +19,7 @@ export async function playSimulated(plan: Plan): Promise<Outcome> {
 
   let state = toClusterState(viewAt(0))
   let endpointCount = viewAt(0).service?.endpoints.length
+  // The initial placement of the pods is recorded at time -1, as in a real run.
   const changes = listChanges(-1, EMPTY_CLUSTER, state).filter(([, kind]) => kind === 'pod-bound')
   const statuses: Record<string, string>[] = []
   // Some changes have no event, so the state is also read every second.

@@ -18,6 +18,7 @@ export function simulate(
     links: [],
     nodes: [
       { name: 'c1', site: 'C', roles: ['master'] },
+      // With `startAt: null`, a data node stays down until a step starts it.
       ...DATA_NODES.map(name => ({ name, site: zoneOf(name), roles: ['data'] as const, startAt: null })),
     ],
     indices,
@@ -29,6 +30,7 @@ export function simulate(
   const { state, kernel } = engine
   return steps.map(step => {
     for (const { name: node, status } of elasticsearch.view(state, kernel).nodes.filter(({ data }) => data)) {
+      // A step lists the data nodes that must be up. Stop, start or resume each node that is in the other state.
       if (step.split(' ').includes(node) === (status === 'up')) continue
       const type = ({ up: fault, down: 'start', paused: 'resume' } as const)[status]
       elasticsearch.act(state, kernel, { type, node })

@@ -12,6 +12,7 @@ const TIMING = { electionTick: 3, heartbeatTick: 1 }
 
 const numberOf = (command: Command, key: string, fallback = 0) => Number(valuesOf(command, key)[0] ?? fallback)
 
+/** Returns a function that runs one command of a script on a shared cluster, and returns its output lines. */
 export function createInteractionDriver(): (command: Command) => string[] {
   const cluster = new Cluster()
   let logLevel = 'debug'
@@ -27,6 +28,7 @@ export function createInteractionDriver(): (command: Command) => string[] {
   }
 }
 
+/** Returns undefined for a command without output. Positional arguments are usually a node id, then an operand. */
 function execute(cluster: Cluster, command: Command): string[] | undefined {
   const numbers = positionalsOf(command).map(Number)
   const [id, operand] = numbers
@@ -99,6 +101,7 @@ function addNodes(cluster: Cluster, count: number, command: Command): void {
   for (let i = 0; i < count; i++) cluster.add(options, snapshot)
 }
 
+/** Runs `propose` or `propose-conf-change`, and returns whether the node accepted the proposal. */
 function propose(cluster: Cluster, command: Command): boolean {
   const [id, payload] = positionalsOf(command)
   const node = cluster.node(Number(id))
@@ -109,6 +112,7 @@ function propose(cluster: Cluster, command: Command): boolean {
   return raft.proposeConfChange(node, isEnabled(command, 'v1') ? changes[0] : { transition, changes })
 }
 
+/** `deliver-msgs 1 drop=2` delivers the messages addressed to node 1 and drops those addressed to node 2. */
 function deliverMessages(cluster: Cluster, command: Command): string[] {
   const [type] = valuesOf(command, 'type')
   const lines = command.args.flatMap(({ key, values }) => {

@@ -9,6 +9,7 @@ export interface Suite {
   readonly folder: string
   /** A driver keeps the state of one script. */
   readonly createDriver: () => (command: Command) => string[]
+  /** Keeps the lines of a command's expected output that the driver must reproduce. */
   readonly selectCompared: (expected: readonly string[]) => readonly string[]
 }
 
@@ -70,6 +71,10 @@ function changeConfiguration(current: raft.Membership, command: Command, lastInd
   throw new Error(`unknown command "${command.name}"`)
 }
 
+/**
+ * Runs a command such as `committed cfg=(1,2,3) idx=(70,_,30)` or `vote cfg=(1,2) votes=(y,n)`. `cfg` and `cfgj` list
+ * the voters of the two halves of a joint configuration, and `zero` is an empty half.
+ */
 function runQuorumCommand(command: Command): string[] {
   const halves = ['cfg', 'cfgj'].map(key => valuesOf(command, key).filter(id => id !== 'zero'))
   // There is one value per voter, in order of first appearance; "_" is a voter that has not answered.

@@ -11,6 +11,8 @@ import { resolveScenarios } from './resolve.ts'
  */
 export async function attachScenarios(slide: SourceSlide, root: string): Promise<Problem[]> {
   const { frontmatter } = slide
+  // Inside Slidev, the preparser has replaced `scenario:` and `beside:` with generated ids. Restore the author's
+  // values.
   Object.assign(frontmatter, frontmatter.scenarioReferences)
   const { scenario, beside, errors } = await resolveScenarios(frontmatter, join(root, slide.file), root)
   slide.scenarios = { scenario, beside }

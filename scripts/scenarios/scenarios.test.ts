@@ -12,6 +12,10 @@ import { deckOutline } from '../outline.ts'
 import { loadScenarioFile } from './load.ts'
 import { scenarioPreparser } from './preparser.ts'
 
+/**
+ * A valid etcd scenario with three captions, so two clicks. It has `world` on line 1, `links` on line 4, the members on
+ * line 5, a crash of m1 on line 9, and the second caption (`plus: 500ms`) on line 10.
+ */
 const YAML = readFileSync('e2e/fixtures/authoring/pages/cas.yaml', 'utf8')
 
 /** A deck whose only slide is in `pages/a.md`, beside `pages/cas.yaml`. */
@@ -52,6 +56,7 @@ it.each(['{ 1: Autre }', '[~, Autre]'])('embeds the scenario in the slide, with 
   injectPreparserExtensionLoader((_roots, _headmatter, entry) => Promise.resolve([scenarioPreparser(entry)]))
   onTestFinished(() => injectPreparserExtensionLoader(() => Promise.resolve([])))
   const [{ frontmatter }] = (await load({ roots: [root], userRoot: root }, join(root, 'slides.md'))).slides
+  // The preparser embeds the file's scenario, then its copy with the slide's captions. `cuesOf` lists the captions.
   const [original, captioned] = frontmatter.customScenarios
   expect(frontmatter).toMatchObject({ scenario: captioned.id, clicks: 2 })
   expect(cuesOf(captioned)).toEqual(['Premier repère', 'Autre', 'Troisième repère'])

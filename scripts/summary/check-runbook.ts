@@ -2,6 +2,9 @@
  * Runs the etcd recovery runbook of the talk's summary sheet (`docs/fiche.md`) on real members with TLS, once per
  * recovery method. Only the block that readers adapt is replaced: its variables point to loopback ports and scratch
  * folders.
+ *
+ * The cluster m1 to m3 loses m1 and m2. The survivor m3 restarts alone, from its own data (`force`) or from a backup
+ * (`restore`), then m4 and m5 join it.
  */
 import assert from 'node:assert/strict'
 import { basename, dirname } from 'node:path'
@@ -9,6 +12,7 @@ import { LOOPBACK, Sandbox } from '../kubernetes/real/sandbox.ts'
 import { Shell } from './shell.ts'
 import { readSnippets } from './source.ts'
 
+/** The runbook's code blocks. `variables` is the one that readers adapt. */
 const STEPS = ['variables', 'environment', 'backup', 'force', 'restore', 'join', 'verify'] as const
 type Runbook = Record<(typeof STEPS)[number], string>
 
@@ -50,6 +54,7 @@ function createMachine(no: number, sandbox: Sandbox, binFolder: string | undefin
     DATA: sandbox.path(`${name}/data`),
     PKI: sandbox.folder,
   }
+  // These must be exactly the variables that the sheet defines.
   assert.deepEqual(runbook.variables.match(/\w+(?==)/g)?.sort(), Object.keys(variables).sort())
   // Keeps etcdctl off its default endpoint even if the sheet stops setting one.
   const shell = new Shell(sandbox.path(name), binFolder, { ...variables, ETCDCTL_ENDPOINTS: variables.M3 })

@@ -78,8 +78,8 @@ async function slideText(slide: SourceSlide, root: string): Promise<SlideText> {
   const title = plainTitle(slide.title?.includes('{{') ? String(frontmatter.title) : (slide.title ?? ''))
   const where = title || `${file}:${slide.line}`
   const texts: DeckText[] = []
-  const add = (kind: TextKind, line: number, text: string, words = countProseWords(text), from = file): void => {
-    texts.push({ file: from, line, where, kind, text, words })
+  const add = (kind: TextKind, line: number, text: string, words = countProseWords(text), sourceFile = file): void => {
+    texts.push({ file: sourceFile, line, where, kind, text, words })
   }
   const keyLine = (key: string): number =>
     slide.line +
@@ -95,6 +95,7 @@ async function slideText(slide: SourceSlide, root: string): Promise<SlideText> {
   for (const scenario of [slide.scenarios?.scenario, slide.scenarios?.beside])
     for (const caption of scenario ? cuesOf(scenario) : [])
       if (!BUILT_IN_CAPTIONS.has(caption)) add('interface', keyLine('scenario'), caption)
+  // These get the kind 'alt', which is checked but does not count as words on the slide.
   for (const key of ['title', 'info', 'chapter', 'chapterTitle'].filter(key => typeof frontmatter[key] === 'string'))
     add('alt', keyLine(key), inlineText(String(frontmatter[key]).trim()))
   // Printed on the handout's first page.
@@ -125,6 +126,7 @@ export function figuresOf(content: string): string[] {
 /** Splits notes into spoken and private paragraphs, without their markers. */
 export function notePieces(note: string): { kind: 'note' | 'private'; line: number; text: string; words: number }[] {
   const newlinesOf = (text: string): string => text.replaceAll(/[^\n]/g, '')
+  // Each copy blanks the other kind of text but keeps its newlines, so that line numbers stay correct.
   const spokenText = note.replaceAll(/\[privé\][\s\S]*?(?:\[\/privé\]|$)/g, newlinesOf)
   const privateText = note.replaceAll(/(?:^|\[\/privé\])[\s\S]*?(?:\[privé\]|$(?![\s\S]))/g, newlinesOf)
   const pieces = (text: string, kind: 'note' | 'private') =>
@@ -140,6 +142,7 @@ export function plainTitle(title: string): string {
     .trim()
 }
 
+/** The alt text and labels of a picture module, found at any depth of its default export. Code listings are skipped. */
 async function pictureTexts(path: string): Promise<{ kind: 'alt' | 'label'; line: number; text: string }[]> {
   const { default: picture } = (await import(/* @vite-ignore */ pathToFileURL(path).href)) as { default: unknown }
   const lines = readFileSync(path, 'utf8').split('\n')
@@ -192,6 +195,7 @@ export function interfaceTexts(root: string = ROOT): DeckText[] {
     ...files
       .filter(file => file.endsWith('.ts') && isInterfaceFile(file))
       .flatMap(file => extract(file, stringsOf(read(file)))),
+    // A row is « | French | English | definition | ». Italics in the French term mark English.
     ...read('docs/glossaire.md')
       .split('\n')
       .flatMap((row, index): DeckText[] => {

@@ -79,6 +79,7 @@ export function inlineText(text: string): string {
   return stripInlineMarkup(text).replaceAll(/\u0001[^\u0002]*\u0002/g, MASK)
 }
 
+/** English arrives between U+0001 and U+0002 (see `stripNonProse`): it is masked in `text` but counted in `words`. */
 function createPiece(kind: PieceKind, line: number, rawText: string): Piece {
   const text = stripInlineMarkup(rawText)
   return {

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { lexiconOf, unknownWords } from './spelling.ts'
 
 describe('unknownWords', () => {
+  // A fake dictionary, which lacks even « et », then the project's own words, whose capitals are required.
   const lexicon = lexiconOf(
     {
       correct: word =>

@@ -94,6 +94,7 @@ class RealRun {
     await Promise.race([bootstrap, aborted])
     this.abortController.signal.throwIfAborted()
     await startStorage(controlPlane.api, observer.nodes, error => this.abortController.abort(error))
+    // An 'app' VM is not a Kubernetes Node.
     const nodes = description.vms.filter(vm => vm.role !== 'app')
     for (const vm of nodes) await this.startKubelet(vm.name, 0).register(nodeManifest(vm, description))
     await waitFor('the nodes', () => observer.nodes.size === nodes.length)
@@ -106,6 +107,10 @@ class RealRun {
     return output
   }
 
+  /**
+   * Applies the machines' stops and starts (`steps`) and the plan's actions at their times, in seconds. Returns the
+   * changes observed, and the pod statuses at each checkpoint.
+   */
   async play(steps: readonly MachineStep[]): Promise<Outcome> {
     const { actions, checkpoints } = this.plan
     const statuses: Record<string, string>[] = []
@@ -119,7 +124,7 @@ class RealRun {
       for (const { at, action } of actions) if (at === instant) await this.applyAction(action)
       if (checkpoints.includes(instant)) statuses.push(summarizePods(this.observer.state.pods))
     }
-    // Of the set-up, only the scheduler's choices matter.
+    // Negative times belong to the set-up, of which only the scheduler's choices are kept, all at time -1.
     const changes = this.observer.changes.filter(([at, kind]) => at >= 0 || kind === 'pod-bound')
     return { statuses, changes: changes.map(([at, ...change]) => [Math.max(at, -1), ...change]) }
   }
@@ -211,6 +216,7 @@ class RealRun {
     for (const kubelet of this.kubelets.values()) kubelet.sync(this.clock.now())
   }
 
+  /** Whether etcd has quorum and has had time to recover, so that a delay can only come from a busy machine. */
   private shouldBeHealthy(): boolean {
     return this.controlPlane.hasQuorum() && this.clock.now() - this.controlPlaneChangedAt > RECOVERY_SECONDS
   }
@@ -221,6 +227,10 @@ class RealRun {
       this.invalidate(`${operation} took ${delayMs} ms`)
   }
 
+  /**
+   * Logs the two exits that a plan may cause: etcd's panic on a log that lost entries ("tocommit … is out of range"),
+   * and the loss of a leader lease. Any other exit aborts the run.
+   */
   private handleExit(program: string, machine: string, output: string): void {
     if (program === 'etcd' && output.includes('tocommit')) this.observer.logChange('etcd-panicked', machine)
     else if (!/leaderelection lost/i.test(output))
