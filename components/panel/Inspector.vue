@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Shows the detailed state of a member or in-flight message, as returned by `World.inspect`. */
+/**
+ * Shows the detailed state of a member or in-flight message, as returned by `World.inspect`. In a section without
+ * `columns`, each row is a name, a value and usually an explanation.
+ */
 import type { Inspection } from '../../sim/kernel/world.ts'
 import Panel from './Panel.vue'
 import ScrollArea from './ScrollArea.vue'

@@ -9,7 +9,9 @@ import type { MenuItem } from '../stage/renderer.ts'
 
 defineProps<{
   speed: Speed
+  /** Id of the side panel that is shown. */
   panel: string
+  /** Message filter: 'all', 'protocol' (no heartbeats or client traffic), or a pair of member names. */
   messages: ViewOptions['messages']
   /** Note on what the simulation models and omits. */
   modelLimits: string
@@ -23,6 +25,7 @@ const emit = defineEmits<{
   speed: [speed: Speed]
   panel: [id: string]
   messages: [messages: 'all' | 'protocol']
+  /** Opens the searchable list of all actions. */
   list: []
   choose: [goal: MenuItem]
   share: []

@@ -20,7 +20,9 @@ const { renderer, timeline, presenting } = defineProps<{
   playing: boolean
   timeline: TimelineData | null
   speed: Speed
+  /** Id of the side panel that is shown. */
   panel: string
+  /** Message filter: 'all', 'protocol' (no heartbeats or client traffic), or a pair of member names. */
   messages: ViewOptions['messages']
   /** Note on what the simulation models and omits. */
   modelLimits: string
@@ -34,7 +36,9 @@ const emit = defineEmits<{
   speed: [speed: Speed]
   panel: [id: string]
   messages: [messages: 'all' | 'protocol']
+  /** Opens the searchable list of all actions. */
   list: []
+  /** Requests a cluster-wide outcome, such as a split vote. */
   choose: [goal: MenuItem]
   share: []
 }>()

@@ -18,9 +18,15 @@ import Run from '../stage/SlideRun.vue'
 const ID = 'leader-lost'
 const scenario = scenarios.find(s => s.id === ID)!
 const referenceRun = openRun(await loadWorld('etcd'), scenario)
-const CUE = 2
-const stepTimes = stillFrameTimes(referenceRun, cueInstant(referenceRun, CUE - 1), cueInstant(referenceRun, CUE))
-const digestAt = (at: number) => digestOf(frameAt(referenceRun, at))
+/** Index of the cue under test. `stepTimes` are the times of the still frames between the previous cue and this one. */
+const CUE_INDEX = 2
+const stepTimes = stillFrameTimes(
+  referenceRun,
+  cueInstant(referenceRun, CUE_INDEX - 1),
+  cueInstant(referenceRun, CUE_INDEX),
+)
+/** Hash of the expected frame at a time. The component publishes the hash of the displayed frame in `data-digest`. */
+const expectedDigestAt = (at: number) => digestOf(frameAt(referenceRun, at))
 
 let run: VueWrapper
 let prefersReducedMotion: boolean
@@ -65,31 +71,31 @@ async function press(label: string): Promise<void> {
 }
 const stepLabel = () => run.get('.steps span').text()
 const announcement = () => run.get('[aria-live="polite"]').text()
-const digest = () => run.attributes('data-digest')
+const displayedDigest = () => run.attributes('data-digest')
 
 it('with reduced motion, a click jumps to its cue and each step is a narrated frame', async () => {
   expect(stepTimes.length).toBeGreaterThan(2)
   await mountRun()
-  await goTo(CUE - 1)
-  await goTo(CUE)
-  expect(digest()).toBe(digestAt(stepTimes.at(-1)!))
+  await goTo(CUE_INDEX - 1)
+  await goTo(CUE_INDEX)
+  expect(displayedDigest()).toBe(expectedDigestAt(stepTimes.at(-1)!))
   expect(stepLabel()).toBe(`Étape ${stepTimes.length}/${stepTimes.length}`)
   await press('Revoir depuis la première étape')
   for (const [i, at] of stepTimes.entries()) {
     expect(stepLabel()).toBe(`Étape ${i + 1}/${stepTimes.length}`)
-    expect(digest(), `step ${i + 1}`).toBe(digestAt(at))
+    expect(displayedDigest(), `step ${i + 1}`).toBe(expectedDigestAt(at))
     expect(announcement()).toMatch(new RegExp(`^Étape ${i + 1} sur ${stepTimes.length}\\.`))
     if (i < stepTimes.length - 1) await press('Étape suivante')
   }
   await press('Étape précédente')
-  expect(digest()).toBe(digestAt(stepTimes.at(-2)!))
+  expect(displayedDigest()).toBe(expectedDigestAt(stepTimes.at(-2)!))
   expect(announcement()).toContain(`Étape ${stepTimes.length - 1} sur ${stepTimes.length}.`)
   expect(animationFrameSpy).not.toHaveBeenCalled()
 })
 
 it('most steps announce events as well as their number', async () => {
   await mountRun()
-  await goTo(CUE)
+  await goTo(CUE_INDEX)
   const announcements: string[] = []
   for (const [i] of stepTimes.entries()) {
     await press(i === 0 ? 'Revoir depuis la première étape' : 'Étape suivante')
@@ -101,11 +107,11 @@ it('most steps announce events as well as their number', async () => {
 
 it('disables the previous button on the first step', async () => {
   await mountRun()
-  await goTo(CUE)
+  await goTo(CUE_INDEX)
   await press('Revoir depuis la première étape')
   expect(run.get('[aria-label="Étape précédente"]').attributes('aria-disabled')).toBe('true')
   await press('Étape précédente')
-  expect(digest()).toBe(digestAt(stepTimes[0]))
+  expect(displayedDigest()).toBe(expectedDigestAt(stepTimes[0]))
 })
 
 it.each([
@@ -114,7 +120,7 @@ it.each([
     () => {
       prefersReducedMotion = false
     },
-    CUE,
+    CUE_INDEX,
   ],
   ['at the first cue', () => {}, 0],
   [
@@ -122,10 +128,10 @@ it.each([
     () => {
       isPrintMode.value = true
     },
-    CUE,
+    CUE_INDEX,
   ],
-])('shows no step controls %s', async (_, enter, click) => {
-  enter()
+])('shows no step controls %s', async (_, setUp, click) => {
+  setUp()
   clicks.value = click
   await mountRun()
   expect(run.find('.scene').exists()).toBe(true)

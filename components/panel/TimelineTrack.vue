@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /**
  * The timeline's marks. Separate from the playhead, so they rerender only when the layout changes. A `contest` mark is
- * the start of an election.
+ * the start of an election. A leader bar on lane 1 (`late`) covers the time during which a replaced leader still
+ * believes that it leads.
  */
 import { hueOf } from '../scene/hues.ts'
 import type { TimelineLayout } from './timeline-layout.ts'

@@ -50,6 +50,7 @@ describe.each(scenarios.map(s => s.id))('%s', id => {
     const { leaderBars, requestBars: bars, markers: flags, labels, ticks } = layOut(id, width)
     for (const { left, width: w } of [...leaderBars, ...bars]) {
       expect(left).toBeGreaterThanOrEqual(0)
+      // A request bar is at least 6 px wide, so it may extend that far past the end.
       expect(left + w).toBeLessThanOrEqual(width + 6)
     }
     for (const { left } of flags) expect(left >= 0 && left <= width).toBe(true)
@@ -74,6 +75,8 @@ it.each([
   expect(layOut(id, 1_400).leaderBars[0].label).toBe(label)
 })
 
+// In `two-sites-cut`, a partition isolates the leader of term 1, which still leads when term 2 begins. Each side has a
+// client.
 it('puts a stale leader’s overlap with its successor on the second lane', () => {
   const { leaderBars } = layOut('two-sites-cut')
   const overlapBar = leaderBars.find(b => b.lane === 1)!

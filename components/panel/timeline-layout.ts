@@ -38,6 +38,7 @@ export interface Label {
   readonly key: string
   readonly left: number
   readonly text: string
+  /** 'second' is a time label of the axis. */
   readonly kind: 'fault' | 'second'
 }
 
@@ -72,26 +73,26 @@ const OUTCOME_LABELS = {
 
 /** @param width px */
 export function layOutTimeline({ axis, timeline, cues, actions }: TimelineData, width: number): TimelineLayout {
-  const x = (at: number) => axis.fractionAt(at) * width
-  const leaderBars = leaderBarsOf(timeline.leaderPeriods, axis.end, x)
+  const pxAt = (at: number) => axis.fractionAt(at) * width
+  const leaderBars = leaderBarsOf(timeline.leaderPeriods, axis.end, pxAt)
   const clients = [...new Set(timeline.requests.map(r => r.client))].sort((a, b) => a - b)
   const requestBars = timeline.requests.map(r => ({
     key: r.request,
     lane: clients.indexOf(r.client),
-    left: x(r.from),
-    width: Math.max(6, x(r.to ?? axis.end) - x(r.from)),
+    left: pxAt(r.from),
+    width: Math.max(6, pxAt(r.to ?? axis.end) - pxAt(r.from)),
     outcome: r.outcome,
     title: `${r.text}\u00A0: ${OUTCOME_LABELS[r.outcome]}`,
   }))
   const markers: Marker[] = [
     ...timeline.marks.map((m, i) => ({
       key: `${m.kind}${i}`,
-      left: x(m.at),
+      left: pxAt(m.at),
       kind: m.kind,
       title: m.kind === 'contest' ? `${m.text} candidat` : m.text,
     })),
-    ...cues.map((c, i) => ({ key: `cue${i}`, left: x(c.at), kind: 'cue' as const, title: c.caption })),
-    ...actions.map((at, i) => ({ key: `action${i}`, left: x(at), kind: 'action' as const, title: 'Action' })),
+    ...cues.map((c, i) => ({ key: `cue${i}`, left: pxAt(c.at), kind: 'cue' as const, title: c.caption })),
+    ...actions.map((at, i) => ({ key: `action${i}`, left: pxAt(at), kind: 'action' as const, title: 'Action' })),
   ]
   return {
     width,
@@ -100,7 +101,7 @@ export function layOutTimeline({ axis, timeline, cues, actions }: TimelineData, 
     requestBars,
     markers,
     labels: labelsOf(markers, axis.ticks(MIN_TIME_LABEL_GAP_PX / width), width),
-    ticks: ticksOf(axis.end, x),
+    ticks: ticksOf(axis.end, pxAt),
     laneCount: Math.max(1, clients.length),
   }
 }
@@ -139,15 +140,15 @@ export function slimTimeline(layout: TimelineLayout): TimelineLayout {
 }
 
 /** Lays out leadership periods on lane 0. The part of a period that overlaps the next goes on lane 1. */
-function leaderBarsOf(leaderPeriods: readonly LeaderPeriod[], end: number, x: (at: number) => number): LeaderBar[] {
+function leaderBarsOf(leaderPeriods: readonly LeaderPeriod[], end: number, pxAt: (at: number) => number): LeaderBar[] {
   return leaderPeriods
     .map((period, i) => {
       const next = leaderPeriods[i + 1]
       const endsAt = period.to ?? end
       // An overlap means that the old leader does not yet know it was replaced.
       const overlapsNext = next !== undefined && endsAt > next.from
-      const left = x(period.from)
-      const width = Math.max(3, x(overlapsNext ? next.from : endsAt) - left)
+      const left = pxAt(period.from)
+      const width = Math.max(3, pxAt(overlapsNext ? next.from : endsAt) - left)
       const leaderBar = {
         key: `${period.owner}-${period.term}`,
         term: period.term,
@@ -161,8 +162,8 @@ function leaderBarsOf(leaderPeriods: readonly LeaderPeriod[], end: number, x: (a
             {
               key: `${leaderBar.key}-late`,
               term: period.term,
-              left: x(next.from),
-              width: Math.max(3, x(endsAt) - x(next.from)),
+              left: pxAt(next.from),
+              width: Math.max(3, pxAt(endsAt) - pxAt(next.from)),
               label: '',
               lane: 1 as const,
             },
@@ -182,10 +183,10 @@ const MIN_TICK_GAP_PX = 3
 /** Runs of this length or more use a linear axis, which needs no ticks. */
 const LINEAR_AXIS_MICROS = 60_000_000
 
-function ticksOf(end: number, x: (at: number) => number): number[] {
+function ticksOf(end: number, pxAt: (at: number) => number): number[] {
   const ticks: number[] = []
   for (let at = TICK_INTERVAL_MICROS; at < end && end < LINEAR_AXIS_MICROS; at += TICK_INTERVAL_MICROS) {
-    const left = x(at)
+    const left = pxAt(at)
     if (left - (ticks.at(-1) ?? -MIN_TICK_GAP_PX) >= MIN_TICK_GAP_PX) ticks.push(left)
   }
   return ticks
@@ -194,14 +195,14 @@ function ticksOf(end: number, x: (at: number) => number): number[] {
 /** Places fault labels first, then time labels, skipping any that would overlap. */
 function labelsOf(
   markers: readonly Marker[],
-  seconds: readonly { readonly at: number; readonly share: number }[],
+  axisTicks: readonly { readonly at: number; readonly share: number }[],
   width: number,
 ): Label[] {
   const placed: Label[] = []
   const occupiedRanges: (readonly [start: number, end: number])[] = []
-  const place = (kind: Label['kind'], key: string, at: number, text: string): void => {
+  const place = (kind: Label['kind'], key: string, centrePx: number, text: string): void => {
     const halfWidth = (text.length * CHAR_WIDTH) / 2
-    const left = Math.min(Math.max(at, halfWidth), width - halfWidth)
+    const left = Math.min(Math.max(centrePx, halfWidth), width - halfWidth)
     if (
       occupiedRanges.some(([start, end]) => left - halfWidth < end + LABEL_GAP && left + halfWidth > start - LABEL_GAP)
     )
@@ -210,6 +211,6 @@ function labelsOf(
     placed.push({ key, left, text, kind })
   }
   for (const f of markers) if (f.kind === 'fault') place('fault', f.key, f.left, `✕ ${f.title}`)
-  for (const { at, share: fraction } of seconds) place('second', `s${at}`, fraction * width, tickText(at))
+  for (const { at, share: fraction } of axisTicks) place('second', `s${at}`, fraction * width, tickText(at))
   return placed
 }

@@ -10,7 +10,7 @@ import { renderer as kafka } from './kafka/renderer.ts'
 
 const RENDERERS = { kafka, elasticsearch, fleet }
 
-/** Returns, for each cue, a function that mounts its scene. */
+/** Returns, for each cue in order, a function that mounts its scene. `rename` edits the state to draw, as JSON. */
 async function sceneMountersOf(id: string, rename = (json: string) => json) {
   const scenario = scenarios.find(candidate => candidate.id === id)!
   const run = openRun(await loadWorld(scenario.world), scenario)
@@ -60,6 +60,8 @@ it.each([
 })
 
 it('marks the Kafka replicas that stay eligible outside the ISR', async () => {
+  // At cue 1 of both scenarios, B's two replicas have left the ISR. They stay eligible only if that took the ISR below
+  // its minimum, which is 3 in the first scenario and 2 in the second.
   const eligible = async (id: string) => (await sceneMountersOf(id))[1]().findAll('.eligible')
   expect(await eligible('kafka-min-three-saturated')).toHaveLength(2)
   expect(await eligible('kafka-two-two')).toHaveLength(0)
@@ -74,6 +76,7 @@ describe('Elasticsearch', () => {
   })
 
   it('shows each setting when it takes effect', async () => {
+    // Cue 0: two zones. Cue 1: a voting-only node joins. Cue 3: zone A is lost and a copy stays unassigned.
     const settings = (await sceneMountersOf('es-tiebreaker')).map(mountScene => mountScene().get('.terminal').text())
     expect(settings[0]).toContain('"number_of_replicas":1')
     expect(settings[1]).toContain('voting_only')
@@ -104,12 +107,14 @@ describe('Elasticsearch', () => {
 
 describe('fleet', () => {
   it('shows registered clusters pulling while the hub runs, and the manual promotion', async () => {
+    // The five cues: only A is registered, B registers, the hub stops, A is lost, someone promotes B.
     const scenes = (await sceneMountersOf('two-clusters')).map(mountScene => mountScene())
     expect(scenes.map(scene => scene.findAll('.pull').length)).toEqual([1, 2, 0, 0, 0])
     expect(scenes.map(scene => scene.findAll('.operator').length)).toEqual([0, 0, 0, 0, 1])
   })
 
   it('shows two database primaries, then the writes lost to that split brain', async () => {
+    // The link between the two machines is cut at cue 2 and restored at cue 3.
     const cues = await sceneMountersOf('edge-probe')
     expect(cues[2]().findAll('.crown')).toHaveLength(2)
     expect(cues[3]().get('.loss').text()).toMatch(/^12\s/)

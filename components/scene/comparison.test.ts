@@ -25,11 +25,14 @@ const VARIANTS = {
 } as unknown as Record<string, (description: unknown) => readonly ComparisonVariant[]>
 const comparableScenarios = scenarios.filter(s => s.world in VARIANTS)
 
-/** Plays a scenario, then replays its actions on one of its variants. */
-function sideBySide(id: string, kind: string) {
+/**
+ * Plays a scenario (`left`), then replays its actions on one of its variants (`right`). Returns the text of the first
+ * event that differs on each side (`difference`), and both final states (`views`).
+ */
+function sideBySide(id: string, variantId: string) {
   const scenario = comparableScenarios.find(s => s.id === id)!
   const world = worlds.get(scenario.world)!
-  const variant = VARIANTS[scenario.world](scenario.description).find(t => t.id === kind)!
+  const variant = VARIANTS[scenario.world](scenario.description).find(t => t.id === variantId)!
   const left = openRun(world, scenario)
   const end = playStory(left)
   const log = left.actions.map(({ at, action }, i) => ({ at, action, id: `récit-${i}` }))
@@ -77,6 +80,7 @@ describe('effects of variants', () => {
   })
 
   it.each([
+    // Scenario, variant, then the first differing event in the original and in the variant. /^$/ means no event.
     ['kafka-two-two', 'acks', /^$/, /message 1 est acquitté/],
     ['kafka-two-two', 'unclean', /compte 0 réplique/, /compte 1 réplique/],
     ['es-crowded', 'forced', /réplique va sur b1/, /forced awareness garde sa place/],

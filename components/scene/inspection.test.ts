@@ -55,6 +55,7 @@ describe.each(inspectableScenarios.map(s => [s.id, s] as const))('%s', (id, { wo
         expect(inspection.title.startsWith(`${name} · `), inspection.title).toBe(true)
         for (const { title, columns, rows, empty } of inspection.sections) {
           expect(rows.length > 0 || empty !== '', `${name}, ${title}`).toBe(true)
+          // In a section without columns, a row is a name, a value and an explanation.
           for (const row of rows) expect(row, `${name}, ${title}`).toHaveLength(columns.length || 3)
         }
         expect(JSON.stringify(inspection), name).not.toMatch(/undefined|NaN|Infinity|\bnull\b|["\s]-\d/)
@@ -66,6 +67,7 @@ describe.each(inspectableScenarios.map(s => [s.id, s] as const))('%s', (id, { wo
 
 describe('the inspector shows', () => {
   it('a Kafka leader’s followers and the controller’s broker sessions', () => {
+    // In `kafka-two-two`, b1 and b2 are on site A. b3 and b4 have left the ISR by cue 1, and A is destroyed by cue 3.
     const leader = inspectAt('kafka-two-two', 1, 'b1')
     expect(section(leader, 'Répliques').rows[0].slice(0, 2)).toEqual(['commandes', 'leader'])
     expect(section(leader, 'Followers de commandes').rows.map(([broker, , , isr]) => [broker, isr])).toEqual([
@@ -84,6 +86,7 @@ describe('the inspector shows', () => {
   })
 
   it('an Elasticsearch master’s odd-sized voting configuration and follower checks', () => {
+    // The cluster has four master-eligible nodes. By cue 2, a partition has left es-a1 without a master.
     const master = inspectAt('es-two-two-b', 0, 'es-a2')
     expect(master.title).toBe('es-a2 · master, site A')
     expect(value(master, 'Configuration', 'last_committed')!.split(', ')).toHaveLength(3)
@@ -92,6 +95,7 @@ describe('the inspector shows', () => {
   })
 
   it('a node’s stale lease and taint, and a dead pod reported as Running', () => {
+    // Site A, with n1, has been off for just over 50 s at cue 2, and for over five minutes at cue 4.
     const unreachableNode = inspectAt('site-loss', 2, 'n1')
     expect(value(unreachableNode, 'Nœud', 'Ready')).toBe('Unknown')
     expect(value(unreachableNode, 'Nœud', 'Lease')).toMatch(/^il y a 5\d/)
@@ -103,6 +107,7 @@ describe('the inspector shows', () => {
   })
 
   it('a fleet site’s cluster, database role and hub', () => {
+    // In `two-clusters`, both clusters are registered with the hub by cue 1, and site A is lost at cue 3.
     expect(value(inspectAt('two-clusters', 0, 'A'), 'Base', 'rôle')).toBe('primaire')
     expect(value(inspectAt('two-clusters', 3, 'B'), 'Cluster', 'décide ici')).toBe('oui')
     expect(section(inspectAt('two-clusters', 1, 'Hub'), 'Méta-cluster').rows).toEqual([

@@ -12,6 +12,7 @@ function isEqual(a: unknown, b: unknown): boolean {
   if (Array.isArray(a)) return Array.isArray(b) && a.length === b.length && a.every((item, i) => isEqual(item, b[i]))
   if (!isRecord(a) || !isRecord(b)) return false
   const keys = Object.keys(b)
+  // Keys must also be in the same order. A false negative only costs a render.
   let count = 0
   for (const key in a) if (key !== keys[count++] || !isEqual(a[key], b[key])) return false
   return count === keys.length

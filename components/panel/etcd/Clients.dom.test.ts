@@ -1,4 +1,8 @@
-/** Tests the panel that shows the requests and availability of simulated etcd clients. */
+/**
+ * Tests the panel that shows the requests and availability of simulated etcd clients. `startCluster` runs members m1 to
+ * m3 (two on site A, one on B) and client c1 until there is a leader. `act` applies an action, then advances the clock
+ * by its second argument, in µs.
+ */
 import { mount } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
 import { startCluster } from '../../../test-support/cluster.ts'

@@ -1,4 +1,7 @@
-/** Tests the table that compares the Raft logs of etcd members. */
+/**
+ * Tests the table that compares the Raft logs of etcd members. `startCluster` runs members m1 to m3 and client c1 until
+ * there is a leader. `act` applies an action, then advances the clock by its second argument, in µs.
+ */
 import { mount } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
 import { startCluster } from '../../../test-support/cluster.ts'
@@ -45,6 +48,7 @@ describe('<LogTable>', () => {
   })
 
   it('marks entries that are neither persisted nor committed', () => {
+    // A disk sync takes 100 ms, and the table is drawn 20 ms after the write.
     const cluster = startCluster('AAB', { settings: { fsync: 100_000 } })
     cluster.act({ type: 'write', client: 'c1', key: 'x', value: '7' }, 20_000)
     const table = mount(LogTable, { props: { view: cluster.view() } })

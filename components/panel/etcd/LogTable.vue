@@ -21,6 +21,7 @@ const PROGRESS_FIELDS = ['match', 'next'] as const
 
 const SHORT_PROGRESS_STATES = { probe: 'probe', replicate: 'repl.', snapshot: 'snap.' } as const
 
+// A cell is a log entry, or a string if the member does not hold it: 'snapshot' (compacted) or 'absent'.
 const classOf = (cell: EntryState) =>
   typeof cell === 'string' ? cell : { committed: cell.committed, volatile: !cell.durable }
 const hueOfCell = (cell: EntryState) => (typeof cell === 'string' ? undefined : { '--hue': hueOf(cell.term) })

@@ -1,4 +1,7 @@
-/** Tests the panel that counts reachable etcd voters. 'AAB' means two members on site A and one on B. */
+/**
+ * Tests the panel that counts reachable etcd voters. 'AAB' means two members on site A and one on B. Members are named
+ * m1, m2… in that order. `act` applies an action, then advances the clock by its second argument, in µs.
+ */
 import { mount } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
 import { startCluster } from '../../../test-support/cluster.ts'

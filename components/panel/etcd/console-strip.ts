@@ -14,6 +14,7 @@ export function shortenCommand(line: string): string {
   const words = line.split(/\s+/).filter(word => !/^--[^=]+=/.test(word))
   const firstFlagIndex = words.findIndex(word => word.startsWith('--'))
   if (firstFlagIndex < 0) return words.join(' ')
+  // Words between the program and its first flag are a subcommand, which says enough without the flags.
   if (firstFlagIndex > 1) return words.slice(0, firstFlagIndex).join(' ')
   const nameFlagIndex = words.indexOf('--name')
   return [

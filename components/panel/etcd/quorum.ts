@@ -101,7 +101,7 @@ export function briefQuorum({ present, needed, sites }: Quorum, { clients }: Pic
     .flatMap(c => c.requests)
     .sort((a, b) => b.sentAt - a.sentAt)
     .at(0)
-  // The label of a `member add` request is "+name".
+  // The label of a `member add` request is "+name". It `ended` as 'unhealthy' if etcd answered "unhealthy cluster".
   const rejectedMembers =
     lastRequest?.ended === 'unhealthy' && lastRequest.label.startsWith('+')
       ? [{ name: lastRequest.label.slice(1), present: false }]

@@ -1,4 +1,6 @@
-/** Tests the one-line panel summaries shown on slides. */
+/**
+ * Tests the one-line panel summaries shown on slides. `startCluster` runs members m1 to m3 until they have a leader.
+ */
 import { describe, expect, it } from 'vitest'
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
 import { startCluster } from '../../../test-support/cluster.ts'
@@ -44,6 +46,7 @@ describe('briefQuorum', () => {
       requests: [
         {
           id: 0,
+          // A `member add` of m4, which etcd refused with "unhealthy cluster".
           label: '+m4',
           call: { kind: 'member-add' as const, name: 'm4' },
           member: 'm1',

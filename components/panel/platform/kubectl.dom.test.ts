@@ -39,6 +39,7 @@ it.each([
 })
 
 it('shows an unreachable node as NotReady with condition Unknown, and its pods as Running 1/1', () => {
+  // Site A, with cp1 and n3, has been off for over 50 s. Each node takes two rows: its status, then the reason.
   const view = viewAt('site-loss', 2)
   expect(renderCells(Nodes, view).slice(0, 2)).toEqual([['cp1', 'NotReady', 'Unknown'], ['NodeStatusUnknown']])
   expect(renderCells(Nodes, view).slice(14, 16)).toEqual([['n5', 'Ready', 'True'], ['KubeletReady']])
@@ -47,6 +48,7 @@ it('shows an unreachable node as NotReady with condition Unknown, and its pods a
 })
 
 it('events come newest first, with type, reason, object and the scheduler’s message', () => {
+  // A topology spread constraint keeps web-6 Pending. Each event takes three rows.
   const rows = renderCells(Events, viewAt('spread-trap', 2))
   expect(rows[0].slice(1)).toEqual(['Warning'])
   expect(rows[1]).toEqual(['FailedScheduling pod/web-6'])
@@ -55,6 +57,7 @@ it('events come newest first, with type, reason, object and the scheduler’s me
   ])
 })
 
+// In `cold-open`, nothing has happened yet at cue 0. By cue 2, the only control plane is down.
 it('shows kubectl’s messages for an empty list and an unreachable API server', () => {
   expect(mount(Events, { props: { view: viewAt('cold-open', 0) } }).text()).toContain(
     'No resources found in default namespace.',

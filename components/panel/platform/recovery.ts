@@ -12,12 +12,14 @@ export interface RecoveryTimes {
   readonly recoveredAt: number | null
 }
 
+/** Returns the times of the latest recovery, else of a VM that is down, else of a running VM that has a copy. */
 export function recoveryTimesOf({ recoveries, vms }: PlatformView, at: number): RecoveryTimes {
   const lastRecovery = recoveries.at(-1)
   if (lastRecovery) {
     const lostAt = lastRecovery.at - lastRecovery.rto
     return { copiedAt: lostAt - lastRecovery.rpo, lostAt, recoveredAt: lastRecovery.at }
   }
+  // A VM's `lostAt` is -1 while it runs.
   const vm = vms.find(v => v.lostAt >= 0) ?? vms.find(v => v.copies.some(survivesDiskLoss))
   const ages = vm?.copies.filter(survivesDiskLoss).map(({ age }) => age) ?? []
   return {

@@ -8,6 +8,7 @@ import KitText from '../kit/KitText.vue'
 import type { Box } from '../kit/layout.ts'
 import { OUTCOME_LABELS, requestText } from './labels.ts'
 
+// `named`: the text starts with the client's name, because the scene has several clients.
 const { client, named, detail } = defineProps<{ client: ClientView; box: Box; named: boolean; detail: boolean }>()
 defineEmits<{ open: [] }>()
 

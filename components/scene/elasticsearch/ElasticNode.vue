@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** A node: a voter's circle if it is master-eligible, otherwise a server, followed by its shard copies. */
+/**
+ * A node: a voter's circle if it is master-eligible, otherwise a server, followed by its shard copies. `node.eligible`
+ * means master-eligible, and `node.voter` that the node is in the voting configuration.
+ */
 import { computed } from 'vue'
 import type { CopyView, NodeView } from '../../../sim/worlds/elasticsearch/view.ts'
 import KitButton from '../kit/KitButton.vue'
@@ -17,6 +20,7 @@ const { node, committedTerm, singleShard, detail } = defineProps<{
   place: NodePlacement
   /** A vote in a later term belongs to an election in progress. */
   committedTerm: number
+  /** The cluster has one shard, so its copies can be labelled « primaire » and « réplique » without a number. */
   singleShard: boolean
   /** Also shows the node's mode and each copy's document count. */
   detail: boolean

@@ -1,6 +1,7 @@
 /**
  * The texts under the drawing of an Elasticsearch cluster: the settings that explain the current state, and the
- * cluster's status. A settings line of kind `changed` is highlighted.
+ * cluster's status. A settings line of kind `changed` is highlighted. `view.cluster` is the newest committed cluster
+ * state (null before the first), and `view.masters` holds the state seen by each running master.
  */
 import { plural } from '../../../composables/plural.ts'
 import { ELECTION_TIMING } from '../../../sim/worlds/elasticsearch/constants.ts'
@@ -12,8 +13,10 @@ import { HEALTH_LABELS } from './labels.ts'
 const AWARENESS_SETTING = 'cluster.routing.allocation.awareness:'
 const HEALTH_TONES = { green: 'good', yellow: 'warning', red: 'bad' } as const
 
+/** Shows only the setting that best explains the current state. The first case that applies wins. */
 export function settingLines(view: ElasticView): TerminalLine[] {
   const { indices, awareness, forcedZones, minimumMasterNodes, cluster, nodes } = view
+  // 0 means unset, as it always is since version 7.
   if (minimumMasterNodes > 0)
     return [{ kind: 'changed', text: `discovery.zen.minimum_master_nodes: ${minimumMasterNodes}` }]
   if (indices.length === 0)
@@ -66,6 +69,7 @@ function healthOrElectionLines(view: ElasticView): OutcomeLine[] {
   if (!cluster) return []
   if (masters.length === 0) {
     if (countReachableVoters(view, cluster.voters) < cluster.quorum) return [{ text: 'quorum perdu', tone: 'bad' }]
+    // The upper bound of the random delay before a node's next election attempt, µs; 0 if none is scheduled.
     const electionWindow = Math.max(...nodes.map(node => node.electionWindow))
     return electionWindow > 0 ? [{ text: `prochain tirage : 0 à ${electionWindow / 1_000} ms` }] : []
   }

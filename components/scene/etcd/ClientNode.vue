@@ -16,6 +16,7 @@ import { isOutdated, latestRequests, responseTo } from './responses.ts'
 
 const { client, place, detail, served } = defineProps<{
   client: ClientView
+  /** Its position and its room (`cell`) in the scene. `inline` puts the name beside the icon instead of under it. */
   place: ClientPlace
   interactive: boolean
   highlight?: boolean
@@ -34,6 +35,7 @@ const hitBox = computed(() =>
   place.inline ? { x: -22, y: -28, width: 160, height: 60 } : { x: -60, y: -30, width: 120, height: 92 },
 )
 
+/** One badge per response. The oldest are dropped until the row fits. A watch shows its last event (`seen`). */
 const chips = computed(() => {
   const size = detail ? 20 : 24
   const responses = latestRequests(client, detail ? MAX_REQUESTS : 1)

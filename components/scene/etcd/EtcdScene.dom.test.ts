@@ -1,6 +1,7 @@
 /**
  * Tests the SVG drawing of an etcd cluster. A placement has one site letter per member, such as 'AAB'. The
- * `interactive` prop makes elements open context menus.
+ * `interactive` prop makes elements open context menus. `startCluster` defaults to 'AAB', with members m1 to m3 and
+ * client c1, and returns once there is a leader. `act(action, 0)` applies an action without advancing the clock.
  */
 import { mount } from '@vue/test-utils'
 import type { DOMWrapper } from '@vue/test-utils'
@@ -95,7 +96,7 @@ describe('<Scene>', () => {
     expect(names([scene.find('.member'), scene.find('.client')])).toEqual([member, client])
   })
 
-  it('highlights exactly the members and clients that a cue names', () => {
+  it('highlights exactly the members and clients named in `focus`', () => {
     const cluster = startCluster('AAB')
     const highlighted = (focus: readonly string[] | null) =>
       names(mountScene(cluster, { focus }).findAll('.highlighted'))

@@ -27,24 +27,32 @@ import MemberNode from './MemberNode.vue'
 import type { Target } from './menu-items.ts'
 import { isSiteLost } from './labels.ts'
 
-/** `half`: the scene shares its slide with another one. */
 const {
   view,
   at,
+  // A filter on `view.messages`: 'all', 'protocol' (no heartbeats or client traffic), or a pair of member names.
   messages = 'all',
+  // Stacks the sites, for an upright phone.
   portrait = false,
+  // Set on the lab page, where users experiment. Adds the terms, logs and latencies that slides omit.
   detail,
+  // The scene shares its slide with another one.
   half,
+  // Set only while playback is paused on a caption. Names the elements that the caption is about.
   focus,
 } = defineProps<SceneProps & { view: EtcdView; half?: boolean }>()
 const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
 
+// `stable` and `stableItems` below are like `computed`, but reuse equal values so that children do not rerender.
+
 const format = computed(() => (portrait ? 'portrait' : half ? 'half' : detail ? 'detail' : 'slide'))
-// `stable` and `stableItems` are like `computed`, but reuse equal values so that children do not rerender.
+// `placement` says which site each member and client is on. `layout` turns it into coordinates, and a `place` prop is
+// one element's entry in `layout`.
 const placement = stable(() => placementOf(view))
 const layout = computed(() => layoutOf(placement.value, format.value))
 const openMenu = createMenuOpener<Target>(emit, layout)
 
+/** The labels and badges drawn around each member, in the order of `view.members`. */
 const statuses = stableItems(() => memberStatuses(view, at, focus))
 const detailedMembers = stableItems(() => (format.value === 'detail' ? view.members : []))
 const clients = stableItems(() => view.clients)
@@ -60,13 +68,18 @@ const placedMessages = computed(() =>
     detail,
   ),
 )
+/** Cut links between two members, except those that a cut between their sites already shows. */
 const memberCuts = computed(() =>
   view.links
     .filter(link => link.kind === 'member' && link.cut !== 'none' && !crossesCutSiteLink(link))
     .map(link => ({ link, curve: curveBetween(layout.value, link.from, link.to)! })),
 )
 
-/** Slides show election timers only while the cluster is waiting for one to expire. */
+/**
+ * Elapsed share of a running voter's election timeout, or undefined to hide the timer. Slides show it only while the
+ * cluster cannot commit writes. `status` is the process state (up, down or paused); `standing` is the membership
+ * (voter, learner or not a member).
+ */
 const electionTimerProgress = ({ status, standing, elapsed, timeout }: MemberView) =>
   status === 'up' && standing === 'voter' && timeout > 0 && (detail || !view.served.can) ? elapsed / timeout : undefined
 
@@ -89,7 +102,10 @@ function crossesCutSiteLink({ from, to }: LinkEnds): boolean {
       :interactive="interactive"
       @open="openMenu({ kind: 'site', name }, { x: layout.sites[name].x + 80, y: layout.sites[name].y + 40 })"
     />
-    <!-- Messages pass under links, members and clients, which stay readable and clickable. -->
+    <!--
+      Messages pass under links, members and clients, which stay readable and clickable. A slide paused on a caption
+      (`focus` without `detail`) hides the unlabelled ones; the lab page keeps them.
+    -->
     <EtcdMessage
       v-for="placed in placedMessages"
       :key="placed.message.id"

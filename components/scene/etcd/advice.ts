@@ -15,6 +15,7 @@ export function adviceOf(view: EtcdView, at: number): Advice | null {
     .filter(r => r.answeredAt >= 0 && r.kind === undefined)
     .sort((a, b) => b.answeredAt - a.answeredAt || b.id - a.id)
     .at(0)
+  // `ended` is why the request ended. 'unhealthy' is etcd's "unhealthy cluster" error.
   if (lastAdminRequest?.ended !== 'unhealthy') return null
   const refusalPrefix = `etcd refuse ${lastAdminRequest.label} (unhealthy cluster) :`
   const voters = view.members.filter(m => view.voters.includes(m.name))

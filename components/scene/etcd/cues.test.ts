@@ -1,6 +1,7 @@
 /**
  * Checks that the etcd drawing agrees with the caption at each cue (a captioned time in a scenario): vote counts,
- * member states, client responses and terminal output.
+ * member states, client responses and terminal output. A test names a scenario of `sim/catalogue/etcd.ts` and a cue
+ * index, from 0. The `shop-` scenarios are those of the talk.
  */
 import { describe, expect, it } from 'vitest'
 import { scenarios } from '../../../sim/catalogue/etcd.ts'
@@ -16,6 +17,7 @@ import { isSiteLost } from './labels.ts'
 
 const world = await loadWorld('etcd')
 
+/** Returns what the drawing shows at a cue. `focus` names the elements that the caption is about. */
 function sceneAt(id: string, cue: number) {
   const scenario = scenarios.find(s => s.id === id)!
   const run = openRun(world, scenario)
@@ -32,6 +34,7 @@ function sceneAt(id: string, cue: number) {
 }
 
 it.each([
+  // Votes out of voters, as "votes/total", for each cue in order.
   ['election', ['0/3', '1/3', '2/3', '3/3']],
   ['shop-write', ['3/3', '3/3', '1/3', '2/3', '3/3']],
   ['shop-two-one', ['3/3', '1/3', '1/3', '3/3', '1/3']],
@@ -43,6 +46,7 @@ it.each([
 })
 
 it.each([
+  // Scenario, cue, the side of the partition (a site or a member), and that side's votes.
   ['shop-two-one', 4, 'B', 1],
   ['shop-partition', 2, 'A', 2],
   ['shop-reads', 3, 'B', 1],
@@ -71,6 +75,7 @@ it.each([
 
 describe('a member', () => {
   it('looks different after a restart with its disk, a rollback and a wipe', () => {
+    // The icon says what happened to the disk: 'hard-drive' is intact, 'camera' is reverted to a VM snapshot.
     expect(sceneAt('shop-follower-lost', 2).members.m2.label.icon).toBe('hard-drive')
     expect(sceneAt('shop-vm-snapshot', 1).members.m3.label.icon).toBe('camera')
     expect(sceneAt('shop-vm-snapshot', 4).members.m3).toMatchObject({ isWiped: true, value: undefined })
@@ -108,6 +113,7 @@ it('marks a site as lost after a site failure, but not when its members were sto
 })
 
 it.each([
+  // 'local' is a serializable read that may be out of date, 'stale' one that is, and 'lost' a discarded write.
   ['shop-reads', 2, 'stale'],
   ['shop-quorum-lost', 2, 'local'],
   ['shop-write-lost', 4, 'lost'],

@@ -1,6 +1,4 @@
-/**
- * Places and labels the messages in placed between etcd members and clients.
- */
+/** Places and labels the messages in flight between etcd members and clients. */
 import type { MessageView } from '../../../sim/worlds/etcd/view/view.ts'
 import type { Point } from '../kit/layout.ts'
 import { measureText } from '../kit/text.ts'
@@ -19,7 +17,10 @@ export interface PlacedMessage {
 
 const LABEL_HEIGHT = 40
 
-/** Without `detail`, acknowledgements are dots, and so is a message whose label would cover another. */
+/**
+ * Positions each message at time `at`, µs. `detail` (the lab page) keeps every label. Without it, acknowledgements are
+ * dots, and so is a message whose label would cover another.
+ */
 export function placeMessages(
   messages: readonly MessageView[],
   layout: EndpointPositions,

@@ -1,4 +1,8 @@
-/** Tests the context menus of the etcd drawing against the simulator. Items marked `more` are secondary. */
+/**
+ * Tests the context menus of the etcd drawing against the simulator. Items marked `more` are secondary. A target is the
+ * element whose menu is opened, and the world is the etcd simulator. The `replication` scenario starts with m1 (the
+ * leader) and m2 on site A, m3 on site B, and client c1 on A.
+ */
 import { beforeAll, describe, expect, it } from 'vitest'
 import { scenarios } from '../../../sim/catalogue/etcd.ts'
 import type { EtcdDescription } from '../../../sim/worlds/etcd/description.ts'
@@ -19,6 +23,7 @@ beforeAll(async () => {
 
 const viewAt = (run: Run, at: number) => frameAt<EtcdView>(run, at).view
 
+/** Returns a position: a run of the scenario and a time in it (µs), here that of its first caption. */
 function openScenario(id: string): { run: Run; at: number } {
   const run = openRun(
     world,
@@ -46,6 +51,7 @@ const secondaryLabels = ({ run, at }: { run: Run; at: number }, target: Target) 
     .filter(o => o.more)
     .map(o => o.label)
 
+/** Applies the menu item that has this label, and returns the position just after it. */
 function choose(position: { run: Run; at: number }, target: Target, label: string): { run: Run; at: number } {
   const item = actionItemsFor(viewAt(position.run, position.at), target).find(o => o.label === label)
   if (!item) expect.unreachable(`« ${label} » is not among ${primaryLabels(position, target).join(', ')}`)
@@ -74,6 +80,7 @@ describe('the world accepts every menu action', () => {
       const { run } = openScenario(id)
       const end = playStory(run)
       const refused = new Set<string>()
+      // Steps by 4 s in `npm test`, and by 100 ms in `npm run test:long`.
       for (let at = 0; at <= end; at += countForSuite(4_000_000, 100_000)) {
         for (const item of refusedItems(run, at)) refused.add(item)
       }

@@ -19,7 +19,7 @@ const scenario = scenarios.find(s => s.id === 'replication')!
 const findScenario = (id: string) => scenarios.find(s => s.id === id)
 const isActionItem = (item: MenuItem): item is ActionItem => 'action' in item
 
-/** Samples in-flight messages of each type, with their menu items. */
+/** Yields up to four in-flight messages of each type, with their menu items, while the scenario commits one write. */
 function* sampleMessages(run: Run): Generator<{ at: number; type: string; items: readonly MenuItem[] }> {
   const count: Record<string, number> = {}
   for (let at = cueInstant(run, 0); at < cueInstant(run, 3); at += 330) {
@@ -36,6 +36,7 @@ it('every message action is accepted at the exact playhead time', () => {
   playStory(run)
   const labelsByType = new Map<string, readonly string[]>()
   for (const { at, type, items } of sampleMessages(run)) {
+    // `dryRunAction` returns null if the action is accepted. `now` applies it without waiting for the next whole ms.
     for (const { action, now } of items.filter(isActionItem))
       expect([dryRunAction(run, at, action), now], `${type} at ${at}`).toEqual([null, true])
     if (items.length > 1)
@@ -50,8 +51,9 @@ it('every message action is accepted at the exact playhead time', () => {
   expect([...labelsByType.keys()]).toEqual(expect.arrayContaining(['MsgAppResp', 'answer']))
 })
 
-it('message actions replay identically from links and traces', async () => {
+it('message actions replay identically from share links and trace files', async () => {
   const originalRun = openRun(world, scenario)
+  // A time between two whole milliseconds checks that links and traces keep microsecond precision.
   const { at, items } = [...sampleMessages(originalRun)].find(
     c => c.type === 'MsgApp' && c.items.length > 2 && c.at % 1_000 !== 0,
   )!

@@ -22,6 +22,7 @@ export function messageItems(view: EtcdView, id: number): readonly MenuItem[] {
   }
   // `doomed`: the message will be lost in transit.
   if (message.doomed) return [inspectItem]
+  // `now` applies an action exactly at the playhead. By the next whole ms, the message may have arrived.
   const selector = selectorOf(view, message)
   const delayMicros = longDelayMicros(view)
   return [

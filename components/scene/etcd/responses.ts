@@ -48,7 +48,9 @@ function responseKind({
   outcome,
 }: RequestView): keyof typeof RESPONSES {
   if (lost) return 'lost'
+  // `stale` marks a watch cancelled by compaction. `missedValue` is the newer value that a read failed to return.
   if (stale || missedValue !== undefined) return 'stale'
+  // `seen` is the last event that the watch received.
   if (kind === 'watch') return seen ? 'notified' : 'watching'
   return isSerializable && outcome === 'ok' ? 'local' : outcome
 }
@@ -75,6 +77,7 @@ export function latestClientRequest(
     .at(-1)
 }
 
+/** Returns the most serious problem of the cluster or of `request`, the one on display. Otherwise reports success. */
 export function consequenceOf(view: EtcdView, request?: RequestView): Consequence {
   const badConsequence = (text: string, icon: IconName = 'smiley-sad'): Consequence => ({ text, tone: 'bad', icon })
   const kind = request && responseKind(request)

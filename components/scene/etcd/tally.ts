@@ -37,6 +37,7 @@ export function findLeaderOrFallback(view: EtcdView): MemberView | undefined {
  * (`focus`), else that of `contactedMember`, which received the request on display.
  */
 export function tallyOf(view: EtcdView, focus?: readonly string[] | null, contactedMember?: string): Tally {
+  // Votes are counted from this member's point of view.
   const member =
     view.members.find(m => (isCandidate(m) || isLeader(m)) && focus?.includes(m.name)) ??
     view.members.find(
@@ -55,6 +56,7 @@ export function tallyOf(view: EtcdView, focus?: readonly string[] | null, contac
   const reachable = reachableVoters(view, member)
   if (!isLeader(member))
     return hasQuorum(view, member) ? { votes: 0, total, text: 'pas de leader' } : tallyFor(reachable.length)
+  // Until every reachable voter has the leader's latest write, count its copies instead of votes.
   const write = member.log.findLast(entry => entry.write)
   if (write) {
     const hasCopy = (m: MemberView) =>

@@ -22,6 +22,7 @@ const ADDRESS_FLAGS = / --(endpoints|peer-urls|data-dir|initial-(cluster|cluster
 export function terminalLines(view: EtcdView, clientRequest?: ClientRequest): readonly TerminalLine[] {
   // On a tie the last one wins, so a typed command hides the request that it sent.
   const activities: Activity[] = [
+    // An empty prompt, older than any real activity.
     { at: -1, lines: [{ kind: 'command', text: '' }] },
     ...(clientRequest ? [requestActivity(view, clientRequest)] : []),
     ...view.members.flatMap(member => memberActivities(view, member)),
@@ -38,6 +39,7 @@ function consoleActivity(commands: readonly ConsoleCommandView[]): Activity {
   return lines.length <= MAX_ROWS ? { ...batch.at(-1)!, lines } : batch.at(-1)!
 }
 
+/** For a stopped client, lists the processes stopped on its site: the client, then the members that have data. */
 function shutdownActivities({ members }: EtcdView, { name, site, stoppedAt }: ClientView): Activity[] {
   if (stoppedAt === undefined) return []
   const stopped = members.filter(m => m.site === site && m.status === 'down' && m.hasData)
@@ -59,6 +61,7 @@ function commandActivity({ at, endedAt, line, output, exit }: ConsoleCommandView
   }
 }
 
+/** Shows a member's wiped disk, its return to a VM snapshot, or its panic. */
 function memberActivities(view: EtcdView, { name, diskChange, panic }: MemberView): Activity[] {
   if (diskChange?.kind === 'wiped') {
     const neverHadQuorum =

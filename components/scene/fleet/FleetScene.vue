@@ -27,8 +27,10 @@ const {
   view,
   at,
   focus = null,
+  // A filter on `view.messages`, not the messages themselves. A message's `parcel` is its type.
   messages = 'all',
   portrait = false,
+  // Set on the lab page, where users experiment. Adds the technical details that slides omit.
   detail = false,
 } = defineProps<SceneProps & { view: FleetView }>()
 const emit = defineEmits<{ open: [target: FleetTarget, x: number, y: number]; inspect: [message: number] }>()
@@ -40,6 +42,7 @@ const sites = stableItems(() => fleet.sites)
 const headings = stable(() => sites.value.map(siteHeading))
 const clusters = stableItems(() => fleet.clusters)
 const links = stableItems(() => fleet.links)
+/** One arrow from each user group to the site that it calls. */
 const routes = stable(() => (portrait ? [] : fleet.users.map(({ name, to }) => routeBetween(layout.value, name, to))))
 const messagesInFlight = computed(() =>
   // Messages would hide the labels while paused on a caption, which is when `focus` is set. In portrait, users'

@@ -22,9 +22,12 @@ const { site, cluster, box, failover, mode, focus } = defineProps<{
   site: SiteView
   cluster?: ClusterView
   box: Box
+  /** Who promotes a replica. 'person': someone, by hand. 'probe': the replica itself, after a timeout. */
   failover: FleetView['data']['failover']
+  /** Synchronous or asynchronous database replication. */
   mode: FleetView['data']['mode']
   focus: readonly string[] | null
+  /** Shows the database's last write and lag instead of only its role. */
   detail: boolean
 }>()
 
@@ -53,6 +56,7 @@ const database = computed(() => {
 const voterSpacing = computed(() => Math.min(40, ICON_COLUMN_WIDTH / site.voters))
 // A `silent` instance considers itself primary but rejects writes.
 const isActivePrimary = computed(() => site.up && site.holder?.role === 'primary' && !site.holder.silent)
+/** The database's label. `epoch` counts primaries, so a primary with an epoch above 1 was promoted by a failover. */
 const role = computed(() => {
   const holder = site.holder!
   const roleName = databaseRoleText(holder, site.up)

@@ -10,7 +10,9 @@ export function variantsOf(
   description: FleetDescription,
 ): readonly (ComparisonVariant & { readonly description: FleetDescription })[] {
   const { clusters, data, sites } = description
+  // An edge setup has machines but no Kubernetes cluster.
   if (clusters.length === 0) return edgeVariants(description)
+  // A part is the share of a cluster on one site, with its number of control planes (`voters`).
   const parts = clusters.flatMap(c => c.parts)
   const hasClusterPerSite = clusters.length > 1
   const [firstPart] = parts
@@ -51,6 +53,10 @@ const EDGE_VARIANT_TITLES = {
   arbiter: 'Avec un arbitre',
 } as const
 
+/**
+ * One variant per other way for a replica to take over: after a timeout ('probe'), after powering off the primary
+ * ('fencing'), or with a third machine's vote ('arbiter'). `data.copies` names the replicas' sites.
+ */
 function edgeVariants(
   description: FleetDescription,
 ): readonly (ComparisonVariant & { readonly description: FleetDescription })[] {

@@ -1,7 +1,8 @@
 /**
  * French labels and screen reader descriptions for the fleet scene. A fleet is a set of Kubernetes clusters with a
  * management hub, or of edge machines. `decides` means "has quorum". A site's `holder` is its database instance or
- * arbiter.
+ * arbiter. `policy` is the version of the settings that the hub distributes, and `seq` the number of a database's last
+ * write.
  */
 import type {
   ClusterView,
@@ -68,6 +69,7 @@ const MESSAGE_LABELS: Partial<Readonly<Record<FlightView['parcel'], string>>> = 
 /** Returns a message's label, or '' for unlabelled kinds. */
 export const messageKindLabel = ({ parcel }: FlightView) => MESSAGE_LABELS[parcel] ?? ''
 
+/** Returns the request totals and the status of writes. `downSince` is -1 while writes succeed. */
 export function usersText({ served, failed, downSince }: UsersView, at: number): readonly [string, string] {
   const totals =
     failed === 0

@@ -19,6 +19,7 @@ export const rowsOf = (site: Box) => grid(interiorOf(site), 3, 1)
 export function fleetLayout({ sites, users }: FleetView, portrait: boolean, detail: boolean) {
   const names = sites.map(site => site.name)
   const hubOnlySite = sites.find(site => site.hub && !site.cluster && !site.holder)?.name
+  // Whether to draw the multi-cluster tools (`FleetTools.vue`), which need a hub between two clusters.
   const hasTools =
     !portrait && sites.length === 3 && names[2] === hubOnlySite && sites.slice(0, 2).every(s => s.cluster)
   const base = sceneLayout(names, {
@@ -31,6 +32,7 @@ export function fleetLayout({ sites, users }: FleetView, portrait: boolean, deta
   const scene = hasTools ? alignLinksWithRows(base, names) : base
   const usersRow = { ...scene.footer, y: scene.height - USERS_HEIGHT, height: USERS_HEIGHT }
   const bottom = scene.height + (detail ? 32 : 0)
+  // `loss` is the text about lost writes. It goes between two user groups if possible, otherwise below them.
   const isLossBetweenUsers = !portrait && users.length === 2
   const userBoxes = grid(usersRow, users.length, users.length, isLossBetweenUsers ? 476 : 12)
   return {

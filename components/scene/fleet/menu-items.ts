@@ -56,6 +56,8 @@ function fleetSiteItems({ sites, clusters, data }: FleetView, name: string): rea
     : [{ label: `Rétablir ${name}`, action: { type: 'restore-site', site: name } }]
   if (!up && managed)
     items.push({ label: `Perdre ${name} entièrement`, action: { type: 'lose-site', site: name }, more: true })
+  // 'person' is manual failover, and 'probe' a replica that promotes itself after a timeout. The role 'copy' is a
+  // replica, and a `silent` primary is one that rejects writes.
   const allowsManualPromotion = data.failover === 'person' || data.failover === 'probe'
   if (allowsManualPromotion && up && holder && (holder.role === 'copy' || (holder.role === 'primary' && holder.silent)))
     items.push({ label: `Faire de ${name} le primaire`, action: { type: 'promote', site: name } })
@@ -68,6 +70,7 @@ function fleetSiteItems({ sites, clusters, data }: FleetView, name: string): rea
         action: { type: 'register', cluster: cluster.name },
       })
   }
+  // Quorum can be forced on a site that has control planes, once the cluster's other sites are all down.
   if (
     cluster &&
     !cluster.decides &&

@@ -37,6 +37,7 @@ export function verdictOf(view: FleetView, at: number): Verdict {
     return {
       tone: 'bad',
       headline: `${lostWrites > 1 ? `${lostWrites} écritures confirmées sont perdues` : 'Une écriture confirmée est perdue'} ; ${who}`,
+      // The outage has ended, and the loss cannot be repaired.
       over: true,
     }
   return { tone: 'good', headline: 'Tout va bien', detail: who }
@@ -50,10 +51,12 @@ function remedyOf(
   failingGroups: readonly UsersView[],
 ): Pick<Verdict, 'remedy'> {
   const [primary] = data.primaries
+  // `to` is the site that a user group calls.
   const misrouted = failingGroups.filter(u => u.to !== primary)
   if (failingGroups.some(u => u.to === primary)) return links.some(l => l.cut) ? { remedy: 'Rétablissez le lien.' } : {}
   if (primary !== undefined)
     return misrouted.length > 0 ? { remedy: `Envoyez « ${misrouted[0].name} » vers ${primary}.` } : {}
+  // A replica ('copy') can be promoted by hand if failover is manual ('person') or relies on a timeout ('probe').
   const promotable =
     data.failover === 'person' || data.failover === 'probe'
       ? sites.find(s => s.up && s.holder?.role === 'copy')

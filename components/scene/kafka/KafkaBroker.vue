@@ -18,10 +18,13 @@ import { describeBroker, isDown, lagText, ISR_STATUS_LABELS, brokerStateText } f
 const { broker, box, columns, isCompact, hasLogLabels, detail } = defineProps<{
   broker: BrokerView
   box: Box
+  /** The records to draw, by partition. A record has the same column in every replica. */
   columns: Readonly<Record<string, readonly RecordColumn[]>>
   /** Logs go under the name instead of beside it. */
   isCompact: boolean
+  /** Each log has a line of text under it. */
   hasLogLabels: boolean
+  /** Adds offsets, record numbers and the broker's state. */
   detail: boolean
   highlight?: boolean
 }>()

@@ -1,6 +1,7 @@
 /**
  * Tests the drawing, menus and panels of the simulated Kafka cluster. A cue is a captioned time in a scenario; each
- * slide click leads to the next one.
+ * slide click leads to the next one. The `kafka-two-two` and `kafka-min-three` scenarios have one partition, «
+ * commandes », with two replicas on site A and two on B. Their min.insync.replicas are 2 and 3.
  */
 import { mount } from '@vue/test-utils'
 import { beforeAll, describe, expect, it } from 'vitest'
@@ -99,6 +100,7 @@ describe('menu items', () => {
   })
 
   it('include an unclean election without a leader, and a lower minimum when writes are refused', () => {
+    // Site A is destroyed at cue 3 of `kafka-two-two`. Writes are refused at cue 2 of `kafka-min-three`.
     const labels = (view: KafkaView) => menuItemsFor(view, { kind: 'partition', name: 'commandes' }).map(o => o.label)
     expect(labels(viewOf('kafka-two-two', 3))).toContain('Forcer une élection «\u00a0unclean\u00a0»')
     expect(labels(viewOf('kafka-two-two', 0))).not.toContain('Forcer une élection «\u00a0unclean\u00a0»')

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /**
  * Draws the simulated Kafka cluster at one instant: brokers with their logs, the in-sync replicas (ISR), the
- * controllers, the topic's settings and the producers' results.
+ * controllers, the topic's settings and the producers' results. `detail` is set on the lab page, and adds what slides
+ * omit. `focus` names the elements to highlight.
  */
 import { computed } from 'vue'
 import { SECOND } from '../../../sim/kernel/time.ts'

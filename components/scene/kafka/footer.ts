@@ -9,6 +9,7 @@ import { recordColumns } from './records.ts'
 import { partitionText } from './labels.ts'
 
 export function settingLines({ partitions, clients }: KafkaView): TerminalLine[] {
+  // With several partitions, show the status of each instead. `led` means that its leader is really serving it.
   if (partitions.length !== 1)
     return partitions.map(p => ({
       text: partitionText(p),
@@ -16,6 +17,7 @@ export function settingLines({ partitions, clients }: KafkaView): TerminalLine[]
     }))
   const [{ replicas, minInsync, forced }] = partitions
   const minimum = `min.insync.replicas=${minInsync}`
+  // An operator has forced an unclean election.
   if (forced)
     return [
       { text: minimum },
@@ -34,6 +36,7 @@ export function settingLines({ partitions, clients }: KafkaView): TerminalLine[]
 
 export function outcomeLines(view: KafkaView, client: ClientView): OutcomeLine[] {
   const { counts } = client
+  // Every record that was once acknowledged, even if it is now only on a mirror (`copied`), leaderless or lost.
   const confirmedCount = counts.acknowledged + counts.copied + counts['out-of-reach'] + counts.lost
   const isOnlyProducer = view.clients.filter(({ kind }) => kind === 'producer').length === 1
   const noun = view.partitions[0].topic === 'commandes' ? 'commande' : 'écriture'

@@ -67,6 +67,7 @@ export function lagText({ lag }: ReplicaView): string {
   return lag >= 1_000_000 ? `retard ${Math.floor(lag / 1_000_000)} s` : ''
 }
 
+/** `leader` comes from the metadata. `led` is false if that broker is not really serving the partition. */
 export function partitionText({ name, leader, led, isr, replicas, minInsync }: PartitionView): string {
   return `${name} : ${leader === '' ? 'pas de leader' : `leader ${leader}${led ? '' : ' absent'}`}, ISR ${isr.length} sur ${replicas}, minimum ${minInsync}`
 }
@@ -93,6 +94,7 @@ export function describeController({ name, site, status, role }: ControllerView)
 }
 
 const CLIENT_KIND_LABELS = { producer: 'producteur', consumer: 'consommateur', mirror: 'MirrorMaker 2' } as const
+/** 'Clients' is the name of the extra site that holds the clients outside the data centres. */
 export function describeClient(client: ClientView): string {
   const { name, kind, site, acks } = client
   const activity = kind === 'consumer' ? readText(client) : countsText(client, Infinity) || 'rien envoyé'

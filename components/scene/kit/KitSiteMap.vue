@@ -15,7 +15,9 @@ const { layout } = defineProps<{
   links: readonly AnyLink[]
   focus?: readonly string[] | null
   interactive: boolean
+  /** Shows the latency of healthy links too. */
   detail?: boolean
+  /** The sites may be single machines, so link labels omit the word « site ». */
   machines?: boolean
 }>()
 const emit = defineEmits<{

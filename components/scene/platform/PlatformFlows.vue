@@ -32,6 +32,8 @@ const routes = stable(() =>
     .flatMap(({ name, alive }) => {
       const vm = view.vms.find(each => each.name === name && each.role === 'app')
       const box = vm ? vmBox(layout, name, vm.site) : isPlaying ? podBox(layout, name) : undefined
+      // `failed` and `rate` are requests per second. A dead endpoint is drawn only while some requests fail, and every
+      // route is red once they all do.
       if (!box || (!alive && view.service!.failed === 0)) return []
       const [from, to, y] = [centreOf(layout.result).x, centreOf(box).x, layout.footer.y - 12]
       const path = pathThrough([
@@ -65,6 +67,7 @@ const databaseCall = computed(() => {
   }
 })
 
+/** Positions of the disk copies that were just taken, on their way from the VM to the site that stores them. */
 const copiesInTransit = computed(() =>
   layout.siteLayouts.flatMap(({ site, storage }) =>
     storage.flatMap(item => {
@@ -73,6 +76,7 @@ const copiesInTransit = computed(() =>
       const { takenAt } = vm.copies.find(({ kind }) => kind === item.copy)!
       const [from, link] = [vmBox(layout, vm.name, vm.site), layout.links[linkName({ from: vm.site, to: site })]]
       const progress = (at - takenAt) / TRANSFER_ANIMATION.virtualDuration
+      // A copy taken at time 0 existed before the run, so it does not travel.
       if (!from || !link || takenAt === 0 || progress >= 1) return []
       return [pointAlong([centreOf(from), ...link.points, centreOf(item.box)], progress)]
     }),

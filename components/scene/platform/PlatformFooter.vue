@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /**
  * The footer of the Kubernetes cluster drawing: a kubectl terminal or the RPO/RTO timeline on the left, Pending pods
- * and the impact on users on the right. `focus` names the parts to highlight.
+ * and the impact on users on the right. `focus` names the parts to highlight. `view.controlPlane.members` is 0 in
+ * scenarios that have VMs but no Kubernetes.
  */
 import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
@@ -47,6 +48,7 @@ const pendingPods = computed(() =>
     ? unscheduledPods(view)
     : view.pods.filter(pod => pod.node === '' && pod.why !== 'none'),
 )
+// Pending pods take a strip above the result. A scene about topology spread always reserves a taller one.
 const boxes = stable(() => {
   const [pendingArea, resultBox] = splitTop(
     layout.result,

@@ -29,6 +29,7 @@ function drawAt(run: Run, at: number, detail = false) {
   return mount(PlatformScene, { props: { view: frameAt<PlatformView>(run, at).view, at, interactive: true, detail } })
 }
 
+/** Draws a scenario at the cue with this index; -1 is the last. `detail` adds what only the lab page shows. */
 function drawCue(id: string, cue: number, detail = false) {
   const run = playScenario(id)
   return drawAt(run, run.cues.at(cue)!.at, detail)
@@ -36,6 +37,7 @@ function drawCue(id: string, cue: number, detail = false) {
 
 describe('the scene', () => {
   it('shows a dead pod still reported as Running, the failed command and the unserved customers', () => {
+    // Site A is off. It held the only control plane and one of the three pods.
     const scene = drawCue('cold-open', 2)
     expect(scene.get('.stale').attributes('aria-label')).toContain('boutique-1')
     expect(scene.get('.kubectl').text()).toMatch(/rollout restart.*Unable to connect/)
@@ -56,11 +58,12 @@ describe('the scene', () => {
     )
   })
 
-  it('shows the load of each running site', () => {
+  it('shows the load of each running site, in per cent', () => {
     const loads = (cue: number) =>
       drawCue('active-active-balanced', cue)
         .findAll('.load')
         .map(load => Number(/\d+/.exec(load.text())))
+    // Both sites run, A is off, A is back with more traffic, A is off again.
     expect([0, 1, 2, 3].map(loads)).toEqual([[40, 40], [80], [60, 60], [120]])
   })
 
@@ -108,6 +111,7 @@ describe('the scene', () => {
 })
 
 describe('service and VM menus', () => {
+  // Two sites share 400 requests per second. Site A, which runs the VM boutique-a, is lost at cue 1.
   const view = viewAt(playScenario('active-active'), 0)
   const actionsOf = (target: Parameters<typeof menuItemsFor>[1], clusterView = view) =>
     menuItemsFor(clusterView, target).flatMap(c => ('action' in c ? [c.action] : []))

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /**
  * Draws one site of the Kubernetes cluster with its nodes, pods, storage and load, highlighting those named in `focus`.
- * The parent draws the VMs, which may move between sites.
+ * The parent draws the VMs, which may move between sites. Besides names, `focus` may hold 'labels' for all nodes,
+ * 'load' for the gauge, or a kind of storage.
  */
 import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
@@ -40,6 +41,7 @@ const emit = defineEmits<{ open: [target: Target, box: Box] }>()
 
 const site = computed(() => view.sites[index])
 const siteLayout = computed(() => layout.siteLayouts[index])
+/** The site's traffic. It is `collapsed` when its queue exceeds the users' timeout, so that requests fail. */
 const load = computed(() => view.service?.loads.find(each => each.site === site.value.name))
 const podNamed = (name: string) => view.pods.find(pod => pod.name === name)!
 
@@ -86,6 +88,8 @@ const podCount = computed(() => {
 const status = computed(() => {
   if (podGroupingOf(view) === 'site') return undefined
   const { name, lost } = site.value
+  // In a scene about topology spread, say whether the scheduler still counts the lost zone. It does, unless
+  // nodeTaintsPolicy is Honor.
   if (
     lost &&
     soleSpreadConstraintOf(view) &&
@@ -94,6 +98,7 @@ const status = computed(() => {
     return soleSpreadConstraintOf(view)?.nodeTaintsPolicy === 'Honor'
       ? 'éteint · ne compte plus'
       : `éteint · compte pour ${podCount.value}`
+  // When the site's last VM stopped; negative if none is down.
   const lostAt = Math.max(...view.vms.filter(vm => vm.site === name).map(vm => vm.lostAt))
   const parts = [
     lost && (lostAt < 0 ? 'éteint' : `éteint (${secondsText(Math.max(0, at - lostAt))})`),

@@ -30,6 +30,7 @@ const controlPlaneNode = computed(() => view.controlPlaneNodes.find(node => node
 
 const noteKind = computed(() => {
   const hasControlPlane = controlPlanes.value.some(vm => vm.site === site)
+  // `since` is the time of the VM's last status change, or 0 if it has had none.
   const hasRestartedElsewhere = (vm: VmView) =>
     vm.disk === 'stretched' && vm.initialSite === site && vm.site !== site && vm.since > 0
   if (isSiteLost(view, site) && controlPlanes.value.some(hasRestartedElsewhere)) return 'failover'
@@ -37,6 +38,7 @@ const noteKind = computed(() => {
     return 'no-worker'
   if (view.operatorBlocked && !hasControlPlane) return 'operator'
   if (controlPlanes.value.length === 1 && hasControlPlane) return 'api'
+  // Only the last surviving site with room for a note shows the count. During a partition, each shows its own.
   const quorumCountSite = layout.siteLayouts.findLast(
     siteLayout => siteLayout.note && !isSiteLost(view, siteLayout.site),
   )?.site

@@ -23,10 +23,12 @@ interface SiteLayout {
   readonly storage: (StorageItem & { readonly box: Box })[]
   /** Room for the quorum count, the clock or a short note. */
   note?: Box
+  /** Room for the load gauge. */
   load?: Box
 }
 
 export interface PlatformLayout extends SceneLayout {
+  /** Pods are drawn directly on their 'site', in one row per 'workload', or inside their 'node'. */
   readonly grouping: PodGrouping
   readonly siteLayouts: readonly SiteLayout[]
 }
@@ -48,6 +50,7 @@ const WORKLOAD_SIZE = { height: 64, labelWidth: 190 }
 /** Two lines under the footer. */
 const STATISTICS_HEIGHT = 60
 
+/** `portrait` stacks the sites for a phone. `detail` is the lab page, which draws pods inside their nodes. */
 export function layoutOf(view: PlatformView, portrait: boolean, detail: boolean): PlatformLayout {
   const grouping = detail && view.nodes.length > 0 ? 'node' : podGroupingOf(view)
   const context = { view, grouping, portrait, detail }
@@ -58,6 +61,7 @@ export function layoutOf(view: PlatformView, portrait: boolean, detail: boolean)
     footer: soleSpreadConstraintOf(view) ? (portrait ? 190 : 214) : view.service ? 120 : 140,
     commandWidth: hasTerminalOrTimeline ? 764 : 0,
     heightOf: site => heightOf(contents.get(site)!, context),
+    // Relative width of a site. A third site with no workload and at most one control plane is narrower.
     shareOf(site) {
       const { nodes, appVms, controlPlanes } = contents.get(site)!
       const isSmall = site === view.sites[2]?.name && nodes.length + appVms.length === 0 && controlPlanes.length < 2
@@ -112,6 +116,7 @@ const podsOn = (pods: readonly PodView[], node: string) => pods.filter(pod => po
 const nodeHeight = (podCount: number) =>
   NODE_SIZE.headingHeight + Math.max(1, Math.ceil(podCount / 2)) * NODE_SIZE.podRowHeight + NODE_SIZE.gap
 
+/** The height that a site needs for its contents. */
 function heightOf({ controlPlanes, nodes, pods, appVms, storage }: SiteContents, context: LayoutContext): number {
   const { view, grouping, detail, portrait } = context
   const vmRowsHeight = appVms.length > 0 ? LOAD_HEIGHT + ROW_HEIGHT : storage.length > 0 ? ROW_HEIGHT : 0
@@ -128,6 +133,10 @@ function heightOf({ controlPlanes, nodes, pods, appVms, storage }: SiteContents,
   return vmRowsHeight + Math.ceil(view.workloads.length / (portrait ? 2 : 1)) * WORKLOAD_SIZE.height
 }
 
+/**
+ * Places the control planes, then from top to bottom: the load gauge, a row of storage, application VMs and ungrouped
+ * pods, and the pods grouped by node or workload.
+ */
 function placeSite(site: string, contents: SiteContents, interior: Box, context: LayoutContext): SiteLayout {
   const { view, grouping } = context
   const { appVms, storage, nodes } = contents
@@ -166,6 +175,7 @@ function placeControlPlanes(
     siteLayout.vms.push(...toNamedBoxes(controlPlanes, packCells(box, controlPlanes.length, 160)))
   if (view.controlPlane.members === 0 || controlPlanes.length + nodes.length === 0) return interior
 
+  // When height is scarce, the control planes go on the left.
   if (portrait || (grouping !== 'site' && !detail)) {
     const columns = portrait ? Math.min(4, controlPlanes.length) : Math.ceil(controlPlanes.length / 2)
     const [left, remainingBox] = splitLeft(interior, columns * CONTROL_PLANE_SIZE.narrowWidth)
@@ -175,6 +185,7 @@ function placeControlPlanes(
     return remainingBox
   }
 
+  // Otherwise they take the top row. Without workers or application VMs, the note goes below, beside the storage.
   const [top, remainingBox] = splitTop(interior, CONTROL_PLANE_SIZE.height)
   if (
     view.nodes.length + appVms.length === 0 &&
@@ -185,6 +196,7 @@ function placeControlPlanes(
     placeIn(top)
     return left
   }
+  // Failing that, the note shares the top row if there is room.
   const spareWidth = top.width - controlPlanes.length * CONTROL_PLANE_SIZE.width
   const [left, note] = splitLeft(top, controlPlanes.length === 0 ? 0 : top.width - (NOTE_WIDTH + spareWidth) / 2)
   if (spareWidth >= NOTE_WIDTH) siteLayout.note = note

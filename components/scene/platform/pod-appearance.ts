@@ -38,6 +38,7 @@ export function podAppearanceOf(view: PlatformView, pod: PodView, box: Box, deta
   const { displayState, note } = podDisplayOf(view, pod)
   const status = podStatusText(pod, view)
   const role = pod.workload === view.operator ? 'opérateur' : pod.workload
+  // A live or starting pod shows its note, such as « réplica », if it has one. 'released' is a pod of a later rollout.
   const caption = ['alive', 'released', 'starting'].includes(displayState) && note ? note : role
   return {
     name: pod.name,

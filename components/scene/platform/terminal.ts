@@ -19,6 +19,7 @@ export function terminalLines(view: PlatformView, at: number, focus: readonly st
   const outOfServiceNodes = view.nodes.filter(node => node.outOfService).map(node => node.name)
   if (request) {
     const isRecent = request.outcome === 'waiting' || at - request.answeredAt < REPLY_DISPLAY_MICROS
+    // An older reply stays only while it agrees with whether the API is up, and no taint or manifest needs the room.
     const matchesApiStatus = (request.outcome === 'ok') === view.controlPlane.answers
     if (isRecent || (matchesApiStatus && !spread && outOfServiceNodes.length === 0))
       return [command(request.label), ...replyTo(request, view)]

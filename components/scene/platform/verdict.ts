@@ -15,8 +15,13 @@ function remedyForLostSites({ sites, vms, controlPlane }: PlatformView): Pick<Ve
   return siteLossRemedy({ lostVoters, voterCount, needed, missing: needed - up }, 'repartez d’une sauvegarde')
 }
 
+/**
+ * `service` is the simulated customer traffic, in requests per second (`degraded` ones are served late), or null if
+ * there is none. A workload's `alive` counts its pods that really run.
+ */
 function describeHealth({ service, controlPlane, workloads }: PlatformView): Verdict {
   const { members: memberCount, up: runningCount, quorum } = controlPlane
+  // A scenario with VMs but no Kubernetes has no API to lose.
   const isApiAvailable = memberCount === 0 || controlPlane.answers
   // With a majority running, an election restores the API. Otherwise someone must restart a member.
   const apiOutageText = runningCount < quorum ? 'personne ne décide' : 'l’API ne répond pas'
