@@ -14,6 +14,7 @@ import type { Answers, Fix } from './types.ts'
 import { isSafe } from './wording.ts'
 
 const controlPlanes = (zones: string) => [...zones].map((zone, i) => createNode(`cp${i}`, zone, true))
+/** `createNode(name, site)` gives a Ready node with 16 CPUs, so it has room for only one pod that requests 9. */
 const WORKERS = [createNode('a', 'A'), createNode('b', 'B')]
 const NODES = [...controlPlanes('ABC'), ...WORKERS]
 const NOT_READY = { status: { conditions: [{ type: 'Ready', status: 'False' }] } }
@@ -23,6 +24,7 @@ const setupOf = (objects: object[], answers: Answers = {}, fixes: Fix[] = []) =>
   answers,
   fixes,
 })
+/** A Deployment followed by one ready pod on each of `nodes`: index 0 is the controller, index 1 its first pod. */
 const webDeployment = (spec = {}, nodes = ['a', 'b']) => createWorkload('Deployment', 'web', nodes, spec)
 const specRequesting = (requests: object) => ({ containers: [{ resources: { requests } }] })
 const replaceInJson = (objects: object[], from: string, to: string) =>
@@ -142,6 +144,8 @@ describe('a workload with something that is not modelled', () => {
   })
 })
 
+// The example has two of its three control planes in Paris. Its `boutique` Deployment has four pods, two in Paris and
+// two in Lyon, under a strict zone spread constraint.
 it.each<[fixes: Fix[], api: string, pods: number]>([
   [[], 'down', 2],
   [['third-zone'], 'up', 2],
@@ -155,6 +159,8 @@ it.each<[fixes: Fix[], api: string, pods: number]>([
   expect([zone.api, report.readyAtEnd, view.workloads[0].alive]).toEqual([api, pods, pods])
 })
 
+// In the default form, site A has two of the three control planes, Kafka controllers and Elasticsearch masters, and B
+// has the third. Each site has an instance of the database (`base`) and two Kafka brokers.
 it('reports on the Kubernetes, Kafka and Elasticsearch clusters described in the form', () => {
   const causesOf = (site: string, settings = {}) => {
     const { workloads } = auditSite({ cluster: importForm({ ...createForm(), ...settings }), answers: {} }, site)

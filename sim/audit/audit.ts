@@ -1,7 +1,7 @@
 /**
  * Audits a user's cluster: simulates the loss of each site, then its isolation, in the Kubernetes model (`platform`).
  * Each loss is run in several eviction and scheduling orders, and the worst is reported. A caveat flags something that
- * is not modelled and could change a result.
+ * is not modelled and could change a result. The report's fields call a site a `zone`.
  */
 import { SECOND } from '../kernel/time.ts'
 import { createEngine } from '../kernel/world.ts'
@@ -69,6 +69,7 @@ export function auditSite(setup: Setup, site: string, onProgress?: (share: numbe
       runs.map(run => run.results[i]),
       {
         caveats: [...caveatsOf(workload), ...clusterCaveats, ...caveatsWhere({ dns: losesDns && !isDns(workload) })],
+        // `model.on` lists the node of each pod that is ready in the dump.
         lostPodCount: workload.model.on.filter(node => lostNodes.has(node)).length,
         isDatabase: workload.name === database?.workload,
       },
@@ -134,6 +135,7 @@ function createCaveatFinder(setup: Setup, lostNodes: ReadonlySet<string>): (work
     ].filter(caveat => caveat !== 'storage' || !setup.answers.storageSurvives)
 }
 
+/** Cuts the links between the site `zone` and all others, and finds the sites that can still reach the API. */
 function auditIsolation(setup: Setup, zone: string): CutReport {
   // With VM failover, the winner is the storage's preferred site, which is unknown.
   if (!isControlPlaneKnown(setup) || setup.answers.etcd === 'managed' || failoverOf(setup) !== 'none')
@@ -149,6 +151,7 @@ function auditIsolation(setup: Setup, zone: string): CutReport {
   }
 }
 
+/** Worst first: a lost API, then the most stopped workloads, then the fewest safe ones. */
 function compareZones(a: ZoneReport, b: ZoneReport): number {
   return (
     Number(b.api === 'down') - Number(a.api === 'down') ||

@@ -46,7 +46,13 @@ function obstacleOf(state: PlatformState, pods: readonly Pod[]): Cause | undefin
   return pending ?? (podsOnStoppedNodes.length > 0 ? 'fencing' : undefined)
 }
 
-/** A Pending pod may preempt the pods that keep it out, or could have been scheduled before their replacements. */
+/**
+ * The caveats of each workload whose result depends on competition for nodes:
+ * - `preemption`: a Pending pod could evict pods of lower priority, which the model does not simulate.
+ * - `contention`: its replacements found room, but other pods could have been scheduled there first.
+ *
+ * `i` and `competitor` are positions in `workloads`. The model has its own order, given by `workloadIndexes`.
+ */
 export function findContentionCaveats(
   simulation: SiteLossSimulation,
   workloads: readonly Workload[],
@@ -76,6 +82,7 @@ export function findContentionCaveats(
   let highestUnschedulablePriority = -Infinity
   for (const [i, pods] of podsByWorkload(simulation).entries()) {
     const pending = pods.filter(pod => !isBound(pod))
+    // Only workloads that lost pods with the site, and that have Pending ones, wait for room.
     if (!state.apiUp || pending.length === 0 || podStats[i].servingAfterLoss === podStats[i].servingBefore) continue
     const { priority } = workloads[i]
     if (pending.some(pod => /Insufficient|Too many pods/.test(pod.schedulingError))) {
@@ -86,6 +93,7 @@ export function findContentionCaveats(
   }
   for (const i of rescheduledWorkloads)
     if (competitorsOf(i).some(competitor => rescheduledWorkloads.has(competitor))) caveats[i].push('contention')
+  // Some pod is Pending for lack of resources, so it competes with every workload that requests CPU or memory.
   if (highestUnschedulablePriority > -Infinity) {
     for (const [i, index] of simulation.workloadIndexes.entries())
       flagCompetitor(
@@ -106,6 +114,7 @@ function findWorkloadsWithoutSpareRoom(
 ): number[] {
   const snapshot = createSnapshot(state)
   return candidates.filter(i => {
+    // Spread and anti-affinity are dropped, because they would reject nodes that do have room.
     const spec = { ...state.podSpecs[workloadIndexes[i]], spread: [], podAntiAffinity: [], existingAntiAffinity: [] }
     return filterNodes(snapshot, { workload: workloadIndexes[i], spec, volumeSite: -1 }).feasible.length === 0
   })

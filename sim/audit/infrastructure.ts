@@ -46,6 +46,7 @@ export function etcdMembers(setup: Setup): Voter[] {
       ? etcd.map((site, i) => ({ name: `etcd ${i + 1}`, site }))
       : votersAmong(setup, node => (etcd === 'stacked' ? node.runsApiServer : node.runsEtcd))
   if (setup.fixes?.includes('third-zone')) {
+    // One member on each of three sites: an existing one if the site has any, otherwise a new control plane.
     return [...listSites(setup), THIRD_SITE]
       .slice(0, 3)
       .map((site, i) => members.find(member => member.site === site) ?? { name: `cp +${i + 1}`, site })
@@ -82,8 +83,10 @@ export function describeInfrastructure(
   function toVm(name: string, site: string, ready: boolean): VmDescription {
     const isVoter = voters.some(voter => voter.name === name)
     const failsOver = failover === 'all' || (failover === 'control-plane' && isVoter)
+    // Each site gets a host `up/<site>`. NotReady nodes go on `down/<site>`, which `initialActions` powers off.
     const host = `${ready ? 'up' : 'down'}/${site}`
     hosts.set(host, site)
+    // The hypervisor can restart a VM on another site only if its disk is `stretched`.
     return { name, host, role: isVoter ? 'control-plane' : 'node', disk: ready && failsOver ? 'stretched' : 'local' }
   }
   const vms = [
@@ -115,7 +118,10 @@ export function describeInfrastructure(
 const votersAmong = (setup: Setup, predicate: (node: ClusterNode) => boolean) =>
   setup.cluster.nodes.filter(predicate).map(node => ({ name: node.name, site: siteOfNode(setup, node) }))
 
-/** The model runs etcd and the API server together. When they are apart, it is given the one that this loss stops. */
+/**
+ * The model has one kind of control plane, which runs both etcd and the API server. Its voters are the etcd members,
+ * or the API servers if the lost site holds all of them. A managed or unknown etcd is one voter that is never lost.
+ */
 function chooseVoters(setup: Setup, lostSite?: string): Voter[] {
   const [members, servers] = [etcdMembers(setup), apiServers(setup)]
   if (members.length === 0) return [{ name: 'API', site: PROVIDER_SITE }]

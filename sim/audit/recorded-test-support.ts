@@ -12,7 +12,7 @@ export interface RecordedLoss {
   readonly name: string
   readonly dump: string
   readonly lostNodes: readonly string[]
-  /** By workload, once settled and before any human action. */
+  /** By workload, such as "2 Ready; 1 Terminating", once settled and before any human action. */
   readonly statuses: Readonly<Record<string, string>>
 }
 
@@ -25,9 +25,11 @@ export function toRecordedLoss(dump: string, { plan, statuses }: Recording): Rec
 }
 
 export function compareWithRecording({ name, dump, lostNodes, statuses }: RecordedLoss) {
+  // The lost nodes are assigned to a made-up site named 'lost', whose loss is then audited.
   const answers = { sites: Object.fromEntries(lostNodes.map(node => [node, 'lost'])), storageSurvives: true }
   const { workloads } = auditSite({ cluster: importCluster(readDump(dump)), answers }, 'lost')
   return Object.entries(statuses).map(([workload, status]) => {
+    // The audit names an ownerless pod after the pod itself, not after the recording's workload.
     const prediction = workloads.find(report => report.name === (report.kind === 'Pod' ? `${workload}-1` : workload))
     const realReadyCount = Number(/(\d+) Ready/.exec(status)?.[1] ?? 0)
     const isFalselySafe = prediction !== undefined && isSafe(prediction) && realReadyCount < prediction.readyAtEnd!

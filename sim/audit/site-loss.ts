@@ -75,11 +75,12 @@ export function startSimulation(
         order >= FIRST_ORDER_WITH_RANDOM_NODES && survivingNodes.length > 0
           ? on.map(() => survivingNodes[randomInt(random, survivingNodes.length)].name)
           : []
-      // A service finds its workload by name, whatever the namespace.
+      // The model's service finds its workload by name alone, so namesakes in other namespaces are renamed.
       return {
         ...model,
         name: name === serviceName && i !== workloadWithTraffic ? `${name}/${i}` : name,
         prefer: [...on, ...randomNodes],
+        // First race: in half of the orders, a replacement is scheduled before the node's next pod is evicted.
         evictionInterval: order % 4 >= 2 ? SECOND / 2 : 0,
       }
     },
@@ -90,6 +91,7 @@ export function startSimulation(
     vms: reorder(infrastructure.vms),
     settings: {
       ...infrastructure.settings,
+      // Second race: in odd orders, two nodes are tainted before evictions stop in a partly lost zone.
       taintsBeforeEvictionsStop: order % 2 === 0 ? 0 : 2,
       // Timed retries only refresh the scheduler's messages, and dominate the cost of a large cluster.
       pendingPodRetryDelay: 2 * MAX_DURATION,
@@ -140,6 +142,7 @@ export function simulateFencing(simulation: SiteLossSimulation): number[] {
 export const compareWorstFirst = (a: ServingPodStats, b: ServingPodStats) =>
   a.servingAtEnd - b.servingAtEnd || b.outageSeconds - a.outageSeconds || b.settledSeconds - a.settledSeconds
 
+/** Places the form's database for the worst case, and applies the `nodeTaintsPolicy: Honor` fix to other workloads. */
 function adaptWorkload(setup: Setup, site: string, model: WorkloadDescription): WorkloadDescription {
   const { nodes, database } = setup.cluster
   if (model.name === database?.workload || model.name === database?.operator?.workload) {
@@ -174,6 +177,7 @@ function runUntilSettled(simulation: SiteLossSimulation, onSample?: (counts: rea
   }
 }
 
+/** Whether pods await their eviction, or nodes their NoExecute taint. A null `interval` means evictions stopped. */
 const isEvicting = ({ apiUp, controllerManager: { evictionDeadlines, taintQueues } }: PlatformState) =>
   apiUp && (evictionDeadlines.size > 0 || taintQueues.some(queue => queue.interval !== null && queue.nodes.size > 0))
 

@@ -39,6 +39,7 @@ export function buildWorkloadReport(
     ...results.flatMap(result => result.caveats),
     ...caveatsWhere({
       order: results.some(result => result.servingAtEnd !== worst.servingAtEnd),
+      // `model.on` has one entry per pod that is ready in the dump, which the simulation must reproduce.
       mismatch: results.some(result => result.servingBefore !== model.on.length),
     }),
   ])
@@ -95,6 +96,7 @@ function outcomeOfShortfall({ servingAtEnd, servingAfterFencing }: SimulationRes
   return servingAfterFencing > 0 || ['api', 'bare-pod', 'primary'].includes(cause) ? 'manual' : 'down'
 }
 
+/** Why the workload ends with fewer pods than desired. `unready` means that they were missing before the loss. */
 function causeOfShortfall(
   { kind }: Workload,
   result: SimulationResult,
@@ -103,8 +105,11 @@ function causeOfShortfall(
   if (result.servingAtEnd >= result.servingBefore) return 'unready'
   if (kind === 'Pod') return 'bare-pod'
   if (kind === 'DaemonSet') return result.servingAtEnd > 0 ? 'unready' : 'no-node'
+  // A database replica survived, but nothing promoted it.
   if (isDatabase && result.servingAtEnd === 0 && lostPodCount < result.servingBefore)
     return result.obstacle === 'api' ? 'api' : 'primary'
+  // If tainting the lost nodes out-of-service (fencing) brings no pod back, what still blocks them after it is the real
+  // cause. Stopped evictions are reported as they are.
   const permanentObstacle =
     result.servingAfterFencing > result.servingAtEnd || result.obstacle === 'evictions-stopped'
       ? undefined

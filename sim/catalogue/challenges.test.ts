@@ -8,9 +8,13 @@ import { loadWorld } from '../run/worlds.ts'
 import type { EtcdView } from '../worlds/etcd/view/view.ts'
 import { challenges } from './challenges.ts'
 
-/** An action, or a number of seconds to wait. */
+/** An action, or a number of seconds to wait. A negative number rewinds. */
 type Move = TimedAction['action'] | number
 
+/**
+ * Plays the challenge `defi-<name>`. Its `status` stays 'playing' until the goal is met or a rule is broken.
+ * `placement` has one letter per etcd member, its site. `view` is the cluster before the first move.
+ */
 async function play(name: string, moves: readonly Move[], placement?: string) {
   const challenge = challenges.find(({ scenario }) => scenario.id === `defi-${name}`)!
   const scenario = placement ? withPlacement(challenge.scenario, [...placement]) : challenge.scenario
@@ -41,7 +45,13 @@ const force = command('etcd --name m3 --force-new-cluster')
 const leader = (await play('leaders', [])).view.members.find(member => member.role === 'leader')!.name
 const follower = leader === 'm3' ? 'm2' : 'm3'
 
-it.each<[string, string, string, Move[]]>([
+// The goal of each challenge:
+// - ecritures: stop etcd's writes in at most two moves. m1 and m2 are on A, m3 and m4 on B, m5 on C.
+// - leaders: have two etcd members believe that they lead at the same time.
+// - statefulset: restart the pod base-0, whose node n1 was lost with site A 600 s ago, without restoring A.
+// - kafka: lose an acknowledged message while the partition has a leader.
+// - quorum: from the console only, restart etcd with its data on m3, the last member that has a disk.
+it.each<[challenge: string, label: string, status: string, moves: Move[]]>([
   ['ecritures', 'a site and a member', 'won', [lose('A'), crash('m5')]],
   ['ecritures', 'a site and a link', 'won', [lose('C'), { type: 'cut', from: 'A', to: 'B' }]],
   ['ecritures', 'two members', 'playing', [crash('m1'), crash('m3')]],
@@ -70,6 +80,7 @@ it.each<[string, string, string, Move[]]>([
   expect(await play(name, moves)).toMatchObject({ status, moves: count })
 })
 
+// Five members must survive the loss of any site. Each one placed differently from AAAAB counts as a move.
 it.each([
   ['AABCB', 'won', 2],
   ['CCBBA', 'won', 5],
@@ -84,6 +95,7 @@ it('no single failure stops writes, so two is the minimum', async () => {
   const { view } = await play('ecritures', [])
   const targets = targetsOf(view).filter(target => target.kind !== 'client')
   for (const item of targets.flatMap(target => menuItemsFor(view, target)))
+    // `more` marks the secondary items of the context menu.
     if ('action' in item && !item.more && !item.action.oneWay)
       expect((await play('ecritures', [item.action])).status, item.label).toBe('playing')
 })

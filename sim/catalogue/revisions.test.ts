@@ -82,6 +82,8 @@ it('uses corrected captions for an old trace, also when it falls back to archive
     ...original,
     story: original.story.map(step => ('cue' in step ? { ...step, cue: 'Corrigé.' } : step)),
   }
+  // Arguments: the trace's reference, the catalogue lookup, whether another engine version wrote the trace, and the
+  // copy of the scenario that the trace embeds.
   const resolved = await resolveScenario(
     { id: original.id, revision: revisionOf(original) },
     () => corrected,

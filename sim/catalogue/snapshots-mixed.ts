@@ -29,6 +29,7 @@ export const snapshotsMixed: Scenario = {
     },
     { act: { type: 'lose-site', site: 'A' }, plus: 100_000 },
     { act: { type: 'lose-site', site: 'B' }, plus: 100_000 },
+    // `entries` is the number of log entries that the disk loses, out of eight.
     { act: { type: 'roll-back-disk', member: 'm1', entries: 4 }, plus: 100_000 },
     { act: { type: 'roll-back-disk', member: 'm2', entries: 3 }, plus: 100_000 },
     { act: { type: 'roll-back-disk', member: 'm3', entries: 1 }, plus: 100_000 },

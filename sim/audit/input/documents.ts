@@ -15,6 +15,7 @@ export interface ParsedValue {
 
 const TRUNCATED_MESSAGE = 'le fichier est tronqué. Refaites l’export en le redirigeant vers un fichier'
 const TOO_DEEP_MESSAGE = `l’imbrication dépasse ${LIMITS.depth} niveaux`
+/** A line with too much indentation or too many `- ` and `? ` markers, or too many `[` and `{` in a row. */
 const TOO_DEEP_YAML_PATTERN = new RegExp(`^[ ?-]{${4 * LIMITS.depth}}|(?:[[{] ?){${LIMITS.depth + 1}}`, 'm')
 
 const errorAt = (text: string, offset: number, cause: string) =>
@@ -26,6 +27,7 @@ export function* readJson(text: string): Generator<ParsedValue> {
   for (let i = 0; i < text.length; i++) {
     const character = text[i]
     if (character === '"') {
+      // Skips the string, whose brackets do not count.
       for (i++; i < text.length && text[i] !== '"'; i++) if (text[i] === '\\') i++
     } else if (character === '{' || character === '[') {
       if (++depth > LIMITS.depth) throw errorAt(text, i, TOO_DEEP_MESSAGE)
@@ -60,6 +62,7 @@ export function* readYaml(text: string): Generator<ParsedValue> {
     // kubectl writes `kind` after the items. Without this check, a list cut short would be valid YAML.
     if (/^items:/m.test(document) && !/^kind: +["']?\w*List/m.test(document))
       throw errorAt(text, end, TRUNCATED_MESSAGE)
+    // A document with an anchor (`&name`) is parsed whole, because an item may refer to another.
     if (itemsHeader === null || /[:-] &[\w-]+(?: |$)/m.test(document)) {
       yield { value: parseYamlRange(text, start, end), end }
       continue

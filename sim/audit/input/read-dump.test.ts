@@ -48,6 +48,7 @@ it('reads the older zone and master labels', () => {
   expect(importCluster(readDump(jsonWithOldLabels)).nodes[0]).toMatchObject({ zone: 'Paris', runsEtcd: true })
 })
 
+// As a replacement string, '$&' keeps the spaces as they are; a tab destroys the alignment.
 it.each(['$&', '\t'])('reads a table of nodes, aligned or not (%j)', separator => {
   const table = [
     'NAME   STATUS     ROLES           AGE   VERSION   ZONE',

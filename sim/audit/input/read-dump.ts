@@ -8,8 +8,11 @@ import type { Dump, Kind } from './objects.ts'
 
 /** Unindented lines that a terminal or a chat adds: code fences, warnings, commands and bare prompts. */
 const NOISE_PATTERNS = [
+  // Code fences, kubectl warnings and klog lines such as `E0102 15:04`.
   /^(?:```|Warning: |[EWI]\d{4} \d\d:).*/gm,
+  // A `kubectl … get` command after an optional prompt. The lookahead spares lines of JSON and YAML.
   /^(?:(?![\s{"]|- |\[\s*\{).{0,200}?[\s$>#%])?(?:kubectl|oc|k)(?:\.exe)? (?:.{0,200} )?get .*/gm,
+  // A prompt with no command.
   /^(?:(?![\s{"]|- |\w+: ).{0,200})?[$>#%❯] *$/gm,
 ]
 

@@ -39,6 +39,8 @@ const outcomesOf = (view: ElasticView) =>
     c.requests.map(r => ({ client: c.name, outcome: r.outcome, hasNoMasterError: r.error.includes('no master') })),
   )
 
+// es-a and es-b are master-eligible, on A and B. The voting-only node tb starts on C before cue 1. A is lost before cue
+// 2, and the client on B then reads and writes.
 describe('two zones and a tiebreaker', () => {
   const { run, viewAtCue, eventsNamed } = play('es-tiebreaker')
 
@@ -76,6 +78,8 @@ describe('two zones and a tiebreaker', () => {
   })
 })
 
+// Two shards, each with a copy in both zones. A is lost before cue 1 and returns before cue 3. Data nodes are named
+// after their zone: a1, a2, b1, b2.
 it('without forced awareness, all copies are allocated on B after one minute', () => {
   const { viewAtCue, eventsNamed } = play('es-crowded')
   const finalView = viewAtCue(2)
@@ -101,6 +105,7 @@ it('relocates one copy of each shard to A when it returns, and stays green', () 
   ).toEqual(['0a STARTED', '0b STARTED', '1a STARTED', '1b STARTED'])
 })
 
+// B is lost before cue 1 and returns, then A is lost before cue 3. cA and cB are the clients on A and B.
 it('with two nodes on A and one on B, survives only the loss of B; without a master it reads but does not write', () => {
   const { viewAtCue } = play('es-two-one')
   expect(outcomesOf(viewAtCue(1))).toEqual([{ client: 'cA', outcome: 'ok', hasNoMasterError: false }])
@@ -114,6 +119,7 @@ it('with two nodes on A and one on B, survives only the loss of B; without a mas
   expect(finalView.clients[1].requests[1].docs).toBe(1)
 })
 
+// The link between A and B is cut after cue 0, then each site's client writes.
 it('with two nodes per site, the site with two of the three voters survives, and the seed decides which one', () => {
   const [bSurvives, aSurvives] = [play('es-two-two-b'), play('es-two-two-a')]
   expect(scenarios.find(s => s.id === 'es-two-two-b')!.description).toEqual(
@@ -151,6 +157,7 @@ it('losing three of five nodes stops the cluster only if they fail together', ()
   expect(runningNodes(oneByOne.viewAtCue(3))).toEqual(runningNodes(atOnce.viewAtCue(1)))
 })
 
+// One node per site. The link is cut, both clients write before cue 2, and the link is restored before cue 3.
 it('minimum_master_nodes=1 gives two masters that both acknowledge writes and never merge', () => {
   const { viewAtCue } = play('es-minimum-master-nodes')
   expect(viewAtCue(2).masters.map(m => m.master)).toEqual(['es-a1', 'es-b1'])

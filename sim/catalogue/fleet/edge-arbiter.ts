@@ -18,9 +18,11 @@ export const edgeArbitrated: Scenario = {
       plus: 300_000,
     },
     { act: { type: 'restore-site', site: 'n1' }, plus: 1_000_000 },
+    // 'copy-back': the replica has caught up, so the primary waits for it again.
     { act: { type: 'cut', from: 'n1', to: 'n2' }, event: 'copy-back', plus: 1_500_000 },
     {
       cue: 'Le lien entre n1 et n2 est coupé : l’arbitre entend encore n2, n1 n’a pas sa voix. Un seul primaire.',
+      // The primary stops waiting for its unreachable replica.
       event: 'copy-dropped',
       plus: 1_500_000,
     },

@@ -24,6 +24,7 @@ export const edgeFenced: Scenario = {
       plus: 300_000,
     },
     { act: { type: 'restore-site', site: 'n1' }, plus: 1_000_000 },
+    // 'copy-back': the replica has caught up, so the primary waits for it again.
     { cue: 'n1 revient en copie, se met à jour ; n2 l’attend de nouveau.', event: 'copy-back', plus: 300_000 },
     { act: { type: 'cut', from: 'n1', to: 'n2' }, plus: 1_500_000 },
     {

@@ -17,10 +17,12 @@ export const stretchedLost: Scenario = {
     { act: { type: 'lose-site', site: 'B' }, plus: 500_000 },
     {
       cue: 'B est perdu : A garde deux voix sur trois, l’opérateur laisse partir la copie, les écritures reprennent.',
+      // The primary stops waiting for its unreachable replica.
       event: 'copy-dropped',
       plus: 300_000,
     },
     { act: { type: 'restore-site', site: 'B' }, plus: 1_000_000 },
+    // 'copy-back': the replica has caught up, so the primary waits for it again.
     { act: { type: 'lose-site', site: 'A' }, event: 'copy-back', plus: 3_000_000 },
     {
       cue: 'A est perdu : une voix sur trois. La copie de B a tout, mais l’opérateur attend une API qui ne répond pas.',

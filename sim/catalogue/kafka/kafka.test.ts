@@ -1,6 +1,7 @@
 /**
  * Plays the Kafka scenarios and checks the events that they record. The event `ended` is the end of a produce request.
- * A cue is a captioned time in a scenario, numbered from 0.
+ * A cue is a captioned time in a scenario, numbered from 0. `boutique`, `producteur` and `capteur` are producers, and
+ * `lecteur` is a consumer. Times are in µs.
  */
 import { beforeAll, describe, expect, it } from 'vitest'
 import { kafka } from '../../worlds/kafka/world.ts'
@@ -58,6 +59,7 @@ function play(id: string) {
 
 const SECOND = 1_000_000
 
+// Four replicas with min.insync.replicas=2: b1 and b2 on A, b3 and b4 on B. The link is throttled before A is lost.
 describe('kafka-two-two: the ISR shrinks to site A, which is then destroyed', () => {
   let played: ReturnType<typeof play>
   beforeAll(() => {
@@ -103,10 +105,12 @@ describe('kafka-two-two: the ISR shrinks to site A, which is then destroyed', ()
     expect(offline - destroyedAt).toBeLessThan(10 * SECOND)
     const elected = played.firstEvent('leader-elected')
     expect(elected.fields).toMatchObject({ broker: 'b3', how: 'unclean' })
+    // The consumer had read up to offset 7, which the new leader lacks.
     expect(played.firstEvent('consumer-moved').fields).toMatchObject({ from: 7, to: 4 })
   })
 })
 
+// Two replicas on each of A and B, with min.insync.replicas=3. A is destroyed, then the setting is lowered to 2.
 describe('kafka-min-three', () => {
   it('loses no message but returns NOT_ENOUGH_REPLICAS until min.insync.replicas is lowered', () => {
     const played = play('kafka-min-three')
@@ -121,12 +125,14 @@ describe('kafka-min-three', () => {
   })
 })
 
+// Two replicas on A and one on B. B's leaves the ISR, A is destroyed, then an unclean election is forced.
 it('kafka-two-one: loses acknowledged messages and also refuses writes', () => {
   const played = play('kafka-two-one')
   expect(played.client('producteur').counts).toMatchObject({ lost: 5, refused: 2 })
   expect(played.eventsOf('leader-elected').at(-1)!.fields).toMatchObject({ broker: 'b3', how: 'unclean' })
 })
 
+// One broker and one controller on each site. A, where b1 leads, is destroyed just before cue 1.
 it('kafka-three-sites: loses no message and elects a leader within 10 s', () => {
   const played = play('kafka-three-sites')
   expect(played.eventsOf('messages-lost')).toEqual([])
@@ -190,6 +196,7 @@ describe('kafka-controllers-lost', () => {
 it('kafka-mirror: loses the messages that MirrorMaker 2 had not copied yet', () => {
   const played = play('kafka-mirror')
   const { copied, lost } = played.client('producteur').counts
+  // `copied` counts the messages that survive only in the mirror cluster.
   expect({ copied, lost }).toEqual({ copied: 4, lost: 3 })
   expect(played.client('lecteur').readCount).toBe(copied)
   expect(played.firstEvent('messages-lost').fields.total).toBe(3)

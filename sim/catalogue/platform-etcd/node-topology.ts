@@ -10,7 +10,10 @@ import { controlPlanesOn, hostOf, sitesWithHosts } from './layouts.ts'
 
 const labels = { 'topology.kubernetes.io/region': 'paris' }
 
-/** A shop with one pod on each worker. `planes` and `workers` give the site of each VM. */
+/**
+ * A shop with one pod on each worker, and one VM per entry of the two lists of sites.
+ * @param spread `hard` is a DoNotSchedule zone constraint, and `honor` adds nodeTaintsPolicy: Honor
+ */
 function spreadShop(controlPlaneSites: string[], workerSites: string[], spread: 'hard' | 'honor'): PlatformDescription {
   const nodes = workerSites.map((site, i) => ({ name: `n${i + 1}`, host: hostOf(site), role: 'node' as const }))
   const nodeNames = nodes.map(node => node.name)

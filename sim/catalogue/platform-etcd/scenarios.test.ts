@@ -43,6 +43,7 @@ function playScenario(id: string) {
   }
 }
 
+// cp1 and cp2 are on A, cp3 on B. The host of cp1, the etcd leader, is lost before cue 1, and all of A before cue 4.
 describe('leader-machine-lost', () => {
   const result = playScenario('leader-machine-lost')
   const { heartbeatInterval, electionTicks } = result.state.store.settings
@@ -61,6 +62,7 @@ describe('leader-machine-lost', () => {
       store: { leader: 'cp2', term: 2 },
       controlPlane: { answers: true, up: 2 },
     })
+    // The first 'api-restored' event is the initial election.
     const [lost, restored] = [result.events('api-lost')[0].at, result.events('api-restored')[1].at]
     expect(restored - lost).toBeGreaterThan(timeout - heartbeatInterval)
     expect(restored - lost).toBeLessThan(2 * timeout)
@@ -76,6 +78,7 @@ describe('leader-machine-lost', () => {
     expect(detectionDelay).toBeGreaterThan(17_000_000)
     expect(detectionDelay).toBeLessThanOrEqual(18_000_000)
     expect(result.viewAtCue(3).store?.members.map(m => m.role)).toEqual(['follower', 'leader', 'follower'])
+    // `life` counts the member's starts.
     const back = result.events('etcd-started').find(e => e.member === 'cp1' && e.life === 2)
     const leaderElection = result.events('etcd-role-changed').find(e => e.to === 'leader' && e.member === 'cp2')
     expect(back?.at).toBeGreaterThan(leaderElection?.at ?? Infinity)
@@ -95,6 +98,7 @@ describe('leader-machine-lost', () => {
   })
 })
 
+// One control plane per site. A is lost, then its cp1 is started on B from a disk replica that is four minutes old.
 describe('replica-among-members', () => {
   const result = playScenario('replica-among-members')
 
@@ -115,11 +119,13 @@ describe('replica-among-members', () => {
     expect(rpo).toBe(240_000)
     expect(result.narrations('recovered')[0]).toMatch(/son disque a 4.min de retard/)
     expect(result.viewAtCue(3)).toMatchObject({ controlPlane: { answers: true, up: 2, members: 3 } })
+    // A stopped member has an empty role.
     expect(result.viewAtCue(3).store?.members[0]).toMatchObject({ role: '', panicked: true })
     expect(result.viewAtCue(3).vms[0]).toMatchObject({ status: 'running', site: 'B' })
   })
 
   it('the restored member never catches up, so the question to the audience has one right answer', () => {
+    // The scenario's answer "it catches up" waits for cp1 to apply entry 176.
     const caughtUp = result.events('etcd-applied').filter(e => e.member === 'cp1' && e.index === 176)
     expect(caughtUp.every(e => e.at < result.events('site-lost')[0].at)).toBe(true)
   })
@@ -136,12 +142,14 @@ describe('surviving a site loss', () => {
   })
 
   it('three zones interrupt the API only when the leader is lost', () => {
+    // Cues 1, 3 and 5 follow the loss of A, B and C. Each zone returns before the next is lost.
     const { viewAtCue } = playScenario('each-zone-lost')
     for (const i of [1, 3, 5]) expect(viewAtCue(i).controlPlane).toMatchObject({ answers: true, up: 2 })
     expect([1, 3, 5].map(i => Math.ceil(viewAtCue(i).controlPlane.downtime / 1_000_000))).toEqual([2, 2, 0])
   })
 
   it('two members on each site survive a site loss only with a fifth elsewhere', () => {
+    // The fifth member is down at cue 1, site A too at cue 2, and the fifth is back at cue 3.
     const { viewAtCue } = playScenario('two-two-witness')
     expect([1, 2, 3].map(i => viewAtCue(i).controlPlane.answers)).toEqual([true, false, true])
   })

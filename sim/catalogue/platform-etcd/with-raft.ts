@@ -34,6 +34,7 @@ export const thirdZoneRaft: Scenario = {
       focus: ['cp2', 'cp3'],
       plus: 410 * SECOND,
     },
+    // With the 410 s above, this keeps the release at 11:00.
     { ...deploy, plus: 9_950_000 },
     ...ending,
   ],

@@ -1,6 +1,7 @@
 /**
  * Checks that the VM and Kubernetes scenarios produce the figures given in their captions. `viewAtCue(n)` is the
  * cluster at the nth caption, from 0, and `view()` at the end. An `alive` pod really runs, whatever the API says.
+ * Event times are in seconds, and all other times in µs. A VM restart takes 138 s: 18 s to detect, 120 s to boot.
  */
 import { describe, expect, it } from 'vitest'
 import { rowAt } from '../../kernel/trace.ts'
@@ -44,6 +45,8 @@ function playScenario(id: string) {
   }
 }
 
+// A shop has one pod on A (node n1) and two on B. Site A is lost with the only control plane before cue 1, and a
+// rollout is attempted at 11:00, before cue 2.
 describe('cold-open', () => {
   const result = playScenario('cold-open')
   it('B’s pods run, a third of the requests fails, and nothing changes for seven minutes', () => {
@@ -97,6 +100,8 @@ describe('third-zone', () => {
   })
 })
 
+// Site A is lost with workers n1 to n4 and one of three control planes. `photos` can run anywhere, `imprimante` is
+// pinned to n4, `commandes` is a StatefulSet, and the service has a second pod on B.
 describe('site-loss', () => {
   const result = playScenario('site-loss')
   it('marks nodes NotReady at 50 s, then evicts one node every 10 s, the control plane taking the first turn', () => {
@@ -134,6 +139,7 @@ describe('active/passive', () => {
     const { view, run } = playScenario('active-passive-backup')
     expect(run.cues.map(({ at }) => Math.floor(at / HOUR))).toEqual([2, 10, 16])
     expect(view().recoveries).toMatchObject([{ kind: 'backup', rpo: 8 * HOUR, rto: 6 * HOUR }])
+    // `longest` is the longest outage. `lost` counts the requests missing from the backup, at 100 per second.
     expect(view().service).toMatchObject({ longest: 6 * HOUR, lost: 8 * 3_600 * 100 })
   })
 
@@ -201,6 +207,7 @@ describe('a single control plane', () => {
   })
 })
 
+// The primary, base-0, runs on n1 in site A with every control plane. The replica and the operator are on B.
 describe('a database operator without an API', () => {
   it.each([
     ['mono-cp-lost', 1],
@@ -250,6 +257,7 @@ describe('a database operator without an API', () => {
   })
 })
 
+// Four pods, two on A and two on B, with maxSkew 1. Site A is lost and the API stays up.
 describe('topologySpreadConstraints', () => {
   it('DoNotSchedule and Ignore: both replacements stay Pending', () => {
     const view = playScenario('spread-trap').view()

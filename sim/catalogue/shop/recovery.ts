@@ -32,6 +32,7 @@ const MEMBERSHIP_CHANGE_DELAY = 5_600_000
 const loseA = act({ type: 'lose-site', site: 'A' }, 500_000)
 const stopM3 = act({ type: 'crash', member: 'm3' })
 const wipeM3 = act({ type: 'wipe-disk', member: 'm3' })
+/** Restores a snapshot of m3's VM, which lacks the last log entry. */
 const revertM3 = act({ type: 'roll-back-disk', member: 'm3', entries: 1 })
 const saveSnapshot = (member: string) => runCommand(`etcdctl --endpoints=${member}:2379 snapshot save f.db`)
 const startAsExistingMember = (member: string) => runCommand(`etcd --name ${member} --initial-cluster-state existing`)
@@ -97,6 +98,7 @@ const forceNewCluster: Scenario = {
       'A est détruit, le disque de m3 est illisible. Reste un snapshot de sa VM.',
       AFTER_REPLICATION,
       'm3',
+      // Not an element's name: it makes the diagram draw m3's disk as broken.
       'broken-disk',
     ),
     revertM3,

@@ -10,6 +10,8 @@ const TIMEOUT =
 const LEADER_RETRY_PERIOD = 2
 
 describe.each([platform, platformEtcd])('quorum loss in $id', world => {
+  // The fixture loses site A with two of three control planes. kubectl then gets the nodes, and scales a Deployment
+  // from 2 to 3 replicas. Event times are in seconds; the recorded kubectl failed after 60.8 s.
   const run = playScenarioFile(quorum, world)
 
   it.each([

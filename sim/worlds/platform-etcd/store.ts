@@ -45,6 +45,7 @@ export const store: ControlPlaneStore<EtcdState, DiskImage> = {
   slowMotionOf: (code, fields) => (PACED_EVENTS.has(code) ? etcd.slowMotionOf(code, fields) : null),
   importance: (code, fields) => (NARRATED_EVENTS.has(code) ? etcd.importance(code, fields) : 0),
   narrate: (state, code, fields) => (NARRATED_EVENTS.has(code) ? etcd.narrate(state, code, fields) : null),
+  // A landmark is a mark on the timeline. etcd's repairs and client requests ('asked', 'ended') get none.
   landmark: (state, code, fields) => {
     const mark = etcd.landmark(state, code, fields)
     return mark === null ||
@@ -95,7 +96,8 @@ export const store: ControlPlaneStore<EtcdState, DiskImage> = {
   imageOf: (state, memberIndex) => imageOf(state.members[memberIndex]),
   canAcknowledgeWrite: (state, kernel, memberIndex) =>
     canAcknowledgeWritesVia(state, kernel, state.members[memberIndex]),
-  // A leader knows all committed entries once it has applied one from its own term (Raft paper, §8).
+  // -1 unless the member leads and knows all committed entries, which it does once it has applied one from its own
+  // term (Raft paper, §8).
   leaderRevisionOf({ members }, memberIndex) {
     const {
       node,
@@ -137,8 +139,10 @@ function viewOf({ members, clients }: EtcdState): StoreView {
     quorum: majorityOf(voters.length),
     members: members.map(({ name, node, id }, i) => ({
       name,
+      // `node` is the member's Raft state, null while etcd is not running.
       role: node === null ? '' : ROLES[node.role],
       votes: voters.some(v => v.machineId === id),
+      // The client stops with the VM, so a stopped member whose client still runs has panicked.
       panicked: node === null && !clients[i].stopped,
     })),
   }

@@ -67,6 +67,7 @@ describe('a control-plane VM is lost', () => {
       expect(run.view().controlPlane.answers).toBe(true)
       expect(run.store()).toMatchObject({ term: 2, quorum: 2 })
       expect(run.eventTimes('api-lost')).toHaveLength(1)
+      // The first 'api-restored' event is the initial election.
       return run.eventTimes('api-restored')[1] - run.eventTimes('api-lost')[0]
     }).sort((a, b) => a - b)
     const { heartbeatInterval, electionTicks } = startRun(clusterWithControlPlanesOn(['A'])).state.store.settings
@@ -74,6 +75,7 @@ describe('a control-plane VM is lost', () => {
     expect(outages[0]).toBeGreaterThan(timeout - heartbeatInterval)
     // A split vote costs another timeout.
     expect(outages.filter(o => o > 2 * timeout + heartbeatInterval).length).toBeLessThan(5)
+    // The median of the 40 outages.
     expect(outages[20]).toBeGreaterThan(timeout)
     expect(outages[20]).toBeLessThan(2 * timeout)
   })
@@ -89,6 +91,7 @@ describe('a control-plane VM is lost', () => {
 })
 
 describe('the API survives a site loss only if a majority remains', () => {
+  // The site of each control plane, then whether the API survives the loss of A, of B and of C.
   it.each([
     ['AAA', [false, true]],
     ['AAB', [false, true]],
@@ -115,6 +118,7 @@ describe('a link is cut', () => {
     run.at(25)
     const [cp1] = run.store().members
     expect(cp1.role).not.toBe('leader')
+    // `serving`: whether each control plane's etcd member would acknowledge a write.
     expect(run.state.platform.store?.serving).toEqual([false, true, true])
     run.at(25, { type: 'heal', from: 'A', to: 'B' })
     run.at(30)
@@ -168,12 +172,14 @@ describe('API writes', () => {
     const run = startRun(clusterWithControlPlanesOn(['A', 'B', 'C']))
     run.at(95)
     const { members, requests } = run.state.store
+    // Four Nodes renew their Lease every 10 s, from 10 s to 90 s. etcd's revision starts at 1.
     expect(requests.length).toBe(4 * 9)
     expect(members.map(m => m.store.revision)).toEqual([37, 37, 37])
     run.at(95, { type: 'lose-site', site: 'A' })
     run.at(96, { type: 'lose-site', site: 'C' })
     run.at(300)
     expect(run.state.store.requests.length).toBe(4 * 9)
+    // `silent` is the time since the last Lease renewal.
     expect(run.view().nodes[0].silent).toBeGreaterThan(190 * SECOND)
   })
 })

@@ -71,6 +71,10 @@ export type PlatformAction =
 /** Maximum number of kubectl requests in a run. */
 const REQUEST_LIMIT = 10_000
 
+/**
+ * Returns why the action is refused, or null once it is applied. `record` logs an event, and `needsRefresh` asks for
+ * API availability and traffic to be recomputed.
+ */
 export function act(state: PlatformState, kernel: Kernel, action: PlatformAction): Refusal | null {
   switch (action.type) {
     case 'lose-site':
@@ -195,6 +199,10 @@ function changeLink(
   return null
 }
 
+/**
+ * Without a simulated etcd (`state.store`), one control plane out of several cannot start from an old disk. `host` is
+ * -1 if no host can boot the copy.
+ */
 function startFromCopy(state: PlatformState, kernel: Kernel, name: string, kind: 'replica' | 'backup'): Refusal | null {
   const vm = state.vms.find(candidate => candidate.name === name)
   if (vm === undefined) return refuse('unknown-vm', name)

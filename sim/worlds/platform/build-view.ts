@@ -126,6 +126,10 @@ export function view(state: PlatformState, kernel: Kernel): PlatformView {
 /** Ages are rounded down so that a view changes at most once a second. */
 const floorToSecond = (micros: number) => Math.floor(micros / 1_000_000) * 1_000_000
 
+/**
+ * Length of the current or latest API outage, µs. It is 0 if the API never went down (`apiLostAt` is -1), or if a VM
+ * was lost since then without stopping it.
+ */
 function apiDowntime({ apiUp, apiLostAt, apiRestoredAt, vms }: PlatformState, kernel: Kernel): number {
   if (apiLostAt < 0) return 0
   if (!apiUp) return floorToSecond(kernel.now - apiLostAt)
@@ -153,6 +157,7 @@ function vmView(state: PlatformState, kernel: Kernel, vm: Vm, isActiveController
       site: state.sites[copy.kind === 'snapshot' ? siteOf(state, vm) : copy.site],
       age: floorToSecond(kernel.now - copy.takenAt),
       takenAt: copy.takenAt,
+      // A snapshot is stored with the VM's own disk, so it needs a connected host that can read that disk.
       usable:
         copy.kind !== 'snapshot'
           ? !state.isSiteLost[copy.site]
@@ -250,8 +255,10 @@ function loadViews(state: PlatformState): ServiceView['loads'] {
     description: { service },
   } = state
   return state.sites.flatMap((site, siteIndex) => {
+    // A server's `id` is a host index if the service runs on VMs, otherwise a pod id.
     const siteServers = traffic.servers.filter(({ id }) => {
       if (service?.vms !== undefined) return hosts[id].site === siteIndex
+      // `areLinked` from a site to itself only checks that the site is up.
       const location = findReadyContainer(state, id)
       return location !== null && siteOf(state, location.vm) === siteIndex && areLinked(state, siteIndex, siteIndex)
     })

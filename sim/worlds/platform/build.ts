@@ -1,4 +1,7 @@
-/** Builds the initial state: every VM runs, pods are ready, and the periodic timers are scheduled. */
+/**
+ * Builds the initial state: every VM runs, pods are ready, and the periodic timers are scheduled. Sites, hosts, VMs and
+ * nodes are referred to by index. An index or a time of -1 means none.
+ */
 import { createProcess, ProcessStatus } from '../../kernel/process.ts'
 import { NOBODY } from '../../kernel/queue.ts'
 import { randomInt, streamOf } from '../../kernel/random.ts'
@@ -20,6 +23,7 @@ import { createTraffic, refreshTraffic } from './traffic.ts'
 
 export function build(description: PlatformDescription, kernel: Kernel): PlatformState {
   const state = createState(description)
+  // One simulator process per VM. A timer owned by a VM dies with it, unlike one owned by `NOBODY`.
   for (const _ of state.vms) kernel.processes.push({ ...createProcess(), status: ProcessStatus.Up, incarnation: 1 })
   createInitialPods(state)
   initializeEndpoints(state)
@@ -40,6 +44,7 @@ function createState(description: PlatformDescription): PlatformState {
     isolated: false,
     lastHeartbeatAt: -1,
   }))
+  // The VM index of each Kubernetes Node. An `app` VM is outside the cluster, and the role `node` is a worker.
   const nodes = description.vms.flatMap((vm, index) => (vm.role === 'app' ? [] : [index]))
   const vms = description.vms.map((vm, index): Vm => ({
     index,

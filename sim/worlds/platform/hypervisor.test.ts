@@ -1,12 +1,17 @@
 /**
  * Tests how VMs recover from host and site failures, by type of disk and of disk copy. `run.at(seconds, action)`
- * advances the simulation, applies the action, and returns why it was refused, or null.
+ * advances the simulation, applies the action, and returns why it was refused, or null. Event times are in seconds, and
+ * all other times in µs. A VM boots in 120 s, and is `stuck` when no host can restart it.
  */
 import { describe, expect, it } from 'vitest'
 import type { Disk, PlatformDescription } from './description.ts'
 import { startRun } from './test-support.ts'
 
-/** One application VM, `shop`, on host a1 of site A. Site C is the storage witness. */
+/**
+ * One application VM, `shop`, on host a1 of site A, which writes 50 requests per second. Site C is the storage witness.
+ * A `local` disk is readable by its host only, a `site` disk by the hosts of its site, and a `stretched` disk by both
+ * sites. A `replicated` disk is a `site` disk that is copied to B every 300 s.
+ */
 const singleVmPlatform = (disk: Disk, overrides: Partial<PlatformDescription> = {}): PlatformDescription => ({
   sites: ['A', 'B', 'C'].map(name => ({ name })),
   hosts: [
@@ -19,6 +24,7 @@ const singleVmPlatform = (disk: Disk, overrides: Partial<PlatformDescription> = 
   storage: { every: 300_000_000, witness: 'C', preferred: 'A' },
   ...overrides,
 })
+/** Applies each `[seconds, action]` pair, then runs until 1,000 s. */
 const runActions = (
   disk: Disk,
   overrides: Partial<PlatformDescription>,

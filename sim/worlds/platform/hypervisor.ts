@@ -2,6 +2,8 @@
  * Hosts and VMs, modelled on vSphere HA. Once the primary host declares a host lost, its VMs are rebooted on another
  * host that can read their disks. An isolated host still writes to the datastore, so it keeps its VMs. Starting a copy
  * on the other site is a manual action. Without HA, a VM waits for its own host to return.
+ *
+ * `host.lastHeartbeatAt` is -1 while heartbeats arrive normally, and `vm.lostAt` is -1 while the VM runs.
  */
 import { record } from '../../kernel/trace.ts'
 import { NOBODY } from '../../kernel/queue.ts'
@@ -28,7 +30,8 @@ export function loseHost(state: PlatformState, kernel: Kernel, index: number): v
   const host = state.hosts[index]
   host.up = false
   if (host.lastHeartbeatAt < 0) host.lastHeartbeatAt = lastHeartbeatTime(kernel.now)
-  // An isolated host sent datastore heartbeats until now, so it is declared lost 15 s after the last of those.
+  // An isolated host sent datastore heartbeats until now, so it is declared lost 15 s after the last of those. The
+  // time is set back by 3 s, because `hostDeclaredLostAt` adds the 18 s datastore timeout to it.
   else if (host.isolated)
     host.lastHeartbeatAt = Math.max(
       host.lastHeartbeatAt,
@@ -147,6 +150,7 @@ export function handleHostDeclaredLost(
   timer: { readonly vm: number; readonly since: number },
 ): void {
   const vm = state.vms[timer.vm]
+  // Ignores the timer of an earlier outage.
   if (vm.phase !== VmPhase.Lost || vm.phaseStartedAt !== timer.since) return
   const declaredLostAt = state.settings.ha ? hostDeclaredLostAt(state, state.hosts[vm.host]) : kernel.now
   if (declaredLostAt === null) return

@@ -44,6 +44,7 @@ export function bestPrimaryCandidate(state: PlatformState): number {
 export function startPrimaryElection(state: PlatformState, kernel: Kernel, silentSince = kernel.now): void {
   const { primaryHost: primary } = state
   if (!state.settings.ha || (primary.host >= 0 && canBePrimary(state.hosts[primary.host]))) return
+  // During an election, `host` is -1 and `electedAt` is the time at which it will end.
   if (primary.host < 0 && primary.electedAt > kernel.now) return
   const electedAt = silentSince + PRIMARY_ELECTION_DELAY
   state.primaryHost = { host: -1, electedAt }
@@ -67,6 +68,7 @@ export function finishPrimaryElection(state: PlatformState, kernel: Kernel, elec
 export function hostDeclaredLostAt(state: PlatformState, host: Host): number | null {
   const { primaryHost: primary } = state
   if (primary.host < 0) return null
+  // -1: the host is sending heartbeats again, so its VMs can restart at once.
   if (host.lastHeartbeatAt < 0) return 0
   const heartbeatTimeout =
     countSharedDatastores(state, host.site) > 0 ? DATASTORE_HEARTBEAT_TIMEOUT : NETWORK_HEARTBEAT_TIMEOUT

@@ -8,11 +8,14 @@ import { explainRefusal } from './french.ts'
 import { startRun, threeSites } from './test-support.ts'
 
 const FAILURE_AT = 30.05
+/** `on` gives the node of each initial pod. In the view, an `alive` pod really runs, whatever the API says. */
 const web = { name: 'web', kind: 'deployment' as const, replicas: 4, on: ['n1', 'n3', 'n2', 'n4'] }
+/** `rate` is what users send and `capacity` what one pod serves, in requests per second. */
 const service = (rate: number, capacity = 100) => ({ name: 'web', rate, workload: 'web', capacity })
 
 describe('endpoints', () => {
   it('drop the pods of a lost site only if the API is up', () => {
+    // Site A is lost in both cases. 'A' keeps the three control planes; 'none' has only cpA, so the API is lost too.
     for (const [site, endpointCount] of [
       ['A', 2],
       ['none', 4],
@@ -151,6 +154,7 @@ describe('a StatefulSet pod on a partitioned node', () => {
     expect(run.view().pods).toMatchObject([{ node: 'n2', why: 'volume-attached' }])
     run.at(930)
     expect(Number(run.events('volume-detached')[0].at) - Number(run.events('pod-gone')[0].at)).toBeCloseTo(360, 0)
+    // `strays` are containers that still run without a Pod object.
     expect(run.view().strays).toEqual([{ name: 'db-0', node: 'n1' }])
     expect(run.view().workloads[0].alive).toBe(2)
   })

@@ -60,7 +60,7 @@ export function accumulateTraffic(state: PlatformState, kernel: Kernel): void {
 function writeData(state: PlatformState, kernel: Kernel, writtenRequests: number): void {
   if (writtenRequests === 0) return
   for (const vm of appVms(state)) {
-    // Machines on stretched storage share one volume.
+    // Each VM records all the requests, as if they shared one volume on stretched storage.
     if (isRunning(vm)) vm.data = { writtenRequests: vm.data.writtenRequests + writtenRequests, writtenAt: kernel.now }
   }
 }
@@ -168,12 +168,14 @@ function updateOverload(state: PlatformState, kernel: Kernel): void {
   let nextThresholdDelay = Infinity
   const before = overloadedSites(state)
   for (const server of traffic.servers) {
+    // The backlog at which the wait equals the users' timeout.
     const limit = server.capacity * requestTimeoutOf(state)
     const growth = server.inflow - server.capacity
     const isOverloaded = server.backlog >= limit
     server.isOverloaded = isOverloaded
     if (!isOverloaded && growth > 0)
       nextThresholdDelay = Math.min(nextThresholdDelay, Math.ceil((limit - server.backlog) / growth))
+    // A shrinking queue next changes state when it falls below the limit, or else when it empties.
     if (growth < 0 && server.backlog > 0)
       nextThresholdDelay = Math.min(
         nextThresholdDelay,
@@ -193,6 +195,7 @@ const overloadedSites = (state: PlatformState): readonly number[] => [
   ...new Set(state.traffic.servers.filter(s => s.isOverloaded).map(s => siteOfServer(state, s))),
 ]
 
+/** A server's `id` is a host index if the service runs on VMs, otherwise a pod id. */
 function siteOfServer(state: PlatformState, { id }: Server): number {
   if (state.description.service?.vms !== undefined) return state.hosts[id].site
   const location = findReadyContainer(state, id)
@@ -213,7 +216,7 @@ function flowOf({ traffic: { servers } }: PlatformState, unrouted: number): Requ
   return { served, degraded, failed }
 }
 
-/** An outage lasts as long as no request is served. */
+/** An outage lasts as long as no request is served. `downSince` is its start, or -1 outside an outage. */
 function trackOutage(state: PlatformState, kernel: Kernel): void {
   const { traffic } = state
   const isDown = traffic.flow.served + traffic.flow.degraded === 0

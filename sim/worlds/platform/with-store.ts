@@ -290,6 +290,7 @@ function syncVm<StoreState, StoreDisk>(
   if (synced.running && !isRunning(vm)) store.stop(storeState, kernel, memberIndex)
   if (siteOf(platformState, vm) !== synced.site)
     store.move(storeState, memberIndex, (synced.site = siteOf(platformState, vm)))
+  // The copy may have left `vm.copies` since the boot began, in which case the image found earlier is kept.
   if (vm.phase === VmPhase.Booting)
     synced.bootImage =
       vm.bootCopy === null ? null : (synced.images[synced.copies.indexOf(vm.bootCopy)] ?? synced.bootImage)
@@ -326,6 +327,7 @@ function detectRollback<StoreState, StoreDisk>(
   const { platform: platformState, store: storeState, restoredImages, syncedVms } = state
   let revision = -1
   for (let i = 0; i < syncedVms.length; i++) revision = Math.max(revision, store.leaderRevisionOf(storeState, i))
+  // -1: no member is an up-to-date leader.
   if (revision < 0 || revision === state.revision) return
   const before = state.revision
   state.revision = revision

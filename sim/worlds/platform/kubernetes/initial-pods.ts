@@ -25,6 +25,7 @@ export function createInitialPods(state: PlatformState): void {
 
 function createPodsOf(state: PlatformState, workload: number, presetNodes: readonly number[]): void {
   const { kind, replicas = 1, podNames = [] } = state.workloads[workload]
+  // A pod's `ordinal` is its target node in a DaemonSet, its number in a StatefulSet, and otherwise 0.
   const ordinals =
     kind === 'daemonset'
       ? [...new Set([...presetNodes, ...daemonNodes(state, workload)])]
@@ -45,6 +46,7 @@ function scheduleRemainingPods(state: PlatformState): void {
     for (const node of snapshot.nodes) node.activePods = 0
     for (const pod of state.objects.pods) {
       if (isBound(pod)) snapshot.nodes[pod.node].activePods++
+      // `tryToBind` returns null on success, and otherwise the reasons for the rejection.
       else if (!awaitsLowerOrdinal(state, pod) && tryToBind(state, snapshot, pod) === null) hasBoundPod = true
     }
   }
@@ -53,6 +55,7 @@ function scheduleRemainingPods(state: PlatformState): void {
 /** An OrderedReady StatefulSet never creates the pods that follow a Pending one. */
 function awaitsLowerOrdinal({ workloads, objects }: PlatformState, { id, workload, ordinal }: Pod): boolean {
   const { kind, podManagementPolicy } = workloads[workload]
+  // Pods were just created in order, so ids are positions in `pods` and `id - 1` is the previous ordinal.
   return kind === 'statefulset' && podManagementPolicy !== 'Parallel' && ordinal > 0 && !isBound(objects.pods[id - 1])
 }
 

@@ -41,8 +41,10 @@ function renewOrStepDown(state: PlatformState, kernel: Kernel, component: number
   if (activeLeader(state, component) !== null) {
     lease.renewedAt = kernel.now
   } else if (!isRunning(vm) || vm.phaseStartedAt > lease.renewedAt) {
+    // The leader's VM has stopped, or has rebooted since the last renewal.
     lease.holder = -1
   } else if (kernel.now - lease.renewedAt >= leaderElectRetryPeriod + leaderElectRenewDeadline) {
+    // The leader runs, but has not reached the API within its renew deadline.
     lease.holder = -1
     lease.observations.delete(vm.index)
     // The scheduler first tries to release its Lease; that request times out after half the renew deadline.

@@ -39,6 +39,8 @@ export function taintQueuedNodes(state: PlatformState, kernel: Kernel): void {
   if (activeControllerManager(state) === null) return
   for (const queue of state.controllerManager.taintQueues) {
     for (const node of queue.nodes) if (!needsTaint(state, node)) queue.nodes.delete(node)
+    // A null interval means that the zone's evictions are stopped. `taintsLeft` nodes are still tainted then, because
+    // the real controller queues nodes before it evaluates their zone.
     const interval = queue.taintsLeft > 0 ? normalTaintInterval(state) : queue.interval
     if (interval === null || queue.nodes.size === 0 || kernel.now < queue.nextTaintAt) continue
     if (queue.taintsLeft > 0) queue.taintsLeft--
@@ -81,6 +83,7 @@ function updateEvictionRates(
 ): void {
   const manager = state.controllerManager
   const areAllZonesDown = zones.some(zone => zone.total > 0) && zones.every(zone => zone.notReady === zone.total)
+  // When a zone returns, every node gets a new grace period.
   if (manager.areAllZonesDown && !areAllZonesDown)
     manager.nodeLeases = manager.nodeLeases.map(lease => ({ ...lease, observedAt: kernel.now }))
   if (!manager.areAllZonesDown && areAllZonesDown) {

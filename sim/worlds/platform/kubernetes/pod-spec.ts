@@ -110,6 +110,7 @@ function createWorkloadFinder(templates: readonly PodTemplate[]): WorkloadFinder
   return (term, ownNamespace) => {
     if (term.labelSelector === undefined) return []
     const requirements = requirementsOf(term.labelSelector)
+    // For speed, only the workloads that match the most selective `In` requirement are tested.
     const candidates = requirements
       .filter(({ operator }) => operator === 'In')
       .map(({ key, values }) => [...new Set(values)].flatMap(value => byLabel.get(`${key}=${value}`) ?? []))

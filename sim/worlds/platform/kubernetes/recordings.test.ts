@@ -23,6 +23,8 @@ function expectTimes(
     expect(Math.abs(at - LAST_LEASE_SECONDS - recordedSeconds[i])).toBeLessThan(tolerance)
 }
 
+// Zone A has the workers n1 and n2 and the control plane cp1; B has two of each. Each of the fixture's `checkpoints`
+// gives the recorded pod states by workload, at a time in seconds.
 describe('a two-zone cluster with 16 workloads loses zone A', () => {
   const actions = [
     [0.05, { type: 'lose-site', site: 'A' }],
@@ -79,6 +81,7 @@ describe('a two-zone cluster with 16 workloads loses zone A', () => {
   })
 })
 
+// The fixture loses n1, which runs the only pod, then 240 s later the host of the active controller manager.
 it('restarts the 300 s toleration when another controller manager takes over (kubernetes#108268)', () => {
   const run = playScenarioFile(takeover)
   expectTimes(run.events('controller-elected').slice(1), [254.9], 2)
@@ -90,6 +93,7 @@ it('restarts the 300 s toleration when another controller manager takes over (ku
   expectTimes(run.events('pod-ready'), [565.6], 2)
 })
 
+// The fixture has workers in A and B only, and scales a Deployment with a strict zone spread to four pods.
 it('counts a zone that holds only a control plane as a spread domain (kubernetes#116118)', () => {
   expect(playScenarioFile(zoneWithoutWorker).view().pods).toMatchObject([
     { status: 'Running' },
@@ -99,7 +103,8 @@ it('counts a zone that holds only a control plane as a spread domain (kubernetes
   ])
 })
 
-// This outcome comes from the public report, not from a recording.
+// The fixture loses the site of n1, which runs db-0, and deletes that Node 15 min later. This outcome comes from the
+// public report, not from a recording.
 it('frees a StatefulSet pod when its Node is deleted (rke2#3913)', () => {
   const run = playScenarioFile(deleteNode)
   expect(run.events('pod-gone')).toMatchObject([{ pod: 'db-0', how: 'node-deleted' }])

@@ -42,6 +42,7 @@ function updateDeadlines(state: PlatformState, kernel: Kernel, node: number, pod
     if (delay === Infinity) deadlines.delete(pod.id)
     else if (delay === 0) deadlines.set(pod.id, kernel.now)
     else if (!deadlines.has(pod.id)) {
+      // `evictionInterval` (0 by default) staggers the evictions of one workload's pods, to replay a real race.
       const offset = offsetByWorkload.get(pod.workload) ?? 0
       offsetByWorkload.set(pod.workload, offset + (state.workloads[pod.workload].evictionInterval ?? 0))
       deadlines.set(pod.id, kernel.now + delay + offset)
@@ -54,6 +55,7 @@ function updateDeadlines(state: PlatformState, kernel: Kernel, node: number, pod
 function evict(state: PlatformState, kernel: Kernel, pod: Pod): void {
   const { id, workload, node } = pod
   const { ready, taintedAt, outOfService } = state.objects.nodes[node]
+  // Logs `PodEvicted` for the unreachable taint (`taintedAt` is -1 without it), and `TaintNotTolerated` for others.
   if (!ready && taintedAt >= 0 && !outOfService)
     record(kernel.trace, kernel.now, Code.PodEvicted, id, workload, node, millisSinceLease(state, kernel, node))
   else record(kernel.trace, kernel.now, Code.TaintNotTolerated, id, workload, node)

@@ -72,6 +72,7 @@ function syncStatefulSet(state: PlatformState, kernel: Kernel, workload: number,
     if (!isTerminating(pod)) deletePod(state, kernel, pod)
 }
 
+/** The `ordinal` of a DaemonSet pod is the index of the node that it was created for. */
 function syncDaemonSet(state: PlatformState, kernel: Kernel, workload: number, pods: readonly Pod[]): void {
   const nodes = daemonNodes(state, workload)
   const nodesWithPod = new Set(pods.map(pod => pod.ordinal))

@@ -1,6 +1,7 @@
 /**
- * Keyframes are state snapshots used to rewind a simulation. They do not copy the properties listed in
- * `platform.shared` (`name[]` means the items of `name`), so these tests check that those never change.
+ * Keyframes are state snapshots used to rewind a simulation. They share the properties listed in
+ * `platform.immutableProperties` instead of copying them (`name[]` means the items of `name`), so these tests check
+ * that those never change.
  */
 import { describe, expect, it } from 'vitest'
 import { findSharedMutation } from '../../../check/keyframes.ts'

@@ -1,6 +1,6 @@
 /**
  * Checks the scheduler against a naive restatement of its filters, which scans every pod and uses neither the snapshot
- * nor the work queue. The two share only label and taint matching.
+ * nor the work queue. The two share only label and taint matching. A pod's `node` and `deletedAt` are -1 when unset.
  */
 import { findPod } from '../kubernetes/api-objects.ts'
 import type { Pod } from '../kubernetes/api-objects.ts'
@@ -34,6 +34,7 @@ const bindingPassesFilters = defineInvariant('binding-passes-filters', () => {
         state,
         pod,
         pod.node,
+        // The pods that were bound before this one: it and the later bindings of this pass are left out.
         boundPods(state).filter(other => !bound.includes(other, i)),
       )
       if (violatedRule === undefined || (violatedRule === 'pod affinity' && somePodWasRemoved)) continue
@@ -63,6 +64,7 @@ export const schedulerInvariants = [bindingPassesFilters, pendingFitsNowhere]
 
 const RULES: Readonly<Record<string, (binding: Binding) => boolean>> = {
   'node registration': ({ state, node }) => state.objects.nodes[node].registered,
+  // The `ordinal` of a DaemonSet pod is the node that it was created for.
   'its DaemonSet target': ({ state, pod, node }) =>
     state.workloads[pod.workload].kind !== 'daemonset' || pod.ordinal === node,
   'a taint': toleratesTaints,
@@ -101,6 +103,7 @@ function fitsResources({ state, spec, node, others }: Binding): boolean {
 }
 
 function reachesVolume({ state, pod, node }: Binding): boolean {
+  // -1: the volume can be mounted on any site.
   const site = volumeOf(state, pod)?.site ?? -1
   const affinity = state.workloads[pod.workload].persistentVolumes?.[claimIndex(state, pod)]?.nodeAffinity
   if (site >= 0 && site !== siteOf(state, state.vms[state.nodes[node]])) return false

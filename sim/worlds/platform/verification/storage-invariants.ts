@@ -23,6 +23,7 @@ interface CopyRecord extends DiskRecord, Pick<DiskCopy, 'kind' | 'takenAt'> {
 /** A VM started from a copy has exactly what was copied, and everything written since is reported as lost. */
 const rpoAsReplicated = defineInvariant('rpo-as-replicated', () => {
   let [recoveryCount, lostRequests] = [0, 0]
+  // By VM index: every copy seen so far, and the disk as it was before the current event.
   const copies: CopyRecord[][] = []
   const disks: DiskRecord[] = []
   return state => {
@@ -54,6 +55,10 @@ const rpoAsReplicated = defineInvariant('rpo-as-replicated', () => {
   }
 })
 
+/**
+ * Checks one VM that has just booted. `before` is its disk before the boot, and `reportedLost` the number of requests
+ * that the model counted as lost in this event.
+ */
 function checkRecovery(
   state: PlatformState,
   { vm, kind, rpo }: Recovery,
@@ -85,6 +90,7 @@ function checkRecovery(
 
 type Claimant = Pick<Pod, 'workload' | 'ordinal'>
 
+/** A unique number for the pod's volume claim: one per StatefulSet ordinal, or one for any other workload. */
 const claimId = ({ workloads }: PlatformState, { workload, ordinal }: Claimant) =>
   (workloads[workload].kind === 'statefulset' ? ordinal : 0) * workloads.length + workload
 
