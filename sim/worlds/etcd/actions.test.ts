@@ -1,4 +1,7 @@
-/** Tests user actions (crash, cut, write…) on a simulated etcd cluster, and the reasons for refusing invalid ones. */
+/**
+ * Tests user actions (crash, cut, write…) on a simulated etcd cluster, and the reasons for refusing invalid ones.
+ * `twoSites()` has m1, m2 and client c1 on site A, and m3 and client c2 on site B. Times are in µs.
+ */
 import { describe, expect, it } from 'vitest'
 import { hashOf, checkpointOf } from '../../kernel/trace.ts'
 import { saveKeyframe } from '../../kernel/world.ts'
@@ -79,7 +82,7 @@ describe('a refused action', () => {
     ).toHaveLength(TEXT_LIMIT)
   })
 
-  it('covers losing a site that is already lost', () => {
+  it('is the result of losing a site that is already lost', () => {
     const engine = degradedCluster()
     act(engine, { type: 'lose-site', site: 'B' })
     expect(etcd.act(engine.state, engine.kernel, { type: 'lose-site', site: 'B' })).toEqual({
@@ -88,7 +91,7 @@ describe('a refused action', () => {
     })
   })
 
-  it('covers isolating a member that is already isolated', () => {
+  it('is the result of isolating a member that is already isolated', () => {
     const engine = stableCluster()
     act(engine, { type: 'isolate', member: 'm1' })
     expect(etcd.act(engine.state, engine.kernel, { type: 'isolate', member: 'm1' })).toEqual({
@@ -97,7 +100,7 @@ describe('a refused action', () => {
     })
   })
 
-  it('covers requests beyond the per-run limit', () => {
+  it('is the result of a request beyond the per-run limit', () => {
     const engine = stableCluster()
     engine.state.requests.length = REQUEST_LIMIT
     expect(etcd.act(engine.state, engine.kernel, { type: 'write', client: 'c1' })).toMatchObject({
@@ -113,6 +116,7 @@ describe('a refused action', () => {
 })
 
 describe('an action', () => {
+  /** Events as "name from→to". Members are numbered from 1 (m1), sites from 0 (A). */
   const describeEventsSince = (engine: ReturnType<typeof stableCluster>, firstEventIndex: number) =>
     decodeEvents(engine.kernel.trace, firstEventIndex).map(
       e => `${e.event} ${e.from ?? e.member ?? ''}${e.to === undefined ? '' : `→${e.to}`}`,

@@ -65,6 +65,7 @@ export const TEXT_LIMIT = 40
 export function act(state: EtcdState, kernel: Kernel, action: EtcdAction): Refusal | null {
   const hasStoppedJoin = stopPendingJoins(state, action)
   const refusal = dispatch(state, kernel, action)
+  // `dispatch` refuses to stop a member that counts as down, but stopping its join was a success.
   return hasStoppedJoin ? null : refusal
 }
 
@@ -122,6 +123,7 @@ function dispatch(state: EtcdState, kernel: Kernel, action: EtcdAction): Refusal
   }
 }
 
+/** Connects etcd to the crash, pause and link actions that all simulated systems share. `i` indexes `members`. */
 function topologyOf(state: EtcdState, kernel: Kernel): Topology<'member'> {
   const { members, network } = state
   return {
@@ -178,6 +180,7 @@ function sendCall(
   return withClient(state, clientName, client => {
     const refusal = checkCanSend(state, client)
     if (refusal) return refusal
+    // A machine id is the member's index plus 1; 0 lets the client pick its first reachable endpoint.
     let machineId = 0
     if (memberName !== undefined) {
       machineId = state.members.findIndex(m => m.name === memberName) + 1

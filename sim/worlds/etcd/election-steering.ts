@@ -91,6 +91,7 @@ function winningPlans(
 ): ElectionTimer[][] {
   const { electionTicks } = state.settings
   if (!eligibleMembers.some(m => m.name === name)) return []
+  // Ticks added to the winner's minimum timeout, in the order in which they are tried.
   return [2, 1, 0, 3].map(extraTicks =>
     eligibleMembers.map(m => ({
       member: m.name,
@@ -100,7 +101,10 @@ function winningPlans(
   )
 }
 
-/** Makes two members time out at the same instant, and gives the others the longest timeout. */
+/**
+ * Makes two members time out at the same instant, and gives the others the longest timeout. For each pair, shifts the
+ * ticks of `first` onto those of `second`, then lists a few timeouts around the tick on which both would expire.
+ */
 function splitVotePlans({ state, kernel }: Engine<EtcdState>, eligibleMembers: readonly Member[]): ElectionTimer[][] {
   const { electionTicks } = state.settings
   const plans: ElectionTimer[][] = []
@@ -114,6 +118,7 @@ function splitVotePlans({ state, kernel }: Engine<EtcdState>, eligibleMembers: r
       )
       const phaseShift = (((secondTickDelay - firstTickDelay) % period) + period) % period
       const secondTicksUntilAligned = secondTickDelay > firstTickDelay ? 1 : 2
+      // Each member's election timer at their first common tick.
       const [firstElapsedTicks, secondElapsedTicks] = [
         (first.node as RaftNode).electionElapsed + 2,
         (second.node as RaftNode).electionElapsed + secondTicksUntilAligned,

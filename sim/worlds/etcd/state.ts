@@ -195,6 +195,7 @@ export interface Member {
   readonly resumeOrderRandom: Stream
   /** Clock drift in parts per million: 100,000 is 10 % fast. */
   readonly drift: number
+  /** The identity stored in its data directory; null while that is empty. */
   data: DataDir | null
   /** Set while a paused peer holds up its first start. */
   pendingJoin: PendingJoin | null
@@ -227,6 +228,7 @@ export interface Member {
   readBatch: ReadBatch | null
   /** Reads waiting for the next batch. */
   waitingReads: number[]
+  /** Number of the last read batch, which identifies its ReadIndex request. */
   readContext: number
   /** Raft id of the last known leader. `electedAt`: when this member last became leader. */
   lead: number
@@ -303,6 +305,7 @@ export interface WatchBatch {
 
 export interface Client {
   readonly index: number
+  /** Its own index in the network, after those of the members. */
   readonly endpoint: number
   readonly description: ClientDescription
   readonly retryRandom: Stream
@@ -341,7 +344,7 @@ export interface OperatorCommand {
   readonly line: string
   readonly next: readonly { readonly no: number; readonly text: string }[]
   readonly tool: Tool
-  /** Null when the tool itself refuses the line. */
+  /** Null for a line that runs no tool: `sleep`, `export` or a usage error. */
   readonly operation: ToolOperation | null
   /** raft id of the member that it names; 0: none. */
   readonly target: number

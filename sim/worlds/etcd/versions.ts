@@ -64,6 +64,7 @@ export function rulesOf(version: string): VersionRules {
   if (!match) throw new Error(`invariant etcd/version: ${version} is not a version of etcd that is modelled`)
   const minor = Number(match[1])
   const patch = Number(match[2])
+  /** `{ 5: 30, 6: 0 }` matches 3.5.30 and later 3.5 patches, and every 3.6. Unlisted minor versions never match. */
   const isAtLeast = (firstPatchByMinor: Readonly<Record<number, number>>) =>
     minor in firstPatchByMinor && patch >= firstPatchByMinor[minor]
   return {

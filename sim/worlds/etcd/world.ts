@@ -113,11 +113,13 @@ function build(description: EtcdDescription, kernel: Kernel): EtcdState {
     site: sites.indexOf(e.site),
   }))
   const { random } = kernel
+  // Indexed by machine id, which starts at 1, like `usedRaftIds` below. `machineIds` is indexed by raft id.
   const tokens = ['', ...description.members.map(member => member.token ?? DEFAULT_CLUSTER_TOKEN)]
   const initialMembers = description.members.flatMap((member, i) =>
     member.spare ? [] : [{ raftId: i + 1, machineId: i + 1, started: true, learner: false }],
   )
   const origin = initialSnapshot(initialMembers, emptySnapshotData())
+  // One cluster per distinct token, so that a member with a wrong token is rejected by the others.
   const clusters = [...new Set(tokens.slice(1))].map((token, i) => ({
     token,
     key: token,
@@ -241,6 +243,7 @@ function linkBetween(description: EtcdDescription, siteA: string, siteB: string)
   }
 }
 
+/** Message faults waiting for their message, and write availability, are updated after each action and event. */
 function act(state: EtcdState, kernel: Kernel, action: EtcdAction): Refusal | null {
   const refusal = applyEtcdAction(state, kernel, action)
   if (state.waitingFaults.actions.length > 0) applyWaitingFaults(state, kernel)
@@ -254,6 +257,7 @@ function handle(state: EtcdState, kernel: Kernel, scheduled: Scheduled): void {
   if (state.availability.stale) updateAvailability(state, kernel)
 }
 
+/** `owner` is the index of the member that the event is for. `ScheduledKind` documents each `body`. */
 function dispatchEvent(state: EtcdState, kernel: Kernel, scheduled: Scheduled): void {
   const { owner, body } = scheduled
   switch (scheduled.kind) {

@@ -13,6 +13,7 @@ import { majorityOf, Role } from '../../../raft/index.ts'
 import type { EtcdState, Member } from '../state.ts'
 
 export interface Availability {
+  /** A role, configuration, process or link has changed since the last update. */
   stale: boolean
   /** Whether writes were available at the last update. */
   available: boolean
@@ -62,6 +63,7 @@ export function canAcknowledgeWrites(state: EtcdState, kernel: Kernel): boolean 
 export function canAcknowledgeWritesVia(state: EtcdState, kernel: Kernel, member: Member): boolean {
   const { network, machineIds, members } = state
   if (member.node === null || !member.acceptsClients || !isUp(kernel, member.id)) return false
+  // `node.lead` is a raft id; `machineIds` maps it to a machine id (index in `members` plus 1), or to 0 for none.
   const leader = members[machineIds[member.node.lead] - 1]
   if (leader?.node?.role !== Role.Leader || leader.node.term !== member.node.term || !isUp(kernel, leader.id))
     return false

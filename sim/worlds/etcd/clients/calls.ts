@@ -59,6 +59,7 @@ export interface MemberStatus {
 export interface ListedMember {
   readonly id: number
   readonly name: string
+  /** The member has run and published its name. */
   readonly started: boolean
   /** The member has a name although it never ran; etcdctl then lists it as started. */
   readonly named?: boolean
@@ -87,11 +88,14 @@ export type Reply =
   | {
       readonly kind: 'lease'
       readonly id: number
+      /** Seconds left; -1 if the lease does not exist. */
       readonly ttl: number
+      /** The TTL that it was granted with, seconds. */
       readonly granted: number
       readonly keys: readonly string[]
     }
   | { readonly kind: 'lease-list'; readonly ids: readonly number[] }
+  /** `backup`: index of the saved file in `EtcdState.backups`. */
   | { readonly kind: 'snapshot-save'; readonly backup: number }
   | { readonly kind: 'done' }
 

@@ -20,7 +20,7 @@ import { closeWatch, disconnectWatches } from '../member/watches.ts'
 /** Delay before a failed list is retried (reflector.go, first backoff), µs. */
 const RELIST_DELAY = 800_000
 
-/** A key range that a client caches. */
+/** A key range that a client must list and watch again after a restart. */
 export interface CachedRange {
   readonly range: KeyRange
   readonly requireLeader: boolean
@@ -128,6 +128,7 @@ export function continueCacheSync(
       ...(requireLeader ? { requireLeader } : {}),
     })
   } else {
+    // The watch is open, so this cache is rebuilt and needs no more tracking.
     client.cachedRanges = client.cachedRanges.filter((_, i) => i !== cacheIndex)
   }
 }

@@ -2,6 +2,8 @@
  * An etcd client. It sends each request to its first reachable endpoint, redials while there is none, and records the
  * outcome: ok, failed or unknown. Like clientv3 it retries reads elsewhere, but not a proposed write: an unanswered
  * write may have been committed, or may be later.
+ *
+ * Members are identified by machine id: their index among the processes and network endpoints, plus 1. 0 means none.
  */
 import { CUT, isCut, isLostInTransit, transmit } from '../../../kernel/network.ts'
 import { ProcessStatus } from '../../../kernel/process.ts'
@@ -58,6 +60,7 @@ export function sendRequest(
     final: false,
   }
   state.requests.push(request)
+  // Requests with the default deadline expire in order, so they share one timer per client.
   if (timeout === undefined) {
     client.pendingRequestIds.push(id)
     if (!client.timeoutScheduled) {
@@ -89,6 +92,7 @@ function attemptRequest(
     return
   }
   const arrivesAt = transmit(state.network, kernel.now, client.endpoint, member - 1)
+  // A negative arrival time means that the network dropped the message.
   if (arrivesAt < 0) {
     record(kernel.trace, kernel.now, Code.RequestLost, client.index, id, member, lossReasonOf(arrivesAt))
     return
@@ -229,6 +233,7 @@ function shouldRetry(state: EtcdState, { id, call }: Request, reason: EndReason)
   return reason === EndReason.Deadline && state.rules.retriesLeaderlessWrite
 }
 
+/** Gives up the requests that are past the client's default deadline, and sets the timer for the next one. */
 export function handleDeadline(state: EtcdState, kernel: Kernel, client: Client): void {
   const timeout = deadlineOf(client)
   while (

@@ -19,6 +19,7 @@ export function createLostWriteDetector(state: EtcdState, kernel: Kernel): (requ
   let survivors: { readonly requestIds: ReadonlySet<number>; readonly firstSearchedId: number } | null = null
   const wasLogged = (id: number) =>
     state.members.some(({ wal }) =>
+      // `replaced` holds the entries that a later leader overwrote.
       [...wal.replaced, ...wal.entries.slice(-SEARCH_DEPTH)].some(entry => requestIdOf(entry) === id),
     )
   return ({ id, call, outcome }) => {
@@ -39,6 +40,7 @@ function survivingWrites(state: EtcdState, kernel: Kernel) {
       .filter(id => id >= 0)
       .map(id => (requestIds.add(id), id))
   for (const member of state.members) {
+    // `data` is null for an empty data directory. A stopped member has no Raft `node`, so its log is read from disk.
     if (member.data === null || isRemoved(state, member)) continue
     const entries = member.node?.log.entries ?? recover(state, member).entries
     const [oldestRequestId = 0] = collectRequestIds(entries.slice(-SEARCH_DEPTH))
@@ -51,6 +53,7 @@ function survivingWrites(state: EtcdState, kernel: Kernel) {
   return { requestIds, firstSearchedId }
 }
 
+/** Id of the client request behind a log entry; -1 for any other entry. */
 const requestIdOf = ({ type, data }: Entry) =>
   type === EntryType.Normal && data !== null ? (data as Command).request : -1
 

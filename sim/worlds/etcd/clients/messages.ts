@@ -9,12 +9,15 @@ export interface Delayable {
 }
 
 export interface RequestMessage extends Delayable {
+  /** Index in `EtcdState.requests`. */
   readonly request: number
+  /** Machine id of the recipient, from 1. */
   readonly member: number
   /** µs; `ARRIVED` once buffered at a paused member, where a link cut can no longer drop it. */
   readonly sentAt: number
 }
 
+/** A member's answer to a `RequestMessage`. `request` and `member` are the same as in that message. */
 export interface Answer extends Delayable {
   readonly request: number
   readonly member: number

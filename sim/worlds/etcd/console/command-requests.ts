@@ -32,6 +32,10 @@ import { beginCommand, finishCommand, MAX_OUTPUT_LINES, NO_OUTPUT } from './cons
 /** clientv3 opens a lease's stream again after this long (lease.go retryConnWait), µs. */
 const STREAM_RETRY_US = 500_000
 
+/**
+ * Starts an etcdctl command. If it targets a member by name or hexadecimal id, that is resolved first. `queuedLines`
+ * are the pasted lines to run after it.
+ */
 export function beginClusterCommand(
   state: EtcdState,
   kernel: Kernel,
@@ -56,6 +60,7 @@ export function beginClusterCommand(
     state,
     endpointsOf(client, parsedOperation).map(endpoint => endpoint.member),
   ).filter(machineId => machineId > 0)
+  // Prefer a running member (`node` is null while it is down). Unknown hosts, with machine id 0, were dropped.
   const contactedMember = machineIds
     .map(machineId => state.members[machineId - 1])
     .sort((a, b) => Number(b.node !== null) - Number(a.node !== null))[0]
@@ -128,6 +133,7 @@ function sendPlannedRequests(
   const operation = state.commands[commandId].operation as ClusterOperation
   // A keep-alive stream times out when its lease expires (lease.go deadlineLoop).
   const timeout = isKeepAliveLoop(operation) ? leaseUntil - kernel.now : operation.timeout
+  // Recorded before sending, because `sendRequest` looks its endpoints up here. Request ids are sequential.
   const inFlight = plannedRequests.map(({ endpoint }, i): CommandRequest => {
     const machineIds = machineIdsOf(
       state,
@@ -136,6 +142,7 @@ function sendPlannedRequests(
     return { request: state.requests.length + i, endpoint: endpoint?.text ?? '', machineIds, timeout, result: null }
   })
   state.commands[commandId] = { ...state.commands[commandId], inFlight }
+  // Member 0: let the client pick among those endpoints.
   for (const { call } of plannedRequests) sendRequest(state, kernel, client, call, 0, timeout)
 }
 
@@ -286,6 +293,7 @@ function handleRenewal(
 /** Timer callback: sends the next keep-alive, or ends a `sleep`. */
 export function handleKeepAlive(state: EtcdState, kernel: Kernel, commandId: number): void {
   const command = state.commands[commandId]
+  // `endedAt` is -1 while the command runs. A `sleep` has no operation.
   if (command.endedAt >= 0) return
   if (command.operation === null) finishCommand(state, kernel, command, NO_OUTPUT)
   else

@@ -111,9 +111,11 @@ describe('random console input', () => {
           type: pick(random, ['crash', 'restart', 'restart', 'pause', 'resume', 'wipe-disk', 'isolate', 'rejoin']),
           member: pick(random, ['m1', 'm2', 'm3', 'm4']),
         })
+      // Building the view here, and the log sentences below, must not throw either.
       expect(etcd.view(engine.state, engine.kernel).consoles.length).toBeLessThan(2)
     }
     for (const { code, fields } of commandEvents(engine)) etcd.narrate(engine.state, code, fields)
+    // Make sure that the lines covered successes, errors, running commands (exit -1) and refusals.
     expect([...outcomes]).toEqual(
       expect.arrayContaining(['exit 0', 'exit 1', 'exit 128', 'exit -1', 'console-busy', 'unknown-member']),
     )

@@ -38,6 +38,7 @@ export function linesOf(input: string): readonly InputLine[] {
     continuedLine = isContinued(line.text) ? { no: line.no, text: line.text.replace(/\\\s*$/, '') } : null
     if (continuedLine === null) lines.push(line)
   }
+  // The replacement strips Markdown backticks around a command, and empties a fence such as "```bash".
   return [...lines, ...(continuedLine ? [continuedLine] : [])]
     .map(({ no, text }) => ({ no, text: text.trim().replace(/^`+(?:\w*$)?([^`]*)`*$/, '$1') }))
     .filter(({ text }) => text !== '' && !isComment(text))
@@ -60,6 +61,7 @@ export function normalizeLine(line: string): NormalizedLine {
   let text = ''
   for (let i = 0; i < line.length; i++) {
     const char = line[i]
+    // At the start of the line, or after an unescaped space.
     const atWordStart = /(?:^|[^\\]) $|^$/.test(text)
     if (char === '#' && atWordStart) break
     if (/\s/.test(char)) {
@@ -67,6 +69,7 @@ export function normalizeLine(line: string): NormalizedLine {
     } else if (char === '\\') {
       text += line.slice(i, ++i + 1)
     } else if (/["'“„‟″«]/.test(char) || (/[‘’‚′]/.test(char) && (atWordStart || /[=,]$/.test(text)))) {
+      // A typographic single quote opens a string only at a word start or after = or a comma, unlike in "l’heure".
       const quotedMatch = QUOTED_STRING.exec(line.slice(i))
       // A shell substitutes nothing inside single quotes, whether typographic (group 4) or plain.
       const error = quotedMatch
@@ -79,6 +82,7 @@ export function normalizeLine(line: string): NormalizedLine {
       const error = shellSyntaxError(line.slice(i))
       if (error) return { error }
       const dashes = atWordStart ? TYPOGRAPHIC_DASHES.exec(line.slice(i)) : null
+      // A typographic dash stands for "-" before a one-letter flag, and for "--" before a longer one.
       text += dashes ? (/^.\w\b/.test(line.slice(i)) ? '-' : '--') : UNICODE_HYPHENS.test(char) ? '-' : char
       if (dashes) i += dashes[0].length - 1
     }

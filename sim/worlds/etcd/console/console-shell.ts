@@ -12,7 +12,7 @@ import { splitWords } from '../operator/words.ts'
 export type Environment = ReadonlyMap<string, string>
 
 type ShellLine =
-  /** `valueLabels` begin with the tool's name. */
+  /** `words` begins with the tool's name. */
   | { readonly kind: 'command'; readonly words: readonly string[]; readonly env: Environment }
   | { readonly kind: 'export'; readonly env: Environment }
   /** µs. */
@@ -56,6 +56,7 @@ export function stripCommandPrefixes(words: readonly string[]): {
     const assignment = ASSIGNMENT.exec(words[i])
     if (assignment) env.set(assignment[1], assignment[2])
     else if (!WRAPPER_COMMANDS.has(words[i])) break
+    // Skip the wrapper's own options; sudo's -u and -g take a value.
     else while (words[i + 1]?.startsWith('-')) i += /^-[ug]$/.test(words[i + 1]) ? 2 : 1
   }
   return { env, commandWords: words.slice(i) }

@@ -1,6 +1,6 @@
 /**
  * Runs command lines at a client's console, one at a time; pasted lines run in sequence and Ctrl-C interrupts.
- * `console-shell.ts` handles shell syntax, `../etcdctl/` parses commands and formats their output, and
+ * `console-shell.ts` handles shell syntax, `../operator/` parses commands and formats their output, and
  * `command-requests.ts` sends their requests to the cluster.
  */
 import { ProcessStatus } from '../../../kernel/process.ts'
@@ -99,6 +99,7 @@ function executeLine(
   }
   if (shellLine.kind !== 'command') {
     const { id } = beginCommand(state, kernel, client, line, 'etcdctl', null, queuedLines)
+    // The keep-alive timer also ends a `sleep`. The only other kind, `export`, ends at once.
     if (shellLine.kind === 'sleep') schedule(kernel, shellLine.duration, ScheduledKind.KeepAlive, NOBODY, id)
     else finishCommand(state, kernel, state.commands[id], NO_OUTPUT)
     return null
@@ -194,6 +195,7 @@ const machineOf = (state: EtcdState, name: string) => state.members.find(m => m.
 
 function runStart(state: EtcdState, kernel: Kernel, { member, flags }: StartOperation): CommandOutput {
   const machine = machineOf(state, member)
+  // A number is a `StartFailure` code, which `ENUM_NAMES` turns into its name.
   const outcome = startProcess(state, kernel, machine, withDefaultFlags(state, machine, flags))
   return renderStart(
     typeof outcome === 'number' ? ENUM_NAMES['refused-start'][outcome] : null,
@@ -211,6 +213,10 @@ function runRestore(state: EtcdState, kernel: Kernel, operation: RestoreOperatio
   return output
 }
 
+/**
+ * Records a command as running. `operation` is null for a line that runs no tool (`sleep`, `export`, a usage error).
+ * `targetRaftId` is the member that the command names, or 0.
+ */
 export function beginCommand(
   state: EtcdState,
   kernel: Kernel,

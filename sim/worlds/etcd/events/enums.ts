@@ -1,7 +1,11 @@
 /** Numeric enumerations stored in simulated etcd events, and their readable names. */
 import { END_REASONS } from '../end-reasons.ts'
 
-/** The names of each enumeration's values, indexed by value. */
+/**
+ * The names of each enumeration's values, indexed by value. The keys are the field types of the event tables: `why` is
+ * Raft's `Reason`, `ended` is `EndReason`, `change` is `ConfChangeType`, `data` is `DataDirChange` and `refused-start`
+ * is `StartFailure`.
+ */
 export const ENUM_NAMES: Readonly<Record<string, readonly string[]>> = {
   'role': ['follower', 'candidate', 'leader', 'pre-candidate'],
   'message': [

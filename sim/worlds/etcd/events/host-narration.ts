@@ -27,6 +27,7 @@ export const messageNarrators: Partial<Record<number, Narrator<'from' | 'to' | '
 
 export const narrateLostMessage: Narrator<'from' | 'to' | 'message' | 'why'> = (event, names) => {
   if (isHeartbeat(event.message) && event.why !== Loss.Injected) return null
+  // Indexed by `Loss`.
   const reason = [
     'le réseau le perd',
     'le lien est coupé',
@@ -52,6 +53,7 @@ export const narrateOutcome: Narrator<'client' | 'request' | 'outcome' | 'why'> 
   return `${prefix}« ${errorText} ». ${names.client(event.client)} ne sait pas si l’écriture a eu lieu.`
 }
 
+/** `member` applies a change about the machine `who` (0: an unknown host). `refused` is the error, if any. */
 export const narrateMembershipChange: Narrator<'member' | 'change' | 'who' | 'refused'> = (event, names) => {
   const [memberName, targetName] = [
     names.member(event.member),

@@ -74,6 +74,10 @@ const requestLandmark = (event: EventFields<'client' | 'request'>, names: Names)
   text: names.requestLabel(event.request),
 })
 
+/**
+ * Fields are [name, type] pairs. Values are integers: 'node' is a member id, and other types except 'int' and 'client'
+ * name an enumeration of `enums.ts`. `group` is the event log filter. A null sentence or marker is not shown.
+ */
 export const hostEvents = defineEvents<Names>()({
   // `life` counts the process's starts, from 1.
   'started': {
@@ -145,6 +149,7 @@ export const hostEvents = defineEvents<Names>()({
     screenTime: event => ({ virtualDuration: event.duration, playbackMs: DISK_SYNC_ANIMATION_MS }),
   },
   'sync-ended': { fields: [...memberField, ['lastIndex', 'int']], group: 'log' },
+  // `request` is -1 for an entry that no client asked for.
   'applied': {
     fields: [...memberField, ['index', 'int'], ['term', 'int'], ['request', 'int'], ['revision', 'int']],
     group: 'log',
@@ -346,6 +351,7 @@ export const hostEvents = defineEvents<Names>()({
     importance: 2,
     narrate: narrateCommandEnd,
   },
+  // An election timer was set on purpose: a timeout of `ticks`, with ticks shifted by `later` µs.
   'nudged': {
     fields: [...memberField, ['ticks', 'int'], ['later', 'int']],
     group: 'votes',

@@ -26,6 +26,7 @@ export const messageFaultEvents = defineEvents<Names>()({
       `Un message de ${names.member(event.from)} à ${names.member(event.to)} est retardé exprès de ${formatDelay(event.by)}.`,
     landmark: (event, names) => fault(`message ${names.member(event.from)}–${names.member(event.to)} retardé`),
   },
+  // `answer` is 1 if the member's answer is delayed, 0 if the request is. `by` is the delay, µs.
   'request-delayed': {
     fields: [...clientField, ['request', 'int'], ['member', 'node'], ['answer', 'int'], ['by', 'int']],
     group: 'failures',

@@ -36,6 +36,7 @@ const roleChangeNarrators: Record<number, Narrator<'member' | 'from' | 'term' | 
 /** A follower that only advances its term, which is of little interest. */
 const staysFollower = (event: EventFields<'from' | 'to'>) => event.from === Role.Follower && event.to === Role.Follower
 
+/** Timeline marker for the start or end of a leadership, or for a candidacy ('contest'). `no` is the term. */
 function leadershipLandmark(event: EventFields<'member' | 'from' | 'to' | 'term'>, names: Names): Landmark | null {
   const { member, from, to, term } = event
   if (to === Role.Leader) {
@@ -83,6 +84,7 @@ export const raftEvents = defineEvents<Names>()({
     narrate: (event, names) =>
       `${names.member(event.member)} ${event.preVote === 1 ? 'donnerait' : 'donne'} sa voix à ${names.member(event.candidate)} pour le mandat ${event.term}.`,
   },
+  // `detail` depends on `why`: the term's leader, or the member that already got the vote.
   'vote-refused': {
     fields: [...memberField, ['candidate', 'node'], ['term', 'int'], ['why', 'why'], ['detail', 'int']],
     group: 'votes',

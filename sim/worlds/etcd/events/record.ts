@@ -11,6 +11,7 @@ import { raftEvents } from './raft.ts'
 const FIRST_RAFT_EVENT_CODE = Code.RoleChanged
 /** For each note, the positions of the fields that hold raft ids. */
 const RAFT_ID_FIELD_POSITIONS = Object.values(raftEvents).map(({ fields }) =>
+  // The first field, the reporting member, is not in the note. The type 'node' marks a member id.
   fields.slice(1).flatMap(([, kind], i) => (kind === 'node' ? [i] : [])),
 )
 
@@ -21,7 +22,7 @@ export function recordRaftEvents(
   member: Member,
   raft: RaftNode,
 ): void {
-  // `valueLabels` is a flat array with `NOTE_WORDS` numbers per note: its kind, then four fields.
+  // `words` is a flat array with `NOTE_WORDS` numbers per note: its kind, then four fields.
   const { count, words } = raft.notes
   raft.notes.count = 0
   // Raft ids equal machine ids until a member is added a second time.

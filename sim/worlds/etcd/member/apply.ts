@@ -54,6 +54,7 @@ function applyEmptyEntry(state: EtcdState, kernel: Kernel, member: Member, node:
   if (node.role === Role.Leader) takeOverLeases(state, kernel, member)
 }
 
+/** Applies a client's write, an alarm, or the `publish` entry by which a member announces that it has started. */
 function applyCommand(state: EtcdState, kernel: Kernel, member: Member, entry: Entry, command: Command): void {
   const { body, request } = command
   let outcome: Outcome = Outcome.Ok
@@ -116,8 +117,10 @@ function completeRequest(
   endReason: EndReason,
   reply: Reply | null,
 ): void {
+  // -1 marks a member's own proposal, which has no client.
   if (requestId < 0) return
   const request = state.requests[requestId]
+  // Only the first member to apply it sets the index. An ended (`final`) request is immutable, so it is replaced.
   if (request.index === 0) {
     if (request.final) state.requests[requestId] = { ...request, index: entry.index }
     else request.index = entry.index
@@ -151,6 +154,7 @@ function applyMembershipChange(state: EtcdState, kernel: Kernel, member: Member,
   if (change.type === ConfChangeType.UpdateNode) state.machineIds[change.nodeId] = context.member
   member.membership = updateMembership(member.membership, { kind: 'change', change, context })
   completeRequest(state, kernel, member, entry, context.request, Outcome.Ok, EndReason.None, null)
+  // A member that has applied its own removal exits shortly afterwards.
   const isUnlisted = !member.membership.members.some(m => m.raftId === member.data?.raftId)
   if (isUnlisted && member.membership.removed.includes(node.config.id))
     schedule(kernel, REMOVAL_DELAY, ScheduledKind.RemovalNotice, member.id - 1, null)

@@ -19,6 +19,7 @@ export interface Cluster {
   readonly dataSource: string
   /** A new number for each bootstrap, restore or --force-new-cluster. Logs must agree only within a lineage. */
   readonly lineage: number
+  /** The snapshot that its initial members start from. */
   readonly origin: Snapshot
 }
 
@@ -79,6 +80,7 @@ export function defaultClusterOf({ clusters, tokens }: EtcdState, machineId: num
   return clusters.findIndex(
     c =>
       c.token === tokens[machineId] &&
+      // Not restored from a backup, and with the scenario's own member list (see `clusterKey`).
       c.dataSource === '' &&
       c.key === c.token &&
       initialMembersOf(c).some(m => m.machineId === machineId),
@@ -111,6 +113,7 @@ function initialRaftIdOf(state: EtcdState, token: string, { machineId, address }
     .flatMap(initialMembersOf)
     .find(m => m.machineId === machineId && m.address === address)
   if (existingMember) return existingMember.raftId
+  // `machineIds` is indexed by raft id, so the new position is the new id.
   state.machineIds.push(machineId)
   return state.machineIds.length - 1
 }

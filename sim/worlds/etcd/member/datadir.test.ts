@@ -57,6 +57,7 @@ describe('a machine that was removed and added again, its data wiped', () => {
       ask(engine, { kind, name: 'm5' }, 'm2')
       advanceBy(engine, 1_000_000)
     }
+    // m5 was added again as raft id 6. m1 is cut off and still lists it as 5, and is the first peer that m5 asks.
     expect(memberOf(engine, 'm2').membership.members.find(m => m.machineId === 5)?.raftId).toBe(6)
     act(engine, { type: 'start', member: 'm5', state: 'existing' })
     advanceBy(engine, 5_000_000)

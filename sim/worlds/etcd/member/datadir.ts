@@ -129,6 +129,7 @@ function bootstrap(
         )
   if (cluster < 0) return StartFailure.NoData
   const data = initialDataDir(state, cluster, member.id)
+  // When a member with this id last ran, or -1. Peers whose data was created later cannot know about it.
   const publishedAt = state.publishedAt.get(data.raftId) ?? -1
   const hasSeenMemberRun = (peer: Member) =>
     peer.membership.members.some(m => m.raftId === data.raftId) && publishedAt >= (peer.data?.createdAt ?? 0)

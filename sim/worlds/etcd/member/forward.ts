@@ -32,6 +32,7 @@ export const isForLeader = ({ kind }: Call) =>
 
 /** Accepts a client request that the leader must answer. */
 export function serveThroughLeader(state: EtcdState, kernel: Kernel, member: Member, requestId: number): void {
+  // `false`: the request only needs the server timeout; it must not be proposed like a write.
   addPending(state, kernel, member, requestId, false)
   forwardToLeader(state, kernel, member, requestId)
 }
@@ -88,13 +89,14 @@ function relayAnswer(
 
 function forward(state: EtcdState, kernel: Kernel, body: Forwarded): void {
   const arrivesAt = transmit(state.network, kernel.now, body.from - 1, body.to - 1)
-  // If the message is lost, the server timeout ends the request.
+  // If the message is lost (negative arrival time), the server timeout ends the request.
   if (arrivesAt >= 0) enqueue(kernel.queue, arrivesAt, ScheduledKind.Forward, body.to - 1, ANY_INCARNATION, body)
 }
 
 /** Handles a forwarded request, or the leader's answer to one. */
 export function handleForward(state: EtcdState, kernel: Kernel, member: Member, body: Forwarded): void {
   const { request, answer: response } = body
+  // No answer yet: this is the request, arriving at the member that its sender believes to be the leader.
   if (response === null) {
     const isLeader = member.node !== null && member.node.role === Role.Leader
     return forward(state, kernel, {

@@ -29,6 +29,7 @@ it('on 3.5, waits until the paused member resumes', () => {
   expect(hasJoinedAfter(engine, 1)).toBe(true)
 })
 
+// m4 waits 7 s for the paused member's version. m1 is also asked first for the member list, which adds 10 s.
 it.each([
   ['m2', 7],
   ['m1', 17],

@@ -61,6 +61,7 @@ export function handleJoinPoll(state: EtcdState, kernel: Kernel, member: Member)
   const { pendingJoin } = member
   // The poll may belong to a process that has since been stopped or started again.
   if (pendingJoin?.nextPollAt !== kernel.now) return
+  // The poll timer has no owning process, so tell the invariant checks which one it affects.
   kernel.activeProcess = member.id - 1
   member.pendingJoin = null
   if (member.data === null) continueJoin(state, kernel, member, pendingJoin)
@@ -72,6 +73,7 @@ export function peerStatus({ network }: EtcdState, kernel: Kernel, member: Membe
   return isCut(network, from, to) || isCut(network, to, from) ? ProcessStatus.Down : kernel.processes[to].status
 }
 
+/** Asks the remaining peers in turn, then starts the member. Returns the same values as `beginJoin`. */
 function continueJoin(state: EtcdState, kernel: Kernel, member: Member, join: PendingJoin): number | null {
   while (join.peersLeft.length > 0) {
     const peer = state.members[join.peersLeft[0] - 1]
@@ -94,6 +96,7 @@ function continueJoin(state: EtcdState, kernel: Kernel, member: Member, join: Pe
   return null
 }
 
+/** How long to wait for a paused peer, µs. `failure` stays `NoPeerReachable` until a member list has been read. */
 function timeoutOf({ rules, settings }: EtcdState, { data, failure }: PendingJoin): number {
   // etcd stops at the first member list that it gets, so it never waits for a later peer.
   if (data === null && failure !== StartFailure.NoPeerReachable) return 0

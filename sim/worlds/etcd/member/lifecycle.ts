@@ -100,6 +100,7 @@ function dialPeers(state: EtcdState, kernel: Kernel, member: Member): void {
       peer.data !== null &&
       isSameCluster(state, peer.data, dataDir) &&
       peer.membership.removed.includes(dataDir.raftId)
+    // `connectedSince` is -1 when the two cannot connect. The notice takes one round trip.
     if (!hasRemovedMember || connectedSince(state, kernel, member, peer) < 0) continue
     schedule(kernel, 2 * delayBetween(state, peer.id, member.id), ScheduledKind.RemovalNotice, member.id - 1, null)
     return
@@ -135,6 +136,7 @@ export function resumeMember(state: EtcdState, kernel: Kernel, member: Member): 
   if (hasStreamTimedOut(state, kernel, member)) member.connectedAt = kernel.now
   member.pausedAt = -1
   record(kernel.trace, kernel.now, Code.Resumed, member.id)
+  // `process.waiting` holds the events that fell due during the pause.
   const byConnection = new Map<number, Scheduled[]>([[LOCAL_CONNECTION, []]])
   for (const scheduled of process.waiting) {
     const connection = connectionOf(scheduled)
@@ -185,6 +187,7 @@ export function exitRemoved(state: EtcdState, kernel: Kernel, member: Member): v
   exitProcess(state, kernel, member, ExitCause.Removed)
 }
 
+/** Discards everything that the process held in memory, and breaks its clients' connections. */
 function exitProcess(state: EtcdState, kernel: Kernel, member: Member, exit: ExitCause): void {
   const process = kernel.processes[member.id - 1]
   member.exit = exit

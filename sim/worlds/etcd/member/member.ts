@@ -123,6 +123,7 @@ export function handleSnapshotStatus(
   processReady(state, kernel, member)
 }
 
+/** A disk sync has ended. `alreadySent`: the member, as leader, sent the `Ready`'s messages before the sync. */
 export function handleSynced(state: EtcdState, kernel: Kernel, member: Member, alreadySent: boolean): void {
   endSync(member.disk)
   mergeSynced(member.wal, member.disk)
@@ -141,6 +142,7 @@ export function processReady(state: EtcdState, kernel: Kernel, member: Member): 
     if (node.draws.length < DRAWS_AHEAD) refillElectionDraws(state, member, node.draws)
     // Notes are the node's buffered events, such as votes and role changes.
     if (node.notes.count > 0) recordRaftEvents(state, kernel, member, node)
+    // `member.lead` is the leader that this loop saw last.
     if (node.lead !== member.lead) handleLeaderChange(state, kernel, member, node)
     if (member.pendingRequests.length > 0 && node.lead !== NONE) {
       proposeBlocked(state, kernel, member, node)
@@ -153,6 +155,7 @@ export function processReady(state: EtcdState, kernel: Kernel, member: Member): 
   }
 }
 
+/** Takes the next `Ready` (entries to persist and apply, messages to send) and starts its disk sync, if any. */
 function persistReady(state: EtcdState, kernel: Kernel, member: Member, node: RaftNode): void {
   const ready = takeReady(node)
   member.readyInProgress = ready

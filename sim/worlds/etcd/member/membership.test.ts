@@ -30,6 +30,7 @@ describe('removing a voter', () => {
         engine.state,
         member,
         { type: ConfChangeType.RemoveNode, nodeId: 2 },
+        // The change's context: no client request, and machine 2 as its target.
         { request: -1, member: 2, promote: false },
       ),
     ).toBe(EndReason.None)

@@ -2,6 +2,9 @@
  * Membership changes and their safety checks (server/etcdserver/server.go AddMember, RemoveMember, PromoteMember;
  * api/membership/cluster.go IsReadyTo…, ValidateConfigurationChange). etcd changes one member at a time, and a change
  * takes effect when it is applied.
+ *
+ * A member has a raft id, new each time it is added, and runs on a machine. Machine ids are the index in
+ * `state.members` plus 1, or 0 for an unknown host; `context.member` is one. `state.machineIds` maps raft ids to them.
  */
 import type { Kernel } from '../../../kernel/world.ts'
 import { ConfChangeType, majorityOf, NONE, proposeConfChange, Role, status } from '../../../raft/index.ts'
@@ -46,6 +49,7 @@ export function updateMembership(before: Membership, event: MembershipEvent): Me
   if (event.kind === 'started')
     return { ...before, members: members.map(m => (m.raftId === event.raftId ? { ...m, started: true } : m)) }
   if (event.kind === 'alarm') {
+    // Without a raft id, the entry is `alarm list` if `active`, and `alarm disarm` otherwise.
     if (event.raftId === NONE) return event.active ? before : { ...before, noSpace: [] }
     const others = noSpace.filter(id => id !== event.raftId)
     return { ...before, noSpace: event.active ? [...others, event.raftId] : others }
@@ -260,6 +264,7 @@ function checkPromotion(member: Member, raftId: number): EndReason {
   return startedCount >= majorityOf(voters.length + 1) ? EndReason.None : EndReason.NotEnoughStarted
 }
 
+/** Whether `member` has been connected to this peer without interruption since the time `since` (µs). */
 function isConnected(
   state: EtcdState,
   kernel: Kernel,
@@ -278,6 +283,7 @@ function isConnected(
   )
     return false
   const connectedAt = connectedSince(state, kernel, member, peer)
+  // -1: no connection. With a wrong peer URL (`address`), only a connection opened before that change counts.
   return connectedAt >= 0 && connectedAt <= (address === undefined ? since : Math.min(since, movedAt))
 }
 

@@ -106,7 +106,10 @@ function matchesSelector(state: EtcdState, delivery: Scheduled, { type, from, to
   return message === undefined ? !HEARTBEATS.includes(route.message) : route.message === message
 }
 
-/** Sender, recipient and type; null if the scheduled event is not a message. */
+/**
+ * Sender, recipient and type; null if the scheduled event is not a message. For a Raft message, `from` is the sender's
+ * id (from 1) and `owner` the recipient's index (from 0).
+ */
 function routeOf(
   { members, clients, requests }: EtcdState,
   { kind, owner, from, body }: Scheduled,

@@ -27,6 +27,7 @@ export function queueRead(kernel: Kernel, member: Member, requestId: number): vo
 function startBatch(kernel: Kernel, member: Member): void {
   const requests = member.waitingReads
   member.waitingReads = []
+  // `context` identifies the batch in Raft's answer. `index` stays -1 until the leader confirms a read index.
   const context = ++member.readContext
   member.readBatch = { context, since: kernel.now, requests, index: -1 }
   // Raft drops the request when there is no leader; the retry covers that.

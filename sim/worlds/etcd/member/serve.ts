@@ -2,6 +2,8 @@
  * Handles client requests on a member (server/etcdserver/v3_server.go, api/v3rpc). A write waits for a leader, is
  * proposed once, and is answered when this member applies it or at the server timeout. Reads are in `reads.ts`,
  * membership changes in `membership.ts`.
+ *
+ * `id` is a request's index in `state.requests`. A proposal with `request: -1` is the member's own and has no client.
  */
 import { record } from '../../../kernel/trace.ts'
 import { schedule } from '../../../kernel/world.ts'
@@ -144,6 +146,7 @@ export function answerRange(state: EtcdState, kernel: Kernel, member: Member, id
   )
 }
 
+/** The reply to a range, a read-only transaction, a member list or, for any other call, a health check. */
 function readLocally(state: EtcdState, kernel: Kernel, member: Member, call: Call): Reply {
   if (call.kind === 'range') return readRange(member.store, call)
   if (call.kind === 'txn') return applyToStore(member.store, call, kernel.now).response
@@ -198,6 +201,7 @@ function queueProposal(state: EtcdState, kernel: Kernel, member: Member, id: num
   if (nodeOf(member).lead === NONE) record(kernel.trace, kernel.now, Code.RequestBlocked, member.id, id)
 }
 
+/** Proposes the pending requests that were waiting for a leader. Call only when the node knows one. */
 export function proposeBlocked(state: EtcdState, kernel: Kernel, member: Member, node: RaftNode): void {
   for (let i = 0; i < member.pendingRequests.length; i++) {
     const pending = member.pendingRequests[i]
@@ -223,6 +227,7 @@ export function proposeBlocked(state: EtcdState, kernel: Kernel, member: Member,
   }
 }
 
+/** The log entry payload for a request. `size` is in bytes, and only an estimate for small entries. */
 function commandOf(request: number, call: Call): Command {
   if (call.kind === 'lease-grant' && call.id === 0)
     return { request, body: { ...call, id: FIRST_LEASE_ID + request }, size: 16 }
@@ -265,6 +270,7 @@ function timeoutReasonOf(
   // A request that never found a leader gets the raw context error.
   if (awaitsLeader) return EndReason.Deadline
   const { electionTicks, heartbeatInterval } = state.settings
+  // `electedAt`: when this member last became leader, or -1. A request from just before went to the old leader.
   const leaderLostAt = member.electedAt - 2 * electionTicks * heartbeatInterval
   if (member.electedAt >= 0 && since > leaderLostAt && since < member.electedAt) return EndReason.LeaderFailed
   const { lead } = nodeOf(member)

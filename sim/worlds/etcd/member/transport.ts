@@ -1,6 +1,9 @@
 /**
  * Peer transport (etcd's rafthttp): ordered TCP-like links and a separate channel for snapshots. Messages from another
  * cluster or from a removed member are rejected.
+ *
+ * `from` and `to` parameters are machine ids, from 1; the network and the processes are indexed by that id minus 1.
+ * `message.from` and `message.to` are raft ids. `transmit` returns a negative arrival time for a lost message.
  */
 import { CUT, drawDuplicate, isCut, isLostInTransit, mayDuplicate, transmit } from '../../../kernel/network.ts'
 import type { Network } from '../../../kernel/network.ts'
@@ -120,12 +123,14 @@ export function acceptMessage(
     sender.data !== null &&
     (sender.data.cluster === data.cluster || isSameCluster(state, sender.data, data)) &&
     message.to === data.raftId
+  // The common case needs no further check.
   return (
     (isValidPeer && membership.removed.length === 0 && message.type !== MsgType.Snap) ||
     acceptMessageSlowPath(state, kernel, member, message, from)
   )
 }
 
+/** Handles snapshots, and drops messages to a stopped member, from another cluster or from a removed member. */
 function acceptMessageSlowPath(
   state: EtcdState,
   kernel: Kernel,

@@ -6,6 +6,9 @@
  *
  * Simplifications: one lost message breaks the stream; the client reconnects after `RECONNECT_DELAY`; there are no
  * progress notifications.
+ *
+ * A `Watcher` is the client side: it outlives reconnections, and its `member` is the id of the serving member, or 0. A
+ * `Watch` is the server side of one stream. Streams are numbered, so that the client can ignore an abandoned one.
  */
 import { isCut, isLostInTransit, transmit } from '../../../kernel/network.ts'
 import { ProcessStatus } from '../../../kernel/process.ts'
@@ -134,6 +137,7 @@ type BatchContent = Pick<WatchBatch, 'revision' | 'events' | 'cancelReason' | 'c
 function sendBatch(state: EtcdState, kernel: Kernel, member: Member, watch: Watch, content: BatchContent): boolean {
   const watcher = state.watchers[watch.watcher]
   const { endpoint } = state.clients[watcher.client]
+  // `true`: batches are never reordered. A negative arrival time means that the message is lost.
   const arrival = transmit(state.network, kernel.now, member.id - 1, endpoint, true)
   const isLost = arrival < 0
   if (isLost || content.cancelReason !== EndReason.None) member.watches = member.watches.filter(w => w !== watch)

@@ -67,7 +67,7 @@ interface MemberIdentity {
 
 /**
  * Resolves a member name or hexadecimal id. An unknown id is passed through, so that the cluster answers `member not
- * found`.
+ * found`. `raftId` is set only when several members have that name.
  */
 export function resolveMember(
   nameOrId: string,

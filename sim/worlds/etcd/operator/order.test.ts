@@ -8,6 +8,7 @@ const runCommand = (line: string) => {
   advanceBy(engine, 200_000)
   return engine.state.commands.at(-1)!
 }
+// Leaves a=9 (created first, modified last, version 2), b=3 and c=2.
 for (const put of ['a 1', 'b 3', 'c 2', 'a 9']) runCommand(`etcdctl put ${put}`)
 
 // Expected values come from etcdctl 3.4.23.
@@ -32,6 +33,7 @@ describe('get with --order and --sort-by', () => {
 
   it('applies the limit after sorting', () => {
     expect(JSON.parse(runCommand('etcdctl get a --from-key --order=DESCEND --limit=1 -w json').out[0])).toMatchObject({
+      // "c" in base64.
       kvs: [{ key: 'Yw==' }],
       more: true,
       count: 3,

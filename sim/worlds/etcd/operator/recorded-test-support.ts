@@ -7,6 +7,7 @@ export interface RecordedCommand {
   readonly exit: number
 }
 
+/** In the file, each command is a "$ command" line, its output, and an "[exit N]" line. */
 export const recordings: RecordedCommand[] = readFileSync(new URL('recorded-console.txt', import.meta.url), 'utf8')
   .split(/^(?=\$ )/m)
   .slice(1)

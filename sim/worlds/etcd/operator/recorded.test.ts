@@ -76,6 +76,7 @@ const kv = (key: string, value: string, overrides: Partial<KeyValue> = {}): KeyV
   ...overrides,
 })
 
+/** Works out, from what the real etcdctl printed, the request results that it must have received. */
 function rebuildResults(operation: ClusterOperation, { lines }: RecordedCommand): RebuiltResults {
   const { call, timeout } = operation
   const endpoint = operation.endpoints[0].text
@@ -311,6 +312,7 @@ function realignTable(lines: readonly string[]): string[] {
   return [...formatTable(columns, rows), ...lines.slice(end + 1)]
 }
 
+/** What the simulated etcdctl prints for a recorded command, with the recorded ids and addresses put back. */
 function renderRecording(recording: RecordedCommand): { lines: string[]; exit: number | null } {
   let line = recording.command
   for (const [hex, id] of Object.entries(SIMULATED_LEASE_IDS)) line = line.replaceAll(hex, id.toString(16))
@@ -360,6 +362,7 @@ describe('output recorded on etcd 3.4.23', () => {
     (_, __, recording) => {
       const { lines, exit } = renderRecording(recording)
       expect(lines).toEqual(
+        // The simulator counts whole µs, so drop the nanoseconds of recorded durations.
         recording.lines.map(line =>
           line.replace(
             /took = (\d+)\.(\d{3})\d*ms/,

@@ -36,6 +36,7 @@ export function planNextRequests(
     if (operation.call.kind === 'health') return endpointResults.length === 0 ? targetEndpoints.map(requestTo) : []
     return targetEndpoints.slice(endpointResults.length, endpointResults.length + 1).map(requestTo)
   }
+  // `sendTo` is 'leader': ask each endpoint for its status, then send the call to the first that leads.
   const lastResult = results.at(-1)
   if (lastResult !== undefined && (lastResult.endReason !== EndReason.None || lastResult.call.kind !== 'status'))
     return []

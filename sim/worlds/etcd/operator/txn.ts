@@ -66,6 +66,7 @@ function parseOperation(line: string, specs: readonly CommandSpec[]): Operation 
   return parseTxnOperation(name, parsed)
 }
 
+/** `section` is 0 for the comparisons, 1 for the success branch and 2 for the failure branch. */
 const isSeparator = (word: string, section: number) => word.trim() === '' || word === (section === 0 ? 'then' : 'else')
 
 export function parseTxn(lines: readonly string[], specs: readonly CommandSpec[]): ParsedCall | UsageMessage {

@@ -29,7 +29,7 @@ describe.each([
     expect(row?.simulated ?? '').toContain(`${formatQuantiles(times)} ms`)
   })
 
-  it('second-campaign: need one in 10 ± 2 % of cases', () => {
+  it('second-campaign: 10 ± 2 % of them need more than one campaign', () => {
     const fraction = samples.filter(sample => sample.campaigns > 1).length / samples.length
     expect(fraction).toBeGreaterThan(0.08)
     expect(fraction).toBeLessThan(0.12)

@@ -1,6 +1,9 @@
 /**
  * Compares the simulator with the recorded behaviour of real etcd during failures: exact error messages, and durations
  * to 10 ms (recordings include etcdctl's startup). Titles start with the row ids of docs/fidelite.md.
+ *
+ * `runningTestbed(seed)` has three members, a leader and optional spare machines s1, s2. The second argument of
+ * `leaveOneSurvivor` tells whether the surviving member is the leader.
  */
 import { describe, expect, it } from 'vitest'
 import { quantile } from '../../../check/statistics.ts'
@@ -160,6 +163,7 @@ describe('without a leader', () => {
       .split('|')
       .map(cell => cell.trim())
     const { log } = survivor.node ?? expect.fail('it is up')
+    // Columns: is leader, is learner, raft term, raft index, raft applied index, errors.
     expect(cells.slice(5, -1)).toEqual([
       'false',
       'false',

@@ -52,7 +52,10 @@ class Session {
   private readonly simulatedIdByRecordedId = new Map<string, string>()
   private nextRecordingIndex: number
 
-  /** `members` and `spares` are space-separated machine names. The replay starts at `firstCommand`. */
+  /**
+   * `members` and `spares` are space-separated machine names. `recordedIds` gives the real hexadecimal id of each
+   * member, of the first `cluster` and of the `restored` one. The replay starts at `firstCommand`.
+   */
   constructor(members: string, spares: string, recordedIds: Record<string, string>, firstCommand: string) {
     const machine = (name: string, spare: boolean) => ({ name, site: 'A', spare })
     const names = members.split(' ')
@@ -127,7 +130,10 @@ class Session {
     )
   }
 
-  /** Types the next recorded commands, and compares. */
+  /**
+   * Types the next `count` commands of `operator/recorded-console.txt`, and expects their recorded output. Tests repeat
+   * by hand what happened between the recorded commands.
+   */
   replayNext(count: number): void {
     for (const { command, lines, exit } of recordings.slice(this.nextRecordingIndex, this.nextRecordingIndex + count)) {
       this.updateIds()

@@ -3,6 +3,8 @@
  * (Kolmogorov–Smirnov, p > 0.05); fewer must lie between the simulated 1st and 99th percentiles, plus a margin for
  * process startup where noted. A simulated frequency must lie in the recorded count's exact 95 % interval. Titles start
  * with the row ids of docs/fidelite.md.
+ *
+ * Each experiment runs one seed and measures in ms. Its boolean argument, if any, turns pre-vote on.
  */
 import { describe, expect, it } from 'vitest'
 import { kolmogorovSmirnov, quantile } from '../../../check/statistics.ts'
@@ -241,6 +243,7 @@ describe('cluster startup', () => {
   })
 
   it('forced-cluster: a new cluster forced on a follower waits a whole election timeout', () => {
+    // The members are killed 300 ms after the last write.
     const times = mapSeeds(400, seed => forceNewCluster(seed, 300).firstWriteMs)
     expectRecordedInRange('forced-cluster', times)
     expect(Math.min(...times)).toBeGreaterThan(900)

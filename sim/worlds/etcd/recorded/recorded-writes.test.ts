@@ -1,4 +1,7 @@
-/** Which writes survive a failure, compared with real etcd. Titles start with the row ids of docs/fidelite.md. */
+/**
+ * Which writes survive a failure, compared with real etcd. Titles start with the row ids of docs/fidelite.md.
+ * `runningTestbed` is a three-member cluster with a leader; `startPut` and `storedValue` use the key k.
+ */
 import { describe, expect, it } from 'vitest'
 import {
   applyToMembers,
@@ -77,6 +80,7 @@ describe('a write that only the leader has logged', () => {
 })
 
 describe('--force-new-cluster on a follower, all members killed', () => {
+  // `forceNewCluster(seed, idleMs)` waits `idleMs` between the last acknowledged write and the kill.
   it('forced-loses-acknowledged: loses the last write, whose commit index was not yet on the follower’s disk', () => {
     // The write survives only if the 100 ms database flush happened in between.
     expect(mapSeeds(200, s => forceNewCluster(s, 0)).filter(r => r.lastWriteSurvived).length).toBeLessThan(20)

@@ -1,4 +1,8 @@
-/** Tests puts, deletes, transactions, reads, compactions and leases on the simulated etcd key-value store. */
+/**
+ * Tests puts, deletes, transactions, reads, compactions and leases on the simulated etcd key-value store. An empty
+ * store is at revision 1, so the first write creates revision 2. The last argument of `applyToStore` is the time, which
+ * only leases use.
+ */
 import { describe, expect, it } from 'vitest'
 import type { Operation, StoreRequest, TxnRequest } from '../clients/request.ts'
 import { ERRORS } from '../errors.ts'

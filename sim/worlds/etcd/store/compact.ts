@@ -16,16 +16,17 @@ export function compactStore(store: Store, revision: number): readonly KeyRecord
   const rebuilt: KeyRecord[] = []
   store.compacted = revision
   for (const [key, newest] of store.newest) {
-    const base = recordAt(newest, revision)
-    if (base === null) continue
-    const dropsTombstone = base.deleted && base.modRevision < revision
-    if (!dropsTombstone && base.previous === null) continue
-    releaseBytes(store, dropsTombstone ? base : base.previous)
-    if (dropsTombstone && base === newest) {
+    const recordAtRevision = recordAt(newest, revision)
+    if (recordAtRevision === null) continue
+    // That record is dropped too if it is an earlier deletion. Everything before it is always dropped.
+    const dropsTombstone = recordAtRevision.deleted && recordAtRevision.modRevision < revision
+    if (!dropsTombstone && recordAtRevision.previous === null) continue
+    releaseBytes(store, dropsTombstone ? recordAtRevision : recordAtRevision.previous)
+    if (dropsTombstone && recordAtRevision === newest) {
       store.newest.delete(key)
       continue
     }
-    const retained = chainDownTo(newest, dropsTombstone ? base : base.previous)
+    const retained = recordsNewerThan(newest, dropsTombstone ? recordAtRevision : recordAtRevision.previous)
     let previous: KeyRecord | null = null
     for (const record of retained) {
       previous = { ...record, previous }
@@ -37,7 +38,7 @@ export function compactStore(store: Store, revision: number): readonly KeyRecord
 }
 
 /** Records of a chain above `end`, oldest first. */
-function chainDownTo(newest: KeyRecord, end: KeyRecord | null): readonly KeyRecord[] {
+function recordsNewerThan(newest: KeyRecord, end: KeyRecord | null): readonly KeyRecord[] {
   const chain: KeyRecord[] = []
   for (let record: KeyRecord | null = newest; record !== null && record !== end; record = record.previous)
     chain.push(record)

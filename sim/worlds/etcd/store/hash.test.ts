@@ -22,6 +22,7 @@ const hashAfter = (...requests: StoreRequest[]) => {
 
 describe('the hash of a store', () => {
   it('is a whole number of 32 bits', () => {
+    // An empty store hashes to FNV-1a's initial value.
     expect(hashAfter()).toBe(0x811c9dc5)
     for (let i = 0; i < 50; i++) {
       const storeHash = hashAfter(put('a', `${i}`))

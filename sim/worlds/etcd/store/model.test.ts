@@ -32,6 +32,7 @@ interface Model {
   states: Keys[]
   events: WatchEvent[][]
   compacted: number
+  /** TTL by lease id. */
   leases: Map<number, number>
 }
 
@@ -174,6 +175,7 @@ function modelEventsSince(model: Model, range: KeyRange, from: number): ReturnTy
 
 // Few keys and low revisions, so that writes, deletes and compactions interact.
 const key = fc.constantFrom('a', 'b', 'd/1')
+/** Range ends: none or '' for a single key, '\0' for all keys from `key` on. */
 const end = fc.constantFrom(undefined, '', 'c', 'd0', '\0')
 const value = fc.constantFrom('', 'x', 'y', 'é', 'a longer one')
 const lease = fc.constantFrom(0, 0, 0, 1, 2, 3)

@@ -38,6 +38,7 @@ describe('the size of a database', () => {
 })
 
 describe('the quota', () => {
+  // A put costs 256 bytes plus its key and value in UTF-8; a transaction, the puts of its costlier branch.
   it('charges a request for the most that it can write', () => {
     expect(quotaCostOf(put('é', 'abc'))).toBe(256 + 2 + 3)
     expect(
@@ -53,6 +54,7 @@ describe('the quota', () => {
     expect(quotaCostOf({ kind: 'compact', revision: 3 })).toBe(0)
   })
 
+  // The third argument is the quota. The empty database takes 20,480 bytes, and the put costs 258.
   it('rejects a write that reaches the limit, but allows deletes', () => {
     const store = createStore()
     expect(isOverQuota(databaseSizeOf(store), put('a', 'b'))).toBe(false)

@@ -13,6 +13,7 @@ function storeAfter(...requests: StoreRequest[]) {
   return store
 }
 
+/** Formats each revision as "revision: type key=value (previous value)". The first write is revision 2. */
 const summarize = (result: ReturnType<typeof eventsSince>) =>
   'compactRevision' in result
     ? result

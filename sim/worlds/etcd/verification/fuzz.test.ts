@@ -133,6 +133,7 @@ describe('the fuzz case generator', () => {
       let state: EtcdState | undefined
       fuzz(seed, fuzzCaseOf(seed, 60), world => (engine, until) => {
         state = engine.state as EtcdState
+        // Only the state is needed here, so keep just the last invariant, which records the history.
         return createCheckedRunner({ ...world, invariants: world.invariants.slice(-1) })(engine, until)
       })
       if (!state) continue

@@ -113,7 +113,10 @@ function checkRecovery(run: FuzzRun, seed: number, { rest: minorityState }: Fuzz
   )
 }
 
-/** Runs until the condition holds; returns a violation if it does not in time. */
+/**
+ * Runs until the condition holds; returns a violation if it does not in time, unless no member can ever be elected. The
+ * condition may return a violation of its own.
+ */
 function recoverUntil(
   { engine, recorder, runAndCheckUntil }: FuzzRun,
   recovery: Recovery,

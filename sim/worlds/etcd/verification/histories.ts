@@ -120,6 +120,7 @@ export function checkHistory(requests: readonly RecordedRequest[], options: Hist
     ? applyAcknowledged(search, initial)
     : ({ status: 'dead-end' } as const)
   let usedByGroup: Uint16Array = new Uint16Array(search.pool.groups.length)
+  // Depth-first search: `gaps` is the stack, and each turn tries the next candidate write for the latest gap.
   while (progress.status !== 'complete') {
     if (progress.status === 'gap') {
       const gap = openGap(search, progress.state, usedByGroup)
@@ -177,6 +178,7 @@ function applyWrite(
   search.steps++
   const { state, events, response } = applyRequest(stateBefore, writer.request)
   const revision = stateBefore.revision + 1
+  // Backtrack to just before this revision. The first write creates revision 2, which is at position 0.
   search.validPrefix.length = revision - 2
   if (events.length === 0) {
     return writer.outcome === 'ok'

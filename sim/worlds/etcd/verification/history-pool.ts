@@ -82,7 +82,7 @@ function leasesOf(request: AnyRequest): readonly number[] {
   return request.kind === 'put' && request.lease ? [request.lease] : []
 }
 
-/** A write that may fill a gap, with its log index (Infinity if unknown). */
+/** A write that may fill a gap, with its index in `WritePool.groups` and its log index (Infinity if unknown). */
 export interface Candidate {
   readonly writer: RecordedRequest
   readonly groupIndex: number
@@ -109,6 +109,7 @@ export function candidatesFor(
       const { writes, logIndexes, key } = pool.groups[groupIndex]
       const writer = writes[usedByGroup[groupIndex]]
       if (writer === undefined || writer.sentAt > latestSendTime) return []
+      // 0 if later reads rule this put out here; otherwise the revision by which it must happen, or Infinity.
       const neededByRevision =
         key === null ? Infinity : evidence.unacknowledgedPutBound(key, stateBefore.kvs.get(key), revision)
       return neededByRevision > 0

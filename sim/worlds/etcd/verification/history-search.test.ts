@@ -1,6 +1,9 @@
 /**
  * Tests etcd's linearizability checker on generated client histories: its verdicts, its cost, and agreement with
  * the generic checker. An unknown write is one whose client got no response.
+ *
+ * Builders: `succeeded(client, sentAt, answeredAt, request, response)`, `unanswered(sentAt, request)` and `kv(key,
+ * value, modRevision, createRevision, version)`.
  */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'

@@ -30,9 +30,11 @@ const requests = WRITES.map((request, i): RecordedRequest => ({
   response: executeRequest(store, request),
   outcome: 'ok',
 }))
+/** The `i`th event of a revision of `WRITES`, with its previous value only if `prevKv` is set. */
 const event = (revision: number, i = 0, prevKv = false): WatchEvent =>
   prevKv ? store.events[revision][i] : { ...store.events[revision][i], prevKv: null }
 const batch = (...events: WatchEvent[]): WatchedBatch => ({ revision: 6, events })
+/** A progress notification: everything up to this revision has been delivered. */
 const progress = (revision: number): WatchedBatch => ({ revision, events: [] })
 const watch = (startRevision: number, ...batches: WatchedBatch[]): RecordedWatch => ({
   client: 5,
@@ -40,6 +42,7 @@ const watch = (startRevision: number, ...batches: WatchedBatch[]): RecordedWatch
   startRevision,
   batches,
 })
+/** By position: put a (revision 2), put b (3), put a and put b (4), delete a (5), put c (6). */
 const allEvents = [event(2), event(3), event(4, 0), event(4, 1), event(5), event(6)]
 
 /** Client 1's last write, not acknowledged and seen by nobody but watches. */
@@ -250,6 +253,7 @@ describe('a watch with a gap, where half of the outcomes are unknown', () => {
   }
   const expectedMessage = `${received[omittedIndex].kv.key} of revision ${received[omittedIndex].kv.modRevision} is missing`
 
+  // The third argument is the search's step budget; the fourth, the applied changes, is a hint for the search.
   it('is not blamed when the responses cannot be checked within the budget', () => {
     expect(checkHistoryAndWatches(requests, [watchWithGap], 2_000)).toMatchObject({
       verdict: 'invalid',

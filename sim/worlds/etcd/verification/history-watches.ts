@@ -102,6 +102,7 @@ export function checkHistoryAndWatches(
     if (message) return { verdict: 'invalid', property: 'watch', message, steps: withWatches.steps, history: [] }
     return { verdict: 'valid', property: null, message: '', steps: withWatches.steps, history: withWatches.history }
   }
+  // No history explains both. If one explains the responses alone, the watches are at fault.
   const withHint = searchHistory(requests, appliedChanges, budget)
   const withoutWatches =
     withHint.verdict === 'linearizable' || appliedChanges.length === 0 ? withHint : checkHistory(requests, { budget })

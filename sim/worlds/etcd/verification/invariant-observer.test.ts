@@ -68,6 +68,7 @@ function twoLineages(): EtcdEngine {
   return engine
 }
 
+/** [lineage id, whether it is in the fault model] pairs. Lineage 1 is the initial cluster. */
 const faultModelStatus = ({ state, kernel }: EtcdEngine) =>
   [...observeNow(state, kernel).lineages.values()].map(({ id, inFaultModel }) => [id, inFaultModel])
 

@@ -40,6 +40,7 @@ export function updateObserver(
   previousScan: number,
 ): void {
   const handledEventCount = handledCount(queue)
+  // Another caller has already scanned, and nothing has happened since.
   if (
     observer.scanCount !== previousScan &&
     observer.handledEventCount === handledEventCount &&
@@ -47,7 +48,8 @@ export function updateObserver(
     observer.scanCount > 0
   )
     return
-  // A single event changes only its owner; an action or several events can change any member.
+  // A single event changes only the member at index `activeProcess` (`NOBODY`: none, `ANYONE`: unknown). An action or
+  // several events can change any member.
   const isSingleProcessEvent =
     observer.handledEventCount === handledEventCount - 1 && activeProcess !== ANYONE && observer.scanCount > 0
   observer.handledEventCount = handledEventCount
@@ -200,6 +202,7 @@ function updateReplica(observer: Observer, observed: ObservedMember, member: Mem
     if (previousReplica !== null) previousReplica.host = null
     observed.replica = data === null ? null : findOrCreateReplica(observer, observed, data)
   } else if (wal !== observed.wal && previousReplica.hasPersisted) {
+    // The same replica with another WAL: its disk was rolled back or recreated.
     previousReplica.lineage.inFaultModel = false
   }
   observed.wal = wal
@@ -278,6 +281,7 @@ function recordCommitted(observer: Observer, replica: Replica, { log, term, lead
   excludeMixedLineages(observer, lineage, leaderId)
   for (let i = previousCommitIndex + 1; i <= commitIndex; i++) {
     lineage.committedEntries.push(
+      // `offset` is the last compacted entry, of which only the term remains. Earlier ones are unknown (null).
       i === log.offset ? { index: i, term: log.offsetTerm } : (log.entries[i - log.offset - 1] ?? null),
     )
     lineage.commitTerms.push(term)

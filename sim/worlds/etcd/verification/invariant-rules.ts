@@ -74,6 +74,7 @@ export function combineChecks(invariants: readonly Invariant<EtcdState>[]): Inva
 
 const isRule = (invariant: Invariant<EtcdState>): invariant is Rule => 'createCheck' in invariant
 
+/** Returns a checker that updates the observer, then runs on each member the rules that its changes trigger. */
 function combineRules(rules: readonly Rule[]): InvariantChecker<EtcdState> {
   const checkers = rules.map(({ createCheck }) => createCheck())
   /** Precomputes the rules to run for each bit mask of changes. */
@@ -119,6 +120,7 @@ function combineRules(rules: readonly Rule[]): InvariantChecker<EtcdState> {
     if (observer.version === checkedVersion) return NO_VIOLATIONS
     const sinceVersion = checkedVersion
     checkedVersion = observer.version
+    // Fast path: only one member has changed, in one scan, since the last check.
     if (checkedVersion === sinceVersion + 1 && observer.lastScannedMembers.length === 1)
       return checkMember(observer.lastScannedMembers[0], observer.lastChangeMask, observer, sinceVersion, NO_VIOLATIONS)
     let violations = NO_VIOLATIONS

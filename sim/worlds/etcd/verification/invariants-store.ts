@@ -39,7 +39,7 @@ function revisionsNeverDecrease(): MemberCheck {
 }
 
 /** A summary of a store that takes constant time to compute. */
-interface Digest {
+interface StoreSummary {
   readonly name: string
   readonly revision: number
   readonly compacted: number
@@ -49,7 +49,7 @@ interface Digest {
   readonly members: number
 }
 
-function digestOf({ name, store, membership }: Member): Digest {
+function summaryOf({ name, store, membership }: Member): StoreSummary {
   return {
     name,
     revision: store.revision,
@@ -61,9 +61,9 @@ function digestOf({ name, store, membership }: Member): Digest {
   }
 }
 
-function matchesDigest(
+function matchesSummary(
   { store, membership }: Member,
-  { revision, compacted, keys, bytes, leases, members }: Digest,
+  { revision, compacted, keys, bytes, leases, members }: StoreSummary,
 ): boolean {
   return (
     store.revision === revision &&
@@ -79,19 +79,20 @@ function matchesDigest(
 const FULL_COMPARISON_INTERVAL = 512
 
 /**
- * Members at the same applied index have equal stores. Digests are always compared, records every 512 entries; hashing
- * is skipped when the stores share their record objects.
+ * Members at the same applied index have equal stores. Summaries are always compared, records every 512 entries;
+ * hashing is skipped when the stores share their record objects.
  */
 function storesAgree(): MemberCheck {
-  const digestsOf = tablesByLineage<Digest>()
+  const summariesOf = tablesByLineage<StoreSummary>()
+  /** By lineage: a copy of the first store that reached the latest index due for a full comparison. */
   const references = new Map<Lineage, { index: number; name: string; store: Store }>()
   return ({ node, member }, { lineage }) => {
     if (node === null || member.applied === 0) return null
     const { applied, name } = member
-    const table = digestsOf(lineage)
-    const firstDigest = getAtLogIndex(table, applied)
-    if (firstDigest === undefined) setAtLogIndex(table, applied, digestOf(member))
-    else if (!matchesDigest(member, firstDigest)) return mismatchMessage(name, firstDigest.name, applied)
+    const table = summariesOf(lineage)
+    const firstSummary = getAtLogIndex(table, applied)
+    if (firstSummary === undefined) setAtLogIndex(table, applied, summaryOf(member))
+    else if (!matchesSummary(member, firstSummary)) return mismatchMessage(name, firstSummary.name, applied)
     if (applied % FULL_COMPARISON_INTERVAL !== 0) return null
     const reference = references.get(lineage)
     if (reference === undefined || reference.index < applied)
@@ -136,7 +137,7 @@ export function compareStores(state: EtcdState, kernel: Kernel): string | null {
     const hash = hashOf(member.store)
     const reference = references.get(key)
     if (reference === undefined) references.set(key, { member, hash })
-    else if (reference.hash !== hash || !matchesDigest(member, digestOf(reference.member)))
+    else if (reference.hash !== hash || !matchesSummary(member, summaryOf(reference.member)))
       return mismatchMessage(member.name, reference.member.name, member.applied)
   }
   return null

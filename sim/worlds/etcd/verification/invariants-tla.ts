@@ -2,6 +2,9 @@
  * The invariants of etcd-io/raft's TLA+ specification (tla/etcdraft.tla) that the Raft paper's five safety properties
  * do not cover. Members are compared within a lineage: the log history that a bootstrap, restore or --force-new-cluster
  * starts. VotesGrantedInv is omitted: the specification disables it with a counterexample.
+ *
+ * Each check gets the member that just changed (`observed`), its Raft identity in the lineage (`replica`) and the view
+ * of all members (`observer`). It returns a violation message or null. `log.offset` is the last compacted index.
  */
 import { lastIndex, majorityOf, NONE, progressOf, Role, termAt } from '../../../raft/index.ts'
 import type { ConfState, NodeId, RaftLog, RaftNode } from '../../../raft/index.ts'
@@ -104,6 +107,7 @@ function hasQuorumWithoutEntry(
   // Stop as soon as the remaining voters cannot complete a majority.
   for (let i = 0; i < voters.length && votersWithoutEntry + voters.length - i >= majority; i++) {
     const replica = lineage.replicas.get(voters[i])
+    // A voter without a replica never started. One without a `host` has had its disk wiped.
     if (replica === undefined) {
       votersWithoutEntry++
     } else if (replica.host === null) {
@@ -138,6 +142,7 @@ function upToDateHoldsCommitted(): MemberCheck {
     if (logEnd === undefined || logEnd.node !== node) logEnds[observed.index] = logEnd = { node, index, term }
     logEnd.index = index
     logEnd.term = term
+    // A change version above `sinceVersion` means that this aspect has changed since the previous check.
     const violation =
       hasOnlyGrown && observed.changeVersions[ChangeKind.Commit] <= sinceVersion
         ? null

@@ -9,6 +9,7 @@ import type { Member } from '../state.ts'
 import { act, ask, cluster, leaderOf, memberOf, advanceBy, advanceUntil, stableCluster } from '../test-support.ts'
 import type { EtcdEngine } from '../test-support.ts'
 
+/** Begins a recovery in which all members are repaired ('healed'). `recorder` tracks the latest membership. */
 function startRecovery({ state, kernel }: EtcdEngine) {
   const recorder = createRecorder()
   recordStep(recorder, state, kernel)

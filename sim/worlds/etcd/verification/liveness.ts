@@ -56,7 +56,10 @@ function lacksMajority(voters: readonly number[], healedIds: ReadonlySet<number>
 
 const votersOf = ({ members }: Membership) => members.filter(m => !m.learner).map(m => m.machineId)
 
-/** The voters' machine ids for each configuration that may be in effect. */
+/**
+ * The voters' machine ids for each configuration that may be in effect. `latestApplied` is the highest index that any
+ * member has applied, with the membership at that index.
+ */
 function possibleVoterSets(state: EtcdState, { latestApplied }: Recorder): readonly (readonly number[])[] {
   if (latestApplied === null) return [state.members.filter(m => m.data !== null).map(m => m.id)]
   const { applied, membership } = latestApplied

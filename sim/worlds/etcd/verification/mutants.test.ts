@@ -166,6 +166,7 @@ describe('a scenario catches that', () => {
     const engine = createEngine(etcd, description, { seed: 1, keepTrace: true })
     const { state, kernel } = engine
     runUntil(engine, 3_000_000)
+    // The leader is the member whose known leader is its own raft id.
     const leader = state.members.find(m => m.node?.lead === m.data?.raftId)
     const isolated = state.members.filter(m => m !== leader)[0]
     for (const { name } of state.members) {

@@ -23,6 +23,7 @@ export interface ClientView {
 /** Number of recent requests shown per client. */
 const MAX_RECENT_REQUESTS = 24
 
+/** `isLost` tells whether a request is a write that the cluster no longer has. */
 export function clientView(state: EtcdState, client: Client, isLost: (request: Request) => boolean): ClientView {
   const { ok, ended, total, recentIds } = countRequests(state.requests, client.index)
   return {

@@ -155,6 +155,7 @@ const PROGRESS_STATE_NAMES = {
   [ProgressState.Replicate]: 'replicate',
   [ProgressState.Snapshot]: 'snapshot',
 } as const
+/** Indexed by `ExitCause`. `None` and a plain stop have no name. */
 const EXIT_CAUSE_NAMES = [undefined, undefined, 'site-lost', 'panicked', 'removed'] as const
 
 export function view(state: EtcdState, kernel: Kernel): EtcdView {
@@ -241,6 +242,7 @@ function memberView(state: EtcdState, kernel: Kernel, member: Member): MemberVie
           }))
         : [],
     log: logCells(state, node.log.entries.slice(-MAX_LOG_CELLS), node.log.committed, durableIndex(member, node)),
+    // A vote is 1 if granted, -1 if refused and 0 if unanswered.
     votes: { granted: node.votes.filter(v => v > 0).length, refused: node.votes.filter(v => v < 0).length, needed },
     elapsed: node.role === Role.Leader ? 0 : node.electionElapsed,
     timeout: node.randomizedElectionTimeout,
@@ -281,6 +283,7 @@ function stoppedMemberView(
   }
 }
 
+/** Last log index on disk: excludes the entries of a sync in progress (`disk.syncing` is -1 when there is none). */
 function durableIndex(member: Member, node: RaftNode): number {
   const entriesBeingWritten = member.readyInProgress?.entries ?? []
   const lastSyncedIndex =
