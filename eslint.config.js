@@ -27,6 +27,8 @@ export default tseslint.config(
       'vue/html-indent': 'off',
       'vue/html-closing-bracket-newline': 'off',
       'vue/first-attribute-linebreak': 'off',
+      // Renaming a variable does not rename the `ref` attribute that fills it.
+      'vue/no-unused-refs': 'error',
       // An optional prop is undefined, which its type already says.
       'vue/require-default-prop': 'off',
     },

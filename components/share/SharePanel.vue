@@ -70,7 +70,7 @@ useEventListener(document, 'copy', event => {
       <p>Le lien contient le scénario, ce qui a été fait et l’instant : qui l’ouvre voit la même chose.</p>
       <div class="link">
         <label for="share-link">Lien</label>
-        <input id="share-link" ref="field" :value="url" readonly @focus="linkInput?.select()" />
+        <input id="share-link" ref="linkInput" :value="url" readonly @focus="linkInput?.select()" />
         <button type="button" @pointerdown.prevent @click="copyLink">Copier le lien</button>
         <button
           type="button"

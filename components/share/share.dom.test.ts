@@ -32,6 +32,13 @@ const button = (panel: ReturnType<typeof mount>, name: string) =>
   panel.findAll('button').find(each => each.text().startsWith(name))!
 
 describe('<SharePanel>', () => {
+  it('selects the whole link when its field gets the focus', async () => {
+    const field = mount(SharePanel, { props: { url: LINK_URL } }).get<HTMLInputElement>('#share-link')
+    field.element.setSelectionRange(0, 0)
+    await field.trigger('focus')
+    expect([field.element.selectionStart, field.element.selectionEnd]).toEqual([0, LINK_URL.length])
+  })
+
   it('closes on a clicker key and lets only that key propagate', () => {
     const opener = document.body.appendChild(document.createElement('button'))
     opener.focus()
