@@ -41,7 +41,7 @@ export const needsLegend = (): boolean => voices() === SYMBOL_VOICES
 /** Replaces `[A]` and `[B]` in a note's HTML with speaker labels. */
 export function withVoices(html: string): string {
   return html.replaceAll(/\[([AB])\]/g, (_, letter: string) => {
-    const { label: label, name, tone } = voices()[LETTERS.indexOf(letter)]
+    const { label, name, tone } = voices()[LETTERS.indexOf(letter)]
     return `<b class="voice ${tone}" title="${escapeHtml(name)}">${escapeHtml(label)}</b>`
   })
 }

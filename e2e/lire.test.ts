@@ -58,7 +58,7 @@ it('shows the notes with their clicks, without private notes or markers', async 
   const content = (await page.locator('.lire-slide').allTextContents()).map(normalizeSpaces)
   expect(await page.locator('.lire-slide .spoken-notes').count()).toBe(deck.slides.length)
   // [A] and [B] name the speakers, and [privé] … [/privé] encloses a private note.
-  for (const text of content) expect(text).not.toMatch(/\[(?:click|privé|\/privé|A|B)\]|Si la scène ne bouge pas/)
+  for (const text of content) expect(text).not.toMatch(/\[(?:click|privé|\/privé|A|B)\]|Si une scène ne bouge pas/)
   // One step per click, plus a « début » step for an embedded run.
   for (const outlineSlide of deck.slides.filter(outlineSlide => outlineSlide.scenario)) {
     const steps = await page

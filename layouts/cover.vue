@@ -11,14 +11,14 @@ import { useIsPresenting } from '../composables/windows/useIsPresenting.ts'
 import { hrefOf, LAB_PATH } from '../composables/place.ts'
 import { useRouter } from '../composables/replay/mode.ts'
 import { isPortrait, replayLayout } from '../composables/replay/state.ts'
-import { useWatchLink } from '../composables/replay/useWatchLink.ts'
+import { useResumeLink } from '../composables/replay/useResumeLink.ts'
 import { useLive, useNav } from '../composables/slidev.ts'
 
 defineOptions({ inheritAttrs: false })
 
 const nav = useNav()
 /** Label and path of the button that starts the self-guided player. `replayLayout` is set once that player is open. */
-const watchLink = useWatchLink()
+const resumeLink = useResumeLink()
 const live = useLive()
 const onStage = useIsPresenting()
 // The slide is on screen (`live`) and is not being presented to an audience (`onStage`).
@@ -35,8 +35,8 @@ useFittedText(useTemplateRef('cover'))
       <slot /><Speakers /><Logos :class="{ lowered: alone }" />
       <CoverVerdict :verdict="verdict" />
       <div v-if="alone && !replayLayout" class="start-links" role="navigation" aria-label="Par où commencer">
-        <button type="button" class="first" @pointerdown.prevent @click="useRouter().push(watchLink.playerPath)">
-          {{ watchLink.label }}
+        <button type="button" class="first" @pointerdown.prevent @click="useRouter().push(resumeLink.playerPath)">
+          {{ resumeLink.label }}
         </button>
         <a :href="hrefOf('/lire')">Lire le texte</a>
         <a :href="hrefOf(LAB_PATH)">Ouvrir le labo</a>

@@ -10,7 +10,7 @@ import { computed, defineAsyncComponent, nextTick, onMounted, ref, useTemplateRe
 import { useEventListener, useMediaQuery } from '@vueuse/core'
 import { challengeOf } from '../../composables/lab/challenges.ts'
 import { hrefOf } from '../../composables/place.ts'
-import { useWatchLink } from '../../composables/replay/useWatchLink.ts'
+import { useResumeLink } from '../../composables/replay/useResumeLink.ts'
 import { slidesTitle } from '../../composables/slidev.ts'
 import type { TraceImport } from '../../composables/share/traceFile.ts'
 import { fragmentOf, useLab } from '../../composables/lab/useLab.ts'
@@ -53,7 +53,7 @@ const renderer = useRenderer(
 )
 
 /** Its `path` opens the slides where the visitor left them. */
-const watchLink = useWatchLink()
+const resumeLink = useResumeLink()
 const isNarrow = useMediaQuery('(max-width: 700px)')
 const isTouchScreen = useMediaQuery('(pointer: coarse)')
 /** A phone or tablet in either orientation. */
@@ -200,7 +200,7 @@ function toggleComparison(): void {
           @go="lab.goToCue"
         >
           <template #more
-            ><a :href="hrefOf('/lire')">Lire</a><a :href="hrefOf(watchLink.path)">Présentation</a></template
+            ><a :href="hrefOf('/lire')">Lire</a><a :href="hrefOf(resumeLink.path)">Présentation</a></template
           >
         </MobilePlayer>
         <template v-else>

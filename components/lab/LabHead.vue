@@ -5,7 +5,7 @@
  */
 import { useTemplateRef } from 'vue'
 import { CHALLENGES_FRAGMENT, hrefOf, LAB_PATH } from '../../composables/place.ts'
-import { useWatchLink } from '../../composables/replay/useWatchLink.ts'
+import { useResumeLink } from '../../composables/replay/useResumeLink.ts'
 
 const { isCustomCluster } = defineProps<{
   title: string
@@ -14,7 +14,7 @@ const { isCustomCluster } = defineProps<{
   mobile: boolean
 }>()
 /** Its `path` opens the slides where the visitor left them. */
-const watchLink = useWatchLink()
+const resumeLink = useResumeLink()
 const heading = useTemplateRef('heading')
 defineExpose({ heading })
 
@@ -39,7 +39,7 @@ const scrollToSection = (selector: string) => document.querySelector(selector)?.
       <a v-if="!isCustomCluster" :href="`${hrefOf(LAB_PATH)}#`">Toutes les histoires</a>
       <a :href="hrefOf('/chez-vous')">Et chez vous ?</a>
       <a :href="hrefOf('/lire')">Lire</a>
-      <a :href="hrefOf(watchLink.path)">Présentation</a>
+      <a :href="hrefOf(resumeLink.path)">Présentation</a>
     </nav>
     <nav v-else-if="!isChallenge" aria-label="Raccourcis">
       <a :href="`${hrefOf(LAB_PATH)}#${CHALLENGES_FRAGMENT}`">Défis</a>

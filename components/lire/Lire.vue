@@ -4,7 +4,7 @@ import { computed, nextTick, onMounted, ref, useTemplateRef, watch } from 'vue'
 import { useMediaQuery, watchDebounced } from '@vueuse/core'
 import reading from 'virtual:deck-reading'
 import { hrefOf } from '../../composables/place.ts'
-import { useWatchLink } from '../../composables/replay/useWatchLink.ts'
+import { useResumeLink } from '../../composables/replay/useResumeLink.ts'
 import { configs, slidesTitle, useNav } from '../../composables/slidev.ts'
 import { searchTermsOf } from './normalize.ts'
 import { chapterLabel } from '../frame/chapters.ts'
@@ -21,7 +21,7 @@ import { useReadingPosition } from './useReadingPosition.ts'
 
 const { slides } = useNav()
 /** Label and path of the link that plays the talk from where the visitor left it. */
-const watchLink = useWatchLink()
+const resumeLink = useResumeLink()
 const description = unescapeHtml(String(configs.info || '').replace(/<[^>]+>/g, '')).trim()
 // Only a production build has this file.
 const licencesUrl = import.meta.env.PROD ? `${import.meta.env.BASE_URL}licences.txt` : ''
@@ -122,7 +122,7 @@ onMounted(() => {
       >
       <p v-else>{{ description }}</p>
       <p class="ways">
-        <a class="watch" :href="hrefOf(watchLink.playerPath)">{{ watchLink.label }}</a>
+        <a class="watch" :href="hrefOf(resumeLink.playerPath)">{{ resumeLink.label }}</a>
         <a :href="hrefOf('/labo')">Ouvrir le labo</a> <a href="#fiche">Fiche pratique</a>
         <a href="#glossaire">Glossaire</a>
       </p>

@@ -167,7 +167,8 @@ function countSentMessages(run: Run): number {
   } = run
   // `world.messageSentEvent` names the event of a sent message. An event's code is its index in `eventTypes`.
   const code = world.eventTypes.findIndex(({ name }) => name === world.messageSentEvent)
-  if (code < 0) throw new Error(`World ${world.id}: \`sent\` must name the event that records a sent message.`)
+  if (code < 0)
+    throw new Error(`World ${world.id}: \`messageSentEvent\` must name the event that records a sent message.`)
   let count = 0
   for (let position = 0; position < trace.count; position++) if (rowOf(run, position).code === code) count++
   return count

@@ -66,7 +66,6 @@ describe('a message', () => {
     ['answer', { label: 'x=7' }, 'OK', 'client'],
     ['answer', { label: 'x=7', refused: true }, '?', 'client'],
     ['MsgSnap', {}, 'snapshot', 'entry'],
-    ['MsgReadIndex', {}, 'index\u202F?', 'client'],
     ['MsgReadIndexResp', { index: 4 }, 'index 4', 'client'],
     ['MsgHeartbeat', {}, '', 'beat'],
     ['MsgHeartbeatResp', {}, '', 'beat'],

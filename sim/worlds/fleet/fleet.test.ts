@@ -322,7 +322,7 @@ describe('quorum and validation', () => {
       const refusal = fleet.act(state, kernel, action)
       expect(refusal, JSON.stringify(action)).not.toBeNull()
       expect(fleet.explainRefusal(refusal!)).toMatch(/^[A-ZÉÀnN].*\.$/)
-      expect(fleet.explainRefusal(refusal!)).not.toContain('Refusé')
+      expect(fleet.explainRefusal(refusal!)).not.toContain('Action impossible')
       expect(JSON.stringify(state)).toBe(before)
     }
     fleet.act(state, kernel, { type: 'lose-site', site: 'A' })

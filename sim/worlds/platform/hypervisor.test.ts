@@ -139,7 +139,7 @@ describe('copies', () => {
 
   it.each([
     ['a machine that runs', 'fail-over', 10, 'vm-runs'],
-    ['a machine without a replica', 'restore-backup', 40, 'no-backup'],
+    ['a machine without a backup', 'restore-backup', 40, 'no-backup'],
   ] as const)('%s: %s is refused', (_, type, at, refused) => {
     const run = startRun(singleVmPlatform('replicated'))
     if (at > 30) run.at(30, { type: 'lose-site', site: 'A' })

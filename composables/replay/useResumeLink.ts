@@ -4,7 +4,7 @@ import { slideAlias, slidePath } from '../place.ts'
 import { useNav } from '../slidev.ts'
 import { usePreferences } from './preferences.ts'
 
-export function useWatchLink() {
+export function useResumeLink() {
   const { slides } = useNav()
   const preferences = usePreferences()
   return computed(() => {
