@@ -74,6 +74,8 @@ const DESCRIPTION_COUNT = countForSuite(1_000, 20_000)
 const ACTION_COUNT = countForSuite(1_200, 25_000)
 const LINK_COUNT = countForSuite(1_500, 30_000)
 const TOTAL_COUNT = SCENARIO_COUNT + DESCRIPTION_COUNT + ACTION_COUNT + LINK_COUNT
+/** The long suite checks twenty times more inputs, and a busy machine is not a failure. */
+const TIMEOUT_MS = countForSuite(60_000, 600_000)
 
 describe(`${TOTAL_COUNT} inputs`, () => {
   afterAll(() => expect(Object.keys(Object.prototype)).toEqual([]))
@@ -88,7 +90,7 @@ describe(`${TOTAL_COUNT} inputs`, () => {
       else if (i % 6 === 0) playBriefly(candidate as Scenario, 60)
       if (i % 15 === 0) expect(canOpenRun(candidate as Scenario, [])).toBe(errorMessage === null)
     }
-  }, 60_000)
+  }, TIMEOUT_MS)
 
   it(`${DESCRIPTION_COUNT} cluster descriptions are each playable or rejected in French`, () => {
     const random = mutationStream(2)
@@ -103,7 +105,7 @@ describe(`${TOTAL_COUNT} inputs`, () => {
         expectRenderable(engine)
       }
     }
-  }, 60_000)
+  }, TIMEOUT_MS)
 
   it(`${ACTION_COUNT} actions on running clusters are each accepted or refused in French`, () => {
     const random = mutationStream(3)
@@ -117,7 +119,7 @@ describe(`${TOTAL_COUNT} inputs`, () => {
       if (refusal) expect(etcd.explainRefusal(refusal)).toMatch(FRENCH_MESSAGE)
       if (i % 40 === 0) tryFork(run, { at: at as number, id: pick(random, IDS) as string, action })
     }
-  }, 60_000)
+  }, TIMEOUT_MS)
 
   it(`${LINK_COUNT} links each decode to a valid run or are rejected in French`, () => {
     const random = mutationStream(4)
@@ -134,7 +136,7 @@ describe(`${TOTAL_COUNT} inputs`, () => {
         if (i % 20 === 0) openRun(etcd, playedScenario(link.run), link.run.log)
       }
     }
-  }, 60_000)
+  }, TIMEOUT_MS)
 
   it('cover every outcome for each kind of input', () => {
     const outcomeCounts = Object.values(counts).flatMap(outcomes => Object.values(outcomes))
