@@ -2,6 +2,10 @@
  * Share links and trace files written by past releases (`released/`) still replay the same run after the built-in
  * scenarios (the catalogue) are edited. A scenario's `story` is its list of steps; a cue is a step with a caption.
  * `components/share/released.dom.test.ts` checks the scenes that they show.
+ *
+ * Three things have versions. The format is the encoding of a link or trace. A revision is one version of a scenario,
+ * ignoring its title and captions. The engine version changes when the simulator's behaviour does; a link's `anchor`,
+ * a cue and its original time, then lets its actions move with that cue.
  */
 import { readdir, readFile } from 'node:fs/promises'
 import { describe, expect, it } from 'vitest'
@@ -75,6 +79,7 @@ const CATALOGUES: [what: string, find: (id: string) => Scenario | undefined][] =
 ]
 
 describe.each(CATALOGUES)('the catalogue %s', (variant, catalogue) => {
+  // Captions are not part of a revision, so rewording them does not count as a change.
   const isChanged = !['unchanged', 'with reworded captions'].includes(variant)
 
   it('a format 1 link keeps its scenario revision, actions, settings and times', async () => {

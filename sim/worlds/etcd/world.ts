@@ -108,12 +108,13 @@ function build(description: EtcdDescription, kernel: Kernel): EtcdState {
   const settings = settingsOf(description)
   const rules = rulesOf(settings.version)
   const sites = description.sites.map(s => s.name)
+  // The network's addresses, clients included. A client's own `endpoints` are the members that it may call.
   const endpoints = [...description.members, ...description.clients].map(e => ({
     name: e.name,
     site: sites.indexOf(e.site),
   }))
   const { random } = kernel
-  // Indexed by machine id, which starts at 1, like `usedRaftIds` below. `machineIds` is indexed by raft id.
+  // Ids start at 1, so the tables indexed by id have an unused first item. A machine's first raft id is its machine id.
   const tokens = ['', ...description.members.map(member => member.token ?? DEFAULT_CLUSTER_TOKEN)]
   const initialMembers = description.members.flatMap((member, i) =>
     member.spare ? [] : [{ raftId: i + 1, machineId: i + 1, started: true, learner: false }],
@@ -122,8 +123,10 @@ function build(description: EtcdDescription, kernel: Kernel): EtcdState {
   // One cluster per distinct token, so that a member with a wrong token is rejected by the others.
   const clusters = [...new Set(tokens.slice(1))].map((token, i) => ({
     token,
+    // `key` stands for etcd's cluster id. `dataSource` would name a restored backup.
     key: token,
     dataSource: '',
+    // Each bootstrap or restore starts a new history of the log, a lineage, from the snapshot `origin`.
     lineage: i + 1,
     origin,
   }))
