@@ -220,7 +220,7 @@ function toggleComparison(): void {
       </div>
       <div class="lab-buttons">
         <LabCues
-          v-if="!isMobile && frame && cueCaptions.length > 1"
+          v-if="!isMobile && !error && frame && renderer && cueCaptions.length > 1"
           :cue="cue"
           :captions="cueCaptions"
           @go="lab.goToCue"
