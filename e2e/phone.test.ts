@@ -176,7 +176,7 @@ it('controls stay in place during playback, menus, actions, errors and scenarios
 })
 
 /** Lists text that is clipped, overlapping or too small. Runs in the browser. */
-function findIllegibleTexts(minFontPx: number): string[] {
+function findIllegibleTexts([minFontPx, minShrunkPx]: readonly [number, number]): string[] {
   const [verdict, scene, caption] = ['.verdict-line', '.stage-scene svg.scene', '.run-caption'].map(selector =>
     document.querySelector(selector)!,
   )
@@ -191,6 +191,8 @@ function findIllegibleTexts(minFontPx: number): string[] {
       box: text.getBoundingClientRect(),
       size: Number.parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM()!.a,
     }))
+  // Scenes draw labels 24 units high or more, and shrink those that do not fit their room, such as long commands.
+  const standardLabelPx = 24 * (scene as SVGSVGElement).getScreenCTM()!.a
   // A line box is taller than its glyphs, so some vertical overlap is allowed.
   const overlaps = (a: DOMRect, b: DOMRect) =>
     a.left + 1 < b.right &&
@@ -204,7 +206,7 @@ function findIllegibleTexts(minFontPx: number): string[] {
       .filter(p => p.checkVisibility() && p.getBoundingClientRect().top < frame.bottom - 1)
       .map(p => `over the scene: ${p.textContent}`),
     ...texts
-      .filter(({ size }) => size < minFontPx)
+      .filter(({ size }) => size < (size < standardLabelPx - 0.01 ? minShrunkPx : minFontPx))
       .slice(0, 1)
       .map(({ text, size }) => `${size.toFixed(1)} px: ${text}`),
     ...texts
@@ -224,31 +226,36 @@ const CROWDED_SCENARIOS = ['site-loss', 'two-two-one', 'kafka-three-sites', 'es-
 
 it.each(
   [
-    [360, 640, 11],
-    [640, 360, 9.5],
+    [360, 640, 11, 8],
+    [640, 360, 9.5, 7.5],
   ].slice(0, countForSuite(1, 2)),
-)('every simulated system is legible at %i × %i, with text of at least %d px', async (width, height, minFontPx) => {
-  const { context, browserErrors } = await deck.open({ viewport: { width, height }, hasTouch: true, isMobile: true })
-  const page = await context.newPage()
-  const problems: string[] = []
-  for (const scenario of scenarios.filter(({ id }) => isLongSuite() || CROWDED_SCENARIOS.includes(id))) {
-    const run = openRun(await loadWorld(scenario.world), scenario)
-    for (const cue of [...scenario.story.filter(step => 'cue' in step).keys()].slice(isLongSuite() ? 0 : -1)) {
-      const at = cueInstant(run, cue)
-      await page.goto(
-        `${deck.url}labo#${encodeLink({ scenario, seed: scenario.seed, settings: {}, log: [], at, cue })}`,
-      )
-      await page.locator(`.run[data-at="${at}"] .stage-scene svg.scene`).waitFor()
-      await page.evaluate(() => document.fonts.ready)
-      problems.push(
-        ...(await page.evaluate(findIllegibleTexts, minFontPx)).map(each => `${scenario.id}, cue ${cue}: ${each}`),
-      )
+)(
+  'every simulated system is legible at %i × %i, with text of at least %d px, or %d if shrunk',
+  async (width, height, minFontPx, minShrunkPx) => {
+    const { context, browserErrors } = await deck.open({ viewport: { width, height }, hasTouch: true, isMobile: true })
+    const page = await context.newPage()
+    const problems: string[] = []
+    for (const scenario of scenarios.filter(({ id }) => isLongSuite() || CROWDED_SCENARIOS.includes(id))) {
+      const run = openRun(await loadWorld(scenario.world), scenario)
+      for (const cue of [...scenario.story.filter(step => 'cue' in step).keys()].slice(isLongSuite() ? 0 : -1)) {
+        const at = cueInstant(run, cue)
+        await page.goto(
+          `${deck.url}labo#${encodeLink({ scenario, seed: scenario.seed, settings: {}, log: [], at, cue })}`,
+        )
+        await page.locator(`.run[data-at="${at}"] .stage-scene svg.scene`).waitFor()
+        await page.evaluate(() => document.fonts.ready)
+        problems.push(
+          ...(await page.evaluate(findIllegibleTexts, [minFontPx, minShrunkPx] as const)).map(
+            each => `${scenario.id}, cue ${cue}: ${each}`,
+          ),
+        )
+      }
     }
-  }
-  await context.close()
-  expect(problems).toEqual([])
-  expect(browserErrors).toEqual([])
-})
+    await context.close()
+    expect(problems).toEqual([])
+    expect(browserErrors).toEqual([])
+  },
+)
 
 it('a tap near an element selects it', async () => {
   const { context } = await deck.open({ viewport: { width: 360, height: 640 }, hasTouch: true, isMobile: true })

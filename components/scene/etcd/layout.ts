@@ -86,8 +86,8 @@ export function layoutOf(placement: Placement, format: Format = 'slide'): Layout
   const clients: [string, ClientPlace][] = []
   for (const [index, site] of placement.sites.entries()) {
     const interior = inset(interiorOf(scene.sites[site]), -6, 0)
-    // A phone's site is too low for two clients with their names under their icons.
-    const clientShape = hasClientsBelow || (portrait && clientsIn(site).length > 1) ? CLIENT_ROW : CLIENT_COLUMN
+    // With their names under their icons, two clients fit a site's height, and only one on an upright phone.
+    const clientShape = hasClientsBelow || clientsIn(site).length > (portrait ? 1 : 2) ? CLIENT_ROW : CLIENT_COLUMN
     const isRow = clientShape === CLIENT_ROW
     const clientsWidth = clientsIn(site).length > 0 ? Math.min(clientShape.width, interior.width * 0.4) : 0
     const [memberArea, clientArea] = hasClientsBelow

@@ -3,16 +3,15 @@
  * is its outcome, such as acknowledged, refused or lost.
  */
 import { plural } from '../../../composables/plural.ts'
-import type { ClientView, KafkaView } from '../../../sim/worlds/kafka/view.ts'
+import type { ClientView, KafkaView, PartitionView } from '../../../sim/worlds/kafka/view.ts'
 import type { OutcomeLine, TerminalLine } from '../kit/text.ts'
 import { recordColumns } from './records.ts'
-import { partitionText } from './labels.ts'
 
 export function settingLines({ partitions, clients }: KafkaView): TerminalLine[] {
   // With several partitions, show the status of each instead. `led` means that its leader is really serving it.
   if (partitions.length !== 1)
     return partitions.map(p => ({
-      text: partitionText(p),
+      text: `${p.name}\u00A0: ${leaderText(p)}, ISR ${p.isr.length}/${p.replicas}, min ${p.minInsync}`,
       kind: p.led && p.isr.length >= p.minInsync ? 'output' : 'error',
     }))
   const [{ replicas, minInsync, forced }] = partitions
@@ -80,4 +79,9 @@ function singleSiteRecordsText({ partitions, brokers }: KafkaView): string {
   const remoteReplicas = brokers.flatMap(b => (b.site === leader.site || b.status === 'destroyed' ? [] : b.replicas))
   const count = leader.replicas[0].highWatermark - Math.max(0, ...remoteReplicas.map(replica => replica.end))
   return count > 0 ? `${plural(count, 'n’est', 'ne sont')} que sur ${leader.site}` : ''
+}
+
+function leaderText({ leader, led }: PartitionView): string {
+  if (leader === '') return 'sans leader'
+  return led ? `leader ${leader}` : `${leader} absent`
 }

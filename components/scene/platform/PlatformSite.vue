@@ -39,6 +39,9 @@ const { view, at, layout, index, focus, detail } = defineProps<{
 }>()
 const emit = defineEmits<{ open: [target: Target, box: Box] }>()
 
+/** In a narrower card, a node's zone and a pod's status would be too small to read, so they are left out. */
+const MIN_WIDTH_FOR_DETAILS = 130
+
 const site = computed(() => view.sites[index])
 const siteLayout = computed(() => layout.siteLayouts[index])
 /** The site's traffic. It is `collapsed` when its queue exceeds the users' timeout, so that requests fail. */
@@ -55,7 +58,7 @@ const pods = stableItems(() =>
       ...appearance,
       box: isLeftOutOfSpread && !detail ? { ...box, height: box.height - 10 } : box,
       caption: isLeftOutOfSpread ? pod.status : appearance.caption,
-      hasCaption: isLeftOutOfSpread || layout.grouping === 'site',
+      hasCaption: (isLeftOutOfSpread && box.width >= MIN_WIDTH_FOR_DETAILS) || layout.grouping === 'site',
       highlight: focus.includes(name) || focus.includes(pod.workload),
     }
   }),
@@ -67,7 +70,11 @@ const nodes = computed(() =>
       name,
       ...(detail ? [node.tainted && 'taint', nodeStatusText(node)] : [node.zone && `zone=${node.zone}`]),
     ]
-    return { node, box, heading: headingParts.filter(Boolean).join(' · ') }
+    return {
+      node,
+      box,
+      heading: box.width < MIN_WIDTH_FOR_DETAILS ? node.name : headingParts.filter(Boolean).join(' · '),
+    }
   }),
 )
 const workloadLabels = stableItems(() =>
