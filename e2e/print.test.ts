@@ -29,6 +29,12 @@ it('prints the visible text of each sheet', async () => {
   ])
 })
 
+it('adds no page for a Mermaid diagram that is still being laid out', async () => {
+  const scratchArea = '<div id="mermaid-rendering-container"><div style="height: 2000px">Paris</div></div>'
+  const addAfterSheets = `<script>document.body.insertAdjacentHTML('beforeend', '${scratchArea}')</script>`
+  expect(await textsOf(await print(`<p>Une autre</p>${addAfterSheets}`))).toEqual(['Une page', 'Une autre'])
+})
+
 it.each([
   [
     'is blank on paper',

@@ -4,6 +4,13 @@ import type { Browser, Page } from 'playwright-chromium'
 import { describePage, withSheets } from './sheets.ts'
 import type { Sheet, SheetSource } from './sheets.ts'
 
+/**
+ * Slidev has Mermaid lay out diagrams in an element after the last sheet, which adds a page if one is in progress. It
+ * is taken out of the flow rather than removed, because Mermaid measures text there.
+ */
+const HIDE_MERMAID_SCRATCH_AREA =
+  '#mermaid-rendering-container { position: fixed; top: 0; width: 100%; visibility: hidden }'
+
 /** @throws Error naming the pages that are incomplete, on screen or in the PDF */
 export function printSheets(
   browser: Browser,
@@ -11,6 +18,7 @@ export function printSheets(
   options: Parameters<Page['pdf']>[0],
 ): Promise<{ pdf: Uint8Array; sheets: Sheet[] }> {
   return withSheets(browser, source, async (page, sheets) => {
+    await page.addStyleTag({ content: HIDE_MERMAID_SCRATCH_AREA })
     const visibleTexts = await page.locator(source.sheetSelector).evaluateAll(findVisibleTexts)
     const pdf = await page.pdf({ preferCSSPageSize: true, printBackground: true, ...options })
     const printedTexts = (await textsOf(pdf)).map(toComparable)
