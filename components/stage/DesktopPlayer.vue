@@ -8,7 +8,7 @@ import { computed, defineAsyncComponent, shallowRef, watch } from 'vue'
 import { usePreferredReducedMotion } from '@vueuse/core'
 import type { Frame } from '../../sim/run/run.ts'
 import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
-import { replayLayout } from '../../composables/replay/state.ts'
+import { isPortrait, replayLayout } from '../../composables/replay/state.ts'
 import { useTimeline } from '../../composables/run/useTimeline.ts'
 import Narration from '../a11y/Narration.vue'
 import SceneDescription from '../a11y/SceneDescription.vue'
@@ -78,7 +78,6 @@ const hasSidePanel = computed(
  * controls appear only once the visitor has acted (`branch` is no longer '').
  */
 const hasControls = computed(() => page || (live && (!replayLayout.value || controller.branch.value !== '')))
-const isPortrait = computed(() => live && replayLayout.value === 'portrait')
 const motionPreference = usePreferredReducedMotion()
 /** With reduced motion, step controls replace the animation of the scripted run. */
 const hasStepControls = computed(() => live && motionPreference.value === 'reduce' && controller.branch.value === '')
@@ -122,7 +121,7 @@ defineExpose({ list })
         :focus="focus"
         :messages="playback?.look.messages ?? 'all'"
         :detail="page"
-        :portrait="isPortrait"
+        :portrait="live && isPortrait"
         @open="open"
         @inspect="inspectMessage"
       />

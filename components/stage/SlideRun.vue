@@ -9,7 +9,7 @@ import { useRun } from '../../composables/run/useRun.ts'
 import { useSlideContext } from '../../composables/slidev.ts'
 import { onSimulationShortcut } from '../../composables/speaker/key-actions.ts'
 import { PHONE_MEDIA_QUERY } from '../../composables/place.ts'
-import { replayLayout } from '../../composables/replay/state.ts'
+import { isPortrait } from '../../composables/replay/state.ts'
 import RunPrintLink from '../share/RunPrintLink.vue'
 import DesktopPlayer from './DesktopPlayer.vue'
 import StillView from './StillView.vue'
@@ -101,7 +101,7 @@ onSimulationShortcut('actions', () => view.value?.list())
     </DesktopPlayer>
     <RunShare v-if="isSharing && live && renderer" :renderer="renderer" :controller="run" @close="isSharing = false" />
     <PhonePrompt
-      v-if="isPhone && live && frame && !isPhonePromptDismissed && replayLayout !== 'portrait'"
+      v-if="isPhone && live && frame && !isPhonePromptDismissed && !isPortrait"
       :controller="run"
       @stay="isPhonePromptDismissed = true"
     />

@@ -9,7 +9,7 @@ import { computed } from 'vue'
 import type { Frame } from '../../sim/run/run.ts'
 import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 import SceneDescription from '../a11y/SceneDescription.vue'
-import { replayLayout } from '../../composables/replay/state.ts'
+import { isPortrait, replayLayout } from '../../composables/replay/state.ts'
 import { briefText } from '../../composables/times.ts'
 import RunPrintLink from '../share/RunPrintLink.vue'
 import StoryLink from '../share/StoryLink.vue'
@@ -51,7 +51,7 @@ const hasPanel = computed(() => panel !== 'none' && !strip.value)
       :interactive="false"
       :focus="focus"
       messages="all"
-      :portrait="watched && replayLayout === 'portrait'"
+      :portrait="watched && isPortrait"
     />
     <SidePanel
       v-if="hasPanel"
