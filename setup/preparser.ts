@@ -10,6 +10,7 @@ import { escapePlaceholders, withoutPrivateNotes } from '../components/handout/n
 import { clickDurationsOf } from '../components/speaker/click-durations.ts'
 import { isCut } from '../components/speaker/cut.ts'
 import { selectedCut } from '../scripts/build/cut.ts'
+import { splitWritten } from '../scripts/build/reading/written.ts'
 import type * as Scenarios from '../scripts/build/scenarios/preparser.ts'
 
 // Slidev transpiles and evaluates this file's imports at every edit. Node's own loader reads the simulator only once.
@@ -25,6 +26,7 @@ function applyCut(frontmatter: Record<string, unknown>): undefined {
 }
 
 export default definePreparserSetup(({ filepath }) => [
+  { name: 'deck:written', transformSlide: content => Promise.resolve(splitWritten(content).shown) },
   scenarioPreparser(filepath),
   { name: 'deck:cut', transformSlide: (_, frontmatter) => Promise.resolve(applyCut(frontmatter)) },
   {

@@ -6,6 +6,7 @@ import { isCut } from '../../components/speaker/cut.ts'
 import { SCENARIO_FILE } from '../../sim/formats/scenario-file.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
 import { selectedCut } from './cut.ts'
+import { splitWritten } from './reading/written.ts'
 import { resolveScenarios } from './scenarios/resolve.ts'
 import type { SlideScenarios } from './scenarios/resolve.ts'
 import { fillFrontmatter, fillMarkdown } from './scenarios/slide-durations.ts'
@@ -20,7 +21,10 @@ export interface SourceSlide {
   line: number
   /** The slide's Markdown, with its frontmatter and notes. */
   raw: string
+  /** What the projector shows. */
   content: string
+  /** The Markdown after `::texte::`, for readers. */
+  written?: string
   title?: string
   note?: string
   frontmatter: Record<string, unknown>
@@ -68,14 +72,17 @@ export async function readDeck(root: string = ROOT, cut = selectedCut()): Promis
       })
     }
   }
+  const fill = (markdown?: string) => markdown && fillMarkdown(markdown, root)
   const slides = visible.map(({ frontmatter, content, note, title, source }): SourceSlide => ({
     file: fromRoot(source.filepath),
     line: source.start + 1,
     raw: source.raw,
-    content: fillMarkdown(content, root),
+    content: fillMarkdown(splitWritten(content).shown, root),
+    // Inside Slidev, the preparser has already removed it from `content`.
+    written: fill(splitWritten(source.contentRaw).written),
     // YAML reads `title: 2027` as a number.
-    title: title === undefined ? title : fillMarkdown(String(title), root),
-    note: note && fillMarkdown(note, root),
+    title: fill(title?.toString()),
+    note: fill(note),
     frontmatter: { ...(deck.headmatter.defaults as object | undefined), ...frontmatter },
   }))
   for (const slide of slides) {

@@ -6,6 +6,7 @@ import { scenarios } from '../../../sim/catalogue/index.ts'
 import { cuesOf } from '../../../sim/run/scenario.ts'
 import { readDeck, ROOT } from '../../build/deck.ts'
 import type { SourceSlide } from '../../build/deck.ts'
+import { FRAME_LINE } from '../../build/reading/written.ts'
 import { stringsOf, vueTexts } from './code-text.ts'
 import type { CodeText } from './code-text.ts'
 import { countProseWords, inlineText, markdownPieces, MASK } from './markdown-text.ts'
@@ -33,6 +34,8 @@ export type TextKind =
   /** Spoken notes and private notes. */
   | 'note'
   | 'private'
+  /** The written version. */
+  | 'written'
   /** Captions, and text from the code or the glossary. */
   | 'interface'
 
@@ -110,6 +113,10 @@ async function slideText(slide: SourceSlide, root: string): Promise<SlideText> {
       : await pictureTexts(join(root, path))
     for (const { kind, line, text } of found) add(kind, line, text, countProseWords(text), path)
   }
+
+  const writtenLine = slide.line + linesBefore(raw, slide.written?.split(/[\n$]/)[0] ?? '')
+  for (const { line, text, words } of markdownPieces(slide.written?.replaceAll(FRAME_LINE, '$2') ?? ''))
+    add('written', writtenLine + line, text, words)
 
   const noteLine = slide.line + linesBefore(raw, slide.note ?? '')
   for (const { kind, line, text, words } of notePieces(slide.note ?? '')) add(kind, noteLine + line, text, words)

@@ -54,7 +54,7 @@ export function sourceProblems(
 /** The first number with a unit that the slide shows or its notes say. */
 export function firstQuantityOn({ texts }: Pick<SlideText, 'texts'>): string | undefined {
   return texts
-    .filter(({ kind }) => kind !== 'private' && kind !== 'source')
+    .filter(({ kind }) => kind !== 'private' && kind !== 'source' && kind !== 'written')
     .map(({ text }) => QUANTITY.exec(text)?.[0])
     .find(figure => figure !== undefined)
 }
