@@ -8,7 +8,6 @@ import { SECOND } from '../sim/kernel/time.ts'
 import type { Micros } from '../sim/kernel/time.ts'
 import type { Scenario } from '../sim/run/scenario.ts'
 
-/** By this time a leader is elected and the client is writing. */
 export const STEADY_STATE_AT: Micros = 3 * SECOND
 
 /** `size` members, three in five on site A. With `writeInterval`, a client writes at that interval. */
@@ -58,7 +57,6 @@ export function createSteadyEngine(description: EtcdDescription): Engine<EtcdSta
   return engine
 }
 
-/** Advances by `duration` and returns the number of Raft messages delivered. */
 export function runAndCountMessages(engine: Engine<EtcdState>, duration: Micros): number {
   const before = engine.state.deliveredMessageCount
   runUntil(engine, engine.kernel.now + duration)

@@ -3,7 +3,6 @@
  * run, so that ratios are comparable between machines.
  */
 
-/** One benchmark result. */
 export interface Figure {
   readonly name: string
   readonly value: number
@@ -14,13 +13,11 @@ export interface Figure {
   readonly ratio: number | null
 }
 
-/** A count of events or messages, and the time they took. */
 export interface Throughput {
   readonly events: number
   readonly seconds: number
 }
 
-/** A value and its baseline, measured back to back. */
 export type Round = readonly [value: number, baseline: number]
 
 export function perSecond({ events, seconds }: Throughput): number {
@@ -51,7 +48,6 @@ export function summarizeRounds(name: string, unit: string, rounds: readonly Rou
   }
 }
 
-/** A result from a single measurement. */
 export function figure(name: string, unit: string, value: number, baseline: number | null = null): Figure {
   return { name, value, unit, baseline, ratio: baseline === null ? null : value / baseline }
 }

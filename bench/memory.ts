@@ -67,7 +67,6 @@ function medianSeekMs(run: Run, until: number): number {
   )
 }
 
-/** A run played forward without seeking. */
 const playedRunFactory = (description: EtcdDescription, until: number) => () => {
   const run = openRun(etcd, { ...busyScenario, description })
   playForward(run, 0, until)
@@ -90,7 +89,6 @@ function measureRun(until: number): object {
     bytes,
     engineBytes: measureRetained(engineFactory(busyCluster, until)).bytes,
     seekMs: medianSeekMs(value, until),
-    // Keyframes are the engine snapshots that a run keeps for seeking.
     keyframes: value.keyframes.length,
   }
 }

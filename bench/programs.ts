@@ -10,10 +10,8 @@ import type { Rolldown } from 'vite'
 import { perSecond } from './figures.ts'
 import type { Throughput, Round } from './figures.ts'
 
-/** Cache of bundles by script name. */
 const bundles = new Map<string, Promise<string>>()
 
-/** Bundles a script and its imports for Node. */
 async function bundle(program: string): Promise<string> {
   const { output } = (await build({
     configFile: false,
@@ -32,7 +30,6 @@ function runNode<T>(script: readonly string[], args: readonly string[], input = 
   ) as T
 }
 
-/** Runs a script of this folder and parses its JSON output. */
 export async function runBenchmark<T>(program: string, ...args: string[]): Promise<T> {
   const script = await (bundles.get(program) ?? bundles.set(program, bundle(program)).get(program)!)
   return runNode(['--input-type=module', '-'], args, script)

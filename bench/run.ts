@@ -10,14 +10,12 @@ import { measureVideo } from './video.ts'
 
 const ROUNDS = 9
 
-/** Runs `measure` sequentially, `count` times. */
 async function repeatMeasurement<T>(count: number, measure: (i: number) => Promise<T>): Promise<T[]> {
   const measured: T[] = []
   for (let i = 0; i < count; i++) measured.push(await measure(i))
   return measured
 }
 
-/** Message throughput over several rounds, each with its own baseline. */
 async function measureThroughput(): Promise<Figure[]> {
   const rounds = await repeatMeasurement(ROUNDS, async () => ({
     exact: await measureMessagesRound('exact'),
@@ -104,7 +102,6 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
   'video': 'the export of a video; over its duration',
 }
 
-/** The range in which a result's ratio should be. */
 const TARGETS: Readonly<Record<string, { min?: number; max?: number }>> = {
   'raft-5x20': { min: 0.13 },
   'raft-5x20-checked': { min: 0.06 },

@@ -21,7 +21,6 @@ const LARGE_LOG_ENTRIES = 100_000
 
 type EngineFactory = () => Engine<EtcdState>
 
-/** Returns a function that restores the engine to its current state, from a snapshot (a keyframe). */
 function factoryFromCurrentState(engine: Engine<EtcdState>): EngineFactory {
   const keyframe = saveKeyframe(engine)
   return () => restoreKeyframe(etcd, keyframe) as Engine<EtcdState>

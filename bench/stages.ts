@@ -14,7 +14,6 @@ export interface StageWorkload {
   readonly scenario: Scenario
   /** The panel shown beside the scene, above the event log (the journal). */
   readonly panel: string
-  /** Minimum number of simultaneous matches for each selector. */
   readonly minElementCounts: Readonly<Record<string, number>>
 }
 
@@ -26,7 +25,6 @@ const createScenario = (world: string, description: unknown, story: readonly Ste
   description,
   story,
 })
-/** A step that shows a cue. Measurements start there. */
 const steadyTrafficCue = (delayMicros: number): Step => ({ cue: 'Le trafic est établi.', delay: delayMicros })
 
 const sites = [{ name: 'A' }, { name: 'B' }]

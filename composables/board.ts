@@ -23,7 +23,6 @@ export interface Board {
 
 export type Move =
   | { readonly type: 'place'; readonly name: string; readonly site: Site }
-  /** Marks a control plane as lost, or restores it. */
   | { readonly type: 'toggle'; readonly name: string }
   | { readonly type: 'toggle-site'; readonly site: Site }
   | { readonly type: 'add' | 'remove'; readonly site: Site }
@@ -70,7 +69,6 @@ export function parseBoard(placement: string): Board {
   }
 }
 
-/** Returns the board after a move, or the same object if the move does not apply. */
 export function applyMove(board: Board, move: Move): Board {
   const { sites, lostSites, controlPlanes } = board
   switch (move.type) {
@@ -119,7 +117,6 @@ export function layoutOf({ sites, controlPlanes }: Board): Layout {
   return sites.map(site => controlPlanes.filter(c => c.site === site).length)
 }
 
-/** Returns the board's layout, omitting an empty third site. */
 export function proposedLayout(board: Board): Layout {
   const layout = layoutOf(board)
   return layout.length === 3 && layout[2] === 0 ? layout.slice(0, 2) : layout

@@ -104,7 +104,6 @@ const TRANSLATIONS: Readonly<Record<string, string>> = {
   'and right click to open the native context menu': 'et un clic droit : le menu du navigateur',
 }
 
-/** Strings with a variable part. */
 const PATTERNS: readonly (readonly [RegExp, string])[] = [
   [/^Clicks in this slide: (\d+)$/, 'Clics de cette diapositive : $1'],
   [/^No notes for Slide (\d+)\.$/, 'Pas de notes pour la diapositive $1.'],
@@ -133,7 +132,6 @@ const CONTROLS = [
 /** Containers in which controls appear and disappear. Only direct children are observed. */
 const CONTAINERS = '#app, .grid-container, .grid-section.main, .grid-section.next'
 
-/** Translates a Slidev string. Returns null for any other text. */
 export function toFrench(english: string): string | null {
   const text = english.trim()
   if (Object.hasOwn(TRANSLATIONS, text)) return english.replace(text, () => TRANSLATIONS[text])
@@ -179,7 +177,6 @@ export function translateControls(): void {
   }, true)
 }
 
-/** Translates a node and, by default, its descendants. */
 function translate(node: Node, includeDescendants = true): void {
   if (node instanceof Text) {
     // Never translate the speaker's notes. The italic one is Slidev's own "No notes." placeholder.

@@ -5,7 +5,6 @@
 import { nextTick, watch } from 'vue'
 import { useNav } from './slidev.ts'
 
-/** Attributes to set, by selector. */
 const ATTRIBUTES: readonly (readonly [selector: string, attributes: Readonly<Record<string, string>>])[] = [
   ['#slideshow', { 'role': 'main', 'aria-label': 'Diapositive' }],
   ['.slidev-presenter .grid-section.next', { 'role': 'region', 'aria-label': 'Diapositive suivante' }],
@@ -15,7 +14,6 @@ const ATTRIBUTES: readonly (readonly [selector: string, attributes: Readonly<Rec
   ['.slidev-slide-content > svg', { 'aria-hidden': 'true' }],
 ]
 
-/** Patches the elements currently in the document. */
 function addLandmarks(): void {
   for (const [selector, attributes] of ATTRIBUTES) {
     for (const element of document.querySelectorAll(selector)) {
@@ -30,7 +28,6 @@ function addLandmarks(): void {
   }
 }
 
-/** Time allowed for Slidev's lazy components to load. */
 const LAZY_LOAD_DELAY_MS = 2_000
 
 /** Reapplies the patches on navigation, because Slidev recreates its pages and notes. */

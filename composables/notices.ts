@@ -6,7 +6,6 @@ import { shallowRef } from 'vue'
 
 const alreadyShown = new Set<string>()
 
-/** Warnings currently displayed. */
 export const notices = shallowRef<readonly string[]>([])
 
 export function notify(message: string): void {

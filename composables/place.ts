@@ -36,12 +36,10 @@ export function slideAlias({
   return String(slide.frontmatter.routeAlias ?? no)
 }
 
-/** Returns the path of a slide at a given click. */
 export function slidePath(alias: string, click: number): string {
   return `/${alias}${click > 0 ? `?clicks=${click}` : ''}`
 }
 
-/** Returns the href of a path in this copy of the deck. */
 export function hrefOf(path: string): string {
   return pathPrefix + path.slice(1)
 }

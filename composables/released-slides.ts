@@ -15,12 +15,10 @@ const ALIASES = `
   .trim()
   .split(/\s+/)
 
-/** Returns the alias of the slide that had this number in the first release, if any. */
 export function aliasOfReleasedSlide(no: number): string | undefined {
   return ALIASES[no - 1]
 }
 
-/** Replaces the slide number at the start of a stored run key with the slide's alias. */
 export function migrateRunKey(key: string): string {
   return key.replace(/^\d+(?=\/)/, no => aliasOfReleasedSlide(Number(no)) ?? no)
 }

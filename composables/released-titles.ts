@@ -56,7 +56,6 @@ const TITLES = [
   'Pour aller plus loin',
 ]
 
-/** Returns the alias of the slide that had this title in the first release, if any. */
 export function aliasOfReleasedTitle(title: string): string | undefined {
   return aliasOfReleasedSlide(TITLES.indexOf(title) + 1)
 }

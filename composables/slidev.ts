@@ -30,7 +30,6 @@ export { fullscreen, showGotoDialog, syncDirections } from '@slidev/client/state
 /** Identifies the deck within its origin. Prefixes channel names and storage keys. */
 export const deckId = `${slidesTitle} ${import.meta.env.BASE_URL}`
 
-/** Shortcut condition for a key pressed without Ctrl, Meta or Alt. */
 export function plainKey(key: string, applies = () => true): ComputedRef<boolean> {
   return computed(
     () => magicKeys[key].value && !magicKeys.ctrl.value && !magicKeys.meta.value && !magicKeys.alt.value && applies(),

@@ -22,7 +22,6 @@ export function themeMap(key: 'sites' | 'colors'): Record<string, unknown> {
   return typeof value === 'object' ? { ...value } : {}
 }
 
-/** The link target for an e-mail address, or for a web address with or without its scheme. */
 export function linkTarget(address: string): string {
   if (address.includes('@') && !address.includes('/')) return `mailto:${address}`
   return /^https?:\/\//i.test(address) ? address : `https://${address}`

@@ -12,12 +12,10 @@ import type { Layout } from '../sim/study/layout.ts'
 
 export interface BoardOnSlide {
   readonly board: ComputedRef<Board>
-  /** Whether the user has edited the scripted placement. */
   readonly isOverridden: ComputedRef<boolean>
   /** False in previews and print, where the board cannot be edited. */
   readonly live: ComputedRef<boolean>
   readonly move: (move: Move) => void
-  /** Restores the scripted placement. */
   readonly reset: () => void
 }
 

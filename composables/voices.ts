@@ -7,11 +7,8 @@ import { escapeHtml } from './html.ts'
 import { themeText } from './theme-config.ts'
 
 interface Voice {
-  /** Displayed before the speaker's lines. */
   readonly label: string
-  /** Full name, for the legend and screen readers. */
   readonly name: string
-  /** CSS class that sets the colour. */
   readonly tone: 'first' | 'second'
 }
 
@@ -20,7 +17,6 @@ const SYMBOL_VOICES: readonly Voice[] = [
   { label: '○', name: 'seconde voix', tone: 'second' },
 ]
 const LETTERS = ['A', 'B']
-/** Accepted separators between names. */
 const SEPARATOR = /\s*(?:,|;|&|\/|·|\bet\b|\band\b|\+)\s*/i
 
 const speakerNames = () =>
@@ -31,7 +27,6 @@ const speakerNames = () =>
 
 export const hasOneSpeaker = (): boolean => speakerNames().length === 1
 
-/** Returns the speakers for `[A]` and `[B]`, in that order. */
 export function voices(): readonly Voice[] {
   const names = speakerNames()
   if (names.length !== 2) return SYMBOL_VOICES
@@ -44,7 +39,6 @@ export function voices(): readonly Voice[] {
 /** Symbols need a legend; names do not. */
 export const needsLegend = (): boolean => !hasOneSpeaker() && voices() === SYMBOL_VOICES
 
-/** Replaces `[A]` and `[B]` in a note's HTML with speaker labels. */
 export function withVoices(html: string): string {
   if (hasOneSpeaker()) return html.replaceAll(/\[[AB]\]\s?/g, '')
   return html.replaceAll(/\[([AB])\]/g, (_, letter: string) => {

@@ -55,7 +55,6 @@ export async function measureSvgContrast(page: Page, no: number): Promise<{ meas
       const [r, g, b, a] = parse(paint)
       return [r, g, b, a * opacityOf(element)]
     }
-    /** The colour behind a text, composited from the bottom up. */
     const backgroundOf = (text: Element, x: number, y: number): Colour => {
       const stack = document.elementsFromPoint(x, y)
       const last = stack.findLastIndex(element => text.contains(element))

@@ -18,7 +18,6 @@ export function findScenario(id: string): Scenario {
   return scenario
 }
 
-/** @param source a scenario, or the id of a built-in one */
 export async function expectedFrame(source: Scenario | string, click: number): Promise<Frame<unknown>> {
   const scenario = typeof source === 'string' ? findScenario(source) : source
   const run = runs.get(scenario) ?? openRun(await loadWorld(scenario.world), scenario)

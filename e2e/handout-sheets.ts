@@ -2,11 +2,9 @@
 import type { Deck } from './support.ts'
 
 export interface SheetMetrics {
-  /** Fraction of the usable height that is filled. */
   readonly fillRatio: number
   /** "slide number/click" for each simulation picture on the sheet. */
   readonly picturedCues: readonly string[]
-  /** Excerpts of the blocks that overflow. */
   readonly clippedTexts: readonly string[]
   /** Texts smaller than 7 pt. */
   readonly tooSmallTexts: readonly string[]

@@ -12,7 +12,6 @@ import { expect } from 'vitest'
 export const ROOT = fileURLToPath(new URL('..', import.meta.url))
 const folders: string[] = []
 
-/** Creates a temporary folder, which `removeTempFolders` deletes. */
 export function createTempFolder(): string {
   // The temporary folder may be a symlink, and programs report real paths.
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'deck-installed-')))
@@ -20,7 +19,6 @@ export function createTempFolder(): string {
   return folder
 }
 
-/** For `afterAll`. */
 export function removeTempFolders(): void {
   for (const folder of folders) rmSync(folder, { recursive: true, force: true })
 }
@@ -37,7 +35,6 @@ function environment(node: string): NodeJS.ProcessEnv {
   } as NodeJS.ProcessEnv
 }
 
-/** Runs a shell command in a folder and returns its stdout. Rejects if it fails. */
 export async function runShell(folder: string, line: string, node: string = process.execPath): Promise<string> {
   const shell = process.platform === 'win32' ? ['cmd', '/c'] : ['sh', '-c']
   const { stdout } = await promisify(execFile)(shell[0], [shell[1], line], {

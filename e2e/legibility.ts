@@ -10,7 +10,6 @@ interface SlideTextMetrics {
   readonly labels: readonly { readonly text: string; readonly size: number }[]
 }
 
-/** Measures the text of the current slide. Call `waitForSlide` first. */
 export function measureSlideText(page: Page, no: number): Promise<SlideTextMetrics> {
   return page.evaluate(slideNo => {
     const slide = document.querySelector(`#slideshow .slidev-page-${slideNo}`)!
@@ -76,7 +75,6 @@ const MIN_LABEL_PX = 24
 /** Allows for rounding when the slide is scaled. */
 const TOLERANCE_PX = 0.5
 
-/** Lists the legibility problems of a slide with a run. */
 export function legibilityProblems({ items, caption, labels }: SlideTextMetrics): string[] {
   const problems: string[] = []
   if (items.length > MAX_TEXT_ITEMS) problems.push(`${items.length} pieces of text, at most ${MAX_TEXT_ITEMS}`)

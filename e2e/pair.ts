@@ -7,16 +7,13 @@ export interface Pair {
   readonly presenter: Page
   readonly projector: Page
   readonly both: readonly [presenter: Page, projector: Page]
-  /** Errors recorded in either window. */
   readonly browserErrors: readonly string[]
-  /** Opens both at a slide's click, and waits until they show it. */
   readonly open: (no: number, click?: number) => Promise<void>
   /** Waits until both show a slide's click. */
   readonly settle: (no: number, click: number) => Promise<void>
   readonly close: () => Promise<void>
 }
 
-/** Opens two blank windows. */
 export async function openPair(deck: Deck, options?: BrowserContextOptions): Promise<Pair> {
   const { context, browserErrors } = await deck.open(options)
   const [presenter, projector] = [await context.newPage(), await context.newPage()]

@@ -15,7 +15,6 @@ export function openPdf(path: string) {
   return getDocumentProxy(bytesOf(path), { verbosity: 0 })
 }
 
-/** The words of each page, in reading order. */
 export async function pageTexts(path: string): Promise<string[]> {
   return (await textsOf(bytesOf(path))).map(normalizeSpaces)
 }
@@ -32,7 +31,6 @@ export async function rolesOf(path: string): Promise<string[]> {
   return roles
 }
 
-/** The URLs of all external links. */
 export async function linksOf(path: string): Promise<string[]> {
   const pdf = await openPdf(path)
   const pages = await Promise.all(

@@ -8,7 +8,6 @@ import type { Deck } from './support.ts'
 /** A slide that is only scaled down takes about a quarter of the screen's height. */
 const MIN_HEIGHT_SHARE = 1 / 3
 
-/** Lists the slide's visible texts that are rendered smaller than `minPx`. */
 function findSmallTexts(page: Page, no: number, minPx: number): Promise<string[]> {
   return page.locator(`#slideshow .slidev-page-${no}`).evaluate(
     (slide, min) =>

@@ -9,11 +9,9 @@ import { waitForSlide, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
 export const BASE = '/un/sous-dossier/'
-/** An excerpt of a private note of the fixture deck. */
 const PRIVATE_NOTE = 'commenter l’image fixe du PDF'
 const buildFolders: string[] = []
 
-/** Builds the deck and returns its folder. `publicUrl` may be empty. */
 export async function buildPublicDeck(publicUrl: string, ...args: string[]): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'deck-base-'))
   buildFolders.push(folder)
@@ -24,7 +22,6 @@ export async function buildPublicDeck(publicUrl: string, ...args: string[]): Pro
   return folder
 }
 
-/** For `afterAll`. */
 export function removeBuilds(): void {
   for (const folder of buildFolders) rmSync(folder, { recursive: true, force: true })
 }
@@ -45,7 +42,6 @@ export async function withBuildPage(folder: string, check: (page: Page, deck: De
   }
 }
 
-/** Opens a slide and the presenter view by URL, then reloads the slide. */
 export async function openDeepLinks(page: Page, url: string): Promise<void> {
   await page.goto(`${url}3`)
   await waitForSlide(page, 3, 0)
@@ -56,7 +52,6 @@ export async function openDeepLinks(page: Page, url: string): Promise<void> {
   await waitForSlide(page, 3, 0)
 }
 
-/** All JavaScript of a built deck. */
 function scriptsOf(folder: string): string[] {
   return readdirSync(join(folder, 'assets'), { recursive: true, encoding: 'utf8' })
     .filter(file => file.endsWith('.js'))

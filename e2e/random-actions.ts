@@ -72,7 +72,6 @@ export function describeStep({ kind, windowIndex, draws, playMs }: Step): string
   return `${kind} at the ${windowIndex === 0 ? 'presenter’s' : 'projector’s'} (${draws.map(d => d.toFixed(2)).join(', ')}; ${playMs} ms)`
 }
 
-/** The slide on which a sequence runs, and its number of clicks. */
 export interface TargetSlide {
   readonly no: number
   readonly clicks: number
@@ -189,11 +188,9 @@ export interface WindowState {
   readonly digest: string
   /** Simulated time, µs. */
   readonly at: string
-  /** Label of the open panel; empty if there is none. */
   readonly panel: string
   /** Label and selection state of each alternative timeline that user actions created. */
   readonly branches: readonly string[]
-  /** The run's error message, if any. */
   readonly error: string
 }
 
@@ -218,7 +215,6 @@ export function readWindowState(page: Page, no: number): Promise<WindowState> {
   }, no)
 }
 
-/** Describes the focused element, to diagnose a lost key press. */
 export function describeFocus(page: Page): Promise<string> {
   return page.evaluate(() => {
     const focused = document.activeElement
@@ -226,7 +222,6 @@ export function describeFocus(page: Page): Promise<string> {
   })
 }
 
-/** Pauses the run if it is playing. */
 export function pausePlayback(page: Page, no: number): Promise<void> {
   return page.evaluate(slideNo => {
     document.querySelector<HTMLElement>(`#slideshow .slidev-page-${slideNo} [aria-label="Mettre en pause"]`)?.click()

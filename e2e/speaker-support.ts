@@ -23,7 +23,6 @@ export function useSpeakerDeck(): void {
   })
 }
 
-/** Opens a slide or presenter path in a new window and waits for it to render. */
 export async function openWindow(path: string): Promise<Page> {
   const page = await context.newPage()
   await page.goto(deck.url + path)
@@ -31,7 +30,6 @@ export async function openWindow(path: string): Promise<Page> {
   return page
 }
 
-/** Stores a timer that started `seconds` ago, and reloads the page. */
 export async function setElapsedTime(page: Page, seconds: number): Promise<void> {
   await page.evaluate(elapsedSeconds => {
     const timer = { status: 'running', slides: {}, startedAt: Date.now() - 1000 * elapsedSeconds, pausedAt: 0 }

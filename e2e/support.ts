@@ -13,7 +13,6 @@ import { FIXTURE_DECK, FIXTURE_DIST } from '../test-support/project.ts'
 /** How long anything on a slide may take to appear. Some slides first run thousands of simulations. */
 export const TIMEOUT_MS = 45_000
 
-/** A served deck and a browser to open it. */
 export interface Deck {
   /** Address of the deck, ending with `/`. */
   url: string
@@ -49,7 +48,6 @@ export async function startDeck(dir = FIXTURE_DIST, base = '/', slidesFolder = F
   }
 }
 
-/** Opens a single-file build through its file URL. */
 export async function openFile(file: string): Promise<Deck> {
   const [{ rows }, browser] = [await deckOutline(FIXTURE_DECK), await launchBrowser()]
   const { href } = pathToFileURL(file)
@@ -172,7 +170,6 @@ export function waitForFrames(page: Page, count: number): Promise<void> {
   }, count)
 }
 
-/** Digests of all runs on a page in DOM order, once they are rendered. */
 export async function allDigests(page: Page, count: number): Promise<string[]> {
   const runs = page.locator('.run')
   const read = () => runs.evaluateAll(all => all.map(run => (run as HTMLElement).dataset.digest ?? ''))

@@ -67,7 +67,6 @@ export async function walkSlides(
   return faults
 }
 
-/** Opens the pages other than slides, and returns their faults. */
 export async function visitPages(deck: Deck): Promise<string[]> {
   const faults: string[] = []
   for (const [path, selector] of Object.entries(PAGES)) {

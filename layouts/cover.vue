@@ -23,7 +23,6 @@ const live = useLive()
 const onStage = useIsPresenting()
 // The slide is on screen (`live`) and is not being presented to an audience (`onStage`).
 const alone = computed(() => live.value && !onStage.value && !nav.isPresenter.value && !nav.isEmbedded.value)
-// The interactive cluster's status message.
 const verdict = ref<Verdict | null>(null)
 useFittedText(useTemplateRef('cover'), alone)
 </script>

@@ -1,7 +1,6 @@
 /** Stops a long-running command when npm or its shell exits. */
 import process from 'node:process'
 
-/** Interval between checks of the parent process. */
 const POLL_MS = 500
 
 /** Exits on a signal or when the parent process dies: some shells do not forward the signal that npm sends them. */

@@ -18,7 +18,6 @@ import {
 } from '../composables/speaker/key-actions.ts'
 import { useJump } from '../composables/speaker/useJump.ts'
 
-/** The move requested by each of Slidev's navigation shortcuts. */
 const MOVE_BY_SHORTCUT: Readonly<Record<string, RelativeMove>> = {
   next_space: 'next',
   next_right: 'next',

@@ -7,9 +7,7 @@ declare module 'server-reactive:*' {
 }
 
 declare module 'virtual:deck-reading' {
-  /** A term of docs/glossaire.md. */
   export interface GlossaryTerm {
-    /** The term's anchor in the page. */
     readonly id: string
     readonly term: string
     readonly english: string
@@ -31,7 +29,6 @@ declare module 'virtual:deck-reading' {
     readonly html: string
     /** What each figure shows, in words. */
     readonly alts: readonly string[]
-    /** Whether the slide has an image or a Mermaid diagram. */
     readonly hasImage: boolean
   }
 

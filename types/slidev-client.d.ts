@@ -167,7 +167,6 @@ declare module '@slidev/client' {
 declare module '@slidev/client/state/storage.ts' {
   import type { Ref, ShallowRef } from 'vue'
 
-  /** The focused element, as tracked by Slidev. */
   export const activeElement: ShallowRef<Element | null | undefined>
   /** Which windows send and receive Slidev's own shared state; kept in localStorage. */
   export const syncDirections: Ref<{
@@ -176,7 +175,6 @@ declare module '@slidev/client/state/storage.ts' {
     presenterSend: boolean
     presenterReceive: boolean
   }>
-  /** Fullscreen state, toggled by the F key. */
   export const fullscreen: { isFullscreen: Ref<boolean> }
   /** Keys held down, by their name in lower case; any name can be asked for. */
   export const magicKeys: Record<string, Ref<boolean>>
@@ -188,7 +186,6 @@ declare module '@slidev/client/composables/useClicks.ts' {
   import type { ClicksContext } from '@slidev/types'
   import type { SlideRoute } from '@slidev/client'
 
-  /** A clicks context fixed at click `current`. */
   export function createFixedClicks(route?: SlideRoute, current?: number): ClicksContext
 }
 
@@ -200,7 +197,6 @@ declare module '@slidev/client/composables/useDrawings.ts' {
 }
 
 declare module '@slidev/client/logic/contextMenu.ts' {
-  /** Closes Slidev's right-click menu. */
   export function closeContextMenu(): void
 }
 

@@ -8,7 +8,6 @@ export const PAUSE_DEBOUNCE_MS = 400
 export const MAX_EVENTS_WHILE_PLAYING = 2
 export const MAX_EVENTS_WHILE_PAUSED = 4
 
-/** What has already been announced. */
 export interface Announced {
   /** Simulated time up to which events were announced, µs. */
   readonly upTo: number
@@ -25,7 +24,6 @@ export interface Step {
   readonly from: number
 }
 
-/** The current playback state. */
 interface NarrationState {
   readonly at: number
   /** Null unless the user is stepping. */
@@ -36,7 +34,6 @@ interface NarrationState {
   readonly verdict?: string
 }
 
-/** Returns the next announcement (empty if nothing is new) and the updated state. */
 export function nextBatch(
   announced: Announced,
   current: NarrationState,

@@ -26,7 +26,6 @@ const shift = computed(() =>
 )
 const isDragged = () => Math.hypot(shift.value.x, shift.value.y) > DRAG_THRESHOLD
 
-/** Converts a pointer position to SVG units. */
 function pointOf(event: PointerEvent): Point {
   const matrix = svg?.getScreenCTM()
   const { x, y } = matrix

@@ -12,7 +12,6 @@ import { verdictOf } from './verdict.ts'
 
 const { board, changed, live, bet } = defineProps<{
   board: Board
-  /** The user has edited the slide's placement. */
   changed: boolean
   live: boolean
   /** Hides the answer, so that the audience can guess. */

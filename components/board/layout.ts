@@ -8,7 +8,6 @@ export interface VoterPlace extends Point {
 }
 
 export function boardLayout({ sites, controlPlanes }: Board, isPortrait = false) {
-  // A single site leaves room for the table of quorum sizes.
   const height = sites.length === 1 ? 210 : 310
   // On a phone the sites stay side by side, which leaves room for the controls.
   const narrow = { canvas: { ...CANVAS, width: PORTRAIT_WIDTH }, gap: 28 }

@@ -11,13 +11,11 @@ import StudyBar from './StudyBar.vue'
 import { countText } from './number-formats.ts'
 
 const { runs } = defineProps<{
-  /** Failovers per setting. */
   runs: number
   alt: string
 }>()
 
 const { $clicks } = useSlideContext()
-// A study runs its simulations in a Web Worker.
 const studies = [false, true].map(preVote => ({
   preVote,
   study: useStudy<'failovers'>({ kind: 'failovers', preVote, runs }),

@@ -20,7 +20,6 @@ defineProps<{ alt: string }>()
 const { $clicks } = useSlideContext()
 const isDisplayed = useIsDisplayed()
 const { isPresenter } = useNav()
-/** One simulated recovery per kind of storage. */
 const measured = shallowRef<readonly Recovery[]>([])
 const failure = shallowRef('')
 watch(

@@ -14,7 +14,6 @@ const DELAYS_MS = [5, 10, 20, 50]
 const RUNS = 1_000
 const ATTEMPTS = [1, 2, 3]
 
-// Runs the simulations in a Web Worker.
 const study = useStudy<'election-attempts'>({ kind: 'election-attempts', delaysMs: DELAYS_MS, runs: RUNS })
 study.start()
 

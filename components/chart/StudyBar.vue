@@ -11,7 +11,6 @@ import StudyProgress from './StudyProgress.vue'
 const { studies, visible, label } = defineProps<{
   studies: readonly Pick<Study<TaskKind>, 'state' | 'progress' | 'start' | 'stop'>[]
   visible: boolean
-  /** Noun phrase that labels the progress bar. */
   label: string
 }>()
 

@@ -8,7 +8,6 @@ const { studies, interactive, label } = defineProps<{
   studies: readonly Pick<Study<TaskKind>, 'state' | 'progress' | 'start' | 'stop'>[]
   /** If false, only a failure is shown. */
   interactive: boolean
-  /** Noun phrase that labels the progress bar. */
   label: string
 }>()
 

@@ -23,7 +23,6 @@ import { downtimeText } from './number-formats.ts'
 const { room, instants } = defineProps<{
   /** Name of the `<Board>` on which the audience proposed a layout. */
   room: string
-  /** Random samples per layout. */
   instants: number
   alt: string
 }>()

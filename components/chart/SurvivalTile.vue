@@ -20,7 +20,6 @@ const {
   layout: Layout
   /** If false, the indicators show a question mark. */
   revealed: boolean
-  /** Whether the audience proposed this layout. */
   proposed?: boolean
   /** Formatted yearly downtime; empty to hide it. */
   downtime?: string

@@ -5,23 +5,19 @@ const decimals = (digits: number) =>
 const [noDecimal, oneDecimal, twoDecimals] = [0, 1, 2].map(decimals)
 const threeDigits = new Intl.NumberFormat('fr-FR', { minimumSignificantDigits: 3, maximumSignificantDigits: 3 })
 
-/** "1,26 s" from ms. */
 export const secondsText = (ms: number): string => `${twoDecimals.format(ms / 1_000)}\u00A0s`
 
 const atMostOneDecimal = new Intl.NumberFormat('fr-FR', { maximumFractionDigits: 1 })
 
-/** "63 ms", or "2,3 ms" below 10 ms. */
 export const millisText = (ms: number): string =>
   ms >= 1_000 ? secondsText(ms) : `${(ms < 10 ? atMostOneDecimal : noDecimal).format(ms)}\u00A0ms`
 
-/** Formats a fraction: "10 %". */
 export const percentText = (share: number): string => `${noDecimal.format(share * 100)}\u00A0%`
 
 /** Formats a fraction: "66,6 %". Uses two decimals near 1 to avoid rounding up to 100 %. */
 export const shareText = (share: number): string =>
   `${(share === 1 ? noDecimal : share > 0.999 ? twoDecimals : oneDecimal).format(share * 100)}\u00A0%`
 
-/** A year's downtime, "8,76 h", "1,6 min", from minutes. */
 export function downtimeText(minutes: number): string {
   return minutes >= 60 ? `${threeDigits.format(minutes / 60)}\u00A0h` : `${oneDecimal.format(minutes)}\u00A0min`
 }

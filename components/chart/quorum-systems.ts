@@ -67,7 +67,6 @@ export function tileAriaLabel(status: SystemStatus): string {
 const listOf = (words: readonly string[]) => new Intl.ListFormat('fr').format(words)
 const namesOf = (statuses: readonly SystemStatus[]) => listOf(statuses.map(({ system }) => PRODUCTS[system.id].name))
 
-/** Says which sites are lost and which systems still have a quorum. */
 export function captionOf(situation: Situation): string {
   const statuses = evaluateSystems(situation)
   return [
@@ -109,7 +108,6 @@ function symmetryNote(situation: Situation): string {
     : ''
 }
 
-/** Explains behaviour specific to one system, if it applies. */
 function systemNote({
   system: { id, nodes, reconfiguration },
   state: { voters, hasQuorum },

@@ -80,7 +80,6 @@ export const STORAGE_LABELS = {
   },
 } as const
 
-/** Rounds to whole minutes for legibility. */
 const minutesText = (micros: number) => (micros === 0 ? '0' : `${Math.round(micros / MINUTE)}\u00A0min`)
 
 /** The scale covers all lanes, so revealing one does not move the others. */

@@ -11,7 +11,6 @@ const { questions, ends, path, alt } = defineProps<{
   ends: readonly [yes: string, no: string, yes: string]
   /** Answers to highlight, starting with the first question. */
   path: readonly ('oui' | 'non')[]
-  /** Text alternative for the whole tree. */
   alt: string
 }>()
 

@@ -8,7 +8,6 @@ import PictureDrawing from './PictureDrawing.vue'
 const props = defineProps<{
   /** File name in `components/figure/pictures/`, without the extension. */
   name: string
-  /** Replaces the picture's text alternative. */
   alt?: string
 }>()
 

@@ -8,7 +8,6 @@ import { ref, watchEffect } from 'vue'
 const props = defineProps<{
   /** The source's name in `components/figure/mermaid/`, without its extension. */
   name: string
-  /** Text alternative. */
   alt: string
 }>()
 

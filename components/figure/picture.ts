@@ -51,9 +51,7 @@ export interface Shape {
   readonly size?: number
   /** A text that is not bold. */
   readonly regular?: boolean
-  /** Content of a terminal. */
   readonly lines?: readonly TerminalLine[]
-  /** Id of the containing shape. */
   readonly inside?: string
 }
 
@@ -68,7 +66,6 @@ export interface Arrow {
   readonly labelAt?: readonly [x: number, y: number]
 }
 
-/** What one click changes. */
 export interface Step {
   readonly zones?: Readonly<Record<string, Partial<Zone>>>
   readonly things?: Readonly<Record<string, Partial<Shape>>>
@@ -97,7 +94,6 @@ export interface Picture {
 
 type PictureFrame = Pick<Picture, 'zones' | 'things' | 'arrows'>
 
-/** Returns the picture after `clicks` steps. Extra clicks have no effect. */
 export function frameAt(picture: Picture, clicks: number): PictureFrame {
   return (picture.steps ?? []).slice(0, Math.max(0, clicks)).reduce<PictureFrame>(
     (before, step) => ({

@@ -35,7 +35,6 @@ export function box(kind: Shape['kind'], label: string, at: Bounds, options?: Op
 
 export const arrow = (...way: Arrow['way']): Arrow => ({ way })
 
-/** A Kubernetes node that runs one pod of the shop. */
 export function worker(label: string, x: number, y: number): Shape[] {
   return [box('vm', label, around(x, y, 190, 164)), pod(x, y + 20)]
 }
@@ -49,6 +48,5 @@ export function twoSites(choose: Choose, height: number): Zone[] {
   ]
 }
 
-/** The network link between `twoSites`. */
 export const siteLink = (choose: Choose, y: number): Shape =>
   box('link', '', [choose(522, 250), y - 4, choose(124, 100), 8])

@@ -4,7 +4,6 @@ import type { Chapter } from './chapters.ts'
 
 defineProps<{
   chapters: Chapter[]
-  /** Number of the current chapter. */
   current: number
 }>()
 

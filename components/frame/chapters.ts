@@ -11,7 +11,6 @@ interface Slide {
   frontmatter: Record<string, unknown>
 }
 
-/** The part of Slidev's slide route that this module reads. */
 interface Route {
   meta: { slide: Slide }
 }
@@ -44,7 +43,6 @@ export function assignChapters(slides: readonly Slide[]): Chapter[] {
   return slides.map((_, index) => chapters[index] ?? appendix)
 }
 
-/** Every route under its chapter, appendix included. */
 export function groupByChapter<R extends Route>(routes: readonly R[]): (Chapter & { routes: R[] })[] {
   const chapters = assignChapters(routes.map(route => route.meta.slide))
   return [...new Set(chapters)].map(chapter => ({
@@ -53,7 +51,6 @@ export function groupByChapter<R extends Route>(routes: readonly R[]): (Chapter 
   }))
 }
 
-/** The chapters of the talk, without the appendix. */
 export function chaptersOf(routes: readonly Route[]): Chapter[] {
   return [...new Set(assignChapters(routes.map(route => route.meta.slide)))].filter(
     ({ no, appendix }) => no > 0 && !appendix,

@@ -28,7 +28,6 @@ import type { Row } from './steps.ts'
 const { slides } = useNav()
 const CONTENTS_PAGE = reading.summary.length + 1
 const FIRST_SLIDE_PAGE = CONTENTS_PAGE + 1
-/** A sheet's width without its margins. */
 const CONTENT_WIDTH_MM = 186
 const description = unescapeHtml(String(configs.info || '').replace(/<[^>]+>/g, '')).trim()
 const facts = themeText('facts')

@@ -80,7 +80,6 @@ export function splitNotesByClick(html: string, clickCount: number): string[] {
 
 const tagNameOf = (tag: string): string => /\w+/.exec(tag)?.[0] ?? ''
 
-/** The opening tags that `html` does not close. */
 function unclosedTags(html: string): string[] {
   const openTags: string[] = []
   for (const [tag] of html.matchAll(/<[^>]+>/g)) {

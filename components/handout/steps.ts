@@ -19,7 +19,6 @@ type FrameKind = 'run' | 'opening' | 'drawing' | 'words'
 
 export interface Step {
   readonly route: SlideRoute
-  /** The click whose frame is drawn. */
   readonly click: number
   /** Position among the slide's steps, from 0. */
   readonly index: number
@@ -35,7 +34,6 @@ export interface Step {
 
 export const titleOf = (route: SlideRoute): string => reading.slides[route.no - 1]?.title ?? ''
 
-/** The steps that share one frame. */
 export type Row = readonly Step[]
 
 /** Each row ends at a step with a frame. The last row also takes the remaining steps. */

@@ -18,7 +18,6 @@ const memberCount = computed(() => draft.membersPerSite.reduce((a, b) => a + b, 
 
 function setSiteCount(sites: number): void {
   const { membersPerSite } = draft
-  // Members of a removed site move to the first site.
   const movedCount = membersPerSite.slice(sites).reduce((a, b) => a + b, 0)
   draft.membersPerSite = Array.from({ length: sites }, (_, i) => (membersPerSite[i] ?? 1) + (i === 0 ? movedCount : 0))
 }

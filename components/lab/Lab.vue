@@ -84,7 +84,6 @@ useEventListener(window, 'hashchange', async () => {
   ;(galleryHeading ?? heading())?.focus()
   galleryHeading?.scrollIntoView?.()
 })
-// The slash key opens the palette of actions.
 useEventListener(window, 'keydown', event => {
   if (event.key !== '/' || event.ctrlKey || event.metaKey || event.altKey || isTyping(event.target)) return
   event.preventDefault()
@@ -126,7 +125,6 @@ function openFromUrl(): Promise<void> {
   return fragment === '' ? lab.playDefaultRun(defaultRun()) : lab.openFragment(fragment)
 }
 
-/** Opens a run that `<TraceDrop>` imported from a file. */
 function openTrace({ run, notice: message }: Extract<TraceImport, { ok: true }>): void {
   void lab.openShared(run, message)
   // The file picker is at the bottom of the page.

@@ -24,7 +24,6 @@ const groups = [
 
 const query = ref('')
 const searchTerms = computed(() => searchTermsOf(query.value))
-/** Searchable text of each scenario, including its group and world titles. */
 const searchTextById = new Map(
   shown.map(s => [
     s.id,

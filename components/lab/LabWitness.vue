@@ -32,7 +32,6 @@ watch(study, current => current?.start(), { immediate: true })
 const result = computed(() => study.value?.results.value[0])
 const formatResult = (ms: number | null | undefined) =>
   result.value === undefined ? '…' : ms === null || ms === undefined ? 'jamais' : millisText(ms)
-// Each vendor's round-trip limit.
 const budgets = computed(() => BUDGETS.map(budget => ({ ...budget, isMet: isWithinBudget(budget, rtt.value) })))
 </script>
 

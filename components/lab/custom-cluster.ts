@@ -9,16 +9,13 @@ import type { Scenario } from '../../sim/run/scenario.ts'
 export interface CustomCluster {
   /** One to three sites. */
   readonly membersPerSite: readonly number[]
-  /** One-way delay between sites. */
   readonly latencyMs: number
   /** Writes per second from each site's client; 0 for manual writes only. */
   readonly writesPerSecond: number
   readonly preVote: boolean
   readonly fsyncMs: number
-  /** etcd's --heartbeat-interval and --election-timeout. */
   readonly heartbeatMs: number
   readonly electionTimeoutMs: number
-  /** One of `ETCD_VERSIONS`. */
   readonly version: string
   /** Adds a spare machine to each site, which the user can add as a member. */
   readonly hasSpares: boolean
@@ -44,7 +41,6 @@ export const DEFAULT_CUSTOM_CLUSTER: CustomCluster = {
 /** The talk's recorded etcd version, and the latest modelled patch of each minor (`sim/worlds/etcd/versions.ts`). */
 export const ETCD_VERSIONS = ['3.4.23', '3.5.30', '3.6.11', '3.7.0'] as const
 
-/** Choices for `writesPerSecond`. */
 export const WRITE_RATES = [0, 1, 5, 20, 50] as const
 
 /** Returns a user-facing error message, or null if the cluster is valid. */
@@ -74,7 +70,6 @@ const toMicros = (ms: number) => Math.round(ms * 1_000)
 /** Time by which a new cluster has a leader and accepts writes, µs. */
 const WARM_UP = 3_500_000
 
-/** Returns the lab's default run: an already running cluster. */
 export function defaultRun(): SharedRun {
   return {
     scenario: customClusterScenario(DEFAULT_CUSTOM_CLUSTER, 1),
@@ -86,7 +81,6 @@ export function defaultRun(): SharedRun {
   }
 }
 
-/** Builds the scenario for a valid cluster. */
 export function customClusterScenario(cluster: CustomCluster, seed: number): Scenario {
   const sites = SITE_NAMES.slice(0, cluster.membersPerSite.length).map(name => ({ name }))
   const memberSites = cluster.membersPerSite.flatMap((count, site) =>
@@ -133,7 +127,6 @@ export function customClusterScenario(cluster: CustomCluster, seed: number): Sce
     world: 'etcd',
     seed,
     description,
-    // The script: a single caption and no action.
     story: [{ cue: 'Le cluster démarre. À vous de jouer.' }],
   }
 }

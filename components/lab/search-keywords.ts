@@ -23,7 +23,6 @@ export function keywordsOf(scenario: Scenario): string[] {
   return [scenario.id, ...KEYWORDS.filter(({ pattern }) => pattern.test(json)).map(({ words }) => words)]
 }
 
-/** The topics that normalized search terms stand for, such as databases for "postgres". */
 export function topicsOf(searchTerms: readonly string[]): string[] {
   const startsAWord = (words: string) => searchTerms.some(term => ` ${normalizeForSearch(words)}`.includes(` ${term}`))
   return KEYWORDS.filter(({ words }) => startsAWord(words)).map(({ topic }) => topic)

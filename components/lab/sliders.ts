@@ -2,7 +2,6 @@
 import type { EtcdDescription } from '../../sim/worlds/etcd/description.ts'
 import { onOneMoreSite } from '../scene/etcd/comparison.ts'
 
-/** Inserts the cluster's current value among a slider's steps. */
 export function withCurrentValue(steps: readonly number[], current: number | null): readonly number[] {
   return current === null ? steps : [...new Set([...steps, current])].sort((a, b) => a - b)
 }

@@ -48,7 +48,6 @@ const matchingChapters = computed(() =>
     .map(chapter => ({ ...chapter, slides: chapter.slides.filter(slide => matchesQuery(slide, searchTerms.value)) }))
     .filter(chapter => chapter.slides.length > 0),
 )
-// Scroll back to the first result of a new search.
 const main = ref<HTMLElement>()
 watch(searchTerms, async () => {
   await nextTick()
@@ -59,7 +58,6 @@ const matchCount = computed(() => matchingChapters.value.reduce((sum, chapter) =
 
 /** Scrolls to an element and focuses it, without going through the router. */
 async function goToAnchor(id: string): Promise<boolean> {
-  // Clear the search if it hides the target.
   if (!document.getElementById(id) && searchTerms.value.length > 0) {
     query.value = debouncedQuery.value = ''
     await nextTick()

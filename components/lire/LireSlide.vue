@@ -22,7 +22,6 @@ const picture = useTemplateRef('picture')
 const notesElement = useTemplateRef('notesElement')
 const stepButtons = () => [...(notesElement.value?.querySelectorAll<HTMLElement>('button.step') ?? [])]
 
-/** Plays the click of a step button in the notes. */
 function onNotesClick(event: MouseEvent): void {
   const step = (event.target as Element).closest<HTMLElement>('button.step')
   if (step) void picture.value?.play(Number(step.dataset.click), step)

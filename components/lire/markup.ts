@@ -17,7 +17,6 @@ export function unescapeHtml(text: string): string {
   return text.replaceAll(/&(?:amp|lt|gt|quot|nbsp|#39);/g, entity => ENTITIES[entity])
 }
 
-/** Plain text, with each tag replaced by a space. */
 export function textOf(html: string): string {
   return unescapeHtml(html.replaceAll(/<[^>]+>/g, ' '))
 }
@@ -36,7 +35,6 @@ function mapTextNodes(html: string, transform: (text: string, enclosingTags: rea
   )
 }
 
-/** Wraps each match of the search terms in `<mark>`. */
 export function highlight(html: string, searchTerms: readonly string[]): string {
   if (searchTerms.length === 0) return html
   return mapTextNodes(html, escaped => {
@@ -55,7 +53,6 @@ export function highlight(html: string, searchTerms: readonly string[]): string 
 export interface TermFinder {
   /** Has one capture group per spelling of a term. */
   readonly pattern: RegExp
-  /** Term id by the index of its capture group. */
   readonly idByGroup: ReadonlyMap<string, string>
 }
 

@@ -38,14 +38,12 @@ export function normalizeForSearch(text: string): string {
     .replaceAll(/[\s\u2060]/gu, ' ')
 }
 
-/** Splits a query into normalized words. */
 export function searchTermsOf(query: string): string[] {
   return normalizeForSearch(query)
     .split(' ')
     .filter(term => term !== '')
 }
 
-/** The ranges of `text` that match any of the terms, sorted and merged. */
 export function findMatches(text: string, searchTerms: readonly string[]): { from: number; to: number }[] {
   const { text: normalized, offsets } = normalizeWithOffsets(text)
   const matches: { from: number; to: number }[] = []

@@ -28,12 +28,10 @@ export interface ArticleSlide {
   readonly captionsHtml: readonly string[]
   readonly notesHtml: string
   readonly source: string
-  /** Paths to the slide, and to its run in the lab. */
   readonly slidePath: string
   readonly labPath: string | null
   /** The scenario to play inline; null when the slide has none, or compares two. */
   readonly inlineScenario: Scenario | null
-  /** All the slide's text, normalized for search. */
   readonly searchText: string
 }
 
@@ -56,7 +54,6 @@ export function resolveAnchor(anchor: string): string {
 
 const finder = createTermFinder(glossary.flatMap(({ terms }) => terms))
 
-/** Chapters in order, each with its slides. */
 export function readingChapters(routes: readonly SlideRoute[]): ArticleChapter[] {
   return groupByChapter(routes).map(({ routes, ...chapter }) => ({ ...chapter, slides: routes.map(toArticleSlide) }))
 }
@@ -114,7 +111,6 @@ function addStepButtons(html: string): string {
     .replace(/^\s*<p>(?!<button)/, start => `${start}${stepButtonHtml('0', 'début')} `)
 }
 
-/** An unhurried reading speed. */
 const WORDS_PER_MINUTE = 200
 
 /** Includes the slides' notes. */
@@ -123,7 +119,6 @@ export function readingMinutesOf(slides: readonly ArticleSlide[]): number {
   return Math.ceil(wordCount / WORDS_PER_MINUTE)
 }
 
-/** Whether a slide contains every search term, in any order. */
 export function matchesQuery(slide: ArticleSlide, searchTerms: readonly string[]): boolean {
   return searchTerms.every(word => slide.searchText.includes(word))
 }

@@ -18,7 +18,6 @@ const MAX_SHARE_OF_WINDOW = 0.34
 /** The player undocks when less of its article than this is left below it. */
 const MIN_VISIBLE_ARTICLE_PX = 40
 const RESIZE_DELAY_MS = 250
-/** Height of the docked player in px. */
 export function dockedHeight(windowWidth = innerWidth, windowHeight = innerHeight): number {
   const sceneWidth = Math.min(windowWidth, MAX_PLAYER_WIDTH_PX) - SIDE_MARGINS_PX
   const contentHeight = sceneWidth * SCENE_HEIGHT_PER_WIDTH + CAPTION_HEIGHT_PX

@@ -16,7 +16,6 @@ interface ReadingPosition {
   readonly line: number
   /** Fraction of the block above the reading line. If negative, its distance below that line in px. */
   readonly read: number
-  /** The reading line, in px from the top of the window. */
   readonly readingLineY: number
 }
 
@@ -30,7 +29,6 @@ const currentReadingLine = (isPlayerDocked = isDocked()) =>
 /** Excludes `details`, which opens or closes with the page's width. */
 const BLOCK_SELECTOR = 'h2, h3, p, li, tr, dt, dd, .run-picture'
 
-/** The blocks of a heading's section, including the heading and collapsed blocks. */
 const blocksOf = (heading: Element): Element[] =>
   [...(heading.closest('article') ?? heading.parentElement!).querySelectorAll(BLOCK_SELECTOR)].filter(
     block => !block.parentElement!.closest('.still, .run-picture'),

@@ -8,7 +8,6 @@ import Panel from './Panel.vue'
 import ScrollArea from './ScrollArea.vue'
 
 const { inspection, missingText = 'Ce message est arrivé, ou perdu.' } = defineProps<{
-  /** Null if the subject no longer exists. */
   inspection: Inspection | null
   missingText?: string
 }>()

@@ -6,7 +6,6 @@ import { clockText } from '../../composables/times.ts'
 
 const { groups = [], group = '' } = defineProps<{
   entries: readonly { rowIndex: number; at: number; text: string }[]
-  /** Available filters. The filter is hidden if there are none. */
   groups?: readonly EventGroup[]
   /** Id of the selected group; '' for all events. */
   group?: string

@@ -9,23 +9,19 @@ import type { MenuItem } from '../stage/renderer.ts'
 
 defineProps<{
   speed: Speed
-  /** Id of the side panel that is shown. */
   panel: string
   /** Message filter: 'all', 'protocol' (no heartbeats or client traffic), or a pair of member names. */
   messages: ViewOptions['messages']
-  /** Note on what the simulation models and omits. */
   modelLimits: string
   panels: readonly { readonly id: string; readonly title: string }[]
   /** Cluster-wide outcomes the user can request, such as a split vote. */
   goalItems: readonly MenuItem[]
-  /** Whether to show the message filter. */
   filterable: boolean
 }>()
 const emit = defineEmits<{
   speed: [speed: Speed]
   panel: [id: string]
   messages: [messages: 'all' | 'protocol']
-  /** Opens the searchable list of all actions. */
   list: []
   choose: [goal: MenuItem]
   share: []

@@ -29,7 +29,6 @@ const {
   cue: number
   cueCount?: number
   live: boolean
-  /** Id of the side panel that is shown. */
   panel: string
 }>()
 const isMoreOpen = defineModel<boolean>('moreOpen', { required: true })

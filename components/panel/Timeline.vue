@@ -14,7 +14,6 @@ const props = defineProps<{
   data: TimelineData
   at: number
   interactive: boolean
-  /** Screen reader text for a time with no leader. */
   noLeaderLabel?: string
   /** Slide mode: uses large marks and hides everything after the playhead. */
   presenting?: boolean

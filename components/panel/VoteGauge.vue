@@ -5,7 +5,6 @@ const { present, needed, voters, label } = defineProps<{
   /** Quorum size. Null hides the line. */
   needed: number | null
   voters: number
-  /** Text alternative. */
   label: string
 }>()
 const BOX_WIDTH = 32

@@ -6,7 +6,6 @@ import type { TimelineData } from '../../composables/run/useTimeline.ts'
 import type { TimelineRequest, LeaderPeriod } from '../../sim/run/timeline.ts'
 import { tickText } from '../../composables/times.ts'
 
-/** A leadership period. */
 interface LeaderBar {
   readonly key: string
   /** Raft term, or the equivalent epoch. */
@@ -17,7 +16,6 @@ interface LeaderBar {
   /** 1 for the time during which a replaced leader still believes that it leads. */
   readonly lane: 0 | 1
 }
-/** A client request, from sending to response. */
 export interface RequestBar {
   readonly key: number
   readonly left: number
@@ -26,7 +24,6 @@ export interface RequestBar {
   readonly title: string
   readonly lane: number
 }
-/** A marker at one point in time. */
 export interface Marker {
   readonly key: string
   readonly left: number
@@ -53,7 +50,6 @@ export interface TimelineLayout {
   readonly labels: readonly Label[]
   /** One tick per 100 ms of simulated time. Wide gaps show where playback slows down. */
   readonly ticks: readonly number[]
-  /** Number of request lanes, one per client. */
   readonly laneCount: number
 }
 
@@ -71,7 +67,6 @@ const OUTCOME_LABELS = {
   waiting: 'en attente',
 } as const
 
-/** @param width px */
 export function layOutTimeline({ axis, timeline, cues, actions }: TimelineData, width: number): TimelineLayout {
   const pxAt = (at: number) => axis.fractionAt(at) * width
   const leaderBars = leaderBarsOf(timeline.leaderPeriods, axis.end, pxAt)

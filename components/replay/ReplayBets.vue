@@ -16,7 +16,6 @@ const preferences = usePreferences()
 const layout = computed(() => (currentBoard.value ? proposedLayout(currentBoard.value.board.value).join('/') : ''))
 /** -1 until the visitor answers. */
 const chosen = computed(() => preferences.value.bets[layout.value] ?? -1)
-/** The layouts bet on earlier whose result the current click reveals. */
 const settledLayouts = computed(() => Object.keys(preferences.value.bets).filter(name => revealsLayout.value?.(name)))
 
 function resultOf(name: string): string {

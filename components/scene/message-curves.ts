@@ -4,7 +4,6 @@
  */
 import type { Point } from './kit/layout.ts'
 
-/** A quadratic Bézier curve from sender to receiver. */
 export interface MessageCurve {
   readonly from: Point
   readonly controlPoint: Point
@@ -14,7 +13,6 @@ export interface MessageCurve {
   readonly endParameter: number
 }
 
-/** The positions and radii of senders and receivers. */
 export interface EndpointPositions {
   readonly members: Readonly<Record<string, Point & { readonly outline: { readonly radius: number } }>>
   readonly clients: Readonly<Record<string, Point>>
@@ -30,7 +28,6 @@ const CROSS_ROW_SLOPE = 0.06
 
 const cache = new WeakMap<EndpointPositions, Map<string, MessageCurve | null>>()
 
-/** Null when the sender or the receiver is not in the scene. */
 export function curveBetween(layout: EndpointPositions, from: string, to: string): MessageCurve | null {
   let curves = cache.get(layout)
   if (!curves) cache.set(layout, (curves = new Map()))
@@ -86,7 +83,6 @@ function parameterAtRadius(curve: Curve, radius: number): number {
   return high
 }
 
-/** The point at a curve parameter from 0 to 1. */
 export function pointOn({ from, controlPoint, to }: Curve, share: number): Point {
   const rest = 1 - share
   return {
@@ -101,6 +97,5 @@ export function positionAt(curve: MessageCurve, sentAt: number, arrivesAt: numbe
   return pointOn(curve, curve.startParameter + share * (curve.endParameter - curve.startParameter))
 }
 
-/** Formats the curve as the `d` attribute of an SVG path. */
 export const pathOf = ({ from, controlPoint, to }: MessageCurve) =>
   `M${from.x} ${from.y}Q${controlPoint.x} ${controlPoint.y} ${to.x} ${to.y}`

@@ -29,7 +29,6 @@ export function createMenuOpener<T>(
   return (target: T, { x, y }: Point) => emit('open', target, x / unref(size).width, y / unref(size).height)
 }
 
-/** Minimum size of a touch target. */
 const TOUCH_TARGET_PX = 44
 
 /** Finds the button closest to a missed tap, within half a touch target. */

@@ -18,7 +18,6 @@ function isEqual(a: unknown, b: unknown): boolean {
   return count === keys.length
 }
 
-/** Returns the previous value if it equals the new one. */
 const reuseIfEqual = <T>(previous: T | undefined, current: T): T =>
   isEqual(previous, current) ? (previous as T) : current
 

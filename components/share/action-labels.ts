@@ -12,7 +12,6 @@ export interface ActionLabel {
   readonly text: string
 }
 
-/** Maximum number of labels shown for simultaneous actions. */
 const MAX_LABELS = 3
 
 export function labelActions(run: Run, renderer: AnyRenderer): readonly ActionLabel[] {

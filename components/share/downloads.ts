@@ -17,11 +17,9 @@ export interface Downloads {
   /** Standalone SVG of what is shown now. */
   readonly picture?: () => Promise<string>
   readonly video?: VideoSource
-  /** Text of the trace file. */
   readonly trace?: () => Promise<string>
 }
 
-/** Creates a video of any clip of a run. */
 export interface VideoSource {
   /** The part that was just played. */
   readonly defaultClip: Clip
@@ -34,7 +32,6 @@ export interface VideoSource {
 
 export type FileFormat = 'svg' | 'png' | 'trace'
 
-/** Returns the available file formats in button order. */
 export function availableFormats({ picture, trace }: Downloads): FileFormat[] {
   return [...(picture ? (['svg', 'png'] as const) : []), ...(trace ? (['trace'] as const) : [])]
 }

@@ -17,7 +17,6 @@ export interface DrawingOptions {
   readonly app: AppContext
 }
 
-/** A mounted scene that can render successive frames. */
 export interface OffscreenScene {
   /** Returns SVG source. `focus` lists the names to highlight; null highlights nothing. */
   readonly svgOf: (frame: Frame<unknown>, focus?: readonly string[] | null) => Promise<string>
@@ -79,7 +78,6 @@ function describeFrame(renderer: AnyRenderer, { view, at }: Pick<Frame, 'view' |
   return `À ${clockText(at)}. ${proseOf(renderer.describeScene(view))}`
 }
 
-/** Flattens a scene description into plain text. */
 function proseOf({ lead, tables, lists }: SceneText): string {
   const rows = tables.flatMap(({ headings, rows }) =>
     rows.map(

@@ -1,6 +1,5 @@
 /** Rasterizes a standalone SVG, for PNG export and video frames. */
 
-/** Decodes SVG source into an image. Rejects if the SVG is invalid. */
 export async function imageOf(svg: string): Promise<HTMLImageElement> {
   const image = new Image()
   image.src = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }))
@@ -14,7 +13,6 @@ export async function imageOf(svg: string): Promise<HTMLImageElement> {
   }
 }
 
-/** Renders an SVG as a PNG at twice its size. */
 export async function pngOf(svg: string): Promise<Blob> {
   const image = await imageOf(svg)
   const canvas = Object.assign(document.createElement('canvas'), { width: 2 * image.width, height: 2 * image.height })

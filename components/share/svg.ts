@@ -78,7 +78,6 @@ export async function standaloneSvg(
   return new XMLSerializer().serializeToString(copy)
 }
 
-/** Recursively copies computed styles to the clone and removes hidden elements. */
 function inlineStyles(from: Element, to: Element, families: Set<string>): void {
   const style = getComputedStyle(from)
   // Elements in <defs> are never displayed, but must be kept with their ids.
@@ -163,7 +162,6 @@ export function coversText(range: string, text: string): boolean {
 
 const dataUriCache = new Map<string, Promise<string>>()
 
-/** Fetches a font as a data URI, with caching. */
 function dataUri(url: string): Promise<string> {
   const cached = dataUriCache.get(url)
   if (cached) return cached

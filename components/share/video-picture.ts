@@ -99,7 +99,6 @@ function paintVerdict(context: CanvasRenderingContext2D, { tone, text }: Banner)
   paintLine(context, text, { x: MARGIN + 72, y: middle, width: width - 92, size: 40 })
 }
 
-/** Paints one bold line, shrunk to fit. */
 function paintLine(
   context: CanvasRenderingContext2D,
   text: string,

@@ -20,7 +20,6 @@ const BYTES_PER_SECOND = { video: 100_000, gif: 150_000 }
 /** WebCodecs needs a secure context and Chrome or Edge 94, Safari 16.4, or desktop Firefox 130. */
 export const hasVideoEncoder = (): boolean => typeof VideoEncoder !== 'undefined'
 
-/** Estimates the size of the exported file. */
 export function estimateBytes(durationMs: number, isVideo = hasVideoEncoder()): number {
   return (durationMs / 1_000) * BYTES_PER_SECOND[isVideo ? 'video' : 'gif']
 }

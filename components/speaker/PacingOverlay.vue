@@ -10,7 +10,6 @@ const talk = usePacing()
 const { remaining, remainingAfterUndo, paceClass, pacing, status, paceLabel } = talk
 const isEditing = ref(false)
 
-/** Delay from which the overlay suggests slides to skip. */
 const SKIP_ADVICE_SECONDS = 30
 const advice = computed(() => {
   const [skip] = pacing.value.skips

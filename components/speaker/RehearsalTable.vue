@@ -11,7 +11,6 @@ import { formatClock } from '../../composables/speaker/pacing.ts'
 
 defineProps<{ comparison: RehearsalComparison }>()
 
-/** Differences from the plan are highlighted from this size. */
 const HIGHLIGHT_SECONDS = 15
 const paceClass = (difference: number | null) =>
   difference === null || Math.abs(difference) < HIGHLIGHT_SECONDS ? '' : difference > 0 ? 'late' : 'early'

@@ -46,7 +46,6 @@ export function usePacing() {
     return status.value === 'running' && startedAt > now.value + REFRESH_MS ? startedAt : null
   })
 
-  /** « à l’heure », « retard 1:12 », « avance 0:40 » */
   const paceLabel = computed(() => {
     const { lateSeconds } = pacing.value
     if (status.value === 'stopped') return 'Cadence'
@@ -77,7 +76,6 @@ export function usePacing() {
     reset() {
       setTimer(STOPPED_TIMER)
     },
-    /** Undoes the last reset or adjustment. */
     undo() {
       if (undoTimer.value) setTimer(undoTimer.value)
     },
@@ -88,7 +86,6 @@ export function usePacing() {
     setStart(at: number) {
       adjustTimer(visitLog, { status: 'running', startedAt: at, pausedAt: 0 })
     },
-    /** Planned length of the talk, s. */
     total,
   }
 }

@@ -10,7 +10,6 @@ const props = defineProps<{
   /** Position of the clicked element, as fractions of the scene's size. */
   x: number
   y: number
-  /** Whether the menu was opened with the keyboard. */
   keyboard: boolean
 }>()
 const emit = defineEmits<{ choose: [item: Item]; close: [] }>()
@@ -19,7 +18,6 @@ const isExpanded = ref(false)
 const visibleItems = computed(() => (isExpanded.value ? props.items : props.items.filter(o => !o.more)))
 const hiddenCount = computed(() => props.items.length - visibleItems.value.length)
 
-/** Reveals the secondary items and, for keyboard users, focuses the first of them. */
 function showAll(): void {
   const firstSecondaryIndex = visibleItems.value.length
   isExpanded.value = true

@@ -47,7 +47,6 @@ const {
   /** Whether screen readers hear the run. By default, while it is live. */
   narrated?: boolean | null
   portrait?: boolean
-  /** Id of the default panel. */
   panel?: string
   /** Keeps room for a strip that only some clicks show. */
   reservesStrip?: boolean
@@ -89,7 +88,6 @@ const root = useTemplateRef('root')
 watch([() => cue, () => live], () => {
   step.value = null
 })
-// Only one overlay is open at a time.
 watch([() => interaction.menu, () => interaction.isCommandListOpen], overlays => {
   if (overlays.some(Boolean)) isMoreOpen.value = false
 })

@@ -10,7 +10,6 @@ import type { PlaybackController } from '../../composables/run/usePlaybackContro
 import Journal from '../panel/Journal.vue'
 import type { AnyRenderer } from './renderer.ts'
 
-// Loaded on demand.
 const Inspector = defineAsyncComponent(() => import('../panel/Inspector.vue'))
 
 const { renderer, controller, frame, panel, interactive } = defineProps<{

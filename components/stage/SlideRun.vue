@@ -15,7 +15,6 @@ import Player from './Player.vue'
 import StillView from './StillView.vue'
 import { useRenderer } from './worlds.ts'
 
-// Loaded on demand.
 const RunShare = defineAsyncComponent(() => import('../share/RunShare.vue'))
 const LabLink = defineAsyncComponent(() => import('../share/LabLink.vue'))
 const PhonePrompt = defineAsyncComponent(() => import('../share/PhonePrompt.vue'))
@@ -45,7 +44,6 @@ const isSharing = ref(false)
 const isPhone = useMediaQuery(BREAKPOINTS.phone)
 const isPhonePromptDismissed = ref(false)
 
-// Close the share dialog when the talk moves on.
 watch([step, live], () => {
   isSharing.value = false
 })

@@ -33,7 +33,6 @@ const {
   panel?: string
 }>()
 
-/** Names of the elements that this step highlights. */
 const focus = computed(() => controller.focusAt(cue))
 const strip = computed(() => renderer.strips?.find(({ id }) => id === panel))
 const hasPanel = computed(() => panel !== 'none' && !strip.value)

@@ -62,14 +62,11 @@ const SYNONYMS: readonly (readonly [stems: string, types: readonly string[]])[] 
   ['intercept bloqu jet', LOSE],
   ['allong ralent lent latenc', ['throttle', 'delay', 'slow-disk']],
 ]
-/** Lower ranks are listed first. */
 const RANKS = { literal: { primary: 0, secondary: 1 }, synonym: { primary: 2, secondary: 3 } } as const
 const MESSAGE_ACTIONS = new Set(['lose-message', 'double-message', 'delay-message'])
 const STOP_WORDS = new Set(['le', 'la', 'les', 'l', 'un', 'une', 'du', 'de', 'des', 'd', 'en', 'au'])
-/** Generic words that match a machine in any world. */
 const MACHINE_WORD = /^(?:noeuds?|serveurs?|machines?|membres?|brokers?|instances?)$/
 
-/** Generic words for a network message. */
 const MESSAGE_WORD = /^(?:messages?|paquets?|trames?|requetes?|demandes?)$/
 
 /** Whether a word is a synonym for an action type. Prefixes match, since the user may still be typing. */

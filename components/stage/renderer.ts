@@ -9,7 +9,6 @@ import type { Action, PlaybackController } from '../../composables/run/usePlayba
 import type { Goal } from '../../sim/kernel/world.ts'
 import type { Frame } from '../../sim/run/run.ts'
 
-/** A menu item that applies a simulator action. */
 export interface ActionItem {
   readonly label: string
   readonly action: Action
@@ -27,7 +26,6 @@ export type MenuItem =
   | { readonly label: string; readonly more?: true; readonly viewOptions: Partial<ViewOptions> }
   | { readonly label: string; readonly more?: true; readonly goal: Goal }
 
-/** Creates the menu item that opens the inspector. */
 export const inspectItem = (name: string): MenuItem => ({
   label: `Tout savoir de ${name}`,
   viewOptions: { subject: { kind: 'member', name } },
@@ -36,15 +34,12 @@ export const inspectItem = (name: string): MenuItem => ({
 /** No panel, the default on slides. */
 export const NO_PANEL = { id: 'none', title: 'Aucun' } as const
 
-/** The panel that all worlds have. */
 export const JOURNAL = { id: 'journal', title: 'Journal' } as const
 
-/** A world-specific side panel. */
 export interface PanelDefinition<V> {
   readonly id: string
   readonly title: string
   readonly component: Component
-  /** Builds the component's props. */
   readonly propsOf: (context: {
     readonly frame: Frame<V>
     readonly controller: PlaybackController<V>
@@ -83,7 +78,6 @@ export interface Verdict {
   readonly over?: true
 }
 
-/** A cluster description with one setting changed, for the lab's comparison. */
 export interface ComparisonVariant {
   readonly id: string
   readonly title: string
@@ -124,15 +118,11 @@ export interface Renderer<V, T> {
   readonly adviceOf?: (view: V, at: number) => Advice | null
   /** Cluster-wide outcomes the user can request, such as a split vote. */
   readonly goalItems?: readonly (MenuItem & { readonly goal: Goal })[]
-  /** Screen reader text for a time with no leader. */
   readonly noLeaderLabel?: string
   /** Enables the filter that shows only protocol messages. */
   readonly hasProtocol?: true
-  /** Returns the variants available in the lab's comparison. */
   readonly variantsOf?: (description: never) => readonly ComparisonVariant[]
-  /** Enables the lab's latency and disk studies. */
   readonly hasTimings?: true
-  /** Enables the lab's study of election rounds. */
   readonly hasRounds?: true
 }
 

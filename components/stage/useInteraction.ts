@@ -105,7 +105,6 @@ export function useInteraction(context: () => InteractionContext): Interaction {
     },
   )
 
-  // Close menus when the cue changes or the slide is left.
   watch([() => context().cue, () => context().live], () => {
     menu.value = null
     isCommandListOpen.value = false

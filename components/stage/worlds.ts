@@ -42,7 +42,6 @@ export async function loadRenderer(world: string): Promise<AnyRenderer> {
   return renderer
 }
 
-/** The world's renderer; null while it loads or if no world is given. */
 export function useRenderer(
   world: () => string | undefined,
   onError: (reason: unknown) => void,

@@ -13,7 +13,6 @@ import { runOf } from '../run/runs.ts'
 import type { Lab } from './useLab.ts'
 
 export interface Comparison<V> {
-  /** Null if the variant's description is invalid. */
   readonly frame: ComputedRef<Frame<V> | null>
   readonly run: () => Run
   readonly difference: ComputedRef<Difference | null>

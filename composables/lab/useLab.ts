@@ -27,9 +27,7 @@ import { usePlaybackController } from '../run/usePlaybackController.ts'
 import type { PlaybackController } from '../run/usePlaybackController.ts'
 
 export interface Lab<V> extends PlaybackController<V> {
-  /** The chosen scenario, seed and settings. */
   readonly source: ShallowRef<RunSource>
-  /** That scenario with the seed and settings applied. */
   readonly scenario: ComputedRef<Scenario>
   /** Message about the opened link, such as why it failed or what differs. Empty if there is none. */
   readonly notice: Ref<string>
@@ -38,17 +36,14 @@ export interface Lab<V> extends PlaybackController<V> {
   readonly ready: Ref<boolean>
   /** Progress of a long replay, 0 to 1. Null when none is running. */
   readonly progress: Readonly<Ref<number | null>>
-  /** Cancels that replay. */
   readonly cancel: () => void
   /** Whether the run is loaded and the tab is visible. */
   readonly live: ComputedRef<boolean>
   /** Index of the cue being played to, otherwise of the last one passed; -1 before the first. */
   readonly cue: ComputedRef<number>
   readonly cueCaptions: ComputedRef<readonly string[]>
-  /** Restarts with another scenario, seed or settings. */
   readonly open: (source: RunSource) => Promise<void>
   readonly openFragment: (fragment: string) => Promise<void>
-  /** Opens an already validated run at its saved time. */
   readonly openShared: (run: SharedRun, notice: string | null) => Promise<void>
   /** Restarts with the next seed under which the whole scenario can be played. */
   readonly tryNextSeed: () => Promise<void>
@@ -65,7 +60,6 @@ const CHANGE_CANCELLED = 'Simulation interrompue : rien n’a changé.'
 const MAX_SEED_ATTEMPTS = 60
 /** A seed is a uint32. */
 const SEED_COUNT = 0x1_0000_0000
-/** The action log and position requested by a link or file. */
 type RequestedPosition = Partial<Pick<SharedRun, 'log' | 'at' | 'cue'>>
 
 export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
@@ -161,7 +155,6 @@ export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
     }
   }
 
-  /** Records the scripted run, then the run with the user's actions. */
   async function record(scriptedRun: Run, log: readonly TimedAction[], at: Micros = 0): Promise<ReplayOutcome> {
     const outcome = await replays.record(scriptedRun, log.length > 0 ? ['end'] : [at, 'end'])
     return outcome === 'done' && log.length > 0 ? replays.record(runOf(scenario.value, log), [at, 'end']) : outcome

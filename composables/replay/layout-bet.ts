@@ -11,7 +11,6 @@ const [YES, NO, DEPENDS] = LAYOUT_ANSWERS.keys()
 export interface LayoutResult {
   /** Indices in `LAYOUT_ANSWERS`. If only some sites are fatal, both « Non » and « Ça dépend du site » are right. */
   readonly rightAnswers: readonly number[]
-  /** The sites whose loss stops the cluster. */
   readonly fatalSites: readonly Site[]
   readonly explanation: string
 }

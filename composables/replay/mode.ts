@@ -53,7 +53,6 @@ export function useShowsPlayer(): Readonly<Ref<boolean>> {
   })
 }
 
-/** Becomes true when the condition does, and stays true. */
 function useLatch(condition: () => boolean): Ref<boolean> {
   const latch = shallowRef(condition())
   watch(condition, holds => (latch.value ||= holds))

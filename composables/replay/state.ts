@@ -21,7 +21,6 @@ export const checkedLayout = shallowRef('')
 /** Set by a slide that answers that quiz: whether the current click reveals the result of a layout such as "2/1". */
 export const revealsLayout = shallowRef<((name: string) => boolean) | null>(null)
 
-/** Keeps `target` set to the getter's value while that is not null. */
 export function exposeToPlayer<T>(target: ShallowRef<T | null>, getter: () => T | null): void {
   watch(
     getter,

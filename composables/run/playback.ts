@@ -14,7 +14,6 @@ export type Speed = 'tempo' | 1 | 0.1 | 0.01
 export interface ViewOptions {
   /** Id of the side panel; '' for the slide's default. */
   readonly panel: string
-  /** The member or message open in the inspector, if any. */
   readonly subject: Subject | null
   /** Messages drawn: all, those of the protocol, or those between two members. */
   readonly messages: 'all' | 'protocol' | readonly [string, string]
@@ -57,7 +56,6 @@ export interface Playback {
   readonly author: string
 }
 
-/** The oldest branch is dropped first. */
 export const MAX_BRANCHES = 8
 
 const EMPTY_LOG: readonly TimedAction[] = []
@@ -70,7 +68,6 @@ export function displayedBranchId({ branch, branches }: Playback): string {
   return branches.some(b => b.id === branch) ? branch : ''
 }
 
-/** Returns the user's actions on the displayed branch. */
 export function actionLogOf({ branch, branches }: Playback): readonly TimedAction[] {
   return branches.find(b => b.id === branch)?.log ?? EMPTY_LOG
 }
@@ -98,7 +95,6 @@ export function isNewer(a: Playback, b: Playback): boolean {
   return a.version !== b.version ? a.version > b.version : a.author >= b.author
 }
 
-/** Whether `a` already reflects every action and undo in `b`. */
 export function includesActionsOf(a: Playback, b: Playback): boolean {
   return (
     b.tombstones.every(id => a.tombstones.includes(id)) &&

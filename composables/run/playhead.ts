@@ -16,7 +16,6 @@ const RECORDING_CHUNK: Micros = 10_000_000
 /** Simulated time at which open-ended playback stops, µs. */
 export const MAX_PLAYHEAD: Micros = 600_000_000
 
-/** Creates a playback paused at a cue, given by index. */
 export function pausedAtCue(run: Run, cue: number, version: number, windowId: string): Playback {
   return pausedAt(cue, cueInstant(run, cue), version, windowId)
 }
@@ -48,7 +47,6 @@ export function recordingTarget({ from, startedAt, to }: Playback): Micros {
   return to ?? (startedAt === null ? from : Math.min(from + RECORDING_CHUNK, Math.max(MAX_PLAYHEAD, from)))
 }
 
-/** Creates a playback that plays from the previous cue to this one. */
 export function playingToCue(run: Run, cue: number, nowMs: number, version: number, windowId: string): Playback {
   return {
     ...pausedAtCue(run, cue, version, windowId),

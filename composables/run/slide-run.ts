@@ -3,7 +3,6 @@ import type { ComputedRef, Ref } from 'vue'
 import type { PlaybackController } from './usePlaybackController.ts'
 
 export interface SlideRun<V> extends PlaybackController<V> {
-  /** World id. Undefined for an unknown scenario. */
   readonly world: string | undefined
   /** Empty between cues, and once a user action has branched off the scenario. */
   readonly caption: ComputedRef<string>
@@ -13,9 +12,7 @@ export interface SlideRun<V> extends PlaybackController<V> {
   readonly live: ComputedRef<boolean>
   /** Whether the slide is being viewed. Unlike `live`, also true for a `still` slide. */
   readonly isViewed: ComputedRef<boolean>
-  /** Returns to the scripted scenario at the current cue. */
   readonly revert: () => void
-  /** Plays the current click again, without the user's actions. */
   readonly restartStep: () => void
   /** Plays the rest of the current click after a pause. */
   readonly finishStep: () => void

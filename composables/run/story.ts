@@ -28,7 +28,6 @@ export function scenarioFragment(scenarioId: unknown, at = 0, cue = 0): string |
       })
 }
 
-/** Returns the link fragment of a scenario at a click's cue. Loads the world, and rejects for an unknown scenario. */
 export async function cueFragment(scenarioId: unknown, click: number): Promise<string> {
   const scenario = scenarioOf(scenarioId)
   if (typeof scenario === 'string') throw new Error(scenario)

@@ -26,7 +26,6 @@ interface CoverView {
 
 export interface Cover<V> {
   readonly frame: PlaybackController<V>['frame']
-  /** Stops a running member or restarts a stopped one. */
   readonly toggleMember: (member: string) => void
 }
 
@@ -62,7 +61,6 @@ export function useCover<V extends CoverView>(
     const member = controller.frame.value?.view.members.find(m => m.name === name)
     if (!member) return
     controller.act({ type: member.status === 'up' ? 'crash' : 'restart', member: name })
-    // With reduced motion, jump to the outcome.
     if (motion.value === 'reduce') controller.seek(controller.frame.value!.at + ELECTION_TIME)
   }
 

@@ -22,15 +22,12 @@ const SKIP_AHEAD = 4_000_000
 let pauseActiveRun = () => {}
 
 interface InlineRun extends PlaybackController<unknown> {
-  /** Whether the simulation is loaded and accepts user actions. */
   readonly live: ComputedRef<boolean>
-  /** Index of the last cue that the scenario has reached. */
   readonly cue: ComputedRef<number>
   /** The current cue, or the one being played to; -1 on a user's branch. */
   readonly step: ComputedRef<number>
   /** The current cue's caption. Empty between cues and on a user's branch. */
   readonly caption: ComputedRef<string>
-  /** Whether the last cue has been reached. */
   readonly isFinished: ComputedRef<boolean>
   /** Plays from the previous cue to this one. For cue 0, jumps to the start. */
   readonly goTo: (cue: number) => void

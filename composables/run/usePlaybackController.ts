@@ -41,13 +41,11 @@ interface PlaybackControllerOptions {
   readonly clickDurations?: readonly number[]
   /** Returns how much faster than normal a transition to a cue plays. */
   readonly transitionRate?: () => number
-  /** Recorded as the author of changes. */
   readonly windowId: () => string
   /** Intercepts a change to apply it later or in another window. Return false to apply it immediately. */
   readonly defer?: (change: Change) => boolean
   /** Latest playback version broadcast by any window. */
   readonly latestVersion?: () => number
-  /** Broadcasts the playback that results from a change. */
   readonly publish?: (playback: Playback) => void
 }
 
@@ -71,7 +69,6 @@ export interface PlaybackController<V> {
   readonly setPlayback: (playback: Playback) => void
   /** Applies a change that was deferred or requested by another window. */
   readonly commitChange: (change: Change) => void
-  /** Plays or pauses. */
   readonly toggle: () => void
   readonly pause: () => void
   /** Resumes playback until time `to`, or indefinitely if null. */
@@ -87,17 +84,13 @@ export interface PlaybackController<V> {
   /** Finds and applies an action that produces the requested outcome, such as a split vote. */
   readonly steerTowards: (goal: Goal) => void
   readonly showBranch: (id: string) => void
-  /** Discards the user's actions and pauses at this cue. */
   readonly backToScenario: (cue: number) => void
-  /** Returns the latest event log entries. */
   readonly journalEntries: (limit: number, group?: string) => readonly JournalEntry[]
   /** Returns up to `limit` sentences for screen readers about the most important events in (`from`, `to`], µs. */
   readonly narrate: (from: number, to: number, limit: number) => readonly NarratedEvent[]
   /** Returns the detailed state of a member or message at the playhead. */
   readonly inspect: (subject: Subject) => Inspection | null
-  /** Tab completion for the console. */
   readonly complete: (line: string) => Completion
-  /** The scenario's captions, one per cue. */
   readonly captions: ComputedRef<readonly string[]>
   /** Whether the scenario is paused on this cue. Anywhere else, the cue's caption could contradict the picture. */
   readonly isPausedAtCue: (cue: number) => boolean
@@ -195,7 +188,6 @@ export function usePlaybackController<V>({
       captureErrors(() => setPlayback({ ...current, from: playhead(), startedAt: Date.now() }))
   })
 
-  /** Simulated time of the displayed frame. */
   const playhead = () => frame.value?.at ?? playback.value?.from ?? 0
 
   function requestChange(change: WithoutBaseVersion<Change>): void {
@@ -334,7 +326,6 @@ export function usePlaybackController<V>({
   }
 }
 
-/** Returns the error that prevents a run from reaching `at`, or ''. */
 function stopReasonOf(run: Run, at: number): string {
   try {
     recordTo(run, at)

@@ -18,7 +18,6 @@ export interface TimelineData {
   readonly axis: Axis
   readonly timeline: Timeline
   readonly cues: readonly Cue[]
-  /** Times of the user's actions on the displayed branch. */
   readonly actions: readonly Micros[]
 }
 

@@ -55,18 +55,15 @@ const isCustom = ({ scenario }: SharedRun) => !scenarios.includes(scenario) && !
 /** In a fragment, separates the run from the id of the variant (one changed setting) to compare with. */
 export const VARIANT_SEPARATOR = '&variante='
 
-/** Returns the URL fragment of a link to a run. */
 export function fragmentOfRun(run: SharedRun, variantId = ''): string {
   // `whole` embeds the scenario in the link instead of naming it.
   return encodeLink(run, { whole: isCustom(run) }) + (variantId && VARIANT_SEPARATOR + variantId)
 }
 
-/** Returns the href that opens a run in this copy of the deck. */
 export function labHref(run: SharedRun): string {
   return `${hrefOf(LAB_PATH)}#${fragmentOfRun(run)}`
 }
 
-/** Returns the absolute URL to share, on the public URL if one is configured. */
 export function labUrl(run: SharedRun, variantId = ''): string {
   const path = `${LAB_PATH}#${fragmentOfRun(run, variantId)}`
   return publicHref(path) || new URL(hrefOf(path), location.href).href

@@ -10,7 +10,6 @@ import type { SharedValue } from '../windows/shared-value.ts'
 
 let sharedBlackScreen: SharedValue<boolean> | undefined
 
-/** Whether the audience sees a black screen. Shared by all windows. */
 export function useBlackScreen(): SharedValue<boolean> {
   return (sharedBlackScreen ??= shareValue(`${deckId} · écran noir`, false))
 }

@@ -19,7 +19,6 @@ function scrollToCurrentClick(note: HTMLElement): void {
   else note.scrollTo({ top: 0, behavior: 'instant' })
 }
 
-/** Adds a class to the paragraphs between `[privé]` and `[/privé]`. */
 function markPrivateReminders(note: HTMLElement): void {
   let isPrivate = false
   for (const { classList, textContent } of note.children) {

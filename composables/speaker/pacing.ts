@@ -13,9 +13,7 @@ export interface PlannedSlide {
   /** The slide's `routeAlias` (its name in URLs), which survives reordering. */
   readonly alias: string
   readonly title: string
-  /** Planned time, s. */
   readonly seconds: number
-  /** May be left out when late. */
   readonly optional: boolean
   readonly chapter: { readonly no: number; readonly title: string; readonly appendix?: true }
 }
@@ -29,7 +27,6 @@ export interface Visit {
 /** Consecutive optional slides, skipped in one jump. */
 export interface Skip {
   readonly slides: readonly PlannedSlide[]
-  /** Null at the end of the deck. */
   readonly targetSlideNo: number | null
   readonly savedSeconds: number
   /** Seconds saved by this jump and the earlier ones. */
@@ -47,9 +44,7 @@ interface ChapterPacing {
 export interface Pacing {
   /** Negative when early; 0 when on time. */
   readonly lateSeconds: number
-  /** The slide that should be showing now. */
   readonly expectedSlide: PlannedSlide
-  /** Planned end of the current slide. */
   readonly slideEndSeconds: number
   /** Length of the talk if all that follows takes its planned time. */
   readonly projectedEndSeconds: number
@@ -69,7 +64,6 @@ export function elapsedSeconds({ status, startedAt, pausedAt }: Timer, now: numb
   return Math.max(0, (status === 'paused' ? pausedAt : now) - startedAt) / 1000
 }
 
-/** Starts, pauses or resumes the timer. */
 export function toggleTimer(timer: Timer, now: number): Timer {
   const { status, startedAt, pausedAt } = timer
   if (status === 'running') return { status: 'paused', startedAt, pausedAt: now }

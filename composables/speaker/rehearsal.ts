@@ -21,16 +21,13 @@ const KEY_SUFFIX = ` ${import.meta.env.BASE_URL} · répétitions`
 /** Starts with the released title, not the current one, so that retitling the deck keeps its rehearsals. */
 const STORAGE_KEY = `Deux sites, trois voix${KEY_SUFFIX}`
 
-/** Beyond this number, the oldest rehearsals are dropped. */
 export const MAX_REHEARSALS = 12
 
 /** Times in s; null where the slide was not shown. */
 export interface ComparedTimes {
   readonly planned: number
   readonly actual: number | null
-  /** Actual minus planned. */
   readonly difference: number | null
-  /** Actual time in the previous rehearsal. */
   readonly previous: number | null
 }
 
@@ -50,7 +47,6 @@ export interface RehearsalComparison {
   readonly total: ComparedTimes & { readonly presentedCount: number }
 }
 
-/** All rehearsals of this deck in this browser, oldest first. */
 export function useRehearsals(): Ref<Rehearsal[]> {
   mergeRetitledRehearsals()
   return usePersisted<Rehearsal[]>(STORAGE_KEY, [], [{ startedAt: 0, seconds: {} }], migrateTitlesToAliases)
@@ -158,12 +154,10 @@ export function toText({ chapters, total }: RehearsalComparison): string {
   ].join('\n')
 }
 
-/** A time, or a dash for none. */
 export function formatTime(seconds: number | null): string {
   return seconds === null ? '–' : formatClock(seconds)
 }
 
-/** A difference with its sign, or a dash for none. */
 export function formatDifference(seconds: number | null): string {
   if (seconds === null) return '–'
   // A difference under one second shows as 0:00, without a sign.

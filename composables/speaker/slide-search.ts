@@ -20,7 +20,6 @@ export function searchSlides<S extends Slide>(slides: readonly S[], query: strin
     .map(({ slide }) => slide)
 }
 
-/** A slide's title without Markdown or HTML markup. */
 export function plainTitle({ no, meta }: Slide): string {
   return String(meta.slide.title ?? `Diapositive ${no}`).replace(/<\/?[a-z][^>]*>|[*`]/gi, '')
 }

@@ -44,7 +44,6 @@ export function persistTimer(deckId: string): void {
   )
 }
 
-/** Returns null when the stored timer is missing, invalid or too old. */
 export function restoreTimer(stored: string | null, now: number): Timer | null {
   const { timer, savedAt } = parseStoredTimer(stored)
   if (Math.abs(now - savedAt) > MAX_TIMER_AGE_MS) return null

@@ -101,7 +101,6 @@ export function trackVisits(): void {
   runWithLock(`${deckId} · chronométreur`, isPresenter.value, startRecording)
 }
 
-/** Restarts the timer and the log on this slide. */
 export function startRehearsal(visitLog: Ref<VisitLog>, slide: string): void {
   const now = Date.now()
   // Reset the timer first, because a reset ends any rehearsal.

@@ -10,13 +10,11 @@ import { useOverridable } from '../run/overrides.ts'
 import type { Overridable } from '../run/overrides.ts'
 import { useSlideContext } from '../slidev.ts'
 
-/** The number of sites, and the failures and repairs applied to them in order. */
 export interface Situation {
   readonly sites: 2 | 3
   readonly moves: readonly QuorumStep[]
 }
 
-/** A system's nodes, and its state and vote count after the failures. */
 export interface SystemStatus {
   readonly system: QuorumSystem
   readonly state: QuorumState
@@ -36,7 +34,6 @@ export const zonesOf = ({ sites }: Situation): readonly Zone[] => ZONES.slice(0,
 /** The sites that are down. They are the same for every system, so the first one is used. */
 export const lostZonesOf = ({ moves }: Situation): readonly Zone[] => stateAfter(QUORUM_SYSTEMS[0], moves).lost
 
-/** Applies the same situation to each of the eight systems. */
 export function evaluateSystems({ sites, moves }: Situation): readonly SystemStatus[] {
   return QUORUM_SYSTEMS.map(threeZoneSystem => {
     const system = sites === 2 ? withTwoSites(threeZoneSystem) : threeZoneSystem

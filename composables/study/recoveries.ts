@@ -17,14 +17,11 @@ export interface Recovery {
   readonly from: 'disk' | 'replica' | 'backup'
   /** Interval between copies; 0 when the VM restarts from its own disk. */
   readonly copyInterval: number
-  /** The witness's site, where the disk needs one. */
   readonly witness: string | null
-  /** When the hypervisor's HA declares the host lost. */
   readonly declaredLostAt: number
   /** Null if the recovery is automatic. */
   readonly operatorActedAt: number | null
   readonly apiRestoredAt: number
-  /** Data loss (RPO) and downtime (RTO). */
   readonly rpo: number
   readonly rto: number
 }
@@ -78,7 +75,6 @@ function requireEvent(event: TraceEvent | undefined, name: string): TraceEvent {
 
 let cached: Promise<readonly Recovery[]> | undefined
 
-/** Loads the simulator and plays the three scenarios. The result is cached. */
 export function loadRecoveries(): Promise<readonly Recovery[]> {
   return (cached ??= Promise.all(
     SCENARIO_IDS.map(async id => {

@@ -11,11 +11,9 @@ export interface Study<K extends TaskKind> {
   /** Results received so far. */
   readonly results: Readonly<ShallowRef<readonly TaskResult<K>[]>>
   readonly state: Readonly<Ref<'idle' | 'running' | 'stopped' | 'done' | 'failed'>>
-  /** From 0 to 1. */
   readonly progress: ComputedRef<number>
   /** Starts from scratch. Does nothing if the study is running or done. */
   readonly start: () => void
-  /** Cancels the study and keeps the partial results. */
   readonly stop: () => void
 }
 

@@ -12,7 +12,6 @@ export interface Channel {
   readonly close: () => void
 }
 
-/** Name of the Vite HMR event that carries relayed messages. */
 export const RELAY_EVENT = 'deck:windows'
 
 interface RelayedMessage {
@@ -29,7 +28,6 @@ export function openChannel(name: string): Channel {
   return new BroadcastChannel(name)
 }
 
-/** A channel through the development server. */
 export function openRelayChannel(hot: Pick<ViteHotContext, 'on' | 'off' | 'send'>, name: string): Channel {
   const listeners = new Set<(event: MessageEvent) => void>()
   const receive = (message: RelayedMessage) => {

@@ -9,7 +9,6 @@ import { notify } from '../notices.ts'
 const STORAGE_UNAVAILABLE =
   'Ce navigateur refuse de garder quoi que ce soit, ou n’a plus de place : un rechargement perdra chronomètre et gestes.'
 
-/** Runs a storage operation. Returns null if it throws. */
 function tryStorage<T>(access: () => T): T | null {
   try {
     return access()
@@ -19,7 +18,6 @@ function tryStorage<T>(access: () => T): T | null {
   }
 }
 
-/** `localStorage` that never throws. */
 export const safeStorage: Pick<Storage, 'getItem' | 'setItem' | 'removeItem'> = {
   getItem: name => tryStorage(() => localStorage.getItem(name)),
   setItem: (name, text) => void tryStorage(() => localStorage.setItem(name, text)),

@@ -25,7 +25,6 @@ export interface Position {
 
 /** A move relative to the presenter's position, so that rapid presses all count. */
 export type RelativeMove = 'next' | 'prev' | 'nextSlide' | 'prevSlide'
-/** Where a window asks to go. */
 export type NavigationIntent = RelativeMove | Position
 
 type Message = { readonly from: string } & (
@@ -79,7 +78,6 @@ export interface Session {
   readonly handshake: Promise<void>
   /** Asks the presenter to navigate. Returns false if the caller should navigate locally instead. */
   readonly requestNavigation: (intent: NavigationIntent) => boolean
-  /** Announces that this window became, or stopped being, the presenter. */
   readonly announceRole: () => void
   readonly publishPlayback: (key: string, playback: Playback) => void
   /** Asks the presenter to apply a playback change. Returns false if the caller should apply it instead. */

@@ -5,7 +5,6 @@ import { getDocumentProxy } from 'unpdf'
 export interface QrCode {
   /** The decoded text; null if the code cannot be scanned. */
   readonly text: string | null
-  /** The URL of the PDF link that covers the code. */
   readonly href: string
 }
 
@@ -23,7 +22,6 @@ export async function open(bytes: string): Promise<number> {
   return pdf.numPages
 }
 
-/** Scans the area of each link on a page whose URL has the given prefix. */
 export async function codesOf(no: number, urlPrefix: string): Promise<QrCode[]> {
   const page = await pdf.getPage(no)
   const links = ((await page.getAnnotations()) as { url?: string; rect: number[] }[]).filter(({ url }) =>

@@ -27,19 +27,15 @@ const REAL_TIME_MS = 9_000
 const START_MS = 1_767_225_600_000
 const MINUTE_MS = 60_000
 
-/** The result of playing one scenario with one seed. */
 interface PlayResult {
   /** Why a cue was not reached with this seed; empty if all were. */
   readonly error: string
-  /** Hash of every simulated event. */
   readonly traceHash: string
   /** Hashes of the frames common to all rates, and of each cue. */
   readonly digests: readonly string[]
-  /** Animation frames that were drawn. */
   readonly frameCount: number
 }
 
-/** The fake wall clock and the pending animation frame callback. */
 interface Clock {
   now: number
   callback: (() => void) | null
@@ -84,7 +80,6 @@ function casesOf(seedCount: number): Map<string, Scenario> {
   return new Map(cases.map(scenario => [`${scenario.id}, seed ${scenario.seed}`, scenario]))
 }
 
-/** Plays each case of `casesOf`. */
 export async function playAll(rate: number, seedCount: number): Promise<Record<string, PlayResult>> {
   const results: Record<string, PlayResult> = {}
   for (const [name, scenario] of casesOf(seedCount)) {

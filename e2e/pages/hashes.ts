@@ -67,7 +67,6 @@ const badNetwork: Scenario = {
   ],
 }
 
-/** Opens a new run of each case, keyed by name. */
 export async function openRuns(): Promise<Record<string, Run>> {
   const etcd = await loadWorld('etcd')
   const runs: Record<string, Run> = {}

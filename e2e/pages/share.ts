@@ -37,7 +37,6 @@ export const png = async () => bytesOf(await pngOf(await svg()))
 const CRASH_AT = 3_000_000
 const openCrashRun = () => openRun(etcd, scenario, [{ at: CRASH_AT, id: 'a', action: { type: 'crash', member: 'm1' } }])
 
-/** A video of the virtual second around the crash. */
 function createClipVideo(): Promise<Video & { close: () => void }> {
   const crashRun = openCrashRun()
   const clip = { ...defaultClip(crashRun, CRASH_AT + 500_000, 1), from: CRASH_AT - 500_000 }
@@ -96,7 +95,6 @@ const square = (durationMs: number): Video => ({
 export const squareVideo = (durationMs: number, cancelAtProgress?: number) =>
   encode(square(durationMs), cancelAtProgress)
 
-/** Exports the test video with WebCodecs unavailable. */
 export async function withoutWebCodecs(durationMs: number, cancelAtProgress?: number) {
   const originalEncoder = VideoEncoder
   Object.assign(globalThis, { VideoEncoder: undefined })

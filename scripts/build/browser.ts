@@ -34,7 +34,6 @@ interface ResolvedBrowser {
   source: BrowserSource
 }
 
-/** A program to try, with the environment that it needs. */
 export interface Candidate {
   executablePath: string
   env?: Record<string, string>
@@ -42,13 +41,10 @@ export interface Candidate {
 
 /** Where the resolver looks; the tests replace it. */
 export interface Probes {
-  /** The value of `DECK_BROWSER`, if set. */
   environment: () => string | undefined
   /** Playwright's own browser, installed or not. */
   playwright: () => Candidate[]
-  /** Browsers of the system. */
   system: () => Candidate[]
-  /** The browser from the npm package, unpacked on demand. */
   npm: () => Promise<Candidate[]>
   canStart: (candidate: Candidate) => Promise<boolean>
 }
@@ -96,7 +92,6 @@ export async function resolveBrowser(probes: Probes = machineProbes): Promise<Re
   throw new Error('No browser found: install Chrome, Chromium or Edge, or set DECK_BROWSER to the path of one.')
 }
 
-/** Launches the resolved browser in headless mode. */
 export async function launchBrowser(probes: Probes = machineProbes): Promise<Browser> {
   const { executablePath, args, env } = await resolveBrowser(probes)
   return chromium.launch({
@@ -117,14 +112,12 @@ function toResolvedBrowser(candidate: Candidate, source: BrowserSource): Resolve
   }
 }
 
-/** `process.env` without undefined values. */
 function definedEnvironment(): Record<string, string> {
   return Object.fromEntries(
     Object.entries(process.env).filter((entry): entry is [string, string] => entry[1] !== undefined),
   )
 }
 
-/** The real probes. */
 const machineProbes: Probes = {
   environment: () => process.env.DECK_BROWSER || undefined,
   playwright: () => [{ executablePath: chromium.executablePath() }],
@@ -217,7 +210,6 @@ async function unpack(archives: string, target: string): Promise<void> {
   await Promise.all(extractions)
 }
 
-/** A minimal Fontconfig file for systems without one. */
 function fontsConfiguration(fonts: string): string {
   return `<?xml version="1.0"?>
 <!DOCTYPE fontconfig SYSTEM "fonts.dtd">

@@ -14,7 +14,6 @@ import { checkDeck } from '../editorial/outline.ts'
 import { inlineDeck, SINGLE_FILE_OPTIONS, SINGLE_FILE_ENV } from './single-file.ts'
 import { runSlidev } from './slidev.ts'
 
-/** The folder of the built deck. */
 export const DIST = fileURLToPath(new URL('../../dist', import.meta.url))
 
 /** Temporary builds stay inside the project, or Vite prints a warning. */

@@ -11,7 +11,6 @@ import { resolveScenarios } from './scenarios/resolve.ts'
 import type { SlideScenarios } from './scenarios/resolve.ts'
 import { fillFrontmatter, fillMarkdown } from './scenarios/slide-durations.ts'
 
-/** The project's folder. */
 export const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 
 export interface SourceSlide {
@@ -19,7 +18,6 @@ export interface SourceSlide {
   file: string
   /** The slide's first line, from 1. */
   line: number
-  /** The slide's Markdown, with its frontmatter and notes. */
   raw: string
   /** What the projector shows. */
   content: string
@@ -32,7 +30,6 @@ export interface SourceSlide {
   scenarios?: SlideScenarios
 }
 
-/** Something for the author to fix. */
 export interface Problem {
   file: string
   line: number
@@ -47,7 +44,6 @@ export interface SourceDeck {
   /** In order, without those that are hidden or cut. */
   slides: SourceSlide[]
   headmatter: Record<string, unknown>
-  /** Syntax errors and missing imports. */
   problems: Problem[]
 }
 

@@ -22,7 +22,6 @@ export async function picturesOf(content: string): Promise<{ picture: Picture; h
   return pictures
 }
 
-/** The texts that `labels:` can replace, or undefined if the slide has no static figure. */
 export async function figureLabelsOf({ content, frontmatter }: SourceSlide): Promise<string[] | undefined> {
   const panic = /<FailStop\b[^>]*?\spanic="([^"]*)"/.exec(content)?.[1]
   const pictures = [

@@ -12,7 +12,6 @@ function overlayOf(problems: readonly Problem[]): ErrorPayload {
   return { type: 'error', err: { message: problems.map(formatProblem).join('\n'), stack: '' } }
 }
 
-/** @param root the project's folder */
 export function frontmatterErrors(root: string = ROOT): Plugin {
   return {
     name: 'deck:frontmatter',

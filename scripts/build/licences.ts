@@ -8,7 +8,6 @@ import type { Plugin, Rolldown } from 'vite'
 
 export const LICENCES_FILE = 'licences.txt'
 
-/** The fields used from a `package.json`. */
 interface Manifest {
   name: string
   version: string
@@ -17,7 +16,6 @@ interface Manifest {
   author?: string | { name: string }
 }
 
-/** The folders of the packages included in a bundle. */
 export function packagesOf(bundle: Rolldown.OutputBundle, root: string): string[] {
   const files = Object.values(bundle).flatMap(part => (part.type === 'chunk' ? part.moduleIds : part.originalFileNames))
   const folders = files.flatMap(file => {
@@ -57,7 +55,6 @@ export function licencesOf(folders: readonly string[]): string[] {
   })
 }
 
-/** Writes the licences into the built deck. */
 export function bundledLicences(): Plugin {
   let root = ''
   return {

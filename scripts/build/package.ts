@@ -21,7 +21,6 @@ const LIB = join(ROOT, 'lib')
 /** Output names in `lib/` and their entry modules. */
 const ENTRIES = { command: 'scripts/build/command.ts', sim: 'sim/index.ts' }
 
-/** Bundles command and simulator into a folder, with everything that they import. */
 export async function bundleTo(folder: string): Promise<void> {
   await build({
     root: ROOT,

@@ -12,7 +12,6 @@ import { fileURLToPath } from 'node:url'
 import type { Page } from 'playwright-chromium'
 import { launchBrowser } from './browser.ts'
 
-/** The folder of the `.mmd` sources and their `.svg` files. */
 export const DIAGRAMS_FOLDER = fileURLToPath(new URL('../../components/figure/mermaid/', import.meta.url))
 
 const MODULES = new URL('../../node_modules/', import.meta.url)
@@ -57,7 +56,6 @@ const CONFIG = {
   },
 }
 
-/** The names of all diagrams, sorted. */
 export function diagramNames(): string[] {
   return readdirSync(DIAGRAMS_FOLDER)
     .filter(file => file.endsWith('.mmd'))
@@ -73,7 +71,6 @@ export function diagramHash(source: string): string {
     .digest('hex')
 }
 
-/** Renders every diagram, writes those that changed and returns their names. */
 async function renderDiagrams(): Promise<string[]> {
   const browser = await launchBrowser()
   try {

@@ -17,7 +17,6 @@ export interface ServeOptions {
 }
 
 export interface ServedDeck {
-  /** URL of the deck, ending with its base path. */
   url: string
   presenterUrl: string
   port: number
@@ -27,7 +26,6 @@ export interface ServedDeck {
 /** Marks the `index.html` of a deck built with `--router-mode hash`. */
 export const HASH_ROUTER_TAG = '<meta name="deck:router" content="hash">'
 
-/** Consecutive ports are tried. */
 const MAX_PORT_ATTEMPTS = 20
 
 /**
@@ -73,7 +71,6 @@ export async function serveDist(
   }
 }
 
-/** Reads the base path from the script URL in `index.html`. */
 function baseOf(dir: string): string {
   const page = resolve(dir, 'index.html')
   return (
@@ -97,7 +94,6 @@ async function listen(server: Server, firstPort: number): Promise<number> {
   )
 }
 
-/** Whether the server now listens on this port; false when another program does. */
 function listenOn(server: Server, port: number): Promise<boolean> {
   return new Promise((resolve, reject) => {
     const onListening = (): void => {
@@ -115,7 +111,6 @@ function listenOn(server: Server, port: number): Promise<boolean> {
   })
 }
 
-/** Parses the value of `--port`, and throws if it is invalid. */
 export function parsePort(text: string): number {
   const port = Number(text)
   if (text.trim() === '' || !Number.isInteger(port) || port < 0 || port > 65535)
@@ -123,7 +118,6 @@ export function parsePort(text: string): number {
   return port
 }
 
-/** The startup message, with the audience's and the presenter's URLs. */
 export function startupMessage({ url, presenterUrl }: ServedDeck): string {
   return `
   La présentation est prête.

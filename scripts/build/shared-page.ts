@@ -13,7 +13,6 @@ const PREVIEW_IMAGE = 'apercu.png'
  */
 const SHARED_ROUTES = ['labo', 'lire']
 
-/** The normalized `DECK_URL`, or an empty string. Throws if it is invalid. */
 export function deckUrl({ DECK_URL: rawUrl = '' }: NodeJS.ProcessEnv = process.env): string {
   return normalizePublicUrl(rawUrl) ?? throwInvalidUrl('DECK_URL', rawUrl)
 }

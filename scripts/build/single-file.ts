@@ -34,7 +34,6 @@ const FONT = /\.woff2$/
 /** Matches the creation of a module worker, and captures its file. */
 const WORKER = /new Worker\(new URL\('(\.\/[\w-]+\.ts)', import\.meta\.url\), \{ type: 'module' \}\)/
 
-/** The Vite settings specific to a single-file build. */
 export function singleFileBuild(): Plugin {
   return {
     name: 'deck:one-file',
@@ -64,7 +63,6 @@ export function singleFileBuild(): Plugin {
   }
 }
 
-/** Inlines the build in `folder` into its `index.html`, and deletes the other files. */
 export async function inlineDeck(folder: string): Promise<void> {
   const read = (name: string): string => readFileSync(join(folder, name), 'utf8')
   const page = read('index.html')
@@ -95,7 +93,6 @@ export async function inlineDeck(folder: string): Promise<void> {
   writeFileSync(join(folder, 'index.html'), inlined)
 }
 
-/** Reads a built stylesheet and replaces the URLs of its fonts and images with their content. */
 function inlineStylesheet(folder: string, name: string): string {
   return readFileSync(join(folder, name), 'utf8').replaceAll(
     /url\((?:"((?:[^"\\]|\\.)*)"|((?:[^)\\]|\\.)*))\)/g,
@@ -113,7 +110,6 @@ function toDataUrl(file: string): string {
   return `data:${lookup(file) ?? 'application/octet-stream'};base64,${readFileSync(file, 'base64')}`
 }
 
-/** Merges a script with its static and dynamic imports. */
 async function mergeScripts(entry: string): Promise<string> {
   const { output } = (await build({
     configFile: false,

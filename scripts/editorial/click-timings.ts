@@ -19,7 +19,6 @@ export interface ClickTiming {
 /** How much an animation may outlast its notes. */
 const TOLERANCE_SECONDS = 1
 
-/** Measures each click of each slide. Index 0 is the arrival on the slide. */
 export async function measureClickTimings(
   slides: readonly SourceSlide[],
 ): Promise<{ clickTimings: ClickTiming[][]; problems: Problem[] }> {

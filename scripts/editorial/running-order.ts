@@ -23,7 +23,6 @@ const CUT_TOLERANCE = 0.1
 /** For all slides together. */
 export const MAX_NOTE_WORDS = 5800
 
-/** The intended length of the talk. */
 interface TalkLength {
   /** The headmatter's `duration:`. */
   duration?: unknown
@@ -31,7 +30,6 @@ interface TalkLength {
   cut?: number
 }
 
-/** What the running order needs to know of a scenario. */
 interface ScenarioCues {
   id: string
   cues: readonly unknown[]
@@ -49,12 +47,10 @@ export interface OutlineSlide {
   watch: number
   /** Number of animation steps after the slide appears. */
   clicks: number
-  /** Number of words in the speaker notes. */
   noteWords: number
   scenario: string | null
   /** Its scenario does not play: each click is a computed frame. */
   still: boolean
-  /** May be skipped when the talk runs late. */
   optional: boolean
   draft: boolean
   /** Comes after the end of the talk; its `minutes` are 0. */
@@ -70,7 +66,6 @@ export interface RunningOrder {
   problems: Problem[]
 }
 
-/** Constraints on frontmatter values. */
 const NUMERIC_KEYS: Record<string, { integer: boolean; min: number }> = {
   minutes: { integer: false, min: 0 },
   watch: { integer: false, min: 0 },
@@ -179,13 +174,11 @@ export function runningOrder(
   return { rows, seconds: secondsOf(rows), targetSeconds, problems }
 }
 
-/** A duration as minutes and seconds: 51:00. */
 export function formatDuration(seconds: number): string {
   const wholeSeconds = Math.round(seconds)
   return `${Math.floor(wholeSeconds / 60)}:${String(wholeSeconds % 60).padStart(2, '0')}`
 }
 
-/** The number of words that fills a slide's speaking time. */
 export function expectedWords({ minutes, watch }: Pick<OutlineSlide, 'minutes' | 'watch'>): number {
   return Math.round(WORDS_PER_MINUTE * Math.max(0, minutes - watch))
 }
@@ -196,7 +189,6 @@ export function hasWrongWordCount(row: Pick<OutlineSlide, 'minutes' | 'watch' | 
   return Math.abs(row.noteWords - expected) > expected / 3
 }
 
-/** Records a problem at the line of a frontmatter key. */
 type Report = (message: string, key?: string, severity?: Pick<Problem, 'fatal'>) => void
 
 /** Seconds of a Slidev duration such as `51min` or `51:00`; undefined when it is missing or invalid. */
@@ -338,7 +330,6 @@ function checkAlias(
   titleByAlias.set(routeAlias, title)
 }
 
-/** The line of a frontmatter key, or of the slide when the key is not there. */
 function lineOf({ line, raw }: SourceSlide, key: string | undefined): number {
   if (key === undefined) return line
   const offset = raw.split(/\r?\n/).findIndex(text => new RegExp(`^${key}\\s*:`).test(text))

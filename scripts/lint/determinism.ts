@@ -48,7 +48,6 @@ const HOST_GLOBALS = [
   'Intl',
 ]
 
-/** ESLint rules for the simulator. */
 export const determinism = {
   'no-restricted-globals': [
     'error',

@@ -12,19 +12,13 @@ import { worldNames } from '../../sim/run/worlds.ts'
 /** The simulated systems of sim/worlds. platform-etcd is the adapter between two of them and has its own rule. */
 const WORLDS = worldNames.filter(id => id !== 'platform-etcd')
 
-/** What the files of one layer may import. */
 interface Layer {
   /** The layer's files, relative to the project root. */
   files: RegExp
-  /** Paths that may be imported. */
   allowed: RegExp
-  /** Paths that may be imported with `import type` only. */
   typeOnly?: RegExp
-  /** Paths that may be imported with `import()` only. */
   dynamicOnly?: RegExp
-  /** Packages that may be imported; the others are refused. */
   packages: RegExp
-  /** The rule as the error states it. */
   rule: string
 }
 
@@ -183,7 +177,6 @@ export const layers: Layer[] = [
   },
 ]
 
-/** The ESLint rule; its message names the import and the rule it breaks. */
 export const directions: Rule.RuleModule = {
   meta: {
     type: 'problem',
@@ -227,7 +220,6 @@ function isAllowed(layer: Layer, target: string, isPath: boolean, kind: ImportKi
   return kind === 'dynamic' && (layer.dynamicOnly?.test(target) ?? false)
 }
 
-/** `import type …`, or braces in which every name is a type. */
 function isTypeOnly(
   node: TSESTree.ImportDeclaration | TSESTree.ExportNamedDeclaration | TSESTree.ExportAllDeclaration,
 ): boolean {

@@ -25,7 +25,6 @@ export interface AxNode {
   readonly childIds?: readonly string[]
 }
 
-/** Roles that screen readers do not announce. */
 const SILENT_ROLES = new Set([
   'none',
   'generic',
@@ -36,7 +35,6 @@ const SILENT_ROLES = new Set([
   'LayoutTableRow',
   'LayoutTableCell',
 ])
-/** States that are printed unless false. */
 const PRINTED_STATES = ['level', 'expanded', 'checked', 'disabled', 'hasPopup', 'live']
 
 /** Formats a tree as indented lines. Ignored and silent nodes are replaced by their children. */

@@ -11,7 +11,6 @@ import { readDeck } from '../build/deck.ts'
 import { writeSingleFile } from '../build/build.ts'
 import { deckOutline } from '../editorial/outline.ts'
 
-/** Time allowed for a window to show a click. */
 const TIMEOUT_MS = 15_000
 
 /** @returns the number of clicks, and those where a window fell behind or showed a different frame from Node's */

@@ -48,7 +48,6 @@ function candidatePaths(): string[] {
   return (process.env.PATH ?? '').split(delimiter).flatMap(folder => EXECUTABLE_NAMES.map(name => join(folder, name)))
 }
 
-/** The keys whose values differ between the two records. */
 function differences(
   suffix: string,
   inFirefox: Readonly<Record<string, unknown>>,
@@ -79,7 +78,6 @@ async function compareFirefox(): Promise<{ version: string; compared: number; di
   try {
     const tab = await browser.newPage()
     await tab.goto(`http://localhost:${(server.address() as AddressInfo).port}/`)
-    // Run Firefox and Node in parallel.
     const [inFirefox, inNode] = await Promise.all([tab.evaluate(() => page.fingerprints()), fingerprints()])
     let comparedCount = Object.keys(inNode).length
     const mismatches = differences('', inFirefox, inNode)

@@ -20,7 +20,6 @@ export interface StandalonePage {
 /** Playwright intercepts this URL, so no server is needed. */
 const PAGE_URL = 'http://localhost/'
 
-/** Bundles cached by entry module. */
 const htmlByEntry = new Map<string, Promise<string>>()
 
 /** Opens a page that runs a production build of `entry`, whose exports become `window.page`. */

@@ -9,7 +9,6 @@ import { parseArgs } from 'node:util'
 
 const PARALLEL_GROUPS = [['lint', 'typecheck', 'build:fixture', 'build:talk'], ['test:built']]
 
-/** Runs an npm script and returns whether it passed. Parallel scripts print their output when they end. */
 function runNpmScript(script: string, env: NodeJS.ProcessEnv, streamsOutput: boolean): Promise<boolean> {
   return new Promise((resolve, reject) => {
     const child = spawn(`npm run ${script}`, {

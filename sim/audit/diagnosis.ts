@@ -188,7 +188,6 @@ function findContentionCaveats(
   return caveats
 }
 
-/** Counts the nodes that have room for one more pod of a workload. */
 function createRoomCounter(state: PlatformState): (workload: number) => number {
   const snapshot = createSnapshot(state)
   return workload => {

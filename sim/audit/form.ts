@@ -19,9 +19,7 @@ export const SETTING_FIELDS = {
 
 export interface Form extends Record<keyof typeof SETTING_FIELDS, number> {
   sites: ({ name: string } & Record<SiteField, number>)[]
-  /** An operator fails the database over. */
   hasOperator: boolean
-  /** Elasticsearch's shard allocation awareness, by zone. */
   awareness: boolean
 }
 
@@ -38,7 +36,6 @@ export const createForm = (): Form => ({
   awareness: true,
 })
 
-/** The machines of one row of the form, numbered across sites. */
 export const listMachines = ({ sites }: Form, field: SiteField, prefix: string) =>
   sites
     .flatMap(site => new Array<string>(site[field]).fill(site.name))

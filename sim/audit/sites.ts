@@ -32,7 +32,6 @@ export function resolveSite(setup: Setup, name: string): string {
   return node ? siteOfNode(setup, node) : name
 }
 
-/** The sites whose loss is simulated. */
 export function listSites(setup: Setup): string[] {
   const { cluster, answers } = setup
   const sites = [

@@ -14,7 +14,6 @@ const QUORUM_CAUSES: readonly Cause[] = ['quorum', 'kafka-quorum', 'elastic-quor
 /** How much a fix gains for each line that it concerns. */
 const WEIGHTS = { shared: 30, stopped: 10, other: 2, platform: 1 }
 
-/** The lines that keep the cluster from being cleared. */
 export const listFindings = (zones: readonly ZoneReport[]) =>
   zones.flatMap(({ zone, controlPlane, applications }) =>
     [controlPlane, ...applications].filter(line => !isSafe(line)).map(line => ({ zone, line })),

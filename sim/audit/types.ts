@@ -29,7 +29,6 @@ export interface WorkloadId {
 /** What a workload does. `admission` may serve a fail-closed webhook; a `controller` only acts through the API. */
 export type Role = 'application' | 'platform' | 'controller' | 'dns' | 'ingress' | 'admission'
 
-/** A workload's part in one installation of a known product. */
 export interface Membership {
   readonly product: Product
   readonly installation: string
@@ -112,7 +111,6 @@ export interface Answers {
 /** What-if changes: control planes in three zones, failover of their VMs, or `nodeTaintsPolicy: Honor`. */
 export type Fix = 'third-zone' | 'failover' | 'honor'
 
-/** Everything that an audit takes as input. */
 export interface Setup {
   readonly cluster: Cluster
   readonly answers: Answers
@@ -155,7 +153,6 @@ export interface ApplicationReport extends WorkloadId, Verdict {
   readonly summary: string
 }
 
-/** The result of losing one site. */
 export interface ZoneReport {
   readonly zone: string
   /** The node label whose value `zone` is. */

@@ -67,7 +67,6 @@ export function lossText(reports: readonly Pick<WorkloadReport, 'lostPods' | 'lo
   return pods + volumes > 0 ? `Perd ${losses.filter(Boolean).join(' et ')}.` : ''
 }
 
-/** A workload's verdict in a few words. */
 export function summaryOf(report: WorkloadReport): string {
   const { outcome, cause, caveats, lostPods, lostVolumes, readyAtEnd, desired, outageSeconds } = report
   const doubt = doubtOf(caveats, outcome)

@@ -20,7 +20,6 @@ export interface Outcome {
   readonly losesLag?: true
   /** Whether an operator had to act after the site loss. */
   readonly manual: boolean
-  /** Whether the figures depend on the assumed durations. */
   readonly assumed: boolean
 }
 
@@ -30,7 +29,6 @@ export interface Comparison {
   readonly results: Readonly<Record<string, Outcome>>
 }
 
-/** @throws Error naming the file with a mistake */
 export async function compareArchitectures(root = PROJECT_ROOT): Promise<Comparison> {
   const assumed = loadDurations(root)
   if (!assumed) throw new Error('scenarios/durees.yaml: fichier introuvable')

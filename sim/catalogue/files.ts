@@ -11,7 +11,6 @@ import type { LoadedScenario, LoadError, LocatedError } from './load.ts'
 
 export const PROJECT_ROOT = fileURLToPath(new URL('../..', import.meta.url))
 
-/** The subfolders of `scenarios/` that are not in the catalogue. */
 const OTHER_FOLDERS = ['commun', 'comparaison', 'defis']
 
 export interface Catalogue {

@@ -85,7 +85,6 @@ export function loadDurations(folder: string): Durations | LoadError | null {
   return issue ? errorAt(file, [String(issue.path[0]?.key)], issue.message) : (durations as Durations)
 }
 
-/** A mistake, with its file relative to the project's folder. */
 export function locateError({ path, line = 1, cause, error }: LoadError, root: string): LocatedError {
   return { file: relative(root, path).replaceAll(sep, '/').normalize(), line, message: cause ?? error }
 }

@@ -7,7 +7,6 @@ import { restoreKeyframe, runUntil, saveKeyframe } from '../kernel/world.ts'
 import type { AnyWorld, Engine, Keyframe, Kernel } from '../kernel/world.ts'
 import type { Micros } from '../kernel/time.ts'
 
-/** An action and its virtual time. */
 export interface TimedAction {
   readonly at: Micros
   readonly action: { readonly type: string }

@@ -14,7 +14,6 @@ export interface Operation<I, O> {
   /** Return time, or `Infinity` if the outcome is unknown. */
   readonly return: number
   readonly input: I
-  /** Null when the outcome is unknown. */
   readonly output: O | null
 }
 
@@ -31,11 +30,8 @@ export interface Model<S, I, O> {
 
 /** Why a history is not linearizable, or how far the search came. */
 interface Witness<S, I, O> {
-  /** The longest valid prefix found. */
   readonly linearized: readonly Operation<I, O>[]
-  /** Model state after that prefix. */
   readonly state: S
-  /** The earliest-returning operation that could not be linearized. */
   readonly stuck: Operation<I, O>
 }
 
@@ -96,7 +92,6 @@ interface Prefix<S> {
   nodeIndex: number
   /** The completed operation being tried at the current node, or `OperationList.sentinel`. */
   operation: number
-  /** States that this operation leads to. `exploredCount` counts those already explored. */
   states: readonly S[]
   exploredCount: number
 }
@@ -202,7 +197,6 @@ function search<S, I, O>(
   return { verdict: 'linearizable', steps, orders: [orderOf(prefixes, completed, openEnded)] }
 }
 
-/** Rebuilds the current order of operations from the backtracking stack. */
 function orderOf<S, O>(prefixes: readonly Prefix<S>[], completed: readonly O[], openEnded: readonly O[]): O[] {
   return prefixes
     .filter(({ states }) => states.length > 0)
@@ -216,7 +210,6 @@ function orderOf<S, O>(prefixes: readonly Prefix<S>[], completed: readonly O[], 
 
 /** Circular doubly linked list of the remaining completed operations, in call order, with O(1) removal and undo. */
 interface OperationList {
-  /** Index of the sentinel node. */
   readonly sentinel: number
   readonly next: Int32Array
   readonly previous: Int32Array
@@ -242,7 +235,6 @@ function unlink(remaining: OperationList, operation: number): void {
   remaining.remainingCount--
 }
 
-/** Undoes the most recent `unlink`. */
 function relink(remaining: OperationList, operation: number): void {
   remaining.next[remaining.previous[operation]] = operation
   remaining.previous[remaining.next[operation]] = operation
@@ -250,7 +242,6 @@ function relink(remaining: OperationList, operation: number): void {
   remaining.remainingCount++
 }
 
-/** The remaining operation that returns first, or null. */
 function firstToReturn<O extends Operation<unknown, unknown>>(
   { next, sentinel }: OperationList,
   completed: readonly O[],
@@ -274,7 +265,6 @@ function removedSetKey({ removed }: OperationList): string {
   return key
 }
 
-/** Subset test on bit sets. */
 function isSubset(part: Uint32Array, whole: Uint32Array): boolean {
   return part.every((word, i) => (word & ~whole[i]) === 0)
 }

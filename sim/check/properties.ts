@@ -9,7 +9,6 @@ import type { AnyWorld, Engine, InvariantChecker, Invariant, WorldWithInvariants
 import type { Micros } from '../kernel/time.ts'
 
 export interface Violation {
-  /** Id of the invariant that does not hold. */
   readonly invariant: string
   /** Time of the event that caused the violation, µs. */
   readonly at: Micros
@@ -17,18 +16,15 @@ export interface Violation {
 }
 
 interface CheckResult {
-  /** Events handled. */
   readonly events: number
   /** Violations caused by the last event, at most one per invariant. */
   readonly violations: readonly Violation[]
 }
 
-/** The stateful invariant checkers of one run. */
 interface InvariantMonitor {
   readonly findViolations: InvariantChecker<unknown>
 }
 
-/** The world must have been loaded with its invariants. */
 export function createMonitor(world: AnyWorld | WorldWithInvariants): InvariantMonitor {
   if (!('invariants' in world))
     throw new Error(`invariant check/no-invariants: ${world.id} was loaded without its invariants`)

@@ -6,7 +6,6 @@
 interface ShrinkResult<T> {
   /** Still fails; in the order of the original. */
   readonly items: readonly T[]
-  /** Number of calls to the predicate. */
   readonly trials: number
   /** True when no single item can be left out any more; false when the trials ran out first. */
   readonly minimal: boolean

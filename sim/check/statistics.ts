@@ -35,7 +35,6 @@ export function kolmogorovSmirnov(
   return { distance, p: kolmogorovTailProbability((sqrtEffectiveSize + 0.12 + 0.11 / sqrtEffectiveSize) * distance) }
 }
 
-/** Kolmogorov's distribution: probability of exceeding λ. */
 function kolmogorovTailProbability(lambda: number): number {
   // The alternating series does not converge near 0, where the answer is 1.
   if (lambda < 0.2) return 1

@@ -85,7 +85,6 @@ function withoutDialect({ $schema: _, ...schema }: Json): Json {
   return schema
 }
 
-/** Adds a `description` to every property, recursively. */
 function addDescriptions(schema: unknown, parentName: string, descriptions: FieldDescriptions): void {
   if (typeof schema !== 'object' || schema === null) return
   const { properties, items, oneOf } = schema as {

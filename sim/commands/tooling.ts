@@ -24,7 +24,6 @@ export const TOOLING: Readonly<Record<WorldId, WorldTooling>> = {
   fleet,
 }
 
-/** Loads a world with its invariants. Rejects for an unknown name. */
 export async function loadWorldWithInvariants(name: string): Promise<WorldWithInvariants> {
   return (await TOOLING[toWorldId(name)].loadWithInvariants()).default
 }

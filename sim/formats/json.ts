@@ -4,7 +4,6 @@
  */
 import { DEPTH_LIMIT, groupDigits, VALUE_LIMIT } from '../kernel/schema.ts'
 
-/** Maximum length of a file, in characters. */
 export const FILE_LIMIT = 20_000_000
 const TOO_LONG = `il dépasse ${FILE_LIMIT / 1e6} millions de caractères`
 
@@ -61,7 +60,6 @@ const CLOSE_OBJECT = 0x7d
 const isSpace = (charCode: number) => charCode === 0x20 || charCode === 0x0a || charCode === 0x0d || charCode === 0x09
 const isClosingBracket = (charCode: number) => charCode === CLOSE_LIST || charCode === CLOSE_OBJECT
 
-/** Index of the closing quote of the string at `from`, or the end of the text. */
 function endOfString(text: string, from: number): number {
   let i = from + 1
   for (let charCode = text.charCodeAt(i); i < text.length && charCode !== QUOTE; charCode = text.charCodeAt(i))

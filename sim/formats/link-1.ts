@@ -51,7 +51,6 @@ const codebookEntry = (id: string) => (Object.hasOwn(SCENARIO_TEXTS, id) ? SCENA
 /** The revision implied by format 1 links and traces, which do not store one; 0 for an unknown id. */
 export const format1Revision = (id: string): number => codebookEntry(id)[0]
 
-/** The strings of an inline scenario's description and actions, in order of appearance. */
 function collectStrings(scenario: unknown): readonly string[] {
   const { description, story } = (scenario ?? {}) as { readonly description?: unknown; readonly story?: unknown }
   const texts: string[] = []

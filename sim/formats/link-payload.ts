@@ -3,18 +3,14 @@ import type { Micros } from '../kernel/time.ts'
 import type { TimedAction } from '../run/run.ts'
 import type { Scenario } from '../run/scenario.ts'
 
-/** The run that a link or a trace file describes. */
 export interface SharedRun {
   /** The scenario before the `seed` and `settings` overrides. */
   readonly scenario: Scenario
   readonly seed: number
-  /** Overrides of the description's settings. */
   readonly settings: Readonly<Record<string, unknown>>
   /** User actions in time order. */
   readonly log: readonly TimedAction[]
-  /** Instant shown, µs. */
   readonly at: Micros
-  /** Index of the cue shown, if any. */
   readonly cue?: number
   readonly anchor?: Anchor
 }
@@ -28,7 +24,6 @@ export interface Anchor {
   readonly at: Micros
 }
 
-/** A catalogue scenario, at the revision that was shared. */
 export interface ScenarioRef {
   readonly id: string
   readonly revision: number

@@ -54,14 +54,12 @@ interface InvalidLink {
 /** `notice` warns that the engine or the scenario has changed since the link was written. */
 export type DecodedLink = { readonly ok: true; readonly run: SharedRun; readonly notice: string | null } | InvalidLink
 
-/** The scenario with the seed and settings overrides applied. */
 export function playedScenario({ scenario, seed, settings }: SharedRun): Scenario {
   if (Object.keys(settings).length === 0) return { ...scenario, seed }
   const description = scenario.description as { readonly settings?: object }
   return { ...scenario, seed, description: { ...description, settings: { ...description.settings, ...settings } } }
 }
 
-/** Picks the anchor from the cue times; undefined before the first cue. */
 export function anchorOf(cueTimes: readonly Micros[], log: readonly TimedAction[], at: Micros): Anchor | undefined {
   const latestTime = Math.min(at, log[0]?.at ?? at)
   const cue = cueTimes.findLastIndex(instant => instant <= latestTime)
@@ -157,7 +155,6 @@ function newTables(): LogTables {
   return { texts: [...TEXTS], shapes: [...OBJECT_SHAPES], actions: [...ACTION_SHAPES] }
 }
 
-/** Validates a link's scenario id or inline scenario. Returns an error message, or null. */
 export function validateScenarioRef(scenarioSource: LinkPayload['story']): string | null {
   if ('whole' in scenarioSource) {
     const error = validateStoredScenario(scenarioSource.whole)
@@ -172,7 +169,6 @@ export const settingsOverridesSchema = rejectArrays(
   v.record(v.string(), v.union([v.number(), v.boolean(), v.string()], 'n’est pas un réglage')),
 )
 
-/** Combines a payload with its resolved scenario, or returns the error. */
 export function resolvePayload(payload: LinkPayload | UnreadableLink, scenario: Scenario | undefined): ReadLink {
   const invalidLink = (error: string): InvalidLink => ({ ok: false, error, scenario: scenario ?? null })
   const issue = payload.story && validateScenarioRef(payload.story)
@@ -204,7 +200,6 @@ export function checkLink(link: ReadLink, world: AnyWorld): DecodedLink {
   return { ok: true, run, notice }
 }
 
-/** Validates a shared run's instant, cue and anchor. Returns an error message, or null. */
 export function validatePosition({ scenario, at, cue, anchor }: SharedRun): string | null {
   const cueCount = cuesOf(scenario).length
   const missingCue = [cue, anchor?.cue].find(index => index !== undefined && index >= cueCount)

@@ -80,7 +80,6 @@ export function writeObject(bytes: number[], value: Readonly<Record<string, unkn
     writeValue(bytes, value[name], tables)
 }
 
-/** Deepest nesting that is read. */
 const DEPTH_LIMIT = 12
 
 export function readValue(reader: ByteReader, tables: Tables, depth = 0): unknown {
@@ -133,7 +132,6 @@ function readList(reader: ByteReader, tables: Tables, depth: number): unknown[] 
   return list
 }
 
-/** Names of an object's fields. */
 export function readFieldNames(reader: ByteReader, tables: Tables, depth: number): readonly string[] {
   const names = readList(reader, tables, depth)
   if (!names.every(name => typeof name === 'string')) reader.isMalformed = true

@@ -34,7 +34,6 @@ export function revisionOf({ world, description, seed, story, tail }: Scenario):
   return checksum(bytes, bytes.length)
 }
 
-/** JSON with sorted keys. */
 function canonicalJson(value: unknown): string {
   return JSON.stringify(value, (_, part: unknown) =>
     typeof part !== 'object' || part === null || Array.isArray(part)
@@ -65,7 +64,6 @@ export async function loadRevisions(): Promise<readonly Revision[]> {
   return archive
 }
 
-/** The archived revision that runs as this scenario does. */
 export function findRevision(revisions: readonly Revision[], scenario: Scenario): Revision | undefined {
   return revisions.find(({ scenario: other }) => other.id === scenario.id && revisionOf(other) === revisionOf(scenario))
 }

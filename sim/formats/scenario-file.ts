@@ -25,7 +25,6 @@ import type { StoredScenario } from './stored-scenario.ts'
 export const SCENARIO_FILE = /\.(?:json[c5]?|ya?ml)$/i
 export const YAML_FILE = /\.ya?ml$/i
 
-/** Something in a valid file that is probably a mistake. */
 export interface ScenarioWarning extends Issue {
   readonly line: number
 }
@@ -51,7 +50,6 @@ export async function readScenario(text: string, options: ReadOptions = {}): Pro
   return parsed.ok ? toScenario(parsed, options) : parsed
 }
 
-/** Normalizes and validates the data of a parsed file. */
 export async function toScenario(
   { value, locate }: ParsedData,
   { fileName, play }: ReadOptions = {},

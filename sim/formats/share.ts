@@ -17,12 +17,9 @@ import type { StoredScenario } from './stored-scenario.ts'
 
 type ScenarioLookup = (id: string) => Scenario | undefined
 
-/** The scenario to play: the current one or an older revision. */
 export interface ResolvedScenario {
   readonly scenario: Scenario
-  /** The archived revision, if it exists and may be needed. */
   readonly archived: Revision | null
-  /** A message for the user if the scenario has changed. */
   readonly notice: string | null
 }
 
@@ -121,7 +118,6 @@ export function adaptToEngine(run: SharedRun, archived: Revision | null, world: 
   }
 }
 
-/** Derives an anchor from the archived cue times, for links that store none. */
 function archivedAnchor(
   { scenario, at: stepTimes }: Revision,
   firstActionAt: Micros,

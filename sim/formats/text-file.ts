@@ -42,7 +42,6 @@ export interface ParsedData {
 
 export interface FileError {
   readonly ok: false
-  /** The full French message. */
   readonly error: string
   /** When the error has a position: its line, and the message without the position. */
   readonly line?: number

@@ -31,7 +31,6 @@ import { parseJson } from './text-file.ts'
 import { fromStored, toStored } from './stored-scenario.ts'
 import type { StoredScenario } from './stored-scenario.ts'
 
-/** Value of the `format` key: file type and version. */
 export const TRACE_FORMAT = 'deux-sites-trois-voix/trace/2'
 /** Format 1 refers to a catalogue scenario by id without embedding it. */
 const TRACE_FORMAT_1 = 'deux-sites-trois-voix/trace/1'
@@ -42,7 +41,6 @@ const TRACE_VALUE_LIMIT = VALUE_LIMIT + 13 * EXPORTED_EVENT_LIMIT
 
 export interface TraceFile {
   readonly format: typeof TRACE_FORMAT
-  /** Version of the engine that wrote it. */
   readonly engine: number
   /** The scenario's id. Format 1 also allows an inline scenario. */
   readonly scenario: string | StoredScenario
@@ -57,7 +55,6 @@ export interface TraceFile {
   readonly anchor?: SharedRun['anchor']
   /** Hash of all events up to `at`. */
   readonly hash: string
-  /** The events, as the CLI prints them. */
   readonly events?: readonly Readonly<Record<string, unknown>>[]
 }
 
@@ -77,11 +74,6 @@ export function hashAt(run: Run, at: Micros): string {
   return hashOf(checkpointOf(run.player.engine.kernel.trace))
 }
 
-/**
- * Serializes a shared run.
- *
- * @param simulation the corresponding open run
- */
 export function writeTrace(sharedRun: SharedRun, simulation: Run): string {
   const { scenario, seed, settings, log, at, cue, anchor } = sharedRun
   const header: TraceFile = {

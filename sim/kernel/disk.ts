@@ -4,7 +4,6 @@ import { randomInt } from './random.ts'
 import type { Stream } from './random.ts'
 
 interface DiskSettings {
-  /** Time of one sync, µs. */
   readonly fsync: Micros
   /** Uniform extra time in [0, jitter], µs. */
   readonly jitter: Micros
@@ -15,7 +14,6 @@ export interface Disk<R> {
   settings: DiskSettings
   readonly stream: Stream
   readonly records: R[]
-  /** Number of leading records that survive a crash. */
   durable: number
   /** Number of leading records that the sync under way covers, or -1 when there is no sync. */
   syncing: number
@@ -41,7 +39,6 @@ export function endSync<R>(disk: Disk<R>): void {
   disk.syncing = -1
 }
 
-/** Loses what was not synced. */
 export function crashDisk<R>(disk: Disk<R>): void {
   disk.records.length = disk.durable
   disk.syncing = -1

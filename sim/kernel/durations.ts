@@ -11,7 +11,6 @@ export function spanText(micros: Micros): string {
   return `${Math.floor(tenths / 10)}${tenths % 10 === 0 ? '' : `,${tenths % 10}`}\u00A0s`
 }
 
-/** Formats a minute or more, truncated to its two largest units. */
 export function longText(micros: Micros): string {
   const seconds = Math.floor(micros / SECOND)
   if (seconds < HOUR) return formatTwoUnits(Math.floor(seconds / MINUTE), 'min', seconds % MINUTE, '\u00A0s')

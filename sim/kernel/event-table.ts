@@ -6,12 +6,10 @@
 import type { EventType, Importance, Landmark, SlowMotion, World } from './world.ts'
 
 type FieldList = EventType['fields']
-/** Field values as the trace stores them, in declaration order. */
 type PackedFields = ArrayLike<number>
 /** A pause in ms, an interval of virtual time to slow down, or null to play at idle speed. */
 type ScreenTime = number | SlowMotion | null
 
-/** An event's field values by name. */
 export type EventFields<Name extends string> = { readonly [K in Name]: number }
 type FieldsOf<Fields extends FieldList> = EventFields<Fields[number][0]>
 
@@ -19,7 +17,6 @@ type FieldsOf<Fields extends FieldList> = EventFields<Fields[number][0]>
 interface EventDefinition<Names, Fields extends FieldList = FieldList> {
   /** Name and kind of each field: at most ten, all 32-bit integers. */
   readonly fields: Fields
-  /** Id of the group that the journal filters by. */
   readonly group: string | ((event: FieldsOf<Fields>) => string)
   /** How long playback dwells on the event. Default: null. */
   readonly screenTime?: ScreenTime | ((event: FieldsOf<Fields>) => ScreenTime)
@@ -27,7 +24,6 @@ interface EventDefinition<Names, Fields extends FieldList = FieldList> {
   readonly importance?: Importance | ((event: FieldsOf<Fields>) => Importance)
   /** A French sentence that gives the event and its cause. */
   readonly narrate?: (event: FieldsOf<Fields>, names: Names) => string | null
-  /** The event's mark on the timeline. */
   readonly landmark?: (event: FieldsOf<Fields>, names: Names) => Landmark | null
 }
 
@@ -104,10 +100,8 @@ export function createEventMethods<S, Names, T extends Record<string, FieldList>
   }
 }
 
-/** Timeline marks for a failure and for its repair. */
 export const fault = (text: string): Landmark => ({ kind: 'fault', text })
 export const repair = (text: string): Landmark => ({ kind: 'repair', text })
-/** A link's label, the same in both directions. */
 export const linkLabel = (a: string, b: string) => (a < b ? `${a}–${b}` : `${b}–${a}`)
 
 type LinkFields = readonly [readonly ['from', string], readonly ['to', string]]

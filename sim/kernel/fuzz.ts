@@ -5,7 +5,6 @@
 import type { Engine } from './world.ts'
 import type { Micros } from './time.ts'
 
-/** The first property that a fuzz case violates. */
 export interface FuzzFailure {
   readonly at: Micros
   readonly property: string
@@ -36,7 +35,6 @@ export function playChecked<A extends { readonly type: string }>(
   return runAndCheck(engine, until)
 }
 
-/** A failure as the CLI reports it. */
 export interface FuzzFinding {
   readonly seed: number
   readonly atMs: number
@@ -61,7 +59,6 @@ export interface RunnableFuzzCase {
   play(actions: readonly FuzzAction[]): FuzzResult
 }
 
-/** Generates a world's fuzz case from a seed and a duration in virtual seconds. */
 export type FuzzCaseGenerator = (seed: number, seconds: number) => RunnableFuzzCase
 
 /** Wraps `play` so that a failure or a thrown assertion becomes a `FuzzFinding`. */

@@ -12,9 +12,7 @@ import type { Kernel } from './world.ts'
 
 /** Where the inner world's numbers start in the shared kernel. Plain data, stored in the outer world's state. */
 export interface Nest {
-  /** Added to the `kind` of the inner world's queue entries. */
   readonly kindOffset: number
-  /** Added to the codes of the events that it records in the trace. */
   readonly codeOffset: number
   /** Added to its process indexes. A queue entry's `owner` is the index of the process that will handle it. */
   readonly ownerOffset: number
@@ -35,7 +33,6 @@ export function createNest(kernel: Kernel, outerEventTypeCount: number): Nest {
   }
 }
 
-/** Builds the inner world and appends its processes to the kernel's. */
 export function buildNested<S>(kernel: Kernel, nest: Nest, build: (innerKernel: Kernel) => S): S {
   const innerState = runNested(kernel, nest, build)
   kernel.processes.push(...nest.processes)

@@ -22,14 +22,12 @@ export interface LinkSettings {
 
 export interface Endpoint {
   readonly name: string
-  /** Index of its site. */
   readonly site: number
 }
 
 /** Tables “per pair” are flattened square matrices: the index is `from * count + to`. */
 export interface Network {
   readonly sites: readonly string[]
-  /** Replaced when an endpoint moves. */
   endpoints: readonly Endpoint[]
   /** Settings per pair of sites. Elsewhere, a link is a pair of endpoints. */
   readonly links: LinkSettings[]
@@ -87,7 +85,6 @@ export function createNetwork(
   return network
 }
 
-/** Recomputes `effectiveSettings` and `blocked`. */
 function refreshLinks({
   sites,
   endpoints,
@@ -107,25 +104,21 @@ function refreshLinks({
   }
 }
 
-/** Moves an endpoint to another site, for a machine that restarts there. */
 export function moveEndpoint(network: Network, endpoint: number, site: number): void {
   network.endpoints = network.endpoints.map((e, i) => (i === endpoint ? { ...e, site } : e))
   refreshLinks(network)
 }
 
-/** Changes the settings between two sites, in one direction. */
 export function setLink(network: Network, fromSite: number, toSite: number, settings: LinkSettings): void {
   network.links[fromSite * network.sites.length + toSite] = settings
   refreshLinks(network)
 }
 
-/** Overrides the settings between two endpoints, in one direction. */
 export function setLinkOverride(network: Network, from: number, to: number, settings: LinkSettings): void {
   network.linkOverrides[from * network.endpoints.length + to] = settings
   refreshLinks(network)
 }
 
-/** True when nothing passes from one endpoint to the other. */
 export function isCut(network: Network, from: number, to: number): boolean {
   return network.blocked[from * network.endpoints.length + to] === 1
 }
@@ -155,13 +148,11 @@ export function mayDuplicate(network: Network, from: number, to: number): boolea
   return network.effectiveSettings[from * network.endpoints.length + to].duplicates > 0
 }
 
-/** Draws whether this message is delivered twice. */
 export function drawDuplicate(network: Network, from: number, to: number): boolean {
   const link = from * network.endpoints.length + to
   return happens(network.streams[link], network.effectiveSettings[link].duplicates)
 }
 
-/** The settings in force from one endpoint to another. */
 export function settingsOf(network: Network, from: number, to: number): LinkSettings {
   return network.effectiveSettings[from * network.endpoints.length + to]
 }
@@ -171,7 +162,6 @@ export function isLostInTransit(network: Network, from: number, to: number, sent
   return network.cutAt[from * network.endpoints.length + to] >= sentAt
 }
 
-/** Cuts or heals one direction between two endpoints. */
 export function setEndpointCut(network: Network, now: Micros, from: number, to: number, cut: boolean): void {
   const link = from * network.endpoints.length + to
   network.endpointCuts[link] = cut ? 1 : 0
@@ -180,7 +170,6 @@ export function setEndpointCut(network: Network, now: Micros, from: number, to: 
   refreshLinks(network)
 }
 
-/** Cuts or heals one direction between two sites. */
 export function setSiteCut(network: Network, now: Micros, from: number, to: number, cut: boolean): void {
   const { endpoints, sites } = network
   network.siteCuts[from * sites.length + to] = cut ? 1 : 0

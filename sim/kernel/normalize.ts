@@ -24,7 +24,6 @@ interface SchemaNode {
   readonly literal?: unknown
 }
 
-/** Field names, by another name that they go by. */
 export type Aliases = Readonly<Record<string, string>>
 
 /** What normalizing cannot settle. `path` has the names as they were written. */
@@ -35,9 +34,7 @@ export type Finding = { readonly path: readonly (string | number)[] } & (
 
 export interface NormalizeContext {
   readonly aliases?: Aliases
-  /** Receives the findings. */
   readonly findings?: Finding[]
-  /** Where the value is, in its file. */
   readonly path?: Finding['path']
 }
 

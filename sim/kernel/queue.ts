@@ -18,7 +18,6 @@ export interface Scheduled {
   readonly at: Micros
   /** Scheduling order, which breaks ties. */
   readonly seq: number
-  /** World-specific type of the entry. */
   readonly kind: number
   /** Index of the process that the entry is for, or `NOBODY`. */
   readonly owner: number
@@ -33,7 +32,6 @@ export interface Scheduled {
 export interface EventQueue {
   /** Entries scheduled since the run began. */
   nextSeq: number
-  /** Sorted latest first. */
   readonly scheduled: Scheduled[]
   /** Offsets added to `kind` and `owner`: 0 except inside a nested world (`nest.ts`). */
   kindOffset: number
@@ -71,7 +69,6 @@ export function enqueue(
   scheduled[i] = entry
 }
 
-/** Takes out the next entry that is due by `until`. */
 export function dequeue({ scheduled }: EventQueue, until: Micros = Infinity): Scheduled | undefined {
   return scheduled.length > 0 && scheduled[scheduled.length - 1].at <= until ? scheduled.pop() : undefined
 }
@@ -86,17 +83,14 @@ export function nextDueTime({ scheduled }: EventQueue): Micros {
   return scheduled.at(-1)?.at ?? Infinity
 }
 
-/** Pending entries, in scheduling order. */
 export function pendingEntries({ scheduled }: EventQueue): readonly Scheduled[] {
   return scheduled.toSorted((a, b) => a.seq - b.seq)
 }
 
-/** Pending entries whose sequence number is at least `firstSeq`. */
 export function pendingSince(queue: EventQueue, firstSeq: number): readonly Scheduled[] {
   return queue.nextSeq === firstSeq ? [] : pendingEntries(queue).filter(({ seq }) => seq >= firstSeq)
 }
 
-/** Cancels a pending entry. */
 export function cancelEntry({ scheduled }: EventQueue, seq: number): void {
   const i = scheduled.findIndex(entry => entry.seq === seq)
   if (i >= 0) scheduled.splice(i, 1)

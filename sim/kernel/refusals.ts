@@ -4,7 +4,6 @@
  */
 import type { Refusal } from './world.ts'
 
-/** Subjects are truncated to this many characters. */
 const SUBJECT_LIMIT = 40
 
 export const refuse = (code: string, subject: string): Refusal => ({
@@ -35,7 +34,6 @@ const COMMON_MESSAGES: RefusalMessages = {
   'log-full': subject => `Le journal des actions est plein (${subject}). Revenez au scénario pour continuer.`,
 }
 
-/** Builds `World.explainRefusal`. The world's messages override the common ones. */
 export function createExplainer(worldMessages: RefusalMessages): (refusal: Refusal) => string {
   const messages: RefusalMessages = { ...COMMON_MESSAGES, ...worldMessages }
   return ({ refused: code, subject }) => messages[code]?.(subject) ?? `Action impossible (${code}, ${subject}).`

@@ -8,7 +8,6 @@ import * as v from 'valibot'
 /** Maximum nesting depth and number of values in untrusted data. */
 export const DEPTH_LIMIT = 16
 export const VALUE_LIMIT = 100_000
-/** Paths in error messages are truncated to this many characters. */
 const PATH_LIMIT = 80
 
 /** The first error ("« story.2.plus » est un nombre entier de µs"), or null. `rootName` labels a top-level error. */
@@ -16,7 +15,6 @@ export function firstIssue(schema: v.GenericSchema, candidate: unknown, rootName
   return firstValidationErrorWithPath(schema, candidate, rootName)?.message ?? null
 }
 
-/** Like `firstIssue`, with the path of the invalid value. */
 export function firstValidationErrorWithPath(
   schema: v.GenericSchema,
   candidate: unknown,
@@ -97,17 +95,14 @@ export function text(max: number, min: 0 | 1 = 1, allowed = PRINTABLE) {
   )
 }
 
-/** Overrides of a schema's French error messages. */
 interface ErrorWording {
   /** Unit named when a number is expected, such as "µs". */
   readonly unit?: string
-  /** For a value that is not an array. */
   readonly typeMessage?: string
   readonly below?: string
   readonly above?: string
 }
 
-/** An integer from `min` to `max`. */
 export function integer(
   min: number,
   max: number,
@@ -124,7 +119,6 @@ export function integer(
   )
 }
 
-/** "4 294 967 295". */
 export function groupDigits(n: number): string {
   return String(n).replace(/\B(?=(\d{3})+$)/g, ' ')
 }
@@ -150,12 +144,10 @@ function duration(min: number, max: number, minMessage: string, maxMessage: stri
   return Object.assign(v.pipe(schema, v.metadata({ $comment: 'µs' })), { isDuration: true })
 }
 
-/** A number from 0 to 1. */
 export function fraction() {
   return v.pipe(v.number('est un nombre'), v.minValue(0, 'va de 0 à 1'), v.maxValue(1, 'va de 0 à 1'))
 }
 
-/** An array of `min` to `max` items. The options override the error messages. */
 export function list<F extends v.GenericSchema>(
   item: F,
   min: number,
@@ -186,17 +178,14 @@ export function rejectArrays<F extends v.GenericSchema<object>>(schema: F) {
   )
 }
 
-/** Schemas by action `type`. */
 export type ActionSchemas = Readonly<Record<string, v.GenericSchema>>
 
-/** Builds each action's schema from its fields other than `type`. */
 export function createActionSchemas(fieldsByType: Readonly<Record<string, v.ObjectEntries>>): ActionSchemas {
   return Object.fromEntries(
     Object.entries(fieldsByType).map(([type, entries]) => [type, fields({ type: v.literal(type), ...entries })]),
   )
 }
 
-/** Builds `World.validateAction`. */
 export function createActionValidator(schemas: ActionSchemas): (candidate: unknown) => string | null {
   const typeSchema = v.looseObject(
     { type: v.picklist(Object.keys(schemas), 'n’est pas une action connue') },

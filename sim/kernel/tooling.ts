@@ -8,7 +8,6 @@ import type { AnyWorld, WorldWithInvariants } from './world.ts'
 export interface WorldTooling {
   /** Available without loading the world, because the package's `scenarioSchema()` is synchronous. */
   readonly schemas: NonNullable<AnyWorld['schemas']>
-  /** Loads the world with its invariants. */
   loadWithInvariants(): Promise<{ readonly default: WorldWithInvariants }>
   loadFuzzer(
     world: WorldWithInvariants,

@@ -4,7 +4,6 @@
  * rotate with each word, so the result does not depend on how the input is split into chunks.
  */
 
-/** Updates `lanes` in place with the words in [`from`, `to`). */
 export function hashChunk(lanes: Int32Array, words: Int32Array, from: number, to: number): void {
   let lane0 = lanes[0]
   let lane1 = lanes[1]

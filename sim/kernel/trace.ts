@@ -19,17 +19,14 @@ const DELTA_SHIFT = 12
 const MAX_DELTA = 0xf_ffff
 /** Reserved code: the next two words hold an absolute instant. */
 const ABSOLUTE_TIME_CODE = 0xff
-/** Maximum number of event types in a world. */
 export const MAX_CODES = ABSOLUTE_TIME_CODE
 /** Page buffers are rounded up to this many words, so that an evicted buffer usually fits the next page. */
 const BUFFER_STEP = 512
 /** Worst case per row: a header, every field, and three words for an absolute instant. */
 const PAGE_WORDS = PAGE_ROWS * (1 + MAX_FIELDS + 3)
-/** Default number of rows retained. */
 const DEFAULT_RETAINED_ROWS = 4096
 
 interface Page {
-  /** Number of its first row. */
   readonly firstRow: number
   /** Instant of the row before it. */
   readonly baseTime: Micros
@@ -38,7 +35,6 @@ interface Page {
   readonly usedWords: number
 }
 
-/** Offsets and instants of the rows in the most recently read page. */
 interface PageIndex {
   firstRow: number
   baseTime: Micros
@@ -72,7 +68,6 @@ export interface Trace {
 }
 
 export interface TraceRow {
-  /** Position in the trace, from 0. */
   readonly rowIndex: number
   readonly at: Micros
   readonly code: number
@@ -84,7 +79,6 @@ export interface TraceRow {
 export interface TraceCheckpoint {
   readonly rowCount: number
   readonly lastTime: Micros
-  /** The four words of hash state. */
   readonly hashLanes: readonly number[]
 }
 
@@ -99,7 +93,6 @@ export function createTrace(retainedRows: number = DEFAULT_RETAINED_ROWS): Trace
   return resumeTrace(INITIAL_CHECKPOINT, retainedRows)
 }
 
-/** Creates a trace that resumes from a checkpoint, without the earlier rows. */
 export function resumeTrace(checkpoint: TraceCheckpoint, retainedRows: number = DEFAULT_RETAINED_ROWS): Trace {
   const { rowCount, lastTime, hashLanes } = checkpoint
   return {
@@ -134,7 +127,6 @@ export function record(
   field4 = 0,
   field5 = 0,
 ): void {
-  // The position of the last non-zero field.
   const fieldCount =
     field4 !== 0 || field5 !== 0
       ? field5 !== 0
@@ -251,7 +243,6 @@ function closePage(trace: Trace): void {
   trace.hashedWords = 0
 }
 
-/** Adds the words that are not hashed yet to the running hash. */
 function hashWords({ currentPage, usedWords, hashedWords, hashLanes }: Trace): void {
   for (let offset = hashedWords; offset < usedWords; offset += HASH_CHUNK)
     hashChunk(hashLanes, currentPage, offset, Math.min(offset + HASH_CHUNK, usedWords))
@@ -260,12 +251,10 @@ function hashWords({ currentPage, usedWords, hashedWords, hashLanes }: Trace): v
 /** Words hashed per call: the JIT optimizes a frequently called function better than one long loop. */
 const HASH_CHUNK = 64
 
-/** Number of the oldest retained row. */
 export function firstRetainedRow(trace: Trace): number {
   return trace.pages.length > 0 ? trace.pages[0].firstRow : trace.currentPageFirstRow
 }
 
-/** Instant of the last evicted row. All later rows are retained. */
 export function lastEvictedTime(trace: Trace): Micros {
   return trace.pages.length > 0 ? trace.pages[0].baseTime : trace.currentPageBaseTime
 }
@@ -280,13 +269,11 @@ export function rowAt(trace: Trace, rowIndex: number): TraceRow {
   return { rowIndex, at, code: (header >>> CODE_SHIFT) & 0xff, fields }
 }
 
-/** The code of the row at `rowIndex`, without decoding its fields. */
 export function codeAt(trace: Trace, rowIndex: number): number {
   const { words, start } = locate(trace, rowIndex)
   return (words[start] >>> CODE_SHIFT) & 0xff
 }
 
-/** Position of the first retained row later than `at`. */
 export function firstRetainedRowAfter(trace: Trace, at: Micros): number {
   let low = firstRetainedRow(trace)
   let high = trace.count
@@ -349,7 +336,6 @@ function pageIndexFor(trace: Trace, firstRow: number, baseTime: Micros): PageInd
   return index
 }
 
-/** Indexes the rows of a page that are not indexed yet. */
 function extendIndex(index: PageIndex, words: Int32Array, usedWords: number): void {
   let at = index.rowCount > 0 ? index.rowTimes[index.rowCount - 1] : index.baseTime
   let offset = index.wordsRead

@@ -47,7 +47,6 @@ export interface Invariant<State> {
   start(): (state: State, kernel: Kernel) => string | null
 }
 
-/** Returns the invariants that are violated now. */
 export type InvariantChecker<State> = (state: State, kernel: Kernel) => readonly BrokenInvariant[]
 export interface BrokenInvariant {
   readonly invariant: string
@@ -74,7 +73,6 @@ export interface EventGroup {
   readonly title: string
 }
 
-/** What to inspect: a member by name, or an in-flight message by id. */
 export type Subject =
   { readonly kind: 'member'; readonly name: string } | { readonly kind: 'message'; readonly id: number }
 
@@ -89,7 +87,6 @@ export interface InspectionSection {
   readonly title: string
   readonly columns: readonly string[]
   readonly rows: readonly (readonly string[])[]
-  /** Shown when there are no rows. */
   readonly empty: string
 }
 
@@ -124,7 +121,6 @@ export interface World<Description, State, Action, View> {
   deferWhilePaused(state: State, kernel: Kernel, entry: Scheduled): Scheduled | null
   /** What the UI may show of the current state. */
   view(state: State, kernel: Kernel): View
-  /** How playback slows down for an event; null if it does not. */
   slowMotionOf(code: number, fields: ArrayLike<number>): SlowMotion | null
   /** An event's priority in playback and for screen readers, from 0 (routine) to 3 (a new leader, a lost site). */
   importance(code: number, fields: ArrayLike<number>): Importance
@@ -142,13 +138,11 @@ export interface World<Description, State, Action, View> {
   group?(code: number, fields: ArrayLike<number>): string
   /** Details of a subject; null if it does not exist. More expensive than `view`, so called on demand. */
   inspect?(state: State, kernel: Kernel, subject: Subject): Inspection | null
-  /** Tab completion, for worlds that have a console. */
   complete?(state: State, line: string): Completion
   /** Name of the event recorded when a message or request is sent, used to count messages. */
   readonly messageSentEvent?: string
   /** What the world models and what it leaves out, in French, for the audience. */
   readonly modelLimits: string
-  /** Formats a refusal as a French sentence. */
   explainRefusal(refusal: Refusal): string
   /** How long a scenario step may wait for its event, µs. Default: `STEP_TIMEOUT`. */
   readonly stepTimeout?: Micros
@@ -196,7 +190,6 @@ export type Landmark =
   | { readonly kind: 'contest'; readonly no: number; readonly text: string }
   /** `owner`: the process whose leadership ends with this mark, if any. */
   | { readonly kind: 'fault' | 'repair'; readonly text: string; readonly owner?: number }
-  /** Client `by` sends a request. */
   | { readonly kind: 'asked'; readonly request: number; readonly by: number; readonly text: string }
   | { readonly kind: 'ended'; readonly request: number; readonly outcome: 'ok' | 'failed' | 'unknown' }
 
@@ -206,7 +199,6 @@ export type AnyWorld = World<any, any, any, any>
 // eslint-disable-next-line @typescript-eslint/no-explicit-any
 export type WorldWithInvariants = AnyWorld & Verification<any>
 
-/** One running simulation: a world's rules, the kernel and the world's current state. */
 export interface Engine<State = unknown> {
   readonly world: AnyWorld
   readonly kernel: Kernel
@@ -286,7 +278,6 @@ export function releaseWaiting(kernel: Kernel, owner: number): void {
     enqueue(kernel.queue, kernel.now, entry.kind, entry.owner, entry.incarnation, entry.body, entry.from, entry.sentAt)
 }
 
-/** Queue entries are immutable. */
 const KERNEL_IMMUTABLE_PROPERTIES: ImmutableProperties = ['waiting[]', 'scheduled[]']
 
 /** A snapshot of an engine that a run can seek back to. */
@@ -304,7 +295,6 @@ export function saveKeyframe({ world, kernel: { trace, ...kernel }, state }: Eng
   }
 }
 
-/** Creates an engine from a keyframe. Its trace continues the row numbering and retains `retainedRows` rows. */
 export function restoreKeyframe(
   world: AnyWorld,
   { snapshot, traceCheckpoint }: Keyframe,

@@ -49,7 +49,6 @@ function mayCampaign(node: RaftNode): boolean {
   return node.role !== Role.Leader && promotable(node) && !hasUnappliedConfChange(node)
 }
 
-/** Becomes a candidate in the next term and requests a vote from every voter. */
 function startElection(node: RaftNode): void {
   becomeCandidate(node)
   askForVotes(node, MsgType.Vote, MsgType.VoteResp, node.term)

@@ -12,20 +12,17 @@ import { EMPTY_CONF, isJoint } from './tracker.ts'
 import { ConfChangeType } from './types.ts'
 import type { ConfChange, ConfChangeSingle, ConfChangeV2, ConfState, NodeId } from './types.ts'
 
-/** A configuration and the progress of each of its members, by ascending id. */
 export interface Membership {
   readonly conf: ConfState
   readonly progress: readonly Progress[]
 }
 
-/** What is needed to create the progress of a new member. */
 export interface ChangeContext {
   /** Last index of the log, where probing of a new member starts. */
   readonly lastIndex: number
   readonly inflightLimits: InflightLimits
 }
 
-/** The next configuration, or the reason the change is invalid. */
 export type ChangeResult = (Membership & { readonly error?: undefined }) | { readonly error: string }
 
 export const EMPTY_MEMBERSHIP: Membership = { conf: EMPTY_CONF, progress: [] }
@@ -49,7 +46,6 @@ export function applyChange(
   return applySimpleChange(from, changes, context)
 }
 
-/** A mutable copy of a configuration. */
 interface Draft {
   readonly voters: Set<NodeId>
   readonly votersOutgoing: Set<NodeId>

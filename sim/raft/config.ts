@@ -9,7 +9,6 @@ export interface RaftLimits {
   readonly maxCommittedSizePerReady: number
   /** Uncommitted payload size above which a leader drops proposals. Empty proposals are always accepted. */
   readonly maxUncommittedEntriesSize: number
-  /** Maximum number of in-flight appends per member. */
   readonly maxInflightMsgs: number
   /** Soft limit on in-flight payload bytes per member: one append may exceed it. */
   readonly maxInflightBytes: number
@@ -60,9 +59,7 @@ interface RaftTiming {
   readonly preVote: boolean
 }
 
-/** The options that a host passes to `createNode`. */
 export type RaftOptions = RaftTiming & Partial<RaftLimits>
-/** The options with their defaults filled in. */
 export type RaftConfig = RaftTiming & RaftLimits
 
 /** Fills in the defaults; throws when the options contradict each other (raft.go validate). */

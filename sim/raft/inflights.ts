@@ -3,7 +3,6 @@
  * last index. It is limited in messages and in bytes; one message may exceed the byte limit.
  */
 export interface Inflights {
-  /** Position of the oldest message in the ring buffer. */
   start: number
   count: number
   bytes: number
@@ -42,7 +41,6 @@ function throwWindowFull(): never {
   throw new Error('invariant inflights/room: an append was sent though the window is full')
 }
 
-/** Frees the appends that the follower has acknowledged, up to `index`. */
 export function freeUpTo(inflights: Inflights, index: number): void {
   const { indexes, sizes } = inflights
   while (inflights.count > 0 && indexes[inflights.start] <= index) {

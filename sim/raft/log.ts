@@ -16,7 +16,6 @@ export interface RaftLog {
   committed: number
   /** Last index handed to the host to apply. */
   applying: number
-  /** Last index that the host has applied. */
   applied: number
   /** Last index handed to the host to persist. */
   lastSentToStorage: number
@@ -30,7 +29,6 @@ export interface RaftLog {
   revision: number
 }
 
-/** A log that continues `snapshot`, or begins with entry 1. */
 export function createLog(entries: readonly Entry[], committed: number, snapshot: Snapshot | null = null): RaftLog {
   const offset = snapshot?.index ?? 0
   const commitIndex = Math.max(committed, offset)
@@ -52,7 +50,6 @@ export function createLog(entries: readonly Entry[], committed: number, snapshot
   }
 }
 
-/** First index that has not been compacted. */
 export function firstIndex(log: RaftLog): number {
   return log.offset + 1
 }
@@ -91,7 +88,6 @@ export function entriesBetween(log: RaftLog, first: number, last: number, limit 
 
 export const NO_ENTRIES: readonly Entry[] = []
 
-/** Adds entries at the end of the log. */
 export function append(log: RaftLog, entries: readonly Entry[]): void {
   for (const entry of entries) log.entries.push(entry)
   log.revision++
@@ -111,7 +107,6 @@ export function truncateFrom(log: RaftLog, index: number): void {
   log.revision++
 }
 
-/** The host has applied everything up to `index`. */
 export function appliedTo(log: RaftLog, index: number): void {
   if (index < log.applied || index > log.committed) {
     throw new Error(

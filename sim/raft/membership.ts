@@ -61,7 +61,6 @@ export function switchToConfig(node: RaftNode, { conf, progress }: Membership): 
   return conf
 }
 
-/** A node may campaign if it is a voter and has no snapshot waiting to be applied. */
 export function promotable(node: RaftNode): boolean {
   const ownProgress = progressOf(node, node.config.id)
   return ownProgress !== undefined && !ownProgress.isLearner && node.log.pendingSnapshot === null
@@ -75,7 +74,6 @@ export function hasUnappliedConfChange({ log }: RaftNode): boolean {
   return false
 }
 
-/** The leader proposes to leave an auto-leave joint configuration once it has applied it. */
 export function maybeLeaveJoint(node: RaftNode): void {
   if (!node.conf.autoLeave || node.role !== Role.Leader || node.log.applied < node.pendingConfIndex) return
   proposeConfChange(node, null)

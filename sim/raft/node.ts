@@ -41,7 +41,6 @@ export interface RaftNode extends Tracker {
   /** Votes received as a candidate, indexed like `progress`: 0 none yet, 1 granted, -1 rejected. */
   votes: number[]
   readonly draws: number[]
-  /** Messages to send with the next `ready`. */
   messages: Message[]
   /** Messages to send only after the entries and vote of their `ready` are persisted. */
   afterAppend: Message[]
@@ -49,7 +48,6 @@ export interface RaftNode extends Tracker {
   toSelf: Message[]
   /** Trace events that the host has not read yet. */
   readonly notes: Notes
-  /** The target of a leadership transfer in progress, or `NONE`. */
   leadTransferee: NodeId
   /** No change of configuration is proposed before this index is applied. */
   pendingConfIndex: number
@@ -71,12 +69,10 @@ export interface RaftNode extends Tracker {
   readonly batch: MutableReady
 }
 
-/** The state that a node loads from disk. */
 export interface PersistedState {
   readonly hardState: HardState
   /** Provides the configuration. With null, the node knows no members until it receives a snapshot. */
   readonly snapshot: Snapshot | null
-  /** All entries after the snapshot. */
   readonly entries: readonly Entry[]
   /**
    * The applied index, if it is past the snapshot: entries up to it are not returned for applying again. The
@@ -212,7 +208,6 @@ export function becomeLeader(node: RaftNode): void {
   appendAsLeader(node, [EMPTY_ENTRY])
 }
 
-/** An entry before the leader assigns its index and term. */
 export type ProposedEntry = Pick<Entry, 'type' | 'data'>
 
 const EMPTY_ENTRY: ProposedEntry = { type: EntryType.Normal, data: null }
@@ -286,7 +281,6 @@ export function createMessage(
   }
 }
 
-/** Creates a response with `reject` set. */
 export function createRejection(
   node: RaftNode,
   type: MsgType,
@@ -343,7 +337,6 @@ export function emitNote({ notes }: RaftNode, kind: Note, a = 0, b = 0, c = 0, d
   words[offset + 4] = d
 }
 
-/** Returns the buffered notes as objects and clears the buffer. */
 export function takeNotes({ notes }: RaftNode): readonly NoteRow[] {
   const rows = Array.from({ length: notes.count }, (_, i): NoteRow => {
     const [kind, a, b, c, d] = notes.words.slice(NOTE_WORDS * i)

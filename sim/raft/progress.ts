@@ -22,7 +22,6 @@ export interface Progress {
   paused: boolean
   /** Index of the in-flight snapshot, or 0. */
   pendingSnapshot: number
-  /** Highest commit index sent. */
   sentCommit: number
   /** The member has responded since the last quorum check. */
   recentActive: boolean
@@ -32,7 +31,6 @@ export interface Progress {
   readonly inflights: Inflights
 }
 
-/** Per-member limits on in-flight appends. */
 export interface InflightLimits {
   readonly maxInflightMsgs: number
   readonly maxInflightBytes: number
@@ -87,7 +85,6 @@ export function isPaused(progress: Progress): boolean {
   return progress.paused || progress.flow === ProgressState.Snapshot
 }
 
-/** Records a sent append: its number of entries, their size and its commit index. */
 export function recordSentAppend(progress: Progress, entryCount: number, bytes: number, commit: number): void {
   if (progress.flow === ProgressState.Replicate) {
     if (entryCount > 0) {
@@ -116,7 +113,6 @@ export function maybeUpdate(progress: Progress, index: number): boolean {
   return true
 }
 
-/** Frees the in-flight appends acknowledged up to `index`. */
 export function freeAcknowledged(progress: Progress, index: number): void {
   freeUpTo(progress.inflights, index)
 }

@@ -32,7 +32,6 @@ export function proposeConfChange(node: RaftNode, change: ConfChange | ConfChang
   return proposeEntries(node, [{ index: 0, term: 0, type, data: change }])
 }
 
-/** Handles a local or forwarded proposal. */
 export function proposeEntries(node: RaftNode, entries: readonly Entry[], from = node.config.id): boolean {
   if (entries.length === 0) throw new Error('invariant propose/something: nothing was proposed')
   if (node.role === Role.Leader) return proposeAsLeader(node, entries)
@@ -100,7 +99,6 @@ function increaseUncommitted(node: RaftNode, entries: readonly ProposedEntry[]):
   return true
 }
 
-/** Subtracts applied entries from the uncommitted size. */
 export function reduceUncommitted(node: RaftNode, entries: readonly Entry[]): void {
   if (node.uncommittedSize === 0) return
   for (const { data } of entries) node.uncommittedSize = Math.max(0, node.uncommittedSize - payloadSize(data))

@@ -76,7 +76,6 @@ export function confirmReads(node: RaftNode, progress: Progress, sequence: numbe
   for (const read of node.reads.splice(0, confirmedCount)) answerRead(node, read.from, read.context, read.index)
 }
 
-/** Processes the reads that were waiting for the leader's first commit in its term. */
 export function releaseWaitingReads(node: RaftNode): void {
   if (node.waitingReads.length === 0 || termAt(node.log, node.log.committed) !== node.term) return
   const waiting = node.waitingReads

@@ -13,7 +13,6 @@ export interface PeerStatus {
   readonly next: number
   readonly state: ProgressState
   readonly paused: boolean
-  /** Index of the in-flight snapshot, or 0. */
   readonly pendingSnapshot: number
   readonly recentActive: boolean
   readonly isLearner: boolean
@@ -72,11 +71,9 @@ export interface LogStatus {
   readonly last: number
   /** Entries after this one are not yet handed to the host to persist. */
   readonly lastSentToStorage: number
-  /** Last index handed to the host to apply. */
   readonly applying: number
   /** The snapshot sent to members whose next entry has been compacted. */
   readonly snapshot: Snapshot | null
-  /** A received snapshot that the host has not applied yet. */
   readonly pending: Snapshot | null
 }
 

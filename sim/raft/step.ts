@@ -136,7 +136,6 @@ function handleOtherTerm(node: RaftNode, m: Message): boolean {
   return false
 }
 
-/** Handles a read request on the leader, or forwards it there. */
 function receiveRead(node: RaftNode, m: Message): void {
   if (node.role === Role.Leader) handleReadAsLeader(node, m)
   else if (node.lead !== NONE) send(node, { ...m, to: node.lead })

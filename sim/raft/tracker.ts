@@ -52,7 +52,6 @@ export function progressOf(tracker: Tracker, id: NodeId): Progress | undefined {
   return position < 0 ? undefined : tracker.progress[position]
 }
 
-/** Replaces the tracked configuration and progress. */
 export function setMembership(tracker: Tracker, conf: ConfState, progress: Progress[]): void {
   tracker.conf = conf
   tracker.progress = progress
@@ -64,7 +63,6 @@ export function isVoter({ conf }: Tracker, id: NodeId): boolean {
   return conf.voters.includes(id) || conf.votersOutgoing.includes(id)
 }
 
-/** True if the group has exactly one voter. */
 export function isSingleton({ conf }: Tracker): boolean {
   return conf.voters.length === 1 && conf.votersOutgoing.length === 0
 }
@@ -94,7 +92,6 @@ function hasMajorityAbove(progress: readonly Progress[], half: readonly number[]
   return false
 }
 
-/** Sequence number of the last read that a quorum has acknowledged. */
 export function quorumReadAck({ progress, incoming, outgoing }: Tracker): number {
   const acks = (half: readonly number[]) => half.map(i => progress[i].readAck)
   return jointCommittedIndex(acks(incoming), acks(outgoing))

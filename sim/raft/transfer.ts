@@ -22,7 +22,6 @@ export function transferLeader(node: RaftNode, to: NodeId): void {
   else if (node.lead !== NONE) send(node, { ...createMessage(node, MsgType.TransferLeader, node.lead), from: to })
 }
 
-/** Starts a transfer on the leader, replacing any transfer in progress. */
 function beginTransfer(node: RaftNode, to: NodeId): void {
   const progress = progressOf(node, to)
   if (progress === undefined || progress.isLearner || to === node.leadTransferee) return

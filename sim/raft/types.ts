@@ -271,5 +271,4 @@ export interface Ready {
   readonly mustSync: boolean
 }
 
-/** The mutable `Ready` that a node reuses. */
 export type MutableReady = { -readonly [P in keyof Ready]: Ready[P] } & { messages: Message[]; toSelf: Message[] }

@@ -36,7 +36,6 @@ function cachedTempo(run: Run, from: Micros, to: Micros): Tempo {
   return tempo
 }
 
-/** The axis from 0 to `end`. Records the run that far if the tempo is needed. */
 export function axisOf(run: Run, end: Micros): Axis {
   if (end <= TEMPO_LIMIT) recordTo(run, end)
   const windows = end > TEMPO_LIMIT ? [] : windowsUntil(run, end)
@@ -71,7 +70,6 @@ function windowsUntil(run: Run, end: Micros): Tempo[] {
 
 const MINUTE: Micros = 60_000_000
 const HOUR = 60 * MINUTE
-/** Tick intervals for a linear axis. */
 const TICK_INTERVALS: readonly Micros[] = [
   10_000_000,
   30_000_000,

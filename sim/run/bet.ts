@@ -8,7 +8,6 @@ import { compileEventMatcher } from './match.ts'
 import type { Run } from './run.ts'
 import type { Bet, Scenario } from './scenario.ts'
 
-/** The bet settled at a cue, if any. */
 export function betOf(scenario: Pick<Scenario, 'story'>, cueIndex: number): Bet | null {
   return scenario.story.flatMap(step => ('cue' in step ? [step.bet ?? null] : []))[cueIndex] ?? null
 }

@@ -14,11 +14,9 @@ export interface Challenge {
   readonly scenario: Scenario
   readonly goal: string
   readonly hint: string
-  /** Shown after a win. */
   readonly explanation: string
   /** Alias of the slide that teaches the solution. */
   readonly slide: string
-  /** Side panel to open at the start. */
   readonly panel?: string
   /** How long a move takes to show its effect, µs. */
   readonly effectDelay: Micros
@@ -34,7 +32,6 @@ export interface Challenge {
 export interface ChallengeResult {
   readonly status: 'playing' | 'won' | 'lost'
   readonly moves: number
-  /** Why the attempt fails, in French. */
   readonly reason?: string
 }
 
@@ -72,7 +69,6 @@ export function createJudge(challenge: Challenge, run: Run): (at: Micros) => Cha
   }
 }
 
-/** Returns the scenario with each member on the site at the same index. */
 export function withPlacement(scenario: Scenario, sites: readonly string[]): Scenario {
   const description = scenario.description as Placement
   const members = description.members.map((member, i) => ({ ...member, site: sites[i] ?? member.site }))

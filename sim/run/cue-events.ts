@@ -13,7 +13,6 @@ const TOP_IMPORTANCE: Importance = 3
 
 interface KeyMoments {
   readonly mainEventAt: Micros
-  /** Instants of the narrated events, in order. */
   readonly narratedTimes: readonly Micros[]
 }
 

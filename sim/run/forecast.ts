@@ -8,7 +8,6 @@ import { restoreKeyframe, runUntil, saveKeyframe } from '../kernel/world.ts'
 import { frameAt } from './run.ts'
 import type { Run } from './run.ts'
 
-/** Maximum and default look-ahead, µs. */
 const MAX_HORIZON: Micros = 900_000_000
 const DEFAULT_HORIZON: Micros = 60_000_000
 /** Samples over the look-ahead. The condition must hold twice in a row, to ignore flapping. */

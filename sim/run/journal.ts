@@ -8,7 +8,6 @@ import { keyframeBeforeRow } from './keyframes.ts'
 import { rowOf } from './rows.ts'
 import type { Run, JournalEntry } from './types.ts'
 
-/** Maximum number of entries returned. */
 export const JOURNAL_LIMIT = 16
 
 /** The last `limit` entries within the first `rowCount` trace rows, newest first, optionally from one group. */

@@ -10,17 +10,14 @@ export const KEYFRAME_LIMIT = 18
 /** Minimum number of events between periodic keyframes. About two events in three are message deliveries. */
 export const MIN_KEYFRAME_GAP = 11_200
 
-/** The event count at which the next keyframe is due. The interval grows with the run. */
 export function nextKeyframeDue(eventCount: number): number {
   return eventCount + Math.max(MIN_KEYFRAME_GAP, Math.floor(eventCount / KEYFRAME_LIMIT))
 }
 
-/** The last keyframe at or before an instant. */
 export function keyframeBeforeTime(keyframes: readonly RunKeyframe[], at: Micros): RunKeyframe {
   return findLast(keyframes, ({ keyframe }) => keyframe.at <= at)
 }
 
-/** The last keyframe before a row of the event trace. */
 export function keyframeBeforeRow(keyframes: readonly RunKeyframe[], row: number): RunKeyframe {
   return findLast(keyframes, ({ keyframe }) => keyframe.traceCheckpoint.rowCount <= row)
 }

@@ -3,9 +3,7 @@
  * World-specific limits (members, sites, strings) are in each world's schema.
  */
 
-/** Steps in a scenario. */
 export const STEP_LIMIT = 500
-/** User actions in one run. */
 export const LOG_LIMIT = 2_000
 /** Events handled in one run before it stops with an error. */
 export const EVENT_LIMIT = 5_000_000
@@ -16,7 +14,6 @@ export const CAPTION_LIMIT = 300
 /** Conditions in a step's event filter (`where`), and characters in each value. */
 export const CONDITION_LIMIT = 20
 export const CONDITION_VALUE_LIMIT = 100
-/** Answers to a multiple-choice question for the audience. */
 export const ANSWER_LIMIT = 6
 /** Increment when the same scenario, seed and log give a different trace. Links and trace files store it. */
 export const ENGINE_VERSION = 8

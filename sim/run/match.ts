@@ -14,7 +14,6 @@ export interface EventMatcher {
   readonly fields: readonly (readonly [position: number, value: number])[]
 }
 
-/** Throws if the condition names an unknown event, field or value. */
 export function compileEventMatcher(world: AnyWorld, state: unknown, condition: Wait): EventMatcher {
   const [event = '', eventNames] = [condition.event, world.eventTypes.map(({ name }) => name)]
   const code = eventNames.indexOf(event)
@@ -34,7 +33,6 @@ export function compileEventMatcher(world: AnyWorld, state: unknown, condition: 
   return { code, fields }
 }
 
-/** Does the row at that position match? */
 export function rowMatches(trace: Trace, rowIndex: number, matcher: EventMatcher): boolean {
   if (codeAt(trace, rowIndex) !== matcher.code) return false
   const { fields } = rowAt(trace, rowIndex)

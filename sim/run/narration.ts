@@ -14,7 +14,6 @@ export interface NarratedEvent {
   readonly at: Micros
   readonly text: string
   readonly importance: Importance
-  /** Number of similar events merged into this sentence. */
   readonly similarCount: number
 }
 

@@ -142,7 +142,6 @@ function advanceRecorder(run: Run, until: Micros): boolean {
   return false
 }
 
-/** Handles the next event due by `until`. Returns false if there is none. */
 function handleNextEvent(run: Run, until: Micros): boolean {
   const {
     kernel: { now, queue },

@@ -48,7 +48,6 @@ function replayContaining(run: Run, rowIndex: number): Replay {
   return replay
 }
 
-/** Replays the run, with its actions, until the row is covered. */
 function replayTo(run: Run, rowIndex: number): Replay {
   const replay = replayBefore(run, rowIndex)
   const {

@@ -22,7 +22,6 @@ import type { TimedAction, Frame, Run } from './types.ts'
 
 export type { Cue, Frame, Run, TimedAction } from './types.ts'
 
-/** `progress` is the fraction recorded, 0 to 1. */
 export interface Progress {
   readonly done: boolean
   readonly progress: number
@@ -32,7 +31,6 @@ export { EVENT_LIMIT, LOG_LIMIT, StoppedRun }
 /** Minimum rows that the recorder retains (about 0.5 MB). Rows since its last keyframe are always retained. */
 const RETAINED_ROWS = 20_000
 
-/** Opens a run at time 0. Throws if the scenario or the log is invalid. */
 export function openRun(world: AnyWorld, scenario: Scenario, log: readonly TimedAction[] = []): Run {
   const error = validateRun(world, scenario, log)
   if (error) throw new Error(`Scénario « ${printableScenarioId(scenario)} » : ${error}.`)
@@ -163,7 +161,6 @@ export function frameAt<V>(run: Run, at: Micros): Frame<V> {
   })
 }
 
-/** Records up to a cue and returns its instant. Throws if there is no such cue. */
 export function cueInstant(run: Run, cueIndex: number): Micros {
   while (run.cues.length <= cueIndex && !run.isStoryOver) advanceStory(run)
   if (cueIndex < 0 || cueIndex >= run.cues.length)
@@ -171,7 +168,6 @@ export function cueInstant(run: Run, cueIndex: number): Micros {
   return run.cues[cueIndex].at
 }
 
-/** The instant of each step, cue or action, once the story is played. */
 export function stepTimesOf({ scenario, cues, actions }: Run): Micros[] {
   const [nextCues, nextActions] = [cues.values(), actions.values()]
   return scenario.story.map(step => ('cue' in step ? nextCues : nextActions).next().value!.at)
@@ -188,7 +184,6 @@ export function dryRunAction(run: Run, at: Micros, action: TimedAction['action']
   return run.world.act(trial.state, trial.kernel, action)
 }
 
-/** Finds an action that achieves the goal from this instant, or null. See `World.actionForGoal`. */
 export function findActionFor(run: Run, at: Micros, goal: Goal): TimedAction['action'] | null {
   // Actions are applied on the next whole millisecond.
   recordTo(run, Math.ceil(at / 1_000) * 1_000)
@@ -207,7 +202,6 @@ function cueAt(run: Run, at: Micros): number {
   return cue
 }
 
-/** Brings the player to an instant. */
 function seek(run: Run, at: Micros): Run['player'] {
   const { player } = run
   const nearest = keyframeBeforeTime(run.keyframes, at)

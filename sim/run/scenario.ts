@@ -21,7 +21,6 @@ import {
 export interface Wait {
   /** Name of the event to wait for. Without it, the step only waits `delay`. */
   readonly event?: string
-  /** Required field values, as numbers or labels. */
   readonly where?: Readonly<Record<string, string | number>>
   /** Which matching event to wait for, from 1. */
   readonly nth?: number
@@ -63,7 +62,6 @@ export const DEFAULT_TAIL: Micros = 1_000_000
 /** How long a step waits for its event, unless the world sets `stepTimeout`. */
 export const STEP_TIMEOUT: Micros = 60_000_000
 
-/** Captions of the scenario's cues, in order. */
 export function cuesOf(scenario: Pick<Scenario, 'story'>): readonly string[] {
   return scenario.story.flatMap(step => ('cue' in step ? [step.cue] : []))
 }
@@ -158,6 +156,5 @@ const memorySchema = scenarioSchema('delay')
 /** The schema of a scenario as it is stored (`../formats/stored-scenario.ts`). */
 export const baseScenarioSchema = scenarioSchema('plus')
 
-/** Returns an error message, or null. */
 export const validateScenario = (candidate: unknown) => firstIssue(memorySchema, candidate, 'le scénario')
 export const validateStoredScenario = (candidate: unknown) => firstIssue(baseScenarioSchema, candidate, 'le scénario')

@@ -124,7 +124,6 @@ function shortenWaits(tempo: Tempo, keyTimes: readonly Micros[]): Tempo {
   return { playbackTimes: shortenedTimes, virtualTimes }
 }
 
-/** The same tempo with a breakpoint at each of these instants. */
 function withBreakpoints(tempo: Tempo, keyTimes: readonly Micros[]): Tempo {
   const existing = new Set(tempo.virtualTimes)
   const points = [
@@ -199,7 +198,6 @@ export function virtualTimeAt(tempo: Tempo, ms: number): Micros {
   return Math.round(virtualTimes[i] + fraction * (virtualTimes[i + 1] - virtualTimes[i]))
 }
 
-/** The playback time at which virtual time `at` is first reached. */
 export function playbackMsAt(tempo: Tempo, at: Micros): number {
   const { playbackTimes, virtualTimes } = tempo
   let i = lastIndexAtMost(virtualTimes, at)

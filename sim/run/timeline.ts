@@ -8,7 +8,6 @@ import { rowOf } from './rows.ts'
 import type { Run } from './run.ts'
 
 export interface LeaderPeriod {
-  /** Id of the leader, and `text` its name. */
   readonly owner: number
   /** Raft term, or its equivalent in other worlds. */
   readonly term: number
@@ -17,7 +16,6 @@ export interface LeaderPeriod {
   readonly labels: readonly string[]
   readonly screenReaderText: string
   readonly from: Micros
-  /** Null until the period ends. */
   readonly to: Micros | null
 }
 
@@ -30,11 +28,9 @@ export interface Mark {
 
 export interface TimelineRequest {
   readonly request: number
-  /** Id of the client. */
   readonly client: number
   readonly text: string
   readonly from: Micros
-  /** Null while the request is pending. */
   readonly to: Micros | null
   readonly outcome: 'waiting' | 'ok' | 'failed' | 'unknown'
 }
@@ -49,7 +45,6 @@ export interface Timeline {
 export const TIMELINE_LIMIT = 1_000
 
 interface Cursor {
-  /** The trace has one row per event. */
   rowsRead: number
   timeline: Timeline
 }
@@ -85,7 +80,6 @@ function initialCursor({ keyframes }: Run): Cursor {
     : { rowsRead: 0, timeline: EMPTY }
 }
 
-/** Reads the rows before `end`. */
 function readUpTo(run: Run, cursor: Cursor, end: number): void {
   const {
     world,

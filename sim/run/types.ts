@@ -14,13 +14,11 @@ export interface TimedAction {
 export interface Cue {
   readonly at: Micros
   readonly caption: string
-  /** Names of the elements to emphasize. */
   readonly focus: readonly string[]
   /** Number of events (trace rows) recorded when the cue is reached. */
   readonly rows: number
 }
 
-/** Everything that is displayed of a run at one instant. */
 export interface Frame<V = unknown> {
   readonly scenario: string
   readonly at: Micros
@@ -28,7 +26,6 @@ export interface Frame<V = unknown> {
   readonly cue: number
   /** Number of events (trace rows) up to the instant. */
   readonly rows: number
-  /** The world's visible state, as plain data. */
   readonly view: V
 }
 
@@ -41,9 +38,7 @@ export interface Run {
   /** Story and user actions applied so far, in order. */
   readonly actions: { readonly at: Micros; readonly action: TimedAction['action'] }[]
   readonly cues: Cue[]
-  /** Index of the next story step. */
   stepIndex: number
-  /** Instant of the previous step, from which the next one waits. */
   stepWaitStart: Micros
   /** Trace rows already searched for the event that the step waits for. */
   scannedRows: number
@@ -54,10 +49,8 @@ export interface Run {
   awaitedEventAt: Micros
   /** True once all steps are done or a user action has forked the run. */
   isStoryOver: boolean
-  /** Number of log entries that the recorder has processed. */
   processedLogCount: number
   keyframes: RunKeyframe[]
-  /** Event count at which the next keyframe is due. */
   nextKeyframeEventCount: number
   /** Cache of evicted rows, see `rows.ts`. */
   replays: Replay[]
@@ -74,7 +67,6 @@ export interface JournalEntry {
 
 export interface RunKeyframe {
   readonly keyframe: Keyframe
-  /** Number of actions applied before the keyframe. */
   readonly appliedActionCount: number
   /** The last entries of each group in the on-screen log, so that building that log never scans past a keyframe. */
   readonly journal: readonly JournalEntry[]

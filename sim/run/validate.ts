@@ -24,7 +24,6 @@ const logSchema = fields({
   ),
 })
 
-/** Validates a scenario against its world, including its description and the actions in its steps. */
 export function validateForWorld(world: AnyWorld, candidate: unknown): string | null {
   const error = validateScenario(candidate)
   if (error) return error
@@ -52,7 +51,6 @@ export function validateLog(world: AnyWorld, candidate: unknown): string | null 
   )
 }
 
-/** Validates a scenario and the log to play on it. */
 export function validateRun(world: AnyWorld, scenario: unknown, log: unknown): string | null {
   return validateForWorld(world, scenario) ?? validateLog(world, log)
 }
@@ -67,7 +65,6 @@ export function validateTimedAction(world: AnyWorld, at: unknown, action: unknow
   return validateInstant(at) ?? world.validateAction(action)
 }
 
-/** `at` is in µs. */
 export function validateInstant(at: unknown): string | null {
   return firstIssue(timeSchema, at, 'l’instant')
 }

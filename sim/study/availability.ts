@@ -13,7 +13,6 @@ import type { Layout } from './layout.ts'
 
 export interface AvailabilityEstimate {
   readonly samples: number
-  /** Samples in which the write was acknowledged. */
   readonly successes: number
 }
 

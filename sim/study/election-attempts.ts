@@ -55,7 +55,6 @@ export function simulateAttemptCount(delayMs: number, seed: number): number {
 export const cumulativeWinRates = (attemptCounts: readonly number[], attempts: number): readonly number[] =>
   Array.from({ length: attempts }, (_, i) => attemptCounts.filter(n => n <= i + 1).length / attemptCounts.length)
 
-/** The `cumulativeWinRates` of elections simulated with seeds 1 to `runs`. */
 export function simulateWinRates(delayMs: number, runs: number, attempts: number): readonly number[] {
   return cumulativeWinRates(
     Array.from({ length: runs }, (_, i) => simulateAttemptCount(delayMs, i + 1)),

@@ -16,12 +16,10 @@ export interface FailoverSummary {
   readonly multiCampaignCount: number
 }
 
-/** The thirty failovers recorded on etcd 3.4.23 with or without pre-vote. */
 export function recordedFailovers(preVote: boolean): readonly Failover[] {
   return preVote ? withPreVote : withoutPreVote
 }
 
-/** @throws Error if the list is empty */
 export function summaryOf(failovers: readonly Failover[]): FailoverSummary {
   const times = failovers.map(f => f.electedMs)
   return {

@@ -9,7 +9,6 @@ import { majorityOf } from '../raft/quorum.ts'
 /** Number of members on sites A, B, C… */
 export type Layout = readonly number[]
 
-/** The layouts of the talk's table. */
 export const LAYOUTS: readonly Layout[] = [
   [3, 0],
   [2, 1],
@@ -23,10 +22,8 @@ export const LAYOUTS: readonly Layout[] = [
 /** The values that the talk compares for the probability that a site is up. */
 export const SITE_AVAILABILITIES = [0.99, 0.999] as const
 
-/** Minutes in a year of 365 days. */
 export const MINUTES_PER_YEAR = 365 * 24 * 60
 
-/** Such as "2/2/1". */
 export const nameOf = (layout: Layout): string => layout.join('/')
 
 export const memberCountOf = (layout: Layout): number => layout.reduce((a, b) => a + b, 0)
@@ -44,7 +41,6 @@ export function countVotes(configured: number, present: number): VoteCount {
   return { present, needed, configured, hasQuorum: configured > 0 && present >= needed }
 }
 
-/** Number of members that can fail without losing quorum. */
 export const faultToleranceOf = (memberCount: number): number => memberCount - majorityOf(memberCount)
 
 /** Counts the votes left after losing the sites at these indexes. */
@@ -52,7 +48,6 @@ export function votesWithout(layout: Layout, lost: readonly number[]): VoteCount
   return countVotes(memberCountOf(layout), memberCountOf(layout.filter((_, site) => !lost.includes(site))))
 }
 
-/** Probability that the layout has quorum when each site is up with probability `siteAvailability`. */
 export function availabilityOf(layout: Layout, siteAvailability: number): number {
   let total = 0
   for (let lostMask = 0; lostMask < 1 << layout.length; lostMask++) {
@@ -66,7 +61,6 @@ export function availabilityOf(layout: Layout, siteAvailability: number): number
   return total
 }
 
-/** Converts a bit mask of lost sites to their indexes. */
 export function sitesInMask(lostMask: number, siteCount: number): readonly number[] {
   return Array.from({ length: siteCount }, (_, index) => index).filter(index => ((lostMask >> index) & 1) === 1)
 }

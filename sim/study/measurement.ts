@@ -53,7 +53,6 @@ export function idleClusterDescription(
 
 const clientOn = (site: string) => `client-${site}`
 
-/** Names of the sites that have members. */
 export const sitesWithMembers = ({ sites, members }: EtcdDescription) =>
   sites.map(s => s.name).filter(site => members.some(m => m.site === site && !m.spare))
 
@@ -61,7 +60,6 @@ export const leaderOf = (state: EtcdState) => state.members.find(m => m.node?.ro
 
 const siteOf = ({ network }: EtcdState, { id }: Member) => network.sites[network.endpoints[id - 1].site]
 
-/** Transfers leadership to a member on `site`. Returns false if that fails. */
 export function moveLeaderTo(engine: Engine<EtcdState>, site: string): boolean {
   const { state, kernel } = engine
   for (let i = 0; i <= TRANSFER_ATTEMPTS; i++) {

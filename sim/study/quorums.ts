@@ -60,19 +60,16 @@ export const QUORUM_SYSTEMS: readonly QuorumSystem[] = [
   { id: 'elasticsearch', nodes: fiveWithWitness, reconfiguration: 'shrinks' },
 ]
 
-/** Moves the nodes of zone C to zone A. */
 export function withTwoSites(system: QuorumSystem): QuorumSystem {
   return { ...system, nodes: system.nodes.map(node => (node.zone === 'C' ? { ...node, zone: 'A' } : node)) }
 }
 
-/** Applies the steps to a healthy system and returns its final state. */
 export function stateAfter(system: QuorumSystem, steps: readonly QuorumStep[]): QuorumState {
   const voters = system.nodes.flatMap(({ kind }, index) => (kind === 'standby' ? [] : [index]))
   const start: QuorumState = { lost: [], voters, leader: voters[0], hasQuorum: true }
   return steps.reduce((state, step) => updateLeader(system, state, applyStep(system, state, step)), start)
 }
 
-/** Counts the voters that are up against all voters, including lost ones. */
 export function votesOf({ nodes }: QuorumSystem, { lost, voters }: Pick<QuorumState, 'lost' | 'voters'>): VoteCount {
   return countVotes(voters.length, voters.filter(index => !lost.includes(nodes[index].zone)).length)
 }
@@ -139,7 +136,6 @@ const RECONFIGURATIONS: Readonly<
   },
 }
 
-/** Recomputes the quorum and the leader after a step. */
 function updateLeader(system: QuorumSystem, before: QuorumState, { lost, voters }: QuorumState): QuorumState {
   const { nodes } = system
   const alive = voters.filter(index => !lost.includes(nodes[index].zone))

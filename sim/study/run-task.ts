@@ -13,7 +13,6 @@ import { measureWitness } from './witness.ts'
 /** Simulations per progress message, which is a few tens of milliseconds of work. */
 const BATCH_SIZE = 50
 
-/** Seeds 1 to `runs`, a batch at a time. */
 function* seedBatches(runs: number): Generator<readonly number[], void> {
   for (let seed = 1; seed <= runs; seed += BATCH_SIZE)
     yield Array.from({ length: Math.min(BATCH_SIZE, runs - seed + 1) }, (_, i) => seed + i)

@@ -26,7 +26,6 @@ interface TaskTypes {
     readonly task: { readonly delaysMs: readonly number[]; readonly runs: number }
     readonly result: { readonly delayMs: number; readonly attempts: number }
   }
-  /** etcd write latency and failover time for a given network and disk. */
   'timings': { readonly task: TimingConditions; readonly result: Timings }
   /** etcd write latency for a given distance to the third zone. */
   'witness': { readonly task: WitnessConditions; readonly result: WitnessTimings }
@@ -36,7 +35,6 @@ export type TaskKind = keyof TaskTypes
 export type Task<K extends TaskKind = TaskKind> = { [Kind in K]: { readonly kind: Kind } & TaskTypes[Kind]['task'] }[K]
 export type TaskResult<K extends TaskKind> = TaskTypes[K]['result']
 
-/** Total number of results that a task yields. */
 export function resultCount(task: Task): number {
   switch (task.kind) {
     case 'failovers':

@@ -32,7 +32,6 @@ export interface TimingConditions {
 
 /** Medians in ms, or null if the operation mostly failed. */
 export interface Timings {
-  /** Write latency with the leader on each site. */
   readonly writes: readonly { readonly site: string; readonly ms: number | null }[]
   readonly failover: number | null
   /** Elections during one minute without faults. A stable cluster has none. */
@@ -101,7 +100,6 @@ function medianFailoverMs(description: EtcdDescription): number | null {
   return durationsMs.length > FAILOVER_COUNT / 2 ? quantile(durationsMs, 0.5) : null
 }
 
-/** Counts the elections during one minute without faults. */
 function countSpuriousElections(description: EtcdDescription): number {
   const engine: Engine<EtcdState> = createEngine(etcd, description, { seed: 1 })
   runUntil(engine, MINUTE)

@@ -27,7 +27,6 @@ export interface WitnessTimings {
   readonly spuriousElections: number
 }
 
-/** Interval at which the leader is polled, µs. */
 const POLL_INTERVAL = 100_000
 
 const ONE_PER_ZONE: EtcdDescription = {
@@ -41,7 +40,6 @@ const ONE_PER_ZONE: EtcdDescription = {
   ],
 }
 
-/** Measures the cluster with all zones, then without the second. */
 export function measureWitness({
   rtt,
   cluster = ONE_PER_ZONE,

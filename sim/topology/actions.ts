@@ -17,9 +17,7 @@ import type { Kernel, Refusal } from '../kernel/world.ts'
 export type TopologyAction<K extends string> =
   /** `isolate` cuts a machine off from all other machines until `rejoin`. Clients can still reach it. */
   | ({ readonly type: 'crash' | 'restart' | 'pause' | 'resume' | 'isolate' | 'rejoin' } & Readonly<Record<K, string>>)
-  /** Stop, or start again, all machines of a site. */
   | { readonly type: 'lose-site' | 'restore-site'; readonly site: string }
-  /** Cut or heal between two machines or two sites; both directions unless `oneWay`. */
   | (Link & { readonly type: 'cut' | 'heal' })
   /** One-way delay from now on, µs, between two sites or inside one; both directions unless `oneWay`. */
   | (Link & { readonly type: 'delay'; readonly latency: number; readonly jitter?: number; readonly loss?: number })
@@ -67,11 +65,9 @@ export interface Topology<K extends string> {
   readonly network: Network
   /** Name of the action field that holds a machine's name, such as "member". */
   readonly machine: K
-  /** The world's numeric codes for the events that these actions record in the trace. */
   readonly codes: Readonly<Record<'LinkCut' | 'LinkHealed' | 'SitesCut' | 'SitesHealed' | 'Paused' | 'Resumed', number>>
   /** Added to a machine's index to get its id in recorded events: 1 in worlds where id 0 means none. */
   readonly firstId: 0 | 1
-  /** `siteLost`: the whole site stops with the machine. */
   readonly stop: (machine: number, siteLost: boolean) => void
   /** Called only for a machine that is down. */
   readonly start: (machine: number) => Refusal | null
@@ -84,15 +80,12 @@ export interface Topology<K extends string> {
   readonly delayDefaults?: Partial<LinkSettings>
   /** Records a `delay` action. `pairs` holds the first affected pair of endpoints in each direction. */
   readonly recordDelay: (pairs: readonly DirectedPair[], latency: number, jitter: number) => void
-  /** Whether `delay` accepts machine names as well as sites. */
   readonly delaysMachines?: true
-  /** Whether `cut` and `heal` accept client names. */
   readonly cutsClients?: true
 }
 
 type DirectedPair = readonly [from: number, to: number]
 
-/** Applies the action, or returns a refusal and changes nothing. */
 export function applyTopologyAction<K extends string>(
   topology: Topology<K>,
   action: TopologyAction<K>,

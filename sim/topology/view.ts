@@ -8,7 +8,6 @@ export interface LinkView {
   readonly kind: 'site' | 'member'
   readonly from: string
   readonly to: string
-  /** Which directions are cut. */
   readonly cut: 'none' | 'both' | 'forward' | 'backward'
   /** Current one-way delay, µs. `normal` is the delay in the scenario's description. */
   readonly latency: number
@@ -75,7 +74,6 @@ function linkView(
   return { kind, from, to, cut, latency: outbound.latency, normal, roundTrip: outbound.latency + inbound.latency }
 }
 
-/** All unordered pairs of indexes below `count`. */
 const unorderedPairs = (count: number) =>
   Array.from({ length: count }, (_, from) =>
     Array.from({ length: count - from - 1 }, (__, i) => [from, from + 1 + i] as const),

@@ -26,7 +26,6 @@ const {
 } = defineProps<{
   client: string
   consoles: readonly ConsoleView[]
-  /** Returns the candidates for Tab completion. */
   complete: (line: string) => Completion
   interactive: boolean
   /** Why the last command was rejected; '' if it was accepted. */

@@ -15,7 +15,6 @@ const { view } = defineProps<{ view: EtcdView }>()
 
 const table = stableComputed(() => tableOf(view))
 
-/** Fields of Raft's per-follower progress. */
 const PROGRESS_FIELDS = ['match', 'next'] as const
 
 const SHORT_PROGRESS_STATES = { probe: 'probe', replicate: 'repl.', snapshot: 'snap.' } as const

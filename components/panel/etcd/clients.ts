@@ -26,7 +26,6 @@ export interface Lane {
   readonly bars: readonly RequestBar[]
 }
 
-/** Returns the axis length needed to include the oldest displayed request. */
 export function axisDurationOf(clients: readonly ClientView[], at: number): number {
   const oldestSentAt = Math.min(
     at,
@@ -35,7 +34,6 @@ export function axisDurationOf(clients: readonly ClientView[], at: number): numb
   return Math.min(MAX_AXIS_MICROS, Math.max(MIN_AXIS_MICROS, at - oldestSentAt))
 }
 
-/** Returns one lane per client, most recently active first. */
 export function lanesOf(clients: readonly ClientView[], at: number): readonly Lane[] {
   const axisDuration = axisDurationOf(clients, at)
   const axisFraction = (instant: number) => Math.min(1, Math.max(0, 1 - (at - instant) / axisDuration))

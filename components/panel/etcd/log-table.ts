@@ -56,7 +56,6 @@ export function tableOf(view: Pick<EtcdView, 'members'>): LogTableData {
   return { columns, rows: rowsOf(view), leaderName: leader?.name ?? '' }
 }
 
-/** The leader of the highest term, whose view of the others is shown. */
 function leaderOf({ members }: Pick<EtcdView, 'members'>): MemberView | null {
   const leaders = members.filter(m => m.role === 'leader' && m.status !== 'down')
   return leaders.reduce<MemberView | null>((best, m) => (best === null || m.term > best.term ? m : best), null)

@@ -35,7 +35,6 @@ export const encodeLineBreaks = (pasted: string) => pasted.trim().replace(/\s*(?
 export const decodeLineBreaks = (line: string) => line.replaceAll(new RegExp(` ?${LINE_BREAK_SYMBOL} ?`, 'g'), '\n')
 export const lineCount = (line: string) => line.split(LINE_BREAK_SYMBOL).length
 
-/** Replaces the selection with `text`. Returns the new line and caret position. */
 export function insertText(
   line: string,
   text: string,

@@ -40,7 +40,6 @@ export interface Mark {
   readonly position: number
   readonly text: string
 }
-/** A labelled span between two marks. */
 export interface Span {
   readonly id: 'rpo' | 'rto'
   readonly from: number

@@ -20,7 +20,6 @@ export function modeLabel(node: NodeView): string {
   return node.eligible ? 'candidat' : 'sans master'
 }
 
-/** Says whether a node is in the voting configuration. Empty if it is not master-eligible. */
 export function voterLabel(node: NodeView): string {
   if (!node.eligible) return ''
   return node.voter ? 'vote' : 'ne vote pas'
@@ -39,7 +38,6 @@ const HEALTH_SYMBOLS = { green: '●', yellow: '▲', red: '■' } as const
 
 const masterLine = (cluster: ClusterView) => `master ${cluster.master}, mandat ${cluster.term}`
 
-/** Returns the cluster's status lines: master, quorum and index health. */
 function statusSentences({ masters, cluster, minimumMasterNodes }: ElasticView): readonly string[] {
   if (cluster === null) return ['pas encore de cluster']
   const mastersText = masters.length === 0 ? 'pas de master' : masters.map(masterLine).join(' · ')
@@ -148,7 +146,6 @@ function describeClient({ name, site, requests, total }: ClientView): string {
     .join(' ; ')}.`
 }
 
-/** Describes the whole scene for screen readers. */
 export function describeScene(view: ElasticView): SceneText {
   return {
     lead: `${statusSentences(view).join(', ')}.`,

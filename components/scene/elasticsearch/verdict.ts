@@ -50,7 +50,6 @@ function remedyForLostSites(
   )
 }
 
-/** Returns the largest number of running voters reachable from any one site. */
 export function countReachableVoters({ sites, nodes, links }: ElasticView, voters: readonly string[]): number {
   const areConnected = (a: string, b: string) =>
     a === b || links.some(l => l.cut === 'none' && ((l.from === a && l.to === b) || (l.from === b && l.to === a)))

@@ -32,7 +32,6 @@ const {
   at,
   // A filter on `view.messages`: 'all', 'protocol' (no heartbeats or client traffic), or a pair of member names.
   messages = 'all',
-  // Stacks the sites, for an upright phone.
   portrait = false,
   // Set on the lab page, where users experiment. Adds the terms, logs and latencies that slides omit.
   detail,

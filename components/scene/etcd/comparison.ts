@@ -54,7 +54,6 @@ export function variantsOf(
   ]
 }
 
-/** Creates `count` members, assigned to sites round-robin. */
 function createMembers({ members, sites }: EtcdDescription, count: number) {
   const unusedNames = Array.from({ length: members.length + count }, (_, i) => `m${i + 1}`).filter(
     name => !members.some(m => m.name === name),

@@ -14,7 +14,6 @@ import type { SceneText } from '../../stage/renderer.ts'
 import { describeLinkState } from '../topology/labels.ts'
 import { messageText, messageCategory, detailedRoleLabel } from './labels.ts'
 
-/** A row of the member table. `cells` are the columns after the name. */
 interface MemberRow {
   readonly name: string
   readonly cells: readonly string[]
@@ -52,7 +51,6 @@ function describeLastEntry(m: MemberView): string {
   return `entrée ${m.lastIndex}${label}${last === undefined || last.durable ? '' : ', pas encore sur disque'}`
 }
 
-/** Describes every link between sites, and the member links that are cut. */
 function describeLinks(view: EtcdView): string[] {
   return view.links.filter(l => l.kind === 'site' || l.cut !== 'none').map(describeLink)
 }
@@ -71,7 +69,6 @@ function describeLink(l: LinkView): string {
   }
 }
 
-/** Number of recent requests described per client. */
 const MAX_REQUESTS = 4
 const OUTCOME_LABELS = {
   ok: 'confirmée',
@@ -90,7 +87,6 @@ export function describeClientRequests(c: ClientView): string {
 const requestText = (r: RequestView) =>
   `${r.label}${r.member === '' ? '' : ` par ${r.member}`}, ${OUTCOME_LABELS[r.outcome]}`
 
-/** Describes in-flight messages, except heartbeats. */
 export function describeMessagesInFlight(view: EtcdView): string[] {
   return view.messages.filter(m => messageCategory(m) !== 'beat').map(describeMessageInFlight)
 }
@@ -118,7 +114,6 @@ export function describeEtcdScene(view: EtcdView): SceneText {
   }
 }
 
-/** Returns a client's accessible name. */
 export function describeClient({ name, site, stopped, requests }: ClientView): string {
   const last = requests.at(-1)
   const outcome = last && (last.outcome === 'unknown' ? 'résultat inconnu' : OUTCOME_LABELS[last.outcome])

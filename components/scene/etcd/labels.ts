@@ -42,7 +42,6 @@ export function describeMember(m: MemberView, visibleLabel = detailedRoleLabel(m
   return `${m.name}, ${visibleLabel}, mandat ${m.term}, site ${m.site}, ${log}`
 }
 
-/** Returns a message's short label. Empty for a plain heartbeat. */
 export function messageText(m: MessageView): string {
   switch (m.type) {
     case 'MsgPreVote':

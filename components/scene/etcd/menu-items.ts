@@ -58,7 +58,6 @@ function messageFilterItem(from: string, to: string): MenuItem {
   return { label: `Messages entre ${from} et ${to} seulement`, more: true, viewOptions: { messages: [from, to] } }
 }
 
-/** Returns a target's actions, primary ones first. */
 export function actionItemsFor(view: EtcdView, target: Target): readonly ActionItem[] {
   return [...primaryItems(view, target), ...secondaryItems(view, target)]
 }

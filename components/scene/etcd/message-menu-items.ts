@@ -12,7 +12,6 @@ const longDelayMicros = ({ electionTimeout }: EtcdView) => 2 * electionTimeout
 const formatSeconds = (micros: number) =>
   `${(micros / 1_000_000).toLocaleString('fr', { maximumFractionDigits: 1 })}\u00A0s`
 
-/** Returns the menu of an in-flight message. Empty once it has arrived. */
 export function messageItems(view: EtcdView, id: number): readonly MenuItem[] {
   const message = view.messages.find(m => m.id === id)
   if (message === undefined) return []

@@ -9,7 +9,6 @@ import type { Target } from './target.ts'
 const SLOW_FSYNC_MICROS = 300_000
 const NORMAL_FSYNC_MICROS = 1_000
 const SLOW_ONE_WAY_LATENCY_MICROS = 40_000
-/** Number of log entries lost by rolling a disk back. */
 const ROLLED_BACK_ENTRIES = 3
 
 export function secondaryItems(view: EtcdView, target: Target): readonly ActionItem[] {
@@ -65,7 +64,6 @@ function membershipItems(view: EtcdView, { name, standing, status, role }: Membe
   return items
 }
 
-/** Items that cut or restore the link to each other member. */
 function memberLinkItems(view: EtcdView, { name }: MemberView): readonly ActionItem[] {
   return view.members.flatMap(other => {
     const [from, to] = view.links.some(l => l.from === name && l.to === other.name)

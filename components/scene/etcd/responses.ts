@@ -60,7 +60,6 @@ export function isOutdated(request: RequestView, served: Pick<EtcdView['served']
 export const latestRequests = ({ requests }: ClientView, count: number) =>
   requests.toSorted((a, b) => lastActivityAt(a) - lastActivityAt(b) || a.id - b.id).slice(-count)
 
-/** The latest request of the highlighted clients (those named in `focus`), or of all clients if none is highlighted. */
 export function latestClientRequest(
   { clients }: EtcdView,
   focus?: readonly string[] | null,

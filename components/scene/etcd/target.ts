@@ -3,5 +3,4 @@ import type { TargetOf } from '../topology/menu-items.ts'
 
 export type Target =
   | TargetOf<'member' | 'client'>
-  /** An in-flight message. */
   | { readonly kind: 'message'; readonly id: number; readonly from: string; readonly to: string }

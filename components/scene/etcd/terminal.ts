@@ -59,7 +59,6 @@ function commandActivity({ at, endedAt, line, output, exit }: ConsoleCommandView
   }
 }
 
-/** Shows a member's wiped disk, its return to a VM snapshot, or its panic. */
 function memberActivities(view: EtcdView, { name, diskChange, panic }: MemberView): Activity[] {
   if (diskChange?.kind === 'wiped') {
     const neverHadQuorum =

@@ -7,7 +7,6 @@ import type { Verdict } from '../../stage/renderer.ts'
 import { etcdRecovery, siteLossRemedy } from '../topology/site-loss-remedy.ts'
 import { isSplitBrain } from './responses.ts'
 
-/** A shorter outage is reported without its duration. */
 const MIN_TIMED_OUTAGE_MICROS = 100_000
 
 /** @param at the instant of the view, µs */

@@ -42,7 +42,6 @@ const sites = stableItems(() => fleet.sites)
 const headings = stableComputed(() => sites.value.map(siteHeading))
 const clusters = stableItems(() => fleet.clusters)
 const links = stableItems(() => fleet.links)
-/** One arrow from each user group to the site that it calls. */
 const routes = stableComputed(() =>
   portrait ? [] : fleet.users.map(({ name, to }) => routeBetween(layout.value, name, to)),
 )

@@ -23,7 +23,6 @@ const { site, cluster, box, failover, mode, focus } = defineProps<{
   box: Box
   /** Who promotes a replica. 'person': someone, by hand. 'probe': the replica itself, after a timeout. */
   failover: FleetView['data']['failover']
-  /** Synchronous or asynchronous database replication. */
   mode: FleetView['data']['mode']
   focus: readonly string[] | null
   /** Shows the database's last write and lag instead of only its role. */
@@ -63,7 +62,6 @@ const role = computed(() => {
   const isReplica = site.up && holder.role !== 'primary' && holder.role !== 'arbiter'
   return isReplica ? `${roleName} ${mode === 'async' ? 'asynchrone' : 'synchrone'}` : roleName
 })
-/** Surrounds the database with its crown and label. */
 const databaseHighlight = computed(() => {
   if (!focus?.includes(`${site.name}/database`)) return undefined
   return cluster ? inset(rowsOf(box)[ROW.database], -6) : inset(interior.value, 24, -2)

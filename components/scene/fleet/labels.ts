@@ -12,14 +12,12 @@ import { spanText } from '../../../composables/times.ts'
 import { describeLinkWithEnds } from '../topology/labels.ts'
 import { plural } from '../../../composables/plural.ts'
 
-/** Returns a cluster's status on one site: stopped, restored, with quorum or without. */
 function clusterText({ up, cluster, decides }: SiteView, { restored }: ClusterView): string {
   if (!up) return `cluster ${cluster} : arrêté`
   if (restored && decides) return `cluster ${cluster} : restauré ici`
   return decides ? `cluster ${cluster} : a le quorum` : `cluster ${cluster} sans quorum`
 }
 
-/** A database instance's status. */
 export function databaseStatusText({ role, seq, behind, silent, doubts }: DatabaseNodeView, up: boolean): string {
   if (!up) return role === 'arbiter' ? 'voix perdue' : 'base hors d’atteinte'
   if (role === 'arbiter') return '3ᵉ voix, sans données'
@@ -61,10 +59,8 @@ const MESSAGE_LABELS: Partial<Readonly<Record<FlightView['parcel'], string>>> = 
   orders: 'réglages',
   forward: 'écriture',
 }
-/** Returns a message's label, or '' for unlabelled kinds. */
 export const messageKindLabel = ({ parcel }: FlightView) => MESSAGE_LABELS[parcel] ?? ''
 
-/** Returns the request totals and the status of writes. */
 export function usersText({ served, failed, downSince }: UsersView, at: number): readonly [string, string] {
   const totals =
     failed === 0

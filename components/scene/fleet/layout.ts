@@ -45,7 +45,6 @@ export function fleetLayout({ sites, users }: FleetView, portrait: boolean, deta
   }
 }
 
-/** The path between two sites, or between a user group and a site. */
 export function routeBetween(layout: FleetLayout, from: string, to: string): readonly Point[] {
   if (layout.users[to]) return routeBetween(layout, to, from).toReversed()
   const [users, site] = [layout.users[from], layout.sites[to]]

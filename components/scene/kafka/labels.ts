@@ -11,7 +11,6 @@ import type {
 
 type DeliveryStatus = keyof ClientView['counts']
 
-/** Symbol, singular label and plural label for each outcome of a record. */
 export const DELIVERY_LABELS: Readonly<
   Record<DeliveryStatus, { readonly mark: string; readonly one: string; readonly many: string }>
 > = {
@@ -97,7 +96,6 @@ export function describeClient(client: ClientView): string {
   return `${name}, ${CLIENT_KIND_LABELS[kind]}, ${site === 'Clients' ? 'hors des sites' : `site ${site}`}${kind === 'consumer' ? '' : `, acks=${acks}`} : ${activity}`
 }
 
-/** A client's totals, then its latest records. */
 export function clientHistory(client: ClientView): string {
   const records =
     client.kind === 'consumer' ? client.read : client.sent.map(m => m.number + DELIVERY_LABELS[m.fate].mark)
@@ -106,7 +104,6 @@ export function clientHistory(client: ClientView): string {
 
 export const isDown = ({ status }: BrokerView | ControllerView) => status === 'down' || status === 'destroyed'
 
-/** A site's title bar: its failure, or the rack that its brokers share. */
 export function siteHeading({ brokers, controllers }: KafkaView, name: string) {
   const machines = [...brokers, ...controllers].filter(machine => machine.site === name)
   if (machines.every(isDown))

@@ -4,14 +4,12 @@ import type { KafkaView } from '../../../sim/worlds/kafka/view.ts'
 export interface RecordColumn {
   readonly number: number
   readonly isCommitted: boolean
-  /** Acknowledged, then lost. */
   readonly isLost: boolean
 }
 
 const MAX_COLUMNS = 8
 const ONCE_ACKNOWLEDGED_STATUSES = ['acknowledged', 'copied', 'out-of-reach', 'lost']
 
-/** Returns the columns by partition name. */
 export function recordColumns({ partitions, brokers, clients }: KafkaView): Record<string, RecordColumn[]> {
   const confirmed = clients
     .flatMap(client => client.sent)

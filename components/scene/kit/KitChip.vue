@@ -23,7 +23,6 @@ const {
   x?: number
   y?: number
   size?: number
-  /** Maximum width. */
   width?: number
   tone?: Tone
   mono?: boolean

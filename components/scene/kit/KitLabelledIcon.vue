@@ -17,14 +17,11 @@ const {
   x?: number
   y?: number
   size?: number
-  /** A named colour. */
   tone?: Tone
   label?: string
   /** Room for the label. */
   width?: number
-  /** Draws it dark and dashed. */
   lost?: boolean
-  /** Adds a gold outline. */
   highlight?: boolean
 }>()
 

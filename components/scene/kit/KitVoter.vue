@@ -17,7 +17,6 @@ const {
   x?: number
   y?: number
   r?: number
-  /** Colour of the ring. */
   tone?: Tone
   leader?: boolean
   /** A member without a vote has a dotted ring. */

@@ -67,7 +67,6 @@ const FILES = {
 
 export type IconName = keyof typeof FILES
 
-/** Side of the square in which icons are drawn. */
 export const ICON_GRID = 256
 
 /** Returns the icon's path data. A few Phosphor files hold several paths. */

@@ -19,11 +19,9 @@ export interface LinkEnds {
 }
 
 export interface LinkPlace {
-  /** In order from `from` to `to`. */
   readonly points: readonly Point[]
   readonly middle: Point
   readonly label?: Point & { readonly anchor: 'start' | 'middle' | 'end'; readonly width?: number }
-  /** The pointer target. */
   readonly hit: Box
 }
 
@@ -37,7 +35,6 @@ interface LayoutOptions {
   readonly footer?: number
   /** Width of the footer's left part in landscape; 0 gives the result the whole footer. */
   readonly commandWidth?: number
-  /** Distance between sites in landscape. */
   readonly gap?: number
   /** Size in landscape, for a scene that shares its slide. */
   readonly canvas?: Pick<Box, 'width' | 'height'>
@@ -86,7 +83,6 @@ export function interiorOf(site: Box): Box {
   return inset({ ...site, y: site.y + top, height: site.height - top }, ROOF_OVERHANG + PADDING, PADDING)
 }
 
-/** Splits a box into `count` equal cells, row by row. */
 export function grid(box: Box, count: number, columns = count, gap = 0): Box[] {
   const rows = Math.ceil(count / columns)
   const [width, height] = [(box.width + gap) / columns - gap, (box.height + gap) / rows - gap]
@@ -98,7 +94,6 @@ export function grid(box: Box, count: number, columns = count, gap = 0): Box[] {
   }))
 }
 
-/** The point at `share` (0 to 1) of a polyline's length. */
 export function pointAlong(points: readonly Point[], share: number): Point {
   const lengths = points.slice(1).map((to, i) => Math.hypot(to.x - points[i].x, to.y - points[i].y))
   let remainingLength = Math.max(0, share) * lengths.reduce((sum, length) => sum + length, 0)

@@ -4,12 +4,10 @@ import type { MessageMode } from '../message-filter.ts'
 export interface SceneProps {
   /** Time of the view, µs. */
   readonly at: number
-  /** Whether elements open menus. */
   readonly interactive: boolean
   /** Names of the elements to highlight in gold while playback is paused on a caption. Null otherwise. */
   readonly focus?: readonly string[] | null
   readonly messages?: MessageMode
-  /** Stacks the sites, for an upright phone. */
   readonly portrait?: boolean
   /** Adds the technical details that the interactive lab page shows and slides omit. */
   readonly detail?: boolean

@@ -15,7 +15,6 @@ interface Heading {
   readonly status?: string
 }
 
-/** The title with the site's name, then the status if there is one. */
 export function headingParts({ site, title, status }: Heading): string[] {
   const fullTitle = title === undefined ? siteLabel(site) : joinParts(title, siteName(site))
   return status ? [fullTitle, status] : [fullTitle]

@@ -30,7 +30,6 @@ const MONO_ADVANCE_EM = 0.632
 export const measureText = (text: string, size: number, mono = false): number =>
   mono ? [...text].length * size * MONO_ADVANCE_EM : textWidth(text, size)
 
-/** Returns the lines and the largest size, up to `size`, at which the text fits. */
 export function fitText(text: string, { size, width, lines = 1, mono }: FitOptions): { size: number; lines: string[] } {
   const fitsAt = (candidateSize: number) => (line: string) => measureText(line, candidateSize, mono) <= width
   if (width === Infinity || fitsAt(size)(text)) return { size, lines: [text] }

@@ -23,5 +23,4 @@ export type Tone = keyof typeof TOKENS
 export const inkOf = (tone: Tone) => `var(--${TOKENS[tone].ink})`
 export const fillOf = (tone: Tone) => `var(--${TOKENS[tone].fill})`
 export const siteTone = (index: number): Tone => (['a', 'b'] as const)[index] ?? 'c'
-/** The pale background of the site at this index. */
 export const tintOf = (index: number) => `var(--site-${siteTone(index)}-tint)`

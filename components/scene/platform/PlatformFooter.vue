@@ -31,7 +31,6 @@ const { view, at, layout, focus, detail } = defineProps<{
   at: number
   layout: PlatformLayout
   focus: readonly string[]
-  /** Adds two lines of statistics. */
   detail: boolean
   interactive: boolean
 }>()

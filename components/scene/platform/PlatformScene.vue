@@ -29,7 +29,6 @@ const stableView = stableFields(() => view)
 const isDetailed = computed(() => detail && !portrait)
 const layout = stableComputed(() => layoutOf(stableView, portrait, isDetailed.value))
 const links = stableItems(() => stableView.links)
-/** Names of the elements to highlight. */
 const highlightedNames = computed(() => focus ?? [])
 
 /** A VM that restarts on another site slides there from its initial place. */

@@ -30,7 +30,6 @@ const { view, at, layout, index, focus, detail } = defineProps<{
   /** Simulated time, µs. */
   at: number
   layout: PlatformLayout
-  /** Position of the site in `view.sites`. */
   index: number
   focus: readonly string[]
   /** Adds the names and statuses that a slide has no room for. */

@@ -51,7 +51,6 @@ export type SiteContents = ReturnType<typeof siteContentsOf>
 
 export const isSiteLost = ({ sites }: PlatformView, site: string) => sites.some(s => s.name === site && s.lost)
 
-/** Counts the running control planes that a site can reach. */
 export function countReachableVotes({ vms, links, store }: PlatformView, site: string): number {
   const isCutOff = (other: string) =>
     links.some(({ from, to, cut }) => cut && ((from === site && to === other) || (from === other && to === site)))

@@ -6,7 +6,6 @@ import type { MemberView } from '../../../sim/worlds/platform/store.ts'
 import type { NodeView, PlatformView, PodView, ServiceView, VmView } from '../../../sim/worlds/platform/view.ts'
 import { spanText } from '../../../composables/times.ts'
 
-/** Formats a duration rounded down to whole seconds. */
 export const secondsText = (micros: number) => spanText(micros - (micros % 1_000_000))
 
 /** Formats a fraction ("68,7 %"), rounded down so that any failure shows as less than 100 %. */
@@ -16,7 +15,6 @@ export function percentText(share: number): string {
 }
 
 const countFormat = new Intl.NumberFormat('fr-FR')
-/** "2 880 000", with its no-break spaces. */
 export const countText = (count: number) => countFormat.format(count)
 
 export const rateText = (rate: number) => String(Math.round(rate))
@@ -47,7 +45,6 @@ const PENDING_REASON_LABELS = {
 /** Why the pod cannot be scheduled or started; empty if nothing blocks it. */
 export const pendingReasonText = (pod: PodView) => PENDING_REASON_LABELS[pod.why]
 
-/** Returns the pod's kubectl status, with its role if it is the primary or a blocked operator. */
 export function podStatusText(
   pod: PodView,
   { primary, operator, operatorBlocked }: Pick<PlatformView, 'primary' | 'operator' | 'operatorBlocked'>,
@@ -60,10 +57,8 @@ export function podStatusText(
       : pod.status
 }
 
-/** Whether the API reports the pod as Running although it is dead. */
 export const isStaleRunning = (pod: PodView) => pod.status === 'Running' && pod.ready === '1/1' && !pod.alive
 
-/** Whether the pod is running but not yet ready. */
 export const isStarting = (pod: PodView) => pod.status === 'Running' && pod.ready === '0/1'
 
 export function apiText({ controlPlane }: PlatformView): string {
@@ -81,7 +76,6 @@ export function describePod(pod: PodView, visibleTexts: readonly string[]): stri
   return `${visibleTexts.join(', ')}${status}${staleNote}${pendingReason ? ` : ${pendingReason}` : ''}`
 }
 
-/** A node's accessible name. */
 export function describeNode(node: NodeView): string {
   return `${node.name}${node.tainted ? ', taint' : ''}, ${nodeStatusText(node)}, dernier bail il y a ${secondsText(node.silent)}`
 }

@@ -21,9 +21,7 @@ interface SiteLayout {
   /** The label at the end of each workload's row. */
   readonly workloads: NamedBox[]
   readonly storage: (StorageItem & { readonly box: Box })[]
-  /** Room for the quorum count, the clock or a short note. */
   note?: Box
-  /** Room for the load gauge. */
   load?: Box
 }
 
@@ -116,7 +114,6 @@ const podsOn = (pods: readonly PodView[], node: string) => pods.filter(pod => po
 const nodeHeight = (podCount: number) =>
   NODE_SIZE.headingHeight + Math.max(1, Math.ceil(podCount / 2)) * NODE_SIZE.podRowHeight + NODE_SIZE.gap
 
-/** The height that a site needs for its contents. */
 function heightOf({ controlPlanes, nodes, pods, appVms, storage }: SiteContents, context: LayoutContext): number {
   const { view, grouping, detail, portrait } = context
   const vmRowsHeight = appVms.length > 0 ? LOAD_HEIGHT + ROW_HEIGHT : storage.length > 0 ? ROW_HEIGHT : 0
@@ -162,7 +159,6 @@ function placeSite(site: string, contents: SiteContents, interior: Box, context:
   return siteLayout
 }
 
-/** Places the control planes and the note, and returns the room that is left. */
 function placeControlPlanes(
   siteLayout: SiteLayout,
   contents: SiteContents,

@@ -90,7 +90,6 @@ function vmItems(view: PlatformView, name: string): readonly ActionItem[] {
   ]
 }
 
-/** Returns the other running hosts that can access the VM's disk. */
 function migrationTargets(view: PlatformView, { host, site, disk }: VmView): readonly string[] {
   const hasStretchedStorage = (name: string) =>
     view.sites.some(s => s.name === name && !s.lost && !s.witness) &&

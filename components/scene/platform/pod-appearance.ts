@@ -15,7 +15,6 @@ export interface PodAppearance {
   readonly caption: string
   /** Shown beside the pod in the detailed view. */
   readonly status: string
-  /** The accessible name. */
   readonly label: string
   /** The pod is dead but the API still reports it as Running. */
   readonly isStale: boolean

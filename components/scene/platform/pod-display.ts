@@ -66,7 +66,6 @@ const PENDING_NOTES: Readonly<Record<PodView['why'], string>> = {
 const isReplica = ({ pods, primary }: Pick<PodContext, 'pods' | 'primary'>, pod: PodView) =>
   pod.name !== primary && pods.some(p => p.name === primary && p.workload === pod.workload)
 
-/** Returns the later pods of the same workload that are not terminating. */
 const replacementsOf = ({ pods }: PodContext, pod: PodView) =>
   pods.slice(pods.indexOf(pod) + 1).filter(p => p.workload === pod.workload && p.status !== 'Terminating')
 

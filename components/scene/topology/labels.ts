@@ -21,14 +21,12 @@ export const isSlowed = ({ roundTrip, normal }: AnyLink) => normal !== undefined
 export const blockedDirection = ({ cut, from, to }: AnyLink) =>
   cut === 'forward' ? [from, to] : cut === 'backward' ? [to, from] : null
 
-/** Returns the link's visible label, which may be empty. */
 export function linkLabel(link: AnyLink): string {
   if (isCut(link)) return 'coupé'
   if (isSaturated(link)) return 'saturé'
   return link.latency === undefined ? '' : latencyText(link.roundTrip ?? 2 * link.latency)
 }
 
-/** Describes the link's state for screen readers. */
 export function describeLinkState(link: AnyLink): string {
   const [label, blocked] = [linkLabel(link), blockedDirection(link)]
   if (blocked) {

@@ -31,7 +31,6 @@ export const secondaryItem = (label: string, action: ActionItem['action']): Acti
   more: true,
 })
 
-/** Orders a menu: primary items, the inspector, then secondary items. */
 export const buildMenu = (name: string, items: readonly ActionItem[]): MenuItem[] => [
   ...items.filter(o => !o.more),
   inspectItem(name),

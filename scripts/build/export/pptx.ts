@@ -11,7 +11,6 @@ import type { SourceDeck } from '../deck.ts'
 import { withSheets } from './sheets.ts'
 import type { SheetSource } from './sheets.ts'
 
-/** The width of PowerPoint's widescreen layout. */
 const WIDTH_INCHES = 40 / 3
 
 export function renderPptx(browser: Browser, source: SheetSource, deck: SourceDeck): Promise<Uint8Array> {

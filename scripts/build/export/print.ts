@@ -81,7 +81,6 @@ function toComparable(text: string): string {
     .replaceAll(/[^a-z0-9]+/g, '')
 }
 
-/** The words of each page, in reading order. */
 export async function textsOf(pdf: Uint8Array): Promise<string[]> {
   // PDF.js takes ownership of the bytes and rejects a Buffer, so pass a copy.
   const document = await getDocumentProxy(new Uint8Array(pdf), { verbosity: 0 })

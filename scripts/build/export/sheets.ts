@@ -8,7 +8,6 @@ export interface SheetSource {
   sheetSelector: string
   /** Matches inside a sheet once its content is rendered. */
   readySelector: string
-  /** Extra CSS for the export. */
   style?: string
   /** Device pixel ratio, for screenshots. */
   scale?: number
@@ -91,7 +90,6 @@ async function waitForSheets(page: Page, { sheetSelector, readySelector, onProgr
   }
 }
 
-/** Slidev gives slide 46 at click 0 the id `046-01`. */
 function parseSheetId(id: string): Sheet {
   const match = /^(\d+)-(\d+)$/.exec(id)
   return match ? { slide: Number(match[1]), click: Number(match[2]) - 1 } : {}

@@ -6,7 +6,6 @@ import type { Problem, SourceSlide } from '../deck.ts'
 import { listImages } from './references.ts'
 
 const REMOTE = /^(?:https?:)?\/\//i
-/** A `?query` or `#fragment` after the extension. */
 const URL_SUFFIX = /(?<=\.[a-z\d]{3,4})[?#].*$/i
 const FONT = /\.(?:woff2?|[ot]tf)$/i
 const VIDEO = /\.(?:mp4|m4v|mov|webm|ogv)\b/i

@@ -13,7 +13,6 @@ import { ROOT } from '../deck.ts'
 import { findImage } from './files.ts'
 import { IMAGE_PATH, mapFrontmatterImages, mapMarkdownImages } from './references.ts'
 
-/** The path of a published image inside a built deck. */
 export const PUBLISHED_IMAGE = /assets\/images\/[\da-f]{16}\.[a-z\d]+/
 
 /** Slidev's module ids: the Markdown file's path followed by this suffix, and the resolved headmatter. */

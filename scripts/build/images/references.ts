@@ -51,7 +51,6 @@ export function mapFrontmatterImages(frontmatter: Record<string, unknown>, mapPa
   )
 }
 
-/** The distinct image paths of a slide, as written. */
 export function listImages(markdown: string, frontmatter: Record<string, unknown>): string[] {
   const paths = new Set<string>()
   const collect: MapPath = path => {

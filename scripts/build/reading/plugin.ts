@@ -37,7 +37,6 @@ async function pictureAlts(content: string): Promise<string[]> {
   return (await picturesOf(content)).flatMap(({ picture, hasAlt }) => (hasAlt ? [] : [picture.alt]))
 }
 
-/** The Vite plugin that provides the module. */
 export function readingPage(): Plugin {
   return {
     name: 'deck:reading-page',

@@ -19,7 +19,6 @@ const IMAGE = /<img\b(?:[^>"]|"[^"]*")*>/g
 
 const SLOT_SEPARATOR = '<!-- half -->'
 
-/** @param content the slide's Markdown below its frontmatter */
 export function slideHtml(content: string): string {
   // A path with spaces would not parse as an image.
   const prose = mapMarkdownImages(content, () => 'image')
@@ -45,12 +44,10 @@ export function slideHtml(content: string): string {
   )
 }
 
-/** The `alt` text of a slide's components. */
 export function componentAlts(content: string): string[] {
   return [...content.matchAll(/<[A-Z]\w*\b[^>]*?\salt="([^"]*)"/g)].map(([, alt]) => unescapeHtml(alt))
 }
 
-/** A slide's title without Markdown or HTML, or its number when it has none. */
 export function plainTitle(title: string | undefined, no: number): string {
   return (
     unescapeHtml(
@@ -61,7 +58,6 @@ export function plainTitle(title: string | undefined, no: number): string {
   )
 }
 
-/** Renders inline Markdown, without a surrounding paragraph. */
 export function inlineHtml(line: string): string {
   return markdown.renderInline(line)
 }

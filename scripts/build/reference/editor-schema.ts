@@ -7,7 +7,6 @@ import { SETTING_NAMES } from '../../../sim/formats/setting-names.ts'
 import type { Aliases } from '../../../sim/kernel/normalize.ts'
 import { worldNames } from '../../../sim/run/worlds.ts'
 
-/** The keywords that are read here. */
 export interface JsonSchema {
   type?: string | string[]
   properties?: Record<string, JsonSchema>

@@ -15,14 +15,12 @@ export interface Adjusted {
   readonly scenario: Scenario
   /** Why a click no longer plays as written, by click. */
   readonly changedClicks: ReadonlyMap<number, string>
-  /** Likely mistakes in the changes. */
   readonly warnings: readonly string[]
 }
 
 /** The deck is parsed again at every edit, and an adjusted scenario is played several times. */
 const cache = new Map<string, Adjusted | string>()
 
-/** Returns the adjusted scenario, or a French error message. */
 export async function adjustScenario(
   original: Scenario,
   changes: unknown,

@@ -10,7 +10,6 @@ import { cuesOf } from '../../../sim/run/scenario.ts'
 import { resolveScenarios } from './resolve.ts'
 import { fillFrontmatter, fillMarkdown } from './slide-durations.ts'
 
-/** @param entry path of `slides.md` */
 export function scenarioPreparser(entry: string): SlidevPreparserExtension {
   const root = dirname(entry)
   const markdownPaths = new Set([entry])

@@ -28,7 +28,6 @@ const CONCURRENCY = 4
 /** Simulator seeds tried per random session, because elections are not deterministic. */
 const SEED_ATTEMPTS = 8
 
-/** @throws Error if etcd is missing or its version is not modelled */
 function versionOf(binary: string): string {
   let output: string
   try {
@@ -100,7 +99,6 @@ async function checkSession(
   return false
 }
 
-/** @throws Error unless the text is a range such as "1..200" */
 function parseSeeds(text: string): string[] {
   const [from, to] = /^(\d{1,9})\.\.(\d{1,9})$/.exec(text)?.slice(1).map(Number) ?? []
   if (from === undefined || to < from || to - from >= 10_000)

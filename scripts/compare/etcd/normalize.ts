@@ -13,7 +13,6 @@ export class OutputNormalizer {
   /** Leases, in the order in which they were granted. */
   readonly leases: string[] = []
 
-  /** A member's current hexadecimal id. */
   idOf(name: string): string | undefined {
     return [...this.nameById].findLast(([, knownName]) => knownName === name)?.[0]
   }

@@ -9,7 +9,6 @@ import type { Exchange } from './transcript.ts'
 export const WARM_UP_SECONDS = 7
 /** Time for a process to start, fail to start, or notice its removal. */
 const EXIT_WAIT_SECONDS = 2
-/** Maximum iterations of a `while` loop. */
 const MAX_ITERATIONS = 500
 
 export interface ClusterDriver {

@@ -33,7 +33,6 @@ const LONG_VALUE = 'v'.repeat(200)
 const oneOf = <T>({ random }: SessionDraft, choices: readonly T[]): T => choices[randomInt(random, choices.length)]
 const machines = ({ setup }: SessionDraft) => Array.from({ length: setup.machines }, (_, i) => `m${i + 1}`)
 const initialMembers = (draft: SessionDraft) => machines(draft).slice(0, draft.setup.members)
-/** Returns the text with this probability, otherwise an empty string. */
 const maybe = ({ random }: SessionDraft, text: string, probability = 0.2) => (happens(random, probability) ? text : '')
 
 /** The --endpoints flag: usually a running machine, sometimes any machine, sometimes omitted. */
@@ -112,7 +111,6 @@ function saveSnapshot(draft: SessionDraft): void {
   )
 }
 
-/** Adds a member, and usually starts it. */
 function addMember(draft: SessionDraft): void {
   const name = oneOf(draft, machines(draft))
   etcdctl(draft, `member add ${name} --peer-urls=http://${name}:2380${maybe(draft, ' --learner', 0.4)}`)
@@ -135,7 +133,6 @@ function stop(draft: SessionDraft, name: string, type = 'crash'): void {
   draft.up.delete(name)
 }
 
-/** Stops or pauses a machine, or brings one back. */
 function injectFaultOrRepair(draft: SessionDraft): void {
   const down = initialMembers(draft).filter(name => !draft.up.has(name))
   const [paused] = draft.paused
@@ -158,7 +155,6 @@ function injectFaultOrRepair(draft: SessionDraft): void {
   if (happens(draft.random, 0.85)) draft.lines.push(draft.paused.size > 0 ? 'sleep 7' : 'sleep 4')
 }
 
-/** Restores one initial member, or all of them, from a backup. */
 function restore(draft: SessionDraft): void {
   if (draft.backups.length === 0) return saveSnapshot(draft)
   const hosts = happens(draft.random, 0.6) ? initialMembers(draft) : [oneOf(draft, initialMembers(draft))]
@@ -209,7 +205,6 @@ function operateOnLearner(draft: SessionDraft): void {
   operateOn(draft, name)
 }
 
-/** Operates on the only initial member left running. */
 function operateWithoutQuorum(draft: SessionDraft): void {
   const running = initialMembers(draft).filter(name => draft.up.has(name) && !draft.paused.has(name))
   if (draft.setup.members < 2 || running.length === 0) return
@@ -218,7 +213,6 @@ function operateWithoutQuorum(draft: SessionDraft): void {
   operateOn(draft, survivor)
 }
 
-/** Each generator with its relative weight. */
 const STEPS: readonly (readonly [number, (draft: SessionDraft) => void])[] = [
   [10, draft => etcdctl(draft, oneOf(draft, KEY_COMMANDS)(draft))],
   [4, draft => etcdctl(draft, oneOf(draft, LEASE_COMMANDS)(draft))],

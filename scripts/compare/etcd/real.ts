@@ -23,16 +23,13 @@ interface Machine {
   initialCluster: string
   initialState: 'new' | 'existing'
   process: ChildProcess | null
-  /** The session stopped the process on purpose. */
   stoppedOnPurpose: boolean
-  /** Path of the latest process's log file. */
   log: string
 }
 
 export class RealCluster implements ClusterDriver {
   private readonly folder = mkdtempSync(join(tmpdir(), 'etcd-check-'))
   private readonly machines: Machine[] = []
-  /** Loopback port for each host:port used in the session. */
   private readonly ports = new Map<string, number>()
   private readonly exits: string[] = []
   private startCount = 0
@@ -70,7 +67,6 @@ export class RealCluster implements ClusterDriver {
     return names.map(name => `${name}=http://127.0.0.1:${this.ports.get(`${name}:2380`)}`).join(',')
   }
 
-  /** Assigns a free loopback port to an address of the session. */
   private async assignPort(address: string): Promise<number> {
     const assigned = this.ports.get(address)
     if (assigned !== undefined) return assigned
@@ -92,7 +88,6 @@ export class RealCluster implements ClusterDriver {
     return line.replace(/(?<![\w.-])([a-z][\w-]*:\d{2,5})\b/g, address => `127.0.0.1:${this.ports.get(address)}`)
   }
 
-  /** The reverse of `toLoopback`. */
   private restoreAddresses(text: string): string {
     const names = new Map([...this.ports].map(([address, port]) => [String(port), address]))
     return text.replace(/127\.0\.0\.1:(\d+)/g, (all, port: string) => names.get(port) ?? all)
@@ -185,7 +180,6 @@ export class RealCluster implements ClusterDriver {
     })
   }
 
-  /** Extracts the reason for a process's exit from its log. */
   private exitReason(log: string): string {
     const lines = readFileSync(log, 'utf8').split('\n')
     // Check removal first: since 3.5, a member that learns of it at startup logs a fatal "server is stopping".

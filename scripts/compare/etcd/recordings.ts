@@ -21,7 +21,6 @@ export class Recordings {
     return this.namesOf('.txt')
   }
 
-  /** The versions on which a session was recorded, base version first. */
   versionsOf(name: string): string[] {
     return [
       this.base(name).setup.version,
@@ -75,7 +74,6 @@ export class Recordings {
   }
 }
 
-/** Switches `snapshot restore` and `snapshot status` to etcdutl on versions that have it. */
 export function adaptToVersion(version: string, { title, setup, exchanges }: Transcript): Transcript {
   // `restoredBy` lists the tools that can restore a snapshot in this version.
   const tool = rulesOf(version).restoredBy.at(-1)!

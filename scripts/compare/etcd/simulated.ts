@@ -16,14 +16,11 @@ import type { ClusterDriver } from './play.ts'
 import type { ClusterSetup } from './transcript.ts'
 
 const SECOND = 1_000_000
-/** Simulator seed used for recorded sessions. */
 export const SEED = 17
-/** Startup time of a real etcdctl process. */
 const STARTUP_SECONDS = 0.01
 
 export class SimulatedCluster implements ClusterDriver {
   private readonly engine: Engine<EtcdState>
-  /** Number of simulator events (trace rows) that `takeExits` has read. */
   private rowsRead = 0
   /** "m1: reason" for each `etcd` command line that was rejected, until `takeExits` returns it. */
   private readonly refusedStarts: string[] = []

@@ -14,7 +14,6 @@
 
 /** The initial cluster of a session; other settings are etcd's defaults. */
 export interface ClusterSetup {
-  /** The etcd version that produced the output. */
   readonly version: string
   /** Number of initial members; the remaining machines are spares. */
   readonly members: number
@@ -23,7 +22,6 @@ export interface ClusterSetup {
   readonly quota: number
 }
 
-/** One command and the lines that it printed. */
 export interface Exchange {
   readonly command: string
   readonly output: readonly string[]
@@ -69,7 +67,6 @@ export interface Difference {
   readonly right: Exchange
 }
 
-/** The exchanges in which two sides differ. */
 export function differences(left: readonly Exchange[], right: readonly Exchange[]): Difference[] {
   return left.flatMap((exchange, i) =>
     exchange.output.join('\n') === right[i].output.join('\n') ? [] : [{ line: i + 1, left: exchange, right: right[i] }],

@@ -29,7 +29,6 @@ export interface NetworkOptions {
   readonly sharedPath: string
 }
 
-/** What a host needs from its network. */
 export interface HostContext {
   readonly options: NetworkOptions
   readonly folder: string
@@ -39,7 +38,6 @@ export interface HostContext {
 }
 
 export interface Service {
-  /** Resolves when the program has ended. */
   readonly ended: Promise<unknown>
   readonly kill: (signal: NodeJS.Signals) => void
 }
@@ -69,12 +67,10 @@ export class Host {
     return this.namespaces !== null
   }
 
-  /** Aborted when the current boot ends. */
   get powerSignal(): AbortSignal {
     return this.power.signal
   }
 
-  /** Where a file of the host is on the real machine. */
   path(file: string): string {
     return join(this.network.folder, this.name, file)
   }

@@ -93,7 +93,6 @@ export class Cluster {
     return waitFor(`the API on ${server}`, () => this.kubectl('get --raw /readyz', { server }))
   }
 
-  /** The hosts that HAProxy sends requests to. */
   async balancedHosts(): Promise<string[]> {
     const table = await this.hosts.lb.run(`exec 3<> /dev/tcp/127.0.0.1/9000; echo 'show stat' >&3; cat <&3`)
     const rows = table.split('\n').map(row => row.split(','))

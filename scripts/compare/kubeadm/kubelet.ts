@@ -32,7 +32,6 @@ interface StaticPod {
 
 export const podLog = (host: Host, pod: string) => `/var/log/pods/kube-system_${pod}-${host.name}/${pod}/0.log`
 
-/** Runs until the host loses power. */
 export function startKubelet(host: Host): void {
   host.write('/run/healthz.cfg', HEALTH_SERVER)
   host.start(['haproxy', '-f', '/run/healthz.cfg'], '/var/log/healthz.log')

@@ -96,7 +96,6 @@ async function runTrial(cluster: Cluster, number: number): Promise<LostZoneTrial
 const readLease = (cluster: Cluster, field: string) =>
   cluster.kubectl(`-n kube-system get lease kube-controller-manager -o jsonpath={.spec.${field}}`)
 
-/** Makes the holder of the controller-manager's lease lead etcd too, and returns its name. */
 async function gatherLeaders(cluster: Cluster): Promise<string> {
   const [holder] = (await readLease(cluster, 'holderIdentity')).split('_')
   const members = (await cluster.etcdctl(holder, 'member list')).split('\n').map(line => line.split(', '))

@@ -142,7 +142,6 @@ async function playWithRetries(plan: Plan, machines: MachinePlan): Promise<RealR
   return null
 }
 
-/** Prints the differences and returns whether there were none. */
 async function printComparison(recording: Recording): Promise<boolean> {
   const { plan, versions, changes } = recording
   const differences = await compareWithSimulator(recording)

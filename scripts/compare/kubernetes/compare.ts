@@ -11,7 +11,6 @@ import type { Plan } from './plan.ts'
 
 export interface Difference {
   readonly aspect: 'status' | 'changes' | 'timing'
-  /** Names the workload or the change that differs. */
   readonly label: string
   readonly real: string
   readonly simulated: string
@@ -22,7 +21,6 @@ const LATENCY_SECONDS = 3
 /** A standby polls the leader's Lease every 2 to 4.4 s: one poll sees the last renewal, another sees it expired. */
 const ELECTION_POLL_SECONDS = 2 * 4.4
 const POD_GC_PERIOD_SECONDS = 20
-/** An endpoint count that lasts less is not compared. */
 const MIN_ENDPOINT_COUNT_SECONDS = 1.5
 
 export function compareOutcomes(plan: Plan, real: Outcome, simulated: Outcome): Difference[] {

@@ -8,7 +8,6 @@ export interface NodeState {
 }
 
 interface PodState {
-  /** Differs between a pod and its replacement. */
   readonly id: string
   readonly workload: string
   /** Empty until the pod is scheduled. */
@@ -66,7 +65,6 @@ export function listChanges(at: number, before: ClusterState, after: ClusterStat
   return changes
 }
 
-/** Counts the pods of each workload by status. A Pending status includes the scheduler's reasons. */
 export function summarizePods(pods: readonly PodState[]): Record<string, string> {
   const workloads = [...new Set(pods.map(pod => pod.workload))].sort()
   return Object.fromEntries(

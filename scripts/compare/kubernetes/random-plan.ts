@@ -141,7 +141,6 @@ function generateWorkload(random: Stream, workloadNumber: number): WorkloadDescr
   const commonFields: WorkloadDescription = {
     name,
     kind,
-    // From container start to ready.
     start: 3 * MICROS_PER_SECOND,
     resources: maybe(random, 0.5, { requests: resourceRequests }),
     nodeSelector: maybe(random, 0.15, pick<Record<string, string>>(random, [{ disk: 'ssd' }, { [ZONE_LABEL]: 'A' }])),

@@ -20,7 +20,6 @@ const PENDING_RETRY_MICROS = 30_000_000
 /** Long enough for the simulator to create and schedule a replacement. */
 const EVICTION_INTERVAL_MICROS = 300_000
 
-/** Returns the differences, for the order of the workloads that has the fewest. */
 export async function compareWithSimulator(recording: Recording): Promise<Difference[]> {
   const { plan, changes, versions } = recording
   const settings = {
@@ -79,7 +78,6 @@ function countTaintsBeforeStop(changes: readonly Change[]): number {
   return taintedCount < lostCount ? Math.min(taintedCount, 2) : 0
 }
 
-/** Whether a pod of the workload was bound between two of its evictions from the same node. */
 function isBoundBetweenEvictions(changes: readonly Change[], workload: string): boolean {
   const workloadChanges = changes.filter(([, , subject]) => subject === workload)
   const evictedNodes = (part: Change[]) => part.filter(([, kind]) => kind === 'pod-terminating').map(nodeOf)

@@ -32,7 +32,6 @@ const LOG_OPTIONS = [
   'rootLogger.level=info',
   'rootLogger.appenderRef.out.ref=out',
 ]
-/** Counters of `_cluster/health` that are zero in an idle cluster. */
 const ACTIVITY_COUNTERS = [
   'relocating_shards',
   'initializing_shards',
@@ -60,7 +59,6 @@ export class OpenSearchCluster {
     return (await this.request<{ version: { number: string } }>('GET', '')).version.number
   }
 
-  /** Returns the allocation after each step. */
   async play({ awareness, forcedZones, indices, steps, fault }: AllocationCase): Promise<Allocation[]> {
     await this.setPresentNodes(steps[0].split(' '), 'pause')
     await this.request('PUT', '_cluster/settings', {

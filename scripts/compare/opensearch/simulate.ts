@@ -8,7 +8,6 @@ import type { Allocation, AllocationCase } from './cases.ts'
 /** Covers fault detection, delayed allocation and all relocations at default timings. */
 const STEP_MICROS = 180_000_000
 
-/** Returns the allocation after each step. */
 export function simulate(
   { awareness, forcedZones = [], indices, steps, fault }: AllocationCase,
   seed: number,

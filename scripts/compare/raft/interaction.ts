@@ -7,12 +7,10 @@ import { formatProgress, constantName, parseChanges } from './notation.ts'
 import { isEnabled, positionalsOf, valuesOf } from './script.ts'
 import type { Command } from './script.ts'
 
-/** The timings that the scripts are written for. */
 const TIMING = { electionTick: 3, heartbeatTick: 1 }
 
 const numberOf = (command: Command, key: string, fallback = 0) => Number(valuesOf(command, key)[0] ?? fallback)
 
-/** Returns a function that runs one command of a script on a shared cluster, and returns its output lines. */
 export function createInteractionDriver(): (command: Command) => string[] {
   const cluster = new Cluster()
   let logLevel = 'debug'
@@ -101,7 +99,6 @@ function addNodes(cluster: Cluster, count: number, command: Command): void {
   for (let i = 0; i < count; i++) cluster.add(options, snapshot)
 }
 
-/** Runs `propose` or `propose-conf-change`, and returns whether the node accepted the proposal. */
 function propose(cluster: Cluster, command: Command): boolean {
   const [id, payload] = positionalsOf(command)
   const node = cluster.node(Number(id))

@@ -27,7 +27,6 @@ export class Drill {
     this.watcher = new Watcher(cluster)
   }
 
-  /** Runs `task` once site A is lost. */
   static use<T>(failure: Failure, task: (drill: Drill) => Promise<T>): Promise<T> {
     return Cluster.use(failure, async cluster => {
       const drill = new Drill(cluster, failure)

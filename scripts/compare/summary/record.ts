@@ -10,7 +10,6 @@ const CHECKED_BLOCK = /^(kubernetes|runbook)-/
 export interface SummaryRun {
   readonly versions: Readonly<Record<string, string>>
   readonly findings: object
-  /** By name: each block's text, or in the record its hash. */
   readonly blocks: Readonly<Record<string, string>>
 }
 
@@ -24,7 +23,6 @@ export function hashBlocks(run: SummaryRun): SummaryRun {
   return { ...run, blocks: Object.fromEntries(Object.entries(run.blocks).map(([name, code]) => [name, hashOf(code)])) }
 }
 
-/** Writes one line per case. */
 export function saveRun(name: string, run: SummaryRun): void {
   const runs = Object.entries({ ...readRecord(), [name]: hashBlocks(run) })
   const lines = runs.map(([key, value]) => `  "${key}": ${JSON.stringify(value)}`).sort()

@@ -7,7 +7,6 @@ import { parse } from 'vue/compiler-sfc'
 import { MASK } from './markdown-text.ts'
 
 export interface CodeText {
-  /** Line of the file, from 1. */
   line: number
   text: string
 }
@@ -17,7 +16,6 @@ const TEXT_ATTRIBUTES = new Set(['aria-label', 'alt', 'title', 'label', 'placeho
 const FRENCH_HINT =
   /[À-ÖØ-öø-ɏ«»\u00A0\u202F]|(?:\b[cdjlmnst]|qu)’(?!s\b)|(?:^|\s)(?:le|la|les|un|une|de|du|des|est|par|sur|vers|et|au|aux|en|ne|pas|sans|avec|dans|pour|aucune?)\s/i
 
-/** The string literals of a TypeScript source that look French. */
 export function stringsOf(source: string, firstLine = 1, shouldKeep = looksFrench): CodeText[] {
   const file = ts.createSourceFile('source.ts', source, ts.ScriptTarget.Latest, true)
   const texts: CodeText[] = []
@@ -34,7 +32,6 @@ export function stringsOf(source: string, firstLine = 1, shouldKeep = looksFrenc
   return texts
 }
 
-/** The French text of a Vue file's template, attributes and scripts. */
 export function vueTexts(source: string): CodeText[] {
   const { descriptor } = parse(source)
   const texts = [descriptor.script, descriptor.scriptSetup].flatMap(script =>

@@ -23,20 +23,16 @@ const QUOTED_TITLE = /(«\s)[^»]+(\s»)/g
 const BUILT_IN_CAPTIONS = new Set(scenarios.flatMap(cuesOf))
 
 export type TextKind =
-  /** On the slide. */
   | 'title'
   | 'body'
   | 'table'
   | 'label'
   | 'source'
-  /** Text alternative for screen readers. */
   | 'alt'
-  /** Spoken notes and private notes. */
   | 'note'
   | 'private'
   /** The written version. */
   | 'written'
-  /** Captions, and text from the code or the glossary. */
   | 'interface'
 
 interface DeckText {
@@ -58,7 +54,6 @@ export interface SlideText {
   texts: DeckText[]
 }
 
-/** The text and notes of each slide, in order. */
 export async function slideTexts(root: string = ROOT): Promise<SlideText[]> {
   const { slides } = await readDeck(root)
   return Promise.all(slides.map(slide => slideText(slide, root)))
@@ -74,7 +69,6 @@ export async function deckTexts(root: string = ROOT): Promise<DeckText[]> {
   })
 }
 
-/** Collects a slide's Markdown, frontmatter, pictures and notes. */
 async function slideText(slide: SourceSlide, root: string): Promise<SlideText> {
   const { file, frontmatter, raw, content } = slide
   // The cover shows the deck's own title.
@@ -176,7 +170,6 @@ async function pictureTexts(path: string): Promise<{ kind: 'alt' | 'label'; line
   return [...found.values()]
 }
 
-/** The French text of the code, the built-in scenarios and the glossary. */
 export function interfaceTexts(root: string = ROOT): DeckText[] {
   const files = filesUnder(root, ['components', 'layouts', 'sim', 'composables', 'setup'])
   const rootComponents = readdirSync(root).filter(name => name.endsWith('.vue'))
@@ -233,7 +226,6 @@ export function interfaceTexts(root: string = ROOT): DeckText[] {
   ]
 }
 
-/** Where a caption of the catalogue is written. */
 function locateCaption(caption: string, sources: { file: string; source: string }[]): { file: string; line: number } {
   for (const { file, source } of sources)
     if (source.includes(caption)) return { file, line: linesBefore(source, caption) + 1 }

@@ -10,7 +10,6 @@ type PieceKind = 'title' | 'body' | 'table' | 'alt'
 
 interface Piece {
   kind: PieceKind
-  /** Line in the input, from 0. */
   line: number
   /** Spaces are kept as they are, no-break ones included. */
   text: string
@@ -18,7 +17,6 @@ interface Piece {
   words: number
 }
 
-/** Attributes that are shown or read aloud. */
 const TEXT_ATTRIBUTES = /\s(?:alt|title|label|aria-label|caption)="([^"]*)"/g
 const TAG = /<\/?[A-Za-z][\w.-]*(?:\s+[^\s"'=<>/]+(?:\s*=\s*(?:"[^"]*"|'[^']*'))?)*\s*\/?>/g
 
@@ -60,12 +58,10 @@ export function markdownPieces(markdown: string): Piece[] {
   return pieces.filter(({ text }) => text !== '').sort((a, b) => a.line - b.line)
 }
 
-/** Counts words, ignoring standalone punctuation. */
 export function countProseWords(text: string): number {
   return text.split(/\s+/).filter(word => /[\p{L}\p{N}]/u.test(word)).length
 }
 
-/** The cells of one row of a Markdown table. */
 export function cellsOf(row: string): string[] {
   return row
     .trim()
@@ -74,7 +70,6 @@ export function cellsOf(row: string): string[] {
     .map(cell => cell.replaceAll('\\|', '|').trim())
 }
 
-/** Converts inline Markdown to plain text, with code and English masked. */
 export function inlineText(text: string): string {
   return stripInlineMarkup(text).replaceAll(/\u0001[^\u0002]*\u0002/g, MASK)
 }
@@ -119,7 +114,6 @@ function stripNonProse(markdown: string): string {
     )
 }
 
-/** Replaces `<br>` with a space and drops other tags, keeping their newlines. */
 function stripTag(tag: string): string {
   return (/^<br\b/i.test(tag) ? ' ' : '') + newlinesOf(tag)
 }

@@ -7,7 +7,6 @@ import { cellsOf } from './markdown-text.ts'
 const QUANTITY =
   /(?<![\p{L}\d])\d[\d,\u00A0\u202F]*[\s\u00A0\u202F](?:%|(?:ns|µs|ms|s|min|h|secondes?|millisecondes?|minutes?|heures?|jours?|fois|[KMGT]i?o|[kMGT]?bit\/s|km|mots?)(?![\p{L}’]))/u
 
-/** The rows of every table whose header has these columns. */
 export function tableRows(markdown: string, columns: readonly string[]): string[][] {
   const lines = markdown.split(/\r?\n/)
   const isHeader = (line: string): boolean => cellsOf(line).join('|').toLowerCase() === columns.join('|')
@@ -19,7 +18,6 @@ export function tableRows(markdown: string, columns: readonly string[]): string[
   })
 }
 
-/** Lists the missing and invalid rows. */
 export function sourceProblems(
   markdown: string,
   slides: readonly Pick<SlideText, 'file' | 'line' | 'title' | 'frontmatter' | 'texts'>[],

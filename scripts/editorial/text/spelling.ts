@@ -13,7 +13,6 @@ const CLITIC =
   /(?<=.)-(?:t-(?:il|elle|on|ils|elles)|je|tu|ce|il|elle|on|nous|vous|ils|elles|moi|toi|lui|leur|le|la|les|y|en|là|ci|m’en|t’en)$/i
 const TECHNICAL_TOKEN = /[\p{L}\d]\.[\p{L}\d]|[_=@\\<>{}\d]|^\/|\/$|^-/u
 
-/** @returns the unknown words, in order, as they are written */
 export function unknownWords(text: string, lexicon: Lexicon): string[] {
   return text
     .replaceAll(/[\u00AD\u2060]/g, '')

@@ -14,7 +14,6 @@ export interface Rule {
 
 export interface Finding {
   rule: Rule
-  /** The match with its surrounding text. */
   excerpt: string
 }
 

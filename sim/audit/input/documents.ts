@@ -9,7 +9,6 @@ import { InputError, LIMITS } from './limits.ts'
 
 export interface ParsedValue {
   readonly value: unknown
-  /** Offset of the end of the value in the text. */
   readonly end: number
 }
 
@@ -23,7 +22,6 @@ const TOO_DEEP_YAML_PATTERN = new RegExp(`^[ ?-]{${4 * LIMITS.depth}}|(?:[[{] ?)
 const errorAt = (text: string, offset: number, cause: string) =>
   new InputError(`Lecture impossible ${formatPosition(positionAt(text, offset))} : ${cause}.`)
 
-/** Reads one JSON value, or several in a row. */
 export function* readJson(text: string): Generator<ParsedValue> {
   let [depth, start] = [0, 0]
   for (let i = 0; i < text.length; i++) {

@@ -9,7 +9,6 @@ import { ZONE_LABELS } from '../sites.ts'
 import type { Volume } from '../types.ts'
 import type { Dump, ObjectOf, Pod } from './objects.ts'
 
-/** Volume types that need no storage outside the node. */
 const NODE_LOCAL_VOLUME_TYPES = ['emptyDir', 'configMap', 'secret', 'projected', 'downwardAPI', 'hostPath', 'image']
 
 /** The nodes of each Longhorn volume's healthy replicas, by volume handle. */

@@ -30,9 +30,7 @@ export interface Group {
 }
 
 export interface GroupOptions extends Partial<RaftOptions> {
-  /** Index of the snapshot that the node starts from. */
   readonly index?: number
-  /** Configuration in that snapshot. */
   readonly conf?: Partial<ConfState>
 }
 
@@ -82,7 +80,6 @@ export function addNode(group: Group, { index = 0, conf, ...options }: GroupOpti
 
 export const nodeOf = (group: Group, id: NodeId): RaftNode => group.nodes[id - 1]
 
-/** Handles one `Ready` of a member. */
 export function handleReady(group: Group, id: NodeId): Ready {
   const node = nodeOf(group, id)
   refill(node)
@@ -103,7 +100,6 @@ export function handleReady(group: Group, id: NodeId): Ready {
   return batch
 }
 
-/** Delivers and returns the pending messages for a member. */
 export function receive(group: Group, id: NodeId, matches: (m: Message) => boolean = () => true): Message[] {
   const received = group.inFlight.filter(m => m.to === id && matches(m))
   const rest = group.inFlight.filter(m => !received.includes(m))
@@ -115,7 +111,6 @@ export function receive(group: Group, id: NodeId, matches: (m: Message) => boole
   return received
 }
 
-/** Drops and returns the pending messages for a member. */
 export function dropMessages(group: Group, id: NodeId): Message[] {
   const lost = group.inFlight.filter(m => m.to === id)
   group.inFlight.splice(0, Infinity, ...group.inFlight.filter(m => m.to !== id))
@@ -138,12 +133,10 @@ export function stabilize(group: Group, ...ids: readonly NodeId[]): void {
   }
 }
 
-/** Compacts a member's log up to `index`. */
 export function compactLog(group: Group, id: NodeId, index: number): void {
   compact(nodeOf(group, id), index)
 }
 
-/** A member's progress, as tracked by the leader. */
 export function peerStatus(group: Group, leader: NodeId, id: NodeId): PeerStatus | undefined {
   return status(nodeOf(group, leader)).progress.find(p => p.id === id)
 }

@@ -50,7 +50,6 @@ function topologyOf(state: ElasticState, kernel: Kernel): Topology<'node'> {
   }
 }
 
-/** Starts a process from its persisted state. Connections to the previous process are reset. */
 export function startNode(state: ElasticState, kernel: Kernel, node: NodeState): void {
   const process = kernel.processes[node.index]
   process.status = ProcessStatus.Up

@@ -18,11 +18,9 @@ interface Relocation {
   readonly shard: Shard
   readonly source: Copy
   readonly to: number
-  /** A `RelocationReason`. */
   readonly reason: number
 }
 
-/** The next relocation to start, if any. */
 export function findRelocation(state: ElasticState, cluster: ClusterState): Relocation | undefined {
   const movable = cluster.shards
     .filter(shard => !shard.copies.some(isRelocationTarget))

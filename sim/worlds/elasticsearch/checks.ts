@@ -8,7 +8,6 @@ import { send } from './transport.ts'
 /** cluster.fault_detection.{leader_check,follower_check}.{interval,timeout,retry_count}; µs. */
 export const CHECK_SETTINGS = { interval: 1_000_000, timeout: 10_000_000, retries: 3 }
 
-/** Sets the followers that the master checks. */
 export function startFollowerChecks(
   state: ElasticState,
   kernel: Kernel,

@@ -58,7 +58,6 @@ export function startRequest(
   schedule(kernel, timeoutOf(state, request) + CLIENT_GRACE_PERIOD, ScheduledKind.ClientDeadline, NO_OWNER, id)
 }
 
-/** Sends the request to the first of `nodes` that accepts a connection. */
 function sendRequest(state: ElasticState, kernel: Kernel, request: Request, nodes: readonly number[]): void {
   const { endpoint } = state.clients[request.client]
   for (const to of nodes) {
@@ -117,7 +116,6 @@ export function handleClientDeadline(state: ElasticState, kernel: Kernel, id: nu
   endRequest(kernel, request, request.kind === 'index' ? Outcome.Unknown : Outcome.Failed, EndReason.Timeout)
 }
 
-/** Ends the client's pending requests to a node that closed the connection. */
 export function handleConnectionLost(state: ElasticState, kernel: Kernel, client: Client, node: number): void {
   for (const request of state.requests) {
     if (request.client !== client.index || request.node !== node || request.outcome !== Outcome.Waiting) continue
@@ -228,7 +226,6 @@ export function handleReadResponse(state: ElasticState, kernel: Kernel, node: No
   respond(state, kernel, node, pending, Outcome.Ok, EndReason.None, message.seq)
 }
 
-/** Ends a request that timed out on its coordinating node. */
 export function handleRequestTimeout(state: ElasticState, kernel: Kernel, node: NodeState, id: number): void {
   const pending = node.pendingRequests.find(c => c.requestId === id)
   if (!pending) return

@@ -74,7 +74,6 @@ export function handlePeersRequest(state: ElasticState, kernel: Kernel, node: No
   send(state, kernel, node.index, message.from, 'PeersResponse', { term: node.term, leader: node.leader })
 }
 
-/** Removes a discovered peer whose connection has closed. */
 export function forgetPeer(state: ElasticState, kernel: Kernel, node: NodeState, peer: number): void {
   if (!node.peers.some(p => p.node === peer)) return
   node.peers = node.peers.filter(p => p.node !== peer)

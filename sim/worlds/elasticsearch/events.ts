@@ -14,7 +14,6 @@ import { MESSAGE_ANIMATION_MS, SHARD_EVENTS } from './shard-events.ts'
 import { Mode } from './state.ts'
 import { Msg, ENUM_NAMES, StopReason } from './enums.ts'
 
-/** Filters offered in the event log. */
 export const EVENT_GROUPS: readonly EventGroup[] = [
   { id: 'votes', title: 'Votes' },
   { id: 'state', title: 'État du cluster' },
@@ -55,7 +54,6 @@ const SECONDARY_MESSAGES: readonly number[] = [
   Msg.RecoveryData,
 ]
 
-/** Timeline landmark for the start or the end of a master's term. */
 function termLandmark(event: EventFields<'node' | 'from' | 'to' | 'term'>, names: Names): Landmark | null {
   if (event.to === Mode.Leader) {
     const [term, master] = [event.term, names.node(event.node)]

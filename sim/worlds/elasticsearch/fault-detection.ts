@@ -81,7 +81,6 @@ export function handleFollowerCheckResponse(
   } satisfies CheckTimer)
 }
 
-/** Returns the running leader check, or null if the timer is stale. */
 function currentLeaderCheck(node: NodeState, { node: leader, seq, term }: CheckTimer) {
   const check = node.leaderCheck
   return check?.node === leader && check.seq === seq && node.term === term && node.mode === Mode.Follower ? check : null

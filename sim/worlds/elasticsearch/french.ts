@@ -31,7 +31,6 @@ export const namesOf = (state: ElasticState): Names => ({
 type Narrator<Field extends string> = (event: EventFields<Field>, names: Names) => string | null
 
 export const formatMillis = (micros: number) => `${String(Math.round(micros / 100) / 10).replace('.', ',')}\u00a0ms`
-/** For example "logs[0]". */
 export const nameOfShard = (event: EventFields<'index' | 'shard'>, names: Names) =>
   `${names.index(event.index)}[${event.shard}]`
 

@@ -19,7 +19,6 @@ export interface FuzzCase {
   readonly until: number
 }
 
-/** Returns a seeded random integer in [0, bound). */
 type RandomBelow = (bound: number) => number
 
 function randomCluster(randomBelow: RandomBelow, chance: (p: number) => boolean): ElasticDescription {
@@ -74,7 +73,6 @@ function randomCluster(randomBelow: RandomBelow, chance: (p: number) => boolean)
 
 const FAULT_KINDS = ['crash', 'pause', 'isolate', 'cut-nodes', 'cut-sites', 'lose-site', 'delay'] as const
 
-/** Returns a fault and the action that repairs it. */
 function randomFault(
   kind: (typeof FAULT_KINDS)[number],
   randomBelow: RandomBelow,
@@ -130,7 +128,6 @@ function randomFault(
   }
 }
 
-/** `seconds` is the duration in virtual time. */
 export function generateFuzzCase(seed: number, seconds: number): FuzzCase {
   // The stream's name is part of the seed: renaming it would change every case.
   const stream = streamOf(createRandom(seed), 'storm')

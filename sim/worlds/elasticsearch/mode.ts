@@ -48,7 +48,6 @@ export function leaveCandidacy(node: NodeState): void {
   node.peers = []
 }
 
-/** Resets the volatile state of a node that has just started. */
 export function startCoordinator(state: ElasticState, kernel: Kernel, node: NodeState): void {
   Object.assign(node, {
     mode: Mode.Candidate,
@@ -115,7 +114,6 @@ export function updateMaxTermSeen(state: ElasticState, kernel: Kernel, node: Nod
   ensureTermAtLeast(state, kernel, node, node.index, node.maxTermSeen)
 }
 
-/** Cancels the publication of a node that is no longer master. */
 export function failPublication(kernel: Kernel, node: NodeState, reason: number): void {
   const { publication } = node
   if (publication === null) return

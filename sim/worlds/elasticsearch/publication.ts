@@ -28,7 +28,6 @@ const LAG_TIMEOUT = 90_000_000
 
 const toBitmask = (nodes: readonly number[]) => nodes.reduce((bits, n) => bits | (1 << n), 0)
 
-/** Queues cluster state update tasks on the master. */
 export function submitTasks(state: ElasticState, kernel: Kernel, leader: NodeState, ...tasks: readonly Task[]): void {
   if (leader.mode !== Mode.Leader) return
   leader.tasks = [...leader.tasks, ...tasks]
@@ -96,7 +95,6 @@ function computeNextState(
   return { ...rerouted, term: leader.term, version: previous.version + 1, votingConfig }
 }
 
-/** Computes the best voting configuration from the nodes that voted for this master. */
 function bestVotingConfig(state: ElasticState, leader: NodeState, members: readonly number[]): readonly number[] {
   const voters = leader.joins.map(j => j.from)
   const liveVoters = members.filter(n => state.nodes[n].isMasterEligible && voters.includes(n))
@@ -168,7 +166,6 @@ export function handlePublish(state: ElasticState, kernel: Kernel, node: NodeSta
   send(state, kernel, node.index, message.from, 'PublishResponse', { term: node.term, version: next.version, join })
 }
 
-/** Returns the publication in progress if it has this version. */
 function currentPublication(leader: NodeState, version: number): Publication | null {
   const { publication } = leader
   return leader.mode === Mode.Leader && publication !== null && publication.state.version === version
@@ -223,7 +220,6 @@ export function handleApplyCommit(state: ElasticState, kernel: Kernel, node: Nod
   send(state, kernel, node.index, message.from, 'CommitAck', { term: message.term, version: message.version })
 }
 
-/** Applies the accepted cluster state, now known to be committed. */
 function applyAcceptedState(state: ElasticState, kernel: Kernel, node: NodeState): void {
   if (node.acceptedState.committedConfig !== node.acceptedState.votingConfig)
     node.acceptedState = { ...node.acceptedState, committedConfig: node.acceptedState.votingConfig }
@@ -297,7 +293,6 @@ export function handlePublishTimeout(state: ElasticState, kernel: Kernel, leader
   else becomeCandidate(state, kernel, leader, ModeReason.PublishTimeout)
 }
 
-/** Removes the nodes that have not applied `version` within the lag timeout. */
 export function handleLagTimeout(state: ElasticState, kernel: Kernel, leader: NodeState, version: number): void {
   if (leader.mode !== Mode.Leader) return
   const lagging = leader.acceptedState.nodes.filter(n => n !== leader.index && leader.appliedVersionByNode[n] < version)

@@ -8,12 +8,10 @@
  */
 import type { ClusterState, ElasticState, Join, NodeState, Publication } from './state.ts'
 
-/** More than half of a configuration. */
 export function isQuorum(config: readonly number[], votes: readonly number[]): boolean {
   return 2 * config.filter(node => votes.includes(node)).length > config.length
 }
 
-/** Whether the votes are enough to elect a master or commit a state. */
 export function hasQuorum(
   state: ElasticState,
   { committedConfig, votingConfig }: Pick<ClusterState, 'committedConfig' | 'votingConfig'>,
@@ -64,7 +62,6 @@ export function canWinElection(state: ElasticState, node: NodeState, joins: read
   return !(fullNodeJoins.some(hasSameState) && node.acceptedState.term > 0 && fullNodeJoins.every(hasSameState))
 }
 
-/** The subset of the world state that `reconfigure` needs. */
 interface ReconfigurationInput {
   readonly nodes: readonly { readonly id: number }[]
   readonly settings: { readonly autoShrink: boolean }

@@ -10,7 +10,6 @@ import { EventCode, recordEvent } from './events.ts'
 import { CopyStatus } from './state.ts'
 import type { ClusterState, Copy, ElasticState, NodeState, Shard } from './state.ts'
 
-/** Starts every relocation that the balancer asks for. */
 export function startRelocations(
   state: ElasticState,
   kernel: Kernel,

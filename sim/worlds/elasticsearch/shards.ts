@@ -39,7 +39,6 @@ export function shardByKey(cluster: ClusterState | null, shardKey: number): Shar
   return cluster?.shards.find(s => toShardKey(s.indexId, s.shardId) === shardKey)
 }
 
-/** Reconciles the node's local copies with the routing table it has applied. */
 export function reconcileCopies(state: ElasticState, kernel: Kernel, node: NodeState): void {
   const cluster = node.appliedState
   if (cluster === null) return
@@ -189,7 +188,6 @@ function reportToMaster(
     })
 }
 
-/** Makes a local copy primary and resyncs the other copies with it. */
 function promote(state: ElasticState, kernel: Kernel, node: NodeState, localCopy: LocalCopy, shard: Shard): void {
   localCopy.isPrimary = true
   localCopy.primaryTerm = shard.primaryTerm
@@ -197,7 +195,6 @@ function promote(state: ElasticState, kernel: Kernel, node: NodeState, localCopy
     replicate(state, kernel, node, localCopy, RESYNC, NO_NODE)
 }
 
-/** Applies a write from a coordinating node on the primary, then replicates it. */
 export function handlePrimaryOp(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
   const localCopy = localCopyOf(node, message.shardKey)
   if (isWriteBlocked(node) || !localCopy?.isOpen || !localCopy.isPrimary || !localCopy.isStarted) {
@@ -306,7 +303,6 @@ export function handleReplicateAck(state: ElasticState, kernel: Kernel, node: No
   tryCompleteReplication(state, kernel, node, replication)
 }
 
-/** Reports a disconnected peer's copies as failed if writes to them were in flight. */
 export function failCopiesOnPeer(state: ElasticState, kernel: Kernel, node: NodeState, peer: number): void {
   for (const { shardKey, unackedAllocationIds } of node.replications) {
     const copy = shardByKey(node.appliedState, shardKey)?.copies.find(c => c.node === peer)
@@ -342,7 +338,6 @@ function tryCompleteReplication(state: ElasticState, kernel: Kernel, node: NodeS
     if (!assignedIds.includes(allocationId)) reportToMaster(state, kernel, node, 'ShardFailed', shardKey, allocationId)
 }
 
-/** Tells the master which shard copies are on this node's disk. */
 export function handleListStores(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
   const storedCopies = node.copies.map(c => ({ shardKey: c.shardKey, allocationId: c.allocationId }))
   send(state, kernel, node.index, message.from, 'Stores', { term: message.term, storedCopies })

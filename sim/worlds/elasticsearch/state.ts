@@ -17,7 +17,6 @@ export type Mode = (typeof Mode)[keyof typeof Mode]
 export const CopyStatus = { Unassigned: 0, Initializing: 1, Started: 2 } as const
 export type CopyStatus = (typeof CopyStatus)[keyof typeof CopyStatus]
 
-/** One copy of a shard in the routing table. */
 export interface Copy {
   readonly isPrimary: boolean
   /** `NO_NODE` while it is unassigned. */
@@ -41,7 +40,6 @@ export interface Shard {
   readonly copies: readonly Copy[]
 }
 
-/** The state that the master publishes to all nodes. */
 export interface ClusterState {
   readonly term: number
   readonly version: number
@@ -63,7 +61,6 @@ export interface Join {
   readonly acceptedVersion: number
 }
 
-/** Data of a shard on a node's disk. */
 export interface LocalCopy {
   readonly shardKey: number
   allocationId: number
@@ -90,7 +87,6 @@ export interface Replication {
   unackedAllocationIds: number[]
 }
 
-/** A client request pending on its coordinating node. */
 export interface PendingRequest {
   readonly requestId: number
   /** Node the request was forwarded to, or `NO_NODE` while it waits for a master or a primary. */
@@ -106,7 +102,6 @@ export interface PeerCheck {
   failureCount: number
 }
 
-/** The master's progress in getting one cluster state accepted, committed and applied. */
 export interface Publication {
   readonly state: ClusterState
   readonly targets: readonly number[]
@@ -161,7 +156,6 @@ export interface NodeState {
   mode: Mode
   leader: number
   maxTermSeen: number
-  /** Last committed state the node has applied, or null if none. */
   appliedState: ClusterState | null
   hasJoinedSinceStart: boolean
   joins: Join[]
@@ -205,7 +199,6 @@ export interface Request {
   outcome: Outcome
   endReason: number
   answeredAt: number
-  /** Documents that a read counted. */
   docCount: number
 }
 

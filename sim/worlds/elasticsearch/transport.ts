@@ -28,7 +28,6 @@ export interface Message {
   readonly isMisrouted: boolean
   readonly join: Join | null
   readonly state: ClusterState | null
-  /** The master known to the sender. */
   readonly leader: number
   /** Sequence number of a check, pre-vote round or replication; the document count in answers to reads. */
   readonly seq: number
@@ -108,7 +107,6 @@ export function send(
 /** Owner of events addressed to clients, which have no process. */
 const NO_OWNER = -1
 
-/** Returns true, and records the loss, if the link was cut while the message was in flight. */
 export function dropIfLinkWasCut(state: ElasticState, kernel: Kernel, { from, to, kind, sentAt }: Message): boolean {
   if (from === to || !isLostInTransit(state.network, from, to, sentAt)) return false
   if (!isFaultDetection(kind)) recordEvent(kernel, EventCode.MessageLost, from + 1, to + 1, kind, LossReason.LinkCut)

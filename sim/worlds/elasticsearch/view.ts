@@ -44,7 +44,6 @@ export interface NodeView {
   readonly name: string
   readonly site: string
   readonly status: 'up' | 'down' | 'paused'
-  /** The node has the master role. */
   readonly eligible: boolean
   readonly votingOnly: boolean
   readonly data: boolean
@@ -55,15 +54,12 @@ export interface NodeView {
   /** Versions of the node's last accepted and last applied cluster states. */
   readonly accepted: number
   readonly applied: number
-  /** Name of the master it knows, or ''. */
   readonly master: string
   /** The node is in the latest committed voting configuration. */
   readonly voter: boolean
   /** The node rejects writes because it has no master or no cluster state yet. */
   readonly blocked: boolean
-  /** Votes received in this term, for a candidate. */
   readonly votes: number
-  /** The node it voted for in its current term, or ''. */
   readonly votedFor: string
   /** Upper bound of the random delay before its next election attempt, µs. 0 if none is scheduled. */
   readonly electionWindow: number
@@ -263,7 +259,6 @@ function clusterView(state: ElasticState, { now }: Kernel, cluster: ClusterState
   }
 }
 
-/** The fields that differ when the copy with this allocation id is relocating. */
 function relocationView(state: ElasticState, copies: readonly Copy[], allocation: number) {
   const target = copies.find(c => c.sourceAllocationId === allocation)
   return target && { state: 'RELOCATING' as const, relocatingTo: nameOf(state, target.node) }

@@ -82,7 +82,6 @@ import { handleFollowerCheckNext } from './checks.ts'
 
 export const elasticsearch: World<ElasticDescription, ElasticState, ElasticAction, ElasticView> = {
   id: 'elasticsearch',
-  // The event used to count messages.
   messageSentEvent: 'message-sent',
   ...eventMethods,
   valueLabels: valueNamesOf,

@@ -52,7 +52,6 @@ export type EtcdAction =
   /** Runs a command line at a client's console, or presses Ctrl-C there. */
   | { readonly type: 'etcdctl'; readonly client: string; readonly line: string }
   | { readonly type: 'interrupt'; readonly client: string }
-  /** One message is lost, doubled or delayed. */
   | MessageAction
   /** Sets election timers: see `election-steering.ts`. */
   | Nudge

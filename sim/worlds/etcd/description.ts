@@ -53,7 +53,6 @@ export interface ClientDescription {
 }
 
 export interface EtcdSettings {
-  /** The etcd version: see `versions.ts`. */
   readonly version: string
   /** --heartbeat-interval, µs: one tick. */
   readonly heartbeatInterval: number
@@ -90,7 +89,6 @@ export const DEFAULT_QUOTA = 2 * 1024 * 1024 * 1024
 /** Default --heartbeat-interval and --election-timeout (server/embed/config.go). */
 const DEFAULT_TIMINGS = { heartbeatInterval: 100_000, electionTicks: 10 }
 
-/** Settings of a cluster: etcd's defaults for its version, with what the description changes. */
 export function settingsOf(description: EtcdDescription): EtcdSettings {
   const version = normalizeVersion(description.settings?.version ?? DEFAULT_VERSION)
   const { preVote, snapshotCount } = rulesOf(version)
@@ -139,7 +137,6 @@ export const LIMITS = {
 
 const memberCountError = `compte de 1 à ${LIMITS.members} membres`
 
-/** Name of a site, a member or a client. */
 export const nameSchema = text(LIMITS.name)
 
 const settingsSchema = fields({
@@ -204,7 +201,6 @@ export const descriptionSchema = fields({
   settings: v.optional(rejectArrays(settingsSchema)),
 })
 
-/** Returns an error message for an invalid description, or null. */
 export function validateDescription(candidate: unknown): string | null {
   const error = firstIssue(descriptionSchema, candidate, 'la description du cluster')
   return error ?? validateNames(candidate as EtcdDescription) ?? validateTimings(candidate as EtcdDescription)

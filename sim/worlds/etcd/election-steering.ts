@@ -31,7 +31,6 @@ export interface Nudge {
 /** How long a trial waits for the election, µs. */
 const TRIAL_TIMEOUT = 6_000_000
 
-/** Sets the timers, or refuses and changes nothing. */
 export function setElectionTimers(state: EtcdState, kernel: Kernel, { timers }: Nudge): Refusal | null {
   const { electionTicks } = state.settings
   for (const { member: name, ticks, later: phaseShift } of timers) {
@@ -70,7 +69,6 @@ export function actionForGoal(engine: Engine<EtcdState>, goal: Goal): Nudge | nu
       : goal.verb === 'split'
         ? splitVotePlans(engine, eligibleMembers)
         : []
-  // A snapshot of the simulation, from which each plan is tried.
   const keyframe = saveKeyframe(engine)
   for (const timers of plans) {
     const action: Nudge = { type: 'nudge', timers }
@@ -118,7 +116,6 @@ function splitVotePlans({ state, kernel }: Engine<EtcdState>, eligibleMembers: r
       )
       const phaseShift = (((secondTickDelay - firstTickDelay) % period) + period) % period
       const secondTicksUntilAligned = secondTickDelay > firstTickDelay ? 1 : 2
-      // Each member's election timer at their first common tick.
       const [firstElapsedTicks, secondElapsedTicks] = [
         (first.node as RaftNode).electionElapsed + 2,
         (second.node as RaftNode).electionElapsed + secondTicksUntilAligned,

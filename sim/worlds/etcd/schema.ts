@@ -11,7 +11,6 @@ import { LINE_LIMIT } from './console/console.ts'
 import { LIMITS, nameSchema } from './description.ts'
 import { MESSAGES } from './member/message-faults.ts'
 
-/** Size limits of requests, in characters or items. */
 export const REQUEST_LIMITS = {
   key: 100,
   value: 1_000,
@@ -30,7 +29,6 @@ const value = text(REQUEST_LIMITS.value, 0)
 const lease = v.optional(nonNegativeInteger)
 /** End of a key range. As in etcd, a single zero byte means every key from `key` onwards. */
 const end = v.union([v.literal('\0'), key], 'est la fin d’un intervalle de clés')
-/** One key, or a range up to `end`. */
 const rangeFields = { key, end: v.optional(end) }
 const clientFields = { client: nameSchema, member: v.optional(nameSchema) }
 
@@ -66,7 +64,6 @@ const withLeaseId = (kind: string) => fields({ kind: v.literal(kind), id: nonNeg
 /** A non-default peer URL, e.g. "http://m4:2381". */
 const address = v.optional(text(TEXT_LIMIT))
 
-/** Schema of `Call` (clients/calls.ts). */
 const call = v.variant(
   'kind',
   [
@@ -105,7 +102,6 @@ const call = v.variant(
 
 const memberFields = { member: nameSchema }
 
-/** Selects one message, in flight or the next one sent. */
 const messageSelectorFields = {
   from: nameSchema,
   to: v.optional(nameSchema),
@@ -113,7 +109,6 @@ const messageSelectorFields = {
   nth: v.optional(integer(1, 1_000)),
 }
 
-/** Fields of each kind of action, beside its `type`. */
 const fieldsByActionType: Readonly<Record<string, v.ObjectEntries>> = {
   ...topologyActionFields('member', nameSchema),
   'terminate': memberFields,
@@ -148,6 +143,5 @@ const fieldsByActionType: Readonly<Record<string, v.ObjectEntries>> = {
   },
 }
 
-/** Action schemas by `type`. */
 export const actionSchemas = createActionSchemas(fieldsByActionType)
 export const validateAction = createActionValidator(actionSchemas)

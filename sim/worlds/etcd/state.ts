@@ -22,7 +22,6 @@ import type { Wal, WalRecord } from './member/wal.ts'
 import type { Cluster, DataDir, MemberEntry, Backend, PendingJoin, MessageAction } from './member/types.ts'
 import type { Availability, CachedRange } from './clients/types.ts'
 
-/** Kinds of scheduled events in the etcd world (`Scheduled.kind`). */
 export const ScheduledKind = {
   /** A Raft message arrives; `from` is a machine id. Body: `Message`. */
   Message: 0,
@@ -103,7 +102,6 @@ export interface Alarm {
   readonly active: boolean
 }
 
-/** Payload of a configuration change: the target machine and the originating request. */
 export interface ChangeContext extends Pick<MemberEntry, 'address' | 'movedAt'> {
   readonly request: number
   /** Machine id. */
@@ -113,7 +111,6 @@ export interface ChangeContext extends Pick<MemberEntry, 'address' | 'movedAt'> 
   readonly forgetsLearner?: boolean
 }
 
-/** The replicated member list and alarms. */
 export interface Membership {
   readonly members: readonly MemberEntry[]
   /** Raft ids of removed members, which are never reused. */
@@ -122,7 +119,6 @@ export interface Membership {
   readonly noSpace: readonly number[]
 }
 
-/** Payload of a Raft snapshot. */
 export interface SnapshotData {
   readonly store: StoreSnapshot
   readonly membership: Membership
@@ -132,7 +128,6 @@ export interface SnapshotData {
 export interface PendingRequest {
   readonly request: number
   readonly since: number
-  /** Not proposed yet. */
   awaitsLeader: boolean
 }
 
@@ -145,12 +140,10 @@ interface ReadBatch {
   index: number
 }
 
-/** The server side of a watch. */
 export interface Watch {
   readonly watcher: number
   readonly stream: number
   readonly range: KeyRange
-  /** Next revision to send. */
   nextRevision: number
   readonly requireLeader: boolean
 }
@@ -166,11 +159,9 @@ export interface Member {
   wal: Wal
   readonly electionRandom: Stream
   readonly tickPhaseRandom: Stream
-  /** Random stream for the order in which connections are read after a pause. */
   readonly resumeOrderRandom: Stream
   /** Clock drift in parts per million: 100,000 is 10 % fast. */
   readonly drift: number
-  /** The identity stored in its data directory; null while that is empty. */
   data: DataDir | null
   /** Set while a paused peer holds up its first start. */
   pendingJoin: PendingJoin | null
@@ -178,13 +169,11 @@ export interface Member {
   node: RaftNode | null
   /** Ticks fall at `tickPhase` plus a multiple of the heartbeat interval, µs. */
   tickPhase: number
-  /** When it last started, µs. */
   startedAt: number
   /** The last manual change to its data directory. Cleared when the process exits. */
   diskChange: DiskChange | null
   /** Its last panic: the commit index that the leader sent, and the end of its own log. */
   panic: { readonly at: number; readonly commit: number; readonly lastIndex: number } | null
-  /** How its process last ended. */
   exit: ExitCause
   /** When it was paused last; -1 while it runs. */
   pausedAt: number
@@ -194,26 +183,19 @@ export interface Member {
   readyInProgress: Ready | null
   /** True once it has joined its cluster (embed/serve.go ReadyNotify). */
   acceptsClients: boolean
-  /** Requests received before `acceptsClients` became true. */
   earlyRequests: number[]
-  /** Requests received and not answered, oldest first. */
   pendingRequests: PendingRequest[]
-  /** A `ServerTimeout` is scheduled. */
   timeoutScheduled: boolean
   readBatch: ReadBatch | null
-  /** Reads waiting for the next batch. */
   waitingReads: number[]
   /** Number of the last read batch, which identifies its ReadIndex request. */
   readContext: number
   /** Raft id of the last known leader. `electedAt`: when this member last became leader. */
   lead: number
   electedAt: number
-  /** Ticks without a leader, for watches that require one. */
   leaderlessTicks: number
-  /** Last index applied to the store, and its term. */
   applied: number
   appliedTerm: number
-  /** Index of the last snapshot on its disk. */
   snapshotIndex: number
   readonly backend: Backend
   store: Store
@@ -233,7 +215,6 @@ export interface Request {
   readonly sentAt: number
   /** Machine id of the member contacted; 0 while none is reachable. */
   member: number
-  /** Times it was sent. */
   attempts: number
   outcome: Outcome
   endReason: EndReason
@@ -263,7 +244,6 @@ export interface Watcher {
   cancelReason: EndReason
 }
 
-/** All events of one revision that match a watch. */
 export interface WatchBatch {
   readonly watcher: number
   readonly stream: number
@@ -298,10 +278,8 @@ export interface Client {
   cachedRanges: readonly CachedRange[]
 }
 
-/** One request of a command. */
 export interface CommandRequest {
   readonly request: number
-  /** The endpoint as printed. */
   readonly endpoint: string
   /** Candidate endpoints, in order of preference; 0 for an unknown host. */
   readonly machineIds: readonly number[]
@@ -356,15 +334,12 @@ export interface EtcdState {
   readonly watchers: Watcher[]
   readonly backups: (Backup & { readonly data: SnapshotData })[]
   readonly commands: OperatorCommand[]
-  /** Ids of running commands, at most one per client. */
   runningCommandIds: number[]
-  /** Backups by the file they were saved to. */
   readonly files: Map<string, number>
   /** Message faults waiting for a matching message, and the first queue sequence number not yet searched. */
   waitingFaults: { readonly actions: readonly MessageAction[]; readonly nextSeqToSearch: number }
   /** Raft messages delivered to members since the run began. */
   deliveredMessageCount: number
-  /** Number of lineages created: see `Cluster.lineage`. */
   lineageCount: number
   readonly availability: Availability
 }

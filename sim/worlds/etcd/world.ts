@@ -63,7 +63,6 @@ import { exitRemoved } from './member/exit.ts'
 import type { Answer, RequestMessage, Forwarded } from './clients/messages.ts'
 import { handleKeepAlive } from './console/console.ts'
 
-/** Default --initial-cluster-token. */
 const DEFAULT_CLUSTER_TOKEN = 'etcd-cluster'
 const EMPTY_MEMBERSHIP: Membership = { members: [], removed: [], noSpace: [] }
 

@@ -32,7 +32,6 @@ const name = text(LIMITS.name)
 const siteFields = { site: name }
 const linkFields = { from: name, to: name }
 
-/** Schemas keyed by action type. */
 export const actionSchemas = createActionSchemas({
   'lose-site': siteFields,
   'stop-machine': siteFields,

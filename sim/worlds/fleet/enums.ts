@@ -5,7 +5,6 @@
 export const ENUM_NAMES: Readonly<Record<string, readonly string[]>> = {
   // How a site was lost. `dark`: a power cut. `machine`: its management controller (BMC) still answers.
   loss: ['dark', 'machine'],
-  // A boolean.
   yes: ['no', 'yes'],
   outcome: ['ok', 'failed', 'unknown'],
   // Why a user request ended.
@@ -29,5 +28,4 @@ export const ENUM_NAMES: Readonly<Record<string, readonly string[]>> = {
   // What promoted a replica. `person`: a manual action. `probe`: the replica itself, after a timeout.
   failover: ['person', 'operator', 'probe', 'fencing', 'arbiter'],
 }
-/** Numeric code of an enumerated value. */
 export const enumCode = (kind: keyof typeof ENUM_NAMES, valueName: string) => ENUM_NAMES[kind].indexOf(valueName)

@@ -30,7 +30,6 @@ export function mayServe(state: FleetState, kernel: Kernel, node: DatabaseNode):
   )
 }
 
-/** Highest sequence number that every in-sync replica is known to have. */
 export function replicatedSeq({ nodes }: FleetState, primary: DatabaseNode): number {
   return Math.min(
     Infinity,

@@ -8,12 +8,10 @@ import { spanText } from '../../kernel/durations.ts'
 import type { FAILOVERS } from './description.ts'
 import type { FleetState } from './state.ts'
 
-/** Resolves the numeric ids in events to names. */
 export interface Names {
   readonly site: (index: number) => string
   readonly cluster: (index: number) => string
   readonly users: (index: number) => string
-  /** Epoch of the latest primary. */
   readonly epoch: number
 }
 

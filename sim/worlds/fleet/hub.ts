@@ -47,7 +47,6 @@ export function hasVotersElsewhere({ sites }: FleetState, { parts }: Cluster, si
   return parts.some(p => p.site !== site && p.voters > 0 && sites[p.site].isUp)
 }
 
-/** Recomputes each cluster's quorum and traces the changes. */
 export function updateQuorum(state: FleetState, kernel: Kernel): void {
   state.clusters.forEach((cluster, i) => {
     const majoritySites = quorumSites(state, cluster)

@@ -60,7 +60,6 @@ function clusterSection(
   ])
 }
 
-/** Replication state of a database node, and its last contact with each peer. */
 function databaseSections(
   state: FleetState,
   kernel: Kernel,

@@ -11,7 +11,6 @@ import type { FleetState, DatabaseNode } from './state.ts'
 
 const nameOf = (state: FleetState, { site }: Pick<DatabaseNode, 'site'>) => state.sites[site].name
 
-/** Defines an invariant over the history of writes acknowledged to users. */
 const historyInvariant = (
   id: string,
   check: (state: FleetState, history: WriteHistory) => string | null,

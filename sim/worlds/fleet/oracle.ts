@@ -10,7 +10,6 @@ import type { Answer } from './transport.ts'
 export const areConnected = ({ sites, network }: FleetState, a: number, b: number): boolean =>
   sites[a].isUp && sites[b].isUp && (a === b || (!isCut(network, a, b) && !isCut(network, b, a)))
 
-/** Number of voters on each site of a cluster. */
 type VotersBySite = ReadonlyMap<number, number>
 
 /** For each voting site that can reach a majority, returns the cluster's sites that it reaches. */
@@ -52,7 +51,6 @@ export function trackVoters(): (state: FleetState) => {
   }
 }
 
-/** A new primary and the one it replaces. */
 interface Promotion {
   readonly node: DatabaseNode
   readonly oldPrimary: DatabaseNode | undefined
@@ -68,11 +66,9 @@ export interface WriteHistory {
   readonly promotions: readonly Promotion[]
   /** Sites of replaced primaries that acknowledged a write during the last event. */
   readonly staleWriters: readonly number[]
-  /** Whether the node has the first n writes of the current epoch's history. */
   readonly hasFirstWrites: (node: DatabaseNode, n: number) => boolean
 }
 
-/** The end of a node's write history. */
 interface LogPosition {
   epoch: number
   seq: number

@@ -48,7 +48,6 @@ function acknowledge(state: FleetState, kernel: Kernel, node: DatabaseNode, { re
   sendAnswer(state, kernel, node.site, request, 'served')
 }
 
-/** Acknowledges the pending writes that every in-sync replica has. */
 function acknowledgeReplicated(state: FleetState, kernel: Kernel, node: DatabaseNode): void {
   if (!mayServe(state, kernel, node)) return
   const safeSeq = replicatedSeq(state, node)
@@ -58,7 +57,6 @@ function acknowledgeReplicated(state: FleetState, kernel: Kernel, node: Database
   for (const pendingWrite of ready) acknowledge(state, kernel, node, pendingWrite)
 }
 
-/** Sends each running primary's latest sequence number to its replicas. */
 export function replicateAll(state: FleetState, kernel: Kernel): void {
   for (const node of state.nodes) {
     if (node.role !== 'primary' || !state.sites[node.site].isUp) continue

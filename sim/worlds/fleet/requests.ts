@@ -54,7 +54,6 @@ export function onAnswer(state: FleetState, kernel: Kernel, { body }: Message): 
   endRequest(state, kernel, request.id, result)
 }
 
-/** Ends a request that is still pending at its deadline. */
 export function handleRequestTimeout(state: FleetState, kernel: Kernel, id: number): void {
   endRequest(state, kernel, id, 'timeout')
 }

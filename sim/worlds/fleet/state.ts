@@ -28,7 +28,6 @@ export interface Cluster {
   /** Number of changes accepted by the cluster's API. */
   revision: number
   hasQuorum: boolean
-  /** Quorum was manually restored on a single site. */
   wasQuorumRestored: boolean
 }
 
@@ -40,7 +39,6 @@ export interface EpochOrigin {
   readonly branchSeq: number
 }
 
-/** A primary, a replica (role `copy`) or an arbiter. */
 export interface DatabaseNode {
   readonly site: number
   role: Role
@@ -48,7 +46,6 @@ export interface DatabaseNode {
   epoch: number
   /** Sequence number of the node's last write, starting at 1. */
   seq: number
-  /** Site of the primary known to this node. */
   primarySite: number
   /** Last contact with each node, by node index. For a heartbeat response, the time the heartbeat was sent. */
   lastContactAt: Micros[]
@@ -70,7 +67,6 @@ export interface DatabaseNode {
   staleWriteCount: number
   /** Time at which the node began a failover or began waiting for its peers, or -1. */
   waitingSince: Micros
-  /** Consecutive attempts to fence the peer. */
   fenceAttempts: number
 }
 
@@ -135,7 +131,6 @@ export interface Message {
 }
 
 interface RecoveryMetrics {
-  /** Time at which the primary was lost, or -1. */
   primaryLostAt: Micros
   /** Time from `primaryLostAt` to the next successful write, or -1 until then. */
   rto: Micros
@@ -154,7 +149,6 @@ export interface FleetState {
   readonly nodes: DatabaseNode[]
   /** Acknowledgement times of the writes in the current epoch's history, indexed by sequence number - 1. */
   writeAckTimes: Micros[]
-  /** The latest epoch. */
   epoch: number
   /** Indexed by epoch - 1. */
   readonly epochOrigins: EpochOrigin[]
@@ -166,7 +160,6 @@ export interface FleetState {
   readonly metrics: RecoveryMetrics
 }
 
-/** Kinds of entries in the simulator's event queue. */
 export const ScheduledKind = {
   NextRequest: 1,
   Message: 2,
@@ -186,10 +179,8 @@ export const SHARED: ImmutableProperties = [
   'description',
 ]
 
-/** Smallest majority of `voters`. */
 export const majorityOf = (voters: number) => Math.floor(voters / 2) + 1
 
-/** Whether both sites are up and the link is open in this direction. */
 export function canReach({ sites, network }: FleetState, from: number, to: number): boolean {
   return sites[from].isUp && sites[to].isUp && (from === to || network.siteCuts[from * network.sites.length + to] === 0)
 }
@@ -214,6 +205,5 @@ export function quorumSites(state: FleetState, { parts }: Cluster): readonly num
 export const clusterAt = ({ clusters }: FleetState, site: number) =>
   clusters.find(c => c.parts.some(p => p.site === site))
 export const nodeAt = ({ nodes }: FleetState, site: number) => nodes.find(n => n.site === site)
-/** Running nodes that consider themselves primary and have not suspended writes. */
 export const activePrimaries = (state: FleetState) =>
   state.nodes.filter(n => n.role === 'primary' && state.sites[n.site].isUp && !n.isSuspended)

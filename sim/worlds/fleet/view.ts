@@ -11,13 +11,11 @@ export interface SiteView {
   readonly up: boolean
   /** The site's BMC is reachable, even if the machine is off. */
   readonly managed: boolean
-  /** Name of the cluster on this site, or ''. */
   readonly cluster: string
   readonly voters: number
   /** The site is on the side of its cluster that has quorum. */
   readonly decides: boolean
   readonly capacity: number
-  /** The database node on this site. */
   readonly holder: DatabaseNodeView | null
   readonly hub: { readonly up: boolean; readonly policy: number } | null
 }
@@ -59,7 +57,6 @@ export interface UsersView {
   readonly failed: number
   /** Time since which writes have been failing, µs, or -1. */
   readonly downSince: number
-  /** Number of pending requests. */
   readonly waiting: number
 }
 export interface LinkView {
@@ -68,7 +65,6 @@ export interface LinkView {
   readonly cut: boolean
   readonly latency: number
 }
-/** A message in flight. */
 export interface FlightView {
   readonly id: number
   /** The message's type. */
@@ -91,7 +87,6 @@ export interface FleetView {
     readonly failover: Failover
     /** Sites that accept writes. More than one means split brain. */
     readonly primaries: readonly string[]
-    /** Number of acknowledged writes. */
     readonly acked: number
     readonly lostWrites: number
     /** The RPO, the RTO and the time at which the primary was lost are in µs, or -1 until measured. */

@@ -43,7 +43,6 @@ import { ENUM_NAMES } from './enums.ts'
 
 export const fleet: World<FleetDescription, FleetState, FleetAction, FleetView> = {
   id: 'fleet',
-  // The event that is counted to report the number of messages.
   messageSentEvent: 'message-sent',
   ...eventMethods,
   valueLabels: fieldValueNames,
@@ -64,7 +63,6 @@ export const fleet: World<FleetDescription, FleetState, FleetAction, FleetView> 
 }
 export default fleet
 
-/** The names for the numeric values of an event field of this kind; null for plain numbers. */
 function fieldValueNames({ sites, clusters, userGroups }: FleetState, kind: string): readonly string[] | null {
   if (kind === 'site') return sites.map(s => s.name)
   if (kind === 'cluster') return clusters.map(c => c.name)

@@ -56,7 +56,6 @@ function topologyOf(state: KafkaState, kernel: Kernel): Topology<'machine'> {
     network,
     machine: 'machine',
     codes: Code,
-    // Events number machines from 0.
     firstId: 0,
     stop: i => stop(state, kernel, machines[i]),
     start(i) {
@@ -65,7 +64,6 @@ function topologyOf(state: KafkaState, kernel: Kernel): Topology<'machine'> {
       return null
     },
     isDestroyed: i => machines[i].isDestroyed,
-    // `cut` and `heal` also accept client names.
     cutsClients: true,
     // A `delay` action keeps the link's jitter and loss unless it sets them.
     delayDefaults: {},

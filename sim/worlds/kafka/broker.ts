@@ -38,7 +38,6 @@ export function handleHeartbeatDue(state: KafkaState, kernel: Kernel, broker: Br
   })
 }
 
-/** Updates the broker's replicas after it has applied a metadata record. */
 export function handleMetadataRecord(
   state: KafkaState,
   kernel: Kernel,
@@ -53,7 +52,6 @@ export function handleMetadataRecord(
   }
 }
 
-/** Makes the replica leader, follower or idle according to the metadata. */
 function updateReplicaRole(state: KafkaState, kernel: Kernel, broker: Broker, replica: Replica): void {
   const partition = broker.metadata.image.partitions[replica.partition] as Partition
   if (partition.leaderEpoch > replica.leaderEpoch) {

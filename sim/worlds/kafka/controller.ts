@@ -15,13 +15,11 @@ import { ErrorCode } from './state.ts'
 import type { ActiveControllerState, AlterPartition, Controller, KafkaState } from './state.ts'
 import { send } from './transport.ts'
 
-/** Fences the brokers whose session has expired. Runs on every tick. */
 export function checkSessions(state: KafkaState, kernel: Kernel, controller: Controller): void {
   const active = controller.active as ActiveControllerState
   const expired = active.draft.brokers.flatMap((b, i) =>
     b?.isFenced === false && kernel.now - active.lastHeartbeats[i] > state.settings.sessionTimeout ? [i] : [],
   )
-  // Oldest heartbeat first.
   expired.sort((a, b) => active.lastHeartbeats[a] - active.lastHeartbeats[b])
   for (const broker of expired) {
     proposeRecords(state, kernel, controller, draft => {
@@ -200,7 +198,6 @@ export function electUnclean(
   )
 }
 
-/** Builds a record for each matching partition that the request changes. */
 function partitionRecords(
   { settings }: KafkaState,
   image: Controller['metadata']['image'],

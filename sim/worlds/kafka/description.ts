@@ -146,12 +146,10 @@ export const LIMITS = {
   clients: 12,
   /** Messages per run. Producers stop at this limit. */
   messages: 20_000,
-  /** Maximum length of a name. */
   name: 20,
   bytes: 1_000_000_000,
 } as const
 
-/** Name of a site, a process, a topic or a client. */
 export const nameSchema = text(LIMITS.name)
 const booleanSchema = v.boolean('est vrai ou faux')
 const optionalDuration = v.optional(micros(1))
@@ -223,7 +221,6 @@ export const descriptionSchema = fields({
   settings: v.optional(rejectArrays(settingsSchema)),
 })
 
-/** Returns the first validation error as a French sentence, or null. */
 export function validateDescription(candidate: unknown): string | null {
   const error = firstIssue(descriptionSchema, candidate, 'la description du cluster')
   if (error !== null) return error
@@ -258,7 +255,6 @@ function validateNames({
   return invalidMirror ? `« ${invalidMirror.name} » recopie vers un topic inconnu, « ${invalidMirror.into} »` : null
 }
 
-/** Every cluster needs at least one controller and one broker. */
 function validateClusters({ controllers, brokers, topics }: KafkaDescription): string | null {
   const orphan = [...brokers, ...topics].find(t => !controllers.some(c => c.cluster === t.cluster))
   if (orphan) return `« ${orphan.name} » est d’un cluster sans contrôleur`

@@ -19,7 +19,6 @@ export interface ChangeRequest {
   readonly electPreferred?: boolean
   /** A broker that restarted after a crash. It can neither lead nor stay in the ELR. */
   readonly crashedBroker?: number
-  /** It must not lead. */
   readonly brokerToFence?: number
 }
 
@@ -108,7 +107,6 @@ function elect(
     : { leader: fromAnyReplica, electedFrom: ElectionSource.Unclean }
 }
 
-/** Validates an AlterPartition request and returns its error code. */
 export function validateAlterPartition(
   image: Image,
   partition: Partition,
@@ -126,7 +124,6 @@ export function validateAlterPartition(
 
 const areEqual = (a: readonly number[], b: readonly number[]) => a.length === b.length && a.every((x, i) => x === b[i])
 
-/** An election that the controller runs periodically on the partitions matching `appliesTo`. */
 interface PeriodicElection {
   readonly intervalOf: (settings: KafkaSettings) => number
   readonly appliesTo: (partition: Partition) => boolean

@@ -12,7 +12,6 @@ const RPC_KINDS = [
   'produced',
   'broken',
 ] as const
-/** Numeric code of each RPC kind. */
 export const RPC_CODES = Object.fromEntries(RPC_KINDS.map((kind, code) => [kind, code])) as Readonly<
   Record<Rpc['kind'], number>
 >

@@ -21,7 +21,6 @@ import type { Names } from './french.ts'
 import { ERROR_NAMES, RPC_CODES } from './enums.ts'
 import { LeaveReason } from './state.ts'
 
-/** Filters offered in the event log. */
 export const GROUPS: readonly EventGroup[] = [
   { id: 'copies', title: 'Copies' },
   { id: 'control', title: 'Contrôleurs' },
@@ -48,7 +47,6 @@ const FLIGHT_MS = 450
 const REPLICATION_FLIGHT_MS = 600
 const SATURATED_BELOW_KB_PER_SECOND = 1_000
 
-/** Timeline landmark for a leader epoch. Names the partition if there are several. */
 function epochLandmark(event: EventFields<'broker' | 'partition' | 'epoch'>, names: Names): Landmark {
   const { partition, epoch } = event
   const leader = names.endpoint(event.broker)

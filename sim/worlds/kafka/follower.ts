@@ -101,7 +101,6 @@ export function handleFetched(state: KafkaState, kernel: Kernel, broker: Broker,
   fetch(state, kernel, broker, replica)
 }
 
-/** Truncates the log to the offset at which it diverges from the leader's. */
 function truncate(state: KafkaState, kernel: Kernel, broker: Broker, replica: Replica, offset: number): void {
   const { records, partition } = replica
   const previousEnd = records.length

@@ -11,7 +11,6 @@ import { Outcome } from './state.ts'
 import type { KafkaState } from './state.ts'
 import { ERROR_NAMES, RPC_CODES } from './enums.ts'
 
-/** Resolves the numeric ids in events to names. */
 export interface Names {
   readonly endpoint: (endpoint: number) => string
   readonly site: (index: number) => string
@@ -83,7 +82,6 @@ export const narrateRoleChange: Sentence<'controller' | 'from' | 'to' | 'term'> 
     ? `${names.endpoint(event.controller)} n’est plus le contrôleur actif.`
     : (SENTENCE_BY_ROLE[event.to]?.(event, names) ?? null)
 
-/** Explanations indexed by `ElectionSource`. */
 export const ELECTION_EXPLANATIONS = [
   'dans l’ISR, il a tout',
   'parmi les ELR, il a tout',

@@ -93,7 +93,6 @@ function findLivenessProblem(state: KafkaState, { kernel }: Engine<KafkaState>, 
   return null
 }
 
-/** Whether a majority of the cluster's controllers still exists. */
 function canReachQuorum({ controllers }: KafkaState, cluster: number): boolean {
   const voters = controllers.filter(c => c.cluster === cluster)
   return voters.filter(c => !c.isDestroyed).length >= majorityOf(voters.length)

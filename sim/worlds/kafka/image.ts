@@ -46,7 +46,6 @@ export const NO_LEADER = -1
 export const ElectionSource = { Isr: 0, Elr: 1, LastKnown: 2, Unclean: 3 } as const
 export type ElectionSource = (typeof ElectionSource)[keyof typeof ElectionSource]
 
-/** A record of the metadata log. */
 export type MetadataRecord =
   | { readonly kind: 'register'; readonly broker: number; readonly incarnation: number }
   | { readonly kind: 'fence' | 'unfence'; readonly broker: number }

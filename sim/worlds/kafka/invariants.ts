@@ -22,7 +22,6 @@ import { isrCheckPeriod } from './alter-partition.ts'
  */
 type Check = (state: KafkaState, kernel: Kernel) => string | null
 
-/** Returns the first violation that `examine` finds on any replica. */
 function checkEachReplica(
   state: KafkaState,
   examine: (broker: Broker, replica: Replica) => string | null,
@@ -59,7 +58,6 @@ function oneLeader(): Check {
     })
 }
 
-/** A message acknowledged with acks=all, and the number of copies required at that time. */
 interface AcknowledgedMessage {
   readonly message: Message
   readonly minCopies: number
@@ -90,7 +88,6 @@ function trackMinIsr() {
   }
 }
 
-/** Tracks the messages acknowledged with acks=all, in acknowledgement order. */
 function trackAcknowledged() {
   let nextMessageId = 0
   let pendingMessages: Message[] = []

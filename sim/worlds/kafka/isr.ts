@@ -33,7 +33,6 @@ export function highWatermarkOf(state: KafkaState, kernel: Kernel, broker: Broke
   return Math.max(replica.highWatermark, minEndOffset)
 }
 
-/** Whether the ISR has at least min.insync.replicas members. */
 export function hasMinIsr(broker: Broker, replica: Replica, isr: readonly number[]): boolean {
   return isr.length >= minIsrOf(broker.metadata.image, partitionAt(broker, replica))
 }

@@ -77,7 +77,6 @@ export function stopLeading(state: KafkaState, kernel: Kernel, broker: Broker, r
     answerFetch(state, kernel, broker, replica, p.from, p.fetch, ErrorCode.NotLeaderOrFollower)
 }
 
-/** Applies an ISR change from the metadata log. */
 export function adoptIsr(
   state: KafkaState,
   kernel: Kernel,

@@ -52,7 +52,6 @@ function terminate(state: KafkaState, kernel: Kernel, machine: Machine): void {
     if (scheduled.kind === ScheduledKind.Message) receive(state, kernel, scheduled.body as Envelope)
 }
 
-/** Resets the connections of the produce and fetch requests waiting at this leader. */
 function breakConnections(state: KafkaState, kernel: Kernel, { index }: Machine, { leaderState }: Replica): void {
   if (leaderState === null) return
   for (const { message, attempt, from } of leaderState.delayedProduces)
@@ -60,7 +59,6 @@ function breakConnections(state: KafkaState, kernel: Kernel, { index }: Machine,
   for (const { from, fetch } of leaderState.delayedFetches) resetConnection(state, kernel, index, from, fetch)
 }
 
-/** Stops the machine permanently and erases its logs. */
 export function destroy(state: KafkaState, kernel: Kernel, machine: Machine): void {
   record(kernel.trace, kernel.now, Code.Destroyed, machine.index)
   if (kernel.processes[machine.index].status !== ProcessStatus.Down) terminate(state, kernel, machine)

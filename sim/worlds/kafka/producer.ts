@@ -51,7 +51,6 @@ export function handlePeriodicProduce(state: KafkaState, kernel: Kernel, client:
   produce(state, kernel, client, client.targetPartitions[client.producedCount % client.targetPartitions.length])
 }
 
-/** Creates and sends a message. For a mirror, `copyOf` is the id of the source message. */
 export function produce(state: KafkaState, kernel: Kernel, client: Client, partition: number, copyOf = -1): Message {
   const message: Message = {
     id: state.messages.length,
@@ -129,7 +128,6 @@ function attempt(state: KafkaState, kernel: Kernel, client: Client, message: Mes
   schedule(kernel, state.settings.requestTimeout, ScheduledKind.RequestTimeout, NOBODY, body)
 }
 
-/** Queues the message until its partition has a leader. */
 function waitForLeader(kernel: Kernel, client: Client, message: Message): void {
   if (message.error !== ErrorCode.LeaderNotAvailable)
     record(kernel.trace, kernel.now, Code.NoLeader, client.endpoint, message.id, message.partition)
@@ -186,7 +184,6 @@ export function handleRequestTimeout(state: KafkaState, kernel: Kernel, { messag
     handleFailure(kernel, state.clients[message.client], message, ErrorCode.RequestTimedOut)
 }
 
-/** Schedules a retry, or reports the error if retries are disabled. */
 function handleFailure(kernel: Kernel, client: Client, message: Message, error: ErrorCode): void {
   message.isInFlight = false
   message.error = error

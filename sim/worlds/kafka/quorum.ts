@@ -53,7 +53,6 @@ export function createMetadataNode(kernel: Kernel, name: string, image: Image): 
 
 const tickPeriod = ({ settings }: KafkaState) => Math.round(settings.controllerTimeout / ELECTION_TICKS)
 
-/** Starts the Raft node from its persisted state. */
 export function startNode(state: KafkaState, kernel: Kernel, machine: Machine): void {
   const { metadata, cluster, index } = machine
   const { initialSnapshot } = state.clusters[cluster]

@@ -9,10 +9,8 @@ import { LIMITS, nameSchema } from './description.ts'
 
 const optionalBoolean = v.optional(v.boolean('est vrai ou faux'))
 
-/** Fields of each action other than `type`. */
 const fieldsByActionType: Readonly<Record<string, v.ObjectEntries>> = {
   ...topologyActionFields('machine', nameSchema),
-  // Destroys the site's machines and their disks for good.
   'burn-site': { site: nameSchema },
   'throttle': { from: nameSchema, to: nameSchema, bandwidth: v.optional(integer(1, LIMITS.bytes)) },
   'produce': { client: nameSchema },

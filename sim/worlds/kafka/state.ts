@@ -12,7 +12,6 @@ import type { KafkaSettings } from './description.ts'
 import type { Image } from './image.ts'
 import type { Divergence, LogRecord } from './log.ts'
 
-/** Kinds of scheduled events (`Scheduled.kind`). */
 export const ScheduledKind = {
   /** A network message arrives. Body: `Envelope`. */
   Message: 0,
@@ -111,7 +110,6 @@ export interface FetchResponse {
   readonly divergence: Divergence | null
 }
 
-/** The Kafka errors that are simulated. `ERROR_NAMES` has their names. */
 export const ErrorCode = {
   None: 0,
   NotEnoughReplicas: 1,
@@ -132,7 +130,6 @@ export const ErrorCode = {
 } as const
 export type ErrorCode = (typeof ErrorCode)[keyof typeof ErrorCode]
 
-/** A machine's Raft node in the metadata log. */
 export interface MetadataNode {
   readonly electionRandom: Stream
   readonly tickOffsetRandom: Stream
@@ -160,7 +157,6 @@ export interface Machine {
   stoppedAt: number
 }
 
-/** In-memory state of the active controller. */
 export interface ActiveControllerState {
   readonly since: number
   /** The metadata image including proposed records that are not committed yet. */
@@ -179,7 +175,6 @@ export interface Broker extends Machine {
   readonly rack: string
   startedAt: number
   isrCheckedAt: number
-  /** One replica for each partition assigned to this broker. */
   readonly replicas: Replica[]
 }
 
@@ -194,7 +189,6 @@ export interface Replica {
 }
 
 export interface LeaderState {
-  /** Log end offset when this leader epoch began. */
   readonly epochStartOffset: number
   readonly followers: FollowerState[]
   /** ISR change requested from the controller and not committed yet. */
@@ -203,7 +197,6 @@ export interface LeaderState {
     readonly partitionEpoch: number
     readonly leaveReason: LeaveReason
   } | null
-  /** Produce requests that wait for the in-sync replicas. */
   delayedProduces: {
     readonly message: number
     readonly attempt: number
@@ -211,7 +204,6 @@ export interface LeaderState {
     readonly requiredOffset: number
     readonly since: number
   }[]
-  /** Fetches that wait for new records. */
   delayedFetches: DelayedFetch[]
 }
 
@@ -262,7 +254,6 @@ export interface Attempt {
   readonly attempt: number
 }
 
-/** Wire value of acks=all. */
 export const ACKS_ALL = -1
 
 export const Outcome = { Waiting: 0, Acknowledged: 1, Refused: 2, Unknown: 3 } as const
@@ -274,13 +265,11 @@ export interface Message {
   readonly client: number
   readonly partition: number
   readonly sizeBytes: number
-  /** The producer's `acks` setting: 0, 1 or `ACKS_ALL`. */
   readonly acks: 0 | 1 | -1
   /** Id of the source message for a mirrored copy, otherwise -1. */
   readonly copyOf: number
   readonly sentAt: number
   outcome: Outcome
-  /** The last error. */
   error: ErrorCode
   attempts: number
   /** A failed attempt may still have been appended. */
@@ -298,7 +287,6 @@ export interface ConsumerPosition {
   correlationId: number
   /** In reading order. */
   readMessageIds: number[]
-  /** Error of the last fetch. */
   error: ErrorCode
 }
 

@@ -15,7 +15,6 @@ import { RPC_CODES, LossReason } from './enums.ts'
 /** Time to detect a lost fetch request or response, µs. */
 const LOST_FETCH_TIMEOUT = 1_000_000
 
-/** Returns false if the link is cut or drops the message. */
 export function send(state: KafkaState, kernel: Kernel, from: number, to: number, body: Rpc): boolean {
   const { network } = state
   const arrival = transmit(network, kernel.now, from, to)

@@ -22,7 +22,6 @@ export interface ControllerView {
   readonly site: string
   readonly cluster: string
   readonly status: Status
-  /** Role in the KRaft quorum. */
   readonly role: 'active' | 'candidate' | 'follower'
   readonly term: number
 }
@@ -46,7 +45,6 @@ export interface ReplicaView {
   readonly standing: 'isr' | 'elr' | 'out'
   /** Time since the replica was last caught up, µs. 0 if it is caught up or there is no leader. */
   readonly lag: number
-  /** The last `MAX_LOG_RECORDS` records of the log. */
   readonly cells: readonly LogRecordView[]
 }
 
@@ -78,7 +76,6 @@ export interface PartitionView {
   readonly unclean: boolean
   /** The leader comes from a manually forced unclean election. */
   readonly forced: boolean
-  /** Number of acknowledged messages lost. */
   readonly lost: number
 }
 
@@ -97,9 +94,7 @@ export interface ClientView {
   readonly site: string
   readonly kind: Client['kind']
   readonly acks: '0' | '1' | 'all'
-  /** The last `MAX_CLIENT_MESSAGES` messages produced. */
   readonly sent: readonly SentMessageView[]
-  /** Totals over all messages produced. */
   readonly counts: Readonly<Record<DeliveryStatus, number>>
   /** The last `MAX_CLIENT_MESSAGES` messages consumed. */
   readonly read: readonly number[]
@@ -132,7 +127,6 @@ interface QuorumView {
   readonly voters: number
   readonly needed: number
   readonly up: number
-  /** Name of the active controller, or ''. */
   readonly active: string
 }
 

@@ -50,7 +50,6 @@ import { ENUM_NAMES } from './enums.ts'
 
 export const kafka: World<KafkaDescription, KafkaState, KafkaAction, KafkaView> = {
   id: 'kafka',
-  // The event that is counted as one sent message.
   messageSentEvent: 'message-sent',
   ...eventMethods,
   valueLabels: fieldValueNames,
@@ -66,7 +65,6 @@ export const kafka: World<KafkaDescription, KafkaState, KafkaAction, KafkaView> 
   inspect,
   modelLimits,
   explainRefusal,
-  // Immutable state properties, which snapshots need not copy.
   immutableProperties: SHARED,
 }
 export default kafka

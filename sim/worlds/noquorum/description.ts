@@ -36,7 +36,6 @@ const fieldsByActionType: Readonly<Record<Action['type'], v.ObjectEntries>> = {
 export const actionSchemas = createActionSchemas(fieldsByActionType)
 export const validateAction = createActionValidator(actionSchemas)
 
-/** Returns the first validation error as a French sentence, or null. */
 export function validateDescription(candidate: unknown): string | null {
   const error = firstIssue(descriptionSchema, candidate, 'la description')
   if (error) return error

@@ -43,7 +43,6 @@ const namesOf = (state: State): Names => ({
   requestLabel: request => requestLabel(state, request),
 })
 
-/** The field type `node` is a member id. */
 const memberField = ['member', 'node'] as const
 const memberPairFields = [
   ['from', 'node'],

@@ -6,7 +6,6 @@
 import type { Network } from '../../kernel/network.ts'
 import type { Stream } from '../../kernel/random.ts'
 
-/** Kinds of scheduled events (`Scheduled.kind`). */
 export const ScheduledKind = {
   /** A primary sends a heartbeat, or a replica checks its failover timeout. */
   Heartbeat: 0,
@@ -29,10 +28,8 @@ export interface LogEntry {
   readonly key: string
   readonly value: string
   readonly writtenAt: number
-  /** Id of the primary that accepted the write. */
   readonly primaryId: number
   readonly requestId: number
-  /** Epoch of the primary that accepted the write. */
   readonly epoch: number
 }
 
@@ -51,7 +48,6 @@ export interface Envelope {
   readonly sentAt: number
 }
 
-/** A request on its way to a member, or that member's response. */
 export interface ClientMessage {
   readonly requestId: number
   readonly memberId: number
@@ -72,7 +68,6 @@ export interface Member {
   failoverTimeout: number
   /** Writes in arrival order. */
   log: readonly LogEntry[]
-  /** Requests queued while the primary is unreachable. */
   queuedRequestIds: readonly number[]
   /** Newest version of each key. */
   readonly store: Map<string, LogEntry>
@@ -101,7 +96,6 @@ export interface State {
     /** The members that the client can call, in order of preference. */
     readonly memberIds: readonly number[]
   }[]
-  /** Indexed by request id. */
   readonly requests: Request[]
 }
 

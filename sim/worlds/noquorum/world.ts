@@ -31,7 +31,6 @@ const FAILOVER_TIMEOUT_STREAM = 'patience'
 
 export const noquorum: World<Description, State, Action, View> = {
   id: 'noquorum',
-  // The event that is counted as one sent message.
   messageSentEvent: 'message-sent',
   ...eventMethods,
   valueLabels: fieldValueNames,
@@ -47,7 +46,6 @@ export const noquorum: World<Description, State, Action, View> = {
   groups: GROUPS,
   modelLimits,
   explainRefusal,
-  // Immutable state properties, which snapshots need not copy.
   immutableProperties: ['body', 'log', 'requests[]', 'clients'],
 }
 export default noquorum

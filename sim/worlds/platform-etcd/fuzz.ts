@@ -14,7 +14,6 @@ import type { PlatformEtcdState } from './world.ts'
 /** Covers failure detection, a boot, an election and a Lease renewal with a margin, µs. */
 const RECOVERY_TIME = 45_000_000
 
-/** Returns the first failure, or null. */
 export function fuzz(
   seed: number,
   { description, actions, until }: FuzzCase,
@@ -31,7 +30,6 @@ export function fuzz(
   return advanceAndCheck(engine, until + RECOVERY_TIME) ?? checkRecovery(engine, restoredVms.size)
 }
 
-/** Restores every site, host and link. */
 function repairEverything({ state, kernel }: Engine<PlatformEtcdState>): void {
   const { sites, hosts } = state.platform
   for (const site of sites) platformEtcd.act(state, kernel, { type: 'restore-site', site })

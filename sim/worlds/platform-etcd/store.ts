@@ -26,7 +26,6 @@ const NARRATED_EVENTS = new Set([
   Code.DataChanged,
   Code.Started,
 ])
-/** The events for which playback slows down. */
 const PACED_EVENTS = new Set([Code.RoleChanged, Code.Panicked])
 /** The only etcd faults marked on the timeline; the platform already marks lost VMs and links. */
 const MEMBER_STOP_EVENTS = new Set([Code.Stopped, Code.Panicked])

@@ -10,7 +10,6 @@ const pod = text(LIMITS.podName)
 const kubectl = (verb: string, entries: v.ObjectEntries) =>
   fields({ type: v.literal('kubectl'), client: name, verb: v.literal(verb), ...entries })
 
-/** The schema of each action, by its `type`. */
 export const actionSchemas: ActionSchemas = {
   ...createActionSchemas({
     'lose-site': { site: name },

@@ -70,7 +70,6 @@ export type PlatformAction =
       readonly replicas: number
     }
 
-/** Maximum number of kubectl requests in a run. */
 const REQUEST_LIMIT = 10_000
 
 /**

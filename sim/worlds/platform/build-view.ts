@@ -25,9 +25,7 @@ const READY_CONDITION = { status: 'True', reason: 'KubeletReady' } as const
 const UNKNOWN_CONDITION = { status: 'Unknown', reason: 'NodeStatusUnknown' } as const
 const VM_STATUSES = ['running', 'booting', 'lost', 'stuck'] as const
 const REQUEST_OUTCOMES = ['waiting', 'ok', 'failed'] as const
-/** Recent requests shown per client. */
 const MAX_REQUESTS = 24
-/** Recent Kubernetes Events shown. */
 const MAX_EVENTS = 24
 
 export function view(state: PlatformState, kernel: Kernel): PlatformView {
@@ -255,7 +253,6 @@ function endpointViews(state: PlatformState): ServiceView['endpoints'] {
   return routedPodIds.map(id => ({ name: state.podNames[id], alive: findReadyContainer(state, id) !== null }))
 }
 
-/** Capacity and incoming load of each site that serves traffic. */
 function loadViews(state: PlatformState): ServiceView['loads'] {
   const {
     hosts,

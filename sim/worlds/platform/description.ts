@@ -71,7 +71,6 @@ export interface WorkloadDescription extends PodFields {
 
 interface ServiceDescription {
   readonly name: string
-  /** Requests per second sent by users. */
   readonly rate: number
   /** The service runs either on a workload, with a `capacity` in requests per second per pod, or on `vms`. */
   readonly workload?: string

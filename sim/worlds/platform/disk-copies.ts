@@ -24,7 +24,6 @@ export function createCopy(state: PlatformState, now: number, vm: Vm, kind: Disk
   }
 }
 
-/** Records an API write on the disks of the control planes that have quorum. */
 export function recordApiWrite(state: PlatformState, kernel: Kernel): void {
   for (const vm of controlPlanesWithQuorum(state))
     vm.data = { writtenRequests: vm.data.writtenRequests, writtenAt: kernel.now }
@@ -52,7 +51,6 @@ export function restoreFromCopy(state: PlatformState, vm: Vm, copy: DiskCopy): v
   if (copy.kind !== 'snapshot') vm.copies = vm.copies.filter(c => c.site === copy.site && c.kind !== 'snapshot')
 }
 
-/** Replicates the VM to the other data site, if that site is reachable. */
 export function handleReplicate(state: PlatformState, kernel: Kernel, vm: Vm): void {
   schedule(kernel, state.description.storage?.every ?? 0, ScheduledKind.Replicate, NOBODY, vm.index)
   const otherSite = dataSites(state).find(s => s !== siteOf(state, vm))

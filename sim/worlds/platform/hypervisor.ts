@@ -107,7 +107,6 @@ export function checkSilentHost(state: PlatformState, kernel: Kernel, outage: He
   }
 }
 
-/** Stops the VM at once, with its containers and its timers. */
 function loseVm(state: PlatformState, kernel: Kernel, vm: Vm, detectionDelay = NETWORK_HEARTBEAT_TIMEOUT): void {
   if (vm.phase === VmPhase.Lost || vm.phase === VmPhase.Stuck) return
   if (vm.lostAt < 0) vm.lostAt = kernel.now
@@ -117,7 +116,6 @@ function loseVm(state: PlatformState, kernel: Kernel, vm: Vm, detectionDelay = N
   schedule(kernel, detectionDelay, ScheduledKind.HostDeclaredLost, NOBODY, { vm: vm.index, since: vm.phaseStartedAt })
 }
 
-/** Changes the VM's phase and keeps its kernel process in step. */
 function setPhase(state: PlatformState, kernel: Kernel, vm: Vm, phase: VmPhase): void {
   const process = kernel.processes[vm.index]
   vm.phase = phase
@@ -135,12 +133,10 @@ export function restoreHost(state: PlatformState, kernel: Kernel, index: number)
   startPrimaryElection(state, kernel)
 }
 
-/** Retries the VMs that could not be restarted, after a repair. */
 export function retryStuckVms(state: PlatformState, kernel: Kernel): void {
   for (const vm of state.vms) if (vm.phase === VmPhase.Stuck) restartVm(state, kernel, vm)
 }
 
-/** Restarts a lost VM once its host is declared lost, or has come back. */
 export function handleHostDeclaredLost(
   state: PlatformState,
   kernel: Kernel,
@@ -156,7 +152,6 @@ export function handleHostDeclaredLost(
   else restartVm(state, kernel, vm)
 }
 
-/** A newly elected primary host handles the pending restarts and silent hosts. */
 export function handlePrimaryElected(state: PlatformState, kernel: Kernel, electedAt: number): void {
   if (!finishPrimaryElection(state, kernel, electedAt)) return
   for (const vm of state.vms) handleHostDeclaredLost(state, kernel, { vm: vm.index, since: vm.phaseStartedAt })
@@ -240,7 +235,6 @@ export function bootVm(
   })
 }
 
-/** Powers the VM off and boots it from its snapshot. */
 export function revertToSnapshot(state: PlatformState, kernel: Kernel, vm: Vm, host: number, snapshot: DiskCopy): void {
   if (vm.lostAt < 0) vm.lostAt = kernel.now
   vm.containers = []
@@ -277,7 +271,6 @@ export function handleBooted(
   enqueueAll(state, kernel)
 }
 
-/** Stops the VMs of a site that has lost the stretched storage. HA then restarts them on the site that has it. */
 export function stopVmsWithoutStretchedStorage(state: PlatformState, kernel: Kernel): void {
   for (const vm of state.vms) {
     if (

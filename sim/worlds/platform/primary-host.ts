@@ -51,7 +51,6 @@ export function startPrimaryElection(state: PlatformState, kernel: Kernel, silen
   schedule(kernel, Math.max(0, electedAt - kernel.now), ScheduledKind.PrimaryHostElectionEnd, NOBODY, electedAt)
 }
 
-/** Ends the election. Returns whether a new primary was elected. */
 export function finishPrimaryElection(state: PlatformState, kernel: Kernel, electedAt: number): boolean {
   if (state.primaryHost.host >= 0 || state.primaryHost.electedAt !== electedAt) return false
   const host = bestPrimaryCandidate(state)

@@ -4,7 +4,6 @@ import { majorityOf } from './rules.ts'
 import { VmPhase } from './state.ts'
 import type { PlatformState, Vm } from './state.ts'
 
-/** Whether both sites are up and the link between them is not cut. */
 export function areLinked({ sites, isSiteLost, linkCuts }: PlatformState, from: number, to: number): boolean {
   return !isSiteLost[from] && !isSiteLost[to] && (from === to || linkCuts[from * sites.length + to] === 0)
 }
@@ -36,7 +35,6 @@ export function controlPlanesWithQuorum(state: PlatformState): readonly Vm[] {
   )
 }
 
-/** Whether a client on this site reaches an API server that has quorum. */
 export function canReachApi(state: PlatformState, site: number): boolean {
   return controlPlanesWithQuorum(state).some(cp => areLinked(state, site, siteOf(state, cp)))
 }

@@ -3,7 +3,6 @@ import { SECOND } from '../../kernel/time.ts'
 import type { Micros } from '../../kernel/time.ts'
 import type { PlatformState } from './state.ts'
 
-/** ⌊n/2⌋ + 1 */
 export const majorityOf = (memberCount: number) => Math.floor(memberCount / 2) + 1
 
 /**

@@ -43,7 +43,6 @@ export function syncEndpoints(state: PlatformState, kernel: Kernel): void {
   enqueueAll(state, kernel)
 }
 
-/** Updates kube-proxy's routes on every site that reaches the API. */
 export function syncRoutes(state: PlatformState): void {
   const { endpoints, primaryPod } = state.objects
   for (const site of state.sites.keys()) {
@@ -69,7 +68,6 @@ export function findReadyContainer(
   return null
 }
 
-/** The operator's periodic health check of the primary. */
 export function runOperatorCheck(state: PlatformState, kernel: Kernel): void {
   const { database } = state.description
   if (database?.operator === undefined) return

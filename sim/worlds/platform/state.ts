@@ -9,7 +9,6 @@ import type { ControllerManager, LeaderLease, WorkQueue } from './kubernetes/con
 import type { NodeSpec } from './kubernetes/node-spec.ts'
 import type { PodSpec } from './kubernetes/pod-spec.ts'
 
-/** Kinds of scheduled events; `world.ts` maps each to its handler. */
 export const ScheduledKind = {
   /** HA declares a VM's host lost and restarts the VM. */
   HostDeclaredLost: 0,
@@ -94,7 +93,6 @@ export interface Vm {
   readonly bootDuration: Micros
   host: number
   phase: VmPhase
-  /** When the VM entered its phase. */
   phaseStartedAt: Micros
   /** Start of the current outage; -1 while the VM runs. */
   lostAt: Micros
@@ -134,7 +132,6 @@ export interface RequestCounts {
 }
 
 export interface Traffic {
-  /** Requests per second sent by users. */
   rate: number
   servers: Server[]
   /** Current rates, in 10⁻³ requests per second. */
@@ -145,7 +142,6 @@ export interface Traffic {
   /** Total duration of past outages. `downSince` is the start of the current one, or -1. */
   totalDowntime: Micros
   downSince: Micros
-  /** Duration of the longest past outage. */
   longestOutage: Micros
   /** Requests that were written and then lost with a disk, in units of 10⁻⁹. */
   lostRequests: number
@@ -166,7 +162,6 @@ export interface KubectlRequest {
   readonly client: number
   readonly command: KubectlCommand
   readonly text: string
-  /** What kubectl prints if the request fails. */
   error: string
   readonly sentAt: Micros
   endedAt: Micros
@@ -220,7 +215,6 @@ export interface PlatformState {
    * Null when etcd is not simulated.
    */
   store: { serving: readonly boolean[]; readonly knowsLeader: boolean[] } | null
-  /** Whether at least one API server has quorum. */
   apiUp: boolean
   /** When `apiUp` last became false, and true; -1 if it never did. */
   apiLostAt: number

@@ -13,7 +13,6 @@ export interface MemberView {
   readonly panicked: boolean
 }
 
-/** What the UI shows of the store. */
 export interface StoreView {
   readonly name: string
   /** Empty when there is no leader; `term` is then the highest known. */
@@ -24,10 +23,8 @@ export interface StoreView {
   readonly members: readonly MemberView[]
 }
 
-/** A member's name and initial site. */
 export interface MemberPlacement {
   readonly name: string
-  /** Index of its site. */
   readonly site: number
 }
 
@@ -52,9 +49,7 @@ type WorldMethods<StoreState> = Pick<
 export interface ControlPlaneStore<StoreState, StoreDisk> extends WorldMethods<StoreState> {
   readonly id: string
   readonly maxMembers: number
-  /** The event that records a sent message (see `World.messageSentEvent`). */
   readonly messageSentEvent: string
-  /** The event log's filter for the store's events. */
   readonly group: EventGroup
   /** French fragments to insert into the platform's note on model limits. */
   readonly modelLimits: { readonly modelled: string; readonly leftOut: string }
@@ -62,9 +57,7 @@ export interface ControlPlaneStore<StoreState, StoreDisk> extends WorldMethods<S
   /** Called when the member's VM stops. `start` receives a restored disk image, or null for the member's own disk. */
   stop(state: StoreState, kernel: Kernel, memberIndex: number): void
   start(state: StoreState, kernel: Kernel, memberIndex: number, disk: StoreDisk | null): void
-  /** Called when the member's VM moves to another site. */
   move(state: StoreState, memberIndex: number, site: number): void
-  /** Cuts or heals the link from site `fromSite` to site `toSite`. */
   setCut(state: StoreState, kernel: Kernel, fromSite: number, toSite: number, cut: boolean): void
   imageOf(state: StoreState, memberIndex: number): StoreDisk
   /** Whether a write sent to this member now would be acknowledged. */
@@ -73,7 +66,6 @@ export interface ControlPlaneStore<StoreState, StoreDisk> extends WorldMethods<S
   knowsLeader(state: StoreState, memberIndex: number): boolean
   /** The store's revision if this member leads and has applied all committed entries; otherwise -1. */
   leaderRevisionOf(state: StoreState, memberIndex: number): number
-  /** The revision that this member has applied. */
   appliedRevisionOf(state: StoreState, memberIndex: number): number
   /** Sends a write from the API server on this member's VM. */
   write(state: StoreState, kernel: Kernel, memberIndex: number): void

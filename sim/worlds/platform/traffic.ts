@@ -92,7 +92,6 @@ export function refreshTraffic(state: PlatformState, kernel: Kernel): void {
 
 const toRequestsPerSecond = (rate: number) => Math.round(rate / MILLI)
 
-/** Sets each server's inflow. Returns the rate of requests that reach no server. */
 function routeRequests(state: PlatformState): number {
   const { traffic } = state
   const rate = traffic.rate * MILLI
@@ -105,7 +104,6 @@ function routeRequests(state: PlatformState): number {
   return failed
 }
 
-/** The i-th of n integer shares that add up to `rate`. */
 const integerShare = (rate: number, n: number, i: number) => Math.floor(rate / n) + (i < rate % n ? 1 : 0)
 
 function routeFromSite(state: PlatformState, site: number, rate: number): number {
@@ -190,7 +188,6 @@ function updateOverload(state: PlatformState, kernel: Kernel): void {
     schedule(kernel, nextThresholdDelay, ScheduledKind.QueueThreshold, NOBODY, traffic.queueTimerId)
 }
 
-/** Sites with an overloaded server. */
 const overloadedSites = (state: PlatformState): readonly number[] => [
   ...new Set(state.traffic.servers.filter(s => s.isOverloaded).map(s => siteOfServer(state, s))),
 ]

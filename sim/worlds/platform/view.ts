@@ -28,7 +28,6 @@ export interface VmView {
   readonly role: 'control-plane' | 'node' | 'app'
   readonly host: string
   readonly site: string
-  /** The site where the VM began the run. */
   readonly initialSite: string
   readonly status: 'running' | 'booting' | 'lost' | 'stuck'
   /** When the VM last stopped, began to boot or finished booting, µs. */
@@ -61,7 +60,6 @@ export interface PodView {
   readonly ready: '0/1' | '1/1'
   /** The container really runs and is ready, whatever the API says. */
   readonly alive: boolean
-  /** Why the pod has no node or no container yet. */
   readonly why: (typeof PENDING_REASON_NAMES)[number]
   /** The scheduler's FailedScheduling message; empty unless the pod is unschedulable. */
   readonly message: string
@@ -87,7 +85,6 @@ export interface NodeView {
   readonly outOfService: boolean
   /** Time since the last Lease renewal, µs, rounded down to the second. */
   readonly silent: number
-  /** The node's VM really runs. */
   readonly running: boolean
 }
 
@@ -116,7 +113,6 @@ export interface ServiceView extends FlowView {
   readonly longest: number
   /** Requests that were served, then lost with a disk. */
   readonly lost: number
-  /** Incoming load and capacity of each serving site, in requests per second. */
   readonly loads: readonly {
     readonly site: string
     readonly inflow: number

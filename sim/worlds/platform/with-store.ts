@@ -58,7 +58,6 @@ export interface StateWithStore<StoreState, StoreDisk> {
   syncedLinkCuts: readonly number[]
   /** Counts the events that may have changed the platform, so that invariants can skip the others. */
   platformChangeCount: number
-  /** The latest revision reported by a leader. */
   revision: number
   restoredImages: readonly ControlPlaneImage<StoreDisk>[]
 }

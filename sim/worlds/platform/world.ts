@@ -47,7 +47,6 @@ import { ENUM_NAMES } from './enums.ts'
 
 export const platform: World<PlatformDescription, PlatformState, PlatformAction, PlatformView> = {
   id: 'platform',
-  // The event that is counted as one sent message.
   messageSentEvent: 'request-sent',
   ...eventMethods,
   valueLabels: fieldValueNames,
@@ -66,7 +65,6 @@ export const platform: World<PlatformDescription, PlatformState, PlatformAction,
   explainRefusal,
   // A restore can take hours.
   stepTimeout: 24 * 3_600_000_000,
-  // Immutable state properties, which snapshots need not copy.
   immutableProperties: IMMUTABLE_PROPERTIES,
 }
 export default platform

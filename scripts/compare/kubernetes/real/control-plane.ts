@@ -22,7 +22,6 @@ const RESTART_DELAY_MS = 10_000
 export interface ControlPlaneOptions {
   readonly machines: readonly string[]
   readonly flags: Partial<Record<ElectedProgram | 'kube-apiserver', readonly string[]>>
-  /** Called when a process ends by itself. */
   readonly onExit: (program: string, machine: string, output: string) => void
 }
 

@@ -55,7 +55,6 @@ export function nodeManifest(vm: VmDescription, { hosts, settings }: PlatformDes
   }
 }
 
-/** The objects of a workload, each with the collection to post it to. */
 export function workloadManifests(workload: WorkloadDescription, replicas: number): [path: string, manifest: object][] {
   const { name, kind, volume = 'none', podManagementPolicy } = workload
   const labels = { app: name, ...workload.labels }

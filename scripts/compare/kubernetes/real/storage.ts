@@ -7,7 +7,6 @@ const DRIVER = 'scripted.example'
 
 type Claim = ApiObject<{ storageClassName: string; accessModes: string[] }>
 
-/** The name of a claim's volume in a Node's status. */
 export const attachedVolumeName = (claim: string) => `kubernetes.io/csi/${DRIVER}^${claim}`
 
 export async function startStorage(api: Api, nodes: ReadonlyMap<string, ApiNode>, onError: (error: Error) => void) {

@@ -40,7 +40,6 @@ export function availableTime(
   }
 }
 
-/** Whether some leader reaches a majority. */
 export function canAcknowledgeWrites(state: EtcdState, kernel: Kernel): boolean {
   return state.members.some(
     m => m.node?.role === Role.Leader && isUp(kernel, m.id) && reachesMajorities(state, kernel, m),

@@ -18,7 +18,6 @@ export interface Relist {
   readonly failedRequestId: number
 }
 
-/** The distinct ranges of the client's open, opening and server-cancelled watches. */
 export function cachedRangesOf({ watchers, requests }: EtcdState, client: Client): readonly CachedRange[] {
   const ownWatchers = watchers.filter(w => w.client === client.index && w.cancelReason !== EndReason.Interrupted)
   const pendingWatchCalls = client.pendingRequestIds.map(id => requests[id].call).filter(call => call.kind === 'watch')

@@ -45,7 +45,6 @@ export interface MemberStatus {
   readonly learner: boolean
   /** Term of the last entry applied, not of an election under way (server.go setTerm). */
   readonly raftTerm: number
-  /** Commit index. */
   readonly raftIndex: number
   readonly raftAppliedIndex: number
   readonly revision: number
@@ -59,7 +58,6 @@ export interface MemberStatus {
 export interface ListedMember {
   readonly id: number
   readonly name: string
-  /** The member has run and published its name. */
   readonly started: boolean
   /** The member has a name although it never ran; etcdctl then lists it as started. */
   readonly named?: boolean

@@ -16,7 +16,6 @@ import { runningCommandOf } from '../console/running-commands.ts'
 
 const refuse = (refused: string, subject: string): Refusal => ({ refused, subject })
 
-/** Stops the process. Replies still in flight are ignored. */
 export function stopClient(state: EtcdState, kernel: Kernel, client: Client): Refusal | null {
   const { name } = client.description
   if (client.stopped) return refuse('client-already-stopped', name)

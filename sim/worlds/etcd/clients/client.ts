@@ -163,7 +163,6 @@ export function handleBackgroundWrite(state: EtcdState, kernel: Kernel, client: 
   schedule(kernel, client.description.every as number, ScheduledKind.BackgroundWrite, NOBODY, client.index)
 }
 
-/** False while the client's proxy (`through`) is stopped. */
 export function isProxyAvailable({ clients }: EtcdState, { description: { through } }: Client): boolean {
   return through === undefined || !clients.some(c => c.stopped && c.description.name === through)
 }

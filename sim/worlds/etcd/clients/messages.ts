@@ -18,7 +18,6 @@ export interface RequestMessage extends Delayable {
   readonly sentAt: number
 }
 
-/** A member's answer to a `RequestMessage`. `request` and `member` are the same as in that message. */
 export interface Answer extends Delayable {
   readonly request: number
   readonly member: number
@@ -36,7 +35,6 @@ export interface Responder {
   readonly members: readonly ListedMember[]
 }
 
-/** A request forwarded to the leader, or the leader's answer. */
 export interface Forwarded {
   readonly request: number
   readonly from: number

@@ -93,7 +93,6 @@ export function handleRequestDeadline(state: EtcdState, kernel: Kernel, id: numb
   giveUp(state, kernel, state.requests[id], EndReason.Deadline)
 }
 
-/** Abandons the request if it is still pending. */
 export function giveUp(state: EtcdState, kernel: Kernel, request: Request, reason: EndReason): void {
   if (request.outcome !== Outcome.Waiting) return
   endRequest(

@@ -7,9 +7,7 @@
 export interface KeyValue {
   readonly key: string
   readonly value: string
-  /** Store revision at which the key was created. */
   readonly createRevision: number
-  /** Store revision at which it was last written. */
   readonly modRevision: number
   /** Writes since it was created, from 1. */
   readonly version: number

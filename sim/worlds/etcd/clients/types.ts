@@ -4,11 +4,9 @@ import type { KeyRange } from './request.ts'
 export interface Availability {
   /** A role, configuration, process or link has changed since the last update. */
   stale: boolean
-  /** Whether writes were available at the last update. */
   available: boolean
   /** When writes first became available, µs; -1 until then. */
   firstAvailableAt: number
-  /** When `available` last changed, µs. */
   since: number
   /** Total available time up to `since`, µs. */
   totalAvailableTime: number

@@ -66,7 +66,6 @@ export function handleWatchEvents(state: EtcdState, kernel: Kernel, body: WatchB
   printWatchEvents(state, kernel, watcher, body.events)
 }
 
-/** The client looks for a member that can serve its watch. */
 export function handleWatchResume(state: EtcdState, kernel: Kernel, watcherId: number): void {
   const watcher = state.watchers[watcherId]
   if (watcher.cancelReason !== EndReason.None) return
@@ -84,7 +83,6 @@ export function handleWatchResume(state: EtcdState, kernel: Kernel, watcherId: n
   scheduleResume(kernel, watcherId)
 }
 
-/** Cancels a watch from the client side and notifies its member. */
 export function closeWatch(state: EtcdState, kernel: Kernel, watcher: Watcher): void {
   const { id: watcherId, member, client } = watcher
   watcher.cancelReason = EndReason.Interrupted

@@ -27,7 +27,6 @@ import type { Responder } from '../clients/messages.ts'
 /** clientv3 opens a lease's stream again after this long (lease.go retryConnWait), µs. */
 const STREAM_RETRY_US = 500_000
 
-/** Resolves the member that an operation names, by name or hexadecimal id. */
 export function resolveTarget(
   state: EtcdState,
   client: Client,

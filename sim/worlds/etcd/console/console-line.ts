@@ -4,7 +4,6 @@
  * rejected with a message, because treating them as plain words would silently change the command.
  */
 
-/** One command with its continuation lines joined. */
 export interface InputLine {
   /** 1-based line number in the input. */
   readonly no: number
@@ -18,12 +17,10 @@ const INVISIBLE_CHARACTERS = /(?![\t\u200d])[\p{Cc}\p{Cf}]/gu
 /** "$ ", "c1 $ ", "[4000 ms] $ ", "user@host:~$ ", "[root@m1 ~]# ", "sh-4.4# "; "# " alone begins a comment. */
 const PROMPT =
   /^\s*(?:(?!(?:etcd|etcdctl|etcdutl|sudo|export|sleep)\s)(?:\[[^\]]+\]|[\w.-]+(?:@[\w.-]+[: ]?[\w./~-]*)?)\s?[$%#❯]|[$%❯])\s+/
-/** An unescaped trailing backslash. */
 const LINE_CONTINUATION = /(?:^|[^\\])(?:\\\\)*\\\s*$/
 
 const isComment = (line: string) => /^\s*#/.test(line)
 
-/** Whether the line continues on the next one. */
 export const isContinued = (line: string) => !isComment(line) && LINE_CONTINUATION.test(line)
 
 /** Splits text into commands, dropping blank lines, comments and Markdown code fences. */
@@ -61,7 +58,6 @@ export function normalizeLine(line: string): NormalizedLine {
   let text = ''
   for (let i = 0; i < line.length; i++) {
     const char = line[i]
-    // At the start of the line, or after an unescaped space.
     const atWordStart = /(?:^|[^\\]) $|^$/.test(text)
     if (char === '#' && atWordStart) break
     if (/\s/.test(char)) {
@@ -102,13 +98,11 @@ function normalizeQuotes([, shellQuoted, ...typographicContents]: RegExpExecArra
 
 const truncate = (text: string) => (text.length > 24 ? `${text.slice(0, 24)}…` : text)
 
-/** Error message for a substitution (`$NAME`, `$(…)`, backticks) starting at or before index `maxIndex`, or null. */
 function substitutionError(text: string, maxIndex = Infinity): string | null {
   const match = /(?<!\\)(?:\$\w+|\$\{[^}]*\}?|\$\([^)]*\)?|`[^`]*`?)/.exec(text)
   return match && match.index <= maxIndex ? `« ${truncate(match[0])} » n’est pas remplacé ici : tapez sa valeur.` : null
 }
 
-/** Error message if the unquoted text starts with shell syntax, or null. */
 function shellSyntaxError(text: string): string | null {
   const operator = /^(?:\|\||&&|>>|<<|[|&;<>()*?]|\{[^{}\s]*(?:,|\.\.)[^{}\s]*\})/.exec(text)?.[0]
   if (operator === undefined) return substitutionError(text, 0)
@@ -117,6 +111,5 @@ function shellSyntaxError(text: string): string | null {
     : unsupportedShellMessage(operator)
 }
 
-/** Error message for an unsupported shell operator or keyword. */
 export const unsupportedShellMessage = (token: string) =>
   `« ${token} » relève d’un shell : ici, une commande par ligne, et sa sortie s’affiche.`

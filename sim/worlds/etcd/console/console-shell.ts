@@ -19,15 +19,11 @@ type ShellLine =
   | { readonly kind: 'sleep'; readonly duration: number }
   | { readonly kind: 'refused'; readonly usage: UsageMessage }
 
-/** Exit code of a shell syntax error. */
 const SYNTAX_ERROR = 2
-/** Longest sleep, s. */
 const MAX_SLEEP_SECONDS = 3_600
 const SECONDS_BY_UNIT: Readonly<Record<string, number>> = { '': 1, 's': 1, 'm': 60, 'h': 3_600 }
 
-/** Unsupported shell keywords and builtins. */
 const UNSUPPORTED_SHELL_WORDS = new Set(['for', 'while', 'if', 'do', 'done', 'then', 'fi', 'set', 'cd', 'echo'])
-/** Prefix commands that just run their arguments. */
 const WRAPPER_COMMANDS = new Set(['sudo', 'env', 'command', 'exec'])
 
 const rejectLine = (usage: string, exit: number): ShellLine => ({ kind: 'refused', usage: { usage, exit } })
@@ -76,7 +72,6 @@ function parseSleep(args: readonly string[]): ShellLine {
     : rejectLine(`sleep: invalid time interval ‘${args.join(' ')}’ (1h at most)`, ExitCode.Error)
 }
 
-/** The duration in µs if the text is a single `sleep` command, otherwise null. */
 export function sleepOf(input: string): number | null {
   const lines = linesOf(input)
   const singleCommand = lines.length === 1 ? parseShellLine(lines[0].text) : null

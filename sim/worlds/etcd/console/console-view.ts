@@ -3,7 +3,6 @@ import type { EtcdState, OperatorCommand } from '../state.ts'
 
 interface ConsoleLine {
   readonly text: string
-  /** Whether the line was printed on standard error. */
   readonly error: boolean
 }
 
@@ -23,9 +22,7 @@ export interface ConsoleCommandView {
 }
 
 export interface ConsoleView {
-  /** The name of the client. */
   readonly name: string
-  /** Its last commands, at most `MAX_VISIBLE_COMMANDS`, oldest first. */
   readonly commands: readonly ConsoleCommandView[]
 }
 

@@ -39,7 +39,6 @@ import type { WatchEvent } from '../clients/request.ts'
 /** Maximum characters and lines in one input. */
 export const LINE_LIMIT = 4_000
 export const MAX_INPUT_LINES = 100
-/** Exit code after SIGINT. */
 export const SIGINT_EXIT_CODE = 130
 
 const refuse = (code: string, subject: string): Refusal => ({ refused: code, subject })
@@ -169,7 +168,6 @@ function printUsage(
   )
 }
 
-/** What `export` has set at this console. */
 function exportedVariablesOf({ commands }: EtcdState, client: Client): Environment {
   const shellLines = commands
     .filter(command => command.client === client.index && /export|unset/.test(command.line))
@@ -269,7 +267,6 @@ export function handleRequestEnded(
   if (command) finishIfDone(state, kernel, command, recordResult(state, kernel, command, request, responder))
 }
 
-/** Prints a watch's events, or its cancellation, if a console command opened it. */
 export function printWatchEvents(
   state: EtcdState,
   kernel: Kernel,

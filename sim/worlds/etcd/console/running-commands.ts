@@ -56,7 +56,6 @@ export function runningCommandOf(state: EtcdState, client: Client): OperatorComm
   return state.runningCommandIds.map(id => state.commands[id]).find(command => command.client === client.index)
 }
 
-/** The running command that sent this request, if any. */
 export function commandOfRequest(state: EtcdState, requestId: number): OperatorCommand | undefined {
   for (const commandId of state.runningCommandIds) {
     const command = state.commands[commandId]

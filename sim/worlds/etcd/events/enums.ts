@@ -72,7 +72,6 @@ export const ENUM_NAMES: Readonly<Record<string, readonly string[]>> = {
 export const Loss = { Random: 0, Cut: 1, Down: 2, OtherCluster: 3, Removed: 4, Injected: 5 } as const
 /** How a data directory changed, other than by its own process. */
 export const DataDirChange = { Wiped: 0, RolledBack: 1, Restored: 2, Forced: 3, Bootstrapped: 4, Joined: 5 } as const
-/** Why a process does not start. */
 export const StartFailure = {
   BootstrappedAlready: 0,
   NotInCluster: 1,

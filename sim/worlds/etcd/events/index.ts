@@ -13,12 +13,9 @@ import { raftEvents } from './raft.ts'
 
 export const EVENTS = { ...hostEvents, ...raftEvents, ...messageFaultEvents }
 
-/** Each event's code by its name: `Code.RoleChanged`. */
 export const Code = codesOf(EVENTS)
-/** The `World` methods derived from the event table. */
 export const eventMethods = createEventMethods(EVENTS, namesOf)
 
-/** Filters of the event log. */
 export const GROUPS: readonly EventGroup[] = [
   { id: 'votes', title: 'Votes' },
   { id: 'log', title: 'Journal répliqué' },

@@ -6,7 +6,6 @@ import type { EtcdState, OperatorCommand } from '../state.ts'
 
 export type Narrator<Field extends string> = (event: EventFields<Field>, names: Names) => string | null
 
-/** Event fields are declared as [name, type] pairs. */
 export const memberField = [['member', 'node']] as const
 export const fromToFields = [
   ['from', 'node'],
@@ -21,9 +20,7 @@ export interface Names {
   readonly site: (index: number) => string
   /** A request as the subject of a sentence. */
   readonly request: (request: number) => string
-  /** A request's short label, such as "x=7". */
   readonly requestLabel: (request: number) => string
-  /** The store's error message for a rejected request. */
   readonly storeError: (request: number) => string
   readonly watchedKey: (watcher: number) => string
   readonly command: (id: number) => OperatorCommand

@@ -179,7 +179,6 @@ export function installSnapshot(state: EtcdState, kernel: Kernel, member: Member
   if (member.readBatch !== null) serveReads(state, kernel, member)
 }
 
-/** Loads the store and the membership from a snapshot. */
 export function loadSnapshot({ settings }: EtcdState, member: Member, snapshot: Snapshot): void {
   const data = snapshot.data as SnapshotData
   member.store = storeFrom(data.store, minimumTtlOf(settings.heartbeatInterval, settings.electionTicks))

@@ -10,7 +10,6 @@ import { snapshotOf } from '../store/snapshot.ts'
 import { createStore } from '../store/store.ts'
 import type { Cluster, DataDir, MemberEntry } from './types.ts'
 
-/** The initial snapshot shared by all initial members of a cluster. */
 export function initialSnapshot(
   members: Membership['members'],
   data: Omit<SnapshotData, 'membership'>,
@@ -28,13 +27,11 @@ export function initialSnapshot(
   return { index, term, confState, data: snapshotData }
 }
 
-/** An empty store, at a cluster's first start. */
 export function emptySnapshotData(): Omit<SnapshotData, 'membership'> {
   const store = createStore()
   return { store: snapshotOf(store), size: databaseSizeOf(store) }
 }
 
-/** A member listed in --initial-cluster. */
 export type InitialMember = Pick<MemberEntry, 'machineId' | 'address'>
 
 const initialMembersOf = ({ origin }: Cluster) => (origin.data as SnapshotData).membership.members
@@ -117,7 +114,6 @@ export function findOrCreateCluster(
   return state.clusters.push({ token, key, dataSource, lineage: ++state.lineageCount, origin }) - 1
 }
 
-/** The identity of an initial member's new data directory. */
 export function initialDataDir({ clusters }: EtcdState, cluster: number, machineId: number): DataDir {
   const { lineage } = clusters[cluster]
   const ownEntry = initialMembersOf(clusters[cluster]).find(m => m.machineId === machineId)

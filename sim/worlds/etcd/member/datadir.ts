@@ -40,7 +40,6 @@ const RECONNECT_PROBABILITY = 0.5
 
 const refuse = (refused: string, subject: string): Refusal => ({ refused, subject })
 
-/** Starts a member's process. Refused if it is already running. */
 export function startMember(state: EtcdState, kernel: Kernel, member: Member, flags: StartFlags = {}): Refusal | null {
   const outcome = startProcess(state, kernel, member, flags)
   return typeof outcome === 'number' ? null : outcome
@@ -171,7 +170,6 @@ export function rollBackDataDir(state: EtcdState, kernel: Kernel, member: Member
   return null
 }
 
-/** A crash-consistent copy of a member's data directory. */
 export interface DiskImage {
   readonly data: DataDir | null
   readonly wal: Wal

@@ -61,14 +61,12 @@ function forwardToLeader(state: EtcdState, kernel: Kernel, member: Member, reque
   forward(state, kernel, { request: requestId, from: member.id, to: leaderMachineId, answer: null, sentAt: kernel.now })
 }
 
-/** Retries forwarding if the request is still pending on this member. */
 export function handleForwardRetry(state: EtcdState, kernel: Kernel, member: Member, requestId: number): void {
   if (member.pendingRequests.some(s => s.request === requestId)) forwardToLeader(state, kernel, member, requestId)
 }
 
 type LeaderAnswer = NonNullable<Forwarded['answer']>
 
-/** Handles the request on the leader. */
 function handleOnLeader(state: EtcdState, kernel: Kernel, leader: Member, requestId: number): LeaderAnswer {
   const call = state.requests[requestId].call as LeaderCall
   if (call.kind !== 'member-promote') return handleLeaseCall(kernel, leader, call) ?? 'retry'
@@ -94,7 +92,6 @@ function forward(state: EtcdState, kernel: Kernel, body: Forwarded): void {
   if (arrivesAt >= 0) enqueue(kernel.queue, arrivesAt, ScheduledKind.Forward, body.to - 1, ANY_INCARNATION, body)
 }
 
-/** Handles a forwarded request, or the leader's answer to one. */
 export function handleForward(state: EtcdState, kernel: Kernel, member: Member, body: Forwarded): void {
   const { request, answer: response } = body
   // No answer yet: this is the request, arriving at the member that its sender believes to be the leader.

@@ -54,7 +54,6 @@ export function handleJoinPoll(state: EtcdState, kernel: Kernel, member: Member)
   if (member.data === null) continueJoin(state, kernel, member, pendingJoin)
 }
 
-/** The status of the peer's process, or `Down` if the member cannot connect to it. */
 export function peerStatus({ network }: EtcdState, kernel: Kernel, member: Member, peer: Member): ProcessStatus {
   const [from, to] = [member.id - 1, peer.id - 1]
   return isCut(network, from, to) || isCut(network, to, from) ? ProcessStatus.Down : kernel.processes[to].status

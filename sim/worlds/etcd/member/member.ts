@@ -144,7 +144,6 @@ export function processReady(state: EtcdState, kernel: Kernel, member: Member): 
   const node = nodeOf(member)
   while (true) {
     if (node.draws.length < DRAWS_AHEAD) refillElectionDraws(state, member, node.draws)
-    // Notes are the node's buffered events, such as votes and role changes.
     if (node.notes.count > 0) recordRaftEvents(state, kernel, member, node)
     if (node.lead !== member.lead) handleLeaderChange(state, kernel, member, node)
     if (member.pendingRequests.length > 0 && node.lead !== NONE) {

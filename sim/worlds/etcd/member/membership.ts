@@ -43,7 +43,6 @@ export function listedName(
   return machineId === 0 ? hostOf(address) : members[machineId - 1].name
 }
 
-/** Returns the membership after a committed event. */
 export function updateMembership(before: Membership, event: MembershipEvent): Membership {
   const { members, removed, noSpace } = before
   if (event.kind === 'started')
@@ -304,7 +303,6 @@ export function alarmsOf({ members, machineIds }: EtcdState, { noSpace }: Member
   return { kind: 'alarm-list', alarms: noSpace.map(raftId => `${members[machineIds[raftId] - 1].name} NOSPACE`) }
 }
 
-/** The member list according to this member. */
 export function memberListOf(state: EtcdState, { membership, data }: Member): readonly ListedMember[] {
   const initialMembers =
     data && state.rules.restoreKeepsNames

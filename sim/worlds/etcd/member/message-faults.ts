@@ -46,7 +46,6 @@ const NOT_DUPLICABLE: readonly string[] = [
 ]
 const HEARTBEATS = [MsgType.Heartbeat, MsgType.HeartbeatResp].map(type => ENUM_NAMES.message[type])
 
-/** Maximum number of actions waiting for a matching message. */
 const MAX_WAITING_FAULTS = 20
 
 export function injectMessageFault(state: EtcdState, kernel: Kernel, action: MessageAction): Refusal | null {
@@ -170,7 +169,6 @@ function delayMessage(state: EtcdState, { queue, trace, now }: Kernel, delivery:
   else record(trace, now, Code.MessageDelayed, from, owner + 1, body.type, body.term, extraDelay)
 }
 
-/** The apparent send time that keeps a delayed message at its current position in the animation. */
 function apparentSendTime(departedAt: Micros, originalArrival: Micros, now: Micros, delayedArrival: Micros): Micros {
   const progress = (now - departedAt) / (originalArrival - departedAt)
   return Math.round(now - (progress * (delayedArrival - now)) / (1 - progress))

@@ -20,7 +20,6 @@ import { readRange } from '../store/store.ts'
 /** readIndexRetryTime, µs. */
 export const READ_INDEX_RETRY_DELAY = 500_000
 
-/** Queues a read for the next ReadIndex request. */
 export function queueRead(kernel: Kernel, member: Member, requestId: number): void {
   member.waitingReads.push(requestId)
   if (member.readBatch === null) startBatch(kernel, member)
@@ -37,7 +36,6 @@ function startBatch(kernel: Kernel, member: Member): void {
   schedule(kernel, READ_INDEX_RETRY_DELAY, ScheduledKind.ReadRetry, member.id - 1, context)
 }
 
-/** Records the read index confirmed by the leader. */
 export function confirmRead(state: EtcdState, kernel: Kernel, member: Member, confirmed: readonly ReadState[]): void {
   for (const { context, index } of confirmed) {
     if (member.readBatch?.context !== context || member.readBatch.index >= 0) continue
@@ -46,7 +44,6 @@ export function confirmRead(state: EtcdState, kernel: Kernel, member: Member, co
   }
 }
 
-/** Serves the current batch once its index is applied, then starts the next batch. */
 export function serveReads(state: EtcdState, kernel: Kernel, member: Member): void {
   const { readBatch } = member
   if (readBatch === null || readBatch.index < 0 || member.applied < readBatch.index) return
@@ -67,7 +64,6 @@ export function failBatch(state: EtcdState, kernel: Kernel, member: Member, reas
   if (member.waitingReads.length > 0) startBatch(kernel, member)
 }
 
-/** Answers a read from the member's own store as it is now. */
 export function answerRange(state: EtcdState, kernel: Kernel, member: Member, id: number): void {
   const { call } = state.requests[id]
   const reply = readLocally(state, kernel, member, call)

@@ -131,7 +131,6 @@ function serveWrite(state: EtcdState, kernel: Kernel, member: Member, id: number
   queueProposal(state, kernel, member, id)
 }
 
-/** Queues the request to be proposed as soon as there is a leader. */
 function queueProposal(state: EtcdState, kernel: Kernel, member: Member, id: number): void {
   addPending(state, kernel, member, id, true)
   if (nodeOf(member).lead === NONE) record(kernel.trace, kernel.now, Code.RequestBlocked, member.id, id)
@@ -220,7 +219,6 @@ function timeoutReasonOf(
   return stayedConnected ? EndReason.ServerTimeout : EndReason.ConnectionFailed
 }
 
-/** Call when the node's known leader changes or is lost. */
 export function handleLeaderChange(state: EtcdState, kernel: Kernel, member: Member, node: RaftNode): void {
   const isLeader = node.lead === member.data?.raftId
   const previousLeader = member.lead

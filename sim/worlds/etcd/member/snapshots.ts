@@ -12,7 +12,6 @@ import { snapshotOf } from '../store/snapshot.ts'
 import type { EtcdState, Member, SnapshotData } from '../state.ts'
 import { storeSnapshot } from './wal.ts'
 
-/** The current contents of a member's state machine. */
 export function snapshotData({
   store,
   membership,

@@ -207,7 +207,6 @@ function recordLoss(kernel: Kernel, from: number, to: number, message: Message, 
 /** An idle stream is closed after this long (rafthttp ConnReadTimeout), µs. */
 const READ_TIMEOUT = 5_000_000
 
-/** Whether the member has been paused long enough for its peers to close their streams. */
 export const hasStreamTimedOut = ({ rules }: EtcdState, { now }: Kernel, { pausedAt }: Member) =>
   rules.closesStreamsToPausedPeer && pausedAt >= 0 && now - pausedAt >= READ_TIMEOUT
 

@@ -12,11 +12,9 @@ export interface Cluster {
   readonly dataSource: string
   /** A new number for each bootstrap, restore or --force-new-cluster. Logs must agree only within a lineage. */
   readonly lineage: number
-  /** The snapshot that its initial members start from. */
   readonly origin: Snapshot
 }
 
-/** The identity stored in a data directory. */
 export interface DataDir {
   readonly raftId: number
   /** Index of its cluster. */
@@ -26,7 +24,6 @@ export interface DataDir {
   readonly createdAt?: number
 }
 
-/** An entry of the cluster's member list. */
 export interface MemberEntry {
   readonly raftId: number
   /** 0 if the member was added for a host that does not exist. */

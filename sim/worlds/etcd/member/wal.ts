@@ -6,7 +6,6 @@ import type { Disk } from '../../../kernel/disk.ts'
 import type { Entry, HardState, Snapshot } from '../../../raft/index.ts'
 import { NONE } from '../../../raft/index.ts'
 
-/** The data that one `Ready` persists. */
 export interface WalRecord {
   readonly hardState: HardState | null
   readonly entries: readonly Entry[]
@@ -24,7 +23,6 @@ export interface Wal {
   revision: number
 }
 
-/** The state read from disk at startup. */
 export interface RecoveredLog {
   readonly hardState: HardState
   readonly snapshot: Snapshot
@@ -35,7 +33,6 @@ export function emptyWal(): Wal {
   return { hardState: null, snapshot: null, entries: [], replaced: [], revision: 0 }
 }
 
-/** Adds a record at the end of the log; it is not durable yet. */
 export function writeRecord({ records, durable }: Disk<WalRecord>, { hardState, entries, snapshot }: WalRecord): void {
   const record: WalRecord = { hardState, entries, snapshot }
   const last = records.length - 1
@@ -46,7 +43,6 @@ export function writeRecord({ records, durable }: Disk<WalRecord>, { hardState, 
 
 const isCommitOnly = ({ entries, snapshot }: WalRecord) => entries.length === 0 && snapshot === null
 
-/** Merges the records made durable by the last sync into the WAL. */
 export function mergeSynced(wal: Wal, disk: Disk<WalRecord>): void {
   const { records, durable } = disk
   for (let i = 0; i < durable; i++) mergeRecord(wal, records[i])

@@ -26,7 +26,6 @@ import { sendAnswer } from './answer.ts'
 const RECONNECT_DELAY = 1_000_000
 const MAX_LEADERLESS_ELECTION_TIMEOUTS = 3
 
-/** Opens a client's watch on this member. */
 export function openWatch(state: EtcdState, kernel: Kernel, member: Member, request: number, call: WatchCall): void {
   // The client has already given up.
   if (state.requests[request].outcome !== Outcome.Waiting) return
@@ -170,7 +169,6 @@ export function scheduleResume(kernel: Kernel, watcherId: number): void {
   schedule(kernel, RECONNECT_DELAY, ScheduledKind.WatchResume, NOBODY, watcherId)
 }
 
-/** Resumes a watch on this member, from the next revision that the client expects. */
 export function handleWatchOpen(state: EtcdState, kernel: Kernel, member: Member, watcherId: number): void {
   if (state.watchers[watcherId].cancelReason !== EndReason.None) return
   if (member.node === null || !member.acceptsClients) scheduleResume(kernel, watcherId)

@@ -7,7 +7,6 @@ import type { CommandSpec, Flag } from './grammar.ts'
 export interface CompletionSources {
   readonly version: string
   readonly members: readonly string[]
-  /** Files that hold backups. */
   readonly backups: readonly string[]
 }
 
@@ -36,9 +35,7 @@ function candidatesFor(precedingWords: readonly string[], prefix: string, names:
 interface CursorContext {
   readonly path: readonly string[]
   readonly spec: CommandSpec | null
-  /** Arguments already given. */
   readonly argumentCount: number
-  /** The preceding flag, if it still needs a value. */
   readonly flagAwaitingValue: Flag | null
 }
 

@@ -42,7 +42,6 @@ function setFlag({ values }: ParserState, flag: Flag, value: string): string | n
   return null
 }
 
-/** Parses the words that follow the command's name. */
 export function parseFlags(words: readonly string[], flags: readonly Flag[]): FlagsResult {
   const parser: ParserState = { flags, values: new Map() }
   const args: string[] = []

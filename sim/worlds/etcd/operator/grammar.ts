@@ -12,7 +12,6 @@ export interface Flag {
   readonly name: string
   readonly short?: string
   readonly kind: 'bool' | 'int' | 'uint' | 'duration' | 'text'
-  /** Values offered by tab completion. */
   readonly completions?: readonly string[] | 'endpoints' | 'members' | 'peer-urls'
   /** Set for real flags that the simulator does not implement. Completion omits them. */
   readonly unsupported?: 'ignored' | 'rejected'
@@ -21,7 +20,6 @@ export interface Flag {
 export interface CommandSpec {
   /** Subcommand names: `member add` is ['member', 'add']. */
   readonly path: readonly string[]
-  /** Argument synopsis for the usage text. */
   readonly synopsis: string
   readonly flags: readonly Flag[]
   /** Values offered by tab completion for the first argument. */
@@ -192,7 +190,6 @@ const serverCommand: CommandSpec = {
   ],
 }
 
-/** etcdctl commands that the model does not implement. */
 const UNSUPPORTED_IN_ETCDCTL: readonly string[] = [
   'auth',
   'check',
@@ -224,7 +221,6 @@ export function flagsOf(tool: Tool, spec: CommandSpec): readonly Flag[] {
 
 export const globalFlags = (tool: Tool) => globalFlagsByTool[tool]
 
-/** The names that may follow `path`, sorted. */
 export function subcommandsOf(tool: Tool, version: string, path: readonly string[]): readonly string[] {
   const nestedSpecs = commandSpecsOf(tool, version).filter(
     spec => path.every((name, i) => spec.path[i] === name) && spec.path.length > path.length,

@@ -12,7 +12,6 @@ import { compareHexIds, hexToDecimal, hexId } from './ids.ts'
 import { responderClusterHexId, errorMessageOf, responderHexId } from './result.ts'
 import type { Header, Result, PrintedSettings } from './result.ts'
 
-/** An already serialized JSON value. */
 interface RawJson {
   readonly raw: string
 }
@@ -29,7 +28,6 @@ const isEmpty = (value: Json) =>
   value === '' ||
   (Array.isArray(value) && value.length === 0)
 
-/** Serializes a value, omitting empty fields. */
 function serialize(value: Json): string {
   if (value === undefined || value === null) return 'null'
   if (isRaw(value)) return value.raw
@@ -42,7 +40,6 @@ function serialize(value: Json): string {
 }
 
 const decimalIdJson = (hex: string): RawJson => ({ raw: hexToDecimal(hex) })
-/** Forces a field to be written even when it is empty. */
 const keepEmpty = (value: number | boolean | string): RawJson => ({ raw: JSON.stringify(value) })
 
 const BASE64_ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
@@ -167,7 +164,6 @@ function statusJson(header: Header, status: MemberStatus, { version, quota }: Pr
   }
 }
 
-/** Formats a result as one line of JSON. */
 export function formatAsJson(
   { call, reply, header, targetRaftId, members = [] }: Result,
   outputOptions: OutputOptions,

@@ -11,7 +11,6 @@ import type { ParsedFlags } from './flags.ts'
 import { quote, parseHex, parseInteger } from './go.ts'
 import { parseSortFlags } from './order.ts'
 
-/** A call with its output options. `ignoresTimeout`: --command-timeout does not apply. */
 export interface ParsedCall {
   readonly call: Call
   readonly outputOptions?: Partial<OutputOptions>
@@ -149,7 +148,6 @@ const parseLeaseKeepAlive = (parsed: ParsedFlags) =>
     ignoresTimeout: true,
   }))
 
-/** Parsers by command path. */
 export const KEY_COMMAND_PARSERS: Readonly<Record<string, (parsed: ParsedFlags) => ParsedCall | UsageMessage>> = {
   'put': parsePut,
   'get': parseGet,
@@ -163,7 +161,6 @@ export const KEY_COMMAND_PARSERS: Readonly<Record<string, (parsed: ParsedFlags) 
   'lease keep-alive': parseLeaseKeepAlive,
 }
 
-/** put, get or del inside a transaction. */
 export function parseTxnOperation(name: 'put' | 'get' | 'del', parsed: ParsedFlags): Operation | UsageMessage {
   const parsedCall = KEY_COMMAND_PARSERS[name](parsed)
   if ('usage' in parsedCall) return parsedCall

@@ -26,7 +26,6 @@ export interface OutputOptions {
   readonly once?: boolean
   /** member add: the name and the URLs as typed. */
   readonly addedMember?: { readonly name: string; readonly peerUrls: string }
-  /** snapshot save: the target file. */
   readonly file?: string
 }
 
@@ -37,7 +36,6 @@ export interface Endpoint {
   readonly member: string
 }
 
-/** An etcdctl command that sends requests to the cluster. */
 export interface ClusterOperation {
   readonly kind: 'ask'
   readonly call: Call

@@ -25,7 +25,6 @@ import { parseTxn } from './txn.ts'
 export const MAX_WORDS = 40
 const MAX_WORD_LENGTH = 200
 
-/** Default --command-timeout, µs. */
 const DEFAULT_COMMAND_TIMEOUT_US = 5_000_000
 
 const isTool = (word: string): word is Tool => word === 'etcdctl' || word === 'etcdutl' || word === 'etcd'
@@ -116,7 +115,6 @@ function findCommand(
   return { usage: groupUsage(tool, version, path), exit: ExitCode.Success }
 }
 
-/** Whether the word is a global flag whose value is the next word, as in `-w table`. */
 function takesNextWordAsValue(tool: Tool, word: string): boolean {
   if (word.includes('=')) return false
   return globalFlags(tool).some(

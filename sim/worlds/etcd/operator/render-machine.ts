@@ -12,7 +12,6 @@ import { errorOutput } from './result.ts'
 import type { CommandOutput } from './result.ts'
 import { formatBytes, formatTable } from './table.ts'
 
-/** Exit code of a Go program that panics. */
 const GO_PANIC_EXIT_CODE = 2
 
 /** etcdctl 3.5 still has these commands, but points to etcdutl. */
@@ -22,7 +21,6 @@ function deprecationNotice(tool: Tool, version: string, subcommand: 'status' | '
     : []
 }
 
-/** `backup` is null when there is no such file. */
 export function renderBackupStatus(
   { file, outputOptions }: BackupStatusOperation,
   backup: Backup | null,

@@ -69,7 +69,6 @@ function renderFailure({ call, outputOptions }: ClusterOperation, error: string)
 function renderSuccess({ call, outputOptions }: ClusterOperation, result: Result, minor: number): CommandOutput {
   const { header, reply } = result
   if (header === null || reply === null) return errorOutput('rpc error: code = Unavailable desc = no answer')
-  // Printed the same in every format.
   if (call.kind === 'compact') return successOutput([`compacted revision ${call.revision}`])
   if (call.kind === 'snapshot-save')
     return successOutput([
@@ -161,7 +160,6 @@ function kvLines({ key, value }: KeyValue, { valueOnly, keysOnly }: OutputOption
 
 const targetHexId = ({ targetRaftId = 0 }: Result, { clusterKey }: Header) => hexId(targetRaftId, clusterKey)
 
-/** Output of `member add`, with the environment variables for starting the new member. */
 function memberAddLines({ addedMember }: OutputOptions, result: Result, header: Header, verb: string): string[] {
   const { members = [], targetRaftId } = result
   const initialCluster = sortMembersById(members, header.clusterKey).map(
@@ -227,7 +225,6 @@ const STATUS_COLUMNS_3_6 = [
   'downgrade enabled',
 ]
 
-/** Replaces the raft id in a status alarm with the printed member id. */
 const withPrintedMemberId = (error: string, { clusterKey }: Header) =>
   error.replace(/memberID:(\d+)/, (_, raftId: string) => `memberID:${hexToDecimal(hexId(Number(raftId), clusterKey))}`)
 

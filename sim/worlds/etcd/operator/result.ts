@@ -7,9 +7,7 @@ import { clusterHexId, hexId } from './ids.ts'
 
 /** Describes the responding member (etcdserverpb.ResponseHeader). */
 export interface Header {
-  /** `Cluster.key`, from which printed ids are derived. */
   readonly clusterKey: string
-  /** raft id of the member that answered. */
   readonly raftId: number
   /** The member's current term, which may belong to an unfinished election. */
   readonly raftTerm: number
@@ -20,24 +18,20 @@ export interface Header {
 }
 
 export interface Result {
-  /** The endpoint as printed. */
   readonly endpoint: string
   readonly call: Call
   readonly endReason: EndReason
   readonly reply: Reply | null
-  /** Duration of the request, µs. */
   readonly durationUs: number
   /** Client-side timeout, µs; null for none. */
   readonly timeoutUs: number | null
   /** Null when nobody answered. */
   readonly header: Header | null
-  /** Raft id of the member targeted by a membership change or a leadership transfer. */
   readonly targetRaftId?: number
   /** The member list, used to print membership changes and alarms. */
   readonly members?: readonly ListedMember[]
 }
 
-/** A command's output lines and exit code. */
 export interface CommandOutput {
   readonly out: readonly string[]
   /** Standard error, without the client's JSON log. */
@@ -45,7 +39,6 @@ export interface CommandOutput {
   readonly exit: number
 }
 
-/** The settings that are printed. */
 export interface PrintedSettings {
   readonly version: string
   /** --quota-backend-bytes as given; 0 or left out: not given. */

@@ -47,7 +47,6 @@ export function planNextRequests(
     .map(endpoint => ({ call: { kind: 'status' }, endpoint }))
 }
 
-/** The endpoints of started members, sorted by member id. */
 function endpointsFromMemberList({ reply, header }: Result): readonly Endpoint[] {
   if (reply?.kind !== 'member-list' || header === null) return []
   return endpointsOfCluster(

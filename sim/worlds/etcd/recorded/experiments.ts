@@ -17,7 +17,6 @@ import { etcd } from '../world.ts'
 interface TestbedOptions {
   readonly preVote?: boolean
   readonly members?: number
-  /** Number of spare machines, named s1, s2… */
   readonly spares?: number
   /** Deadline of the client's requests, µs. */
   readonly deadline?: number
@@ -31,12 +30,10 @@ const TIMEOUT_US = 60_000_000
 /** Time after which there is a leader and all connections count as healthy, µs. */
 const WARM_UP_US = 6_000_000
 
-/** Runs an experiment with seeds 1 to `count`. */
 export function mapSeeds<T>(count: number, run: (seed: number) => T): T[] {
   return Array.from({ length: count }, (_, i) => run(i + 1))
 }
 
-/** The cluster at time 0. */
 export function createTestbed(
   seed: number,
   { preVote = true, members = 3, spares = 0, deadline = 20_000_000, startTimesUs = [], settings }: TestbedOptions = {},
@@ -66,7 +63,6 @@ export function runningTestbed(seed: number, options: TestbedOptions = {}): Etcd
   return engine
 }
 
-/** A random integer below `bound`, determined by the seed and `name`. */
 export function seededInt(engine: EtcdEngine, name: string, bound: number): number {
   return randomInt(streamOf(engine.kernel.random, `lab/${name}`), bound)
 }
@@ -113,7 +109,6 @@ export function storedValue(member: Member, key = 'k'): string | undefined {
 }
 
 export interface WriteStats {
-  /** Longest interval between two successful writes. */
   readonly longestGapMs: number
   readonly failedCount: number
 }
@@ -156,7 +151,6 @@ export function firstWriteAfterKill(seed: number, preVote: boolean): number {
   }
 }
 
-/** Kills the leader and immediately sends one write to a follower. */
 export function writeAfterKill(seed: number, preVote: boolean): Request {
   const engine = runningTestbed(seed, { preVote })
   const [follower] = followersOf(engine)
@@ -257,7 +251,6 @@ export function transferLeadership(seed: number, method: 'move-leader' | 'sigter
   return { electedMs, completedMs, lostWriteError }
 }
 
-/** Kills a follower while a client writes to the leader. */
 export function killFollower(seed: number): WriteStats {
   const engine = runningTestbed(seed)
   applyToMembers(engine, 'crash', followersOf(engine)[0])
@@ -361,7 +354,6 @@ export function catchUp(seed: number, entries: number): { readonly ms: number; r
   return { ms, usedSnapshot }
 }
 
-/** Runs a console line to completion. */
 export function runCommand(engine: EtcdEngine, line: string): OperatorCommand {
   act(engine, { type: 'etcdctl', client: 'c1', line })
   const { commands } = engine.state

@@ -37,7 +37,6 @@ const KILL_WINDOW_US = 1_000_000
 /** No failover takes this long; one that does is an error, not a sample. */
 const TIMEOUT_US = 60_000_000
 
-/** One failover; the same seed gives the same one. */
 export function sampleFailover(seed: number, preVote: boolean): FailoverSample {
   const engine: Engine<EtcdState> = createEngine(etcd, describeCluster(preVote), { seed })
   runUntil(engine, WARM_UP_US + randomInt(streamOf(engine.kernel.random, 'failover/kill'), KILL_WINDOW_US))

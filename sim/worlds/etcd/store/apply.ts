@@ -27,7 +27,6 @@ import { eventOf } from './watch.ts'
 
 export interface ApplyResult {
   readonly response: StoreResponse
-  /** The records created. */
   readonly records: readonly KeyRecord[]
   /** Whether the records are real changes; a compaction only rebuilds existing ones. */
   readonly isMutation: boolean

@@ -37,7 +37,6 @@ export function compactStore(store: Store, revision: number): readonly KeyRecord
   return rebuilt
 }
 
-/** Records of a chain above `end`, oldest first. */
 function recordsNewerThan(newest: KeyRecord, end: KeyRecord | null): readonly KeyRecord[] {
   const chain: KeyRecord[] = []
   for (let record: KeyRecord | null = newest; record !== null && record !== end; record = record.previous)

@@ -44,7 +44,6 @@ export function createLessor(minimumTtl: number): Lessor {
   return { primary: false, minimumTtl, leases: new Map() }
 }
 
-/** An independent copy that shares the immutable leases. */
 export function copyLessor({ primary, minimumTtl, leases }: Lessor): Lessor {
   return { primary, minimumTtl, leases: new Map(leases) }
 }
@@ -54,7 +53,6 @@ export function minimumTtlOf(heartbeat: Micros, electionTicks: number): number {
   return Math.ceil((Math.floor((3 * electionTicks) / 2) * heartbeat) / SECOND)
 }
 
-/** Grants a lease of `ttl` s, raised to the minimum, or names the error. */
 export function grantLease(lessor: Lessor, id: number, ttl: number, now: Micros): Lease | ErrorName {
   if (id === 0) return 'leaseNotFound'
   if (ttl > MAXIMUM_TTL) return 'leaseTtlTooLarge'
@@ -90,7 +88,6 @@ export function promoteLessor(lessor: Lessor, extendBy: Micros, now: Micros): vo
   for (const lease of lessor.leases.values()) resetExpiry(lessor, lease, extendBy, now)
 }
 
-/** On losing leadership: stops tracking expiry. */
 export function demoteLessor(lessor: Lessor): void {
   lessor.primary = false
   for (const lease of lessor.leases.values()) saveLease(lessor, { ...lease, expiry: null, checkAt: 0 })

@@ -8,7 +8,6 @@ import type { KeyRange, KeyValue } from '../clients/request.ts'
 export interface KeyRecord extends KeyValue {
   /** Position among the changes of its main revision (`modRevision`), from 0. */
   readonly subRevision: number
-  /** A tombstone: the key was deleted. */
   readonly deleted: boolean
   /** The record this one replaced; null for the key's first, or when that has been compacted. */
   readonly previous: KeyRecord | null
@@ -32,7 +31,6 @@ export function existingRecordAt(newest: KeyRecord, revision: number): KeyRecord
   return record === null || record.deleted ? null : record
 }
 
-/** Order of the store's changes: main revision, then sub. */
 export function byRevision(a: KeyRecord, b: KeyRecord): number {
   return a.modRevision - b.modRevision || a.subRevision - b.subRevision
 }

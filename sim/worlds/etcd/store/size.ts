@@ -23,7 +23,6 @@ const DEFAULT_QUOTA_BYTES = 2_147_483_648
 const PUT_OVERHEAD = 256
 const LEASE_COST = 64
 
-/** Length of a string in UTF-8, bytes. */
 export function utf8Length(text: string): number {
   let bytes = text.length
   for (let i = 0; i < text.length; i++) {
@@ -34,12 +33,10 @@ export function utf8Length(text: string): number {
   return bytes
 }
 
-/** Size of one record in the database, bytes. */
 export function recordBytes({ key, value }: KeyRecord): number {
   return RECORD_OVERHEAD + utf8Length(key) + utf8Length(value)
 }
 
-/** Size of the store's database, bytes: whole pages. */
 export function databaseSizeOf({ recordBytes: bytes }: Store): number {
   return EMPTY_DATABASE_BYTES + Math.floor(bytes / PAGE_BYTES) * PAGE_BYTES
 }

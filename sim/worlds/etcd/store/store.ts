@@ -59,7 +59,6 @@ export function readRange(
   }
 }
 
-/** Records of the keys of a range that exist at a revision, sorted by key. */
 export function existingRecordsIn(store: Store, range: KeyRange, revision: number): readonly KeyRecord[] {
   const records: KeyRecord[] = []
   for (const record of newestRecordsIn(store.newest, range)) {
@@ -69,14 +68,12 @@ export function existingRecordsIn(store: Store, range: KeyRange, revision: numbe
   return records
 }
 
-/** The sorted keys attached to a lease. */
 export function attachedKeys({ newest }: Store, lease: number): readonly string[] {
   const keys: string[] = []
   for (const { key, lease: keyLease } of newest.values()) if (keyLease === lease) keys.push(key)
   return keys.sort()
 }
 
-/** An error response with etcd's message. */
 export function errorResponse(
   { revision }: Store,
   error: keyof typeof ERRORS,

@@ -7,7 +7,6 @@ import { byRevision, keyValueOf, newestRecordsIn } from './records.ts'
 import type { KeyRecord } from './records.ts'
 import type { Store } from './store.ts'
 
-/** The events of one main revision, in order. */
 interface RevisionEvents {
   readonly revision: number
   readonly events: readonly WatchEvent[]

@@ -23,7 +23,6 @@ export interface FuzzCase {
 }
 
 interface FuzzCaseOptions {
-  /** Possible numbers of initial members. */
   readonly clusterSizes?: readonly number[]
   /** Duration, µs. */
   readonly duration?: number
@@ -83,7 +82,6 @@ export function generateFuzzCase(
   }
 }
 
-/** The same case without faults on single messages. */
 export const withoutMessageFaults = (fuzzCase: FuzzCase): FuzzCase => ({
   ...fuzzCase,
   actions: fuzzCase.actions.filter(({ action }) => !action.type.endsWith('-message')),

@@ -100,7 +100,6 @@ function randomRound(
   return scheduled
 }
 
-/** Duration of one phase of figure 8, µs. */
 const PHASE_US = 600_000
 
 /**

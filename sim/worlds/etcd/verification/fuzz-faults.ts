@@ -8,7 +8,6 @@ import type { RandomChoices } from './random-choices.ts'
 import { MESSAGES } from '../member/message-faults.ts'
 import type { FuzzTargets, ScheduledAction } from './fuzz-types.ts'
 
-/** Generates the actions that inject one fault and those that later repair it, if any. */
 type FaultGenerator = (
   random: RandomChoices,
   targets: FuzzTargets,

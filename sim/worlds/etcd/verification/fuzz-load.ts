@@ -6,7 +6,6 @@ import type { Call } from '../clients/calls.ts'
 import type { RandomChoices } from './random-choices.ts'
 import type { FuzzTargets, ScheduledAction } from './fuzz-types.ts'
 
-/** A range that covers every key of a fuzz case. */
 export const ALL_KEYS = { key: 'k', end: '\0' } as const
 
 const FIRST_LEASE_ID = 100
@@ -84,7 +83,6 @@ const callWithoutArguments =
   (kind: 'status' | 'health' | 'hash' | 'alarm-list' | 'alarm-disarm' | 'member-list'): CallGenerator =>
   () => ({ kind })
 
-/** Request generators with their weights. */
 const weightedGenerators: readonly (readonly [CallGenerator, number])[] = [
   [randomPut, 400],
   [randomDelete, 80],

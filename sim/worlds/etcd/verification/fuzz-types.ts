@@ -7,11 +7,9 @@ export interface ScheduledAction {
   readonly action: EtcdAction
 }
 
-/** The sites, machines and clients that generated actions can refer to. */
 export interface FuzzTargets {
   readonly sites: readonly string[]
   readonly initialMembers: readonly string[]
-  /** Machines that an operator may add. */
   readonly spares: readonly string[]
   readonly clients: readonly string[]
   readonly durationUs: number

@@ -37,10 +37,8 @@ import { etcd } from './verification.ts'
 const RECOVERY_TIMEOUT_US = 120_000_000
 const POLL_INTERVAL_US = 500_000
 
-/** Step budget of the history checker. */
 const HISTORY_STEP_BUDGET = 100_000
 
-/** The fuzz case for a seed, lasting `seconds` of virtual time. */
 export function fuzzCaseOf(seed: number, seconds: number): FuzzCase {
   return generateFuzzCase(seed, { duration: seconds * 1_000_000 })
 }
@@ -79,7 +77,6 @@ interface FuzzRun {
   readonly runAndCheckUntil: CheckedRunner
 }
 
-/** The etcd world with an extra invariant that feeds the recorder. */
 function withRecorder(recorder: Recorder): WorldWithInvariants {
   const check = (state: EtcdState, kernel: Kernel) => recordStep(recorder, state, kernel)
   return { ...etcd, invariants: [...etcd.invariants, { id: 'stays-up', start: () => check }] }

@@ -14,7 +14,6 @@ import { applyRequest, createStateKeyFunction, emptyStore, matchesResponse } fro
 import type { StoreState } from './history-model.ts'
 import type { StoreResponse, WatchEvent } from '../clients/request.ts'
 
-/** One revision of the reconstructed history, with the request that created it. */
 export interface HistoryRevision {
   readonly revision: number
   readonly writer: RecordedRequest
@@ -47,7 +46,6 @@ interface HistoryOptions {
 /** Default budget; takes one to two seconds. */
 const DEFAULT_STEP_BUDGET = 1_000_000
 
-/** A revision without an acknowledged write, and the backtracking state for it. */
 interface Gap {
   readonly revision: number
   readonly stateBefore: StoreState
@@ -58,7 +56,6 @@ interface Gap {
   nextCandidate: number
 }
 
-/** The state of one search. */
 interface Search {
   readonly evidence: Evidence
   readonly pool: WritePool
@@ -137,7 +134,6 @@ type Progress =
   /** `state` is the store just before the gap. */
   | { readonly status: 'gap'; readonly state: StoreState }
 
-/** Applies acknowledged writes up to the next gap or the final revision. */
 function applyAcknowledged(search: Search, initialState: StoreState): Progress {
   let state = initialState
   while (state.revision < search.evidence.lastRevision) {
@@ -184,7 +180,6 @@ function previousLogIndex({ logIndexes }: Search, revision: number): number {
   return revision > 2 ? logIndexes[revision - 3] : 0
 }
 
-/** Whether the state explains every read and no-op answered at its revision. */
 function matchesReads(search: Search, state: StoreState, writer: RecordedRequest | null): boolean {
   for (const observer of search.evidence.requestsAt(state.revision)?.otherRequests ?? []) {
     if (observer === writer) continue

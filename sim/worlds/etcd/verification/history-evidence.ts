@@ -8,7 +8,6 @@ import { mayWrite } from './history-model.ts'
 import type { AnyRequest } from './history-model.ts'
 import type { KeyValue, StoreResponse, WatchEvent } from '../clients/request.ts'
 
-/** All acknowledged requests of one revision. */
 interface RevisionRequests {
   /** The request known to have created the revision. */
   writer: RecordedRequest | null
@@ -17,7 +16,6 @@ interface RevisionRequests {
 }
 
 export interface Evidence {
-  /** Highest revision observed. */
   readonly lastRevision: number
   readonly requestsAt: (revision: number) => RevisionRequests | undefined
   /** Latest possible send time of the write that created a revision: the earliest response that reflects it. */
@@ -137,7 +135,6 @@ export function collectEvidence(requests: readonly RecordedRequest[], watchEvent
   }
 }
 
-/** Whether the events include every key-value observed with this mod revision. */
 export function matchesObservations(
   { observedByRevision }: Evidence,
   revision: number,
@@ -172,7 +169,6 @@ function forEachReturnedKeyValue(response: StoreResponse, visit: (kv: KeyValue) 
   else if (response.kind === 'txn') response.responses.forEach(nested => forEachReturnedKeyValue(nested, visit))
 }
 
-/** Keys that an acknowledged request has put. */
 function forEachPut(request: AnyRequest, response: StoreResponse, visit: (key: string) => void): void {
   if (request.kind === 'put') visit(request.key)
   if (request.kind !== 'txn' || response.kind !== 'txn') return
@@ -201,7 +197,6 @@ function collectFromRequest(
 interface EarliestResponses {
   readonly excludingWriter: Float64Array
   readonly includingWriter: Float64Array
-  /** The request that received that earliest response. */
   readonly earliestRequest: (readRevision: number, excludesWriter: boolean) => RecordedRequest
 }
 
@@ -275,7 +270,6 @@ export function unknownOutcomeWrites(requests: readonly RecordedRequest[]): read
     .sort((a, b) => a.sentAt - b.sentAt)
 }
 
-/** A client request with its outcome. */
 export interface RecordedRequest {
   readonly client: number
   readonly sentAt: number

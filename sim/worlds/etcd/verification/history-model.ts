@@ -34,7 +34,6 @@ interface PastState {
   readonly older: PastState | null
 }
 
-/** The result of a request: next state, expected response and watch events. */
 export interface RequestEffect {
   readonly state: StoreState
   /** Null when the store would refuse. */
@@ -42,7 +41,6 @@ export interface RequestEffect {
   readonly events: readonly WatchEvent[]
 }
 
-/** An empty store, at etcd's first revision. */
 export function emptyStore(historicalRevisions: ReadonlySet<number> = new Set()): StoreState {
   return { revision: 1, kvs: new Map(), historicalRevisions, past: null }
 }
@@ -64,7 +62,6 @@ export function applyRequest(state: StoreState, request: AnyRequest): RequestEff
   return { state: draft.kvs ? commit(state, draft.kvs) : state, response, events: draft.events }
 }
 
-/** Whether the actual response matches the expected one. */
 export function matchesResponse(actual: StoreResponse, expected: StoreResponse | null): boolean {
   if (expected === null || actual.kind === 'error' || actual.revision !== expected.revision) return false
   return isSameBody(actual, expected)
@@ -88,7 +85,6 @@ export function isInRange(key: string, { key: from, end }: KeyRange): boolean {
   return end === undefined ? key === from : key >= from && (end === '\0' || key < end)
 }
 
-/** Whether the request can create a revision. */
 export function mayWrite(request: AnyRequest): boolean {
   if (request.kind === 'txn') return [...request.success, ...request.failure].some(mayWrite)
   return request.kind === 'put' || request.kind === 'delete' || request.kind === 'lease-revoke'

@@ -75,7 +75,6 @@ function leaseGrantIndexes(requests: readonly RecordedRequest[]): Map<number, nu
   return logIndexes
 }
 
-/** The leases that the request may attach to keys. */
 function leasesOf(request: AnyRequest): readonly number[] {
   if (request.kind === 'txn') return [...request.success, ...request.failure].flatMap(leasesOf)
   return request.kind === 'put' && request.lease ? [request.lease] : []

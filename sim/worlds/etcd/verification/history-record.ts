@@ -97,7 +97,6 @@ function recordChanges({ segments }: Recorder, store: Store): void {
   segment.lastRevision = store.revision
 }
 
-/** etcd's name for all keys. */
 const ALL_KEYS = { key: '\0', end: '\0' } as const
 
 const withoutPrevKv = (events: readonly WatchEvent[]) => events.map(e => ({ ...e, prevKv: null }))
@@ -129,7 +128,6 @@ export function recordedRequests(requests: readonly Request[]): readonly Recorde
   return recorded
 }
 
-/** Pseudo client id for the members' own requests. */
 const INTERNAL_CLIENT_ID = -1
 
 function toRecordedRequest({

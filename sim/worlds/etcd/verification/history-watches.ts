@@ -9,13 +9,11 @@ import { isInRange, isSameKeyValue } from './history-model.ts'
 import type { KeyRange, WatchEvent } from '../clients/request.ts'
 import type { RecordedRequest } from './history-evidence.ts'
 
-/** All that one watch received, from its creation to its end. */
 export interface RecordedWatch {
   readonly client: number
   readonly range: KeyRange
   /** Start revision. If none was requested: the revision at creation plus one. */
   readonly startRevision: number
-  /** Whether the watch requested previous key-values. */
   readonly prevKv?: boolean
   readonly batches: readonly WatchedBatch[]
 }
@@ -26,10 +24,8 @@ export interface WatchedBatch {
   readonly events: readonly WatchEvent[]
 }
 
-/** Checks one watch in isolation; returns the first violation, or null. */
 export function checkWatch({ client, startRevision, range, batches }: RecordedWatch): string | null {
   const violation = (problem: string) => `client ${client}'s watch from revision ${startRevision}: ${problem}`
-  // All up to this revision has been delivered.
   let deliveredRevision = startRevision - 1
   for (const { revision, events } of batches) {
     let lastEventRevision = deliveredRevision
@@ -58,7 +54,6 @@ export function checkWatch({ client, startRevision, range, batches }: RecordedWa
   return null
 }
 
-/** Checks that the watch received exactly the history's events for its keys and revisions. */
 function compareWatchWithHistory(watch: RecordedWatch, history: readonly HistoryRevision[]): string | null {
   const produced = new Map(history.map(entry => [entry.revision, entry.events]))
   const received = indexReceivedEvents(watch)
@@ -123,7 +118,6 @@ export function checkHistoryAndWatches(
   return { ...verdict, message: difference ?? verdict.message, steps }
 }
 
-/** Searches for a history consistent with the responses and the watches. */
 function searchHistory(
   requests: readonly RecordedRequest[],
   watches: readonly RecordedWatch[],
@@ -145,11 +139,9 @@ function failureVerdict(
   return { verdict: verdict === 'unknown' ? 'unknown' : 'invalid', property, message, steps, history: [] }
 }
 
-/** A watch's events by revision. */
 interface ReceivedEvents {
   readonly watch: RecordedWatch
   readonly eventsByRevision: ReadonlyMap<number, readonly WatchEvent[]>
-  /** Last revision that was delivered completely. */
   readonly deliveredRevision: number
 }
 
@@ -168,7 +160,6 @@ function indexReceivedEvents(watch: RecordedWatch): ReceivedEvents {
   return { watch, eventsByRevision, deliveredRevision }
 }
 
-/** Describes how the events received for a revision differ from those it produced, or returns null. */
 function findEventMismatch(
   { watch, eventsByRevision, deliveredRevision }: ReceivedEvents,
   produced: readonly WatchEvent[],

@@ -60,7 +60,6 @@ export function updateObserver(
   else if (activeProcess !== NOBODY) scan(observer, activeProcess, activeProcess + 1)
 }
 
-/** A fully updated observer, for one-off checks. */
 export function observeNow(state: EtcdState, kernel: Kernel): Observer {
   const observer = observerOf(state)
   updateObserver(observer, kernel, 0)
@@ -107,7 +106,6 @@ function createObservedMember(member: Member, index: number): ObservedMember {
   return observed
 }
 
-/** Scans the members with indexes in [from, to). */
 function scan(observer: Observer, from: number, to: number): void {
   const { observedMembers } = observer
   const { members } = observer.state
@@ -120,7 +118,6 @@ function scan(observer: Observer, from: number, to: number): void {
   observer.lastScannedMembers = to - from === 1 ? observedMembers[from].singletonList : observedMembers
 }
 
-/** Updates one member and returns the bit mask of the kinds that changed. */
 function scanMember(observer: Observer, observed: ObservedMember, member: Member, version: number): number {
   const identityChanges =
     member.data !== observed.data || member.wal !== observed.wal ? updateReplica(observer, observed, member) : 0
@@ -262,7 +259,6 @@ function wasUsedBefore(lineages: ReadonlyMap<number, Lineage>, lineage: Lineage,
   return false
 }
 
-/** Last index known to be committed in a lineage. */
 export function commitIndexOf({ baseIndex, committedEntries }: Lineage): number {
   return baseIndex + committedEntries.length
 }

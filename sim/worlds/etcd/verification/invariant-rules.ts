@@ -29,7 +29,6 @@ export type MemberCheck = (
 type RuleScope = 'in-fault-model' | 'leaders' | 'all'
 
 export interface Rule extends Invariant<EtcdState> {
-  /** Bit mask of the kinds of change that trigger the rule. */
   readonly triggerMask: number
   readonly scope: RuleScope
   createCheck(): MemberCheck
@@ -74,10 +73,8 @@ export function combineChecks(invariants: readonly Invariant<EtcdState>[]): Inva
 
 const isRule = (invariant: Invariant<EtcdState>): invariant is Rule => 'createCheck' in invariant
 
-/** Returns a checker that updates the observer, then runs on each member the rules that its changes trigger. */
 function combineRules(rules: readonly Rule[]): InvariantChecker<EtcdState> {
   const checkers = rules.map(({ createCheck }) => createCheck())
-  /** Precomputes the rules to run for each bit mask of changes. */
   const ruleIndexesByMask = (...scopes: RuleScope[]) =>
     Array.from({ length: 1 << CHANGE_KIND_COUNT }, (_, changeMask) =>
       rules.flatMap((rule, i) => (rule.triggerMask & changeMask && scopes.includes(rule.scope) ? [i] : [])),
@@ -141,7 +138,6 @@ function addViolation(
     : [...violations, { invariant, sentence: message }]
 }
 
-/** Bit mask of the member's changes after `sinceVersion`. */
 function changeMaskSince({ changeVersions }: ObservedMember, sinceVersion: number): number {
   let changeMask = 0
   for (let kind = 0; kind < CHANGE_KIND_COUNT; kind++) if (changeVersions[kind] > sinceVersion) changeMask |= 1 << kind
@@ -157,7 +153,6 @@ interface IndexTable<T> {
   readonly items: (T | undefined)[]
 }
 
-/** Returns a function that gives each lineage its own table. */
 export function tablesByLineage<T>(): (lineage: Lineage) => IndexTable<T> {
   const tables = new Map<Lineage, IndexTable<T>>()
   return lineage => {

@@ -96,7 +96,6 @@ function logMatching(): MemberCheck {
   }
 }
 
-/** Position of the first entry that changed. */
 function firstChangedPosition(previous: readonly Entry[], current: readonly Entry[]): number {
   let position = Math.min(previous.length, current.length)
   let unchangedCount = 0

@@ -52,7 +52,6 @@ function leaderHasAllEntriesOfItsTerm(): MemberCheck {
   }
 }
 
-/** Reports a member that has more entries of a term than that term's leader. */
 function checkNotAheadOfLeader(observed: ObservedMember, leader: ObservedMember, term: number): string | null {
   const leaderLastIndex = lastIndexOfTerm((leader.node as RaftNode).log, term)
   const memberLastIndex = lastIndexOfTerm((observed.node as RaftNode).log, term)

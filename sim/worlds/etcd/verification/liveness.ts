@@ -19,7 +19,6 @@ import { hashKV } from '../store/hash.ts'
 
 export interface Recovery {
   readonly minorityState: MinorityState
-  /** When it began, µs. */
   readonly startedAt: number
   /** Machine ids of the healed members; grows if a membership change requires it. */
   readonly healedIds: Set<number>
@@ -87,7 +86,6 @@ const REMOVED_MACHINE_ID = 0
 const voterMachineIds = ({ machineIds }: EtcdState, { conf }: RaftNode, removed: readonly NodeId[]) =>
   conf.voters.map(id => (removed.includes(id) ? REMOVED_MACHINE_ID : machineIds[id]))
 
-/** The healed members that have not been removed from the cluster. */
 function healedMembers(state: EtcdState, { latestApplied }: Recorder, { healedIds }: Recovery): readonly Member[] {
   const { removed = [] } = latestApplied?.membership ?? {}
   return state.members.filter(({ id, data }) => healedIds.has(id) && data !== null && !removed.includes(data.raftId))

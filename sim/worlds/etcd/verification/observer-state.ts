@@ -60,10 +60,8 @@ export interface Lineage {
   lastCommitter: Replica | null
 }
 
-/** The fields that remain known for the last compacted entry. */
 export type CommittedEntry = Pick<Entry, 'index' | 'term'>
 
-/** A member as of the last scan. */
 export interface ObservedMember {
   /** Position in `Observer.observedMembers`; indexes the rules' per-member state. */
   readonly index: number

@@ -19,7 +19,6 @@ const PROGRESS_STATE_NAMES = {
   [ProgressState.Replicate]: 'replicate',
   [ProgressState.Snapshot]: 'snapshot',
 } as const
-/** Number of most recently written keys to show. */
 const MAX_KEYS = 12
 
 const formatTicks = (count: number, total?: number) =>

@@ -7,7 +7,6 @@ import type { Client, EtcdState, Request } from '../state.ts'
 export interface ClientView {
   readonly name: string
   readonly site: string
-  /** Its process has been stopped. */
   readonly stopped: boolean
   /** µs; absent while it runs. */
   readonly stoppedAt?: number
@@ -20,10 +19,8 @@ export interface ClientView {
   readonly total: number
 }
 
-/** Number of recent requests shown per client. */
 const MAX_RECENT_REQUESTS = 24
 
-/** `isLost` tells whether a request is a write that the cluster no longer has. */
 export function clientView(state: EtcdState, client: Client, isLost: (request: Request) => boolean): ClientView {
   const { ok, ended, total, recentIds } = countRequests(state.requests, client.index)
   return {
@@ -46,7 +43,6 @@ interface RequestCounts {
   recentIds: number[]
 }
 
-/** Cached request counts per run and client; `pendingIds` lists the requests still pending. */
 const countsCache = new WeakMap<
   readonly Request[],
   { nextId: number; pendingIds: number[]; readonly clients: RequestCounts[] }

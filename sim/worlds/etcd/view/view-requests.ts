@@ -65,13 +65,11 @@ export function requestView(state: EtcdState, request: Request, lost: boolean): 
   }
 }
 
-/** The request's label; for a finished single-key read, the value found. */
 function requestLabel({ call, reply }: Request): string {
   if (call.kind !== 'range' || reply?.kind !== 'range' || reply.count > 1) return labelOf(call)
   return `${call.key} → ${reply.kvs[0]?.value ?? '∅'}`
 }
 
-/** Number of earlier requests searched for a write that a read missed. */
 const SEARCH_DEPTH = 64
 
 /** The value of the last write acknowledged before the read began, if the read returned an older revision. */
@@ -103,7 +101,6 @@ function watchView(state: EtcdState, { id }: Request): Pick<RequestView, 'seen' 
   }
 }
 
-/** The key's current value on the member with the highest applied index. */
 function currentValueOf({ members }: EtcdState, key: string): Pick<RequestView, 'missed'> {
   const [first, ...others] = members
   const record = others.reduce((newest, m) => (m.applied > newest.applied ? m : newest), first).store.newest.get(key)

@@ -46,7 +46,6 @@ export interface LogCell {
   /** The entry puts or deletes a key. */
   readonly write?: true
   readonly committed: boolean
-  /** On this member's disk. */
   readonly durable: boolean
 }
 
@@ -71,11 +70,9 @@ export interface MemberView {
   /** The voters in its own member list, which can differ from the cluster's after a restore. */
   readonly voters?: readonly string[]
   readonly diskChange?: NonNullable<Member['diskChange']>
-  /** Set while it is down after a panic. */
   readonly panic?: NonNullable<Member['panic']>
   /** It has never run. */
   readonly unborn?: true
-  /** Its data directory is not empty. */
   readonly hasData: boolean
   readonly role: 'follower' | 'candidate' | 'leader' | 'pre-candidate'
   readonly term: number
@@ -90,7 +87,6 @@ export interface MemberView {
   readonly lastIndex: number
   /** Replication progress of all members; empty unless this one is the leader. */
   readonly progress: readonly ProgressView[]
-  /** The end of its log: at most `MAX_LOG_CELLS` cells. */
   readonly log: readonly LogCell[]
   /** A candidate's count; needed = N/2 + 1. */
   readonly votes: { readonly granted: number; readonly refused: number; readonly needed: number }
@@ -183,7 +179,6 @@ export function view(state: EtcdState, kernel: Kernel): EtcdView {
   }
 }
 
-/** The membership according to the member with the highest applied index. */
 function latestMembership(state: EtcdState): Pick<EtcdView, 'voters' | 'learners'> {
   let [newest] = state.members
   for (const m of state.members) if (m.applied > newest.applied || newest.membership.members.length === 0) newest = m
@@ -251,7 +246,6 @@ function memberView(state: EtcdState, kernel: Kernel, member: Member): MemberVie
   }
 }
 
-/** The view of a stopped member, read from its disk. */
 function stoppedMemberView(
   state: EtcdState,
   member: Member,

@@ -12,7 +12,6 @@ export function oneOf<const T extends readonly [string, ...string[]]>(values: T)
   return v.picklist(values, `est ${quoted.slice(0, -1).join(', ')} ou ${quoted.at(-1)}`)
 }
 
-/** An optional object whose fields are all optional. */
 const optionalFields = <E extends v.ObjectEntries>(entries: E) => v.optional(rejectArrays(fields(entries)))
 
 const optionalList = <S extends v.GenericSchema>(item: S) => v.optional(list(item, 0, MAX_ITEMS))

@@ -67,7 +67,6 @@ export interface TopologySpreadConstraint {
   readonly nodeTaintsPolicy?: 'Honor' | 'Ignore'
 }
 
-/** Fields of a Node. */
 export interface NodeFields {
   /** Added to the default labels (hostname, zone, control-plane role), which they can override. */
   readonly labels?: Labels
@@ -82,7 +81,6 @@ export interface NodeFields {
   readonly scalarResources?: ScalarResources
 }
 
-/** Fields of a pod template. */
 export interface PodFields {
   readonly namespace?: string
   /** Defaults to `app: <workload name>`. */

@@ -21,7 +21,6 @@ interface LeaseObservation {
 /** The rate-limited queue of a zone's nodes that await the NoExecute taint. */
 interface TaintQueue {
   readonly nodes: Set<number>
-  /** The earliest time of the next taint. */
   nextTaintAt: Micros
   /** Time between two taints; null while evictions are stopped. */
   interval: Micros | null

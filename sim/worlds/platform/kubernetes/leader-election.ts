@@ -19,13 +19,11 @@ import { enqueueAll } from './work-queue.ts'
 /** A standby reads the Lease every 1 to 2.2 retry periods (JitterFactor in client-go). */
 const JITTER_FACTOR = 1.2
 
-/** A component's process on one control plane (a VM index). */
 interface Candidate {
   readonly vm: number
   readonly component: number
 }
 
-/** The first control plane starts as the leader of both components. */
 export function startLeaderElection(state: PlatformState, kernel: Kernel): void {
   const [firstControlPlane] = controlPlanesWithQuorum(state)
   if (firstControlPlane === undefined) return
@@ -36,7 +34,6 @@ export function startLeaderElection(state: PlatformState, kernel: Kernel): void 
   schedule(kernel, 0, ScheduledKind.LeaderElectionRound, NOBODY, null)
 }
 
-/** Runs once per retry period. */
 export function renewLeaderLeases(state: PlatformState, kernel: Kernel): void {
   schedule(kernel, state.settings.leaderElectRetryPeriod, ScheduledKind.LeaderElectionRound, NOBODY, null)
   for (const [component, lease] of state.leaderLeases.entries())

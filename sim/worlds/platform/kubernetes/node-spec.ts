@@ -20,7 +20,6 @@ export const OUT_OF_SERVICE_TAINT: Taint = {
   effect: 'NoExecute',
 }
 
-/** The zone that groups all nodes without a zone label. */
 export const UNLABELLED_ZONE = 'all'
 
 export interface NodeSpec {

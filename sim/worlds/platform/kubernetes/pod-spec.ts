@@ -65,7 +65,6 @@ export function createPodSpecs(
   return specs
 }
 
-/** Whether the node satisfies both the pod's `nodeSelector` and its required node affinity. */
 export function matchesNodeAffinity({ nodeSelector, nodeAffinity }: PodSpec, node: NodeSpec): boolean {
   return matchesLabels(nodeSelector, node.labels) && (nodeAffinity === null || matchesNodeSelector(nodeAffinity, node))
 }

@@ -39,7 +39,6 @@ export function findToleration(tolerations: readonly Toleration[], taint: Taint)
   )
 }
 
-/** Returns the first taint that prevents scheduling. */
 export function findUntoleratedTaint(taints: readonly Taint[], tolerations: readonly Toleration[]): Taint | undefined {
   return taints.find(taint => taint.effect !== 'PreferNoSchedule' && !findToleration(tolerations, taint))
 }

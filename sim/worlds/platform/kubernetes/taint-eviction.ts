@@ -17,7 +17,6 @@ import { currentTaints } from './node-spec.ts'
 import { deletePod } from './pods.ts'
 import { toleratedSeconds } from './selectors.ts'
 
-/** Starts, cancels and fires the eviction timers of the pods on these nodes. */
 export function syncEvictions(state: PlatformState, kernel: Kernel, nodes: readonly number[]): void {
   if (activeControllerManager(state) === null) return
   const deadlines = state.controllerManager.evictionDeadlines

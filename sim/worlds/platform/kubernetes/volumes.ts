@@ -84,7 +84,6 @@ export function detachVolume(state: PlatformState, kernel: Kernel, volume: Volum
   enqueueAll(state, kernel)
 }
 
-/** Whether the node's kubelet reports that no container mounts the volume. */
 function isUnmounted(state: PlatformState, volume: Volume): boolean {
   const vm = vmOfNode(state, volume.attachedNode)
   if (!isRunning(vm) || !canReachApi(state, siteOf(state, vm))) return false

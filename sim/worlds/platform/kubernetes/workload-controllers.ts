@@ -23,7 +23,6 @@ export function syncWorkloads(state: PlatformState, kernel: Kernel, workloads: r
   }
 }
 
-/** The nodes that should run a pod of this DaemonSet. */
 export function daemonNodes({ objects, nodeSpecs, podSpecs }: PlatformState, workload: number): number[] {
   const spec = podSpecs[workload]
   return [...nodeSpecs.keys()].filter(

@@ -15,7 +15,6 @@ import { platform } from '../world.ts'
 /** Covers the grace period, tolerations, forced detach and boots with a margin, µs. */
 const RECOVERY_TIME = 1_200_000_000
 
-/** Returns the first failure, or null. */
 export function fuzz(
   seed: number,
   { description, actions, until }: FuzzCase,
@@ -33,7 +32,6 @@ export function fuzz(
   return advanceAndCheck(engine, until + RECOVERY_TIME) ?? checkRecovery(engine)
 }
 
-/** Restores every site, host and link. */
 function repairEverything({ state, kernel }: Engine<PlatformState>): void {
   const { sites, hosts } = state
   for (const site of sites) platform.act(state, kernel, { type: 'restore-site', site })
@@ -62,7 +60,6 @@ function checkRecovery({ state, kernel }: Engine<PlatformState>): FuzzFailure | 
   return null
 }
 
-/** Whether the pod is ready, or has a lasting reason not to be. */
 function isSettled(state: PlatformState, pod: Pod): boolean {
   if (pod.node < 0) return pod.schedulingError !== ''
   // A pod that tolerates a permanent taint for a limited time is evicted and replaced forever.

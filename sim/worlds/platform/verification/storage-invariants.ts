@@ -9,7 +9,6 @@ import { VmPhase } from '../state.ts'
 import type { DiskCopy, DiskContents, PlatformState, Recovery } from '../state.ts'
 import { createEventReader, defineInvariant } from './invariant-helpers.ts'
 
-/** A VM's disk contents, and the site on which it last ran. */
 interface DiskRecord {
   readonly data: DiskContents
   readonly site: number

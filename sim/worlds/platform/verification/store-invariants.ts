@@ -33,7 +33,6 @@ const CROSS_CHECKS: Readonly<Record<string, CrossCheck>> = {
   },
 }
 
-/** @param verification the store's own invariants */
 export function createStoreVerification<StoreState, StoreDisk>(
   store: ControlPlaneStore<StoreState, StoreDisk>,
   verification: Verification<StoreState>,

@@ -15,7 +15,6 @@ import { createSpreadFilter } from './topology-spread.ts'
 export interface PodToSchedule {
   readonly workload: number
   readonly spec: PodSpec
-  /** The node that a DaemonSet pod was created for. */
   readonly targetNode?: string
   /** The only site that can mount the pod's volume; -1 for any. */
   readonly volumeSite: number

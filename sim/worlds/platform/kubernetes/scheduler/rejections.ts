@@ -21,10 +21,8 @@ const MESSAGES = {
   'existing-anti-affinity': "node(s) didn't satisfy existing pods anti-affinity rules",
 } as const
 
-/** A named reason, or the taint that the pod does not tolerate. */
 export type Rejection = keyof typeof MESSAGES | Taint
 
-/** Number of nodes rejected for each reason. */
 export type RejectionCounts = ReadonlyMap<Rejection, number>
 
 /** Returns null if the node passes. */

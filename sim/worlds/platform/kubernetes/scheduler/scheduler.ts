@@ -21,7 +21,6 @@ import { pickBestNode } from './scoring.ts'
 import { createSnapshot } from './snapshot.ts'
 import type { Snapshot } from './snapshot.ts'
 
-/** Tries the Pending pods that a change in these workloads may have unblocked. */
 export function schedulePods(state: PlatformState, kernel: Kernel, changedWorkloads: ReadonlySet<number>): void {
   const hasChanged = (term: TopologyTerm) => term.workloads.some(workload => changedWorkloads.has(workload))
   const pendingPods = state.objects.pods.filter(({ node, workload }) => {

@@ -17,11 +17,9 @@ export interface NodeInfo {
   readonly requested: { milliCpu: number; memoryBytes: number; pods: number }
   readonly requestedScalars: Map<string, number>
   readonly usedPorts: Set<string>
-  /** Pods that are not Terminating. */
   activePods: number
 }
 
-/** The pods of one workload on one node. */
 export interface Placement {
   readonly node: NodeInfo
   /** Pods that are not Terminating; 0 if the node holds only Terminating ones. */
@@ -31,9 +29,7 @@ export interface Placement {
 export interface Snapshot {
   /** Registered nodes only. */
   readonly nodes: readonly NodeInfo[]
-  /** One entry per node that holds a pod of the workload. */
   placementsOf(workload: number): Iterable<Placement>
-  /** Accounts for a pod that has just been bound. */
   add(pod: Pod): void
 }
 
