@@ -1,17 +1,15 @@
 <script setup lang="ts">
 /** The source, slide number and logos, on every slide except the cover. */
-import { computed } from 'vue'
 import Logos from './components/frame/Logos.vue'
 import { useSlideContext } from './composables/slidev.ts'
 
 const { $frontmatter, $page } = useSlideContext()
-
-const source = computed(() => $frontmatter.source)
 </script>
 
 <template>
   <div v-if="$frontmatter.layout !== 'cover'" class="frame-source">
-    <template v-if="source">Source : {{ source }} · </template>{{ $page }}
+    <span v-if="$frontmatter.source">Source : {{ $frontmatter.source }}</span>
+    <b class="slide-number">{{ $page }}</b>
   </div>
   <Logos v-if="$frontmatter.layout !== 'cover'" class="frame-logos" />
 </template>
@@ -19,16 +17,28 @@ const source = computed(() => $frontmatter.source)
 <style scoped>
 .frame-source {
   position: absolute;
-  right: 34px;
+  right: 8px;
   bottom: 12px;
-  /* Keeps the text readable over a photo. */
-  padding: 0 6px;
-  border-radius: 6px;
-  background: var(--paper);
+  display: flex;
+  gap: 14px;
   color: var(--ink-quiet);
   font-size: 16px;
   line-height: 20px;
   white-space: nowrap;
+}
+
+.frame-source > * {
+  /* Keeps the text readable over a photo. */
+  padding: 0 6px;
+  border-radius: 6px;
+  background: var(--paper);
+}
+
+.frame-source > .slide-number {
+  min-width: 32px;
+  background: var(--neutral-tint);
+  color: var(--ink);
+  text-align: center;
 }
 
 .frame-logos {

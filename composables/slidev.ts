@@ -22,6 +22,8 @@ export {
 export type { SharedState, SlideRoute } from '@slidev/client'
 export { createFixedClicks } from '@slidev/client/composables/useClicks.ts'
 export { useDrawings } from '@slidev/client/composables/useDrawings.ts'
+/** The slides' routes, available before the router has started. */
+export { slides } from '@slidev/client/logic/slides.ts'
 export { closeContextMenu } from '@slidev/client/logic/contextMenu.ts'
 /** Slidev's record of the focused element. Its shortcuts are disabled while that is a button, link or input. */
 export { activeElement } from '@slidev/client/state/storage.ts'

@@ -108,3 +108,9 @@ it('gives a phone room for the notes and a large Next button', async () => {
   await next.tap()
   await waitForSlide(page, 2, 1)
 })
+
+it('leads a former alias to the slide that lists it', async () => {
+  const page = await openPage('ancienne-prose?clicks=3')
+  await page.waitForURL(`${deck.url}prose`)
+  await waitForSlide(page, 4, 0)
+})

@@ -40,7 +40,7 @@ export async function setElapsedTime(page: Page, seconds: number): Promise<void>
 
 /** In seconds from the start of the talk. */
 export const plannedStartOf = (no: number) =>
-  deck.slides.filter(slide => slide.no < no).reduce((sum, { minutes }) => sum + 60 * minutes, 0)
+  deck.slides.filter(slide => slide.no < no).reduce((sum, { minutes, reserve }) => sum + 60 * minutes + reserve, 0)
 export const plannedEndOf = (no: number) => plannedStartOf(no + 1)
 /** An optional slide may be skipped when the talk runs late. */
 export const firstOptionalSlide = () => deck.slides.find(slide => slide.optional)!

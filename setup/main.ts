@@ -1,18 +1,23 @@
-/** Applies `themeConfig`, and sets router hooks. They drop a typed `clicks` parameter that is not a number. */
+/** Applies `themeConfig`, and sets router hooks. They follow former aliases and drop a `clicks` that is no number. */
 import { defineAppSetup } from '@slidev/types'
+import { findSlide } from '../composables/aliases.ts'
+import { slideAlias } from '../composables/place.ts'
 import { setRouter } from '../composables/replay/mode.ts'
 import { siteNames } from '../composables/site-names.ts'
-import { configs } from '../composables/slidev.ts'
+import { configs, slides } from '../composables/slidev.ts'
 import { themeList, themeMap } from '../composables/theme-config.ts'
 import { handleWakeLockRefusal } from '../composables/wake-lock.ts'
 
 export default defineAppSetup(async ({ router }) => {
   handleWakeLockRefusal()
   setRouter(router)
-  router.beforeEach(({ path, query, hash }) => {
+  router.beforeEach(({ name, params, path, query, hash }) => {
     // Builds with hash routing, such as the single file, also link to the published deck as “#/path”.
     if (hash.startsWith('#/')) return hash.slice(1)
     const { clicks, ...rest } = query
+    const slide = findSlide(slides.value, String(params.no))
+    // The click belonged to the slide that was merged.
+    if (slide && slideAlias(slide) !== params.no) return { name, params: { no: slideAlias(slide) }, query: rest, hash }
     if (clicks !== undefined && !/^\d+$/.test(String(clicks))) return { path, query: rest, hash, replace: true }
   })
   const sites = themeMap('sites')

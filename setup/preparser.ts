@@ -8,7 +8,7 @@ import process from 'node:process'
 import { definePreparserSetup } from '@slidev/types'
 import { escapePlaceholders, withoutPrivateNotes } from '../components/handout/notes.ts'
 import { clickDurationsOf } from '../components/speaker/click-durations.ts'
-import { isCut } from '../components/speaker/cut.ts'
+import { isCut, noteForCut } from '../components/speaker/cut.ts'
 import { selectedCut } from '../scripts/build/cut.ts'
 import { splitWritten } from '../scripts/build/reading/written.ts'
 import type * as Scenarios from '../scripts/build/scenarios/preparser.ts'
@@ -33,7 +33,8 @@ export default definePreparserSetup(({ filepath }) => [
     name: 'deck',
     transformSlide: (content, { question }) =>
       Promise.resolve(question ? content.replace(/^# (.+)$/m, '# <AskedTitle>$1</AskedTitle>') : undefined),
-    transformNote(note, frontmatter) {
+    transformNote(uncutNote, frontmatter) {
+      const note = uncutNote && noteForCut(uncutNote, selectedCut())
       if (frontmatter.scenario)
         frontmatter.clickDurations = clickDurationsOf(
           note ?? '',

@@ -196,6 +196,12 @@ declare module '@slidev/client/composables/useDrawings.ts' {
   export function useDrawings(): { drawingEnabled: Ref<boolean>; drawingState: Record<number, string | undefined> }
 }
 
+declare module '@slidev/client/logic/slides.ts' {
+  import type { ShallowRef } from 'vue'
+  import type { SlideRoute } from '@slidev/client'
+  export const slides: ShallowRef<SlideRoute[]>
+}
+
 declare module '@slidev/client/logic/contextMenu.ts' {
   export function closeContextMenu(): void
 }

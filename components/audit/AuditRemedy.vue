@@ -4,13 +4,14 @@
  * The link opens a new tab, because the report is not saved.
  */
 import { computed } from 'vue'
-import { hrefOf, slideAlias } from '../../composables/place.ts'
+import { findSlide } from '../../composables/aliases.ts'
+import { hrefOf } from '../../composables/place.ts'
 import { useNav } from '../../composables/slidev.ts'
 import type { CauseText } from '../../sim/audit/causes.ts'
 
 const { cause } = defineProps<{ cause: CauseText }>()
 const { slides } = useNav()
-const slide = computed(() => slides.value.find(each => slideAlias(each) === cause.slide))
+const slide = computed(() => findSlide(slides.value, cause.slide ?? ''))
 </script>
 
 <template>

@@ -4,6 +4,7 @@
  * controls the simulation's playback.
  */
 import { computed, ref, watch, watchEffect } from 'vue'
+import { findSlide } from '../../composables/aliases.ts'
 import { challenges, createJudge } from '../../composables/lab/challenges.ts'
 import type { Lab } from '../../composables/lab/useLab.ts'
 import { useWonChallenges } from '../../composables/lab/won-challenges.ts'
@@ -20,7 +21,7 @@ const showsHint = ref(false)
 const index = computed(() => challenges.indexOf(challenge))
 const nextChallengeId = computed(() => challenges[index.value + 1]?.scenario.id ?? '')
 /** An edited or shortened talk may not have the slide. */
-const hasSlide = computed(() => slides.value.some(({ meta }) => meta.slide.frontmatter.routeAlias === challenge.slide))
+const hasSlide = computed(() => findSlide(slides.value, challenge.slide) !== undefined)
 
 /** Null while the lab is loading a run. */
 const currentRun = computed(() => (lab.playback.value ? lab.run() : null))

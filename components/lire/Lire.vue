@@ -72,7 +72,7 @@ const termCard = useTemplateRef('termCard')
 // `headingId` is the last heading scrolled past. The callback runs on load when no reading position is saved.
 const { headingId, savePosition } = useReadingPosition(() => {
   const id = /#([\w-]+)$/.exec(location.href)?.[1]
-  if (id) void goToAnchor(resolveAnchor(id))
+  if (id) void goToAnchor(resolveAnchor(id, slides.value))
 })
 const allSlides = computed(() => chapters.value.flatMap(chapter => chapter.slides))
 const readingMinutes = computed(() => readingMinutesOf(allSlides.value))

@@ -1,5 +1,6 @@
 /** Builds the talk's article version (`/lire`) from the slides. */
 import reading from 'virtual:deck-reading'
+import { findSlide } from '../../composables/aliases.ts'
 import { slideAlias, LAB_PATH, slidePath } from '../../composables/place.ts'
 import { aliasOfReleasedSlide } from '../../composables/released-slides.ts'
 import type { SlideRoute } from '../../composables/slidev.ts'
@@ -44,12 +45,13 @@ export const { glossary } = reading
 const anchorOf = (alias: string) => `diapositive-${alias}`
 
 /** The element id for a URL anchor. Numeric anchors use the slide numbers of the first release. */
-export function resolveAnchor(anchor: string): string {
+export function resolveAnchor(anchor: string, routes: readonly SlideRoute[]): string {
   // The term has been removed from the glossary.
   if (anchor.startsWith('terme-') && !glossary.some(({ terms }) => terms.some(({ id }) => id === anchor)))
     return 'glossaire'
-  const alias = aliasOfReleasedSlide(Number(/^diapositive-(\d+)$/.exec(anchor)?.[1]))
-  return alias ? anchorOf(alias) : anchor
+  const [, name = ''] = /^diapositive-(.+)$/.exec(anchor) ?? []
+  const route = findSlide(routes, aliasOfReleasedSlide(Number(name)) ?? name)
+  return route ? anchorOf(slideAlias(route)) : anchor
 }
 
 const finder = createTermFinder(glossary.flatMap(({ terms }) => terms))

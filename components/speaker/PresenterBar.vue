@@ -3,17 +3,19 @@
  * The presenter's timer and pacing. It replaces Slidev's timer, which is in English and cannot be used by keyboard. It
  * is placed outside Slidev's navigation bar, which fades when another window has the focus.
  */
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import './speaker.css'
 import PacingPanel from './PacingPanel.vue'
 import PhoneControls from './PhoneControls.vue'
 import { keepNotesInView } from '../../composables/speaker/notes.ts'
 import { isPacingVisible } from '../../composables/speaker/key-actions.ts'
+import { formatClock } from '../../composables/speaker/pacing.ts'
 import TimerSetting from './TimerSetting.vue'
 import { usePacing } from './usePacing.ts'
 
 const talk = usePacing()
 const { visitLog, remaining, remainingAfterUndo, paceClass, pacing, currentSlideNo, status, paceLabel } = talk
+const reserveSeconds = computed(() => talk.plan.value[currentSlideNo.value - 1]?.reserveSeconds)
 const isEditing = ref(false)
 keepNotesInView()
 </script>
@@ -24,6 +26,7 @@ keepNotesInView()
       <TimerSetting v-if="isEditing" :talk="talk" @close="isEditing = false" />
       <template v-else>
         <span v-if="visitLog.rehearsal !== null" class="rehearsing">Répétition</span>
+        <span v-if="reserveSeconds" class="reserve">Sondage : {{ formatClock(reserveSeconds) }}</span>
         <button
           type="button"
           :class="['verdict', paceClass]"

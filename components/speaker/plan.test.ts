@@ -35,5 +35,18 @@ it('agrees with the outline on aliases, titles, chapters, durations and optional
 
 it('uses defaults for invalid minutes and for a deck without chapters', () => {
   const [slide] = planOf([{ no: 1, meta: { slide: { frontmatter: { minutes: 'deux' } } } }])
-  expect(slide).toEqual({ no: 1, alias: '1', title: '', seconds: 0, optional: false, chapter: { no: 0, title: '' } })
+  expect(slide).toEqual({
+    no: 1,
+    alias: '1',
+    title: '',
+    seconds: 0,
+    reserveSeconds: 0,
+    optional: false,
+    chapter: { no: 0, title: '' },
+  })
+})
+
+it('adds the reserve of a slide to its planned time', () => {
+  const [slide] = planOf([{ no: 1, meta: { slide: { frontmatter: { minutes: 1, reserve: 30 } } } }])
+  expect(slide).toMatchObject({ seconds: 90, reserveSeconds: 30 })
 })

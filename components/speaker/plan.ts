@@ -16,14 +16,16 @@ interface Slide {
 export function planOf(slides: readonly Slide[]): PlannedSlide[] {
   const chapters = assignChapters(slides.map(({ meta }) => meta.slide))
   return slides.map(({ no, meta: { slide } }, index) => {
-    const { minutes, optional, appendix } = slide.frontmatter
+    const { minutes, reserve, optional, appendix } = slide.frontmatter
     const isTimed = appendix !== true && typeof minutes === 'number' && minutes > 0
+    const reserveSeconds = isTimed && typeof reserve === 'number' ? reserve : 0
     return {
       no,
       chapter: chapters[index],
       alias: slideAlias({ no, meta: { slide } }),
       title: slide.title ?? '',
-      seconds: isTimed ? Math.round(minutes * 60) : 0,
+      seconds: isTimed ? Math.round(minutes * 60) + reserveSeconds : 0,
+      reserveSeconds,
       optional: isTimed && optional === true,
     }
   })

@@ -1,5 +1,6 @@
 /** The link that opens the talk in the replay player, where the visitor left it. */
 import { computed } from 'vue'
+import { findSlide } from '../aliases.ts'
 import { slideAlias, slidePath } from '../place.ts'
 import { useNav } from '../slidev.ts'
 import { usePreferences } from './preferences.ts'
@@ -10,7 +11,7 @@ export function useResumeLink() {
   return computed(() => {
     const { alias, click } = preferences.value.position
     // The saved slide may have been removed from the talk since.
-    const canResume = slides.value.some(slide => slideAlias(slide) === alias)
+    const canResume = slides.value.some(slide => slideAlias(slide) === alias) || findSlide(slides.value, alias)
     const path = canResume ? slidePath(alias, click) : '/1'
     return {
       label: canResume ? 'Reprendre la conférence' : 'Voir la conférence',

@@ -14,6 +14,8 @@ export interface PlannedSlide {
   readonly alias: string
   readonly title: string
   readonly seconds: number
+  /** The part of `seconds` that is set aside for a poll. */
+  readonly reserveSeconds?: number
   readonly optional: boolean
   readonly chapter: { readonly no: number; readonly title: string; readonly appendix?: true }
 }

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { it } from 'vitest'
 import type { Picture } from '../../components/figure/picture.ts'
 import { linkTerms, createTermFinder } from '../../components/lire/markup.ts'
+import { aliasesOf } from '../../composables/aliases.ts'
 import { readDeck, ROOT } from '../../scripts/build/deck.ts'
 import { glossaryOf } from '../../scripts/build/reading/glossary.ts'
 import { figuresOf, slideTexts } from '../../scripts/editorial/text/deck-text.ts'
@@ -94,9 +95,9 @@ it('keeps every published slide alias', () => {
   const released = ['594a066', '53439ae0'].flatMap(
     release => JSON.parse(readFileSync(`test-support/released/${release}/aliases.json`, 'utf8')) as string[],
   )
-  const missing = released.filter(alias => !slides.some(({ frontmatter }) => frontmatter.routeAlias === alias))
+  const missing = released.filter(alias => !slides.some(({ frontmatter }) => aliasesOf(frontmatter).includes(alias)))
   failOnProblems(
     missing.map(alias => `/${alias}`),
-    'These published links no longer open a slide. To keep one, give its “routeAlias:” to a visible slide.',
+    'These published links no longer open a slide. To keep one, add it to the “aliases:” of a visible slide.',
   )
 })

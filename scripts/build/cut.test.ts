@@ -37,3 +37,16 @@ it('detects a --cut that npm kept for itself', () => {
   vi.stubEnv('npm_config_cut', '30')
   expect(() => selectCut(undefined)).toThrow('-- --cut')
 })
+
+it.each([
+  [undefined, 'a long end'],
+  [45, 'a long middle end'],
+  [21, 'a long middle end'],
+  [20, 'a short end'],
+])('--cut %s says “%s”', async (cut, said) => {
+  const root = mkdtempSync(join(tmpdir(), 'deck-cut-'))
+  onTestFinished(() => rmSync(root, { recursive: true }))
+  const note = 'a [max 20]short[/max][min 21]long\n\n[max 45]middle[/max][/min] end'
+  writeFileSync(join(root, 'slides.md'), `# A\n\n<!--\n${note}\n-->\n`)
+  expect((await readDeck(root, cut)).slides[0].note?.replaceAll(/\s+/g, ' ')).toBe(said)
+})

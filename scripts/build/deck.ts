@@ -2,7 +2,7 @@
 import { join, relative, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { load } from '@slidev/parser/fs'
-import { isCut } from '../../components/speaker/cut.ts'
+import { isCut, noteForCut } from '../../components/speaker/cut.ts'
 import { SCENARIO_FILE } from '../../sim/formats/scenario-file.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
 import { selectedCut } from './cut.ts'
@@ -24,7 +24,10 @@ export interface SourceSlide {
   /** The Markdown after `::texte::`, for readers. */
   written?: string
   title?: string
+  /** As this version of the talk says them. */
   note?: string
+  /** With the passages of every version, and their marks. */
+  uncutNote?: string
   frontmatter: Record<string, unknown>
   /** The simulation named by `scenario:` and the one shown next to it (`beside:`), with the slide's captions. */
   scenarios?: SlideScenarios
@@ -78,7 +81,8 @@ export async function readDeck(root: string = ROOT, cut = selectedCut()): Promis
     written: fill(splitWritten(source.contentRaw).written),
     // YAML reads `title: 2027` as a number.
     title: fill(title?.toString()),
-    note: fill(note),
+    note: fill(note && noteForCut(note, cut)),
+    uncutNote: fill(note),
     frontmatter: { ...(deck.headmatter.defaults as object | undefined), ...frontmatter },
   }))
   for (const slide of slides) {

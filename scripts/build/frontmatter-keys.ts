@@ -14,6 +14,7 @@ const SLIDE_KEYS = [
   // This deck's, described in docs/slides.md.
   ...['minutes', 'watch', 'question', 'source', 'cut', 'appendix', 'optional', 'draft', 'portrait', 'handoutClick'],
   ...['chapter', 'chapterTitle', 'picture', 'labels', 'captions', 'scenario', 'expect', 'keyClick'],
+  ...['reserve', 'aliases'],
   // Slidev's.
   ...['layout', 'class', 'style', 'clicks', 'clicksStart', 'clickAnimation', 'routeAlias', 'src', 'title', 'level'],
   ...['hide', 'disabled', 'hideInToc', 'preload', 'transition', 'zoom', 'dragPos', 'lang'],

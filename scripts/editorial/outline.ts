@@ -13,7 +13,14 @@ import { formatProblem, readDeck, ROOT } from '../build/deck.ts'
 import { checkFrontmatterKeys } from '../build/frontmatter-keys.ts'
 import { checkImages } from '../build/images/files.ts'
 import { runMain } from '../main.ts'
-import { formatDuration, expectedWords, hasWrongWordCount, runningOrder, MAX_NOTE_WORDS } from './running-order.ts'
+import {
+  formatDuration,
+  expectedWords,
+  hasWrongWordCount,
+  runningOrder,
+  secondsOf,
+  MAX_NOTE_WORDS,
+} from './running-order.ts'
 import type { OutlineSlide, RunningOrder } from './running-order.ts'
 import { checkStatedResults } from './stated-results.ts'
 
@@ -53,13 +60,14 @@ export async function checkDeck(): Promise<void> {
 
 /** Formats the running order and its totals. ✗ marks notes that do not fit the slide's time. */
 export function formatTable({ rows, seconds, targetSeconds = seconds }: RunningOrder): string {
-  const header = ['no', 'ch', 'title', 'min', 'watch', 'clicks', 'words', 'of', '']
+  const header = ['no', 'ch', 'title', 'min', 'watch', 'reserve', 'clicks', 'words', 'of', '']
   const lines = rows.map(row => [
     String(row.no),
     String(row.chapter),
     row.title,
     formatDuration(row.minutes * 60),
     row.watch === 0 ? '' : formatDuration(row.watch * 60),
+    row.reserve === 0 ? '' : formatDuration(row.reserve),
     String(row.clicks),
     String(row.noteWords),
     `${expectedWords(row)} ${hasWrongWordCount(row) ? '✗' : ' '}`,
@@ -75,13 +83,14 @@ export function formatTable({ rows, seconds, targetSeconds = seconds }: RunningO
       .join('  ')
       .trimEnd()
   const wordCount = rows.reduce((sum, { noteWords }) => sum + noteWords, 0)
-  const optionalSeconds = rows.reduce((sum, row) => sum + (row.optional ? row.minutes * 60 : 0), 0)
+  const optionalSeconds = secondsOf(rows.filter(({ optional }) => optional))
+  const reserveSeconds = rows.reduce((sum, { reserve }) => sum + reserve, 0)
   const draftCount = rows.filter(({ draft }) => draft).length
   return [
     format(header),
     ...lines.map(format),
     '',
-    `${rows.length} slides, ${draftCount} of them drafts; ${wordCount} words of notes, at most ${MAX_NOTE_WORDS}; ${formatDuration(seconds)} of ${formatDuration(targetSeconds)}, ${formatDuration(optionalSeconds)} of it optional`,
+    `${rows.length} slides, ${draftCount} of them drafts; ${wordCount} words of notes, at most ${MAX_NOTE_WORDS}; ${formatDuration(seconds)} of ${formatDuration(targetSeconds)}, ${formatDuration(optionalSeconds)} of it optional, ${formatDuration(reserveSeconds)} in reserve`,
   ].join('\n')
 }
 

@@ -46,6 +46,12 @@ function problemsOf(...slides: SourceSlide[]): string[] {
 }
 
 describe('the minutes', () => {
+  it('count a reserve, which needs no words', () => {
+    const slides = [slide({ minutes: 50 }), slide({ minutes: 0.25, reserve: 45 })]
+    expect(problemsOf(...slides)).toEqual([])
+    expect(formatTable(runningOrder(slides, catalogue, FULL_LENGTH))).toContain('0:45 in reserve')
+  })
+
   it('must add up to the talk, to the second', () => {
     expect(problemsOf(slide({ minutes: 50.5 }), slide({ minutes: 0.5 }))).toEqual([])
     expect(problemsOf(slide({ minutes: 50.75 }), slide({ minutes: 0.5 }))).toEqual([
@@ -116,7 +122,18 @@ describe('the frontmatter', () => {
   })
 })
 
+it('reports a version mark without its pair', () => {
+  const { note } = slide()
+  expect(problemsOf(slide({}, { note: `[max 20] ${note}` }))).toEqual([expect.stringContaining('[max 20] has no pair')])
+})
+
 describe('routeAlias', () => {
+  it('cannot be among the aliases of another slide', () => {
+    expect(
+      problemsOf(slide({ minutes: 1, routeAlias: 'quorum' }), slide({ minutes: 50, aliases: ['voix', 'quorum'] })),
+    ).toEqual([expect.stringContaining('pages/x.md:12: aliases “quorum”')])
+  })
+
   it.each([
     [42, 'is not an address: 42'],
     ['27', 'is not an address: "27"'],
@@ -266,7 +283,7 @@ describe('a deck on disk', () => {
     const table = formatTable(order).split('\n')
     expect(table[2]).toMatch(/Un +50:00 +0 +1 +7250 ✗$/)
     expect(table.at(-1)).toBe(
-      '2 slides, 0 of them drafts; 2 words of notes, at most 5800; 51:00 of 51:00, 0:00 of it optional',
+      '2 slides, 0 of them drafts; 2 words of notes, at most 5800; 51:00 of 51:00, 0:00 of it optional, 0:00 in reserve',
     )
   })
 })

@@ -8,7 +8,7 @@
 import { countWords, WORDS_PER_MINUTE } from '../../components/speaker/click-durations.ts'
 import { parseTimeString } from '@slidev/parser/utils'
 import { assignChapters } from '../../components/frame/chapters.ts'
-import { parseCut } from '../../components/speaker/cut.ts'
+import { parseCut, VERSION_MARK } from '../../components/speaker/cut.ts'
 import type { Problem, SourceSlide } from '../build/deck.ts'
 import { SCENARIO_FILE } from '../../sim/formats/scenario-file.ts'
 
@@ -45,6 +45,8 @@ export interface OutlineSlide {
   minutes: number
   /** The part of `minutes` in which nobody speaks. */
   watch: number
+  /** Seconds set aside for a poll, on top of `minutes`. */
+  reserve: number
   /** Number of animation steps after the slide appears. */
   clicks: number
   noteWords: number
@@ -59,7 +61,7 @@ export interface OutlineSlide {
 
 export interface RunningOrder {
   rows: OutlineSlide[]
-  /** Sum of the minutes, in seconds. */
+  /** Sum of the minutes and reserves, in seconds. */
   seconds: number
   /** The intended length; undefined without a valid `duration:`. */
   targetSeconds?: number
@@ -69,6 +71,7 @@ export interface RunningOrder {
 const NUMERIC_KEYS: Record<string, { integer: boolean; min: number }> = {
   minutes: { integer: false, min: 0 },
   watch: { integer: false, min: 0 },
+  reserve: { integer: true, min: 0 },
   clicks: { integer: true, min: 0 },
   handoutClick: { integer: true, min: 0 },
 }
@@ -128,7 +131,7 @@ export function runningOrder(
     const appendix = frontmatter.appendix === true
     checkTypes(frontmatter, report)
     checkClicks(slide, cueCountById, report)
-    checkAlias(slide, titleByAlias, report)
+    checkAliases(slide, titleByAlias, report)
 
     const row: OutlineSlide = {
       no: index + 1,
@@ -137,6 +140,7 @@ export function runningOrder(
       title: slide.title ?? '',
       minutes: appendix ? 0 : numberOrZero(frontmatter.minutes),
       watch: appendix ? 0 : numberOrZero(frontmatter.watch),
+      reserve: appendix ? 0 : numberOrZero(frontmatter.reserve),
       clicks: numberOrZero(frontmatter.clicks),
       noteWords: countWords(slide.note ?? ''),
       scenario: typeof frontmatter.scenario === 'string' ? frontmatter.scenario : null,
@@ -157,6 +161,8 @@ export function runningOrder(
         `${row.noteWords} words of notes for ${formatDuration((row.minutes - row.watch) * 60)} of speech: about ${expectedWords(row)}, within a third`,
         'minutes',
       )
+    const [unpairedMark] = slide.note?.match(VERSION_MARK) ?? []
+    if (unpairedMark) report(`${unpairedMark} has no pair in the notes: write [max 20] … [/max] or [min 21] … [/min]`)
     if (row.title === '') report('the slide has no title')
     if (frontmatter.question !== undefined && (typeof frontmatter.question !== 'string' || row.clicks === 0))
       report(
@@ -310,24 +316,21 @@ function checkBeside(
 }
 
 /** Printed and shared links use the alias, because it survives reordering. */
-function checkAlias(
-  { title = '', frontmatter: { routeAlias } }: SourceSlide,
-  titleByAlias: Map<string, string>,
-  report: Report,
-): void {
-  if (routeAlias === undefined)
-    return report('the slide has no address: give it a “routeAlias:”, a word or two that stay its own')
-  if (typeof routeAlias !== 'string' || !ALIAS_PATTERN.test(routeAlias))
-    return report(
-      `routeAlias is not an address: ${JSON.stringify(routeAlias)}; small letters without accents, digits and hyphens, a letter first`,
-      'routeAlias',
-    )
-  if (RESERVED_ALIASES.includes(routeAlias))
-    return report(`routeAlias “${routeAlias}” is a page of the deck`, 'routeAlias')
-  const otherTitle = titleByAlias.get(routeAlias)
-  if (otherTitle !== undefined)
-    return report(`routeAlias “${routeAlias}” is the address of “${otherTitle}” already`, 'routeAlias')
-  titleByAlias.set(routeAlias, title)
+function checkAliases({ title = '', frontmatter }: SourceSlide, titleByAlias: Map<string, string>, report: Report) {
+  if (frontmatter.routeAlias === undefined)
+    report('the slide has no address: give it a “routeAlias:”, a word or two that stay its own')
+  for (const key of ['routeAlias', 'aliases'])
+    for (const alias of [frontmatter[key] ?? []].flat()) {
+      if (typeof alias !== 'string' || !ALIAS_PATTERN.test(alias))
+        report(
+          `${key} is not an address: ${JSON.stringify(alias)}; small letters without accents, digits and hyphens, a letter first`,
+          key,
+        )
+      else if (RESERVED_ALIASES.includes(alias)) report(`${key} “${alias}” is a page of the deck`, key)
+      else if (titleByAlias.has(alias))
+        report(`${key} “${alias}” is the address of “${titleByAlias.get(alias)}” already`, key)
+      else titleByAlias.set(alias, title)
+    }
 }
 
 function lineOf({ line, raw }: SourceSlide, key: string | undefined): number {
@@ -340,8 +343,8 @@ function numberOrZero(value: unknown): number {
   return typeof value === 'number' && Number.isFinite(value) ? value : 0
 }
 
-function secondsOf(rows: readonly OutlineSlide[]): number {
-  return rows.reduce((sum, { minutes }) => sum + toSeconds(minutes), 0)
+export function secondsOf(rows: readonly OutlineSlide[]): number {
+  return rows.reduce((sum, { minutes, reserve }) => sum + toSeconds(minutes) + reserve, 0)
 }
 
 function toSeconds(minutes: number): number {

@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { VERSION_MARK } from '../../../components/speaker/cut.ts'
 import { scenarios } from '../../../sim/catalogue/index.ts'
 import { cuesOf } from '../../../sim/run/scenario.ts'
 import { readDeck, ROOT } from '../../build/deck.ts'
@@ -112,8 +113,9 @@ async function slideText(slide: SourceSlide, root: string): Promise<SlideText> {
   for (const { line, text, words } of markdownPieces(slide.written?.replaceAll(FRAME_LINE, '$2') ?? ''))
     add('written', writtenLine + line, text, words)
 
-  const noteLine = slide.line + linesBefore(raw, slide.note ?? '')
-  for (const { kind, line, text, words } of notePieces(slide.note ?? '')) add(kind, noteLine + line, text, words)
+  const noteLine = slide.line + linesBefore(raw, slide.uncutNote ?? '')
+  const note = slide.uncutNote?.replaceAll(VERSION_MARK, ' ') ?? ''
+  for (const { kind, line, text, words } of notePieces(note)) add(kind, noteLine + line, text, words)
   return { file, line: slide.line, title, frontmatter, texts }
 }
 

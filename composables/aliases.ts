@@ -1,0 +1,14 @@
+/** A slide answers to its `routeAlias`, and to its `aliases`: those of the slides that were merged into it. */
+
+type Frontmatter = Record<string, unknown>
+
+export function aliasesOf({ routeAlias, aliases }: Frontmatter): string[] {
+  return [routeAlias ?? [], aliases ?? []].flat().map(String)
+}
+
+export function findSlide<Route extends { meta: { slide: { frontmatter: Frontmatter } } }>(
+  routes: readonly Route[],
+  alias: string,
+): Route | undefined {
+  return routes.find(({ meta }) => aliasesOf(meta.slide.frontmatter).includes(alias))
+}
