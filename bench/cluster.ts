@@ -24,7 +24,6 @@ export function clusterOf(size: number, writeInterval?: Micros): EtcdDescription
   }
 }
 
-/** Without a client: heartbeats only. */
 export const idleCluster: EtcdDescription = clusterOf(5)
 
 /** Twenty writes a second. */
@@ -40,7 +39,6 @@ export const busyScenario: Scenario = {
   story: [{ cue: 'Le trafic est établi.', delay: STEADY_STATE_AT }],
 }
 
-/** The rendering benchmark's load: seven members, fifty writes a second. */
 export const sevenMemberScenario: Scenario = {
   id: 'bench-7x50',
   title: 'Sept membres, cinquante écritures par seconde',

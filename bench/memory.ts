@@ -49,7 +49,6 @@ const engineFactory = (description: EtcdDescription, until: number) => () => {
 const scatteredTimes = (count: number, until: number) =>
   Array.from({ length: count }, (_, i) => (i * 7_919_777_777) % until)
 
-/** Fills the caches by seeking throughout the run and reading its event log (the journal). */
 function createRunWithFullCaches(until: number): Run {
   const run = openRun(etcd, busyScenario)
   recordTo(run, until)

@@ -41,7 +41,6 @@ export async function measureMessagesRound(mode: 'exact' | 'checked'): Promise<R
   return [perSecond(await runBenchmark<Throughput>('messages.ts', mode)), bareEventsPerSecond]
 }
 
-/** Rounds of the cost per message with a large cluster or log, with a small one as the baseline. */
 export async function measureScaleRounds(dimension: 'members' | 'log'): Promise<Round[]> {
   return (await runBenchmark<[number, number][]>('scale.ts', dimension)).map(([small, large]) => [large, small])
 }

@@ -127,7 +127,6 @@ function formatRow({ name, value, unit, ratio }: Figure): string {
   return `${cells.join(' ')}  ${DESCRIPTIONS[name] ?? ''}`.trimEnd()
 }
 
-/** Keeps at least three significant digits. */
 function formatNumber(n: number): string {
   return Math.abs(n) >= 100 ? Math.round(n).toLocaleString('en') : String(Number(n.toPrecision(3)))
 }

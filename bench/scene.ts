@@ -9,7 +9,6 @@ import type * as Entry from './pages/scene.ts'
 const FRAME_COUNT = 360
 const ENTRY = fileURLToPath(new URL('pages/scene.ts', import.meta.url))
 
-/** The exports of `ENTRY`, a global that exists only in the browser. */
 declare const page: typeof Entry
 
 export async function measureScene(frameCount = FRAME_COUNT): Promise<Figure[]> {

@@ -21,7 +21,6 @@ const CASES: readonly { name: string; stage: StageName; speed: Speed }[] = [
   { name: 'stage-7x50-1x', stage: 'stage-7x50', speed: 1 },
 ]
 
-/** The exports of `ENTRY`, a global that exists only in the browser. */
 declare const page: typeof Entry
 
 export async function measureStage(): Promise<Figure[]> {

@@ -12,7 +12,6 @@ import { sevenMemberScenario } from './cluster.ts'
 
 export interface StageWorkload {
   readonly scenario: Scenario
-  /** The panel shown beside the scene, above the event log (the journal). */
   readonly panel: string
   readonly minElementCounts: Readonly<Record<string, number>>
 }

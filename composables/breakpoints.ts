@@ -9,7 +9,6 @@ const UPRIGHT = '(orientation: portrait)'
 const TOUCH = '(pointer: coarse)'
 
 export const BREAKPOINTS = {
-  /** No room for a side column beside a slide. */
   'medium': '(max-width: 999px)',
   'narrow': NARROW,
   /** As narrow as an upright phone; `wide` is the opposite. */
@@ -20,7 +19,6 @@ export const BREAKPOINTS = {
   'phone-height': PHONE_HEIGHT,
   /** At least a tablet, in both dimensions. */
   'large': '(min-width: 640px) and (min-height: 600px)',
-  /** Taller than wide, at any size. */
   'upright': UPRIGHT,
   /** Too narrow for a slide's shape, so figures and scenes stack their parts. */
   'portrait': `${UPRIGHT} and ${NARROW}`,

@@ -21,7 +21,6 @@ function focusedControl(): HTMLElement | null {
   return isNonTextInput || focused.matches('button, a, summary') ? focused : null
 }
 
-/** Whether a key should go to the deck rather than to the focused control. */
 function isDeckShortcut(event: KeyboardEvent, control: HTMLElement): boolean {
   const { key, ctrlKey, metaKey, altKey } = event
   if (isPageKey(event)) return true

@@ -139,7 +139,6 @@ export function toFrench(english: string): string | null {
   return pattern ? text.replace(...pattern) : null
 }
 
-/** Keeps this window's controls translated until the current effect scope is disposed. */
 export function translateControls(): void {
   const observed = new WeakSet<Node>()
   const controlObserver = new MutationObserver(changes => {

@@ -5,7 +5,6 @@
 import { normalizePublicUrl } from './public-address.ts'
 import { configs, pathPrefix } from './slidev.ts'
 
-/** The lab is the simulator's sandbox page. It opens the run encoded in the URL fragment. */
 export const LAB_PATH = '/labo'
 /** Fragment of the lab's URL that opens the first challenge (puzzle). */
 export const CHALLENGES_FRAGMENT = 'defis'

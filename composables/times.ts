@@ -4,7 +4,6 @@ import { longText } from '../sim/run/french.ts'
 export { longText, spanText } from '../sim/run/french.ts'
 
 const SECOND = 1_000_000
-/** Threshold for switching from seconds to larger units, µs. */
 export const LONG_FORMAT_THRESHOLD = 120 * SECOND
 
 const thousandths = new Intl.NumberFormat('fr-FR', { minimumFractionDigits: 3, maximumFractionDigits: 3 })
@@ -23,5 +22,4 @@ export const briefText = (at: number): string =>
 /** Formats an axis tick on a whole second: "12 s", "2 min", "1 h 30". */
 export const tickText = (at: number): string => (at < LONG_FORMAT_THRESHOLD ? `${at / SECOND}\u00A0s` : longText(at))
 
-/** A delay of a link, from µs: "0,25 ms". */
 export const latencyText = (latency: number): string => `${hundredths.format(latency / 1_000)}\u00A0ms`

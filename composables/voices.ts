@@ -47,7 +47,6 @@ export function withVoices(html: string): string {
   })
 }
 
-/** Inserts speaker labels into a rendered note without recreating its elements. */
 export function markVoices(note: HTMLElement): void {
   const walker = document.createTreeWalker(note, NodeFilter.SHOW_TEXT)
   const texts: Text[] = []

@@ -14,7 +14,6 @@ import type { Deck } from './support.ts'
 /** What `npm run dev` passes to Node. Through npm, stopping the server would leave it running. */
 const DEV_ARGUMENTS = manifest.scripts.dev.split(' ').slice(1)
 
-/** Starts the server and a browser. Throws if the server does not answer in time. */
 export async function startDevDeck(): Promise<Deck> {
   const { rows } = await deckOutline(FIXTURE_DECK)
   const port = await freePort()

@@ -6,7 +6,6 @@ export interface SheetMetrics {
   /** "slide number/click" for each simulation picture on the sheet. */
   readonly picturedCues: readonly string[]
   readonly clippedTexts: readonly string[]
-  /** Texts smaller than 7 pt. */
   readonly tooSmallTexts: readonly string[]
 }
 

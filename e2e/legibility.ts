@@ -2,7 +2,6 @@
 import type { Page } from 'playwright-chromium'
 
 interface SlideTextMetrics {
-  /** Visible text items (SVG text, paragraph, cell, button…), except the source and slide number. */
   readonly items: readonly string[]
   /** Font size in px on a 1280 px slide, and line count. Absent on a slide without a run. */
   readonly caption?: { readonly text: string; readonly size: number; readonly lines: number }

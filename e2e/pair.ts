@@ -9,7 +9,6 @@ export interface Pair {
   readonly both: readonly [presenter: Page, projector: Page]
   readonly browserErrors: readonly string[]
   readonly open: (no: number, click?: number) => Promise<void>
-  /** Waits until both show a slide's click. */
   readonly settle: (no: number, click: number) => Promise<void>
   readonly close: () => Promise<void>
 }
@@ -35,5 +34,4 @@ export async function openPair(deck: Deck, options?: BrowserContextOptions): Pro
   }
 }
 
-/** Locates a slide in the main view, as opposed to a preview. */
 export const slideOf = (page: Page, no: number) => page.locator(`#slideshow .slidev-page-${no}`)

@@ -180,16 +180,13 @@ export async function performStep(
   }
 }
 
-/** The visible state that must match in both windows. */
 export interface WindowState {
   readonly isVisible: boolean
   readonly click: number
   /** Hash of the displayed simulation state. Empty during playback. */
   readonly digest: string
-  /** Simulated time, µs. */
   readonly at: string
   readonly panel: string
-  /** Label and selection state of each alternative timeline that user actions created. */
   readonly branches: readonly string[]
   readonly error: string
 }

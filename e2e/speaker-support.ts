@@ -8,7 +8,6 @@ export let deck: Deck
 export let context: BrowserContext
 let browserErrors: string[]
 
-/** Registers the hooks. Call it at the top of a test file. */
 export function useSpeakerDeck(): void {
   beforeAll(async () => {
     deck = await startDeck()
@@ -42,7 +41,6 @@ export async function setElapsedTime(page: Page, seconds: number): Promise<void>
 export const plannedStartOf = (no: number) =>
   deck.slides.filter(slide => slide.no < no).reduce((sum, { minutes, reserve }) => sum + 60 * minutes + reserve, 0)
 export const plannedEndOf = (no: number) => plannedStartOf(no + 1)
-/** An optional slide may be skipped when the talk runs late. */
 export const firstOptionalSlide = () => deck.slides.find(slide => slide.optional)!
 
 export const poll = <T>(read: () => Promise<T>) => expect.poll(read, { timeout: 10_000 })

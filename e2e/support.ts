@@ -18,7 +18,6 @@ export interface Deck {
   url: string
   browser: Browser
   slides: OutlineSlide[]
-  /** Opens a browser context, whose windows share storage, and records its errors. */
   open: (options?: BrowserContextOptions) => Promise<{ context: BrowserContext; browserErrors: string[] }>
   close: () => Promise<void>
 }
@@ -110,7 +109,6 @@ export function disablePreloading(): void {
   })
 }
 
-/** Does the window show this slide at this click, loaded? Runs in the browser. */
 export function isShown([wantedNo, wantedClick, content = '.slidev-layout']: readonly [
   no: number,
   click: number,
@@ -132,7 +130,6 @@ export function isShown([wantedNo, wantedClick, content = '.slidev-layout']: rea
   )
 }
 
-/** Waits until the window shows this slide at this click, loaded and laid out. `content` is a selector. */
 export async function waitForSlide(page: Page, no: number, click: number, content?: string): Promise<void> {
   await page
     .waitForFunction(isShown, [no, click, content] as const, { timeout: TIMEOUT_MS })
@@ -184,7 +181,6 @@ export async function allDigests(page: Page, count: number): Promise<string[]> {
   return read()
 }
 
-/** Lists overflowing layouts, unresolved components, and elements that extend outside their slide or SVG. */
 export async function findOverflows(page: Page, no: number): Promise<string[]> {
   return page.evaluate(wantedNo => {
     const problems: string[] = []

@@ -17,7 +17,6 @@ import { useLive, useNav } from '../composables/slidev.ts'
 defineOptions({ inheritAttrs: false })
 
 const nav = useNav()
-/** Label and path of the button that starts the self-guided player. */
 const resumeLink = useResumeLink()
 const live = useLive()
 const onStage = useIsPresenting()

@@ -116,7 +116,6 @@ export default defineRootSetup(() => {
     })
   })
 
-  /** In the presenter window, starts broadcasting the position to the others. */
   function applyRole(): void {
     const presenter = nav.isPresenter.value
     syncDirections.value.presenterSend = presenter

@@ -113,7 +113,6 @@ function parseInteger(option: string, text: string | undefined, max: number): nu
   return value
 }
 
-/** Prints the run's events up to `end`, µs, then the summary. */
 function printReport(simulation: Run, end: number): void {
   const { events, summary } = createRunReport(simulation, end)
   for (const event of events()) print(event)
@@ -187,7 +186,6 @@ async function audit(args: readonly string[]): Promise<void> {
   }
 }
 
-/** Reads files, the JSON and YAML files under folders, and standard input for `-`. */
 async function readDumpFiles(paths: readonly string[]) {
   const files = []
   let size = 0
@@ -284,7 +282,6 @@ async function runFuzz(args: readonly string[]): Promise<void> {
   if (violations.length > 0) process.exitCode = 1
 }
 
-/** Seeds between two progress lines on standard error. */
 const FUZZ_PROGRESS_INTERVAL = 1_000
 
 function printFinding(fuzzCase: RunnableFuzzCase, finding: FuzzFinding, replay: string): void {

@@ -40,7 +40,6 @@ declare module 'virtual:deck-reading' {
   /** The sections of one page of docs/fiche.md. `level` is that of the heading. */
   export type SummaryPage = { readonly level: number; readonly titleHtml: string; readonly blocks: SummaryBlock[] }[]
 
-  /** Content of the reading page, built from the slides and the docs by scripts/build/reading/plugin.ts. */
   export interface Reading {
     readonly slides: readonly ReadingSlide[]
     readonly glossary: readonly GlossaryGroup[]

@@ -12,7 +12,6 @@ export interface Announced {
   /** Simulated time up to which events were announced, µs. */
   readonly upTo: number
   readonly caption: string
-  /** The cluster's status, such as « Plus de leader ». */
   readonly verdict?: string
 }
 

@@ -28,7 +28,6 @@ const MIN_TOP_SHARE = 0.22
 const TICKS_MS = [1_000, 1_500, 2_000, 2_500]
 const tickFormat = new Intl.NumberFormat('fr-FR', { minimumFractionDigits: 1 })
 
-/** Converts a duration in ms to an x coordinate. */
 export const xOf = (ms: number): number => FRAME.left + ((ms - AXIS.from) / AXIS.width) * BIN_PIXELS
 
 export function layOutHistogram(recorded: readonly Failover[], simulated: readonly Failover[]): Histogram {

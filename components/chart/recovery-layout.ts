@@ -60,7 +60,6 @@ const BOOT_LABELS = {
   disk: 'vSphere HA, sans humain',
 } as const
 
-/** For each kind of storage: the lane's title, and a description of the copy on the other site. */
 export const STORAGE_LABELS = {
   backup: {
     name: 'Sans réplication',

@@ -35,7 +35,6 @@ const cssClassOf = ({ status, role }: MemberView) =>
 
 const BUBBLE_HALF_WIDTH = 192
 
-/** The hint's speech bubble sits above the site and points at the member. */
 function createBubble(name: string, text: string) {
   const { x } = props.layout.members[name]
   return {

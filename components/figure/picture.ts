@@ -6,7 +6,6 @@ import type { IconName } from '../scene/kit/icons.ts'
 import type { TerminalLine } from '../scene/kit/text.ts'
 import type { Tone } from '../scene/kit/tones.ts'
 
-/** Left, top, width, height, in units of the picture's own `size`. */
 export type Bounds = readonly [x: number, y: number, width: number, height: number]
 
 /** A labelled area. Tones `a`, `b` and `c` are the sites, and `plain` is not a site. */
@@ -77,7 +76,6 @@ export interface Step {
 }
 
 export interface Picture {
-  /** Text alternative of two or three sentences, covering all steps. */
   readonly alt: string
   readonly size: readonly [width: number, height: number]
   /** Along the bottom edge: one line, or two in portrait. */

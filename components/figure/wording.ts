@@ -6,7 +6,6 @@ import type { Picture } from './picture.ts'
 
 type Frontmatter = Record<string, unknown>
 
-/** The fields of a picture's data that hold a displayed text, captions aside. */
 const LABEL_FIELDS = ['label', 'sub', 'text']
 
 /** Ignores the case, the kind of space or apostrophe, and the plural that a portrait layout may use. */
@@ -19,7 +18,6 @@ export function rewordLabel(label: string, { labels }: Frontmatter): string {
   return entry ? String(entry[1] ?? '') : label
 }
 
-/** Returns a copy of the picture with `map` applied to each label, at every click and in both orientations. */
 export function mapLabels(picture: Picture, map: (label: string) => string): Picture {
   return JSON.parse(JSON.stringify(picture), (field, value: unknown) =>
     LABEL_FIELDS.includes(field) && typeof value === 'string' && value !== '' ? map(value) : value,

@@ -26,7 +26,6 @@ function setMemberCount(site: number, members: number): void {
   draft.membersPerSite = draft.membersPerSite.map((n, i) => (i === site ? members : n))
 }
 
-/** The form shows round-trip time, as `ping` does. The cluster stores one-way latency. */
 const roundTrip = computed({
   get: () => 2 * draft.latencyMs,
   set: ms => {

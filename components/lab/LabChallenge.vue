@@ -25,7 +25,6 @@ const hasSlide = computed(() => findSlide(slides.value, challenge.slide) !== und
 
 /** Null while the lab is loading a run. */
 const currentRun = computed(() => (lab.playback.value ? lab.run() : null))
-/** A function that gives the result (playing, won or lost) and the number of moves at a simulated time. */
 const judge = computed(() => currentRun.value && createJudge(challenge, currentRun.value))
 /** The simulated time on screen, µs. */
 const playhead = computed(() => lab.frame.value?.at ?? 0)

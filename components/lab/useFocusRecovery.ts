@@ -11,10 +11,6 @@ const HISTORY_SIZE = 8
 const isUsable = (element: HTMLElement | SVGElement) =>
   element.isConnected && !element.matches(':disabled') && isRendered(element)
 
-/**
- * @param page the element to observe
- * @param fallback receives focus when no earlier element is usable
- */
 export function useFocusRecovery(page: () => HTMLElement | null, fallback: () => HTMLElement | null): void {
   let focusHistory: (HTMLElement | SVGElement)[] = []
 

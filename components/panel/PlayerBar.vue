@@ -24,7 +24,6 @@ const {
   layout: PlayerLayout
   renderer: AnyRenderer
   controller: PlaybackController<unknown>
-  /** The playhead, in simulated µs. */
   at: number
   cue: number
   cueCount?: number

@@ -91,7 +91,6 @@ export function pointOn({ from, controlPoint, to }: Curve, share: number): Point
   }
 }
 
-/** The position of a message at time `at`, between the sender's edge and the receiver's. */
 export function positionAt(curve: MessageCurve, sentAt: number, arrivesAt: number, at: number): Point {
   const share = arrivesAt > sentAt ? Math.min(Math.max((at - sentAt) / (arrivesAt - sentAt), 0), 1) : 1
   return pointOn(curve, curve.startParameter + share * (curve.endParameter - curve.startParameter))

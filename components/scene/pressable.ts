@@ -31,7 +31,6 @@ export function createMenuOpener<T>(
 
 const TOUCH_TARGET_PX = 44
 
-/** Finds the button closest to a missed tap, within half a touch target. */
 export function nearestButton(scene: Element, x: number, y: number): Element | undefined {
   const candidates = [...scene.querySelectorAll('[role="button"]')].map(button => {
     const { left, right, top, bottom } = (button.querySelector('.hit') ?? button).getBoundingClientRect()

@@ -49,7 +49,6 @@ function sizeText(bytes: number): string {
   return `${megabytes.toLocaleString('fr', { maximumFractionDigits: megabytes < 2 ? 1 : 0 })} Mo`
 }
 
-/** Parses an edited bound, clamps it to the recorded range, and swaps the bounds if they are reversed. */
 function setBound(bound: 'from' | 'to', text: string): void {
   const at = parseTime(text)
   inputTexts.value = { ...inputTexts.value, [bound]: text }

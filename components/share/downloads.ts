@@ -4,7 +4,6 @@ import type { Frame } from '../../sim/run/run.ts'
 import type { Verdict } from '../stage/renderer.ts'
 import type { Video } from './encoding.ts'
 
-/** What an exported image shows: one frame, or two labelled ones with the summary of their comparison. */
 export interface ImageContent {
   readonly summary?: string
   /** A verdict is the cluster's one-line status. */
@@ -14,7 +13,6 @@ export interface ImageContent {
 export interface Downloads {
   /** File name without the extension. */
   readonly name: string
-  /** Standalone SVG of what is shown now. */
   readonly picture?: () => Promise<string>
   readonly video?: VideoSource
   readonly trace?: () => Promise<string>

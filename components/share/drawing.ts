@@ -39,7 +39,6 @@ export function openOffscreenScene({ renderer, title, messages, app }: DrawingOp
   }
 }
 
-/** Renders an image that can be understood on its own, with its title and status lines. */
 export async function renderImageSvg(content: ImageContent, { app, ...imageProps }: DrawingOptions): Promise<string> {
   const { draw, close } = openHost(app)
   try {

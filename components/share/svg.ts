@@ -7,7 +7,6 @@ import { inset } from '../scene/kit/layout.ts'
 /** Room around the canvas, for the highlights that extend past it. */
 export const MARGIN = 16
 
-/** CSS properties to inline, each with its initial value, which is omitted from the output. */
 const PROPERTIES: Readonly<Record<string, string>> = {
   'fill': 'rgb(0, 0, 0)',
   'fill-opacity': '1',
@@ -32,7 +31,6 @@ const PROPERTIES: Readonly<Record<string, string>> = {
   'transform': 'none',
   'white-space': 'normal',
 }
-/** Attributes that are only meaningful inside the page. */
 const PAGE_ATTRIBUTES = /^(?:class|style|tabindex|role|aria-|data-|focusable|id$)/
 
 export interface SvgMetadata {

@@ -27,7 +27,6 @@ const HEIGHT = 720
 const MARGIN = 32
 const BANNER = { y: 20, height: 72 }
 const SCENE = { y: 96, height: 516 }
-/** The caption area, which holds up to two lines. */
 const FOOTER = { y: 606, height: 106, maxSize: 42, minSize: 34, lineHeight: 50 }
 const CLOCK_WIDTH = 196
 

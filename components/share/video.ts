@@ -24,7 +24,6 @@ export function estimateBytes(durationMs: number, isVideo = hasVideoEncoder()): 
   return (durationMs / 1_000) * BYTES_PER_SECOND[isVideo ? 'video' : 'gif']
 }
 
-/** Encodes in the best format that works. Rejects with an AbortError if the signal is aborted. */
 export async function exportVideo(video: Video, options: EncodeOptions): Promise<VideoFile> {
   try {
     const file = hasVideoEncoder() ? await encodeWithWebCodecs(video, options) : null

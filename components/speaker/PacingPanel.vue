@@ -17,7 +17,6 @@ const { visitLog, currentSlideNo, elapsed, pacing, plan, status } = props.talk
 const rehearsals = useRehearsals()
 const rehearsalsHref = hrefOf('/repetition')
 
-/** The groups of optional slides ahead that can be skipped to catch up. */
 const skips = computed(() =>
   pacing.value.skips.map(({ slides, ...skip }) => {
     const [first, last] = [slides[0].no, slides[slides.length - 1].no]

@@ -4,7 +4,6 @@
  * and by the online player's short version.
  */
 
-/** Whether the version of `talkMinutes` leaves out the slide, or the `src:` import, with this frontmatter. */
 export function isCut(frontmatter: Record<string, unknown>, talkMinutes: number | undefined): boolean {
   return talkMinutes !== undefined && talkMinutes <= (parseCut(frontmatter.cut) ?? 0)
 }

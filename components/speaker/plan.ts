@@ -6,7 +6,6 @@ import { slideAlias } from '../../composables/place.ts'
 import { useNav } from '../../composables/slidev.ts'
 import { assignChapters } from '../frame/chapters.ts'
 
-/** The part of Slidev's slide route that this module reads. */
 interface Slide {
   no: number
   meta: { slide: { title?: string; frontmatter: Record<string, unknown> } }

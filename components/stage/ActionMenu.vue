@@ -5,7 +5,6 @@ import { onClickOutside } from '@vueuse/core'
 
 const props = defineProps<{
   title: string
-  /** Items marked `more` stay hidden until the user expands the menu. */
   items: readonly Item[]
   /** Position of the clicked element, as fractions of the scene's size. */
   x: number
@@ -24,7 +23,6 @@ function showAll(): void {
   if (props.keyboard) void nextTick(() => menu.value?.querySelectorAll('button')[firstSecondaryIndex]?.focus())
 }
 
-/** Moves focus to the next or previous item, wrapping around. */
 function moveFocus(direction: 1 | -1): void {
   const buttons = [...(menu.value?.querySelectorAll('button') ?? [])]
   const focusedIndex = buttons.findIndex(button => button === document.activeElement)

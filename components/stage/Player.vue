@@ -78,7 +78,6 @@ const hasSidePanel = computed(
 const hasBar = computed(() => isLab.value || (layout === 'slide' && live && (!replayLayout.value || !isScripted.value)))
 const motionPreference = usePreferredReducedMotion()
 const hasStepControls = computed(() => live && motionPreference.value === 'reduce' && isScripted.value)
-/** The still frame selected in the step controls, for the narration. */
 const step = shallowRef<Step | null>(null)
 /** Details make the scene's text smaller, so a phone shows them on request. */
 const showsDetail = ref(layout === 'page')

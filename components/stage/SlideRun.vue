@@ -37,7 +37,6 @@ const renderer = useRenderer(
       throw reason
     }),
 )
-/** Whether the panel has a strip, whose room is kept even at the clicks that hide it. */
 const reservesStrip = computed(() => renderer.value?.strips?.some(({ id }) => id === $frontmatter.panel))
 const player = useTemplateRef('player')
 const isSharing = ref(false)

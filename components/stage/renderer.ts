@@ -12,7 +12,6 @@ import type { Frame } from '../../sim/run/run.ts'
 export interface ActionItem {
   readonly label: string
   readonly action: Action
-  /** A secondary item, hidden until the user expands the menu. */
   readonly more?: true
   /** Apply exactly at the playhead. By the next whole ms, the targeted message may have arrived. */
   readonly now?: true
@@ -48,7 +47,6 @@ export interface PanelDefinition<V> {
   }) => Record<string, unknown>
 }
 
-/** Describes a frame for screen readers, as tables and lists. */
 export interface SceneText {
   readonly lead?: string
   readonly tables: readonly {
@@ -60,7 +58,6 @@ export interface SceneText {
   readonly lists: readonly { readonly title: string; readonly items: readonly string[] }[]
 }
 
-/** The system's overall status, displayed above the scene. */
 export interface Verdict {
   /** `good`: healthy. `waiting`: degraded, but recovering by itself. `bad`: needs intervention. */
   readonly tone: 'good' | 'waiting' | 'bad'
@@ -70,7 +67,6 @@ export interface Verdict {
   readonly detail?: string
   /** Screen reader text without the running timer, so that it is announced only once. */
   readonly spoken?: string
-  /** What the user can do if the system does not recover by itself. */
   readonly remedy?: string
   /** The outage affects only some users. */
   readonly isPartialOutage?: true
@@ -84,7 +80,6 @@ export interface ComparisonVariant {
   readonly description: unknown
 }
 
-/** How to resolve a refused request. `id` identifies the request. */
 export interface Advice {
   readonly id: number
   readonly text: string
@@ -114,7 +109,6 @@ export interface Renderer<V, T> {
   readonly describeScene: (view: V) => SceneText
   /** Returns the status displayed above the scene on pages. `at` is the view's time, µs. */
   readonly verdictOf?: (view: V, at: number) => Verdict
-  /** Returns advice if the latest request was refused for a reason the user can fix. */
   readonly adviceOf?: (view: V, at: number) => Advice | null
   /** Cluster-wide outcomes the user can request, such as a split vote. */
   readonly goalItems?: readonly (MenuItem & { readonly goal: Goal })[]

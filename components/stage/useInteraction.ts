@@ -38,7 +38,6 @@ interface Interaction {
   readonly choose: (item: MenuItem) => void
   readonly inspectMessage: (id: number) => void
   readonly verdict: ComputedRef<Verdict | null>
-  /** Sentence after the verdict: wait, intervene, or no intervention was needed. */
   readonly outlook: ComputedRef<string>
   readonly spokenVerdict: ComputedRef<string | undefined>
 }

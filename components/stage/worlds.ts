@@ -32,7 +32,6 @@ export const WORLDS: Readonly<Record<string, Entry>> = {
 
 const loadedRenderers = shallowReactive(new Map<string, AnyRenderer>())
 
-/** Loads a world's renderer, once per window. Rejects for an unknown world. */
 export async function loadRenderer(world: string): Promise<AnyRenderer> {
   const cached = loadedRenderers.get(world)
   if (cached) return cached

@@ -45,12 +45,10 @@ export interface Lab<V> extends PlaybackController<V> {
   readonly open: (source: RunSource) => Promise<void>
   readonly openFragment: (fragment: string) => Promise<void>
   readonly openShared: (run: SharedRun, notice: string | null) => Promise<void>
-  /** Restarts with the next seed under which the whole scenario can be played. */
   readonly tryNextSeed: () => Promise<void>
   /** Plays the default run. The URL is left unchanged until the user interacts. */
   readonly playDefaultRun: (run: SharedRun) => Promise<void>
   readonly goToCue: (cue: number) => void
-  /** Discards the user's actions and returns to the current cue. */
   readonly revert: () => void
 }
 

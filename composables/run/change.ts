@@ -27,7 +27,6 @@ export type Change = { /** Playback version the author saw. */ readonly baseVers
   | { readonly kind: 'reset'; readonly cue: number; readonly at: Micros }
 )
 
-/** Number of undone actions remembered. The oldest is dropped first. */
 const MAX_TOMBSTONES = 200
 
 export function applyChange(before: Playback, change: Change, nowMs: number, windowId: string): Playback {

@@ -52,7 +52,6 @@ export interface Playback {
   readonly viewOptions: ViewOptions
   /** Increases with every change. The higher version wins; `author` breaks ties. */
   readonly version: number
-  /** Id of the window that made the last change. */
   readonly author: string
 }
 

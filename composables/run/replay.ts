@@ -11,7 +11,6 @@ import { timelineOf } from '../../sim/run/timeline.ts'
 
 const EVENTS_PER_SLICE = 10_000
 
-/** Points to record up to, in order: simulated times, or the end of the scenario. */
 type RecordingTargets = readonly (Micros | 'end')[]
 
 /** Records a run up to the targets, or until it stops. Rejects if the signal is aborted. */

@@ -38,7 +38,6 @@ export function clickCountOf(scenario: Scenario): number {
   return cuesOf(scenario).length - 1
 }
 
-/** Loads the code of the system that a scenario simulates (its world), once per window. */
 export async function loadWorldOf(scenario: Scenario): Promise<AnyWorld> {
   const loaded = worlds.get(scenario.world)
   if (loaded) return loaded

@@ -14,6 +14,5 @@ export interface SlideRun<V> extends PlaybackController<V> {
   readonly isViewed: ComputedRef<boolean>
   readonly revert: () => void
   readonly restartStep: () => void
-  /** Plays the rest of the current click after a pause. */
   readonly finishStep: () => void
 }

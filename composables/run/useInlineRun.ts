@@ -29,10 +29,8 @@ interface InlineRun extends PlaybackController<unknown> {
   /** The current cue's caption. Empty between cues and on a user's branch. */
   readonly caption: ComputedRef<string>
   readonly isFinished: ComputedRef<boolean>
-  /** Plays from the previous cue to this one. For cue 0, jumps to the start. */
   readonly goTo: (cue: number) => void
   readonly playOrPause: () => void
-  /** Discards the user's actions and returns to the current cue. */
   readonly revert: () => void
   readonly showLatestBranch: () => void
 }

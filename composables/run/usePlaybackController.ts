@@ -60,14 +60,12 @@ export interface PlaybackController<V> {
   /** The branch shown; '' for the scenario. */
   readonly branch: ComputedRef<string>
   readonly speed: ComputedRef<Speed>
-  /** French note on what the simulation models and omits. */
   readonly modelLimits: ComputedRef<string>
   /** Hash of the frame, empty while playing. Lets tests compare the page with a run in Node. */
   readonly digest: ComputedRef<string>
   /** The run shown; the scenario's world must be loaded. */
   readonly run: () => Run
   readonly setPlayback: (playback: Playback) => void
-  /** Applies a change that was deferred or requested by another window. */
   readonly commitChange: (change: Change) => void
   readonly toggle: () => void
   readonly pause: () => void
@@ -88,7 +86,6 @@ export interface PlaybackController<V> {
   readonly journalEntries: (limit: number, group?: string) => readonly JournalEntry[]
   /** Returns up to `limit` sentences for screen readers about the most important events in (`from`, `to`], µs. */
   readonly narrate: (from: number, to: number, limit: number) => readonly NarratedEvent[]
-  /** Returns the detailed state of a member or message at the playhead. */
   readonly inspect: (subject: Subject) => Inspection | null
   readonly complete: (line: string) => Completion
   readonly captions: ComputedRef<readonly string[]>
@@ -98,7 +95,6 @@ export interface PlaybackController<V> {
   readonly focusAt: (cue: number) => readonly string[] | null
   /** Returns the audience poll (bet) resolved at a cue, with the run's answer. Null if there is none. */
   readonly betAt: (cue: number) => { readonly bet: Bet; readonly answer: () => number } | null
-  /** Runs `work` and stores any exception in `error` for the page to display. */
   readonly captureErrors: (work: () => void) => void
   /** Stops drawing for good. Call it on unmount. */
   readonly stop: () => void

@@ -21,7 +21,6 @@ export const MAX_VIDEO_MS = 120_000
 const TARGET_MS = 20_000
 /** The clip starts this long before a user action, to show the state before it. */
 const LEAD_IN: Micros = 1_000_000
-/** How long the first and last frames are held for reading. */
 const OPENING_HOLD_MS = 1_000
 const ENDING_HOLD_MS = 2_500
 const CUE_PAUSE_MS = 2_500
@@ -89,7 +88,6 @@ export function captionAt(
   return cues.length > 1 ? (cues.findLast(c => c.at === at)?.caption ?? '') : ''
 }
 
-/** Returns a frame, for components that draw without a playback controller. */
 export const frameOf = (run: Run, at: Micros): Frame => frameAt(run, at)
 
 /**

@@ -16,7 +16,6 @@ import type { PlaybackController } from '../run/usePlaybackController.ts'
 /** The inputs of a run, excluding user actions. */
 export type RunSource = Pick<SharedRun, 'scenario' | 'seed' | 'settings'>
 
-/** Captures the displayed run: its source, its current time and the actions of the displayed branch. */
 export function toSharedRun<V>(
   { frame, playback, run }: Pick<PlaybackController<V>, 'frame' | 'playback' | 'run'>,
   { scenario, seed, settings }: RunSource,
@@ -43,7 +42,6 @@ export function toSharedRun<V>(
   }
 }
 
-/** Returns the inputs of the displayed run, which must be an unmodified built-in scenario. */
 export function sourceOf<V>(controller: Pick<PlaybackController<V>, 'run'>): RunSource {
   const { scenario } = controller.run()
   return { scenario, seed: scenario.seed, settings: {} }

@@ -31,7 +31,6 @@ type SimulationShortcut = 'scenario' | 'actions'
 type Handler = () => void
 const handlers: Readonly<Record<SimulationShortcut, Set<Handler>>> = { scenario: new Set(), actions: new Set() }
 
-/** Registers a handler until the current scope is disposed or the returned function is called. */
 export function onSimulationShortcut(key: SimulationShortcut, handler: Handler): () => void {
   handlers[key].add(handler)
   const remove = () => {

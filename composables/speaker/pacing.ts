@@ -10,7 +10,6 @@ import type { SharedState } from '../slidev.ts'
 
 export interface PlannedSlide {
   readonly no: number
-  /** The slide's `routeAlias` (its name in URLs), which survives reordering. */
   readonly alias: string
   readonly title: string
   readonly seconds: number
@@ -20,7 +19,6 @@ export interface PlannedSlide {
   readonly chapter: { readonly no: number; readonly title: string; readonly appendix?: true }
 }
 
-/** The slide with this alias was entered at this timer value, in seconds. */
 export interface Visit {
   readonly slide: string
   readonly at: number
@@ -55,12 +53,10 @@ export interface Pacing {
   readonly skips: readonly Skip[]
 }
 
-/** Slidev's timer without its unused per-slide times. */
 export type Timer = Omit<SharedState['timer'], 'slides'>
 
 export const STOPPED_TIMER: Timer = { status: 'stopped', startedAt: 0, pausedAt: 0 }
 
-/** @param now epoch ms */
 export function elapsedSeconds({ status, startedAt, pausedAt }: Timer, now: number): number {
   if (status === 'stopped' || startedAt === 0) return 0
   return Math.max(0, (status === 'paused' ? pausedAt : now) - startedAt) / 1000
@@ -105,7 +101,6 @@ export function computePacing(
   }
 }
 
-/** Total seconds per slide alias. The last visit lasts until `end`. */
 export function secondsBySlide(visits: readonly Visit[], end: number): Map<string, number> {
   const seconds = new Map<string, number>()
   visits.forEach(({ slide, at }, i) => {

@@ -13,7 +13,6 @@ import { aliasOfReleasedTitle } from '../released-titles.ts'
 export interface Rehearsal {
   /** Epoch ms. */
   readonly startedAt: number
-  /** Time spent on each slide shown, by alias. */
   readonly seconds: Readonly<Record<string, number>>
 }
 
@@ -80,7 +79,6 @@ function migrateTitlesToAliases(stored: unknown): unknown {
   })
 }
 
-/** @param end the timer's final value, in seconds */
 export function createRehearsal(
   plan: readonly PlannedSlide[],
   visits: readonly Visit[],
@@ -136,7 +134,6 @@ export function toCsv({ chapters }: RehearsalComparison): string {
   return [header, ...lines].map(cells => cells.map(toCsvCell).join(';')).join('\r\n') + '\r\n'
 }
 
-/** Plain text to paste in a message: the slides shown, the chapters and the total. */
 export function toText({ chapters, total }: RehearsalComparison): string {
   const line = (label: string, { planned, actual, difference }: ComparedTimes): string =>
     `${label} : prévu ${formatClock(planned)}, réel ${formatTime(actual)}, écart ${formatDifference(difference)}`

@@ -86,7 +86,6 @@ function migrateNumbersToAliases(stored: unknown): unknown {
   }
 }
 
-/** Records visits while this window holds the lock, until the current scope is disposed. */
 export function trackVisits(): void {
   const { currentSlideRoute, isPresenter } = useNav()
   const visitLog = useVisitLog()

@@ -26,7 +26,6 @@ export interface Recovery {
   readonly rto: number
 }
 
-/** The part of the platform description used here. */
 interface Storage {
   readonly every?: number
   readonly backup?: { readonly every: number }

@@ -8,7 +8,6 @@ import { resultCount } from '../../sim/study/task.ts'
 import type { TaskResult, Task, TaskKind } from '../../sim/study/task.ts'
 
 export interface Study<K extends TaskKind> {
-  /** Results received so far. */
   readonly results: Readonly<ShallowRef<readonly TaskResult<K>[]>>
   readonly state: Readonly<Ref<'idle' | 'running' | 'stopped' | 'done' | 'failed'>>
   readonly progress: ComputedRef<number>

@@ -4,10 +4,8 @@
  */
 import { useEventListener, useTimeoutFn } from '@vueuse/core'
 
-/** How long the controls stay visible after the last activity. */
 const IDLE_MS = 4_000
 
-/** Tracks activity until the current effect scope is disposed. */
 export function trackPointerActivity(): void {
   const { classList } = document.documentElement
   const idleTimer = useTimeoutFn(() => classList.remove('pointer-active'), IDLE_MS, { immediate: false })

@@ -53,14 +53,12 @@ interface SessionOptions {
   /** The role can change without a reload. */
   readonly isPresenter: () => boolean
   readonly position: () => Position
-  /** Called when another window reports the current position or requests a move. */
   readonly navigate: (to: NavigationIntent) => void
   /** An audience device, such as a phone, receives updates but never sends its own. */
   readonly isAudienceDevice?: () => boolean
   readonly channel?: (name: string) => Channel
   /** Persists playbacks across a reload of all windows. */
   readonly storage?: Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>
-  /** Converts a playback key stored by an earlier version. */
   readonly migrateKey?: (key: string) => string
 }
 

@@ -13,7 +13,6 @@ const SCALE = 4
 
 let pdf: Awaited<ReturnType<typeof getDocumentProxy>>
 
-/** Opens a base64-encoded PDF and returns its page count. */
 export async function open(bytes: string): Promise<number> {
   pdf = await getDocumentProxy(
     Uint8Array.from(atob(bytes), letter => letter.charCodeAt(0)),

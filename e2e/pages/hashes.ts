@@ -18,7 +18,6 @@ interface Fingerprint {
   readonly cueTimes: readonly number[]
   /** A digest is the hash of the state shown at one time (a frame). */
   readonly lastFrameDigest: string
-  /** Taken after seeking back to the first caption. */
   readonly firstCueDigest: string
 }
 
@@ -42,7 +41,6 @@ export const userActions: readonly TimedAction[] = [
 ]
 
 const memberNames = ['m1', 'm2', 'm3', 'm4', 'm5']
-/** Five members for one minute, with packet loss and heavy jitter. */
 const badNetwork: Scenario = {
   id: 'bad-network',
   title: 'Un mauvais réseau',
@@ -79,7 +77,6 @@ export async function openRuns(): Promise<Record<string, Run>> {
   }
 }
 
-/** Plays a run to its end, then seeks back to its first cue. */
 export function fingerprint(run: Run): Fingerprint {
   const lastFrameDigest = digestOf(frameAt(run, playStory(run)))
   return {

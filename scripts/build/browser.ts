@@ -26,7 +26,6 @@ import { escapeHtml } from '../../composables/html.ts'
 
 type BrowserSource = 'environment' | 'playwright' | 'system' | 'npm'
 
-/** A browser that can be launched: its program, flags and additional environment. */
 interface ResolvedBrowser {
   executablePath: string
   args: string[]
@@ -39,7 +38,6 @@ export interface Candidate {
   env?: Record<string, string>
 }
 
-/** Where the resolver looks; the tests replace it. */
 export interface Probes {
   environment: () => string | undefined
   /** Playwright's own browser, installed or not. */

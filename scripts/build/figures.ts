@@ -10,7 +10,6 @@ import { pictureOf } from '../../components/frame/pictures.ts'
 import { ROOT } from './deck.ts'
 import type { SourceSlide } from './deck.ts'
 
-/** The data of each `<Picture>`, and whether its tag has an `alt` of its own. Unknown names are left out. */
 export async function picturesOf(content: string): Promise<{ picture: Picture; hasAlt: boolean }[]> {
   const pictures = []
   for (const [tag] of content.matchAll(/<Picture\b(?:[^>"]|"[^"]*")*>/g)) {

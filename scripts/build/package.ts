@@ -18,7 +18,6 @@ const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 
 const LIB = join(ROOT, 'lib')
 
-/** Output names in `lib/` and their entry modules. */
 const ENTRIES = { command: 'scripts/build/command.ts', sim: 'sim/index.ts' }
 
 export async function bundleTo(folder: string): Promise<void> {

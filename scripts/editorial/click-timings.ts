@@ -16,7 +16,6 @@ export interface ClickTiming {
   shown: number
 }
 
-/** How much an animation may outlast its notes. */
 const TOLERANCE_SECONDS = 1
 
 export async function measureClickTimings(

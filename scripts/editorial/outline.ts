@@ -24,7 +24,6 @@ import {
 import type { OutlineSlide, RunningOrder } from './running-order.ts'
 import { checkStatedResults } from './stated-results.ts'
 
-/** Lists the slides with their timings, and all problems found. `cut` selects a shortened talk, by its minutes. */
 export async function deckOutline(root: string = ROOT, cut = selectedCut()): Promise<RunningOrder> {
   const { slides, headmatter, problems } = await readDeck(root, cut)
   const { scenarios, errors } = await loadCatalogue()
@@ -58,7 +57,6 @@ export async function checkDeck(): Promise<void> {
   if (errors.length > 0) throw new Error(errors.map(problem => `error: ${formatProblem(problem)}`).join('\n'))
 }
 
-/** Formats the running order and its totals. ✗ marks notes that do not fit the slide's time. */
 export function formatTable({ rows, seconds, targetSeconds = seconds }: RunningOrder): string {
   const header = ['no', 'ch', 'title', 'min', 'watch', 'reserve', 'clicks', 'words', 'of', '']
   const lines = rows.map(row => [
@@ -94,9 +92,6 @@ export function formatTable({ rows, seconds, targetSeconds = seconds }: RunningO
   ].join('\n')
 }
 
-/**
- * Formats the seconds of animation (`shown`) and of speech (`said`) of each click, on slides that play a simulation.
- */
 function formatClickTimings(rows: readonly OutlineSlide[], clickTimings: readonly ClickTiming[][]): string {
   const lines = rows.flatMap(({ no, scenario }, i) =>
     clickTimings[i].some(({ shown }) => shown > 0)

@@ -47,7 +47,6 @@ export interface OutlineSlide {
   watch: number
   /** Seconds set aside for a poll, on top of `minutes`. */
   reserve: number
-  /** Number of animation steps after the slide appears. */
   clicks: number
   noteWords: number
   scenario: string | null

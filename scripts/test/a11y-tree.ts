@@ -15,7 +15,6 @@ const TREES_FILE = fileURLToPath(new URL('../../e2e/a11y-trees.md', import.meta.
 /** Matches a tree in the document: a marker comment followed by a code block. */
 const TREE_BLOCK = /(<!-- a11y-tree (\d+)@(\d+) -->\n```text\n)[\s\S]*?(```)/g
 
-/** The fields used from the DevTools protocol's `AXNode`. */
 export interface AxNode {
   readonly nodeId: string
   readonly ignored: boolean
@@ -37,7 +36,6 @@ const SILENT_ROLES = new Set([
 ])
 const PRINTED_STATES = ['level', 'expanded', 'checked', 'disabled', 'hasPopup', 'live']
 
-/** Formats a tree as indented lines. Ignored and silent nodes are replaced by their children. */
 export function formatTree(nodes: readonly AxNode[]): string[] {
   const byId = new Map(nodes.map(node => [node.nodeId, node]))
   const lines: string[] = []

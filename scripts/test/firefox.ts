@@ -26,7 +26,6 @@ const MAX_REPORTED = 10
 
 const EXECUTABLE_NAMES = ['firefox', 'firefox-esr']
 
-/** `DECK_FIREFOX`, or else the first Firefox in a standard location. Throws when there is none. */
 function firefoxPath(): string {
   const configuredPath = process.env.DECK_FIREFOX
   if (configuredPath) return configuredPath

@@ -22,7 +22,6 @@ const PAGE_URL = 'http://localhost/'
 
 const htmlByEntry = new Map<string, Promise<string>>()
 
-/** Opens a page that runs a production build of `entry`, whose exports become `window.page`. */
 export async function openEntry(browser: Browser, entry: string): Promise<StandalonePage> {
   const html = await (htmlByEntry.get(entry) ?? htmlByEntry.set(entry, bundle(entry)).get(entry)!)
   const context = await browser.newContext({ viewport: { width: 1366, height: 768 } })

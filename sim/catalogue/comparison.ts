@@ -18,7 +18,6 @@ export interface Outcome {
   readonly lost: Micros
   /** The recovery starts from a surviving member, so it loses that member's lag, which no run can predict. */
   readonly losesLag?: true
-  /** Whether an operator had to act after the site loss. */
   readonly manual: boolean
   readonly assumed: boolean
 }

@@ -20,7 +20,6 @@ export interface Catalogue {
   readonly warnings: readonly LocatedError[]
 }
 
-/** @param only an id, to load no other scenario */
 export async function loadCatalogue({
   root = PROJECT_ROOT,
   only,
@@ -49,11 +48,6 @@ export async function loadCatalogue({
   }
 }
 
-/**
- * Loads a file of `scenarios/` that the code needs, or all those of a subfolder.
- *
- * @throws Error naming the file and line of a mistake
- */
 export function requireScenarios(name: string, root = PROJECT_ROOT): Promise<Scenario[]> {
   const path = join(root, 'scenarios', name)
   return Promise.all(

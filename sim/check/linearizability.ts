@@ -24,11 +24,9 @@ export interface Model<S, I, O> {
   readonly step: (state: S, input: I, output: O | null) => readonly S[]
   /** Two states are the same exactly when their keys are. */
   readonly key: (state: S) => string | number
-  /** Splits the history into independent parts, such as one per key, that are checked separately. */
   readonly partition?: (history: readonly Operation<I, O>[]) => readonly (readonly Operation<I, O>[])[]
 }
 
-/** Why a history is not linearizable, or how far the search came. */
 interface Witness<S, I, O> {
   readonly linearized: readonly Operation<I, O>[]
   readonly state: S

@@ -13,7 +13,6 @@ import { validateJsonLimits } from '../formats/json.ts'
 
 /** A command that does not end (watch, lease keep-alive) is interrupted after this long, µs. */
 export const COMMAND_TIMEOUT = 60_000_000
-/** Polling interval while a command runs, µs. */
 const POLL_INTERVAL = 1_000
 
 export interface CommandResult {
@@ -22,7 +21,6 @@ export interface CommandResult {
   readonly exit: number
 }
 
-/** Yields commands from input lines, joining backslash continuations and skipping comments. */
 export async function* readCommands(lines: AsyncIterable<string>): AsyncIterable<string> {
   let pending = ''
   for await (const line of lines) {

@@ -41,7 +41,6 @@ const SHRINK_RUNS = 150
 /** etcd client requests are numerous, so they are shrunk last. */
 const isClientRequest = ({ action }: FuzzAction) => action.type === 'ask'
 
-/** Removes the actions that are not needed to violate the same property, within the run budget. */
 export function shrinkFuzzCase(
   { actions, play }: RunnableFuzzCase,
   { property, atMs }: FuzzFinding,

@@ -19,7 +19,6 @@ const DESCRIPTIONS: Record<string, Record<'fields' | 'actions', FieldDescription
 }
 const COMMON = descriptionsByWorld.common
 
-/** Validation rules that JSON Schema cannot express. */
 const UNEXPRESSED_RULES: readonly string[] = [
   'Names of sites, machines and clients are unique.',
   'The site of a member, of a client and of a link exists; so does every other name referenced.',

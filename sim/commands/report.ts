@@ -10,7 +10,6 @@ import type { Run } from '../run/run.ts'
 
 export interface Summary {
   readonly type: 'summary'
-  /** Hash of the whole trace. Identical runs have the same hash. */
   readonly hash: string
   readonly virtualMs: number
   readonly messages: number

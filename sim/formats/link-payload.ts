@@ -29,7 +29,6 @@ export interface ScenarioRef {
   readonly revision: number
 }
 
-/** The decoded content of a fragment, not yet validated. */
 export interface LinkPayload extends Omit<SharedRun, 'scenario' | 'seed'> {
   readonly engine: number
   /** The scenario: a reference to the catalogue, or an inline copy (`whole`). */

@@ -41,7 +41,6 @@ import { toStored } from './stored-scenario.ts'
 
 export type { Anchor, LinkPayload, SharedRun, UnreadableLink } from './link-payload.ts'
 
-/** First character of the fragments that this version writes. */
 const LINK_FORMAT = '2'
 /** A payload with its scenario resolved, not yet validated against a world. */
 export type ReadLink = { readonly ok: true; readonly run: SharedRun; readonly engine: number } | InvalidLink
@@ -97,7 +96,6 @@ export function encodeLink(run: SharedRun, { whole: inlineScenario = false, engi
   return LINK_FORMAT + toBase64url(bytes)
 }
 
-/** Decodes a fragment without loading its scenario or its world. */
 export function readPayload(fragment: string): LinkPayload | UnreadableLink {
   const unreadable = (error: string): UnreadableLink => ({ error, story: null })
   if (typeof fragment !== 'string' || fragment === '') return unreadable('Ce lien est vide.')
@@ -179,7 +177,6 @@ export function resolvePayload(payload: LinkPayload | UnreadableLink, scenario: 
   return { ok: true, run: { ...rest, scenario, seed: seed ?? scenario.seed }, engine }
 }
 
-/** Validates a decoded run against its world, with the same rules as a file. */
 export function checkLink(link: ReadLink, world: AnyWorld): DecodedLink {
   if (!link.ok) return link
   const { run, engine } = link

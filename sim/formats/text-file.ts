@@ -120,7 +120,6 @@ export function positionAt(text: string, offset: number): Position {
 
 export const formatPosition = ({ line, column }: Position) => `ligne ${line}, colonne ${column}`
 
-/** French messages for jsonc-parser's error codes. */
 const CAUSES: Readonly<Record<string, string>> = {
   InvalidNumberFormat: 'ce nombre est mal écrit',
   PropertyNameExpected: 'il faut ici un nom de champ entre guillemets',

@@ -34,7 +34,6 @@ import type { StoredScenario } from './stored-scenario.ts'
 export const TRACE_FORMAT = 'deux-sites-trois-voix/trace/2'
 /** Format 1 refers to a catalogue scenario by id without embedding it. */
 const TRACE_FORMAT_1 = 'deux-sites-trois-voix/trace/1'
-/** A file lists at most this many events, the most recent ones. */
 const EXPORTED_EVENT_LIMIT = 100_000
 /** Maximum number of JSON values in an imported file. An event is one object and up to twelve fields. */
 const TRACE_VALUE_LIMIT = VALUE_LIMIT + 13 * EXPORTED_EVENT_LIMIT
@@ -49,7 +48,6 @@ export interface TraceFile {
   readonly seed: number
   readonly settings: SharedRun['settings']
   readonly log: SharedRun['log']
-  /** Instant shown, µs. */
   readonly at: Micros
   readonly cue?: number
   readonly anchor?: SharedRun['anchor']
@@ -63,7 +61,6 @@ export type TraceReadResult =
   | { readonly ok: true; readonly run: SharedRun; readonly hash: string | null; readonly notice: string | null }
   | { readonly ok: false; readonly error: string }
 
-/** Opens a shared run at time 0. Throws if it is invalid. */
 export function openShared(run: SharedRun, world: AnyWorld): Run {
   return openRun(world, playedScenario(run), run.log)
 }
@@ -93,7 +90,6 @@ export function writeTrace(sharedRun: SharedRun, simulation: Run): string {
   return `${JSON.stringify(header, null, 2).slice(0, -2)},\n  "told": ${JSON.stringify(toStored(scenario))},\n  "events": [${lines.length > 0 ? `\n${lines.join(',\n')}\n  ` : ''}]\n}\n`
 }
 
-/** The events up to an instant, with named and labelled fields. */
 export function eventsOf(run: Run, at: Micros): Readonly<Record<string, unknown>>[] {
   const { rows } = frameAt(run, at)
   const first = Math.max(0, rows - EXPORTED_EVENT_LIMIT)
@@ -137,7 +133,6 @@ function isScenarioFile(candidate: unknown): boolean {
   return names.includes('story') && !names.includes('format')
 }
 
-/** Wraps an imported scenario as a run at time 0. */
 function fromScenario(result: ReadScenario): TraceReadResult {
   if (!result.ok) return { ok: false, error: `Ce scénario ne se lit pas : ${result.error}.` }
   const { scenario, warnings: [warning] = [] } = result

@@ -6,7 +6,6 @@
 import type { TraceRow } from './trace.ts'
 import type { Engine } from './world.ts'
 
-/** An event's time and name, then its fields by name, as labels where the world has them. */
 export interface LabelledEvent {
   readonly ms: number
   readonly event: string

@@ -21,14 +21,12 @@ export function nearestName(input: string, names: readonly string[]): string | u
   )?.name
 }
 
-/** Ends a French error message with the nearest name, or else with all of them. */
 export function suggestName(input: string, names: readonly string[]): string {
   if (names.length === 0) return ''
   const nearest = nearestName(input, names)
   return nearest === undefined ? ` (${names.join(', ')})` : ` : le nom le plus proche est « ${nearest} »`
 }
 
-/** Counts insertions, deletions, substitutions and swaps of adjacent characters. */
 function editDistance(a: string, b: string): number {
   const rows = [Array.from({ length: b.length + 1 }, (_, j) => j)]
   for (let i = 1; i <= a.length; i++) {

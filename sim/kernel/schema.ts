@@ -5,7 +5,6 @@
  */
 import * as v from 'valibot'
 
-/** Maximum nesting depth and number of values in untrusted data. */
 export const DEPTH_LIMIT = 16
 export const VALUE_LIMIT = 100_000
 const PATH_LIMIT = 80
@@ -35,7 +34,6 @@ export function firstValidationErrorWithPath(
   return { path: issue.path ?? [], message: formatError(v.getDotPath(issue) ?? '', problem, rootName) }
 }
 
-/** Quotes the path, cut and without invisible characters, before the problem. */
 export function formatError(path: string, problem: string, rootName: string): string {
   const printablePath =
     [...path.slice(0, PATH_LIMIT)].map(c => (PRINTABLE.test(c) ? c : '\ufffd')).join('') +
@@ -51,7 +49,6 @@ interface NonPlainValue {
 /** Keys that allow prototype pollution. */
 const RESERVED_KEYS = ['__proto__', 'constructor', 'prototype']
 
-/** Finds the first value that is not plain data. A cycle is reported as excessive nesting. */
 function findNonPlain(value: unknown, path: readonly string[], budget: { remaining: number }): NonPlainValue | null {
   if (--budget.remaining < 0) return { path: [], problem: `compte plus de ${VALUE_LIMIT} valeurs` }
   if (typeof value === 'function' || typeof value === 'symbol' || typeof value === 'bigint')

@@ -49,7 +49,6 @@ export interface Trace {
   /** Rows written since the run began, and the instant of the last. */
   count: number
   lastTime: Micros
-  /** Full pages, oldest first; `maxPages` is the retention limit. */
   readonly pages: Page[]
   readonly maxPages: number
   /** Rows from this number on are never evicted. A single event may write thousands. */
@@ -60,7 +59,6 @@ export interface Trace {
   hashedWords: number
   currentPageFirstRow: number
   currentPageBaseTime: Micros
-  /** The four words of hash state, least recently updated first. */
   readonly hashLanes: Int32Array
   index: PageIndex | null
   /** Offset added to recorded codes: 0 except inside a nested world (`nest.ts`). */
@@ -88,7 +86,6 @@ const INITIAL_CHECKPOINT: TraceCheckpoint = {
   hashLanes: [0x811c9dc5 | 0, 0x1234567, 0x6a09e667, 0xbb67ae85 | 0],
 }
 
-/** A trace that keeps at least its last `retainedRows` rows; Infinity keeps all. */
 export function createTrace(retainedRows: number = DEFAULT_RETAINED_ROWS): Trace {
   return resumeTrace(INITIAL_CHECKPOINT, retainedRows)
 }
@@ -220,7 +217,6 @@ function endRow(trace: Trace, at: Micros, usedWords: number): void {
   if (trace.count % PAGE_ROWS === 0) closePage(trace)
 }
 
-/** Moves the full current page to `pages`, evicting old pages and reusing the buffer of one if it fits. */
 function closePage(trace: Trace): void {
   hashWords(trace)
   const { pages, currentPage, usedWords } = trace

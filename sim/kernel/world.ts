@@ -67,7 +67,6 @@ export interface Goal {
   readonly verb: string
   readonly member?: string
 }
-/** A category of events that the on-screen log can be filtered by, with its French title. */
 export interface EventGroup {
   readonly id: string
   readonly title: string
@@ -115,11 +114,9 @@ export interface World<Description, State, Action, View> {
   build(description: Description, kernel: Kernel): State
   /** Applies an action now, or returns a refusal and changes nothing. */
   act(state: State, kernel: Kernel, action: Action): Refusal | null
-  /** Handles a queue entry that is due, such as a timer or a message delivery. */
   handle(state: State, kernel: Kernel, entry: Scheduled): void
   /** Called when an entry is due for a paused process. Returns the entry to handle on resume, or null to drop it. */
   deferWhilePaused(state: State, kernel: Kernel, entry: Scheduled): Scheduled | null
-  /** What the UI may show of the current state. */
   view(state: State, kernel: Kernel): View
   slowMotionOf(code: number, fields: ArrayLike<number>): SlowMotion | null
   /** An event's priority in playback and for screen readers, from 0 (routine) to 3 (a new leader, a lost site). */
@@ -141,7 +138,6 @@ export interface World<Description, State, Action, View> {
   complete?(state: State, line: string): Completion
   /** Name of the event recorded when a message or request is sent, used to count messages. */
   readonly messageSentEvent?: string
-  /** What the world models and what it leaves out, in French, for the audience. */
   readonly modelLimits: string
   explainRefusal(refusal: Refusal): string
   /** How long a scenario step may wait for its event, µs. Default: `STEP_TIMEOUT`. */
@@ -280,7 +276,6 @@ export function releaseWaiting(kernel: Kernel, owner: number): void {
 
 const KERNEL_IMMUTABLE_PROPERTIES: ImmutableProperties = ['waiting[]', 'scheduled[]']
 
-/** A snapshot of an engine that a run can seek back to. */
 export interface Keyframe {
   readonly at: Micros
   readonly traceCheckpoint: TraceCheckpoint

@@ -12,7 +12,6 @@ export interface RaftLimits {
   readonly maxInflightMsgs: number
   /** Soft limit on in-flight payload bytes per member: one append may exceed it. */
   readonly maxInflightBytes: number
-  /** A follower drops proposals instead of forwarding them to the leader. */
   readonly disableProposalForwarding: boolean
   /** Accepts every proposed configuration change; the host must validate them. */
   readonly disableConfChangeValidation: boolean

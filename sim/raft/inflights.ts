@@ -8,7 +8,6 @@ export interface Inflights {
   bytes: number
   /** Maximum number of in-flight messages. */
   readonly size: number
-  /** No more messages are sent once this many bytes are in flight. */
   readonly maxBytes: number
   /** The ring buffer, which grows on demand up to `size`. */
   readonly indexes: number[]
@@ -56,7 +55,6 @@ export function clearInflights(inflights: Inflights): void {
   inflights.bytes = 0
 }
 
-/** Doubles the capacity, up to `size`, and moves the in-flight messages to the front. */
 function grow(inflights: Inflights): void {
   const { indexes, sizes, start, size } = inflights
   const capacity = Math.min(size, Math.max(1, 2 * indexes.length))

@@ -69,7 +69,6 @@ export function lastTerm(log: RaftLog): number {
   return termAt(log, lastIndex(log))
 }
 
-/** False inside the compacted prefix and past the end of the log. */
 export function knowsTerm(log: RaftLog, index: number): boolean {
   return index >= log.offset && index <= lastIndex(log)
 }

@@ -73,7 +73,6 @@ export function becomeReplicate(progress: Progress): void {
   progress.next = progress.match + 1
 }
 
-/** Pauses replication until the result of the snapshot at `index` is known. */
 export function becomeSnapshot(progress: Progress, index: number): void {
   resetState(progress, ProgressState.Snapshot)
   progress.pendingSnapshot = index
@@ -104,7 +103,6 @@ export function canBumpCommit(progress: Progress, commit: number): boolean {
   return commit > progress.sentCommit && progress.sentCommit < progress.next - 1
 }
 
-/** Records that the follower has every entry up to `index`. Returns true if the match index advanced. */
 export function maybeUpdate(progress: Progress, index: number): boolean {
   progress.next = Math.max(progress.next, index + 1)
   if (index <= progress.match) return false

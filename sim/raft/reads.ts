@@ -65,7 +65,6 @@ export function sendHeartbeat(node: RaftNode, progress: Progress): void {
   progress.sentCommit = commit
 }
 
-/** Records a follower's acknowledgement of the reads up to `sequence`, and answers those that have a quorum. */
 export function confirmReads(node: RaftNode, progress: Progress, sequence: number): void {
   if (node.config.readOnly !== 'safe') return
   progress.readAck = Math.max(progress.readAck, sequence)

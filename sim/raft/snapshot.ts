@@ -76,7 +76,6 @@ function checkSnapshot(node: RaftNode, { index, term, confState }: Snapshot): Re
   return Reason.FastForward
 }
 
-/** Replaces the log and configuration. The host receives the snapshot in the next `ready`. */
 function restoreSnapshot(node: RaftNode, snapshot: Snapshot): void {
   const previousCommit = node.log.committed
   restoreTo(node.log, snapshot)

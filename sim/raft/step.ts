@@ -21,7 +21,6 @@ import { holdsLease } from './vote.ts'
 import { BY_TRANSFER, MsgType, NONE, Note, Role, Reason } from './types.ts'
 import type { Message } from './types.ts'
 
-/** Advances the node's logical clock, which may trigger an election or a heartbeat. */
 export function tick(node: RaftNode): void {
   node.electionElapsed++
   if (node.role !== Role.Leader) {

@@ -35,7 +35,6 @@ export interface ChallengeResult {
   readonly reason?: string
 }
 
-/** The part of a scenario's description that a placement challenge reads and edits. */
 export interface Placement {
   readonly sites: readonly { readonly name: string }[]
   readonly members: readonly { readonly name: string; readonly site: string }[]

@@ -8,7 +8,6 @@ import type { Importance, Landmark } from '../kernel/world.ts'
 import { firstRowAfter, rowOf } from './rows.ts'
 import type { Run } from './run.ts'
 
-/** The importance of events such as a new leader or a lost site. */
 const TOP_IMPORTANCE: Importance = 3
 
 interface KeyMoments {
@@ -16,7 +15,6 @@ interface KeyMoments {
   readonly narratedTimes: readonly Micros[]
 }
 
-/** An action, with the kinds of timeline marks (`Landmark`), such as a fault or a repair, recorded at its instant. */
 interface MarkedAction {
   readonly at: Micros
   readonly kinds: Set<Landmark['kind']>

@@ -22,7 +22,6 @@ export function keyframeBeforeRow(keyframes: readonly RunKeyframe[], row: number
   return findLast(keyframes, ({ keyframe }) => keyframe.traceCheckpoint.rowCount <= row)
 }
 
-/** Binary search for the last match. The first keyframe, at the start of the run, is the fallback. */
 function findLast(keyframes: readonly RunKeyframe[], predicate: (entry: RunKeyframe) => boolean): RunKeyframe {
   let low = 0
   let high = keyframes.length

@@ -11,7 +11,6 @@ export const EVENT_LIMIT = 5_000_000
 export const ID_LIMIT = 60
 export const TITLE_LIMIT = 200
 export const CAPTION_LIMIT = 300
-/** Conditions in a step's event filter (`where`), and characters in each value. */
 export const CONDITION_LIMIT = 20
 export const CONDITION_VALUE_LIMIT = 100
 export const ANSWER_LIMIT = 6

@@ -21,7 +21,6 @@ import type { Run, TimedAction } from './types.ts'
 const BATCH_EVENTS = 256
 const BATCH_TIME: Micros = 250_000
 
-/** Thrown when a story step fails or the run reaches `EVENT_LIMIT`. */
 export class StoppedRun extends Error {}
 
 /** The run's end time: `tail` µs after the last step or user action. Valid once the story is over. */
@@ -29,7 +28,6 @@ export function endTimeOf({ stepWaitStart, log, scenario }: Run): Micros {
   return Math.max(stepWaitStart, log.at(-1)?.at ?? 0) + (scenario.tail ?? DEFAULT_TAIL)
 }
 
-/** Records one batch towards an instant or the story's end. Returns true once it is reached. */
 export function advance(run: Run, until: Micros | 'end'): boolean {
   if (run.isStoryOver) return advanceLog(run, until === 'end' ? endTimeOf(run) : until)
   if (until !== 'end' && run.recorder.kernel.now > until) return true
@@ -37,7 +35,6 @@ export function advance(run: Run, until: Micros | 'end'): boolean {
   return false
 }
 
-/** Records one batch towards the next story step, and takes the step if it is due. */
 export function advanceStory(run: Run): void {
   const step = run.scenario.story[run.stepIndex]
   if (step === undefined) {
@@ -80,7 +77,6 @@ function awaitEvent(run: Run, step: Step, until: Micros): void {
   }
 }
 
-/** Applies the step's action, or records its cue: a captioned instant where playback stops. */
 function executeStep(run: Run, step: Step, at: Micros): void {
   // The next step searches from here, so it sees the events that this step causes.
   run.scannedRows = run.recorder.kernel.trace.count
@@ -113,7 +109,6 @@ function findAwaitedEvent(run: Run, nth: number): Micros {
   return -1
 }
 
-/** Records one batch towards the next user action or `until`. Returns true once `until` is reached. */
 function advanceLog(run: Run, until: Micros): boolean {
   const next = run.log[run.processedLogCount]
   const isActionDue = next !== undefined && next.at <= until

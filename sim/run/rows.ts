@@ -10,7 +10,6 @@ import type { Micros } from '../kernel/time.ts'
 import { keyframeBeforeRow, keyframeBeforeTime } from './keyframes.ts'
 import type { Run, Replay } from './types.ts'
 
-/** A replay covers at least this many rows on each side of the requested one. */
 const MARGIN_ROWS = 2_048
 const CACHED_REPLAYS = 2
 
@@ -32,7 +31,6 @@ export function firstRowAfter(run: Run, at: Micros): number {
   return rowIndex
 }
 
-/** Returns a replay that holds the row, from a least-recently-used cache. */
 function replayContaining(run: Run, rowIndex: number): Replay {
   const index = run.replays.findIndex(
     ({
@@ -69,7 +67,6 @@ function replayTo(run: Run, rowIndex: number): Replay {
   return replay
 }
 
-/** Reuses a replay that is closer to the row than the preceding keyframe, or starts one from that keyframe. */
 function replayBefore(run: Run, rowIndex: number): Replay {
   const { keyframe, appliedActionCount } = keyframeBeforeRow(run.keyframes, rowIndex)
   const reusable = run.replays.find(

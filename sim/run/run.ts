@@ -111,7 +111,6 @@ export function playStory(run: Run): Micros {
   return endTimeOf(run)
 }
 
-/** Records up to an instant. Throws `StoppedRun` if the run cannot reach it. */
 export function recordTo(run: Run, until: Micros): void {
   while (!advance(run, until));
 }
@@ -191,7 +190,6 @@ export function findActionFor(run: Run, at: Micros, goal: Goal): TimedAction['ac
   return (run.world.actionForGoal?.(engine, goal) as TimedAction['action'] | null) ?? null
 }
 
-/** The run's log with one more action, and without the actions that come after it. */
 export function withAction(run: Run, added: TimedAction): readonly TimedAction[] {
   return [...run.log.filter(a => a.at <= added.at), added]
 }
@@ -219,7 +217,6 @@ function seek(run: Run, at: Micros): Run['player'] {
   return player
 }
 
-/** The hash of everything recorded so far. */
 export function runHash(run: Run): string {
   return hashOf(checkpointOf(run.recorder.kernel.trace))
 }

@@ -30,7 +30,6 @@ const MAX_MAIN_EVENT_DELAY_MS = 800
 /** Maximum wait between two events that appear in the on-screen log. */
 const MAX_WAIT_MS = 3_000
 
-/** An interval of virtual time to play slowly, such as a message's flight. */
 interface SlowMotionSpan {
   readonly from: Micros
   readonly to: Micros
@@ -188,7 +187,6 @@ export function playbackLengthMs(tempo: Tempo): number {
   return tempo.playbackTimes[tempo.playbackTimes.length - 1]
 }
 
-/** The virtual time after `ms` of playback, in integer µs. */
 export function virtualTimeAt(tempo: Tempo, ms: number): Micros {
   const { playbackTimes, virtualTimes } = tempo
   if (ms <= 0) return virtualTimes[0]

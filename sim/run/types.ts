@@ -15,7 +15,6 @@ export interface Cue {
   readonly at: Micros
   readonly caption: string
   readonly focus: readonly string[]
-  /** Number of events (trace rows) recorded when the cue is reached. */
   readonly rows: number
 }
 
@@ -75,6 +74,5 @@ export interface RunKeyframe {
 /** An engine that recomputes part of the trace. Sequential reads advance it. */
 export interface Replay {
   readonly engine: Engine
-  /** Number of the run's actions applied so far. */
   appliedActionCount: number
 }

@@ -55,7 +55,6 @@ export function validateRun(world: AnyWorld, scenario: unknown, log: unknown): s
   return validateForWorld(world, scenario) ?? validateLog(world, log)
 }
 
-/** The id of an unvalidated scenario, safe to show in an error message. */
 export function printableScenarioId(candidate: unknown): string {
   const id = typeof candidate === 'object' && candidate !== null && 'id' in candidate ? candidate.id : undefined
   return firstIssue(text(ID_LIMIT), id, '') === null ? (id as string) : '?'

@@ -19,7 +19,6 @@ export const LAYOUTS: readonly Layout[] = [
   [2, 2, 1],
 ]
 
-/** The values that the talk compares for the probability that a site is up. */
 export const SITE_AVAILABILITIES = [0.99, 0.999] as const
 
 export const MINUTES_PER_YEAR = 365 * 24 * 60
@@ -43,7 +42,6 @@ export function countVotes(configured: number, present: number): VoteCount {
 
 export const faultToleranceOf = (memberCount: number): number => memberCount - majorityOf(memberCount)
 
-/** Counts the votes left after losing the sites at these indexes. */
 export function votesWithout(layout: Layout, lost: readonly number[]): VoteCount {
   return countVotes(memberCountOf(layout), memberCountOf(layout.filter((_, site) => !lost.includes(site))))
 }

@@ -15,7 +15,6 @@ export const MINUTE = 60_000_000
 const WRITE_COUNT = 21
 /** Longer than a request's deadline, so that each write ends before the next, µs. */
 const WRITE_INTERVAL = 6_000_000
-/** Attempts to transfer leadership, and the wait after each one, µs. */
 const TRANSFER_ATTEMPTS = 3
 const TRANSFER_WAIT = 2_000_000
 

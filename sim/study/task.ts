@@ -11,7 +11,6 @@ import type { WitnessConditions, WitnessTimings } from './witness.ts'
 interface TaskTypes {
   /** etcd leader crashes, with seeds 1 to `runs`. One result per crash. */
   'failovers': { readonly task: { readonly preVote: boolean; readonly runs: number }; readonly result: Failover }
-  /** Availability of each layout, estimated from random site failures. One result per layout. */
   'availability': {
     readonly task: {
       readonly layouts: readonly Layout[]
@@ -27,7 +26,6 @@ interface TaskTypes {
     readonly result: { readonly delayMs: number; readonly attempts: number }
   }
   'timings': { readonly task: TimingConditions; readonly result: Timings }
-  /** etcd write latency for a given distance to the third zone. */
   'witness': { readonly task: WitnessConditions; readonly result: WitnessTimings }
 }
 

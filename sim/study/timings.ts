@@ -34,7 +34,6 @@ export interface TimingConditions {
 export interface Timings {
   readonly writes: readonly { readonly site: string; readonly ms: number | null }[]
   readonly failover: number | null
-  /** Elections during one minute without faults. A stable cluster has none. */
   readonly spuriousElections: number
 }
 
@@ -72,7 +71,6 @@ export function measureTimings({
   }
 }
 
-/** Starts a cluster and leaves it ample time to elect a leader. */
 function startCluster(description: EtcdDescription, seed: number): Engine<EtcdState> {
   const engine: Engine<EtcdState> = createEngine(etcd, description, { seed })
   runUntil(engine, 2 * MINUTE)

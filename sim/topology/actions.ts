@@ -13,7 +13,6 @@ import { record } from '../kernel/trace.ts'
 import { releaseWaiting } from '../kernel/world.ts'
 import type { Kernel, Refusal } from '../kernel/world.ts'
 
-/** @typeParam K the action field that names a machine, such as "member" or "node" */
 export type TopologyAction<K extends string> =
   /** `isolate` cuts a machine off from all other machines until `rejoin`. Clients can still reach it. */
   | ({ readonly type: 'crash' | 'restart' | 'pause' | 'resume' | 'isolate' | 'rejoin' } & Readonly<Record<K, string>>)
@@ -30,11 +29,6 @@ interface Link {
 
 const flag = v.optional(v.boolean('est vrai ou faux'))
 
-/**
- * Schemas of each action's fields, other than `type`.
- *
- * @param machineField the action field that names a machine, such as "member"
- */
 export function topologyActionFields(
   machineField: string,
   nameSchema: v.GenericSchema,
@@ -63,7 +57,6 @@ export function topologyActionFields(
 export interface Topology<K extends string> {
   readonly kernel: Kernel
   readonly network: Network
-  /** Name of the action field that holds a machine's name, such as "member". */
   readonly machine: K
   readonly codes: Readonly<Record<'LinkCut' | 'LinkHealed' | 'SitesCut' | 'SitesHealed' | 'Paused' | 'Resumed', number>>
   /** Added to a machine's index to get its id in recorded events: 1 in worlds where id 0 means none. */
@@ -74,7 +67,6 @@ export interface Topology<K extends string> {
   /** Replace the default pause and resume, which only defer the process's timers and messages. */
   readonly freeze?: (machine: number) => void
   readonly thaw?: (machine: number) => void
-  /** Whether the machine is destroyed and can never restart. */
   readonly isDestroyed?: (machine: number) => boolean
   /** Values for the settings that a `delay` action omits. Default: no jitter and no loss. */
   readonly delayDefaults?: Partial<LinkSettings>

@@ -4,7 +4,6 @@ import type { LinkSettings, Network } from '../kernel/network.ts'
 import type { Kernel } from '../kernel/world.ts'
 
 export interface LinkView {
-  /** Whether the link joins two sites or two machines. */
   readonly kind: 'site' | 'member'
   readonly from: string
   readonly to: string
@@ -12,7 +11,6 @@ export interface LinkView {
   /** Current one-way delay, µs. `normal` is the delay in the scenario's description. */
   readonly latency: number
   readonly normal: number
-  /** Current round-trip time, µs. */
   readonly roundTrip: number
 }
 

@@ -15,7 +15,6 @@ const COLUMNS: Readonly<Record<CatEndpoint, readonly string[]>> = {
   shards: ['index', 'shard', 'prirep', 'state', 'docs', 'node'],
 }
 
-/** Returns one table per active master. Without a master, `_cat` does not respond. */
 export function catTables(
   view: ElasticView,
   endpoint: CatEndpoint,

@@ -40,7 +40,6 @@ const emit = defineEmits<{
 
 const EXAMPLE = 'etcdctl member list'
 const line = ref('')
-/** Completion candidates listed after Tab. */
 const choices = ref<readonly string[]>([])
 const commands = computed(() => consoles.find(c => c.name === client)?.commands ?? [])
 const isRunning = computed(() => commands.value.some(c => c.running))
@@ -52,7 +51,6 @@ const pasteHint = computed(() =>
 )
 /** Position in `history`. Equal to its length while the user edits a new line. */
 let historyIndex = 0
-/** The unsent line, kept while the user browses the history. */
 let draft = ''
 watch(
   () => history.value.length,

@@ -33,7 +33,6 @@ export function lastError(consoles: readonly ConsoleView[]): string {
   return /etcdserver: ([^,"]+)/.exec(last?.output.map(line => line.text).join('\n') ?? '')?.[1] ?? ''
 }
 
-/** Returns the last command, preceded by the previous one if they were entered together. */
 export function lastCommands(consoles: readonly ConsoleView[]): readonly string[] {
   const commands = consoles.flatMap(c => c.commands).sort((a, b) => a.at - b.at)
   const last = commands.at(-1)

@@ -12,7 +12,6 @@ export function recallFromHistory(
   return { historyIndex: next, line: next === history.length ? draft : history[next] }
 }
 
-/** Extends the line by the candidates' common prefix, and returns the candidates if there are several. */
 export function applyCompletion(
   line: string,
   { from, words }: Completion,

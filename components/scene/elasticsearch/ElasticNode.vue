@@ -19,7 +19,6 @@ const { node, committedTerm, singleShard, detail } = defineProps<{
   committedTerm: number
   /** The cluster has one shard, so its copies can be labelled « primaire » and « réplique » without a number. */
   singleShard: boolean
-  /** Also shows the node's mode and each copy's document count. */
   detail: boolean
   highlight?: boolean
 }>()

@@ -56,7 +56,6 @@ function statusSentences({ masters, cluster, minimumMasterNodes }: ElasticView):
   ]
 }
 
-/** "P0 · 3 doc": the primary of shard 0 with three documents. */
 export function copyText(copy: CopyView): string {
   const kind = copy.prirep === 'p' ? 'P' : 'R'
   // The chip only has room for a short node name.

@@ -19,7 +19,6 @@ import type { TargetOf } from '../topology/menu-items.ts'
 
 export type Target = TargetOf<'node' | 'client'>
 
-/** Round-trip times that the user can set between two sites. */
 const ROUND_TRIPS_MS = [2, 40, 100]
 
 export function targetsOf({ nodes, sites, links, clients }: ElasticView): readonly Target[] {

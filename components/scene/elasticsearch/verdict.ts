@@ -3,7 +3,6 @@ import type { ClusterView, ElasticView } from '../../../sim/worlds/elasticsearch
 import type { Verdict } from '../../stage/renderer.ts'
 import { isSiteLost, siteLossRemedy } from '../topology/site-loss-remedy.ts'
 
-/** Reports master problems first, then index health. */
 export function verdictOf(view: ElasticView): Verdict {
   const { masters, cluster } = view
   if (masters.length > 1)

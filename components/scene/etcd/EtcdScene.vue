@@ -52,7 +52,6 @@ const placement = stableComputed(() => placementOf(view))
 const layout = computed(() => layoutOf(placement.value, format.value))
 const openMenu = createMenuOpener<Target>(emit, layout)
 
-/** The labels and badges drawn around each member, in the order of `view.members`. */
 const statuses = stableItems(() => memberStatuses(view, at, focus))
 const detailedMembers = stableItems(() => (format.value === 'detail' ? view.members : []))
 const clients = stableItems(() => view.clients)

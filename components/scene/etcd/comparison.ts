@@ -10,7 +10,6 @@ const DEFAULT_FSYNC_MICROS = 1_000
 /** Versions before 3.5 have no pre-vote unless it is set. */
 const hasPreVote = ({ settings }: EtcdDescription) => settings?.preVote ?? !(settings?.version ?? '').startsWith('3.4')
 
-/** Actions that target a member missing from a variant are refused there and have no effect. */
 export function variantsOf(
   description: EtcdDescription,
 ): readonly (ComparisonVariant & { readonly description: EtcdDescription })[] {
@@ -61,7 +60,6 @@ function createMembers({ members, sites }: EtcdDescription, count: number) {
   return unusedNames.slice(0, count).map((name, i) => ({ name, site: sites[(members.length + i) % sites.length].name }))
 }
 
-/** Adds a site with the same latency as the others, and moves one member there from the largest site. */
 export function onOneMoreSite(description: EtcdDescription): EtcdDescription {
   const { sites, links, members } = description
   const initialMembers = members.filter(m => !m.spare)
@@ -78,7 +76,6 @@ export function onOneMoreSite(description: EtcdDescription): EtcdDescription {
   }
 }
 
-/** Removes the third site and moves its members and clients to the second. */
 function onTwoSites(description: EtcdDescription): EtcdDescription {
   const remainingSites = description.sites.slice(0, 2)
   const moveToRemainingSite = <T extends { readonly site: string }>(item: T): T =>

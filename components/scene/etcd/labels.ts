@@ -106,7 +106,6 @@ export function messageCategory(m: MessageView): MessageCategory {
   }
 }
 
-/** Returns an in-flight message's accessible name, starting with its visible text. */
 export function describeMessage(m: MessageView): string {
   const label = messageText(m)
   const typeLabel = m.type === 'request' ? 'requête' : m.type === 'answer' ? 'réponse' : m.type

@@ -125,7 +125,6 @@ function splitColumns(box: Box, width: number, onLeft: boolean): [rest: Box, col
   ]
 }
 
-/** Lays items out in the grid that shrinks them least, preferring fewer rows. */
 function packInGrid(items: readonly SiteOccupant[], area: Box, size: Pick<Box, 'width' | 'height'>) {
   const scaleOf = ([cell]: Box[]) => Math.min(1, cell.width / size.width, cell.height / size.height)
   const [cells] = items

@@ -9,7 +9,6 @@ import { isSplitBrain } from './responses.ts'
 import { hasQuorum, isCandidate, isLeader, findLeaderOrFallback, votersOf } from './tally.ts'
 import { describeMember, isStoppedWithoutData, briefRoleLabel, formatKeyValue } from './labels.ts'
 
-/** The word under a member, such as « leader » or « disque vidé », with its colour (`tone`). */
 interface StatusLabel {
   readonly text: string
   readonly tone: Tone
@@ -27,14 +26,12 @@ export interface MemberStatus {
   readonly isLearner: boolean
   /** It believes that it leads, but cannot reach a quorum. */
   readonly isIsolatedLeader: boolean
-  /** It is stopped and its data directory was erased. */
   readonly isWiped: boolean
   /** For a candidate: elections since the last leader that it knew. Otherwise 0. */
   readonly electionCount: number
   readonly value?: { readonly text: string; readonly state: ValueState }
 }
 
-/** How long after a restart a member shows which disk it started from. */
 const RECENT_RESTART_MICROS = 3_000_000
 const BROKEN_DISK_LABEL: StatusLabel = { text: 'disque illisible', tone: 'bad', icon: 'x-circle' }
 const DISK_LABELS = {

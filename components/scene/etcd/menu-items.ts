@@ -23,7 +23,6 @@ export function titleOf(target: Target): string {
   return target.kind === 'message' ? `Message de ${target.from} à ${target.to}` : topologyTitleOf(target)
 }
 
-/** Returns every menu target except messages, which are short-lived. */
 export function targetsOf(view: EtcdView): readonly Target[] {
   return [
     ...namedTargets('member', view.members),
@@ -33,7 +32,6 @@ export function targetsOf(view: EtcdView): readonly Target[] {
   ]
 }
 
-/** Returns a target's full menu: actions, view options and requested election outcomes. */
 export function menuItemsFor(view: EtcdView, target: Target): readonly MenuItem[] {
   if (target.kind === 'message') return messageItems(view, target.id)
   const items = actionItemsFor(view, target)

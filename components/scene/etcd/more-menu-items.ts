@@ -42,7 +42,6 @@ function readItems(view: EtcdView, client: string): readonly ActionItem[] {
   ]
 }
 
-/** Membership and leadership changes, sent through the first client that can reach the leader. */
 function membershipItems(view: EtcdView, { name, standing, status, role }: MemberView): readonly ActionItem[] {
   const leader = view.members.find(m => m.role === 'leader' && m.status === 'up')
   const operator = view.clients.find(

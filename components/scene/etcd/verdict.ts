@@ -9,7 +9,6 @@ import { isSplitBrain } from './responses.ts'
 
 const MIN_TIMED_OUTAGE_MICROS = 100_000
 
-/** @param at the instant of the view, µs */
 export function verdictOf(view: EtcdView, at: number): Verdict {
   if (isSplitBrain(view))
     return { tone: 'bad', headline: 'Deux clusters acceptent des écritures', remedy: 'Éteignez l’un des deux.' }

@@ -3,7 +3,6 @@ import { briefText } from '../../../composables/times.ts'
 import type { FleetView, UsersView } from '../../../sim/worlds/fleet/view.ts'
 import type { Verdict } from '../../stage/renderer.ts'
 
-/** Reports which site accepts writes and whether any were lost. */
 export function verdictOf(view: FleetView, at: number): Verdict {
   const {
     data: { primaries, lostWrites, failover },

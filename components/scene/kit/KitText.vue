@@ -26,7 +26,6 @@ const {
   anchor?: 'start' | 'middle' | 'end'
   tone?: Tone
   mono?: boolean
-  /** Regular weight instead of bold. */
   regular?: boolean
 }>()
 

@@ -69,6 +69,5 @@ export type IconName = keyof typeof FILES
 
 export const ICON_GRID = 256
 
-/** Returns the icon's path data. A few Phosphor files hold several paths. */
 export const iconPath = (name: IconName): string =>
   Array.from(FILES[name].matchAll(/ d="([^"]+)"/g), ([, path]) => path).join('')

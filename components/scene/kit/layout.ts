@@ -77,7 +77,6 @@ export function inset({ x, y, width, height }: Box, dx: number, dy = dx): Box {
   return { x: x + dx, y: y + dy, width: width - 2 * dx, height: height - 2 * dy }
 }
 
-/** The usable area of a site, under its roof and clear of its walls. */
 export function interiorOf(site: Box): Box {
   const top = CHIMNEY_HEIGHT + ROOF_HEIGHT
   return inset({ ...site, y: site.y + top, height: site.height - top }, ROOF_OVERHANG + PADDING, PADDING)

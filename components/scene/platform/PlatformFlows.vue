@@ -14,7 +14,6 @@ import KitMessage from '../kit/KitMessage.vue'
 
 const { view, at, layout, showsArrows, isPlaying } = defineProps<{
   view: PlatformView
-  /** Simulated time, µs. */
   at: number
   layout: PlatformLayout
   /** The sites are side by side and their pods in one row, which leaves a clear path to each. */
@@ -66,7 +65,6 @@ const databaseCall = computed(() => {
   }
 })
 
-/** Positions of the disk copies that were just taken, on their way from the VM to the site that stores them. */
 const copiesInTransit = computed(() =>
   layout.siteLayouts.flatMap(({ site, storage }) =>
     storage.flatMap(item => {

@@ -27,7 +27,6 @@ import SiteNote from './SiteNote.vue'
 
 const { view, at, layout, index, focus, detail } = defineProps<{
   view: PlatformView
-  /** Simulated time, µs. */
   at: number
   layout: PlatformLayout
   index: number

@@ -15,7 +15,6 @@ import KitLabelledIcon from '../kit/KitLabelledIcon.vue'
 
 const { view, at, storage } = defineProps<{
   view: PlatformView
-  /** Simulated time, µs. */
   at: number
   storage: StorageItem & { box: Box }
   lost: boolean

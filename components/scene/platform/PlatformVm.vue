@@ -21,7 +21,6 @@ import KitVoter from '../kit/KitVoter.vue'
 const { vm, box, member, overloaded, detail } = defineProps<{
   vm: VmView
   box: Box
-  /** The etcd member on this control plane, if etcd is simulated. */
   member?: MemberView
   overloaded?: boolean
   highlight: boolean

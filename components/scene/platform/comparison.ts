@@ -22,7 +22,6 @@ export const variantsOf = (description: PlatformDescription): readonly Variant[]
   ...versionVariants(description),
 ]
 
-/** Varies the storage of the first non-node VM with an explicit disk, and of the VMs with the same kind of disk. */
 function storageVariants(description: PlatformDescription): readonly Variant[] {
   const { vms } = description
   const current = vms.find(vm => vm.role !== 'node' && vm.disk !== undefined)?.disk
@@ -38,7 +37,6 @@ function storageVariants(description: PlatformDescription): readonly Variant[] {
   }))
 }
 
-/** Adds the settings a kind of disk requires: a replication interval, or a witness on a third site. */
 function withStorageFor(description: PlatformDescription, disk: Disk): PlatformDescription {
   const { sites, storage } = description
   if (disk === 'replicated') return { ...description, storage: { every: REPLICATION_INTERVAL_MICROS, ...storage } }

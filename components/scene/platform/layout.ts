@@ -26,7 +26,6 @@ interface SiteLayout {
 }
 
 export interface PlatformLayout extends SceneLayout {
-  /** Pods are drawn directly on their 'site', in one row per 'workload', or inside their 'node'. */
   readonly grouping: PodGrouping
   readonly siteLayouts: readonly SiteLayout[]
 }
@@ -48,7 +47,6 @@ const WORKLOAD_SIZE = { height: 64, labelWidth: 190 }
 /** Two lines under the footer. */
 const STATISTICS_HEIGHT = 60
 
-/** `portrait` stacks the sites for a phone. `detail` is the lab page, which draws pods inside their nodes. */
 export function layoutOf(view: PlatformView, portrait: boolean, detail: boolean): PlatformLayout {
   const grouping = detail && view.nodes.length > 0 ? 'node' : podGroupingOf(view)
   const context = { view, grouping, portrait, detail }
@@ -93,7 +91,6 @@ export const splitLeft = (box: Box, width: number): [Box, Box] => [
   { ...box, x: box.x + width, width: box.width - width },
 ]
 
-/** Centred cells, at most `maxWidth` wide, in as many rows as makes them largest. */
 export function packCells(box: Box, count: number, maxWidth = Infinity): Box[] {
   const cellSizeWith = (columns: number) => Math.min(box.width / columns, box.height / Math.ceil(count / columns))
   let bestColumnCount = count
@@ -130,10 +127,6 @@ function heightOf({ controlPlanes, nodes, pods, appVms, storage }: SiteContents,
   return vmRowsHeight + Math.ceil(view.workloads.length / (portrait ? 2 : 1)) * WORKLOAD_SIZE.height
 }
 
-/**
- * Places the control planes, then from top to bottom: the load gauge, a row of storage, application VMs and ungrouped
- * pods, and the pods grouped by node or workload.
- */
 function placeSite(site: string, contents: SiteContents, interior: Box, context: LayoutContext): SiteLayout {
   const { view, grouping } = context
   const { appVms, storage, nodes } = contents

@@ -62,7 +62,6 @@ const PENDING_NOTES: Readonly<Record<PodView['why'], string>> = {
   'pod-anti-affinity': 'anti-affinité',
 }
 
-/** Whether the pod belongs to the database but is not its primary. */
 const isReplica = ({ pods, primary }: Pick<PodContext, 'pods' | 'primary'>, pod: PodView) =>
   pod.name !== primary && pods.some(p => p.name === primary && p.workload === pod.workload)
 

@@ -11,7 +11,6 @@ import type { Sheet, SheetSource } from './sheets.ts'
 const HIDE_MERMAID_SCRATCH_AREA =
   '#mermaid-rendering-container { position: fixed; top: 0; width: 100%; visibility: hidden }'
 
-/** @throws Error naming the pages that are incomplete, on screen or in the PDF */
 export function printSheets(
   browser: Browser,
   source: SheetSource,

@@ -16,7 +16,6 @@ import { componentAlts, plainTitle, slideHtml } from './slide-html.ts'
 
 const MODULE_ID = 'virtual:deck-reading'
 
-/** Reads the slides in `root`, with the project's pictures, summary sheet and glossary. */
 export async function readingOf(root: string): Promise<Reading> {
   const { slides } = await readDeck(root)
   return {

@@ -26,7 +26,6 @@ export interface JsonSchema {
   [keyword: string]: unknown
 }
 
-/** A world whose fields and actions are those of another. */
 export const SAME_FIELDS_AS: Record<string, string | undefined> = { 'platform-etcd': 'platform' }
 
 export const isDuration = ({ $comment }: JsonSchema): boolean => $comment === 'µs'

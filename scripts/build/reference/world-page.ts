@@ -20,7 +20,6 @@ const MANIFEST_FIELDS = [
   'topologySpreadConstraints',
 ]
 
-/** @param scenarios scenarios of this world, whose runs give each event an example */
 export function worldPage(world: AnyWorld, scenarios: readonly Scenario[]): string {
   const other = SAME_FIELDS_AS[world.id]
   const sections = [

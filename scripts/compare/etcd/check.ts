@@ -67,7 +67,6 @@ async function compareWithSimulator(
   return furthest
 }
 
-/** Plays a session on real etcd and on the simulator, prints the outcome, and returns whether they match. */
 async function checkSession(
   name: string,
   session: Transcript,

@@ -50,7 +50,6 @@ export class OutputNormalizer {
     if (this.nameById.get(hex) !== name) this.nameById.set(hex, name)
   }
 
-  /** Masks what varies in one line, and replaces its ids with names. */
   normalizeLine(line: string): string {
     return (
       line

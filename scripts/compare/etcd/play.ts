@@ -20,7 +20,6 @@ export interface ClusterDriver {
   stop(): Promise<void>
 }
 
-/** Makes m1 the leader, then plays the lines. */
 export async function play(cluster: ClusterDriver, lines: readonly string[], memberCount: number): Promise<Exchange[]> {
   const normalizer = new OutputNormalizer()
   const exchanges: Exchange[] = []
@@ -75,5 +74,4 @@ const mayCauseExit = (line: string) => line.startsWith('etcd ') || /"type": *"(?
 
 /** Whether the command runs until it is interrupted. */
 export const isEndless = (line: string) => /^etcdctl .*\b(?:watch|keep-alive(?!.*--once))\b/.test(line)
-/** How long an endless command runs before it is interrupted. */
 export const WATCH_SECONDS = 2

@@ -25,7 +25,6 @@ export interface NetworkOptions {
   readonly hosts: Readonly<Record<string, number>>
   /** Paths of the programs to put on the hosts' `PATH`, by command name. */
   readonly programs: Readonly<Record<string, string>>
-  /** Where every host mounts one common folder. */
   readonly sharedPath: string
 }
 
@@ -140,7 +139,6 @@ export class Host {
     throw new Error(`On ${this.name}, exit code ${code}:\n${script.slice(-500)}\n${(stdout + stderr).slice(-3_000)}`)
   }
 
-  /** Starts a program that runs until it is killed or the power is cut. Its output is appended to `logFile`. */
   start(command: readonly string[], logFile: string): Service {
     mkdirSync(dirname(this.path(logFile)), { recursive: true })
     const child = this.spawn(command)

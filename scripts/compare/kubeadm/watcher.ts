@@ -12,7 +12,6 @@ const RETRY_MS = 2_000
 
 interface Item {
   readonly metadata: { readonly name: string; readonly resourceVersion: string }
-  /** Set on the status that an `ERROR` event carries. */
   readonly code?: number
 }
 
@@ -24,7 +23,6 @@ export async function listConfigMaps(cluster: Cluster, server?: string) {
 }
 
 export class Watcher {
-  /** Counts the watches that the server accepted and served to their end. */
   completedWatches = 0
   private names = new Set<string>()
   private revision: string | null = null

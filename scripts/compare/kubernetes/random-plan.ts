@@ -91,7 +91,6 @@ export function generatePlan(seed: number): Plan {
   return JSON.parse(JSON.stringify(plan)) as Plan
 }
 
-/** A host is named after its site: A1 and A2 are in A. */
 function generateMachines(random: Stream): VmDescription[] {
   const boot = 10 * MICROS_PER_SECOND
   // An empty list removes the default control-plane taint.

@@ -15,7 +15,6 @@ export interface AllocationCase {
   readonly steps: readonly string[]
 }
 
-/** The cluster once no shard is moving any more. */
 export interface Allocation {
   readonly health: string
   /** Nodes that hold each shard, such as `{ 'logs[0]': 'a1 b2' }`. An unassigned copy is `-`. */

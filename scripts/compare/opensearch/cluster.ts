@@ -90,7 +90,6 @@ export class OpenSearchCluster {
     rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 })
   }
 
-  /** Stops and starts data nodes, waits until the cluster is idle and returns its health. */
   private async setPresentNodes(presentNodes: readonly string[], fault: AllocationCase['fault']): Promise<string> {
     for (const node of DATA_NODES) {
       const child = this.processes.get(node)

@@ -62,7 +62,6 @@ export class Cluster {
     return ids.flatMap(id => [`> ${id} handling Ready`, ...indent(this.processReady(id))])
   }
 
-  /** Alternates Ready batches and deliveries until these nodes have nothing left to do. */
   stabilize(ids: readonly number[]): string[] {
     const output: string[] = []
     for (let round = 0; round < MAX_ROUNDS; round++) {

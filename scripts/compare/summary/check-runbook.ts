@@ -5,7 +5,6 @@ import type { SummaryRun } from './record.ts'
 import { FAILURES } from './runbook.ts'
 import type { BlockName } from './runbook.ts'
 
-/** @throws Error when a printed block fails, or the recovered cluster is not as the sheet says */
 export function checkRunbook(name: string): Promise<SummaryRun> {
   return Drill.use(FAILURES[name], async drill => {
     const findings = await recover(drill, (block, host) => {

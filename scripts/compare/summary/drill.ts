@@ -39,7 +39,6 @@ export class Drill {
     for (const name of this.failure.siteA) if (!this.cluster.hosts[name].isOn) await this.cluster.powerOn(name)
   }
 
-  /** Whether the watcher has caught up with a new write, after serving two whole watches. */
   async isWatcherCurrent(): Promise<boolean> {
     await waitFor('a write through HAProxy', () => this.cluster.kubectl(`create configmap recovered-${Date.now()}`))
     const target = this.watcher.completedWatches + 2

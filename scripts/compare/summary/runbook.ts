@@ -3,7 +3,6 @@ import assert from 'node:assert/strict'
 import { readSnippets } from '../../build/summary.ts'
 import type { Cluster } from '../kubeadm/cluster.ts'
 
-/** What the sheet tells its reader to expect from each block. */
 const EXPECTED_OUTPUT = {
   variables: /^$/,
   functions: /^$/,

@@ -41,7 +41,6 @@ export function vueTexts(source: string): CodeText[] {
   return texts
 }
 
-/** The parts of Vue's template tree that are read here. */
 interface TemplateNode {
   type: number
   loc: { start: { line: number } }

@@ -39,7 +39,6 @@ export type TextKind =
 interface DeckText {
   file: string
   line: number
-  /** The slide title, scenario id, glossary term or file. */
   where: string
   kind: TextKind
   /** Code, URLs and English are replaced by `MASK`. */
@@ -119,7 +118,6 @@ async function slideText(slide: SourceSlide, root: string): Promise<SlideText> {
   return { file, line: slide.line, title, frontmatter, texts }
 }
 
-/** Source files of the pictures and diagrams that a slide uses. */
 export function figuresOf(content: string): string[] {
   return [...content.matchAll(/<(Picture|Schema)\b[^>]*?\sname="([^"]+)"/g)].map(([, component, name]) =>
     component === 'Picture' ? `components/figure/pictures/${name}.ts` : `components/figure/mermaid/${name}.mmd`,

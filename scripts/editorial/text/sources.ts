@@ -49,7 +49,6 @@ export function sourceProblems(
   ]
 }
 
-/** The first number with a unit that the slide shows or its notes say. */
 export function firstQuantityOn({ texts }: Pick<SlideText, 'texts'>): string | undefined {
   return texts
     .filter(({ kind }) => kind !== 'private' && kind !== 'source' && kind !== 'written')
@@ -57,7 +56,6 @@ export function firstQuantityOn({ texts }: Pick<SlideText, 'texts'>): string | u
     .find(figure => figure !== undefined)
 }
 
-/** The slide titles in a cell, separated by semicolons or line breaks. */
 function namesIn(cell: string, titles: readonly string[]): string[] {
   const cellTitle = plainTitle(cell)
   if (titles.includes(cellTitle)) return [cellTitle]

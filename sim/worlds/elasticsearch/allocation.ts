@@ -33,7 +33,6 @@ export function healthOfShard({ copies }: Shard): number {
   return copies.every(c => c.status === CopyStatus.Started || isRelocationTarget(c)) ? Health.Green : Health.Yellow
 }
 
-/** Applies shard tasks and node departures to the routing table. Allocation comes afterwards, in `reroute`. */
 export function applyRoutingTasks(
   state: ElasticState,
   kernel: Kernel,
@@ -185,7 +184,6 @@ function unassignCopies(
   }
 }
 
-/** Allocates every unassigned copy that can be allocated now, then starts relocations. */
 export function reroute(state: ElasticState, kernel: Kernel, leader: NodeState, cluster: ClusterState): ClusterState {
   let { shards, lastAllocationId } = cluster
   cluster.shards.forEach((_, shardPosition) => {

@@ -43,7 +43,6 @@ export function findRelocation(state: ElasticState, cluster: ClusterState): Relo
   return best
 }
 
-/** The least loaded candidate for a copy of `shard`. Node ids break ties. */
 export function lightestNode(
   { nodes }: ElasticState,
   cluster: ClusterState,

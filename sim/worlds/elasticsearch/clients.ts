@@ -136,7 +136,6 @@ export function handleRequest(state: ElasticState, kernel: Kernel, node: NodeSta
   routeRequest(state, kernel, node, pending)
 }
 
-/** Retries the requests waiting at a node after its mode or applied cluster state has changed. */
 export function retryPendingRequests(state: ElasticState, kernel: Kernel, node: NodeState): void {
   for (const pending of node.pendingRequests) {
     // Resend if the target has left the cluster. Operations are idempotent.

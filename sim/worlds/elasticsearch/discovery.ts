@@ -19,7 +19,6 @@ const REQUEST_PEERS_TIMEOUT = 3_000_000
 export const backoffWindow = (attempt: number) =>
   Math.min(ELECTION_TIMING.max, ELECTION_TIMING.initial + attempt * ELECTION_TIMING.backOff)
 
-/** Polls the master-eligible nodes every second until a master is found. */
 export function findPeers(state: ElasticState, kernel: Kernel, node: NodeState, generation: number): void {
   if (node.discoveryGeneration !== generation || node.mode !== Mode.Candidate) return
   for (const peer of state.nodes) {

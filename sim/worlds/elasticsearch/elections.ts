@@ -108,7 +108,6 @@ export function handleJoin(state: ElasticState, kernel: Kernel, node: NodeState,
   }
 }
 
-/** Counts a valid vote for this node, which becomes master once it has a quorum. */
 export function countVote(state: ElasticState, kernel: Kernel, node: NodeState, join: Join): void {
   if (
     join.to !== node.index ||

@@ -54,7 +54,6 @@ export const LossReason = { LinkCut: 0, Random: 1, NodeDown: 2 } as const
 export const StopReason = { Killed: 0, SiteLost: 1 } as const
 export const UnassignedReason = { Delayed: 0, ForcedAwareness: 1, NoNode: 2, NoInSyncCopy: 3 } as const
 export const RelocationReason = { Awareness: 0, Balance: 1 } as const
-/** Why a client request is blocked or did not succeed. */
 export const EndReason = {
   None: 0,
   NoMaster: 1,

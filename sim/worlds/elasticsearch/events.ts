@@ -269,7 +269,6 @@ export const EVENTS = { ...COORDINATION_EVENTS, ...SHARD_EVENTS }
 export const EventCode = codesOf(EVENTS)
 export const eventMethods = createEventMethods(EVENTS, namesOf)
 
-/** Appends an event to the trace at the current time. `a` to `f` are its `fields`, in order. */
 export function recordEvent({ trace, now }: Kernel, code: number, a = 0, b = 0, c = 0, d = 0, e = 0, f = 0): void {
   record(trace, now, code, a, b, c, d, e, f)
 }

@@ -147,7 +147,6 @@ export function handleLeaderCheckResponse(
   } satisfies CheckTimer)
 }
 
-/** Treats a closed connection to the master or to a follower as an immediate failure. */
 export function handleDisconnected(state: ElasticState, kernel: Kernel, node: NodeState, peer: number): void {
   if (node.mode === Mode.Leader && node.followerChecks.some(c => c.node === peer))
     removeFollower(state, kernel, node, peer, LeaveReason.Disconnected)

@@ -97,13 +97,11 @@ export const BLOCK_REASONS: Readonly<Record<number, string>> = {
   [EndReason.NoIndex]: 'l’index n’existe pas encore',
 }
 
-/** Shown next to the simulation: what is simulated and what is left out. */
 export const modelLimits =
   'Comme Elasticsearch depuis la version 7 : configuration de vote, pré-vote, élections, publication en deux temps, détection de panne, ' +
   'copies de shards, rééquilibrage, écritures et lectures. ' +
   'Laissé de côté : les disques, le contenu des documents, la durée réelle d’une copie.'
 
-/** The sentence shown when a user action is refused, by refusal code. */
 export const explainRefusal = createExplainer({
   'unknown-node': name => `Il n’y a pas de nœud « ${name} ».`,
   'unknown-index': name => `Il n’y a pas d’index « ${name} ».`,

@@ -7,7 +7,6 @@ import type { ElasticAction } from './actions.ts'
 import type { ElasticDescription, Role } from './description.ts'
 
 export interface TimedAction {
-  /** Virtual time, µs. */
   readonly at: number
   readonly action: ElasticAction
 }

@@ -57,7 +57,6 @@ function repairAllFaults({ state, kernel }: Engine<ElasticState>): void {
   for (const from of sites) for (const to of sites) act(state, kernel, { type: 'delay', from, to, latency: 1_000 })
 }
 
-/** True when all nodes follow one master and every copy that can be allocated has started. */
 function hasConverged(state: ElasticState): boolean {
   const masters = state.nodes.filter(n => n.mode === Mode.Leader)
   const cluster = newestCommittedState(state)

@@ -108,7 +108,6 @@ function openCopy(
   else requestRecovery(state, kernel, node, localCopy)
 }
 
-/** Requests the primary's data, retrying until the copy has started. */
 export function requestRecovery(
   state: ElasticState,
   kernel: Kernel,

@@ -95,7 +95,6 @@ export interface PendingRequest {
   triedNodes: number[]
 }
 
-/** Fault detection state for one peer: sequence number of the current check, and consecutive failures. */
 export interface PeerCheck {
   readonly node: number
   seq: number
@@ -114,7 +113,6 @@ export interface Publication {
   isCommitted: boolean
 }
 
-/** A change to the cluster state, queued on the master. `started` and `failed` are about a shard copy. */
 export type Task =
   | { readonly kind: 'joined'; readonly node: number }
   | { readonly kind: 'left'; readonly node: number; readonly reason: number }
@@ -220,7 +218,6 @@ export interface ElasticState {
   deliveredMessageCount: number
 }
 
-/** Kinds of entry in the simulator's event queue: message deliveries and timers. */
 export const ScheduledKind = {
   Message: 0,
   Start: 1,
@@ -260,7 +257,6 @@ export const relocationTargetOf = ({ copies }: Shard, source: Copy) =>
 
 const SHARD_KEYS_PER_INDEX = 16
 
-/** Packs an index and a shard number into one integer, which identifies the shard across indices. */
 export const toShardKey = (indexId: number, shardId: number) => indexId * SHARD_KEYS_PER_INDEX + shardId
 
 export const fromShardKey = (shardKey: number) => ({

@@ -120,7 +120,6 @@ export function refuseConnection(state: ElasticState, kernel: Kernel, { from, to
   if (!state.nodes[to].isPoweredOff) send(state, kernel, to, from, 'Disconnected', { requestId })
 }
 
-/** Closes every connection to a node that was killed or restarted. */
 export function disconnectAll(state: ElasticState, kernel: Kernel, from: number): void {
   for (let to = 0; to < state.network.endpoints.length; to++)
     if (to !== from) send(state, kernel, from, to, 'Disconnected')

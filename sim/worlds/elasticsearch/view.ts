@@ -34,7 +34,6 @@ export interface CopyView {
   readonly docs: number
   /** '' while unassigned. */
   readonly node: string
-  /** Remaining allocation delay, µs. */
   readonly delay: number
   /** Destination node, present only while the state is RELOCATING. */
   readonly relocatingTo?: string
@@ -51,7 +50,6 @@ export interface NodeView {
   readonly roles: string
   readonly mode: 'candidate' | 'master' | 'follower'
   readonly term: number
-  /** Versions of the node's last accepted and last applied cluster states. */
   readonly accepted: number
   readonly applied: number
   readonly master: string
@@ -63,7 +61,6 @@ export interface NodeView {
   readonly votedFor: string
   /** Upper bound of the random delay before its next election attempt, µs. 0 if none is scheduled. */
   readonly electionWindow: number
-  /** Copies on the node's disk, including closed ones. */
   readonly copies: readonly CopyView[]
 }
 
@@ -74,7 +71,6 @@ export interface ClusterView {
   readonly version: number
   readonly health: 'green' | 'yellow' | 'red'
   readonly nodes: readonly string[]
-  /** The voting configuration, and the number of votes that a decision needs. */
   readonly voters: readonly string[]
   readonly quorum: number
   readonly shards: readonly CopyView[]

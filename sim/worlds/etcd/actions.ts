@@ -53,12 +53,9 @@ export type EtcdAction =
   | { readonly type: 'etcdctl'; readonly client: string; readonly line: string }
   | { readonly type: 'interrupt'; readonly client: string }
   | MessageAction
-  /** Sets election timers: see `election-steering.ts`. */
   | Nudge
 
-/** Maximum number of requests in a run; bounds the memory of interactive runs. */
 export const REQUEST_LIMIT = 100_000
-/** Longest key or value a person may type. */
 export const TEXT_LIMIT = 40
 
 export function act(state: EtcdState, kernel: Kernel, action: EtcdAction): Refusal | null {

@@ -46,7 +46,6 @@ export interface ClientDescription {
   readonly through?: string
   /** Deadline of a request, µs. etcdctl: 5 s (--command-timeout). */
   readonly deadline?: number
-  /** Interval between background writes, µs; no writes if omitted. */
   readonly every?: number
   /** Time of the first background write, µs. */
   readonly from?: number
@@ -129,7 +128,6 @@ export const LIMITS = {
   name: 20,
   /** Entries of a log, in settings that count them. */
   entries: 10_000_000,
-  /** Maximum clock drift, parts per million. */
   drift: 500_000,
   /** --election-timeout, µs (etcd: server/embed/config.go, maxElectionMs). */
   electionTimeout: 50_000_000,

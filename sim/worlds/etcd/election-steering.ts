@@ -138,7 +138,6 @@ function splitVotePlans({ state, kernel }: Engine<EtcdState>, eligibleMembers: r
   return plans
 }
 
-/** Runs the copy until the next term is decided, and returns whether the goal was met. */
 function reachesGoal({ world, state, kernel }: Engine<EtcdState>, goal: Goal): boolean {
   const engine = { world, state, kernel }
   const term = Math.max(...state.members.map(m => m.node?.term ?? 0))

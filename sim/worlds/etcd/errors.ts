@@ -89,7 +89,6 @@ export type ErrorName = keyof typeof ERRORS_BY_NAME
 
 for (const error of Object.values(ERRORS_BY_NAME)) Object.freeze(error)
 
-/** Every error text a client of the model may read; frozen. */
 export const ERRORS: { readonly [Name in ErrorName]: (typeof ERRORS_BY_NAME)[Name] } = Object.freeze(ERRORS_BY_NAME)
 
 /** Messages that a member logs when it exits or fails to start (server.go, bootstrap.go, raft's log.go). */

@@ -235,7 +235,6 @@ export interface Watcher {
   readonly requireLeader: boolean
   /** Machine id of the serving member; 0 while reconnecting. */
   member: number
-  /** Number of the current stream; incremented whenever a stream is opened or abandoned. */
   stream: number
   nextRevision: number
   eventCount: number
@@ -270,9 +269,7 @@ export interface Client {
   pendingRequestIds: number[]
   timeoutScheduled: boolean
   backgroundWriteCount: number
-  /** The client process is stopped: see `clients/client-process.ts`. */
   stopped: boolean
-  /** When it was last stopped, µs. */
   stoppedAt: number
   restarted: boolean
   cachedRanges: readonly CachedRange[]
@@ -336,7 +333,6 @@ export interface EtcdState {
   readonly commands: OperatorCommand[]
   runningCommandIds: number[]
   readonly files: Map<string, number>
-  /** Message faults waiting for a matching message, and the first queue sequence number not yet searched. */
   waitingFaults: { readonly actions: readonly MessageAction[]; readonly nextSeqToSearch: number }
   /** Raft messages delivered to members since the run began. */
   deliveredMessageCount: number

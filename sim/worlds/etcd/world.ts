@@ -172,7 +172,6 @@ function build(description: EtcdDescription, kernel: Kernel): EtcdState {
   return state
 }
 
-/** Creates a member. Initial members start with a data directory, spare machines without. */
 function createMember(
   state: EtcdState,
   { random }: Kernel,
@@ -239,7 +238,6 @@ function linkBetween(description: EtcdDescription, siteA: string, siteB: string)
   }
 }
 
-/** Message faults waiting for their message, and write availability, are updated after each action and event. */
 function act(state: EtcdState, kernel: Kernel, action: EtcdAction): Refusal | null {
   const refusal = applyEtcdAction(state, kernel, action)
   if (state.waitingFaults.actions.length > 0) applyWaitingFaults(state, kernel)

@@ -20,7 +20,6 @@ export interface FleetDescription {
   readonly sites: readonly { readonly name: string }[]
   readonly links: readonly {
     readonly between: readonly [string, string]
-    /** One-way delay, µs. */
     readonly latency: number
     readonly jitter?: number
   }[]

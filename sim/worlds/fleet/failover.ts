@@ -16,7 +16,6 @@ import { promote } from './epochs.ts'
 import { clusterAt, quorumSites, nodeAt, canReach } from './state.ts'
 import type { Message, FleetState, DatabaseNode } from './state.ts'
 
-/** Each replica checks whether its primary has timed out, and each primary checks its in-sync replicas. */
 export function detectFailures(state: FleetState, kernel: Kernel): void {
   const { failover, silence } = state.description.data
   for (const node of state.nodes) {
@@ -41,7 +40,6 @@ export function detectFailures(state: FleetState, kernel: Kernel): void {
   }
 }
 
-/** Starts or continues a failover on a replica whose primary has timed out. */
 function handlePrimaryTimeout(state: FleetState, kernel: Kernel, replica: DatabaseNode): void {
   const { failover, silence, arbiter } = state.description.data
   const isFirstTimeout = replica.waitingSince < 0

@@ -74,7 +74,6 @@ interface LogPosition {
   seq: number
 }
 
-/** Tracks the writes acknowledged to users, and those lost through promotions and demotions. */
 export function trackWrites(): (state: FleetState, now: number) => WriteHistory {
   // Indexed by epoch - 1, so its length is the current epoch.
   const epochOrigins: EpochOrigin[] = [{ parentEpoch: 0, branchSeq: 0 }]

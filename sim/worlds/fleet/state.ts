@@ -170,7 +170,6 @@ export const ScheduledKind = {
   Poll: 7,
 } as const
 
-/** Properties with immutable values, which saved copies of the state can share. `name[]` means its items. */
 export const SHARED: ImmutableProperties = [
   'messagesInFlight[]',
   'pendingRequests[]',

@@ -20,7 +20,6 @@ const requestPhrase = (state: State, request: number) => {
   const { key, value } = state.requests[request]
   return value === null ? `lire ${key}` : `${key}\u00a0=\u00a0${value}`
 }
-/** Short request label: "x=7" for a write, "x ?" for a read. */
 export function requestLabel({ requests }: State, request: number): string {
   const { key, value } = requests[request]
   return value === null ? `${key} ?` : `${key}=${value}`
@@ -155,7 +154,6 @@ export const EVENTS = defineEvents<Names>()({
 export const Code = codesOf(EVENTS)
 export const eventMethods = createEventMethods(EVENTS, namesOf)
 
-/** French sentence for each reason to refuse an action. */
 export const explainRefusal = createExplainer({
   'out-of-reach': s => `${s} ne joint aucun membre.`,
   'too-many-requests': s => `${s} a déjà trop écrit dans cette simulation.`,

@@ -121,7 +121,6 @@ function merge(kernel: Kernel, member: Member, remoteLog: readonly LogEntry[]): 
   for (const entry of remoteLog) append(member, entry)
 }
 
-/** A primary serves the request. A replica forwards it, or queues it while the primary is unreachable. */
 export function handleRequest(state: State, kernel: Kernel, member: Member, requestId: number): void {
   if (member.isPrimary) return serve(state, kernel, member, requestId)
   if (

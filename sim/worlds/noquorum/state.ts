@@ -40,7 +40,6 @@ export type Message =
   /** The sender's whole log, to be merged. */
   | { readonly kind: 'state'; readonly epoch: number; readonly entries: readonly LogEntry[] }
 
-/** A message in flight between two members, given by id. */
 export interface Envelope {
   readonly from: number
   readonly to: number
@@ -93,7 +92,6 @@ export interface State {
   readonly clients: readonly {
     readonly name: string
     readonly networkAddress: number
-    /** The members that the client can call, in order of preference. */
     readonly memberIds: readonly number[]
   }[]
   readonly requests: Request[]
@@ -101,6 +99,5 @@ export interface State {
 
 export const NO_MEMBER = 0
 
-/** A member's index in the simulated network, which numbers members first and then clients. */
 export const networkAddressOf = (memberId: number) => memberId - 1
 export const memberById = ({ members }: State, id: number) => members[id - 1]

@@ -139,7 +139,6 @@ function changeSite(
   return null
 }
 
-/** Lets stretched storage, stuck VMs and the control loops react to a failure or a repair. */
 function reactToTopologyChange(state: PlatformState, kernel: Kernel): void {
   stopVmsWithoutStretchedStorage(state, kernel)
   retryStuckVms(state, kernel)

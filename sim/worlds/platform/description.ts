@@ -65,7 +65,6 @@ export interface WorkloadDescription extends PodFields {
    * Honor, and `soft` is ScheduleAnyway.
    */
   readonly spread?: 'hard' | 'honor' | 'soft'
-  /** From container start to ready, µs. */
   readonly start?: number
 }
 
@@ -119,7 +118,6 @@ export interface PlatformSettings {
   readonly nodeMonitorGracePeriod: number
   /** --node-eviction-rate: nodes tainted NoExecute per second and per zone. */
   readonly nodeEvictionRate: number
-  /** Interval between two renewals of a node's Lease, µs. */
   readonly nodeLeaseRenewInterval: number
   /** --default-unreachable-toleration-seconds. */
   readonly defaultUnreachableTolerationSeconds: number

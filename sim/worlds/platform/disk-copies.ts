@@ -42,7 +42,6 @@ export function cloneObjects(objects: ApiObjects): ApiObjects {
 /** The span of writes lost by starting from this copy, µs. */
 export const rpoOf = (vm: Vm, copy: DiskCopy) => Math.max(0, vm.data.writtenAt - copy.takenAt)
 
-/** Rolls the VM back to the copy, and counts later writes as lost. */
 export function restoreFromCopy(state: PlatformState, vm: Vm, copy: DiskCopy): void {
   state.traffic.lostRequests += Math.max(0, vm.data.writtenRequests - copy.data.writtenRequests)
   vm.data = copy.data

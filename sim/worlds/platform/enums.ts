@@ -10,7 +10,6 @@ export const ENUM_NAMES: Readonly<Record<string, readonly string[]>> = {
   outcome: ['waiting', 'ok', 'failed'],
 }
 
-/** Why the hypervisor cannot restart a VM. Named by `ENUM_NAMES.stuck`. */
 export const StuckReason = { LocalDisk: 0, SiteLost: 1, NeedsManualFailover: 2, NoWitness: 3, NoFailover: 4 } as const
 /** The VM's own disk, or a copy. The lower-case keys are the values of `DiskCopy.kind`. */
 export const BootSource = { Disk: 0, replica: 1, backup: 2, snapshot: 3 } as const

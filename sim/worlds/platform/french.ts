@@ -12,7 +12,6 @@ import { vmOfNode } from './reachability.ts'
 import type { PlatformState } from './state.ts'
 import { BootSource, StuckReason } from './enums.ts'
 
-/** Lookups from indexes to display names, for narration and timeline marks. */
 export interface Names {
   readonly site: (i: number) => string
   readonly host: (i: number) => string

@@ -16,7 +16,6 @@ import type { Container, PlatformState, Vm } from './state.ts'
 /** Failed health checks before the operator promotes another pod. */
 const FAILURE_THRESHOLD = 3
 
-/** The endpoints controller: lists the service's ready pods and the database's primary. */
 export function syncEndpoints(state: PlatformState, kernel: Kernel): void {
   const {
     objects,

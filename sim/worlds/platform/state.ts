@@ -52,7 +52,6 @@ export interface Host {
   readonly site: number
   readonly capacity: number
   up: boolean
-  /** The host is cut off from the management network. */
   isolated: boolean
   /** -1 while heartbeats are arriving normally. */
   lastHeartbeatAt: Micros
@@ -233,12 +232,10 @@ export interface PlatformState {
   /** Commands that are waiting for the API, by request id. */
   readonly blockedRequests: Map<number, KubectlCommand>
   recoveries: Recovery[]
-  /** Names of the pods that were removed without their kubelet's confirmation. */
   readonly forceDeletedPodNames: Set<string>
   operator: { failureCount: number; blocked: boolean }
   /** Null while no pass of the control loops is scheduled. */
   workQueue: WorkQueue | null
-  /** The first trace row not yet turned into Kubernetes Events. */
   nextEventRow: number
   /** API availability and traffic must be recomputed. */
   needsRefresh: boolean

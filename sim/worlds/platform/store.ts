@@ -60,7 +60,6 @@ export interface ControlPlaneStore<StoreState, StoreDisk> extends WorldMethods<S
   move(state: StoreState, memberIndex: number, site: number): void
   setCut(state: StoreState, kernel: Kernel, fromSite: number, toSite: number, cut: boolean): void
   imageOf(state: StoreState, memberIndex: number): StoreDisk
-  /** Whether a write sent to this member now would be acknowledged. */
   canAcknowledgeWrite(state: StoreState, kernel: Kernel, memberIndex: number): boolean
   /** Whether this member believes that there is a leader, which may be gone. */
   knowsLeader(state: StoreState, memberIndex: number): boolean

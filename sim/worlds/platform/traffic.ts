@@ -67,7 +67,6 @@ function writeData(state: PlatformState, kernel: Kernel, writtenRequests: number
 
 const appVms = ({ vms, description: { service } }: PlatformState) => vms.filter(vm => service?.vms?.includes(vm.name))
 
-/** Recomputes the rates if any of their inputs has changed. */
 export function refreshTraffic(state: PlatformState, kernel: Kernel): void {
   if (!state.needsRefresh) return
   state.needsRefresh = false
@@ -159,7 +158,6 @@ function getOrCreateServer({ traffic: { servers } }: PlatformState, id: number, 
   return server
 }
 
-/** Marks overloaded servers, and schedules a refresh for when a queue next crosses the limit or empties. */
 function updateOverload(state: PlatformState, kernel: Kernel): void {
   const { traffic } = state
   traffic.servers = traffic.servers.filter(s => s.inflow > 0)

@@ -33,7 +33,6 @@ export interface VmView {
   /** When the VM last stopped, began to boot or finished booting, µs. */
   readonly since: number
   readonly disk: Disk
-  /** The VM's host is cut off from the management network. */
   readonly isolated: boolean
   /** The newest copy of each kind. Ages are in µs, rounded down to the second. */
   readonly copies: readonly {
@@ -163,7 +162,6 @@ export interface PlatformView {
   /** Containers that run though the API has no such pod any more. */
   readonly strays: readonly { readonly name: string; readonly node: string }[]
   readonly controlPlane: {
-    /** Numbers of control planes: in total, running, and needed for a majority. */
     readonly members: number
     readonly up: number
     readonly quorum: number

@@ -35,7 +35,6 @@ export interface ControlPlaneImage<StoreDisk> {
   readonly revision: number
 }
 
-/** The state of a control-plane VM as last passed to the store. */
 interface SyncedVm<StoreDisk> {
   running: boolean
   site: number
@@ -51,7 +50,6 @@ interface SyncedVm<StoreDisk> {
 export interface StateWithStore<StoreState, StoreDisk> {
   readonly platform: PlatformState
   readonly store: StoreState
-  /** Offsets that keep the store's timer kinds, process ids and event codes apart from the platform's. */
   readonly storeOffsets: Nest
   readonly syncedVms: SyncedVm<StoreDisk>[]
   /** The platform's `linkCuts` as last passed to the store. */
@@ -226,7 +224,6 @@ function handle<StoreState, StoreDisk>(
   }
 }
 
-/** Passes VM changes, link changes and API writes to the store after a platform event. */
 function syncStore<StoreState, StoreDisk>(
   store: ControlPlaneStore<StoreState, StoreDisk>,
   state: StateWithStore<StoreState, StoreDisk>,
@@ -301,7 +298,6 @@ function syncVm<StoreState, StoreDisk>(
   synced.running = isRunning(vm)
 }
 
-/** Sends an API write (`recordApiWrite`) to the store through one control plane. */
 function syncWrites<StoreState, StoreDisk>(
   store: ControlPlaneStore<StoreState, StoreDisk>,
   { platform: platformState, store: storeState, syncedVms }: StateWithStore<StoreState, StoreDisk>,
@@ -342,7 +338,6 @@ function detectRollback<StoreState, StoreDisk>(
   enqueueAll(platformState, kernel)
 }
 
-/** Updates which control planes can write. Runs after every event. */
 function refreshServing<StoreState, StoreDisk>(
   store: ControlPlaneStore<StoreState, StoreDisk>,
   state: StateWithStore<StoreState, StoreDisk>,

@@ -108,7 +108,6 @@ function handle(state: PlatformState, kernel: Kernel, timer: Scheduled): void {
   recordKubeEvents(state, kernel)
 }
 
-/** Recomputes API availability and user traffic after a change. */
 export function refreshAvailability(state: PlatformState, kernel: Kernel): void {
   if (!state.needsRefresh) return
   if (state.blockedRequests.size > 0) schedule(kernel, 0, ScheduledKind.RetryRequests, NOBODY, null)

@@ -51,7 +51,6 @@ export class ControlPlane {
     await this.start(others)
   }
 
-  /** Resolves once the machines have booted: the API is ready and their controllers are candidates for the leases. */
   async start(machines: readonly string[]): Promise<void> {
     for (const machine of machines) {
       this.runningMachines.add(machine)
@@ -171,7 +170,6 @@ export class ControlPlane {
   }
 }
 
-/** Writes a throwaway token, key and kubeconfig. The API server makes its own certificate on its first start. */
 function writeCredentials(sandbox: Sandbox): Api {
   const token = randomUUID()
   const certificateFile = sandbox.path('apiserver.crt')

@@ -9,7 +9,6 @@ interface KubeletContext {
   readonly observer: Observer
   readonly leaseRenewSeconds: number
   readonly startupSeconds: (workload: string) => number
-  /** Reports how long a Lease renewal took, successful or not. */
   readonly onRenewal: (durationMs: number) => void
 }
 

@@ -31,7 +31,6 @@ export class InvalidRunError extends Error {}
 
 export interface RealResult {
   readonly outcome: Outcome
-  /** kubectl's JSON listing of the cluster before the first action. */
   readonly dump: string
 }
 

@@ -22,7 +22,6 @@ const ADVICE =
 
 export const programPath = (name: string) => findPrograms([name], process.env.KUBE_BIN, ADVICE)[name]
 
-/** @throws Error naming the missing programs and where to get them */
 export function readVersions(): { kubernetes: string; etcd: string } {
   const paths = findPrograms(PROGRAMS, process.env.KUBE_BIN, ADVICE)
   return { kubernetes: versionOf(paths['kube-apiserver'], '--version'), etcd: versionOf(paths.etcd, '--version') }

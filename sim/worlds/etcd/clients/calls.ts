@@ -66,7 +66,6 @@ export interface ListedMember {
   readonly address?: string
 }
 
-/** Metadata of a file written by `etcdctl snapshot save`. */
 export interface Backup {
   readonly at: number
   readonly member: string
@@ -115,7 +114,6 @@ export function isRepeatable(call: Call): boolean {
   }
 }
 
-/** Short label of a request for display: "x=7", "x ?", "+m4". */
 export function labelOf(call: Call): string {
   switch (call.kind) {
     case 'put':

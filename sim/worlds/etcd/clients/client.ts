@@ -66,7 +66,6 @@ export function sendRequest(
   return request
 }
 
-/** Transmits the request, or schedules a redial when no endpoint is reachable. */
 function attemptRequest(
   state: EtcdState,
   kernel: Kernel,
@@ -100,7 +99,6 @@ export function handleRetry(state: EtcdState, kernel: Kernel, id: number): void 
   if (request.outcome === Outcome.Waiting) attemptRequest(state, kernel, state.clients[request.client], request, 0)
 }
 
-/** Returns true, and traces the loss, if the link was cut while the request was in flight. */
 export function dropRequestIfCut(
   state: EtcdState,
   kernel: Kernel,
@@ -150,7 +148,6 @@ export function machineIdsOf({ members }: EtcdState, names: readonly string[]): 
   return names.map(name => members.findIndex(m => m.name === name) + 1)
 }
 
-/** Sends the client's next periodic write: an increasing counter under its own key. */
 export function handleBackgroundWrite(state: EtcdState, kernel: Kernel, client: Client): void {
   if (!client.stopped) {
     client.backgroundWriteCount++

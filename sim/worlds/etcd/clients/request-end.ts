@@ -107,7 +107,6 @@ export function giveUp(state: EtcdState, kernel: Kernel, request: Request, reaso
   )
 }
 
-/** Records the final outcome. The request object is immutable from then on. */
 function endRequest(
   state: EtcdState,
   kernel: Kernel,

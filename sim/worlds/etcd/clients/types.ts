@@ -8,7 +8,6 @@ export interface Availability {
   /** When writes first became available, µs; -1 until then. */
   firstAvailableAt: number
   since: number
-  /** Total available time up to `since`, µs. */
   totalAvailableTime: number
 }
 

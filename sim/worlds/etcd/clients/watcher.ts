@@ -12,7 +12,6 @@ import { isProxyAvailable } from './client.ts'
 import { breakStream, scheduleResume } from '../member/watches.ts'
 import { printWatchEvents } from '../console/console.ts'
 
-/** Number of recent batches kept per watcher; the trace records all of them. */
 const MAX_BATCHES = 100
 
 /** Closes the streams of a client whose proxy has stopped. The client keeps trying to resume them. */

@@ -23,7 +23,6 @@ const isComment = (line: string) => /^\s*#/.test(line)
 
 export const isContinued = (line: string) => !isComment(line) && LINE_CONTINUATION.test(line)
 
-/** Splits text into commands, dropping blank lines, comments and Markdown code fences. */
 export function linesOf(input: string): readonly InputLine[] {
   const lines: InputLine[] = []
   let continuedLine: InputLine | null = null

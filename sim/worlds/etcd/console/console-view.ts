@@ -10,9 +10,7 @@ export interface ConsoleCommandView {
   readonly id: number
   readonly at: number
   readonly line: string
-  /** The last `MAX_VISIBLE_LINES` lines of standard output followed by standard error. */
   readonly output: readonly ConsoleLine[]
-  /** Number of earlier output lines left out. */
   readonly hidden: number
   readonly running: boolean
   /** Exit code; -1 while it runs. */

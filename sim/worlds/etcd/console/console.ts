@@ -186,7 +186,6 @@ function resolveLocalhost(client: Client, operation: ClusterOperation): ClusterO
 
 const LOOPBACK_HOSTS: readonly string[] = ['localhost', '127.0.0.1']
 
-/** Refuses to start or restore on an unknown machine, and to start a process that is already running. */
 function validateMachines(state: EtcdState, kernel: Kernel, operation: ToolOperation): Refusal | null {
   const names =
     operation.kind === 'start'

@@ -70,7 +70,6 @@ export const ENUM_NAMES: Readonly<Record<string, readonly string[]>> = {
 
 /** Why a message was dropped. `Injected`: on purpose, by a `lose-message` action. */
 export const Loss = { Random: 0, Cut: 1, Down: 2, OtherCluster: 3, Removed: 4, Injected: 5 } as const
-/** How a data directory changed, other than by its own process. */
 export const DataDirChange = { Wiped: 0, RolledBack: 1, Restored: 2, Forced: 3, Bootstrapped: 4, Joined: 5 } as const
 export const StartFailure = {
   BootstrappedAlready: 0,

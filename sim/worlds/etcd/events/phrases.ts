@@ -13,7 +13,6 @@ export const fromToFields = [
 ] as const
 export const clientField = [['client', 'client']] as const
 
-/** Resolves the numeric ids stored in events, to describe them in the event log. */
 export interface Names {
   readonly member: (id: number) => string
   readonly client: (index: number) => string

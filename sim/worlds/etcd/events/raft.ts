@@ -35,7 +35,6 @@ const roleChangeNarrators: Record<number, Narrator<'member' | 'from' | 'term' | 
 /** A follower that only advances its term, which is of little interest. */
 const staysFollower = (event: EventFields<'from' | 'to'>) => event.from === Role.Follower && event.to === Role.Follower
 
-/** Timeline marker for the start or end of a leadership, or for a candidacy ('contest'). `no` is the term. */
 function leadershipLandmark(event: EventFields<'member' | 'from' | 'to' | 'term'>, names: Names): Landmark | null {
   const { member, from, to, term } = event
   if (to === Role.Leader) {
@@ -60,7 +59,6 @@ const narrateRefusedVote: Narrator<'member' | 'candidate' | 'term' | 'why' | 'de
   return `${prefix}il l’a déjà donnée à ${event.detail === event.member ? 'lui-même' : names.member(event.detail)}.`
 }
 
-/** Explanations of a dropped proposal; other reasons get a generic one. */
 const DROP_REASON_TEXTS: Partial<Record<number, string>> = {
   [Reason.NoLeader]: 'il ne connaît pas de leader',
   [Reason.Transferring]: 'il est en train de passer la main',

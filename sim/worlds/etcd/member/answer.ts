@@ -35,7 +35,6 @@ export function responderOf(state: EtcdState, member: Member, requestId: number)
 
 export const lossReasonOf = (arrivesAt: number) => (arrivesAt === CUT ? Loss.Cut : Loss.Random)
 
-/** Transmits a member's reply, or a connection error, to the client. */
 export function sendAnswer(
   state: EtcdState,
   kernel: Kernel,

@@ -54,7 +54,6 @@ function applyEmptyEntry(state: EtcdState, kernel: Kernel, member: Member, node:
   if (node.role === Role.Leader) takeOverLeases(state, kernel, member)
 }
 
-/** Applies a client's write, an alarm, or the `publish` entry by which a member announces that it has started. */
 function applyCommand(state: EtcdState, kernel: Kernel, member: Member, entry: Entry, command: Command): void {
   const { body, request } = command
   let outcome: Outcome = Outcome.Ok
@@ -160,7 +159,6 @@ function applyMembershipChange(state: EtcdState, kernel: Kernel, member: Member,
     schedule(kernel, REMOVAL_DELAY, ScheduledKind.RemovalNotice, member.id - 1, null)
 }
 
-/** Replaces the store with a snapshot received from the leader, once that is on disk. */
 export function installSnapshot(state: EtcdState, kernel: Kernel, member: Member, snapshot: Snapshot): void {
   loadSnapshot(state, member, snapshot)
   // The snapshot is a copy of the sender's database file, free pages included.

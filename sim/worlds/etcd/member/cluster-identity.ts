@@ -48,7 +48,6 @@ export function defaultClusterOf({ clusters, tokens }: EtcdState, machineId: num
   )
 }
 
-/** Whether two data directories have the same cluster id, which rafthttp checks. */
 export function isSameCluster({ clusters }: EtcdState, a: DataDir, b: DataDir): boolean {
   return a.cluster === b.cluster || clusters[a.cluster].key === clusters[b.cluster].key
 }

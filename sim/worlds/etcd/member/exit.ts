@@ -42,7 +42,6 @@ export function exitRemoved(state: EtcdState, kernel: Kernel, member: Member): v
   exitProcess(state, kernel, member, ExitCause.Removed)
 }
 
-/** Discards everything that the process held in memory, and breaks its clients' connections. */
 function exitProcess(state: EtcdState, kernel: Kernel, member: Member, exit: ExitCause): void {
   const process = kernel.processes[member.id - 1]
   member.exit = exit

@@ -31,7 +31,6 @@ type LeaderCall = LeaseCall | Extract<OperatorCall, { kind: 'member-promote' }>
 export const isForLeader = ({ kind }: Call) =>
   kind === 'lease-keep-alive' || kind === 'lease-time-to-live' || kind === 'member-promote'
 
-/** Accepts a client request that the leader must answer. */
 export function serveThroughLeader(state: EtcdState, kernel: Kernel, member: Member, requestId: number): void {
   // `false`: the request only needs the server timeout; it must not be proposed like a write.
   addPending(state, kernel, member, requestId, false)

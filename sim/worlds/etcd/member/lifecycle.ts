@@ -102,7 +102,6 @@ function dialPeers(state: EtcdState, kernel: Kernel, member: Member): void {
   }
 }
 
-/** Reads the last snapshot and the write-ahead log from disk. */
 export function recover(state: EtcdState, member: Member): RecoveredLog {
   const data = member.data as DataDir
   return replay(state.clusters[data.cluster].origin, member.wal, member.disk.records)

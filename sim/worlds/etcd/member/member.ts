@@ -49,7 +49,6 @@ import { EndReason } from '../end-reasons.ts'
 /** adjustTicks (server.go): polls for active peers every 50 ms. */
 export const PEER_POLL_INTERVAL = 50_000
 
-/** The tick interval adjusted for the member's clock drift, µs. */
 export function tickPeriod(state: EtcdState, member: Member): number {
   const { heartbeatInterval } = state.settings
   return member.drift === 0
@@ -57,7 +56,6 @@ export function tickPeriod(state: EtcdState, member: Member): number {
     : Math.max(1, Math.round((heartbeatInterval * 1_000_000) / (1_000_000 + member.drift)))
 }
 
-/** Tops up the seeded random numbers from which the Raft node takes its election timeouts. */
 export function refillElectionDraws(state: EtcdState, member: Member, draws: number[]): void {
   while (draws.length < DRAWS_AHEAD) draws.push(randomInt(member.electionRandom, state.settings.electionTicks))
 }

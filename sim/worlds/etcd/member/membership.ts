@@ -172,7 +172,6 @@ export function proposeChange(
   return EndReason.None
 }
 
-/** The member's machine and registered address. A started member stays on its machine even if its URL changes. */
 function targetLocation(
   { members }: EtcdState,
   call: MembershipCall,

@@ -17,7 +17,6 @@ import { dropInTransit } from './transport.ts'
 import type { Answer, RequestMessage, Delayable } from '../clients/messages.ts'
 import type { MessageAction } from './types.ts'
 
-/** Selectable types: Raft's network messages, client requests and their answers. */
 export const MESSAGES: readonly string[] = [
   ...[
     MsgType.Prop,

@@ -37,7 +37,6 @@ import { sendAnswer } from './answer.ts'
 /** First server-assigned lease id; client-chosen ids stay below it. */
 const FIRST_LEASE_ID = 1_000_000
 
-/** Marks the member ready once it has joined its cluster, and serves the requests that were waiting. */
 export function becomeReady(state: EtcdState, kernel: Kernel, member: Member): void {
   member.acceptsClients = true
   const { earlyRequests } = member

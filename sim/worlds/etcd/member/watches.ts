@@ -54,7 +54,6 @@ export function openWatch(state: EtcdState, kernel: Kernel, member: Member, requ
   serveWatch(state, kernel, member, watcher.id)
 }
 
-/** Opens a new stream for the watcher and sends the events it has missed. */
 function serveWatch(state: EtcdState, kernel: Kernel, member: Member, watcherId: number): void {
   const watcher = state.watchers[watcherId]
   watcher.member = member.id

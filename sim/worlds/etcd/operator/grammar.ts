@@ -22,7 +22,6 @@ export interface CommandSpec {
   readonly path: readonly string[]
   readonly synopsis: string
   readonly flags: readonly Flag[]
-  /** Values offered by tab completion for the first argument. */
   readonly completions?: 'members' | 'backups'
 }
 
@@ -228,7 +227,6 @@ export function subcommandsOf(tool: Tool, version: string, path: readonly string
   return [...new Set(nestedSpecs.map(spec => spec.path[path.length]))].sort()
 }
 
-/** Resolves a subcommand prefix under `path`. `isUnsupported` marks a real command that the model lacks. */
 export function resolveSubcommand(
   tool: Tool,
   version: string,

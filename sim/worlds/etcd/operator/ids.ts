@@ -34,7 +34,6 @@ export function clusterHexId(clusterKey: string): string {
   return hashToHexId(`cluster ${clusterKey}`)
 }
 
-/** Converts a hexadecimal id to decimal, as JSON and alarms show it, by long division. */
 export function hexToDecimal(hex: string): string {
   let digits = [...hex].map(d => Number.parseInt(d, 16))
   let decimal = ''

@@ -94,7 +94,6 @@ const keyValueJson = (
   lease,
 })
 
-/** The fields of a store response other than its header. */
 function bodyJson(reply: Reply, outputOptions: OutputOptions): Record<string, Json> {
   switch (reply.kind) {
     case 'put':
@@ -120,7 +119,6 @@ const TXN_RESPONSE_FIELDS: Readonly<Record<string, string>> = {
   range: 'response_range',
 }
 
-/** One response within a transaction, wrapped as a protobuf oneof. */
 function txnResponseJson(reply: Reply, outputOptions: OutputOptions): Json {
   const revision = 'revision' in reply ? reply.revision : 0
   return {

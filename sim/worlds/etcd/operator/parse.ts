@@ -71,7 +71,6 @@ function parseEtcd(words: readonly string[], version: string): ParsedCommand | U
   return 'usage' in operation ? operation : { tool: 'etcd', operation }
 }
 
-/** Finds the subcommand and returns it with the remaining words. Flags may precede it. */
 function findCommand(
   tool: Tool,
   words: readonly string[],

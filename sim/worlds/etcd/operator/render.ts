@@ -18,7 +18,6 @@ import { formatBytes, formatTable } from './table.ts'
 
 const successOutput = (out: readonly string[]): CommandOutput => ({ out, err: [], exit: ExitCode.Success })
 const formatLeaseId = (id: number) => id.toString(16).padStart(16, '0')
-/** Pads an id with spaces, like Go's `%16x`. */
 const padId = (hex: string) => hex.padStart(16)
 
 /**

@@ -18,7 +18,6 @@ interface TestbedOptions {
   readonly preVote?: boolean
   readonly members?: number
   readonly spares?: number
-  /** Deadline of the client's requests, µs. */
   readonly deadline?: number
   /** When each member starts; null if it never does. */
   readonly startTimesUs?: readonly (number | null)[]
@@ -52,7 +51,6 @@ export function createTestbed(
   return createEngine(etcd, description, { seed, keepTrace: true })
 }
 
-/** The cluster with an established leader, at a random phase of its heartbeat. */
 export function runningTestbed(seed: number, options: TestbedOptions = {}): EtcdEngine {
   const engine = createTestbed(seed, options)
   runUntil(engine, WARM_UP_US + seededInt(engine, 'moment', 1_000_000))
@@ -67,7 +65,6 @@ export function seededInt(engine: EtcdEngine, name: string, bound: number): numb
   return randomInt(streamOf(engine.kernel.random, `lab/${name}`), bound)
 }
 
-/** Steps until the condition holds and returns the elapsed ms. Throws after a minute. */
 export function waitUntil(engine: EtcdEngine, condition: () => boolean): number {
   const startUs = engine.kernel.now
   while (!condition())
@@ -166,7 +163,6 @@ export function pauseLeader(seed: number): number {
   return waitUntil(engine, () => engine.state.members.some(m => m !== paused && isLeader(m)))
 }
 
-/** Isolates the leader; measures the time to the next leader, to its own step-down, and the overlap of the two. */
 export function isolateLeader(
   seed: number,
   preVote: boolean,
@@ -265,7 +261,6 @@ export function killBothFollowers(seed: number): number {
   return waitUntil(engine, () => !isLeader(initialLeader))
 }
 
-/** Kills two members and returns the third once it knows no leader. */
 export function leaveOneSurvivor(engine: EtcdEngine, wasLeader: boolean): Member {
   const [follower, other] = followersOf(engine)
   const survivor = wasLeader ? currentLeader(engine) : follower
@@ -274,7 +269,6 @@ export function leaveOneSurvivor(engine: EtcdEngine, wasLeader: boolean): Member
   return survivor
 }
 
-/** After losing quorum: time from restarting one member to the first successful write. */
 export function restoreMajority(seed: number): number {
   const engine = runningTestbed(seed, { preVote: seed % 2 === 0 })
   const survivor = leaveOneSurvivor(engine, seed % 4 < 2)
@@ -295,7 +289,6 @@ export function bootstrap(seed: number, preVote: boolean): number {
   })
 }
 
-/** Restores a backup as a single-member cluster; measures from its start to the first successful write. */
 export function restoreSingleMember(seed: number): number {
   const engine = runningTestbed(seed, { spares: 1 })
   waitForOutcome(engine, startPut(engine, currentLeader(engine)))
@@ -335,7 +328,6 @@ export function removeLeader(seed: number): number {
   return elapsedMs(engine, startUs)
 }
 
-/** Restarts a follower that missed `entries` entries; measures its catch-up time and whether it needed a snapshot. */
 export function catchUp(seed: number, entries: number): { readonly ms: number; readonly usedSnapshot: boolean } {
   const engine = runningTestbed(seed, { settings: { snapshotCount: 1_000 } })
   const [follower] = followersOf(engine)

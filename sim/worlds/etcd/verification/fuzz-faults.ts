@@ -15,7 +15,6 @@ type FaultGenerator = (
 
 const allMembers = ({ initialMembers, spares }: FuzzTargets) => [...initialMembers, ...spares]
 
-/** One member, two members, or a whole site (members are assigned to sites round-robin). */
 function pickAffectedMembers(random: RandomChoices, targets: FuzzTargets): readonly string[] {
   const members = allMembers(targets)
   const roll = random.between(1, 10)
@@ -172,7 +171,6 @@ export function randomMessageFaults(random: RandomChoices, targets: FuzzTargets)
   return scheduled
 }
 
-/** A series of membership changes; some are premature, repeated or aimed at the wrong member. */
 function randomMembershipChanges(random: RandomChoices, targets: FuzzTargets): ScheduledAction[] {
   const scheduled: ScheduledAction[] = []
   const members = allMembers(targets)

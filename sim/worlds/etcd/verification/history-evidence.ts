@@ -227,7 +227,6 @@ function earliestResponsesOf(answered: readonly RecordedRequest[], lastRevision:
   }
 }
 
-/** Finds a response whose revision is older than one returned before its request was sent. */
 function findStaleResponse(
   answered: readonly RecordedRequest[],
   { excludingWriter, includingWriter, earliestRequest }: EarliestResponses,
@@ -251,7 +250,6 @@ function findStaleResponse(
   return null
 }
 
-/** Binary search: the number of leading positions for which `isBelow` holds. */
 export function countBelow(length: number, isBelow: (index: number) => boolean): number {
   let low = 0
   let high = length

@@ -80,7 +80,6 @@ function leasesOf(request: AnyRequest): readonly number[] {
   return request.kind === 'put' && request.lease ? [request.lease] : []
 }
 
-/** A write that may fill a gap, with its index in `WritePool.groups` and its log index (Infinity if unknown). */
 export interface Candidate {
   readonly writer: RecordedRequest
   readonly groupIndex: number
@@ -127,7 +126,6 @@ export function candidatesFor(
 /** Handles Infinity, for which plain subtraction gives NaN. */
 const compare = (a: number, b: number) => (a === b ? 0 : a - b)
 
-/** How often each put was observed at revisions without an acknowledged write. */
 function countObservedPuts({ observedByRevision, requestsAt }: Evidence): Map<string, number> {
   const counts = new Map<string, number>()
   for (const [revision, kvs] of observedByRevision) {

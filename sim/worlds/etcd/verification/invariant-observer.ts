@@ -186,7 +186,6 @@ function scanRaftNode(observer: Observer, observed: ObservedMember, member: Memb
   return changeMask
 }
 
-/** Handles a new data directory or a replaced disk. */
 function updateReplica(observer: Observer, observed: ObservedMember, member: Member): number {
   const { data, wal } = member
   const previousReplica = observed.replica
@@ -317,7 +316,6 @@ export function diskBaseIndex({ clusters }: EtcdState, { data, wal }: ObservedMe
 /** Minimum number of entries to prune, to amortize the cost of `splice`. */
 const MIN_ENTRIES_TO_PRUNE = 512
 
-/** Prunes committed entries that no log or disk of the lineage holds any more. */
 function pruneCommittedEntries(lineage: Lineage, state: EtcdState): void {
   let lowestRetainedIndex = Infinity
   for (const { host } of lineage.replicas.values()) {

@@ -56,7 +56,6 @@ export function defineRule(
 
 const NO_VIOLATIONS: readonly BrokenInvariant[] = Object.freeze([])
 
-/** Starts the invariants with fresh state; rules share one scan per event (see `Verification.combineChecks`). */
 export function combineChecks(invariants: readonly Invariant<EtcdState>[]): InvariantChecker<EtcdState> {
   const checkRules = combineRules(invariants.filter(isRule))
   const plainInvariants = invariants.filter(i => !isRule(i)).map(({ id, start }) => ({ id, check: start() }))
@@ -127,7 +126,6 @@ function combineRules(rules: readonly Rule[]): InvariantChecker<EtcdState> {
   }
 }
 
-/** Keeps only the first violation of each invariant. */
 function addViolation(
   violations: readonly BrokenInvariant[],
   invariant: string,
@@ -147,7 +145,6 @@ function changeMaskSince({ changeVersions }: ObservedMember, sinceVersion: numbe
 /** A rule's state per member or replica, at its `index`. */
 export type RuleState<T> = (T | undefined)[]
 
-/** A rule's state per log index, pruned together with the lineage's committed entries. */
 interface IndexTable<T> {
   baseIndex: number
   readonly items: (T | undefined)[]

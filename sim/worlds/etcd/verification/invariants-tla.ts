@@ -93,7 +93,6 @@ function quorumHoldsCommitted(): MemberCheck {
   }
 }
 
-/** Is there a majority none of whom holds the entry? */
 function hasQuorumWithoutEntry(
   observer: Observer,
   lineage: Lineage,

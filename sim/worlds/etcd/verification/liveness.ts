@@ -29,7 +29,6 @@ function startClients(state: EtcdState, kernel: Kernel): void {
     if (stopped) act(state, kernel, { type: 'start-client', client: description.name })
 }
 
-/** Picks a random minimal majority to heal, or all members if `minorityState` is 'healed'. */
 export function beginRecovery(
   state: EtcdState,
   kernel: Kernel,
@@ -110,7 +109,6 @@ function entriesOf(state: EtcdState, member: Member): readonly Entry[] {
   return member.node === null ? recover(state, member).entries : member.node.log.entries
 }
 
-/** Repairs the healed members and their links, and stops or isolates the others. */
 export function healMajority(
   state: EtcdState,
   kernel: Kernel,

@@ -10,7 +10,6 @@ import type { EtcdState, Member } from '../state.ts'
 import type { Wal } from '../member/wal.ts'
 import type { DataDir } from '../member/types.ts'
 
-/** The aspects of a member whose changes are tracked separately. */
 export const ChangeKind = {
   /** Term, vote or role; also set on start and exit. */
   Role: 0,
@@ -29,7 +28,6 @@ export const CHANGE_KIND_COUNT = 7
 export const ALL_CHANGES_MASK = (1 << CHANGE_KIND_COUNT) - 1
 
 export interface Replica {
-  /** Unique within the run; indexes the rules' per-replica state. */
   readonly index: number
   readonly lineage: Lineage
   readonly raftId: number

@@ -143,7 +143,6 @@ export interface EtcdView {
   readonly served: { readonly can: boolean; readonly since: number; readonly could: number; readonly of: number }
 }
 
-/** Number of log entries shown per member. */
 const MAX_LOG_CELLS = 8
 
 const ROLES = ['follower', 'candidate', 'leader', 'pre-candidate'] as const

@@ -7,7 +7,6 @@ import { INFRASTRUCTURE_EVENTS } from './infrastructure.ts'
 import { SERVICE_EVENTS } from './service.ts'
 import { WORKLOAD_EVENTS } from './workload.ts'
 
-/** The categories by which the on-screen event log can be filtered. */
 export const GROUPS: readonly EventGroup[] = [
   { id: 'failures', title: 'Pannes' },
   { id: 'machines', title: 'Machines' },
@@ -17,7 +16,6 @@ export const GROUPS: readonly EventGroup[] = [
 
 export const EVENTS = { ...INFRASTRUCTURE_EVENTS, ...CONTROL_PLANE_EVENTS, ...WORKLOAD_EVENTS, ...SERVICE_EVENTS }
 
-/** Numeric event codes by PascalCase name, such as `Code.SiteLost`. */
 export const Code = codesOf(EVENTS)
 /** Functions that give a logged event's sentence, category, playback time and timeline mark. */
 export const eventMethods = createEventMethods(EVENTS, namesOf)

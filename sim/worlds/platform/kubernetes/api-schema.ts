@@ -6,7 +6,6 @@ import { QUANTITY_PATTERN } from './quantity.ts'
 const MAX_ITEMS = 64
 const MAX_INT32 = 2_147_483_647
 
-/** One of a fixed list of strings; the error message lists them. */
 export function oneOf<const T extends readonly [string, ...string[]]>(values: T) {
   const quoted = values.map(value => `« ${value} »`)
   return v.picklist(values, `est ${quoted.slice(0, -1).join(', ')} ou ${quoted.at(-1)}`)

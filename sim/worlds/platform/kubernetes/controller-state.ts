@@ -18,7 +18,6 @@ interface LeaseObservation {
   readonly observedAt: Micros
 }
 
-/** The rate-limited queue of a zone's nodes that await the NoExecute taint. */
 interface TaintQueue {
   readonly nodes: Set<number>
   nextTaintAt: Micros

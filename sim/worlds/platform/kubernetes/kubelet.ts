@@ -69,7 +69,6 @@ export function markContainerReady(state: PlatformState, kernel: Kernel, vm: Vm,
   enqueuePod(state, kernel, { workload: container.workload, node: vm.node })
 }
 
-/** The container's process exits and the kubelet restarts it, with or without the API. */
 export function crashContainer(state: PlatformState, kernel: Kernel, vm: Vm, container: Container): void {
   container.ready = false
   container.startCount++

@@ -18,7 +18,6 @@ import type { PodTemplate } from './pod-template.ts'
 import { MILLI_SCALE, parseQuantity } from './quantity.ts'
 import { matchesLabels, matchesNodeSelector, requirementsOf, toLabelMap } from './selectors.ts'
 
-/** The pods of these workloads, grouped by the value of a node label. */
 export interface TopologyTerm {
   readonly topologyKey: string
   readonly workloads: readonly number[]

@@ -49,7 +49,6 @@ export function forceDeletePod(state: PlatformState, kernel: Kernel, pod: Pod, c
   removePod(state, kernel, pod, cause)
 }
 
-/** Removes the object from the API, which frees its name and its share of the node. */
 export function removePod(state: PlatformState, kernel: Kernel, pod: Pod, cause: number): void {
   state.objects.pods.splice(findPodIndex(state.objects, pod.id), 1)
   record(kernel.trace, kernel.now, Code.PodGone, pod.id, pod.workload, cause)
