@@ -1,29 +1,37 @@
 /** Steps through a deck in the replay player on an upright phone, and checks that each click fills and fits it. */
-import type { Page } from 'playwright-chromium'
 import { audit, AXE_SOURCE } from './audit.ts'
-import { control, SCREENS } from './replay-support.ts'
+import { control, findUnreachableControls, SCREENS } from './replay-support.ts'
 import { findOverflows, waitForSlide } from './support.ts'
 import type { Deck } from './support.ts'
 
-/** A slide that is only scaled down takes about a quarter of the screen's height. */
-const MIN_HEIGHT_SHARE = 1 / 3
+const LIMITS = { textPx: 12, targetPx: 44, sceneWidthShare: 0.9 }
 
-function findSmallTexts(page: Page, no: number, minPx: number): Promise<string[]> {
-  return page.locator(`#slideshow .slidev-page-${no}`).evaluate(
-    (slide, min) =>
-      [...slide.querySelectorAll('text, p, li, th, td, figcaption, button, pre')].flatMap(element => {
-        const text = element.textContent.trim()
-        const isVisible = element.checkVisibility({ opacityProperty: true }) && !element.closest('.scene-description')
-        const scale = element instanceof SVGGraphicsElement ? element.getScreenCTM()!.a : 1
-        const px = scale * parseFloat(getComputedStyle(element).fontSize)
-        return text && isVisible && px > 0 && px < min ? [`“${text}” in ${px.toFixed(1)} px, at least ${min}`] : []
-      }),
-    minPx,
-  )
+/** Lists what is drawn too small: the slide's texts and scenes, and the page's controls. Runs in the browser. */
+function findSmallParts(slide: Element, { textPx, targetPx, sceneWidthShare }: typeof LIMITS): string[] {
+  const isShown = (element: Element) =>
+    element.checkVisibility({ opacityProperty: true }) && !element.closest('.scene-description, .sr-only')
+  const textOf = (node: Node) => node.textContent!.trim()
+  const texts = [...slide.querySelectorAll('*')].filter(isShown).flatMap(element => {
+    if (![...element.childNodes].some(node => node instanceof Text && textOf(node))) return []
+    const { a, b } = element instanceof SVGGraphicsElement ? element.getScreenCTM()! : { a: 1, b: 0 }
+    const px = Math.hypot(a, b) * parseFloat(getComputedStyle(element).fontSize)
+    return px > 0 && px < textPx ? [`“${textOf(element)}” in ${px.toFixed(1)} px, at least ${textPx}`] : []
+  })
+  const scenes = [...slide.querySelectorAll<SVGSVGElement>('svg.scene')]
+    .map(scene => scene.getScreenCTM()!.a * scene.viewBox.baseVal.width)
+    .filter(width => width < sceneWidthShare * innerWidth)
+    .map(width => `a scene only ${Math.round(width)} px wide`)
+  // A link inside a sentence has the height of its line. Scenes forward a near miss instead.
+  const targets = [...document.querySelectorAll('button, a:not(p a, li a), label')].filter(isShown).flatMap(target => {
+    const { width, height } = target.getBoundingClientRect()
+    const px = Math.round(Math.min(width, height))
+    return px < targetPx ? [`“${textOf(target)}” is a target of ${px} px, at least ${targetPx}`] : []
+  })
+  return [...texts, ...scenes, ...targets]
 }
 
 /** Returns the problems of every click. The last click of each slide is also audited for accessibility. */
-export async function checkPortrait(deck: Deck, minTextPx: number): Promise<string[]> {
+export async function checkPortrait(deck: Deck): Promise<string[]> {
   const { context, browserErrors } = await deck.open(SCREENS.phone)
   await context.addInitScript(AXE_SOURCE)
   const page = await context.newPage()
@@ -34,11 +42,10 @@ export async function checkPortrait(deck: Deck, minTextPx: number): Promise<stri
       if (no > 1 || click > 0) await control(page, 'Suivant').tap()
       else await control(page, 'Suivant').waitFor()
       await waitForSlide(page, no, click)
-      const { height } = (await page.locator(`#slideshow .slidev-page-${no}`).boundingBox())!
       const found = [
-        ...(height < MIN_HEIGHT_SHARE * SCREENS.phone.viewport.height ? [`only ${Math.round(height)} px high`] : []),
         ...(await findOverflows(page, no)),
-        ...(await findSmallTexts(page, no, minTextPx)),
+        ...(await page.locator(`#slideshow .slidev-page-${no}`).evaluate(findSmallParts, LIMITS)),
+        ...(await findUnreachableControls(page)),
         ...(click === clicks ? await audit(page) : []),
         ...browserErrors.splice(0),
       ]

@@ -56,7 +56,7 @@ it('opens on a published slide, except in full screen or when dismissed', async 
   await page.keyboard.press('?')
   await page.getByRole('dialog', { name: 'Touches' }).waitFor()
   await page.keyboard.press('Escape')
-  await control(page, /^Chapitres/).click()
+  await control(page, /^Sommaire/).click()
   await control(page, /^Diapositives seules/).click()
   await speechOf(page).waitFor({ state: 'detached' })
 })
@@ -72,6 +72,19 @@ it('pauses when the simulation is touched, and plays on after « Reprendre »', 
   await control(page, 'Reprendre').click()
   await page.evaluate(accelerateClocks, 10)
   await waitForSlide(page, no, 2)
+})
+
+it('finds a slide from the menu, and typing does not drive the player', async () => {
+  const page = await newPage()
+  await page.goto(`${deck.url}contexte?replay`)
+  await speechOf(page).waitFor()
+  await page.keyboard.press('c')
+  await page.getByRole('searchbox').waitFor()
+  await page.keyboard.type('follower perdu')
+  await page.keyboard.press('Enter')
+  await waitForSlide(page, slideNo(deck, 'follower-perdu'), 0)
+  await page.keyboard.press('ArrowRight')
+  await waitForSlide(page, slideNo(deck, 'follower-perdu'), 1)
 })
 
 it('remembers the visitor’s bet on a site layout, and reveals the result on a later slide', async () => {

@@ -2,9 +2,8 @@
  * Tests when the replay player (the slides with their spoken text, for a visitor) appears, and one visit.
  * `replay.long.test.ts` has the other screens and inputs.
  */
-import type { Locator } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { control, SCREENS, slideNo, speechOf, visitPlayer } from './replay-support.ts'
+import { control, findUnreachableControls, SCREENS, slideNo, speechOf, visitPlayer } from './replay-support.ts'
 import { findOverflows, waitForSlide, startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
@@ -24,10 +23,12 @@ it('fits the quorum board, a long speech and a picture on an upright phone, and 
   await page.goto(`${deck.url}${boardSlideNo}?replay`)
   await control(page, 'Suivant').waitFor()
   const addButton = page.getByRole('button', { name: 'Un control plane de plus sur B' })
-  expect((await addButton.boundingBox())!.height).toBeGreaterThanOrEqual(40)
+  expect((await addButton.boundingBox())!.height).toBeGreaterThanOrEqual(44)
   await addButton.tap()
   await page.getByRole('button', { name: 'cp4, site B' }).waitFor()
   expect(await findOverflows(page, boardSlideNo)).toEqual([])
+
+  expect(await findUnreachableControls(page)).toEqual([])
 
   const more = control(page, /^Lire la suite/)
   for (let taps = 0; taps === 0 || (await more.isVisible()); taps++) {
@@ -35,9 +36,9 @@ it('fits the quorum board, a long speech and a picture on an upright phone, and 
     await more.tap()
     await waitForSlide(page, boardSlideNo, 0)
   }
-  const [speech, lastLine] = [speechOf(page), speechOf(page).locator('.spoken p').last()]
-  const bottomOf = (target: Locator) => target.boundingBox().then(box => box!.y + box!.height)
-  expect(await bottomOf(lastLine)).toBeLessThanOrEqual((await bottomOf(speech)) + 8)
+  const lastLine = speechOf(page).locator('.spoken p').last()
+  const [line, bet] = [(await lastLine.boundingBox())!, (await page.locator('.replay-card').boundingBox())!]
+  expect(line.y + line.height).toBeLessThanOrEqual(bet.y + 8)
 
   await page.goto(`${deck.url}${pictureSlideNo}?replay`)
   const drawing = page.locator(`.slidev-page-${pictureSlideNo} .picture-drawing`)

@@ -11,7 +11,6 @@ import KitArrow from '../scene/kit/KitArrow.vue'
 import KitSite from '../scene/kit/KitSite.vue'
 import KitText from '../scene/kit/KitText.vue'
 import { CANVAS } from '../scene/kit/layout.ts'
-import { wrapForPortrait } from './orientation.ts'
 import { frameAt } from './picture.ts'
 import type { Bounds, Picture } from './picture.ts'
 import PictureShape from './PictureShape.vue'
@@ -41,11 +40,6 @@ const pointOf = (x: number, y: number) => ({ x: x * scale.value, y: y * scale.va
 const boxOf = ([x, y, w, h]: Bounds) => ({ ...pointOf(x, y), width: w * scale.value, height: h * scale.value })
 
 const frame = computed(() => frameAt(portrait.value ?? reworded.value, click))
-const shapes = computed(() =>
-  frame.value.things.map(shape =>
-    portrait.value && shape.lines ? { ...shape, lines: wrapForPortrait(shape.lines) } : shape,
-  ),
-)
 const zones = computed(() => frame.value.zones.map(zone => ({ ...zone, box: boxOf(zone.at) })))
 const arrows = computed(() =>
   frame.value.arrows.map(({ way: [x1, y1, x2, y2], label, labelAt, tone }) => ({
@@ -66,7 +60,7 @@ const arrows = computed(() =>
       </template>
       <KitSite v-else :name="id" :title="label" :index="'abc'.indexOf(tone)" :box="box" :lost="lost" />
     </g>
-    <PictureShape v-for="(shape, i) in shapes" :key="i" :shape="shape" :box="boxOf(shape.at)" />
+    <PictureShape v-for="(shape, i) in frame.things" :key="i" :shape="shape" :box="boxOf(shape.at)" />
     <g v-for="({ points, label, labelPoint, tone }, i) in arrows" :key="i">
       <KitArrow :points="points" :tone="tone" />
       <KitText v-if="label" :text="label" v-bind="labelPoint" :size="26" :tone="tone" />

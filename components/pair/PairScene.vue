@@ -49,9 +49,9 @@ section {
   text-align: center;
 }
 .portrait {
-  grid-template: repeat(2, minmax(0, 1fr)) / minmax(0, 1fr);
-  gap: 6px;
-  background-size: 100% 2px;
+  grid-template: none / minmax(0, 1fr);
+  gap: 12px;
+  background: none;
 }
 .sides.portrait p {
   font-size: 15px;

@@ -1,20 +1,19 @@
 <script setup lang="ts">
 /** The bar of the player with which visitors go through the talk on their own: progress, links and controls. */
 import { computed } from 'vue'
-import { hrefOf, LAB_PATH } from '../../composables/place.ts'
 import { SPEEDS, usePreferences } from '../../composables/replay/preferences.ts'
 import { replaySpeed } from '../../composables/replay/state.ts'
-import { scenarioFragment } from '../../composables/run/story.ts'
 import { useNav } from '../../composables/slidev.ts'
 import { chapterLabel } from '../frame/chapters.ts'
 import ReplayChapters from './ReplayChapters.vue'
 import ReplayIcon from './ReplayIcon.vue'
+import ReplayLinks from './ReplayLinks.vue'
 import type { Autoplay } from './useAutoplay.ts'
 import type { Position } from './usePosition.ts'
 
 const { position, autoplay } = defineProps<{ position: Position; autoplay: Autoplay }>()
 const emit = defineEmits<{ open: [dialog: 'menu' | 'keys'] }>()
-const { next, prev, hasNext, hasPrev, currentFrontmatter } = useNav()
+const { next, prev, hasNext, hasPrev } = useNav()
 const preferences = usePreferences()
 
 const minutesLeft = computed(() => Math.max(1, Math.round(position.secondsLeft / replaySpeed.value / 60)))
@@ -22,11 +21,6 @@ const playLabel = computed(() => {
   if (autoplay.isPlaying) return 'Pause'
   if (autoplay.isInterrupted) return 'Reprendre'
   return position.isAtEnd ? 'Revoir' : 'Lecture'
-})
-const labPath = computed(() => {
-  const { scenario } = currentFrontmatter.value
-  const fragment = scenario ? scenarioFragment(scenario) : null
-  return fragment ? `${LAB_PATH}#${fragment}` : LAB_PATH
 })
 
 function cycleSpeed(): void {
@@ -39,13 +33,14 @@ function cycleSpeed(): void {
     <ReplayChapters :chapters="position.chapters" />
     <div class="links">
       <button type="button" class="menu" aria-haspopup="dialog" @click="emit('open', 'menu')">
-        <ReplayIcon name="menu" /><span class="sr-only">Chapitres et réglages&nbsp;: </span>
+        <ReplayIcon name="menu" /><span class="sr-only">Sommaire et réglages&nbsp;: </span>
         <span class="chapter">{{ chapterLabel(position.slide.chapter) }}</span>
       </button>
       <span class="time-left">{{ position.isAtEnd ? 'Fin' : `encore ${minutesLeft}\u00A0min` }}</span>
-      <a :href="hrefOf(`/lire#diapositive-${position.slide.alias}`)">Texte</a>
-      <a :href="hrefOf(labPath)">Labo</a>
-      <button type="button" class="wide-only keys" aria-haspopup="dialog" @click="emit('open', 'keys')">Touches</button>
+      <ReplayLinks :alias="position.slide.alias" />
+      <button type="button" class="replay-link wide-only" aria-haspopup="dialog" @click="emit('open', 'keys')">
+        Touches
+      </button>
     </div>
     <div class="controls">
       <button type="button" class="replay-button wide-only" @click="cycleSpeed">
@@ -82,13 +77,14 @@ function cycleSpeed(): void {
 <style scoped>
 .replay-bar {
   position: fixed;
+  z-index: 7;
   inset: auto 0 0;
   display: flex;
   flex-wrap: wrap;
   align-content: space-between;
   gap: 0 20px;
   height: var(--replay-bar);
-  padding: 0 12px 8px;
+  padding: 0 8px 5px;
   background: var(--surface);
   white-space: nowrap;
 }
@@ -103,7 +99,6 @@ function cycleSpeed(): void {
 .links {
   flex: 1 1 0;
   gap: 14px;
-  line-height: 40px;
 }
 .chapter {
   overflow: hidden;
@@ -114,11 +109,9 @@ function cycleSpeed(): void {
   margin-right: auto;
   color: var(--ink-quiet);
 }
-a,
-.keys {
-  color: var(--accent-text);
-  text-decoration: underline;
-  text-underline-offset: 4px;
+.menu {
+  min-width: 44px;
+  min-height: 44px;
 }
 .controls .play {
   min-width: 128px;
@@ -129,18 +122,37 @@ a,
 }
 @media (--medium) {
   .replay-bar .wide-only {
-    display: none;
+    display: none !important;
   }
 }
+/* One row, to leave the height to the slide. The menu has the links too. */
 @media (--portrait) {
-  .links,
+  .replay-bar {
+    column-gap: 6px;
+  }
+  .links {
+    flex: none;
+  }
+  .links > :deep(:not(.menu)),
+  .chapter {
+    display: none !important;
+  }
+  .menu {
+    justify-content: center;
+    border: 2px solid var(--ink);
+    border-radius: 8px;
+  }
   .controls {
-    flex: 1 1 100%;
+    flex: 1 1 0;
+    gap: 4px;
     font-size: 15px;
   }
-  .controls .play {
+  .controls .play,
+  .controls .next {
+    flex: auto;
+    gap: 3px;
     min-width: 0;
-    flex: 1;
+    padding: 0;
   }
 }
 </style>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The progress bar: one segment per chapter. On a small screen it has no names, and the menu does the navigation. */
+/** The progress bar: one segment per chapter. On a small or touch screen it has no names: the menu navigates. */
 import { useMediaQuery } from '@vueuse/core'
 import { useNav } from '../../composables/slidev.ts'
 import { chapterLabel } from '../frame/chapters.ts'
@@ -8,7 +8,7 @@ import { BREAKPOINTS } from '../../composables/breakpoints.ts'
 
 defineProps<{ chapters: Position['chapters'] }>()
 const nav = useNav()
-const isCompact = useMediaQuery(`${BREAKPOINTS.medium}, ${BREAKPOINTS['phone-height']}`)
+const isCompact = useMediaQuery(`${BREAKPOINTS.medium}, ${BREAKPOINTS['phone-height']}, ${BREAKPOINTS.touch}`)
 </script>
 
 <template>
@@ -24,7 +24,7 @@ const isCompact = useMediaQuery(`${BREAKPOINTS.medium}, ${BREAKPOINTS['phone-hei
         type="button"
         tabindex="-1"
         :aria-current="chapter.isCurrent"
-        @click="nav.go(chapter.firstSlide)"
+        @click="nav.go(chapter.slideNos[0])"
       >
         {{ chapter.title || chapterLabel(chapter) }}
       </button>

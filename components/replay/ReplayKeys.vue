@@ -6,7 +6,7 @@ const KEYS = [
   ['↓ ↑', 'Diapositive suivante, précédente'],
   ['K', 'Lecture, pause, reprise'],
   ['J', 'Rejouer cette étape'],
-  ['C', 'Chapitres et réglages'],
+  ['C', 'Sommaire, recherche et réglages'],
   ['/', 'Agir sur la simulation'],
   ['F', 'Plein écran, sans le texte ni les commandes'],
   ['?', 'Cette liste'],

@@ -1,10 +1,12 @@
 <script setup lang="ts">
-/** The list of chapters and the player's settings. */
+/** The table of contents, the player's settings and links to the other pages. */
 import { requestReplay } from '../../composables/replay/mode.ts'
 import { SPEEDS, usePreferences } from '../../composables/replay/preferences.ts'
 import { replaySpeed } from '../../composables/replay/state.ts'
 import { useNav } from '../../composables/slidev.ts'
-import { chapterLabel } from '../frame/chapters.ts'
+import SiteLinks from '../site/SiteLinks.vue'
+import ReplayContents from './ReplayContents.vue'
+import ReplayLinks from './ReplayLinks.vue'
 import ReplayOptions from './ReplayOptions.vue'
 import type { Autoplay } from './useAutoplay.ts'
 import type { Position } from './usePosition.ts'
@@ -21,7 +23,9 @@ function goTo(no: number): void {
 </script>
 
 <template>
-  <div class="speeds" role="group" aria-label="Vitesse">
+  <SiteLinks current="talk" />
+  <ReplayContents :position="position" @choose="goTo" />
+  <div class="row" role="group" aria-label="Vitesse">
     <b>Vitesse</b>
     <button
       v-for="speed in SPEEDS"
@@ -36,43 +40,22 @@ function goTo(no: number): void {
     </button>
   </div>
   <ReplayOptions :has-short-version="position.hasShortVersion" :can-read-aloud="autoplay.canReadAloud" />
-  <ol>
-    <li v-for="chapter in position.chapters" :key="chapter.no">
-      <button type="button" :aria-current="chapter.isCurrent" @click="goTo(chapter.firstSlide)">
-        {{ chapterLabel(chapter) }}
-        <span>{{ Math.max(1, Math.round(chapter.seconds / replaySpeed / 60)) }}&nbsp;min</span>
-      </button>
-    </li>
-  </ol>
+  <p class="row"><b>Cette diapositive</b><ReplayLinks :alias="position.slide.alias" /></p>
   <button type="button" class="replay-button" @click="requestReplay(false)">Diapositives seules, pour projeter</button>
 </template>
 
 <style scoped>
-.speeds {
+.row {
   display: flex;
   flex-wrap: wrap;
   align-items: center;
   gap: 4px;
 }
-.speeds b {
+.row b {
   margin-right: auto;
 }
-.speeds .replay-button {
+.row .replay-button {
   padding: 0 4px;
   font-size: 15px;
-}
-li button {
-  display: flex;
-  align-items: center;
-  justify-content: space-between;
-  width: 100%;
-  min-height: 40px;
-  padding: 0 10px;
-  border-radius: 8px;
-}
-li button:hover,
-[aria-current='true'] {
-  background: var(--accent-tint);
-  font-weight: 700;
 }
 </style>

@@ -21,7 +21,7 @@ label {
   display: flex;
   align-items: center;
   gap: 10px;
-  min-height: 40px;
+  min-height: 44px;
   font-weight: 600;
   cursor: pointer;
 }

@@ -6,7 +6,7 @@
 import { onUnmounted, shallowRef, watchEffect } from 'vue'
 import { onKeyStroke, useMediaQuery } from '@vueuse/core'
 import { SPEEDS, usePreferences } from '../../composables/replay/preferences.ts'
-import { checkedLayout, currentBoard, replayLayout, replaySpeed } from '../../composables/replay/state.ts'
+import { checkedLayout, replayLayout, replaySpeed } from '../../composables/replay/state.ts'
 import { useNav } from '../../composables/slidev.ts'
 import ReplayBar from './ReplayBar.vue'
 import ReplayDialog from './ReplayDialog.vue'
@@ -23,29 +23,17 @@ const preferences = usePreferences()
 const position = usePosition()
 const autoplay = useAutoplay(position)
 
-/** `page.css` gives some kinds of slide their own height. */
-function slideKind(): string {
-  if (currentLayout.value === 'cover') return 'cover'
-  // A quorum board that asks the visitor to guess.
-  if (currentBoard.value) return 'bet'
-  // `beside` shows two simulations, which a phone stacks.
-  const { beside, portrait } = currentFrontmatter.value
-  return beside || portrait === 'tall' ? 'tall' : 'other'
-}
-
 const isPortraitScreen = useMediaQuery(BREAKPOINTS.portrait)
 const { dataset } = document.documentElement
 watchEffect(() => {
   // 'portrait' lays the slide out again for an upright phone; 'scaled' keeps its shape. Slides read `replayLayout`, and
-  // `page.css` the data attributes.
+  // `page.css` the data attribute.
   const hasPortrait = canReflow(currentLayout.value, currentFrontmatter.value)
   dataset.replay = replayLayout.value = isPortraitScreen.value && hasPortrait ? 'portrait' : 'scaled'
-  dataset.replaySlide = slideKind()
   replaySpeed.value = SPEEDS.includes(preferences.value.speed) ? preferences.value.speed : 1
 })
 onUnmounted(() => {
   delete dataset.replay
-  delete dataset.replaySlide
   replayLayout.value = null
   checkedLayout.value = ''
   replaySpeed.value = 1
@@ -58,9 +46,13 @@ const SHORTCUTS: Readonly<Record<string, () => unknown>> = {
   'c': () => (dialog.value = 'menu'),
   '?': () => (dialog.value = 'keys'),
 }
-onKeyStroke(({ key, ctrlKey, metaKey, altKey, repeat }) => {
+onKeyStroke(event => {
+  const { key, ctrlKey, metaKey, altKey, repeat } = event
   if (ctrlKey || metaKey || altKey || repeat || document.activeElement?.matches('input, textarea, select')) return
-  SHORTCUTS[key.toLowerCase()]?.()
+  const shortcut = SHORTCUTS[key.toLowerCase()]
+  // Otherwise the C that opens the menu would be typed in its search field.
+  if (shortcut) event.preventDefault()
+  shortcut?.()
 })
 </script>
 
@@ -75,7 +67,7 @@ onKeyStroke(({ key, ctrlKey, metaKey, altKey, repeat }) => {
       <ReplayBar :position="position" :autoplay="autoplay" @open="dialog = $event" />
       <ReplayDialog
         v-if="dialog"
-        :title="dialog === 'menu' ? 'Chapitres et réglages' : 'Touches'"
+        :title="dialog === 'menu' ? 'Sommaire et réglages' : 'Touches'"
         @close="dialog = null"
       >
         <template #default="{ close }">

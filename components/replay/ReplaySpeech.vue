@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** What the speakers say at the current click, then what the visitor can do: resume, bet or return to the talk. */
 import { computed, shallowRef, useTemplateRef, watch } from 'vue'
-import { useResizeObserver } from '@vueuse/core'
+import { useEventListener, useResizeObserver } from '@vueuse/core'
 import { plural } from '../../composables/plural.ts'
 import { usePreferences } from '../../composables/replay/preferences.ts'
-import { currentRun } from '../../composables/replay/state.ts'
+import { currentRun, isPortrait } from '../../composables/replay/state.ts'
 import { useNav } from '../../composables/slidev.ts'
 import { withVoices } from '../../composables/voices.ts'
 import { chapterLabel } from '../frame/chapters.ts'
@@ -28,36 +28,43 @@ const { go, hasNext, clicksTotal, currentLayout } = useNav()
 const preferences = usePreferences()
 const isFirst = computed(() => position.slide.no === 1)
 
-// Unattended, a long speech scrolls during the middle half of its step, unless the visitor scrolls it.
 const text = useTemplateRef('text')
+/** On an upright phone, the speech scrolls with the slide. */
+const scroller = computed(() => (isPortrait.value ? document.documentElement : text.value))
+const hiddenHeight = (box: HTMLElement) => box.scrollHeight - box.clientHeight
+
+// Unattended, a long speech scrolls during the middle half of its step, unless the visitor scrolls it.
 let isScrolledByVisitor = false
 const stopScrolling = () => (isScrolledByVisitor = true)
+useEventListener(scroller, ['wheel', 'touchmove'], stopScrolling, { passive: true })
 watch(
   () => position.key,
   () => {
     isScrolledByVisitor = false
-    text.value?.scrollTo(0, 0)
+    scroller.value?.scrollTo({ top: 0, behavior: 'instant' })
   },
 )
 watch(
   () => autoplay.progress,
   progress => {
-    if (!text.value || isScrolledByVisitor) return
-    text.value.scrollTo(0, (text.value.scrollHeight - text.value.clientHeight) * (2 * progress - 0.5))
+    const wouldHideAnimation = isPortrait.value && currentRun.value?.playing.value
+    if (!scroller.value || isScrolledByVisitor || wouldHideAnimation) return
+    scroller.value.scrollTo(0, hiddenHeight(scroller.value) * (2 * progress - 0.5))
   },
 )
 
-// A phone has room for a few lines only, and a cut between two of them looks like the end.
+// A cut between two lines, or under the slide, looks like the end.
 const hasMoreText = shallowRef(false)
 function measureText(): void {
-  const box = text.value
-  hasMoreText.value = box !== null && box.scrollHeight - box.scrollTop - box.clientHeight > MAX_HIDDEN_PX
+  const box = scroller.value
+  hasMoreText.value = box !== null && hiddenHeight(box) - box.scrollTop > MAX_HIDDEN_PX
 }
-useResizeObserver(text, measureText)
+useResizeObserver([text, document.body], measureText)
+useEventListener(window, 'scroll', measureText, { capture: true, passive: true })
 watch(() => position.key, measureText, { flush: 'post' })
 function scrollOnePage(): void {
   stopScrolling()
-  text.value!.scrollBy({ top: 0.8 * text.value!.clientHeight })
+  scroller.value!.scrollBy({ top: 0.7 * scroller.value!.clientHeight })
 }
 </script>
 
@@ -71,9 +78,6 @@ function scrollOnePage(): void {
       aria-label="Ce qui se dit"
       tabindex="0"
       @keydown.up.down.stop="stopScrolling"
-      @wheel.passive="stopScrolling"
-      @touchmove.passive="stopScrolling"
-      @scroll.passive="measureText"
     >
       <VoicesLegend v-if="isFirst && position.hasNotes" class="hint" />
       <p v-else-if="clicksTotal > 0" class="hint counter">Étape {{ position.click + 1 }} sur {{ clicksTotal + 1 }}</p>
@@ -89,26 +93,33 @@ function scrollOnePage(): void {
         Dans l’image, touchez ce que vous voulez casser.
       </p>
     </div>
-    <button v-if="hasMoreText && !autoplay.isOffScript" type="button" class="more" @click="scrollOnePage">
-      Lire la suite ↓
-    </button>
-    <div v-if="isFirst && !autoplay.isPlaying" class="replay-card">
+    <div class="cards">
       <button
-        v-if="position.savedSlide"
+        v-if="hasMoreText && !autoplay.isOffScript"
         type="button"
-        class="replay-button primary"
-        @click="go(position.savedSlide.no, preferences.position.click)"
+        class="replay-button more"
+        @click="scrollOnePage"
       >
-        Continuer où vous en étiez&nbsp;: {{ chapterLabel(position.savedSlide.chapter) }}
+        Lire la suite ↓
       </button>
-      <p v-else><b>Suivant</b> avance à votre rythme. <b>Lecture</b> déroule toute la conférence.</p>
-      <ReplayOptions :has-short-version="position.hasShortVersion" :can-read-aloud="autoplay.canReadAloud" />
+      <div v-if="isFirst && !autoplay.isPlaying" class="replay-card">
+        <button
+          v-if="position.savedSlide"
+          type="button"
+          class="replay-button primary"
+          @click="go(position.savedSlide.no, preferences.position.click)"
+        >
+          Continuer où vous en étiez&nbsp;: {{ chapterLabel(position.savedSlide.chapter) }}
+        </button>
+        <p v-else><b>Suivant</b> avance à votre rythme. <b>Lecture</b> déroule toute la conférence.</p>
+        <ReplayOptions :has-short-version="position.hasShortVersion" :can-read-aloud="autoplay.canReadAloud" />
+      </div>
+      <ReplayOffScript v-if="autoplay.isOffScript && currentRun" :key="position.slide.no" :controller="currentRun" />
+      <ReplayBets v-else />
+      <p v-if="position.isAtEnd && hasNext" class="replay-card" role="status">
+        <span>Fin de la conférence. <b>Suivant</b> ouvre les annexes.</span>
+      </p>
     </div>
-    <ReplayOffScript v-if="autoplay.isOffScript && currentRun" :key="position.slide.no" :controller="currentRun" />
-    <ReplayBets v-else />
-    <p v-if="position.isAtEnd && hasNext" class="replay-card" role="status">
-      <span>Fin de la conférence. <b>Suivant</b> ouvre les annexes.</span>
-    </p>
   </aside>
 </template>
 
@@ -134,13 +145,15 @@ function scrollOnePage(): void {
 .speech :deep(p) {
   margin: 0 0 0.6em;
 }
-.more {
+.cards {
+  position: relative;
   flex: none;
-  min-height: 28px;
-  background: var(--accent-tint);
+}
+.more {
+  position: absolute;
+  right: 8px;
+  bottom: calc(100% + 4px);
   font-size: 15px;
-  font-weight: 600;
-  outline-offset: -3px;
 }
 .hint {
   color: var(--ink-quiet);
@@ -160,6 +173,23 @@ function scrollOnePage(): void {
   }
   .counter {
     display: none;
+  }
+}
+/* The cards stay above the bar while the page scrolls, so their containing block must be the page. */
+[data-replay='portrait'] .replay-speech {
+  display: contents;
+}
+[data-replay='portrait'] .cards {
+  position: sticky;
+  z-index: 6;
+  bottom: var(--replay-bar);
+  display: flow-root;
+  background: var(--surface);
+}
+@media (prefers-reduced-motion: no-preference) {
+  :global(:root[data-replay]),
+  .speech {
+    scroll-behavior: smooth;
   }
 }
 </style>

@@ -67,3 +67,8 @@ export function secondsFrom(slides: readonly ReplaySlide[], no = 0, click = 0): 
 export function neighbourOf(slides: readonly ReplaySlide[], no: number, direction: number): ReplaySlide | undefined {
   return direction > 0 ? slides.find(slide => slide.no > no) : slides.findLast(slide => slide.no < no)
 }
+
+export function spokenText(html: string): string {
+  const { body } = new DOMParser().parseFromString(html.replace(/\[[AB]\]/g, ''), 'text/html')
+  return (body.textContent ?? '').trim()
+}

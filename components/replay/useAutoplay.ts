@@ -5,6 +5,7 @@ import { usePreferences } from '../../composables/replay/preferences.ts'
 import { currentBoard, currentRun, replaySpeed } from '../../composables/replay/state.ts'
 import { useReadAloud } from '../../composables/replay/useReadAloud.ts'
 import { useNav } from '../../composables/slidev.ts'
+import { spokenText } from './playlist.ts'
 import type { Position } from './usePosition.ts'
 
 const TICK_MS = 200
@@ -113,9 +114,4 @@ export function useAutoplay(position: Position) {
     interrupt,
     repeatStep,
   })
-}
-
-function spokenText(html: string): string {
-  const { body } = new DOMParser().parseFromString(html.replace(/\[[AB]\]/g, ''), 'text/html')
-  return (body.textContent ?? '').trim()
 }

@@ -3,7 +3,7 @@ import { computed, onScopeDispose, reactive, watch } from 'vue'
 import { useRouter } from '../../composables/replay/mode.ts'
 import { usePreferences } from '../../composables/replay/preferences.ts'
 import { useNav } from '../../composables/slidev.ts'
-import { buildPlaylist, neighbourOf, secondsFrom, SILENT_STEP } from './playlist.ts'
+import { buildPlaylist, neighbourOf, secondsFrom, SILENT_STEP, spokenText } from './playlist.ts'
 
 export type Position = ReturnType<typeof usePosition>
 
@@ -40,7 +40,7 @@ export function usePosition() {
       const seconds = secondsFrom(chapterSlides)
       const isCurrent = chapter === slide.value.chapter
       const progress = isCurrent && isAtEnd.value ? 1 : 1 - secondsFrom(chapterSlides, no.value, click.value) / seconds
-      return { ...chapter, firstSlide: chapterSlides[0].no, seconds, isCurrent, progress }
+      return { ...chapter, slideNos: chapterSlides.map(each => each.no), seconds, isCurrent, progress }
     }),
   )
 
@@ -56,6 +56,7 @@ export function usePosition() {
     skippedCount: computed(() => no.value - 1 - (neighbourOf(slides.value, no.value, -1)?.no ?? 0)),
     hasShortVersion: computed(() => allSlides.value.some(each => !each.isInShortVersion)),
     hasNotes: computed(() => allSlides.value.some(each => each.steps.some(step => step.html !== ''))),
+    speechOf: (slideNo: number) => allSlides.value[slideNo - 1].steps.map(step => spokenText(step.html)).join(' '),
     savedSlide: computed(() => allSlides.value.find(each => each.alias === preferences.value.position.alias)),
   })
 }

@@ -15,7 +15,7 @@ const href = computed(() => labHref(toSharedRun(controller, sourceOf(controller)
 
 <template>
   <a v-if="!isPresenter" class="lab-link" :href="href" target="_blank" rel="noopener" @pointerdown.prevent
-    >Ouvrir au labo</a
+    ><slot>Ouvrir au labo</slot></a
   >
 </template>
 

@@ -25,3 +25,12 @@ it.each([
 ])('the query "%s" finds slides %j', (query, numbers) => {
   expect(searchSlides(slides, query).map(({ no }) => no)).toEqual(numbers)
 })
+
+it('lists the slides that only mention a word after those that it names', () => {
+  const titled = ['Les applications', 'Kafka', 'etcd'].map((title, i) => ({
+    no: i + 1,
+    meta: { slide: { title, frontmatter: {} } },
+  }))
+  const speech = ['Et Kafka, alors ?', '', 'Raft.']
+  expect(searchSlides(titled, 'kaf', ({ no }) => speech[no - 1]).map(({ no }) => no)).toEqual([2, 1])
+})

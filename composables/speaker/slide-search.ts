@@ -1,4 +1,4 @@
-/** The slide search of the G key. It is not fuzzy: during a talk, no match is better than the wrong slide. */
+/** The slide search of the G key and the replay player. It is not fuzzy: no match beats the wrong slide. */
 
 interface Slide {
   readonly no: number
@@ -8,13 +8,15 @@ interface Slide {
 /**
  * The slides in which every word of the query starts a word of the title, question, alias or chapter title, best
  * match first. Case, accents and punctuation are ignored. A bare number is a slide number.
+ *
+ * @param textOf more text to search, whose matches come last
  */
-export function searchSlides<S extends Slide>(slides: readonly S[], query: string): S[] {
+export function searchSlides<S extends Slide>(slides: readonly S[], query: string, textOf = (_: S) => ''): S[] {
   const terms = splitWords(query)
   if (terms.length === 0) return []
   if (/^\d+$/.test(terms.join(' '))) return slides.filter(({ no }) => no === Number(terms[0]))
   return slides
-    .map(slide => ({ slide, score: scoreSlide(slide, terms) }))
+    .map(slide => ({ slide, score: scoreSlide(slide, terms, textOf(slide)) }))
     .filter(({ score }) => score > 0)
     .sort((a, b) => b.score - a.score)
     .map(({ slide }) => slide)
@@ -24,16 +26,17 @@ export function plainTitle({ no, meta }: Slide): string {
   return String(meta.slide.title ?? `Diapositive ${no}`).replace(/<\/?[a-z][^>]*>|[*`]/gi, '')
 }
 
-/** 4: the query is a whole field. 3: a phrase of one field. 2: whole words. 1: prefixes. 0: no match. */
-function scoreSlide(slide: Slide, terms: readonly string[]): number {
+/** 5: the query is a whole field. 4: a phrase of one field. 3: whole words. 2: prefixes. 1: in `text`. 0: no match. */
+function scoreSlide(slide: Slide, terms: readonly string[], text: string): number {
   const { question, routeAlias, chapterTitle } = slide.meta.slide.frontmatter
   const fields = [plainTitle(slide), question, routeAlias, chapterTitle].map(field => splitWords(String(field ?? '')))
   const words = fields.flat()
   const phrase = terms.join(' ')
-  if (fields.some(field => field.join(' ') === phrase)) return 4
-  if (fields.some(field => ` ${field.join(' ')} `.includes(` ${phrase} `))) return 3
-  if (terms.every(term => words.includes(term))) return 2
-  return terms.every(term => words.some(word => word.startsWith(term))) ? 1 : 0
+  if (fields.some(field => field.join(' ') === phrase)) return 5
+  if (fields.some(field => ` ${field.join(' ')} `.includes(` ${phrase} `))) return 4
+  if (terms.every(term => words.includes(term))) return 3
+  const startWords = (among: readonly string[]) => terms.every(term => among.some(word => word.startsWith(term)))
+  return startWords(words) ? 2 : Number(startWords([...words, ...splitWords(text)]))
 }
 
 function splitWords(text: string): string[] {

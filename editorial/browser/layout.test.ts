@@ -31,8 +31,8 @@ it.each([...SCREEN_SIZES.keys()].slice(0, countForSuite(1, SCREEN_SIZES.length))
 
 it('every click fills and fits an upright phone in the replay player', async () => {
   failOnProblems(
-    await checkPortrait(deck, 10),
-    'Open these slides with ?replay in a 390 × 844 window. Shorten them or add “portrait: tall”.',
+    await checkPortrait(deck),
+    'Open these slides with ?replay in a 390 × 664 window. Shorten the labels that shrink, or enlarge what is small.',
   )
 })
 

@@ -2,27 +2,36 @@
 /** An SVG terminal showing commands, their output or configuration. A box 120 units high holds three lines. */
 import { computed } from 'vue'
 import KitText from './KitText.vue'
+import { PORTRAIT_WIDTH } from './layout.ts'
 import type { Box } from './layout.ts'
-import { fitText, stackLines } from './text.ts'
+import { fitText, MIN_PHONE_SIZE, PROMPT_WIDTH, stackLines, wrapTerminalLines } from './text.ts'
 import type { TerminalLine } from './text.ts'
 
 const { box, lines } = defineProps<{ box: Box; lines: readonly TerminalLine[] }>()
 
 const TONES = { command: 'white', output: 'white', error: 'bad', success: 'good', changed: 'gold' } as const
+const textWidth = computed(() => box.width - 44)
+/** A phone's narrow terminal wraps the lines that would become too small to read. */
+const shown = computed(() =>
+  box.width <= PORTRAIT_WIDTH ? wrapTerminalLines(lines, textWidth.value, MIN_PHONE_SIZE) : lines,
+)
 /** All the lines of a snippet shrink together, so that its indentation stays aligned. */
 const size = computed(() =>
-  lines.length < 4
+  shown.value.length < 4
     ? 26
-    : Math.min(...lines.map(({ text }) => fitText(text, { size: 25, width: box.width - 44, mono: true }).size)),
+    : Math.min(
+        Math.floor((box.height - 10) / shown.value.length),
+        ...shown.value.map(({ text }) => fitText(text, { size: 25, width: textWidth.value, mono: true }).size),
+      ),
 )
 const rows = computed(() =>
   stackLines(
-    lines.map(({ text, kind = 'output' }) => ({
+    shown.value.map(({ text, kind = 'output' }) => ({
       text,
       tone: TONES[kind],
       regular: kind !== 'changed',
-      indent: kind === 'command' ? 32 : 0,
-      size: kind === 'changed' && lines.length < 3 ? 32 : size.value,
+      indent: kind === 'command' ? PROMPT_WIDTH : 0,
+      size: kind === 'changed' && shown.value.length < 3 ? 32 : size.value,
     })),
     // Descenders need more room under the last line than capitals do above the first.
     { ...box, y: box.y + 2, height: box.height - 10 },
@@ -35,7 +44,7 @@ const rows = computed(() =>
     <rect v-bind="box" rx="14" fill="var(--terminal)" />
     <template v-for="({ indent, ...row }, i) in rows" :key="i">
       <KitText v-if="indent" text="$" :x="box.x + 24" :y="row.y" :size="26" anchor="start" tone="gold" mono regular />
-      <KitText v-bind="row" :x="box.x + 24 + indent" :width="box.width - 44 - indent" anchor="start" mono />
+      <KitText v-bind="row" :x="box.x + 24 + indent" :width="textWidth - indent" anchor="start" mono />
       <!-- Separates the lines in the text that assistive technology reads. -->
       {{ ' ' }}
     </template>

@@ -162,8 +162,7 @@ function landscapeLayout(order: readonly string[], options: LayoutOptions): Scen
 
 function portraitLayout(order: readonly string[], options: LayoutOptions): SceneLayout {
   const { heightOf = () => 160, footer = 104, commandWidth } = options
-  // Three sites are scaled down to the screen's height, which leaves room for a wider canvas.
-  const [width, gap] = order.length === 3 ? [1.2 * PORTRAIT_WIDTH, 28] : [PORTRAIT_WIDTH, 36]
+  const [width, gap] = [PORTRAIT_WIDTH, 36]
   let y = 0
   const boxes = order.map((site, i) => {
     const isThird = order.length === 3 && i === 1
@@ -183,7 +182,7 @@ function portraitLayout(order: readonly string[], options: LayoutOptions): Scene
   }
   // The result comes first, because a short screen may have to scroll to what is last.
   const result = { x: 0, y: y - gap + 12, width, height: footer }
-  const command = { ...result, y: result.y + footer + 6, height: commandWidth === 0 ? 0 : footer }
+  const command = { ...result, y: result.y + footer + 6, height: commandWidth === 0 ? 0 : Math.max(footer, 130) }
   const height = command.y + command.height
   return {
     width,

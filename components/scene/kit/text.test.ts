@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { fitText, measureText } from './text.ts'
+import { fitText, wrapTerminalLines, measureText } from './text.ts'
 
 it('tries wrapping first, then a smaller font, then truncation', () => {
   const text = 'control-plane-paris1'
@@ -24,4 +24,14 @@ it('never exceeds the width or the number of lines', () => {
     }),
     { seed: 1 },
   )
+})
+
+it('wraps a long command under its prompt, and leaves alone the lines that fit', () => {
+  const fitting = [{ text: '  attributes: zone', kind: 'changed' }, { text: '' }] as const
+  const command = { text: 'etcdutl snapshot restore sauvegarde.db', kind: 'command' } as const
+  expect(wrapTerminalLines([command, ...fitting], 500, 20)).toEqual([
+    { text: 'etcdutl snapshot restore', kind: 'command' },
+    { text: '  sauvegarde.db', kind: 'output' },
+    ...fitting,
+  ])
 })

@@ -25,6 +25,9 @@ interface FitOptions {
 
 /** Text that does not fit at this size is cut. */
 const MIN_SIZE = 16
+/** 12 px on an upright phone, where a canvas of `PORTRAIT_WIDTH` takes the whole screen. */
+export const MIN_PHONE_SIZE = 20
+export const PROMPT_WIDTH = 32
 const MONO_ADVANCE_EM = 0.632
 
 export const measureText = (text: string, size: number, mono = false): number =>
@@ -43,6 +46,22 @@ export function fitText(text: string, { size, width, lines = 1, mono }: FitOptio
   const rows = wrap([...text], fits)
   if (rows.length > lines) rows[lines - 1] = `${wrap([...rows[lines - 1]], line => fits(`${line}…`))[0]}…`
   return { size: smallest, lines: rows.slice(0, lines) }
+}
+
+/** Breaks lines at spaces so that they fit `width` at `size`. Continuations are indented. */
+export function wrapTerminalLines(lines: readonly TerminalLine[], width: number, size: number): TerminalLine[] {
+  return lines.flatMap(({ text, kind }) => {
+    const rows: string[] = []
+    // Only the first row of a command has a prompt.
+    const fits = (row: string) =>
+      measureText(row, size, true) <= width - (kind === 'command' && rows.length === 1 ? PROMPT_WIDTH : 0)
+    for (const word of text.match(/\s*\S+/g) ?? ['']) {
+      if (rows.length === 0) rows.push(word)
+      else if (fits(rows.at(-1) + word)) rows[rows.length - 1] += word
+      else rows.push(`  ${word.trimStart()}`)
+    }
+    return rows.map((row, i) => ({ text: row, kind: i > 0 && kind === 'command' ? 'output' : kind }))
+  })
 }
 
 /** Gives each line the y of its middle, centring the block in the box. */

@@ -222,7 +222,7 @@ function placeWorkloads(
     const workloadPods = pods.filter(pod => pod.workload === name)
     if (workloadPods.length === 0) continue
     const width = Math.min(
-      workloadPods.length * row.height,
+      workloadPods.length * (portrait ? 48 : row.height),
       Math.max(row.width / 2.2, row.width - WORKLOAD_SIZE.labelWidth),
     )
     const [left, box] = splitLeft(row, width)
