@@ -51,13 +51,13 @@ function download(): void {
     </header>
     <AuditTable
       v-if="table.atRisk.length > 0"
-      :zones="report.zones"
+      :zones="table.columns"
       :rows="table.atRisk.slice(0, MAX_ROWS)"
       @show="emit('show', $event)"
     />
     <div class="audit-row folds">
       <AuditFold v-for="{ rows, label } in folds" :key="label" :label="label">
-        <AuditTable :zones="report.zones" :rows="rows" @show="emit('show', $event)" />
+        <AuditTable :zones="table.columns" :rows="rows" @show="emit('show', $event)" />
       </AuditFold>
       <AuditFold v-if="report.alreadyBroken.length > 0" :label="`Déjà en panne : ${report.alreadyBroken.length}`">
         <p v-for="(workload, i) in report.alreadyBroken" :key="i">{{ brokenText(workload) }}</p>

@@ -4,13 +4,13 @@
  */
 import { plural } from '../kernel/plural.ts'
 import { majorityOf } from '../worlds/platform/rules.ts'
-import type { Cause } from './causes.ts'
 import { CAVEATS, caveatsWhere } from './caveats.ts'
 import type { Caveat } from './caveats.ts'
+import { groupBy } from './group-by.ts'
 import type { Product } from './products.ts'
-import { matches } from './traits.ts'
-import type { ApplicationReport, Outcome, ReadyPod, Verdict, Workload, WorkloadId, WorkloadReport } from './types.ts'
-import { countBySiteText, isStopped, lossText, summaryOf } from './wording.ts'
+import { isEssential, matches } from './traits.ts'
+import type { ApplicationReport, ReadyPod, Verdict, Workload, WorkloadId, WorkloadReport } from './types.ts'
+import { countBySiteText, durationText, isStopped, keyOf, lossText, summaryOf } from './wording.ts'
 import { appendCaveats } from './workload-report.ts'
 import type { AssessedWorkload, PodCounts } from './workload-report.ts'
 
@@ -21,10 +21,17 @@ export interface ApplicationContext {
   readonly controlPlaneObstacle?: 'api' | 'controllers'
   readonly storageSurvives: boolean
   /** Every workload of the cluster, among which operators are looked for. */
-  readonly all: readonly AssessedWorkload[]
+  readonly all: Members
 }
 
-type Finding = Omit<Verdict, 'caveats'> & { readonly summary: string; readonly caveats?: readonly Caveat[] }
+interface Finding extends Omit<Verdict, 'caveats'> {
+  readonly summary: string
+  readonly caveats?: readonly Caveat[]
+  /** An outage that its own pods do not show. */
+  readonly outageSeconds?: number
+}
+
+type Members = readonly AssessedWorkload[]
 
 /** These are about replacing pods, as are those with `onlyIfPodsLost`: surviving members do not care. */
 const REPLACEMENT_CAVEATS: readonly Caveat[] = ['order', 'partial', 'mismatch']
@@ -42,14 +49,9 @@ export function applicationIdOf(workload: Workload): WorkloadId {
   }
 }
 
-export function groupApplications(workloads: readonly AssessedWorkload[]): AssessedWorkload[][] {
-  const groups = new Map<string, AssessedWorkload[]>()
-  for (const member of workloads) {
-    const key = Object.values(applicationIdOf(member.workload)).join('/')
-    groups.set(key, [...(groups.get(key) ?? []), member])
-  }
-  return [...groups.values()]
-}
+export const groupApplications = (workloads: Members) => [
+  ...groupBy(workloads, ({ workload }) => keyOf(applicationIdOf(workload))).values(),
+]
 
 export function toApplication(report: WorkloadReport, isPlatform: boolean, unit = ['pod', 'pods']): ApplicationReport {
   const { namespace, kind, name, desired, outcome, cause, caveats, reason } = report
@@ -58,14 +60,14 @@ export function toApplication(report: WorkloadReport, isPlatform: boolean, unit 
 }
 
 export function assessApplication(
-  members: readonly AssessedWorkload[],
+  members: Members,
   context: ApplicationContext,
 ): { application: ApplicationReport; workloads: WorkloadReport[] } {
   const [{ workload, report }] = members
   const product = productOf(workload)
   if (product === undefined)
     return { application: toApplication(report, workload.role !== 'application'), workloads: [report] }
-  const { summary, ...verdict } = judge(product, members, context)
+  const { summary, outageSeconds = 0, ...verdict } = judge(product, members, context)
   const description = describe(product, members, context)
   return {
     application: {
@@ -83,28 +85,37 @@ export function assessApplication(
         readyAtEnd: counts.atEnd,
         readyAtBest: member.readyAtBest ?? counts.atEnd,
       }),
-      outageSeconds: isStopped(verdict) ? null : member.outageSeconds,
+      outageSeconds:
+        isStopped(verdict) || member.outageSeconds === null ? null : Math.max(outageSeconds, member.outageSeconds),
     })),
   }
 }
 
-const votersOf = (members: readonly AssessedWorkload[]) =>
-  members.filter(({ workload }) => workload.membership?.isVoter)
-const copiesOf = (members: readonly AssessedWorkload[]) =>
-  members.filter(({ workload }) => workload.membership?.holdsData)
-const podsOf = (members: readonly AssessedWorkload[]) => members.flatMap(({ workload }) => workload.pods)
-const sum = (members: readonly AssessedWorkload[], key: keyof PodCounts) =>
+const votersOf = (members: Members) => members.filter(({ workload }) => workload.membership?.isVoter)
+const copiesOf = (members: Members) => members.filter(({ workload }) => workload.membership?.holdsData)
+const podsOf = (members: Members) => members.flatMap(({ workload }) => workload.pods)
+export const sum = (members: Members, key: keyof PodCounts) =>
   members.reduce((total, { counts }) => total + counts[key], 0)
 
-function judge(product: Product, members: readonly AssessedWorkload[], context: ApplicationContext) {
+function judge(product: Product, members: Members, context: ApplicationContext): Finding & Verdict {
   const [voters, copies] = [votersOf(members), copiesOf(members)]
   const memberCaveats = [...new Set(members.flatMap(({ report }) => report.caveats))]
   const hasLosses = sum(members, 'afterLoss') < sum(members, 'before')
   const counted = voters.length > 0 ? voters : members
   const countText = `${sum(counted, 'afterLoss')} sur ${sum(counted, 'desired')}`
+  // Otherwise, one broker left of three would read like two.
+  const summaryCount =
+    product.copyNouns && 2 * sum(copies, 'afterLoss') < sum(copies, 'desired')
+      ? `${plural(sum(copies, 'afterLoss'), ...product.copyNouns)} sur ${sum(copies, 'desired')}`
+      : countText
   const findings = [
-    checkCopies(copies, memberCaveats),
-    checkQuorum(product, members, context, memberCaveats),
+    checkCopies(product, copies, context),
+    checkQuorum(product, members, context),
+    ...(product.essentials ?? []).map(essential => {
+      const { cause, summary } = essential
+      const group = members.filter(({ workload }) => isEssential(essential, workload.traits))
+      return checkCount(group, 1, { cause, summary, reason: `Il ne reste ${summary}.` })
+    }),
     checkPrimary(product, members, context),
   ].filter(finding => finding !== undefined)
   const finding: Finding = findings.find(isStopped) ??
@@ -112,7 +123,7 @@ function judge(product: Product, members: readonly AssessedWorkload[], context: 
       outcome: 'serving',
       cause: 'none',
       summary: hasLosses
-        ? `${countText}${product.promotedBy && voters.length === 0 ? ', primaire intact' : ''}`
+        ? `${summaryCount}${product.promotedBy && voters.length === 0 ? ', primaire intact' : ''}`
         : 'pas touchée',
       reason: voters.length > 0 && hasLosses ? `Garde la majorité de ses voix : ${countText}.` : 'Reste en service.',
     }
@@ -139,7 +150,7 @@ function judge(product: Product, members: readonly AssessedWorkload[], context: 
       summary: 'non évalué',
       caveats,
       reason: appendCaveats('Non évalué.', caveats),
-    } as const
+    }
   const doubt = caveats.map(caveat => CAVEATS[caveat].short).find(Boolean) ?? 'sous condition'
   return {
     ...finding,
@@ -149,70 +160,85 @@ function judge(product: Product, members: readonly AssessedWorkload[], context: 
   }
 }
 
-/** Too few members are left: whether enough of them return by themselves, after a person acts, or never. */
-function outcomeOfOutage(members: readonly AssessedWorkload[], needed: number, caveats: readonly Caveat[]): Outcome {
-  if (sum(members, 'atEnd') >= needed) return 'recovers'
-  return sum(members, 'afterFencing') >= needed && !caveats.includes('storage') ? 'manual' : 'down'
+/** If too few members are left: whether enough of them return by themselves, after a person acts, or never. */
+function checkCount(group: Members, needed: number, loss: Omit<Finding, 'outcome'>): Finding | undefined {
+  if (sum(group, 'before') < needed || sum(group, 'afterLoss') >= needed) return undefined
+  const finding = group.some(({ report }) => report.cause === 'storage-down') ? STORAGE_DOWN : loss
+  if (sum(group, 'atEnd') >= needed) return { ...RESTART, cause: finding.cause }
+  const mayLackVolumes = group.some(({ report }) => report.caveats.includes('storage'))
+  return { ...finding, outcome: sum(group, 'afterFencing') >= needed && !mayLackVolumes ? 'manual' : 'down' }
 }
 
-function checkCopies(copies: readonly AssessedWorkload[], caveats: readonly Caveat[]): Finding | undefined {
-  if (sum(copies, 'before') === 0 || sum(copies, 'afterLoss') > 0) return undefined
-  if (copies.some(({ report }) => report.cause === 'storage-down'))
-    return {
-      outcome: 'down',
+const STORAGE_DOWN = {
+  cause: 'storage-down',
+  summary: 'stockage arrêté',
+  reason: 'Ses volumes ne répondent plus.',
+} as const
+const RESTART = {
+  outcome: 'recovers',
+  summary: 'coupure',
+  reason: 'S’arrête, puis ses membres redémarrent.',
+  caveats: ['rejoin'],
+} as const
+
+function checkCopies({ minCopyNodes = 0 }: Product, copies: Members, { site, siteOfPod }: ApplicationContext) {
+  const countNodes = (pods: readonly ReadyPod[]) => new Set(pods.map(pod => pod.node)).size
+  const left = countNodes(podsOf(copies).filter(pod => siteOfPod(pod) !== site))
+  const total = countNodes(podsOf(copies)) + sum(copies, 'desired') - sum(copies, 'before')
+  if (left > 0 && left < minCopyNodes && total > minCopyNodes)
+    return checkCount(copies, sum(copies, 'afterLoss') + 1, {
       cause: 'storage-down',
-      summary: 'stockage arrêté',
-      reason: 'Ses volumes ne répondent plus.',
-    }
-  const outcome = outcomeOfOutage(copies, 1, caveats)
-  if (outcome === 'recovers') return { outcome, cause: 'copies', ...RESTART }
+      summary: `trop peu de copies : ${left} nœud sur ${total}`,
+      reason: `Les données ne restent que sur ${left} nœud. Il en faut ${minCopyNodes}, sauf si min_size a été abaissé.`,
+    })
   const areVolumesLost = copies.every(({ report }) => report.lostVolumes >= report.lostPods)
-  const summary = areVolumesLost ? 'toutes les copies perdues' : 'toutes les instances perdues'
-  return { outcome, cause: 'copies', summary, reason: 'Aucune instance qui porte les données ne reste en service.' }
+  return checkCount(copies, 1, {
+    cause: 'copies',
+    summary: areVolumesLost ? 'toutes les copies perdues' : 'toutes les instances perdues',
+    reason: 'Aucune instance qui porte les données ne reste en service.',
+  })
 }
 
-const RESTART = { summary: 'coupure', reason: 'S’arrête, puis ses membres redémarrent.', caveats: ['rejoin'] } as const
+/** Only a namespace's sole installation is taken for the one that these members use. */
+function findExternalVoters({ externalVoters }: Product, [{ workload: member }]: Members, all: Members): Members {
+  const installations = groupApplications(
+    all.filter(
+      ({ workload }) => workload.namespace === member.namespace && productOf(workload)?.name === externalVoters,
+    ),
+  )
+  return installations.length === 1 ? installations[0] : []
+}
 
-function checkQuorum(
-  product: Product,
-  members: readonly AssessedWorkload[],
-  context: ApplicationContext,
-  caveats: readonly Caveat[],
-): Finding | undefined {
-  const voters = votersOf(members)
+function checkQuorum(product: Product, members: Members, context: ApplicationContext): Finding | undefined {
+  const isExternal = product.externalVoters !== undefined && votersOf(members).length === 0
+  const voters = isExternal ? findExternalVoters(product, members, context.all) : votersOf(members)
   const [total, left] = [sum(voters, 'desired'), sum(voters, 'afterLoss')]
   const needed = majorityOf(total)
   if (total === 0 || left >= needed) return undefined
   if (left === sum(voters, 'before'))
     return { outcome: 'conditional', cause: 'unready', summary: 'déjà sans quorum', reason: 'N’a déjà plus de quorum.' }
-  const cause: Cause = voters.some(({ report }) => report.cause === 'storage-down')
-    ? 'storage-down'
-    : (product.quorumCause ?? 'quorum')
-  const outcome = outcomeOfOutage(voters, needed, caveats)
-  if (outcome === 'recovers') return { outcome, cause, ...RESTART }
-  const reason = `Il reste ${left} voix sur ${total}, il en faut ${needed}.`
-  if (product.promotedBy !== 'voters') return { outcome, cause, summary: `quorum perdu : ${left} sur ${total}`, reason }
+  const reason = `Il reste ${left} voix sur ${total}${isExternal ? ` au ${product.externalVoters} de son namespace` : ''}, il en faut ${needed}.`
+  const loss = { cause: product.quorumCause ?? 'quorum', summary: `quorum perdu : ${left} sur ${total}`, reason }
+  // If the quorum is already lost, the loss of the site only makes it worse.
+  const finding = checkCount(voters, needed, loss) ?? { ...loss, outcome: 'down' }
+  if (product.promotedBy !== 'voters' || !isStopped(finding)) return finding
   const keepsPrimary = !mayLosePrimary(members, context)
   return {
     outcome: keepsPrimary ? 'degraded' : 'manual',
-    cause,
+    cause: finding.cause,
     summary: `pas de bascule : ${left} sur ${total}`,
     reason: `${reason} ${keepsPrimary ? 'Le primaire reste en service.' : 'Si le primaire est sur ce site, rien ne le remplace.'}`,
   }
 }
 
 /** If no label shows the primary, it may be any copy. */
-function mayLosePrimary(members: readonly AssessedWorkload[], { site, siteOfPod }: ApplicationContext): boolean {
+function mayLosePrimary(members: Members, { site, siteOfPod }: ApplicationContext): boolean {
   const pods = podsOf(copiesOf(members))
   const primaries = pods.filter(pod => pod.isPrimary)
   return (primaries.length > 0 ? primaries : pods).some(pod => siteOfPod(pod) === site)
 }
 
-function checkPrimary(
-  product: Product,
-  members: readonly AssessedWorkload[],
-  context: ApplicationContext,
-): Finding | undefined {
+function checkPrimary(product: Product, members: Members, context: ApplicationContext): Finding | undefined {
   const { promotedBy } = product
   const obstacle = promotedBy === 'operator' ? context.controlPlaneObstacle : undefined
   if (promotedBy === 'api' && context.controlPlaneObstacle === 'api') {
@@ -231,25 +257,32 @@ function checkPrimary(
       summary: obstacle === 'api' ? 'pas de bascule sans API' : 'pas de bascule',
     }
   const operators = context.all.filter(({ workload }) => matches(product.operator, workload.traits))
-  if (operators.length > 0 && sum(operators, 'atEnd') === 0)
+  const returning = operators.filter(({ counts }) => counts.atEnd > 0)
+  if (promotedBy === 'operator' && operators.length > 0 && returning.length === 0)
     return { ...noFailover, cause: 'primary', summary: 'pas de bascule sans opérateur' }
-  const waitsForOperator = operators.length > 0 && sum(operators, 'afterLoss') === 0
+  const awaited = sum(operators, 'afterLoss') === 0 ? returning.at(0)?.report : undefined
+  const outageSeconds = awaited?.outageSeconds ?? 0
+  const delay = awaited ? ` après environ ${durationText(outageSeconds)}, au retour de l’opérateur` : ''
   return {
     outcome: 'recovers',
     cause: 'election',
-    summary: waitsForOperator ? 'bascule au retour de l’opérateur' : 'bascule du primaire',
-    reason: 'Un réplica est promu. Si la réplication est asynchrone, les dernières écritures sont perdues.',
+    outageSeconds,
+    summary: awaited ? `bascule après ${durationText(outageSeconds)}` : 'bascule du primaire',
+    reason: `Un réplica prend le relais${delay}. Si la réplication est asynchrone, les dernières écritures sont perdues.`,
     caveats: [
-      ...caveatsWhere({ owner: promotedBy === 'operator' && operators.length === 0 }),
-      ...(waitsForOperator ? operators.flatMap(({ report }) => report.caveats) : []),
+      ...caveatsWhere({
+        'owner': promotedBy === 'operator' && operators.length === 0,
+        'primary-service': promotedBy === 'voters' && product.operator !== undefined && returning.length === 0,
+      }),
+      ...(awaited?.caveats ?? []),
     ],
   }
 }
 
-function describe(product: Product, members: readonly AssessedWorkload[], { siteOfPod }: ApplicationContext): string {
+function describe(product: Product, members: Members, { siteOfPod }: ApplicationContext): string {
   const { voterNouns = ['voix', 'voix'], copyNouns } = product
   const [voters, copies] = [votersOf(members), copiesOf(members)]
-  const placeOf = (group: readonly AssessedWorkload[]) => `(${countBySiteText(podsOf(group).map(siteOfPod))})`
+  const placeOf = (group: Members) => `(${countBySiteText(podsOf(group).map(siteOfPod))})`
   const primary = podsOf(members).find(pod => pod.isPrimary)
   const parts = [
     voters.length > 0 && `${plural(sum(voters, 'desired'), ...voterNouns)} ${placeOf(voters)}`,

@@ -148,13 +148,17 @@ describe('a workload', () => {
     ])
   })
 
-  it('is set apart if it is already down', () => {
+  it('is set apart if it is already down, but stays among the workloads', () => {
     const [controller, pod] = webDeployment({}, ['a'])
     expect(
       auditCluster(setupOf([...NODES, controller, { ...pod, ...NOT_READY }, ...otherDeployment({}, ['a', 'b'])])),
     ).toMatchObject({
       survives: true,
       alreadyBroken: [{ name: 'web', ready: 0, desired: 1 }],
+      zones: Array(3).fill({
+        applications: [{ name: 'other' }],
+        workloads: [{ name: 'web', outcome: 'down', cause: 'unready', readyAtEnd: 0 }, { name: 'other' }],
+      }),
     })
   })
 

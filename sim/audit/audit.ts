@@ -8,7 +8,7 @@ import { assessApplication, groupApplications, toApplication } from './applicati
 import type { ApplicationContext } from './applications.ts'
 import { caveatsWhere } from './caveats.ts'
 import { assessControlPlane, auditIsolation } from './control-plane.ts'
-import { createVolumeAssessor, findBlockedWorkloads, findInterrupted, findInterruptedWebhooks } from './dependencies.ts'
+import { findBlockedWorkloads, findInterrupted, findInterruptedWebhooks } from './dependencies.ts'
 import { failoverOf } from './infrastructure.ts'
 import { checkCount, LIMITS } from './input/limits.ts'
 import { listNotes } from './notes.ts'
@@ -17,9 +17,10 @@ import { searchOrders } from './search.ts'
 import { listSites, listSiteSetups, nodeNamesOn, nodesWithoutSite, siteOfNode } from './sites.ts'
 import { compareZones, listFindings } from './summary.ts'
 import type { Report, Setup, Workload, ZoneReport } from './types.ts'
-import { isStopped, sortWorstFirst } from './wording.ts'
+import { createVolumeAssessor, findStorageOutages } from './volumes.ts'
+import { isStopped, keyOf, sortWorstFirst } from './wording.ts'
 import { assessWorkload } from './workload-report.ts'
-import type { AssessedWorkload } from './workload-report.ts'
+import type { AssessedWorkload, LossContext } from './workload-report.ts'
 
 /** @param onProgress receives the share of the simulations done so far */
 export function auditCluster(setup: Setup, onProgress?: (share: number) => void): Report {
@@ -71,8 +72,10 @@ export function auditSite(setup: Setup, site: string, onProgress?: (share: numbe
   })
   function caveatsOf({ caveats, pods, role, kind }: Workload, i: number) {
     const volumes = pods.flatMap(pod => pod.volumes)
+    const unplacedVolumes = volumes.filter(volume => assessVolume(volume) === 'unknown')
     const placementCaveats = caveatsWhere({
-      'storage': volumes.some(volume => assessVolume(volume) === 'unknown'),
+      'one-replica': unplacedVolumes.some(volume => volume.hasOneReplica),
+      'storage': unplacedVolumes.length > 0,
       'moved-volume': failoverOf(setup) !== 'none' && volumes.some(volume => volume.affinity),
       'dns': lostDns.length > 0 && role !== 'dns',
       'ingress': lostIngresses.length > 0 && role === 'application',
@@ -85,7 +88,7 @@ export function auditSite(setup: Setup, site: string, onProgress?: (share: numbe
       caveat => caveat !== 'storage' || !storageSurvives,
     )
   }
-  const assessAll = (stoppedDrivers: readonly RegExp[]) =>
+  const assessAll = (storageOutages: LossContext['storageOutages']) =>
     workloads.map((workload, i) =>
       assessWorkload(
         workload,
@@ -94,7 +97,7 @@ export function auditSite(setup: Setup, site: string, onProgress?: (share: numbe
           caveats: caveatsOf(workload, i),
           lostNodes,
           isVolumeLost: volume => assessVolume(volume) === 'lost',
-          isVolumeStopped: ({ csiDriver }) => stoppedDrivers.some(pattern => pattern.test(csiDriver)),
+          storageOutages,
           blockedBy: blocked.get(i),
           isOnlySite: lostNodes.size === nodes.length,
           isDatabase: workload.name === database?.workload,
@@ -110,25 +113,31 @@ export function auditSite(setup: Setup, site: string, onProgress?: (share: numbe
     controlPlaneObstacle: api === 'down' ? 'api' : controlPlane.cause === 'controllers' ? 'controllers' : undefined,
   })
 
-  // Storage systems are judged first, because the pods that mount their volumes stop with them.
-  const withStorageUp = assessAll([])
-  const stoppedStorage = groupApplications(withStorageUp)
-    .filter(
-      members => csiDriverOf(members) && isStopped(assessApplication(members, contextOf(withStorageUp)).application),
-    )
-    .map(members => csiDriverOf(members)!)
-  const all = stoppedStorage.length > 0 ? assessAll(stoppedStorage) : withStorageUp
-  const webhookBackends = webhooks.flatMap(({ backends }) => backends.map(i => workloads[i]))
-  function dependencyOf(members: readonly AssessedWorkload[]): string | undefined {
-    const [{ workload, counts }] = members
-    if (lostDns.includes(workload)) return 'le DNS'
-    if (lostIngresses.includes(workload)) return 'l’ingress'
-    if (webhookBackends.includes(workload) && counts.afterLoss === 0) return 'un webhook d’admission'
-    return stoppedStorage.includes(csiDriverOf(members)!) ? 'le stockage' : undefined
+  // Pods stop with what serves their volumes, which may be a file server whose own volume is on Ceph or Longhorn.
+  let all = assessAll(new Map())
+  let storageOutages = findStorageOutages(contextOf(all))
+  if (storageOutages.size > 0) {
+    storageOutages = findStorageOutages(contextOf(assessAll(storageOutages)))
+    all = assessAll(storageOutages)
   }
-  const assessed = groupApplications(all)
-    .filter(members => !members.every(isAlreadyDown))
-    .map(members => ({ ...assessApplication(members, contextOf(all)), dependency: dependencyOf(members) }))
+  const stoppedStorage = new Set([...storageOutages.values()].flat().map(keyOf))
+  const webhookBackends = webhooks.flatMap(({ backends }) => backends.map(i => workloads[i]))
+  function assessGroup(members: readonly AssessedWorkload[]) {
+    const [{ workload, counts }] = members
+    const { application, workloads: reports } = assessApplication(members, contextOf(all))
+    const isStorage = workload.membership?.product.csiDriver !== undefined && isStopped(application)
+    const dependency = Object.entries({
+      'le DNS': lostDns.includes(workload),
+      'l’ingress': lostIngresses.includes(workload),
+      'un webhook d’admission': webhookBackends.includes(workload) && counts.afterLoss === 0,
+      'le stockage': isStorage || reports.some(report => stoppedStorage.has(keyOf(report))),
+    }).find(([, applies]) => applies)?.[0]
+    // What is already down is not blamed on the loss, but programs still find it among the workloads.
+    return members.every(isAlreadyDown)
+      ? { applications: [], reports: members.map(({ report }) => report) }
+      : { applications: [{ ...application, dependency }], reports }
+  }
+  const assessed = groupApplications(all).map(assessGroup)
   const formReports = form ? simulateFormProducts(form, site).map(({ report }) => report) : []
   return {
     zone: site,
@@ -137,14 +146,12 @@ export function auditSite(setup: Setup, site: string, onProgress?: (share: numbe
     apiReason,
     controlPlane,
     applications: sortWorstFirst([
-      ...assessed.map(({ application, dependency }) => ({ ...application, dependency })),
+      ...assessed.flatMap(each => each.applications),
       ...formReports.map(report => toApplication(report, false, ['machine', 'machines'])),
     ]),
-    workloads: sortWorstFirst([...assessed.flatMap(each => each.workloads), ...formReports]),
+    workloads: sortWorstFirst([...assessed.flatMap(each => each.reports), ...formReports]),
   }
 }
-
-const csiDriverOf = ([{ workload }]: readonly AssessedWorkload[]) => workload.membership?.product.csiDriver
 
 const isAlreadyDown = ({ workload }: AssessedWorkload) =>
   workload.pods.length === 0 && !workload.caveats.includes('no-pods')

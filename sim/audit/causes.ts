@@ -39,7 +39,7 @@ const CAUSE_TEXTS = {
   },
   'storage-down': {
     title: 'Le stockage de ses volumes s’arrête',
-    remedy: 'Gardez hors de chaque site le quorum du stockage et une copie de chaque volume.',
+    remedy: 'Gardez hors de chaque site le quorum du stockage, ses serveurs et assez de copies de chaque volume.',
     slide: 'trois-classes',
   },
   'webhook': {

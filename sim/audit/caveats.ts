@@ -62,6 +62,18 @@ const RULES = {
   'moved-volume': { onlyIfPodsLost: true, text: 'Son volume doit suivre la VM sur l’autre site.' },
   'no-controller': { text: 'Son contrôleur manque dans l’export : le nombre de pods voulu est déduit.' },
   'storage': { short: 'selon le stockage', text: 'Rien ne dit que son stockage survit à la perte de ce site.' },
+  'one-replica': {
+    short: 'volume à une seule copie',
+    text: 'Son volume Longhorn n’a qu’une copie, peut-être sur ce site.',
+  },
+  'storage-return': {
+    short: 'stockage interrompu',
+    text: 'Son stockage s’interrompt, et son retour reste à vérifier.',
+  },
+  'primary-service': {
+    short: 'selon ses clients',
+    text: 'Sans son opérateur, le Service du primaire ne suit pas : seuls reviennent les clients qui interrogent les sentinelles.',
+  },
   'preemption': { text: 'La préemption, non simulée, peut évincer des pods au profit de pods prioritaires.' },
   'order': { text: 'Le résultat varie avec l’ordre des évictions et le choix des nœuds : voici le pire observé.' },
   'api-unknown': { text: 'Le calcul suppose que l’API survit.' },

@@ -12,11 +12,21 @@ it.each([
   ['dns', { 'app.kubernetes.io/name': 'coredns' }, {}],
   ['dns', {}, { containers: [{ image: 'rancher/hardened-coredns:v1' }] }],
   ['ingress', { 'app.kubernetes.io/name': 'ingress-nginx' }, {}],
-  ['ingress', { 'app.kubernetes.io/name': 'traefik' }, {}],
+  ['ingress', { 'app.kubernetes.io/name': 'rke2-traefik' }, {}],
+  ['ingress', { 'app.kubernetes.io/name': 'gateway' }, { containers: [{ image: 'kong:3.9' }] }],
+  ['ingress', { 'app.kubernetes.io/name': 'contour', 'app.kubernetes.io/component': 'envoy' }, {}],
+  ['ingress', { 'gateway.networking.k8s.io/gateway-name': 'public' }, {}],
 ])('follows %s, installed as %j %j', (caveat, labels, spec) => {
   const caveatsWith = (nodes: string[]) =>
     auditWebWithoutSiteA([...webDeployment(), ...provider(nodes, labels, spec)]).caveats
   expect([caveatsWith(['a']), caveatsWith(['a', 'b'])]).toEqual([[caveat], []])
+})
+
+it.each([
+  { 'app.kubernetes.io/name': 'nginx-ingress-controller', 'app.kubernetes.io/component': 'default-backend' },
+  { 'gateway.networking.k8s.io/gateway-name': 'waypoint', 'gateway.istio.io/managed': 'istio.io-mesh-controller' },
+])('does not take %j for an ingress', labels => {
+  expect(auditWebWithoutSiteA([...webDeployment(), ...provider(['a'], labels)]).caveats).toEqual([])
 })
 
 it.each(['kube-controller-manager', 'kube-scheduler'])('replaces nothing if no Ready %s survives', component => {
@@ -78,8 +88,11 @@ describe('an admission webhook on the lost site', () => {
     expect(auditWebWithoutSiteA(objects).outcome).toBe(outcome)
   })
 
-  it('leaves a doubt if only its pods are in the dump', () => {
-    const objects = [...webDeployment({}, ['a']), ...provider(['a'], {}, PINNED, 'kyverno-admission-controller')]
-    expect(auditWebWithoutSiteA(objects).caveats).toEqual(['webhook'])
+  it.each([
+    ['kyverno-admission-controller', {}],
+    ['istiod-1-24', { app: 'istiod' }],
+  ])('leaves a doubt if the dump has the pods of %s but no configuration', (name, labels) => {
+    const objects = [...webDeployment({}, ['a']), ...provider(['a'], labels, PINNED, name)]
+    expect(auditWebWithoutSiteA(objects)).toMatchObject({ outcome: 'conditional', caveats: ['webhook'] })
   })
 })

@@ -1,10 +1,9 @@
-/** Follows what workloads depend on during the loss of a site: controllers, webhooks, volumes, DNS and ingress. */
-import { matchesNodeSelector, toLabelMap } from '../worlds/platform/kubernetes/selectors.ts'
+/** Follows what workloads depend on during the loss of a site: controllers, webhooks, DNS and ingress. */
 import type { Cause } from './causes.ts'
 import { losesControllers } from './control-plane.ts'
 import { simulateLoss, startSimulation } from './site-loss.ts'
 import { nodeNamesOn } from './sites.ts'
-import type { Role, Setup, Volume, Webhook, Workload } from './types.ts'
+import type { Role, Setup, Webhook, Workload } from './types.ts'
 
 const losesAllPods = ({ pods }: Workload, lostNodes: ReadonlySet<string>) => pods.every(pod => lostNodes.has(pod.node))
 
@@ -55,19 +54,4 @@ export function findInterrupted(
       ? providers.filter(({ namespace, kind }) => namespace === provider.namespace && kind === provider.kind)
       : [provider]
   return providers.filter(provider => peersOf(provider).every(peer => losesAllPods(peer, lostNodes)))
-}
-
-/** `unknown`: nodes of both sides can mount the volume, which says nothing about where its data is. */
-export function createVolumeAssessor(setup: Setup, lostNodes: ReadonlySet<string>) {
-  const nodes = setup.cluster.nodes.map(({ name, ready, nodeFields }) => ({
-    name,
-    ready,
-    labels: toLabelMap(nodeFields.labels ?? {}),
-  }))
-  const [lost, survivors] = [true, false].map(isLost => nodes.filter(node => lostNodes.has(node.name) === isLost))
-  return ({ affinity, replicaNodes }: Volume): 'kept' | 'lost' | 'unknown' => {
-    if (replicaNodes) return survivors.some(node => node.ready && replicaNodes.includes(node.name)) ? 'kept' : 'lost'
-    if (affinity && !survivors.some(node => matchesNodeSelector(affinity, node))) return 'lost'
-    return affinity && !lost.some(node => matchesNodeSelector(affinity, node)) ? 'kept' : 'unknown'
-  }
 }

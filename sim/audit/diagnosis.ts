@@ -32,6 +32,8 @@ export interface SimulationResult extends ServingPodStats {
   readonly obstacleAfterFencing?: Cause
   /** Set if no running node could take any of its pods, whatever else happened. */
   readonly placementObstacle?: Cause
+  /** Its storage stops with the site, then returns. */
+  readonly waitsForStorage?: boolean
   readonly caveats: readonly Caveat[]
 }
 

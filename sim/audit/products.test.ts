@@ -4,17 +4,16 @@ import type { KafkaView } from '../worlds/kafka/view.ts'
 import {
   auditWebWithoutSiteA,
   auditWithoutSiteA,
-  extend,
   NODES,
   NOT_READY,
   setupOf,
-  webDeployment,
   withLabels,
 } from './cluster-test-support.ts'
 import { createExample, createVolume, createWorkload, mountClaim } from './example.ts'
 import { PRODUCTS } from './products.ts'
 import { replayLoss } from './replay.ts'
 import type { Answers } from './types.ts'
+import { durationText } from './wording.ts'
 
 type Shape = { kind?: string; name?: string; labels?: object; containers?: object[] }
 
@@ -24,12 +23,17 @@ const app = (name: string, component = '', others = {}) => ({
   'app.kubernetes.io/component': component,
   ...others,
 })
-const searchChart = (name: string) => ({
-  name,
-  env: [
-    { name: 'cluster.name', value: 'db' },
-    { name: 'node.roles', value: 'master,data,' },
-  ],
+const withEnv = (name: string, variables: Record<string, string>) => ({
+  containers: [{ name, env: Object.entries(variables).map(([key, value]) => ({ name: key, value })) }],
+})
+const searchChart = (name: string, roles = 'master,data,') =>
+  withEnv(name, { 'cluster.name': 'db', 'node.roles': roles })
+const eck = (roles: string) => ({
+  labels: {
+    'elasticsearch.k8s.elastic.co/cluster-name': 'db',
+    'elasticsearch.k8s.elastic.co/node-master': 'false',
+    ...Object.fromEntries(roles.split(',').map(role => [`elasticsearch.k8s.elastic.co/node-${role}`, 'true'])),
+  },
 })
 
 /** One pod on each of `nodes` ('aab': two on site A, one on B), each with a volume that stays on its site. */
@@ -48,19 +52,17 @@ const WITH_QUORUM: [string, Shape][] = [
   ['Kafka', { kind: 'StrimziPodSet', labels: { ...STRIMZI, 'strimzi.io/controller-role': 'true' } }],
   ['Kafka', { labels: app('kafka', 'controller-eligible') }],
   ['ZooKeeper', { containers: [{ image: 'registry.test/zookeeper:3.9' }] }],
-  [
-    'Elasticsearch',
-    {
-      labels: { 'elasticsearch.k8s.elastic.co/cluster-name': 'db', 'elasticsearch.k8s.elastic.co/node-master': 'true' },
-    },
-  ],
-  ['Elasticsearch', { containers: [searchChart('elasticsearch')] }],
+  ['Elasticsearch', eck('master')],
+  ['Elasticsearch', searchChart('elasticsearch')],
+  ['Elasticsearch', withEnv('elasticsearch', { 'cluster.name': 'db', 'node.master': 'true' })],
   ['Elasticsearch', { labels: app('elasticsearch', 'master') }],
   ['OpenSearch', { labels: { 'opster.io/opensearch-cluster': 'db', 'opensearch.role': 'cluster_manager' } }],
-  ['OpenSearch', { containers: [searchChart('opensearch')] }],
+  ['OpenSearch', searchChart('opensearch')],
   ['OpenSearch', { labels: app('opensearch', 'master') }],
   ['Galera', { labels: app('percona-xtradb-cluster', 'pxc') }],
+  ['Galera', { containers: [{ image: 'mariadb:11.4', ports: [{ containerPort: 4567 }] }] }],
   ['MongoDB', { labels: app('mongodb', 'mongodb') }],
+  ['MongoDB', { name: 'db-data', labels: app('mongodb-sharded', 'shardsvr') }],
   ['MongoDB', { containers: [{ name: 'mongod' }, { name: 'mongodb-agent' }] }],
   ['RabbitMQ', { labels: app('db', 'rabbitmq') }],
   ['Redis Sentinel', { labels: app('redis', 'node'), containers: [{ name: 'redis' }, { name: 'sentinel' }] }],
@@ -79,6 +81,11 @@ const WITH_PRIMARY: [Shape, string][] = [
     'postgres-operator.crunchydata.com/role',
   ],
 ]
+const SPOTAHOME = {
+  labels: { 'app.kubernetes.io/part-of': 'redis-failover', 'redisfailovers.databases.spotahome.com/name': 'db' },
+  containers: [{ name: 'redis' }, { name: 'sentinel' }],
+}
+const PINNED = { nodeSelector: { 'kubernetes.io/hostname': 'a' } }
 const LONGHORN = { labels: { app: 'longhorn-manager' } }
 const PROMETHEUS = { labels: app('prometheus') }
 
@@ -86,6 +93,7 @@ it('has an example of every product of the table', () => {
   const examples = [
     ...WITH_QUORUM.map(([, shape]) => shape),
     ...WITH_PRIMARY.map(([shape]) => shape),
+    SPOTAHOME,
     LONGHORN,
     PROMETHEUS,
   ]
@@ -129,16 +137,77 @@ it('stops Kafka when its controllers survive but no broker does', () => {
   expect(verdictOf([...pool('abb', 'c', 'controller'), ...pool('ab', 'k', 'broker')]).caveats).toEqual(['min-isr'])
 })
 
+it('does not count the controllers of Bitnami’s Kafka as brokers if they say that they are not', () => {
+  const controllers = {
+    labels: app('kafka', 'controller-eligible'),
+    ...withEnv('kafka', { KAFKA_CFG_PROCESS_ROLES: 'controller' }),
+  }
+  const brokers = members('aa', { name: 'brokers', labels: app('kafka', 'broker') })
+  expect(verdictOf([...members('abb', controllers), ...brokers]).outcome).toBe('down')
+})
+
+it.each([
+  ['aab', 'down'],
+  ['abb', 'conditional'],
+])('with the ZooKeeper of its namespace on %s, Kafka is %s', (nodes, outcome) => {
+  const zooKeeper = members(nodes, { name: 'zk', labels: app('zookeeper', 'zookeeper') })
+  expect(verdictOf([...members('bbb', { labels: app('kafka', 'kafka') }), ...zooKeeper]).outcome).toBe(outcome)
+})
+
 it('does not clear the coordinating nodes of Elasticsearch with its masters', () => {
-  const labels = (isMaster: string) => ({
-    'elasticsearch.k8s.elastic.co/cluster-name': 'db',
-    'elasticsearch.k8s.elastic.co/node-master': isMaster,
-  })
-  const objects = [
-    ...members('bbb', { labels: labels('true') }),
-    ...members('aa', { name: 'web', labels: labels('false') }),
-  ]
+  const objects = [...members('bbb', eck('master')), ...members('aa', { name: 'web', ...eck('ingest') })]
   expect(auditWebWithoutSiteA(objects).outcome).toBe('down')
+})
+
+describe.each([eck, (roles: string) => searchChart('elasticsearch', roles)])('Elasticsearch (%#)', shapeOf => {
+  it.each([
+    ['master', 'master,voting_only,data', 'down', 'platform'],
+    ['master,voting_only', 'master,data', 'serving', 'elasticsearch'],
+    ['data_hot', 'master,data_content,data_warm', 'down', 'platform'],
+    ['data_content', 'master,data_hot', 'down', 'platform'],
+    ['data_hot', 'master,data', 'conditional', 'elasticsearch'],
+  ])('with %s on the lost site and %s elsewhere is %s, and is replayed in %s', (lost, kept, outcome, world) => {
+    const objects = [...members('a', { name: 'lost', ...shapeOf(lost) }), ...members('bb', shapeOf(kept))]
+    const verdict = verdictOf(objects)
+    expect([verdict.outcome, replayLoss(setupOf([...NODES, ...objects]), 'A', verdict).world]).toEqual([outcome, world])
+  })
+})
+
+it.each([
+  ['aab', 'down'],
+  ['bbb', 'serving'],
+])('counts a non-voting MongoDB member in its replica set on %s, without a vote', (nodes, outcome) => {
+  const part = (sites: string, name: string) => members(sites, { name, labels: app('percona-server-mongodb', name) })
+  const { applications } = auditWithoutSiteA([...part(nodes, 'mongod'), ...part('abb', 'nonVoting')])
+  expect(applications).toMatchObject([{ outcome }])
+})
+
+it.each([
+  ['aab', { image: 'elasticsearch:7.17.3' }],
+  ['aab', { image: 'redis:7', name: 'sentinel' }],
+  ['a', { image: 'zookeeper:3.9' }],
+])('does not take a Deployment on %s of %j for a stateless one', (nodes, container) => {
+  expect(verdictOf(createWorkload('Deployment', 'db', [...nodes], { containers: [container] }))).toMatchObject({
+    outcome: 'conditional',
+    caveats: ['quorum'],
+  })
+})
+
+it.each([
+  ['b', {}, 'recovers'],
+  ['a', PINNED, 'conditional'],
+])('with Spotahome’s operator on %s %j, Redis %s', (node, spec, outcome) => {
+  const operator = createWorkload('Deployment', 'op', [node], { ...spec, containers: [{ image: 'redis-operator:v1' }] })
+  expect(verdictOf([...members('abb', SPOTAHOME), ...operator]).outcome).toBe(outcome)
+})
+
+it('counts the wait for the operator in the outage of CloudNativePG', () => {
+  const objects = [...members('abb', CNPG), ...createWorkload('Deployment', 'cnpg-controller-manager', ['a'])]
+  const [database, operator] = ['db', 'cnpg-controller-manager'].map(name =>
+    auditWithoutSiteA(objects).workloads.find(report => report.name === name)!,
+  )
+  expect(database).toMatchObject({ outcome: 'recovers', outageSeconds: operator.outageSeconds })
+  expect(database.reason).toContain(durationText(operator.outageSeconds!))
 })
 
 it('leaves an unknown stateful application conditional, but not Prometheus', () => {
@@ -162,43 +231,11 @@ describe.each(WITH_PRIMARY)('PostgreSQL (%#)', (shape, roleLabel) => {
   })
 
   it('needs either its operator to fail over, or the API to keep its primary', () => {
-    const pinnedOperator = operator('a', { nodeSelector: { 'kubernetes.io/hostname': 'a' } })
+    const pinnedOperator = operator('a', PINNED)
     const outcomes = [verdictOf([...database('abb'), ...pinnedOperator]), verdictOf(database('bb'), { etcd: ['A'] })]
     expect(outcomes.map(({ outcome }) => outcome)).toEqual(
       shape === CNPG ? ['manual', 'conditional'] : ['recovers', 'manual'],
     )
-  })
-})
-
-describe('a workload on a storage system of the cluster', () => {
-  function webOn(driver: string) {
-    const [claim, volume] = createVolume('data')
-    return [
-      ...webDeployment(mountClaim('data'), ['b']),
-      claim,
-      extend(volume, 'spec', { csi: { driver, volumeHandle: 'v' } }),
-    ]
-  }
-
-  it('stops with the quorum of Ceph, whatever the user answered', () => {
-    const objects = [...webOn('rook-ceph.rbd.csi.ceph.com'), ...members('aab', { labels: { app: 'rook-ceph-mon' } })]
-    expect(auditWebWithoutSiteA(objects, { storageSurvives: true })).toMatchObject({
-      outcome: 'down',
-      cause: 'storage-down',
-    })
-  })
-
-  it.each([
-    ['', 'conditional'],
-    ['a', 'down'],
-    ['ab', 'serving'],
-  ])('with Longhorn replicas on "%s" is %s', (nodes, outcome) => {
-    const replicas = [...nodes].map(nodeID => ({
-      kind: 'Replica',
-      metadata: { name: nodeID },
-      spec: { volumeName: 'v', nodeID, healthyAt: 'x' },
-    }))
-    expect(auditWebWithoutSiteA([...webOn('driver.longhorn.io'), ...replicas]).outcome).toBe(outcome)
   })
 })
 

@@ -7,12 +7,20 @@ import type { Caveat } from './caveats.ts'
 
 /**
  * A pod's labels, and under keys that no label can have: its workload's `$namespace`, `$kind`, `$name` and `$owner`
- * kind; each `$image`, `$container` and `$volume` type, one per line; and the variables of `KEPT_VARIABLES`.
+ * kind; each `$image`, `$container`, `$port` and `$volume` type, one per line; and the variables of `KEPT_VARIABLES`.
  */
 export type Traits = Readonly<Record<string, string>>
 
 /** Alternatives, in each of which every pattern must match. A missing trait is the empty string. */
 export type Matcher = readonly Readonly<Record<string, RegExp>>[]
+
+/** A group of members of which one must be left, with the French for its loss. */
+export interface Essential {
+  readonly members: Matcher
+  readonly except?: Matcher
+  readonly summary: string
+  readonly cause: Cause
+}
 
 export interface Product {
   readonly name: string
@@ -21,19 +29,29 @@ export interface Product {
   readonly members: Matcher
   /** The traits whose values name one installation in a namespace. By default, each workload is one. */
   readonly groupBy?: readonly string[]
+  /** What to remove from a workload's name, if only that name tells which installation it belongs to. */
+  readonly nameSuffix?: RegExp
   /** The members of which a majority must run, and the French for one and for several. */
   readonly voters?: Matcher
   readonly voterNouns?: readonly [string, string]
   readonly quorumCause?: Cause
+  /** The product that votes for an installation that has no voter. It is looked for in the same namespace. */
+  readonly externalVoters?: string
   /** The members that hold data. */
   readonly copies?: Matcher
   readonly copyNouns?: readonly [string, string]
+  /** How many nodes must keep a copy by default, in an installation that has more nodes than that. */
+  readonly minCopyNodes?: number
+  readonly essentials?: readonly Essential[]
+  /** Members that neither vote nor can take over. */
+  readonly observers?: Matcher
   readonly primary?: Matcher
   /**
    * What promotes a replica. `voters`: they do nothing else, so the primary can outlive their majority. `operator`: a
    * workload that needs the API. `api`: the members, whose primary steps down when it cannot renew its lock in the API.
    */
   readonly promotedBy?: 'voters' | 'operator' | 'api'
+  /** With `voters`, the operator only points the primary's Service at the new primary. */
   readonly operator?: Matcher
   /** A setting that the dump does not show, and that matters once any copy is lost, or once most are. */
   readonly ifAnyCopyLost?: Caveat
@@ -43,9 +61,9 @@ export interface Product {
   readonly world?: 'kafka' | 'elasticsearch'
 }
 
-const NAME = 'app.kubernetes.io/name'
+export const NAME = 'app.kubernetes.io/name'
 const INSTANCE = 'app.kubernetes.io/instance'
-const COMPONENT = 'app.kubernetes.io/component'
+export const COMPONENT = 'app.kubernetes.io/component'
 const ALL: Matcher = [{}]
 const STATEFUL = { $kind: /^StatefulSet$/ }
 
@@ -53,15 +71,38 @@ const KAFKA = {
   name: 'Kafka',
   voterNouns: ['contrôleur', 'contrôleurs'],
   quorumCause: 'kafka-quorum',
+  externalVoters: 'ZooKeeper',
   copyNouns: ['broker', 'brokers'],
   ifAnyCopyLost: 'min-isr',
   world: 'kafka',
 } as const
 
+/** A node's roles, as the operators, the charts of versions 7 and 8, and Bitnami's charts show them. */
+const withRole = (...roles: string[]): Matcher =>
+  roles.flatMap(role => [
+    { [`elasticsearch.k8s.elastic.co/node-${role}`]: /true/ },
+    { [`$node.${role}`]: /true/ },
+    ...['$node.roles', 'opensearch.role'].map(key => ({ [key]: new RegExp(`\\b${role}\\b`) })),
+    { [COMPONENT]: new RegExp(`^${role}$`) },
+  ])
+
 const SEARCH_ENGINE = {
+  voters: withRole('master', 'cluster_manager'),
   voterNouns: ['master', 'masters'],
   quorumCause: 'elastic-quorum',
+  copies: withRole('data', 'data_content', 'data_hot', 'data_warm', 'data_cold'),
   copyNouns: ['nœud de données', 'nœuds de données'],
+  essentials: [
+    {
+      members: withRole('master'),
+      except: withRole('voting_only'),
+      summary: 'aucun master éligible',
+      cause: 'elastic-quorum',
+    },
+    // New indices go to the content tier, and data streams to the hot tier.
+    { members: withRole('data', 'data_hot'), summary: 'aucun nœud hot', cause: 'copies' },
+    { members: withRole('data', 'data_content'), summary: 'aucun nœud content', cause: 'copies' },
+  ],
   ifAnyCopyLost: 'awareness',
   world: 'elasticsearch',
 } as const
@@ -71,19 +112,15 @@ const searchEngineCharts = (name: string, pattern: RegExp, repository: string): 
     ...SEARCH_ENGINE,
     name,
     source: `${repository}, templates/statefulset.yaml`,
-    members: [{ ...STATEFUL, '$container': pattern, '$cluster.name': /./, '$node.roles': /./ }],
+    members: [{ ...STATEFUL, '$container': pattern, '$cluster.name': /./ }],
     groupBy: ['$cluster.name'],
-    voters: [{ '$node.roles': /master|cluster_manager/ }],
-    copies: [{ '$node.roles': /data/ }],
   },
   {
     ...SEARCH_ENGINE,
     name,
     source: `bitnami/charts, bitnami/${name.toLowerCase()}/templates`,
-    members: [{ ...STATEFUL, [NAME]: pattern, [COMPONENT]: /^(?:master|data)$/ }],
+    members: [{ ...STATEFUL, [NAME]: pattern }],
     groupBy: [INSTANCE],
-    voters: [{ [COMPONENT]: /master/ }],
-    copies: [{ [COMPONENT]: /data/ }],
   },
 ]
 
@@ -94,7 +131,20 @@ const POSTGRESQL = {
   ifMostCopiesLost: 'synchronous',
 } as const
 
-const MONGODB = { name: 'MongoDB', voters: ALL, ifMostCopiesLost: 'synchronous' } as const
+const MONGODB = {
+  name: 'MongoDB',
+  voters: [{ [COMPONENT]: /^(?!nonVoting)/ }],
+  copies: [{ [COMPONENT]: /^(?!.*(?:arbiter|hidden|nonVoting))/, $name: /(?<!-arb)$/ }],
+  ifMostCopiesLost: 'synchronous',
+} as const
+
+const SENTINEL = {
+  name: 'Redis Sentinel',
+  voters: [{ $container: /^sentinel$/m }],
+  voterNouns: ['sentinelle', 'sentinelles'],
+  copies: [{ $container: /^(?:redis|valkey)$/m }],
+  promotedBy: 'voters',
+} as const
 
 export const PRODUCTS: readonly Product[] = [
   {
@@ -111,8 +161,8 @@ export const PRODUCTS: readonly Product[] = [
     members: [{ ...STATEFUL, [NAME]: /^kafka$/ }],
     groupBy: [INSTANCE],
     voters: [{ [COMPONENT]: /^controller-eligible$/ }],
-    // The chart's controllers are brokers too, unless a value that no label shows says otherwise.
-    copies: ALL,
+    // Older versions of the chart do not show whether their controllers are brokers too, which is the default.
+    copies: [{ $KAFKA_CFG_PROCESS_ROLES: /broker|^$/ }],
   },
   {
     name: 'ZooKeeper',
@@ -129,10 +179,6 @@ export const PRODUCTS: readonly Product[] = [
     source: 'elastic/cloud-on-k8s, pkg/controller/elasticsearch/label/label.go',
     members: [{ 'elasticsearch.k8s.elastic.co/cluster-name': /./, 'elasticsearch.k8s.elastic.co/node-master': /./ }],
     groupBy: ['elasticsearch.k8s.elastic.co/cluster-name'],
-    voters: [{ 'elasticsearch.k8s.elastic.co/node-master': /true/ }],
-    copies: ['', '_hot', '_warm', '_cold', '_content'].map(tier => ({
-      [`elasticsearch.k8s.elastic.co/node-data${tier}`]: /true/,
-    })),
   },
   {
     ...SEARCH_ENGINE,
@@ -140,7 +186,6 @@ export const PRODUCTS: readonly Product[] = [
     source: 'opensearch-project/opensearch-k8s-operator, pkg/builders',
     members: ['opster.io', 'opensearch.org'].map(domain => ({ ...STATEFUL, [`${domain}/opensearch-cluster`]: /./ })),
     groupBy: ['opster.io/opensearch-cluster', 'opensearch.org/opensearch-cluster'],
-    voters: [{ 'opensearch.role': /master|cluster_manager/ }],
     copies: [{ '$node.roles': /data|^$/ }],
   },
   ...searchEngineCharts('Elasticsearch', /^elasticsearch$/m, 'elastic/helm-charts'),
@@ -172,10 +217,13 @@ export const PRODUCTS: readonly Product[] = [
   },
   {
     name: 'Galera',
-    source: 'bitnami/charts, bitnami/mariadb-galera; percona/percona-xtradb-cluster-operator, pkg/naming/labels.go',
+    source:
+      'bitnami/charts, bitnami/mariadb-galera; percona/percona-xtradb-cluster-operator, pkg/naming; mariadb-operator/mariadb-operator, pkg/builder',
     members: [
       { ...STATEFUL, [NAME]: /^mariadb-galera$/ },
       { ...STATEFUL, [NAME]: /^percona-xtradb-cluster$/, [COMPONENT]: /^pxc$/ },
+      // Only Galera's replication port tells it from a MariaDB with asynchronous replicas.
+      { ...STATEFUL, $image: /mariadb|mysql/, $port: /^4567$/m },
     ],
     voters: ALL,
   },
@@ -184,17 +232,19 @@ export const PRODUCTS: readonly Product[] = [
     source: 'bitnami/charts, bitnami/mongodb; percona/percona-server-mongodb-operator, pkg/naming/labels.go',
     members: [
       { ...STATEFUL, [NAME]: /^mongodb$/, [COMPONENT]: /^(?:mongodb|arbiter|hidden)$/ },
-      { ...STATEFUL, [NAME]: /^percona-server-mongodb$/, [COMPONENT]: /^(?:mongod|cfg|arbiter|hidden)$/ },
+      { ...STATEFUL, [NAME]: /^percona-server-mongodb$/, [COMPONENT]: /^(?:mongod|cfg|arbiter|hidden|nonVoting)$/ },
     ],
     groupBy: [INSTANCE, 'app.kubernetes.io/replset'],
-    copies: [{ [COMPONENT]: /^(?!arbiter|hidden)/ }],
+    observers: [{ [COMPONENT]: /^nonVoting$/ }],
   },
   {
     ...MONGODB,
-    source: 'mongodb/mongodb-kubernetes-operator, controllers/construct/mongodbstatefulset.go',
-    members: [{ ...STATEFUL, $container: /^mongodb-agent$/m }],
-    groupBy: ['app'],
-    copies: [{ $name: /(?<!-arb)$/ }],
+    source: 'mongodb/mongodb-kubernetes-operator, controllers/construct; bitnami/charts, bitnami/mongodb-sharded',
+    members: [
+      { ...STATEFUL, $container: /^mongodb-agent$/m },
+      { ...STATEFUL, [NAME]: /^mongodb-sharded$/, [COMPONENT]: /^(?:config|shard)svr/ },
+    ],
+    nameSuffix: /-(?:arb|arbiter|data)$/,
   },
   {
     name: 'RabbitMQ',
@@ -209,16 +259,19 @@ export const PRODUCTS: readonly Product[] = [
     ifAnyCopyLost: 'queues',
   },
   {
-    name: 'Redis Sentinel',
-    source:
-      'bitnami/charts, bitnami/redis/templates/sentinel; spotahome/redis-operator, operator/redisfailover/service',
-    members: [{ ...STATEFUL, $container: /^sentinel$/m }, { 'app.kubernetes.io/part-of': /^redis-failover$/ }],
-    groupBy: [INSTANCE, 'redisfailovers.databases.spotahome.com/name'],
-    voters: [{ $container: /^sentinel$/m }],
-    voterNouns: ['sentinelle', 'sentinelles'],
-    copies: [{ $container: /^(?:redis|valkey)$/m }],
-    primary: [{ isMaster: /true/ }, { 'redisfailovers-role': /^master$/ }],
-    promotedBy: 'voters',
+    ...SENTINEL,
+    source: 'spotahome/redis-operator, operator/redisfailover/service',
+    members: [{ 'app.kubernetes.io/part-of': /^redis-failover$/ }],
+    groupBy: ['redisfailovers.databases.spotahome.com/name'],
+    primary: [{ 'redisfailovers-role': /^master$/ }],
+    operator: [{ $image: /^redis-operator$/m }],
+  },
+  {
+    ...SENTINEL,
+    source: 'bitnami/charts, bitnami/redis/templates/sentinel',
+    members: [{ ...STATEFUL, $container: /^sentinel$/m }],
+    groupBy: [INSTANCE],
+    primary: [{ isMaster: /true/ }],
   },
   {
     name: 'Vault',
@@ -249,6 +302,8 @@ export const PRODUCTS: readonly Product[] = [
     voterNouns: ['moniteur', 'moniteurs'],
     copies: [{ app: /osd$/ }],
     copyNouns: ['OSD', 'OSD'],
+    // A pool has three copies on distinct hosts, and blocks I/O with fewer than two (`min_size`).
+    minCopyNodes: 2,
     ifAnyCopyLost: 'storage',
     // Rook prefixes the driver with a namespace. Without a prefix, the Ceph cluster is outside Kubernetes.
     csiDriver: /\.(?:rbd|cephfs|nfs)\.csi\.ceph\.com$/,

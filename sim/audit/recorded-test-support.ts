@@ -28,11 +28,7 @@ export function compareWithRecording({ name, dump, lostNodes, statuses }: Record
   // The lost nodes are assigned to a made-up site named 'lost', whose loss is then audited.
   const answers = { sites: Object.fromEntries(lostNodes.map(node => [node, 'lost'])), storageSurvives: true }
   const cluster = importCluster(readDump(dump))
-  // A workload that is already down has no line: the report lists it apart, with no pod.
-  const alreadyDown = cluster.workloads
-    .filter(({ pods }) => pods.length === 0)
-    .map(({ kind, name }) => ({ kind, name, outcome: 'down', readyAtEnd: 0, readyAtBest: 0 }) as const)
-  const workloads = [...auditSite({ cluster, answers }, 'lost').workloads, ...alreadyDown]
+  const { workloads } = auditSite({ cluster, answers }, 'lost')
   return Object.entries(statuses).map(([workload, status]) => {
     // The audit names an ownerless pod after the pod itself, not after the recording's workload.
     const prediction = workloads.find(report => report.name === (report.kind === 'Pod' ? `${workload}-1` : workload))

@@ -14,6 +14,7 @@ import { searchOrders } from './search.ts'
 import { compareWorstFirst, LOSS_AT, simulateLoss, startSimulation } from './site-loss.ts'
 import type { Loss, Order } from './site-loss.ts'
 import { siteOfNode } from './sites.ts'
+import { isEssential } from './traits.ts'
 import type { Replay, ReplayStep, Setup, Workload, WorkloadId } from './types.ts'
 import { isSameWorkload } from './wording.ts'
 
@@ -88,7 +89,14 @@ function findLayout(setup: Setup, members: readonly Workload[], lostSite: string
   )
   const fits = (group: typeof voters, limit: number) =>
     group.length > 0 && group.every(({ site }) => group.filter(machine => machine.site === site).length <= limit)
+  const survives = (group: typeof voters) => group.some(({ site }) => site !== lostSite)
+  // The scene has neither voting-only masters nor data tiers, so it would keep serving.
+  const hidesOutage = members[0].membership?.product.essentials?.some(essential => {
+    const group = machines.filter((_, i) => isEssential(essential, members[i].traits)).flat()
+    return group.length > 0 && !survives(group) && survives(voters) && survives(copies)
+  })
   const isDrawable =
+    !hidesOutage &&
     members.every(({ pods, desired, name }) => pods.length === desired && !name.endsWith('-zookeeper')) &&
     new Set([lostSite, ...machines.flat().map(({ site }) => site)]).size <= MAX_DRAWN.sites &&
     fits(voters, MAX_DRAWN.votersPerSite) &&

@@ -2,10 +2,11 @@
 import { plural } from '../kernel/plural.ts'
 import { CAUSES } from './causes.ts'
 import type { Cause } from './causes.ts'
+import { groupBy } from './group-by.ts'
 import type { ApplicationReport, Report, WorkloadId, ZoneReport } from './types.ts'
-import { isDoubtful, isSafe, isStopped, listText, OUTCOMES, qualifiedName } from './wording.ts'
+import { isDoubtful, isSafe, isStopped, keyOf, listText, OUTCOMES, qualifiedName } from './wording.ts'
 
-/** One application, with its verdict for each of the report's `zones`. */
+/** One application, with its verdict for each of the table's `columns`. */
 export type Row = readonly ApplicationReport[]
 
 const MAX_FIXES = 3
@@ -52,7 +53,7 @@ export function compareZones(a: ZoneReport, b: ZoneReport): number {
 
 export function headlineOf({ survives, isComplete, zones, alreadyBroken }: Report): string {
   const lines = zones.flatMap(zone => [zone.controlPlane, ...zone.applications])
-  if (survives && lines.some(line => line.outcome === 'recovers' && line.kind !== 'Job'))
+  if (survives && lines.some(line => line.outcome === 'recovers' && (isProminent(line) || line.kind === 'API')))
     return 'Ce cluster se remet seul de la perte d’un site, après une coupure.'
   if (survives)
     return alreadyBroken.length > 0
@@ -74,17 +75,20 @@ function stoppedText({ api, applications }: ZoneReport): string {
   return `${subject} ${count > 1 ? 's’arrêtent' : 's’arrête'}`
 }
 
-/** `atRisk` comes worst first, after the API. The two other groups are folded. */
-export function tableOf({ zones }: Report): Record<'atRisk' | 'holding' | 'platform', Row[]> {
-  const rows = new Map<string, ApplicationReport[]>()
-  for (const line of zones.flatMap(zone => zone.applications))
-    rows.set(keyOf(line), [...(rows.get(keyOf(line)) ?? []), line])
+/** `atRisk` comes worst first, after the API. The two other groups are folded. Sites are in alphabetical order. */
+export function tableOf({ zones }: Report) {
+  const columns = zones.toSorted((a, b) => (`${a.siteLabel} ${a.zone}` < `${b.siteLabel} ${b.zone}` ? -1 : 1))
+  const rows = groupBy(
+    columns.flatMap(zone => zone.applications),
+    keyOf,
+  )
   const rankOf = (row: Row) => Math.min(...row.map(line => OUTCOMES.indexOf(line.outcome)))
   const sorted = [...rows.values()].sort((a, b) => rankOf(a) - rankOf(b))
   const isAtRisk = (row: Row) => row.some(line => line.dependency || isStopped(line) || isDoubtful(line))
   const prominent = sorted.filter(row => row.some(isProminent))
   return {
-    atRisk: [...(zones.length > 0 ? [zones.map(zone => zone.controlPlane)] : []), ...prominent.filter(isAtRisk)],
+    columns,
+    atRisk: [...(zones.length > 0 ? [columns.map(zone => zone.controlPlane)] : []), ...prominent.filter(isAtRisk)],
     holding: prominent.filter(row => !isAtRisk(row)),
     platform: sorted.filter(row => !row.some(isProminent)),
   }
@@ -139,5 +143,3 @@ function weightOf(line: ApplicationReport): number {
 }
 
 const isProminent = (line: ApplicationReport) => !line.isPlatform || line.dependency !== undefined
-
-const keyOf = ({ namespace, kind, name }: WorkloadId) => `${namespace}/${kind}/${name}`

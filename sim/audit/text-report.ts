@@ -14,10 +14,10 @@ import {
 } from './wording.ts'
 
 export function formatReport(report: Report): string {
-  const { atRisk, holding } = tableOf(report)
+  const { columns, atRisk, holding } = tableOf(report)
   const formatRow = (row: Row) => [
     `${qualifiedName(row[0])}  ${row[0].description}`.trim(),
-    ...row.map((line, i) => `  sans ${report.zones[i].zone} : ${line.summary}`),
+    ...row.map((line, i) => `  sans ${columns[i].zone} : ${line.summary}`),
   ]
   const fixes = listFixes(report).map(({ remedy, names }, i) => `  ${i + 1}. ${remedy}${names && ` (${names})`}`)
   const titled = (title: string, lines: readonly string[]) => (lines.length > 0 ? [title, ...lines] : [])

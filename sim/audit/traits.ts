@@ -1,9 +1,7 @@
 /** Recognises a workload by its traits: which product it is a member of, and what it does for the others. */
-import { PRODUCTS } from './products.ts'
-import type { Matcher, Traits } from './products.ts'
+import { COMPONENT, NAME, PRODUCTS } from './products.ts'
+import type { Essential, Matcher, Traits } from './products.ts'
 import type { Membership, Role } from './types.ts'
-
-const NAME = 'app.kubernetes.io/name'
 
 /** Helpers that an operator runs on each node without a DaemonSet. They take room, but have no verdict. */
 export const NODE_HELPERS: Matcher = [
@@ -12,37 +10,62 @@ export const NODE_HELPERS: Matcher = [
   { $namespace: /^openshift-/, app: /^guard$/ },
 ]
 
-/** The first role that matches wins. Beyond `dns`, `ingress` and `admission`, a role changes no exit code. */
+/** Programs that usually have a quorum, however they were installed. */
+export const QUORUM_PROGRAMS: Matcher = [
+  { $image: /^(?:elasticsearch|opensearch|(?:cp-)?zookeeper|etcd|(?:redis|valkey)-sentinel|mariadb-galera)$/m },
+  { $image: /^(?:redis|valkey)$/m, $container: /sentinel/ },
+]
+
+/**
+ * The first role that matches wins. Beyond `dns`, `ingress` and `admission`, a role changes no exit code. Each comment
+ * names the repositories in whose charts or manifests the next line was read.
+ */
 const ROLES: readonly (readonly [Role, Matcher])[] = [
-  ['platform', [{ $kind: /^Job$/ }]],
+  ['platform', [{ $kind: /^Job$/ }, { [NAME]: /ingress/, [COMPONENT]: /^default-backend$/ }]],
   [
     'dns',
     [
+      // k3s-io/k3s, coredns/helm, rancher/rke2-charts
       { 'k8s-app': /^(?:kube-dns|coredns)$/ },
       { [NAME]: /^(?:rke2-)?coredns$/ },
-      { 'dns.operator.openshift.io/daemonset-dns': /./ },
-      { $image: /^(?:(?:hardened-|mirrored-coredns-)?coredns|k8s-dns-kube-dns)$/m },
+      { $image: /(?:^|-)coredns$/m },
       { $name: /^(?:coredns|kube-dns)$/ },
+      // openshift/cluster-dns-operator
+      { 'dns.operator.openshift.io/daemonset-dns': /./ },
     ],
   ],
   [
     'ingress',
     [
-      { [NAME]: /ingress-nginx$/, 'app.kubernetes.io/component': /^(?:controller)?$/ },
-      { [NAME]: /^(?:traefik|nginx-ingress(?:-controller)?|haproxy-ingress|kubernetes-ingress|kong|envoy)$/ },
+      // kubernetes/ingress-nginx, traefik/traefik-helm-chart, rancher/rke2-charts
+      { [NAME]: /^(?:rke2-)?(?:ingress-nginx|traefik)$/ },
       { $name: /(?:ingress-nginx|nginx-ingress)-controller$|^traefik$/ },
       { $namespace: /^ingress-nginx$/, $name: /controller$/ },
+      // nginx/kubernetes-ingress, bitnami/charts, haproxy-ingress/charts, haproxytech/helm-charts
+      { [NAME]: /^(?:nginx-ingress(?:-controller)?|haproxy-ingress|kubernetes-ingress)$/ },
+      // Kong/charts, whose `ingress` chart names its pods `gateway`
+      { $image: /^kong(?:-gateway)?$/m },
+      { [NAME]: /^kong$/ },
+      // envoyproxy/gateway
+      { [NAME]: /^envoy$/ },
+      // projectcontour/contour, bitnami/charts
       { $namespace: /^projectcontour$/, $name: /envoy$/ },
-      { istio: /^ingress/ },
-      { 'gateway.networking.k8s.io/gateway-name': /./ },
+      { [NAME]: /^contour$/, [COMPONENT]: /^envoy$/ },
+      // istio/istio, whose waypoints are gateways inside the mesh
+      { istio: /^(?:ingress|gateway$)/ },
+      { 'gateway.networking.k8s.io/gateway-name': /./, 'gateway.istio.io/managed': /^(?!.*mesh)/ },
+      // openshift/cluster-ingress-operator
       { 'ingresscontroller.operator.openshift.io/deployment-ingresscontroller': /./ },
     ],
   ],
   [
     'admission',
     [
-      { 'app.kubernetes.io/part-of': /kyverno/, 'app.kubernetes.io/component': /^admission-controller$/ },
+      // kyverno/kyverno, open-policy-agent/gatekeeper
+      { 'app.kubernetes.io/part-of': /kyverno/, [COMPONENT]: /^admission-controller$/ },
       { $name: /^(?:kyverno|.*kyverno-admission-controller|gatekeeper-controller-manager|istiod)$/ },
+      // istio/istio, which adds its revision to the name
+      { app: /^istiod$/ },
     ],
   ],
   [
@@ -65,6 +88,9 @@ const ROLES: readonly (readonly [Role, Matcher])[] = [
 export const matches = (matcher: Matcher | undefined, traits: Traits) =>
   matcher?.some(patterns => Object.keys(patterns).every(key => patterns[key].test(traits[key] ?? ''))) ?? false
 
+export const isEssential = ({ members, except }: Essential, traits: Traits) =>
+  matches(members, traits) && !matches(except, traits)
+
 export const roleOf = (traits: Traits): Role =>
   ROLES.find(([, matcher]) => matches(matcher, traits))?.[0] ?? 'application'
 
@@ -73,7 +99,13 @@ export function membershipOf(traits: Traits): Membership | undefined {
   if (product === undefined) return undefined
   const [isVoter, holdsData] = [matches(product.voters, traits), matches(product.copies, traits)]
   // A node that only routes requests must not borrow the verdict of those that vote or hold data.
-  if ((product.voters || product.copies) && !isVoter && !holdsData) return undefined
+  if ((product.voters || product.copies) && !isVoter && !holdsData && !matches(product.observers, traits))
+    return undefined
   const names = product.groupBy?.map(key => traits[key]).filter(Boolean) ?? []
-  return { product, installation: names.join('-') || traits.$name, isVoter, holdsData }
+  return {
+    product,
+    installation: names.join('-') || traits.$name.replace(product.nameSuffix ?? '', ''),
+    isVoter,
+    holdsData,
+  }
 }

@@ -1,6 +1,6 @@
 /** The audit's data: the imported cluster, the user's answers and the report. */
 import type { DatabaseDescription, WorkloadDescription } from '../worlds/platform/description.ts'
-import type { NodeFields, NodeSelector } from '../worlds/platform/kubernetes/api-types.ts'
+import type { Labels, NodeFields, NodeSelector } from '../worlds/platform/kubernetes/api-types.ts'
 import type { Cause } from './causes.ts'
 import type { Caveat } from './caveats.ts'
 import type { Form } from './form.ts'
@@ -42,6 +42,9 @@ export interface Volume {
   readonly affinity?: NodeSelector
   /** The nodes of its healthy replicas, if the dump has Longhorn's Replica objects. */
   readonly replicaNodes?: readonly string[]
+  readonly hasOneReplica?: boolean
+  /** The traits of each group of pods that it needs one of: NFS server, CephFS metadata servers, share manager. */
+  readonly servers: readonly Labels[]
 }
 
 export interface ReadyPod {
@@ -179,7 +182,7 @@ export interface Report {
   readonly survives: boolean
   /** False if the input lacks pods, sites or namespaces, so that no result could clear the cluster. */
   readonly isComplete: boolean
-  /** The workloads that lack pods before any loss. Those that have none are left out of `zones`. */
+  /** The workloads that lack pods before any loss. Those that have none are in no application. */
   readonly alreadyBroken: readonly (WorkloadId & { readonly ready: number; readonly desired: number })[]
   /** Worst first. */
   readonly zones: readonly ZoneReport[]

@@ -2,6 +2,7 @@
 import { plural } from '../kernel/plural.ts'
 import { CAUSES } from './causes.ts'
 import { CAVEATS } from './caveats.ts'
+import { groupBy } from './group-by.ts'
 import type { ApplicationReport, CutReport, Outcome, Report, Verdict, WorkloadId, WorkloadReport } from './types.ts'
 
 /** Worst first. */
@@ -38,16 +39,14 @@ export const listText = (items: readonly string[]) =>
   items.length > 1 ? `${items.slice(0, -1).join(', ')} et ${items.at(-1)}` : items.join('')
 
 export const countBySiteText = (sites: readonly string[]) =>
-  [...new Set(sites)]
-    .sort()
-    .map(site => `${sites.filter(each => each === site).length} à ${site}`)
-    .join(', ')
+  [...groupBy(sites.toSorted(), site => site)].map(([site, { length }]) => `${length} à ${site}`).join(', ')
 
 export const brokenText = (workload: Report['alreadyBroken'][number]) =>
   `${qualifiedName(workload)} : ${plural(workload.ready, 'pod prêt', 'pods prêts')} sur ${workload.desired}`
 
-export const isSameWorkload = (a: WorkloadId, b?: WorkloadId) =>
-  a.namespace === b?.namespace && a.kind === b.kind && a.name === b.name
+export const keyOf = ({ namespace, kind, name }: WorkloadId) => `${namespace}/${kind}/${name}`
+
+export const isSameWorkload = (a: WorkloadId, b?: WorkloadId) => b !== undefined && keyOf(a) === keyOf(b)
 
 export function durationText(seconds: number): string {
   const [minutes, remainingSeconds] = [Math.floor(seconds / 60), seconds % 60]
@@ -76,7 +75,7 @@ export function summaryOf(report: WorkloadReport): string {
   if (outcome === 'degraded' && lostPods === 0 && cause === 'api') return 'inactif sans API'
   if (outcome === 'degraded') return `${plural(readyAtEnd!, 'pod', 'pods')} sur ${desired}${doubt ? `, ${doubt}` : ''}`
   if (outcome === 'manual' && cause === 'api') return 'pas de retour sans API'
-  if (outcome === 'down' && cause === 'storage-down') return 'stockage arrêté'
+  if (isStopped(report) && cause === 'storage-down') return 'stockage arrêté'
   if (outcome === 'down' && lostVolumes > 0) return plural(lostVolumes, 'volume perdu', 'volumes perdus')
   return OUTCOME_LABELS[outcome]
 }
@@ -88,12 +87,11 @@ export function isolationText({ zone, apiZones }: CutReport): string {
   return `${subject} : l’API reste du côté de ${apiZones.join(', ')}.`
 }
 
-export const sortWorstFirst = <T extends Verdict>(lines: readonly T[]) =>
+export const sortWorstFirst = <T extends Pick<Verdict, 'outcome'>>(lines: readonly T[]) =>
   lines.toSorted((a, b) => OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome))
 
 /** Groups are in the order of their worst outcome. */
 export function groupByCause(applications: readonly ApplicationReport[]) {
-  const sorted = sortWorstFirst(applications)
-  const causes = [...new Set(sorted.map(line => line.cause))]
-  return causes.map(cause => ({ cause, ...CAUSES[cause], lines: sorted.filter(line => line.cause === cause) }))
+  const groups = groupBy(sortWorstFirst(applications), line => line.cause)
+  return [...groups].map(([cause, lines]) => ({ cause, ...CAUSES[cause], lines }))
 }

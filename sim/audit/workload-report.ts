@@ -8,14 +8,18 @@ import type { Caveat } from './caveats.ts'
 import type { SimulationResult } from './diagnosis.ts'
 import { compareWorstFirst } from './site-loss.ts'
 import type { Outcome, Volume, Workload, WorkloadReport } from './types.ts'
-import { durationText, lossText } from './wording.ts'
+import { durationText, isStopped, lossText, sortWorstFirst } from './wording.ts'
+
+type StorageOutage = Pick<WorkloadReport, 'outcome' | 'caveats' | 'outageSeconds'>
+
+const ALL_REPLICAS_LOST: StorageOutage = { outcome: 'down', caveats: [], outageSeconds: null }
 
 export interface LossContext {
   readonly caveats: readonly Caveat[]
   readonly lostNodes: ReadonlySet<string>
-  /** Whether all the volume's data is on the lost site, and whether the system that serves it has stopped. */
+  /** Whether all the volume's data is on the lost site. */
   readonly isVolumeLost: (volume: Volume) => boolean
-  readonly isVolumeStopped: (volume: Volume) => boolean
+  readonly storageOutages: ReadonlyMap<Volume, readonly StorageOutage[]>
   readonly blockedBy?: Cause
   readonly isOnlySite: boolean
   readonly isDatabase: boolean
@@ -90,19 +94,30 @@ export function assessWorkload(
 
 /** The simulator has no storage system: pods whose volume stops with the site are taken out of its counts here. */
 function discountStalledPods({ pods }: Workload, results: readonly SimulationResult[], context: LossContext) {
-  const isStalled = (volume: Volume) =>
-    context.isVolumeStopped(volume) || (volume.replicaNodes !== undefined && context.isVolumeLost(volume))
-  const usablePods = pods.filter(pod => !pod.volumes.some(isStalled))
-  const survivorCount = usablePods.filter(pod => !context.lostNodes.has(pod.node)).length
-  if (usablePods.length === pods.length) return { results, survivorCount }
-  const discount = (result: SimulationResult): SimulationResult => ({
-    ...result,
-    servingAfterLoss: survivorCount,
-    servingAtEnd: survivorCount,
-    servingAfterFencing: survivorCount,
-    placementObstacle: 'storage-down',
-  })
-  return { results: results.map(discount), survivorCount }
+  const outagesOf = (volume: Volume) =>
+    volume.replicaNodes && context.isVolumeLost(volume)
+      ? [ALL_REPLICAS_LOST]
+      : (context.storageOutages.get(volume) ?? [])
+  const outagesByPod = pods.map(pod => pod.volumes.flatMap(outagesOf))
+  const survivorCount = pods.filter((pod, i) => outagesByPod[i].length === 0 && !context.lostNodes.has(pod.node)).length
+  const outage = sortWorstFirst(outagesByPod.flat()).at(0)
+  if (outage === undefined) return { results, survivorCount }
+  const discount = (result: SimulationResult): Partial<SimulationResult> =>
+    isStopped(outage)
+      ? {
+          servingAtEnd: survivorCount,
+          servingAfterFencing: outage.outcome === 'down' ? survivorCount : result.servingAfterFencing,
+          placementObstacle: 'storage-down',
+        }
+      : {
+          waitsForStorage: true,
+          outageSeconds: Math.max(result.outageSeconds, survivorCount > 0 ? 0 : (outage.outageSeconds ?? 0)),
+          caveats: [...result.caveats, ...caveatsWhere({ 'storage-return': outage.caveats.length > 0 })],
+        }
+  return {
+    results: results.map(result => ({ ...result, ...discount(result), servingAfterLoss: survivorCount })),
+    survivorCount,
+  }
 }
 
 function judge(workload: Workload, result: SimulationResult, context: LossContext, lostPods: number) {
@@ -115,7 +130,7 @@ function judge(workload: Workload, result: SimulationResult, context: LossContex
   }
   if (workload.role === 'controller' && caveats.includes('api-down'))
     return { outcome: 'degraded', cause: 'api', text: 'Ce contrôleur ne peut rien faire sans API.' } as const
-  const outageCause = context.isDatabase ? 'election' : 'one-site'
+  const outageCause = result.waitsForStorage ? 'storage-down' : context.isDatabase ? 'election' : 'one-site'
   const cause: Cause = outageSeconds > 0 ? outageCause : 'none'
   return { outcome: outcomeOfSurvivor(outageSeconds, caveats), cause, text: describeResult(result, cause, true) }
 }
@@ -161,6 +176,7 @@ function causeOfShortfall(
 
 function describeResult(result: SimulationResult, cause: Cause, hasAllPods: boolean): string {
   const { servingAtEnd, servingAfterLoss, outageSeconds, settledSeconds } = result
+  if (cause === 'unready' && servingAtEnd === 0) return 'Ne sert déjà plus.'
   if (servingAtEnd === 0)
     return cause === 'no-node' || cause === 'volume-zone'
       ? 'Aucun de ses pods ne peut être replacé.'

@@ -5,7 +5,7 @@
 import type { WorkloadDescription } from '../../worlds/platform/description.ts'
 import { caveatsWhere } from '../caveats.ts'
 import type { Traits } from '../products.ts'
-import { matches, membershipOf, NODE_HELPERS, roleOf } from '../traits.ts'
+import { matches, membershipOf, NODE_HELPERS, QUORUM_PROGRAMS, roleOf } from '../traits.ts'
 import type { Cluster, Workload, WorkloadId } from '../types.ts'
 import { importNodes, isSystemStaticPod, staticPodName } from './import-nodes.ts'
 import { checkCount, LIMITS } from './limits.ts'
@@ -133,6 +133,7 @@ function traitsOf({ namespace, kind, name, controller, pods }: PodGroup): Traits
     $owner: controller?.metadata.ownerReferences.at(0)?.kind ?? '',
     $image: containers.map(container => container.image).join('\n'),
     $container: containers.map(container => container.name).join('\n'),
+    $port: containers.flatMap(({ ports }) => ports.map(port => port.containerPort)).join('\n'),
     $volume: spec?.volumes.map(volume => volume.type).join('\n') ?? '',
   }
 }
@@ -196,7 +197,10 @@ function toWorkload(
         'no-controller': isRead && !controller,
         'unreadable': [controller, ...pods].some(object => object?.hasUnreadField),
         'owner': hasOperator,
-        'quorum': (kind === 'StatefulSet' || hasOperator) && desired > 1 && !membership,
+        'quorum':
+          !membership &&
+          (((kind === 'StatefulSet' || hasOperator) && desired > 1) ||
+            (kind !== 'Job' && matches(QUORUM_PROGRAMS, traits))),
         'mixed': servingPods.length > desired,
         'unready': isReplaced && servingPods.length < desired,
       }),

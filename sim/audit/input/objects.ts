@@ -5,8 +5,8 @@ import { QUANTITY_PATTERN } from '../../worlds/platform/kubernetes/quantity.ts'
 /** Replaces control and bidirectional characters, which could rewrite a terminal's output. */
 export const toPlainText = (text: string) => text.replace(/[\p{Cc}\p{Cf}]/gu, '\uFFFD')
 
-/** The only variables that are kept: the Elasticsearch and OpenSearch charts put no role in their labels. */
-const KEPT_VARIABLES = ['cluster.name', 'node.roles']
+/** The only variables that are kept: the charts of Elasticsearch, OpenSearch and Kafka put roles in them. */
+const KEPT_VARIABLES = /^(?:cluster\.name|node\.(?:roles|master|data\w*|voting_only)|KAFKA_CFG_PROCESS_ROLES)$/
 /** Host paths that hold sockets, devices, logs or settings, which every node has, and not an application's data. */
 const SYSTEM_PATH_PATTERN = /^\/(?:$|(?:dev|etc|lib|proc|run|sys|var\/(?:log|run))(?:\/|$)|.*\/kubelet(?:\/|$))/
 
@@ -58,7 +58,7 @@ const variables = v.pipe(
   v.transform(
     all =>
       (Array.isArray(all) ? (all as ({ name?: string } | null)[]) : []).filter(variable =>
-        KEPT_VARIABLES.includes(variable?.name ?? ''),
+        KEPT_VARIABLES.test(String(variable?.name)),
       ) as unknown,
   ),
   v.array(object({ name: text, value: optional(text, '') })),
@@ -75,18 +75,21 @@ const containers = list(
     env: optional(variables, []),
     resources,
     restartPolicy: optional(text),
-    ports: list(object({ hostPort: optional(count), protocol: optional(text, 'TCP') })),
+    ports: list(object({ containerPort: optional(count), hostPort: optional(count), protocol: optional(text, 'TCP') })),
   }),
 )
 const containerStatuses = list(object({ name: optional(text, ''), allocatedResources: quantities, resources }))
+const nfs = optional(object({ server: optional(text) }))
 const volume = v.pipe(
   v.looseObject({
     persistentVolumeClaim: optional(object({ claimName: text })),
+    nfs,
     hostPath: optional(object({ path: optional(v.string(), '') })),
   }),
   v.transform(source => ({
     type: Object.keys(source).find(key => key !== 'name') ?? 'emptyDir',
     claim: source.persistentVolumeClaim?.claimName,
+    nfsServer: source.nfs?.server,
     holdsNodeData: source.hostPath !== undefined && !SYSTEM_PATH_PATTERN.test(source.hostPath.path),
   })),
 )
@@ -200,14 +203,29 @@ export const SCHEMAS = {
       accessModes: list(text),
       nodeAffinity: optional(object({ required: nodeSelector })),
       hostPath: presenceOnly,
-      csi: optional(object({ driver: optional(text, ''), volumeHandle: optional(text) })),
+      nfs,
+      csi: v.nullish(
+        object({
+          driver: optional(text, ''),
+          volumeHandle: optional(text, ''),
+          volumeAttributes: v.nullish(
+            object({ server: optional(text), fsName: optional(text), numberOfReplicas: optional(text) }),
+            {},
+          ),
+        }),
+        {},
+      ),
       claimRef: optional(object({ namespace: optional(text, 'default'), name: text })),
     }),
     status: v.nullish(object({ phase: optional(text) }), {}),
   }),
   PersistentVolumeClaim: object({ metadata, spec: object({ volumeName: optional(text) }) }),
   Namespace: object({ metadata }),
-  Service: object({ metadata, spec: object({ selector: labels }) }),
+  Service: object({
+    metadata,
+    spec: object({ selector: labels, clusterIP: optional(text) }),
+    status: optional(object({ loadBalancer: optional(object({ ingress: list(object({ ip: optional(text) })) })) })),
+  }),
   ValidatingWebhookConfiguration: webhookConfiguration,
   MutatingWebhookConfiguration: webhookConfiguration,
   /** Longhorn's. A replica is usable once it has a `healthyAt`, and until it has a `failedAt`. */

@@ -2,31 +2,46 @@
  * Follows a workload's claims to their PersistentVolumes in a kubectl dump, to find which nodes can mount them.
  * `caveats` flags storage whose survival the audit cannot judge.
  */
-import type { NodeSelector, PersistentVolume } from '../../worlds/platform/kubernetes/api-types.ts'
+import type { Labels, NodeSelector, PersistentVolume } from '../../worlds/platform/kubernetes/api-types.ts'
 import { matchesNodeSelector, toLabelMap } from '../../worlds/platform/kubernetes/selectors.ts'
 import { caveatsWhere } from '../caveats.ts'
+import { groupBy } from '../group-by.ts'
 import { ZONE_LABELS } from '../sites.ts'
 import type { Volume } from '../types.ts'
 import type { Dump, ObjectOf, Pod } from './objects.ts'
 
 const NODE_LOCAL_VOLUME_TYPES = ['emptyDir', 'configMap', 'secret', 'projected', 'downwardAPI', 'hostPath', 'image']
 
-/** The nodes of each Longhorn volume's healthy replicas, by volume handle. */
-export function indexReplicas(dump: Dump): Map<string | undefined, string[]> {
-  const nodesByVolume = new Map<string | undefined, string[]>()
-  for (const { spec } of dump.Replica.values())
-    if (spec.healthyAt && !spec.failedAt)
-      nodesByVolume.set(spec.volumeName, [...(nodesByVolume.get(spec.volumeName) ?? []), spec.nodeID])
-  return nodesByVolume
-}
+/** Longhorn's healthy replicas, by volume handle. */
+export const indexReplicas = (dump: Dump) =>
+  groupBy(
+    [...dump.Replica.values()].filter(({ spec }) => spec.healthyAt && !spec.failedAt),
+    ({ spec }) => spec.volumeName,
+  )
 
 export function importStorage(dump: Dump, pods: readonly Pod[], replicas: ReturnType<typeof indexReplicas>) {
-  const toVolume = (volume: ObjectOf<'PersistentVolume'>): Volume => ({
-    name: volume.metadata.name,
-    csiDriver: volume.spec.csi?.driver ?? '',
-    affinity: affinityOf(volume).at(0),
-    replicaNodes: replicas.get(volume.spec.csi?.volumeHandle),
-  })
+  function toVolume(volume: ObjectOf<'PersistentVolume'>): Volume {
+    const { driver, volumeHandle, volumeAttributes } = volume.spec.csi
+    const { server = volume.spec.nfs?.server, fsName, numberOfReplicas } = volumeAttributes
+    const isLonghorn = driver === 'driver.longhorn.io'
+    const servers = findService(dump, server)
+    if (isLonghorn && volume.spec.accessModes.includes('ReadWriteMany'))
+      servers.push({ 'longhorn.io/share-manager': volumeHandle })
+    if (/\.(?:cephfs|nfs)\.csi\.ceph\.com$/.test(driver))
+      servers.push({ app: 'rook-ceph-mds', ...(fsName && { rook_file_system: fsName }) })
+    return {
+      name: volume.metadata.name,
+      csiDriver: driver,
+      affinity: affinityOf(volume).at(0),
+      replicaNodes: replicas.get(volumeHandle)?.map(({ spec }) => spec.nodeID),
+      hasOneReplica: isLonghorn && numberOfReplicas === '1',
+      servers,
+    }
+  }
+  const inlineVolumesOf = ({ spec }: Pod): Volume[] =>
+    spec.volumes.flatMap(({ nfsServer: name }) =>
+      name ? { name, csiDriver: '', servers: findService(dump, name) } : [],
+    )
   const volumesByPod = pods.map(pod => volumesOf(dump, pod))
   const volumes = volumesByPod.flat().filter(volume => volume !== undefined)
   const isExclusive = volumes.some(
@@ -38,13 +53,30 @@ export function importStorage(dump: Dump, pods: readonly Pod[], replicas: Return
   return {
     volume: isExclusive ? ('single' as const) : undefined,
     persistentVolumes: volumesByPod.map(podVolumes => mergeVolumeAffinities(dump, podVolumes.flatMap(affinityOf))),
-    volumesByPod: volumesByPod.map(podVolumes => podVolumes.flatMap(volume => (volume ? toVolume(volume) : []))),
+    volumesByPod: volumesByPod.map((podVolumes, i) => [
+      ...podVolumes.flatMap(volume => (volume ? toVolume(volume) : [])),
+      ...inlineVolumesOf(pods[i]),
+    ]),
     caveats: caveatsWhere({
       'no-volume': volumesByPod.flat().includes(undefined),
       'storage': hasInlineStorage,
       'local-disk': volumes.some(({ spec }) => spec.hostPath && !spec.nodeAffinity),
     }),
   }
+}
+
+/** The traits of the pods behind the Service that has this IP address or DNS name, if the cluster has one. */
+function findService(dump: Dump, address: string | undefined): Labels[] {
+  if (address === undefined) return []
+  const [name, namespace] = address.split('.')
+  const service =
+    dump.Service.get(`${namespace}/${name}`) ??
+    [...dump.Service.values()].find(
+      ({ spec, status }) =>
+        spec.clusterIP === address || status?.loadBalancer?.ingress.some(({ ip }) => ip === address),
+    )
+  const hasSelector = service && Object.keys(service.spec.selector).length > 0
+  return hasSelector ? [{ ...service.spec.selector, $namespace: service.metadata.namespace }] : []
 }
 
 /** Undefined stands for an object that is missing from the dump. An unbound claim has no volume yet. */
