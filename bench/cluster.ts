@@ -40,12 +40,10 @@ export const busyScenario: Scenario = {
 }
 
 export const sevenMemberScenario: Scenario = {
+  ...busyScenario,
   id: 'bench-7x50',
   title: 'Sept membres, cinquante écritures par seconde',
-  world: 'etcd',
-  seed: 1,
   description: clusterOf(7, SECOND / 50),
-  story: [{ cue: 'Le trafic est établi.', delay: STEADY_STATE_AT }],
 }
 
 /** Runs a cluster until `STEADY_STATE_AT`. Its trace of events is hashed but not stored. */

@@ -37,6 +37,12 @@ export function quantile(values: readonly number[], fraction: number): number {
   return sorted[Math.max(0, Math.ceil(sorted.length * fraction) - 1)]
 }
 
+/** The median and the 95th percentile of frame times, in ms. */
+export const frameTimeFigures = (name: string, times: readonly number[], baseline: readonly number[]): Figure[] => [
+  figure(name, 'ms', median(times), median(baseline)),
+  figure(`${name}-p95`, 'ms', quantile(times, 0.95), quantile(baseline, 0.95)),
+]
+
 /** Divides each round by its own baseline, so that a lasting slowdown cancels out. */
 export function summarizeRounds(name: string, unit: string, rounds: readonly Round[]): Figure {
   return {

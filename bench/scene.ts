@@ -2,7 +2,7 @@
 import { fileURLToPath } from 'node:url'
 import { launchBrowser } from '../scripts/build/browser.ts'
 import { openEntry } from '../scripts/test/page.ts'
-import { figure, median, quantile } from './figures.ts'
+import { frameTimeFigures } from './figures.ts'
 import type { Figure } from './figures.ts'
 import type * as Entry from './pages/scene.ts'
 
@@ -20,10 +20,7 @@ export async function measureScene(frameCount = FRAME_COUNT): Promise<Figure[]> 
     await tab.page.waitForFunction(() => page.countRenderedElements() > 0)
     const renderedTimesMs = await pendingTimes
     if (tab.browserErrors.length > 0) throw new Error(tab.browserErrors.join('\n'))
-    return [
-      figure('scene', 'ms', median(renderedTimesMs), median(baselineTimesMs)),
-      figure('scene-p95', 'ms', quantile(renderedTimesMs, 0.95), quantile(baselineTimesMs, 0.95)),
-    ]
+    return frameTimeFigures('scene', renderedTimesMs, baselineTimesMs)
   } finally {
     await browser.close()
   }

@@ -7,7 +7,7 @@ import type { Browser } from 'playwright-chromium'
 import type { Speed } from '../composables/run/playback.ts'
 import { launchBrowser } from '../scripts/build/browser.ts'
 import { openEntry } from '../scripts/test/page.ts'
-import { figure, median, quantile } from './figures.ts'
+import { frameTimeFigures } from './figures.ts'
 import type { Figure } from './figures.ts'
 import type * as Entry from './pages/stage.ts'
 import { stages } from './stages.ts'
@@ -30,10 +30,7 @@ export async function measureStage(): Promise<Figure[]> {
     for (const { name, stage, speed } of CASES) {
       const baselineTimesMs = await measureFrameTimes(browser, stage, false, speed, FRAME_COUNT)
       const renderedTimesMs = await measureFrameTimes(browser, stage, true, speed, FRAME_COUNT)
-      figures.push(
-        figure(name, 'ms', median(renderedTimesMs), median(baselineTimesMs)),
-        figure(`${name}-p95`, 'ms', quantile(renderedTimesMs, 0.95), quantile(baselineTimesMs, 0.95)),
-      )
+      figures.push(...frameTimeFigures(name, renderedTimesMs, baselineTimesMs))
     }
     return figures
   } finally {

@@ -4,7 +4,7 @@
  * Tests set the exported refs; components and composables see a slide that is
  * shown live. The real package needs Slidev's bundler, which unit tests leave out.
  */
-import type { RenderContext, SharedState, SlideContext, SlidevNav, SyncState } from '@slidev/client'
+import type { RenderContext, SharedState, SlideContext, SlidevNav } from '@slidev/client'
 import { computed, reactive, ref, shallowRef } from 'vue'
 
 /** Where the slide is drawn. */
@@ -96,22 +96,17 @@ export function useSlideContext(): SlideContext {
   const nav = reactive(useNav())
   return {
     $slidev: { nav, configs, themeConfigs: {} },
-    $nav: ref(nav),
     $clicksContext: clicksContext,
     $clicks: clicks,
     $page: page,
-    $route: undefined,
     $renderContext: renderContext,
     $frontmatter: frontmatter,
-    $scale: ref(1),
-    $zoom: computed(() => 1),
   } as unknown as SlideContext
 }
 
 export const useIsSlideActive = () => computed(() => page.value === currentSlideNo.value)
 export const onSlideEnter = (_callback: (to: number, from: number | undefined) => void): void => {}
 export const onSlideLeave = (_callback: (to: number, from: number | undefined) => void): void => {}
-export const lockShortcuts = () => () => {}
 
 export const sharedState = reactive<SharedState>({
   page: 1,
@@ -119,22 +114,7 @@ export const sharedState = reactive<SharedState>({
   clicksTotal: 0,
   timer: { status: 'stopped', slides: {}, startedAt: 0, pausedAt: 0 },
 })
-export const onSharedUpdate = (patch: Partial<SharedState>): void => {
-  Object.assign(sharedState, patch)
-}
 
-export function createSyncState<State extends object>(_server: State, initial: State): SyncState<State> {
-  const state = reactive(initial) as State
-  return {
-    init: () => {},
-    onPatch: () => {},
-    onUpdate: patch => void Object.assign(state, patch),
-    patch: (key, value) => {
-      state[key] = value
-    },
-    state,
-  }
-}
 export const addSyncMethod = (): void => {}
 export const disableBuiltinSync = (): void => {}
 

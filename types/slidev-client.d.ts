@@ -42,8 +42,6 @@ declare module '@slidev/client' {
     currentSlideRoute: ComputedRef<SlideRoute>
     currentLayout: ComputedRef<string>
     currentFrontmatter: ComputedRef<Record<string, unknown>>
-    nextRoute: ComputedRef<SlideRoute>
-    prevRoute: ComputedRef<SlideRoute>
     hasPrimarySlide: ComputedRef<boolean>
     hasNext: ComputedRef<boolean>
     hasPrev: ComputedRef<boolean>
@@ -51,27 +49,16 @@ declare module '@slidev/client' {
     clicks: ComputedRef<number>
     clicksStart: ComputedRef<number>
     clicksTotal: ComputedRef<number>
-    clicksDirection: Ref<number>
-    navDirection: Ref<number>
     isPrintMode: ComputedRef<boolean>
-    isPrintWithClicks: Ref<boolean>
     isEmbedded: ComputedRef<boolean>
     isPlaying: ComputedRef<boolean>
     isPresenter: ComputedRef<boolean>
-    isNotesViewer: ComputedRef<boolean>
-    isPresenterAvailable: ComputedRef<boolean>
-    queryClicks: Ref<number>
-    printRange: Ref<number[]>
-    getPrimaryClicks: (route: SlideRoute) => ClicksContext
     next: () => Promise<void>
     prev: () => Promise<void>
     nextSlide: (lastClicks?: boolean) => Promise<void>
     prevSlide: (lastClicks?: boolean) => Promise<void>
     go: (no: number | string, clicks?: number, force?: boolean) => Promise<void>
     goFirst: () => Promise<void>
-    goLast: () => Promise<void>
-    enterPresenter: () => void
-    exitPresenter: () => void
   }
 
   /** The slide-local navigation, as `reactive` unwraps it in `$slidev.nav`. */
@@ -82,21 +69,16 @@ declare module '@slidev/client' {
   export interface SlidevContext {
     nav: UnwrappedNav
     configs: SlidevConfig & { slidesTitle: string }
-    themeConfigs: Record<string, string | number>
   }
 
   export interface SlideContext {
     $slidev: SlidevContext
-    $nav: Ref<UnwrappedNav>
     /** Taken once, at setup: it is not a ref. */
     $clicksContext: ClicksContext
     $clicks: Ref<number>
     $page: Ref<number>
-    $route: SlideRoute | undefined
     $renderContext: Ref<RenderContext>
     $frontmatter: Record<string, unknown>
-    $scale: Ref<number>
-    $zoom: ComputedRef<number>
   }
 
   export function useNav(): SlidevNav
@@ -105,14 +87,8 @@ declare module '@slidev/client' {
   export function onSlideEnter(callback: (to: number, from: number | undefined) => void): void
   export function onSlideLeave(callback: (to: number, from: number | undefined) => void): void
 
-  /** Turns the keyboard shortcuts off until the returned function is called. */
-  export function lockShortcuts(): () => void
-
   export const configs: SlidevConfig & { slidesTitle: string }
   export const slidesTitle: string
-  export const slideWidth: ComputedRef<number>
-  export const slideHeight: ComputedRef<number>
-  export const slideAspect: ComputedRef<number>
   export const pathPrefix: string
   export function resolveAssetUrl(url: string): string
 
@@ -132,7 +108,6 @@ declare module '@slidev/client' {
   }
 
   export const sharedState: SharedState
-  export function onSharedUpdate(patch: Partial<SharedState>): void
 
   export type SyncWrite<State extends object> = (state: State, updating?: boolean) => void
 
@@ -146,20 +121,6 @@ declare module '@slidev/client' {
     ) => SyncWrite<State> | undefined
   }
 
-  export interface SyncState<State extends object> {
-    init: (channelKey: string) => void
-    onPatch: (fn: (state: State) => void) => void
-    onUpdate: (patch: Partial<State>) => void
-    patch: <K extends keyof State>(key: K, value: State[K]) => void
-    /** Reactive. */
-    state: State
-  }
-
-  export function createSyncState<State extends object>(
-    serverState: State,
-    defaultState: State,
-    persist?: boolean,
-  ): SyncState<State>
   export function addSyncMethod(sync: Sync): void
   export function disableBuiltinSync(): void
 }
@@ -179,7 +140,6 @@ declare module '@slidev/client/state/storage.ts' {
   /** Keys held down, by their name in lower case; any name can be asked for. */
   export const magicKeys: Record<string, Ref<boolean>>
   export const showGotoDialog: Ref<boolean>
-  export function lockShortcuts(): () => void
 }
 
 declare module '@slidev/client/composables/useClicks.ts' {

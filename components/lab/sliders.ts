@@ -6,7 +6,7 @@ export function withCurrentValue(steps: readonly number[], current: number | nul
   return current === null ? steps : [...new Set([...steps, current])].sort((a, b) => a - b)
 }
 
-/** Default one-way latency between sites, µs (DEFAULT_LINK in `sim/worlds/etcd/description.ts`). */
+/** Default one-way latency between sites, µs (DEFAULT_LINK in `sim/topology/description.ts`). */
 const DEFAULT_LATENCY = 2_500
 
 export interface ClusterTimings {

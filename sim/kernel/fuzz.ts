@@ -54,6 +54,13 @@ export interface FuzzAction {
 }
 
 /** One seed's actions. `play` accepts a subset of them, for shrinking. */
+/** `actions` are sorted by time. One that is invalid when its time comes is refused. */
+export interface FuzzCaseOf<Description, Action> {
+  readonly description: Description
+  readonly actions: readonly { readonly at: Micros; readonly action: Action }[]
+  readonly until: Micros
+}
+
 export interface RunnableFuzzCase {
   readonly actions: readonly FuzzAction[]
   play(actions: readonly FuzzAction[]): FuzzResult
@@ -61,25 +68,35 @@ export interface RunnableFuzzCase {
 
 export type FuzzCaseGenerator = (seed: number, seconds: number) => RunnableFuzzCase
 
-/** Wraps `play` so that a failure or a thrown assertion becomes a `FuzzFinding`. */
-export function runnableFuzzCase<A extends FuzzAction>(
-  seed: number,
-  actions: readonly A[],
-  play: (actions: readonly A[]) => FuzzFailure | null,
-): RunnableFuzzCase {
-  return {
-    actions,
-    play(subset) {
-      let failure: FuzzFailure | null
-      try {
-        failure = play(subset as readonly A[])
-      } catch (error) {
-        const { message, stack } = error as Error
-        failure = { at: 0, property: `assertion: ${message}`, sentence: stack ?? message }
-      }
-      if (failure === null) return { finding: null, undecided: false }
-      const { at, property, sentence } = failure
-      return { finding: { seed, atMs: at / 1_000, property, sentence }, undecided: false }
-    },
+/** Plays the cases of `generate` with `fuzz`, so that a failure or a thrown assertion becomes a `FuzzFinding`. */
+export function createFuzzer<Case extends { readonly actions: readonly FuzzAction[] }>(
+  generate: (seed: number, seconds: number) => Case,
+  fuzz: (seed: number, fuzzCase: Case, runAndCheck: CheckedRunner) => FuzzFailure | null,
+  createRunner: () => CheckedRunner,
+): FuzzCaseGenerator {
+  return (seed, seconds) => {
+    const fuzzCase = generate(seed, seconds)
+    return {
+      actions: fuzzCase.actions,
+      play(actions) {
+        try {
+          return toFuzzResult(seed, fuzz(seed, { ...fuzzCase, actions }, createRunner()))
+        } catch (error) {
+          return toFuzzResult(seed, assertionFailure(error as Error, 0))
+        }
+      },
+    }
   }
+}
+
+export const assertionFailure = ({ message, stack }: Error, at: Micros): FuzzFailure => ({
+  at,
+  property: `assertion: ${message}`,
+  sentence: stack ?? message,
+})
+
+export function toFuzzResult(seed: number, failure: FuzzFailure | 'undecided' | null): FuzzResult {
+  if (failure === null || failure === 'undecided') return { finding: null, undecided: failure !== null }
+  const { at, property, sentence } = failure
+  return { finding: { seed, atMs: at / 1_000, property, sentence }, undecided: false }
 }

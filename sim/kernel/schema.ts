@@ -141,6 +141,8 @@ function duration(min: number, max: number, minMessage: string, maxMessage: stri
   return Object.assign(v.pipe(schema, v.metadata({ $comment: 'µs' })), { isDuration: true })
 }
 
+export const optionalBoolean = v.optional(v.boolean('est vrai ou faux'))
+
 export function fraction() {
   return v.pipe(v.number('est un nombre'), v.minValue(0, 'va de 0 à 1'), v.maxValue(1, 'va de 0 à 1'))
 }
@@ -174,6 +176,11 @@ export function rejectArrays<F extends v.GenericSchema<object>>(schema: F) {
     schema,
   )
 }
+
+/** The data that a schema accepts. */
+export type DataOf<Schema extends v.GenericSchema> = DeepReadonly<v.InferOutput<Schema>>
+
+type DeepReadonly<T> = { readonly [Key in keyof T]: DeepReadonly<T[Key]> }
 
 export type ActionSchemas = Readonly<Record<string, v.GenericSchema>>
 

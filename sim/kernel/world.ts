@@ -89,6 +89,13 @@ export interface InspectionSection {
   readonly empty: string
 }
 
+export const keyValueSection = (title: string, rows: InspectionSection['rows'], empty = ''): InspectionSection => ({
+  title,
+  columns: [],
+  rows,
+  empty,
+})
+
 /** Tab completion: candidate words that replace the line from offset `from`. */
 export interface Completion {
   readonly from: number
@@ -115,8 +122,8 @@ export interface World<Description, State, Action, View> {
   /** Applies an action now, or returns a refusal and changes nothing. */
   act(state: State, kernel: Kernel, action: Action): Refusal | null
   handle(state: State, kernel: Kernel, entry: Scheduled): void
-  /** Called when an entry is due for a paused process. Returns the entry to handle on resume, or null to drop it. */
-  deferWhilePaused(state: State, kernel: Kernel, entry: Scheduled): Scheduled | null
+  /** Called when an entry is due for a paused process. Returns the entry to keep (the default), or null to drop it. */
+  deferWhilePaused?(state: State, kernel: Kernel, entry: Scheduled): Scheduled | null
   view(state: State, kernel: Kernel): View
   slowMotionOf(code: number, fields: ArrayLike<number>): SlowMotion | null
   /** An event's priority in playback and for screen readers, from 0 (routine) to 3 (a new leader, a lost site). */
@@ -254,7 +261,7 @@ function acceptOrDefer({ world, state, kernel }: Engine, entry: Scheduled): bool
   )
     return false
   if (process.status !== ProcessStatus.Paused) return true
-  const deferred = world.deferWhilePaused(state, kernel, entry)
+  const deferred = world.deferWhilePaused ? world.deferWhilePaused(state, kernel, entry) : entry
   if (deferred) process.waiting.push(deferred)
   return false
 }

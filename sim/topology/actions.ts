@@ -4,7 +4,7 @@
  * machines stop and start, and adds its own actions.
  */
 import * as v from 'valibot'
-import { micros, fraction } from '../kernel/schema.ts'
+import { micros, fraction, optionalBoolean } from '../kernel/schema.ts'
 import { setEndpointCut, setLinkOverride, setSiteCut, settingsOf } from '../kernel/network.ts'
 import type { LinkSettings, Network } from '../kernel/network.ts'
 import { ProcessStatus } from '../kernel/process.ts'
@@ -27,8 +27,6 @@ interface Link {
   readonly oneWay?: boolean
 }
 
-const flag = v.optional(v.boolean('est vrai ou faux'))
-
 export function topologyActionFields(
   machineField: string,
   nameSchema: v.GenericSchema,
@@ -36,7 +34,7 @@ export function topologyActionFields(
   const [machineFields, site, link] = [
     { [machineField]: nameSchema },
     { site: nameSchema },
-    { from: nameSchema, to: nameSchema, oneWay: flag },
+    { from: nameSchema, to: nameSchema, oneWay: optionalBoolean },
   ]
   return {
     'crash': machineFields,

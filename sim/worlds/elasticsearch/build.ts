@@ -3,13 +3,13 @@
  * are those of a cluster that has just been bootstrapped.
  */
 import { createNetwork } from '../../kernel/network.ts'
-import type { LinkSettings } from '../../kernel/network.ts'
 import { createProcess } from '../../kernel/process.ts'
 import { NOBODY as NO_OWNER } from '../../kernel/queue.ts'
 import { nextUint32, streamOf } from '../../kernel/random.ts'
 import { schedule } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
-import { DEFAULT_LINK, settingsOf } from './description.ts'
+import { linkSettingsBetween } from '../../topology/description.ts'
+import { settingsOf } from './description.ts'
 import type { ElasticDescription, NodeDescription } from './description.ts'
 import { ScheduledKind, Mode, NO_NODE } from './state.ts'
 import type { ClusterState, ElasticState, NodeState } from './state.ts'
@@ -37,7 +37,9 @@ export function build(description: ElasticDescription, kernel: Kernel): ElasticS
   }
   const state: ElasticState = {
     settings: settingsOf(description),
-    network: createNetwork(kernel.random, sites, endpoints, (a, b) => linkBetween(description, sites[a], sites[b])),
+    network: createNetwork(kernel.random, sites, endpoints, (a, b) =>
+      linkSettingsBetween(description.links, sites[a], sites[b]),
+    ),
     indices: indices.map(i => ({ shards: 1, replicas: 1, createdAt: DEFAULT_CREATED_AT, ...i })),
     nodes: nodes.map((n, i) => createNode(kernel, n, i, sites.indexOf(n.site), bootstrapState)),
     clients: clients.map((c, i) => ({
@@ -104,10 +106,4 @@ function createNode(
     nextReplicationId: 1,
     pendingRequests: [],
   }
-}
-
-function linkBetween({ links }: ElasticDescription, a: string, b: string): LinkSettings {
-  const described = links.find(({ between: [x, y] }) => (x === a && y === b) || (x === b && y === a))
-  const { latency, jitter = 0 } = described ?? (a === b ? DEFAULT_LINK.inside : DEFAULT_LINK.between)
-  return { latency, jitter, loss: 0, duplicates: 0, reorders: 0 }
 }

@@ -4,7 +4,9 @@
  * leaves”.
  */
 import * as v from 'valibot'
-import { fields, firstIssue, list, micros, rejectArrays, text, integer } from '../../kernel/schema.ts'
+import { fields, firstIssue, list, micros, rejectArrays, integer, optionalBoolean } from '../../kernel/schema.ts'
+import { linkFields, validateTopology, nameSchema } from '../../topology/description.ts'
+import type { LinkDescription } from '../../topology/description.ts'
 
 export interface NodeDescription {
   readonly name: string
@@ -17,14 +19,6 @@ export interface NodeDescription {
 }
 
 export type Role = 'master' | 'voting_only' | 'data'
-
-export interface LinkDescription {
-  /** Two site names. Repeat a name to describe the network inside that site. */
-  readonly between: readonly [string, string]
-  /** One-way delay, µs. `jitter` adds a uniformly distributed delay. */
-  readonly latency: number
-  readonly jitter?: number
-}
 
 export interface IndexDescription {
   readonly name: string
@@ -89,9 +83,6 @@ export function settingsOf({ settings }: ElasticDescription): ElasticSettings {
 /** How long a write waits for a master or a primary (`timeout=1m`), µs. */
 export const WRITE_TIMEOUT = 60_000_000
 
-/** Default one-way latencies: 0.25 ms inside a site and 2.5 ms between sites. */
-export const DEFAULT_LINK = { inside: { latency: 250, jitter: 100 }, between: { latency: 2_500, jitter: 300 } }
-
 export const LIMITS = {
   nodes: 15,
   sites: 5,
@@ -100,19 +91,13 @@ export const LIMITS = {
   indices: 6,
   shards: 4,
   replicas: 5,
-  name: 20,
 } as const
-
-export const nameSchema = text(LIMITS.name)
-const optionalBoolean = v.optional(v.boolean('est vrai ou faux'))
 
 export const descriptionSchema = fields({
   sites: list(fields({ name: nameSchema }), 1, LIMITS.sites),
   links: list(
     fields({
-      between: v.strictTuple([nameSchema, nameSchema], 'est une paire de sites'),
-      latency: micros(),
-      jitter: v.optional(micros()),
+      ...linkFields,
     }),
     0,
     LIMITS.links,
@@ -178,22 +163,14 @@ function validateNames({
   initialMasterNodes = [],
   settings,
 }: ElasticDescription): string | null {
-  const siteNames = sites.map(s => s.name)
+  const indexNames = indices.map(i => i.name)
+  const error = validateTopology(sites, [...nodes, ...clients], links, indexNames)
+  if (error) return error
   const nodeNames = nodes.map(n => n.name)
-  const names = [...siteNames, ...nodeNames, ...clients.map(c => c.name)]
-  const duplicates = [names, indices.map(i => i.name)].flatMap(group => group.filter((n, i) => group.indexOf(n) !== i))
-  if (duplicates.length > 0) return `le nom « ${duplicates[0]} » est donné deux fois`
-  const misplaced = [...nodes, ...clients].find(endpoint => !siteNames.includes(endpoint.site))
-  if (misplaced) return `« ${misplaced.name} » est sur un site inconnu, « ${misplaced.site} »`
   const unknownNode = clients.flatMap(c => c.nodes).find(n => !nodeNames.includes(n))
   if (unknownNode !== undefined) return `un client s’adresse à un nœud inconnu, « ${unknownNode} »`
-  const unknownSite = [...links.flatMap(l => l.between), ...(settings?.forcedZones ?? [])].find(
-    s => !siteNames.includes(s),
-  )
+  const unknownSite = settings?.forcedZones?.find(zone => !sites.some(site => site.name === zone))
   if (unknownSite !== undefined) return `il est question d’un site inconnu, « ${unknownSite} »`
-  const pairs = links.map(({ between: [a, b] }) => JSON.stringify(a < b ? [a, b] : [b, a]))
-  const duplicateLink = pairs.findIndex((pair, i) => pairs.indexOf(pair) !== i)
-  if (duplicateLink >= 0) return `« links.${duplicateLink} » décrit un lien déjà décrit`
   const invalidVoter = nodes.find(n => n.roles.includes('voting_only') && !n.roles.includes('master'))
   if (invalidVoter) return `« ${invalidVoter.name} » est « voting_only » sans être « master »`
   const eligible = nodes.filter(n => n.roles.includes('master'))

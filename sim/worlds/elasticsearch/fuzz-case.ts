@@ -3,20 +3,12 @@
  * of the fault kinds. Times and latencies are in µs.
  */
 import { createRandom, randomInt, happens, streamOf } from '../../kernel/random.ts'
+import type { FuzzCaseOf } from '../../kernel/fuzz.ts'
 import type { ElasticAction } from './actions.ts'
 import type { ElasticDescription, Role } from './description.ts'
 
-export interface TimedAction {
-  readonly at: number
-  readonly action: ElasticAction
-}
-
-export interface FuzzCase {
-  readonly description: ElasticDescription
-  /** Sorted by time. An action that is invalid when its time comes is refused. */
-  readonly actions: readonly TimedAction[]
-  readonly until: number
-}
+export type FuzzCase = FuzzCaseOf<ElasticDescription, ElasticAction>
+export type TimedAction = FuzzCase['actions'][number]
 
 type RandomBelow = (bound: number) => number
 

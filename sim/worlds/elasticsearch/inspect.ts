@@ -3,17 +3,12 @@
  * `_cat/shards` data and, for a master, its follower checks.
  */
 import type { Inspection, InspectionSection, Kernel, Subject } from '../../kernel/world.ts'
+import { keyValueSection } from '../../kernel/world.ts'
 import { Mode } from './state.ts'
 import type { ElasticState, NodeState } from './state.ts'
 import { view } from './view.ts'
 import type { NodeView } from './view.ts'
 
-const keyValueSection = (title: string, rows: InspectionSection['rows']): InspectionSection => ({
-  title,
-  columns: [],
-  rows,
-  empty: '',
-})
 const MODE_LABELS = { candidate: 'cherche un master', master: 'master', follower: 'suit' } as const
 const COPY_STATE_LABELS = {
   STARTED: 'STARTED',

@@ -2,7 +2,7 @@
 import * as v from 'valibot'
 import { topologyActionFields } from '../../topology/actions.ts'
 import { createActionSchemas, createActionValidator } from '../../kernel/schema.ts'
-import { nameSchema } from './description.ts'
+import { nameSchema } from '../../topology/description.ts'
 
 const requestFields = { client: nameSchema, index: v.optional(nameSchema), node: v.optional(nameSchema) }
 

@@ -3,53 +3,20 @@
  * from etcd (server/embed/config.go) or from the machine on which real etcd sessions were recorded.
  */
 import * as v from 'valibot'
-import { fields, firstIssue, list, micros, rejectArrays, fraction, text, integer } from '../../kernel/schema.ts'
+import {
+  fields,
+  firstIssue,
+  list,
+  micros,
+  rejectArrays,
+  fraction,
+  text,
+  integer,
+  optionalBoolean,
+} from '../../kernel/schema.ts'
+import { linkFields, validateTopology, nameSchema } from '../../topology/description.ts'
+import type { DataOf } from '../../kernel/schema.ts'
 import { DEFAULT_VERSION, rulesOf, VERSION_INPUT, normalizeVersion } from './versions.ts'
-
-interface SiteDescription {
-  readonly name: string
-}
-
-export interface LinkDescription {
-  /** Two site names; the same name twice describes the network inside a site. */
-  readonly between: readonly [string, string]
-  /** One-way delay, µs. */
-  readonly latency: number
-  /** Uniform extra delay in [0, jitter], µs. */
-  readonly jitter?: number
-  /** Share of messages lost, 0 to 1. */
-  readonly loss?: number
-  /** Share of messages duplicated or reordered. TCP does neither; only the fuzzer uses these. */
-  readonly duplicates?: number
-  readonly reorders?: number
-}
-
-interface MemberDescription {
-  readonly name: string
-  readonly site: string
-  /** Time of its first start, µs (default 0); null to wait for a start action. */
-  readonly startAt?: number | null
-  /** A spare machine, which must be added to the cluster and then started. */
-  readonly spare?: boolean
-  /** --initial-cluster-token, if it differs from the cluster's (a misconfiguration). */
-  readonly token?: string
-  /** Clock drift in parts per million. */
-  readonly drift?: number
-}
-
-export interface ClientDescription {
-  readonly name: string
-  readonly site: string
-  /** Member names, in order of preference. */
-  readonly endpoints: readonly string[]
-  /** Another client that acts as its proxy, as an API server does for a controller. */
-  readonly through?: string
-  /** Deadline of a request, µs. etcdctl: 5 s (--command-timeout). */
-  readonly deadline?: number
-  readonly every?: number
-  /** Time of the first background write, µs. */
-  readonly from?: number
-}
 
 export interface EtcdSettings {
   readonly version: string
@@ -74,13 +41,9 @@ export interface EtcdSettings {
   readonly strictReconfigCheck: boolean
 }
 
-export interface EtcdDescription {
-  readonly sites: readonly SiteDescription[]
-  readonly links: readonly LinkDescription[]
-  readonly members: readonly MemberDescription[]
-  readonly clients: readonly ClientDescription[]
-  readonly settings?: Partial<EtcdSettings>
-}
+export type EtcdDescription = DataOf<typeof descriptionSchema>
+
+export type ClientDescription = EtcdDescription['clients'][number]
 
 /** Default --quota-backend-bytes (server/storage/quota.go DefaultQuotaBytes). */
 export const DEFAULT_QUOTA = 2 * 1024 * 1024 * 1024
@@ -114,9 +77,6 @@ export function serverTimeout(settings: EtcdSettings): number {
   return 5_000_000 + 2 * settings.electionTicks * settings.heartbeatInterval
 }
 
-/** Default links: 0.25 ms inside a site, 2.5 ms between sites (RTT 5 ms). */
-export const DEFAULT_LINK = { inside: { latency: 250, jitter: 100 }, between: { latency: 2_500, jitter: 300 } }
-
 /** Size limits. etcd recommends at most seven members; the benchmark uses 51. */
 export const LIMITS = {
   members: 51,
@@ -124,8 +84,6 @@ export const LIMITS = {
   clients: 20,
   /** Every pair of ten sites, and the network inside each. */
   links: 55,
-  /** Characters of a name. */
-  name: 20,
   /** Entries of a log, in settings that count them. */
   entries: 10_000_000,
   drift: 500_000,
@@ -135,12 +93,10 @@ export const LIMITS = {
 
 const memberCountError = `compte de 1 à ${LIMITS.members} membres`
 
-export const nameSchema = text(LIMITS.name)
-
 const settingsSchema = fields({
   heartbeatInterval: v.optional(micros(1)),
   electionTicks: v.optional(integer(5, 500, { below: 'est d’au moins 5 battements', above: 'dépasse 500 battements' })),
-  preVote: v.optional(v.boolean('est vrai ou faux')),
+  preVote: optionalBoolean,
   fsync: v.optional(micros()),
   fsyncJitter: v.optional(micros()),
   version: v.optional(
@@ -153,16 +109,14 @@ const settingsSchema = fields({
   catchUpEntries: v.optional(integer(0, LIMITS.entries)),
   quota: v.optional(integer(1, 100 * 1024 * 1024 * 1024)),
   maxLearners: v.optional(integer(1, LIMITS.members)),
-  strictReconfigCheck: v.optional(v.boolean('est vrai ou faux')),
+  strictReconfigCheck: optionalBoolean,
 })
 
 export const descriptionSchema = fields({
   sites: list(fields({ name: nameSchema }), 1, LIMITS.sites),
   links: list(
     fields({
-      between: v.strictTuple([nameSchema, nameSchema], 'est une paire de sites'),
-      latency: micros(),
-      jitter: v.optional(micros()),
+      ...linkFields,
       loss: v.optional(fraction()),
       duplicates: v.optional(fraction()),
       reorders: v.optional(fraction()),
@@ -174,9 +128,13 @@ export const descriptionSchema = fields({
     fields({
       name: nameSchema,
       site: nameSchema,
+      /** Time of its first start (default 0); null to wait for a start action. */
       startAt: v.optional(v.nullable(micros())),
-      spare: v.optional(v.boolean('est vrai ou faux')),
+      /** A spare machine, which must be added to the cluster and then started. */
+      spare: optionalBoolean,
+      /** --initial-cluster-token, if it differs from the cluster's (a misconfiguration). */
       token: v.optional(text(40)),
+      /** Clock drift in parts per million. */
       drift: v.optional(integer(-LIMITS.drift, LIMITS.drift)),
     }),
     1,
@@ -187,9 +145,13 @@ export const descriptionSchema = fields({
     fields({
       name: nameSchema,
       site: nameSchema,
+      /** Member names, in order of preference. */
       endpoints: list(nameSchema, 1, LIMITS.members),
+      /** Another client that acts as its proxy, as an API server does for a controller. */
       through: v.optional(nameSchema),
+      /** Of each request. etcdctl: 5 s (--command-timeout). */
       deadline: v.optional(micros(1)),
+      /** Time of the first background write, and the interval between two. */
       from: v.optional(micros()),
       every: v.optional(micros(1_000, 'est plus court qu’une milliseconde')),
     }),
@@ -205,13 +167,9 @@ export function validateDescription(candidate: unknown): string | null {
 }
 
 function validateNames({ sites, members, clients, links }: EtcdDescription): string | null {
-  const siteNames = sites.map(s => s.name)
+  const error = validateTopology(sites, [...members, ...clients], links)
+  if (error) return error
   const memberNames = members.map(m => m.name)
-  const names = [...siteNames, ...memberNames, ...clients.map(c => c.name)]
-  const duplicate = names.find((n, i) => names.indexOf(n) !== i)
-  if (duplicate !== undefined) return `le nom « ${duplicate} » est donné deux fois`
-  const onUnknownSite = [...members, ...clients].find(machine => !siteNames.includes(machine.site))
-  if (onUnknownSite) return `« ${onUnknownSite.name} » est sur un site inconnu, « ${onUnknownSite.site} »`
   for (const client of clients) {
     const unknownEndpoint = client.endpoints.find(e => !memberNames.includes(e))
     if (unknownEndpoint !== undefined) return `« ${client.name} » s’adresse à un membre inconnu, « ${unknownEndpoint} »`
@@ -221,11 +179,7 @@ function validateNames({ sites, members, clients, links }: EtcdDescription): str
   )
   if (withBadProxy)
     return `« ${withBadProxy.name} » passe par « ${withBadProxy.through} », qui n’est pas un client qui s’adresse aux membres`
-  const unknownSite = links.flatMap(l => l.between).find(s => !siteNames.includes(s))
-  if (unknownSite !== undefined) return `un lien mène à un site inconnu, « ${unknownSite} »`
-  const pairs = links.map(({ between: [a, b] }) => JSON.stringify(a < b ? [a, b] : [b, a]))
-  const duplicateLink = pairs.findIndex((pair, i) => pairs.indexOf(pair) !== i)
-  return duplicateLink < 0 ? null : `« links.${duplicateLink} » décrit un lien déjà décrit`
+  return null
 }
 
 /** etcd does not start with an election timeout above 50 s. */

@@ -5,10 +5,20 @@
  */
 import * as v from 'valibot'
 import { topologyActionFields } from '../../topology/actions.ts'
-import { createActionSchemas, fields, list, micros, createActionValidator, text, integer } from '../../kernel/schema.ts'
+import {
+  createActionSchemas,
+  fields,
+  list,
+  micros,
+  createActionValidator,
+  text,
+  integer,
+  optionalBoolean,
+} from '../../kernel/schema.ts'
+import { nameSchema } from '../../topology/description.ts'
 import { TEXT_LIMIT } from './actions.ts'
 import { LINE_LIMIT } from './console/console.ts'
-import { LIMITS, nameSchema } from './description.ts'
+import { LIMITS } from './description.ts'
 import { MESSAGES } from './member/message-faults.ts'
 
 export const REQUEST_LIMITS = {
@@ -22,7 +32,6 @@ export const REQUEST_LIMITS = {
   ttl: 9_000_000_000,
 } as const
 
-const optionalBoolean = v.optional(v.boolean('est vrai ou faux'))
 const nonNegativeInteger = integer(0, Number.MAX_SAFE_INTEGER)
 const key = text(REQUEST_LIMITS.key)
 const value = text(REQUEST_LIMITS.value, 0)

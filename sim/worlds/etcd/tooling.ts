@@ -1,8 +1,3 @@
-/**
- * What the CLI and the package API need to check the etcd simulation: input schemas, and lazy loaders for its
- * invariants and its fuzzer. The fuzzer turns a seed into random actions; `play` runs them, or a subset when shrinking
- * a failure, while the runner from `createCheckedRunner` tests the invariants.
- */
 import type { WorldTooling } from '../../kernel/tooling.ts'
 import { descriptionSchema } from './description.ts'
 import { actionSchemas } from './schema.ts'

@@ -5,7 +5,6 @@
  */
 import { createDisk } from '../../kernel/disk.ts'
 import { createNetwork } from '../../kernel/network.ts'
-import type { LinkSettings } from '../../kernel/network.ts'
 import { createProcess } from '../../kernel/process.ts'
 import { NOBODY } from '../../kernel/queue.ts'
 import type { Scheduled } from '../../kernel/queue.ts'
@@ -13,6 +12,7 @@ import { streamOf } from '../../kernel/random.ts'
 import { schedule } from '../../kernel/world.ts'
 import type { Kernel, Refusal, World } from '../../kernel/world.ts'
 import type { Message } from '../../raft/index.ts'
+import { linkSettingsBetween } from '../../topology/description.ts'
 import { act as applyEtcdAction } from './actions.ts'
 import type { EtcdAction } from './actions.ts'
 import { loadSnapshot } from './member/apply.ts'
@@ -21,7 +21,7 @@ import { handleRetry, handleBackgroundWrite, dropRequestIfCut } from './clients/
 import { complete } from './console/console-completion.ts'
 import { emptySnapshotData, initialSnapshot } from './member/cluster-identity.ts'
 import { startMember } from './member/datadir.ts'
-import { DEFAULT_LINK, descriptionSchema, validateDescription, settingsOf } from './description.ts'
+import { descriptionSchema, validateDescription, settingsOf } from './description.ts'
 import type { EtcdDescription } from './description.ts'
 import { EndReason } from './end-reasons.ts'
 import { actionForGoal } from './election-steering.ts'
@@ -137,7 +137,7 @@ function build(description: EtcdDescription, kernel: Kernel): EtcdState {
     runningCommandIds: [],
     files: new Map(),
     network: createNetwork(random, sites, endpoints, (siteA, siteB) =>
-      linkBetween(description, sites[siteA], sites[siteB]),
+      linkSettingsBetween(description.links, sites[siteA], sites[siteB]),
     ),
     machineIds: [0, ...description.members.map((_, i) => i + 1)],
     usedRaftIds: [true, ...description.members.map(member => !member.spare)],
@@ -222,20 +222,6 @@ function createMember(
   }
   if (data !== null) loadSnapshot(state, member, clusters[cluster].origin)
   return member
-}
-
-function linkBetween(description: EtcdDescription, siteA: string, siteB: string): LinkSettings {
-  const link = description.links.find(
-    l => (l.between[0] === siteA && l.between[1] === siteB) || (l.between[0] === siteB && l.between[1] === siteA),
-  )
-  const defaults = siteA === siteB ? DEFAULT_LINK.inside : DEFAULT_LINK.between
-  return {
-    latency: link?.latency ?? defaults.latency,
-    jitter: link?.jitter ?? (link ? 0 : defaults.jitter),
-    loss: link?.loss ?? 0,
-    duplicates: link?.duplicates ?? 0,
-    reorders: link?.reorders ?? 0,
-  }
 }
 
 function act(state: EtcdState, kernel: Kernel, action: EtcdAction): Refusal | null {

@@ -4,6 +4,8 @@
  */
 import * as v from 'valibot'
 import { fields, firstIssue, list, micros, rejectArrays, text, integer } from '../../kernel/schema.ts'
+import type { DataOf } from '../../kernel/schema.ts'
+import { firstDuplicate } from '../../topology/description.ts'
 
 /**
  * How a replica is promoted to primary:
@@ -16,46 +18,7 @@ import { fields, firstIssue, list, micros, rejectArrays, text, integer } from '.
 export const FAILOVERS = ['person', 'operator', 'probe', 'fencing', 'arbiter'] as const
 export type Failover = (typeof FAILOVERS)[number]
 
-export interface FleetDescription {
-  readonly sites: readonly { readonly name: string }[]
-  readonly links: readonly {
-    readonly between: readonly [string, string]
-    readonly latency: number
-    readonly jitter?: number
-  }[]
-  /** Control planes by site; a site is part of at most one cluster. */
-  readonly clusters: readonly {
-    readonly name: string
-    readonly parts: readonly {
-      readonly site: string
-      readonly voters: number
-      /** Requests per second that this site can serve. */
-      readonly capacity: number
-    }[]
-  }[]
-  /** The hub's site and the clusters that are initially registered with it. */
-  readonly hub?: { readonly site: string; readonly manages: readonly string[] }
-  /** Each group sends a request to site `to` every `every` µs. One request in `writes` is a write. */
-  readonly users: readonly {
-    readonly name: string
-    readonly to: string
-    readonly every: number
-    readonly writes: number
-  }[]
-  /** The database: the sites of its primary and of its replicas (`copies`), and how it fails over. */
-  readonly data: {
-    readonly primary: string
-    readonly copies: readonly string[]
-    /** `sync` acknowledges a write once the replicas have it. `async` replicates every `every` µs. */
-    readonly mode: 'async' | 'sync'
-    readonly every?: number
-    readonly failover: Failover
-    /** Failure detection timeout, µs. */
-    readonly silence: number
-    /** Site of the arbiter, which votes but holds no data. */
-    readonly arbiter?: string
-  }
-}
+export type FleetDescription = DataOf<typeof descriptionSchema>
 
 export const LIMITS = { sites: 6, clusters: 6, users: 6, voters: 9, name: 20 } as const
 /** Minimum period of requests, replication and heartbeats, µs. */
@@ -69,6 +32,7 @@ export const descriptionSchema = fields({
     0,
     LIMITS.sites * LIMITS.sites,
   ),
+  /** Control planes by site; a site is part of at most one cluster. `capacity` is in requests per second. */
   clusters: list(
     fields({
       name,
@@ -81,15 +45,21 @@ export const descriptionSchema = fields({
     0,
     LIMITS.clusters,
   ),
+  /** `manages` lists the clusters that are registered at the start. */
   hub: v.optional(rejectArrays(fields({ site: name, manages: list(name, 0, LIMITS.clusters) }))),
+  /** Each group sends a request to site `to` every `every` µs. One request in `writes` is a write. */
   users: list(fields({ name, to: name, every: micros(MIN_PERIOD), writes: integer(1, 1_000) }), 0, LIMITS.users),
+  /** The database: the sites of its primary and of its replicas (`copies`), and how it fails over. */
   data: fields({
     primary: name,
     copies: list(name, 0, LIMITS.sites),
+    /** `sync` acknowledges a write once the replicas have it. `async` replicates every `every` µs. */
     mode: v.picklist(['async', 'sync'], 'est « async » ou « sync »'),
     every: v.optional(micros(MIN_PERIOD)),
     failover: v.picklist(FAILOVERS, `est l’un de : ${FAILOVERS.join(', ')}`),
+    /** Failure detection timeout. */
     silence: micros(5 * MIN_PERIOD),
+    /** Site of the arbiter, which votes but holds no data. */
     arbiter: v.optional(name),
   }),
 })
@@ -128,10 +98,6 @@ function validateNames({ sites, links, clusters, hub, users, data }: FleetDescri
   return null
 }
 
-const firstDuplicate = (names: readonly string[]) => names.find((n, i) => names.indexOf(n) !== i)
-
-/** Default one-way latency between sites, µs. The RTT is 5 ms, as in the other worlds. */
-export const DEFAULT_LINK = { latency: 2_500, jitter: 300 }
 /** Default period of asynchronous replication, µs. Illustrative value. */
 export const DEFAULT_REPLICATION_PERIOD = 500_000
 /** Period at which each cluster's agent polls the hub, µs. Illustrative value. */

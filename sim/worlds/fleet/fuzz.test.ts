@@ -17,7 +17,7 @@ describeFuzzCases({
   seeds: 500,
   seconds: DURATION / 1_000_000,
   generate: seed => generateFuzzCase(seed, DURATION),
-  fuzz: (seed, fuzzCase, watch) => fuzz(fleet, seed, fuzzCase, watch),
+  fuzz,
 })
 
 it('fuzz cases cover every failover strategy', () => {

@@ -5,19 +5,16 @@
 import { SECOND } from '../../kernel/time.ts'
 import { randomInt, createRandom, streamOf } from '../../kernel/random.ts'
 import { playChecked } from '../../kernel/fuzz.ts'
-import type { CheckedRunner, FuzzFailure } from '../../kernel/fuzz.ts'
+import type { CheckedRunner, FuzzFailure, FuzzCaseOf } from '../../kernel/fuzz.ts'
 import { createEngine, runUntil } from '../../kernel/world.ts'
-import type { AnyWorld, Engine } from '../../kernel/world.ts'
+import type { Engine } from '../../kernel/world.ts'
 import type { FleetAction } from './actions.ts'
 import { FAILOVERS } from './description.ts'
 import type { FleetDescription } from './description.ts'
 import type { FleetState } from './state.ts'
+import { fleet } from './world.ts'
 
-export interface FuzzCase {
-  readonly description: FleetDescription
-  readonly actions: readonly { readonly at: number; readonly action: FleetAction }[]
-  readonly until: number
-}
+export type FuzzCase = FuzzCaseOf<FleetDescription, FleetAction>
 
 /** Time allowed for recovery after all faults are repaired, µs. */
 const RECOVERY_TIMEOUT = 20 * SECOND
@@ -111,20 +108,19 @@ function randomAction(
 
 /** Returns the first violation, or null. `watch` runs the engine while checking the invariants. */
 export function fuzz(
-  world: AnyWorld,
   seed: number,
   { description, actions, until }: FuzzCase,
   watch: CheckedRunner,
 ): FuzzFailure | null {
-  const engine = createEngine(world, description, { seed }) as Engine<FleetState>
-  return playChecked(engine, actions, until, watch) ?? checkLiveness(world, engine, watch)
+  const engine = createEngine(fleet, description, { seed })
+  return playChecked(engine, actions, until, watch) ?? checkLiveness(engine, watch)
 }
 
 /**
  * Repairs all faults, then expects a single primary, quorum everywhere, the latest policy, one epoch on all nodes
  * (`one-reign`) and successful writes. In the reported property ids, `calm/` means "after the repairs".
  */
-function checkLiveness(world: AnyWorld, engine: Engine<FleetState>, watch: CheckedRunner): FuzzFailure | null {
+function checkLiveness(engine: Engine<FleetState>, watch: CheckedRunner): FuzzFailure | null {
   const { state, kernel } = engine
   const { sites } = state.description
   const repairs: FleetAction[] = [
@@ -136,7 +132,7 @@ function checkLiveness(world: AnyWorld, engine: Engine<FleetState>, watch: Check
   ]
   // Repair twice: a pending fencing attempt can power off a machine as soon as its link is restored.
   for (let i = 0; i < 2; i++) {
-    for (const action of repairs) world.act(state, kernel, action)
+    for (const action of repairs) fleet.act(state, kernel, action)
     const failure = watch(engine, kernel.now + RECOVERY_TIMEOUT / 2)
     if (failure) return failure
   }

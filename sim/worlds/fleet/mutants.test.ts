@@ -259,7 +259,7 @@ describeMutants(mutants, {
       await import('./verification.ts'),
       await import('../../commands/fuzz.ts'),
     ]
-    return fuzz(fleet, seed, generateFuzzCase(seed, DURATION), createCheckedRunner(fleet, only))
+    return fuzz(seed, generateFuzzCase(seed, DURATION), createCheckedRunner(fleet, only))
   },
 })
 

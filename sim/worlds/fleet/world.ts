@@ -8,6 +8,7 @@ import type { Scheduled } from '../../kernel/queue.ts'
 import { randomInt, streamOf } from '../../kernel/random.ts'
 import { schedule } from '../../kernel/world.ts'
 import type { Kernel, World } from '../../kernel/world.ts'
+import { DEFAULT_LINK, findLink, toLinkSettings } from '../../topology/description.ts'
 import { act, actionSchemas, validateAction } from './actions.ts'
 import type { FleetAction } from './actions.ts'
 import { onPolicyUpdate, onPoll, pollAll } from './hub.ts'
@@ -20,13 +21,7 @@ import {
   onReplicate,
   write,
 } from './replication.ts'
-import {
-  AGENT_POLL_PERIOD,
-  DEFAULT_REPLICATION_PERIOD,
-  DEFAULT_LINK,
-  descriptionSchema,
-  validateDescription,
-} from './description.ts'
+import { AGENT_POLL_PERIOD, DEFAULT_REPLICATION_PERIOD, descriptionSchema, validateDescription } from './description.ts'
 import type { FleetDescription } from './description.ts'
 import { GROUPS, eventMethods } from './events.ts'
 import { onVoteRequest, onVote, detectFailures } from './failover.ts'
@@ -52,8 +47,6 @@ export const fleet: World<FleetDescription, FleetState, FleetAction, FleetView> 
   build,
   act,
   handle,
-  // `deferWhilePaused` buffers the events of a paused process. This simulation never pauses one.
-  deferWhilePaused: (_state, _kernel, due) => due,
   view,
   groups: GROUPS,
   inspect,
@@ -76,26 +69,14 @@ const USERS_SITE = 'dehors'
 function build(description: FleetDescription, kernel: Kernel): FleetState {
   const { sites, clusters, users, data, hub, links } = description
   const siteOf = (name: string) => sites.findIndex(s => s.name === name)
-  const linkBetween = (a: number, b: number) =>
-    links.find(
-      l =>
-        (siteOf(l.between[0]) === a && siteOf(l.between[1]) === b) ||
-        (siteOf(l.between[0]) === b && siteOf(l.between[1]) === a),
-    )
   const endpoints = [
     ...sites.map(({ name }, site) => ({ name, site })),
     ...users.map(({ name }) => ({ name, site: sites.length })),
   ]
-  const network = createNetwork(kernel.random, [...sites.map(s => s.name), USERS_SITE], endpoints, (a, b) => {
-    const link = linkBetween(a, b)
-    return {
-      latency: link?.latency ?? DEFAULT_LINK.latency,
-      jitter: link ? (link.jitter ?? 0) : DEFAULT_LINK.jitter,
-      loss: 0,
-      duplicates: 0,
-      reorders: 0,
-    }
-  })
+  const siteNames = [...sites.map(s => s.name), USERS_SITE]
+  const network = createNetwork(kernel.random, siteNames, endpoints, (a, b) =>
+    toLinkSettings(findLink(links, sites[a]?.name, sites[b]?.name) ?? DEFAULT_LINK.between),
+  )
   const primary = siteOf(data.primary)
   const roles: [string, Role][] = [
     [data.primary, 'primary'],

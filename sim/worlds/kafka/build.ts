@@ -4,14 +4,14 @@
  * brokers and clients share one numbering, in that order.
  */
 import { createNetwork } from '../../kernel/network.ts'
-import type { LinkSettings } from '../../kernel/network.ts'
 import { createProcess } from '../../kernel/process.ts'
 import { NOBODY } from '../../kernel/queue.ts'
 import { streamOf } from '../../kernel/random.ts'
 import { schedule } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
-import { DEFAULT_LINK, DEFAULT_MESSAGE_BYTES, settingsOf } from './description.ts'
-import type { KafkaDescription, LinkDescription, TopicDescription } from './description.ts'
+import { findLink, linkSettingsBetween } from '../../topology/description.ts'
+import { DEFAULT_BANDWIDTH, DEFAULT_MESSAGE_BYTES, settingsOf } from './description.ts'
+import type { KafkaDescription, TopicDescription } from './description.ts'
 import { NO_LEADER } from './image.ts'
 import type { Image, Partition } from './image.ts'
 import { placeReplicas } from './placement.ts'
@@ -30,8 +30,8 @@ export function build(description: KafkaDescription, kernel: Kernel): KafkaState
     name: e.name,
     site: sites.indexOf(e.site),
   }))
-  const linkAt = (a: number, b: number) => linkBetween(description, sites[a], sites[b])
-  const bandwidth = sites.flatMap((_, a) => sites.map((_, b) => linkAt(a, b)?.bandwidth ?? DEFAULT_LINK.bandwidth))
+  const linkAt = (a: number, b: number) => findLink(description.links, sites[a], sites[b])
+  const bandwidth = sites.flatMap((_, a) => sites.map((_, b) => linkAt(a, b)?.bandwidth ?? DEFAULT_BANDWIDTH))
   const partitions = topics.flatMap((t, topic) =>
     assignReplicas(description, kernel, t).map((replicas, indexInTopic) => ({ topic, replicas, indexInTopic })),
   )
@@ -68,7 +68,9 @@ export function build(description: KafkaDescription, kernel: Kernel): KafkaState
     settings,
     bandwidth: [...bandwidth],
     initialBandwidth: bandwidth,
-    network: createNetwork(kernel.random, sites, endpoints, (a, b) => settingsBetween(linkAt(a, b), a === b)),
+    network: createNetwork(kernel.random, sites, endpoints, (a, b) =>
+      linkSettingsBetween(description.links, sites[a], sites[b]),
+    ),
     clusters: clusterNames.map((name, c) => ({
       name: name ?? '',
       initialSnapshot: createInitialSnapshot(description, images[c], c, clusterOf),
@@ -244,20 +246,5 @@ function createClient(
       readMessageIds: [],
       error: ErrorCode.None,
     })),
-  }
-}
-
-function linkBetween({ links }: KafkaDescription, a: string, b: string): LinkDescription | undefined {
-  return links.find(l => (l.between[0] === a && l.between[1] === b) || (l.between[0] === b && l.between[1] === a))
-}
-
-function settingsBetween(link: LinkDescription | undefined, isSameSite: boolean): LinkSettings {
-  const defaultLink = isSameSite ? DEFAULT_LINK.sameSite : DEFAULT_LINK.crossSite
-  return {
-    latency: link?.latency ?? defaultLink.latency,
-    jitter: link?.jitter ?? (link ? 0 : defaultLink.jitter),
-    loss: link?.loss ?? 0,
-    duplicates: 0,
-    reorders: 0,
   }
 }

@@ -3,17 +3,21 @@
  * ReplicationConfigs, ServerLogConfigs and ProducerConfig.
  */
 import * as v from 'valibot'
-import { fields, firstIssue, list, micros, rejectArrays, fraction, text, integer } from '../../kernel/schema.ts'
+import {
+  fields,
+  firstIssue,
+  list,
+  micros,
+  rejectArrays,
+  fraction,
+  text,
+  integer,
+  optionalBoolean,
+} from '../../kernel/schema.ts'
+import { linkFields, validateTopology, firstDuplicate, nameSchema, NAME_LIMIT } from '../../topology/description.ts'
+import type { LinkDescription } from '../../topology/description.ts'
 
-export interface LinkDescription {
-  /** Two site names. Repeat a name to describe the network inside that site. */
-  readonly between: readonly [string, string]
-  /** One-way delay, µs. */
-  readonly latency: number
-  /** Uniform extra delay in [0, jitter], µs. */
-  readonly jitter?: number
-  /** Share of messages lost, 0 to 1. */
-  readonly loss?: number
+interface KafkaLink extends LinkDescription {
   /** Bandwidth for record data, in bytes per second. */
   readonly bandwidth?: number
 }
@@ -95,7 +99,7 @@ export interface KafkaSettings {
 
 export interface KafkaDescription {
   readonly sites: readonly { readonly name: string }[]
-  readonly links: readonly LinkDescription[]
+  readonly links: readonly KafkaLink[]
   readonly controllers: readonly ProcessDescription[]
   readonly brokers: readonly BrokerDescription[]
   readonly topics: readonly TopicDescription[]
@@ -128,12 +132,8 @@ export function settingsOf(description: KafkaDescription): KafkaSettings {
   }
 }
 
-/** Default link: RTT 0.5 ms inside a site and 5 ms between sites, 100 MB/s. */
-export const DEFAULT_LINK = {
-  sameSite: { latency: 250, jitter: 100 },
-  crossSite: { latency: 2_500, jitter: 300 },
-  bandwidth: 100_000_000,
-}
+/** Bytes per second. */
+export const DEFAULT_BANDWIDTH = 100_000_000
 export const DEFAULT_MESSAGE_BYTES = 1_000
 
 export const LIMITS = {
@@ -146,12 +146,9 @@ export const LIMITS = {
   clients: 12,
   /** Messages per run. Producers stop at this limit. */
   messages: 20_000,
-  name: 20,
   bytes: 1_000_000_000,
 } as const
 
-export const nameSchema = text(LIMITS.name)
-const booleanSchema = v.boolean('est vrai ou faux')
 const optionalDuration = v.optional(micros(1))
 const optionalCount = (max: number) => v.optional(integer(1, max))
 
@@ -159,7 +156,7 @@ const settingsSchema = fields({
   version: v.optional(
     v.picklist(['3.9', '4.0', '4.1', '4.2', '4.3', '4.4'], 'n’est pas une version de Kafka connue ici (3.9 à 4.4)'),
   ),
-  eligibleLeaderReplicas: v.optional(booleanSchema),
+  eligibleLeaderReplicas: optionalBoolean,
   replicaLagTimeMax: optionalDuration,
   sessionTimeout: optionalDuration,
   heartbeatInterval: v.optional(micros(1_000, 'est plus court qu’une milliseconde')),
@@ -168,7 +165,7 @@ const settingsSchema = fields({
   deliveryTimeout: optionalDuration,
   defaultReplicationFactor: optionalCount(LIMITS.brokers),
   minInsyncReplicas: optionalCount(LIMITS.brokers),
-  uncleanLeaderElection: v.optional(booleanSchema),
+  uncleanLeaderElection: optionalBoolean,
   uncleanElectionInterval: optionalDuration,
   leaderImbalanceInterval: optionalDuration,
 })
@@ -180,9 +177,7 @@ export const descriptionSchema = fields({
   sites: list(fields({ name: nameSchema }), 1, LIMITS.sites),
   links: list(
     fields({
-      between: v.strictTuple([nameSchema, nameSchema], 'est une paire de sites'),
-      latency: micros(),
-      jitter: v.optional(micros()),
+      ...linkFields,
       loss: v.optional(fraction()),
       bandwidth: optionalCount(LIMITS.bytes),
     }),
@@ -190,7 +185,7 @@ export const descriptionSchema = fields({
     LIMITS.links,
   ),
   controllers: list(fields(processFields), 1, LIMITS.controllers),
-  brokers: list(fields({ ...processFields, rack: v.optional(text(LIMITS.name, 0)) }), 1, LIMITS.brokers),
+  brokers: list(fields({ ...processFields, rack: v.optional(text(NAME_LIMIT, 0)) }), 1, LIMITS.brokers),
   topics: list(
     fields({
       name: nameSchema,
@@ -199,7 +194,7 @@ export const descriptionSchema = fields({
       replicationFactor: optionalCount(LIMITS.brokers),
       replicas: v.optional(list(nameSchema, 1, LIMITS.brokers)),
       minInsyncReplicas: optionalCount(LIMITS.brokers),
-      uncleanLeaderElection: v.optional(booleanSchema),
+      uncleanLeaderElection: optionalBoolean,
     }),
     1,
     LIMITS.topics,
@@ -238,17 +233,10 @@ function validateNames({
   consumers,
   mirrors = [],
 }: KafkaDescription): string | null {
-  const siteNames = sites.map(s => s.name)
   const endpoints = [...controllers, ...brokers, ...producers, ...consumers, ...mirrors]
-  const duplicate =
-    firstDuplicate([...siteNames, ...endpoints.map(t => t.name)]) ?? firstDuplicate(topics.map(t => t.name))
-  if (duplicate !== undefined) return `le nom « ${duplicate} » est donné deux fois`
-  const misplaced = endpoints.find(t => !siteNames.includes(t.site))
-  if (misplaced) return `« ${misplaced.name} » est sur un site inconnu, « ${misplaced.site} »`
-  const unknownSite = links.flatMap(l => l.between).find(s => !siteNames.includes(s))
-  if (unknownSite !== undefined) return `un lien mène à un site inconnu, « ${unknownSite} »`
-  const duplicateLink = firstDuplicate(links.map(({ between: [a, b] }) => JSON.stringify(a < b ? [a, b] : [b, a])))
-  if (duplicateLink !== undefined) return `le lien ${duplicateLink} est décrit deux fois`
+  const topicNames = topics.map(t => t.name)
+  const error = validateTopology(sites, endpoints, links, topicNames)
+  if (error) return error
   const invalidClient = [...producers, ...consumers, ...mirrors].find(c => !topics.some(t => t.name === c.topic))
   if (invalidClient) return `« ${invalidClient.name} » s’adresse à un topic inconnu, « ${invalidClient.topic} »`
   const invalidMirror = mirrors.find(m => m.into === m.topic || !topics.some(t => t.name === m.into))
@@ -276,5 +264,3 @@ function validateTopics(description: KafkaDescription): string | null {
   }
   return partitionCount > LIMITS.partitions ? `le cluster compte plus de ${LIMITS.partitions} partitions` : null
 }
-
-const firstDuplicate = (names: readonly string[]) => names.find((n, i) => names.indexOf(n) !== i)

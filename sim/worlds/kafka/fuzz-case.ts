@@ -5,21 +5,12 @@
  */
 import { randomInt, createRandom, happens, streamOf } from '../../kernel/random.ts'
 import type { Stream } from '../../kernel/random.ts'
+import type { FuzzCaseOf } from '../../kernel/fuzz.ts'
 import type { KafkaAction } from './actions.ts'
 import type { BrokerDescription, KafkaDescription, KafkaSettings } from './description.ts'
 
-export interface TimedAction {
-  /** Virtual time, µs. */
-  readonly at: number
-  readonly action: KafkaAction
-}
-
-export interface FuzzCase {
-  readonly description: KafkaDescription
-  /** Sorted by time. */
-  readonly actions: readonly TimedAction[]
-  readonly until: number
-}
+export type FuzzCase = FuzzCaseOf<KafkaDescription, KafkaAction>
+export type TimedAction = FuzzCase['actions'][number]
 
 const SITES = ['A', 'B', 'C']
 

@@ -5,17 +5,12 @@
 import { spanText } from '../../kernel/durations.ts'
 import type { Inspection, InspectionSection, Kernel, Subject } from '../../kernel/world.ts'
 import { logStatus, majorityOf } from '../../raft/index.ts'
+import { keyValueSection } from '../../kernel/world.ts'
 import type { Broker, Controller, KafkaState } from './state.ts'
 import { view } from './view.ts'
 import type { BrokerView, ControllerView } from './view.ts'
 import { activeControllerOf, newestImage } from './metadata.ts'
 
-const keyValueSection = (title: string, rows: InspectionSection['rows']): InspectionSection => ({
-  title,
-  columns: [],
-  rows,
-  empty: '',
-})
 const STATUSES = { up: 'en marche', down: 'arrêté', paused: 'figé', destroyed: 'détruit' } as const
 const CONTROLLER_ROLES = { active: 'contrôleur actif', candidate: 'candidat', follower: 'suit' } as const
 const REPLICA_ROLES = { leader: 'leader', follower: 'suit', idle: 'attend' } as const

@@ -4,10 +4,9 @@
  */
 import * as v from 'valibot'
 import { topologyActionFields } from '../../topology/actions.ts'
-import { createActionSchemas, createActionValidator, integer } from '../../kernel/schema.ts'
-import { LIMITS, nameSchema } from './description.ts'
-
-const optionalBoolean = v.optional(v.boolean('est vrai ou faux'))
+import { createActionSchemas, createActionValidator, integer, optionalBoolean } from '../../kernel/schema.ts'
+import { nameSchema } from '../../topology/description.ts'
+import { LIMITS } from './description.ts'
 
 const fieldsByActionType: Readonly<Record<string, v.ObjectEntries>> = {
   ...topologyActionFields('machine', nameSchema),

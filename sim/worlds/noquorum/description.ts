@@ -1,14 +1,10 @@
 /** Types and validation of the initial layout (`Description`) and the actions of a simulated store without quorum. */
 import * as v from 'valibot'
 import { createActionSchemas, fields, firstIssue, list, createActionValidator, text } from '../../kernel/schema.ts'
+import { nameSchema, validateTopology } from '../../topology/description.ts'
+import type { DataOf } from '../../kernel/schema.ts'
 
-export interface Description {
-  readonly sites: readonly { readonly name: string }[]
-  /** The first member is the initial primary. */
-  readonly members: readonly { readonly name: string; readonly site: string }[]
-  /** A client's `endpoints` are the names of the members that it can call, in order of preference. */
-  readonly clients: readonly { readonly name: string; readonly site: string; readonly endpoints: readonly string[] }[]
-}
+export type Description = DataOf<typeof descriptionSchema>
 
 export type Action =
   /** Both directions between two sites. */
@@ -16,11 +12,11 @@ export type Action =
   | { readonly type: 'write'; readonly client: string; readonly key?: string; readonly value?: string }
   | { readonly type: 'read'; readonly client: string; readonly key?: string }
 
-const nameSchema = text(20)
-
 export const descriptionSchema = fields({
   sites: list(fields({ name: nameSchema }), 1, 3),
+  /** The first member is the initial primary. */
   members: list(fields({ name: nameSchema, site: nameSchema }), 1, 7),
+  /** `endpoints` are member names, in order of preference. */
   clients: list(fields({ name: nameSchema, site: nameSchema, endpoints: list(nameSchema, 1, 7) }), 0, 7),
 })
 
@@ -40,11 +36,8 @@ export function validateDescription(candidate: unknown): string | null {
   const error = firstIssue(descriptionSchema, candidate, 'la description')
   if (error) return error
   const { sites, members, clients } = candidate as Description
-  const names = [...sites, ...members, ...clients].map(item => item.name)
-  const duplicate = names.find((n, i) => names.indexOf(n) !== i)
-  if (duplicate !== undefined) return `le nom «\u00a0${duplicate}\u00a0» est donné deux fois`
-  const misplaced = [...members, ...clients].find(item => !sites.some(s => s.name === item.site))
-  if (misplaced) return `«\u00a0${misplaced.name}\u00a0» est sur un site inconnu, «\u00a0${misplaced.site}\u00a0»`
+  const topologyError = validateTopology(sites, [...members, ...clients])
+  if (topologyError) return topologyError
   const invalidClient = clients.find(c => c.endpoints.some(name => !members.some(m => m.name === name)))
   return invalidClient ? `«\u00a0${invalidClient.name}\u00a0» s’adresse à un membre inconnu` : null
 }

@@ -18,18 +18,18 @@ describeFuzzCases({
   seeds: 500,
   seconds: DURATION / 1_000_000,
   generate: seed => generateFuzzCase(seed, DURATION),
-  fuzz: (seed, fuzzCase, watch) => fuzz(noquorum, seed, fuzzCase, watch),
+  fuzz,
 })
 
 it('merges logs that have the same length but different entries', () => {
-  expect(fuzz(noquorum, 7_016_251, generateFuzzCase(7_016_251, 60_000_000), createCheckedRunner(noquorum))).toBeNull()
+  expect(fuzz(7_016_251, generateFuzzCase(7_016_251, 60_000_000), createCheckedRunner(noquorum))).toBeNull()
 })
 
 it.each([onePrimary, noLostWrites])('violates the etcd guarantee $id', invariant => {
   const world = { ...noquorum, invariants: [invariant] }
   const violatedIds = Array.from(
     { length: 20 },
-    (_, i) => fuzz(world, i + 1, generateFuzzCase(i + 1, DURATION), createCheckedRunner(world))?.property,
+    (_, i) => fuzz(i + 1, generateFuzzCase(i + 1, DURATION), createCheckedRunner(world))?.property,
   )
   expect(violatedIds).toContain(invariant.id)
 })
@@ -102,8 +102,7 @@ describe('fuzzing catches the mutant in which', () => {
     ]
     const violatedIds = Array.from(
       { length: 40 },
-      (_, i) =>
-        fuzz(mutatedWorld, i + 1, generateFuzzCase(i + 1, DURATION), createCheckedRunner(mutatedWorld))?.property,
+      (_, i) => fuzz(i + 1, generateFuzzCase(i + 1, DURATION), createCheckedRunner(mutatedWorld))?.property,
     )
     expect(violatedIds).toContain(caughtBy)
   })

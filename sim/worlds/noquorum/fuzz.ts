@@ -4,18 +4,14 @@
  */
 import { randomInt, createRandom, streamOf } from '../../kernel/random.ts'
 import { playChecked } from '../../kernel/fuzz.ts'
-import type { CheckedRunner, FuzzFailure } from '../../kernel/fuzz.ts'
+import type { CheckedRunner, FuzzFailure, FuzzCaseOf } from '../../kernel/fuzz.ts'
 import { createEngine } from '../../kernel/world.ts'
-import type { AnyWorld, Engine } from '../../kernel/world.ts'
+import type { Engine } from '../../kernel/world.ts'
 import type { Action, Description } from './description.ts'
 import type { State } from './state.ts'
+import { noquorum } from './world.ts'
 
-export interface FuzzCase {
-  readonly description: Description
-  /** Sorted by time, µs. An action that is invalid when its time comes is refused. */
-  readonly actions: readonly { readonly at: number; readonly action: Action }[]
-  readonly until: number
-}
+export type FuzzCase = FuzzCaseOf<Description, Action>
 
 /** Time allowed to converge, µs. Covers two failover timeouts and a log merge. */
 const RECOVERY_TIMEOUT = 5_000_000
@@ -53,17 +49,16 @@ export function generateFuzzCase(seed: number, duration: number): FuzzCase {
 
 /** Returns the first violation, or null. `watch` runs the engine while checking the invariants. */
 export function fuzz(
-  world: AnyWorld,
   seed: number,
   { description, actions, until }: FuzzCase,
   watch: CheckedRunner,
 ): FuzzFailure | null {
-  const engine = createEngine(world, description, { seed }) as Engine<State>
+  const engine = createEngine(noquorum, description, { seed })
   const { state, kernel } = engine
   const failure = playChecked(engine, actions, until, watch)
   if (failure) return failure
   for (const { name: from } of description.sites)
-    for (const { name: to } of description.sites) world.act(state, kernel, { type: 'heal', from, to })
+    for (const { name: to } of description.sites) noquorum.act(state, kernel, { type: 'heal', from, to })
   return watch(engine, kernel.now + RECOVERY_TIMEOUT) ?? checkConvergence(engine)
 }
 

@@ -11,6 +11,7 @@ import { refuse } from '../../kernel/refusals.ts'
 import { record } from '../../kernel/trace.ts'
 import { schedule } from '../../kernel/world.ts'
 import type { Kernel, Refusal, World } from '../../kernel/world.ts'
+import { linkSettingsBetween } from '../../topology/description.ts'
 import { actionSchemas, descriptionSchema, validateAction, validateDescription } from './description.ts'
 import type { Action, Description } from './description.ts'
 import { Code, explainRefusal, modelLimits, GROUPS, MESSAGE_KINDS, eventMethods } from './events.ts'
@@ -20,9 +21,6 @@ import type { ClientMessage, Envelope, Member, State } from './state.ts'
 import { view } from './view.ts'
 import type { View } from './view.ts'
 
-/** One-way latency and jitter in µs, the same as in the etcd simulation. */
-const SAME_SITE_LINK = { latency: 250, jitter: 100, loss: 0, duplicates: 0, reorders: 0 }
-const CROSS_SITE_LINK = { latency: 2_500, jitter: 300, loss: 0, duplicates: 0, reorders: 0 }
 const MAX_REQUESTS_PER_RUN = 10_000
 const INITIAL_PRIMARY_ID = 1
 const INITIAL_EPOCH = 1
@@ -40,8 +38,6 @@ export const noquorum: World<Description, State, Action, View> = {
   build,
   act,
   handle,
-  // `deferWhilePaused` buffers the events of a paused process. This simulation never pauses one.
-  deferWhilePaused: (_state, _kernel, scheduled) => scheduled,
   view,
   groups: GROUPS,
   modelLimits,
@@ -64,7 +60,7 @@ function build(description: Description, kernel: Kernel): State {
     site: sites.indexOf(e.site),
   }))
   const state: State = {
-    network: createNetwork(kernel.random, sites, networkNodes, (a, b) => (a === b ? SAME_SITE_LINK : CROSS_SITE_LINK)),
+    network: createNetwork(kernel.random, sites, networkNodes, (a, b) => linkSettingsBetween([], sites[a], sites[b])),
     members: description.members.map(({ name }, i): Member => ({
       id: i + 1,
       name,

@@ -1,6 +1,16 @@
 /** Validates the initial layout of a simulation (sites, hosts, VMs, workloads), read from a file or a shared URL. */
 import * as v from 'valibot'
-import { dayMicros, fields, firstIssue, list, micros, rejectArrays, text, integer } from '../../kernel/schema.ts'
+import {
+  dayMicros,
+  fields,
+  firstIssue,
+  list,
+  micros,
+  rejectArrays,
+  text,
+  integer,
+  optionalBoolean,
+} from '../../kernel/schema.ts'
 import { nodeEntries, oneOf, persistentVolumeSchema, podEntries } from './kubernetes/api-schema.ts'
 import { LIMITS, settingsOf } from './description.ts'
 import type { PlatformDescription, WorkloadDescription } from './description.ts'
@@ -84,9 +94,9 @@ export const descriptionSchema = fields({
     rejectArrays(
       fields({
         minor: v.optional(integer(20, 99)),
-        zones: v.optional(v.boolean('est vrai ou faux')),
+        zones: optionalBoolean,
         leaseSpread: v.optional(micros()),
-        ha: v.optional(v.boolean('est vrai ou faux')),
+        ha: optionalBoolean,
         sample: v.optional(micros(1_000_000)),
         startsAt: v.optional(dayMicros()),
         nodeMonitorPeriod: period,

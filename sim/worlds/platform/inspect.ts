@@ -4,6 +4,7 @@
  */
 import { spanText } from '../../kernel/durations.ts'
 import type { Inspection, InspectionSection, Kernel, Subject } from '../../kernel/world.ts'
+import { keyValueSection } from '../../kernel/world.ts'
 import { PENDING_REASON_TEXTS } from './french.ts'
 import type { Pod } from './kubernetes/api-objects.ts'
 import { ElectedComponent } from './kubernetes/controller-state.ts'
@@ -11,12 +12,6 @@ import type { PlatformState, Vm } from './state.ts'
 import { view } from './build-view.ts'
 import type { PlatformView, PodView, VmView } from './view.ts'
 
-const keyValueSection = (title: string, rows: InspectionSection['rows']): InspectionSection => ({
-  title,
-  columns: [],
-  rows,
-  empty: '',
-})
 const STATUS_LABELS = { running: 'tourne', booting: 'démarre', lost: 'perdue', stuck: 'bloquée' } as const
 const STATUS_TITLES = {
   running: 'en marche',

@@ -97,7 +97,6 @@ export function withStore<StoreState, StoreDisk>(
     build: (description, kernel) => build(store, description, kernel),
     act: (state, kernel, action) => act(store, state, kernel, action),
     handle: (state, kernel, timer) => handle(store, state, kernel, timer),
-    deferWhilePaused: (_state, _kernel, timer) => timer,
     view: (state, kernel) =>
       viewOf(platform.view(state.platform, kernel), store.view(state.store, nestedKernel(kernel, state.storeOffsets))),
     slowMotionOf: (code, fields) =>

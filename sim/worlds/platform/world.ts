@@ -56,8 +56,6 @@ export const platform: World<PlatformDescription, PlatformState, PlatformAction,
   build,
   act,
   handle,
-  // An event that is due for a paused process is kept unchanged until it resumes.
-  deferWhilePaused: (_state, _kernel, timer) => timer,
   view,
   inspect,
   groups: GROUPS,

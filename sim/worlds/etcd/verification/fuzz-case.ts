@@ -3,7 +3,8 @@
  * its client load (`fuzz-load.ts`). Each seed enables its own subset of faults (swarm testing: Groce et al., 2012),
  * which reaches combinations that a uniform mix rarely would.
  */
-import type { EtcdDescription, EtcdSettings, LinkDescription } from '../description.ts'
+import type { EtcdDescription, EtcdSettings } from '../description.ts'
+import type { LinkDescription } from '../../../topology/description.ts'
 import { createRandomChoices } from './random-choices.ts'
 import type { RandomChoices } from './random-choices.ts'
 import { randomClusterFaults, randomClientStops, randomMessageFaults } from './fuzz-faults.ts'

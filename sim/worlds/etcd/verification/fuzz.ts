@@ -9,6 +9,7 @@ import type { FuzzFailure, FuzzResult, CheckedRunner } from '../../../kernel/fuz
 import type { WorldWithInvariants, Engine, Kernel } from '../../../kernel/world.ts'
 import { act } from '../actions.ts'
 import type { Call } from '../clients/calls.ts'
+import { assertionFailure, toFuzzResult } from '../../../kernel/fuzz.ts'
 import { beginRecovery, checkConvergence, establishedLeader, healMajority, hasNoElectableMember } from './liveness.ts'
 import type { Recovery } from './liveness.ts'
 import { createRandomChoices } from './random-choices.ts'
@@ -57,17 +58,10 @@ export function fuzz(
   const world = withRecorder(recorder)
   const engine = createEngine(world, fuzzCase.description, { seed }) as Engine<EtcdState>
   const run: FuzzRun = { engine, recorder, runAndCheckUntil: createInvariantRunner(world) }
-  let failure: FuzzFailure | 'undecided' | null
   try {
-    failure = runFaults(run, fuzzCase) ?? checkRecovery(run, seed, fuzzCase) ?? checkHistories(run)
+    return toFuzzResult(seed, runFaults(run, fuzzCase) ?? checkRecovery(run, seed, fuzzCase) ?? checkHistories(run))
   } catch (error) {
-    const { message, stack } = error as Error
-    failure = { at: engine.kernel.now, property: `assertion: ${message}`, sentence: stack ?? message }
-  }
-  if (failure === null || failure === 'undecided') return { finding: null, undecided: failure !== null }
-  return {
-    finding: { seed, atMs: failure.at / 1_000, property: failure.property, sentence: failure.sentence },
-    undecided: false,
+    return toFuzzResult(seed, assertionFailure(error as Error, engine.kernel.now))
   }
 }
 

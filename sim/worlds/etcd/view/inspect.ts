@@ -6,6 +6,7 @@ import { ProcessStatus } from '../../../kernel/process.ts'
 import type { Inspection, InspectionSection, Kernel, Subject } from '../../../kernel/world.ts'
 import { ProgressState, lastIndex, logStatus, majorityOf, NONE, Role, status } from '../../../raft/index.ts'
 import type { RaftNode } from '../../../raft/index.ts'
+import { keyValueSection } from '../../../kernel/world.ts'
 import { inspectMessage } from './inspect-message.ts'
 import { recover } from '../member/lifecycle.ts'
 import { listedName } from '../member/membership.ts'
@@ -49,13 +50,6 @@ function describeStatus(state: EtcdState, kernel: Kernel, { id, node }: Member):
   const processStatus = kernel.processes[id - 1].status
   return `${processStatus === ProcessStatus.Down || node === null ? 'arrêté' : processStatus === ProcessStatus.Paused ? 'figé' : ROLES[node.role]}, ${site}`
 }
-
-const keyValueSection = (title: string, rows: InspectionSection['rows'], empty = ''): InspectionSection => ({
-  title,
-  columns: [],
-  rows,
-  empty,
-})
 
 function consensusSection(state: EtcdState, node: RaftNode): InspectionSection {
   const { term, vote, lead, commit, applied, leadTransferee } = status(node)

@@ -1,6 +1,6 @@
 /** Validates the Kubernetes fields of a simulated cluster's configuration. Their types are in `api-types.ts`. */
 import * as v from 'valibot'
-import { fields, list, rejectArrays, text, integer } from '../../../kernel/schema.ts'
+import { fields, list, rejectArrays, text, integer, optionalBoolean } from '../../../kernel/schema.ts'
 import { QUANTITY_PATTERN } from './quantity.ts'
 
 const MAX_ITEMS = 64
@@ -65,7 +65,7 @@ const toleration = rejectArrays(
 export const nodeEntries = {
   labels,
   taints: optionalList(fields({ key: labelKeySchema, value: v.optional(labelValueSchema), effect })),
-  unschedulable: v.optional(v.boolean('est vrai ou faux')),
+  unschedulable: optionalBoolean,
   allocatable: optionalFields({ cpu: quantity, memory: quantity, pods: quantity }),
 }
 

@@ -1,19 +1,13 @@
 /** Generates a random platform from a seed, with a schedule of failures, repairs and administrator actions. */
 import type { PlatformAction } from '../actions.ts'
 import type { Disk, PlatformDescription, VmDescription, WorkloadDescription } from '../description.ts'
+import type { FuzzCaseOf } from '../../../kernel/fuzz.ts'
 import { addSchedulingConstraints } from './fuzz-constraints.ts'
 import { createSampler } from './sampler.ts'
 import type { Sampler } from './sampler.ts'
 
-export interface TimedAction {
-  readonly at: number
-  readonly action: PlatformAction
-}
-export interface FuzzCase {
-  readonly description: PlatformDescription
-  readonly actions: readonly TimedAction[]
-  readonly until: number
-}
+export type FuzzCase = FuzzCaseOf<PlatformDescription, PlatformAction>
+export type TimedAction = FuzzCase['actions'][number]
 
 const SECOND = 1_000_000
 const RECOVERY_WINDOW = 200 * SECOND
