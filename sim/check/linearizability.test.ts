@@ -237,7 +237,7 @@ it('accepts valid histories and detects one corrupted read', () => {
 })
 
 it('finishes long histories of a few clients within its budget', () => {
-  const { verdict, steps } = checkLinearizable(register, randomHistory(1, 2_000, 4))
+  const { verdict, steps } = checkLinearizable(register, randomHistory(1, countForSuite(800, 2_000), 4))
   expect(verdict).toBe('linearizable')
   expect(steps).toBeLessThan(STEP_BUDGET)
 })

@@ -4,6 +4,7 @@
  */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { countForSuite } from '../../test-support/amount.ts'
 import {
   codeAt,
   createTrace,
@@ -87,10 +88,11 @@ describe('the trace’s hash', () => {
     expect(new Set(hashes).size).toBe(7)
   })
 
-  it('has no collision among 60,000 rows that differ little', () => {
+  it('has no collision among rows that differ little', () => {
     const hashes = new Set<string>()
     const start = checkpointOf(createTrace())
-    for (let at = 0; at < 20; at++) {
+    const instantCount = countForSuite(3, 20)
+    for (let at = 0; at < instantCount; at++) {
       for (let code = 0; code < 30; code++) {
         for (let field = 0; field < 10; field++) {
           for (let value = 1; value <= 10; value++) {
@@ -103,7 +105,7 @@ describe('the trace’s hash', () => {
         }
       }
     }
-    expect(hashes.size).toBe(20 * 30 * 10 * 10)
+    expect(hashes.size).toBe(instantCount * 30 * 10 * 10)
   })
 
   it('covers instants beyond 32 bits', () => {

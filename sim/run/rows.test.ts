@@ -10,6 +10,7 @@ import { scenarios } from '../../test-support/scenarios.ts'
 import { firstRetainedRow, firstRetainedRowAfter as positionIn, rowAt } from '../kernel/trace.ts'
 import type { Trace } from '../kernel/trace.ts'
 import { createEngine, runUntil } from '../kernel/world.ts'
+import { countForSuite } from '../../test-support/amount.ts'
 import { journalOf, JOURNAL_LIMIT } from './journal.ts'
 import { firstRowAfter, rowOf } from './rows.ts'
 import { forkRun, frameAt, openRun, playStory, recordTo } from './run.ts'
@@ -136,7 +137,7 @@ it('returns all rows when a member catching up writes thousands in one event', (
             expect(rowOf(run, rowIndex)).toEqual(rowAt(fullTrace, rowIndex))
       },
     ),
-    { seed: 1, numRuns: 5 },
+    { seed: 1, numRuns: countForSuite(2, 5) },
   )
 })
 

@@ -145,7 +145,8 @@ describe('a scenario’s steps', () => {
 
 describe('a frame', () => {
   const allScenarios = [eventfulScenario, ...scenarios]
-  const end = new Map(allScenarios.map(s => [s.id, playStory(openEtcdRun(s))]))
+  const played = allScenarios.map(scenario => ({ scenario, run: openEtcdRun(scenario) }))
+  const end = new Map(played.map(({ scenario, run }) => [scenario.id, playStory(run)]))
   const digests = new Map<string, string>()
   /** The digest of a frame from a new run with no earlier seeks. */
   const freshDigest = (scenario: Scenario, at: number, log: readonly TimedAction[] = []): string => {
@@ -155,24 +156,14 @@ describe('a frame', () => {
     return digest
   }
 
-  it('at a cue is the same in a fresh run as after the whole story', () => {
-    for (const scenario of allScenarios) {
-      const run = openEtcdRun(scenario)
-      playStory(run)
-      for (const { at, caption } of run.cues)
-        expect(digestOf(frameAt(run, at)), `${scenario.id}: ${caption}`).toBe(freshDigest(scenario, at))
-    }
-  })
-
-  it('changes its cue index exactly at the cue', () => {
-    for (const scenario of allScenarios) {
-      const run = openEtcdRun(scenario)
-      playStory(run)
-      run.cues.forEach(({ at }, i) => {
-        expect(frameAt(openEtcdRun(scenario), at).cue, scenario.id).toBe(i)
-        expect(frameAt(openEtcdRun(scenario), at - 1).cue, scenario.id).toBe(i - 1)
-      })
-    }
+  it('changes its cue index exactly at the cue, and is the same there in a fresh run as after the whole story', () => {
+    for (const { scenario, run } of played)
+      for (const [i, { at, caption }] of run.cues.entries()) {
+        const [fresh, label] = [openEtcdRun(scenario), `${scenario.id}: ${caption}`]
+        expect(frameAt(fresh, at - 1).cue, label).toBe(i - 1)
+        const frame = frameAt(fresh, at)
+        expect([frame.cue, digestOf(frame)], label).toEqual([i, digestOf(frameAt(run, at))])
+      }
   })
 
   it.each(

@@ -105,8 +105,8 @@ describe('a message', () => {
       playStory(run)
       const { trace } = run.recorder.kernel
       // Check the frame at every event.
-      for (let no = 0; no < trace.count; no++) {
-        for (const m of frameAt<EtcdView>(run, rowAt(trace, no).at).view.messages) {
+      for (const at of new Set(Array.from({ length: trace.count }, (_, no) => rowAt(trace, no).at))) {
+        for (const m of frameAt<EtcdView>(run, at).view.messages) {
           types.add(m.type)
           expect(messageText(m) === '', m.type).toBe(/^MsgHeartbeat/.test(m.type) && !m.checks)
         }

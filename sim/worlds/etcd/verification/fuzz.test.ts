@@ -130,8 +130,9 @@ describe('the fuzz case generator', () => {
   it('exercises writes, elections, membership changes and log compaction', () => {
     const totals = { ok: 0, unknown: 0, terms: 0, joined: 0, removed: 0, compacted: 0 }
     for (let seed = 1; seed <= 40; seed++) {
+      const fuzzCase = fuzzCaseOf(seed, 60)
       let state: EtcdState | undefined
-      fuzz(seed, fuzzCaseOf(seed, 60), world => (engine, until) => {
+      fuzz(seed, fuzzCase, world => (engine, until) => {
         state = engine.state as EtcdState
         // Only the state is needed here, so keep just the last invariant, which records the history.
         return createCheckedRunner({ ...world, invariants: world.invariants.slice(-1) })(engine, until)
@@ -141,9 +142,7 @@ describe('the fuzz case generator', () => {
       totals.ok += writes.filter(r => r.outcome === Outcome.Ok).length
       totals.unknown += writes.filter(r => r.outcome === Outcome.Unknown).length
       totals.terms += Math.max(...state.members.map(m => m.node?.term ?? 0))
-      totals.joined += state.members.filter(
-        (m, i) => m.data !== null && fuzzCaseOf(seed, 60).description.members[i].spare,
-      ).length
+      totals.joined += state.members.filter((m, i) => m.data !== null && fuzzCase.description.members[i].spare).length
       totals.removed += Math.max(...state.members.map(m => m.membership.removed.length))
       totals.compacted += state.members.some(m => (m.node?.log.offset ?? 0) > 0) ? 1 : 0
     }

@@ -135,11 +135,13 @@ describe('inspecting a message', () => {
     const types = new Set<string>()
     for (let seed = 1; seed <= 4; seed++) {
       const { description, actions, until } = randomFaults(seed, { preVotes: true })
+      const inspectedIds = new Set<number>()
       const engine = createEngine(etcd, description, { seed }) as EtcdEngine
       for (const { at, action } of [...actions, { at: until, action: null }]) {
         for (let i = 0; i < 400 && stepEngine(engine, at); i++) {
           const { messages, members } = view(engine.state, engine.kernel)
-          for (const m of messages.slice(0, 3)) {
+          for (const m of messages.slice(0, 3).filter(({ id }) => !inspectedIds.has(id))) {
+            inspectedIds.add(m.id)
             types.add(m.type)
             expect(JSON.stringify(inspectMessage(engine, m.id))).not.toMatch(/undefined|NaN|null/)
           }
