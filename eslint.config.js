@@ -10,7 +10,14 @@ import { unsupportedProperties } from './scripts/lint/browser-support.ts'
 export default tseslint.config(
   { ignores: ['dist/', 'exports/', 'lib/', 'node_modules/', '.slidev/', 'coverage/'] },
   ...tseslint.configs.recommended,
-  ...pluginVue.configs['flat/recommended-error'],
+  { plugins: { vue: pluginVue } },
+  // These hundred rules are slow to set up, and can find nothing outside the UI.
+  { files: ['**/*.vue'], extends: pluginVue.configs['flat/recommended-error'] },
+  {
+    files: ['{components,composables,setup}/**/*.ts'],
+    ignores: ['**/*.test.ts'],
+    rules: Object.assign({}, ...pluginVue.configs['flat/essential'].map(({ files, rules }) => !files && rules)),
+  },
   {
     files: ['**/*.vue'],
     languageOptions: {
@@ -40,13 +47,10 @@ export default tseslint.config(
     rules: {
       'house/cycles': 'error',
       'house/directions': 'error',
-      '@typescript-eslint/no-unused-vars': [
-        'error',
-        { argsIgnorePattern: '^_', varsIgnorePattern: '^_', ignoreRestSiblings: true },
-      ],
+      // The type check reports them.
+      '@typescript-eslint/no-unused-vars': 'off',
       '@typescript-eslint/consistent-type-imports': 'error',
       'eqeqeq': ['error', 'always', { null: 'ignore' }],
-      'no-restricted-exports': 'off',
       'prefer-const': 'error',
       'no-var': 'error',
       // Applies to .ts files too. Prettier wraps code, but not comments.
