@@ -1,6 +1,7 @@
 /** The Phosphor icons (MIT) that drawings use. Only those imported here are bundled. */
 import arrowCounterClockwise from '@phosphor-icons/core/fill/arrow-counter-clockwise-fill.svg?raw'
 import arrowsClockwise from '@phosphor-icons/core/fill/arrows-clockwise-fill.svg?raw'
+import arrowsSplit from '@phosphor-icons/core/fill/arrows-split-fill.svg?raw'
 import camera from '@phosphor-icons/core/fill/camera-fill.svg?raw'
 import checkCircle from '@phosphor-icons/core/fill/check-circle-fill.svg?raw'
 import clock from '@phosphor-icons/core/fill/clock-fill.svg?raw'
@@ -34,6 +35,7 @@ import xCircle from '@phosphor-icons/core/fill/x-circle-fill.svg?raw'
 const FILES = {
   'arrow-counter-clockwise': arrowCounterClockwise,
   'arrows-clockwise': arrowsClockwise,
+  'arrows-split': arrowsSplit,
   'camera': camera,
   'check-circle': checkCircle,
   'clock': clock,

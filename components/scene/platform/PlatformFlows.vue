@@ -2,10 +2,12 @@
 /** Draws the traffic of the Kubernetes platform scene: customer requests, database calls and VM disk replication. */
 import { computed } from 'vue'
 import { TRANSFER_ANIMATION } from '../../../sim/worlds/platform/constants.ts'
-import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
+import type { PlatformView, ServiceView } from '../../../sim/worlds/platform/view.ts'
 import { centreOf, linkName, pathThrough, pointAlong } from '../kit/layout.ts'
+import type { Box } from '../kit/layout.ts'
 import { inkOf } from '../kit/tones.ts'
 import { stableComputed } from '../stable.ts'
+import { isSiteLost } from './contents.ts'
 import { podBox, vmBox } from './layout.ts'
 import type { PlatformLayout } from './layout.ts'
 import KitArrow from '../kit/KitArrow.vue'
@@ -25,12 +27,22 @@ const DOT_SPACING = 26
 /** Simulated time for a dot to reach the next one's place. */
 const DOT_PERIOD_MICROS = 1_700_000
 
-/** One route per endpoint. Those to pods would clutter a still picture, so they show only during playback. */
+/** Where customers send their requests. Routes to pods would clutter a still picture, so they show only in playback. */
+function targetsOf({ endpoints }: ServiceView): { box?: Box; alive: boolean; isVm?: boolean }[] {
+  if (view.entryPoint)
+    return view.entryPoint.service.sites.map(site => ({
+      box: layout.siteLayouts.find(each => each.site === site)?.loadBalancer,
+      alive: !isSiteLost(view, site),
+    }))
+  return endpoints.map(({ name, alive }) => {
+    const vm = view.vms.find(each => each.name === name && each.role === 'app')
+    return { box: vm ? vmBox(layout, name, vm.site) : isPlaying ? podBox(layout, name) : undefined, alive, isVm: !!vm }
+  })
+}
+
 const routes = stableComputed(() =>
-  (showsArrows ? (view.service?.endpoints ?? []) : [])
-    .flatMap(({ name, alive }) => {
-      const vm = view.vms.find(each => each.name === name && each.role === 'app')
-      const box = vm ? vmBox(layout, name, vm.site) : isPlaying ? podBox(layout, name) : undefined
+  (showsArrows && view.service ? targetsOf(view.service) : [])
+    .flatMap(({ box, alive, isVm }) => {
       // A dead endpoint is drawn only while some requests fail, and every route is red once they all do.
       if (!box || (!alive && view.service!.failed === 0)) return []
       const [from, to, y] = [centreOf(layout.result).x, centreOf(box).x, layout.footer.y - 12]
@@ -38,31 +50,39 @@ const routes = stableComputed(() =>
         { x: from, y: y + 16 },
         { x: from, y },
         { x: to, y },
-        { x: to, y: box.y + box.height + (vm ? -8 : 8) },
+        { x: to, y: box.y + box.height + (isVm ? -8 : 8) },
       ])
       return [{ path, alive: alive && view.service!.failed < view.service!.rate }]
     })
     .sort((a, b) => Number(a.alive) - Number(b.alive)),
 )
 
-/** From the nearest caller on another site to the database's primary. */
+/** From the nearest caller on another site to the database's primary, or else from the farthest on its own. */
 const databaseCall = computed(() => {
   const target = showsArrows ? podBox(layout, view.primary) : undefined
   if (!target) return null
-  const [caller] = layout.siteLayouts
-    .filter(({ pods }) => !pods.some(pod => pod.name === view.primary))
-    .flatMap(({ pods }) => pods.filter(pod => view.service?.endpoints.some(({ name }) => name === pod.name)))
+  const callers = layout.siteLayouts
+    .flatMap(({ pods }) => pods.map(pod => ({ ...pod, isLocal: pods.some(({ name }) => name === view.primary) })))
+    .filter(pod => view.service?.endpoints.some(({ name }) => name === pod.name))
     .sort((a, b) => Math.abs(a.box.x - target.x) - Math.abs(b.box.x - target.x))
+  const caller = callers.find(({ isLocal }) => !isLocal) ?? callers.at(-1)
   if (!caller) return null
   const [from, to] = [centreOf(caller.box), centreOf(target)]
   const margin = 56 * Math.sign(to.x - from.x)
-  return {
-    points: [
-      { x: from.x + margin, y: from.y - 14 },
-      { x: to.x - margin, y: to.y - 14 },
-    ],
-    dead: !view.pods.some(pod => pod.name === view.primary && pod.alive),
-  }
+  // Within a site, the arrow passes under the row of pods.
+  const bottom = target.y + target.height
+  const points = caller.isLocal
+    ? [
+        { x: from.x, y: bottom + 12 },
+        { x: from.x, y: bottom + 28 },
+        { x: to.x, y: bottom + 28 },
+        { x: to.x, y: bottom + 10 },
+      ]
+    : [
+        { x: from.x + margin, y: from.y - 14 },
+        { x: to.x - margin, y: to.y - 14 },
+      ]
+  return { points, dead: !view.pods.some(pod => pod.name === view.primary && pod.alive) }
 })
 
 const copiesInTransit = computed(() =>

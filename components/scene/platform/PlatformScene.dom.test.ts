@@ -8,6 +8,7 @@ import { frameAt, openRun, playStory, dryRunAction } from '../../../sim/run/run.
 import type { Run } from '../../../sim/run/run.ts'
 import { titleOf } from '../topology/menu-items.ts'
 import { menuItemsFor, targetsOf } from './menu-items.ts'
+import { startRun, threeSites } from '../../../sim/worlds/platform/test-support.ts'
 import PlatformScene from './PlatformScene.vue'
 import { renderer } from './renderer.ts'
 
@@ -106,6 +107,43 @@ describe('the scene', () => {
       { kind: 'pod', name: 'boutique-1' },
     ])
     expect(draw(view, false).findAll('[role="button"]')).toEqual([])
+  })
+})
+
+describe('three zones', () => {
+  const shop = {
+    workloads: [{ name: 'web', kind: 'deployment', replicas: 2, on: ['n1', 'n2'] }],
+    service: { name: 'web', rate: 60, workload: 'web', capacity: 100 },
+  } as const
+  function drawWithout(site: string, description: Parameters<typeof startRun>[0]) {
+    const run = startRun(description)
+    run.at(30, { type: 'lose-site', site })
+    run.at(100)
+    return draw(run.view())
+  }
+
+  it('shows a quorum, a failing kubectl and a running pod on a NotReady node without the load balancer', () => {
+    const scene = drawWithout('A', threeSites(1, 1, { ...shop, entryPoint: { sites: ['A'] } }))
+    expect(scene.get('.tally').text()).toMatch(/2\D+3/)
+    expect(scene.get('.kubectl').text()).toContain('Unable to connect')
+    expect(scene.get('.pod.alive').text()).toBe('NotReady')
+  })
+
+  it('puts each address on the load balancer that its clients use', () => {
+    const scene = drawWithout('A', threeSites(1, 1, { ...shop, entryPoint: { sites: ['A', 'B'], service: 'dns' } }))
+    expect(scene.findAll('.load-balancer').map(each => each.text().match(/VIP|DNS/g))).toEqual([['DNS'], ['VIP']])
+  })
+
+  it('counts the votes of running sites only, and lists all five control planes', () => {
+    const cluster = threeSites(0, 0)
+    const more = cluster.vms.slice(0, 2).map(vm => ({ ...vm, name: `${vm.name}2` }))
+    const scene = drawWithout('C', { ...cluster, vms: [...cluster.vms, ...more] })
+    expect(scene.get('.tally').text()).toMatch(/A et B\s*4\D+5/)
+    expect(scene.get('.kubectl').text()).toMatch(/cpC\s+NotReady\s*cpB cpA cpB2 cpA2\s+Ready/)
+  })
+
+  it('counts no votes while the control planes share one site', () => {
+    expect([0, 1, 2].some(cue => drawCue('three-zero', cue).find('.tally').exists())).toBe(false)
   })
 })
 

@@ -2,7 +2,7 @@
 /**
  * Draws one site of the Kubernetes cluster with its nodes, pods, storage and load, highlighting those named in `focus`.
  * The parent draws the VMs, which may move between sites. Besides names, `focus` may hold 'labels' for all nodes,
- * 'load' for the gauge, or a kind of storage.
+ * 'load' for the gauge, 'load-balancer', or a kind of storage.
  */
 import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
@@ -21,6 +21,7 @@ import KitOutcome from '../kit/KitOutcome.vue'
 import KitSite from '../kit/KitSite.vue'
 import KitVm from '../kit/KitVm.vue'
 import LoadGauge from './LoadGauge.vue'
+import PlatformLoadBalancer from './PlatformLoadBalancer.vue'
 import PlatformPod from './PlatformPod.vue'
 import PlatformStorage from './PlatformStorage.vue'
 import SiteNote from './SiteNote.vue'
@@ -88,9 +89,9 @@ const podCount = computed(() => {
   const count = siteLayout.value.pods.filter(({ name }) => podNamed(name).status !== 'Terminating').length
   return `${count} pod${count > 1 ? 's' : ''}`
 })
-/** Text after the site's name when pods are grouped by node or workload: outage duration, pod count, overload. */
+/** Text after the site's name where time or placement is the point: outage duration, pod count, overload. */
 const status = computed(() => {
-  if (podGroupingOf(view) === 'site') return undefined
+  if (podGroupingOf(view) === 'site' && !view.entryPoint) return undefined
   const { name, lost } = site.value
   // In a scene about topology spread, say whether the scheduler still counts the lost zone. It does, unless
   // nodeTaintsPolicy is Honor.
@@ -158,6 +159,14 @@ const title = computed(() => (status.value && box.value.width < 240 ? site.value
       :lost="site.lost"
       :highlight="!site.lost && focus.includes(storage.kind)"
       @open="name => emit('open', { kind: 'vm', name }, storage.box)"
+    />
+    <PlatformLoadBalancer
+      v-if="view.entryPoint && siteLayout.loadBalancer"
+      :entry-point="view.entryPoint"
+      :site="site.name"
+      :box="siteLayout.loadBalancer"
+      :lost="site.lost"
+      :highlight="focus.includes('load-balancer')"
     />
     <LoadGauge v-if="siteLayout.load && load" :load="load" :box="siteLayout.load" :highlight="focus.includes('load')" />
     <SiteNote

@@ -1,13 +1,15 @@
 <script setup lang="ts">
 /**
  * Draws one note next to a site's control planes. `noteKind` picks the first that applies: a vSphere HA failover, a
- * zone without workers, a blocked database operator, the API's status, the quorum count or the time of day.
+ * zone without workers, a blocked database operator, the API's status, the quorum count, what the entry point relies
+ * on, or the time of day.
  */
 import { computed } from 'vue'
 import type { PlatformView, VmView } from '../../../sim/worlds/platform/view.ts'
 import { boxAround, centreOf } from '../kit/layout.ts'
 import type { Box } from '../kit/layout.ts'
-import { isSiteLost, soleSpreadConstraintOf, countReachableVotes } from './contents.ts'
+import { isSiteLost, soleSpreadConstraintOf, reachableVoters } from './contents.ts'
+import { secondsText } from './labels.ts'
 import type { PlatformLayout } from './layout.ts'
 import KitArrow from '../kit/KitArrow.vue'
 import KitChip from '../kit/KitChip.vue'
@@ -41,13 +43,22 @@ const noteKind = computed(() => {
   const quorumCountSite = layout.siteLayouts.findLast(
     siteLayout => siteLayout.note && !isSiteLost(view, siteLayout.site),
   )?.site
-  if (controlPlanes.value.length > 1 && (site === quorumCountSite || isPartitioned.value)) return 'tally'
+  // Votes add nothing when the control planes share one site, and the talk shows that case before it explains them.
+  const isSpread = new Set(controlPlanes.value.map(vm => vm.initialSite)).size > 1
+  if (controlPlanes.value.length > 1 && isPartitioned.value) return 'tally'
+  if (controlPlanes.value.length > 1 && site === quorumCountSite) return isSpread ? 'tally' : 'api'
+  if (view.entryPoint && view.entryPoint.sites.length > 1) return 'entry-point'
   return view.startsAt === null ? 'none' : 'clock'
 })
 
+const voters = computed(() => reachableVoters(view, site))
+const votingSitesText = computed(() => {
+  const sites = view.sites.map(({ name }) => name).filter(name => voters.value.some(vm => vm.site === name))
+  return sites.length > 0 ? `sur ${new Intl.ListFormat('fr').format(sites)}` : 'sur aucun site'
+})
 /** The quorum count, as text: one icon per vote inside a site would look like that site's own members. */
 const quorumCount = computed(() => {
-  const [votes, { quorum }] = [countReachableVotes(view, site), view.controlPlane]
+  const [votes, { quorum }] = [voters.value.length, view.controlPlane]
   return votes >= quorum
     ? ({ text: `${votes} voix sur ${controlPlanes.value.length}`, tone: 'good' } as const)
     : ({ text: `${votes} voix, il en faut ${quorum}`, tone: 'bad' } as const)
@@ -69,10 +80,16 @@ const arrowToOtherSite = computed(() => {
 })
 const apiLines = computed(() => {
   const { answers: isApiUp } = view.controlPlane
-  return [
-    { text: 'control plane', size: 30 },
-    { text: isApiUp ? 'l’API répond' : 'plus d’API', size: 30, tone: isApiUp ? 'good' : 'bad' },
-  ] as const
+  const status = { text: isApiUp ? 'l’API répond' : 'plus d’API', size: 30, tone: isApiUp ? 'good' : 'bad' } as const
+  return controlPlanes.value.length === 1 ? [{ text: 'control plane', size: 30 }, status] : [{ ...status, size: 44 }]
+})
+const entryPointLines = computed(() => {
+  const { api, service, ttl, isOneSubnet } = view.entryPoint!
+  const texts = {
+    vip: isOneSubnet ? 'VIP : un sous-réseau' : 'VIP : hors sous-réseau',
+    dns: `DNS : TTL de ${secondsText(ttl)}`,
+  }
+  return [...new Set([api.kind, service.kind])].map(kind => ({ text: texts[kind], size: 26 }))
 })
 </script>
 
@@ -80,7 +97,7 @@ const apiLines = computed(() => {
   <g v-if="noteKind === 'tally'" class="tally">
     <rect v-bind="card" rx="12" fill="var(--surface)" stroke="var(--link)" stroke-width="2" />
     <KitText
-      :text="isPartitioned ? 'vu de ce site' : 'tous sites réunis'"
+      :text="isPartitioned ? 'vu de ce site' : votingSitesText"
       :x="centre.x"
       :y="card.y + 24"
       :size="24"
@@ -90,6 +107,7 @@ const apiLines = computed(() => {
   </g>
   <KitOutcome v-else-if="noteKind === 'no-worker'" :box="box" :lines="zoneLines" />
   <KitOutcome v-else-if="noteKind === 'api'" :box="box" :lines="apiLines" />
+  <KitOutcome v-else-if="noteKind === 'entry-point'" :box="box" :lines="entryPointLines" />
   <KitText
     v-else-if="noteKind === 'clock'"
     class="clock"

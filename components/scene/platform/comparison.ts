@@ -1,6 +1,6 @@
 /**
  * Derives alternatives to a Kubernetes cluster's configuration, which a user can simulate beside the original. Each
- * changes one of VM storage, pod topology spread or Kubernetes version.
+ * changes one of VM storage, pod topology spread, entry point or Kubernetes version.
  */
 import type { Disk, PlatformDescription, WorkloadDescription } from '../../../sim/worlds/platform/description.ts'
 import type { ComparisonVariant } from '../../stage/renderer.ts'
@@ -19,6 +19,7 @@ const REPLICATION_INTERVAL_MICROS = 300_000_000
 export const variantsOf = (description: PlatformDescription): readonly Variant[] => [
   ...storageVariants(description),
   ...spreadVariants(description),
+  ...entryPointVariants(description),
   ...versionVariants(description),
 ]
 
@@ -59,6 +60,19 @@ function spreadVariants(description: PlatformDescription): readonly Variant[] {
     title: SPREAD_TITLES[spread],
     description: { ...description, workloads: workloads.map(w => (w.spread === current ? { ...w, spread } : w)) },
   }))
+}
+
+function entryPointVariants(description: PlatformDescription): readonly Variant[] {
+  if (description.service === undefined || description.sites.length < 2) return []
+  const sites = description.sites.slice(0, 2).map(site => site.name)
+  const variants = [
+    { id: 'one-load-balancer', title: `Un seul répartiteur, sur ${sites[0]}`, entryPoint: { sites: [sites[0]] } },
+    { id: 'vip', title: 'Deux répartiteurs, une VIP', entryPoint: { sites } },
+    { id: 'dns', title: 'Deux répartiteurs, le DNS', entryPoint: { sites, api: 'dns', service: 'dns' } },
+  ] as const
+  return variants
+    .filter(({ entryPoint }) => JSON.stringify(entryPoint) !== JSON.stringify(description.entryPoint))
+    .map(({ entryPoint, ...variant }) => ({ ...variant, description: { ...description, entryPoint } }))
 }
 
 /** The node monitor grace period is 40 s before Kubernetes 1.32, and 50 s from then on. */

@@ -42,6 +42,7 @@ export function siteContentsOf(view: PlatformView, site: string) {
     controlPlanes,
     nodes,
     storage,
+    hasLoadBalancer: view.entryPoint?.sites.includes(site) ?? false,
     appVms: view.vms.filter(vm => vm.role === 'app' && mayRunHere(vm)),
     pods: view.pods.filter(pod => nodes.some(node => node.name === pod.node)),
   }
@@ -51,11 +52,11 @@ export type SiteContents = ReturnType<typeof siteContentsOf>
 
 export const isSiteLost = ({ sites }: PlatformView, site: string) => sites.some(s => s.name === site && s.lost)
 
-export function countReachableVotes({ vms, links, store }: PlatformView, site: string): number {
+export function reachableVoters({ vms, links, store }: PlatformView, site: string): VmView[] {
   const isCutOff = (other: string) =>
     links.some(({ from, to, cut }) => cut && ((from === site && to === other) || (from === other && to === site)))
   const hasPanicked = (name: string) => store?.members.some(member => member.name === name && member.panicked)
   return vms.filter(
     vm => vm.role === 'control-plane' && vm.status === 'running' && !isCutOff(vm.site) && !hasPanicked(vm.name),
-  ).length
+  )
 }

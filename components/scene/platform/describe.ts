@@ -59,6 +59,7 @@ export function describeScene(view: PlatformView): SceneText {
         title: 'Sites et liens',
         items: [
           ...view.sites.map(s => `${siteLabel(s.name)} : ${s.lost ? 'perdu' : 'debout'}.`),
+          ...(view.entryPoint?.sites ?? []).map(site => `Un répartiteur sur ${site}.`),
           ...view.links.map(l => `De ${l.from} à ${l.to} : ${l.cut ? 'coupé' : 'ouvert'}.`),
         ],
       },

@@ -61,9 +61,10 @@ export const isStaleRunning = (pod: PodView) => pod.status === 'Running' && pod.
 
 export const isStarting = (pod: PodView) => pod.status === 'Running' && pod.ready === '0/1'
 
-export function apiText({ controlPlane }: PlatformView): string {
+export function apiText({ controlPlane, entryPoint }: PlatformView): string {
   const { members: memberCount, up: runningCount, quorum, answers: isApiUp } = controlPlane
   if (memberCount === 0) return ''
+  if (entryPoint?.isDown) return 'API\u00A0: répartiteur perdu'
   if (!isApiUp && runningCount >= quorum) return 'API\u00A0: aucun leader'
   return isApiUp ? `API : répond (${runningCount}/${memberCount})` : `API : muette (${runningCount}/${memberCount})`
 }

@@ -23,6 +23,7 @@ interface SiteLayout {
   readonly storage: (StorageItem & { readonly box: Box })[]
   note?: Box
   load?: Box
+  loadBalancer?: Box
 }
 
 export interface PlatformLayout extends SceneLayout {
@@ -59,9 +60,11 @@ export function layoutOf(view: PlatformView, portrait: boolean, detail: boolean)
     heightOf: site => heightOf(contents.get(site)!, context),
     // Relative width of a site. A third site with no workload and at most one control plane is narrower.
     shareOf(site) {
-      const { nodes, appVms, controlPlanes } = contents.get(site)!
+      const { nodes, appVms, controlPlanes, hasLoadBalancer } = contents.get(site)!
       const isSmall = site === view.sites[2]?.name && nodes.length + appVms.length === 0 && controlPlanes.length < 2
-      if (!isSmall) return 1
+      // Beside a third site, the pods of a database and its callers need more than half of the room that is left.
+      if (!isSmall) return view.database && view.sites.length > 2 && nodes.length > 1 && !detail ? 1.4 : 1
+      if (hasLoadBalancer) return 0.7
       return soleSpreadConstraintOf(view) ? 0.8 : 0.42
     },
   })
@@ -111,9 +114,11 @@ const podsOn = (pods: readonly PodView[], node: string) => pods.filter(pod => po
 const nodeHeight = (podCount: number) =>
   NODE_SIZE.headingHeight + Math.max(1, Math.ceil(podCount / 2)) * NODE_SIZE.podRowHeight + NODE_SIZE.gap
 
-function heightOf({ controlPlanes, nodes, pods, appVms, storage }: SiteContents, context: LayoutContext): number {
+function heightOf(contents: SiteContents, context: LayoutContext): number {
+  const { controlPlanes, nodes, pods, appVms, storage, hasLoadBalancer } = contents
   const { view, grouping, detail, portrait } = context
-  const vmRowsHeight = appVms.length > 0 ? LOAD_HEIGHT + ROW_HEIGHT : storage.length > 0 ? ROW_HEIGHT : 0
+  const vmRowsHeight =
+    appVms.length > 0 ? LOAD_HEIGHT + ROW_HEIGHT : storage.length > 0 || hasLoadBalancer ? ROW_HEIGHT : 0
   const controlPlanesHeight =
     !portrait && (detail || grouping === 'site') && controlPlanes.length > 0 ? CONTROL_PLANE_SIZE.height : 0
   if (nodes.length === 0 || grouping === 'site')
@@ -129,7 +134,7 @@ function heightOf({ controlPlanes, nodes, pods, appVms, storage }: SiteContents,
 
 function placeSite(site: string, contents: SiteContents, interior: Box, context: LayoutContext): SiteLayout {
   const { view, grouping } = context
-  const { appVms, storage, nodes } = contents
+  const { appVms, storage, nodes, hasLoadBalancer } = contents
   const siteLayout: SiteLayout = { site, vms: [], nodes: [], pods: [], workloads: [], storage: [] }
   let remainingBox = placeControlPlanes(siteLayout, contents, interior, context)
   const sharesLoad = view.vms.filter(vm => vm.role === 'app').length > 1
@@ -140,9 +145,10 @@ function placeSite(site: string, contents: SiteContents, interior: Box, context:
   // The database's callers come first, so that their arrow to the other site crosses no pod.
   const callerRank = (pod: PodView) => Number(![view.database, view.operator].includes(pod.workload))
   const ungroupedPods = isGrouped ? [] : contents.pods.toSorted((a, b) => callerRank(b) - callerRank(a))
-  const count = storage.length + appVms.length + ungroupedPods.length
+  const count = storage.length + appVms.length + ungroupedPods.length + Number(hasLoadBalancer)
   const [row, groupsBox] = splitTop(remainingBox, isGrouped ? Math.sign(count) * ROW_HEIGHT : remainingBox.height)
   const cells = packCells(row, count, count > ungroupedPods.length ? 256 : 150)
+  if (hasLoadBalancer) siteLayout.loadBalancer = cells.pop()
   siteLayout.storage.push(...storage.map(item => ({ ...item, box: cells.shift()! })))
   siteLayout.vms.push(...toNamedBoxes(appVms, cells))
   siteLayout.pods.push(...toNamedBoxes(ungroupedPods, cells.slice(appVms.length)))
@@ -168,7 +174,7 @@ function placeControlPlanes(
   if (portrait || (grouping !== 'site' && !detail)) {
     const columns = portrait ? Math.min(4, controlPlanes.length) : Math.ceil(controlPlanes.length / 2)
     const [left, remainingBox] = splitLeft(interior, columns * CONTROL_PLANE_SIZE.narrowWidth)
-    const hasOnlyControlPlanes = nodes.length + storage.length + appVms.length === 0
+    const hasOnlyControlPlanes = nodes.length + storage.length + appVms.length === 0 && !contents.hasLoadBalancer
     if (hasOnlyControlPlanes && soleSpreadConstraintOf(view)) siteLayout.note = remainingBox
     placeIn(hasOnlyControlPlanes && !siteLayout.note ? boxAround(centreOf(interior), left.width, left.height) : left)
     return remainingBox

@@ -29,9 +29,14 @@ export function podDisplayOf(view: PodContext, pod: PodView): PodDisplay {
   const workload = view.workloads.find(w => w.name === pod.workload)
   const display = (displayState: PodDisplayState, note = ''): PodDisplay => ({ displayState, note })
   if (pod.status === 'Pending') return display('unscheduled', PENDING_NOTES[pod.why])
+  // A kubelet that cannot reach the API keeps its pods running, even those that the API has evicted.
+  if (pod.alive && view.nodes.some(node => node.name === pod.node && !node.ready))
+    return display('alive', pod.status === 'Terminating' ? pod.status : 'NotReady')
   if (pod.alive && pod.status !== 'Terminating') {
     if (view.operatorBlocked && pod.workload === view.operator) return display('blocked', 'sans réponse')
     if (pod.release > 1) return display('released', 'redéployé')
+    // Pod 0 of the database starts as its primary.
+    if (pod.name === view.primary && !pod.name.endsWith('-0')) return display('alive', 'promu')
     return display('alive', isReplica(view, pod) ? 'réplica' : '')
   }
   if (pod.status === 'ContainerCreating' || isStarting(pod)) return display('starting', 'démarre')

@@ -1,19 +1,28 @@
 /** Builds the terminal text under the Kubernetes drawing: a manifest excerpt, or a kubectl command and its output. */
 import type { TopologySpreadConstraint } from '../../../sim/worlds/platform/kubernetes/api-types.ts'
-import type { PlatformView, PodView, RequestView } from '../../../sim/worlds/platform/view.ts'
+import type { EntryPointView, PlatformView, PodView, RequestView } from '../../../sim/worlds/platform/view.ts'
 import type { TerminalLine } from '../kit/text.ts'
 import { podGroupingOf, soleSpreadConstraintOf } from './contents.ts'
+
+interface Row {
+  readonly name: string
+  readonly status: string
+  readonly healthy: boolean
+}
 
 /** Simulated time for which a command and its reply stay displayed before the default content returns. */
 const REPLY_DISPLAY_MICROS = 1_500_000
 const MAX_SPREAD_LINES = 5
+const MAX_NAMES_LENGTH = 30
 const ELLIPSIS: TerminalLine = { text: '…' }
 
 const command = (text: string): TerminalLine => ({ kind: 'command', text })
 
-/** `focus` may hold `labels`, to show how nodes are labelled, or the fields of the spread constraint to highlight. */
+/** `focus` may hold `labels`, `controlPlaneEndpoint` or `targetRef`, to show it, or fields of the spread constraint. */
 export function terminalLines(view: PlatformView, at: number, focus: readonly string[]): TerminalLine[] {
   if (focus.includes('labels')) return labelLines(view)
+  if (focus.includes('controlPlaneEndpoint') && view.entryPoint) return endpointLines(view.entryPoint)
+  if (focus.includes('targetRef') && view.primary) return primaryLines(view.primary)
   const request = view.clients.flatMap(client => client.requests).sort((a, b) => b.id - a.id)[0]
   const spread = soleSpreadConstraintOf(view)
   const outOfServiceNodes = view.nodes.filter(node => node.outOfService).map(node => node.name)
@@ -44,6 +53,16 @@ function labelLines(view: PlatformView): TerminalLine[] {
     ]
   })
 }
+
+const endpointLines = ({ sites }: EntryPointView): TerminalLine[] => [
+  { text: 'kind: ClusterConfiguration' },
+  { kind: 'changed', text: `controlPlaneEndpoint: ${sites.length > 1 ? 'api' : `lb-${sites[0].toLowerCase()}`}:6443` },
+]
+
+const primaryLines = (pod: string): TerminalLine[] => [
+  { text: 'kind: EndpointSlice' },
+  { kind: 'changed', text: `targetRef: {kind: Pod, name: ${pod}}` },
+]
 
 function spreadLines(spread: TopologySpreadConstraint, focus: readonly string[]): TerminalLine[] {
   const fields = Object.entries(spread).map(([key, value], i): TerminalLine => {
@@ -81,9 +100,11 @@ const errorLine = (error: string): TerminalLine => ({
 /** The first rows of `kubectl get`. An ellipsis marks a list that goes on. */
 function listingLines(view: PlatformView, resource: string): TerminalLine[] {
   const { answers: isApiUp, up: runningCount, quorum, error } = view.controlPlane
-  if (!isApiUp) return [runningCount >= quorum ? ELLIPSIS : errorLine(error)]
-  const rows = rowsOf(view, resource)
-  const visibleRows = rows.slice(0, view.service ? 2 : 3)
+  if (!isApiUp) return [runningCount >= quorum && !view.entryPoint?.isDown ? ELLIPSIS : errorLine(error)]
+  const maxRows = view.service ? 2 : 3
+  const allRows = rowsOf(view, resource)
+  const rows = resource === 'nodes' && allRows.length > maxRows ? groupByStatus(allRows) : allRows
+  const visibleRows = rows.slice(0, maxRows)
   const width = Math.max(...visibleRows.map(({ name }) => name.length))
   return visibleRows.map(({ name, status, healthy }, i) => ({
     kind: healthy ? 'success' : 'error',
@@ -91,7 +112,18 @@ function listingLines(view: PlatformView, resource: string): TerminalLine[] {
   }))
 }
 
-function rowsOf(view: PlatformView, resource: string): { name: string; status: string; healthy: boolean }[] {
+/** One row for the nodes of each status, so that none that is NotReady falls below the last line. */
+function groupByStatus(rows: readonly Row[]): Row[] {
+  const groups = [false, true].map(healthy => rows.filter(row => row.healthy === healthy))
+  return groups
+    .filter(group => group.length > 0)
+    .map(group => {
+      const names = group.map(row => row.name).join(' ')
+      return { ...group[0], name: names.length > MAX_NAMES_LENGTH ? `${group[0].name} (+${group.length - 1})` : names }
+    })
+}
+
+function rowsOf(view: PlatformView, resource: string): Row[] {
   if (resource === 'events')
     return view.events.toReversed().map(e => ({ name: e.reason, status: e.object, healthy: e.type === 'Normal' }))
   if (resource === 'nodes')

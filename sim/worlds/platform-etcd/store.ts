@@ -87,6 +87,11 @@ export const store: ControlPlaneStore<EtcdState, DiskImage> = {
     startMember(state, kernel, state.members[memberIndex])
     startClient(state, kernel, state.clients[memberIndex])
   },
+  forceNewCluster(state, kernel, memberIndex) {
+    const member = state.members[memberIndex]
+    if (member.node !== null) crash(state, kernel, member)
+    startMember(state, kernel, member, { forceNewCluster: true })
+  },
   move(state, memberIndex, site) {
     for (const endpoint of [memberIndex, state.clients[memberIndex].endpoint])
       moveEndpoint(state.network, endpoint, site)

@@ -20,6 +20,7 @@ export const actionSchemas: ActionSchemas = {
     'heal': { from: name, to: name },
     'fail-over': { vm: name },
     'restore-backup': { vm: name },
+    'force-new-cluster': { vm: name },
     'isolate-host': { host: name },
     'rejoin-host': { host: name },
     'snapshot': { vm: name },

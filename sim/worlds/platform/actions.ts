@@ -21,13 +21,7 @@ import { sendRequest } from './kubernetes/kubectl.ts'
 import { crashContainer } from './kubernetes/kubelet.ts'
 import { forceDeletePod } from './kubernetes/pods.ts'
 import { enqueueAll } from './kubernetes/work-queue.ts'
-import {
-  controlPlanes,
-  controlPlanesWithQuorum,
-  isRunning,
-  siteOf,
-  isStretchedStorageAvailable,
-} from './reachability.ts'
+import { controlPlanes, isApiUp, isRunning, siteOf, isStretchedStorageAvailable } from './reachability.ts'
 import { VmPhase } from './state.ts'
 import type { PlatformState, Resource } from './state.ts'
 import { RemovalCause } from './enums.ts'
@@ -40,6 +34,8 @@ export type PlatformAction =
   | { readonly type: 'cut' | 'heal'; readonly from: string; readonly to: string }
   /** Manually starts a VM from its replica, or from its backup after the restore delay. */
   | { readonly type: 'fail-over' | 'restore-backup'; readonly vm: string }
+  /** Restarts a control plane's etcd member as a cluster of one. `with-store.ts` carries it out. */
+  | { readonly type: 'force-new-cluster'; readonly vm: string }
   /** Snapshots a running VM, or reverts to the snapshot, which requires the VM's own disk. */
   | { readonly type: 'snapshot' | 'revert-snapshot'; readonly vm: string }
   /** Live-migrates a VM to another host that can read its disk. */
@@ -94,6 +90,8 @@ export function act(state: PlatformState, kernel: Kernel, action: PlatformAction
       return startFromCopy(state, kernel, action.vm, 'replica')
     case 'restore-backup':
       return startFromCopy(state, kernel, action.vm, 'backup')
+    case 'force-new-cluster':
+      return checkSoleSurvivor(state, action.vm)
     case 'snapshot':
       return takeSnapshot(state, kernel, action.vm)
     case 'revert-snapshot':
@@ -221,6 +219,12 @@ function startFromCopy(state: PlatformState, kernel: Kernel, name: string, kind:
   return null
 }
 
+function checkSoleSurvivor(state: PlatformState, name: string): Refusal | null {
+  if (state.store === null) return refuse('no-etcd', name)
+  const survivors = controlPlanes(state).filter(isRunning)
+  return survivors.length === 1 && survivors[0].name === name ? null : refuse('not-sole-survivor', name)
+}
+
 function takeSnapshot(state: PlatformState, kernel: Kernel, name: string): Refusal | null {
   const vm = state.vms.find(candidate => candidate.name === name)
   if (vm === undefined) return refuse('unknown-vm', name)
@@ -285,7 +289,7 @@ const findPodByName = (state: PlatformState, name: string) =>
   state.objects.pods.find(p => state.podNames[p.id] === name)
 
 function forceDelete(state: PlatformState, kernel: Kernel, name: string): Refusal | null {
-  if (controlPlanesWithQuorum(state).length === 0) return refuse('no-api', name)
+  if (!isApiUp(state)) return refuse('no-api', name)
   const pod = findPodByName(state, name)
   if (pod === undefined) return refuse('unknown-pod', name)
   forceDeletePod(state, kernel, pod, RemovalCause.Forced)
@@ -294,7 +298,7 @@ function forceDelete(state: PlatformState, kernel: Kernel, name: string): Refusa
 }
 
 function setOutOfService(state: PlatformState, kernel: Kernel, name: string, isOutOfService: boolean): Refusal | null {
-  if (controlPlanesWithQuorum(state).length === 0) return refuse('no-api', name)
+  if (!isApiUp(state)) return refuse('no-api', name)
   const node = findNode(state, name)
   if (node < 0) return refuse('unknown-node', name)
   const nodeObject = state.objects.nodes[node]
@@ -308,7 +312,7 @@ function setOutOfService(state: PlatformState, kernel: Kernel, name: string, isO
 
 /** The Node's pods stay in the API until the pod garbage collector removes them. */
 function deleteNode(state: PlatformState, kernel: Kernel, name: string): Refusal | null {
-  if (controlPlanesWithQuorum(state).length === 0) return refuse('no-api', name)
+  if (!isApiUp(state)) return refuse('no-api', name)
   const node = findNode(state, name)
   if (node < 0) return refuse('unknown-node', name)
   const nodeObject = state.objects.nodes[node]

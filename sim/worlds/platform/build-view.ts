@@ -1,5 +1,6 @@
 /** Converts the state of the simulated VMs and Kubernetes cluster into display data, documented in `view.ts`. */
 import type { Kernel } from '../../kernel/world.ts'
+import { DEFAULT_DNS_TTL } from './description.ts'
 import { findRestartHost } from './hypervisor.ts'
 import { ContainerStatus, isBound, isTerminating, PENDING_REASON_NAMES } from './kubernetes/api-objects.ts'
 import type { NodeObject, Pod } from './kubernetes/api-objects.ts'
@@ -10,7 +11,8 @@ import {
   activeControllerManager,
   areLinked,
   controlPlanes,
-  controlPlanesWithQuorum,
+  isApiUp,
+  isEntryPointDown,
   isRunning,
   siteOf,
   vmOfNode,
@@ -19,7 +21,7 @@ import { majorityOf } from './rules.ts'
 import { findReadyContainer } from './services.ts'
 import { RequestOutcome, VmPhase } from './state.ts'
 import type { PlatformState, Vm } from './state.ts'
-import type { NodeView, PlatformView, PodView, ServiceView, VmView } from './view.ts'
+import type { EntryPointView, NodeView, PlatformView, PodView, ServiceView, VmView } from './view.ts'
 
 const READY_CONDITION = { status: 'True', reason: 'KubeletReady' } as const
 const UNKNOWN_CONDITION = { status: 'Unknown', reason: 'NodeStatusUnknown' } as const
@@ -38,6 +40,7 @@ export function view(state: PlatformState, kernel: Kernel): PlatformView {
   for (const { workload } of readyContainers) aliveCounts[workload]++
   const nodesOf = (role: Vm['role']) =>
     state.objects.nodes.filter(node => vms[node.vm].role === role).map(node => nodeView(state, kernel, node))
+  const answers = isApiUp(state)
   const podIds = new Set(state.objects.pods.map(p => p.id))
   return {
     startsAt: state.settings.startsAt ?? null,
@@ -83,12 +86,13 @@ export function view(state: PlatformState, kernel: Kernel): PlatformView {
       members: controlPlaneVms.length,
       up: controlPlaneVms.filter(vm => vm.phase === VmPhase.Running).length,
       quorum: majorityOf(controlPlaneVms.length),
-      answers: controlPlanesWithQuorum(state).length > 0,
+      answers,
       downtime: apiDowntime(state, kernel),
       ...disruptionView(state, kernel),
       holder: activeControllerVm?.name ?? '',
-      error: controlPlanesWithQuorum(state).length > 0 ? '' : ERROR_SUMMARIES[diagnoseApi(controlPlaneVms, kernel.now)],
+      error: answers ? '' : ERROR_SUMMARIES[diagnoseApi(isEntryPointDown(state) ? [] : controlPlaneVms, kernel.now)],
     },
+    ...(state.entryRoutes && { entryPoint: entryPointView(state) }),
     store: null,
     service: serviceView(state, kernel),
     database: description.database?.workload ?? '',
@@ -140,6 +144,21 @@ function disruptionView({ disruption }: PlatformState, { now }: Kernel) {
   const { startedAt, endedAt } = disruption
   const isDisrupted = endedAt < 0 || now < endedAt
   return { disruption: floorToSecond((isDisrupted ? now : endedAt) - startedAt), isDisrupted }
+}
+
+function entryPointView(state: PlatformState): EntryPointView {
+  const entryPoint = state.description.entryPoint!
+  const { api, service } = state.entryRoutes!
+  const sitesOf = (routes: typeof api) => [...new Set(routes.map(route => state.sites[route.site]))]
+  const subnets = state.description.sites.filter(site => entryPoint.sites.includes(site.name)).map(site => site.subnet)
+  return {
+    sites: entryPoint.sites,
+    api: { kind: entryPoint.api ?? 'vip', sites: sitesOf(api.filter((_, site) => !state.isSiteLost[site])) },
+    service: { kind: entryPoint.service ?? 'vip', sites: sitesOf(service) },
+    ttl: entryPoint.ttl ?? DEFAULT_DNS_TTL,
+    isOneSubnet: new Set(subnets).size === 1,
+    isDown: isEntryPointDown(state),
+  }
 }
 
 function vmView(state: PlatformState, kernel: Kernel, vm: Vm, isActiveController: boolean): VmView {

@@ -10,6 +10,7 @@ import type { Kernel } from '../../kernel/world.ts'
 import { createCopy } from './disk-copies.ts'
 import { DEFAULT_BOOT_DURATION, settingsOf } from './description.ts'
 import type { PlatformDescription } from './description.ts'
+import { createEntryRoutes } from './entry-point.ts'
 import { ElectedComponent } from './kubernetes/controller-state.ts'
 import { createInitialPods } from './kubernetes/initial-pods.ts'
 import { startLeaderElection } from './kubernetes/leader-election.ts'
@@ -117,6 +118,7 @@ function createState(description: PlatformDescription): PlatformState {
     apiRestoredAt: -1,
     loadBalancer: { dropTimes: new Map(), lastBackend: -1 },
     disruption: null,
+    entryRoutes: createEntryRoutes(description),
     routes: sites.map(() => ({ servicePods: [], databasePod: -1 })),
     traffic: createTraffic(description.service?.rate ?? 0),
     requests: [],

@@ -21,6 +21,7 @@ const MIN_RPO = 300_000_000
 const name = text(LIMITS.name)
 const period = v.optional(micros(200_000))
 const rate = integer(1, LIMITS.rate, { unit: 'requêtes par seconde' })
+const addressKind = v.optional(oneOf(['vip', 'dns']))
 const hostSchema = fields({ name, site: name, capacity: v.optional(rate) })
 const vmSchema = fields({
   name,
@@ -55,7 +56,7 @@ const workloadSchema = fields({
 })
 
 export const descriptionSchema = fields({
-  sites: list(fields({ name }), 1, LIMITS.sites),
+  sites: list(fields({ name, subnet: v.optional(name) }), 1, LIMITS.sites),
   hosts: list(hostSchema, 1, LIMITS.hosts),
   vms: list(vmSchema, 1, LIMITS.vms),
   storage: v.optional(
@@ -88,6 +89,14 @@ export const descriptionSchema = fields({
   ),
   database: v.optional(
     fields({ workload: name, operator: v.optional(fields({ workload: name, every: micros(1_000_000) })) }),
+  ),
+  entryPoint: v.optional(
+    fields({
+      sites: list(name, 1, LIMITS.sites),
+      api: addressKind,
+      service: addressKind,
+      ttl: v.optional(dayMicros()),
+    }),
   ),
   clients: v.optional(list(fields({ name, site: name }), 0, LIMITS.clients)),
   settings: v.optional(
@@ -136,6 +145,7 @@ function validateReferences({
   workloads = [],
   service,
   database,
+  entryPoint,
   clients = [],
 }: PlatformDescription): string | null {
   const names = [...sites, ...hosts, ...vms, ...workloads, ...clients].map(item => item.name)
@@ -158,6 +168,7 @@ function validateReferences({
     ...workloads.flatMap(w => (w.prefer ?? []).map(n => [`workloads.${w.name}.prefer`, nodes, n, 'un nœud'] as const)),
     ...workloads.map(w => [`workloads.${w.name}.pinned`, nodes, w.pinned, 'un nœud'] as const),
     ...(service?.vms ?? []).map(reference => ['service.vms', apps, reference, 'une machine « app »'] as const),
+    ...(entryPoint?.sites ?? []).map(site => ['entryPoint.sites', sites, site, 'un site'] as const),
     ['storage.witness', sites, storage?.witness, 'un site'],
     ['storage.preferred', sites, storage?.preferred, 'un site'],
     ['storage.backup.to', sites, storage?.backup?.to, 'un site'],

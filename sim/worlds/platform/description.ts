@@ -86,6 +86,19 @@ export interface DatabaseDescription {
   readonly operator?: { readonly workload: string; readonly every: number }
 }
 
+/** How clients follow a load balancer to another site: by a virtual IP, the default, or by a DNS record. */
+export type AddressKind = 'vip' | 'dns'
+
+interface EntryPointDescription {
+  /** The sites that have a load balancer, the preferred one first. */
+  readonly sites: readonly string[]
+  /** For kubectl, kubelets and kube-proxy, and for the service's users. */
+  readonly api?: AddressKind
+  readonly service?: AddressKind
+  /** Of the DNS records, µs. */
+  readonly ttl?: number
+}
+
 interface StorageDescription {
   /** Replication interval, µs: 5 min to 24 h, as in vSphere Replication. */
   readonly every?: number
@@ -139,13 +152,16 @@ export interface PlatformSettings {
 }
 
 export interface PlatformDescription {
-  readonly sites: readonly { readonly name: string }[]
+  /** A virtual IP moves only between sites with the same `subnet`, or with none. */
+  readonly sites: readonly { readonly name: string; readonly subnet?: string }[]
   readonly hosts: readonly HostDescription[]
   readonly vms: readonly VmDescription[]
   readonly storage?: StorageDescription
   readonly workloads?: readonly WorkloadDescription[]
   readonly service?: ServiceDescription
   readonly database?: DatabaseDescription
+  /** Without it, clients reach any running site at once. */
+  readonly entryPoint?: EntryPointDescription
   readonly clients?: readonly { readonly name: string; readonly site: string }[]
   readonly settings?: Partial<PlatformSettings>
 }
@@ -172,10 +188,11 @@ export function settingsOf(description: PlatformDescription): PlatformSettings {
   }
 }
 
-/** These three defaults, in µs, are illustrative and not measured. */
+/** These defaults, in µs, are illustrative and not measured. */
 export const DEFAULT_BOOT_DURATION = 120_000_000
 export const DEFAULT_STARTUP_DURATION = 10_000_000
 export const DEFAULT_REQUEST_TIMEOUT = 10_000_000
+export const DEFAULT_DNS_TTL = 300_000_000
 
 export const LIMITS = {
   sites: 3,

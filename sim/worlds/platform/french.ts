@@ -91,6 +91,8 @@ export const explainRefusal = createExplainer({
   'vm-boots': subject => `${subject} est déjà en train de démarrer.`,
   'member-of-quorum': subject =>
     `${subject} est un membre d’etcd parmi d’autres : un vieux disque l’arrêterait. On restaure une sauvegarde d’etcd, pas une machine.`,
+  'no-etcd': () => 'Ce monde ne simule pas etcd : choisissez « platform-etcd ».',
+  'not-sole-survivor': subject => `${subject} doit être le seul control plane en marche.`,
   'vm-stands': subject => `${subject} ne tourne pas : il n’y a rien à migrer.`,
   'vm-there': subject => `${subject} : la machine y est déjà.`,
   'disk-elsewhere': subject => `${subject} : cet hôte ne lit pas le disque de la machine.`,
@@ -114,9 +116,9 @@ export const explainRefusal = createExplainer({
 const MODELLED =
   'Modélisé : hôtes, battements et redémarrage par l’hyperviseur, disques locaux, répliqués ou étirés avec témoin, snapshots, baux des kubelets et des contrôleurs, ' +
   'délai de grâce, taints, tolérance, cadence et arrêt des évictions, Deployments, StatefulSets, DaemonSets, filtres du scheduler, Services, sondes du répartiteur de l’API, ' +
-  'files d’attente des utilisateurs'
+  'bascule d’une VIP ou du DNS, files d’attente des utilisateurs'
 const LEFT_OUT =
-  'la préemption, la répartition des utilisateurs entre sites, les voix qu’un stockage étiré recompte après la perte d’un site.'
+  'la préemption, les connexions déjà ouvertes, les voix qu’un stockage étiré recompte après la perte d’un site.'
 
 export const modelLimits = `${MODELLED}. Laissé de côté : etcd (une majorité suffit ici), les messages, les élections, ${LEFT_OUT}`
 

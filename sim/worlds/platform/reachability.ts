@@ -35,9 +35,34 @@ export function controlPlanesWithQuorum(state: PlatformState): readonly Vm[] {
   )
 }
 
+/** Whether this site reaches an API server that has quorum. Pods connect this way, without the load balancer. */
 export function canReachApi(state: PlatformState, site: number): boolean {
   return controlPlanesWithQuorum(state).some(cp => areLinked(state, site, siteOf(state, cp)))
 }
+
+/** The site of the load balancer that the API's address leads to from this site, or -1 if it cannot be reached. */
+export function apiEntrySite(state: PlatformState, site: number): number {
+  const entrySite = state.entryRoutes?.api[site].site ?? site
+  return areLinked(state, site, entrySite) ? entrySite : -1
+}
+
+/** Like `canReachApi`, through the load balancer, as kubectl and kube-proxy connect. */
+export function canReachApiEndpoint(state: PlatformState, site: number): boolean {
+  const entrySite = apiEntrySite(state, site)
+  return entrySite >= 0 && canReachApi(state, entrySite)
+}
+
+/** Since 1.33, kubeadm points a control plane's kubelet at its own API server (ControlPlaneKubeletLocalMode). */
+export function canKubeletReachApi(state: PlatformState, vm: Vm): boolean {
+  const isLocal = vm.role === 'control-plane' && state.settings.minor >= 33
+  return (isLocal ? canReachApi : canReachApiEndpoint)(state, siteOf(state, vm))
+}
+
+export const isApiUp = (state: PlatformState) => state.sites.some((_, site) => canReachApiEndpoint(state, site))
+
+/** Whether no site reaches the load balancer that the API's address leads to. */
+export const isEntryPointDown = (state: PlatformState) =>
+  state.entryRoutes !== null && state.sites.every((_, site) => apiEntrySite(state, site) < 0)
 
 /** The control plane on which an `ElectedComponent` holds its Lease and can write to the API, or null. */
 export function activeLeader(state: PlatformState, component: number): Vm | null {

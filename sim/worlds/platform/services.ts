@@ -9,7 +9,7 @@ import type { Kernel } from '../../kernel/world.ts'
 import { Code } from './events/index.ts'
 import { isTerminating } from './kubernetes/api-objects.ts'
 import { enqueueAll } from './kubernetes/work-queue.ts'
-import { canReachApi, isRunning, areLinked, siteOf } from './reachability.ts'
+import { canReachApi, canReachApiEndpoint, isRunning, areLinked, siteOf } from './reachability.ts'
 import { ScheduledKind } from './state.ts'
 import type { Container, PlatformState, Vm } from './state.ts'
 
@@ -46,7 +46,7 @@ export function syncRoutes(state: PlatformState): void {
   const { endpoints, primaryPod } = state.objects
   for (const site of state.sites.keys()) {
     const { servicePods, databasePod } = state.routes[site]
-    if ((servicePods === endpoints && databasePod === primaryPod) || !canReachApi(state, site)) continue
+    if ((servicePods === endpoints && databasePod === primaryPod) || !canReachApiEndpoint(state, site)) continue
     state.routes[site] = { servicePods: endpoints, databasePod: primaryPod }
     state.needsRefresh = true
   }

@@ -41,6 +41,7 @@ export const ScheduledKind = {
   ConnectTimeout: 25,
   WriteTimeout: 26,
   PollLeaderLease: 27,
+  SwitchEntryRoute: 28,
 } as const
 
 /** A `Lost` VM becomes `Stuck` when the hypervisor finds no host on which to restart it. */
@@ -168,6 +169,13 @@ export interface KubectlRequest {
 }
 export const RequestOutcome = { Waiting: 0, Ok: 1, Failed: 2 } as const
 
+/** The site whose load balancer a group of clients uses, and the one that it will use from `switchesAt`. */
+export interface EntryRoute {
+  site: number
+  nextSite: number
+  switchesAt: Micros
+}
+
 export interface Recovery {
   readonly vm: number
   readonly kind: 'restart' | DiskCopy['kind']
@@ -214,6 +222,7 @@ export interface PlatformState {
    * Null when etcd is not simulated.
    */
   store: { serving: readonly boolean[]; readonly knowsLeader: boolean[] } | null
+  /** Whether at least one API server has quorum, and can be reached through the entry point. */
   apiUp: boolean
   /** When `apiUp` last became false, and true; -1 if it never did. */
   apiLostAt: number
@@ -225,6 +234,8 @@ export interface PlatformState {
    * while it is unknown, and may be in the future.
    */
   disruption: { readonly startedAt: Micros; endedAt: Micros } | null
+  /** `api` is by client site, `service` by group of customers. Null without an `entryPoint`. */
+  readonly entryRoutes: Readonly<Record<'api' | 'service', readonly EntryRoute[]>> | null
   /** The pod ids that each site's kube-proxy last received. */
   routes: { servicePods: readonly number[]; databasePod: number }[]
   traffic: Traffic

@@ -57,6 +57,8 @@ export interface ControlPlaneStore<StoreState, StoreDisk> extends WorldMethods<S
   /** Called when the member's VM stops. `start` receives a restored disk image, or null for the member's own disk. */
   stop(state: StoreState, kernel: Kernel, memberIndex: number): void
   start(state: StoreState, kernel: Kernel, memberIndex: number, disk: StoreDisk | null): void
+  /** Restarts the member, whose VM runs, as the only one of its cluster. */
+  forceNewCluster(state: StoreState, kernel: Kernel, memberIndex: number): void
   move(state: StoreState, memberIndex: number, site: number): void
   setCut(state: StoreState, kernel: Kernel, fromSite: number, toSite: number, cut: boolean): void
   imageOf(state: StoreState, memberIndex: number): StoreDisk

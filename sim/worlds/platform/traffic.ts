@@ -1,7 +1,7 @@
 /**
- * User traffic: requests are served, served late, or fail. They enter through every live site and are split evenly
- * among the pods or VMs in that site's routes. Excess load queues up; once the wait exceeds the users' timeout, every
- * request to that server fails.
+ * User traffic: requests are served, served late, or fail. They enter through a site's load balancer, or through every
+ * live site if none is described, and are split evenly among the pods or VMs in that site's routes. Excess load queues
+ * up; once the wait exceeds the users' timeout, every request to that server fails.
  * This is a fluid model: rates are integers in 10⁻³ requests per second, and amounts are rate × µs.
  */
 import { NOBODY } from '../../kernel/queue.ts'
@@ -94,7 +94,9 @@ const toRequestsPerSecond = (rate: number) => Math.round(rate / MILLI)
 function routeRequests(state: PlatformState): number {
   const { traffic } = state
   const rate = traffic.rate * MILLI
-  const entrySites = [...state.sites.keys()].filter(site => state.hosts.some(h => h.site === site && h.up))
+  const entrySites =
+    state.entryRoutes?.service.map(route => route.site) ??
+    [...state.sites.keys()].filter(site => state.hosts.some(h => h.site === site && h.up))
   for (const server of traffic.servers) server.inflow = 0
   if (entrySites.length === 0) return rate
   let failed = 0

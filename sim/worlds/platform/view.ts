@@ -1,5 +1,5 @@
 /** What the UI shows of the simulated VMs and cluster at one time: plain data, with names instead of indexes. */
-import type { Disk, WorkloadDescription } from './description.ts'
+import type { AddressKind, Disk, WorkloadDescription } from './description.ts'
 import type { PENDING_REASON_NAMES } from './kubernetes/api-objects.ts'
 import type { KubeEvent } from './kubernetes/api-objects.ts'
 import type { TopologySpreadConstraint } from './kubernetes/api-types.ts'
@@ -144,6 +144,24 @@ export interface RequestView {
   readonly error: string
 }
 
+interface AddressView {
+  readonly kind: AddressKind
+  /** The sites whose load balancer some of its clients use now, lost or not. */
+  readonly sites: readonly string[]
+}
+
+export interface EntryPointView {
+  /** The sites that have a load balancer. */
+  readonly sites: readonly string[]
+  readonly api: AddressView
+  readonly service: AddressView
+  /** Of the DNS records, µs. */
+  readonly ttl: number
+  readonly isOneSubnet: boolean
+  /** The API's address leads to no running load balancer. */
+  readonly isDown: boolean
+}
+
 export interface PlatformView {
   /** Time of day at the start of the run, µs after midnight; null if the clock shows elapsed time. */
   readonly startsAt: number | null
@@ -179,6 +197,8 @@ export interface PlatformView {
     readonly isDisrupted: boolean
     /** The start of kubectl's error message; empty while the API is up. */ readonly error: string
   }
+  /** Absent unless the scenario describes it. */
+  readonly entryPoint?: EntryPointView
   /** Null when etcd is not simulated. */
   readonly store: StoreView | null
   readonly service: ServiceView | null

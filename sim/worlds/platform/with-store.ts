@@ -141,7 +141,7 @@ export function withStore<StoreState, StoreDisk>(
 function viewOf(view: PlatformView, store: StoreView): PlatformView {
   // A stopped member has no role.
   const up = store.members.filter(m => m.role !== '').length
-  return { ...view, store, controlPlane: { ...view.controlPlane, up } }
+  return { ...view, store, controlPlane: { ...view.controlPlane, up, quorum: store.quorum } }
 }
 
 /** Restoring one control plane out of several loses no data by itself, so it is narrated differently. */
@@ -203,8 +203,13 @@ function act<StoreState, StoreDisk>(
   action: PlatformAction,
 ): Refusal | null {
   const refusal = platform.act(state.platform, kernel, action)
-  if (refusal === null) syncStore(store, state, kernel)
-  return refusal
+  if (refusal !== null) return refusal
+  if (action.type === 'force-new-cluster') {
+    const memberIndex = controlPlanes(state.platform).findIndex(vm => vm.name === action.vm)
+    runNested(kernel, state.storeOffsets, storeKernel => store.forceNewCluster(state.store, storeKernel, memberIndex))
+  }
+  syncStore(store, state, kernel)
+  return null
 }
 
 function handle<StoreState, StoreDisk>(

@@ -14,6 +14,7 @@ import { build } from './build.ts'
 import { handleBackup, handleReplicate } from './disk-copies.ts'
 import { descriptionSchema, validateDescription } from './description-schema.ts'
 import type { PlatformDescription } from './description.ts'
+import { refreshEntryRoutes } from './entry-point.ts'
 import { Code, GROUPS, eventMethods } from './events/index.ts'
 import { explainRefusal, modelLimits } from './french.ts'
 import {
@@ -35,7 +36,7 @@ import { taintQueuedNodes } from './kubernetes/node-lifecycle.ts'
 import { reconcile } from './kubernetes/reconcile.ts'
 import { syncEvictions } from './kubernetes/taint-eviction.ts'
 import { enqueueAll } from './kubernetes/work-queue.ts'
-import { controlPlanes, controlPlanesWithQuorum } from './reachability.ts'
+import { controlPlanes, isApiUp, isEntryPointDown } from './reachability.ts'
 import { majorityOf } from './rules.ts'
 import { runOperatorCheck } from './services.ts'
 import { ScheduledKind, RequestOutcome, VmPhase, IMMUTABLE_PROPERTIES } from './state.ts'
@@ -108,19 +109,20 @@ function handle(state: PlatformState, kernel: Kernel, timer: Scheduled): void {
 
 export function refreshAvailability(state: PlatformState, kernel: Kernel): void {
   if (!state.needsRefresh) return
+  refreshEntryRoutes(state, kernel)
   if (state.blockedRequests.size > 0) schedule(kernel, 0, ScheduledKind.RetryRequests, NOBODY, null)
   const controlPlaneVms = controlPlanes(state)
-  const isApiUp = controlPlanesWithQuorum(state).length > 0
-  if (isApiUp !== state.apiUp) {
-    state.apiUp = isApiUp
-    if (isApiUp) state.apiRestoredAt = kernel.now
+  if (isApiUp(state) !== state.apiUp) {
+    state.apiUp = !state.apiUp
+    if (state.apiUp) state.apiRestoredAt = kernel.now
     else state.apiLostAt = kernel.now
     record(
       kernel.trace,
       kernel.now,
-      isApiUp ? Code.ApiRestored : Code.ApiLost,
+      state.apiUp ? Code.ApiRestored : Code.ApiLost,
       controlPlaneVms.filter(vm => vm.phase === VmPhase.Running).length,
       majorityOf(controlPlaneVms.length),
+      Number(isEntryPointDown(state)),
     )
   }
   refreshLoadBalancer(state, kernel)
@@ -143,6 +145,9 @@ function dispatchTimer(state: PlatformState, kernel: Kernel, { kind, owner, body
       return pollLeaderLease(state, kernel, body as { vm: number; component: number })
     case ScheduledKind.DropBackend:
       return dropBackend(state, kernel, body as number)
+    case ScheduledKind.SwitchEntryRoute:
+      state.needsRefresh = true
+      return
     case ScheduledKind.ConnectTimeout:
       return connect(state, kernel, body as number)
     case ScheduledKind.RenewNodeLease:

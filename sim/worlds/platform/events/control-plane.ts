@@ -14,12 +14,15 @@ export const CONTROL_PLANE_EVENTS = defineEvents<Names>()({
     fields: [
       ['up', 'int'],
       ['quorum', 'int'],
+      ['entryPointDown', 'int'],
     ],
     group: 'failures',
     screenTime: 500,
     importance: 3,
     narrate: event =>
-      `L’API ne répond plus : ${plural(event.up, 'control plane debout', 'control planes debout')}, ${event.up < event.quorum ? `il en faut ${event.quorum}` : 'aucun leader qui joigne une majorité'}.`,
+      event.entryPointDown
+        ? 'L’API ne répond plus : son adresse mène à un répartiteur perdu.'
+        : `L’API ne répond plus : ${plural(event.up, 'control plane debout', 'control planes debout')}, ${event.up < event.quorum ? `il en faut ${event.quorum}` : 'aucun leader qui joigne une majorité'}.`,
     landmark: () => ({ kind: 'leadership-ended', owner: API_PERIOD_OWNER }),
   },
   'api-restored': {

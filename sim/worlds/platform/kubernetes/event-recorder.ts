@@ -7,7 +7,7 @@ import type { EventFields } from '../../../kernel/event-table.ts'
 import { codeAt, firstRetainedRow, rowAt } from '../../../kernel/trace.ts'
 import type { Kernel } from '../../../kernel/world.ts'
 import { EVENTS } from '../events/index.ts'
-import { canReachApi, controlPlanesWithQuorum, siteOf, vmOfNode } from '../reachability.ts'
+import { canKubeletReachApi, controlPlanesWithQuorum, vmOfNode } from '../reachability.ts'
 import type { PlatformState } from '../state.ts'
 import { ContainerStatus, findPod, isTerminating, PendingReason } from './api-objects.ts'
 import type { KubeEvent, Pod } from './api-objects.ts'
@@ -78,7 +78,7 @@ const TRANSLATORS: { readonly [Name in EventName]?: Translator<(typeof EVENTS)[N
   },
   'container-started': translateContainerStart,
   'container-crashed': (event, state) =>
-    canReachApi(state, siteOf(state, vmOfNode(state, event.node))) ? translateContainerStart(event, state) : [],
+    canKubeletReachApi(state, vmOfNode(state, event.node)) ? translateContainerStart(event, state) : [],
   'container-stopped': ({ pod, workload }, state) => [
     normalEvent('Killing', podRef(state, pod), `Stopping container ${state.workloads[workload].name}`),
   ],

@@ -5,7 +5,7 @@ import { schedule } from '../../../kernel/world.ts'
 import type { Kernel } from '../../../kernel/world.ts'
 import { recordApiWrite } from '../disk-copies.ts'
 import { Code } from '../events/index.ts'
-import { canReachApi, controlPlanes, areLinked, isRunning, siteOf } from '../reachability.ts'
+import { apiEntrySite, canReachApiEndpoint, controlPlanes, areLinked, isRunning, siteOf } from '../reachability.ts'
 import { majorityOf } from '../rules.ts'
 import { ScheduledKind, RequestOutcome } from '../state.ts'
 import type { KubectlCommand, PlatformState, Vm } from '../state.ts'
@@ -35,8 +35,11 @@ export function connect(state: PlatformState, kernel: Kernel, id: number): void 
   const request = state.requests[id]
   const { command } = request
   const site = clientSite(state, request.client)
-  // A control plane behind a cut link is left out: the model does not say on which side the load balancer runs.
-  const candidates = controlPlanes(state).filter(vm => !isRunning(vm) || areLinked(state, site, siteOf(state, vm)))
+  const entrySite = apiEntrySite(state, site)
+  // A control plane behind a cut link is left out at once, without waiting for its health checks to fail.
+  const candidates = controlPlanes(state).filter(
+    vm => !isRunning(vm) || (entrySite >= 0 && areLinked(state, entrySite, siteOf(state, vm))),
+  )
   // Without a majority, the errors are those recorded on an API server that is reached directly.
   const hasMajority = candidates.filter(isRunning).length >= majorityOf(state.controlPlanes.length)
   const backend = hasMajority ? nextBackend(state, kernel.now, candidates) : null
@@ -47,7 +50,7 @@ export function connect(state: PlatformState, kernel: Kernel, id: number): void 
     request.error = LOST_WRITE_ERROR
     return schedule(kernel, LOST_WRITE_DELAY, ScheduledKind.WriteTimeout, NOBODY, id)
   }
-  if (canReachApi(state, site)) return execute(state, kernel, id, command)
+  if (canReachApiEndpoint(state, site)) return execute(state, kernel, id, command)
   const failure = diagnoseApi(candidates, kernel.now)
   request.error = errorText(state, failure, command)
   state.blockedRequests.set(id, command)
@@ -57,7 +60,7 @@ export function connect(state: PlatformState, kernel: Kernel, id: number): void 
 
 export function retryBlockedRequests(state: PlatformState, kernel: Kernel): void {
   for (const [id, command] of state.blockedRequests) {
-    if (!canReachApi(state, clientSite(state, state.requests[id].client))) continue
+    if (!canReachApiEndpoint(state, clientSite(state, state.requests[id].client))) continue
     state.blockedRequests.delete(id)
     execute(state, kernel, id, command)
   }

@@ -8,7 +8,7 @@ import type { Kernel } from '../../../kernel/world.ts'
 import { recordApiWrite } from '../disk-copies.ts'
 import { DEFAULT_STARTUP_DURATION } from '../description.ts'
 import { Code } from '../events/index.ts'
-import { canReachApi, isRunning, siteOf, vmOfNode } from '../reachability.ts'
+import { canKubeletReachApi, isRunning, siteOf, vmOfNode } from '../reachability.ts'
 import { ScheduledKind } from '../state.ts'
 import type { Container, PlatformState, Vm } from '../state.ts'
 import { RemovalCause } from '../enums.ts'
@@ -23,7 +23,7 @@ export type ContainerStart = Pick<Container, 'pod' | 'startCount'>
 
 export function renewNodeLease(state: PlatformState, kernel: Kernel, vm: Vm): void {
   schedule(kernel, state.settings.nodeLeaseRenewInterval, ScheduledKind.RenewNodeLease, vm.index, null)
-  if (!canReachApi(state, siteOf(state, vm))) return
+  if (!canKubeletReachApi(state, vm)) return
   const nodeObject = state.objects.nodes[vm.node]
   // A kubelet registers its Node only when it starts: a deleted Node comes back after a reboot, not before.
   const hasJustStarted = nodeObject.leaseRenewedAt < vm.phaseStartedAt
@@ -40,7 +40,7 @@ export function renewNodeLease(state: PlatformState, kernel: Kernel, vm: Vm): vo
 export function syncKubelets(state: PlatformState, kernel: Kernel, nodes: readonly number[]): void {
   for (const [node, pods] of groupPods(state.objects, 'node', nodes)) {
     const vm = vmOfNode(state, node)
-    if (!isRunning(vm) || !canReachApi(state, siteOf(state, vm))) continue
+    if (!isRunning(vm) || !canKubeletReachApi(state, vm)) continue
     const assignedPodIds = new Set(pods.map(pod => pod.id))
     const containers = new Map(vm.containers.map(container => [container.pod, container]))
     for (const [pod, container] of containers) if (!assignedPodIds.has(pod)) stopContainer(state, kernel, vm, container)

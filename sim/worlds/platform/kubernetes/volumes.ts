@@ -7,7 +7,7 @@ import { record } from '../../../kernel/trace.ts'
 import { schedule } from '../../../kernel/world.ts'
 import type { Kernel } from '../../../kernel/world.ts'
 import { Code } from '../events/index.ts'
-import { canReachApi, isRunning, siteOf, vmOfNode } from '../reachability.ts'
+import { canKubeletReachApi, isRunning, siteOf, vmOfNode } from '../reachability.ts'
 import { ScheduledKind } from '../state.ts'
 import type { PlatformState, Volume } from '../state.ts'
 import type { Pod } from './api-objects.ts'
@@ -86,6 +86,6 @@ export function detachVolume(state: PlatformState, kernel: Kernel, volume: Volum
 
 function isUnmounted(state: PlatformState, volume: Volume): boolean {
   const vm = vmOfNode(state, volume.attachedNode)
-  if (!isRunning(vm) || !canReachApi(state, siteOf(state, vm))) return false
+  if (!isRunning(vm) || !canKubeletReachApi(state, vm)) return false
   return !vm.containers.some(container => volumeOf(state, container) === volume)
 }

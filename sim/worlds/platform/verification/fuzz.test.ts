@@ -9,6 +9,15 @@ import { platform } from './verification.ts'
 
 describeFuzzCases({ world: platform, seeds: 500, seconds: 1_200, generate: generateFuzzCase, fuzz })
 
+it.each(['vip', 'dns'] as const)('keeps its invariants and recovers behind load balancers that use %s', kind => {
+  for (let seed = 1; seed <= 6; seed++) {
+    const { description, ...rest } = generateFuzzCase(seed, 600_000_000)
+    const entryPoint = { sites: seed % 3 === 0 ? ['A'] : ['B', 'A'], api: kind, service: kind, ttl: 60_000_000 }
+    const fuzzCase = { ...rest, description: { ...description, entryPoint } }
+    expect(fuzz(seed, fuzzCase, createCheckedRunner(platform)), `seed ${seed}`).toBeNull()
+  }
+})
+
 describe('respects the eviction rate when a node’s VM restarts on another site', () => {
   it('in a generated case', () => {
     const seed = 7_002_623
