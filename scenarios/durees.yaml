@@ -5,6 +5,8 @@
 decision: 5min
 # La restauration d’une sauvegarde.
 restore: 10min
+# Les commandes d’une reprise sans sauvegarde : isoler A, puis repartir du survivant ou basculer la base.
+commands: 10min
 # Le démarrage d’une VM, sauf si elle a son propre « boot ».
 vmStart: 2min
 # L’âge de la dernière sauvegarde quand le site tombe, et l’intervalle, plus long, entre deux sauvegardes.

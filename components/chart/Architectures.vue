@@ -1,65 +1,75 @@
 <script setup lang="ts">
-/** Compares six architectures after the loss of site A. The build plays `scenarios/comparaison` for it. */
+/**
+ * Compares architectures after the loss of site A: in orders of magnitude on a slide, with figures, data loss and
+ * prerequisites if `detailed`. The build plays `scenarios/comparaison` for it.
+ */
+import { computed } from 'vue'
 import { architectures } from '../../composables/study/architectures.ts'
-import { briefText } from '../../composables/times.ts'
-import { fillOf, siteTone } from '../scene/kit/tones.ts'
+import InlineIcon from '../figure/InlineIcon.vue'
+import { fillOf, inkOf, siteTone } from '../scene/kit/tones.ts'
+import { durationText, lossText, ROWS, summaryOf } from './architecture-rows.ts'
 
-const MINUTE = 60_000_000
-const { assumed, results } = architectures
+const { detailed, step = 1 } = defineProps<{
+  detailed?: boolean
+  /** 0 leaves the shop's column empty, for a click to fill. */
+  step?: number
+}>()
 
-const ROWS = [
-  { ...results.single, name: 'Mono-CP', voters: [1], prerequisite: 'sauvegarde sur B' },
-  { ...results.threeZero, name: '3/0', voters: [3], prerequisite: 'sauvegarde sur B' },
-  { ...results.twoOne, name: '2/1', voters: [2, 1], prerequisite: 'survivant sur B' },
-  { ...results.vmFailover, name: '2/1 + bascule VM', voters: [2, 1], prerequisite: 'hyperconvergé, témoin' },
-  { ...results.thirdZone, name: 'Trois zones', voters: [1, 1, 1], prerequisite: 'troisième site proche' },
-  { ...results.twoClusters, name: 'Deux clusters', voters: [3, 3], prerequisite: 'base répliquée sur B' },
-]
+const PARTS = ['api', 'shop'] as const
 /** The third zone is drawn between A and B. */
 const SITE_ORDER = [0, 2, 1]
 
-const durationText = (micros: number) =>
-  micros < MINUTE ? briefText(micros).replace(',0', '') : `${Math.round(micros / MINUTE)}\u00A0min`
-const lossText = ({ lost, losesLag }: (typeof ROWS)[number]) =>
-  losesLag ? 'retard' : lost > 0 ? `${durationText(lost)}*` : 'rien'
+const { assumed } = architectures
+const headings = computed(() =>
+  detailed
+    ? ['Arrêt de l’API', 'De la boutique', 'Perte d’etcd', 'Humain', 'Prérequis']
+    : ['L’API Kubernetes', 'La boutique et sa base'],
+)
+// A single control plane recovers as 3/0 does, so the slide gives them one row.
+const rows = computed(() => (detailed ? ROWS : [{ ...ROWS[1], name: 'Mono-CP, 3/0' }, ...ROWS.slice(2)]))
 </script>
 
 <template>
-  <figure class="architectures">
+  <figure class="architectures" :class="{ detailed }">
     <table>
       <thead>
         <tr>
-          <th v-for="title in ['Architecture', 'Arrêt', 'Perte', 'Humain', 'Prérequis']" :key="title" scope="col">
-            {{ title }}
-          </th>
+          <th v-for="heading in ['Architecture', ...headings]" :key="heading" scope="col">{{ heading }}</th>
         </tr>
       </thead>
       <tbody>
-        <tr v-for="row in ROWS" :key="row.name" :class="{ automatic: !row.manual }">
+        <tr v-for="row in rows" :key="row.name" :class="{ automatic: !row.manual && step > 0 }">
           <th scope="row">
             <span class="sites" aria-hidden="true">
               <span
-                v-for="site in SITE_ORDER.filter(i => i < 2 || row.voters[i])"
+                v-for="site in SITE_ORDER.filter(i => i < row.voters.length)"
                 :key="site"
                 :style="{ background: fillOf(siteTone(site)) }"
-                ><i v-for="voter in row.voters[site] ?? 0" :key="voter"
+                ><i v-for="voter in row.voters[site]" :key="voter"
               /></span>
             </span>
             {{ row.name }}
           </th>
-          <td class="result">{{ durationText(row.downtime) }}{{ row.assumed ? '*' : '' }}</td>
-          <td class="result">{{ lossText(row) }}</td>
-          <td class="result">{{ row.manual ? 'oui' : 'non' }}</td>
-          <td>{{ row.prerequisite }}</td>
+          <td v-for="part in PARTS" :key="part" :style="{ color: inkOf(summaryOf(row, part).tone) }">
+            <b v-if="detailed">{{ durationText(row[part]) }}</b>
+            <div v-else-if="part === 'api' || step > 0" class="summary">
+              <InlineIcon :name="summaryOf(row, part).icon" :tone="summaryOf(row, part).tone" />
+              <b>{{ summaryOf(row, part).text }}</b>
+              <span>{{ summaryOf(row, part).magnitude }}</span>
+            </div>
+          </td>
+          <template v-if="detailed">
+            <td v-for="(text, i) in [lossText(row), row.manual ? 'oui' : 'non', row.needs]" :key="i">{{ text }}</td>
+          </template>
         </tr>
       </tbody>
     </table>
-    <figcaption>
-      Arrêt de l’API, écritures etcd perdues. À deux clusters, l’API de B tient : chiffres de la base.<br />
-      2/1 : on perd le retard du survivant. Trois zones : {{ briefText(results.thirdZone.election ?? 0) }} d’élection,
-      puis erreurs et attentes.<br />
-      * Supposés : décision {{ durationText(assumed.decision) }}, restauration {{ durationText(assumed.restore) }},
-      démarrage {{ durationText(assumed.vmStart) }}, âge de la copie.
+    <figcaption v-if="detailed">
+      Simulé, jusqu’au retour des contrôleurs, puis de tous les clients. Supposés : décision
+      {{ durationText(assumed.decision) }}, commandes {{ durationText(assumed.commands) }} ou restauration
+      {{ durationText(assumed.restore) }}, démarrage d’une VM {{ durationText(assumed.vmStart) }}, sauvegarde vieille de
+      {{ durationText(assumed.backupAge) }}. En 2/1, etcd ne perd que le retard du survivant. Partout, il faut sur B un
+      répartiteur, de la place et un réplica de la base, dont le retard est perdu.
     </figcaption>
   </figure>
 </template>
@@ -78,16 +88,16 @@ const lossText = ({ lost, losesLag }: (typeof ROWS)[number]) =>
   font-size: 1em;
 }
 .architectures :is(th, td) {
-  padding: 0.34em 0.4em;
+  padding: 0.28em 0.4em;
   border-bottom: 1px solid var(--link);
   color: var(--ink);
   font-size: 1em;
-  line-height: 1.25;
+  line-height: 1.2;
   text-align: left;
+  vertical-align: middle;
 }
-.architectures .result {
-  color: var(--bad);
-  font-weight: 700;
+.architectures:not(.detailed) table {
+  table-layout: fixed;
 }
 .automatic {
   background: var(--surface);
@@ -102,8 +112,22 @@ const lossText = ({ lost, losesLag }: (typeof ROWS)[number]) =>
   inset: 0 100% 0 -0.3em;
   background: var(--gold);
 }
-.architectures .automatic .result {
-  color: var(--good);
+.summary {
+  display: grid;
+  grid-template-columns: auto 1fr;
+  column-gap: 0.4em;
+  align-items: center;
+}
+.summary > :first-child {
+  grid-row: span 2;
+  font-size: 1.3em;
+}
+.summary b {
+  color: inherit;
+}
+.summary span:last-child {
+  color: var(--ink);
+  font-size: 0.86em;
 }
 .sites {
   display: inline-flex;

@@ -25,7 +25,7 @@ defineProps<{
         <SummaryCode v-if="block.kind === 'code'" :code="block.code" :copyable="online" />
         <div v-else-if="block.kind === 'text'" class="summary-text" v-html="block.html" />
         <div v-else class="comparison" role="group" aria-label="Comparaison" :tabindex="online ? 0 : undefined">
-          <Architectures />
+          <Architectures detailed />
         </div>
       </template>
     </section>

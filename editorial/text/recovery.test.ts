@@ -39,7 +39,13 @@ it.each(named('shop-regrow'))('$id grows to three voters without ever blocking w
 
 it('compares 2/1 by its survivor, and three zones by more than their election', () => {
   const { twoOne, thirdZone } = architectures.results
-  expect(twoOne.losesLag).toBe(true)
+  expect(twoOne).toMatchObject({ lost: 0, losesLag: true })
+  expect(twoOne.api).toBeGreaterThan(architectures.assumed.decision + architectures.assumed.commands)
   // Requests stall for at least the load balancer's 10 s of checks and its 5 s connection timeout.
-  expect(thirdZone.downtime).toBeGreaterThanOrEqual(15_000_000)
+  expect(thirdZone.api).toBeGreaterThanOrEqual(15_000_000)
+})
+
+it('gives a single control plane the outcome of 3/0, whose row it shares on the slide', () => {
+  const { single, threeZero } = architectures.results
+  for (const key of ['api', 'shop', 'lost'] as const) expect(single[key]! / threeZero[key]!).toBeCloseTo(1, 1)
 })

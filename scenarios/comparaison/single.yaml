@@ -1,16 +1,18 @@
-# The recovery of `three-zero.yaml`, with a single control plane.
-extends: three-zero.yaml
+# Site A is lost with the only control plane. A person restores it on B from a backup.
+extends: ../commun/boutique-comparee.yaml
 
 description:
-  vms: { cp2: null, cp3: null }
+  storage:
+    backup: { first: 1min, every: $backupInterval, to: B, restore: $restore }
 
 story:
   - plus: 1min + $backupAge
     act: { type: lose-site, site: A }
   - plus: $decision
-    act: { type: lose-host, host: esx-b }
-  - act: { type: restore-backup, vm: cp1 }
+    act: { type: restore-backup, vm: cp1 }
   - plus: $restore
     cue: "La sauvegarde est restaurée."
-  - event: api-restored
-    cue: "L’API répond."
+  - event: service-changed
+    where: { failed: 0 }
+    plus: 1min
+    cue: "Tous les clients sont servis."

@@ -1,8 +1,17 @@
-# The cluster of `each-zone-lost` loses site A, and nobody acts.
-extends: ../09-conclusion/each-zone-lost.yaml
+# One control plane in each of three zones. Site A is lost, and nobody acts.
+extends: ../commun/boutique-comparee.yaml
+
+description:
+  sites: { C: {} }
+  hosts: { esx-c: { site: C } }
+  vms:
+    cp2: { host: esx-b, role: control-plane, disk: site }
+    cp3: { host: esx-c, role: control-plane, disk: site }
 
 story:
   - plus: 30s
     act: { type: lose-site, site: A }
-  - plus: 1min
-    cue: "Les requêtes n’attendent plus, et les contrôleurs sont revenus."
+  - event: service-changed
+    where: { failed: 0 }
+    plus: 1min
+    cue: "Tous les clients sont servis."

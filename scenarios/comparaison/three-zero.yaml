@@ -1,27 +1,21 @@
-# Site A is lost. The operator stops any surviving control plane, then restores them all on B from the same backup.
-extends: ../commun/hotes-deux-sites.yaml
-world: platform-etcd
-seed: 2
+# The recovery of `single.yaml`, with three control planes on A, all restored from the same backup.
+extends: single.yaml
 
 description:
-  hosts:
-    spare: { site: B }
   vms:
-    - { name: cp1, host: esx-a, role: control-plane, disk: local }
-    - { name: cp2, host: esx-a, role: control-plane, disk: local }
-    - { name: cp3, host: esx-a, role: control-plane, disk: local }
-  storage:
-    backup: { first: 1min, every: $backupInterval, to: B, restore: $restore }
+    cp2: { host: esx-a, role: control-plane, disk: site }
+    cp3: { host: esx-a, role: control-plane, disk: site }
 
 story:
   - plus: 1min + $backupAge
     act: { type: lose-site, site: A }
   - plus: $decision
-    act: { type: lose-host, host: esx-b }
-  - act: { type: restore-backup, vm: cp1 }
+    act: { type: restore-backup, vm: cp1 }
   - act: { type: restore-backup, vm: cp2 }
   - act: { type: restore-backup, vm: cp3 }
   - plus: $restore
     cue: "La sauvegarde est restaurée."
-  - event: api-restored
-    cue: "L’API répond."
+  - event: service-changed
+    where: { failed: 0 }
+    plus: 1min
+    cue: "Tous les clients sont servis."

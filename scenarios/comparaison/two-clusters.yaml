@@ -1,10 +1,11 @@
-# One cluster per site. B's own API never stops, so the figures are those of the database that is copied from A.
+# One cluster per site. B's API never stops, but a person must promote B's copy of the database.
 extends: ../10-ouverture/two-clusters.yaml
 
 story:
   - plus: 30.7s
     act: { type: lose-site, site: A }
-  - plus: $decision
+  - plus: $decision + $commands
     act: { type: promote, site: B }
+  - act: { type: route, users: clients A, to: B }
   - plus: 10s
-    cue: "La base de B accepte les écritures."
+    cue: "Tous les clients sont servis."

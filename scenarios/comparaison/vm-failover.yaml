@@ -1,8 +1,15 @@
-# The cluster of `two-one-failover` loses site A, and nobody acts.
-extends: ../09-conclusion/two-one-failover.yaml
+# `two-one.yaml` with the control planes on stretched storage. The hypervisor restarts them on B, and nobody acts.
+extends: two-one.yaml
+
+description:
+  sites: { C: {} }
+  vms: { cp1: { disk: stretched }, cp2: { disk: stretched }, cp3: { disk: stretched } }
+  storage: { witness: C, preferred: A }
 
 story:
   - plus: 30s
     act: { type: lose-site, site: A }
-  - event: api-restored
-    cue: "L’API répond."
+  - event: service-changed
+    where: { failed: 0 }
+    plus: 1min
+    cue: "Tous les clients sont servis."

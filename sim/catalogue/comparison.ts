@@ -1,25 +1,26 @@
 /** Plays the scenarios of `scenarios/comparaison`, in which six architectures lose site A, and measures the result. */
+import { SECOND } from '../kernel/time.ts'
 import type { Micros } from '../kernel/time.ts'
 import { frameAt, openRun, playStory } from '../run/run.ts'
 import type { Scenario } from '../run/scenario.ts'
 import { loadWorld } from '../run/worlds.ts'
-import type { EtcdView } from '../worlds/etcd/view/view.ts'
 import type { FleetView } from '../worlds/fleet/view.ts'
 import type { PlatformView } from '../worlds/platform/view.ts'
 import type { Durations } from './durations.ts'
 import { PROJECT_ROOT, requireScenarios, toError } from './files.ts'
 import { loadDurations } from './load.ts'
 
+/** Times run from the loss of the site, to the second. Null means that the run ended first. */
 export interface Outcome {
-  /** Until the API is back. If it only waited for an `election`: until stalls end and the controllers are back. */
-  readonly downtime: Micros
-  readonly election?: Micros
-  /** How far back the data went. */
+  /** Until the API that B uses answers without delay, and its controllers run. */
+  readonly api: Micros | null
+  /** Until every customer is served. */
+  readonly shop: Micros | null
+  /** How far back that API's data went. */
   readonly lost: Micros
-  /** The recovery starts from a surviving member, so it loses that member's lag, which no run can predict. */
-  readonly losesLag?: true
+  /** The recovery starts from a surviving member, so it also loses that member's lag, which no run can predict. */
+  readonly losesLag: boolean
   readonly manual: boolean
-  readonly assumed: boolean
 }
 
 export interface Comparison {
@@ -38,14 +39,36 @@ export async function compareArchitectures(root = PROJECT_ROOT): Promise<Compari
   return { assumed, results }
 }
 
-async function measure(scenario: Scenario): Promise<Outcome> {
+/** The scenario's first action is the loss of the site. */
+export async function measure(scenario: Scenario): Promise<Outcome> {
   const run = openRun(await loadWorld(scenario.world), scenario)
-  const { view } = frameAt<PlatformView | FleetView | EtcdView>(run, playStory(run))
-  const manual = run.actions.length > 1
-  if ('served' in view)
-    return { downtime: view.served.since - run.actions[0].at, lost: 0, losesLag: true, manual, assumed: true }
-  if (!('recoveries' in view)) return { downtime: view.data.rto, lost: view.data.rpo, manual, assumed: true }
-  const { downtime, disruption } = view.controlPlane
-  if (view.recoveries.length === 0) return { downtime: disruption, election: downtime, lost: 0, manual, assumed: false }
-  return { downtime, lost: Math.max(...view.recoveries.map(({ rpo }) => rpo)), manual, assumed: true }
+  const end = playStory(run)
+  const [loss, ...repairs] = run.actions
+  const samples = Array.from({ length: Math.floor((end - loss.at) / SECOND) + 1 }, (_, second) =>
+    healthOf(frameAt<PlatformView | FleetView>(run, loss.at + second * SECOND).view),
+  )
+  const timeToRecover = (part: 'api' | 'shop') =>
+    samples.at(-1)![part] ? (samples.findLastIndex(sample => !sample[part]) + 1) * SECOND : null
+  return {
+    api: timeToRecover('api'),
+    shop: timeToRecover('shop'),
+    lost: samples.at(-1)!.lost,
+    losesLag: repairs.some(({ action }) => action.type === 'force-new-cluster'),
+    manual: repairs.length > 0,
+  }
+}
+
+function healthOf(view: PlatformView | FleetView) {
+  if ('clusters' in view)
+    return {
+      api: view.clusters.some(cluster => cluster.decides),
+      shop: view.users.every(users => users.downSince < 0),
+      lost: 0,
+    }
+  const { answers, isDisrupted, holder } = view.controlPlane
+  return {
+    api: answers && !isDisrupted && holder !== '',
+    shop: view.service?.failed === 0,
+    lost: Math.max(0, ...view.recoveries.map(({ rpo }) => rpo)),
+  }
 }

@@ -18,6 +18,7 @@ export const durationsSchema = v.pipe(
   fields({
     decision: duration,
     restore: duration,
+    commands: duration,
     vmStart: micros(SECOND, TOO_SHORT),
     backupAge: duration,
     backupInterval: duration,

@@ -11,7 +11,8 @@ import type * as Files from './files.ts'
 const REAL_MODULE = './files.ts?real'
 const { loadCatalogue } = (await import(REAL_MODULE)) as typeof Files
 
-const DURATIONS = 'decision: 5min\nrestore: 10min\nvmStart: 2min\nbackupAge: 43min\nbackupInterval: 1h\n'
+const DURATIONS =
+  'decision: 5min\nrestore: 10min\nvmStart: 2min\nbackupAge: 43min\nbackupInterval: 1h\ncommands: 10min\n'
 const BASE = `world: platform
 description:
   sites: [{ name: A }, { name: B }]

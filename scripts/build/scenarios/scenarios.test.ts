@@ -187,7 +187,7 @@ it('writes the assumed durations into a slide, except in its code', async () => 
   mkdirSync(join(root, 'scenarios'))
   writeFileSync(
     join(root, 'scenarios/durees.yaml'),
-    '{ decision: 30s, restore: 1h, vmStart: 5min, backupAge: 2h, backupInterval: 24h }',
+    '{ decision: 30s, restore: 1h, commands: 1h, vmStart: 5min, backupAge: 2h, backupInterval: 24h }',
   )
   const filled = { frontmatter: { source: 'VM : 5\u00A0min' }, content: '30\u00A0s, `$restore`', note: '2\u00A0h' }
   expect((await readDeck(root)).slides[0]).toMatchObject(filled)

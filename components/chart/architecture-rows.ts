@@ -1,0 +1,65 @@
+/** The rows of the comparison table: each architecture's measured outcome, and the French words for it. */
+import { architectures } from '../../composables/study/architectures.ts'
+import { spanText } from '../../composables/times.ts'
+
+const MINUTE = 60_000_000
+const { single, threeZero, twoOne, vmFailover, thirdZone, twoClusters } = architectures.results
+
+export type Row = typeof single & {
+  readonly name: string
+  /** Control planes on A, B and C. */
+  readonly voters: readonly number[]
+  /** What a person does, if one must act. */
+  readonly repair?: string
+  readonly needs: string
+}
+
+export const ROWS: readonly Row[] = [
+  { ...single, name: 'Mono-CP', voters: [1, 0], repair: 'restaurer etcd', needs: 'sauvegarde sur B' },
+  { ...threeZero, name: '3/0', voters: [3, 0], repair: 'restaurer etcd', needs: 'sauvegarde sur B' },
+  { ...twoOne, name: '2/1', voters: [2, 1], repair: 'refaire le quorum', needs: 'survivant sur B' },
+  { ...vmFailover, name: '2/1 + bascule VM', voters: [2, 1], needs: 'stockage étiré, témoin' },
+  { ...thirdZone, name: 'Trois zones', voters: [1, 1, 1], needs: 'troisième site proche' },
+  {
+    ...twoClusters,
+    name: 'Deux clusters',
+    voters: [3, 3],
+    repair: 'basculer la base',
+    needs: 'tout déployer deux fois',
+  },
+]
+
+export function durationText(micros: number | null): string {
+  if (micros === null) return 'sans fin'
+  if (micros === 0) return 'aucun'
+  return spanText(micros < 10 * MINUTE ? micros : Math.round(micros / MINUTE) * MINUTE)
+}
+
+export const lossText = ({ lost, losesLag }: Row) => (lost > 0 ? durationText(lost) : losesLag ? '≈\u00A00' : 'rien')
+
+/** Each applies below its limit. */
+const MAGNITUDES = [
+  [1, 'aucun arrêt'],
+  [10_000_000, 'quelques secondes'],
+  [MINUTE, 'dizaines de secondes'],
+  [2 * MINUTE, 'une à deux minutes'],
+  [10 * MINUTE, 'quelques minutes'],
+  [23 * MINUTE, 'un quart d’heure'],
+  [45 * MINUTE, 'une demi-heure'],
+  [Infinity, 'une heure ou plus'],
+] as const
+
+/** What the slide says of the API or of the shop: who brings it back, and an order of magnitude. */
+export function summaryOf(row: Row, part: 'api' | 'shop') {
+  const downtime = row[part]
+  if (downtime === null) return { icon: 'x-circle', tone: 'bad', text: 'ne revient pas', magnitude: '' } as const
+  const magnitude = MAGNITUDES.find(([limit]) => downtime < limit)![1]
+  if (downtime === 0) return { icon: 'check-circle', tone: 'good', text: 'continue sur B', magnitude } as const
+  if (row.manual) {
+    const text = part === 'shop' && row.api !== 0 ? 'attend l’API' : (row.repair ?? 'à la main')
+    return { icon: 'user-gear', tone: 'bad', text, magnitude } as const
+  }
+  return downtime < MINUTE
+    ? ({ icon: 'check-circle', tone: 'good', text: 'revient seule', magnitude } as const)
+    : ({ icon: 'hourglass-medium', tone: 'warning', text: 'revient seule', magnitude } as const)
+}

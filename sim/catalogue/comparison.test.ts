@@ -1,0 +1,40 @@
+import { expect, it } from 'vitest'
+import type { Scenario } from '../run/scenario.ts'
+import { SECOND, threeSites } from '../worlds/platform/test-support.ts'
+import { measure } from './comparison.ts'
+import { fromStored } from '../formats/stored-scenario.ts'
+
+/** Loses A at 30 s. Control plane cpC is on `thirdSite`, and the customers enter through `entrySites`. */
+function loseA(thirdSite: string, entrySites: string[], ...repairs: object[]): Scenario {
+  const cluster = threeSites(1, 1, {
+    workloads: [{ name: 'web', kind: 'deployment', replicas: 2, on: ['n1', 'n2'] }],
+    service: { name: 'web', rate: 60, workload: 'web', capacity: 100 },
+    entryPoint: { sites: entrySites },
+  })
+  const vms = cluster.vms.map(vm => (vm.name === 'cpC' ? { ...vm, host: `h${thirdSite}` } : vm))
+  const story = [
+    { plus: 30 * SECOND, act: { type: 'lose-site', site: 'A' } },
+    ...repairs.map(act => ({ plus: 60 * SECOND, act })),
+    { plus: 90 * SECOND, cue: 'Fin.' },
+  ]
+  return fromStored({ id: 'a', title: 'A', world: 'platform-etcd', seed: 2, description: { ...cluster, vms }, story })
+}
+
+it('times the API and the shop apart', async () => {
+  const { api, shop, ...rest } = await measure(loseA('C', ['A', 'B']))
+  // The API waits for the load balancer's checks, and the shop for the dead pod's node to be NotReady.
+  expect(api! / SECOND).toSatisfy((seconds: number) => seconds >= 15 && seconds < 25)
+  expect(shop! / SECOND).toSatisfy((seconds: number) => seconds > 40 && seconds < 80)
+  expect(rest).toEqual({ lost: 0, losesLag: false, manual: false })
+})
+
+it('gives no time to what never comes back', async () => {
+  expect(await measure(loseA('C', ['A']))).toMatchObject({ api: null, shop: null })
+})
+
+it('brings 2/1 back from its survivor, without loss, once a person has acted', async () => {
+  const { api, shop, ...rest } = await measure(loseA('A', ['A', 'B'], { type: 'force-new-cluster', vm: 'cpB' }))
+  expect(api).toBeGreaterThan(60 * SECOND)
+  expect(shop).toBeGreaterThan(api!)
+  expect(rest).toEqual({ lost: 0, losesLag: true, manual: true })
+})
