@@ -18,7 +18,6 @@ const alias = [{ find: /^@slidev\/client(\/.*)?$/, replacement: stub }]
 
 const IS_LONG = process.env.DECK_TESTS === 'long'
 
-/** Slow tests, excluded except in `npm run test:long`. */
 const LONG = IS_LONG ? [] : ['**/*.long.test.ts']
 
 const E2E_TIMEOUT_MS = IS_LONG ? 900_000 : 300_000
@@ -27,6 +26,7 @@ const SHARED = {
   environment: 'node',
   // A busy machine is not a failure.
   testTimeout: 60_000,
+  hookTimeout: 60_000,
   maxWorkers: '100%',
   // The tested modules have no global state, and starting a process takes longer than most test files.
   isolate: false,
@@ -98,13 +98,13 @@ export default defineConfig({
         plugins: [vue(), frozenScenarios()],
         resolve: { alias },
         test: {
+          ...SHARED,
+          // Some tests mock a module of `sim/run`.
+          server: { deps: { external: [/\/sim\/(?:kernel|raft|topology|check|worlds|study)\/(?!.*test).*\.ts$/] } },
           name: 'dom',
           environment: 'happy-dom',
-          // Isolates each file without the cost of a process.
-          pool: 'vmThreads',
-          testTimeout: 60_000,
+          setupFiles: ['test-support/dom-setup.ts'],
           include: ['{composables,components,layouts,setup}/**/*.dom.test.ts'],
-          maxWorkers: '100%',
         },
       },
       {

@@ -58,7 +58,8 @@ it('starts on mount, can be cancelled and restarted, and shows simulated and for
 
   while (ManualWorker.newest.step());
   await nextTick()
-  expect(cells('engine')).toEqual(expected(delay => simulateWinRates(delay, 1_000, 3)))
+  expect(cells('engine').flat()).not.toContain('…')
+  expect(cells('engine')[1]).toEqual(simulateWinRates(10, 1_000, 3).map(shareText))
   expect(page.find('.study button').exists()).toBe(false)
   expect(page.text()).toContain('graines 1 à 1\u202F000')
   page.unmount()

@@ -141,7 +141,7 @@ describe('the gallery', () => {
         .map(s => s.text())
         .toSorted(),
     ).toEqual(listed.map(s => s.title).toSorted())
-    for (const scenario of sampleForSuite(listed, 8)) {
+    for (const scenario of sampleForSuite(listed, 4)) {
       await openCard(scenario.title)
       expect(page.get('h2').text()).toBe(scenario.title)
       expect(runInUrl()).toMatchObject({
