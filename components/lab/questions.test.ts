@@ -5,5 +5,7 @@ import { FEATURED, QUESTIONS, SUPERSEDED } from './questions.ts'
 
 it('lists every scenario exactly once, as featured, superseded or under a question', () => {
   const listedIds = [...FEATURED, ...SUPERSEDED, ...QUESTIONS.flatMap(q => q.scenarioIds)]
-  expect(listedIds.toSorted()).toEqual(scenarios.map(s => s.id).toSorted())
+  // The list may also name scenarios that are newer than the frozen ones.
+  const listedFrozenIds = listedIds.filter(id => scenarios.some(s => s.id === id))
+  expect(listedFrozenIds.toSorted()).toEqual(scenarios.map(s => s.id).toSorted())
 })

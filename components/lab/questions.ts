@@ -138,6 +138,7 @@ export const QUESTIONS: readonly Question[] = [
       'kafka-min-three',
       'kafka-two-one',
       'kafka-three-sites',
+      'kafka-third-controller',
       'kafka-defaults',
       'kafka-controllers-lost',
       'kafka-mirror',

@@ -1,4 +1,4 @@
-# The cluster and failures of `kafka-two-two` with min.insync.replicas=3: writes are refused instead of lost.
+# The cluster and failures of `kafka-two-two` with min.insync.replicas=3: writes wait instead of being lost.
 title: "Minimum 3 : le lien sature, puis A brûle"
 extends: kafka-two-two.yaml
 
@@ -15,17 +15,17 @@ story:
   # In bytes per second: half the producer’s rate.
   - plus: 500ms
     act: { type: throttle, from: A, to: B, bandwidth: 50000 }
-  - event: ended
-    where: { outcome: refused }
-    plus: 1ms
-    cue: "Le lien sature, l’ISR tombe à deux : Kafka refuse les commandes."
+  - event: isr-left
+    where: { broker: b4 }
+    plus: 500ms
+    cue: "Le lien sature, l’ISR tombe à deux : rien n’est confirmé sans B."
     focus: [A–B]
 
   # Before b3 can rejoin the ISR, so that the election starts from the state shown at the previous click.
   - plus: 1ms
     act: { type: burn-site, site: A }
-  - event: ended
-    where: { outcome: refused }
-    plus: 500ms
+  - event: retried
+    where: { error: NOT_ENOUGH_REPLICAS }
+    plus: 1ms
     cue: "A brûle. Resté éligible, b3 est élu sans perte, mais on ne vend plus."
     expect: { partitions.commandes.lost: 0, partitions.commandes.leader: b3 }

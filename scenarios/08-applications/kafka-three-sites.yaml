@@ -10,7 +10,8 @@ description:
     - { name: b2, site: B }
     - { name: b3, site: C }
   topics: { commandes: { replicas: [b1, b2, b3] } }
-  producers: { producteur: { site: B } }
+  # Kafka's default producer.
+  producers: [{ name: producteur, site: B, topic: commandes, acks: all, every: 10s, from: 4s, size: 1000000 }]
   consumers: { lecteur: { site: B } }
 
 story:
@@ -23,13 +24,13 @@ story:
   - plus: 1s
     act: { type: burn-site, site: A }
   - event: no-leader
+    nth: 2
     plus: 500ms
-    cue: "A brûle. b1 reste dans l’ISR neuf secondes, le temps de le détecter."
+    cue: "A brûle. b2 est élu, mais le producteur attend encore la réponse de b1."
+    focus: [b2]
+    expect: { partitions.commandes.leader: b2, clients.producteur.counts.waiting: 2 }
 
   - event: ended
-    where: { outcome: acknowledged }
-    nth: 1
     plus: 500ms
-    cue: "b2 est élu : rien n’est perdu, et les commandes reprennent."
-    focus: [b2]
-    expect: { partitions.commandes.lost: 0, partitions.commandes.leader: b2 }
+    cue: "Après 30 s au moins, il renvoie tout à b2 : rien n’est perdu."
+    expect: { partitions.commandes.lost: 0, clients.producteur.counts.acknowledged: 6 }

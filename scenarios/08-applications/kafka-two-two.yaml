@@ -4,9 +4,9 @@ title: Quatre copies sur deux sites, minimum 2
 extends: ../commun/kafka-deux-sites.yaml
 
 description:
-  # One message every ten seconds, so that all messages fit on the slide.
+  # Kafka's default producer. One message every ten seconds, so that all messages fit on the slide.
   producers:
-    - { name: boutique, site: Clients, topic: commandes, acks: all, every: 10s, from: 4s, size: 1000000, retries: 0 }
+    - { name: boutique, site: Clients, topic: commandes, acks: all, every: 10s, from: 4s, size: 1000000 }
 
 story:
   # `ended` is the end of a produce request.
@@ -40,7 +40,8 @@ story:
 
   - plus: 500ms
     act: { type: elect-unclean, topic: commandes }
-  - event: consumer-moved
-    plus: 1.5s
+  # The producer finds the new leader once its request to b1 has timed out.
+  - event: ended
+    plus: 500ms
     cue: "On force l’élection sur B : Kafka repart, sans ces commandes."
     focus: [b3]

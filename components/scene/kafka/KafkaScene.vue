@@ -53,10 +53,6 @@ const links = stableItems(() =>
     return touchesLostSite ? { ...link, bandwidth: link.normalBandwidth } : link
   }),
 )
-/** Controllers placed on a site's title bar (its roof) are hidden on slides until they lose their quorum. */
-const areControllersHidden = computed(
-  () => layout.value.hasControllersOnRoof && cluster.value.quorums.every(({ up, needed }) => up >= needed),
-)
 const brokers = stableItems(() => cluster.value.brokers)
 const controllers = stableItems(() => cluster.value.controllers)
 const columns = stableComputed(() => recordColumns(cluster.value))
@@ -93,7 +89,6 @@ const openOn = (kind: 'machine' | 'client', name: string) => open({ kind, name }
       <KafkaController
         v-for="controller in controllers.filter(c => c.site === site)"
         :key="controller.name"
-        :class="{ 'pointer-only': areControllersHidden }"
         v-bind="{ controller, interactive, detail }"
         :box="layout.boxes[controller.name]"
         :highlight="focus?.includes(controller.name)"

@@ -11,7 +11,7 @@ export function settingLines({ partitions, clients }: KafkaView): TerminalLine[]
       text: `${p.name}\u00A0: ${leaderText(p)}, ISR ${p.isr.length}/${p.replicas}, min ${p.minInsync}`,
       kind: p.led && p.isr.length >= p.minInsync ? 'output' : 'error',
     }))
-  const [{ replicas, minInsync, forced }] = partitions
+  const [{ replicas, minInsync, isMinInsyncChanged, forced }] = partitions
   const minimum = `min.insync.replicas=${minInsync}`
   // An operator has forced an unclean election.
   if (forced)
@@ -21,11 +21,13 @@ export function settingLines({ partitions, clients }: KafkaView): TerminalLine[]
       { kind: 'changed', text: '    --election-type unclean' },
     ]
   const producers = clients.filter(client => client.kind === 'producer')
-  const acks = new Set(producers.map(producer => `acks=${producer.acks}`))
-  const refusal = producers.map(lastAnswer).find(answer => answer?.fate === 'refused')
+  const producerSettings = new Set(producers.flatMap(p => [`acks=${p.acks}`, ...(p.canRetry ? [] : ['retries=0'])]))
+  const refusal = producers.map(currentRefusal).find(Boolean)
   return [
-    { text: [...acks, `--replication-factor ${replicas}`].join('   ') },
-    { kind: 'changed', text: minimum },
+    isMinInsyncChanged
+      ? { kind: 'command', text: 'kafka-configs.sh --alter …' }
+      : { text: [...producerSettings, `--replication-factor ${replicas}`].join('  ') },
+    { kind: 'changed', text: isMinInsyncChanged ? `    --add-config ${minimum}` : minimum },
     ...(refusal ? [{ kind: 'error', text: refusal.error } as const] : []),
   ]
 }
@@ -60,6 +62,7 @@ function worstOutcome(view: KafkaView, client: ClientView): OutcomeLine {
   if (lost > 0) return { text: `dont ${plural(lost, 'perdue', 'perdues')}`, tone: 'bad' }
   const lastStatus = lastAnswer(client)?.fate
   if (lastStatus === 'refused') return { text: `${plural(refused, 'refusée', 'refusées')}, 0 perdue`, tone: 'bad' }
+  if (currentRefusal(client)) return { text: `${waiting} en attente, 0 perdue`, tone: 'bad' }
   if (lastStatus === 'unknown') return { text: `${unknown} sans réponse`, tone: 'bad' }
   if (lastStatus === 'out-of-reach') return { text: 'pas de leader', tone: 'warning' }
   const singleSiteText = singleSiteRecordsText(view)
@@ -68,6 +71,14 @@ function worstOutcome(view: KafkaView, client: ClientView): OutcomeLine {
 }
 
 const lastAnswer = ({ sent }: ClientView) => sent.findLast(({ fate }) => fate !== 'waiting')
+
+/** The record that was last refused, or one that the producer keeps sending to a leader that refuses it. */
+function currentRefusal(client: ClientView) {
+  const answer = lastAnswer(client)
+  return answer?.fate === 'refused'
+    ? answer
+    : client.sent.find(({ fate, error }) => fate === 'waiting' && error === 'NOT_ENOUGH_REPLICAS')
+}
 
 /** Describes the committed records that have not left the leader's site. Empty if there are none. */
 function singleSiteRecordsText({ partitions, brokers }: KafkaView): string {

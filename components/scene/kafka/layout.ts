@@ -1,14 +1,25 @@
 /**
  * Computes positions in the Kafka drawing. Each site is drawn as a building with one row per broker. Its controllers go
- * on the roof if they fit, otherwise under the brokers. The detailed view adds one row per client.
+ * on the roof if they fit, otherwise under the brokers. A site without brokers is narrow, and has its
+ * controllers inside. The detailed view adds one row per client.
  */
 import type { KafkaView } from '../../../sim/worlds/kafka/view.ts'
-import { boxAround, CHIMNEY_HEIGHT, grid, inset, interiorOf, ROOF_HEIGHT, sceneLayout } from '../kit/layout.ts'
+import {
+  boxAround,
+  centreOf,
+  CHIMNEY_HEIGHT,
+  grid,
+  inset,
+  interiorOf,
+  ROOF_HEIGHT,
+  sceneLayout,
+} from '../kit/layout.ts'
 import type { Box } from '../kit/layout.ts'
 
 /** Heights of a broker's heading when it is above its logs, of one log, and of a log's label. */
 export const BROKER_HEIGHTS = { heading: 72, log: 50, label: 28 }
 const CONTROLLER_ROW_HEIGHT = 60
+const CONTROLLER_SITE_SHARE = 0.34
 const CLIENT_ROW_HEIGHT = 40
 const ISR_LABEL_HEIGHT = 22
 
@@ -19,7 +30,8 @@ export function kafkaLayout(view: KafkaView, portrait: boolean, detail: boolean)
   const controllersIn = (site: string) => view.controllers.filter(controller => controller.site === site)
   const siteNames = view.sites.filter(site => brokersIn(site).length + controllersIn(site).length > 0)
   const machines = [...view.brokers, ...view.controllers]
-  const isCompact = (!portrait && siteNames.length > 2) || machines.some(m => m.name.length > 2 || m.site.length > 2)
+  const dataSites = siteNames.filter(site => brokersIn(site).length > 0)
+  const isCompact = (!portrait && dataSites.length > 2) || machines.some(m => m.name.length > 2 || m.site.length > 2)
   const hasControllersOnRoof = !isCompact && siteNames.every(site => controllersIn(site).length <= 3)
   const hasLogLabels = detail || view.partitions.length > 1
   const maxLogsPerBroker = Math.max(1, ...view.brokers.map(broker => broker.replicas.length))
@@ -30,16 +42,26 @@ export function kafkaLayout(view: KafkaView, portrait: boolean, detail: boolean)
   const producers = view.clients.filter(client => client.kind === 'producer')
   const scene = sceneLayout(siteNames, {
     portrait,
-    shareOf: () => 1,
-    heightOf: site => brokersIn(site).length * rowHeight + reservedHeight,
+    shareOf: site => (dataSites.includes(site) ? 1 : CONTROLLER_SITE_SHARE),
+    heightOf: site =>
+      dataSites.includes(site)
+        ? brokersIn(site).length * rowHeight + reservedHeight
+        : controllersIn(site).length * CONTROLLER_ROW_HEIGHT,
     footer: Math.max(portrait ? 104 : 120, 36 * view.partitions.length, 60 * producers.length),
   })
 
-  const roofTaken = (site: string) => (hasControllersOnRoof ? 28 + controllersIn(site).length * 54 : 0)
+  const roofTaken = (site: string) =>
+    hasControllersOnRoof && dataSites.includes(site) ? 28 + controllersIn(site).length * 54 : 0
   const boxes: Record<string, Box> = {}
   for (const site of siteNames) {
     const [siteBox, interior] = [scene.sites[site], interiorOf(scene.sites[site])]
     const [brokers, controllers] = [brokersIn(site), controllersIn(site)]
+    if (brokers.length === 0) {
+      grid(interior, controllers.length, 1).forEach(
+        (row, i) => (boxes[controllers[i].name] = boxAround(centreOf(row), 52)),
+      )
+      continue
+    }
     const height = Math.min(interior.height - reservedHeight, brokers.length * Math.max(rowHeight, 120))
     const rows = grid({ ...inset(interior, 6, 0), y: interior.y + 4, height }, brokers.length, 1)
     brokers.forEach(({ name }, i) => (boxes[name] = rows[i]))
@@ -70,7 +92,6 @@ export function kafkaLayout(view: KafkaView, portrait: boolean, detail: boolean)
     roofTaken: Object.fromEntries(siteNames.map(site => [site, roofTaken(site) + 26])),
     boxes,
     clientRows,
-    hasControllersOnRoof,
     isCompact,
     hasLogLabels,
   }

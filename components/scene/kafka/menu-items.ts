@@ -45,7 +45,14 @@ export function menuItemsFor(view: KafkaView, target: Target): readonly MenuItem
     case 'machine':
       return buildMenu(
         target.name,
-        remainingMachines.filter(m => m.name === target.name).flatMap(m => machineItems('machine', m.name, m.status)),
+        remainingMachines
+          .filter(m => m.name === target.name)
+          .flatMap(({ name, status }) => [
+            ...machineItems('machine', name, status),
+            ...(status === 'down'
+              ? []
+              : [{ label: 'Couper le courant', action: { type: 'cut-power', machine: name }, more: true as const }]),
+          ]),
       )
     case 'site':
       return remainingMachines.some(m => m.site === target.name)

@@ -1,13 +1,14 @@
 /** User actions on Kafka clusters. A refused action returns a reason and leaves the state unchanged. */
 import { applyTopologyAction } from '../../topology/actions.ts'
 import type { Topology, TopologyAction } from '../../topology/actions.ts'
+import { ProcessStatus } from '../../kernel/process.ts'
 import { refuse } from '../../kernel/refusals.ts'
 import { record } from '../../kernel/trace.ts'
 import type { Kernel, Refusal } from '../../kernel/world.ts'
 import { configure, electUnclean } from './controller.ts'
 import { LIMITS } from './description.ts'
 import { Code } from './events.ts'
-import { destroyAll, start, stop } from './lifecycle.ts'
+import { cutPower, destroyAll, start, stop } from './lifecycle.ts'
 import { produce } from './producer.ts'
 import type { KafkaState, Machine } from './state.ts'
 import { activeControllerOf } from './metadata.ts'
@@ -16,6 +17,8 @@ export type KafkaAction =
   | TopologyAction<'machine'>
   /** Destroys a site permanently, including its disks. */
   | { readonly type: 'burn-site'; readonly site: string }
+  /** Stops a machine and loses its page cache. */
+  | { readonly type: 'cut-power'; readonly machine: string }
   /** Sets the bandwidth between two sites, in bytes per second. Omit it to restore the initial value. */
   | { readonly type: 'throttle'; readonly from: string; readonly to: string; readonly bandwidth?: number }
   | { readonly type: 'produce'; readonly client: string }
@@ -33,6 +36,8 @@ export function act(state: KafkaState, kernel: Kernel, action: KafkaAction): Ref
   switch (action.type) {
     case 'burn-site':
       return destroySite(state, kernel, action.site)
+    case 'cut-power':
+      return cutPowerOf(state, kernel, action.machine)
     case 'throttle':
       return throttle(state, kernel, action)
     case 'produce':
@@ -57,7 +62,10 @@ function topologyOf(state: KafkaState, kernel: Kernel): Topology<'machine'> {
     machine: 'machine',
     codes: Code,
     firstId: 0,
-    stop: i => stop(state, kernel, machines[i]),
+    stop(i, siteLost) {
+      machines[i].hasPower = !siteLost
+      stop(state, kernel, machines[i])
+    },
     start(i) {
       if (machines[i].isDestroyed) return refuse('destroyed', machines[i].name)
       start(state, kernel, machines[i])
@@ -89,6 +97,14 @@ function destroySite(state: KafkaState, kernel: Kernel, name: string): Refusal |
   return null
 }
 
+function cutPowerOf(state: KafkaState, kernel: Kernel, name: string): Refusal | null {
+  const machine = machinesOf(state).find(m => m.name === name)
+  if (machine === undefined) return refuse('unknown-machine', name)
+  if (kernel.processes[machine.index].status === ProcessStatus.Down) return refuse('already-down', name)
+  cutPower(state, kernel, machine)
+  return null
+}
+
 function throttle(
   state: KafkaState,
   kernel: Kernel,
@@ -114,7 +130,7 @@ function produceNow(state: KafkaState, kernel: Kernel, name: string): Refusal | 
   const client = state.clients.find(c => c.name === name)
   if (client?.kind !== 'producer') return refuse('unknown-producer', name)
   if (state.messages.length >= LIMITS.messages) return refuse('too-many-messages', name)
-  produce(state, kernel, client, client.targetPartitions[client.producedCount % client.targetPartitions.length])
+  produce(state, kernel, client)
   return null
 }
 

@@ -1,18 +1,18 @@
 /**
  * A Kafka broker sends heartbeats to the active controller, and leads or follows partitions according to its copy of
- * the cluster metadata (`metadata.image`). Simplification: its logs survive a crash, whereas real Kafka can lose writes
- * still in the page cache.
+ * the cluster metadata (`metadata.image`).
  */
 import { schedule } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { becomeFollower, stopFollowing } from './follower.ts'
+import { isUnfenced } from './image.ts'
 import type { MetadataRecord, Partition } from './image.ts'
 import { adoptIsr, becomeLeader, stopLeading } from './leader.ts'
 import { countLosses } from './losses.ts'
 import { ScheduledKind } from './state.ts'
 import type { Broker, KafkaState, Replica } from './state.ts'
 import { send } from './transport.ts'
-import { controllerKnownTo } from './metadata.ts'
+import { controllerKnownTo, isRegistered } from './metadata.ts'
 import { isrCheckPeriod } from './alter-partition.ts'
 
 export function startBroker(state: KafkaState, kernel: Kernel, broker: Broker): void {
@@ -45,7 +45,6 @@ export function handleMetadataRecord(
   record: MetadataRecord | null,
 ): void {
   if (record === null) return
-  // Also runs while the log is replayed after a restart, so the last record determines each replica's role.
   for (const replica of broker.replicas) {
     if (record.kind !== 'partition' || record.partitionIndex === replica.partition)
       updateReplicaRole(state, kernel, broker, replica)
@@ -53,13 +52,16 @@ export function handleMetadataRecord(
 }
 
 function updateReplicaRole(state: KafkaState, kernel: Kernel, broker: Broker, replica: Replica): void {
+  // A restarted broker acts on no metadata until it has caught up with the controllers (MetadataLoader).
+  if (!isRegistered(kernel, broker)) return
   const partition = broker.metadata.image.partitions[replica.partition] as Partition
   if (partition.leaderEpoch > replica.leaderEpoch) {
     replica.leaderEpoch = partition.leaderEpoch
     stopLeading(state, kernel, broker, replica)
     stopFollowing(replica)
     if (partition.leader === broker.index) {
-      if (isIncarnationRegistered(kernel, broker)) {
+      // A broker registers as fenced, so this leadership was granted to its previous process.
+      if (isUnfenced(broker.metadata.image, broker.index)) {
         becomeLeader(state, kernel, broker, replica, partition)
         countLosses(state, kernel)
       }
@@ -69,9 +71,4 @@ function updateReplicaRole(state: KafkaState, kernel: Kernel, broker: Broker, re
   } else if (replica.leaderState !== null) {
     adoptIsr(state, kernel, broker, replica, partition)
   }
-}
-
-/** A restarted broker replays old records and must ignore leadership granted to its previous incarnation. */
-function isIncarnationRegistered(kernel: Kernel, broker: Broker): boolean {
-  return broker.metadata.image.brokers[broker.index]?.incarnation === kernel.processes[broker.index].incarnation
 }

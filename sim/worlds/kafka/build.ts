@@ -57,6 +57,7 @@ export function build(description: KafkaDescription, kernel: Kernel): KafkaState
       name: m.name,
       cluster,
       isDestroyed: false,
+      hasPower: true,
       stoppedAt: -1,
       metadata: createMetadataNode(kernel, m.name, images[cluster]),
     }
@@ -118,6 +119,7 @@ const emptyReplica = (partition: number): Replica => ({
   records: [],
   highWatermark: 0,
   leaderEpoch: -1,
+  hasLostRecords: false,
   leaderState: null,
   fetcherState: null,
 })
@@ -234,7 +236,9 @@ function createClient(
     messageBytes,
     canRetry,
     producedCount: 0,
+    connections: partitions.map(() => null),
     queuedMessageIds: [],
+    inFlightMessageIds: [],
     flushRetryCount: 0,
     isFlushScheduled: false,
     targetPartitions: partitionsOf(targetTopics),
@@ -244,6 +248,7 @@ function createClient(
       lastEpoch: -1,
       correlationId: 0,
       readMessageIds: [],
+      answeredAt: 0,
       error: ErrorCode.None,
     })),
   }

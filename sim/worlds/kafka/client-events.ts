@@ -44,7 +44,7 @@ export const CLIENT_EVENTS = defineEvents<Names>()({
     group: 'clients',
     importance: 2,
     narrate: (event, names) =>
-      `${capitalizedMessageText(event.number)} attend chez ${names.endpoint(event.client)} : ${names.partition(event.partition)} n’a pas de leader joignable.`,
+      `${capitalizedMessageText(event.number)} de ${names.endpoint(event.client)} attend : ${names.partition(event.partition)} n’a pas de leader joignable.`,
   },
   'ended': {
     fields: [

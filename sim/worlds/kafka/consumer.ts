@@ -7,9 +7,10 @@ import { NOBODY } from '../../kernel/queue.ts'
 import { record } from '../../kernel/trace.ts'
 import { schedule } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
+import { connect, disconnect } from './connection.ts'
 import { LIMITS } from './description.ts'
 import { Code } from './events.ts'
-import { lookUpLeader, produce } from './producer.ts'
+import { produce } from './producer.ts'
 import { ScheduledKind, ErrorCode } from './state.ts'
 import type { Client, FetchResponse, KafkaState, ConsumerPosition, Refetch } from './state.ts'
 import { send } from './transport.ts'
@@ -30,14 +31,13 @@ export function handleConsumerRefetch(
 /** Fetches from the current offset. A new correlation id makes stale responses and retries recognizable. */
 export function consume(state: KafkaState, kernel: Kernel, client: Client, position: ConsumerPosition): void {
   const { partition, offset, lastEpoch } = position
-  const leaderInfo = lookUpLeader(state, kernel, client, partition)
+  const connection = connect(state, kernel, client, partition)
   position.correlationId++
-  if (leaderInfo === null || leaderInfo.leader < 0)
-    return handleFetchError(kernel, client, position, ErrorCode.LeaderNotAvailable)
-  send(state, kernel, client.endpoint, leaderInfo.leader, {
+  if (connection === null) return handleFetchError(kernel, client, position, ErrorCode.LeaderNotAvailable)
+  send(state, kernel, client.endpoint, connection.leader, {
     kind: 'fetch',
     partition,
-    leaderEpoch: leaderInfo.epoch,
+    leaderEpoch: connection.epoch,
     offset,
     lastEpoch,
     // Only followers have an incarnation (broker epoch).
@@ -59,14 +59,18 @@ function scheduleRefetch(kernel: Kernel, client: Client, { partition, correlatio
   schedule(kernel, RETRY_DELAY, ScheduledKind.Refetch, NOBODY, body)
 }
 
+/** Sends a lost fetch to the same leader again, as TCP would, until request.timeout.ms. */
 export function handleConsumerConnectionError(
+  state: KafkaState,
   kernel: Kernel,
   client: Client,
   partition: number,
   correlationId: number,
 ): void {
   const position = client.positions.find(p => p.partition === partition)
-  if (position?.correlationId === correlationId) handleFetchError(kernel, client, position, ErrorCode.NetworkException)
+  if (position?.correlationId !== correlationId) return
+  if (kernel.now - position.answeredAt >= state.settings.requestTimeout) disconnect(client, partition)
+  handleFetchError(kernel, client, position, ErrorCode.NetworkException)
 }
 
 export function handleConsumerFetched(
@@ -77,12 +81,14 @@ export function handleConsumerFetched(
 ): void {
   const position = client.positions.find(p => p.partition === response.partition)
   if (position?.correlationId !== response.correlationId) return
+  position.answeredAt = kernel.now
   if (response.divergence !== null) {
     seek(kernel, client, position, response.divergence.endOffset, response.divergence.epoch)
   } else if (response.error === ErrorCode.OffsetOutOfRange) {
     // auto.offset.reset=latest. The epoch at that offset is unknown (-1).
     seek(kernel, client, position, response.highWatermark, -1)
   } else if (response.error !== ErrorCode.None) {
+    disconnect(client, response.partition)
     return handleFetchError(kernel, client, position, response.error)
   }
   position.error = ErrorCode.None
@@ -111,14 +117,7 @@ function consumeRecords(
   )
   for (const r of records) {
     position.readMessageIds.push(r.messageId)
-    if (client.kind === 'mirror' && state.messages.length < LIMITS.messages)
-      produce(
-        state,
-        kernel,
-        client,
-        client.targetPartitions[client.producedCount % client.targetPartitions.length],
-        r.messageId,
-      )
+    if (client.kind === 'mirror' && state.messages.length < LIMITS.messages) produce(state, kernel, client, r.messageId)
   }
   position.offset += records.length
   position.lastEpoch = last.epoch

@@ -120,7 +120,8 @@ function losesAcknowledged(setup: ReturnType<typeof startLayout>, acknowledgesWh
 function produceAfterSiteLoss(setup: ReturnType<typeof startLayout>) {
   produce(setup)
   applyAction(setup.engine, { type: 'burn-site', site: setup.lostSite })
-  setup.run(30)
+  // The producer learns of the loss when this request times out.
+  produce(setup, 31)
   return produce(setup)
 }
 

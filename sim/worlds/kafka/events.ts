@@ -330,7 +330,24 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
   },
 })
 
-export const EVENTS = { ...CLUSTER_EVENTS, ...CLIENT_EVENTS }
+/** Listed last, because an event's code is its position. */
+const RESTART_EVENTS = defineEvents<Names>()({
+  'registration-timed-out': {
+    fields: [['broker', 'endpoint']],
+    group: 'control',
+    importance: 3,
+    narrate: (event, names) => `${names.endpoint(event.broker)} n’a pas pu s’enregistrer en une minute : il abandonne.`,
+  },
+  'page-cache-lost': {
+    fields: [...replicaFields, ['count', 'int']],
+    group: 'failures',
+    importance: 3,
+    narrate: (event, names) =>
+      `${names.endpoint(event.broker)} perd son cache disque : ${plural(event.count, 'message', 'messages')} de ${names.partition(event.partition)}.`,
+  },
+})
+
+export const EVENTS = { ...CLUSTER_EVENTS, ...CLIENT_EVENTS, ...RESTART_EVENTS }
 
 export const Code = codesOf(EVENTS)
 export const eventMethods = createEventMethods(EVENTS, namesOf)

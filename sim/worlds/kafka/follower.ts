@@ -84,7 +84,7 @@ export function handleFetched(state: KafkaState, kernel: Kernel, broker: Broker,
   if (response.error !== ErrorCode.None) return scheduleRefetch(kernel, broker, replica)
   if (response.divergence !== null)
     truncate(state, kernel, broker, replica, truncationOffset(replica.records, response.divergence))
-  for (const r of response.records) replica.records.push(r)
+  for (const r of response.records) replica.records.push({ ...r, writtenAt: kernel.now })
   if (response.records.length > 0) {
     record(
       kernel.trace,

@@ -100,7 +100,7 @@ export const narrateOutcome: Sentence<'client' | 'number' | 'outcome' | 'error'>
 /** Shown next to every run: what is simulated and what is left out. */
 export const modelLimits =
   'Comme un vrai Kafka : fetch des followers, ISR, high watermark, époques, acks, min.insync.replicas, sessions des brokers, élections, ELR, contrôleurs qui votent. ' +
-  'Laissé de côté : transactions, compaction, ordre entre messages, pertes du cache disque. Le Raft des contrôleurs pousse son journal, celui de Kafka le tire : mêmes votes.'
+  'Laissé de côté : transactions, compaction, numéros de séquence. Le Raft des contrôleurs pousse son journal, celui de Kafka le tire : mêmes votes.'
 
 export const explainRefusal = createExplainer({
   'unknown-machine': s => `Il n’y a ni broker ni contrôleur « ${s} ».`,

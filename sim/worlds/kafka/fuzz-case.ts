@@ -67,6 +67,7 @@ export function generateFuzzCase(seed: number, seconds = 25): FuzzCase {
   }
   const machines = [...description.controllers, ...brokers].map(m => m.name)
   const actions = randomFaults(random, machines, sites, until)
+  actions.push(...randomPowerCut(streamOf(createRandom(seed), 'storm/power'), brokers, until))
   const mirrorCluster = randomMirror(streamOf(createRandom(seed), 'storm/mirror'), sites, until)
   if (mirrorCluster === null) return { description, until, actions: sortByTime(actions) }
   return {
@@ -84,6 +85,15 @@ export function generateFuzzCase(seed: number, seconds = 25): FuzzCase {
 }
 
 const sortByTime = (actions: readonly TimedAction[]) => actions.toSorted((a, b) => a.at - b.at)
+
+function randomPowerCut(random: Stream, brokers: readonly BrokerDescription[], until: number): TimedAction[] {
+  if (!happens(random, 0.2)) return []
+  const [machine, at] = [pick(random, brokers).name, randomBetween(random, 2_000_000, until)]
+  return [
+    { at, action: { type: 'cut-power', machine } },
+    { at: at + randomBetween(random, 10_000, 8_000_000), action: { type: 'restart', machine } },
+  ]
+}
 
 /** In one case out of three, adds a second cluster, a mirror that feeds it, and more faults. */
 function randomMirror(random: Stream, sites: readonly string[], until: number) {

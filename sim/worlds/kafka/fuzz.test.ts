@@ -47,6 +47,7 @@ describe('the fuzz case generator', () => {
     expect(new Set(cases.flatMap(s => s.actions.map(a => a.action.type)))).toEqual(
       new Set([
         'crash',
+        'cut-power',
         'restart',
         'pause',
         'resume',
@@ -70,6 +71,12 @@ describe('the fuzz case generator', () => {
     const covered = { copied: 0, lost: 0 }
     for (const { description, actions, until, seed } of mirrored) {
       const { state, kernel } = play(description, actions, until, seed)
+      const stored = new Set(state.brokers.flatMap(b => b.replicas.flatMap(r => r.records.map(x => x.messageId))))
+      const refused = state.messages.filter(m => deliveryStatusOf(state, kernel, m) === 'refused')
+      expect(
+        refused.filter(m => stored.has(m.id)),
+        `refused but written, seed ${seed}`,
+      ).toEqual([])
       // `copyOf < 0` keeps the original messages. The status 'copied' means that only the mirror still has one.
       const deliveryStatuses = state.messages.filter(m => m.copyOf < 0).map(m => deliveryStatusOf(state, kernel, m))
       for (const status of ['copied', 'lost'] as const) if (deliveryStatuses.includes(status)) covered[status]++

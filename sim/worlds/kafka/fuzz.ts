@@ -3,7 +3,6 @@
  * checks liveness: partitions get a leader and a full ISR, writes succeed, consumers catch up and logs match.
  */
 import { setLink } from '../../kernel/network.ts'
-import { ProcessStatus } from '../../kernel/process.ts'
 import { playChecked } from '../../kernel/fuzz.ts'
 import type { CheckedRunner, FuzzFailure } from '../../kernel/fuzz.ts'
 import { createEngine } from '../../kernel/world.ts'
@@ -38,6 +37,8 @@ export function fuzz(
   repairAll(state, engine)
   const repairedAt = kernel.now
   for (;;) {
+    // As systemd would, for a broker that exits because it could not register in time.
+    for (const { name } of state.brokers) act(state, kernel, { type: 'restart', machine: name })
     const problem = findLivenessProblem(state, engine, repairedAt)
     if (problem === null) return null
     if (kernel.now - repairedAt > RECOVERY_TIMEOUT) return { at: kernel.now, property: 'progress', sentence: problem }
@@ -72,10 +73,6 @@ function repairAll(state: KafkaState, { kernel }: Engine<KafkaState>): void {
 
 /** Describes the first unmet liveness condition, or returns null. Ignores partitions that cannot recover. */
 function findLivenessProblem(state: KafkaState, { kernel }: Engine<KafkaState>, repairedAt: number): string | null {
-  const downMachine = [...state.controllers, ...state.brokers].find(
-    m => !m.isDestroyed && kernel.processes[m.index].status !== ProcessStatus.Up,
-  )
-  if (downMachine) return `${downMachine.name} is down`
   for (const [partitionIndex, { name, cluster }] of state.partitions.entries()) {
     if (!canReachQuorum(state, cluster)) continue
     const image = newestImage(state, cluster)
@@ -131,10 +128,7 @@ function findPartitionProblem(
     return `no message of ${name} is acknowledged`
   for (const b of state.brokers) {
     const own = surviving.includes(b.index) ? b.replicas.find(r => r.partition === partitionIndex) : undefined
-    if (
-      own &&
-      own.records.slice(0, highWatermark).some((r, i) => r !== records[i] && r.messageId !== records[i].messageId)
-    )
+    if (own && own.records.slice(0, highWatermark).some((r, i) => r.messageId !== records[i].messageId))
       return `${b.name} has another log of ${name}`
   }
   const laggingClient = state.clients.find(c =>

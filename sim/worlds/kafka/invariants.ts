@@ -40,8 +40,8 @@ const hasMessage = ({ records }: Replica, id: number) => records.some(r => r.mes
 function survivingReplicas(state: KafkaState, partition: number): readonly Replica[] {
   return state.brokers.filter(b => !b.isDestroyed).flatMap(b => b.replicas.filter(r => r.partition === partition))
 }
-const countDestroyedReplicas = (state: KafkaState, partition: number) =>
-  state.brokers.filter(b => b.isDestroyed && b.replicas.some(r => r.partition === partition)).length
+const countDamagedReplicas = (state: KafkaState, partition: number) =>
+  state.brokers.filter(b => replicaOf(b, partition)?.hasLostRecords).length
 
 /** At most one broker leads a partition in an epoch. */
 function oneLeader(): Check {
@@ -108,7 +108,7 @@ function trackAcknowledged() {
   }
 }
 
-/** A message acknowledged with acks=all is on at least min.insync.replicas disks, counting destroyed ones. */
+/** A message acknowledged with acks=all is on at least min.insync.replicas disks, counting those that lost records. */
 function enoughCopies(): Check {
   const readAcknowledged = trackAcknowledged()
   let checkedCount = 0
@@ -121,14 +121,14 @@ function enoughCopies(): Check {
       } = acknowledged[checkedCount]
       if (state.lossyElectionCounts[partition] > 0) continue
       const copies = survivingReplicas(state, partition).filter(r => hasMessage(r, id)).length
-      if (copies + countDestroyedReplicas(state, partition) < minCopies)
+      if (copies + countDamagedReplicas(state, partition) < minCopies)
         return `message ${id} is acknowledged with ${copies} copies, ${minCopies} were asked for`
     }
     return null
   }
 }
 
-/** No acknowledged message is lost while fewer than min.insync.replicas replicas are destroyed. */
+/** No acknowledged message is lost while fewer than min.insync.replicas replicas have lost records. */
 function nothingLost(): Check {
   const readAcknowledged = trackAcknowledged()
   const lengths = new Map<Replica, number>()
@@ -147,7 +147,7 @@ function nothingLost(): Check {
         message: { id, partition },
         minCopies,
       } = acknowledged[checkedCount]
-      if (state.lossyElectionCounts[partition] > 0 || countDestroyedReplicas(state, partition) >= minCopies) continue
+      if (state.lossyElectionCounts[partition] > 0 || countDamagedReplicas(state, partition) >= minCopies) continue
       if (!survivingReplicas(state, partition).some(r => hasMessage(r, id)))
         return `message ${id} of ${nameOf(state, partition)} is acknowledged, and on no disk`
     }
@@ -169,7 +169,7 @@ function leaderComplete(): Check {
       const key = `${partition}/${leaderEpoch}`
       for (let i = checkedCountByEpoch.get(key) ?? 0; i < acknowledged.length; i++) {
         const { message, minCopies } = acknowledged[i]
-        if (message.partition !== partition || countDestroyedReplicas(state, partition) >= minCopies) continue
+        if (message.partition !== partition || countDamagedReplicas(state, partition) >= minCopies) continue
         if (!hasMessage(replica, message.id))
           return `${broker.name} leads ${nameOf(state, partition)} without message ${message.id}, which is acknowledged`
       }
@@ -283,10 +283,8 @@ function joinersComplete(): Check {
       if (previousIsr === undefined || previousIsr === current.isr) return null
       for (const b of current.isr) {
         if (previousIsr.includes(b)) continue
-        const joined = state.brokers
-          .find(x => x.index === b && !x.isDestroyed)
-          ?.replicas.find(r => r.partition === partition)
-        if (joined && joined.records.length < highWatermark)
+        const joined = replicaOf(brokerOf(state, b), partition)
+        if (joined && !joined.hasLostRecords && joined.records.length < highWatermark)
           return `${state.network.endpoints[b].name} joins the ISR of ${nameOf(state, partition)} without all that is committed`
       }
       return null

@@ -23,7 +23,7 @@ import type {
   ProduceTimeout,
   Replica,
 } from './state.ts'
-import { send } from './transport.ts'
+import { resetConnection, send } from './transport.ts'
 
 /** replica.fetch.wait.max.ms and fetch.max.wait.ms, µs. */
 const MAX_FETCH_WAIT = 500_000
@@ -138,7 +138,7 @@ export function handleProduce(
   // Producers are idempotent: a retried message is appended only once. `end` is the offset after it, or 0 if it is new.
   let end = replica.records.findIndex(r => r.messageId === id) + 1
   if (end === 0) {
-    const appended: LogRecord = { messageId: id, epoch: replica.leaderEpoch, sizeBytes }
+    const appended: LogRecord = { messageId: id, epoch: replica.leaderEpoch, sizeBytes, writtenAt: kernel.now }
     replica.records.push(appended)
     end = replica.records.length
     record(kernel.trace, kernel.now, Code.Appended, broker.index, partition, end - 1, id, replica.leaderEpoch)
@@ -169,7 +169,7 @@ export function handleProduceTimeout(
   answerProduce(state, kernel, broker, expired, ErrorCode.RequestTimedOut, -1)
 }
 
-/** `offset` is where the message was appended, or -1 if the request failed. With acks=0 there is no response. */
+/** `offset` is where the message was appended, or -1. With acks=0 only errors get here, and close the connection. */
 function answerProduce(
   state: KafkaState,
   kernel: Kernel,
@@ -178,8 +178,9 @@ function answerProduce(
   error: ErrorCode,
   offset: number,
 ): void {
-  if (state.messages[message].acks === 0) return
-  send(state, kernel, broker.index, from, { kind: 'produced', message, attempt, error, offset })
+  if (state.messages[message].acks !== 0)
+    send(state, kernel, broker.index, from, { kind: 'produced', message, attempt, error, offset })
+  else resetConnection(state, kernel, broker.index, from, { kind: 'produce', message, attempt })
 }
 
 export function handleFetch(
@@ -208,17 +209,9 @@ export function handleFetch(
   const divergence = findDivergence(replica.records, fetch.offset, fetch.lastEpoch)
   if (divergence !== null) return answerFetch(state, kernel, broker, replica, from, fetch, ErrorCode.None, divergence)
   const isConsumer = isClient(state, from)
-  if (isConsumer && fetch.offset > replica.highWatermark) {
-    return answerFetch(
-      state,
-      kernel,
-      broker,
-      replica,
-      from,
-      fetch,
-      fetch.offset > replica.records.length ? ErrorCode.OffsetOutOfRange : ErrorCode.OffsetNotAvailable,
-    )
-  }
+  // A consumer that is ahead of the high watermark but within the log gets an empty fetch, not an error.
+  if (isConsumer && fetch.offset > replica.records.length)
+    return answerFetch(state, kernel, broker, replica, from, fetch, ErrorCode.OffsetOutOfRange)
   if (!isConsumer) updateFollowerState(state, kernel, broker, replica, from, fetch)
   if (readableEnd(replica, isConsumer) > fetch.offset)
     return answerFetch(state, kernel, broker, replica, from, fetch, ErrorCode.None)

@@ -2,24 +2,35 @@
 import { ProcessStatus } from '../../kernel/process.ts'
 import type { Scheduled } from '../../kernel/queue.ts'
 import { record } from '../../kernel/trace.ts'
+import { schedule } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { startBroker } from './broker.ts'
 import { Code } from './events.ts'
 import { stopFollowing } from './follower.ts'
 import { countLosses } from './losses.ts'
+import { isRegistered } from './metadata.ts'
 import { processReady, startNode } from './quorum.ts'
 import { ARRIVED, brokerOf, ScheduledKind, isController } from './state.ts'
 import type { Envelope, KafkaState, Machine, Replica } from './state.ts'
 import { receive, resetConnection } from './transport.ts'
 
+/** initial.broker.registration.timeout.ms, µs. */
+const REGISTRATION_TIMEOUT = 60_000_000
+/** Kafka leaves flushing to Linux, which writes a page that has been dirty this long (dirty_expire_centisecs), µs. */
+const PAGE_CACHE_AGE = 30_000_000
+
 export function start(state: KafkaState, kernel: Kernel, machine: Machine): void {
   const process = kernel.processes[machine.index]
   process.status = ProcessStatus.Up
+  machine.hasPower = true
   // `incarnation` numbers the starts of the process; timers set before this start no longer fire.
   process.incarnation++
   record(kernel.trace, kernel.now, Code.Started, machine.index, process.incarnation)
   startNode(state, kernel, machine)
-  if (!isController(state, machine.index)) startBroker(state, kernel, brokerOf(state, machine.index))
+  if (!isController(state, machine.index)) {
+    startBroker(state, kernel, brokerOf(state, machine.index))
+    schedule(kernel, REGISTRATION_TIMEOUT, ScheduledKind.RegistrationTimeout, machine.index, null)
+  }
   processReady(state, kernel, machine)
 }
 
@@ -27,6 +38,38 @@ export function start(state: KafkaState, kernel: Kernel, machine: Machine): void
 export function stop(state: KafkaState, kernel: Kernel, machine: Machine): void {
   record(kernel.trace, kernel.now, Code.Stopped, machine.index)
   terminate(state, kernel, machine)
+}
+
+/** A broker that could not register exits (BrokerLifecycleManager). Nothing restarts it here. */
+export function handleRegistrationTimeout(state: KafkaState, kernel: Kernel, broker: Machine): void {
+  if (isRegistered(kernel, broker)) return
+  record(kernel.trace, kernel.now, Code.RegistrationTimedOut, broker.index)
+  stop(state, kernel, broker)
+}
+
+/** Stops the machine, which loses what its broker had not flushed. Controllers flush every write. */
+export function cutPower(state: KafkaState, kernel: Kernel, machine: Machine): void {
+  machine.hasPower = false
+  stop(state, kernel, machine)
+  for (const replica of replicasOf(state, machine)) {
+    const flushedCount = replica.records.filter(r => r.writtenAt <= kernel.now - PAGE_CACHE_AGE).length
+    const lostCount = replica.records.length - flushedCount
+    if (lostCount === 0) continue
+    record(kernel.trace, kernel.now, Code.PageCacheLost, machine.index, replica.partition, lostCount)
+    eraseFrom(replica, flushedCount)
+    // Without ELR, the controller may elect this replica as if it were complete (KIP-966).
+    if (!state.settings.eligibleLeaderReplicas) state.lossyElectionCounts[replica.partition]++
+  }
+  countLosses(state, kernel)
+}
+
+const replicasOf = (state: KafkaState, { index }: Machine) =>
+  isController(state, index) ? [] : brokerOf(state, index).replicas
+
+function eraseFrom(replica: Replica, offset: number): void {
+  replica.records.length = offset
+  replica.highWatermark = Math.min(replica.highWatermark, offset)
+  replica.hasLostRecords = true
 }
 
 /** Stops the process and resets the connections of its pending requests. */
@@ -39,14 +82,11 @@ function terminate(state: KafkaState, kernel: Kernel, machine: Machine): void {
   process.waiting = []
   // Drops the in-memory Raft node of the metadata log. Its persisted entries survive.
   machine.metadata.node = null
-  if (isController(state, machine.index)) {
-    state.controllers[machine.index].active = null
-  } else {
-    for (const replica of brokerOf(state, machine.index).replicas) {
-      breakConnections(state, kernel, machine, replica)
-      replica.leaderState = null
-      stopFollowing(replica)
-    }
+  if (isController(state, machine.index)) state.controllers[machine.index].active = null
+  for (const replica of replicasOf(state, machine)) {
+    breakConnections(state, kernel, machine, replica)
+    replica.leaderState = null
+    stopFollowing(replica)
   }
   for (const scheduled of bufferedEvents)
     if (scheduled.kind === ScheduledKind.Message) receive(state, kernel, scheduled.body as Envelope)
@@ -59,21 +99,15 @@ function breakConnections(state: KafkaState, kernel: Kernel, { index }: Machine,
   for (const { from, fetch } of leaderState.delayedFetches) resetConnection(state, kernel, index, from, fetch)
 }
 
-export function destroy(state: KafkaState, kernel: Kernel, machine: Machine): void {
-  record(kernel.trace, kernel.now, Code.Destroyed, machine.index)
-  if (kernel.processes[machine.index].status !== ProcessStatus.Down) terminate(state, kernel, machine)
-  machine.isDestroyed = true
-  if (!isController(state, machine.index)) {
-    for (const replica of brokerOf(state, machine.index).replicas) {
-      replica.records.length = 0
-      replica.highWatermark = 0
-    }
-  }
-}
-
-/** Destroys several machines, then counts the lost messages once. */
+/** Stops the machines permanently and erases their logs. */
 export function destroyAll(state: KafkaState, kernel: Kernel, machines: readonly Machine[]): void {
-  for (const machine of machines) destroy(state, kernel, machine)
+  for (const machine of machines) {
+    record(kernel.trace, kernel.now, Code.Destroyed, machine.index)
+    machine.hasPower = false
+    if (kernel.processes[machine.index].status !== ProcessStatus.Down) terminate(state, kernel, machine)
+    machine.isDestroyed = true
+    for (const replica of replicasOf(state, machine)) eraseFrom(replica, 0)
+  }
   countLosses(state, kernel)
 }
 

@@ -36,4 +36,6 @@ export interface LogRecord {
   /** Leader epoch under which it was appended. */
   readonly epoch: number
   readonly sizeBytes: number
+  /** When this replica wrote it, µs. */
+  readonly writtenAt: number
 }

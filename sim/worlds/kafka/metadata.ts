@@ -10,6 +10,11 @@ export function controllerKnownTo({ metadata }: Machine): number {
   return metadata.node === null ? -1 : metadata.node.lead - 1
 }
 
+/** Whether the broker's own metadata holds the registration of its current process. */
+export function isRegistered(kernel: Kernel, { metadata, index }: Machine): boolean {
+  return metadata.image.brokers[index]?.incarnation === kernel.processes[index].incarnation
+}
+
 export function nodeOf({ metadata, name }: Machine): RaftNode {
   if (metadata.node === null) throw new Error(`invariant machine/up: ${name} is down and was asked to act`)
   return metadata.node

@@ -2,14 +2,13 @@
  * A producer (KafkaProducer). It sends each message to the partition leader and retries on errors. The outcome is
  * acknowledged, refused, or unknown if a failed attempt may have been appended.
  *
- * Simplifications: messages are independent, with no ordering guarantee, and metadata lookups take no time.
+ * Simplification: messages are sent in order but carry no sequence number, so a leader may append them out of order.
  */
-import { isCut } from '../../kernel/network.ts'
-import { ProcessStatus } from '../../kernel/process.ts'
 import { NOBODY } from '../../kernel/queue.ts'
 import { record } from '../../kernel/trace.ts'
 import { schedule } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
+import { connect, disconnect, isAnswering } from './connection.ts'
 import { LIMITS } from './description.ts'
 import { Code } from './events.ts'
 import { ScheduledKind, ErrorCode, Outcome } from './state.ts'
@@ -18,40 +17,18 @@ import { send } from './transport.ts'
 
 /** From retry.backoff.ms to retry.backoff.max.ms, µs: each wait is twice the one before. */
 const RETRY_DELAYS = [100_000, 200_000, 400_000, 800_000, 1_000_000]
-
-const ERRORS_BEFORE_APPEND: readonly ErrorCode[] = [ErrorCode.NotEnoughReplicas, ErrorCode.NotLeaderOrFollower]
-
-/** Reads the partition's leader and epoch from a reachable broker, preferably local. Null if there is none. */
-export function lookUpLeader(
-  state: KafkaState,
-  kernel: Kernel,
-  client: Client,
-  partition: number,
-): { readonly leader: number; readonly epoch: number } | null {
-  const { cluster } = state.partitions[partition]
-  const clientSite = state.network.endpoints[client.endpoint].site
-  const reachable = state.brokers.filter(
-    b =>
-      b.cluster === cluster &&
-      kernel.processes[b.index].status === ProcessStatus.Up &&
-      canReach(state, client, b.index),
-  )
-  const broker = reachable.find(b => state.network.endpoints[b.index].site === clientSite) ?? reachable.at(0)
-  const partitionState = broker?.metadata.image.partitions[partition]
-  return partitionState ? { leader: partitionState.leader, epoch: partitionState.leaderEpoch } : null
-}
-
-function canReach({ network }: KafkaState, { endpoint }: Client, process: number): boolean {
-  return !isCut(network, endpoint, process) && !isCut(network, process, endpoint)
-}
+/** max.in.flight.requests.per.connection. */
+const MAX_IN_FLIGHT = 5
 
 export function handlePeriodicProduce(state: KafkaState, kernel: Kernel, client: Client): void {
   if (state.messages.length >= LIMITS.messages) return
   schedule(kernel, client.produceInterval, ScheduledKind.PeriodicProduce, NOBODY, client.index)
-  produce(state, kernel, client, client.targetPartitions[client.producedCount % client.targetPartitions.length])
+  produce(state, kernel, client)
 }
 
-export function produce(state: KafkaState, kernel: Kernel, client: Client, partition: number, copyOf = -1): Message {
+/** Creates and sends a message. For a mirror, `copyOf` is the id of the source message. */
+export function produce(state: KafkaState, kernel: Kernel, client: Client, copyOf = -1): void {
+  const partition = client.targetPartitions[client.producedCount % client.targetPartitions.length]
   const message: Message = {
     id: state.messages.length,
     client: client.index,
@@ -64,7 +41,7 @@ export function produce(state: KafkaState, kernel: Kernel, client: Client, parti
     error: ErrorCode.None,
     attempts: 0,
     maybeWritten: false,
-    isInFlight: false,
+    sentTo: -1,
     endedAt: -1,
     offset: -1,
   }
@@ -72,146 +49,116 @@ export function produce(state: KafkaState, kernel: Kernel, client: Client, parti
   client.producedCount++
   record(kernel.trace, kernel.now, Code.Asked, client.endpoint, message.id, partition, copyOf)
   schedule(kernel, state.settings.deliveryTimeout, ScheduledKind.DeliveryTimeout, NOBODY, message.id)
-  client.queuedMessageIds.push(message.id)
-  flushQueue(state, kernel, client)
-  return message
+  const isBehindAnother = client.queuedMessageIds.some(id => state.messages[id].partition === partition)
+  if (isBehindAnother || !trySend(state, kernel, client, message)) enqueue(kernel, client, message)
 }
 
-/** Sends the queued messages in order, and schedules a retry for those that still have no leader. */
-function flushQueue(state: KafkaState, kernel: Kernel, client: Client): void {
-  const { queuedMessageIds } = client
-  client.queuedMessageIds = []
-  for (const id of queuedMessageIds)
-    if (state.messages[id].outcome === Outcome.Waiting) attempt(state, kernel, client, state.messages[id])
-  if (client.queuedMessageIds.length === 0) {
-    client.flushRetryCount = 0
-  } else if (!client.isFlushScheduled) {
-    client.isFlushScheduled = true
-    schedule(
-      kernel,
-      RETRY_DELAYS[Math.min(client.flushRetryCount++, RETRY_DELAYS.length - 1)],
-      ScheduledKind.Flush,
-      NOBODY,
-      client.index,
-    )
-  }
+function enqueue(kernel: Kernel, client: Client, { id }: Message): void {
+  const queue = client.queuedMessageIds
+  queue.splice(queue.findLastIndex(queued => queued < id) + 1, 0, id)
+  if (client.isFlushScheduled) return
+  client.isFlushScheduled = true
+  const delay = RETRY_DELAYS[Math.min(client.flushRetryCount++, RETRY_DELAYS.length - 1)]
+  schedule(kernel, delay, ScheduledKind.Flush, NOBODY, client.index)
 }
 
 export function handleFlush(state: KafkaState, kernel: Kernel, client: Client): void {
   client.isFlushScheduled = false
-  flushQueue(state, kernel, client)
+  sendQueued(state, kernel, client)
 }
 
-function attempt(state: KafkaState, kernel: Kernel, client: Client, message: Message): void {
+function sendQueued(state: KafkaState, kernel: Kernel, client: Client): void {
+  const queued = client.queuedMessageIds.map(id => state.messages[id])
+  client.queuedMessageIds = []
+  for (const message of queued)
+    if (message.outcome === Outcome.Waiting && !trySend(state, kernel, client, message))
+      enqueue(kernel, client, message)
+}
+
+/** Returns false if the message must wait for a leader, or for room on its connection. */
+function trySend(state: KafkaState, kernel: Kernel, client: Client, message: Message): boolean {
   const { id, partition } = message
-  const leaderInfo = lookUpLeader(state, kernel, client, partition)
-  if (leaderInfo === null || leaderInfo.leader < 0) return waitForLeader(kernel, client, message)
-  // A reachable machine whose broker is stopped refuses the connection immediately.
-  if (kernel.processes[leaderInfo.leader].status === ProcessStatus.Down && canReach(state, client, leaderInfo.leader))
-    return waitForLeader(kernel, client, message)
-  message.attempts++
-  message.isInFlight = true
-  const wasSent = send(state, kernel, client.endpoint, leaderInfo.leader, {
-    kind: 'produce',
-    message: id,
-    attempt: message.attempts,
-  })
-  if (message.acks === 0)
-    return finishDelivery(
-      kernel,
-      client,
-      message,
-      wasSent ? Outcome.Acknowledged : Outcome.Unknown,
-      wasSent ? ErrorCode.None : ErrorCode.NetworkException,
-    )
-  const body: Attempt = { message: id, attempt: message.attempts }
-  schedule(kernel, state.settings.requestTimeout, ScheduledKind.RequestTimeout, NOBODY, body)
+  const leader = connect(state, kernel, client, partition)?.leader
+  if (leader === undefined || !isAnswering(state, kernel, client, leader)) {
+    if (message.error !== ErrorCode.LeaderNotAvailable)
+      record(kernel.trace, kernel.now, Code.NoLeader, client.endpoint, id, partition)
+    message.error = ErrorCode.LeaderNotAvailable
+  }
+  if (leader === undefined || inFlightTo(state, client, leader).length >= MAX_IN_FLIGHT) return false
+  const attempt: Attempt = { message: id, attempt: ++message.attempts }
+  send(state, kernel, client.endpoint, leader, { kind: 'produce', ...attempt })
+  schedule(kernel, state.settings.requestTimeout, ScheduledKind.RequestTimeout, NOBODY, attempt)
+  message.sentTo = leader
+  client.inFlightMessageIds.push(id)
+  if (message.acks === 0) finishDelivery(state, kernel, message, Outcome.Acknowledged, ErrorCode.None)
+  return true
 }
 
-function waitForLeader(kernel: Kernel, client: Client, message: Message): void {
-  if (message.error !== ErrorCode.LeaderNotAvailable)
-    record(kernel.trace, kernel.now, Code.NoLeader, client.endpoint, message.id, message.partition)
-  message.error = ErrorCode.LeaderNotAvailable
-  client.queuedMessageIds.push(message.id)
-}
+const inFlightTo = ({ messages }: KafkaState, client: Client, broker: number) =>
+  client.inFlightMessageIds.map(id => messages[id]).filter(m => m.sentTo === broker)
 
-function scheduleRetry(kernel: Kernel, { id, attempts }: Message): void {
-  schedule(kernel, RETRY_DELAYS[Math.min(attempts, RETRY_DELAYS.length) - 1], ScheduledKind.Retry, NOBODY, id)
-}
-
-export function handleRetry(state: KafkaState, kernel: Kernel, id: number): void {
-  const message = state.messages[id]
-  if (message.outcome !== Outcome.Waiting || message.isInFlight) return
-  const client = state.clients[message.client]
-  client.queuedMessageIds.push(id)
-  flushQueue(state, kernel, client)
-}
+const isAwaited = ({ sentTo, attempts }: Message, attempt: number) => sentTo >= 0 && attempts === attempt
 
 export function handleProduced(
   state: KafkaState,
   kernel: Kernel,
-  client: Client,
-  {
-    message: id,
-    attempt,
-    error,
-    offset,
-  }: { readonly message: number; readonly attempt: number; readonly error: ErrorCode; readonly offset: number },
+  { message: id, attempt, error, offset }: Attempt & { readonly error: ErrorCode; readonly offset: number },
 ): void {
   const message = state.messages[id]
-  if (message.outcome !== Outcome.Waiting || !message.isInFlight || attempt !== message.attempts) return
-  if (error === ErrorCode.None) {
-    message.offset = offset
-    return finishDelivery(kernel, client, message, Outcome.Acknowledged, ErrorCode.None)
-  }
-  handleFailure(kernel, client, message, error)
+  if (!isAwaited(message, attempt)) return
+  if (error !== ErrorCode.None) return handleFailure(state, kernel, message, error)
+  message.offset = offset
+  finishDelivery(state, kernel, message, Outcome.Acknowledged, ErrorCode.None)
+  const client = state.clients[message.client]
+  client.flushRetryCount = 0
+  sendQueued(state, kernel, client)
 }
 
-export function handleProduceConnectionError(
-  state: KafkaState,
-  kernel: Kernel,
-  client: Client,
-  { message: id, attempt }: Attempt,
-): void {
-  const message = state.messages[id]
-  if (message.outcome === Outcome.Waiting && message.isInFlight && attempt === message.attempts)
-    handleFailure(kernel, client, message, ErrorCode.NetworkException)
+/** A reset or a request timeout closes the connection, which fails every request in flight on it. */
+export function handleConnectionFailure(state: KafkaState, kernel: Kernel, failed: Attempt, error: ErrorCode): void {
+  const message = state.messages[failed.message]
+  // With acks=0 no response is awaited, and the timeout stands for the periodic refresh of the metadata.
+  if (message.acks === 0) disconnect(state.clients[message.client], message.partition)
+  if (!isAwaited(message, failed.attempt)) return
+  for (const inFlight of inFlightTo(state, state.clients[message.client], message.sentTo))
+    handleFailure(state, kernel, inFlight, error)
 }
 
-export function handleRequestTimeout(state: KafkaState, kernel: Kernel, { message: id, attempt }: Attempt): void {
-  const message = state.messages[id]
-  if (message.outcome === Outcome.Waiting && message.isInFlight && attempt === message.attempts)
-    handleFailure(kernel, state.clients[message.client], message, ErrorCode.RequestTimedOut)
-}
-
-function handleFailure(kernel: Kernel, client: Client, message: Message, error: ErrorCode): void {
-  message.isInFlight = false
+/** Queues the message again, or reports the error if retries are disabled. */
+function handleFailure(state: KafkaState, kernel: Kernel, message: Message, error: ErrorCode): void {
+  const client = state.clients[message.client]
+  stopAwaiting(client, message)
+  disconnect(client, message.partition)
   message.error = error
-  if (!ERRORS_BEFORE_APPEND.includes(error)) message.maybeWritten = true
-  if (!client.canRetry) return finishDelivery(kernel, client, message, outcomeOf(message), error)
+  // Any other error can follow the append, NOT_LEADER_OR_FOLLOWER included (DelayedProduce.tryComplete).
+  if (error !== ErrorCode.NotEnoughReplicas) message.maybeWritten = true
+  if (!client.canRetry) return finishDelivery(state, kernel, message, outcomeOf(message), error)
   record(kernel.trace, kernel.now, Code.Retried, client.endpoint, message.id, error)
-  scheduleRetry(kernel, message)
+  enqueue(kernel, client, message)
 }
 
-const outcomeOf = ({ maybeWritten, isInFlight }: Message) =>
-  maybeWritten || isInFlight ? Outcome.Unknown : Outcome.Refused
+const outcomeOf = ({ maybeWritten, sentTo }: Message) =>
+  maybeWritten || sentTo >= 0 ? Outcome.Unknown : Outcome.Refused
 
 export function handleDeliveryTimeout(state: KafkaState, kernel: Kernel, id: number): void {
   const message = state.messages[id]
   if (message.outcome !== Outcome.Waiting) return
-  finishDelivery(
-    kernel,
-    state.clients[message.client],
-    message,
-    outcomeOf(message),
-    message.error === ErrorCode.None ? ErrorCode.DeliveryTimeout : message.error,
-  )
+  // Its request timeout will be ignored, and would have closed the connection.
+  if (message.sentTo >= 0) disconnect(state.clients[message.client], message.partition)
+  const error = message.error === ErrorCode.None ? ErrorCode.DeliveryTimeout : message.error
+  finishDelivery(state, kernel, message, outcomeOf(message), error)
 }
 
-function finishDelivery(kernel: Kernel, client: Client, message: Message, outcome: Outcome, error: ErrorCode): void {
+function stopAwaiting(client: Client, message: Message): void {
+  message.sentTo = -1
+  client.inFlightMessageIds = client.inFlightMessageIds.filter(id => id !== message.id)
+}
+
+function finishDelivery(state: KafkaState, kernel: Kernel, message: Message, outcome: Outcome, error: ErrorCode): void {
+  const client = state.clients[message.client]
+  stopAwaiting(client, message)
   message.outcome = outcome
   message.error = error
-  message.isInFlight = false
   message.endedAt = kernel.now
   record(kernel.trace, kernel.now, Code.Ended, client.endpoint, message.id, outcome, error)
 }

@@ -11,6 +11,7 @@ import { LIMITS } from './description.ts'
 const fieldsByActionType: Readonly<Record<string, v.ObjectEntries>> = {
   ...topologyActionFields('machine', nameSchema),
   'burn-site': { site: nameSchema },
+  'cut-power': { machine: nameSchema },
   'throttle': { from: nameSchema, to: nameSchema, bandwidth: v.optional(integer(1, LIMITS.bytes)) },
   'produce': { client: nameSchema },
   'configure': {

@@ -32,13 +32,13 @@ export const ScheduledKind = {
   ProduceTimeout: 8,
   /** A producer sends its next periodic message. Body: client index. */
   PeriodicProduce: 9,
-  /** A producer retries a message. Body: message id. */
-  Retry: 10,
+  /** initial.broker.registration.timeout.ms expires. */
+  RegistrationTimeout: 10,
   /** request.timeout.ms expires. Body: `Attempt`. */
   RequestTimeout: 11,
   /** delivery.timeout.ms expires. Body: message id. */
   DeliveryTimeout: 12,
-  /** A producer retries the messages that had no leader. Body: client index. */
+  /** A producer sends its queued messages again. Body: client index. */
   Flush: 13,
 } as const
 
@@ -153,6 +153,8 @@ export interface Machine {
   readonly metadata: MetadataNode
   /** The machine has lost its disks and cannot restart. */
   isDestroyed: boolean
+  /** False after the loss of its site or a power cut. It then drops packets instead of refusing connections. */
+  hasPower: boolean
   /** Time of the last stop, µs, or -1. */
   stoppedAt: number
 }
@@ -184,6 +186,8 @@ export interface Replica {
   highWatermark: number
   /** Latest leader epoch known to this replica, or -1. */
   leaderEpoch: number
+  /** A power cut or a fire has erased some of its records. */
+  hasLostRecords: boolean
   leaderState: LeaderState | null
   fetcherState: FetcherState | null
 }
@@ -274,7 +278,8 @@ export interface Message {
   attempts: number
   /** A failed attempt may still have been appended. */
   maybeWritten: boolean
-  isInFlight: boolean
+  /** The broker whose answer is awaited, or -1. */
+  sentTo: number
   endedAt: number
   offset: number
 }
@@ -287,7 +292,16 @@ export interface ConsumerPosition {
   correlationId: number
   /** In reading order. */
   readMessageIds: number[]
+  /** Time of the last response, µs. */
+  answeredAt: number
+  /** Error of the last fetch. */
   error: ErrorCode
+}
+
+/** The leader of a partition and its epoch, as a client knew them when it connected. */
+export interface Connection {
+  readonly leader: number
+  readonly epoch: number
 }
 
 export interface Client {
@@ -304,8 +318,12 @@ export interface Client {
   readonly messageBytes: number
   readonly canRetry: boolean
   producedCount: number
-  /** Messages waiting for a leader, in order. A flush tries to send them again. */
+  /** By partition. */
+  readonly connections: (Connection | null)[]
+  /** Messages that wait to be sent, or sent again, in order. */
   queuedMessageIds: number[]
+  inFlightMessageIds: number[]
+  /** Flushes since the last acknowledgement. */
   flushRetryCount: number
   isFlushScheduled: boolean
 }
@@ -332,40 +350,6 @@ export interface KafkaState {
   /** By partition: epoch of the last unclean election forced against the topic's setting, or -1. */
   readonly forcedElectionEpochs: number[]
 }
-
-/** Immutable properties, which state snapshots share instead of copying. `name[]` means the items of `name`. */
-export const SHARED: readonly string[] = [
-  // In scheduled events.
-  'body',
-  // In Raft nodes.
-  'afterAppend[]',
-  'toSelf[]',
-  'notes[]',
-  'entries[]',
-  'tail',
-  'snapshot',
-  'pending',
-  'conf',
-  'incoming',
-  'outgoing',
-  'lastHardState',
-  'lastSoftState',
-  'readStates[]',
-  'hardState',
-  // In the types of this file.
-  'pendingIsrChange',
-  'settings',
-  'initialSnapshot',
-  'image',
-  'draft',
-  'records[]',
-  'delayedFetches[]',
-  'delayedProduces[]',
-  'targetPartitions',
-  'initialBandwidth',
-  'partitions',
-  'topics',
-]
 
 export const isController = (state: KafkaState, process: number) => process < state.controllers.length
 export function machineOf(state: KafkaState, process: number): Machine {

@@ -1,6 +1,6 @@
 /**
  * RPC transport over TCP-like links. Record data adds a transfer time, and each transfer gets the link's full
- * bandwidth. A stopped process refuses connections, whereas a cut link gives no response.
+ * bandwidth. A stopped process refuses connections, whereas a cut link or a machine without power gives no response.
  */
 import { CUT, isCut, isLostInTransit, settingsOf, transmit } from '../../kernel/network.ts'
 import { ProcessStatus } from '../../kernel/process.ts'
@@ -135,10 +135,10 @@ export function isInterrupted(state: KafkaState, { from, body, sentAt }: Envelop
   return body.kind === 'fetched' && body.records.length > 0 && machineOf(state, from).stoppedAt >= sentAt
 }
 
-/** Resets the connection of a request to a stopped process. The reset does not cross a cut link. */
+/** Resets the connection of a request to a stopped process. That takes a machine with power and a working link. */
 export function resetConnection(state: KafkaState, kernel: Kernel, from: number, to: number, failedRpc: Rpc): void {
   if (failedRpc.kind !== 'produce' && failedRpc.kind !== 'fetch') return
-  if (!isCut(state.network, from, to))
+  if (machineOf(state, from).hasPower && !isCut(state.network, from, to))
     notifyConnectionError(state, kernel, from, to, failedRpc, settingsOf(state.network, from, to).latency)
   else retryLostFetch(state, kernel, to, from, failedRpc)
 }

@@ -6,7 +6,7 @@ import { pendingEntries } from '../../kernel/queue.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { majorityOf, Role } from '../../raft/index.ts'
 import { isUnfenced, minIsrOf } from './image.ts'
-import type { Partition } from './image.ts'
+import type { Image, Partition } from './image.ts'
 import { deliveryStatusOf, leaderOf } from './losses.ts'
 import type { DeliveryStatus } from './losses.ts'
 import { ACKS_ALL, ScheduledKind, ErrorCode, isClient } from './state.ts'
@@ -72,6 +72,8 @@ export interface PartitionView {
   /** Replication factor. */
   readonly replicas: number
   readonly minInsync: number
+  /** An operator has changed min.insync.replicas. */
+  readonly isMinInsyncChanged: boolean
   /** unclean.leader.election.enable. */
   readonly unclean: boolean
   /** The leader comes from a manually forced unclean election. */
@@ -94,6 +96,9 @@ export interface ClientView {
   readonly site: string
   readonly kind: Client['kind']
   readonly acks: '0' | '1' | 'all'
+  /** False with retries=0. */
+  readonly canRetry: boolean
+  /** The last `MAX_CLIENT_MESSAGES` messages produced. */
   readonly sent: readonly SentMessageView[]
   readonly counts: Readonly<Record<DeliveryStatus, number>>
   /** The last `MAX_CLIENT_MESSAGES` messages consumed. */
@@ -245,6 +250,8 @@ function partitionView(state: KafkaState, kernel: Kernel, partitionIndex: number
     elr: partition.elr.map(nameOf),
     replicas: partition.replicas.length,
     minInsync: minIsrOf(image, partition),
+    isMinInsyncChanged:
+      minIsrOf(image, partition) !== minIsrOf(state.clusters[cluster].initialSnapshot.data as Image, partition),
     unclean: image.topics[partition.topic].allowsUncleanElection,
     forced: state.forcedElectionEpochs[partitionIndex] === partition.leaderEpoch,
     lost: state.lostMessageCounts[partitionIndex],
@@ -270,6 +277,7 @@ function clientView(state: KafkaState, kernel: Kernel, client: Client): ClientVi
     site: state.network.sites[state.network.endpoints[client.endpoint].site],
     kind: client.kind,
     acks: client.acks === ACKS_ALL ? 'all' : client.acks === 1 ? '1' : '0',
+    canRetry: client.canRetry,
     sent: produced
       .slice(-MAX_CLIENT_MESSAGES)
       .map((m, i) =>

@@ -199,7 +199,8 @@ describe('an election', () => {
 })
 
 describe('log divergence', () => {
-  const log = (...epochs: number[]) => epochs.map((epoch, messageId) => ({ messageId, epoch, sizeBytes: 1 }))
+  const log = (...epochs: number[]) =>
+    epochs.map((epoch, messageId) => ({ messageId, epoch, sizeBytes: 1, writtenAt: 0 }))
   // Columns: the case, the leader's log (the epoch of each record), the follower's end offset and last epoch, the
   // result.
   it.each([
@@ -243,8 +244,12 @@ describe('acks', () => {
   })
 
   it('0: reported as sent even if the broker is paused', () => {
-    const { message } = send(0, engine => applyAction(engine, { type: 'pause', machine: 'b1' }))
-    expect(message.outcome).toBe(Outcome.Acknowledged)
+    const { engine } = send(0, engine => {
+      // The first message opens the connection.
+      applyAction(engine, { type: 'produce', client: 'p' })
+      applyAction(engine, { type: 'pause', machine: 'b1' })
+    })
+    expect(engine.state.messages[1].outcome).toBe(Outcome.Acknowledged)
   })
 
   it('all: times out while an in-sync follower is paused, and the retry is not appended twice', () => {

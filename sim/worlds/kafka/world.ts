@@ -20,18 +20,17 @@ import { actionSchemas, validateAction } from './schema.ts'
 import { explainRefusal, modelLimits } from './french.ts'
 import { inspect } from './inspect.ts'
 import { handleAlterRefused, handleFetch, handleFetchTimeout, handleProduce, handleProduceTimeout } from './leader.ts'
-import { deferWhilePaused, start } from './lifecycle.ts'
+import { deferWhilePaused, handleRegistrationTimeout, start } from './lifecycle.ts'
 import {
   handleDeliveryTimeout,
   handleFlush,
-  handleProduceConnectionError,
+  handleConnectionFailure,
   handleProduced,
-  handleRequestTimeout,
-  handleRetry,
   handlePeriodicProduce,
 } from './producer.ts'
 import { handleRaft, handleTick } from './quorum.ts'
-import { brokerOf, clientOf, ScheduledKind, isClient, isController, machineOf, SHARED } from './state.ts'
+import { brokerOf, clientOf, ErrorCode, ScheduledKind, isClient, isController, machineOf } from './state.ts'
+import { SHARED } from './shared-properties.ts'
 import type {
   AlterPartitionTimeout,
   Attempt,
@@ -113,10 +112,10 @@ function handle(state: KafkaState, kernel: Kernel, { kind, owner, body }: Schedu
         : handleConsumerRefetch(state, kernel, body as Refetch)
     case ScheduledKind.PeriodicProduce:
       return handlePeriodicProduce(state, kernel, state.clients[body as number])
-    case ScheduledKind.Retry:
-      return handleRetry(state, kernel, body as number)
+    case ScheduledKind.RegistrationTimeout:
+      return handleRegistrationTimeout(state, kernel, brokerOf(state, owner))
     case ScheduledKind.RequestTimeout:
-      return handleRequestTimeout(state, kernel, body as Attempt)
+      return handleConnectionFailure(state, kernel, body as Attempt, ErrorCode.RequestTimedOut)
     case ScheduledKind.Flush:
       return handleFlush(state, kernel, state.clients[body as number])
     case ScheduledKind.DeliveryTimeout:
@@ -159,11 +158,11 @@ function handleMessage(state: KafkaState, kernel: Kernel, envelope: Envelope): v
 }
 
 function handleClientMessage(state: KafkaState, kernel: Kernel, client: Client, body: Rpc): void {
-  if (body.kind === 'produced') return handleProduced(state, kernel, client, body)
+  if (body.kind === 'produced') return handleProduced(state, kernel, body)
   if (body.kind === 'fetched') return handleConsumerFetched(state, kernel, client, body)
   if (body.kind !== 'broken') throw new Error(`invariant kafka/message-known: a client has no use for a ${body.kind}`)
   const { failedRpc } = body
-  if (failedRpc.kind === 'produce') handleProduceConnectionError(state, kernel, client, failedRpc)
+  if (failedRpc.kind === 'produce') handleConnectionFailure(state, kernel, failedRpc, ErrorCode.NetworkException)
   else if (failedRpc.kind === 'fetch' || failedRpc.kind === 'fetched')
-    handleConsumerConnectionError(kernel, client, failedRpc.partition, failedRpc.correlationId)
+    handleConsumerConnectionError(state, kernel, client, failedRpc.partition, failedRpc.correlationId)
 }

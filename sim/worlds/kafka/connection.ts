@@ -1,0 +1,58 @@
+/**
+ * A client's connections to partition leaders (NetworkClient). A client keeps using the leader that it knows until a
+ * request fails, so a leader that goes silent costs it a whole request.timeout.ms, however soon another is elected.
+ *
+ * Simplification: looking up a leader and connecting to it take no time.
+ */
+import { isCut } from '../../kernel/network.ts'
+import { ProcessStatus } from '../../kernel/process.ts'
+import type { Kernel } from '../../kernel/world.ts'
+import { isRegistered } from './metadata.ts'
+import { brokerOf } from './state.ts'
+import type { Client, Connection, KafkaState } from './state.ts'
+
+/** Returns the open connection, or else connects to the partition's current leader. Null if no leader answers. */
+export function connect(state: KafkaState, kernel: Kernel, client: Client, partition: number): Connection | null {
+  const open = client.connections[partition]
+  if (open === null || isClosedBy(state, kernel, client, open.leader))
+    client.connections[partition] = lookUpLeader(state, kernel, client, partition)
+  return client.connections[partition]
+}
+
+export function disconnect(client: Client, partition: number): void {
+  client.connections[partition] = null
+}
+
+/** A broker opens its listeners only once it is registered. */
+export function isAnswering(state: KafkaState, kernel: Kernel, client: Client, broker: number): boolean {
+  return (
+    kernel.processes[broker].status === ProcessStatus.Up &&
+    isRegistered(kernel, brokerOf(state, broker)) &&
+    canReach(state, client, broker)
+  )
+}
+
+/** Takes the newest epoch that an answering broker knows, as a client does once it has asked each of them. */
+function lookUpLeader(state: KafkaState, kernel: Kernel, client: Client, partition: number): Connection | null {
+  const answering = state.brokers.filter(b => isAnswering(state, kernel, client, b.index))
+  const newest = answering
+    .flatMap(b => b.metadata.image.partitions[partition] ?? [])
+    .sort((a, b) => b.leaderEpoch - a.leaderEpoch)
+    .at(0)
+  return newest && answering.some(b => b.index === newest.leader)
+    ? { leader: newest.leader, epoch: newest.leaderEpoch }
+    : null
+}
+
+/** The operating system closes the connections of a process that has stopped. A machine without power closes none. */
+function isClosedBy(state: KafkaState, kernel: Kernel, client: Client, broker: number): boolean {
+  return (
+    kernel.processes[broker].status === ProcessStatus.Down &&
+    brokerOf(state, broker).hasPower &&
+    canReach(state, client, broker)
+  )
+}
+
+function canReach({ network }: KafkaState, { endpoint }: Client, process: number): boolean {
+  return !isCut(network, endpoint, process) && !isCut(network, process, endpoint)
+}
