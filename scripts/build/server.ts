@@ -28,6 +28,9 @@ export const HASH_ROUTER_TAG = '<meta name="deck:router" content="hash">'
 
 const MAX_PORT_ATTEMPTS = 20
 
+/** The name changes with the content, so a second window or a reload need not ask for these hundreds of files again. */
+const HASHED_ASSET = /\/assets\/.+-[\w-]{8}\.(?:js|css|woff2)$/
+
 /**
  * Serves a built deck on localhost until `close` is called.
  *
@@ -46,12 +49,14 @@ export async function serveDist(
     const url = request.url ?? '/'
     const notFound = (): void => {
       response.statusCode = 404
+      response.removeHeader('Cache-Control')
       response.end('Not found')
     }
     if (url === base.slice(0, -1)) {
       response.writeHead(302, { location: base }).end()
     } else if (url.startsWith(base)) {
       request.url = `/${url.slice(base.length)}`
+      if (HASHED_ASSET.test(url)) response.setHeader('Cache-Control', 'max-age=86400, immutable')
       serveFiles(request, response, notFound)
     } else {
       notFound()
