@@ -49,6 +49,9 @@ async function runCommand(
   return { out, err, exit }
 }
 
+/** Two tests read the list, for which the command loads every scenario file. */
+const listing = runCommand({ line: 'sim list' })
+
 const RELEASES = ['36fe56c', '594a066', '53439ae0']
 /** The same fixture from every release. */
 const readFromEachRelease = <T>(name: string) => RELEASES.map(release => readFixture<T>(`${release}/${name}`))
@@ -56,7 +59,7 @@ const releasedOutputShapes = readFromEachRelease<Record<string, Shape>>('printed
 
 describe.concurrent('the released command', () => {
   it.each(COMMANDS)('$line keeps its exit code and output', async command => {
-    const { out, err, exit } = await runCommand(command)
+    const { out, err, exit } = await (command.line === 'sim list' ? listing : runCommand(command))
     expect(exit, err).toBe(command.exit ?? 0)
     // A command either prints JSON lines, or is a console session that echoes its input, or must print an error.
     if (command.line in releasedOutputShapes[0]) {
@@ -119,7 +122,7 @@ it('the JSON Schema of a scenario has every name that it had', async () => {
 })
 
 it('keeps every released scenario id', async () => {
-  const { out } = await runCommand({ line: 'sim list' })
+  const { out } = await listing
   const ids = new Set(
     out
       .trim()
