@@ -25,18 +25,29 @@ beforeAll(async () => {
   electionSlide = deck.slides.find(r => r.scenario === 'election') as OutlineSlide
 })
 afterAll(() => deck?.close())
-beforeEach(async () => {
+/** Loading two windows takes longer than most tests, so they are kept until one closes or a test fails. */
+beforeEach(async ({ onTestFailed }) => {
+  onTestFailed(() => pair.close())
+  if (pair && !presenter.isClosed()) return
+  await pair?.close()
   pair = await openPair(deck)
   ;({ presenter, projector } = pair)
 })
-afterEach(async () => {
-  await pair.close()
-  expect(pair.browserErrors).toEqual([])
-})
+afterEach(() => expect(pair.browserErrors).toEqual([]))
 
-/** Opens a slide in both windows and waits for the hash of its simulated state, which is set once it is paused. */
+/** Shows a slide in both windows, in a new session. */
+async function goTo(no: number, click = 0): Promise<void> {
+  if (presenter.url() === 'about:blank') return pair.open(no, click)
+  await pair.restart(no)
+  for (let reached = 1; reached <= click; reached++) {
+    await presenter.keyboard.press('PageDown')
+    await pair.settle(no, reached)
+  }
+}
+
+/** Also waits for the hash of the slide's simulated state, which is set once it is paused. */
 async function openInBoth({ no }: OutlineSlide, click = 0): Promise<void> {
-  await pair.open(no, click)
+  await goTo(no, click)
   for (const page of pair.both) await expect.poll(() => displayedDigest(page, no), { timeout: 20_000 }).not.toBe('')
 }
 
@@ -174,7 +185,9 @@ it('a click during an animation skips to its end and starts the next one, in bot
       await expect.poll(async () => Number(await run.getAttribute('data-at'))).toBeGreaterThan(cueTimes[click])
     }
   }
-  for (const samples of await Promise.all(recordings)) {
+  const samplesByWindow = await Promise.all(recordings)
+  for (const page of pair.both) await page.emulateMedia({ reducedMotion: 'reduce' })
+  for (const samples of samplesByWindow) {
     expect(samples.map(({ at }) => at)).toEqual(samples.map(({ at }) => at).sort((a, b) => a - b))
     for (const { click, at } of samples)
       expect([at >= cueTimes[Math.max(0, click - 1)], at <= cueTimes[click]], `click ${click} at ${at}`).toEqual([
@@ -269,8 +282,22 @@ it('user actions survive reloading both windows, until a new session starts', as
       .poll(() => slideOf(page, electionSlide.no).getByRole('button', { name: 'Revenir au scénario' }).count())
       .toBe(0)
   }
+  await presenter.keyboard.press('p')
   await presenter.keyboard.press('PageDown')
   await pair.settle(electionSlide.no, 2)
+})
+
+it('arriving by clicker shows the scripted placement of a board that was edited earlier', async () => {
+  const { no } = deck.slides.find(({ address }) => address === 'faites-vos-jeux')!
+  await goTo(no)
+  const addedMembers = pair.both.map(page => slideOf(page, no).getByRole('button', { name: 'cp4, site B' }))
+  await slideOf(projector, no).getByRole('button', { name: 'Un control plane de plus sur B' }).click()
+  await addedMembers[0].waitFor()
+  await projector.keyboard.press('PageUp')
+  await pair.settle(no - 1, deck.slides[no - 2].clicks)
+  await projector.keyboard.press('PageDown')
+  await pair.settle(no, 0)
+  for (const member of addedMembers) await member.waitFor({ state: 'detached' })
 })
 
 it.each([
@@ -281,7 +308,7 @@ it.each([
   async (windows, click) => {
     const { no } = electionSlide
     const previous = deck.slides[no - 2]
-    await pair.open(previous.no, previous.clicks)
+    await goTo(previous.no, previous.clicks)
     if (windows === 'one window') await presenter.close()
     const pages = pair.both.filter(page => !page.isClosed())
     const press = async (key: string, slideNo: number, slideClick: number) => {
@@ -301,16 +328,3 @@ it.each([
     }
   },
 )
-
-it('arriving by clicker shows the scripted placement of a board that was edited earlier', async () => {
-  const { no } = deck.slides.find(({ address }) => address === 'faites-vos-jeux')!
-  await pair.open(no)
-  const addedMembers = pair.both.map(page => slideOf(page, no).getByRole('button', { name: 'cp4, site B' }))
-  await slideOf(projector, no).getByRole('button', { name: 'Un control plane de plus sur B' }).click()
-  await addedMembers[0].waitFor()
-  await projector.keyboard.press('PageUp')
-  await pair.settle(no - 1, deck.slides[no - 2].clicks)
-  await projector.keyboard.press('PageDown')
-  await pair.settle(no, 0)
-  for (const member of addedMembers) await member.waitFor({ state: 'detached' })
-})

@@ -1,7 +1,4 @@
-/**
- * An idle or hidden deck runs no animation frame or timer callback, Slidev's included. The tests mostly wait, so they
- * run concurrently.
- */
+/** An idle or hidden deck runs no animation frame or timer callback, Slidev's included. The tests advance its clock. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { ExpectStatic } from 'vitest'
 import type { Page } from 'playwright-chromium'
@@ -44,6 +41,7 @@ const COUNT_CALLBACKS_SCRIPT = `{
 /** Opens a slide with animations enabled. */
 async function openAt(slide: OutlineSlide, view = ''): Promise<{ page: Page; close: () => Promise<void> }> {
   const { context, browserErrors } = await deck.open({ reducedMotion: 'no-preference' })
+  await context.clock.install()
   await context.addInitScript({ content: COUNT_CALLBACKS_SCRIPT })
   const page = await context.newPage()
   await page.goto(`${deck.url}${view}${slide.no}`)
@@ -62,7 +60,7 @@ const callsOf = (page: Page) => page.evaluate(() => ({ ...(window as unknown as 
 /** Counts the callbacks that run during the next `ms` milliseconds. */
 async function countCallsDuring(page: Page, ms: number): Promise<Calls> {
   const before = await callsOf(page)
-  await page.waitForTimeout(ms)
+  await page.clock.runFor(ms)
   const after = await callsOf(page)
   return {
     requestAnimationFrame: after.requestAnimationFrame - before.requestAnimationFrame,

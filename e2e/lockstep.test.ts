@@ -7,11 +7,10 @@
  */
 import process from 'node:process'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { Page } from 'playwright-chromium'
 import { isLongSuite, seedsForSuite } from '../test-support/amount.ts'
 import { openPair } from './pair.ts'
 import type { Pair } from './pair.ts'
-import { startDeck } from './support.ts'
+import { startDeck, waitForFrames } from './support.ts'
 import type { Deck } from './support.ts'
 import {
   createRandom,
@@ -71,24 +70,8 @@ async function waitForSync({ no }: TargetSlide): Promise<readonly [WindowState, 
     if ((areInSync && states === previousStates) || Date.now() > deadline) return [presenterState, projectorState]
     if (presenterState.digest === '') await pausePlayback(pair.presenter, no)
     previousStates = states
-    await new Promise(done => setTimeout(done, 30))
+    await waitForFrames(pair.presenter, 2)
   }
-}
-
-/** Jumps to the slide's click 0 from the given window and clears the session. Sequences reuse the windows. */
-async function resetSession({ no }: TargetSlide, page: Page): Promise<void> {
-  await page.bringToFront()
-  await page.keyboard.press('g')
-  await page.locator('#slidev-goto-dialog input:focus').waitFor()
-  await page.keyboard.type(String(no))
-  await page.keyboard.press('Enter')
-  await pair.settle(no, 0)
-  const { presenter } = pair
-  await presenter.bringToFront()
-  await presenter.keyboard.press('p')
-  for (const name of ['Nouvelle séance…', 'Effacer'])
-    await presenter.locator('.pacing-panel').getByRole('button', { name }).click()
-  await presenter.keyboard.press('p')
 }
 
 const slideForSeed = (seed: number): TargetSlide =>
@@ -110,7 +93,7 @@ async function runSequence(seed: number): Promise<void> {
     })
     if (step === null) expect(presenter, replayHint).toMatchObject({ click: 0, branches: [] })
   }
-  await resetSession(slide, firstWindow)
+  await pair.restart(slide.no, firstWindow)
   await check(null)
   for (const step of generateSteps(seed, STEPS_PER_SEQUENCE)) {
     performedSteps.push(describeStep(step))
@@ -126,7 +109,7 @@ async function runSequence(seed: number): Promise<void> {
         },
       )
     }
-    await new Promise(wait => setTimeout(wait, step.playMs))
+    await waitForFrames(pair.both[step.windowIndex], step.playFrames)
     await check(step)
   }
   expect(pair.browserErrors, `seed ${seed}`).toEqual([])

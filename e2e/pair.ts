@@ -9,6 +9,8 @@ export interface Pair {
   readonly both: readonly [presenter: Page, projector: Page]
   readonly browserErrors: readonly string[]
   readonly open: (no: number, click?: number) => Promise<void>
+  /** Jumps to a slide in a new session, without the cost of loading both windows again. */
+  readonly restart: (no: number, from?: Page) => Promise<void>
   readonly settle: (no: number, click: number) => Promise<void>
   readonly close: () => Promise<void>
 }
@@ -29,6 +31,19 @@ export async function openPair(deck: Deck, options?: BrowserContextOptions): Pro
       await presenter.goto(`${deck.url}presenter/${no}?clicks=${click}`)
       await projector.goto(`${deck.url}${no}?clicks=${click}`)
       await settleBoth(no, click)
+    },
+    async restart(no, from = presenter) {
+      await from.bringToFront()
+      await from.keyboard.press('g')
+      await from.locator('#slidev-goto-dialog input:focus').waitFor()
+      await from.keyboard.type(String(no))
+      await from.keyboard.press('Enter')
+      await settleBoth(no, 0)
+      await presenter.bringToFront()
+      await presenter.keyboard.press('p')
+      for (const name of ['Nouvelle séance…', 'Effacer'])
+        await presenter.locator('.pacing-panel').getByRole('button', { name }).click()
+      await presenter.keyboard.press('p')
     },
     close: () => context.close(),
   }

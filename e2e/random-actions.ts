@@ -3,6 +3,7 @@
  * mulberry32 (T. Ettinger, public domain), with a 32-bit seed.
  */
 import type { Page } from 'playwright-chromium'
+import { waitForFrames } from './support.ts'
 
 /** Numbers in [0, 1), the same for the same seed. */
 export function createRandom(seed: number): () => number {
@@ -21,8 +22,8 @@ export interface Step {
   /** 0 is the presenter's window, 1 the projector's. */
   readonly windowIndex: 0 | 1
   readonly draws: readonly [number, number, number]
-  /** How long playback continues before it is paused, in ms. */
-  readonly playMs: number
+  /** Animation frames for which playback continues before it is paused. */
+  readonly playFrames: number
 }
 
 /**
@@ -63,13 +64,13 @@ export function generateSteps(seed: number, count: number): Step[] {
       kind,
       windowIndex: draw() < 0.5 ? 0 : 1,
       draws: [draw(), draw(), draw()],
-      playMs: Math.floor(draw() * 250),
+      playFrames: Math.floor(draw() * 15),
     }
   })
 }
 
-export function describeStep({ kind, windowIndex, draws, playMs }: Step): string {
-  return `${kind} at the ${windowIndex === 0 ? 'presenter’s' : 'projector’s'} (${draws.map(d => d.toFixed(2)).join(', ')}; ${playMs} ms)`
+export function describeStep({ kind, windowIndex, draws, playFrames }: Step): string {
+  return `${kind} at the ${windowIndex === 0 ? 'presenter’s' : 'projector’s'} (${draws.map(d => d.toFixed(2)).join(', ')}; ${playFrames} frames)`
 }
 
 export interface TargetSlide {
@@ -129,7 +130,7 @@ export async function performStep(
     case 'jump':
       await page.keyboard.press('ArrowUp')
       await page.locator(`#slideshow .slidev-page-${no - 1}`).waitFor()
-      await page.waitForTimeout(thirdDraw * 100)
+      await waitForFrames(page, Math.floor(thirdDraw * 6))
       return page.keyboard.press('ArrowDown')
     case 'mouse':
       if (!(await tryClick('.scene [role="button"]', firstDraw))) return
