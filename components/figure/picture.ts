@@ -69,6 +69,7 @@ export interface Step {
   readonly zones?: Readonly<Record<string, Partial<Zone>>>
   readonly things?: Readonly<Record<string, Partial<Shape>>>
   readonly caption?: string
+  readonly addZones?: readonly Zone[]
   readonly addThings?: readonly Shape[]
   readonly addArrows?: readonly Arrow[]
   /** Arrows to remove, written `from→to`. */
@@ -95,7 +96,7 @@ type PictureFrame = Pick<Picture, 'zones' | 'things' | 'arrows'>
 export function frameAt(picture: Picture, clicks: number): PictureFrame {
   return (picture.steps ?? []).slice(0, Math.max(0, clicks)).reduce<PictureFrame>(
     (before, step) => ({
-      zones: before.zones.map(zone => ({ ...zone, ...step.zones?.[zone.id] })),
+      zones: [...before.zones.map(zone => ({ ...zone, ...step.zones?.[zone.id] })), ...(step.addZones ?? [])],
       things: [
         ...before.things.map(thing => ({ ...thing, ...step.things?.[thing.id ?? ''] })),
         ...(step.addThings ?? []),

@@ -1,134 +1,124 @@
 <script setup lang="ts">
 /**
- * Overlay on the talk's last click that leads to the puzzles (challenges) of the lab. It shows the public URL and a QR
- * code, or just a local link if there is no public URL. It moves to a corner while the pointer is active. The replay
- * player has buttons under the scene instead.
+ * Ends the talk. On the slide's last click, the QR codes of the lab's challenges and of the feedback form stand beside
+ * the content, if they have a public URL. A visitor, who has nothing to scan, gets links under it.
  */
 import { computed } from 'vue'
-import { CHALLENGES_FRAGMENT, hrefOf, LAB_PATH, publicHref, publicUrl } from '../../composables/place.ts'
+import { CHALLENGES_FRAGMENT, LAB_PATH, publicHref, publicUrl } from '../../composables/place.ts'
 import { replayLayout } from '../../composables/replay/state.ts'
 import { useNav, useSlideContext } from '../../composables/slidev.ts'
-import QrCode from './QrCode.vue'
-import AuditLink from '../audit/AuditLink.vue'
-import Feedback from '../frame/Feedback.vue'
+import { linkTarget, themeText } from '../../composables/theme-config.ts'
+import { useIsPresenting } from '../../composables/windows/useIsPresenting.ts'
 import FinaleLinks from '../replay/FinaleLinks.vue'
+import QrCode from './QrCode.vue'
 
 const { $clicks, $clicksContext } = useSlideContext()
 const { isPresenter, isPrintMode } = useNav()
-const baseUrl = publicUrl()
-const isLastClick = computed(() => $clicks.value === $clicksContext.total)
-const labUrl = computed(() => {
-  const path = `${LAB_PATH}#${CHALLENGES_FRAGMENT}`
-  if (baseUrl !== '') return publicHref(path)
-  return isPresenter.value || isPrintMode.value ? undefined : hrefOf(path)
-})
+const isPresenting = useIsPresenting()
+
+const feedbackUrl = themeText('feedbackUrl')
+const codes = [
+  {
+    url: publicHref(`${LAB_PATH}#${CHALLENGES_FRAGMENT}`),
+    title: 'Cassez-le',
+    address: publicUrl().replace(/^https?:\/\//, ''),
+  },
+  { url: feedbackUrl && linkTarget(feedbackUrl), title: 'Votre avis' },
+].filter(({ url }) => url)
+
+const isLastClick = computed(() => $clicks.value >= $clicksContext.total)
+const hasAudience = computed(() => isPresenting.value || isPresenter.value || isPrintMode.value)
+const showsLinks = computed(() => replayLayout.value || (codes.length === 0 && !hasAudience.value))
 </script>
 
 <template>
-  <div class="invitation" :class="{ replayed: replayLayout }">
-    <slot />
-    <FinaleLinks v-if="isLastClick && replayLayout" />
-    <div v-else-if="isLastClick" class="poster">
-      <a class="card" :href="labUrl" target="_blank" rel="noopener" @pointerdown.prevent>
-        <QrCode v-if="baseUrl && labUrl" :text="labUrl" label="Code QR : les défis du labo" />
-        <span class="words">
-          <strong>Cassez-le</strong>
-          <span>{{ baseUrl ? baseUrl.replace(/^https?:\/\//, '') : 'Six défis vous attendent au labo.' }}</span>
-        </span>
+  <div class="invitation" :class="{ 'with-links': showsLinks }">
+    <div class="half"><slot /></div>
+    <FinaleLinks v-if="isLastClick && showsLinks" />
+    <div v-else-if="isLastClick && codes.length > 0" class="codes" :class="{ several: codes.length > 1 }">
+      <a
+        v-for="{ url, title, address } in codes"
+        :key="url"
+        :href="url"
+        target="_blank"
+        rel="noopener"
+        @pointerdown.prevent
+      >
+        <QrCode :text="url" :label="`Code QR : ${title}`" />
+        <strong>{{ title }}</strong>
+        {{ address }}
       </a>
-      <Feedback />
-      <AuditLink class="audit-link" />
     </div>
   </div>
 </template>
 
 <style scoped>
 .invitation {
-  position: relative;
+  display: flex;
+  gap: 28px;
   min-height: 0;
 }
-.replayed {
-  display: flex;
+.with-links {
   flex-direction: column;
-  gap: 4px;
+  gap: 18px;
 }
-/* Replaces the scene and leaves its caption visible. */
-.poster {
-  position: absolute;
-  z-index: 2;
-  inset: 0 -12px 35px;
+.half {
   display: flex;
-  align-items: center;
+  flex: 1;
+  flex-direction: column;
   justify-content: center;
-  border-radius: 20px;
-  background: var(--terminal);
-  gap: 16px;
-  padding: 0 12px 44px;
-  pointer-events: none;
+  min-width: 0;
+  min-height: 0;
 }
-.card {
-  box-sizing: border-box;
-  padding: 16px 26px;
-  display: flex;
-  gap: 22px;
-  align-items: center;
-  border: 5px solid var(--gold);
-  border-radius: 20px;
-  background: var(--surface);
-  color: var(--ink);
-  text-decoration: none;
-  pointer-events: auto;
+.half > :deep(ol) {
+  font-size: 30px;
+  list-style: none;
+  counter-reset: line;
 }
-.audit-link {
+.half > :deep(ol > li) {
+  margin-left: 0;
+  padding-left: 64px;
+  line-height: 1.25;
+  counter-increment: line;
+}
+.half > :deep(ol > li + li) {
+  margin-top: 30px;
+}
+.half > :deep(ol > li::before) {
+  content: counter(line);
   position: absolute;
-  bottom: 8px;
-  padding: 0 12px;
-  text-align: center;
-  border: 3px solid var(--ink);
-  border-radius: 12px;
-  background: var(--surface);
-  font-size: 24px;
-  font-weight: 700;
-  pointer-events: auto;
-}
-.qr {
-  flex: none;
-  width: 190px;
-}
-.words {
-  display: flex;
-  flex-direction: column;
-  gap: 10px;
-  text-align: center;
-}
-strong {
-  font-size: 68px;
-  white-space: nowrap;
-  line-height: 1;
-  letter-spacing: -1px;
-}
-.words > span {
+  top: -4px;
+  left: 0;
+  width: 46px;
+  border-radius: 50%;
+  background: var(--ink);
+  color: var(--paper);
   font-size: 26px;
+  font-weight: 700;
+  line-height: 46px;
+  text-align: center;
+}
+.codes {
+  display: grid;
+  flex: none;
+  place-content: center;
+  gap: 6px;
+  width: 230px;
+}
+.codes a {
+  display: grid;
+  justify-items: center;
+  color: var(--ink);
+  font-size: 19px;
   line-height: 1.15;
+  text-align: center;
+  text-decoration: none;
   overflow-wrap: anywhere;
 }
-:root.pointer-active .feedback {
-  display: none;
+strong {
+  font-size: 26px;
 }
-/* In print, leave room for the run's QR code column. */
-.print-links .poster {
-  right: 116px;
-}
-.print-links .card {
-  scale: 0.85;
-}
-:root.pointer-active .poster {
-  background: none;
-  align-items: start;
-  justify-content: end;
-}
-:root.pointer-active .card {
-  scale: 0.5;
-  transform-origin: top right;
+.several .qr {
+  width: 136px;
 }
 </style>

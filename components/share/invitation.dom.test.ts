@@ -1,4 +1,4 @@
-/** Tests the overlay at the end of the talk that invites the audience to try the lab page's puzzles (challenges). */
+/** Tests the links and QR codes at the end of the talk. */
 import { flushPromises, mount } from '@vue/test-utils'
 import { afterEach, expect, it } from 'vitest'
 import { clicks, frontmatter } from '../../test-support/slidev-client.ts'
@@ -10,8 +10,8 @@ afterEach(() => {
   delete deckConfig.themeConfig
 })
 
-async function mountAtClick(publicUrl: string, click: number) {
-  deckConfig.themeConfig = { publicUrl }
+async function mountAtClick(publicUrl: string, click: number, feedbackUrl = '') {
+  deckConfig.themeConfig = { publicUrl, feedbackUrl }
   Object.assign(frontmatter, { scenario: 'third-zone', clicks: 3 })
   clicks.value = click
   const page = mount(Invitation, { slots: { default: 'the run' } })
@@ -32,6 +32,11 @@ it('links to the local lab, without a QR code, when there is no public URL', asy
   expect(link.text()).toContain('Cassez-le')
   expect(link.find('svg.qr').exists()).toBe(false)
   await expect.poll(() => link.attributes('href')).toBe('/labo#defis')
+})
+
+it('shows the feedback form’s code even without a public URL', async () => {
+  const page = await mountAtClick('', 3, 'https://exemple.org/avis')
+  expect(page.findAll('.codes a').map(link => link.attributes('href'))).toEqual(['https://exemple.org/avis'])
 })
 
 it('is hidden before the last click', async () => {

@@ -3,6 +3,7 @@ title: Un déploiement, jusqu’au quorum
 extends: ../commun/etcd-boutique.yaml
 
 description:
+  drawLogs: true
   # Slow enough for the entry to be visibly on its way to m3 when it commits.
   links: [{ between: [A, B], latency: 3.5ms }]
   clients: [{ name: kubectl, site: B, endpoints: [m3] }]
@@ -11,24 +12,20 @@ story:
   - event: role-changed
     where: { to: leader }
     plus: 550ms
+    act: { type: write, client: kubectl, key: port, value: "443" }
+  - plus: 50ms
     act: { type: write, client: kubectl, key: image, value: v1 }
   - event: request-ended
     where: { outcome: ok }
     plus: 20ms
-    cue: "La boutique tourne en v1. Depuis B, on va déployer la v2."
+    cue: "Chaque membre tient un journal : les mêmes lignes, dans le même ordre."
 
   - plus: 50ms
     act: { type: write, client: kubectl, key: image, value: v2 }
-  - event: message-sent
-    where: { message: MsgProp }
-    plus: 700µs
-    cue: "m3 n’est pas leader : il transmet la demande à m1."
-    focus: [m3]
-
   - event: appended
     where: { member: m1 }
     plus: 150µs
-    cue: "m1 l’ajoute à son journal : une seule copie, rien n’est commité."
+    cue: "Le leader ajoute la v2 à son journal : une seule copie, rien n’est acquis."
     focus: [m1]
 
   - event: committed
@@ -41,5 +38,5 @@ story:
   - event: request-ended
     where: { outcome: ok }
     plus: 20ms
-    cue: "m3 l’apprend ensuite : kubectl reçoit « OK » et rend la main."
-    focus: [kubectl]
+    cue: "m3 la reçoit à son tour, et kubectl rend la main."
+    focus: [m3, kubectl]

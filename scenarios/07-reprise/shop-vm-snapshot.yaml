@@ -1,18 +1,20 @@
-# One member is rolled back to a VM snapshot, panics, and is replaced. Sources: etcd 3.6, “Disaster recovery” and
-# “Runtime reconfiguration”; Kubernetes, “Restoring an etcd cluster”.
-title: "Une VM revenue en arrière : panique, puis réparation"
+# One member is rolled back to a VM snapshot, and panics because the leader remembers what it had acknowledged. After a
+# change of leader it would catch up silently. Source: etcd 3.6, “Disaster recovery”.
+title: "Une VM revenue en arrière : le membre panique"
 extends: ../commun/etcd-boutique.yaml
 
 description:
+  drawLogs: true
   clients: { ops: { site: B, endpoints: [m1] } }
 
 story:
   - event: role-changed
     where: { to: leader }
     plus: 550ms
+    act: { type: write, client: kubectl, key: port, value: "443" }
+  - plus: 50ms
     act: { type: write, client: kubectl, key: image, value: v1 }
-  # etcd refuses membership changes until its members have been connected for 5 s.
-  - plus: 5.6s
+  - plus: 50ms
     act: { type: write, client: kubectl, key: image, value: v2 }
   - event: request-ended
     where: { outcome: ok }
@@ -25,7 +27,7 @@ story:
   - plus: 50ms
     act: { type: roll-back-disk, member: m3, entries: 1 }
   - plus: 20ms
-    cue: "On remet le snapshot : m3 a oublié une écriture qu’il avait confirmée."
+    cue: "On remet le snapshot : m3 a oublié une ligne qu’il avait confirmée."
     focus: [m3]
 
   - plus: 50ms
@@ -33,39 +35,10 @@ story:
   - event: panicked
     where: { member: m3 }
     plus: 20ms
-    cue: "Le leader lui parle d’une entrée qu’il n’a plus : m3 panique."
+    cue: "Le leader compte sur cette ligne, qui n’y est plus : m3 panique."
     focus: [m3]
     bet:
       question: "m3 redémarre : que fait-il ?"
       answers:
-        - { text: Il rattrape, event: applied, where: { member: m3, index: 3 } }
+        - { text: Il rattrape, event: applied, where: { member: m3, index: 4 } }
         - { text: Il panique, event: panicked }
-
-  - plus: 50ms
-    act: { type: ask, client: ops, call: { kind: member-remove, name: m3 } }
-  - event: request-ended
-    where: { outcome: ok }
-    plus: 20ms
-    cue: "Pour réparer, on le retire d’abord du cluster."
-    focus: [m3]
-
-  - plus: 50ms
-    act: { type: wipe-disk, member: m3 }
-  - plus: 20ms
-    cue: "Ensuite seulement, on vide son disque."
-    focus: [m3]
-
-  - plus: 50ms
-    act: { type: etcdctl, client: ops, line: "etcdctl --endpoints=m1:2379 member add m3 --peer-urls=http://m3:2380" }
-  - event: command-ended
-    plus: 20ms
-    cue: "On le déclare de nouveau, comme un membre neuf."
-    focus: [m3]
-
-  - plus: 50ms
-    act: { type: etcdctl, client: ops, line: etcd --name m3 --initial-cluster-state existing }
-  - event: applied
-    where: { member: m3 }
-    plus: 50ms
-    cue: "Il démarre, et reçoit tout du leader."
-    focus: [m3]

@@ -39,7 +39,3 @@ story:
     plus: 500ms
     cue: "Onze heures : la mise en production est passée."
     focus: [kubectl]
-
-  - plus: 30s
-    cue: "Tout est en service. À vous, maintenant : cassez-le."
-    focus: [clients]

@@ -29,6 +29,9 @@ const TALLY_HEIGHT = 92
 
 const clientRequest = computed(() => latestClientRequest(view, focus))
 const lines = stableComputed(() => terminalLines(view, clientRequest.value))
+/** Under the logs, the terminal has a single line. */
+const joinedLine = computed(() => ({ ...lines.value[0], text: lines.value.map(({ text }) => text.trim()).join(' ') }))
+const hasOneLine = computed(() => layout.hasLogs && layout.width === CANVAS.width)
 const tally = stableComputed(() => tallyOf(view, focus, clientRequest.value?.request.member))
 const consequence = stableComputed(() =>
   half ? consistencyOf(view) : consequenceOf(view, clientRequest.value?.request),
@@ -42,13 +45,15 @@ const lostWrite = computed(() => {
   const { client, request } = clientRequest.value
   if (!request.lost || !focus?.includes(client.name)) return null
   const { x, y, shape, scale } = layout.members[request.member]
-  return { request, y: footerCentre.value.y, from: { x, y: y + (shape.valueY + 34) * scale } }
+  const from = layout.hasLogs ? undefined : { x, y: y + (shape.valueY + 34) * scale }
+  return { request, y: footerCentre.value.y, from }
 })
 </script>
 
 <template>
   <g class="footer" aria-hidden="true">
     <LostWrite v-if="lostWrite" v-bind="lostWrite" />
+    <KitTerminal v-else-if="hasOneLine" :box="layout.footer" :lines="[joinedLine]" />
     <KitText
       v-else-if="half"
       class="consequence"

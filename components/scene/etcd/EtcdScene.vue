@@ -20,9 +20,11 @@ import EtcdFooter from './EtcdFooter.vue'
 import EtcdMessage from './EtcdMessage.vue'
 import { placeMessages } from './flights.ts'
 import { layoutOf, placementOf } from './layout.ts'
+import { logLinesOf } from './log-lines.ts'
 import { memberStatuses } from './member-status.ts'
 import MemberCut from './MemberCut.vue'
 import MemberDetail from './MemberDetail.vue'
+import MemberLog from './MemberLog.vue'
 import MemberNode from './MemberNode.vue'
 import { isSiteLost } from './labels.ts'
 import type { Target } from './target.ts'
@@ -54,6 +56,7 @@ const openMenu = createMenuOpener<Target>(emit, layout)
 
 const statuses = stableItems(() => memberStatuses(view, at, focus))
 const detailedMembers = stableItems(() => (format.value === 'detail' ? view.members : []))
+const logs = stableItems(() => (layout.value.hasLogs ? logLinesOf(view) : []))
 const clients = stableItems(() => view.clients)
 // Whether the cluster can commit writes, and since when.
 const served = stableComputed(() => ({ can: view.served.can, since: view.served.since }))
@@ -136,9 +139,18 @@ function crossesCutSiteLink({ from, to }: LinkEnds): boolean {
         :term="clients.length === 0 && format !== 'detail' ? view.members[i].term : undefined"
         :timer="electionTimerProgress(view.members[i])"
         :place="layout.members[name]"
-        :highlight="focus?.includes(name)"
+        :has-log="layout.hasLogs"
+        :highlight="!layout.hasLogs && focus?.includes(name)"
         :interactive="interactive && !half"
         @open="openMenu({ kind: 'member', name }, layout.members[name])"
+      />
+      <MemberLog
+        v-if="logs[i]"
+        :lines="logs[i]"
+        :place="layout.members[name]"
+        :is-shorter="logs.some(other => other.length > logs[i].length)"
+        :voter-count="view.voters.length"
+        :highlight="focus?.includes(name)"
       />
       <MemberDetail v-if="detailedMembers[i]" :member="detailedMembers[i]" :place="layout.members[name]" />
     </g>

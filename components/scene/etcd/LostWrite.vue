@@ -7,13 +7,14 @@ import KitText from '../kit/KitText.vue'
 import type { Point } from '../kit/layout.ts'
 import { formatKeyValue } from './labels.ts'
 
-/** `y` is the middle of the footer, and `from` a point under the member that received the write. */
-defineProps<{ request: RequestView; y: number; from: Point }>()
+/** `y` is the middle of the footer, and `from` a point under the write's member. A low footer has no `from`. */
+defineProps<{ request: RequestView; y: number; from?: Point }>()
 </script>
 
 <template>
   <g class="lost-write">
     <path
+      v-if="from"
       :d="`M${from.x} ${from.y}C${from.x} ${y - 40} 250 ${y - 110} 250 ${y - 40}`"
       fill="none"
       stroke="var(--bad)"
@@ -21,9 +22,18 @@ defineProps<{ request: RequestView; y: number; from: Point }>()
       stroke-linecap="round"
       stroke-dasharray="3 11"
     />
-    <KitChip :text="formatKeyValue(request.label)" :x="270" :y="y - 6" :size="52" :width="430" tone="bad" mono struck />
-    <KitText text="perdue" :x="660" :y="y - 8" :size="88" tone="bad" />
-    <KitIcon name="user" :x="880" :y="y" :size="76" />
+    <KitChip
+      :text="formatKeyValue(request.label)"
+      :x="270"
+      :y="y - 6"
+      :size="from ? 52 : 34"
+      :width="430"
+      tone="bad"
+      mono
+      struck
+    />
+    <KitText text="perdue" :x="660" :y="y - 8" :size="from ? 88 : 68" tone="bad" />
+    <KitIcon name="user" :x="880" :y="y" :size="from ? 76 : 60" />
     <KitText
       :text="request.outcome === 'ok' ? 'avait pourtant reçu « OK »' : 'n’a jamais reçu de « OK »'"
       :x="934"

@@ -21,6 +21,8 @@ const { status, place } = defineProps<{
   timer?: number
   /** Shown in place of the value, in a scenario without writes. */
   term?: number
+  /** Its log is drawn in place of the value. */
+  hasLog?: boolean
 }>()
 const emit = defineEmits<{ open: [] }>()
 
@@ -104,7 +106,7 @@ const remark = computed(() => (status.isWiped ? 'aucune donnée' : status.value 
       />
       <KitDisk v-if="status.isWiped" :y="place.shape.valueY + 2" :size="radius * 1.1" wiped />
       <KitChip
-        v-else-if="status.value"
+        v-else-if="status.value && !hasLog"
         class="value"
         :text="status.value.text"
         :y="place.shape.valueY"

@@ -12,6 +12,7 @@ export interface Placement {
   readonly sites: readonly string[]
   readonly members: readonly SiteOccupant[]
   readonly clients: readonly SiteOccupant[]
+  readonly drawLogs?: boolean
 }
 
 /** `detail`: the lab page, with terms and logs. `portrait`: a phone. `half`: one of two scenes on a slide. */
@@ -22,6 +23,8 @@ const FULL_SHAPE = { radius: 48, centreY: 100, stateY: 78, valueY: 122, height: 
 const COMPACT_SHAPE = { radius: 36, centreY: 76, stateY: 62, valueY: 101, height: 198, compact: true }
 /** Without clients nothing is written, so the circle takes the value's room. */
 const LARGE_SHAPE = { ...FULL_SHAPE, radius: 64, centreY: 126, stateY: 94, valueY: 126 }
+/** `valueY` is that of the log's first line. */
+const LOG_SHAPE = { ...COMPACT_SHAPE, centreY: 68, stateY: 58, valueY: 98, height: 320 }
 const SHAPES = {
   slide: FULL_SHAPE,
   detail: { ...FULL_SHAPE, height: 350 },
@@ -47,6 +50,8 @@ export interface ClientPlace extends Point {
 }
 
 export interface Layout extends SceneLayout {
+  /** The logs take the room of each member's value, and of most of the footer. */
+  readonly hasLogs: boolean
   readonly members: Readonly<Record<string, MemberPlace>>
   readonly clients: Readonly<Record<string, ClientPlace>>
 }
@@ -56,15 +61,20 @@ const CLIENT_COLUMN = { width: 136, height: 134 }
 const CLIENT_ROW = { width: 160, height: 84 }
 const HALF_WIDTH_OPTIONS = { canvas: { width: 568, height: 452 }, gap: 36, footer: 56, commandWidth: 0 }
 
-export function placementOf({ sites, members, clients }: Placement): Placement {
+export function placementOf({ sites, members, clients, drawLogs }: Placement): Placement {
   const nameAndSite = ({ name, site }: SiteOccupant) => ({ name, site })
-  return { sites, members: members.map(nameAndSite), clients: clients.map(nameAndSite) }
+  return { sites, members: members.map(nameAndSite), clients: clients.map(nameAndSite), drawLogs }
 }
 
 export function layoutOf(placement: Placement, format: Format = 'slide'): Layout {
-  const shape = format === 'slide' && placement.clients.length === 0 ? LARGE_SHAPE : SHAPES[format]
   const portrait = format === 'portrait'
   const hasClientsBelow = format === 'detail' || format === 'half'
+  const hasLogs = placement.drawLogs === true && placement.clients.length > 0 && !hasClientsBelow
+  const shape = hasLogs
+    ? LOG_SHAPE
+    : format === 'slide' && placement.clients.length === 0
+      ? LARGE_SHAPE
+      : SHAPES[format]
   const membersIn = (site: string) => placement.members.filter(m => m.site === site)
   const clientsIn = (site: string) => placement.clients.filter(c => c.site === site)
   const clientsHeight = hasClientsBelow && placement.clients.length > 0 ? CLIENT_ROW.height : 0
@@ -79,6 +89,7 @@ export function layoutOf(placement: Placement, format: Format = 'slide'): Layout
       return format === 'detail' ? shape.height + clientsHeight : 0
     },
     ...(placement.clients.length === 0 && { commandWidth: 0 }),
+    ...(hasLogs && { footer: 64 }),
     ...(portrait && { footer: 104 }),
     ...(format === 'half' && HALF_WIDTH_OPTIONS),
   })
@@ -106,7 +117,7 @@ export function layoutOf(placement: Placement, format: Format = 'slide'): Layout
       clients.push([name, { ...icon, cell, scale, inline: isRow }])
     }
   }
-  return { ...scene, members: Object.fromEntries(members), clients: Object.fromEntries(clients) }
+  return { ...scene, hasLogs, members: Object.fromEntries(members), clients: Object.fromEntries(clients) }
 }
 
 function splitRows(box: Box, height: number): [rest: Box, row: Box] {

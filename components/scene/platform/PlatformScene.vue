@@ -18,6 +18,8 @@ import PlatformFlows from './PlatformFlows.vue'
 import PlatformFooter from './PlatformFooter.vue'
 import PlatformSite from './PlatformSite.vue'
 import PlatformVm from './PlatformVm.vue'
+import StorageScene from './StorageScene.vue'
+import { isAboutStorage } from './storage-sides.ts'
 import SceneFrame from '../SceneFrame.vue'
 
 const { view, at, focus, portrait = false, detail = false } = defineProps<SceneProps & { view: PlatformView }>()
@@ -53,7 +55,12 @@ const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
 </script>
 
 <template>
-  <SceneFrame :layout="layout" :portrait="portrait" label="La plateforme, ses sites et ses clients">
+  <StorageScene
+    v-if="isAboutStorage(view)"
+    v-bind="{ view, at, focus, portrait, interactive }"
+    @open="(...args) => emit('open', ...args)"
+  />
+  <SceneFrame v-else :layout="layout" :portrait="portrait" label="La plateforme, ses sites et ses clients">
     <KitLink
       v-for="link in links"
       :key="linkName(link)"

@@ -159,6 +159,7 @@ export const descriptionSchema = fields({
     LIMITS.clients,
   ),
   settings: v.optional(rejectArrays(settingsSchema)),
+  drawLogs: v.optional(v.boolean('est vrai ou faux')),
 })
 
 export function validateDescription(candidate: unknown): string | null {

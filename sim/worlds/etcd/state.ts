@@ -314,6 +314,7 @@ export interface OperatorCommand {
 
 export interface EtcdState {
   readonly settings: EtcdSettings
+  readonly drawLogs: boolean
   readonly rules: VersionRules
   readonly network: Network
   readonly members: Member[]

@@ -125,6 +125,7 @@ function build(description: EtcdDescription, kernel: Kernel): EtcdState {
   }))
   const state: EtcdState = {
     settings,
+    drawLogs: description.drawLogs === true,
     rules,
     clusters,
     tokens,

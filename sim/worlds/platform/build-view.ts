@@ -16,6 +16,7 @@ import {
   isRunning,
   siteOf,
   vmOfNode,
+  isStretchedStorageAvailable,
 } from './reachability.ts'
 import { majorityOf } from './rules.ts'
 import { findReadyContainer } from './services.ts'
@@ -48,6 +49,7 @@ export function view(state: PlatformState, kernel: Kernel): PlatformView {
       name,
       lost: state.isSiteLost[i],
       witness: name === description.storage?.witness,
+      hasStretchedStorage: isStretchedStorageAvailable(state, i),
     })),
     links: sites.flatMap((from, a) =>
       sites.slice(a + 1).map((to, i) => ({ from, to, cut: state.linkCuts[a * sites.length + a + 1 + i] === 1 })),

@@ -10,6 +10,8 @@ export interface SiteView {
   readonly name: string
   readonly lost: boolean
   readonly witness: boolean
+  /** Its hosts can read and write the stretched storage. */
+  readonly hasStretchedStorage: boolean
 }
 export interface LinkView {
   readonly from: string

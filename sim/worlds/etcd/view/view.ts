@@ -141,6 +141,7 @@ export interface EtcdView {
    * measured time, µs. See `clients/availability.ts`.
    */
   readonly served: { readonly can: boolean; readonly since: number; readonly could: number; readonly of: number }
+  readonly drawLogs?: true
 }
 
 const MAX_LOG_CELLS = 8
@@ -175,6 +176,7 @@ export function view(state: EtcdState, kernel: Kernel): EtcdView {
       could: availableDuration,
       of: measuredDuration,
     },
+    ...(state.drawLogs && { drawLogs: true as const }),
   }
 }
 

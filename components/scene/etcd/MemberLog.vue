@@ -1,0 +1,69 @@
+<script setup lang="ts">
+/** The end of a member's Raft log, oldest line first, with the state of its last line. */
+import { computed } from 'vue'
+import KitText from '../kit/KitText.vue'
+import { fillOf, inkOf } from '../kit/tones.ts'
+import type { MemberPlace } from './layout.ts'
+import type { LogLine } from './log-lines.ts'
+
+const { lines, place, voterCount, isShorter } = defineProps<{
+  lines: readonly LogLine[]
+  place: MemberPlace
+  voterCount: number
+  /** Another log has more lines, so this one's last line is not the one to comment on. */
+  isShorter: boolean
+  highlight?: boolean
+}>()
+
+const LINE_HEIGHT = 40
+const LINE_SPACING = 46
+const TONES = { committed: 'good', uncommitted: 'warning', conflicting: 'bad', forgotten: 'bad' } as const
+
+const width = computed(() => Math.min(250, place.cell.width / place.scale - 24))
+const yOf = (row: number) => place.shape.valueY + row * LINE_SPACING
+const boxOf = (row: number) => ({
+  x: -width.value / 2,
+  y: yOf(row) - LINE_HEIGHT / 2,
+  width: width.value,
+  height: LINE_HEIGHT,
+  rx: 8,
+})
+const remark = computed(() => {
+  const last = lines.at(-1)
+  if (!last || isShorter) return null
+  const copies = `${last.copies} ${last.copies > 1 ? 'copies' : 'copie'} sur ${voterCount}`
+  const text = { committed: 'commitée', uncommitted: copies, conflicting: copies, forgotten: 'oubliée' }[last.state]
+  return { text, tone: TONES[last.state], y: yOf(lines.length) - 4 }
+})
+</script>
+
+<template>
+  <g class="log" :transform="`translate(${place.x} ${place.y}) scale(${place.scale})`" aria-hidden="true">
+    <rect
+      v-if="highlight && lines.length > 0"
+      v-bind="boxOf(lines.length - 1)"
+      fill="none"
+      stroke="var(--gold)"
+      stroke-width="14"
+    />
+    <g v-for="({ text, state }, row) in lines" :key="row" :class="state">
+      <rect
+        v-bind="boxOf(row)"
+        :fill="state === 'committed' ? fillOf('good') : 'var(--surface)'"
+        :stroke="state === 'committed' ? 'none' : inkOf(TONES[state])"
+        stroke-width="3"
+        :stroke-dasharray="TONES[state] === 'bad' ? '8 6' : undefined"
+      />
+      <KitText
+        v-if="state !== 'forgotten'"
+        :text="text"
+        :y="yOf(row)"
+        :size="26"
+        :width="width - 8"
+        :tone="state === 'committed' ? 'white' : TONES[state]"
+        mono
+      />
+    </g>
+    <KitText v-if="remark" v-bind="remark" :size="24" :width="width" />
+  </g>
+</template>

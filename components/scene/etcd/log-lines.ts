@@ -1,0 +1,45 @@
+/** Aligns the last writes of every member's Raft log, so that a missing or conflicting one stands out. */
+import type { EtcdView, LogCell, MemberView } from '../../../sim/worlds/etcd/view/view.ts'
+import { formatKeyValue } from './labels.ts'
+
+const LOG_LINE_COUNT = 3
+
+export interface LogLine {
+  readonly text: string
+  /**
+   * `conflicting`: another member has committed a different entry at its index, so it will be overwritten. `forgotten`:
+   * the others have committed it, and this member's disk was rolled back to before it.
+   */
+  readonly state: 'committed' | 'uncommitted' | 'conflicting' | 'forgotten'
+  /** Members that hold it. */
+  readonly copies: number
+}
+
+/** One list per member. Entries that write no key, such as the one that opens a term, are left out. */
+export function logLinesOf({ members }: Pick<EtcdView, 'members'>): LogLine[][] {
+  const writesOf = ({ log }: MemberView) => log.filter(entry => entry.write)
+  const firstIndex = Math.max(...members.map(member => writesOf(member).at(-LOG_LINE_COUNT)?.index ?? 0))
+  const shownWritesOf = (member: MemberView) => writesOf(member).filter(({ index }) => index >= firstIndex)
+  const entriesAt = ({ index }: LogCell) => members.flatMap(({ log }) => log.filter(entry => entry.index === index))
+  const lineOf = (entry: LogCell, state: LogLine['state']): LogLine => ({
+    text: formatKeyValue(entry.label),
+    state,
+    copies: entriesAt(entry).filter(({ term }) => term === entry.term).length,
+  })
+  const stateOf = (entry: LogCell) => {
+    if (entry.committed) return 'committed'
+    return entriesAt(entry).some(other => other.committed && other.term !== entry.term) ? 'conflicting' : 'uncommitted'
+  }
+  const [mostAdvanced] = members.toSorted((a, b) => b.commit - a.commit)
+  return members.map(member => {
+    // A member that panics has found its log shorter than what it had acknowledged.
+    const hasOldDisk = member.diskChange?.kind === 'rolled-back' || member.panic !== undefined
+    const forgotten = shownWritesOf(mostAdvanced).filter(
+      ({ index, committed }) => hasOldDisk && committed && index > member.lastIndex,
+    )
+    return [
+      ...shownWritesOf(member).map(entry => lineOf(entry, stateOf(entry))),
+      ...forgotten.map(entry => lineOf(entry, 'forgotten')),
+    ].slice(0, LOG_LINE_COUNT)
+  })
+}

@@ -1,0 +1,62 @@
+<script setup lang="ts">
+/** Draws stretched storage on its own: what each side knows, the votes that it gathers, and whether it may write. */
+import { computed } from 'vue'
+import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
+import KitChip from '../kit/KitChip.vue'
+import KitLabelledIcon from '../kit/KitLabelledIcon.vue'
+import KitSiteMap from '../kit/KitSiteMap.vue'
+import KitTally from '../kit/KitTally.vue'
+import KitText from '../kit/KitText.vue'
+import { centreOf, interiorOf, sceneLayout } from '../kit/layout.ts'
+import type { SceneProps } from '../kit/props.ts'
+import { createMenuOpener } from '../pressable.ts'
+import SceneFrame from '../SceneFrame.vue'
+import type { Target } from './menu-items.ts'
+import { storageSidesOf } from './storage-sides.ts'
+
+const { view, portrait = false } = defineProps<SceneProps & { view: PlatformView }>()
+const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
+
+const sides = computed(() => storageSidesOf(view))
+const witness = computed(() => view.sites.find(site => site.witness))
+const layout = computed(() =>
+  sceneLayout(
+    view.sites.map(({ name }) => name),
+    { portrait, footer: 0, heightOf: site => (site === witness.value?.name ? 210 : 340) },
+  ),
+)
+const openMenu = createMenuOpener<Target>(emit, layout)
+const centreOfSite = (site: string) => centreOf(interiorOf(layout.value.sites[site]))
+const chosenSide = computed(() => sides.value.find(({ isAlone, canWrite }) => isAlone && canWrite))
+</script>
+
+<template>
+  <SceneFrame :layout="layout" :portrait="portrait" label="Le stockage étiré et son témoin">
+    <KitSiteMap v-bind="{ layout, focus, interactive }" :sites="view.sites" :links="view.links" @open="openMenu" />
+    <g
+      v-for="{ name, peer, isAlone, votes, canWrite } in sides"
+      :key="name"
+      :transform="`translate(${centreOfSite(name).x} ${centreOfSite(name).y})`"
+      aria-hidden="true"
+      pointer-events="none"
+    >
+      <KitChip v-if="isAlone" :text="`${peer} est mort ? Ou le lien ?`" :y="-146" :size="28" tone="ink" hollow round />
+      <KitLabelledIcon icon="hard-drive" :y="-58" :size="110" :tone="canWrite ? 'good' : 'bad'" />
+      <KitText :text="canWrite ? 'écrit' : 'n’écrit plus'" :y="22" :size="44" :tone="canWrite ? 'good' : 'bad'" />
+      <KitTally :votes="votes" :total="view.sites.length" :y="122" :width="300" />
+    </g>
+    <g v-if="witness" :class="{ 'on-dark': witness.lost }" aria-hidden="true" pointer-events="none">
+      <KitLabelledIcon
+        icon="scales"
+        :x="centreOfSite(witness.name).x"
+        :y="centreOfSite(witness.name).y - 42"
+        :size="100"
+        label="témoin"
+        :lost="witness.lost"
+        :highlight="chosenSide !== undefined"
+      >
+        <KitChip v-if="chosenSide" :text="`vote pour ${chosenSide.name}`" :y="126" tone="gold" round />
+      </KitLabelledIcon>
+    </g>
+  </SceneFrame>
+</template>
