@@ -11,7 +11,7 @@ description:
 
 story:
   - plus: 25s
-    cue: "Trois zones, et un pod de la boutique sur chaque site."
+    cue: "La boutique a un pod sur A, et un sur B."
 
   - plus: 5.05s
     act: { type: lose-site, site: A }

@@ -4,8 +4,7 @@
  * it runs the active controller manager. An application VM is a card with a shop icon.
  */
 import { computed } from 'vue'
-import type { MemberView } from '../../../sim/worlds/platform/store.ts'
-import type { VmView } from '../../../sim/worlds/platform/view.ts'
+import type { MemberView, VmView } from '../../../sim/worlds/platform/view.ts'
 import { centreOf, inset } from '../kit/layout.ts'
 import type { Box } from '../kit/layout.ts'
 import { splitTop } from './layout.ts'

@@ -2,8 +2,14 @@
  * French labels and screen reader descriptions for the platform scene. The platform is the simulated Kubernetes cluster
  * with its VMs and hypervisors.
  */
-import type { MemberView } from '../../../sim/worlds/platform/store.ts'
-import type { NodeView, PlatformView, PodView, ServiceView, VmView } from '../../../sim/worlds/platform/view.ts'
+import type {
+  MemberView,
+  NodeView,
+  PlatformView,
+  PodView,
+  ServiceView,
+  VmView,
+} from '../../../sim/worlds/platform/view.ts'
 import { spanText } from '../../../composables/times.ts'
 
 export const secondsText = (micros: number) => spanText(micros - (micros % 1_000_000))

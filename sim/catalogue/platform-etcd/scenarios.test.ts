@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest'
 import { platformEtcd } from '../../worlds/platform-etcd/world.ts'
-import type { PlatformEtcdState } from '../../worlds/platform-etcd/world.ts'
+import type { PlatformEtcdState } from '../../worlds/platform-etcd/sync.ts'
 import type { PlatformView } from '../../worlds/platform/view.ts'
 import { rowOf } from '../../run/rows.ts'
 import { frameAt, openRun, playStory } from '../../run/run.ts'

@@ -9,7 +9,7 @@ import type { Engine } from '../../kernel/world.ts'
 import { majorityOf } from '../../raft/index.ts'
 import type { FuzzCase } from './fuzz-case.ts'
 import { platformEtcd } from './world.ts'
-import type { PlatformEtcdState } from './world.ts'
+import type { PlatformEtcdState } from './sync.ts'
 
 /** Covers failure detection, a boot, an election and a Lease renewal with a margin, µs. */
 const RECOVERY_TIME = 45_000_000

@@ -5,123 +5,60 @@
  */
 import { startClient, stopClient } from '../etcd/clients/client-process.ts'
 import { sendRequest } from '../etcd/clients/client.ts'
-import { canAcknowledgeWritesVia } from '../etcd/clients/availability.ts'
 import { REQUEST_LIMIT } from '../etcd/actions.ts'
-import { imageOf, restoreDiskImage, startMember } from '../etcd/member/datadir.ts'
+import { restoreDiskImage, startMember } from '../etcd/member/datadir.ts'
 import type { DiskImage } from '../etcd/member/datadir.ts'
-import { Code } from '../etcd/events/index.ts'
+import { crash } from '../etcd/member/exit.ts'
 import type { EtcdState, Member } from '../etcd/state.ts'
 import { etcd } from '../etcd/world.ts'
-import { moveEndpoint, setSiteCut } from '../../kernel/network.ts'
+import { moveEndpoint } from '../../kernel/network.ts'
+import type { Kernel } from '../../kernel/world.ts'
 import { majorityOf, Role } from '../../raft/index.ts'
-import type { ControlPlaneStore, StoreView } from '../platform/store.ts'
-import { crash } from '../etcd/member/exit.ts'
+import { controlPlanes, siteOf } from '../platform/reachability.ts'
+import type { PlatformState } from '../platform/state.ts'
+import type { StoreView } from '../platform/view.ts'
 
-/** The on-screen event log shows etcd's elections and restarts, not its messages. */
-const NARRATED_EVENTS = new Set([
-  Code.RoleChanged,
-  Code.VoteGranted,
-  Code.VoteRefused,
-  Code.Panicked,
-  Code.DataChanged,
-  Code.Started,
-])
-const PACED_EVENTS = new Set([Code.RoleChanged, Code.Panicked])
-/** The only etcd faults marked on the timeline; the platform already marks lost VMs and links. */
-const MEMBER_STOP_EVENTS = new Set([Code.Stopped, Code.Panicked])
-
-const REGISTRY = '/registry'
-
-export const store: ControlPlaneStore<EtcdState, DiskImage> = {
-  id: 'etcd',
-  messageSentEvent: 'message-sent',
-  // etcd recommends at most seven; two more are allowed for experiments.
-  maxMembers: 9,
-  group: { id: 'etcd', title: 'etcd' },
-  eventTypes: etcd.eventTypes,
-  valueLabels: etcd.valueLabels,
-  handle: etcd.handle,
-  slowMotionOf: (code, fields) => (PACED_EVENTS.has(code) ? etcd.slowMotionOf(code, fields) : null),
-  importance: (code, fields) => (NARRATED_EVENTS.has(code) ? etcd.importance(code, fields) : 0),
-  narrate: (state, code, fields) => (NARRATED_EVENTS.has(code) ? etcd.narrate(state, code, fields) : null),
-  // A landmark is a mark on the timeline. etcd's repairs and client requests ('asked', 'ended') get none.
-  landmark: (state, code, fields) => {
-    const mark = etcd.landmark(state, code, fields)
-    return mark === null ||
-      mark.kind === 'repair' ||
-      mark.kind === 'asked' ||
-      mark.kind === 'ended' ||
-      (mark.kind === 'fault' && !MEMBER_STOP_EVENTS.has(code))
-      ? null
-      : mark
-  },
-  immutableProperties: etcd.immutableProperties,
-  modelLimits: {
-    modelled: 'etcd (un membre par control plane : votes, élections, réplication, disques remis)',
-    leftOut: 'le contenu des objets dans etcd, le kubelet qui relance un etcd arrêté en panique, la latence de l’API',
-  },
-  build(sites, placements, kernel) {
-    const siteName = (site: number) => sites[site]
-    return etcd.build(
-      {
-        sites: sites.map(name => ({ name })),
-        links: [],
-        members: placements.map(({ name, site }) => ({ name, site: siteName(site) })),
-        clients: placements.map(({ name, site }) => ({
-          name: `${name}/apiserver`,
-          site: siteName(site),
-          endpoints: [name],
-        })),
-      } as never,
-      kernel,
-    )
-  },
-  stop(state, kernel, memberIndex) {
-    stopClient(state, kernel, state.clients[memberIndex])
-    const member = state.members[memberIndex]
-    // A member that has panicked is already stopped.
-    if (member.node !== null) crash(state, kernel, member)
-  },
-  start(state, kernel, memberIndex, disk) {
-    if (disk !== null) restoreDiskImage(kernel, state.members[memberIndex], disk)
-    startMember(state, kernel, state.members[memberIndex])
-    startClient(state, kernel, state.clients[memberIndex])
-  },
-  forceNewCluster(state, kernel, memberIndex) {
-    const member = state.members[memberIndex]
-    if (member.node !== null) crash(state, kernel, member)
-    startMember(state, kernel, member, { forceNewCluster: true })
-  },
-  move(state, memberIndex, site) {
-    for (const endpoint of [memberIndex, state.clients[memberIndex].endpoint])
-      moveEndpoint(state.network, endpoint, site)
-  },
-  setCut: ({ network }, kernel, fromSite, toSite, cut) => setSiteCut(network, kernel.now, fromSite, toSite, cut),
-  imageOf: (state, memberIndex) => imageOf(state.members[memberIndex]),
-  canAcknowledgeWrite: (state, kernel, memberIndex) =>
-    canAcknowledgeWritesVia(state, kernel, state.members[memberIndex]),
-  knowsLeader: ({ members }, memberIndex) => (members[memberIndex].node?.lead ?? 0) !== 0,
-  // -1 unless the member leads and knows all committed entries, which it does once it has applied one from its own
-  // term (Raft paper, §8).
-  leaderRevisionOf({ members }, memberIndex) {
-    const {
-      node,
-      appliedTerm,
-      store: { revision },
-    } = members[memberIndex]
-    return node?.role === Role.Leader && appliedTerm === node.term ? revision : -1
-  },
-  appliedRevisionOf: ({ members }, memberIndex) => members[memberIndex].store.revision,
-  write(state, kernel, memberIndex) {
-    if (state.requests.length < REQUEST_LIMIT)
-      sendRequest(state, kernel, state.clients[memberIndex], {
-        kind: 'put',
-        key: REGISTRY,
-        value: String(state.requests.length + 1),
-      })
-  },
-  view: viewOf,
+export function buildStore(platform: PlatformState, kernel: Kernel): EtcdState {
+  const members = controlPlanes(platform).map(vm => ({ name: vm.name, site: platform.sites[siteOf(platform, vm)] }))
+  const clients = members.map(({ name, site }) => ({ name: `${name}/apiserver`, site, endpoints: [name] }))
+  return etcd.build({ sites: platform.sites.map(name => ({ name })), links: [], members, clients }, kernel)
 }
+
+export function stopControlPlane(state: EtcdState, kernel: Kernel, memberIndex: number): void {
+  stopClient(state, kernel, state.clients[memberIndex])
+  stopMember(state, kernel, state.members[memberIndex])
+}
+
+/** `disk` is a restored image, or null for the member's own disk. */
+export function startControlPlane(state: EtcdState, kernel: Kernel, memberIndex: number, disk: DiskImage | null): void {
+  if (disk !== null) restoreDiskImage(kernel, state.members[memberIndex], disk)
+  startMember(state, kernel, state.members[memberIndex])
+  startClient(state, kernel, state.clients[memberIndex])
+}
+
+export function forceNewCluster(state: EtcdState, kernel: Kernel, memberIndex: number): void {
+  stopMember(state, kernel, state.members[memberIndex])
+  startMember(state, kernel, state.members[memberIndex], { forceNewCluster: true })
+}
+
+/** A member that has panicked is already stopped. */
+function stopMember(state: EtcdState, kernel: Kernel, member: Member): void {
+  if (member.node !== null) crash(state, kernel, member)
+}
+
+export function moveControlPlane(state: EtcdState, memberIndex: number, site: number): void {
+  for (const endpoint of [memberIndex, state.clients[memberIndex].endpoint]) moveEndpoint(state.network, endpoint, site)
+}
+
+export function writeThrough(state: EtcdState, kernel: Kernel, memberIndex: number): void {
+  if (state.requests.length >= REQUEST_LIMIT) return
+  const value = String(state.requests.length + 1)
+  sendRequest(state, kernel, state.clients[memberIndex], { kind: 'put', key: '/registry', value })
+}
+
+/** -1 unless the member leads and has applied an entry of its term, and so all committed ones (Raft paper, §8). */
+export const leaderRevisionOf = ({ node, appliedTerm, store }: Member) =>
+  node?.role === Role.Leader && appliedTerm === node.term ? store.revision : -1
 
 const ROLES = {
   [Role.Follower]: 'follower',
@@ -130,7 +67,7 @@ const ROLES = {
   [Role.PreCandidate]: 'candidate',
 } as const
 
-function viewOf({ members, clients }: EtcdState): StoreView {
+export function storeViewOf({ members, clients }: EtcdState): StoreView {
   // A deposed leader may not know it yet, so take the one with the highest term.
   const leader = members
     .filter(m => m.node?.role === Role.Leader)

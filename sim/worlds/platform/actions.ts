@@ -23,7 +23,7 @@ import { forceDeletePod } from './kubernetes/pods.ts'
 import { enqueueAll } from './kubernetes/work-queue.ts'
 import { controlPlanes, isApiUp, isRunning, siteOf, isStretchedStorageAvailable } from './reachability.ts'
 import { VmPhase } from './state.ts'
-import type { PlatformState, Resource } from './state.ts'
+import type { PlatformState, Resource, Vm } from './state.ts'
 import { RemovalCause } from './enums.ts'
 
 export type PlatformAction =
@@ -34,7 +34,7 @@ export type PlatformAction =
   | { readonly type: 'cut' | 'heal'; readonly from: string; readonly to: string }
   /** Manually starts a VM from its replica, or from its backup after the restore delay. */
   | { readonly type: 'fail-over' | 'restore-backup'; readonly vm: string }
-  /** Restarts a control plane's etcd member as a cluster of one. `with-store.ts` carries it out. */
+  /** Restarts a control plane's etcd member as a cluster of one. `platform-etcd` carries it out. */
   | { readonly type: 'force-new-cluster'; readonly vm: string }
   /** Snapshots a running VM, or reverts to the snapshot, which requires the VM's own disk. */
   | { readonly type: 'snapshot' | 'revert-snapshot'; readonly vm: string }
@@ -87,17 +87,17 @@ export function act(state: PlatformState, kernel: Kernel, action: PlatformAction
     case 'heal':
       return changeLink(state, kernel, action)
     case 'fail-over':
-      return startFromCopy(state, kernel, action.vm, 'replica')
+      return withVm(state, action.vm, vm => startFromCopy(state, kernel, vm, 'replica'))
     case 'restore-backup':
-      return startFromCopy(state, kernel, action.vm, 'backup')
+      return withVm(state, action.vm, vm => startFromCopy(state, kernel, vm, 'backup'))
     case 'force-new-cluster':
       return checkSoleSurvivor(state, action.vm)
     case 'snapshot':
-      return takeSnapshot(state, kernel, action.vm)
+      return withVm(state, action.vm, vm => takeSnapshot(state, kernel, vm))
     case 'revert-snapshot':
-      return revertSnapshot(state, kernel, action.vm)
+      return withVm(state, action.vm, vm => revertSnapshot(state, kernel, vm))
     case 'migrate':
-      return moveVm(state, kernel, action.vm, action.host)
+      return withVm(state, action.vm, vm => moveVm(state, kernel, vm, action.host))
     case 'set-rate':
       return changeRequestRate(state, kernel, action.rate)
     case 'crash-pod':
@@ -114,6 +114,11 @@ export function act(state: PlatformState, kernel: Kernel, action: PlatformAction
     default:
       return refuse('unknown-action', (action as { type: string }).type)
   }
+}
+
+function withVm(state: PlatformState, name: string, apply: (vm: Vm) => Refusal | null): Refusal | null {
+  const vm = state.vms.find(candidate => candidate.name === name)
+  return vm === undefined ? refuse('unknown-vm', name) : apply(vm)
 }
 
 function changeSite(
@@ -201,20 +206,18 @@ function changeLink(
  * Without a simulated etcd (`state.store`), one control plane out of several cannot start from an old disk. `host` is
  * -1 if no host can boot the copy.
  */
-function startFromCopy(state: PlatformState, kernel: Kernel, name: string, kind: 'replica' | 'backup'): Refusal | null {
-  const vm = state.vms.find(candidate => candidate.name === name)
-  if (vm === undefined) return refuse('unknown-vm', name)
-  if (vm.phase === VmPhase.Running) return refuse('vm-runs', name)
-  if (vm.phase === VmPhase.Booting) return refuse('vm-boots', name)
+function startFromCopy(state: PlatformState, kernel: Kernel, vm: Vm, kind: 'replica' | 'backup'): Refusal | null {
+  if (vm.phase === VmPhase.Running) return refuse('vm-runs', vm.name)
+  if (vm.phase === VmPhase.Booting) return refuse('vm-boots', vm.name)
   if (vm.role === 'control-plane' && state.store === null && controlPlanes(state).length > 1)
-    return refuse('member-of-quorum', name)
+    return refuse('member-of-quorum', vm.name)
   const copy = newestCopy(state, vm, kind)
   const hasStorage = (site: number) => vm.disk !== 'stretched' || isStretchedStorageAvailable(state, site)
   const host =
     copy === undefined
       ? -1
       : state.hosts.findIndex(h => h.site === copy.site && h.up && !h.isolated && hasStorage(h.site))
-  if (copy === undefined || host < 0) return refuse(kind === 'replica' ? 'no-replica' : 'no-backup', name)
+  if (copy === undefined || host < 0) return refuse(kind === 'replica' ? 'no-replica' : 'no-backup', vm.name)
   bootVm(state, kernel, vm, host, copy, kind === 'backup' ? state.description.storage?.backup?.restore : 0)
   return null
 }
@@ -225,43 +228,37 @@ function checkSoleSurvivor(state: PlatformState, name: string): Refusal | null {
   return survivors.length === 1 && survivors[0].name === name ? null : refuse('not-sole-survivor', name)
 }
 
-function takeSnapshot(state: PlatformState, kernel: Kernel, name: string): Refusal | null {
-  const vm = state.vms.find(candidate => candidate.name === name)
-  if (vm === undefined) return refuse('unknown-vm', name)
-  if (!isRunning(vm)) return refuse('vm-down', name)
+function takeSnapshot(state: PlatformState, kernel: Kernel, vm: Vm): Refusal | null {
+  if (!isRunning(vm)) return refuse('vm-down', vm.name)
   if (state.hosts[vm.host].isolated) return refuse('host-isolated', state.hosts[vm.host].name)
   takeCopy(state, kernel, vm, 'snapshot', siteOf(state, vm))
   return null
 }
 
-function revertSnapshot(state: PlatformState, kernel: Kernel, name: string): Refusal | null {
-  const vm = state.vms.find(candidate => candidate.name === name)
-  if (vm === undefined) return refuse('unknown-vm', name)
-  if (vm.phase === VmPhase.Booting) return refuse('vm-boots', name)
+function revertSnapshot(state: PlatformState, kernel: Kernel, vm: Vm): Refusal | null {
+  if (vm.phase === VmPhase.Booting) return refuse('vm-boots', vm.name)
   const snapshot = newestCopy(state, vm, 'snapshot')
-  if (snapshot === undefined) return refuse('no-snapshot', name)
+  if (snapshot === undefined) return refuse('no-snapshot', vm.name)
   if (vm.role === 'control-plane' && state.store === null && controlPlanes(state).length > 1)
-    return refuse('member-of-quorum', name)
+    return refuse('member-of-quorum', vm.name)
   if (state.hosts[vm.host].isolated && isRunning(vm)) return refuse('host-isolated', state.hosts[vm.host].name)
   const host = isRunning(vm) ? vm.host : findRestartHost(state, vm, true)
-  if (host < 0) return refuse('snapshot-lost', name)
+  if (host < 0) return refuse('snapshot-lost', vm.name)
   revertToSnapshot(state, kernel, vm, host, snapshot)
   return null
 }
 
-function moveVm(state: PlatformState, kernel: Kernel, name: string, to: string): Refusal | null {
-  const vm = state.vms.find(candidate => candidate.name === name)
+function moveVm(state: PlatformState, kernel: Kernel, vm: Vm, to: string): Refusal | null {
   const host = state.hosts.findIndex(h => h.name === to)
-  if (vm === undefined) return refuse('unknown-vm', name)
   if (host < 0) return refuse('unknown-host', to)
-  if (!isRunning(vm)) return refuse('vm-stands', name)
-  if (vm.host === host) return refuse('vm-there', `${name}, ${to}`)
+  if (!isRunning(vm)) return refuse('vm-stands', vm.name)
+  if (vm.host === host) return refuse('vm-there', `${vm.name}, ${to}`)
   if (!state.hosts[host].up) return refuse('host-already-lost', to)
   const isolatedHost = [host, vm.host].find(h => state.hosts[h].isolated)
   if (isolatedHost !== undefined) return refuse('host-isolated', state.hosts[isolatedHost].name)
-  if (!canReadDisk(state, vm, host)) return refuse('disk-elsewhere', `${name}, ${to}`)
+  if (!canReadDisk(state, vm, host)) return refuse('disk-elsewhere', `${vm.name}, ${to}`)
   // A worker's zone label would become wrong on another site.
-  if (vm.role === 'node' && state.hosts[host].site !== siteOf(state, vm)) return refuse('node-stays', name)
+  if (vm.role === 'node' && state.hosts[host].site !== siteOf(state, vm)) return refuse('node-stays', vm.name)
   migrateVm(state, kernel, vm, host)
   return null
 }

@@ -4,7 +4,6 @@ import type { PENDING_REASON_NAMES } from './kubernetes/api-objects.ts'
 import type { KubeEvent } from './kubernetes/api-objects.ts'
 import type { TopologySpreadConstraint } from './kubernetes/api-types.ts'
 import type { KubectlCommand, DiskCopy } from './state.ts'
-import type { StoreView } from './store.ts'
 
 export interface SiteView {
   readonly name: string
@@ -48,6 +47,25 @@ export interface VmView {
   readonly lostAt: number
   /** The VM runs the active controller manager. */
   readonly acts: boolean
+}
+
+export interface MemberView {
+  readonly name: string
+  /** Empty while the member is stopped. */
+  readonly role: '' | 'leader' | 'follower' | 'candidate'
+  readonly votes: boolean
+  /** The process has crashed although its VM runs. */
+  readonly panicked: boolean
+}
+
+export interface StoreView {
+  readonly name: string
+  /** Empty when there is no leader; `term` is then the highest known. */
+  readonly leader: string
+  readonly term: number
+  readonly quorum: number
+  /** By control plane. */
+  readonly members: readonly MemberView[]
 }
 
 export interface PodView {

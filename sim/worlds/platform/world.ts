@@ -1,6 +1,6 @@
 /**
  * The platform world: sites, hypervisors and VMs, one Kubernetes cluster on them, and a service with users. etcd is not
- * simulated here: the API is up whenever a majority of control planes is connected. `with-store.ts` adds it.
+ * simulated here: the API is up whenever a majority of control planes is connected. `platform-etcd` adds it.
  */
 import { NOBODY } from '../../kernel/queue.ts'
 import type { Scheduled } from '../../kernel/queue.ts'
