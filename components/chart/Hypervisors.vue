@@ -51,7 +51,7 @@ const rows = computed(() =>
 // Recovery phases: failure detection, the operator's reaction (`person`), VM boot, API available.
 const TONES = { silence: 'ink', person: 'warning', boot: 'bad', api: 'good' } as const
 const ICONS = { silence: null, person: 'user-gear', boot: 'hourglass-medium', api: null } as const
-const FIGURE_LABELS = { rpo: 'perdu (RPO)', rto: 'arrêt (RTO)' }
+const FIGURE_LABELS = { rpo: 'perdu', rto: 'arrêt' }
 </script>
 
 <template>
@@ -121,7 +121,7 @@ const FIGURE_LABELS = { rpo: 'perdu (RPO)', rto: 'arrêt (RTO)' }
     </svg>
     <p v-else role="status">Calcul…</p>
     <p v-for="row in rows.filter(({ isRevealed }) => isRevealed)" :key="row.scenario" class="sr-only">
-      {{ row.name }}&nbsp;: RPO {{ row.rpo }}, RTO {{ row.rto }}.
+      {{ row.name }}&nbsp;: perte {{ row.rpo }}, arrêt {{ row.rto }}.
     </p>
     <figcaption>
       <PointerControls v-if="!isPresenter">

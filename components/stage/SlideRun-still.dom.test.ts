@@ -123,7 +123,7 @@ it('shows a strip instead of the panel and timeline', async () => {
   expect(run.findAll('[role="log"], .timeline')).toHaveLength(0)
   expect(strip()).toBe('copie 2 h')
   await goToClick(2, 0)
-  expect(strip()).toContain('RPO : 8 h perdues ; RTO : 6 h d’arrêt')
+  expect(strip()).toContain('8 h perdues ; 6 h d’arrêt')
 })
 
 it('shows an error for an unknown scenario', async () => {

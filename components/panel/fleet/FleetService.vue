@@ -15,8 +15,8 @@ const rows = computed(() => {
   return [
     ['Primaire', data.primaries.join(' et ') || 'aucun'],
     ['Écritures confirmées', String(data.acked)],
-    ['Retour (RTO)', rtoText],
-    ['Pas copié (RPO)', data.rpo < 0 ? '–' : spanText(data.rpo)],
+    ['Retour', rtoText],
+    ['Pas copié', data.rpo < 0 ? '–' : spanText(data.rpo)],
     ['Puis perdues', String(data.lostWrites)],
     ['Bascule par', failoverText(view)],
   ]

@@ -28,9 +28,9 @@ const RECOVERY_LABELS = {
     <dl v-for="(r, i) in view.recoveries" :key="i">
       <dt>{{ r.vm }}</dt>
       <dd>{{ RECOVERY_LABELS[r.kind] }}</dd>
-      <dt>RPO</dt>
+      <dt>Perte</dt>
       <dd>{{ secondsText(r.rpo) }}</dd>
-      <dt>RTO</dt>
+      <dt>Arrêt</dt>
       <dd>{{ secondsText(r.rto) }}</dd>
     </dl>
   </Panel>

@@ -27,16 +27,16 @@ describe.each([
     'active-passive-backup',
     [
       ['copie 2 h'],
-      ['copie 2 h', 'panne 10 h', 'RPO : 8 h perdues'],
-      ['copie 2 h', 'panne 10 h', 'reprise 16 h', 'RPO : 8 h perdues', 'RTO : 6 h d’arrêt'],
+      ['copie 2 h', 'panne 10 h', '8 h perdues'],
+      ['copie 2 h', 'panne 10 h', 'reprise 16 h', '8 h perdues', '6 h d’arrêt'],
     ],
   ],
   [
     'active-passive-mirror',
     [
       ['copie 10 h'],
-      ['copie 10 h', 'panne 10 h 03', 'RPO : 3 min perdues'],
-      ['copie 10 h', 'panne 10 h 03', 'reprise 10 h 18', 'RPO : 3 min perdues', 'RTO : 15 min d’arrêt'],
+      ['copie 10 h', 'panne 10 h 03', '3 min perdues'],
+      ['copie 10 h', 'panne 10 h 03', 'reprise 10 h 18', '3 min perdues', '15 min d’arrêt'],
     ],
   ],
 ])('%s', (id, expected) => {

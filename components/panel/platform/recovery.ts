@@ -90,7 +90,7 @@ export function layOutStrip(
               id: 'rpo' as const,
               from: positionOf(copiedAt),
               to: positionOf(lostAt),
-              text: `RPO : ${spanText(lostAt - copiedAt)} perdues`,
+              text: `${spanText(lostAt - copiedAt)} perdues`,
             },
           ]
         : []),
@@ -100,7 +100,7 @@ export function layOutStrip(
               id: 'rto' as const,
               from: positionOf(lostAt),
               to: positionOf(recoveredAt),
-              text: `RTO : ${spanText(recoveredAt - lostAt)} d’arrêt`,
+              text: `${spanText(recoveredAt - lostAt)} d’arrêt`,
             },
           ]
         : []),

@@ -45,14 +45,14 @@ const spans = computed(() => {
       id: 'rpo',
       tone: 'warning',
       mark: markText('copie', lostAt === null ? null : copiedAt),
-      text: `RPO : ${rpo ? secondsText(rpo) : 'données'} perdues`,
+      text: `${rpo ? secondsText(rpo) : 'données'} perdues`,
     },
     {
       ...layOutSpan(rto, 1),
       id: 'rto',
       tone: 'bad',
       mark: markText('reprise', recoveredAt),
-      text: `RTO : ${rto ? secondsText(rto) : 'durée'} d’arrêt${rto && !recoveredAt ? '…' : ''}`,
+      text: `${rto ? secondsText(rto) : 'durée'} d’arrêt${rto && !recoveredAt ? '…' : ''}`,
     },
   ] as const
 })

@@ -83,7 +83,7 @@ export function describeScene(view: PlatformView): SceneText {
       },
       {
         title: 'Reprises',
-        items: view.recoveries.map(r => `${r.vm} : RPO ${secondsText(r.rpo)}, RTO ${secondsText(r.rto)}.`),
+        items: view.recoveries.map(r => `${r.vm} : perte ${secondsText(r.rpo)}, arrêt ${secondsText(r.rto)}.`),
       },
     ].filter(({ items }) => items.length > 0),
   }

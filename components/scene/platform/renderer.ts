@@ -44,7 +44,7 @@ export const renderer: Renderer<PlatformView, Target> = {
   strips: [
     {
       id: 'recovery',
-      title: 'RPO et RTO',
+      title: 'Perte et arrêt',
       component: defineAsyncComponent({ loader: () => import('../../panel/platform/RecoveryStrip.vue'), delay: 0 }),
       propsOf: ({ frame, controller }) => ({ frame, controller }),
     },
