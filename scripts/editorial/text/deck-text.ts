@@ -113,7 +113,8 @@ async function slideText(slide: SourceSlide, root: string): Promise<SlideText> {
     add('written', writtenLine + line, text, words)
 
   const noteLine = slide.line + linesBefore(raw, slide.uncutNote ?? '')
-  const note = slide.uncutNote?.replaceAll(VERSION_MARK, ' ') ?? ''
+  // Passages for different cuts are all checked, so two that touch need a space between them.
+  const note = slide.uncutNote?.replaceAll(/(?<=\S\[\/m(?:in|ax)\])(?=\[m)/g, ' ').replaceAll(VERSION_MARK, '') ?? ''
   for (const { kind, line, text, words } of notePieces(note)) add(kind, noteLine + line, text, words)
   return { file, line: slide.line, title, frontmatter, texts }
 }
