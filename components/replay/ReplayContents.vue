@@ -36,7 +36,7 @@ const groups = computed(() =>
       type="search"
       :autofocus="!isTouchScreen"
       aria-label="Chercher une diapositive"
-      placeholder="Chercher : Kafka, quorum…"
+      placeholder="Chercher : Kafka, quorum…"
     />
     <span class="sr-only" role="status">{{ query && groups[0].label }}</span>
   </form>

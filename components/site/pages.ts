@@ -4,7 +4,7 @@ export const SITE_PAGES = {
   'lire': { label: 'Texte', title: 'Le texte' },
   'fiche': { label: 'Fiche', title: 'La fiche pratique' },
   'labo': { label: 'Labo', title: 'Le labo' },
-  'chez-vous': { label: 'Chez vous', title: 'Et chez vous ?' },
+  'chez-vous': { label: 'Chez vous', title: 'Et chez vous ?' },
 } as const
 
 export type SitePage = keyof typeof SITE_PAGES

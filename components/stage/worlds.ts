@@ -21,7 +21,7 @@ export const WORLDS: Readonly<Record<string, Entry>> = {
     load: () => import('../scene/platform/renderer.ts'),
   },
   'etcd': { title: 'etcd et Raft', load: () => import('../scene/etcd/renderer.ts') },
-  'noquorum': { title: 'Contre-modèle, sans quorum', load: () => import('../scene/noquorum/renderer.ts') },
+  'noquorum': { title: 'Sans la règle de majorité', load: () => import('../scene/noquorum/renderer.ts') },
   'kafka': { title: 'Kafka', load: () => import('../scene/kafka/renderer.ts') },
   'elasticsearch': { title: 'Elasticsearch', load: () => import('../scene/elasticsearch/renderer.ts') },
   'fleet': {

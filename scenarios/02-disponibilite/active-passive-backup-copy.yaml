@@ -9,12 +9,7 @@ description:
   settings: { sample: 15min }
 
 story:
-  # Just before the disk is copied, so that the first click shows the copy in transit.
-  - plus: 1h 59min 59.5s
-    cue: "A sert les clients. B ne garde qu’une sauvegarde."
-    focus: [boutique]
-
-  - plus: 1min 0.5s
+  - plus: 2h 1min
     cue: "La boutique tourne sur A. Chaque nuit, à 2 h, une copie part sur B."
     focus: [copies]
 
@@ -22,12 +17,12 @@ story:
     act: { type: lose-site, site: A }
   - event: vm-stuck
     plus: 12s
-    cue: "À 10 h, A brûle : huit heures de commandes sont perdues."
+    cue: "À 10 h, A brûle : 8 h de commandes perdues, pour un RPO de 24 h."
     focus: [rpo]
 
   - plus: 1h 59min 30s
     act: { type: restore-backup, vm: boutique }
   - plus: 4h 1min
-    cue: "À 16 h, la boutique rouvre sur B, après six heures porte close."
+    cue: "À 16 h, on rouvre sur B. Six heures : est-ce dans votre RTO ?"
     focus: [boutique, rto]
     expect: { recoveries.0.rpo: 8h, recoveries.0.rto: 6h }

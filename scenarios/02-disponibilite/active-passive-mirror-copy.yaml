@@ -10,12 +10,7 @@ description:
   settings: { sample: 5min }
 
 story:
-  # Just before the disk is copied, so that the first click shows the copy in transit.
-  - plus: 9h 59min 59.5s
-    cue: "A sert les clients. B tient une réplique prête."
-    focus: [boutique]
-
-  - plus: 1min 0.5s
+  - plus: 10h 1min
     cue: "Toutes les cinq minutes, la boutique est recopiée sur B, qui attend."
     focus: [copies]
 

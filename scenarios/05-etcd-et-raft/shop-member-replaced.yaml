@@ -38,14 +38,10 @@ story:
     act: { type: ask, client: ops, call: { kind: member-add, name: m4 } }
   - event: request-ended
     where: { outcome: ok }
-    plus: 20ms
-    cue: "On ajoute m4 ensuite : il compte déjà, sans avoir démarré."
-    focus: [m4]
-
-  - plus: 50ms
+    plus: 70ms
     act: { type: etcdctl, client: ops, line: etcd --name m4 --initial-cluster-state existing }
   - event: applied
     where: { member: m4 }
     plus: 50ms
-    cue: "m4 démarre et reçoit le journal : trois voix sur trois."
+    cue: "On ajoute m4, qui démarre et reçoit le journal : trois voix sur trois."
     focus: [m4]

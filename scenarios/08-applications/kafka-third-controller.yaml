@@ -26,7 +26,7 @@ story:
   - event: retried
     where: { error: NOT_ENOUGH_REPLICAS }
     plus: 1ms
-    cue: "Lien coupé : les deux sites tournent, et aucun n’a trois copies."
+    cue: "Lien coupé : les deux sites tournent, et aucun n’a trois copies."
     focus: [A–B]
     expect: { partitions.commandes.isr.length: 2, clients.boutique.counts.acknowledged: 2 }
 
@@ -45,5 +45,5 @@ story:
     act: { type: configure, topic: commandes, minInsyncReplicas: 2 }
   - event: ended
     plus: 500ms
-    cue: "Quelqu’un abaisse le minimum : les commandes en attente passent."
+    cue: "Quelqu’un abaisse le minimum : les commandes en attente passent."
     expect: { partitions.commandes.lost: 0, clients.boutique.counts.waiting: 0 }

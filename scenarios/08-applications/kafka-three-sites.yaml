@@ -32,5 +32,5 @@ story:
 
   - event: ended
     plus: 500ms
-    cue: "Après 30 s au moins, il renvoie tout à b2 : rien n’est perdu."
+    cue: "Après 30 s au moins, il renvoie tout à b2 : rien n’est perdu."
     expect: { partitions.commandes.lost: 0, clients.producteur.counts.acknowledged: 6 }

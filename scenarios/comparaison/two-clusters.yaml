@@ -1,5 +1,5 @@
 # One cluster per site. B's API never stops, but a person must promote B's copy of the database.
-extends: ../10-ouverture/two-clusters.yaml
+extends: ../labo/fleet/two-clusters.yaml
 
 story:
   - plus: 30.7s

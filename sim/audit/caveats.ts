@@ -72,7 +72,7 @@ const RULES = {
   },
   'primary-service': {
     short: 'selon ses clients',
-    text: 'Sans son opérateur, le Service du primaire ne suit pas : seuls reviennent les clients qui interrogent les sentinelles.',
+    text: 'Sans son opérateur, le Service du primaire ne suit pas : seuls reviennent les clients qui interrogent les sentinelles.',
   },
   'preemption': { text: 'La préemption, non simulée, peut évincer des pods au profit de pods prioritaires.' },
   'order': { text: 'Le résultat varie avec l’ordre des évictions et le choix des nœuds : voici le pire observé.' },

@@ -5,7 +5,7 @@ import { box, icon, member, pod, text } from '../shapes.ts'
 // `choose(a, b)` is `a` on a slide and `b` on an upright phone. A shape takes its centre (x, y), then its size or
 // width. A box is [left, top, width, height], and an arrow goes from (x1, y1) to (x2, y2).
 export default inBothOrientations(choose => ({
-  alt: 'Un cluster ne s’étire pas comme une VM ; etcd demande de la vigilance à deux sites ; les applications ont le même problème. Au clic, la règle : si l’hyperviseur relance seul sur B les VM de A, et si le stockage est hyperconvergé et synchrone, on peut étirer ; sinon, ce n’est pas recommandé.',
+  alt: 'Un cluster ne s’étire pas comme une VM ; à deux sites, il y en a un à ne pas perdre ; les applications ont le même problème. Au clic, la règle : si l’hyperviseur relance seul sur B les VM de A, et si le stockage est synchrone, hyperconvergé par exemple, avec un témoin, on peut étirer ; sinon, ce n’est pas recommandé.',
   size: fullSlide(choose),
   zones: [],
   things: [
@@ -14,7 +14,7 @@ export default inBothOrientations(choose => ({
     ...[1, 2, 3].map(n =>
       member(`m${n}`, ...choose([392 + 96 * n, 54], [88 * n - 46, 140]), 38, { state: n < 3 ? 'lost' : undefined }),
     ),
-    text('etcd, à deux sites : vigilance', ...choose([584, 142], [440, 140]), 300),
+    text('À deux sites, il y en a un à ne pas perdre', ...choose([584, 142], [440, 140]), 300),
     pod(...choose([934, 54], [82, 238]), { icon: 'database', state: 'lost' }),
     pod(...choose([1030, 54], [178, 238]), { icon: 'database' }),
     text('Les applications ont le même problème', ...choose([982, 142], [440, 238]), 280),
@@ -29,7 +29,7 @@ export default inBothOrientations(choose => ({
           icon: 'hard-drive',
           highlight: true,
         }),
-        text('Hyperconvergé et synchrone ?', ...choose([644, 318], [175, 616]), 270, { size: 34 }),
+        text('Synchrone, hyperconvergé ?', ...choose([644, 318], [175, 616]), 270, { size: 34 }),
         box('bar', 'On étire', choose([912, 216, 256, 170], [0, 734, 350, 76]), { tone: 'good', size: 52 }),
         box('bar', 'Pas recommandé', choose([0, 462, 824, 66], [420, 306, 180, 374]), {
           tone: 'bad',

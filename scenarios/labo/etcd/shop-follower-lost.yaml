@@ -1,6 +1,6 @@
 # A follower stops during a release. Source: etcd, “Failure modes”.
 title: Déployer avec un follower en moins
-extends: ../commun/etcd-boutique.yaml
+extends: ../../commun/etcd-boutique.yaml
 
 story:
   - event: role-changed

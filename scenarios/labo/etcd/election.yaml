@@ -1,6 +1,6 @@
 # First election of a three-member cluster: the first member to time out starts a term and requests votes.
 title: Une élection au démarrage
-extends: ../commun/etcd-deux-sites.yaml
+extends: ../../commun/etcd-deux-sites.yaml
 
 description:
   clients: []
@@ -25,5 +25,5 @@ story:
   - event: committed
     where: { member: m3, index: 1 }
     plus: 200µs
-    cue: "Une entrée vide ouvre son mandat. Elle est commitée : tous suivent m1."
+    cue: "m1 s’annonce aux deux autres, qui le suivent."
     focus: [m3]

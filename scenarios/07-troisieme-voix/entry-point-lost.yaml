@@ -13,8 +13,7 @@ description:
 
 story:
   - plus: 25s
-    cue: "kubectl, les kubelets et les clients passent par le répartiteur de A."
-    focus: [load-balancer, controlPlaneEndpoint]
+    cue: "Trois zones, trois voix, et une adresse pour entrer."
 
   - plus: 5.05s
     act: { type: lose-site, site: A }

@@ -1,6 +1,6 @@
 # Two members of three stop, then one returns. Source: etcd, “Failure modes”.
 title: Sans quorum, kubectl attend
-extends: ../commun/etcd-boutique.yaml
+extends: ../../commun/etcd-boutique.yaml
 seed: 14
 
 description:

@@ -27,27 +27,19 @@ story:
   - plus: 1s
     act: { type: restore-site, site: A }
   - event: node-ready
-    plus: 1s
-    cue: "A revient : trois voix de nouveau."
-    focus: [cp1]
-
-  - plus: 5s
+    plus: 6s
     act: { type: lose-site, site: B }
   - event: node-not-ready
     plus: 1s
-    cue: "On perd B : A et C gardent le quorum."
+    cue: "A est revenu, et on perd B : A et C gardent le quorum."
     focus: [cp1, cp3]
 
   - plus: 1s
     act: { type: restore-site, site: B }
   - event: node-ready
-    plus: 1s
-    cue: "B revient à son tour."
-    focus: [cp2]
-
-  - plus: 5s
+    plus: 6s
     act: { type: lose-site, site: C }
   - event: node-not-ready
     plus: 1s
-    cue: "On perd C : ça tient toujours, sans intervention."
+    cue: "B est revenu, et on perd C : ça tient toujours, sans intervention."
     focus: [cp1, cp2]

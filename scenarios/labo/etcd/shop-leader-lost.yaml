@@ -1,6 +1,6 @@
 # The leader stops during a release. Source: etcd, “Failure modes”.
 title: Déployer pendant une élection
-extends: ../commun/etcd-boutique.yaml
+extends: ../../commun/etcd-boutique.yaml
 seed: 37
 
 description:

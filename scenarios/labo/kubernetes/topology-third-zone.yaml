@@ -1,7 +1,7 @@
 # A strict spread constraint counts every labelled zone, even one where no pod can run, such as a zone that holds only a
 # control plane.
 title: Une zone sans worker bloque la répartition stricte
-extends: ../commun/hotes-trois-zones.yaml
+extends: ../../commun/hotes-trois-zones.yaml
 world: platform-etcd
 seed: 2
 

@@ -1,6 +1,6 @@
 # A failed bootstrap is wiped and run again. Source: etcd, “Failure modes”.
 title: "Premier démarrage raté : on efface tout"
-extends: ../commun/etcd-boutique.yaml
+extends: ../../commun/etcd-boutique.yaml
 
 description:
   # `startAt: null` keeps a member stopped until a step starts it.

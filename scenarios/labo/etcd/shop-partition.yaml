@@ -1,6 +1,6 @@
 # The leader is cut off from the majority. Source: etcd, “Failure modes”.
 title: Deux leaders, un seul quorum
-extends: ../commun/etcd-boutique.yaml
+extends: ../../commun/etcd-boutique.yaml
 seed: 4
 
 description:

@@ -1,7 +1,7 @@
 # A database operator on B cannot fail over, because the API was lost with site A, which held the only control plane. No
 # VM restarts on B: the disks are on A.
 title: "Mono control plane : B tourne, personne ne décide"
-extends: ../commun/boutique-avec-base.yaml
+extends: ../../commun/boutique-avec-base.yaml
 
 description:
   clients: [{ name: kubectl, site: B }]

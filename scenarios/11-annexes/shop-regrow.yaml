@@ -1,6 +1,6 @@
 # Recovers from the survivor, then does what `kubeadm join` does to etcd: add a learner, start it, promote it.
 title: "Après la reprise : de un à trois membres"
-extends: shop-force-new-cluster.yaml
+extends: ../06-pannes/shop-force-new-cluster.yaml
 
 description:
   members:
