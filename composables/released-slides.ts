@@ -2,7 +2,7 @@
  * Slide aliases (`routeAlias`) in the order of the first release (commit 36fe56c).
  *
  * That release used slide numbers in reading page links and browser storage, and this table migrates them. Never add
- * entries. When a slide is removed, substitute the alias of the slide that now covers its content.
+ * entries.
  */
 const ALIASES = `
   accueil site-eteint contexte disponibilite disponible actif-passif-sauvegarde actif-passif-miroir actif-actif

@@ -60,14 +60,14 @@ afterAll(() => rmSync(root, { recursive: true, force: true }))
 it('fails “npm run outline”, the check of the talk’s timing, when a slide has no duration', async () => {
   expect(await runScript(root, ['outline'])).toEqual({
     ok: false,
-    output: expect.stringContaining('minutes are missing'),
+    output: expect.stringContaining('il manque « minutes »'),
   })
 })
 
 it('builds a site under a base path, with warnings', async () => {
   const { ok, output } = await runScript(root, ['build', '--cut', '30', '--base', '/talk/'])
   expect(ok, output).toBe(true)
-  expect(output).toContain('warning: pages/second.md:1: minutes are missing')
+  expect(output).toContain('attention : pages/second.md:1: il manque « minutes »')
   await checkInBrowser(await startDeck(join(root, 'dist'), '/talk/'))
 })
 
@@ -143,7 +143,7 @@ describe('the export', () => {
   it('names the line of a missing image', async () => {
     appendFileSync(join(root, 'slides.md'), '\n![](/absente.png)\n')
     const result = await runScript(root, ['export'])
-    expect(result).toEqual({ ok: false, output: expect.stringMatching(/error: slides\.md:\d+: .*absente\.png/) })
+    expect(result).toEqual({ ok: false, output: expect.stringMatching(/erreur.: slides\.md:\d+: .*absente\.png/) })
   })
 })
 

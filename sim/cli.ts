@@ -19,6 +19,7 @@ import { join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { createInterface } from 'node:readline'
 import { checkSize, DUMP_COMMAND, isDumpFileName } from './audit/input/limits.ts'
+import { loadCatalogue } from './catalogue/files.ts'
 import { loadScenarioFile } from './catalogue/load.ts'
 import { kolmogorovSmirnov, quantile } from './check/statistics.ts'
 import { readCommands, runConsoleLine } from './commands/console.ts'
@@ -40,8 +41,9 @@ import { cuesOf } from './run/scenario.ts'
 import type { Scenario } from './run/scenario.ts'
 import { scenarioSchema } from './commands/json-schema.ts'
 
-/** The command prefix, which differs between a checkout and the installed package. */
-const COMMAND_PREFIX = import.meta.url.endsWith('.ts') ? 'npm run --silent sim --' : 'npx deux-sites-trois-voix sim'
+/** The installed package has no `scenarios/` folder: they are compiled in. */
+const IS_CHECKOUT = import.meta.url.endsWith('.ts')
+const COMMAND_PREFIX = IS_CHECKOUT ? 'npm run --silent sim --' : 'npx deux-sites-trois-voix sim'
 
 const USAGE = `usage: ${COMMAND_PREFIX} list
        ${COMMAND_PREFIX} schema
@@ -95,9 +97,13 @@ async function loadScenario(name: string): Promise<Scenario> {
   if (SCENARIO_FILE.test(name)) {
     const result = await loadScenarioFile(name)
     for (const { path, error } of result.ok ? result.warnings : [])
-      process.stderr.write(`warning: ${path}, ${error}.\n`)
+      process.stderr.write(`attention : ${path}, ${error}.\n`)
     if (result.ok) return result.scenario
     throw new UsageError(`« ${result.path === resolve(name) ? name : result.path} » ne se lit pas : ${result.error}.`)
+  }
+  if (IS_CHECKOUT) {
+    const [scenario] = (await loadCatalogue({ only: name })).scenarios
+    if (scenario) return scenario
   }
   const scenarios = await builtInScenarios()
   const builtIn = scenarios.find(s => s.id === name)

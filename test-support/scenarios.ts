@@ -11,6 +11,7 @@ import released from './released/53439ae0/scenarios.json' with { type: 'json' }
 
 export const scenarios = released.map(fromStored)
 export const scenarioErrors = []
+export const unarchivedIds: string[] = []
 export const cover = fromStored(others.cover)
 export const challengeScenarios = others.challenges.map(fromStored)
 export const architectures: Comparison = others.architectures

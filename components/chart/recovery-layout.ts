@@ -10,13 +10,13 @@ export const FRAME = {
   width: 1168,
   height: 500,
   left: 130,
-  right: 860,
+  right: 810,
   top: 40,
   row: 140,
   axisY: 460,
   icon: { x: 56, y: 56 },
   title: { x: 130, y: 10 },
-  rpo: { x: 945, y: 58 },
+  rpo: { x: 905, y: 58 },
   rto: { x: 1095, y: 58 },
 } as const
 /** On an upright phone, the title goes above the lane and the figures under it. */

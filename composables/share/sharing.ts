@@ -2,7 +2,7 @@
  * Converts the displayed simulation into a trace file, or a link that reopens it in the lab (the sandbox page).
  * Loaded lazily.
  */
-import { scenarios } from '../../sim/catalogue/index.ts'
+import { scenarios, unarchivedIds } from '../../sim/catalogue/index.ts'
 import { anchorOf, encodeLink } from '../../sim/formats/link.ts'
 import type { SharedRun } from '../../sim/formats/link.ts'
 import { isArchived } from '../../sim/formats/revisions.ts'
@@ -47,8 +47,9 @@ export function sourceOf<V>(controller: Pick<PlaybackController<V>, 'run'>): Run
   return { scenario, seed: scenario.seed, settings: {} }
 }
 
-/** A scenario that is not built in, now or in an earlier release, must be embedded in the link. */
-const isCustom = ({ scenario }: SharedRun) => !scenarios.includes(scenario) && !isArchived(scenario)
+/** A link embeds its scenario unless the archive will still have that revision after the next edit. */
+const isCustom = ({ scenario }: SharedRun) =>
+  scenarios.includes(scenario) ? unarchivedIds.includes(scenario.id) : !isArchived(scenario)
 
 /** In a fragment, separates the run from the id of the variant (one changed setting) to compare with. */
 export const VARIANT_SEPARATOR = '&variante='

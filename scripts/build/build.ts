@@ -103,7 +103,7 @@ async function main(): Promise<void> {
   selectCut(cut)
   await checkDeck()
   await buildDeck(rest)
-  console.log('The deck is built.')
+  console.log('La présentation est construite.')
 }
 
 if (import.meta.main) await runMain(main)

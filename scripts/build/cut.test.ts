@@ -28,7 +28,7 @@ it.each([
 
 it('accepts only a number of minutes', () => {
   vi.stubEnv('DECK_CUT', '')
-  for (const text of ['', '0', '-5', 'court']) expect(() => selectCut(text)).toThrow('number of minutes')
+  for (const text of ['', '0', '-5', 'court']) expect(() => selectCut(text)).toThrow('nombre de minutes')
   selectCut('30min')
   expect(selectedCut()).toBe(30)
 })

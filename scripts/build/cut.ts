@@ -15,7 +15,7 @@ import { parseCut } from '../../components/speaker/cut.ts'
 export function selectCut(option: string | undefined): void {
   // Without the “--”, npm keeps the option for itself, and the full talk would be built.
   if (option === undefined && process.env.npm_config_cut)
-    throw new Error('Put “--” before the options, as in: npm start -- --cut 30')
+    throw new Error('Écrivez « -- » avant les options : npm start -- --cut 30')
   if (option === undefined) return
   process.env.DECK_CUT = String(requireMinutes(option, '--cut'))
 }
@@ -27,6 +27,7 @@ export function selectedCut(): number | undefined {
 
 function requireMinutes(text: string, name: string): number {
   const minutes = parseCut(text)
-  if (minutes === undefined) throw new Error(`${name} takes a number of minutes, such as 45, 30 or 20, not “${text}”.`)
+  if (minutes === undefined)
+    throw new Error(`${name} attend un nombre de minutes, comme 45, 30 ou 20, pas « ${text} ».`)
   return minutes
 }

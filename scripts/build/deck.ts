@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { load } from '@slidev/parser/fs'
 import { isCut, noteForCut } from '../../components/speaker/cut.ts'
 import { SCENARIO_FILE } from '../../sim/formats/scenario-file.ts'
+import { causeOfYamlError } from '../../sim/formats/yaml-file.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
 import { selectedCut } from './cut.ts'
 import { splitWritten } from './reading/written.ts'
@@ -55,7 +56,12 @@ export async function readDeck(root: string = ROOT, cut = selectedCut()): Promis
   const deck = await load({ userRoot: root, roots: [root], allowedRoots: [root] }, join(root, 'slides.md'))
   const fromRoot = (path: string) => relative(root, path).replaceAll(sep, '/')
   const problems: Problem[] = Object.entries(deck.markdownFiles).flatMap(([path, { errors = [] }]) =>
-    errors.map(({ row, message }) => ({ file: fromRoot(path), line: row + 1, message, fatal: true })),
+    errors.map(({ row, message }) => ({
+      file: fromRoot(path),
+      line: row + 1,
+      message: message.replace(/^Imported markdown file not found:/, 'fichier introuvable :'),
+      fatal: true,
+    })),
   )
   const visible = deck.slides.filter(
     ({ source, importChain = [] }) => ![source, ...importChain].some(({ frontmatter }) => isCut(frontmatter, cut)),
@@ -66,7 +72,7 @@ export async function readDeck(root: string = ROOT, cut = selectedCut()): Promis
         file: fromRoot(source.filepath),
         // The YAML parser counts from the line after the opening “---”.
         line: source.start + 1 + (error.linePos?.[0].line ?? 0),
-        message: `the frontmatter is not YAML: ${error.message.split('\n')[0].replace(/ at line .*$/, '')}`,
+        message: `l’en-tête n’est pas du YAML : ${causeOfYamlError(error.code)}`,
         fatal: true,
       })
     }
@@ -92,7 +98,7 @@ export async function readDeck(root: string = ROOT, cut = selectedCut()): Promis
   return { slides, headmatter: deck.headmatter, problems }
 }
 
-/** `pages/05-etcd-et-raft.md:42: minutes are missing` */
+/** `pages/05-etcd-et-raft.md:42: il manque « minutes »` */
 export function formatProblem({ file, line, message }: Problem): string {
   return `${file}:${line}: ${message}`
 }

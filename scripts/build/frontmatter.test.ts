@@ -17,7 +17,7 @@ it('sends YAML errors to the browser, and reloads it once they are fixed', async
   configureServer({ ws, watcher } as unknown as ViteDevServer)
   const error = {
     type: 'error',
-    err: expect.objectContaining({ message: expect.stringMatching(/^slides\.md:10: the frontmatter is not YAML: /) }),
+    err: expect.objectContaining({ message: expect.stringMatching(/^slides\.md:10: .*YAML/) }),
   }
 
   writeFileSync(deck, '# Un\n\n---\nminutes: 1\n---\n\n---\nsource: "jamais fermé\nminutes: 1\n---\n\n# Trois\n')

@@ -25,7 +25,7 @@ export function frontmatterErrors(root: string = ROOT): Plugin {
         const warnings = [...deck.problems, ...(await checkFrontmatterKeys(deck.slides, root))]
           .filter(({ advisory }) => advisory)
           .map(formatProblem)
-        for (const warning of warnings) if (!printedWarnings.includes(warning)) console.warn(`warning: ${warning}`)
+        for (const warning of warnings) if (!printedWarnings.includes(warning)) console.warn(`attention : ${warning}`)
         printedWarnings = warnings
         if (problems.length > 0) ws.send(overlayOf(problems))
         // A fix may cause no hot update, so reload to clear the overlay.

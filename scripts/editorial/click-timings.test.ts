@@ -36,7 +36,7 @@ it('reports an animation that outlasts its notes, with both durations', async ()
     {
       file: 'pages/x.md',
       line: 3,
-      message: expect.stringMatching(/^click 2 moves for \d+(?:\.\d)? s, and its words last 2\.7 s/) as string,
+      message: expect.stringMatching(/^le clic 2 .* \d+(?:\.\d)? s, pour 2\.7 s/) as string,
     },
   ])
 })

@@ -42,7 +42,7 @@ export async function measureClickTimings(
         problems.push({
           file,
           line,
-          message: `click ${click} moves for ${roundToTenths(seconds)} s, and its words last ${roundToTenths(speakingSeconds[click])} s: say more there, or let less happen`,
+          message: `le clic ${click} s’anime ${roundToTenths(seconds)} s, pour ${roundToTenths(speakingSeconds[click])} s de parole : dites-en plus, ou montrez-en moins`,
         })
     }
   }

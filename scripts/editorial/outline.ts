@@ -52,13 +52,13 @@ export async function deckOutline(root: string = ROOT, cut = selectedCut()): Pro
  */
 export async function checkDeck(): Promise<void> {
   const { problems } = await deckOutline()
-  for (const problem of problems) if (!problem.fatal) console.warn(`warning: ${formatProblem(problem)}`)
+  for (const problem of problems) if (!problem.fatal) console.warn(`attention : ${formatProblem(problem)}`)
   const errors = problems.filter(({ fatal }) => fatal)
-  if (errors.length > 0) throw new Error(errors.map(problem => `error: ${formatProblem(problem)}`).join('\n'))
+  if (errors.length > 0) throw new Error(errors.map(problem => `erreur : ${formatProblem(problem)}`).join('\n'))
 }
 
 export function formatTable({ rows, seconds, targetSeconds = seconds }: RunningOrder): string {
-  const header = ['no', 'ch', 'title', 'min', 'watch', 'reserve', 'clicks', 'words', 'of', '']
+  const header = ['no', 'ch', 'titre', 'minutes', 'watch', 'reserve', 'clics', 'mots', 'sur', '']
   const lines = rows.map(row => [
     String(row.no),
     String(row.chapter),
@@ -74,7 +74,7 @@ export function formatTable({ rows, seconds, targetSeconds = seconds }: RunningO
       .join(', '),
   ])
   const widths = header.map((name, column) => Math.max(name.length, ...lines.map(line => line[column].length)))
-  const isText = (column: number): boolean => header[column] === 'title' || column === header.length - 1
+  const isText = (column: number): boolean => header[column] === 'titre' || column === header.length - 1
   const format = (line: string[]): string =>
     line
       .map((cell, column) => (isText(column) ? cell.padEnd(widths[column]) : cell.padStart(widths[column])))
@@ -88,7 +88,7 @@ export function formatTable({ rows, seconds, targetSeconds = seconds }: RunningO
     format(header),
     ...lines.map(format),
     '',
-    `${rows.length} slides, ${draftCount} of them drafts; ${wordCount} words of notes, at most ${MAX_NOTE_WORDS}; ${formatDuration(seconds)} of ${formatDuration(targetSeconds)}, ${formatDuration(optionalSeconds)} of it optional, ${formatDuration(reserveSeconds)} in reserve`,
+    `${rows.length} diapositives, dont ${draftCount} en brouillon ; ${wordCount} mots de notes, au plus ${MAX_NOTE_WORDS} ; ${formatDuration(seconds)} sur ${formatDuration(targetSeconds)}, dont ${formatDuration(optionalSeconds)} qui peuvent sauter et ${formatDuration(reserveSeconds)} de réserve`,
   ].join('\n')
 }
 
@@ -103,7 +103,7 @@ function formatClickTimings(rows: readonly OutlineSlide[], clickTimings: readonl
         ]
       : [],
   )
-  return ['Seconds that each click moves / that its words last:', ...lines].join('\n')
+  return ['Secondes d’animation / de parole, par clic :', ...lines].join('\n')
 }
 
 async function main(): Promise<void> {
@@ -122,7 +122,7 @@ async function main(): Promise<void> {
         )
       : `${formatTable(order)}\n\n${formatClickTimings(rows, clickTimings)}`,
   )
-  for (const problem of problems) console.error(`${problem.advisory ? 'warning: ' : ''}${formatProblem(problem)}`)
+  for (const problem of problems) console.error(`${problem.advisory ? 'attention : ' : ''}${formatProblem(problem)}`)
   if (problems.some(({ advisory }) => !advisory)) process.exitCode = 1
 }
 

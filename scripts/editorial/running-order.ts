@@ -11,6 +11,7 @@ import { assignChapters } from '../../components/frame/chapters.ts'
 import { parseCut, VERSION_MARK } from '../../components/speaker/cut.ts'
 import type { Problem, SourceSlide } from '../build/deck.ts'
 import { SCENARIO_FILE } from '../../sim/formats/scenario-file.ts'
+import { suggestName } from '../../sim/kernel/nearest-name.ts'
 
 /** Share of the full talk that late speakers must be able to skip: 6 minutes out of 51. */
 const OPTIONAL_SHARE = 6 / 51
@@ -149,25 +150,24 @@ export function runningOrder(
       appendix,
     }
     // Only the appendix slides that end the deck are in the appendix chapter.
-    if (appendix && !chapters[index].appendix)
-      report('move this appendix slide after the last slide of the talk', 'appendix')
-    if (frontmatter.minutes === undefined && !appendix) report('minutes are missing')
-    if (row.watch > row.minutes) report(`watch (${row.watch}) is more than minutes (${row.minutes})`, 'watch')
+    if (appendix && !chapters[index].appendix) report('placez cette annexe après la dernière diapositive', 'appendix')
+    if (frontmatter.minutes === undefined && !appendix) report('il manque « minutes »')
+    if (row.watch > row.minutes) report(`« watch » (${row.watch}) dépasse « minutes » (${row.minutes})`, 'watch')
     if (row.noteWords === 0 && !row.draft && !appendix)
-      report('the slide has no notes: write them, or mark it “draft: true”')
+      report('il manque les notes : écrivez-les, ou ajoutez « draft: true »')
     else if (row.minutes > 0 && hasWrongWordCount(row) && !row.draft)
       report(
-        `${row.noteWords} words of notes for ${formatDuration((row.minutes - row.watch) * 60)} of speech: about ${expectedWords(row)}, within a third`,
+        `${row.noteWords} mots pour ${formatDuration((row.minutes - row.watch) * 60)} de parole : visez ${expectedWords(row)}, à un tiers près`,
         'minutes',
       )
     const [unpairedMark] = slide.note?.match(VERSION_MARK) ?? []
-    if (unpairedMark) report(`${unpairedMark} has no pair in the notes: write [max 20] … [/max] or [min 21] … [/min]`)
-    if (row.title === '') report('the slide has no title')
+    if (unpairedMark) report(`${unpairedMark} est seul : écrivez [max 20] … [/max] ou [min 21] … [/min]`)
+    if (row.title === '') report('il manque un titre')
     if (frontmatter.question !== undefined && (typeof frontmatter.question !== 'string' || row.clicks === 0))
       report(
         row.clicks === 0
-          ? 'a question that no click answers'
-          : `question is no text: ${JSON.stringify(frontmatter.question)}`,
+          ? 'aucun clic ne répond à « question »'
+          : `« question » n’est pas un texte : ${JSON.stringify(frontmatter.question)}`,
         'question',
       )
     return row
@@ -215,21 +215,21 @@ function checkLength(
   cut: number | undefined,
   report: Report,
 ): void {
-  if (target === undefined) return report('give the length of the talk in the headmatter, such as “duration: 45min”')
+  if (target === undefined) return report('donnez la durée en tête du fichier, comme « duration: 45min »')
   const seconds = secondsOf(rows)
   const excessSeconds = seconds - target
-  const totalText = `the minutes add up to ${formatDuration(seconds)}, ${formatDuration(Math.abs(excessSeconds))} ${excessSeconds > 0 ? 'over' : 'under'} ${formatDuration(target)}`
+  const totalText = `le total fait ${formatDuration(seconds)}, soit ${formatDuration(Math.abs(excessSeconds))} de ${excessSeconds > 0 ? 'plus' : 'moins'} que ${formatDuration(target)}`
   if (cut !== undefined) {
-    if (excessSeconds > 0) report(`${totalText}: mark more slides “cut: ${cut}”`)
+    if (excessSeconds > 0) report(`${totalText} : marquez d’autres diapositives « cut: ${cut} »`)
     else if (-excessSeconds > target * CUT_TOLERANCE) report(totalText)
     return
   }
-  if (excessSeconds !== 0) report(`${totalText}: change “duration:” or the slides’ “minutes:”`)
+  if (excessSeconds !== 0) report(`${totalText} : changez « duration » ou les « minutes »`)
   const optionalSeconds = secondsOf(rows.filter(row => row.optional))
   const requiredSeconds = Math.round(target * OPTIONAL_SHARE)
   if (optionalSeconds < requiredSeconds)
     report(
-      `the optional slides add up to ${formatDuration(optionalSeconds)}: at least ${formatDuration(requiredSeconds)} must be possible to leave out`,
+      `les diapositives « optional » font ${formatDuration(optionalSeconds)} : il faut pouvoir sauter ${formatDuration(requiredSeconds)}`,
     )
 }
 
@@ -238,21 +238,21 @@ function checkTypes(frontmatter: Record<string, unknown>, report: Report): void 
     const value = frontmatter[key]
     if (value === undefined) continue
     if (typeof value !== 'number' || !Number.isFinite(value))
-      report(`${key} is not a number: ${JSON.stringify(value)}`, key)
-    else if (integer && !Number.isInteger(value)) report(`${key} is not a whole number: ${value}`, key)
-    else if (value < min) report(`${key} is below ${min}: ${value}`, key)
+      report(`« ${key} » n’est pas un nombre : ${JSON.stringify(value)}`, key)
+    else if (integer && !Number.isInteger(value)) report(`« ${key} » n’est pas un entier : ${value}`, key)
+    else if (value < min) report(`« ${key} » est inférieur à ${min} : ${value}`, key)
     else if ((key === 'minutes' || key === 'watch') && !isWholeSeconds(value))
-      report(`${key} is not a whole number of seconds: ${value}`, key)
+      report(`« ${key} » ne fait pas un nombre entier de secondes : ${value}`, key)
   }
   const { cut, chapter } = frontmatter
   if (cut !== undefined && parseCut(cut) === undefined)
-    report(`cut is not a number of minutes: ${JSON.stringify(cut)}`, 'cut')
+    report(`« cut » n’est pas un nombre de minutes : ${JSON.stringify(cut)}`, 'cut')
   if (chapter !== undefined && typeof chapter !== 'string' && typeof chapter !== 'number')
-    report(`chapter is neither a name nor a number: ${JSON.stringify(chapter)}`, 'chapter')
+    report(`« chapter » n’est ni un nom ni un numéro : ${JSON.stringify(chapter)}`, 'chapter')
   for (const key of BOOLEAN_KEYS) {
     const value = frontmatter[key]
     if (value !== undefined && typeof value !== 'boolean')
-      report(`${key} is neither true nor false: ${JSON.stringify(value)}`, key)
+      report(`« ${key} » vaut true ou false, pas ${JSON.stringify(value)}`, key)
   }
 }
 
@@ -275,26 +275,26 @@ function checkClicks(slide: SourceSlide, builtInCueCounts: Map<string, number>, 
     const cueCount = typeof scenario === 'string' ? cueCountById.get(scenario) : undefined
     if (cueCount === undefined)
       report(
-        `unknown scenario ${JSON.stringify(scenario)}: the catalogue has ${[...cueCountById.keys()].join(', ') || 'none'}`,
+        `le scénario « ${String(scenario)} » est inconnu${suggestName(String(scenario), [...cueCountById.keys()])}`,
         'scenario',
         { fatal: true },
       )
     else if (clicks !== cueCount - 1)
       report(
-        `clicks: ${clicks ?? 'missing'}, but scenario “${scenario}” has ${cueCount} cues: clicks must be ${cueCount - 1}`,
+        `le scénario « ${scenario} » a ${cueCount} légendes : écrivez « clicks: ${cueCount - 1} »`,
         clicks === undefined ? 'scenario' : 'clicks',
       )
   } else if (clicks === undefined && CLICK_MARKUP.test(slide.content)) {
-    report('the slide has clicks in its text but no “clicks:” in its frontmatter')
+    report('le texte a des clics, mais il manque « clicks » dans l’en-tête')
   }
   checkBeside(slide, cueCountById, report)
   if (slide.frontmatter.still === true && scenario === undefined)
-    report('still says how a scenario is shown, and there is none', 'still')
+    report('« still » est sans effet sans « scenario »', 'still')
   const isCue = (cue: unknown) => Number.isInteger(cue) && Number(cue) >= 0 && Number(cue) <= numberOrZero(clicks)
   if (handoutCues !== undefined && !(Array.isArray(handoutCues) && handoutCues.every(isCue)))
-    report(`handoutCues must be a list of clicks from 0 to ${numberOrZero(clicks)}`, 'handoutCues')
+    report(`« handoutCues » est une liste de clics, de 0 à ${numberOrZero(clicks)}`, 'handoutCues')
   if (typeof handoutClick === 'number' && handoutClick > numberOrZero(clicks))
-    report(`handoutClick (${handoutClick}) is beyond clicks (${numberOrZero(clicks)})`, 'handoutClick')
+    report(`« handoutClick » (${handoutClick}) dépasse « clicks » (${numberOrZero(clicks)})`, 'handoutClick')
 }
 
 /** Side-by-side runs must have the same number of cues. */
@@ -306,10 +306,10 @@ function checkBeside(
   if (beside === undefined) return
   const [besideCueCount, mainCueCount] = [beside, scenario].map(id => cueCountById.get(String(id)))
   if (besideCueCount === undefined)
-    report(`unknown scenario ${JSON.stringify(beside)} beside it`, 'beside', { fatal: true })
+    report(`le scénario « ${String(beside)} », sous « beside », est inconnu`, 'beside', { fatal: true })
   else if (besideCueCount !== mainCueCount)
     report(
-      `scenario “${String(beside)}” has ${besideCueCount} cues, the one beside it ${mainCueCount ?? 'none'}: they must be as many`,
+      `« ${String(beside)} » a ${besideCueCount} légendes, et son voisin ${mainCueCount ?? 0} : il en faut autant`,
       'beside',
     )
 }
@@ -317,17 +317,16 @@ function checkBeside(
 /** Printed and shared links use the alias, because it survives reordering. */
 function checkAliases({ title = '', frontmatter }: SourceSlide, titleByAlias: Map<string, string>, report: Report) {
   if (frontmatter.routeAlias === undefined)
-    report('the slide has no address: give it a “routeAlias:”, a word or two that stay its own')
+    report('il manque « routeAlias » : un mot ou deux, qui resteront l’adresse de la diapositive')
   for (const key of ['routeAlias', 'aliases'])
     for (const alias of [frontmatter[key] ?? []].flat()) {
       if (typeof alias !== 'string' || !ALIAS_PATTERN.test(alias))
         report(
-          `${key} is not an address: ${JSON.stringify(alias)}; small letters without accents, digits and hyphens, a letter first`,
+          `« ${String(alias)} » n’est pas une adresse : une lettre, puis des minuscules sans accent, des chiffres ou des tirets`,
           key,
         )
-      else if (RESERVED_ALIASES.includes(alias)) report(`${key} “${alias}” is a page of the deck`, key)
-      else if (titleByAlias.has(alias))
-        report(`${key} “${alias}” is the address of “${titleByAlias.get(alias)}” already`, key)
+      else if (RESERVED_ALIASES.includes(alias)) report(`« ${alias} » est une page du site`, key)
+      else if (titleByAlias.has(alias)) report(`« ${alias} » est déjà l’adresse de « ${titleByAlias.get(alias)} »`, key)
       else titleByAlias.set(alias, title)
     }
 }

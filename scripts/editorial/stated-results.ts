@@ -14,39 +14,73 @@ import { loadWorld } from '../../sim/run/worlds.ts'
 import type { Problem, SourceSlide } from '../build/deck.ts'
 import { resolveScenarios } from '../build/scenarios/resolve.ts'
 
+/** A stated result that is wrong. `actual` is missing when its path leads to no result. */
+interface Mismatch {
+  readonly click: number
+  readonly path: string
+  readonly message: string
+  readonly actual?: string
+}
+
+const NUMBER = /(?<![\p{L}\d-])(?:\d+|deux|trois|quatre|cinq|six|sept|huit|dix)(?![\p{L}\d])/iu
+
 export async function checkStatedResults(slides: readonly SourceSlide[], root: string): Promise<Problem[]> {
   const problems: Problem[] = []
-  for (const [index, slide] of slides.entries())
-    for (const message of await checkSlide(slide, root))
-      problems.push({
-        file: slide.file,
-        line: slide.line,
-        message: `diapositive ${index + 1} (« ${slide.title ?? 'sans titre'} »), ${message}`,
-      })
+  for (const [index, slide] of slides.entries()) {
+    const toProblem = (message: string) => ({
+      file: slide.file,
+      line: slide.line,
+      message: `diapositive ${index + 1} (« ${slide.title ?? 'sans titre'} »), ${message}`,
+    })
+    problems.push(
+      ...(await checkSlide(slide, root)).map(toProblem),
+      ...findUncheckedCaptions(slide).map(message => ({ ...toProblem(message), advisory: true })),
+    )
+  }
   return problems
+}
+
+/** After `adjust`, a caption of the original scenario may quote a number that is no longer true. */
+function findUncheckedCaptions({ frontmatter, scenarios }: SourceSlide): string[] {
+  const { adjust, captions, expect } = frontmatter as Record<string, Record<number, unknown> | undefined>
+  const cues = (adjust && scenarios?.scenario?.story.filter(step => 'cue' in step)) ?? []
+  return cues.flatMap((step, click) =>
+    NUMBER.test(step.cue) && !step.expect && !expect?.[click] && !captions?.[click]
+      ? `clic ${click} : rien ne vérifie, après « adjust », le nombre de « ${step.cue} » ` +
+        'Annoncez-le sous « expect », ou reprenez la légende sous « captions »'
+      : [],
+  )
 }
 
 async function checkSlide({ file, frontmatter, scenarios }: SourceSlide, root: string): Promise<string[]> {
   const stated = frontmatter.expect ?? {}
   if (!isFields(stated)) return ['« expect » suit le numéro du clic, comme { 3: { partitions.commandes.lost: 3 } }']
   const { scenario, beside } = scenarios ?? {}
-  const messages = [
-    ...(scenario ? await checkCues(scenario, stated) : []),
-    ...(beside ? await checkCues(beside, {}) : []),
-  ].map(({ click, message }) => `clic ${click} : ${message}`)
+  const messages: string[] = []
+  let corrected: unknown = stated
+  function report(key: string, { path, message, actual }: Mismatch): void {
+    messages.push(`${/^\d+$/.test(key) ? 'clic ' : ''}${key} : ${message}`)
+    if (actual !== undefined) corrected = merge(corrected, { [key]: { [path]: actual } })
+  }
+  for (const each of scenario ? await checkCues(scenario, stated) : []) report(String(each.click), each)
+  // The slide's `expect` does not apply to this one, so it is corrected in its file.
+  for (const each of beside ? await checkCues(beside, {}) : [])
+    report(String(each.click), { ...each, actual: undefined })
   for (const [key, results] of Object.entries(stated)) {
     if (/^\d+$/.test(key) && scenario && Number(key) < cuesOf(scenario).length) continue
     const { scenario: other, errors } = await resolveScenarios({ scenario: key }, join(root, file), root)
-    if (other)
-      for (const { message } of await checkCues(other, { [cuesOf(other).length - 1]: results }, key))
-        messages.push(`${key} : ${message}`)
+    if (other) for (const each of await checkCues(other, { [cuesOf(other).length - 1]: results })) report(key, each)
     else messages.push(errors[0]?.message ?? `« ${key} », sous « expect », n’est ni un de ses clics ni un scénario`)
   }
-  return messages
+  if (corrected === stated) return messages
+  const line = `expect: ${toFlowYaml(corrected)}`
+  return [
+    `${messages.join(' ; ')}. Corrigez légendes et notes, puis écrivez dans l’en-tête cette seule ligne :\n${line}`,
+  ]
 }
 
 /** @param overrides results by click, merged into those of the cues */
-async function checkCues(scenario: Scenario, overrides: Readonly<Record<string, unknown>>, key?: string) {
+async function checkCues(scenario: Scenario, overrides: Readonly<Record<string, unknown>>): Promise<Mismatch[]> {
   const statedByClick = scenario.story
     .filter(step => 'cue' in step)
     .map((step, click) => merge(step.expect ?? {}, overrides[click] ?? {}))
@@ -54,18 +88,15 @@ async function checkCues(scenario: Scenario, overrides: Readonly<Record<string, 
   return statedByClick.flatMap((stated, click) =>
     isFields(stated)
       ? Object.entries(stated).flatMap(([path, value]) => {
-          const message = compare(key ?? String(click), path, value, frameAt(run, cueInstant(run, click)).view)
-          return message ? [{ click, message }] : []
+          const mismatch = compare(path, value, frameAt(run, cueInstant(run, click)).view)
+          return mismatch ? [{ click, path, ...mismatch }] : []
         })
-      : [{ click, message: 'un résultat s’écrit avec son nom, comme { partitions.commandes.lost: 3 }' }],
+      : [{ click, path: '', message: 'un résultat s’écrit avec son nom, comme { partitions.commandes.lost: 3 }' }],
   )
 }
 
-/**
- * Follows a path such as "members.m1.role" in the view. `key` is its place under `expect`.
- * Returns what is wrong, or null.
- */
-function compare(key: string, path: string, stated: unknown, view: unknown): string | null {
+/** Follows a path such as "members.m1.role" in the view. Returns what is wrong, or null. */
+function compare(path: string, stated: unknown, view: unknown): Pick<Mismatch, 'message' | 'actual'> | null {
   let actual = view
   let rest = `${path}.`
   while (typeof actual === 'object' && actual !== null) {
@@ -73,19 +104,26 @@ function compare(key: string, path: string, stated: unknown, view: unknown): str
     // A name may contain dots, as the topic "paris.commandes" does.
     const name = [...children.keys()].filter(each => rest.startsWith(`${each}.`)).sort((a, b) => b.length - a.length)[0]
     if (name === undefined)
-      return `« ${path} » n’est pas un résultat${suggestName(rest.split('.')[0], [...children.keys()])}`
+      return { message: `« ${path} » n’est pas un résultat${suggestName(rest.split('.')[0], [...children.keys()])}` }
     actual = children.get(name)
     rest = rest.slice(name.length + 1)
   }
-  if (rest !== '') return `« ${path} » n’est pas un résultat : retirez « .${rest.slice(0, -1)} »`
-  const mismatch = (value: string) =>
-    `${path} est annoncé à ${String(stated)}, la simulation donne ${value} : corrigez légendes et notes, ` +
-    `puis écrivez dans l’en-tête « expect: { ${key}: { ${path}: ${value.replaceAll('\u00A0', '').replace(',', '.')} } } »`
+  if (rest !== '') return { message: `« ${path} » n’est pas un résultat : retirez « .${rest.slice(0, -1)} »` }
+  const mismatch = (value: string) => ({
+    message: `${path} est annoncé à ${String(stated)}, la simulation donne ${value}`,
+    actual: value.replaceAll('\u00A0', '').replace(',', '.'),
+  })
   const duration = typeof actual === 'number' ? parseDuration(String(stated)) : null
   if (duration === null) return String(actual) === String(stated) ? null : mismatch(String(actual))
   const precision = precisionOf(String(stated))
   const rounded = Math.round(Number(actual) / precision) * precision
   return rounded === duration ? null : mismatch(durationText(rounded))
+}
+
+function toFlowYaml(value: unknown): string {
+  if (!isFields(value)) return /^\w[\w ./-]*$/.test(String(value)) ? String(value) : JSON.stringify(value)
+  const entries = Object.entries(value).map(([key, child]) => `${toFlowYaml(key)}: ${toFlowYaml(child)}`)
+  return `{ ${entries.join(', ')} }`
 }
 
 /** A list's items go by their names, or else by position, and `length` counts them. */

@@ -1,4 +1,4 @@
-/** Checks `revisions.json`, the archive that old links and traces are opened from. Builds add to it. */
+/** Checks `revisions.json`, the archive that old links and traces are opened from. `npm run archive` adds to it. */
 import { describe, expect, it } from 'vitest'
 import { resolveScenario } from '../formats/share.ts'
 import { openRun, playStory, stepTimesOf } from '../run/run.ts'

@@ -1,6 +1,6 @@
 /**
  * Keeps old share links and trace files playable after a built-in scenario is edited. They name the revision that was
- * shared, and `sim/catalogue/revisions.json` archives every revision with the instants of its steps (its `story`).
+ * shared, and `sim/catalogue/revisions.json` holds the released ones with the instants of its steps (its `story`).
  *
  * A revision covers what determines a run: world, description, seed, and each step's wait and action. Editing a title
  * or a caption does not create one.

@@ -121,7 +121,7 @@ describe('an edited trace file', () => {
       findScenario,
     )
     expect(trace.ok ? replayWarning(trace) : trace.error).toMatch(
-      /^Scénario «.never.», étape 1.: .*n’arrive pas en 60.s\.$/,
+      /^Scénario «.never.», étape 1.: .*ne survient pas en 60.s/,
     )
   })
 })

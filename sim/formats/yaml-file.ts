@@ -22,6 +22,8 @@ const CAUSES: Partial<Record<ErrorCode, string>> = {
   TAB_AS_INDENT: 'l’indentation se fait avec des espaces, pas des tabulations',
 }
 
+export const causeOfYamlError = (code: ErrorCode) => CAUSES[code] ?? QUOTES_OR_INDENT
+
 export function parseYaml(source: string): ParsedFile {
   if (source.length > MAX_LENGTH) return { ok: false, error: `il dépasse ${MAX_LENGTH} caractères` }
   // Text pasted from a web page is often indented with no-break spaces.
@@ -38,7 +40,7 @@ export function parseYaml(source: string): ParsedFile {
   try {
     const document = parseDocument(text, { merge: true, prettyErrors: false, logLevel: 'error' })
     const [error] = document.errors
-    if (error) return fail(startOfQuotedText(document, error.pos[0]), CAUSES[error.code] ?? error.message)
+    if (error) return fail(startOfQuotedText(document, error.pos[0]), causeOfYamlError(error.code))
     return {
       ok: true,
       value: joinDecimalCommas(document.toJS()),

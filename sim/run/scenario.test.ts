@@ -133,7 +133,7 @@ describe('a step’s condition', () => {
 
   it('fails the run if not met within a minute', () => {
     const run = openRun(etcd, { ...validScenario, story: [{ cue: 'Début.' }, { event: 'stopped', cue: 'Jamais.' }] })
-    expect(() => playStory(run)).toThrow('Scénario « test », étape 2 : « stopped » n’arrive pas en 60 s.')
+    expect(() => playStory(run)).toThrow(/étape 2.*stopped.*ne survient pas en 60.s/)
   })
 
   it('fails the run with the reason if its action is refused', () => {

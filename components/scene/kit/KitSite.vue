@@ -78,7 +78,7 @@ const headingWidth = computed(() => box.width - Math.max(lost ? 80 : 40, siteNam
     >
       <rect v-bind="roof" rx="8" :fill="roofFill" />
       <KitText
-        :text="fitHeading(heading, headingWidth)"
+        v-bind="fitHeading(heading, headingWidth)"
         :x="box.x + 24"
         :y="roof.y + ROOF_HEIGHT / 2"
         :width="headingWidth"

@@ -1,6 +1,6 @@
 /** Chooses the text on a site's roof, for the room it has. */
 import { siteLabel, siteName } from '../../../composables/site-names.ts'
-import { measureText } from './text.ts'
+import { fitText, measureText } from './text.ts'
 
 /** A heading is shortened rather than drawn smaller than this. A name given by the speakers may be a little smaller. */
 const MIN_SIZE = 24
@@ -20,12 +20,13 @@ export function headingParts({ site, title, status }: Heading): string[] {
   return status ? [fullTitle, status] : [fullTitle]
 }
 
-/** A long name is cut, then left out, before the status is: the status is what changes during a run. */
-export function fitHeading(heading: Heading, width: number): string {
+/** A long name takes two lines. A longer one is cut, then left out, before the status is, which changes in a run. */
+export function fitHeading(heading: Heading, width: number): { text: string; size?: number; lines?: number } {
   const { site, title = site, status } = heading
   const name = [...siteName(site)]
   const parts = headingParts(heading)
-  if (name.length === 0) return measureText(joinParts(...parts), MIN_SIZE) <= width ? joinParts(...parts) : parts[0]
+  if (name.length === 0)
+    return { text: measureText(joinParts(...parts), MIN_SIZE) <= width ? joinParts(...parts) : parts[0] }
   const names = [name.join('')]
   for (let length = name.length - 1; length >= MIN_NAME_LENGTH; length--)
     names.push(
@@ -35,7 +36,9 @@ export function fitHeading(heading: Heading, width: number): string {
         .replace(/[\s-]+$/, '')}…`,
     )
   const candidates = [status, undefined].flatMap(end => [...names, ''].map(each => joinParts(title, each, end)))
-  return candidates.find(text => measureText(text, MIN_NAMED_SIZE) <= width) ?? title
+  const onTwoLines = { size: MIN_NAMED_SIZE, lines: 2 }
+  const text = candidates.find(each => fitText(each, { ...onTwoLines, width }).size === MIN_NAMED_SIZE) ?? title
+  return measureText(text, MIN_NAMED_SIZE) <= width ? { text } : { text, ...onTwoLines }
 }
 
 const joinParts = (...parts: (string | undefined)[]) => parts.filter(Boolean).join(' · ')

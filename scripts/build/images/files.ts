@@ -7,8 +7,6 @@ import { listImages } from './references.ts'
 
 const REMOTE = /^(?:https?:)?\/\//i
 const URL_SUFFIX = /(?<=\.[a-z\d]{3,4})[?#].*$/i
-const FONT = /\.(?:woff2?|[ot]tf)$/i
-const VIDEO = /\.(?:mp4|m4v|mov|webm|ogv)\b/i
 const UNSUPPORTED = /\.(?:hei[cf]|tiff?)$/i
 
 /**
@@ -36,14 +34,15 @@ export function checkImages(slides: readonly SourceSlide[], root: string): Probl
         {
           file,
           line: line + Math.max(0, offset),
-          message: `the ${FONT.test(path) ? 'font' : VIDEO.test(path) ? 'video' : 'image'} “${path}” ${cause}`,
+          message: `le fichier « ${path} » ${cause}`,
           fatal,
         },
       ]
       if (REMOTE.test(path))
-        return problem('needs a network: copy it into public/ to export or to present offline', false)
-      if (UNSUPPORTED.test(path)) return problem('is in a format that browsers do not show: use JPEG or PNG', true)
-      return findImage(path, join(root, file), root) ? [] : problem('was not found: copy it into public/', true)
+        return problem('demande un réseau : copiez-le dans public/ pour exporter ou présenter hors ligne', false)
+      if (UNSUPPORTED.test(path))
+        return problem('a un format que les navigateurs n’affichent pas : prenez JPEG ou PNG', true)
+      return findImage(path, join(root, file), root) ? [] : problem('est introuvable : copiez-le dans public/', true)
     }),
   )
 }

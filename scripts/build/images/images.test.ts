@@ -68,9 +68,9 @@ it('reports each unusable image at its line', async () => {
   expect(
     checkImages((await readDeck(root)).slides, root).map(({ line, fatal, message }) => [line, fatal, message]),
   ).toEqual([
-    [2, true, expect.stringContaining('not found')],
-    [3, true, expect.stringContaining('not found')],
+    [2, true, expect.stringContaining('introuvable')],
+    [3, true, expect.stringContaining('introuvable')],
     [4, true, expect.stringContaining('JPEG')],
-    [5, false, expect.stringContaining('network')],
+    [5, false, expect.stringContaining('réseau')],
   ])
 })

@@ -1,6 +1,8 @@
-/** Adds the catalogue's new revisions to the archive, so that the links of a build keep opening what it showed. */
+/** `npm run archive`: adds the catalogue's new revisions to the archive, so that short links keep opening them. */
 import { readFileSync, writeFileSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
 import { isDeepStrictEqual } from 'node:util'
+import { loadCatalogue } from '../../../sim/catalogue/files.ts'
 import { findRevision } from '../../../sim/formats/revisions.ts'
 import type { Revision, StoredRevision } from '../../../sim/formats/revisions.ts'
 import { fromStored, toStored } from '../../../sim/formats/stored-scenario.ts'
@@ -29,3 +31,9 @@ async function playSteps(scenario: Scenario): Promise<number[]> {
   playStory(run)
   return stepTimesOf(run)
 }
+
+if (import.meta.main)
+  await archiveRevisions(
+    (await loadCatalogue()).scenarios,
+    fileURLToPath(new URL('../../../sim/catalogue/revisions.json', import.meta.url)),
+  )

@@ -1,14 +1,10 @@
 /**
  * Replaces the modules that read `scenarios/` with their values, so that the browser and the package get plain data and
- * need neither the files nor a YAML parser. A build also archives the revisions that its links will refer to.
+ * need neither the files nor a YAML parser.
  */
-import { fileURLToPath, pathToFileURL } from 'node:url'
+import { pathToFileURL } from 'node:url'
 import type { Plugin } from 'vite'
-import { loadCatalogue } from '../../../sim/catalogue/files.ts'
 import { SCENARIO_FILE } from '../../../sim/formats/scenario-file.ts'
-import { archiveRevisions } from './archive.ts'
-
-const ARCHIVE_PATH = fileURLToPath(new URL('../../../sim/catalogue/revisions.json', import.meta.url))
 
 const COMPILED_MODULE = /\/sim\/catalogue\/(?:index|cover|challenge-scenarios|architectures)\.ts$/
 
@@ -20,9 +16,6 @@ export function compileScenarios(): Plugin {
   return {
     name: 'deck:compile-scenarios',
     enforce: 'pre',
-    async buildStart() {
-      if (this.environment.mode === 'build') await archiveRevisions((await loadCatalogue()).scenarios, ARCHIVE_PATH)
-    },
     async load(id) {
       // Node evaluates a module once for each URL.
       if (COMPILED_MODULE.test(id)) return toModule((await import(`${pathToFileURL(id).href}?${edits}`)) as object)

@@ -74,7 +74,9 @@ export async function resolveScenarios(
         if (!(captions as Record<number, unknown>)[click])
           resolved.warnings.push({
             key: adjustKey,
-            message: `le clic ${click} ne se passe plus comme prévu (${reason}) : écrivez sa légende sous « ${captionKey} »`,
+            message:
+              `la légende du clic ${click}, « ${cuesOf(original)[click]} », n’est sans doute plus vraie : ` +
+              `écrivez la vôtre sous « ${captionKey} ». Avec ces réglages, ${reason}`,
           })
     }
     scenario = overrideCaptions(scenario, captions, message => resolved.errors.push({ key: captionKey, message }))

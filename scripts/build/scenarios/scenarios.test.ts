@@ -129,7 +129,9 @@ describe('adjust', () => {
     expect(frameAt(run, playStory(run))).toMatchObject({ cue: 4, view: { partitions: [{ minInsync: 3, lost: 0 }] } })
     expect(run.actions.map(({ action }) => action.type)).toContain('burn-site')
     const problems = await scenarioProblems(createDeck(`${MINIMUM_3}\ncaptions: { 3: Autre, 4: Autre }`))
-    expect(problems).toMatchObject([{ line: 3, message: expect.stringContaining('clic 2') }])
+    expect(problems.filter(({ advisory }) => !advisory)).toMatchObject([
+      { line: 3, message: expect.stringContaining('clic 2') },
+    ])
     expect(problems[0].fatal).toBeUndefined()
   })
 
@@ -157,6 +159,28 @@ describe('adjust', () => {
 })
 
 describe('expect', () => {
+  it('proposes one line that settles every result, and keeps those that the slide states', async () => {
+    const yaml = YAML.replace('plus: 500ms', 'plus: 500ms, expect: { members.length: 3, quorum: 2 }')
+    const adjusted = 'scenario: ./cas.yaml\nadjust: { members: { m4: { site: A } } }'
+    const stated = 'expect: { 0: { members.length: 3, sites.length: 1 } }'
+    const [{ message }] = await scenarioProblems(createDeck(`${adjusted}\n${stated}`, yaml))
+    const line = message.split('\n')[1]
+    expect(line).toContain('sites.length: 1')
+    expect(await scenarioProblems(createDeck(`${adjusted}\n${line}`, yaml))).toEqual([])
+  })
+
+  it('warns of a number that nothing checks in a caption of an adjusted scenario', async () => {
+    const yaml = YAML.replace('Deuxième repère', 'Deux voix sur trois')
+    const warningsWith = async (frontmatter: string) =>
+      (await deckOutline(createDeck(`scenario: ./cas.yaml\n${frontmatter}`, yaml))).problems.filter(({ message }) =>
+        message.includes('Deux voix'),
+      )
+    const adjust = 'adjust: { members: { m4: { site: A } } }'
+    expect(await warningsWith(adjust)).toMatchObject([{ advisory: true }])
+    for (const settled of ['', `${adjust}\nexpect: { 1: { quorum: 3 } }`, `${adjust}\ncaptions: { 1: Deux voix }`])
+      expect(await warningsWith(settled)).toEqual([])
+  })
+
   it('names the slide and both values when a cue’s result is no longer true, unless the slide restates it', async () => {
     const yaml = YAML.replace('plus: 500ms', 'plus: 500ms, expect: { members.length: 3, members.m1.status: down }')
     const adjusted = 'scenario: ./cas.yaml\nadjust: { members: { m4: { site: A } } }'
