@@ -12,7 +12,7 @@ beforeAll(async () => {
 afterAll(() => deck?.close())
 
 it.each([
-  ['touch', { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }],
+  ['touch', { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true }],
   ['keyboard', { viewport: { width: 1366, height: 768 } }],
 ])('wins the first challenge by %s, and goes on to the next', async (input, options) => {
   const { context, browserErrors } = await deck.open(options)
@@ -27,9 +27,10 @@ it.each([
   await activateByRole('button', 'Indice')
   await activateByRole('button', /^Site A/)
   await activateByRole('menuitem', 'Perdre le site A')
-  await activateByRole('button', /^m5/)
-  await activateByRole('menuitem', 'Arrêter m5')
-  await activateByRole('button', 'Attendre')
+  expect(await card.getByRole('timer').count()).toBe(0)
+  await activate(card.getByRole('button', { name: 'Arrêter m5' }))
+  expect(await card.getByRole('timer').innerText()).toMatch(/[45],\d\ss/)
+  await activateByRole('button', 'Avancer')
   await card.getByText(/Gagné en 2/).waitFor()
   expect(await audit(page)).toEqual([])
   const control = (await page.getByRole('button', { name: 'Plus de commandes' }).boundingBox())!
@@ -41,4 +42,19 @@ it.each([
   expect(await page.getByRole('link', { name: /gagné/ }).allInnerTexts()).toEqual([expect.stringMatching(/^1\./)])
   await context.close()
   expect(browserErrors).toEqual([])
+})
+
+it('opens the menu of each site over that site', async () => {
+  const { context } = await deck.open({ viewport: { width: 1600, height: 700 } })
+  const page = await context.newPage()
+  await page.goto(`${deck.url}labo#defis`)
+  for (const name of ['A', 'B', 'C']) {
+    const roof = page.getByRole('button', { name: `Site ${name}`, exact: true })
+    await roof.click()
+    const [site, menu] = [(await roof.boundingBox())!, (await page.getByRole('menu').boundingBox())!]
+    expect(menu.x - site.x, name).toBeGreaterThan(-10)
+    expect(menu.x - site.x, name).toBeLessThan(site.width / 2)
+    await page.keyboard.press('Escape')
+  }
+  await context.close()
 })

@@ -159,7 +159,7 @@ describe.each(
     await page.getByRole('button', { name: 'Construire ce cluster' }).click()
     await page.getByRole('button', { name: 'Mettre en pause' }).click()
     await expectFrameOfUrl(page)
-    expect(await page.locator('main.run').innerText()).toContain('c3')
+    expect(await page.locator('main.run').innerText()).toContain('kubectl C')
     await page.keyboard.press('/')
     await page.locator('.listing').getByText('Arrêter m1', { exact: false }).first().click()
     expect((await expectFrameOfUrl(page)).log).toMatchObject([{ action: { type: 'crash', member: 'm1' } }])
@@ -274,6 +274,7 @@ it.each(
   await page.getByRole('button', { name: 'Construire ce cluster' }).click()
   const scene = page.locator('.stage-scene svg.scene')
   await scene.getByRole('button', { name: /^m5/ }).waitFor()
+  if (options === DESKTOP) await page.getByLabel('Détails').check()
   await scene.scrollIntoViewIfNeeded()
   expect(
     await scene

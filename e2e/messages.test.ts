@@ -59,6 +59,7 @@ it('drops, duplicates and delays a message in the lab, and undoes each action', 
   const page = await context.newPage()
   const at = findBroadcastTime()
   await page.goto(`${deck.url}labo#${encodeLink({ scenario, seed: 1, settings: {}, log: [], at }, { whole: true })}`)
+  await page.getByLabel('Détails').check()
   await page.locator('.message-grip').first().waitFor()
   expect(await coveredLabels(page)).toEqual([])
   expect(await page.locator('.client .chip').count()).toBeGreaterThanOrEqual(3)

@@ -5,6 +5,7 @@
 import type { Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { scenarios } from '../test-support/scenarios.ts'
+import { challenges } from '../sim/catalogue/challenges.ts'
 import { encodeLink } from '../sim/formats/link.ts'
 import { cueInstant, openRun } from '../sim/run/run.ts'
 import { loadWorld } from '../sim/run/worlds.ts'
@@ -226,7 +227,7 @@ const CROWDED_SCENARIOS = ['site-loss', 'two-two-one', 'kafka-three-sites', 'es-
 
 it.each(
   [
-    [360, 640, 11, 8],
+    [360, 640, 12, 8],
     [640, 360, 9.5, 7.5],
   ].slice(0, countForSuite(1, 2)),
 )(
@@ -256,6 +257,24 @@ it.each(
     expect(browserErrors).toEqual([])
   },
 )
+
+it('no labels overlap on a laptop, with or without the details', async () => {
+  const { context } = await deck.open()
+  const page = await context.newPage()
+  const problems: string[] = []
+  for (const id of ['', ...challenges.map(({ scenario }) => scenario.id)]) {
+    await page.goto('about:blank')
+    await page.goto(`${deck.url}labo#${id}`)
+    for (const showsDetails of [false, true]) {
+      await page.getByLabel('Détails').setChecked(showsDetails)
+      await page.evaluate(() => document.fonts.ready)
+      const found = await page.evaluate(findIllegibleTexts, [0, 0] as const)
+      problems.push(...found.map(each => `${id}, details ${showsDetails}: ${each}`))
+    }
+  }
+  await context.close()
+  expect(problems).toEqual([])
+})
 
 it('a tap near an element selects it', async () => {
   const { context } = await deck.open({ viewport: { width: 360, height: 640 }, hasTouch: true, isMobile: true })

@@ -510,3 +510,29 @@ it('opens the console for the challenge that needs it', async () => {
   await settle()
   expect(page.find('.consoles input').exists()).toBe(true)
 })
+
+it('opens on the talk’s words and a legend, with the details one click away', async () => {
+  await open()
+  const sceneText = () => page.get('.stage-scene').text()
+  expect(sceneText()).toMatch(/image: v\d/)
+  expect([/mandat/.test(sceneText()), page.get('.stage-panel h3').text()]).toEqual([false, 'Légende'])
+  await page.get('.detail-toggle input').setValue(true)
+  expect([/mandat/.test(sceneText()), page.find('.journal').exists()]).toEqual([true, true])
+})
+
+it.each([
+  ['ecritures', ['Perdre le site A', 'Arrêter m5']],
+  ['statefulset', ['Poser le taint']],
+  ['kafka', ['Saturer', 'Attendre', 'Perdre le site A', 'Attendre', 'Forcer']],
+])('the challenge %s is won with the buttons of its card, after a countdown', async (name, labels) => {
+  await open(`defi-${name}`)
+  for (const label of [...labels, 'Avancer']) {
+    expect(page.find('.challenge [role=timer]').exists(), label).toBe(label === 'Avancer')
+    await page
+      .findAll('.challenge button')
+      .find(each => each.text().startsWith(label))!
+      .trigger('click')
+    await settle()
+  }
+  expect(page.get('.challenge').classes()).toContain('won')
+})

@@ -7,12 +7,12 @@ import { computed, defineAsyncComponent, nextTick, onMounted, ref, useTemplateRe
 import { useEventListener, useMediaQuery } from '@vueuse/core'
 import { challengeOf } from '../../composables/lab/challenges.ts'
 import { hrefOf } from '../../composables/place.ts'
-import { useResumeLink } from '../../composables/replay/useResumeLink.ts'
 import { slidesTitle } from '../../composables/slidev.ts'
 import type { TraceImport } from '../../composables/share/traceFile.ts'
 import { fragmentOf, useLab } from '../../composables/lab/useLab.ts'
 import ReplayProgress from '../share/ReplayProgress.vue'
 import TraceDrop from '../share/TraceDrop.vue'
+import SiteLinks from '../site/SiteLinks.vue'
 import Player from '../stage/Player.vue'
 import { useRenderer } from '../stage/worlds.ts'
 import { customClusterScenario, defaultRun, customClusterOf } from './custom-cluster.ts'
@@ -42,13 +42,12 @@ const renderer = useRenderer(
     }),
 )
 
-const resumeLink = useResumeLink()
 const isNarrow = useMediaQuery(BREAKPOINTS.narrow)
 const isUpright = useMediaQuery(BREAKPOINTS.upright)
 const isTouchScreen = useMediaQuery(BREAKPOINTS.touch)
 /** A phone or tablet in either orientation. */
 const isMobile = computed(() => isNarrow.value || isTouchScreen.value)
-const hint = computed(() => `${isTouchScreen.value ? 'Touchez' : 'Cliquez'} un membre, un lien\u00A0: arrêtez-le.`)
+const hint = computed(() => `${isTouchScreen.value ? 'Touchez' : 'Cliquez sur'} un membre, un site ou un lien.`)
 /** Null for other scenarios and while loading. */
 const customCluster = computed(() => (lab.ready.value || error.value ? customClusterOf(source.value.scenario) : null))
 const challenge = computed(() => challengeOf(source.value))
@@ -166,7 +165,7 @@ function toggleComparison(): void {
     </p>
     <main class="run" :data-digest="digest" :data-at="frame?.at">
       <div class="lab-stage">
-        <LabChallenge v-if="challenge" :key="challenge.scenario.id" :challenge="challenge" :lab="lab" />
+        <LabChallenge v-if="challenge" :key="challenge.scenario.id" v-bind="{ challenge, lab, renderer }" />
         <p v-if="error" class="error" role="alert">{{ error }}</p>
         <p v-else-if="!frame || !renderer" role="status">
           {{ progress === null ? 'Chargement de la simulation…' : '' }}
@@ -184,14 +183,12 @@ function toggleComparison(): void {
           :cue-count="cueCaptions.length"
           :live="live"
           :portrait="isMobile && isUpright"
-          :panel="isMobile ? 'none' : 'journal'"
+          :panel="isMobile ? 'none' : 'legend'"
           @revert="lab.revert"
           @share="isSharing = true"
           @go-to-cue="lab.goToCue"
         >
-          <template v-if="isMobile" #more
-            ><a :href="hrefOf('/lire')">Lire</a><a :href="hrefOf(resumeLink.path)">Présentation</a></template
-          >
+          <template v-if="isMobile" #more><SiteLinks current="labo" /></template>
         </Player>
       </div>
       <div class="lab-buttons">

@@ -5,17 +5,19 @@
  */
 import { computed, ref, watch, watchEffect } from 'vue'
 import { findSlide } from '../../composables/aliases.ts'
-import { challenges, createJudge } from '../../composables/lab/challenges.ts'
+import { challenges, createJudge, forecastWin } from '../../composables/lab/challenges.ts'
 import type { Lab } from '../../composables/lab/useLab.ts'
 import { useWonChallenges } from '../../composables/lab/won-challenges.ts'
 import { hrefOf, LAB_PATH } from '../../composables/place.ts'
 import { plural } from '../../composables/plural.ts'
 import { useNav } from '../../composables/slidev.ts'
-import { tickText } from '../../composables/times.ts'
+import { briefText, tickText } from '../../composables/times.ts'
 import type { Challenge, ChallengeResult } from '../../sim/run/challenge.ts'
+import type { AnyRenderer } from '../stage/renderer.ts'
+import ChallengeActions from './ChallengeActions.vue'
 import MemberPlacement from './MemberPlacement.vue'
 
-const { challenge, lab } = defineProps<{ challenge: Challenge; lab: Lab<unknown> }>()
+const { challenge, lab } = defineProps<{ challenge: Challenge; lab: Lab<unknown>; renderer: AnyRenderer | null }>()
 const { slides } = useNav()
 const showsHint = ref(false)
 const index = computed(() => challenges.indexOf(challenge))
@@ -30,6 +32,11 @@ const judge = computed(() => currentRun.value && createJudge(challenge, currentR
 const playhead = computed(() => lab.frame.value?.at ?? 0)
 const result = computed<ChallengeResult>(() => judge.value?.(playhead.value) ?? { status: 'playing', moves: 0 })
 const moves = computed(() => plural(result.value.moves, 'coup', 'coups'))
+const winTime = computed(() => currentRun.value && forecastWin(challenge, currentRun.value))
+/** Every move is played, and only simulated time separates the player from the win. */
+const isWinning = computed(
+  () => result.value.status === 'playing' && !!winTime.value && result.value.moves === currentRun.value?.log.length,
+)
 
 const wonIds = useWonChallenges()
 watchEffect(() => {
@@ -47,12 +54,13 @@ const restart = () => lab.open({ scenario: challenge.scenario, seed: challenge.s
 </script>
 
 <template>
-  <section class="challenge" :class="result.status" aria-label="Défi">
+  <section class="challenge" :class="isWinning ? 'winning' : result.status" aria-label="Défi">
     <p role="status">
       <template v-if="result.status === 'won'"
         ><strong>Gagné en {{ moves }} !</strong> {{ challenge.explanation }}</template
       >
       <template v-else-if="result.status === 'lost'"><strong>Perdu.</strong> {{ result.reason }}</template>
+      <strong v-else-if="isWinning">{{ challenge.progressText ?? 'C’est le bon coup.' }}</strong>
       <template v-else
         ><strong>Défi {{ index + 1 }}/{{ challenges.length }}.</strong> {{ challenge.goal }}
         <em>{{ result.reason }}</em></template
@@ -64,6 +72,10 @@ const restart = () => lab.open({ scenario: challenge.scenario, seed: challenge.s
           nextChallengeId ? 'Défi suivant' : 'Retour au labo'
         }}</a>
         <a v-if="hasSlide" :href="hrefOf(`/${challenge.slide}`)">Voir la diapositive</a>
+      </template>
+      <template v-else-if="isWinning">
+        <span role="timer">Gagné dans {{ briefText(Math.max(winTime! - playhead, 100_000)) }}</span>
+        <button type="button" class="primary" @click="lab.seek(winTime!)">Avancer</button>
       </template>
       <template v-else>
         <span>{{ moves }}</span>
@@ -80,6 +92,12 @@ const restart = () => lab.open({ scenario: challenge.scenario, seed: challenge.s
       <a v-else-if="nextChallengeId" :href="`${hrefOf(LAB_PATH)}#${nextChallengeId}`">Passer</a>
     </div>
     <p v-if="showsHint && result.status !== 'won'" class="hint">{{ challenge.hint }}</p>
+    <ChallengeActions
+      v-if="challenge.offers && result.status === 'playing' && !isWinning && renderer && lab.frame.value"
+      class="actions"
+      v-bind="{ renderer, view: lab.frame.value.view, offers: challenge.offers }"
+      @act="lab.act($event)"
+    />
     <MemberPlacement
       v-if="challenge.placement"
       :scenario="lab.source.value.scenario"
@@ -110,9 +128,15 @@ em {
   font-style: normal;
   font-weight: 600;
 }
-.hint {
+.hint,
+.actions {
   flex-basis: 100%;
 }
+[role='timer'] {
+  font-weight: 700;
+  font-variant-numeric: tabular-nums;
+}
+.winning,
 .won {
   border-color: var(--good);
   background: var(--good-tint);
@@ -123,6 +147,9 @@ em {
 }
 .mobile .challenge {
   padding: 6px 8px;
+}
+.mobile .actions :deep(button) {
+  font-size: 15px;
 }
 .mobile p {
   font-size: 16px;

@@ -5,7 +5,7 @@
  */
 import { useTemplateRef } from 'vue'
 import { CHALLENGES_FRAGMENT, hrefOf, LAB_PATH } from '../../composables/place.ts'
-import { useResumeLink } from '../../composables/replay/useResumeLink.ts'
+import SiteLinks from '../site/SiteLinks.vue'
 
 const { isCustomCluster } = defineProps<{
   title: string
@@ -13,7 +13,6 @@ const { isCustomCluster } = defineProps<{
   isChallenge: boolean
   mobile: boolean
 }>()
-const resumeLink = useResumeLink()
 const heading = useTemplateRef('heading')
 defineExpose({ heading })
 
@@ -33,12 +32,9 @@ const scrollToSection = (selector: string) => document.querySelector(selector)?.
     </a>
     <h1 :class="{ 'visually-hidden': mobile && !isCustomCluster }">Labo</h1>
     <h2 ref="heading" tabindex="-1" :class="{ 'visually-hidden': mobile && isCustomCluster }">{{ title }}</h2>
-    <nav v-if="!mobile" aria-label="Ailleurs">
+    <nav v-if="!mobile" aria-label="Dans le labo">
       <a :href="`${hrefOf(LAB_PATH)}#${CHALLENGES_FRAGMENT}`">Défis</a>
       <a v-if="!isCustomCluster" :href="`${hrefOf(LAB_PATH)}#`">Toutes les histoires</a>
-      <a :href="hrefOf('/chez-vous')">Et chez vous ?</a>
-      <a :href="hrefOf('/lire')">Lire</a>
-      <a :href="hrefOf(resumeLink.path)">Présentation</a>
     </nav>
     <nav v-else-if="!isChallenge" aria-label="Raccourcis">
       <a :href="`${hrefOf(LAB_PATH)}#${CHALLENGES_FRAGMENT}`">Défis</a>
@@ -47,5 +43,6 @@ const scrollToSection = (selector: string) => document.querySelector(selector)?.
         <button type="button" @click="scrollToSection('.lab .gallery')">Histoires</button>
       </template>
     </nav>
+    <SiteLinks v-if="!mobile" current="labo" />
   </header>
 </template>

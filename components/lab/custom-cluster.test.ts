@@ -76,7 +76,7 @@ it('a spare machine becomes a voter once added and started', () => {
     action: payload as TimedAction['action'],
   })
   const run = openRun(world, scenario, [
-    action(7_000_000, { type: 'ask', client: 'c1', call: { kind: 'member-add', name: 'm4' } }),
+    action(7_000_000, { type: 'ask', client: 'kubectl A', call: { kind: 'member-add', name: 'm4' } }),
     action(8_000_000, { type: 'start', member: 'm4', state: 'existing' }),
   ])
   // `standing` is a machine's membership; a 'stranger' is not in the cluster.

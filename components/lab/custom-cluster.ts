@@ -68,7 +68,7 @@ export function validateCustomCluster({
 const toMicros = (ms: number) => Math.round(ms * 1_000)
 
 /** Time by which a new cluster has a leader and accepts writes, µs. */
-const WARM_UP = 3_500_000
+const WARM_UP = 2_900_000
 
 export function defaultRun(): SharedRun {
   return {
@@ -99,6 +99,7 @@ export function customClusterScenario(cluster: CustomCluster, seed: number): Sce
     heartbeatInterval: toMicros(cluster.heartbeatMs),
     electionTicks: Math.round(cluster.electionTimeoutMs / cluster.heartbeatMs),
   }
+  const every = Math.round(1_000_000 / cluster.writesPerSecond)
   const description: EtcdDescription = {
     sites,
     links: sites.flatMap((a, i) =>
@@ -110,13 +111,13 @@ export function customClusterScenario(cluster: CustomCluster, seed: number): Sce
     ),
     members,
     clients: sites.map(({ name }, i) => ({
-      name: `c${i + 1}`,
+      name: `kubectl ${name}`,
       site: name,
       // Local members come first. Spare machines are not endpoints.
       endpoints: initialMembers.toSorted((a, b) => Number(b.site === name) - Number(a.site === name)).map(m => m.name),
-      // A client writes every `every` µs, starting at `from`.
+      // The sites deploy in turn.
       ...(cluster.writesPerSecond > 0
-        ? { every: Math.round(1_000_000 / cluster.writesPerSecond), from: 2_000_000 }
+        ? { every, from: 2_000_000 + Math.round((i * every) / sites.length), releaseKey: 'image' }
         : {}),
     })),
     settings,

@@ -8,7 +8,7 @@ import { onClickOutside } from '@vueuse/core'
 import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 import { useTimeline } from '../../composables/run/useTimeline.ts'
 import { clockText, LONG_FORMAT_THRESHOLD } from '../../composables/times.ts'
-import { JOURNAL, NO_PANEL } from '../stage/renderer.ts'
+import { JOURNAL, LEGEND, NO_PANEL } from '../stage/renderer.ts'
 import type { AnyRenderer, MenuItem, PlayerLayout } from '../stage/renderer.ts'
 import PlayerButton from './PlayerButton.vue'
 import Timeline from './Timeline.vue'
@@ -114,7 +114,7 @@ onClickOutside(
         :panel="panel"
         :messages="controller.playback.value?.viewOptions.messages ?? 'all'"
         :model-limits="controller.modelLimits.value"
-        :panels="[...(layout === 'slide' ? [NO_PANEL] : []), JOURNAL, ...renderer.panels]"
+        :panels="[layout === 'slide' ? NO_PANEL : LEGEND, JOURNAL, ...renderer.panels]"
         :goal-items="renderer.goalItems ?? []"
         :filterable="renderer.hasProtocol ?? false"
         @speed="controller.setSpeed"

@@ -39,7 +39,7 @@ const percentOf = (px: number) => `${Math.round((px / layout.width) * 1e5) / 1e3
       class="leader-bar"
       :class="{ late: b.lane === 1 }"
       :style="{ left: percentOf(b.left), width: percentOf(b.width), background: hueOf(b.term) }"
-      >{{ b.label }}</span
+      ><span v-if="b.label">{{ b.label }}</span></span
     >
     <span v-for="left in layout.ticks" :key="left" class="tick" :style="{ left: percentOf(left) }" />
     <span
@@ -83,6 +83,13 @@ const percentOf = (px: number) => `${Math.round((px / layout.width) * 1e5) / 1e3
   padding-left: 4px;
   white-space: nowrap;
   color: var(--black);
+}
+/* Above the markers, which would strike it out. */
+.leader-bar > span {
+  position: relative;
+  z-index: 1;
+  display: inline-block;
+  background: inherit;
 }
 .leader-bar.late {
   top: 28px;

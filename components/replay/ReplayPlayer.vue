@@ -40,7 +40,7 @@ onUnmounted(() => {
 })
 
 const dialog = shallowRef<'menu' | 'keys' | null>(null)
-const SHORTCUTS: Readonly<Record<string, () => unknown>> = {
+const SHORTCUTS: Partial<Record<string, () => unknown>> = {
   'k': autoplay.toggle,
   'j': autoplay.repeatStep,
   'c': () => (dialog.value = 'menu'),

@@ -67,7 +67,7 @@ it.each([
     2,
     'bad: « commandes » refuse les écritures : 2 copies à jour, il en faut 3. Rétablissez les copies, sinon abaissez le minimum.',
   ],
-  ['kafka-min-three', 3, 'good: On écrit : 2 copies à jour sur 4, c’est assez.'],
+  ['kafka-min-three', 3, expect.stringMatching(/^bad: On écrit, mais .* que sur B\./)],
   [
     'kafka-controllers-lost',
     1,
@@ -84,7 +84,7 @@ it.each([
     1,
     'waiting: es-b est master : on écrit, mais il manque une copie. Attendez : cela se fait tout seul.',
   ],
-  ['es-one-by-one', 1, 'good: Tout va bien : es-a2 est master. *'],
+  ['es-one-by-one', 1, 'good: es-a2 est master : le service tient malgré la panne. *'],
   ['edge-probe', 2, 'bad: Deux primaires : n1 et n2 écrivent chacun de leur côté. Il faut intervenir.'],
   // This client must be rerouted manually even though a primary exists.
   ['edge-arbiter', 1, 'bad: « caisse 1 » n’écrit plus depuis 1,2 s ; n2 est primaire. Envoyez « caisse 1 » vers n2.'],
@@ -113,14 +113,14 @@ it.each([
     1,
     'waiting: L’API répond, mais le control plane se remet de la panne. Attendez : cela se fait tout seul.',
   ],
-  ['three-zero', 1, 'good: Tout va bien : « boutique » répond, l’API aussi. *'],
+  ['three-zero', 1, 'good: « boutique » répond, l’API aussi : le service tient malgré la panne. *'],
   [
     'three-zero',
     2,
     'bad: « boutique » ne répond plus, et personne ne décide : 0 voix sur 3, il en faut 2. Trois sites, une voix chacun, auraient tenu. Rétablissez A, sinon isolez A et restaurez la sauvegarde.',
   ],
 ])('%s, cue %i: %s', (id, cue, verdict) => {
-  expect(verdictAt(id, cue)).toBe(verdict)
+  expect(verdictAt(id, cue)).toEqual(verdict)
 })
 
 it('after a restore, reports the cluster that accepts writes', () => {
@@ -132,7 +132,7 @@ it('an early member addition is refused with a retry time at which it succeeds',
   const addMemberAt = (at: number) => ({
     at,
     id: `a${at}`,
-    action: { type: 'ask', client: 'c1', call: { kind: 'member-add', name: 'm4' } },
+    action: { type: 'ask', client: 'kubectl A', call: { kind: 'member-add', name: 'm4' } },
   })
   const adviceAt = (
     requestedAt: number,

@@ -9,6 +9,8 @@ const props = defineProps<{
   /** Position of the clicked element, as fractions of the scene's size. */
   x: number
   y: number
+  /** Opens under that point rather than beside it, for an element as large as a site. */
+  coversTarget?: boolean
   keyboard: boolean
 }>()
 const emit = defineEmits<{ choose: [item: Item]; close: [] }>()
@@ -29,10 +31,21 @@ function moveFocus(direction: 1 | -1): void {
   buttons.at((focusedIndex + direction) % buttons.length)?.focus()
 }
 
-// Open towards the centre of the scene, without covering the target.
-const horizontalPosition = computed(() =>
-  props.x > 0.55 ? { right: `calc(${(1 - props.x) * 100}% + 44px)` } : { left: `calc(${props.x * 100}% + 44px)` },
-)
+/** Share of its box's width that the drawing takes: a scene limited by the height is centred between margins. */
+const drawnShare = ref(1)
+const position = computed(() => {
+  const x = 100 * (0.5 + (props.x - 0.5) * drawnShare.value)
+  const top = isExpanded.value ? '0' : `${Math.min(props.y, 0.5) * 100}%`
+  if (props.coversTarget) return { left: `calc(${x}% - 32px)`, top: `calc(${top} + 24px)` }
+  // Towards the centre of the scene, without covering the target.
+  return x > 55 ? { right: `calc(${100 - x}% + 44px)`, top } : { left: `calc(${x}% + 44px)`, top }
+})
+onMounted(() => {
+  const scene = menu.value?.previousElementSibling
+  if (!(scene instanceof SVGSVGElement) || !scene.clientWidth) return
+  const { width, height } = scene.viewBox.baseVal
+  drawnShare.value = Math.min(1, (scene.clientHeight * width) / height / scene.clientWidth)
+})
 
 onClickOutside(menu, () => emit('close'))
 onMounted(() =>
@@ -49,7 +62,7 @@ onMounted(() =>
     class="action-menu"
     role="menu"
     :aria-label="title"
-    :style="{ ...horizontalPosition, top: isExpanded ? '0' : `${Math.min(y, 0.5) * 100}%` }"
+    :style="position"
     @keydown.esc.stop="emit('close')"
     @keydown.down.stop.prevent="moveFocus(1)"
     @keydown.up.stop.prevent="moveFocus(-1)"

@@ -16,6 +16,7 @@ import PlayerBar from '../panel/PlayerBar.vue'
 import ActionMenu from './ActionMenu.vue'
 import { commandsOf } from './command-list.ts'
 import PlayerChoices from './PlayerChoices.vue'
+import { JOURNAL, LEGEND } from './renderer.ts'
 import type { AnyRenderer, PlayerLayout } from './renderer.ts'
 import SidePanel from './SidePanel.vue'
 import SlideCaption from './SlideCaption.vue'
@@ -61,12 +62,18 @@ const isScripted = computed(() => controller.branch.value === '')
 const viewOptions = computed(() => controller.playback.value?.viewOptions ?? DEFAULT_VIEW_OPTIONS)
 const interaction = reactive(useInteraction(() => ({ layout, renderer, controller, frame, cue, live })))
 
+/** The lab opens on the talk's picture. Details add terms and logs, and replace the legend by the journal. */
+const showsDetail = ref(false)
+const shownPanel = computed(
+  () => viewOptions.value.panel || (panel === LEGEND.id && showsDetail.value ? JOURNAL.id : panel),
+)
 const spokenCaption = computed(() => caption || (isScripted.value ? '' : 'À vous de jouer.'))
-/** The lab has no speaker, so it narrates between cues. A phone has no journal in view, so it does on a branch too. */
-const showsLatestEvent = computed(() => isLab.value && (isPhone.value ? caption : spokenCaption.value) === '')
+/** The lab has no speaker, so it narrates between cues. Without the journal in view, it does on a branch too. */
+const showsLatestEvent = computed(
+  () => isLab.value && (shownPanel.value === JOURNAL.id && !isPhone.value ? spokenCaption.value : caption) === '',
+)
 const latestEvent = useLatestEvent(controller, () => showsLatestEvent.value)
 
-const shownPanel = computed(() => viewOptions.value.panel || panel)
 /** Slides show the default panel as a one-line strip if it has one. Selecting the panel opens the full version. */
 const strip = computed(() =>
   layout === 'slide' && !viewOptions.value.panel ? renderer.strips?.find(({ id }) => id === panel) : undefined,
@@ -79,8 +86,6 @@ const hasBar = computed(() => isLab.value || (layout === 'slide' && live && (!re
 const motionPreference = usePreferredReducedMotion()
 const hasStepControls = computed(() => live && motionPreference.value === 'reduce' && isScripted.value)
 const step = shallowRef<Step | null>(null)
-/** Details make the scene's text smaller, so a phone shows them on request. */
-const showsDetail = ref(layout === 'page')
 const isMoreOpen = ref(false)
 const root = useTemplateRef('root')
 
@@ -128,6 +133,7 @@ defineExpose({ openCommandList: interaction.openCommandList })
           class="player-sheet"
           :x="interaction.menu.x"
           :y="interaction.menu.y"
+          :covers-target="interaction.menu.isSite"
           :title="renderer.titleOf(interaction.menu.target)"
           :items="interaction.menuItems"
           :keyboard="interaction.isOpenedByKeyboard"
@@ -228,8 +234,8 @@ defineExpose({ openCommandList: interaction.openCommandList })
           @revert="((isMoreOpen = false), emit('revert'))"
         />
         <StepControls v-if="hasStepControls" :controller="controller" :cue="cue" :at="frame.at" @step="step = $event" />
-        <label v-if="isPhone" class="option detail-toggle">
-          <input v-model="showsDetail" type="checkbox" />Détails dans la scène
+        <label v-if="isLab" class="option detail-toggle">
+          <input v-model="showsDetail" type="checkbox" />Détails
         </label>
       </template>
       <template #more><slot name="more" /></template>

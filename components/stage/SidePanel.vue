@@ -8,9 +8,11 @@ import type { JournalEntry } from '../../sim/run/types.ts'
 import type { Frame } from '../../sim/run/run.ts'
 import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 import Journal from '../panel/Journal.vue'
+import { LEGEND } from './renderer.ts'
 import type { AnyRenderer } from './renderer.ts'
 
 const Inspector = defineAsyncComponent(() => import('../panel/Inspector.vue'))
+const SceneLegend = defineAsyncComponent(() => import('../panel/SceneLegend.vue'))
 
 const { renderer, controller, frame, panel, interactive } = defineProps<{
   renderer: AnyRenderer
@@ -50,6 +52,7 @@ const selectedPanel = computed(() => renderer.panels.find(p => p.id === panel))
     v-else-if="selectedPanel"
     v-bind="selectedPanel.propsOf({ frame, controller, interactive })"
   />
+  <SceneLegend v-else-if="panel === LEGEND.id" :world="controller.run().scenario.world" />
   <Journal
     v-else
     :entries="entries"

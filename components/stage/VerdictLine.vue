@@ -31,7 +31,7 @@ const TONE_SYMBOLS = { good: '✓', waiting: '…', bad: '✕' } as const
     <span
       ><strong
         >{{ parts.headline }}<span v-if="parts.detail" class="rest">{{ ` ${parts.detail}` }}</span></strong
-      >{{ next && ` ${next}` }}</span
+      ><span class="outlook">{{ next && ` ${next}` }}</span></span
     >
   </p>
 </template>

@@ -34,6 +34,7 @@ export const inspectItem = (name: string): MenuItem => ({
 export const NO_PANEL = { id: 'none', title: 'Aucun' } as const
 
 export const JOURNAL = { id: 'journal', title: 'Journal' } as const
+export const LEGEND = { id: 'legend', title: 'Légende' } as const
 
 export interface PanelDefinition<V> {
   readonly id: string

@@ -25,6 +25,7 @@ interface Menu {
   readonly target: unknown
   readonly x: number
   readonly y: number
+  readonly isSite: boolean
 }
 
 interface Interaction {
@@ -126,7 +127,9 @@ export function useInteraction(context: () => InteractionContext): Interaction {
       pausedForMenu = { to: controller.playback.value?.to ?? null }
       controller.pause()
     }
-    menu.value = { target, x, y }
+    // The target of a pair of scenes holds that of its side.
+    const { kind, target: inner } = target as { kind?: string; target?: { kind: string } }
+    menu.value = { target, x, y, isSite: (kind ?? inner?.kind) === 'site' }
   }
 
   function openCommandList(): void {

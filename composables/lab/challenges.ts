@@ -7,7 +7,7 @@ import { CHALLENGES_FRAGMENT } from '../place.ts'
 import type { RunSource } from '../share/sharing.ts'
 
 export { challenges, withPlacement }
-export { createJudge } from '../../sim/run/challenge.ts'
+export { createJudge, forecastWin } from '../../sim/run/challenge.ts'
 
 export function challengeNamed(fragment: string): Challenge | undefined {
   return fragment === CHALLENGES_FRAGMENT ? challenges[0] : challenges.find(({ scenario }) => scenario.id === fragment)

@@ -1,7 +1,7 @@
 /** Plays winning and losing moves in each of the simulator's puzzles (challenges), and checks the verdict. */
 import { expect, it } from 'vitest'
 import { menuItemsFor, targetsOf } from '../../components/scene/etcd/menu-items.ts'
-import { createJudge, withPlacement } from '../run/challenge.ts'
+import { createJudge, forecastWin, withPlacement } from '../run/challenge.ts'
 import { cueInstant, frameAt, openRun, dryRunAction } from '../run/run.ts'
 import type { TimedAction } from '../run/run.ts'
 import { loadWorld } from '../run/worlds.ts'
@@ -32,7 +32,14 @@ async function play(name: string, moves: readonly Move[], placement?: string) {
   }
   const run = openRun(world, scenario, log)
   const judge = createJudge(challenge, run)
-  return { ...judge(at + challenge.effectDelay), judge, start, view: frameAt<EtcdView>(run, start).view }
+  return {
+    ...judge(at + challenge.effectDelay),
+    judge,
+    run,
+    challenge,
+    start,
+    view: frameAt<EtcdView>(run, start).view,
+  }
 }
 
 const lose = (site: string) => ({ type: 'lose-site', site })
@@ -104,4 +111,12 @@ it('keeps a win after further moves, but not after rewinding', async () => {
   const result = await play('ecritures', [lose('A'), lose('B'), 10, { type: 'restore-site', site: 'A' }])
   expect(result).toMatchObject({ status: 'won', moves: 2 })
   expect(result.judge(result.start).status).toBe('playing')
+})
+
+it('forecasts the time of a win from the last move, and none if waiting is not enough', async () => {
+  const { challenge, run, judge, start } = await play('ecritures', [lose('A'), crash('m5')])
+  const winTime = forecastWin(challenge, run)!
+  expect((winTime - start) / 1_000_000).toBeCloseTo(5, 0)
+  expect([judge(winTime - 1).status, judge(winTime).status]).toEqual(['playing', 'won'])
+  expect(forecastWin(challenge, (await play('ecritures', [lose('A')])).run)).toBeUndefined()
 })

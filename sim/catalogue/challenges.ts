@@ -18,6 +18,8 @@ const stopWrites: Challenge = {
   explanation: 'À cinq membres, il faut trois voix : le cluster survit à un site, pas à trois membres perdus.',
   slide: 'majorite-perdue',
   effectDelay: 10 * SECOND,
+  offers: ({ type }) => ['lose-site', 'crash'].includes(type),
+  progressText: 'Plus aucune écriture ne passe.',
   maxMoves: 2,
   rule: {
     allows: type => !['etcdctl', 'ask', 'stop-client'].includes(type),
@@ -33,6 +35,8 @@ const twoLeaders: Challenge = {
   hint: 'Arrêté, un leader oublie son rôle. Isolé, il le garde un court instant. Et figé ?',
   explanation: 'L’ancien leader ignore qu’il est remplacé, mais sans majorité il ne peut confirmer aucune écriture.',
   slide: 'partition',
+  offers: ({ type }) => ['crash', 'pause'].includes(type),
+  progressText: 'Les autres vont élire un second leader.',
   effectDelay: 5 * SECOND,
   // A member restarted with --force-new-cluster leads another cluster, with its own voters.
   isMet: ({ members }: EtcdView) => {
@@ -56,11 +60,13 @@ const placeMembers: Challenge = {
 const recoverStatefulSet: Challenge = {
   scenario: startOf('defi-statefulset'),
   goal: 'Faites repartir le pod base-0 sur B. Le site A ne reviendra pas.',
-  hint: 'Kubernetes ignore si le nœud est éteint. Un taint le lui dit : dépliez le menu du pod.',
+  hint: 'Kubernetes ignore si le nœud est éteint. Un taint le lui dit.',
   explanation:
     'Un StatefulSet ne remplace son pod qu’une fois l’ancien supprimé : à vous de garantir qu’il est éteint.',
   slide: 'trois-classes',
   effectDelay: 180 * SECOND,
+  offers: ({ type }) => ['force-delete', 'out-of-service', 'delete-node'].includes(type),
+  progressText: 'base-0 va repartir sur B.',
   rule: { allows: type => !['restore-site', 'restore-host'].includes(type), text: 'Ce qui est perdu ne revient pas.' },
   isMet: ({ pods }: PlatformView) => pods.some(pod => pod.name === 'base-0' && pod.alive),
 }
@@ -68,10 +74,13 @@ const recoverStatefulSet: Challenge = {
 const loseMessage: Challenge = {
   scenario: startOf('defi-kafka'),
   goal: 'Perdez un message acquitté, puis faites repartir Kafka sans lui.',
-  hint: 'Saturez le lien et attendez que A confirme seul. Perdez A, puis forcez l’élection dans le menu du cadre acks=all.',
+  hint: 'Saturez le lien et attendez que A confirme seul. Perdez A, puis forcez l’élection.',
   explanation: 'acks=all n’attend que les copies à jour : avec un minimum de 2, elles peuvent être sur un seul site.',
   slide: 'kafka',
   effectDelay: 60 * SECOND,
+  // The clients' own links are not drawn.
+  offers: ({ type, from, to }) =>
+    ['throttle', 'lose-site', 'elect-unclean'].includes(type) && ![from, to].includes('Clients'),
   // `lost` counts lost messages. Requiring a running leader (`led`) rules out simply destroying every copy.
   isMet: ({ partitions }: KafkaView) => partitions.some(partition => partition.lost > 0 && partition.led),
 }

@@ -20,6 +20,10 @@ export interface Challenge {
   readonly panel?: string
   /** How long a move takes to show its effect, µs. */
   readonly effectDelay: Micros
+  /** Selects the actions that the card offers as buttons: the solution's, and others that look as likely. */
+  readonly offers?: (action: TimedAction['action']) => boolean
+  /** Shown between the winning move and the win. */
+  readonly progressText?: string
   readonly maxMoves?: number
   /** A move whose action type is not allowed loses, with `text` as the reason. */
   readonly rule?: { readonly allows: (type: string) => boolean; readonly text: string }
@@ -32,6 +36,7 @@ export interface Challenge {
 export interface ChallengeResult {
   readonly status: 'playing' | 'won' | 'lost'
   readonly moves: number
+  readonly wonAt?: Micros
   readonly reason?: string
 }
 
@@ -61,11 +66,17 @@ export function createJudge(challenge: Challenge, run: Run): (at: Micros) => Cha
       wonAt = instantsToCheck(run, checkedUntil, until).find(isMetAt) ?? Infinity
       checkedUntil = until
     }
-    if (wonAt <= at) return { status: 'won', moves: movesUntil(wonAt) }
+    if (wonAt <= at) return { status: 'won', moves: movesUntil(wonAt), wonAt }
     if (illegalMove && illegalMove.at <= at)
       return { status: 'lost', moves: movesUntil(at), reason: illegalMove.reason }
     return { status: 'playing', moves: movesUntil(at) }
   }
+}
+
+/** The time at which the moves played so far win if the player only waits, or undefined. It simulates a copy. */
+export function forecastWin(challenge: Challenge, { world, scenario, log }: Run): Micros | undefined {
+  const lastMove = log.at(-1)
+  return lastMove && createJudge(challenge, openRun(world, scenario, log))(lastMove.at + challenge.effectDelay).wonAt
 }
 
 export function withPlacement(scenario: Scenario, sites: readonly string[]): Scenario {

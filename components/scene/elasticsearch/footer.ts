@@ -6,7 +6,6 @@ import { plural } from '../../../composables/plural.ts'
 import { ELECTION_TIMING } from '../../../sim/worlds/elasticsearch/constants.ts'
 import type { ElasticView } from '../../../sim/worlds/elasticsearch/view.ts'
 import type { OutcomeLine, TerminalLine } from '../kit/text.ts'
-import { countReachableVoters } from './verdict.ts'
 import { HEALTH_LABELS } from './labels.ts'
 
 const AWARENESS_SETTING = 'cluster.routing.allocation.awareness:'
@@ -80,4 +79,15 @@ function healthOrElectionLines(view: ElasticView): OutcomeLine[] {
   const unassignedCount = shards.filter(copy => copy.state === 'UNASSIGNED').length
   const reason = unassignedCount > 0 ? ` : ${plural(unassignedCount, 'copie manque', 'copies manquent')}` : ''
   return shards.length > 0 ? [{ text: `index ${HEALTH_LABELS[health]}${reason}`, tone: HEALTH_TONES[health] }] : []
+}
+
+export function countReachableVoters({ sites, nodes, links }: ElasticView, voters: readonly string[]): number {
+  const areConnected = (a: string, b: string) =>
+    a === b || links.some(l => l.cut === 'none' && ((l.from === a && l.to === b) || (l.from === b && l.to === a)))
+  return Math.max(
+    0,
+    ...sites.map(
+      site => nodes.filter(n => n.status === 'up' && voters.includes(n.name) && areConnected(site, n.site)).length,
+    ),
+  )
 }

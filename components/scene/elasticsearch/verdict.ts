@@ -1,6 +1,9 @@
 /** The verdict on an Elasticsearch cluster: a one-line French status with a colour, displayed above its drawing. */
 import type { ClusterView, ElasticView } from '../../../sim/worlds/elasticsearch/view.ts'
 import type { Verdict } from '../../stage/renderer.ts'
+import { DESPITE_FAILURE, servingVerdict } from '../serving-verdict.ts'
+import { countReachableVoters, statusLines } from './footer.ts'
+import { OUTCOME_LABELS } from './labels.ts'
 import { isSiteLost, siteLossRemedy } from '../topology/site-loss-remedy.ts'
 
 export function verdictOf(view: ElasticView): Verdict {
@@ -32,7 +35,18 @@ export function verdictOf(view: ElasticView): Verdict {
     }
   if (health === 'yellow')
     return { tone: 'waiting', headline: `${master} est master`, detail: 'on écrit, mais il manque une copie' }
-  return { tone: 'good', headline: 'Tout va bien', detail: `${master} est master` }
+  const failedRequests = view.clients.flatMap(({ name, requests }) => {
+    const outcome = requests.at(-1)?.outcome
+    if (outcome !== 'failed' && outcome !== 'unknown') return []
+    return { text: `dernière demande de ${name} ${OUTCOME_LABELS[outcome].word}`, tone: 'bad' as const }
+  })
+  return servingVerdict({
+    headline: `${master} est master`,
+    outcomes: [...statusLines(view, false), ...failedRequests],
+    areOutcomesFinal: true,
+    failure: view.nodes.some(({ status }) => status !== 'up') && DESPITE_FAILURE,
+    links: view.links,
+  })
 }
 
 function remedyForLostSites(
@@ -46,16 +60,5 @@ function remedyForLostSites(
   return siteLossRemedy(
     { lostVoters, voterCount: voters.length, needed: quorum, missing: quorum - votes },
     'repartez d’une sauvegarde',
-  )
-}
-
-export function countReachableVoters({ sites, nodes, links }: ElasticView, voters: readonly string[]): number {
-  const areConnected = (a: string, b: string) =>
-    a === b || links.some(l => l.cut === 'none' && ((l.from === a && l.to === b) || (l.from === b && l.to === a)))
-  return Math.max(
-    0,
-    ...sites.map(
-      site => nodes.filter(n => n.status === 'up' && voters.includes(n.name) && areConnected(site, n.site)).length,
-    ),
   )
 }

@@ -2,6 +2,7 @@
 import type { ClientView, EtcdView, RequestView } from '../../../sim/worlds/etcd/view/view.ts'
 import type { IconName } from '../kit/icons.ts'
 import type { Tone } from '../kit/tones.ts'
+import { NORMAL_WAIT_MICROS } from '../serving-verdict.ts'
 import { hasQuorum, isLeader } from './tally.ts'
 import { lastActivityAt, formatKeyValue } from './labels.ts'
 
@@ -94,6 +95,14 @@ export function consequenceOf(view: EtcdView, request?: RequestView): Consequenc
   const text =
     successfulKind === 'write' ? 'écriture commitée' : successfulKind === 'read' ? 'lecture à jour' : 'on peut écrire'
   return { text, tone: 'good', icon: 'smiley' }
+}
+
+/** The consequence of each client's latest request, leaving out those that have just been sent. */
+export function clientConsequences(view: EtcdView, at: number): Consequence[] {
+  const isSettled = (request: RequestView) =>
+    request.outcome !== 'waiting' || at - lastActivityAt(request) >= NORMAL_WAIT_MICROS
+  const requests = view.clients.map(client => latestRequests(client, client.requests.length).findLast(isSettled))
+  return [...requests, undefined].map(request => consequenceOf(view, request))
 }
 
 /** Sums a cluster up for a side-by-side comparison, where only lost writes and rival leaders matter. */

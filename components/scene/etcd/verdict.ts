@@ -4,8 +4,9 @@ import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
 import { quorumOf } from '../../panel/etcd/quorum.ts'
 import type { Quorum } from '../../panel/etcd/quorum.ts'
 import type { Verdict } from '../../stage/renderer.ts'
+import { DESPITE_FAILURE, servingVerdict } from '../serving-verdict.ts'
 import { etcdRecovery, siteLossRemedy } from '../topology/site-loss-remedy.ts'
-import { isSplitBrain } from './responses.ts'
+import { clientConsequences, isSplitBrain } from './responses.ts'
 
 const MIN_TIMED_OUTAGE_MICROS = 100_000
 
@@ -15,17 +16,22 @@ export function verdictOf(view: EtcdView, at: number): Verdict {
   const quorum = quorumOf(view)
   // Votes are counted from the leader if it reaches a majority, otherwise from the best-connected voter.
   const { hasWorkingLeader, countedFrom, present, voterCount, needed, missing } = quorum
-  if (hasWorkingLeader && present === voterCount)
-    return { tone: 'good', headline: 'Tout va bien', detail: `${countedFrom} est leader` }
-  if (hasWorkingLeader)
-    return {
-      tone: 'good',
-      headline: `${countedFrom} est leader`,
-      detail: `${present} voix sur ${voterCount} suffisent`,
-    }
   // After a restore there may be two clusters. Report the one that accepts writes.
-  const writableLeader = view.served.can && view.members.find(m => m.status === 'up' && m.role === 'leader')
-  if (writableLeader) return { tone: 'good', headline: `${writableLeader.name} est leader`, detail: 'on écrit' }
+  const writableLeader = view.served.can && view.members.find(m => m.status === 'up' && m.role === 'leader')?.name
+  const leader = hasWorkingLeader ? countedFrom : writableLeader
+  if (leader) {
+    const hasStopped = view.members.some(
+      m => m.status !== 'up' && (m.standing !== 'stranger' || m.exit === 'site-lost'),
+    )
+    const votes = present < voterCount ? `${present} voix sur ${voterCount} suffisent` : hasStopped && DESPITE_FAILURE
+    return servingVerdict({
+      headline: `${leader} est leader`,
+      outcomes: clientConsequences(view, at),
+      areOutcomesFinal: view.served.can,
+      failure: hasWorkingLeader ? votes : 'on écrit',
+      links: view.links,
+    })
+  }
   if (missing > 0)
     return {
       tone: 'bad',

@@ -2,6 +2,7 @@
 import { briefText } from '../../../composables/times.ts'
 import type { FleetView, UsersView } from '../../../sim/worlds/fleet/view.ts'
 import type { Verdict } from '../../stage/renderer.ts'
+import { DESPITE_FAILURE, servingVerdict } from '../serving-verdict.ts'
 
 export function verdictOf(view: FleetView, at: number): Verdict {
   const {
@@ -35,7 +36,16 @@ export function verdictOf(view: FleetView, at: number): Verdict {
       // The outage has ended, and the loss cannot be repaired.
       over: true,
     }
-  return { tone: 'good', headline: 'Tout va bien', detail: who }
+  const unreachable = users.filter(({ to }) => view.sites.some(site => site.name === to && !site.up))
+  return servingVerdict({
+    headline: primary === undefined ? 'Tout est servi' : `On écrit sur ${primary}`,
+    outcomes: unreachable.map(({ name }) => ({ text: `« ${name} » reste sans réponse`, tone: 'bad' })),
+    failure:
+      (view.sites.some(site => !site.up || site.hub?.up === false) || clusters.some(c => !c.decides)) &&
+      DESPITE_FAILURE,
+    links: view.links,
+    healthyDetail: who,
+  })
 }
 
 /**

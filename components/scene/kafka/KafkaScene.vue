@@ -75,7 +75,9 @@ const messagesInFlight = computed(() =>
   (focus && !detail ? [] : view.messages).flatMap(message => {
     const ends = [layout.value.boxes[message.from], layout.value.boxes[message.to]]
     if (!ends.every(Boolean)) return []
-    return { key: message.id, ...messageProps(message, detail), ...transitPoint(ends.map(centreOf), message, at) }
+    // Along the top of the rows, clear of the brokers' names.
+    const route = ends.map(box => ({ ...centreOf(box), ...(!layout.value.isCompact && { y: box.y + 18 }) }))
+    return { key: message.id, ...messageProps(message, detail), ...transitPoint(route, message, at) }
   }),
 )
 

@@ -4,9 +4,13 @@
  */
 import type { KafkaView, PartitionView } from '../../../sim/worlds/kafka/view.ts'
 import type { Verdict } from '../../stage/renderer.ts'
+import type { OutcomeLine } from '../kit/text.ts'
+import { DESPITE_FAILURE, NORMAL_WAIT_MICROS, servingVerdict } from '../serving-verdict.ts'
+import { outcomeLines } from './footer.ts'
+import { lagText, siteHeading } from './labels.ts'
 import { isSiteLost, siteLossRemedy } from '../topology/site-loss-remedy.ts'
 
-export function verdictOf(view: KafkaView): Verdict {
+export function verdictOf(view: KafkaView, at: number): Verdict {
   const { partitions, quorums, clients } = view
   const lostCount = partitions.reduce((sum, p) => sum + p.lost, 0)
   const lossText = lostCount > 1 ? `${lostCount} messages acquittés sont perdus` : 'un message acquitté est perdu'
@@ -51,13 +55,34 @@ export function verdictOf(view: KafkaView): Verdict {
       detail: 'au prochain broker perdu, plus de leader',
     }
   const underReplicated = partitions.find(p => p.isr.length < p.replicas)
-  return underReplicated
-    ? {
-        tone: 'good',
-        headline: 'On écrit',
-        detail: `${copiesText(underReplicated.isr.length)} à jour sur ${underReplicated.replicas}, c’est assez`,
-      }
-    : { tone: 'good', headline: 'Tout va bien', detail: 'toutes les copies sont à jour' }
+  return servingVerdict({
+    headline: 'On écrit',
+    outcomes: outcomesOf(view, at),
+    failure: underReplicated
+      ? `${copiesText(underReplicated.isr.length)} à jour sur ${underReplicated.replicas}, c’est assez`
+      : [...view.brokers, ...view.controllers].some(({ status }) => status !== 'up') && DESPITE_FAILURE,
+    // The scene does not show the state of a link to a lost site.
+    links: view.links.filter(({ from, to }) => ![from, to].some(site => siteHeading(view, site).lost)),
+    healthyDetail: 'toutes les copies sont à jour',
+  })
+}
+
+/** The producers' results, but for a normal wait, then the lag of the running replicas. */
+function outcomesOf(view: KafkaView, at: number): OutcomeLine[] {
+  const results = view.clients
+    .filter(({ kind }) => kind === 'producer')
+    .flatMap(client => {
+      const isLate = client.sent.some(({ fate, sentAt }) => fate === 'waiting' && at - sentAt >= NORMAL_WAIT_MICROS)
+      const lines = outcomeLines(view, client)
+      const { tone } = lines.at(-1)!
+      return tone === 'bad' || isLate ? { tone, text: lines.map(({ text }) => text).join(', ') } : []
+    })
+  const replicas = view.brokers.flatMap(broker => (broker.status === 'up' ? broker.replicas : []))
+  const lags = replicas
+    .toSorted((a, b) => b.lag - a.lag)
+    .map(lagText)
+    .filter(Boolean)
+  return [...results, ...lags.map(lag => ({ text: `une copie suit mal, ${lag}`, tone: 'warning' as const }))]
 }
 
 function remedyForLostSites(

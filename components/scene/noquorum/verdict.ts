@@ -1,8 +1,11 @@
 /** Builds the verdict of the store without a quorum: split brain, or the acknowledged writes it lost. */
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
 import type { Verdict } from '../../stage/renderer.ts'
+import { DESPITE_FAILURE, servingVerdict } from '../serving-verdict.ts'
+import { clientConsequences } from '../etcd/responses.ts'
 
-export function verdictOf({ members, clients }: EtcdView): Verdict {
+export function verdictOf(view: EtcdView, at: number): Verdict {
+  const { members, clients, links } = view
   const primaries = members.filter(m => m.role === 'leader').map(m => m.name)
   if (primaries.length > 1) return { tone: 'bad', headline: `${primaries.join(' et ')} décident chacun de leur côté` }
   const lostWriteCount = clients.flatMap(c => c.requests).filter(r => r.lost).length
@@ -16,5 +19,12 @@ export function verdictOf({ members, clients }: EtcdView): Verdict {
       // The incident has ended, and the loss cannot be repaired.
       over: true,
     }
-  return { tone: 'good', headline: 'Tout va bien', detail: `${primaries[0]} décide` }
+  if (primaries.length === 0) return { tone: 'waiting', headline: 'Personne ne décide' }
+  return servingVerdict({
+    headline: `${primaries[0]} décide`,
+    outcomes: clientConsequences(view, at),
+    areOutcomesFinal: view.served.can,
+    failure: members.some(m => m.status !== 'up') && DESPITE_FAILURE,
+    links,
+  })
 }

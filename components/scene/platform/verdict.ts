@@ -1,6 +1,7 @@
 /** Builds the verdict of the platform: whether users are served and the API is up. */
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import type { Verdict } from '../../stage/renderer.ts'
+import { DESPITE_FAILURE, servingVerdict } from '../serving-verdict.ts'
 import { etcdRecovery, siteLossRemedy } from '../topology/site-loss-remedy.ts'
 
 export function verdictOf(view: PlatformView): Verdict {
@@ -16,7 +17,20 @@ function remedyForLostSites({ sites, vms, controlPlane }: PlatformView): Pick<Ve
   return siteLossRemedy({ lostVoters, voterCount, needed, missing: needed - up }, etcdRecovery(lostVoters, survivor))
 }
 
-function describeHealth({ service, controlPlane, workloads }: PlatformView): Verdict {
+function failureOf({ sites, hosts, vms, pods }: PlatformView): string | false {
+  if (pods.some(pod => pod.node === '' && pod.why !== 'none')) return 'des pods restent pourtant Pending'
+  const hasFailure =
+    sites.some(site => site.lost) ||
+    hosts.some(host => !host.up || host.isolated) ||
+    vms.some(vm => vm.status !== 'running') ||
+    pods.some(pod => !pod.alive)
+  return hasFailure && DESPITE_FAILURE
+}
+
+function describeHealth(view: PlatformView): Verdict {
+  const { service, controlPlane, workloads, links } = view
+  const serving = (headline: string, healthyDetail: string) =>
+    servingVerdict({ headline, healthyDetail, failure: failureOf(view), links })
   const { members: memberCount, up: runningCount, quorum } = controlPlane
   // A scenario with VMs but no Kubernetes has no API to lose.
   const isApiAvailable = memberCount === 0 || controlPlane.answers
@@ -38,7 +52,9 @@ function describeHealth({ service, controlPlane, workloads }: PlatformView): Ver
     if (stoppedWorkloads.length > 0) return { tone: 'bad', headline: `L’API répond, mais ${stoppedText}` }
     return controlPlane.isDisrupted
       ? disruptedVerdict
-      : { tone: 'good', headline: 'Tout va bien', detail: memberCount > 0 ? 'l’API répond' : undefined }
+      : memberCount > 0
+        ? serving('L’API répond', 'l’API répond')
+        : serving('Les machines tournent', '')
   }
   const { name, served, degraded, failed } = service
   const requestRate = served + degraded + failed
@@ -57,11 +73,8 @@ function describeHealth({ service, controlPlane, workloads }: PlatformView): Ver
     return { tone: 'bad', headline: `${serviceText}, mais ${stoppedText}`, isPartialOutage: true }
   if (degraded > 0) return { tone: 'waiting', headline: `« ${name} » répond à tous, mais lentement` }
   if (controlPlane.isDisrupted) return disruptedVerdict
-  return {
-    tone: 'good',
-    headline: 'Tout va bien',
-    detail: `« ${name} » répond${memberCount > 0 ? ', l’API aussi' : ''}`,
-  }
+  const text = `${serviceText}${memberCount > 0 ? ', l’API aussi' : ''}`
+  return serving(text, text)
 }
 
 const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)

@@ -154,6 +154,8 @@ export const descriptionSchema = fields({
       /** Time of the first background write, and the interval between two. */
       from: v.optional(micros()),
       every: v.optional(micros(1_000, 'est plus court qu’une milliseconde')),
+      /** Key of the background writes, whose values are then v1, v2… across the clients that share it. */
+      releaseKey: v.optional(nameSchema),
     }),
     0,
     LIMITS.clients,

@@ -151,11 +151,12 @@ export function machineIdsOf({ members }: EtcdState, names: readonly string[]): 
 export function handleBackgroundWrite(state: EtcdState, kernel: Kernel, client: Client): void {
   if (!client.stopped) {
     client.backgroundWriteCount++
-    sendRequest(state, kernel, client, {
-      kind: 'put',
-      key: client.description.name,
-      value: String(client.backgroundWriteCount),
-    })
+    const { name, releaseKey } = client.description
+    const release = state.clients
+      .filter(({ description }) => description.releaseKey === releaseKey)
+      .reduce((sum, { backgroundWriteCount }) => sum + backgroundWriteCount, 0)
+    const value = releaseKey ? `v${release}` : String(client.backgroundWriteCount)
+    sendRequest(state, kernel, client, { kind: 'put', key: releaseKey ?? name, value })
   }
   schedule(kernel, client.description.every as number, ScheduledKind.BackgroundWrite, NOBODY, client.index)
 }
