@@ -99,6 +99,9 @@ const rows = computed(() => (detailed ? ROWS : [{ ...ROWS[1], name: 'Mono-CP, 3/
 .architectures:not(.detailed) table {
   table-layout: fixed;
 }
+.architectures:not(.detailed) th:first-child {
+  width: 37%;
+}
 .automatic {
   background: var(--surface);
 }
