@@ -12,9 +12,9 @@ story:
     plus: 500ms
     cue: "Trois copies exigées : il y en a forcément une sur chaque site."
 
-  # In bytes per second: half the producer’s rate.
+  # In bytes per second. A batch must take over 30 s, or a real producer just slows down and B stays in the ISR.
   - plus: 500ms
-    act: { type: throttle, from: A, to: B, bandwidth: 50000 }
+    act: { type: throttle, from: A, to: B, bandwidth: 20000 }
   - event: isr-left
     where: { broker: b4 }
     plus: 500ms

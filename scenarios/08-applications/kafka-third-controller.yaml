@@ -33,7 +33,7 @@ story:
   - plus: 500ms
     act: { type: heal, from: A, to: B }
   - event: ended
-    plus: 5s
+    plus: 18s
     act: { type: burn-site, site: A }
   - event: retried
     where: { error: NOT_ENOUGH_REPLICAS }

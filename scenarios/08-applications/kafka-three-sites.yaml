@@ -11,7 +11,7 @@ description:
     - { name: b3, site: C }
   topics: { commandes: { replicas: [b1, b2, b3] } }
   # Kafka's default producer.
-  producers: [{ name: producteur, site: B, topic: commandes, acks: all, every: 10s, from: 4s, size: 1000000 }]
+  producers: [{ name: producteur, site: B, topic: commandes, acks: all, every: 12s, from: 4s, size: 1000000 }]
   consumers: { lecteur: { site: B } }
 
 story:

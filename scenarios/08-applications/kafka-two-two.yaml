@@ -4,9 +4,9 @@ title: Quatre copies sur deux sites, minimum 2
 extends: ../commun/kafka-deux-sites.yaml
 
 description:
-  # Kafka's default producer. One message every ten seconds, so that all messages fit on the slide.
+  # Kafka's default producer. Few messages, so that all fit on the slide.
   producers:
-    - { name: boutique, site: Clients, topic: commandes, acks: all, every: 10s, from: 4s, size: 1000000 }
+    - { name: boutique, site: Clients, topic: commandes, acks: all, every: 16s, from: 2s, size: 1000000 }
 
 story:
   # `ended` is the end of a produce request.
@@ -15,9 +15,9 @@ story:
     plus: 500ms
     cue: "acks=all attend les copies à jour, l’ISR : ici, les quatre."
 
-  # In bytes per second: half the producer’s rate.
+  # In bytes per second. A batch must take over 30 s, or a real producer just slows down and B stays in the ISR.
   - plus: 500ms
-    act: { type: throttle, from: A, to: B, bandwidth: 50000 }
+    act: { type: throttle, from: A, to: B, bandwidth: 20000 }
   - event: isr-left
     where: { broker: b4 }
     plus: 1ms
@@ -26,7 +26,7 @@ story:
 
   - event: ended
     where: { outcome: acknowledged }
-    nth: 4
+    nth: 3
     plus: 500ms
     cue: "Deux copies suffisent. Elles sont dans la même salle."
     focus: [A–B]
@@ -38,7 +38,7 @@ story:
     cue: "A brûle, et des commandes confirmées avec lui. Kafka s’arrête."
     expect: { partitions.commandes.lost: 3 }
 
-  - plus: 500ms
+  - plus: 8s
     act: { type: elect-unclean, topic: commandes }
   # The producer finds the new leader once its request to b1 has timed out.
   - event: ended

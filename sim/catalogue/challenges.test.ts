@@ -46,7 +46,7 @@ const lose = (site: string) => ({ type: 'lose-site', site })
 const burn = (site: string) => ({ type: 'burn-site', site })
 const crash = (member: string) => ({ type: 'crash', member })
 const command = (line: string) => ({ type: 'etcdctl', client: 'ops', line })
-const saturate = { type: 'throttle', from: 'A', to: 'B', bandwidth: 100_000 }
+const saturate = { type: 'throttle', from: 'A', to: 'B', bandwidth: 20_000 }
 const unclean = { type: 'elect-unclean', topic: 'commandes' }
 const force = command('etcd --name m3 --force-new-cluster')
 const leader = (await play('leaders', [])).view.members.find(member => member.role === 'leader')!.name

@@ -16,7 +16,7 @@ import type { TargetOf } from '../topology/menu-items.ts'
 export type Target = TargetOf<'machine' | 'client' | 'partition'>
 
 /** Bandwidth of a saturated link (bytes/s), and one-way latency of a slowed link (µs). */
-const SATURATED_BANDWIDTH = 50_000
+const SATURATED_BANDWIDTH = 20_000
 const SLOW_LATENCY = 300_000
 
 const machinesOf = (view: KafkaView) => [...view.brokers, ...view.controllers]

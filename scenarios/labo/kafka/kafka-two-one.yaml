@@ -13,11 +13,11 @@ story:
     plus: 500ms
     cue: "Trois copies, deux sur A et une sur B. acks=all, min.insync.replicas 2."
 
-  # In bytes per second: half the producer’s rate.
+  # In bytes per second. A batch must take over 30 s, or a real producer just slows down and B stays in the ISR.
   - event: ended
     nth: 1
     plus: 1s
-    act: { type: throttle, from: A, to: B, bandwidth: 100000 }
+    act: { type: throttle, from: A, to: B, bandwidth: 20000 }
   - event: isr-left
     where: { broker: b3 }
     plus: 1ms
@@ -32,7 +32,7 @@ story:
     plus: 1s
     cue: "A brûle : des messages acquittés sont perdus, et la partition n’a plus de leader."
 
-  - plus: 500ms
+  - plus: 8s
     act: { type: elect-unclean, topic: commandes }
   - event: produce-refused
     plus: 500ms

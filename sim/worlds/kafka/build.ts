@@ -239,6 +239,7 @@ function createClient(
     connections: partitions.map(() => null),
     queuedMessageIds: [],
     inFlightMessageIds: [],
+    wokeAt: 0,
     flushRetryCount: 0,
     isFlushScheduled: false,
     targetPartitions: partitionsOf(targetTopics),

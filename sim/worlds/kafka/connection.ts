@@ -1,6 +1,6 @@
 /**
  * A client's connections to partition leaders (NetworkClient). A client keeps using the leader that it knows until a
- * request fails, so a leader that goes silent costs it a whole request.timeout.ms, however soon another is elected.
+ * request fails, so a leader that goes silent costs it at least request.timeout.ms, however soon another is elected.
  *
  * Simplification: looking up a leader and connecting to it take no time.
  */
@@ -11,10 +11,13 @@ import { isRegistered } from './metadata.ts'
 import { brokerOf } from './state.ts'
 import type { Client, Connection, KafkaState } from './state.ts'
 
+/** metadata.max.age.ms, µs. With acks=0, nothing else reveals a silent or deposed leader. */
+const METADATA_MAX_AGE = 300_000_000
+
 /** Returns the open connection, or else connects to the partition's current leader. Null if no leader answers. */
 export function connect(state: KafkaState, kernel: Kernel, client: Client, partition: number): Connection | null {
   const open = client.connections[partition]
-  if (open === null || isClosedBy(state, kernel, client, open.leader))
+  if (open === null || kernel.now - open.openedAt >= METADATA_MAX_AGE || isClosedBy(state, kernel, client, open.leader))
     client.connections[partition] = lookUpLeader(state, kernel, client, partition)
   return client.connections[partition]
 }
@@ -40,7 +43,7 @@ function lookUpLeader(state: KafkaState, kernel: Kernel, client: Client, partiti
     .sort((a, b) => b.leaderEpoch - a.leaderEpoch)
     .at(0)
   return newest && answering.some(b => b.index === newest.leader)
-    ? { leader: newest.leader, epoch: newest.leaderEpoch }
+    ? { leader: newest.leader, epoch: newest.leaderEpoch, openedAt: kernel.now }
     : null
 }
 

@@ -55,7 +55,7 @@ export interface ProducerDescription {
   readonly every?: number
   /** Time of the first message, µs. */
   readonly from?: number
-  /** Message size in bytes. One message stands for a record batch. */
+  /** Message size in bytes. Above 16 kB, a message stands for the batches of several producers. */
   readonly size?: number
   /** retries=0: an error goes straight to the application. Kafka's default: until delivery.timeout.ms. */
   readonly retries?: 0

@@ -30,12 +30,13 @@ describe('when the leader fails at 10.5 s', () => {
     { type: 'lose-site', site: 'A' },
     { type: 'cut-power', machine: 'b1' },
     { type: 'pause', machine: 'b1' },
-  ])('$type resets no connection, so clients wait for request.timeout.ms', fault => {
-    const engine = play(options, [10.5, fault, 35])
+  ])('$type resets no connection, so the producer waits until 69 s, as a real one does', fault => {
+    const engine = play(options, [10.5, fault, 60])
     expect(timesOf(engine, 'leader-elected')[0]).toBeLessThan(22)
-    expect(timesOf(engine, 'ended')).toEqual([4, 9, 44, 44, 44, 44, 44, 44, 44])
+    expect(timesOf(engine, 'ended')).toEqual([4, 9, ...Array(12).fill(69)])
     expect(new Set(outcomesOf(engine))).toEqual(new Set(['acknowledged']))
-    if (fault.type !== 'pause') expect(viewOf(engine).clients[1].read).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9])
+    if (fault.type !== 'pause')
+      expect(viewOf(engine).clients[1].read).toEqual(Array.from({ length: 14 }, (_, i) => i + 1))
   })
 
   it('a crash closes the connections, so clients wait only for the election', () => {
@@ -45,9 +46,17 @@ describe('when the leader fails at 10.5 s', () => {
 
   it('with retries=0, the five requests in flight to a lost site have an unknown outcome', () => {
     const producer = { ...options.producer, retries: 0 as const }
-    const engine = play({ ...options, producer }, [10.5, { type: 'lose-site', site: 'A' }, 35])
-    expect(viewOf(engine).clients[0].counts).toMatchObject({ unknown: 5, acknowledged: 4 })
+    const engine = play({ ...options, producer }, [10.5, { type: 'lose-site', site: 'A' }, 60])
+    expect(viewOf(engine).clients[0].counts).toMatchObject({ unknown: 5, acknowledged: 9 })
   })
+})
+
+it('a follower that needs over 30 s for a batch never receives it', () => {
+  const copiesAt = (bandwidth: number) => {
+    const steps = [5, { type: 'throttle', from: 'A', to: 'B', bandwidth }, PRODUCE, 100] as const
+    return eventsOf(play({ brokers: [1, 1], producer: { site: 'A', size: 1_000_000 } }, steps), 'replicated').length
+  }
+  expect([40_000, 20_000].map(copiesAt)).toEqual([1, 0])
 })
 
 it('a broker restarted without a controller quorum does not fetch, and exits after 60 s', () => {

@@ -135,8 +135,8 @@ export function handleProduce(
     record(kernel.trace, kernel.now, Code.ProduceRefused, broker.index, partition, id, ErrorCode.NotEnoughReplicas)
     return answerProduce(state, kernel, broker, reply, ErrorCode.NotEnoughReplicas, -1)
   }
-  // Producers are idempotent: a retried message is appended only once. `end` is the offset after it, or 0 if it is new.
-  let end = replica.records.findIndex(r => r.messageId === id) + 1
+  // Only a producer with acks=all is idempotent. `end` is the offset after the message, or 0 if it must be appended.
+  let end = acks === ACKS_ALL ? replica.records.findIndex(r => r.messageId === id) + 1 : 0
   if (end === 0) {
     const appended: LogRecord = { messageId: id, epoch: replica.leaderEpoch, sizeBytes, writtenAt: kernel.now }
     replica.records.push(appended)

@@ -1,7 +1,6 @@
 /**
  * Default replica placement (KRaft's StripedReplicaPlacer): round-robin over racks, then over the brokers of each rack,
- * with each partition starting one rack further. If any broker has no rack, racks are ignored and two replicas can
- * share a site.
+ * with each partition starting one rack further. The brokers that have no rack form one rack together.
  */
 import { randomInt } from '../../kernel/random.ts'
 import type { Stream } from '../../kernel/random.ts'
@@ -18,9 +17,8 @@ export function placeReplicas(
   partitionCount: number,
   stream: Stream,
 ): readonly (readonly number[])[] {
-  const allHaveRacks = brokers.every(b => b.rack !== '')
-  const rackNames = allHaveRacks ? [...new Set(brokers.map(b => b.rack))] : ['']
-  const racks = rackNames.map(rack => brokers.filter(b => !allHaveRacks || b.rack === rack).map(b => b.index))
+  const rackNames = [...new Set(brokers.map(b => b.rack))]
+  const racks = rackNames.map(rack => brokers.filter(b => b.rack === rack).map(b => b.index))
   const firstRack = randomInt(stream, racks.length)
   const offsets = racks.map(rack => randomInt(stream, rack.length))
   return Array.from({ length: partitionCount }, (_, partition) => {

@@ -273,6 +273,9 @@ export interface Message {
   /** Id of the source message for a mirrored copy, otherwise -1. */
   readonly copyOf: number
   readonly sentAt: number
+  /** Id of the first message of its batch, and the batch's size up to this message. */
+  readonly batch: number
+  readonly batchBytes: number
   outcome: Outcome
   error: ErrorCode
   attempts: number
@@ -280,6 +283,9 @@ export interface Message {
   maybeWritten: boolean
   /** The broker whose answer is awaited, or -1. */
   sentTo: number
+  attemptedAt: number
+  /** In flight, behind a request that the broker has not answered. */
+  isHeld: boolean
   endedAt: number
   offset: number
 }
@@ -302,6 +308,7 @@ export interface ConsumerPosition {
 export interface Connection {
   readonly leader: number
   readonly epoch: number
+  readonly openedAt: number
 }
 
 export interface Client {
@@ -323,6 +330,8 @@ export interface Client {
   /** Messages that wait to be sent, or sent again, in order. */
   queuedMessageIds: number[]
   inFlightMessageIds: number[]
+  /** When the producer's sender thread last ran. */
+  wokeAt: number
   /** Flushes since the last acknowledgement. */
   flushRetryCount: number
   isFlushScheduled: boolean

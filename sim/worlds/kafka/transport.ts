@@ -14,6 +14,8 @@ import { RPC_CODES, LossReason } from './enums.ts'
 
 /** Time to detect a lost fetch request or response, µs. */
 const LOST_FETCH_TIMEOUT = 1_000_000
+/** replica.socket.timeout.ms, µs. The fetcher gives up on a slower response, and asks again. */
+const FETCH_TIMEOUT = 30_000_000
 
 export function send(state: KafkaState, kernel: Kernel, from: number, to: number, body: Rpc): boolean {
   const { network } = state
@@ -33,6 +35,8 @@ export function send(state: KafkaState, kernel: Kernel, from: number, to: number
     return false
   }
   const arrivesAt = arrival + transferTime(state, from, to, bytesOf(state, body))
+  if (body.kind === 'fetched' && arrivesAt - kernel.now > FETCH_TIMEOUT)
+    notifyConnectionError(state, kernel, from, to, body, FETCH_TIMEOUT)
   if (isTraced(body)) {
     record(
       kernel.trace,

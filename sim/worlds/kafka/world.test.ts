@@ -111,6 +111,13 @@ describe('placement', () => {
     }
   })
 
+  it('treats the brokers without a rack as one rack, as StripedReplicaPlacer does', () => {
+    const partlyRacked = brokers.map(b => ({ ...b, rack: b.rack === 'A' ? 'A' : '' }))
+    for (let seed = 0; seed < 20; seed++)
+      for (const replicas of placeReplicas(partlyRacked, 2, 4, streamOf(createRandom(seed), 'p')))
+        expect(racksOf(replicas).sort()).toEqual(['A', 'B'])
+  })
+
   it('without racks may put two copies on one site', () => {
     const rackless = brokers.map(b => ({ ...b, rack: '' }))
     const placements = Array.from(

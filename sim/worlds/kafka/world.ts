@@ -26,6 +26,7 @@ import {
   handleFlush,
   handleConnectionFailure,
   handleProduced,
+  handleRequestTimeout,
   handlePeriodicProduce,
 } from './producer.ts'
 import { handleRaft, handleTick } from './quorum.ts'
@@ -115,7 +116,7 @@ function handle(state: KafkaState, kernel: Kernel, { kind, owner, body }: Schedu
     case ScheduledKind.RegistrationTimeout:
       return handleRegistrationTimeout(state, kernel, brokerOf(state, owner))
     case ScheduledKind.RequestTimeout:
-      return handleConnectionFailure(state, kernel, body as Attempt, ErrorCode.RequestTimedOut)
+      return handleRequestTimeout(state, kernel, body as Attempt)
     case ScheduledKind.Flush:
       return handleFlush(state, kernel, state.clients[body as number])
     case ScheduledKind.DeliveryTimeout:
