@@ -7,6 +7,6 @@ import { failOnProblems } from '../report.ts'
 it('prints the blocks and versions of its last real run', () => {
   failOnProblems(
     findUntested(readSummary(), readRecord()),
-    'docs/fiche.md differs from its last real run. Run “npm run check:kubernetes -- --summary --record”.',
+    'docs/fiche.md differs from its last real run. Run “npm run check:kubernetes -- --summary --record”, or check:kafka likewise for a kafka- block.',
   )
 })

@@ -25,6 +25,8 @@ export interface NetworkOptions {
   readonly hosts: Readonly<Record<string, number>>
   /** Paths of the programs to put on the hosts' `PATH`, by command name. */
   readonly programs: Readonly<Record<string, string>>
+  /** More folders of the real machine, which hosts see read-only at the same path. */
+  readonly folders?: readonly string[]
   readonly sharedPath: string
 }
 
@@ -114,6 +116,11 @@ export class Host {
     this.network.ip(`link set ${this.port} ${isConnected ? 'master bridge0' : 'nomaster'}`)
   }
 
+  /** The command that makes this host drop what it sends to `peer`, or stop doing so. A boot undoes it. */
+  routeCommand(peer: Host, isCut: boolean): string {
+    return `ip neigh replace ${peer.address} lladdr ${macOf(isCut ? 0 : this.network.options.hosts[peer.name])} dev eth0`
+  }
+
   /** The command line that runs `command` on this host, without the user's environment. */
   commandLine(command: readonly string[]): string[] {
     if (!this.namespaces) throw new Error(`${this.name} is off.`)
@@ -168,7 +175,7 @@ export class Host {
     return [
       `cd ${shellQuote(this.path('/'))}; mkdir -p dev; ln -sfn /proc/self/fd dev/fd; mount -t proc proc proc`,
       'for device in null zero random urandom tty; do touch dev/$device; mount --bind /dev/$device dev/$device; done',
-      ...SYSTEM_FOLDERS.map(folder => bind(folder, folder, 'ro')),
+      ...[...SYSTEM_FOLDERS, ...(options.folders ?? [])].map(folder => bind(folder, folder, 'ro')),
       ...Object.entries(options.programs).map(([name, path]) => bind(prefixOf(path), `/opt/prefixes/${name}`, 'ro')),
       bind(sharedFolder, options.sharedPath, 'rw'),
     ].join('\n')

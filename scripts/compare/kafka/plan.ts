@@ -1,0 +1,59 @@
+/** A plan is a cluster and timed actions, played on both real Kafka and the simulator. Times are seconds. */
+import { openRun, playStory } from '../../../sim/run/run.ts'
+import type { Scenario } from '../../../sim/run/scenario.ts'
+import type { KafkaAction } from '../../../sim/worlds/kafka/actions.ts'
+import type { KafkaDescription } from '../../../sim/worlds/kafka/description.ts'
+import { kafka } from '../../../sim/worlds/kafka/world.ts'
+
+export const MICROS_PER_SECOND = 1_000_000
+/** Time after a scenario's last step, enough for a request to time out. */
+const TAIL_SECONDS = 40
+
+export type Step = readonly [at: number, action: KafkaAction]
+
+export interface Plan {
+  readonly name: string
+  readonly description: KafkaDescription
+  readonly actions: readonly Step[]
+  /** Periodic producers stop here. */
+  readonly lastSendAt: number
+  readonly endAt: number
+}
+
+/** Simulates a scenario to its end, to learn when each of its actions happens. */
+export function planScenario(scenario: Scenario): Plan {
+  if (scenario.world !== 'kafka') throw new Error(`${scenario.id} is not a Kafka scenario.`)
+  const description = scenario.description as KafkaDescription
+  const { version = '4.3', ...settings } = description.settings ?? {}
+  if (
+    version < '4.1' ||
+    description.links.length > 0 ||
+    Object.keys(settings).length > 0 ||
+    description.topics.some(topic => topic.partitions)
+  )
+    throw new Error(`${scenario.id}: the check plays only default settings and links, and one partition per topic.`)
+  const run = openRun(kafka, scenario)
+  playStory(run)
+  const actions = run.actions.map(({ at, action }): Step => [Math.round(at / 1_000) / 1_000, action as KafkaAction])
+  const lastSendAt = Math.ceil(Math.max(...[...run.actions, ...run.cues].map(({ at }) => at)) / MICROS_PER_SECOND)
+  return { name: scenario.id, description, actions, lastSendAt, endAt: lastSendAt + TAIL_SECONDS }
+}
+
+/** The moves that the challenge's hint suggests. */
+export function planChallenge(scenario: Scenario): Plan {
+  const actions: Step[] = [
+    [15, { type: 'throttle', from: 'A', to: 'B', bandwidth: 20_000 }],
+    [91, { type: 'burn-site', site: 'A' }],
+    [112, { type: 'elect-unclean', topic: 'commandes' }],
+  ]
+  return { ...planScenario(scenario), actions, lastSendAt: 125, endAt: 125 + TAIL_SECONDS }
+}
+
+/** The plan's actions and periodic records, in order. A record's id is its rank among the `produce` steps. */
+export function stepsOf({ description, actions, lastSendAt }: Plan): Step[] {
+  const steps = [...actions]
+  for (const { name, every, from = 0 } of description.producers)
+    for (let at = from; every && at <= lastSendAt * MICROS_PER_SECOND; at += every)
+      steps.push([at / MICROS_PER_SECOND, { type: 'produce', client: name }])
+  return steps.sort(([a], [b]) => a - b)
+}

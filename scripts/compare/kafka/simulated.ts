@@ -1,0 +1,81 @@
+/** Replays a recording's plan in the simulator, with the replicas that the real controller chose. */
+import { ProcessStatus } from '../../../sim/kernel/process.ts'
+import { createEngine, runUntil } from '../../../sim/kernel/world.ts'
+import { activeControllerOf, newestImage } from '../../../sim/worlds/kafka/metadata.ts'
+import { Outcome as Delivery, replicaOf } from '../../../sim/worlds/kafka/state.ts'
+import { kafka } from '../../../sim/worlds/kafka/world.ts'
+import { MICROS_PER_SECOND, stepsOf } from './plan.ts'
+import type { Step } from './plan.ts'
+import { formatState } from './recordings.ts'
+import type { Outcome, Recording, TopicHistory } from './recordings.ts'
+
+/** What is left to chance in a real run. */
+export interface Variant {
+  readonly seed: number
+  /** The simulated time at which the plan starts, which sets the phase of heartbeats and ISR checks. */
+  readonly startSeconds: number
+  /** How long a JVM takes to start. A simulated process starts at once. */
+  readonly bootSeconds: number
+}
+
+const RESULTS = { [Delivery.Acknowledged]: 'OK', [Delivery.Refused]: 'refused', [Delivery.Unknown]: 'unknown' }
+const SAMPLE_SECONDS = 0.5
+
+/** Returns null if this seed does not elect the controllers that were active in the real run. */
+export function simulate({ plan, topics, elections }: Recording, variant: Variant): Outcome | null {
+  const description = {
+    ...plan.description,
+    topics: plan.description.topics.map(topic => ({ ...topic, replicas: topics[topic.name].replicas })),
+    producers: plan.description.producers.map(producer => ({ ...producer, every: undefined })),
+  }
+  const engine = createEngine(kafka, description, variant)
+  const { state, kernel } = engine
+  const runTo = (at: number) => runUntil(engine, Math.round((variant.startSeconds + at) * MICROS_PER_SECOND))
+  const nameOf = (process: number) => state.network.endpoints[process]?.name ?? ''
+  runTo(0)
+  const active = elections.findLast(([at]) => at === 0)![1]
+  if (!state.clusters.some((_, cluster) => activeControllerOf(state, kernel, cluster)?.name === active)) return null
+
+  const states = state.partitions.map((): [number, string][] => [])
+  const steps = stepsOf(plan)
+    .map(([at, action]): Step => [at + (/^rest/.test(action.type) ? variant.bootSeconds : 0), action])
+    .sort(([a], [b]) => a - b)
+  for (let now = 0; now <= plan.endAt; now += SAMPLE_SECONDS) {
+    while (steps[0]?.[0] <= now) {
+      const [at, action] = steps.shift()!
+      runTo(at)
+      kafka.act(state, kernel, action)
+    }
+    runTo(now)
+    for (const [partition, { cluster }] of state.partitions.entries()) {
+      const { leader, isr, elr } = newestImage(state, cluster).partitions[partition]!
+      const text = formatState(nameOf(leader), isr.map(nameOf), elr.map(nameOf))
+      if (states[partition].at(-1)?.[1] !== text) states[partition].push([now, text])
+    }
+  }
+
+  // A mirror's copy has the id of its original.
+  const originals = state.messages.filter(({ copyOf }) => copyOf < 0)
+  const idOf = (id: number) => originals.indexOf(state.messages[state.messages[id].copyOf] ?? state.messages[id])
+  const historyOf = (name: string, partition: number): TopicHistory => ({
+    replicas: topics[name].replicas,
+    states: states[partition],
+    results: originals.flatMap(({ outcome, endedAt, ...message }, id) =>
+      message.partition === partition && outcome !== Delivery.Waiting
+        ? [[id, RESULTS[outcome], Math.round(endedAt / 100_000 - variant.startSeconds * 10) / 10] as const]
+        : [],
+    ),
+    logs: Object.fromEntries(
+      state.brokers
+        .filter(broker => !broker.isDestroyed && replicaOf(broker, partition))
+        .map(broker => [broker.name, replicaOf(broker, partition)!.records.map(({ messageId }) => idOf(messageId))]),
+    ),
+    read: state.clients
+      .flatMap(({ kind, positions }) => (kind === 'consumer' ? positions : []))
+      .flatMap(position => (position.partition === partition ? position.readMessageIds.map(idOf) : [])),
+  })
+  return {
+    stopped: state.brokers.filter(b => kernel.processes[b.index].status === ProcessStatus.Down).map(b => b.name),
+    topics: Object.fromEntries(state.partitions.map(({ name }, partition) => [name, historyOf(name, partition)])),
+  }
+}
