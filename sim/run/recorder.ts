@@ -50,18 +50,18 @@ export function advanceStory(run: Run): void {
     run.isStoryOver = true
   } else if (dueAt < 0) {
     const timeout = run.world.stepTimeout ?? STEP_TIMEOUT
-    if (kernel.now - run.stepWaitStart > timeout) failStep(run, describeTimeout(run, step, timeout))
+    if (kernel.now - run.stepWaitStart > timeout) failStep(run, describeTimeout(step, timeout))
     awaitEvent(run, step, Math.min(kernel.now + BATCH_TIME, firstUserActionAt))
   } else if (advanceRecorder(run, dueAt)) {
     executeStep(run, step, dueAt)
   }
 }
 
-function describeTimeout({ scenario }: Run, { event, where = {} }: Step, timeout: Micros): string {
+function describeTimeout({ event, where = {} }: Step, timeout: Micros): string {
   const conditions = Object.entries(where).map(([field, value]) => `, ${field}: ${value}`)
   return (
     `l’événement attendu (« ${event} »${conditions.join('')}) ne survient pas en ${timeout / 1e6} s simulées ; ` +
-    `docs/reference/${scenario.world}.md dit ce qu’il signifie`
+    'docs/reference dit ce qu’il signifie'
   )
 }
 
