@@ -73,10 +73,10 @@ const databaseCall = computed(() => {
   const bottom = target.y + target.height
   const points = caller.isLocal
     ? [
-        { x: from.x, y: bottom + 12 },
-        { x: from.x, y: bottom + 28 },
-        { x: to.x, y: bottom + 28 },
-        { x: to.x, y: bottom + 10 },
+        { x: from.x, y: bottom + 10 },
+        { x: from.x, y: bottom + 22 },
+        { x: to.x, y: bottom + 22 },
+        { x: to.x, y: bottom + 7 },
       ]
     : [
         { x: from.x + margin, y: from.y - 14 },
@@ -122,6 +122,7 @@ const copiesInTransit = computed(() =>
       <KitArrow :points="databaseCall.points" :tone="databaseCall.dead ? 'bad' : 'ink'" :dashed="databaseCall.dead" />
       <KitChip
         text="Service"
+        :size="24"
         v-bind="pointAlong(databaseCall.points, 0.55)"
         :tone="databaseCall.dead ? 'bad' : 'ink'"
         round
