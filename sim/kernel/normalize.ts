@@ -67,7 +67,8 @@ function normalizeValue(schema: SchemaNode, value: unknown, context: Context): u
     return value.map((element, i) => {
       const elementSchema = item ?? items?.[i]
       // `sites: [A, B]` stands for `sites: [{ name: A }, { name: B }]`.
-      const isName = typeof element !== 'object' && Object.keys(elementSchema?.entries ?? {}).join() === 'name'
+      const required = Object.entries(elementSchema?.entries ?? {}).filter(([, field]) => field.type !== 'optional')
+      const isName = typeof element !== 'object' && required.length === 1 && required[0][0] === 'name'
       return elementSchema
         ? normalizeValue(elementSchema, isName ? { name: element } : element, inside(context, i))
         : element

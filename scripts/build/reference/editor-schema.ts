@@ -82,7 +82,7 @@ function loosen(schema: JsonSchema, aliases: Aliases, isPartial: boolean): JsonS
   if (properties) Object.assign(result, loosenFields(schema, aliases, isPartial))
   if (!items) return result
   result.items = loosen(items, aliases, false)
-  if (Object.keys(items.properties ?? {}).join() === 'name') result.items.type = ['object', 'string']
+  if (items.required?.join() === 'name') result.items.type = ['object', 'string']
   if (!isPartial || !items.properties?.name) return result
   // An object changes the base's items by name, and null removes one.
   const changes = { ...loosen(items, aliases, true), type: ['object', 'null'] }

@@ -34,6 +34,7 @@ describe('the editors’ schema', () => {
     'world: kafka\ndescription: { sites: [A, B], settings: { version: 4.4, replica.lag.time.max.ms: 10000 } }',
     'world: kafka\ndescription: { producers: [{ name: p, site: A, topic: t, acks: -1, every: 1s }] }',
     'world: kafka\nextends: a.yaml\ndescription: { topics: { t: { min.insync.replicas: 3 }, u: null } }',
+    'world: platform\ndescription: { sites: [A, { name: B, subnet: b }] }',
     'world: etcd\ndescription: { settings: { pre-vote: false } }',
     'extends: a.yaml\nstory: [{ plus: $decision, cue: Un }, { act: { type: burn-site, site: A } }]',
   ])('accepts %j', text => {

@@ -1,5 +1,7 @@
 /** One control plane in each of three zones, a worker and a pod on A and on B. Site A is lost at 30 s. */
 import { describe, expect, it } from 'vitest'
+import { normalize } from '../../kernel/normalize.ts'
+import { descriptionSchema } from './description-schema.ts'
 import type { PlatformDescription } from './description.ts'
 import { SECOND, startRun, threeSites } from './test-support.ts'
 import { platform } from './world.ts'
@@ -105,4 +107,9 @@ describe('a DNS record', () => {
 
 it('rejects a load balancer on an unknown site', () => {
   expect(platform.validateDescription(describeCluster({ sites: ['D'] }))).toContain('entryPoint.sites')
+})
+
+it('reads a site without a subnet from its bare name', () => {
+  const site = { name: 'B', subnet: 'two' }
+  expect(normalize(descriptionSchema, { sites: ['A', site] })).toEqual({ sites: [{ name: 'A' }, site] })
 })
