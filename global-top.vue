@@ -5,7 +5,9 @@
  */
 import { defineAsyncComponent, onMounted, shallowRef } from 'vue'
 import { useEventListener } from '@vueuse/core'
+import { SLIDE_CONTENT_SELECTOR } from './components/handout/slide-content.ts'
 import { notices } from './composables/notices.ts'
+import { removePlaceholder } from './composables/prerendered.ts'
 import { useShowsPlayer } from './composables/replay/mode.ts'
 import { useNav } from './composables/slidev.ts'
 import { endBlackScreen, useBlackScreen } from './composables/speaker/key-actions.ts'
@@ -18,6 +20,7 @@ const { currentSlideNo, isEmbedded, isPresenter, isPrintMode } = useNav()
 const isEnabled = !isPrintMode.value && !isEmbedded.value
 const from = currentSlideNo.value
 const showsPlayer = isEnabled ? useShowsPlayer() : shallowRef(false)
+removePlaceholder(showsPlayer, SLIDE_CONTENT_SELECTOR)
 const blank = isEnabled ? useBlackScreen().value : shallowRef(false)
 
 /** The audience window loads its first slide before the tools. The presenter gets them at once. */

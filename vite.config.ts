@@ -11,7 +11,9 @@ import { slideImages } from './scripts/build/images/plugin.ts'
 import { bundledLicences } from './scripts/build/licences.ts'
 import { readingPage } from './scripts/build/reading/plugin.ts'
 import { windowRelay } from './scripts/build/relay.ts'
-import { deckUrl, sharedPage } from './scripts/build/shared-page.ts'
+import { deckUrl } from './scripts/build/site/address.ts'
+import { prerenderedSite } from './scripts/build/site/plugin.ts'
+import { VUE_OPTIONS } from './scripts/build/site/renderer.ts'
 import { singleFileBuild } from './scripts/build/single-file.ts'
 import { slidevPatches } from './scripts/build/slidev-patches.ts'
 import { compileScenarios } from './scripts/build/scenarios/compile.ts'
@@ -32,7 +34,7 @@ export default defineConfig(({ command }) => ({
     watchScenarioFiles(),
     frontmatterErrors(),
     bundledLicences(),
-    sharedPage(),
+    prerenderedSite(),
     singleFileBuild(),
   ],
   css: { postcss: { plugins: [namedBreakpoints] } },
@@ -40,8 +42,7 @@ export default defineConfig(({ command }) => ({
   slidev: {
     markdown: { markdownSetup: markImageParagraphs },
     components: { globsExclude: ['components/**/*.ts', BUILTIN_TOC] },
-    // A comment beside a component's root element would be a second root, which breaks `v-click` in a built deck.
-    vue: { template: { compilerOptions: { comments: false } } },
+    vue: VUE_OPTIONS,
   },
   // The public URL of this build, used in PDFs and shared links.
   define: { 'import.meta.env.DECK_URL': JSON.stringify(deckUrl()) },

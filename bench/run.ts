@@ -6,6 +6,7 @@ import type { Figure } from './figures.ts'
 import { measureMessagesRound, measureScaleRounds, runBenchmark } from './programs.ts'
 import { measureScene } from './scene.ts'
 import { measureStage } from './stage.ts'
+import { measureTitles } from './title.ts'
 import { measureVideo } from './video.ts'
 
 const ROUNDS = 9
@@ -71,6 +72,7 @@ async function measure(): Promise<Figure[]> {
     ...(await measureScene()),
     ...(await measureStage()),
     await measureVideo(),
+    ...(await measureTitles()),
   ]
 }
 
@@ -100,6 +102,10 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
   'stage-fleet': 'two clusters and their hub, 40 requests/s, a site that is lost; likewise',
   'stage-7x50-1x': 'the same in real time, where every frame has new events',
   'video': 'the export of a video; over its duration',
+  'title-home': 'the title of / on slow 4G; over a stock Slidev deck of one slide',
+  'title-lire': 'of /lire; likewise',
+  'title-fiche': 'of /fiche; likewise',
+  'title-slide': 'of a slide’s alias; likewise',
 }
 
 const TARGETS: Readonly<Record<string, { min?: number; max?: number }>> = {
@@ -108,6 +114,7 @@ const TARGETS: Readonly<Record<string, { min?: number; max?: number }>> = {
   'members-51': { max: 2 },
   'log-100k': { max: 1.2 },
   'video': { max: 1 },
+  ...Object.fromEntries(['home', 'lire', 'fiche', 'slide'].map(page => [`title-${page}`, { max: 0.6 }])),
 }
 
 function formatTarget(name: string, ratio: number | null): string {

@@ -33,7 +33,7 @@ it('lets a visitor stop members, shows the outcome and offers three ways to cont
     await startLinks
       .getByRole('link')
       .evaluateAll(links => links.map(link => new URL((link as HTMLAnchorElement).href).pathname)),
-  ).toEqual(['/lire', '/labo'])
+  ).toEqual(['/lire', '/fiche', '/labo', '/chez-vous'])
   await page.keyboard.press('PageDown')
   await waitForSlide(page, 2, 0)
   await page.keyboard.press('PageUp')

@@ -110,7 +110,7 @@ describe('the export', () => {
     expect(pdf.numPages).toBe(pages.at(-1)! + 1)
   })
 
-  it.each(['.pdf', '-livret.pdf'])('prints the caption given in the frontmatter in %s', async suffix => {
+  it.each(['.pdf', '-diapositives.pdf', '-livret.pdf'])('prints the key frame’s own caption in %s', async suffix => {
     expect((await textsOf(readFileSync(exportedFile(suffix)))).join(' ')).toContain('Légende remplacée.')
   })
 
@@ -177,11 +177,12 @@ async function checkInBrowser(deck: Deck): Promise<void> {
 
   await page.setViewportSize({ width: 390, height: 760 })
   await page.goto(`${deck.url}lire`)
+  await page.locator('.interactive').waitFor()
   await expect.poll(() => page.locator('h2[id^="chapitre"]').allInnerTexts()).toEqual(CHAPTERS)
-  expect(await page.locator('.lire-slide > h3 > :last-child').allInnerTexts()).toEqual(TITLES)
+  expect(await page.locator('.lire-slide').evaluateAll(all => all.map(each => each.ariaLabel))).toEqual(TITLES)
   for (const [no, { width }] of SLIDE_IMAGES) {
     const article = page.locator('.lire-slide').nth(no - 1)
-    await article.scrollIntoViewIfNeeded()
+    await article.locator('.still').scrollIntoViewIfNeeded()
     await expect.poll(() => imageWidths(article)).toContain(width)
   }
   expect(browserErrors).toEqual([])

@@ -20,9 +20,10 @@ it('works under a base path with hash routing, and says when it was built withou
     await page.goto(`${url}#/lire`)
     await page.locator('.lire-slide').first().waitFor()
     expect(await page.locator('.lire header').textContent()).toContain('sans les notes')
-    expect(await page.locator('.lire .spoken-notes').count()).toBe(0)
+    expect(await page.locator('.lire').getByText('Bonjour à toutes').count()).toBe(0)
     expect(await page.locator('.lire-slide').count()).toBe(slides.length)
-    await page.locator(`a[href="#${thirdAnchor}"]`).click()
+    await page.locator('.toc summary').click()
+    await page.locator(`details a[href="#${thirdAnchor}"]`).click()
     expect(new URL(page.url()).hash).toBe(`#/lire#${thirdAnchor}`)
     // The anchor works in a new tab, and the scroll position survives a reload.
     const newTab = await page.context().newPage()
@@ -48,7 +49,7 @@ it('printed links of a hash-routed build open in both router modes', async () =>
     )
     await page.goto(`${url}?print#/handout`)
     printedLinks.push(
-      (await page.locator(`.step.run header a[href$="/${simulationSlide.address}"]`).getAttribute('href')) ?? '',
+      (await page.locator(`.lire-slide footer a[href$="/${simulationSlide.address}"]`).getAttribute('href')) ?? '',
     )
   })
   expect(printedLinks.filter(each => !each.startsWith(`https://${PUBLIC_URL}#/`))).toEqual([])

@@ -23,8 +23,8 @@ beforeAll(async () => {
 afterAll(() => deck?.close())
 
 async function openReadingPage(page: Page, path = 'lire'): Promise<void> {
-  await page.goto(deck.url + path)
-  await page.locator('.lire-slide').first().waitFor()
+  await page.goto(deck.url + path, { waitUntil: 'commit' })
+  await page.locator('.interactive').waitFor()
 }
 
 /** Runs `action`, then waits until the page has saved its reading position, which it does once scrolling stops. */
@@ -38,12 +38,12 @@ it('has every slide in order, under its chapter, with headings in order and its 
   const { context, browserErrors } = await deck.open()
   const page = await context.newPage()
   await openReadingPage(page)
-  const titles = await page.locator('.lire-slide h3').allTextContents()
+  const titles = await page.locator('.lire-slide').evaluateAll(all => all.map(each => each.ariaLabel!))
   expect(titles.map(title => normalizeSpaces(title).trim())).toEqual(
-    deck.slides.map(outlineSlide => normalizeSpaces(`${outlineSlide.no} ${outlineSlide.title}`)),
+    deck.slides.map(outlineSlide => normalizeSpaces(outlineSlide.title)),
   )
   const levels = await page
-    .locator('.lire :is(h1, h2, h3, h4, h5, h6):not([aria-hidden=true] *)')
+    .locator('.lire :is(h1, h2, h3, h4, h5, h6):not([aria-hidden=true] *, .sheet *)')
     .evaluateAll(all => all.map(each => Number(each.tagName[1])))
   expect(levels.filter(level => level === 1)).toEqual([1])
   expect(levels[0]).toBe(1)
@@ -58,26 +58,14 @@ it('has every slide in order, under its chapter, with headings in order and its 
   expect(browserErrors).toEqual([])
 })
 
-it('shows the notes with their clicks, without private notes or markers', async () => {
+it('shows the speech of a slide without a written version, without private notes or markers', async () => {
   const { context } = await deck.open()
   const page = await context.newPage()
   await openReadingPage(page)
   const content = (await page.locator('.lire-slide').allTextContents()).map(normalizeSpaces)
-  expect(await page.locator('.lire-slide .spoken-notes').count()).toBe(deck.slides.length)
+  expect(content[0]).toContain('Bonjour à toutes')
   // [A] and [B] name the speakers, and [privé] … [/privé] encloses a private note.
   for (const text of content) expect(text).not.toMatch(/\[(?:click|privé|\/privé|A|B)\]|Si une scène ne bouge pas/)
-  // One step per click, plus a « début » step for an embedded run.
-  for (const outlineSlide of deck.slides.filter(outlineSlide => outlineSlide.scenario)) {
-    const steps = await page
-      .locator(`#diapositive-${outlineSlide.address}`)
-      .locator('xpath=..')
-      .locator('.spoken-notes .step')
-      .allTextContents()
-    expect(
-      steps.filter(step => step !== 'début'),
-      `slide ${outlineSlide.no}`,
-    ).toEqual(Array.from({ length: outlineSlide.clicks }, (_, i) => `clic ${i + 1}`))
-  }
   await context.close()
 })
 
@@ -90,6 +78,7 @@ it('links each run to the lab, and each slide to the slideshow', async () => {
     const replay = slide.locator('a.replay')
     expect(await replay.count(), `slide ${outlineSlide.no}`).toBe(outlineSlide.scenario ? 1 : 0)
     if (!outlineSlide.scenario) continue
+    await expect.poll(() => replay.getAttribute('href')).toContain('#')
     const [path, fragment] = ((await replay.getAttribute('href')) ?? '').split('#')
     expect(path).toBe('/labo')
     expect(readLink(fragment, id => scenarios.find(s => s.id === id))).toMatchObject({
@@ -112,7 +101,7 @@ it('links the first use of a term on each slide to the glossary', async () => {
   await openReadingPage(page)
   const hrefs = await page.locator('.lire-slide a.term').evaluateAll(all =>
     all.map(a => ({
-      slide: a.closest('article')!.getAttribute('aria-labelledby'),
+      slide: a.closest('article')!.querySelector('.anchor')!.id,
       href: a.getAttribute('href') as string,
     })),
   )
@@ -127,13 +116,13 @@ it('shows a definition in place until Escape, a tap elsewhere or a timeout', asy
   const { context, browserErrors } = await deck.open(PHONE)
   const page = await context.newPage()
   await openReadingPage(page)
-  const term = page.locator('.spoken-notes a.term').first()
+  const term = page.locator('.lire-slide a.term').first()
   const card = page.locator('.term-card')
   await term.tap()
   await card.waitFor()
   const content = normalizeSpaces((await card.locator('p').last().textContent()) ?? '')
   expect(content.length).toBeGreaterThan(20)
-  expect(normalizeSpaces((await page.locator('.visually-hidden[role=status]').textContent()) ?? '')).toContain(content)
+  expect(normalizeSpaces((await page.locator('.term-card + [role=status]').textContent()) ?? '')).toContain(content)
   expect(new URL(page.url()).hash).toBe('')
   await page.touchscreen.tap(380, 300)
   await card.waitFor({ state: 'hidden' })
@@ -156,40 +145,33 @@ it('plays an embedded run, and keeps user actions and scroll position across a r
   const page = await context.newPage()
   const playerScripts: string[] = []
   page.on('request', request => playerScripts.push(...(request.url().match(/InlineRun-.*js$/) ?? [])))
-  await page.goto(deck.url)
-  const [firstRun, secondRun] = [page.locator('.run-picture').first(), page.locator('.run-picture').nth(1)]
-  const start = firstRun.getByRole('button', { name: 'Cassez ce cluster' })
+  await openReadingPage(page)
+  const [firstRun, secondRun] = [0, 1].map(i => page.locator('.lire-frame:has(figcaption button)').nth(i))
+  const start = firstRun.getByRole('button', { name: /^Jouer/ })
   await start.waitFor()
   expect(playerScripts).toEqual([])
   await start.tap()
-  await firstRun.getByRole('button', { name: /^m1, leader/ }).tap()
-  await firstRun.getByRole('menuitem', { name: 'Arrêter m1' }).tap()
-  await firstRun.locator('.verdict-line.waiting').waitFor()
-  await firstRun.locator('.visually-hidden', { hasText: /Plus de leader|2 voix sur 3/ }).waitFor({ state: 'attached' })
+  await firstRun.locator('.player .scene [role=button]').first().press('Enter')
+  await firstRun.getByRole('menuitem').first().tap()
+  await firstRun.getByRole('button', { name: 'Revenir au récit' }).waitFor()
 
-  // Tapping a step of the notes pins its run on screen (`.docked`) and pauses the other run, without scrolling.
-  const step = page.locator('.lire-slide').nth(1).getByRole('button', { name: 'clic 2' })
-  await step.evaluate(each => each.scrollIntoView({ block: 'center' }))
-  const top = () => step.evaluate(each => each.getBoundingClientRect().top)
+  // Only one run plays at a time. `.on` is the play button, which reads « Suite » while paused.
+  await secondRun.getByRole('button', { name: /^Jouer/ }).tap()
+  await secondRun.locator('.player .scene').waitFor()
+  await expect.poll(() => firstRun.locator('.on').textContent()).toContain('Suite')
+  const top = () => secondRun.evaluate(each => each.getBoundingClientRect().top)
+  await waitForSavedPosition(page, () => secondRun.evaluate(each => each.scrollIntoView()))
   const before = await top()
-  await step.tap()
-  await secondRun.locator('.docked .scene').waitFor()
-  expect(Math.abs((await top()) - before)).toBeLessThan(3)
-  expect(await step.getAttribute('aria-current')).toBe('step')
-  // `.on` is the play button, which reads « Suite » while paused.
-  expect(await firstRun.locator('.on').textContent()).toContain('Suite')
-  // A scroll event makes the page measure its position now rather than half a second after the tap.
-  await waitForSavedPosition(page, () => page.evaluate(() => dispatchEvent(new Event('scroll'))))
   for (const viewport of [{ width: 844, height: 390 }, PHONE.viewport])
     await waitForSavedPosition(page, () => page.setViewportSize(viewport))
   await expect.poll(async () => Math.abs((await top()) - before)).toBeLessThan(40)
 
   await page.reload()
+  await page.locator('.interactive').waitFor()
   await expect.poll(async () => Math.abs((await top()) - before)).toBeLessThan(40)
-  await page.evaluate(() => scrollTo(0, 0))
+  await firstRun.scrollIntoViewIfNeeded()
   await firstRun.getByRole('button', { name: 'Revenir au récit' }).press('Enter')
-  await firstRun.locator('.verdict-line.good').waitFor()
-  expect(await firstRun.locator('.on').evaluate(each => each === document.activeElement), 'the focus stays').toBe(true)
+  await expect.poll(() => firstRun.locator('.on').evaluate(each => each === document.activeElement)).toBe(true)
 
   // Invalid stored state is ignored.
   await page.addInitScript(() => {
@@ -214,6 +196,7 @@ it('restores the scroll position after a reload and on return from the lab or gl
   await expect.poll(() => page.locator('.lire-search .where').textContent()).toContain('21 sur ')
   const expectSamePosition = () => expect.poll(async () => Math.abs((await top()) + 150)).toBeLessThan(20)
   await page.reload()
+  await page.locator('.interactive').waitFor()
   await expectSamePosition()
   await page
     .locator('a.replay')
@@ -221,6 +204,7 @@ it('restores the scroll position after a reload and on return from the lab or gl
     .evaluate(link => (link as HTMLElement).click())
   await page.waitForURL(/labo/)
   await page.goBack()
+  await page.locator('.interactive').waitFor()
   await expectSamePosition()
   await page.locator('.ways a[href="#glossaire"]').evaluate(link => (link as HTMLElement).click())
   await expect.poll(() => new URL(page.url()).hash).toBe('#glossaire')
@@ -246,7 +230,7 @@ it('searches regardless of case and accents, highlights and counts matches, and 
   ).toBe(true)
   expect(count).toBeGreaterThan(0)
   expect(await page.locator('.lire output[role=status]').textContent()).toBe(
-    count === 1 ? '1 diapositive' : `${count} diapositives`,
+    count === 1 ? '1 section' : `${count} sections`,
   )
   for (let i = 0; i < count; i++) {
     const marks = (await slides.nth(i).locator('mark').allTextContents()).map(mark => mark.toLowerCase())
@@ -255,7 +239,7 @@ it('searches regardless of case and accents, highlights and counts matches, and 
   }
   await page.locator('#lire-recherche').fill('zzzz')
   await expect.poll(() => slides.count()).toBe(0)
-  expect(await page.locator('.lire output[role=status]').textContent()).toBe('aucune diapositive')
+  expect(await page.locator('.lire output[role=status]').textContent()).toBe('aucune section')
   await page.locator('#lire-recherche').press('Escape')
   await expect.poll(() => slides.count()).toBe(deck.slides.length)
   expect(await page.locator('mark').count()).toBe(0)
@@ -264,8 +248,8 @@ it('searches regardless of case and accents, highlights and counts matches, and 
 })
 
 // `.still` is a slide's picture, which holds a `.scaled` copy of the slide while it is mounted.
-it('renders only the slides near the viewport, without animation', async () => {
-  const { context, browserErrors } = await deck.open({ reducedMotion: 'no-preference' })
+it('on a phone, renders only the slides near the viewport, without animation', async () => {
+  const { context, browserErrors } = await deck.open({ ...PHONE, reducedMotion: 'no-preference' })
   const page = await context.newPage()
   await page.addInitScript(() => {
     const countingWindow = window as unknown as { frames: number }
@@ -289,9 +273,6 @@ it('renders only the slides near the viewport, without animation', async () => {
     return (await frames()) - before - 60
   }
   await expect.poll(countPageFrames).toBe(0)
-  // The glossary is long enough to put the last run far from the viewport.
-  await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight))
-  await expect.poll(() => page.locator('.still .run').count()).toBe(0)
   await context.close()
   expect(browserErrors).toEqual([])
 })
@@ -319,7 +300,7 @@ describe.each(
       out: [...document.querySelectorAll('.lire *')]
         .filter(
           each =>
-            !each.closest('.still, .comparison > *, pre[tabindex] > *') &&
+            !each.closest('.still, .sheet, table *, .comparison > *, pre[tabindex] > *') &&
             each.getBoundingClientRect().right > innerWidth + 0.5,
         )
         .map(each => each.outerHTML.slice(0, 120)),
@@ -332,7 +313,7 @@ describe.each(
           .filter(
             each =>
               each.checkVisibility() &&
-              !each.closest('p:not(.go, .ways), td, .skip') &&
+              !each.closest('p:not(.go, .ways), .summary-text, .sheet, .skip') &&
               each.getBoundingClientRect().height < 24,
           )
           .map(each => each.outerHTML.slice(0, 120)),
@@ -369,9 +350,8 @@ describe('the root URL', () => {
   it('opens the reading page on a phone, from which the slides can be reached', async () => {
     const { context, browserErrors } = await deck.open(PHONE)
     const page = await context.newPage()
-    await page.goto(deck.url)
-    await page.locator('.lire-slide').first().waitFor()
-    expect(new URL(page.url()).pathname).toBe('/lire')
+    await openReadingPage(page, '')
+    expect(new URL(page.url()).pathname).toBe('/lire/')
     await page.getByRole('link', { name: 'Voir la conférence' }).click()
     await page.locator('#slideshow .slidev-page-1 .slidev-layout').waitFor()
     expect(new URL(page.url()).pathname).toBe('/1')
@@ -386,7 +366,7 @@ describe('the root URL', () => {
       reducedMotion: 'no-preference',
     })
     const page = await context.newPage()
-    await page.goto(deck.url)
+    await openReadingPage(page, '')
     const { x, y, width, height } = (await page.getByRole('button', { name: 'Arrêter m1, le leader' }).boundingBox())!
     expect(Math.min(width, height)).toBeGreaterThanOrEqual(44)
     await page.evaluate(() => document.fonts.ready)

@@ -15,7 +15,7 @@ const print = (second: string) =>
     browser,
     {
       url: `data:text/html;charset=utf-8,${encodeURIComponent(`<style>section { break-inside: avoid } section + section { break-before: page }</style>
-    <section id="001-01"><p>Une page</p></section><section id="002-03">${second}</section>`)}`,
+    <div id="app"><section id="001-01"><p>Une page</p></section><section id="002-03">${second}</section></div>`)}`,
       sheetSelector: 'section',
       readySelector: 'p',
     },
@@ -29,8 +29,8 @@ it('prints the visible text of each sheet', async () => {
   ])
 })
 
-it('adds no page for a Mermaid diagram that is still being laid out', async () => {
-  const scratchArea = '<div id="mermaid-rendering-container"><div style="height: 2000px">Paris</div></div>'
+it.each(['mermaid-rendering-container', 'tooltip'])('adds no page for a #%s after the sheets', async id => {
+  const scratchArea = `<div id="${id}"><div style="height: 2000px">Paris</div></div>`
   const addAfterSheets = `<script>document.body.insertAdjacentHTML('beforeend', '${scratchArea}')</script>`
   expect(await textsOf(await print(`<p>Une autre</p>${addAfterSheets}`))).toEqual(['Une page', 'Une autre'])
 })

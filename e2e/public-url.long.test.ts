@@ -166,6 +166,14 @@ it('has Open Graph tags for the title, description and image', async () => {
   await context.close()
 })
 
+it('gives each page and slide its own preview image', () => {
+  const images = ['lire', 'fiche', ...deck.slides.map(({ address }) => address)].map(path => {
+    const [, url] = /og:image" content="(.*?)"/.exec(readFileSync(join(buildFolder, path, 'index.html'), 'utf8'))!
+    return readFileSync(join(buildFolder, url.replace(PUBLIC_URL, '')), 'base64')
+  })
+  expect(new Set(images).size).toBe(images.length)
+})
+
 it('shows no replay link on screen', async () => {
   const { context } = await deck.open()
   const page = await context.newPage()
@@ -175,26 +183,21 @@ it('shows no replay link on screen', async () => {
   await context.close()
 })
 
-it('gives each run of the handout a replay link that fits its sheet', async () => {
+it('gives each run of the handout a replay link', async () => {
   const { context, browserErrors } = await deck.open({ viewport: { width: 1000, height: 1400 } })
   const page = await context.newPage()
+  await page.emulateMedia({ media: 'print' })
   await page.goto(`${deck.url}handout?print`)
-  await expect.poll(() => page.locator('.replay .qr').count(), { timeout: 60_000 }).toBe(simulationSlides.length)
+  await expect
+    .poll(() => page.locator('.lire-slide > footer .qr').count(), { timeout: 60_000 })
+    .toBe(simulationSlides.length)
   for (const outlineSlide of simulationSlides) {
-    const first = page.locator('.step', { has: page.locator(`a[href="${PUBLIC_URL}/${outlineSlide.address}"]`) })
-    await expectReplayLink(first.locator('.replay'), outlineSlide, 0)
+    const first = page.locator('.lire-slide > footer', {
+      has: page.locator(`a[href="${PUBLIC_URL}/${outlineSlide.address}"]`),
+    })
+    await expectReplayLink(first.locator('.run-address'), outlineSlide, 0)
   }
-  const overflowing = await page.locator('.step:has(.replay)').evaluateAll(steps =>
-    steps.flatMap(step => {
-      const [replay, header] = [
-        step.querySelector('.replay')!.getBoundingClientRect(),
-        step.querySelector('header')!.getBoundingClientRect(),
-      ]
-      return replay.top < header.top || replay.bottom > header.bottom + 1 ? [step.textContent!.trim().slice(0, 60)] : []
-    }),
-  )
-  expect(overflowing).toEqual([])
-  expect(await page.locator('.title-sheet').textContent()).toContain(`En ligne\u00A0: ${PUBLIC_URL}.`)
+  expect(await page.locator('.lire > header').textContent()).toContain(`En ligne\u00A0: ${PUBLIC_URL}.`)
   await context.close()
   expect(browserErrors).toEqual([])
 })

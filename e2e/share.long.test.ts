@@ -5,12 +5,9 @@
 import type { Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { MARGIN } from '../components/share/svg.ts'
-import { readFile } from 'node:fs/promises'
-import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { openEntry } from '../scripts/test/page.ts'
 import type { StandalonePage } from '../scripts/test/page.ts'
-import { FIXTURE_DIST } from '../test-support/project.ts'
 import { startDeck } from './support.ts'
 import type { Deck } from './support.ts'
 
@@ -189,16 +186,6 @@ it.each(['squareVideo', 'withoutWebCodecs'] as const)('can cancel a video export
   expect(extension).toBe('AbortError')
   expect(bytes).toEqual([])
   expect(progress.at(-1)).toBeLessThan(0.9)
-})
-
-it('builds an HTML file with Open Graph tags for each shared route', async () => {
-  const pages = await Promise.all(
-    ['index', 'labo', 'lire'].map(name => readFile(join(FIXTURE_DIST, `${name}.html`), 'utf8')),
-  )
-  expect(new Set(pages).size).toBe(1)
-  expect(pages[1]).toMatch(
-    /<meta property="og:title" content="[^"]+">[^]*<meta property="og:image" content="[^"]+\.png">/,
-  )
 })
 
 it('makes no network request and logs no error', () => {

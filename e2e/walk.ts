@@ -18,11 +18,11 @@ declare const slidevNav: Nav
 const PAGES = {
   'presenter/1': '.presenter-bar',
   '1?replay': '.spoken',
-  'lire': '.lire-slide',
+  'lire': '.interactive .lire-slide',
   'labo': 'svg.scene',
   'chez-vous': 'main',
-  'fiche': '.sheet .measured, .sheet.measured',
-  'handout': '.sheet .step',
+  'fiche': '.site-page:has(.sheet .measured)',
+  'handout': '.interactive .still .scaled',
   'minutage': '.sheet h1',
   'repetition': 'h1',
 }

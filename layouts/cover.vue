@@ -6,9 +6,10 @@ import CoverVerdict from '../components/cover/CoverVerdict.vue'
 import { useFittedText } from '../components/cover/useFittedText.ts'
 import Logos from '../components/frame/Logos.vue'
 import Speakers from '../components/frame/Speakers.vue'
+import SiteLinks from '../components/site/SiteLinks.vue'
 import type { Verdict } from '../components/stage/renderer.ts'
 import { useIsPresenting } from '../composables/windows/useIsPresenting.ts'
-import { hrefOf, LAB_PATH } from '../composables/place.ts'
+import { hrefOf } from '../composables/place.ts'
 import { useRouter } from '../composables/replay/mode.ts'
 import { isPortrait, replayLayout } from '../composables/replay/state.ts'
 import { useResumeLink } from '../composables/replay/useResumeLink.ts'
@@ -36,8 +37,8 @@ useFittedText(useTemplateRef('cover'), alone)
         <button type="button" class="first" @pointerdown.prevent @click="useRouter().push(resumeLink.playerPath)">
           {{ resumeLink.label }}
         </button>
-        <a :href="hrefOf('/lire')">Lire le texte</a>
-        <a :href="hrefOf(LAB_PATH)">Ouvrir le labo</a>
+        <a v-if="$attrs.hasShortAnswer" :href="hrefOf('/lire#reponse')">La réponse courte</a>
+        <SiteLinks current="talk" hides-current />
       </div>
     </div>
   </div>
@@ -64,17 +65,18 @@ useFittedText(useTemplateRef('cover'), alone)
   right: 40px;
   bottom: 18px;
   display: flex;
-  gap: 14px;
+  gap: 12px;
+  align-items: center;
 }
 
-.start-links > * {
+.start-links > :not(nav) {
   box-sizing: border-box;
-  padding: 8px 18px;
+  padding: 8px 14px;
   border: 2.5px solid var(--ink);
   border-radius: 10px;
   background: var(--surface);
   color: var(--ink);
-  font-size: 21px;
+  font-size: 19px;
   font-weight: 600;
   line-height: 1.25;
   text-decoration: none;
@@ -85,7 +87,7 @@ useFittedText(useTemplateRef('cover'), alone)
   color: var(--paper);
 }
 
-.start-links > :hover,
+.start-links > :not(nav):hover,
 .start-links > :focus-visible {
   outline: 3px solid var(--accent);
   outline-offset: 2px;
@@ -125,7 +127,7 @@ useFittedText(useTemplateRef('cover'), alone)
 .logos.lowered {
   top: auto;
   bottom: 34px;
-  max-width: 300px;
+  max-width: 240px;
   height: 40px;
 }
 

@@ -7,6 +7,7 @@ import { createRequire } from 'node:module'
 import process from 'node:process'
 import { definePreparserSetup } from '@slidev/types'
 import { escapePlaceholders, withoutPrivateNotes } from '../components/handout/notes.ts'
+import { keyClickOf } from '../components/handout/slide-content.ts'
 import { clickDurationsOf } from '../components/speaker/click-durations.ts'
 import { isCut, noteForCut } from '../components/speaker/cut.ts'
 import { selectedCut } from '../scripts/build/cut.ts'
@@ -26,13 +27,24 @@ function applyCut(frontmatter: Record<string, unknown>): undefined {
 }
 
 export default definePreparserSetup(({ filepath }) => [
-  { name: 'deck:written', transformSlide: content => Promise.resolve(splitWritten(content).shown) },
+  {
+    name: 'deck:written',
+    transformSlide(content, frontmatter) {
+      const { shown, written } = splitWritten(content)
+      if (written && frontmatter.layout === 'cover') frontmatter.hasShortAnswer = true
+      return Promise.resolve(shown)
+    },
+  },
   scenarioPreparser(filepath),
   { name: 'deck:cut', transformSlide: (_, frontmatter) => Promise.resolve(applyCut(frontmatter)) },
   {
     name: 'deck',
-    transformSlide: (content, { question }) =>
-      Promise.resolve(question ? content.replace(/^# (.+)$/m, '# <AskedTitle>$1</AskedTitle>') : undefined),
+    transformSlide(content, frontmatter) {
+      if ('handoutClick' in frontmatter || 'handoutCues' in frontmatter) frontmatter.keyClick = keyClickOf(frontmatter)
+      return Promise.resolve(
+        frontmatter.question ? content.replace(/^# (.+)$/m, '# <AskedTitle>$1</AskedTitle>') : undefined,
+      )
+    },
     transformNote(uncutNote, frontmatter) {
       const note = uncutNote && noteForCut(uncutNote, selectedCut())
       if (frontmatter.scenario)

@@ -13,10 +13,12 @@ function landingRoute(to: { query: object }): { path: string } {
   return { path: prefersReading ? '/lire' : '/1' }
 }
 
+const loadReadingPage = () => import('../components/lire/Lire.vue')
+
 export default defineRoutesSetup(routes => [
   // Slidev defines this route only for its own exporter, whose server reloads pages during printing.
   { name: 'print', path: '/print', component: loadPrint },
-  { name: 'handout', path: '/handout', component: () => import('../components/handout/Handout.vue') },
+  { name: 'handout', path: '/handout', component: loadReadingPage, props: { drawsAllFrames: true } },
   { name: 'fiche', path: '/fiche', component: () => import('../components/summary/SummaryDocument.vue') },
   { name: 'minutage', path: '/minutage', component: () => import('../components/speaker/TimingSheet.vue') },
   // A likely misspelling.
@@ -24,7 +26,7 @@ export default defineRoutesSetup(routes => [
   { name: 'labo', path: '/labo', component: () => import('../components/lab/Lab.vue') },
   { name: 'chez-vous', path: '/chez-vous', component: () => import('../components/audit/AuditPage.vue') },
   { name: 'repetition', path: '/repetition', component: () => import('../components/speaker/Rehearsals.vue') },
-  { name: 'lire', path: '/lire', component: () => import('../components/lire/Lire.vue') },
+  { name: 'lire', path: '/lire', component: loadReadingPage },
   // Slidev's routes go last because they end with a catch-all.
   ...routes.map(route => (route.path === '' && route.redirect ? { ...route, redirect: landingRoute } : route)),
 ])

@@ -7,7 +7,9 @@ declare module 'server-reactive:*' {
 }
 
 declare module 'virtual:deck-reading' {
+  /** A term of docs/glossaire.md. */
   export interface GlossaryTerm {
+    /** The term's anchor in the page. */
     readonly id: string
     readonly term: string
     readonly english: string
@@ -29,7 +31,6 @@ declare module 'virtual:deck-reading' {
     readonly html: string
     /** What each figure shows, in words. */
     readonly alts: readonly string[]
-    readonly hasImage: boolean
   }
 
   export type SummaryBlock =
@@ -40,8 +41,42 @@ declare module 'virtual:deck-reading' {
   /** The sections of one page of docs/fiche.md. `level` is that of the heading. */
   export type SummaryPage = { readonly level: number; readonly titleHtml: string; readonly blocks: SummaryBlock[] }[]
 
+  /** A still picture of a slide. `crop` is the part that is shown; `click` may exceed the slide's last. */
+  export interface FrameBlock {
+    readonly kind: 'frame'
+    readonly click: number
+    readonly crop: 'run' | 'drawing' | 'slide'
+    readonly captionHtml: string
+    readonly alt: string
+  }
+
+  /** The part of the text that one slide provides. */
+  export interface Section {
+    readonly no: number
+    /** The slide's alias, then its former ones. */
+    readonly aliases: readonly string[]
+    readonly title: string
+    /** An `opening` has its chapter's heading. Of an `omitted` section, only the anchor remains. */
+    readonly role: 'titled' | 'opening' | 'omitted'
+    readonly blocks: readonly (SummaryBlock | FrameBlock)[]
+    /** A `single` run can be played in the page. */
+    readonly runs: 'none' | 'single' | 'pair'
+  }
+
+  export interface Article {
+    /** The deck's subtitle, as plain text. */
+    readonly description: string
+    /** The cover's written version. */
+    readonly shortAnswer: Section['blocks']
+    /** Whether a slide has neither a written version nor its notes, which the build left out. */
+    readonly lacksSpeech: boolean
+    readonly chapters: readonly { readonly no: number; readonly label: string; readonly sections: readonly Section[] }[]
+  }
+
+  /** Content of the reading page, built from the slides and the docs by scripts/build/reading/plugin.ts. */
   export interface Reading {
     readonly slides: readonly ReadingSlide[]
+    readonly article: Article
     readonly glossary: readonly GlossaryGroup[]
     readonly summary: readonly SummaryPage[]
   }

@@ -16,42 +16,15 @@ onUnmounted(() => classList.toggle('dark', wasDark))
 </script>
 
 <template>
-  <main class="handout"><slot /></main>
+  <main><slot /></main>
 </template>
 
 <style>
-html:is([data-page='handout'], [data-page='fiche'], [data-page='minutage']),
-html:is([data-page='handout'], [data-page='fiche'], [data-page='minutage']) body,
-html:is([data-page='handout'], [data-page='fiche'], [data-page='minutage']) #app {
+html[data-page='minutage'],
+html[data-page='minutage'] :is(body, #app) {
   height: auto;
   overflow: visible;
   background: #fff;
 }
-.handout {
-  color: var(--ink);
-  font-family: var(--font-text);
-}
-.handout .sheet {
-  box-sizing: border-box;
-  width: 210mm;
-  height: 296.8mm;
-  padding: 9mm 12mm 12mm;
-  overflow: hidden;
-  position: relative;
-  background: #fff;
-}
-.handout .sheet + .sheet {
-  break-before: page;
-}
-.handout .sheet footer {
-  position: absolute;
-  inset: auto 12mm 7mm;
-  display: flex;
-  justify-content: space-between;
-  font-size: 9pt;
-  color: var(--ink-soft);
-}
-.handout a {
-  color: var(--accent-text);
-}
 </style>
+<style src="./sheet.css"></style>

@@ -1,6 +1,6 @@
 import { createMarkdownExit } from 'markdown-exit'
 import { describe, expect, it } from 'vitest'
-import { escapePlaceholders, splitNotesByClick, spokenHtml, labelClicks, withoutPrivateNotes } from './notes.ts'
+import { escapePlaceholders, splitNotesByClick, spokenHtml, withoutPrivateNotes } from './notes.ts'
 
 describe('spokenHtml', () => {
   it('removes click marks', () => {
@@ -24,14 +24,6 @@ it.each([
   ['Rien de privé.', 'Rien de privé.'],
 ])('withoutPrivateNotes keeps only the public text of %j', (note, expected) => {
   expect(withoutPrivateNotes(note)).toBe(expected)
-})
-
-it('labelClicks labels each click and removes private notes', () => {
-  expect(
-    labelClicks(
-      '<p>[A] Un <span class="slidev-note-click-mark" data-clicks="2"></span> deux</p><p>[privé] <span class="slidev-note-click-mark" data-clicks="3"></span> chut [/privé]</p>',
-    ),
-  ).toBe('<p>[A] Un <b class="step">clic 2</b> deux</p>')
 })
 
 describe('splitNotesByClick', () => {

@@ -25,7 +25,7 @@ export function escapePlaceholders(note: string): string {
 }
 
 /**
- * The spoken text as the handout prints it: no click marks, no private notes.
+ * The spoken text: no click marks, no private notes.
  *
  * @param html notes as Slidev renders them, from this deck's own Markdown
  */
@@ -87,14 +87,4 @@ function unclosedTags(html: string): string[] {
     else if (!/^<(?:br|hr|img)\b|\/>$/.test(tag)) openTags.push(tag)
   }
   return openTags
-}
-
-/** Like `spokenHtml`, but replaces click marks with visible labels, for the reading page. */
-export function labelClicks(html: string): string {
-  return spokenHtml(
-    html.replaceAll(
-      /<span class="slidev-note-click-mark"[^>]*data-clicks="(\d+)"[^>]*><\/span>/g,
-      '<b class="step">clic $1</b>',
-    ),
-  )
 }

@@ -1,10 +1,4 @@
-/** Pagination of the handout. */
-
-/** The height of A4 minus margins and footer. */
-export const CONTENT_HEIGHT_MM = 274
-
-/** The minimum space between two rows. */
-export const GAP_MM = 3
+/** Pagination of a printed table. */
 
 /** The items of one sheet; `to` is exclusive. */
 export interface SheetRange {

@@ -1,27 +1,27 @@
 <script setup lang="ts">
-/** A run on the reading page. It docks at the top of the window while the reader scrolls through the slide's notes. */
-import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
-import { useMediaQuery, useWindowSize } from '@vueuse/core'
+/** A slide's run, played in the reading page in place of one of its frames. */
+import { computed, nextTick, useTemplateRef, watch } from 'vue'
+import { useElementVisibility, useMediaQuery, whenever } from '@vueuse/core'
+import { BREAKPOINTS } from '../../composables/breakpoints.ts'
+import { scenarioOf } from '../../composables/run/runs.ts'
 import { useInlineRun } from '../../composables/run/useInlineRun.ts'
-import type { Scenario } from '../../sim/run/scenario.ts'
+import { useNav } from '../../composables/slidev.ts'
 import Player from '../stage/Player.vue'
 import { useRenderer } from '../stage/worlds.ts'
-import { dockedHeight, SEARCH_BAR_HEIGHT_PX, useDocking } from './useDocking.ts'
-import { verdictText } from '../stage/verdict-text.ts'
-import { BREAKPOINTS } from '../../composables/breakpoints.ts'
 
-const props = defineProps<{
-  scenario: Scenario
-  slideAnchor: string
-  /** The cue to play. Each request is a new object, so the same cue can be replayed. */
-  request: { readonly cue: number } | null
+const { slideNo, storageKey, firstCue } = defineProps<{
+  slideNo: number
+  storageKey: string
+  /** The cue to play to once loaded. Without it, the run resumes where it was saved. */
+  firstCue?: number
 }>()
-const emit = defineEmits<{ drawn: []; cue: [cue: number] }>()
 
-const run = useInlineRun(props.scenario, props.slideAnchor)
+const scenario = scenarioOf(useNav().slides.value[slideNo - 1].meta.slide.frontmatter.scenario)
+if (typeof scenario === 'string') throw new Error(scenario)
+const run = useInlineRun(scenario, storageKey)
 const { frame, playing, playback, refusal, branch } = run
 const renderer = useRenderer(
-  () => (frame.value ? props.scenario.world : undefined),
+  () => (frame.value ? scenario.world : undefined),
   reason =>
     run.captureErrors(() => {
       throw reason
@@ -29,33 +29,13 @@ const renderer = useRenderer(
 )
 const isPortrait = useMediaQuery(BREAKPOINTS.portrait)
 
-const root = useTemplateRef('root')
-const { width, height } = useWindowSize()
-const placement = useDocking(() => root.value)
-const isDismissed = ref(false)
-const isDocked = computed(() => placement.value === 'docked' && !isDismissed.value)
-watch(placement, newPlacement => {
-  if (newPlacement === 'offscreen') run.pause()
-})
-
-const isDrawn = computed(() => frame.value !== null && renderer.value !== null)
-watch(
-  isDrawn,
-  hasDrawn => {
-    if (hasDrawn) emit('drawn')
-  },
-  { flush: 'post' },
+const isInView = useElementVisibility(useTemplateRef('root'))
+watch(isInView, isVisible => isVisible || run.pause())
+whenever(
+  () => frame.value && renderer.value,
+  () => firstCue !== undefined && runAndRefocus(() => run.goTo(firstCue)),
+  { flush: 'post', once: true },
 )
-watch(
-  () => isDrawn.value && props.request,
-  request => {
-    if (!request) return
-    isDismissed.value = false
-    run.goTo(request.cue)
-  },
-  { flush: 'post' },
-)
-watch(run.step, cue => emit('cue', cue), { immediate: true })
 
 const hasUserActions = computed(() => (playback.value?.branches.length ?? 0) > 0)
 const caption = computed(
@@ -63,29 +43,18 @@ const caption = computed(
 )
 const playLabel = computed(() => (playing.value ? 'Pause' : run.isFinished.value ? 'Revoir' : 'Suite'))
 
-/** Moves the focus after a render that removes the focused element. */
-function keepFocus(target: HTMLElement | null | undefined): void {
-  void nextTick(() => target?.focus({ preventScroll: true }))
-}
-watch(isDocked, () => {
-  if (root.value?.contains(document.activeElement)) keepFocus(root.value.parentElement)
-})
 const playButton = useTemplateRef('playButton')
+/** The button that had the focus disappears with the action. */
 function runAndRefocus(action: () => void): void {
   action()
-  keepFocus(playButton.value)
+  void nextTick(() => playButton.value?.focus({ preventScroll: true }))
 }
 </script>
 
 <template>
   <div ref="root" class="run-player">
     <p v-if="run.error.value" class="error" role="alert">{{ run.error.value }}</p>
-    <div
-      v-else-if="frame && renderer"
-      class="box"
-      :class="{ docked: isDocked }"
-      :style="isDocked ? { top: `${SEARCH_BAR_HEIGHT_PX}px`, height: `${dockedHeight(width, height)}px` } : undefined"
-    >
+    <div v-else-if="frame && renderer" class="box">
       <Player
         layout="article"
         :renderer="renderer"
@@ -93,17 +62,17 @@ function runAndRefocus(action: () => void): void {
         :frame="frame"
         :caption="caption"
         :cue="run.cue.value"
-        :live="!isDocked"
-        :narrated="placement !== 'offscreen'"
-        :portrait="isPortrait && !isDocked"
+        live
+        :narrated="isInView"
+        :portrait="isPortrait"
       >
-        <template #caption="{ verdict }">
+        <template #caption>
           <p class="player-caption" :class="{ refused: refusal }">
-            {{ isDocked && branch && verdict ? verdictText(verdict) : caption }}
+            {{ caption }}
           </p>
         </template>
       </Player>
-      <div v-if="!isDocked" class="player-controls" role="group" aria-label="Cette simulation">
+      <div class="player-controls" role="group" aria-label="Cette simulation">
         <button ref="playButton" type="button" class="on" @click="run.playOrPause">
           <svg viewBox="0 0 20 20" aria-hidden="true">
             <path :d="playing ? 'M5 3h4v14H5zM11 3h4v14h-4z' : 'M5 3l12 7-12 7z'" /></svg
@@ -115,12 +84,6 @@ function runAndRefocus(action: () => void): void {
         </button>
         <span v-else class="hint">Touchez ce que vous voulez casser.</span>
       </div>
-      <template v-else>
-        <a class="back" :href="`#${slideAnchor}-image`" aria-label="Revenir à la simulation" />
-        <button type="button" class="dismiss" aria-label="Ranger l’image" @click="((isDismissed = true), run.pause())">
-          ×
-        </button>
-      </template>
     </div>
   </div>
 </template>
@@ -146,9 +109,6 @@ function runAndRefocus(action: () => void): void {
 }
 .box :deep(.run-caption) {
   display: contents;
-}
-.docked :deep(.verdict-line) {
-  display: none;
 }
 .box :deep(.stage-scene) {
   width: fit-content;
@@ -222,64 +182,19 @@ function runAndRefocus(action: () => void): void {
 }
 /* Phone in landscape: the caption goes beside the buttons. */
 @media (--phone-height) {
-  .box:not(.docked) {
+  .box {
     display: grid;
     grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr) auto;
     gap: 6px 12px;
   }
-  .box:not(.docked) :deep(:is(.verdict-line, .stage-row)) {
+  .box :deep(:is(.verdict-line, .stage-row)) {
     grid-column: 1 / -1;
   }
-  .box:not(.docked) .player-caption {
+  .box .player-caption {
     min-height: 0;
     align-self: center;
   }
   .hint {
-    display: none;
-  }
-}
-.docked {
-  position: fixed;
-  z-index: 1;
-  left: 50%;
-  translate: -50%;
-  width: min(100%, 800px);
-  gap: 4px;
-  padding: 6px 16px;
-  border-width: 0 0 2px;
-  border-radius: 0;
-  box-shadow: 0 6px 12px #1b1f2a1f;
-}
-.docked .player-caption {
-  min-height: 2.3em;
-  padding-right: 40px;
-  font-size: 1rem;
-  line-height: 1.15;
-}
-.back {
-  position: absolute;
-  inset: 0;
-}
-.dismiss {
-  position: absolute;
-  right: 4px;
-  bottom: 0;
-  width: 44px;
-  height: 44px;
-  border: 0;
-  background: none;
-  color: inherit;
-  font-size: 1.6rem;
-  line-height: 1;
-  cursor: pointer;
-}
-@media print {
-  .docked {
-    position: relative;
-    translate: none;
-    left: 0;
-  }
-  .player-controls {
     display: none;
   }
 }

@@ -1,36 +1,24 @@
 <script setup lang="ts">
-/** The reading page, `/lire`: each slide's picture, text, notes, source and simulation, then summary and glossary. */
-import { computed, nextTick, onMounted, ref, useTemplateRef, watch } from 'vue'
-import { useMediaQuery, watchDebounced } from '@vueuse/core'
-import reading from 'virtual:deck-reading'
-import { siteLegend } from '../../composables/site-names.ts'
-import { hasOneSpeaker } from '../../composables/voices.ts'
-import { hrefOf } from '../../composables/place.ts'
-import { useResumeLink } from '../../composables/replay/useResumeLink.ts'
-import { configs, slidesTitle, useNav } from '../../composables/slidev.ts'
-import { searchTermsOf } from './normalize.ts'
-import { chapterLabel } from '../frame/chapters.ts'
-import VoicesLegend from '../frame/VoicesLegend.vue'
-import SummaryContent from '../summary/SummaryContent.vue'
-import LireCover from './LireCover.vue'
+/** The talk as an article, then its summary and glossary: `/lire` on screen, and the handout once printed. */
+import { computed, nextTick, ref, useTemplateRef, watch } from 'vue'
+import { useEventListener, watchDebounced } from '@vueuse/core'
+import SitePage from '../site/SitePage.vue'
+import SummaryPages from '../summary/SummaryPages.vue'
+import LireContents from './LireContents.vue'
 import LireGlossary from './LireGlossary.vue'
+import LireHeader from './LireHeader.vue'
 import LireSearch from './LireSearch.vue'
 import LireSlide from './LireSlide.vue'
 import TermCard from './TermCard.vue'
-import { unescapeHtml } from './markup.ts'
-import { readingChapters, matchesQuery, readingMinutesOf, resolveAnchor } from './reading.ts'
+import { searchTermsOf } from './normalize.ts'
+import { anchorOf, article, matchesQuery, readingMinutesOf, resolveAnchor, sections } from './reading.ts'
+import { usePrinting } from './usePrinting.ts'
 import { useReadingPosition } from './useReadingPosition.ts'
-import { BREAKPOINTS } from '../../composables/breakpoints.ts'
 
-const { slides } = useNav()
-/** Label and path of the link that plays the talk from where the visitor left it. */
-const resumeLink = useResumeLink()
-const description = unescapeHtml(String(configs.info || '').replace(/<[^>]+>/g, '')).trim()
+const { drawsAllFrames } = defineProps<{ drawsAllFrames?: boolean }>()
+
 // Only a production build has this file.
 const licencesUrl = import.meta.env.PROD ? `${import.meta.env.BASE_URL}licences.txt` : ''
-const isNarrow = useMediaQuery(BREAKPOINTS.narrow)
-const chapters = computed(() => readingChapters(slides.value))
-const hasNotes = computed(() => chapters.value.some(chapter => chapter.slides.some(slide => slide.notesHtml !== '')))
 
 const query = ref('')
 const debouncedQuery = ref('')
@@ -43,10 +31,11 @@ watchDebounced(
   },
   { debounce: 150 },
 )
+const clearSearch = () => (query.value = debouncedQuery.value = '')
 const matchingChapters = computed(() =>
-  chapters.value
-    .map(chapter => ({ ...chapter, slides: chapter.slides.filter(slide => matchesQuery(slide, searchTerms.value)) }))
-    .filter(chapter => chapter.slides.length > 0),
+  article.chapters
+    .map(chapter => ({ ...chapter, sections: chapter.sections.filter(each => matchesQuery(each, searchTerms.value)) }))
+    .filter(chapter => chapter.sections.length > 0),
 )
 const main = ref<HTMLElement>()
 watch(searchTerms, async () => {
@@ -54,41 +43,37 @@ watch(searchTerms, async () => {
   if (searchTerms.value.length > 0 && main.value && main.value.getBoundingClientRect().top < 0)
     main.value.scrollIntoView()
 })
-const matchCount = computed(() => matchingChapters.value.reduce((sum, chapter) => sum + chapter.slides.length, 0))
+const matchCount = computed(() => matchingChapters.value.reduce((sum, chapter) => sum + chapter.sections.length, 0))
+const { print, isPreparing } = usePrinting(drawsAllFrames, clearSearch)
 
 /** Scrolls to an element and focuses it, without going through the router. */
-async function goToAnchor(id: string): Promise<boolean> {
+async function goToAnchor(id: string, scrolls = true): Promise<void> {
   if (!document.getElementById(id) && searchTerms.value.length > 0) {
-    query.value = debouncedQuery.value = ''
+    clearSearch()
     await nextTick()
   }
   const target = document.getElementById(id)
-  target?.scrollIntoView()
+  if (scrolls) target?.scrollIntoView()
   target?.focus({ preventScroll: true })
-  return target !== null
 }
 
 const termCard = useTemplateRef('termCard')
 // `headingId` is the last heading scrolled past. The callback runs on load when no reading position is saved.
 const { headingId, savePosition } = useReadingPosition(() => {
   const id = /#([\w-]+)$/.exec(location.href)?.[1]
-  if (id) void goToAnchor(resolveAnchor(id, slides.value))
+  // In a prerendered page the browser has already gone there, and the reader perhaps further.
+  if (id) void goToAnchor(resolveAnchor(id), scrollY === 0)
 })
-const allSlides = computed(() => chapters.value.flatMap(chapter => chapter.slides))
-const readingMinutes = computed(() => readingMinutesOf(allSlides.value))
 /** The progress line; empty above the first slide. */
 const progressText = computed(() => {
   if (headingId.value === 'glossaire') return 'Glossaire'
   if (headingId.value === 'fiche') return 'Fiche pratique'
-  const chapter = chapters.value.find(
-    ({ no, slides }) => headingId.value === `chapitre-${no}` || slides.some(({ anchor }) => anchor === headingId.value),
+  const chapter = article.chapters.find(
+    ({ no, sections }) => headingId.value === `chapitre-${no}` || sections.map(anchorOf).includes(headingId.value),
   )
   if (!chapter) return ''
-  const index = Math.max(
-    allSlides.value.indexOf(chapter.slides[0]),
-    allSlides.value.findIndex(({ anchor }) => anchor === headingId.value),
-  )
-  return `${index + 1} sur ${allSlides.value.length} · encore ${readingMinutesOf(allSlides.value.slice(index))} min · ${chapter.title}`
+  const no = (chapter.sections.find(each => anchorOf(each) === headingId.value) ?? chapter.sections[0]).no
+  return `${no} sur ${sections.length} · encore ${readingMinutesOf(sections.slice(no - 1))} min · ${chapter.label}`
 })
 
 /** Handles in-page links: a glossary term opens its definition, and any other link scrolls to its target. */
@@ -107,78 +92,42 @@ async function onClick(event: MouseEvent): Promise<void> {
   await goToAnchor(id)
   savePosition()
 }
-
-onMounted(() => {
-  document.title = `${slidesTitle} : à lire`
-})
+useEventListener('click', onClick)
 </script>
 
 <template>
-  <div class="lire" lang="fr" @click="onClick">
-    <a class="skip" href="#contenu">Aller au contenu</a>
-    <header>
-      <h1>{{ slidesTitle }}</h1>
-      <LireCover v-if="isNarrow"
-        ><p>{{ description }}</p></LireCover
-      >
-      <p v-else>{{ description }}</p>
-      <p class="ways">
-        <a class="watch" :href="hrefOf(resumeLink.playerPath)">{{ resumeLink.label }}</a>
-        <a :href="hrefOf('/labo')">Ouvrir le labo</a> <a href="#fiche">Fiche pratique</a>
-        <a href="#glossaire">Glossaire</a>
-      </p>
-      <p v-if="hasNotes">
-        Une conférence{{ hasOneSpeaker() ? '' : ' à deux' }}, à lire en {{ readingMinutes }} minutes environ : chaque
-        image, puis ce qui s’y dit. Marquée ▶, elle se joue. Un mot souligné s’explique.
-      </p>
-      <p v-if="siteLegend()">Sites : {{ siteLegend() }}.</p>
-      <VoicesLegend v-if="hasNotes" />
-      <p v-if="!hasNotes" class="without">
-        Cette version est publiée sans les notes : elle montre les diapositives, non ce qui s’y dit.
-      </p>
-    </header>
-    <nav aria-label="Sommaire">
-      <details :open="!isNarrow">
+  <SitePage page="lire" class="lire">
+    <template #skip><a class="skip screen-only" href="#contenu">Aller au contenu</a></template>
+    <LireHeader :is-preparing="isPreparing" @print="print" />
+    <nav class="toc" aria-label="Sommaire">
+      <details class="screen-only">
         <summary>Sommaire</summary>
-        <ol>
-          <li v-for="chapter in chapters" :key="chapter.no">
-            <a :href="`#chapitre-${chapter.no}`">{{ chapterLabel(chapter) }}</a>
-            <ol>
-              <li v-for="slide in chapter.slides" :key="slide.no">
-                <a :href="`#${slide.anchor}`">{{ slide.no }}. {{ slide.title }}</a>
-              </li>
-            </ol>
-          </li>
-        </ol>
+        <LireContents />
       </details>
+      <LireContents class="print-only" />
     </nav>
     <LireSearch
       v-model="query"
+      class="screen-only"
       :match-count="matchCount"
       :is-searching="searchTerms.length > 0"
       :progress-text="progressText"
     />
     <main id="contenu" ref="main" tabindex="-1">
       <section v-for="chapter in matchingChapters" :key="chapter.no" :aria-labelledby="`chapitre-${chapter.no}`">
-        <h2 :id="`chapitre-${chapter.no}`" tabindex="-1">{{ chapterLabel(chapter) }}</h2>
-        <LireSlide
-          v-for="slide in chapter.slides"
-          :key="slide.no"
-          :slide="slide"
-          :search-terms="searchTerms"
-          :is-narrow="isNarrow"
-        />
+        <h2 :id="`chapitre-${chapter.no}`" tabindex="-1">{{ chapter.label }}</h2>
+        <LireSlide v-for="each in chapter.sections" :key="each.no" :section="each" :search-terms="searchTerms" />
       </section>
-      <p v-if="matchCount === 0" class="nothing">Aucune diapositive ne contient ces mots.</p>
-      <section aria-labelledby="fiche">
-        <h2 id="fiche" tabindex="-1">Fiche pratique</h2>
-        <SummaryContent v-for="(page, i) in reading.summary" :key="i" :page="page" online />
+      <p v-if="matchCount === 0" class="nothing">Aucune section ne contient ces mots.</p>
+      <section id="fiche" class="summary" aria-label="Fiche pratique" tabindex="-1">
+        <h2 class="screen-only">Fiche pratique</h2>
+        <SummaryPages :depth="2" />
       </section>
       <LireGlossary />
-      <p v-if="licencesUrl"><a :href="licencesUrl">Licences des logiciels et des polices</a></p>
+      <p v-if="licencesUrl" class="screen-only"><a :href="licencesUrl">Licences des logiciels et des polices</a></p>
     </main>
-    <TermCard ref="termCard" />
-  </div>
+    <TermCard ref="termCard" class="screen-only" />
+  </SitePage>
 </template>
 
 <style src="./lire.css"></style>

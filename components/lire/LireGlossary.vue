@@ -24,14 +24,15 @@ import { glossary } from './reading.ts'
 <style scoped>
 h3 {
   margin: 28px 0 10px;
-  font-size: 1.25rem;
+  font-size: 1.15em;
   font-weight: 700;
 }
 dl {
   margin: 0;
 }
 dl div {
-  padding: 8px 0;
+  padding: 0.35em 0;
+  break-inside: avoid;
   border-top: 1px solid var(--rule);
 }
 dt {
@@ -46,5 +47,23 @@ dt span {
 }
 dd {
   margin: 2px 0 0;
+}
+@media print {
+  dl {
+    columns: 2;
+    column-gap: 6mm;
+    font-size: 10pt;
+    line-height: 1.2;
+  }
+  dl div {
+    padding: 0.2em 0;
+  }
+  dt,
+  dd {
+    display: inline;
+  }
+  dd {
+    margin-left: 0.4em;
+  }
 }
 </style>

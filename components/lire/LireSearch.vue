@@ -10,7 +10,7 @@ const query = defineModel<string>({ required: true })
 defineProps<{ matchCount: number; isSearching: boolean; progressText: string }>()
 const field = ref<HTMLInputElement>()
 
-useEventListener(window, 'keydown', event => {
+useEventListener('keydown', event => {
   const focused = event.target
   const isTyping =
     focused instanceof HTMLElement && (focused.matches('input, textarea, select') || focused.isContentEditable)
@@ -23,7 +23,7 @@ useEventListener(window, 'keydown', event => {
 
 <template>
   <div class="lire-search">
-    <form role="search" aria-label="Dans les diapositives et les notes" @submit.prevent>
+    <form role="search" aria-label="Dans le texte" @submit.prevent>
       <label for="lire-recherche">Chercher</label>
       <input
         id="lire-recherche"
@@ -39,10 +39,10 @@ useEventListener(window, 'keydown', event => {
         !isSearching
           ? ''
           : matchCount === 0
-            ? 'aucune diapositive'
+            ? 'aucune section'
             : matchCount === 1
-              ? '1 diapositive'
-              : `${matchCount} diapositives`
+              ? '1 section'
+              : `${matchCount} sections`
       }}</output>
     </form>
     <p v-if="progressText && !isSearching" class="where">{{ progressText }}</p>

@@ -1,63 +1,50 @@
 <script setup lang="ts">
-/**
- * A static picture of a slide at one click, as in Slidev's overview. It is scaled to the column and only mounted near
- * the viewport.
- */
-import { computed, defineAsyncComponent, ref } from 'vue'
-import { useElementSize, useIntersectionObserver } from '@vueuse/core'
-import { createFixedClicks, loadSlide } from '../../composables/slidev.ts'
-import type { SlideRoute } from '../../composables/slidev.ts'
+/** A static picture of a slide at one click, as in Slidev's overview, without what the text around it already says. */
+import { defineAsyncComponent } from 'vue'
+import { createFixedClicks, loadSlide, useNav } from '../../composables/slidev.ts'
 
-const props = defineProps<{ route: SlideRoute; click: number; label: string }>()
-/** Slidev's default canvas width. */
-const SLIDE_WIDTH_PX = 980
-
+const { slideNo, click } = defineProps<{ slideNo: number; click: number }>()
 const Slide = defineAsyncComponent(loadSlide)
-const clicks = createFixedClicks(props.route, props.click)
-
-const frame = ref<HTMLElement>()
-const isNearViewport = ref(false)
-useIntersectionObserver(
-  frame,
-  entries => {
-    isNearViewport.value = entries.at(-1)?.isIntersecting ?? false
-  },
-  { rootMargin: '100% 0px' },
-)
-const { width } = useElementSize(frame)
-const scale = computed(() => width.value / SLIDE_WIDTH_PX)
+const route = useNav().slides.value[slideNo - 1]
+const clicks = createFixedClicks(route, click)
 </script>
 
 <template>
-  <div ref="frame" class="still" role="img" :aria-label="label">
-    <div
-      v-if="isNearViewport && scale > 0"
-      class="scaled"
-      aria-hidden="true"
-      inert
-      :style="{ 'transform': `scale(${scale})`, '--slidev-slide-container-scale': scale }"
-    >
-      <Slide :clicks-context="clicks" render-context="overview" :route="route" />
-    </div>
+  <div class="scaled" aria-hidden="true" inert>
+    <Slide :clicks-context="clicks" render-context="overview" :route="route" />
   </div>
 </template>
 
-<style scoped>
-.still {
+<style>
+/* `LireFrame.vue` sets the sizes. */
+.still .scaled {
+  --caption-room: 0px;
+  --print-link-room: 0;
+  --slidev-slide-container-scale: var(--scale);
+
   position: relative;
-  width: 100%;
-  aspect-ratio: 980 / 552;
-  overflow: hidden;
-  box-sizing: border-box;
-  border: 1px solid var(--edge);
-  border-radius: 8px;
-  background: var(--paper);
-  contain: strict;
-}
-.scaled {
-  position: relative;
-  width: 980px;
-  height: 552px;
+  width: calc(var(--width) * 1px);
+  height: calc(var(--height) * 1px);
+  transform: scale(var(--scale));
   transform-origin: 0 0;
+}
+.still:not(.crop-slide) .slidev-page {
+  background: none;
+}
+.still.crop-run .slidev-layout {
+  padding: 8px 10px 4px;
+}
+.still.crop-drawing .scaled .slidev-layout {
+  justify-content: center;
+  padding: 4px 10px;
+}
+.still.crop-drawing .scaled .slidev-layout > :is(.picture, .board) {
+  margin: 0;
+}
+.still.crop-drawing .slidev-layout::after,
+.still.crop-run .run-caption,
+.still:not(.crop-slide) :is(h1, .frame-logos),
+.still :is(.frame-mark, .frame-source, .print-link) {
+  display: none !important;
 }
 </style>

@@ -82,9 +82,8 @@ function scheduleClose(): void {
   )
 }
 
-useEventListener(window, ['scroll', 'resize'], positionCard, { passive: true })
+useEventListener(['scroll', 'resize'], positionCard, { passive: true })
 useEventListener(
-  document,
   'pointerdown',
   event => {
     const target = event.target as Node
@@ -93,7 +92,6 @@ useEventListener(
   { capture: true },
 )
 useEventListener(
-  window,
   'keydown',
   event => {
     if (event.key !== 'Escape' || !activeLink) return
@@ -123,7 +121,7 @@ defineExpose({ toggle, close })
       </template>
     </div>
     <!-- Always mounted: a live region inserted together with its text is not announced. -->
-    <p class="visually-hidden" role="status">{{ term ? `${term.term} : ${textOf(term.definition)}` : '' }}</p>
+    <p class="sr-only" role="status">{{ term ? `${term.term} : ${textOf(term.definition)}` : '' }}</p>
   </div>
 </template>
 
@@ -162,13 +160,5 @@ button {
   font-size: 1.6rem;
   line-height: 1;
   cursor: pointer;
-}
-.visually-hidden {
-  position: absolute;
-  width: 1px;
-  height: 1px;
-  overflow: hidden;
-  clip-path: inset(50%);
-  white-space: nowrap;
 }
 </style>

@@ -2,10 +2,9 @@
  * Tracks the reading position and saves it in the history entry, to restore it after a reload, Back or a rotation. It
  * is a paragraph and an offset rather than pixels, because the layout may have changed by then.
  */
-import { nextTick, onBeforeUnmount, onMounted, ref } from 'vue'
+import { nextTick, onMounted, ref } from 'vue'
 import type { Ref } from 'vue'
 import { useDebounceFn, useEventListener, useThrottleFn } from '@vueuse/core'
-import { dockedHeight, SEARCH_BAR_HEIGHT_PX } from './useDocking.ts'
 import { isRendered } from '../../composables/visibility.ts'
 
 /** Stored in `history.state`, so its keys must not change. */
@@ -16,22 +15,18 @@ interface ReadingPosition {
   readonly line: number
   /** Fraction of the block above the reading line. If negative, its distance below that line in px. */
   readonly read: number
-  readonly readingLineY: number
 }
 
 /** A heading counts as passed once it is this close to the top of the window. */
 const HEADING_PASSED_PX = 160
-/** The reading line is just under the search bar, or under the docked player. */
+/** The reading line is just under the search bar. */
 const READING_LINE_PX = 100
-const isDocked = () => document.querySelector('.lire .run-player .docked') !== null
-const currentReadingLine = (isPlayerDocked = isDocked()) =>
-  isPlayerDocked ? SEARCH_BAR_HEIGHT_PX + dockedHeight() : READING_LINE_PX
-/** Excludes `details`, which opens or closes with the page's width. */
-const BLOCK_SELECTOR = 'h2, h3, p, li, tr, dt, dd, .run-picture'
+const BLOCK_SELECTOR = 'h2, h3, p, li, tr, dt, dd, figure'
 
+/** The blocks of a heading's section, including the heading and collapsed blocks. */
 const blocksOf = (heading: Element): Element[] =>
-  [...(heading.closest('article') ?? heading.parentElement!).querySelectorAll(BLOCK_SELECTOR)].filter(
-    block => !block.parentElement!.closest('.still, .run-picture'),
+  [...heading.closest('article, section')!.querySelectorAll(BLOCK_SELECTOR)].filter(
+    block => !block.parentElement!.closest('figure'),
   )
 
 /** @param scrollToAnchor called on load when no position is saved */
@@ -44,25 +39,20 @@ export function useReadingPosition(scrollToAnchor: () => void): {
   let lastPosition: ReadingPosition | null = null
 
   function measurePosition(): ReadingPosition | null {
-    const headings = [...document.querySelectorAll<HTMLElement>('.lire main :is(h2, h3)[id]')]
+    const headings = [...document.querySelectorAll<HTMLElement>('.lire main :is(h2[id], .summary, h3.anchor)')]
     const heading = headings.findLast(element => element.getBoundingClientRect().top < HEADING_PASSED_PX)
     headingId.value = heading?.id ?? ''
     return (lastPosition = heading ? { id: heading.id, ...positionUnder(heading) } : null)
   }
 
   function positionUnder(heading: HTMLElement): Omit<ReadingPosition, 'id'> {
-    const readingLineY = currentReadingLine()
     const blocks = blocksOf(heading)
     const firstUnreadIndex = blocks.findIndex(
-      element => isRendered(element) && element.getBoundingClientRect().bottom > readingLineY,
+      element => isRendered(element) && element.getBoundingClientRect().bottom > READING_LINE_PX,
     )
     const blockIndex = firstUnreadIndex < 0 ? blocks.findLastIndex(isRendered) : firstUnreadIndex
     const { top, height } = blocks[blockIndex].getBoundingClientRect()
-    return {
-      line: blockIndex,
-      read: top > readingLineY ? readingLineY - top : (readingLineY - top) / height,
-      readingLineY,
-    }
+    return { line: blockIndex, read: top > READING_LINE_PX ? READING_LINE_PX - top : (READING_LINE_PX - top) / height }
   }
 
   /** Must be debounced: browsers allow only about a hundred history updates in 30 seconds. */
@@ -70,10 +60,7 @@ export function useReadingPosition(scrollToAnchor: () => void): {
     history.replaceState({ ...history.state, reading: measurePosition() }, '')
   }
 
-  function scrollToPosition(
-    position: ReadingPosition | null,
-    readingLineY = position?.readingLineY ?? READING_LINE_PX,
-  ): void {
+  function scrollToPosition(position: ReadingPosition | null): void {
     const heading = position && document.getElementById(position.id)
     if (!heading) return void scrollTo({ top: 0, behavior: 'instant' })
     const blocks = blocksOf(heading)
@@ -81,19 +68,17 @@ export function useReadingPosition(scrollToAnchor: () => void): {
     const block = blocks.slice(position.line).find(isRendered) ?? heading
     const offset = block === blocks[position.line] ? position.read : 0
     const { top, height } = block.getBoundingClientRect()
-    scrollTo({ top: scrollY + top - readingLineY + (offset < 0 ? offset : offset * height), behavior: 'instant' })
+    scrollTo({ top: scrollY + top - READING_LINE_PX + (offset < 0 ? offset : offset * height), behavior: 'instant' })
     measurePosition()
   }
 
   /** Undefined if nothing is saved; null if the reader was above the first heading. */
   const loadPosition = () => (history.state as { reading?: ReadingPosition | null } | null)?.reading
 
-  useEventListener(window, 'scroll', useThrottleFn(measurePosition, 150, true), { passive: true })
-  useEventListener(window, ['scroll', 'resize'], useDebounceFn(savePosition, 300, { maxWait: 500 }), { passive: true })
-  // A click may dock a player, which moves the reading line.
-  useEventListener(window, 'click', useDebounceFn(measurePosition, 500), { passive: true })
-  useEventListener(window, 'pagehide', savePosition)
-  useEventListener(window, 'popstate', async () => {
+  useEventListener('scroll', useThrottleFn(measurePosition, 150, true), { passive: true })
+  useEventListener(['scroll', 'resize'], useDebounceFn(savePosition, 300, { maxWait: 500 }), { passive: true })
+  useEventListener('pagehide', savePosition)
+  useEventListener('popstate', async () => {
     await nextTick()
     const position = loadPosition()
     if (position !== undefined) scrollToPosition(position)
@@ -102,7 +87,6 @@ export function useReadingPosition(scrollToAnchor: () => void): {
   /** The position restored on load, reapplied until the first input because late fonts reflow the text. */
   let initialPosition: ReadingPosition | null | undefined
   useEventListener(
-    window,
     ['pointerdown', 'wheel', 'keydown'],
     () => {
       initialPosition = undefined
@@ -110,27 +94,20 @@ export function useReadingPosition(scrollToAnchor: () => void): {
     { passive: true },
   )
 
-  let lastWindowWidth = innerWidth
-  useEventListener(window, 'resize', async () => {
+  let lastWindowWidth = 0
+  useEventListener('resize', async () => {
     // A phone's address bar changes only the height, which reflows nothing.
     if (innerWidth === lastWindowWidth) return
     lastWindowWidth = innerWidth
     const positionBeforeResize = lastPosition
     await nextTick()
-    // A saved reading line below the default one means that a player was docked.
     requestAnimationFrame(() =>
-      initialPosition === undefined
-        ? scrollToPosition(
-            positionBeforeResize,
-            currentReadingLine((positionBeforeResize?.readingLineY ?? READING_LINE_PX) > READING_LINE_PX),
-          )
-        : scrollToPosition(initialPosition),
+      scrollToPosition(initialPosition === undefined ? positionBeforeResize : initialPosition),
     )
   })
 
   onMounted(async () => {
-    // The browser would restore a pixel offset before the page has its full height.
-    history.scrollRestoration = 'manual'
+    lastWindowWidth = innerWidth
     initialPosition = loadPosition()
     await nextTick()
     if (initialPosition === undefined) return scrollToAnchor()
@@ -139,9 +116,6 @@ export function useReadingPosition(scrollToAnchor: () => void): {
     requestAnimationFrame(() => {
       if (initialPosition !== undefined) scrollToPosition(initialPosition)
     })
-  })
-  onBeforeUnmount(() => {
-    history.scrollRestoration = 'auto'
   })
   return { headingId, savePosition }
 }

@@ -5,18 +5,19 @@ import { useResumeLink } from '../../composables/replay/useResumeLink.ts'
 import { SITE_PAGES } from './pages.ts'
 import type { SitePage } from './pages.ts'
 
-defineProps<{ current: SitePage }>()
+const { current, hidesCurrent } = defineProps<{ current: SitePage; hidesCurrent?: boolean }>()
+const pages = (Object.keys(SITE_PAGES) as SitePage[]).filter(page => !hidesCurrent || page !== current)
 const resumeLink = useResumeLink()
 </script>
 
 <template>
   <nav class="site-links" aria-label="Pages du site">
     <a
-      v-for="({ label }, page) in SITE_PAGES"
+      v-for="page in pages"
       :key="page"
       :href="hrefOf(page === 'talk' ? resumeLink.playerPath : `/${page}`)"
       :aria-current="page === current ? 'page' : undefined"
-      >{{ label }}</a
+      >{{ SITE_PAGES[page].label }}</a
     >
   </nav>
 </template>

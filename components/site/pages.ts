@@ -1,10 +1,12 @@
-/** The five pages of the published site, which all link to each other. */
+/** The five pages of the published site, which all link to each other. `description` is shown in link previews. */
 export const SITE_PAGES = {
-  'talk': { label: 'Conférence', title: 'La conférence' },
-  'lire': { label: 'Texte', title: 'Le texte' },
-  'fiche': { label: 'Fiche', title: 'La fiche pratique' },
-  'labo': { label: 'Labo', title: 'Le labo' },
-  'chez-vous': { label: 'Chez vous', title: 'Et chez vous ?' },
+  'talk': { label: 'Conférence', description: '' },
+  'lire': { label: 'Texte', description: 'La conférence à lire, avec ses simulations à rejouer.' },
+  'fiche': { label: 'Fiche', description: 'L’architecture à choisir, les réglages et la procédure de reprise.' },
+  'labo': { label: 'Labo', description: 'Cassez un cluster simulé, et regardez ce qui tient.' },
+  'chez-vous': { label: 'Chez vous', description: 'Votre cluster survit-il à la perte d’un site ?' },
 } as const
 
 export type SitePage = keyof typeof SITE_PAGES
+
+export const pageTitle = (page: SitePage, deckTitle: string): string => `${deckTitle} · ${SITE_PAGES[page].label}`

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A snippet of the summary sheet, with a button that copies it. */
+/** A snippet, with a button that copies it. */
 import { useClipboard } from '@vueuse/core'
 
 defineProps<{ code: string; copyable?: boolean }>()
@@ -21,6 +21,7 @@ const { copy, copied } = useClipboard({ legacy: true })
   display: flex;
   flex-direction: column;
   margin: 0.35em 0;
+  break-inside: avoid;
   border-radius: 0.4em;
   background: var(--off-tint);
 }
@@ -47,5 +48,13 @@ button {
   border: 2px solid var(--ink);
   border-radius: 8px;
   background: var(--surface);
+}
+@media print {
+  pre[tabindex] {
+    white-space: pre-wrap;
+  }
+  button {
+    display: none;
+  }
 }
 </style>

@@ -1,13 +1,14 @@
 <script setup lang="ts">
 /** One page of the talk's cheat sheet (`docs/fiche.md`), printed or online. Sizes follow the surrounding font size. */
 import type { SummaryPage } from 'virtual:deck-reading'
-import Architectures from '../chart/Architectures.vue'
-import SummaryCode from './SummaryCode.vue'
+import SummaryBlockView from './SummaryBlockView.vue'
 
 defineProps<{
   page: SummaryPage
-  /** On the reading page, snippets can be copied and headings are two levels lower. */
+  /** On screen, snippets can be copied. */
   online?: boolean
+  /** Added to the level of each heading. */
+  depth?: number
 }>()
 </script>
 
@@ -16,18 +17,12 @@ defineProps<{
   <div class="summary-content" :class="{ online }">
     <section v-for="({ level, titleHtml, blocks }, i) in page" :key="i" :class="{ wide: level < 3 }">
       <component
-        :is="`h${Math.min(6, online ? level + 2 : level)}`"
+        :is="`h${Math.min(6, level + (depth ?? 0))}`"
         v-if="titleHtml"
         :class="level === 1 ? 'page-title' : 'section-title'"
         ><span v-html="titleHtml"
       /></component>
-      <template v-for="(block, j) in blocks" :key="j">
-        <SummaryCode v-if="block.kind === 'code'" :code="block.code" :copyable="online" />
-        <div v-else-if="block.kind === 'text'" class="summary-text" v-html="block.html" />
-        <div v-else class="comparison" role="group" aria-label="Comparaison" :tabindex="online ? 0 : undefined">
-          <Architectures detailed />
-        </div>
-      </template>
+      <SummaryBlockView v-for="(block, j) in blocks" :key="j" :block="block" :online="online" />
     </section>
   </div>
 </template>
@@ -48,27 +43,5 @@ defineProps<{
   color: var(--accent-text);
   font-size: 1.2em;
   font-weight: 700;
-}
-.comparison {
-  overflow-x: auto;
-  padding-left: 0.3em;
-}
-.comparison :deep(table) {
-  white-space: nowrap;
-}
-.summary-text :deep(blockquote) {
-  margin: 0.4em 0;
-  padding: 0.5em 0.8em;
-  border-left: 0.4em solid var(--gold);
-  background: var(--warning-tint);
-}
-.summary-text :deep(code) {
-  display: inline-block;
-  font-family: var(--font-code);
-  font-size: 0.88em;
-}
-.summary-text :deep(:is(ul, ol)) {
-  padding-left: 1.4em;
-  list-style: revert;
 }
 </style>

@@ -1,9 +1,11 @@
 <script setup lang="ts">
-/** The `/fiche` page: the summary on its own, ready to print. */
-import PaperDocument from '../handout/PaperDocument.vue'
-import SummarySheets from './SummarySheets.vue'
+/** The `/fiche` page: the summary on its own. */
+import SitePage from '../site/SitePage.vue'
+import SummaryPages from './SummaryPages.vue'
 </script>
 
 <template>
-  <PaperDocument><SummarySheets /></PaperDocument>
+  <SitePage page="fiche">
+    <main><SummaryPages /></main>
+  </SitePage>
 </template>

@@ -8,6 +8,7 @@ import { slidesTitle } from '../../composables/slidev.ts'
 import AuditLink from '../audit/AuditLink.vue'
 import SummaryContent from './SummaryContent.vue'
 
+defineProps<{ depth?: number }>()
 const sheets = useTemplateRef('sheets')
 const overflows = ref<boolean[]>()
 const findOverflows = () =>
@@ -27,20 +28,25 @@ onMounted(async () => {
   <section v-for="(page, i) in reading.summary" :key="i" ref="sheets" class="sheet summary-sheet">
     <SummaryContent
       :page="page"
+      :depth="depth"
       :class="{ 'measured': overflows, 'full-width': page.every(({ level }) => level < 3) }"
     />
     <footer>
       <span>{{ slidesTitle }} {{ publicUrl() }}</span
-      ><AuditLink /><span>{{ i + 1 }}</span>
+      ><AuditLink v-if="publicUrl()" /><span>Fiche, page {{ i + 1 }}</span>
     </footer>
     <p v-if="siteLegend()" class="sites">{{ siteLegend() }}</p>
     <p v-if="overflows?.[i]" class="too-long" role="alert">
-      Cette page de la fiche déborde : raccourcissez-la, ou coupez-la par une ligne de trois tirets.
+      La page {{ i + 1 }} de la fiche déborde : raccourcissez-la, ou coupez-la par une ligne de trois tirets.
     </p>
   </section>
 </template>
 
+<style src="../handout/sheet.css"></style>
 <style scoped>
+.summary-sheet {
+  page: sheet;
+}
 .summary-content {
   columns: 2;
   column-gap: 5mm;
@@ -77,8 +83,9 @@ onMounted(async () => {
   margin: 0.35em 0;
 }
 .too-long {
-  position: absolute;
+  position: fixed;
   inset: auto 0 0;
+  visibility: visible;
   padding: 4mm;
   background: var(--bad-fill);
   color: var(--white);

@@ -2,11 +2,9 @@
  * Captions and `/labo#…` link fragments of scripted simulations (scenarios), for pages that refer to one without
  * playing it. A link points to a cue, given by index.
  */
-import { cover } from '../../sim/catalogue/cover.ts'
 import { encodeLink } from '../../sim/formats/link.ts'
 import { cueInstant } from '../../sim/run/run.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
-import type { Scenario } from '../../sim/run/scenario.ts'
 import { loadWorldOf, runOf, scenarioOf } from './runs.ts'
 
 /**
@@ -53,12 +51,4 @@ export function captionsOf(scenarioId: unknown, besideId?: unknown): readonly st
   return captions.map((caption, cue) =>
     leftCaptions[cue] ? `À gauche : ${leftCaptions[cue]} À droite : ${caption}` : caption,
   )
-}
-
-/** Returns the scenario a slide plays on the reading page. Null if it has none, or has two side by side. */
-export function inlineScenarioOf({ layout, scenario, beside }: Record<string, unknown>): Scenario | null {
-  if (layout === 'cover') return cover
-  // `scenarioOf` returns an error message for an unknown id, so any string here means "no scenario".
-  const found = beside === undefined ? scenarioOf(scenario) : ''
-  return typeof found === 'string' ? null : found
 }

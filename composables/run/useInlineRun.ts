@@ -24,8 +24,6 @@ let pauseActiveRun = () => {}
 interface InlineRun extends PlaybackController<unknown> {
   readonly live: ComputedRef<boolean>
   readonly cue: ComputedRef<number>
-  /** The current cue, or the one being played to; -1 on a user's branch. */
-  readonly step: ComputedRef<number>
   /** The current cue's caption. Empty between cues and on a user's branch. */
   readonly caption: ComputedRef<string>
   readonly isFinished: ComputedRef<boolean>
@@ -73,9 +71,6 @@ export function useInlineRun(scenario: Scenario, slide: string): InlineRun {
     (captions.length === 1 && controller.branch.value === '') || controller.isPausedAtCue(cue.value)
       ? captions[cue.value]
       : '',
-  )
-  const step = computed(() =>
-    controller.branch.value !== '' ? -1 : playback.value?.to != null ? playback.value.cue : cue.value,
   )
   const isFinished = computed(
     () => controller.branch.value === '' && captions.length > 1 && cue.value === captions.length - 1,
@@ -156,7 +151,6 @@ export function useInlineRun(scenario: Scenario, slide: string): InlineRun {
     act,
     live,
     cue,
-    step,
     caption,
     isFinished,
     playOrPause,

@@ -1,12 +1,14 @@
 /** Checks that the built slides fit the screen, and that the handout fits its pages. */
 import { afterAll, beforeAll, it } from 'vitest'
-import { measureHandout } from '../../e2e/handout-sheets.ts'
+import { findHandoutProblems } from '../../e2e/handout-checks.ts'
 import { checkPortrait } from '../../e2e/portrait-checks.ts'
 import { checkSlides, SCREEN_SIZES } from '../../e2e/slide-checks.ts'
 import { startDeck } from '../../e2e/support.ts'
 import type { Deck } from '../../e2e/support.ts'
 import { DIST } from '../../scripts/build/build.ts'
 import { ROOT } from '../../scripts/build/deck.ts'
+import { renderDocument } from '../../scripts/build/export/documents.ts'
+import { textsOf } from '../../scripts/build/export/print.ts'
 import { countForSuite } from '../../test-support/amount.ts'
 import { failOnProblems } from '../report.ts'
 
@@ -36,17 +38,7 @@ it('every click fills and fits an upright phone in the replay player', async () 
   )
 })
 
-it('the handout is legible, with no clipped text or half-empty page', async () => {
-  const { sheets, browserErrors } = await measureHandout(deck)
-  const problems = sheets.flatMap(({ fillRatio, tooSmallTexts, clippedTexts }, i) =>
-    [
-      ...(fillRatio < 0.5 && i < sheets.length - 1 ? [`only ${Math.round(fillRatio * 100)} % is filled`] : []),
-      ...tooSmallTexts.map(text => `“${text}” is smaller than 7 pt`),
-      ...clippedTexts.map(text => `“${text}” is clipped`),
-    ].map(problem => `handout, page ${i + 1}: ${problem}`),
-  )
-  failOnProblems(
-    [...problems, ...browserErrors],
-    'Open /handout. Shorten the notes or enlarge the text of these slides.',
-  )
+it('the handout is legible, with no stranded heading', async () => {
+  const pages = await textsOf(await renderDocument(DIST, ROOT, 'handout', undefined))
+  failOnProblems(await findHandoutProblems(deck, pages), 'Open /lire. Enlarge the text of these slides.')
 })

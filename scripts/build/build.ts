@@ -9,9 +9,11 @@ import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { exitWithNpm } from '../exit-with-npm.ts'
 import { selectCut } from './cut.ts'
+import { ROOT } from './deck.ts'
 import { runMain } from '../main.ts'
 import { checkDeck } from '../editorial/outline.ts'
 import { inlineDeck, SINGLE_FILE_OPTIONS, SINGLE_FILE_ENV } from './single-file.ts'
+import { addPreviews } from './site/previews.ts'
 import { runSlidev } from './slidev.ts'
 
 export const DIST = fileURLToPath(new URL('../../dist', import.meta.url))
@@ -79,9 +81,13 @@ export async function writeSingleFile(destination: string, args: string[] = []):
  */
 export async function buildDeck(args: string[]): Promise<void> {
   const { value: out, rest } = takeOption(args, '--out', '-o')
-  if (out !== undefined)
-    return args.includes(SINGLE_FILE_FLAG) ? writeSingleFile(resolve(out), rest) : runSlidev(['build', ...args])
-  await withBuiltDeck(args, folder => {
+  if (out !== undefined) {
+    if (args.includes(SINGLE_FILE_FLAG)) return writeSingleFile(resolve(out), rest)
+    await runSlidev(['build', ...args])
+    return addPreviews(resolve(ROOT, out))
+  }
+  await withBuiltDeck(args, async folder => {
+    await addPreviews(folder)
     // Keep `.git`, as Vite does: `dist/` may be a checkout of a publishing branch.
     const oldEntries = existsSync(DIST) ? readdirSync(DIST).filter(name => name !== '.git') : []
     for (const name of oldEntries) rmSync(join(DIST, name), { recursive: true, force: true })

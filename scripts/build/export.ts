@@ -7,6 +7,7 @@ import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { clearLine, cursorTo } from 'node:readline'
 import { parseArgs } from 'node:util'
+import { PDFDocument } from 'pdf-lib'
 import { withBuiltDeck } from './build.ts'
 import { selectCut, selectedCut } from './cut.ts'
 import { ROOT } from './deck.ts'
@@ -40,12 +41,12 @@ export function exportPath(format: Format): string {
  * @throws Error when there is no browser or a page is incomplete; an existing file is then left unchanged
  */
 export async function exportDocument(folder: string, format: DocumentFormat, root = ROOT): Promise<void> {
-  let pageCount = 0
+  let sheetCount = 0
   const bytes = await renderDocument(folder, root, format, (rendered, total) => {
-    pageCount = total
-    showProgress(`  ${exportPath(format)}: ${rendered} of ${total} pages`)
+    sheetCount = total
+    showProgress(`  ${exportPath(format)}: ${rendered} of ${total}`)
   }).finally(() => showProgress(''))
-  save(root, format, bytes, `${pageCount} pages`)
+  save(root, format, bytes, `${format === 'pptx' ? sheetCount : (await PDFDocument.load(bytes)).getPageCount()} pages`)
 }
 
 function exportSingleFile(): Promise<void> {

@@ -44,7 +44,7 @@ export async function serveDist(
   if (!existsSync(resolve(dir, 'index.html')))
     throw new Error(`There is no built deck in ${dir}: run “npm run build” first.`)
   // `dev` looks files up on each request, so a rebuild needs no restart.
-  const serveFiles = sirv(dir, { single: true, etag: true, dev: true })
+  const serveFiles = sirv(dir, { single: true, etag: true, gzip: true, dev: true })
   const server = createServer((request, response) => {
     const url = request.url ?? '/'
     const notFound = (): void => {
@@ -84,7 +84,7 @@ function baseOf(dir: string): string {
   )
 }
 
-/** `scripts/build/shared-page.ts` writes the marker. */
+/** `scripts/build/site/plugin.ts` writes the marker. */
 function usesHashRouter(dir: string): boolean {
   return readFileSync(resolve(dir, 'index.html'), 'utf8').includes(HASH_ROUTER_TAG)
 }

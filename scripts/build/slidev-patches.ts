@@ -22,6 +22,15 @@ export function slidevPatches(): Plugin[] {
       'routes.forEach(preloadRoute)',
       'routes.forEach(route => route.load())',
     ),
+    // A slide that is shown once, in the overview or the PDF of one page per slide, shows its key frame.
+    ...['PrintSlide', 'QuickOverview'].map(name =>
+      replaceCode(
+        `key-frame-${name}`,
+        new RegExp(`@slidev/client/internals/${name}\\.vue$`),
+        'CLICKS_MAX)',
+        'route.meta.slide.frontmatter.keyClick ?? CLICKS_MAX)',
+      ),
+    ),
     // Only the development server's editor reads the frontmatter's source text.
     {
       ...replaceCode('no-raw-frontmatter', /\.frontmatter$/, /"frontmatterRaw":"(?:[^"\\]|\\.)*",/g, ''),

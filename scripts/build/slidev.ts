@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
-import { deckUrl } from './shared-page.ts'
+import { deckUrl } from './site/address.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const slidevBin = fileURLToPath(new URL('../../node_modules/@slidev/cli/bin/slidev.mjs', import.meta.url))
@@ -20,7 +20,8 @@ export async function runSlidev(args: string[], env: Record<string, string> = {}
     const child = spawn(process.execPath, [slidevBin, ...args], {
       cwd: root,
       env: environment(env),
-      stdio: ['ignore', 'inherit', 'inherit'],
+      // A program that prints JSON cannot share its output with Slidev's banner.
+      stdio: ['ignore', process.argv.includes('--json') ? 'ignore' : 'inherit', 'inherit'],
     })
     const stop = (): void => {
       child.kill()

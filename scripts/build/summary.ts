@@ -52,6 +52,9 @@ export function readSnippets<Name extends string>(
   return Object.fromEntries(snippets)
 }
 
+/** The paragraphs, lists, tables and listings of a Markdown text. */
+export const blocksOf = (source: string): SummaryBlock[] => topLevelBlocks(source).map(blockOf)
+
 function topLevelBlocks(source: string): Tokens[] {
   const blocks: Tokens[] = []
   for (const token of markdown.parse(source, {})) {
@@ -65,5 +68,10 @@ function blockOf(tokens: Tokens): SummaryBlock {
   const [{ type, info, content }] = tokens
   if (type === 'fence') return { kind: 'code', name: info.trim().split(/\s+/)[1] ?? '', code: content.trimEnd() }
   if (/^<Architectures\s*\/>$/.test(content.trim())) return { kind: 'comparison' }
-  return { kind: 'text', html: markdown.renderer.render(tokens, markdown.options, {}) }
+  return { kind: 'text', html: keepPunctuationWithCode(markdown.renderer.render(tokens, markdown.options, {})) }
+}
+
+/** Inline code moves to the next line as a whole, which would leave a parenthesis or a full stop behind. */
+function keepPunctuationWithCode(html: string): string {
+  return html.replaceAll(/(?<!<pre>)[^ \n<>]*<code>[^<]*<\/code>[^ \n<>]*/g, '<span class="with-code">$&</span>')
 }

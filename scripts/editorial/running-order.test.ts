@@ -107,6 +107,7 @@ describe('the frontmatter', () => {
     [{ reserve: '30s' }, 'reserve'],
     [{ clicks: 2, handoutClick: -1 }, 'handoutClick'],
     [{ clicks: 2, handoutCues: [1, 3] }, 'handoutCues'],
+    [{ clicks: 2, keyClick: 3 }, 'keyClick'],
     [{ clicks: 2, handoutClick: 3 }, 'handoutClick'],
     [{ optional: 'oui' }, 'optional'],
     [{ draft: 1 }, 'draft'],

@@ -9,6 +9,7 @@ import { countWords, WORDS_PER_MINUTE } from '../../components/speaker/click-dur
 import { parseTimeString } from '@slidev/parser/utils'
 import { assignChapters } from '../../components/frame/chapters.ts'
 import { parseCut, VERSION_MARK } from '../../components/speaker/cut.ts'
+import { splitAtFrames } from '../build/reading/written.ts'
 import type { Problem, SourceSlide } from '../build/deck.ts'
 import { SCENARIO_FILE } from '../../sim/formats/scenario-file.ts'
 import { suggestName } from '../../sim/kernel/nearest-name.ts'
@@ -73,6 +74,7 @@ const NUMERIC_KEYS: Record<string, { integer: boolean; min: number }> = {
   watch: { integer: false, min: 0 },
   reserve: { integer: true, min: 0 },
   clicks: { integer: true, min: 0 },
+  keyClick: { integer: true, min: 0 },
   handoutClick: { integer: true, min: 0 },
 }
 const BOOLEAN_KEYS = ['optional', 'draft', 'still', 'appendix']
@@ -257,8 +259,8 @@ function checkTypes(frontmatter: Record<string, unknown>, report: Report): void 
 }
 
 /**
- * Checks `clicks` against the cues of `scenario:` and `beside:` (a second scenario, shown next to it). `handoutCues`
- * and `handoutClick` choose the clicks that the handout pictures, so they must be in range.
+ * Checks `clicks` against the cues of `scenario:` and `beside:` (a second scenario, shown next to it). The clicks
+ * that are chosen for a frame must be in range.
  */
 function checkClicks(slide: SourceSlide, builtInCueCounts: Map<string, number>, report: Report): void {
   const cueCountById = new Map(builtInCueCounts)
@@ -270,7 +272,7 @@ function checkClicks(slide: SourceSlide, builtInCueCounts: Map<string, number>, 
     if (loaded && SCENARIO_FILE.test(reference))
       cueCountById.set(reference, loaded.story.filter(step => 'cue' in step).length)
   }
-  const { scenario, clicks, handoutClick, handoutCues } = slide.frontmatter
+  const { scenario, clicks, handoutCues } = slide.frontmatter
   if (scenario !== undefined) {
     const cueCount = typeof scenario === 'string' ? cueCountById.get(scenario) : undefined
     if (cueCount === undefined)
@@ -293,8 +295,12 @@ function checkClicks(slide: SourceSlide, builtInCueCounts: Map<string, number>, 
   const isCue = (cue: unknown) => Number.isInteger(cue) && Number(cue) >= 0 && Number(cue) <= numberOrZero(clicks)
   if (handoutCues !== undefined && !(Array.isArray(handoutCues) && handoutCues.every(isCue)))
     report(`« handoutCues » est une liste de clics, de 0 à ${numberOrZero(clicks)}`, 'handoutCues')
-  if (typeof handoutClick === 'number' && handoutClick > numberOrZero(clicks))
-    report(`« handoutClick » (${handoutClick}) dépasse « clicks » (${numberOrZero(clicks)})`, 'handoutClick')
+  for (const key of ['keyClick', 'handoutClick'])
+    if (numberOrZero(slide.frontmatter[key]) > numberOrZero(clicks))
+      report(`« ${key} » (${String(slide.frontmatter[key])}) dépasse « clicks » (${numberOrZero(clicks)})`, key)
+  for (const part of splitAtFrames(slide.written ?? ''))
+    if (typeof part !== 'string' && !isCue(part.click ?? 0))
+      report(`[image ${part.click}] dépasse « clicks » (${numberOrZero(clicks)})`, 'clicks')
 }
 
 /** Side-by-side runs must have the same number of cues. */

@@ -15,7 +15,7 @@ import type { SheetSource } from './sheets.ts'
 
 export type DocumentFormat = 'pdf' | 'pdf-per-slide' | 'handout' | 'summary' | 'timing' | 'pptx'
 
-const SLIDE_SHEETS = {
+export const SLIDE_SHEETS = {
   sheetSelector: '.print-slide-container',
   readySelector: SLIDE_CONTENT_SELECTOR,
   // Slidev also breaks the page after the last slide.
@@ -26,8 +26,14 @@ const SOURCES: Record<DocumentFormat, SheetSource> = {
   'pdf': { ...SLIDE_SHEETS, url: 'print?print=clicks' },
   'pdf-per-slide': { ...SLIDE_SHEETS, url: 'print?print=true' },
   'pptx': { ...SLIDE_SHEETS, url: 'print?print=clicks' },
-  'handout': { url: 'handout?print', sheetSelector: '.sheet', readySelector: '.step, .title-sheet nav, .measured' },
-  'summary': { url: 'fiche?print', sheetSelector: '.sheet', readySelector: '.measured' },
+  'handout': {
+    url: 'handout?print',
+    sheetSelector: '.interactive .lire-slide, .sheet',
+    readySelector: '.passage, .measured',
+    media: 'print',
+    isFlowed: true,
+  },
+  'summary': { url: 'fiche?print', sheetSelector: '.sheet', readySelector: '.measured', media: 'print' },
   'timing': { url: 'minutage?print', sheetSelector: '.sheet', readySelector: 'h1' },
 }
 

@@ -5,11 +5,10 @@ import { describePage, withSheets } from './sheets.ts'
 import type { Sheet, SheetSource } from './sheets.ts'
 
 /**
- * Slidev has Mermaid lay out diagrams in an element after the last sheet, which adds a page if one is in progress. It
- * is taken out of the flow rather than removed, because Mermaid measures text there.
+ * Mermaid lays out diagrams in an element after the last sheet, and libraries add their own there at any time. Each
+ * would add a page. They are taken out of the flow rather than removed, because Mermaid measures text there.
  */
-const HIDE_MERMAID_SCRATCH_AREA =
-  '#mermaid-rendering-container { position: fixed; top: 0; width: 100%; visibility: hidden }'
+const HIDE_AFTER_SHEETS = '#app ~ * { position: fixed !important; top: 0; width: 100%; visibility: hidden }'
 
 export function printSheets(
   browser: Browser,
@@ -17,19 +16,31 @@ export function printSheets(
   options: Parameters<Page['pdf']>[0],
 ): Promise<{ pdf: Uint8Array; sheets: Sheet[] }> {
   return withSheets(browser, source, async (page, sheets) => {
-    await page.addStyleTag({ content: HIDE_MERMAID_SCRATCH_AREA })
+    await page.addStyleTag({ content: HIDE_AFTER_SHEETS })
+    await page.evaluate(removeLocalLinks)
     const visibleTexts = await page.locator(source.sheetSelector).evaluateAll(findVisibleTexts)
     const pdf = await page.pdf({ preferCSSPageSize: true, printBackground: true, ...options })
     const printedTexts = (await textsOf(pdf)).map(toComparable)
-    if (printedTexts.length !== sheets.length)
+    if (!source.isFlowed && printedTexts.length !== sheets.length)
       throw new Error(`${sheets.length} sheets became ${printedTexts.length} pages.`)
+    const wholeText = printedTexts.join('')
+    // A page break, with its footer, may fall inside one half of a text.
+    const isPrinted = (text: string, index: number) =>
+      source.isFlowed
+        ? [text.slice(0, text.length / 2), text.slice(text.length / 2)].some(half => wholeText.includes(half))
+        : printedTexts[index].includes(text)
     const errors = visibleTexts.flatMap((texts, index) => {
-      const missing = texts.find(text => !printedTexts[index].includes(toComparable(text)))
+      const missing = texts.find(text => !isPrinted(toComparable(text), index))
       return missing === undefined ? [] : `${describePage(sheets, index)} misses “${missing.trim()}”`
     })
     if (errors.length > 0) throw new Error(errors.join('\n'))
     return { pdf, sheets }
   })
+}
+
+/** A link to the export's own server would be dead in the PDF. Runs in the browser. */
+function removeLocalLinks(): void {
+  for (const link of document.querySelectorAll<HTMLAnchorElement>('a[href^="/"]')) link.removeAttribute('href')
 }
 
 /** The text nodes of each sheet that must be found in the PDF. Runs in the browser. */

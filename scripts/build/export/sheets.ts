@@ -8,14 +8,20 @@ export interface SheetSource {
   sheetSelector: string
   /** Matches inside a sheet once its content is rendered. */
   readySelector: string
+  /** The style sheets to apply; Slidev's print page is laid out for the screen. */
+  media?: 'screen' | 'print'
+  /** The sheets are sections of a text, which the browser breaks into pages. */
+  isFlowed?: boolean
+  /** Extra CSS for the export. */
   style?: string
   /** Device pixel ratio, for screenshots. */
   scale?: number
   onProgress?: (renderedCount: number, total: number) => void
 }
 
-/** Both are undefined for a sheet of the handout. */
 export interface Sheet {
+  /** Of a section of the handout. */
+  title?: string
   /** From 1. */
   slide?: number
   click?: number
@@ -38,7 +44,7 @@ export async function withSheets<T>(
   const page = await browser.newPage({ deviceScaleFactor: source.scale })
   try {
     page.setDefaultTimeout(STALL_TIMEOUT_MS)
-    await page.emulateMedia({ media: 'screen' })
+    await page.emulateMedia({ media: source.media ?? 'screen' })
     await page.goto(source.url)
     const sheets = await waitForSheets(page, source)
     const blankVideoCounts = await page.locator(source.sheetSelector).evaluateAll(replaceVideos)
@@ -67,7 +73,8 @@ export async function withSheets<T>(
 
 /** `page 152 (slide 46, click 0)` */
 export function describePage(sheets: readonly Sheet[], index: number): string {
-  const { slide, click } = sheets[index]
+  const { slide, click, title } = sheets[index]
+  if (title) return `“${title}”`
   return `page ${index + 1}${slide === undefined ? '' : ` (slide ${slide}, click ${click})`}`
 }
 
@@ -76,7 +83,7 @@ async function waitForSheets(page: Page, { sheetSelector, readySelector, onProgr
   let lastProgressAt = Date.now()
   for (;;) {
     const states = await page.locator(sheetSelector).evaluateAll(readStates, readySelector)
-    const sheets = states.map(({ id }) => parseSheetId(id))
+    const sheets = states.map(({ id, title }) => ({ ...parseSheetId(id), title }))
     const renderedCount = states.filter(({ isRendered }) => isRendered).length
     onProgress?.(renderedCount, states.length)
     if (renderedCount === states.length && renderedCount > 0) return sheets
@@ -90,15 +97,17 @@ async function waitForSheets(page: Page, { sheetSelector, readySelector, onProgr
   }
 }
 
+/** Slidev gives slide 46 at click 0 the id `046-01`. */
 function parseSheetId(id: string): Sheet {
   const match = /^(\d+)-(\d+)$/.exec(id)
   return match ? { slide: Number(match[1]), click: Number(match[2]) - 1 } : {}
 }
 
 /** Runs in the browser. */
-function readStates(sheets: Element[], readySelector: string): { id: string; isRendered: boolean }[] {
+function readStates(sheets: Element[], readySelector: string) {
   return sheets.map(sheet => ({
     id: sheet.id,
+    title: sheet.getAttribute('aria-label') ?? undefined,
     isRendered:
       sheet.querySelector(readySelector) !== null &&
       sheet.querySelector('.slidev-slide-loading') === null &&

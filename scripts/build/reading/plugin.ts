@@ -1,35 +1,32 @@
-/**
- * Generates `virtual:deck-reading`, the content of the reading page (the talk as an article): the slides' text as HTML,
- * their figure descriptions and the glossary. Speaker notes come from Slidev instead, so that `--without-notes` and
- * `DECK_PUBLIC` apply.
- */
+/** Generates `virtual:deck-reading`: the talk as an article, the slides' own text, the summary and the glossary. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import process from 'node:process'
 import type { Reading } from 'virtual:deck-reading'
 import type { Plugin } from 'vite'
 import { readDeck, ROOT } from '../deck.ts'
 import { picturesOf } from '../figures.ts'
-import { listImages } from '../images/references.ts'
 import { readSummary } from '../summary.ts'
+import { articleOf } from './article.ts'
 import { glossaryOf } from './glossary.ts'
 import { componentAlts, plainTitle, slideHtml } from './slide-html.ts'
 
 const MODULE_ID = 'virtual:deck-reading'
 
 export async function readingOf(root: string): Promise<Reading> {
-  const { slides } = await readDeck(root)
-  return {
-    slides: await Promise.all(
-      slides.map(async ({ title, content, frontmatter }, index) => ({
-        title: plainTitle(title, index + 1),
-        html: slideHtml(content),
-        alts: [...(await pictureAlts(content)), ...componentAlts(content)],
-        hasImage: listImages(content, frontmatter).length > 0 || /<img\b|!\[|^```mermaid/m.test(content),
-      })),
-    ),
-    summary: readSummary(),
-    glossary: glossaryOf(readFileSync(join(ROOT, 'docs/glossaire.md'), 'utf8')),
-  }
+  const deck = await readDeck(root)
+  const glossary = glossaryOf(readFileSync(join(ROOT, 'docs/glossaire.md'), 'utf8'))
+  const slides = await Promise.all(
+    deck.slides.map(async ({ title, content }, index) => ({
+      // The cover shows the deck's own title.
+      title: plainTitle(title?.includes('configs.title') ? String(deck.headmatter.title) : title, index + 1),
+      html: slideHtml(content),
+      alts: [...(await pictureAlts(content)), ...componentAlts(content)],
+    })),
+  )
+  // This option of `slidev build` reaches no Vite plugin.
+  const hasNotes = !process.argv.includes('--without-notes')
+  return { slides, article: articleOf(deck, slides, glossary, hasNotes), summary: readSummary(), glossary }
 }
 
 async function pictureAlts(content: string): Promise<string[]> {

@@ -49,13 +49,16 @@ export function componentAlts(content: string): string[] {
 }
 
 export function plainTitle(title: string | undefined, no: number): string {
-  return (
-    unescapeHtml(
-      inlineHtml(title ?? '')
-        .replaceAll(/<br\s*\/?>/g, ' ')
-        .replaceAll(/<[^>]+>/g, ''),
-    ).trim() || `Diapositive ${no}`
-  )
+  return plainText(title ?? '') || `Diapositive ${no}`
+}
+
+/** Removes the Markdown and HTML markup of a line. */
+export function plainText(line: string): string {
+  return unescapeHtml(
+    inlineHtml(line)
+      .replaceAll(/<br\s*\/?>/g, ' ')
+      .replaceAll(/<[^>]+>/g, ''),
+  ).trim()
 }
 
 export function inlineHtml(line: string): string {

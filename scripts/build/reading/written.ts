@@ -1,17 +1,59 @@
 /** The written version of a slide: the Markdown between a `::texte::` line and the notes. */
+import { withoutPrivateNotes } from '../../../components/handout/notes.ts'
 
-/** Fenced code comes first, so that a marker inside it is not one. */
-const FENCE_OR_MARKER = /^[ \t]*(`{3,}|~{3,})[\s\S]*?^[ \t]*\1|^(::[ \t]*texte[ \t]*::)[ \t]*$/gim
+const FENCED_CODE = /^[ \t]*(`{3,}|~{3,})[\s\S]*?^[ \t]*\1/gm
+const MARKER = /^::[ \t]*texte[ \t]*::[ \t]*$/gim
 
 /** `[image 2] Caption` on a line of its own. Without a number, it is the slide's key frame. */
 export const FRAME_LINE = /^\[image(?:\s+(\d+))?\](?![(:])[ \t]*(.*)$/gim
 
+/** A paragraph that is wholly in italics or in parentheses. */
+const STAGE_DIRECTION = /^(?:\*[^*]+\*|_[^_]+_|\([^()]+\))\.?$/
+
 /** Separates what the projector shows from the written version, which is undefined if the slide has none. */
 export function splitWritten(content: string): { shown: string; written?: string } {
-  const marker = [...content.matchAll(FENCE_OR_MARKER)].find(match => match[2])
+  const [marker] = matchOutsideCode(content, MARKER)
   if (!marker) return { shown: content }
   return {
     shown: content.slice(0, marker.index).trimEnd(),
     written: content.slice(marker.index + marker[0].length).trim(),
   }
+}
+
+/** Splits a written version into Markdown and the frames that it places. */
+export function splitAtFrames(written: string): (string | { click?: number; caption: string })[] {
+  let end = 0
+  const parts = matchOutsideCode(written, FRAME_LINE).flatMap(({ index, 0: line, 1: click, 2: caption }) => {
+    const before = written.slice(end, index)
+    end = index + line.length
+    return [before, { click: click ? Number(click) : undefined, caption: caption.trim() }]
+  })
+  return [...parts, written.slice(end)]
+}
+
+/** The public part of a note, as the Markdown that follows each click. A click that `[click:2]` skips has none. */
+export function notesByClick(note: string): string[] {
+  const [opening, ...rest] = withoutPrivateNotes(note).split(/\[click(?::(\d+))?\]/i)
+  const notes = [opening]
+  // `rest` alternates the count of a `[click:N]` marker and the text that follows it.
+  for (let i = 0; i < rest.length; i += 2) notes[notes.length - 1 + Number(rest[i] ?? 1)] = rest[i + 1]
+  return Array.from(notes, text => text ?? '')
+}
+
+/** Like `notesByClick`, for a reader: one paragraph per turn, without speakers or stage directions. */
+export function speechByClick(note: string): string[] {
+  return notesByClick(note).map(text =>
+    text
+      .trimStart()
+      .split(/ *\[[AB]\] *|\n\n/)
+      .filter(paragraph => !STAGE_DIRECTION.test(paragraph.trim()))
+      .join('\n\n'),
+  )
+}
+
+function matchOutsideCode(markdown: string, pattern: RegExp): RegExpExecArray[] {
+  const code = [...markdown.matchAll(FENCED_CODE)]
+  return [...markdown.matchAll(pattern)].filter(
+    ({ index }) => !code.some(fence => fence.index < index && index < fence.index + fence[0].length),
+  )
 }

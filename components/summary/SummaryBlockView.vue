@@ -1,0 +1,57 @@
+<script setup lang="ts">
+/** A block of Markdown, in the summary sheet or the talk's text. Sizes follow the surrounding font size. */
+import type { SummaryBlock } from 'virtual:deck-reading'
+import Architectures from '../chart/Architectures.vue'
+import SummaryCode from './SummaryCode.vue'
+
+defineProps<{ block: SummaryBlock; online?: boolean }>()
+</script>
+
+<!-- eslint-disable vue/no-v-html -- the project's own Markdown, rendered when the deck is built -->
+<template>
+  <SummaryCode v-if="block.kind === 'code'" :code="block.code" :copyable="online" />
+  <div v-else-if="block.kind === 'text'" class="summary-text" v-html="block.html" />
+  <div v-else class="comparison" role="group" aria-label="Comparaison" :tabindex="online ? 0 : undefined">
+    <Architectures detailed />
+  </div>
+</template>
+
+<style scoped>
+.comparison {
+  overflow-x: auto;
+  padding-left: 0.3em;
+}
+.comparison :deep(table) {
+  white-space: nowrap;
+}
+@media screen and (--narrow) {
+  .comparison[tabindex] {
+    font-size: 12px;
+  }
+  .comparison[tabindex] :deep(table) {
+    white-space: normal;
+  }
+  .comparison[tabindex] :deep(:is(th, td)) {
+    padding-inline: 0 5px;
+  }
+}
+.summary-text :deep(blockquote) {
+  margin: 0.4em 0;
+  padding: 0.5em 0.8em;
+  border-left: 0.4em solid var(--gold);
+  background: var(--warning-tint);
+}
+.summary-text :deep(.with-code) {
+  display: inline-block;
+  max-width: 100%;
+}
+.summary-text :deep(code) {
+  font-family: var(--font-code);
+  font-size: 0.88em;
+  font-variant-ligatures: none;
+}
+.summary-text :deep(:is(ul, ol)) {
+  padding-left: 1.4em;
+  list-style: revert;
+}
+</style>

@@ -1,0 +1,128 @@
+/** Builds the talk's text: each slide's written version, or else its key frame and its speech. */
+import type { Article, FrameBlock, GlossaryGroup, ReadingSlide, Section } from 'virtual:deck-reading'
+import { assignChapters, chapterLabel } from '../../../components/frame/chapters.ts'
+import { escapePlaceholders } from '../../../components/handout/notes.ts'
+import { keyClickOf } from '../../../components/handout/slide-content.ts'
+import { createTermFinder, linkTerms, textOf } from '../../../components/lire/markup.ts'
+import { aliasesOf } from '../../../composables/aliases.ts'
+import { escapeHtml } from '../../../composables/html.ts'
+import { cuesOf } from '../../../sim/run/scenario.ts'
+import type { SourceDeck, SourceSlide } from '../deck.ts'
+import { listImages } from '../images/references.ts'
+import { blocksOf } from '../summary.ts'
+import { inlineHtml, plainText } from './slide-html.ts'
+import { speechByClick, splitAtFrames } from './written.ts'
+
+type Block = Section['blocks'][number]
+
+const SOURCE_PARAGRAPH = /^<p>(?=Sources?\s*:)/
+
+/** @param texts what each slide of the deck shows */
+export function articleOf(
+  { slides, headmatter }: SourceDeck,
+  texts: readonly ReadingSlide[],
+  glossary: readonly GlossaryGroup[],
+  hasNotes: boolean,
+): Article {
+  const chapters = assignChapters(slides)
+  const aliases = slides.map(({ frontmatter }, i) => aliasesOf({ routeAlias: i + 1, ...frontmatter }))
+  const finder = createTermFinder(glossary.flatMap(({ terms }) => terms))
+  // A link to a slide that this version leaves out becomes plain text.
+  const linkSections = (html: string) =>
+    html.replaceAll(/<a href="#(?!fiche"|glossaire"|terme-)([^"]*)">(.*?)<\/a>/g, (_, alias: string, label: string) => {
+      const target = aliases.find(names => names.includes(alias))
+      return target ? `<a href="#diapositive-${target[0]}">${label}</a>` : label
+    })
+
+  const sections = slides.map((slide, i): Section => {
+    const linkedTermIds = new Set<string>()
+    const addLinks = (html: string) =>
+      SOURCE_PARAGRAPH.test(html)
+        ? html.replace(SOURCE_PARAGRAPH, '<p class="source">')
+        : linkTerms(linkSections(html), finder, linkedTermIds)
+    const isOpening = slide.frontmatter.layout === 'chapter' && slide.title === chapters[i].title
+    return {
+      no: i + 1,
+      aliases: aliases[i],
+      title: texts[i].title,
+      role: slide.written === '' ? 'omitted' : isOpening ? 'opening' : 'titled',
+      runs: slide.scenarios?.beside ? 'pair' : slide.scenarios?.scenario ? 'single' : 'none',
+      blocks: slideBlocks(slide, texts[i], hasNotes).map(block =>
+        block.kind === 'text' ? { ...block, html: addLinks(block.html) } : block,
+      ),
+    }
+  })
+  const hasShortAnswer = slides[0]?.frontmatter.layout === 'cover' && Boolean(slides[0].written)
+  const shortAnswer = hasShortAnswer ? sections[0].blocks : []
+  if (hasShortAnswer) sections[0] = { ...sections[0], role: 'omitted', blocks: [] }
+  return {
+    description: plainText(String(headmatter.info ?? '')),
+    shortAnswer,
+    lacksSpeech: !hasNotes && slides.some(({ written }) => written === undefined),
+    chapters: [...new Set(chapters)].map(chapter => ({
+      no: chapter.no,
+      label: chapterLabel(chapter),
+      sections: sections.filter((_, i) => chapters[i] === chapter),
+    })),
+  }
+}
+
+function slideBlocks(slide: SourceSlide, text: ReadingSlide, hasNotes: boolean): Block[] {
+  const { written, frontmatter } = slide
+  if (written === '') return []
+  const blocks =
+    written === undefined
+      ? spokenBlocks(slide, text, hasNotes)
+      : splitAtFrames(written).flatMap(part =>
+          typeof part === 'string' ? markdownBlocks(part) : frameOf(slide, text, part.click, part.caption),
+        )
+  const hasSource = blocks.some(block => block.kind === 'text' && SOURCE_PARAGRAPH.test(block.html))
+  if (hasSource || !frontmatter.source) return blocks
+  return [...blocks, { kind: 'text', html: `<p>Source\u00A0: ${escapeHtml(String(frontmatter.source))}</p>` }]
+}
+
+/** The slide's own text, then its speech. Each frame comes before the speech of its click; a lone one comes first. */
+function spokenBlocks(slide: SourceSlide, text: ReadingSlide, hasNotes: boolean): Block[] {
+  const { frontmatter, content, note = '' } = slide
+  const { handoutCues, layout } = frontmatter
+  const speech = speechByClick(hasNotes ? note : '')
+  const hasPicture = hasImage(slide) || (layout !== 'cover' && /<(?!AskedTitle|VClick|VAfter)[A-Z]/.test(content))
+  const listed: number[] = Array.isArray(handoutCues) && handoutCues.length > 1 ? handoutCues : []
+  const clicks = Array.from({ length: Math.max(speech.length, ...listed.map(click => click + 1)) }, (_, click) => click)
+  return [
+    ...(hasPicture && listed.length === 0 ? [frameOf(slide, text)] : []),
+    ...(text.html && layout !== 'cover' ? [{ kind: 'text', html: text.html } as const] : []),
+    ...clicks.flatMap(click => [
+      ...(listed.includes(click) ? [frameOf(slide, text, click)] : []),
+      ...markdownBlocks(speech[click] ?? ''),
+    ]),
+  ]
+}
+
+/** The slide's title is an h3. */
+const markdownBlocks = (markdown: string): Block[] =>
+  blocksOf(escapePlaceholders(markdown)).map(block =>
+    block.kind === 'text' ? { ...block, html: block.html.replaceAll(/<(\/?)h\d>/g, '<$1h4>') } : block,
+  )
+
+const hasImage = ({ content, frontmatter: { themeConfig: _, ...frontmatter } }: SourceSlide): boolean =>
+  listImages(content, frontmatter).length > 0 || /<img\b|!\[|^```mermaid/m.test(content)
+
+function frameOf(
+  slide: SourceSlide,
+  { title, html, alts }: ReadingSlide,
+  click = keyClickOf(slide.frontmatter),
+  caption = '',
+): FrameBlock {
+  const [right, left] = [slide.scenarios?.scenario, slide.scenarios?.beside].map(run => run && cuesOf(run)[click])
+  const runCaption = left ? `À gauche\u00A0: ${left} À droite\u00A0: ${right}` : (right ?? '')
+  // Cropping would distort a layout built around an image.
+  const isDrawing = alts.length > 0 && !hasImage(slide)
+  return {
+    kind: 'frame',
+    click,
+    crop: slide.scenarios?.scenario ? 'run' : isDrawing ? 'drawing' : 'slide',
+    captionHtml: caption ? inlineHtml(escapePlaceholders(caption)) : escapeHtml(runCaption),
+    alt: [runCaption, ...alts].join(' ').trim() || `${title}. ${textOf(html).replaceAll(/\s+/g, ' ')}`.trim(),
+  }
+}

@@ -1,0 +1,70 @@
+/** Fills Slidev's `index.html` with one page's title, link preview and prerendered content. */
+import { escapeHtml } from '../../../composables/html.ts'
+import type { Page } from './pages.ts'
+
+/** In `public/`, at the standard preview size of 1200 × 630. */
+export const DEFAULT_PREVIEW = 'apercu.png'
+
+/** Replaces each frame by its description, which for a run is already its caption, and hides the controls. */
+const WITHOUT_SCRIPTS = `<noscript><style>
+.still { aspect-ratio: auto !important; contain: none !important; margin: 0 !important }
+.still:not(.crop-run)::before { content: attr(aria-label); font-style: italic }
+.site-page :is(button, .lire-search) { display: none !important }
+</style></noscript>`
+
+interface Site {
+  /** Slidev's `index.html`. */
+  shell: string
+  base: string
+  /** The public URL, or an empty string. */
+  url: string
+}
+
+export function pageHtml(site: Site, page: Page, { head, body }: { head: string; body?: string }): string {
+  // Some sites require an absolute image URL.
+  const root = site.url ? `${site.url}/` : site.base
+  const openGraph = {
+    type: 'website',
+    locale: 'fr_FR',
+    title: page.title,
+    description: page.description,
+    image: root + DEFAULT_PREVIEW,
+    ...(site.url && { url: root + (page.path && `${page.path}/`) }),
+  }
+  const tags = [
+    `<title>${escapeHtml(page.title)}</title>`,
+    `<meta name="description" content="${escapeHtml(page.description)}">`,
+    ...Object.entries(openGraph).map(([name, text]) => `<meta property="og:${name}" content="${escapeHtml(text)}">`),
+    '<meta name="twitter:card" content="summary_large_image">',
+    head,
+    page.module ? WITHOUT_SCRIPTS : '',
+  ]
+  const html = site.shell
+    .replaceAll(
+      /<title>.*?<\/title>|<meta (?:name="description"|property="og:(?:title|description)") content="[^"]*">/g,
+      '',
+    )
+    .replace('</head>', () => `${tags.join('\n')}\n</head>`)
+  if (body === undefined) return html
+  // Scripts would compete with the style sheets for the connection, and a deferred one delays the scroll to an anchor.
+  const [script] = /<script type="module".*?<\/script>/.exec(html)!
+  const shell = html
+    .replaceAll(/ *<link rel="modulepreload".*\n/g, '')
+    .replace(script, '')
+    .replace('</body>', () => `${script.replace(' src', ' async src')}</body>`)
+  return page.module
+    ? shell.replace('<html', `<html data-page="${page.path}"`).replace('<div id="app">', app => app + body)
+    : shell.replace('<div id="app">', app => `<div id="prerendered">${body}</div>${guard(site.base + page.path)}${app}`)
+}
+
+/**
+ * Hosts also answer unknown paths with the root's file, and a projector or an export wants nothing but the slide. The
+ * root is the exception on the speakers' machine: its title does not move when the cover is drawn.
+ */
+function guard(path: string): string {
+  return `<script>if (location.pathname.replace(/\\/$/, '') !== '${path.replace(/\/$/, '')}' || /print|embedded|replay=0/.test(location.search)${
+    path.endsWith('/')
+      ? ''
+      : ' || /^(localhost|127\\.0\\.0\\.1|\\[::1\\])$/.test(location.hostname) && !/replay/.test(location.search)'
+  }) document.getElementById('prerendered').remove()</script>`
+}

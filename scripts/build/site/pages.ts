@@ -1,0 +1,96 @@
+/** Lists the files of the published site: the root, the pages beside the talk, and each slide under its aliases. */
+import type { Section } from 'virtual:deck-reading'
+import { unescapeHtml } from '../../../components/lire/markup.ts'
+import { pageTitle, SITE_PAGES } from '../../../components/site/pages.ts'
+import type { SitePage } from '../../../components/site/pages.ts'
+import { BREAKPOINTS } from '../../../composables/breakpoints.ts'
+import { escapeHtml } from '../../../composables/html.ts'
+import { ROOT } from '../deck.ts'
+import type { SourceDeck } from '../deck.ts'
+import { readingOf } from '../reading/plugin.ts'
+import { plainText } from '../reading/slide-html.ts'
+import type { Render } from './renderer.ts'
+
+export interface Page {
+  /** Without slashes; empty for the root. */
+  path: string
+  title: string
+  description: string
+  /** The component of a page that is rendered whole. */
+  module?: string
+  body?: (render: Render) => Promise<string>
+}
+
+const MODULES: Partial<Record<SitePage, string>> = {
+  lire: '/components/lire/Lire.vue',
+  fiche: '/components/summary/SummaryDocument.vue',
+}
+
+/** What search engines and messaging apps show at most. */
+const MAX_DESCRIPTION_LENGTH = 200
+
+/** The root comes first. */
+export async function sitePages({ slides, headmatter }: SourceDeck, base: string): Promise<Page[]> {
+  const { article } = await readingOf(ROOT)
+  const deckTitle = String(headmatter.title ?? '')
+  const sections = article.chapters.flatMap(chapter => chapter.sections)
+  const slidePages = sections.map((section): Omit<Page, 'path'> => {
+    const { layout, question } = slides[section.no - 1].frontmatter
+    const blocks = section.no === 1 && article.shortAnswer.length > 0 ? article.shortAnswer : section.blocks
+    const heading = question ? plainText(String(question)) : section.title
+    return {
+      title: section.title === deckTitle ? deckTitle : `${section.title} · ${deckTitle}`,
+      description: describe(blocks) || article.description,
+      body: async render =>
+        slidePlaceholder(heading, String(layout)) +
+        `<noscript>${await render('/components/site/SlideText.vue', { section: { ...section, blocks } })}</noscript>`,
+    }
+  })
+  const [first] = slidePages
+  const pages = [
+    {
+      ...first,
+      path: '',
+      title: deckTitle,
+      description: describe(article.shortAnswer) || article.description,
+      body: async (render: Render) => phoneRedirect(base) + (await first.body!(render)),
+    },
+    ...(Object.keys(SITE_PAGES) as SitePage[])
+      .filter(name => name !== 'talk')
+      .map(name => {
+        const module = MODULES[name]
+        const { description } = SITE_PAGES[name]
+        return {
+          path: name,
+          title: pageTitle(name, deckTitle),
+          description,
+          module,
+          body: module ? (render: Render) => render(module) : undefined,
+        }
+      }),
+    // The root redirects to this number, which the address bar then shows.
+    { ...first, path: '1' },
+    ...sections.flatMap(({ aliases }, i) => aliases.map(path => ({ ...slidePages[i], path }))),
+  ]
+  // As in the router, the first of two pages with one path wins.
+  return pages.filter(({ path }, i) => /^[\w-]*$/.test(path) && pages.findIndex(page => page.path === path) === i)
+}
+
+/** The first paragraphs, cut after a word. */
+function describe(blocks: Section['blocks']): string {
+  const html = blocks.map(block => (block.kind === 'text' && block.html.startsWith('<p>') ? block.html : '')).join('')
+  const text = unescapeHtml(html.replaceAll(/<[^>]+>/g, ''))
+    .replaceAll('\n', ' ')
+    .trim()
+  return text.length <= MAX_DESCRIPTION_LENGTH ? text : text.slice(0, MAX_DESCRIPTION_LENGTH).replace(/ [^ ]*$/, '…')
+}
+
+/** The title, where the slide will show it. `composables/prerendered.ts` removes it. */
+function slidePlaceholder(title: string, layout: string): string {
+  return `<div class="slide-placeholder" data-layout="${escapeHtml(layout)}"><h1>${escapeHtml(title)}</h1></div>`
+}
+
+/** What `setup/routes.ts` does too, without waiting for the scripts. */
+function phoneRedirect(base: string): string {
+  return `<script>if (location.pathname === '${base}' && !location.search && !location.hash && matchMedia('${BREAKPOINTS.phone}').matches) location.replace('${base}lire/')</script>`
+}

@@ -1,0 +1,63 @@
+/** Renders the pages' components to HTML with Vue's server renderer. */
+import vue from '@vitejs/plugin-vue'
+import { createServer } from 'vite'
+import type { Component } from 'vue'
+import { ROOT } from '../deck.ts'
+import type { SourceDeck } from '../deck.ts'
+import { readingPage } from '../reading/plugin.ts'
+import { compileScenarios } from '../scenarios/compile.ts'
+import { deckUrl } from './address.ts'
+
+/** @param module a component, relative to the project's folder */
+export type Render = (module: string, props?: Record<string, unknown>) => Promise<string>
+
+/** For the browser's build too, so that scoped styles match the prerendered HTML. */
+export const VUE_OPTIONS = {
+  features: { componentIdGenerator: 'filepath' as const },
+  // A comment beside a component's root element would be a second root, which breaks `v-click` in a built deck.
+  template: { compilerOptions: { comments: false } },
+}
+
+/** Slidev's client needs a browser. Before they are mounted, the pages only read these from it. */
+const slidevStub = ({ headmatter: { title, themeConfig } }: SourceDeck, base: string) => `
+  export const configs = ${JSON.stringify({ themeConfig })}
+  export const slidesTitle = ${JSON.stringify(String(title ?? 'Slidev'))}
+  export const pathPrefix = ${JSON.stringify(base)}
+  export const useNav = () => ({ slides: { value: [] }, isPrintMode: { value: false } })`
+
+export async function withRenderer(deck: SourceDeck, base: string, use: (render: Render) => Promise<void>) {
+  const server = await createServer({
+    configFile: false,
+    root: ROOT,
+    base,
+    logLevel: 'warn',
+    server: { middlewareMode: true, ws: false, watch: null },
+    optimizeDeps: { noDiscovery: true },
+    define: { 'import.meta.env.DECK_URL': JSON.stringify(deckUrl()) },
+    plugins: [
+      {
+        name: 'deck:without-browser',
+        enforce: 'pre',
+        load: id => (id.endsWith('/composables/slidev.ts') ? slidevStub(deck, base) : undefined),
+        // The browser's build provides the styles.
+        transform: (_, id) => (id.endsWith('.css') ? '' : undefined),
+      },
+      vue(VUE_OPTIONS),
+      readingPage(),
+      compileScenarios(),
+    ],
+  })
+  try {
+    const [{ createSSRApp }, { renderToString }] = [await import('vue'), await import('vue/server-renderer')]
+    const { siteNames } = await server.ssrLoadModule('/composables/site-names.ts')
+    siteNames.value = (await server.ssrLoadModule('/composables/theme-config.ts')).themeMap('sites')
+    await use(async (module, props) => {
+      const app = createSSRApp((await server.ssrLoadModule(module)).default as Component, props)
+      app.config.throwUnhandledErrorInProduction = true
+      // The browser renders the page again rather than hydrating it, so it needs none of Vue's markers.
+      return (await renderToString(app)).replaceAll(/<!--.?-->/g, '')
+    })
+  } finally {
+    await server.close()
+  }
+}
