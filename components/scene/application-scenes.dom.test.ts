@@ -62,14 +62,6 @@ it.each([
   for (const portrait of [false, true]) expect(mountScene({ portrait }).text()).toContain(longName)
 })
 
-it('marks the Kafka replicas that stay eligible outside the ISR', async () => {
-  // At cue 1 of both scenarios, B's two replicas have left the ISR. They stay eligible only if that took the ISR below
-  // its minimum, which is 3 in the first scenario and 2 in the second.
-  const eligible = async (id: string) => (await sceneMountersOf(id))[1]().findAll('.eligible')
-  expect(await eligible('kafka-min-three-saturated')).toHaveLength(2)
-  expect(await eligible('kafka-two-two')).toHaveLength(0)
-})
-
 describe('Elasticsearch', () => {
   it('loses both copies and the quorum with A when nothing is configured', async () => {
     const scene = (await sceneMountersOf('es-no-tiebreaker'))[1]()

@@ -78,14 +78,6 @@ function labelOf(replica: ReplicaView): string {
         anchor="start"
         regular
       />
-      <KitText
-        v-else-if="replica.standing === 'elr' && !isBrokerDown && !isCompact"
-        class="eligible"
-        text="hors ISR, mais éligible (ELR)"
-        v-bind="{ y: 40, size: 24, width: logs.width }"
-        anchor="start"
-        regular
-      />
     </g>
   </g>
   <KitButton class="broker" v-bind="$attrs" :box="box" :label="describeBroker(broker)" @open="$emit('open')" />
