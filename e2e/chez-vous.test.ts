@@ -2,10 +2,12 @@
  * Tests `/chez-vous`, the page that simulates site losses on the user's own cluster: its three inputs (kubectl JSON, a
  * node table, a form), the comparison with a fix, privacy and printing.
  */
-import { readFile } from 'node:fs/promises'
+import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import type { BrowserContextOptions } from 'playwright-chromium'
 import { extractText } from 'unpdf'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { createExample, createWorkload } from '../sim/audit/example.ts'
 import { audit, AXE_SOURCE } from './audit.ts'
 import { startDeck } from './support.ts'
@@ -79,6 +81,23 @@ it('audits a dump, compares a fix and prints, without sending or storing anythin
   await page.getByRole('rowheader', { name: 'production/bus' }).waitFor({ state: 'detached' })
   await page.evaluate(AXE_SOURCE)
   expect([...(await audit(page)), ...browserErrors]).toEqual([])
+})
+
+it('reads the JSON files of a chosen folder, and not its logs', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'audit-'))
+  onTestFinished(() => rm(folder, { recursive: true }))
+  await mkdir(join(folder, 'production'))
+  await writeFile(join(folder, 'all.json'), JSON.stringify(createExample()))
+  await writeFile(
+    join(folder, 'production', 'pods.json'),
+    JSON.stringify(createWorkload('Deployment', 'extra', ['n1'])),
+  )
+  await writeFile(join(folder, 'production', 'logs.txt'), 'error: not a dump')
+  const { page, summary, click, browserErrors } = await openPage()
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), click('Ouvrir un dossier')])
+  await chooser.setFiles(folder)
+  await summary.getByRole('rowheader', { name: 'production/extra' }).waitFor()
+  expect(browserErrors).toEqual([])
 })
 
 it('audits a table of unlabelled nodes and the form, on a phone', async () => {

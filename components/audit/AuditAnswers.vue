@@ -1,11 +1,5 @@
 <script setup lang="ts">
-/**
- * Asks what the user's kubectl output cannot tell the cluster audit: the sites of the nodes, where etcd and the
- * load balancer run, VM failover and the reach of storage. `setup` holds the imported cluster.
- *
- * `setup.cluster.form` is set when the user described the cluster in a form instead. The questions about storage and
- * node sites are then hidden.
- */
+/** Asks what kubectl cannot tell. A cluster from the form has no question about storage or the sites of its nodes. */
 import { computed, ref, watch } from 'vue'
 import { labelOf, listSiteLabels } from '../../composables/audit/presentation.ts'
 import type { Answers, Setup } from '../../sim/audit/types.ts'

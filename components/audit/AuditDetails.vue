@@ -2,7 +2,13 @@
 /** The reason for each verdict, by site and by cause, worst first. It is folded on screen, and printed from page 2. */
 import { ref } from 'vue'
 import { useEventListener } from '@vueuse/core'
-import { API_LABELS, groupByCause, isolationText, qualifiedName } from '../../composables/audit/presentation.ts'
+import {
+  API_LABELS,
+  brokenText,
+  groupByCause,
+  isolationText,
+  qualifiedName,
+} from '../../composables/audit/presentation.ts'
 import type { Report } from '../../sim/audit/types.ts'
 import AuditRemedy from './AuditRemedy.vue'
 import AuditVerdict from './AuditVerdict.vue'
@@ -37,6 +43,8 @@ useEventListener(['beforeprint', 'afterprint'], ({ type }) => (isPrinting.value 
         </ul>
       </template>
     </section>
+    <h2 v-if="report.alreadyBroken.length > 0">Déjà en panne</h2>
+    <p v-for="(workload, i) in report.alreadyBroken" :key="i">{{ brokenText(workload) }}</p>
     <h2 v-if="report.cuts.length > 0">Si un lien est coupé</h2>
     <p v-for="(cut, i) in report.cuts" :key="i">{{ isolationText(cut) }}</p>
   </div>

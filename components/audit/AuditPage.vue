@@ -6,9 +6,9 @@ import { droppedFiles } from '../../composables/audit/dump-files.ts'
 import { keepNamespaces } from '../../composables/audit/presentation.ts'
 import type { ClusterSource, ReportSelection } from '../../composables/audit/tasks.ts'
 import { useAudit } from '../../composables/audit/useAudit.ts'
-import { hrefOf, LAB_PATH } from '../../composables/place.ts'
 import { slidesTitle } from '../../composables/slidev.ts'
 import type { DumpFile } from '../../sim/audit/input/read-files.ts'
+import SiteLinks from '../site/SiteLinks.vue'
 import AuditAnswers from './AuditAnswers.vue'
 import AuditDetails from './AuditDetails.vue'
 import AuditDump from './AuditDump.vue'
@@ -17,8 +17,6 @@ import AuditProgress from './AuditProgress.vue'
 import AuditReplay from './AuditReplay.vue'
 import AuditSummary from './AuditSummary.vue'
 
-// `setup` is the imported cluster with the user's answers, and `report` the audit's result. Both are null while
-// pending.
 const { worker, sourceKind, setup, report, load, updateAnswers } = useAudit()
 const usesForm = ref(false)
 /** The report line whose replay dialog is open: a lost site and, optionally, an application. */
@@ -74,11 +72,7 @@ async function loadDroppedFiles(event: DragEvent): Promise<void> {
   <main class="audit" @dragover.prevent @drop="loadDroppedFiles">
     <header class="audit-row">
       <h1>Et chez vous ?</h1>
-      <nav class="audit-row screen-only" aria-label="Ailleurs">
-        <a :href="hrefOf(LAB_PATH)">Labo</a>
-        <a :href="hrefOf('/lire')">Lire</a>
-        <a :href="hrefOf('/1')">Présentation</a>
-      </nav>
+      <SiteLinks current="chez-vous" />
     </header>
     <details class="screen-only" :open="isInputOpen" @toggle="isInputOpen = ($event.target as HTMLDetailsElement).open">
       <summary>Votre cluster et vos réponses</summary>

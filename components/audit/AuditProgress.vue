@@ -15,5 +15,5 @@ const TASK_LABELS = { read: 'Lecture…', audit: 'Simulation…', replay: 'Simul
     </label>
     <button type="button" @click="worker.cancel">Annuler</button>
   </div>
-  <p v-else-if="worker.error.value" class="audit-badge" data-outcome="manual" role="alert">{{ worker.error.value }}</p>
+  <p v-else-if="worker.error.value" role="alert">{{ worker.error.value }}</p>
 </template>

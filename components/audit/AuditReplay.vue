@@ -29,9 +29,10 @@ const withoutFixes = shallowRef<TaskResult<'replay'> | null>(null)
 const withFixes = shallowRef<TaskResult<'replay'> | null>(null)
 const stepIndex = ref(0)
 
+const results = computed(() => [withoutFixes.value, withFixes.value].filter(result => result !== null))
 /** The steps of both replays merged, in seconds since the site was lost. -1 is the state before the loss. */
 const stepSeconds = computed(() => {
-  const steps = [withoutFixes.value, withFixes.value].flatMap(result => result?.replay.steps ?? [])
+  const steps = results.value.flatMap(result => result.replay.steps)
   return [...new Set(steps.map(step => step.secondsSinceLoss))].sort((a, b) => a - b)
 })
 const lastStepIndex = computed(() => stepSeconds.value.length - 1)
@@ -104,15 +105,10 @@ onMounted(async () => {
       <small v-if="withoutFixes?.replay.assumption">{{ withoutFixes.replay.assumption }}</small>
       <div v-if="withoutFixes" class="audit-columns">
         <AuditScene
-          title="Aujourd’hui"
-          v-bind="withoutFixes"
-          :seconds-since-loss="secondsSinceLoss"
-          :application="selection.application"
-        />
-        <AuditScene
-          v-if="withFixes"
-          title="Avec le remède"
-          v-bind="withFixes"
+          v-for="(result, i) in results"
+          :key="i"
+          :title="i === 0 ? 'Aujourd’hui' : 'Avec le remède'"
+          v-bind="result"
           :seconds-since-loss="secondsSinceLoss"
           :application="selection.application"
         />

@@ -5,11 +5,10 @@
  */
 import { computed, ref } from 'vue'
 import { useMediaQuery } from '@vueuse/core'
-import { isSameWorkload } from '../../composables/audit/presentation.ts'
+import { API_LABELS, isSameWorkload, tallyOutcomes } from '../../composables/audit/presentation.ts'
 import { BREAKPOINTS } from '../../composables/breakpoints.ts'
 import type { Replay, WorkloadId, ZoneReport } from '../../sim/audit/types.ts'
 import { useRenderer } from '../stage/worlds.ts'
-import AuditTally from './AuditTally.vue'
 import AuditVerdict from './AuditVerdict.vue'
 
 const { replay, zoneReport, secondsSinceLoss, application } = defineProps<{
@@ -53,7 +52,12 @@ const line = computed(() => zoneReport.applications.find(each => isSameWorkload(
     </p>
     <p v-if="line"><AuditVerdict :line="line" /><br />{{ line.reason }}</p>
     <h4>Bilan pour tout le cluster</h4>
-    <AuditTally :zone-report="zoneReport" />
+    <p>
+      <strong>{{ API_LABELS[zoneReport.api] }}.</strong> {{ zoneReport.apiReason }}
+    </p>
+    <p class="audit-row">
+      <AuditVerdict v-for="tally in tallyOutcomes(zoneReport.applications)" :key="tally.outcome" :line="tally" />
+    </p>
   </section>
 </template>
 

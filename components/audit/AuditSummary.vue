@@ -44,7 +44,7 @@ function download(): void {
     <h2 class="audit-headline">{{ headlineOf(report) }}</h2>
     <header class="audit-row">
       <p class="scope">
-        <mark class="audit-badge">{{ SOURCE_LABELS[sourceKind] }}</mark>
+        <mark>{{ SOURCE_LABELS[sourceKind] }}</mark>
         {{ plural(cluster.nodes.length, 'nœud', 'nœuds') }}, {{ scopeText(report) }} · {{ today }}
       </p>
       <slot />

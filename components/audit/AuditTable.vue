@@ -12,11 +12,11 @@ import AuditVerdict from './AuditVerdict.vue'
 const { zones } = defineProps<{ zones: readonly ZoneReport[]; rows: readonly Row[] }>()
 const emit = defineEmits<{ show: [selection: ReportSelection] }>()
 
-const MAX_COLUMNS = 5
+const MAX_COLUMNS = { phone: 2, other: 5 }
 
 const isPhone = useMediaQuery(`screen and ${BREAKPOINTS['phone-width']}`)
-/** Each verdict then goes under its application, with the name of its site. */
-const isStacked = computed(() => isPhone.value || zones.length > MAX_COLUMNS)
+/** Without a header, each verdict has the name of its site. */
+const hasHeader = computed(() => zones.length <= MAX_COLUMNS[isPhone.value ? 'phone' : 'other'])
 /** As in the scenes, colours follow the alphabetical order of the sites. */
 const colourOf = (site: string) => `var(--site-${'ab'[zones.filter(({ zone }) => zone < site).length] ?? 'c'})`
 
@@ -26,8 +26,8 @@ function show(line: ApplicationReport, { zone, siteLabel }: ZoneReport): void {
 </script>
 
 <template>
-  <table :class="{ stacked: isStacked }">
-    <thead v-if="!isStacked">
+  <table :class="{ stacked: isPhone || !hasHeader }">
+    <thead v-if="hasHeader">
       <tr>
         <td />
         <th v-for="({ zone }, i) in zones" :key="i" scope="col">
@@ -41,7 +41,7 @@ function show(line: ApplicationReport, { zone, siteLabel }: ZoneReport): void {
           {{ qualifiedName(row[0]) }}<small>{{ row[0].description }}</small>
         </th>
         <td v-for="(line, i) in row" :key="i">
-          <small v-if="isStacked">{{ zones[i].zone }} tombe</small>
+          <small v-if="!hasHeader">{{ zones[i].zone }} tombe</small>
           <span v-if="line.outcome === 'unknown'" :title="line.reason"><AuditVerdict :line="line" /></span>
           <button
             v-else
@@ -107,11 +107,23 @@ button:hover strong {
 }
 .stacked tr {
   display: grid;
-  grid-template-columns: repeat(auto-fill, minmax(10em, 1fr));
+  grid-template-columns: repeat(auto-fit, minmax(9em, 1fr));
   gap: 0 8px;
   padding: 4px 0 8px;
 }
-.stacked th {
+.stacked thead {
+  position: sticky;
+  top: 0;
+  z-index: 1;
+  background: var(--paper);
+}
+.stacked thead td {
+  display: none;
+}
+.stacked .site {
+  margin: 0;
+}
+.stacked tbody th {
   grid-column: 1 / -1;
 }
 .stacked td {

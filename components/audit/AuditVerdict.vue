@@ -4,7 +4,7 @@ import type { ApplicationReport, Outcome } from '../../sim/audit/types.ts'
 import { ICON_GRID, iconPath } from '../scene/kit/icons.ts'
 import type { IconName } from '../scene/kit/icons.ts'
 
-defineProps<{ line: ApplicationReport }>()
+defineProps<{ line: Pick<ApplicationReport, 'outcome' | 'summary'> }>()
 
 const STYLES: Record<Outcome, { icon: IconName; colour: string }> = {
   down: { icon: 'x-circle', colour: 'var(--bad)' },
@@ -22,7 +22,7 @@ const STYLES: Record<Outcome, { icon: IconName; colour: string }> = {
     <svg :viewBox="`0 0 ${ICON_GRID} ${ICON_GRID}`" aria-hidden="true">
       <path :d="iconPath(STYLES[line.outcome].icon)" />
     </svg>
-    {{ line.summary }}
+    {{ line.summary.replace(/ sur (?=\d)/, '\u00a0sur\u00a0') }}
   </strong>
 </template>
 
@@ -31,6 +31,7 @@ strong {
   display: inline-flex;
   gap: 0.35em;
   align-items: baseline;
+  line-height: 1.25;
   text-align: left;
   overflow-wrap: break-word;
 }

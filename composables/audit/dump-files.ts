@@ -2,7 +2,7 @@
 import { isDumpFileName } from '../../sim/audit/input/limits.ts'
 import type { DumpFile } from '../../sim/audit/input/read-files.ts'
 
-const toDumpFile = (file: File): DumpFile => ({ name: file.name, content: file })
+const toDumpFile = (file: File): DumpFile => ({ name: file.webkitRelativePath || file.name, content: file })
 
 export const chosenFiles = (files: FileList): DumpFile[] =>
   Array.from(files)

@@ -1,6 +1,6 @@
 /** Re-exports the labels and form of the cluster audit page, because components may import only types from `sim/`. */
 export { createForm, SETTING_FIELDS, SITE_FIELDS } from '../../sim/audit/form.ts'
-export { DUMP_COMMAND, isDumpFileName, LIMITS, TABLE_COMMAND } from '../../sim/audit/input/limits.ts'
+export { DUMP_COMMAND, LIMITS, TABLE_COMMAND } from '../../sim/audit/input/limits.ts'
 export { labelOf, listSiteLabels } from '../../sim/audit/sites.ts'
 export * from '../../sim/audit/summary.ts'
 export * from '../../sim/audit/wording.ts'

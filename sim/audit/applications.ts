@@ -103,10 +103,11 @@ function judge(product: Product, members: Members, context: ApplicationContext):
   const hasLosses = sum(members, 'afterLoss') < sum(members, 'before')
   const counted = voters.length > 0 ? voters : members
   const countText = `${sum(counted, 'afterLoss')} sur ${sum(counted, 'desired')}`
+  const [copiesLeft, copyCount] = [sum(copies, 'afterLoss'), sum(copies, 'desired')]
   // Otherwise, one broker left of three would read like two.
   const summaryCount =
-    product.copyNouns && 2 * sum(copies, 'afterLoss') < sum(copies, 'desired')
-      ? `${plural(sum(copies, 'afterLoss'), ...product.copyNouns)} sur ${sum(copies, 'desired')}`
+    product.copyNouns && 2 * copiesLeft < copyCount
+      ? `${plural(copiesLeft, ...product.copyNouns)} sur ${copyCount}`
       : countText
   const findings = [
     checkCopies(product, copies, context),
@@ -128,7 +129,7 @@ function judge(product: Product, members: Members, context: ApplicationContext):
       reason: voters.length > 0 && hasLosses ? `Garde la majorité de ses voix : ${countText}.` : 'Reste en service.',
     }
   // If no member is known to hold the data, any may.
-  const losesCopies = copies.length > 0 ? sum(copies, 'afterLoss') < sum(copies, 'before') : hasLosses
+  const losesCopies = copies.length > 0 ? copiesLeft < sum(copies, 'before') : hasLosses
   const caveats = [
     ...new Set([
       ...(finding.caveats ?? []),

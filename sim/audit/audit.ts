@@ -14,7 +14,7 @@ import { checkCount, LIMITS } from './input/limits.ts'
 import { listNotes } from './notes.ts'
 import { simulateFormProducts } from './product-simulations.ts'
 import { searchOrders } from './search.ts'
-import { listSites, listSiteSetups, nodeNamesOn, nodesWithoutSite, siteOfNode } from './sites.ts'
+import { countUnplacedNodes, indexSites, listSites, listSiteSetups, nodeNamesOn } from './sites.ts'
 import { compareZones, listFindings } from './summary.ts'
 import type { Report, Setup, Workload, ZoneReport } from './types.ts'
 import { createVolumeAssessor, findStorageOutages } from './volumes.ts'
@@ -33,7 +33,7 @@ export function auditCluster(setup: Setup, onProgress?: (share: number) => void)
   const isComplete =
     workloads.some(({ pods }) => pods.length > 0) &&
     gap !== 'unscoped' &&
-    setups.every(each => nodesWithoutSite(each).length === 0)
+    setups.every(each => countUnplacedNodes(each) === 0)
   return {
     survives: isComplete && listFindings(zones).length === 0,
     isComplete,
@@ -66,7 +66,7 @@ export function auditSite(setup: Setup, site: string, onProgress?: (share: numbe
   const webhooks = api === 'down' ? [] : findInterruptedWebhooks(setup, site)
   const webhookTargets = new Set(webhooks.flatMap(webhook => webhook.possibleTargets))
   const clusterCaveats = caveatsWhere({
-    'no-site': nodesWithoutSite(setup).length > 0,
+    'no-site': countUnplacedNodes(setup) > 0,
     'api-unknown': api === 'unknown',
     'capacity': !form && nodes.some(node => node.ready && node.nodeFields.allocatable?.cpu === undefined),
   })
@@ -104,7 +104,7 @@ export function auditSite(setup: Setup, site: string, onProgress?: (share: numbe
         },
       ),
     )
-  const siteByNode = new Map(nodes.map(node => [node.name, siteOfNode(setup, node)]))
+  const siteByNode = indexSites(setup)
   const contextOf = (all: readonly AssessedWorkload[]): ApplicationContext => ({
     all,
     site,

@@ -49,7 +49,8 @@ const CAUSE_TEXTS = {
   },
   'cannot-create': {
     title: 'Son contrôleur ne parvient déjà pas à créer de pods',
-    remedy: 'Cherchez avec kubectl get events ce qui refuse les nouveaux pods : quota, admission…',
+    remedy:
+      'Cherchez ce qui refuse ses pods (quota, admission…) avec kubectl get events -A --field-selector reason=FailedCreate',
   },
   'host-port': {
     title: 'Ses ports de l’hôte sont pris sur les nœuds restants',

@@ -72,17 +72,21 @@ export function simulateOrder(setup: Setup, loss: Loss, order: Order, isSearchCu
   return { order, state, workloadIndexes: simulation.workloadIndexes, results }
 }
 
-/** Looks at node selectors, taints and volumes only, which hold with or without an API. */
-function findPlacementObstacle(state: PlatformState, workload: number): Cause | undefined {
+/** The running nodes whose labels and taints suit a workload of the model, with or without an API. */
+export function listSuitableNodes(state: PlatformState, workload: number) {
   const spec = state.podSpecs[workload]
-  const { persistentVolumes = [] } = state.workloads[workload]
-  const nodes = state.nodeSpecs.filter(
+  return state.nodeSpecs.filter(
     (node, i) =>
       isRunning(vmOfNode(state, i)) &&
       node.allocatable.pods > 0 &&
       matchesNodeAffinity(spec, node) &&
       !findUntoleratedTaint(node.taints, spec.tolerations),
   )
+}
+
+function findPlacementObstacle(state: PlatformState, workload: number): Cause | undefined {
+  const { persistentVolumes = [] } = state.workloads[workload]
+  const nodes = listSuitableNodes(state, workload)
   const isStranded = ({ nodeAffinity }: (typeof persistentVolumes)[number]) =>
     nodeAffinity && !nodes.some(node => matchesNodeSelector(nodeAffinity.required, node))
   if (persistentVolumes.length > 0 && persistentVolumes.every(isStranded)) return 'volume-zone'
@@ -192,6 +196,8 @@ function findContentionCaveats(
 
 function createRoomCounter(state: PlatformState): (workload: number) => number {
   const snapshot = createSnapshot(state)
+  // Many workloads of a large cluster have the same needs.
+  const counts = new Map<string, number>()
   return workload => {
     // These rules are dropped, because its own pods would make them reject nodes that do have room.
     const spec = {
@@ -201,6 +207,8 @@ function createRoomCounter(state: PlatformState): (workload: number) => number {
       podAntiAffinity: [],
       existingAntiAffinity: [],
     }
-    return filterNodes(snapshot, { workload, spec, volumeSite: -1 }).feasible.length
+    const key = JSON.stringify(spec.podAffinity.length > 0 ? workload : { ...spec, namespace: '' })
+    if (!counts.has(key)) counts.set(key, filterNodes(snapshot, { workload, spec, volumeSite: -1 }).feasible.length)
+    return counts.get(key)!
   }
 }

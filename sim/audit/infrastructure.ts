@@ -1,7 +1,4 @@
-/**
- * Builds the sites, hosts and VMs that simulate an audited cluster. `Setup` holds the inputs: the imported cluster, the
- * user's answers about what kubectl cannot show, and the what-if fixes to try, such as adding a third zone.
- */
+/** Builds the sites, hosts and VMs that simulate an audited cluster, with the user's answers and fixes. */
 import type { PlatformAction } from '../worlds/platform/actions.ts'
 import type { PlatformDescription, VmDescription } from '../worlds/platform/description.ts'
 import { ZONE_LABEL } from '../worlds/platform/kubernetes/node-spec.ts'

@@ -3,7 +3,7 @@ import { plural } from '../kernel/plural.ts'
 import { ZONE_LABEL } from '../worlds/platform/kubernetes/node-spec.ts'
 import type { Caveat } from './caveats.ts'
 import { etcdMembers, failoverOf } from './infrastructure.ts'
-import { listSiteLabels, listSites, nodesWithoutSite, siteOfNode } from './sites.ts'
+import { countUnplacedNodes, listSiteLabels, listSites, nodeNamesOn } from './sites.ts'
 import type { Setup } from './types.ts'
 
 /** @param setups one per meaning of "site" that was played */
@@ -11,14 +11,14 @@ export function listNotes(setups: readonly Setup[]): string[] {
   const [setup] = setups
   const { cluster, answers } = setup
   const someWorkloadHas = (caveat: Caveat) => cluster.workloads.some(workload => workload.caveats.includes(caveat))
-  const unplacedNodeCount = Math.max(...setups.map(each => nodesWithoutSite(each).length))
+  const unplacedNodeCount = Math.max(...setups.map(countUnplacedNodes))
   const otherLabels = listSiteLabels(cluster).filter(label => label !== answers.siteLabel)
   const labelAdvice = `un autre label avec --site-label${otherLabels.length > 0 ? ` (${otherLabels.join(', ')})` : ''}`
   const hasLonghornVolumes = cluster.workloads.some(({ pods }) =>
     pods.some(pod => pod.volumes.some(volume => volume.csiDriver === 'driver.longhorn.io' && !volume.replicaNodes)),
   )
   const unreadyNodeCount = cluster.nodes.filter(node => !node.ready).length
-  const emptySites = listSites(setup).filter(site => !cluster.nodes.some(node => siteOfNode(setup, node) === site))
+  const emptySites = listSites(setup).filter(site => nodeNamesOn(setup, site).size === 0)
   const notes: [applies: unknown, text: string][] = [
     [
       unplacedNodeCount,
@@ -32,7 +32,10 @@ export function listNotes(setups: readonly Setup[]): string[] {
     ],
     [unreadyNodeCount, `${plural(unreadyNodeCount, 'nœud', 'nœuds')} déjà hors service avant la panne.`],
     [emptySites.length, `Aucun nœud sur ${emptySites.join(', ')} : vérifiez qu’il s’agit bien d’un site distinct.`],
-    [!cluster.hasPods, 'L’export ne contient aucun pod : seul le control plane est évalué.'],
+    [
+      !cluster.hasPods,
+      'L’export ne contient aucun pod : seul le control plane est évalué. Exportez aussi les pods, avec -A.',
+    ],
     [cluster.gap, 'L’export est partiel : il y manque des namespaces, donc des pods. Refaites-le avec -A.'],
     [cluster.hasPods && !cluster.form && !cluster.gap, 'Hypothèse : l’export couvre tous les namespaces.'],
     [

@@ -13,7 +13,7 @@ import type { Layout } from './product-simulations.ts'
 import { searchOrders } from './search.ts'
 import { compareWorstFirst, LOSS_AT, simulateLoss, startSimulation } from './site-loss.ts'
 import type { Loss, Order } from './site-loss.ts'
-import { siteOfNode } from './sites.ts'
+import { indexSites } from './sites.ts'
 import { isEssential } from './traits.ts'
 import type { Replay, ReplayStep, Setup, Workload, WorkloadId } from './types.ts'
 import { isSameWorkload } from './wording.ts'
@@ -50,7 +50,6 @@ export function replayLoss(setup: Setup, site: string, application?: WorkloadId)
     const clusterView = platform.view(state, kernel)
     const view = {
       ...clusterView,
-      events: [],
       workloads: clusterView.workloads.filter(({ name }) => name === target?.name),
       pods: clusterView.pods.filter(({ workload }) => workload === target?.name),
     }
@@ -75,7 +74,7 @@ export function replayLoss(setup: Setup, site: string, application?: WorkloadId)
 
 /** The ready pods of a Kafka or Elasticsearch cluster. Undefined if its own scene cannot show it as it is. */
 function findLayout(setup: Setup, members: readonly Workload[], lostSite: string): Layout | undefined {
-  const siteByNode = new Map(setup.cluster.nodes.map(node => [node.name, siteOfNode(setup, node)]))
+  const siteByNode = indexSites(setup)
   // The dialog's title has the cluster's name, which every pod repeats.
   const prefix = `${members[0].membership?.installation}-`
   const machines = members.map(({ pods }) =>

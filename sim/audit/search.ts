@@ -1,15 +1,16 @@
 /** Looks for the worst way in which Kubernetes can evict and replace the pods of a lost site. */
-import { matchesNodeAffinity } from '../worlds/platform/kubernetes/pod-spec.ts'
-import { findUntoleratedTaint } from '../worlds/platform/kubernetes/selectors.ts'
-import { simulateOrder } from './diagnosis.ts'
+import { listSuitableNodes, simulateOrder } from './diagnosis.ts'
 import type { Loss } from './site-loss.ts'
 import { nodeNamesOn } from './sites.ts'
-import type { Setup } from './types.ts'
+import type { Setup, Workload } from './types.ts'
 
 /** Only the pods that have to be replaced count towards `maxLostPods`. */
 const FULL_SEARCH = { orderCount: 12, maxVictims: 4, maxLostPods: 500 }
-/** A shuffled order. A search that is cut short plays no other, and plays it in batches. */
-const FIRST_ORDER = 2
+/** The only order of a search that is cut short. It picks nodes at random, which spares most of the filtering. */
+const FIRST_ORDER = 10
+
+const isConfined = ({ nodeSelector = {}, affinity }: Workload['model']) =>
+  Object.keys(nodeSelector).length > 0 || affinity?.nodeAffinity !== undefined
 
 /** Returns each order that was played, with its results, and the final state of the first. */
 export function searchOrders(setup: Setup, loss: Loss, onProgress?: (share: number) => void) {
@@ -38,22 +39,12 @@ export function searchOrders(setup: Setup, loss: Loss, onProgress?: (share: numb
   const victims = [...workloads.keys()].filter(
     i =>
       !isCutShort &&
-      Object.keys(workloads[i].model.nodeSelector ?? {}).length +
-        Number(workloads[i].model.affinity?.nodeAffinity !== undefined) >
-        0 &&
+      isConfined(workloads[i].model) &&
       runs.some(run => run.results[i].caveats.includes('contention')) &&
       runs.every(run => run.results[i].servingAtEnd === run.results[i].servingBefore),
   )
   for (const workload of victims.slice(0, FULL_SEARCH.maxVictims)) {
-    const spec = state.podSpecs[workloadIndexes[workload]]
-    const nodes = state.nodeSpecs
-      .filter(
-        node =>
-          !lostNodes.has(node.name) &&
-          matchesNodeAffinity(spec, node) &&
-          !findUntoleratedTaint(node.taints, spec.tolerations),
-      )
-      .map(node => node.name)
+    const nodes = listSuitableNodes(state, workloadIndexes[workload]).map(node => node.name)
     const { order, results } = simulateOrder(setup, loss, { index: 0, victim: { workload, nodes } }, false)
     runs.push({ order, results })
   }

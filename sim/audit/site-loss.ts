@@ -17,6 +17,8 @@ export const LOSS_AT = 21 * SECOND
 const SAMPLE_PERIOD = 10 * SECOND
 /** Longer than a VM's failover, and than a leader election followed by the grace period of a node. */
 const QUIET_PERIOD = 240 * SECOND
+/** The last renewal of the Leases before the loss stays at 20 s, so the loss is detected as usual. */
+const BATCH_PERIOD = 20 * SECOND
 const MAX_DURATION = 4 * 3_600 * SECOND
 const FIRST_SHUFFLED_ORDER = 2
 const FIRST_ORDER_WITH_RANDOM_NODES = 8
@@ -116,13 +118,15 @@ export function startSimulation(
       taintsBeforeEvictionsStop: order % 2 === 0 ? 0 : 2,
       // Timed retries only refresh the scheduler's messages, and dominate the cost of a large cluster.
       pendingPodRetryDelay: 2 * MAX_DURATION,
-      watchDelay: isBatched ? SAMPLE_PERIOD : undefined,
+      ...(isBatched && { watchDelay: BATCH_PERIOD, nodeLeaseRenewInterval: BATCH_PERIOD }),
     },
     workloads,
     database: cluster.database,
     service: serviceName ? { name: serviceName, workload: serviceName, rate: 100, capacity: 1_000 } : undefined,
   }
   const engine = createEngine(platform, description, { seed: 1 })
+  // The audit reads no Event, and they are slow to write in a large cluster.
+  engine.state.nextEventRow = Infinity
   for (const action of initialActions) platform.act(engine.state, engine.kernel, action)
   runUntil(engine, LOSS_AT)
   const positions = new Map(workloads.map((model, i) => [model, i]))

@@ -19,11 +19,13 @@ export function siteOfNode({ answers: { sites = {}, siteLabel } }: Setup, node: 
   return (Object.hasOwn(sites, node.name) && sites[node.name].trim()) || labelOf(node, siteLabel) || UNKNOWN_SITE
 }
 
-export const nodesWithoutSite = (setup: Setup) =>
-  setup.cluster.nodes.filter(node => siteOfNode(setup, node) === UNKNOWN_SITE)
+export const indexSites = (setup: Setup) =>
+  new Map(setup.cluster.nodes.map(node => [node.name, siteOfNode(setup, node)]))
 
 export const nodeNamesOn = (setup: Setup, site: string) =>
   new Set(setup.cluster.nodes.filter(node => siteOfNode(setup, node) === site).map(node => node.name))
+
+export const countUnplacedNodes = (setup: Setup) => nodeNamesOn(setup, UNKNOWN_SITE).size
 
 /** An answer may name a zone while regions are played, or the reverse: it is then put with that zone's first node. */
 export function resolveSite(setup: Setup, name: string): string {

@@ -71,7 +71,7 @@ function stoppedText({ api, applications }: ZoneReport): string {
   const shared = new Set([...(api === 'down' ? ['l’API'] : []), ...stopped.flatMap(line => line.dependency ?? [])])
   const count = shared.size + ownCount || stopped.length
   const subjects = [...shared, ...(ownCount > 0 ? [`${ownCount} de vos applications`] : [])]
-  const subject = listText(subjects) || plural(count, 'composant de plateforme', 'composants de plateforme')
+  const subject = listText(subjects) || platformText(count)
   return `${subject} ${count > 1 ? 's’arrêtent' : 's’arrête'}`
 }
 
@@ -97,11 +97,10 @@ export function tableOf({ zones }: Report) {
 export function scopeText({ zones }: Report): string {
   const lines = zones.at(0)?.applications ?? []
   const platformCount = lines.filter(line => line.isPlatform).length
-  return [
-    plural(lines.length - platformCount, 'application', 'applications'),
-    plural(platformCount, 'composant de plateforme', 'composants de plateforme'),
-  ].join(', ')
+  return `${plural(lines.length - platformCount, 'application', 'applications')}, ${platformText(platformCount)}`
 }
+
+const platformText = (count: number) => plural(count, 'composant de plateforme', 'composants de plateforme')
 
 /** The remedies that change most, across all sites. What waits for the API counts for the remedy of the API. */
 export function listFixes({ zones }: Report) {

@@ -60,8 +60,8 @@ export function* readYaml(text: string): Generator<ParsedValue> {
     const document = text.slice(start, end)
     const itemsHeader = /^items:\n(?=- )/m.exec(document)
     // kubectl writes `kind` after the items. Without this check, a list cut short would be valid YAML.
-    if (/^items:/m.test(document) && !/^kind: +["']?\w*List/m.test(document))
-      throw errorAt(text, end, TRUNCATED_MESSAGE)
+    const kind = /^kind: +["']?(\w*List)/m.exec(document)?.[1]
+    if (/^items:/m.test(document) && kind === undefined) throw errorAt(text, end, TRUNCATED_MESSAGE)
     // A document with an anchor (`&name`) is parsed whole, because an item may refer to another.
     if (itemsHeader === null || /[:-] &[\w-]+(?: |$)/m.test(document)) {
       yield { value: parseYamlRange(text, start, end), end }
@@ -72,7 +72,7 @@ export function* readYaml(text: string): Generator<ParsedValue> {
     const length = text.slice(itemsStart, end).search(/^(?:kind|metadata|apiVersion):/m)
     const itemsEnd = length < 0 ? end : itemsStart + length
     for (const [from, to] of splitBefore(text, itemsStart, itemsEnd, /^- /gm))
-      yield { value: parseYamlRange(text, from, to), end: to }
+      yield { value: { kind, items: parseYamlRange(text, from, to) ?? [] }, end: to }
     yield { value: parseYamlRange(text, itemsEnd, end), end }
   }
 }

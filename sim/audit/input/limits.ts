@@ -31,7 +31,7 @@ export function checkCount(
   count: number,
   limit: number,
   noun: string,
-  advice = 'Exportez-en une partie, avec les options -n ou -l de kubectl.',
+  advice = 'Exportez un namespace à la fois, en remplaçant -A par -n NAMESPACE.',
 ): void {
   if (count > limit) throw new InputError(`Le cluster compte plus de ${limit} ${noun}. ${advice}`)
 }

@@ -32,6 +32,10 @@ it.each([
       .map(half => JSON.stringify(half))
       .join('\n==== START logs for x ====\nerror: {\n}}==== END logs for x ====\n'),
   ],
+  [
+    'cluster-info dump in YAML, whose items have no kind',
+    items.map(({ kind, ...item }: { kind?: string }) => toYaml({ items: [item], kind: `${kind}List` })).join('---\n'),
+  ],
   ['a code fence', `\`\`\`yaml\n${yaml}\`\`\`\n`],
   ['shell prompts', `[me@host dir]$ oc get all -o json\nWarning: deprecated\n${json}\n[me@host dir]$ `],
   ['PowerShell prompts', `PS C:\\> kubectl.exe --context x get all -o yaml\n${yaml}PS C:\\>`],

@@ -82,7 +82,8 @@ function addObject(dump: Dump, kind: Kind, value: object): void {
   if (result.success) {
     const { namespace, name } = result.output.metadata
     objects.set(/^(?:Node|Namespace|PersistentVolume)$/.test(kind) ? name : `${namespace}/${name}`, result.output)
-    return checkCount(objects.size, kind === 'Node' ? LIMITS.nodes : LIMITS.pods, `objets ${kind}`)
+    if (kind !== 'Node') return checkCount(objects.size, LIMITS.pods, `objets ${kind}`)
+    return checkCount(objects.size, LIMITS.nodes, 'nœuds', 'Choisissez-en avec kubectl get nodes -l LABEL -o json.')
   }
   const path = v.getDotPath(result.issues[0]) ?? ''
   const [section, field] = path.split('.')

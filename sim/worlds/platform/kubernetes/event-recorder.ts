@@ -95,7 +95,7 @@ export function recordKubeEvents(state: PlatformState, { now, trace }: Kernel): 
     const fields = readFields<(typeof EVENTS)[EventName]['fields']>(EVENTS[name], rowAt(trace, row).fields)
     for (const event of translate(fields, state)) state.objects.events = appendEvent(state.objects.events, event, now)
   }
-  state.nextEventRow = trace.count
+  state.nextEventRow = Math.max(state.nextEventRow, trace.count)
 }
 
 function multiAttachError(state: PlatformState, waitingPod: Pod): string {

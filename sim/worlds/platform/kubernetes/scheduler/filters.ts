@@ -16,6 +16,8 @@ export interface PodToSchedule {
   readonly workload: number
   readonly spec: PodSpec
   readonly targetNode?: string
+  /** If it passes the filters, no other node is tried. */
+  readonly preferredNode?: string
   /** The only site that can mount the pod's volume; -1 for any. */
   readonly volumeSite: number
   readonly volumeAffinity?: NodeSelector
@@ -28,18 +30,21 @@ export function filterNodes(
   const filterByName = createNodeNameFilter(pod)
   const filterBySpread = createSpreadFilter(snapshot, pod.workload, pod.spec)
   const filterByPodAffinity = createPodAffinityFilter(snapshot, pod.workload, pod.spec)
+  const filter: Filter = node =>
+    filterByName(node) ??
+    filterByTaints(node, pod.spec) ??
+    filterByNodeAffinity(node, pod.spec) ??
+    filterByPorts(node, pod.spec) ??
+    filterByResources(node, pod.spec) ??
+    filterByVolume(node, pod) ??
+    filterBySpread(node) ??
+    filterByPodAffinity(node)
   const feasible: NodeInfo[] = []
   const rejections = new Map<Rejection, number>()
+  const preferred = snapshot.nodes.find(({ spec }) => spec.name === pod.preferredNode)
+  if (preferred && filter(preferred) === null) return { feasible: [preferred], rejections }
   for (const node of snapshot.nodes) {
-    const reasons =
-      filterByName(node) ??
-      filterByTaints(node, pod.spec) ??
-      filterByNodeAffinity(node, pod.spec) ??
-      filterByPorts(node, pod.spec) ??
-      filterByResources(node, pod.spec) ??
-      filterByVolume(node, pod) ??
-      filterBySpread(node) ??
-      filterByPodAffinity(node)
+    const reasons = filter(node)
     if (reasons === null) feasible.push(node)
     else for (const reason of reasons) rejections.set(reason, (rejections.get(reason) ?? 0) + 1)
   }

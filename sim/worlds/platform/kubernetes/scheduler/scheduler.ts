@@ -54,21 +54,19 @@ export function tryToBind(state: PlatformState, snapshot: Snapshot, pod: Pod): R
   const candidate = toPodToSchedule(state, pod)
   const { feasible, rejections } = filterNodes(snapshot, candidate)
   if (feasible.length === 0) return rejections
-  // `prefer` replays a real scheduler's choices: it gives the node of each successive binding.
-  const preferredNodeName = state.workloads[pod.workload].prefer?.[state.bindingCounts[pod.workload]]
-  const node =
-    feasible.find(({ spec }) => spec.name === preferredNodeName) ?? pickBestNode(snapshot, candidate, feasible)
-  bindPod(state, pod, node.index)
+  bindPod(state, pod, pickBestNode(snapshot, candidate, feasible).index)
   snapshot.add(pod)
   return null
 }
 
 function toPodToSchedule(state: PlatformState, pod: Pod): PodToSchedule {
-  const { kind, persistentVolumes } = state.workloads[pod.workload]
+  const { kind, persistentVolumes, prefer } = state.workloads[pod.workload]
   return {
     workload: pod.workload,
     spec: state.podSpecs[pod.workload],
     targetNode: kind === 'daemonset' ? state.nodeSpecs[pod.ordinal].name : undefined,
+    // `prefer` replays a real scheduler's choices: it gives the node of each successive binding.
+    preferredNode: prefer?.[state.bindingCounts[pod.workload]],
     volumeSite: volumeOf(state, pod)?.site ?? -1,
     volumeAffinity: persistentVolumes?.[claimIndex(state, pod)]?.nodeAffinity?.required,
   }
