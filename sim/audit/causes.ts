@@ -15,7 +15,7 @@ const CAUSE_TEXTS = {
   'load-balancer': {
     title: 'Le répartiteur de charge de l’API tombe avec le site',
     remedy: 'Doublez le répartiteur de l’API sur un autre site, avec une adresse qui bascule.',
-    slide: 'multi-control-plane',
+    slide: 'point-d-entree',
   },
   'controllers': {
     title: 'Il ne reste aucun controller-manager ou aucun scheduler prêt',
