@@ -34,6 +34,8 @@ export const mutants: readonly Mutant[] = [
     seed: 2,
     replace: (actual: typeof reach): Partial<typeof reach> => ({
       canReachApi: () => true,
+      canReachApiEndpoint: () => true,
+      canKubeletReachApi: () => true,
       activeControllerManager: state =>
         state.vms.find(vm => vm.role === 'control-plane' && actual.isRunning(vm)) ?? null,
     }),
