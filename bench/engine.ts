@@ -1,4 +1,4 @@
-/** Benchmarks the simulator in this process: an idle cluster, whole scenarios, and one frame (the state to draw). */
+/** Benchmarks the simulator in this process: an idle cluster, whole scenarios, and one frame. */
 import { scenariosOfWorld } from '../test-support/scenarios.ts'
 import { SECOND } from '../sim/kernel/time.ts'
 import { etcd } from '../sim/worlds/etcd/world.ts'

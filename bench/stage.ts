@@ -1,6 +1,6 @@
 /**
- * Benchmarks the script time per animation frame of the whole simulation UI (a stage: drawing, panels and timeline) in
- * headless Chromium. The baseline computes frames without rendering.
+ * Benchmarks the script time per animation frame of the whole simulation UI in headless Chromium. The baseline computes
+ * frames without rendering.
  */
 import { fileURLToPath } from 'node:url'
 import type { Browser } from 'playwright-chromium'

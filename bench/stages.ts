@@ -1,7 +1,4 @@
-/**
- * Workloads of the UI rendering benchmark. Each entry (a stage) is a busy scenario of one simulated system, with the
- * panel to show and the elements that prove it was rendered.
- */
+/** Workloads of the UI rendering benchmark. */
 import type { ElasticDescription } from '../sim/worlds/elasticsearch/description.ts'
 import type { FleetDescription } from '../sim/worlds/fleet/description.ts'
 import type { KafkaDescription } from '../sim/worlds/kafka/description.ts'

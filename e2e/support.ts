@@ -1,7 +1,4 @@
-/**
- * Shared helpers for browser tests: serve a built deck, open it offline, record errors and wait for slides. A click is
- * one animation step of a slide, a run is a slide's simulation, and a digest is the hash of the state that a run shows.
- */
+/** Shared helpers for browser tests: serve a built deck, open it offline, record errors and wait for slides. */
 import { pathToFileURL } from 'node:url'
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-chromium'
 import { launchBrowser } from '../scripts/build/browser.ts'

@@ -1,6 +1,6 @@
 /**
- * Browser script that times the whole simulation UI (a stage): drawing, timeline, one panel and the event log. The real
- * render loop runs on a fake clock, so that every measurement renders the same frames.
+ * Browser script that times the whole simulation UI: drawing, timeline, one panel and the event log. The real render
+ * loop runs on a fake clock, so that every measurement renders the same frames.
  */
 import { createApp, defineComponent, h, nextTick, ref, shallowRef } from 'vue'
 import '../../styles/colours.css'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
  * Describes the scene as tables and lists for screen readers. It updates only while paused, so the content does not
- * change mid-read. `Narration.vue` covers playback.
+ * change mid-read.
  */
 import { computed, shallowRef, watch } from 'vue'
 import { clockText } from '../../composables/times.ts'

@@ -1,4 +1,4 @@
-/** Builds screen reader announcements in batches small enough to keep up with. `Narration.vue` schedules them. */
+/** Builds screen reader announcements in batches small enough to keep up with. */
 import type { NarratedEvent } from '../../sim/run/narration.ts'
 
 /** Roughly the time needed to read one batch. */

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** A control plane on the board. Drag it to another site, or click to toggle its failure. */
+/** A control plane on the board. */
 import { computed, ref } from 'vue'
 import KitVoter from '../scene/kit/KitVoter.vue'
 import type { Point } from '../scene/kit/layout.ts'

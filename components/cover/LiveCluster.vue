@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * The simulated etcd members on the title slide. If `interactive`, the visitor can click one to stop or restart it.
- * Emits `loaded` once the simulation has loaded, and the cluster's status as `verdict`.
- */
+/** The simulated etcd members on the title slide. If `interactive`, the visitor can click one to stop or restart it. */
 import { computed, onBeforeUnmount, ref, watch } from 'vue'
 import { useCover } from '../../composables/run/useCover.ts'
 import type { EtcdView, MemberView } from '../../sim/worlds/etcd/view/view.ts'

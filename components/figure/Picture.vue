@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Draws the illustration defined in `pictures/<name>.ts` at the current click. Each one is loaded lazily. */
+/** Draws the illustration defined in `pictures/<name>.ts` at the current click. */
 import { shallowRef, watchEffect } from 'vue'
 import { useSlideContext } from '../../composables/slidev.ts'
 import type { Picture } from './picture.ts'

@@ -1,7 +1,4 @@
-/**
- * Data model of a static illustration: zones, shapes, arrows and the changes at each click. `Picture.vue` draws it with
- * the same shapes as the simulations.
- */
+/** Data model of a static illustration: zones, shapes, arrows and the changes at each click. */
 import type { IconName } from '../scene/kit/icons.ts'
 import type { TerminalLine } from '../scene/kit/text.ts'
 import type { Tone } from '../scene/kit/tones.ts'

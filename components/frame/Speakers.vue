@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The speakers' names, company and contact address from `themeConfig`. Renders nothing when all are empty. */
+/** The speakers' names, company and contact address from `themeConfig`. */
 import { linkTarget, themeText } from '../../composables/theme-config.ts'
 
 const parts = (['speakers', 'company', 'contact'] as const)

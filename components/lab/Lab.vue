@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * The lab, the simulator's sandbox page at `/labo`. Plays the scenario, challenge or custom cluster encoded in the URL
- * fragment. Without a fragment it shows a running default cluster, its settings form and the scenario gallery.
+ * The lab at `/labo`. Plays the scenario, challenge or custom cluster encoded in the URL fragment. Without a fragment
+ * it shows a running default cluster, its settings form and the scenario gallery.
  */
 import { computed, defineAsyncComponent, nextTick, onMounted, ref, useTemplateRef, watchEffect } from 'vue'
 import { useEventListener, useMediaQuery } from '@vueuse/core'

@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * Shows the goal, hint, move count and result of a challenge, a puzzle solved by acting on a simulated cluster. `lab`
- * controls the simulation's playback.
- */
+/** Shows the goal, hint, move count and result of a challenge, a puzzle solved by acting on a simulated cluster. */
 import { computed, ref, watch, watchEffect } from 'vue'
 import { findSlide } from '../../composables/aliases.ts'
 import { challenges, createJudge, forecastWin } from '../../composables/lab/challenges.ts'

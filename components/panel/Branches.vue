@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * Acting on a simulation forks its scripted scenario into a branch. These buttons switch branch, undo, or return to the
- * scenario.
- */
+/** Acting on a simulation forks its scripted scenario into a branch. */
 import { plural } from '../../composables/plural.ts'
 import type { Branch } from '../../composables/run/playback.ts'
 

@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * Popup of secondary controls: speed, panel, message filter, command list, sharing and the model's limits. The 'tempo'
- * speed slows down around important events.
- */
+/** Popup of secondary controls: speed, panel, message filter, command list, sharing and the model's limits. */
 import { onBeforeUnmount, ref, useTemplateRef } from 'vue'
 import type { ViewOptions, Speed } from '../../composables/run/playback.ts'
 import type { MenuItem } from '../stage/renderer.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
  * A simulation's seek slider, showing leaders, faults, elections, requests and cues. The axis follows playback time, so
- * slowed-down moments take more width. `at` is the playhead, in simulated µs.
+ * slowed-down moments take more width.
  */
 import { computed, ref, useTemplateRef } from 'vue'
 import { useElementSize } from '@vueuse/core'

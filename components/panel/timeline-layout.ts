@@ -1,7 +1,4 @@
-/**
- * Computes the positions of timeline marks for a given width, and which labels fit. Text width is estimated from the
- * character count.
- */
+/** Computes the positions of timeline marks for a given width, and which labels fit. */
 import type { TimelineData } from '../../composables/run/useTimeline.ts'
 import type { TimelineRequest, LeaderPeriod } from '../../sim/run/timeline.ts'
 import { tickText } from '../../composables/times.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Link that reopens the simulation on screen in the lab, the simulator's sandbox page, in a new tab. Hidden in the
- * presenter's window, which the audience cannot see.
+ * Link that reopens the simulation on screen in the lab in a new tab. Hidden in the presenter's window, which the
+ * audience cannot see.
  */
 import { computed } from 'vue'
 import { labHref, toSharedRun, sourceOf } from '../../composables/share/sharing.ts'

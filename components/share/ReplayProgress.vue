@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Progress bar and cancel button shown while a long simulation is recomputed. `progress` goes from 0 to 1. */
+/** Progress bar and cancel button shown while a long simulation is recomputed. */
 defineProps<{ progress: number }>()
 const emit = defineEmits<{ cancel: [] }>()
 </script>

@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * On a printed slide, shows a link and QR code to its simulation at this click, if the deck has a public URL. They are
- * loaded only when printing.
- */
+/** On a printed slide, shows a link and QR code to its simulation at this click, if the deck has a public URL. */
 import { defineAsyncComponent } from 'vue'
 import { publicUrl } from '../../composables/place.ts'
 import { useNav } from '../../composables/slidev.ts'

@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * Opens the share dialog for the simulation on screen, and provides its link, image, video and event trace. `renderer`
- * draws the simulation.
- */
+/** Opens the share dialog for the simulation on screen, and provides its link, image, video and event trace. */
 import { getCurrentInstance } from 'vue'
 import { defaultClip, timingOf } from '../../composables/share/clip.ts'
 import { labUrl, toSharedRun, sourceOf, exportTrace } from '../../composables/share/sharing.ts'

@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * Form for exporting part of a run as a video. The user picks the start, end and speed, sees the estimated length and
- * size, and can cancel the export.
- */
+/** Form for exporting part of a run as a video. */
 import { computed, onUnmounted, ref, useId, useTemplateRef } from 'vue'
 import type { Clip } from '../../composables/share/clip.ts'
 import { MAX_VIDEO_MS } from '../../composables/share/clip.ts'

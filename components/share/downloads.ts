@@ -1,4 +1,4 @@
-/** The files that can be downloaded for a run. The caller supplies a generator for each. */
+/** The files that can be downloaded for a run. */
 import type { Clip } from '../../composables/share/clip.ts'
 import type { Frame } from '../../sim/run/run.ts'
 import type { Verdict } from '../stage/renderer.ts'

@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * The `/repetition` page: compares a rehearsal with the plan and with the previous rehearsal. Rehearsals are stored in
- * the browser, and can be copied, downloaded or deleted.
- */
+/** The `/repetition` page: compares a rehearsal with the plan and with the previous rehearsal. */
 import { useClipboard } from '@vueuse/core'
 import { computed, ref } from 'vue'
 import './speaker.css'

@@ -1,7 +1,6 @@
 /**
  * Selects the slides of a shortened talk: `cut: 30` in a slide's frontmatter drops it from versions of 30 minutes or
- * less, and `[max 30]` or `[min 31]` limits a passage of the notes to some versions. Used by the build's `--cut` option
- * and by the online player's short version.
+ * less, and `[max 30]` or `[min 31]` limits a passage of the notes to some versions.
  */
 
 export function isCut(frontmatter: Record<string, unknown>, talkMinutes: number | undefined): boolean {

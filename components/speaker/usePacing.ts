@@ -1,7 +1,4 @@
-/**
- * The talk's countdown timer, its controls, and how late or early the speaker is. `plan` gives each slide's planned
- * duration, and `visitLog` records when slides were actually shown.
- */
+/** The talk's countdown timer, its controls, and how late or early the speaker is. */
 import { computed, shallowRef } from 'vue'
 import { useIntervalFn } from '@vueuse/core'
 import {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Searchable palette of all available actions. Arrow keys select, Enter applies and Escape closes. */
+/** Searchable palette of all available actions. */
 import { computed, nextTick, onMounted, ref, useTemplateRef, watch } from 'vue'
 import { onClickOutside } from '@vueuse/core'
 import { isPageKey } from '../../composables/focus.ts'

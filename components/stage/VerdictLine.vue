@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * Status banner (the verdict) above a simulation, with text, icon and colour. `Narration.vue` announces it to screen
- * readers.
- */
+/** Status banner above a simulation, with text, icon and colour. */
 import { computed } from 'vue'
 import type { Verdict } from './renderer.ts'
 import { verdictParts } from './verdict-text.ts'

@@ -1,7 +1,6 @@
 /**
- * Predicts whether an outage will end without intervention, by simulating ahead on a copy of the run. If
- * so, the status banner (the verdict) gets the tone 'waiting' and tells the user to wait. Otherwise it gets 'bad' and
- * tells the user to intervene.
+ * Predicts whether an outage will end without intervention, by simulating ahead on a copy of the run. If so, the status
+ * banner gets the tone 'waiting' and tells the user to wait. Otherwise it gets 'bad' and tells the user to intervene.
  */
 import { happensWithoutIntervention } from '../../composables/run/forecast.ts'
 import type { Run } from '../../sim/run/run.ts'

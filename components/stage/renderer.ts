@@ -1,7 +1,7 @@
 /**
- * The interface between the generic player and a simulated system such as etcd or Kafka (a world): its drawing (scene),
- * panels, menus and text description. Each world implements it in `components/scene/<world>/renderer.ts` and is
- * registered in `worlds.ts`.
+ * The interface between the generic player and a simulated system such as etcd or Kafka: its drawing (scene), panels,
+ * menus and text description. Each world implements it in `components/scene/<world>/renderer.ts` and is registered in
+ * `worlds.ts`.
  */
 import type { Component } from 'vue'
 import type { ViewOptions } from '../../composables/run/playback.ts'
@@ -75,10 +75,10 @@ export interface Verdict {
   readonly over?: true
 }
 
-export interface ComparisonVariant {
+export interface ComparisonVariant<Description = unknown> {
   readonly id: string
   readonly title: string
-  readonly description: unknown
+  readonly description: Description
 }
 
 export interface Advice {

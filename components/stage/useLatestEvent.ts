@@ -1,6 +1,6 @@
 /**
  * Describes a simulation's latest major event, for when there is no scripted caption: between two cues, or after a user
- * action has left the script (a branch).
+ * action has left the script.
  */
 import { computed, ref, watch } from 'vue'
 import type { Ref } from 'vue'

@@ -1,7 +1,6 @@
 /**
- * Saves each simulation's position and user actions (its playback) on the talk's reading page, so they survive a
- * search, a reload or back navigation. Uses `sessionStorage` because, like the scroll position, this state belongs to
- * one tab.
+ * Saves each simulation's position and user actions on the talk's reading page, so they survive a search, a reload or
+ * back navigation. Uses `sessionStorage` because, like the scroll position, this state belongs to one tab.
  */
 import type { Playback } from './playback.ts'
 import { deckId } from '../slidev.ts'

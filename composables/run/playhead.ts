@@ -1,7 +1,7 @@
 /**
- * Computes the simulated time on screen (the playhead) from the player's state (a playback) and a wall-clock time. The
- * functions never read the clock, so all windows get the same playhead at the same moment. The 'tempo' speed slows down
- * around important events. A run must be simulated ("recorded") up to a time before that time can be shown.
+ * Computes the simulated time on screen from the player's state and a wall-clock time. The functions never read the
+ * clock, so all windows get the same playhead at the same moment. A run must be simulated ("recorded") up to a time
+ * before that time can be shown.
  */
 import type { Micros } from '../../sim/kernel/time.ts'
 import { cueInstant, recordAhead } from '../../sim/run/run.ts'

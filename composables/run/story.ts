@@ -1,6 +1,6 @@
 /**
  * Captions and `/labo#…` link fragments of scripted simulations (scenarios), for pages that refer to one without
- * playing it. A link points to a cue, given by index.
+ * playing it.
  */
 import { encodeLink } from '../../sim/formats/link.ts'
 import { cueInstant } from '../../sim/run/run.ts'

@@ -1,7 +1,6 @@
 /**
  * The simulated cluster on the cover slide. Online readers can stop and restart members. During a presentation this
- * happens automatically while the audience arrives. It is not synchronized between windows. A playback's `startedAt` is
- * the wall-clock time at which it started, or null while paused.
+ * happens automatically while the audience arrives. It is not synchronized between windows.
  */
 import { computed, onScopeDispose, ref, watch } from 'vue'
 import type { ComputedRef } from 'vue'

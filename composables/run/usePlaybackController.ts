@@ -1,7 +1,6 @@
 /**
- * The playback controller of a simulation run: it exposes the frame at the playhead (the simulated time on screen) and
- * can play, pause, seek, apply user actions and switch branches. `useRun` connects the controller to a slide and
- * `useLab` to the lab page.
+ * The playback controller of a simulation run: it exposes the frame at the playhead and can play, pause, seek, apply
+ * user actions and switch branches.
  */
 import { computed, ref, shallowRef, watch } from 'vue'
 import type { ComputedRef, Ref, ShallowRef } from 'vue'

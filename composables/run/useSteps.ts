@@ -1,7 +1,4 @@
-/**
- * Splits the animation of one slide click into still frames, for users who prefer reduced motion. A click leads from
- * one cue to the next.
- */
+/** Splits the animation of one slide click into still frames, for users who prefer reduced motion. */
 import { computed } from 'vue'
 import type { ComputedRef } from 'vue'
 import type { Micros } from '../../sim/kernel/time.ts'

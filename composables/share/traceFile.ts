@@ -1,6 +1,6 @@
 /**
- * Imports a trace file (a simulation's saved inputs and events): validates it, replays it and compares the result. The
- * lab page shows the replayed run and never trusts the events listed in the file.
+ * Imports a trace file: validates it, replays it and compares the result. The lab page shows the replayed run and never
+ * trusts the events listed in the file.
  */
 import { validateFileSize } from '../../sim/formats/json.ts'
 import { encodeLink, playedScenario } from '../../sim/formats/link.ts'

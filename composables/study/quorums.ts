@@ -1,6 +1,6 @@
 /**
  * State of the slide that shows whether eight quorum-based systems keep a majority when sites fail. Each step of the
- * slide (a Slidev click) has a preset list of failures, which the user can override until the next step.
+ * slide has a preset list of failures, which the user can override until the next step.
  */
 import { computed } from 'vue'
 import { QUORUM_SYSTEMS, withTwoSites, stateAfter, votesOf, ZONES } from '../../sim/study/quorums.ts'

@@ -1,7 +1,6 @@
 /**
  * Plays the built-in scenarios through the real render loop (`usePlaybackController`) on a fake clock, and hashes what
- * is shown, so that tests can compare frame rates. A scenario's `story` is its script: actions, and cues at which a
- * slide pauses.
+ * is shown, so that tests can compare frame rates.
  */
 import { ref, shallowRef } from 'vue'
 import { pausedAtCue, playingToCue } from '../../composables/run/playhead.ts'

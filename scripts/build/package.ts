@@ -1,6 +1,6 @@
 /**
  * Builds `lib/` for the npm package: the built deck, the command, and the simulator (`sim/index.ts`) with its types.
- * Everything is bundled to JavaScript, so users need neither Slidev nor TypeScript. Called by `scripts/prepare.js`.
+ * Everything is bundled to JavaScript, so users need neither Slidev nor TypeScript.
  */
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

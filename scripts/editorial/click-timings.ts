@@ -1,6 +1,6 @@
 /**
  * Compares each click's animation time with its speaking time. An animation that outlasts its notes keeps the speaker
- * waiting, so it is reported. The 'tempo' speed slows down around important events.
+ * waiting, so it is reported.
  */
 import { clickDurationsOf } from '../../components/speaker/click-durations.ts'
 import { cueInstant, openRun } from '../../sim/run/run.ts'

@@ -1,6 +1,6 @@
 /**
- * Puzzles of the lab (the simulator's sandbox page), easiest first. A file of `scenarios/defis` sets up a cluster, then
- * the player acts on it until `isMet` is true. They are not in `index.ts`, so only the lab downloads them.
+ * Puzzles of the lab, easiest first. A file of `scenarios/defis` sets up a cluster, then the player acts on it until
+ * `isMet` is true. They are not in `index.ts`, so only the lab downloads them.
  */
 import { SECOND } from '../kernel/time.ts'
 import type { Challenge } from '../run/challenge.ts'

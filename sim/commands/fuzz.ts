@@ -1,6 +1,6 @@
 /**
  * The `fuzz` command: applies seeded random faults and requests to a world while checking its invariants. On a
- * violation (a `FuzzFinding`), it shrinks the actions to those needed to reproduce it.
+ * violation, it shrinks the actions to those needed to reproduce it.
  */
 import { runChecked, createMonitor } from '../check/properties.ts'
 import { shrink } from '../check/shrink.ts'

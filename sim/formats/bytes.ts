@@ -56,36 +56,16 @@ export function readString(reader: ByteReader): string {
   return reader.isMalformed ? '' : text
 }
 
-const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'
-
-export function toBase64url(bytes: readonly number[]): string {
-  let text = ''
-  for (let i = 0; i < bytes.length; i += 3) {
-    const triplet = (bytes[i] << 16) | ((bytes[i + 1] ?? 0) << 8) | (bytes[i + 2] ?? 0)
-    const digits = Math.min(4, bytes.length - i + 1)
-    for (let digit = 0; digit < digits; digit++) text += ALPHABET[(triplet >> (18 - 6 * digit)) & 63]
-  }
-  return text
+export function toBase64url(bytes: ArrayLike<number>): string {
+  const binary = Array.from(bytes, byte => String.fromCharCode(byte)).join('')
+  return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
 }
 
 /** Returns null unless the text is canonical base64url. */
 export function fromBase64url(text: string): Uint8Array | null {
-  if (text.length % 4 === 1) return null
-  const bytes = new Uint8Array(Math.floor((text.length * 3) / 4))
-  let bitBuffer = 0
-  let bitCount = 0
-  let offset = 0
-  for (const digit of text) {
-    const value = ALPHABET.indexOf(digit)
-    if (value < 0) return null
-    bitBuffer = ((bitBuffer << 6) | value) & 0xffff
-    bitCount += 6
-    if (bitCount >= 8) {
-      bitCount -= 8
-      bytes[offset++] = (bitBuffer >> bitCount) & 255
-    }
-  }
-  return (bitBuffer & ((1 << bitCount) - 1)) === 0 ? bytes : null
+  if (text.length % 4 === 1 || /[^\w-]/.test(text)) return null
+  const bytes = Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), char => char.charCodeAt(0))
+  return toBase64url(bytes) === text ? bytes : null
 }
 
 /** 32-bit FNV-1a folded to 16 bits, to detect a truncated or mistyped link. */

@@ -1,7 +1,6 @@
 /**
  * Accepts spelling variants in the steps of a hand-written scenario file. Rewrites a step's action, and the event
- * condition that it waits for (a `Wait`), with the names that the world defines. Unknown names are left for validation
- * to reject.
+ * condition that it waits for, with the names that the world defines. Unknown names are left for validation to reject.
  */
 import { normalize, parseNumber, matchName } from '../kernel/normalize.ts'
 import type { NormalizeContext } from '../kernel/normalize.ts'

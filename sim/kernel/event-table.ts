@@ -1,7 +1,7 @@
 /**
- * Each world defines its events in one table: their fields, their group and sentence in the on-screen log (the
- * journal), how long playback dwells on them, and their mark on the timeline. This module derives the event codes, the
- * typed field records and the event methods of `World` from that table.
+ * Each world defines its events in one table: their fields, their group and sentence in the on-screen log, how long
+ * playback dwells on them, and their mark on the timeline. This module derives the event codes, the typed field records
+ * and the event methods of `World` from that table.
  */
 import type { EventType, Importance, Landmark, SlowMotion, World } from './world.ts'
 

@@ -1,6 +1,5 @@
 /**
- * Fuzzing support shared by all worlds. A fuzz case is a description and actions generated from a seed. The invariant
- * checker is passed in, because worlds may not import sim/check.
+ * Fuzzing support shared by all worlds. The invariant checker is passed in, because worlds may not import sim/check.
  */
 import type { Engine } from './world.ts'
 import type { Micros } from './time.ts'

@@ -1,7 +1,6 @@
 /**
  * Converts a recorded event, stored as numbers, to the readable form that the CLI, the package API and trace files
- * output. `world.eventTypes` names the event and its fields; `world.valueLabels` labels their values (role 2 →
- * "leader").
+ * output.
  */
 import type { TraceRow } from './trace.ts'
 import type { Engine } from './world.ts'

@@ -1,6 +1,6 @@
 /**
  * French messages for refused actions. The codes here are common to all worlds, or come from the run itself
- * (`malformed` and `log-full`, see `dryRunAction` in sim/run). Each world adds its own.
+ * (`malformed` and `log-full`, see `dryRunAction` in sim/run).
  */
 import type { Refusal } from './world.ts'
 

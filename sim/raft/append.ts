@@ -1,7 +1,7 @@
 /**
  * The follower's side of replication (Raft paper §5.3; etcd's raft.go handleAppendEntries and handleHeartbeat). It
  * accepts entries that extend a matching prefix, removes only conflicting entries, and otherwise rejects with a hint.
- * In an append, `index` and `logTerm` identify the entry just before the new ones. `emitNote` records a trace event.
+ * In an append, `index` and `logTerm` identify the entry just before the new ones.
  */
 import {
   append,

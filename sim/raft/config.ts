@@ -1,4 +1,4 @@
-/** A Raft node's options and their defaults (etcd's raft.go Config). The host is the code that embeds the node. */
+/** A Raft node's options and their defaults (etcd's raft.go Config). */
 import type { NodeId } from './types.ts'
 
 /** Sizes are bytes as `size.ts` counts them. */

@@ -1,8 +1,8 @@
 /**
- * A node's outputs (rawnode.go Ready, MustSync, Advance). The host (the code that embeds the node) handles one `Ready`
- * at a time: it persists `hardState`, `entries` and `snapshot`, sends `messages`, applies `snapshot` and `committed`,
- * then calls `advance`. A leader's host may send while it writes (Ongaro's thesis, §10.2.1), because the leader's own
- * acknowledgement waits in `toSelf` until `advance`.
+ * A node's outputs (rawnode.go Ready, MustSync, Advance). The host handles one `Ready` at a time: it persists
+ * `hardState`, `entries` and `snapshot`, sends `messages`, applies `snapshot` and `committed`, then calls `advance`. A
+ * leader's host may send while it writes (Ongaro's thesis, §10.2.1), because the leader's own acknowledgement waits in
+ * `toSelf` until `advance`.
  */
 import { appliedTo, entriesBetween, lastIndex } from './log.ts'
 import type { RaftLog } from './log.ts'

@@ -1,4 +1,4 @@
-/** Read-only copies of a Raft node's state (etcd's status.go), for tests, views and the embedding code (the host). */
+/** Read-only copies of a Raft node's state (etcd's status.go), for tests, views and the embedding code. */
 import { firstIndex, lastIndex } from './log.ts'
 import type { RaftNode } from './node.ts'
 import { isPaused } from './progress.ts'

@@ -1,6 +1,6 @@
 /**
- * Audience bets (« Pariez »): a multiple-choice question about what happens next. Each answer names an event. Playing
- * the simulation to the next cue (where the presenter's next click stops) shows which one occurs.
+ * Audience bets (« Pariez »): a multiple-choice question about what happens next. Playing the simulation to the next
+ * cue (where the presenter's next click stops) shows which one occurs.
  */
 import { rowOf } from './rows.ts'
 import { cueInstant } from './run.ts'

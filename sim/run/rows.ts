@@ -1,7 +1,7 @@
 /**
  * Random access to a run's trace, which has one row per event. To bound memory, the recording engine is only sure to
- * retain the rows since its last keyframe (a saved copy of its state). Older rows are recomputed by deterministic
- * replay from the preceding keyframe.
+ * retain the rows since its last keyframe. Older rows are recomputed by deterministic replay from the preceding
+ * keyframe.
  */
 import { firstRetainedRow, firstRetainedRowAfter as positionIn, rowAt, lastEvictedTime } from '../kernel/trace.ts'
 import type { TraceRow } from '../kernel/trace.ts'

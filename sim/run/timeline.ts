@@ -1,6 +1,6 @@
 /**
  * The timeline of a run: leadership periods, elections, faults, and requests with their outcomes. It is built
- * incrementally from the recorded trace through `World.landmark`. `axis.ts` positions the items.
+ * incrementally from the recorded trace through `World.landmark`.
  */
 import type { Micros } from '../kernel/time.ts'
 import type { Keyframe, Landmark } from '../kernel/world.ts'

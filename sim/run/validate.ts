@@ -1,7 +1,6 @@
 /**
- * Validates scenarios and logs of user actions from files, links or other windows before they are simulated. Each
- * validator returns a French error message, or null. Only the shape is checked here: the world refuses an action on an
- * unknown name when it is applied.
+ * Validates scenarios and logs of user actions from files, links or other windows before they are simulated. Only the
+ * shape is checked here: the world refuses an action on an unknown name when it is applied.
  */
 import * as v from 'valibot'
 import { dayMicros, fields, firstIssue, list, text } from '../kernel/schema.ts'

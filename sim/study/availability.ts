@@ -1,7 +1,6 @@
 /**
- * Monte Carlo estimate of the availability of a layout (the number of etcd members on each site). Each sample fails
- * sites independently at random, lets a simulated cluster elect a leader, and attempts a write. This cross-checks the
- * formula in `layout.ts`.
+ * Monte Carlo estimate of the availability of a layout. Each sample fails sites independently at random, lets a
+ * simulated cluster elect a leader, and attempts a write. This cross-checks the formula in `layout.ts`.
  */
 import { createEngine, runUntil } from '../kernel/world.ts'
 import { createRandom, happens, streamOf } from '../kernel/random.ts'

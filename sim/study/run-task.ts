@@ -1,6 +1,6 @@
 /**
  * Runs the batch simulations behind the deck's charts inside a worker, and yields their deterministic results a few at
- * a time. `task.ts` describes each kind of task.
+ * a time.
  */
 import { sampleFailover } from '../worlds/etcd/recorded/failover.ts'
 import type { Failover } from './failovers.ts'

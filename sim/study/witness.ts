@@ -1,6 +1,6 @@
 /**
  * Measures how the RTT to a third zone affects etcd writes. They only wait for that zone when the other two have no
- * majority on their own. `budgets.ts` lists vendor limits for comparison.
+ * majority on their own.
  */
 import type { EtcdDescription } from '../worlds/etcd/description.ts'
 import type { EtcdState } from '../worlds/etcd/state.ts'

@@ -2,8 +2,6 @@
 import { fullSlide, inBothOrientations } from '../orientation.ts'
 import { box, icon, siteLink, text, twoSites, worker } from '../shapes.ts'
 
-// `choose(a, b)` is `a` on a slide and `b` on an upright phone. A shape takes its centre (x, y), then its size or
-// width. A box is [left, top, width, height], and an arrow goes from (x1, y1) to (x2, y2).
 export default inBothOrientations(choose => ({
   alt: 'Le contexte : deux sites reliés par un réseau. Sur chacun, des hyperviseurs qui portent deux VM, des nœuds de Kubernetes. Un seul cluster Kubernetes les réunit, étendu sur les deux sites.',
   size: fullSlide(choose),

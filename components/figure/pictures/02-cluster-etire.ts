@@ -2,8 +2,6 @@
 import { fullSlide, inBothOrientations } from '../orientation.ts'
 import { box, siteLink, twoSites, worker } from '../shapes.ts'
 
-// `choose(a, b)` is `a` on a slide and `b` on an upright phone. A shape takes its centre (x, y), then its size or
-// width. A box is [left, top, width, height], and an arrow goes from (x1, y1) to (x2, y2).
 export default inBothOrientations(choose => ({
   alt: 'Notre hypothèse : un seul Kubernetes, étiré, dont les nœuds sont sur les deux sites. Au clic, l’alternative, gardée pour la fin : un Kubernetes entier par site.',
   size: fullSlide(choose),

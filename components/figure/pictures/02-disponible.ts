@@ -15,8 +15,6 @@ const NEEDS = [
   { label: 'Capacité', symbol: (x: number, y: number) => [icon('hard-drives', x, y, 110)] },
 ]
 
-// `choose(a, b)` is `a` on a slide and `b` on an upright phone. A shape takes its centre (x, y), then its size or
-// width. A box is [left, top, width, height], and an arrow goes from (x1, y1) to (x2, y2).
 export default inBothOrientations(choose => ({
   alt: 'L’arrêt par an : 3,65 jours à 99 %, 8,76 h à 99,9 %, 52,56 min à 99,99 %. Au clic, ce qu’il faut pour y arriver : redondance, détection, bascule et capacité.',
   size: fullSlide(choose),

@@ -2,8 +2,6 @@
 import { fullSlide, inBothOrientations } from '../orientation.ts'
 import { arrow, box, icon, twoSites, worker } from '../shapes.ts'
 
-// `choose(a, b)` is `a` on a slide and `b` on an upright phone. A shape takes its centre (x, y), then its size or
-// width. A box is [left, top, width, height], and an arrow goes from (x1, y1) to (x2, y2).
 export default inBothOrientations(choose => ({
   alt: 'Un seul control plane, dans une VM du site A : l’API, le scheduler et les contrôleurs. Les nœuds qui portent les applications sont sur les deux sites, et ceux de B reçoivent leurs ordres de A.',
   size: fullSlide(choose),

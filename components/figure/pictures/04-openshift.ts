@@ -2,8 +2,6 @@
 import { fullSlide, inBothOrientations } from '../orientation.ts'
 import { icon, member, text } from '../shapes.ts'
 
-// `choose(a, b)` is `a` on a slide and `b` on an upright phone. A shape takes its centre (x, y), then its size or
-// width. A box is [left, top, width, height], and an arrow goes from (x1, y1) to (x2, y2).
 export default inBothOrientations(choose => ({
   alt: 'Les formes d’OpenShift. Standard : trois control planes. En bare metal : de trois à cinq. SNO : un seul. TNA : deux, et un arbitre sur place. TNF : deux, et l’un éteint l’autre.',
   size: fullSlide(choose),

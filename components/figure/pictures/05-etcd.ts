@@ -11,8 +11,6 @@ const VALUES = ['replicas: 3', 'image: boutique:v1', 'port: 443'].map(
   value => ({ text: value, kind: 'success' }) as const,
 )
 
-// `choose(a, b)` is `a` on a slide and `b` on an upright phone. A shape takes its centre (x, y), then its size or
-// width. A box is [left, top, width, height], and an arrow goes from (x1, y1) to (x2, y2).
 export default inBothOrientations(choose => ({
   alt: 'Trois control planes. Chacun héberge un API server et un membre d’etcd, qui garde toute la boutique : une clé par objet, pour son déploiement, ses pods et son service. Au clic, les rôles : m1 est leader, m2 et m3 sont followers et lui transmettent les écritures.',
   size: fullSlide(choose),

@@ -10,8 +10,6 @@ const LOG: TerminalLine[] = [
   { text: '58.466  951171ab… became leader at term 6', kind: 'success' },
 ]
 
-// `choose(a, b)` is `a` on a slide and `b` on an upright phone. A shape takes its centre (x, y), then its size or
-// width. A box is [left, top, width, height], and an arrow goes from (x1, y1) to (x2, y2).
 export default inBothOrientations(choose => ({
   alt: 'Le journal d’un vrai etcd. À 57,373 s, le leader ne répond plus. Les survivants attendent 1,09 s. À 58,465 s, l’un est candidat ; une milliseconde plus tard, il a deux voix et devient leader.',
   size: fullSlide(choose),

@@ -2,8 +2,6 @@
 import { fullSlide, inBothOrientations } from '../orientation.ts'
 import { arrow, box, icon, member, text } from '../shapes.ts'
 
-// `choose(a, b)` is `a` on a slide and `b` on an upright phone. A shape takes its centre (x, y), then its size or
-// width. A box is [left, top, width, height], and an arrow goes from (x1, y1) to (x2, y2).
 export default inBothOrientations(choose => ({
   alt: 'Si le site A peut revenir, on attend. Sinon, on l’isole. S’il reste un survivant, on copie ses données et on repart de lui : seul son retard est perdu. Sans survivant, on restaure la sauvegarde : tout ce qui l’a suivie est perdu. On retrouve kubectl avec un seul membre, puis kubeadm join rajoute les autres.',
   size: fullSlide(choose),

@@ -15,8 +15,6 @@ const RESTORE: TerminalLine[] = [
 ]
 const SCRIPT: TerminalLine[] = [{ text: 'sudo -E /usr/local/bin/quorum-restore.sh', kind: 'command' }]
 
-// `choose(a, b)` is `a` on a slide and `b` on an upright phone. A shape takes its centre (x, y), then its size or
-// width. A box is [left, top, width, height], and an arrow goes from (x1, y1) to (x2, y2).
 export default inBothOrientations(choose => ({
   alt: 'Avant la panne, etcd en est à la révision 454. Restauré tel quel, il revient à 355, et les caches des contrôleurs mentent. Deux options font sauter le compteur d’un milliard et obligent chacun à tout relire. OpenShift fournit un script, à lancer sur le survivant.',
   size: fullSlide(choose),

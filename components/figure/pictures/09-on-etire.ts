@@ -2,8 +2,6 @@
 import { fullSlide, inBothOrientations } from '../orientation.ts'
 import { box, icon, member, pod, text } from '../shapes.ts'
 
-// `choose(a, b)` is `a` on a slide and `b` on an upright phone. A shape takes its centre (x, y), then its size or
-// width. A box is [left, top, width, height], and an arrow goes from (x1, y1) to (x2, y2).
 export default inBothOrientations(choose => ({
   alt: 'Un cluster ne s’étire pas comme une VM ; à deux sites, il y en a un à ne pas perdre ; les applications ont le même problème. Au clic, la règle : si l’hyperviseur relance seul sur B les VM de A, et si le stockage est synchrone, hyperconvergé par exemple, avec un témoin, on peut étirer ; sinon, ce n’est pas recommandé.',
   size: fullSlide(choose),

@@ -181,14 +181,6 @@ li::before {
   margin: 4px 0;
   color: var(--ink-soft);
 }
-.visually-hidden {
-  position: absolute;
-  width: 1px;
-  height: 1px;
-  overflow: hidden;
-  clip-path: inset(50%);
-  white-space: nowrap;
-}
 /* In a narrow panel, the bar gets its own line. */
 @container (max-width: 340px) {
   li {

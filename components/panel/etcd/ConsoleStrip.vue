@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Large one-line summary of the latest command and its error, for slides. `Console.vue` is the full terminal. */
+/** Large one-line summary of the latest command and its error, for slides. */
 import { computed } from 'vue'
 import type { ConsoleView } from '../../../sim/worlds/etcd/console/console-view.ts'
 import { lastError, lastCommands } from './console-strip.ts'

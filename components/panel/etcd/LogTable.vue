@@ -196,14 +196,6 @@ tr:not(.seen) + .seen > * {
   background: none;
   color: var(--ink-quiet);
 }
-.visually-hidden {
-  position: absolute;
-  width: 1px;
-  height: 1px;
-  overflow: hidden;
-  clip-path: inset(50%);
-  white-space: nowrap;
-}
 p {
   margin: 4px 0;
   color: var(--ink-soft);

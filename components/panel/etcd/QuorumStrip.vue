@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Large one-line summary of the voters and quorum, for slides. `QuorumGauge.vue` is the full panel. */
+/** Large one-line summary of the voters and quorum, for slides. */
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
 import { stableComputed } from '../../scene/stable.ts'
 import { briefQuorum, quorumOf } from './quorum.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
  * A kubectl-style table. Long columns go on extra lines below their row, and the `-o wide` column is hidden when space
- * is short. An abnormal row is highlighted.
+ * is short.
  */
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import Panel from '../Panel.vue'

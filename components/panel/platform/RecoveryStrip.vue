@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * Timeline of a VM's last copy, failure and recovery. The RPO and RTO spans appear once they are known. `controller` is
- * the simulation's playback controller.
- */
+/** Timeline of a VM's last copy, failure and recovery. The RPO and RTO spans appear once they are known. */
 import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import type { Frame } from '../../../sim/run/run.ts'

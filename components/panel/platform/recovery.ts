@@ -1,7 +1,4 @@
-/**
- * Reads the times of a VM's last copy, failure and recovery from the simulated cluster, and lays them out. RPO is the
- * span from copy to failure, and RTO from failure to recovery.
- */
+/** Reads the times of a VM's last copy, failure and recovery from the simulated cluster, and lays them out. */
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import { clockText, spanText } from '../../../composables/times.ts'
 

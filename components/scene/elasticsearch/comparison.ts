@@ -1,11 +1,8 @@
-/**
- * Variants of an Elasticsearch cluster that the user can simulate side by side with the original. Each changes one
- * shard allocation or voting setting.
- */
+/** Variants of an Elasticsearch cluster that the user can simulate side by side with the original. */
 import type { ElasticDescription, ElasticSettings } from '../../../sim/worlds/elasticsearch/description.ts'
 import type { ComparisonVariant } from '../../stage/renderer.ts'
 
-type Variant = ComparisonVariant & { readonly description: ElasticDescription }
+type Variant = ComparisonVariant<ElasticDescription>
 
 export function variantsOf(description: ElasticDescription): readonly Variant[] {
   const { nodes, settings } = description

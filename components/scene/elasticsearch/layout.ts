@@ -1,7 +1,4 @@
-/**
- * Places Elasticsearch's nodes in a grid inside their sites, and the status and clients in the footer. Numbers are SVG
- * units. `portrait` is the phone layout; `detail` adds a line of text under each node.
- */
+/** Places Elasticsearch's nodes in a grid inside their sites, and the status and clients in the footer. */
 import type { ElasticView } from '../../../sim/worlds/elasticsearch/view.ts'
 import { centreOf, grid, interiorOf, sceneLayout } from '../kit/layout.ts'
 import type { Box, Point } from '../kit/layout.ts'

@@ -1,7 +1,4 @@
-/**
- * Context menus of the drawn Elasticsearch cluster. A target is what the user clicks: a node, site, link or client.
- * Items with `more: true` are in the menu's secondary section.
- */
+/** Context menus of the drawn Elasticsearch cluster. */
 import type { ElasticView } from '../../../sim/worlds/elasticsearch/view.ts'
 import type { MenuItem, ActionItem } from '../../stage/renderer.ts'
 import {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
  * Footer of the etcd drawing: the latest command on the left; the vote tally and the consequence for clients on the
- * right. `focus` names what the current caption is about. A `half`-width drawing shows only whether data is consistent.
+ * right. A `half`-width drawing shows only whether data is consistent.
  */
 import { computed } from 'vue'
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'

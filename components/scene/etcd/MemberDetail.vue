@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Extra details drawn on an etcd member in the lab (the page for free experiments): its Raft term and its last log
- * entries with their terms. An entry is filled once committed, and dashed until it is on disk.
+ * Extra details drawn on an etcd member in the lab: its Raft term and its last log entries with their terms. An entry
+ * is filled once committed, and dashed until it is on disk.
  */
 import { computed } from 'vue'
 import type { MemberView } from '../../../sim/worlds/etcd/view/view.ts'

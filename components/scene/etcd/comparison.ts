@@ -1,7 +1,4 @@
-/**
- * Variants of an etcd cluster's configuration, which the lab page runs side by side with the original. Each changes one
- * of pre-vote, member count, site count or disk speed. A `spare` is a machine not yet in the cluster.
- */
+/** Variants of an etcd cluster's configuration, which the lab page runs side by side with the original. */
 import type { EtcdDescription } from '../../../sim/worlds/etcd/description.ts'
 import type { ComparisonVariant } from '../../stage/renderer.ts'
 
@@ -10,9 +7,7 @@ const DEFAULT_FSYNC_MICROS = 1_000
 /** Versions before 3.5 have no pre-vote unless it is set. */
 const hasPreVote = ({ settings }: EtcdDescription) => settings?.preVote ?? !(settings?.version ?? '').startsWith('3.4')
 
-export function variantsOf(
-  description: EtcdDescription,
-): readonly (ComparisonVariant & { readonly description: EtcdDescription })[] {
+export function variantsOf(description: EtcdDescription): readonly ComparisonVariant<EtcdDescription>[] {
   const { members, sites, clients, settings } = description
   const preVote = hasPreVote(description)
   const initialMembers = members.filter(m => !m.spare)

@@ -1,6 +1,6 @@
 /**
  * Decides what is written around an etcd member's circle: its role or why it is stopped, what happened to its disk, and
- * its latest value. `view` is the state of the simulated cluster at time `at`, in µs.
+ * its latest value.
  */
 import type { EtcdView, MemberView } from '../../../sim/worlds/etcd/view/view.ts'
 import type { IconName } from '../kit/icons.ts'

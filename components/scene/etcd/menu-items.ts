@@ -1,7 +1,4 @@
-/**
- * Context menu items of the etcd drawing. A target is the element that was clicked. An item marked `more` stays hidden
- * until the user expands the menu.
- */
+/** Context menu items of the etcd drawing. */
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
 import type { MenuItem, ActionItem } from '../../stage/renderer.ts'
 import {

@@ -1,7 +1,4 @@
-/**
- * Counts the votes, or the copies of a pending write, shown under the drawing of an etcd cluster. `view` is the
- * cluster's simulated state.
- */
+/** Counts the votes, or the copies of a pending write, shown under the drawing of an etcd cluster. */
 import { majorityOf } from '../../../sim/raft/quorum.ts'
 import type { EtcdView, MemberView } from '../../../sim/worlds/etcd/view/view.ts'
 

@@ -1,8 +1,5 @@
 <script setup lang="ts">
-/**
- * Draws a fleet: several Kubernetes clusters with a management hub, or edge machines with an arbiter. Also shows their
- * users and any lost writes.
- */
+/** Draws a fleet: several Kubernetes clusters with a management hub, or edge machines with an arbiter. */
 import { computed } from 'vue'
 import type { FleetView } from '../../../sim/worlds/fleet/view.ts'
 import { matchesMessageMode } from '../message-filter.ts'

@@ -5,9 +5,7 @@
 import type { FleetDescription } from '../../../sim/worlds/fleet/description.ts'
 import type { ComparisonVariant } from '../../stage/renderer.ts'
 
-export function variantsOf(
-  description: FleetDescription,
-): readonly (ComparisonVariant & { readonly description: FleetDescription })[] {
+export function variantsOf(description: FleetDescription): readonly ComparisonVariant<FleetDescription>[] {
   const { clusters, data, sites } = description
   // An edge setup has machines but no Kubernetes cluster.
   if (clusters.length === 0) return edgeVariants(description)
@@ -56,9 +54,7 @@ const EDGE_VARIANT_TITLES = {
  * One variant per other way for a replica to take over: after a timeout ('probe'), after powering off the primary
  * ('fencing'), or with a third machine's vote ('arbiter'). `data.copies` names the replicas' sites.
  */
-function edgeVariants(
-  description: FleetDescription,
-): readonly (ComparisonVariant & { readonly description: FleetDescription })[] {
+function edgeVariants(description: FleetDescription): readonly ComparisonVariant<FleetDescription>[] {
   const { data, sites } = description
   const machines = sites.filter(s => s.name === data.primary || data.copies.includes(s.name))
   return (['probe', 'fencing', 'arbiter'] as const)

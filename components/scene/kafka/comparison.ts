@@ -1,11 +1,8 @@
-/**
- * Derives alternatives to a Kafka configuration, which the lab page simulates beside the original. Each changes one
- * topic or producer setting.
- */
+/** Derives alternatives to a Kafka configuration, which the lab page simulates beside the original. */
 import type { KafkaDescription, TopicDescription } from '../../../sim/worlds/kafka/description.ts'
 import type { ComparisonVariant } from '../../stage/renderer.ts'
 
-type Variant = ComparisonVariant & { readonly description: KafkaDescription }
+type Variant = ComparisonVariant<KafkaDescription>
 
 export function variantsOf(description: KafkaDescription): readonly Variant[] {
   const { topics, producers, settings } = description

@@ -1,7 +1,6 @@
 /**
- * Computes positions in the Kafka drawing. Each site is drawn as a building with one row per broker. Its controllers go
- * on the roof if they fit, otherwise under the brokers. A site without brokers is narrow, and has its
- * controllers inside. The detailed view adds one row per client.
+ * Computes positions in the Kafka drawing. Its controllers go on the roof if they fit, otherwise under the brokers. A
+ * site without brokers is narrow, and has its controllers inside. The detailed view adds one row per client.
  */
 import type { KafkaView } from '../../../sim/worlds/kafka/view.ts'
 import {

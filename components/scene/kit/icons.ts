@@ -1,4 +1,4 @@
-/** The Phosphor icons (MIT) that drawings use. Only those imported here are bundled. */
+/** The Phosphor icons (MIT) that drawings use. */
 import arrowCounterClockwise from '@phosphor-icons/core/fill/arrow-counter-clockwise-fill.svg?raw'
 import arrowsClockwise from '@phosphor-icons/core/fill/arrows-clockwise-fill.svg?raw'
 import arrowsSplit from '@phosphor-icons/core/fill/arrows-split-fill.svg?raw'

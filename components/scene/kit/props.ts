@@ -1,4 +1,4 @@
-/** The props that every drawing of a simulation (a scene) takes, in addition to `view`, the state to draw. */
+/** The props that every drawing of a simulation takes, in addition to `view`, the state to draw. */
 import type { MessageMode } from '../message-filter.ts'
 
 export interface SceneProps {

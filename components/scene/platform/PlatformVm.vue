@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
  * Draws a VM. A control plane is a circle, with a crown if its etcd member leads and, in the detailed view, a wheel if
- * it runs the active controller manager. An application VM is a card with a shop icon.
+ * it runs the active controller manager.
  */
 import { computed } from 'vue'
 import type { MemberView, VmView } from '../../../sim/worlds/platform/view.ts'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
  * A timeline centred on the failure: RPO reaches back to the last copy, RTO forward to the recovery. The scale is the
- * same for all spans of up to eight hours, so that slides can be compared. Times are simulated µs.
+ * same for all spans of up to eight hours, so that slides can be compared.
  */
 import { computed } from 'vue'
 import { clockText } from '../../../composables/times.ts'

@@ -5,7 +5,7 @@
 import type { Disk, PlatformDescription, WorkloadDescription } from '../../../sim/worlds/platform/description.ts'
 import type { ComparisonVariant } from '../../stage/renderer.ts'
 
-type Variant = ComparisonVariant & { readonly description: PlatformDescription }
+type Variant = ComparisonVariant<PlatformDescription>
 
 const DISK_TITLES = { site: 'Disque du site', replicated: 'Disque répliqué', stretched: 'Stockage étiré' } as const
 const SPREAD_TITLES = {

@@ -1,7 +1,4 @@
-/**
- * Decides what the platform scene draws on each site. The platform is the simulated Kubernetes cluster with its VMs and
- * hypervisors.
- */
+/** Decides what the platform scene draws on each site. */
 import type { PlatformView, VmView } from '../../../sim/worlds/platform/view.ts'
 
 /** Pods are drawn directly on their site, in one row per workload, or inside their nodes. */

@@ -1,7 +1,4 @@
-/**
- * Describes the platform scene for screen readers. The platform is the simulated Kubernetes cluster with its VMs and
- * hypervisors.
- */
+/** Describes the platform scene for screen readers. */
 import { siteLabel } from '../../../composables/site-names.ts'
 import type { PlatformView, VmView } from '../../../sim/worlds/platform/view.ts'
 import type { SceneText } from '../../stage/renderer.ts'

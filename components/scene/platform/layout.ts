@@ -1,7 +1,4 @@
-/**
- * Computes a box for each VM, node, pod and storage item in the drawing of the Kubernetes cluster. Components fit their
- * shapes and labels in it.
- */
+/** Computes a box for each VM, node, pod and storage item in the drawing of the Kubernetes cluster. */
 import type { PlatformView, PodView } from '../../../sim/worlds/platform/view.ts'
 import { boxAround, centreOf, grid, inset, interiorOf, sceneLayout } from '../kit/layout.ts'
 import type { Box, SceneLayout } from '../kit/layout.ts'

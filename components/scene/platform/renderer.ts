@@ -1,7 +1,4 @@
-/**
- * Connects the platform scene, panels, menus and descriptions to the simulation player. The platform is the simulated
- * Kubernetes cluster with its VMs and hypervisors. `panels` go beside the drawing, and `strips` below it.
- */
+/** Connects the platform scene, panels, menus and descriptions to the simulation player. */
 import { defineAsyncComponent } from 'vue'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import type { Renderer } from '../../stage/renderer.ts'

@@ -1,6 +1,5 @@
 /**
- * Context menu items for sites, machines and links, shared by all worlds. They map to the actions of `sim/topology`. An
- * item marked `more` stays hidden until the user expands the menu.
+ * Context menu items for sites, machines and links, shared by all worlds. They map to the actions of `sim/topology`.
  */
 import { siteLabel } from '../../../composables/site-names.ts'
 import type { LinkView } from '../../../sim/topology/view.ts'

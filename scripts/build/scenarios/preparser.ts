@@ -1,7 +1,6 @@
 /**
  * Slidev preparser that fills in the assumed durations, and embeds a slide's own scenario (a file, an adjustment or
  * other captions) in its frontmatter as plain data, so that the browser needs no parser and no request.
- * `composables/run/slide-scenarios.ts` reads it.
  */
 import { readFileSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'

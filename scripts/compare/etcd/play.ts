@@ -1,7 +1,4 @@
-/**
- * Plays a console session (a list of etcdctl commands and faults) on a real or a simulated cluster, through one
- * interface.
- */
+/** Plays a console session on a real or a simulated cluster, through one interface. */
 import { OutputNormalizer } from './normalize.ts'
 import type { Exchange } from './transcript.ts'
 

@@ -1,4 +1,4 @@
-/** Runs a session on real etcd processes, on loopback and in a temporary folder. `stop` ends every process started. */
+/** Runs a session on real etcd processes, on loopback and in a temporary folder. */
 import { spawn } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { existsSync, mkdtempSync, openSync, readFileSync, rmSync, closeSync } from 'node:fs'

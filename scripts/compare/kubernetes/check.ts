@@ -1,7 +1,4 @@
-/**
- * `npm run check:kubernetes`: compares the simulator with a real control plane. A plan is a test case: a cluster and
- * timed faults. See docs/check-kubernetes.md.
- */
+/** `npm run check:kubernetes`: compares the simulator with a real control plane. See docs/check-kubernetes.md. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import process from 'node:process'

@@ -1,7 +1,6 @@
 /**
- * Compares the results of one test case (a plan) on real Kubernetes and on the simulator. Pod statuses must be equal,
- * and the same changes must occur at nearly the same times. A `Change` is [seconds, kind, subject, node]; negative
- * times belong to the cluster's setup.
+ * Compares the results of one test case on real Kubernetes and on the simulator. Pod statuses must be equal, and the
+ * same changes must occur at nearly the same times.
  */
 import { settingsOf } from '../../../sim/worlds/platform/description.ts'
 import { kindOf, subjectOf, timeOf } from './observation.ts'

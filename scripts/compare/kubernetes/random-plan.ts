@@ -1,6 +1,6 @@
 /**
- * Generates a test case (a plan) from a seed: a random cluster in which site A or one of its hosts is lost, then an
- * operator intervenes or the machines return.
+ * Generates a test case from a seed: a random cluster in which site A or one of its hosts is lost, then an operator
+ * intervenes or the machines return.
  */
 import { randomInt, createRandom, happens, streamOf } from '../../../sim/kernel/random.ts'
 import type { Stream } from '../../../sim/kernel/random.ts'

@@ -1,7 +1,6 @@
 /**
  * Checks that a recording of real Kubernetes is one of the outcomes that the simulator allows. The simulator is given
- * only the results of Kubernetes' races and arbitrary choices, which docs/check-kubernetes.md lists. A `Change` is
- * [seconds, kind, subject, node]; negative times belong to the cluster's setup.
+ * only the results of Kubernetes' races and arbitrary choices, which docs/check-kubernetes.md lists.
  */
 import { createRandom, nextUint32, streamOf } from '../../../sim/kernel/random.ts'
 import type { VmDescription, WorkloadDescription } from '../../../sim/worlds/platform/description.ts'

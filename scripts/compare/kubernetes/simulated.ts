@@ -1,7 +1,4 @@
-/**
- * Plays a test case (a plan) on the simulator and records its changes, for comparison with real Kubernetes. A `Change`
- * is [seconds, kind, subject, node]. The view is the simulated cluster's state at one time; the simulator counts in ms.
- */
+/** Plays a test case on the simulator and records its changes, for comparison with real Kubernetes. */
 import { openRun } from '../../../sim/index.ts'
 import type { Event } from '../../../sim/index.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'

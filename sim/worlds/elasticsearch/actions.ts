@@ -1,4 +1,4 @@
-/** User actions: fail and repair nodes, sites and links, and send client requests. Invalid ones are refused. */
+/** User actions: fail and repair nodes, sites and links, and send client requests. */
 import { applyTopologyAction } from '../../topology/actions.ts'
 import type { Topology, TopologyAction } from '../../topology/actions.ts'
 import { isCut } from '../../kernel/network.ts'

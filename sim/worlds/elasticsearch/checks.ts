@@ -1,4 +1,4 @@
-/** Starts the periodic checks between the master and its followers. `fault-detection.ts` handles their outcomes. */
+/** Starts the periodic checks between the master and its followers. */
 import { schedule } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { ScheduledKind, Mode } from './state.ts'

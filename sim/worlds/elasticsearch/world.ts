@@ -1,7 +1,6 @@
 /**
  * Entry point of the simulated Elasticsearch cluster: master election, cluster state publication, shard allocation and
- * client requests. Implements `World`, the interface of every simulated system, and dispatches timers and messages to
- * their handlers.
+ * client requests.
  */
 import { NOBODY } from '../../kernel/queue.ts'
 import type { Scheduled } from '../../kernel/queue.ts'
@@ -101,7 +100,6 @@ export const elasticsearch: World<ElasticDescription, ElasticState, ElasticActio
 }
 export default elasticsearch
 
-/** Names for the numeric values of an event field of this kind; null for plain numbers. */
 function valueNamesOf(state: ElasticState, kind: string): readonly string[] | null {
   if (kind === 'node') return ['nobody', ...state.nodes.map(n => n.name), ...state.clients.map(c => c.description.name)]
   if (kind === 'client') return state.clients.map(c => c.description.name)

@@ -1,7 +1,4 @@
-/**
- * What a user or a script can do to the simulated etcd cluster: faults, repairs, requests and console commands. `act`
- * returns null on success, or a `Refusal` with the reason, in which case nothing changes.
- */
+/** What a user or a script can do to the simulated etcd cluster: faults, repairs, requests and console commands. */
 import { applyTopologyAction } from '../../topology/actions.ts'
 import type { Topology, TopologyAction } from '../../topology/actions.ts'
 import { isCut } from '../../kernel/network.ts'

@@ -1,7 +1,6 @@
 /**
  * Validates the actions that a user or a scenario applies to the simulated etcd cluster (faults, client requests,
- * etcdctl lines): fields and bounds. The French strings complete error messages, after the field's name. Checks that
- * depend on the current state are in `actions.ts`.
+ * etcdctl lines): fields and bounds. Checks that depend on the current state are in `actions.ts`.
  */
 import * as v from 'valibot'
 import { topologyActionFields } from '../../topology/actions.ts'

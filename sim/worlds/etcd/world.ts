@@ -1,8 +1,4 @@
-/**
- * Entry point of the etcd simulation. Implements `World`, the interface through which the engine drives a simulated
- * system: builds the members, clients and network, applies user actions (`act`) and dispatches the events that the
- * kernel's virtual clock reaches (`handle`).
- */
+/** Entry point of the etcd simulation. */
 import { createDisk } from '../../kernel/disk.ts'
 import { createNetwork } from '../../kernel/network.ts'
 import { createProcess } from '../../kernel/process.ts'
@@ -89,7 +85,6 @@ export const etcd: World<EtcdDescription, EtcdState, EtcdAction, EtcdView> = {
 }
 export default etcd
 
-/** The names for the numeric values of an event field of this kind; null for plain numbers. */
 function enumNamesOf(state: EtcdState, kind: string): readonly string[] | null {
   if (kind === 'node') return ['nobody', ...state.members.map(m => m.name)]
   if (kind === 'client') return state.clients.map(c => c.description.name)

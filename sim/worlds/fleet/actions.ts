@@ -1,6 +1,6 @@
 /**
  * Faults and operator actions on a simulated fleet (Kubernetes clusters on several sites, their management hub and a
- * replicated database), with their schemas. `act` returns null on success, or a refusal and changes nothing.
+ * replicated database), with their schemas.
  */
 import { createActionSchemas, createActionValidator, text } from '../../kernel/schema.ts'
 import { isCut, setSiteCut } from '../../kernel/network.ts'

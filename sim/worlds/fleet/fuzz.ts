@@ -3,11 +3,12 @@
  * all faults are repaired, and writes must succeed again. Times are in µs.
  */
 import { SECOND } from '../../kernel/time.ts'
-import { randomInt, createRandom, streamOf } from '../../kernel/random.ts'
 import { playChecked } from '../../kernel/fuzz.ts'
 import type { CheckedRunner, FuzzFailure, FuzzCaseOf } from '../../kernel/fuzz.ts'
 import { createEngine, runUntil } from '../../kernel/world.ts'
 import type { Engine } from '../../kernel/world.ts'
+import { createRandomChoices } from '../../kernel/random-choices.ts'
+import type { RandomChoices } from '../../kernel/random-choices.ts'
 import type { FleetAction } from './actions.ts'
 import { FAILOVERS } from './description.ts'
 import type { FleetDescription } from './description.ts'
@@ -23,9 +24,8 @@ const SITES = ['A', 'B', 'C', 'M']
 
 export function generateFuzzCase(seed: number, until: number): FuzzCase {
   // The stream's name is part of the seed: another name would generate other cases.
-  const random = streamOf(createRandom(seed), 'storm')
-  const randomBelow = (n: number) => randomInt(random, n)
-  const pick = <T>(items: readonly T[]): T => items[randomBelow(items.length)]
+  const random = createRandomChoices(seed, 'storm')
+  const { below: randomBelow, pick } = random
   const failover = pick(FAILOVERS)
   const mode =
     failover === 'person' || failover === 'probe'
@@ -69,15 +69,11 @@ export function generateFuzzCase(seed: number, until: number): FuzzCase {
   }
   const actions: { at: number; action: FleetAction }[] = []
   for (let at = SECOND; at < until; at += 100_000 + randomBelow(2_000_000))
-    actions.push({ at, action: randomAction(description, randomBelow, pick) })
+    actions.push({ at, action: randomAction(description, random) })
   return { description, actions, until }
 }
 
-function randomAction(
-  { clusters }: FleetDescription,
-  randomBelow: (n: number) => number,
-  pick: <T>(items: readonly T[]) => T,
-): FleetAction {
+function randomAction({ clusters }: FleetDescription, { below: randomBelow, pick }: RandomChoices): FleetAction {
   const site = pick(SITES)
   // Half of the link faults separate the two data sites, where split brain can occur.
   const [from, to] = randomBelow(2) === 0 ? ['A', 'B'] : [site, pick(SITES)]

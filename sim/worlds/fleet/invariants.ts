@@ -1,7 +1,6 @@
 /**
  * Safety invariants of the multi-cluster (fleet) simulation: quorum, database failover and hub policies, compared with
- * the independent model in `oracle.ts`. `start` creates a check that runs after every event and returns a violation
- * message in French, or null. An epoch is the tenure of one database primary.
+ * the independent model in `oracle.ts`.
  */
 import type { Invariant } from '../../kernel/world.ts'
 import { REQUEST_TIMEOUT } from './description.ts'

@@ -1,6 +1,6 @@
 /**
  * State of the fleet world (clusters on several sites, their users and one replicated database), as plain data. Sites,
- * clusters and user groups are indexed in description order. An epoch is the tenure of one database primary.
+ * clusters and user groups are indexed in description order.
  */
 import type { Network } from '../../kernel/network.ts'
 import type { Micros } from '../../kernel/time.ts'

@@ -1,7 +1,4 @@
-/**
- * Carries messages between the simulated sites and user groups. A message is lost if its link is cut or its destination
- * is down.
- */
+/** Carries messages between the simulated sites and user groups. */
 import { isLostInTransit, transmit } from '../../kernel/network.ts'
 import { NOBODY } from '../../kernel/queue.ts'
 import { record } from '../../kernel/trace.ts'

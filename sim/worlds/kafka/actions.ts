@@ -1,4 +1,4 @@
-/** User actions on Kafka clusters. A refused action returns a reason and leaves the state unchanged. */
+/** User actions on Kafka clusters. */
 import { applyTopologyAction } from '../../topology/actions.ts'
 import type { Topology, TopologyAction } from '../../topology/actions.ts'
 import { ProcessStatus } from '../../kernel/process.ts'

@@ -1,7 +1,7 @@
 /**
  * Kafka's active controller (QuorumController). It registers brokers, fences those whose session has expired (9 s
  * without a heartbeat), validates ISR changes and elects leaders. Every decision is a record in the metadata log;
- * `draft` is the metadata including uncommitted records. An incarnation numbers the starts of a broker's process.
+ * `draft` is the metadata including uncommitted records.
  */
 import type { Kernel } from '../../kernel/world.ts'
 import { record } from '../../kernel/trace.ts'

@@ -1,4 +1,4 @@
-/** Numeric codes used in Kafka events, and their readable names. The simulator's event log stores only integers. */
+/** Numeric codes used in Kafka events, and their readable names. */
 import type { Rpc } from './state.ts'
 
 const RPC_KINDS = [

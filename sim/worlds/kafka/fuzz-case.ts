@@ -1,7 +1,6 @@
 /**
  * Generates a fuzz case from a seed: a Kafka cluster with crashes, pauses, link cuts, saturated links, site losses,
- * configuration changes and forced elections. An action that is invalid when its time comes is refused. Times and
- * latencies are in µs.
+ * configuration changes and forced elections. Times and latencies are in µs.
  */
 import { randomInt, createRandom, happens, streamOf } from '../../kernel/random.ts'
 import type { Stream } from '../../kernel/random.ts'

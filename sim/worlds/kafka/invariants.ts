@@ -1,7 +1,6 @@
 /**
  * Safety invariants of the Kafka simulation, checked after every event. They are Kafka's documented guarantees
- * (design.html, KIP-101, KIP-497, KIP-966), verified on the logs rather than on the protocol steps. The trace is the
- * simulator's log of events.
+ * (design.html, KIP-101, KIP-497, KIP-966), verified on the logs rather than on the protocol steps.
  */
 import { readFields } from '../../kernel/event-table.ts'
 import { ProcessStatus } from '../../kernel/process.ts'

@@ -1,6 +1,5 @@
 /**
  * Validates the fields and bounds of the actions that can be applied to a simulated Kafka cluster (crash, produce…).
- * Whether an action is possible in the current state is checked later, when it is applied.
  */
 import * as v from 'valibot'
 import { topologyActionFields } from '../../topology/actions.ts'

@@ -1,4 +1,4 @@
-/** Immutable properties, which state snapshots share instead of copying. `name[]` means the items of `name`. */
+/** Immutable properties, which state snapshots share instead of copying. */
 export const SHARED: readonly string[] = [
   // In scheduled events.
   'body',

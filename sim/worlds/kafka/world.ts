@@ -1,7 +1,4 @@
-/**
- * Entry point of the Kafka world: controllers, brokers, producers, consumers and mirrors of one or more clusters.
- * Dispatches timers and RPCs to their handlers.
- */
+/** Entry point of the Kafka world: controllers, brokers, producers, consumers and mirrors of one or more clusters. */
 import type { Scheduled } from '../../kernel/queue.ts'
 import { ProcessStatus } from '../../kernel/process.ts'
 import type { Kernel, World } from '../../kernel/world.ts'
@@ -69,7 +66,6 @@ export const kafka: World<KafkaDescription, KafkaState, KafkaAction, KafkaView> 
 }
 export default kafka
 
-/** Readable names for the integers in event fields of this kind, indexed by value; null for plain numbers. */
 function fieldValueNames(state: KafkaState, kind: string): readonly string[] | null {
   if (kind === 'endpoint') return state.network.endpoints.map(e => e.name)
   if (kind === 'site') return state.network.sites

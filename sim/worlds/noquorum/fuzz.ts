@@ -2,11 +2,11 @@
  * Generates and runs fuzz cases with partitions, writes and reads. After all links are restored, the store must
  * converge on one primary and one value per key. Lost writes are expected, since this simulated store has no quorum.
  */
-import { randomInt, createRandom, streamOf } from '../../kernel/random.ts'
 import { playChecked } from '../../kernel/fuzz.ts'
 import type { CheckedRunner, FuzzFailure, FuzzCaseOf } from '../../kernel/fuzz.ts'
 import { createEngine } from '../../kernel/world.ts'
 import type { Engine } from '../../kernel/world.ts'
+import { createRandomChoices } from '../../kernel/random-choices.ts'
 import type { Action, Description } from './description.ts'
 import type { State } from './state.ts'
 import { noquorum } from './world.ts'
@@ -18,10 +18,9 @@ const RECOVERY_TIMEOUT = 5_000_000
 
 export function generateFuzzCase(seed: number, duration: number): FuzzCase {
   // The stream's name is part of the seed: another name would generate other cases.
-  const random = streamOf(createRandom(seed), 'storm')
-  const pick = <T>(items: readonly T[]): T => items[randomInt(random, items.length)]
-  const sites = ['A', 'B', 'C'].slice(0, 2 + randomInt(random, 2))
-  const members = Array.from({ length: 2 + randomInt(random, 4) }, (_, i) => ({
+  const { below: randomBelow, pick } = createRandomChoices(seed, 'storm')
+  const sites = ['A', 'B', 'C'].slice(0, 2 + randomBelow(2))
+  const members = Array.from({ length: 2 + randomBelow(4) }, (_, i) => ({
     name: `m${i + 1}`,
     site: sites[i % sites.length],
   }))
@@ -42,7 +41,7 @@ export function generateFuzzCase(seed: number, duration: number): FuzzCase {
     ])
   }
   const actions: { at: number; action: Action }[] = []
-  for (let at = randomInt(random, 500_000); at < duration; at += 20_000 + randomInt(random, 1_500_000))
+  for (let at = randomBelow(500_000); at < duration; at += 20_000 + randomBelow(1_500_000))
     actions.push({ at, action: randomAction() })
   return { description: { sites: sites.map(name => ({ name })), members, clients }, actions, until: duration }
 }

@@ -1,7 +1,6 @@
 /**
  * The simulated store without quorum guarantees only that each member stores the latest write it has received for each
- * key. The other two invariants are etcd's guarantees; tests use them to show that this store violates them. `start`
- * creates a check that runs after every event and describes a violation, or returns null.
+ * key. The other two invariants are etcd's guarantees; tests use them to show that this store violates them.
  */
 import type { Invariant } from '../../kernel/world.ts'
 import { isNewer } from './member.ts'

@@ -1,6 +1,6 @@
 /**
  * Entry point of the no-quorum world, a replicated store that demonstrates split brain. It is a separate world so that
- * `sim/raft` needs no unsafe mode. `invariants.ts` lists the guarantees it violates.
+ * `sim/raft` needs no unsafe mode.
  */
 import { cutSites } from '../../topology/actions.ts'
 import { createNetwork, isCut, isLostInTransit, transmit } from '../../kernel/network.ts'
@@ -46,7 +46,6 @@ export const noquorum: World<Description, State, Action, View> = {
 }
 export default noquorum
 
-/** Readable names for the integers in event fields of this kind, indexed by value; null for plain numbers. */
 function fieldValueNames(state: State, kind: string): readonly string[] | null {
   if (kind === 'node') return ['nobody', ...state.members.map(m => m.name)]
   if (kind === 'client') return state.clients.map(c => c.name)

@@ -1,7 +1,7 @@
 /**
- * Plugs the etcd simulation, with its default settings, into the Kubernetes one (the platform). As with kubeadm, each
- * API server talks only to the member on its own VM, so `memberIndex` identifies a control plane, its etcd member
- * and its etcd client. Every API write is one put, whatever object it changes.
+ * Plugs the etcd simulation, with its default settings, into the Kubernetes one. As with kubeadm, each API server talks
+ * only to the member on its own VM, so `memberIndex` identifies a control plane, its etcd member and its etcd client.
+ * Every API write is one put, whatever object it changes.
  */
 import { startClient, stopClient } from '../etcd/clients/client-process.ts'
 import { sendRequest } from '../etcd/clients/client.ts'

@@ -1,4 +1,4 @@
-/** The actions that can be applied to a platform. A refused action changes nothing. */
+/** The actions that can be applied to a platform. */
 import { refuse } from '../../kernel/refusals.ts'
 import { record } from '../../kernel/trace.ts'
 import type { Kernel, Refusal } from '../../kernel/world.ts'

@@ -1,4 +1,4 @@
-/** Numeric codes used in VM and Kubernetes events, whose fields are integers. `ENUM_NAMES` names them, by code. */
+/** Numeric codes used in VM and Kubernetes events, whose fields are integers. */
 import { PENDING_REASON_NAMES } from './kubernetes/api-objects.ts'
 
 export const ENUM_NAMES: Readonly<Record<string, readonly string[]>> = {

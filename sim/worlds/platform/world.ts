@@ -68,7 +68,6 @@ export const platform: World<PlatformDescription, PlatformState, PlatformAction,
 }
 export default platform
 
-/** Readable names for the integers in event fields of this kind, indexed by value; null for plain numbers. */
 function fieldValueNames(state: PlatformState, kind: string): readonly string[] | null {
   switch (kind) {
     case 'site':

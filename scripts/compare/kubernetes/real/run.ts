@@ -1,6 +1,4 @@
-/**
- * Plays a test case (a plan: a cluster and timed faults) on a real Kubernetes control plane and records its changes.
- */
+/** Plays a test case on a real Kubernetes control plane and records its changes. */
 import type { PlatformAction } from '../../../../sim/worlds/platform/actions.ts'
 import { DEFAULT_STARTUP_DURATION, settingsOf } from '../../../../sim/worlds/platform/description.ts'
 import { summarizePods } from '../observation.ts'

@@ -1,4 +1,4 @@
-/** A scratch folder, a block of loopback ports and the processes that use them. `close` releases all three. */
+/** A scratch folder, a block of loopback ports and the processes that use them. */
 import { spawn } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs'

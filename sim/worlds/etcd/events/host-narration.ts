@@ -1,6 +1,6 @@
 /**
- * French event log sentences for etcd's message, request, membership and startup events (defined in `host.ts`). Event
- * fields are numbers, which `names` resolves. A null sentence leaves the event out of the log.
+ * French event log sentences for etcd's message, request, membership and startup events (defined in `host.ts`). A null
+ * sentence leaves the event out of the log.
  */
 import { plural } from '../../../kernel/plural.ts'
 import { ConfChangeType, MsgType } from '../../../raft/index.ts'

@@ -1,4 +1,4 @@
-/** Copies the events that a Raft node has buffered (its "notes") into the simulation's event log (the trace). */
+/** Copies the events that a Raft node has buffered into the simulation's event log. */
 import { record } from '../../../kernel/trace.ts'
 import type { Kernel } from '../../../kernel/world.ts'
 import { Note, NOTE_WORDS, Reason } from '../../../raft/index.ts'

@@ -42,35 +42,7 @@ function serialize(value: Json): string {
 const decimalIdJson = (hex: string): RawJson => ({ raw: hexToDecimal(hex) })
 const keepEmpty = (value: number | boolean | string): RawJson => ({ raw: JSON.stringify(value) })
 
-const BASE64_ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
-
-function encodeUtf8(text: string): number[] {
-  const bytes: number[] = []
-  for (const char of text) {
-    const code = char.codePointAt(0) as number
-    if (code < 0x80) bytes.push(code)
-    else if (code < 0x800) bytes.push(0xc0 | (code >> 6), 0x80 | (code & 63))
-    else if (code < 0x10000) bytes.push(0xe0 | (code >> 12), 0x80 | ((code >> 6) & 63), 0x80 | (code & 63))
-    else bytes.push(0xf0 | (code >> 18), 0x80 | ((code >> 12) & 63), 0x80 | ((code >> 6) & 63), 0x80 | (code & 63))
-  }
-  return bytes
-}
-
-export function base64(text: string): string {
-  const bytes = encodeUtf8(text)
-  let encoded = ''
-  for (let i = 0; i < bytes.length; i += 3) {
-    const [firstByte, secondByte = 0, thirdByte = 0] = bytes.slice(i, i + 3)
-    const bits = (firstByte << 16) | (secondByte << 8) | thirdByte
-    const remainingBytes = bytes.length - i
-    encoded +=
-      BASE64_ALPHABET[bits >> 18] +
-      BASE64_ALPHABET[(bits >> 12) & 63] +
-      (remainingBytes > 1 ? BASE64_ALPHABET[(bits >> 6) & 63] : '=') +
-      (remainingBytes > 2 ? BASE64_ALPHABET[bits & 63] : '=')
-  }
-  return encoded
-}
+export const base64 = (text: string) => btoa(String.fromCharCode(...new TextEncoder().encode(text)))
 
 /** Pass revision 0 for responses that do not involve the store. */
 function headerJson(header: Header, revision = header.revision): Record<string, Json> {

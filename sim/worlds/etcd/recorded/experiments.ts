@@ -1,7 +1,7 @@
 /**
  * Repeats on the simulator the experiments measured on a real etcd (`recorded-behaviours.ts`), under the same
  * conditions: three members on one machine, etcd 3.4.23, default timings, and links and syncs calibrated so that a put
- * takes 0.9 ms. Each experiment takes a seed. Times are in ms, except in actions (µs).
+ * takes 0.9 ms. Times are in ms, except in actions (µs).
  */
 import { randomInt, streamOf } from '../../../kernel/random.ts'
 import { createEngine, runUntil, stepEngine } from '../../../kernel/world.ts'

@@ -1,7 +1,6 @@
 /**
  * Samples simulated leader failovers, to compare them with those measured on a real etcd under the same conditions:
- * three members on one machine, default timings, and an idle leader killed at a random time. Measures the time to the
- * first campaign and to the next leader.
+ * three members on one machine, default timings, and an idle leader killed at a random time.
  */
 import { readFields } from '../../../kernel/event-table.ts'
 import { randomInt, streamOf } from '../../../kernel/random.ts'

@@ -1,13 +1,12 @@
 /**
  * Fuzz cases focused on elections, for situations that general cases reach once in a thousand seeds: leaders that crash
  * just after partly replicating an entry (Raft paper §5.4.2, figure 8), and voters that restart within one election
- * (§5.2: the vote must be durable). Link cuts, disk speeds and election timers change every round. Deterministic for a
- * seed.
+ * (§5.2: the vote must be durable). Link cuts, disk speeds and election timers change every round.
  */
 import type { EtcdAction } from '../actions.ts'
 import type { EtcdDescription } from '../description.ts'
-import { createRandomChoices } from './random-choices.ts'
-import type { RandomChoices } from './random-choices.ts'
+import { createRandomChoices } from '../../../kernel/random-choices.ts'
+import type { RandomChoices } from '../../../kernel/random-choices.ts'
 import { ALL_KEYS } from './fuzz-load.ts'
 import type { FuzzCase } from './fuzz-case.ts'
 import type { ScheduledAction } from './fuzz-types.ts'

@@ -4,7 +4,7 @@
  * restore) are outside Raft's fault model and are excluded.
  */
 import type { EtcdAction } from '../actions.ts'
-import type { RandomChoices } from './random-choices.ts'
+import type { RandomChoices } from '../../../kernel/random-choices.ts'
 import { MESSAGES } from '../member/message-faults.ts'
 import type { FuzzTargets, ScheduledAction } from './fuzz-types.ts'
 

@@ -3,7 +3,7 @@
  * leases, watches and compactions. Few keys are used, to cause conflicts. Each seed has its own mix.
  */
 import type { Call } from '../clients/calls.ts'
-import type { RandomChoices } from './random-choices.ts'
+import type { RandomChoices } from '../../../kernel/random-choices.ts'
 import type { FuzzTargets, ScheduledAction } from './fuzz-types.ts'
 
 export const ALL_KEYS = { key: 'k', end: '\0' } as const

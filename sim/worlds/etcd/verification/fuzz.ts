@@ -12,7 +12,7 @@ import type { Call } from '../clients/calls.ts'
 import { assertionFailure, toFuzzResult } from '../../../kernel/fuzz.ts'
 import { beginRecovery, checkConvergence, establishedLeader, healMajority, hasNoElectableMember } from './liveness.ts'
 import type { Recovery } from './liveness.ts'
-import { createRandomChoices } from './random-choices.ts'
+import { createRandomChoices } from '../../../kernel/random-choices.ts'
 import {
   createRecorder,
   recordDeliberateStops,

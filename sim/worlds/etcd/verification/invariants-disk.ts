@@ -1,8 +1,8 @@
 /**
  * Durability invariants: the hard state only moves forward (Raft paper, figure 2), and a committed entry stays on every
  * disk that holds it. Each check gets a member that just changed (`observed`) and its Raft identity (`replica`), whose
- * `lineage` records the entries that its cluster has committed. It returns a violation message or null. For wiped and
- * rolled-back disks see `invariant-observer.ts`.
+ * `lineage` records the entries that its cluster has committed. For wiped and rolled-back disks see
+ * `invariant-observer.ts`.
  */
 import { lastIndex, NONE, termAt } from '../../../raft/index.ts'
 import type { RaftNode } from '../../../raft/index.ts'

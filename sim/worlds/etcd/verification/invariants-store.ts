@@ -1,7 +1,7 @@
 /**
  * Invariants of etcd's key-value store: revisions only increase on a data directory, and members that applied the same
  * entries have equal stores (like etcd's HashKV check, corrupt.go). Members are compared within a lineage: the log
- * history that a bootstrap, restore or --force-new-cluster starts. Each check returns a violation message or null.
+ * history that a bootstrap, restore or --force-new-cluster starts.
  */
 import type { Kernel } from '../../../kernel/world.ts'
 import { getAtLogIndex, setAtLogIndex, defineRule, tablesByLineage } from './invariant-rules.ts'

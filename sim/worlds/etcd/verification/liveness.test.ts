@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { Role } from '../../../raft/index.ts'
 import { beginRecovery, checkConvergence, establishedLeader, healMajority, hasNoElectableMember } from './liveness.ts'
-import { createRandomChoices } from './random-choices.ts'
+import { createRandomChoices } from '../../../kernel/random-choices.ts'
 import { createRecorder, recordStep } from './history-record.ts'
 import { Outcome } from '../state.ts'
 import type { Member } from '../state.ts'

@@ -9,7 +9,7 @@ import { EntryType, lastIndex, majorityOf, Role, termAt } from '../../../raft/in
 import type { ConfChange, Entry, NodeId, RaftNode } from '../../../raft/index.ts'
 import { act } from '../actions.ts'
 import type { EtcdAction } from '../actions.ts'
-import type { RandomChoices } from './random-choices.ts'
+import type { RandomChoices } from '../../../kernel/random-choices.ts'
 import type { Recorder } from './history-record.ts'
 import { recover } from '../member/lifecycle.ts'
 import { updateMembership } from '../member/membership.ts'

@@ -1,7 +1,4 @@
-/**
- * The etcd simulation (`world`) with its safety invariants attached, for tests and fuzzing. `combineChecks` lets the
- * invariants share one scan of the members per event.
- */
+/** The etcd simulation (`world`) with its safety invariants attached, for tests and fuzzing. */
 import { etcd as world } from '../world.ts'
 import { combineChecks } from './invariant-rules.ts'
 import { invariants } from './invariants.ts'

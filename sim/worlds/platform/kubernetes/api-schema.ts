@@ -1,4 +1,4 @@
-/** Validates the Kubernetes fields of a simulated cluster's configuration. Their types are in `api-types.ts`. */
+/** Validates the Kubernetes fields of a simulated cluster's configuration. */
 import * as v from 'valibot'
 import { fields, list, rejectArrays, text, integer, optionalBoolean } from '../../../kernel/schema.ts'
 import { QUANTITY_PATTERN } from './quantity.ts'

@@ -1,7 +1,4 @@
-/**
- * Invariants of the API, leader election and the controllers.
- * Each checker runs after every simulated event, and returns a message for a violation or null.
- */
+/** Invariants of the API, leader election and the controllers. */
 import { SECOND } from '../../../kernel/time.ts'
 import type { ApiObjects } from '../kubernetes/api-objects.ts'
 import { OUT_OF_SERVICE_TAINT, UNREACHABLE_TAINT } from '../kubernetes/node-spec.ts'

@@ -3,8 +3,8 @@ import type { PlatformAction } from '../actions.ts'
 import type { Disk, PlatformDescription, VmDescription, WorkloadDescription } from '../description.ts'
 import type { FuzzCaseOf } from '../../../kernel/fuzz.ts'
 import { addSchedulingConstraints } from './fuzz-constraints.ts'
-import { createSampler } from './sampler.ts'
-import type { Sampler } from './sampler.ts'
+import { createRandomChoices } from '../../../kernel/random-choices.ts'
+import type { RandomChoices } from '../../../kernel/random-choices.ts'
 
 export type FuzzCase = FuzzCaseOf<PlatformDescription, PlatformAction>
 export type TimedAction = FuzzCase['actions'][number]
@@ -13,20 +13,20 @@ const SECOND = 1_000_000
 const RECOVERY_WINDOW = 200 * SECOND
 
 export function generateFuzzCase(seed: number, duration = 1_200 * SECOND): FuzzCase {
-  const base = generatePlatform(createSampler(seed, 'platform'), createSampler(seed, 'large').chance(0.01))
-  const constraints = createSampler(seed, 'constraints')
+  const base = generatePlatform(createRandomChoices(seed, 'platform'), createRandomChoices(seed, 'large').chance(0.01))
+  const constraints = createRandomChoices(seed, 'constraints')
   const description = constraints.chance(0.5) ? addSchedulingConstraints(constraints, base) : base
   const actions = [
-    ...generateNodeDeletions(createSampler(seed, 'deletions'), description, duration),
-    ...generateActions(createSampler(seed, 'actions'), description, duration),
-    ...generateMigrationsAndLoad(createSampler(seed, 'moves'), description, duration),
-    ...generateDisasterRecovery(createSampler(seed, 'recovery'), description, duration),
+    ...generateNodeDeletions(createRandomChoices(seed, 'deletions'), description, duration),
+    ...generateActions(createRandomChoices(seed, 'actions'), description, duration),
+    ...generateMigrationsAndLoad(createRandomChoices(seed, 'moves'), description, duration),
+    ...generateDisasterRecovery(createRandomChoices(seed, 'recovery'), description, duration),
   ]
   return { description, actions: actions.sort((a, b) => a.at - b.at), until: duration }
 }
 
 /** @param isLarge more than 50 unlabelled nodes, to reach the secondary eviction rate */
-function generatePlatform(random: Sampler, isLarge: boolean): PlatformDescription {
+function generatePlatform(random: RandomChoices, isLarge: boolean): PlatformDescription {
   const hasThirdSite = random.chance(0.6)
   const sites = hasThirdSite ? ['A', 'B', 'C'] : ['A', 'B']
   const hosts = sites.flatMap(site =>
@@ -97,7 +97,7 @@ function generatePlatform(random: Sampler, isLarge: boolean): PlatformDescriptio
   }
 }
 
-function generateWorkloads(random: Sampler, nodes: readonly string[]): readonly WorkloadDescription[] {
+function generateWorkloads(random: RandomChoices, nodes: readonly string[]): readonly WorkloadDescription[] {
   const randomVolume = () => random.pick(['none', 'zone', 'shared', 'single'] as const)
   const spread = random.pick([undefined, 'hard', 'honor', 'soft'] as const)
   return [
@@ -111,7 +111,7 @@ function generateWorkloads(random: Sampler, nodes: readonly string[]): readonly 
 
 /** Each seed uses only a subset of the action kinds (swarm testing). */
 function generateActions(
-  random: Sampler,
+  random: RandomChoices,
   { sites, hosts, vms }: PlatformDescription,
   until: number,
 ): readonly TimedAction[] {
@@ -147,7 +147,7 @@ function generateActions(
 }
 
 function generateMigrationsAndLoad(
-  random: Sampler,
+  random: RandomChoices,
   { hosts, vms }: PlatformDescription,
   until: number,
 ): readonly TimedAction[] {
@@ -164,7 +164,7 @@ function generateMigrationsAndLoad(
 
 /** Sometimes loses a site, then starts VMs from their replicas, backups or snapshots. */
 function generateDisasterRecovery(
-  random: Sampler,
+  random: RandomChoices,
   { vms }: PlatformDescription,
   until: number,
 ): readonly TimedAction[] {
@@ -189,7 +189,11 @@ function generateDisasterRecovery(
   ]
 }
 
-function generateNodeDeletions(random: Sampler, { vms }: PlatformDescription, until: number): readonly TimedAction[] {
+function generateNodeDeletions(
+  random: RandomChoices,
+  { vms }: PlatformDescription,
+  until: number,
+): readonly TimedAction[] {
   const nodes = vms.filter(vm => vm.role !== 'app')
   return Array.from({ length: random.pick([0, 0, 0, 1, 3]) }, () => ({
     at: random.between(1, until - 1),

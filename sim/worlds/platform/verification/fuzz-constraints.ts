@@ -3,7 +3,7 @@ import { SECOND } from '../../../kernel/time.ts'
 import type { PlatformDescription, VmDescription, WorkloadDescription } from '../description.ts'
 import type { NodeSelector, Toleration, TopologySpreadConstraint } from '../kubernetes/api-types.ts'
 import { HOSTNAME_LABEL, UNREACHABLE_TAINT, ZONE_LABEL } from '../kubernetes/node-spec.ts'
-import type { Sampler } from './sampler.ts'
+import type { RandomChoices } from '../../../kernel/random-choices.ts'
 
 const WORKLOAD_NAMES = ['w1', 'w2', 'w3', 'w4']
 
@@ -16,7 +16,7 @@ const TOLERATIONS: readonly Toleration[] = [
   { key: UNREACHABLE_TAINT.key, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 30 },
 ]
 
-export function addSchedulingConstraints(random: Sampler, description: PlatformDescription): PlatformDescription {
+export function addSchedulingConstraints(random: RandomChoices, description: PlatformDescription): PlatformDescription {
   const shortTimings = {
     nodeMonitorGracePeriod: 25 * SECOND,
     nodeEvictionRate: 0.5,
@@ -30,7 +30,7 @@ export function addSchedulingConstraints(random: Sampler, description: PlatformD
   }
 }
 
-function constrainNode({ chance, pick }: Sampler, vm: VmDescription): VmDescription {
+function constrainNode({ chance, pick }: RandomChoices, vm: VmDescription): VmDescription {
   return {
     ...vm,
     allocatable: { cpu: pick(['1', '4']), memory: pick(['2Gi', '8Gi']), pods: pick(['5', '110']) },
@@ -42,7 +42,7 @@ function constrainNode({ chance, pick }: Sampler, vm: VmDescription): VmDescript
   }
 }
 
-function generateWorkload({ between, chance, pick }: Sampler, name: string): WorkloadDescription {
+function generateWorkload({ between, chance, pick }: RandomChoices, name: string): WorkloadDescription {
   const randomTerm = () => ({
     topologyKey: pick([ZONE_LABEL, HOSTNAME_LABEL, 'rack']),
     labelSelector: { matchLabels: { app: chance(0.6) ? name : pick(['web', ...WORKLOAD_NAMES]) } },

@@ -1,7 +1,4 @@
-/**
- * Invariants of VMs and of the traffic they serve.
- * Each checker runs after every simulated event, and returns a message for a violation or null.
- */
+/** Invariants of VMs and of the traffic they serve. */
 import { VmPhase } from '../state.ts'
 import { defineInvariant } from './invariant-helpers.ts'
 

@@ -1,7 +1,4 @@
-/**
- * Invariants of disks, their copies, and volumes.
- * Each checker runs after every simulated event, and returns a message for a violation or null.
- */
+/** Invariants of disks, their copies, and volumes. */
 import { SECOND } from '../../../kernel/time.ts'
 import { findPod } from '../kubernetes/api-objects.ts'
 import type { Pod } from '../kubernetes/api-objects.ts'
