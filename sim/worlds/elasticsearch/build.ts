@@ -104,6 +104,7 @@ function createNode(
     isReconcileScheduled: false,
     replications: [],
     nextReplicationId: 1,
+    unreachablePeers: [],
     pendingRequests: [],
   }
 }

@@ -7,7 +7,7 @@
  * Sources: Elasticsearch reference, “Reading and writing documents” and `cluster.no_master_block`; Java class
  * TransportReplicationAction.
  */
-import { CUT, LOST, transmit } from '../../kernel/network.ts'
+import { CUT, LOST, settingsOf, transmit } from '../../kernel/network.ts'
 import { ANY_INCARNATION, enqueue, NOBODY as NO_OWNER } from '../../kernel/queue.ts'
 import { schedule } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
@@ -15,7 +15,7 @@ import { WRITE_TIMEOUT } from './description.ts'
 import { EventCode, recordEvent } from './events.ts'
 import { isWriteBlocked, localCopyOf, shardByKey } from './shards.ts'
 import { CopyStatus, ScheduledKind, isRelocationTarget, NO_NODE, Outcome, toShardKey } from './state.ts'
-import type { Client, PendingRequest, ElasticState, NodeState, Request } from './state.ts'
+import type { Client, Copy, PendingRequest, ElasticState, NodeState, Request } from './state.ts'
 import { isUp, send } from './transport.ts'
 import type { Message } from './transport.ts'
 import { EndReason, Msg } from './enums.ts'
@@ -124,7 +124,7 @@ export function handleConnectionLost(state: ElasticState, kernel: Kernel, client
 }
 
 export function handleRequest(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
-  const pending: PendingRequest = { requestId: message.requestId, sentTo: NO_NODE, triedNodes: [] }
+  const pending: PendingRequest = { requestId: message.requestId, sentTo: NO_NODE, triedNodes: [], docCounts: [] }
   node.pendingRequests = [...node.pendingRequests, pending]
   schedule(
     kernel,
@@ -188,23 +188,60 @@ export function handlePeerLost(state: ElasticState, kernel: Kernel, node: NodeSt
   }
 }
 
-/** Tries the local copy, then one on the same site, then any other. Only shard 0 of the index is read. */
+/** Reads the shards in turn, where Elasticsearch reads them together. The result is partial if some have no copy. */
 function routeRead(state: ElasticState, kernel: Kernel, node: NodeState, pending: PendingRequest): void {
   const request = state.requests[pending.requestId]
   if (node.appliedState === null)
     return respond(state, kernel, node, pending, Outcome.Failed, EndReason.NotRecovered, 0)
-  const shardKey = toShardKey(request.indexId, 0)
-  const untried =
-    shardByKey(node.appliedState, shardKey)?.copies.filter(c => !pending.triedNodes.includes(c.node)) ?? []
-  const started = untried.filter(c => c.status === CopyStatus.Started)
-  // A relocation may have completed in a state that this node has not applied yet.
-  const copies = started.length > 0 ? started : untried.filter(isRelocationTarget)
-  const copy =
-    copies.find(c => c.node === node.index) ?? copies.find(c => state.nodes[c.node].site === node.site) ?? copies[0]
-  if (!copy) return respond(state, kernel, node, pending, Outcome.Failed, EndReason.NoShard, 0)
+  const { docCounts } = pending
+  if (docCounts.length === state.indices[request.indexId].shards) {
+    const counts = docCounts.filter(count => count !== null)
+    const outcome = counts.length > 0 ? Outcome.Ok : Outcome.Failed
+    const reason = docCounts.includes(null) ? EndReason.NoShard : EndReason.None
+    const total = counts.reduce((sum, count) => sum + count, 0)
+    return respond(state, kernel, node, pending, outcome, reason, total)
+  }
+  const shardKey = toShardKey(request.indexId, docCounts.length)
+  const copy = selectCopy(state, node, pending, shardKey)
+  if (!copy) return readNextShard(state, kernel, node, pending, null)
   pending.sentTo = copy.node
   pending.triedNodes = [...pending.triedNodes, copy.node]
   send(state, kernel, node.index, copy.node, 'Read', { shardKey, requestId: request.id })
+}
+
+function readNextShard(
+  state: ElasticState,
+  kernel: Kernel,
+  node: NodeState,
+  pending: PendingRequest,
+  docCount: number | null,
+): void {
+  pending.docCounts = [...pending.docCounts, docCount]
+  pending.triedNodes = []
+  pending.sentTo = NO_NODE
+  routeRead(state, kernel, node, pending)
+}
+
+/**
+ * Adaptive replica selection, which ignores zones since 8.0. It ranks nodes by requests in progress and response time,
+ * for which the link's latency stands here. Equal copies take turns.
+ */
+function selectCopy(
+  state: ElasticState,
+  node: NodeState,
+  { requestId, triedNodes }: PendingRequest,
+  shardKey: number,
+): Copy | undefined {
+  const untried = shardByKey(node.appliedState, shardKey)?.copies.filter(c => !triedNodes.includes(c.node)) ?? []
+  const started = untried.filter(c => c.status === CopyStatus.Started)
+  // A relocation may have completed in a state that this node has not applied yet.
+  const copies = started.length > 0 ? started : untried.filter(isRelocationTarget)
+  const loadOf = (copy: Copy) => node.pendingRequests.filter(p => p.sentTo === copy.node).length
+  const latencyOf = (copy: Copy) =>
+    copy.node === node.index ? 0 : settingsOf(state.network, node.index, copy.node).latency
+  const compare = (a: Copy, b: Copy) => loadOf(a) - loadOf(b) || latencyOf(a) - latencyOf(b)
+  const best = copies.filter(copy => copies.every(other => compare(copy, other) <= 0))
+  return best[requestId % best.length]
 }
 
 export function handleRead(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
@@ -222,12 +259,14 @@ export function handleReadResponse(state: ElasticState, kernel: Kernel, node: No
   const pending = node.pendingRequests.find(c => c.requestId === message.requestId)
   if (!pending || pending.sentTo !== message.from) return
   if (message.isRefused) return routeRead(state, kernel, node, pending)
-  respond(state, kernel, node, pending, Outcome.Ok, EndReason.None, message.seq)
+  readNextShard(state, kernel, node, pending, message.seq)
 }
 
 export function handleRequestTimeout(state: ElasticState, kernel: Kernel, node: NodeState, id: number): void {
   const pending = node.pendingRequests.find(c => c.requestId === id)
   if (!pending) return
+  if (state.requests[id].kind === 'count')
+    return respond(state, kernel, node, pending, Outcome.Failed, EndReason.Timeout, 0)
   const reason = blockReason(state, node, state.requests[id])
   // A write that was sent to a primary may have been applied even without a response.
   const outcome = pending.triedNodes.length === 0 ? Outcome.Failed : Outcome.Unknown

@@ -84,7 +84,7 @@ export const narrateRequestEnd: Narrator<'client' | 'request' | 'outcome' | 'why
   const requestLabel = names.request(event.request)
   if (event.outcome === Outcome.Ok)
     return requestLabel.startsWith('GET')
-      ? `${names.client(event.client)} lit ${plural(event.docs, 'document', 'documents')}.`
+      ? `${names.client(event.client)} lit ${plural(event.docs, 'document', 'documents')}${event.why === EndReason.NoShard ? ' : résultat partiel, un shard manque' : ''}.`
       : `${names.client(event.client)} reçoit « OK » pour ${requestLabel}.`
   const quotedError = `« ${ERROR_MESSAGES[event.why]} »`
   return `${requestLabel} : ${quotedError}.${event.outcome === Outcome.Unknown ? ` ${names.client(event.client)} ne sait pas si l’écriture a eu lieu.` : ''}`

@@ -70,6 +70,7 @@ export function startCoordinator(state: ElasticState, kernel: Kernel, node: Node
     loggedUnassigned: [],
     isReconcileScheduled: false,
     replications: [],
+    unreachablePeers: [],
     pendingRequests: [],
   } satisfies Partial<NodeState>)
   becomeCandidate(state, kernel, node, ModeReason.NodeStarted)

@@ -27,6 +27,8 @@ import type { Message } from './transport.ts'
 
 /** Retry interval for unanswered messages (standing in for TCP retransmission) and premature recoveries, µs. */
 const RETRY_DELAY = 1_000_000
+/** Linux closes a connection after this long without an acknowledgement (tcp_retries2=15), µs. */
+const TCP_TIMEOUT = 924_600_000
 
 export const localCopyOf = (node: NodeState, shardKey: number) => node.copies.find(c => c.shardKey === shardKey)
 
@@ -232,6 +234,7 @@ function replicate(
     requestId,
     shardKey: localCopy.shardKey,
     coordinator,
+    startedAt: kernel.now,
     unackedAllocationIds,
   }
   node.replications = [...node.replications, replication]
@@ -246,10 +249,14 @@ function sendReplication(
   kernel: Kernel,
   node: NodeState,
   localCopy: LocalCopy,
-  { id, requestId, unackedAllocationIds }: Replication,
+  { id, requestId, startedAt, unackedAllocationIds }: Replication,
 ): void {
   for (const copy of shardByKey(node.appliedState, localCopy.shardKey)?.copies ?? []) {
     if (copy.node === NO_NODE || copy.node === node.index || !unackedAllocationIds.includes(copy.allocationId)) continue
+    if (kernel.now - startedAt >= TCP_TIMEOUT && !node.unreachablePeers.includes(copy.node))
+      node.unreachablePeers = [...node.unreachablePeers, copy.node]
+    if (node.unreachablePeers.includes(copy.node))
+      reportToMaster(state, kernel, node, 'ShardFailed', localCopy.shardKey, copy.allocationId)
     const docIds = requestId === RESYNC ? [...localCopy.docIds] : []
     send(state, kernel, node.index, copy.node, 'Replicate', {
       shardKey: localCopy.shardKey,

@@ -84,6 +84,7 @@ export interface Replication {
   readonly requestId: number
   readonly shardKey: number
   readonly coordinator: number
+  readonly startedAt: number
   unackedAllocationIds: number[]
 }
 
@@ -91,8 +92,10 @@ export interface PendingRequest {
   readonly requestId: number
   /** Node the request was forwarded to, or `NO_NODE` while it waits for a master or a primary. */
   sentTo: number
-  /** Nodes that a read has tried, or the last that a write was sent to. */
+  /** Nodes that a read has tried for its current shard, or the last that a write was sent to. */
   triedNodes: number[]
+  /** A read's result for each shard so far: a number of documents, or null if no copy answered. */
+  docCounts: (number | null)[]
 }
 
 export interface PeerCheck {
@@ -181,6 +184,8 @@ export interface NodeState {
   isReconcileScheduled: boolean
   replications: Replication[]
   nextReplicationId: number
+  /** Nodes on which TCP has given up, until a message comes from them. */
+  unreachablePeers: number[]
   pendingRequests: PendingRequest[]
 }
 

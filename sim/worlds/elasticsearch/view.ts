@@ -20,7 +20,7 @@ import {
 import type { ClusterState, Copy, ElasticState, NodeState, Request } from './state.ts'
 import { isUp } from './transport.ts'
 import type { Message } from './transport.ts'
-import { Msg, ENUM_NAMES } from './enums.ts'
+import { EndReason, Msg, ENUM_NAMES } from './enums.ts'
 import { backoffWindow } from './discovery.ts'
 
 export type { LinkView } from '../../topology/view.ts'
@@ -293,7 +293,7 @@ function requestView(state: ElasticState, request: Request): RequestView {
     sentAt: request.sentAt,
     answeredAt: request.answeredAt,
     outcome: OUTCOMES[request.outcome],
-    error: ERROR_MESSAGES[request.endReason],
+    error: ERROR_MESSAGES[OUTCOMES[request.outcome] === 'ok' ? EndReason.None : request.endReason],
     docs: request.docCount,
   }
 }

@@ -171,7 +171,9 @@ function receive(state: ElasticState, kernel: Kernel, message: Message): void {
   if (message.to >= state.nodes.length) return deliverToClient(state, kernel, message)
   if (!isUp(kernel, message.to)) return refuseConnection(state, kernel, message)
   state.deliveredMessageCount++
-  handleMessage(state, kernel, state.nodes[message.to], message)
+  const node = state.nodes[message.to]
+  if (node.unreachablePeers.length > 0) node.unreachablePeers = node.unreachablePeers.filter(p => p !== message.from)
+  handleMessage(state, kernel, node, message)
 }
 
 function deliverToClient(state: ElasticState, kernel: Kernel, message: Message): void {
