@@ -236,3 +236,11 @@ it('every refusal has its own French message', () => {
     if (refusal) expect(explainRefusal(refusal)).not.toContain('Action refusée')
   }
 })
+
+it('a scale-down deletes from the most crowded node first, even if that empties a zone', () => {
+  const spread = { ...web, replicas: 6, spread: 'hard' as const, on: ['n4', 'n1', 'n4', 'n2', 'n4', 'n3'] }
+  const run = startRun(threeSites(3, 1, { workloads: [spread], clients: [{ name: 'admin', site: 'A' }] }))
+  run.at(10, { type: 'kubectl', client: 'admin', verb: 'scale', workload: 'web', replicas: 3 })
+  run.at(90)
+  expect(run.view().pods.map(pod => pod.node)).toEqual(['n1', 'n2', 'n3'])
+})

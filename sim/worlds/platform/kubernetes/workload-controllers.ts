@@ -44,16 +44,20 @@ function syncDeployment(state: PlatformState, kernel: Kernel, workload: number, 
     // Half of the missing pods per pass: like the real controller's batches, n pods take about log2(n) rounds.
     for (let i = 0; i < missingCount / 2; i++) addPod(state, kernel, workload, 0)
   } else if (missingCount < 0) {
-    deletePod(state, kernel, pickPodToDelete(activePods))
+    for (const pod of inDeletionOrder(activePods, activePods).slice(0, -missingCount)) deletePod(state, kernel, pod)
   } else if (outdatedPods.length > 0 && activePods.every(pod => pod.ready || isOutdated(pod))) {
-    deletePod(state, kernel, pickPodToDelete(outdatedPods))
+    deletePod(state, kernel, inDeletionOrder(outdatedPods, activePods)[0])
   }
 }
 
-/** Unscheduled pods first, then unready ones, then the newest. */
-function pickPodToDelete(pods: readonly Pod[]): Pod {
+/**
+ * Unscheduled pods first, then unready ones, then those with the most replicas on their node, then the newest
+ * (ActivePodsWithRanks). Zones play no part, and ranks are computed once, so a scale-down can empty a zone.
+ */
+function inDeletionOrder(pods: readonly Pod[], replicas: readonly Pod[]): Pod[] {
   const rank = (pod: Pod) => (!isBound(pod) ? 0 : pod.ready ? 2 : 1)
-  return pods.toSorted((a, b) => rank(a) - rank(b) || b.id - a.id)[0]
+  const countOnNode = ({ node }: Pod) => replicas.filter(replica => replica.node === node).length
+  return pods.toSorted((a, b) => rank(a) - rank(b) || countOnNode(b) - countOnNode(a) || b.id - a.id)
 }
 
 /** Under OrderedReady, an ordinal is created only when all lower ordinals are ready. */
