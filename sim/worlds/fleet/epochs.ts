@@ -11,7 +11,7 @@ import { Code } from './events.ts'
 import { majorityOf } from './state.ts'
 import type { FleetState, DatabaseNode, EpochOrigin } from './state.ts'
 
-export function countVotes(state: FleetState, kernel: Kernel, primary: DatabaseNode): number {
+function countVotes(state: FleetState, kernel: Kernel, primary: DatabaseNode): number {
   const { silence } = state.description.data
   return state.nodes.filter((n, i) => n === primary || kernel.now - primary.lastContactAt[i] <= silence).length
 }

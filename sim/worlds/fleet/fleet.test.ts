@@ -363,3 +363,15 @@ describe('quorum and validation', () => {
     }
   })
 })
+
+it('shows the last in-sync primary as serving after its replica and then the arbiter are lost', () => {
+  const engine = createEngine(fleet, edgeArbiter, { seed: 1 })
+  const { primary, copies, arbiter } = edgeArbiter.data
+  for (const [i, site] of [copies[0], arbiter!].entries()) {
+    runUntil(engine, (i + 1) * 30_000_000)
+    expect(fleet.act(engine.state, engine.kernel, { type: 'lose-site', site })).toBeNull()
+  }
+  runUntil(engine, 90_000_000)
+  const { holder } = fleet.view(engine.state, engine.kernel).sites.find(({ name }) => name === primary)!
+  expect(holder).toMatchObject({ role: 'primary', silent: false })
+})

@@ -2,7 +2,7 @@
 import { isCut, settingsOf } from '../../kernel/network.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import type { Failover } from './description.ts'
-import { countVotes } from './epochs.ts'
+import { mayServe } from './epochs.ts'
 import { clusterAt, quorumSites, nodeAt, majorityOf, activePrimaries } from './state.ts'
 import type { FleetState, MessageKind, Role } from './state.ts'
 
@@ -171,16 +171,12 @@ function databaseNodeView(state: FleetState, kernel: Kernel, site: number): Data
   const node = nodeAt(state, site)
   if (!node) return null
   const { role, epoch, seq, waitingSince, isSuspended } = node
-  const lacksMajority =
-    role === 'primary' &&
-    state.description.data.failover === 'arbiter' &&
-    countVotes(state, kernel, node) < majorityOf(state.nodes.length)
   return {
     role,
     epoch,
     seq,
     behind: role === 'arbiter' ? 0 : Math.max(0, state.writeAckTimes.length - seq),
-    silent: isSuspended || lacksMajority,
+    silent: isSuspended || (role === 'primary' && !mayServe(state, kernel, node)),
     doubts: role === 'copy' && waitingSince >= 0,
   }
 }

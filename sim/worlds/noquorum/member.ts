@@ -123,15 +123,13 @@ function merge(kernel: Kernel, member: Member, remoteLog: readonly LogEntry[]): 
 
 export function handleRequest(state: State, kernel: Kernel, member: Member, requestId: number): void {
   if (member.isPrimary) return serve(state, kernel, member, requestId)
-  if (
-    member.primaryId === NO_MEMBER ||
-    isCut(state.network, networkAddressOf(member.id), networkAddressOf(member.primaryId))
-  ) {
+  const route = [networkAddressOf(member.id), networkAddressOf(member.primaryId)] as const
+  if (member.primaryId === NO_MEMBER || isCut(state.network, ...route)) {
     member.queuedRequestIds = [...member.queuedRequestIds, requestId]
     return
   }
-  const arrivesAt = transmit(state.network, kernel.now, networkAddressOf(member.id), networkAddressOf(member.primaryId))
-  const body: ClientMessage = { requestId, memberId: member.primaryId, sentAt: kernel.now }
+  const arrivesAt = transmit(state.network, kernel.now, ...route)
+  const body: ClientMessage = { requestId, memberId: member.primaryId, route, sentAt: kernel.now }
   enqueue(kernel.queue, arrivesAt, ScheduledKind.Request, NOBODY, ANY_INCARNATION, body)
 }
 
@@ -151,16 +149,13 @@ function serve(state: State, kernel: Kernel, member: Member, id: number): void {
     broadcast(state, kernel, member, { kind: 'write', epoch: member.epoch, entry })
   }
   state.requests[id] = { ...state.requests[id], memberId: member.id, foundValue: member.store.get(key)?.value ?? null }
-  const arrivesAt = transmit(
-    state.network,
-    kernel.now,
-    networkAddressOf(member.id),
-    state.clients[clientIndex].networkAddress,
-  )
+  const route = [networkAddressOf(member.id), state.clients[clientIndex].networkAddress] as const
+  const arrivesAt = transmit(state.network, kernel.now, ...route)
   if (arrivesAt < 0) return
   enqueue(kernel.queue, arrivesAt, ScheduledKind.Answer, NOBODY, ANY_INCARNATION, {
     requestId: id,
     memberId: member.id,
+    route,
     sentAt: kernel.now,
   } satisfies ClientMessage)
 }

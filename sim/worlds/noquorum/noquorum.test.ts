@@ -186,3 +186,14 @@ describe('the checkers detect violations of', () => {
     expect(lastWriteWins.start()(state, kernel)).toContain('m3 holds 1 for x')
   })
 })
+
+it('loses a request that is crossing the link when it is cut', () => {
+  // c2 asks m3, on its own site, which forwards the write to m1.
+  const engine = startEngine()
+  advance(engine, 1_000_000)
+  act(engine, { type: 'write', client: 'c2', key: 'x', value: '1' })
+  advance(engine, 1_000)
+  act(engine, { type: 'cut', from: 'A', to: 'B' })
+  advance(engine, 100_000)
+  expect(valuesOfX(engine)).toEqual([null, null, null])
+})

@@ -50,6 +50,8 @@ export interface Envelope {
 export interface ClientMessage {
   readonly requestId: number
   readonly memberId: number
+  /** Network addresses of the sender, which may be a member that forwards a request, and of the receiver. */
+  readonly route: readonly [from: number, to: number]
   readonly sentAt: number
 }
 

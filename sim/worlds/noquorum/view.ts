@@ -115,10 +115,10 @@ function messageViews(state: State, kernel: Kernel) {
         ]
       }
       if (scheduled.kind !== ScheduledKind.Request && scheduled.kind !== ScheduledKind.Answer) return []
-      const { requestId, memberId, sentAt } = scheduled.body as ClientMessage
+      const { requestId, memberId, route, sentAt } = scheduled.body as ClientMessage
       const client = state.clients[state.requests[requestId].clientIndex]
       const isRequest = scheduled.kind === ScheduledKind.Request
-      const member = { name: memberById(state, memberId).name, networkAddress: networkAddressOf(memberId) }
+      const member = memberById(state, memberId)
       const [sender, receiver] = isRequest ? [client, member] : [member, client]
       return [
         {
@@ -128,7 +128,7 @@ function messageViews(state: State, kernel: Kernel) {
           type: isRequest ? 'request' : 'answer',
           label: requestLabel(state, requestId),
           sentAt,
-          doomed: isLostInTransit(state.network, sender.networkAddress, receiver.networkAddress, sentAt),
+          doomed: isLostInTransit(state.network, ...route, sentAt),
         },
       ]
     })

@@ -136,6 +136,7 @@ function sendRequest(state: State, kernel: Kernel, name: string, key: string, va
   enqueue(kernel.queue, arrivesAt, ScheduledKind.Request, NOBODY, ANY_INCARNATION, {
     requestId: id,
     memberId,
+    route: [networkAddress, networkAddressOf(memberId)],
     sentAt: kernel.now,
   } satisfies ClientMessage)
   return null
@@ -157,7 +158,8 @@ function handle(state: State, kernel: Kernel, scheduled: Scheduled): void {
       receive(state, kernel, memberById(state, envelope.to), envelope)
     return
   }
-  const { requestId, memberId } = scheduled.body as ClientMessage
+  const { requestId, memberId, route, sentAt } = scheduled.body as ClientMessage
+  if (isLostInTransit(state.network, ...route, sentAt)) return
   if (scheduled.kind === ScheduledKind.Request)
     return handleRequest(state, kernel, memberById(state, memberId), requestId)
   const { clientIndex } = state.requests[requestId]

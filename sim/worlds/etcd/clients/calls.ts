@@ -137,6 +137,8 @@ export function labelOf(call: Call): string {
       return `+${call.name}`
     case 'member-remove':
       return `−${call.name}`
+    case 'member-update':
+      return `→${call.name}`
     case 'member-promote':
       return `↑${call.name}`
     default:

@@ -25,7 +25,7 @@ const roleChangeNarrators: Record<number, Narrator<'member' | 'from' | 'term' | 
     return `${memberName} redevient follower : il a vu le mandat ${event.term}, plus récent que le sien.`
   },
   [Role.Candidate]: (event, names) =>
-    `${names.member(event.member)} n’entend pas de leader : il ouvre le mandat ${event.term} et se porte candidat.`,
+    `${names.member(event.member)} ${event.why === Reason.Transfer ? 'reçoit la main du leader' : 'n’entend pas de leader'} : il ouvre le mandat ${event.term} et se porte candidat.`,
   [Role.PreCandidate]: (event, names) =>
     `${names.member(event.member)} n’entend pas de leader : avant d’ouvrir un mandat, il demande s’il gagnerait.`,
   [Role.Leader]: (event, names) =>

@@ -1,10 +1,22 @@
 /** Tests etcd's leadership transfer. Times are in µs; a member's Raft `node` is null once its process has exited. */
 import { describe, expect, it } from 'vitest'
-import { Role } from '../../../raft/index.ts'
+import { Reason, Role } from '../../../raft/index.ts'
 import { EndReason } from '../end-reasons.ts'
 import { Outcome } from '../state.ts'
 import type { Member } from '../state.ts'
-import { act, ask, cluster, followersOf, leaderOf, advanceBy, advanceUntil, stableCluster } from '../test-support.ts'
+import { etcd } from '../world.ts'
+import { rowAt } from '../../../kernel/trace.ts'
+import {
+  act,
+  ask,
+  cluster,
+  decodeEvents,
+  followersOf,
+  leaderOf,
+  advanceBy,
+  advanceUntil,
+  stableCluster,
+} from '../test-support.ts'
 
 describe('move-leader', () => {
   it('takes a few ms, but is answered at the next poll, one heartbeat interval later', () => {
@@ -19,6 +31,17 @@ describe('move-leader', () => {
     expect(request.outcome).toBe(Outcome.Ok)
     expect(request.answeredAt - requestedAt).toBeGreaterThan(100_000)
     expect(request.answeredAt - requestedAt).toBeLessThan(102_000)
+  })
+
+  it('is not narrated like an election after a timeout', () => {
+    const engine = stableCluster()
+    ask(engine, { kind: 'move-leader', name: followersOf(engine)[0].name }, leaderOf(engine)?.name)
+    advanceBy(engine, 200_000)
+    const { trace } = engine.kernel
+    const transfer = decodeEvents(trace).find(e => e.event === 'role-changed' && e.why === 'transfer')!
+    const { code, fields } = rowAt(trace, transfer.no)
+    const afterTimeout = fields.with(etcd.eventTypes[code].fields.length - 1, Reason.Timeout)
+    expect(etcd.narrate(engine.state, code, fields)).not.toBe(etcd.narrate(engine.state, code, afterTimeout))
   })
 
   it('to a member that does not answer ends at the client’s deadline, and the old leader goes on', () => {

@@ -5,7 +5,7 @@ import { clientUrl, peerUrlOf } from './operation.ts'
 import { quote, formatDuration } from './go.ts'
 import { hexToDecimal, hexId } from './ids.ts'
 import { sortMembersById } from './json.ts'
-import { responderClusterHexId, errorMessageOf, responderHexId } from './result.ts'
+import { responderClusterHexId, errorMessageOf, responderHexId, withPrintedMemberIds } from './result.ts'
 import type { Header, Result } from './result.ts'
 
 const field = (name: string, value: string | number | boolean) => `"${name}" : ${value}`
@@ -106,7 +106,7 @@ export function statusFields({ endpoint, header, reply }: Result, version: strin
     field('RaftIndex', status.raftIndex),
     field('RaftTerm', status.raftTerm),
     field('RaftAppliedIndex', status.raftAppliedIndex),
-    field('Errors', `[${status.errors.join(' ')}]`),
+    field('Errors', `[${withPrintedMemberIds(status.errors, header).join(' ')}]`),
     field('Endpoint', quote(endpoint)),
     '',
   ]

@@ -9,7 +9,7 @@ import type { OutputOptions } from './operation.ts'
 import { formatDuration } from './go.ts'
 import { minorVersionOf } from './grammar.ts'
 import { compareHexIds, hexToDecimal, hexId } from './ids.ts'
-import { responderClusterHexId, errorMessageOf, responderHexId } from './result.ts'
+import { responderClusterHexId, errorMessageOf, responderHexId, withPrintedMemberIds } from './result.ts'
 import type { Header, Result, PrintedSettings } from './result.ts'
 
 interface RawJson {
@@ -127,7 +127,7 @@ function statusJson(header: Header, status: MemberStatus, { version, quota }: Pr
     raftIndex: status.raftIndex,
     raftTerm: status.raftTerm,
     raftAppliedIndex: status.raftAppliedIndex,
-    errors: status.errors,
+    errors: withPrintedMemberIds(status.errors, header),
     dbSizeInUse: status.dbSizeInUse,
     isLearner: status.learner,
     ...(minor >= 6 && { storageVersion: `3.${minor}.0`, dbSizeQuota: quota, downgradeInfo: {} }),

@@ -227,6 +227,8 @@ describe('members', () => {
       .map(l => l.slice(1, -1).split('|').at(-1)?.trim())
     expect(errors).toEqual(['etcdserver: no leader,', `memberID:${decimal}`, 'alarm:NOSPACE'])
     expect(new Set(lines.map(l => l.length)).size).toBe(1)
+    for (const format of ['simple', 'json', 'fields'])
+      expect(outputOf(`endpoint status -w ${format}`, reply).lines.join()).toContain(`memberID:${decimal} alarm`)
     const members = [{ id: 3, name: 'm3', started: true, learner: false }]
     expect(outputOf('alarm list', { kind: 'alarm-list', alarms: ['m3 NOSPACE'] }, { members }).lines).toEqual([
       `memberID:${decimal} alarm:NOSPACE `,

@@ -12,7 +12,7 @@ import { formatDuration } from './go.ts'
 import { minorVersionOf } from './grammar.ts'
 import { hexToDecimal, hexId } from './ids.ts'
 import { healthJson, formatAsJson, sortMembersById, statusesJson } from './json.ts'
-import { responderClusterHexId, errorMessageOf, errorOutput, responderHexId } from './result.ts'
+import { responderClusterHexId, errorMessageOf, errorOutput, responderHexId, withPrintedMemberIds } from './result.ts'
 import type { Header, CommandOutput, Result, PrintedSettings } from './result.ts'
 import { formatBytes, formatTable } from './table.ts'
 
@@ -224,14 +224,11 @@ const STATUS_COLUMNS_3_6 = [
   'downgrade enabled',
 ]
 
-const withPrintedMemberId = (error: string, { clusterKey }: Header) =>
-  error.replace(/memberID:(\d+)/, (_, raftId: string) => `memberID:${hexToDecimal(hexId(Number(raftId), clusterKey))}`)
-
 function statusRow({ endpoint, header, reply }: Result, { version, quota = 0 }: PrintedSettings): string[] {
   if (header === null || reply?.kind !== 'status') return []
   const { dbSize, dbSizeInUse, leader, learner, raftTerm, raftIndex, raftAppliedIndex, errors } = reply.status
   const raftCells = [leader, learner, raftTerm, raftIndex, raftAppliedIndex].map(String)
-  const errorsCell = errors.map(error => withPrintedMemberId(error, header)).join(', ')
+  const errorsCell = withPrintedMemberIds(errors, header).join(', ')
   const minor = minorVersionOf(version)
   if (minor < 6) return [endpoint, responderHexId(header), version, formatBytes(dbSize), ...raftCells, errorsCell]
   return [

@@ -3,7 +3,7 @@ import type { Call, ListedMember, Reply } from '../clients/calls.ts'
 import { EndReason, END_REASONS } from '../end-reasons.ts'
 import { ERRORS } from '../errors.ts'
 import { ExitCode } from './operation.ts'
-import { clusterHexId, hexId } from './ids.ts'
+import { clusterHexId, hexId, hexToDecimal } from './ids.ts'
 
 /** Describes the responding member (etcdserverpb.ResponseHeader). */
 export interface Header {
@@ -68,3 +68,7 @@ export const responderClusterHexId = (header: Header) => clusterHexId(header.clu
 export function errorOutput(text: string, exit: number = ExitCode.Error): CommandOutput {
   return { out: [], err: [`Error: ${text}`], exit }
 }
+
+/** A member's status names alarmed members by their Raft id, which etcdctl never shows. */
+export const withPrintedMemberIds = (errors: readonly string[], { clusterKey }: Header) =>
+  errors.map(error => error.replace(/(?<=memberID:)\d+/, raftId => hexToDecimal(hexId(Number(raftId), clusterKey))))

@@ -314,7 +314,8 @@ export function entryLabel(state: EtcdState, { type, data }: Entry): string {
   }
   const { type: change, context } = data as ConfChange
   const { member: machineId, address, promote } = context as ChangeContext
-  return `${change === ConfChangeType.RemoveNode ? '−' : promote ? '↑' : '+'}${listedName(state, { machineId, address })}`
+  const sign = change === ConfChangeType.RemoveNode ? '−' : change === ConfChangeType.UpdateNode ? '→' : '+'
+  return `${promote ? '↑' : sign}${listedName(state, { machineId, address })}`
 }
 
 function messageViews(state: EtcdState, kernel: Kernel): MessageView[] {
