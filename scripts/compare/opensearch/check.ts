@@ -1,7 +1,7 @@
 /**
  * `npm run check:opensearch [-- --record]` plays the allocation cases on a real OpenSearch 3 cluster (a fork of
  * Elasticsearch) and on the simulator, and prints the differences. `--record` rewrites `recording.json`, which
- * `npm test` compares with the simulator.
+ * `npm test` compares with the simulator. `--summary` checks the blocks of the summary sheet instead.
  *
  * The binary is `OPENSEARCH_BIN`, or `opensearch` on the PATH. OpenSearch does not run as root.
  */
@@ -9,15 +9,23 @@ import { writeFileSync } from 'node:fs'
 import process from 'node:process'
 import { parseArgs } from 'node:util'
 import { exitWithNpm } from '../../exit-with-npm.ts'
+import { saveRun } from '../summary/record.ts'
 import { CASES, summarize } from './cases.ts'
 import type { Allocation } from './cases.ts'
 import { OpenSearchCluster } from './cluster.ts'
+import { checkSheet } from './sheet.ts'
 import { simulate } from './simulate.ts'
 
 async function main(): Promise<number> {
-  const { values } = parseArgs({ options: { record: { type: 'boolean' } } })
-  const cluster = new OpenSearchCluster(process.env.OPENSEARCH_BIN || 'opensearch')
-  process.on('exit', () => cluster.stop())
+  const { values } = parseArgs({ options: { record: { type: 'boolean' }, summary: { type: 'boolean' } } })
+  const binary = process.env.OPENSEARCH_BIN || 'opensearch'
+  if (values.summary) {
+    const run = await checkSheet(binary)
+    console.log(`As the sheet says, on ${JSON.stringify(run.versions)}: ${JSON.stringify(run.findings)}`)
+    if (values.record) saveRun('opensearch', run)
+    return 0
+  }
+  const cluster = new OpenSearchCluster(binary)
   const version = await cluster.start()
   const allocationsByCase: Record<string, Allocation[]> = {}
   let differenceCount = 0

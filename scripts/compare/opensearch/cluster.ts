@@ -12,7 +12,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { DATA_NODES, groupByShard, zoneOf } from './cases.ts'
 import type { Allocation, AllocationCase } from './cases.ts'
 
-const MASTER = 'c1'
+/** The node of the third zone, which never fails. It takes the requests. */
+const ENTRY_NODE = 'c1'
 const HOST = '127.0.0.1'
 const POLL_MS = 500
 const TIMEOUT_MS = 600_000
@@ -40,21 +41,32 @@ const ACTIVITY_COUNTERS = [
   'number_of_in_flight_fetch',
 ]
 
+/** A suspended node is detected in about 7 s instead of 32 s. */
+const allocationYamlOf = (node: string) => `node.roles: [${node === ENTRY_NODE ? 'cluster_manager' : 'data'}]
+node.attr.zone: ${zoneOf(node)}
+cluster.fault_detection.follower_check: { timeout: 3s, retry_count: 2 }`
+
 export class OpenSearchCluster {
   private readonly binary: string
+  private readonly firstMaster: string
+  private readonly yamlOf: (node: string) => string
   private readonly folder = mkdtempSync(join(tmpdir(), 'opensearch-'))
   private readonly processes = new Map<string, ChildProcess>()
-  private masterPorts = { http: 0, transport: 0 }
+  private entryPorts = { http: 0, transport: 0 }
   private failure: Error | null = null
 
-  constructor(binary: string) {
+  /** @param yamlOf a node's roles, zone and other lines of `opensearch.yml` */
+  constructor(binary: string, firstMaster = ENTRY_NODE, yamlOf = allocationYamlOf) {
     this.binary = binary
+    this.firstMaster = firstMaster
+    this.yamlOf = yamlOf
+    process.on('exit', () => this.stop())
   }
 
   /** Starts every node and returns the OpenSearch version. */
   async start(): Promise<string> {
-    this.masterPorts = { http: await findFreePort(), transport: await findFreePort() }
-    this.startNode(MASTER)
+    this.entryPorts = { http: await findFreePort(), transport: await findFreePort() }
+    this.startNode(ENTRY_NODE)
     await this.setPresentNodes(DATA_NODES, 'pause')
     return (await this.request<{ version: { number: string } }>('GET', '')).version.number
   }
@@ -85,12 +97,12 @@ export class OpenSearchCluster {
     return allocations
   }
 
-  stop(): void {
+  private stop(): void {
     for (const node of this.processes.keys()) this.killNode(node)
     rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 })
   }
 
-  private async setPresentNodes(presentNodes: readonly string[], fault: AllocationCase['fault']): Promise<string> {
+  async setPresentNodes(presentNodes: readonly string[], fault: AllocationCase['fault']): Promise<string> {
     for (const node of DATA_NODES) {
       const child = this.processes.get(node)
       if (presentNodes.includes(node)) {
@@ -118,7 +130,8 @@ export class OpenSearchCluster {
     mkdirSync(config, { recursive: true })
     writeFileSync(join(config, 'jvm.options'), JVM_OPTIONS.join('\n'))
     writeFileSync(join(config, 'log4j2.properties'), LOG_OPTIONS.join('\n'))
-    writeFileSync(join(config, 'opensearch.yml'), JSON.stringify(this.settingsOf(node), null, 1))
+    const lines = Object.entries(this.settingsOf(node)).map(([key, value]) => `${key}: ${JSON.stringify(value)}`)
+    writeFileSync(join(config, 'opensearch.yml'), [...lines, this.yamlOf(node)].join('\n'))
     const log = openSync(logFile, 'w')
     const env = { ...process.env, OPENSEARCH_PATH_CONF: config, OPENSEARCH_TMPDIR: this.folder }
     const child = spawn(this.binary, { env, stdio: ['ignore', log, log] })
@@ -138,29 +151,24 @@ export class OpenSearchCluster {
   }
 
   private settingsOf(node: string): object {
-    const ports = node === MASTER ? this.masterPorts : { http: 0, transport: 0 }
+    const ports = node === ENTRY_NODE ? this.entryPorts : { http: 0, transport: 0 }
     return {
       'cluster.name': basename(this.folder),
       'node.name': node,
-      'node.roles': [node === MASTER ? 'cluster_manager' : 'data'],
-      'node.attr.zone': zoneOf(node),
       'path.data': join(this.folder, node, 'data'),
       'path.logs': join(this.folder, node, 'logs'),
       'network.host': HOST,
       'http.port': ports.http,
       'transport.port': ports.transport,
-      'discovery.seed_hosts': [`${HOST}:${this.masterPorts.transport}`],
-      'cluster.initial_cluster_manager_nodes': [MASTER],
-      // Detects a suspended node in about 7 s instead of 32 s.
-      'cluster.fault_detection.follower_check.timeout': '3s',
-      'cluster.fault_detection.follower_check.retry_count': 2,
+      'discovery.seed_hosts': [`${HOST}:${this.entryPorts.transport}`],
+      'cluster.initial_cluster_manager_nodes': [this.firstMaster],
       // Results must not depend on the free disk space of this machine.
       'cluster.routing.allocation.disk.threshold_enabled': false,
     }
   }
 
-  private async request<T>(method: string, path: string, body?: object): Promise<T> {
-    const response = await fetch(`http://${HOST}:${this.masterPorts.http}/${path}`, {
+  async request<T>(method: string, path: string, body?: object): Promise<T> {
+    const response = await fetch(`http://${HOST}:${this.entryPorts.http}/${path}`, {
       method,
       headers: { 'content-type': 'application/json' },
       body: body && JSON.stringify(body),
