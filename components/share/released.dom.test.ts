@@ -27,7 +27,7 @@ const CORRECTED: Readonly<Record<string, readonly (readonly [released: string, c
   '1/revision-back': [['entrée 3, x=20 2', 'entrée 4, x=20 3']],
   // The last replica keeps writing without its arbiter (DRBD 9).
   '1/edge-arbiter': [
-    ['muet, n°17', 'muet, n°20'],
+    ['primaire muet, n°17', 'primaire, n°20'],
     ['caisse 2 n2 26 6', 'caisse 2 n2 29 3'],
   ],
 }
