@@ -52,7 +52,8 @@ export class OpenSearchCluster {
   private readonly yamlOf: (node: string) => string
   private readonly folder = mkdtempSync(join(tmpdir(), 'opensearch-'))
   private readonly processes = new Map<string, ChildProcess>()
-  private entryPorts = { http: 0, transport: 0 }
+  /** The entry node's HTTP port, and the first master's transport port. The system picks the others. */
+  private ports = { http: 0, transport: 0 }
   private failure: Error | null = null
 
   /** @param yamlOf a node's roles, zone and other lines of `opensearch.yml` */
@@ -65,7 +66,7 @@ export class OpenSearchCluster {
 
   /** Starts every node and returns the OpenSearch version. */
   async start(): Promise<string> {
-    this.entryPorts = { http: await findFreePort(), transport: await findFreePort() }
+    this.ports = { http: await findFreePort(), transport: await findFreePort() }
     this.startNode(ENTRY_NODE)
     await this.setPresentNodes(DATA_NODES, 'pause')
     return (await this.request<{ version: { number: string } }>('GET', '')).version.number
@@ -151,16 +152,15 @@ export class OpenSearchCluster {
   }
 
   private settingsOf(node: string): object {
-    const ports = node === ENTRY_NODE ? this.entryPorts : { http: 0, transport: 0 }
     return {
       'cluster.name': basename(this.folder),
       'node.name': node,
       'path.data': join(this.folder, node, 'data'),
       'path.logs': join(this.folder, node, 'logs'),
       'network.host': HOST,
-      'http.port': ports.http,
-      'transport.port': ports.transport,
-      'discovery.seed_hosts': [`${HOST}:${this.entryPorts.transport}`],
+      'http.port': node === ENTRY_NODE ? this.ports.http : 0,
+      'transport.port': node === this.firstMaster ? this.ports.transport : 0,
+      'discovery.seed_hosts': [`${HOST}:${this.ports.transport}`],
       'cluster.initial_cluster_manager_nodes': [this.firstMaster],
       // Results must not depend on the free disk space of this machine.
       'cluster.routing.allocation.disk.threshold_enabled': false,
@@ -168,7 +168,7 @@ export class OpenSearchCluster {
   }
 
   async request<T>(method: string, path: string, body?: object): Promise<T> {
-    const response = await fetch(`http://${HOST}:${this.entryPorts.http}/${path}`, {
+    const response = await fetch(`http://${HOST}:${this.ports.http}/${path}`, {
       method,
       headers: { 'content-type': 'application/json' },
       body: body && JSON.stringify(body),

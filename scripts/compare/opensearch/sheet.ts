@@ -26,7 +26,8 @@ export async function checkSheet(binary: string): Promise<SummaryRun> {
       ? blocks.tiebreaker
       : `${blocks.node.replace('zone: A', `zone: ${zoneOf(node)}`)}\n${node.endsWith('2') ? 'node.roles: [data]' : ''}`,
   )
-  const version = await cluster.start()
+  // conda-forge's build adds “-SNAPSHOT”.
+  const [version] = (await cluster.start()).split('-')
   await cluster.request('PUT', 'logs', { settings: { number_of_shards: 4, number_of_replicas: 0 } })
   for (const [, method, path, body] of blocks.requests.matchAll(/^(PUT) (\S+)\n([^]*?)(?=^PUT|$(?![^]))/gm))
     await cluster.request(method, path, JSON.parse(body) as object)
