@@ -28,7 +28,7 @@ const mutants: readonly Mutant[] = [
     rule: 'a leader acknowledges unreplicated messages',
     module: './isr.ts',
     caughtBy: 'nothing-acknowledged-lost',
-    seed: 20,
+    seed: 3,
     replace: (_: typeof isr): Partial<typeof isr> => ({
       highWatermarkOf: (_state, _kernel, _broker, replica) => replica.records.length,
     }),
@@ -90,7 +90,7 @@ const mutants: readonly Mutant[] = [
     rule: 'the controller accepts every AlterPartition request',
     module: './election.ts',
     caughtBy: 'joiners-complete',
-    seed: 327,
+    seed: 36,
     replace: (_: typeof election): Partial<typeof election> => ({ validateAlterPartition: () => ErrorCode.None }),
   },
   {
