@@ -34,7 +34,9 @@ const SHARED = {
 
 /** Vitest turns each use of an import into a getter call, which slows the simulator. Node loads these files itself. */
 const NATIVE_SIMULATOR = {
-  server: { deps: { external: [/\/sim\/(?:kernel|raft|topology|check|run|worlds|study)\/(?!.*test).*\.ts$/] } },
+  server: {
+    deps: { external: [/\/sim\/(?:kernel|raft|topology|check|run|worlds|study|formats|audit)\/(?!.*test).*\.ts$/] },
+  },
 }
 
 /** These slow tests of the checkers replace modules of the simulator, so Vitest must load it. Long suite only. */
