@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { assignChapters, chapterLabel, chapterOf, chaptersOf, groupByChapter } from './chapters.ts'
+import { assignChapters, chapterLabel, chapterOf, chaptersOf } from './chapters.ts'
 
 type Frontmatter = Record<string, unknown> & { title?: string }
 
@@ -49,5 +49,5 @@ it('does not count the appendix as a chapter of the talk', () => {
 it('keeps every slide of a deck without chapters', () => {
   const routes = routesOf({}, {})
   expect(chapterOf(routes, 1)).toBeUndefined()
-  expect(groupByChapter(routes)).toEqual([{ no: 0, title: '', routes }])
+  expect(assignChapters(routes.map(route => route.meta.slide))).toEqual(routes.map(() => ({ no: 0, title: '' })))
 })

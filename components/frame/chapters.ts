@@ -43,14 +43,6 @@ export function assignChapters(slides: readonly Slide[]): Chapter[] {
   return slides.map((_, index) => chapters[index] ?? appendix)
 }
 
-export function groupByChapter<R extends Route>(routes: readonly R[]): (Chapter & { routes: R[] })[] {
-  const chapters = assignChapters(routes.map(route => route.meta.slide))
-  return [...new Set(chapters)].map(chapter => ({
-    ...chapter,
-    routes: routes.filter((_, i) => chapters[i] === chapter),
-  }))
-}
-
 export function chaptersOf(routes: readonly Route[]): Chapter[] {
   return [...new Set(assignChapters(routes.map(route => route.meta.slide)))].filter(
     ({ no, appendix }) => no > 0 && !appendix,
