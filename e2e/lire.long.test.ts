@@ -220,7 +220,7 @@ it('searches regardless of case and accents, highlights and counts matches, and 
   await page.evaluate(() => document.querySelectorAll('.lire-slide')[19].scrollIntoView())
   await page.keyboard.press('/')
   expect(await page.evaluate(() => document.activeElement?.id)).toBe('lire-recherche')
-  await page.keyboard.type('MAJORITE temoin')
+  await page.keyboard.type('MAJORITE ecriture')
   await expect.poll(() => page.locator('.lire-slide').count()).toBeLessThan(deck.slides.length)
   const slides = page.locator('.lire-slide')
   const count = await slides.count()
@@ -235,7 +235,7 @@ it('searches regardless of case and accents, highlights and counts matches, and 
   for (let i = 0; i < count; i++) {
     const marks = (await slides.nth(i).locator('mark').allTextContents()).map(mark => mark.toLowerCase())
     expect(marks).toContain('majorité')
-    expect(marks).toContain('témoin')
+    expect(marks).toContain('écriture')
   }
   await page.locator('#lire-recherche').fill('zzzz')
   await expect.poll(() => slides.count()).toBe(0)

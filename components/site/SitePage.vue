@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A page of text that scrolls on screen and prints on A4. The build prerenders it. */
-import { onMounted } from 'vue'
-import { useEventListener, useMounted, useMutationObserver, useStyleTag } from '@vueuse/core'
+import { h, onMounted } from 'vue'
+import { useEventListener, useMounted, useMutationObserver } from '@vueuse/core'
 import { slidesTitle } from '../../composables/slidev.ts'
 import { pageTitle } from './pages.ts'
 import type { SitePage } from './pages.ts'
@@ -13,14 +13,16 @@ const isMounted = useMounted()
 // A style sheet would keep these rules for the slides too. Pages have no side margins, so that all have the width of a
 // `sheet`: Chromium shrinks what is wider than the first page.
 const FOOTER = 'font: 9pt "Atkinson Hyperlegible Next Variable", sans-serif; color: #3d4454; padding: 0 20mm'
-useStyleTag(`
+const PAGE_RULES = `
 @page {
   size: 210mm 297mm;
   margin: 15mm 0 17mm;
-  @bottom-left { content: ${JSON.stringify(slidesTitle)}; ${FOOTER} }
+  @bottom-left { content: ${JSON.stringify(slidesTitle).replaceAll('<', '\\3C ')}; ${FOOTER} }
   @bottom-right { content: counter(page); ${FOOTER} }
 }
-@page sheet { margin: 0; @bottom-left { content: none } @bottom-right { content: none } }`)
+@page sheet { margin: 0; @bottom-left { content: none } @bottom-right { content: none } }`
+/** In the body, it overrides the page size that Slidev adds to the head. */
+const PageStyle = () => h('style', { innerHTML: PAGE_RULES })
 
 // Paper is light, even if the deck is dark.
 useEventListener('beforeprint', () => {
@@ -41,6 +43,7 @@ useMutationObserver(() => globalThis.document?.querySelector('title'), setTitle,
 
 <template>
   <div class="site-page" :class="{ interactive: isMounted }" lang="fr">
+    <PageStyle />
     <slot name="skip" />
     <SiteLinks :current="page" />
     <slot />

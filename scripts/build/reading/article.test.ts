@@ -36,6 +36,10 @@ it('prints the full reference instead of the short one', () => {
   expect(contentOf({ written: 'Texte.', frontmatter }).at(-1)).toMatch(/class="source".*Court/)
 })
 
+it('describes an image file instead of linking to it', () => {
+  expect(contentOf({ written: '![Le plan](/plan.png)' })).toEqual(['<p>Le plan</p>'])
+})
+
 it('keeps punctuation on the line of inline code', () => {
   expect(contentOf({ written: 'Voir (`a b`).' })).toEqual([
     '<p>Voir <span class="with-code">(<code>a b</code>).</span></p>',

@@ -10,7 +10,7 @@ import { cuesOf } from '../../../sim/run/scenario.ts'
 import type { SourceDeck, SourceSlide } from '../deck.ts'
 import { listImages } from '../images/references.ts'
 import { blocksOf } from '../summary.ts'
-import { inlineHtml, plainText } from './slide-html.ts'
+import { asSectionText, inlineHtml, plainText } from './slide-html.ts'
 import { speechByClick, splitAtFrames } from './written.ts'
 
 type Block = Section['blocks'][number]
@@ -99,10 +99,9 @@ function spokenBlocks(slide: SourceSlide, text: ReadingSlide, hasNotes: boolean)
   ]
 }
 
-/** The slide's title is an h3. */
 const markdownBlocks = (markdown: string): Block[] =>
   blocksOf(escapePlaceholders(markdown)).map(block =>
-    block.kind === 'text' ? { ...block, html: block.html.replaceAll(/<(\/?)h\d>/g, '<$1h4>') } : block,
+    block.kind === 'text' ? { ...block, html: asSectionText(block.html) } : block,
   )
 
 const hasImage = ({ content, frontmatter: { themeConfig: _, ...frontmatter } }: SourceSlide): boolean =>

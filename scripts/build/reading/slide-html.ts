@@ -31,17 +31,7 @@ export function slideHtml(content: string): string {
     .replaceAll(COMPONENT, '')
     // Drop line highlights such as `{1|2}`.
     .replaceAll(/^(```\w*)[ \t]*\{[^}\n]*\}.*$/gm, '$1')
-  return (
-    markdown
-      .render(prose)
-      .replaceAll(EMBEDDED, '')
-      // The slide's picture already shows the image; the text gives its description.
-      .replaceAll(IMAGE, tag => /\salt="([^"]*)"/.exec(tag)?.[1].replaceAll('<', '&lt;') ?? '')
-      // The reading page uses h3 for the slide's title.
-      .replaceAll(/<(\/?)h[2-6]>/g, '<$1h4>')
-      .replaceAll(`${SLOT_SEPARATOR}\n`, '')
-      .trim()
-  )
+  return asSectionText(markdown.render(prose).replaceAll(EMBEDDED, '').replaceAll(`${SLOT_SEPARATOR}\n`, '').trim())
 }
 
 export function componentAlts(content: string): string[] {
@@ -63,4 +53,11 @@ export function plainText(line: string): string {
 
 export function inlineHtml(line: string): string {
   return markdown.renderInline(line)
+}
+
+/** Replaces images by their description, since only frames are drawn, and puts headings below the slide's h3. */
+export function asSectionText(html: string): string {
+  return html
+    .replaceAll(IMAGE, tag => /\salt="([^"]*)"/.exec(tag)?.[1].replaceAll('<', '&lt;') ?? '')
+    .replaceAll(/<(\/?)h[1-6]>/g, '<$1h4>')
 }
