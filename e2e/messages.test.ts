@@ -29,7 +29,7 @@ afterAll(() => deck?.close())
 /** A time at which entries are halfway from the leader to all four followers. */
 function findBroadcastTime(): number {
   const run = openRun(world, scenario)
-  for (let at = 2_000_000; at < 4_000_000; at += 1_000) {
+  for (let at = 2_500_000; at < 4_000_000; at += 1_000) {
     const { view } = frameAt<EtcdView>(run, at)
     const halfwayMessages = view.messages.filter(
       m => m.type === 'MsgApp' && m.entries > 0 && Math.abs((at - m.sentAt) / (m.arrivesAt - m.sentAt) - 0.5) < 0.2,
@@ -59,7 +59,6 @@ it('drops, duplicates and delays a message in the lab, and undoes each action', 
   const page = await context.newPage()
   const at = findBroadcastTime()
   await page.goto(`${deck.url}labo#${encodeLink({ scenario, seed: 1, settings: {}, log: [], at }, { whole: true })}`)
-  await page.getByLabel('Détails').check()
   await page.locator('.message-grip').first().waitFor()
   expect(await coveredLabels(page)).toEqual([])
   expect(await page.locator('.client .chip').count()).toBeGreaterThanOrEqual(3)
