@@ -100,7 +100,7 @@ function scrollOnePage(): void {
         class="replay-button more"
         @click="scrollOnePage"
       >
-        Lire la suite ↓
+        Lire<span class="sr-only"> la suite</span> ↓
       </button>
       <div v-if="isFirst && !autoplay.isPlaying" class="replay-card">
         <button
