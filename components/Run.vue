@@ -53,22 +53,4 @@ onUnmounted(() => clearTimeout(preloadTimer))
   </div>
 </template>
 
-<style scoped>
-.run {
-  display: flex;
-  width: 100%;
-  height: 100%;
-  min-height: 0;
-}
-.run-error {
-  margin: auto;
-  font-size: 22px;
-  color: var(--bad-text);
-  max-width: 40em;
-}
-.run-loading {
-  margin: auto;
-  font-size: 22px;
-  color: var(--ink-soft);
-}
-</style>
+<style src="./stage/run.css" scoped></style>

@@ -63,7 +63,8 @@ it('drops, duplicates and delays a message in the lab, and undoes each action', 
   expect(await coveredLabels(page)).toEqual([])
   expect(await page.locator('.client .chip').count()).toBeGreaterThanOrEqual(3)
 
-  const entry = page.locator('.message-grip[aria-label*="MsgApp"]').first()
+  // Messages to two members of one site overlap, and the last is drawn on top.
+  const entry = page.locator('.message-grip[aria-label*="MsgApp"]').last()
   for (const [label, type] of [
     ['Perdre', 'lose-message'],
     ['Doubler', 'double-message'],
@@ -77,8 +78,13 @@ it('drops, duplicates and delays a message in the lab, and undoes each action', 
   }
   // Playback pauses while the menu is open.
   await page.getByRole('button', { name: 'Lire la suite' }).click()
-  await page.locator('.message-grip').first().focus()
-  await page.keyboard.press('Enter')
+  // In one task, because the message may arrive between a focus and a key press.
+  await page.waitForFunction(() => {
+    const grip = document.querySelector<SVGElement>('.message-grip')
+    grip?.focus()
+    grip?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter' }))
+    return grip !== null
+  })
   await page.getByRole('menu').waitFor()
   const readTime = () => page.locator('main.run').getAttribute('data-at')
   const pausedAt = await readTime()

@@ -118,27 +118,8 @@ onSimulationShortcut('actions', () => player.value?.openCommandList())
   </div>
 </template>
 
+<style src="../stage/run.css" scoped></style>
 <style scoped>
-.run {
-  position: relative;
-  display: flex;
-  flex-direction: column;
-  width: 100%;
-  height: 100%;
-  min-height: 0;
-  gap: 6px;
-}
-.run-error {
-  margin: auto;
-  font-size: 22px;
-  color: var(--bad-text);
-  max-width: 40em;
-}
-.run-loading {
-  margin: auto;
-  font-size: 22px;
-  color: var(--ink-soft);
-}
 .captions {
   flex: auto;
   display: flex;

@@ -104,29 +104,10 @@ onSimulationShortcut('actions', () => player.value?.openCommandList())
   </div>
 </template>
 
+<style src="./run.css" scoped></style>
 <style scoped>
-.run {
-  position: relative;
-  display: flex;
-  flex-direction: column;
-  width: 100%;
-  height: 100%;
-  min-height: 0;
-  gap: 6px;
-}
 /* The controls are outside the area that the phone prompt covers. */
 .prompting :deep(.run-controls) {
   display: none;
-}
-.run-error {
-  margin: auto;
-  font-size: 22px;
-  color: var(--bad-text);
-  max-width: 40em;
-}
-.run-loading {
-  margin: auto;
-  font-size: 22px;
-  color: var(--ink-soft);
 }
 </style>
