@@ -44,7 +44,8 @@ const MAGNITUDES = [
   [MINUTE, 'dizaines de secondes'],
   [2 * MINUTE, 'une à deux minutes'],
   [10 * MINUTE, 'quelques minutes'],
-  [23 * MINUTE, 'un quart d’heure'],
+  [19 * MINUTE, 'un quart d’heure'],
+  [25 * MINUTE, 'une vingtaine de minutes'],
   [45 * MINUTE, 'une demi-heure'],
   [Infinity, 'une heure ou plus'],
 ] as const

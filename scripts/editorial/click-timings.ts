@@ -42,7 +42,7 @@ export async function measureClickTimings(
         problems.push({
           file,
           line,
-          message: `le clic ${click} s’anime ${roundToTenths(seconds)} s, pour ${roundToTenths(speakingSeconds[click])} s de parole : dites-en plus, ou montrez-en moins`,
+          message: `le clic ${click} s’anime ${roundToTenths(seconds)} s, pour ${roundToTenths(speakingSeconds[click])} s de parole : dites-en plus, ou augmentez « watch »`,
         })
     }
   }

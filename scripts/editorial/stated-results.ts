@@ -75,7 +75,7 @@ async function checkSlide({ file, frontmatter, scenarios }: SourceSlide, root: s
   if (corrected === stated) return messages
   const line = `expect: ${toFlowYaml(corrected)}`
   return [
-    `${messages.join(' ; ')}. Corrigez légendes et notes, puis écrivez dans l’en-tête cette seule ligne :\n${line}`,
+    `${messages.join(' ; ')}. Corrigez légendes, notes et texte à lire, puis écrivez dans l’en-tête cette seule ligne :\n${line}`,
   ]
 }
 

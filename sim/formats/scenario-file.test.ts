@@ -175,6 +175,12 @@ story:
     expect(await read('4.4', written)).toMatchObject({ scenario: { description: { settings: { version } } } })
   })
 
+  it('warns of an action at the instant of a cue, which that cue would already show', async () => {
+    expect(await readScenario(YAML.replace('plus: 3s', 'plus: 0'), { fileName: 'a.yaml' })).toMatchObject({
+      warnings: [{ line: 12, cause: expect.stringContaining('plus') }],
+    })
+  })
+
   it('keeps a bare delay in microseconds, with a warning', async () => {
     expect(await readScenario(YAML.replace('plus: 3s', 'plus: 3'), { fileName: 'a.yaml' })).toMatchObject({
       scenario: { story: [{}, { delay: 3 }] },

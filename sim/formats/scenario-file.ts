@@ -86,7 +86,8 @@ export async function toScenario(
   const scenario = { ...candidate, world: world.id, description, story }
   const playIssue = play && findPlayIssue(world, scenario)
   if (playIssue) return fail(playIssue)
-  const warnings = findBareDurations(findings, fileName).map(issue => ({ ...issue, line: locate(issue.path).line }))
+  const issues = [...findBareDurations(findings, fileName), ...findActionsAtCue(story, fileName)]
+  const warnings = issues.map(issue => ({ ...issue, line: locate(issue.path).line }))
   return { ok: true, scenario, ...(warnings.length > 0 && { warnings }) }
 }
 
@@ -112,6 +113,16 @@ function findBareDurations(findings: readonly Finding[], fileName = ''): Issue[]
       path,
       cause: `« ${path.at(-1)} » vaut ${value} µs : ajoutez une unité, comme ${value}s, ${value}ms ou ${value}us`,
     }))
+}
+
+/** A cue's frame includes what happens at the same instant. Programs, which write JSON, may intend that. */
+function findActionsAtCue(story: Scenario['story'], fileName = ''): Issue[] {
+  const cause = 'sans délai, cette action se voit dès le clic précédent : ajoutez-lui « plus: 500ms »'
+  return story.flatMap((step, i) =>
+    YAML_FILE.test(fileName) && i > 0 && 'cue' in story[i - 1] && 'act' in step && !step.event && !step.delay
+      ? [{ path: ['story', i], cause }]
+      : [],
+  )
 }
 
 function withDefaults(value: unknown, fileName?: string): unknown {
