@@ -18,22 +18,30 @@ const originalMethods = [window, document].map((target: EventTarget) => {
   return [target, addEventListener] as const
 })
 
+// A failure to unmount must not reach the next file.
 enableAutoUnmount(unmountAll =>
   afterAll(() => {
-    unmountAll()
-    disableAutoUnmount()
-    vi.useRealTimers()
-    vi.restoreAllMocks()
-    vi.unstubAllGlobals()
-    vi.unstubAllEnvs()
-    for (const remove of listenerRemovals) remove()
-    for (const [target, addEventListener] of originalMethods) target.addEventListener = addEventListener
-    for (const element of [document.documentElement, document.head, document.body])
-      for (const name of element.getAttributeNames()) element.removeAttribute(name)
-    document.head.replaceChildren()
-    document.body.replaceChildren()
-    localStorage.clear()
-    sessionStorage.clear()
-    history.replaceState(null, '', initialUrl)
+    try {
+      unmountAll()
+    } finally {
+      disableAutoUnmount()
+      resetWindow()
+    }
   }),
 )
+
+function resetWindow(): void {
+  vi.useRealTimers()
+  vi.restoreAllMocks()
+  vi.unstubAllGlobals()
+  vi.unstubAllEnvs()
+  for (const remove of listenerRemovals) remove()
+  for (const [target, addEventListener] of originalMethods) target.addEventListener = addEventListener
+  for (const element of [document.documentElement, document.head, document.body])
+    for (const name of element.getAttributeNames()) element.removeAttribute(name)
+  document.head.replaceChildren()
+  document.body.replaceChildren()
+  localStorage.clear()
+  sessionStorage.clear()
+  history.replaceState(null, '', initialUrl)
+}

@@ -24,7 +24,8 @@ vi.mock(import('../../sim/run/worlds.ts'), async original => {
 })
 vi.mock(import('../../sim/catalogue/index.ts'), async original => {
   const { evening } = await import('../../test-support/lamps.ts')
-  return { scenarios: [...(await original()).scenarios, evening] }
+  const real = await original()
+  return { ...real, scenarios: [...real.scenarios, evening] }
 })
 vi.mock(import('./worlds.ts'), async original => {
   const real = await original()
