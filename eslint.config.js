@@ -49,7 +49,8 @@ export default tseslint.config(
       'house/directions': 'error',
       // The type check reports them.
       '@typescript-eslint/no-unused-vars': 'off',
-      '@typescript-eslint/consistent-type-imports': 'error',
+      '@typescript-eslint/consistent-type-imports': ['error', { fixStyle: 'inline-type-imports' }],
+      'no-duplicate-imports': 'error',
       'eqeqeq': ['error', 'always', { null: 'ignore' }],
       'prefer-const': 'error',
       'no-var': 'error',
@@ -80,6 +81,8 @@ export default tseslint.config(
     plugins: { compat },
     rules: { 'compat/compat': 'error', 'no-restricted-properties': ['error', ...unsupportedProperties] },
   },
+  // Each `declare module` block has its own imports.
+  { files: ['**/*.d.ts'], rules: { 'no-duplicate-imports': 'off' } },
   {
     files: ['sim/**/*.ts'],
     ignores: ['sim/cli.ts', 'sim/**/*.test.ts'],

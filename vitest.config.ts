@@ -9,8 +9,7 @@ import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import vue from '@vitejs/plugin-vue'
 import { defineConfig } from 'vitest/config'
-import { BaseSequencer } from 'vitest/node'
-import type { TestSpecification } from 'vitest/node'
+import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { frozenScenarios } from './test-support/frozen-scenarios-plugin.ts'
 
 const stub = fileURLToPath(new URL('./test-support/slidev-client.ts', import.meta.url))

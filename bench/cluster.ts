@@ -2,10 +2,8 @@
 import type { EtcdDescription } from '../sim/worlds/etcd/description.ts'
 import { etcd } from '../sim/worlds/etcd/verification/verification.ts'
 import type { EtcdState } from '../sim/worlds/etcd/state.ts'
-import { createEngine, runUntil } from '../sim/kernel/world.ts'
-import type { Engine } from '../sim/kernel/world.ts'
-import { SECOND } from '../sim/kernel/time.ts'
-import type { Micros } from '../sim/kernel/time.ts'
+import { createEngine, runUntil, type Engine } from '../sim/kernel/world.ts'
+import { SECOND, type Micros } from '../sim/kernel/time.ts'
 import type { Scenario } from '../sim/run/scenario.ts'
 
 export const STEADY_STATE_AT: Micros = 3 * SECOND

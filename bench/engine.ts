@@ -4,8 +4,7 @@ import { SECOND } from '../sim/kernel/time.ts'
 import { etcd } from '../sim/worlds/etcd/world.ts'
 import { frameAt, openRun, playStory } from '../sim/run/run.ts'
 import { busyScenario, runAndCountMessages, idleCluster, createSteadyEngine, STEADY_STATE_AT } from './cluster.ts'
-import { figure, median } from './figures.ts'
-import type { Figure } from './figures.ts'
+import { figure, median, type Figure } from './figures.ts'
 
 const scenarios = scenariosOfWorld('etcd')
 

@@ -5,10 +5,8 @@
 import { execFileSync } from 'node:child_process'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
-import { build } from 'vite'
-import type { Rolldown } from 'vite'
-import { perSecond } from './figures.ts'
-import type { Throughput, Round } from './figures.ts'
+import { build, type Rolldown } from 'vite'
+import { perSecond, type Throughput, type Round } from './figures.ts'
 
 const bundles = new Map<string, Promise<string>>()
 

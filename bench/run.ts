@@ -1,8 +1,7 @@
 /** `npm run bench [-- --json]`: prints each benchmark with its baseline. A missed target does not make it fail. */
 import { parseArgs } from 'node:util'
 import { measureEngine } from './engine.ts'
-import { figure, median, summarizeRounds } from './figures.ts'
-import type { Figure } from './figures.ts'
+import { figure, median, summarizeRounds, type Figure } from './figures.ts'
 import { measureMessagesRound, measureScaleRounds, runBenchmark } from './programs.ts'
 import { measureScene } from './scene.ts'
 import { measureStage } from './stage.ts'

@@ -5,10 +5,8 @@
  * `node bench/scale.ts members|log` prints a `[small, large]` pair of µs per message for each round.
  */
 import process from 'node:process'
-import { SECOND } from '../sim/kernel/time.ts'
-import type { Micros } from '../sim/kernel/time.ts'
-import { restoreKeyframe, saveKeyframe } from '../sim/kernel/world.ts'
-import type { Engine } from '../sim/kernel/world.ts'
+import { SECOND, type Micros } from '../sim/kernel/time.ts'
+import { restoreKeyframe, saveKeyframe, type Engine } from '../sim/kernel/world.ts'
 import type { EtcdState } from '../sim/worlds/etcd/state.ts'
 import { etcd } from '../sim/worlds/etcd/world.ts'
 import { clusterOf, runAndCountMessages, createSteadyEngine } from './cluster.ts'

@@ -2,8 +2,7 @@
 import { fileURLToPath } from 'node:url'
 import { launchBrowser } from '../scripts/build/browser.ts'
 import { openEntry } from '../scripts/test/page.ts'
-import { frameTimeFigures } from './figures.ts'
-import type { Figure } from './figures.ts'
+import { frameTimeFigures, type Figure } from './figures.ts'
 import type * as Entry from './pages/scene.ts'
 
 const FRAME_COUNT = 360

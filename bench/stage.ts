@@ -7,11 +7,9 @@ import type { Browser } from 'playwright-chromium'
 import type { Speed } from '../composables/run/playback.ts'
 import { launchBrowser } from '../scripts/build/browser.ts'
 import { openEntry } from '../scripts/test/page.ts'
-import { frameTimeFigures } from './figures.ts'
-import type { Figure } from './figures.ts'
+import { frameTimeFigures, type Figure } from './figures.ts'
 import type * as Entry from './pages/stage.ts'
-import { stages } from './stages.ts'
-import type { StageName } from './stages.ts'
+import { stages, type StageName } from './stages.ts'
 
 const FRAME_COUNT = 360
 const ENTRY = fileURLToPath(new URL('pages/stage.ts', import.meta.url))

@@ -9,8 +9,7 @@ import { withBuiltDeck } from '../scripts/build/build.ts'
 import { readDeck, ROOT } from '../scripts/build/deck.ts'
 import { serveDist } from '../scripts/build/server.ts'
 import { runSlidev } from '../scripts/build/slidev.ts'
-import { figure, median } from './figures.ts'
-import type { Figure } from './figures.ts'
+import { figure, median, type Figure } from './figures.ts'
 
 /** 150 ms per request and 1.6 Mbit/s; throughputs are in bytes per second. */
 const SLOW_4G = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 94_000 }

@@ -3,8 +3,7 @@ import { fileURLToPath } from 'node:url'
 import type * as Entry from '../e2e/pages/share.ts'
 import { launchBrowser } from '../scripts/build/browser.ts'
 import { openEntry } from '../scripts/test/page.ts'
-import { figure } from './figures.ts'
-import type { Figure } from './figures.ts'
+import { figure, type Figure } from './figures.ts'
 
 const ENTRY = fileURLToPath(new URL('../e2e/pages/share.ts', import.meta.url))
 const DURATION_MS = 8_000

@@ -1,6 +1,5 @@
 /** Tests when `<Run>`, the simulation embedded in a slide, lazily loads the simulator. */
-import { flushPromises, mount } from '@vue/test-utils'
-import type { VueWrapper } from '@vue/test-utils'
+import { flushPromises, mount, type VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { loadWorldOf, scenarioOf } from '../composables/run/runs.ts'
 import type { Scenario } from '../sim/run/scenario.ts'

@@ -4,8 +4,7 @@
  * The simulator is loaded when the slide is shown, or when Slidev preloads all slides, so that it stays out of the
  * first slide's download.
  */
-import { computed, onUnmounted, shallowRef, watch } from 'vue'
-import type { Component } from 'vue'
+import { computed, onUnmounted, shallowRef, watch, type Component } from 'vue'
 import { useSlideContext, useIsDisplayed } from '../composables/slidev.ts'
 
 /** When Slidev preloads all slides, counted from page load. */

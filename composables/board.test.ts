@@ -4,8 +4,16 @@
  */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { parseBoard, layoutOf, applyMove, MAX_CONTROL_PLANES, proposedLayout, SITES, votesOf } from './board.ts'
-import type { Move } from './board.ts'
+import {
+  parseBoard,
+  layoutOf,
+  applyMove,
+  MAX_CONTROL_PLANES,
+  proposedLayout,
+  SITES,
+  votesOf,
+  type Move,
+} from './board.ts'
 
 describe('parseBoard', () => {
   it.each([

@@ -2,8 +2,7 @@
  * Model of the placement board: one to seven control planes on one to three sites, any of which can be lost. As in
  * Raft, the majority is computed over all declared members, including lost ones.
  */
-import { countVotes } from '../sim/study/layout.ts'
-import type { VoteCount, Layout } from '../sim/study/layout.ts'
+import { countVotes, type VoteCount, type Layout } from '../sim/study/layout.ts'
 
 export const SITES = ['A', 'B', 'C'] as const
 export type Site = (typeof SITES)[number]

@@ -1,7 +1,6 @@
 /** Slidev ignores shortcuts while a control has focus. Checks that focus is released so the clicker keeps working. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { effectScope } from 'vue'
-import type { EffectScope } from 'vue'
+import { effectScope, type EffectScope } from 'vue'
 import { neutralizeClickerKeys, releaseFocusForShortcuts } from './focus.ts'
 import { activeElement } from './slidev.ts'
 

@@ -1,7 +1,6 @@
 /** Tests the translation of Slidev's own controls into French in the DOM. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { effectScope } from 'vue'
-import type { EffectScope } from 'vue'
+import { effectScope, type EffectScope } from 'vue'
 import { toFrench, translateControls } from './french-controls.ts'
 
 let scope: EffectScope

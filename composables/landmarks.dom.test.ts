@@ -1,6 +1,5 @@
 /** Tests the ARIA landmarks and other accessibility fixes applied to Slidev's pages. */
-import { nextTick, effectScope } from 'vue'
-import type { EffectScope } from 'vue'
+import { nextTick, effectScope, type EffectScope } from 'vue'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { currentSlideNo, isPresenter, resetSlide } from '../test-support/slidev-client.ts'
 import { maintainLandmarks } from './landmarks.ts'

@@ -1,6 +1,5 @@
 /** Hands the window over from the HTML that the build wrote to the running deck, without a blank frame in between. */
-import { watch } from 'vue'
-import type { Ref } from 'vue'
+import { watch, type Ref } from 'vue'
 import { useRafFn } from '@vueuse/core'
 import { isRendered } from './visibility.ts'
 import { useSession } from './windows/session.ts'

@@ -1,6 +1,5 @@
 /** The only module that imports Slidev's client, so a Slidev upgrade is reviewed in one place. */
-import { computed } from 'vue'
-import type { ComputedRef } from 'vue'
+import { computed, type ComputedRef } from 'vue'
 import { useDocumentVisibility, whenever } from '@vueuse/core'
 import { slidesTitle, useIsSlideActive, useNav, useSlideContext } from '@slidev/client'
 import { magicKeys } from '@slidev/client/state/storage.ts'

@@ -2,10 +2,8 @@
  * State of the board, a slide widget for placing control planes on sites and marking them as lost. Each click has a
  * preset placement that the user can edit, such as "2/1 −A": two on site A, one on B, and A is lost.
  */
-import { computed } from 'vue'
-import type { ComputedRef } from 'vue'
-import { parseBoard, applyMove, proposedLayout } from './board.ts'
-import type { Board, Move } from './board.ts'
+import { computed, type ComputedRef } from 'vue'
+import { parseBoard, applyMove, proposedLayout, type Board, type Move } from './board.ts'
 import { useOverridable, useOverride } from './run/overrides.ts'
 import { useSlideContext } from './slidev.ts'
 import type { Layout } from '../sim/study/layout.ts'

@@ -6,8 +6,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { panels as etcdPanels } from '../components/scene/etcd/panels.ts'
 import { audit, AXE_SOURCE } from './audit.ts'
 import { measureSvgContrast } from './contrast.ts'
-import { waitForSlide, startDeck } from './support.ts'
-import type { Deck } from './support.ts'
+import { waitForSlide, startDeck, type Deck } from './support.ts'
 
 let deck: Deck
 

@@ -10,8 +10,7 @@ import type { BrowserContextOptions, Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { readDeck, ROOT } from '../scripts/build/deck.ts'
 import { buildProject, copyProject } from '../test-support/project.ts'
-import { findOverflows, waitForSlide, startDeck } from './support.ts'
-import type { Deck } from './support.ts'
+import { findOverflows, waitForSlide, startDeck, type Deck } from './support.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'deck-authoring-'))
 let deck: Deck

@@ -2,8 +2,7 @@
 import type { Locator, Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { audit, AXE_SOURCE } from './audit.ts'
-import { startDeck } from './support.ts'
-import type { Deck } from './support.ts'
+import { startDeck, type Deck } from './support.ts'
 
 let deck: Deck
 beforeAll(async () => {

@@ -2,8 +2,7 @@
 import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { isLongSuite } from '../test-support/amount.ts'
-import { waitForSlide, startDeck, disablePreloading } from './support.ts'
-import type { Deck } from './support.ts'
+import { waitForSlide, startDeck, disablePreloading, type Deck } from './support.ts'
 
 let deck: Deck
 

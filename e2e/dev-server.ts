@@ -1,15 +1,13 @@
 /** Serves the fixture deck with Slidev's development server. */
 import { spawn } from 'node:child_process'
 import process from 'node:process'
-import { createServer } from 'node:net'
-import type { AddressInfo } from 'node:net'
+import { createServer, type AddressInfo } from 'node:net'
 import type { Browser } from 'playwright-chromium'
 import manifest from '../package.json' with { type: 'json' }
 import { launchBrowser } from '../scripts/build/browser.ts'
 import { deckOutline } from '../scripts/editorial/outline.ts'
 import { FIXTURE_DECK, FIXTURE_PROJECT } from '../test-support/project.ts'
-import { openContext, TIMEOUT_MS } from './support.ts'
-import type { Deck } from './support.ts'
+import { openContext, TIMEOUT_MS, type Deck } from './support.ts'
 
 /** What `npm run dev` passes to Node. Through npm, stopping the server would leave it running. */
 const DEV_ARGUMENTS = manifest.scripts.dev.split(' ').slice(1)

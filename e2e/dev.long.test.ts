@@ -3,8 +3,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Page } from 'playwright-chromium'
 import { startDevDeck } from './dev-server.ts'
 import { expectedDigest } from './frames.ts'
-import { waitForSlide, displayedDigest } from './support.ts'
-import type { Deck } from './support.ts'
+import { waitForSlide, displayedDigest, type Deck } from './support.ts'
 import type { OutlineSlide } from '../scripts/editorial/running-order.ts'
 
 let deck: Deck

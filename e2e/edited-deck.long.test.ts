@@ -18,8 +18,7 @@ import { launchBrowser } from '../scripts/build/browser.ts'
 import { textsOf } from '../scripts/build/export/print.ts'
 import { runScript } from '../test-support/project.ts'
 import { createEditedProject, IMAGES, VIDEO_WIDTH } from './edited-deck/project.ts'
-import { findOverflows, openFile, startDeck } from './support.ts'
-import type { Deck } from './support.ts'
+import { findOverflows, openFile, startDeck, type Deck } from './support.ts'
 
 const TITLES = [
   'Couverture',

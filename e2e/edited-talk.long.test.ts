@@ -7,8 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { buildProject, copyProject, RELEASED_TALK } from '../test-support/project.ts'
-import { findOverflows, startDeck, waitForSlide } from './support.ts'
-import type { Deck } from './support.ts'
+import { findOverflows, startDeck, waitForSlide, type Deck } from './support.ts'
 import { walkSlides } from './walk.ts'
 
 const NAMES = {

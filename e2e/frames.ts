@@ -4,10 +4,8 @@
  */
 import { scenarios } from '../test-support/scenarios.ts'
 import { digestOf } from '../sim/run/digest.ts'
-import { cueInstant, frameAt, openRun } from '../sim/run/run.ts'
-import type { Frame, Run } from '../sim/run/run.ts'
-import { cuesOf } from '../sim/run/scenario.ts'
-import type { Scenario } from '../sim/run/scenario.ts'
+import { cueInstant, frameAt, openRun, type Frame, type Run } from '../sim/run/run.ts'
+import { cuesOf, type Scenario } from '../sim/run/scenario.ts'
 import { loadWorld } from '../sim/run/worlds.ts'
 
 const runs = new Map<Scenario, Run>()

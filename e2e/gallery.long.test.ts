@@ -10,8 +10,7 @@ import { digestOf } from '../sim/run/digest.ts'
 import { frameAt, openRun, playStory } from '../sim/run/run.ts'
 import type { Scenario } from '../sim/run/scenario.ts'
 import { loadWorld } from '../sim/run/worlds.ts'
-import { startDeck } from './support.ts'
-import type { Deck } from './support.ts'
+import { startDeck, type Deck } from './support.ts'
 
 let deck: Deck
 

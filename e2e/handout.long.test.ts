@@ -6,8 +6,7 @@ import { FIXTURE_DIST, FIXTURE_PROJECT } from '../test-support/project.ts'
 import { findHandoutProblems } from './handout-checks.ts'
 import { expectedCaption } from './frames.ts'
 import { linksOf, openPdf, pageTexts, rolesOf, normalizeSpaces } from './pdf.ts'
-import { startDeck } from './support.ts'
-import type { Deck } from './support.ts'
+import { startDeck, type Deck } from './support.ts'
 
 const HANDOUT = exportPath('handout')
 

@@ -1,9 +1,7 @@
 /** An idle or hidden deck runs no animation frame or timer callback, Slidev's included. The tests advance its clock. */
-import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { ExpectStatic } from 'vitest'
+import { afterAll, beforeAll, expect, it, type ExpectStatic } from 'vitest'
 import type { Page } from 'playwright-chromium'
-import { waitForSlide, startDeck } from './support.ts'
-import type { Deck } from './support.ts'
+import { waitForSlide, startDeck, type Deck } from './support.ts'
 import type { OutlineSlide } from '../scripts/editorial/running-order.ts'
 
 /** Number of callbacks run so far, by scheduling function. */

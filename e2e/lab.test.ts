@@ -8,16 +8,14 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { scenarios } from '../test-support/scenarios.ts'
 import { digestOf } from '../sim/run/digest.ts'
 import { ENGINE_VERSION } from '../sim/run/limits.ts'
-import { encodeLink, playedScenario } from '../sim/formats/link.ts'
-import type { SharedRun } from '../sim/formats/link.ts'
+import { encodeLink, playedScenario, type SharedRun } from '../sim/formats/link.ts'
 import { cueInstant, frameAt, openRun } from '../sim/run/run.ts'
 import { loadWorld } from '../sim/run/worlds.ts'
 import { countForSuite } from '../test-support/amount.ts'
 import { decodeLink } from '../test-support/links.ts'
 import { findScenario } from './frames.ts'
 import { audit, AXE_SOURCE } from './audit.ts'
-import { waitForSlide, startDeck, waitForFrames } from './support.ts'
-import type { Deck } from './support.ts'
+import { waitForSlide, startDeck, waitForFrames, type Deck } from './support.ts'
 
 const DESKTOP = { viewport: { width: 1366, height: 768 } }
 const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true }

@@ -1,8 +1,7 @@
 /** The code of each simulated system (a world, such as etcd or Kafka) is downloaded only by the slides that use it. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { scenarios } from '../test-support/scenarios.ts'
-import { startDeck, disablePreloading } from './support.ts'
-import type { Deck } from './support.ts'
+import { startDeck, disablePreloading, type Deck } from './support.ts'
 
 let deck: Deck
 

@@ -8,15 +8,12 @@
 import type { Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { scenariosOfWorld } from '../test-support/scenarios.ts'
-import { randomInt } from '../sim/kernel/random.ts'
-import type { Stream } from '../sim/kernel/random.ts'
-import { encodeLink } from '../sim/formats/link.ts'
-import type { SharedRun } from '../sim/formats/link.ts'
+import { randomInt, type Stream } from '../sim/kernel/random.ts'
+import { encodeLink, type SharedRun } from '../sim/formats/link.ts'
 import type { TimedAction } from '../sim/run/run.ts'
 import type { Scenario } from '../sim/run/scenario.ts'
 import { ACTIONS, mutationStream, mutate, pick } from '../test-support/mutate.ts'
-import { startDeck } from './support.ts'
-import type { Deck } from './support.ts'
+import { startDeck, type Deck } from './support.ts'
 
 const scenarios = scenariosOfWorld('etcd')
 

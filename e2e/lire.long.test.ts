@@ -9,8 +9,7 @@ import { scenarios } from '../test-support/scenarios.ts'
 import { countForSuite, isLongSuite } from '../test-support/amount.ts'
 import { readLink } from '../test-support/links.ts'
 import { normalizeSpaces } from './pdf.ts'
-import { startDeck, waitForFrames } from './support.ts'
-import type { Deck } from './support.ts'
+import { startDeck, waitForFrames, type Deck } from './support.ts'
 
 const AXE_PATH = createRequire(import.meta.url).resolve('axe-core')
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }

@@ -8,10 +8,8 @@
 import process from 'node:process'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { isLongSuite, seedsForSuite } from '../test-support/amount.ts'
-import { openPair } from './pair.ts'
-import type { Pair } from './pair.ts'
-import { startDeck, waitForFrames } from './support.ts'
-import type { Deck } from './support.ts'
+import { openPair, type Pair } from './pair.ts'
+import { startDeck, waitForFrames, type Deck } from './support.ts'
 import {
   createRandom,
   generateSteps,
@@ -21,8 +19,10 @@ import {
   performStep,
   readWindowState,
   pausePlayback,
+  type TargetSlide,
+  type WindowState,
+  type Step,
 } from './random-actions.ts'
-import type { TargetSlide, WindowState, Step } from './random-actions.ts'
 
 const STEPS_PER_SEQUENCE = 7
 /** Seeds whose actions have desynchronised the windows or lost a key press. */

@@ -12,8 +12,7 @@ import { loadWorld } from '../sim/run/worlds.ts'
 import { decodeLink } from '../test-support/links.ts'
 import { openPair } from './pair.ts'
 import { readWindowState, pausePlayback } from './random-actions.ts'
-import { startDeck, waitForFrames } from './support.ts'
-import type { Deck } from './support.ts'
+import { startDeck, waitForFrames, type Deck } from './support.ts'
 
 const world = await loadWorld('etcd')
 const scenario = customClusterScenario(

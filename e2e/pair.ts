@@ -1,7 +1,6 @@
 /** The presenter and projector windows, in one browser context. */
 import type { BrowserContextOptions, Page } from 'playwright-chromium'
-import { waitForSlide } from './support.ts'
-import type { Deck } from './support.ts'
+import { waitForSlide, type Deck } from './support.ts'
 
 export interface Pair {
   readonly presenter: Page

@@ -10,8 +10,7 @@ import { encodeLink } from '../sim/formats/link.ts'
 import { cueInstant, openRun } from '../sim/run/run.ts'
 import { loadWorld } from '../sim/run/worlds.ts'
 import { countForSuite, isLongSuite } from '../test-support/amount.ts'
-import { startDeck } from './support.ts'
-import type { Deck } from './support.ts'
+import { startDeck, type Deck } from './support.ts'
 
 const SIZES = [
   [360, 640],

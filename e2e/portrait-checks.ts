@@ -1,8 +1,7 @@
 /** Steps through a deck in the replay player on an upright phone, and checks that each click fills and fits it. */
 import { audit, AXE_SOURCE } from './audit.ts'
 import { control, findUnreachableControls, SCREENS } from './replay-support.ts'
-import { findOverflows, waitForSlide } from './support.ts'
-import type { Deck } from './support.ts'
+import { findOverflows, waitForSlide, type Deck } from './support.ts'
 
 const LIMITS = { textPx: 12, targetPx: 44, sceneWidthShare: 0.9 }
 

@@ -3,8 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { FIXTURE_DIST } from '../test-support/project.ts'
-import { startDeck } from './support.ts'
-import type { Deck } from './support.ts'
+import { startDeck, type Deck } from './support.ts'
 
 let deck: Deck
 beforeAll(async () => {

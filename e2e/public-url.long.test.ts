@@ -19,8 +19,7 @@ import { decodeLink } from '../test-support/links.ts'
 import { buildProject, FIXTURE_DECK, FIXTURE_PROJECT } from '../test-support/project.ts'
 import { expectedDigest } from './frames.ts'
 import type * as Reader from './pages/codes.ts'
-import { findOverflows, waitForSlide, startDeck } from './support.ts'
-import type { Deck } from './support.ts'
+import { findOverflows, waitForSlide, startDeck, type Deck } from './support.ts'
 
 declare const page: typeof Reader
 

@@ -3,8 +3,7 @@ import type { Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { aliasOfReleasedSlide } from '../composables/released-slides.ts'
 import type { OutlineSlide } from '../scripts/editorial/running-order.ts'
-import { waitForSlide, startDeck } from './support.ts'
-import type { Deck } from './support.ts'
+import { waitForSlide, startDeck, type Deck } from './support.ts'
 
 /** Route name by path. */
 const ROUTE_BY_PATH = {

@@ -4,8 +4,7 @@ import { expect } from 'vitest'
 import { readLink } from '../test-support/links.ts'
 import { audit, AXE_SOURCE } from './audit.ts'
 import { findScenario } from './frames.ts'
-import { waitForSlide, TIMEOUT_MS } from './support.ts'
-import type { Deck } from './support.ts'
+import { waitForSlide, TIMEOUT_MS, type Deck } from './support.ts'
 
 export const SCREENS = {
   laptop: { viewport: { width: 1366, height: 768 } },

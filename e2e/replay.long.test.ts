@@ -5,8 +5,7 @@
 import type { Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { control, slideNo, speechOf, visitPlayer } from './replay-support.ts'
-import { openContext, waitForSlide, currentSlideNo, startDeck } from './support.ts'
-import type { Deck } from './support.ts'
+import { openContext, waitForSlide, currentSlideNo, startDeck, type Deck } from './support.ts'
 
 let deck: Deck
 beforeAll(async () => {

@@ -4,8 +4,7 @@
  */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { control, findUnreachableControls, SCREENS, slideNo, speechOf, visitPlayer } from './replay-support.ts'
-import { findOverflows, waitForSlide, startDeck } from './support.ts'
-import type { Deck } from './support.ts'
+import { findOverflows, waitForSlide, startDeck, type Deck } from './support.ts'
 
 let deck: Deck
 beforeAll(async () => {

@@ -4,8 +4,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { BrowserContext, Page } from 'playwright-chromium'
 import { FIXTURE_DIST } from '../test-support/project.ts'
 import { slideOf } from './pair.ts'
-import { waitForSlide, startDeck } from './support.ts'
-import type { Deck } from './support.ts'
+import { waitForSlide, startDeck, type Deck } from './support.ts'
 import type { OutlineSlide } from '../scripts/editorial/running-order.ts'
 
 let deck: Deck

@@ -6,10 +6,8 @@ import type { Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { MARGIN } from '../components/share/svg.ts'
 import { fileURLToPath } from 'node:url'
-import { openEntry } from '../scripts/test/page.ts'
-import type { StandalonePage } from '../scripts/test/page.ts'
-import { startDeck } from './support.ts'
-import type { Deck } from './support.ts'
+import { openEntry, type StandalonePage } from '../scripts/test/page.ts'
+import { startDeck, type Deck } from './support.ts'
 
 interface ExportedFile {
   type: string

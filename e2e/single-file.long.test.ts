@@ -6,8 +6,7 @@ import type { Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { buildProject, FIXTURE_PROJECT } from '../test-support/project.ts'
 import { openPair, slideOf } from './pair.ts'
-import { openFile, waitForSlide, displayedDigest, startDeck } from './support.ts'
-import type { Deck } from './support.ts'
+import { openFile, waitForSlide, displayedDigest, startDeck, type Deck } from './support.ts'
 
 let folder: string
 let deck: Deck

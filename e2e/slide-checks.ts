@@ -7,8 +7,7 @@ import { audit, AXE_SOURCE } from './audit.ts'
 import { measureSvgContrast } from './contrast.ts'
 import { expectedDigest } from './frames.ts'
 import { measureSlideText, legibilityProblems } from './legibility.ts'
-import { findOverflows, waitForSlide, displayedDigest } from './support.ts'
-import type { Deck } from './support.ts'
+import { findOverflows, waitForSlide, displayedDigest, type Deck } from './support.ts'
 import { describeSlide, walkSlides } from './walk.ts'
 
 const LAPTOP = { width: 1366, height: 768 }

@@ -1,8 +1,7 @@
 /** Setup and locators for tests of the speaker's tools: one server per file, fresh storage per test. */
 import { afterAll, afterEach, beforeAll, beforeEach, expect } from 'vitest'
 import type { BrowserContext, Page } from 'playwright-chromium'
-import { waitForSlide, startDeck } from './support.ts'
-import type { Deck } from './support.ts'
+import { waitForSlide, startDeck, type Deck } from './support.ts'
 
 export let deck: Deck
 export let context: BrowserContext

@@ -4,8 +4,7 @@
  */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { expectedDigest } from './frames.ts'
-import { allDigests, waitForSlide, startDeck } from './support.ts'
-import type { Deck } from './support.ts'
+import { allDigests, waitForSlide, startDeck, type Deck } from './support.ts'
 import type { OutlineSlide } from '../scripts/editorial/running-order.ts'
 
 let deck: Deck

@@ -2,8 +2,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { FIXTURE_DECK } from '../test-support/project.ts'
 import { checkSlides, SCREEN_SIZES } from './slide-checks.ts'
-import { startDeck } from './support.ts'
-import type { Deck } from './support.ts'
+import { startDeck, type Deck } from './support.ts'
 
 let deck: Deck
 

@@ -3,8 +3,7 @@ import type { Page } from 'playwright-chromium'
 import type { App } from 'vue'
 import { SLIDE_CONTENT_SELECTOR } from '../components/handout/slide-content.ts'
 import type { OutlineSlide } from '../scripts/editorial/running-order.ts'
-import { disablePreloading, TIMEOUT_MS, waitForSlide } from './support.ts'
-import type { Deck } from './support.ts'
+import { disablePreloading, TIMEOUT_MS, waitForSlide, type Deck } from './support.ts'
 
 interface Nav {
   readonly slides: readonly { meta: object }[]

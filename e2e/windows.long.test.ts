@@ -2,10 +2,8 @@
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest'
 import type { Page } from 'playwright-chromium'
 import { expectedDigest } from './frames.ts'
-import { openPair, slideOf } from './pair.ts'
-import type { Pair } from './pair.ts'
-import { waitForSlide, displayedDigest, startDeck } from './support.ts'
-import type { Deck } from './support.ts'
+import { openPair, slideOf, type Pair } from './pair.ts'
+import { waitForSlide, displayedDigest, startDeck, type Deck } from './support.ts'
 import type { OutlineSlide } from '../scripts/editorial/running-order.ts'
 
 let deck: Deck

@@ -1,8 +1,7 @@
 /** The talk works, as `npm run build:talk` built it. Layout only gives warnings, so that an ordinary edit passes. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { checkSlides } from '../e2e/slide-checks.ts'
-import { startDeck } from '../e2e/support.ts'
-import type { Deck } from '../e2e/support.ts'
+import { startDeck, type Deck } from '../e2e/support.ts'
 import { visitPages } from '../e2e/walk.ts'
 import { ROOT } from '../scripts/build/deck.ts'
 import { TALK_DIST } from '../test-support/project.ts'

@@ -1,7 +1,6 @@
 /** Tests that the period key, which clickers send, toggles the black screen once on both QWERTY and AZERTY. */
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { effectScope, watch } from 'vue'
-import type { EffectScope, Ref } from 'vue'
+import { effectScope, watch, type EffectScope, type Ref } from 'vue'
 import type { NavOperations, ShortcutOptions } from '@slidev/types'
 import { setKeyPressed } from '../test-support/slidev-client.ts'
 import setup from './shortcuts.ts'

@@ -1,9 +1,7 @@
 import { afterEach, expect, it } from 'vitest'
-import { ref, toValue } from 'vue'
-import type { Ref } from 'vue'
+import { ref, toValue, type Ref } from 'vue'
 import type { NavOperations, ShortcutOptions } from '@slidev/types'
-import { setSession } from '../composables/windows/session.ts'
-import type { NavigationIntent, Session } from '../composables/windows/session.ts'
+import { setSession, type NavigationIntent, type Session } from '../composables/windows/session.ts'
 import { drawingEnabled, setKeyPressed } from '../test-support/slidev-client.ts'
 import setup from './shortcuts.ts'
 

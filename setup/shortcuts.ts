@@ -3,12 +3,10 @@
  * and it moves both windows. On a black screen they only bring the slide back. G also works in drawing mode, which
  * Slidev persists across reloads.
  */
-import { computed, ref } from 'vue'
-import type { Ref } from 'vue'
+import { computed, ref, type Ref } from 'vue'
 import { defineShortcutsSetup } from '@slidev/types'
 import { useEventListener } from '@vueuse/core'
-import { useSession } from '../composables/windows/session.ts'
-import type { RelativeMove } from '../composables/windows/session.ts'
+import { useSession, type RelativeMove } from '../composables/windows/session.ts'
 import { plainKey, useDrawings } from '../composables/slidev.ts'
 import {
   emitSimulationShortcut,

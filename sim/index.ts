@@ -16,8 +16,8 @@ import {
   dryRunAction,
   StoppedRun,
   withAction,
+  type Run as InternalRun,
 } from './run/run.ts'
-import type { Run as InternalRun } from './run/run.ts'
 import { validateStoredScenario } from './run/scenario.ts'
 import { scenarioSchema as buildScenarioSchema } from './commands/json-schema.ts'
 import { toWorldId } from './run/worlds.ts'

@@ -2,12 +2,10 @@
  * A minimal world, with a scenario and a renderer, for testing code that works with any of them: lamps that turn off
  * one second after being lit.
  */
-import { h } from 'vue'
-import type { FunctionalComponent } from 'vue'
+import { h, type FunctionalComponent } from 'vue'
 import { NOBODY } from '../sim/kernel/queue.ts'
 import { record } from '../sim/kernel/trace.ts'
-import { schedule } from '../sim/kernel/world.ts'
-import type { World } from '../sim/kernel/world.ts'
+import { schedule, type World } from '../sim/kernel/world.ts'
 import type { Scenario } from '../sim/run/scenario.ts'
 import type { Renderer } from '../components/stage/renderer.ts'
 

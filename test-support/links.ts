@@ -1,10 +1,15 @@
 /** Decodes the URL fragment of a shared simulation synchronously, for tests. Follows the same steps as `openLink`. */
-import { checkLink, readPayload, resolvePayload, validateScenarioRef } from '../sim/formats/link.ts'
-import type { DecodedLink, ReadLink } from '../sim/formats/link.ts'
+import {
+  checkLink,
+  readPayload,
+  resolvePayload,
+  validateScenarioRef,
+  type DecodedLink,
+  type ReadLink,
+} from '../sim/formats/link.ts'
 import type { AnyWorld } from '../sim/kernel/world.ts'
 import type { Scenario } from '../sim/run/scenario.ts'
-import { fromStored } from '../sim/formats/stored-scenario.ts'
-import type { StoredScenario } from '../sim/formats/stored-scenario.ts'
+import { fromStored, type StoredScenario } from '../sim/formats/stored-scenario.ts'
 
 /** Decodes a fragment against the current scenarios, without checking that the simulated system accepts it. */
 export function readLink(fragment: string, findScenario: (id: string) => Scenario | undefined): ReadLink {

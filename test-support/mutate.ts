@@ -1,7 +1,6 @@
 /** Generates almost-valid input from a seed, for validation tests. */
 import { scenariosOfWorld } from './scenarios.ts'
-import { randomInt, createRandom, streamOf } from '../sim/kernel/random.ts'
-import type { Stream } from '../sim/kernel/random.ts'
+import { randomInt, createRandom, streamOf, type Stream } from '../sim/kernel/random.ts'
 
 const scenarios = scenariosOfWorld('etcd')
 

@@ -1,6 +1,5 @@
 /** Helpers for tests of `SlideRun.vue`: mount the `replication` scenario with fake timers and find its controls. */
-import { flushPromises, mount } from '@vue/test-utils'
-import type { VueWrapper } from '@vue/test-utils'
+import { flushPromises, mount, type VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, vi } from 'vitest'
 import SlideRun from '../components/stage/SlideRun.vue'
 import { loadRenderer } from '../components/stage/worlds.ts'
@@ -8,8 +7,7 @@ import { loadWorldOf } from '../composables/run/runs.ts'
 import { setSession } from '../composables/windows/session.ts'
 import { scenarios } from './scenarios.ts'
 import { digestOf } from '../sim/run/digest.ts'
-import { cueInstant, frameAt, openRun } from '../sim/run/run.ts'
-import type { TimedAction } from '../sim/run/run.ts'
+import { cueInstant, frameAt, openRun, type TimedAction } from '../sim/run/run.ts'
 import { loadWorld } from '../sim/run/worlds.ts'
 import { clicks, resetSlide } from './slidev-client.ts'
 

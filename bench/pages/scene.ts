@@ -8,8 +8,7 @@ import type { Playback } from '../../composables/run/playback.ts'
 import { etcd } from '../../sim/worlds/etcd/world.ts'
 import type { EtcdView } from '../../sim/worlds/etcd/view/view.ts'
 import { journalOf } from '../../sim/run/journal.ts'
-import { frameAt, openRun } from '../../sim/run/run.ts'
-import type { Frame } from '../../sim/run/run.ts'
+import { frameAt, openRun, type Frame } from '../../sim/run/run.ts'
 import { busyScenario, STEADY_STATE_AT } from '../cluster.ts'
 
 /** As many as the event log (`Journal`) shows on a slide. */

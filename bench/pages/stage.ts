@@ -12,8 +12,7 @@ import { pausedAtCue } from '../../composables/run/playhead.ts'
 import type { Speed } from '../../composables/run/playback.ts'
 import { loadWorldOf } from '../../composables/run/runs.ts'
 import { usePlaybackController } from '../../composables/run/usePlaybackController.ts'
-import { stages } from '../stages.ts'
-import type { StageWorkload, StageName } from '../stages.ts'
+import { stages, type StageWorkload, type StageName } from '../stages.ts'
 
 /** Frames excluded from the results, to skip loading, compilation and the first layout. */
 const WARM_UP_FRAMES = 60

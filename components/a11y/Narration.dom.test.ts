@@ -1,6 +1,5 @@
 /** Tests the ARIA live region that reads a simulation's captions, verdict and events aloud. */
-import { mount } from '@vue/test-utils'
-import type { VueWrapper } from '@vue/test-utils'
+import { mount, type VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { NarratedEvent } from '../../sim/run/narration.ts'
 import Narration from './Narration.vue'

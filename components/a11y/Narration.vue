@@ -5,8 +5,7 @@
  */
 import { onUnmounted, ref, watch } from 'vue'
 import type { NarratedEvent } from '../../sim/run/narration.ts'
-import { nextBatch, BATCH_INTERVAL_MS, PAUSE_DEBOUNCE_MS } from './speech.ts'
-import type { Announced, Step } from './speech.ts'
+import { nextBatch, BATCH_INTERVAL_MS, PAUSE_DEBOUNCE_MS, type Announced, type Step } from './speech.ts'
 
 const props = defineProps<{
   /** False while the simulation is not being viewed, as in print. Nothing is then rendered or announced. */

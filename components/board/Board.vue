@@ -4,13 +4,11 @@
  * whether a majority remains.
  */
 import { computed, useTemplateRef } from 'vue'
-import { isLost, proposedLayout } from '../../composables/board.ts'
-import type { Site } from '../../composables/board.ts'
+import { isLost, proposedLayout, type Site } from '../../composables/board.ts'
 import { checkedLayout, currentBoard, exposeToPlayer, isPortrait } from '../../composables/replay/state.ts'
 import { useBoard } from '../../composables/useBoard.ts'
 import KitSite from '../scene/kit/KitSite.vue'
-import { pathThrough } from '../scene/kit/layout.ts'
-import type { Point } from '../scene/kit/layout.ts'
+import { pathThrough, type Point } from '../scene/kit/layout.ts'
 import { boardLayout } from './layout.ts'
 import BoardMember from './BoardMember.vue'
 import BoardPanel from './BoardPanel.vue'

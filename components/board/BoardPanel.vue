@@ -4,8 +4,7 @@
  */
 import { computed } from 'vue'
 import { siteLabel } from '../../composables/site-names.ts'
-import { MAX_CONTROL_PLANES, proposedLayout, votesOf } from '../../composables/board.ts'
-import type { Board, Move } from '../../composables/board.ts'
+import { MAX_CONTROL_PLANES, proposedLayout, votesOf, type Board, type Move } from '../../composables/board.ts'
 import PointerControls from '../figure/PointerControls.vue'
 import BoardVotes from './BoardVotes.vue'
 import { verdictOf } from './verdict.ts'

@@ -1,7 +1,6 @@
 /** Computes the SVG positions of the sites and control planes on the interactive quorum board. */
 import type { Board } from '../../composables/board.ts'
-import { CANVAS, centreOf, grid, interiorOf, PORTRAIT_WIDTH, sceneLayout } from '../scene/kit/layout.ts'
-import type { Point } from '../scene/kit/layout.ts'
+import { CANVAS, centreOf, grid, interiorOf, PORTRAIT_WIDTH, sceneLayout, type Point } from '../scene/kit/layout.ts'
 
 export interface VoterPlace extends Point {
   readonly r: number

@@ -4,8 +4,7 @@
  * one. The simulations also run in print and previews.
  */
 import { computed, shallowRef, watch } from 'vue'
-import { loadRecoveries } from '../../composables/study/recoveries.ts'
-import type { Recovery } from '../../composables/study/recoveries.ts'
+import { loadRecoveries, type Recovery } from '../../composables/study/recoveries.ts'
 import { isPortrait } from '../../composables/replay/state.ts'
 import { useNav, useSlideContext, useIsDisplayed } from '../../composables/slidev.ts'
 import KitIcon from '../scene/kit/KitIcon.vue'

@@ -2,8 +2,13 @@
  * French labels and captions for the chart that compares eight quorum-based systems. A `Situation` is a topology (two
  * sites or three zones) and the failures applied to it in order (`moves`); a `SystemStatus` is one system's result.
  */
-import { evaluateSystems, lostZonesOf, zonesOf } from '../../composables/study/quorums.ts'
-import type { Situation, SystemStatus } from '../../composables/study/quorums.ts'
+import {
+  evaluateSystems,
+  lostZonesOf,
+  zonesOf,
+  type Situation,
+  type SystemStatus,
+} from '../../composables/study/quorums.ts'
 import type { NodeKind } from '../../sim/study/quorums.ts'
 import type { LogoName } from '../figure/logos.ts'
 import type { IconName } from '../scene/kit/icons.ts'

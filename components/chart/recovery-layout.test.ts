@@ -3,10 +3,8 @@
  * failure detection ('silence'), the operator's reaction ('person'), 'boot', and 'api' once the API is back.
  */
 import { beforeAll, describe, expect, it } from 'vitest'
-import { loadRecoveries } from '../../composables/study/recoveries.ts'
-import type { Recovery } from '../../composables/study/recoveries.ts'
-import { STORAGE_LABELS, layOutRecoveries, FRAME } from './recovery-layout.ts'
-import type { Lane } from './recovery-layout.ts'
+import { loadRecoveries, type Recovery } from '../../composables/study/recoveries.ts'
+import { STORAGE_LABELS, layOutRecoveries, FRAME, type Lane } from './recovery-layout.ts'
 
 /** Three simulated recoveries: from a backup and from a replica (both manual), then from a shared disk (automatic). */
 let measured: readonly Recovery[]

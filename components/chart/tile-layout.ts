@@ -1,6 +1,5 @@
 /** Positions inside the tiles that compare voter layouts. */
-import { grid } from '../scene/kit/layout.ts'
-import type { Box, Point } from '../scene/kit/layout.ts'
+import { grid, type Box, type Point } from '../scene/kit/layout.ts'
 
 export const TILE_WIDTH = 204
 const PITCH = 28

@@ -10,8 +10,7 @@ import { verdictOf } from '../scene/etcd/verdict.ts'
 import KitChip from '../scene/kit/KitChip.vue'
 import KitVoter from '../scene/kit/KitVoter.vue'
 import type { Verdict } from '../stage/renderer.ts'
-import { MEMBER_RADIUS } from './positions.ts'
-import type { CoverLayout } from './positions.ts'
+import { MEMBER_RADIUS, type CoverLayout } from './positions.ts'
 import { verdictText } from '../stage/verdict-text.ts'
 
 const props = defineProps<{ running: boolean; interactive: boolean; layout: CoverLayout }>()

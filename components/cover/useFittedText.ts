@@ -1,6 +1,5 @@
 /** Shrinks the cover's title and names until they fit, since speakers replace them with text of any length. */
-import { watch } from 'vue'
-import type { Ref } from 'vue'
+import { watch, type Ref } from 'vue'
 import { useEventListener, useResizeObserver } from '@vueuse/core'
 
 const MIN_NAMES_FONT_PX = 12

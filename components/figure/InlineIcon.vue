@@ -3,8 +3,7 @@
 import KitIcon from '../scene/kit/KitIcon.vue'
 import type { IconName } from '../scene/kit/icons.ts'
 import type { Tone } from '../scene/kit/tones.ts'
-import { isLogo, logoPath } from './logos.ts'
-import type { LogoName } from './logos.ts'
+import { isLogo, logoPath, type LogoName } from './logos.ts'
 
 defineProps<{ name: IconName | LogoName; tone?: Tone }>()
 </script>

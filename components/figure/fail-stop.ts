@@ -2,8 +2,7 @@
  * Illustrates fail-stop (Raft paper §2) in three panels: a member stops, restarts with the same disk, or restarts with
  * an older disk and panics. The log indexes come from the recorded etcd panic message.
  */
-import { fullSlide, inBothOrientations } from './orientation.ts'
-import type { Choose } from './orientation.ts'
+import { fullSlide, inBothOrientations, type Choose } from './orientation.ts'
 import type { Picture, Shape } from './picture.ts'
 import { box, icon, member, text } from './shapes.ts'
 

@@ -2,8 +2,7 @@
 import { readdirSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
-import { frameAt } from './picture.ts'
-import type { Picture } from './picture.ts'
+import { frameAt, type Picture } from './picture.ts'
 import { fitText } from '../scene/kit/text.ts'
 
 const folder = fileURLToPath(new URL('./pictures/', import.meta.url))

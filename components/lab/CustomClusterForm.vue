@@ -2,8 +2,14 @@
 /** Form for building a custom etcd cluster to simulate: members per site, latency, disks, timings and load. */
 import { computed, reactive, watch } from 'vue'
 import { siteLabel } from '../../composables/site-names.ts'
-import { MAX_MEMBERS, WRITE_RATES, validateCustomCluster, SITE_NAMES, ETCD_VERSIONS } from './custom-cluster.ts'
-import type { CustomCluster } from './custom-cluster.ts'
+import {
+  MAX_MEMBERS,
+  WRITE_RATES,
+  validateCustomCluster,
+  SITE_NAMES,
+  ETCD_VERSIONS,
+  type CustomCluster,
+} from './custom-cluster.ts'
 
 const { cluster } = defineProps<{ cluster: CustomCluster }>()
 const emit = defineEmits<{ build: [cluster: CustomCluster] }>()

@@ -1,6 +1,5 @@
 /** Tests the phone controls of the lab. */
-import { flushPromises, mount } from '@vue/test-utils'
-import type { VueWrapper } from '@vue/test-utils'
+import { flushPromises, mount, type VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { loadWorldOf } from '../../composables/run/runs.ts'
 import { scenarios } from '../../test-support/scenarios.ts'

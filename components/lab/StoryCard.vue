@@ -5,8 +5,7 @@ import { useIntersectionObserver } from '@vueuse/core'
 import { labHref } from '../../composables/share/sharing.ts'
 import { captionsOf } from '../../composables/run/story.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
-import { loadThumbnail } from './thumbnail.ts'
-import type { Thumbnail } from './thumbnail.ts'
+import { loadThumbnail, type Thumbnail } from './thumbnail.ts'
 
 const { scenario } = defineProps<{ scenario: Scenario }>()
 // Opens the lab at the scenario's first cue, with no user actions.

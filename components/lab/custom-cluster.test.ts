@@ -2,8 +2,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { encodeLink } from '../../sim/formats/link.ts'
-import { frameAt, openRun, playStory } from '../../sim/run/run.ts'
-import type { TimedAction } from '../../sim/run/run.ts'
+import { frameAt, openRun, playStory, type TimedAction } from '../../sim/run/run.ts'
 import { validateScenario } from '../../sim/run/scenario.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
 import { scenarios } from '../../test-support/scenarios.ts'
@@ -16,8 +15,8 @@ import {
   WRITE_RATES,
   validateCustomCluster,
   ETCD_VERSIONS,
+  type CustomCluster,
 } from './custom-cluster.ts'
-import type { CustomCluster } from './custom-cluster.ts'
 
 const world = await loadWorld('etcd')
 

@@ -2,8 +2,7 @@
  * Picks a scenario's gallery thumbnail among its cues: the first at which the verdict is worst, or the last if it stays
  * healthy. Scenarios are played one at a time and cached.
  */
-import { cueFramesOf } from '../../composables/run/cueFrames.ts'
-import type { CueFrame } from '../../composables/run/cueFrames.ts'
+import { cueFramesOf, type CueFrame } from '../../composables/run/cueFrames.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
 import type { AnyRenderer } from '../stage/renderer.ts'
 import { loadRenderer } from '../stage/worlds.ts'

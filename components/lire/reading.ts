@@ -1,6 +1,5 @@
 /** Anchors, search and reading time of the talk's article version (`/lire`). */
-import reading from 'virtual:deck-reading'
-import type { Section } from 'virtual:deck-reading'
+import reading, { type Section } from 'virtual:deck-reading'
 import { aliasOfReleasedSlide } from '../../composables/released-slides.ts'
 import { textOf } from './markup.ts'
 import { normalizeForSearch } from './normalize.ts'

@@ -2,8 +2,7 @@
  * Tracks the reading position and saves it in the history entry, to restore it after a reload, Back or a rotation. It
  * is a paragraph and an offset rather than pixels, because the layout may have changed by then.
  */
-import { nextTick, onMounted, ref } from 'vue'
-import type { Ref } from 'vue'
+import { nextTick, onMounted, ref, type Ref } from 'vue'
 import { useDebounceFn, useEventListener, useThrottleFn } from '@vueuse/core'
 import { isRendered } from '../../composables/visibility.ts'
 

@@ -19,8 +19,7 @@ import type { AnyRenderer } from '../stage/renderer.ts'
 import Player from '../stage/Player.vue'
 import { useRenderer, WORLDS } from '../stage/worlds.ts'
 import PairScene from './PairScene.vue'
-import { pairMenus } from './sides.ts'
-import type { Side } from './sides.ts'
+import { pairMenus, type Side } from './sides.ts'
 
 const { $frontmatter } = useSlideContext()
 const run = useRun($frontmatter.scenario, {

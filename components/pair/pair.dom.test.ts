@@ -1,6 +1,5 @@
 /** Tests the slide that shows two runs side by side. Each click leads to the next cue. */
-import { flushPromises, mount } from '@vue/test-utils'
-import type { VueWrapper } from '@vue/test-utils'
+import { flushPromises, mount, type VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { sampleForSuite } from '../../test-support/amount.ts'
 import { scenarios } from '../../test-support/scenarios.ts'

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 /** Explains the shapes of a world's scene, drawn with the scene's own components. */
-import { computed, h } from 'vue'
-import type { VNode } from 'vue'
+import { computed, h, type VNode } from 'vue'
 import type { IconName } from '../scene/kit/icons.ts'
 import KitChip from '../scene/kit/KitChip.vue'
 import KitIcon from '../scene/kit/KitIcon.vue'

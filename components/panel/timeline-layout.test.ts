@@ -1,10 +1,8 @@
 /** Tests the layout of the seek bar under a simulation: leadership periods, faults, requests and labels. */
 import { describe, expect, it } from 'vitest'
-import { axisOf } from '../../sim/run/axis.ts'
-import type { Axis } from '../../sim/run/axis.ts'
+import { axisOf, type Axis } from '../../sim/run/axis.ts'
 import { scenarios } from '../../test-support/scenarios.ts'
-import { openRun, playStory } from '../../sim/run/run.ts'
-import type { Run } from '../../sim/run/run.ts'
+import { openRun, playStory, type Run } from '../../sim/run/run.ts'
 import { timelineOf } from '../../sim/run/timeline.ts'
 import { loadWorld, worldNames } from '../../sim/run/worlds.ts'
 import { layOutTimeline, clipTimeline } from './timeline-layout.ts'

@@ -3,8 +3,7 @@
  */
 import { slideAlias } from '../../composables/place.ts'
 import type { SlideRoute } from '../../composables/slidev.ts'
-import { assignChapters } from '../frame/chapters.ts'
-import type { Chapter } from '../frame/chapters.ts'
+import { assignChapters, type Chapter } from '../frame/chapters.ts'
 import { splitNotesByClick } from '../handout/notes.ts'
 import { countWords, WORDS_PER_MINUTE } from '../speaker/click-durations.ts'
 import { isCut } from '../speaker/cut.ts'

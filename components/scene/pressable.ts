@@ -1,6 +1,5 @@
 /** Makes SVG scene elements behave as menu buttons for mouse, touch and keyboard. */
-import { unref } from 'vue'
-import type { MaybeRef, SVGAttributes } from 'vue'
+import { unref, type MaybeRef, type SVGAttributes } from 'vue'
 import type { Box, Point } from './kit/layout.ts'
 
 /** Returns attributes for `v-bind`: a button that calls `open`, or a plain image if the scene is not interactive. */

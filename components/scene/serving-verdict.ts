@@ -1,8 +1,7 @@
 /** The verdict of a system that can serve. It is derived from what the scene shows, so the two cannot disagree. */
 import type { Verdict } from '../stage/renderer.ts'
 import type { OutcomeLine } from './kit/text.ts'
-import { isCut, isSaturated, isSlowed } from './topology/labels.ts'
-import type { AnyLink } from './topology/labels.ts'
+import { isCut, isSaturated, isSlowed, type AnyLink } from './topology/labels.ts'
 
 /** A request that has waited less than this is simply on its way. */
 export const NORMAL_WAIT_MICROS = 1_000_000

@@ -1,6 +1,5 @@
 /** Preserves object identity across frames when the content is equal, so Vue can skip rerendering. Plain data only. */
-import { computed } from 'vue'
-import type { ComputedRef } from 'vue'
+import { computed, type ComputedRef } from 'vue'
 
 type Fields = Record<string, unknown>
 

@@ -2,8 +2,7 @@
 /** Opens the share dialog for the simulation on screen, and provides its link, image, video and event trace. */
 import { getCurrentInstance } from 'vue'
 import { defaultClip, timingOf } from '../../composables/share/clip.ts'
-import { labUrl, toSharedRun, sourceOf, exportTrace } from '../../composables/share/sharing.ts'
-import type { RunSource } from '../../composables/share/sharing.ts'
+import { labUrl, toSharedRun, sourceOf, exportTrace, type RunSource } from '../../composables/share/sharing.ts'
 import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 import { normalizeForSearch } from '../lire/normalize.ts'
 import type { AnyRenderer } from '../stage/renderer.ts'

@@ -1,8 +1,7 @@
 <script setup lang="ts">
 /** Buttons that download a run's current image or its trace. */
 import { computed, ref } from 'vue'
-import { availableFormats, createFile } from './downloads.ts'
-import type { Downloads, FileFormat } from './downloads.ts'
+import { availableFormats, createFile, type Downloads, type FileFormat } from './downloads.ts'
 import { saveFile } from './save.ts'
 
 const props = defineProps<{ downloads: Downloads }>()

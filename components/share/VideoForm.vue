@@ -1,8 +1,7 @@
 <script setup lang="ts">
 /** Form for exporting part of a run as a video. */
 import { computed, onUnmounted, ref, useId, useTemplateRef } from 'vue'
-import type { Clip } from '../../composables/share/clip.ts'
-import { MAX_VIDEO_MS } from '../../composables/share/clip.ts'
+import { MAX_VIDEO_MS, type Clip } from '../../composables/share/clip.ts'
 import { spanText } from '../../composables/times.ts'
 import type { VideoSource } from './downloads.ts'
 import { hasVideoEncoder, exportVideo, estimateBytes } from './video.ts'

@@ -1,6 +1,5 @@
 /** Renders simulation states (frames) as standalone SVG files, by mounting their Vue drawing (scene) off screen. */
-import { h, nextTick, render } from 'vue'
-import type { AppContext, VNode } from 'vue'
+import { h, nextTick, render, type AppContext, type VNode } from 'vue'
 import type { Frame } from '../../sim/run/run.ts'
 import type { MessageMode } from '../scene/message-filter.ts'
 import { clockText } from '../../composables/times.ts'

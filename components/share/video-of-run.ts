@@ -2,14 +2,12 @@
  * Turns a time range (clip) of a simulation into video frames: the drawing, its verdict, and the caption or latest user
  * action.
  */
-import { captionAt, frameOf, timingOf } from '../../composables/share/clip.ts'
-import type { Clip } from '../../composables/share/clip.ts'
+import { captionAt, frameOf, timingOf, type Clip } from '../../composables/share/clip.ts'
 import { clockText } from '../../composables/times.ts'
 import type { Run } from '../../sim/run/run.ts'
 import { hadNoIntervention } from '../stage/intervention.ts'
 import { labelActions } from './action-labels.ts'
-import { openOffscreenScene } from './drawing.ts'
-import type { DrawingOptions } from './drawing.ts'
+import { openOffscreenScene, type DrawingOptions } from './drawing.ts'
 import { loadVideoFonts, paint } from './video-picture.ts'
 import { imageOf } from './raster.ts'
 import { verdictText } from '../stage/verdict-text.ts'

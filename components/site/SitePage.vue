@@ -3,8 +3,7 @@
 import { h, onMounted } from 'vue'
 import { useEventListener, useMounted, useMutationObserver } from '@vueuse/core'
 import { slidesTitle } from '../../composables/slidev.ts'
-import { pageTitle } from './pages.ts'
-import type { SitePage } from './pages.ts'
+import { pageTitle, type SitePage } from './pages.ts'
 import SiteLinks from './SiteLinks.vue'
 
 const { page } = defineProps<{ page: SitePage }>()

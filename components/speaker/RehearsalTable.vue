@@ -5,8 +5,12 @@
  * Times are in seconds. `actual` is null for a slide that was not shown, and `previous` comes from the rehearsal
  * before.
  */
-import { escapeFormula, formatTime, formatDifference } from '../../composables/speaker/rehearsal.ts'
-import type { RehearsalComparison } from '../../composables/speaker/rehearsal.ts'
+import {
+  escapeFormula,
+  formatTime,
+  formatDifference,
+  type RehearsalComparison,
+} from '../../composables/speaker/rehearsal.ts'
 import { formatClock } from '../../composables/speaker/pacing.ts'
 
 defineProps<{ comparison: RehearsalComparison }>()

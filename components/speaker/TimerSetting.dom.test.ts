@@ -1,6 +1,5 @@
 /** Setting and resetting the timer, and undoing both. */
-import { mount } from '@vue/test-utils'
-import type { VueWrapper } from '@vue/test-utils'
+import { mount, type VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { defineComponent, h } from 'vue'
 import { STOPPED_TIMER } from '../../composables/speaker/pacing.ts'

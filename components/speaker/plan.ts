@@ -1,6 +1,5 @@
 /** The plan of the talk, read from its slides: title, minutes, chapter, what is optional. */
-import { computed } from 'vue'
-import type { ComputedRef } from 'vue'
+import { computed, type ComputedRef } from 'vue'
 import type { PlannedSlide } from '../../composables/speaker/pacing.ts'
 import { slideAlias } from '../../composables/place.ts'
 import { useNav } from '../../composables/slidev.ts'

@@ -8,8 +8,8 @@ import {
   withElapsed,
   STOPPED_TIMER,
   toggleTimer,
+  type Timer,
 } from '../../composables/speaker/pacing.ts'
-import type { Timer } from '../../composables/speaker/pacing.ts'
 import { sharedState, useNav } from '../../composables/slidev.ts'
 import { setTimer } from '../../composables/speaker/timer.ts'
 import { adjustTimer, previousTimer, useVisitLog } from '../../composables/speaker/visits.ts'

@@ -3,8 +3,7 @@
  *
  * `startCluster()` gives an etcd cluster with a leader: m1 and m2 on site A, m3 on site B, and a client c1.
  */
-import { mount } from '@vue/test-utils'
-import type { VueWrapper } from '@vue/test-utils'
+import { mount, type VueWrapper } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
 import { startCluster } from '../../test-support/cluster.ts'
 import { commandsOf, searchCommands } from './command-list.ts'

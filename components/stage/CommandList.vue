@@ -4,8 +4,7 @@ import { computed, nextTick, onMounted, ref, useTemplateRef, watch } from 'vue'
 import { onClickOutside } from '@vueuse/core'
 import { isPageKey } from '../../composables/focus.ts'
 import type { ActionItem } from './renderer.ts'
-import { searchCommands } from './command-list.ts'
-import type { CommandGroup } from './command-list.ts'
+import { searchCommands, type CommandGroup } from './command-list.ts'
 
 const props = defineProps<{ commands: readonly CommandGroup[] }>()
 const emit = defineEmits<{ choose: [item: ActionItem]; close: [] }>()

@@ -8,8 +8,7 @@ import type { JournalEntry } from '../../sim/run/types.ts'
 import type { Frame } from '../../sim/run/run.ts'
 import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 import Journal from '../panel/Journal.vue'
-import { LEGEND } from './renderer.ts'
-import type { AnyRenderer } from './renderer.ts'
+import { LEGEND, type AnyRenderer } from './renderer.ts'
 
 const Inspector = defineAsyncComponent(() => import('../panel/Inspector.vue'))
 const SceneLegend = defineAsyncComponent(() => import('../panel/SceneLegend.vue'))

@@ -7,15 +7,11 @@
  */
 import { flushPromises } from '@vue/test-utils'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { REPLY_TIMEOUT_MS, openSession, setSession } from '../../composables/windows/session.ts'
-import type { Session } from '../../composables/windows/session.ts'
+import { REPLY_TIMEOUT_MS, openSession, setSession, type Session } from '../../composables/windows/session.ts'
 import { playheadAt } from '../../composables/run/playhead.ts'
-import { DEFAULT_VIEW_OPTIONS, actionLogOf } from '../../composables/run/playback.ts'
-import type { Playback } from '../../composables/run/playback.ts'
-import { cueInstant, LOG_LIMIT, openRun } from '../../sim/run/run.ts'
-import type { TimedAction } from '../../sim/run/run.ts'
-import { createBroadcastBus } from '../../test-support/fake-broadcast.ts'
-import type { BroadcastBus } from '../../test-support/fake-broadcast.ts'
+import { DEFAULT_VIEW_OPTIONS, actionLogOf, type Playback } from '../../composables/run/playback.ts'
+import { cueInstant, LOG_LIMIT, openRun, type TimedAction } from '../../sim/run/run.ts'
+import { createBroadcastBus, type BroadcastBus } from '../../test-support/fake-broadcast.ts'
 import {
   displayedTime,
   button,

@@ -1,6 +1,5 @@
 /** The player's context menu, command palette and verdict, and how long it shows a refusal. */
-import { computed, ref, shallowRef, watch } from 'vue'
-import type { ComputedRef, Ref, ShallowRef } from 'vue'
+import { computed, ref, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue'
 import { useEventListener, useTimeoutFn } from '@vueuse/core'
 import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 import type { Frame } from '../../sim/run/run.ts'

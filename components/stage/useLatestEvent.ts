@@ -2,8 +2,7 @@
  * Describes a simulation's latest major event, for when there is no scripted caption: between two cues, or after a user
  * action has left the script.
  */
-import { computed, ref, watch } from 'vue'
-import type { Ref } from 'vue'
+import { computed, ref, watch, type Ref } from 'vue'
 import { refThrottled } from '@vueuse/core'
 import { actionLogOf } from '../../composables/run/playback.ts'
 import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'

@@ -4,8 +4,7 @@
  * Its scenario, `evening`, has two lamps, « salon » and « cuisine », and lights the first at its second caption. A lamp
  * turns off a second after it is lit. The world's only panel, 'count', counts the lit lamps.
  */
-import { flushPromises, mount } from '@vue/test-utils'
-import type { VueWrapper } from '@vue/test-utils'
+import { flushPromises, mount, type VueWrapper } from '@vue/test-utils'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { DEFAULT_VIEW_OPTIONS } from '../../composables/run/playback.ts'
 import { loadWorldOf } from '../../composables/run/runs.ts'

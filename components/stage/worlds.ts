@@ -2,8 +2,7 @@
  * Registry of the worlds, each with its title and its UI (renderer). Renderers load on demand, so that a slide
  * downloads only its own.
  */
-import { computed, shallowReactive, watch } from 'vue'
-import type { ComputedRef } from 'vue'
+import { computed, shallowReactive, watch, type ComputedRef } from 'vue'
 import type { WorldId } from '../../sim/run/worlds.ts'
 import type { AnyRenderer } from './renderer.ts'
 

@@ -1,7 +1,6 @@
 /** Web Worker that runs the tasks of the cluster audit page. Terminate it to cancel. */
 import { InputError } from '../../sim/audit/input/limits.ts'
-import { tasks } from './tasks.ts'
-import type { WorkerReply, TaskName } from './tasks.ts'
+import { tasks, type WorkerReply, type TaskName } from './tasks.ts'
 
 const postReply = (message: WorkerReply) => self.postMessage(message)
 

@@ -1,8 +1,7 @@
 /** Looks up the lab page's puzzles (challenges), by URL fragment or from the scenario being simulated. */
 import { challenges } from '../../sim/catalogue/challenges.ts'
 import { revisionOf } from '../../sim/formats/revisions.ts'
-import { withPlacement } from '../../sim/run/challenge.ts'
-import type { Challenge, Placement } from '../../sim/run/challenge.ts'
+import { withPlacement, type Challenge, type Placement } from '../../sim/run/challenge.ts'
 import { CHALLENGES_FRAGMENT } from '../place.ts'
 import type { RunSource } from '../share/sharing.ts'
 

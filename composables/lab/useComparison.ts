@@ -2,12 +2,9 @@
  * Side-by-side comparison on the lab page: runs a second simulation with the same seed and actions but another cluster
  * configuration, and reports its state and the difference at time `at`.
  */
-import { computed } from 'vue'
-import type { ComputedRef } from 'vue'
-import { frameAt, playStory } from '../../sim/run/run.ts'
-import type { Frame, Run, TimedAction } from '../../sim/run/run.ts'
-import { createComparison } from '../../sim/run/comparison.ts'
-import type { Difference } from '../../sim/run/comparison.ts'
+import { computed, type ComputedRef } from 'vue'
+import { frameAt, playStory, type Frame, type Run, type TimedAction } from '../../sim/run/run.ts'
+import { createComparison, type Difference } from '../../sim/run/comparison.ts'
 import { actionLogOf } from '../run/playback.ts'
 import { runOf } from '../run/runs.ts'
 import type { Lab } from './useLab.ts'

@@ -2,29 +2,22 @@
  * State of the lab, the sandbox page that plays any scenario with any seed and settings. It is not synchronized with
  * other windows. The state is mirrored in the URL fragment, so a reload or a link restores it.
  */
-import { computed, onUnmounted, ref, shallowRef, watch } from 'vue'
-import type { ComputedRef, Ref, ShallowRef } from 'vue'
+import { computed, onUnmounted, ref, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue'
 import { useDocumentVisibility, usePreferredReducedMotion } from '@vueuse/core'
 import type { Micros } from '../../sim/kernel/time.ts'
-import { playedScenario } from '../../sim/formats/link.ts'
-import type { SharedRun } from '../../sim/formats/link.ts'
+import { playedScenario, type SharedRun } from '../../sim/formats/link.ts'
 import { openLink } from '../../sim/formats/share.ts'
-import { cueInstant, openRun, playStory } from '../../sim/run/run.ts'
-import type { Run, TimedAction } from '../../sim/run/run.ts'
-import { cuesOf } from '../../sim/run/scenario.ts'
-import type { Scenario } from '../../sim/run/scenario.ts'
+import { cueInstant, openRun, playStory, type Run, type TimedAction } from '../../sim/run/run.ts'
+import { cuesOf, type Scenario } from '../../sim/run/scenario.ts'
 import { challengeNamed } from './challenges.ts'
 import { largeClusterWarning } from './large-cluster.ts'
 import { actionLogOf } from '../run/playback.ts'
 import { pausedAtCue, pausedAtStart, recordingTarget } from '../run/playhead.ts'
-import { useReplays } from '../run/replay.ts'
-import type { ReplayOutcome } from '../run/replay.ts'
+import { useReplays, type ReplayOutcome } from '../run/replay.ts'
 import { findScenario, loadWorldOf, runOf } from '../run/runs.ts'
-import { fragmentOfRun, toSharedRun, VARIANT_SEPARATOR } from '../share/sharing.ts'
-import type { RunSource } from '../share/sharing.ts'
+import { fragmentOfRun, toSharedRun, VARIANT_SEPARATOR, type RunSource } from '../share/sharing.ts'
 import { applyChange } from '../run/change.ts'
-import { usePlaybackController } from '../run/usePlaybackController.ts'
-import type { PlaybackController } from '../run/usePlaybackController.ts'
+import { usePlaybackController, type PlaybackController } from '../run/usePlaybackController.ts'
 
 export interface Lab<V> extends PlaybackController<V> {
   readonly source: ShallowRef<RunSource>

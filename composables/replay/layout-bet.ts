@@ -2,8 +2,7 @@
  * Answers the quiz that viewers bet on: does a layout of control planes keep its quorum whichever site is lost?
  */
 import { votesWithout } from '../../sim/study/layout.ts'
-import { SITES } from '../board.ts'
-import type { Site } from '../board.ts'
+import { SITES, type Site } from '../board.ts'
 
 export const LAYOUT_ANSWERS = ['Oui', 'Non', 'Ça dépend du site']
 const [YES, NO, DEPENDS] = LAYOUT_ANSWERS.keys()

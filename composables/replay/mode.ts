@@ -2,8 +2,7 @@
  * Decides whether a window shows the bare slides or wraps them in the replay player, which plays the talk for online
  * visitors. This module loads with the first slide; the player itself is loaded only when it is shown.
  */
-import { computed, shallowRef, watch } from 'vue'
-import type { Ref } from 'vue'
+import { computed, shallowRef, watch, type Ref } from 'vue'
 import type { AppContext } from '@slidev/types'
 import { BREAKPOINTS } from '../breakpoints.ts'
 import { useNav } from '../slidev.ts'

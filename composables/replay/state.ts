@@ -2,8 +2,7 @@
  * State shared between the current slide and the replay player, which plays the talk for online visitors. Slides import
  * this instead of the player.
  */
-import { computed, shallowRef, watch } from 'vue'
-import type { ShallowRef } from 'vue'
+import { computed, shallowRef, watch, type ShallowRef } from 'vue'
 import type { BoardOnSlide } from '../useBoard.ts'
 import type { SlideRun } from '../run/slide-run.ts'
 

@@ -1,6 +1,5 @@
 /** Reads text aloud with a French voice installed on the device. A remote voice would send the text to a server. */
-import { computed, onScopeDispose, shallowRef, watch } from 'vue'
-import type { Ref } from 'vue'
+import { computed, onScopeDispose, shallowRef, watch, type Ref } from 'vue'
 import { useEventListener, useSpeechSynthesis } from '@vueuse/core'
 
 export function useReadAloud(rate: Readonly<Ref<number>>) {

@@ -2,10 +2,15 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { TimedAction } from '../../sim/run/run.ts'
-import { MAX_BRANCHES, DEFAULT_VIEW_OPTIONS, includesActionsOf, actionLogOf, mergePlaybacks } from './playback.ts'
-import type { Playback } from './playback.ts'
-import { applyChange } from './change.ts'
-import type { Change } from './change.ts'
+import {
+  MAX_BRANCHES,
+  DEFAULT_VIEW_OPTIONS,
+  includesActionsOf,
+  actionLogOf,
+  mergePlaybacks,
+  type Playback,
+} from './playback.ts'
+import { applyChange, type Change } from './change.ts'
 
 const NOW = 1_790_000_000_000
 const initialPlayback: Playback = {

@@ -4,8 +4,15 @@
  */
 import type { Micros } from '../../sim/kernel/time.ts'
 import type { TimedAction } from '../../sim/run/run.ts'
-import { MAX_BRANCHES, tombstoneOf, displayedBranchId } from './playback.ts'
-import type { Branch, ViewOptions, Playback, Speed } from './playback.ts'
+import {
+  MAX_BRANCHES,
+  tombstoneOf,
+  displayedBranchId,
+  type Branch,
+  type ViewOptions,
+  type Playback,
+  type Speed,
+} from './playback.ts'
 
 export type Change = { /** Playback version the author saw. */ readonly baseVersion: number } & (
   | { readonly kind: 'pause' | 'seek'; readonly at: Micros }

@@ -2,8 +2,7 @@
  * Computes the state to draw (frame) at each cue of a scenario, for thumbnails. It runs a separate simulation in short
  * slices, so that the one on screen keeps playing.
  */
-import { frameAt, openRun, playStory } from '../../sim/run/run.ts'
-import type { Cue, Frame } from '../../sim/run/run.ts'
+import { frameAt, openRun, playStory, type Cue, type Frame } from '../../sim/run/run.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
 import { recordInSlices } from './replay.ts'
 import { loadWorldOf } from './runs.ts'

@@ -3,10 +3,8 @@
  * override. The override is shared between windows and applies only at that click. A slide that is not live, such as a
  * preview or a printed page, shows the scripted value.
  */
-import { computed } from 'vue'
-import type { ComputedRef } from 'vue'
-import { shareValue } from '../windows/shared-value.ts'
-import type { SharedValue } from '../windows/shared-value.ts'
+import { computed, type ComputedRef } from 'vue'
+import { shareValue, type SharedValue } from '../windows/shared-value.ts'
 import { deckId, useLive, useSlideContext } from '../slidev.ts'
 
 /** A user's value, and the slide and click at which it was set. */

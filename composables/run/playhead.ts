@@ -4,12 +4,15 @@
  * before that time can be shown.
  */
 import type { Micros } from '../../sim/kernel/time.ts'
-import { cueInstant, recordAhead } from '../../sim/run/run.ts'
-import type { Run } from '../../sim/run/run.ts'
-import { fullTempoBetween, playbackLengthMs, shortenedTempoBetween, virtualTimeAt } from '../../sim/run/tempo.ts'
-import type { Tempo } from '../../sim/run/tempo.ts'
-import { DEFAULT_VIEW_OPTIONS } from './playback.ts'
-import type { Playback } from './playback.ts'
+import { cueInstant, recordAhead, type Run } from '../../sim/run/run.ts'
+import {
+  fullTempoBetween,
+  playbackLengthMs,
+  shortenedTempoBetween,
+  virtualTimeAt,
+  type Tempo,
+} from '../../sim/run/tempo.ts'
+import { DEFAULT_VIEW_OPTIONS, type Playback } from './playback.ts'
 
 /** Open-ended playback is recorded just in time, in chunks of this much simulated time. */
 const RECORDING_CHUNK: Micros = 10_000_000

@@ -2,11 +2,9 @@
  * Computes ("records") a long simulation in slices of a few ms, so the page stays responsive and can show progress or
  * cancel. The timeline is updated after each slice, while that slice's events are still in memory.
  */
-import { ref } from 'vue'
-import type { Ref } from 'vue'
+import { ref, type Ref } from 'vue'
 import type { Micros } from '../../sim/kernel/time.ts'
-import { recordSlice, StoppedRun } from '../../sim/run/run.ts'
-import type { Run } from '../../sim/run/run.ts'
+import { recordSlice, StoppedRun, type Run } from '../../sim/run/run.ts'
 import { timelineOf } from '../../sim/run/timeline.ts'
 
 const EVENTS_PER_SLICE = 10_000

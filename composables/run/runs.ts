@@ -4,10 +4,8 @@
  */
 import { scenarios } from '../../sim/catalogue/index.ts'
 import type { AnyWorld } from '../../sim/kernel/world.ts'
-import { forkRun, openRun } from '../../sim/run/run.ts'
-import type { Run, TimedAction } from '../../sim/run/run.ts'
-import { cuesOf } from '../../sim/run/scenario.ts'
-import type { Scenario } from '../../sim/run/scenario.ts'
+import { forkRun, openRun, type Run, type TimedAction } from '../../sim/run/run.ts'
+import { cuesOf, type Scenario } from '../../sim/run/scenario.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
 import { slideScenarios } from './slide-scenarios.ts'
 

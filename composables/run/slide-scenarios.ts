@@ -1,8 +1,7 @@
 /**
  * The scenarios that slides define from a file or with their own captions (see `scripts/build/scenarios/preparser.ts`).
  */
-import { toRaw, watch } from 'vue'
-import type { Ref } from 'vue'
+import { toRaw, watch, type Ref } from 'vue'
 import type { Scenario } from '../../sim/run/scenario.ts'
 import type { SlideRoute } from '../slidev.ts'
 

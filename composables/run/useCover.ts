@@ -2,14 +2,12 @@
  * The simulated cluster on the cover slide. Online readers can stop and restart members. During a presentation this
  * happens automatically while the audience arrives. It is not synchronized between windows.
  */
-import { computed, onScopeDispose, ref, watch } from 'vue'
-import type { ComputedRef } from 'vue'
+import { computed, onScopeDispose, ref, watch, type ComputedRef } from 'vue'
 import { useIntervalFn, usePreferredReducedMotion } from '@vueuse/core'
 import { cover } from '../../sim/catalogue/cover.ts'
 import { pausedAtCue } from './playhead.ts'
 import { loadWorldOf, runOf } from './runs.ts'
-import { usePlaybackController } from './usePlaybackController.ts'
-import type { PlaybackController } from './usePlaybackController.ts'
+import { usePlaybackController, type PlaybackController } from './usePlaybackController.ts'
 
 /** Seconds before the leader is stopped, then before it is restarted: slow enough to follow at a glance. */
 const UP_SECONDS = 12

@@ -2,17 +2,14 @@
  * Plays a simulation embedded in the talk's reading page. It pauses at each cue, so the reader sets the pace. A user
  * action starts a branch, kept until `revert`. Only one simulation on the page plays at a time.
  */
-import { computed, onScopeDispose, ref, watch } from 'vue'
-import type { ComputedRef } from 'vue'
+import { computed, onScopeDispose, ref, watch, type ComputedRef } from 'vue'
 import { useDocumentVisibility, useEventListener, usePreferredReducedMotion } from '@vueuse/core'
-import type { Scenario } from '../../sim/run/scenario.ts'
 import { cueInstant } from '../../sim/run/run.ts'
-import { cuesOf } from '../../sim/run/scenario.ts'
+import { cuesOf, type Scenario } from '../../sim/run/scenario.ts'
 import { savePlayback, loadPlayback } from './persisted-runs.ts'
 import { pausedAtCue } from './playhead.ts'
 import { loadWorldOf, runOf } from './runs.ts'
-import { usePlaybackController } from './usePlaybackController.ts'
-import type { Action, PlaybackController } from './usePlaybackController.ts'
+import { usePlaybackController, type Action, type PlaybackController } from './usePlaybackController.ts'
 
 const WINDOW_ID = 'texte'
 /** How far to skip ahead to show an action's outcome without animation, µs. */

@@ -2,26 +2,29 @@
  * The playback controller of a simulation run: it exposes the frame at the playhead and can play, pause, seek, apply
  * user actions and switch branches.
  */
-import { computed, ref, shallowRef, watch } from 'vue'
-import type { ComputedRef, Ref, ShallowRef } from 'vue'
+import { computed, ref, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue'
 import type { Completion, Inspection, Subject, Goal } from '../../sim/kernel/world.ts'
 import { betOf, settleBet } from '../../sim/run/bet.ts'
 import { digestOf } from '../../sim/run/digest.ts'
 import { eventAfter, eventBefore } from '../../sim/run/events.ts'
 import { journalOf } from '../../sim/run/journal.ts'
-import { narrationOf } from '../../sim/run/narration.ts'
-import type { NarratedEvent } from '../../sim/run/narration.ts'
-import { findActionFor, frameAt, recordAhead, recordTo, dryRunAction } from '../../sim/run/run.ts'
-import type { Frame, Run, TimedAction } from '../../sim/run/run.ts'
-import { cuesOf } from '../../sim/run/scenario.ts'
-import type { Bet, Scenario } from '../../sim/run/scenario.ts'
+import { narrationOf, type NarratedEvent } from '../../sim/run/narration.ts'
+import {
+  findActionFor,
+  frameAt,
+  recordAhead,
+  recordTo,
+  dryRunAction,
+  type Frame,
+  type Run,
+  type TimedAction,
+} from '../../sim/run/run.ts'
+import { cuesOf, type Bet, type Scenario } from '../../sim/run/scenario.ts'
 import { newId } from '../windows/ids.ts'
-import { actionLogOf, displayedBranchId } from './playback.ts'
-import type { ViewOptions, Playback, Speed } from './playback.ts'
+import { actionLogOf, displayedBranchId, type ViewOptions, type Playback, type Speed } from './playback.ts'
 import { pausedAtCue, playheadAt } from './playhead.ts'
 import { runOf } from './runs.ts'
-import { applyChange } from './change.ts'
-import type { Change } from './change.ts'
+import { applyChange, type Change } from './change.ts'
 import type { JournalEntry } from '../../sim/run/types.ts'
 
 export type Action = TimedAction['action']

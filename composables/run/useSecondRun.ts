@@ -1,11 +1,8 @@
 /** The second simulation of a side-by-side slide. It follows the main one's cues and user actions. */
-import { computed, shallowRef } from 'vue'
-import type { ComputedRef } from 'vue'
+import { computed, shallowRef, type ComputedRef } from 'vue'
 import type { Micros } from '../../sim/kernel/time.ts'
-import { cueInstant, frameAt } from '../../sim/run/run.ts'
-import type { Frame } from '../../sim/run/run.ts'
-import { cuesOf } from '../../sim/run/scenario.ts'
-import type { Scenario } from '../../sim/run/scenario.ts'
+import { cueInstant, frameAt, type Frame } from '../../sim/run/run.ts'
+import { cuesOf, type Scenario } from '../../sim/run/scenario.ts'
 import { loadWorldOf, runOf, scenarioOf } from './runs.ts'
 import type { Action, PlaybackController } from './usePlaybackController.ts'
 

@@ -1,6 +1,5 @@
 /** Splits the animation of one slide click into still frames, for users who prefer reduced motion. */
-import { computed } from 'vue'
-import type { ComputedRef } from 'vue'
+import { computed, type ComputedRef } from 'vue'
 import type { Micros } from '../../sim/kernel/time.ts'
 import { cueInstant } from '../../sim/run/run.ts'
 import { stillFrameTimes } from '../../sim/run/steps.ts'

@@ -2,15 +2,11 @@
  * Data for the seek bar of a simulation: axis, events, cues and user actions. Recomputed only when the run is simulated
  * further or replaced.
  */
-import { computed } from 'vue'
-import type { ComputedRef } from 'vue'
+import { computed, type ComputedRef } from 'vue'
 import type { Micros } from '../../sim/kernel/time.ts'
-import { axisOf, TEMPO_LIMIT } from '../../sim/run/axis.ts'
-import type { Axis } from '../../sim/run/axis.ts'
-import { playStory, recordAhead } from '../../sim/run/run.ts'
-import type { Cue, Run } from '../../sim/run/run.ts'
-import { timelineOf } from '../../sim/run/timeline.ts'
-import type { Timeline } from '../../sim/run/timeline.ts'
+import { axisOf, TEMPO_LIMIT, type Axis } from '../../sim/run/axis.ts'
+import { playStory, recordAhead, type Cue, type Run } from '../../sim/run/run.ts'
+import { timelineOf, type Timeline } from '../../sim/run/timeline.ts'
 import { actionLogOf } from './playback.ts'
 import type { PlaybackController } from './usePlaybackController.ts'
 

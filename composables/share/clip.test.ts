@@ -5,8 +5,7 @@
 import { describe, expect, it } from 'vitest'
 import { scenarios } from '../../test-support/scenarios.ts'
 import { etcd } from '../../sim/worlds/etcd/world.ts'
-import { openRun, playStory, recordTo } from '../../sim/run/run.ts'
-import type { TimedAction } from '../../sim/run/run.ts'
+import { openRun, playStory, recordTo, type TimedAction } from '../../sim/run/run.ts'
 import { captionAt, MAX_VIDEO_MS, describeInstant, defaultClip, timingOf } from './clip.ts'
 
 const scenario = scenarios.find(({ id }) => id === 'two-sites-cut')!

@@ -3,10 +3,14 @@
  */
 import type { Micros } from '../../sim/kernel/time.ts'
 import { journalOf } from '../../sim/run/journal.ts'
-import { frameAt, recordAhead } from '../../sim/run/run.ts'
-import type { Cue, Frame, Run, TimedAction } from '../../sim/run/run.ts'
-import { playbackLengthMs, shortenedTempoBetween, virtualTimeAt, playbackMsAt } from '../../sim/run/tempo.ts'
-import type { Tempo } from '../../sim/run/tempo.ts'
+import { frameAt, recordAhead, type Cue, type Frame, type Run, type TimedAction } from '../../sim/run/run.ts'
+import {
+  playbackLengthMs,
+  shortenedTempoBetween,
+  virtualTimeAt,
+  playbackMsAt,
+  type Tempo,
+} from '../../sim/run/tempo.ts'
 import { timelineOf } from '../../sim/run/timeline.ts'
 import type { Speed } from '../run/playback.ts'
 

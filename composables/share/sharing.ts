@@ -3,8 +3,7 @@
  * Loaded lazily.
  */
 import { scenarios, unarchivedIds } from '../../sim/catalogue/index.ts'
-import { anchorOf, encodeLink } from '../../sim/formats/link.ts'
-import type { SharedRun } from '../../sim/formats/link.ts'
+import { anchorOf, encodeLink, type SharedRun } from '../../sim/formats/link.ts'
 import { isArchived } from '../../sim/formats/revisions.ts'
 import { openShared, writeTrace } from '../../sim/formats/trace-file.ts'
 import { hrefOf, LAB_PATH, publicHref } from '../place.ts'

@@ -3,8 +3,7 @@
  * trusts the events listed in the file.
  */
 import { validateFileSize } from '../../sim/formats/json.ts'
-import { encodeLink, playedScenario } from '../../sim/formats/link.ts'
-import type { SharedRun } from '../../sim/formats/link.ts'
+import { encodeLink, playedScenario, type SharedRun } from '../../sim/formats/link.ts'
 import { readTrace, verifyTrace } from '../../sim/formats/trace-file.ts'
 import { decodeText } from '../../sim/formats/text-file.ts'
 import { recordInSlices } from '../run/replay.ts'

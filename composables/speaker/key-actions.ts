@@ -5,8 +5,7 @@
  */
 import { onScopeDispose, shallowRef } from 'vue'
 import { deckId } from '../slidev.ts'
-import { shareValue } from '../windows/shared-value.ts'
-import type { SharedValue } from '../windows/shared-value.ts'
+import { shareValue, type SharedValue } from '../windows/shared-value.ts'
 
 let sharedBlackScreen: SharedValue<boolean> | undefined
 

@@ -9,8 +9,9 @@ import {
   withElapsed,
   STOPPED_TIMER,
   toggleTimer,
+  type PlannedSlide,
+  type Timer,
 } from './pacing.ts'
-import type { PlannedSlide, Timer } from './pacing.ts'
 
 const first = { no: 1, title: 'Contexte' }
 const second = { no: 2, title: 'Pannes' }

@@ -6,8 +6,7 @@
  */
 import type { Ref } from 'vue'
 import { matchesShape, usePersisted } from '../windows/persisted.ts'
-import { groupByChapter, formatClock, secondsBySlide } from './pacing.ts'
-import type { PlannedSlide, Visit } from './pacing.ts'
+import { groupByChapter, formatClock, secondsBySlide, type PlannedSlide, type Visit } from './pacing.ts'
 import { aliasOfReleasedTitle } from '../released-titles.ts'
 
 export interface Rehearsal {

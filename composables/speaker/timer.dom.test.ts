@@ -1,7 +1,6 @@
 /** Checks that the presenter's timer survives a reload and a change of the system clock. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { effectScope, nextTick } from 'vue'
-import type { EffectScope } from 'vue'
+import { effectScope, nextTick, type EffectScope } from 'vue'
 import { elapsedSeconds, STOPPED_TIMER, toggleTimer } from './pacing.ts'
 import { sharedState } from '../slidev.ts'
 import { adjustForClockRewind, persistTimer, setTimer, restoreTimer } from './timer.ts'

@@ -1,8 +1,7 @@
 /** Persists the talk's timer, which Slidev holds only in memory, and corrects it when the system clock goes back. */
 import { watch } from 'vue'
 import { matchesShape, safeStorage } from '../windows/persisted.ts'
-import { STOPPED_TIMER } from './pacing.ts'
-import type { Timer } from './pacing.ts'
+import { STOPPED_TIMER, type Timer } from './pacing.ts'
 import { sharedState } from '../slidev.ts'
 
 /** An older stored timer is assumed to belong to another talk. */

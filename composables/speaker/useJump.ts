@@ -1,7 +1,6 @@
 /** Jumps to a slide (G) and back (Backspace). The origin is shared, so either window can undo the other's jump. */
 import { deckId, useNav } from '../slidev.ts'
-import { shareValue } from '../windows/shared-value.ts'
-import type { SharedValue } from '../windows/shared-value.ts'
+import { shareValue, type SharedValue } from '../windows/shared-value.ts'
 
 type Origin = { readonly no: number; readonly clicks: number } | null
 

@@ -3,12 +3,10 @@
  *
  * A Web Lock (https://www.w3.org/TR/web-locks/) lets only one window write it, the presenter's if there is one.
  */
-import { onScopeDispose, watch } from 'vue'
-import type { Ref } from 'vue'
+import { onScopeDispose, watch, type Ref } from 'vue'
 import { createGlobalState } from '@vueuse/core'
 import { matchesShape, usePersisted } from '../windows/persisted.ts'
-import { elapsedSeconds, STOPPED_TIMER, toggleTimer } from './pacing.ts'
-import type { Timer, Visit } from './pacing.ts'
+import { elapsedSeconds, STOPPED_TIMER, toggleTimer, type Timer, type Visit } from './pacing.ts'
 import { slideAlias } from '../place.ts'
 import { aliasOfReleasedSlide } from '../released-slides.ts'
 import { deckId, sharedState, useNav } from '../slidev.ts'

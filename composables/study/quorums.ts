@@ -3,11 +3,19 @@
  * slide has a preset list of failures, which the user can override until the next step.
  */
 import { computed } from 'vue'
-import { QUORUM_SYSTEMS, withTwoSites, stateAfter, votesOf, ZONES } from '../../sim/study/quorums.ts'
-import type { QuorumSystem, QuorumStep, QuorumState, Zone } from '../../sim/study/quorums.ts'
+import {
+  QUORUM_SYSTEMS,
+  withTwoSites,
+  stateAfter,
+  votesOf,
+  ZONES,
+  type QuorumSystem,
+  type QuorumStep,
+  type QuorumState,
+  type Zone,
+} from '../../sim/study/quorums.ts'
 import type { VoteCount } from '../../sim/study/layout.ts'
-import { useOverridable } from '../run/overrides.ts'
-import type { Overridable } from '../run/overrides.ts'
+import { useOverridable, type Overridable } from '../run/overrides.ts'
 import { useSlideContext } from '../slidev.ts'
 
 export interface Situation {

@@ -2,8 +2,7 @@
  * Measures how a single control plane recovers from the loss of site A, for three kinds of VM storage. All figures are
  * read from simulated runs.
  */
-import { playStory } from '../../sim/run/run.ts'
-import type { Run } from '../../sim/run/run.ts'
+import { playStory, type Run } from '../../sim/run/run.ts'
 import { eventsOf } from '../../sim/formats/trace-file.ts'
 import { loadWorldOf, runOf, scenarioOf } from '../run/runs.ts'
 

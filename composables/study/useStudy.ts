@@ -2,10 +2,8 @@
  * Runs a study (statistics over many simulations) in a Web Worker, so the slide stays responsive. Studies are cached
  * per browser window and shared by the slide, its preview and the handout. They are seeded, so all windows agree.
  */
-import { computed, ref, shallowRef } from 'vue'
-import type { ComputedRef, Ref, ShallowRef } from 'vue'
-import { resultCount } from '../../sim/study/task.ts'
-import type { TaskResult, Task, TaskKind } from '../../sim/study/task.ts'
+import { computed, ref, shallowRef, type ComputedRef, type Ref, type ShallowRef } from 'vue'
+import { resultCount, type TaskResult, type Task, type TaskKind } from '../../sim/study/task.ts'
 
 export interface Study<K extends TaskKind> {
   readonly results: Readonly<ShallowRef<readonly TaskResult<K>[]>>

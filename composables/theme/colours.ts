@@ -2,8 +2,7 @@
  * Derives the tokens of `styles/colours.css` from `themeConfig.colors`. Each shade keeps the hue of the given colour,
  * and is darkened or lightened until text has a contrast of 4.5:1 on it or in it.
  */
-import { colord, extend } from 'colord'
-import type { Colord } from 'colord'
+import { colord, extend, type Colord } from 'colord'
 import a11y from 'colord/plugins/a11y'
 import names from 'colord/plugins/names'
 

@@ -1,8 +1,7 @@
 /** Tests messaging between browser windows through the development server. */
 import { expect, it } from 'vitest'
 import { windowRelay } from '../../scripts/build/relay.ts'
-import { openRelayChannel, RELAY_EVENT } from './channel.ts'
-import type { Channel } from './channel.ts'
+import { openRelayChannel, RELAY_EVENT, type Channel } from './channel.ts'
 
 type Listener = (data: unknown, sender: Client) => void
 interface Client {

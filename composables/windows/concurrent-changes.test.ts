@@ -5,13 +5,10 @@
 import fc from 'fast-check'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { TimedAction } from '../../sim/run/run.ts'
-import { createBroadcastBus } from '../../test-support/fake-broadcast.ts'
-import type { BroadcastBus } from '../../test-support/fake-broadcast.ts'
-import { DEFAULT_VIEW_OPTIONS, actionLogOf } from '../run/playback.ts'
-import type { Playback } from '../run/playback.ts'
+import { createBroadcastBus, type BroadcastBus } from '../../test-support/fake-broadcast.ts'
+import { DEFAULT_VIEW_OPTIONS, actionLogOf, type Playback } from '../run/playback.ts'
 import { openSession } from './session.ts'
-import { applyChange } from '../run/change.ts'
-import type { Change } from '../run/change.ts'
+import { applyChange, type Change } from '../run/change.ts'
 
 fc.configureGlobal({ seed: 20_261_120 })
 

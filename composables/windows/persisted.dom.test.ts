@@ -1,6 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { effectScope, nextTick } from 'vue'
-import type { EffectScope } from 'vue'
+import { effectScope, nextTick, type EffectScope } from 'vue'
 
 const INITIAL = { at: 0, list: [{ no: 0 }] }
 const STORED = { at: 7, list: [{ no: 1 }, { no: 2 }] }

@@ -1,11 +1,9 @@
 /** Tests the guards against mouse accidents in the projected window. */
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { effectScope, nextTick, ref } from 'vue'
-import type { EffectScope } from 'vue'
+import { effectScope, nextTick, ref, type EffectScope } from 'vue'
 import { contextMenu, fullscreen, sharedState } from '../../test-support/slidev-client.ts'
 import { guardProjectorWindow } from './projector.ts'
-import { setSession } from './session.ts'
-import type { Session } from './session.ts'
+import { setSession, type Session } from './session.ts'
 
 const hasPresenter = ref(false)
 const positionKey = ref('3/0')

@@ -3,12 +3,9 @@
  * the presenter's window, and the result is persisted.
  */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { createBroadcastBus } from '../../test-support/fake-broadcast.ts'
-import type { BroadcastBus } from '../../test-support/fake-broadcast.ts'
-import { DEFAULT_VIEW_OPTIONS } from '../run/playback.ts'
-import type { Playback } from '../run/playback.ts'
-import { REPLY_TIMEOUT_MS, openSession } from './session.ts'
-import type { Session } from './session.ts'
+import { createBroadcastBus, type BroadcastBus } from '../../test-support/fake-broadcast.ts'
+import { DEFAULT_VIEW_OPTIONS, type Playback } from '../run/playback.ts'
+import { REPLY_TIMEOUT_MS, openSession, type Session } from './session.ts'
 import type { Change } from '../run/change.ts'
 import { toStoredPlayback } from '../run/stored-playback.ts'
 

@@ -3,12 +3,9 @@
  * window forwards to the presenter's.
  */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { createBroadcastBus } from '../../test-support/fake-broadcast.ts'
-import type { BroadcastBus } from '../../test-support/fake-broadcast.ts'
-import { REPLY_TIMEOUT_MS, openSession } from './session.ts'
-import type { NavigationIntent } from './session.ts'
-import { DEFAULT_VIEW_OPTIONS } from '../run/playback.ts'
-import type { Playback } from '../run/playback.ts'
+import { createBroadcastBus, type BroadcastBus } from '../../test-support/fake-broadcast.ts'
+import { REPLY_TIMEOUT_MS, openSession, type NavigationIntent } from './session.ts'
+import { DEFAULT_VIEW_OPTIONS, type Playback } from '../run/playback.ts'
 
 let bus: BroadcastBus
 beforeEach(() => {

@@ -5,12 +5,9 @@
 import fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { isReactive, reactive } from 'vue'
-import { createBroadcastBus } from '../../test-support/fake-broadcast.ts'
-import type { BroadcastBus } from '../../test-support/fake-broadcast.ts'
-import { DEFAULT_VIEW_OPTIONS, isNewer } from '../run/playback.ts'
-import type { Playback } from '../run/playback.ts'
-import { REPLY_TIMEOUT_MS, openSession } from './session.ts'
-import type { NavigationIntent, Position, Session } from './session.ts'
+import { createBroadcastBus, type BroadcastBus } from '../../test-support/fake-broadcast.ts'
+import { DEFAULT_VIEW_OPTIONS, isNewer, type Playback } from '../run/playback.ts'
+import { REPLY_TIMEOUT_MS, openSession, type NavigationIntent, type Position, type Session } from './session.ts'
 
 interface FakeWindow extends Session {
   role: 'presenter' | 'viewer'

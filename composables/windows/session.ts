@@ -5,14 +5,11 @@
  * navigation and playback changes to the presenter as requests, and it answers each with `ack`. If there is no
  * presenter or it times out, a viewer applies them itself.
  */
-import { reactive, ref, shallowRef } from 'vue'
-import type { Ref } from 'vue'
-import { openChannel } from './channel.ts'
-import type { Channel } from './channel.ts'
+import { reactive, ref, shallowRef, type Ref } from 'vue'
+import { openChannel, type Channel } from './channel.ts'
 import { newId } from './ids.ts'
 import { matchesShape } from './persisted.ts'
-import { mergePlaybacks } from '../run/playback.ts'
-import type { Playback } from '../run/playback.ts'
+import { mergePlaybacks, type Playback } from '../run/playback.ts'
 import type { Change } from '../run/change.ts'
 import { fromStoredPlayback, toStoredPlayback } from '../run/stored-playback.ts'
 

@@ -4,10 +4,8 @@
  * A new window requests the value and never publishes its initial one. Writes are versioned, so windows converge
  * regardless of delivery order.
  */
-import { shallowRef } from 'vue'
-import type { Ref } from 'vue'
-import { openChannel } from './channel.ts'
-import type { Channel } from './channel.ts'
+import { shallowRef, type Ref } from 'vue'
+import { openChannel, type Channel } from './channel.ts'
 import { newId } from './ids.ts'
 
 type Message<T> = { readonly kind: 'request' } | ({ readonly kind: 'write' } & Write<T>)

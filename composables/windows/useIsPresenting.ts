@@ -2,8 +2,7 @@
  * Whether the deck is being presented: a presenter's window is open, or this window is full screen. A single window
  * read online behaves like any web page.
  */
-import { computed } from 'vue'
-import type { ComputedRef } from 'vue'
+import { computed, type ComputedRef } from 'vue'
 import { useMediaQuery } from '@vueuse/core'
 import { useSession } from './session.ts'
 import { fullscreen } from '../slidev.ts'

@@ -5,14 +5,12 @@
 import { ref, shallowRef } from 'vue'
 import { pausedAtCue, playingToCue } from '../../composables/run/playhead.ts'
 import { loadWorldOf } from '../../composables/run/runs.ts'
-import { usePlaybackController } from '../../composables/run/usePlaybackController.ts'
-import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
+import { usePlaybackController, type PlaybackController } from '../../composables/run/usePlaybackController.ts'
 import { scenarios } from '../../test-support/scenarios.ts'
 import { SECOND } from '../../sim/kernel/time.ts'
 import { digestOf } from '../../sim/run/digest.ts'
 import { runHash } from '../../sim/run/run.ts'
-import { cuesOf } from '../../sim/run/scenario.ts'
-import type { Scenario } from '../../sim/run/scenario.ts'
+import { cuesOf, type Scenario } from '../../sim/run/scenario.ts'
 
 /** Frames per second. All three rates have a frame every sixth of a second, where they are compared. */
 export const RATES = [30, 60, 144] as const

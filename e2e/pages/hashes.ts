@@ -4,8 +4,7 @@
  */
 import { scenarios } from '../../test-support/scenarios.ts'
 import { digestOf } from '../../sim/run/digest.ts'
-import { frameAt, openRun, playStory, runHash } from '../../sim/run/run.ts'
-import type { Run, TimedAction } from '../../sim/run/run.ts'
+import { frameAt, openRun, playStory, runHash, type Run, type TimedAction } from '../../sim/run/run.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
 

@@ -4,8 +4,7 @@
  */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { Page } from 'playwright-chromium'
-import { startDeck } from '../../e2e/support.ts'
-import type { Deck } from '../../e2e/support.ts'
+import { startDeck, type Deck } from '../../e2e/support.ts'
 import { countForSuite } from '../../test-support/amount.ts'
 import { DIST } from '../../scripts/build/build.ts'
 import { ROOT } from '../../scripts/build/deck.ts'

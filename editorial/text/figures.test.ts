@@ -12,8 +12,7 @@ import {
   votesWithout,
   MINUTES_PER_YEAR,
 } from '../../sim/study/layout.ts'
-import { readDeck } from '../../scripts/build/deck.ts'
-import type { SourceSlide } from '../../scripts/build/deck.ts'
+import { readDeck, type SourceSlide } from '../../scripts/build/deck.ts'
 import { failOnProblems } from '../report.ts'
 
 const { slides } = await readDeck()

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { resolveBrowser, systemPaths } from './browser.ts'
-import type { Candidate, Probes } from './browser.ts'
+import { resolveBrowser, systemPaths, type Candidate, type Probes } from './browser.ts'
 
 /** Fake probes for which only the `working` programs start. `tried` records the attempts in order. */
 function fakeProbes(working: string[], environment?: string): { probes: Probes; tried: string[] } {

@@ -20,8 +20,7 @@ import {
 import { delimiter, dirname, join, win32 } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
-import { chromium } from 'playwright-chromium'
-import type { Browser } from 'playwright-chromium'
+import { chromium, type Browser } from 'playwright-chromium'
 import { escapeHtml } from '../../composables/html.ts'
 
 type BrowserSource = 'environment' | 'playwright' | 'system' | 'npm'

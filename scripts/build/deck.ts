@@ -8,8 +8,7 @@ import { causeOfYamlError } from '../../sim/formats/yaml-file.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
 import { selectedCut } from './cut.ts'
 import { splitWritten } from './reading/written.ts'
-import { resolveScenarios } from './scenarios/resolve.ts'
-import type { SlideScenarios } from './scenarios/resolve.ts'
+import { resolveScenarios, type SlideScenarios } from './scenarios/resolve.ts'
 import { fillFrontmatter, fillMarkdown } from './scenarios/slide-durations.ts'
 
 export const ROOT = fileURLToPath(new URL('../..', import.meta.url))

@@ -7,8 +7,7 @@ import { KRAFT_LABELS } from '../../components/figure/kraft-quorum.ts'
 import type { Picture } from '../../components/figure/picture.ts'
 import { mapLabels } from '../../components/figure/wording.ts'
 import { pictureOf } from '../../components/frame/pictures.ts'
-import { ROOT } from './deck.ts'
-import type { SourceSlide } from './deck.ts'
+import { ROOT, type SourceSlide } from './deck.ts'
 
 export async function picturesOf(content: string): Promise<{ picture: Picture; hasAlt: boolean }[]> {
   const pictures = []

@@ -6,8 +6,7 @@ import { labelKey } from '../../components/figure/wording.ts'
 import { PICTURE_NAMES } from '../../components/frame/pictures.ts'
 import { COLOUR_KEYS, isColour } from '../../composables/theme/colours.ts'
 import { nearestName, suggestName } from '../../sim/kernel/nearest-name.ts'
-import { ROOT } from './deck.ts'
-import type { Problem, SourceSlide } from './deck.ts'
+import { ROOT, type Problem, type SourceSlide } from './deck.ts'
 import { figureLabelsOf } from './figures.ts'
 
 const SLIDE_KEYS = [

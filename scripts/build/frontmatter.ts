@@ -3,8 +3,7 @@
  * Ignored keys are reported in the terminal.
  */
 import type { ErrorPayload, Plugin } from 'vite'
-import { formatProblem, readDeck, ROOT } from './deck.ts'
-import type { Problem } from './deck.ts'
+import { formatProblem, readDeck, ROOT, type Problem } from './deck.ts'
 import { checkFrontmatterKeys } from './frontmatter-keys.ts'
 import { checkImages } from './images/files.ts'
 

@@ -2,8 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, describe, expect, it } from 'vitest'
-import { serveDist } from './server.ts'
-import type { ServedDeck, ServeOptions } from './server.ts'
+import { serveDist, type ServedDeck, type ServeOptions } from './server.ts'
 
 const dir = mkdtempSync(join(tmpdir(), 'dist-'))
 mkdirSync(join(dir, 'assets'))

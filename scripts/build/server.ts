@@ -3,8 +3,7 @@
  * file ships in the npm package, so it must not import Slidev.
  */
 import { existsSync, readFileSync } from 'node:fs'
-import { createServer } from 'node:http'
-import type { Server } from 'node:http'
+import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { resolve } from 'node:path'
 import sirv from 'sirv'

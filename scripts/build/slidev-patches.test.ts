@@ -1,5 +1,4 @@
-import { build } from 'vite'
-import type { Plugin, Rolldown } from 'vite'
+import { build, type Plugin, type Rolldown } from 'vite'
 import { expect, it } from 'vitest'
 import { redirectImport, replaceCode } from './slidev-patches.ts'
 

@@ -7,8 +7,7 @@ import { cueInstant, openRun } from '../../sim/run/run.ts'
 import { playbackLengthMs, shortenedTempoBetween } from '../../sim/run/tempo.ts'
 import { loadWorld } from '../../sim/run/worlds.ts'
 import type { Problem, SourceSlide } from '../build/deck.ts'
-import { cuesOf } from '../../sim/run/scenario.ts'
-import type { Scenario } from '../../sim/run/scenario.ts'
+import { cuesOf, type Scenario } from '../../sim/run/scenario.ts'
 
 /** One click, in seconds: `said` is its notes plus its share of the slide's `watch:` time, `shown` its animation. */
 export interface ClickTiming {

@@ -6,8 +6,7 @@ import process from 'node:process'
 import { parseArgs } from 'node:util'
 import { loadCatalogue } from '../../sim/catalogue/files.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
-import { measureClickTimings } from './click-timings.ts'
-import type { ClickTiming } from './click-timings.ts'
+import { measureClickTimings, type ClickTiming } from './click-timings.ts'
 import { selectCut, selectedCut } from '../build/cut.ts'
 import { formatProblem, readDeck, ROOT } from '../build/deck.ts'
 import { checkFrontmatterKeys } from '../build/frontmatter-keys.ts'
@@ -20,8 +19,9 @@ import {
   runningOrder,
   secondsOf,
   MAX_NOTE_WORDS,
+  type OutlineSlide,
+  type RunningOrder,
 } from './running-order.ts'
-import type { OutlineSlide, RunningOrder } from './running-order.ts'
 import { checkStatedResults } from './stated-results.ts'
 
 export async function deckOutline(root: string = ROOT, cut = selectedCut()): Promise<RunningOrder> {

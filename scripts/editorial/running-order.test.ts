@@ -3,11 +3,10 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, describe, expect, it } from 'vitest'
-import { formatProblem, readDeck } from '../build/deck.ts'
+import { formatProblem, readDeck, type SourceSlide } from '../build/deck.ts'
 import { formatTable } from './outline.ts'
 import { countWords } from '../../components/speaker/click-durations.ts'
 import { formatDuration, expectedWords, hasWrongWordCount, runningOrder } from './running-order.ts'
-import type { SourceSlide } from '../build/deck.ts'
 
 const catalogue = [{ id: 'election', cues: [1, 2, 3, 4] }]
 

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
-import { formatTree } from './a11y-tree.ts'
-import type { AxNode } from './a11y-tree.ts'
+import { formatTree, type AxNode } from './a11y-tree.ts'
 
 const node = (
   nodeId: string,

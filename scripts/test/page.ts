@@ -3,10 +3,9 @@
  */
 import { fileURLToPath } from 'node:url'
 import vue from '@vitejs/plugin-vue'
-import { build } from 'vite'
+import { build, type Rolldown } from 'vite'
 import { frozenScenarios } from '../../test-support/frozen-scenarios-plugin.ts'
 
-import type { Rolldown } from 'vite'
 import type { Browser, Page } from 'playwright-chromium'
 import { namedBreakpoints } from '../build/breakpoints.ts'
 

@@ -4,15 +4,13 @@
  */
 import { plural } from '../kernel/plural.ts'
 import { majorityOf } from '../worlds/platform/rules.ts'
-import { CAVEATS, caveatsWhere } from './caveats.ts'
-import type { Caveat } from './caveats.ts'
+import { CAVEATS, caveatsWhere, type Caveat } from './caveats.ts'
 import { groupBy } from './group-by.ts'
 import type { Product } from './products.ts'
 import { isEssential, matches } from './traits.ts'
 import type { ApplicationReport, ReadyPod, Verdict, Workload, WorkloadId, WorkloadReport } from './types.ts'
 import { countBySiteText, durationText, isStopped, keyOf, lossText, summaryOf } from './wording.ts'
-import { appendCaveats } from './workload-report.ts'
-import type { AssessedWorkload, PodCounts } from './workload-report.ts'
+import { appendCaveats, type AssessedWorkload, type PodCounts } from './workload-report.ts'
 
 export interface ApplicationContext {
   readonly siteOfPod: (pod: ReadyPod) => string

@@ -4,8 +4,7 @@
  * is not modelled and could change a result. The report's fields call a site a `zone`.
  */
 import { ZONE_LABEL } from '../worlds/platform/kubernetes/node-spec.ts'
-import { assessApplication, groupApplications, toApplication } from './applications.ts'
-import type { ApplicationContext } from './applications.ts'
+import { assessApplication, groupApplications, toApplication, type ApplicationContext } from './applications.ts'
 import { caveatsWhere } from './caveats.ts'
 import { assessControlPlane, auditIsolation } from './control-plane.ts'
 import { findBlockedWorkloads, findInterrupted, findInterruptedWebhooks } from './dependencies.ts'
@@ -19,8 +18,7 @@ import { compareZones, listFindings } from './summary.ts'
 import type { Report, Setup, Workload, ZoneReport } from './types.ts'
 import { createVolumeAssessor, findStorageOutages } from './volumes.ts'
 import { isStopped, keyOf, sortWorstFirst } from './wording.ts'
-import { assessWorkload } from './workload-report.ts'
-import type { AssessedWorkload, LossContext } from './workload-report.ts'
+import { assessWorkload, type AssessedWorkload, type LossContext } from './workload-report.ts'
 
 /** @param onProgress receives the share of the simulations done so far */
 export function auditCluster(setup: Setup, onProgress?: (share: number) => void): Report {

@@ -8,8 +8,8 @@ import {
   isTerminating,
   PENDING_REASON_NAMES,
   PendingReason,
+  type Pod,
 } from '../worlds/platform/kubernetes/api-objects.ts'
-import type { Pod } from '../worlds/platform/kubernetes/api-objects.ts'
 import { matchesNodeAffinity } from '../worlds/platform/kubernetes/pod-spec.ts'
 import { filterNodes } from '../worlds/platform/kubernetes/scheduler/filters.ts'
 import { createSnapshot } from '../worlds/platform/kubernetes/scheduler/snapshot.ts'
@@ -17,10 +17,16 @@ import { findUntoleratedTaint, matchesNodeSelector } from '../worlds/platform/ku
 import { isRunning, vmOfNode } from '../worlds/platform/reachability.ts'
 import type { PlatformState } from '../worlds/platform/state.ts'
 import type { Cause } from './causes.ts'
-import { caveatsWhere } from './caveats.ts'
-import type { Caveat } from './caveats.ts'
-import { simulateFencing, simulateLoss, startSimulation } from './site-loss.ts'
-import type { Loss, Order, ServingPodStats, SiteLossSimulation } from './site-loss.ts'
+import { caveatsWhere, type Caveat } from './caveats.ts'
+import {
+  simulateFencing,
+  simulateLoss,
+  startSimulation,
+  type Loss,
+  type Order,
+  type ServingPodStats,
+  type SiteLossSimulation,
+} from './site-loss.ts'
 import type { Setup, Workload } from './types.ts'
 
 /** One workload in one simulation. The loss is simulated several times, with different eviction orders. */

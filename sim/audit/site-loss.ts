@@ -1,8 +1,7 @@
 /** Simulates the loss of one site in the Kubernetes model (`platform`), and counts each workload's serving pods. */
 import { createRandom, randomInt, streamOf } from '../kernel/random.ts'
 import { SECOND } from '../kernel/time.ts'
-import { createEngine, runUntil } from '../kernel/world.ts'
-import type { Engine } from '../kernel/world.ts'
+import { createEngine, runUntil, type Engine } from '../kernel/world.ts'
 import type { PlatformDescription, WorkloadDescription } from '../worlds/platform/description.ts'
 import { isRunning } from '../worlds/platform/reachability.ts'
 import { findReadyContainer } from '../worlds/platform/services.ts'

@@ -1,7 +1,6 @@
 /** Reduces a report to what a manager reads: one sentence, a table of applications against sites, and a few fixes. */
 import { plural } from '../kernel/plural.ts'
-import { CAUSES } from './causes.ts'
-import type { Cause } from './causes.ts'
+import { CAUSES, type Cause } from './causes.ts'
 import { groupBy } from './group-by.ts'
 import type { ApplicationReport, Report, WorkloadId, ZoneReport } from './types.ts'
 import { isDoubtful, isSafe, isStopped, keyOf, listText, OUTCOMES, qualifiedName } from './wording.ts'

@@ -1,7 +1,6 @@
 /** The report as `sim audit` prints it: the summary, then each site's findings by cause. */
 import { plural } from '../kernel/plural.ts'
-import { headlineOf, listFixes, scopeText, tableOf } from './summary.ts'
-import type { Row } from './summary.ts'
+import { headlineOf, listFixes, scopeText, tableOf, type Row } from './summary.ts'
 import type { Report, ZoneReport } from './types.ts'
 import {
   API_LABELS,

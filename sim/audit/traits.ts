@@ -1,6 +1,5 @@
 /** Recognises a workload by its traits: which product it is a member of, and what it does for the others. */
-import { COMPONENT, NAME, PRODUCTS } from './products.ts'
-import type { Essential, Matcher, Traits } from './products.ts'
+import { COMPONENT, NAME, PRODUCTS, type Essential, type Matcher, type Traits } from './products.ts'
 import type { Membership, Role } from './types.ts'
 
 /** Helpers that an operator runs on each node without a DaemonSet. They take room, but have no verdict. */

@@ -1,7 +1,6 @@
 /** What the loss of a site does to volumes: where their data is, and whether what serves them stops. */
 import { matchesNodeSelector, toLabelMap } from '../worlds/platform/kubernetes/selectors.ts'
-import { assessApplication, groupApplications, sum } from './applications.ts'
-import type { ApplicationContext } from './applications.ts'
+import { assessApplication, groupApplications, sum, type ApplicationContext } from './applications.ts'
 import type { Setup, Volume, WorkloadReport } from './types.ts'
 import { isStopped, sortWorstFirst } from './wording.ts'
 import type { AssessedWorkload } from './workload-report.ts'

@@ -3,8 +3,7 @@
  * French explanation. Caveats (factors that are not modelled) can make the outcome conditional or unknown.
  */
 import type { Cause } from './causes.ts'
-import { CAVEATS, caveatsWhere } from './caveats.ts'
-import type { Caveat } from './caveats.ts'
+import { CAVEATS, caveatsWhere, type Caveat } from './caveats.ts'
 import type { SimulationResult } from './diagnosis.ts'
 import { compareWorstFirst } from './site-loss.ts'
 import type { Outcome, Volume, Workload, WorkloadReport } from './types.ts'

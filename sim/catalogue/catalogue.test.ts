@@ -11,10 +11,8 @@ import { runChecked, createMonitor } from '../check/properties.ts'
 import { createEngine } from '../kernel/world.ts'
 import { loadWorldWithInvariants } from '../commands/tooling.ts'
 import { rowOf } from '../run/rows.ts'
-import type { Run } from '../run/run.ts'
-import { openRun, playStory, runHash } from '../run/run.ts'
-import { cuesOf, validateScenario } from '../run/scenario.ts'
-import type { Scenario } from '../run/scenario.ts'
+import { openRun, playStory, runHash, type Run } from '../run/run.ts'
+import { cuesOf, validateScenario, type Scenario } from '../run/scenario.ts'
 import { scenarios, scenariosOfWorld } from '../../test-support/scenarios.ts'
 
 interface GoldenTrace {

@@ -1,6 +1,5 @@
 /** Plays the scenarios of `scenarios/comparaison`, in which six architectures lose site A, and measures the result. */
-import { SECOND } from '../kernel/time.ts'
-import type { Micros } from '../kernel/time.ts'
+import { SECOND, type Micros } from '../kernel/time.ts'
 import { frameAt, openRun, playStory } from '../run/run.ts'
 import type { Scenario } from '../run/scenario.ts'
 import { loadWorld } from '../run/worlds.ts'

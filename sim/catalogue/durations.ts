@@ -3,11 +3,9 @@ import * as v from 'valibot'
 import { spanText } from '../kernel/durations.ts'
 import { parseDuration } from '../kernel/parse-duration.ts'
 import { dayMicros, fields, micros } from '../kernel/schema.ts'
-import { SECOND } from '../kernel/time.ts'
-import type { Micros } from '../kernel/time.ts'
+import { SECOND, type Micros } from '../kernel/time.ts'
 import type { Scenario } from '../run/scenario.ts'
-import { DEFAULT_BOOT_DURATION } from '../worlds/platform/description.ts'
-import type { PlatformDescription } from '../worlds/platform/description.ts'
+import { DEFAULT_BOOT_DURATION, type PlatformDescription } from '../worlds/platform/description.ts'
 import { isFields } from './merge.ts'
 
 // A number without a unit would be microseconds.

@@ -6,8 +6,7 @@ import { findRevision, loadRevisions } from '../formats/revisions.ts'
 import { SCENARIO_FILE } from '../formats/scenario-file.ts'
 import type { Scenario } from '../run/scenario.ts'
 import { worldNames } from '../run/worlds.ts'
-import { loadScenarioFile, locateError } from './load.ts'
-import type { LoadedScenario, LoadError, LocatedError } from './load.ts'
+import { loadScenarioFile, locateError, type LoadedScenario, type LoadError, type LocatedError } from './load.ts'
 
 export const PROJECT_ROOT = fileURLToPath(new URL('../..', import.meta.url))
 

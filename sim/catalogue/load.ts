@@ -7,14 +7,19 @@ import { dirname, join, relative, resolve, sep } from 'node:path'
 import { validateFileSize } from '../formats/json.ts'
 import { toScenario, YAML_FILE } from '../formats/scenario-file.ts'
 import { toStored } from '../formats/stored-scenario.ts'
-import { decodeText, formatPosition, parseJson } from '../formats/text-file.ts'
-import type { FileError, ParsedData, Path } from '../formats/text-file.ts'
+import {
+  decodeText,
+  formatPosition,
+  parseJson,
+  type FileError,
+  type ParsedData,
+  type Path,
+} from '../formats/text-file.ts'
 import { parseYaml } from '../formats/yaml-file.ts'
 import { normalize } from '../kernel/normalize.ts'
 import { firstValidationErrorWithPath } from '../kernel/schema.ts'
 import type { Scenario } from '../run/scenario.ts'
-import { durationsSchema, fillData, withVmStart } from './durations.ts'
-import type { Durations } from './durations.ts'
+import { durationsSchema, fillData, withVmStart, type Durations } from './durations.ts'
 import { isFields, merge } from './merge.ts'
 
 const DURATIONS_FILE = 'scenarios/durees.yaml'

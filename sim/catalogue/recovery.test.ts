@@ -5,8 +5,14 @@
  */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { firstEvent, areInOrder, leadersOf, playScenario, valuesOf } from '../../test-support/played.ts'
-import type { PlayedScenario } from '../../test-support/played.ts'
+import {
+  firstEvent,
+  areInOrder,
+  leadersOf,
+  playScenario,
+  valuesOf,
+  type PlayedScenario,
+} from '../../test-support/played.ts'
 
 const OK = 'ok'
 const DEADLINE_EXCEEDED = 'unknown: context deadline exceeded'

@@ -1,11 +1,9 @@
 /** Checks `revisions.json`, the archive that old links and traces are opened from. `npm run archive` adds to it. */
 import { describe, expect, it } from 'vitest'
 import { resolveScenario } from '../formats/share.ts'
-import { openRun, playStory, stepTimesOf } from '../run/run.ts'
-import type { Run } from '../run/run.ts'
-import { cuesOf } from '../run/scenario.ts'
+import { openRun, playStory, stepTimesOf, type Run } from '../run/run.ts'
+import { cuesOf, type Scenario } from '../run/scenario.ts'
 import { findRevision, loadRevisions, revisionOf, withFixedTimes } from '../formats/revisions.ts'
-import type { Scenario } from '../run/scenario.ts'
 import { loadWorld } from '../run/worlds.ts'
 import { scenarios } from '../../test-support/scenarios.ts'
 

@@ -3,8 +3,15 @@
  * properties listed in `World.immutableProperties`, so the running engine must never mutate them. Each keyframe is
  * compared later with a deep copy taken at the same time.
  */
-import { restoreKeyframe, runUntil, saveKeyframe } from '../kernel/world.ts'
-import type { AnyWorld, Engine, Keyframe, Kernel } from '../kernel/world.ts'
+import {
+  restoreKeyframe,
+  runUntil,
+  saveKeyframe,
+  type AnyWorld,
+  type Engine,
+  type Keyframe,
+  type Kernel,
+} from '../kernel/world.ts'
 import type { Micros } from '../kernel/time.ts'
 
 export interface TimedAction {

@@ -2,8 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { countForSuite } from '../../test-support/amount.ts'
 import { createRandom, randomInt, happens, streamOf } from '../kernel/random.ts'
-import { checkLinearizable, STEP_BUDGET } from './linearizability.ts'
-import type { Model, Operation } from './linearizability.ts'
+import { checkLinearizable, STEP_BUDGET, type Model, type Operation } from './linearizability.ts'
 
 /** A register. Input null is a read and a number is a write. */
 const register: Model<number, number | null, number> = {

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { createProcess } from '../kernel/process.ts'
 import { enqueue, ANY_INCARNATION, NOBODY } from '../kernel/queue.ts'
-import { createEngine } from '../kernel/world.ts'
-import type { Invariant, Verification, World } from '../kernel/world.ts'
+import { createEngine, type Invariant, type Verification, type World } from '../kernel/world.ts'
 import { runChecked, createMonitor } from './properties.ts'
 
 interface CounterState {

@@ -4,8 +4,14 @@
  *
  * Invariants are stateful (past leaders, committed entries), so all calls for one run must share one monitor.
  */
-import { stepEngine } from '../kernel/world.ts'
-import type { AnyWorld, Engine, InvariantChecker, Invariant, WorldWithInvariants } from '../kernel/world.ts'
+import {
+  stepEngine,
+  type AnyWorld,
+  type Engine,
+  type InvariantChecker,
+  type Invariant,
+  type WorldWithInvariants,
+} from '../kernel/world.ts'
 import type { Micros } from '../kernel/time.ts'
 
 export interface Violation {

@@ -7,8 +7,7 @@ import { isContinued, linesOf } from '../worlds/etcd/console/console-line.ts'
 import { sleepOf } from '../worlds/etcd/console/console-shell.ts'
 import { validateAction } from '../worlds/etcd/schema.ts'
 import { etcd } from '../worlds/etcd/world.ts'
-import { runUntil } from '../kernel/world.ts'
-import type { Engine } from '../kernel/world.ts'
+import { runUntil, type Engine } from '../kernel/world.ts'
 import { validateJsonLimits } from '../formats/json.ts'
 
 /** A command that does not end (watch, lease keep-alive) is interrupted after this long, µs. */

@@ -1,8 +1,6 @@
 /** The report of a run for the CLI and the package API: its events and any invariant violations. */
-import { runChecked, createMonitor } from '../check/properties.ts'
-import type { Violation } from '../check/properties.ts'
-import { labelEvent } from '../kernel/labelled-event.ts'
-import type { LabelledEvent } from '../kernel/labelled-event.ts'
+import { runChecked, createMonitor, type Violation } from '../check/properties.ts'
+import { labelEvent, type LabelledEvent } from '../kernel/labelled-event.ts'
 import { hashOf, checkpointOf, rowAt } from '../kernel/trace.ts'
 import type { Micros } from '../kernel/time.ts'
 import { createEngine } from '../kernel/world.ts'

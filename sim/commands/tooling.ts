@@ -4,8 +4,7 @@
  */
 import type { WorldTooling } from '../kernel/tooling.ts'
 import type { WorldWithInvariants } from '../kernel/world.ts'
-import { toWorldId } from '../run/worlds.ts'
-import type { WorldId } from '../run/worlds.ts'
+import { toWorldId, type WorldId } from '../run/worlds.ts'
 import { tooling as elasticsearch } from '../worlds/elasticsearch/tooling.ts'
 import { tooling as etcd } from '../worlds/etcd/tooling.ts'
 import { tooling as fleet } from '../worlds/fleet/tooling.ts'

@@ -6,12 +6,10 @@
  * actions. They are encoded as in `link.ts`, except that the scenario (`story` in the result) is a single value: an id,
  * or an inline scenario (`whole`).
  */
-import { readVarint } from './bytes.ts'
-import type { ByteReader } from './bytes.ts'
+import { readVarint, type ByteReader } from './bytes.ts'
 import { ACTION_SHAPES, OBJECT_SHAPES, SCENARIO_TEXTS, TEXTS } from './codebook-1.ts'
 import { readObject, readValue } from './pack.ts'
-import { readInstant, readLog } from './pack-log.ts'
-import type { LogTables } from './pack-log.ts'
+import { readInstant, readLog, type LogTables } from './pack-log.ts'
 import type { LinkPayload, UnreadableLink } from './link-payload.ts'
 
 export function readFormat1(reader: ByteReader): LinkPayload | UnreadableLink {

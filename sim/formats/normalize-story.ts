@@ -2,8 +2,7 @@
  * Accepts spelling variants in the steps of a hand-written scenario file. Rewrites a step's action, and the event
  * condition that it waits for, with the names that the world defines. Unknown names are left for validation to reject.
  */
-import { normalize, parseNumber, matchName } from '../kernel/normalize.ts'
-import type { NormalizeContext } from '../kernel/normalize.ts'
+import { normalize, parseNumber, matchName, type NormalizeContext } from '../kernel/normalize.ts'
 import type { AnyWorld } from '../kernel/world.ts'
 import type { Step, Wait } from '../run/scenario.ts'
 

@@ -7,11 +7,9 @@
  * count, the type and the field names, and is added to the table.
  */
 import type { Micros } from '../kernel/time.ts'
-import { writeVarint, readVarint } from './bytes.ts'
-import type { ByteReader } from './bytes.ts'
+import { writeVarint, readVarint, type ByteReader } from './bytes.ts'
 import { LOG_LIMIT } from '../run/limits.ts'
-import { writeValue, readFieldNames, readValue } from './pack.ts'
-import type { Tables } from './pack.ts'
+import { writeValue, readFieldNames, readValue, type Tables } from './pack.ts'
 import type { TimedAction } from '../run/run.ts'
 
 /** `actions` holds action shapes (type, then field names), and grows with each new shape in a link. */

@@ -7,8 +7,7 @@
  *
  * An object is its shape's index + 1, then its values. A new shape is written as 0, then a count and the field names.
  */
-import { writeVarint, readVarint, readString, writeString } from './bytes.ts'
-import type { ByteReader } from './bytes.ts'
+import { writeVarint, readVarint, readString, writeString, type ByteReader } from './bytes.ts'
 
 /** Dictionaries shared by the encoder and the decoder. A shape is the list of an object's field names. */
 export interface Tables {

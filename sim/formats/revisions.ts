@@ -7,10 +7,8 @@
  */
 import type { Micros } from '../kernel/time.ts'
 import { checksum } from './bytes.ts'
-import { withFixedDelay } from '../run/scenario.ts'
-import type { Scenario } from '../run/scenario.ts'
-import { fromStored } from './stored-scenario.ts'
-import type { StoredScenario } from './stored-scenario.ts'
+import { withFixedDelay, type Scenario } from '../run/scenario.ts'
+import { fromStored, type StoredScenario } from './stored-scenario.ts'
 
 export interface Revision {
   readonly scenario: Scenario

@@ -4,23 +4,18 @@
  */
 import * as v from 'valibot'
 import { nearestName, suggestName } from '../kernel/nearest-name.ts'
-import { normalize } from '../kernel/normalize.ts'
-import type { Finding } from '../kernel/normalize.ts'
+import { normalize, type Finding } from '../kernel/normalize.ts'
 import { firstValidationErrorWithPath, formatError } from '../kernel/schema.ts'
 import { MS, SECOND } from '../kernel/time.ts'
-import { createEngine } from '../kernel/world.ts'
-import type { AnyWorld } from '../kernel/world.ts'
+import { createEngine, type AnyWorld } from '../kernel/world.ts'
 import { ID_LIMIT } from '../run/limits.ts'
 import { openRun, playStory } from '../run/run.ts'
-import { baseScenarioSchema } from '../run/scenario.ts'
-import type { Scenario } from '../run/scenario.ts'
+import { baseScenarioSchema, type Scenario } from '../run/scenario.ts'
 import { loadWorld, worldNames } from '../run/worlds.ts'
 import { normalizeAction, normalizeWaits } from './normalize-story.ts'
 import { SETTING_NAMES } from './setting-names.ts'
-import { formatPosition, parseJson } from './text-file.ts'
-import type { FileError, ParsedData, Path } from './text-file.ts'
-import { fromStored } from './stored-scenario.ts'
-import type { StoredScenario } from './stored-scenario.ts'
+import { formatPosition, parseJson, type FileError, type ParsedData, type Path } from './text-file.ts'
+import { fromStored, type StoredScenario } from './stored-scenario.ts'
 
 export const SCENARIO_FILE = /\.(?:json[c5]?|ya?ml)$/i
 export const YAML_FILE = /\.ya?ml$/i

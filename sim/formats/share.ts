@@ -5,15 +5,22 @@
 import type { Micros } from '../kernel/time.ts'
 import type { AnyWorld } from '../kernel/world.ts'
 import { ENGINE_VERSION } from '../run/limits.ts'
-import { checkLink, playedScenario, readPayload, validateScenarioRef, resolvePayload } from './link.ts'
-import type { Anchor, DecodedLink, LinkPayload, SharedRun } from './link.ts'
+import {
+  checkLink,
+  playedScenario,
+  readPayload,
+  validateScenarioRef,
+  resolvePayload,
+  type Anchor,
+  type DecodedLink,
+  type LinkPayload,
+  type SharedRun,
+} from './link.ts'
 import { cueInstant, openRun, playStory } from '../run/run.ts'
 import type { Scenario } from '../run/scenario.ts'
-import { withFixedTimes, loadRevisions, revisionOf } from './revisions.ts'
-import type { Revision } from './revisions.ts'
+import { withFixedTimes, loadRevisions, revisionOf, type Revision } from './revisions.ts'
 import { loadWorld } from '../run/worlds.ts'
-import { fromStored } from './stored-scenario.ts'
-import type { StoredScenario } from './stored-scenario.ts'
+import { fromStored, type StoredScenario } from './stored-scenario.ts'
 
 type ScenarioLookup = (id: string) => Scenario | undefined
 

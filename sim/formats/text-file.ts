@@ -2,8 +2,7 @@
  * Reads JSON as editors and shells save it: any Windows encoding, comments, trailing commas, typographic quotes and
  * no-break spaces. Errors give a position and a cause.
  */
-import { findNodeAtLocation, getNodeValue, parseTree, printParseErrorCode, visit } from 'jsonc-parser'
-import type { Node } from 'jsonc-parser'
+import { findNodeAtLocation, getNodeValue, parseTree, printParseErrorCode, visit, type Node } from 'jsonc-parser'
 import { VALUE_LIMIT } from '../kernel/schema.ts'
 import { validateJsonLimits } from './json.ts'
 

@@ -11,8 +11,17 @@ import { createEngine, runUntil } from '../kernel/world.ts'
 import { ENGINE_VERSION } from '../run/limits.ts'
 import type { SharedRun } from './link.ts'
 import { cueInstant, playStory, recordTo } from '../run/run.ts'
-import { eventsOf, hashAt, openShared, readTrace, TRACE_FORMAT, verifyTrace, writeTrace } from './trace-file.ts'
-import type { TraceReadResult, TraceFile } from './trace-file.ts'
+import {
+  eventsOf,
+  hashAt,
+  openShared,
+  readTrace,
+  TRACE_FORMAT,
+  verifyTrace,
+  writeTrace,
+  type TraceReadResult,
+  type TraceFile,
+} from './trace-file.ts'
 
 const findScenario = (id: string) => scenarios.find(s => s.id === id)
 const election = scenarios.find(s => s.id === 'election')!

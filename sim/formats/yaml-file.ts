@@ -1,9 +1,7 @@
 /** Parses a YAML file, keeping the position of each value. Import it dynamically: the parser is large. */
-import { isMap, isNode, isSeq, parseDocument, visit } from 'yaml'
-import type { Document, ErrorCode } from 'yaml'
+import { isMap, isNode, isSeq, parseDocument, visit, type Document, type ErrorCode } from 'yaml'
 import { joinDecimalCommas } from './decimal-commas.ts'
-import { formatPosition, positionAt } from './text-file.ts'
-import type { ParsedFile, Path } from './text-file.ts'
+import { formatPosition, positionAt, type ParsedFile, type Path } from './text-file.ts'
 
 /** In characters. Enough for a scenario with the maximum number of steps. */
 const MAX_LENGTH = 300_000

@@ -1,7 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { beginSync, crashDisk, createDisk, endSync } from './disk.ts'
-import type { Disk } from './disk.ts'
+import { beginSync, crashDisk, createDisk, endSync, type Disk } from './disk.ts'
 import { createRandom, streamOf } from './random.ts'
 
 fc.configureGlobal({ seed: 20_261_120 })

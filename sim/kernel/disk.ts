@@ -1,7 +1,6 @@
 /** A simulated write-ahead log. A sync makes durable the records appended before it began. A crash loses the rest. */
 import type { Micros } from './time.ts'
-import { randomInt } from './random.ts'
-import type { Stream } from './random.ts'
+import { randomInt, type Stream } from './random.ts'
 
 interface DiskSettings {
   readonly fsync: Micros

@@ -1,6 +1,5 @@
 /** Formats durations in French, in the unit that suits their size, with no-break spaces. */
-import { SECOND } from './time.ts'
-import type { Micros } from './time.ts'
+import { SECOND, type Micros } from './time.ts'
 
 const [MINUTE, HOUR, DAY] = [60, 3_600, 86_400]
 

@@ -7,8 +7,7 @@ import { describe, expect, it } from 'vitest'
 import { etcd } from '../worlds/etcd/world.ts'
 import { cluster } from '../worlds/etcd/test-support.ts'
 import { hashOf, checkpointOf } from './trace.ts'
-import { createEngine, restoreKeyframe, runUntil, saveKeyframe } from './world.ts'
-import type { Engine } from './world.ts'
+import { createEngine, restoreKeyframe, runUntil, saveKeyframe, type Engine } from './world.ts'
 
 fc.configureGlobal({ seed: 20_261_120 })
 

@@ -5,13 +5,20 @@
  * `schedule` takes a delay, a timer kind, the index of the owning process (`NOBODY` for none) and a payload.
  */
 import { describe, expect, it } from 'vitest'
-import { buildNested, createNest, toNestedEntry, runNested } from './nest.ts'
-import type { Nest } from './nest.ts'
+import { buildNested, createNest, toNestedEntry, runNested, type Nest } from './nest.ts'
 import { createProcess } from './process.ts'
 import { NOBODY, pendingEntries } from './queue.ts'
 import { firstRetainedRow, record, rowAt } from './trace.ts'
-import { createEngine, restoreKeyframe, runUntil, saveKeyframe, schedule } from './world.ts'
-import type { AnyWorld, Engine, Kernel } from './world.ts'
+import {
+  createEngine,
+  restoreKeyframe,
+  runUntil,
+  saveKeyframe,
+  schedule,
+  type AnyWorld,
+  type Engine,
+  type Kernel,
+} from './world.ts'
 
 /** Each world has one process, one timer kind and one event, all numbered 0. */
 interface Inner {

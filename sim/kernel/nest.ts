@@ -5,8 +5,7 @@
  * Each world numbers three things from 0: its processes, its kinds of queue entries and its codes of trace events.
  * While the inner world runs, offsets are added to its numbers so that they do not collide with the outer world's.
  */
-import { ANYONE, NOBODY } from './queue.ts'
-import type { Scheduled } from './queue.ts'
+import { ANYONE, NOBODY, type Scheduled } from './queue.ts'
 import type { Process } from './process.ts'
 import type { Kernel } from './world.ts'
 

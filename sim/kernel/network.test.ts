@@ -18,8 +18,9 @@ import {
   setSiteCut,
   settingsOf,
   transmit,
+  type LinkSettings,
+  type Network,
 } from './network.ts'
-import type { LinkSettings, Network } from './network.ts'
 import { createRandom } from './random.ts'
 
 fc.configureGlobal({ seed: 20_261_120 })

@@ -5,8 +5,7 @@
  * A cut applies between two endpoints or two sites, in one direction or both, and loses the messages in flight.
  */
 import type { Micros } from './time.ts'
-import { randomInt, happens, streamOf } from './random.ts'
-import type { RandomSource, Stream } from './random.ts'
+import { randomInt, happens, streamOf, type RandomSource, type Stream } from './random.ts'
 
 export interface LinkSettings {
   /** One-way delay, µs. */

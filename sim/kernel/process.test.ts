@@ -5,8 +5,7 @@
 import { describe, expect, it } from 'vitest'
 import { createProcess, ProcessStatus } from './process.ts'
 import { ANY_INCARNATION, enqueue, NOBODY } from './queue.ts'
-import { createEngine, releaseWaiting, runUntil, schedule, stepEngine } from './world.ts'
-import type { Engine, World } from './world.ts'
+import { createEngine, releaseWaiting, runUntil, schedule, stepEngine, type Engine, type World } from './world.ts'
 
 interface LogState {
   handled: [at: number, body: unknown][]

@@ -11,8 +11,9 @@ import {
   NOBODY,
   pendingEntries,
   cancelEntry,
+  type EventQueue,
+  type Scheduled,
 } from './queue.ts'
-import type { EventQueue, Scheduled } from './queue.ts'
 
 fc.configureGlobal({ seed: 20_261_120 })
 

@@ -16,8 +16,8 @@ import {
   recordLong,
   rowAt,
   resumeTrace,
+  type Trace,
 } from './trace.ts'
-import type { Trace } from './trace.ts'
 
 fc.configureGlobal({ seed: 20_261_120 })
 

@@ -13,10 +13,8 @@ import {
   termAt,
   truncateFrom,
 } from './log.ts'
-import { createMessage, emitNote, createRejection, send, sendAfterAppend } from './node.ts'
-import type { RaftNode } from './node.ts'
-import { MsgType, Note } from './types.ts'
-import type { Message } from './types.ts'
+import { createMessage, emitNote, createRejection, send, sendAfterAppend, type RaftNode } from './node.ts'
+import { MsgType, Note, type Message } from './types.ts'
 
 export function handleAppend(node: RaftNode, m: Message): void {
   const { log } = node

@@ -14,14 +14,13 @@ import {
   createRejection,
   send,
   sendAfterAppend,
+  type RaftNode,
 } from './node.ts'
-import type { RaftNode } from './node.ts'
 import { majorityOf, VoteResult } from './quorum.ts'
 import { broadcastAppend } from './replicate.ts'
 import { isVoter, positionOf, tally } from './tracker.ts'
 import { canVote, isUpToDate } from './vote.ts'
-import { BY_TRANSFER, MsgType, NONE, Note, Role, Reason } from './types.ts'
-import type { Message } from './types.ts'
+import { BY_TRANSFER, MsgType, NONE, Note, Role, Reason, type Message } from './types.ts'
 
 /**
  * Starts an election, with a pre-vote if enabled. Does nothing on a leader, on a non-voter, or while a committed

@@ -7,8 +7,7 @@
  * `emitNote` records a trace event; `Note` in types.ts lists the fields of each kind.
  */
 import { commitTo, termAt } from './log.ts'
-import { emitNote } from './node.ts'
-import type { RaftNode } from './node.ts'
+import { emitNote, type RaftNode } from './node.ts'
 import { quorumMatch } from './tracker.ts'
 import { Note } from './types.ts'
 

@@ -11,13 +11,14 @@ import {
   EMPTY_MEMBERSHIP,
   restore,
   applySimpleChange,
+  type ChangeContext,
+  type ChangeResult,
+  type Membership,
 } from './confchange.ts'
-import type { ChangeContext, ChangeResult, Membership } from './confchange.ts'
 import { createProgress } from './progress.ts'
 import { allSequences } from './test-support.ts'
 import { EMPTY_CONF } from './tracker.ts'
-import { ConfChangeType } from './types.ts'
-import type { ConfChangeSingle, ConfState, NodeId } from './types.ts'
+import { ConfChangeType, type ConfChangeSingle, type ConfState, type NodeId } from './types.ts'
 
 const { AddNode, AddLearnerNode, RemoveNode, UpdateNode } = ConfChangeType
 const IDS = [1, 2, 3]

@@ -6,11 +6,16 @@
  * changes go through a joint configuration (paper §6), in which decisions need a majority of both the old (outgoing)
  * and the new (incoming) voters. A demoted voter stays an outgoing voter meanwhile and waits in `learnersNext`.
  */
-import { createProgress } from './progress.ts'
-import type { Progress, InflightLimits } from './progress.ts'
+import { createProgress, type Progress, type InflightLimits } from './progress.ts'
 import { EMPTY_CONF, isJoint } from './tracker.ts'
-import { ConfChangeType } from './types.ts'
-import type { ConfChange, ConfChangeSingle, ConfChangeV2, ConfState, NodeId } from './types.ts'
+import {
+  ConfChangeType,
+  type ConfChange,
+  type ConfChangeSingle,
+  type ConfChangeV2,
+  type ConfState,
+  type NodeId,
+} from './types.ts'
 
 export interface Membership {
   readonly conf: ConfState

@@ -12,10 +12,10 @@ import {
   receive,
   stabilize,
   peerStatus,
+  type Group,
+  type GroupOptions,
 } from './conformance/group-support.ts'
-import type { Group, GroupOptions } from './conformance/group-support.ts'
-import { createNode } from './node.ts'
-import type { RaftNode } from './node.ts'
+import { createNode, type RaftNode } from './node.ts'
 import { ProgressState, isPaused } from './progress.ts'
 import { propose, proposeConfChange } from './propose.ts'
 import { advance, ready } from './ready.ts'

@@ -4,8 +4,17 @@
  */
 import { describe, expect, it } from 'vitest'
 import { campaign } from './campaign.ts'
-import { addNode, groupOf, handleReady, nodeOf, receive, stabilize, peerStatus } from './conformance/group-support.ts'
-import type { Group, GroupOptions } from './conformance/group-support.ts'
+import {
+  addNode,
+  groupOf,
+  handleReady,
+  nodeOf,
+  receive,
+  stabilize,
+  peerStatus,
+  type Group,
+  type GroupOptions,
+} from './conformance/group-support.ts'
 import { applyConfChange } from './membership.ts'
 import { ProgressState } from './progress.ts'
 import { propose, proposeConfChange } from './propose.ts'
@@ -13,8 +22,7 @@ import { advance, hasReady, ready } from './ready.ts'
 import { step } from './step.ts'
 import { elect, entries, feed, idsUpTo, makeNode, msg, ofType, settle, takeNotes, ticks } from './test-support.ts'
 import { transferLeader } from './transfer.ts'
-import { ConfChangeType, EntryType, MsgType, NONE, Note, Role, Reason } from './types.ts'
-import type { Entry } from './types.ts'
+import { ConfChangeType, EntryType, MsgType, NONE, Note, Role, Reason, type Entry } from './types.ts'
 
 const { AddNode, RemoveNode, AddLearnerNode } = ConfChangeType
 const add = (nodeId: number) => ({ type: AddNode, nodeId })

@@ -5,18 +5,15 @@
  *
  * The host is the code that embeds the node. `emitNote` records a trace event (see `Note` in types.ts).
  */
-import { asV2, applyChange } from './confchange.ts'
-import type { Membership } from './confchange.ts'
+import { asV2, applyChange, type Membership } from './confchange.ts'
 import { maybeCommit } from './commit.ts'
 import { lastIndex } from './log.ts'
-import { becomeFollower, emitNote } from './node.ts'
-import type { RaftNode } from './node.ts'
+import { becomeFollower, emitNote, type RaftNode } from './node.ts'
 import { proposeConfChange } from './propose.ts'
 import { broadcastAppend, sendAppend } from './replicate.ts'
 import { isJoint, isVoter, positionOf, progressOf, setMembership } from './tracker.ts'
 import { abortTransfer } from './transfer.ts'
-import { EntryType, NONE, Note, Role, Reason } from './types.ts'
-import type { ConfChange, ConfChangeV2, ConfState } from './types.ts'
+import { EntryType, NONE, Note, Role, Reason, type ConfChange, type ConfChangeV2, type ConfState } from './types.ts'
 
 /**
  * Called by the host with the `data` of a committed configuration entry; returns the new configuration. To cancel the

@@ -5,27 +5,28 @@
  * [0, electionTick), and each transition consumes one. The election timeout is thus uniform in
  * [electionTick, 2·electionTick − 1] (raft.go resetRandomizedElectionTimeout).
  */
-import { configOf } from './config.ts'
-import type { RaftConfig, RaftOptions } from './config.ts'
-import { EMPTY_MEMBERSHIP, restore } from './confchange.ts'
-import type { ChangeResult } from './confchange.ts'
-import { append, appliedTo, createLog, lastIndex, NO_ENTRIES } from './log.ts'
-import type { RaftLog } from './log.ts'
+import { configOf, type RaftConfig, type RaftOptions } from './config.ts'
+import { EMPTY_MEMBERSHIP, restore, type ChangeResult } from './confchange.ts'
+import { append, appliedTo, createLog, lastIndex, NO_ENTRIES, type RaftLog } from './log.ts'
 import { createProgress, becomeReplicate } from './progress.ts'
-import { EMPTY_CONF, progressOf, setMembership } from './tracker.ts'
-import type { Tracker } from './tracker.ts'
-import { EntryType, MsgType, NONE, Note, Role, Reason } from './types.ts'
-import type {
-  Entry,
-  HardState,
-  Message,
-  NodeId,
-  NoteRow,
-  Snapshot,
-  SoftState,
-  PendingRead,
-  ReadState,
-  MutableReady,
+import { EMPTY_CONF, progressOf, setMembership, type Tracker } from './tracker.ts'
+import {
+  EntryType,
+  MsgType,
+  NONE,
+  Note,
+  Role,
+  Reason,
+  type Entry,
+  type HardState,
+  type Message,
+  type NodeId,
+  type NoteRow,
+  type Snapshot,
+  type SoftState,
+  type PendingRead,
+  type ReadState,
+  type MutableReady,
 } from './types.ts'
 
 export interface RaftNode extends Tracker {

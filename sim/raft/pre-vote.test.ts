@@ -6,8 +6,7 @@ import { describe, expect, it } from 'vitest'
 import { campaign } from './campaign.ts'
 import { step, tick } from './step.ts'
 import { makeNode, settle } from './test-support.ts'
-import { MsgType, NONE, Role } from './types.ts'
-import type { Message } from './types.ts'
+import { MsgType, NONE, Role, type Message } from './types.ts'
 
 const config = { preVote: true }
 const EMPTY_FIELDS = {

@@ -3,8 +3,7 @@
  * the logs match and sends one append at a time. In `Replicate`, it pipelines appends up to the in-flight limit. In
  * `Snapshot`, it has sent a snapshot and waits for the result.
  */
-import { addInflight, clearInflights, createInflights, freeUpTo, isFull } from './inflights.ts'
-import type { Inflights } from './inflights.ts'
+import { addInflight, clearInflights, createInflights, freeUpTo, isFull, type Inflights } from './inflights.ts'
 import type { NodeId } from './types.ts'
 
 export const ProgressState = { Probe: 0, Replicate: 1, Snapshot: 2 } as const

@@ -7,13 +7,21 @@
  */
 import { asV2 } from './confchange.ts'
 import { lastIndex } from './log.ts'
-import { pushCompact, appendAsLeader, EMPTY_LIST, emitNote, send } from './node.ts'
-import type { ProposedEntry, RaftNode } from './node.ts'
+import { pushCompact, appendAsLeader, EMPTY_LIST, emitNote, send, type ProposedEntry, type RaftNode } from './node.ts'
 import { broadcastAppend } from './replicate.ts'
 import { payloadSize, payloadsSize } from './size.ts'
 import { isJoint, positionOf } from './tracker.ts'
-import { EntryType, MsgType, NONE, Note, Role, Reason } from './types.ts'
-import type { ConfChange, ConfChangeV2, Entry } from './types.ts'
+import {
+  EntryType,
+  MsgType,
+  NONE,
+  Note,
+  Role,
+  Reason,
+  type ConfChange,
+  type ConfChangeV2,
+  type Entry,
+} from './types.ts'
 
 /**
  * Proposes client payloads on any member. Returns false if they are dropped (etcd's ErrProposalDropped). An accepted

@@ -11,8 +11,7 @@ import type { RaftNode } from './node.ts'
 import { propose } from './propose.ts'
 import { step } from './step.ts'
 import { elect, feed, makeNode, msg, ofType, refill, settle } from './test-support.ts'
-import { MsgType, Role } from './types.ts'
-import type { ReadState } from './types.ts'
+import { MsgType, Role, type ReadState } from './types.ts'
 
 /** A leader of three that has committed its empty entry. */
 function createLeader(): RaftNode {

@@ -9,12 +9,10 @@
  * `emitNote` records a trace event; `Note` in types.ts lists the fields of each kind.
  */
 import { termAt } from './log.ts'
-import { createMessage, emitNote, send } from './node.ts'
-import type { RaftNode } from './node.ts'
+import { createMessage, emitNote, send, type RaftNode } from './node.ts'
 import type { Progress } from './progress.ts'
 import { isSingleton, progressOf, quorumReadAck } from './tracker.ts'
-import { MsgType, NONE, Note, Role } from './types.ts'
-import type { Message, NodeId } from './types.ts'
+import { MsgType, NONE, Note, Role, type Message, type NodeId } from './types.ts'
 
 /**
  * Requests an index at which a read is linearizable; the result arrives in a `Ready`. Returns false if no leader is

@@ -4,11 +4,9 @@
  * leader's host may send while it writes (Ongaro's thesis, §10.2.1), because the leader's own acknowledgement waits in
  * `toSelf` until `advance`.
  */
-import { appliedTo, entriesBetween, lastIndex } from './log.ts'
-import type { RaftLog } from './log.ts'
+import { appliedTo, entriesBetween, lastIndex, type RaftLog } from './log.ts'
 import { maybeLeaveJoint } from './membership.ts'
-import { EMPTY_LIST } from './node.ts'
-import type { RaftNode } from './node.ts'
+import { EMPTY_LIST, type RaftNode } from './node.ts'
 import { reduceUncommitted } from './propose.ts'
 import { stepOwn } from './step.ts'
 import type { Ready } from './types.ts'

@@ -8,8 +8,7 @@
 import { maybeCommit } from './commit.ts'
 import { isFull } from './inflights.ts'
 import { entriesBetween, findConflictByTerm, firstIndex, knowsTerm, lastIndex, NO_ENTRIES, termAt } from './log.ts'
-import { createMessage, emitNote, send } from './node.ts'
-import type { RaftNode } from './node.ts'
+import { createMessage, emitNote, send, type RaftNode } from './node.ts'
 import {
   freeAcknowledged,
   becomeProbe,
@@ -21,13 +20,12 @@ import {
   maybeDecreaseTo,
   maybeUpdate,
   recordSentAppend,
+  type Progress,
 } from './progress.ts'
-import type { Progress } from './progress.ts'
 import { quorumActive, progressOf } from './tracker.ts'
 import { confirmReads, releaseWaitingReads, sendHeartbeat } from './reads.ts'
 import { payloadsSize } from './size.ts'
-import { MsgType, Note, Role } from './types.ts'
-import type { Message, NodeId } from './types.ts'
+import { MsgType, Note, Role, type Message, type NodeId } from './types.ts'
 
 export function broadcastAppend(node: RaftNode): void {
   const { progress } = node

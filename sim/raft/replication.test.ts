@@ -5,8 +5,7 @@
 import { describe, expect, it } from 'vitest'
 import { maybeCommit } from './commit.ts'
 import type { RaftOptions } from './config.ts'
-import { createNode } from './node.ts'
-import type { RaftNode } from './node.ts'
+import { createNode, type RaftNode } from './node.ts'
 import { ProgressState } from './progress.ts'
 import { ready } from './ready.ts'
 import { campaign } from './campaign.ts'
@@ -29,8 +28,7 @@ import {
   termsOf,
   ticks,
 } from './test-support.ts'
-import { EntryType, MsgType, Note, Role, Reason } from './types.ts'
-import type { Message } from './types.ts'
+import { EntryType, MsgType, Note, Role, Reason, type Message } from './types.ts'
 
 const ack = (node: RaftNode, from: number, index: number) =>
   msg({ type: MsgType.AppResp, from, to: 1, term: node.term, index })

@@ -15,8 +15,9 @@ import {
   receive,
   stabilize,
   peerStatus,
+  type Group,
+  type GroupOptions,
 } from './conformance/group-support.ts'
-import type { Group, GroupOptions } from './conformance/group-support.ts'
 import { entriesBetween, firstIndex, lastIndex } from './log.ts'
 import { createNode } from './node.ts'
 import { ProgressState } from './progress.ts'
@@ -27,8 +28,7 @@ import { compact, createSnapshot } from './snapshot.ts'
 import { step } from './step.ts'
 import { elect, entries, feed, makeNode, msg, ofType, settle, takeNotes, termsOf, ticks } from './test-support.ts'
 import { EMPTY_CONF } from './tracker.ts'
-import { MsgType, NONE, Note, Role, Reason } from './types.ts'
-import type { Snapshot } from './types.ts'
+import { MsgType, NONE, Note, Role, Reason, type Snapshot } from './types.ts'
 
 const snapshotAt = (index: number, term: number, voters: readonly number[] = [1, 2, 3]): Snapshot => ({
   index,

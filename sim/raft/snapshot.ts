@@ -7,11 +7,9 @@
  */
 import { restore } from './confchange.ts'
 import { commitTo, compactTo, lastIndex, matchesTerm, restoreTo, termAt } from './log.ts'
-import { createMessage, emitNote, sendAfterAppend } from './node.ts'
-import type { RaftNode } from './node.ts'
+import { createMessage, emitNote, sendAfterAppend, type RaftNode } from './node.ts'
 import { switchToConfig } from './membership.ts'
-import { MsgType, Note, Reason } from './types.ts'
-import type { ConfState, Message, Snapshot } from './types.ts'
+import { MsgType, Note, Reason, type ConfState, type Message, type Snapshot } from './types.ts'
 
 /**
  * Stores the host's state at `index`, to be sent to members that fall behind.

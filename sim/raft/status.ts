@@ -1,11 +1,9 @@
 /** Read-only copies of a Raft node's state (etcd's status.go), for tests, views and the embedding code. */
 import { firstIndex, lastIndex } from './log.ts'
 import type { RaftNode } from './node.ts'
-import { isPaused } from './progress.ts'
-import type { ProgressState } from './progress.ts'
+import { isPaused, type ProgressState } from './progress.ts'
 import { isFull } from './inflights.ts'
-import { Role } from './types.ts'
-import type { ConfState, NodeId, Snapshot } from './types.ts'
+import { Role, type ConfState, type NodeId, type Snapshot } from './types.ts'
 
 export interface PeerStatus {
   readonly id: NodeId

@@ -9,8 +9,15 @@ import { handleAppend, handleHeartbeat } from './append.ts'
 import { campaign, campaignByTransfer, handleVote, handleVoteResponse } from './campaign.ts'
 import { lastIndex } from './log.ts'
 import { promotable } from './membership.ts'
-import { becomeFollower, createMessage, emitNote, createRejection, send, sendAfterAppend } from './node.ts'
-import type { RaftNode } from './node.ts'
+import {
+  becomeFollower,
+  createMessage,
+  emitNote,
+  createRejection,
+  send,
+  sendAfterAppend,
+  type RaftNode,
+} from './node.ts'
 import { proposeEntries } from './propose.ts'
 import { handleReadAsLeader } from './reads.ts'
 import { broadcastHeartbeat, checkQuorum, handleAppendResponse, handleHeartbeatResponse } from './replicate.ts'
@@ -18,8 +25,7 @@ import { handleSnapshot } from './snapshot.ts'
 import { positionOf, progressOf } from './tracker.ts'
 import { abortTransfer, sendTimeoutNow, transferLeader } from './transfer.ts'
 import { holdsLease } from './vote.ts'
-import { BY_TRANSFER, MsgType, NONE, Note, Role, Reason } from './types.ts'
-import type { Message } from './types.ts'
+import { BY_TRANSFER, MsgType, NONE, Note, Role, Reason, type Message } from './types.ts'
 
 export function tick(node: RaftNode): void {
   node.electionElapsed++

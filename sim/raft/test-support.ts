@@ -5,13 +5,20 @@
  */
 import { campaign } from './campaign.ts'
 import type { RaftOptions } from './config.ts'
-import { createNode, DRAWS_AHEAD } from './node.ts'
-import type { RaftNode } from './node.ts'
+import { createNode, DRAWS_AHEAD, type RaftNode } from './node.ts'
 import { advance, hasReady, ready } from './ready.ts'
 import { step, tick } from './step.ts'
 import { EMPTY_CONF } from './tracker.ts'
-import { EntryType, MsgType, NONE } from './types.ts'
-import type { ConfState, Entry, Message, NodeId, Snapshot } from './types.ts'
+import {
+  EntryType,
+  MsgType,
+  NONE,
+  type ConfState,
+  type Entry,
+  type Message,
+  type NodeId,
+  type Snapshot,
+} from './types.ts'
 
 interface NodeOptions {
   readonly id?: NodeId

@@ -6,12 +6,10 @@
  * `emitNote` records a trace event; `Note` in types.ts lists the fields of each kind.
  */
 import { lastIndex } from './log.ts'
-import { createMessage, emitNote, send } from './node.ts'
-import type { RaftNode } from './node.ts'
+import { createMessage, emitNote, send, type RaftNode } from './node.ts'
 import { sendAppend } from './replicate.ts'
 import { progressOf } from './tracker.ts'
-import { MsgType, NONE, Note, Role } from './types.ts'
-import type { NodeId } from './types.ts'
+import { MsgType, NONE, Note, Role, type NodeId } from './types.ts'
 
 /**
  * Requests that `to` become leader. A follower forwards the request with `to` as its sender, as etcd does (rawnode.go

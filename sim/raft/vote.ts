@@ -2,10 +2,8 @@
  * The voting rules: whom a member may vote for (paper §5.2), whose log is recent enough (§5.4.1), and the lease that
  * makes a member ignore candidates while its leader is active (§6; raft.go Step).
  */
-import { lastIndex, lastTerm } from './log.ts'
-import type { RaftLog } from './log.ts'
-import { NONE } from './types.ts'
-import type { NodeId } from './types.ts'
+import { lastIndex, lastTerm, type RaftLog } from './log.ts'
+import { NONE, type NodeId } from './types.ts'
 import type { RaftNode } from './node.ts'
 
 /**

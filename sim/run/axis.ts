@@ -4,10 +4,8 @@
  * it is computed in fixed windows so that extending a run only rescales the axis.
  */
 import type { Micros } from '../kernel/time.ts'
-import { recordTo } from './run.ts'
-import type { Run } from './run.ts'
-import { fullTempoBetween, playbackLengthMs, virtualTimeAt, playbackMsAt } from './tempo.ts'
-import type { Tempo } from './tempo.ts'
+import { recordTo, type Run } from './run.ts'
+import { fullTempoBetween, playbackLengthMs, virtualTimeAt, playbackMsAt, type Tempo } from './tempo.ts'
 
 export interface Axis {
   readonly end: Micros

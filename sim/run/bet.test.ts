@@ -3,8 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { scenariosOfWorld } from '../../test-support/scenarios.ts'
 import { betOf, settleBet } from './bet.ts'
 import { openRun } from './run.ts'
-import { cuesOf, validateScenario } from './scenario.ts'
-import type { Scenario } from './scenario.ts'
+import { cuesOf, validateScenario, type Scenario } from './scenario.ts'
 import { loadWorld } from './worlds.ts'
 
 const scenarios = scenariosOfWorld('etcd')

@@ -3,9 +3,8 @@
  * cue (where the presenter's next click stops) shows which one occurs.
  */
 import { rowOf } from './rows.ts'
-import { cueInstant } from './run.ts'
+import { cueInstant, type Run } from './run.ts'
 import { compileEventMatcher } from './match.ts'
-import type { Run } from './run.ts'
 import type { Bet, Scenario } from './scenario.ts'
 
 export function betOf(scenario: Pick<Scenario, 'story'>, cueIndex: number): Bet | null {

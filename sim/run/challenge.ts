@@ -5,8 +5,7 @@
 import type { Micros } from '../kernel/time.ts'
 import type { AnyWorld } from '../kernel/world.ts'
 import { firstRowAfter, rowOf } from './rows.ts'
-import { cueInstant, frameAt, openRun, recordTo } from './run.ts'
-import type { Run, TimedAction } from './run.ts'
+import { cueInstant, frameAt, openRun, recordTo, type Run, type TimedAction } from './run.ts'
 import type { Scenario } from './scenario.ts'
 
 export interface Challenge {

@@ -5,8 +5,7 @@
  */
 import type { Micros } from '../kernel/time.ts'
 import { rowOf } from './rows.ts'
-import { recordTo } from './run.ts'
-import type { Run } from './run.ts'
+import { recordTo, type Run } from './run.ts'
 
 export interface Difference {
   readonly at: Micros

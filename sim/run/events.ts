@@ -5,8 +5,7 @@
 import { firstRetainedRow } from '../kernel/trace.ts'
 import type { Micros } from '../kernel/time.ts'
 import { firstRowAfter, rowOf } from './rows.ts'
-import { recordAhead, recordTo } from './run.ts'
-import type { Run } from './run.ts'
+import { recordAhead, recordTo, type Run } from './run.ts'
 
 /** Search range, µs of virtual time. */
 export const LOOK_AHEAD: Micros = 10_000_000

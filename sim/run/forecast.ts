@@ -5,8 +5,7 @@
 import type { Micros } from '../kernel/time.ts'
 import { handledCount } from '../kernel/queue.ts'
 import { restoreKeyframe, runUntil, saveKeyframe } from '../kernel/world.ts'
-import { frameAt } from './run.ts'
-import type { Run } from './run.ts'
+import { frameAt, type Run } from './run.ts'
 
 const MAX_HORIZON: Micros = 900_000_000
 const DEFAULT_HORIZON: Micros = 60_000_000

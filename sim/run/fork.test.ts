@@ -6,8 +6,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { scenariosOfWorld } from '../../test-support/scenarios.ts'
 import { digestOf } from './digest.ts'
-import { frameAt, forkRun, openRun, playStory, recordTo, runHash } from './run.ts'
-import type { TimedAction } from './run.ts'
+import { frameAt, forkRun, openRun, playStory, recordTo, runHash, type TimedAction } from './run.ts'
 import { loadWorld } from './worlds.ts'
 
 const scenarios = scenariosOfWorld('etcd')

@@ -3,8 +3,7 @@
  * events as rows of numbers, so this module compiles the names in such a condition to numbers.
  */
 import { suggestName } from '../kernel/nearest-name.ts'
-import { codeAt, rowAt } from '../kernel/trace.ts'
-import type { Trace } from '../kernel/trace.ts'
+import { codeAt, rowAt, type Trace } from '../kernel/trace.ts'
 import type { AnyWorld } from '../kernel/world.ts'
 import type { Wait } from './scenario.ts'
 

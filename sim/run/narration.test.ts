@@ -8,10 +8,8 @@ import { decodeEvents, twoSites } from '../worlds/etcd/test-support.ts'
 import type { EtcdState } from '../worlds/etcd/state.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { rowAt } from '../kernel/trace.ts'
-import { narrationOf } from './narration.ts'
-import type { NarratedEvent } from './narration.ts'
-import { cueInstant, openRun, playStory, recordTo } from './run.ts'
-import type { Run } from './run.ts'
+import { narrationOf, type NarratedEvent } from './narration.ts'
+import { cueInstant, openRun, playStory, recordTo, type Run } from './run.ts'
 
 const scenarios = scenariosOfWorld('etcd')
 

@@ -6,15 +6,12 @@
 import { handledCount, nextDueTime } from '../kernel/queue.ts'
 import type { Micros } from '../kernel/time.ts'
 import { rowAt } from '../kernel/trace.ts'
-import { saveKeyframe, stepEngine } from '../kernel/world.ts'
-import type { Refusal } from '../kernel/world.ts'
+import { saveKeyframe, stepEngine, type Refusal } from '../kernel/world.ts'
 import { journalCacheAt } from './journal.ts'
 import { nextKeyframeDue, thinKeyframes } from './keyframes.ts'
 import { EVENT_LIMIT } from './limits.ts'
-import { compileEventMatcher, rowMatches } from './match.ts'
-import type { EventMatcher } from './match.ts'
-import { DEFAULT_TAIL, STEP_TIMEOUT } from './scenario.ts'
-import type { Step } from './scenario.ts'
+import { compileEventMatcher, rowMatches, type EventMatcher } from './match.ts'
+import { DEFAULT_TAIL, STEP_TIMEOUT, type Step } from './scenario.ts'
 import type { Run, TimedAction } from './types.ts'
 
 /** Size of one batch of work: in events, and in virtual time while a step waits for its event. */

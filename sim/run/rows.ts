@@ -3,8 +3,13 @@
  * retain the rows since its last keyframe. Older rows are recomputed by deterministic replay from the preceding
  * keyframe.
  */
-import { firstRetainedRow, firstRetainedRowAfter as positionIn, rowAt, lastEvictedTime } from '../kernel/trace.ts'
-import type { TraceRow } from '../kernel/trace.ts'
+import {
+  firstRetainedRow,
+  firstRetainedRowAfter as positionIn,
+  rowAt,
+  lastEvictedTime,
+  type TraceRow,
+} from '../kernel/trace.ts'
 import { createEngine, restoreKeyframe, runUntil, stepEngine } from '../kernel/world.ts'
 import type { Micros } from '../kernel/time.ts'
 import { keyframeBeforeRow, keyframeBeforeTime } from './keyframes.ts'

@@ -21,11 +21,12 @@ import {
   dryRunAction,
   runHash,
   withAction,
+  type Frame,
+  type Run,
+  type TimedAction,
 } from './run.ts'
-import type { Frame, Run, TimedAction } from './run.ts'
 import { KEYFRAME_LIMIT } from './keyframes.ts'
-import { DEFAULT_TAIL } from './scenario.ts'
-import type { Scenario, Step } from './scenario.ts'
+import { DEFAULT_TAIL, type Scenario, type Step } from './scenario.ts'
 
 const scenarios = scenariosOfWorld('etcd')
 

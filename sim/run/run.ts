@@ -10,8 +10,15 @@
  */
 import { hashOf, checkpointOf } from '../kernel/trace.ts'
 import { handledCount } from '../kernel/queue.ts'
-import { createEngine, restoreKeyframe, runUntil, saveKeyframe } from '../kernel/world.ts'
-import type { AnyWorld, Refusal, Goal } from '../kernel/world.ts'
+import {
+  createEngine,
+  restoreKeyframe,
+  runUntil,
+  saveKeyframe,
+  type AnyWorld,
+  type Refusal,
+  type Goal,
+} from '../kernel/world.ts'
 import type { Micros } from '../kernel/time.ts'
 import { nextKeyframeDue, keyframeBeforeTime } from './keyframes.ts'
 import { advance, advanceStory, endTimeOf, StoppedRun } from './recorder.ts'

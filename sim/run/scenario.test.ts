@@ -8,8 +8,7 @@ import { twoSites } from '../worlds/etcd/test-support.ts'
 import { compileEventMatcher } from './match.ts'
 import { openRun, playStory } from './run.ts'
 import { STEP_LIMIT } from './limits.ts'
-import { cuesOf, validateScenario } from './scenario.ts'
-import type { Scenario, Wait } from './scenario.ts'
+import { cuesOf, validateScenario, type Scenario, type Wait } from './scenario.ts'
 import { loadWorld, worldNames } from './worlds.ts'
 
 const validScenario: Scenario = {

@@ -4,10 +4,8 @@ import { scenariosOfWorld } from '../../test-support/scenarios.ts'
 import { twoSites } from '../worlds/etcd/test-support.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { handledCount, NOBODY } from '../kernel/queue.ts'
-import { schedule } from '../kernel/world.ts'
-import type { World } from '../kernel/world.ts'
-import { EVENT_LIMIT, frameAt, openRun, recordSlice, recordTo, runHash } from './run.ts'
-import type { Run } from './run.ts'
+import { schedule, type World } from '../kernel/world.ts'
+import { EVENT_LIMIT, frameAt, openRun, recordSlice, recordTo, runHash, type Run } from './run.ts'
 
 const scenarios = scenariosOfWorld('etcd')
 

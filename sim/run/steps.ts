@@ -5,8 +5,7 @@
 import type { Micros } from '../kernel/time.ts'
 import { firstRowAfter, rowOf } from './rows.ts'
 import type { Run } from './run.ts'
-import { fullTempoBetween, playbackMsAt } from './tempo.ts'
-import type { Tempo } from './tempo.ts'
+import { fullTempoBetween, playbackMsAt, type Tempo } from './tempo.ts'
 
 /** Minimum playback time between two stills, ms. Closer stills look the same. */
 const MIN_GAP_MS = 400

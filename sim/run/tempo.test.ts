@@ -7,11 +7,16 @@ import { describe, expect, it } from 'vitest'
 import { scenariosOfWorld } from '../../test-support/scenarios.ts'
 import { decodeEvents, twoSites } from '../worlds/etcd/test-support.ts'
 import { etcd } from '../worlds/etcd/world.ts'
-import { openRun, playStory, recordTo } from './run.ts'
-import type { Run, TimedAction } from './run.ts'
+import { openRun, playStory, recordTo, type Run, type TimedAction } from './run.ts'
 import { keyMomentsOf } from './cue-events.ts'
-import { fullTempoBetween, playbackLengthMs, shortenedTempoBetween, virtualTimeAt, playbackMsAt } from './tempo.ts'
-import type { Tempo } from './tempo.ts'
+import {
+  fullTempoBetween,
+  playbackLengthMs,
+  shortenedTempoBetween,
+  virtualTimeAt,
+  playbackMsAt,
+  type Tempo,
+} from './tempo.ts'
 
 const scenarios = scenariosOfWorld('etcd')
 

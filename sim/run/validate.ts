@@ -6,8 +6,7 @@ import * as v from 'valibot'
 import { dayMicros, fields, firstIssue, list, text } from '../kernel/schema.ts'
 import type { AnyWorld } from '../kernel/world.ts'
 import { ID_LIMIT, LOG_LIMIT } from './limits.ts'
-import { validateScenario } from './scenario.ts'
-import type { Scenario } from './scenario.ts'
+import { validateScenario, type Scenario } from './scenario.ts'
 
 const timeSchema = dayMicros()
 const logSchema = fields({

@@ -7,8 +7,7 @@ import { createRandom, happens, streamOf } from '../kernel/random.ts'
 import type { EtcdDescription } from '../worlds/etcd/description.ts'
 import { Outcome } from '../worlds/etcd/state.ts'
 import { etcd } from '../worlds/etcd/world.ts'
-import { sitesInMask, memberCountOf } from './layout.ts'
-import type { Layout } from './layout.ts'
+import { sitesInMask, memberCountOf, type Layout } from './layout.ts'
 
 export interface AvailabilityEstimate {
   readonly samples: number

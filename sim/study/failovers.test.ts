@@ -2,8 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { runTask } from './run-task.ts'
 import { histogramOf, recordedFailovers, summaryOf } from './failovers.ts'
-import { resultCount } from './task.ts'
-import type { Task } from './task.ts'
+import { resultCount, type Task } from './task.ts'
 
 describe('failovers recorded on real etcd', () => {
   it('have the statistics quoted in the talk', () => {

@@ -3,8 +3,7 @@
  * it.
  */
 import { quantile } from '../check/statistics.ts'
-import { withoutPreVote, withPreVote } from '../worlds/etcd/recorded/recorded-failovers.ts'
-import type { RecordedFailover } from '../worlds/etcd/recorded/recorded-failovers.ts'
+import { withoutPreVote, withPreVote, type RecordedFailover } from '../worlds/etcd/recorded/recorded-failovers.ts'
 
 /** Time from the leader's crash to the next election, ms, and the number of campaigns needed. */
 export type Failover = Pick<RecordedFailover, 'electedMs' | 'campaigns'>

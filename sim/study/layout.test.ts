@@ -8,8 +8,8 @@ import {
   faultToleranceOf,
   votesWithout,
   MINUTES_PER_YEAR,
+  type Layout,
 } from './layout.ts'
-import type { Layout } from './layout.ts'
 
 /** Whether each layout survives the loss of A, B and C, as stated in the talk. */
 const SURVIVES: Record<string, readonly boolean[]> = {

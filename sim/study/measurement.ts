@@ -4,11 +4,9 @@
  */
 import { quantile } from '../check/statistics.ts'
 import type { EtcdDescription, EtcdSettings } from '../worlds/etcd/description.ts'
-import { Outcome } from '../worlds/etcd/state.ts'
-import type { EtcdState, Member } from '../worlds/etcd/state.ts'
+import { Outcome, type EtcdState, type Member } from '../worlds/etcd/state.ts'
 import { etcd } from '../worlds/etcd/world.ts'
-import { runUntil } from '../kernel/world.ts'
-import type { Engine } from '../kernel/world.ts'
+import { runUntil, type Engine } from '../kernel/world.ts'
 import { Role } from '../raft/index.ts'
 
 export const MINUTE = 60_000_000

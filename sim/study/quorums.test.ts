@@ -7,8 +7,17 @@
  * `withTwoSites` moves the nodes of C to A, which then holds the majority.
  */
 import { describe, expect, it } from 'vitest'
-import { QUORUM_SYSTEMS, withTwoSites, stateAfter, votesOf, ZONES } from './quorums.ts'
-import type { QuorumSystem, NodeKind, QuorumStep, Zone } from './quorums.ts'
+import {
+  QUORUM_SYSTEMS,
+  withTwoSites,
+  stateAfter,
+  votesOf,
+  ZONES,
+  type QuorumSystem,
+  type NodeKind,
+  type QuorumStep,
+  type Zone,
+} from './quorums.ts'
 
 const systemById = (id: string) => QUORUM_SYSTEMS.find(system => system.id === id)!
 const lose = (zone: Zone): QuorumStep => ({ type: 'lose', zone })

@@ -4,8 +4,7 @@
  * reconfigure its voters.
  */
 import { reconfigure } from '../worlds/elasticsearch/quorum.ts'
-import { countVotes } from './layout.ts'
-import type { VoteCount } from './layout.ts'
+import { countVotes, type VoteCount } from './layout.ts'
 
 export const ZONES = ['A', 'B', 'C'] as const
 export type Zone = (typeof ZONES)[number]

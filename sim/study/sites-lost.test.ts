@@ -6,8 +6,7 @@ import { Outcome } from '../worlds/etcd/state.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { createEngine, runUntil } from '../kernel/world.ts'
 import { acceptsWritesWithout } from './availability.ts'
-import { LAYOUTS } from './layout.ts'
-import type { Layout } from './layout.ts'
+import { LAYOUTS, type Layout } from './layout.ts'
 
 const threeZonesLost = frozenScenario('three-zones')
 const twoTwoOne = frozenScenario('two-two-one')

@@ -3,8 +3,7 @@
  */
 import { describe, expect, it } from 'vitest'
 import type { EtcdDescription } from '../worlds/etcd/description.ts'
-import { measureTimings } from './timings.ts'
-import type { Timings } from './timings.ts'
+import { measureTimings, type Timings } from './timings.ts'
 import { tuningFor } from './tuning.ts'
 import { measureWitness } from './witness.ts'
 

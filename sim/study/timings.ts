@@ -6,8 +6,7 @@ import { quantile } from '../check/statistics.ts'
 import type { EtcdDescription } from '../worlds/etcd/description.ts'
 import type { EtcdState } from '../worlds/etcd/state.ts'
 import { etcd } from '../worlds/etcd/world.ts'
-import { createEngine, runUntil, stepEngine } from '../kernel/world.ts'
-import type { Engine } from '../kernel/world.ts'
+import { createEngine, runUntil, stepEngine, type Engine } from '../kernel/world.ts'
 import {
   leaderOf,
   moveLeaderTo,

@@ -5,8 +5,7 @@
 import type { EtcdDescription } from '../worlds/etcd/description.ts'
 import type { EtcdState } from '../worlds/etcd/state.ts'
 import { etcd } from '../worlds/etcd/world.ts'
-import { createEngine, runUntil } from '../kernel/world.ts'
-import type { Engine } from '../kernel/world.ts'
+import { createEngine, runUntil, type Engine } from '../kernel/world.ts'
 import { leaderOf, moveLeaderTo, medianWriteMs, MINUTE, idleClusterDescription } from './measurement.ts'
 
 export interface WitnessConditions {

@@ -7,8 +7,7 @@ import { expect, it } from 'vitest'
 import { elasticsearch } from '../worlds/elasticsearch/world.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { kafka } from '../worlds/kafka/world.ts'
-import { createEngine, runUntil } from '../kernel/world.ts'
-import type { AnyWorld } from '../kernel/world.ts'
+import { createEngine, runUntil, type AnyWorld } from '../kernel/world.ts'
 import type { LinkView } from './view.ts'
 
 const sites = [{ name: 'A' }, { name: 'B' }]

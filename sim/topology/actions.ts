@@ -5,13 +5,18 @@
  */
 import * as v from 'valibot'
 import { micros, fraction, optionalBoolean } from '../kernel/schema.ts'
-import { setEndpointCut, setLinkOverride, setSiteCut, settingsOf } from '../kernel/network.ts'
-import type { LinkSettings, Network } from '../kernel/network.ts'
+import {
+  setEndpointCut,
+  setLinkOverride,
+  setSiteCut,
+  settingsOf,
+  type LinkSettings,
+  type Network,
+} from '../kernel/network.ts'
 import { ProcessStatus } from '../kernel/process.ts'
 import { refuse } from '../kernel/refusals.ts'
 import { record } from '../kernel/trace.ts'
-import { releaseWaiting } from '../kernel/world.ts'
-import type { Kernel, Refusal } from '../kernel/world.ts'
+import { releaseWaiting, type Kernel, type Refusal } from '../kernel/world.ts'
 
 export type TopologyAction<K extends string> =
   /** `isolate` cuts a machine off from all other machines until `rejoin`. Clients can still reach it. */

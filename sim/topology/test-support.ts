@@ -1,6 +1,5 @@
 /** Test helpers that apply actions to a running simulation (an `Engine`) and advance its clock. */
-import { runUntil } from '../kernel/world.ts'
-import type { Engine } from '../kernel/world.ts'
+import { runUntil, type Engine } from '../kernel/world.ts'
 
 /** Applies an action, and throws if it is refused. */
 export function mustApply<A extends { readonly type: string }>({ world, state, kernel }: Engine, action: A): void {

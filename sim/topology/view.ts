@@ -1,6 +1,5 @@
 /** Converts the simulator's process statuses and network links to plain data for display. */
-import { isCut, settingsOf } from '../kernel/network.ts'
-import type { LinkSettings, Network } from '../kernel/network.ts'
+import { isCut, settingsOf, type LinkSettings, type Network } from '../kernel/network.ts'
 import type { Kernel } from '../kernel/world.ts'
 
 export interface LinkView {

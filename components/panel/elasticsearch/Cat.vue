@@ -4,8 +4,7 @@ import { computed } from 'vue'
 import type { ElasticView } from '../../../sim/worlds/elasticsearch/view.ts'
 import { stableItems } from '../../scene/stable.ts'
 import Panel from '../Panel.vue'
-import { catTables } from './cat.ts'
-import type { CatEndpoint } from './cat.ts'
+import { catTables, type CatEndpoint } from './cat.ts'
 
 const { view, which } = defineProps<{ view: ElasticView; which: CatEndpoint }>()
 const tables = stableItems(() => catTables(view, which))

@@ -1,10 +1,8 @@
 /** Tests the etcdctl terminal of the simulated cluster. */
-import { mount } from '@vue/test-utils'
-import type { VueWrapper } from '@vue/test-utils'
+import { mount, type VueWrapper } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
 import { etcd } from '../../../sim/worlds/etcd/world.ts'
-import { startCluster } from '../../../test-support/cluster.ts'
-import type { TestCluster } from '../../../test-support/cluster.ts'
+import { startCluster, type TestCluster } from '../../../test-support/cluster.ts'
 import Console from './Console.vue'
 
 const propsOf = (cluster: TestCluster) => ({

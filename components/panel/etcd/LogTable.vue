@@ -7,8 +7,7 @@ import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
 import { hueOf } from '../../scene/hues.ts'
 import { stableComputed } from '../../scene/stable.ts'
 import { abbreviateEntry } from '../../scene/etcd/labels.ts'
-import { describeCell, tableOf } from './log-table.ts'
-import type { EntryState } from './log-table.ts'
+import { describeCell, tableOf, type EntryState } from './log-table.ts'
 import Panel from '../Panel.vue'
 
 const { view } = defineProps<{ view: EtcdView }>()

@@ -4,8 +4,7 @@
  */
 import { mount } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
-import { startCluster } from '../../../test-support/cluster.ts'
-import type { TestCluster } from '../../../test-support/cluster.ts'
+import { startCluster, type TestCluster } from '../../../test-support/cluster.ts'
 import { quorumOf } from './quorum.ts'
 import QuorumGauge from './QuorumGauge.vue'
 

@@ -8,8 +8,7 @@ import KitIcon from '../kit/KitIcon.vue'
 import KitText from '../kit/KitText.vue'
 import KitLabelledIcon from '../kit/KitLabelledIcon.vue'
 import KitVoter from '../kit/KitVoter.vue'
-import { COPY_ROW_HEIGHT } from './layout.ts'
-import type { NodePlacement } from './layout.ts'
+import { COPY_ROW_HEIGHT, type NodePlacement } from './layout.ts'
 import { copyText, describeNode, modeLabel, voterLabel } from './labels.ts'
 
 const { node, committedTerm, singleShard, detail } = defineProps<{

@@ -1,7 +1,6 @@
 /** Places Elasticsearch's nodes in a grid inside their sites, and the status and clients in the footer. */
 import type { ElasticView } from '../../../sim/worlds/elasticsearch/view.ts'
-import { centreOf, grid, interiorOf, sceneLayout } from '../kit/layout.ts'
-import type { Box, Point } from '../kit/layout.ts'
+import { centreOf, grid, interiorOf, sceneLayout, type Box, type Point } from '../kit/layout.ts'
 
 export interface NodePlacement {
   readonly box: Box

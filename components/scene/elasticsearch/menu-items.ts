@@ -11,8 +11,8 @@ import {
   secondaryItem,
   namedTargets,
   siteItems,
+  type TargetOf,
 } from '../topology/menu-items.ts'
-import type { TargetOf } from '../topology/menu-items.ts'
 
 export type Target = TargetOf<'node' | 'client'>
 

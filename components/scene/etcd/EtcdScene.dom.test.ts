@@ -3,13 +3,11 @@
  * `interactive` prop makes elements open context menus. `startCluster` defaults to 'AAB', with members m1 to m3 and
  * client c1, and returns once there is a leader. `act(action, 0)` applies an action without advancing the clock.
  */
-import { mount } from '@vue/test-utils'
-import type { DOMWrapper } from '@vue/test-utils'
+import { mount, type DOMWrapper } from '@vue/test-utils'
 import { describe, expect, it } from 'vitest'
 import { stepEngine } from '../../../sim/kernel/world.ts'
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
-import { startCluster } from '../../../test-support/cluster.ts'
-import type { TestCluster } from '../../../test-support/cluster.ts'
+import { startCluster, type TestCluster } from '../../../test-support/cluster.ts'
 import { messageCategory } from './labels.ts'
 import Scene from './EtcdScene.vue'
 

@@ -5,8 +5,7 @@ import type { LinkView } from '../../../sim/worlds/etcd/view/view.ts'
 import KitButton from '../kit/KitButton.vue'
 import KitIcon from '../kit/KitIcon.vue'
 import { boxAround } from '../kit/layout.ts'
-import { pathOf, pointOn } from '../message-curves.ts'
-import type { MessageCurve } from '../message-curves.ts'
+import { pathOf, pointOn, type MessageCurve } from '../message-curves.ts'
 
 const props = defineProps<{ link: LinkView; curve: MessageCurve; interactive: boolean }>()
 const emit = defineEmits<{ open: [] }>()

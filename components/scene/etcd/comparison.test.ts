@@ -4,8 +4,7 @@
  */
 import { expect, it } from 'vitest'
 import { scenariosOfWorld } from '../../../test-support/scenarios.ts'
-import type { EtcdDescription } from '../../../sim/worlds/etcd/description.ts'
-import { settingsOf } from '../../../sim/worlds/etcd/description.ts'
+import { settingsOf, type EtcdDescription } from '../../../sim/worlds/etcd/description.ts'
 import { etcd } from '../../../sim/worlds/etcd/world.ts'
 import { customClusterScenario, DEFAULT_CUSTOM_CLUSTER, ETCD_VERSIONS } from '../../lab/custom-cluster.ts'
 import { variantsOf } from './comparison.ts'

@@ -2,8 +2,7 @@
 import type { MessageView } from '../../../sim/worlds/etcd/view/view.ts'
 import type { Point } from '../kit/layout.ts'
 import { measureText } from '../kit/text.ts'
-import { positionAt, curveBetween } from '../message-curves.ts'
-import type { EndpointPositions, MessageCurve } from '../message-curves.ts'
+import { positionAt, curveBetween, type EndpointPositions, type MessageCurve } from '../message-curves.ts'
 import { messageText, messageCategory, formatKeyValue } from './labels.ts'
 
 export interface PlacedMessage {

@@ -3,11 +3,9 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { scenariosOfWorld } from '../../../test-support/scenarios.ts'
 import type { EtcdDescription } from '../../../sim/worlds/etcd/description.ts'
-import { CANVAS, inset } from '../kit/layout.ts'
-import type { Box } from '../kit/layout.ts'
+import { CANVAS, inset, type Box } from '../kit/layout.ts'
 import { arbitraryPlacement } from './placement-test-support.ts'
-import { layoutOf } from './layout.ts'
-import type { Format, Placement } from './layout.ts'
+import { layoutOf, type Format, type Placement } from './layout.ts'
 
 const scenarios = scenariosOfWorld('etcd')
 

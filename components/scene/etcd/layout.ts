@@ -1,6 +1,14 @@
 /** Places the members and clients of an etcd cluster in their sites. */
-import { centreOf, grid, inset, interiorOf, sceneLayout } from '../kit/layout.ts'
-import type { Box, Point, SceneLayout } from '../kit/layout.ts'
+import {
+  centreOf,
+  grid,
+  inset,
+  interiorOf,
+  sceneLayout,
+  type Box,
+  type Point,
+  type SceneLayout,
+} from '../kit/layout.ts'
 
 interface SiteOccupant {
   readonly name: string

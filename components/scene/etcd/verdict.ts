@@ -1,8 +1,7 @@
 /** Builds the verdict of an etcd cluster: whether it can commit writes, and how to fix it if not. */
 import { briefText } from '../../../composables/times.ts'
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
-import { quorumOf } from '../../panel/etcd/quorum.ts'
-import type { Quorum } from '../../panel/etcd/quorum.ts'
+import { quorumOf, type Quorum } from '../../panel/etcd/quorum.ts'
 import type { Verdict } from '../../stage/renderer.ts'
 import { DESPITE_FAILURE, servingVerdict } from '../serving-verdict.ts'
 import { etcdRecovery, siteLossRemedy } from '../topology/site-loss-remedy.ts'

@@ -10,8 +10,7 @@ import KitChip from '../kit/KitChip.vue'
 import KitText from '../kit/KitText.vue'
 import { centreOf, linkName } from '../kit/layout.ts'
 import { stableComputed } from '../stable.ts'
-import { ROW, rowsOf } from './layout.ts'
-import type { FleetLayout } from './layout.ts'
+import { ROW, rowsOf, type FleetLayout } from './layout.ts'
 
 const { view, layout } = defineProps<{ view: FleetView; layout: FleetLayout }>()
 

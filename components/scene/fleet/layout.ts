@@ -3,8 +3,18 @@
  * and database. When a management hub sits between two clusters, each row is aligned with the tool that manages it.
  */
 import type { FleetView } from '../../../sim/worlds/fleet/view.ts'
-import { centreOf, ROOF_OVERHANG, grid, interiorOf, linkName, sceneLayout, straightLink } from '../kit/layout.ts'
-import type { Box, Point, SceneLayout } from '../kit/layout.ts'
+import {
+  centreOf,
+  ROOF_OVERHANG,
+  grid,
+  interiorOf,
+  linkName,
+  sceneLayout,
+  straightLink,
+  type Box,
+  type Point,
+  type SceneLayout,
+} from '../kit/layout.ts'
 
 export type FleetLayout = ReturnType<typeof fleetLayout>
 

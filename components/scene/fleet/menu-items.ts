@@ -1,7 +1,6 @@
 /** Context menu items of the fleet scene. */
 import type { FleetView } from '../../../sim/worlds/fleet/view.ts'
-import { inspectItem } from '../../stage/renderer.ts'
-import type { MenuItem, ActionItem } from '../../stage/renderer.ts'
+import { inspectItem, type MenuItem, type ActionItem } from '../../stage/renderer.ts'
 import {
   linkBetween,
   linkTargets,
@@ -9,8 +8,8 @@ import {
   buildMenu,
   namedTargets,
   titleOf as topologyTitleOf,
+  type TargetOf,
 } from '../topology/menu-items.ts'
-import type { TargetOf } from '../topology/menu-items.ts'
 
 export type FleetTarget = TargetOf<'users'>
 

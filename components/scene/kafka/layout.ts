@@ -12,8 +12,8 @@ import {
   interiorOf,
   ROOF_HEIGHT,
   sceneLayout,
+  type Box,
 } from '../kit/layout.ts'
-import type { Box } from '../kit/layout.ts'
 
 /** Heights of a broker's heading when it is above its logs, of one log, and of a log's label. */
 export const BROKER_HEIGHTS = { heading: 72, log: 50, label: 28 }

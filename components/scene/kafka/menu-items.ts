@@ -10,8 +10,8 @@ import {
   buildMenu,
   namedTargets,
   siteItems,
+  type TargetOf,
 } from '../topology/menu-items.ts'
-import type { TargetOf } from '../topology/menu-items.ts'
 
 export type Target = TargetOf<'machine' | 'client' | 'partition'>
 

@@ -1,10 +1,8 @@
 <script setup lang="ts">
 /** An arrow through `points`, with its head on the last one. */
 import { computed } from 'vue'
-import { pathThrough } from './layout.ts'
-import type { Point } from './layout.ts'
-import { inkOf } from './tones.ts'
-import type { Tone } from './tones.ts'
+import { pathThrough, type Point } from './layout.ts'
+import { inkOf, type Tone } from './tones.ts'
 
 const { points, tone = 'ink' } = defineProps<{ points: readonly Point[]; tone?: Tone; dashed?: boolean }>()
 

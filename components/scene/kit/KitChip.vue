@@ -3,8 +3,7 @@
 import { computed } from 'vue'
 import KitText from './KitText.vue'
 import { measureText } from './text.ts'
-import { fillOf, inkOf } from './tones.ts'
-import type { Tone } from './tones.ts'
+import { fillOf, inkOf, type Tone } from './tones.ts'
 
 const {
   text,

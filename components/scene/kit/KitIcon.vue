@@ -1,9 +1,7 @@
 <script setup lang="ts">
 /** A Phosphor icon centred on (x, y). */
-import { ICON_GRID, iconPath } from './icons.ts'
-import type { IconName } from './icons.ts'
-import { inkOf } from './tones.ts'
-import type { Tone } from './tones.ts'
+import { ICON_GRID, iconPath, type IconName } from './icons.ts'
+import { inkOf, type Tone } from './tones.ts'
 
 const {
   x = 0,

@@ -4,10 +4,16 @@ import { computed } from 'vue'
 import KitButton from './KitButton.vue'
 import KitIcon from './KitIcon.vue'
 import KitText from './KitText.vue'
-import { blockedDirection, isCut, isSaturated, isSlowed, describeLinkState, linkLabel } from '../topology/labels.ts'
-import type { AnyLink } from '../topology/labels.ts'
-import { pathThrough } from './layout.ts'
-import type { LinkPlace } from './layout.ts'
+import {
+  blockedDirection,
+  isCut,
+  isSaturated,
+  isSlowed,
+  describeLinkState,
+  linkLabel,
+  type AnyLink,
+} from '../topology/labels.ts'
+import { pathThrough, type LinkPlace } from './layout.ts'
 
 const { link, place, machines, detail } = defineProps<{
   link: AnyLink

@@ -3,8 +3,7 @@
 import KitChip from './KitChip.vue'
 import KitIcon from './KitIcon.vue'
 import type { IconName } from './icons.ts'
-import { fillOf, inkOf } from './tones.ts'
-import type { Tone } from './tones.ts'
+import { fillOf, inkOf, type Tone } from './tones.ts'
 
 const { tone = 'ink' } = defineProps<{
   x: number

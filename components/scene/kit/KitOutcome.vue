@@ -5,8 +5,7 @@ import KitIcon from './KitIcon.vue'
 import KitText from './KitText.vue'
 import type { IconName } from './icons.ts'
 import type { Box } from './layout.ts'
-import { stackLines } from './text.ts'
-import type { OutcomeLine } from './text.ts'
+import { stackLines, type OutcomeLine } from './text.ts'
 
 const { box, lines, icon } = defineProps<{ box: Box; lines: readonly OutcomeLine[]; icon?: IconName }>()
 

@@ -2,8 +2,7 @@
 /** A pod: a hexagon around its application’s icon. It is hollow while pending. */
 import KitIcon from './KitIcon.vue'
 import type { IconName } from './icons.ts'
-import { fillOf, inkOf } from './tones.ts'
-import type { Tone } from './tones.ts'
+import { fillOf, inkOf, type Tone } from './tones.ts'
 
 const {
   x = 0,

@@ -6,8 +6,7 @@
 import type { AnyLink } from '../topology/labels.ts'
 import KitLink from './KitLink.vue'
 import KitSite from './KitSite.vue'
-import { linkName, ROOF_HEIGHT } from './layout.ts'
-import type { Point, SceneLayout } from './layout.ts'
+import { linkName, ROOF_HEIGHT, type Point, type SceneLayout } from './layout.ts'
 
 const { layout } = defineProps<{
   layout: SceneLayout

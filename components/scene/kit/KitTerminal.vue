@@ -2,10 +2,8 @@
 /** An SVG terminal showing commands, their output or configuration. A box 120 units high holds three lines. */
 import { computed } from 'vue'
 import KitText from './KitText.vue'
-import { PORTRAIT_WIDTH } from './layout.ts'
-import type { Box } from './layout.ts'
-import { fitText, MIN_PHONE_SIZE, PROMPT_WIDTH, stackLines, wrapTerminalLines } from './text.ts'
-import type { TerminalLine } from './text.ts'
+import { PORTRAIT_WIDTH, type Box } from './layout.ts'
+import { fitText, MIN_PHONE_SIZE, PROMPT_WIDTH, stackLines, wrapTerminalLines, type TerminalLine } from './text.ts'
 
 const { box, lines } = defineProps<{ box: Box; lines: readonly TerminalLine[] }>()
 

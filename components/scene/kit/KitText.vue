@@ -2,8 +2,7 @@
 /** Text centred vertically on y. To fit `width`, it wraps up to `lines`, then shrinks, then is cut with an ellipsis. */
 import { computed } from 'vue'
 import { fitText } from './text.ts'
-import { inkOf } from './tones.ts'
-import type { Tone } from './tones.ts'
+import { inkOf, type Tone } from './tones.ts'
 
 const {
   text,

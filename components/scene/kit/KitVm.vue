@@ -4,8 +4,7 @@ import KitIcon from './KitIcon.vue'
 import KitText from './KitText.vue'
 import type { IconName } from './icons.ts'
 import type { Box } from './layout.ts'
-import { inkOf } from './tones.ts'
-import type { Tone } from './tones.ts'
+import { inkOf, type Tone } from './tones.ts'
 
 const { icon = 'desktop-tower', tone = 'ink' } = defineProps<{
   box: Box

@@ -3,8 +3,7 @@
 import { computed } from 'vue'
 import KitCrown from './KitCrown.vue'
 import KitText from './KitText.vue'
-import { inkOf } from './tones.ts'
-import type { Tone } from './tones.ts'
+import { inkOf, type Tone } from './tones.ts'
 
 const {
   name,

@@ -1,7 +1,6 @@
 /** Tests the placement of sites and network links that all drawings share. */
 import { describe, expect, it } from 'vitest'
-import { interiorOf, pointAlong, sceneLayout } from './layout.ts'
-import type { Box } from './layout.ts'
+import { interiorOf, pointAlong, sceneLayout, type Box } from './layout.ts'
 
 const overlap = (a: Box, b: Box) =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height

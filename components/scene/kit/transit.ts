@@ -1,5 +1,4 @@
-import { pointAlong } from './layout.ts'
-import type { Point } from './layout.ts'
+import { pointAlong, type Point } from './layout.ts'
 
 export function transitPoint(route: readonly Point[], message: { sentAt: number; arrivesAt: number }, at: number) {
   return pointAlong(route, (at - message.sentAt) / Math.max(1, message.arrivesAt - message.sentAt))

@@ -2,8 +2,7 @@
 /** A site's load as a share of its capacity. The mark at one half is the most that the other site could absorb. */
 import { computed } from 'vue'
 import type { ServiceView } from '../../../sim/worlds/platform/view.ts'
-import { centreOf } from '../kit/layout.ts'
-import type { Box } from '../kit/layout.ts'
+import { centreOf, type Box } from '../kit/layout.ts'
 import { fillOf } from '../kit/tones.ts'
 import KitText from '../kit/KitText.vue'
 

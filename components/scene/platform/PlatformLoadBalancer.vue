@@ -2,8 +2,7 @@
 /** Draws a site's load balancer, with a badge for each kind of address that now leads clients to it. */
 import { computed } from 'vue'
 import type { EntryPointView } from '../../../sim/worlds/platform/view.ts'
-import { centreOf, grid } from '../kit/layout.ts'
-import type { Box } from '../kit/layout.ts'
+import { centreOf, grid, type Box } from '../kit/layout.ts'
 import KitChip from '../kit/KitChip.vue'
 import KitLabelledIcon from '../kit/KitLabelledIcon.vue'
 

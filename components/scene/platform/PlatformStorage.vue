@@ -5,8 +5,7 @@
  */
 import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
-import { centreOf } from '../kit/layout.ts'
-import type { Box } from '../kit/layout.ts'
+import { centreOf, type Box } from '../kit/layout.ts'
 import type { StorageItem } from './contents.ts'
 import { COPY_LABELS, oldAdjectiveFor, secondsText } from './labels.ts'
 import KitButton from '../kit/KitButton.vue'

@@ -6,8 +6,7 @@
  */
 import { computed } from 'vue'
 import type { PlatformView, VmView } from '../../../sim/worlds/platform/view.ts'
-import { boxAround, centreOf } from '../kit/layout.ts'
-import type { Box } from '../kit/layout.ts'
+import { boxAround, centreOf, type Box } from '../kit/layout.ts'
 import { isSiteLost, soleSpreadConstraintOf, reachableVoters } from './contents.ts'
 import { secondsText } from './labels.ts'
 import type { PlatformLayout } from './layout.ts'

@@ -4,10 +4,8 @@ import { scenarios } from '../../../test-support/scenarios.ts'
 import { frameAt, openRun, playStory } from '../../../sim/run/run.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
-import { CANVAS, inset } from '../kit/layout.ts'
-import type { Box } from '../kit/layout.ts'
-import { layoutOf, podBox, vmBox } from './layout.ts'
-import type { PlatformLayout } from './layout.ts'
+import { CANVAS, inset, type Box } from '../kit/layout.ts'
+import { layoutOf, podBox, vmBox, type PlatformLayout } from './layout.ts'
 
 const doOverlap = (a: Box, b: Box) =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height

@@ -1,9 +1,14 @@
 /** Computes a box for each VM, node, pod and storage item in the drawing of the Kubernetes cluster. */
 import type { PlatformView, PodView } from '../../../sim/worlds/platform/view.ts'
-import { boxAround, centreOf, grid, inset, interiorOf, sceneLayout } from '../kit/layout.ts'
-import type { Box, SceneLayout } from '../kit/layout.ts'
-import { siteContentsOf, podGroupingOf, soleSpreadConstraintOf } from './contents.ts'
-import type { PodGrouping, SiteContents, StorageItem } from './contents.ts'
+import { boxAround, centreOf, grid, inset, interiorOf, sceneLayout, type Box, type SceneLayout } from '../kit/layout.ts'
+import {
+  siteContentsOf,
+  podGroupingOf,
+  soleSpreadConstraintOf,
+  type PodGrouping,
+  type SiteContents,
+  type StorageItem,
+} from './contents.ts'
 
 interface NamedBox {
   readonly name: string

@@ -1,9 +1,7 @@
 /** Context menu items of the platform scene. */
 import type { NodeView, PlatformView, VmView } from '../../../sim/worlds/platform/view.ts'
-import { inspectItem } from '../../stage/renderer.ts'
-import type { MenuItem, ActionItem } from '../../stage/renderer.ts'
-import { linkBetween, linkTargets, linkItems, namedTargets, siteItem } from '../topology/menu-items.ts'
-import type { TargetOf } from '../topology/menu-items.ts'
+import { inspectItem, type MenuItem, type ActionItem } from '../../stage/renderer.ts'
+import { linkBetween, linkTargets, linkItems, namedTargets, siteItem, type TargetOf } from '../topology/menu-items.ts'
 
 export type Target = TargetOf<'vm' | 'node' | 'pod' | 'client' | 'host' | 'service'>
 

@@ -2,8 +2,7 @@
 import type { PlatformView, PodView } from '../../../sim/worlds/platform/view.ts'
 import type { IconName } from '../kit/icons.ts'
 import type { Box } from '../kit/layout.ts'
-import { podDisplayOf } from './pod-display.ts'
-import type { PodDisplayState } from './pod-display.ts'
+import { podDisplayOf, type PodDisplayState } from './pod-display.ts'
 import { describePod, isStaleRunning, podStatusText } from './labels.ts'
 
 export interface PodAppearance {

@@ -3,8 +3,7 @@
  */
 import { siteLabel } from '../../../composables/site-names.ts'
 import type { LinkView } from '../../../sim/topology/view.ts'
-import { inspectItem } from '../../stage/renderer.ts'
-import type { MenuItem, ActionItem } from '../../stage/renderer.ts'
+import { inspectItem, type MenuItem, type ActionItem } from '../../stage/renderer.ts'
 import type { LinkEnds } from '../kit/layout.ts'
 import type { AnyLink } from './labels.ts'
 

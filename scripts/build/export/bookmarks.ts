@@ -1,6 +1,5 @@
 /** PDF bookmarks, which the PDF specification calls the outline. */
-import { PDFHexString, PDFName, PDFNumber } from 'pdf-lib'
-import type { PDFDocument } from 'pdf-lib'
+import { PDFHexString, PDFName, PDFNumber, type PDFDocument } from 'pdf-lib'
 
 /** Replaces the document's bookmarks with a flat list. Pages are counted from 0. */
 export function setBookmarks(

@@ -10,8 +10,7 @@ import { serveDist } from '../server.ts'
 import { setBookmarks } from './bookmarks.ts'
 import { renderPptx } from './pptx.ts'
 import { printSheets } from './print.ts'
-import { withSheets } from './sheets.ts'
-import type { SheetSource } from './sheets.ts'
+import { withSheets, type SheetSource } from './sheets.ts'
 
 export type DocumentFormat = 'pdf' | 'pdf-per-slide' | 'handout' | 'summary' | 'timing' | 'pptx'
 

@@ -11,8 +11,7 @@ import type { SourceDeck } from '../deck.ts'
 import { plainText, plainTitle } from '../reading/slide-html.ts'
 import { notesByClick } from '../reading/written.ts'
 import { captureSheets } from './capture.ts'
-import { withSheets } from './sheets.ts'
-import type { SheetSource } from './sheets.ts'
+import { withSheets, type SheetSource } from './sheets.ts'
 
 const WIDTH_INCHES = 40 / 3
 

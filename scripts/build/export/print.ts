@@ -1,8 +1,7 @@
 /** Prints sheets to PDF, then reads the PDF back to check that each page has the text that was visible on screen. */
 import { getDocumentProxy } from 'unpdf'
 import type { Browser, Page } from 'playwright-chromium'
-import { describePage, withSheets } from './sheets.ts'
-import type { Sheet, SheetSource } from './sheets.ts'
+import { describePage, withSheets, type Sheet, type SheetSource } from './sheets.ts'
 
 /**
  * Mermaid lays out diagrams in an element after the last sheet, and libraries add their own there at any time. Each

@@ -6,8 +6,7 @@ import type { AnyWorld } from '../../../sim/kernel/world.ts'
 import { rowOf } from '../../../sim/run/rows.ts'
 import { openRun, playStory } from '../../../sim/run/run.ts'
 import type { Scenario } from '../../../sim/run/scenario.ts'
-import { isDuration, isRequired, SAME_FIELDS_AS } from './editor-schema.ts'
-import type { JsonSchema } from './editor-schema.ts'
+import { isDuration, isRequired, SAME_FIELDS_AS, type JsonSchema } from './editor-schema.ts'
 
 /** Written as in a Kubernetes manifest, so their own fields are not listed. */
 const MANIFEST_FIELDS = [

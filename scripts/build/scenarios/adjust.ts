@@ -1,14 +1,12 @@
 /** Applies a slide's `adjust:` to its scenario: changes to the description, and possibly another seed. */
-import { fillData, withVmStart } from '../../../sim/catalogue/durations.ts'
-import type { Durations } from '../../../sim/catalogue/durations.ts'
+import { fillData, withVmStart, type Durations } from '../../../sim/catalogue/durations.ts'
 import { isFields, merge } from '../../../sim/catalogue/merge.ts'
 import { joinDecimalCommas } from '../../../sim/formats/decimal-commas.ts'
 import { toScenario } from '../../../sim/formats/scenario-file.ts'
 import { toStored } from '../../../sim/formats/stored-scenario.ts'
 import type { AnyWorld } from '../../../sim/kernel/world.ts'
 import { openRun, playStory, stepTimesOf } from '../../../sim/run/run.ts'
-import { cuesOf, withFixedDelay } from '../../../sim/run/scenario.ts'
-import type { Scenario } from '../../../sim/run/scenario.ts'
+import { cuesOf, withFixedDelay, type Scenario } from '../../../sim/run/scenario.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
 
 export interface Adjusted {

@@ -1,6 +1,5 @@
 /** Writes the assumed durations that a slide cites, such as `$vmStart`, into its text, notes and frontmatter. */
-import { fillText } from '../../../sim/catalogue/durations.ts'
-import type { Durations } from '../../../sim/catalogue/durations.ts'
+import { fillText, type Durations } from '../../../sim/catalogue/durations.ts'
 import { loadDurations } from '../../../sim/catalogue/load.ts'
 import { isFields } from '../../../sim/catalogue/merge.ts'
 

@@ -19,8 +19,7 @@ import { RealCluster } from './real.ts'
 import { Recordings, adaptToVersion } from './recordings.ts'
 import { play } from './play.ts'
 import { SEED, SimulatedCluster } from './simulated.ts'
-import { firstDifference } from './transcript.ts'
-import type { Exchange, Transcript } from './transcript.ts'
+import { firstDifference, type Exchange, type Transcript } from './transcript.ts'
 
 const recordings = new Recordings()
 /** Sessions spend most of their time waiting, so several run at once. */

@@ -6,8 +6,7 @@
  * In a line, `{m2}` stands for that member's id and `{lease1}` for the id of the first lease granted. A JSON line is an
  * action on a machine, such as a crash. `setup.quota` is the database's size limit in bytes, or 0 for etcd's default.
  */
-import { randomInt, createRandom, happens, streamOf } from '../../../sim/kernel/random.ts'
-import type { Stream } from '../../../sim/kernel/random.ts'
+import { randomInt, createRandom, happens, streamOf, type Stream } from '../../../sim/kernel/random.ts'
 import type { ClusterSetup, Transcript } from './transcript.ts'
 
 interface SessionDraft {

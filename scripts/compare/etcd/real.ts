@@ -1,14 +1,12 @@
 /** Runs a session on real etcd processes, on loopback and in a temporary folder. */
-import { spawn } from 'node:child_process'
-import type { ChildProcess } from 'node:child_process'
+import { spawn, type ChildProcess } from 'node:child_process'
 import { existsSync, mkdtempSync, openSync, readFileSync, rmSync, closeSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { splitWords } from '../../../sim/worlds/etcd/operator/words.ts'
-import { isEndless, WARM_UP_SECONDS, WATCH_SECONDS } from './play.ts'
-import type { ClusterDriver } from './play.ts'
+import { isEndless, WARM_UP_SECONDS, WATCH_SECONDS, type ClusterDriver } from './play.ts'
 import type { ClusterSetup } from './transcript.ts'
 
 /** Starts below the ephemeral port range; no port is used twice. */

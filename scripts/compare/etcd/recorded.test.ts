@@ -12,8 +12,7 @@ import { sampleForSuite } from '../../../test-support/amount.ts'
 import { Recordings } from './recordings.ts'
 import { play } from './play.ts'
 import { SEED, SimulatedCluster } from './simulated.ts'
-import { firstDifference, readTranscript, writeTranscript } from './transcript.ts'
-import type { Transcript } from './transcript.ts'
+import { firstDifference, readTranscript, writeTranscript, type Transcript } from './transcript.ts'
 
 const recordings = new Recordings()
 const sessionsOf = (store: Recordings) =>

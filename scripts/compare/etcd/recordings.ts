@@ -5,8 +5,7 @@
  */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { rulesOf } from '../../../sim/worlds/etcd/versions.ts'
-import { differences, readTranscript, writeTranscript } from './transcript.ts'
-import type { Transcript } from './transcript.ts'
+import { differences, readTranscript, writeTranscript, type Transcript } from './transcript.ts'
 
 type OutputOverrides = Record<string, Record<number, readonly string[]>>
 

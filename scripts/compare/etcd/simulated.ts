@@ -9,10 +9,8 @@ import { renderStart } from '../../../sim/worlds/etcd/operator/render-machine.ts
 import type { EtcdState } from '../../../sim/worlds/etcd/state.ts'
 import { etcd } from '../../../sim/worlds/etcd/world.ts'
 import { rowAt } from '../../../sim/kernel/trace.ts'
-import { createEngine, runUntil } from '../../../sim/kernel/world.ts'
-import type { Engine } from '../../../sim/kernel/world.ts'
-import { isEndless, WARM_UP_SECONDS, WATCH_SECONDS } from './play.ts'
-import type { ClusterDriver } from './play.ts'
+import { createEngine, runUntil, type Engine } from '../../../sim/kernel/world.ts'
+import { isEndless, WARM_UP_SECONDS, WATCH_SECONDS, type ClusterDriver } from './play.ts'
 import type { ClusterSetup } from './transcript.ts'
 
 const SECOND = 1_000_000

@@ -1,6 +1,5 @@
 /** Linux namespaces held by one process, which ends when its input closes. They cannot outlive the check. */
-import { spawn } from 'node:child_process'
-import type { ChildProcess } from 'node:child_process'
+import { spawn, type ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { text } from 'node:stream/consumers'
 

@@ -8,8 +8,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import process from 'node:process'
 import { findPrograms } from '../programs.ts'
-import { Host } from './host.ts'
-import type { HostContext, NetworkOptions } from './host.ts'
+import { Host, type HostContext, type NetworkOptions } from './host.ts'
 import { Namespaces } from './namespaces.ts'
 
 export class Network implements HostContext {

@@ -8,10 +8,8 @@ import type { KafkaDescription } from '../../../sim/worlds/kafka/description.ts'
 import type { Host, Service } from '../hosts/host.ts'
 import { Network } from '../hosts/network.ts'
 import { waitFor } from '../wait.ts'
-import { startClients } from './clients.ts'
-import type { ClientCommand, ClientEvent } from './clients.ts'
-import { CLUSTER_ID } from './distribution.ts'
-import type { Distribution } from './distribution.ts'
+import { startClients, type ClientCommand, type ClientEvent } from './clients.ts'
+import { CLUSTER_ID, type Distribution } from './distribution.ts'
 
 type Machine = KafkaDescription['brokers'][number]
 

@@ -1,8 +1,7 @@
 /** Generates a cluster, two rounds of faults and four topics from a seed. Each topic is one case of the comparison. */
 import { createRandom, randomInt, streamOf } from '../../../sim/kernel/random.ts'
 import type { KafkaAction } from '../../../sim/worlds/kafka/actions.ts'
-import { MICROS_PER_SECOND } from './plan.ts'
-import type { Plan } from './plan.ts'
+import { MICROS_PER_SECOND, type Plan } from './plan.ts'
 
 /** The sites of the controllers, then of the brokers. */
 const LAYOUTS = ['ABC ABC', 'ABC AABB', 'ABB AABB', 'AAB ABB', 'ABB AAB', 'C ABC', 'B AABB']

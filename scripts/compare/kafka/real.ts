@@ -1,16 +1,17 @@
 /** Plays a plan on real Kafka. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { KafkaAction } from '../../../sim/worlds/kafka/actions.ts'
-import { DEFAULT_MESSAGE_BYTES } from '../../../sim/worlds/kafka/description.ts'
-import type { KafkaDescription, TopicDescription } from '../../../sim/worlds/kafka/description.ts'
+import {
+  DEFAULT_MESSAGE_BYTES,
+  type KafkaDescription,
+  type TopicDescription,
+} from '../../../sim/worlds/kafka/description.ts'
 import { waitFor } from '../wait.ts'
 import { clientHostOf, Cluster } from './cluster.ts'
 import type { Distribution } from './distribution.ts'
 import { readMetadata } from './metadata-log.ts'
-import { stepsOf } from './plan.ts'
-import type { Plan } from './plan.ts'
-import { formatState } from './recordings.ts'
-import type { Recording, TopicHistory } from './recordings.ts'
+import { stepsOf, type Plan } from './plan.ts'
+import { formatState, type Recording, type TopicHistory } from './recordings.ts'
 
 /** Half of replica.lag.time.max.ms. */
 const ISR_CHECK_MS = 15_000

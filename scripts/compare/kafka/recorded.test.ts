@@ -1,8 +1,7 @@
 /** Replays the recordings of `npm run check:kafka -- --record` in the simulator. */
 import { expect, it } from 'vitest'
 import { compareWithSimulator } from './compare.ts'
-import { listRecordings, readRecording } from './recordings.ts'
-import type { Recording, TopicHistory } from './recordings.ts'
+import { listRecordings, readRecording, type Recording, type TopicHistory } from './recordings.ts'
 
 /** By recording and topic. docs/fidelite.md explains each one. */
 const KNOWN_DIFFERENCES: Record<string, Record<string, string[]>> = {

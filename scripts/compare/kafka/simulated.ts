@@ -4,10 +4,8 @@ import { createEngine, runUntil } from '../../../sim/kernel/world.ts'
 import { activeControllerOf, newestImage } from '../../../sim/worlds/kafka/metadata.ts'
 import { Outcome as Delivery, replicaOf } from '../../../sim/worlds/kafka/state.ts'
 import { kafka } from '../../../sim/worlds/kafka/world.ts'
-import { MICROS_PER_SECOND, stepsOf } from './plan.ts'
-import type { Step } from './plan.ts'
-import { formatState } from './recordings.ts'
-import type { Outcome, Recording, TopicHistory } from './recordings.ts'
+import { MICROS_PER_SECOND, stepsOf, type Step } from './plan.ts'
+import { formatState, type Outcome, type Recording, type TopicHistory } from './recordings.ts'
 
 /** What is left to chance in a real run. */
 export interface Variant {

@@ -7,14 +7,11 @@ import { exitWithNpm } from '../../exit-with-npm.ts'
 import { measureLostZone } from '../kubeadm/lost-zone.ts'
 import { checkSummary, checkSummaryByHand } from '../summary/check.ts'
 import { compareWithSimulator } from './replay.ts'
-import { kubernetesScenarios, planMachines, planScenario } from './plan.ts'
-import type { MachinePlan, Plan } from './plan.ts'
+import { kubernetesScenarios, planMachines, planScenario, type MachinePlan, type Plan } from './plan.ts'
 import { generatePlan } from './random-plan.ts'
-import { playReal, InvalidRunError } from './real/run.ts'
-import type { RealResult } from './real/run.ts'
+import { playReal, InvalidRunError, type RealResult } from './real/run.ts'
 import { readVersions } from './real/sandbox.ts'
-import { formatRecording, listRecordings, readRecording, writeRecording } from './recordings.ts'
-import type { Recording } from './recordings.ts'
+import { formatRecording, listRecordings, readRecording, writeRecording, type Recording } from './recordings.ts'
 
 const USAGE = `usage: npm run check:kubernetes -- [SCENARIO…] [options]
   --random 1..20   play the random clusters of these seeds

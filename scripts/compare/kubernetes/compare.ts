@@ -3,10 +3,8 @@
  * same changes must occur at nearly the same times.
  */
 import { settingsOf } from '../../../sim/worlds/platform/description.ts'
-import { kindOf, subjectOf, timeOf } from './observation.ts'
-import type { Change, Outcome } from './observation.ts'
-import { MICROS_PER_SECOND } from './plan.ts'
-import type { Plan } from './plan.ts'
+import { kindOf, subjectOf, timeOf, type Change, type Outcome } from './observation.ts'
+import { MICROS_PER_SECOND, type Plan } from './plan.ts'
 
 export interface Difference {
   readonly aspect: 'status' | 'changes' | 'timing'

@@ -2,8 +2,7 @@
  * A plan is a test case played on both a real Kubernetes control plane and the simulator. The hypervisor is not under
  * test: the simulator decides when machines stop and start, and the real cluster follows. Times are seconds.
  */
-import { openRun, scenarios } from '../../../sim/index.ts'
-import type { Event, Scenario } from '../../../sim/index.ts'
+import { openRun, scenarios, type Event, type Scenario } from '../../../sim/index.ts'
 import { fromStored } from '../../../sim/formats/stored-scenario.ts'
 import { openRun as openInternalRun, playStory } from '../../../sim/run/run.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'

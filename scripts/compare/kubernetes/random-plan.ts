@@ -2,8 +2,7 @@
  * Generates a test case from a seed: a random cluster in which site A or one of its hosts is lost, then an operator
  * intervenes or the machines return.
  */
-import { randomInt, createRandom, happens, streamOf } from '../../../sim/kernel/random.ts'
-import type { Stream } from '../../../sim/kernel/random.ts'
+import { randomInt, createRandom, happens, streamOf, type Stream } from '../../../sim/kernel/random.ts'
 import type { PlatformAction } from '../../../sim/worlds/platform/actions.ts'
 import type { VmDescription, WorkloadDescription } from '../../../sim/worlds/platform/description.ts'
 import type {
@@ -12,8 +11,7 @@ import type {
   Toleration,
   TopologySpreadConstraint,
 } from '../../../sim/worlds/platform/kubernetes/api-types.ts'
-import { MICROS_PER_SECOND } from './plan.ts'
-import type { Plan } from './plan.ts'
+import { MICROS_PER_SECOND, type Plan } from './plan.ts'
 import { CONTROL_PLANE_ROLE, HOSTNAME_LABEL } from './real/manifests.ts'
 import { ZONE_LABEL } from './real/storage.ts'
 

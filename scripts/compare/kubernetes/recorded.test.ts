@@ -2,11 +2,9 @@
 import { describe, expect, it } from 'vitest'
 import type { PlatformDescription } from '../../../sim/worlds/platform/description.ts'
 import knownDifferences from './known-differences.json'
-import { kubernetesScenarios, planScenario } from './plan.ts'
-import type { Plan } from './plan.ts'
+import { kubernetesScenarios, planScenario, type Plan } from './plan.ts'
 import { generatePlan } from './random-plan.ts'
-import { listRecordings, readRecording } from './recordings.ts'
-import type { Recording } from './recordings.ts'
+import { listRecordings, readRecording, type Recording } from './recordings.ts'
 import { compareWithSimulator } from './replay.ts'
 
 /** The differences that docs/fidelite.md explains, by recording. Any other one fails, and so does a fixed one. */

@@ -4,10 +4,8 @@
  */
 import { createRandom, nextUint32, streamOf } from '../../../sim/kernel/random.ts'
 import type { VmDescription, WorkloadDescription } from '../../../sim/worlds/platform/description.ts'
-import { compareOutcomes } from './compare.ts'
-import type { Difference } from './compare.ts'
-import { kindOf, nodeOf } from './observation.ts'
-import type { Change } from './observation.ts'
+import { compareOutcomes, type Difference } from './compare.ts'
+import { kindOf, nodeOf, type Change } from './observation.ts'
 import type { Recording } from './recordings.ts'
 import { playSimulated } from './simulated.ts'
 

@@ -1,11 +1,16 @@
 /** Plays a test case on the simulator and records its changes, for comparison with real Kubernetes. */
-import { openRun } from '../../../sim/index.ts'
-import type { Event } from '../../../sim/index.ts'
+import { openRun, type Event } from '../../../sim/index.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
-import { EMPTY_CLUSTER, firstSentence, listChanges, summarizePods } from './observation.ts'
-import type { Change, ClusterState, Outcome } from './observation.ts'
-import { toScenario } from './plan.ts'
-import type { Plan } from './plan.ts'
+import {
+  EMPTY_CLUSTER,
+  firstSentence,
+  listChanges,
+  summarizePods,
+  type Change,
+  type ClusterState,
+  type Outcome,
+} from './observation.ts'
+import { toScenario, type Plan } from './plan.ts'
 
 export async function playSimulated(plan: Plan): Promise<Outcome> {
   const run = await openRun(toScenario(plan))

@@ -1,16 +1,13 @@
 /** A real five-node OpenSearch cluster on loopback, with its configuration and data in a temporary folder. */
-import { spawn } from 'node:child_process'
-import type { ChildProcess } from 'node:child_process'
+import { spawn, type ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { createServer } from 'node:net'
-import type { AddressInfo } from 'node:net'
+import { createServer, type AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import process from 'node:process'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { DATA_NODES, groupByShard, zoneOf } from './cases.ts'
-import type { Allocation, AllocationCase } from './cases.ts'
+import { DATA_NODES, groupByShard, zoneOf, type Allocation, type AllocationCase } from './cases.ts'
 
 /** The node of the third zone, which never fails. It takes the requests. */
 const ENTRY_NODE = 'c1'

@@ -1,8 +1,7 @@
 /** Compares the simulator's shard allocation with the recording made by `npm run check:opensearch -- --record`. */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { CASES, summarize } from './cases.ts'
-import type { Allocation } from './cases.ts'
+import { CASES, summarize, type Allocation } from './cases.ts'
 import { simulate } from './simulate.ts'
 
 const recording = JSON.parse(readFileSync(new URL('recording.json', import.meta.url), 'utf8')) as {

@@ -2,8 +2,7 @@
 import { createEngine, runUntil } from '../../../sim/kernel/world.ts'
 import type { ElasticDescription } from '../../../sim/worlds/elasticsearch/description.ts'
 import { elasticsearch } from '../../../sim/worlds/elasticsearch/world.ts'
-import { DATA_NODES, groupByShard, zoneOf } from './cases.ts'
-import type { Allocation, AllocationCase } from './cases.ts'
+import { DATA_NODES, groupByShard, zoneOf, type Allocation, type AllocationCase } from './cases.ts'
 
 /** Covers fault detection, delayed allocation and all relocations at default timings. */
 const STEP_MICROS = 180_000_000

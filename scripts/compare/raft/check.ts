@@ -3,10 +3,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import process from 'node:process'
 import { parseArgs } from 'node:util'
-import { isEnabled, parseScript } from './script.ts'
-import type { Command } from './script.ts'
-import { runScript, SUITES } from './suites.ts'
-import type { CommandResult, Suite } from './suites.ts'
+import { isEnabled, parseScript, type Command } from './script.ts'
+import { runScript, SUITES, type CommandResult, type Suite } from './suites.ts'
 
 const USAGE = 'usage: npm run check:raft -- DIR   (DIR is a checkout of github.com/etcd-io/raft)'
 

@@ -4,8 +4,7 @@ import { createMessage } from '../../../sim/raft/node.ts'
 import { isVoter } from '../../../sim/raft/tracker.ts'
 import { Cluster } from './cluster.ts'
 import { formatProgress, constantName, parseChanges } from './notation.ts'
-import { isEnabled, positionalsOf, valuesOf } from './script.ts'
-import type { Command } from './script.ts'
+import { isEnabled, positionalsOf, valuesOf, type Command } from './script.ts'
 
 const TIMING = { electionTick: 3, heartbeatTick: 1 }
 

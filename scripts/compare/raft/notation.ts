@@ -1,15 +1,19 @@
 /** Writes sim/raft's values in the notation of etcd-io/raft's expected outputs, one string per line. */
-import { asV2, EntryType, ProgressState, MsgType, Role } from '../../../sim/raft/index.ts'
-import type {
-  ConfChange,
-  ConfChangeSingle,
-  ConfChangeType,
-  ConfState,
-  Entry,
-  Message,
-  Progress,
-  Ready,
-  Snapshot,
+import {
+  asV2,
+  EntryType,
+  ProgressState,
+  MsgType,
+  Role,
+  type ConfChange,
+  type ConfChangeSingle,
+  type ConfChangeType,
+  type ConfState,
+  type Entry,
+  type Message,
+  type Progress,
+  type Ready,
+  type Snapshot,
 } from '../../../sim/raft/index.ts'
 import { isFull } from '../../../sim/raft/inflights.ts'
 import { isPaused } from '../../../sim/raft/progress.ts'

@@ -1,8 +1,7 @@
 /** The scripts below are written for these tests; etcd-io/raft's own are only read by `npm run check:raft`. */
 import { describe, expect, it } from 'vitest'
 import { parseScript } from './script.ts'
-import { runScript, SUITES } from './suites.ts'
-import type { Suite } from './suites.ts'
+import { runScript, SUITES, type Suite } from './suites.ts'
 
 const ELECTION = `# Node 2 asks for a vote.
 add-nodes 2 voters=(1, 2) index=40

@@ -2,8 +2,7 @@
 import * as raft from '../../../sim/raft/index.ts'
 import { createInteractionDriver } from './interaction.ts'
 import { formatConfiguration, formatProgress, constantName, parseChanges } from './notation.ts'
-import { isEnabled, valuesOf } from './script.ts'
-import type { Command } from './script.ts'
+import { isEnabled, valuesOf, type Command } from './script.ts'
 
 export interface Suite {
   readonly folder: string

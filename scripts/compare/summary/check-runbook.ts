@@ -2,8 +2,7 @@
 import assert from 'node:assert/strict'
 import { Drill } from './drill.ts'
 import type { SummaryRun } from './record.ts'
-import { FAILURES } from './runbook.ts'
-import type { BlockName } from './runbook.ts'
+import { FAILURES, type BlockName } from './runbook.ts'
 
 export function checkRunbook(name: string): Promise<SummaryRun> {
   return Drill.use(FAILURES[name], async drill => {

@@ -5,8 +5,7 @@ import { Cluster, KUBELET_SETTING } from '../kubeadm/cluster.ts'
 import { MANIFESTS, podLog } from '../kubeadm/kubelet.ts'
 import { listConfigMaps, Watcher } from '../kubeadm/watcher.ts'
 import { waitFor } from '../wait.ts'
-import { lostHosts, Runbook } from './runbook.ts'
-import type { Failure } from './runbook.ts'
+import { lostHosts, Runbook, type Failure } from './runbook.ts'
 
 /** Numbers of ConfigMaps. The last ones move the revision further than a recovering cluster does by itself. */
 const WRITES = { 'before-backup': 10, 'after-backup': 50, 'unreplicated': 300 }

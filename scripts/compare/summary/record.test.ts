@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest'
 import { parseSummary } from '../../build/summary.ts'
-import { findUntested, hashBlocks } from './record.ts'
-import type { SummaryRecord } from './record.ts'
+import { findUntested, hashBlocks, type SummaryRecord } from './record.ts'
 
 const block = (name: string, code: string) => `\`\`\`sh ${name}\n${code}\n\`\`\`\n\n`
 const run = (code: string) =>

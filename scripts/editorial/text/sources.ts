@@ -1,6 +1,5 @@
 /** Checks that `docs/sources.md` has a row, under the full slide title, for each slide with a source or a quantity. */
-import { plainTitle } from './deck-text.ts'
-import type { SlideText } from './deck-text.ts'
+import { plainTitle, type SlideText } from './deck-text.ts'
 import { cellsOf } from './markdown-text.ts'
 
 /** A number with a unit or a percentage, which needs a source. */

@@ -1,7 +1,6 @@
 /** Turns the counts of the audit's form into a cluster. */
 import { ZONE_LABEL } from '../../worlds/platform/kubernetes/node-spec.ts'
-import { listMachines, SITE_FIELDS } from '../form.ts'
-import type { Form, SiteField } from '../form.ts'
+import { listMachines, SITE_FIELDS, type Form, type SiteField } from '../form.ts'
 import type { Cluster, ClusterNode, Workload } from '../types.ts'
 import { InputError } from './limits.ts'
 

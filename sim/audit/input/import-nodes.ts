@@ -2,8 +2,7 @@
 import { parseQuantity } from '../../worlds/platform/kubernetes/quantity.ts'
 import { ZONE_LABELS } from '../sites.ts'
 import type { ClusterNode, ControlPlaneComponent } from '../types.ts'
-import { hasReadyCondition } from './objects.ts'
-import type { Dump, ObjectOf, Pod } from './objects.ts'
+import { hasReadyCondition, type Dump, type ObjectOf, type Pod } from './objects.ts'
 
 const COMPONENT_PATTERN = /^(?:openshift-)?(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)$/
 

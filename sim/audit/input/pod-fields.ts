@@ -2,8 +2,7 @@
 import type { PodAffinityTerm, PodFields } from '../../worlds/platform/kubernetes/api-types.ts'
 import { MILLI_SCALE, parseQuantity } from '../../worlds/platform/kubernetes/quantity.ts'
 import { requirementsOf } from '../../worlds/platform/kubernetes/selectors.ts'
-import { caveatsWhere } from '../caveats.ts'
-import type { Caveat } from '../caveats.ts'
+import { caveatsWhere, type Caveat } from '../caveats.ts'
 import type { Pod } from './objects.ts'
 
 type Spec = Pod['spec']

@@ -3,8 +3,7 @@ import * as v from 'valibot'
 import { readJson, readYaml } from './documents.ts'
 import { checkCount, checkSize, DUMP_COMMAND, InputError, LIMITS } from './limits.ts'
 import { NODE_TABLE_HEADER, readNodeTable } from './node-table.ts'
-import { SCHEMAS, toPlainText } from './objects.ts'
-import type { Dump, Kind } from './objects.ts'
+import { SCHEMAS, toPlainText, type Dump, type Kind } from './objects.ts'
 
 /** Unindented lines that a terminal or a chat adds: code fences, warnings, commands and bare prompts. */
 const NOISE_PATTERNS = [

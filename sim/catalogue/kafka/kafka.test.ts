@@ -5,8 +5,7 @@
  */
 import { beforeAll, describe, expect, it } from 'vitest'
 import { kafka } from '../../worlds/kafka/world.ts'
-import { frameAt, openRun, playStory } from '../../run/run.ts'
-import type { Run } from '../../run/run.ts'
+import { frameAt, openRun, playStory, type Run } from '../../run/run.ts'
 import { rowAt } from '../../kernel/trace.ts'
 import { createEngine, runUntil } from '../../kernel/world.ts'
 import type { KafkaDescription } from '../../worlds/kafka/description.ts'

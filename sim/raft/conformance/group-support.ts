@@ -6,17 +6,24 @@
  */
 import { applyConfChange } from '../membership.ts'
 import type { RaftOptions } from '../config.ts'
-import { createNode } from '../node.ts'
-import type { RaftNode } from '../node.ts'
+import { createNode, type RaftNode } from '../node.ts'
 import { advance, hasReady, ready } from '../ready.ts'
 import { compact, createSnapshot } from '../snapshot.ts'
-import { status } from '../status.ts'
-import type { PeerStatus } from '../status.ts'
+import { status, type PeerStatus } from '../status.ts'
 import { step, StepError } from '../step.ts'
 import { refill } from '../test-support.ts'
 import { EMPTY_CONF } from '../tracker.ts'
-import { EntryType, NONE } from '../types.ts'
-import type { ConfChange, ConfChangeV2, ConfState, Message, NodeId, Snapshot, Ready } from '../types.ts'
+import {
+  EntryType,
+  NONE,
+  type ConfChange,
+  type ConfChangeV2,
+  type ConfState,
+  type Message,
+  type NodeId,
+  type Snapshot,
+  type Ready,
+} from '../types.ts'
 
 export interface Group {
   readonly nodes: RaftNode[]

@@ -25,8 +25,8 @@ import {
   status,
   step,
   StepError,
+  type RaftOptions,
 } from '../index.ts'
-import type { RaftOptions } from '../index.ts'
 import { groupOf, nodeOf, stabilize } from './group-support.ts'
 import { proposeConfChange } from '../propose.ts'
 import { elect, feed, makeNode, msg, settle, takeNotes, ticks } from '../test-support.ts'

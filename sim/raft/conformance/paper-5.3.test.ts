@@ -22,8 +22,7 @@ import {
   settle,
   termsOf,
 } from '../test-support.ts'
-import { EntryType, MsgType } from '../types.ts'
-import type { Message } from '../types.ts'
+import { EntryType, MsgType, type Message } from '../types.ts'
 
 const LOGS = allLogs({ maxLength: 3, maxTerm: 2 })
 /** Later than every term in `LOGS`. */

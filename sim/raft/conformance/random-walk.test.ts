@@ -7,8 +7,7 @@ import { describe, expect, it } from 'vitest'
 import { seedsForSuite } from '../../../test-support/amount.ts'
 import { applyConfChange } from '../membership.ts'
 import { termAt } from '../log.ts'
-import { createNode, DRAWS_AHEAD } from '../node.ts'
-import type { RaftNode } from '../node.ts'
+import { createNode, DRAWS_AHEAD, type RaftNode } from '../node.ts'
 import { propose, proposeConfChange } from '../propose.ts'
 import { advance, hasReady, ready } from '../ready.ts'
 import { readIndex } from '../reads.ts'
@@ -17,8 +16,20 @@ import { compact, createSnapshot } from '../snapshot.ts'
 import { step, tick } from '../step.ts'
 import { EMPTY_CONF, isJoint } from '../tracker.ts'
 import { transferLeader } from '../transfer.ts'
-import { ConfChangeType, EntryType, MsgType, NONE, Role } from '../types.ts'
-import type { ConfChange, ConfChangeV2, ConfState, Entry, HardState, Message, Snapshot } from '../types.ts'
+import {
+  ConfChangeType,
+  EntryType,
+  MsgType,
+  NONE,
+  Role,
+  type ConfChange,
+  type ConfChangeV2,
+  type ConfState,
+  type Entry,
+  type HardState,
+  type Message,
+  type Snapshot,
+} from '../types.ts'
 
 /** What embeds a node: its disk and its applied state. `node` is null after a crash. */
 interface Host {

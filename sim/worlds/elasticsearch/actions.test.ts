@@ -2,8 +2,7 @@
 import { expect, it } from 'vitest'
 import { hashOf, checkpointOf } from '../../kernel/trace.ts'
 import { saveKeyframe } from '../../kernel/world.ts'
-import { act } from './actions.ts'
-import type { ElasticAction } from './actions.ts'
+import { act, type ElasticAction } from './actions.ts'
 import { runFor, applyAction, nodesOnSites, startCluster } from './test-support.ts'
 import { elasticsearch } from './world.ts'
 

@@ -1,6 +1,5 @@
 /** User actions: fail and repair nodes, sites and links, and send client requests. */
-import { applyTopologyAction } from '../../topology/actions.ts'
-import type { Topology, TopologyAction } from '../../topology/actions.ts'
+import { applyTopologyAction, type Topology, type TopologyAction } from '../../topology/actions.ts'
 import { isCut } from '../../kernel/network.ts'
 import { ProcessStatus } from '../../kernel/process.ts'
 import { refuse } from '../../kernel/refusals.ts'

@@ -7,14 +7,25 @@
  * Sources: Elasticsearch reference, “Cluster-level shard allocation and routing settings” and “Delaying allocation when
  * a node leaves”; Java class AllocationService.
  */
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, type Kernel } from '../../kernel/world.ts'
 import { lightestNode } from './balancer.ts'
 import { candidateNodesFor, findPromotableReplica } from './deciders.ts'
 import { EventCode, recordEvent } from './events.ts'
 import { cancelRelocation, completeRelocation, startRelocations } from './relocation.ts'
-import { CopyStatus, ScheduledKind, isRelocationTarget, NO_NODE, relocationTargetOf, toShardKey } from './state.ts'
-import type { ClusterState, Copy, ElasticState, NodeState, Shard, Task } from './state.ts'
+import {
+  CopyStatus,
+  ScheduledKind,
+  isRelocationTarget,
+  NO_NODE,
+  relocationTargetOf,
+  toShardKey,
+  type ClusterState,
+  type Copy,
+  type ElasticState,
+  type NodeState,
+  type Shard,
+  type Task,
+} from './state.ts'
 import { send } from './transport.ts'
 import { Health, UnassignedReason } from './enums.ts'
 

@@ -5,8 +5,15 @@
  * Simplification: only one copy of a shard moves at a time.
  */
 import { candidateNodesFor, canRemain } from './deciders.ts'
-import { CopyStatus, isRelocationTarget, relocationTargetOf } from './state.ts'
-import type { ClusterState, Copy, ElasticState, Shard } from './state.ts'
+import {
+  CopyStatus,
+  isRelocationTarget,
+  relocationTargetOf,
+  type ClusterState,
+  type Copy,
+  type ElasticState,
+  type Shard,
+} from './state.ts'
 import { RelocationReason } from './enums.ts'
 
 /** cluster.routing.allocation.balance.{shard,index,threshold}, in hundredths to keep weights exact. */

@@ -6,13 +6,10 @@ import { createNetwork } from '../../kernel/network.ts'
 import { createProcess } from '../../kernel/process.ts'
 import { NOBODY as NO_OWNER } from '../../kernel/queue.ts'
 import { nextUint32, streamOf } from '../../kernel/random.ts'
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, type Kernel } from '../../kernel/world.ts'
 import { linkSettingsBetween } from '../../topology/description.ts'
-import { settingsOf } from './description.ts'
-import type { ElasticDescription, NodeDescription } from './description.ts'
-import { ScheduledKind, Mode, NO_NODE } from './state.ts'
-import type { ClusterState, ElasticState, NodeState } from './state.ts'
+import { settingsOf, type ElasticDescription, type NodeDescription } from './description.ts'
+import { ScheduledKind, Mode, NO_NODE, type ClusterState, type ElasticState, type NodeState } from './state.ts'
 
 /** When an index is created unless its description says otherwise, µs. */
 const DEFAULT_CREATED_AT = 2_000_000

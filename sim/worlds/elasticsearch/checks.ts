@@ -1,8 +1,6 @@
 /** Starts the periodic checks between the master and its followers. */
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
-import { ScheduledKind, Mode } from './state.ts'
-import type { ElasticState, NodeState } from './state.ts'
+import { schedule, type Kernel } from '../../kernel/world.ts'
+import { ScheduledKind, Mode, type ElasticState, type NodeState } from './state.ts'
 import { send } from './transport.ts'
 
 /** cluster.fault_detection.{leader_check,follower_check}.{interval,timeout,retry_count}; µs. */

@@ -9,15 +9,25 @@
  */
 import { CUT, LOST, settingsOf, transmit } from '../../kernel/network.ts'
 import { ANY_INCARNATION, enqueue, NOBODY as NO_OWNER } from '../../kernel/queue.ts'
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, type Kernel } from '../../kernel/world.ts'
 import { WRITE_TIMEOUT } from './description.ts'
 import { EventCode, recordEvent } from './events.ts'
 import { isWriteBlocked, localCopyOf, shardByKey } from './shards.ts'
-import { CopyStatus, ScheduledKind, isRelocationTarget, NO_NODE, Outcome, toShardKey } from './state.ts'
-import type { Client, Copy, PendingRequest, ElasticState, NodeState, Request } from './state.ts'
-import { isUp, send } from './transport.ts'
-import type { Message } from './transport.ts'
+import {
+  CopyStatus,
+  ScheduledKind,
+  isRelocationTarget,
+  NO_NODE,
+  Outcome,
+  toShardKey,
+  type Client,
+  type Copy,
+  type PendingRequest,
+  type ElasticState,
+  type NodeState,
+  type Request,
+} from './state.ts'
+import { isUp, send, type Message } from './transport.ts'
 import { EndReason, Msg } from './enums.ts'
 
 /** Extra time a client waits beyond the request's timeout, µs. */

@@ -3,8 +3,16 @@
  *
  * Sources: Elasticsearch's Java classes SameShardAllocationDecider and AwarenessAllocationDecider.
  */
-import { CopyStatus, isRelocationTarget, NO_NODE, relocationTargetOf } from './state.ts'
-import type { ClusterState, Copy, ElasticState, Shard } from './state.ts'
+import {
+  CopyStatus,
+  isRelocationTarget,
+  NO_NODE,
+  relocationTargetOf,
+  type ClusterState,
+  type Copy,
+  type ElasticState,
+  type Shard,
+} from './state.ts'
 
 /** Position in `copies` of a replica that holds every acknowledged write, or -1. */
 export function findPromotableReplica({ inSyncIds }: Shard, copies: readonly Copy[]): number {

@@ -1,7 +1,6 @@
 /** Tests the validation of Elasticsearch cluster descriptions and user actions. Error messages are in French. */
 import { describe, expect, it } from 'vitest'
-import type { ElasticDescription } from './description.ts'
-import { validateDescription, settingsOf } from './description.ts'
+import { validateDescription, settingsOf, type ElasticDescription } from './description.ts'
 import { validateAction } from './schema.ts'
 import { nodesOnSites } from './test-support.ts'
 

@@ -5,8 +5,7 @@
  */
 import * as v from 'valibot'
 import { fields, firstIssue, list, micros, rejectArrays, integer, optionalBoolean } from '../../kernel/schema.ts'
-import { linkFields, validateTopology, nameSchema } from '../../topology/description.ts'
-import type { LinkDescription } from '../../topology/description.ts'
+import { linkFields, validateTopology, nameSchema, type LinkDescription } from '../../topology/description.ts'
 
 export interface NodeDescription {
   readonly name: string

@@ -1,14 +1,11 @@
 /** Peer discovery, and the random delay before each election attempt once the discovered peers form a quorum. */
 import { ELECTION_TIMING } from './constants.ts'
 import { randomInt } from '../../kernel/random.ts'
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, type Kernel } from '../../kernel/world.ts'
 import { EventCode, recordEvent } from './events.ts'
 import { hasQuorum } from './quorum.ts'
-import { ScheduledKind, Mode } from './state.ts'
-import type { ElasticState, NodeState } from './state.ts'
-import { send } from './transport.ts'
-import type { Message } from './transport.ts'
+import { ScheduledKind, Mode, type ElasticState, type NodeState } from './state.ts'
+import { send, type Message } from './transport.ts'
 
 /** discovery.find_peers_interval, discovery.request_peers_timeout, µs. */
 const FIND_PEERS_INTERVAL = 1_000_000

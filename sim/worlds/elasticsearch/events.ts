@@ -3,13 +3,19 @@
  * sentence, `importance` its priority (0 to 3), `screenTime` a pause (ms) or slow motion, and `landmark` a timeline
  * marker. Fields are [name, type] pairs; node fields are one-based, with 0 for no node.
  */
-import { codesOf, linkEvents, fault, repair, defineEvents, createEventMethods } from '../../kernel/event-table.ts'
-import type { EventFields } from '../../kernel/event-table.ts'
+import {
+  codesOf,
+  linkEvents,
+  fault,
+  repair,
+  defineEvents,
+  createEventMethods,
+  type EventFields,
+} from '../../kernel/event-table.ts'
 import { plural } from '../../kernel/plural.ts'
 import { record } from '../../kernel/trace.ts'
 import type { EventGroup, Kernel, Landmark } from '../../kernel/world.ts'
-import { LEAVE_REASONS, formatMillis, narrateModeChange, namesOf, narrateMessage } from './french.ts'
-import type { Names } from './french.ts'
+import { LEAVE_REASONS, formatMillis, narrateModeChange, namesOf, narrateMessage, type Names } from './french.ts'
 import { MESSAGE_ANIMATION_MS, SHARD_EVENTS } from './shard-events.ts'
 import { Mode } from './state.ts'
 import { Msg, ENUM_NAMES, StopReason } from './enums.ts'

@@ -6,17 +6,13 @@
  *
  * Sources: Elasticsearch reference, “Cluster fault detection”; Java classes FollowersChecker and LeaderChecker.
  */
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, type Kernel } from '../../kernel/world.ts'
 import { EventCode, recordEvent } from './events.ts'
 import { markFaulty, submitTasks } from './publication.ts'
-import { ScheduledKind, Mode } from './state.ts'
-import type { ElasticState, NodeState } from './state.ts'
-import { send } from './transport.ts'
-import type { Message } from './transport.ts'
+import { ScheduledKind, Mode, type ElasticState, type NodeState } from './state.ts'
+import { send, type Message } from './transport.ts'
 import { LeaveReason, ModeReason } from './enums.ts'
-import { CHECK_SETTINGS } from './checks.ts'
-import type { CheckTimer } from './checks.ts'
+import { CHECK_SETTINGS, type CheckTimer } from './checks.ts'
 import { becomeCandidate, becomeFollower, ensureTermAtLeast, updateMaxTermSeen } from './mode.ts'
 
 export function handleFollowerCheckTimeout(

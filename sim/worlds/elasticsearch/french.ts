@@ -7,8 +7,7 @@ import type { EventFields } from '../../kernel/event-table.ts'
 import { plural } from '../../kernel/plural.ts'
 import { createExplainer } from '../../kernel/refusals.ts'
 import { ERROR_MESSAGES, requestLabelOf } from './labels.ts'
-import { Mode, Outcome } from './state.ts'
-import type { ElasticState } from './state.ts'
+import { Mode, Outcome, type ElasticState } from './state.ts'
 import { EndReason, UnassignedReason, RelocationReason, LeaveReason, Msg, ModeReason } from './enums.ts'
 
 /** Resolves the numeric ids in events to names. Node ids start at 1, and clients are numbered after the nodes. */

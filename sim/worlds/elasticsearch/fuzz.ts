@@ -2,14 +2,11 @@
  * Runs a fuzz case, checking the invariants after every event. Then repairs all faults and checks liveness: the cluster
  * must elect a master, allocate and balance shards and acknowledge a write.
  */
-import { playChecked } from '../../kernel/fuzz.ts'
-import type { CheckedRunner, FuzzFailure } from '../../kernel/fuzz.ts'
-import { createEngine } from '../../kernel/world.ts'
-import type { Engine } from '../../kernel/world.ts'
+import { playChecked, type CheckedRunner, type FuzzFailure } from '../../kernel/fuzz.ts'
+import { createEngine, type Engine } from '../../kernel/world.ts'
 import { act } from './actions.ts'
 import { candidateNodesFor } from './deciders.ts'
-import { CopyStatus, Mode, Outcome } from './state.ts'
-import type { ClusterState, ElasticState } from './state.ts'
+import { CopyStatus, Mode, Outcome, type ClusterState, type ElasticState } from './state.ts'
 import type { FuzzCase } from './fuzz-case.ts'
 import { newestCommittedState } from './view.ts'
 import { elasticsearch } from './world.ts'

@@ -2,12 +2,15 @@
  * Builds the French inspector tables for a node: coordination metadata (`_cluster/state`), its `_cat/nodes` and
  * `_cat/shards` data and, for a master, its follower checks.
  */
-import type { Inspection, InspectionSection, Kernel, Subject } from '../../kernel/world.ts'
-import { keyValueSection } from '../../kernel/world.ts'
-import { Mode } from './state.ts'
-import type { ElasticState, NodeState } from './state.ts'
-import { view } from './view.ts'
-import type { NodeView } from './view.ts'
+import {
+  keyValueSection,
+  type Inspection,
+  type InspectionSection,
+  type Kernel,
+  type Subject,
+} from '../../kernel/world.ts'
+import { Mode, type ElasticState, type NodeState } from './state.ts'
+import { view, type NodeView } from './view.ts'
 
 const MODE_LABELS = { candidate: 'cherche un master', master: 'master', follower: 'suit' } as const
 const COPY_STATE_LABELS = {

@@ -8,8 +8,16 @@
 import type { Invariant } from '../../kernel/world.ts'
 import { healthOfShard } from './allocation.ts'
 import { localCopyOf } from './shards.ts'
-import { CopyStatus, isRelocationTarget, Mode, NO_NODE, Outcome, toShardKey } from './state.ts'
-import type { ClusterState, ElasticState } from './state.ts'
+import {
+  CopyStatus,
+  isRelocationTarget,
+  Mode,
+  NO_NODE,
+  Outcome,
+  toShardKey,
+  type ClusterState,
+  type ElasticState,
+} from './state.ts'
 import { newestCommittedState } from './view.ts'
 import { targetShardKeyOf } from './clients.ts'
 import { isUp } from './transport.ts'

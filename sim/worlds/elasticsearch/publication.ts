@@ -7,17 +7,22 @@
  *
  * Sources: Elasticsearch reference, “Publishing the cluster state”; Java classes Publication and CoordinationState.
  */
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, type Kernel } from '../../kernel/world.ts'
 import { healthOf, reroute, applyRoutingTasks } from './allocation.ts'
 import { EventCode, recordEvent } from './events.ts'
 import { canCommit, hasQuorum, isQuorum, reconfigure } from './quorum.ts'
 import { reconcileCopies } from './shards.ts'
 import { retryPendingRequests } from './clients.ts'
-import { ScheduledKind, Mode } from './state.ts'
-import type { ClusterState, ElasticState, NodeState, Publication, Task } from './state.ts'
-import { send } from './transport.ts'
-import type { Message } from './transport.ts'
+import {
+  ScheduledKind,
+  Mode,
+  type ClusterState,
+  type ElasticState,
+  type NodeState,
+  type Publication,
+  type Task,
+} from './state.ts'
+import { send, type Message } from './transport.ts'
 import { LeaveReason, ModeReason, Msg } from './enums.ts'
 import { startFollowerChecks } from './checks.ts'
 import { becomeCandidate, becomeFollower, ensureTermAtLeast, updateMaxTermSeen } from './mode.ts'

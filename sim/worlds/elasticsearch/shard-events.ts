@@ -1,8 +1,14 @@
 /** Shard and client request events of the Elasticsearch simulation. Node fields are one-based. */
 import { defineEvents } from '../../kernel/event-table.ts'
 import { spanText } from '../../kernel/durations.ts'
-import { BLOCK_REASONS, RELOCATION_REASONS, narrateRequestEnd, UNASSIGNED_REASONS, nameOfShard } from './french.ts'
-import type { Names } from './french.ts'
+import {
+  BLOCK_REASONS,
+  RELOCATION_REASONS,
+  narrateRequestEnd,
+  UNASSIGNED_REASONS,
+  nameOfShard,
+  type Names,
+} from './french.ts'
 import { Outcome } from './state.ts'
 import { ENUM_NAMES } from './enums.ts'
 

@@ -8,8 +8,7 @@
  * Sources: Elasticsearch reference, “Reading and writing documents”; Java classes ReplicationOperation and
  * RecoverySourceHandler.
  */
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, type Kernel } from '../../kernel/world.ts'
 import { EventCode, recordEvent } from './events.ts'
 import {
   CopyStatus,
@@ -20,10 +19,15 @@ import {
   RESYNC,
   fromShardKey,
   toShardKey,
+  type ClusterState,
+  type Copy,
+  type ElasticState,
+  type LocalCopy,
+  type NodeState,
+  type Replication,
+  type Shard,
 } from './state.ts'
-import type { ClusterState, Copy, ElasticState, LocalCopy, NodeState, Replication, Shard } from './state.ts'
-import { send } from './transport.ts'
-import type { Message } from './transport.ts'
+import { send, type Message } from './transport.ts'
 
 /** Retry interval for unanswered messages (standing in for TCP retransmission) and premature recoveries, µs. */
 const RETRY_DELAY = 1_000_000

@@ -1,9 +1,7 @@
 /** Test helpers to start a simulated Elasticsearch cluster and read the events that it recorded (its trace). */
-import { mustApply } from '../../topology/test-support.ts'
-import type { LoggedEvent } from '../../topology/test-support.ts'
+import { mustApply, type LoggedEvent } from '../../topology/test-support.ts'
 import { rowAt } from '../../kernel/trace.ts'
-import { createEngine } from '../../kernel/world.ts'
-import type { Engine } from '../../kernel/world.ts'
+import { createEngine, type Engine } from '../../kernel/world.ts'
 import type { ElasticAction } from './actions.ts'
 import type { ElasticDescription } from './description.ts'
 import type { ElasticState } from './state.ts'

@@ -5,15 +5,12 @@
  * Events number nodes from 1, hence `+ 1`.
  */
 import { CUT, LOST, isLostInTransit, transmit } from '../../kernel/network.ts'
-import { ANY_INCARNATION, enqueue } from '../../kernel/queue.ts'
-import type { Scheduled } from '../../kernel/queue.ts'
+import { ANY_INCARNATION, enqueue, type Scheduled } from '../../kernel/queue.ts'
 import { ProcessStatus } from '../../kernel/process.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { EventCode, recordEvent } from './events.ts'
-import { ScheduledKind } from './state.ts'
-import type { ClusterState, ElasticState, Join, StoredCopy } from './state.ts'
-import { LossReason, Msg } from './enums.ts'
-import type { MessageName } from './enums.ts'
+import { ScheduledKind, type ClusterState, type ElasticState, type Join, type StoredCopy } from './state.ts'
+import { LossReason, Msg, type MessageName } from './enums.ts'
 
 /** One shape for all messages. Each kind uses only some of the fields. */
 export interface Message {

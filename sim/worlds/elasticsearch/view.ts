@@ -1,6 +1,5 @@
 /** Builds what the UI shows of the Elasticsearch cluster at one instant: plain data, with names instead of ids. */
-import { linkViews, statusOf } from '../../topology/view.ts'
-import type { LinkView } from '../../topology/view.ts'
+import { linkViews, statusOf, type LinkView } from '../../topology/view.ts'
 import { isLostInTransit } from '../../kernel/network.ts'
 import { pendingEntries } from '../../kernel/queue.ts'
 import type { Kernel } from '../../kernel/world.ts'
@@ -16,10 +15,13 @@ import {
   Outcome,
   fromShardKey,
   toShardKey,
+  type ClusterState,
+  type Copy,
+  type ElasticState,
+  type NodeState,
+  type Request,
 } from './state.ts'
-import type { ClusterState, Copy, ElasticState, NodeState, Request } from './state.ts'
-import { isUp } from './transport.ts'
-import type { Message } from './transport.ts'
+import { isUp, type Message } from './transport.ts'
 import { EndReason, Msg, ENUM_NAMES } from './enums.ts'
 import { backoffWindow } from './discovery.ts'
 

@@ -2,12 +2,9 @@
  * Entry point of the simulated Elasticsearch cluster: master election, cluster state publication, shard allocation and
  * client requests.
  */
-import { NOBODY } from '../../kernel/queue.ts'
-import type { Scheduled } from '../../kernel/queue.ts'
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel, World } from '../../kernel/world.ts'
-import { act, startNode } from './actions.ts'
-import type { ElasticAction } from './actions.ts'
+import { NOBODY, type Scheduled } from '../../kernel/queue.ts'
+import { schedule, type Kernel, type World } from '../../kernel/world.ts'
+import { act, startNode, type ElasticAction } from './actions.ts'
 import { build } from './build.ts'
 import {
   handleFollowerCheckTimeout,
@@ -31,8 +28,7 @@ import {
   retryPendingRequests,
   handlePeerLost,
 } from './clients.ts'
-import { descriptionSchema, validateDescription } from './description.ts'
-import type { ElasticDescription } from './description.ts'
+import { descriptionSchema, validateDescription, type ElasticDescription } from './description.ts'
 import {
   attemptElection,
   handleJoin,
@@ -69,12 +65,9 @@ import {
   handleStartRecovery,
   handlePrimaryOp,
 } from './shards.ts'
-import { ScheduledKind, Mode, SHARED_PROPERTIES } from './state.ts'
-import type { ElasticState, NodeState } from './state.ts'
-import { holdWhilePaused, isUp, refuseConnection, dropIfLinkWasCut } from './transport.ts'
-import type { Message } from './transport.ts'
-import { newestCommittedState, view } from './view.ts'
-import type { ElasticView } from './view.ts'
+import { ScheduledKind, Mode, SHARED_PROPERTIES, type ElasticState, type NodeState } from './state.ts'
+import { holdWhilePaused, isUp, refuseConnection, dropIfLinkWasCut, type Message } from './transport.ts'
+import { newestCommittedState, view, type ElasticView } from './view.ts'
 import { Msg, ENUM_NAMES } from './enums.ts'
 import { findPeers, forgetPeer, handlePeersRequest } from './discovery.ts'
 import { handleFollowerCheckNext } from './checks.ts'

@@ -5,8 +5,7 @@
 import { describe, expect, it } from 'vitest'
 import { hashOf, checkpointOf } from '../../kernel/trace.ts'
 import { saveKeyframe } from '../../kernel/world.ts'
-import { REQUEST_LIMIT, TEXT_LIMIT } from './actions.ts'
-import type { EtcdAction } from './actions.ts'
+import { REQUEST_LIMIT, TEXT_LIMIT, type EtcdAction } from './actions.ts'
 import { act, cluster, leaderOf, advanceBy, stableCluster, decodeEvents, twoSites } from './test-support.ts'
 import { etcd } from './world.ts'
 

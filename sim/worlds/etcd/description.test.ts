@@ -1,7 +1,6 @@
 /** Tests the defaults and the French validation errors of the data that describes a simulated etcd cluster. */
 import { describe, expect, it } from 'vitest'
-import { validateDescription, serverTimeout } from './description.ts'
-import type { EtcdDescription } from './description.ts'
+import { validateDescription, serverTimeout, type EtcdDescription } from './description.ts'
 import { cluster, open, twoSites } from './test-support.ts'
 
 const validDescription = twoSites()

@@ -13,9 +13,9 @@ import {
   text,
   integer,
   optionalBoolean,
+  type DataOf,
 } from '../../kernel/schema.ts'
 import { linkFields, validateTopology, nameSchema } from '../../topology/description.ts'
-import type { DataOf } from '../../kernel/schema.ts'
 import { DEFAULT_VERSION, rulesOf, VERSION_INPUT, normalizeVersion } from './versions.ts'
 
 export interface EtcdSettings {

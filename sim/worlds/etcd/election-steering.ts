@@ -7,10 +7,16 @@
  */
 import { ProcessStatus } from '../../kernel/process.ts'
 import { record } from '../../kernel/trace.ts'
-import { restoreKeyframe, saveKeyframe, stepEngine } from '../../kernel/world.ts'
-import type { Engine, Kernel, Refusal, Goal } from '../../kernel/world.ts'
-import { promotable, Role, setRandomizedElectionTimeout } from '../../raft/index.ts'
-import type { RaftNode } from '../../raft/index.ts'
+import {
+  restoreKeyframe,
+  saveKeyframe,
+  stepEngine,
+  type Engine,
+  type Kernel,
+  type Refusal,
+  type Goal,
+} from '../../kernel/world.ts'
+import { promotable, Role, setRandomizedElectionTimeout, type RaftNode } from '../../raft/index.ts'
 import { Code } from './events/index.ts'
 import { tickPeriod } from './member/member.ts'
 import type { EtcdState, Member } from './state.ts'

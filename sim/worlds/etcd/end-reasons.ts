@@ -2,8 +2,7 @@
  * The reasons why a request can end, numbered so that traces can store them. `definite` means that the request had no
  * effect; otherwise a write may have been committed, or may be later.
  */
-import { ERRORS } from './errors.ts'
-import type { EtcdError } from './errors.ts'
+import { ERRORS, type EtcdError } from './errors.ts'
 
 interface EndReasonInfo {
   /** As written in scenario conditions. */

@@ -1,8 +1,6 @@
 /** Test helpers for the etcd world: sample clusters, decoded trace events and seeded random faults. */
-import { rowAt } from '../../kernel/trace.ts'
-import type { Trace } from '../../kernel/trace.ts'
-import { createEngine, runUntil } from '../../kernel/world.ts'
-import type { Engine } from '../../kernel/world.ts'
+import { rowAt, type Trace } from '../../kernel/trace.ts'
+import { createEngine, runUntil, type Engine } from '../../kernel/world.ts'
 import { randomInt, createRandom, happens, streamOf } from '../../kernel/random.ts'
 import { Role } from '../../raft/index.ts'
 import type { EtcdAction } from './actions.ts'

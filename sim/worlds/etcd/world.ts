@@ -2,23 +2,19 @@
 import { createDisk } from '../../kernel/disk.ts'
 import { createNetwork } from '../../kernel/network.ts'
 import { createProcess } from '../../kernel/process.ts'
-import { NOBODY } from '../../kernel/queue.ts'
-import type { Scheduled } from '../../kernel/queue.ts'
+import { NOBODY, type Scheduled } from '../../kernel/queue.ts'
 import { streamOf } from '../../kernel/random.ts'
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel, Refusal, World } from '../../kernel/world.ts'
+import { schedule, type Kernel, type Refusal, type World } from '../../kernel/world.ts'
 import type { Message } from '../../raft/index.ts'
 import { linkSettingsBetween } from '../../topology/description.ts'
-import { act as applyEtcdAction } from './actions.ts'
-import type { EtcdAction } from './actions.ts'
+import { act as applyEtcdAction, type EtcdAction } from './actions.ts'
 import { loadSnapshot } from './member/apply.ts'
 import { createAvailability, updateAvailability } from './clients/availability.ts'
 import { handleRetry, handleBackgroundWrite, dropRequestIfCut } from './clients/client.ts'
 import { complete } from './console/console-completion.ts'
 import { emptySnapshotData, initialSnapshot } from './member/cluster-identity.ts'
 import { startMember } from './member/datadir.ts'
-import { descriptionSchema, validateDescription, settingsOf } from './description.ts'
-import type { EtcdDescription } from './description.ts'
+import { descriptionSchema, validateDescription, settingsOf, type EtcdDescription } from './description.ts'
 import { EndReason } from './end-reasons.ts'
 import { actionForGoal } from './election-steering.ts'
 import { GROUPS, eventMethods } from './events/index.ts'
@@ -39,20 +35,27 @@ import {
 } from './member/member.ts'
 import { applyWaitingFaults } from './member/message-faults.ts'
 import { handleServerTimeout } from './member/serve.ts'
-import { ARRIVED, ScheduledKind, ExitCause, Outcome } from './state.ts'
-import type { SnapshotDelivery, EtcdState, Member, Membership, WatchBatch } from './state.ts'
+import {
+  ARRIVED,
+  ScheduledKind,
+  ExitCause,
+  Outcome,
+  type SnapshotDelivery,
+  type EtcdState,
+  type Member,
+  type Membership,
+  type WatchBatch,
+} from './state.ts'
 import { createStore } from './store/store.ts'
 import { handleTransferCheck } from './member/transfer.ts'
 import { dropMessageIfCut } from './member/transport.ts'
 import { rulesOf } from './versions.ts'
-import { view } from './view/view.ts'
-import type { EtcdView } from './view/view.ts'
+import { view, type EtcdView } from './view/view.ts'
 import { emptyWal } from './member/wal.ts'
 import { handleWatchClose, handleWatchOpen } from './member/watches.ts'
 import { SHARED_PROPERTIES } from './shared-properties.ts'
 import { sendAnswer } from './member/answer.ts'
-import { handleRelist } from './clients/cache.ts'
-import type { Relist } from './clients/cache.ts'
+import { handleRelist, type Relist } from './clients/cache.ts'
 import { handleAnswer, handleDeadline, handleRequestDeadline } from './clients/request-end.ts'
 import { handleWatchEvents, handleWatchResume } from './clients/watcher.ts'
 import { exitRemoved } from './member/exit.ts'

@@ -11,8 +11,7 @@ import { hasVotersElsewhere, updateQuorum } from './hub.ts'
 import { LIMITS } from './description.ts'
 import { Code } from './events.ts'
 import { promote } from './epochs.ts'
-import { quorumSites, nodeAt } from './state.ts'
-import type { FleetState } from './state.ts'
+import { quorumSites, nodeAt, type FleetState } from './state.ts'
 import { enumCode } from './enums.ts'
 
 export type FleetAction =

@@ -3,8 +3,7 @@
  * replicated database. A site is a failure domain, so each machine of an edge pair is its own site.
  */
 import * as v from 'valibot'
-import { fields, firstIssue, list, micros, rejectArrays, text, integer } from '../../kernel/schema.ts'
-import type { DataOf } from '../../kernel/schema.ts'
+import { fields, firstIssue, list, micros, rejectArrays, text, integer, type DataOf } from '../../kernel/schema.ts'
 import { firstDuplicate } from '../../topology/description.ts'
 
 /**

@@ -5,11 +5,9 @@
  */
 import { record } from '../../kernel/trace.ts'
 import type { Kernel } from '../../kernel/world.ts'
-import { FAILOVERS } from './description.ts'
-import type { Failover } from './description.ts'
+import { FAILOVERS, type Failover } from './description.ts'
 import { Code } from './events.ts'
-import { majorityOf } from './state.ts'
-import type { FleetState, DatabaseNode, EpochOrigin } from './state.ts'
+import { majorityOf, type FleetState, type DatabaseNode, type EpochOrigin } from './state.ts'
 
 function countVotes(state: FleetState, kernel: Kernel, primary: DatabaseNode): number {
   const { silence } = state.description.data

@@ -3,8 +3,7 @@ import { codesOf, fault, repair, defineEvents, createEventMethods } from '../../
 import { spanText } from '../../kernel/durations.ts'
 import type { EventGroup, SlowMotion } from '../../kernel/world.ts'
 import { FAILOVERS } from './description.ts'
-import { countText, narrateRequestEnd, namesOf, narratePromotion } from './french.ts'
-import type { Names } from './french.ts'
+import { countText, narrateRequestEnd, namesOf, narratePromotion, type Names } from './french.ts'
 import { enumCode, ENUM_NAMES } from './enums.ts'
 
 export const GROUPS: readonly EventGroup[] = [

@@ -13,8 +13,7 @@ import { fence } from './fencing.ts'
 import { Code } from './events.ts'
 import { send } from './transport.ts'
 import { promote } from './epochs.ts'
-import { clusterAt, quorumSites, nodeAt, canReach } from './state.ts'
-import type { Message, FleetState, DatabaseNode } from './state.ts'
+import { clusterAt, quorumSites, nodeAt, canReach, type Message, type FleetState, type DatabaseNode } from './state.ts'
 
 export function detectFailures(state: FleetState, kernel: Kernel): void {
   const { failover, silence } = state.description.data

@@ -9,8 +9,7 @@ import { dropReplica } from './replication.ts'
 import { Code } from './events.ts'
 import { send } from './transport.ts'
 import { promote } from './epochs.ts'
-import { nodeAt } from './state.ts'
-import type { Message, FleetState, DatabaseNode } from './state.ts'
+import { nodeAt, type Message, type FleetState, type DatabaseNode } from './state.ts'
 
 /** Asks the peer's BMC to power it off. Called again until the BMC answers. */
 export function fence(state: FleetState, kernel: Kernel, node: DatabaseNode, peerSite: number): void {

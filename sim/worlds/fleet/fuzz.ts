@@ -3,15 +3,11 @@
  * all faults are repaired, and writes must succeed again. Times are in µs.
  */
 import { SECOND } from '../../kernel/time.ts'
-import { playChecked } from '../../kernel/fuzz.ts'
-import type { CheckedRunner, FuzzFailure, FuzzCaseOf } from '../../kernel/fuzz.ts'
-import { createEngine, runUntil } from '../../kernel/world.ts'
-import type { Engine } from '../../kernel/world.ts'
-import { createRandomChoices } from '../../kernel/random-choices.ts'
-import type { RandomChoices } from '../../kernel/random-choices.ts'
+import { playChecked, type CheckedRunner, type FuzzFailure, type FuzzCaseOf } from '../../kernel/fuzz.ts'
+import { createEngine, runUntil, type Engine } from '../../kernel/world.ts'
+import { createRandomChoices, type RandomChoices } from '../../kernel/random-choices.ts'
 import type { FleetAction } from './actions.ts'
-import { FAILOVERS } from './description.ts'
-import type { FleetDescription } from './description.ts'
+import { FAILOVERS, type FleetDescription } from './description.ts'
 import type { FleetState } from './state.ts'
 import { fleet } from './world.ts'
 

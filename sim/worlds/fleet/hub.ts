@@ -7,8 +7,7 @@ import { record } from '../../kernel/trace.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { Code } from './events.ts'
 import { send } from './transport.ts'
-import { quorumSites } from './state.ts'
-import type { Cluster, Message, FleetState } from './state.ts'
+import { quorumSites, type Cluster, type Message, type FleetState } from './state.ts'
 
 interface Poll {
   readonly cluster: number

@@ -1,11 +1,14 @@
 /** Builds the French tables of the inspector panel for a site (cluster, database node, hub) or a user group. */
 import { spanText } from '../../kernel/durations.ts'
-import type { Inspection, InspectionSection, Kernel, Subject } from '../../kernel/world.ts'
-import { keyValueSection } from '../../kernel/world.ts'
-import { nodeAt } from './state.ts'
-import type { FleetState, DatabaseNode } from './state.ts'
-import { view } from './view.ts'
-import type { ClusterView, FleetView, DatabaseNodeView, SiteView, UsersView } from './view.ts'
+import {
+  keyValueSection,
+  type Inspection,
+  type InspectionSection,
+  type Kernel,
+  type Subject,
+} from '../../kernel/world.ts'
+import { nodeAt, type FleetState, type DatabaseNode } from './state.ts'
+import { view, type ClusterView, type FleetView, type DatabaseNodeView, type SiteView, type UsersView } from './view.ts'
 
 const ROLES = { primary: 'primaire', copy: 'copie', arbiter: 'arbitre' } as const
 const yesOrNo = (value: boolean) => (value ? 'oui' : 'non')

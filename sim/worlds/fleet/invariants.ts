@@ -4,8 +4,7 @@
  */
 import type { Invariant } from '../../kernel/world.ts'
 import { REQUEST_TIMEOUT } from './description.ts'
-import { trackWrites, majorityGroups, areConnected, trackVoters } from './oracle.ts'
-import type { WriteHistory } from './oracle.ts'
+import { trackWrites, majorityGroups, areConnected, trackVoters, type WriteHistory } from './oracle.ts'
 import type { FleetState, DatabaseNode } from './state.ts'
 
 const nameOf = (state: FleetState, { site }: Pick<DatabaseNode, 'site'>) => state.sites[site].name

@@ -11,8 +11,7 @@ import type { Kernel } from '../../kernel/world.ts'
 import { Code } from './events.ts'
 import { sendAnswer, send } from './transport.ts'
 import { adoptEpoch, replicatedSeq, mayServe } from './epochs.ts'
-import { nodeAt } from './state.ts'
-import type { Message, FleetState, DatabaseNode, PendingWrite, Request } from './state.ts'
+import { nodeAt, type Message, type FleetState, type DatabaseNode, type PendingWrite, type Request } from './state.ts'
 
 interface LogPosition {
   readonly epoch: number

@@ -6,15 +6,12 @@
 import { NOBODY } from '../../kernel/queue.ts'
 import { SECOND } from '../../kernel/time.ts'
 import { record } from '../../kernel/trace.ts'
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, type Kernel } from '../../kernel/world.ts'
 import { REQUEST_TIMEOUT } from './description.ts'
 import { write } from './replication.ts'
 import { Code } from './events.ts'
-import { sendAnswer, addressOfUsers, send } from './transport.ts'
-import type { Answer, RequestResult } from './transport.ts'
-import { clusterAt, ScheduledKind, nodeAt } from './state.ts'
-import type { Message, FleetState, Request } from './state.ts'
+import { sendAnswer, addressOfUsers, send, type Answer, type RequestResult } from './transport.ts'
+import { clusterAt, ScheduledKind, nodeAt, type Message, type FleetState, type Request } from './state.ts'
 import { enumCode } from './enums.ts'
 
 export function sendNextRequest(state: FleetState, kernel: Kernel, index: number): void {

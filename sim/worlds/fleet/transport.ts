@@ -2,11 +2,9 @@
 import { isLostInTransit, transmit } from '../../kernel/network.ts'
 import { NOBODY } from '../../kernel/queue.ts'
 import { record } from '../../kernel/trace.ts'
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, type Kernel } from '../../kernel/world.ts'
 import { Code } from './events.ts'
-import { ScheduledKind } from './state.ts'
-import type { Message, FleetState, MessageKind, Request } from './state.ts'
+import { ScheduledKind, type Message, type FleetState, type MessageKind, type Request } from './state.ts'
 import { enumCode } from './enums.ts'
 
 export type RequestResult = 'served' | 'overload' | 'timeout' | 'no-primary'

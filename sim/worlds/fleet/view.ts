@@ -3,8 +3,16 @@ import { isCut, settingsOf } from '../../kernel/network.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import type { Failover } from './description.ts'
 import { mayServe } from './epochs.ts'
-import { clusterAt, quorumSites, nodeAt, majorityOf, activePrimaries } from './state.ts'
-import type { FleetState, MessageKind, Role } from './state.ts'
+import {
+  clusterAt,
+  quorumSites,
+  nodeAt,
+  majorityOf,
+  activePrimaries,
+  type FleetState,
+  type MessageKind,
+  type Role,
+} from './state.ts'
 
 export interface SiteView {
   readonly name: string

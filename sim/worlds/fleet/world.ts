@@ -3,14 +3,11 @@
  * management hub. Cluster internals are not simulated: a control plane is only a voter that is up or down.
  */
 import { createNetwork } from '../../kernel/network.ts'
-import { NOBODY } from '../../kernel/queue.ts'
-import type { Scheduled } from '../../kernel/queue.ts'
+import { NOBODY, type Scheduled } from '../../kernel/queue.ts'
 import { randomInt, streamOf } from '../../kernel/random.ts'
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel, World } from '../../kernel/world.ts'
+import { schedule, type Kernel, type World } from '../../kernel/world.ts'
 import { DEFAULT_LINK, findLink, toLinkSettings } from '../../topology/description.ts'
-import { act, actionSchemas, validateAction } from './actions.ts'
-import type { FleetAction } from './actions.ts'
+import { act, actionSchemas, validateAction, type FleetAction } from './actions.ts'
 import { onPolicyUpdate, onPoll, pollAll } from './hub.ts'
 import {
   sendHeartbeats,
@@ -21,8 +18,13 @@ import {
   onReplicate,
   write,
 } from './replication.ts'
-import { AGENT_POLL_PERIOD, DEFAULT_REPLICATION_PERIOD, descriptionSchema, validateDescription } from './description.ts'
-import type { FleetDescription } from './description.ts'
+import {
+  AGENT_POLL_PERIOD,
+  DEFAULT_REPLICATION_PERIOD,
+  descriptionSchema,
+  validateDescription,
+  type FleetDescription,
+} from './description.ts'
 import { GROUPS, eventMethods } from './events.ts'
 import { onVoteRequest, onVote, detectFailures } from './failover.ts'
 import { onFence, onFenced } from './fencing.ts'
@@ -30,10 +32,17 @@ import { explainRefusal, modelLimits } from './french.ts'
 import { inspect } from './inspect.ts'
 import { receive } from './transport.ts'
 import { sendNextRequest, handleRequestTimeout, onAnswer, onRequest } from './requests.ts'
-import { ScheduledKind, SHARED } from './state.ts'
-import type { Message, FleetState, DatabaseNode, MessageKind, Request, Role } from './state.ts'
-import { view } from './view.ts'
-import type { FleetView } from './view.ts'
+import {
+  ScheduledKind,
+  SHARED,
+  type Message,
+  type FleetState,
+  type DatabaseNode,
+  type MessageKind,
+  type Request,
+  type Role,
+} from './state.ts'
+import { view, type FleetView } from './view.ts'
 import { ENUM_NAMES } from './enums.ts'
 
 export const fleet: World<FleetDescription, FleetState, FleetAction, FleetView> = {

@@ -1,6 +1,5 @@
 /** User actions on Kafka clusters. */
-import { applyTopologyAction } from '../../topology/actions.ts'
-import type { Topology, TopologyAction } from '../../topology/actions.ts'
+import { applyTopologyAction, type Topology, type TopologyAction } from '../../topology/actions.ts'
 import { ProcessStatus } from '../../kernel/process.ts'
 import { refuse } from '../../kernel/refusals.ts'
 import { record } from '../../kernel/trace.ts'

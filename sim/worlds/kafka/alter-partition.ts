@@ -3,19 +3,20 @@
  * (AlterPartition, KIP-497). At most one change is pending. An incarnation numbers the starts of a broker's process
  * and stands for Kafka's broker epoch.
  */
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, type Kernel } from '../../kernel/world.ts'
 import { isUnfenced } from './image.ts'
 import { laggingFollowers, mayJoin, partitionAt } from './isr.ts'
-import { ScheduledKind, replicaOf, LeaveReason } from './state.ts'
-import type {
-  AlterPartition,
-  AlterPartitionTimeout,
-  Broker,
-  FollowerState,
-  KafkaState,
-  LeaderState,
-  Replica,
+import {
+  ScheduledKind,
+  replicaOf,
+  LeaveReason,
+  type AlterPartition,
+  type AlterPartitionTimeout,
+  type Broker,
+  type FollowerState,
+  type KafkaState,
+  type LeaderState,
+  type Replica,
 } from './state.ts'
 import { send } from './transport.ts'
 import { controllerKnownTo } from './metadata.ts'

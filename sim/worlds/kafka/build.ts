@@ -7,17 +7,28 @@ import { createNetwork } from '../../kernel/network.ts'
 import { createProcess } from '../../kernel/process.ts'
 import { NOBODY } from '../../kernel/queue.ts'
 import { streamOf } from '../../kernel/random.ts'
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, type Kernel } from '../../kernel/world.ts'
 import { findLink, linkSettingsBetween } from '../../topology/description.ts'
-import { DEFAULT_BANDWIDTH, DEFAULT_MESSAGE_BYTES, settingsOf } from './description.ts'
-import type { KafkaDescription, TopicDescription } from './description.ts'
-import { NO_LEADER } from './image.ts'
-import type { Image, Partition } from './image.ts'
+import {
+  DEFAULT_BANDWIDTH,
+  DEFAULT_MESSAGE_BYTES,
+  settingsOf,
+  type KafkaDescription,
+  type TopicDescription,
+} from './description.ts'
+import { NO_LEADER, type Image, type Partition } from './image.ts'
 import { placeReplicas } from './placement.ts'
 import { createMetadataNode } from './quorum.ts'
-import { ACKS_ALL, ScheduledKind, ErrorCode } from './state.ts'
-import type { Broker, Client, KafkaState, Refetch, Replica } from './state.ts'
+import {
+  ACKS_ALL,
+  ScheduledKind,
+  ErrorCode,
+  type Broker,
+  type Client,
+  type KafkaState,
+  type Refetch,
+  type Replica,
+} from './state.ts'
 
 export function build(description: KafkaDescription, kernel: Kernel): KafkaState {
   const settings = settingsOf(description)

@@ -4,8 +4,7 @@
  */
 import { defineEvents } from '../../kernel/event-table.ts'
 import { plural } from '../../kernel/plural.ts'
-import { narrateOutcome, errorText, messageText, capitalizedMessageText } from './french.ts'
-import type { Names } from './french.ts'
+import { narrateOutcome, errorText, messageText, capitalizedMessageText, type Names } from './french.ts'
 import { Outcome } from './state.ts'
 
 export const CLIENT_EVENTS = defineEvents<Names>()({

@@ -7,8 +7,7 @@ import { describe, expect, it } from 'vitest'
 import { runChecked, createMonitor } from '../../check/properties.ts'
 import { act } from './actions.ts'
 import type { KafkaSettings } from './description.ts'
-import { describeCluster, eventsOf, runFor, applyAction, startCluster } from './test-support.ts'
-import type { KafkaEngine } from './test-support.ts'
+import { describeCluster, eventsOf, runFor, applyAction, startCluster, type KafkaEngine } from './test-support.ts'
 import { kafka } from './verification.ts'
 
 const partitionOf = ({ state }: KafkaEngine) =>

@@ -8,8 +8,7 @@ import { isCut } from '../../kernel/network.ts'
 import { ProcessStatus } from '../../kernel/process.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { isRegistered } from './metadata.ts'
-import { brokerOf } from './state.ts'
-import type { Client, Connection, KafkaState } from './state.ts'
+import { brokerOf, type Client, type Connection, type KafkaState } from './state.ts'
 
 /** metadata.max.age.ms, µs. With acks=0, nothing else reveals a silent or deposed leader. */
 const METADATA_MAX_AGE = 300_000_000

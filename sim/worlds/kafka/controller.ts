@@ -5,14 +5,24 @@
  */
 import type { Kernel } from '../../kernel/world.ts'
 import { record } from '../../kernel/trace.ts'
-import { changePartition, validateAlterPartition, PERIODIC_ELECTIONS } from './election.ts'
-import type { ChangeRequest } from './election.ts'
+import { changePartition, validateAlterPartition, PERIODIC_ELECTIONS, type ChangeRequest } from './election.ts'
 import { Code } from './events.ts'
-import { applyRecord, ElectionSource, NO_LEADER } from './image.ts'
-import type { MetadataRecord, Partition, TopicConfig } from './image.ts'
+import {
+  applyRecord,
+  ElectionSource,
+  NO_LEADER,
+  type MetadataRecord,
+  type Partition,
+  type TopicConfig,
+} from './image.ts'
 import { append } from './quorum.ts'
-import { ErrorCode } from './state.ts'
-import type { ActiveControllerState, AlterPartition, Controller, KafkaState } from './state.ts'
+import {
+  ErrorCode,
+  type ActiveControllerState,
+  type AlterPartition,
+  type Controller,
+  type KafkaState,
+} from './state.ts'
 import { send } from './transport.ts'
 
 export function checkSessions(state: KafkaState, kernel: Kernel, controller: Controller): void {

@@ -14,8 +14,14 @@ import {
   integer,
   optionalBoolean,
 } from '../../kernel/schema.ts'
-import { linkFields, validateTopology, firstDuplicate, nameSchema, NAME_LIMIT } from '../../topology/description.ts'
-import type { LinkDescription } from '../../topology/description.ts'
+import {
+  linkFields,
+  validateTopology,
+  firstDuplicate,
+  nameSchema,
+  NAME_LIMIT,
+  type LinkDescription,
+} from '../../topology/description.ts'
 
 interface KafkaLink extends LinkDescription {
   /** Bandwidth for record data, in bytes per second. */

@@ -8,8 +8,7 @@
  */
 import { describe, expect, it } from 'vitest'
 import { runChecked, createMonitor } from '../../check/properties.ts'
-import { describeCluster, applyAction, startCluster } from './test-support.ts'
-import type { KafkaEngine } from './test-support.ts'
+import { describeCluster, applyAction, startCluster, type KafkaEngine } from './test-support.ts'
 import { deliveryStatusOf } from './losses.ts'
 import { ErrorCode, Outcome } from './state.ts'
 import { kafka } from './verification.ts'

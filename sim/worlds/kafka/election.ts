@@ -5,10 +5,8 @@
  * 3. the last known leader;
  * 4. all replicas, if unclean elections are allowed. This can lose messages.
  */
-import { ElectionSource, isUnfenced, minIsrOf, NO_LEADER } from './image.ts'
-import type { Image, Partition } from './image.ts'
-import { ErrorCode } from './state.ts'
-import type { AlterPartition } from './state.ts'
+import { ElectionSource, isUnfenced, minIsrOf, NO_LEADER, type Image, type Partition } from './image.ts'
+import { ErrorCode, type AlterPartition } from './state.ts'
 import type { KafkaSettings } from './description.ts'
 
 export interface ChangeRequest {

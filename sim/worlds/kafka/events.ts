@@ -10,14 +10,21 @@ import {
   repair,
   defineEvents,
   createEventMethods,
+  type EventFields,
 } from '../../kernel/event-table.ts'
-import type { EventFields } from '../../kernel/event-table.ts'
 import { plural } from '../../kernel/plural.ts'
 import type { EventGroup, Landmark } from '../../kernel/world.ts'
 import { Role } from '../../raft/index.ts'
-import { ELECTION_EXPLANATIONS, errorText, messageText, namesOf, narrateRoleChange, narrateMessage } from './french.ts'
+import {
+  ELECTION_EXPLANATIONS,
+  errorText,
+  messageText,
+  namesOf,
+  narrateRoleChange,
+  narrateMessage,
+  type Names,
+} from './french.ts'
 import { CLIENT_EVENTS } from './client-events.ts'
-import type { Names } from './french.ts'
 import { ERROR_NAMES, RPC_CODES } from './enums.ts'
 import { LeaveReason } from './state.ts'
 

@@ -1,8 +1,15 @@
 /** What Kafka's clients and restarted brokers see of a failure. Times are in seconds. */
 import { describe, expect, it } from 'vitest'
 import type { KafkaAction } from './actions.ts'
-import { applyAction, describeCluster, eventsOf, runFor, startCluster } from './test-support.ts'
-import type { ClusterOptions, KafkaEngine } from './test-support.ts'
+import {
+  applyAction,
+  describeCluster,
+  eventsOf,
+  runFor,
+  startCluster,
+  type ClusterOptions,
+  type KafkaEngine,
+} from './test-support.ts'
 import { kafka } from './world.ts'
 
 const SECOND = 1_000_000

@@ -3,13 +3,21 @@
  * adopts the leader's high watermark.
  */
 import { record } from '../../kernel/trace.ts'
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, type Kernel } from '../../kernel/world.ts'
 import { Code } from './events.ts'
 import { truncationOffset, lastEpochOf } from './log.ts'
 import { countLosses } from './losses.ts'
-import { ScheduledKind, ErrorCode, replicaOf } from './state.ts'
-import type { Broker, FetchResponse, KafkaState, Refetch, Replica, Rpc } from './state.ts'
+import {
+  ScheduledKind,
+  ErrorCode,
+  replicaOf,
+  type Broker,
+  type FetchResponse,
+  type KafkaState,
+  type Refetch,
+  type Replica,
+  type Rpc,
+} from './state.ts'
 import { send } from './transport.ts'
 
 /** replica.fetch.backoff.ms, µs. */

@@ -7,8 +7,7 @@ import type { EventFields } from '../../kernel/event-table.ts'
 import { createExplainer } from '../../kernel/refusals.ts'
 import { spanText } from '../../kernel/durations.ts'
 import { Role } from '../../raft/index.ts'
-import { Outcome } from './state.ts'
-import type { KafkaState } from './state.ts'
+import { Outcome, type KafkaState } from './state.ts'
 import { ERROR_NAMES, RPC_CODES } from './enums.ts'
 
 export interface Names {

@@ -2,8 +2,7 @@
  * Generates a fuzz case from a seed: a Kafka cluster with crashes, pauses, link cuts, saturated links, site losses,
  * configuration changes and forced elections. Times and latencies are in µs.
  */
-import { randomInt, createRandom, happens, streamOf } from '../../kernel/random.ts'
-import type { Stream } from '../../kernel/random.ts'
+import { randomInt, createRandom, happens, streamOf, type Stream } from '../../kernel/random.ts'
 import type { FuzzCaseOf } from '../../kernel/fuzz.ts'
 import type { KafkaAction } from './actions.ts'
 import type { BrokerDescription, KafkaDescription, KafkaSettings } from './description.ts'

@@ -7,8 +7,7 @@ import { createCheckedRunner } from '../../commands/fuzz.ts'
 import type { KafkaDescription } from './description.ts'
 import { fuzz } from './fuzz.ts'
 import { deliveryStatusOf } from './losses.ts'
-import { generateFuzzCase } from './fuzz-case.ts'
-import type { TimedAction } from './fuzz-case.ts'
+import { generateFuzzCase, type TimedAction } from './fuzz-case.ts'
 import { kafka } from './verification.ts'
 
 describeFuzzCases({ world: kafka, seeds: 600, seconds: 25, generate: generateFuzzCase, fuzz })

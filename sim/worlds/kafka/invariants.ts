@@ -7,11 +7,19 @@ import { ProcessStatus } from '../../kernel/process.ts'
 import { codeAt, firstRetainedRow, rowAt } from '../../kernel/trace.ts'
 import type { Invariant, Kernel } from '../../kernel/world.ts'
 import { Code, EVENTS } from './events.ts'
-import { minIsrOf } from './image.ts'
-import type { Partition } from './image.ts'
+import { minIsrOf, type Partition } from './image.ts'
 import { deliveryStatusOf } from './losses.ts'
-import { ACKS_ALL, brokerOf, Outcome, replicaOf } from './state.ts'
-import type { Broker, KafkaState, Machine, Message, Replica } from './state.ts'
+import {
+  ACKS_ALL,
+  brokerOf,
+  Outcome,
+  replicaOf,
+  type Broker,
+  type KafkaState,
+  type Machine,
+  type Message,
+  type Replica,
+} from './state.ts'
 import { newestImage } from './metadata.ts'
 import { isrCheckPeriod } from './alter-partition.ts'
 

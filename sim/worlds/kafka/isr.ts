@@ -3,8 +3,7 @@
  * A follower's `logEndOffset` is the one that the leader knows, or -1 before its first fetch.
  */
 import type { Kernel } from '../../kernel/world.ts'
-import { isUnfenced, minIsrOf } from './image.ts'
-import type { Partition } from './image.ts'
+import { isUnfenced, minIsrOf, type Partition } from './image.ts'
 import type { Broker, FollowerState, KafkaState, LeaderState, Replica } from './state.ts'
 
 export const partitionAt = (broker: Broker, replica: Replica) =>

@@ -2,16 +2,23 @@
 import { ProcessStatus } from '../../kernel/process.ts'
 import type { Scheduled } from '../../kernel/queue.ts'
 import { record } from '../../kernel/trace.ts'
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, type Kernel } from '../../kernel/world.ts'
 import { startBroker } from './broker.ts'
 import { Code } from './events.ts'
 import { stopFollowing } from './follower.ts'
 import { countLosses } from './losses.ts'
 import { isRegistered } from './metadata.ts'
 import { processReady, startNode } from './quorum.ts'
-import { ARRIVED, brokerOf, ScheduledKind, isController } from './state.ts'
-import type { Envelope, KafkaState, Machine, Replica } from './state.ts'
+import {
+  ARRIVED,
+  brokerOf,
+  ScheduledKind,
+  isController,
+  type Envelope,
+  type KafkaState,
+  type Machine,
+  type Replica,
+} from './state.ts'
 import { receive, resetConnection } from './transport.ts'
 
 /** initial.broker.registration.timeout.ms, µs. */

@@ -6,10 +6,8 @@ import { ProcessStatus } from '../../kernel/process.ts'
 import { record } from '../../kernel/trace.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { Code } from './events.ts'
-import { countsAsCopy } from './mirror.ts'
-import type { StorageStatus } from './mirror.ts'
-import { Outcome, replicaOf } from './state.ts'
-import type { Broker, KafkaState, Message, Replica } from './state.ts'
+import { countsAsCopy, type StorageStatus } from './mirror.ts'
+import { Outcome, replicaOf, type Broker, type KafkaState, type Message, type Replica } from './state.ts'
 import { newestImage } from './metadata.ts'
 
 /** `copied`: only a mirror still has the message. `out-of-reach`: a disk has it, but the partition has no leader. */

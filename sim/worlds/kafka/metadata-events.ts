@@ -5,10 +5,8 @@
 import { record } from '../../kernel/trace.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { Code } from './events.ts'
-import { ElectionSource, isUnfenced, NO_LEADER } from './image.ts'
-import type { Image, MetadataRecord, Partition } from './image.ts'
-import { LeaveReason } from './state.ts'
-import type { KafkaState } from './state.ts'
+import { ElectionSource, isUnfenced, NO_LEADER, type Image, type MetadataRecord, type Partition } from './image.ts'
+import { LeaveReason, type KafkaState } from './state.ts'
 
 export function traceMetadataRecord(
   state: KafkaState,

@@ -2,8 +2,7 @@
  * Decides whether MirrorMaker 2 has saved a message: the target cluster must have acknowledged the copy and still hold
  * it. Messages without such a copy make up the RPO.
  */
-import { Outcome } from './state.ts'
-import type { Message } from './state.ts'
+import { Outcome, type Message } from './state.ts'
 
 /** @param storageStatus status of the copy in the target cluster */
 export function countsAsCopy({ outcome }: Message, storageStatus: StorageStatus): boolean {

@@ -2,8 +2,7 @@
  * Default replica placement (KRaft's StripedReplicaPlacer): round-robin over racks, then over the brokers of each rack,
  * with each partition starting one rack further. The brokers that have no rack form one rack together.
  */
-import { randomInt } from '../../kernel/random.ts'
-import type { Stream } from '../../kernel/random.ts'
+import { randomInt, type Stream } from '../../kernel/random.ts'
 
 interface Placeable {
   readonly index: number

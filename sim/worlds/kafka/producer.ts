@@ -9,13 +9,20 @@
  */
 import { NOBODY } from '../../kernel/queue.ts'
 import { record } from '../../kernel/trace.ts'
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, type Kernel } from '../../kernel/world.ts'
 import { connect, disconnect, isAnswering } from './connection.ts'
 import { LIMITS } from './description.ts'
 import { Code } from './events.ts'
-import { ACKS_ALL, ScheduledKind, ErrorCode, Outcome } from './state.ts'
-import type { Attempt, Client, KafkaState, Message } from './state.ts'
+import {
+  ACKS_ALL,
+  ScheduledKind,
+  ErrorCode,
+  Outcome,
+  type Attempt,
+  type Client,
+  type KafkaState,
+  type Message,
+} from './state.ts'
 import { send } from './transport.ts'
 
 /** From retry.backoff.ms to retry.backoff.max.ms, µs: each wait is twice the one before. */

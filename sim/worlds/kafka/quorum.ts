@@ -7,8 +7,7 @@
  */
 import { randomInt, streamOf } from '../../kernel/random.ts'
 import { record } from '../../kernel/trace.ts'
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, type Kernel } from '../../kernel/world.ts'
 import {
   advance,
   createNode,
@@ -22,15 +21,23 @@ import {
   step,
   takeNotes,
   tick,
+  type Entry,
+  type Message,
+  type RaftNode,
 } from '../../raft/index.ts'
-import type { Entry, Message, RaftNode } from '../../raft/index.ts'
 import { traceMetadataRecord } from './metadata-events.ts'
 import { Code } from './events.ts'
-import { applyRecord } from './image.ts'
-import type { Image, MetadataRecord } from './image.ts'
+import { applyRecord, type Image, type MetadataRecord } from './image.ts'
 import { handleMetadataRecord } from './broker.ts'
-import { brokerOf, ScheduledKind, isController } from './state.ts'
-import type { KafkaState, Machine, MetadataNode, Controller } from './state.ts'
+import {
+  brokerOf,
+  ScheduledKind,
+  isController,
+  type KafkaState,
+  type Machine,
+  type MetadataNode,
+  type Controller,
+} from './state.ts'
 import { send } from './transport.ts'
 import { nodeOf } from './metadata.ts'
 import { PERIODIC_ELECTIONS } from './election.ts'

@@ -1,10 +1,7 @@
 /** Helpers to start a simulated Kafka cluster in tests and to read its event log (trace). */
-import { mustApply } from '../../topology/test-support.ts'
-import type { LoggedEvent } from '../../topology/test-support.ts'
-import { rowAt } from '../../kernel/trace.ts'
-import type { Trace } from '../../kernel/trace.ts'
-import { createEngine } from '../../kernel/world.ts'
-import type { Engine } from '../../kernel/world.ts'
+import { mustApply, type LoggedEvent } from '../../topology/test-support.ts'
+import { rowAt, type Trace } from '../../kernel/trace.ts'
+import { createEngine, type Engine } from '../../kernel/world.ts'
 import type { KafkaAction } from './actions.ts'
 import type {
   BrokerDescription,

@@ -8,8 +8,7 @@ import { ANY_INCARNATION, enqueue, NOBODY } from '../../kernel/queue.ts'
 import { record } from '../../kernel/trace.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { Code } from './events.ts'
-import { ARRIVED, ScheduledKind, isClient, machineOf } from './state.ts'
-import type { Envelope, KafkaState, Rpc } from './state.ts'
+import { ARRIVED, ScheduledKind, isClient, machineOf, type Envelope, type KafkaState, type Rpc } from './state.ts'
 import { RPC_CODES, LossReason } from './enums.ts'
 
 /** Time to detect a lost fetch request or response, µs. */

@@ -1,16 +1,24 @@
 /** Builds what the UI draws of the simulated Kafka clusters at one instant, with names instead of numeric ids. */
-import { linkViews, statusOf } from '../../topology/view.ts'
-import type { LinkView as TopologyLink } from '../../topology/view.ts'
+import { linkViews, statusOf, type LinkView as TopologyLink } from '../../topology/view.ts'
 import { ProcessStatus } from '../../kernel/process.ts'
 import { pendingEntries } from '../../kernel/queue.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { majorityOf, Role } from '../../raft/index.ts'
-import { isUnfenced, minIsrOf } from './image.ts'
-import type { Image, Partition } from './image.ts'
-import { deliveryStatusOf, leaderOf } from './losses.ts'
-import type { DeliveryStatus } from './losses.ts'
-import { ACKS_ALL, ScheduledKind, ErrorCode, isClient } from './state.ts'
-import type { Broker, Client, Envelope, KafkaState, Machine, Message, Replica } from './state.ts'
+import { isUnfenced, minIsrOf, type Image, type Partition } from './image.ts'
+import { deliveryStatusOf, leaderOf, type DeliveryStatus } from './losses.ts'
+import {
+  ACKS_ALL,
+  ScheduledKind,
+  ErrorCode,
+  isClient,
+  type Broker,
+  type Client,
+  type Envelope,
+  type KafkaState,
+  type Machine,
+  type Message,
+  type Replica,
+} from './state.ts'
 import { isLostInTransfer, isInterrupted, isTraced, messageIdOf } from './transport.ts'
 import { ERROR_NAMES } from './enums.ts'
 import { activeControllerOf, newestImage } from './metadata.ts'

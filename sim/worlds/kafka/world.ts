@@ -2,15 +2,13 @@
 import type { Scheduled } from '../../kernel/queue.ts'
 import { ProcessStatus } from '../../kernel/process.ts'
 import type { Kernel, World } from '../../kernel/world.ts'
-import { act } from './actions.ts'
-import type { KafkaAction } from './actions.ts'
+import { act, type KafkaAction } from './actions.ts'
 import { handleHeartbeatDue } from './broker.ts'
 import { handleAlterPartitionTimeout, handleIsrCheck } from './alter-partition.ts'
 import { build } from './build.ts'
 import { handleConsumerConnectionError, handleConsumerRefetch, handleConsumerFetched } from './consumer.ts'
 import { checkSessions, handleAlterPartition, handleHeartbeat, runPeriodicElections } from './controller.ts'
-import { descriptionSchema, validateDescription } from './description.ts'
-import type { KafkaDescription } from './description.ts'
+import { descriptionSchema, validateDescription, type KafkaDescription } from './description.ts'
 import { GROUPS, eventMethods } from './events.ts'
 import { handleFetchConnectionError, handleFetched, handleRefetch } from './follower.ts'
 import { actionSchemas, validateAction } from './schema.ts'
@@ -27,22 +25,27 @@ import {
   handlePeriodicProduce,
 } from './producer.ts'
 import { handleRaft, handleTick } from './quorum.ts'
-import { brokerOf, clientOf, ErrorCode, ScheduledKind, isClient, isController, machineOf } from './state.ts'
-import { SHARED } from './shared-properties.ts'
-import type {
-  AlterPartitionTimeout,
-  Attempt,
-  Client,
-  Envelope,
-  KafkaState,
-  DelayedFetch,
-  ProduceTimeout,
-  Refetch,
-  Rpc,
+import {
+  brokerOf,
+  clientOf,
+  ErrorCode,
+  ScheduledKind,
+  isClient,
+  isController,
+  machineOf,
+  type AlterPartitionTimeout,
+  type Attempt,
+  type Client,
+  type Envelope,
+  type KafkaState,
+  type DelayedFetch,
+  type ProduceTimeout,
+  type Refetch,
+  type Rpc,
 } from './state.ts'
+import { SHARED } from './shared-properties.ts'
 import { receive } from './transport.ts'
-import { view } from './view.ts'
-import type { KafkaView } from './view.ts'
+import { view, type KafkaView } from './view.ts'
 import { ENUM_NAMES } from './enums.ts'
 
 export const kafka: World<KafkaDescription, KafkaState, KafkaAction, KafkaView> = {

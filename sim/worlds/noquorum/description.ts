@@ -1,8 +1,15 @@
 /** Types and validation of the initial layout (`Description`) and the actions of a simulated store without quorum. */
 import * as v from 'valibot'
-import { createActionSchemas, fields, firstIssue, list, createActionValidator, text } from '../../kernel/schema.ts'
+import {
+  createActionSchemas,
+  fields,
+  firstIssue,
+  list,
+  createActionValidator,
+  text,
+  type DataOf,
+} from '../../kernel/schema.ts'
 import { nameSchema, validateTopology } from '../../topology/description.ts'
-import type { DataOf } from '../../kernel/schema.ts'
 
 export type Description = DataOf<typeof descriptionSchema>
 

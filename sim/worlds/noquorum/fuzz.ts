@@ -2,10 +2,8 @@
  * Generates and runs fuzz cases with partitions, writes and reads. After all links are restored, the store must
  * converge on one primary and one value per key. Lost writes are expected, since this simulated store has no quorum.
  */
-import { playChecked } from '../../kernel/fuzz.ts'
-import type { CheckedRunner, FuzzFailure, FuzzCaseOf } from '../../kernel/fuzz.ts'
-import { createEngine } from '../../kernel/world.ts'
-import type { Engine } from '../../kernel/world.ts'
+import { playChecked, type CheckedRunner, type FuzzFailure, type FuzzCaseOf } from '../../kernel/fuzz.ts'
+import { createEngine, type Engine } from '../../kernel/world.ts'
 import { createRandomChoices } from '../../kernel/random-choices.ts'
 import type { Action, Description } from './description.ts'
 import type { State } from './state.ts'

@@ -7,11 +7,21 @@ import { isCut, transmit } from '../../kernel/network.ts'
 import { ANY_INCARNATION, enqueue, NOBODY } from '../../kernel/queue.ts'
 import { randomInt, mix } from '../../kernel/random.ts'
 import { record } from '../../kernel/trace.ts'
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, type Kernel } from '../../kernel/world.ts'
 import { Code, MESSAGE_KINDS } from './events.ts'
-import { HEARTBEAT_INTERVAL, ScheduledKind, MIN_FAILOVER_TIMEOUT, NO_MEMBER, networkAddressOf } from './state.ts'
-import type { ClientMessage, Envelope, Member, Message, State, LogEntry } from './state.ts'
+import {
+  HEARTBEAT_INTERVAL,
+  ScheduledKind,
+  MIN_FAILOVER_TIMEOUT,
+  NO_MEMBER,
+  networkAddressOf,
+  type ClientMessage,
+  type Envelope,
+  type Member,
+  type Message,
+  type State,
+  type LogEntry,
+} from './state.ts'
 
 export function tick(state: State, kernel: Kernel, member: Member): void {
   if (!member.isPrimary && kernel.now - member.primaryHeardAt > member.failoverTimeout)

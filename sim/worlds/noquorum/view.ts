@@ -8,8 +8,16 @@ import { pendingEntries } from '../../kernel/queue.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { requestLabel, SHORT_NOT_ETCD_WARNING } from './events.ts'
 import { isNewer } from './member.ts'
-import { ScheduledKind, memberById, networkAddressOf } from './state.ts'
-import type { ClientMessage, Envelope, Member, Request, State } from './state.ts'
+import {
+  ScheduledKind,
+  memberById,
+  networkAddressOf,
+  type ClientMessage,
+  type Envelope,
+  type Member,
+  type Request,
+  type State,
+} from './state.ts'
 
 /** Only the latest log entries of each member, and the latest requests of each client, are shown. */
 const MAX_LOG_ENTRIES = 8

@@ -4,22 +4,34 @@
  */
 import { cutSites } from '../../topology/actions.ts'
 import { createNetwork, isCut, isLostInTransit, transmit } from '../../kernel/network.ts'
-import { ANY_INCARNATION, enqueue, NOBODY } from '../../kernel/queue.ts'
-import type { Scheduled } from '../../kernel/queue.ts'
+import { ANY_INCARNATION, enqueue, NOBODY, type Scheduled } from '../../kernel/queue.ts'
 import { randomInt, streamOf } from '../../kernel/random.ts'
 import { refuse } from '../../kernel/refusals.ts'
 import { record } from '../../kernel/trace.ts'
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel, Refusal, World } from '../../kernel/world.ts'
+import { schedule, type Kernel, type Refusal, type World } from '../../kernel/world.ts'
 import { linkSettingsBetween } from '../../topology/description.ts'
-import { actionSchemas, descriptionSchema, validateAction, validateDescription } from './description.ts'
-import type { Action, Description } from './description.ts'
+import {
+  actionSchemas,
+  descriptionSchema,
+  validateAction,
+  validateDescription,
+  type Action,
+  type Description,
+} from './description.ts'
 import { Code, explainRefusal, modelLimits, GROUPS, MESSAGE_KINDS, eventMethods } from './events.ts'
 import { tick, randomizeTimeout, handleRequest, receive } from './member.ts'
-import { HEARTBEAT_INTERVAL, ScheduledKind, NO_MEMBER, memberById, networkAddressOf } from './state.ts'
-import type { ClientMessage, Envelope, Member, State } from './state.ts'
-import { view } from './view.ts'
-import type { View } from './view.ts'
+import {
+  HEARTBEAT_INTERVAL,
+  ScheduledKind,
+  NO_MEMBER,
+  memberById,
+  networkAddressOf,
+  type ClientMessage,
+  type Envelope,
+  type Member,
+  type State,
+} from './state.ts'
+import { view, type View } from './view.ts'
 
 const MAX_REQUESTS_PER_RUN = 10_000
 const INITIAL_PRIMARY_ID = 1

@@ -2,10 +2,8 @@
  * Runs a fuzz case against the invariants of Kubernetes and of etcd, then repairs everything. If a majority of etcd
  * members have kept their disks, the API must accept writes again.
  */
-import { playChecked } from '../../kernel/fuzz.ts'
-import type { CheckedRunner, FuzzFailure } from '../../kernel/fuzz.ts'
-import { createEngine } from '../../kernel/world.ts'
-import type { Engine } from '../../kernel/world.ts'
+import { playChecked, type CheckedRunner, type FuzzFailure } from '../../kernel/fuzz.ts'
+import { createEngine, type Engine } from '../../kernel/world.ts'
 import { majorityOf } from '../../raft/index.ts'
 import type { FuzzCase } from './fuzz-case.ts'
 import { platformEtcd } from './world.ts'

@@ -18,8 +18,7 @@ import type { PlatformState } from '../platform/state.ts'
 import type { PlatformView, StoreView } from '../platform/view.ts'
 import { platform } from '../platform/world.ts'
 import { buildStore, forceNewCluster, storeViewOf } from './store.ts'
-import { captureImage, refreshServing, syncStore } from './sync.ts'
-import type { PlatformEtcdState } from './sync.ts'
+import { captureImage, refreshServing, syncStore, type PlatformEtcdState } from './sync.ts'
 
 /** etcd recommends at most seven; two more are allowed for experiments. */
 const MAX_MEMBERS = 9

@@ -1,7 +1,13 @@
 /** Validates an action on the simulated VMs or Kubernetes cluster, read from a scenario file or a shared URL. */
 import * as v from 'valibot'
-import { createActionSchemas, fields, createActionValidator, text, integer } from '../../kernel/schema.ts'
-import type { ActionSchemas } from '../../kernel/schema.ts'
+import {
+  createActionSchemas,
+  fields,
+  createActionValidator,
+  text,
+  integer,
+  type ActionSchemas,
+} from '../../kernel/schema.ts'
 import { LIMITS } from './description.ts'
 import { RESOURCES } from './state.ts'
 

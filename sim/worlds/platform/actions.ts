@@ -22,8 +22,7 @@ import { crashContainer } from './kubernetes/kubelet.ts'
 import { forceDeletePod } from './kubernetes/pods.ts'
 import { enqueueAll } from './kubernetes/work-queue.ts'
 import { controlPlanes, isApiUp, isRunning, siteOf, isStretchedStorageAvailable } from './reachability.ts'
-import { VmPhase } from './state.ts'
-import type { PlatformState, Resource, Vm } from './state.ts'
+import { VmPhase, type PlatformState, type Resource, type Vm } from './state.ts'
 import { RemovalCause } from './enums.ts'
 
 export type PlatformAction =

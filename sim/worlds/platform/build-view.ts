@@ -2,8 +2,14 @@
 import type { Kernel } from '../../kernel/world.ts'
 import { DEFAULT_DNS_TTL } from './description.ts'
 import { findRestartHost } from './hypervisor.ts'
-import { ContainerStatus, isBound, isTerminating, PENDING_REASON_NAMES } from './kubernetes/api-objects.ts'
-import type { NodeObject, Pod } from './kubernetes/api-objects.ts'
+import {
+  ContainerStatus,
+  isBound,
+  isTerminating,
+  PENDING_REASON_NAMES,
+  type NodeObject,
+  type Pod,
+} from './kubernetes/api-objects.ts'
 import { diagnoseApi, ERROR_SUMMARIES } from './kubernetes/kubectl-errors.ts'
 import { REGION_LABEL, ZONE_LABEL } from './kubernetes/node-spec.ts'
 import { podTemplateOf } from './kubernetes/pod-template.ts'
@@ -20,8 +26,7 @@ import {
 } from './reachability.ts'
 import { majorityOf } from './rules.ts'
 import { findReadyContainer } from './services.ts'
-import { RequestOutcome, VmPhase } from './state.ts'
-import type { PlatformState, Vm } from './state.ts'
+import { RequestOutcome, VmPhase, type PlatformState, type Vm } from './state.ts'
 import type { EntryPointView, NodeView, PlatformView, PodView, ServiceView, VmView } from './view.ts'
 
 const READY_CONDITION = { status: 'True', reason: 'KubeletReady' } as const

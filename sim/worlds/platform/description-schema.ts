@@ -12,8 +12,7 @@ import {
   optionalBoolean,
 } from '../../kernel/schema.ts'
 import { nodeEntries, oneOf, persistentVolumeSchema, podEntries } from './kubernetes/api-schema.ts'
-import { LIMITS, settingsOf } from './description.ts'
-import type { PlatformDescription, WorkloadDescription } from './description.ts'
+import { LIMITS, settingsOf, type PlatformDescription, type WorkloadDescription } from './description.ts'
 
 /** vSphere Replication's shortest RPO without a further licence. */
 const MIN_RPO = 300_000_000

@@ -4,13 +4,11 @@
  */
 import { NOBODY } from '../../kernel/queue.ts'
 import { record } from '../../kernel/trace.ts'
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, type Kernel } from '../../kernel/world.ts'
 import { Code } from './events/index.ts'
 import type { ApiObjects } from './kubernetes/api-objects.ts'
 import { controlPlanes, dataSites, controlPlanesWithQuorum, areLinked, siteOf } from './reachability.ts'
-import { ScheduledKind, VmPhase } from './state.ts'
-import type { DiskCopy, PlatformState, Vm } from './state.ts'
+import { ScheduledKind, VmPhase, type DiskCopy, type PlatformState, type Vm } from './state.ts'
 import { BootSource } from './enums.ts'
 
 /** The copy of a sole control plane includes the API objects. With several, no single disk determines them. */

@@ -5,14 +5,11 @@
  */
 import { NOBODY } from '../../kernel/queue.ts'
 import type { Micros } from '../../kernel/time.ts'
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
-import { DEFAULT_DNS_TTL } from './description.ts'
-import type { PlatformDescription } from './description.ts'
+import { schedule, type Kernel } from '../../kernel/world.ts'
+import { DEFAULT_DNS_TTL, type PlatformDescription } from './description.ts'
 import { enqueueAll } from './kubernetes/work-queue.ts'
 import { areLinked } from './reachability.ts'
-import { ScheduledKind } from './state.ts'
-import type { EntryRoute, PlatformState } from './state.ts'
+import { ScheduledKind, type EntryRoute, type PlatformState } from './state.ts'
 
 /** Three missed advertisements of 1 s, plus the skew time of priority 100. */
 const VIP_TAKEOVER_DELAY: Micros = 3_600_000

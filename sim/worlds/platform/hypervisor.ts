@@ -6,8 +6,7 @@
 import { record } from '../../kernel/trace.ts'
 import { NOBODY } from '../../kernel/queue.ts'
 import { ProcessStatus } from '../../kernel/process.ts'
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, type Kernel } from '../../kernel/world.ts'
 import { restoreFromCopy, rpoOf } from './disk-copies.ts'
 import { Code } from './events/index.ts'
 import { enqueueAll } from './kubernetes/work-queue.ts'
@@ -20,8 +19,7 @@ import {
   PRIMARY_ISOLATION_DELAY,
   NETWORK_HEARTBEAT_TIMEOUT,
 } from './rules.ts'
-import { ScheduledKind, VmPhase } from './state.ts'
-import type { DiskCopy, PlatformState, Vm } from './state.ts'
+import { ScheduledKind, VmPhase, type DiskCopy, type PlatformState, type Vm } from './state.ts'
 import { BootSource, StuckReason } from './enums.ts'
 
 export function loseHost(state: PlatformState, kernel: Kernel, index: number): void {

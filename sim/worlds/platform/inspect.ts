@@ -3,8 +3,13 @@
  * disk and copies.
  */
 import { spanText } from '../../kernel/durations.ts'
-import type { Inspection, InspectionSection, Kernel, Subject } from '../../kernel/world.ts'
-import { keyValueSection } from '../../kernel/world.ts'
+import {
+  keyValueSection,
+  type Inspection,
+  type InspectionSection,
+  type Kernel,
+  type Subject,
+} from '../../kernel/world.ts'
 import { PENDING_REASON_TEXTS } from './french.ts'
 import type { Pod } from './kubernetes/api-objects.ts'
 import { ElectedComponent } from './kubernetes/controller-state.ts'

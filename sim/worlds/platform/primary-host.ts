@@ -6,8 +6,7 @@
  */
 import { NOBODY } from '../../kernel/queue.ts'
 import { record } from '../../kernel/trace.ts'
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, type Kernel } from '../../kernel/world.ts'
 import { Code } from './events/index.ts'
 import {
   DATASTORE_HEARTBEAT_TIMEOUT,
@@ -15,8 +14,7 @@ import {
   NETWORK_HEARTBEAT_TIMEOUT,
   HOST_REPORT_DELAY,
 } from './rules.ts'
-import { ScheduledKind } from './state.ts'
-import type { Host, PlatformState } from './state.ts'
+import { ScheduledKind, type Host, type PlatformState } from './state.ts'
 
 const canBePrimary = ({ up, isolated }: Host) => up && !isolated
 

@@ -1,8 +1,7 @@
 /** Pure queries on connectivity: links between sites, control-plane quorum, and access to the API and to storage. */
 import { ElectedComponent } from './kubernetes/controller-state.ts'
 import { majorityOf } from './rules.ts'
-import { VmPhase } from './state.ts'
-import type { PlatformState, Vm } from './state.ts'
+import { VmPhase, type PlatformState, type Vm } from './state.ts'
 
 export function areLinked({ sites, isSiteLost, linkCuts }: PlatformState, from: number, to: number): boolean {
   return !isSiteLost[from] && !isSiteLost[to] && (from === to || linkCuts[from * sites.length + to] === 0)

@@ -1,6 +1,5 @@
 /** Thresholds and delays of quorum, vSphere HA and the node lifecycle controller. Durations are in µs. */
-import { SECOND } from '../../kernel/time.ts'
-import type { Micros } from '../../kernel/time.ts'
+import { SECOND, type Micros } from '../../kernel/time.ts'
 import type { PlatformState } from './state.ts'
 
 export const majorityOf = (memberCount: number) => Math.floor(memberCount / 2) + 1

@@ -4,14 +4,12 @@
  */
 import { NOBODY } from '../../kernel/queue.ts'
 import { record } from '../../kernel/trace.ts'
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, type Kernel } from '../../kernel/world.ts'
 import { Code } from './events/index.ts'
 import { isTerminating } from './kubernetes/api-objects.ts'
 import { enqueueAll } from './kubernetes/work-queue.ts'
 import { canReachApi, canReachApiEndpoint, isRunning, areLinked, siteOf } from './reachability.ts'
-import { ScheduledKind } from './state.ts'
-import type { Container, PlatformState, Vm } from './state.ts'
+import { ScheduledKind, type Container, type PlatformState, type Vm } from './state.ts'
 
 /** Failed health checks before the operator promotes another pod. */
 const FAILURE_THRESHOLD = 3

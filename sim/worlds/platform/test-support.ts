@@ -1,7 +1,6 @@
 /** Test helpers that describe a small Kubernetes cluster, simulate it, and read its events with names for ids. */
 import { firstRetainedRow, rowAt } from '../../kernel/trace.ts'
-import { createEngine, runUntil } from '../../kernel/world.ts'
-import type { Engine, World } from '../../kernel/world.ts'
+import { createEngine, runUntil, type Engine, type World } from '../../kernel/world.ts'
 import type { PlatformAction } from './actions.ts'
 import type { PlatformDescription } from './description.ts'
 import type { PlatformView } from './view.ts'

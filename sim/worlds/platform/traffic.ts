@@ -6,14 +6,12 @@
  */
 import { NOBODY } from '../../kernel/queue.ts'
 import { record } from '../../kernel/trace.ts'
-import { schedule } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, type Kernel } from '../../kernel/world.ts'
 import { DEFAULT_REQUEST_TIMEOUT } from './description.ts'
 import { Code } from './events/index.ts'
 import { isRunning, areLinked, siteOf } from './reachability.ts'
 import { findReadyContainer } from './services.ts'
-import { ScheduledKind } from './state.ts'
-import type { RequestCounts, PlatformState, Server, Traffic } from './state.ts'
+import { ScheduledKind, type RequestCounts, type PlatformState, type Server, type Traffic } from './state.ts'
 
 const MILLI = 1_000
 /** A queue holds at most 1.5 times the users' timeout of work; the excess is dropped. */

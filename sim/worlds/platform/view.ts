@@ -1,7 +1,6 @@
 /** What the UI shows of the simulated VMs and cluster at one time: plain data, with names instead of indexes. */
 import type { AddressKind, Disk, WorkloadDescription } from './description.ts'
-import type { PENDING_REASON_NAMES } from './kubernetes/api-objects.ts'
-import type { KubeEvent } from './kubernetes/api-objects.ts'
+import type { PENDING_REASON_NAMES, KubeEvent } from './kubernetes/api-objects.ts'
 import type { TopologySpreadConstraint } from './kubernetes/api-types.ts'
 import type { KubectlCommand, DiskCopy } from './state.ts'
 

@@ -7,8 +7,7 @@ import { renameSync, writeFileSync } from 'node:fs'
 import { cp } from 'node:fs/promises'
 import { waitFor } from '../../wait.ts'
 import { Api } from './api.ts'
-import { LOOPBACK } from './sandbox.ts'
-import type { Sandbox } from './sandbox.ts'
+import { LOOPBACK, type Sandbox } from './sandbox.ts'
 
 const ELECTED_PROGRAMS = ['kube-controller-manager', 'kube-scheduler'] as const
 type ElectedProgram = (typeof ELECTED_PROGRAMS)[number]

@@ -1,6 +1,5 @@
 /** A scripted kubelet. It runs no container: it renews its Lease and reports the status of its Node and pods. */
-import { isReady, PATHS } from './api.ts'
-import type { Api, ApiNode, ApiPod } from './api.ts'
+import { isReady, PATHS, type Api, type ApiNode, type ApiPod } from './api.ts'
 import type { Observer } from './observer.ts'
 import { attachedVolumeName } from './storage.ts'
 

@@ -1,8 +1,6 @@
 /** Watches a real Kubernetes API server and logs the cluster's changes, for comparison with the simulator. */
-import { EMPTY_CLUSTER, firstSentence, listChanges } from '../observation.ts'
-import type { Change, ClusterState } from '../observation.ts'
-import { findCondition, isReady, PATHS } from './api.ts'
-import type { Api, ApiNode, ApiObject, ApiPod } from './api.ts'
+import { EMPTY_CLUSTER, firstSentence, listChanges, type Change, type ClusterState } from '../observation.ts'
+import { findCondition, isReady, PATHS, type Api, type ApiNode, type ApiObject, type ApiPod } from './api.ts'
 
 type EndpointSlice = ApiObject & { endpoints: { conditions: { ready: boolean } }[] | null }
 

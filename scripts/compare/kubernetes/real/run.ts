@@ -1,10 +1,8 @@
 /** Plays a test case on a real Kubernetes control plane and records its changes. */
 import type { PlatformAction } from '../../../../sim/worlds/platform/actions.ts'
 import { DEFAULT_STARTUP_DURATION, settingsOf } from '../../../../sim/worlds/platform/description.ts'
-import { summarizePods } from '../observation.ts'
-import type { Outcome } from '../observation.ts'
-import { MACHINE_ACTIONS, MICROS_PER_SECOND } from '../plan.ts'
-import type { MachinePlan, MachineStep, Plan } from '../plan.ts'
+import { summarizePods, type Outcome } from '../observation.ts'
+import { MACHINE_ACTIONS, MICROS_PER_SECOND, type MachinePlan, type MachineStep, type Plan } from '../plan.ts'
 import { waitFor } from '../../wait.ts'
 import { PATHS } from './api.ts'
 import { Clock } from './clock.ts'

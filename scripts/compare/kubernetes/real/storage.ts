@@ -1,6 +1,5 @@
 /** A scripted CSI driver: it provisions and attaches at once whatever the real controllers ask for. */
-import { PATHS } from './api.ts'
-import type { Api, ApiNode, ApiObject } from './api.ts'
+import { PATHS, type Api, type ApiNode, type ApiObject } from './api.ts'
 
 export const ZONE_LABEL = 'topology.kubernetes.io/zone'
 const DRIVER = 'scripted.example'

@@ -2,8 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { PlatformDescription, WorkloadDescription } from '../../../../sim/worlds/platform/description.ts'
 import { waitFor } from '../../wait.ts'
-import { PATHS } from './api.ts'
-import type { Api, ApiObject } from './api.ts'
+import { PATHS, type Api, type ApiObject } from './api.ts'
 import { workloadManifests } from './manifests.ts'
 import type { Observer } from './observer.ts'
 

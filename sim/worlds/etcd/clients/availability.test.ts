@@ -2,8 +2,16 @@
 import { describe, expect, it } from 'vitest'
 import { createEngine, restoreKeyframe, runUntil, saveKeyframe, stepEngine } from '../../../kernel/world.ts'
 import { canAcknowledgeWritesVia, canAcknowledgeWrites, availableTime } from './availability.ts'
-import { act, followersOf, leaderOf, advanceBy, advanceUntil, stableCluster, randomFaults } from '../test-support.ts'
-import type { EtcdEngine } from '../test-support.ts'
+import {
+  act,
+  followersOf,
+  leaderOf,
+  advanceBy,
+  advanceUntil,
+  stableCluster,
+  randomFaults,
+  type EtcdEngine,
+} from '../test-support.ts'
 import { etcd } from '../world.ts'
 
 const measureAvailability = ({ state, kernel }: EtcdEngine) => availableTime(state, kernel.now)

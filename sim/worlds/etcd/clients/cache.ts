@@ -1,12 +1,10 @@
 /** Fills a client's cache with a list, then keeps it current with a watch, as an API server does. */
 import { NOBODY } from '../../../kernel/queue.ts'
-import { schedule } from '../../../kernel/world.ts'
-import type { Kernel } from '../../../kernel/world.ts'
+import { schedule, type Kernel } from '../../../kernel/world.ts'
 import type { Call, WatchCall } from './calls.ts'
 import { sendRequest } from './client.ts'
 import { EndReason } from '../end-reasons.ts'
-import { ScheduledKind, Outcome } from '../state.ts'
-import type { Client, EtcdState, Request } from '../state.ts'
+import { ScheduledKind, Outcome, type Client, type EtcdState, type Request } from '../state.ts'
 import type { CachedRange } from './types.ts'
 
 /** Delay before a failed list is retried (reflector.go, first backoff), µs. */

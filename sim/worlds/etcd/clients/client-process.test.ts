@@ -3,8 +3,16 @@ import { describe, expect, it } from 'vitest'
 import { view } from '../view/view.ts'
 import { EndReason } from '../end-reasons.ts'
 import { Outcome } from '../state.ts'
-import { act, cluster, leaderOf, advanceBy, stableCluster, decodeEvents, write } from '../test-support.ts'
-import type { EtcdEngine } from '../test-support.ts'
+import {
+  act,
+  cluster,
+  leaderOf,
+  advanceBy,
+  stableCluster,
+  decodeEvents,
+  write,
+  type EtcdEngine,
+} from '../test-support.ts'
 import { etcd } from '../world.ts'
 
 const STOP_CLIENT = { type: 'stop-client', client: 'c1' } as const

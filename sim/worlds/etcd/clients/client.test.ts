@@ -5,8 +5,7 @@
 import { describe, expect, it } from 'vitest'
 import { Role } from '../../../raft/index.ts'
 import { EndReason } from '../end-reasons.ts'
-import { Outcome } from '../state.ts'
-import type { Member, Request } from '../state.ts'
+import { Outcome, type Member, type Request } from '../state.ts'
 import {
   act,
   cluster,
@@ -18,8 +17,8 @@ import {
   decodeEvents,
   twoSites,
   write,
+  type EtcdEngine,
 } from '../test-support.ts'
-import type { EtcdEngine } from '../test-support.ts'
 
 const outcomeAndReason = ({ outcome, endReason }: Request) => [outcome, endReason]
 const durationOf = (request: Request) => request.answeredAt - request.sentAt

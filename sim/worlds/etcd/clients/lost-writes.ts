@@ -4,11 +4,9 @@
  */
 import { pendingEntries } from '../../../kernel/queue.ts'
 import type { Kernel } from '../../../kernel/world.ts'
-import { EntryType } from '../../../raft/index.ts'
-import type { Entry, Message } from '../../../raft/index.ts'
+import { EntryType, type Entry, type Message } from '../../../raft/index.ts'
 import { recover } from '../member/lifecycle.ts'
-import { ScheduledKind, Outcome } from '../state.ts'
-import type { Command, EtcdState, Member, Request } from '../state.ts'
+import { ScheduledKind, Outcome, type Command, type EtcdState, type Member, type Request } from '../state.ts'
 
 /** Number of entries searched from the end of each log. Older writes are assumed present. */
 const SEARCH_DEPTH = 64

@@ -3,8 +3,7 @@
  * command return its final output, or null while it still runs.
  */
 import { NOBODY } from '../../../kernel/queue.ts'
-import { schedule } from '../../../kernel/world.ts'
-import type { Kernel } from '../../../kernel/world.ts'
+import { schedule, type Kernel } from '../../../kernel/world.ts'
 import { sendRequest, machineIdsOf } from '../clients/client.ts'
 import { DEFAULT_QUOTA } from '../description.ts'
 import { EndReason } from '../end-reasons.ts'
@@ -14,11 +13,16 @@ import { sortResult } from '../operator/order.ts'
 import { renderWatch } from '../operator/render-watch.ts'
 import { renderResults } from '../operator/render.ts'
 import type { Result, CommandOutput } from '../operator/result.ts'
-import { planNextRequests, resultsToRender } from '../operator/steps.ts'
-import type { PlannedRequest } from '../operator/steps.ts'
+import { planNextRequests, resultsToRender, type PlannedRequest } from '../operator/steps.ts'
 import type { WatchEvent } from '../clients/request.ts'
-import { ScheduledKind } from '../state.ts'
-import type { CommandRequest, Client, EtcdState, OperatorCommand, Request } from '../state.ts'
+import {
+  ScheduledKind,
+  type CommandRequest,
+  type Client,
+  type EtcdState,
+  type OperatorCommand,
+  type Request,
+} from '../state.ts'
 import { memberListOf } from '../member/membership.ts'
 import { MAX_OUTPUT_LINES } from './running-commands.ts'
 import { clusterKeyOf } from '../member/answer.ts'

@@ -3,8 +3,7 @@
  * etcdctl's and etcd's flags (pkg/flags SetPflagsFromEnv).
  */
 import { linesOf, unsupportedShellMessage, normalizeLine } from './console-line.ts'
-import { ExitCode } from '../operator/operation.ts'
-import type { UsageMessage } from '../operator/operation.ts'
+import { ExitCode, type UsageMessage } from '../operator/operation.ts'
 import { commandSpecsOf, globalFlags, minorVersionOf } from '../operator/grammar.ts'
 import { splitWords } from '../operator/words.ts'
 

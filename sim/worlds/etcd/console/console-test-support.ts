@@ -1,7 +1,6 @@
 /** Helpers for tests that run console commands. */
 import type { OperatorCommand } from '../state.ts'
-import { act, cluster, advanceBy, stableCluster } from '../test-support.ts'
-import type { EtcdEngine } from '../test-support.ts'
+import { act, cluster, advanceBy, stableCluster, type EtcdEngine } from '../test-support.ts'
 import { etcd } from '../world.ts'
 
 export const lastCommandOf = ({ state }: EtcdEngine) => state.commands.at(-1) as OperatorCommand

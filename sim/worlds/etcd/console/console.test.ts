@@ -5,8 +5,17 @@
 import { describe, expect, it } from 'vitest'
 import { LINE_LIMIT, MAX_INPUT_LINES } from './console.ts'
 import { Outcome } from '../state.ts'
-import { act, cluster, followersOf, leaderOf, memberOf, open, advanceBy, stableCluster } from '../test-support.ts'
-import type { EtcdEngine } from '../test-support.ts'
+import {
+  act,
+  cluster,
+  followersOf,
+  leaderOf,
+  memberOf,
+  open,
+  advanceBy,
+  stableCluster,
+  type EtcdEngine,
+} from '../test-support.ts'
 import {
   lastCommandOf,
   durationUsOf,

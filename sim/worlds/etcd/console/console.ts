@@ -6,31 +6,36 @@
 import { ProcessStatus } from '../../../kernel/process.ts'
 import { NOBODY } from '../../../kernel/queue.ts'
 import { record } from '../../../kernel/trace.ts'
-import { schedule } from '../../../kernel/world.ts'
-import type { Kernel, Refusal } from '../../../kernel/world.ts'
-import { linesOf } from './console-line.ts'
-import type { InputLine } from './console-line.ts'
-import { parseShellLine, withEnvironmentFlags } from './console-shell.ts'
-import type { Environment } from './console-shell.ts'
+import { schedule, type Kernel, type Refusal } from '../../../kernel/world.ts'
+import { linesOf, type InputLine } from './console-line.ts'
+import { parseShellLine, withEnvironmentFlags, type Environment } from './console-shell.ts'
 import { restore, startProcess, withDefaultFlags } from '../member/datadir.ts'
 import { Code } from '../events/index.ts'
 import { ENUM_NAMES } from '../events/enums.ts'
 import { explainRefusal } from '../french.ts'
-import { ExitCode, hostOf } from '../operator/operation.ts'
-import type {
-  ToolOperation,
-  ClusterOperation,
-  RestoreOperation,
-  StartOperation,
-  Tool,
-  UsageMessage,
+import {
+  ExitCode,
+  hostOf,
+  type ToolOperation,
+  type ClusterOperation,
+  type RestoreOperation,
+  type StartOperation,
+  type Tool,
+  type UsageMessage,
 } from '../operator/operation.ts'
 import { hexId } from '../operator/ids.ts'
 import { parseCommand } from '../operator/parse.ts'
 import { renderBackupStatus, renderRestore, renderStart } from '../operator/render-machine.ts'
 import type { CommandOutput } from '../operator/result.ts'
-import { ScheduledKind } from '../state.ts'
-import type { Client, EtcdState, Member, OperatorCommand, Request, Watcher } from '../state.ts'
+import {
+  ScheduledKind,
+  type Client,
+  type EtcdState,
+  type Member,
+  type OperatorCommand,
+  type Request,
+  type Watcher,
+} from '../state.ts'
 import { resolveTarget, advanceCommand, recordResult, printWatch, renewLease } from './command-requests.ts'
 import { MAX_OUTPUT_LINES, NO_OUTPUT, beginCommand, runningCommandOf, commandOfRequest } from './running-commands.ts'
 import type { Responder } from '../clients/messages.ts'

@@ -3,16 +3,14 @@
  *
  * No-break spaces: U+00A0 before a colon and inside guillemets, U+202F before ; ! ?
  */
-import { linkEvents, fault, repair, defineEvents } from '../../../kernel/event-table.ts'
-import type { EventFields } from '../../../kernel/event-table.ts'
+import { linkEvents, fault, repair, defineEvents, type EventFields } from '../../../kernel/event-table.ts'
 import { plural } from '../../../kernel/plural.ts'
 import type { Landmark, SlowMotion } from '../../../kernel/world.ts'
 import { MsgType } from '../../../raft/index.ts'
 import { END_REASONS } from '../end-reasons.ts'
 import { FATAL_MESSAGES } from '../errors.ts'
 import { Outcome } from '../state.ts'
-import { clientField, formatMillis, memberField, fromToFields } from './phrases.ts'
-import type { Names } from './phrases.ts'
+import { clientField, formatMillis, memberField, fromToFields, type Names } from './phrases.ts'
 import { Loss } from './enums.ts'
 import {
   isHeartbeat,

@@ -1,7 +1,6 @@
 /** Events of a single etcd message that the user duplicates or delays. */
 import { defineEvents, fault } from '../../../kernel/event-table.ts'
-import { clientField, formatDelay, fromToFields } from './phrases.ts'
-import type { Names } from './phrases.ts'
+import { clientField, formatDelay, fromToFields, type Names } from './phrases.ts'
 
 /** Events numbered after Raft's. Add new events at the end, so that existing codes do not change. */
 export const messageFaultEvents = defineEvents<Names>()({

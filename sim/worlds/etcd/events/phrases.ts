@@ -1,7 +1,6 @@
 /** Shared by the event tables: common fields, name lookups and French formatting. */
 import type { EventFields } from '../../../kernel/event-table.ts'
-import { labelOf } from '../clients/calls.ts'
-import type { Call } from '../clients/calls.ts'
+import { labelOf, type Call } from '../clients/calls.ts'
 import type { EtcdState, OperatorCommand } from '../state.ts'
 
 export type Narrator<Field extends string> = (event: EventFields<Field>, names: Names) => string | null

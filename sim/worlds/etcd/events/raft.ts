@@ -4,13 +4,11 @@
  *
  * No-break spaces: U+00A0 before a colon and inside guillemets, U+202F before ; ! ?
  */
-import { defineEvents } from '../../../kernel/event-table.ts'
-import type { EventFields } from '../../../kernel/event-table.ts'
+import { defineEvents, type EventFields } from '../../../kernel/event-table.ts'
 import { plural } from '../../../kernel/plural.ts'
 import type { Landmark } from '../../../kernel/world.ts'
 import { Role, Reason } from '../../../raft/index.ts'
-import { memberField } from './phrases.ts'
-import type { Names, Narrator } from './phrases.ts'
+import { memberField, type Names, type Narrator } from './phrases.ts'
 
 const roleChangeNarrators: Record<number, Narrator<'member' | 'from' | 'term' | 'why'>> = {
   [Role.Follower]: (event, names) => {

@@ -1,8 +1,7 @@
 /** Copies the events that a Raft node has buffered into the simulation's event log. */
 import { record } from '../../../kernel/trace.ts'
 import type { Kernel } from '../../../kernel/world.ts'
-import { Note, NOTE_WORDS, Reason } from '../../../raft/index.ts'
-import type { RaftNode } from '../../../raft/index.ts'
+import { Note, NOTE_WORDS, Reason, type RaftNode } from '../../../raft/index.ts'
 import type { EtcdState, Member } from '../state.ts'
 import { Code } from './index.ts'
 import { raftEvents } from './raft.ts'

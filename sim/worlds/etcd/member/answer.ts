@@ -1,6 +1,5 @@
 /** Sends a member's answer to a client. */
-import { ScheduledKind } from '../state.ts'
-import type { EtcdState, Member, Outcome } from '../state.ts'
+import { ScheduledKind, type EtcdState, type Member, type Outcome } from '../state.ts'
 import { memberListOf } from './membership.ts'
 import { commandRequestOf } from '../console/running-commands.ts'
 import { CUT, transmit } from '../../../kernel/network.ts'

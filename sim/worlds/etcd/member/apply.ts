@@ -3,10 +3,18 @@
  * applyEntryNormal, applyConfChange, applySnapshot).
  */
 import { record } from '../../../kernel/trace.ts'
-import type { Kernel } from '../../../kernel/world.ts'
-import { applyConfChange, ConfChangeType, EntryType, NONE, Role } from '../../../raft/index.ts'
-import type { ConfChange, Entry, RaftNode, Snapshot } from '../../../raft/index.ts'
-import { schedule } from '../../../kernel/world.ts'
+import {
+  applyConfChange,
+  ConfChangeType,
+  EntryType,
+  NONE,
+  Role,
+  type ConfChange,
+  type Entry,
+  type RaftNode,
+  type Snapshot,
+} from '../../../raft/index.ts'
+import { schedule, type Kernel } from '../../../kernel/world.ts'
 import { commitBatches, fileSizeOf, retainFileSize } from './backend.ts'
 import type { Reply } from '../clients/calls.ts'
 import { EndReason } from '../end-reasons.ts'
@@ -20,8 +28,16 @@ import { minimumTtlOf } from '../store/lessor.ts'
 import { quotaCostOf, isOverQuota } from '../store/size.ts'
 import { storeFrom } from '../store/snapshot.ts'
 import { removePending } from './pending-requests.ts'
-import { ScheduledKind, Outcome } from '../state.ts'
-import type { Alarm, ChangeContext, Command, EtcdState, Member, SnapshotData } from '../state.ts'
+import {
+  ScheduledKind,
+  Outcome,
+  type Alarm,
+  type ChangeContext,
+  type Command,
+  type EtcdState,
+  type Member,
+  type SnapshotData,
+} from '../state.ts'
 import { notifyWatches } from './watches.ts'
 import { raiseAlarm } from './raft-node.ts'
 import { sendAnswer } from './answer.ts'

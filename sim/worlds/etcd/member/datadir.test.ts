@@ -10,8 +10,17 @@ import { StartFailure } from '../events/enums.ts'
 import { rowAt } from '../../../kernel/trace.ts'
 import type { EtcdDescription } from '../description.ts'
 import type { Member, SnapshotData } from '../state.ts'
-import { act, ask, cluster, leaderOf, memberOf, advanceBy, advanceUntil, stableCluster } from '../test-support.ts'
-import type { EtcdEngine } from '../test-support.ts'
+import {
+  act,
+  ask,
+  cluster,
+  leaderOf,
+  memberOf,
+  advanceBy,
+  advanceUntil,
+  stableCluster,
+  type EtcdEngine,
+} from '../test-support.ts'
 
 /** Three members and a spare machine, m4. */
 const descriptionWithSpare = (): EtcdDescription => {

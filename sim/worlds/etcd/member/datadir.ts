@@ -6,32 +6,35 @@
 import { ProcessStatus } from '../../../kernel/process.ts'
 import { happens, randomInt, streamOf } from '../../../kernel/random.ts'
 import { record } from '../../../kernel/trace.ts'
-import { schedule } from '../../../kernel/world.ts'
-import type { Kernel, Refusal } from '../../../kernel/world.ts'
-import { ConfChangeType, EntryType, NONE } from '../../../raft/index.ts'
-import type { ConfChange, Entry } from '../../../raft/index.ts'
+import { schedule, type Kernel, type Refusal } from '../../../kernel/world.ts'
+import { ConfChangeType, EntryType, NONE, type ConfChange, type Entry } from '../../../raft/index.ts'
 import {
   findOrCreateCluster,
   defaultClusterOf,
   initialDataDir,
   emptySnapshotData,
   isSameCluster,
+  type InitialMember,
 } from './cluster-identity.ts'
-import type { InitialMember } from './cluster-identity.ts'
 import { Code } from '../events/index.ts'
 import { DataDirChange, StartFailure } from '../events/enums.ts'
 import { beginJoin, peerStatus } from './join.ts'
 import { recover, recordStartFailure, startFromDisk } from './lifecycle.ts'
-import { hostOf } from '../operator/operation.ts'
-import type { RestoreFlags, StartFlags } from '../operator/operation.ts'
+import { hostOf, type RestoreFlags, type StartFlags } from '../operator/operation.ts'
 import { updateMembership, validateChange } from './membership.ts'
 import { applyRestoreOptions } from '../store/snapshot.ts'
 import { createStore } from '../store/store.ts'
-import { ScheduledKind, Outcome } from '../state.ts'
-import type { ChangeContext, EtcdState, Member, Membership, SnapshotData } from '../state.ts'
+import {
+  ScheduledKind,
+  Outcome,
+  type ChangeContext,
+  type EtcdState,
+  type Member,
+  type Membership,
+  type SnapshotData,
+} from '../state.ts'
 import { delayBetween } from './transport.ts'
-import { emptyWal } from './wal.ts'
-import type { Wal } from './wal.ts'
+import { emptyWal, type Wal } from './wal.ts'
 import { EndReason } from '../end-reasons.ts'
 import type { DataDir } from './types.ts'
 

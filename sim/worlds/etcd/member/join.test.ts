@@ -1,7 +1,6 @@
 /** Joining while a member is paused. The real sessions are `join-paused-*` in scripts/compare/etcd/recorded. */
 import { expect, it } from 'vitest'
-import { act, advanceBy, ask, cluster, memberOf, stableCluster } from '../test-support.ts'
-import type { EtcdEngine } from '../test-support.ts'
+import { act, advanceBy, ask, cluster, memberOf, stableCluster, type EtcdEngine } from '../test-support.ts'
 
 const SECOND = 1_000_000
 

@@ -4,8 +4,7 @@
  */
 import { describe, expect, it } from 'vitest'
 import { runCommand } from '../console/console-test-support.ts'
-import { act, advanceBy, cluster, memberOf, stableCluster } from '../test-support.ts'
-import type { EtcdEngine } from '../test-support.ts'
+import { act, advanceBy, cluster, memberOf, stableCluster, type EtcdEngine } from '../test-support.ts'
 
 /** Three voters and the running learner m4, with the key `stock`. */
 function clusterWithLearner(version: string): EtcdEngine {

@@ -18,8 +18,7 @@ import {
   takeExpiredLeases,
 } from '../store/lessor.ts'
 import { attachedKeys } from '../store/store.ts'
-import { Outcome } from '../state.ts'
-import type { EtcdState, Member } from '../state.ts'
+import { Outcome, type EtcdState, type Member } from '../state.ts'
 import { nodeOf, proposeCommand } from './raft-node.ts'
 
 /** Call once a new leader has applied all entries of earlier terms. */

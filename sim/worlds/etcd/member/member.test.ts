@@ -7,10 +7,8 @@
 import { describe, expect, it } from 'vitest'
 import { pendingEntries } from '../../../kernel/queue.ts'
 import { stepEngine } from '../../../kernel/world.ts'
-import { EMPTY_CONF, MsgType, Role } from '../../../raft/index.ts'
-import type { Message, Snapshot } from '../../../raft/index.ts'
-import { ScheduledKind, Outcome } from '../state.ts'
-import type { Member } from '../state.ts'
+import { EMPTY_CONF, MsgType, Role, type Message, type Snapshot } from '../../../raft/index.ts'
+import { ScheduledKind, Outcome, type Member } from '../state.ts'
 import {
   act,
   cluster,
@@ -24,8 +22,8 @@ import {
   randomFaults,
   decodeEvents,
   write,
+  type EtcdEngine,
 } from '../test-support.ts'
-import type { EtcdEngine } from '../test-support.ts'
 import { replay } from './wal.ts'
 
 /** What a member's disk would give back after a crash at this instant. */

@@ -11,8 +11,7 @@ import { ProcessStatus } from '../../../kernel/process.ts'
 import type { Scheduled } from '../../../kernel/queue.ts'
 import { randomInt } from '../../../kernel/random.ts'
 import { record } from '../../../kernel/trace.ts'
-import { schedule } from '../../../kernel/world.ts'
-import type { Kernel } from '../../../kernel/world.ts'
+import { schedule, type Kernel } from '../../../kernel/world.ts'
 import {
   advance,
   DRAWS_AHEAD,
@@ -27,8 +26,10 @@ import {
   termAt,
   tick,
   readIndex,
+  type Message,
+  type RaftNode,
+  type Ready,
 } from '../../../raft/index.ts'
-import type { Message, RaftNode, Ready } from '../../../raft/index.ts'
 import { applyEntries, installSnapshot } from './apply.ts'
 import { Code } from '../events/index.ts'
 import { recordRaftEvents } from '../events/record.ts'
@@ -36,8 +37,7 @@ import { checkLeases } from './leases.ts'
 import { confirmRead, READ_INDEX_RETRY_DELAY, failBatch } from './reads.ts'
 import { handleLeaderChange, proposeBlocked, becomeReady, serve } from './serve.ts'
 import { compactLog } from './snapshots.ts'
-import { ScheduledKind } from '../state.ts'
-import type { SnapshotDelivery, EtcdState, Member } from '../state.ts'
+import { ScheduledKind, type SnapshotDelivery, type EtcdState, type Member } from '../state.ts'
 import { connectedSince, acceptMessage, sendRaftMessages } from './transport.ts'
 import { mergeSynced, writeRecord } from './wal.ts'
 import { monitorLeader } from './watches.ts'

@@ -7,8 +7,16 @@
  * `state.members` plus 1, or 0 for an unknown host; `context.member` is one. `state.machineIds` maps raft ids to them.
  */
 import type { Kernel } from '../../../kernel/world.ts'
-import { ConfChangeType, majorityOf, NONE, proposeConfChange, Role, status } from '../../../raft/index.ts'
-import type { ConfChange, RaftNode } from '../../../raft/index.ts'
+import {
+  ConfChangeType,
+  majorityOf,
+  NONE,
+  proposeConfChange,
+  Role,
+  status,
+  type ConfChange,
+  type RaftNode,
+} from '../../../raft/index.ts'
 import type { OperatorCall, ListedMember, Reply } from '../clients/calls.ts'
 import { isSameCluster } from './cluster-identity.ts'
 import { EndReason } from '../end-reasons.ts'

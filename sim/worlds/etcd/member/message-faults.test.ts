@@ -1,7 +1,6 @@
 /** Tests the actions that drop, duplicate or delay one message in a simulated etcd cluster. Times are in µs. */
 import { describe, expect, it } from 'vitest'
-import { rowAt } from '../../../kernel/trace.ts'
-import type { Trace } from '../../../kernel/trace.ts'
+import { rowAt, type Trace } from '../../../kernel/trace.ts'
 import type { EtcdAction } from '../actions.ts'
 import { Outcome } from '../state.ts'
 import {
@@ -16,8 +15,8 @@ import {
   stableCluster,
   decodeEvents,
   write,
+  type EtcdEngine,
 } from '../test-support.ts'
-import type { EtcdEngine } from '../test-support.ts'
 import { etcd } from '../world.ts'
 import { view } from '../view/view.ts'
 

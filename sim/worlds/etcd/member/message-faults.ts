@@ -2,17 +2,21 @@
  * Actions that drop, duplicate or delay a single message, either in flight or the next one sent. TCP prevents these
  * faults, but Raft tolerates all three (Raft paper §2 and §5.1).
  */
-import { ANY_INCARNATION, enqueue, pendingSince, pendingEntries, cancelEntry } from '../../../kernel/queue.ts'
-import type { Scheduled } from '../../../kernel/queue.ts'
+import {
+  ANY_INCARNATION,
+  enqueue,
+  pendingSince,
+  pendingEntries,
+  cancelEntry,
+  type Scheduled,
+} from '../../../kernel/queue.ts'
 import type { Micros } from '../../../kernel/time.ts'
 import { record } from '../../../kernel/trace.ts'
 import type { Kernel, Refusal } from '../../../kernel/world.ts'
-import { MsgType } from '../../../raft/index.ts'
-import type { Message } from '../../../raft/index.ts'
+import { MsgType, type Message } from '../../../raft/index.ts'
 import { Code } from '../events/index.ts'
 import { Loss, ENUM_NAMES } from '../events/enums.ts'
-import { ScheduledKind } from '../state.ts'
-import type { EtcdState } from '../state.ts'
+import { ScheduledKind, type EtcdState } from '../state.ts'
 import { dropInTransit } from './transport.ts'
 import type { Answer, RequestMessage, Delayable } from '../clients/messages.ts'
 import type { MessageAction } from './types.ts'

@@ -4,10 +4,8 @@
  */
 import { describe, expect, it } from 'vitest'
 import { lastIndex, Role } from '../../../raft/index.ts'
-import { imageOf, restoreDiskImage } from './datadir.ts'
-import type { DiskImage } from './datadir.ts'
-import { Outcome } from '../state.ts'
-import type { Member } from '../state.ts'
+import { imageOf, restoreDiskImage, type DiskImage } from './datadir.ts'
+import { Outcome, type Member } from '../state.ts'
 import {
   act,
   cluster,
@@ -19,8 +17,8 @@ import {
   stableCluster,
   decodeEvents,
   write,
+  type EtcdEngine,
 } from '../test-support.ts'
-import type { EtcdEngine } from '../test-support.ts'
 import { rowAt } from '../../../kernel/trace.ts'
 
 function restartFromOlderDisk(engine: EtcdEngine, { name: member }: Member, entries: number): void {

@@ -1,6 +1,5 @@
 /** Access to a running member's Raft node, and the entries that a member proposes to it. */
-import { NONE, propose } from '../../../raft/index.ts'
-import type { RaftNode } from '../../../raft/index.ts'
+import { NONE, propose, type RaftNode } from '../../../raft/index.ts'
 import type { Member, Command } from '../state.ts'
 
 export function nodeOf(member: Member): RaftNode {

@@ -3,13 +3,10 @@
  * which is retried every 500 ms and fails on a leader change or at the server timeout. The reads are served once the
  * member has applied the returned index.
  */
-import { schedule } from '../../../kernel/world.ts'
-import type { Kernel } from '../../../kernel/world.ts'
-import { readIndex } from '../../../raft/index.ts'
-import type { ReadState } from '../../../raft/index.ts'
+import { schedule, type Kernel } from '../../../kernel/world.ts'
+import { readIndex, type ReadState } from '../../../raft/index.ts'
 import { EndReason } from '../end-reasons.ts'
-import { ScheduledKind, Outcome } from '../state.ts'
-import type { EtcdState, Member } from '../state.ts'
+import { ScheduledKind, Outcome, type EtcdState, type Member } from '../state.ts'
 import { nodeOf } from './raft-node.ts'
 import { sendAnswer } from './answer.ts'
 import type { Call, Reply } from '../clients/calls.ts'

@@ -4,8 +4,7 @@
  */
 import { record } from '../../../kernel/trace.ts'
 import type { Kernel } from '../../../kernel/world.ts'
-import { compact, createSnapshot, firstIndex } from '../../../raft/index.ts'
-import type { RaftNode, Snapshot } from '../../../raft/index.ts'
+import { compact, createSnapshot, firstIndex, type RaftNode, type Snapshot } from '../../../raft/index.ts'
 import { fileSizeOf } from './backend.ts'
 import { Code } from '../events/index.ts'
 import { snapshotOf } from '../store/snapshot.ts'

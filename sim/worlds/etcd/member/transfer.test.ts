@@ -2,8 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { Reason, Role } from '../../../raft/index.ts'
 import { EndReason } from '../end-reasons.ts'
-import { Outcome } from '../state.ts'
-import type { Member } from '../state.ts'
+import { Outcome, type Member } from '../state.ts'
 import { etcd } from '../world.ts'
 import { rowAt } from '../../../kernel/trace.ts'
 import {

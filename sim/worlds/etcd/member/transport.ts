@@ -5,22 +5,26 @@
  * `from` and `to` parameters are machine ids, from 1; the network and the processes are indexed by that id minus 1.
  * `message.from` and `message.to` are raft ids. `transmit` returns a negative arrival time for a lost message.
  */
-import { CUT, drawDuplicate, isCut, isLostInTransit, mayDuplicate, transmit } from '../../../kernel/network.ts'
-import type { Network } from '../../../kernel/network.ts'
+import {
+  CUT,
+  drawDuplicate,
+  isCut,
+  isLostInTransit,
+  mayDuplicate,
+  transmit,
+  type Network,
+} from '../../../kernel/network.ts'
 import { ProcessStatus } from '../../../kernel/process.ts'
 import { ANY_INCARNATION, enqueue } from '../../../kernel/queue.ts'
 import { record, recordLong } from '../../../kernel/trace.ts'
 import type { Micros } from '../../../kernel/time.ts'
-import { schedule } from '../../../kernel/world.ts'
-import type { Kernel } from '../../../kernel/world.ts'
-import { createSnapshot, MsgType, reportUnreachable } from '../../../raft/index.ts'
-import type { Message, RaftNode } from '../../../raft/index.ts'
+import { schedule, type Kernel } from '../../../kernel/world.ts'
+import { createSnapshot, MsgType, reportUnreachable, type Message, type RaftNode } from '../../../raft/index.ts'
 import { isSameCluster } from './cluster-identity.ts'
 import { Code } from '../events/index.ts'
 import { Loss } from '../events/enums.ts'
 import { snapshotData } from './snapshots.ts'
-import { ScheduledKind } from '../state.ts'
-import type { SnapshotDelivery, EtcdState, Member, SnapshotData } from '../state.ts'
+import { ScheduledKind, type SnapshotDelivery, type EtcdState, type Member, type SnapshotData } from '../state.ts'
 
 /** Snapshot throughput, bytes per µs (100 MB/s). */
 const SNAPSHOT_THROUGHPUT = 100

@@ -1,9 +1,7 @@
 /** Tests which log entries a member recovers from its write-ahead log after snapshots and conflicting appends. */
 import { describe, expect, it } from 'vitest'
-import { EMPTY_CONF, EntryType } from '../../../raft/index.ts'
-import type { Entry, Snapshot } from '../../../raft/index.ts'
-import { emptyWal, mergeSynced, replay } from './wal.ts'
-import type { Wal, WalRecord } from './wal.ts'
+import { EMPTY_CONF, EntryType, type Entry, type Snapshot } from '../../../raft/index.ts'
+import { emptyWal, mergeSynced, replay, type Wal, type WalRecord } from './wal.ts'
 import { createDisk, beginSync, endSync } from '../../../kernel/disk.ts'
 import { createRandom, streamOf } from '../../../kernel/random.ts'
 

@@ -3,8 +3,7 @@
  * merged into a `Wal`; unsynced ones are kept separately, because a crash loses them.
  */
 import type { Disk } from '../../../kernel/disk.ts'
-import type { Entry, HardState, Snapshot } from '../../../raft/index.ts'
-import { NONE } from '../../../raft/index.ts'
+import { NONE, type Entry, type HardState, type Snapshot } from '../../../raft/index.ts'
 
 export interface WalRecord {
   readonly hardState: HardState | null

@@ -9,15 +9,21 @@
  */
 import { transmit } from '../../../kernel/network.ts'
 import { ANY_INCARNATION, enqueue, NOBODY } from '../../../kernel/queue.ts'
-import { schedule } from '../../../kernel/world.ts'
-import type { Kernel } from '../../../kernel/world.ts'
+import { schedule, type Kernel } from '../../../kernel/world.ts'
 import { NONE } from '../../../raft/index.ts'
 import type { WatchCall } from '../clients/calls.ts'
 import { EndReason } from '../end-reasons.ts'
 import { inRange } from '../store/records.ts'
 import { eventsSince } from '../store/watch.ts'
-import { ScheduledKind, Outcome } from '../state.ts'
-import type { EtcdState, Member, Watch, WatchBatch, Watcher } from '../state.ts'
+import {
+  ScheduledKind,
+  Outcome,
+  type EtcdState,
+  type Member,
+  type Watch,
+  type WatchBatch,
+  type Watcher,
+} from '../state.ts'
 import type { WatchEvent } from '../clients/request.ts'
 import { nodeOf } from './raft-node.ts'
 import { sendAnswer } from './answer.ts'

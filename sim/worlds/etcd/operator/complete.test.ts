@@ -1,8 +1,7 @@
 /** Tests tab completion of etcdctl, etcdutl and etcd command lines. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { completeWord } from './complete.ts'
-import type { CompletionSources } from './complete.ts'
+import { completeWord, type CompletionSources } from './complete.ts'
 import { parseCommand } from './parse.ts'
 
 const names: CompletionSources = { version: '3.6.11', members: ['m1', 'm2', 'm3'], backups: ['b1.db'] }

@@ -1,8 +1,14 @@
 /** Tab completion of tools, subcommands, flags, flag values, member names and backup files. */
-import { clientUrl, peerUrl } from './operation.ts'
-import type { Tool } from './operation.ts'
-import { flagsOf, commandSpecsOf, globalFlags, resolveSubcommand, subcommandsOf } from './grammar.ts'
-import type { CommandSpec, Flag } from './grammar.ts'
+import { clientUrl, peerUrl, type Tool } from './operation.ts'
+import {
+  flagsOf,
+  commandSpecsOf,
+  globalFlags,
+  resolveSubcommand,
+  subcommandsOf,
+  type CommandSpec,
+  type Flag,
+} from './grammar.ts'
 
 export interface CompletionSources {
   readonly version: string

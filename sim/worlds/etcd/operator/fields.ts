@@ -5,8 +5,14 @@ import { clientUrl, peerUrlOf } from './operation.ts'
 import { quote, formatDuration } from './go.ts'
 import { hexToDecimal, hexId } from './ids.ts'
 import { sortMembersById } from './json.ts'
-import { responderClusterHexId, errorMessageOf, responderHexId, withPrintedMemberIds } from './result.ts'
-import type { Header, Result } from './result.ts'
+import {
+  responderClusterHexId,
+  errorMessageOf,
+  responderHexId,
+  withPrintedMemberIds,
+  type Header,
+  type Result,
+} from './result.ts'
 
 const field = (name: string, value: string | number | boolean) => `"${name}" : ${value}`
 

@@ -3,10 +3,8 @@
  * selects a command (cobra.EnablePrefixMatching). Real commands that the model lacks are listed too, so that they get a
  * clear error.
  */
-import { rulesOf } from '../versions.ts'
-import type { VersionRules } from '../versions.ts'
-import { OUTPUT_FORMATS, SORT_ORDERS, SORT_TARGETS } from './operation.ts'
-import type { Tool } from './operation.ts'
+import { rulesOf, type VersionRules } from '../versions.ts'
+import { OUTPUT_FORMATS, SORT_ORDERS, SORT_TARGETS, type Tool } from './operation.ts'
 
 export interface Flag {
   readonly name: string

@@ -2,8 +2,7 @@
  * Member and cluster ids as etcd prints them: 64-bit hexadecimal without leading zeros (types.ID). etcd hashes a
  * member's URLs and the cluster token; the model hashes its raft id and the token (the first line of `Cluster.key`).
  */
-import { ExitCode, usageError } from './operation.ts'
-import type { UsageMessage } from './operation.ts'
+import { ExitCode, usageError, type UsageMessage } from './operation.ts'
 
 /** Mixes 32 bits (murmur3's finalizer), so that ids that follow one another do not look alike. */
 function mixBits(bits: number): number {

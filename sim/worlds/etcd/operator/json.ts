@@ -4,13 +4,19 @@
  */
 import type { ListedMember, MemberStatus, Reply } from '../clients/calls.ts'
 import type { KeyValue } from '../clients/request.ts'
-import { clientUrl, peerUrlOf } from './operation.ts'
-import type { OutputOptions } from './operation.ts'
+import { clientUrl, peerUrlOf, type OutputOptions } from './operation.ts'
 import { formatDuration } from './go.ts'
 import { minorVersionOf } from './grammar.ts'
 import { compareHexIds, hexToDecimal, hexId } from './ids.ts'
-import { responderClusterHexId, errorMessageOf, responderHexId, withPrintedMemberIds } from './result.ts'
-import type { Header, Result, PrintedSettings } from './result.ts'
+import {
+  responderClusterHexId,
+  errorMessageOf,
+  responderHexId,
+  withPrintedMemberIds,
+  type Header,
+  type Result,
+  type PrintedSettings,
+} from './result.ts'
 
 interface RawJson {
   readonly raw: string

@@ -4,10 +4,8 @@
  */
 import type { Call } from '../clients/calls.ts'
 import type { KeyRange, Operation } from '../clients/request.ts'
-import { ExitCode, usageError } from './operation.ts'
-import type { OutputOptions, UsageMessage } from './operation.ts'
-import { booleanFlag, numberFlag, stringFlag } from './flags.ts'
-import type { ParsedFlags } from './flags.ts'
+import { ExitCode, usageError, type OutputOptions, type UsageMessage } from './operation.ts'
+import { booleanFlag, numberFlag, stringFlag, type ParsedFlags } from './flags.ts'
 import { quote, parseHex, parseInteger } from './go.ts'
 import { parseSortFlags } from './order.ts'
 

@@ -2,17 +2,19 @@
  * Parses the commands that run locally on a machine: `snapshot status`, `snapshot restore` with etcd's configuration
  * checks (server/config VerifyBootstrap), and `etcd`.
  */
-import { ExitCode, usageError, hostOf, peerUrl } from './operation.ts'
-import type {
-  BackupStatusOperation,
-  OutputOptions,
-  RestoreOperation,
-  StartOperation,
-  Tool,
-  UsageMessage,
+import {
+  ExitCode,
+  usageError,
+  hostOf,
+  peerUrl,
+  type BackupStatusOperation,
+  type OutputOptions,
+  type RestoreOperation,
+  type StartOperation,
+  type Tool,
+  type UsageMessage,
 } from './operation.ts'
-import { booleanFlag, numberFlag, stringFlag } from './flags.ts'
-import type { ParsedFlags } from './flags.ts'
+import { booleanFlag, numberFlag, stringFlag, type ParsedFlags } from './flags.ts'
 import { quote } from './go.ts'
 
 /** etcd's defaults for --name and --initial-advertise-peer-urls. */

@@ -2,10 +2,8 @@
  * `get --order --sort-by` (get_command.go). Like the server (etcdserver/txn Range), sorts the whole range before
  * applying the limit.
  */
-import { ExitCode, usageError, FIELD_BY_SORT_TARGET } from './operation.ts'
-import type { UsageMessage, SortOptions } from './operation.ts'
-import { stringFlag } from './flags.ts'
-import type { ParsedFlags } from './flags.ts'
+import { ExitCode, usageError, FIELD_BY_SORT_TARGET, type UsageMessage, type SortOptions } from './operation.ts'
+import { stringFlag, type ParsedFlags } from './flags.ts'
 import type { Result } from './result.ts'
 
 /** Returns null for the default order (ascending keys), which needs no sorting. */

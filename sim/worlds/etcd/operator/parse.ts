@@ -2,23 +2,32 @@
  * Parses an `etcdctl`, `etcdutl` or `etcd` command line for a given version. Invalid input yields the real tool's
  * message and exit code; no input throws.
  */
-import { clientUrl, ExitCode, usageError, OUTPUT_FORMATS, hostOf } from './operation.ts'
-import type {
-  ToolOperation,
-  ParsedCommand,
-  Endpoint,
-  OutputFormat,
-  OutputOptions,
-  Tool,
-  UsageMessage,
+import {
+  clientUrl,
+  ExitCode,
+  usageError,
+  OUTPUT_FORMATS,
+  hostOf,
+  type ToolOperation,
+  type ParsedCommand,
+  type Endpoint,
+  type OutputFormat,
+  type OutputOptions,
+  type Tool,
+  type UsageMessage,
 } from './operation.ts'
-import { booleanFlag, parseFlags, parseGoFlags, stringFlag } from './flags.ts'
-import type { ParsedFlags } from './flags.ts'
+import { booleanFlag, parseFlags, parseGoFlags, stringFlag, type ParsedFlags } from './flags.ts'
 import { quote, parseDuration } from './go.ts'
-import { flagsOf, commandSpecsOf, globalFlags, minorVersionOf, resolveSubcommand, subcommandsOf } from './grammar.ts'
-import type { CommandSpec } from './grammar.ts'
-import { KEY_COMMAND_PARSERS } from './keys.ts'
-import type { ParsedCall } from './keys.ts'
+import {
+  flagsOf,
+  commandSpecsOf,
+  globalFlags,
+  minorVersionOf,
+  resolveSubcommand,
+  subcommandsOf,
+  type CommandSpec,
+} from './grammar.ts'
+import { KEY_COMMAND_PARSERS, type ParsedCall } from './keys.ts'
 import { parseSnapshotStatus, parsePeerUrls, parseSnapshotRestore, parseServerStart } from './machine.ts'
 import { parseTxn } from './txn.ts'
 

@@ -4,12 +4,10 @@
  */
 import type { Backup } from '../clients/calls.ts'
 import { FATAL_MESSAGES } from '../errors.ts'
-import { ExitCode } from './operation.ts'
-import type { BackupStatusOperation, RestoreOperation, Tool } from './operation.ts'
+import { ExitCode, type BackupStatusOperation, type RestoreOperation, type Tool } from './operation.ts'
 import { quote } from './go.ts'
 import { minorVersionOf } from './grammar.ts'
-import { errorOutput } from './result.ts'
-import type { CommandOutput } from './result.ts'
+import { errorOutput, type CommandOutput } from './result.ts'
 import { formatBytes, formatTable } from './table.ts'
 
 const GO_PANIC_EXIT_CODE = 2

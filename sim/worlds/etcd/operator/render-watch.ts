@@ -4,8 +4,7 @@
  */
 import { EndReason, END_REASONS } from '../end-reasons.ts'
 import type { WatchEvent } from '../clients/request.ts'
-import { ExitCode } from './operation.ts'
-import type { OutputOptions } from './operation.ts'
+import { ExitCode, type OutputOptions } from './operation.ts'
 import type { CommandOutput } from './result.ts'
 
 /** `exit` is null while the watch is running. Only `-w simple` is supported. */

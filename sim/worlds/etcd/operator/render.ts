@@ -5,15 +5,23 @@
 import type { ListedMember, Reply } from '../clients/calls.ts'
 import { EndReason } from '../end-reasons.ts'
 import type { KeyValue } from '../clients/request.ts'
-import { clientUrl, ExitCode, peerUrlOf } from './operation.ts'
-import type { ClusterOperation, OutputOptions } from './operation.ts'
+import { clientUrl, ExitCode, peerUrlOf, type ClusterOperation, type OutputOptions } from './operation.ts'
 import { formatAsFields, healthFields, statusFields } from './fields.ts'
 import { formatDuration } from './go.ts'
 import { minorVersionOf } from './grammar.ts'
 import { hexToDecimal, hexId } from './ids.ts'
 import { healthJson, formatAsJson, sortMembersById, statusesJson } from './json.ts'
-import { responderClusterHexId, errorMessageOf, errorOutput, responderHexId, withPrintedMemberIds } from './result.ts'
-import type { Header, CommandOutput, Result, PrintedSettings } from './result.ts'
+import {
+  responderClusterHexId,
+  errorMessageOf,
+  errorOutput,
+  responderHexId,
+  withPrintedMemberIds,
+  type Header,
+  type CommandOutput,
+  type Result,
+  type PrintedSettings,
+} from './result.ts'
 import { formatBytes, formatTable } from './table.ts'
 
 const successOutput = (out: readonly string[]): CommandOutput => ({ out, err: [], exit: ExitCode.Success })

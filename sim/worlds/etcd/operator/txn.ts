@@ -6,13 +6,11 @@
  * etcdctl txn 'mod("k") > "0"' then 'put k v' else 'get k'
  */
 import type { Compare, Operation } from '../clients/request.ts'
-import { ExitCode, usageError } from './operation.ts'
-import type { UsageMessage } from './operation.ts'
+import { ExitCode, usageError, type UsageMessage } from './operation.ts'
 import { parseFlags } from './flags.ts'
 import { parseHex, parseInteger } from './go.ts'
 import type { CommandSpec } from './grammar.ts'
-import { parseTxnOperation } from './keys.ts'
-import type { ParsedCall } from './keys.ts'
+import { parseTxnOperation, type ParsedCall } from './keys.ts'
 import { splitWords } from './words.ts'
 
 const COMPARE_TARGETS: Readonly<Record<string, Compare['target']>> = {

@@ -8,10 +8,8 @@ import { createEngine, runUntil, stepEngine } from '../../../kernel/world.ts'
 import { Role } from '../../../raft/index.ts'
 import type { EtcdDescription, EtcdSettings } from '../description.ts'
 import { END_REASONS } from '../end-reasons.ts'
-import { Outcome } from '../state.ts'
-import type { Member, OperatorCommand, Request } from '../state.ts'
-import { act, ask, followersOf, leaderOf } from '../test-support.ts'
-import type { EtcdEngine } from '../test-support.ts'
+import { Outcome, type Member, type OperatorCommand, type Request } from '../state.ts'
+import { act, ask, followersOf, leaderOf, type EtcdEngine } from '../test-support.ts'
 import { etcd } from '../world.ts'
 
 interface TestbedOptions {

@@ -30,8 +30,7 @@ import {
   mapSeeds,
 } from './experiments.ts'
 import type { Member, OperatorCommand } from '../state.ts'
-import { act, ask, followersOf, leaderOf, memberOf, decodeEvents } from '../test-support.ts'
-import type { EtcdEngine } from '../test-support.ts'
+import { act, ask, followersOf, leaderOf, memberOf, decodeEvents, type EtcdEngine } from '../test-support.ts'
 
 const recordedMessages = (id: keyof typeof recordedAnswers) =>
   (recordedAnswers[id] as { readonly messages: readonly string[] }).messages

@@ -5,10 +5,8 @@
 import { describe, expect, it } from 'vitest'
 import { documentedRows, formatFrenchNumber } from '../../../../test-support/documented-measurements.ts'
 import { scenariosOfWorld } from '../../../../test-support/scenarios.ts'
-import { recordedAnswers, recordedTimes } from './recorded-behaviours.ts'
-import type { RecordedBehaviour } from './recorded-behaviours.ts'
-import { withoutPreVote, withPreVote } from './recorded-failovers.ts'
-import type { RecordedFailover } from './recorded-failovers.ts'
+import { recordedAnswers, recordedTimes, type RecordedBehaviour } from './recorded-behaviours.ts'
+import { withoutPreVote, withPreVote, type RecordedFailover } from './recorded-failovers.ts'
 
 const scenarios = scenariosOfWorld('etcd')
 

@@ -19,10 +19,8 @@ import {
   waitMs,
   mapSeeds,
 } from './experiments.ts'
-import { Outcome } from '../state.ts'
-import type { Member } from '../state.ts'
-import { act, followersOf, leaderOf, decodeEvents } from '../test-support.ts'
-import type { EtcdEngine } from '../test-support.ts'
+import { Outcome, type Member } from '../state.ts'
+import { act, followersOf, leaderOf, decodeEvents, type EtcdEngine } from '../test-support.ts'
 
 /** Writes "UNCOMMITTED" to a leader whose followers are unavailable, then crashes it after the client's timeout. */
 function writeWithoutQuorum(

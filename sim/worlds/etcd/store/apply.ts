@@ -18,11 +18,9 @@ import type { ErrorName } from '../errors.ts'
 import type { Micros } from '../../../kernel/time.ts'
 import { compactStore } from './compact.ts'
 import { grantLease, revokeLease } from './lessor.ts'
-import { keyValueOf } from './records.ts'
-import type { KeyRecord } from './records.ts'
+import { keyValueOf, type KeyRecord } from './records.ts'
 import { recordBytes } from './size.ts'
-import { attachedKeys, existingRecordsIn, readRange, errorResponse } from './store.ts'
-import type { Store } from './store.ts'
+import { attachedKeys, existingRecordsIn, readRange, errorResponse, type Store } from './store.ts'
 import { eventOf } from './watch.ts'
 
 export interface ApplyResult {

@@ -2,8 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import type { StoreRequest } from '../clients/request.ts'
 import { applyToStore } from './apply.ts'
-import { createStore } from './store.ts'
-import type { Store } from './store.ts'
+import { createStore, type Store } from './store.ts'
 
 const put = (key: string) => ({ kind: 'put', key, value: 'v' }) as const
 const del = (key: string) => ({ kind: 'delete', key }) as const

@@ -3,8 +3,7 @@
  * that revision. A tombstone at exactly that revision stays until the next compaction, so that a watch starting there
  * still sees it (keyIndex.compact; since 3.5.16).
  */
-import { recordAt } from './records.ts'
-import type { KeyRecord } from './records.ts'
+import { recordAt, type KeyRecord } from './records.ts'
 import { recordBytes } from './size.ts'
 import type { Store } from './store.ts'
 

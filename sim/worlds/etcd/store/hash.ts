@@ -3,8 +3,7 @@
  * etcd but uses 32-bit FNV-1a instead of CRC-32C, so the values differ from a real cluster's.
  */
 import { ERRORS } from '../errors.ts'
-import { byRevision, recordAt } from './records.ts'
-import type { KeyRecord } from './records.ts'
+import { byRevision, recordAt, type KeyRecord } from './records.ts'
 import type { Store } from './store.ts'
 
 /** Hashes are comparable only at the same revision and compacted revision. */

@@ -7,8 +7,7 @@
  * more.
  */
 import type { ErrorName } from '../errors.ts'
-import { SECOND } from '../../../kernel/time.ts'
-import type { Micros } from '../../../kernel/time.ts'
+import { SECOND, type Micros } from '../../../kernel/time.ts'
 
 /** Immutable: replaced when it changes. */
 export interface Lease {

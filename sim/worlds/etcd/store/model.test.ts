@@ -19,8 +19,7 @@ import type { KeyRecord } from './records.ts'
 import { validateRequest } from './validate.ts'
 import { recordBytes } from './size.ts'
 import { applyRestoreOptions, snapshotOf, storeFrom } from './snapshot.ts'
-import { attachedKeys, copyStore, createStore, readRange } from './store.ts'
-import type { Store } from './store.ts'
+import { attachedKeys, copyStore, createStore, readRange, type Store } from './store.ts'
 import { eventsSince } from './watch.ts'
 
 fc.configureGlobal({ seed: 20_261_120 })

@@ -4,8 +4,7 @@
  */
 import { compactStore } from './compact.ts'
 import type { KeyRecord } from './records.ts'
-import { createStore } from './store.ts'
-import type { Store } from './store.ts'
+import { createStore, type Store } from './store.ts'
 
 /** Immutable; shares its records with the store it was taken from. */
 export interface StoreSnapshot {

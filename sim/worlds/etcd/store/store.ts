@@ -4,10 +4,8 @@
  */
 import type { KeyRange, RangeRequest, StoreResponse } from '../clients/request.ts'
 import { ERRORS } from '../errors.ts'
-import { copyLessor, createLessor } from './lessor.ts'
-import type { Lessor } from './lessor.ts'
-import { keyValueOf, existingRecordAt, newestRecordsIn } from './records.ts'
-import type { KeyRecord } from './records.ts'
+import { copyLessor, createLessor, type Lessor } from './lessor.ts'
+import { keyValueOf, existingRecordAt, newestRecordsIn, type KeyRecord } from './records.ts'
 
 export interface Store {
   /** Main revision of the last change; 1 when empty. */

@@ -3,8 +3,7 @@
  * server/storage/mvcc/watchable_store.go).
  */
 import type { KeyRange, WatchEvent } from '../clients/request.ts'
-import { byRevision, keyValueOf, newestRecordsIn } from './records.ts'
-import type { KeyRecord } from './records.ts'
+import { byRevision, keyValueOf, newestRecordsIn, type KeyRecord } from './records.ts'
 import type { Store } from './store.ts'
 
 interface RevisionEvents {

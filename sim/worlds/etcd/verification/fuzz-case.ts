@@ -5,8 +5,7 @@
  */
 import type { EtcdDescription, EtcdSettings } from '../description.ts'
 import type { LinkDescription } from '../../../topology/description.ts'
-import { createRandomChoices } from '../../../kernel/random-choices.ts'
-import type { RandomChoices } from '../../../kernel/random-choices.ts'
+import { createRandomChoices, type RandomChoices } from '../../../kernel/random-choices.ts'
 import { randomClusterFaults, randomClientStops, randomMessageFaults } from './fuzz-faults.ts'
 import { randomClientLoad } from './fuzz-load.ts'
 import type { ScheduledAction } from './fuzz-types.ts'

@@ -5,8 +5,7 @@
  */
 import type { EtcdAction } from '../actions.ts'
 import type { EtcdDescription } from '../description.ts'
-import { createRandomChoices } from '../../../kernel/random-choices.ts'
-import type { RandomChoices } from '../../../kernel/random-choices.ts'
+import { createRandomChoices, type RandomChoices } from '../../../kernel/random-choices.ts'
 import { ALL_KEYS } from './fuzz-load.ts'
 import type { FuzzCase } from './fuzz-case.ts'
 import type { ScheduledAction } from './fuzz-types.ts'

@@ -4,8 +4,7 @@ import { seedsForSuite } from '../../../../test-support/amount.ts'
 import { createCheckedRunner } from '../../../commands/fuzz.ts'
 import type { Call } from '../clients/calls.ts'
 import { fuzz, fuzzCaseOf } from './fuzz.ts'
-import { Outcome } from '../state.ts'
-import type { EtcdState } from '../state.ts'
+import { Outcome, type EtcdState } from '../state.ts'
 import { withoutMessageFaults } from './fuzz-case.ts'
 
 /** Runs the random cluster, faults and load of a seed for 60 virtual seconds. */

@@ -4,14 +4,24 @@
  * linearizability (a lost write shows in the final read), serializable reads, ordered and complete watches, and
  * monotonic revisions.
  */
-import { createEngine } from '../../../kernel/world.ts'
-import type { FuzzFailure, FuzzResult, CheckedRunner } from '../../../kernel/fuzz.ts'
-import type { WorldWithInvariants, Engine, Kernel } from '../../../kernel/world.ts'
+import { createEngine, type WorldWithInvariants, type Engine, type Kernel } from '../../../kernel/world.ts'
 import { act } from '../actions.ts'
 import type { Call } from '../clients/calls.ts'
-import { assertionFailure, toFuzzResult } from '../../../kernel/fuzz.ts'
-import { beginRecovery, checkConvergence, establishedLeader, healMajority, hasNoElectableMember } from './liveness.ts'
-import type { Recovery } from './liveness.ts'
+import {
+  assertionFailure,
+  toFuzzResult,
+  type FuzzFailure,
+  type FuzzResult,
+  type CheckedRunner,
+} from '../../../kernel/fuzz.ts'
+import {
+  beginRecovery,
+  checkConvergence,
+  establishedLeader,
+  healMajority,
+  hasNoElectableMember,
+  type Recovery,
+} from './liveness.ts'
 import { createRandomChoices } from '../../../kernel/random-choices.ts'
 import {
   createRecorder,
@@ -20,15 +30,13 @@ import {
   recordedRequests,
   recordedWatches,
   appliedChanges,
+  type Recorder,
 } from './history-record.ts'
-import type { Recorder } from './history-record.ts'
 import { checkRevisions } from './history-revisions.ts'
 import { checkHistoryAndWatches } from './history-watches.ts'
-import { Outcome } from '../state.ts'
-import type { EtcdState } from '../state.ts'
+import { Outcome, type EtcdState } from '../state.ts'
 import { ALL_KEYS } from './fuzz-load.ts'
-import { generateFuzzCase } from './fuzz-case.ts'
-import type { FuzzCase } from './fuzz-case.ts'
+import { generateFuzzCase, type FuzzCase } from './fuzz-case.ts'
 import { etcd } from './verification.ts'
 
 /**

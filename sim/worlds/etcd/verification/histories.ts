@@ -6,12 +6,9 @@
  * Responses carry the revision, so acknowledged requests need no search. Only gaps do: revisions without an
  * acknowledged write, which must come from writes whose outcome is unknown.
  */
-import { matchesObservations, collectEvidence } from './history-evidence.ts'
-import type { Evidence, RecordedRequest } from './history-evidence.ts'
-import { candidatesFor, createWritePool } from './history-pool.ts'
-import type { WritePool, Candidate } from './history-pool.ts'
-import { applyRequest, createStateKeyFunction, emptyStore, matchesResponse } from './history-model.ts'
-import type { StoreState } from './history-model.ts'
+import { matchesObservations, collectEvidence, type Evidence, type RecordedRequest } from './history-evidence.ts'
+import { candidatesFor, createWritePool, type WritePool, type Candidate } from './history-pool.ts'
+import { applyRequest, createStateKeyFunction, emptyStore, matchesResponse, type StoreState } from './history-model.ts'
 import type { StoreResponse, WatchEvent } from '../clients/request.ts'
 
 export interface HistoryRevision {

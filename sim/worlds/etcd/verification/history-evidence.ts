@@ -4,8 +4,7 @@
  * requests created or observed each revision, the latest time it can have been created, and which key-values it wrote.
  * The search uses these facts to discard candidate orders.
  */
-import { mayWrite } from './history-model.ts'
-import type { AnyRequest } from './history-model.ts'
+import { mayWrite, type AnyRequest } from './history-model.ts'
 import type { KeyValue, StoreResponse, WatchEvent } from '../clients/request.ts'
 
 interface RevisionRequests {

@@ -5,8 +5,7 @@
  * Interchangeable writes (puts to one key, of values that nobody read) form one `WriteGroup`. The search only
  * counts how many of each group it has used, earliest first, instead of trying every permutation.
  */
-import { countBelow, unknownOutcomeWrites } from './history-evidence.ts'
-import type { Evidence, RecordedRequest } from './history-evidence.ts'
+import { countBelow, unknownOutcomeWrites, type Evidence, type RecordedRequest } from './history-evidence.ts'
 import type { AnyRequest, StoreState } from './history-model.ts'
 
 export interface WritePool {

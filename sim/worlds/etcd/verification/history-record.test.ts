@@ -1,8 +1,7 @@
 /** Tests the recorder that collects a simulation's requests and watch events for the linearizability checker. */
 import { expect, it } from 'vitest'
 import { createMonitor, runChecked } from '../../../check/properties.ts'
-import { createEngine } from '../../../kernel/world.ts'
-import type { Engine } from '../../../kernel/world.ts'
+import { createEngine, type Engine } from '../../../kernel/world.ts'
 import {
   createRecorder,
   recordDeliberateStops,
@@ -10,13 +9,12 @@ import {
   recordedRequests,
   recordedWatches,
   appliedChanges,
+  type Recorder,
 } from './history-record.ts'
-import type { Recorder } from './history-record.ts'
 import { checkHistoryAndWatches } from './history-watches.ts'
 import { act, cluster } from '../test-support.ts'
 import type { Call } from '../clients/calls.ts'
-import { Outcome } from '../state.ts'
-import type { EtcdState, Request } from '../state.ts'
+import { Outcome, type EtcdState, type Request } from '../state.ts'
 import { etcd } from './verification.ts'
 
 const SECOND = 1_000_000

@@ -10,8 +10,7 @@ import type { RecordedWatch, WatchedBatch } from './history-watches.ts'
 import type { WatchEvent } from '../clients/request.ts'
 import { eventsSince } from '../store/watch.ts'
 import type { Store } from '../store/store.ts'
-import { Outcome } from '../state.ts'
-import type { EtcdState, Membership, Request, WatchBatch } from '../state.ts'
+import { Outcome, type EtcdState, type Membership, type Request, type WatchBatch } from '../state.ts'
 import type { RecordedRequest } from './history-evidence.ts'
 
 export interface Recorder {

@@ -10,11 +10,17 @@ import { describe, expect, it } from 'vitest'
 import { checkLinearizable } from '../../../check/linearizability.ts'
 import { randomInt, createRandom, streamOf } from '../../../kernel/random.ts'
 import { checkHistory } from './histories.ts'
-import { createStateKeyFunction, emptyStore, applyRequest, matchesResponse } from './history-model.ts'
+import {
+  createStateKeyFunction,
+  emptyStore,
+  applyRequest,
+  matchesResponse,
+  type AnyRequest,
+  type StoreState,
+} from './history-model.ts'
 import { executeRequest, createReferenceStore, ALL_KEYS, randomHistory } from './history-test-support.ts'
 import type { StoreResponse, TxnRequest } from '../clients/request.ts'
 import { succeeded, unanswered, put, kv, getReply, get, del, verdictOf } from './history-builders-test-support.ts'
-import type { AnyRequest, StoreState } from './history-model.ts'
 import type { RecordedRequest } from './history-evidence.ts'
 
 describe('random histories of a reference store', () => {

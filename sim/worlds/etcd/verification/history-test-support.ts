@@ -2,8 +2,7 @@
  * Builds histories for testing the checkers, by running concurrent clients against a naive reference store that keeps
  * every past state.
  */
-import { randomInt, createRandom, happens, streamOf } from '../../../kernel/random.ts'
-import type { Stream } from '../../../kernel/random.ts'
+import { randomInt, createRandom, happens, streamOf, type Stream } from '../../../kernel/random.ts'
 import type { AnyRequest } from './history-model.ts'
 import type { RecordedWatch } from './history-watches.ts'
 import type { KeyRange, KeyValue, Operation, StoreResponse, WatchEvent } from '../clients/request.ts'

@@ -3,8 +3,7 @@
  * the start revision; a revision is never split across batches; and no event arrives for a revision that a progress
  * notification has covered.
  */
-import { checkHistory } from './histories.ts'
-import type { HistoryVerdict, HistoryRevision } from './histories.ts'
+import { checkHistory, type HistoryVerdict, type HistoryRevision } from './histories.ts'
 import { isInRange, isSameKeyValue } from './history-model.ts'
 import type { KeyRange, WatchEvent } from '../clients/request.ts'
 import type { RecordedRequest } from './history-evidence.ts'

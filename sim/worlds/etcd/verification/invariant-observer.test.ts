@@ -19,8 +19,8 @@ import {
   advanceUntil,
   stableCluster,
   write,
+  type EtcdEngine,
 } from '../test-support.ts'
-import type { EtcdEngine } from '../test-support.ts'
 import { etcd } from './verification.ts'
 
 /** Starts one invariant. The returned function checks the current state and gives a violation message or null. */

@@ -10,12 +10,19 @@
  */
 import { ANYONE, handledCount, NOBODY } from '../../../kernel/queue.ts'
 import type { Kernel } from '../../../kernel/world.ts'
-import { lastIndex } from '../../../raft/index.ts'
-import type { Entry, RaftNode } from '../../../raft/index.ts'
+import { lastIndex, type Entry, type RaftNode } from '../../../raft/index.ts'
 import type { EtcdState, Member } from '../state.ts'
 import type { Wal } from '../member/wal.ts'
-import { ALL_CHANGES_MASK, ChangeKind, CHANGE_KIND_COUNT } from './observer-state.ts'
-import type { CommittedEntry, Lineage, ObservedMember, Observer, Replica } from './observer-state.ts'
+import {
+  ALL_CHANGES_MASK,
+  ChangeKind,
+  CHANGE_KIND_COUNT,
+  type CommittedEntry,
+  type Lineage,
+  type ObservedMember,
+  type Observer,
+  type Replica,
+} from './observer-state.ts'
 import type { DataDir } from '../member/types.ts'
 
 let cachedObserver: Observer | null = null

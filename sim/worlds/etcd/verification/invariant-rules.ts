@@ -6,8 +6,14 @@
 import type { BrokenInvariant, InvariantChecker, Invariant } from '../../../kernel/world.ts'
 import { Role } from '../../../raft/index.ts'
 import { updateObserver, observerOf } from './invariant-observer.ts'
-import { CHANGE_KIND_COUNT } from './observer-state.ts'
-import type { ChangeKind, Lineage, Replica, Observer, ObservedMember } from './observer-state.ts'
+import {
+  CHANGE_KIND_COUNT,
+  type ChangeKind,
+  type Lineage,
+  type Replica,
+  type Observer,
+  type ObservedMember,
+} from './observer-state.ts'
 import type { EtcdState } from '../state.ts'
 
 /**

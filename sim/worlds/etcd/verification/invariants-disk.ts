@@ -4,13 +4,10 @@
  * `lineage` records the entries that its cluster has committed. For wiped and rolled-back disks see
  * `invariant-observer.ts`.
  */
-import { lastIndex, NONE, termAt } from '../../../raft/index.ts'
-import type { RaftNode } from '../../../raft/index.ts'
-import { defineRule } from './invariant-rules.ts'
-import type { MemberCheck, RuleState } from './invariant-rules.ts'
+import { lastIndex, NONE, termAt, type RaftNode } from '../../../raft/index.ts'
+import { defineRule, type MemberCheck, type RuleState } from './invariant-rules.ts'
 import { committedEntryAt, commitIndexOf, diskBaseIndex } from './invariant-observer.ts'
-import { ChangeKind } from './observer-state.ts'
-import type { Lineage, Replica, Observer, ObservedMember } from './observer-state.ts'
+import { ChangeKind, type Lineage, type Replica, type Observer, type ObservedMember } from './observer-state.ts'
 import type { EtcdState, Member } from '../state.ts'
 
 /** Term of the durable entry at an index; 0 past the end, or before the first that the disk still has. */

@@ -7,13 +7,17 @@
  * LeaderCompletenessInv. The last uses the term in which an entry was committed rather than the entry's own, because an
  * old leader need not hold entries that later leaders commit.
  */
-import { lastIndex, Role, termAt } from '../../../raft/index.ts'
-import type { Entry, RaftLog, RaftNode } from '../../../raft/index.ts'
-import { getAtLogIndex, setAtLogIndex, defineRule, tablesByLineage } from './invariant-rules.ts'
-import type { MemberCheck, RuleState } from './invariant-rules.ts'
+import { lastIndex, Role, termAt, type Entry, type RaftLog, type RaftNode } from '../../../raft/index.ts'
+import {
+  getAtLogIndex,
+  setAtLogIndex,
+  defineRule,
+  tablesByLineage,
+  type MemberCheck,
+  type RuleState,
+} from './invariant-rules.ts'
 import { commitIndexOf, isSameEntry } from './invariant-observer.ts'
-import { ChangeKind } from './observer-state.ts'
-import type { Lineage } from './observer-state.ts'
+import { ChangeKind, type Lineage } from './observer-state.ts'
 
 /** At most one leader can be elected in a given term (§5.2). */
 function electionSafety(): MemberCheck {

@@ -4,14 +4,18 @@
  * history that a bootstrap, restore or --force-new-cluster starts.
  */
 import type { Kernel } from '../../../kernel/world.ts'
-import { getAtLogIndex, setAtLogIndex, defineRule, tablesByLineage } from './invariant-rules.ts'
-import type { MemberCheck, RuleState } from './invariant-rules.ts'
+import {
+  getAtLogIndex,
+  setAtLogIndex,
+  defineRule,
+  tablesByLineage,
+  type MemberCheck,
+  type RuleState,
+} from './invariant-rules.ts'
 import { observeNow } from './invariant-observer.ts'
-import { ChangeKind } from './observer-state.ts'
-import type { Lineage } from './observer-state.ts'
+import { ChangeKind, type Lineage } from './observer-state.ts'
 import { hashKV } from '../store/hash.ts'
-import { copyStore } from '../store/store.ts'
-import type { Store } from '../store/store.ts'
+import { copyStore, type Store } from '../store/store.ts'
 import type { EtcdState, Member } from '../state.ts'
 
 /** Revisions never decrease. A restarted member is exempt until it has replayed its log to its previous index. */

@@ -6,13 +6,21 @@
  * Each check gets the member that just changed (`observed`), its Raft identity in the lineage (`replica`) and the view
  * of all members (`observer`). It returns a violation message or null. `log.offset` is the last compacted index.
  */
-import { lastIndex, majorityOf, NONE, progressOf, Role, termAt } from '../../../raft/index.ts'
-import type { ConfState, NodeId, RaftLog, RaftNode } from '../../../raft/index.ts'
-import { defineRule } from './invariant-rules.ts'
-import type { MemberCheck, RuleState } from './invariant-rules.ts'
+import {
+  lastIndex,
+  majorityOf,
+  NONE,
+  progressOf,
+  Role,
+  termAt,
+  type ConfState,
+  type NodeId,
+  type RaftLog,
+  type RaftNode,
+} from '../../../raft/index.ts'
+import { defineRule, type MemberCheck, type RuleState } from './invariant-rules.ts'
 import { committedEntryAt, commitIndexOf } from './invariant-observer.ts'
-import { ChangeKind } from './observer-state.ts'
-import type { Lineage, Observer, ObservedMember } from './observer-state.ts'
+import { ChangeKind, type Lineage, type Observer, type ObservedMember } from './observer-state.ts'
 import { durableCommitIndex, diskTermAt } from './invariants-disk.ts'
 
 /** LogInv: what two members know to be committed never conflicts. */

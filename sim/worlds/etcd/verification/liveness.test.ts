@@ -4,10 +4,18 @@ import { Role } from '../../../raft/index.ts'
 import { beginRecovery, checkConvergence, establishedLeader, healMajority, hasNoElectableMember } from './liveness.ts'
 import { createRandomChoices } from '../../../kernel/random-choices.ts'
 import { createRecorder, recordStep } from './history-record.ts'
-import { Outcome } from '../state.ts'
-import type { Member } from '../state.ts'
-import { act, ask, cluster, leaderOf, memberOf, advanceBy, advanceUntil, stableCluster } from '../test-support.ts'
-import type { EtcdEngine } from '../test-support.ts'
+import { Outcome, type Member } from '../state.ts'
+import {
+  act,
+  ask,
+  cluster,
+  leaderOf,
+  memberOf,
+  advanceBy,
+  advanceUntil,
+  stableCluster,
+  type EtcdEngine,
+} from '../test-support.ts'
 
 /** Begins a recovery in which all members are repaired ('healed'). `recorder` tracks the latest membership. */
 function startRecovery({ state, kernel }: EtcdEngine) {

@@ -5,10 +5,18 @@
  */
 import { ProcessStatus } from '../../../kernel/process.ts'
 import type { Kernel } from '../../../kernel/world.ts'
-import { EntryType, lastIndex, majorityOf, Role, termAt } from '../../../raft/index.ts'
-import type { ConfChange, Entry, NodeId, RaftNode } from '../../../raft/index.ts'
-import { act } from '../actions.ts'
-import type { EtcdAction } from '../actions.ts'
+import {
+  EntryType,
+  lastIndex,
+  majorityOf,
+  Role,
+  termAt,
+  type ConfChange,
+  type Entry,
+  type NodeId,
+  type RaftNode,
+} from '../../../raft/index.ts'
+import { act, type EtcdAction } from '../actions.ts'
 import type { RandomChoices } from '../../../kernel/random-choices.ts'
 import type { Recorder } from './history-record.ts'
 import { recover } from '../member/lifecycle.ts'

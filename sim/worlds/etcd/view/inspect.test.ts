@@ -1,12 +1,19 @@
 /** Tests the French tables that the inspector panel shows for a simulated etcd member or a message in flight. */
 import { describe, expect, it } from 'vitest'
-import { stepEngine } from '../../../kernel/world.ts'
-import type { Inspection } from '../../../kernel/world.ts'
+import { stepEngine, createEngine, type Inspection } from '../../../kernel/world.ts'
 import { inspect } from './inspect.ts'
-import { act, ask, cluster, followersOf, leaderOf, advanceBy, stableCluster, randomFaults } from '../test-support.ts'
-import type { EtcdEngine } from '../test-support.ts'
+import {
+  act,
+  ask,
+  cluster,
+  followersOf,
+  leaderOf,
+  advanceBy,
+  stableCluster,
+  randomFaults,
+  type EtcdEngine,
+} from '../test-support.ts'
 import { view } from './view.ts'
-import { createEngine } from '../../../kernel/world.ts'
 import { etcd } from '../world.ts'
 
 const inspectMember = ({ state, kernel }: EtcdEngine, name: string) => inspect(state, kernel, { kind: 'member', name })!

@@ -3,10 +3,23 @@
  * server/etcdserver/api/v3rpc/maintenance.go). A stopped member has no Raft sections.
  */
 import { ProcessStatus } from '../../../kernel/process.ts'
-import type { Inspection, InspectionSection, Kernel, Subject } from '../../../kernel/world.ts'
-import { ProgressState, lastIndex, logStatus, majorityOf, NONE, Role, status } from '../../../raft/index.ts'
-import type { RaftNode } from '../../../raft/index.ts'
-import { keyValueSection } from '../../../kernel/world.ts'
+import {
+  ProgressState,
+  lastIndex,
+  logStatus,
+  majorityOf,
+  NONE,
+  Role,
+  status,
+  type RaftNode,
+} from '../../../raft/index.ts'
+import {
+  keyValueSection,
+  type Inspection,
+  type InspectionSection,
+  type Kernel,
+  type Subject,
+} from '../../../kernel/world.ts'
 import { inspectMessage } from './inspect-message.ts'
 import { recover } from '../member/lifecycle.ts'
 import { listedName } from '../member/membership.ts'

@@ -1,8 +1,6 @@
 /** What the UI shows of a simulated etcd client at one instant, as plain data: its latest requests and its totals. */
-import { Outcome } from '../state.ts'
-import { requestView } from './view-requests.ts'
-import type { RequestView } from './view-requests.ts'
-import type { Client, EtcdState, Request } from '../state.ts'
+import { Outcome, type Client, type EtcdState, type Request } from '../state.ts'
+import { requestView, type RequestView } from './view-requests.ts'
 
 export interface ClientView {
   readonly name: string

@@ -1,8 +1,7 @@
 /** What the UI shows of one request to the simulated etcd, as plain data: its label, outcome and any stale result. */
 import { labelOf } from '../clients/calls.ts'
 import { EndReason, END_REASONS } from '../end-reasons.ts'
-import { Outcome } from '../state.ts'
-import type { EtcdState, Request } from '../state.ts'
+import { Outcome, type EtcdState, type Request } from '../state.ts'
 
 export interface RequestView {
   readonly id: number

@@ -2,11 +2,9 @@
  * Builds what the UI draws of the simulated etcd cluster at one instant: plain data with names instead of codes, so
  * that components need no knowledge of Raft internals.
  */
-import { linkViews, statusOf } from '../../../topology/view.ts'
-import type { LinkView } from '../../../topology/view.ts'
+import { linkViews, statusOf, type LinkView } from '../../../topology/view.ts'
 import { isLostInTransit } from '../../../kernel/network.ts'
-import { pendingEntries } from '../../../kernel/queue.ts'
-import type { Scheduled } from '../../../kernel/queue.ts'
+import { pendingEntries, type Scheduled } from '../../../kernel/queue.ts'
 import type { Kernel } from '../../../kernel/world.ts'
 import {
   ConfChangeType,
@@ -17,21 +15,21 @@ import {
   majorityOf,
   NONE,
   Role,
+  type ConfChange,
+  type Entry,
+  type Message,
+  type RaftNode,
 } from '../../../raft/index.ts'
-import type { ConfChange, Entry, Message, RaftNode } from '../../../raft/index.ts'
 import { availableTime } from '../clients/availability.ts'
 import { labelOf } from '../clients/calls.ts'
-import { consoleViews } from '../console/console-view.ts'
-import type { ConsoleView } from '../console/console-view.ts'
+import { consoleViews, type ConsoleView } from '../console/console-view.ts'
 import { ENUM_NAMES } from '../events/enums.ts'
 import { recover } from '../member/lifecycle.ts'
 import { createLostWriteDetector } from '../clients/lost-writes.ts'
 import { listedName } from '../member/membership.ts'
-import { ScheduledKind } from '../state.ts'
+import { ScheduledKind, type ChangeContext, type Command, type EtcdState, type Member } from '../state.ts'
 import { OUTCOMES } from './view-requests.ts'
-import type { ChangeContext, Command, EtcdState, Member } from '../state.ts'
-import { clientView } from './view-clients.ts'
-import type { ClientView } from './view-clients.ts'
+import { clientView, type ClientView } from './view-clients.ts'
 import type { Answer, RequestMessage, Delayable } from '../clients/messages.ts'
 
 export type { LinkView } from '../../../topology/view.ts'

@@ -1,7 +1,6 @@
 /** Simulator events about sites, hosts, VMs and their disks. */
 import { fault, repair, defineEvents } from '../../../kernel/event-table.ts'
-import { BOOT_SOURCE_TEXTS, durationText, STUCK_REASON_TEXTS } from '../french.ts'
-import type { Names } from '../french.ts'
+import { BOOT_SOURCE_TEXTS, durationText, STUCK_REASON_TEXTS, type Names } from '../french.ts'
 import { BootSource } from '../enums.ts'
 import { TRANSFER_ANIMATION } from '../constants.ts'
 import { VM, VM_ON_HOST } from './fields.ts'

@@ -1,8 +1,7 @@
 /** Simulator events about the Service, its traffic and the database operator, with their French narration. */
 import { fault, repair, defineEvents } from '../../../kernel/event-table.ts'
 import { plural } from '../../../kernel/plural.ts'
-import { durationText } from '../french.ts'
-import type { Names } from '../french.ts'
+import { durationText, type Names } from '../french.ts'
 import { POD, RATES } from './fields.ts'
 
 /** Playback time between two samples, ms. It sets the pace while nothing else happens. */

@@ -4,8 +4,7 @@
  */
 import { fault, repair, defineEvents } from '../../../kernel/event-table.ts'
 import { plural } from '../../../kernel/plural.ts'
-import { PENDING_REASON_TEXTS, durationText } from '../french.ts'
-import type { Names } from '../french.ts'
+import { PENDING_REASON_TEXTS, durationText, type Names } from '../french.ts'
 import { RemovalCause } from '../enums.ts'
 import { NODE, POD, POD_ON_NODE } from './fields.ts'
 

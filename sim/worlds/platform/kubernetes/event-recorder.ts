@@ -2,15 +2,13 @@
  * Turns the rows of the simulator's log (`trace`) into Kubernetes Events, with the real components' messages. Events
  * are API objects: none is recorded while the API is down, and restoring a control plane rolls them back.
  */
-import { readFields } from '../../../kernel/event-table.ts'
-import type { EventFields } from '../../../kernel/event-table.ts'
+import { readFields, type EventFields } from '../../../kernel/event-table.ts'
 import { codeAt, firstRetainedRow, rowAt } from '../../../kernel/trace.ts'
 import type { Kernel } from '../../../kernel/world.ts'
 import { EVENTS } from '../events/index.ts'
 import { canKubeletReachApi, controlPlanesWithQuorum, vmOfNode } from '../reachability.ts'
 import type { PlatformState } from '../state.ts'
-import { ContainerStatus, findPod, isTerminating, PendingReason } from './api-objects.ts'
-import type { KubeEvent, Pod } from './api-objects.ts'
+import { ContainerStatus, findPod, isTerminating, PendingReason, type KubeEvent, type Pod } from './api-objects.ts'
 import { volumeOf } from './volumes.ts'
 
 type NewEvent = Pick<KubeEvent, 'type' | 'reason' | 'object' | 'message'>

@@ -1,8 +1,7 @@
 /** Creates the pods that are already running when a simulation starts. */
 import { vmOfNode } from '../reachability.ts'
 import type { PlatformState } from '../state.ts'
-import { ContainerStatus, isBound, PendingReason } from './api-objects.ts'
-import type { Pod } from './api-objects.ts'
+import { ContainerStatus, isBound, PendingReason, type Pod } from './api-objects.ts'
 import { mountVolume } from './kubelet.ts'
 import { bindPod, createPod } from './pods.ts'
 import { tryToBind } from './scheduler/scheduler.ts'

@@ -13,8 +13,7 @@ import type {
   TopologySpreadConstraint,
 } from './api-types.ts'
 import type { NodeSpec } from './node-spec.ts'
-import { admittedTolerations, podTemplateOf } from './pod-template.ts'
-import type { PodTemplate } from './pod-template.ts'
+import { admittedTolerations, podTemplateOf, type PodTemplate } from './pod-template.ts'
 import { MILLI_SCALE, parseQuantity } from './quantity.ts'
 import { matchesLabels, matchesNodeSelector, requirementsOf, toLabelMap } from './selectors.ts'
 

@@ -4,12 +4,10 @@
  */
 import { NOBODY } from '../../../kernel/queue.ts'
 import { record } from '../../../kernel/trace.ts'
-import { schedule } from '../../../kernel/world.ts'
-import type { Kernel } from '../../../kernel/world.ts'
+import { schedule, type Kernel } from '../../../kernel/world.ts'
 import { Code } from '../events/index.ts'
 import { canKubeletReachApi, isRunning, siteOf, vmOfNode } from '../reachability.ts'
-import { ScheduledKind } from '../state.ts'
-import type { PlatformState, Volume } from '../state.ts'
+import { ScheduledKind, type PlatformState, type Volume } from '../state.ts'
 import type { Pod } from './api-objects.ts'
 import { enqueueAll } from './work-queue.ts'
 

@@ -3,8 +3,7 @@ import type { PlatformAction } from '../actions.ts'
 import type { Disk, PlatformDescription, VmDescription, WorkloadDescription } from '../description.ts'
 import type { FuzzCaseOf } from '../../../kernel/fuzz.ts'
 import { addSchedulingConstraints } from './fuzz-constraints.ts'
-import { createRandomChoices } from '../../../kernel/random-choices.ts'
-import type { RandomChoices } from '../../../kernel/random-choices.ts'
+import { createRandomChoices, type RandomChoices } from '../../../kernel/random-choices.ts'
 
 export type FuzzCase = FuzzCaseOf<PlatformDescription, PlatformAction>
 export type TimedAction = FuzzCase['actions'][number]

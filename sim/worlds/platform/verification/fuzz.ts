@@ -1,14 +1,10 @@
 /** Runs a fuzz case, checking every invariant after every event, then repairs everything and checks recovery. */
-import { playChecked } from '../../../kernel/fuzz.ts'
-import type { CheckedRunner, FuzzFailure } from '../../../kernel/fuzz.ts'
-import { createEngine } from '../../../kernel/world.ts'
-import type { Engine } from '../../../kernel/world.ts'
-import { PendingReason } from '../kubernetes/api-objects.ts'
-import type { Pod } from '../kubernetes/api-objects.ts'
+import { playChecked, type CheckedRunner, type FuzzFailure } from '../../../kernel/fuzz.ts'
+import { createEngine, type Engine } from '../../../kernel/world.ts'
+import { PendingReason, type Pod } from '../kubernetes/api-objects.ts'
 import { volumeOf } from '../kubernetes/volumes.ts'
 import { controlPlanesWithQuorum } from '../reachability.ts'
-import { VmPhase } from '../state.ts'
-import type { PlatformState } from '../state.ts'
+import { VmPhase, type PlatformState } from '../state.ts'
 import type { FuzzCase } from './fuzz-case.ts'
 import { platform } from '../world.ts'
 

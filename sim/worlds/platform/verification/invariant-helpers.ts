@@ -1,11 +1,9 @@
 /** Building blocks of the platform's invariants. */
-import { readFields } from '../../../kernel/event-table.ts'
-import type { EventFields } from '../../../kernel/event-table.ts'
+import { readFields, type EventFields } from '../../../kernel/event-table.ts'
 import { codeAt, firstRetainedRow, rowAt } from '../../../kernel/trace.ts'
 import type { Invariant, Kernel } from '../../../kernel/world.ts'
 import { EVENTS } from '../events/index.ts'
-import { VmPhase } from '../state.ts'
-import type { PlatformState } from '../state.ts'
+import { VmPhase, type PlatformState } from '../state.ts'
 
 /** @param start creates a checker with its own memory; the checker describes a violation or returns null */
 export const defineInvariant = (id: string, start: Invariant<PlatformState>['start']): Invariant<PlatformState> => ({

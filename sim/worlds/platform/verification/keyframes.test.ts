@@ -5,8 +5,7 @@
  */
 import { describe, expect, it } from 'vitest'
 import { findSharedMutation } from '../../../check/keyframes.ts'
-import { createEngine } from '../../../kernel/world.ts'
-import type { World } from '../../../kernel/world.ts'
+import { createEngine, type World } from '../../../kernel/world.ts'
 import { generateFuzzCase } from './fuzz-case.ts'
 import { platform } from '../world.ts'
 

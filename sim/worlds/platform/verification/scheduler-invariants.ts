@@ -2,12 +2,10 @@
  * Checks the scheduler against a naive restatement of its filters, which scans every pod and uses neither the snapshot
  * nor the work queue. The two share only label and taint matching.
  */
-import { findPod } from '../kubernetes/api-objects.ts'
-import type { Pod } from '../kubernetes/api-objects.ts'
+import { findPod, type Pod } from '../kubernetes/api-objects.ts'
 import { ElectedComponent } from '../kubernetes/controller-state.ts'
 import { currentTaints } from '../kubernetes/node-spec.ts'
-import { matchesNodeAffinity } from '../kubernetes/pod-spec.ts'
-import type { PodSpec, TopologyTerm } from '../kubernetes/pod-spec.ts'
+import { matchesNodeAffinity, type PodSpec, type TopologyTerm } from '../kubernetes/pod-spec.ts'
 import { findUntoleratedTaint, matchesNodeSelector } from '../kubernetes/selectors.ts'
 import { claimIndex, volumeOf } from '../kubernetes/volumes.ts'
 import { activeLeader, siteOf } from '../reachability.ts'

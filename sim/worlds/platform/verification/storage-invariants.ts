@@ -1,9 +1,7 @@
 /** Invariants of disks, their copies, and volumes. */
 import { SECOND } from '../../../kernel/time.ts'
-import { findPod } from '../kubernetes/api-objects.ts'
-import type { Pod } from '../kubernetes/api-objects.ts'
-import { VmPhase } from '../state.ts'
-import type { DiskCopy, DiskContents, PlatformState, Recovery } from '../state.ts'
+import { findPod, type Pod } from '../kubernetes/api-objects.ts'
+import { VmPhase, type DiskCopy, type DiskContents, type PlatformState, type Recovery } from '../state.ts'
 import { createEventReader, defineInvariant } from './invariant-helpers.ts'
 
 interface DiskRecord {

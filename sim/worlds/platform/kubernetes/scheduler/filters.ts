@@ -4,8 +4,7 @@
  */
 import type { NodeSelector } from '../api-types.ts'
 import { UNSCHEDULABLE_TAINT } from '../node-spec.ts'
-import { matchesNodeAffinity } from '../pod-spec.ts'
-import type { PodSpec } from '../pod-spec.ts'
+import { matchesNodeAffinity, type PodSpec } from '../pod-spec.ts'
 import { findToleration, findUntoleratedTaint, matchesNodeSelector } from '../selectors.ts'
 import { createPodAffinityFilter } from './pod-affinity.ts'
 import type { Filter, Rejection, RejectionCounts } from './rejections.ts'

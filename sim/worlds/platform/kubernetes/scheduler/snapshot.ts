@@ -1,11 +1,9 @@
 /** The scheduler's view of the cluster during one pass: built once, then updated as pods are bound. */
 import { siteOf } from '../../reachability.ts'
 import type { PlatformState } from '../../state.ts'
-import { isBound, isTerminating } from '../api-objects.ts'
-import type { Pod } from '../api-objects.ts'
+import { isBound, isTerminating, type Pod } from '../api-objects.ts'
 import type { Taint } from '../api-types.ts'
-import { currentTaints } from '../node-spec.ts'
-import type { NodeSpec } from '../node-spec.ts'
+import { currentTaints, type NodeSpec } from '../node-spec.ts'
 import type { PodSpec } from '../pod-spec.ts'
 
 export interface NodeInfo {

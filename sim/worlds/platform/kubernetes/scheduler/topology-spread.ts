@@ -2,8 +2,7 @@
  * The PodTopologySpread filter. By default it ignores taints when it lists domains. A lost zone, or a zone with only a
  * control plane, therefore counts as a domain with no pod, which caps every other zone at maxSkew pods.
  */
-import { matchesNodeAffinity } from '../pod-spec.ts'
-import type { PodSpec } from '../pod-spec.ts'
+import { matchesNodeAffinity, type PodSpec } from '../pod-spec.ts'
 import { findUntoleratedTaint } from '../selectors.ts'
 import type { Filter } from './rejections.ts'
 import type { NodeInfo, Snapshot } from './snapshot.ts'
