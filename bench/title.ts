@@ -47,12 +47,17 @@ async function timeTitles(browser: Browser, folder: string, paths: string[]): Pr
     for (const [i, path] of paths.entries()) {
       const page = await browser.newPage()
       await (await page.context().newCDPSession(page)).send('Network.emulateNetworkConditions', SLOW_4G)
+      await page.addInitScript(() => {
+        new MutationObserver((_, observer) => {
+          if (!document.querySelector('h1')) return
+          performance.mark('title')
+          observer.disconnect()
+        }).observe(document, { childList: true, subtree: true })
+      })
       await page.goto(server.url + path, { waitUntil: 'commit' })
-      const time = await page.waitForFunction(
-        () =>
-          performance.getEntriesByName('first-contentful-paint').length > 0 &&
-          document.querySelector('h1') &&
-          performance.now(),
+      // The title shows once it is in the page and the page is painted. A missing entry gives NaN, which keeps waiting.
+      const time = await page.waitForFunction(() =>
+        Math.max(...['title', 'first-contentful-paint'].map(name => performance.getEntriesByName(name)[0]?.startTime)),
       )
       times[i].push(Number(await time.jsonValue()))
       await page.close()

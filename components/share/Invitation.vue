@@ -12,7 +12,7 @@ import { useIsPresenting } from '../../composables/windows/useIsPresenting.ts'
 import FinaleLinks from '../replay/FinaleLinks.vue'
 import QrCode from './QrCode.vue'
 
-const { $clicks, $clicksContext } = useSlideContext()
+const { $clicks, $clicksContext, $renderContext } = useSlideContext()
 const { isPresenter, isPrintMode } = useNav()
 const isPresenting = useIsPresenting()
 
@@ -27,7 +27,10 @@ const codes = [
 ].filter(({ url }) => url)
 
 const isLastClick = computed(() => $clicks.value >= $clicksContext.total)
-const hasAudience = computed(() => isPresenting.value || isPresenter.value || isPrintMode.value)
+/** Nobody can follow a link in a still picture either. */
+const hasAudience = computed(
+  () => isPresenting.value || isPresenter.value || isPrintMode.value || $renderContext.value === 'overview',
+)
 const showsLinks = computed(() => replayLayout.value || (codes.length === 0 && !hasAudience.value))
 </script>
 

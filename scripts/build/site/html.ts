@@ -12,6 +12,14 @@ const WITHOUT_SCRIPTS = `<noscript><style>
 .site-page :is(button, .lire-search) { display: none !important }
 </style></noscript>`
 
+/** Laying out the whole text would delay its title, so that waits for one frame, unless the page opens further down. */
+const TITLE_FIRST = `<script>if (!location.hash && performance.getEntriesByType('navigation')[0]?.type === 'navigate') {
+const style = document.head.appendChild(document.createElement('style'))
+style.textContent = '@media screen { #app > .lire:not(.interactive) > main { display: none } }'
+const show = () => document.querySelector('.site-page > main') ? setTimeout(() => style.remove(), 50) : requestAnimationFrame(show)
+requestAnimationFrame(show)
+}</script>`
+
 interface Site {
   /** Slidev's `index.html`. */
   shell: string
@@ -37,7 +45,7 @@ export function pageHtml(site: Site, page: Page, { head, body }: { head: string;
     ...Object.entries(openGraph).map(([name, text]) => `<meta property="og:${name}" content="${escapeHtml(text)}">`),
     '<meta name="twitter:card" content="summary_large_image">',
     head,
-    page.module ? WITHOUT_SCRIPTS : '',
+    page.module ? WITHOUT_SCRIPTS + TITLE_FIRST : '',
   ]
   const html = site.shell
     .replaceAll(
