@@ -8,11 +8,16 @@
  */
 import type { GenericSchema } from 'valibot'
 import type { ActionSchemas } from './schema.ts'
-import { ANY_INCARNATION, createQueue, dequeue, enqueue, NOBODY, type EventQueue, type Scheduled } from './queue.ts'
-import { createRandom, type RandomSource } from './random.ts'
-import { ProcessStatus, type Process } from './process.ts'
-import { cloneState, type ImmutableProperties } from './clone.ts'
-import { createTrace, checkpointOf, MAX_CODES, resumeTrace, type Trace, type TraceCheckpoint } from './trace.ts'
+import { ANY_INCARNATION, createQueue, dequeue, enqueue, NOBODY } from './queue.ts'
+import type { EventQueue, Scheduled } from './queue.ts'
+import { createRandom } from './random.ts'
+import type { RandomSource } from './random.ts'
+import { ProcessStatus } from './process.ts'
+import type { Process } from './process.ts'
+import { cloneState } from './clone.ts'
+import type { ImmutableProperties } from './clone.ts'
+import { createTrace, checkpointOf, MAX_CODES, resumeTrace, record } from './trace.ts'
+import type { Trace, TraceCheckpoint } from './trace.ts'
 import type { Micros } from './time.ts'
 
 export interface Kernel {
@@ -213,6 +218,11 @@ interface EngineOptions {
 export function schedule(kernel: Kernel, delay: Micros, kind: number, owner: number, body: unknown): void {
   const incarnation = owner === NOBODY ? ANY_INCARNATION : kernel.processes[owner].incarnation
   enqueue(kernel.queue, kernel.now + delay, kind, owner, incarnation, body)
+}
+
+/** Records an event at the current instant. */
+export function recordEvent({ trace, now }: Kernel, code: number, a = 0, b = 0, c = 0, d = 0, e = 0, f = 0): void {
+  record(trace, now, code, a, b, c, d, e, f)
 }
 
 export function createEngine<Description, State, Action, View>(

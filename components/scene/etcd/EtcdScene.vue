@@ -43,9 +43,6 @@ const {
 } = defineProps<SceneProps & { view: EtcdView; half?: boolean }>()
 const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
 
-// `stableComputed` and `stableItems` below are like `computed`, but reuse equal values so that children do not
-// rerender.
-
 const format = computed(() => (portrait ? 'portrait' : half ? 'half' : detail ? 'detail' : 'slide'))
 // `placement` says which site each member and client is on. `layout` turns it into coordinates, and a `place` prop is
 // one element's entry in `layout`.

@@ -14,11 +14,6 @@ import type { SceneText } from '../../stage/renderer.ts'
 import { describeLinkState } from '../topology/labels.ts'
 import { messageText, messageCategory, detailedRoleLabel } from './labels.ts'
 
-interface MemberRow {
-  readonly name: string
-  readonly cells: readonly string[]
-}
-
 const MEMBER_HEADINGS = [
   'Membre',
   'Site',
@@ -29,19 +24,17 @@ const MEMBER_HEADINGS = [
   'Leader connu',
 ] as const
 
-function memberRow(m: MemberView): MemberRow {
+function memberRow(m: MemberView): string[] {
   const standing = m.standing === 'learner' ? ', sans voix' : m.standing === 'stranger' ? ', hors du cluster' : ''
-  return {
-    name: m.name,
-    cells: [
-      m.site,
-      detailedRoleLabel(m) + standing,
-      String(m.term),
-      m.lastIndex === 0 ? 'vide' : describeLastEntry(m),
-      String(m.commit),
-      m.leader || 'aucun',
-    ],
-  }
+  return [
+    m.name,
+    m.site,
+    detailedRoleLabel(m) + standing,
+    String(m.term),
+    m.lastIndex === 0 ? 'vide' : describeLastEntry(m),
+    String(m.commit),
+    m.leader || 'aucun',
+  ]
 }
 
 /** "entrée 3, x=7"; "entrée 3, x=7, pas encore sur disque". */
@@ -103,7 +96,7 @@ export function describeEtcdScene(view: EtcdView): SceneText {
       {
         caption: 'Les membres du cluster',
         headings: MEMBER_HEADINGS,
-        rows: view.members.map(memberRow).map(({ name, cells }) => [name, ...cells]),
+        rows: view.members.map(memberRow),
       },
     ],
     lists: [

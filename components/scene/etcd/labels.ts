@@ -46,10 +46,9 @@ export function messageText(m: MessageView): string {
   switch (m.type) {
     case 'MsgPreVote':
       return 'et si ?'
-    case 'MsgPreVoteResp':
-      return m.refused ? 'non' : 'oui'
     case 'MsgVote':
       return 'voix ?'
+    case 'MsgPreVoteResp':
     case 'MsgVoteResp':
       return m.refused ? 'non' : 'oui'
     case 'MsgApp':

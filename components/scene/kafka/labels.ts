@@ -9,6 +9,8 @@ import type {
   ReplicaView,
 } from '../../../sim/worlds/kafka/view.ts'
 
+const STATUS_LABELS = { destroyed: 'détruit', down: 'arrêté', paused: 'figé' } as const
+
 type DeliveryStatus = keyof ClientView['counts']
 
 export const DELIVERY_LABELS: Readonly<
@@ -49,9 +51,7 @@ export function readText({ readCount, error }: ClientView): string {
 }
 
 export function brokerStateText({ status, fenced, replicas }: BrokerView): string {
-  if (status === 'destroyed') return 'détruit'
-  if (status === 'down') return 'arrêté'
-  if (status === 'paused') return 'figé'
+  if (status !== 'up') return STATUS_LABELS[status]
   if (fenced) return 'écarté'
   return replicas.some(r => r.role === 'leader') ? 'leader' : ''
 }
@@ -77,14 +77,7 @@ export function describeBroker(broker: BrokerView): string {
 
 const CONTROLLER_ROLE_LABELS = { active: 'contrôleur actif', candidate: 'candidat', follower: 'contrôleur' } as const
 export function describeController({ name, site, status, role }: ControllerView): string {
-  const state =
-    status === 'up'
-      ? CONTROLLER_ROLE_LABELS[role]
-      : status === 'paused'
-        ? 'contrôleur figé'
-        : status === 'down'
-          ? 'contrôleur arrêté'
-          : 'contrôleur détruit'
+  const state = status === 'up' ? CONTROLLER_ROLE_LABELS[role] : `contrôleur ${STATUS_LABELS[status]}`
   return `${name}, ${state}, site ${site}`
 }
 

@@ -1,6 +1,7 @@
 /** Connects the platform scene, panels, menus and descriptions to the simulation player. */
 import { defineAsyncComponent } from 'vue'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
+import { lazyPanel } from '../../stage/lazy-panel.ts'
 import type { Renderer } from '../../stage/renderer.ts'
 import { titleOf } from '../topology/menu-items.ts'
 import { menuItemsFor, targetsOf, type Target } from './menu-items.ts'
@@ -12,30 +13,10 @@ import { verdictOf } from './verdict.ts'
 export const renderer: Renderer<PlatformView, Target> = {
   scene: PlatformScene,
   panels: [
-    {
-      id: 'pods',
-      title: 'Pods',
-      component: defineAsyncComponent(() => import('../../panel/platform/Pods.vue')),
-      propsOf: ({ frame }) => ({ view: frame.view }),
-    },
-    {
-      id: 'nodes',
-      title: 'Nœuds',
-      component: defineAsyncComponent(() => import('../../panel/platform/Nodes.vue')),
-      propsOf: ({ frame }) => ({ view: frame.view }),
-    },
-    {
-      id: 'events',
-      title: 'Événements',
-      component: defineAsyncComponent(() => import('../../panel/platform/Events.vue')),
-      propsOf: ({ frame }) => ({ view: frame.view }),
-    },
-    {
-      id: 'figures',
-      title: 'Mesures',
-      component: defineAsyncComponent(() => import('../../panel/platform/Figures.vue')),
-      propsOf: ({ frame }) => ({ view: frame.view }),
-    },
+    lazyPanel('pods', 'Pods', () => import('../../panel/platform/Pods.vue')),
+    lazyPanel('nodes', 'Nœuds', () => import('../../panel/platform/Nodes.vue')),
+    lazyPanel('events', 'Événements', () => import('../../panel/platform/Events.vue')),
+    lazyPanel('figures', 'Mesures', () => import('../../panel/platform/Figures.vue')),
   ],
   strips: [
     {

@@ -8,8 +8,9 @@
  * PreVoteCollector and ElectionSchedulerFactory.
  */
 import { ELECTION_TIMING } from './constants.ts'
+import { recordEvent } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
-import { EventCode, recordEvent } from './events.ts'
+import { EventCode } from './events.ts'
 import { submitTasks, recordPublishResponse } from './publication.ts'
 import { canJoin, voterHasNewerState, canWinElection } from './quorum.ts'
 import { Mode, NO_NODE, type ElasticState, type Join, type NodeState } from './state.ts'

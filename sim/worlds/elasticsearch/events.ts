@@ -13,9 +13,9 @@ import {
   type EventFields,
 } from '../../kernel/event-table.ts'
 import { plural } from '../../kernel/plural.ts'
-import { record } from '../../kernel/trace.ts'
-import type { EventGroup, Kernel, Landmark } from '../../kernel/world.ts'
-import { LEAVE_REASONS, formatMillis, narrateModeChange, namesOf, narrateMessage, type Names } from './french.ts'
+import type { EventGroup, Landmark } from '../../kernel/world.ts'
+import { LEAVE_REASONS, formatMillis, narrateModeChange, namesOf, narrateMessage } from './french.ts'
+import type { Names } from './french.ts'
 import { MESSAGE_ANIMATION_MS, SHARD_EVENTS } from './shard-events.ts'
 import { Mode } from './state.ts'
 import { Msg, ENUM_NAMES, StopReason } from './enums.ts'
@@ -274,7 +274,3 @@ const COORDINATION_EVENTS = defineEvents<Names>()({
 export const EVENTS = { ...COORDINATION_EVENTS, ...SHARD_EVENTS }
 export const EventCode = codesOf(EVENTS)
 export const eventMethods = createEventMethods(EVENTS, namesOf)
-
-export function recordEvent({ trace, now }: Kernel, code: number, a = 0, b = 0, c = 0, d = 0, e = 0, f = 0): void {
-  record(trace, now, code, a, b, c, d, e, f)
-}

@@ -6,8 +6,9 @@
  *
  * Sources: Elasticsearch reference, “Cluster fault detection”; Java classes FollowersChecker and LeaderChecker.
  */
-import { schedule, type Kernel } from '../../kernel/world.ts'
-import { EventCode, recordEvent } from './events.ts'
+import { schedule, recordEvent } from '../../kernel/world.ts'
+import type { Kernel } from '../../kernel/world.ts'
+import { EventCode } from './events.ts'
 import { markFaulty, submitTasks } from './publication.ts'
 import { ScheduledKind, Mode, type ElasticState, type NodeState } from './state.ts'
 import { send, type Message } from './transport.ts'

@@ -7,9 +7,10 @@
  *
  * Sources: Elasticsearch reference, “Publishing the cluster state”; Java classes Publication and CoordinationState.
  */
-import { schedule, type Kernel } from '../../kernel/world.ts'
+import { schedule, recordEvent } from '../../kernel/world.ts'
+import type { Kernel } from '../../kernel/world.ts'
 import { healthOf, reroute, applyRoutingTasks } from './allocation.ts'
-import { EventCode, recordEvent } from './events.ts'
+import { EventCode } from './events.ts'
 import { canCommit, hasQuorum, isQuorum, reconfigure } from './quorum.ts'
 import { reconcileCopies } from './shards.ts'
 import { retryPendingRequests } from './clients.ts'

@@ -8,8 +8,9 @@
  * Sources: Elasticsearch reference, “Reading and writing documents”; Java classes ReplicationOperation and
  * RecoverySourceHandler.
  */
-import { schedule, type Kernel } from '../../kernel/world.ts'
-import { EventCode, recordEvent } from './events.ts'
+import { schedule, recordEvent } from '../../kernel/world.ts'
+import type { Kernel } from '../../kernel/world.ts'
+import { EventCode } from './events.ts'
 import {
   CopyStatus,
   ScheduledKind,

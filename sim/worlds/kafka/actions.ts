@@ -2,7 +2,7 @@
 import { applyTopologyAction, type Topology, type TopologyAction } from '../../topology/actions.ts'
 import { ProcessStatus } from '../../kernel/process.ts'
 import { refuse } from '../../kernel/refusals.ts'
-import { record } from '../../kernel/trace.ts'
+import { recordEvent } from '../../kernel/world.ts'
 import type { Kernel, Refusal } from '../../kernel/world.ts'
 import { configure, electUnclean } from './controller.ts'
 import { LIMITS } from './description.ts'
@@ -76,9 +76,8 @@ function topologyOf(state: KafkaState, kernel: Kernel): Topology<'machine'> {
     delayDefaults: {},
     recordDelay(directions, latency) {
       for (const direction of directions)
-        record(
-          kernel.trace,
-          kernel.now,
+        recordEvent(
+          kernel,
           Code.LinkSet,
           ...(direction.map(i => network.endpoints[i].site) as [number, number]),
           latency,
@@ -120,7 +119,7 @@ function throttle(
     const linkIndex = x * sites.length + y
     state.bandwidth[linkIndex] = bandwidth ?? state.initialBandwidth[linkIndex]
     // The event holds kB/s.
-    record(kernel.trace, kernel.now, Code.BandwidthSet, x, y, Math.round(state.bandwidth[linkIndex] / 1_000))
+    recordEvent(kernel, Code.BandwidthSet, x, y, Math.round(state.bandwidth[linkIndex] / 1_000))
   }
   return null
 }

@@ -6,17 +6,15 @@
 import { schedule, type Kernel } from '../../kernel/world.ts'
 import { isUnfenced } from './image.ts'
 import { laggingFollowers, mayJoin, partitionAt } from './isr.ts'
-import {
-  ScheduledKind,
-  replicaOf,
-  LeaveReason,
-  type AlterPartition,
-  type AlterPartitionTimeout,
-  type Broker,
-  type FollowerState,
-  type KafkaState,
-  type LeaderState,
-  type Replica,
+import { ScheduledKind, replicaOf } from './state.ts'
+import type {
+  AlterPartition,
+  AlterPartitionTimeout,
+  Broker,
+  FollowerState,
+  KafkaState,
+  LeaderState,
+  Replica,
 } from './state.ts'
 import { send } from './transport.ts'
 import { controllerKnownTo } from './metadata.ts'
@@ -34,7 +32,7 @@ export function maybeExpandIsr(
   const { isr } = partitionAt(broker, replica)
   if (replica.leaderState?.pendingIsrChange !== null || isr.includes(follower.broker)) return
   if (!isUnfenced(broker.metadata.image, follower.broker) || !mayJoin(replica, follower)) return
-  requestIsrChange(state, kernel, broker, replica, [...isr, follower.broker], LeaveReason.None)
+  requestIsrChange(state, kernel, broker, replica, [...isr, follower.broker])
 }
 
 export function handleIsrCheck(state: KafkaState, kernel: Kernel, broker: Broker): void {
@@ -51,7 +49,6 @@ export function handleIsrCheck(state: KafkaState, kernel: Kernel, broker: Broker
         broker,
         replica,
         isr.filter(b => !lagging.includes(b)),
-        LeaveReason.Lag,
       )
   }
 }
@@ -62,10 +59,9 @@ function requestIsrChange(
   broker: Broker,
   replica: Replica,
   isr: readonly number[],
-  leaveReason: LeaveReason,
 ): void {
   const leaderState = replica.leaderState as LeaderState
-  leaderState.pendingIsrChange = { isr, partitionEpoch: partitionAt(broker, replica).partitionEpoch, leaveReason }
+  leaderState.pendingIsrChange = { isr, partitionEpoch: partitionAt(broker, replica).partitionEpoch }
   sendAlterPartition(state, kernel, broker, replica)
 }
 
@@ -73,6 +69,7 @@ function sendAlterPartition(state: KafkaState, kernel: Kernel, broker: Broker, r
   const { pendingIsrChange, followers } = replica.leaderState as LeaderState
   if (pendingIsrChange === null) return
   const { partition, leaderEpoch } = replica
+  const timeout: AlterPartitionTimeout = { partition, leaderEpoch, partitionEpoch: pendingIsrChange.partitionEpoch }
   // Prefers the incarnation from the follower's last fetch (-1 before the first) to the one in the metadata.
   const incarnationOf = (b: number) =>
     b === broker.index
@@ -82,14 +79,11 @@ function sendAlterPartition(state: KafkaState, kernel: Kernel, broker: Broker, r
         0)
   const request: AlterPartition = {
     kind: 'alter-partition',
-    partition,
-    leaderEpoch,
-    partitionEpoch: pendingIsrChange.partitionEpoch,
+    ...timeout,
     isr: pendingIsrChange.isr.map(b => ({ broker: b, incarnation: incarnationOf(b) })),
   }
   const controller = controllerKnownTo(broker)
   if (controller >= 0) send(state, kernel, broker.index, controller, request)
-  const timeout: AlterPartitionTimeout = { partition, leaderEpoch, partitionEpoch: pendingIsrChange.partitionEpoch }
   schedule(kernel, RESEND_DELAY, ScheduledKind.AlterPartitionTimeout, broker.index, timeout)
 }
 

@@ -13,7 +13,6 @@ import { controllerKnownTo, isRegistered } from './metadata.ts'
 import { isrCheckPeriod } from './alter-partition.ts'
 
 export function startBroker(state: KafkaState, kernel: Kernel, broker: Broker): void {
-  broker.startedAt = kernel.now
   broker.isrCheckedAt = kernel.now
   schedule(kernel, 0, ScheduledKind.Heartbeat, broker.index, null)
   schedule(kernel, isrCheckPeriod(state), ScheduledKind.IsrCheck, broker.index, null)

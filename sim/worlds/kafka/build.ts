@@ -9,14 +9,10 @@ import { NOBODY } from '../../kernel/queue.ts'
 import { streamOf } from '../../kernel/random.ts'
 import { schedule, type Kernel } from '../../kernel/world.ts'
 import { findLink, linkSettingsBetween } from '../../topology/description.ts'
-import {
-  DEFAULT_BANDWIDTH,
-  DEFAULT_MESSAGE_BYTES,
-  settingsOf,
-  type KafkaDescription,
-  type TopicDescription,
-} from './description.ts'
-import { NO_LEADER, type Image, type Partition } from './image.ts'
+import { DEFAULT_BANDWIDTH, DEFAULT_MESSAGE_BYTES, settingsOf } from './description.ts'
+import type { KafkaDescription, TopicDescription, ProducerDescription } from './description.ts'
+import { NO_LEADER } from './image.ts'
+import type { Image, Partition } from './image.ts'
 import { placeReplicas } from './placement.ts'
 import { createMetadataNode } from './quorum.ts'
 import {
@@ -92,7 +88,6 @@ export function build(description: KafkaDescription, kernel: Kernel): KafkaState
     brokers: brokers.map((b, i): Broker => ({
       ...createMachine(b, controllers.length + i),
       rack: b.rack ?? b.site,
-      startedAt: 0,
       isrCheckedAt: 0,
       replicas: partitions.flatMap(({ replicas }, partition) =>
         replicas.includes(controllers.length + i) ? [emptyReplica(partition)] : [],
@@ -108,7 +103,7 @@ export function build(description: KafkaDescription, kernel: Kernel): KafkaState
   }
   for (const { index, kind, produceInterval } of state.clients) {
     if (kind === 'producer' && produceInterval > 0)
-      schedule(kernel, clientConfigs[index].firstProduceAt ?? 0, ScheduledKind.PeriodicProduce, NOBODY, index)
+      schedule(kernel, clientConfigs[index].from ?? 0, ScheduledKind.PeriodicProduce, NOBODY, index)
     for (const { partition, correlationId } of state.clients[index].positions)
       schedule(kernel, 0, ScheduledKind.Refetch, NOBODY, { client: index, partition, correlationId } satisfies Refetch)
   }
@@ -179,73 +174,44 @@ function createInitialSnapshot(
   }
 }
 
-interface ClientConfig {
+/** A consumer has a `source` topic, a producer a `target`, and a mirror both. */
+interface ClientConfig extends Omit<ProducerDescription, 'topic'> {
   readonly kind: Client['kind']
-  readonly name: string
-  readonly site: string
-  readonly sourceTopics: readonly string[]
-  readonly targetTopics: readonly string[]
-  readonly acks: Client['acks']
-  readonly produceInterval: number
-  readonly firstProduceAt?: number
-  readonly messageBytes: number
-  readonly canRetry: boolean
+  readonly source?: string
+  readonly target?: string
 }
 
 function clientConfigsOf({ producers, consumers, mirrors = [] }: KafkaDescription): readonly ClientConfig[] {
-  const defaults = { acks: ACKS_ALL, produceInterval: 0, messageBytes: DEFAULT_MESSAGE_BYTES, canRetry: true } as const
   return [
-    ...producers.map(
-      ({ name, site, topic, acks = 'all', every = 0, from, size = DEFAULT_MESSAGE_BYTES, retries }): ClientConfig => ({
-        kind: 'producer',
-        name,
-        site,
-        sourceTopics: [],
-        targetTopics: [topic],
-        acks: acks === 'all' ? ACKS_ALL : acks,
-        produceInterval: every,
-        firstProduceAt: from,
-        messageBytes: size,
-        canRetry: retries !== 0,
-      }),
-    ),
-    ...consumers.map(({ name, site, topic }): ClientConfig => ({
-      kind: 'consumer',
-      name,
-      site,
-      sourceTopics: [topic],
-      targetTopics: [],
-      ...defaults,
-    })),
-    ...mirrors.map(({ name, site, topic, into }): ClientConfig => ({
+    ...producers.map((producer): ClientConfig => ({ ...producer, kind: 'producer', target: producer.topic })),
+    ...consumers.map((consumer): ClientConfig => ({ ...consumer, kind: 'consumer', source: consumer.topic })),
+    ...mirrors.map((mirror): ClientConfig => ({
+      ...mirror,
       kind: 'mirror',
-      name,
-      site,
-      sourceTopics: [topic],
-      targetTopics: [into],
-      ...defaults,
+      source: mirror.topic,
+      target: mirror.into,
     })),
   ]
 }
 
 function createClient(
-  { kind, name, sourceTopics, targetTopics, acks, produceInterval, messageBytes, canRetry }: ClientConfig,
+  { kind, name, source, target, acks = 'all', every = 0, size = DEFAULT_MESSAGE_BYTES, retries }: ClientConfig,
   index: number,
   endpoint: number,
   topics: KafkaDescription['topics'],
   partitions: readonly { readonly topic: number }[],
 ): Client {
-  const partitionsOf = (names: readonly string[]) =>
-    partitions.flatMap(({ topic }, p) => (names.includes(topics[topic].name) ? [p] : []))
+  const partitionsOf = (topicName: string | undefined) =>
+    partitions.flatMap(({ topic }, p) => (topics[topic].name === topicName ? [p] : []))
   return {
     index,
     endpoint,
     name,
     kind,
-    acks,
-    produceInterval,
-    messageBytes,
-    canRetry,
+    acks: acks === 'all' ? ACKS_ALL : acks,
+    produceInterval: every,
+    messageBytes: size,
+    canRetry: retries !== 0,
     producedCount: 0,
     connections: partitions.map(() => null),
     queuedMessageIds: [],
@@ -253,8 +219,8 @@ function createClient(
     wokeAt: 0,
     flushRetryCount: 0,
     isFlushScheduled: false,
-    targetPartitions: partitionsOf(targetTopics),
-    positions: partitionsOf(sourceTopics).map(partition => ({
+    targetPartitions: partitionsOf(target),
+    positions: partitionsOf(source).map(partition => ({
       partition,
       offset: 0,
       lastEpoch: -1,

@@ -4,21 +4,14 @@
  * reads to another cluster.
  */
 import { NOBODY } from '../../kernel/queue.ts'
-import { record } from '../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../kernel/world.ts'
+import { schedule, recordEvent } from '../../kernel/world.ts'
+import type { Kernel } from '../../kernel/world.ts'
 import { connect, disconnect } from './connection.ts'
 import { LIMITS } from './description.ts'
 import { Code } from './events.ts'
 import { produce } from './producer.ts'
-import {
-  ScheduledKind,
-  ErrorCode,
-  type Client,
-  type FetchResponse,
-  type KafkaState,
-  type ConsumerPosition,
-  type Refetch,
-} from './state.ts'
+import { ScheduledKind, ErrorCode } from './state.ts'
+import type { Client, FetchResponse, KafkaState, ConsumerPosition, Refetch, FetchRequest } from './state.ts'
 import { send } from './transport.ts'
 
 /** Delay before retrying a fetch, µs. Always the maximum backoff. */
@@ -54,8 +47,7 @@ export function consume(state: KafkaState, kernel: Kernel, client: Client, posit
 
 /** Schedules a retry. Consecutive identical errors are traced once. */
 function handleFetchError(kernel: Kernel, client: Client, position: ConsumerPosition, error: ErrorCode): void {
-  if (position.error !== error)
-    record(kernel.trace, kernel.now, Code.Unreadable, client.endpoint, position.partition, error)
+  if (position.error !== error) recordEvent(kernel, Code.Unreadable, client.endpoint, position.partition, error)
   position.error = error
   scheduleRefetch(kernel, client, position)
 }
@@ -70,8 +62,7 @@ export function handleConsumerConnectionError(
   state: KafkaState,
   kernel: Kernel,
   client: Client,
-  partition: number,
-  correlationId: number,
+  { partition, correlationId }: FetchRequest | FetchResponse,
 ): void {
   const position = client.positions.find(p => p.partition === partition)
   if (position?.correlationId !== correlationId) return
@@ -111,9 +102,8 @@ function consumeRecords(
 ): void {
   if (records.length === 0) return
   const last = records[records.length - 1]
-  record(
-    kernel.trace,
-    kernel.now,
+  recordEvent(
+    kernel,
     Code.Read,
     client.endpoint,
     position.partition,
@@ -131,7 +121,7 @@ function consumeRecords(
 
 function seek(kernel: Kernel, client: Client, position: ConsumerPosition, to: number, epoch: number): void {
   if (to !== position.offset)
-    record(kernel.trace, kernel.now, Code.ConsumerMoved, client.endpoint, position.partition, position.offset, to)
+    recordEvent(kernel, Code.ConsumerMoved, client.endpoint, position.partition, position.offset, to)
   position.offset = to
   position.lastEpoch = epoch
 }

@@ -3,9 +3,10 @@
  * without a heartbeat), validates ISR changes and elects leaders. Every decision is a record in the metadata log;
  * `draft` is the metadata including uncommitted records.
  */
+import { recordEvent } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
-import { record } from '../../kernel/trace.ts'
-import { changePartition, validateAlterPartition, PERIODIC_ELECTIONS, type ChangeRequest } from './election.ts'
+import { changePartition, validateAlterPartition, PERIODIC_ELECTIONS } from './election.ts'
+import type { ChangeRequest } from './election.ts'
 import { Code } from './events.ts'
 import {
   applyRecord,
@@ -62,14 +63,7 @@ export function handleHeartbeat(
   if (incarnation !== registration.incarnation) {
     // The broker's previous incarnation may still be alive, so its session must expire first.
     if (!registration.isFenced && sinceHeartbeat <= state.settings.sessionTimeout) {
-      record(
-        kernel.trace,
-        kernel.now,
-        Code.RegistrationRefused,
-        controller.index,
-        broker,
-        ErrorCode.DuplicateBrokerRegistration,
-      )
+      recordEvent(kernel, Code.RegistrationRefused, controller.index, broker, ErrorCode.DuplicateBrokerRegistration)
       return
     }
     active.lastHeartbeats[broker] = kernel.now
@@ -119,7 +113,7 @@ export function handleAlterPartition(
       ? ErrorCode.NotController
       : validateAlterPartition(draft, partition, from, request)
   if (error !== ErrorCode.None || partition === undefined) {
-    record(kernel.trace, kernel.now, Code.AlterRefused, controller.index, request.partition, error)
+    recordEvent(kernel, Code.AlterRefused, controller.index, request.partition, error)
     send(state, kernel, controller.index, from, {
       kind: 'alter-refused',
       partition: request.partition,

@@ -68,6 +68,21 @@ function epochLandmark(event: EventFields<'broker' | 'partition' | 'epoch'>, nam
   }
 }
 
+/** `sentence` and `label` follow the machine's name, in the log and on the timeline. */
+function machineEvent(kind: 'fault' | 'repair', sentence: string, label: string) {
+  return {
+    fields: machineFields,
+    group: 'failures',
+    screenTime: kind === 'fault' ? 400 : 300,
+    importance: kind === 'fault' ? 3 : 2,
+    narrate: (event: EventFields<'machine'>, names: Names) => `${names.endpoint(event.machine)} ${sentence}`,
+    landmark: (event: EventFields<'machine'>, names: Names) => ({
+      kind,
+      text: `${names.endpoint(event.machine)} ${label}`,
+    }),
+  } as const
+}
+
 const CLUSTER_EVENTS = defineEvents<Names>()({
   // `life` counts the starts of the process: 1 is the initial boot, which is not shown.
   'started': {
@@ -86,30 +101,9 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
     narrate: (event, names) => `${names.endpoint(event.machine)} s’arrête net.`,
     landmark: (event, names) => fault(`${names.endpoint(event.machine)} arrêté`),
   },
-  'paused': {
-    fields: machineFields,
-    group: 'failures',
-    screenTime: 400,
-    importance: 3,
-    narrate: (event, names) => `${names.endpoint(event.machine)} est figé.`,
-    landmark: (event, names) => fault(`${names.endpoint(event.machine)} figé`),
-  },
-  'resumed': {
-    fields: machineFields,
-    group: 'failures',
-    screenTime: 300,
-    importance: 2,
-    narrate: (event, names) => `${names.endpoint(event.machine)} reprend.`,
-    landmark: (event, names) => repair(`${names.endpoint(event.machine)} repris`),
-  },
-  'destroyed': {
-    fields: machineFields,
-    group: 'failures',
-    screenTime: 400,
-    importance: 3,
-    narrate: (event, names) => `${names.endpoint(event.machine)} est détruit, ses disques avec lui.`,
-    landmark: (event, names) => fault(`${names.endpoint(event.machine)} détruit`),
-  },
+  'paused': machineEvent('fault', 'est figé.', 'figé'),
+  'resumed': machineEvent('repair', 'reprend.', 'repris'),
+  'destroyed': machineEvent('fault', 'est détruit, ses disques avec lui.', 'détruit'),
   ...linkEvents<Names>(endpointPairFields, (names, i) => names.endpoint(i), 300),
   /** `rate` is in kB/s. The `latency` of the next event is in µs. */
   'bandwidth-set': {

@@ -2,22 +2,13 @@
  * A partition follower (ReplicaFetcherThread). It fetches new records from the leader, truncates divergent ones and
  * adopts the leader's high watermark.
  */
-import { record } from '../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../kernel/world.ts'
+import { schedule, recordEvent } from '../../kernel/world.ts'
+import type { Kernel } from '../../kernel/world.ts'
 import { Code } from './events.ts'
 import { truncationOffset, lastEpochOf } from './log.ts'
 import { countLosses } from './losses.ts'
-import {
-  ScheduledKind,
-  ErrorCode,
-  replicaOf,
-  type Broker,
-  type FetchResponse,
-  type KafkaState,
-  type Refetch,
-  type Replica,
-  type Rpc,
-} from './state.ts'
+import { ScheduledKind, ErrorCode, replicaOf } from './state.ts'
+import type { Broker, FetchResponse, KafkaState, Refetch, Replica, Rpc, FetchRequest } from './state.ts'
 import { send } from './transport.ts'
 
 /** replica.fetch.backoff.ms, µs. */
@@ -74,8 +65,7 @@ export function handleRefetch(
 export function handleFetchConnectionError(
   kernel: Kernel,
   broker: Broker,
-  partition: number,
-  correlationId: number,
+  { partition, correlationId }: FetchRequest | FetchResponse,
 ): void {
   const replica = replicaOf(broker, partition)
   if (replica?.fetcherState?.correlationId === correlationId) scheduleRefetch(kernel, broker, replica)
@@ -94,9 +84,8 @@ export function handleFetched(state: KafkaState, kernel: Kernel, broker: Broker,
     truncate(state, kernel, broker, replica, truncationOffset(replica.records, response.divergence))
   for (const r of response.records) replica.records.push({ ...r, writtenAt: kernel.now })
   if (response.records.length > 0) {
-    record(
-      kernel.trace,
-      kernel.now,
+    recordEvent(
+      kernel,
       Code.Replicated,
       broker.index,
       replica.partition,
@@ -115,6 +104,6 @@ function truncate(state: KafkaState, kernel: Kernel, broker: Broker, replica: Re
   if (offset >= previousEnd) return
   records.length = offset
   replica.highWatermark = Math.min(replica.highWatermark, offset)
-  record(kernel.trace, kernel.now, Code.Truncated, broker.index, partition, offset, previousEnd)
+  recordEvent(kernel, Code.Truncated, broker.index, partition, offset, previousEnd)
   countLosses(state, kernel)
 }

@@ -30,12 +30,12 @@ export function fuzz(
   const { state, kernel } = engine
   const failure = playChecked(engine, actions, until, watch)
   if (failure) return failure
-  repairAll(state, engine)
+  repairAll(engine)
   const repairedAt = kernel.now
   for (;;) {
     // As systemd would, for a broker that exits because it could not register in time.
     for (const { name } of state.brokers) act(state, kernel, { type: 'restart', machine: name })
-    const problem = findLivenessProblem(state, engine, repairedAt)
+    const problem = findLivenessProblem(engine, repairedAt)
     if (problem === null) return null
     if (kernel.now - repairedAt > RECOVERY_TIMEOUT) return { at: kernel.now, property: 'progress', sentence: problem }
     const violation = watch(engine, kernel.now + LIVENESS_CHECK_INTERVAL)
@@ -44,7 +44,7 @@ export function fuzz(
 }
 
 /** Restores all links and restarts every machine that still has its disks. */
-function repairAll(state: KafkaState, { kernel }: Engine<KafkaState>): void {
+function repairAll({ state, kernel }: Engine<KafkaState>): void {
   const { sites } = state.network
   const machines = [...state.controllers, ...state.brokers]
   for (const [i, from] of sites.entries()) {
@@ -68,19 +68,10 @@ function repairAll(state: KafkaState, { kernel }: Engine<KafkaState>): void {
 }
 
 /** Describes the first unmet liveness condition, or returns null. Ignores partitions that cannot recover. */
-function findLivenessProblem(state: KafkaState, { kernel }: Engine<KafkaState>, repairedAt: number): string | null {
-  for (const [partitionIndex, { name, cluster }] of state.partitions.entries()) {
+function findLivenessProblem({ state, kernel }: Engine<KafkaState>, repairedAt: number): string | null {
+  for (const [partitionIndex, { cluster }] of state.partitions.entries()) {
     if (!canReachQuorum(state, cluster)) continue
-    const image = newestImage(state, cluster)
-    const problem = findPartitionProblem(
-      state,
-      kernel,
-      partitionIndex,
-      name,
-      image.partitions[partitionIndex] as Partition,
-      minIsrOf(image, image.partitions[partitionIndex] as Partition),
-      repairedAt,
-    )
+    const problem = findPartitionProblem(state, kernel, partitionIndex, repairedAt)
     if (problem !== null) return problem
   }
   return null
@@ -95,11 +86,12 @@ function findPartitionProblem(
   state: KafkaState,
   kernel: Engine['kernel'],
   partitionIndex: number,
-  name: string,
-  { replicas, isr, elr, lastKnownLeader }: Partition,
-  minIsr: number,
   repairedAt: number,
 ): string | null {
+  const { name, cluster } = state.partitions[partitionIndex]
+  const image = newestImage(state, cluster)
+  const partition = image.partitions[partitionIndex] as Partition
+  const { replicas, isr, elr, lastKnownLeader } = partition
   const isDestroyed = (b: number) => state.brokers.some(x => x.index === b && x.isDestroyed)
   const surviving = replicas.filter(b => !isDestroyed(b))
   const leader = leaderOf(state, kernel, partitionIndex)
@@ -114,7 +106,7 @@ function findPartitionProblem(
   const missingFromIsr = surviving.find(b => !isr.includes(b))
   if (missingFromIsr !== undefined)
     return `${state.network.endpoints[missingFromIsr].name} is not in the ISR of ${name}`
-  if (surviving.length < minIsr) return null
+  if (surviving.length < minIsrOf(image, partition)) return null
   const recent = state.messages.filter(m => m.partition === partitionIndex && m.sentAt > repairedAt)
   const { records, highWatermark } = leader.replica
   // A mirror produces nothing while its source topic is idle.

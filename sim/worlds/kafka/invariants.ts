@@ -66,7 +66,8 @@ function oneLeader(): Check {
 }
 
 interface AcknowledgedMessage {
-  readonly message: Message
+  readonly id: number
+  readonly partition: number
   readonly minCopies: number
 }
 
@@ -107,10 +108,9 @@ function trackAcknowledged() {
     const ended = pendingMessages.filter(m => m.outcome !== Outcome.Waiting)
     if (ended.length === 0) return acknowledged
     pendingMessages = pendingMessages.filter(m => m.outcome === Outcome.Waiting)
-    for (const message of ended) {
-      if (message.outcome !== Outcome.Acknowledged) continue
-      acknowledged.push({ message, minCopies: minIsrByMessage.get(message.id) ?? 1 })
-    }
+    for (const { id, partition, outcome } of ended)
+      if (outcome === Outcome.Acknowledged)
+        acknowledged.push({ id, partition, minCopies: minIsrByMessage.get(id) ?? 1 })
     return acknowledged
   }
 }
@@ -122,10 +122,7 @@ function enoughCopies(): Check {
   return (state, kernel) => {
     const acknowledged = readAcknowledged(state, kernel)
     for (; checkedCount < acknowledged.length; checkedCount++) {
-      const {
-        message: { id, partition },
-        minCopies,
-      } = acknowledged[checkedCount]
+      const { id, partition, minCopies } = acknowledged[checkedCount]
       if (state.lossyElectionCounts[partition] > 0) continue
       const copies = survivingReplicas(state, partition).filter(r => hasMessage(r, id)).length
       if (copies + countDamagedReplicas(state, partition) < minCopies)
@@ -150,10 +147,7 @@ function nothingLost(): Check {
       }
     }
     for (; checkedCount < acknowledged.length; checkedCount++) {
-      const {
-        message: { id, partition },
-        minCopies,
-      } = acknowledged[checkedCount]
+      const { id, partition, minCopies } = acknowledged[checkedCount]
       if (state.lossyElectionCounts[partition] > 0 || countDamagedReplicas(state, partition) >= minCopies) continue
       if (!survivingReplicas(state, partition).some(r => hasMessage(r, id)))
         return `message ${id} of ${nameOf(state, partition)} is acknowledged, and on no disk`
@@ -175,8 +169,8 @@ function leaderComplete(): Check {
       if (leaderEpoch < latest.leaderEpoch) return null
       const key = `${partition}/${leaderEpoch}`
       for (let i = checkedCountByEpoch.get(key) ?? 0; i < acknowledged.length; i++) {
-        const { message, minCopies } = acknowledged[i]
-        if (message.partition !== partition || countDamagedReplicas(state, partition) >= minCopies) continue
+        const message = acknowledged[i]
+        if (message.partition !== partition || countDamagedReplicas(state, partition) >= message.minCopies) continue
         if (!hasMessage(replica, message.id))
           return `${broker.name} leads ${nameOf(state, partition)} without message ${message.id}, which is acknowledged`
       }

@@ -3,27 +3,26 @@
  * It acknowledges immediately with acks=1. With acks=all it waits for the whole ISR, which must have at least
  * min.insync.replicas members.
  */
-import { record } from '../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../kernel/world.ts'
+import { schedule, recordEvent } from '../../kernel/world.ts'
+import type { Kernel } from '../../kernel/world.ts'
 import { maybeExpandIsr } from './alter-partition.ts'
 import { Code } from './events.ts'
 import type { Partition } from './image.ts'
 import { hasMinIsr, highWatermarkOf, maximalIsr, partitionAt } from './isr.ts'
-import { findDivergence, type Divergence, type LogRecord } from './log.ts'
-import {
-  ACKS_ALL,
-  ScheduledKind,
-  ErrorCode,
-  isClient,
-  replicaOf,
-  type Broker,
-  type FetchRequest,
-  type FollowerState,
-  type KafkaState,
-  type LeaderState,
-  type DelayedFetch,
-  type ProduceTimeout,
-  type Replica,
+import { findDivergence } from './log.ts'
+import type { Divergence, LogRecord } from './log.ts'
+import { ACKS_ALL, ScheduledKind, ErrorCode, isClient, replicaOf } from './state.ts'
+import type {
+  Broker,
+  FetchRequest,
+  FollowerState,
+  KafkaState,
+  LeaderState,
+  DelayedFetch,
+  ProduceTimeout,
+  Replica,
+  AlterRefusal,
+  Attempt,
 } from './state.ts'
 import { resetConnection, send } from './transport.ts'
 
@@ -55,9 +54,8 @@ export function becomeLeader(
         lastFetchLeaderEndOffset: 0,
       })),
   }
-  record(
-    kernel.trace,
-    kernel.now,
+  recordEvent(
+    kernel,
     Code.Leads,
     broker.index,
     replica.partition,
@@ -99,9 +97,8 @@ function advanceHighWatermark(state: KafkaState, kernel: Kernel, broker: Broker,
   replica.highWatermark = highWatermarkOf(state, kernel, broker, replica)
   const hasAdvanced = replica.highWatermark > previousHighWatermark
   if (hasAdvanced)
-    record(
-      kernel.trace,
-      kernel.now,
+    recordEvent(
+      kernel,
       Code.HighWatermark,
       broker.index,
       replica.partition,
@@ -125,8 +122,7 @@ export function handleProduce(
   kernel: Kernel,
   broker: Broker,
   from: number,
-  id: number,
-  attempt: number,
+  { message: id, attempt }: Attempt,
 ): void {
   const { partition, sizeBytes, acks } = state.messages[id]
   const replica = replicaOf(broker, partition)
@@ -134,7 +130,7 @@ export function handleProduce(
   if (replica === undefined || replica.leaderState === null)
     return answerProduce(state, kernel, broker, reply, ErrorCode.NotLeaderOrFollower, -1)
   if (acks === ACKS_ALL && !hasMinIsr(broker, replica, partitionAt(broker, replica).isr)) {
-    record(kernel.trace, kernel.now, Code.ProduceRefused, broker.index, partition, id, ErrorCode.NotEnoughReplicas)
+    recordEvent(kernel, Code.ProduceRefused, broker.index, partition, id, ErrorCode.NotEnoughReplicas)
     return answerProduce(state, kernel, broker, reply, ErrorCode.NotEnoughReplicas, -1)
   }
   // Only a producer with acks=all is idempotent. `end` is the offset after the message, or 0 if it must be appended.
@@ -143,14 +139,11 @@ export function handleProduce(
     const appended: LogRecord = { messageId: id, epoch: replica.leaderEpoch, sizeBytes, writtenAt: kernel.now }
     replica.records.push(appended)
     end = replica.records.length
-    record(kernel.trace, kernel.now, Code.Appended, broker.index, partition, end - 1, id, replica.leaderEpoch)
+    recordEvent(kernel, Code.Appended, broker.index, partition, end - 1, id, replica.leaderEpoch)
   }
   if (acks === 1) answerProduce(state, kernel, broker, reply, ErrorCode.None, end - 1)
   if (acks === ACKS_ALL) {
-    replica.leaderState.delayedProduces = [
-      ...replica.leaderState.delayedProduces,
-      { ...reply, requiredOffset: end, since: kernel.now },
-    ]
+    replica.leaderState.delayedProduces = [...replica.leaderState.delayedProduces, { ...reply, requiredOffset: end }]
     const body: ProduceTimeout = { partition, message: id, attempt }
     schedule(kernel, state.settings.requestTimeout, ScheduledKind.ProduceTimeout, broker.index, body)
   }
@@ -176,7 +169,7 @@ function answerProduce(
   state: KafkaState,
   kernel: Kernel,
   broker: Broker,
-  { message, attempt, from }: { readonly message: number; readonly attempt: number; readonly from: number },
+  { message, attempt, from }: Attempt & { readonly from: number },
   error: ErrorCode,
   offset: number,
 ): void {
@@ -193,37 +186,20 @@ export function handleFetch(
   fetch: FetchRequest,
 ): void {
   const replica = replicaOf(broker, fetch.partition)
-  if (replica === undefined || replica.leaderState === null) {
-    if (replica !== undefined) answerFetch(state, kernel, broker, replica, from, fetch, ErrorCode.NotLeaderOrFollower)
-    return
-  }
-  if (fetch.leaderEpoch !== replica.leaderEpoch) {
-    return answerFetch(
-      state,
-      kernel,
-      broker,
-      replica,
-      from,
-      fetch,
-      fetch.leaderEpoch < replica.leaderEpoch ? ErrorCode.FencedLeaderEpoch : ErrorCode.UnknownLeaderEpoch,
-    )
-  }
+  if (replica === undefined) return
+  const answer = (error: ErrorCode, divergence: Divergence | null = null) =>
+    answerFetch(state, kernel, broker, replica, from, fetch, error, divergence)
+  if (replica.leaderState === null) return answer(ErrorCode.NotLeaderOrFollower)
+  if (fetch.leaderEpoch < replica.leaderEpoch) return answer(ErrorCode.FencedLeaderEpoch)
+  if (fetch.leaderEpoch > replica.leaderEpoch) return answer(ErrorCode.UnknownLeaderEpoch)
   const divergence = findDivergence(replica.records, fetch.offset, fetch.lastEpoch)
-  if (divergence !== null) return answerFetch(state, kernel, broker, replica, from, fetch, ErrorCode.None, divergence)
+  if (divergence !== null) return answer(ErrorCode.None, divergence)
   const isConsumer = isClient(state, from)
   // A consumer that is ahead of the high watermark but within the log gets an empty fetch, not an error.
-  if (isConsumer && fetch.offset > replica.records.length)
-    return answerFetch(state, kernel, broker, replica, from, fetch, ErrorCode.OffsetOutOfRange)
+  if (isConsumer && fetch.offset > replica.records.length) return answer(ErrorCode.OffsetOutOfRange)
   if (!isConsumer) updateFollowerState(state, kernel, broker, replica, from, fetch)
-  if (readableEnd(replica, isConsumer) > fetch.offset)
-    return answerFetch(state, kernel, broker, replica, from, fetch, ErrorCode.None)
-  const delayedFetch: DelayedFetch = {
-    owner: broker.index,
-    partition: fetch.partition,
-    leaderEpoch: fetch.leaderEpoch,
-    from,
-    fetch,
-  }
+  if (readableEnd(replica, isConsumer) > fetch.offset) return answer(ErrorCode.None)
+  const delayedFetch: DelayedFetch = { from, fetch }
   replica.leaderState.delayedFetches = [...replica.leaderState.delayedFetches, delayedFetch]
   schedule(kernel, MAX_FETCH_WAIT, ScheduledKind.FetchTimeout, broker.index, delayedFetch)
 }
@@ -250,7 +226,7 @@ export function handleFetchTimeout(
   broker: Broker,
   delayedFetch: DelayedFetch,
 ): void {
-  const replica = replicaOf(broker, delayedFetch.partition)
+  const replica = replicaOf(broker, delayedFetch.fetch.partition)
   if (!replica?.leaderState?.delayedFetches.includes(delayedFetch)) return
   replica.leaderState.delayedFetches = replica.leaderState.delayedFetches.filter(p => p !== delayedFetch)
   answerDelayedFetch(state, kernel, broker, replica, delayedFetch)
@@ -329,9 +305,7 @@ export function handleAlterRefused(
   state: KafkaState,
   kernel: Kernel,
   broker: Broker,
-  partition: number,
-  partitionEpoch: number,
-  error: ErrorCode,
+  { partition, partitionEpoch, error }: AlterRefusal,
 ): void {
   const replica = replicaOf(broker, partition)
   // Ignore stale responses. After NOT_CONTROLLER, the request stays pending and is resent.

@@ -1,8 +1,8 @@
 /** Starts, crashes and destroys simulated Kafka brokers and controllers. */
 import { ProcessStatus } from '../../kernel/process.ts'
 import type { Scheduled } from '../../kernel/queue.ts'
-import { record } from '../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../kernel/world.ts'
+import { schedule, recordEvent } from '../../kernel/world.ts'
+import type { Kernel } from '../../kernel/world.ts'
 import { startBroker } from './broker.ts'
 import { Code } from './events.ts'
 import { stopFollowing } from './follower.ts'
@@ -32,7 +32,7 @@ export function start(state: KafkaState, kernel: Kernel, machine: Machine): void
   machine.hasPower = true
   // `incarnation` numbers the starts of the process; timers set before this start no longer fire.
   process.incarnation++
-  record(kernel.trace, kernel.now, Code.Started, machine.index, process.incarnation)
+  recordEvent(kernel, Code.Started, machine.index, process.incarnation)
   startNode(state, kernel, machine)
   if (!isController(state, machine.index)) {
     startBroker(state, kernel, brokerOf(state, machine.index))
@@ -43,14 +43,14 @@ export function start(state: KafkaState, kernel: Kernel, machine: Machine): void
 
 /** Crashes the process. There is no controlled shutdown. */
 export function stop(state: KafkaState, kernel: Kernel, machine: Machine): void {
-  record(kernel.trace, kernel.now, Code.Stopped, machine.index)
+  recordEvent(kernel, Code.Stopped, machine.index)
   terminate(state, kernel, machine)
 }
 
 /** A broker that could not register exits (BrokerLifecycleManager). Nothing restarts it here. */
 export function handleRegistrationTimeout(state: KafkaState, kernel: Kernel, broker: Machine): void {
   if (isRegistered(kernel, broker)) return
-  record(kernel.trace, kernel.now, Code.RegistrationTimedOut, broker.index)
+  recordEvent(kernel, Code.RegistrationTimedOut, broker.index)
   stop(state, kernel, broker)
 }
 
@@ -62,7 +62,7 @@ export function cutPower(state: KafkaState, kernel: Kernel, machine: Machine): v
     const flushedCount = replica.records.filter(r => r.writtenAt <= kernel.now - PAGE_CACHE_AGE).length
     const lostCount = replica.records.length - flushedCount
     if (lostCount === 0) continue
-    record(kernel.trace, kernel.now, Code.PageCacheLost, machine.index, replica.partition, lostCount)
+    recordEvent(kernel, Code.PageCacheLost, machine.index, replica.partition, lostCount)
     eraseFrom(replica, flushedCount)
     // Without ELR, the controller may elect this replica as if it were complete (KIP-966).
     if (!state.settings.eligibleLeaderReplicas) state.lossyElectionCounts[replica.partition]++
@@ -109,7 +109,7 @@ function breakConnections(state: KafkaState, kernel: Kernel, { index }: Machine,
 /** Stops the machines permanently and erases their logs. */
 export function destroyAll(state: KafkaState, kernel: Kernel, machines: readonly Machine[]): void {
   for (const machine of machines) {
-    record(kernel.trace, kernel.now, Code.Destroyed, machine.index)
+    recordEvent(kernel, Code.Destroyed, machine.index)
     machine.hasPower = false
     if (kernel.processes[machine.index].status !== ProcessStatus.Down) terminate(state, kernel, machine)
     machine.isDestroyed = true

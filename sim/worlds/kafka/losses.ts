@@ -3,7 +3,7 @@
  * A message is lost when no disk has it or the current leader lacks it.
  */
 import { ProcessStatus } from '../../kernel/process.ts'
-import { record } from '../../kernel/trace.ts'
+import { recordEvent } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { Code } from './events.ts'
 import { countsAsCopy, type StorageStatus } from './mirror.ts'
@@ -57,14 +57,7 @@ export function countLosses(state: KafkaState, kernel: Kernel): void {
       m => m.partition === partition && deliveryStatusOf(state, kernel, m) === 'lost',
     ).length
     if (lostCount > state.lostMessageCounts[partition])
-      record(
-        kernel.trace,
-        kernel.now,
-        Code.MessagesLost,
-        partition,
-        lostCount - state.lostMessageCounts[partition],
-        lostCount,
-      )
+      recordEvent(kernel, Code.MessagesLost, partition, lostCount - state.lostMessageCounts[partition], lostCount)
     state.lostMessageCounts[partition] = Math.max(state.lostMessageCounts[partition], lostCount)
   }
 }

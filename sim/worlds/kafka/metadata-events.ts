@@ -2,7 +2,7 @@
  * Logs what a KRaft metadata record changes, as simulator events: broker status, leader, in-sync replicas (ISR) and
  * eligible leader replicas (ELR). Called once, when the first process applies the record.
  */
-import { record } from '../../kernel/trace.ts'
+import { recordEvent } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { Code } from './events.ts'
 import { ElectionSource, isUnfenced, NO_LEADER, type Image, type MetadataRecord, type Partition } from './image.ts'
@@ -14,23 +14,17 @@ export function traceMetadataRecord(
   metadataRecord: MetadataRecord,
   before: Image,
 ): void {
-  const { trace, now } = kernel
   switch (metadataRecord.kind) {
     case 'register':
-      return record(trace, now, Code.Registered, metadataRecord.broker, metadataRecord.incarnation)
+      return recordEvent(kernel, Code.Registered, metadataRecord.broker, metadataRecord.incarnation)
     case 'fence':
-      return record(trace, now, Code.Fenced, metadataRecord.broker)
+      return recordEvent(kernel, Code.Fenced, metadataRecord.broker)
     case 'unfence':
-      return record(trace, now, Code.Unfenced, metadataRecord.broker)
-    case 'config':
-      return record(
-        trace,
-        now,
-        Code.Configured,
-        metadataRecord.topic,
-        metadataRecord.config.minInsyncReplicas,
-        metadataRecord.config.allowsUncleanElection ? 1 : 0,
-      )
+      return recordEvent(kernel, Code.Unfenced, metadataRecord.broker)
+    case 'config': {
+      const { topic, config } = metadataRecord
+      return recordEvent(kernel, Code.Configured, topic, config.minInsyncReplicas, config.allowsUncleanElection ? 1 : 0)
+    }
     case 'partition': {
       // Elections by `LastKnown` or `Unclean` may lose data.
       const { partitionIndex, updated, electedFrom } = metadataRecord
@@ -43,43 +37,35 @@ export function traceMetadataRecord(
       // The topic forbids unclean elections, so an administrator forced this one.
       if (electedFrom === ElectionSource.Unclean && !before.topics[updated.topic].allowsUncleanElection)
         state.forcedElectionEpochs[partitionIndex] = updated.leaderEpoch
-      tracePartitionChange(
-        kernel,
-        partitionIndex,
-        before,
-        before.partitions[partitionIndex] as Partition,
-        updated,
-        electedFrom,
-      )
+      tracePartitionChange(kernel, partitionIndex, before, updated, electedFrom)
     }
   }
 }
 
 function tracePartitionChange(
-  { trace, now }: Kernel,
+  kernel: Kernel,
   partitionIndex: number,
   image: Image,
-  from: Partition,
   to: Partition,
   electedFrom: ElectionSource,
 ): void {
+  const from = image.partitions[partitionIndex] as Partition
   // The record does not say why a replica left the ISR, so the reason is inferred from its broker's state.
   for (const b of difference(from.isr, to.isr))
-    record(
-      trace,
-      now,
+    recordEvent(
+      kernel,
       Code.IsrLeft,
       b,
       partitionIndex,
       to.isr.length,
       isUnfenced(image, b) ? LeaveReason.Lag : LeaveReason.Fenced,
     )
-  for (const b of difference(to.isr, from.isr)) record(trace, now, Code.IsrJoined, b, partitionIndex, to.isr.length)
-  for (const b of difference(to.elr, from.elr)) record(trace, now, Code.ElrJoined, b, partitionIndex, to.elr.length)
-  for (const b of difference(from.elr, to.elr)) record(trace, now, Code.ElrLeft, b, partitionIndex, to.elr.length)
+  for (const b of difference(to.isr, from.isr)) recordEvent(kernel, Code.IsrJoined, b, partitionIndex, to.isr.length)
+  for (const b of difference(to.elr, from.elr)) recordEvent(kernel, Code.ElrJoined, b, partitionIndex, to.elr.length)
+  for (const b of difference(from.elr, to.elr)) recordEvent(kernel, Code.ElrLeft, b, partitionIndex, to.elr.length)
   if (to.leaderEpoch === from.leaderEpoch) return
-  if (to.leader === NO_LEADER) record(trace, now, Code.Offline, partitionIndex, to.leaderEpoch)
-  else record(trace, now, Code.LeaderElected, to.leader, partitionIndex, to.leaderEpoch, electedFrom)
+  if (to.leader === NO_LEADER) recordEvent(kernel, Code.Offline, partitionIndex, to.leaderEpoch)
+  else recordEvent(kernel, Code.LeaderElected, to.leader, partitionIndex, to.leaderEpoch, electedFrom)
 }
 
 const difference = (brokers: readonly number[], excluded: readonly number[]) =>

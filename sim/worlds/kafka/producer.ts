@@ -8,21 +8,13 @@
  * Simplification: messages are sent in order but carry no sequence number, so a leader may append them out of order.
  */
 import { NOBODY } from '../../kernel/queue.ts'
-import { record } from '../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../kernel/world.ts'
+import { schedule, recordEvent } from '../../kernel/world.ts'
+import type { Kernel } from '../../kernel/world.ts'
 import { connect, disconnect, isAnswering } from './connection.ts'
 import { LIMITS } from './description.ts'
 import { Code } from './events.ts'
-import {
-  ACKS_ALL,
-  ScheduledKind,
-  ErrorCode,
-  Outcome,
-  type Attempt,
-  type Client,
-  type KafkaState,
-  type Message,
-} from './state.ts'
+import { ACKS_ALL, ScheduledKind, ErrorCode, Outcome } from './state.ts'
+import type { Attempt, Client, KafkaState, Message, ProduceResponse } from './state.ts'
 import { send } from './transport.ts'
 
 /** From retry.backoff.ms to retry.backoff.max.ms, µs: each wait is twice the one before. */
@@ -65,7 +57,7 @@ export function produce(state: KafkaState, kernel: Kernel, client: Client, copyO
   }
   state.messages.push(message)
   client.producedCount++
-  record(kernel.trace, kernel.now, Code.Asked, client.endpoint, message.id, partition, copyOf)
+  recordEvent(kernel, Code.Asked, client.endpoint, message.id, partition, copyOf)
   const expiresAt = state.messages[message.batch].sentAt + state.settings.deliveryTimeout
   schedule(kernel, expiresAt - kernel.now, ScheduledKind.DeliveryTimeout, NOBODY, message.id)
   const isBehindAnother = client.queuedMessageIds.some(id => state.messages[id].partition === partition)
@@ -129,7 +121,7 @@ function trySend(state: KafkaState, kernel: Kernel, client: Client, message: Mes
   const leader = connect(state, kernel, client, partition)?.leader
   if (leader === undefined || !isAnswering(state, kernel, client, leader)) {
     if (message.error !== ErrorCode.LeaderNotAvailable)
-      record(kernel.trace, kernel.now, Code.NoLeader, client.endpoint, id, partition)
+      recordEvent(kernel, Code.NoLeader, client.endpoint, id, partition)
     message.error = ErrorCode.LeaderNotAvailable
   }
   if (leader === undefined) return false
@@ -155,7 +147,7 @@ const isAwaited = ({ sentTo, attempts }: Message, attempt: number) => sentTo >= 
 export function handleProduced(
   state: KafkaState,
   kernel: Kernel,
-  { message: id, attempt, error, offset }: Attempt & { readonly error: ErrorCode; readonly offset: number },
+  { message: id, attempt, error, offset }: ProduceResponse,
 ): void {
   const message = state.messages[id]
   if (!isAwaited(message, attempt)) return
@@ -204,7 +196,7 @@ function handleFailure(state: KafkaState, kernel: Kernel, message: Message, erro
   // Any other error can follow the append, NOT_LEADER_OR_FOLLOWER included (DelayedProduce.tryComplete).
   if (error !== ErrorCode.NotEnoughReplicas) message.maybeWritten = true
   if (!client.canRetry) return finishDelivery(state, kernel, message, outcomeOf(message), error)
-  record(kernel.trace, kernel.now, Code.Retried, client.endpoint, message.id, error)
+  recordEvent(kernel, Code.Retried, client.endpoint, message.id, error)
   enqueue(kernel, client, message)
 }
 
@@ -235,5 +227,5 @@ function finishDelivery(state: KafkaState, kernel: Kernel, message: Message, out
   message.outcome = outcome
   message.error = error
   message.endedAt = kernel.now
-  record(kernel.trace, kernel.now, Code.Ended, client.endpoint, message.id, outcome, error)
+  recordEvent(kernel, Code.Ended, client.endpoint, message.id, outcome, error)
 }

@@ -6,8 +6,8 @@
  * compacted.
  */
 import { randomInt, streamOf } from '../../kernel/random.ts'
-import { record } from '../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../kernel/world.ts'
+import { schedule, recordEvent } from '../../kernel/world.ts'
+import type { Kernel } from '../../kernel/world.ts'
 import {
   advance,
   createNode,
@@ -156,8 +156,8 @@ function traceRoleChanges(state: KafkaState, kernel: Kernel, machine: Machine, n
     if (n.note !== Note.RoleChanged) continue
     // A note is the Raft node's report of a transition. Its fields `a` to `d` depend on its kind.
     const [from, to, term, reason] = [n.a, n.b, n.c, n.d]
-    record(kernel.trace, kernel.now, Code.RoleChanged, machine.index, from, to, term, reason)
-    if (from === Role.Leader) stopBeingActive(state.controllers[machine.index])
+    recordEvent(kernel, Code.RoleChanged, machine.index, from, to, term, reason)
+    if (from === Role.Leader) state.controllers[machine.index].active = null
   }
 }
 
@@ -165,14 +165,9 @@ function traceRoleChanges(state: KafkaState, kernel: Kernel, machine: Machine, n
 export function becomeActive(kernel: Kernel, controller: Controller): void {
   const { image } = controller.metadata
   controller.active = {
-    since: kernel.now,
     draft: image,
     electionIntervalStarts: PERIODIC_ELECTIONS.map(() => kernel.now),
     lastHeartbeats: image.brokers.map(() => kernel.now),
   }
-  record(kernel.trace, kernel.now, Code.ControllerActive, controller.index, controller.metadata.hardState.term)
-}
-
-export function stopBeingActive(controller: Controller): void {
-  controller.active = null
+  recordEvent(kernel, Code.ControllerActive, controller.index, controller.metadata.hardState.term)
 }

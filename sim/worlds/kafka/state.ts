@@ -58,22 +58,11 @@ export type Rpc =
   /** BrokerHeartbeat. Also serves as BrokerRegistration for a new incarnation. */
   | { readonly kind: 'heartbeat'; readonly incarnation: number; readonly appliedIndex: number }
   | AlterPartition
-  | {
-      readonly kind: 'alter-refused'
-      readonly partition: number
-      readonly partitionEpoch: number
-      readonly error: ErrorCode
-    }
+  | AlterRefusal
   | FetchRequest
   | FetchResponse
-  | { readonly kind: 'produce'; readonly message: number; readonly attempt: number }
-  | {
-      readonly kind: 'produced'
-      readonly message: number
-      readonly attempt: number
-      readonly error: ErrorCode
-      readonly offset: number
-    }
+  | ({ readonly kind: 'produce' } & Attempt)
+  | ProduceResponse
   /** The connection was refused or reset. */
   | { readonly kind: 'broken'; readonly failedRpc: Rpc }
 
@@ -83,6 +72,19 @@ export interface AlterPartition {
   readonly leaderEpoch: number
   readonly partitionEpoch: number
   readonly isr: readonly { readonly broker: number; readonly incarnation: number }[]
+}
+
+export interface AlterRefusal {
+  readonly kind: 'alter-refused'
+  readonly partition: number
+  readonly partitionEpoch: number
+  readonly error: ErrorCode
+}
+
+export interface ProduceResponse extends Attempt {
+  readonly kind: 'produced'
+  readonly error: ErrorCode
+  readonly offset: number
 }
 
 export interface FetchRequest {
@@ -160,7 +162,6 @@ export interface Machine {
 }
 
 export interface ActiveControllerState {
-  readonly since: number
   /** The metadata image including proposed records that are not committed yet. */
   draft: Image
   /** Time of each broker's last heartbeat, by process index. */
@@ -175,7 +176,6 @@ export interface Controller extends Machine {
 
 export interface Broker extends Machine {
   readonly rack: string
-  startedAt: number
   isrCheckedAt: number
   readonly replicas: Replica[]
 }
@@ -196,18 +196,8 @@ export interface LeaderState {
   readonly epochStartOffset: number
   readonly followers: FollowerState[]
   /** ISR change requested from the controller and not committed yet. */
-  pendingIsrChange: {
-    readonly isr: readonly number[]
-    readonly partitionEpoch: number
-    readonly leaveReason: LeaveReason
-  } | null
-  delayedProduces: {
-    readonly message: number
-    readonly attempt: number
-    readonly from: number
-    readonly requiredOffset: number
-    readonly since: number
-  }[]
+  pendingIsrChange: { readonly isr: readonly number[]; readonly partitionEpoch: number } | null
+  delayedProduces: (Attempt & { readonly from: number; readonly requiredOffset: number })[]
   delayedFetches: DelayedFetch[]
 }
 
@@ -224,9 +214,6 @@ export interface FollowerState {
 }
 
 export interface DelayedFetch {
-  readonly owner: number
-  readonly partition: number
-  readonly leaderEpoch: number
   readonly from: number
   readonly fetch: FetchRequest
 }
@@ -242,10 +229,8 @@ export interface AlterPartitionTimeout {
   readonly leaderEpoch: number
   readonly partitionEpoch: number
 }
-export interface ProduceTimeout {
+export interface ProduceTimeout extends Attempt {
   readonly partition: number
-  readonly message: number
-  readonly attempt: number
 }
 export interface Refetch {
   /** Index of the consumer, or -1 for a follower. */
@@ -371,7 +356,5 @@ export const isClient = (state: KafkaState, endpoint: number) =>
   endpoint >= state.controllers.length + state.brokers.length
 export const replicaOf = (broker: Broker, partition: number) => broker.replicas.find(r => r.partition === partition)
 
-/** Why a replica leaves the ISR. `None` is used when the ISR expands. */
+/** Why a replica leaves the ISR. */
 export const LeaveReason = { None: 0, Lag: 1, Fenced: 2 } as const
-
-export type LeaveReason = (typeof LeaveReason)[keyof typeof LeaveReason]

@@ -5,7 +5,7 @@
 import { CUT, isCut, isLostInTransit, settingsOf, transmit } from '../../kernel/network.ts'
 import { ProcessStatus } from '../../kernel/process.ts'
 import { ANY_INCARNATION, enqueue, NOBODY } from '../../kernel/queue.ts'
-import { record } from '../../kernel/trace.ts'
+import { recordEvent } from '../../kernel/world.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { Code } from './events.ts'
 import { ARRIVED, ScheduledKind, isClient, machineOf, type Envelope, type KafkaState, type Rpc } from './state.ts'
@@ -17,19 +17,10 @@ const LOST_FETCH_TIMEOUT = 1_000_000
 const FETCH_TIMEOUT = 30_000_000
 
 export function send(state: KafkaState, kernel: Kernel, from: number, to: number, body: Rpc): boolean {
-  const { network } = state
-  const arrival = transmit(network, kernel.now, from, to)
+  const envelope: Envelope = { from, to, body, sentAt: kernel.now }
+  const arrival = transmit(state.network, kernel.now, from, to)
   if (arrival < 0) {
-    if (isTraced(body))
-      record(
-        kernel.trace,
-        kernel.now,
-        Code.MessageLost,
-        from,
-        to,
-        RPC_CODES[body.kind],
-        arrival === CUT ? LossReason.Cut : LossReason.Random,
-      )
+    traceLoss(kernel, envelope, arrival === CUT ? LossReason.Cut : LossReason.Random)
     retryLostFetch(state, kernel, from, to, body)
     return false
   }
@@ -37,9 +28,8 @@ export function send(state: KafkaState, kernel: Kernel, from: number, to: number
   if (body.kind === 'fetched' && arrivesAt - kernel.now > FETCH_TIMEOUT)
     notifyConnectionError(state, kernel, from, to, body, FETCH_TIMEOUT)
   if (isTraced(body)) {
-    record(
-      kernel.trace,
-      kernel.now,
+    recordEvent(
+      kernel,
       Code.MessageSent,
       from,
       to,
@@ -49,10 +39,18 @@ export function send(state: KafkaState, kernel: Kernel, from: number, to: number
       arrivesAt - kernel.now,
     )
   }
-  // The message is delivered even if the receiver restarts meanwhile.
-  const envelope: Envelope = { from, to, body, sentAt: kernel.now }
-  enqueue(kernel.queue, arrivesAt, ScheduledKind.Message, isClient(state, to) ? NOBODY : to, ANY_INCARNATION, envelope)
+  deliverAt(state, kernel, arrivesAt, envelope)
   return true
+}
+
+/** The message is delivered even if the receiver restarts meanwhile. */
+function deliverAt(state: KafkaState, kernel: Kernel, at: number, envelope: Envelope): void {
+  const owner = isClient(state, envelope.to) ? NOBODY : envelope.to
+  enqueue(kernel.queue, at, ScheduledKind.Message, owner, ANY_INCARNATION, envelope)
+}
+
+function traceLoss(kernel: Kernel, { from, to, body }: Envelope, reason: number): void {
+  if (isTraced(body)) recordEvent(kernel, Code.MessageLost, from, to, RPC_CODES[body.kind], reason)
 }
 
 function transferTime(
@@ -106,31 +104,27 @@ export function messageIdOf(body: Rpc): number {
 }
 
 /** Returns whether the RPC can be delivered. If not, traces the loss and notifies the requester where TCP would. */
-export function receive(state: KafkaState, kernel: Kernel, { from, to, body, sentAt }: Envelope): boolean {
-  const wasLostInTransfer = isLostInTransfer(state, { from, to, body, sentAt })
+export function receive(state: KafkaState, kernel: Kernel, envelope: Envelope): boolean {
+  const { from, to, body, sentAt } = envelope
+  const wasLostInTransfer = isLostInTransfer(state, envelope)
   if (!wasLostInTransfer && (isClient(state, to) || kernel.processes[to].status !== ProcessStatus.Down)) return true
-  if (isTraced(body))
-    record(
-      kernel.trace,
-      kernel.now,
-      Code.MessageLost,
-      from,
-      to,
-      RPC_CODES[body.kind],
-      !wasLostInTransfer
-        ? LossReason.Down
-        : isLostInTransit(state.network, from, to, sentAt)
-          ? LossReason.Cut
-          : LossReason.Sender,
-    )
+  traceLoss(
+    kernel,
+    envelope,
+    !wasLostInTransfer
+      ? LossReason.Down
+      : isLostInTransit(state.network, from, to, sentAt)
+        ? LossReason.Cut
+        : LossReason.Sender,
+  )
   if (wasLostInTransfer) retryLostFetch(state, kernel, from, to, body)
   else resetConnection(state, kernel, to, from, body)
   return false
 }
 
 /** Whether the link was cut, or the sender stopped, during the transfer. */
-export function isLostInTransfer(state: KafkaState, { from, to, body, sentAt }: Envelope): boolean {
-  return isLostInTransit(state.network, from, to, sentAt) || isInterrupted(state, { from, to, body, sentAt })
+export function isLostInTransfer(state: KafkaState, envelope: Envelope): boolean {
+  return isLostInTransit(state.network, envelope.from, envelope.to, envelope.sentAt) || isInterrupted(state, envelope)
 }
 
 /** Whether the broker sending these records stopped after their transfer began. */
@@ -161,13 +155,5 @@ function notifyConnectionError(
   delay: number,
 ): void {
   // `ARRIVED` as the send time makes the notification immune to link cuts.
-  const envelope: Envelope = { from, to, body: { kind: 'broken', failedRpc }, sentAt: ARRIVED }
-  enqueue(
-    kernel.queue,
-    kernel.now + delay,
-    ScheduledKind.Message,
-    isClient(state, to) ? NOBODY : to,
-    ANY_INCARNATION,
-    envelope,
-  )
+  deliverAt(state, kernel, kernel.now + delay, { from, to, body: { kind: 'broken', failedRpc }, sentAt: ARRIVED })
 }

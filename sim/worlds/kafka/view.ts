@@ -277,8 +277,7 @@ function clientView(state: KafkaState, kernel: Kernel, client: Client): ClientVi
     'lost': 0,
   }
   const produced = state.messages.filter(m => m.client === client.index)
-  const deliveryStatuses = produced.map(m => deliveryStatusOf(state, kernel, m))
-  for (const status of deliveryStatuses) counts[status]++
+  for (const message of produced) counts[deliveryStatusOf(state, kernel, message)]++
   const read = client.positions.flatMap(p => p.readMessageIds)
   return {
     name: client.name,
@@ -286,37 +285,24 @@ function clientView(state: KafkaState, kernel: Kernel, client: Client): ClientVi
     kind: client.kind,
     acks: client.acks === ACKS_ALL ? 'all' : client.acks === 1 ? '1' : '0',
     canRetry: client.canRetry,
-    sent: produced
-      .slice(-MAX_CLIENT_MESSAGES)
-      .map((m, i) =>
-        sentMessageView(
-          state,
-          m,
-          deliveryStatuses[deliveryStatuses.length - Math.min(MAX_CLIENT_MESSAGES, produced.length) + i],
-        ),
-      ),
+    sent: produced.slice(-MAX_CLIENT_MESSAGES).map(m => sentMessageView(state, kernel, m)),
     counts,
     read: read.slice(-MAX_CLIENT_MESSAGES).map(id => id + 1),
     readCount: read.length,
-    error: ERROR_NAMES[client.positions.find(p => p.error !== ErrorCode.None)?.error ?? ErrorCode.None].replace(
-      /^NONE$/,
-      '',
-    ),
+    error: errorName(client.positions.find(p => p.error !== ErrorCode.None)?.error ?? ErrorCode.None),
   }
 }
 
-function sentMessageView(
-  state: KafkaState,
-  { id, partition, error, sentAt, endedAt }: Message,
-  fate: DeliveryStatus,
-): SentMessageView {
+const errorName = (error: ErrorCode) => (error === ErrorCode.None ? '' : ERROR_NAMES[error])
+
+function sentMessageView(state: KafkaState, kernel: Kernel, message: Message): SentMessageView {
   return {
-    number: id + 1,
-    partition: state.partitions[partition].name,
-    fate,
-    error: error === ErrorCode.None ? '' : ERROR_NAMES[error],
-    sentAt,
-    endedAt,
+    number: message.id + 1,
+    partition: state.partitions[message.partition].name,
+    fate: deliveryStatusOf(state, kernel, message),
+    error: errorName(message.error),
+    sentAt: message.sentAt,
+    endedAt: message.endedAt,
   }
 }
 
@@ -324,15 +310,16 @@ function messageViews(state: KafkaState, kernel: Kernel): MessageView[] {
   const views: MessageView[] = []
   for (const scheduled of pendingEntries(kernel.queue)) {
     if (scheduled.kind !== ScheduledKind.Message) continue
-    const { from, to, body, sentAt } = scheduled.body as Envelope
+    const envelope = scheduled.body as Envelope
+    const { from, to, body, sentAt } = envelope
     // A transfer disappears when its sender stops.
-    if (!isTraced(body) || isInterrupted(state, scheduled.body as Envelope)) continue
+    if (!isTraced(body) || isInterrupted(state, envelope)) continue
     const number = messageIdOf(body)
     views.push({
       id: scheduled.seq,
       from: state.network.endpoints[from].name,
       to: state.network.endpoints[to].name,
-      kind: kindOf(state, scheduled.body as Envelope),
+      kind: kindOf(state, envelope),
       label:
         body.kind === 'produced' && body.error !== ErrorCode.None
           ? ERROR_NAMES[body.error]
@@ -342,7 +329,7 @@ function messageViews(state: KafkaState, kernel: Kernel): MessageView[] {
       sentAt,
       arrivesAt: scheduled.at,
       doomed:
-        isLostInTransfer(state, scheduled.body as Envelope) ||
+        isLostInTransfer(state, envelope) ||
         (!isClient(state, to) && kernel.processes[to].status === ProcessStatus.Down),
     })
   }

@@ -139,17 +139,17 @@ function handleMessage(state: KafkaState, kernel: Kernel, envelope: Envelope): v
   const broker = brokerOf(state, to)
   switch (body.kind) {
     case 'produce':
-      return handleProduce(state, kernel, broker, from, body.message, body.attempt)
+      return handleProduce(state, kernel, broker, from, body)
     case 'fetch':
       return handleFetch(state, kernel, broker, from, body)
     case 'fetched':
       return handleFetched(state, kernel, broker, body)
     case 'alter-refused':
-      return handleAlterRefused(state, kernel, broker, body.partition, body.partitionEpoch, body.error)
+      return handleAlterRefused(state, kernel, broker, body)
     case 'broken': {
       const { failedRpc } = body
       if (failedRpc.kind === 'fetch' || failedRpc.kind === 'fetched')
-        handleFetchConnectionError(kernel, broker, failedRpc.partition, failedRpc.correlationId)
+        handleFetchConnectionError(kernel, broker, failedRpc)
       return
     }
     default:
@@ -164,5 +164,5 @@ function handleClientMessage(state: KafkaState, kernel: Kernel, client: Client, 
   const { failedRpc } = body
   if (failedRpc.kind === 'produce') handleConnectionFailure(state, kernel, failedRpc, ErrorCode.NetworkException)
   else if (failedRpc.kind === 'fetch' || failedRpc.kind === 'fetched')
-    handleConsumerConnectionError(state, kernel, client, failedRpc.partition, failedRpc.correlationId)
+    handleConsumerConnectionError(state, kernel, client, failedRpc)
 }
