@@ -1,5 +1,4 @@
-import { defineAsyncComponent } from 'vue'
-import type { AsyncComponentLoader } from 'vue'
+import { defineAsyncComponent, type AsyncComponentLoader } from 'vue'
 import type { PanelDefinition } from './renderer.ts'
 
 /** A panel that is loaded on first use. By default, its only prop is the current `view`. */

@@ -337,7 +337,7 @@ function checkAliases({ title = '', frontmatter }: SourceSlide, titleByAlias: Ma
     }
 }
 
-function lineOf({ line, raw }: SourceSlide, key: string | undefined): number {
+export function lineOf({ line, raw }: SourceSlide, key: string | undefined): number {
   if (key === undefined) return line
   const offset = raw.split(/\r?\n/).findIndex(text => new RegExp(`^${key}\\s*:`).test(text))
   return line + Math.max(0, offset)

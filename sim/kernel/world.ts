@@ -8,16 +8,11 @@
  */
 import type { GenericSchema } from 'valibot'
 import type { ActionSchemas } from './schema.ts'
-import { ANY_INCARNATION, createQueue, dequeue, enqueue, NOBODY } from './queue.ts'
-import type { EventQueue, Scheduled } from './queue.ts'
-import { createRandom } from './random.ts'
-import type { RandomSource } from './random.ts'
-import { ProcessStatus } from './process.ts'
-import type { Process } from './process.ts'
-import { cloneState } from './clone.ts'
-import type { ImmutableProperties } from './clone.ts'
-import { createTrace, checkpointOf, MAX_CODES, resumeTrace, record } from './trace.ts'
-import type { Trace, TraceCheckpoint } from './trace.ts'
+import { ANY_INCARNATION, createQueue, dequeue, enqueue, NOBODY, type EventQueue, type Scheduled } from './queue.ts'
+import { createRandom, type RandomSource } from './random.ts'
+import { ProcessStatus, type Process } from './process.ts'
+import { cloneState, type ImmutableProperties } from './clone.ts'
+import { createTrace, checkpointOf, MAX_CODES, resumeTrace, record, type Trace, type TraceCheckpoint } from './trace.ts'
 import type { Micros } from './time.ts'
 
 export interface Kernel {

@@ -12,20 +12,21 @@ import { execFileSync } from 'node:child_process'
 import process from 'node:process'
 import { parseArgs } from 'node:util'
 import { FULL_VERSION } from '../../../sim/worlds/etcd/versions.ts'
-import { exitWithNpm } from '../../exit-with-npm.ts'
 import { checkSummary } from '../summary/check.ts'
+import { parseSeeds, requireCase, runCheck, runQueue } from '../command.ts'
 import { generateSession } from './random-session.ts'
 import { RealCluster } from './real.ts'
 import { Recordings, adaptToVersion } from './recordings.ts'
 import { play } from './play.ts'
 import { SEED, SimulatedCluster } from './simulated.ts'
-import { firstDifference, type Exchange, type Transcript } from './transcript.ts'
+import { firstDifference, type Exchange, type Transcript, type Difference } from './transcript.ts'
 
 const recordings = new Recordings()
 /** Sessions spend most of their time waiting, so several run at once. */
 const CONCURRENCY = 4
 /** Simulator seeds tried per random session, because elections are not deterministic. */
 const SEED_ATTEMPTS = 8
+const MAX_SEEDS = 10_000
 
 function versionOf(binary: string): string {
   let output: string
@@ -49,8 +50,8 @@ function formatOutput({ output }: Exchange, source: string): string {
 async function compareWithSimulator(
   { setup, exchanges }: Transcript,
   seedAttempts: number,
-): Promise<ReturnType<typeof firstDifference>> {
-  let furthest: ReturnType<typeof firstDifference> = null
+): Promise<Difference | null> {
+  let furthest: Difference | null = null
   for (let i = 0; i < seedAttempts; i++) {
     const difference = firstDifference(
       exchanges,
@@ -97,13 +98,6 @@ async function checkSession(
   return false
 }
 
-function parseSeeds(text: string): string[] {
-  const [from, to] = /^(\d{1,9})\.\.(\d{1,9})$/.exec(text)?.slice(1).map(Number) ?? []
-  if (from === undefined || to < from || to - from >= 10_000)
-    throw new Error(`--drawn takes seeds such as 1..200, 10,000 at most, not « ${text} ».`)
-  return Array.from({ length: to - from + 1 }, (_, i) => String(from + i))
-}
-
 async function main(): Promise<void> {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
@@ -111,36 +105,21 @@ async function main(): Promise<void> {
   })
   if (values.summary) return checkSummary()
   const sessionNames = recordings.sessions()
-  const unknown = positionals.find(name => !sessionNames.includes(name))
-  if (unknown !== undefined) throw new Error(`No session is called « ${unknown} ». Known: ${sessionNames.join(', ')}.`)
+  for (const name of positionals) requireCase(name, sessionNames)
   const binary = process.env.ETCD_BIN || 'etcd'
   const version = versionOf(binary)
-  const seeds = values.drawn === undefined ? null : parseSeeds(values.drawn)
-  const queue = seeds ?? (positionals.length > 0 ? positionals : sessionNames)
-  const sessionCount = queue.length
+  const seeds = values.drawn === undefined ? null : parseSeeds('--drawn', values.drawn, MAX_SEEDS).map(String)
+  const names = seeds ?? (positionals.length > 0 ? positionals : sessionNames)
   let matchCount = 0
-  await Promise.all(
-    Array.from({ length: CONCURRENCY }, async () => {
-      for (let name = queue.shift(); name !== undefined; name = queue.shift()) {
-        const session = seeds
-          ? adaptToVersion(version, generateSession(Number(name), version))
-          : recordings.read(name, version)
-        if (
-          await checkSession(name, session, binary, version, {
-            record: values.record && !seeds,
-            seedAttempts: seeds ? SEED_ATTEMPTS : 1,
-          })
-        )
-          matchCount++
-      }
-    }),
-  )
-  console.log(`etcd ${version}: ${matchCount} of ${sessionCount} sessions as in the simulator.`)
-  process.exitCode = matchCount === sessionCount ? 0 : 1
+  const options = { record: values.record && !seeds, seedAttempts: seeds ? SEED_ATTEMPTS : 1 }
+  await runQueue(names, CONCURRENCY, async name => {
+    const session = seeds
+      ? adaptToVersion(version, generateSession(Number(name), version))
+      : recordings.read(name, version)
+    if (await checkSession(name, session, binary, version, options)) matchCount++
+  })
+  console.log(`etcd ${version}: ${matchCount} of ${names.length} sessions as in the simulator.`)
+  process.exitCode = matchCount === names.length ? 0 : 1
 }
 
-exitWithNpm()
-main().catch((error: Error) => {
-  console.error(error.message)
-  process.exit(1)
-})
+runCheck(main)

@@ -1,11 +1,11 @@
 /** Runs a session on real etcd processes, on loopback and in a temporary folder. */
 import { spawn, type ChildProcess } from 'node:child_process'
 import { existsSync, mkdtempSync, openSync, readFileSync, rmSync, closeSync } from 'node:fs'
-import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import process from 'node:process'
 import { splitWords } from '../../../sim/worlds/etcd/operator/words.ts'
+import { listen } from '../kubernetes/real/sandbox.ts'
 import { isEndless, WARM_UP_SECONDS, WATCH_SECONDS, type ClusterDriver } from './play.ts'
 import type { ClusterSetup } from './transcript.ts'
 
@@ -22,7 +22,6 @@ interface Machine {
   initialState: 'new' | 'existing'
   process: ChildProcess | null
   stoppedOnPurpose: boolean
-  log: string
 }
 
 export class RealCluster implements ClusterDriver {
@@ -54,7 +53,7 @@ export class RealCluster implements ClusterDriver {
       const initialCluster = real.initialClusterOf(
         initialMembers.includes(name) ? initialMembers : [...initialMembers, name],
       )
-      real.machines.push({ name, initialCluster, initialState: 'new', process: null, stoppedOnPurpose: false, log: '' })
+      real.machines.push({ name, initialCluster, initialState: 'new', process: null, stoppedOnPurpose: false })
     }
     for (const machine of real.machines.slice(0, setup.members)) real.start(machine, [])
     await real.wait(WARM_UP_SECONDS)
@@ -62,18 +61,19 @@ export class RealCluster implements ClusterDriver {
   }
 
   private initialClusterOf(names: readonly string[]): string {
-    return names.map(name => `${name}=http://127.0.0.1:${this.ports.get(`${name}:2380`)}`).join(',')
+    return names.map(name => `${name}=http://${this.loopbackOf(`${name}:2380`)}`).join(',')
+  }
+
+  private loopbackOf(address: string): string {
+    return `127.0.0.1:${this.ports.get(address) ?? 1}`
   }
 
   private async assignPort(address: string): Promise<number> {
     const assigned = this.ports.get(address)
     if (assigned !== undefined) return assigned
     const port = nextPort++
-    const server = createServer()
-    const isFree = await new Promise<boolean>(done =>
-      server.once('error', () => done(false)).listen(port, '127.0.0.1', () => done(true)),
-    )
-    if (!isFree) return this.assignPort(address)
+    const server = await listen(port)
+    if (!server) return this.assignPort(address)
     await new Promise(done => server.close(done))
     this.ports.set(address, port)
     return port
@@ -83,7 +83,7 @@ export class RealCluster implements ClusterDriver {
   private async toLoopback(line: string): Promise<string> {
     const found = [...line.matchAll(/(?<![\w.-])([a-z][\w-]*:\d{2,5})\b/g)].map(match => match[1])
     for (const address of found) await this.assignPort(address)
-    return line.replace(/(?<![\w.-])([a-z][\w-]*:\d{2,5})\b/g, address => `127.0.0.1:${this.ports.get(address)}`)
+    return line.replace(/(?<![\w.-])([a-z][\w-]*:\d{2,5})\b/g, address => this.loopbackOf(address))
   }
 
   private restoreAddresses(text: string): string {
@@ -143,7 +143,7 @@ export class RealCluster implements ClusterDriver {
   private start(machine: Machine, extraArgs: readonly string[]): void {
     const { name, initialCluster, initialState } = machine
     const { quota } = this.setup
-    const [client, peer] = [2379, 2380].map(port => `http://127.0.0.1:${this.ports.get(`${name}:${port}`)}`)
+    const [client, peer] = [2379, 2380].map(port => `http://${this.loopbackOf(`${name}:${port}`)}`)
     const defaults: Readonly<Record<string, string>> = {
       'name': name,
       'data-dir': this.dataDir(machine),
@@ -161,9 +161,8 @@ export class RealCluster implements ClusterDriver {
     const flags = Object.entries(defaults).flatMap(([flag, value]) =>
       isOverridden(flag) ? [] : [`--${flag}=${value}`],
     )
-    machine.log = join(this.folder, `${name}-${++this.startCount}.log`)
-    const log = openSync(machine.log, 'w')
-    const { log: logPath } = machine
+    const logPath = join(this.folder, `${name}-${++this.startCount}.log`)
+    const log = openSync(logPath, 'w')
     const child = spawn(this.binary, [...flags, ...extraArgs], {
       cwd: this.folder,
       stdio: ['ignore', log, log],
@@ -195,7 +194,7 @@ export class RealCluster implements ClusterDriver {
   private async run(tool: string, args: readonly string[], runsForever: boolean): Promise<string[]> {
     const endpoints = this.machines
       .slice(0, this.setup.members)
-      .map(({ name }) => `127.0.0.1:${this.ports.get(`${name}:2379`)}`)
+      .map(({ name }) => this.loopbackOf(`${name}:2379`))
       .join(',')
     // Sessions give a transaction as arguments, but etcdctl reads it from standard input.
     const txnArgsStart = args.indexOf('txn') + 1
@@ -213,12 +212,8 @@ export class RealCluster implements ClusterDriver {
       stdio: ['pipe', 'pipe', 'pipe'],
     })
     const texts = { out: '', err: '' }
-    command.stdout.on('data', (part: Buffer) => {
-      texts.out += part
-    })
-    command.stderr.on('data', (part: Buffer) => {
-      texts.err += part
-    })
+    command.stdout.on('data', (part: Buffer) => (texts.out += part))
+    command.stderr.on('data', (part: Buffer) => (texts.err += part))
     // Ignore EPIPE from a command that exits without reading.
     command.stdin.on('error', () => {}).end(stdin)
     const timeout = setTimeout(
@@ -246,10 +241,7 @@ export class RealCluster implements ClusterDriver {
       .find(Boolean)
     const machine = this.machines.find(m => m.name === name)
     if (!cluster || !machine) return
-    machine.initialCluster = cluster.replace(
-      /([a-z][\w-]*:\d+)/g,
-      address => `127.0.0.1:${this.ports.get(address) ?? 1}`,
-    )
+    machine.initialCluster = cluster.replace(/([a-z][\w-]*:\d+)/g, address => this.loopbackOf(address))
     machine.initialState = 'existing'
   }
 

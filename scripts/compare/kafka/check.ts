@@ -1,18 +1,17 @@
 /** `npm run check:kafka`: compares the simulator with real Kafka. See docs/verification.md. */
-import { resolve } from 'node:path'
 import process from 'node:process'
 import { parseArgs } from 'node:util'
 import { PROJECT_ROOT, toError } from '../../../sim/catalogue/files.ts'
 import { challengeScenarios } from '../../../sim/catalogue/challenge-scenarios.ts'
 import { scenarios } from '../../../sim/catalogue/index.ts'
 import { loadScenarioFile } from '../../../sim/catalogue/load.ts'
-import { exitWithNpm } from '../../exit-with-npm.ts'
 import { saveRun } from '../summary/record.ts'
+import { parseJobs, playWithRetries, runCheck, runQueue, userPath } from '../command.ts'
 import { compareWithSimulator } from './compare.ts'
-import { prepareDistribution, type Distribution } from './distribution.ts'
+import { prepareDistribution } from './distribution.ts'
 import { planChallenge, planScenario, type Plan } from './plan.ts'
 import { generatePlan } from './random-plan.ts'
-import { playReal, StalledError } from './real.ts'
+import { playReal } from './real.ts'
 import { listRecordings, readRecording, writeRecording, type Recording } from './recordings.ts'
 import { checkSheet } from './sheet.ts'
 
@@ -25,16 +24,13 @@ const USAGE = `usage: npm run check:kafka -- [NAME…] [options]
 
 const FLAG = { type: 'boolean' } as const
 const OPTIONS = { summary: FLAG, record: FLAG, recorded: FLAG, help: FLAG, jobs: { type: 'string' } } as const
-const MAX_ATTEMPTS = 3
 const MAX_JOBS = 8
 const kafkaScenarios = [...scenarios, ...challengeScenarios].filter(({ world }) => world === 'kafka')
 
 async function main(): Promise<void> {
   const { values, positionals } = parseArgs({ allowPositionals: true, options: OPTIONS })
   if (values.help) return console.log(USAGE)
-  const jobs = Number(values.jobs ?? 4)
-  if (!Number.isInteger(jobs) || jobs < 1 || jobs > MAX_JOBS)
-    throw new Error(`--jobs takes a number from 1 to ${MAX_JOBS}.`)
+  const jobs = parseJobs(values.jobs ?? '4', MAX_JOBS)
   if (values.recorded && (values.record || values.summary))
     throw new Error('--record and --summary need a real run: remove --recorded.')
   if (values.summary) {
@@ -54,37 +50,23 @@ async function createPlan(name: string): Promise<Plan> {
   if (scenario) return challengeScenarios.includes(scenario) ? planChallenge(scenario) : planScenario(scenario)
   if (/^random-\d{1,9}$/.test(name)) return generatePlan(Number(name.slice('random-'.length)))
   if (!/\.(ya?ml|json)$/.test(name)) return readRecording(name).plan
-  const file = await loadScenarioFile(resolve(process.env.INIT_CWD ?? '', name))
+  const file = await loadScenarioFile(userPath(name))
   if (!file.ok) throw toError(file, PROJECT_ROOT)
   return planScenario(file.scenario)
 }
 
 /** The simulator runs only before and after the real runs, because it would delay their steps. */
 async function playAll(names: readonly string[], jobs: number, shouldRecord = false): Promise<Recording[]> {
-  const queue = await Promise.all(names.map(createPlan))
+  const plans = await Promise.all(names.map(createPlan))
   const kafka = await prepareDistribution()
   const recordings: Recording[] = []
-  const playQueuedPlans = async () => {
-    for (let plan = queue.shift(); plan; plan = queue.shift()) {
-      const recording = await playWithRetries(plan, kafka)
-      if (recording) recordings.push(recording)
-      if (recording && shouldRecord) writeRecording(recording)
-    }
-  }
-  await Promise.all(Array.from({ length: jobs }, playQueuedPlans))
+  await runQueue(plans, jobs, async plan => {
+    const notice = `playing ${plan.endAt} s on Kafka ${kafka.version}.`
+    const recording = await playWithRetries(plan.name, notice, () => playReal(plan, kafka))
+    if (recording) recordings.push(recording)
+    if (recording && shouldRecord) writeRecording(recording)
+  })
   return recordings
-}
-
-async function playWithRetries(plan: Plan, kafka: Distribution): Promise<Recording | undefined> {
-  for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
-    console.log(`${plan.name}: playing ${plan.endAt} s on Kafka ${kafka.version}.`)
-    try {
-      return await playReal(plan, kafka)
-    } catch (error) {
-      console.error(`${plan.name}: ${(error as Error).message}`)
-      if (!(error instanceof StalledError)) return
-    }
-  }
 }
 
 /** Returns whether each topic matches. */
@@ -96,8 +78,4 @@ function printComparison(recording: Recording): boolean[] {
   })
 }
 
-exitWithNpm()
-main().catch((error: Error) => {
-  console.error(error.message)
-  process.exit(1)
-})
+runCheck(main)

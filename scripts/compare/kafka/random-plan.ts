@@ -1,5 +1,5 @@
 /** Generates a cluster, two rounds of faults and four topics from a seed. Each topic is one case of the comparison. */
-import { createRandom, randomInt, streamOf } from '../../../sim/kernel/random.ts'
+import { createRandomChoices } from '../../../sim/kernel/random-choices.ts'
 import type { KafkaAction } from '../../../sim/worlds/kafka/actions.ts'
 import { MICROS_PER_SECOND, type Plan } from './plan.ts'
 
@@ -8,8 +8,7 @@ const LAYOUTS = ['ABC ABC', 'ABC AABB', 'ABB AABB', 'AAB ABB', 'ABB AAB', 'C ABC
 const TOPICS = ['t1', 't2', 't3', 't4']
 
 export function generatePlan(seed: number): Plan {
-  const stream = streamOf(createRandom(seed), 'kafka-plan')
-  const pick = <T>(items: readonly T[]) => items[randomInt(stream, items.length)]
+  const { below, pick } = createRandomChoices(seed, 'kafka-plan')
   const [controllerSites, brokerSites] = pick(LAYOUTS).split(' ')
   const sites = [...new Set(controllerSites + brokerSites)].sort()
   const racks = pick(['all', 'some', 'none'])
@@ -47,7 +46,7 @@ export function generatePlan(seed: number): Plan {
   const clientSite = pick(['Clients', 'Clients', 'A', 'B'])
   const topics = TOPICS.map(name => {
     const replicationFactor = Math.min(pick([1, 2, 2, 3, 3, 4]), brokers.length)
-    const minInsyncReplicas = 1 + randomInt(stream, replicationFactor)
+    const minInsyncReplicas = 1 + below(replicationFactor)
     return { name, replicationFactor, minInsyncReplicas, uncleanLeaderElection: pick([false, false, true]) }
   })
   const producers = TOPICS.map(topic => ({

@@ -7,6 +7,7 @@ import {
   type TopicDescription,
 } from '../../../sim/worlds/kafka/description.ts'
 import { waitFor } from '../wait.ts'
+import { InvalidRunError } from '../command.ts'
 import { clientHostOf, Cluster } from './cluster.ts'
 import type { Distribution } from './distribution.ts'
 import { readMetadata } from './metadata-log.ts'
@@ -18,9 +19,6 @@ const ISR_CHECK_MS = 15_000
 const MAX_STALL_MS = 1_000
 /** The most that a restart, or a command that holds up the next step, may take. */
 const MAX_LATE_MS = 6_000
-
-/** The run is not evidence, and may be tried again. */
-export class StalledError extends Error {}
 
 /** Clusters start one at a time, so that they do not starve those that are playing. */
 let lastStart: Promise<unknown> = Promise.resolve()
@@ -131,17 +129,17 @@ async function playSteps(cluster: Cluster, plan: Plan, origin: number) {
   const delays: number[] = []
   for (const [at, action] of [...stepsOf(plan), [plan.endAt] as const]) {
     const due = origin + at * 1_000
-    if (Date.now() > due + MAX_LATE_MS) throw new StalledError(`The step at ${at} s was held up.`)
+    if (Date.now() > due + MAX_LATE_MS) throw new InvalidRunError(`The step at ${at} s was held up.`)
     if (due > Date.now()) delays.push(await sleep(due - Date.now()).then(() => Date.now() - due))
     if (action) await apply(action)
   }
   const stalls = cluster.events.filter(({ type, at }) => type === 'stalled' && at > origin).map(({ value }) => value)
   const stallMs = Math.round(Math.max(...delays, ...stalls))
-  if (stallMs > MAX_STALL_MS) throw new StalledError(`The machine is too busy: a timer fired ${stallMs} ms late.`)
+  if (stallMs > MAX_STALL_MS) throw new InvalidRunError(`The machine is too busy: a timer fired ${stallMs} ms late.`)
   for (const [name, startedAt] of cluster.startedAt) {
     const logTimes = cluster.logOf(name).match(/^\d+/gm)!.map(Number)
     if (startedAt > origin && !logTimes.some(at => at > startedAt && at < startedAt + MAX_LATE_MS))
-      throw new StalledError(`The machine is too busy: ${name} was slow to restart.`)
+      throw new InvalidRunError(`The machine is too busy: ${name} was slow to restart.`)
   }
   return { stallMs, topicOfRecord }
 }

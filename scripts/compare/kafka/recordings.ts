@@ -1,5 +1,4 @@
-/** `recorded/NAME.json` holds a plan and what real Kafka did with it, but no simulator result. */
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { openRecordings } from '../recordings.ts'
 import type { Plan } from './plan.ts'
 
 /** What happened to a topic's only partition. Times are seconds from the start of the plan. */
@@ -30,25 +29,14 @@ export interface Recording extends Outcome {
   readonly stallMs: number
 }
 
-const FOLDER = new URL('recorded/', import.meta.url)
-
-export const listRecordings = () =>
-  readdirSync(FOLDER)
-    .map(file => file.replace('.json', ''))
-    .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
-
-export function readRecording(name: string): Recording {
-  if (!listRecordings().includes(name))
-    throw new Error(`Unknown case "${name}". Known: ${listRecordings().join(', ')}.`)
-  return JSON.parse(readFileSync(new URL(`${name}.json`, FOLDER), 'utf8')) as Recording
-}
-
 /** One line per topic. */
-export const writeRecording = (recording: Recording) =>
-  writeFileSync(
-    new URL(`${recording.plan.name}.json`, FOLDER),
-    `${JSON.stringify(recording).replaceAll(/"[^"]+":\{"replicas"/g, '\n$&')}\n`,
-  )
+const formatRecording = (recording: Recording) =>
+  `${JSON.stringify(recording).replaceAll(/"[^"]+":\{"replicas"/g, '\n$&')}\n`
+
+export const { listRecordings, readRecording, writeRecording } = openRecordings(
+  new URL('recorded/', import.meta.url),
+  formatRecording,
+)
 
 export const formatState = (leader: string, isr: readonly string[], elr: readonly string[]) =>
   [leader, isr.toSorted(), elr.toSorted()].join('/')

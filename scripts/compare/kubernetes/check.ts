@@ -1,15 +1,15 @@
 /** `npm run check:kubernetes`: compares the simulator with a real control plane. See docs/check-kubernetes.md. */
 import { mkdirSync, writeFileSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
 import process from 'node:process'
 import { parseArgs } from 'node:util'
-import { exitWithNpm } from '../../exit-with-npm.ts'
 import { measureLostZone } from '../kubeadm/lost-zone.ts'
 import { checkSummary, checkSummaryByHand } from '../summary/check.ts'
+import { parseJobs, parseSeeds, playWithRetries, requireCase, runCheck, runQueue, userPath } from '../command.ts'
 import { compareWithSimulator } from './replay.ts'
-import { kubernetesScenarios, planMachines, planScenario, type MachinePlan, type Plan } from './plan.ts'
+import { kubernetesScenarios, planMachines, planScenario, type Plan } from './plan.ts'
 import { generatePlan } from './random-plan.ts'
-import { playReal, InvalidRunError, type RealResult } from './real/run.ts'
+import { playReal } from './real/run.ts'
 import { readVersions } from './real/sandbox.ts'
 import { formatRecording, listRecordings, readRecording, writeRecording, type Recording } from './recordings.ts'
 
@@ -41,12 +41,8 @@ const OPTIONS = {
   'help': { type: 'boolean', short: 'h' },
 } as const
 
-const MAX_ATTEMPTS = 3
 const MAX_JOBS = 32
 const MAX_SEEDS = 1_000
-
-/** npm runs scripts from the project's root, and INIT_CWD is where the user typed the command. */
-const userPath = (path: string) => resolve(process.env.INIT_CWD ?? '', path)
 
 async function main(): Promise<void> {
   const { values, positionals } = parseArgs({ allowPositionals: true, options: OPTIONS })
@@ -54,15 +50,11 @@ async function main(): Promise<void> {
   if (values.manual) return checkSummaryByHand(positionals, userPath(values.manual), values.minutes)
   if (values.summary) return checkSummary(positionals, values)
   if (values['lost-zone']) return measureLostZone(values)
-  const jobs = Number(values.jobs)
-  if (!Number.isInteger(jobs) || jobs < 1 || jobs > MAX_JOBS)
-    throw new Error(`--jobs takes a number from 1 to ${MAX_JOBS}, not "${values.jobs}".`)
+  const jobs = parseJobs(values.jobs, MAX_JOBS)
   if (values.recorded && (values.record || values.dump))
     throw new Error('--record and --dump need a real run: remove --recorded.')
-  const names = selectNames(
-    [...positionals, ...parseSeeds(values.random).map(seed => `random-${seed}`)],
-    values.recorded,
-  )
+  const seeds = values.random === undefined ? [] : parseSeeds('--random', values.random, MAX_SEEDS)
+  const names = selectNames([...positionals, ...seeds.map(seed => `random-${seed}`)], values.recorded)
   const recordings = values.recorded ? names.map(readRecording) : await playAll(names, { ...values, jobs })
   let matchingCount = 0
   for (const recording of recordings) if (await printComparison(recording)) matchingCount++
@@ -80,60 +72,31 @@ async function playAll(names: readonly string[], options: { jobs: number; record
   const queue = await Promise.all(plans.map(async plan => ({ plan, machines: await planMachines(plan) })))
   const recordings: Recording[] = []
 
-  async function playQueuedPlans(): Promise<void> {
-    for (let next = queue.shift(); next; next = queue.shift()) {
-      const { plan, machines } = next
-      const result = await playWithRetries(plan, machines)
-      if (!result) continue
-      const recording = { versions, plan, ...result.outcome }
-      recordings.push(recording)
-      if (options.record) writeRecording(recording)
-      if (dumpFolder) {
-        writeFileSync(join(dumpFolder, `${plan.name}.cluster.json`), result.dump)
-        writeFileSync(join(dumpFolder, `${plan.name}.outcome.json`), formatRecording(recording))
-      }
-    }
-  }
   process.setMaxListeners(3 * MAX_JOBS)
-  await Promise.all(Array.from({ length: options.jobs }, playQueuedPlans))
+  await runQueue(queue, options.jobs, async ({ plan, machines }) => {
+    const notice = 'running on the real control plane, which takes several minutes.'
+    const result = await playWithRetries(plan.name, notice, () => playReal(plan, machines))
+    if (!result) return
+    const recording = { versions, plan, ...result.outcome }
+    recordings.push(recording)
+    if (options.record) writeRecording(recording)
+    if (dumpFolder) {
+      writeFileSync(join(dumpFolder, `${plan.name}.cluster.json`), result.dump)
+      writeFileSync(join(dumpFolder, `${plan.name}.outcome.json`), formatRecording(recording))
+    }
+  })
   return recordings
-}
-
-function parseSeeds(range: string | undefined): number[] {
-  if (range === undefined) return []
-  const [from, to] = /^(\d{1,9})\.\.(\d{1,9})$/.exec(range)?.slice(1).map(Number) ?? []
-  if (from === undefined || to < from || to - from >= MAX_SEEDS)
-    throw new Error(`--random takes at most ${MAX_SEEDS} seeds, such as 1..20, not "${range}".`)
-  return Array.from({ length: to - from + 1 }, (_, i) => from + i)
 }
 
 function selectNames(requested: string[], fromRecordings = false): string[] {
   const knownNames = fromRecordings ? listRecordings() : kubernetesScenarios.map(({ id }) => id)
-  const unknownName = requested.find(
-    name => !knownNames.includes(name) && (fromRecordings || !/^random-\d{1,9}$/.test(name)),
-  )
-  if (unknownName !== undefined) throw new Error(`Unknown scenario "${unknownName}". Known: ${knownNames.join(', ')}.`)
+  for (const name of requested) if (fromRecordings || !/^random-\d{1,9}$/.test(name)) requireCase(name, knownNames)
   return requested.length > 0 ? requested : knownNames
 }
 
 async function createPlan(name: string): Promise<Plan> {
   const scenario = kubernetesScenarios.find(({ id }) => id === name)
   return scenario ? planScenario(scenario) : generatePlan(Number(name.slice('random-'.length)))
-}
-
-/** Retries only if the machine was too busy. Prints the error and returns null if the plan could not be played. */
-async function playWithRetries(plan: Plan, machines: MachinePlan): Promise<RealResult | null> {
-  for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
-    console.log(`${plan.name}: running on the real control plane, which takes several minutes.`)
-    try {
-      return await playReal(plan, machines)
-    } catch (error) {
-      console.error(`${plan.name}: ${(error as Error).message}`)
-      if (!(error instanceof InvalidRunError)) break
-    }
-  }
-  console.error(`${plan.name}: not compared.`)
-  return null
 }
 
 async function printComparison(recording: Recording): Promise<boolean> {
@@ -148,8 +111,4 @@ async function printComparison(recording: Recording): Promise<boolean> {
   return differences.length === 0
 }
 
-exitWithNpm()
-main().catch((error: Error) => {
-  console.error(error.message)
-  process.exit(1)
-})
+runCheck(main)

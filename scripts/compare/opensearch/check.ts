@@ -8,8 +8,8 @@
 import { writeFileSync } from 'node:fs'
 import process from 'node:process'
 import { parseArgs } from 'node:util'
-import { exitWithNpm } from '../../exit-with-npm.ts'
 import { saveRun } from '../summary/record.ts'
+import { runCheck } from '../command.ts'
 import { CASES, summarize, type Allocation } from './cases.ts'
 import { OpenSearchCluster } from './cluster.ts'
 import { checkSheet } from './sheet.ts'
@@ -48,8 +48,4 @@ async function main(): Promise<number> {
   return differenceCount === 0 ? 0 : 1
 }
 
-exitWithNpm()
-main().then(process.exit, (error: Error) => {
-  console.error(error.message)
-  process.exit(1)
-})
+runCheck(() => main().then(process.exit))

@@ -1,8 +1,9 @@
 /** `npm run check:raft -- DIR`: runs the test scripts of an etcd-io/raft checkout on sim/raft. See docs/mesures.md. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
 import process from 'node:process'
 import { parseArgs } from 'node:util'
+import { userPath } from '../command.ts'
 import { isEnabled, parseScript, type Command } from './script.ts'
 import { runScript, SUITES, type CommandResult, type Suite } from './suites.ts'
 
@@ -15,8 +16,7 @@ function main(): void {
   })
   if (values.help) return console.log(USAGE)
   if (positionals.length !== 1) throw new Error(USAGE)
-  // npm runs scripts from the project's root, and INIT_CWD is where the user typed the command.
-  const checkout = resolve(process.env.INIT_CWD ?? '', positionals[0])
+  const checkout = userPath(positionals[0])
   const scripts = Object.values(SUITES).flatMap(suite => checkSuite(suite, checkout))
   printCounts('total', scripts)
   process.exitCode = scripts.flat().every(result => result.matches) ? 0 : 1

@@ -1,4 +1,5 @@
 /** `check:kubernetes -- --summary`: runs the blocks of the summary sheet on real programs, one case at a time. */
+import { requireCase } from '../command.ts'
 import { checkKubernetesSnippets } from './check-kubernetes.ts'
 import { checkRunbook } from './check-runbook.ts'
 import { runManualDrill } from './manual.ts'
@@ -27,8 +28,4 @@ export function checkSummaryByHand(names: readonly string[], folder: string, min
   if (!(Number(minutes) > 0 && Number(minutes) <= MAX_MINUTES))
     throw new Error(`--minutes takes a number above 0, up to ${MAX_MINUTES}, not "${minutes}".`)
   return runManualDrill(name, folder, Number(minutes))
-}
-
-function requireCase(name: string, cases: readonly string[]): void {
-  if (!cases.includes(name)) throw new Error(`Unknown case "${name}". Known: ${cases.join(', ')}.`)
 }

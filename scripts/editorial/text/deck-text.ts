@@ -7,8 +7,9 @@ import { scenarios } from '../../../sim/catalogue/index.ts'
 import { cuesOf } from '../../../sim/run/scenario.ts'
 import { readDeck, ROOT, type SourceSlide } from '../../build/deck.ts'
 import { FRAME_LINE } from '../../build/reading/written.ts'
+import { lineOf } from '../running-order.ts'
 import { stringsOf, vueTexts, type CodeText } from './code-text.ts'
-import { countProseWords, inlineText, markdownPieces, MASK } from './markdown-text.ts'
+import { countProseWords, inlineText, markdownPieces, MASK, newlinesOf } from './markdown-text.ts'
 import { mermaidTexts } from './mermaid-text.ts'
 
 /** English that strings cannot mark as such: etcd errors, commands and configuration keys. */
@@ -44,6 +45,8 @@ interface DeckText {
   words: number
 }
 
+type PictureText = CodeText & { kind: 'alt' | 'label' }
+
 export interface SlideText {
   file: string
   line: number
@@ -76,12 +79,7 @@ async function slideText(slide: SourceSlide, root: string): Promise<SlideText> {
   const add = (kind: TextKind, line: number, text: string, words = countProseWords(text), sourceFile = file): void => {
     texts.push({ file: sourceFile, line, where, kind, text, words })
   }
-  const keyLine = (key: string): number =>
-    slide.line +
-    Math.max(
-      0,
-      raw.split('\n').findIndex(line => line.startsWith(`${key}:`)),
-    )
+  const keyLine = (key: string) => lineOf(slide, key)
 
   const contentLine = slide.line + linesBefore(raw, content)
   for (const { kind, line, text, words } of markdownPieces(content)) add(kind, contentLine + line, text, words)
@@ -125,7 +123,6 @@ export function figuresOf(content: string): string[] {
 
 /** Splits notes into spoken and private paragraphs, without their markers. */
 export function notePieces(note: string): { kind: 'note' | 'private'; line: number; text: string; words: number }[] {
-  const newlinesOf = (text: string): string => text.replaceAll(/[^\n]/g, '')
   // Each copy blanks the other kind of text but keeps its newlines, so that line numbers stay correct.
   const spokenText = note.replaceAll(/\[privé\][\s\S]*?(?:\[\/privé\]|$)/g, newlinesOf)
   const privateText = note.replaceAll(/(?:^|\[\/privé\])[\s\S]*?(?:\[privé\]|$(?![\s\S]))/g, newlinesOf)
@@ -143,10 +140,10 @@ export function plainTitle(title: string): string {
 }
 
 /** The alt text and labels of a picture module, found at any depth of its default export. Code listings are skipped. */
-async function pictureTexts(path: string): Promise<{ kind: 'alt' | 'label'; line: number; text: string }[]> {
+async function pictureTexts(path: string): Promise<PictureText[]> {
   const { default: picture } = (await import(/* @vite-ignore */ pathToFileURL(path).href)) as { default: unknown }
   const lines = readFileSync(path, 'utf8').split('\n')
-  const found = new Map<string, { kind: 'alt' | 'label'; line: number; text: string }>()
+  const found = new Map<string, PictureText>()
   const visit = (value: unknown): void => {
     if (typeof value !== 'object' || value === null || ('kind' in value && value.kind === 'code')) return
     for (const [key, inner] of Object.entries(value)) {
@@ -174,12 +171,8 @@ export function interfaceTexts(root: string = ROOT): DeckText[] {
   const rootComponents = readdirSync(root).filter(name => name.endsWith('.vue'))
   const extract = (file: string, texts: CodeText[]): DeckText[] =>
     texts.map(({ line, text }) => ({
-      file,
-      line,
-      where: file,
-      kind: 'interface',
+      ...interfaceText({ file, line }, file, text),
       text: (file.startsWith('sim/') ? text.replaceAll(QUOTED_KEY, MASK) : text).replaceAll(QUOTED_ENGLISH, MASK),
-      words: countProseWords(text),
     }))
   const read = (file: string): string => readFileSync(join(root, file), 'utf8')
   const catalogue = filesUnder(root, ['scenarios']).map(file => ({ file, source: read(file) }))
@@ -197,32 +190,19 @@ export function interfaceTexts(root: string = ROOT): DeckText[] {
       .split('\n')
       .flatMap((row, index): DeckText[] => {
         const [, term, , definition] = row.split(/\s?\|\s/)
-        const text = definition
-          ? inlineText(`${term.replace(/\*.+\*/, MASK)}. ${definition.replace(/\s*\|$/, '')}`)
-          : ''
-        return text
-          ? [
-              {
-                file: 'docs/glossaire.md',
-                line: index + 1,
-                where: term,
-                kind: 'interface',
-                text,
-                words: countProseWords(text),
-              },
-            ]
-          : []
+        const text = definition && inlineText(`${term.replace(/\*.+\*/, MASK)}. ${definition.replace(/\s*\|$/, '')}`)
+        return text ? [interfaceText({ file: 'docs/glossaire.md', line: index + 1 }, term, text)] : []
       }),
     ...scenarios.flatMap(scenario =>
-      [scenario.title, ...cuesOf(scenario)].map((text): DeckText => ({
-        ...locateCaption(text, catalogue),
-        where: scenario.id,
-        kind: 'interface',
-        text,
-        words: countProseWords(text),
-      })),
+      [scenario.title, ...cuesOf(scenario)].map(text =>
+        interfaceText(locateCaption(text, catalogue), scenario.id, text),
+      ),
     ),
   ]
+}
+
+function interfaceText(place: { file: string; line: number }, where: string, text: string): DeckText {
+  return { ...place, where, kind: 'interface', text, words: countProseWords(text) }
 }
 
 function locateCaption(caption: string, sources: { file: string; source: string }[]): { file: string; line: number } {

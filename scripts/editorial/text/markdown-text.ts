@@ -76,13 +76,8 @@ export function inlineText(text: string): string {
 
 /** English arrives between U+0001 and U+0002 (see `stripNonProse`): it is masked in `text` but counted in `words`. */
 function createPiece(kind: PieceKind, line: number, rawText: string): Piece {
-  const text = stripInlineMarkup(rawText)
-  return {
-    kind,
-    line,
-    text: text.replaceAll(/\u0001[^\u0002]*\u0002/g, MASK).replace(/^ +| +$/g, ''),
-    words: countProseWords(text.replaceAll(/[\u0001\u0002]/g, ' ')),
-  }
+  const words = countProseWords(stripInlineMarkup(rawText).replaceAll(/[\u0001\u0002]/g, ' '))
+  return { kind, line, text: inlineText(rawText).replace(/^ +| +$/g, ''), words }
 }
 
 function stripInlineMarkup(text: string): string {
@@ -118,7 +113,7 @@ function stripTag(tag: string): string {
   return (/^<br\b/i.test(tag) ? ' ' : '') + newlinesOf(tag)
 }
 
-function newlinesOf(text: string): string {
+export function newlinesOf(text: string): string {
   return text.replaceAll(/[^\n]/g, '')
 }
 

@@ -7,8 +7,7 @@
  * Sources: Elasticsearch reference, “Cluster-level shard allocation and routing settings” and “Delaying allocation when
  * a node leaves”; Java class AllocationService.
  */
-import { schedule, recordEvent } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../kernel/world.ts'
 import { lightestNode } from './balancer.ts'
 import { candidateNodesFor, findPromotableReplica } from './deciders.ts'
 import { EventCode } from './events.ts'

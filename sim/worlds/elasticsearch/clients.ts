@@ -9,8 +9,7 @@
  */
 import { CUT, LOST, settingsOf, transmit } from '../../kernel/network.ts'
 import { ANY_INCARNATION, enqueue, NOBODY as NO_OWNER } from '../../kernel/queue.ts'
-import { schedule, recordEvent } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../kernel/world.ts'
 import { WRITE_TIMEOUT } from './description.ts'
 import { EventCode } from './events.ts'
 import { isWriteBlocked, localCopyOf, shardByKey } from './shards.ts'

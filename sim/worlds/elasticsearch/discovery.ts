@@ -1,8 +1,7 @@
 /** Peer discovery, and the random delay before each election attempt once the discovered peers form a quorum. */
 import { ELECTION_TIMING } from './constants.ts'
 import { randomInt } from '../../kernel/random.ts'
-import { schedule, recordEvent } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../kernel/world.ts'
 import { EventCode } from './events.ts'
 import { hasQuorum } from './quorum.ts'
 import { ScheduledKind, Mode, type ElasticState, type NodeState } from './state.ts'

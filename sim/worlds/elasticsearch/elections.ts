@@ -8,8 +8,7 @@
  * PreVoteCollector and ElectionSchedulerFactory.
  */
 import { ELECTION_TIMING } from './constants.ts'
-import { recordEvent } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { recordEvent, type Kernel } from '../../kernel/world.ts'
 import { EventCode } from './events.ts'
 import { submitTasks, recordPublishResponse } from './publication.ts'
 import { canJoin, voterHasNewerState, canWinElection } from './quorum.ts'

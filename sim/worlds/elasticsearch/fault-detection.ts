@@ -6,8 +6,7 @@
  *
  * Sources: Elasticsearch reference, “Cluster fault detection”; Java classes FollowersChecker and LeaderChecker.
  */
-import { schedule, recordEvent } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../kernel/world.ts'
 import { EventCode } from './events.ts'
 import { markFaulty, submitTasks } from './publication.ts'
 import { ScheduledKind, Mode, type ElasticState, type NodeState } from './state.ts'

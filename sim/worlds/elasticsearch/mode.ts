@@ -1,10 +1,8 @@
 /** Changes of a node's term and mode that any message can cause (Coordinator). `elections.ts` makes a master. */
-import { recordEvent } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { recordEvent, type Kernel } from '../../kernel/world.ts'
 import { retryPendingRequests } from './clients.ts'
 import { EventCode } from './events.ts'
-import { Mode, NO_NODE } from './state.ts'
-import type { ElasticState, Join, NodeState } from './state.ts'
+import { Mode, NO_NODE, type ElasticState, type Join, type NodeState } from './state.ts'
 import { send } from './transport.ts'
 import { ModeReason } from './enums.ts'
 import { findPeers, stopScheduler } from './discovery.ts'

@@ -7,8 +7,7 @@
  *
  * Sources: Elasticsearch reference, “Publishing the cluster state”; Java classes Publication and CoordinationState.
  */
-import { schedule, recordEvent } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../kernel/world.ts'
 import { healthOf, reroute, applyRoutingTasks } from './allocation.ts'
 import { EventCode } from './events.ts'
 import { canCommit, hasQuorum, isQuorum, reconfigure } from './quorum.ts'

@@ -4,12 +4,10 @@
  *
  * `leader` is the master. Events number nodes from 1, hence `+ 1`.
  */
-import { recordEvent } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { recordEvent, type Kernel } from '../../kernel/world.ts'
 import { findRelocation } from './balancer.ts'
 import { EventCode } from './events.ts'
-import { CopyStatus } from './state.ts'
-import type { ClusterState, Copy, ElasticState, NodeState, Shard } from './state.ts'
+import { CopyStatus, type ClusterState, type Copy, type ElasticState, type NodeState, type Shard } from './state.ts'
 
 export function startRelocations(
   state: ElasticState,

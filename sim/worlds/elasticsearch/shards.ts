@@ -8,8 +8,7 @@
  * Sources: Elasticsearch reference, “Reading and writing documents”; Java classes ReplicationOperation and
  * RecoverySourceHandler.
  */
-import { schedule, recordEvent } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../kernel/world.ts'
 import { EventCode } from './events.ts'
 import {
   CopyStatus,

@@ -7,13 +7,10 @@
 import { CUT, LOST, isLostInTransit, transmit } from '../../kernel/network.ts'
 import { ANY_INCARNATION, enqueue, type Scheduled } from '../../kernel/queue.ts'
 import { ProcessStatus } from '../../kernel/process.ts'
-import { recordEvent } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { recordEvent, type Kernel } from '../../kernel/world.ts'
 import { EventCode } from './events.ts'
-import { ScheduledKind } from './state.ts'
-import type { ClusterState, ElasticState, Join, StoredCopy } from './state.ts'
-import { LossReason, Msg } from './enums.ts'
-import type { MessageName } from './enums.ts'
+import { ScheduledKind, type ClusterState, type ElasticState, type Join, type StoredCopy } from './state.ts'
+import { LossReason, Msg, type MessageName } from './enums.ts'
 
 /** One shape for all messages. Each kind uses only some of the fields. */
 export interface Message {

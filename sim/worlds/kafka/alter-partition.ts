@@ -6,15 +6,16 @@
 import { schedule, type Kernel } from '../../kernel/world.ts'
 import { isUnfenced } from './image.ts'
 import { laggingFollowers, mayJoin, partitionAt } from './isr.ts'
-import { ScheduledKind, replicaOf } from './state.ts'
-import type {
-  AlterPartition,
-  AlterPartitionTimeout,
-  Broker,
-  FollowerState,
-  KafkaState,
-  LeaderState,
-  Replica,
+import {
+  ScheduledKind,
+  replicaOf,
+  type AlterPartition,
+  type AlterPartitionTimeout,
+  type Broker,
+  type FollowerState,
+  type KafkaState,
+  type LeaderState,
+  type Replica,
 } from './state.ts'
 import { send } from './transport.ts'
 import { controllerKnownTo } from './metadata.ts'

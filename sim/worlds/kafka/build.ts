@@ -9,10 +9,15 @@ import { NOBODY } from '../../kernel/queue.ts'
 import { streamOf } from '../../kernel/random.ts'
 import { schedule, type Kernel } from '../../kernel/world.ts'
 import { findLink, linkSettingsBetween } from '../../topology/description.ts'
-import { DEFAULT_BANDWIDTH, DEFAULT_MESSAGE_BYTES, settingsOf } from './description.ts'
-import type { KafkaDescription, TopicDescription, ProducerDescription } from './description.ts'
-import { NO_LEADER } from './image.ts'
-import type { Image, Partition } from './image.ts'
+import {
+  DEFAULT_BANDWIDTH,
+  DEFAULT_MESSAGE_BYTES,
+  settingsOf,
+  type KafkaDescription,
+  type TopicDescription,
+  type ProducerDescription,
+} from './description.ts'
+import { NO_LEADER, type Image, type Partition } from './image.ts'
 import { placeReplicas } from './placement.ts'
 import { createMetadataNode } from './quorum.ts'
 import {

@@ -4,14 +4,21 @@
  * reads to another cluster.
  */
 import { NOBODY } from '../../kernel/queue.ts'
-import { schedule, recordEvent } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../kernel/world.ts'
 import { connect, disconnect } from './connection.ts'
 import { LIMITS } from './description.ts'
 import { Code } from './events.ts'
 import { produce } from './producer.ts'
-import { ScheduledKind, ErrorCode } from './state.ts'
-import type { Client, FetchResponse, KafkaState, ConsumerPosition, Refetch, FetchRequest } from './state.ts'
+import {
+  ScheduledKind,
+  ErrorCode,
+  type Client,
+  type FetchResponse,
+  type KafkaState,
+  type ConsumerPosition,
+  type Refetch,
+  type FetchRequest,
+} from './state.ts'
 import { send } from './transport.ts'
 
 /** Delay before retrying a fetch, µs. Always the maximum backoff. */

@@ -3,10 +3,8 @@
  * without a heartbeat), validates ISR changes and elects leaders. Every decision is a record in the metadata log;
  * `draft` is the metadata including uncommitted records.
  */
-import { recordEvent } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
-import { changePartition, validateAlterPartition, PERIODIC_ELECTIONS } from './election.ts'
-import type { ChangeRequest } from './election.ts'
+import { recordEvent, type Kernel } from '../../kernel/world.ts'
+import { changePartition, validateAlterPartition, PERIODIC_ELECTIONS, type ChangeRequest } from './election.ts'
 import { Code } from './events.ts'
 import {
   applyRecord,

@@ -4,10 +4,15 @@
  */
 import { spanText } from '../../kernel/durations.ts'
 import { logStatus, majorityOf } from '../../raft/index.ts'
-import { keyValueSection } from '../../kernel/world.ts'
+import {
+  keyValueSection,
+  type Inspection,
+  type InspectionSection,
+  type Kernel,
+  type Subject,
+} from '../../kernel/world.ts'
 import type { Broker, Controller, KafkaState, LeaderState } from './state.ts'
-import { view } from './view.ts'
-import type { BrokerView, ControllerView } from './view.ts'
+import { view, type BrokerView, type ControllerView } from './view.ts'
 import { activeControllerOf, newestImage } from './metadata.ts'
 
 const STATUSES = { up: 'en marche', down: 'arrêté', paused: 'figé', destroyed: 'détruit' } as const

@@ -3,26 +3,28 @@
  * It acknowledges immediately with acks=1. With acks=all it waits for the whole ISR, which must have at least
  * min.insync.replicas members.
  */
-import { schedule, recordEvent } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../kernel/world.ts'
 import { maybeExpandIsr } from './alter-partition.ts'
 import { Code } from './events.ts'
 import type { Partition } from './image.ts'
 import { hasMinIsr, highWatermarkOf, maximalIsr, partitionAt } from './isr.ts'
-import { findDivergence } from './log.ts'
-import type { Divergence, LogRecord } from './log.ts'
-import { ACKS_ALL, ScheduledKind, ErrorCode, isClient, replicaOf } from './state.ts'
-import type {
-  Broker,
-  FetchRequest,
-  FollowerState,
-  KafkaState,
-  LeaderState,
-  DelayedFetch,
-  ProduceTimeout,
-  Replica,
-  AlterRefusal,
-  Attempt,
+import { findDivergence, type Divergence, type LogRecord } from './log.ts'
+import {
+  ACKS_ALL,
+  ScheduledKind,
+  ErrorCode,
+  isClient,
+  replicaOf,
+  type Broker,
+  type FetchRequest,
+  type FollowerState,
+  type KafkaState,
+  type LeaderState,
+  type DelayedFetch,
+  type ProduceTimeout,
+  type Replica,
+  type AlterRefusal,
+  type Attempt,
 } from './state.ts'
 import { resetConnection, send } from './transport.ts'
 

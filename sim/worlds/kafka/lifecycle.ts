@@ -1,8 +1,7 @@
 /** Starts, crashes and destroys simulated Kafka brokers and controllers. */
 import { ProcessStatus } from '../../kernel/process.ts'
 import type { Scheduled } from '../../kernel/queue.ts'
-import { schedule, recordEvent } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../kernel/world.ts'
 import { startBroker } from './broker.ts'
 import { Code } from './events.ts'
 import { stopFollowing } from './follower.ts'

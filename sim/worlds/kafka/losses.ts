@@ -3,8 +3,7 @@
  * A message is lost when no disk has it or the current leader lacks it.
  */
 import { ProcessStatus } from '../../kernel/process.ts'
-import { recordEvent } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { recordEvent, type Kernel } from '../../kernel/world.ts'
 import { Code } from './events.ts'
 import { countsAsCopy, type StorageStatus } from './mirror.ts'
 import { Outcome, replicaOf, type Broker, type KafkaState, type Message, type Replica } from './state.ts'

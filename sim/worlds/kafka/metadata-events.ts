@@ -2,8 +2,7 @@
  * Logs what a KRaft metadata record changes, as simulator events: broker status, leader, in-sync replicas (ISR) and
  * eligible leader replicas (ELR). Called once, when the first process applies the record.
  */
-import { recordEvent } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { recordEvent, type Kernel } from '../../kernel/world.ts'
 import { Code } from './events.ts'
 import { ElectionSource, isUnfenced, NO_LEADER, type Image, type MetadataRecord, type Partition } from './image.ts'
 import { LeaveReason, type KafkaState } from './state.ts'

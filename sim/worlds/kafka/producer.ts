@@ -8,13 +8,21 @@
  * Simplification: messages are sent in order but carry no sequence number, so a leader may append them out of order.
  */
 import { NOBODY } from '../../kernel/queue.ts'
-import { schedule, recordEvent } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../kernel/world.ts'
 import { connect, disconnect, isAnswering } from './connection.ts'
 import { LIMITS } from './description.ts'
 import { Code } from './events.ts'
-import { ACKS_ALL, ScheduledKind, ErrorCode, Outcome } from './state.ts'
-import type { Attempt, Client, KafkaState, Message, ProduceResponse } from './state.ts'
+import {
+  ACKS_ALL,
+  ScheduledKind,
+  ErrorCode,
+  Outcome,
+  type Attempt,
+  type Client,
+  type KafkaState,
+  type Message,
+  type ProduceResponse,
+} from './state.ts'
 import { send } from './transport.ts'
 
 /** From retry.backoff.ms to retry.backoff.max.ms, µs: each wait is twice the one before. */

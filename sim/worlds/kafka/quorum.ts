@@ -6,8 +6,7 @@
  * compacted.
  */
 import { randomInt, streamOf } from '../../kernel/random.ts'
-import { schedule, recordEvent } from '../../kernel/world.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../kernel/world.ts'
 import {
   advance,
   createNode,

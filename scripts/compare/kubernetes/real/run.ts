@@ -1,6 +1,7 @@
 /** Plays a test case on a real Kubernetes control plane and records its changes. */
 import type { PlatformAction } from '../../../../sim/worlds/platform/actions.ts'
 import { DEFAULT_STARTUP_DURATION, settingsOf } from '../../../../sim/worlds/platform/description.ts'
+import { InvalidRunError } from '../../command.ts'
 import { summarizePods, type Outcome } from '../observation.ts'
 import { MACHINE_ACTIONS, MICROS_PER_SECOND, type MachinePlan, type MachineStep, type Plan } from '../plan.ts'
 import { waitFor } from '../../wait.ts'
@@ -22,10 +23,7 @@ const RECOVERY_SECONDS = 30
 /** How long an idle cluster is watched before the clock skips ahead. Longer than kubectl's 60 s timeout. */
 const IDLE_SECONDS = 70
 
-/** The machine was too busy for the run's times to mean anything. */
-export class InvalidRunError extends Error {}
-
-export interface RealResult {
+interface RealResult {
   readonly outcome: Outcome
   readonly dump: string
 }

@@ -109,7 +109,8 @@ export class Sandbox {
   }
 }
 
-function listen(port: number): Promise<Server | null> {
+/** Null if the port is taken. */
+export function listen(port: number): Promise<Server | null> {
   const server = createServer()
   return new Promise(done => server.once('error', () => done(null)).listen(port, LOOPBACK, () => done(server)))
 }
