@@ -16,6 +16,8 @@ defineProps<{ isPreparing: boolean }>()
 defineEmits<{ print: [] }>()
 const resumeLink = useResumeLink()
 const isMounted = useMounted()
+
+const facts = themeText('facts')
 </script>
 
 <template>
@@ -46,7 +48,7 @@ const isMounted = useMounted()
       Cette version est publiée sans les notes : certaines diapositives n’y sont pas commentées.
     </p>
     <p class="facts print-only">
-      {{ themeText('facts') }}
+      {{ facts }}
       <template v-if="publicUrl()"
         >En ligne : <a :href="publicUrl()">{{ publicUrl() }}</a>.</template
       >

@@ -16,14 +16,14 @@ const icon = (name: IconName, tone: Tone = 'ink') => h(KitIcon, { name, tone, si
 const voter = (lost = false) => h(KitVoter, { name: '', r: 24, lost })
 
 const ETCD: Entry[] = [
-  [voter(), 'Un membre : une voix'],
+  [voter(), 'Un membre : une voix'],
   [icon('crown', 'crown'), 'Le leader'],
   [h(KitChip, { text: 'v2' }), 'Écriture commitée'],
   [h(KitChip, { text: 'v3', tone: 'warning', hollow: true }), 'Écriture pas encore commitée'],
   [icon('user'), 'Un client, et sa dernière réponse'],
 ]
 const PLATFORM: Entry[] = [
-  [voter(), 'Un control plane : une voix'],
+  [voter(), 'Un control plane : une voix'],
   [h(KitPod, { r: 28 }), 'Un pod qui tourne'],
   [h(KitPod, { r: 28, pending: true }), 'Un pod qui attend'],
   [icon('smiley', 'good'), 'Des clients servis'],
@@ -34,8 +34,8 @@ const BY_WORLD: Partial<Record<string, Entry[]>> = {
   'platform': PLATFORM,
   'platform-etcd': PLATFORM,
   'kafka': [
-    [icon('hard-drives'), 'Un broker ; l’ISR est dans le cadre doré'],
-    [voter(), 'Un contrôleur : une voix'],
+    [icon('hard-drives'), 'Un broker ; l’ISR est dans le cadre doré'],
+    [voter(), 'Un contrôleur : une voix'],
     [icon('crown', 'crown'), 'Le leader, ou le contrôleur actif'],
     [icon('package', 'good'), 'Un message confirmé'],
     [icon('hourglass-medium', 'warning'), 'Un message pas encore confirmé'],
@@ -53,7 +53,7 @@ const BY_WORLD: Partial<Record<string, Entry[]>> = {
 }
 const entries = computed((): Entry[] => [
   ...(BY_WORLD[world] ?? []),
-  [voter(true), 'Sombre, en tirets : arrêté ou perdu'],
+  [voter(true), 'Sombre, en tirets : arrêté ou perdu'],
   [icon('x-circle', 'bad'), 'Lien coupé, ou donnée perdue'],
 ])
 </script>

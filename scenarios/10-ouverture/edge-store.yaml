@@ -6,7 +6,9 @@ description:
   sites: [{ name: Magasin }, { name: Siège }]
   clusters: [{ name: Magasin, parts: [{ site: Magasin, voters: 3, capacity: 20 }] }]
   # The figures are illustrative: five requests per second, and `writes: 2` makes every second one a write.
-  users: [{ name: caisses, to: Magasin, every: 200ms, writes: 2 }]
+  users:
+    - { name: caisse 1, to: Magasin, every: 200ms, writes: 2 }
+    - { name: caisse 2, to: Magasin, every: 200ms, writes: 2 }
   data: { primary: Magasin, copies: [Siège], mode: async, every: 1s, failover: person, silence: 1s }
 
 story:

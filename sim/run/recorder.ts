@@ -58,7 +58,7 @@ function describeTimeout({ event, where = {} }: Step, timeout: Micros): string {
   const conditions = Object.entries(where).map(([field, value]) => `, ${field}: ${value}`)
   return (
     `l’événement attendu (« ${event} »${conditions.join('')}) ne survient pas en ${timeout / 1e6} s simulées ; ` +
-    'docs/reference dit ce qu’il signifie'
+    'la référence de ce monde dit ce qu’il signifie'
   )
 }
 

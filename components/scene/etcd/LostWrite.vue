@@ -32,12 +32,12 @@ defineProps<{ request: RequestView; y: number; from?: Point }>()
       mono
       struck
     />
-    <KitText text="perdue" :x="660" :y="y - 8" :size="from ? 88 : 68" tone="bad" />
-    <KitIcon name="user" :x="880" :y="y" :size="from ? 76 : 60" />
+    <KitText text="perdue" :x="660" :y="y - 8" :size="from ? 88 : 56" tone="bad" />
+    <KitIcon name="user" :x="880" :y="from ? y : y - 8" :size="from ? 76 : 60" />
     <KitText
       :text="request.outcome === 'ok' ? 'avait pourtant reçu « OK »' : 'n’a jamais reçu de « OK »'"
       :x="934"
-      :y="y"
+      :y="from ? y : y - 8"
       :width="220"
       :lines="2"
       anchor="start"

@@ -78,7 +78,7 @@ export function layoutOf(placement: Placement, format: Format = 'slide'): Layout
   const portrait = format === 'portrait'
   const hasClientsBelow = format === 'detail' || format === 'half'
   const hasLogs = placement.drawLogs === true && placement.clients.length > 0 && !hasClientsBelow
-  const shape = hasLogs
+  const usualShape = hasLogs
     ? LOG_SHAPE
     : format === 'slide' && placement.clients.length === 0
       ? LARGE_SHAPE
@@ -93,8 +93,8 @@ export function layoutOf(placement: Placement, format: Format = 'slide'): Layout
     shareOf: site =>
       0.15 + Math.max(1, membersIn(site).length + (!hasClientsBelow && clientsIn(site).length > 0 ? 0.7 : 0)),
     heightOf(site) {
-      if (portrait) return shape.height * (membersIn(site).length > 4 ? 2 : 1)
-      return format === 'detail' ? shape.height + clientsHeight : 0
+      if (portrait) return usualShape.height * (membersIn(site).length > 4 ? 2 : 1)
+      return format === 'detail' ? usualShape.height + clientsHeight : 0
     },
     ...(placement.clients.length === 0 && { commandWidth: 0 }),
     ...(hasLogs && { footer: 64 }),
@@ -112,6 +112,8 @@ export function layoutOf(placement: Placement, format: Format = 'slide'): Layout
     const [memberArea, clientArea] = hasClientsBelow
       ? splitRows(interior, clientsHeight)
       : splitColumns(interior, clientsWidth, index === 0 && !portrait)
+    // The third site is lower than the others, and scaling a full shape down would make its labels too small.
+    const shape = usualShape === FULL_SHAPE && memberArea.height < 0.9 * FULL_SHAPE.height ? COMPACT_SHAPE : usualShape
     for (const { name, cell, scale } of packInGrid(membersIn(site), memberArea, {
       ...shape,
       width: MEMBER_MIN_WIDTH,

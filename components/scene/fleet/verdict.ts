@@ -39,7 +39,7 @@ export function verdictOf(view: FleetView, at: number): Verdict {
   const unreachable = users.filter(({ to }) => view.sites.some(site => site.name === to && !site.up))
   return servingVerdict({
     headline: primary === undefined ? 'Tout est servi' : `On écrit sur ${primary}`,
-    outcomes: unreachable.map(({ name }) => ({ text: `« ${name} » reste sans réponse`, tone: 'bad' })),
+    outcomes: unreachable.map(({ name }) => ({ text: `« ${name} » reste sans réponse`, tone: 'bad' })),
     failure:
       (view.sites.some(site => !site.up || site.hub?.up === false) || clusters.some(c => !c.decides)) &&
       DESPITE_FAILURE,

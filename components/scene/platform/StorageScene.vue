@@ -22,7 +22,8 @@ const witness = computed(() => view.sites.find(site => site.witness))
 const layout = computed(() =>
   sceneLayout(
     view.sites.map(({ name }) => name),
-    { portrait, footer: 0, heightOf: site => (site === witness.value?.name ? 210 : 340) },
+    // The footer is room for the label of a cut link.
+    { portrait, footer: portrait ? 0 : 8, heightOf: site => (site === witness.value?.name ? 210 : 340) },
   ),
 )
 const openMenu = createMenuOpener<Target>(emit, layout)
