@@ -74,6 +74,13 @@ function samplePlayback(
   )
 }
 
+/** The button that opens the other controls, which an earlier test may have left open in the same window. */
+async function closedMoreButton(slide: Locator): Promise<Locator> {
+  const button = slide.getByRole('button', { name: 'Plus de commandes' })
+  if ((await button.getAttribute('aria-expanded')) === 'true') await button.press('Enter')
+  return button
+}
+
 /** Interactions that leave something open or focused, which could capture the clicker's keys. */
 const interactions: Readonly<Record<string, (slide: Locator, page: Page) => Promise<unknown>>> = {
   'a menu left open': async slide => {
@@ -93,28 +100,28 @@ const interactions: Readonly<Record<string, (slide: Locator, page: Page) => Prom
     await page.mouse.up()
   },
   'more controls left open, a speed chosen': async slide => {
-    await slide.getByRole('button', { name: 'Plus de commandes' }).click()
+    await (await closedMoreButton(slide)).click()
     await slide.getByRole('radio', { name: '1/10×' }).click()
   },
   'a panel chosen': async slide => {
-    await slide.getByRole('button', { name: 'Plus de commandes' }).click()
+    await (await closedMoreButton(slide)).click()
     await slide.getByRole('radio', { name: 'Quorum' }).click()
     await slide.getByRole('region', { name: 'Majorité' }).waitFor()
   },
   'a line typed in the console': async (slide, page) => {
-    await slide.getByRole('button', { name: 'Plus de commandes' }).click()
+    await (await closedMoreButton(slide)).click()
     await slide.getByRole('radio', { name: 'Console' }).click()
     await slide.getByLabel(/^Commande de/).click()
     await page.keyboard.type('etcdctl get x')
   },
   'the list of all actions, searched': async (slide, page) => {
-    await slide.getByRole('button', { name: 'Plus de commandes' }).click()
+    await (await closedMoreButton(slide)).click()
     await slide.getByRole('button', { name: /^Toutes les actions/ }).click()
     await slide.getByLabel('Chercher une action').waitFor()
     await page.keyboard.type('arreter')
   },
   'the filter of the journal': async slide => {
-    await slide.getByRole('button', { name: 'Plus de commandes' }).click()
+    await (await closedMoreButton(slide)).click()
     await slide.getByRole('radio', { name: 'Journal' }).click()
     await slide.getByRole('button', { name: /^Filtre/ }).click()
     await slide.getByRole('group', { name: 'Ce que montre le journal' }).getByRole('button').last().click()
@@ -122,7 +129,7 @@ const interactions: Readonly<Record<string, (slide: Locator, page: Page) => Prom
   'the controls reached by key': async slide => {
     await slide.getByRole('button', { name: 'Événement suivant' }).press('Enter')
     await slide.locator('.timeline').press('Home')
-    await slide.getByRole('button', { name: 'Plus de commandes' }).press('Enter')
+    await (await closedMoreButton(slide)).press('Enter')
     await slide.getByRole('radio', { name: '1/10×' }).press('Enter')
   },
 }
@@ -225,7 +232,7 @@ it('Tab visits every control in DOM order', async () => {
   await openInBoth(electionSlide)
   await presenter.close()
   const slide = slideOf(projector, electionSlide.no)
-  await slide.getByRole('button', { name: 'Plus de commandes' }).press('Enter')
+  await (await closedMoreButton(slide)).press('Enter')
   // This link is the last control to load.
   await slide.getByRole('link', { name: 'Ouvrir au labo' }).waitFor()
   const controls = slide.locator('[tabindex="0"], button, input, a[href]').filter({ visible: true })

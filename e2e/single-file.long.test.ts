@@ -103,7 +103,7 @@ it('includes the lab, shared links, the reading page and the licences', async ()
   await page.goto('about:blank')
   await page.goto(link)
   await page.locator('main.run svg.scene').waitFor()
-  await page.getByRole('link', { name: 'Lire', exact: true }).click()
+  await page.getByRole('link', { name: 'Texte', exact: true }).click()
   await page.locator('.lire-slide').first().waitFor()
   const [licences] = await Promise.all([
     context.waitForEvent('page'),
