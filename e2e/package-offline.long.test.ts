@@ -2,7 +2,6 @@
 import { cpSync, mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import { bundleTo } from '../scripts/build/package.ts'
 import { FIXTURE_DIST } from '../test-support/project.ts'
 import { runShell, createTempFolder, removeTempFolders, ROOT, checkInstalledPackage } from './installed.ts'
 
@@ -19,7 +18,9 @@ it('contains the deck, the CLI and the simulator, and works on its own', async (
   for (const name of ['package.json', 'README.md', 'bin', 'sim'])
     cpSync(join(ROOT, name), join(source, name), { recursive: true })
   mkdirSync(join(source, 'lib'))
-  await bundleTo(join(source, 'lib'))
+  // In its own process, since this one sees the frozen scenarios and the checkout's command does not.
+  const bundle = "import('./scripts/build/package.ts').then(({ bundleTo }) => bundleTo(process.argv[1]))"
+  await runShell(ROOT, `node -e "${bundle}" "${join(source, 'lib')}"`)
   cpSync(FIXTURE_DIST, join(source, 'lib/deck'), { recursive: true })
   const [{ filename, size, files }] = JSON.parse(await runShell(source, 'npm pack --json --ignore-scripts')) as Packed[]
   const paths = files.map(({ path }) => path)

@@ -37,7 +37,8 @@ const showsLinks = computed(() => replayLayout.value || (codes.length === 0 && !
 <template>
   <div class="invitation" :class="{ 'with-links': showsLinks }">
     <div class="half"><slot /></div>
-    <FinaleLinks v-if="isLastClick && showsLinks" />
+    <!-- Hidden rather than absent, so that the content does not move at the last click. -->
+    <FinaleLinks v-if="showsLinks" :style="isLastClick ? undefined : { visibility: 'hidden' }" />
     <div v-else-if="isLastClick && codes.length > 0" class="codes" :class="{ several: codes.length > 1 }">
       <a
         v-for="{ url, title, address } in codes"
