@@ -122,6 +122,13 @@ export function isCut(network: Network, from: number, to: number): boolean {
   return network.blocked[from * network.endpoints.length + to] === 1
 }
 
+/** Whether messages pass in both directions, as a TCP connection requires. */
+export function isOpenBothWays(network: Network, a: number, b: number): boolean {
+  return !isCut(network, a, b) && !isCut(network, b, a)
+}
+
+export const siteNameOf = ({ sites, endpoints }: Network, endpoint: number) => sites[endpoints[endpoint].site]
+
 /**
  * Sends a message. Returns its arrival time, `LOST` or `CUT`.
  *
@@ -144,7 +151,7 @@ export function transmit(network: Network, now: Micros, from: number, to: number
 
 /** Whether the link can duplicate messages. Draws no random number. */
 export function mayDuplicate(network: Network, from: number, to: number): boolean {
-  return network.effectiveSettings[from * network.endpoints.length + to].duplicates > 0
+  return settingsOf(network, from, to).duplicates > 0
 }
 
 export function drawDuplicate(network: Network, from: number, to: number): boolean {

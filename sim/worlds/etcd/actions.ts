@@ -1,12 +1,11 @@
 /** What a user or a script can do to the simulated etcd cluster: faults, repairs, requests and console commands. */
 import { applyTopologyAction, type Topology, type TopologyAction } from '../../topology/actions.ts'
-import { isCut } from '../../kernel/network.ts'
+import { isCut, siteNameOf } from '../../kernel/network.ts'
 import { ProcessStatus } from '../../kernel/process.ts'
 import { refuse } from '../../kernel/refusals.ts'
-import { record } from '../../kernel/trace.ts'
-import type { Kernel, Refusal } from '../../kernel/world.ts'
+import { recordEvent, type Kernel, type Refusal } from '../../kernel/world.ts'
 import type { Call } from './clients/calls.ts'
-import { sendRequest } from './clients/client.ts'
+import { sendRequest, machineIdOf } from './clients/client.ts'
 import { startClient, stopClient, interrupt } from './clients/client-process.ts'
 import { runLine } from './console/console.ts'
 import { restore, rollBackDataDir, startMember, wipeDataDir } from './member/datadir.ts'
@@ -63,7 +62,7 @@ export function act(state: EtcdState, kernel: Kernel, action: EtcdAction): Refus
 function stopPendingJoins({ members, network }: EtcdState, action: EtcdAction): boolean {
   const isTarget = ({ id, name }: Member) =>
     action.type === 'lose-site'
-      ? network.sites[network.endpoints[id - 1].site] === action.site
+      ? siteNameOf(network, id - 1) === action.site
       : (action.type === 'crash' || action.type === 'terminate') && action.member === name
   const stoppedMembers = members.filter(member => member.pendingJoin !== null && isTarget(member))
   for (const member of stoppedMembers) member.pendingJoin = null
@@ -128,7 +127,7 @@ function topologyOf(state: EtcdState, kernel: Kernel): Topology<'member'> {
     thaw: i => resumeMember(state, kernel, members[i]),
     delaysMachines: true,
     recordDelay: ([[from, to]], latency, jitter) =>
-      record(kernel.trace, kernel.now, Code.LinkSet, from + 1, to + 1, latency, jitter),
+      recordEvent(kernel, Code.LinkSet, from + 1, to + 1, latency, jitter),
   }
 }
 
@@ -173,7 +172,7 @@ function sendCall(
     // A machine id is the member's index plus 1; 0 lets the client pick its first reachable endpoint.
     let machineId = 0
     if (memberName !== undefined) {
-      machineId = state.members.findIndex(m => m.name === memberName) + 1
+      machineId = machineIdOf(state, memberName)
       if (machineId === 0) return refuse('unknown-member', memberName)
       if (kernel.processes[machineId - 1].status === ProcessStatus.Down) return refuse('member-down', memberName)
       if (isCut(state.network, client.endpoint, machineId - 1)) return refuse('out-of-reach', memberName)
@@ -185,6 +184,6 @@ function sendCall(
 
 function setDiskLatency(kernel: Kernel, member: Member, fsync: number, jitter: number): Refusal | null {
   member.disk.settings = { fsync, jitter }
-  record(kernel.trace, kernel.now, Code.DiskSet, member.id, fsync, jitter)
+  recordEvent(kernel, Code.DiskSet, member.id, fsync, jitter)
   return null
 }

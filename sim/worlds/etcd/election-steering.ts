@@ -6,20 +6,12 @@
  * Candidate nudges are simulated on a copy of the cluster, and only one that works is returned.
  */
 import { ProcessStatus } from '../../kernel/process.ts'
-import { record } from '../../kernel/trace.ts'
-import {
-  restoreKeyframe,
-  saveKeyframe,
-  stepEngine,
-  type Engine,
-  type Kernel,
-  type Refusal,
-  type Goal,
-} from '../../kernel/world.ts'
+import { restoreKeyframe, saveKeyframe, stepEngine, recordEvent, type Engine, type Kernel, type Refusal, type Goal } from '../../kernel/world.ts'
 import { promotable, Role, setRandomizedElectionTimeout, type RaftNode } from '../../raft/index.ts'
 import { Code } from './events/index.ts'
 import { tickPeriod } from './member/member.ts'
 import type { EtcdState, Member } from './state.ts'
+import { refuse } from '../../kernel/refusals.ts'
 
 export interface ElectionTimer {
   readonly member: string
@@ -41,17 +33,17 @@ export function setElectionTimers(state: EtcdState, kernel: Kernel, { timers }: 
   const { electionTicks } = state.settings
   for (const { member: name, ticks, later: phaseShift } of timers) {
     const member = state.members.find(m => m.name === name)
-    if (!member) return { refused: 'unknown-member', subject: name }
+    if (!member) return refuse('unknown-member', name)
     if (!member.node || member.node.role === Role.Leader || !promotable(member.node))
-      return { refused: 'no-timer', subject: name }
+      return refuse('no-timer', name)
     if (ticks < electionTicks || ticks >= 2 * electionTicks || phaseShift >= tickPeriod(state, member))
-      return { refused: 'no-such-draw', subject: name }
+      return refuse('no-such-draw', name)
   }
   for (const { member: name, ticks, later: phaseShift } of timers) {
     const member = state.members.find(m => m.name === name) as Member
     setRandomizedElectionTimeout(member.node as RaftNode, ticks)
     member.tickPhase += phaseShift
-    record(kernel.trace, kernel.now, Code.Nudged, member.id, ticks, phaseShift)
+    recordEvent(kernel, Code.Nudged, member.id, ticks, phaseShift)
   }
   return null
 }

@@ -6,3 +6,9 @@ export function removeAt(list: unknown[], i: number): void {
   if (i === list.length - 1) list.pop()
   else list.splice(i, 1)
 }
+
+export function addToGroup<Key, Item>(groups: Map<Key, Item[]>, key: Key, item: Item): void {
+const group = groups.get(key)
+if (group) group.push(item)
+else groups.set(key, [item])
+}

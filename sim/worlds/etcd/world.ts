@@ -56,7 +56,7 @@ import { handleWatchClose, handleWatchOpen } from './member/watches.ts'
 import { SHARED_PROPERTIES } from './shared-properties.ts'
 import { sendAnswer } from './member/answer.ts'
 import { handleRelist, type Relist } from './clients/cache.ts'
-import { handleAnswer, handleDeadline, handleRequestDeadline } from './clients/request-end.ts'
+import { handleAnswer, handleDeadline, giveUp } from './clients/request-end.ts'
 import { handleWatchEvents, handleWatchResume } from './clients/watcher.ts'
 import { exitRemoved } from './member/exit.ts'
 import type { Answer, RequestMessage, Forwarded } from './clients/messages.ts'
@@ -288,7 +288,7 @@ function dispatchRareEvent(state: EtcdState, kernel: Kernel, { kind, owner, body
     case ScheduledKind.WatchClose:
       return handleWatchClose(state.members[owner], body as number)
     case ScheduledKind.RequestDeadline:
-      return handleRequestDeadline(state, kernel, body as number)
+      return giveUp(state, kernel, state.requests[body as number], EndReason.Deadline)
     case ScheduledKind.KeepAlive:
       return handleKeepAlive(state, kernel, body as number)
     case ScheduledKind.Relist:

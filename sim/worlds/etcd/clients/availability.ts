@@ -6,7 +6,7 @@
  * Only roles, configurations, processes and links affect it. Code that changes one sets `stale`, and the world
  * recomputes availability after the current event.
  */
-import { isCut } from '../../../kernel/network.ts'
+import { isOpenBothWays } from '../../../kernel/network.ts'
 import { ProcessStatus } from '../../../kernel/process.ts'
 import type { Kernel } from '../../../kernel/world.ts'
 import { majorityOf, Role } from '../../../raft/index.ts'
@@ -22,9 +22,8 @@ export function updateAvailability(state: EtcdState, kernel: Kernel): void {
   availability.stale = false
   const available = canAcknowledgeWrites(state, kernel)
   if (available === availability.available) return
-  if (available)
-    availability.firstAvailableAt = availability.firstAvailableAt < 0 ? kernel.now : availability.firstAvailableAt
-  else availability.totalAvailableTime += kernel.now - availability.since
+  if (!available) availability.totalAvailableTime += kernel.now - availability.since
+else if (availability.firstAvailableAt < 0) availability.firstAvailableAt = kernel.now
   availability.available = available
   availability.since = kernel.now
 }
@@ -56,7 +55,7 @@ export function canAcknowledgeWritesVia(state: EtcdState, kernel: Kernel, member
     return false
   const isConnectedToLeader =
     leader === member ||
-    (!isCut(network, member.id - 1, leader.id - 1) && !isCut(network, leader.id - 1, member.id - 1))
+    isOpenBothWays(network, member.id - 1, leader.id - 1)
   return isConnectedToLeader && reachesMajorities(state, kernel, leader)
 }
 
@@ -71,8 +70,7 @@ function reachesMajorities({ network, machineIds, members }: EtcdState, kernel: 
       machineId > 0 &&
       members[machineId - 1].node !== null &&
       isUp(kernel, machineId) &&
-      !isCut(network, id - 1, machineId - 1) &&
-      !isCut(network, machineId - 1, id - 1)
+      isOpenBothWays(network, id - 1, machineId - 1)
     )
   }
   const { voters, votersOutgoing } = node!.conf

@@ -1,7 +1,7 @@
 /** Fills a client's cache with a list, then keeps it current with a watch, as an API server does. */
 import { NOBODY } from '../../../kernel/queue.ts'
 import { schedule, type Kernel } from '../../../kernel/world.ts'
-import type { Call, WatchCall } from './calls.ts'
+import { rangeOf, type Call } from './calls.ts'
 import { sendRequest } from './client.ts'
 import { EndReason } from '../end-reasons.ts'
 import { ScheduledKind, Outcome, type Client, type EtcdState, type Request } from '../state.ts'
@@ -20,20 +20,13 @@ export function cachedRangesOf({ watchers, requests }: EtcdState, client: Client
   const ownWatchers = watchers.filter(w => w.client === client.index && w.cancelReason !== EndReason.Interrupted)
   const pendingWatchCalls = client.pendingRequestIds.map(id => requests[id].call).filter(call => call.kind === 'watch')
   const ranges = [
-    ...ownWatchers.map(({ range, requireLeader }): CachedRange => ({ range, requireLeader, requestId: -1 })),
-    ...pendingWatchCalls.map((call): CachedRange => ({
-      range: rangeOf(call as WatchCall),
-      requireLeader: (call as WatchCall).requireLeader ?? false,
-      requestId: -1,
-    })),
-    ...client.cachedRanges.map((cachedRange): CachedRange => ({ ...cachedRange, requestId: -1 })),
-  ]
+    ...ownWatchers,
+    ...pendingWatchCalls.map(call => ({ range: rangeOf(call), requireLeader: call.requireLeader ?? false })), ...client.cachedRanges]
   return ranges.filter(
-    ({ range: { key, end } }, i) => ranges.findIndex(({ range }) => range.key === key && range.end === end) === i,
-  )
+    ({ range: { key, end } }, i) => ranges.findIndex(({ range }) => range.key === key && range.end === end) === i).map(({ range, requireLeader }) => ({ range, requireLeader, requestId: -1 }))
 }
 
-const rangeOf = ({ key, end }: WatchCall) => ({ key, ...(end === undefined ? {} : { end }) })
+
 
 export function sendListRequest(state: EtcdState, kernel: Kernel, client: Client, cacheIndex: number): void {
   sendCacheRequest(state, kernel, client, cacheIndex, { kind: 'range', ...client.cachedRanges[cacheIndex].range })

@@ -114,6 +114,8 @@ export function isRepeatable(call: Call): boolean {
   }
 }
 
+export const rangeOf = ({ key, end }: WatchCall): KeyRange => ({ key, ...(end !== undefined && { end }) })
+
 export function labelOf(call: Call): string {
   switch (call.kind) {
     case 'put':

@@ -3,8 +3,7 @@
  * Starting rebuilds each cache with a list, then a watch from the list's revision (client-go tools/cache/reflector.go
  * ListAndWatch, also used by apiserver storage/cacher).
  */
-import { record } from '../../../kernel/trace.ts'
-import type { Kernel, Refusal } from '../../../kernel/world.ts'
+import { recordEvent, type Kernel, type Refusal } from '../../../kernel/world.ts'
 import { SIGINT_EXIT_CODE, finishCommand } from '../console/console.ts'
 import { EndReason } from '../end-reasons.ts'
 import { Code } from '../events/index.ts'
@@ -13,13 +12,13 @@ import { cachedRangesOf, sendListRequest } from './cache.ts'
 import { giveUp } from './request-end.ts'
 import { closeWatch, disconnectWatches } from './watcher.ts'
 import { runningCommandOf } from '../console/running-commands.ts'
+import { refuse } from '../../../kernel/refusals.ts'
 
-const refuse = (refused: string, subject: string): Refusal => ({ refused, subject })
 
 export function stopClient(state: EtcdState, kernel: Kernel, client: Client): Refusal | null {
   const { name } = client.description
   if (client.stopped) return refuse('client-already-stopped', name)
-  record(kernel.trace, kernel.now, Code.ClientStopped, client.index)
+  recordEvent(kernel, Code.ClientStopped, client.index)
   // Interrupt the console first, so that an `etcdctl watch` is not mistaken for a cache and resumed later.
   interrupt(state, kernel, client)
   client.cachedRanges = cachedRangesOf(state, client)
@@ -43,7 +42,7 @@ export function startClient(state: EtcdState, kernel: Kernel, client: Client): R
   if (!client.stopped) return refuse('client-already-up', client.description.name)
   client.stopped = false
   client.restarted = true
-  record(kernel.trace, kernel.now, Code.ClientStarted, client.index)
+  recordEvent(kernel, Code.ClientStarted, client.index)
   for (const i of client.cachedRanges.keys()) sendListRequest(state, kernel, client, i)
   return null
 }

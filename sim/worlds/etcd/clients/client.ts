@@ -5,19 +5,17 @@
  *
  * Members are identified by machine id: their index among the processes and network endpoints, plus 1. 0 means none.
  */
-import { isCut, isLostInTransit, transmit } from '../../../kernel/network.ts'
+import { isLostInTransit, transmit, isOpenBothWays } from '../../../kernel/network.ts'
 import { ProcessStatus } from '../../../kernel/process.ts'
 import { ANY_INCARNATION, enqueue, NOBODY } from '../../../kernel/queue.ts'
-import { record } from '../../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../../kernel/world.ts'
 import type { Call } from './calls.ts'
 import { CLIENT_DEADLINE } from '../description.ts'
 import { EndReason } from '../end-reasons.ts'
 import { Code } from '../events/index.ts'
-import { Loss } from '../events/enums.ts'
+import { Loss, lossReasonOf } from '../events/enums.ts'
 import { ScheduledKind, Outcome, type Client, type EtcdState, type Request } from '../state.ts'
 import { commandRequestOf } from '../console/running-commands.ts'
-import { lossReasonOf } from '../member/answer.ts'
 import type { RequestMessage } from './messages.ts'
 /** gRPC's first wait before it dials again (connection-backoff), µs. */
 const REDIAL_DELAY = 1_000_000
@@ -76,17 +74,17 @@ function attemptRequest(
   request.member = member
   request.attempts++
   if (member === 0) {
-    if (request.attempts === 1) record(kernel.trace, kernel.now, Code.NobodyReachable, client.index, id)
+    if (request.attempts === 1) recordEvent(kernel, Code.NobodyReachable, client.index, id)
     schedule(kernel, REDIAL_DELAY, ScheduledKind.Retry, NOBODY, id)
     return
   }
   const arrivesAt = transmit(state.network, kernel.now, client.endpoint, member - 1)
   // A negative arrival time means that the network dropped the message.
   if (arrivesAt < 0) {
-    record(kernel.trace, kernel.now, Code.RequestLost, client.index, id, member, lossReasonOf(arrivesAt))
+    recordEvent(kernel, Code.RequestLost, client.index, id, member, lossReasonOf(arrivesAt))
     return
   }
-  record(kernel.trace, kernel.now, Code.RequestSent, client.index, id, member, arrivesAt - kernel.now)
+  recordEvent(kernel, Code.RequestSent, client.index, id, member, arrivesAt - kernel.now)
   const body: RequestMessage = { request: id, member, sentAt: kernel.now }
   enqueue(kernel.queue, arrivesAt, ScheduledKind.Request, member - 1, ANY_INCARNATION, body)
 }
@@ -104,7 +102,7 @@ export function dropRequestIfCut(
 ): boolean {
   const client = state.clients[state.requests[request].client]
   const isLost = isLostInTransit(state.network, client.endpoint, member - 1, sentAt)
-  if (isLost) record(kernel.trace, kernel.now, Code.RequestLost, client.index, request, member, Loss.Cut)
+  if (isLost) recordEvent(kernel, Code.RequestLost, client.index, request, member, Loss.Cut)
   return isLost
 }
 
@@ -130,10 +128,8 @@ function pickEndpoint(
   for (let i = 0; i < machineIds.length; i++) {
     const machineId = machineIds[(startIndex + i) % machineIds.length]
     if (machineId === 0) continue
-    const isReachable =
-      !isCut(state.network, client.endpoint, machineId - 1) && !isCut(state.network, machineId - 1, client.endpoint)
     const { status } = kernel.processes[machineId - 1]
-    if (!isReachable || status === ProcessStatus.Down) continue
+    if (!isOpenBothWays(state.network, client.endpoint, machineId - 1) || status === ProcessStatus.Down) continue
     if (!commandRequest || (status === ProcessStatus.Up && state.members[machineId - 1].acceptsClients))
       return machineId
     fallbackMachineId ||= machineId
@@ -141,10 +137,8 @@ function pickEndpoint(
   return fallbackMachineId
 }
 
-/** Machine ids for member names; 0 for an unknown name. */
-export function machineIdsOf({ members }: EtcdState, names: readonly string[]): readonly number[] {
-  return names.map(name => members.findIndex(m => m.name === name) + 1)
-}
+/** A member's machine id; 0 for an unknown name. */
+export const machineIdOf = ({ members }: EtcdState, name: string) => members.findIndex(m => m.name === name) + 1
 
 export function handleBackgroundWrite(state: EtcdState, kernel: Kernel, client: Client): void {
   if (!client.stopped) {

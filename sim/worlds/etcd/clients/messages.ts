@@ -39,7 +39,10 @@ export interface Forwarded {
   readonly request: number
   readonly from: number
   readonly to: number
-  /** Null in the request. `retry`: the recipient is not the leader. `proposed`: wait for the entry to be applied. */
-  readonly answer: Pick<Answer, 'outcome' | 'endReason' | 'reply'> | 'retry' | 'proposed' | null
+  /**
+   * Null in the request. An `EndReason`: the leader refuses a promotion. `retry`: the recipient is not the leader.
+   * `proposed`: wait for the entry to be applied.
+   */
+readonly answer: Reply | EndReason | 'retry' | 'proposed' | null
   readonly sentAt: number
 }

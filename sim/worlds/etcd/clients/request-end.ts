@@ -2,9 +2,8 @@
 import { isLostInTransit } from '../../../kernel/network.ts'
 import { NOBODY } from '../../../kernel/queue.ts'
 import { randomInt } from '../../../kernel/random.ts'
-import { record } from '../../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../../kernel/world.ts'
-import { isRepeatable, type Reply } from './calls.ts'
+import { schedule, recordEvent, type Kernel } from '../../../kernel/world.ts'
+import { isRepeatable } from './calls.ts'
 import { EndReason, END_REASONS } from '../end-reasons.ts'
 import { Code } from '../events/index.ts'
 import { Loss } from '../events/enums.ts'
@@ -13,7 +12,7 @@ import { ScheduledKind, Outcome, type Client, type EtcdState, type Request } fro
 import { commandRequestOf } from '../console/running-commands.ts'
 import { continueCacheSync } from './cache.ts'
 import { deadlineOf } from './client.ts'
-import type { Answer, Responder } from './messages.ts'
+import type { Answer } from './messages.ts'
 import { handleRequestEnded } from '../console/console.ts'
 
 /** clientv3's backoff between two attempts: 25 ms, ± half (retry_interceptor.go), µs. */
@@ -26,14 +25,14 @@ export function handleAnswer(state: EtcdState, kernel: Kernel, body: Answer): vo
   const request = state.requests[body.request]
   const client = state.clients[request.client]
   if (isLostInTransit(state.network, body.member - 1, client.endpoint, body.sentAt)) {
-    record(kernel.trace, kernel.now, Code.AnswerLost, body.member, request.id, Loss.Cut)
+    recordEvent(kernel, Code.AnswerLost, body.member, request.id, Loss.Cut)
     return
   }
   // Ignore a reply that comes after the deadline, or from an earlier attempt's member.
   if (request.outcome !== Outcome.Waiting || request.member !== body.member) return
   const hasFailed = body.outcome !== Outcome.Ok
   if (hasFailed && shouldRetry(state, request, body.endReason) && request.attempts < MAX_ATTEMPTS) {
-    record(kernel.trace, kernel.now, Code.RequestRetried, client.index, request.id, body.endReason)
+    recordEvent(kernel, Code.RequestRetried, client.index, request.id, body.endReason)
     schedule(
       kernel,
       RETRY_BACKOFF / 2 + randomInt(client.retryRandom, RETRY_BACKOFF),
@@ -43,16 +42,7 @@ export function handleAnswer(state: EtcdState, kernel: Kernel, body: Answer): vo
     )
     return
   }
-  endRequest(
-    state,
-    kernel,
-    client,
-    request,
-    hasFailed && isRepeatable(request.call) ? Outcome.Failed : body.outcome,
-    body.endReason,
-    body.reply,
-    body.responder,
-  )
+  endRequest(state, kernel, request, body)
 }
 
 /** clientv3's retry policy (retry_interceptor.go). Console commands also retry writes never proposed. */
@@ -86,42 +76,27 @@ export function handleDeadline(state: EtcdState, kernel: Kernel, client: Client)
   )
 }
 
-export function handleRequestDeadline(state: EtcdState, kernel: Kernel, id: number): void {
-  giveUp(state, kernel, state.requests[id], EndReason.Deadline)
-}
+
 
 export function giveUp(state: EtcdState, kernel: Kernel, request: Request, reason: EndReason): void {
   if (request.outcome !== Outcome.Waiting) return
-  endRequest(
-    state,
-    kernel,
-    state.clients[request.client],
-    request,
-    isRepeatable(request.call) ? Outcome.Failed : Outcome.Unknown,
-    reason,
-    null,
-    null,
-  )
+  endRequest(state, kernel, request, { outcome: Outcome.Unknown, endReason: reason, reply: null, responder: null })
 }
 
 function endRequest(
   state: EtcdState,
   kernel: Kernel,
-  client: Client,
-  request: Request,
-  outcome: Outcome,
-  endReason: EndReason,
-  reply: Reply | null,
-  responder: Responder | null,
-): void {
+  request: Request, { outcome, endReason, reply, responder }: Pick<Answer, 'outcome' | 'endReason' | 'reply' | 'responder'>): void {
+const client = state.clients[request.client]
   const position = client.pendingRequestIds.indexOf(request.id)
   if (position >= 0) removeAt(client.pendingRequestIds, position)
-  request.outcome = outcome
+  // A read has no effect, so its outcome is never unknown.
+request.outcome = outcome !== Outcome.Ok && isRepeatable(request.call) ? Outcome.Failed : outcome
   request.endReason = endReason
   request.answeredAt = kernel.now
   request.reply = reply
   request.final = true
-  record(kernel.trace, kernel.now, Code.RequestEnded, client.index, request.id, outcome, endReason)
+  recordEvent(kernel, Code.RequestEnded, client.index, request.id, request.outcome, endReason)
   if (state.runningCommandIds.length > 0) handleRequestEnded(state, kernel, request, responder)
   if (client.cachedRanges.length > 0) continueCacheSync(state, kernel, client, request)
 }

@@ -5,8 +5,7 @@
  */
 import { ProcessStatus } from '../../../kernel/process.ts'
 import { NOBODY } from '../../../kernel/queue.ts'
-import { record } from '../../../kernel/trace.ts'
-import { schedule, type Kernel, type Refusal } from '../../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel, type Refusal } from '../../../kernel/world.ts'
 import { linesOf, type InputLine } from './console-line.ts'
 import { parseShellLine, withEnvironmentFlags, type Environment } from './console-shell.ts'
 import { restore, startProcess, withDefaultFlags } from '../member/datadir.ts'
@@ -40,13 +39,13 @@ import { resolveTarget, advanceCommand, recordResult, printWatch, renewLease } f
 import { MAX_OUTPUT_LINES, NO_OUTPUT, beginCommand, runningCommandOf, commandOfRequest } from './running-commands.ts'
 import type { Responder } from '../clients/messages.ts'
 import type { WatchEvent } from '../clients/request.ts'
+import { refuse } from '../../../kernel/refusals.ts'
 
 /** Maximum characters and lines in one input. */
 export const LINE_LIMIT = 4_000
 export const MAX_INPUT_LINES = 100
 export const SIGINT_EXIT_CODE = 130
 
-const refuse = (code: string, subject: string): Refusal => ({ refused: code, subject })
 
 /**
  * Starts running the input. Errors of the tool itself become console output; a refusal is returned only for what the
@@ -199,7 +198,7 @@ function validateMachines(state: EtcdState, kernel: Kernel, operation: ToolOpera
         ? [operation.member, ...operation.flags.initialCluster]
         : []
   const unknownName = names.find(name => !state.members.some(m => m.name === name))
-  if (unknownName !== undefined) return refuse('unknown-member', unknownName.slice(0, 40))
+  if (unknownName !== undefined) return refuse('unknown-member', unknownName)
   if (operation.kind !== 'start') return null
   return kernel.processes[machineOf(state, operation.member).id - 1].status === ProcessStatus.Down
     ? null
@@ -251,7 +250,7 @@ export function finishCommand(
     exit,
     endedAt: kernel.now,
   }
-  record(kernel.trace, kernel.now, Code.CommandEnded, command.client, id, exit)
+  recordEvent(kernel, Code.CommandEnded, command.client, id, exit)
   // Ctrl-C also discards queued input (termios: NOFLSH is off).
   if (queuedLines.length > 0 && exit !== SIGINT_EXIT_CODE)
     runNextLine(state, kernel, state.clients[command.client], queuedLines)

@@ -1,6 +1,5 @@
 /** Records the console commands that are running, and finds the one behind a client or a request. */
-import { record } from '../../../kernel/trace.ts'
-import type { Kernel } from '../../../kernel/world.ts'
+import { recordEvent, type Kernel } from '../../../kernel/world.ts'
 import type { InputLine } from './console-line.ts'
 import { Code } from '../events/index.ts'
 import type { ToolOperation, Tool } from '../operator/operation.ts'
@@ -48,7 +47,7 @@ export function beginCommand(
   }
   state.commands.push(command)
   state.runningCommandIds = [...state.runningCommandIds, command.id]
-  record(kernel.trace, kernel.now, Code.CommandBegan, client.index, command.id)
+  recordEvent(kernel, Code.CommandBegan, client.index, command.id)
   return command
 }
 

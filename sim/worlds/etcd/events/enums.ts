@@ -1,5 +1,6 @@
 /** Numeric enumerations stored in simulated etcd events, and their readable names. */
 import { END_REASONS } from '../end-reasons.ts'
+import { CUT } from '../../../kernel/network.ts'
 
 /**
  * The names of each enumeration's values, indexed by value. The keys are the field types of the event tables: `why` is
@@ -70,6 +71,9 @@ export const ENUM_NAMES: Readonly<Record<string, readonly string[]>> = {
 
 /** Why a message was dropped. `Injected`: on purpose, by a `lose-message` action. */
 export const Loss = { Random: 0, Cut: 1, Down: 2, OtherCluster: 3, Removed: 4, Injected: 5 } as const
+/** Why `transmit` returned no arrival time. */
+export const lossReasonOf = (arrivesAt: number) => (arrivesAt === CUT ? Loss.Cut : Loss.Random)
+
 export const DataDirChange = { Wiped: 0, RolledBack: 1, Restored: 2, Forced: 3, Bootstrapped: 4, Joined: 5 } as const
 export const StartFailure = {
   BootstrappedAlready: 0,

@@ -1,6 +1,5 @@
 /** Copies the events that a Raft node has buffered into the simulation's event log. */
-import { record } from '../../../kernel/trace.ts'
-import type { Kernel } from '../../../kernel/world.ts'
+import { recordEvent, type Kernel } from '../../../kernel/world.ts'
 import { Note, NOTE_WORDS, Reason, type RaftNode } from '../../../raft/index.ts'
 import type { EtcdState, Member } from '../state.ts'
 import { Code } from './index.ts'
@@ -26,9 +25,7 @@ export function recordRaftEvents(
   for (let offset = 0; offset < NOTE_WORDS * count; offset += NOTE_WORDS) {
     const noteKind = words[offset]
     if (noteKind === Note.RoleChanged || noteKind === Note.ConfChanged) availability.stale = true
-    record(
-      kernel.trace,
-      kernel.now,
+    recordEvent(kernel,
       FIRST_RAFT_EVENT_CODE + noteKind,
       member.id,
       words[offset + 1],

@@ -1,15 +1,14 @@
 /** Sends a member's answer to a client. */
-import { ScheduledKind, type EtcdState, type Member, type Outcome } from '../state.ts'
+import { ScheduledKind, type EtcdState, type Member, Outcome } from '../state.ts'
 import { memberListOf } from './membership.ts'
 import { commandRequestOf } from '../console/running-commands.ts'
-import { CUT, transmit } from '../../../kernel/network.ts'
+import { transmit } from '../../../kernel/network.ts'
 import { ANY_INCARNATION, enqueue, NOBODY } from '../../../kernel/queue.ts'
-import { record } from '../../../kernel/trace.ts'
-import type { Kernel } from '../../../kernel/world.ts'
+import { recordEvent, type Kernel } from '../../../kernel/world.ts'
 import type { Reply } from '../clients/calls.ts'
-import type { EndReason } from '../end-reasons.ts'
+import { EndReason } from '../end-reasons.ts'
 import { Code } from '../events/index.ts'
-import { Loss } from '../events/enums.ts'
+import { lossReasonOf } from '../events/enums.ts'
 import type { Answer, Responder } from '../clients/messages.ts'
 
 export function clusterKeyOf(state: EtcdState, { data }: Member): string {
@@ -32,7 +31,13 @@ export function responderOf(state: EtcdState, member: Member, requestId: number)
   }
 }
 
-export const lossReasonOf = (arrivesAt: number) => (arrivesAt === CUT ? Loss.Cut : Loss.Random)
+
+
+/** Answers with a reply, which is a failure if it holds the store's error. */
+export function sendReply(state: EtcdState, kernel: Kernel, member: Member, request: number, reply: Reply): void {
+if (reply.kind === 'error') sendAnswer(state, kernel, member, request, Outcome.Failed, EndReason.Refused, reply)
+else sendAnswer(state, kernel, member, request, Outcome.Ok, EndReason.None, reply)
+}
 
 export function sendAnswer(
   state: EtcdState,
@@ -46,10 +51,10 @@ export function sendAnswer(
   const client = state.clients[state.requests[request].client]
   const arrivesAt = transmit(state.network, kernel.now, member.id - 1, client.endpoint)
   if (arrivesAt < 0) {
-    record(kernel.trace, kernel.now, Code.AnswerLost, member.id, request, lossReasonOf(arrivesAt))
+    recordEvent(kernel, Code.AnswerLost, member.id, request, lossReasonOf(arrivesAt))
     return
   }
-  record(kernel.trace, kernel.now, Code.AnswerSent, member.id, request, outcome, arrivesAt - kernel.now)
+  recordEvent(kernel, Code.AnswerSent, member.id, request, outcome, arrivesAt - kernel.now)
   const body: Answer = {
     request,
     member: member.id,

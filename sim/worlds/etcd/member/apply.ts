@@ -2,7 +2,6 @@
  * Applies committed entries to a member's store and membership, and replies to waiting clients (server.go apply,
  * applyEntryNormal, applyConfChange, applySnapshot).
  */
-import { record } from '../../../kernel/trace.ts'
 import {
   applyConfChange,
   ConfChangeType,
@@ -14,7 +13,7 @@ import {
   type RaftNode,
   type Snapshot,
 } from '../../../raft/index.ts'
-import { schedule, type Kernel } from '../../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../../kernel/world.ts'
 import { commitBatches, fileSizeOf, retainFileSize } from './backend.ts'
 import type { Reply } from '../clients/calls.ts'
 import { EndReason } from '../end-reasons.ts'
@@ -66,7 +65,7 @@ export function applyEntries(
 
 /** Applies the empty entry that starts a term. A new leader is now up to date and takes over the leases. */
 function applyEmptyEntry(state: EtcdState, kernel: Kernel, member: Member, node: RaftNode, entry: Entry): void {
-  record(kernel.trace, kernel.now, Code.Applied, member.id, entry.index, entry.term, -1, member.store.revision)
+  recordEvent(kernel, Code.Applied, member.id, entry.index, entry.term, -1, member.store.revision)
   if (node.role === Role.Leader) takeOverLeases(state, kernel, member)
 }
 
@@ -97,7 +96,7 @@ function applyCommand(state: EtcdState, kernel: Kernel, member: Member, entry: E
       raiseAlarm(member)
     }
   }
-  record(kernel.trace, kernel.now, Code.Applied, member.id, entry.index, entry.term, request, member.store.revision)
+  recordEvent(kernel, Code.Applied, member.id, entry.index, entry.term, request, member.store.revision)
   completeRequest(state, kernel, member, entry, request, outcome, endReason, response)
 }
 
@@ -148,9 +147,7 @@ function applyMembershipChange(state: EtcdState, kernel: Kernel, member: Member,
   const change = entry.data as ConfChange
   const context = change.context as ChangeContext
   const error = validateChange(state, member, change, context)
-  record(
-    kernel.trace,
-    kernel.now,
+  recordEvent(kernel,
     Code.MembersChanged,
     member.id,
     entry.index,
@@ -179,9 +176,7 @@ export function installSnapshot(state: EtcdState, kernel: Kernel, member: Member
   loadSnapshot(state, member, snapshot)
   // The snapshot is a copy of the sender's database file, free pages included.
   member.backend.size = (snapshot.data as SnapshotData).size
-  record(
-    kernel.trace,
-    kernel.now,
+  recordEvent(kernel,
     Code.SnapshotInstalled,
     member.id,
     snapshot.index,

@@ -8,7 +8,7 @@ import type { EtcdState, Membership, SnapshotData } from '../state.ts'
 import { databaseSizeOf } from '../store/size.ts'
 import { snapshotOf } from '../store/snapshot.ts'
 import { createStore } from '../store/store.ts'
-import type { Cluster, DataDir, MemberEntry } from './types.ts'
+import type { Cluster, DataDir, MemberLocation } from './types.ts'
 
 export function initialSnapshot(
   members: Membership['members'],
@@ -32,9 +32,9 @@ export function emptySnapshotData(): Omit<SnapshotData, 'membership'> {
   return { store: snapshotOf(store), size: databaseSizeOf(store) }
 }
 
-export type InitialMember = Pick<MemberEntry, 'machineId' | 'address'>
 
-const initialMembersOf = ({ origin }: Cluster) => (origin.data as SnapshotData).membership.members
+
+export const initialMembersOf = ({ origin }: Cluster) => (origin.data as SnapshotData).membership.members
 
 /** Index of the cluster in the machine's default configuration, or -1 if it is not an initial member. */
 export function defaultClusterOf({ clusters, tokens }: EtcdState, machineId: number): number {
@@ -53,9 +53,9 @@ export function isSameCluster({ clusters }: EtcdState, a: DataDir, b: DataDir): 
 }
 
 /** The token, followed by the members' addresses if they differ from those in the scenario's description. */
-function clusterKey({ clusters }: EtcdState, token: string, initialMembers: readonly InitialMember[]): string {
+function clusterKey({ clusters }: EtcdState, token: string, initialMembers: readonly MemberLocation[]): string {
   const defaultCluster = clusters.find(c => c.key === token)
-  const isInDefaultCluster = ({ machineId, address }: InitialMember) =>
+  const isInDefaultCluster = ({ machineId, address }: MemberLocation) =>
     address === undefined &&
     defaultCluster !== undefined &&
     initialMembersOf(defaultCluster).some(m => m.machineId === machineId)
@@ -67,7 +67,7 @@ function clusterKey({ clusters }: EtcdState, token: string, initialMembers: read
 }
 
 /** An initial member's raft id, which depends only on its address and the token. */
-function initialRaftIdOf(state: EtcdState, token: string, { machineId, address }: InitialMember): number {
+function initialRaftIdOf(state: EtcdState, token: string, { machineId, address }: MemberLocation): number {
   const existingMember = state.clusters
     .filter(c => c.token === token)
     .flatMap(initialMembersOf)
@@ -87,7 +87,7 @@ function initialRaftIdOf(state: EtcdState, token: string, { machineId, address }
 export function findOrCreateCluster(
   state: EtcdState,
   token: string,
-  initialMembers: readonly InitialMember[],
+  initialMembers: readonly MemberLocation[],
   dataSource: string,
   createInitialData: () => Omit<SnapshotData, 'membership'>,
 ): number {

@@ -5,17 +5,14 @@
  */
 import { ProcessStatus } from '../../../kernel/process.ts'
 import { happens, randomInt, streamOf } from '../../../kernel/random.ts'
-import { record } from '../../../kernel/trace.ts'
-import { schedule, type Kernel, type Refusal } from '../../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel, type Refusal } from '../../../kernel/world.ts'
 import { ConfChangeType, EntryType, NONE, type ConfChange, type Entry } from '../../../raft/index.ts'
 import {
   findOrCreateCluster,
   defaultClusterOf,
   initialDataDir,
   emptySnapshotData,
-  isSameCluster,
-  type InitialMember,
-} from './cluster-identity.ts'
+  isSameCluster } from './cluster-identity.ts'
 import { Code } from '../events/index.ts'
 import { DataDirChange, StartFailure } from '../events/enums.ts'
 import { beginJoin, peerStatus } from './join.ts'
@@ -36,12 +33,12 @@ import {
 import { delayBetween } from './transport.ts'
 import { emptyWal, type Wal } from './wal.ts'
 import { EndReason } from '../end-reasons.ts'
-import type { DataDir } from './types.ts'
+import type { DataDir, MemberLocation } from './types.ts'
+import { refuse } from '../../../kernel/refusals.ts'
 
 /** Chance that a voter reconnects to a forced learner in time to be stopped. Both outcomes occur; this is a choice. */
 const RECONNECT_PROBABILITY = 0.5
 
-const refuse = (refused: string, subject: string): Refusal => ({ refused, subject })
 
 export function startMember(state: EtcdState, kernel: Kernel, member: Member, flags: StartFlags = {}): Refusal | null {
   const outcome = startProcess(state, kernel, member, flags)
@@ -55,7 +52,7 @@ export function startProcess(
   member: Member,
   { state: clusterState, forceNewCluster, initialCluster }: StartFlags,
 ): Refusal | number | null {
-  if (kernel.processes[member.id - 1].status !== ProcessStatus.Down) return refuse('already-up', member.name)
+  if (!isDown(kernel, member)) return refuse('already-up', member.name)
   member.pendingJoin = null
   // etcd ignores the flag when there is no WAL (bootstrap.go, haveWAL).
   const isForced = forceNewCluster && member.data !== null
@@ -118,12 +115,12 @@ function bootstrap(
   const peers = state.members.filter(peer => peerStatus(state, kernel, member, peer) === ProcessStatus.Up)
   if (peers.some(hasSeenMemberRun)) return StartFailure.BootstrappedAlready
   member.data = { ...data, createdAt: kernel.now }
-  record(kernel.trace, kernel.now, Code.DataChanged, member.id, DataDirChange.Bootstrapped, cluster, 0)
+  recordEvent(kernel, Code.DataChanged, member.id, DataDirChange.Bootstrapped, cluster, 0)
   return null
 }
 
 /** `address` is a machine name ("m4") or a URL ("http://m4:2381"). */
-function initialMemberAt({ members }: EtcdState, address: string): InitialMember {
+function initialMemberAt({ members }: EtcdState, address: string): MemberLocation {
   const machineId = members.findIndex(m => m.name === address) + 1
   return machineId > 0 ? { machineId } : { machineId: members.findIndex(m => m.name === hostOf(address)) + 1, address }
 }
@@ -138,8 +135,7 @@ export function wipeDataDir(kernel: Kernel, member: Member): Refusal | null {
   if (member.data === null) return refuse('no-data', member.name)
   member.data = null
   setWal(member, emptyWal())
-  member.diskChange = { kind: 'wiped', at: kernel.now }
-  record(kernel.trace, kernel.now, Code.DataChanged, member.id, DataDirChange.Wiped, 0, 0)
+  recordDiskChange(kernel, member, 'wiped', 0)
   return null
 }
 
@@ -153,21 +149,10 @@ export function rollBackDataDir(state: EtcdState, kernel: Kernel, member: Member
   // Restore the hard state from when the last remaining entry was written: that entry's term, and no vote.
   const lastEntry = retained.at(-1) ?? snapshot
   const commit = Math.min(hardState.commit, lastEntry.index)
-  setWal(member, {
-    hardState: entries === 0 ? hardState : { term: lastEntry.term, vote: NONE, commit },
+  setWal(member, { ...emptyWal(), hardState: entries === 0 ? hardState : { term: lastEntry.term, vote: NONE, commit },
     snapshot: member.wal.snapshot,
-    entries: retained,
-    replaced: [],
-    revision: 0,
-  })
-  member.diskChange = { kind: 'rolled-back', at: kernel.now }
-  record(
-    kernel.trace,
-    kernel.now,
-    Code.DataChanged,
-    member.id,
-    DataDirChange.RolledBack,
-    member.data.cluster,
+    entries: retained, })
+  recordDiskChange(kernel, member, 'rolled-back',
     lastEntry.index,
   )
   return null
@@ -187,8 +172,7 @@ export function restoreDiskImage(kernel: Kernel, member: Member, { data, wal }: 
   member.data = data
   setWal(member, { ...wal, entries: wal.entries.slice() })
   const lastIndex = wal.entries.at(-1)?.index ?? wal.snapshot?.index ?? 0
-  member.diskChange = { kind: 'rolled-back', at: kernel.now }
-  record(kernel.trace, kernel.now, Code.DataChanged, member.id, DataDirChange.RolledBack, data?.cluster ?? 0, lastIndex)
+  recordDiskChange(kernel, member, 'rolled-back', lastIndex)
 }
 
 /** `etcdutl snapshot restore` on this machine: a new cluster, new ids, the backup's keys. */
@@ -217,14 +201,7 @@ export function restore(state: EtcdState, kernel: Kernel, member: Member, flags:
   setWal(member, emptyWal())
   // A backup is a copy of the file, free pages included.
   member.backend.size = savedBackup.size
-  member.diskChange = { kind: 'restored', at: kernel.now }
-  record(
-    kernel.trace,
-    kernel.now,
-    Code.DataChanged,
-    member.id,
-    DataDirChange.Restored,
-    cluster,
+  recordDiskChange(kernel, member, 'restored',
     state.clusters[cluster].origin.index,
   )
   return null
@@ -273,16 +250,11 @@ function forceNewClusterOnDisk(state: EtcdState, kernel: Kernel, member: Member)
   for (const other of others)
     if (!formerEntriesOfMachine.includes(other))
       appendConfChange(ConfChangeType.RemoveNode, other.raftId, other.machineId)
-  setWal(member, {
-    hardState: { ...hardState, commit: last },
+  setWal(member, { ...emptyWal(), hardState: { ...hardState, commit: last },
     snapshot: member.wal.snapshot,
-    entries: retained,
-    replaced: [],
-    revision: 0,
-  })
+    entries: retained, })
   member.data = { ...data, lineage: ++state.lineageCount }
-  member.diskChange = { kind: 'forced', at: kernel.now }
-  record(kernel.trace, kernel.now, Code.DataChanged, member.id, DataDirChange.Forced, data.cluster, last)
+  recordDiskChange(kernel, member, 'forced', last)
   return null
 }
 
@@ -307,6 +279,18 @@ function stopVotersBeforePanic(state: EtcdState, kernel: Kernel, learner: Member
     if (dialsLearner && happens(random, RECONNECT_PROBABILITY))
       schedule(kernel, 2 * delayBetween(state, learner.id, voter.id), ScheduledKind.RemovalNotice, voter.id - 1, null)
   }
+}
+
+const DISK_CHANGE_CODES = {
+'wiped': DataDirChange.Wiped,
+'rolled-back': DataDirChange.RolledBack,
+'restored': DataDirChange.Restored,
+'forced': DataDirChange.Forced,
+}
+
+function recordDiskChange(kernel: Kernel, member: Member, kind: keyof typeof DISK_CHANGE_CODES, lastIndex: number): void {
+member.diskChange = { kind, at: kernel.now }
+recordEvent(kernel, Code.DataChanged, member.id, DISK_CHANGE_CODES[kind], member.data?.cluster ?? 0, lastIndex)
 }
 
 function setWal(member: Member, wal: Wal): void {

@@ -1,8 +1,7 @@
 /** Ends a member's process after a crash, a panic or its removal from the cluster. */
 import { crashDisk } from '../../../kernel/disk.ts'
 import { ProcessStatus } from '../../../kernel/process.ts'
-import { record } from '../../../kernel/trace.ts'
-import type { Kernel } from '../../../kernel/world.ts'
+import { recordEvent, type Kernel } from '../../../kernel/world.ts'
 import { lastIndex, NONE } from '../../../raft/index.ts'
 import { commitBatches } from './backend.ts'
 import { EndReason } from '../end-reasons.ts'
@@ -17,7 +16,7 @@ export const REMOVAL_DELAY = 1_000_000
 
 /** Stops the process like a power failure: unsynced writes are lost. */
 export function crash(state: EtcdState, kernel: Kernel, member: Member, exit: ExitCause = ExitCause.Stopped): void {
-  record(kernel.trace, kernel.now, Code.Stopped, member.id)
+  recordEvent(kernel, Code.Stopped, member.id)
   exitProcess(state, kernel, member, exit)
 }
 
@@ -30,14 +29,14 @@ export function isPanic(error: unknown): boolean {
 export function panic(state: EtcdState, kernel: Kernel, member: Member, commit: number): void {
   const lastLogIndex = member.node === null ? 0 : lastIndex(member.node.log)
   member.panic = { at: kernel.now, commit, lastIndex: lastLogIndex }
-  record(kernel.trace, kernel.now, Code.Panicked, member.id, commit, lastLogIndex)
+  recordEvent(kernel, Code.Panicked, member.id, commit, lastLogIndex)
   exitProcess(state, kernel, member, ExitCause.Panicked)
 }
 
 /** Exits with "the member has been permanently removed from the cluster". */
 export function exitRemoved(state: EtcdState, kernel: Kernel, member: Member): void {
   if (member.node === null) return
-  record(kernel.trace, kernel.now, Code.Gone, member.id)
+  recordEvent(kernel, Code.Gone, member.id)
   exitProcess(state, kernel, member, ExitCause.Removed)
 }
 

@@ -6,8 +6,7 @@
 import { transmit } from '../../../kernel/network.ts'
 import { ProcessStatus } from '../../../kernel/process.ts'
 import { ANY_INCARNATION, enqueue } from '../../../kernel/queue.ts'
-import { record } from '../../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../../kernel/world.ts'
 import { NONE, Role } from '../../../raft/index.ts'
 import type { Call, OperatorCall, LeaseCall } from '../clients/calls.ts'
 import { EndReason } from '../end-reasons.ts'
@@ -17,7 +16,7 @@ import { proposeChange } from './membership.ts'
 import { removePending, addPending } from './pending-requests.ts'
 import { ScheduledKind, Outcome, type EtcdState, type Member } from '../state.ts'
 import { nodeOf } from './raft-node.ts'
-import { sendAnswer } from './answer.ts'
+import { sendAnswer, sendReply } from './answer.ts'
 import type { Forwarded } from '../clients/messages.ts'
 
 /** Delay before forwarding again (v3_server.go), µs. */
@@ -41,7 +40,7 @@ function forwardToLeader(state: EtcdState, kernel: Kernel, member: Member, reque
   const { electionTicks, heartbeatInterval } = state.settings
   const retryAfter = (delay: number) => schedule(kernel, delay, ScheduledKind.ForwardRetry, member.id - 1, requestId)
   if (node.lead === NONE) {
-    record(kernel.trace, kernel.now, Code.RequestBlocked, member.id, requestId)
+    recordEvent(kernel, Code.RequestBlocked, member.id, requestId)
     return retryAfter(electionTicks * heartbeatInterval)
   }
   if (node.role === Role.Leader) {
@@ -68,7 +67,7 @@ function handleOnLeader(state: EtcdState, kernel: Kernel, leader: Member, reques
   const call = state.requests[requestId].call as LeaderCall
   if (call.kind !== 'member-promote') return handleLeaseCall(kernel, leader, call) ?? 'retry'
   const endReason = proposeChange(state, kernel, leader, nodeOf(leader), call, requestId)
-  return endReason === EndReason.None ? 'proposed' : { outcome: Outcome.Failed, endReason, reply: null }
+  return endReason === EndReason.None ? 'proposed' : endReason
 }
 
 /** Relays the leader's answer. A proposed change is answered later, when this member applies it. */
@@ -79,8 +78,9 @@ function relayAnswer(
   requestId: number,
   response: Exclude<LeaderAnswer, 'retry'>,
 ): void {
-  if (response !== 'proposed' && removePending(member, requestId))
-    sendAnswer(state, kernel, member, requestId, response.outcome, response.endReason, response.reply)
+  if (response === 'proposed' || !removePending(member, requestId)) return
+if (typeof response === 'number') sendAnswer(state, kernel, member, requestId, Outcome.Failed, response)
+else sendReply(state, kernel, member, requestId, response)
 }
 
 function forward(state: EtcdState, kernel: Kernel, body: Forwarded): void {
@@ -104,10 +104,7 @@ export function handleForward(state: EtcdState, kernel: Kernel, member: Member, 
   }
   if (member.node === null) return
   const isRetryableFailure =
-    typeof response === 'object' &&
-    response.endReason !== EndReason.None &&
-    state.requests[request].call.kind === 'member-promote' &&
-    !FINAL_ERRORS.includes(response.endReason)
+    typeof response === 'number' && !FINAL_ERRORS.includes(response)
   if (response === 'retry' || isRetryableFailure)
     schedule(kernel, RETRY_DELAY, ScheduledKind.ForwardRetry, member.id - 1, request)
   else relayAnswer(state, kernel, member, request, response)

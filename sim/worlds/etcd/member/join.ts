@@ -6,11 +6,10 @@
  * Simplifications: a peer that is cut off fails at once, like a stopped one. A process that is still waiting counts as
  * down, since it serves nothing and has no Raft node.
  */
-import { isCut } from '../../../kernel/network.ts'
+import { isOpenBothWays } from '../../../kernel/network.ts'
 import { ProcessStatus } from '../../../kernel/process.ts'
 import { NOBODY } from '../../../kernel/queue.ts'
-import { record } from '../../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../../kernel/world.ts'
 import { serverTimeout } from '../description.ts'
 import { Code } from '../events/index.ts'
 import { DataDirChange, StartFailure } from '../events/enums.ts'
@@ -53,8 +52,7 @@ export function handleJoinPoll(state: EtcdState, kernel: Kernel, member: Member)
 }
 
 export function peerStatus({ network }: EtcdState, kernel: Kernel, member: Member, peer: Member): ProcessStatus {
-  const [from, to] = [member.id - 1, peer.id - 1]
-  return isCut(network, from, to) || isCut(network, to, from) ? ProcessStatus.Down : kernel.processes[to].status
+  return isOpenBothWays(network, member.id - 1, peer.id - 1) ? kernel.processes[peer.id - 1].status : ProcessStatus.Down
 }
 
 /** Asks the remaining peers in turn, then starts the member. Returns the same values as `beginJoin`. */
@@ -75,7 +73,7 @@ function continueJoin(state: EtcdState, kernel: Kernel, member: Member, join: Pe
   if (join.data === null) return recordStartFailure(kernel, member, join.failure)
   member.data = join.data
   state.machineIds[join.data.raftId] = member.id
-  record(kernel.trace, kernel.now, Code.DataChanged, member.id, DataDirChange.Joined, join.data.cluster, 0)
+  recordEvent(kernel, Code.DataChanged, member.id, DataDirChange.Joined, join.data.cluster, 0)
   startFromDisk(state, kernel, member)
   return null
 }

@@ -2,8 +2,7 @@
 import { ProcessStatus } from '../../../kernel/process.ts'
 import type { Scheduled } from '../../../kernel/queue.ts'
 import { randomInt } from '../../../kernel/random.ts'
-import { record } from '../../../kernel/trace.ts'
-import { releaseWaiting, schedule, type Kernel, type Refusal } from '../../../kernel/world.ts'
+import { releaseWaiting, schedule, recordEvent, type Kernel, type Refusal } from '../../../kernel/world.ts'
 import { createNode, lastIndex, Role } from '../../../raft/index.ts'
 import { loadSnapshot } from './apply.ts'
 import { BATCH_INTERVAL } from './backend.ts'
@@ -18,6 +17,9 @@ import { crash } from './exit.ts'
 import { SHUTDOWN_REQUEST_ID, beginTransfer } from './transfer.ts'
 import type { RequestMessage } from '../clients/messages.ts'
 import type { DataDir } from './types.ts'
+import { votersOf } from './membership.ts'
+import { addToGroup } from '../lists.ts'
+import { refuse } from '../../../kernel/refusals.ts'
 
 /** adjustTicks (server.go): a starting member polls for connected peers for 5 s. */
 const MAX_PEER_POLLS = 100
@@ -52,9 +54,7 @@ export function startFromDisk(state: EtcdState, kernel: Kernel, member: Member):
   member.pausedAt = -1
   member.backend.nextFlushAt = kernel.now + BATCH_INTERVAL
   loadSnapshot(state, member, snapshot)
-  record(
-    kernel.trace,
-    kernel.now,
+  recordEvent(kernel,
     Code.Started,
     member.id,
     process.incarnation,
@@ -73,7 +73,7 @@ export function startFromDisk(state: EtcdState, kernel: Kernel, member: Member):
 }
 
 export function recordStartFailure(kernel: Kernel, member: Member, reason: number): number {
-  record(kernel.trace, kernel.now, Code.StartRefused, member.id, reason)
+  recordEvent(kernel, Code.StartRefused, member.id, reason)
   return reason
 }
 
@@ -108,7 +108,7 @@ export function recover(state: EtcdState, member: Member): RecoveredLog {
 export function pauseMember(kernel: Kernel, member: Member): void {
   kernel.processes[member.id - 1].status = ProcessStatus.Paused
   member.pausedAt = kernel.now
-  record(kernel.trace, kernel.now, Code.Paused, member.id)
+  recordEvent(kernel, Code.Paused, member.id)
 }
 
 /**
@@ -120,14 +120,11 @@ export function resumeMember(state: EtcdState, kernel: Kernel, member: Member): 
   process.status = ProcessStatus.Up
   if (hasStreamTimedOut(state, kernel, member)) member.connectedAt = kernel.now
   member.pausedAt = -1
-  record(kernel.trace, kernel.now, Code.Resumed, member.id)
+  recordEvent(kernel, Code.Resumed, member.id)
   const byConnection = new Map<number, Scheduled[]>([[LOCAL_CONNECTION, []]])
   for (const scheduled of process.waiting) {
-    const connection = connectionOf(scheduled)
-    const queuedEvents = byConnection.get(connection)
-    if (queuedEvents) queuedEvents.push(scheduled)
-    else byConnection.set(connection, [scheduled])
-  }
+    addToGroup(byConnection, connectionOf(scheduled), scheduled)
+}
   const [timers, ...unreadConnections] = byConnection.values()
   process.waiting = timers
   while (unreadConnections.length > 0) {
@@ -154,9 +151,9 @@ function connectionOf({ kind, body, from }: Scheduled): number {
 /** SIGTERM: a leader transfers leadership to its longest-connected voter before exiting. */
 export function terminate(state: EtcdState, kernel: Kernel, member: Member): Refusal | null {
   const { status } = kernel.processes[member.id - 1]
-  if (status === ProcessStatus.Down) return { refused: 'already-down', subject: member.name }
+  if (status === ProcessStatus.Down) return refuse('already-down', member.name)
   // A paused process would not handle the signal until it resumes.
-  if (status === ProcessStatus.Paused) return { refused: 'already-paused', subject: member.name }
+  if (status === ProcessStatus.Paused) return refuse('already-paused', member.name)
   const transferee = nodeOf(member).role === Role.Leader ? longestConnected(state, kernel, member) : 0
   if (transferee === 0) {
     crash(state, kernel, member)
@@ -169,8 +166,7 @@ export function terminate(state: EtcdState, kernel: Kernel, member: Member): Ref
 
 /** The raft id of the voter whose connection is oldest; 0 when there is none (longestConnected). */
 function longestConnected(state: EtcdState, kernel: Kernel, member: Member): number {
-  const voters = member.membership.members.filter(
-    m => !m.learner && m.machineId > 0 && m.raftId !== member.data?.raftId,
+  const voters = votersOf(member).filter(m => m.machineId > 0 && m.raftId !== member.data?.raftId,
   )
   const connectedAt = ({ machineId }: { readonly machineId: number }) =>
     connectedSince(state, kernel, member, state.members[machineId - 1])

@@ -10,8 +10,7 @@ import { beginSync, endSync } from '../../../kernel/disk.ts'
 import { ProcessStatus } from '../../../kernel/process.ts'
 import type { Scheduled } from '../../../kernel/queue.ts'
 import { randomInt } from '../../../kernel/random.ts'
-import { record } from '../../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../../kernel/world.ts'
 import {
   advance,
   DRAWS_AHEAD,
@@ -89,7 +88,7 @@ export function handleAdjustTicks(state: EtcdState, kernel: Kernel, member: Memb
 }
 
 export function advanceTicks(kernel: Kernel, member: Member, ticks: number): void {
-  record(kernel.trace, kernel.now, Code.TicksAdvanced, member.id, ticks)
+  recordEvent(kernel, Code.TicksAdvanced, member.id, ticks)
   for (let i = 0; i < ticks; i++) tick(nodeOf(member))
 }
 
@@ -129,7 +128,7 @@ export function handleSnapshotStatus(
 export function handleSynced(state: EtcdState, kernel: Kernel, member: Member, alreadySent: boolean): void {
   endSync(member.disk)
   mergeSynced(member.wal, member.disk)
-  record(kernel.trace, kernel.now, Code.SyncEnded, member.id, lastIndex(nodeOf(member).log))
+  recordEvent(kernel, Code.SyncEnded, member.id, lastIndex(nodeOf(member).log))
   finishReady(state, kernel, member, alreadySent)
   processReady(state, kernel, member)
 }
@@ -168,7 +167,7 @@ function persistReady(state: EtcdState, kernel: Kernel, member: Member, node: Ra
   if (ready.hardState !== null || ready.entries.length > 0 || ready.snapshot !== null) writeRecord(member.disk, ready)
   if (ready.mustSync || ready.snapshot !== null) {
     const duration = beginSync(member.disk)
-    record(kernel.trace, kernel.now, Code.SyncBegan, member.id, ready.entries.length, duration)
+    recordEvent(kernel, Code.SyncBegan, member.id, ready.entries.length, duration)
     schedule(kernel, duration, ScheduledKind.Synced, member.id - 1, isLeader)
     return
   }
@@ -208,7 +207,7 @@ export function handleRequest(state: EtcdState, kernel: Kernel, member: Member, 
   if (!member.acceptsClients) {
     // The port is open but the server is not ready, so the client waits.
     member.earlyRequests.push(id)
-    record(kernel.trace, kernel.now, Code.RequestBlocked, member.id, id)
+    recordEvent(kernel, Code.RequestBlocked, member.id, id)
     return
   }
   serve(state, kernel, member, id)

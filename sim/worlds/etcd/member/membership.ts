@@ -7,23 +7,14 @@
  * `state.members` plus 1, or 0 for an unknown host; `context.member` is one. `state.machineIds` maps raft ids to them.
  */
 import type { Kernel } from '../../../kernel/world.ts'
-import {
-  ConfChangeType,
-  majorityOf,
-  NONE,
-  proposeConfChange,
-  Role,
-  status,
-  type ConfChange,
-  type RaftNode,
-} from '../../../raft/index.ts'
+import { ConfChangeType, majorityOf, NONE, proposeConfChange, Role, progressOf, type ConfChange, type RaftNode } from '../../../raft/index.ts'
 import type { OperatorCall, ListedMember, Reply } from '../clients/calls.ts'
-import { isSameCluster } from './cluster-identity.ts'
+import { isSameCluster, initialMembersOf } from './cluster-identity.ts'
 import { EndReason } from '../end-reasons.ts'
 import { hostOf } from '../operator/operation.ts'
-import type { ChangeContext, EtcdState, Member, Membership, SnapshotData } from '../state.ts'
+import type { ChangeContext, EtcdState, Member, Membership } from '../state.ts'
 import { connectedSince } from './transport.ts'
-import type { MemberEntry } from './types.ts'
+import type { MemberEntry, MemberLocation } from './types.ts'
 
 /** How long a peer must have been connected to count as healthy (server.go HealthInterval), µs. */
 const HEALTH_INTERVAL = 5_000_000
@@ -36,17 +27,15 @@ type MembershipEvent =
   | { readonly kind: 'change'; readonly change: ConfChange; readonly context: ChangeContext }
 
 /** A member's registered address: its machine's name, unless it has a non-default one. */
-export function addressOf(
-  { members }: EtcdState,
-  { machineId, address }: Pick<MemberEntry, 'machineId' | 'address'>,
-): string {
-  return address ?? members[machineId - 1].name
+export function addressOf({ members }: EtcdState,
+  { machineId, address }: MemberLocation): string {
+return address ?? members[machineId - 1].name
 }
 
 /** The machine's name, or the host of the address when no such machine exists. */
 export function listedName(
   { members }: EtcdState,
-  { machineId, address = '' }: Pick<MemberEntry, 'machineId' | 'address'>,
+  { machineId, address = '' }: MemberLocation,
 ): string {
   return machineId === 0 ? hostOf(address) : members[machineId - 1].name
 }
@@ -93,8 +82,7 @@ export function updateMembership(before: Membership, event: MembershipEvent): Me
             : m,
         ),
       }
-    default:
-      return before
+    
   }
 }
 
@@ -184,7 +172,7 @@ function targetLocation(
   { members }: EtcdState,
   call: MembershipCall,
   target: MemberEntry | undefined,
-): Pick<MemberEntry, 'machineId' | 'address'> {
+): MemberLocation {
   if (call.kind !== 'member-add' && call.kind !== 'member-update')
     return { machineId: target?.machineId ?? 0, address: target?.machineId === 0 ? target.address : undefined }
   const host = call.kind === 'member-add' ? call.name : call.to
@@ -210,7 +198,7 @@ function checkProposal(
   member: Member,
   node: RaftNode,
   call: MembershipCall,
-  target: Membership['members'][number] | undefined,
+  target: MemberEntry | undefined,
 ): EndReason {
   // Cluster health is checked here; the target member is validated when the change is applied.
   if (call.kind === 'member-add') return checkStrictReconfig(state, kernel, member, call)
@@ -233,7 +221,7 @@ export function checkStrictReconfig(
   return target && !target.learner ? checkRemoval(state, kernel, member, target) : EndReason.None
 }
 
-const votersOf = (member: Member) => member.membership.members.filter(m => !m.learner)
+export const votersOf = ({ membership }: Member) => membership.members.filter(m => !m.learner)
 
 /** Checks that the cluster would still have quorum with one more voter. */
 function checkAddition(state: EtcdState, kernel: Kernel, member: Member, learner: boolean): EndReason {
@@ -242,8 +230,7 @@ function checkAddition(state: EtcdState, kernel: Kernel, member: Member, learner
   // Growing from one member to two is always allowed (IsReadyToAddVotingMember).
   const hasEnoughStarted = (voters.length === 1 && startedCount === 1) || startedCount >= majorityOf(voters.length + 1)
   if (!learner && !hasEnoughStarted) return EndReason.NotEnoughStarted
-  const since = kernel.now - HEALTH_INTERVAL
-  const connectedCount = voters.filter(m => isConnected(state, kernel, member, m, since)).length
+  const connectedCount = countHealthyVoters(state, kernel, member)
   if (state.rules.healthBeforeAdd === 'all')
     return connectedCount === voters.length ? EndReason.None : EndReason.Unhealthy
   // A learner is counted as one voter more, too (isConnectedToQuorumAfterAddingNewMemberSince).
@@ -252,16 +239,17 @@ function checkAddition(state: EtcdState, kernel: Kernel, member: Member, learner
 
 /** Checks that the remaining voters would have quorum (IsReadyToRemoveVotingMember, mayRemoveMember). */
 function checkRemoval(state: EtcdState, kernel: Kernel, member: Member, removedVoter: MemberEntry): EndReason {
-  const voters = votersOf(member)
-  const remainingVoters = voters.filter(m => m !== removedVoter)
+  const remainingVoters = votersOf(member).filter(m => m !== removedVoter)
   if (remainingVoters.filter(m => m.started).length < majorityOf(remainingVoters.length))
     return EndReason.NotEnoughStarted
   // Removing a disconnected member cannot reduce availability.
   if (!isConnected(state, kernel, member, removedVoter, kernel.now)) return EndReason.None
-  const since = kernel.now - HEALTH_INTERVAL
-  const connectedCount = voters.filter(m => isConnected(state, kernel, member, m, since)).length
+  const connectedCount = countHealthyVoters(state, kernel, member)
   return connectedCount - 1 < majorityOf(remainingVoters.length) ? EndReason.Unhealthy : EndReason.None
 }
+
+const countHealthyVoters = (state: EtcdState, kernel: Kernel, member: Member) =>
+votersOf(member).filter(m => isConnected(state, kernel, member, m, kernel.now - HEALTH_INTERVAL)).length
 
 function checkPromotion(member: Member, raftId: number): EndReason {
   const voters = votersOf(member)
@@ -296,9 +284,8 @@ function isConnected(
 /** Only the leader tracks a learner's progress (isLearnerReady). */
 function isInSync(node: RaftNode, raftId: number): boolean {
   if (node.role !== Role.Leader) return false
-  const { progress } = status(node)
-  const leaderProgress = progress.find(p => p.id === node.config.id)
-  const learner = progress.find(p => p.id === raftId)
+  const leaderProgress = progressOf(node, node.config.id)
+const learner = progressOf(node, raftId)
   return (
     leaderProgress !== undefined &&
     learner !== undefined &&
@@ -313,7 +300,7 @@ export function alarmsOf({ members, machineIds }: EtcdState, { noSpace }: Member
 export function memberListOf(state: EtcdState, { membership, data }: Member): readonly ListedMember[] {
   const initialMembers =
     data && state.rules.restoreKeepsNames
-      ? (state.clusters[data.cluster].origin.data as SnapshotData).membership.members
+      ? initialMembersOf(state.clusters[data.cluster])
       : []
   return membership.members.map(m => ({
     id: m.raftId,

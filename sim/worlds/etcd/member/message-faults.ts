@@ -11,8 +11,7 @@ import {
   type Scheduled,
 } from '../../../kernel/queue.ts'
 import type { Micros } from '../../../kernel/time.ts'
-import { record } from '../../../kernel/trace.ts'
-import type { Kernel, Refusal } from '../../../kernel/world.ts'
+import { recordEvent, type Kernel, type Refusal } from '../../../kernel/world.ts'
 import { MsgType, type Message } from '../../../raft/index.ts'
 import { Code } from '../events/index.ts'
 import { Loss, ENUM_NAMES } from '../events/enums.ts'
@@ -20,6 +19,7 @@ import { ScheduledKind, type EtcdState } from '../state.ts'
 import { dropInTransit } from './transport.ts'
 import type { Answer, RequestMessage, Delayable } from '../clients/messages.ts'
 import type { MessageAction } from './types.ts'
+import { refuse } from '../../../kernel/refusals.ts'
 
 export const MESSAGES: readonly string[] = [
   ...[
@@ -55,20 +55,20 @@ export function injectMessageFault(state: EtcdState, kernel: Kernel, action: Mes
   const { members, clients, waitingFaults } = state
   const names = [...members.map(m => m.name), ...clients.map(c => c.description.name)]
   const unknownName = [action.from, action.to ?? action.from].find(name => !names.includes(name))
-  if (unknownName !== undefined) return { refused: 'nobody-sends', subject: unknownName }
+  if (unknownName !== undefined) return refuse('nobody-sends', unknownName)
   if (
     action.type === 'double-message' &&
     (NOT_DUPLICABLE.includes(action.message ?? '') ||
       clients.some(c => [action.from, action.to].includes(c.description.name)))
   ) {
-    return { refused: 'only-once', subject: action.from }
+    return refuse('only-once', action.from)
   }
   const matchingMessage = pendingEntries(kernel.queue)
     .filter(delivery => matchesSelector(state, delivery, action))
     .at((action.nth ?? 1) - 1)
   if (matchingMessage) applyFault(state, kernel, matchingMessage, action)
   else if (waitingFaults.actions.length >= MAX_WAITING_FAULTS)
-    return { refused: 'too-many-awaited', subject: action.from }
+    return refuse('too-many-awaited', action.from)
   else state.waitingFaults = { actions: [...waitingFaults.actions, action], nextSeqToSearch: kernel.queue.nextSeq }
   return null
 }
@@ -132,19 +132,21 @@ function dropMessage(state: EtcdState, kernel: Kernel, { seq, kind, owner, from,
     return dropInTransit(state, kernel, body as Message, from, owner + 1, Loss.Injected)
   const { request, member } = body as RequestMessage | Answer
   if (kind === ScheduledKind.Request)
-    record(kernel.trace, kernel.now, Code.RequestLost, state.requests[request].client, request, member, Loss.Injected)
-  else record(kernel.trace, kernel.now, Code.AnswerLost, member, request, Loss.Injected)
+    recordEvent(kernel, Code.RequestLost, state.requests[request].client, request, member, Loss.Injected)
+  else recordEvent(kernel, Code.AnswerLost, member, request, Loss.Injected)
 }
 
 /** The duplicate is sent now and has the same latency as the original. */
-function duplicateMessage({ queue, trace, now }: Kernel, { at, owner, from, sentAt, body }: Scheduled): void {
-  const { type, term } = body as Message
-  record(trace, now, Code.MessageDoubled, from, owner + 1, type, term)
+function duplicateMessage(kernel: Kernel, { at, owner, from, sentAt, body }: Scheduled): void {
+  const { queue, now } = kernel
+const { type, term } = body as Message
+  recordEvent(kernel, Code.MessageDoubled, from, owner + 1, type, term)
   enqueue(queue, now + Math.max(1, at - sentAt), ScheduledKind.Message, owner, ANY_INCARNATION, body, from, now)
 }
 
-function delayMessage(state: EtcdState, { queue, trace, now }: Kernel, delivery: Scheduled, extraDelay: Micros): void {
-  const { seq, at, kind, owner, incarnation, from, sentAt } = delivery
+function delayMessage(state: EtcdState, kernel: Kernel, delivery: Scheduled, extraDelay: Micros): void {
+  const { queue, now } = kernel
+const { seq, at, kind, owner, incarnation, from, sentAt } = delivery
   const body = delivery.body as (Message & Delayable) | RequestMessage | Answer
   const departedAt = 'request' in body ? body.sentAt : sentAt
   cancelEntry(queue, seq)
@@ -159,9 +161,7 @@ function delayMessage(state: EtcdState, { queue, trace, now }: Kernel, delivery:
     sentAt,
   )
   if ('request' in body)
-    record(
-      trace,
-      now,
+    recordEvent(kernel,
       Code.RequestDelayed,
       state.requests[body.request].client,
       body.request,
@@ -169,7 +169,7 @@ function delayMessage(state: EtcdState, { queue, trace, now }: Kernel, delivery:
       kind === ScheduledKind.Answer ? 1 : 0,
       extraDelay,
     )
-  else record(trace, now, Code.MessageDelayed, from, owner + 1, body.type, body.term, extraDelay)
+  else recordEvent(kernel, Code.MessageDelayed, from, owner + 1, body.type, body.term, extraDelay)
 }
 
 function apparentSendTime(departedAt: Micros, originalArrival: Micros, now: Micros, delayedArrival: Micros): Micros {

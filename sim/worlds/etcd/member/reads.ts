@@ -8,7 +8,7 @@ import { readIndex, type ReadState } from '../../../raft/index.ts'
 import { EndReason } from '../end-reasons.ts'
 import { ScheduledKind, Outcome, type EtcdState, type Member } from '../state.ts'
 import { nodeOf } from './raft-node.ts'
-import { sendAnswer } from './answer.ts'
+import { sendAnswer, sendReply } from './answer.ts'
 import type { Call, Reply } from '../clients/calls.ts'
 import { alarmsOf, memberListOf } from './membership.ts'
 import { applyToStore } from '../store/apply.ts'
@@ -62,18 +62,7 @@ export function failBatch(state: EtcdState, kernel: Kernel, member: Member, reas
 }
 
 export function answerRange(state: EtcdState, kernel: Kernel, member: Member, id: number): void {
-  const { call } = state.requests[id]
-  const reply = readLocally(state, kernel, member, call)
-  const failed = reply.kind === 'error'
-  sendAnswer(
-    state,
-    kernel,
-    member,
-    id,
-    failed ? Outcome.Failed : Outcome.Ok,
-    failed ? EndReason.Refused : EndReason.None,
-    reply,
-  )
+sendReply(state, kernel, member, id, readLocally(state, kernel, member, state.requests[id].call))
 }
 
 /** The reply to a range, a read-only transaction, a member list or, for any other call, a health check. */

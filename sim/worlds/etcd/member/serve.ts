@@ -5,8 +5,7 @@
  *
  * `id` is a request's index in `state.requests`. A proposal with `request: -1` is the member's own and has no client.
  */
-import { record } from '../../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../../kernel/world.ts'
 import { NONE, Role, type RaftNode } from '../../../raft/index.ts'
 import { defragment, fileSizeOf } from './backend.ts'
 import type { Call, OperatorCall, Reply } from '../clients/calls.ts'
@@ -15,11 +14,11 @@ import { EndReason } from '../end-reasons.ts'
 import { Code } from '../events/index.ts'
 import { serveThroughLeader, isForLeader } from './forward.ts'
 import { releaseLeases } from './leases.ts'
-import { checkStrictReconfig, proposeChange } from './membership.ts'
+import { checkStrictReconfig, proposeChange, votersOf } from './membership.ts'
 import { queueRead, failReadsOnLeaderChange, answerRange } from './reads.ts'
 import { openWatch } from './watches.ts'
 import { addPending } from './pending-requests.ts'
-import type { RangeRequest, TxnRequest } from '../clients/request.ts'
+import type { RangeRequest, TxnRequest, StoreRequest } from '../clients/request.ts'
 import { hashKV } from '../store/hash.ts'
 import { leaseIds } from '../store/lessor.ts'
 import { validateRequest } from '../store/validate.ts'
@@ -29,7 +28,7 @@ import { ScheduledKind, Outcome, type Command, type EtcdState, type Member, type
 import { moveLeader } from './transfer.ts'
 import { connectedSince } from './transport.ts'
 import { nodeOf, proposeCommand, raiseAlarm } from './raft-node.ts'
-import { sendAnswer } from './answer.ts'
+import { sendAnswer, sendReply } from './answer.ts'
 
 /** First server-assigned lease id; client-chosen ids stay below it. */
 const FIRST_LEASE_ID = 1_000_000
@@ -106,16 +105,12 @@ function isLearner({ membership, data }: Member): boolean {
 }
 
 function refuse(state: EtcdState, kernel: Kernel, member: Member, id: number, error: string): void {
-  sendAnswer(state, kernel, member, id, Outcome.Failed, EndReason.Refused, {
-    kind: 'error',
-    revision: member.store.revision,
-    error,
-  })
+sendReply(state, kernel, member, id, { kind: 'error', revision: member.store.revision, error })
 }
 
-type WriteCall = Extract<Call, { kind: 'put' | 'delete' | 'txn' | 'compact' | 'lease-grant' | 'lease-revoke' }>
 
-function serveWrite(state: EtcdState, kernel: Kernel, member: Member, id: number, call: WriteCall): void {
+
+function serveWrite(state: EtcdState, kernel: Kernel, member: Member, id: number, call: StoreRequest): void {
   if (isOverQuota(fileSizeOf(member), call, state.settings.quota)) {
     // The alarm goes through the log: every member refuses from then on (quotaKVServer).
     raiseAlarm(member)
@@ -129,7 +124,7 @@ function serveWrite(state: EtcdState, kernel: Kernel, member: Member, id: number
 
 function queueProposal(state: EtcdState, kernel: Kernel, member: Member, id: number): void {
   addPending(state, kernel, member, id, true)
-  if (nodeOf(member).lead === NONE) record(kernel.trace, kernel.now, Code.RequestBlocked, member.id, id)
+  if (nodeOf(member).lead === NONE) recordEvent(kernel, Code.RequestBlocked, member.id, id)
 }
 
 /** Proposes the pending requests that were waiting for a leader. Call only when the node knows one. */
@@ -154,7 +149,7 @@ export function proposeBlocked(state: EtcdState, kernel: Kernel, member: Member,
       if (!proposeCommand(node, command) && node.role !== Role.Leader) return
       pending.awaitsLeader = false
     }
-    record(kernel.trace, kernel.now, Code.RequestProposed, member.id, pending.request, state.machineIds[node.lead])
+    recordEvent(kernel, Code.RequestProposed, member.id, pending.request, state.machineIds[node.lead])
   }
 }
 
@@ -165,7 +160,7 @@ function commandOf(request: number, call: Call): Command {
   // Alarms are replicated state: even listing them goes through the log.
   if (call.kind === 'alarm-disarm' || call.kind === 'alarm-list')
     return { request, body: { kind: 'alarm', raftId: NONE, active: call.kind === 'alarm-list' }, size: 16 }
-  return { request, body: call as WriteCall, size: requestBytes(call as WriteCall) }
+  return { request, body: call as StoreRequest, size: requestBytes(call as StoreRequest) }
 }
 
 /** Fails requests older than the server timeout: "etcdserver: request timed out". */
@@ -207,7 +202,7 @@ function timeoutReasonOf(
     const openedAt = machineId === member.id ? 0 : connectedSince(state, kernel, member, state.members[machineId - 1])
     return openedAt >= 0 && openedAt <= since
   }
-  const voters = member.membership.members.filter(m => !m.learner)
+  const voters = votersOf(member)
   const stayedConnected =
     lead === member.data?.raftId
       ? voters.filter(m => wasConnected(m.machineId)).length > voters.length / 2
@@ -227,7 +222,7 @@ export function handleLeaderChange(state: EtcdState, kernel: Kernel, member: Mem
 }
 
 function serveOperator(state: EtcdState, kernel: Kernel, member: Member, id: number, call: OperatorCall): void {
-  const replyOk = (reply: Reply) => sendAnswer(state, kernel, member, id, Outcome.Ok, EndReason.None, reply)
+  const replyOk = (reply: Reply) => sendReply(state, kernel, member, id, reply)
   switch (call.kind) {
     case 'member-list': {
       if (call.serializable || !state.rules.isMemberListLinearizable) return answerRange(state, kernel, member, id)
@@ -248,12 +243,8 @@ function serveOperator(state: EtcdState, kernel: Kernel, member: Member, id: num
       return queueProposal(state, kernel, member, id)
     case 'move-leader':
       return moveLeader(state, kernel, member, id, call.name)
-    case 'hash': {
-      const hash = hashKV(member.store)
-      return 'error' in hash
-        ? refuse(state, kernel, member, id, hash.error)
-        : replyOk({ kind: 'hash', revision: member.store.revision, hash: hash.hash })
-    }
+    case 'hash':
+return replyOk({ kind: 'hash', revision: member.store.revision, hash: hashKV(member.store) })
     case 'lease-list':
       return replyOk({ kind: 'lease-list', ids: leaseIds(member.store.lessor) })
     case 'defrag': {
@@ -291,16 +282,15 @@ function statusOf(member: Member): Reply {
 /** `etcdctl snapshot save`: copies this member's local store, with or without quorum. */
 function saveBackup(state: EtcdState, kernel: Kernel, member: Member): number {
   const data = snapshotData(member)
-  const hash = hashKV(member.store)
   state.backups.push({
     at: kernel.now,
     member: member.name,
     revision: member.store.revision,
-    hash: 'hash' in hash ? hash.hash : 0,
+    hash: hashKV(member.store),
     keys: data.store.newest.length,
     size: data.size,
     data,
   })
-  record(kernel.trace, kernel.now, Code.BackupSaved, member.id, state.backups.length - 1, member.store.revision)
+  recordEvent(kernel, Code.BackupSaved, member.id, state.backups.length - 1, member.store.revision)
   return state.backups.length - 1
 }

@@ -2,8 +2,7 @@
  * Snapshots and log compaction (server.go snapshotIfNeededAndCompactRaftLog): on disk every `--snapshot-count` applied
  * entries, and since 3.6 in memory every 100. Recent entries are kept for slow followers.
  */
-import { record } from '../../../kernel/trace.ts'
-import type { Kernel } from '../../../kernel/world.ts'
+import { recordEvent, type Kernel } from '../../../kernel/world.ts'
 import { compact, createSnapshot, firstIndex, type RaftNode, type Snapshot } from '../../../raft/index.ts'
 import { fileSizeOf } from './backend.ts'
 import { Code } from '../events/index.ts'
@@ -46,5 +45,5 @@ function snapshotAndCompact(
 function saveSnapshot(kernel: Kernel, member: Member, snapshot: Snapshot): void {
   storeSnapshot(member.wal, snapshot)
   member.snapshotIndex = snapshot.index
-  record(kernel.trace, kernel.now, Code.SnapshotSaved, member.id, snapshot.index, snapshot.term)
+  recordEvent(kernel, Code.SnapshotSaved, member.id, snapshot.index, snapshot.term)
 }

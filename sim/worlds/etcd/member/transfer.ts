@@ -9,7 +9,7 @@ import { EndReason } from '../end-reasons.ts'
 import { listedName } from './membership.ts'
 import { ScheduledKind, Outcome, type EtcdState, type Member } from '../state.ts'
 import { nodeOf } from './raft-node.ts'
-import { sendAnswer } from './answer.ts'
+import { sendAnswer, sendReply } from './answer.ts'
 import { crash } from './exit.ts'
 
 export const SHUTDOWN_REQUEST_ID = -1
@@ -22,7 +22,7 @@ export function moveLeader(state: EtcdState, kernel: Kernel, member: Member, id:
   if (!transferee || transferee.learner)
     return sendAnswer(state, kernel, member, id, Outcome.Failed, EndReason.BadTransferee)
   if (transferee.raftId === node.config.id)
-    return sendAnswer(state, kernel, member, id, Outcome.Ok, EndReason.None, { kind: 'done' })
+    return sendReply(state, kernel, member, id, { kind: 'done' })
   beginTransfer(state, kernel, member, id, transferee.raftId)
 }
 
@@ -53,5 +53,5 @@ export function handleTransferCheck(state: EtcdState, kernel: Kernel, member: Me
   }
   member.transfer = null
   if (request === SHUTDOWN_REQUEST_ID) crash(state, kernel, member)
-  else if (isTransferred) sendAnswer(state, kernel, member, request, Outcome.Ok, EndReason.None, { kind: 'done' })
+  else if (isTransferred) sendReply(state, kernel, member, request, { kind: 'done' })
 }

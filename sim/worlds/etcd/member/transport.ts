@@ -5,24 +5,16 @@
  * `from` and `to` parameters are machine ids, from 1; the network and the processes are indexed by that id minus 1.
  * `message.from` and `message.to` are raft ids. `transmit` returns a negative arrival time for a lost message.
  */
-import {
-  CUT,
-  drawDuplicate,
-  isCut,
-  isLostInTransit,
-  mayDuplicate,
-  transmit,
-  type Network,
-} from '../../../kernel/network.ts'
+import { drawDuplicate, isLostInTransit, mayDuplicate, transmit, isOpenBothWays, type Network } from '../../../kernel/network.ts'
 import { ProcessStatus } from '../../../kernel/process.ts'
 import { ANY_INCARNATION, enqueue } from '../../../kernel/queue.ts'
-import { record, recordLong } from '../../../kernel/trace.ts'
+import { recordLong } from '../../../kernel/trace.ts'
 import type { Micros } from '../../../kernel/time.ts'
-import { schedule, type Kernel } from '../../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../../kernel/world.ts'
 import { createSnapshot, MsgType, reportUnreachable, type Message, type RaftNode } from '../../../raft/index.ts'
 import { isSameCluster } from './cluster-identity.ts'
 import { Code } from '../events/index.ts'
-import { Loss } from '../events/enums.ts'
+import { Loss, lossReasonOf } from '../events/enums.ts'
 import { snapshotData } from './snapshots.ts'
 import { ScheduledKind, type SnapshotDelivery, type EtcdState, type Member, type SnapshotData } from '../state.ts'
 
@@ -47,7 +39,7 @@ function sendOne({ network }: EtcdState, kernel: Kernel, member: Member, to: num
   if (message.type === MsgType.Snap) return sendSnapshot(network, kernel, member, to, message)
   const from = member.id
   const arrival = transmit(network, kernel.now, from - 1, to - 1)
-  if (arrival < 0) return recordLossAtSend(kernel, from, to, message, arrival)
+  if (arrival < 0) return recordLoss(kernel, from, to, message, lossReasonOf(arrival))
   scheduleDelivery(kernel, from, to, message, arrival)
   if (mayDuplicate(network, from - 1, to - 1)) sendDuplicate(network, kernel, from, to, message)
 }
@@ -65,7 +57,7 @@ function sendSnapshot(network: Network, kernel: Kernel, member: Member, to: numb
   const arrival = transmit(network, kernel.now, member.id - 1, to - 1)
   const transferTime = snapshotTransferTime(message)
   if (arrival >= 0) return scheduleDelivery(kernel, member.id, to, message, arrival + transferTime)
-  recordLossAtSend(kernel, member.id, to, message, arrival)
+  recordLoss(kernel, member.id, to, message, lossReasonOf(arrival))
   reportSnapshotLater(kernel, member, to, kernel.now + transferTime, false)
 }
 
@@ -199,12 +191,10 @@ export function dropInTransit(
   if (message.type === MsgType.Snap) notifySnapshotSender(state, kernel, state.members[from - 1], to, false)
 }
 
-function recordLossAtSend(kernel: Kernel, from: number, to: number, message: Message, arrival: number): void {
-  recordLoss(kernel, from, to, message, arrival === CUT ? Loss.Cut : Loss.Random)
-}
+
 
 function recordLoss(kernel: Kernel, from: number, to: number, message: Message, reason: number): void {
-  record(kernel.trace, kernel.now, Code.MessageLost, from, to, message.type, message.term, reason)
+  recordEvent(kernel, Code.MessageLost, from, to, message.type, message.term, reason)
 }
 
 /** An idle stream is closed after this long (rafthttp ConnReadTimeout), µs. */
@@ -223,8 +213,7 @@ export function connectedSince(state: EtcdState, kernel: Kernel, member: Member,
   if (
     !isRunning(memberIndex) ||
     !isRunning(peerIndex) ||
-    isCut(network, memberIndex, peerIndex) ||
-    isCut(network, peerIndex, memberIndex) ||
+    !isOpenBothWays(network, memberIndex, peerIndex) ||
     hasStreamTimedOut(state, kernel, member) ||
     hasStreamTimedOut(state, kernel, peer)
   )

@@ -36,6 +36,8 @@ export interface MemberEntry {
   readonly learner: boolean
 }
 
+export type MemberLocation = Pick<MemberEntry, 'machineId' | 'address'>
+
 /** `applied`: index of the last entry in the file. `nextFlushAt`: time of the next flush, µs. */
 export interface Backend {
   applied: number

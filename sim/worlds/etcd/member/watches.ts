@@ -11,7 +11,7 @@ import { transmit } from '../../../kernel/network.ts'
 import { ANY_INCARNATION, enqueue, NOBODY } from '../../../kernel/queue.ts'
 import { schedule, type Kernel } from '../../../kernel/world.ts'
 import { NONE } from '../../../raft/index.ts'
-import type { WatchCall } from '../clients/calls.ts'
+import { rangeOf, type WatchCall } from '../clients/calls.ts'
 import { EndReason } from '../end-reasons.ts'
 import { inRange } from '../store/records.ts'
 import { eventsSince } from '../store/watch.ts'
@@ -26,7 +26,7 @@ import {
 } from '../state.ts'
 import type { WatchEvent } from '../clients/request.ts'
 import { nodeOf } from './raft-node.ts'
-import { sendAnswer } from './answer.ts'
+import { sendAnswer, sendReply } from './answer.ts'
 
 /** How long a client waits before it looks for another member, µs. */
 const RECONNECT_DELAY = 1_000_000
@@ -46,7 +46,7 @@ export function openWatch(state: EtcdState, kernel: Kernel, member: Member, requ
       client: state.requests[request].client,
       request,
       requireLeader: call.requireLeader ?? false,
-      range: { key: call.key, ...(call.end === undefined ? {} : { end: call.end }) },
+      range: rangeOf(call),
       member: 0,
       stream: 0,
       nextRevision: call.revision || member.store.revision + 1,
@@ -55,7 +55,7 @@ export function openWatch(state: EtcdState, kernel: Kernel, member: Member, requ
       cancelReason: EndReason.None,
     }
     state.watchers.push(watcher)
-    sendAnswer(state, kernel, member, request, Outcome.Ok, EndReason.None, { kind: 'done' })
+    sendReply(state, kernel, member, request, { kind: 'done' })
   }
   serveWatch(state, kernel, member, watcher.id)
 }
@@ -80,17 +80,12 @@ function catchUp(state: EtcdState, kernel: Kernel, member: Member, watch: Watch)
   const missed = eventsSince(member.store, watch.range, watch.nextRevision)
   if ('compactRevision' in missed) {
     sendBatch(state, kernel, member, watch, {
-      revision: 0,
-      events: [],
       cancelReason: EndReason.Compacted,
       compacted: missed.compactRevision,
     })
     return
   }
-  for (const { revision, events } of missed) {
-    if (!sendBatch(state, kernel, member, watch, { revision, events, cancelReason: EndReason.None, compacted: 0 }))
-      return
-  }
+  for (const batch of missed) if (!sendBatch(state, kernel, member, watch, batch)) return
   watch.nextRevision = member.store.revision + 1
 }
 
@@ -113,28 +108,23 @@ export function notifyWatches(
     const matching = events.filter(e => inRange(watch.range, e.kv.key))
     if (
       matching.length > 0 &&
-      !sendBatch(state, kernel, member, watch, {
-        revision,
-        events: matching,
-        cancelReason: EndReason.None,
-        compacted: 0,
-      })
+      !sendBatch(state, kernel, member, watch, { revision, events: matching })
     )
       continue
     watch.nextRevision = revision + 1
   }
 }
 
-type BatchContent = Pick<WatchBatch, 'revision' | 'events' | 'cancelReason' | 'compacted'>
+type BatchContent = Partial<Pick<WatchBatch, 'revision' | 'events' | 'cancelReason' | 'compacted'>>
 
 /** Sends a batch to the client; returns false if the stream broke or was cancelled. */
-function sendBatch(state: EtcdState, kernel: Kernel, member: Member, watch: Watch, content: BatchContent): boolean {
+function sendBatch(state: EtcdState, kernel: Kernel, member: Member, watch: Watch, { revision = 0, events = [], cancelReason = EndReason.None, compacted = 0 }: BatchContent): boolean {
   const watcher = state.watchers[watch.watcher]
   const { endpoint } = state.clients[watcher.client]
   // `true`: batches are never reordered. A negative arrival time means that the message is lost.
   const arrival = transmit(state.network, kernel.now, member.id - 1, endpoint, true)
   const isLost = arrival < 0
-  if (isLost || content.cancelReason !== EndReason.None) member.watches = member.watches.filter(w => w !== watch)
+  if (isLost || cancelReason !== EndReason.None) member.watches = member.watches.filter(w => w !== watch)
   if (isLost) {
     breakStream(kernel, watcher, watch.stream)
     return false
@@ -143,12 +133,12 @@ function sendBatch(state: EtcdState, kernel: Kernel, member: Member, watch: Watc
     watcher: watcher.id,
     stream: watch.stream,
     member: member.id,
-    ...content,
+    revision, events, cancelReason, compacted,
     at: arrival,
     sentAt: kernel.now,
   }
   enqueue(kernel.queue, arrival, ScheduledKind.WatchEvents, NOBODY, ANY_INCARNATION, body)
-  return content.cancelReason === EndReason.None
+  return cancelReason === EndReason.None
 }
 
 /** Breaks the streams of an exiting member. `bufferedWatcherIds`: open requests buffered during a pause. */
@@ -193,6 +183,6 @@ export function monitorLeader(state: EtcdState, kernel: Kernel, member: Member):
   if (++member.leaderlessTicks < MAX_LEADERLESS_ELECTION_TIMEOUTS * state.settings.electionTicks) return
   member.leaderlessTicks = 0
   for (const watch of member.watches.filter(w => w.requireLeader)) {
-    sendBatch(state, kernel, member, watch, { revision: 0, events: [], cancelReason: EndReason.NoLeader, compacted: 0 })
+    sendBatch(state, kernel, member, watch, { cancelReason: EndReason.NoLeader })
   }
 }

@@ -1,7 +1,6 @@
 /** Tests the hash with which the stores of simulated etcd members are compared. */
 import { describe, expect, it } from 'vitest'
 import type { StoreRequest } from '../clients/request.ts'
-import { ERRORS } from '../errors.ts'
 import { applyToStore } from './apply.ts'
 import { hashKV } from './hash.ts'
 import { createStore } from './store.ts'
@@ -15,10 +14,7 @@ function storeAfter(...requests: StoreRequest[]) {
   return store
 }
 
-const hashAfter = (...requests: StoreRequest[]) => {
-  const result = hashKV(storeAfter(...requests))
-  return 'hash' in result ? result.hash : NaN
-}
+const hashAfter = (...requests: StoreRequest[]) => hashKV(storeAfter(...requests))
 
 describe('the hash of a store', () => {
   it('is a whole number of 32 bits', () => {
@@ -44,23 +40,15 @@ describe('the hash of a store', () => {
     expect(new Set(hashes).size).toBe(hashes.length)
   })
 
-  it('covers the history up to a revision', () => {
-    const store = storeAfter(put('a', '1'), put('a', '2'))
-    expect(hashKV(store, 2)).toEqual({ hash: hashAfter(put('a', '1')), compactRevision: -1 })
-    expect(hashKV(store)).toEqual(hashKV(store, 3))
-    expect(hashKV(store, 4)).toEqual({ error: ERRORS.futureRevision.text })
-  })
-
-  it('fails below the compacted revision, and ignores tombstones at it', () => {
+  it('ignores tombstones at the compacted revision', () => {
     const store = storeAfter(
       put('a', '1'),
       put('b', '1'),
       { kind: 'delete', key: 'a' },
       { kind: 'compact', revision: 4 },
     )
-    expect(hashKV(store, 3)).toEqual({ error: ERRORS.compacted.text })
-    const hashWithTombstone = hashKV(store, 4)
+    const hashWithTombstone = hashKV(store)
     store.newest.delete('a')
-    expect(hashKV(store, 4)).toEqual(hashWithTombstone)
+    expect(hashKV(store)).toEqual(hashWithTombstone)
   })
 })

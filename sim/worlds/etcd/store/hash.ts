@@ -2,31 +2,24 @@
  * Hashes a store's contents to compare members (HashByRev, server/storage/mvcc/hash.go). It covers the same data as
  * etcd but uses 32-bit FNV-1a instead of CRC-32C, so the values differ from a real cluster's.
  */
-import { ERRORS } from '../errors.ts'
 import { byRevision, recordAt, type KeyRecord } from './records.ts'
 import type { Store } from './store.ts'
 
-/** Hashes are comparable only at the same revision and compacted revision. */
-export type HashKV = { readonly hash: number; readonly compactRevision: number } | { readonly error: string }
-
 /**
- * Hash (whole number below 2^32) of all records up to `revision`; 0 or left out: the store's.
- * Leases are not part of it. Errors: `compacted` below the compacted revision, `futureRevision`.
+ * Hash (whole number below 2^32) of all records. Leases are not part of it. Hashes are comparable only at the same
+ * revision and compacted revision.
  */
-export function hashKV(store: Store, revision = 0): HashKV {
-  const upTo = revision > 0 ? revision : store.revision
-  if (upTo < store.compacted) return { error: ERRORS.compacted.text }
-  if (upTo > store.revision) return { error: ERRORS.futureRevision.text }
-  const records: KeyRecord[] = []
-  for (const newest of store.newest.values()) {
-    for (let record = recordAt(newest, upTo); record !== null; record = record.previous) {
+export function hashKV(store: Store): number {
+const records: KeyRecord[] = []
+for (const newest of store.newest.values()) {
+    for (let record = recordAt(newest, store.revision); record !== null; record = record.previous) {
       // Skip a tombstone at the compacted revision, to match versions that did not keep it.
       if (!record.deleted || record.modRevision > store.compacted) records.push(record)
     }
   }
   let hash = 0x811c9dc5
   for (const record of records.sort(byRevision)) hash = addRecord(hash, record)
-  return { hash: hash >>> 0, compactRevision: store.compacted }
+  return hash >>> 0
 }
 
 function addRecord(

@@ -108,7 +108,7 @@ function storesAgree(): MemberCheck {
 }
 
 function haveSameContent(a: Store, b: Store): boolean {
-  return shareAllRecords(a, b) || hashOf(a) === hashOf(b)
+  return shareAllRecords(a, b) || hashKV(a) === hashKV(b)
 }
 
 /** Compares the newest records by identity, which covers their history. Both maps usually have the same order. */
@@ -121,10 +121,7 @@ function shareAllRecords({ newest }: Store, other: Store): boolean {
   return true
 }
 
-function hashOf(store: Store): number {
-  const hashed = hashKV(store)
-  return 'hash' in hashed ? hashed.hash : -1
-}
+
 
 const mismatchMessage = (name: string, otherName: string, applied: number) =>
   `${name} and ${otherName} have both applied entry ${applied}, and their stores differ`
@@ -138,7 +135,7 @@ export function compareStores(state: EtcdState, kernel: Kernel): string | null {
   for (const { node, replica, member } of observeNow(state, kernel).observedMembers) {
     if (node === null || replica === null || !replica.lineage.inFaultModel) continue
     const key = `${replica.lineage.id}/${member.applied}`
-    const hash = hashOf(member.store)
+    const hash = hashKV(member.store)
     const reference = references.get(key)
     if (reference === undefined) references.set(key, { member, hash })
     else if (reference.hash !== hash || !matchesSummary(member, summaryOf(reference.member)))

@@ -188,9 +188,9 @@ export function checkConvergence(
   )
     return 'pending'
   const [first, ...others] = membersToCompare
-  const hash = JSON.stringify(hashKV(first.store))
+  const hash = hashKV(first.store)
   const divergent = others.find(
-    m => m.store.revision !== first.store.revision || JSON.stringify(hashKV(m.store)) !== hash,
+    m => m.store.revision !== first.store.revision || m.store.compacted !== first.store.compacted || hashKV(m.store) !== hash,
   )
   return divergent
     ? {

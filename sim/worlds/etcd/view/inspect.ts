@@ -26,6 +26,7 @@ import { listedName } from '../member/membership.ts'
 import type { EtcdState, Member } from '../state.ts'
 import { databaseSizeOf } from '../store/size.ts'
 import { nameOfRaftId } from './view.ts'
+import { siteNameOf } from '../../../kernel/network.ts'
 
 const ROLES = ['follower', 'candidat', 'leader', 'pré-candidat'] as const
 const PROGRESS_STATE_NAMES = {
@@ -59,7 +60,7 @@ export function inspect(state: EtcdState, kernel: Kernel, subject: Subject): Ins
 }
 
 function describeStatus(state: EtcdState, kernel: Kernel, { id, node }: Member): string {
-  const site = `site ${state.network.sites[state.network.endpoints[id - 1].site]}`
+  const site = `site ${siteNameOf(state.network, id - 1)}`
   const processStatus = kernel.processes[id - 1].status
   return `${processStatus === ProcessStatus.Down || node === null ? 'arrêté' : processStatus === ProcessStatus.Paused ? 'figé' : ROLES[node.role]}, ${site}`
 }

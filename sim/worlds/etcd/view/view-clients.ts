@@ -1,6 +1,7 @@
 /** What the UI shows of a simulated etcd client at one instant, as plain data: its latest requests and its totals. */
 import { Outcome, type Client, type EtcdState, type Request } from '../state.ts'
 import { requestView, type RequestView } from './view-requests.ts'
+import { siteNameOf } from '../../../kernel/network.ts'
 
 export interface ClientView {
   readonly name: string
@@ -22,7 +23,7 @@ export function clientView(state: EtcdState, client: Client, isLost: (request: R
   const { ok, ended, total, recentIds } = countRequests(state.requests, client.index)
   return {
     name: client.description.name,
-    site: state.network.sites[state.network.endpoints[client.endpoint].site],
+    site: siteNameOf(state.network, client.endpoint),
     stopped: client.stopped,
     ...(client.stopped && { stoppedAt: client.stoppedAt }),
     ...(!client.stopped && client.restarted && { restarted: true as const }),

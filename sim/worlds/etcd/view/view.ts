@@ -3,7 +3,7 @@
  * that components need no knowledge of Raft internals.
  */
 import { linkViews, statusOf, type LinkView } from '../../../topology/view.ts'
-import { isLostInTransit } from '../../../kernel/network.ts'
+import { isLostInTransit, siteNameOf } from '../../../kernel/network.ts'
 import { pendingEntries, type Scheduled } from '../../../kernel/queue.ts'
 import type { Kernel } from '../../../kernel/world.ts'
 import {
@@ -191,7 +191,7 @@ export const nameOfRaftId = (state: EtcdState, raftId: number) =>
   raftId === NONE || state.machineIds[raftId] === 0 ? '' : state.members[state.machineIds[raftId] - 1].name
 
 function memberView(state: EtcdState, kernel: Kernel, member: Member): MemberView {
-  const site = state.network.sites[state.network.endpoints[member.id - 1].site]
+  const site = siteNameOf(state.network, member.id - 1)
   const status = statusOf(kernel, member.id - 1)
   const ownEntry = member.membership.members.find(m => m.raftId === member.data?.raftId)
   const standing =
