@@ -5,8 +5,7 @@
 
 /** The names of gRPC's status codes that etcd uses (google.golang.org/grpc/codes). */
 type GrpcCode =
-  | 'Canceled'
-  | 'DataLoss'
+  
   | 'DeadlineExceeded'
   | 'FailedPrecondition'
   | 'InvalidArgument'
@@ -32,11 +31,9 @@ const ERRORS_BY_NAME = {
   compacted: { code: 'OutOfRange', text: 'etcdserver: mvcc: required revision has been compacted' },
   futureRevision: { code: 'OutOfRange', text: 'etcdserver: mvcc: required revision is a future revision' },
   noSpace: { code: 'ResourceExhausted', text: 'etcdserver: mvcc: database space exceeded' },
-  corrupt: { code: 'DataLoss', text: 'etcdserver: corrupt cluster' },
   leaseNotFound: { code: 'NotFound', text: 'etcdserver: requested lease not found' },
   leaseExists: { code: 'FailedPrecondition', text: 'etcdserver: lease already exists' },
   leaseTtlTooLarge: { code: 'OutOfRange', text: 'etcdserver: too large lease TTL' },
-  watchCanceled: { code: 'Canceled', text: 'etcdserver: watch canceled' },
 
   // Leaders, time and load.
   noLeader: { code: 'Unavailable', text: 'etcdserver: no leader' },
@@ -51,13 +48,7 @@ const ERRORS_BY_NAME = {
     code: 'Unavailable',
     text: 'etcdserver: request timed out, possibly due to connection lost',
   },
-  timeoutAppliedIndex: {
-    code: 'Unavailable',
-    text: 'etcdserver: request timed out, waiting for the applied index took too long',
-  },
   badLeaderTransferee: { code: 'FailedPrecondition', text: 'etcdserver: bad leader transferee' },
-  /** Declared as ResourceExhausted, but sent as Unknown: see `notEnoughStartedMembers`. */
-  tooManyRequests: { code: 'Unknown', text: 'etcdserver: too many requests' },
   stopped: { code: 'Unavailable', text: 'etcdserver: server stopped' },
   /** The client's own deadline. */
   deadlineExceeded: { code: 'DeadlineExceeded', text: 'context deadline exceeded' },
@@ -66,9 +57,7 @@ const ERRORS_BY_NAME = {
 
   // Members.
   memberNotFound: { code: 'NotFound', text: 'etcdserver: member not found' },
-  memberExists: { code: 'FailedPrecondition', text: 'etcdserver: member ID already exist' },
   peerUrlExists: { code: 'FailedPrecondition', text: 'etcdserver: Peer URLs already exists' },
-  memberBadUrls: { code: 'InvalidArgument', text: 'etcdserver: given member URLs are invalid' },
   /** Declared as FailedPrecondition, but util.go maps it to the client-side error type, so it is sent as Unknown. */
   notEnoughStartedMembers: {
     code: 'Unknown',

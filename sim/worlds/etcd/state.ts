@@ -12,7 +12,7 @@ import type { RaftNode, Ready } from '../../raft/index.ts'
 import type { Backup, Call, Reply } from './clients/calls.ts'
 import type { ClientDescription, EtcdSettings } from './description.ts'
 import type { EndReason } from './end-reasons.ts'
-import type { ToolOperation, Tool } from './operator/operation.ts'
+import type { ToolOperation } from './operator/operation.ts'
 import type { Result } from './operator/result.ts'
 import type { KeyRange, StoreRequest, WatchEvent } from './clients/request.ts'
 import type { StoreSnapshot } from './store/snapshot.ts'
@@ -293,7 +293,6 @@ export interface OperatorCommand {
   readonly at: number
   readonly line: string
   readonly next: readonly { readonly no: number; readonly text: string }[]
-  readonly tool: Tool
   /** Null for a line that runs no tool: `sleep`, `export` or a usage error. */
   readonly operation: ToolOperation | null
   /** raft id of the member that it names; 0: none. */

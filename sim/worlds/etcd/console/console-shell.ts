@@ -3,7 +3,7 @@
  * etcdctl's and etcd's flags (pkg/flags SetPflagsFromEnv).
  */
 import { linesOf, unsupportedShellMessage, normalizeLine } from './console-line.ts'
-import { ExitCode, type UsageMessage } from '../operator/operation.ts'
+import { ExitCode, notSimulated, type UsageMessage } from '../operator/operation.ts'
 import { commandSpecsOf, globalFlags, minorVersionOf } from '../operator/grammar.ts'
 import { splitWords } from '../operator/words.ts'
 
@@ -88,10 +88,7 @@ export function withEnvironmentFlags(
   const apiVersion = env.get('ETCDCTL_API') || '3'
   // Since 3.6 only API v3 exists and the variable is ignored.
   if (apiVersion !== '3' && minorVersionOf(version) < 6)
-    return {
-      usage: `ETCDCTL_API=${apiVersion} : cette version existe, mais pas dans cette simulation.`,
-      exit: ExitCode.Error,
-    }
+    return notSimulated(`ETCDCTL_API=${apiVersion}`, 'version')
   const environmentFlags: string[] = []
   for (const { name, short } of tool === 'etcd' ? commandSpecsOf(tool, version)[0].flags : globalFlags(tool)) {
     const variable = `${tool.toUpperCase()}_${name.toUpperCase().replaceAll('-', '_')}`

@@ -72,104 +72,56 @@ function runNextLine(
   [{ no: lineNumber, text }, ...queuedLines]: readonly InputLine[],
 ): void {
   const refusal = executeLine(state, kernel, client, text, queuedLines, lineNumber)
-  if (refusal)
-    printUsage(
-      state,
-      kernel,
-      client,
-      text,
-      queuedLines,
-      { usage: explainRefusal(refusal), exit: ExitCode.Error },
-      lineNumber,
-    )
+  if (!refusal) return
+const command = beginCommand(state, kernel, client, text, null, queuedLines)
+finishCommand(state, kernel, command, usageOutput({ usage: explainRefusal(refusal), exit: ExitCode.Error }, lineNumber))
 }
 
 /** @param lineNumber line number within a multi-line input, otherwise 0 */
-function executeLine(
-  state: EtcdState,
-  kernel: Kernel,
-  client: Client,
-  line: string,
-  queuedLines: readonly InputLine[],
-  lineNumber = 0,
-): Refusal | null {
-  const { version } = state.settings
-  const shellLine = parseShellLine(line)
-  if (shellLine.kind === 'refused') {
-    printUsage(state, kernel, client, line, queuedLines, shellLine.usage, lineNumber)
-    return null
-  }
-  if (shellLine.kind !== 'command') {
-    const { id } = beginCommand(state, kernel, client, line, 'etcdctl', null, queuedLines)
-    // The keep-alive timer also ends a `sleep`. The only other kind, `export`, ends at once.
-    if (shellLine.kind === 'sleep') schedule(kernel, shellLine.duration, ScheduledKind.KeepAlive, NOBODY, id)
-    else finishCommand(state, kernel, state.commands[id], NO_OUTPUT)
-    return null
-  }
-  const words = withEnvironmentFlags(
-    shellLine.words,
-    new Map([...exportedVariablesOf(state, client), ...shellLine.env]),
-    version,
-  )
-  const parsed = 'usage' in words ? words : parseCommand(words, version)
-  if ('usage' in parsed) {
-    printUsage(state, kernel, client, line, queuedLines, parsed)
-    return null
-  }
-  const { tool } = parsed
-  // The kind 'ask' sends requests to the cluster; the other kinds act on one machine.
-  const operation = parsed.operation.kind === 'ask' ? resolveLocalhost(client, parsed.operation) : parsed.operation
-  const refusal = validateMachines(state, kernel, operation)
-  if (refusal) return refusal
-  if (operation.kind === 'ask') {
-    const target = resolveTarget(state, client, operation)
-    if ('usage' in target) {
-      const command = beginCommand(state, kernel, client, line, tool, operation, queuedLines)
-      finishCommand(state, kernel, command, { out: [], err: target.usage.split('\n'), exit: target.exit })
-    } else {
-      const command = beginCommand(
-        state,
-        kernel,
-        client,
-        line,
-        tool,
-        target.operation,
-        queuedLines,
-        target.targetRaftId,
-      )
-      finishIfDone(state, kernel, command, advanceCommand(state, kernel, command))
-    }
-    return null
-  }
-  const command = beginCommand(state, kernel, client, line, tool, operation, queuedLines)
-  const output =
-    operation.kind === 'start'
-      ? runStart(state, kernel, operation)
-      : operation.kind === 'restore'
-        ? runRestore(state, kernel, operation, tool)
-        : renderBackupStatus(operation, state.backups[state.files.get(operation.file) ?? -1] ?? null, tool, version)
-  finishCommand(state, kernel, command, output)
-  return null
+function executeLine(state: EtcdState, kernel: Kernel, client: Client, line: string, queuedLines: readonly InputLine[], lineNumber = 0): Refusal | null {
+const begin = (operation: ToolOperation | null, targetRaftId?: number) => beginCommand(state, kernel, client, line, operation, queuedLines, targetRaftId)
+const finish = (command: OperatorCommand, output: CommandOutput | null) => {
+finishIfDone(state, kernel, command, output)
+return null
 }
 
-/** Records a command that only prints a usage or error message, prefixed with the line number if there is one. */
-function printUsage(
-  state: EtcdState,
-  kernel: Kernel,
-  client: Client,
-  line: string,
-  queuedLines: readonly InputLine[],
-  { usage, exit }: UsageMessage,
-  lineNumber = 0,
-): void {
-  const lines = (lineNumber > 0 ? `Ligne ${lineNumber} : ${usage}` : usage).split('\n')
-  const command = beginCommand(state, kernel, client, line, 'etcdctl', null, queuedLines)
-  finishCommand(
-    state,
-    kernel,
-    command,
-    exit === ExitCode.Success ? { out: lines, err: [], exit } : { out: [], err: lines, exit },
-  )
+const { version } = state.settings
+const shellLine = parseShellLine(line)
+if (shellLine.kind === 'refused') return finish(begin(null), usageOutput(shellLine.usage, lineNumber))
+if (shellLine.kind === 'export') return finish(begin(null), NO_OUTPUT)
+if (shellLine.kind === 'sleep') {
+// The keep-alive timer also ends a `sleep`.
+schedule(kernel, shellLine.duration, ScheduledKind.KeepAlive, NOBODY, begin(null).id)
+return null
+}
+
+const env = new Map([...exportedVariablesOf(state, client), ...shellLine.env])
+const words = withEnvironmentFlags(shellLine.words, env, version)
+const parsed = 'usage' in words ? words : parseCommand(words, version)
+if ('usage' in parsed) return finish(begin(null), usageOutput(parsed))
+const { tool } = parsed
+// The kind 'ask' sends requests to the cluster; the other kinds act on one machine.
+const operation = parsed.operation.kind === 'ask' ? resolveLocalhost(client, parsed.operation) : parsed.operation
+const refusal = validateMachines(state, kernel, operation)
+if (refusal) return refusal
+
+if (operation.kind === 'ask') {
+const target = resolveTarget(state, client, operation)
+if ('usage' in target) return finish(begin(operation), usageOutput(target))
+const command = begin(target.operation, target.targetRaftId)
+return finish(command, advanceCommand(state, kernel, command))
+}
+const command = begin(operation)
+if (operation.kind === 'start') return finish(command, runStart(state, kernel, operation))
+if (operation.kind === 'restore') return finish(command, runRestore(state, kernel, operation, tool))
+const backup = state.backups[state.files.get(operation.file) ?? -1] ?? null
+return finish(command, renderBackupStatus(operation, backup, tool, version))
+}
+
+/** The output of a usage or error message, prefixed with the line number if there is one. */
+function usageOutput({ usage, exit }: UsageMessage, lineNumber = 0): CommandOutput {
+const lines = (lineNumber > 0 ? `Ligne ${lineNumber} : ${usage}` : usage).split('\n')
+return exit === ExitCode.Success ? { out: lines, err: [], exit } : { out: [], err: lines, exit }
 }
 
 function exportedVariablesOf({ commands }: EtcdState, client: Client): Environment {

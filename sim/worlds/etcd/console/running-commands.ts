@@ -2,7 +2,7 @@
 import { recordEvent, type Kernel } from '../../../kernel/world.ts'
 import type { InputLine } from './console-line.ts'
 import { Code } from '../events/index.ts'
-import type { ToolOperation, Tool } from '../operator/operation.ts'
+import type { ToolOperation } from '../operator/operation.ts'
 import type { CommandOutput } from '../operator/result.ts'
 import type { Client, EtcdState, OperatorCommand, CommandRequest } from '../state.ts'
 
@@ -23,7 +23,7 @@ export function beginCommand(
   kernel: Kernel,
   client: Client,
   line: string,
-  tool: Tool,
+  
   operation: ToolOperation | null,
   queuedLines: readonly InputLine[],
   targetRaftId = 0,
@@ -34,7 +34,6 @@ export function beginCommand(
     at: kernel.now,
     line,
     next: queuedLines,
-    tool,
     operation,
     target: targetRaftId,
     results: [],

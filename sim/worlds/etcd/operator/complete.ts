@@ -1,14 +1,6 @@
 /** Tab completion of tools, subcommands, flags, flag values, member names and backup files. */
-import { clientUrl, peerUrl, type Tool } from './operation.ts'
-import {
-  flagsOf,
-  commandSpecsOf,
-  globalFlags,
-  resolveSubcommand,
-  subcommandsOf,
-  type CommandSpec,
-  type Flag,
-} from './grammar.ts'
+import { clientUrl, peerUrl, TOOLS, type Tool } from './operation.ts'
+import { flagsOf, commandSpecsOf, globalFlags, resolveSubcommand, subcommandsOf, findValueFlag, findSpec, type CommandSpec, type Flag } from './grammar.ts'
 
 export interface CompletionSources {
   readonly version: string
@@ -16,7 +8,7 @@ export interface CompletionSources {
   readonly backups: readonly string[]
 }
 
-const TOOLS: readonly Tool[] = ['etcdctl', 'etcdutl', 'etcd']
+
 
 /** Sorted completions for `words[position]`. `position` may be one past the last word. */
 export function completeWord(words: readonly string[], position: number, names: CompletionSources): readonly string[] {
@@ -48,23 +40,19 @@ interface CursorContext {
 function cursorContextOf(tool: Tool, precedingWords: readonly string[], version: string): CursorContext {
   const specs = commandSpecsOf(tool, version)
   const path: string[] = []
-  let spec = specs.find(candidate => candidate.path.length === 0) ?? null
+  let spec = findSpec(specs, path) ?? null
   let argumentCount = 0
   let flagAwaitingValue: Flag | null = null
   for (const word of precedingWords) {
     if (flagAwaitingValue) {
       flagAwaitingValue = null
     } else if (word.startsWith('-')) {
-      const flags: readonly Flag[] = spec ? flagsOf(tool, spec) : globalFlags(tool)
-      flagAwaitingValue =
-        flags.find(
-          candidate => candidate.kind !== 'bool' && (word === `--${candidate.name}` || word === `-${candidate.short}`),
-        ) ?? null
+      flagAwaitingValue = findValueFlag(spec ? flagsOf(tool, spec) : globalFlags(tool), word) ?? null
     } else if (spec) {
       argumentCount++
     } else {
       path.push(resolveSubcommand(tool, version, path, word)?.name ?? word)
-      spec = specs.find(candidate => candidate.path.join(' ') === path.join(' ')) ?? null
+      spec = findSpec(specs, path) ?? null
     }
   }
   return { path, spec, argumentCount, flagAwaitingValue }

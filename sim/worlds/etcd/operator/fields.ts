@@ -1,7 +1,7 @@
 /** Formats etcdctl's `-w fields` output: one `"Name" : value` line per field (ctlv3/command/printer_fields.go). */
 import type { Reply } from '../clients/calls.ts'
 import type { KeyValue } from '../clients/request.ts'
-import { clientUrl, peerUrlOf } from './operation.ts'
+import { clientUrl, peerUrlOf, type OutputOptions } from './operation.ts'
 import { quote, formatDuration } from './go.ts'
 import { hexToDecimal, hexId } from './ids.ts'
 import { sortMembersById } from './json.ts'
@@ -40,7 +40,7 @@ function kvLines(
   ]
 }
 
-function bodyLines(reply: Reply, header: Header, keysOnly: boolean, countOnly: boolean): string[] {
+function bodyLines(reply: Reply, header: Header, options: OutputOptions): string[] {
   switch (reply.kind) {
     case 'put':
       return reply.prevKv ? kvLines('Prev', reply.prevKv) : []
@@ -48,7 +48,7 @@ function bodyLines(reply: Reply, header: Header, keysOnly: boolean, countOnly: b
       return [field('Deleted', reply.deleted), ...reply.prevKvs.flatMap(kv => kvLines('Prev', kv))]
     case 'range':
       return [
-        ...(countOnly ? [] : reply.kvs.flatMap(kv => kvLines('', kv, keysOnly))),
+        ...(options.countOnly ? [] : reply.kvs.flatMap(kv => kvLines('', kv, options.keysOnly))),
         field('More', reply.more),
         field('Count', reply.count),
       ]
@@ -57,7 +57,7 @@ function bodyLines(reply: Reply, header: Header, keysOnly: boolean, countOnly: b
         field('Succeeded', reply.succeeded),
         ...reply.responses.flatMap(response => [
           ...headerLines(header, response.revision),
-          ...bodyLines(response, header, keysOnly, countOnly),
+          ...bodyLines(response, header, options),
         ]),
       ]
     case 'lease-grant':
@@ -89,7 +89,7 @@ function memberLines(header: Header, reply: Extract<Reply, { kind: 'member-list'
 
 export function formatAsFields(
   { reply, header }: Result,
-  outputOptions: { readonly keysOnly?: boolean; readonly countOnly?: boolean },
+  options: OutputOptions,
 ): string[] {
   if (header === null || reply === null) return []
   const head = headerLines(
@@ -97,7 +97,7 @@ export function formatAsFields(
     reply.kind === 'member-list' ? 0 : 'revision' in reply ? reply.revision : header.revision,
   )
   if (reply.kind === 'member-list') return [...head, ...memberLines(header, reply)]
-  return [...head, ...bodyLines(reply, header, outputOptions.keysOnly ?? false, outputOptions.countOnly ?? false)]
+  return [...head, ...bodyLines(reply, header, options)]
 }
 
 export function statusFields({ endpoint, header, reply }: Result, version: string): string[] {

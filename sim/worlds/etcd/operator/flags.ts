@@ -13,37 +13,26 @@ export interface ParsedFlags {
 
 type FlagsResult = ParsedFlags | { readonly error: string } | { readonly help: true }
 
-interface ParserState {
-  readonly flags: readonly Flag[]
-  readonly values: Map<string, string>
+
+
+const VALUE_PARSERS = {
+bool: parseBool,
+int: parseInteger,
+uint: (text: string) => parseInteger(text, true),
+duration: parseDuration,
+text: (value: string) => ({ value }),
 }
 
-/** Error message if the value does not match the flag's type, otherwise null. */
-function validateValue({ name, short, kind }: Flag, value: string): string | null {
-  const parsedValue =
-    kind === 'bool'
-      ? parseBool(value)
-      : kind === 'int'
-        ? parseInteger(value)
-        : kind === 'uint'
-          ? parseInteger(value, true)
-          : kind === 'duration'
-            ? parseDuration(value)
-            : null
-  if (parsedValue === null || !('error' in parsedValue)) return null
-  return `invalid argument ${quote(value)} for ${quote(short ? `-${short}, --${name}` : `--${name}`)} flag: ${parsedValue.error}`
-}
-
-function setFlag({ values }: ParserState, flag: Flag, value: string): string | null {
-  const error = validateValue(flag, value)
-  if (error !== null) return error
-  const parsedValue = flag.kind === 'bool' ? parseBool(value) : null
-  values.set(flag.name, parsedValue !== null && 'value' in parsedValue ? String(parsedValue.value) : value)
-  return null
+/** Stores the value, or returns an error message if it does not match the flag's type. */
+function setFlag(values: Map<string, string>, { name, short, kind }: Flag, value: string): string | null {
+const parsed = VALUE_PARSERS[kind](value)
+if ('error' in parsed) return `invalid argument ${quote(value)} for ${quote(short ? `-${short}, --${name}` : `--${name}`)} flag: ${parsed.error}`
+values.set(name, kind === 'bool' ? String(parsed.value) : value)
+return null
 }
 
 export function parseFlags(words: readonly string[], flags: readonly Flag[]): FlagsResult {
-  const parser: ParserState = { flags, values: new Map() }
+  const values = new Map<string, string>()
   const args: string[] = []
   for (let i = 0; i < words.length; i++) {
     const word = words[i]
@@ -60,9 +49,10 @@ export function parseFlags(words: readonly string[], flags: readonly Flag[]): Fl
     const name = isLongFlag ? word.slice(2, equalsIndex < 0 ? undefined : equalsIndex) : word[1]
     if (isLongFlag && (name === '' || name[0] === '-')) return { error: `bad flag syntax: ${word}` }
     if (name === (isLongFlag ? 'help' : 'h')) return { help: true }
-    const flag = flags.find(f => (isLongFlag ? f.name : f.short) === name)
+    const label = isLongFlag ? `--${name}` : `'${name}' in ${word}`
+const flag = flags.find(f => (isLongFlag ? f.name : f.short) === name)
     if (!flag)
-      return { error: isLongFlag ? `unknown flag: --${name}` : `unknown shorthand flag: ${quoteRune(name)} in ${word}` }
+      return { error: `unknown ${isLongFlag ? 'flag' : 'shorthand flag'}: ${label}` }
     let value = isLongFlag
       ? equalsIndex < 0
         ? null
@@ -73,24 +63,19 @@ export function parseFlags(words: readonly string[], flags: readonly Flag[]): Fl
     if (value === null && flag.kind === 'bool') value = 'true'
     if (value === null) {
       if (i + 1 >= words.length)
-        return {
-          error: isLongFlag
-            ? `flag needs an argument: --${name}`
-            : `flag needs an argument: ${quoteRune(name)} in ${word}`,
-        }
+        return { error: `flag needs an argument: ${label}` }
       value = words[++i]
     }
-    const error = setFlag(parser, flag, value)
+    const error = setFlag(values, flag, value)
     if (error !== null) return { error }
   }
-  return { args, values: parser.values }
+  return { args, values }
 }
 
-const quoteRune = (rune: string) => `'${rune}'`
 
 /** Parses like Go's flag package: one dash or two, stopping at the first positional argument. */
 export function parseGoFlags(words: readonly string[], flags: readonly Flag[]): FlagsResult {
-  const parser: ParserState = { flags, values: new Map() }
+  const values = new Map<string, string>()
   let i = 0
   for (; i < words.length; i++) {
     const match = /^--?([^-=][^=]*)(?:=([\s\S]*))?$/.exec(words[i])
@@ -108,11 +93,10 @@ export function parseGoFlags(words: readonly string[], flags: readonly Flag[]): 
       if (i + 1 >= words.length) return { error: `flag needs an argument: -${name}` }
       value = words[++i]
     }
-    if (validateValue(flag, value) !== null)
+    if (setFlag(values, flag, value) !== null)
       return { error: `invalid boolean value ${quote(value)} for -${name}: parse error` }
-    setFlag(parser, flag, value)
   }
-  return { args: words.slice(i), values: parser.values }
+  return { args: words.slice(i), values }
 }
 
 export const booleanFlag = ({ values }: ParsedFlags, name: string) => values.get(name) === 'true'

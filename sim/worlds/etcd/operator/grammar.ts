@@ -187,8 +187,9 @@ const serverCommand: CommandSpec = {
   ],
 }
 
-const UNSUPPORTED_IN_ETCDCTL: readonly string[] = [
-  'auth',
+/** Real subcommands that the model lacks, by the command that they follow. */
+const UNSUPPORTED_SUBCOMMANDS: Readonly<Record<string, readonly string[]>> = {
+'etcdctl': ['auth',
   'check',
   'completion',
   'downgrade',
@@ -197,10 +198,10 @@ const UNSUPPORTED_IN_ETCDCTL: readonly string[] = [
   'make-mirror',
   'options',
   'role',
-  'user',
-]
-const UNSUPPORTED_SUBCOMMANDS: Readonly<Record<string, readonly string[]>> = { endpoint: ['hashkv'] }
-const UNSUPPORTED_IN_ETCDUTL: readonly string[] = ['completion', 'defrag', 'hashkv', 'migrate']
+  'user'],
+'etcdctl endpoint': ['hashkv'],
+'etcdutl': ['completion', 'defrag', 'hashkv', 'migrate'],
+}
 
 export function commandSpecsOf(tool: Tool, version: string): readonly CommandSpec[] {
   if (tool === 'etcd') return [serverCommand]
@@ -218,6 +219,11 @@ export function flagsOf(tool: Tool, spec: CommandSpec): readonly Flag[] {
 
 export const globalFlags = (tool: Tool) => globalFlagsByTool[tool]
 
+export const findSpec = (specs: readonly CommandSpec[], path: readonly string[]) => specs.find(spec => spec.path.join(' ') === path.join(' '))
+
+/** The flag that `word` names, if it takes the next word as its value. */
+export const findValueFlag = (flags: readonly Flag[], word: string) => flags.find(flag => flag.kind !== 'bool' && (word === `--${flag.name}` || word === `-${flag.short}`))
+
 export function subcommandsOf(tool: Tool, version: string, path: readonly string[]): readonly string[] {
   const nestedSpecs = commandSpecsOf(tool, version).filter(
     spec => path.every((name, i) => spec.path[i] === name) && spec.path.length > path.length,
@@ -232,15 +238,7 @@ export function resolveSubcommand(
   prefix: string,
 ): { readonly name: string; readonly isUnsupported: boolean } | null {
   const supportedNames = subcommandsOf(tool, version, path)
-  const unsupportedNames =
-    path.length === 0
-      ? tool === 'etcdctl'
-        ? UNSUPPORTED_IN_ETCDCTL
-        : UNSUPPORTED_IN_ETCDUTL
-      : tool === 'etcdctl'
-        ? (UNSUPPORTED_SUBCOMMANDS[path[0]] ?? [])
-        : []
-  const allNames = [...supportedNames, ...unsupportedNames]
+  const allNames = [...supportedNames, ...(UNSUPPORTED_SUBCOMMANDS[[tool, ...path].join(' ')] ?? [])]
   const matches = allNames.includes(prefix)
     ? [prefix]
     : prefix === ''

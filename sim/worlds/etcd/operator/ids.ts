@@ -3,20 +3,15 @@
  * member's URLs and the cluster token; the model hashes its raft id and the token (the first line of `Cluster.key`).
  */
 import { ExitCode, usageError, type UsageMessage } from './operation.ts'
+import { mix } from '../../../kernel/random.ts'
 
-/** Mixes 32 bits (murmur3's finalizer), so that ids that follow one another do not look alike. */
-function mixBits(bits: number): number {
-  let hash = bits
-  hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b)
-  hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35)
-  return (hash ^ (hash >>> 16)) >>> 0
-}
+
 
 /** FNV-1a over UTF-16 units, then mixed. */
 function hash32(text: string, seed: number): number {
   let hash = 0x811c9dc5 ^ seed
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193)
-  return mixBits(hash)
+  return mix(hash) >>> 0
 }
 
 function hashToHexId(text: string): string {
@@ -33,22 +28,7 @@ export function clusterHexId(clusterKey: string): string {
   return hashToHexId(`cluster ${clusterKey}`)
 }
 
-export function hexToDecimal(hex: string): string {
-  let digits = [...hex].map(d => Number.parseInt(d, 16))
-  let decimal = ''
-  while (digits.length > 0) {
-    let remainder = 0
-    const quotient: number[] = []
-    for (const digit of digits) {
-      const value = remainder * 16 + digit
-      remainder = value % 10
-      if (quotient.length > 0 || value >= 10) quotient.push(Math.floor(value / 10))
-    }
-    decimal = `${remainder}${decimal}`
-    digits = quotient
-  }
-  return decimal
-}
+export const hexToDecimal = (hex: string) => BigInt(`0x${hex}`).toString()
 
 /** etcd lists members in the order of their ids. */
 export function compareHexIds(a: string, b: string): number {

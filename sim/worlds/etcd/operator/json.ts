@@ -180,15 +180,8 @@ export function formatAsJson(
 }
 
 export function statusesJson(results: readonly Result[], settings: PrintedSettings): string {
-  const answered = results.flatMap(({ endpoint, header, reply }) =>
-    header !== null && reply?.kind === 'status' ? [{ endpoint, header, status: reply.status }] : [],
-  )
-  return serialize(
-    answered.map(({ endpoint, header, status }) => ({
-      Endpoint: endpoint,
-      Status: statusJson(header, status, settings),
-    })),
-  )
+  return serialize(results.flatMap(({ endpoint, header, reply }) =>
+header !== null && reply?.kind === 'status' ? { Endpoint: endpoint, Status: statusJson(header, reply.status, settings) } : []))
 }
 
 export function healthJson(results: readonly Result[]): string {

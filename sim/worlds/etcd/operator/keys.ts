@@ -4,7 +4,7 @@
  */
 import type { Call } from '../clients/calls.ts'
 import type { KeyRange, Operation } from '../clients/request.ts'
-import { ExitCode, usageError, type OutputOptions, type UsageMessage } from './operation.ts'
+import { ExitCode, usageError, notSimulated, type OutputOptions, type UsageMessage } from './operation.ts'
 import { booleanFlag, numberFlag, stringFlag, type ParsedFlags } from './flags.ts'
 import { quote, parseHex, parseInteger } from './go.ts'
 import { parseSortFlags } from './order.ts'
@@ -55,6 +55,12 @@ function parsePut(parsed: ParsedFlags): ParsedCall | UsageMessage {
   }
 }
 
+export function parseConsistency(parsed: ParsedFlags): { readonly serializable?: true } | UsageMessage {
+const consistency = stringFlag(parsed, 'consistency', 'l')
+if (consistency === 's') return { serializable: true }
+return consistency === 'l' ? {} : usageError(`unknown consistency flag ${quote(consistency)}`, ExitCode.BadFeature)
+}
+
 function parseGet(parsed: ParsedFlags): ParsedCall | UsageMessage {
   const { args } = parsed
   if (args.length === 0 || args.length > 2)
@@ -64,9 +70,8 @@ function parseGet(parsed: ParsedFlags): ParsedCall | UsageMessage {
   )
   if (keysOnly && countOnly)
     return usageError('`--keys-only` and `--count-only` cannot be set at the same time, choose one')
-  const consistency = stringFlag(parsed, 'consistency', 'l')
-  if (consistency !== 'l' && consistency !== 's')
-    return usageError(`unknown consistency flag ${quote(consistency)}`, ExitCode.BadFeature)
+  const consistency = parseConsistency(parsed)
+if ('usage' in consistency) return consistency
   const range = parseKeyRange(parsed)
   if ('usage' in range) return range
   const order = parseSortFlags(parsed)
@@ -78,7 +83,7 @@ function parseGet(parsed: ParsedFlags): ParsedCall | UsageMessage {
       ...range,
       ...(revision > 0 && { revision }),
       ...(limit > 0 && !order && { limit }),
-      ...(consistency === 's' && { serializable: true }),
+      ...consistency,
     },
     outputOptions: { keysOnly, countOnly, valueOnly, ...(order && { order: { ...order, limit } }) },
   }
@@ -164,6 +169,6 @@ export function parseTxnOperation(name: 'put' | 'get' | 'del', parsed: ParsedFla
   if ('usage' in parsedCall) return parsedCall
   // The model does not sort ranges inside a transaction.
   return parsedCall.outputOptions?.order
-    ? { usage: '--order : cette option existe, mais pas dans cette simulation.', exit: ExitCode.Error }
+    ? notSimulated('--order', 'option')
     : (parsedCall.call as Operation)
 }

@@ -5,7 +5,8 @@
 import type { Call } from '../clients/calls.ts'
 import type { KeyValue } from '../clients/request.ts'
 
-export type Tool = 'etcdctl' | 'etcdutl' | 'etcd'
+export const TOOLS = ['etcdctl', 'etcdutl', 'etcd'] as const
+export type Tool = (typeof TOOLS)[number]
 
 /** --write-out; protobuf is not modelled. */
 export const OUTPUT_FORMATS = ['simple', 'table', 'json', 'fields'] as const
@@ -101,6 +102,10 @@ export const ExitCode = {
 
 export function usageError(text: string, exit: number = ExitCode.BadArgs): UsageMessage {
   return { usage: `Error: ${text}`, exit }
+}
+
+export function notSimulated(subject: string, noun: 'option' | 'commande' | 'version'): UsageMessage {
+return { usage: `${subject} : cette ${noun} existe, mais pas dans cette simulation.`, exit: ExitCode.Error }
 }
 
 /** Each member listens on its own host name and etcd's default ports. */

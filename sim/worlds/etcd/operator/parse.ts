@@ -2,32 +2,11 @@
  * Parses an `etcdctl`, `etcdutl` or `etcd` command line for a given version. Invalid input yields the real tool's
  * message and exit code; no input throws.
  */
-import {
-  clientUrl,
-  ExitCode,
-  usageError,
-  OUTPUT_FORMATS,
-  hostOf,
-  type ToolOperation,
-  type ParsedCommand,
-  type Endpoint,
-  type OutputFormat,
-  type OutputOptions,
-  type Tool,
-  type UsageMessage,
-} from './operation.ts'
+import { ExitCode, usageError, OUTPUT_FORMATS, hostOf, notSimulated, TOOLS, type ToolOperation, type ParsedCommand, type Endpoint, type OutputFormat, type OutputOptions, type Tool, type UsageMessage } from './operation.ts'
 import { booleanFlag, parseFlags, parseGoFlags, stringFlag, type ParsedFlags } from './flags.ts'
 import { quote, parseDuration } from './go.ts'
-import {
-  flagsOf,
-  commandSpecsOf,
-  globalFlags,
-  minorVersionOf,
-  resolveSubcommand,
-  subcommandsOf,
-  type CommandSpec,
-} from './grammar.ts'
-import { KEY_COMMAND_PARSERS, type ParsedCall } from './keys.ts'
+import { flagsOf, commandSpecsOf, globalFlags, minorVersionOf, resolveSubcommand, subcommandsOf, findValueFlag, findSpec, type CommandSpec } from './grammar.ts'
+import { KEY_COMMAND_PARSERS, parseConsistency, type ParsedCall } from './keys.ts'
 import { parseSnapshotStatus, parsePeerUrls, parseSnapshotRestore, parseServerStart } from './machine.ts'
 import { parseTxn } from './txn.ts'
 
@@ -36,7 +15,7 @@ const MAX_WORD_LENGTH = 200
 
 const DEFAULT_COMMAND_TIMEOUT_US = 5_000_000
 
-const isTool = (word: string): word is Tool => word === 'etcdctl' || word === 'etcdutl' || word === 'etcd'
+
 
 /** `args` begins with the tool's name. `version` is a full version such as "3.6.11". */
 export function parseCommand(args: readonly string[], version: string): ParsedCommand | UsageMessage {
@@ -46,10 +25,10 @@ export function parseCommand(args: readonly string[], version: string): ParsedCo
       exit: ExitCode.BadArgs,
     }
   }
-  const [tool = '', ...rest] = args
+  const [name = '', ...rest] = args
+const tool = TOOLS.find(known => known === name)
   // Same message and exit code as a shell.
-  if (!isTool(tool))
-    return { usage: tool === '' ? 'commande vide' : `${tool}: command not found`, exit: tool === '' ? 0 : 127 }
+  if (!tool) return name === '' ? { usage: 'commande vide', exit: 0 } : { usage: `${name}: command not found`, exit: 127 }
   if (tool === 'etcd') return parseEtcd(rest, version)
   const subcommand = findCommand(tool, rest, version)
   if ('usage' in subcommand) return subcommand
@@ -59,10 +38,7 @@ export function parseCommand(args: readonly string[], version: string): ParsedCo
   if ('error' in parsed) return usageError(parsed.error, ExitCode.Error)
   const rejectedFlag = flagsOf(tool, spec).find(flag => flag.unsupported === 'rejected' && parsed.values.has(flag.name))
   if (rejectedFlag)
-    return {
-      usage: `--${rejectedFlag.name} : cette option existe, mais pas dans cette simulation.`,
-      exit: ExitCode.Error,
-    }
+    return notSimulated(`--${rejectedFlag.name}`, 'option')
   if (spec.path[0] === 'version')
     return { usage: `${tool} version: ${version}\nAPI version: 3.${minorVersionOf(version)}`, exit: ExitCode.Success }
   const operation = tool === 'etcdutl' ? parseOffline(tool, spec, parsed) : parseOnline(spec, parsed, version)
@@ -94,7 +70,7 @@ function findCommand(
     if (word === '--') break
     if (word.startsWith('-') && word.length > 1) {
       leadingFlags.push(word)
-      if (takesNextWordAsValue(tool, word) && i + 1 < words.length) leadingFlags.push(words[++i])
+      if (findValueFlag(globalFlags(tool), word) && i + 1 < words.length) leadingFlags.push(words[++i])
       continue
     }
     const subcommand = resolveSubcommand(tool, version, path, word)
@@ -107,14 +83,9 @@ function findCommand(
       break
     }
     if (subcommand.isUnsupported)
-      return {
-        usage: `${[tool, ...path, subcommand.name].join(' ')} : cette commande existe, mais pas dans cette simulation.`,
-        exit: ExitCode.Error,
-      }
+      return notSimulated([tool, ...path, subcommand.name].join(' '), 'commande')
     path.push(subcommand.name)
-    const spec = specs.find(
-      candidate => candidate.path.length === path.length && candidate.path.every((name, depth) => name === path[depth]),
-    )
+    const spec = findSpec(specs, path)
     if (spec) return { spec, words: [...leadingFlags, ...words.slice(i + 1)] }
   }
   const parsed = parseFlags(leadingFlags, globalFlags(tool))
@@ -123,12 +94,7 @@ function findCommand(
   return { usage: groupUsage(tool, version, path), exit: ExitCode.Success }
 }
 
-function takesNextWordAsValue(tool: Tool, word: string): boolean {
-  if (word.includes('=')) return false
-  return globalFlags(tool).some(
-    flag => flag.kind !== 'bool' && (word === `--${flag.name}` || word === `-${flag.short}`),
-  )
-}
+
 
 function groupUsage(tool: Tool, version: string, path: readonly string[]): string {
   const names = subcommandsOf(tool, version, path)
@@ -155,9 +121,7 @@ function parseOffline(tool: Tool, { path }: CommandSpec, parsed: ParsedFlags): T
 
 function parseOutputFormat(parsed: ParsedFlags): OutputFormat | UsageMessage {
   const format = stringFlag(parsed, 'write-out', 'simple')
-  return (OUTPUT_FORMATS as readonly string[]).includes(format)
-    ? (format as OutputFormat)
-    : usageError('unsupported output format', ExitCode.BadFeature)
+  return OUTPUT_FORMATS.find(known => known === format) ?? usageError('unsupported output format', ExitCode.BadFeature)
 }
 
 function parseEndpoints(parsed: ParsedFlags): readonly Endpoint[] | UsageMessage {
@@ -215,26 +179,17 @@ function parseCall(
     case 'txn':
       return parseTxn(args, commandSpecsOf('etcdctl', version))
     case 'member list': {
-      const consistency = stringFlag(parsed, 'consistency', 'l')
-      if (consistency !== 'l' && consistency !== 's')
-        return usageError(`unknown consistency flag ${quote(consistency)}`, ExitCode.BadFeature)
-      return { call: { kind: 'member-list', ...(consistency === 's' && { serializable: true }) } }
+      const consistency = parseConsistency(parsed)
+return 'usage' in consistency ? consistency : { call: { kind: 'member-list', ...consistency } }
     }
     case 'member add':
       return parseMemberAdd(parsed)
     case 'member update': {
       if (args.length !== 1) return usageError('member ID is not provided')
       const peer = parsePeerUrls(stringFlag(parsed, 'peer-urls'))
-      return 'usage' in peer
-        ? peer
-        : {
-            call: {
-              kind: 'member-update',
-              name: args[0],
-              to: peer.host,
-              ...(peer.address !== undefined && { address: peer.address }),
-            },
-          }
+      if ('usage' in peer) return peer
+const { host, ...address } = peer
+return { call: { kind: 'member-update', name: args[0], to: host, ...address } }
     }
     case 'member remove':
     case 'member promote':
@@ -251,14 +206,10 @@ function parseCall(
     case 'endpoint health':
       return { call: { kind: 'health' } }
     case 'alarm list':
-      return args.length === 0
-        ? { call: { kind: 'alarm-list' } }
-        : usageError('alarm list command accepts no arguments')
-    case 'alarm disarm':
-      return args.length === 0
-        ? { call: { kind: 'alarm-disarm' } }
-        : usageError('alarm disarm command accepts no arguments')
-    case 'snapshot save':
+case 'alarm disarm':
+if (args.length > 0) return usageError(`${path} command accepts no arguments`)
+return { call: { kind: path === 'alarm list' ? 'alarm-list' : 'alarm-disarm' } }
+case 'snapshot save':
       if (args.length !== 1)
         return usageError(`snapshot save expects one argument${minorVersionOf(version) >= 6 ? ' <filename>' : ''}`)
       if (endpoints.length > 1)
@@ -286,19 +237,12 @@ function parseMemberAdd(parsed: ParsedFlags): ParsedCall | UsageMessage {
   if (peerUrls === '') return usageError('member peer urls not provided')
   const machine = parsePeerUrls(peerUrls)
   if ('usage' in machine) return machine
-  const learner = booleanFlag(parsed, 'learner')
-  return {
-    call: {
-      kind: 'member-add',
-      name: machine.host,
-      ...(learner && { learner }),
-      ...(machine.address !== undefined && { address: machine.address }),
-    },
+  const { host, ...address } = machine
+const learner = booleanFlag(parsed, 'learner')
+return {
+call: { kind: 'member-add', name: host, ...(learner && { learner }), ...address },
     outputOptions: { addedMember: { name: args[0], peerUrls } },
   }
 }
 
-/** The endpoints that `--cluster` stands for: all started members, as `member list` names them. */
-export function endpointsOfCluster(names: readonly string[]): readonly Endpoint[] {
-  return names.map(member => ({ text: clientUrl(member), member }))
-}
+

@@ -31,40 +31,28 @@ export function renderBackupStatus(
   const { hash, revision, keys, size } = backup
   // The storage version is printed since 3.6 (etcdutl/etcdutl/printer.go).
   const minor = minorVersionOf(version)
-  const storageVersion = minor >= 6 ? `3.${minor}.0` : null
-  const columns = ['hash', 'revision', 'total keys', 'total size', ...(storageVersion === null ? [] : ['version'])]
+  const storageVersions = minor >= 6 ? [`3.${minor}.0`] : []
+  const columns = ['hash', 'revision', 'total keys', 'total size', ...(minor >= 6 ? ['version'] : [])]
   const row = [
     hash.toString(16),
     String(revision),
     String(keys),
     formatBytes(size),
-    ...(storageVersion === null ? [] : [storageVersion]),
+    ...storageVersions,
   ]
-  switch (outputOptions.format) {
+  const print = (out: readonly string[]) => ({ out, err, exit: ExitCode.Success })
+switch (outputOptions.format) {
     case 'table':
-      return { out: formatTable(columns, [row]), err, exit: ExitCode.Success }
-    case 'json': {
-      const json = {
-        hash,
-        revision,
-        totalKey: keys,
-        totalSize: size,
-        ...(storageVersion !== null && { version: storageVersion }),
-      }
-      return { out: [JSON.stringify(json)], err, exit: ExitCode.Success }
-    }
-    case 'fields': {
-      const out = [
-        `"Hash" : ${hash}`,
+      return print(formatTable(columns, [row]))
+    case 'json':
+return print([JSON.stringify({ hash, revision, totalKey: keys, totalSize: size, version: storageVersions[0] })])
+    case 'fields':
+return print([`"Hash" : ${hash}`,
         `"Revision" : ${revision}`,
         `"Keys" : ${keys}`,
-        `"Size" : ${size}`,
-        ...(storageVersion === null ? [] : [`"Version" : ${storageVersion}`]),
-      ]
-      return { out, err, exit: ExitCode.Success }
-    }
+        `"Size" : ${size}`, ...storageVersions.map(text => `"Version" : ${text}`)])
     default:
-      return { out: [row.join(', ')], err, exit: ExitCode.Success }
+      return print([row.join(', ')])
   }
 }
 

@@ -3,7 +3,6 @@
  * layouts as recorded on 3.4.23). The client's JSON log on standard error is omitted.
  */
 import type { ListedMember, Reply } from '../clients/calls.ts'
-import { EndReason } from '../end-reasons.ts'
 import type { KeyValue } from '../clients/request.ts'
 import { clientUrl, ExitCode, peerUrlOf, type ClusterOperation, type OutputOptions } from './operation.ts'
 import { formatAsFields, healthFields, statusFields } from './fields.ts'
@@ -113,17 +112,13 @@ function formatAsSimple(
     case 'lease-keep-alive':
       return reply.kind === 'lease' ? [`lease ${formatLeaseId(reply.id)} keepalived with TTL(${reply.ttl})`] : []
     case 'member-remove':
-      return [
-        `Member ${padId(targetHexId(result, header))} removed from cluster ${padId(responderClusterHexId(header))}`,
-      ]
-    case 'member-update':
-      return [`Member ${padId(targetHexId(result, header))} updated in cluster ${padId(responderClusterHexId(header))}`]
-    case 'member-promote':
-      return [
-        `Member ${padId(targetHexId(result, header))} promoted in cluster ${padId(responderClusterHexId(header))}`,
-      ]
-    case 'lease-list':
-      return reply.kind === 'lease-list' ? [`found ${reply.ids.length} leases`, ...reply.ids.map(formatLeaseId)] : []
+return [memberChangeLine(result, header, 'removed from')]
+case 'member-update':
+return [memberChangeLine(result, header, 'updated in')]
+case 'member-promote':
+return [memberChangeLine(result, header, 'promoted in')]
+case 'lease-list':
+return reply.kind === 'lease-list' ? [`found ${reply.ids.length} leases`, ...reply.ids.map(formatLeaseId)] : []
     case 'alarm-list':
     case 'alarm-disarm':
       return reply.kind === 'alarm-list'
@@ -167,13 +162,15 @@ function kvLines({ key, value }: KeyValue, { valueOnly, keysOnly }: OutputOption
 
 const targetHexId = ({ targetRaftId = 0 }: Result, { clusterKey }: Header) => hexId(targetRaftId, clusterKey)
 
+const memberChangeLine = (result: Result, header: Header, change: string) => `Member ${padId(targetHexId(result, header))} ${change} cluster ${padId(responderClusterHexId(header))}`
+
 function memberAddLines({ addedMember }: OutputOptions, result: Result, header: Header, verb: string): string[] {
   const { members = [], targetRaftId } = result
   const initialCluster = sortMembersById(members, header.clusterKey).map(
     m => `${m.id === targetRaftId ? addedMember?.name : m.started || m.named ? m.name : ''}=${peerUrlOf(m)}`,
   )
   return [
-    `Member ${padId(targetHexId(result, header))} ${verb} to cluster ${padId(responderClusterHexId(header))}`,
+    memberChangeLine(result, header, `${verb} to`),
     '',
     `ETCD_NAME="${addedMember?.name ?? ''}"`,
     `ETCD_INITIAL_CLUSTER="${initialCluster.join(',')}"`,
@@ -201,36 +198,9 @@ function memberRows(members: readonly ListedMember[], { clusterKey }: Header): s
   ])
 }
 
-const STATUS_COLUMNS = [
-  'endpoint',
-  'ID',
-  'version',
-  'db size',
-  'is leader',
-  'is learner',
-  'raft term',
-  'raft index',
-  'raft applied index',
-  'errors',
-]
-const STATUS_COLUMNS_3_6 = [
-  'endpoint',
-  'ID',
-  'version',
-  'storage version',
-  'db size',
-  'in use',
-  'percentage not in use',
-  'quota',
-  'is leader',
-  'is learner',
-  'raft term',
-  'raft index',
-  'raft applied index',
-  'errors',
-  'downgrade target version',
-  'downgrade enabled',
-]
+const RAFT_COLUMNS = ['is leader', 'is learner', 'raft term', 'raft index', 'raft applied index']
+const STATUS_COLUMNS = ['endpoint', 'ID', 'version', 'db size', ...RAFT_COLUMNS, 'errors']
+const STATUS_COLUMNS_3_6 = ['endpoint', 'ID', 'version', 'storage version', 'db size', 'in use', 'percentage not in use', 'quota', ...RAFT_COLUMNS, 'errors', 'downgrade target version', 'downgrade enabled']
 
 function statusRow({ endpoint, header, reply }: Result, { version, quota = 0 }: PrintedSettings): string[] {
   if (header === null || reply?.kind !== 'status') return []
@@ -255,18 +225,17 @@ function statusRow({ endpoint, header, reply }: Result, { version, quota = 0 }: 
   ]
 }
 
+const successesOf = (results: readonly Result[]) => results.filter(result => errorMessageOf(result) === null)
+const failuresOf = (results: readonly Result[]) => results.filter(result => errorMessageOf(result) !== null)
+
 function renderStatuses(
   results: readonly Result[],
   { format }: OutputOptions,
   settings: PrintedSettings,
 ): CommandOutput {
-  const successes = results.filter(result => result.endReason === EndReason.None)
-  const err = results.flatMap(result =>
-    result.endReason === EndReason.None
-      ? []
-      : [`Failed to get the status of endpoint ${result.endpoint} (${errorMessageOf(result)})`],
-  )
-  const rows = successes.map(result => statusRow(result, settings))
+  const successes = successesOf(results)
+const err = failuresOf(results).map(result => `Failed to get the status of endpoint ${result.endpoint} (${errorMessageOf(result)})`)
+const rows = successes.map(result => statusRow(result, settings))
   const out =
     format === 'json'
       ? [statusesJson(successes, settings)]
@@ -282,23 +251,13 @@ function renderStatuses(
 function renderDefrag(results: readonly Result[], { version }: PrintedSettings): CommandOutput {
   const durationSuffix = (result: Result) =>
     minorVersionOf(version) < 6 ? '' : `. took ${formatDuration(result.durationUs)}`
-  const out = results.flatMap(result =>
-    errorMessageOf(result) === null
-      ? [`Finished defragmenting etcd member[${result.endpoint}]${durationSuffix(result)}`]
-      : [],
-  )
-  const err = results.flatMap(result =>
-    errorMessageOf(result) === null
-      ? []
-      : [
-          `Failed to defragment etcd member[${result.endpoint}]${durationSuffix(result)}${minorVersionOf(version) < 6 ? '' : '.'} (${errorMessageOf(result)})`,
-        ],
-  )
+  const out = successesOf(results).map(result => `Finished defragmenting etcd member[${result.endpoint}]${durationSuffix(result)}`)
+  const err = failuresOf(results).map(result => `Failed to defragment etcd member[${result.endpoint}]${durationSuffix(result)}${minorVersionOf(version) < 6 ? '' : '.'} (${errorMessageOf(result)})`)
   return { out, err, exit: err.length > 0 ? ExitCode.Error : ExitCode.Success }
 }
 
 function renderHealth(results: readonly Result[], { format }: OutputOptions): CommandOutput {
-  const anyUnhealthy = results.some(result => errorMessageOf(result) !== null)
+  const anyUnhealthy = failuresOf(results).length > 0
   const err = anyUnhealthy ? ['Error: unhealthy cluster'] : []
   const exit = anyUnhealthy ? ExitCode.Error : ExitCode.Success
   if (format === 'json') return { out: [healthJson(results)], err, exit }
@@ -312,16 +271,8 @@ function renderHealth(results: readonly Result[], { format }: OutputOptions): Co
     ])
     return { out: formatTable(['endpoint', 'health', 'took', 'error'], rows), err, exit }
   }
-  const healthyLines = results.flatMap(result =>
-    errorMessageOf(result) === null
-      ? [`${result.endpoint} is healthy: successfully committed proposal: took = ${formatDuration(result.durationUs)}`]
-      : [],
-  )
-  const unhealthyLines = results.flatMap(result =>
-    errorMessageOf(result) === null
-      ? []
-      : [`${result.endpoint} is unhealthy: failed to commit proposal: ${errorMessageOf(result)}`],
-  )
+  const healthyLines = successesOf(results).map(result => `${result.endpoint} is healthy: successfully committed proposal: took = ${formatDuration(result.durationUs)}`)
+  const unhealthyLines = failuresOf(results).map(result => `${result.endpoint} is unhealthy: failed to commit proposal: ${errorMessageOf(result)}`)
   return { out: healthyLines, err: [...unhealthyLines, ...err], exit }
 }
 

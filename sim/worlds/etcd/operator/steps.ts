@@ -5,9 +5,8 @@
  */
 import type { Call } from '../clients/calls.ts'
 import { EndReason } from '../end-reasons.ts'
-import type { ClusterOperation, Endpoint } from './operation.ts'
+import { clientUrl, type ClusterOperation, type Endpoint } from './operation.ts'
 import { sortMembersById } from './json.ts'
-import { endpointsOfCluster } from './parse.ts'
 import type { Result } from './result.ts'
 
 export interface PlannedRequest {
@@ -49,11 +48,8 @@ export function planNextRequests(
 
 function endpointsFromMemberList({ reply, header }: Result): readonly Endpoint[] {
   if (reply?.kind !== 'member-list' || header === null) return []
-  return endpointsOfCluster(
-    sortMembersById(reply.members, header.clusterKey)
-      .filter(m => m.started)
-      .map(m => m.name),
-  )
+  return sortMembersById(reply.members, header.clusterKey)
+      .filter(m => m.started).map(m => ({ text: clientUrl(m.name), member: m.name }))
 }
 
 /** The results to print. The member list that `--cluster` fetched first is omitted, unless that request failed. */

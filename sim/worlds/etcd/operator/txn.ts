@@ -27,6 +27,8 @@ const COMPARE_TARGETS: Readonly<Record<string, Compare['target']>> = {
 
 const COMPARISON_PATTERN = /^([^(]*)\(("(?:[^"\\]|\\.)*")\)\s+(\S+)\s+("(?:[^"\\]|\\.)*")/
 
+const invalidInput = (text: string) => usageError(text, ExitCode.InvalidInput)
+
 /** Unquotes a double-quoted string; null if it has an escape that JSON does not support. */
 function unquote(text: string): string | null {
   try {
@@ -38,29 +40,29 @@ function unquote(text: string): string | null {
 
 /** Parses `version("k") = "0"`. etcdctl requires the quotes and the spaces around the operator. */
 function parseCompare(line: string): Compare | UsageMessage {
-  const malformed = usageError(`malformed comparison: ${line}`, ExitCode.InvalidInput)
+  const malformed = invalidInput(`malformed comparison: ${line}`)
   const match = COMPARISON_PATTERN.exec(line.trim())
   if (!match) return malformed
   const [, name, quotedKey, operator, quotedOperand] = match
   const [key, operand] = [unquote(quotedKey), unquote(quotedOperand)]
   if (key === null || operand === null || !['=', '!=', '<', '>'].includes(operator)) return malformed
   if (!Object.hasOwn(COMPARE_TARGETS, name))
-    return usageError(`malformed comparison: ${line} (unknown target ${name})`, ExitCode.InvalidInput)
+    return invalidInput(`malformed comparison: ${line} (unknown target ${name})`)
   const target = COMPARE_TARGETS[name]
   if (target === 'value') return { key, target, result: operator as Compare['result'], operand }
   const numericOperand = target === 'lease' ? parseHex(operand) : parseInteger(operand)
   if ('error' in numericOperand)
-    return usageError(`invalid txn compare request: ${line} (${numericOperand.error})`, ExitCode.InvalidInput)
+    return invalidInput(`invalid txn compare request: ${line} (${numericOperand.error})`)
   return { key, target, result: operator as Compare['result'], operand: numericOperand.value }
 }
 
 function parseOperation(line: string, specs: readonly CommandSpec[]): Operation | UsageMessage {
   const [name, ...args] = splitWords(line)
-  if (args.length === 0) return usageError(`invalid txn compare request: ${line}`, ExitCode.InvalidInput)
+  if (args.length === 0) return invalidInput(`invalid txn compare request: ${line}`)
   if (name !== 'put' && name !== 'get' && name !== 'del')
-    return usageError(`invalid txn request: ${line}`, ExitCode.InvalidInput)
+    return invalidInput(`invalid txn request: ${line}`)
   const parsed = parseFlags(args, specs.find(spec => spec.path[0] === name)?.flags ?? [])
-  if (!('args' in parsed)) return usageError(`invalid txn request: ${line}`, ExitCode.InvalidInput)
+  if (!('args' in parsed)) return invalidInput(`invalid txn request: ${line}`)
   return parseTxnOperation(name, parsed)
 }
 
@@ -84,6 +86,6 @@ export function parseTxn(lines: readonly string[], specs: readonly CommandSpec[]
     else branches[section - 1].push(parsed)
   }
   // etcdctl reports an empty transaction as EOF.
-  if (compare.length + branches[0].length + branches[1].length === 0) return usageError('EOF', ExitCode.InvalidInput)
+  if (compare.length + branches[0].length + branches[1].length === 0) return invalidInput('EOF')
   return { call: { kind: 'txn', compare, success: branches[0], failure: branches[1] }, ignoresTimeout: true }
 }
