@@ -69,31 +69,27 @@ export const narrateMembershipChange: Narrator<'member' | 'change' | 'who' | 're
   return `${memberName} applique : ${targetName} est membre, avec une voix.`
 }
 
-/** Indexed by the `DataDirChange` enumeration. */
-export const dataDirChangeTexts = [
-  (memberName: string) => `Le disque de ${memberName} est effacé.`,
-  (memberName: string) => `Le disque de ${memberName} est remplacé par une copie plus ancienne.`,
-  (memberName: string) =>
+export const narrateDataDirChange: Narrator<'member' | 'how'> = (event, names) => {
+const memberName = names.member(event.member)
+// Indexed by `DataDirChange`.
+return [
+   `Le disque de ${memberName} est effacé.`,
+   `Le disque de ${memberName} est remplacé par une copie plus ancienne.`,
+  
     `${memberName} reçoit une sauvegarde restaurée : un nouveau cluster, de nouveaux identifiants.`,
-  (memberName: string) =>
+  
     `« --force-new-cluster » : ${memberName} oublie les autres membres et ce que son disque ne sait pas commité.`,
-  (memberName: string) => `${memberName} crée ses données d’après sa configuration.`,
-  (memberName: string) => `${memberName} rejoint le cluster qui l’a ajouté.`,
-]
+   `${memberName} crée ses données d’après sa configuration.`,
+   `${memberName} rejoint le cluster qui l’a ajouté.`,
+][event.how]
+}
 
-/** Indexed by the `StartFailure` enumeration. */
-export const startFailureTexts = [
-  (memberName: string) => `${memberName} ne démarre pas : « ${FATAL_MESSAGES.bootstrapped(memberName)} ».`,
-  (memberName: string) => `${memberName} ne démarre pas : aucun cluster ne l’a ajouté.`,
-  (memberName: string) => `${memberName} ne démarre pas : il ne joint aucun membre du cluster.`,
-  (memberName: string) => `${memberName} ne démarre pas : il n’a pas de données.`,
-  (memberName: string) =>
-    `${memberName} ne démarre pas : sa liste des membres n’a pas les adresses que le cluster connaît.`,
-  (memberName: string) =>
-    `${memberName} ne démarre pas : la liste des membres lui donne une adresse où il n’écoute pas.`,
-  (memberName: string) =>
-    `${memberName} ne démarre pas : un learner ne peut pas être forcé (« ${FATAL_MESSAGES.noVoterLeft} »).`,
-]
+export const narrateStartFailure: Narrator<'member' | 'why'> = (event, names) => {
+const memberName = names.member(event.member)
+// Indexed by `StartFailure`.
+const reason = [`« ${FATAL_MESSAGES.bootstrapped(memberName)} »`,'aucun cluster ne l’a ajouté','il ne joint aucun membre du cluster','il n’a pas de données','sa liste des membres n’a pas les adresses que le cluster connaît','la liste des membres lui donne une adresse où il n’écoute pas',`un learner ne peut pas être forcé (« ${FATAL_MESSAGES.noVoterLeft} »)`][event.why]
+return `${memberName} ne démarre pas : ${reason}.`
+}
 
 const MAX_COMMAND_LENGTH = 60
 export const truncateCommand = (line: string) =>

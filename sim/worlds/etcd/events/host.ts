@@ -19,8 +19,8 @@ import {
   describeLoss,
   narrateOutcome,
   narrateMembershipChange,
-  dataDirChangeTexts,
-  startFailureTexts,
+  narrateDataDirChange,
+  narrateStartFailure,
   truncateCommand,
   narrateCommandEnd,
 } from './host-narration.ts'
@@ -63,6 +63,8 @@ function slowMotionOf(event: EventFields<'message' | 'entries' | 'delay'>): Slow
   }
 }
 
+const exitLandmark = (verb: string) => ({ member }: EventFields<'member'>, names: Names): Landmark => ({ kind: 'fault', owner: member, text: `${names.member(member)} ${verb}` })
+
 const requestLandmark = (event: EventFields<'client' | 'request'>, names: Names): Landmark => ({
   kind: 'asked',
   request: event.request,
@@ -93,7 +95,7 @@ export const hostEvents = defineEvents<Names>()({
     screenTime: 400,
     importance: 3,
     narrate: (event, names) => `${names.member(event.member)} s’arrête net.`,
-    landmark: (event, names) => ({ kind: 'fault', owner: event.member, text: `${names.member(event.member)} arrêté` }),
+    landmark: exitLandmark('arrêté'),
   },
   'paused': {
     fields: memberField,
@@ -255,11 +257,7 @@ export const hostEvents = defineEvents<Names>()({
     importance: 3,
     narrate: (event, names) =>
       `${names.member(event.member)} s’arrête en panique : « ${FATAL_MESSAGES.outOfRange(event.commit, event.lastIndex)} ».`,
-    landmark: (event, names) => ({
-      kind: 'fault',
-      owner: event.member,
-      text: `${names.member(event.member)} s’arrête`,
-    }),
+    landmark: exitLandmark('s’arrête'),
   },
   // The member exits because it was removed from the cluster.
   'gone': {
@@ -267,11 +265,7 @@ export const hostEvents = defineEvents<Names>()({
     group: 'failures',
     importance: 3,
     narrate: (event, names) => `${names.member(event.member)} s’arrête : « ${FATAL_MESSAGES.removed} ».`,
-    landmark: (event, names) => ({
-      kind: 'fault',
-      owner: event.member,
-      text: `${names.member(event.member)} s’arrête`,
-    }),
+    landmark: exitLandmark('s’arrête'),
   },
   'leases-extended': {
     fields: [...memberField, ['leases', 'int']],
@@ -311,7 +305,7 @@ export const hostEvents = defineEvents<Names>()({
     fields: [...memberField, ['how', 'data'], ['cluster', 'int'], ['index', 'int']],
     group: 'failures',
     importance: 3,
-    narrate: (event, names) => dataDirChangeTexts[event.how](names.member(event.member)),
+    narrate: narrateDataDirChange,
   },
   'disk-set': {
     fields: [...memberField, ['fsync', 'int'], ['jitter', 'int']],
@@ -331,7 +325,7 @@ export const hostEvents = defineEvents<Names>()({
     fields: [...memberField, ['why', 'refused-start']],
     group: 'failures',
     importance: 3,
-    narrate: (event, names) => startFailureTexts[event.why](names.member(event.member)),
+    narrate: narrateStartFailure,
   },
   'command-began': {
     fields: [...clientField, ['command', 'int']],

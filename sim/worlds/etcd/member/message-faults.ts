@@ -20,6 +20,7 @@ import { dropInTransit } from './transport.ts'
 import type { Answer, RequestMessage, Delayable } from '../clients/messages.ts'
 import type { MessageAction } from './types.ts'
 import { refuse } from '../../../kernel/refusals.ts'
+import { routeOf } from './route.ts'
 
 export const MESSAGES: readonly string[] = [
   ...[
@@ -93,27 +94,7 @@ function matchesSelector(state: EtcdState, delivery: Scheduled, { type, from, to
   return message === undefined ? !HEARTBEATS.includes(route.message) : route.message === message
 }
 
-/**
- * Sender, recipient and type; null if the scheduled event is not a message. For a Raft message, `from` is the sender's
- * id (from 1) and `owner` the recipient's index (from 0).
- */
-function routeOf(
-  { members, clients, requests }: EtcdState,
-  { kind, owner, from, body }: Scheduled,
-): { readonly from: string; readonly to: string; readonly message: string } | null {
-  if (kind === ScheduledKind.Message)
-    return {
-      from: members[from - 1].name,
-      to: members[owner].name,
-      message: ENUM_NAMES.message[(body as Message).type],
-    }
-  if (kind !== ScheduledKind.Request && kind !== ScheduledKind.Answer) return null
-  const { request, member } = body as RequestMessage | Answer
-  const [client, server] = [clients[requests[request].client].description.name, members[member - 1].name]
-  return kind === ScheduledKind.Request
-    ? { from: client, to: server, message: 'request' }
-    : { from: server, to: client, message: 'answer' }
-}
+
 
 function applyFault(state: EtcdState, kernel: Kernel, delivery: Scheduled, action: MessageAction): void {
   switch (action.type) {

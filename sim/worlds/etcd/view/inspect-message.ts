@@ -3,16 +3,16 @@
  * (raft/raftpb/raft.proto), or of a client request or answer, each with a French explanation. A message in flight is a
  * delivery waiting in the simulator's event queue: `seq` is its id and `owner` the index of its recipient.
  */
-import { isLostInTransit } from '../../../kernel/network.ts'
 import { pendingEntries } from '../../../kernel/queue.ts'
-import type { Inspection, InspectionSection, Kernel } from '../../../kernel/world.ts'
+import { keyValueSection, type Inspection, type InspectionSection, type Kernel } from '../../../kernel/world.ts'
 import { MsgType, type Message } from '../../../raft/index.ts'
 import { labelOf } from '../clients/calls.ts'
-import { END_REASONS } from '../end-reasons.ts'
 import { ENUM_NAMES } from '../events/enums.ts'
-import { ScheduledKind, type EtcdState } from '../state.ts'
+import type { EtcdState } from '../state.ts'
 import { entryLabel, nameOfRaftId } from './view.ts'
 import type { Answer, RequestMessage } from '../clients/messages.ts'
+import { routeOf, type Route } from '../member/route.ts'
+import { errorTextOf } from './view-requests.ts'
 
 const EXPLANATIONS: Readonly<Record<number, string>> = {
   [MsgType.Prop]: 'une écriture transmise au leader',
@@ -34,32 +34,16 @@ const EXPLANATIONS: Readonly<Record<number, string>> = {
 const formatMillis = (micros: number) => `${String(Math.round(micros / 10) / 100).replace('.', ',')}\u00a0ms`
 
 export function inspectMessage(state: EtcdState, kernel: Kernel, id: number): Inspection | null {
-  const delivery = pendingEntries(kernel.queue).find(d => d.seq === id)
-  if (delivery?.kind === ScheduledKind.Message) {
-    const { from, sentAt } = delivery
-    const to = delivery.owner + 1
-    const message = delivery.body as Message
-    const willBeLost = isLostInTransit(state.network, from - 1, to - 1, sentAt) || state.members[to - 1].node === null
-    return {
-      title: `${ENUM_NAMES.message[message.type]} · ${state.members[from - 1].name} → ${state.members[to - 1].name}`,
-      sections: [
-        fieldsSection(state, message),
-        entriesSection(state, message),
-        transitSection(sentAt, kernel.now, delivery.at, willBeLost),
-      ],
-    }
-  }
-  if (delivery?.kind === ScheduledKind.Request || delivery?.kind === ScheduledKind.Answer)
-    return inspectClientMessage(state, kernel, delivery.body as RequestMessage | Answer, delivery.at)
-  return null
+const delivery = pendingEntries(kernel.queue).find(d => d.seq === id)
+const route = delivery && routeOf(state, delivery)
+if (!route) return null
+const body = delivery.body as Message | RequestMessage | Answer
+const name = 'outcome' in body ? 'Réponse' : 'request' in body ? 'Requête' : route.message
+const content = 'request' in body ? [requestSection(state, body)] : [fieldsSection(state, body), entriesSection(state, body)]
+return { title: `${name} · ${route.from} → ${route.to}`, sections: [...content, transitSection(route, kernel.now, delivery.at)] }
 }
 
-const section = (title: string, rows: InspectionSection['rows'], empty = ''): InspectionSection => ({
-  title,
-  columns: [],
-  rows,
-  empty,
-})
+
 
 function fieldsSection(state: EtcdState, message: Message): InspectionSection {
   const rows = [
@@ -86,7 +70,7 @@ function fieldsSection(state: EtcdState, message: Message): InspectionSection {
       `entrée ${message.snapshot.index}, mandat ${message.snapshot.term}`,
       'tient lieu de journal jusque-là',
     ])
-  return section('Champs', rows)
+  return keyValueSection('Champs', rows)
 }
 
 function explainLogTerm({ type }: Message): string {
@@ -115,8 +99,8 @@ function entriesSection(state: EtcdState, { entries }: Message): InspectionSecti
   }
 }
 
-function transitSection(sentAt: number, now: number, arrivesAt: number, willBeLost: boolean): InspectionSection {
-  return section('Trajet', [
+function transitSection({ sentAt, willBeLost }: Route, now: number, arrivesAt: number): InspectionSection {
+  return keyValueSection('Trajet', [
     ['parti depuis', formatMillis(now - sentAt), ''],
     [
       'arrive dans',
@@ -126,31 +110,13 @@ function transitSection(sentAt: number, now: number, arrivesAt: number, willBeLo
   ])
 }
 
-function inspectClientMessage(
-  state: EtcdState,
-  kernel: Kernel,
-  body: RequestMessage | Answer,
-  arrivesAt: number,
-): Inspection {
-  const request = state.requests[body.request]
-  const client = state.clients[request.client]
-  const [clientName, member] = [client.description.name, state.members[body.member - 1]]
-  const isAnswer = 'outcome' in body
-  const [from, to] = isAnswer ? [member.id - 1, client.endpoint] : [client.endpoint, member.id - 1]
-  const willBeLost = isLostInTransit(state.network, from, to, body.sentAt) || (!isAnswer && member.node === null)
-  const error = isAnswer
-    ? END_REASONS[body.endReason].text || (body.reply?.kind === 'error' ? body.reply.error : '')
-    : ''
-  return {
-    title: isAnswer ? `Réponse · ${member.name} → ${clientName}` : `Requête · ${clientName} → ${member.name}`,
-    sections: [
-      section('Champs', [
+function requestSection(state: EtcdState, body: RequestMessage | Answer): InspectionSection {
+const request = state.requests[body.request]
+const isAnswer = 'outcome' in body
+const error = isAnswer ? errorTextOf(body) : ''
+return keyValueSection('Champs', [
         ['demande', labelOf(request.call), request.call.kind],
         ['numéro', String(request.id + 1), 'dans cette simulation'],
         ['essai', String(request.attempts), 'envois de cette demande'],
-        ...(isAnswer ? [['réponse', error || 'OK', error ? 'le texte d’etcd' : 'confirmée']] : []),
-      ]),
-      transitSection(body.sentAt, kernel.now, arrivesAt, willBeLost),
-    ],
-  }
+        ...(isAnswer ? [['réponse', error || 'OK', error ? 'le texte d’etcd' : 'confirmée']]: []), ])
 }

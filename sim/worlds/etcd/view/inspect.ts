@@ -3,16 +3,7 @@
  * server/etcdserver/api/v3rpc/maintenance.go). A stopped member has no Raft sections.
  */
 import { ProcessStatus } from '../../../kernel/process.ts'
-import {
-  ProgressState,
-  lastIndex,
-  logStatus,
-  majorityOf,
-  NONE,
-  Role,
-  status,
-  type RaftNode,
-} from '../../../raft/index.ts'
+import { lastIndex, logStatus, majorityOf, NONE, Role, status, type RaftNode } from '../../../raft/index.ts'
 import {
   keyValueSection,
   type Inspection,
@@ -25,20 +16,16 @@ import { recover } from '../member/lifecycle.ts'
 import { listedName } from '../member/membership.ts'
 import type { EtcdState, Member } from '../state.ts'
 import { databaseSizeOf } from '../store/size.ts'
-import { nameOfRaftId } from './view.ts'
+import { nameOfRaftId, PROGRESS_STATE_NAMES } from './view.ts'
 import { siteNameOf } from '../../../kernel/network.ts'
+import { formatMillis } from '../events/phrases.ts'
 
 const ROLES = ['follower', 'candidat', 'leader', 'pré-candidat'] as const
-const PROGRESS_STATE_NAMES = {
-  [ProgressState.Probe]: 'probe',
-  [ProgressState.Replicate]: 'replicate',
-  [ProgressState.Snapshot]: 'snapshot',
-} as const
+
 const MAX_KEYS = 12
 
 const formatTicks = (count: number, total?: number) =>
   `${count}${total === undefined ? '' : ` sur ${total}`} ${count > 1 || total !== undefined ? 'tics' : 'tic'}`
-const formatMillis = (micros: number) => `${String(Math.round(micros / 100) / 10).replace('.', ',')}\u00a0ms`
 
 export function inspect(state: EtcdState, kernel: Kernel, subject: Subject): Inspection | null {
   if (subject.kind === 'message') return inspectMessage(state, kernel, subject.id)

@@ -34,7 +34,7 @@ export interface RequestView {
   readonly error: string
 }
 
-export const OUTCOMES = ['waiting', 'ok', 'failed', 'unknown'] as const
+const OUTCOMES = ['waiting', 'ok', 'failed', 'unknown'] as const
 const KIND_BY_CALL: Readonly<Record<string, RequestView['kind']>> = {
   put: 'write',
   delete: 'write',
@@ -60,9 +60,11 @@ export function requestView(state: EtcdState, request: Request, lost: boolean): 
     outcome: OUTCOMES[request.outcome],
     ...(lost && { lost }),
     ended: END_REASONS[request.endReason].name,
-    error: END_REASONS[request.endReason].text || (request.reply?.kind === 'error' ? request.reply.error : ''),
+    error: errorTextOf(request),
   }
 }
+
+export const errorTextOf = ({ endReason, reply }: Pick<Request, 'endReason' | 'reply'>) => END_REASONS[endReason].text || (reply?.kind === 'error' ? reply.error : '')
 
 function requestLabel({ call, reply }: Request): string {
   if (call.kind !== 'range' || reply?.kind !== 'range' || reply.count > 1) return labelOf(call)

@@ -3,8 +3,8 @@
  * that components need no knowledge of Raft internals.
  */
 import { linkViews, statusOf, type LinkView } from '../../../topology/view.ts'
-import { isLostInTransit, siteNameOf } from '../../../kernel/network.ts'
-import { pendingEntries, type Scheduled } from '../../../kernel/queue.ts'
+import { siteNameOf } from '../../../kernel/network.ts'
+import { pendingEntries } from '../../../kernel/queue.ts'
 import type { Kernel } from '../../../kernel/world.ts'
 import {
   ConfChangeType,
@@ -23,14 +23,14 @@ import {
 import { availableTime } from '../clients/availability.ts'
 import { labelOf } from '../clients/calls.ts'
 import { consoleViews, type ConsoleView } from '../console/console-view.ts'
-import { ENUM_NAMES } from '../events/enums.ts'
 import { recover } from '../member/lifecycle.ts'
 import { createLostWriteDetector } from '../clients/lost-writes.ts'
-import { listedName } from '../member/membership.ts'
-import { ScheduledKind, type ChangeContext, type Command, type EtcdState, type Member } from '../state.ts'
-import { OUTCOMES } from './view-requests.ts'
+import { listedName, votersOf } from '../member/membership.ts'
+import { Outcome, type ChangeContext, type Command, type EtcdState, type Member } from '../state.ts'
 import { clientView, type ClientView } from './view-clients.ts'
 import type { Answer, RequestMessage, Delayable } from '../clients/messages.ts'
+import { routeOf } from '../member/route.ts'
+import { isHeartbeat } from '../events/host-narration.ts'
 
 export type { LinkView } from '../../../topology/view.ts'
 export type { ClientView } from './view-clients.ts'
@@ -145,7 +145,7 @@ export interface EtcdView {
 const MAX_LOG_CELLS = 8
 
 const ROLES = ['follower', 'candidate', 'leader', 'pre-candidate'] as const
-const PROGRESS_STATE_NAMES = {
+export const PROGRESS_STATE_NAMES = {
   [ProgressState.Probe]: 'probe',
   [ProgressState.Replicate]: 'replicate',
   [ProgressState.Snapshot]: 'snapshot',
@@ -194,8 +194,7 @@ function memberView(state: EtcdState, kernel: Kernel, member: Member): MemberVie
   const site = siteNameOf(state.network, member.id - 1)
   const status = statusOf(kernel, member.id - 1)
   const ownEntry = member.membership.members.find(m => m.raftId === member.data?.raftId)
-  const standing =
-    ownEntry === undefined ? ('stranger' as const) : ownEntry.learner ? ('learner' as const) : ('voter' as const)
+  const standing: MemberView['standing'] = ownEntry === undefined ? 'stranger' : ownEntry.learner ? 'learner' : 'voter'
   const store = [...member.store.newest.values()].filter(r => !r.deleted).map(r => [r.key, r.value] as const)
   const exit = status === 'down' ? EXIT_CAUSE_NAMES[member.exit] : undefined
   const { incarnation: startCount } = kernel.processes[member.id - 1]
@@ -208,14 +207,14 @@ function memberView(state: EtcdState, kernel: Kernel, member: Member): MemberVie
     ...(startCount === 0 && { unborn: true as const }),
     ...(member.diskChange && { diskChange: member.diskChange }),
     ...(exit === 'panicked' && member.panic && { panic: member.panic }),
-    voters: member.membership.members.filter(m => !m.learner).map(m => listedName(state, m)),
+    voters: votersOf(member).map(m => listedName(state, m)),
     standing,
     store,
     hasData: member.data !== null,
     fsync: member.disk.settings.fsync,
   }
   const node = member.node
-  const needed = majorityOf(member.membership.members.filter(m => !m.learner).length)
+  const needed = majorityOf(votersOf(member).length)
   if (node === null) return { ...base, ...stoppedMemberView(state, member), votes: { granted: 0, refused: 0, needed } }
   return {
     ...base,
@@ -316,79 +315,39 @@ export function entryLabel(state: EtcdState, { type, data }: Entry): string {
   return `${promote ? '↑' : sign}${listedName(state, { machineId, address })}`
 }
 
+/** Messages buffered at a paused process have already arrived, so they are not shown. */
 function messageViews(state: EtcdState, kernel: Kernel): MessageView[] {
-  const views: MessageView[] = []
-  for (const delivery of pendingEntries(kernel.queue)) {
-    if (delivery.kind === ScheduledKind.Message) {
-      views.push(raftMessageView(state, delivery))
-    } else if (delivery.kind === ScheduledKind.Request || delivery.kind === ScheduledKind.Answer) {
-      views.push(
-        clientMessageView(
-          state,
-          delivery.seq,
-          delivery.kind === ScheduledKind.Request,
-          delivery.body as RequestMessage | Answer,
-          delivery.at,
-        ),
-      )
-    }
-  }
-  // Messages buffered at a paused process have already arrived, so they are not shown.
-  return views
+return pendingEntries(kernel.queue).flatMap(delivery => {
+const route = routeOf(state, delivery)
+if (route === null) return []
+const body = delivery.body as (Message & Delayable) | RequestMessage | Answer
+return {
+id: delivery.seq,
+from: route.from,
+to: route.to,
+type: route.message,
+...('request' in body ? clientMessageContent(state, body) : raftMessageContent(state, body)),
+sentAt: body.animationSentAt ?? route.sentAt,
+arrivesAt: delivery.at,
+doomed: route.willBeLost,
+}
+})
 }
 
-function raftMessageView(
-  state: EtcdState,
-  { seq: id, body, from, owner, sentAt, at: arrivesAt }: Scheduled,
-): MessageView {
-  const message = body as Message & Delayable
-  const to = owner + 1
-  const last = message.entries.at(-1)
-  return {
-    id,
-    from: state.members[from - 1].name,
-    to: state.members[to - 1].name,
-    type: ENUM_NAMES.message[message.type],
-    term: message.term,
-    entries: message.entries.length,
-    commit: message.commit,
-    index: message.index,
-    refused: message.reject,
-    ...(ENUM_NAMES.message[message.type].startsWith('MsgHeartbeat') &&
-      message.context > 0 && { checks: true as const }),
-    label: last ? entryLabel(state, last) : '',
-    sentAt: message.animationSentAt ?? sentAt,
-    arrivesAt,
-    doomed: isLostInTransit(state.network, from - 1, to - 1, sentAt) || state.members[to - 1].node === null,
-  }
+function raftMessageContent(state: EtcdState, { type, term, entries, commit, index, reject, context }: Message) {
+const last = entries.at(-1)
+return {
+term,
+entries: entries.length,
+commit,
+index,
+refused: reject,
+...(isHeartbeat(type) && context > 0 && { checks: true as const }),
+label: last ? entryLabel(state, last) : '',
+}
 }
 
-function clientMessageView(
-  state: EtcdState,
-  id: number,
-  isRequest: boolean,
-  body: RequestMessage | Answer,
-  arrivesAt: number,
-): MessageView {
-  const request = state.requests[body.request]
-  const client = state.clients[request.client].description.name
-  const member = state.members[body.member - 1]
-  const endpoint = state.clients[request.client].endpoint
-  const { sentAt, animationSentAt = sentAt } = body
-  const [from, to] = isRequest ? [endpoint, member.id - 1] : [member.id - 1, endpoint]
-  return {
-    id,
-    from: isRequest ? client : member.name,
-    to: isRequest ? member.name : client,
-    type: isRequest ? 'request' : 'answer',
-    term: 0,
-    entries: 0,
-    commit: 0,
-    index: 0,
-    refused: 'outcome' in body && OUTCOMES[body.outcome] !== 'ok',
-    label: labelOf(request.call),
-    sentAt: animationSentAt,
-    arrivesAt,
-    doomed: isLostInTransit(state.network, from, to, sentAt) || (isRequest && member.node === null),
-  }
+function clientMessageContent({ requests }: EtcdState, body: RequestMessage | Answer) {
+const refused = 'outcome' in body && body.outcome !== Outcome.Ok
+return { term: 0, entries: 0, commit: 0, index: 0, refused, label: labelOf(requests[body.request].call) }
 }
