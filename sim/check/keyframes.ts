@@ -13,11 +13,9 @@ import {
   type Kernel,
 } from '../kernel/world.ts'
 import type { Micros } from '../kernel/time.ts'
+import type { FuzzAction } from '../kernel/fuzz.ts'
 
-export interface TimedAction {
-  readonly at: Micros
-  readonly action: { readonly type: string }
-}
+
 
 interface Snapshot {
   readonly keyframe: Keyframe
@@ -30,7 +28,7 @@ interface Snapshot {
  */
 export function findSharedMutation(
   engine: Engine,
-  actions: readonly TimedAction[],
+  actions: readonly FuzzAction[],
   until: Micros,
   actionsPerKeyframe = 4,
 ): string | null {

@@ -89,7 +89,7 @@ describe('the witness', () => {
     const lostWrite = write(1, 0, Infinity, 9)
     const [before, after] = [read(2, 10, 11, 0), read(2, 12, 13, 5)]
     expect(checkLinearizable(register, [lateWrite, lostWrite, before, after])).toMatchObject({
-      orders: [[before, lateWrite, after]],
+      order: [before, lateWrite, after],
     })
   })
 })
@@ -120,24 +120,6 @@ describe('the search', () => {
       ({ client: 1, call, return: call + 1, input: 'read', output: side }) as const
     expect(checkLinearizable(coin, [toss, readSide(2, 'tails'), readSide(4, 'tails')]).verdict).toBe('linearizable')
     expect(checkLinearizable(coin, [toss, readSide(2, 'tails'), readSide(4, 'heads')]).verdict).toBe('not linearizable')
-  })
-
-  it('checks partitions independently and fails if any of them does', () => {
-    const keyed: Model<number, { key: string; value: number | null }, number> = {
-      initial: 0,
-      step: (state, { value }, output) => register.step(state, value, output),
-      key: state => state,
-      partition: history => {
-        const parts = new Map<string, (typeof history)[number][]>()
-        for (const operation of history)
-          parts.set(operation.input.key, [...(parts.get(operation.input.key) ?? []), operation])
-        return [...parts.values()]
-      },
-    }
-    const onKey = (key: string, { input, ...op }: Op) => ({ ...op, input: { key, value: input } })
-    const history = [onKey('a', write(1, 0, 1, 5)), onKey('b', write(1, 0, 1, 6)), onKey('a', read(2, 2, 3, 5))]
-    expect(checkLinearizable(keyed, history).verdict).toBe('linearizable')
-    expect(checkLinearizable(keyed, [...history, onKey('b', read(2, 2, 3, 5))]).verdict).toBe('not linearizable')
   })
 
   it('refuses an operation that returns before its call', () => {

@@ -24,7 +24,6 @@ export interface Model<S, I, O> {
   readonly step: (state: S, input: I, output: O | null) => readonly S[]
   /** Two states are the same exactly when their keys are. */
   readonly key: (state: S) => string | number
-  readonly partition?: (history: readonly Operation<I, O>[]) => readonly (readonly Operation<I, O>[])[]
 }
 
 interface Witness<S, I, O> {
@@ -34,11 +33,11 @@ interface Witness<S, I, O> {
 }
 
 type Linearizability<S, I, O> =
-  /** An order for each part: every completed operation, and the unknown ones that took effect. */
+  /** The order: every completed operation, and the unknown ones that took effect. */
   | {
       readonly verdict: 'linearizable'
       readonly steps: number
-      readonly orders: readonly (readonly Operation<I, O>[])[]
+      readonly order: readonly Operation<I, O>[]
     }
   | { readonly verdict: 'not linearizable'; readonly steps: number; readonly witness: Witness<S, I, O> }
   /** The budget was spent first: neither a pass nor a failure. */
@@ -59,17 +58,7 @@ export function checkLinearizable<S, I, O>(
   for (const { call, return: end } of history) {
     if (!(call <= end)) throw new RangeError(`an operation called at ${call} cannot return at ${end}`)
   }
-  const orders: (readonly Operation<I, O>[])[] = []
-  let steps = 0
-  let undecided: Linearizability<S, I, O> | null = null
-  for (const part of model.partition?.(history) ?? [history]) {
-    const result = search(model, part, budget - steps)
-    steps += result.steps
-    if (result.verdict === 'not linearizable') return { ...result, steps }
-    if (result.verdict === 'unknown') undecided ??= result
-    else orders.push(...result.orders)
-  }
-  return undecided ? { ...undecided, steps } : { verdict: 'linearizable', steps, orders }
+  return search(model, history, budget)
 }
 
 /** A model state reached after a completed operation and zero or more open-ended ones. */
@@ -96,11 +85,11 @@ interface Prefix<S> {
 
 function search<S, I, O>(
   model: Model<S, I, O>,
-  part: readonly Operation<I, O>[],
+  history: readonly Operation<I, O>[],
   budget: number,
 ): Linearizability<S, I, O> {
-  const completed = part.filter(o => o.return < Infinity).sort((a, b) => a.call - b.call)
-  const openEnded = part.filter(o => o.return === Infinity).sort((a, b) => a.call - b.call)
+  const completed = history.filter(o => o.return < Infinity).sort((a, b) => a.call - b.call)
+  const openEnded = history.filter(o => o.return === Infinity).sort((a, b) => a.call - b.call)
   const remaining = createOperationList(completed.length)
   const visited = new Map<string, Uint32Array[]>()
   const prefixes: Prefix<S>[] = []
@@ -192,7 +181,7 @@ function search<S, I, O>(
       if (prefixes.length === 0) return resultWith('not linearizable')
     }
   }
-  return { verdict: 'linearizable', steps, orders: [orderOf(prefixes, completed, openEnded)] }
+  return { verdict: 'linearizable', steps, order: orderOf(prefixes, completed, openEnded) }
 }
 
 function orderOf<S, O>(prefixes: readonly Prefix<S>[], completed: readonly O[], openEnded: readonly O[]): O[] {

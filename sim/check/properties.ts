@@ -4,21 +4,12 @@
  *
  * Invariants are stateful (past leaders, committed entries), so all calls for one run must share one monitor.
  */
-import {
-  stepEngine,
-  type AnyWorld,
-  type Engine,
-  type InvariantChecker,
-  type Invariant,
-  type WorldWithInvariants,
-} from '../kernel/world.ts'
+import { stepEngine, type AnyWorld, type Engine, type InvariantChecker, type Invariant, type WorldWithInvariants, type BrokenInvariant } from '../kernel/world.ts'
 import type { Micros } from '../kernel/time.ts'
 
-export interface Violation {
-  readonly invariant: string
+export interface Violation extends BrokenInvariant {
   /** Time of the event that caused the violation, µs. */
   readonly at: Micros
-  readonly sentence: string
 }
 
 interface CheckResult {
@@ -27,14 +18,12 @@ interface CheckResult {
   readonly violations: readonly Violation[]
 }
 
-interface InvariantMonitor {
-  readonly findViolations: InvariantChecker<unknown>
-}
+type InvariantMonitor = InvariantChecker<unknown>
 
 export function createMonitor(world: AnyWorld | WorldWithInvariants): InvariantMonitor {
   if (!('invariants' in world))
     throw new Error(`invariant check/no-invariants: ${world.id} was loaded without its invariants`)
-  return { findViolations: (world.combineChecks ?? combineInvariants)(world.invariants) }
+  return (world.combineChecks ?? combineInvariants)(world.invariants)
 }
 
 function combineInvariants(invariants: readonly Invariant<unknown>[]): InvariantChecker<unknown> {
@@ -66,11 +55,11 @@ export function runChecked(
   return { events, violations }
 }
 
-function checkNow({ state, kernel }: Engine, { findViolations }: InvariantMonitor): readonly Violation[] {
+function checkNow({ state, kernel }: Engine, findViolations: InvariantMonitor): readonly Violation[] {
   const violations = findViolations(state, kernel)
   return violations.length === 0
     ? NO_VIOLATIONS
-    : violations.map(({ invariant, sentence: message }) => ({ invariant, at: kernel.now, sentence: message }))
+    : violations.map(({ invariant, sentence }) => ({ invariant, at: kernel.now, sentence }))
 }
 
 const NO_VIOLATIONS: readonly Violation[] = Object.freeze([])

@@ -34,11 +34,9 @@ export function playChecked<A extends { readonly type: string }>(
   return runAndCheck(engine, until)
 }
 
-export interface FuzzFinding {
-  readonly seed: number
-  readonly atMs: number
-  readonly property: string
-  readonly sentence: string
+export interface FuzzFinding extends Omit<FuzzFailure, 'at'> {
+readonly seed: number
+readonly atMs: number
 }
 
 export interface FuzzResult {
@@ -52,7 +50,6 @@ export interface FuzzAction {
   readonly action: { readonly type: string }
 }
 
-/** One seed's actions. `play` accepts a subset of them, for shrinking. */
 /** `actions` are sorted by time. One that is invalid when its time comes is refused. */
 export interface FuzzCaseOf<Description, Action> {
   readonly description: Description
@@ -60,6 +57,7 @@ export interface FuzzCaseOf<Description, Action> {
   readonly until: Micros
 }
 
+/** One seed's actions. `play` accepts a subset of them, for shrinking. */
 export interface RunnableFuzzCase {
   readonly actions: readonly FuzzAction[]
   play(actions: readonly FuzzAction[]): FuzzResult

@@ -152,7 +152,7 @@ export function list<F extends v.GenericSchema>(
   min: number,
   max: number,
   {
-    typeMessage: typeMessage = 'est une liste',
+    typeMessage = 'est une liste',
     below: minMessage = 'est vide',
     above: maxMessage = '',
   }: ErrorWording = {},

@@ -29,9 +29,9 @@
  * changes. Asynchronous storage writes are not modelled.
  */
 export { createNode, DRAWS_AHEAD, NOTE_WORDS, takeNotes } from './node.ts'
-export type { RaftNode, PersistedState } from './node.ts'
+export type { RaftNode } from './node.ts'
 export { DEFAULT_LIMITS } from './config.ts'
-export type { RaftConfig, RaftLimits, RaftOptions } from './config.ts'
+export type {  RaftLimits, RaftOptions } from './config.ts'
 export { campaign } from './campaign.ts'
 export { applyConfChange } from './membership.ts'
 export { propose, proposeConfChange } from './propose.ts'
@@ -43,25 +43,23 @@ export { forgetLeader, step, StepError, tick } from './step.ts'
 export { advance, hasReady, ready, takeReady } from './ready.ts'
 export { promotable } from './membership.ts'
 export { logStatus, setRandomizedElectionTimeout, status } from './status.ts'
-export type { LogStatus, PeerStatus, Status } from './status.ts'
 export { entriesBetween, firstIndex, lastIndex, termAt } from './log.ts'
 export type { RaftLog } from './log.ts'
 export { ProgressState } from './progress.ts'
 export type { Progress } from './progress.ts'
 export {
   asV2,
-  applyChange,
+  
   enterJoint,
   leaveJoint,
   EMPTY_MEMBERSHIP,
-  restore,
+  
   applySimpleChange,
 } from './confchange.ts'
 export type { ChangeResult, Membership } from './confchange.ts'
-export { EMPTY_CONF, isJoint, progressOf } from './tracker.ts'
-export { committedIndex, jointCommittedIndex, jointVoteResult, majorityOf, VoteResult, voteResult } from './quorum.ts'
-export { entrySize, payloadSize } from './size.ts'
-export { BY_TRANSFER, ConfChangeType, EntryType, MsgType, NONE, Note, Role, Reason } from './types.ts'
+export { EMPTY_CONF,  progressOf } from './tracker.ts'
+export {  jointCommittedIndex, jointVoteResult, majorityOf, VoteResult, voteResult } from './quorum.ts'
+export {  ConfChangeType, EntryType, MsgType, NONE, Note, Role, Reason } from './types.ts'
 export type {
   ConfChange,
   ConfChangeSingle,
@@ -71,9 +69,9 @@ export type {
   HardState,
   Message,
   NodeId,
-  NoteRow,
+  
   Snapshot,
-  SoftState,
+  
   ReadState,
   Ready,
 } from './types.ts'

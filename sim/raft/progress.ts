@@ -3,7 +3,7 @@
  * the logs match and sends one append at a time. In `Replicate`, it pipelines appends up to the in-flight limit. In
  * `Snapshot`, it has sent a snapshot and waits for the result.
  */
-import { addInflight, clearInflights, createInflights, freeUpTo, isFull, type Inflights } from './inflights.ts'
+import { addInflight, clearInflights, createInflights, isFull, type Inflights } from './inflights.ts'
 import type { NodeId } from './types.ts'
 
 export const ProgressState = { Probe: 0, Replicate: 1, Snapshot: 2 } as const
@@ -110,9 +110,7 @@ export function maybeUpdate(progress: Progress, index: number): boolean {
   return true
 }
 
-export function freeAcknowledged(progress: Progress, index: number): void {
-  freeUpTo(progress.inflights, index)
-}
+
 
 /**
  * Lowers `next` after the follower rejected the append following `rejectedIndex`. Returns false if the rejection is

@@ -39,9 +39,7 @@ export function handleReadAsLeader(node: RaftNode, m: Message): void {
     answerRead(node, m.from, m.context, committed)
   } else if (termAt(node.log, committed) !== node.term) {
     node.waitingReads.push(m)
-  } else if (isSingleton(node)) {
-    answerRead(node, m.from, m.context, committed)
-  } else if (node.config.readOnly === 'lease-based') {
+  } else if (isSingleton(node) || node.config.readOnly === 'lease-based') {
     answerRead(node, m.from, m.context, committed)
   } else {
     node.reads.push({ from: m.from, context: m.context, index: committed })

@@ -6,22 +6,10 @@
  * The host is the code that embeds the node. `emitNote` records a trace event (see `Note` in types.ts).
  */
 import { maybeCommit } from './commit.ts'
-import { isFull } from './inflights.ts'
+import { isFull, freeUpTo } from './inflights.ts'
 import { entriesBetween, findConflictByTerm, firstIndex, knowsTerm, lastIndex, NO_ENTRIES, termAt } from './log.ts'
 import { createMessage, emitNote, send, type RaftNode } from './node.ts'
-import {
-  freeAcknowledged,
-  becomeProbe,
-  becomeReplicate,
-  becomeSnapshot,
-  canBumpCommit,
-  ProgressState,
-  isPaused,
-  maybeDecreaseTo,
-  maybeUpdate,
-  recordSentAppend,
-  type Progress,
-} from './progress.ts'
+import { becomeProbe, becomeReplicate, becomeSnapshot, canBumpCommit, ProgressState, isPaused, maybeDecreaseTo, maybeUpdate, recordSentAppend, type Progress } from './progress.ts'
 import { quorumActive, progressOf } from './tracker.ts'
 import { confirmReads, releaseWaitingReads, sendHeartbeat } from './reads.ts'
 import { payloadsSize } from './size.ts'
@@ -104,7 +92,7 @@ export function handleAppendResponse(node: RaftNode, progress: Progress, m: Mess
   )
     return false
   if (progress.flow === ProgressState.Replicate) {
-    freeAcknowledged(progress, m.index)
+    freeUpTo(progress.inflights, m.index)
   } else if (progress.flow === ProgressState.Probe) {
     becomeReplicate(progress)
   } else if (progress.match + 1 >= firstIndex(node.log)) {

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { applyToStore } from './apply.ts'
 import { quotaCostOf, isOverQuota, databaseSizeOf, utf8Length } from './size.ts'
 import { createStore } from './store.ts'
+import { DEFAULT_QUOTA } from '../description.ts'
 
 fc.configureGlobal({ seed: 20_261_120 })
 
@@ -57,7 +58,7 @@ describe('the quota', () => {
   // The third argument is the quota. The empty database takes 20,480 bytes, and the put costs 258.
   it('rejects a write that reaches the limit, but allows deletes', () => {
     const store = createStore()
-    expect(isOverQuota(databaseSizeOf(store), put('a', 'b'))).toBe(false)
+    expect(isOverQuota(databaseSizeOf(store), put('a', 'b'), DEFAULT_QUOTA)).toBe(false)
     expect(isOverQuota(databaseSizeOf(store), put('a', 'b'), 20_480 + 259)).toBe(false)
     expect(isOverQuota(databaseSizeOf(store), put('a', 'b'), 20_480 + 258)).toBe(true)
     expect(isOverQuota(databaseSizeOf(store), { kind: 'delete', key: 'a' }, 1)).toBe(false)

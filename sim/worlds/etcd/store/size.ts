@@ -16,8 +16,7 @@ const PAGE_BYTES = 4_096
  */
 const RECORD_OVERHEAD = 45
 
-/** The default of `--quota-backend-bytes` (DefaultQuotaBytes): 2 GiB. */
-const DEFAULT_QUOTA_BYTES = 2_147_483_648
+
 
 /** etcd's cost estimates for the quota check (kvOverhead, leaseOverhead), bytes. */
 const PUT_OVERHEAD = 256
@@ -58,7 +57,7 @@ export function quotaCostOf(request: StoreRequest): number {
 export function isOverQuota(
   fileSize: number,
   request: StoreRequest,
-  quotaBytes: number = DEFAULT_QUOTA_BYTES,
+  quotaBytes: number,
 ): boolean {
   const cost = quotaCostOf(request)
   return cost > 0 && fileSize + cost >= quotaBytes

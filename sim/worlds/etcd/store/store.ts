@@ -3,7 +3,7 @@
  * Only `applyToStore` changes it. Records are immutable, so a copy costs one reference per key.
  */
 import type { KeyRange, RangeRequest, StoreResponse } from '../clients/request.ts'
-import { ERRORS } from '../errors.ts'
+import { ERRORS, type ErrorName } from '../errors.ts'
 import { copyLessor, createLessor, type Lessor } from './lessor.ts'
 import { keyValueOf, existingRecordAt, newestRecordsIn, type KeyRecord } from './records.ts'
 
@@ -73,7 +73,7 @@ export function attachedKeys({ newest }: Store, lease: number): readonly string[
 
 export function errorResponse(
   { revision }: Store,
-  error: keyof typeof ERRORS,
+  error: ErrorName,
 ): Extract<StoreResponse, { kind: 'error' }> {
   return { kind: 'error', revision, error: ERRORS[error].text }
 }

@@ -8,18 +8,15 @@ import type { LinkDescription } from '../../../topology/description.ts'
 import { createRandomChoices, type RandomChoices } from '../../../kernel/random-choices.ts'
 import { randomClusterFaults, randomClientStops, randomMessageFaults } from './fuzz-faults.ts'
 import { randomClientLoad } from './fuzz-load.ts'
-import type { ScheduledAction } from './fuzz-types.ts'
+import type { FuzzCaseOf } from '../../../kernel/fuzz.ts'
+import type { EtcdAction } from '../actions.ts'
 
 /** State, during recovery, of the members that are not needed for a majority; `cut` means isolated. */
 export type MinorityState = 'healed' | 'down' | 'cut'
 
-export interface FuzzCase {
-  readonly description: EtcdDescription
-  /** Sorted by time. Some will be refused because their precondition does not hold. */
-  readonly actions: readonly ScheduledAction[]
-  /** When the faults end and recovery begins, µs. */
-  readonly until: number
-  readonly rest: MinorityState
+/** `until` is when the faults end and recovery begins. */
+export interface FuzzCase extends FuzzCaseOf<EtcdDescription, EtcdAction> {
+readonly rest: MinorityState
 }
 
 interface FuzzCaseOptions {

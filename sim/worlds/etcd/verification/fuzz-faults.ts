@@ -25,37 +25,26 @@ function pickAffectedMembers(random: RandomChoices, targets: FuzzTargets): reado
   return random.shuffle(members).slice(0, roll > 6 ? 2 : 1)
 }
 
-const actionForEach = (
-  type: 'crash' | 'pause' | 'resume' | 'isolate' | 'rejoin',
-  names: readonly string[],
-): readonly EtcdAction[] => names.map(member => ({ type, member }))
+const memberFault = (type: 'crash' | 'pause' | 'isolate', repair: (member: string) => EtcdAction): FaultGenerator => (random, targets) => {
+const names = pickAffectedMembers(random, targets)
+return { inject: names.map(member => ({ type, member })), repair: names.map(repair) }
+}
+
+function randomCut(random: RandomChoices, names: readonly string[], oneWayProbability: number): ReturnType<FaultGenerator> {
+const [from, to = from] = random.shuffle(names)
+const link = { from, to, oneWay: random.chance(oneWayProbability) }
+return { inject: [{ type: 'cut', ...link }], repair: [{ type: 'heal', ...link }] }
+}
 
 /** Restarts a member from its data; a spare that was never added fails to start. */
 const startAction = (member: string): EtcdAction => ({ type: 'start', member, state: 'existing' })
 
 const faultGenerators: readonly FaultGenerator[] = [
-  (random, targets) => {
-    const names = pickAffectedMembers(random, targets)
-    return { inject: actionForEach('crash', names), repair: names.map(startAction) }
-  },
-  (random, targets) => {
-    const names = pickAffectedMembers(random, targets)
-    return { inject: actionForEach('pause', names), repair: actionForEach('resume', names) }
-  },
-  (random, targets) => {
-    const names = pickAffectedMembers(random, targets)
-    return { inject: actionForEach('isolate', names), repair: actionForEach('rejoin', names) }
-  },
-  (random, targets) => {
-    const [from, to = from] = random.shuffle(allMembers(targets))
-    const link = { from, to, oneWay: random.chance(0.6) }
-    return { inject: [{ type: 'cut', ...link }], repair: [{ type: 'heal', ...link }] }
-  },
-  (random, targets) => {
-    const [from, to = from] = random.shuffle(targets.sites)
-    const link = { from, to, oneWay: random.chance(0.5) }
-    return { inject: [{ type: 'cut', ...link }], repair: [{ type: 'heal', ...link }] }
-  },
+  memberFault('crash', startAction),
+memberFault('pause', member => ({ type: 'resume', member })),
+memberFault('isolate', member => ({ type: 'rejoin', member })),
+  (random, targets) => randomCut(random, allMembers(targets), 0.6),
+(random, targets) => randomCut(random, targets.sites, 0.5),
   (random, targets) => {
     const member = random.pick(allMembers(targets))
     const slowDisk: EtcdAction = {
@@ -100,6 +89,10 @@ const faultGenerators: readonly FaultGenerator[] = [
   },
 ]
 
+function* randomTimes(random: RandomChoices, intervalUs: number, durationUs: number): Generator<number> {
+for (let at = random.between(0, 2 * intervalUs); at < durationUs; at += random.between(intervalUs / 4, 2 * intervalUs)) yield at
+}
+
 export function randomClusterFaults(random: RandomChoices, targets: FuzzTargets): ScheduledAction[] {
   const scheduled: ScheduledAction[] = []
   for (const generate of faultGenerators) {
@@ -107,11 +100,7 @@ export function randomClusterFaults(random: RandomChoices, targets: FuzzTargets)
     // Each kind of fault gets its own frequency and duration.
     const intervalUs = random.pick([2_000_000, 6_000_000, 20_000_000])
     const faultDurationUs = random.pick([300_000, 3_000_000, 15_000_000])
-    for (
-      let at = random.between(0, 2 * intervalUs);
-      at < targets.durationUs;
-      at += random.between(intervalUs / 4, 2 * intervalUs)
-    ) {
+    for (const at of randomTimes(random, intervalUs, targets.durationUs)) {
       const { inject, repair } = generate(random, targets)
       for (const action of inject) scheduled.push({ at, action })
       // Some faults last until the recovery phase.
@@ -130,11 +119,7 @@ export function randomClientStops(random: RandomChoices, { clients, durationUs }
   const client = random.pick(clients)
   const scheduled: ScheduledAction[] = []
   const intervalUs = random.pick([5_000_000, 20_000_000])
-  for (
-    let at = random.between(0, 2 * intervalUs);
-    at < durationUs;
-    at += random.between(intervalUs / 4, 2 * intervalUs)
-  ) {
+  for (const at of randomTimes(random, intervalUs, durationUs)) {
     scheduled.push(
       { at, action: { type: 'stop-client', client } },
       { at: at + random.between(0, 3_000_000), action: { type: 'start-client', client } },
@@ -149,11 +134,7 @@ export function randomMessageFaults(random: RandomChoices, targets: FuzzTargets)
   const processNames = [...allMembers(targets), ...targets.clients]
   const intervalUs = random.pick([500_000, 2_000_000, 10_000_000])
   const scheduled: ScheduledAction[] = []
-  for (
-    let at = random.between(0, 2 * intervalUs);
-    at < targets.durationUs;
-    at += random.between(intervalUs / 4, 2 * intervalUs)
-  ) {
+  for (const at of randomTimes(random, intervalUs, targets.durationUs)) {
     const messageFilter = {
       from: random.pick(processNames),
       ...(random.chance(0.5) ? { message: random.pick(MESSAGES) } : {}),

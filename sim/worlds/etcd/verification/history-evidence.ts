@@ -4,8 +4,9 @@
  * requests created or observed each revision, the latest time it can have been created, and which key-values it wrote.
  * The search uses these facts to discard candidate orders.
  */
-import { mayWrite, type AnyRequest } from './history-model.ts'
+import { mayWrite, isSameKeyValue, type AnyRequest } from './history-model.ts'
 import type { KeyValue, StoreResponse, WatchEvent } from '../clients/request.ts'
+import { addToGroup } from '../lists.ts'
 
 interface RevisionRequests {
   /** The request known to have created the revision. */
@@ -35,14 +36,15 @@ export interface Evidence {
   readonly contradiction: { readonly message: string; readonly offendingRequest: RecordedRequest } | null
 }
 
+type AnsweredRequest = RecordedRequest & { readonly response: StoreResponse }
+
 interface Read {
   readonly readRevision: number
   readonly kv: KeyValue
 }
 
 export function collectEvidence(requests: readonly RecordedRequest[], watchEvents: readonly WatchEvent[]): Evidence {
-  const answered = requests.filter(
-    entry => entry.outcome === 'ok' && entry.response !== null && entry.response.kind !== 'error',
+  const answered = requests.filter((entry): entry is AnsweredRequest => entry.outcome === 'ok' && entry.response !== null && entry.response.kind !== 'error',
   )
   const byRevision = new Map<number, RevisionRequests>()
   const observedByRevision = new Map<number, KeyValue[]>()
@@ -55,13 +57,11 @@ export function collectEvidence(requests: readonly RecordedRequest[], watchEvent
   let lastRevision = 1
 
   const recordObservation = (kv: KeyValue): void => {
-    const existing = observedByRevision.get(kv.modRevision)
-    if (existing) existing.push(kv)
-    else observedByRevision.set(kv.modRevision, [kv])
+    addToGroup(observedByRevision, kv.modRevision, kv)
     observedValues.add(`${kv.key}\0${kv.value}`)
   }
   for (const entry of answered) {
-    const response = entry.response as StoreResponse
+    const { response } = entry
     const revision = response.revision
     lastRevision = Math.max(lastRevision, revision)
     if (revision < (createsRevision(response) ? 2 : 1)) {
@@ -82,17 +82,9 @@ export function collectEvidence(requests: readonly RecordedRequest[], watchEvent
     forEachReturnedKeyValue(response, recordObservation)
     if (response.kind === 'range' && entry.request.kind === 'range') {
       const readRevision = entry.request.revision || revision
-      for (const kv of response.kvs) {
-        const existing = readsByKey.get(kv.key)
-        if (existing) existing.push({ readRevision, kv })
-        else readsByKey.set(kv.key, [{ readRevision, kv }])
-      }
+      for (const kv of response.kvs) addToGroup(readsByKey, kv.key, { readRevision, kv })
     }
-    forEachPut(entry.request, response, key => {
-      const existing = putRevisionsByKey.get(key)
-      if (existing) existing.push(revision)
-      else putRevisionsByKey.set(key, [revision])
-    })
+    forEachPut(entry.request, response, key => addToGroup(putRevisionsByKey, key, revision))
   }
   for (const { type, kv, prevKv } of watchEvents) {
     lastRevision = Math.max(lastRevision, kv.modRevision)
@@ -141,13 +133,7 @@ export function matchesObservations(
 ): boolean {
   return (observedByRevision.get(revision) ?? []).every(kv =>
     events.some(
-      ({ type, kv: put }) =>
-        type === 'put' &&
-        put.key === kv.key &&
-        put.value === kv.value &&
-        put.createRevision === kv.createRevision &&
-        put.version === kv.version &&
-        put.lease === kv.lease,
+      event => event.type === 'put' && isSameKeyValue(event.kv, kv),
     ),
   )
 }
@@ -196,14 +182,14 @@ function collectFromRequest(
 interface EarliestResponses {
   readonly excludingWriter: Float64Array
   readonly includingWriter: Float64Array
-  readonly earliestRequest: (readRevision: number, excludesWriter: boolean) => RecordedRequest
+  readonly earliestRequest: (readRevision: number, excludesWriter: boolean) => AnsweredRequest
 }
 
-function earliestResponsesOf(answered: readonly RecordedRequest[], lastRevision: number): EarliestResponses {
+function earliestResponsesOf(answered: readonly AnsweredRequest[], lastRevision: number): EarliestResponses {
   const excludingWriter = new Float64Array(lastRevision + 2).fill(Infinity)
   const includingWriter = new Float64Array(lastRevision + 2).fill(Infinity)
   for (const entry of answered) {
-    const response = entry.response as StoreResponse
+    const { response } = entry
     const responseTimes = createsRevision(response) ? includingWriter : excludingWriter
     responseTimes[response.revision] = Math.min(responseTimes[response.revision], entry.answeredAt)
   }
@@ -216,26 +202,26 @@ function earliestResponsesOf(answered: readonly RecordedRequest[], lastRevision:
     includingWriter,
     earliestRequest: (minRevision, excludesWriter) =>
       answered.find(({ answeredAt, response }) => {
-        const { revision } = response as StoreResponse
+        const { revision } = response
         return (
           answeredAt === (excludesWriter ? excludingWriter[minRevision] : includingWriter[minRevision]) &&
           (revision > minRevision ||
-            (revision === minRevision && !(excludesWriter && createsRevision(response as StoreResponse))))
+            (revision === minRevision && !(excludesWriter && createsRevision(response))))
         )
-      }) as RecordedRequest,
+      }) as AnsweredRequest,
   }
 }
 
 function findStaleResponse(
-  answered: readonly RecordedRequest[],
+  answered: readonly AnsweredRequest[],
   { excludingWriter, includingWriter, earliestRequest }: EarliestResponses,
 ): Evidence['contradiction'] {
   for (const entry of answered) {
     const { request, response, sentAt, client } = entry
     // Serializable reads may be stale. `latestSendTime` already keeps them from seeing the future.
     if (request.kind === 'range' && request.serializable) continue
-    const { revision } = response as StoreResponse
-    const isWrite = createsRevision(response as StoreResponse)
+    const { revision } = response
+    const isWrite = createsRevision(response)
     const newerResponseAt = isWrite ? excludingWriter[revision] : includingWriter[revision + 1]
     if (sentAt <= newerResponseAt) continue
     const earlierRequest = earliestRequest(isWrite ? revision : revision + 1, isWrite)
@@ -243,7 +229,7 @@ function findStaleResponse(
       offendingRequest: entry,
       message:
         `client ${client}'s ${JSON.stringify(request)} of ${sentAt} was answered at revision ${revision}, ` +
-        `but client ${earlierRequest.client} had been answered at revision ${(earlierRequest.response as StoreResponse).revision} by ${earlierRequest.answeredAt}`,
+        `but client ${earlierRequest.client} had been answered at revision ${earlierRequest.response.revision} by ${earlierRequest.answeredAt}`,
     }
   }
   return null

@@ -7,6 +7,7 @@
  */
 import { countBelow, unknownOutcomeWrites, type Evidence, type RecordedRequest } from './history-evidence.ts'
 import type { AnyRequest, StoreState } from './history-model.ts'
+import { addToGroup } from '../lists.ts'
 
 export interface WritePool {
   readonly groups: readonly WriteGroup[]
@@ -39,11 +40,7 @@ export function createWritePool(requests: readonly RecordedRequest[], evidence: 
     const groupIndex = groups.length
     indexByGroupKey.set(groupKey, groupIndex)
     groups.push({ writes: [write], key: write.request.kind === 'put' ? write.request.key : null })
-    for (const putId of putIdsOf(write.request)) {
-      const groupIndexes = groupsByPut.get(putId)
-      if (groupIndexes) groupIndexes.push(groupIndex)
-      else groupsByPut.set(putId, [groupIndex])
-    }
+    for (const putId of putIdsOf(write.request)) addToGroup(groupsByPut, putId, groupIndex)
   }
   const observedPutCounts = countObservedPuts(evidence)
   const unobservedGroups = [...groups.keys()].filter(groupIndex => {

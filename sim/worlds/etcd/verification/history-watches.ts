@@ -7,6 +7,7 @@ import { checkHistory, type HistoryVerdict, type HistoryRevision } from './histo
 import { isInRange, isSameKeyValue } from './history-model.ts'
 import type { KeyRange, WatchEvent } from '../clients/request.ts'
 import type { RecordedRequest } from './history-evidence.ts'
+import { addToGroup } from '../lists.ts'
 
 export interface RecordedWatch {
   readonly client: number
@@ -53,13 +54,15 @@ export function checkWatch({ client, startRevision, range, batches }: RecordedWa
   return null
 }
 
-function compareWatchWithHistory(watch: RecordedWatch, history: readonly HistoryRevision[]): string | null {
+function compareWatchesWithHistory(watches: readonly RecordedWatch[], history: readonly HistoryRevision[]): string | null {
   const produced = new Map(history.map(entry => [entry.revision, entry.events]))
-  const received = indexReceivedEvents(watch)
+for (const watch of watches) {
+const received = indexReceivedEvents(watch)
   for (const revision of new Set([...received.eventsByRevision.keys(), ...produced.keys()])) {
     const difference = findEventMismatch(received, produced.get(revision) ?? [], revision)
     if (difference) return `client ${watch.client}'s watch from revision ${watch.startRevision}: ${difference}`
-  }
+}
+}
   return null
 }
 
@@ -91,9 +94,7 @@ export function checkHistoryAndWatches(
   }
   const withWatches = searchHistory(requests, watches, budget)
   if (withWatches.verdict === 'linearizable') {
-    const message = watches
-      .map(watch => compareWatchWithHistory(watch, withWatches.history))
-      .find(violation => violation !== null)
+    const message = compareWatchesWithHistory(watches, withWatches.history)
     if (message) return { verdict: 'invalid', property: 'watch', message, steps: withWatches.steps, history: [] }
     return { verdict: 'valid', property: null, message: '', steps: withWatches.steps, history: withWatches.history }
   }
@@ -110,9 +111,7 @@ export function checkHistoryAndWatches(
       steps,
     }
   }
-  const difference = watches
-    .map(watch => compareWatchWithHistory(watch, withoutWatches.history))
-    .find(violation => violation !== null)
+  const difference = compareWatchesWithHistory(watches, withoutWatches.history)
   const verdict = failureVerdict(withWatches, 'watch')
   return { ...verdict, message: difference ?? verdict.message, steps }
 }
@@ -149,9 +148,7 @@ function indexReceivedEvents(watch: RecordedWatch): ReceivedEvents {
   let deliveredRevision = watch.startRevision - 1
   for (const batch of watch.batches) {
     for (const event of batch.events) {
-      const revisionEvents = eventsByRevision.get(event.kv.modRevision)
-      if (revisionEvents) revisionEvents.push(event)
-      else eventsByRevision.set(event.kv.modRevision, [event])
+      addToGroup(eventsByRevision, event.kv.modRevision, event)
       deliveredRevision = event.kv.modRevision
     }
     if (batch.events.length === 0) deliveredRevision = Math.max(deliveredRevision, batch.revision)

@@ -42,18 +42,10 @@ function revisionsNeverDecrease(): MemberCheck {
   }
 }
 
-/** A summary of a store that takes constant time to compute. */
-interface StoreSummary {
-  readonly name: string
-  readonly revision: number
-  readonly compacted: number
-  readonly keys: number
-  readonly bytes: number
-  readonly leases: number
-  readonly members: number
-}
+type StoreSummary = ReturnType<typeof summaryOf>
 
-function summaryOf({ name, store, membership }: Member): StoreSummary {
+/** A summary of a store that takes constant time to compute. */
+function summaryOf({ name, store, membership }: Member) {
   return {
     name,
     revision: store.revision,

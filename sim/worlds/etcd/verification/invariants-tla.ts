@@ -46,21 +46,12 @@ function committedLogsAgree(): MemberCheck {
 
 /** ElectionSafetyInv: nobody has more entries of a leader's term than the leader. */
 function leaderHasAllEntriesOfItsTerm(): MemberCheck {
-  return (observed, { lineage }, { observedMembers }) => {
-    if (observed.node === null) return null
-    for (let i = 0; i < observedMembers.length; i++) {
-      const other = observedMembers[i]
-      if (other === observed || other.node === null || other.replica?.lineage !== lineage) continue
-      const violation =
-        (observed.role === Role.Leader ? checkNotAheadOfLeader(other, observed, observed.term) : null) ??
-        (other.role === Role.Leader ? checkNotAheadOfLeader(observed, other, other.term) : null)
-      if (violation !== null) return violation
-    }
-    return null
-  }
+return (observed, _, observer) => observed.node === null ? null : checkPeers(observer, observed, other => checkNotAheadOfLeader(other, observed) ?? checkNotAheadOfLeader(observed, other))
 }
 
-function checkNotAheadOfLeader(observed: ObservedMember, leader: ObservedMember, term: number): string | null {
+function checkNotAheadOfLeader(observed: ObservedMember, leader: ObservedMember): string | null {
+const { role, term } = leader
+if (role !== Role.Leader) return null
   const leaderLastIndex = lastIndexOfTerm((leader.node as RaftNode).log, term)
   const memberLastIndex = lastIndexOfTerm((observed.node as RaftNode).log, term)
   return memberLastIndex > leaderLastIndex
@@ -152,47 +143,33 @@ function upToDateHoldsCommitted(): MemberCheck {
     const violation =
       hasOnlyGrown && observed.changeVersions[ChangeKind.Commit] <= sinceVersion
         ? null
-        : checkPeersHaveItsCommits(observer, observed, lineage, log)
+        : checkPeers(observer, observed, other => checkHoldsCommits(other, observed))
     if (violation !== null) return violation
     return observed.changeVersions[ChangeKind.Log] > sinceVersion && !hasAllCommittedEntries(lineage, log)
-      ? checkHasPeersCommits(observer, observed, lineage, log)
+      ? checkPeers(observer, observed, other => checkHoldsCommits(observed, other))
       : null
   }
 }
 
-/** Finds a member that is as up to date as this one but lacks its committed entries. */
-function checkPeersHaveItsCommits(
-  { observedMembers }: Observer,
-  observed: ObservedMember,
-  lineage: Lineage,
-  log: RaftLog,
-): string | null {
-  const committed = Math.min(log.committed, lastIndex(log))
-  const term = termAt(log, committed)
-  for (let i = 0; i < observedMembers.length; i++) {
-    const other = observedMembers[i]
-    if (other === observed || other.node === null || other.replica?.lineage !== lineage) continue
-    if (lacksEntry(other.node.log, committed, term) && isUpToDate(other.node.log, log))
-      return violationMessage(other, observed, committed)
-  }
-  return null
+/** The first violation that `check` finds with another running member of the same lineage. */
+function checkPeers({ observedMembers }: Observer, observed: ObservedMember, check: (other: ObservedMember) => string | null): string | null {
+for (let i = 0; i < observedMembers.length; i++) {
+const other = observedMembers[i]
+if (other === observed || other.node === null || other.replica?.lineage !== observed.replica?.lineage) continue
+const violation = check(other)
+if (violation !== null) return violation
+}
+return null
 }
 
-/** The reverse: this member is as up to date as another but lacks that member's committed entries. */
-function checkHasPeersCommits(
-  { observedMembers }: Observer,
-  observed: ObservedMember,
-  lineage: Lineage,
-  log: RaftLog,
-): string | null {
-  for (let i = 0; i < observedMembers.length; i++) {
-    const other = observedMembers[i]
-    if (other === observed || other.node === null || other.replica?.lineage !== lineage) continue
-    const otherCommitIndex = Math.min(other.node.log.committed, lastIndex(other.node.log))
-    if (lacksEntry(log, otherCommitIndex, termAt(other.node.log, otherCommitIndex)) && isUpToDate(log, other.node.log))
-      return violationMessage(observed, other, otherCommitIndex)
-  }
-  return null
+/** Reports a running member that is as up to date as `committer` but lacks its committed entries. */
+function checkHoldsCommits(holder: ObservedMember, committer: ObservedMember): string | null {
+const { log } = holder.node as RaftNode
+const { log: committerLog } = committer.node as RaftNode
+const index = Math.min(committerLog.committed, lastIndex(committerLog))
+return index > log.offset && termAt(log, index) !== termAt(committerLog, index) && isUpToDate(log, committerLog)
+? `${holder.replica?.name} is as up to date as ${committer.replica?.name}, and lacks entry ${index}, which that one knows to be committed`
+: null
 }
 
 /** Whether the log holds the last committed entry, and so (by `log-matching`) all earlier ones. */
@@ -202,10 +179,9 @@ function hasAllCommittedEntries(lineage: Lineage, log: RaftLog): boolean {
   return entry !== null && termAt(log, commitIndex) === entry.term
 }
 
-const lacksEntry = (log: RaftLog, index: number, term: number) => index > log.offset && termAt(log, index) !== term
 
-const violationMessage = (incomplete: ObservedMember, committer: ObservedMember, index: number) =>
-  `${incomplete.replica?.name} is as up to date as ${committer.replica?.name}, and lacks entry ${index}, which that one knows to be committed`
+
+
 
 /** The comparison of §5.4.1, reimplemented so that a bug in sim/raft cannot hide itself. */
 function isUpToDate(log: RaftLog, otherLog: RaftLog): boolean {
