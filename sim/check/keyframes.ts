@@ -15,8 +15,6 @@ import {
 import type { Micros } from '../kernel/time.ts'
 import type { FuzzAction } from '../kernel/fuzz.ts'
 
-
-
 interface Snapshot {
   readonly keyframe: Keyframe
   readonly copy: unknown

@@ -4,7 +4,15 @@
  *
  * Invariants are stateful (past leaders, committed entries), so all calls for one run must share one monitor.
  */
-import { stepEngine, type AnyWorld, type Engine, type InvariantChecker, type Invariant, type WorldWithInvariants, type BrokenInvariant } from '../kernel/world.ts'
+import {
+  stepEngine,
+  type AnyWorld,
+  type Engine,
+  type InvariantChecker,
+  type Invariant,
+  type WorldWithInvariants,
+  type BrokenInvariant,
+} from '../kernel/world.ts'
 import type { Micros } from '../kernel/time.ts'
 
 export interface Violation extends BrokenInvariant {

@@ -35,8 +35,8 @@ export function playChecked<A extends { readonly type: string }>(
 }
 
 export interface FuzzFinding extends Omit<FuzzFailure, 'at'> {
-readonly seed: number
-readonly atMs: number
+  readonly seed: number
+  readonly atMs: number
 }
 
 export interface FuzzResult {

@@ -151,11 +151,7 @@ export function list<F extends v.GenericSchema>(
   item: F,
   min: number,
   max: number,
-  {
-    typeMessage = 'est une liste',
-    below: minMessage = 'est vide',
-    above: maxMessage = '',
-  }: ErrorWording = {},
+  { typeMessage = 'est une liste', below: minMessage = 'est vide', above: maxMessage = '' }: ErrorWording = {},
 ) {
   return v.pipe(
     v.array(item, typeMessage),

@@ -31,7 +31,7 @@
 export { createNode, DRAWS_AHEAD, NOTE_WORDS, takeNotes } from './node.ts'
 export type { RaftNode } from './node.ts'
 export { DEFAULT_LIMITS } from './config.ts'
-export type {  RaftLimits, RaftOptions } from './config.ts'
+export type { RaftLimits, RaftOptions } from './config.ts'
 export { campaign } from './campaign.ts'
 export { applyConfChange } from './membership.ts'
 export { propose, proposeConfChange } from './propose.ts'
@@ -47,19 +47,11 @@ export { entriesBetween, firstIndex, lastIndex, termAt } from './log.ts'
 export type { RaftLog } from './log.ts'
 export { ProgressState } from './progress.ts'
 export type { Progress } from './progress.ts'
-export {
-  asV2,
-  
-  enterJoint,
-  leaveJoint,
-  EMPTY_MEMBERSHIP,
-  
-  applySimpleChange,
-} from './confchange.ts'
+export { asV2, enterJoint, leaveJoint, EMPTY_MEMBERSHIP, applySimpleChange } from './confchange.ts'
 export type { ChangeResult, Membership } from './confchange.ts'
-export { EMPTY_CONF,  progressOf } from './tracker.ts'
-export {  jointCommittedIndex, jointVoteResult, majorityOf, VoteResult, voteResult } from './quorum.ts'
-export {  ConfChangeType, EntryType, MsgType, NONE, Note, Role, Reason } from './types.ts'
+export { EMPTY_CONF, progressOf } from './tracker.ts'
+export { jointCommittedIndex, jointVoteResult, majorityOf, VoteResult, voteResult } from './quorum.ts'
+export { ConfChangeType, EntryType, MsgType, NONE, Note, Role, Reason } from './types.ts'
 export type {
   ConfChange,
   ConfChangeSingle,
@@ -69,9 +61,7 @@ export type {
   HardState,
   Message,
   NodeId,
-  
   Snapshot,
-  
   ReadState,
   Ready,
 } from './types.ts'

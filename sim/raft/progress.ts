@@ -110,8 +110,6 @@ export function maybeUpdate(progress: Progress, index: number): boolean {
   return true
 }
 
-
-
 /**
  * Lowers `next` after the follower rejected the append following `rejectedIndex`. Returns false if the rejection is
  * stale (MaybeDecrTo).

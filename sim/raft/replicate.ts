@@ -9,7 +9,18 @@ import { maybeCommit } from './commit.ts'
 import { isFull, freeUpTo } from './inflights.ts'
 import { entriesBetween, findConflictByTerm, firstIndex, knowsTerm, lastIndex, NO_ENTRIES, termAt } from './log.ts'
 import { createMessage, emitNote, send, type RaftNode } from './node.ts'
-import { becomeProbe, becomeReplicate, becomeSnapshot, canBumpCommit, ProgressState, isPaused, maybeDecreaseTo, maybeUpdate, recordSentAppend, type Progress } from './progress.ts'
+import {
+  becomeProbe,
+  becomeReplicate,
+  becomeSnapshot,
+  canBumpCommit,
+  ProgressState,
+  isPaused,
+  maybeDecreaseTo,
+  maybeUpdate,
+  recordSentAppend,
+  type Progress,
+} from './progress.ts'
 import { quorumActive, progressOf } from './tracker.ts'
 import { confirmReads, releaseWaitingReads, sendHeartbeat } from './reads.ts'
 import { payloadsSize } from './size.ts'

@@ -18,28 +18,7 @@ import {
 import { linkFields, validateTopology, nameSchema } from '../../topology/description.ts'
 import { DEFAULT_VERSION, rulesOf, VERSION_INPUT, normalizeVersion } from './versions.ts'
 
-export interface EtcdSettings {
-  readonly version: string
-  /** --heartbeat-interval, µs: one tick. */
-  readonly heartbeatInterval: number
-  /** --election-timeout in ticks. */
-  readonly electionTicks: number
-  /** --pre-vote; the version's default when left out. */
-  readonly preVote: boolean
-  /** Duration of a WAL sync and its uniform jitter, µs. */
-  readonly fsync: number
-  readonly fsyncJitter: number
-  /** --snapshot-count: applied entries between two snapshots on disk; the version's when left out. */
-  readonly snapshotCount: number
-  /** Entries kept in memory behind a snapshot, for slow followers (server.go DefaultSnapshotCatchUpEntries). */
-  readonly catchUpEntries: number
-  /** --quota-backend-bytes. */
-  readonly quota: number
-  /** --max-learners. */
-  readonly maxLearners: number
-  /** --strict-reconfig-check. */
-  readonly strictReconfigCheck: boolean
-}
+export type EtcdSettings = Required<DataOf<typeof settingsSchema>>
 
 export type EtcdDescription = DataOf<typeof descriptionSchema>
 
@@ -94,9 +73,13 @@ export const LIMITS = {
 const memberCountError = `compte de 1 à ${LIMITS.members} membres`
 
 const settingsSchema = fields({
+  /** --heartbeat-interval, µs: one tick. */
   heartbeatInterval: v.optional(micros(1)),
+  /** --election-timeout in ticks. */
   electionTicks: v.optional(integer(5, 500, { below: 'est d’au moins 5 battements', above: 'dépasse 500 battements' })),
+  /** --pre-vote; the version's default when left out. */
   preVote: optionalBoolean,
+  /** Duration of a WAL sync and its uniform jitter, µs. */
   fsync: v.optional(micros()),
   fsyncJitter: v.optional(micros()),
   version: v.optional(
@@ -105,10 +88,15 @@ const settingsSchema = fields({
       v.regex(VERSION_INPUT, 'n’est pas une version d’etcd connue ici (3.4.0 à 3.7)'),
     ),
   ),
+  /** --snapshot-count: applied entries between two snapshots on disk; the version's when left out. */
   snapshotCount: v.optional(integer(1, LIMITS.entries)),
+  /** Entries kept in memory behind a snapshot, for slow followers (server.go DefaultSnapshotCatchUpEntries). */
   catchUpEntries: v.optional(integer(0, LIMITS.entries)),
+  /** --quota-backend-bytes. */
   quota: v.optional(integer(1, 100 * 1024 * 1024 * 1024)),
+  /** --max-learners. */
   maxLearners: v.optional(integer(1, LIMITS.members)),
+  /** --strict-reconfig-check. */
   strictReconfigCheck: optionalBoolean,
 })
 
@@ -161,7 +149,7 @@ export const descriptionSchema = fields({
     LIMITS.clients,
   ),
   settings: v.optional(rejectArrays(settingsSchema)),
-  drawLogs: v.optional(v.boolean('est vrai ou faux')),
+  drawLogs: optionalBoolean,
 })
 
 export function validateDescription(candidate: unknown): string | null {

@@ -6,7 +6,16 @@
  * Candidate nudges are simulated on a copy of the cluster, and only one that works is returned.
  */
 import { ProcessStatus } from '../../kernel/process.ts'
-import { restoreKeyframe, saveKeyframe, stepEngine, recordEvent, type Engine, type Kernel, type Refusal, type Goal } from '../../kernel/world.ts'
+import {
+  restoreKeyframe,
+  saveKeyframe,
+  stepEngine,
+  recordEvent,
+  type Engine,
+  type Kernel,
+  type Refusal,
+  type Goal,
+} from '../../kernel/world.ts'
 import { promotable, Role, setRandomizedElectionTimeout, type RaftNode } from '../../raft/index.ts'
 import { Code } from './events/index.ts'
 import { tickPeriod } from './member/member.ts'
@@ -34,8 +43,7 @@ export function setElectionTimers(state: EtcdState, kernel: Kernel, { timers }: 
   for (const { member: name, ticks, later: phaseShift } of timers) {
     const member = state.members.find(m => m.name === name)
     if (!member) return refuse('unknown-member', name)
-    if (!member.node || member.node.role === Role.Leader || !promotable(member.node))
-      return refuse('no-timer', name)
+    if (!member.node || member.node.role === Role.Leader || !promotable(member.node)) return refuse('no-timer', name)
     if (ticks < electionTicks || ticks >= 2 * electionTicks || phaseShift >= tickPeriod(state, member))
       return refuse('no-such-draw', name)
   }

@@ -5,7 +5,6 @@
 
 /** The names of gRPC's status codes that etcd uses (google.golang.org/grpc/codes). */
 type GrpcCode =
-  
   | 'DeadlineExceeded'
   | 'FailedPrecondition'
   | 'InvalidArgument'

@@ -8,7 +8,7 @@ export function removeAt(list: unknown[], i: number): void {
 }
 
 export function addToGroup<Key, Item>(groups: Map<Key, Item[]>, key: Key, item: Item): void {
-const group = groups.get(key)
-if (group) group.push(item)
-else groups.set(key, [item])
+  const group = groups.get(key)
+  if (group) group.push(item)
+  else groups.set(key, [item])
 }

@@ -344,3 +344,6 @@ interface DiskChange {
   readonly kind: 'wiped' | 'rolled-back' | 'restored' | 'forced'
   readonly at: number
 }
+
+/** A member's machine id; 0 for an unknown name. */
+export const machineIdOf = ({ members }: EtcdState, name: string) => members.findIndex(m => m.name === name) + 1

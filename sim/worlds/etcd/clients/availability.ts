@@ -23,7 +23,7 @@ export function updateAvailability(state: EtcdState, kernel: Kernel): void {
   const available = canAcknowledgeWrites(state, kernel)
   if (available === availability.available) return
   if (!available) availability.totalAvailableTime += kernel.now - availability.since
-else if (availability.firstAvailableAt < 0) availability.firstAvailableAt = kernel.now
+  else if (availability.firstAvailableAt < 0) availability.firstAvailableAt = kernel.now
   availability.available = available
   availability.since = kernel.now
 }
@@ -53,9 +53,7 @@ export function canAcknowledgeWritesVia(state: EtcdState, kernel: Kernel, member
   const leader = members[machineIds[member.node.lead] - 1]
   if (leader?.node?.role !== Role.Leader || leader.node.term !== member.node.term || !isUp(kernel, leader.id))
     return false
-  const isConnectedToLeader =
-    leader === member ||
-    isOpenBothWays(network, member.id - 1, leader.id - 1)
+  const isConnectedToLeader = leader === member || isOpenBothWays(network, member.id - 1, leader.id - 1)
   return isConnectedToLeader && reachesMajorities(state, kernel, leader)
 }
 

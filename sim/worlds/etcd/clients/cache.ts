@@ -21,12 +21,15 @@ export function cachedRangesOf({ watchers, requests }: EtcdState, client: Client
   const pendingWatchCalls = client.pendingRequestIds.map(id => requests[id].call).filter(call => call.kind === 'watch')
   const ranges = [
     ...ownWatchers,
-    ...pendingWatchCalls.map(call => ({ range: rangeOf(call), requireLeader: call.requireLeader ?? false })), ...client.cachedRanges]
-  return ranges.filter(
-    ({ range: { key, end } }, i) => ranges.findIndex(({ range }) => range.key === key && range.end === end) === i).map(({ range, requireLeader }) => ({ range, requireLeader, requestId: -1 }))
+    ...pendingWatchCalls.map(call => ({ range: rangeOf(call), requireLeader: call.requireLeader ?? false })),
+    ...client.cachedRanges,
+  ]
+  return ranges
+    .filter(
+      ({ range: { key, end } }, i) => ranges.findIndex(({ range }) => range.key === key && range.end === end) === i,
+    )
+    .map(({ range, requireLeader }) => ({ range, requireLeader, requestId: -1 }))
 }
-
-
 
 export function sendListRequest(state: EtcdState, kernel: Kernel, client: Client, cacheIndex: number): void {
   sendCacheRequest(state, kernel, client, cacheIndex, { kind: 'range', ...client.cachedRanges[cacheIndex].range })

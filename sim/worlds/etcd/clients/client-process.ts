@@ -14,7 +14,6 @@ import { closeWatch, disconnectWatches } from './watcher.ts'
 import { runningCommandOf } from '../console/running-commands.ts'
 import { refuse } from '../../../kernel/refusals.ts'
 
-
 export function stopClient(state: EtcdState, kernel: Kernel, client: Client): Refusal | null {
   const { name } = client.description
   if (client.stopped) return refuse('client-already-stopped', name)

@@ -137,9 +137,6 @@ function pickEndpoint(
   return fallbackMachineId
 }
 
-/** A member's machine id; 0 for an unknown name. */
-export const machineIdOf = ({ members }: EtcdState, name: string) => members.findIndex(m => m.name === name) + 1
-
 export function handleBackgroundWrite(state: EtcdState, kernel: Kernel, client: Client): void {
   if (!client.stopped) {
     client.backgroundWriteCount++

@@ -43,6 +43,6 @@ export interface Forwarded {
    * Null in the request. An `EndReason`: the leader refuses a promotion. `retry`: the recipient is not the leader.
    * `proposed`: wait for the entry to be applied.
    */
-readonly answer: Reply | EndReason | 'retry' | 'proposed' | null
+  readonly answer: Reply | EndReason | 'retry' | 'proposed' | null
   readonly sentAt: number
 }

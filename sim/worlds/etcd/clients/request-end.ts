@@ -76,8 +76,6 @@ export function handleDeadline(state: EtcdState, kernel: Kernel, client: Client)
   )
 }
 
-
-
 export function giveUp(state: EtcdState, kernel: Kernel, request: Request, reason: EndReason): void {
   if (request.outcome !== Outcome.Waiting) return
   endRequest(state, kernel, request, { outcome: Outcome.Unknown, endReason: reason, reply: null, responder: null })
@@ -86,12 +84,14 @@ export function giveUp(state: EtcdState, kernel: Kernel, request: Request, reaso
 function endRequest(
   state: EtcdState,
   kernel: Kernel,
-  request: Request, { outcome, endReason, reply, responder }: Pick<Answer, 'outcome' | 'endReason' | 'reply' | 'responder'>): void {
-const client = state.clients[request.client]
+  request: Request,
+  { outcome, endReason, reply, responder }: Pick<Answer, 'outcome' | 'endReason' | 'reply' | 'responder'>,
+): void {
+  const client = state.clients[request.client]
   const position = client.pendingRequestIds.indexOf(request.id)
   if (position >= 0) removeAt(client.pendingRequestIds, position)
   // A read has no effect, so its outcome is never unknown.
-request.outcome = outcome !== Outcome.Ok && isRepeatable(request.call) ? Outcome.Failed : outcome
+  request.outcome = outcome !== Outcome.Ok && isRepeatable(request.call) ? Outcome.Failed : outcome
   request.endReason = endReason
   request.answeredAt = kernel.now
   request.reply = reply

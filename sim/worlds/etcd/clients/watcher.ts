@@ -15,15 +15,16 @@ const MAX_BATCHES = 100
 /** Closes the streams of a client whose proxy has stopped. The client keeps trying to resume them. */
 export function disconnectWatches(state: EtcdState, kernel: Kernel, client: Client): void {
   for (const watcher of state.watchers) {
-    if (watcher.client === client.index && watcher.member !== 0) abandonStream(kernel, state.members[watcher.member - 1], watcher)
-}
+    if (watcher.client === client.index && watcher.member !== 0)
+      abandonStream(kernel, state.members[watcher.member - 1], watcher)
+  }
 }
 
 function abandonStream(kernel: Kernel, member: Member, watcher: Watcher): void {
-handleWatchClose(member, watcher.id)
-breakStream(kernel, watcher, watcher.stream)
-// Discard batches still in flight, which could leave a gap.
-watcher.stream++
+  handleWatchClose(member, watcher.id)
+  breakStream(kernel, watcher, watcher.stream)
+  // Discard batches still in flight, which could leave a gap.
+  watcher.stream++
 }
 
 /** Delivers a batch to the client, unless it belongs to an abandoned stream. */
@@ -31,7 +32,8 @@ export function handleWatchEvents(state: EtcdState, kernel: Kernel, body: WatchB
   const watcher = state.watchers[body.watcher]
   const { endpoint } = state.clients[watcher.client]
   if (watcher.cancelReason !== EndReason.None || watcher.stream !== body.stream) return
-  if (isLostInTransit(state.network, body.member - 1, endpoint, body.sentAt)) return abandonStream(kernel, state.members[body.member - 1], watcher)
+  if (isLostInTransit(state.network, body.member - 1, endpoint, body.sentAt))
+    return abandonStream(kernel, state.members[body.member - 1], watcher)
   if (body.cancelReason !== EndReason.None) {
     watcher.cancelReason = body.cancelReason
     watcher.member = 0
@@ -44,14 +46,7 @@ export function handleWatchEvents(state: EtcdState, kernel: Kernel, body: WatchB
   watcher.nextRevision = body.revision + 1
   watcher.eventCount += body.events.length
   watcher.received = [...watcher.received.slice(1 - MAX_BATCHES), body]
-  recordEvent(kernel,
-    Code.Watched,
-    watcher.client,
-    watcher.id,
-    body.revision,
-    body.events.length,
-    body.member,
-  )
+  recordEvent(kernel, Code.Watched, watcher.client, watcher.id, body.revision, body.events.length, body.member)
   printWatchEvents(state, kernel, watcher, body.events)
 }
 
@@ -62,7 +57,7 @@ export function handleWatchResume(state: EtcdState, kernel: Kernel, watcherId: n
   for (const name of isProxyAvailable(state, client) ? client.description.endpoints : []) {
     const member = state.members.find(m => m.name === name) as Member
     const isReachable = isOpenBothWays(state.network, client.endpoint, member.id - 1)
-if (!isReachable || !member.acceptsClients || kernel.processes[member.id - 1].status !== ProcessStatus.Up) continue
+    if (!isReachable || !member.acceptsClients || kernel.processes[member.id - 1].status !== ProcessStatus.Up) continue
     const arrival = transmit(state.network, kernel.now, client.endpoint, member.id - 1)
     if (arrival < 0) break
     enqueue(kernel.queue, arrival, ScheduledKind.WatchOpen, member.id - 1, ANY_INCARNATION, watcherId)

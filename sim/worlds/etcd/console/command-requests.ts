@@ -4,7 +4,7 @@
  */
 import { NOBODY } from '../../../kernel/queue.ts'
 import { schedule, type Kernel } from '../../../kernel/world.ts'
-import { sendRequest, machineIdOf } from '../clients/client.ts'
+import { sendRequest } from '../clients/client.ts'
 import { DEFAULT_QUOTA } from '../description.ts'
 import { EndReason } from '../end-reasons.ts'
 import type { ClusterOperation, Endpoint, UsageMessage } from '../operator/operation.ts'
@@ -17,6 +17,7 @@ import { planNextRequests, resultsToRender, type PlannedRequest } from '../opera
 import type { WatchEvent } from '../clients/request.ts'
 import {
   ScheduledKind,
+  machineIdOf,
   type CommandRequest,
   type Client,
   type EtcdState,
@@ -46,7 +47,8 @@ export function resolveTarget(
     return { operation }
   // Resolve the id against the target cluster's current members, so that a former member's id is not found.
   // Prefer a running member.
-const contactedMember = endpointsOf(client, operation).flatMap(({ member }) => state.members.filter(m => m.name === member))
+  const contactedMember = endpointsOf(client, operation)
+    .flatMap(({ member }) => state.members.filter(m => m.name === member))
     .sort((a, b) => Number(b.node !== null) - Number(a.node !== null))[0]
   const members = contactedMember ? memberListOf(state, contactedMember) : []
   const resolvedMember = resolveMember(
@@ -99,7 +101,9 @@ function sendPlannedRequests(
   const timeout = isKeepAliveLoop(operation) ? leaseUntil - kernel.now : operation.timeout
   // Recorded before sending, because `sendRequest` looks its endpoints up here. Request ids are sequential.
   const inFlight = plannedRequests.map(({ endpoint }, i): CommandRequest => {
-    const machineIds = (endpoint ? [endpoint] : endpointsOf(client, operation)).map(({ member }) => machineIdOf(state, member))
+    const machineIds = (endpoint ? [endpoint] : endpointsOf(client, operation)).map(({ member }) =>
+      machineIdOf(state, member),
+    )
     return { request: state.requests.length + i, endpoint: endpoint?.text ?? '', machineIds, timeout, result: null }
   })
   state.commands[commandId] = { ...state.commands[commandId], inFlight }

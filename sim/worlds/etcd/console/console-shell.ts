@@ -87,8 +87,7 @@ export function withEnvironmentFlags(
   if (tool !== 'etcdctl' && tool !== 'etcd') return words
   const apiVersion = env.get('ETCDCTL_API') || '3'
   // Since 3.6 only API v3 exists and the variable is ignored.
-  if (apiVersion !== '3' && minorVersionOf(version) < 6)
-    return notSimulated(`ETCDCTL_API=${apiVersion}`, 'version')
+  if (apiVersion !== '3' && minorVersionOf(version) < 6) return notSimulated(`ETCDCTL_API=${apiVersion}`, 'version')
   const environmentFlags: string[] = []
   for (const { name, short } of tool === 'etcd' ? commandSpecsOf(tool, version)[0].flags : globalFlags(tool)) {
     const variable = `${tool.toUpperCase()}_${name.toUpperCase().replaceAll('-', '_')}`

@@ -46,7 +46,6 @@ export const LINE_LIMIT = 4_000
 export const MAX_INPUT_LINES = 100
 export const SIGINT_EXIT_CODE = 130
 
-
 /**
  * Starts running the input. Errors of the tool itself become console output; a refusal is returned only for what the
  * simulation cannot do.
@@ -73,55 +72,68 @@ function runNextLine(
 ): void {
   const refusal = executeLine(state, kernel, client, text, queuedLines, lineNumber)
   if (!refusal) return
-const command = beginCommand(state, kernel, client, text, null, queuedLines)
-finishCommand(state, kernel, command, usageOutput({ usage: explainRefusal(refusal), exit: ExitCode.Error }, lineNumber))
+  const command = beginCommand(state, kernel, client, text, null, queuedLines)
+  finishCommand(
+    state,
+    kernel,
+    command,
+    usageOutput({ usage: explainRefusal(refusal), exit: ExitCode.Error }, lineNumber),
+  )
 }
 
 /** @param lineNumber line number within a multi-line input, otherwise 0 */
-function executeLine(state: EtcdState, kernel: Kernel, client: Client, line: string, queuedLines: readonly InputLine[], lineNumber = 0): Refusal | null {
-const begin = (operation: ToolOperation | null, targetRaftId?: number) => beginCommand(state, kernel, client, line, operation, queuedLines, targetRaftId)
-const finish = (command: OperatorCommand, output: CommandOutput | null) => {
-finishIfDone(state, kernel, command, output)
-return null
-}
+function executeLine(
+  state: EtcdState,
+  kernel: Kernel,
+  client: Client,
+  line: string,
+  queuedLines: readonly InputLine[],
+  lineNumber = 0,
+): Refusal | null {
+  const begin = (operation: ToolOperation | null, targetRaftId?: number) =>
+    beginCommand(state, kernel, client, line, operation, queuedLines, targetRaftId)
+  const finish = (command: OperatorCommand, output: CommandOutput | null) => {
+    finishIfDone(state, kernel, command, output)
+    return null
+  }
 
-const { version } = state.settings
-const shellLine = parseShellLine(line)
-if (shellLine.kind === 'refused') return finish(begin(null), usageOutput(shellLine.usage, lineNumber))
-if (shellLine.kind === 'export') return finish(begin(null), NO_OUTPUT)
-if (shellLine.kind === 'sleep') {
-// The keep-alive timer also ends a `sleep`.
-schedule(kernel, shellLine.duration, ScheduledKind.KeepAlive, NOBODY, begin(null).id)
-return null
-}
+  const { version } = state.settings
+  const shellLine = parseShellLine(line)
+  if (shellLine.kind === 'refused') return finish(begin(null), usageOutput(shellLine.usage, lineNumber))
+  if (shellLine.kind === 'export') return finish(begin(null), NO_OUTPUT)
+  if (shellLine.kind === 'sleep') {
+    // The keep-alive timer also ends a `sleep`.
+    schedule(kernel, shellLine.duration, ScheduledKind.KeepAlive, NOBODY, begin(null).id)
+    return null
+  }
 
-const env = new Map([...exportedVariablesOf(state, client), ...shellLine.env])
-const words = withEnvironmentFlags(shellLine.words, env, version)
-const parsed = 'usage' in words ? words : parseCommand(words, version)
-if ('usage' in parsed) return finish(begin(null), usageOutput(parsed))
-const { tool } = parsed
-// The kind 'ask' sends requests to the cluster; the other kinds act on one machine.
-const operation = parsed.operation.kind === 'ask' ? resolveLocalhost(client, parsed.operation) : parsed.operation
-const refusal = validateMachines(state, kernel, operation)
-if (refusal) return refusal
+  const env = new Map([...exportedVariablesOf(state, client), ...shellLine.env])
+  const words = withEnvironmentFlags(shellLine.words, env, version)
+  const parsed = 'usage' in words ? words : parseCommand(words, version)
+  if ('usage' in parsed) return finish(begin(null), usageOutput(parsed))
+  const { tool } = parsed
+  // The kind 'ask' sends requests to the cluster; the other kinds act on one machine.
+  const operation = parsed.operation.kind === 'ask' ? resolveLocalhost(client, parsed.operation) : parsed.operation
+  const refusal = validateMachines(state, kernel, operation)
+  if (refusal) return refusal
 
-if (operation.kind === 'ask') {
-const target = resolveTarget(state, client, operation)
-if ('usage' in target) return finish(begin(operation), usageOutput(target))
-const command = begin(target.operation, target.targetRaftId)
-return finish(command, advanceCommand(state, kernel, command))
-}
-const command = begin(operation)
-if (operation.kind === 'start') return finish(command, runStart(state, kernel, operation))
-if (operation.kind === 'restore') return finish(command, runRestore(state, kernel, operation, tool))
-const backup = state.backups[state.files.get(operation.file) ?? -1] ?? null
-return finish(command, renderBackupStatus(operation, backup, tool, version))
+  if (operation.kind === 'ask') {
+    const target = resolveTarget(state, client, operation)
+    if ('usage' in target) return finish(begin(operation), usageOutput(target))
+    const command = begin(target.operation, target.targetRaftId)
+    return finish(command, advanceCommand(state, kernel, command))
+  }
+  const command = begin(operation)
+  if (operation.kind === 'start') return finish(command, runStart(state, kernel, operation))
+  if (operation.kind === 'restore') return finish(command, runRestore(state, kernel, operation, tool))
+  const backup = state.backups[state.files.get(operation.file) ?? -1] ?? null
+  return finish(command, renderBackupStatus(operation, backup, tool, version))
 }
 
 /** The output of a usage or error message, prefixed with the line number if there is one. */
 function usageOutput({ usage, exit }: UsageMessage, lineNumber = 0): CommandOutput {
-const lines = (lineNumber > 0 ? `Ligne ${lineNumber} : ${usage}` : usage).split('\n')
-return exit === ExitCode.Success ? { out: lines, err: [], exit } : { out: [], err: lines, exit }
+  const lines = (lineNumber > 0 ? `Ligne ${lineNumber} : ${usage}` : usage).split('\n')
+  return exit === ExitCode.Success ? { out: lines, err: [], exit } : { out: [], err: lines, exit }
 }
 
 function exportedVariablesOf({ commands }: EtcdState, client: Client): Environment {

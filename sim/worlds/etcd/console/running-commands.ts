@@ -23,7 +23,7 @@ export function beginCommand(
   kernel: Kernel,
   client: Client,
   line: string,
-  
+
   operation: ToolOperation | null,
   queuedLines: readonly InputLine[],
   targetRaftId = 0,

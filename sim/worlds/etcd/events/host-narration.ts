@@ -70,25 +70,33 @@ export const narrateMembershipChange: Narrator<'member' | 'change' | 'who' | 're
 }
 
 export const narrateDataDirChange: Narrator<'member' | 'how'> = (event, names) => {
-const memberName = names.member(event.member)
-// Indexed by `DataDirChange`.
-return [
-   `Le disque de ${memberName} est effacé.`,
-   `Le disque de ${memberName} est remplacé par une copie plus ancienne.`,
-  
+  const memberName = names.member(event.member)
+  // Indexed by `DataDirChange`.
+  return [
+    `Le disque de ${memberName} est effacé.`,
+    `Le disque de ${memberName} est remplacé par une copie plus ancienne.`,
+
     `${memberName} reçoit une sauvegarde restaurée : un nouveau cluster, de nouveaux identifiants.`,
-  
+
     `« --force-new-cluster » : ${memberName} oublie les autres membres et ce que son disque ne sait pas commité.`,
-   `${memberName} crée ses données d’après sa configuration.`,
-   `${memberName} rejoint le cluster qui l’a ajouté.`,
-][event.how]
+    `${memberName} crée ses données d’après sa configuration.`,
+    `${memberName} rejoint le cluster qui l’a ajouté.`,
+  ][event.how]
 }
 
 export const narrateStartFailure: Narrator<'member' | 'why'> = (event, names) => {
-const memberName = names.member(event.member)
-// Indexed by `StartFailure`.
-const reason = [`« ${FATAL_MESSAGES.bootstrapped(memberName)} »`,'aucun cluster ne l’a ajouté','il ne joint aucun membre du cluster','il n’a pas de données','sa liste des membres n’a pas les adresses que le cluster connaît','la liste des membres lui donne une adresse où il n’écoute pas',`un learner ne peut pas être forcé (« ${FATAL_MESSAGES.noVoterLeft} »)`][event.why]
-return `${memberName} ne démarre pas : ${reason}.`
+  const memberName = names.member(event.member)
+  // Indexed by `StartFailure`.
+  const reason = [
+    `« ${FATAL_MESSAGES.bootstrapped(memberName)} »`,
+    'aucun cluster ne l’a ajouté',
+    'il ne joint aucun membre du cluster',
+    'il n’a pas de données',
+    'sa liste des membres n’a pas les adresses que le cluster connaît',
+    'la liste des membres lui donne une adresse où il n’écoute pas',
+    `un learner ne peut pas être forcé (« ${FATAL_MESSAGES.noVoterLeft} »)`,
+  ][event.why]
+  return `${memberName} ne démarre pas : ${reason}.`
 }
 
 const MAX_COMMAND_LENGTH = 60

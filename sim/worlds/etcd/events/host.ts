@@ -41,29 +41,38 @@ const ELECTION_MESSAGE_TYPES: readonly number[] = [
   MsgType.TimeoutNow,
 ]
 
+const animate = ({ delay }: EventFields<'delay'>, playbackMs = MESSAGE_ANIMATION_MS): SlowMotion => ({
+  virtualDuration: delay,
+  playbackMs,
+})
+
 /** Playback slows down for votes, appends and their responses, but not for heartbeats. */
 function slowMotionOf(event: EventFields<'message' | 'entries' | 'delay'>): SlowMotion | null {
-  const delay = event.delay
   switch (event.message) {
     case MsgType.Vote:
     case MsgType.VoteResp:
     case MsgType.PreVote:
     case MsgType.PreVoteResp:
     case MsgType.Prop:
-      return { virtualDuration: delay, playbackMs: MESSAGE_ANIMATION_MS }
+      return animate(event)
     case MsgType.App:
-      return {
-        virtualDuration: delay,
-        playbackMs: event.entries > 0 ? MESSAGE_ANIMATION_MS : SHORT_MESSAGE_ANIMATION_MS,
-      }
+      return animate(event, event.entries > 0 ? MESSAGE_ANIMATION_MS : SHORT_MESSAGE_ANIMATION_MS)
     case MsgType.AppResp:
-      return { virtualDuration: delay, playbackMs: SHORT_MESSAGE_ANIMATION_MS }
+      return animate(event, SHORT_MESSAGE_ANIMATION_MS)
     default:
       return null
   }
 }
 
-const exitLandmark = (verb: string) => ({ member }: EventFields<'member'>, names: Names): Landmark => ({ kind: 'fault', owner: member, text: `${names.member(member)} ${verb}` })
+const pauseIfInjected = ({ why }: EventFields<'why'>) => (why === Loss.Injected ? 400 : null)
+
+const exitLandmark =
+  (verb: string) =>
+  ({ member }: EventFields<'member'>, names: Names): Landmark => ({
+    kind: 'fault',
+    owner: member,
+    text: `${names.member(member)} ${verb}`,
+  })
 
 const requestLandmark = (event: EventFields<'client' | 'request'>, names: Names): Landmark => ({
   kind: 'asked',
@@ -135,7 +144,7 @@ export const hostEvents = defineEvents<Names>()({
   'message-lost': {
     fields: [...fromToFields, ['message', 'message'], ['term', 'int'], ['why', 'loss']],
     group: 'failures',
-    screenTime: event => (event.why === Loss.Injected ? 400 : null),
+    screenTime: pauseIfInjected,
     importance: event => (event.why === Loss.Injected ? 2 : isHeartbeat(event.message) ? 0 : 1),
     narrate: narrateLostMessage,
     landmark: (event, names) =>
@@ -160,7 +169,7 @@ export const hostEvents = defineEvents<Names>()({
   'request-sent': {
     fields: [...clientField, ['request', 'int'], ['member', 'node'], ['delay', 'int']],
     group: 'clients',
-    screenTime: event => ({ virtualDuration: event.delay, playbackMs: MESSAGE_ANIMATION_MS }),
+    screenTime: animate,
     importance: 2,
     narrate: (event, names) =>
       `${names.client(event.client)} envoie ${names.request(event.request)} à ${names.member(event.member)}.`,
@@ -177,7 +186,7 @@ export const hostEvents = defineEvents<Names>()({
   'answer-sent': {
     fields: [...memberField, ['request', 'int'], ['outcome', 'outcome'], ['delay', 'int']],
     group: 'clients',
-    screenTime: event => ({ virtualDuration: event.delay, playbackMs: MESSAGE_ANIMATION_MS }),
+    screenTime: animate,
   },
   'request-ended': {
     fields: [...clientField, ['request', 'int'], ['outcome', 'outcome'], ['why', 'ended']],
@@ -203,7 +212,7 @@ export const hostEvents = defineEvents<Names>()({
   'request-lost': {
     fields: [...clientField, ['request', 'int'], ['member', 'node'], ['why', 'loss']],
     group: 'clients',
-    screenTime: event => (event.why === Loss.Injected ? 400 : null),
+    screenTime: pauseIfInjected,
     importance: 2,
     narrate: (event, names) =>
       `${names.request(event.request)} n’atteint pas ${names.member(event.member)} : ${describeLoss(event.why)}.`,
@@ -212,7 +221,7 @@ export const hostEvents = defineEvents<Names>()({
   'answer-lost': {
     fields: [...memberField, ['request', 'int'], ['why', 'loss']],
     group: 'clients',
-    screenTime: event => (event.why === Loss.Injected ? 400 : null),
+    screenTime: pauseIfInjected,
     importance: 2,
     narrate: (event, names) =>
       `La réponse de ${names.member(event.member)} pour ${names.request(event.request)} est perdue : ${describeLoss(event.why)}.`,

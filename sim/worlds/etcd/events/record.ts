@@ -25,7 +25,8 @@ export function recordRaftEvents(
   for (let offset = 0; offset < NOTE_WORDS * count; offset += NOTE_WORDS) {
     const noteKind = words[offset]
     if (noteKind === Note.RoleChanged || noteKind === Note.ConfChanged) availability.stale = true
-    recordEvent(kernel,
+    recordEvent(
+      kernel,
       FIRST_RAFT_EVENT_CODE + noteKind,
       member.id,
       words[offset + 1],

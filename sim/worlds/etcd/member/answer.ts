@@ -31,12 +31,10 @@ export function responderOf(state: EtcdState, member: Member, requestId: number)
   }
 }
 
-
-
 /** Answers with a reply, which is a failure if it holds the store's error. */
 export function sendReply(state: EtcdState, kernel: Kernel, member: Member, request: number, reply: Reply): void {
-if (reply.kind === 'error') sendAnswer(state, kernel, member, request, Outcome.Failed, EndReason.Refused, reply)
-else sendAnswer(state, kernel, member, request, Outcome.Ok, EndReason.None, reply)
+  if (reply.kind === 'error') sendAnswer(state, kernel, member, request, Outcome.Failed, EndReason.Refused, reply)
+  else sendAnswer(state, kernel, member, request, Outcome.Ok, EndReason.None, reply)
 }
 
 export function sendAnswer(

@@ -147,15 +147,7 @@ function applyMembershipChange(state: EtcdState, kernel: Kernel, member: Member,
   const change = entry.data as ConfChange
   const context = change.context as ChangeContext
   const error = validateChange(state, member, change, context)
-  recordEvent(kernel,
-    Code.MembersChanged,
-    member.id,
-    entry.index,
-    entry.term,
-    change.type,
-    context.member,
-    error,
-  )
+  recordEvent(kernel, Code.MembersChanged, member.id, entry.index, entry.term, change.type, context.member, error)
   if (error !== EndReason.None) {
     // Raft must still learn that the pending change is over (server.go: NodeID = raft.None).
     applyConfChange(node, { ...change, nodeId: 0 })
@@ -176,13 +168,7 @@ export function installSnapshot(state: EtcdState, kernel: Kernel, member: Member
   loadSnapshot(state, member, snapshot)
   // The snapshot is a copy of the sender's database file, free pages included.
   member.backend.size = (snapshot.data as SnapshotData).size
-  recordEvent(kernel,
-    Code.SnapshotInstalled,
-    member.id,
-    snapshot.index,
-    snapshot.term,
-    member.store.revision,
-  )
+  recordEvent(kernel, Code.SnapshotInstalled, member.id, snapshot.index, snapshot.term, member.store.revision)
   // Watches catch up from the store on the revisions that the snapshot skipped.
   if (member.watches.length > 0) notifyWatches(state, kernel, member, member.store.revision, null)
   if (member.readBatch !== null) serveReads(state, kernel, member)

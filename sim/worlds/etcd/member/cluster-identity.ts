@@ -32,8 +32,6 @@ export function emptySnapshotData(): Omit<SnapshotData, 'membership'> {
   return { store: snapshotOf(store), size: databaseSizeOf(store) }
 }
 
-
-
 export const initialMembersOf = ({ origin }: Cluster) => (origin.data as SnapshotData).membership.members
 
 /** Index of the cluster in the machine's default configuration, or -1 if it is not an initial member. */

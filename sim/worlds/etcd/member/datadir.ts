@@ -12,7 +12,8 @@ import {
   defaultClusterOf,
   initialDataDir,
   emptySnapshotData,
-  isSameCluster } from './cluster-identity.ts'
+  isSameCluster,
+} from './cluster-identity.ts'
 import { Code } from '../events/index.ts'
 import { DataDirChange, StartFailure } from '../events/enums.ts'
 import { beginJoin, peerStatus } from './join.ts'
@@ -24,6 +25,7 @@ import { createStore } from '../store/store.ts'
 import {
   ScheduledKind,
   Outcome,
+  machineIdOf,
   type ChangeContext,
   type EtcdState,
   type Member,
@@ -38,7 +40,6 @@ import { refuse } from '../../../kernel/refusals.ts'
 
 /** Chance that a voter reconnects to a forced learner in time to be stopped. Both outcomes occur; this is a choice. */
 const RECONNECT_PROBABILITY = 0.5
-
 
 export function startMember(state: EtcdState, kernel: Kernel, member: Member, flags: StartFlags = {}): Refusal | null {
   const outcome = startProcess(state, kernel, member, flags)
@@ -120,9 +121,9 @@ function bootstrap(
 }
 
 /** `address` is a machine name ("m4") or a URL ("http://m4:2381"). */
-function initialMemberAt({ members }: EtcdState, address: string): MemberLocation {
-  const machineId = members.findIndex(m => m.name === address) + 1
-  return machineId > 0 ? { machineId } : { machineId: members.findIndex(m => m.name === hostOf(address)) + 1, address }
+function initialMemberAt(state: EtcdState, address: string): MemberLocation {
+  const machineId = machineIdOf(state, address)
+  return machineId > 0 ? { machineId } : { machineId: machineIdOf(state, hostOf(address)), address }
 }
 
 function isDown(kernel: Kernel, member: Member): boolean {
@@ -149,12 +150,13 @@ export function rollBackDataDir(state: EtcdState, kernel: Kernel, member: Member
   // Restore the hard state from when the last remaining entry was written: that entry's term, and no vote.
   const lastEntry = retained.at(-1) ?? snapshot
   const commit = Math.min(hardState.commit, lastEntry.index)
-  setWal(member, { ...emptyWal(), hardState: entries === 0 ? hardState : { term: lastEntry.term, vote: NONE, commit },
+  setWal(member, {
+    ...emptyWal(),
+    hardState: entries === 0 ? hardState : { term: lastEntry.term, vote: NONE, commit },
     snapshot: member.wal.snapshot,
-    entries: retained, })
-  recordDiskChange(kernel, member, 'rolled-back',
-    lastEntry.index,
-  )
+    entries: retained,
+  })
+  recordDiskChange(kernel, member, 'rolled-back', lastEntry.index)
   return null
 }
 
@@ -201,9 +203,7 @@ export function restore(state: EtcdState, kernel: Kernel, member: Member, flags:
   setWal(member, emptyWal())
   // A backup is a copy of the file, free pages included.
   member.backend.size = savedBackup.size
-  recordDiskChange(kernel, member, 'restored',
-    state.clusters[cluster].origin.index,
-  )
+  recordDiskChange(kernel, member, 'restored', state.clusters[cluster].origin.index)
   return null
 }
 
@@ -250,9 +250,12 @@ function forceNewClusterOnDisk(state: EtcdState, kernel: Kernel, member: Member)
   for (const other of others)
     if (!formerEntriesOfMachine.includes(other))
       appendConfChange(ConfChangeType.RemoveNode, other.raftId, other.machineId)
-  setWal(member, { ...emptyWal(), hardState: { ...hardState, commit: last },
+  setWal(member, {
+    ...emptyWal(),
+    hardState: { ...hardState, commit: last },
     snapshot: member.wal.snapshot,
-    entries: retained, })
+    entries: retained,
+  })
   member.data = { ...data, lineage: ++state.lineageCount }
   recordDiskChange(kernel, member, 'forced', last)
   return null
@@ -282,15 +285,20 @@ function stopVotersBeforePanic(state: EtcdState, kernel: Kernel, learner: Member
 }
 
 const DISK_CHANGE_CODES = {
-'wiped': DataDirChange.Wiped,
-'rolled-back': DataDirChange.RolledBack,
-'restored': DataDirChange.Restored,
-'forced': DataDirChange.Forced,
+  'wiped': DataDirChange.Wiped,
+  'rolled-back': DataDirChange.RolledBack,
+  'restored': DataDirChange.Restored,
+  'forced': DataDirChange.Forced,
 }
 
-function recordDiskChange(kernel: Kernel, member: Member, kind: keyof typeof DISK_CHANGE_CODES, lastIndex: number): void {
-member.diskChange = { kind, at: kernel.now }
-recordEvent(kernel, Code.DataChanged, member.id, DISK_CHANGE_CODES[kind], member.data?.cluster ?? 0, lastIndex)
+function recordDiskChange(
+  kernel: Kernel,
+  member: Member,
+  kind: keyof typeof DISK_CHANGE_CODES,
+  lastIndex: number,
+): void {
+  member.diskChange = { kind, at: kernel.now }
+  recordEvent(kernel, Code.DataChanged, member.id, DISK_CHANGE_CODES[kind], member.data?.cluster ?? 0, lastIndex)
 }
 
 function setWal(member: Member, wal: Wal): void {

@@ -79,8 +79,8 @@ function relayAnswer(
   response: Exclude<LeaderAnswer, 'retry'>,
 ): void {
   if (response === 'proposed' || !removePending(member, requestId)) return
-if (typeof response === 'number') sendAnswer(state, kernel, member, requestId, Outcome.Failed, response)
-else sendReply(state, kernel, member, requestId, response)
+  if (typeof response === 'number') sendAnswer(state, kernel, member, requestId, Outcome.Failed, response)
+  else sendReply(state, kernel, member, requestId, response)
 }
 
 function forward(state: EtcdState, kernel: Kernel, body: Forwarded): void {
@@ -103,8 +103,7 @@ export function handleForward(state: EtcdState, kernel: Kernel, member: Member, 
     })
   }
   if (member.node === null) return
-  const isRetryableFailure =
-    typeof response === 'number' && !FINAL_ERRORS.includes(response)
+  const isRetryableFailure = typeof response === 'number' && !FINAL_ERRORS.includes(response)
   if (response === 'retry' || isRetryableFailure)
     schedule(kernel, RETRY_DELAY, ScheduledKind.ForwardRetry, member.id - 1, request)
   else relayAnswer(state, kernel, member, request, response)

@@ -46,18 +46,13 @@ export function checkLeases(state: EtcdState, kernel: Kernel, member: Member): v
  * The leader's answer to a keep-alive or TTL request. Null means retry: the lessor is not primary yet, or the lease has
  * expired and is being revoked (Renew waits for that).
  */
-export function handleLeaseCall(
-  kernel: Kernel,
-  { store }: Member,
-  { kind, id }: LeaseCall,
-): Reply | null {
+export function handleLeaseCall(kernel: Kernel, { store }: Member, { kind, id }: LeaseCall): Reply | null {
   if (!store.lessor.primary) return null
   const lease = store.lessor.leases.get(id)
   if (kind === 'lease-keep-alive') {
     const ttl = renewLease(store.lessor, id, kernel.now)
     if (ttl === 'expired' || ttl === 'not-primary') return null
-    if (typeof ttl !== 'number')
-      return errorResponse(store, ttl)
+    if (typeof ttl !== 'number') return errorResponse(store, ttl)
     return { kind: 'lease', id, ttl, granted: ttl, keys: [] }
   }
   // A missing lease has a TTL of -1, which etcdctl prints as "already expired".

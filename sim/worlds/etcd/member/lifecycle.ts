@@ -54,13 +54,7 @@ export function startFromDisk(state: EtcdState, kernel: Kernel, member: Member):
   member.pausedAt = -1
   member.backend.nextFlushAt = kernel.now + BATCH_INTERVAL
   loadSnapshot(state, member, snapshot)
-  recordEvent(kernel,
-    Code.Started,
-    member.id,
-    process.incarnation,
-    lastIndex(member.node.log),
-    hardState.term,
-  )
+  recordEvent(kernel, Code.Started, member.id, process.incarnation, lastIndex(member.node.log), hardState.term)
   dialPeers(state, kernel, member)
   // The first tick comes at a random time, so that members do not tick in step.
   member.tickPhase = kernel.now + 1 + randomInt(member.tickPhaseRandom, tickPeriod(state, member))
@@ -124,7 +118,7 @@ export function resumeMember(state: EtcdState, kernel: Kernel, member: Member): 
   const byConnection = new Map<number, Scheduled[]>([[LOCAL_CONNECTION, []]])
   for (const scheduled of process.waiting) {
     addToGroup(byConnection, connectionOf(scheduled), scheduled)
-}
+  }
   const [timers, ...unreadConnections] = byConnection.values()
   process.waiting = timers
   while (unreadConnections.length > 0) {
@@ -166,8 +160,7 @@ export function terminate(state: EtcdState, kernel: Kernel, member: Member): Ref
 
 /** The raft id of the voter whose connection is oldest; 0 when there is none (longestConnected). */
 function longestConnected(state: EtcdState, kernel: Kernel, member: Member): number {
-  const voters = votersOf(member).filter(m => m.machineId > 0 && m.raftId !== member.data?.raftId,
-  )
+  const voters = votersOf(member).filter(m => m.machineId > 0 && m.raftId !== member.data?.raftId)
   const connectedAt = ({ machineId }: { readonly machineId: number }) =>
     connectedSince(state, kernel, member, state.members[machineId - 1])
   const connected = voters.filter(m => connectedAt(m) >= 0)

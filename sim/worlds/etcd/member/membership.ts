@@ -7,12 +7,21 @@
  * `state.members` plus 1, or 0 for an unknown host; `context.member` is one. `state.machineIds` maps raft ids to them.
  */
 import type { Kernel } from '../../../kernel/world.ts'
-import { ConfChangeType, majorityOf, NONE, proposeConfChange, Role, progressOf, type ConfChange, type RaftNode } from '../../../raft/index.ts'
+import {
+  ConfChangeType,
+  majorityOf,
+  NONE,
+  proposeConfChange,
+  Role,
+  progressOf,
+  type ConfChange,
+  type RaftNode,
+} from '../../../raft/index.ts'
 import type { OperatorCall, ListedMember, Reply } from '../clients/calls.ts'
 import { isSameCluster, initialMembersOf } from './cluster-identity.ts'
 import { EndReason } from '../end-reasons.ts'
 import { hostOf } from '../operator/operation.ts'
-import type { ChangeContext, EtcdState, Member, Membership } from '../state.ts'
+import { machineIdOf, type ChangeContext, type EtcdState, type Member, type Membership } from '../state.ts'
 import { connectedSince } from './transport.ts'
 import type { MemberEntry, MemberLocation } from './types.ts'
 
@@ -27,16 +36,12 @@ type MembershipEvent =
   | { readonly kind: 'change'; readonly change: ConfChange; readonly context: ChangeContext }
 
 /** A member's registered address: its machine's name, unless it has a non-default one. */
-export function addressOf({ members }: EtcdState,
-  { machineId, address }: MemberLocation): string {
-return address ?? members[machineId - 1].name
+export function addressOf({ members }: EtcdState, { machineId, address }: MemberLocation): string {
+  return address ?? members[machineId - 1].name
 }
 
 /** The machine's name, or the host of the address when no such machine exists. */
-export function listedName(
-  { members }: EtcdState,
-  { machineId, address = '' }: MemberLocation,
-): string {
+export function listedName({ members }: EtcdState, { machineId, address = '' }: MemberLocation): string {
   return machineId === 0 ? hostOf(address) : members[machineId - 1].name
 }
 
@@ -82,7 +87,6 @@ export function updateMembership(before: Membership, event: MembershipEvent): Me
             : m,
         ),
       }
-    
   }
 }
 
@@ -168,15 +172,11 @@ export function proposeChange(
   return EndReason.None
 }
 
-function targetLocation(
-  { members }: EtcdState,
-  call: MembershipCall,
-  target: MemberEntry | undefined,
-): MemberLocation {
+function targetLocation(state: EtcdState, call: MembershipCall, target: MemberEntry | undefined): MemberLocation {
   if (call.kind !== 'member-add' && call.kind !== 'member-update')
     return { machineId: target?.machineId ?? 0, address: target?.machineId === 0 ? target.address : undefined }
   const host = call.kind === 'member-add' ? call.name : call.to
-  const hostId = members.findIndex(m => m.name === host) + 1
+  const hostId = machineIdOf(state, host)
   const machineId = target?.started ? target.machineId : hostId
   return { machineId, address: call.address ?? (machineId === hostId && machineId > 0 ? undefined : host) }
 }
@@ -249,7 +249,7 @@ function checkRemoval(state: EtcdState, kernel: Kernel, member: Member, removedV
 }
 
 const countHealthyVoters = (state: EtcdState, kernel: Kernel, member: Member) =>
-votersOf(member).filter(m => isConnected(state, kernel, member, m, kernel.now - HEALTH_INTERVAL)).length
+  votersOf(member).filter(m => isConnected(state, kernel, member, m, kernel.now - HEALTH_INTERVAL)).length
 
 function checkPromotion(member: Member, raftId: number): EndReason {
   const voters = votersOf(member)
@@ -285,7 +285,7 @@ function isConnected(
 function isInSync(node: RaftNode, raftId: number): boolean {
   if (node.role !== Role.Leader) return false
   const leaderProgress = progressOf(node, node.config.id)
-const learner = progressOf(node, raftId)
+  const learner = progressOf(node, raftId)
   return (
     leaderProgress !== undefined &&
     learner !== undefined &&
@@ -298,10 +298,7 @@ export function alarmsOf({ members, machineIds }: EtcdState, { noSpace }: Member
 }
 
 export function memberListOf(state: EtcdState, { membership, data }: Member): readonly ListedMember[] {
-  const initialMembers =
-    data && state.rules.restoreKeepsNames
-      ? initialMembersOf(state.clusters[data.cluster])
-      : []
+  const initialMembers = data && state.rules.restoreKeepsNames ? initialMembersOf(state.clusters[data.cluster]) : []
   return membership.members.map(m => ({
     id: m.raftId,
     name: listedName(state, m),

@@ -68,8 +68,7 @@ export function injectMessageFault(state: EtcdState, kernel: Kernel, action: Mes
     .filter(delivery => matchesSelector(state, delivery, action))
     .at((action.nth ?? 1) - 1)
   if (matchingMessage) applyFault(state, kernel, matchingMessage, action)
-  else if (waitingFaults.actions.length >= MAX_WAITING_FAULTS)
-    return refuse('too-many-awaited', action.from)
+  else if (waitingFaults.actions.length >= MAX_WAITING_FAULTS) return refuse('too-many-awaited', action.from)
   else state.waitingFaults = { actions: [...waitingFaults.actions, action], nextSeqToSearch: kernel.queue.nextSeq }
   return null
 }
@@ -93,8 +92,6 @@ function matchesSelector(state: EtcdState, delivery: Scheduled, { type, from, to
   if (type === 'double-message' && NOT_DUPLICABLE.includes(route.message)) return false
   return message === undefined ? !HEARTBEATS.includes(route.message) : route.message === message
 }
-
-
 
 function applyFault(state: EtcdState, kernel: Kernel, delivery: Scheduled, action: MessageAction): void {
   switch (action.type) {
@@ -120,14 +117,14 @@ function dropMessage(state: EtcdState, kernel: Kernel, { seq, kind, owner, from,
 /** The duplicate is sent now and has the same latency as the original. */
 function duplicateMessage(kernel: Kernel, { at, owner, from, sentAt, body }: Scheduled): void {
   const { queue, now } = kernel
-const { type, term } = body as Message
+  const { type, term } = body as Message
   recordEvent(kernel, Code.MessageDoubled, from, owner + 1, type, term)
   enqueue(queue, now + Math.max(1, at - sentAt), ScheduledKind.Message, owner, ANY_INCARNATION, body, from, now)
 }
 
 function delayMessage(state: EtcdState, kernel: Kernel, delivery: Scheduled, extraDelay: Micros): void {
   const { queue, now } = kernel
-const { seq, at, kind, owner, incarnation, from, sentAt } = delivery
+  const { seq, at, kind, owner, incarnation, from, sentAt } = delivery
   const body = delivery.body as (Message & Delayable) | RequestMessage | Answer
   const departedAt = 'request' in body ? body.sentAt : sentAt
   cancelEntry(queue, seq)
@@ -142,7 +139,8 @@ const { seq, at, kind, owner, incarnation, from, sentAt } = delivery
     sentAt,
   )
   if ('request' in body)
-    recordEvent(kernel,
+    recordEvent(
+      kernel,
       Code.RequestDelayed,
       state.requests[body.request].client,
       body.request,

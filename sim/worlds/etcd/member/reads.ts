@@ -62,7 +62,7 @@ export function failBatch(state: EtcdState, kernel: Kernel, member: Member, reas
 }
 
 export function answerRange(state: EtcdState, kernel: Kernel, member: Member, id: number): void {
-sendReply(state, kernel, member, id, readLocally(state, kernel, member, state.requests[id].call))
+  sendReply(state, kernel, member, id, readLocally(state, kernel, member, state.requests[id].call))
 }
 
 /** The reply to a range, a read-only transaction, a member list or, for any other call, a health check. */

@@ -7,13 +7,13 @@ import { ENUM_NAMES } from '../events/enums.ts'
 import { ScheduledKind, type EtcdState } from '../state.ts'
 
 export interface Route {
-readonly from: string
-readonly to: string
-/** Raft's type, or "request" or "answer". */
-readonly message: string
-readonly sentAt: number
-/** Its link was cut in flight, or the recipient is down. */
-readonly willBeLost: boolean
+  readonly from: string
+  readonly to: string
+  /** Raft's type, or "request" or "answer". */
+  readonly message: string
+  readonly sentAt: number
+  /** Its link was cut in flight, or the recipient is down. */
+  readonly willBeLost: boolean
 }
 
 /**
@@ -21,17 +21,20 @@ readonly willBeLost: boolean
  * recipient's index (from 0).
  */
 export function routeOf({ network, members, clients, requests }: EtcdState, delivery: Scheduled): Route | null {
-const between = (from: number, to: number, message: string, sentAt: number): Route => ({
-from: network.endpoints[from].name,
-to: network.endpoints[to].name,
-message,
-sentAt,
-willBeLost: isLostInTransit(network, from, to, sentAt) || members[to]?.node === null,
-})
-const { kind, owner, from, body } = delivery
-if (kind === ScheduledKind.Message) return between(from - 1, owner, ENUM_NAMES.message[(body as Message).type], delivery.sentAt)
-if (kind !== ScheduledKind.Request && kind !== ScheduledKind.Answer) return null
-const { request, member, sentAt } = body as RequestMessage | Answer
-const { endpoint } = clients[requests[request].client]
-return kind === ScheduledKind.Request ? between(endpoint, member - 1, 'request', sentAt) : between(member - 1, endpoint, 'answer', sentAt)
+  const between = (from: number, to: number, message: string, sentAt: number): Route => ({
+    from: network.endpoints[from].name,
+    to: network.endpoints[to].name,
+    message,
+    sentAt,
+    willBeLost: isLostInTransit(network, from, to, sentAt) || members[to]?.node === null,
+  })
+  const { kind, owner, from, body } = delivery
+  if (kind === ScheduledKind.Message)
+    return between(from - 1, owner, ENUM_NAMES.message[(body as Message).type], delivery.sentAt)
+  if (kind !== ScheduledKind.Request && kind !== ScheduledKind.Answer) return null
+  const { request, member, sentAt } = body as RequestMessage | Answer
+  const { endpoint } = clients[requests[request].client]
+  return kind === ScheduledKind.Request
+    ? between(endpoint, member - 1, 'request', sentAt)
+    : between(member - 1, endpoint, 'answer', sentAt)
 }

@@ -105,10 +105,8 @@ function isLearner({ membership, data }: Member): boolean {
 }
 
 function refuse(state: EtcdState, kernel: Kernel, member: Member, id: number, error: string): void {
-sendReply(state, kernel, member, id, { kind: 'error', revision: member.store.revision, error })
+  sendReply(state, kernel, member, id, { kind: 'error', revision: member.store.revision, error })
 }
-
-
 
 function serveWrite(state: EtcdState, kernel: Kernel, member: Member, id: number, call: StoreRequest): void {
   if (isOverQuota(fileSizeOf(member), call, state.settings.quota)) {
@@ -244,7 +242,7 @@ function serveOperator(state: EtcdState, kernel: Kernel, member: Member, id: num
     case 'move-leader':
       return moveLeader(state, kernel, member, id, call.name)
     case 'hash':
-return replyOk({ kind: 'hash', revision: member.store.revision, hash: hashKV(member.store) })
+      return replyOk({ kind: 'hash', revision: member.store.revision, hash: hashKV(member.store) })
     case 'lease-list':
       return replyOk({ kind: 'lease-list', ids: leaseIds(member.store.lessor) })
     case 'defrag': {

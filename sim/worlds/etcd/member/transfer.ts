@@ -21,8 +21,7 @@ export function moveLeader(state: EtcdState, kernel: Kernel, member: Member, id:
   const transferee = member.membership.members.find(m => listedName(state, m) === name)
   if (!transferee || transferee.learner)
     return sendAnswer(state, kernel, member, id, Outcome.Failed, EndReason.BadTransferee)
-  if (transferee.raftId === node.config.id)
-    return sendReply(state, kernel, member, id, { kind: 'done' })
+  if (transferee.raftId === node.config.id) return sendReply(state, kernel, member, id, { kind: 'done' })
   beginTransfer(state, kernel, member, id, transferee.raftId)
 }
 

@@ -5,7 +5,14 @@
  * `from` and `to` parameters are machine ids, from 1; the network and the processes are indexed by that id minus 1.
  * `message.from` and `message.to` are raft ids. `transmit` returns a negative arrival time for a lost message.
  */
-import { drawDuplicate, isLostInTransit, mayDuplicate, transmit, isOpenBothWays, type Network } from '../../../kernel/network.ts'
+import {
+  drawDuplicate,
+  isLostInTransit,
+  mayDuplicate,
+  transmit,
+  isOpenBothWays,
+  type Network,
+} from '../../../kernel/network.ts'
 import { ProcessStatus } from '../../../kernel/process.ts'
 import { ANY_INCARNATION, enqueue } from '../../../kernel/queue.ts'
 import { recordLong } from '../../../kernel/trace.ts'
@@ -190,8 +197,6 @@ export function dropInTransit(
   recordLoss(kernel, from, to, message, reason)
   if (message.type === MsgType.Snap) notifySnapshotSender(state, kernel, state.members[from - 1], to, false)
 }
-
-
 
 function recordLoss(kernel: Kernel, from: number, to: number, message: Message, reason: number): void {
   recordEvent(kernel, Code.MessageLost, from, to, message.type, message.term, reason)

@@ -106,11 +106,7 @@ export function notifyWatches(
     }
     if (watch.nextRevision > revision) continue
     const matching = events.filter(e => inRange(watch.range, e.kv.key))
-    if (
-      matching.length > 0 &&
-      !sendBatch(state, kernel, member, watch, { revision, events: matching })
-    )
-      continue
+    if (matching.length > 0 && !sendBatch(state, kernel, member, watch, { revision, events: matching })) continue
     watch.nextRevision = revision + 1
   }
 }
@@ -118,7 +114,13 @@ export function notifyWatches(
 type BatchContent = Partial<Pick<WatchBatch, 'revision' | 'events' | 'cancelReason' | 'compacted'>>
 
 /** Sends a batch to the client; returns false if the stream broke or was cancelled. */
-function sendBatch(state: EtcdState, kernel: Kernel, member: Member, watch: Watch, { revision = 0, events = [], cancelReason = EndReason.None, compacted = 0 }: BatchContent): boolean {
+function sendBatch(
+  state: EtcdState,
+  kernel: Kernel,
+  member: Member,
+  watch: Watch,
+  { revision = 0, events = [], cancelReason = EndReason.None, compacted = 0 }: BatchContent,
+): boolean {
   const watcher = state.watchers[watch.watcher]
   const { endpoint } = state.clients[watcher.client]
   // `true`: batches are never reordered. A negative arrival time means that the message is lost.
@@ -133,7 +135,10 @@ function sendBatch(state: EtcdState, kernel: Kernel, member: Member, watch: Watc
     watcher: watcher.id,
     stream: watch.stream,
     member: member.id,
-    revision, events, cancelReason, compacted,
+    revision,
+    events,
+    cancelReason,
+    compacted,
     at: arrival,
     sentAt: kernel.now,
   }

@@ -1,14 +1,22 @@
 /** Tab completion of tools, subcommands, flags, flag values, member names and backup files. */
 import { clientUrl, peerUrl, TOOLS, type Tool } from './operation.ts'
-import { flagsOf, commandSpecsOf, globalFlags, resolveSubcommand, subcommandsOf, findValueFlag, findSpec, type CommandSpec, type Flag } from './grammar.ts'
+import {
+  flagsOf,
+  commandSpecsOf,
+  globalFlags,
+  resolveSubcommand,
+  subcommandsOf,
+  findValueFlag,
+  findSpec,
+  type CommandSpec,
+  type Flag,
+} from './grammar.ts'
 
 export interface CompletionSources {
   readonly version: string
   readonly members: readonly string[]
   readonly backups: readonly string[]
 }
-
-
 
 /** Sorted completions for `words[position]`. `position` may be one past the last word. */
 export function completeWord(words: readonly string[], position: number, names: CompletionSources): readonly string[] {

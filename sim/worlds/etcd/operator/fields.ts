@@ -87,10 +87,7 @@ function memberLines(header: Header, reply: Extract<Reply, { kind: 'member-list'
   )
 }
 
-export function formatAsFields(
-  { reply, header }: Result,
-  options: OutputOptions,
-): string[] {
+export function formatAsFields({ reply, header }: Result, options: OutputOptions): string[] {
   if (header === null || reply === null) return []
   const head = headerLines(
     header,

@@ -13,22 +13,21 @@ export interface ParsedFlags {
 
 type FlagsResult = ParsedFlags | { readonly error: string } | { readonly help: true }
 
-
-
 const VALUE_PARSERS = {
-bool: parseBool,
-int: parseInteger,
-uint: (text: string) => parseInteger(text, true),
-duration: parseDuration,
-text: (value: string) => ({ value }),
+  bool: parseBool,
+  int: parseInteger,
+  uint: (text: string) => parseInteger(text, true),
+  duration: parseDuration,
+  text: (value: string) => ({ value }),
 }
 
 /** Stores the value, or returns an error message if it does not match the flag's type. */
 function setFlag(values: Map<string, string>, { name, short, kind }: Flag, value: string): string | null {
-const parsed = VALUE_PARSERS[kind](value)
-if ('error' in parsed) return `invalid argument ${quote(value)} for ${quote(short ? `-${short}, --${name}` : `--${name}`)} flag: ${parsed.error}`
-values.set(name, kind === 'bool' ? String(parsed.value) : value)
-return null
+  const parsed = VALUE_PARSERS[kind](value)
+  if ('error' in parsed)
+    return `invalid argument ${quote(value)} for ${quote(short ? `-${short}, --${name}` : `--${name}`)} flag: ${parsed.error}`
+  values.set(name, kind === 'bool' ? String(parsed.value) : value)
+  return null
 }
 
 export function parseFlags(words: readonly string[], flags: readonly Flag[]): FlagsResult {
@@ -50,9 +49,8 @@ export function parseFlags(words: readonly string[], flags: readonly Flag[]): Fl
     if (isLongFlag && (name === '' || name[0] === '-')) return { error: `bad flag syntax: ${word}` }
     if (name === (isLongFlag ? 'help' : 'h')) return { help: true }
     const label = isLongFlag ? `--${name}` : `'${name}' in ${word}`
-const flag = flags.find(f => (isLongFlag ? f.name : f.short) === name)
-    if (!flag)
-      return { error: `unknown ${isLongFlag ? 'flag' : 'shorthand flag'}: ${label}` }
+    const flag = flags.find(f => (isLongFlag ? f.name : f.short) === name)
+    if (!flag) return { error: `unknown ${isLongFlag ? 'flag' : 'shorthand flag'}: ${label}` }
     let value = isLongFlag
       ? equalsIndex < 0
         ? null
@@ -62,8 +60,7 @@ const flag = flags.find(f => (isLongFlag ? f.name : f.short) === name)
         : word.slice(word[2] === '=' ? 3 : 2)
     if (value === null && flag.kind === 'bool') value = 'true'
     if (value === null) {
-      if (i + 1 >= words.length)
-        return { error: `flag needs an argument: ${label}` }
+      if (i + 1 >= words.length) return { error: `flag needs an argument: ${label}` }
       value = words[++i]
     }
     const error = setFlag(values, flag, value)
@@ -71,7 +68,6 @@ const flag = flags.find(f => (isLongFlag ? f.name : f.short) === name)
   }
   return { args, values }
 }
-
 
 /** Parses like Go's flag package: one dash or two, stopping at the first positional argument. */
 export function parseGoFlags(words: readonly string[], flags: readonly Flag[]): FlagsResult {

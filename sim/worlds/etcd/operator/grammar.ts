@@ -189,18 +189,9 @@ const serverCommand: CommandSpec = {
 
 /** Real subcommands that the model lacks, by the command that they follow. */
 const UNSUPPORTED_SUBCOMMANDS: Readonly<Record<string, readonly string[]>> = {
-'etcdctl': ['auth',
-  'check',
-  'completion',
-  'downgrade',
-  'elect',
-  'lock',
-  'make-mirror',
-  'options',
-  'role',
-  'user'],
-'etcdctl endpoint': ['hashkv'],
-'etcdutl': ['completion', 'defrag', 'hashkv', 'migrate'],
+  'etcdctl': ['auth', 'check', 'completion', 'downgrade', 'elect', 'lock', 'make-mirror', 'options', 'role', 'user'],
+  'etcdctl endpoint': ['hashkv'],
+  'etcdutl': ['completion', 'defrag', 'hashkv', 'migrate'],
 }
 
 export function commandSpecsOf(tool: Tool, version: string): readonly CommandSpec[] {
@@ -219,10 +210,12 @@ export function flagsOf(tool: Tool, spec: CommandSpec): readonly Flag[] {
 
 export const globalFlags = (tool: Tool) => globalFlagsByTool[tool]
 
-export const findSpec = (specs: readonly CommandSpec[], path: readonly string[]) => specs.find(spec => spec.path.join(' ') === path.join(' '))
+export const findSpec = (specs: readonly CommandSpec[], path: readonly string[]) =>
+  specs.find(spec => spec.path.join(' ') === path.join(' '))
 
 /** The flag that `word` names, if it takes the next word as its value. */
-export const findValueFlag = (flags: readonly Flag[], word: string) => flags.find(flag => flag.kind !== 'bool' && (word === `--${flag.name}` || word === `-${flag.short}`))
+export const findValueFlag = (flags: readonly Flag[], word: string) =>
+  flags.find(flag => flag.kind !== 'bool' && (word === `--${flag.name}` || word === `-${flag.short}`))
 
 export function subcommandsOf(tool: Tool, version: string, path: readonly string[]): readonly string[] {
   const nestedSpecs = commandSpecsOf(tool, version).filter(

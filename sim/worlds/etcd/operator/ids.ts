@@ -5,8 +5,6 @@
 import { ExitCode, usageError, type UsageMessage } from './operation.ts'
 import { mix } from '../../../kernel/random.ts'
 
-
-
 /** FNV-1a over UTF-16 units, then mixed. */
 function hash32(text: string, seed: number): number {
   let hash = 0x811c9dc5 ^ seed

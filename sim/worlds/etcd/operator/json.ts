@@ -180,8 +180,13 @@ export function formatAsJson(
 }
 
 export function statusesJson(results: readonly Result[], settings: PrintedSettings): string {
-  return serialize(results.flatMap(({ endpoint, header, reply }) =>
-header !== null && reply?.kind === 'status' ? { Endpoint: endpoint, Status: statusJson(header, reply.status, settings) } : []))
+  return serialize(
+    results.flatMap(({ endpoint, header, reply }) =>
+      header !== null && reply?.kind === 'status'
+        ? { Endpoint: endpoint, Status: statusJson(header, reply.status, settings) }
+        : [],
+    ),
+  )
 }
 
 export function healthJson(results: readonly Result[]): string {

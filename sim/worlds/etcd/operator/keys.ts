@@ -56,9 +56,9 @@ function parsePut(parsed: ParsedFlags): ParsedCall | UsageMessage {
 }
 
 export function parseConsistency(parsed: ParsedFlags): { readonly serializable?: true } | UsageMessage {
-const consistency = stringFlag(parsed, 'consistency', 'l')
-if (consistency === 's') return { serializable: true }
-return consistency === 'l' ? {} : usageError(`unknown consistency flag ${quote(consistency)}`, ExitCode.BadFeature)
+  const consistency = stringFlag(parsed, 'consistency', 'l')
+  if (consistency === 's') return { serializable: true }
+  return consistency === 'l' ? {} : usageError(`unknown consistency flag ${quote(consistency)}`, ExitCode.BadFeature)
 }
 
 function parseGet(parsed: ParsedFlags): ParsedCall | UsageMessage {
@@ -71,7 +71,7 @@ function parseGet(parsed: ParsedFlags): ParsedCall | UsageMessage {
   if (keysOnly && countOnly)
     return usageError('`--keys-only` and `--count-only` cannot be set at the same time, choose one')
   const consistency = parseConsistency(parsed)
-if ('usage' in consistency) return consistency
+  if ('usage' in consistency) return consistency
   const range = parseKeyRange(parsed)
   if ('usage' in range) return range
   const order = parseSortFlags(parsed)
@@ -168,7 +168,5 @@ export function parseTxnOperation(name: 'put' | 'get' | 'del', parsed: ParsedFla
   const parsedCall = KEY_COMMAND_PARSERS[name](parsed)
   if ('usage' in parsedCall) return parsedCall
   // The model does not sort ranges inside a transaction.
-  return parsedCall.outputOptions?.order
-    ? notSimulated('--order', 'option')
-    : (parsedCall.call as Operation)
+  return parsedCall.outputOptions?.order ? notSimulated('--order', 'option') : (parsedCall.call as Operation)
 }

@@ -105,7 +105,7 @@ export function usageError(text: string, exit: number = ExitCode.BadArgs): Usage
 }
 
 export function notSimulated(subject: string, noun: 'option' | 'commande' | 'version'): UsageMessage {
-return { usage: `${subject} : cette ${noun} existe, mais pas dans cette simulation.`, exit: ExitCode.Error }
+  return { usage: `${subject} : cette ${noun} existe, mais pas dans cette simulation.`, exit: ExitCode.Error }
 }
 
 /** Each member listens on its own host name and etcd's default ports. */

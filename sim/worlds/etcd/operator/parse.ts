@@ -2,10 +2,34 @@
  * Parses an `etcdctl`, `etcdutl` or `etcd` command line for a given version. Invalid input yields the real tool's
  * message and exit code; no input throws.
  */
-import { ExitCode, usageError, OUTPUT_FORMATS, hostOf, notSimulated, TOOLS, type ToolOperation, type ParsedCommand, type Endpoint, type OutputFormat, type OutputOptions, type Tool, type UsageMessage } from './operation.ts'
+import {
+  ExitCode,
+  usageError,
+  OUTPUT_FORMATS,
+  hostOf,
+  notSimulated,
+  TOOLS,
+  type ToolOperation,
+  type ParsedCommand,
+  type Endpoint,
+  type OutputFormat,
+  type OutputOptions,
+  type Tool,
+  type UsageMessage,
+} from './operation.ts'
 import { booleanFlag, parseFlags, parseGoFlags, stringFlag, type ParsedFlags } from './flags.ts'
 import { quote, parseDuration } from './go.ts'
-import { flagsOf, commandSpecsOf, globalFlags, minorVersionOf, resolveSubcommand, subcommandsOf, findValueFlag, findSpec, type CommandSpec } from './grammar.ts'
+import {
+  flagsOf,
+  commandSpecsOf,
+  globalFlags,
+  minorVersionOf,
+  resolveSubcommand,
+  subcommandsOf,
+  findValueFlag,
+  findSpec,
+  type CommandSpec,
+} from './grammar.ts'
 import { KEY_COMMAND_PARSERS, parseConsistency, type ParsedCall } from './keys.ts'
 import { parseSnapshotStatus, parsePeerUrls, parseSnapshotRestore, parseServerStart } from './machine.ts'
 import { parseTxn } from './txn.ts'
@@ -14,8 +38,6 @@ export const MAX_WORDS = 40
 const MAX_WORD_LENGTH = 200
 
 const DEFAULT_COMMAND_TIMEOUT_US = 5_000_000
-
-
 
 /** `args` begins with the tool's name. `version` is a full version such as "3.6.11". */
 export function parseCommand(args: readonly string[], version: string): ParsedCommand | UsageMessage {
@@ -26,9 +48,10 @@ export function parseCommand(args: readonly string[], version: string): ParsedCo
     }
   }
   const [name = '', ...rest] = args
-const tool = TOOLS.find(known => known === name)
+  const tool = TOOLS.find(known => known === name)
   // Same message and exit code as a shell.
-  if (!tool) return name === '' ? { usage: 'commande vide', exit: 0 } : { usage: `${name}: command not found`, exit: 127 }
+  if (!tool)
+    return name === '' ? { usage: 'commande vide', exit: 0 } : { usage: `${name}: command not found`, exit: 127 }
   if (tool === 'etcd') return parseEtcd(rest, version)
   const subcommand = findCommand(tool, rest, version)
   if ('usage' in subcommand) return subcommand
@@ -37,8 +60,7 @@ const tool = TOOLS.find(known => known === name)
   if ('help' in parsed) return { usage: usageOf(tool, spec), exit: ExitCode.Success }
   if ('error' in parsed) return usageError(parsed.error, ExitCode.Error)
   const rejectedFlag = flagsOf(tool, spec).find(flag => flag.unsupported === 'rejected' && parsed.values.has(flag.name))
-  if (rejectedFlag)
-    return notSimulated(`--${rejectedFlag.name}`, 'option')
+  if (rejectedFlag) return notSimulated(`--${rejectedFlag.name}`, 'option')
   if (spec.path[0] === 'version')
     return { usage: `${tool} version: ${version}\nAPI version: 3.${minorVersionOf(version)}`, exit: ExitCode.Success }
   const operation = tool === 'etcdutl' ? parseOffline(tool, spec, parsed) : parseOnline(spec, parsed, version)
@@ -82,8 +104,7 @@ function findCommand(
         )
       break
     }
-    if (subcommand.isUnsupported)
-      return notSimulated([tool, ...path, subcommand.name].join(' '), 'commande')
+    if (subcommand.isUnsupported) return notSimulated([tool, ...path, subcommand.name].join(' '), 'commande')
     path.push(subcommand.name)
     const spec = findSpec(specs, path)
     if (spec) return { spec, words: [...leadingFlags, ...words.slice(i + 1)] }
@@ -93,8 +114,6 @@ function findCommand(
   // For a command group, cobra prints the subcommands and exits with 0.
   return { usage: groupUsage(tool, version, path), exit: ExitCode.Success }
 }
-
-
 
 function groupUsage(tool: Tool, version: string, path: readonly string[]): string {
   const names = subcommandsOf(tool, version, path)
@@ -180,7 +199,7 @@ function parseCall(
       return parseTxn(args, commandSpecsOf('etcdctl', version))
     case 'member list': {
       const consistency = parseConsistency(parsed)
-return 'usage' in consistency ? consistency : { call: { kind: 'member-list', ...consistency } }
+      return 'usage' in consistency ? consistency : { call: { kind: 'member-list', ...consistency } }
     }
     case 'member add':
       return parseMemberAdd(parsed)
@@ -188,8 +207,8 @@ return 'usage' in consistency ? consistency : { call: { kind: 'member-list', ...
       if (args.length !== 1) return usageError('member ID is not provided')
       const peer = parsePeerUrls(stringFlag(parsed, 'peer-urls'))
       if ('usage' in peer) return peer
-const { host, ...address } = peer
-return { call: { kind: 'member-update', name: args[0], to: host, ...address } }
+      const { host, ...address } = peer
+      return { call: { kind: 'member-update', name: args[0], to: host, ...address } }
     }
     case 'member remove':
     case 'member promote':
@@ -206,10 +225,10 @@ return { call: { kind: 'member-update', name: args[0], to: host, ...address } }
     case 'endpoint health':
       return { call: { kind: 'health' } }
     case 'alarm list':
-case 'alarm disarm':
-if (args.length > 0) return usageError(`${path} command accepts no arguments`)
-return { call: { kind: path === 'alarm list' ? 'alarm-list' : 'alarm-disarm' } }
-case 'snapshot save':
+    case 'alarm disarm':
+      if (args.length > 0) return usageError(`${path} command accepts no arguments`)
+      return { call: { kind: path === 'alarm list' ? 'alarm-list' : 'alarm-disarm' } }
+    case 'snapshot save':
       if (args.length !== 1)
         return usageError(`snapshot save expects one argument${minorVersionOf(version) >= 6 ? ' <filename>' : ''}`)
       if (endpoints.length > 1)
@@ -238,11 +257,9 @@ function parseMemberAdd(parsed: ParsedFlags): ParsedCall | UsageMessage {
   const machine = parsePeerUrls(peerUrls)
   if ('usage' in machine) return machine
   const { host, ...address } = machine
-const learner = booleanFlag(parsed, 'learner')
-return {
-call: { kind: 'member-add', name: host, ...(learner && { learner }), ...address },
+  const learner = booleanFlag(parsed, 'learner')
+  return {
+    call: { kind: 'member-add', name: host, ...(learner && { learner }), ...address },
     outputOptions: { addedMember: { name: args[0], peerUrls } },
   }
 }
-
-

@@ -33,24 +33,21 @@ export function renderBackupStatus(
   const minor = minorVersionOf(version)
   const storageVersions = minor >= 6 ? [`3.${minor}.0`] : []
   const columns = ['hash', 'revision', 'total keys', 'total size', ...(minor >= 6 ? ['version'] : [])]
-  const row = [
-    hash.toString(16),
-    String(revision),
-    String(keys),
-    formatBytes(size),
-    ...storageVersions,
-  ]
+  const row = [hash.toString(16), String(revision), String(keys), formatBytes(size), ...storageVersions]
   const print = (out: readonly string[]) => ({ out, err, exit: ExitCode.Success })
-switch (outputOptions.format) {
+  switch (outputOptions.format) {
     case 'table':
       return print(formatTable(columns, [row]))
     case 'json':
-return print([JSON.stringify({ hash, revision, totalKey: keys, totalSize: size, version: storageVersions[0] })])
+      return print([JSON.stringify({ hash, revision, totalKey: keys, totalSize: size, version: storageVersions[0] })])
     case 'fields':
-return print([`"Hash" : ${hash}`,
+      return print([
+        `"Hash" : ${hash}`,
         `"Revision" : ${revision}`,
         `"Keys" : ${keys}`,
-        `"Size" : ${size}`, ...storageVersions.map(text => `"Version" : ${text}`)])
+        `"Size" : ${size}`,
+        ...storageVersions.map(text => `"Version" : ${text}`),
+      ])
     default:
       return print([row.join(', ')])
   }

@@ -112,13 +112,13 @@ function formatAsSimple(
     case 'lease-keep-alive':
       return reply.kind === 'lease' ? [`lease ${formatLeaseId(reply.id)} keepalived with TTL(${reply.ttl})`] : []
     case 'member-remove':
-return [memberChangeLine(result, header, 'removed from')]
-case 'member-update':
-return [memberChangeLine(result, header, 'updated in')]
-case 'member-promote':
-return [memberChangeLine(result, header, 'promoted in')]
-case 'lease-list':
-return reply.kind === 'lease-list' ? [`found ${reply.ids.length} leases`, ...reply.ids.map(formatLeaseId)] : []
+      return [memberChangeLine(result, header, 'removed from')]
+    case 'member-update':
+      return [memberChangeLine(result, header, 'updated in')]
+    case 'member-promote':
+      return [memberChangeLine(result, header, 'promoted in')]
+    case 'lease-list':
+      return reply.kind === 'lease-list' ? [`found ${reply.ids.length} leases`, ...reply.ids.map(formatLeaseId)] : []
     case 'alarm-list':
     case 'alarm-disarm':
       return reply.kind === 'alarm-list'
@@ -162,7 +162,8 @@ function kvLines({ key, value }: KeyValue, { valueOnly, keysOnly }: OutputOption
 
 const targetHexId = ({ targetRaftId = 0 }: Result, { clusterKey }: Header) => hexId(targetRaftId, clusterKey)
 
-const memberChangeLine = (result: Result, header: Header, change: string) => `Member ${padId(targetHexId(result, header))} ${change} cluster ${padId(responderClusterHexId(header))}`
+const memberChangeLine = (result: Result, header: Header, change: string) =>
+  `Member ${padId(targetHexId(result, header))} ${change} cluster ${padId(responderClusterHexId(header))}`
 
 function memberAddLines({ addedMember }: OutputOptions, result: Result, header: Header, verb: string): string[] {
   const { members = [], targetRaftId } = result
@@ -200,7 +201,20 @@ function memberRows(members: readonly ListedMember[], { clusterKey }: Header): s
 
 const RAFT_COLUMNS = ['is leader', 'is learner', 'raft term', 'raft index', 'raft applied index']
 const STATUS_COLUMNS = ['endpoint', 'ID', 'version', 'db size', ...RAFT_COLUMNS, 'errors']
-const STATUS_COLUMNS_3_6 = ['endpoint', 'ID', 'version', 'storage version', 'db size', 'in use', 'percentage not in use', 'quota', ...RAFT_COLUMNS, 'errors', 'downgrade target version', 'downgrade enabled']
+const STATUS_COLUMNS_3_6 = [
+  'endpoint',
+  'ID',
+  'version',
+  'storage version',
+  'db size',
+  'in use',
+  'percentage not in use',
+  'quota',
+  ...RAFT_COLUMNS,
+  'errors',
+  'downgrade target version',
+  'downgrade enabled',
+]
 
 function statusRow({ endpoint, header, reply }: Result, { version, quota = 0 }: PrintedSettings): string[] {
   if (header === null || reply?.kind !== 'status') return []
@@ -234,8 +248,10 @@ function renderStatuses(
   settings: PrintedSettings,
 ): CommandOutput {
   const successes = successesOf(results)
-const err = failuresOf(results).map(result => `Failed to get the status of endpoint ${result.endpoint} (${errorMessageOf(result)})`)
-const rows = successes.map(result => statusRow(result, settings))
+  const err = failuresOf(results).map(
+    result => `Failed to get the status of endpoint ${result.endpoint} (${errorMessageOf(result)})`,
+  )
+  const rows = successes.map(result => statusRow(result, settings))
   const out =
     format === 'json'
       ? [statusesJson(successes, settings)]
@@ -251,8 +267,13 @@ const rows = successes.map(result => statusRow(result, settings))
 function renderDefrag(results: readonly Result[], { version }: PrintedSettings): CommandOutput {
   const durationSuffix = (result: Result) =>
     minorVersionOf(version) < 6 ? '' : `. took ${formatDuration(result.durationUs)}`
-  const out = successesOf(results).map(result => `Finished defragmenting etcd member[${result.endpoint}]${durationSuffix(result)}`)
-  const err = failuresOf(results).map(result => `Failed to defragment etcd member[${result.endpoint}]${durationSuffix(result)}${minorVersionOf(version) < 6 ? '' : '.'} (${errorMessageOf(result)})`)
+  const out = successesOf(results).map(
+    result => `Finished defragmenting etcd member[${result.endpoint}]${durationSuffix(result)}`,
+  )
+  const err = failuresOf(results).map(
+    result =>
+      `Failed to defragment etcd member[${result.endpoint}]${durationSuffix(result)}${minorVersionOf(version) < 6 ? '' : '.'} (${errorMessageOf(result)})`,
+  )
   return { out, err, exit: err.length > 0 ? ExitCode.Error : ExitCode.Success }
 }
 
@@ -271,8 +292,13 @@ function renderHealth(results: readonly Result[], { format }: OutputOptions): Co
     ])
     return { out: formatTable(['endpoint', 'health', 'took', 'error'], rows), err, exit }
   }
-  const healthyLines = successesOf(results).map(result => `${result.endpoint} is healthy: successfully committed proposal: took = ${formatDuration(result.durationUs)}`)
-  const unhealthyLines = failuresOf(results).map(result => `${result.endpoint} is unhealthy: failed to commit proposal: ${errorMessageOf(result)}`)
+  const healthyLines = successesOf(results).map(
+    result =>
+      `${result.endpoint} is healthy: successfully committed proposal: took = ${formatDuration(result.durationUs)}`,
+  )
+  const unhealthyLines = failuresOf(results).map(
+    result => `${result.endpoint} is unhealthy: failed to commit proposal: ${errorMessageOf(result)}`,
+  )
   return { out: healthyLines, err: [...unhealthyLines, ...err], exit }
 }
 

@@ -49,7 +49,8 @@ export function planNextRequests(
 function endpointsFromMemberList({ reply, header }: Result): readonly Endpoint[] {
   if (reply?.kind !== 'member-list' || header === null) return []
   return sortMembersById(reply.members, header.clusterKey)
-      .filter(m => m.started).map(m => ({ text: clientUrl(m.name), member: m.name }))
+    .filter(m => m.started)
+    .map(m => ({ text: clientUrl(m.name), member: m.name }))
 }
 
 /** The results to print. The member list that `--cluster` fetched first is omitted, unless that request failed. */

@@ -51,16 +51,14 @@ function parseCompare(line: string): Compare | UsageMessage {
   const target = COMPARE_TARGETS[name]
   if (target === 'value') return { key, target, result: operator as Compare['result'], operand }
   const numericOperand = target === 'lease' ? parseHex(operand) : parseInteger(operand)
-  if ('error' in numericOperand)
-    return invalidInput(`invalid txn compare request: ${line} (${numericOperand.error})`)
+  if ('error' in numericOperand) return invalidInput(`invalid txn compare request: ${line} (${numericOperand.error})`)
   return { key, target, result: operator as Compare['result'], operand: numericOperand.value }
 }
 
 function parseOperation(line: string, specs: readonly CommandSpec[]): Operation | UsageMessage {
   const [name, ...args] = splitWords(line)
   if (args.length === 0) return invalidInput(`invalid txn compare request: ${line}`)
-  if (name !== 'put' && name !== 'get' && name !== 'del')
-    return invalidInput(`invalid txn request: ${line}`)
+  if (name !== 'put' && name !== 'get' && name !== 'del') return invalidInput(`invalid txn request: ${line}`)
   const parsed = parseFlags(args, specs.find(spec => spec.path[0] === name)?.flags ?? [])
   if (!('args' in parsed)) return invalidInput(`invalid txn request: ${line}`)
   return parseTxnOperation(name, parsed)

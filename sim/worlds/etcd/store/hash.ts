@@ -10,8 +10,8 @@ import type { Store } from './store.ts'
  * revision and compacted revision.
  */
 export function hashKV(store: Store): number {
-const records: KeyRecord[] = []
-for (const newest of store.newest.values()) {
+  const records: KeyRecord[] = []
+  for (const newest of store.newest.values()) {
     for (let record = recordAt(newest, store.revision); record !== null; record = record.previous) {
       // Skip a tombstone at the compacted revision, to match versions that did not keep it.
       if (!record.deleted || record.modRevision > store.compacted) records.push(record)

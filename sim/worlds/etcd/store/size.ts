@@ -16,8 +16,6 @@ const PAGE_BYTES = 4_096
  */
 const RECORD_OVERHEAD = 45
 
-
-
 /** etcd's cost estimates for the quota check (kvOverhead, leaseOverhead), bytes. */
 const PUT_OVERHEAD = 256
 const LEASE_COST = 64
@@ -54,11 +52,7 @@ export function quotaCostOf(request: StoreRequest): number {
  * Whether a request exceeds the quota. The member then raises the NOSPACE alarm and fails it before any other check
  * (quotaKVServer). During the alarm all members reject requests with a nonzero cost (applierV3Capped).
  */
-export function isOverQuota(
-  fileSize: number,
-  request: StoreRequest,
-  quotaBytes: number,
-): boolean {
+export function isOverQuota(fileSize: number, request: StoreRequest, quotaBytes: number): boolean {
   const cost = quotaCostOf(request)
   return cost > 0 && fileSize + cost >= quotaBytes
 }

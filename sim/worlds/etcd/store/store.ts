@@ -71,9 +71,6 @@ export function attachedKeys({ newest }: Store, lease: number): readonly string[
   return keys.sort()
 }
 
-export function errorResponse(
-  { revision }: Store,
-  error: ErrorName,
-): Extract<StoreResponse, { kind: 'error' }> {
+export function errorResponse({ revision }: Store, error: ErrorName): Extract<StoreResponse, { kind: 'error' }> {
   return { kind: 'error', revision, error: ERRORS[error].text }
 }

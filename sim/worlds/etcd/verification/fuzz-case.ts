@@ -16,7 +16,7 @@ export type MinorityState = 'healed' | 'down' | 'cut'
 
 /** `until` is when the faults end and recovery begins. */
 export interface FuzzCase extends FuzzCaseOf<EtcdDescription, EtcdAction> {
-readonly rest: MinorityState
+  readonly rest: MinorityState
 }
 
 interface FuzzCaseOptions {

@@ -25,15 +25,21 @@ function pickAffectedMembers(random: RandomChoices, targets: FuzzTargets): reado
   return random.shuffle(members).slice(0, roll > 6 ? 2 : 1)
 }
 
-const memberFault = (type: 'crash' | 'pause' | 'isolate', repair: (member: string) => EtcdAction): FaultGenerator => (random, targets) => {
-const names = pickAffectedMembers(random, targets)
-return { inject: names.map(member => ({ type, member })), repair: names.map(repair) }
-}
+const memberFault =
+  (type: 'crash' | 'pause' | 'isolate', repair: (member: string) => EtcdAction): FaultGenerator =>
+  (random, targets) => {
+    const names = pickAffectedMembers(random, targets)
+    return { inject: names.map(member => ({ type, member })), repair: names.map(repair) }
+  }
 
-function randomCut(random: RandomChoices, names: readonly string[], oneWayProbability: number): ReturnType<FaultGenerator> {
-const [from, to = from] = random.shuffle(names)
-const link = { from, to, oneWay: random.chance(oneWayProbability) }
-return { inject: [{ type: 'cut', ...link }], repair: [{ type: 'heal', ...link }] }
+function randomCut(
+  random: RandomChoices,
+  names: readonly string[],
+  oneWayProbability: number,
+): ReturnType<FaultGenerator> {
+  const [from, to = from] = random.shuffle(names)
+  const link = { from, to, oneWay: random.chance(oneWayProbability) }
+  return { inject: [{ type: 'cut', ...link }], repair: [{ type: 'heal', ...link }] }
 }
 
 /** Restarts a member from its data; a spare that was never added fails to start. */
@@ -41,10 +47,10 @@ const startAction = (member: string): EtcdAction => ({ type: 'start', member, st
 
 const faultGenerators: readonly FaultGenerator[] = [
   memberFault('crash', startAction),
-memberFault('pause', member => ({ type: 'resume', member })),
-memberFault('isolate', member => ({ type: 'rejoin', member })),
+  memberFault('pause', member => ({ type: 'resume', member })),
+  memberFault('isolate', member => ({ type: 'rejoin', member })),
   (random, targets) => randomCut(random, allMembers(targets), 0.6),
-(random, targets) => randomCut(random, targets.sites, 0.5),
+  (random, targets) => randomCut(random, targets.sites, 0.5),
   (random, targets) => {
     const member = random.pick(allMembers(targets))
     const slowDisk: EtcdAction = {
@@ -90,7 +96,12 @@ memberFault('isolate', member => ({ type: 'rejoin', member })),
 ]
 
 function* randomTimes(random: RandomChoices, intervalUs: number, durationUs: number): Generator<number> {
-for (let at = random.between(0, 2 * intervalUs); at < durationUs; at += random.between(intervalUs / 4, 2 * intervalUs)) yield at
+  for (
+    let at = random.between(0, 2 * intervalUs);
+    at < durationUs;
+    at += random.between(intervalUs / 4, 2 * intervalUs)
+  )
+    yield at
 }
 
 export function randomClusterFaults(random: RandomChoices, targets: FuzzTargets): ScheduledAction[] {

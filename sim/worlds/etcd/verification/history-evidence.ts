@@ -44,7 +44,9 @@ interface Read {
 }
 
 export function collectEvidence(requests: readonly RecordedRequest[], watchEvents: readonly WatchEvent[]): Evidence {
-  const answered = requests.filter((entry): entry is AnsweredRequest => entry.outcome === 'ok' && entry.response !== null && entry.response.kind !== 'error',
+  const answered = requests.filter(
+    (entry): entry is AnsweredRequest =>
+      entry.outcome === 'ok' && entry.response !== null && entry.response.kind !== 'error',
   )
   const byRevision = new Map<number, RevisionRequests>()
   const observedByRevision = new Map<number, KeyValue[]>()
@@ -132,9 +134,7 @@ export function matchesObservations(
   events: readonly WatchEvent[],
 ): boolean {
   return (observedByRevision.get(revision) ?? []).every(kv =>
-    events.some(
-      event => event.type === 'put' && isSameKeyValue(event.kv, kv),
-    ),
+    events.some(event => event.type === 'put' && isSameKeyValue(event.kv, kv)),
   )
 }
 
@@ -205,8 +205,7 @@ function earliestResponsesOf(answered: readonly AnsweredRequest[], lastRevision:
         const { revision } = response
         return (
           answeredAt === (excludesWriter ? excludingWriter[minRevision] : includingWriter[minRevision]) &&
-          (revision > minRevision ||
-            (revision === minRevision && !(excludesWriter && createsRevision(response))))
+          (revision > minRevision || (revision === minRevision && !(excludesWriter && createsRevision(response))))
         )
       }) as AnsweredRequest,
   }

@@ -54,15 +54,18 @@ export function checkWatch({ client, startRevision, range, batches }: RecordedWa
   return null
 }
 
-function compareWatchesWithHistory(watches: readonly RecordedWatch[], history: readonly HistoryRevision[]): string | null {
+function compareWatchesWithHistory(
+  watches: readonly RecordedWatch[],
+  history: readonly HistoryRevision[],
+): string | null {
   const produced = new Map(history.map(entry => [entry.revision, entry.events]))
-for (const watch of watches) {
-const received = indexReceivedEvents(watch)
-  for (const revision of new Set([...received.eventsByRevision.keys(), ...produced.keys()])) {
-    const difference = findEventMismatch(received, produced.get(revision) ?? [], revision)
-    if (difference) return `client ${watch.client}'s watch from revision ${watch.startRevision}: ${difference}`
-}
-}
+  for (const watch of watches) {
+    const received = indexReceivedEvents(watch)
+    for (const revision of new Set([...received.eventsByRevision.keys(), ...produced.keys()])) {
+      const difference = findEventMismatch(received, produced.get(revision) ?? [], revision)
+      if (difference) return `client ${watch.client}'s watch from revision ${watch.startRevision}: ${difference}`
+    }
+  }
   return null
 }
 

@@ -113,8 +113,6 @@ function shareAllRecords({ newest }: Store, other: Store): boolean {
   return true
 }
 
-
-
 const mismatchMessage = (name: string, otherName: string, applied: number) =>
   `${name} and ${otherName} have both applied entry ${applied}, and their stores differ`
 

@@ -46,12 +46,19 @@ function committedLogsAgree(): MemberCheck {
 
 /** ElectionSafetyInv: nobody has more entries of a leader's term than the leader. */
 function leaderHasAllEntriesOfItsTerm(): MemberCheck {
-return (observed, _, observer) => observed.node === null ? null : checkPeers(observer, observed, other => checkNotAheadOfLeader(other, observed) ?? checkNotAheadOfLeader(observed, other))
+  return (observed, _, observer) =>
+    observed.node === null
+      ? null
+      : checkPeers(
+          observer,
+          observed,
+          other => checkNotAheadOfLeader(other, observed) ?? checkNotAheadOfLeader(observed, other),
+        )
 }
 
 function checkNotAheadOfLeader(observed: ObservedMember, leader: ObservedMember): string | null {
-const { role, term } = leader
-if (role !== Role.Leader) return null
+  const { role, term } = leader
+  if (role !== Role.Leader) return null
   const leaderLastIndex = lastIndexOfTerm((leader.node as RaftNode).log, term)
   const memberLastIndex = lastIndexOfTerm((observed.node as RaftNode).log, term)
   return memberLastIndex > leaderLastIndex
@@ -152,24 +159,28 @@ function upToDateHoldsCommitted(): MemberCheck {
 }
 
 /** The first violation that `check` finds with another running member of the same lineage. */
-function checkPeers({ observedMembers }: Observer, observed: ObservedMember, check: (other: ObservedMember) => string | null): string | null {
-for (let i = 0; i < observedMembers.length; i++) {
-const other = observedMembers[i]
-if (other === observed || other.node === null || other.replica?.lineage !== observed.replica?.lineage) continue
-const violation = check(other)
-if (violation !== null) return violation
-}
-return null
+function checkPeers(
+  { observedMembers }: Observer,
+  observed: ObservedMember,
+  check: (other: ObservedMember) => string | null,
+): string | null {
+  for (let i = 0; i < observedMembers.length; i++) {
+    const other = observedMembers[i]
+    if (other === observed || other.node === null || other.replica?.lineage !== observed.replica?.lineage) continue
+    const violation = check(other)
+    if (violation !== null) return violation
+  }
+  return null
 }
 
 /** Reports a running member that is as up to date as `committer` but lacks its committed entries. */
 function checkHoldsCommits(holder: ObservedMember, committer: ObservedMember): string | null {
-const { log } = holder.node as RaftNode
-const { log: committerLog } = committer.node as RaftNode
-const index = Math.min(committerLog.committed, lastIndex(committerLog))
-return index > log.offset && termAt(log, index) !== termAt(committerLog, index) && isUpToDate(log, committerLog)
-? `${holder.replica?.name} is as up to date as ${committer.replica?.name}, and lacks entry ${index}, which that one knows to be committed`
-: null
+  const { log } = holder.node as RaftNode
+  const { log: committerLog } = committer.node as RaftNode
+  const index = Math.min(committerLog.committed, lastIndex(committerLog))
+  return index > log.offset && termAt(log, index) !== termAt(committerLog, index) && isUpToDate(log, committerLog)
+    ? `${holder.replica?.name} is as up to date as ${committer.replica?.name}, and lacks entry ${index}, which that one knows to be committed`
+    : null
 }
 
 /** Whether the log holds the last committed entry, and so (by `log-matching`) all earlier ones. */
@@ -178,10 +189,6 @@ function hasAllCommittedEntries(lineage: Lineage, log: RaftLog): boolean {
   const entry = committedEntryAt(lineage, commitIndex)
   return entry !== null && termAt(log, commitIndex) === entry.term
 }
-
-
-
-
 
 /** The comparison of §5.4.1, reimplemented so that a bug in sim/raft cannot hide itself. */
 function isUpToDate(log: RaftLog, otherLog: RaftLog): boolean {

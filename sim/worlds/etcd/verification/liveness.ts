@@ -190,7 +190,10 @@ export function checkConvergence(
   const [first, ...others] = membersToCompare
   const hash = hashKV(first.store)
   const divergent = others.find(
-    m => m.store.revision !== first.store.revision || m.store.compacted !== first.store.compacted || hashKV(m.store) !== hash,
+    m =>
+      m.store.revision !== first.store.revision ||
+      m.store.compacted !== first.store.compacted ||
+      hashKV(m.store) !== hash,
   )
   return divergent
     ? {

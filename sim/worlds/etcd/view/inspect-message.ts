@@ -34,16 +34,18 @@ const EXPLANATIONS: Readonly<Record<number, string>> = {
 const formatMillis = (micros: number) => `${String(Math.round(micros / 10) / 100).replace('.', ',')}\u00a0ms`
 
 export function inspectMessage(state: EtcdState, kernel: Kernel, id: number): Inspection | null {
-const delivery = pendingEntries(kernel.queue).find(d => d.seq === id)
-const route = delivery && routeOf(state, delivery)
-if (!route) return null
-const body = delivery.body as Message | RequestMessage | Answer
-const name = 'outcome' in body ? 'Réponse' : 'request' in body ? 'Requête' : route.message
-const content = 'request' in body ? [requestSection(state, body)] : [fieldsSection(state, body), entriesSection(state, body)]
-return { title: `${name} · ${route.from} → ${route.to}`, sections: [...content, transitSection(route, kernel.now, delivery.at)] }
+  const delivery = pendingEntries(kernel.queue).find(d => d.seq === id)
+  const route = delivery && routeOf(state, delivery)
+  if (!route) return null
+  const body = delivery.body as Message | RequestMessage | Answer
+  const name = 'outcome' in body ? 'Réponse' : 'request' in body ? 'Requête' : route.message
+  const content =
+    'request' in body ? [requestSection(state, body)] : [fieldsSection(state, body), entriesSection(state, body)]
+  return {
+    title: `${name} · ${route.from} → ${route.to}`,
+    sections: [...content, transitSection(route, kernel.now, delivery.at)],
+  }
 }
-
-
 
 function fieldsSection(state: EtcdState, message: Message): InspectionSection {
   const rows = [
@@ -111,12 +113,13 @@ function transitSection({ sentAt, willBeLost }: Route, now: number, arrivesAt: n
 }
 
 function requestSection(state: EtcdState, body: RequestMessage | Answer): InspectionSection {
-const request = state.requests[body.request]
-const isAnswer = 'outcome' in body
-const error = isAnswer ? errorTextOf(body) : ''
-return keyValueSection('Champs', [
-        ['demande', labelOf(request.call), request.call.kind],
-        ['numéro', String(request.id + 1), 'dans cette simulation'],
-        ['essai', String(request.attempts), 'envois de cette demande'],
-        ...(isAnswer ? [['réponse', error || 'OK', error ? 'le texte d’etcd' : 'confirmée']]: []), ])
+  const request = state.requests[body.request]
+  const isAnswer = 'outcome' in body
+  const error = isAnswer ? errorTextOf(body) : ''
+  return keyValueSection('Champs', [
+    ['demande', labelOf(request.call), request.call.kind],
+    ['numéro', String(request.id + 1), 'dans cette simulation'],
+    ['essai', String(request.attempts), 'envois de cette demande'],
+    ...(isAnswer ? [['réponse', error || 'OK', error ? 'le texte d’etcd' : 'confirmée']] : []),
+  ])
 }

@@ -64,7 +64,8 @@ export function requestView(state: EtcdState, request: Request, lost: boolean): 
   }
 }
 
-export const errorTextOf = ({ endReason, reply }: Pick<Request, 'endReason' | 'reply'>) => END_REASONS[endReason].text || (reply?.kind === 'error' ? reply.error : '')
+export const errorTextOf = ({ endReason, reply }: Pick<Request, 'endReason' | 'reply'>) =>
+  END_REASONS[endReason].text || (reply?.kind === 'error' ? reply.error : '')
 
 function requestLabel({ call, reply }: Request): string {
   if (call.kind !== 'range' || reply?.kind !== 'range' || reply.count > 1) return labelOf(call)

@@ -317,37 +317,37 @@ export function entryLabel(state: EtcdState, { type, data }: Entry): string {
 
 /** Messages buffered at a paused process have already arrived, so they are not shown. */
 function messageViews(state: EtcdState, kernel: Kernel): MessageView[] {
-return pendingEntries(kernel.queue).flatMap(delivery => {
-const route = routeOf(state, delivery)
-if (route === null) return []
-const body = delivery.body as (Message & Delayable) | RequestMessage | Answer
-return {
-id: delivery.seq,
-from: route.from,
-to: route.to,
-type: route.message,
-...('request' in body ? clientMessageContent(state, body) : raftMessageContent(state, body)),
-sentAt: body.animationSentAt ?? route.sentAt,
-arrivesAt: delivery.at,
-doomed: route.willBeLost,
-}
-})
+  return pendingEntries(kernel.queue).flatMap(delivery => {
+    const route = routeOf(state, delivery)
+    if (route === null) return []
+    const body = delivery.body as (Message & Delayable) | RequestMessage | Answer
+    return {
+      id: delivery.seq,
+      from: route.from,
+      to: route.to,
+      type: route.message,
+      ...('request' in body ? clientMessageContent(state, body) : raftMessageContent(state, body)),
+      sentAt: body.animationSentAt ?? route.sentAt,
+      arrivesAt: delivery.at,
+      doomed: route.willBeLost,
+    }
+  })
 }
 
 function raftMessageContent(state: EtcdState, { type, term, entries, commit, index, reject, context }: Message) {
-const last = entries.at(-1)
-return {
-term,
-entries: entries.length,
-commit,
-index,
-refused: reject,
-...(isHeartbeat(type) && context > 0 && { checks: true as const }),
-label: last ? entryLabel(state, last) : '',
-}
+  const last = entries.at(-1)
+  return {
+    term,
+    entries: entries.length,
+    commit,
+    index,
+    refused: reject,
+    ...(isHeartbeat(type) && context > 0 && { checks: true as const }),
+    label: last ? entryLabel(state, last) : '',
+  }
 }
 
 function clientMessageContent({ requests }: EtcdState, body: RequestMessage | Answer) {
-const refused = 'outcome' in body && body.outcome !== Outcome.Ok
-return { term: 0, entries: 0, commit: 0, index: 0, refused, label: labelOf(requests[body.request].call) }
+  const refused = 'outcome' in body && body.outcome !== Outcome.Ok
+  return { term: 0, entries: 0, commit: 0, index: 0, refused, label: labelOf(requests[body.request].call) }
 }
