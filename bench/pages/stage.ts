@@ -48,7 +48,6 @@ export async function measure(
     ready: ref(true),
     // The simulation is on screen, so it animates.
     live: ref(true),
-    reducedMotion: ref(false),
     windowId: () => 'bench',
   })
   const app = createApp(

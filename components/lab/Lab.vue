@@ -31,15 +31,9 @@ const LabComparison = defineAsyncComponent(() => import('./LabComparison.vue'))
 const RunShare = defineAsyncComponent(() => import('../share/RunShare.vue'))
 
 const lab = useLab(defaultRun())
-const { frame, error, notice, source, cue, cueCaptions, live, digest, progress, variantId } = lab
+const { frame, error, notice, source, cue, captions, live, digest, progress, variantId } = lab
 
-const renderer = useRenderer(
-  () => (frame.value ? source.value.scenario.world : undefined),
-  reason =>
-    lab.captureErrors(() => {
-      throw reason
-    }),
-)
+const renderer = useRenderer(() => (frame.value ? source.value.scenario.world : undefined), lab.showError)
 
 const isNarrow = useMediaQuery(BREAKPOINTS.narrow)
 const isUpright = useMediaQuery(BREAKPOINTS.upright)
@@ -54,7 +48,7 @@ const caption = computed(() => {
   // After a user action, the scripted captions no longer apply.
   if (lab.branch.value) return ''
   if (customCluster.value) return hint.value
-  return cueCaptions.value.length === 1 || lab.isPausedAtCue(cue.value) ? cueCaptions.value[cue.value] : ''
+  return captions.value.length === 1 || lab.isPausedAtCue(cue.value) ? captions.value[cue.value] : ''
 })
 const variants = computed(() => renderer.value?.variantsOf?.(lab.scenario.value.description as never) ?? [])
 const selectedVariant = computed(() => variants.value.find(({ id }) => id === variantId.value))
@@ -179,7 +173,7 @@ function toggleComparison(): void {
           :frame="frame"
           :caption="caption"
           :cue="cue"
-          :cue-count="cueCaptions.length"
+          :cue-count="captions.length"
           :live="live"
           :portrait="isMobile && isUpright"
           :panel="isMobile ? 'none' : 'legend'"
@@ -192,9 +186,9 @@ function toggleComparison(): void {
       </div>
       <div class="lab-buttons">
         <LabCues
-          v-if="!isMobile && !error && frame && renderer && cueCaptions.length > 1"
+          v-if="!isMobile && !error && frame && renderer && captions.length > 1"
           :cue="cue"
-          :captions="cueCaptions"
+          :captions="captions"
           @go="lab.goToCue"
         />
         <button

@@ -7,6 +7,7 @@ import type { Lab } from '../../composables/lab/useLab.ts'
 import { useWonChallenges } from '../../composables/lab/won-challenges.ts'
 import { hrefOf, LAB_PATH } from '../../composables/place.ts'
 import { plural } from '../../composables/plural.ts'
+import { startOf } from '../../composables/run/runs.ts'
 import { useNav } from '../../composables/slidev.ts'
 import { briefText, tickText } from '../../composables/times.ts'
 import type { Challenge, ChallengeResult } from '../../sim/run/challenge.ts'
@@ -47,7 +48,7 @@ watchEffect(() => {
 const isShown = computed(() => currentRun.value !== null && lab.live.value)
 watch(isShown, shown => shown && challenge.panel && lab.setViewOptions({ panel: challenge.panel }), { immediate: true })
 
-const restart = () => lab.open({ scenario: challenge.scenario, seed: challenge.scenario.seed, settings: {} })
+const restart = () => lab.open(startOf(challenge.scenario))
 </script>
 
 <template>

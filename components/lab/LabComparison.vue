@@ -46,7 +46,7 @@ const summary = computed(() => {
   return left && right ? comparisonSummary(left, right) : ''
 })
 
-const hasNextCue = computed(() => lab.branch.value === '' && lab.cue.value < lab.cueCaptions.value.length - 1)
+const hasNextCue = computed(() => lab.branch.value === '' && lab.cue.value < lab.captions.value.length - 1)
 /** Shortcuts that lose or restore a site. Other faults are injected in the main scene. */
 const siteItems = computed(() =>
   renderer

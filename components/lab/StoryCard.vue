@@ -2,14 +2,14 @@
 /** Gallery card linking to a scenario. Its thumbnail is computed when the card nears the viewport. */
 import { ref, shallowRef, useTemplateRef } from 'vue'
 import { useIntersectionObserver } from '@vueuse/core'
+import { startOf } from '../../composables/run/runs.ts'
 import { labHref } from '../../composables/share/sharing.ts'
 import { captionsOf } from '../../composables/run/story.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
 import { loadThumbnail, type Thumbnail } from './thumbnail.ts'
 
 const { scenario } = defineProps<{ scenario: Scenario }>()
-// Opens the lab at the scenario's first cue, with no user actions.
-const href = labHref({ scenario, seed: scenario.seed, settings: {}, log: [], at: 0, cue: 0 })
+const href = labHref(startOf(scenario))
 const card = useTemplateRef('card')
 const isNearViewport = ref(false)
 const thumbnail = shallowRef<Thumbnail | null>(null)

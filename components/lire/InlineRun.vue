@@ -19,14 +19,8 @@ const { slideNo, storageKey, firstCue } = defineProps<{
 const scenario = scenarioOf(useNav().slides.value[slideNo - 1].meta.slide.frontmatter.scenario)
 if (typeof scenario === 'string') throw new Error(scenario)
 const run = useInlineRun(scenario, storageKey)
-const { frame, playing, playback, refusal, branch } = run
-const renderer = useRenderer(
-  () => (frame.value ? scenario.world : undefined),
-  reason =>
-    run.captureErrors(() => {
-      throw reason
-    }),
-)
+const { frame, playing, hasBranches, refusal, branch } = run
+const renderer = useRenderer(() => (frame.value ? scenario.world : undefined), run.showError)
 const isPortrait = useMediaQuery(BREAKPOINTS.portrait)
 
 const isInView = useElementVisibility(useTemplateRef('root'))
@@ -37,7 +31,6 @@ whenever(
   { flush: 'post', once: true },
 )
 
-const hasUserActions = computed(() => (playback.value?.branches.length ?? 0) > 0)
 const caption = computed(
   () => refusal.value || run.caption.value || (branch.value ? 'À vous : la suite dépend de ce que vous faites.' : ''),
 )
@@ -79,9 +72,7 @@ function runAndRefocus(action: () => void): void {
           >{{ playLabel }}
         </button>
         <button v-if="branch" type="button" @click="runAndRefocus(run.revert)">Revenir au récit</button>
-        <button v-else-if="hasUserActions" type="button" @click="runAndRefocus(run.showLatestBranch)">
-          Votre essai
-        </button>
+        <button v-else-if="hasBranches" type="button" @click="runAndRefocus(run.showLatestBranch)">Votre essai</button>
         <span v-else class="hint">Touchez ce que vous voulez casser.</span>
       </div>
     </div>

@@ -22,19 +22,12 @@ import PairScene from './PairScene.vue'
 import { pairMenus, type Side } from './sides.ts'
 
 const { $frontmatter } = useSlideContext()
-const run = useRun($frontmatter.scenario, {
-  still: $frontmatter.still === true,
-  clickDurations: $frontmatter.clickDurations as readonly number[] | undefined,
-})
-const { frame, error, caption, live, step, digest } = run
-const fail = (reason: unknown) =>
-  run.captureErrors(() => {
-    throw reason
-  })
+const run = useRun()
+const { frame, error, caption, live, step, digest, showError } = run
 /** The left-hand simulation. It follows the time and the user actions of `run`. */
-const beside = useSecondRun($frontmatter.beside, run, fail)
+const beside = useSecondRun($frontmatter.beside, run, showError)
 const leftFrame = beside.frame
-const [left, right] = [useRenderer(() => beside.world, fail), useRenderer(() => run.world, fail)]
+const [left, right] = [useRenderer(() => beside.world, showError), useRenderer(() => run.world, showError)]
 /** Two runs of one world are told apart by their scenarios' titles. */
 const titles =
   beside.world === run.world
@@ -60,10 +53,7 @@ const sharing = ref(false)
 watch([step, live], () => {
   sharing.value = false
 })
-// The R key discards the user's actions, and the slash key opens the palette of actions.
-onSimulationShortcut('scenario', () => {
-  if (live.value) run.revert()
-})
+// The slash key opens the palette of actions.
 onSimulationShortcut('actions', () => player.value?.openCommandList())
 </script>
 

@@ -4,13 +4,13 @@
  * audience cannot see.
  */
 import { computed } from 'vue'
-import { labHref, toSharedRun, sourceOf } from '../../composables/share/sharing.ts'
+import { labHref, toSharedRun } from '../../composables/share/sharing.ts'
 import { useNav } from '../../composables/slidev.ts'
 import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 
 const { controller } = defineProps<{ controller: PlaybackController<unknown> }>()
 const { isPresenter } = useNav()
-const href = computed(() => labHref(toSharedRun(controller, sourceOf(controller))))
+const href = computed(() => labHref(toSharedRun(controller)))
 </script>
 
 <template>

@@ -2,7 +2,7 @@
 /** Opens the share dialog for the simulation on screen, and provides its link, image, video and event trace. */
 import { getCurrentInstance } from 'vue'
 import { defaultClip, timingOf } from '../../composables/share/clip.ts'
-import { labUrl, toSharedRun, sourceOf, exportTrace, type RunSource } from '../../composables/share/sharing.ts'
+import { labUrl, toSharedRun, exportTrace, type RunSource } from '../../composables/share/sharing.ts'
 import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 import { normalizeForSearch } from '../lire/normalize.ts'
 import type { AnyRenderer } from '../stage/renderer.ts'
@@ -25,7 +25,7 @@ const emit = defineEmits<{ close: [] }>()
 // Pause so the scene behind the dialog matches what is shared.
 controller.pause()
 const frame = controller.frame.value
-const sharedRun = toSharedRun(controller, source ?? sourceOf(controller))
+const sharedRun = toSharedRun(controller, source)
 const { title } = sharedRun.scenario
 const renderOptions = {
   renderer,

@@ -4,7 +4,6 @@
  * `PairRun`, `Lab` and `InlineRun` connect it to their page.
  */
 import { computed, defineAsyncComponent, reactive, ref, shallowRef, useTemplateRef, watch } from 'vue'
-import { usePreferredReducedMotion } from '@vueuse/core'
 import type { Frame } from '../../sim/run/run.ts'
 import { DEFAULT_VIEW_OPTIONS } from '../../composables/run/playback.ts'
 import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
@@ -82,8 +81,7 @@ const hasSidePanel = computed(
 )
 /** The replay player has its own bar, so there this one appears only once the visitor has acted. */
 const hasBar = computed(() => isLab.value || (layout === 'slide' && live && (!replayLayout.value || !isScripted.value)))
-const motionPreference = usePreferredReducedMotion()
-const hasStepControls = computed(() => live && motionPreference.value === 'reduce' && isScripted.value)
+const hasStepControls = computed(() => live && controller.reducedMotion.value && isScripted.value)
 const step = shallowRef<Step | null>(null)
 const isMoreOpen = ref(false)
 const root = useTemplateRef('root')
@@ -176,7 +174,7 @@ defineExpose({ openCommandList: interaction.openCommandList })
           {{ latestEvent || spokenCaption }}
         </p>
       </template>
-      <slot v-else name="caption" :verdict="interaction.verdict">
+      <slot v-else name="caption">
         <SlideCaption :text="spokenCaption" :cues="controller.hasBranches.value ? [] : controller.captions.value" />
       </slot>
       <slot v-if="!hasSidePanel" name="beside" />

@@ -21,22 +21,13 @@ const PhonePrompt = defineAsyncComponent(() => import('../share/PhonePrompt.vue'
 
 const { $frontmatter } = useSlideContext()
 const still = $frontmatter.still === true
-const run = useRun($frontmatter.scenario, {
-  still,
-  clickDurations: $frontmatter.clickDurations as readonly number[] | undefined,
-})
+const run = useRun()
 const { frame, error, caption, live, isViewed, step, digest } = run
 const panel = computed(() => {
   const { panel: panelId, panelAt } = $frontmatter
   return typeof panelId === 'string' && (!Array.isArray(panelAt) || panelAt.includes(step.value)) ? panelId : 'none'
 })
-const renderer = useRenderer(
-  () => run.world,
-  reason =>
-    run.captureErrors(() => {
-      throw reason
-    }),
-)
+const renderer = useRenderer(() => run.world, run.showError)
 const reservesStrip = computed(() => renderer.value?.strips?.some(({ id }) => id === $frontmatter.panel))
 const player = useTemplateRef('player')
 const isSharing = ref(false)
@@ -47,10 +38,7 @@ watch([step, live], () => {
   isSharing.value = false
 })
 
-// The R key discards the user's actions, and the slash key opens the palette of actions.
-onSimulationShortcut('scenario', () => {
-  if (live.value) run.revert()
-})
+// The slash key opens the palette of actions.
 onSimulationShortcut('actions', () => player.value?.openCommandList())
 </script>
 

@@ -3,7 +3,7 @@
  * other windows. The state is mirrored in the URL fragment, so a reload or a link restores it.
  */
 import { computed, onUnmounted, ref, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue'
-import { useDocumentVisibility, usePreferredReducedMotion } from '@vueuse/core'
+import { promiseTimeout, useDocumentVisibility } from '@vueuse/core'
 import type { Micros } from '../../sim/kernel/time.ts'
 import { playedScenario, type SharedRun } from '../../sim/formats/link.ts'
 import { openLink } from '../../sim/formats/share.ts'
@@ -14,10 +14,10 @@ import { largeClusterWarning } from './large-cluster.ts'
 import { actionLogOf } from '../run/playback.ts'
 import { pausedAtCue, pausedAtStart, recordingTarget } from '../run/playhead.ts'
 import { useReplays, type ReplayOutcome } from '../run/replay.ts'
-import { findScenario, loadWorldOf, runOf } from '../run/runs.ts'
+import { findScenario, loadWorldOf, runOf, startOf } from '../run/runs.ts'
 import { fragmentOfRun, toSharedRun, VARIANT_SEPARATOR, type RunSource } from '../share/sharing.ts'
 import { applyChange } from '../run/change.ts'
-import { usePlaybackController, type PlaybackController } from '../run/usePlaybackController.ts'
+import { failureOf, usePlaybackController, type PlaybackController } from '../run/usePlaybackController.ts'
 
 export interface Lab<V> extends PlaybackController<V> {
   readonly source: ShallowRef<RunSource>
@@ -34,7 +34,6 @@ export interface Lab<V> extends PlaybackController<V> {
   readonly live: ComputedRef<boolean>
   /** Index of the cue being played to, otherwise of the last one passed; -1 before the first. */
   readonly cue: ComputedRef<number>
-  readonly cueCaptions: ComputedRef<readonly string[]>
   readonly open: (source: RunSource) => Promise<void>
   readonly openFragment: (fragment: string) => Promise<void>
   readonly openShared: (run: SharedRun, notice: string | null) => Promise<void>
@@ -57,8 +56,6 @@ export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
   const source = shallowRef(initialSource)
   const scenario = computed(() => playedScenario({ ...source.value, log: [], at: 0 }))
   const visibility = useDocumentVisibility()
-  const motion = usePreferredReducedMotion()
-  const reducedMotion = computed(() => motion.value === 'reduce')
   const ready = ref(false)
   const notice = ref('')
   const variantId = ref('')
@@ -73,7 +70,6 @@ export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
     scenario,
     ready,
     live,
-    reducedMotion,
     windowId: () => WINDOW_ID,
     // Holds each user change until the run it leads to is recorded. Display options need no recording.
     defer(change) {
@@ -93,16 +89,10 @@ export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
   function whenRecorded(log: readonly TimedAction[], until: Micros, callback: () => void): void {
     const outcome = replays.record(runOf(scenario.value, log), [until, 'end'])
     if (outcome === 'done') return callback()
-    void outcome.then(
-      result => {
-        if (result === 'done') controller.captureErrors(callback)
-        else if (result === 'cancelled') notice.value = CHANGE_CANCELLED
-      },
-      (reason: unknown) =>
-        controller.captureErrors(() => {
-          throw reason
-        }),
-    )
+    void outcome.then(result => {
+      if (result === 'done') controller.captureErrors(callback)
+      else if (result === 'cancelled') notice.value = CHANGE_CANCELLED
+    }, controller.showError)
   }
 
   async function open(next: RunSource): Promise<void> {
@@ -164,7 +154,7 @@ export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
     variantId.value = ''
     const request = (defaultRunRequest = ++latestRequest)
     await loadRun(run, request, '', run)
-    if (request === defaultRunRequest && controller.playback.value && !reducedMotion.value)
+    if (request === defaultRunRequest && controller.playback.value && !controller.reducedMotion.value)
       controller.setPlayback({ ...controller.playback.value, startedAt: Date.now() })
   }
 
@@ -172,21 +162,17 @@ export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
     const [encoded, linkedVariantId = ''] = fragment.split(VARIANT_SEPARATOR)
     variantId.value = linkedVariantId
     const challenge = challengeNamed(encoded)?.scenario
-    if (challenge) return open({ scenario: challenge, seed: challenge.seed, settings: {} })
+    if (challenge) return open(startOf(challenge))
     const request = ++latestRequest
     const link = await openLink(encoded, findScenario)
     if (request !== latestRequest) return
     if (link.ok) return showShared(link.run, link.notice, request)
     // The link is invalid: start its scenario from the beginning if that much could be read.
-    await loadRun(
-      link.scenario ? { scenario: link.scenario, seed: link.scenario.seed, settings: {} } : source.value,
-      request,
-      link.error,
-    )
+    await loadRun(link.scenario ? startOf(link.scenario) : source.value, request, link.error)
   }
 
   async function showShared(run: SharedRun, message: string | null, request: number): Promise<void> {
-    // Cue 0 at time 0 means "start at the first cue", whenever that cue occurs (see `scenarioFragment`).
+    // Cue 0 at time 0 means "start at the first cue", whenever that cue occurs (see `startOf`).
     await loadRun(run, request, message ?? '', run.cue === 0 && run.at === 0 && run.log.length === 0 ? {} : run)
   }
 
@@ -201,9 +187,7 @@ export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
       if (outcome === 'cancelled') notice.value = CHANGE_CANCELLED
       if (outcome !== 'done' || request !== latestRequest) return
       if (scenarioError(run) === '') return open({ scenario: base, seed: next, settings })
-      await new Promise(resolve => {
-        setTimeout(resolve)
-      })
+      await promiseTimeout(0)
     }
     if (request === latestRequest)
       notice.value = `Aucun des ${MAX_SEED_ATTEMPTS} tirages suivants ne mène à cette histoire.`
@@ -222,7 +206,8 @@ export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
         controller.branch.value === ''
           ? (controller.frame.value?.at ?? before.from)
           : cueInstant(run, Math.max(0, cue - 1))
-      const movement = isNextCue && !reducedMotion.value ? { from, startedAt: Date.now(), to: target.from } : {}
+      const movement =
+        isNextCue && !controller.reducedMotion.value ? { from, startedAt: Date.now(), to: target.from } : {}
       // Keeps the view options, but closes the inspector. The bet is kept only for the next cue, which reveals the
       // result.
       const { viewOptions, speed } = before
@@ -270,20 +255,12 @@ export function useLab<V = unknown>(initialSource: RunSource): Lab<V> {
     goToCue,
     openShared: (run, message) => showShared(run, message, ++latestRequest),
     cue: computed(currentCue),
-    cueCaptions: computed(() => cuesOf(scenario.value)),
     revert: () => whenRecorded([], 0, () => controller.backToScenario(Math.max(0, currentCue()))),
   }
 }
 
 /** Returns a message naming the scenario step that fails under the run's seed, or '' if none does. */
-function scenarioError(run: Run): string {
-  try {
-    playStory(run)
-    return ''
-  } catch (reason) {
-    return (reason as Error).message
-  }
-}
+const scenarioError = (run: Run): string => failureOf(() => playStory(run))
 
 /** Returns the text after the last `#`, unless it is a route of the hash router. */
 export function fragmentOf(href: string): string {

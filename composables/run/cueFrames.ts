@@ -15,7 +15,7 @@ export interface CueFrame {
 /** Rejects with a user-facing message if the scenario cannot be played. */
 export async function cueFramesOf(scenario: Scenario): Promise<readonly CueFrame[]> {
   const run = openRun(await loadWorldOf(scenario), scenario)
-  await recordInSlices(run, ['end'], new AbortController().signal, () => {})
+  await recordInSlices(run, ['end'])
   playStory(run)
   return run.cues.map(cue => ({ cue, frame: frameAt<unknown>(run, cue.at) }))
 }

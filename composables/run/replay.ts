@@ -3,6 +3,7 @@
  * cancel. The timeline is updated after each slice, while that slice's events are still in memory.
  */
 import { ref, type Ref } from 'vue'
+import { promiseTimeout } from '@vueuse/core'
 import type { Micros } from '../../sim/kernel/time.ts'
 import { recordSlice, StoppedRun, type Run } from '../../sim/run/run.ts'
 import { timelineOf } from '../../sim/run/timeline.ts'
@@ -15,15 +16,13 @@ type RecordingTargets = readonly (Micros | 'end')[]
 export async function recordInSlices(
   run: Run,
   targets: RecordingTargets,
-  signal: AbortSignal,
-  onProgress: (fraction: number) => void,
+  signal?: AbortSignal,
+  onProgress?: (fraction: number) => void,
 ): Promise<void> {
   for (let fraction = recordNextSlice(run, targets); fraction < 1; fraction = recordNextSlice(run, targets)) {
-    onProgress(fraction)
-    await new Promise(resolve => {
-      setTimeout(resolve)
-    })
-    signal.throwIfAborted()
+    onProgress?.(fraction)
+    await promiseTimeout(0)
+    signal?.throwIfAborted()
   }
 }
 

@@ -3,6 +3,7 @@
  * its preview and the overview share one run when they show the same scenario and log of user actions.
  */
 import { scenarios } from '../../sim/catalogue/index.ts'
+import type { SharedRun } from '../../sim/formats/link.ts'
 import type { AnyWorld } from '../../sim/kernel/world.ts'
 import { forkRun, openRun, type Run, type TimedAction } from '../../sim/run/run.ts'
 import { cuesOf, type Scenario } from '../../sim/run/scenario.ts'
@@ -29,6 +30,11 @@ export function scenarioOf(id: unknown): Scenario | string {
   return id === undefined
     ? `Cette diapositive place <Run /> sans « scenario: » dans son en-tête. Scénarios connus : ${knownIds}.`
     : `Scénario inconnu : « ${String(id)} ». Scénarios connus : ${knownIds}.`
+}
+
+/** A scenario as written, before any user action. Cue 0 at time 0 stands for the first cue, whenever that occurs. */
+export function startOf(scenario: Scenario): SharedRun {
+  return { scenario, seed: scenario.seed, settings: {}, log: [], at: 0, cue: 0 }
 }
 
 /** Clicks that a slide needs: one per cue after the first. */

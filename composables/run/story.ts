@@ -5,7 +5,7 @@
 import { encodeLink } from '../../sim/formats/link.ts'
 import { cueInstant } from '../../sim/run/run.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
-import { loadWorldOf, runOf, scenarioOf } from './runs.ts'
+import { loadWorldOf, runOf, scenarioOf, startOf } from './runs.ts'
 
 /**
  * Returns the link fragment of a scenario at a cue and its time (µs), or null for an unknown scenario. The defaults
@@ -15,15 +15,7 @@ export function scenarioFragment(scenarioId: unknown, at = 0, cue = 0): string |
   const scenario = scenarioOf(scenarioId)
   return typeof scenario === 'string'
     ? null
-    : encodeLink({
-        scenario,
-        seed: scenario.seed,
-        settings: {},
-        log: [],
-        at,
-        cue,
-        ...(at > 0 ? { anchor: { cue, at } } : {}),
-      })
+    : encodeLink({ ...startOf(scenario), at, cue, ...(at > 0 ? { anchor: { cue, at } } : {}) })
 }
 
 export async function cueFragment(scenarioId: unknown, click: number): Promise<string> {
@@ -31,15 +23,7 @@ export async function cueFragment(scenarioId: unknown, click: number): Promise<s
   if (typeof scenario === 'string') throw new Error(scenario)
   await loadWorldOf(scenario)
   const at = cueInstant(runOf(scenario, []), click)
-  return encodeLink({
-    scenario,
-    seed: scenario.seed,
-    settings: {},
-    log: [],
-    at,
-    cue: click,
-    anchor: { cue: click, at },
-  })
+  return encodeLink({ ...startOf(scenario), at, cue: click, anchor: { cue: click, at } })
 }
 
 /** Returns one caption per cue, merged with those of `besideId`, shown on the left. Empty for an unknown scenario. */

@@ -3,11 +3,11 @@
  * happens automatically while the audience arrives. It is not synchronized between windows.
  */
 import { computed, onScopeDispose, ref, watch, type ComputedRef } from 'vue'
-import { useIntervalFn, usePreferredReducedMotion } from '@vueuse/core'
+import { useIntervalFn } from '@vueuse/core'
 import { cover } from '../../sim/catalogue/cover.ts'
 import { pausedAtCue } from './playhead.ts'
 import { loadWorldOf, runOf } from './runs.ts'
-import { usePlaybackController, type PlaybackController } from './usePlaybackController.ts'
+import { usePlaybackController } from './usePlaybackController.ts'
 
 /** Seconds before the leader is stopped, then before it is restarted: slow enough to follow at a glance. */
 const UP_SECONDS = 12
@@ -21,33 +21,24 @@ interface CoverView {
   readonly members: readonly { readonly name: string; readonly status: string; readonly role: string }[]
 }
 
-export interface Cover<V> {
-  readonly frame: PlaybackController<V>['frame']
-  readonly toggleMember: (member: string) => void
-}
-
 /**
  * @param live whether the cover is visible
  * @param isInteractive whether a reader controls the cluster; otherwise failures are injected automatically
  */
-export function useCover<V extends CoverView>(
-  live: ComputedRef<boolean>,
-  isInteractive: ComputedRef<boolean>,
-): Cover<V> {
+export function useCover<V extends CoverView>(live: ComputedRef<boolean>, isInteractive: ComputedRef<boolean>) {
   const ready = ref(false)
-  const motion = usePreferredReducedMotion()
   const controller = usePlaybackController<V>({
     scenario: ref(cover),
     ready,
     live: computed(() => live.value && ready.value),
-    reducedMotion: computed(() => motion.value === 'reduce'),
     windowId: () => WINDOW_ID,
   })
-  onScopeDispose(() => controller.stop())
+  const { reducedMotion } = controller
+  onScopeDispose(controller.stop)
 
   function restart(): void {
     const start = pausedAtCue(runOf(cover, []), 0, 1, WINDOW_ID)
-    controller.setPlayback(motion.value === 'reduce' ? start : { ...start, startedAt: Date.now() })
+    controller.setPlayback(reducedMotion.value ? start : { ...start, startedAt: Date.now() })
   }
   void loadWorldOf(cover).then(() => {
     ready.value = true
@@ -58,7 +49,7 @@ export function useCover<V extends CoverView>(
     const member = controller.frame.value?.view.members.find(m => m.name === name)
     if (!member) return
     controller.act({ type: member.status === 'up' ? 'crash' : 'restart', member: name })
-    if (motion.value === 'reduce') controller.seek(controller.frame.value!.at + ELECTION_TIME)
+    if (reducedMotion.value) controller.seek(controller.frame.value!.at + ELECTION_TIME)
   }
 
   let idleSeconds = 0
@@ -75,16 +66,16 @@ export function useCover<V extends CoverView>(
     { immediate: false },
   )
   watch(
-    [live, isInteractive, motion],
+    [live, isInteractive, reducedMotion],
     () => {
-      if (live.value && !isInteractive.value && motion.value !== 'reduce') autoplay.resume()
+      if (live.value && !isInteractive.value && !reducedMotion.value) autoplay.resume()
       else autoplay.pause()
     },
     { immediate: true },
   )
   // Playback stops after ten simulated minutes, so loop.
   watch(controller.playing, isPlaying => {
-    if (!isPlaying && live.value && motion.value !== 'reduce') restart()
+    if (!isPlaying && live.value && !reducedMotion.value) restart()
   })
 
   return { frame: controller.frame, toggleMember }

@@ -3,7 +3,7 @@
  * action starts a branch, kept until `revert`. Only one simulation on the page plays at a time.
  */
 import { computed, onScopeDispose, ref, watch, type ComputedRef } from 'vue'
-import { useDocumentVisibility, useEventListener, usePreferredReducedMotion } from '@vueuse/core'
+import { useDocumentVisibility, useEventListener } from '@vueuse/core'
 import { cueInstant } from '../../sim/run/run.ts'
 import { cuesOf, type Scenario } from '../../sim/run/scenario.ts'
 import { savePlayback, loadPlayback } from './persisted-runs.ts'
@@ -19,7 +19,6 @@ const SKIP_AHEAD = 4_000_000
 let pauseActiveRun = () => {}
 
 interface InlineRun extends PlaybackController<unknown> {
-  readonly live: ComputedRef<boolean>
   readonly cue: ComputedRef<number>
   /** The current cue's caption. Empty between cues and on a user's branch. */
   readonly caption: ComputedRef<string>
@@ -33,18 +32,14 @@ interface InlineRun extends PlaybackController<unknown> {
 /** @param slide the slide's anchor, used as the storage key */
 export function useInlineRun(scenario: Scenario, slide: string): InlineRun {
   const ready = ref(false)
-  const motion = usePreferredReducedMotion()
-  const reducedMotion = computed(() => motion.value === 'reduce')
-  const live = computed(() => ready.value)
   const captions = cuesOf(scenario)
   const controller = usePlaybackController<unknown>({
     scenario: ref(scenario),
     ready,
-    live,
-    reducedMotion,
+    live: ready,
     windowId: () => WINDOW_ID,
   })
-  const { playback, frame, playing } = controller
+  const { playback, frame, playing, reducedMotion } = controller
 
   function restoreOrStart(): void {
     ready.value = true
@@ -56,11 +51,7 @@ export function useInlineRun(scenario: Scenario, slide: string): InlineRun {
     }
     controller.captureErrors(() => controller.setPlayback(pausedAtCue(runOf(scenario, []), 0, 1, WINDOW_ID)))
   }
-  loadWorldOf(scenario).then(restoreOrStart, (reason: unknown) =>
-    controller.captureErrors(() => {
-      throw reason
-    }),
-  )
+  loadWorldOf(scenario).then(restoreOrStart, controller.showError)
 
   const cue = computed(() => Math.max(0, frame.value?.cue ?? 0))
   // With a single cue, the caption invites the reader to act, so it stays visible during playback.
@@ -146,12 +137,11 @@ export function useInlineRun(scenario: Scenario, slide: string): InlineRun {
   return {
     ...controller,
     act,
-    live,
     cue,
     caption,
     isFinished,
     playOrPause,
-    goTo: targetCue => playToCue(targetCue),
+    goTo: playToCue,
     revert: () => controller.backToScenario(cue.value),
     showLatestBranch,
   }

@@ -3,6 +3,7 @@
  * user actions and switch branches.
  */
 import { computed, ref, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue'
+import { usePreferredReducedMotion } from '@vueuse/core'
 import type { Completion, Inspection, Subject, Goal } from '../../sim/kernel/world.ts'
 import { betOf, settleBet } from '../../sim/run/bet.ts'
 import { digestOf } from '../../sim/run/digest.ts'
@@ -10,6 +11,7 @@ import { eventAfter, eventBefore } from '../../sim/run/events.ts'
 import { journalOf } from '../../sim/run/journal.ts'
 import { narrationOf, type NarratedEvent } from '../../sim/run/narration.ts'
 import {
+  cueInstant,
   findActionFor,
   frameAt,
   recordAhead,
@@ -22,7 +24,7 @@ import {
 import { cuesOf, type Bet, type Scenario } from '../../sim/run/scenario.ts'
 import { newId } from '../windows/ids.ts'
 import { actionLogOf, displayedBranchId, type ViewOptions, type Playback, type Speed } from './playback.ts'
-import { pausedAtCue, playheadAt } from './playhead.ts'
+import { playheadAt } from './playhead.ts'
 import { runOf } from './runs.ts'
 import { applyChange, type Change } from './change.ts'
 import type { JournalEntry } from '../../sim/run/types.ts'
@@ -38,7 +40,6 @@ interface PlaybackControllerOptions {
   readonly ready: Readonly<Ref<boolean>>
   /** Whether the run is being viewed, and so may animate. */
   readonly live: Readonly<Ref<boolean>>
-  readonly reducedMotion: Readonly<Ref<boolean>>
   /** Time budget for the transition to each cue (a slide click's target time), in seconds. Unlimited by default. */
   readonly clickDurations?: readonly number[]
   /** Returns how much faster than normal a transition to a cue plays. */
@@ -58,6 +59,7 @@ export interface PlaybackController<V> {
   /** Why the last user action was refused, or ''. */
   readonly refusal: Ref<string>
   readonly playing: ComputedRef<boolean>
+  readonly reducedMotion: ComputedRef<boolean>
   readonly hasBranches: ComputedRef<boolean>
   /** The branch shown; '' for the scenario. */
   readonly branch: ComputedRef<string>
@@ -97,6 +99,7 @@ export interface PlaybackController<V> {
   readonly focusAt: (cue: number) => readonly string[] | null
   /** Returns the audience poll (bet) resolved at a cue, with the run's answer. Null if there is none. */
   readonly betAt: (cue: number) => { readonly bet: Bet; readonly answer: () => number } | null
+  readonly showError: (reason: unknown) => void
   readonly captureErrors: (work: () => void) => void
   /** Stops drawing for good. Call it on unmount. */
   readonly stop: () => void
@@ -110,7 +113,6 @@ export function usePlaybackController<V>({
   scenario,
   ready,
   live,
-  reducedMotion,
   clickDurations,
   transitionRate = () => 1,
   windowId,
@@ -122,6 +124,8 @@ export function usePlaybackController<V>({
   const playback = shallowRef<Playback | null>(null)
   const error = ref('')
   const refusal = ref('')
+  const motion = usePreferredReducedMotion()
+  const reducedMotion = computed(() => motion.value === 'reduce')
   let animationFrameId = 0
   let isStopped = false
 
@@ -137,11 +141,15 @@ export function usePlaybackController<V>({
     return currentRun
   }
 
+  function showError(reason: unknown): void {
+    error.value = reason instanceof Error ? reason.message : String(reason)
+  }
+
   function captureErrors(work: () => void): void {
     try {
       work()
     } catch (reason) {
-      error.value = reason instanceof Error ? reason.message : String(reason)
+      showError(reason)
     }
   }
 
@@ -172,7 +180,7 @@ export function usePlaybackController<V>({
     if (force || frame.value?.at !== recordedUntil || frame.value.scenario !== scenario.value!.id || arrived)
       frame.value = frameAt<V>(currentRun, recordedUntil)
     // The simulation stopped before the playhead: say why. Playback then pauses, as it does on reaching its target.
-    if (recordedUntil < at) refusal.value = stopReasonOf(currentRun, at)
+    if (recordedUntil < at) refusal.value = failureOf(() => recordTo(currentRun, at))
     if (recordedUntil < at || (arrived && current.startedAt !== null))
       playback.value = { ...current, from: recordedUntil, startedAt: null, to: null }
     else if (!arrived && live.value) animationFrameId = requestAnimationFrame(() => captureErrors(() => draw()))
@@ -271,7 +279,9 @@ export function usePlaybackController<V>({
     act,
     undo,
     stepEvent,
+    showError,
     captureErrors,
+    reducedMotion,
     playing: computed(() => playback.value !== null && playback.value.startedAt !== null),
     branch: computed(() => (playback.value ? displayedBranchId(playback.value) : '')),
     hasBranches: computed(() => (playback.value?.branches.length ?? 0) > 0),
@@ -287,9 +297,7 @@ export function usePlaybackController<V>({
     setSpeed: speed => requestChange({ kind: 'speed', speed, at: playhead() }),
     showBranch: branch => requestChange({ kind: 'switch-branch', branch, at: playhead() }),
     backToScenario(cue) {
-      captureErrors(() =>
-        requestChange({ kind: 'reset', cue, at: pausedAtCue(runOf(scenario.value!, []), cue, 0, '').from }),
-      )
+      captureErrors(() => requestChange({ kind: 'reset', cue, at: cueInstant(runOf(scenario.value!, []), cue) }))
     },
     journalEntries: (limit, group) =>
       frame.value && scenario.value ? journalOf(runAtFrame(), frame.value.rows, limit, group || undefined) : [],
@@ -324,9 +332,10 @@ export function usePlaybackController<V>({
   }
 }
 
-function stopReasonOf(run: Run, at: number): string {
+/** Returns the message of the error that stops a run, or '' if it does not stop. */
+export function failureOf(simulate: () => void): string {
   try {
-    recordTo(run, at)
+    simulate()
     return ''
   } catch (reason) {
     return (reason as Error).message

@@ -6,7 +6,6 @@
  * the click's cue.
  */
 import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue'
-import { usePreferredReducedMotion } from '@vueuse/core'
 import { cueInstant } from '../../sim/run/run.ts'
 import { slideAlias } from '../place.ts'
 import { currentRun, exposeToPlayer, replaySpeed } from '../replay/state.ts'
@@ -15,42 +14,36 @@ import { pausedAtCue, playingToCue } from './playhead.ts'
 import { clickCountOf, loadWorldOf, runOf, scenarioOf } from './runs.ts'
 import { useSession } from '../windows/session.ts'
 import { useLive, useSlideContext } from '../slidev.ts'
+import { onSimulationShortcut } from '../speaker/key-actions.ts'
 import { usePlaybackController } from './usePlaybackController.ts'
 import type { SlideRun } from './slide-run.ts'
-
-export type { Action } from './usePlaybackController.ts'
 
 /** Version of a local-only playback. Any playback from another window supersedes it. */
 const UNPUBLISHED = 0
 
-/** `scenarioId`, `still` and `clickDurations` come from the slide's frontmatter (`setup/preparser.ts`). */
-export function useRun<V = unknown>(
-  scenarioId: unknown,
-  { still = false, clickDurations }: { still?: boolean; clickDurations?: readonly number[] } = {},
-): SlideRun<V> {
+/** Reads `scenario`, `still` and `clickDurations` in the slide's frontmatter (`setup/preparser.ts`). */
+export function useRun<V = unknown>(): SlideRun<V> {
   const { $clicksContext, $frontmatter, $page } = useSlideContext()
   const isSlideLive = useLive()
-  const motion = usePreferredReducedMotion()
-  const reducedMotion = computed(() => motion.value === 'reduce')
   const session = useSession()
-  const scenarioOrError = scenarioOf(scenarioId)
+  const scenarioOrError = scenarioOf($frontmatter.scenario)
   const scenario = shallowRef(typeof scenarioOrError === 'string' ? null : scenarioOrError)
   const ready = ref(false)
   const isViewed = computed(() => isSlideLive.value && ready.value)
-  const live = computed(() => isViewed.value && !still)
+  const live = computed(() => isViewed.value && $frontmatter.still !== true)
   const key = `${slideAlias({ no: $page.value, meta: { slide: { frontmatter: $frontmatter } } })}/${scenario.value?.id}`
   const windowId = () => session.value?.id ?? 'seul'
 
+  const sharedPlayback = () => session.value?.playbacks[key]
   /** Latest playback version broadcast by any window, at any click. */
-  const latestVersion = () => session.value?.playbacks[key]?.version ?? 0
+  const latestVersion = () => sharedPlayback()?.version ?? 0
   const publish = (playback: Playback) => session.value?.publishPlayback(key, playback)
 
   const controller = usePlaybackController<V>({
     scenario,
     ready,
     live,
-    reducedMotion,
-    clickDurations,
+    clickDurations: $frontmatter.clickDurations as readonly number[] | undefined,
     transitionRate: () => replaySpeed.value,
     windowId,
     latestVersion,
@@ -58,7 +51,7 @@ export function useRun<V = unknown>(
     // If a presenter's window is open, it applies the change and broadcasts the result.
     defer: change => session.value?.requestChange(key, change) ?? false,
   })
-  const { playback, error, refusal, captureErrors, setPlayback } = controller
+  const { playback, error, refusal, reducedMotion, captureErrors, setPlayback } = controller
   if (typeof scenarioOrError === 'string') error.value = scenarioOrError
 
   const step = ref(0)
@@ -81,11 +74,7 @@ export function useRun<V = unknown>(
     } else {
       step.value = clicks
     }
-    loadWorldOf(scenario.value).then(start, (reason: unknown) =>
-      captureErrors(() => {
-        throw reason
-      }),
-    )
+    loadWorldOf(scenario.value).then(start, controller.showError)
   })
   onUnmounted(() => {
     isUnmounted = true
@@ -93,11 +82,12 @@ export function useRun<V = unknown>(
   })
 
   const scriptedRun = () => runOf(scenario.value!, [])
+  const pauseAtStep = () => setPlayback(pausedAtCue(scriptedRun(), step.value, UNPUBLISHED, windowId()))
 
   function start(): void {
     if (isUnmounted) return
     ready.value = true
-    captureErrors(() => setPlayback(pausedAtCue(scriptedRun(), step.value, UNPUBLISHED, windowId())))
+    captureErrors(pauseAtStep)
     watch(step, (now, before) => captureErrors(() => moveTo(now, before)))
     watch(live, onLiveChange, { immediate: true })
     watch(
@@ -108,12 +98,12 @@ export function useRun<V = unknown>(
       { immediate: true },
     )
     watch(
-      () => session.value?.playbacks[key],
+      sharedPlayback,
       (remote, before) =>
         captureErrors(() => {
           if (remote) adopt(remote)
           // A new visit or a new session (« Nouvelle séance ») cleared it, so versions restart from zero.
-          else if (before) setPlayback(pausedAtCue(scriptedRun(), step.value, UNPUBLISHED, windowId()))
+          else if (before) pauseAtStep()
         }),
       { immediate: true },
     )
@@ -122,7 +112,7 @@ export function useRun<V = unknown>(
   /** Follows a slide click: animates to the next cue or jumps to any other, and tells the other windows. */
   function moveTo(cue: number, previousCue: number): void {
     refusal.value = ''
-    const remote = session.value?.playbacks[key]
+    const remote = sharedPlayback()
     // The leading window's playback for this cue arrived before the click itself.
     if (
       live.value &&
@@ -153,9 +143,9 @@ export function useRun<V = unknown>(
   function onLiveChange(isLive: boolean): void {
     captureErrors(() => {
       // An inactive slide shows its cue. When it becomes active, it resumes the shared playback.
-      const remote = session.value?.playbacks[key]
+      const remote = sharedPlayback()
       if (isLive && remote?.cue === step.value) setPlayback(remote)
-      else if (!isLive) setPlayback(pausedAtCue(scriptedRun(), step.value, UNPUBLISHED, windowId()))
+      else if (!isLive) pauseAtStep()
     })
   }
 
@@ -192,6 +182,10 @@ export function useRun<V = unknown>(
     restartStep: () => captureErrors(() => moveTo(step.value, Math.max(0, step.value - 1))),
     finishStep: () => captureErrors(finishStep),
   }
+  // The R key discards the user's actions.
+  onSimulationShortcut('scenario', () => {
+    if (live.value) slideRun.revert()
+  })
   // Lets the self-paced replay of the talk control the run on the slide being viewed.
   exposeToPlayer(currentRun, () => (isViewed.value ? slideRun : null))
   return slideRun

@@ -9,7 +9,7 @@ import { openShared, writeTrace } from '../../sim/formats/trace-file.ts'
 import { hrefOf, LAB_PATH, publicHref } from '../place.ts'
 import { actionLogOf } from '../run/playback.ts'
 import { recordInSlices } from '../run/replay.ts'
-import { loadWorldOf } from '../run/runs.ts'
+import { loadWorldOf, startOf } from '../run/runs.ts'
 import type { PlaybackController } from '../run/usePlaybackController.ts'
 
 /** The inputs of a run, excluding user actions. */
@@ -17,7 +17,7 @@ export type RunSource = Pick<SharedRun, 'scenario' | 'seed' | 'settings'>
 
 export function toSharedRun<V>(
   { frame, playback, run }: Pick<PlaybackController<V>, 'frame' | 'playback' | 'run'>,
-  { scenario, seed, settings }: RunSource,
+  { scenario, seed, settings }: RunSource = startOf(run().scenario),
 ): SharedRun {
   const current = playback.value
   const log = current ? actionLogOf(current) : []
@@ -39,11 +39,6 @@ export function toSharedRun<V>(
     ...(current && current.cue > 0 ? { cue: current.cue } : {}),
     ...(anchor ? { anchor } : {}),
   }
-}
-
-export function sourceOf<V>(controller: Pick<PlaybackController<V>, 'run'>): RunSource {
-  const { scenario } = controller.run()
-  return { scenario, seed: scenario.seed, settings: {} }
 }
 
 /** A link embeds its scenario unless the archive will still have that revision after the next edit. */
@@ -70,6 +65,6 @@ export function labUrl(run: SharedRun, variantId = ''): string {
 /** Returns the content of a run's trace file. Rejects if the run cannot be played up to its time. */
 export async function exportTrace(run: SharedRun): Promise<string> {
   const replayed = openShared(run, await loadWorldOf(run.scenario))
-  await recordInSlices(replayed, [run.at], new AbortController().signal, () => {})
+  await recordInSlices(replayed, [run.at])
   return writeTrace(run, replayed)
 }

@@ -103,7 +103,6 @@ function createController(scenario: Scenario): PlaybackController<unknown> {
     scenario: shallowRef(scenario),
     ready: ref(true),
     live: ref(true),
-    reducedMotion: ref(false),
     windowId: () => 'nobody',
   })
   // Runs are cached, and reusing the one from another rate would prove nothing.
