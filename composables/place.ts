@@ -5,6 +5,12 @@
 import { normalizePublicUrl } from './public-address.ts'
 import { configs, pathPrefix } from './slidev.ts'
 
+/** The part of a slide's route that names the slide. */
+export interface SlideInfo {
+  readonly no: number
+  readonly meta: { readonly slide: { readonly title?: string; readonly frontmatter: Record<string, unknown> } }
+}
+
 export const LAB_PATH = '/labo'
 /** Fragment of the lab's URL that opens the first challenge (puzzle). */
 export const CHALLENGES_FRAGMENT = 'defis'
@@ -25,14 +31,8 @@ export function publicHref(path: string): string {
  * Returns a slide's `routeAlias`, or its number if it has none. Links and stored data use the alias so that they
  * survive a reordering of the slides.
  */
-export function slideAlias({
-  no,
-  meta: { slide },
-}: {
-  no: number
-  meta: { slide: { frontmatter: Record<string, unknown> } }
-}): string {
-  return String(slide.frontmatter.routeAlias ?? no)
+export function slideAlias({ no, meta }: SlideInfo): string {
+  return String(meta.slide.frontmatter.routeAlias ?? no)
 }
 
 export function slidePath(alias: string, click: number): string {

@@ -8,8 +8,6 @@ export {
   addSyncMethod,
   configs,
   disableBuiltinSync,
-  onSlideEnter,
-  onSlideLeave,
   pathPrefix,
   resolveAssetUrl,
   sharedState,

@@ -4,17 +4,13 @@
  */
 import { computed, type ComputedRef } from 'vue'
 import { parseBoard, applyMove, proposedLayout, type Board, type Move } from './board.ts'
-import { useOverridable, useOverride } from './run/overrides.ts'
+import { useOverridable, useOverride, type Overridable } from './run/overrides.ts'
 import { useSlideContext } from './slidev.ts'
 import type { Layout } from '../sim/study/layout.ts'
 
-export interface BoardOnSlide {
+export interface BoardOnSlide extends Omit<Overridable<Board>, 'value' | 'set'> {
   readonly board: ComputedRef<Board>
-  readonly isOverridden: ComputedRef<boolean>
-  /** False in previews and print, where the board cannot be edited. */
-  readonly live: ComputedRef<boolean>
   readonly move: (move: Move) => void
-  readonly reset: () => void
 }
 
 /** @param placements one placement per click, starting at click 0; the last also applies to later clicks */

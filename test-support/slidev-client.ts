@@ -105,8 +105,6 @@ export function useSlideContext(): SlideContext {
 }
 
 export const useIsSlideActive = () => computed(() => page.value === currentSlideNo.value)
-export const onSlideEnter = (_callback: (to: number, from: number | undefined) => void): void => {}
-export const onSlideLeave = (_callback: (to: number, from: number | undefined) => void): void => {}
 
 export const sharedState = reactive<SharedState>({
   page: 1,

@@ -1,11 +1,5 @@
 /** Modules that the bundler provides and TypeScript cannot find on disk. */
 
-declare module 'server-reactive:*' {
-  /** vite-plugin-vue-server-ref's shared object; plain and local in a static build. */
-  const state: Record<string, unknown>
-  export default state
-}
-
 declare module 'virtual:deck-reading' {
   /** A term of docs/glossaire.md. */
   export interface GlossaryTerm {

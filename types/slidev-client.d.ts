@@ -36,8 +36,6 @@ declare module '@slidev/client' {
   export interface SlidevNav {
     slides: Ref<SlideRoute[]>
     total: ComputedRef<number>
-    currentPath: ComputedRef<string>
-    currentPage: ComputedRef<number>
     currentSlideNo: ComputedRef<number>
     currentSlideRoute: ComputedRef<SlideRoute>
     currentLayout: ComputedRef<string>
@@ -45,9 +43,7 @@ declare module '@slidev/client' {
     hasPrimarySlide: ComputedRef<boolean>
     hasNext: ComputedRef<boolean>
     hasPrev: ComputedRef<boolean>
-    clicksContext: ComputedRef<ClicksContext>
     clicks: ComputedRef<number>
-    clicksStart: ComputedRef<number>
     clicksTotal: ComputedRef<number>
     isPrintMode: ComputedRef<boolean>
     isEmbedded: ComputedRef<boolean>
@@ -61,18 +57,7 @@ declare module '@slidev/client' {
     goFirst: () => Promise<void>
   }
 
-  /** The slide-local navigation, as `reactive` unwraps it in `$slidev.nav`. */
-  export type UnwrappedNav = {
-    [K in keyof SlidevNav]: SlidevNav[K] extends Ref<infer Value> ? Value : SlidevNav[K]
-  }
-
-  export interface SlidevContext {
-    nav: UnwrappedNav
-    configs: SlidevConfig & { slidesTitle: string }
-  }
-
   export interface SlideContext {
-    $slidev: SlidevContext
     /** Taken once, at setup: it is not a ref. */
     $clicksContext: ClicksContext
     $clicks: Ref<number>
@@ -84,8 +69,6 @@ declare module '@slidev/client' {
   export function useNav(): SlidevNav
   export function useSlideContext(): SlideContext
   export function useIsSlideActive(): ComputedRef<boolean>
-  export function onSlideEnter(callback: (to: number, from: number | undefined) => void): void
-  export function onSlideLeave(callback: (to: number, from: number | undefined) => void): void
 
   export const configs: SlidevConfig & { slidesTitle: string }
   export const slidesTitle: string

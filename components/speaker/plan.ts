@@ -1,17 +1,12 @@
 /** The plan of the talk, read from its slides: title, minutes, chapter, what is optional. */
 import { computed, type ComputedRef } from 'vue'
 import type { PlannedSlide } from '../../composables/speaker/pacing.ts'
-import { slideAlias } from '../../composables/place.ts'
+import { slideAlias, type SlideInfo } from '../../composables/place.ts'
 import { useNav } from '../../composables/slidev.ts'
 import { assignChapters } from '../frame/chapters.ts'
 
-interface Slide {
-  no: number
-  meta: { slide: { title?: string; frontmatter: Record<string, unknown> } }
-}
-
 /** Every slide, in order. Appendix slides take no time. */
-export function planOf(slides: readonly Slide[]): PlannedSlide[] {
+export function planOf(slides: readonly SlideInfo[]): PlannedSlide[] {
   const chapters = assignChapters(slides.map(({ meta }) => meta.slide))
   return slides.map(({ no, meta: { slide } }, index) => {
     const { minutes, reserve, optional, appendix } = slide.frontmatter

@@ -1,9 +1,9 @@
 /** The player's context menu, command palette and verdict, and how long it shows a refusal. */
-import { computed, ref, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue'
+import { computed, ref, shallowRef, watch } from 'vue'
 import { useEventListener, useTimeoutFn } from '@vueuse/core'
 import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 import type { Frame } from '../../sim/run/run.ts'
-import type { AnyRenderer, MenuItem, PlayerLayout, Verdict } from './renderer.ts'
+import type { AnyRenderer, MenuItem, PlayerLayout } from './renderer.ts'
 import { forecastRecovery } from './recovery-forecast.ts'
 import { hadNoIntervention } from './intervention.ts'
 import { verdictText } from './verdict-text.ts'
@@ -27,22 +27,7 @@ interface Menu {
   readonly isSite: boolean
 }
 
-interface Interaction {
-  readonly menu: Readonly<ShallowRef<Menu | null>>
-  readonly menuItems: ComputedRef<readonly MenuItem[]>
-  readonly isCommandListOpen: Readonly<Ref<boolean>>
-  readonly isOpenedByKeyboard: Readonly<Ref<boolean>>
-  readonly openMenu: (target: unknown, x: number, y: number) => void
-  readonly openCommandList: () => void
-  readonly close: () => void
-  readonly choose: (item: MenuItem) => void
-  readonly inspectMessage: (id: number) => void
-  readonly verdict: ComputedRef<Verdict | null>
-  readonly outlook: ComputedRef<string>
-  readonly spokenVerdict: ComputedRef<string | undefined>
-}
-
-export function useInteraction(context: () => InteractionContext): Interaction {
+export function useInteraction(context: () => InteractionContext) {
   const menu = shallowRef<Menu | null>(null)
   const isCommandListOpen = ref(false)
   const isOpenedByKeyboard = ref(false)

@@ -3,19 +3,13 @@
  * configuration, and reports its state and the difference at time `at`.
  */
 import { computed, type ComputedRef } from 'vue'
-import { frameAt, playStory, type Frame, type Run, type TimedAction } from '../../sim/run/run.ts'
+import { frameAt, playStory, type Run, type TimedAction } from '../../sim/run/run.ts'
 import { createComparison, type Difference } from '../../sim/run/comparison.ts'
 import { actionLogOf } from '../run/playback.ts'
 import { runOf } from '../run/runs.ts'
 import type { Lab } from './useLab.ts'
 
-export interface Comparison<V> {
-  readonly frame: ComputedRef<Frame<V> | null>
-  readonly run: () => Run
-  readonly difference: ComputedRef<Difference | null>
-}
-
-export function useComparison<V>(lab: Lab<V>, description: ComputedRef<unknown>, at: () => number): Comparison<V> {
+export function useComparison<V>(lab: Lab<V>, description: ComputedRef<unknown>, at: () => number) {
   // The script (`story`) waits for events that may never occur in the variant. Replace it with a single cue, and replay
   // its actions at fixed times from the log.
   const scenario = computed(() => ({

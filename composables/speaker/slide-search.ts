@@ -1,9 +1,5 @@
 /** The slide search of the G key and the replay player. It is not fuzzy: no match beats the wrong slide. */
-
-interface Slide {
-  readonly no: number
-  readonly meta: { readonly slide: { readonly title?: string; readonly frontmatter: Record<string, unknown> } }
-}
+import type { SlideInfo } from '../place.ts'
 
 /**
  * The slides in which every word of the query starts a word of the title, question, alias or chapter title, best
@@ -11,7 +7,7 @@ interface Slide {
  *
  * @param textOf more text to search, whose matches come last
  */
-export function searchSlides<S extends Slide>(slides: readonly S[], query: string, textOf = (_: S) => ''): S[] {
+export function searchSlides<S extends SlideInfo>(slides: readonly S[], query: string, textOf = (_: S) => ''): S[] {
   const terms = splitWords(query)
   if (terms.length === 0) return []
   if (/^\d+$/.test(terms.join(' '))) return slides.filter(({ no }) => no === Number(terms[0]))
@@ -22,12 +18,12 @@ export function searchSlides<S extends Slide>(slides: readonly S[], query: strin
     .map(({ slide }) => slide)
 }
 
-export function plainTitle({ no, meta }: Slide): string {
+export function plainTitle({ no, meta }: SlideInfo): string {
   return String(meta.slide.title ?? `Diapositive ${no}`).replace(/<\/?[a-z][^>]*>|[*`]/gi, '')
 }
 
 /** 5: the query is a whole field. 4: a phrase of one field. 3: whole words. 2: prefixes. 1: in `text`. 0: no match. */
-function scoreSlide(slide: Slide, terms: readonly string[], text: string): number {
+function scoreSlide(slide: SlideInfo, terms: readonly string[], text: string): number {
   const { question, routeAlias, chapterTitle } = slide.meta.slide.frontmatter
   const fields = [plainTitle(slide), question, routeAlias, chapterTitle].map(field => splitWords(String(field ?? '')))
   const words = fields.flat()

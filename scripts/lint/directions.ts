@@ -196,7 +196,6 @@ export const directions: Rule.RuleModule = {
         context.report({ node, messageId: 'direction', data: { from, target, rule: layer.rule } })
     }
 
-    type Declaration = TSESTree.ImportDeclaration | TSESTree.ExportNamedDeclaration | TSESTree.ExportAllDeclaration
     const checkDeclaration = (node: unknown): void => {
       const declaration = node as Declaration
       check(node as Rule.Node, declaration.source?.value, isTypeOnly(declaration) ? 'type' : 'value')
@@ -211,6 +210,7 @@ export const directions: Rule.RuleModule = {
   },
 }
 
+type Declaration = TSESTree.ImportDeclaration | TSESTree.ExportNamedDeclaration | TSESTree.ExportAllDeclaration
 type ImportKind = 'value' | 'type' | 'dynamic'
 
 function isAllowed(layer: Layer, target: string, isPath: boolean, kind: ImportKind): boolean {
@@ -220,9 +220,7 @@ function isAllowed(layer: Layer, target: string, isPath: boolean, kind: ImportKi
   return kind === 'dynamic' && (layer.dynamicOnly?.test(target) ?? false)
 }
 
-function isTypeOnly(
-  node: TSESTree.ImportDeclaration | TSESTree.ExportNamedDeclaration | TSESTree.ExportAllDeclaration,
-): boolean {
+function isTypeOnly(node: Declaration): boolean {
   if (node.type === 'ImportDeclaration') {
     return (
       node.importKind === 'type' ||
