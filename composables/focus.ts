@@ -12,6 +12,21 @@ const PAGE_KEYS = new Set(['PageDown', 'PageUp'])
 /** Whether the key comes from the clicker. Dialogs and inputs must let such keys propagate. */
 export const isPageKey = ({ key }: KeyboardEvent): boolean => PAGE_KEYS.has(key)
 
+/** Whether a key press is a shortcut of the browser or the system. */
+export const hasModifier = ({ ctrlKey, metaKey, altKey }: KeyboardEvent): boolean => ctrlKey || metaKey || altKey
+
+export const isField = (target: EventTarget | null): boolean =>
+  target instanceof HTMLElement && (target.matches('input, textarea, select') || target.isContentEditable)
+
+/** Handles the slash key of a page outside its fields, instead of Firefox's quick find. */
+export function onSlashKey(handler: () => void): void {
+  useEventListener('keydown', event => {
+    if (event.key !== '/' || hasModifier(event) || isField(event.target)) return
+    event.preventDefault()
+    handler()
+  })
+}
+
 /** Returns the focused element if it is a non-text control, which would block Slidev's shortcuts. */
 function focusedControl(): HTMLElement | null {
   const focused = document.activeElement
@@ -22,10 +37,10 @@ function focusedControl(): HTMLElement | null {
 }
 
 function isDeckShortcut(event: KeyboardEvent, control: HTMLElement): boolean {
-  const { key, ctrlKey, metaKey, altKey } = event
+  const { key } = event
   if (isPageKey(event)) return true
   // Browser shortcuts and keys pressed inside a dialog are left alone.
-  if (ctrlKey || metaKey || altKey || control.closest('dialog')) return false
+  if (hasModifier(event) || control.closest('dialog')) return false
   if (key === 'ArrowUp' || key === 'ArrowDown') return !control.closest('[role="menu"]')
   return ['ArrowLeft', 'ArrowRight', 'Backspace'].includes(key) || (key.length === 1 && key !== ' ')
 }
@@ -77,7 +92,7 @@ export function neutralizeClickerKeys(): void {
     window,
     'keydown',
     event => {
-      if (event.key === 'F5' && !event.ctrlKey && !event.metaKey && !event.altKey) event.preventDefault()
+      if (event.key === 'F5' && !hasModifier(event)) event.preventDefault()
     },
     { capture: true },
   )

@@ -42,3 +42,6 @@ export function slidePath(alias: string, click: number): string {
 export function hrefOf(path: string): string {
   return pathPrefix + path.slice(1)
 }
+
+/** Without a fragment, the lab shows its gallery. */
+export const hrefOfLab = (fragment = ''): string => `${hrefOf(LAB_PATH)}#${fragment}`

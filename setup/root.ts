@@ -13,7 +13,7 @@ import { safeStorage } from '../composables/windows/persisted.ts'
 import { maintainLandmarks } from '../composables/landmarks.ts'
 import { guardProjectorWindow } from '../composables/windows/projector.ts'
 import { migrateRunKey } from '../composables/released-slides.ts'
-import { openSession, setSession, type NavigationIntent } from '../composables/windows/session.ts'
+import { openSession, setSession, type NavigationIntent, type Position } from '../composables/windows/session.ts'
 import { deckId, sharedState, syncDirections, useNav, whenRouted } from '../composables/slidev.ts'
 import { persistTimer } from '../composables/speaker/timer.ts'
 import { slideAlias } from '../composables/place.ts'
@@ -28,12 +28,11 @@ const TRANSLATION_DELAY_MS = 3000
 
 export default defineRootSetup(() => {
   const nav = useNav()
-  const deck = deckId
   registerSlideScenarios(nav.slides)
-  restrictSyncToDeck(deck)
+  restrictSyncToDeck(deckId)
   // Sets which windows send and receive Slidev's state. A stored timer means that the deck has run in this browser.
-  setSyncDirections(safeStorage.getItem(`${deck} · chronomètre`) !== null)
-  persistTimer(deck)
+  setSyncDirections(safeStorage.getItem(`${deckId} · chronomètre`) !== null)
+  persistTimer(deckId)
   releaseFocusForShortcuts(() => nav.isPlaying.value || nav.isPresenter.value)
   maintainLandmarks()
 
@@ -52,18 +51,19 @@ export default defineRootSetup(() => {
 
   // Any change to Slidev's shared state (cursor, timer) broadcasts all of it, including the default page 1. Marking it
   // as a viewer's update stops other viewers from following it.
-  sharedState.lastUpdate = { id: deck, type: 'viewer', time: 0 }
+  sharedState.lastUpdate = { id: deckId, type: 'viewer', time: 0 }
 
-  const positionKey = (no: number, clicks: number) => `${no}/${clicks}`
-  const currentPosition = () => positionKey(nav.currentSlideNo.value, nav.clicks.value)
+  const position = (): Position => ({ no: nav.currentSlideNo.value, clicks: nav.clicks.value })
+  const positionKey = ({ no, clicks }: Position) => `${no}/${clicks}`
+  const currentPosition = () => positionKey(position())
   // A position received from another window must not be echoed back.
   let receivedPosition = ''
 
   function navigate(to: NavigationIntent): void {
     // A string is the name of a relative move, such as 'next'.
     if (typeof to === 'string') void nav[to]()
-    else if (positionKey(to.no, to.clicks) !== currentPosition()) {
-      receivedPosition = positionKey(to.no, to.clicks)
+    else if (positionKey(to) !== currentPosition()) {
+      receivedPosition = positionKey(to)
       void nav.go(to.no, to.clicks)
     }
   }
@@ -74,13 +74,13 @@ export default defineRootSetup(() => {
     neutralizeClickerKeys()
     trackPointerActivity()
     const session = openSession({
-      deck,
+      deck: deckId,
       navigate,
       storage: safeStorage,
       migrateKey: migrateRunKey,
       isPresenter: () => nav.isPresenter.value,
       isAudienceDevice: () => isRemote && !nav.isPresenter.value,
-      position: () => ({ no: nav.currentSlideNo.value, clicks: nav.clicks.value }),
+      position,
     })
     setSession(session)
     guardProjectorWindow(session, currentPosition)
@@ -106,10 +106,9 @@ export default defineRootSetup(() => {
         applyRole()
       })
       // Forwards a viewer's other moves (a swipe, the overview, a jump) to the presenter.
-      watch(currentPosition, position => {
-        const fromPresenter = positionKey(sharedState.page, sharedState.clicks)
-        if (position !== receivedPosition && position !== fromPresenter)
-          session.requestNavigation({ no: nav.currentSlideNo.value, clicks: nav.clicks.value })
+      watch(currentPosition, key => {
+        const fromPresenter = positionKey({ no: sharedState.page, clicks: sharedState.clicks })
+        if (key !== receivedPosition && key !== fromPresenter) session.requestNavigation(position())
         receivedPosition = ''
       })
     })
@@ -123,7 +122,7 @@ export default defineRootSetup(() => {
       page: nav.currentSlideNo.value,
       clicks: nav.clicks.value,
       clicksTotal: nav.clicksTotal.value,
-      lastUpdate: { id: deck, type: 'presenter', time: Date.now() },
+      lastUpdate: { id: deckId, type: 'presenter', time: Date.now() },
     })
   }
 })

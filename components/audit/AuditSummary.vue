@@ -5,6 +5,7 @@ import { brokenText, headlineOf, listFixes, scopeText, tableOf } from '../../com
 import type { ReportSelection, ClusterSource } from '../../composables/audit/tasks.ts'
 import { plural } from '../../composables/plural.ts'
 import type { Cluster, Report } from '../../sim/audit/types.ts'
+import { saveFile } from '../share/save.ts'
 import AuditFold from './AuditFold.vue'
 import AuditRemedy from './AuditRemedy.vue'
 import AuditTable from './AuditTable.vue'
@@ -32,11 +33,8 @@ const zoneWithoutApi = computed(() => report.zones.find(({ api }) => api === 'do
 const today = new Date().toLocaleDateString('fr-FR', { dateStyle: 'long' })
 const print = () => window.print()
 
-function download(): void {
-  const href = URL.createObjectURL(new Blob([JSON.stringify(report, null, 2)], { type: 'application/json' }))
-  Object.assign(document.createElement('a'), { href, download: 'chez-vous.json' }).click()
-  URL.revokeObjectURL(href)
-}
+const download = () =>
+  saveFile('chez-vous.json', new Blob([JSON.stringify(report, null, 2)], { type: 'application/json' }))
 </script>
 
 <template>

@@ -2,7 +2,7 @@
 /** Links to the challenges: puzzles that visitors solve by acting on a simulated cluster. */
 import { challenges } from '../../composables/lab/challenges.ts'
 import { useWonChallenges } from '../../composables/lab/won-challenges.ts'
-import { hrefOf, LAB_PATH } from '../../composables/place.ts'
+import { hrefOfLab } from '../../composables/place.ts'
 
 defineProps<{ current: string }>()
 const wonIds = useWonChallenges()
@@ -14,7 +14,7 @@ const wonIds = useWonChallenges()
     <a
       v-for="({ scenario }, i) in challenges"
       :key="scenario.id"
-      :href="`${hrefOf(LAB_PATH)}#${scenario.id}`"
+      :href="hrefOfLab(scenario.id)"
       :aria-current="scenario.id === current"
       >{{ i + 1 }}. {{ scenario.title
       }}<span v-if="wonIds.includes(scenario.id)" role="img" aria-label="gagné">&nbsp;✓</span></a

@@ -1,15 +1,9 @@
 <script setup lang="ts">
 /** Form for building a custom etcd cluster to simulate: members per site, latency, disks, timings and load. */
 import { computed, reactive, watch } from 'vue'
+import { SITES } from '../../composables/board.ts'
 import { siteLabel } from '../../composables/site-names.ts'
-import {
-  MAX_MEMBERS,
-  WRITE_RATES,
-  validateCustomCluster,
-  SITE_NAMES,
-  ETCD_VERSIONS,
-  type CustomCluster,
-} from './custom-cluster.ts'
+import { MAX_MEMBERS, WRITE_RATES, validateCustomCluster, ETCD_VERSIONS, type CustomCluster } from './custom-cluster.ts'
 
 const { cluster } = defineProps<{ cluster: CustomCluster }>()
 const emit = defineEmits<{ build: [cluster: CustomCluster] }>()
@@ -58,10 +52,10 @@ const NUMBER_FIELDS = [
     <fieldset>
       <legend>Membres</legend>
       <div v-for="(n, i) in draft.membersPerSite" :key="i" class="stepper">
-        <span :id="`site-${i}`">{{ siteLabel(SITE_NAMES[i]) }}</span>
+        <span :id="`site-${i}`">{{ siteLabel(SITES[i]) }}</span>
         <button
           type="button"
-          :aria-label="`Un membre de moins sur ${SITE_NAMES[i]}`"
+          :aria-label="`Un membre de moins sur ${SITES[i]}`"
           :disabled="n === 0"
           @click="setMemberCount(i, n - 1)"
         >
@@ -70,7 +64,7 @@ const NUMBER_FIELDS = [
         <output :aria-labelledby="`site-${i}`">{{ n }}</output>
         <button
           type="button"
-          :aria-label="`Un membre de plus sur ${SITE_NAMES[i]}`"
+          :aria-label="`Un membre de plus sur ${SITES[i]}`"
           :disabled="memberCount >= MAX_MEMBERS"
           @click="setMemberCount(i, n + 1)"
         >

@@ -26,6 +26,7 @@ import LabGallery from './LabGallery.vue'
 import LabHead from './LabHead.vue'
 import './lab.css'
 import { BREAKPOINTS } from '../../composables/breakpoints.ts'
+import { hasModifier, onSlashKey } from '../../composables/focus.ts'
 
 const LabComparison = defineAsyncComponent(() => import('./LabComparison.vue'))
 const RunShare = defineAsyncComponent(() => import('../share/RunShare.vue'))
@@ -63,7 +64,7 @@ const heading = () => head.value?.heading ?? null
 watchEffect(() => {
   document.title = `${source.value.scenario.title} · Labo · ${slidesTitle}`
 })
-useFocusRecovery(() => page.value, heading)
+useFocusRecovery(page, heading)
 
 onMounted(openFromUrl)
 // Fires when a link is followed, but not for the lab's own `replaceState` calls.
@@ -75,25 +76,12 @@ useEventListener(window, 'hashchange', async () => {
   ;(galleryHeading ?? heading())?.focus()
   galleryHeading?.scrollIntoView?.()
 })
-useEventListener(window, 'keydown', event => {
-  if (event.key !== '/' || event.ctrlKey || event.metaKey || event.altKey || isTyping(event.target)) return
-  event.preventDefault()
-  player.value?.openCommandList()
-})
+onSlashKey(() => player.value?.openCommandList())
 
 // Space and Enter toggle playback unless a control handles them.
 useEventListener(window, 'keydown', event => {
   const isPlayKey = event.key === ' ' || event.key === 'Enter'
-  if (
-    !isPlayKey ||
-    event.defaultPrevented ||
-    event.repeat ||
-    event.ctrlKey ||
-    event.metaKey ||
-    event.altKey ||
-    !frame.value ||
-    !isSceneInView()
-  )
+  if (!isPlayKey || event.defaultPrevented || event.repeat || hasModifier(event) || !frame.value || !isSceneInView())
     return
   if (
     event.target instanceof Element &&
@@ -107,8 +95,6 @@ useEventListener(window, 'keydown', event => {
 })
 
 const isSceneInView = () => (page.value?.querySelector('.stage-scene')?.getBoundingClientRect().bottom ?? -1) >= 0
-const isTyping = (target: EventTarget | null) =>
-  target instanceof HTMLElement && target.matches('input, textarea, select')
 
 function openFromUrl(): Promise<void> {
   const fragment = fragmentOf(location.href)

@@ -5,7 +5,7 @@ import { findSlide } from '../../composables/aliases.ts'
 import { challenges, createJudge, forecastWin } from '../../composables/lab/challenges.ts'
 import type { Lab } from '../../composables/lab/useLab.ts'
 import { useWonChallenges } from '../../composables/lab/won-challenges.ts'
-import { hrefOf, LAB_PATH } from '../../composables/place.ts'
+import { hrefOf, hrefOfLab } from '../../composables/place.ts'
 import { plural } from '../../composables/plural.ts'
 import { startOf } from '../../composables/run/runs.ts'
 import { useNav } from '../../composables/slidev.ts'
@@ -66,7 +66,7 @@ const restart = () => lab.open(startOf(challenge.scenario))
     </p>
     <div class="lab-buttons">
       <template v-if="result.status === 'won'">
-        <a class="primary" :href="`${hrefOf(LAB_PATH)}#${nextChallengeId}`">{{
+        <a class="primary" :href="hrefOfLab(nextChallengeId)">{{
           nextChallengeId ? 'Défi suivant' : 'Retour au labo'
         }}</a>
         <a v-if="hasSlide" :href="hrefOf(`/${challenge.slide}`)">Voir la diapositive</a>
@@ -87,7 +87,7 @@ const restart = () => lab.open(startOf(challenge.scenario))
         </button>
       </template>
       <button v-if="result.moves > 0" type="button" @click="restart">Rejouer</button>
-      <a v-else-if="nextChallengeId" :href="`${hrefOf(LAB_PATH)}#${nextChallengeId}`">Passer</a>
+      <a v-else-if="nextChallengeId" :href="hrefOfLab(nextChallengeId)">Passer</a>
     </div>
     <p v-if="showsHint && result.status !== 'won'" class="hint">{{ challenge.hint }}</p>
     <ChallengeActions

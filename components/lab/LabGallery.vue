@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** Searchable gallery of the talk's scenarios: featured ones first, then the rest grouped by question. */
 import { computed, ref } from 'vue'
+import { plural } from '../../composables/plural.ts'
 import { catalogue } from '../../composables/run/runs.ts'
 import { captionsOf } from '../../composables/run/story.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
@@ -42,6 +43,7 @@ const matches = computed<readonly Scenario[]>(() =>
   shown.filter(s => searchTerms.value.every(word => searchTextById.get(s.id)!.includes(word))),
 )
 const topics = computed(() => (matches.value.length > 0 ? topicsOf(searchTerms.value) : []))
+const countText = ({ length }: readonly Scenario[]) => plural(length, 'histoire', 'histoires')
 </script>
 
 <template>
@@ -60,13 +62,7 @@ const topics = computed(() => (matches.value.length > 0 ? topicsOf(searchTerms.v
             @keydown.esc="query = ''"
         /></label>
         <output role="status">{{
-          searchTerms.length === 0
-            ? ''
-            : matches.length === 0
-              ? 'aucune histoire'
-              : matches.length === 1
-                ? '1 histoire'
-                : `${matches.length} histoires`
+          searchTerms.length === 0 ? '' : matches.length === 0 ? 'aucune histoire' : countText(matches)
         }}</output>
       </form>
     </header>
@@ -82,7 +78,7 @@ const topics = computed(() => (matches.value.length > 0 ? topicsOf(searchTerms.v
         <details>
           <summary>
             <h3>{{ group.title }}</h3>
-            <span>{{ group.scenarios.length === 1 ? '1 histoire' : `${group.scenarios.length} histoires` }}</span>
+            <span>{{ countText(group.scenarios) }}</span>
           </summary>
           <ul>
             <li v-for="s in group.scenarios" :key="s.id"><StoryCard :scenario="s" /></li>

@@ -4,7 +4,7 @@
  * sections below.
  */
 import { useTemplateRef } from 'vue'
-import { CHALLENGES_FRAGMENT, hrefOf, LAB_PATH } from '../../composables/place.ts'
+import { CHALLENGES_FRAGMENT, hrefOf, hrefOfLab } from '../../composables/place.ts'
 import SiteLinks from '../site/SiteLinks.vue'
 
 const { isCustomCluster } = defineProps<{
@@ -25,7 +25,7 @@ const scrollToSection = (selector: string) => document.querySelector(selector)?.
     <a
       v-if="mobile"
       class="back"
-      :href="isCustomCluster ? hrefOf('/lire') : `${hrefOf(LAB_PATH)}#`"
+      :href="isCustomCluster ? hrefOf('/lire') : hrefOfLab()"
       :aria-label="isCustomCluster ? 'Lire la présentation' : 'Toutes les histoires'"
     >
       <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M15 4 7 12l8 8" /></svg>
@@ -33,11 +33,11 @@ const scrollToSection = (selector: string) => document.querySelector(selector)?.
     <h1 :class="{ 'visually-hidden': mobile && !isCustomCluster }">Labo</h1>
     <h2 ref="heading" tabindex="-1" :class="{ 'visually-hidden': mobile && isCustomCluster }">{{ title }}</h2>
     <nav v-if="!mobile" aria-label="Dans le labo">
-      <a :href="`${hrefOf(LAB_PATH)}#${CHALLENGES_FRAGMENT}`">Défis</a>
-      <a v-if="!isCustomCluster" :href="`${hrefOf(LAB_PATH)}#`">Toutes les histoires</a>
+      <a :href="hrefOfLab(CHALLENGES_FRAGMENT)">Défis</a>
+      <a v-if="!isCustomCluster" :href="hrefOfLab()">Toutes les histoires</a>
     </nav>
     <nav v-else-if="!isChallenge" aria-label="Raccourcis">
-      <a :href="`${hrefOf(LAB_PATH)}#${CHALLENGES_FRAGMENT}`">Défis</a>
+      <a :href="hrefOfLab(CHALLENGES_FRAGMENT)">Défis</a>
       <template v-if="isCustomCluster">
         <button type="button" @click="scrollToSection('.lab .custom-cluster')">Régler</button>
         <button type="button" @click="scrollToSection('.lab .gallery')">Histoires</button>

@@ -2,6 +2,7 @@
  * Converts the etcd cluster that a user configures in a form (« Banc libre ») to and from a scenario with no scripted
  * actions. The scenario is plain data, so it fits in a link.
  */
+import { SITES } from '../../composables/board.ts'
 import type { EtcdDescription, EtcdSettings } from '../../sim/worlds/etcd/description.ts'
 import type { SharedRun } from '../../sim/formats/link.ts'
 import type { Scenario } from '../../sim/run/scenario.ts'
@@ -21,7 +22,6 @@ export interface CustomCluster {
   readonly hasSpares: boolean
 }
 
-export const SITE_NAMES = ['A', 'B', 'C'] as const
 /** etcd recommends at most seven members, and a much larger scene is hard to read. */
 export const MAX_MEMBERS = 9
 export const CUSTOM_CLUSTER_ID = 'banc-libre'
@@ -82,10 +82,8 @@ export function defaultRun(): SharedRun {
 }
 
 export function customClusterScenario(cluster: CustomCluster, seed: number): Scenario {
-  const sites = SITE_NAMES.slice(0, cluster.membersPerSite.length).map(name => ({ name }))
-  const memberSites = cluster.membersPerSite.flatMap((count, site) =>
-    Array.from({ length: count }, () => SITE_NAMES[site]),
-  )
+  const sites = SITES.slice(0, cluster.membersPerSite.length).map(name => ({ name }))
+  const memberSites = cluster.membersPerSite.flatMap((count, site) => Array.from({ length: count }, () => SITES[site]))
   const initialMembers = memberSites.map((site, i) => ({ name: `m${i + 1}`, site }))
   const spares = cluster.hasSpares
     ? sites.map((site, i) => ({ name: `m${initialMembers.length + i + 1}`, site: site.name, spare: true }))
@@ -136,7 +134,7 @@ export function customClusterScenario(cluster: CustomCluster, seed: number): Sce
 export function customClusterOf({ id, world, description }: Scenario): CustomCluster | null {
   if (id !== CUSTOM_CLUSTER_ID || world !== 'etcd') return null
   const { sites, members, clients, links, settings } = description as EtcdDescription
-  if (sites.length > SITE_NAMES.length || sites.some((s, i) => s.name !== SITE_NAMES[i])) return null
+  if (sites.length > SITES.length || sites.some((s, i) => s.name !== SITES[i])) return null
   const initialMembers = members.filter(m => !m.spare)
   const heartbeatMs = (settings?.heartbeatInterval ?? 100_000) / 1_000
   const every = clients[0]?.every

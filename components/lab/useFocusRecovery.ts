@@ -2,8 +2,8 @@
  * Restores keyboard focus when the focused element is removed, hidden or disabled. Focus returns to the most recently
  * focused element that is still usable.
  */
-import { onMounted, onUnmounted } from 'vue'
-import { useEventListener } from '@vueuse/core'
+import type { Ref } from 'vue'
+import { useEventListener, useMutationObserver } from '@vueuse/core'
 import { isRendered } from '../../composables/visibility.ts'
 
 const HISTORY_SIZE = 8
@@ -11,7 +11,7 @@ const HISTORY_SIZE = 8
 const isUsable = (element: HTMLElement | SVGElement) =>
   element.isConnected && !element.matches(':disabled') && isRendered(element)
 
-export function useFocusRecovery(page: () => HTMLElement | null, fallback: () => HTMLElement | null): void {
+export function useFocusRecovery(page: Readonly<Ref<HTMLElement | null>>, fallback: () => HTMLElement | null): void {
   let focusHistory: (HTMLElement | SVGElement)[] = []
 
   useEventListener(document, 'focusin', ({ target }) => {
@@ -40,9 +40,5 @@ export function useFocusRecovery(page: () => HTMLElement | null, fallback: () =>
     focusHistory = focusHistory.filter(isUsable)
     replacement?.focus()
   }
-  const observer = new MutationObserver(restoreFocus)
-  onMounted(() => {
-    if (page()) observer.observe(page()!, { childList: true, subtree: true, attributeFilter: ['disabled'] })
-  })
-  onUnmounted(() => observer.disconnect())
+  useMutationObserver(page, restoreFocus, { childList: true, subtree: true, attributeFilter: ['disabled'] })
 }

@@ -4,18 +4,14 @@
  * is announced to screen readers.
  */
 import { ref } from 'vue'
-import { useEventListener } from '@vueuse/core'
+import { onSlashKey } from '../../composables/focus.ts'
+import { plural } from '../../composables/plural.ts'
 
 const query = defineModel<string>({ required: true })
 defineProps<{ matchCount: number; isSearching: boolean; progressText: string }>()
 const field = ref<HTMLInputElement>()
 
-useEventListener('keydown', event => {
-  const focused = event.target
-  const isTyping =
-    focused instanceof HTMLElement && (focused.matches('input, textarea, select') || focused.isContentEditable)
-  if (event.key !== '/' || isTyping || event.ctrlKey || event.metaKey || event.altKey) return
-  event.preventDefault()
+onSlashKey(() => {
   field.value?.focus()
   field.value?.select()
 })
@@ -36,13 +32,7 @@ useEventListener('keydown', event => {
         @keydown.esc="query = ''"
       />
       <output class="found" for="lire-recherche" role="status">{{
-        !isSearching
-          ? ''
-          : matchCount === 0
-            ? 'aucune section'
-            : matchCount === 1
-              ? '1 section'
-              : `${matchCount} sections`
+        !isSearching ? '' : matchCount === 0 ? 'aucune section' : plural(matchCount, 'section', 'sections')
       }}</output>
     </form>
     <p v-if="progressText && !isSearching" class="where">{{ progressText }}</p>

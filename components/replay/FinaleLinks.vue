@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Where a visitor can go after replaying the talk: the lab's challenges, the cluster audit and the feedback form. */
-import { CHALLENGES_FRAGMENT, hrefOf, LAB_PATH } from '../../composables/place.ts'
+import { CHALLENGES_FRAGMENT, hrefOf, hrefOfLab } from '../../composables/place.ts'
 import { linkTarget, themeText } from '../../composables/theme-config.ts'
 
 const feedbackUrl = themeText('feedbackUrl')
@@ -8,7 +8,7 @@ const feedbackUrl = themeText('feedbackUrl')
 
 <template>
   <div class="finale-links">
-    <a class="primary" :href="`${hrefOf(LAB_PATH)}#${CHALLENGES_FRAGMENT}`">Cassez-le&nbsp;: six défis</a>
+    <a class="primary" :href="hrefOfLab(CHALLENGES_FRAGMENT)">Cassez-le&nbsp;: six défis</a>
     <a :href="hrefOf('/chez-vous')">Et chez vous ?</a>
     <a v-if="feedbackUrl" :href="linkTarget(feedbackUrl)" target="_blank" rel="noopener">Votre avis</a>
   </div>

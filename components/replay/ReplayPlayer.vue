@@ -17,6 +17,7 @@ import { canReflow } from './reflow.ts'
 import { useAutoplay } from './useAutoplay.ts'
 import { usePosition } from './usePosition.ts'
 import { BREAKPOINTS } from '../../composables/breakpoints.ts'
+import { hasModifier, isField } from '../../composables/focus.ts'
 
 const { currentFrontmatter, currentLayout } = useNav()
 const preferences = usePreferences()
@@ -47,9 +48,8 @@ const SHORTCUTS: Partial<Record<string, () => unknown>> = {
   '?': () => (dialog.value = 'keys'),
 }
 onKeyStroke(event => {
-  const { key, ctrlKey, metaKey, altKey, repeat } = event
-  if (ctrlKey || metaKey || altKey || repeat || document.activeElement?.matches('input, textarea, select')) return
-  const shortcut = SHORTCUTS[key.toLowerCase()]
+  if (hasModifier(event) || event.repeat || isField(document.activeElement)) return
+  const shortcut = SHORTCUTS[event.key.toLowerCase()]
   // Otherwise the C that opens the menu would be typed in its search field.
   if (shortcut) event.preventDefault()
   shortcut?.()

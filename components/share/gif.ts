@@ -1,6 +1,7 @@
 /**
  * Fallback video encoder: a half-size GIF at 10 fps, with a palette per frame. Identical consecutive frames are merged.
  */
+import { promiseTimeout } from '@vueuse/core'
 import type { Video, EncodeOptions } from './encoding.ts'
 
 const FPS = 10
@@ -47,7 +48,4 @@ function hasSamePixels(a: Uint8ClampedArray, b: Uint8ClampedArray): boolean {
   return x.every((value, i) => value === y[i])
 }
 
-const yieldToBrowser = () =>
-  new Promise<void>(resolve => {
-    setTimeout(resolve)
-  })
+const yieldToBrowser = () => promiseTimeout(0)

@@ -5,6 +5,7 @@ import { computed, ref } from 'vue'
 import './speaker.css'
 import { compareRehearsal, toCsv, toText, useRehearsals } from '../../composables/speaker/rehearsal.ts'
 import { slidesTitle } from '../../composables/slidev.ts'
+import { saveFile } from '../share/save.ts'
 import { usePlan } from './plan.ts'
 import RehearsalTable from './RehearsalTable.vue'
 
@@ -34,13 +35,9 @@ async function copy(): Promise<void> {
 
 function download(): void {
   if (!comparison.value || !selected.value) return
+  const day = new Date(selected.value.startedAt).toISOString().slice(0, 10)
   // The byte order mark makes spreadsheets read the file as UTF-8.
-  const url = URL.createObjectURL(new Blob(['\uFEFF', toCsv(comparison.value)], { type: 'text/csv' }))
-  Object.assign(document.createElement('a'), {
-    href: url,
-    download: `repetition-${new Date(selected.value.startedAt).toISOString().slice(0, 10)}.csv`,
-  }).click()
-  URL.revokeObjectURL(url)
+  saveFile(`repetition-${day}.csv`, new Blob(['\uFEFF', toCsv(comparison.value)], { type: 'text/csv' }))
 }
 
 function remove(shouldKeep: (at: number) => boolean, confirmation: string): void {

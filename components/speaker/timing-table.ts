@@ -1,5 +1,5 @@
 /** The rows of the speakers' timing table. */
-import type { PlannedSlide } from '../../composables/speaker/pacing.ts'
+import { secondsOf, type PlannedSlide } from '../../composables/speaker/pacing.ts'
 import { paginate } from '../handout/sheets.ts'
 
 interface Table {
@@ -10,8 +10,6 @@ interface Table {
 /** Leaves room on an A4 sheet for a few titles that wrap. */
 const LINES_PER_SHEET = 43
 const HEADER_LINES = 2
-
-const secondsOf = (slides: readonly PlannedSlide[]) => slides.reduce((sum, { seconds }) => sum + seconds, 0)
 
 export function timingTable(plan: readonly PlannedSlide[]) {
   const mainSlides = plan.filter(({ chapter }) => !chapter.appendix)

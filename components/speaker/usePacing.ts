@@ -5,6 +5,7 @@ import {
   formatClock,
   elapsedSeconds,
   computePacing,
+  secondsOf,
   withElapsed,
   STOPPED_TIMER,
   toggleTimer,
@@ -32,7 +33,7 @@ export function usePacing() {
   // The timer may have started since `now` was refreshed.
   const elapsed = computed(() => elapsedSeconds(sharedState.timer, Math.max(now.value, sharedState.timer.startedAt)))
   const pacing = computed(() => computePacing(plan.value, currentSlideNo.value, elapsed.value, visitLog.value.visits))
-  const total = computed(() => plan.value.reduce((sum, { seconds }) => sum + seconds, 0))
+  const total = computed(() => secondsOf(plan.value))
 
   const formatRemaining = (timer: Timer) =>
     formatClock(Math.ceil(total.value - elapsedSeconds(timer, Math.max(now.value, timer.startedAt))))

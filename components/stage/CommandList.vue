@@ -3,6 +3,7 @@
 import { computed, nextTick, onMounted, ref, useTemplateRef, watch } from 'vue'
 import { onClickOutside } from '@vueuse/core'
 import { isPageKey } from '../../composables/focus.ts'
+import { plural } from '../../composables/plural.ts'
 import type { ActionItem } from './renderer.ts'
 import { searchCommands, type CommandGroup } from './command-list.ts'
 
@@ -77,13 +78,7 @@ function onKey(event: KeyboardEvent): void {
       @keydown="onKey"
     />
     <p class="count" role="status">
-      {{
-        matches.length === 0
-          ? 'Aucune action ne correspond.'
-          : matches.length === 1
-            ? '1 action'
-            : `${matches.length} actions`
-      }}
+      {{ matches.length === 0 ? 'Aucune action ne correspond.' : plural(matches.length, 'action', 'actions') }}
     </p>
     <div id="command-list-options" role="listbox" aria-label="Actions possibles">
       <div v-for="g in groups" :key="g.title" role="group" :aria-label="g.title">

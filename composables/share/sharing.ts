@@ -6,7 +6,7 @@ import { scenarios, unarchivedIds } from '../../sim/catalogue/index.ts'
 import { anchorOf, encodeLink, type SharedRun } from '../../sim/formats/link.ts'
 import { isArchived } from '../../sim/formats/revisions.ts'
 import { openShared, writeTrace } from '../../sim/formats/trace-file.ts'
-import { hrefOf, LAB_PATH, publicHref } from '../place.ts'
+import { hrefOf, hrefOfLab, LAB_PATH, publicHref } from '../place.ts'
 import { actionLogOf } from '../run/playback.ts'
 import { recordInSlices } from '../run/replay.ts'
 import { loadWorldOf, startOf } from '../run/runs.ts'
@@ -54,7 +54,7 @@ export function fragmentOfRun(run: SharedRun, variantId = ''): string {
 }
 
 export function labHref(run: SharedRun): string {
-  return `${hrefOf(LAB_PATH)}#${fragmentOfRun(run)}`
+  return hrefOfLab(fragmentOfRun(run))
 }
 
 export function labUrl(run: SharedRun, variantId = ''): string {

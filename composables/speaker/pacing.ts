@@ -101,6 +101,9 @@ export function computePacing(
   }
 }
 
+export const secondsOf = (slides: readonly PlannedSlide[]): number =>
+  slides.reduce((sum, { seconds }) => sum + seconds, 0)
+
 export function secondsBySlide(visits: readonly Visit[], end: number): Map<string, number> {
   const seconds = new Map<string, number>()
   visits.forEach(({ slide, at }, i) => {
@@ -139,15 +142,12 @@ function paceChapters(
   current: PlannedSlide,
   used: Map<string, number>,
 ): ChapterPacing[] {
-  return groupByChapter(plan, slide => slide).map(slides => {
-    const sum = (of: (slide: PlannedSlide) => number) => slides.reduce((total, slide) => total + of(slide), 0)
-    return {
-      ...slides[0].chapter,
-      plannedSeconds: sum(slide => slide.seconds),
-      spentSeconds: sum(slide => used.get(slide.alias) ?? 0),
-      isCurrent: slides[0].chapter.no === current.chapter.no,
-    }
-  })
+  return groupByChapter(plan, slide => slide).map(slides => ({
+    ...slides[0].chapter,
+    plannedSeconds: secondsOf(slides),
+    spentSeconds: slides.reduce((sum, { alias }) => sum + (used.get(alias) ?? 0), 0),
+    isCurrent: slides[0].chapter.no === current.chapter.no,
+  }))
 }
 
 /** The current slide has already begun, so only later ones can be skipped. */
@@ -159,7 +159,7 @@ function skipsAfter(plan: readonly PlannedSlide[], index: number): Skip[] {
     const from = at
     while (plan[at + 1]?.optional) at++
     const slides = plan.slice(from, at + 1)
-    const savedSeconds = slides.reduce((sum, slide) => sum + slide.seconds, 0)
+    const savedSeconds = secondsOf(slides)
     total += savedSeconds
     skips.push({ slides, targetSlideNo: plan[at + 1]?.no ?? null, savedSeconds, cumulativeSeconds: total })
   }

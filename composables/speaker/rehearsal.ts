@@ -19,6 +19,8 @@ const KEY_SUFFIX = ` ${import.meta.env.BASE_URL} · répétitions`
 /** Starts with the released title, not the current one, so that retitling the deck keeps its rehearsals. */
 const STORAGE_KEY = `Deux sites, trois voix${KEY_SUFFIX}`
 
+const STORED_SHAPE: Rehearsal[] = [{ startedAt: 0, seconds: {} }]
+
 export const MAX_REHEARSALS = 12
 
 /** Times in s; null where the slide was not shown. */
@@ -47,7 +49,7 @@ export interface RehearsalComparison {
 
 export function useRehearsals(): Ref<Rehearsal[]> {
   mergeRetitledRehearsals()
-  return usePersisted<Rehearsal[]>(STORAGE_KEY, [], [{ startedAt: 0, seconds: {} }], migrateTitlesToAliases)
+  return usePersisted(STORAGE_KEY, [], STORED_SHAPE, migrateTitlesToAliases)
 }
 
 /** Earlier releases put the deck's current title in the key. Moves what they saved under another title. */
@@ -55,7 +57,7 @@ function mergeRetitledRehearsals(): void {
   try {
     for (const key of Object.keys(localStorage).filter(key => key !== STORAGE_KEY && key.endsWith(KEY_SUFFIX))) {
       const saved = [STORAGE_KEY, key].flatMap((name): unknown => JSON.parse(localStorage.getItem(name) ?? '[]'))
-      if (!matchesShape<Rehearsal[]>([{ startedAt: 0, seconds: {} }], saved)) continue
+      if (!matchesShape<Rehearsal[]>(STORED_SHAPE, saved)) continue
       const byStart = new Map((saved as Rehearsal[]).map(rehearsal => [rehearsal.startedAt, rehearsal]))
       localStorage.setItem(STORAGE_KEY, JSON.stringify([...byStart.values()].sort((a, b) => a.startedAt - b.startedAt)))
       localStorage.removeItem(key)
@@ -67,7 +69,7 @@ function mergeRetitledRehearsals(): void {
 
 /** The first release stored times by slide title. */
 function migrateTitlesToAliases(stored: unknown): unknown {
-  if (!matchesShape<Rehearsal[]>([{ startedAt: 0, seconds: {} }], stored)) return stored
+  if (!matchesShape<Rehearsal[]>(STORED_SHAPE, stored)) return stored
   return stored.map((rehearsal): Rehearsal => {
     const seconds: Record<string, number> = {}
     for (const [slide, time] of Object.entries(rehearsal.seconds)) {

@@ -1,6 +1,6 @@
 /** Persists the talk's timer, which Slidev holds only in memory, and corrects it when the system clock goes back. */
 import { watch } from 'vue'
-import { matchesShape, safeStorage } from '../windows/persisted.ts'
+import { parseStored, safeStorage } from '../windows/persisted.ts'
 import { STOPPED_TIMER, type Timer } from './pacing.ts'
 import { sharedState } from '../slidev.ts'
 
@@ -17,6 +17,8 @@ interface StoredTimer {
   /** Epoch ms. */
   readonly savedAt: number
 }
+
+const NEVER_SAVED: StoredTimer = { timer: STOPPED_TIMER, savedAt: 0 }
 
 /** Replaces the timer in one assignment, so watchers never see a partial update. */
 export function setTimer({ status, startedAt, pausedAt }: Timer): void {
@@ -44,7 +46,7 @@ export function persistTimer(deckId: string): void {
 }
 
 export function restoreTimer(stored: string | null, now: number): Timer | null {
-  const { timer, savedAt } = parseStoredTimer(stored)
+  const { timer, savedAt } = parseStored(NEVER_SAVED, stored) ?? NEVER_SAVED
   if (Math.abs(now - savedAt) > MAX_TIMER_AGE_MS) return null
   return savedAt > now ? adjustForClockRewind(timer, savedAt, savedAt - now) : timer
 }
@@ -54,16 +56,6 @@ export function adjustForClockRewind(timer: Timer, clockBefore: number, rewindMs
   return timer.status === 'running' && timer.startedAt <= clockBefore
     ? { ...timer, startedAt: timer.startedAt - rewindMs }
     : timer
-}
-
-function parseStoredTimer(stored: string | null): StoredTimer {
-  const fallback: StoredTimer = { timer: STOPPED_TIMER, savedAt: 0 }
-  try {
-    const value: unknown = JSON.parse(stored ?? '')
-    return matchesShape<StoredTimer>(fallback, value) ? value : fallback
-  } catch {
-    return fallback
-  }
 }
 
 /** Compares the system clock with the monotonic one. The first window to notice a rewind corrects the shared timer. */

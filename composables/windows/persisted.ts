@@ -53,6 +53,16 @@ export function usePersisted<T extends object>(
   })
 }
 
+/** Parses stored JSON. Returns null if it is missing, corrupt or not of this shape. */
+export function parseStored<T>(shape: T, text: string | null | undefined): T | null {
+  try {
+    const value: unknown = JSON.parse(text ?? '')
+    return matchesShape<T>(shape, value) ? value : null
+  } catch {
+    return null
+  }
+}
+
 /**
  * Whether a value has the fields and types of a template. A null in the template accepts anything. Array items must
  * match the template's first item.

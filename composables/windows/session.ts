@@ -8,7 +8,7 @@
 import { reactive, ref, shallowRef, type Ref } from 'vue'
 import { openChannel, type Channel } from './channel.ts'
 import { newId } from './ids.ts'
-import { matchesShape } from './persisted.ts'
+import { parseStored } from './persisted.ts'
 import { mergePlaybacks, type Playback } from '../run/playback.ts'
 import type { Change } from '../run/change.ts'
 import { fromStoredPlayback, toStoredPlayback } from '../run/stored-playback.ts'
@@ -24,7 +24,7 @@ export interface Position {
 export type RelativeMove = 'next' | 'prev' | 'nextSlide' | 'prevSlide'
 export type NavigationIntent = RelativeMove | Position
 
-type Message = { readonly from: string } & (
+type Message =
   | { readonly kind: 'hello'; readonly isPresenter: boolean }
   | {
       readonly kind: 'state'
@@ -42,7 +42,9 @@ type Message = { readonly from: string } & (
   | { readonly kind: 'reset'; readonly slide?: string }
   | { readonly kind: 'ack'; readonly to: string }
   | { readonly kind: 'playback'; readonly key: string; readonly playback: Playback }
-)
+
+/** `from` is the id of the sending window. */
+type Received = Message & { readonly from: string }
 
 interface SessionOptions {
   /** Unique to the deck on its origin. */
@@ -114,13 +116,13 @@ export function openSession(options: SessionOptions): Session {
   const changeHandlers = new Map<string, (change: Change) => void>()
   const { storage, isAudienceDevice = () => false, migrateKey = key => key } = options
   const storageKey = `${options.deck} · séance`
-  for (const [key, playback] of Object.entries(loadPlaybacks())) playbacks[migrateKey(key)] = playback
+  restorePlaybacks()
   let ackTimer: ReturnType<typeof setTimeout> | undefined
 
   // Reactive proxies do not survive a structured clone: messages are plain copies.
   function post(message: Message): void {
     if (!isClosed && (!isAudienceDevice() || message.kind === 'hello'))
-      channel.postMessage(JSON.parse(JSON.stringify(message)))
+      channel.postMessage(JSON.parse(JSON.stringify({ from: id, ...message })))
   }
 
   function mergeAndSave(key: string, playback: Playback): void {
@@ -135,21 +137,12 @@ export function openSession(options: SessionOptions): Session {
   }
 
   /** Validates what it reads: another version or page may have written it, or the clock may have been set back. */
-  function loadPlaybacks(): Record<string, Playback> {
-    try {
-      const stored: unknown = JSON.parse(storage?.getItem(storageKey) ?? '{}')
-      if (!matchesShape<{ savedAt: number; runs: object }>({ savedAt: 0, runs: {} }, stored)) return {}
-      const isFresh = Math.abs(Date.now() - stored.savedAt) < MAX_STORED_AGE_MS
-      return isFresh
-        ? Object.fromEntries(
-            Object.entries(stored.runs).flatMap(([key, run]) => {
-              const playback = fromStoredPlayback(run)
-              return playback ? [[key, playback]] : []
-            }),
-          )
-        : {}
-    } catch {
-      return {}
+  function restorePlaybacks(): void {
+    const stored = parseStored({ savedAt: 0, runs: {} }, storage?.getItem(storageKey))
+    if (!stored || Math.abs(Date.now() - stored.savedAt) >= MAX_STORED_AGE_MS) return
+    for (const [key, run] of Object.entries(stored.runs)) {
+      const playback = fromStoredPlayback(run)
+      if (playback) playbacks[migrateKey(key)] = playback
     }
   }
 
@@ -160,7 +153,7 @@ export function openSession(options: SessionOptions): Session {
 
   function clearInAllWindows(slide?: string): void {
     clearPlaybacks(slide)
-    post({ from: id, kind: 'reset', slide })
+    post({ kind: 'reset', slide })
   }
 
   const isFollowing = () =>
@@ -188,13 +181,12 @@ export function openSession(options: SessionOptions): Session {
     for (const fallback of fallbacks) fallback()
   }
 
-  function receive(message: Message): void {
+  function receive(message: Received): void {
     if (message.from === id) return
     switch (message.kind) {
       case 'hello':
         if (message.isPresenter) addPresenter(message.from)
         post({
-          from: id,
           kind: 'state',
           to: message.from,
           isPresenter: options.isPresenter(),
@@ -217,7 +209,7 @@ export function openSession(options: SessionOptions): Session {
         break
       case 'navigation-request':
         if (!options.isPresenter()) return
-        post({ from: id, kind: 'ack', to: message.from })
+        post({ kind: 'ack', to: message.from })
         options.navigate(message.intent)
         break
       case 'navigated-locally':
@@ -227,7 +219,7 @@ export function openSession(options: SessionOptions): Session {
         const applyChange = options.isPresenter() ? changeHandlers.get(message.key) : undefined
         // No acknowledgement if this simulation is not displayed here: the sender times out and applies the change.
         if (!applyChange) return
-        post({ from: id, kind: 'ack', to: message.from })
+        post({ kind: 'ack', to: message.from })
         applyChange(message.change)
         break
       }
@@ -245,8 +237,8 @@ export function openSession(options: SessionOptions): Session {
         mergeAndSave(message.key, message.playback)
     }
   }
-  channel.addEventListener('message', event => receive(event.data as Message))
-  post({ from: id, kind: 'hello', isPresenter: options.isPresenter() })
+  channel.addEventListener('message', event => receive(event.data as Received))
+  post({ kind: 'hello', isPresenter: options.isPresenter() })
 
   function askPresenter(message: Message, fallback: () => void): boolean {
     if (options.isPresenter() || isAudienceDevice() || !hasPresenter.value) return false
@@ -265,12 +257,11 @@ export function openSession(options: SessionOptions): Session {
     isFollowing,
     requestNavigation(intent) {
       // A slow presenter will still process its queued intents, so also send it the final position.
-      if (presenterTimedOut && typeof intent === 'object')
-        post({ from: id, kind: 'navigated-locally', position: intent })
-      return askPresenter({ from: id, kind: 'navigation-request', intent }, () => options.navigate(intent))
+      if (presenterTimedOut && typeof intent === 'object') post({ kind: 'navigated-locally', position: intent })
+      return askPresenter({ kind: 'navigation-request', intent }, () => options.navigate(intent))
     },
     requestChange: (key, change) =>
-      askPresenter({ from: id, kind: 'change-request', key, change }, () => changeHandlers.get(key)?.(change)),
+      askPresenter({ kind: 'change-request', key, change }, () => changeHandlers.get(key)?.(change)),
     onChangeRequest(key, applyChange) {
       changeHandlers.set(key, applyChange)
       return () => {
@@ -287,17 +278,17 @@ export function openSession(options: SessionOptions): Session {
       hasPresenter.value = isPresenter || presenterIds.size > 0
       // A viewer promoted to presenter keeps its position instead of adopting another viewer's.
       hasInitialPosition = true
-      post(isPresenter ? { from: id, kind: 'hello', isPresenter } : { from: id, kind: 'bye', isPresenter: true })
+      post(isPresenter ? { kind: 'hello', isPresenter } : { kind: 'bye', isPresenter: true })
     },
     publishPlayback(key, playback) {
       if (isAudienceDevice()) return
       mergeAndSave(key, playback)
-      post({ from: id, kind: 'playback', key, playback })
+      post({ kind: 'playback', key, playback })
     },
     close() {
       clearTimeout(handshakeTimer)
       clearTimeout(ackTimer)
-      post({ from: id, kind: 'bye', isPresenter: options.isPresenter() })
+      post({ kind: 'bye', isPresenter: options.isPresenter() })
       isClosed = true
       channel.close()
     },
