@@ -1,5 +1,6 @@
 /** `npm run bench [-- --json]`: prints each benchmark with its baseline. A missed target does not make it fail. */
 import { parseArgs } from 'node:util'
+import { launchBrowser } from '../scripts/build/browser.ts'
 import { measureEngine } from './engine.ts'
 import { figure, median, summarizeRounds, type Figure } from './figures.ts'
 import { measureMessagesRound, measureScaleRounds, runBenchmark } from './programs.ts'
@@ -59,6 +60,20 @@ async function measureMemory(msPerBareEvent: number): Promise<Figure[]> {
   ]
 }
 
+async function measureInBrowser(): Promise<Figure[]> {
+  const browser = await launchBrowser()
+  try {
+    return [
+      ...(await measureScene(browser)),
+      ...(await measureStage(browser)),
+      await measureVideo(browser),
+      ...(await measureTitles(browser)),
+    ]
+  } finally {
+    await browser.close()
+  }
+}
+
 async function measure(): Promise<Figure[]> {
   const [queue, ...throughputs] = await measureThroughput()
   return [
@@ -68,10 +83,7 @@ async function measure(): Promise<Figure[]> {
     summarizeRounds('log-100k', 'µs', await measureScaleRounds('log')),
     ...(await measureMemory(1000 / queue.value)),
     ...measureEngine(queue.value),
-    ...(await measureScene()),
-    ...(await measureStage()),
-    await measureVideo(),
-    ...(await measureTitles()),
+    ...(await measureInBrowser()),
   ]
 }
 

@@ -5,7 +5,6 @@
 import { fileURLToPath } from 'node:url'
 import type { Browser } from 'playwright-chromium'
 import type { Speed } from '../composables/run/playback.ts'
-import { launchBrowser } from '../scripts/build/browser.ts'
 import { openEntry } from '../scripts/test/page.ts'
 import { frameTimeFigures, type Figure } from './figures.ts'
 import type * as Entry from './pages/stage.ts'
@@ -21,19 +20,14 @@ const CASES: readonly { name: string; stage: StageName; speed: Speed }[] = [
 
 declare const page: typeof Entry
 
-export async function measureStage(): Promise<Figure[]> {
-  const browser = await launchBrowser()
+export async function measureStage(browser: Browser): Promise<Figure[]> {
   const figures: Figure[] = []
-  try {
-    for (const { name, stage, speed } of CASES) {
-      const baselineTimesMs = await measureFrameTimes(browser, stage, false, speed, FRAME_COUNT)
-      const renderedTimesMs = await measureFrameTimes(browser, stage, true, speed, FRAME_COUNT)
-      figures.push(...frameTimeFigures(name, renderedTimesMs, baselineTimesMs))
-    }
-    return figures
-  } finally {
-    await browser.close()
+  for (const { name, stage, speed } of CASES) {
+    const baselineTimesMs = await measureFrameTimes(browser, stage, false, speed, FRAME_COUNT)
+    const renderedTimesMs = await measureFrameTimes(browser, stage, true, speed, FRAME_COUNT)
+    figures.push(...frameTimeFigures(name, renderedTimesMs, baselineTimesMs))
   }
+  return figures
 }
 
 /** Script time of each frame, in ms. Throws on a browser error or if expected elements were not rendered. */

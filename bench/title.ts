@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import type { Browser } from 'playwright-chromium'
-import { launchBrowser } from '../scripts/build/browser.ts'
 import { withBuiltDeck } from '../scripts/build/build.ts'
 import { readDeck, ROOT } from '../scripts/build/deck.ts'
 import { serveDist } from '../scripts/build/server.ts'
@@ -16,9 +15,8 @@ const SLOW_4G = { offline: false, latency: 150, downloadThroughput: 200_000, upl
 const ROUNDS = 3
 const STOCK_DECK = '---\ntheme: none\nfonts: { provider: none }\n---\n\n# Title\n'
 
-export async function measureTitles(): Promise<Figure[]> {
+export async function measureTitles(browser: Browser): Promise<Figure[]> {
   const stock = mkdtempSync(join(tmpdir(), 'deck-stock-'))
-  const browser = await launchBrowser()
   try {
     writeFileSync(join(stock, 'slides.md'), STOCK_DECK)
     symlinkSync(join(ROOT, 'node_modules'), join(stock, 'node_modules'), 'junction')
@@ -31,7 +29,6 @@ export async function measureTitles(): Promise<Figure[]> {
     await withBuiltDeck([], async folder => void (times = await timeTitles(browser, folder, Object.values(paths))))
     return Object.keys(paths).map((name, i) => figure(`title-${name}`, 'ms', times[i], stockMs))
   } finally {
-    await browser.close()
     rmSync(stock, { recursive: true, force: true })
   }
 }

@@ -1,7 +1,7 @@
 /** Benchmarks the video export in headless Chromium. The baseline is the video's own duration. */
 import { fileURLToPath } from 'node:url'
+import type { Browser } from 'playwright-chromium'
 import type * as Entry from '../e2e/pages/share.ts'
-import { launchBrowser } from '../scripts/build/browser.ts'
 import { openEntry } from '../scripts/test/page.ts'
 import { figure, type Figure } from './figures.ts'
 
@@ -10,18 +10,14 @@ const DURATION_MS = 8_000
 
 declare const page: typeof Entry
 
-export async function measureVideo(): Promise<Figure> {
-  const browser = await launchBrowser()
-  try {
-    const tab = await openEntry(browser, ENTRY)
-    const encodingMs = await tab.page.evaluate(async durationMs => {
-      const start = performance.now()
-      const { type, extension } = await page.squareVideo(durationMs)
-      if (type === '') throw new Error(`The export failed: ${extension}`)
-      return performance.now() - start
-    }, DURATION_MS)
-    return figure('video', 'ms', encodingMs, DURATION_MS)
-  } finally {
-    await browser.close()
-  }
+export async function measureVideo(browser: Browser): Promise<Figure> {
+  const tab = await openEntry(browser, ENTRY)
+  const encodingMs = await tab.page.evaluate(async durationMs => {
+    const start = performance.now()
+    const { type, extension } = await page.squareVideo(durationMs)
+    if (type === '') throw new Error(`The export failed: ${extension}`)
+    return performance.now() - start
+  }, DURATION_MS)
+  await tab.close()
+  return figure('video', 'ms', encodingMs, DURATION_MS)
 }

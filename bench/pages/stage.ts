@@ -11,7 +11,7 @@ import { loadRenderer } from '../../components/stage/worlds.ts'
 import { pausedAtCue } from '../../composables/run/playhead.ts'
 import type { Speed } from '../../composables/run/playback.ts'
 import { loadWorldOf } from '../../composables/run/runs.ts'
-import { usePlaybackController } from '../../composables/run/usePlaybackController.ts'
+import { usePlaybackController, type PlaybackController } from '../../composables/run/usePlaybackController.ts'
 import { stages, type StageWorkload, type StageName } from '../stages.ts'
 
 /** Frames excluded from the results, to skip loading, compilation and the first layout. */
@@ -94,11 +94,7 @@ export async function measure(
   return frameTimesMs
 }
 
-function createStageComponent(
-  renderer: AnyRenderer,
-  controller: ReturnType<typeof usePlaybackController<unknown>>,
-  panel: string,
-) {
+function createStageComponent(renderer: AnyRenderer, controller: PlaybackController<unknown>, panel: string) {
   return defineComponent({
     render: () =>
       h(

@@ -105,7 +105,7 @@ useEventListener(
 )
 onBeforeUnmount(close)
 
-defineExpose({ toggle, close })
+defineExpose({ toggle })
 </script>
 
 <!-- eslint-disable vue/no-v-html -- docs/glossaire.md, rendered when the deck is built -->

@@ -45,7 +45,7 @@ export function highlight(html: string, searchTerms: readonly string[]): string 
       highlighted += `${escapeHtml(text.slice(copiedUpTo, from))}<mark>${escapeHtml(text.slice(from, to))}</mark>`
       copiedUpTo = to
     }
-    return copiedUpTo === 0 && highlighted === '' ? escaped : highlighted + escapeHtml(text.slice(copiedUpTo))
+    return highlighted === '' ? escaped : highlighted + escapeHtml(text.slice(copiedUpTo))
   })
 }
 
@@ -53,7 +53,8 @@ export function highlight(html: string, searchTerms: readonly string[]): string 
 export interface TermFinder {
   /** Has one capture group per spelling of a term. */
   readonly pattern: RegExp
-  readonly idByGroup: ReadonlyMap<string, string>
+  /** The term's id for each capture group. */
+  readonly ids: readonly string[]
 }
 
 export function createTermFinder(terms: readonly GlossaryTerm[]): TermFinder {
@@ -70,12 +71,8 @@ export function createTermFinder(terms: readonly GlossaryTerm[]): TermFinder {
   )
   return {
     pattern: new RegExp(`(?<![\\p{L}\\p{N}-])(?:${alternatives.join('|')})(?![\\p{L}\\p{N}-])`, 'giu'),
-    idByGroup: idsByGroupIndex(forms, idByForm),
+    ids: forms.map(form => idByForm.get(normalizeWithOffsets(form).text)!),
   }
-}
-
-function idsByGroupIndex(forms: readonly string[], idByForm: ReadonlyMap<string, string>): Map<string, string> {
-  return new Map(forms.map((form, i) => [String(i), idByForm.get(normalizeWithOffsets(form).text) as string]))
 }
 
 /**
@@ -83,12 +80,11 @@ function idsByGroupIndex(forms: readonly string[], idByForm: ReadonlyMap<string,
  *
  * @param linkedIds ids of the terms already linked; updated by this call
  */
-export function linkTerms(html: string, { pattern, idByGroup }: TermFinder, linkedIds: Set<string>): string {
+export function linkTerms(html: string, { pattern, ids }: TermFinder, linkedIds: Set<string>): string {
   return mapTextNodes(html, (text, enclosingTags) => {
     if (enclosingTags.some(tag => ['a', 'code', 'pre', 'b', 'h4', 'th'].includes(tag))) return text
-    return text.replaceAll(pattern, (word, ...rest) => {
-      const groups = rest.slice(0, idByGroup.size) as (string | undefined)[]
-      const id = idByGroup.get(String(groups.findIndex(group => group !== undefined)))
+    return text.replaceAll(pattern, (word, ...groups) => {
+      const id = ids.find((_, i) => groups[i] !== undefined)
       if (id === undefined || linkedIds.has(id)) return word
       linkedIds.add(id)
       return `<a class="term" href="#${id}">${word}</a>`

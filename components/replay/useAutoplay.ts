@@ -111,7 +111,6 @@ export function useAutoplay(position: Position) {
     progress: computed(() => Math.min(1, elapsedSeconds.value / stepSeconds.value)),
     canReadAloud: computed(() => voice.isAvailable.value && position.hasNotes),
     toggle,
-    interrupt,
     repeatStep,
   })
 }

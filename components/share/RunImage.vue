@@ -6,6 +6,7 @@ import type { MessageMode } from '../scene/message-filter.ts'
 import type { AnyRenderer } from '../stage/renderer.ts'
 import { verdictText } from '../stage/verdict-text.ts'
 import type { ImageContent } from './downloads.ts'
+import { setAttributes } from './svg.ts'
 
 const { content } = defineProps<{
   renderer: AnyRenderer
@@ -25,8 +26,7 @@ const root = useTemplateRef('root')
 onMounted(() => {
   for (const scene of root.value!.querySelectorAll<SVGSVGElement>('svg.scene')) {
     const { height } = scene.viewBox.baseVal
-    for (const [name, value] of Object.entries({ width: SCENE_WIDTH, height, y: sceneTop, overflow: 'visible' }))
-      scene.setAttribute(name, String(value))
+    setAttributes(scene, { width: SCENE_WIDTH, height, y: sceneTop, overflow: 'visible' })
     sceneHeight.value = Math.max(sceneHeight.value, height)
   }
 })

@@ -87,7 +87,6 @@ useEventListener(document, 'copy', event => {
       </div>
       <VideoForm v-if="downloads?.video" :source="downloads.video" />
       <ShareDownloads v-if="downloads" :downloads="downloads" />
-      <slot />
       <button type="button" class="close" @pointerdown.prevent @click="dialog?.close()">Fermer</button>
     </div>
   </dialog>

@@ -17,6 +17,7 @@ const SPEEDS: readonly (readonly [Clip['speed'], string])[] = [
   [0.1, '1/10×'],
   [0.01, '1/100×'],
 ]
+const BOUND_LABELS = { from: 'De', to: 'à' }
 const GIF_FALLBACK_NOTICE = window.isSecureContext
   ? 'Ce navigateur n’encode pas de vidéo (Chrome et Edge 94, Safari 16.4 et Firefox 130 le font) : ce sera un GIF, moins fin.'
   : 'Un navigateur n’encode de vidéo que sur une page en https : ici, ce sera un GIF, moins fin.'
@@ -109,23 +110,14 @@ onUnmounted(() => controller.abort())
   <fieldset class="video-form">
     <legend>Film de ce qui s’est passé</legend>
     <div class="ends">
-      <label
-        >De
+      <label v-for="(label, bound) in BOUND_LABELS" :key="bound"
+        >{{ label }}
         <input
-          :value="inputTexts.from"
+          :value="inputTexts[bound]"
           inputmode="text"
           autocomplete="off"
           :aria-describedby="hintId"
-          @change="setBound('from', ($event.target as HTMLInputElement).value)"
-      /></label>
-      <label
-        >à
-        <input
-          :value="inputTexts.to"
-          inputmode="text"
-          autocomplete="off"
-          :aria-describedby="hintId"
-          @change="setBound('to', ($event.target as HTMLInputElement).value)"
+          @change="setBound(bound, ($event.target as HTMLInputElement).value)"
       /></label>
     </div>
     <div class="speeds" role="radiogroup" aria-label="Vitesse du film">

@@ -7,6 +7,8 @@ import { inset } from '../scene/kit/layout.ts'
 /** Room around the canvas, for the highlights that extend past it. */
 export const MARGIN = 16
 
+const SVG_NAMESPACE = 'http://www.w3.org/2000/svg'
+
 const PROPERTIES: Readonly<Record<string, string>> = {
   'fill': 'rgb(0, 0, 0)',
   'fill-opacity': '1',
@@ -39,33 +41,17 @@ export interface SvgMetadata {
   readonly desc: string
 }
 
-/**
- * Returns the source of a standalone SVG file.
- *
- * @param source a rendered SVG element with a `viewBox`
- * @param background background colour
- */
-export async function standaloneSvg(
-  source: SVGSVGElement,
-  { title, desc }: SvgMetadata,
-  background = cssValueOf('paper'),
-): Promise<string> {
+/** Returns the source of a standalone SVG file, from a rendered element that has a `viewBox`. */
+export async function standaloneSvg(source: SVGSVGElement, { title, desc }: SvgMetadata): Promise<string> {
   const copy = source.cloneNode(true) as SVGSVGElement
   const families = new Set<string>()
   inlineStyles(source, copy, families)
   const { x, y, width, height } = inset(source.viewBox.baseVal, -MARGIN)
-  for (const [name, value] of Object.entries({
-    xmlns: 'http://www.w3.org/2000/svg',
-    width: String(width),
-    height: String(height),
-    viewBox: `${x} ${y} ${width} ${height}`,
-  }))
-    copy.setAttribute(name, value)
+  setAttributes(copy, { xmlns: SVG_NAMESPACE, width, height, viewBox: `${x} ${y} ${width} ${height}` })
   const createElement = (name: string, content: string) =>
-    Object.assign(document.createElementNS('http://www.w3.org/2000/svg', name), { textContent: content })
+    Object.assign(document.createElementNS(SVG_NAMESPACE, name), { textContent: content })
   const backgroundRect = createElement('rect', '')
-  for (const [name, value] of Object.entries({ x, y, width, height, fill: background }))
-    backgroundRect.setAttribute(name, String(value))
+  setAttributes(backgroundRect, { x, y, width, height, fill: cssValueOf('paper') })
   const fonts = await fontFaces(families, source.textContent ?? '')
   copy.prepend(
     createElement('title', title),
@@ -74,6 +60,10 @@ export async function standaloneSvg(
     backgroundRect,
   )
   return new XMLSerializer().serializeToString(copy)
+}
+
+export function setAttributes(element: Element, attributes: Readonly<Record<string, string | number>>): void {
+  for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, String(value))
 }
 
 function inlineStyles(from: Element, to: Element, families: Set<string>): void {

@@ -25,10 +25,11 @@ export interface Picture {
 const WIDTH = 1280
 const HEIGHT = 720
 const MARGIN = 32
-const BANNER = { y: 20, height: 72 }
+const CLOCK_WIDTH = 196
+const BANNER = { y: 20, width: WIDTH - 2 * MARGIN - CLOCK_WIDTH, height: 72 }
+const BANNER_MIDDLE = BANNER.y + BANNER.height / 2
 const SCENE = { y: 96, height: 516 }
 const FOOTER = { y: 606, height: 106, maxSize: 42, minSize: 34, lineHeight: 50 }
-const CLOCK_WIDTH = 196
 
 const sans = () => cssValueOf('font-text')
 const mono = () => cssValueOf('font-code')
@@ -56,16 +57,10 @@ export function paint(
   context.fillRect(0, 0, WIDTH, HEIGHT)
   context.textBaseline = 'middle'
   if (verdict) paintVerdict(context, verdict)
-  else
-    paintLine(context, title, {
-      x: MARGIN,
-      y: BANNER.y + BANNER.height / 2,
-      width: WIDTH - 2 * MARGIN - CLOCK_WIDTH,
-      size: 40,
-    })
+  else paintHeadline(context, title, MARGIN, BANNER.width)
   context.font = `400 28px ${mono()}`
   context.textAlign = 'right'
-  context.fillText(clock, WIDTH - MARGIN, BANNER.y + BANNER.height / 2)
+  context.fillText(clock, WIDTH - MARGIN, BANNER_MIDDLE)
   context.textAlign = 'left'
   const scale = Math.min((WIDTH - 2 * MARGIN) / scene.width, SCENE.height / scene.height)
   const [width, height] = [scene.width * scale, scene.height * scale]
@@ -77,37 +72,32 @@ export function paint(
 function paintVerdict(context: CanvasRenderingContext2D, { tone, text }: Banner): void {
   const { sign, token } = TONES[tone]
   const [ink, paper] = [cssValueOf(token), cssValueOf(`${token}-tint`)]
-  const width = WIDTH - 2 * MARGIN - CLOCK_WIDTH
-  const middle = BANNER.y + BANNER.height / 2
   context.beginPath()
-  context.roundRect(MARGIN, BANNER.y, width, BANNER.height, 14)
+  context.roundRect(MARGIN, BANNER.y, BANNER.width, BANNER.height, 14)
   context.fillStyle = paper
   context.fill()
   context.lineWidth = 3
   context.strokeStyle = ink
   context.stroke()
   context.beginPath()
-  context.arc(MARGIN + 38, middle, 20, 0, 2 * Math.PI)
+  context.arc(MARGIN + 38, BANNER_MIDDLE, 20, 0, 2 * Math.PI)
   context.fillStyle = ink
   context.fill()
   context.fillStyle = cssValueOf('surface')
   context.font = `700 26px ${sans()}`
   context.textAlign = 'center'
-  context.fillText(sign, MARGIN + 38, middle + 1)
+  context.fillText(sign, MARGIN + 38, BANNER_MIDDLE + 1)
   context.textAlign = 'left'
-  paintLine(context, text, { x: MARGIN + 72, y: middle, width: width - 92, size: 40 })
+  paintHeadline(context, text, MARGIN + 72, BANNER.width - 92)
 }
 
-function paintLine(
-  context: CanvasRenderingContext2D,
-  text: string,
-  { x, y, width, size }: { x: number; y: number; width: number; size: number },
-): void {
+function paintHeadline(context: CanvasRenderingContext2D, text: string, x: number, width: number): void {
+  const size = 40
   context.fillStyle = cssValueOf('ink')
   context.font = `700 ${size}px ${sans()}`
   const fittedSize = Math.min(size, (size * width) / context.measureText(text).width)
   context.font = `700 ${fittedSize}px ${sans()}`
-  context.fillText(text, x, y + 1)
+  context.fillText(text, x, BANNER_MIDDLE + 1)
 }
 
 function paintFooter(context: CanvasRenderingContext2D, caption: string, actionLabel: string): void {

@@ -20,8 +20,8 @@ const BYTES_PER_SECOND = { video: 100_000, gif: 150_000 }
 /** WebCodecs needs a secure context and Chrome or Edge 94, Safari 16.4, or desktop Firefox 130. */
 export const hasVideoEncoder = (): boolean => typeof VideoEncoder !== 'undefined'
 
-export function estimateBytes(durationMs: number, isVideo = hasVideoEncoder()): number {
-  return (durationMs / 1_000) * BYTES_PER_SECOND[isVideo ? 'video' : 'gif']
+export function estimateBytes(durationMs: number): number {
+  return (durationMs / 1_000) * BYTES_PER_SECOND[hasVideoEncoder() ? 'video' : 'gif']
 }
 
 export async function exportVideo(video: Video, options: EncodeOptions): Promise<VideoFile> {

@@ -9,6 +9,7 @@ import {
   escapeFormula,
   formatTime,
   formatDifference,
+  type ComparedTimes,
   type RehearsalComparison,
 } from '../../composables/speaker/rehearsal.ts'
 import { formatClock } from '../../composables/speaker/pacing.ts'
@@ -21,6 +22,13 @@ const paceClass = (difference: number | null) =>
 const formatTrend = (actual: number | null, previous: number | null) =>
   formatChange(actual === null || previous === null ? null : actual - previous)
 const formatChange = (seconds: number | null) => escapeFormula(formatDifference(seconds))
+const formatSums = ({ planned, actual, difference, previous }: ComparedTimes, hasPlan = true) => [
+  formatTime(hasPlan ? planned : null),
+  formatTime(actual),
+  formatChange(difference),
+  formatTime(previous),
+  formatTrend(actual, previous),
+]
 </script>
 
 <template>
@@ -43,11 +51,7 @@ const formatChange = (seconds: number | null) => escapeFormula(formatDifference(
             {{ chapter.no }} · {{ chapter.title }}
             <small>({{ chapter.presentedCount }} sur {{ chapter.slides.length }})</small>
           </th>
-          <td>{{ formatTime(chapter.presentedCount > 0 ? chapter.planned : null) }}</td>
-          <td>{{ formatTime(chapter.actual) }}</td>
-          <td>{{ formatChange(chapter.difference) }}</td>
-          <td>{{ formatTime(chapter.previous) }}</td>
-          <td>{{ formatTrend(chapter.actual, chapter.previous) }}</td>
+          <td v-for="(sum, i) in formatSums(chapter, chapter.presentedCount > 0)" :key="i">{{ sum }}</td>
         </tr>
         <tr v-for="{ slide, planned, actual, difference, previous } in chapter.slides" :key="slide.no">
           <td>{{ slide.no }}</td>
@@ -66,11 +70,7 @@ const formatChange = (seconds: number | null) => escapeFormula(formatDifference(
           <th scope="row" colspan="2">
             Total <small>({{ comparison.total.presentedCount }} diapositives)</small>
           </th>
-          <td>{{ formatClock(comparison.total.planned) }}</td>
-          <td>{{ formatTime(comparison.total.actual) }}</td>
-          <td>{{ formatChange(comparison.total.difference) }}</td>
-          <td>{{ formatTime(comparison.total.previous) }}</td>
-          <td>{{ formatTrend(comparison.total.actual, comparison.total.previous) }}</td>
+          <td v-for="(sum, i) in formatSums(comparison.total)" :key="i">{{ sum }}</td>
         </tr>
       </tfoot>
     </table>

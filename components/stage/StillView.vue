@@ -15,13 +15,7 @@ import SidePanel from './SidePanel.vue'
 import SlideCaption from './SlideCaption.vue'
 import type { AnyRenderer } from './renderer.ts'
 
-const {
-  renderer,
-  controller,
-  frame,
-  cue,
-  panel = 'journal',
-} = defineProps<{
+const { renderer, controller, frame, cue, panel } = defineProps<{
   renderer: AnyRenderer
   controller: PlaybackController<unknown>
   frame: Frame<unknown>
@@ -30,7 +24,7 @@ const {
   /** Whether the slide is being viewed, rather than previewed or printed. */
   watched: boolean
   /** Id of a panel, shown under the drawing if it has a strip, else beside it; or `none`. */
-  panel?: string
+  panel: string
 }>()
 
 const focus = computed(() => controller.focusAt(cue))

@@ -12,6 +12,7 @@ import { parseCut, VERSION_MARK } from '../../components/speaker/cut.ts'
 import { splitAtFrames } from '../build/reading/written.ts'
 import type { Problem, SourceSlide } from '../build/deck.ts'
 import { SCENARIO_FILE } from '../../sim/formats/scenario-file.ts'
+import { cuesOf } from '../../sim/run/scenario.ts'
 import { suggestName } from '../../sim/kernel/nearest-name.ts'
 
 /** Share of the full talk that late speakers must be able to skip: 6 minutes out of 51. */
@@ -69,14 +70,8 @@ export interface RunningOrder {
   problems: Problem[]
 }
 
-const NUMERIC_KEYS: Record<string, { integer: boolean; min: number }> = {
-  minutes: { integer: false, min: 0 },
-  watch: { integer: false, min: 0 },
-  reserve: { integer: true, min: 0 },
-  clicks: { integer: true, min: 0 },
-  keyClick: { integer: true, min: 0 },
-  handoutClick: { integer: true, min: 0 },
-}
+const MINUTE_KEYS = ['minutes', 'watch']
+const INTEGER_KEYS = ['reserve', 'clicks', 'keyClick', 'handoutClick']
 const BOOLEAN_KEYS = ['optional', 'draft', 'still', 'appendix']
 
 /** An alias is one URL segment that is easy to type on any keyboard. */
@@ -236,15 +231,15 @@ function checkLength(
 }
 
 function checkTypes(frontmatter: Record<string, unknown>, report: Report): void {
-  for (const [key, { integer, min }] of Object.entries(NUMERIC_KEYS)) {
+  for (const key of [...MINUTE_KEYS, ...INTEGER_KEYS]) {
     const value = frontmatter[key]
     if (value === undefined) continue
     if (typeof value !== 'number' || !Number.isFinite(value))
       report(`« ${key} » n’est pas un nombre : ${JSON.stringify(value)}`, key)
-    else if (integer && !Number.isInteger(value)) report(`« ${key} » n’est pas un entier : ${value}`, key)
-    else if (value < min) report(`« ${key} » est inférieur à ${min} : ${value}`, key)
-    else if ((key === 'minutes' || key === 'watch') && !isWholeSeconds(value))
-      report(`« ${key} » ne fait pas un nombre entier de secondes : ${value}`, key)
+    else if (INTEGER_KEYS.includes(key) && !Number.isInteger(value))
+      report(`« ${key} » n’est pas un entier : ${value}`, key)
+    else if (value < 0) report(`« ${key} » est inférieur à 0 : ${value}`, key)
+    else if (!isWholeSeconds(value)) report(`« ${key} » ne fait pas un nombre entier de secondes : ${value}`, key)
   }
   const { cut, chapter } = frontmatter
   if (cut !== undefined && parseCut(cut) === undefined)
@@ -269,8 +264,7 @@ function checkClicks(slide: SourceSlide, builtInCueCounts: Map<string, number>, 
     // `readDeck` has reported why.
     if (slide.scenarios?.errors.some(error => error.key === key)) return
     const loaded = slide.scenarios?.[key]
-    if (loaded && SCENARIO_FILE.test(reference))
-      cueCountById.set(reference, loaded.story.filter(step => 'cue' in step).length)
+    if (loaded && SCENARIO_FILE.test(reference)) cueCountById.set(reference, cuesOf(loaded).length)
   }
   const { scenario, clicks, handoutCues } = slide.frontmatter
   if (scenario !== undefined) {
@@ -292,15 +286,16 @@ function checkClicks(slide: SourceSlide, builtInCueCounts: Map<string, number>, 
   checkBeside(slide, cueCountById, report)
   if (slide.frontmatter.still === true && scenario === undefined)
     report('« still » est sans effet sans « scenario »', 'still')
-  const isCue = (cue: unknown) => Number.isInteger(cue) && Number(cue) >= 0 && Number(cue) <= numberOrZero(clicks)
+  const lastClick = numberOrZero(clicks)
+  const isCue = (cue: unknown) => Number.isInteger(cue) && Number(cue) >= 0 && Number(cue) <= lastClick
   if (handoutCues !== undefined && !(Array.isArray(handoutCues) && handoutCues.every(isCue)))
-    report(`« handoutCues » est une liste de clics, de 0 à ${numberOrZero(clicks)}`, 'handoutCues')
+    report(`« handoutCues » est une liste de clics, de 0 à ${lastClick}`, 'handoutCues')
   for (const key of ['keyClick', 'handoutClick'])
-    if (numberOrZero(slide.frontmatter[key]) > numberOrZero(clicks))
-      report(`« ${key} » (${String(slide.frontmatter[key])}) dépasse « clicks » (${numberOrZero(clicks)})`, key)
+    if (numberOrZero(slide.frontmatter[key]) > lastClick)
+      report(`« ${key} » (${String(slide.frontmatter[key])}) dépasse « clicks » (${lastClick})`, key)
   for (const part of splitAtFrames(slide.written ?? ''))
     if (typeof part !== 'string' && !isCue(part.click ?? 0))
-      report(`[image ${part.click}] dépasse « clicks » (${numberOrZero(clicks)})`, 'clicks')
+      report(`[image ${part.click}] dépasse « clicks » (${lastClick})`, 'clicks')
 }
 
 /** Side-by-side runs must have the same number of cues. */

@@ -28,13 +28,15 @@ export function sourceProblems(
   })
   const titles = slides.map(({ title }) => title)
   const problems = rows.flatMap(([slide, claim = '', document = '', , confidence = '']) => [
-    ...unknownTitles(slide, titles).map(title => `no slide « ${title} » (${claim})`),
+    ...namesIn(slide, titles)
+      .filter(name => !titles.includes(name))
+      .map(title => `no slide « ${title} » (${claim})`),
     ...(document === '' ? [`« ${slide} »: no document for “${claim}”`] : []),
     ...(/^(?:haute|moyenne|basse|exemple)\b/i.test(confidence)
       ? []
       : [`« ${slide} »: confidence “${confidence}” of “${claim}” is not haute, moyenne, basse or exemple`]),
   ])
-  const citedTitles = new Set(rows.flatMap(([slide]) => slidesNamed(slide, titles)))
+  const citedTitles = new Set(rows.flatMap(([slide]) => namesIn(slide, titles)))
   const uncitedSlides = slides.filter(
     slide =>
       !citedTitles.has(slide.title) && (slide.frontmatter.source !== undefined || firstQuantityOn(slide) !== undefined),
@@ -59,12 +61,4 @@ function namesIn(cell: string, titles: readonly string[]): string[] {
   const cellTitle = plainTitle(cell)
   if (titles.includes(cellTitle)) return [cellTitle]
   return cell.split(/\s*(?:;|<br\s*\/?>)\s*/).map(name => plainTitle(name.replaceAll(/^«\s*|\s*»$/g, '')))
-}
-
-function slidesNamed(cell: string, titles: readonly string[]): string[] {
-  return namesIn(cell, titles).filter(name => titles.includes(name))
-}
-
-function unknownTitles(cell: string, titles: readonly string[]): string[] {
-  return namesIn(cell, titles).filter(name => !titles.includes(name))
 }
