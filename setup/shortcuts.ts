@@ -6,6 +6,7 @@
 import { computed, ref, type Ref } from 'vue'
 import { defineShortcutsSetup } from '@slidev/types'
 import { useEventListener } from '@vueuse/core'
+import { hasModifier } from '../composables/focus.ts'
 import { useSession, type RelativeMove } from '../composables/windows/session.ts'
 import { plainKey, useDrawings } from '../composables/slidev.ts'
 import {
@@ -41,8 +42,8 @@ function toggleBlackScreen(): void {
  */
 function usePeriodKey(): Ref<boolean> {
   const isDown = ref(false)
-  useEventListener('keydown', ({ code, shiftKey, ctrlKey, metaKey, altKey }) => {
-    isDown.value = code === 'Period' && !shiftKey && !ctrlKey && !metaKey && !altKey
+  useEventListener('keydown', event => {
+    isDown.value = event.code === 'Period' && !event.shiftKey && !hasModifier(event)
   })
   useEventListener(['keyup', 'blur'], () => {
     isDown.value = false

@@ -1,26 +1,19 @@
 <script setup lang="ts">
 /** Buttons that download a run's current image or its trace. */
-import { computed, ref } from 'vue'
-import { availableFormats, createFile, type Downloads, type FileFormat } from './downloads.ts'
+import { ref } from 'vue'
+import { filesOf, type Downloads, type OfferedFile } from './downloads.ts'
 import { saveFile } from './save.ts'
 
-const props = defineProps<{ downloads: Downloads }>()
-const LABELS: Readonly<Record<FileFormat, string>> = {
-  svg: 'Télécharger l’image (SVG)',
-  png: 'Télécharger l’image (PNG)',
-  trace: 'Télécharger la trace (JSON)',
-}
-const formats = computed(() => availableFormats(props.downloads))
+defineProps<{ downloads: Downloads }>()
 const isGenerating = ref(false)
 const status = ref('')
 
-async function download(format: FileFormat): Promise<void> {
+async function download({ name, create }: OfferedFile): Promise<void> {
   if (isGenerating.value) return
   isGenerating.value = true
   status.value = 'Préparation du fichier…'
   try {
-    const { name, content } = await createFile(props.downloads, format)
-    saveFile(name, content)
+    saveFile(name, await create())
     status.value = `Téléchargé : ${name}`
   } catch (error) {
     status.value = `Le téléchargement a échoué : ${(error as Error).message}`
@@ -33,14 +26,14 @@ async function download(format: FileFormat): Promise<void> {
 <template>
   <div class="downloads" role="group" aria-label="Télécharger">
     <button
-      v-for="format in formats"
-      :key="format"
+      v-for="file in filesOf(downloads)"
+      :key="file.name"
       type="button"
       :aria-disabled="isGenerating"
       @pointerdown.prevent
-      @click="download(format)"
+      @click="download(file)"
     >
-      {{ LABELS[format] }}
+      {{ file.label }}
     </button>
     <p role="status">{{ status }}</p>
   </div>

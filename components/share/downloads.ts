@@ -28,23 +28,32 @@ export interface VideoSource {
   readonly createVideo: (clip: Clip) => Promise<Video & { readonly close: () => void }>
 }
 
-export type FileFormat = 'svg' | 'png' | 'trace'
-
-export function availableFormats({ picture, trace }: Downloads): FileFormat[] {
-  return [...(picture ? (['svg', 'png'] as const) : []), ...(trace ? (['trace'] as const) : [])]
+export interface OfferedFile {
+  readonly label: string
+  readonly name: string
+  readonly create: () => Promise<Blob>
 }
 
-export async function createFile(
-  { name, picture, trace }: Downloads,
-  format: FileFormat,
-): Promise<{ name: string; content: Blob }> {
-  if (format === 'svg' && picture)
-    return { name: `${name}.svg`, content: new Blob([await picture()], { type: 'image/svg+xml' }) }
-  if (format === 'trace' && trace)
-    return { name: `${name}.trace.json`, content: new Blob([await trace()], { type: 'application/json' }) }
-  if (format === 'png' && picture) {
-    const { pngOf } = await import('./raster.ts')
-    return { name: `${name}.png`, content: await pngOf(await picture()) }
-  }
-  throw new Error(`invariant downloads/offered: « ${format} » is not offered`)
+export function filesOf({ name, picture, trace }: Downloads): OfferedFile[] {
+  const files: OfferedFile[] = []
+  if (picture)
+    files.push(
+      {
+        label: 'Télécharger l’image (SVG)',
+        name: `${name}.svg`,
+        create: async () => new Blob([await picture()], { type: 'image/svg+xml' }),
+      },
+      {
+        label: 'Télécharger l’image (PNG)',
+        name: `${name}.png`,
+        create: async () => (await import('./raster.ts')).pngOf(await picture()),
+      },
+    )
+  if (trace)
+    files.push({
+      label: 'Télécharger la trace (JSON)',
+      name: `${name}.trace.json`,
+      create: async () => new Blob([await trace()], { type: 'application/json' }),
+    })
+  return files
 }

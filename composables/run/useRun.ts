@@ -24,13 +24,14 @@ const UNPUBLISHED = 0
 /** Reads `scenario`, `still` and `clickDurations` in the slide's frontmatter (`setup/preparser.ts`). */
 export function useRun<V = unknown>(): SlideRun<V> {
   const { $clicksContext, $frontmatter, $page } = useSlideContext()
+  const isStill = $frontmatter.still === true
   const isSlideLive = useLive()
   const session = useSession()
   const scenarioOrError = scenarioOf($frontmatter.scenario)
   const scenario = shallowRef(typeof scenarioOrError === 'string' ? null : scenarioOrError)
   const ready = ref(false)
   const isViewed = computed(() => isSlideLive.value && ready.value)
-  const live = computed(() => isViewed.value && $frontmatter.still !== true)
+  const live = computed(() => isViewed.value && !isStill)
   const key = `${slideAlias({ no: $page.value, meta: { slide: { frontmatter: $frontmatter } } })}/${scenario.value?.id}`
   const windowId = () => session.value?.id ?? 'seul'
 
