@@ -3,6 +3,7 @@
  * loop runs on a fake clock, so that every measurement renders the same frames.
  */
 import { createApp, defineComponent, h, nextTick, ref, shallowRef } from 'vue'
+import '../../styles/base.css'
 import '../../styles/colours.css'
 import SidePanel from '../../components/stage/SidePanel.vue'
 import Player from '../../components/stage/Player.vue'

@@ -74,14 +74,9 @@ onUnmounted(cancelTimer)
 
 <style scoped>
 .visually-hidden {
-  position: absolute;
   top: 0;
   left: 0;
-  width: 1px;
-  height: 1px;
   margin: 0;
-  overflow: hidden;
-  clip-path: inset(50%);
   white-space: nowrap;
 }
 </style>

@@ -27,7 +27,7 @@ const lists = computed(() => sceneText.value.lists.filter(({ items }) => items.l
 
 <template>
   <!-- Props change on every frame; v-memo skips those renders. -->
-  <section v-memo="[describedFrame]" class="scene-description" aria-label="La scène, décrite">
+  <section v-memo="[describedFrame]" class="scene-description visually-hidden" aria-label="La scène, décrite">
     <h2>La scène à {{ clockText(describedFrame.at) }}</h2>
     <p v-if="sceneText.lead">{{ sceneText.lead }}</p>
     <table v-for="table in sceneText.tables" :key="table.caption">
@@ -59,13 +59,7 @@ const lists = computed(() => sceneText.value.lists.filter(({ items }) => items.l
 
 <style scoped>
 .scene-description {
-  position: absolute;
   top: 0;
   left: 0;
-  width: 1px;
-  height: 1px;
-  overflow: hidden;
-  clip-path: inset(50%);
-  white-space: nowrap;
 }
 </style>

@@ -118,9 +118,6 @@ fieldset {
   flex-wrap: wrap;
   gap: 4px 14px;
   align-items: center;
-  margin: 0;
-  padding: 0;
-  border: 0;
 }
 details {
   align-self: end;
@@ -141,7 +138,6 @@ input[type='radio'],
 input[type='checkbox'] {
   width: 24px;
   height: 24px;
-  margin: 0;
   accent-color: var(--accent-text);
 }
 input[type='number'],
@@ -172,7 +168,6 @@ button {
   border-radius: 8px;
   background: var(--surface);
   font-size: 16px;
-  cursor: pointer;
 }
 button:hover:enabled,
 button:focus-visible,
@@ -183,7 +178,6 @@ input:focus-visible {
 button:disabled {
   border-color: var(--off);
   color: var(--ink-quiet);
-  cursor: default;
 }
 .build {
   align-self: end;
@@ -196,7 +190,6 @@ button:disabled {
 }
 .form-error {
   width: 100%;
-  margin: 0;
   color: var(--bad-text);
   font-weight: 600;
 }

@@ -117,7 +117,6 @@ const restart = () => lab.open(startOf(challenge.scenario))
 }
 p {
   flex: 1 1 300px;
-  margin: 0;
   font-size: 19px;
   line-height: 1.25;
 }

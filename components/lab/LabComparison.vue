@@ -105,11 +105,9 @@ figure {
   display: flex;
   flex-direction: column;
   gap: 6px;
-  margin: 0;
   scroll-margin-top: 8px;
 }
 .summary {
-  margin: 0;
   font-size: clamp(17px, 2vw, 26px);
   font-weight: 700;
 }

@@ -30,7 +30,6 @@ button {
   border-radius: 8px;
   background: var(--surface);
   font-size: 16px;
-  cursor: pointer;
 }
 button:hover:enabled,
 button:focus-visible {
@@ -40,6 +39,5 @@ button:focus-visible {
 button:disabled {
   border-color: var(--off);
   color: var(--ink-quiet);
-  cursor: default;
 }
 </style>

@@ -109,7 +109,6 @@ header form {
 }
 h3 {
   display: inline;
-  margin: 0;
   font-size: 19px;
   font-weight: 700;
   line-height: 1.3;
@@ -120,7 +119,6 @@ label {
   gap: 8px;
 }
 input {
-  box-sizing: border-box;
   width: min(260px, 60vw);
   height: 40px;
   padding: 0 10px;
@@ -128,11 +126,9 @@ input {
   border-radius: 8px;
   background: var(--surface);
   font: inherit;
-  color: inherit;
 }
 input::placeholder {
   color: var(--ink-quiet);
-  opacity: 1;
 }
 input:focus-visible {
   outline: 3px solid var(--accent);
@@ -145,9 +141,6 @@ ul {
   display: grid;
   grid-template-columns: repeat(auto-fill, minmax(min(340px, 100%), 1fr));
   gap: 14px;
-  margin: 0;
-  padding: 0;
-  list-style: none;
 }
 details ul {
   padding: 6px 0 14px;

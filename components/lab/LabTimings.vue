@@ -170,7 +170,6 @@ dl {
   display: grid;
   grid-template-columns: repeat(auto-fit, minmax(220px, 1fr));
   gap: 10px;
-  margin: 0;
 }
 dl div {
   padding: 8px 12px;
@@ -179,12 +178,8 @@ dl div {
   background: var(--surface);
 }
 dd {
-  margin: 0;
   font-size: 24px;
   font-weight: 700;
-}
-p {
-  margin: 0;
 }
 strong {
   color: var(--bad-text);

@@ -120,7 +120,6 @@ dl {
   display: grid;
   grid-template-columns: repeat(auto-fit, minmax(220px, 1fr));
   gap: 10px;
-  margin: 0;
 }
 dl div {
   padding: 8px 12px;
@@ -129,12 +128,10 @@ dl div {
   background: var(--surface);
 }
 dd {
-  margin: 0;
   font-size: 24px;
   font-weight: 700;
 }
 table {
-  border-collapse: collapse;
   max-width: 760px;
 }
 caption {
@@ -151,8 +148,5 @@ td {
 }
 thead th {
   font-weight: 700;
-}
-p {
-  margin: 0;
 }
 </style>

@@ -52,7 +52,6 @@ useIntersectionObserver(
 
 <style scoped>
 a {
-  box-sizing: border-box;
   display: flex;
   flex-direction: column;
   gap: 4px;
@@ -61,8 +60,6 @@ a {
   border: 2px solid var(--ink);
   border-radius: 12px;
   background: var(--surface);
-  color: inherit;
-  text-decoration: none;
 }
 a:hover {
   background: var(--accent-tint);

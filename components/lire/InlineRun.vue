@@ -88,7 +88,6 @@ function runAndRefocus(action: () => void): void {
   display: flex;
   flex-direction: column;
   gap: 8px;
-  box-sizing: border-box;
   height: 100%;
   padding: 8px;
   border: 2px solid var(--ink);
@@ -143,10 +142,8 @@ function runAndRefocus(action: () => void): void {
   border: 2px solid var(--ink);
   border-radius: 8px;
   background: var(--surface);
-  color: inherit;
   font: inherit;
   font-weight: 600;
-  cursor: pointer;
 }
 .player-controls .on {
   min-width: 116px;

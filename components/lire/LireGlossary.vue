@@ -27,9 +27,6 @@ h3 {
   font-size: 1.15em;
   font-weight: 700;
 }
-dl {
-  margin: 0;
-}
 dl div {
   padding: 0.35em 0;
   break-inside: avoid;

@@ -67,7 +67,6 @@ input {
   border-radius: 8px;
   background: var(--surface);
   font: inherit;
-  color: inherit;
 }
 .found {
   min-width: 8.5em;
@@ -82,7 +81,6 @@ input {
   left: 0;
   right: 0;
   top: 100%;
-  margin: 0;
   padding: 2px 16px 4px;
   overflow: hidden;
   background: var(--paper);

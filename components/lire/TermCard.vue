@@ -129,7 +129,6 @@ defineExpose({ toggle })
 .term-card {
   position: fixed;
   z-index: 100;
-  box-sizing: border-box;
   width: min(380px, 100vw - 16px);
   padding: 6px 14px 10px;
   border: 2px solid var(--ink);
@@ -139,9 +138,6 @@ defineExpose({ toggle })
   box-shadow: 0 6px 18px #1b1f2a33;
   font-size: 1.0625rem;
   line-height: 1.45;
-}
-.term-card p {
-  margin: 0;
 }
 .name {
   display: flex;
@@ -154,11 +150,7 @@ button {
   width: 44px;
   height: 44px;
   margin-right: -10px;
-  border: 0;
-  background: none;
-  color: inherit;
   font-size: 1.6rem;
   line-height: 1;
-  cursor: pointer;
 }
 </style>

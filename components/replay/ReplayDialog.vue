@@ -27,7 +27,6 @@ dialog {
   max-width: calc(100vw - 16px);
   max-height: calc(100dvh - 32px);
   margin: 16px auto auto;
-  padding: 0;
   border: 2px solid var(--ink);
   border-radius: 14px;
   background: var(--surface);

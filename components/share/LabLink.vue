@@ -24,7 +24,6 @@ const href = computed(() => labHref(toSharedRun(controller)))
   display: inline-flex;
   align-items: center;
   min-height: 32px;
-  box-sizing: border-box;
   padding: 0 9px;
   border: 2px solid var(--ink);
   border-radius: 8px;

@@ -40,8 +40,6 @@ const isPromptOpen = ref(false)
   position: absolute;
   inset: 0;
   width: 100%;
-  border: 0;
-  background: transparent;
 }
 .offered {
   display: grid;

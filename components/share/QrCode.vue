@@ -24,7 +24,6 @@ const titleId = useId()
 
 <style scoped>
 .qr {
-  display: block;
   width: 100%;
   height: auto;
 }

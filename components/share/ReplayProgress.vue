@@ -24,7 +24,6 @@ button {
   border-radius: 8px;
   background: var(--surface);
   font-size: 16px;
-  cursor: pointer;
 }
 button:hover,
 button:focus-visible {

@@ -94,12 +94,9 @@ useEventListener(document, 'copy', event => {
 
 <style scoped>
 .share {
-  box-sizing: border-box;
   width: min(640px, calc(100vw - 24px));
-  max-height: calc(100vh - 24px);
   max-height: calc(100dvh - 24px);
   margin: auto;
-  padding: 0;
   overflow: auto;
   border: 2px solid var(--ink);
   border-radius: 12px;
@@ -148,7 +145,6 @@ input {
   background: var(--surface);
   color: inherit;
   font: inherit;
-  cursor: pointer;
 }
 .share :deep(button:hover) {
   background: var(--accent-tint);

@@ -26,7 +26,6 @@ const labUrl = computed(() => (isPrintMode.value ? publicHref : hrefOf)(`${LAB_P
   display: inline-flex;
   align-items: center;
   min-height: 32px;
-  box-sizing: border-box;
   padding: 0 9px;
   border: 2px solid var(--ink);
   border-radius: 8px;

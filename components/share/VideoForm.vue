@@ -178,7 +178,6 @@ legend {
   margin-bottom: 8px;
 }
 .ends input {
-  box-sizing: border-box;
   width: 8em;
   height: 44px;
   padding: 0 10px;

@@ -28,17 +28,12 @@ watchDebounced(
 
 <template>
   <Teleport to="body">
-    <div class="announcer" role="status" aria-live="polite">{{ message }}</div>
+    <div class="announcer visually-hidden" role="status" aria-live="polite">{{ message }}</div>
   </Teleport>
 </template>
 
 <style scoped>
 .announcer {
   position: fixed;
-  width: 1px;
-  height: 1px;
-  overflow: hidden;
-  clip-path: inset(50%);
-  white-space: nowrap;
 }
 </style>

@@ -28,7 +28,6 @@ dl {
   display: grid;
   grid-template-columns: max-content 1fr;
   gap: 4px 12px;
-  margin: 0;
 }
 
 kbd {

@@ -151,15 +151,10 @@ onUnmounted(() => document.body.classList.remove('pacing-open'))
   grid-row: 1 / -2;
   inset: 0 auto 0 0;
   width: var(--panel);
-  box-sizing: border-box;
   padding: 14px 10px;
   overflow-y: auto;
   border-right: 2px solid var(--ink);
   background: var(--surface);
-}
-
-p {
-  margin: 0;
 }
 
 h2 {
@@ -171,7 +166,6 @@ h2 {
 table {
   width: 100%;
   margin-top: 8px;
-  border-collapse: collapse;
   font-variant-numeric: tabular-nums;
 }
 

@@ -84,7 +84,6 @@ const formatSums = ({ planned, actual, difference, previous }: ComparedTimes, ha
 
 table {
   width: 100%;
-  border-collapse: collapse;
   font-size: 17px;
   font-variant-numeric: tabular-nums;
 }

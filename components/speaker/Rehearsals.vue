@@ -132,6 +132,5 @@ select {
   border: 2px solid var(--ink);
   border-radius: 8px;
   background: var(--surface);
-  color: inherit;
 }
 </style>

@@ -76,7 +76,6 @@ input {
   border: 2px solid var(--ink);
   border-radius: 8px;
   background: var(--surface);
-  color: inherit;
   font-variant-numeric: tabular-nums;
 }
 

@@ -108,7 +108,6 @@ button {
   text-align: left;
   padding: 5px 8px;
   border-radius: 6px;
-  cursor: pointer;
   white-space: nowrap;
 }
 .others {

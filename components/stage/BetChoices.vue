@@ -29,7 +29,6 @@ const emit = defineEmits<{ choose: [answer: number] }>()
   align-items: center;
   gap: 6px;
   font-size: 18px;
-  margin: 0;
 }
 button {
   min-width: 34px;
@@ -39,7 +38,6 @@ button {
   border-radius: 8px;
   background: var(--surface);
   font-size: 17px;
-  cursor: pointer;
 }
 button:hover,
 button:focus-visible {

@@ -105,7 +105,6 @@ function onKey(event: KeyboardEvent): void {
 .command-list {
   display: flex;
   flex-direction: column;
-  box-sizing: border-box;
   width: min(440px, 100%);
   max-height: min(460px, 100%);
   padding: 10px;
@@ -124,14 +123,12 @@ input {
   border: 2px solid var(--ink);
   border-radius: 8px;
   background: var(--surface);
-  color: inherit;
 }
 input:focus-visible {
   outline: 2px solid var(--accent);
 }
 input::placeholder {
   color: var(--ink-quiet);
-  opacity: 1;
 }
 .count {
   flex: none;

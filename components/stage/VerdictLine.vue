@@ -38,7 +38,6 @@ const TONE_SYMBOLS = { good: '✓', waiting: '…', bad: '✕' } as const
   display: flex;
   align-items: center;
   gap: 12px;
-  box-sizing: border-box;
   min-height: 44px;
   margin: 0;
   padding: 5px 14px;
@@ -90,7 +89,6 @@ const TONE_SYMBOLS = { good: '✓', waiting: '…', bad: '✕' } as const
 }
 .verdict-line.mobile.bad {
   background: var(--bad-text);
-  border-color: var(--bad-text);
   color: var(--surface);
 }
 .verdict-line.mobile.bad .sign {

@@ -26,7 +26,6 @@ const { copy, copied } = useClipboard({ legacy: true })
   background: var(--off-tint);
 }
 pre {
-  margin: 0;
   padding: 0.5em 0.7em;
   font-family: var(--font-code);
   font-size: 0.82em;
