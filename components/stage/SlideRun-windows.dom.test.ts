@@ -10,7 +10,8 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { REPLY_TIMEOUT_MS, openSession, setSession, type Session } from '../../composables/windows/session.ts'
 import { playheadAt } from '../../composables/run/playhead.ts'
 import { DEFAULT_VIEW_OPTIONS, actionLogOf, type Playback } from '../../composables/run/playback.ts'
-import { cueInstant, LOG_LIMIT, openRun, type TimedAction } from '../../sim/run/run.ts'
+import { LOG_LIMIT } from '../../sim/run/limits.ts'
+import { cueInstant, openRun, type TimedAction } from '../../sim/run/run.ts'
 import { createBroadcastBus, type BroadcastBus } from '../../test-support/fake-broadcast.ts'
 import {
   displayedTime,

@@ -3,6 +3,7 @@
  * playback time, so moments played in slow motion get more room. A `Tempo` maps virtual time to playback time;
  * it is computed in fixed windows so that extending a run only rescales the axis.
  */
+import { DAY, HOUR } from '../kernel/schema.ts'
 import type { Micros } from '../kernel/time.ts'
 import { recordTo, type Run } from './run.ts'
 import { fullTempoBetween, playbackLengthMs, virtualTimeAt, playbackMsAt, type Tempo } from './tempo.ts'
@@ -25,13 +26,17 @@ export const TEMPO_LIMIT: Micros = 120_000_000
 
 const tempoCache = new WeakMap<Run, Map<string, Tempo>>()
 
-function cachedTempo(run: Run, from: Micros, to: Micros): Tempo {
-  const windows = tempoCache.get(run) ?? new Map<string, Tempo>()
-  tempoCache.set(run, windows)
-  const key = `${from}-${to}`
-  const tempo = windows.get(key) ?? fullTempoBetween(run, from, to)
-  windows.set(key, tempo)
-  return tempo
+function windowsUntil(run: Run, end: Micros): Tempo[] {
+  const cache = tempoCache.get(run) ?? new Map<string, Tempo>()
+  tempoCache.set(run, cache)
+  const windows: Tempo[] = []
+  for (let from = 0; from < end; from += WINDOW) {
+    const to = Math.min(from + WINDOW, end)
+    const key = `${from}-${to}`
+    if (!cache.has(key)) cache.set(key, fullTempoBetween(run, from, to))
+    windows.push(cache.get(key)!)
+  }
+  return windows
 }
 
 export function axisOf(run: Run, end: Micros): Axis {
@@ -60,21 +65,14 @@ export function axisOf(run: Run, end: Micros): Axis {
   return { end, fractionAt, instantAt, ticks: minGap => ticksOf(fractionAt, end, minGap) }
 }
 
-function windowsUntil(run: Run, end: Micros): Tempo[] {
-  const windows: Tempo[] = []
-  for (let from = 0; from < end; from += WINDOW) windows.push(cachedTempo(run, from, Math.min(from + WINDOW, end)))
-  return windows
-}
-
 const MINUTE: Micros = 60_000_000
-const HOUR = 60 * MINUTE
+
 const TICK_INTERVALS: readonly Micros[] = [
   10_000_000,
   30_000_000,
   ...[1, 2, 5, 10, 15, 30].map(n => n * MINUTE),
   ...[1, 2, 3, 6, 12].map(n => n * HOUR),
 ]
-const DAY = 24 * HOUR
 
 /** The interval between ticks, µs. `minGap` is a fraction of the width. */
 export function tickIntervalFor(end: Micros, minGap: number): Micros {

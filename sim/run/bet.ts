@@ -4,7 +4,7 @@
  */
 import { rowOf } from './rows.ts'
 import { cueInstant, type Run } from './run.ts'
-import { compileEventMatcher } from './match.ts'
+import { compileEventMatcher, matchesEvent } from './match.ts'
 import type { Bet, Scenario } from './scenario.ts'
 
 export function betOf(scenario: Pick<Scenario, 'story'>, cueIndex: number): Bet | null {
@@ -16,17 +16,11 @@ export function settleBet(run: Run, cueIndex: number): number {
   const bet = betOf(run.scenario, cueIndex)
   if (bet === null || cueIndex === 0) return -1
   cueInstant(run, cueIndex)
-  const {
-    world,
-    recorder: { state },
-    cues,
-  } = run
-  const matchers = bet.answers.map(answer => compileEventMatcher(world, state, answer))
+  const { world, recorder, cues } = run
+  const matchers = bet.answers.map(answer => compileEventMatcher(world, recorder.state, answer))
   for (let rowIndex = cues[cueIndex - 1].rows; rowIndex < cues[cueIndex].rows; rowIndex++) {
-    const { code, fields } = rowOf(run, rowIndex)
-    const answerIndex = matchers.findIndex(
-      matcher => matcher.code === code && matcher.fields.every(([position, value]) => fields[position] === value),
-    )
+    const row = rowOf(run, rowIndex)
+    const answerIndex = matchers.findIndex(matcher => matchesEvent(matcher, row))
     if (answerIndex >= 0) return answerIndex
   }
   return -1

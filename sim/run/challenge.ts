@@ -4,7 +4,7 @@
  */
 import type { Micros } from '../kernel/time.ts'
 import type { AnyWorld } from '../kernel/world.ts'
-import { firstRowAfter, rowOf } from './rows.ts'
+import { rowsAfter, sentenceOf } from './rows.ts'
 import { cueInstant, frameAt, openRun, recordTo, type Run, type TimedAction } from './run.ts'
 import type { Scenario } from './scenario.ts'
 
@@ -98,13 +98,11 @@ function firstIllegalMove({ rule, maxMoves = Infinity }: Challenge, run: Run): {
 /** Sorted instants in (`from`, `to`]. */
 function instantsToCheck(run: Run, from: Micros, to: Micros): Micros[] {
   recordTo(run, to)
-  const { state, kernel } = run.recorder
   const instants = new Set<Micros>()
   for (let at = from - (from % CHECK_INTERVAL) + CHECK_INTERVAL; at <= to; at += CHECK_INTERVAL) instants.add(at)
-  for (let row = firstRowAfter(run, from); row < kernel.trace.count; row++) {
-    const { at, code, fields } = rowOf(run, row)
-    if (at > to) break
-    if (run.world.narrate(state, code, fields) !== null) instants.add(at)
+  for (const row of rowsAfter(run, from)) {
+    if (row.at > to) break
+    if (sentenceOf(run, row) !== null) instants.add(row.at)
   }
   return [...instants].sort((a, b) => a - b)
 }

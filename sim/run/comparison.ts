@@ -4,7 +4,7 @@
  * those that have a sentence in the on-screen log.
  */
 import type { Micros } from '../kernel/time.ts'
-import { rowOf } from './rows.ts'
+import { rowOf, sentenceOf } from './rows.ts'
 import { recordTo, type Run } from './run.ts'
 
 export interface Difference {
@@ -55,14 +55,13 @@ function scanForDifference(cursors: readonly EventCursor[], until: Micros): Diff
 }
 
 function nextNarrated(cursor: EventCursor, until: Micros): NarratedEvent | null {
-  const { world, recorder } = cursor.run
-  const { count } = recorder.kernel.trace
-  while (cursor.row < count) {
-    const { at, code, fields } = rowOf(cursor.run, cursor.row)
-    if (at > until) return null
+  const { run } = cursor
+  while (cursor.row < run.recorder.kernel.trace.count) {
+    const row = rowOf(run, cursor.row)
+    if (row.at > until) return null
     cursor.row++
-    const text = world.narrate(recorder.state, code, fields)
-    if (text !== null) return { at, text }
+    const text = sentenceOf(run, row)
+    if (text !== null) return { at: row.at, text }
   }
   return null
 }

@@ -5,7 +5,7 @@
  */
 import type { Micros } from '../kernel/time.ts'
 import type { Importance, Landmark } from '../kernel/world.ts'
-import { firstRowAfter, rowOf } from './rows.ts'
+import { rowsAfter } from './rows.ts'
 import type { Run } from './run.ts'
 
 const TOP_IMPORTANCE: Importance = 3
@@ -27,29 +27,20 @@ interface MarkedAction {
  * it is the first event for which playback slows down.
  */
 export function keyMomentsOf(run: Run, from: Micros, to: Micros): KeyMoments {
-  const {
-    world,
-    recorder: {
-      state,
-      kernel: {
-        trace: { count },
-      },
-    },
-  } = run
+  const { world, recorder } = run
   const actions = run.actions
     .filter(({ at }) => at > from && at <= to)
     .map(({ at }): MarkedAction => ({ at, kinds: new Set() }))
   const narratedTimes: Micros[] = []
   let firstSlowedEventAt = to
   let firstTopEventAt = to
-  for (let rowIndex = firstRowAfter(run, from); rowIndex < count; rowIndex++) {
-    const { at, code, fields } = rowOf(run, rowIndex)
+  for (const { at, code, fields } of rowsAfter(run, from)) {
     if (at > to) break
     const importance = world.importance(code, fields)
     if (world.slowMotionOf(code, fields)) firstSlowedEventAt = Math.min(firstSlowedEventAt, at)
     if (importance === TOP_IMPORTANCE) firstTopEventAt = Math.min(firstTopEventAt, at)
     if (importance > 0 && narratedTimes.at(-1) !== at) narratedTimes.push(at)
-    const kind = world.landmark(state, code, fields)?.kind
+    const kind = world.landmark(recorder.state, code, fields)?.kind
     if (kind) actions.find(action => action.at === at)?.kinds.add(kind)
   }
   const main = mainAction(actions)

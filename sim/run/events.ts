@@ -4,7 +4,7 @@
  */
 import { firstRetainedRow } from '../kernel/trace.ts'
 import type { Micros } from '../kernel/time.ts'
-import { firstRowAfter, rowOf } from './rows.ts'
+import { firstRowAfter, rowOf, rowsAfter, sentenceOf } from './rows.ts'
 import { recordAhead, recordTo, type Run } from './run.ts'
 
 /** Search range, µs of virtual time. */
@@ -16,11 +16,9 @@ export function eventAfter(run: Run, at: Micros): Micros | null {
     const from = until
     until = recordAhead(run, Math.min(until + 1_000_000, at + LOOK_AHEAD))
     if (until <= from) return null
-    const { count } = run.recorder.kernel.trace
-    for (let rowIndex = firstRowAfter(run, from); rowIndex < count; rowIndex++) {
-      const row = rowOf(run, rowIndex)
+    for (const row of rowsAfter(run, from)) {
       if (row.at > until) break
-      if (isNarrated(run, row.code, row.fields)) return row.at
+      if (sentenceOf(run, row) !== null) return row.at
     }
   }
   return null
@@ -30,13 +28,9 @@ export function eventBefore(run: Run, at: Micros): Micros | null {
   recordTo(run, at)
   for (let rowIndex = firstRowAfter(run, Math.max(0, at - 1)) - 1; rowIndex >= 0; rowIndex--) {
     const row = rowOf(run, rowIndex)
-    if (row.at < at && isNarrated(run, row.code, row.fields)) return row.at
+    if (row.at < at && sentenceOf(run, row) !== null) return row.at
     // Evicted rows need a replay, so stop rather than replay hours of heartbeats.
     if (rowIndex < firstRetainedRow(run.recorder.kernel.trace) && at - row.at > LOOK_AHEAD) return null
   }
   return null
-}
-
-function isNarrated({ world, recorder }: Run, code: number, fields: readonly number[]): boolean {
-  return world.narrate(recorder.state, code, fields) !== null
 }

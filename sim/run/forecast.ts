@@ -5,7 +5,7 @@
 import type { Micros } from '../kernel/time.ts'
 import { handledCount } from '../kernel/queue.ts'
 import { restoreKeyframe, runUntil, saveKeyframe } from '../kernel/world.ts'
-import { frameAt, type Run } from './run.ts'
+import { seek, type Run } from './run.ts'
 
 const MAX_HORIZON: Micros = 900_000_000
 const DEFAULT_HORIZON: Micros = 60_000_000
@@ -46,11 +46,9 @@ function lookAhead(
   at: Micros,
   condition: (view: unknown, at: Micros) => boolean,
 ): Pick<Prediction, 'until' | 'isReached'> {
-  // Moves `run.player`, the engine behind the display, to `at`.
-  frameAt(run, at)
-  const { world, player } = run
+  const { world } = run
   // Saving and restoring a snapshot copies the engine. Its trace is never read, so it retains the minimum of rows.
-  const copy = restoreKeyframe(world, saveKeyframe(player.engine), 1)
+  const copy = restoreKeyframe(world, saveKeyframe(seek(run, at)), 1)
   const { kernel, state } = copy
   const horizon = Math.min(world.stepTimeout ?? DEFAULT_HORIZON, MAX_HORIZON)
   const stopAtEventCount = handledCount(kernel.queue) + MAX_EVENTS

@@ -15,22 +15,11 @@ export function nextKeyframeDue(eventCount: number): number {
 }
 
 export function keyframeBeforeTime(keyframes: readonly RunKeyframe[], at: Micros): RunKeyframe {
-  return findLast(keyframes, ({ keyframe }) => keyframe.at <= at)
+  return keyframes.findLast(({ keyframe }) => keyframe.at <= at) ?? keyframes[0]
 }
 
 export function keyframeBeforeRow(keyframes: readonly RunKeyframe[], row: number): RunKeyframe {
-  return findLast(keyframes, ({ keyframe }) => keyframe.traceCheckpoint.rowCount <= row)
-}
-
-function findLast(keyframes: readonly RunKeyframe[], predicate: (entry: RunKeyframe) => boolean): RunKeyframe {
-  let low = 0
-  let high = keyframes.length
-  while (high - low > 1) {
-    const middle = (low + high) >> 1
-    if (predicate(keyframes[middle])) low = middle
-    else high = middle
-  }
-  return keyframes[low]
+  return keyframes.findLast(({ keyframe }) => keyframe.traceCheckpoint.rowCount <= row) ?? keyframes[0]
 }
 
 /** Over the limit, drops the keyframe that leaves the smallest gap relative to its age, never the first or last. */

@@ -3,7 +3,7 @@
  * events as rows of numbers, so this module compiles the names in such a condition to numbers.
  */
 import { suggestName } from '../kernel/nearest-name.ts'
-import { codeAt, rowAt, type Trace } from '../kernel/trace.ts'
+import type { TraceRow } from '../kernel/trace.ts'
 import type { AnyWorld } from '../kernel/world.ts'
 import type { Wait } from './scenario.ts'
 
@@ -32,8 +32,6 @@ export function compileEventMatcher(world: AnyWorld, state: unknown, condition: 
   return { code, fields }
 }
 
-export function rowMatches(trace: Trace, rowIndex: number, matcher: EventMatcher): boolean {
-  if (codeAt(trace, rowIndex) !== matcher.code) return false
-  const { fields } = rowAt(trace, rowIndex)
-  return matcher.fields.every(([position, value]) => fields[position] === value)
+export function matchesEvent(matcher: EventMatcher, { code, fields }: TraceRow): boolean {
+  return code === matcher.code && matcher.fields.every(([position, value]) => fields[position] === value)
 }

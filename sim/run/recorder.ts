@@ -5,12 +5,12 @@
  */
 import { handledCount, nextDueTime } from '../kernel/queue.ts'
 import type { Micros } from '../kernel/time.ts'
-import { rowAt } from '../kernel/trace.ts'
+import { rowAt, codeAt } from '../kernel/trace.ts'
 import { saveKeyframe, stepEngine, type Refusal } from '../kernel/world.ts'
 import { journalCacheAt } from './journal.ts'
 import { nextKeyframeDue, thinKeyframes } from './keyframes.ts'
 import { EVENT_LIMIT } from './limits.ts'
-import { compileEventMatcher, rowMatches, type EventMatcher } from './match.ts'
+import { compileEventMatcher, matchesEvent } from './match.ts'
 import { DEFAULT_TAIL, STEP_TIMEOUT, type Step } from './scenario.ts'
 import type { Run, TimedAction } from './types.ts'
 
@@ -108,8 +108,10 @@ function findAwaitedEvent(run: Run, nth: number): Micros {
   const { trace } = run.recorder.kernel
   while (run.scannedRows < trace.count) {
     const rowIndex = run.scannedRows++
-    if (rowMatches(trace, rowIndex, run.matcher as EventMatcher) && ++run.matchCount === nth)
-      return rowAt(trace, rowIndex).at
+    // Reading the code alone allocates nothing.
+    if (codeAt(trace, rowIndex) !== run.matcher!.code) continue
+    const row = rowAt(trace, rowIndex)
+    if (matchesEvent(run.matcher!, row) && ++run.matchCount === nth) return row.at
   }
   return -1
 }
@@ -143,9 +145,7 @@ function advanceRecorder(run: Run, until: Micros): boolean {
 }
 
 function handleNextEvent(run: Run, until: Micros): boolean {
-  const {
-    kernel: { now, queue },
-  } = run.recorder
+  const { now, queue } = run.recorder.kernel
   if (handledCount(queue) > EVENT_LIMIT && nextDueTime(queue) <= until) {
     throw new StoppedRun(
       `Scénario « ${run.scenario.id} » : la simulation s’arrête à ${Math.floor(now / 1e6)} s, après ${EVENT_LIMIT / 1e6} millions d’événements.`,

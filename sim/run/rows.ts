@@ -21,10 +21,7 @@ const CACHED_REPLAYS = 2
 /** The row at this index, which must be recorded already. */
 export function rowOf(run: Run, rowIndex: number): TraceRow {
   const { trace } = run.recorder.kernel
-  return rowAt(
-    rowIndex >= firstRetainedRow(trace) ? trace : replayContaining(run, rowIndex).engine.kernel.trace,
-    rowIndex,
-  )
+  return rowAt(rowIndex >= firstRetainedRow(trace) ? trace : traceOf(replayContaining(run, rowIndex)), rowIndex)
 }
 
 /** Index of the first row later than `at`. The run must be recorded up to `at`. */
@@ -36,13 +33,21 @@ export function firstRowAfter(run: Run, at: Micros): number {
   return rowIndex
 }
 
+/** The recorded rows that are later than `at`, in order. The run must be recorded up to `at`. */
+export function* rowsAfter(run: Run, at: Micros): Generator<TraceRow> {
+  const { count } = run.recorder.kernel.trace
+  for (let rowIndex = firstRowAfter(run, at); rowIndex < count; rowIndex++) yield rowOf(run, rowIndex)
+}
+
+/** The row's sentence in the on-screen log; null if it is not narrated. */
+export const sentenceOf = ({ world, recorder }: Run, { code, fields }: TraceRow) =>
+  world.narrate(recorder.state, code, fields)
+
+const traceOf = (replay: Replay) => replay.engine.kernel.trace
+
 function replayContaining(run: Run, rowIndex: number): Replay {
   const index = run.replays.findIndex(
-    ({
-      engine: {
-        kernel: { trace },
-      },
-    }) => rowIndex >= firstRetainedRow(trace) && rowIndex < trace.count,
+    replay => rowIndex >= firstRetainedRow(traceOf(replay)) && rowIndex < traceOf(replay).count,
   )
   // Already the most recently used. An index of -1 is a cache miss.
   if (index === 0) return run.replays[0]
@@ -53,11 +58,8 @@ function replayContaining(run: Run, rowIndex: number): Replay {
 
 function replayTo(run: Run, rowIndex: number): Replay {
   const replay = replayBefore(run, rowIndex)
-  const {
-    engine,
-    engine: { kernel, state },
-  } = replay
-  const { trace } = kernel
+  const { engine } = replay
+  const { trace } = engine.kernel
   const end = Math.min(rowIndex + MARGIN_ROWS, run.recorder.kernel.trace.count)
   // Pin the preceding rows for backward reads, even if one event writes many rows.
   trace.pinnedFromRow = rowIndex - MARGIN_ROWS
@@ -66,7 +68,7 @@ function replayTo(run: Run, rowIndex: number): Replay {
     if (stepEngine(engine, next?.at ?? Infinity)) continue
     if (next === undefined) throw new Error(`invariant rows/replay: row ${rowIndex} was not reproduced by the replay`)
     runUntil(engine, next.at)
-    run.world.act(state, kernel, next.action)
+    run.world.act(engine.state, engine.kernel, next.action)
     replay.appliedActionCount++
   }
   return replay
@@ -75,22 +77,15 @@ function replayTo(run: Run, rowIndex: number): Replay {
 function replayBefore(run: Run, rowIndex: number): Replay {
   const { keyframe, appliedActionCount } = keyframeBeforeRow(run.keyframes, rowIndex)
   const reusable = run.replays.find(
-    ({
-      engine: {
-        kernel: { trace },
-      },
-    }) => trace.count <= rowIndex && trace.count > keyframe.traceCheckpoint.rowCount,
+    replay => traceOf(replay).count <= rowIndex && traceOf(replay).count > keyframe.traceCheckpoint.rowCount,
   )
   if (reusable) return reusable
-  const {
-    world,
-    scenario: { description, seed },
-  } = run
+  const { world, scenario } = run
   // Rows recorded while the world is built precede the first keyframe.
   return {
     engine:
       rowIndex < keyframe.traceCheckpoint.rowCount
-        ? createEngine(world, description, { seed, keepTrace: 2 * MARGIN_ROWS })
+        ? createEngine(world, scenario.description, { seed: scenario.seed, keepTrace: 2 * MARGIN_ROWS })
         : restoreKeyframe(world, keyframe, 2 * MARGIN_ROWS),
     appliedActionCount,
   }

@@ -11,10 +11,10 @@ import { etcd } from '../worlds/etcd/world.ts'
 import { hashOf, checkpointOf } from '../kernel/trace.ts'
 import { createEngine, runUntil } from '../kernel/world.ts'
 import { digestOf } from './digest.ts'
+import { LOG_LIMIT } from './limits.ts'
 import {
   cueInstant,
   frameAt,
-  LOG_LIMIT,
   openRun,
   playStory,
   recordTo,

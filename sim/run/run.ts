@@ -18,12 +18,13 @@ import {
   type AnyWorld,
   type Refusal,
   type Goal,
+  type Engine,
 } from '../kernel/world.ts'
 import type { Micros } from '../kernel/time.ts'
 import { nextKeyframeDue, keyframeBeforeTime } from './keyframes.ts'
 import { advance, advanceStory, endTimeOf, StoppedRun } from './recorder.ts'
 import { printableScenarioId, validateRun, validateTimedAction } from './validate.ts'
-import { EVENT_LIMIT, LOG_LIMIT } from './limits.ts'
+import { LOG_LIMIT } from './limits.ts'
 import type { Scenario } from './scenario.ts'
 import type { TimedAction, Frame, Run } from './types.ts'
 
@@ -34,9 +35,10 @@ export interface Progress {
   readonly progress: number
 }
 
-export { EVENT_LIMIT, LOG_LIMIT, StoppedRun }
+export { StoppedRun }
 /** Minimum rows that the recorder retains (about 0.5 MB). Rows since its last keyframe are always retained. */
 const RETAINED_ROWS = 20_000
+const NO_WAIT = { stepWaitStart: 0, scannedRows: 0, matchCount: 0, matcher: null, awaitedEventAt: -1 }
 
 export function openRun(world: AnyWorld, scenario: Scenario, log: readonly TimedAction[] = []): Run {
   const error = validateRun(world, scenario, log)
@@ -52,11 +54,7 @@ export function openRun(world: AnyWorld, scenario: Scenario, log: readonly Timed
     actions: [],
     cues: [],
     stepIndex: 0,
-    stepWaitStart: 0,
-    scannedRows: 0,
-    matchCount: 0,
-    matcher: null,
-    awaitedEventAt: -1,
+    ...NO_WAIT,
     isStoryOver: false,
     processedLogCount: 0,
     keyframes: [{ keyframe: saveKeyframe(recorder), appliedActionCount: 0, journal: [] }],
@@ -97,11 +95,7 @@ export function forkRun(run: Run, log: readonly TimedAction[]): Run {
     actions,
     cues: run.cues.filter(c => c.at <= forkAt),
     stepIndex: run.scenario.story.length,
-    stepWaitStart: 0,
-    scannedRows: 0,
-    matchCount: 0,
-    matcher: null,
-    awaitedEventAt: -1,
+    ...NO_WAIT,
     isStoryOver: true,
     processedLogCount: commonPrefixLength,
     keyframes,
@@ -156,12 +150,11 @@ export function recordSlice(run: Run, until: Micros | 'end', eventBudget: number
 
 /** The frame at an instant of virtual time (integer µs). */
 export function frameAt<V>(run: Run, at: Micros): Frame<V> {
-  recordTo(run, at)
-  const { engine } = seek(run, at)
+  const engine = seek(run, at)
   return Object.freeze({
     scenario: run.scenario.id,
     at,
-    cue: cueAt(run, at),
+    cue: run.cues.findLastIndex(cue => cue.at <= at),
     rows: engine.kernel.trace.count,
     view: Object.freeze(run.world.view(engine.state, engine.kernel)) as V,
   })
@@ -184,16 +177,14 @@ export function dryRunAction(run: Run, at: Micros, action: TimedAction['action']
   if (run.log.length >= LOG_LIMIT) return { refused: 'log-full', subject: String(LOG_LIMIT) }
   const error = validateTimedAction(run.world, at, action)
   if (error) return { refused: 'malformed', subject: error }
-  recordTo(run, at)
-  const { engine } = seek(run, at)
+  const engine = seek(run, at)
   const trial = restoreKeyframe(run.world, saveKeyframe(engine))
   return run.world.act(trial.state, trial.kernel, action)
 }
 
 export function findActionFor(run: Run, at: Micros, goal: Goal): TimedAction['action'] | null {
   // Actions are applied on the next whole millisecond.
-  recordTo(run, Math.ceil(at / 1_000) * 1_000)
-  const { engine } = seek(run, Math.ceil(at / 1_000) * 1_000)
+  const engine = seek(run, Math.ceil(at / 1_000) * 1_000)
   return (run.world.actionForGoal?.(engine, goal) as TimedAction['action'] | null) ?? null
 }
 
@@ -201,13 +192,9 @@ export function withAction(run: Run, added: TimedAction): readonly TimedAction[]
   return [...run.log.filter(a => a.at <= added.at), added]
 }
 
-function cueAt(run: Run, at: Micros): number {
-  let cue = -1
-  while (cue + 1 < run.cues.length && run.cues[cue + 1].at <= at) cue++
-  return cue
-}
-
-function seek(run: Run, at: Micros): Run['player'] {
+/** Records up to `at`, and moves the player's engine there. */
+export function seek(run: Run, at: Micros): Engine {
+  recordTo(run, at)
   const { player } = run
   const nearest = keyframeBeforeTime(run.keyframes, at)
   const playerTime = player.engine.kernel.now
@@ -221,7 +208,7 @@ function seek(run: Run, at: Micros): Run['player'] {
     run.world.act(player.engine.state, player.engine.kernel, next.action)
   }
   runUntil(player.engine, at)
-  return player
+  return player.engine
 }
 
 export function runHash(run: Run): string {

@@ -101,6 +101,8 @@ const statedResultsSchema = v.record(
   v.union([text(CONDITION_VALUE_LIMIT), v.number(), v.boolean()], 'est un texte, un nombre ou une durée'),
   'est un objet',
 )
+export const actionSchema = v.looseObject({ type: text(ID_LIMIT) }, 'est une action, nommée par son « type »')
+
 const stepSchema = (delayField: 'delay' | 'plus') =>
   v.pipe(
     fields({
@@ -113,7 +115,7 @@ const stepSchema = (delayField: 'delay' | 'plus') =>
       focus: v.optional(list(text(ID_LIMIT), 1, CONDITION_LIMIT)),
       bet: v.optional(betSchema),
       expect: v.optional(rejectArrays(statedResultsSchema)),
-      act: v.exactOptional(v.looseObject({ type: text(ID_LIMIT) }, 'est une action, nommée par son « type »')),
+      act: v.exactOptional(actionSchema),
     }),
     v.check(
       step => (step.cue === undefined) !== (step.act === undefined),

@@ -5,7 +5,8 @@ import { twoSites } from '../worlds/etcd/test-support.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { handledCount, NOBODY } from '../kernel/queue.ts'
 import { schedule, type World } from '../kernel/world.ts'
-import { EVENT_LIMIT, frameAt, openRun, recordSlice, recordTo, runHash, type Run } from './run.ts'
+import { EVENT_LIMIT } from './limits.ts'
+import { frameAt, openRun, recordSlice, recordTo, runHash, type Run } from './run.ts'
 
 const scenarios = scenariosOfWorld('etcd')
 

@@ -3,7 +3,7 @@
  * (µs), `playbackMs` is the time into the animation (ms), and a `Tempo` maps one to the other.
  */
 import type { Micros } from '../kernel/time.ts'
-import { firstRowAfter, rowOf } from './rows.ts'
+import { rowsAfter } from './rows.ts'
 import type { Run } from './run.ts'
 import { fullTempoBetween, playbackMsAt, type Tempo } from './tempo.ts'
 
@@ -35,11 +35,9 @@ export function stillFrameTimes(run: Run, from: Micros, to: Micros, max = MAX_ST
 
 /** Most important first, then earliest. */
 function rankCandidates(run: Run, from: Micros, to: Micros): Candidate[] {
-  const { world, recorder } = run
+  const { world } = run
   const candidates: Candidate[] = []
-  const { count } = recorder.kernel.trace
-  for (let rowIndex = firstRowAfter(run, from); rowIndex < count; rowIndex++) {
-    const { at, code, fields } = rowOf(run, rowIndex)
+  for (const { at, code, fields } of rowsAfter(run, from)) {
     if (at >= to) break
     const slowMotion = world.slowMotionOf(code, fields)
     if (slowMotion === null) continue

@@ -8,7 +8,7 @@
  */
 import type { Micros } from '../kernel/time.ts'
 import type { Importance } from '../kernel/world.ts'
-import { firstRowAfter, rowOf } from './rows.ts'
+import { rowsAfter } from './rows.ts'
 import type { Run } from './run.ts'
 import { keyMomentsOf } from './cue-events.ts'
 
@@ -163,9 +163,7 @@ function collectSlowMotions(run: Run, from: Micros, to: Micros, minImportance: I
   const spans: SlowMotionSpan[] = []
   const pauseMsByTime = new Map<Micros, number>()
   // A message sent shortly before `from` may still be in flight.
-  const { count } = run.recorder.kernel.trace
-  for (let rowIndex = firstRowAfter(run, from - 1_000_000); rowIndex < count; rowIndex++) {
-    const { at, code, fields } = rowOf(run, rowIndex)
+  for (const { at, code, fields } of rowsAfter(run, from - 1_000_000)) {
     if (at >= to) break
     const slowMotion = run.world.slowMotionOf(code, fields)
     if (slowMotion === null || (minImportance > 0 && run.world.importance(code, fields) < minImportance)) continue

@@ -59,9 +59,7 @@ export function timelineOf(run: Run): Timeline {
   const cursor = cursors.get(run) ?? initialCursor(run)
   cursors.set(run, cursor)
   for (const { keyframe } of run.keyframes) {
-    const {
-      traceCheckpoint: { rowCount },
-    } = keyframe
+    const { rowCount } = keyframe.traceCheckpoint
     if (rowCount < cursor.rowsRead) continue
     readUpTo(run, cursor, rowCount)
     timelineByKeyframe.set(keyframe, cursor.timeline)
@@ -81,22 +79,16 @@ function initialCursor({ keyframes }: Run): Cursor {
 }
 
 function readUpTo(run: Run, cursor: Cursor, end: number): void {
-  const {
-    world,
-    recorder: { state },
-  } = run
   const newLandmarks: { readonly at: Micros; readonly landmark: Landmark }[] = []
   for (; cursor.rowsRead < end; cursor.rowsRead++) {
     const { at, code, fields } = rowOf(run, cursor.rowsRead)
-    const landmark = world.landmark(state, code, fields)
+    const landmark = run.world.landmark(run.recorder.state, code, fields)
     if (landmark !== null) newLandmarks.push({ at, landmark })
   }
   if (newLandmarks.length === 0) return
-  const [leaderPeriods, marks, requests] = [
-    [...cursor.timeline.leaderPeriods],
-    [...cursor.timeline.marks],
-    [...cursor.timeline.requests],
-  ]
+  const leaderPeriods = [...cursor.timeline.leaderPeriods]
+  const marks = [...cursor.timeline.marks]
+  const requests = [...cursor.timeline.requests]
   for (const { at, landmark } of newLandmarks) addLandmark(landmark, at, leaderPeriods, marks, requests)
   cursor.timeline = Object.freeze({
     leaderPeriods: leaderPeriods.slice(-TIMELINE_LIMIT),

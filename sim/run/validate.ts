@@ -2,25 +2,17 @@
  * Validates scenarios and logs of user actions from files, links or other windows before they are simulated. Only the
  * shape is checked here: the world refuses an action on an unknown name when it is applied.
  */
-import * as v from 'valibot'
+import type { GenericSchema } from 'valibot'
 import { dayMicros, fields, firstIssue, list, text } from '../kernel/schema.ts'
 import type { AnyWorld } from '../kernel/world.ts'
 import { ID_LIMIT, LOG_LIMIT } from './limits.ts'
-import { validateScenario, type Scenario } from './scenario.ts'
+import { validateScenario, actionSchema, type Scenario } from './scenario.ts'
 
 const timeSchema = dayMicros()
-const logSchema = fields({
-  log: list(
-    fields({
-      at: timeSchema,
-      id: text(ID_LIMIT),
-      action: v.looseObject({ type: text(ID_LIMIT) }, 'est une action, nommée par son « type »'),
-    }),
-    0,
-    LOG_LIMIT,
-    { typeMessage: 'est une liste d’actions', above: `compte plus de ${LOG_LIMIT} actions` },
-  ),
-})
+export const logListOf = (entry: GenericSchema) =>
+  list(entry, 0, LOG_LIMIT, { typeMessage: 'est une liste d’actions', above: `compte plus de ${LOG_LIMIT} actions` })
+
+const logSchema = fields({ log: logListOf(fields({ at: timeSchema, id: text(ID_LIMIT), action: actionSchema })) })
 
 export function validateForWorld(world: AnyWorld, candidate: unknown): string | null {
   const error = validateScenario(candidate)
