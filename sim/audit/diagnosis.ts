@@ -134,6 +134,7 @@ function findContentionCaveats(
   isSearchCutShort: boolean,
 ): Caveat[][] {
   const { state } = simulation.engine
+  const podSpecs = simulation.workloadIndexes.map(index => state.podSpecs[index])
   const caveats = workloads.map((): Caveat[] => [])
   const positionByModelIndex = new Map(simulation.workloadIndexes.map((index, i) => [index, i]))
   const lowestPriority = Math.min(...workloads.map(workload => workload.priority))
@@ -149,8 +150,7 @@ function findContentionCaveats(
     )
   /** The other workloads whose pods count in this one's placement rules. */
   function competitorsOf(i: number): number[] {
-    const { spread, podAffinity, podAntiAffinity, existingAntiAffinity, hostPorts } =
-      state.podSpecs[simulation.workloadIndexes[i]]
+    const { spread, podAffinity, podAntiAffinity, existingAntiAffinity, hostPorts } = podSpecs[i]
     const samePorts = hostPorts.map(port => ({
       workloads: simulation.workloadIndexes.filter(index => state.podSpecs[index].hostPorts.includes(port)),
     }))
@@ -174,18 +174,14 @@ function findContentionCaveats(
     if (competitorsOf(i).some(competitor => rescheduledWorkloads.has(competitor))) caveats[i].push('contention')
   // Some pod is Pending for lack of resources, so it competes with every workload that requests CPU or memory.
   if (highestUnschedulablePriority > -Infinity) {
-    for (const [i, index] of simulation.workloadIndexes.entries())
-      flagCompetitor(
-        i,
-        highestUnschedulablePriority,
-        state.podSpecs[index].milliCpu + state.podSpecs[index].memoryBytes > 0,
-      )
+    for (const [i, { milliCpu, memoryBytes }] of podSpecs.entries())
+      flagCompetitor(i, highestUnschedulablePriority, milliCpu + memoryBytes > 0)
   }
   if (rescheduledWorkloads.size <= 1 && highestUnschedulablePriority === -Infinity && !isSearchCutShort) return caveats
   const countNodesWithRoom = createRoomCounter(state)
   const runningNodeCount = state.vms.filter(isRunning).length
   for (const i of rescheduledWorkloads) {
-    const { spread, podAffinity, podAntiAffinity } = state.podSpecs[simulation.workloadIndexes[i]]
+    const { spread, podAffinity, podAntiAffinity } = podSpecs[i]
     const nodeCount = countNodesWithRoom(simulation.workloadIndexes[i])
     const isConstrained =
       spread.length + podAffinity.length + podAntiAffinity.length > 0 || nodeCount < runningNodeCount / 2

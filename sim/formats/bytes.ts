@@ -49,11 +49,12 @@ export function readString(reader: ByteReader): string {
   if (reader.isMalformed) return ''
   const encoded = reader.bytes.subarray(reader.offset, reader.offset + length)
   reader.offset += length
-  const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(encoded)
-  // Invalid UTF-8 does not survive a round trip.
-  const reencoded = new TextEncoder().encode(text)
-  if (reencoded.length !== length || reencoded.some((byte, i) => byte !== encoded[i])) reader.isMalformed = true
-  return reader.isMalformed ? '' : text
+  try {
+    return new TextDecoder('utf-8', { ignoreBOM: true, fatal: true }).decode(encoded)
+  } catch {
+    reader.isMalformed = true
+    return ''
+  }
 }
 
 export function toBase64url(bytes: ArrayLike<number>): string {

@@ -23,24 +23,24 @@ export function validateJsonLimits(text: string, maxValues = VALUE_LIMIT): strin
   let depth = 0
   let valueCount = 1
   for (let i = 0; i < text.length; i++) {
-    switch (text.charCodeAt(i)) {
-      case QUOTE:
+    switch (text[i]) {
+      case '"':
         i = endOfString(text, i)
         break
-      case COMMA:
+      case ',':
         valueCount++
         break
-      case OPEN_LIST:
-      case OPEN_OBJECT:
+      case '[':
+      case '{':
         if (++depth > DEPTH_LIMIT) return `il est imbriqué à plus de ${DEPTH_LIMIT} niveaux`
-        while (isSpace(text.charCodeAt(i + 1))) i++
-        if (!isClosingBracket(text.charCodeAt(i + 1))) valueCount++
+        while (isSpace(text[i + 1])) i++
+        if (!isClosingBracket(text[i + 1])) valueCount++
         break
-      case CLOSE_LIST:
-      case CLOSE_OBJECT:
+      case ']':
+      case '}':
         depth--
         break
-      case SLASH:
+      case '/':
         i = endOfComment(text, i)
     }
     if (valueCount > maxValues) return `il compte plus de ${groupDigits(maxValues)} valeurs`
@@ -48,22 +48,13 @@ export function validateJsonLimits(text: string, maxValues = VALUE_LIMIT): strin
   return null
 }
 
-const QUOTE = 0x22
-const COMMA = 0x2c
-const BACKSLASH = 0x5c
-const SLASH = 0x2f
-const OPEN_LIST = 0x5b
-const CLOSE_LIST = 0x5d
-const OPEN_OBJECT = 0x7b
-const CLOSE_OBJECT = 0x7d
+const isSpace = (char: string) => char === ' ' || char === '\n' || char === '\r' || char === '\t'
+const isClosingBracket = (char: string) => char === ']' || char === '}'
 
-const isSpace = (charCode: number) => charCode === 0x20 || charCode === 0x0a || charCode === 0x0d || charCode === 0x09
-const isClosingBracket = (charCode: number) => charCode === CLOSE_LIST || charCode === CLOSE_OBJECT
-
-function endOfString(text: string, from: number): number {
+/** Index of the quote that closes the string at `from`. */
+export function endOfString(text: string, from: number): number {
   let i = from + 1
-  for (let charCode = text.charCodeAt(i); i < text.length && charCode !== QUOTE; charCode = text.charCodeAt(i))
-    i += charCode === BACKSLASH ? 2 : 1
+  while (i < text.length && text[i] !== '"') i += text[i] === '\\' ? 2 : 1
   return i
 }
 

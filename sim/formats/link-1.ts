@@ -8,9 +8,9 @@
  */
 import { readVarint, type ByteReader } from './bytes.ts'
 import { ACTION_SHAPES, OBJECT_SHAPES, SCENARIO_TEXTS, TEXTS } from './codebook-1.ts'
-import { readObject, readValue } from './pack.ts'
-import { readInstant, readLog, type LogTables } from './pack-log.ts'
-import type { LinkPayload, UnreadableLink } from './link-payload.ts'
+import { readValue } from './pack.ts'
+import type { LogTables } from './pack-log.ts'
+import { readRunFields, type LinkPayload, type UnreadableLink } from './link-payload.ts'
 
 export function readFormat1(reader: ByteReader): LinkPayload | UnreadableLink {
   const engine = readVarint(reader)
@@ -27,20 +27,7 @@ export function readFormat1(reader: ByteReader): LinkPayload | UnreadableLink {
     shapes: [...OBJECT_SHAPES],
     actions: [...ACTION_SHAPES],
   }
-  const seedPlusOne = readVarint(reader)
-  const settings = readObject(reader, tables)
-  const at = readInstant(reader)
-  const cuePlusOne = readVarint(reader)
-  const log = readLog(reader, tables, 0)
-  return {
-    engine,
-    story: scenarioSource,
-    seed: seedPlusOne === 0 ? null : seedPlusOne - 1,
-    settings,
-    at,
-    log,
-    ...(cuePlusOne === 0 ? {} : { cue: cuePlusOne - 1 }),
-  }
+  return { engine, story: scenarioSource, ...readRunFields(reader, tables, 1) }
 }
 
 /** A scenario's revision number followed by its strings. An unknown id has revision 0 and no strings. */

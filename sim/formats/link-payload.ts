@@ -1,7 +1,10 @@
-/** What a link of any format describes. */
+/** What a link of any format describes, and the reading of the fields that the formats share. */
 import type { Micros } from '../kernel/time.ts'
 import type { TimedAction } from '../run/run.ts'
 import type { Scenario } from '../run/scenario.ts'
+import { readVarint, type ByteReader } from './bytes.ts'
+import { readInstant, readLog, type LogTables } from './pack-log.ts'
+import { readObject } from './pack.ts'
 
 export interface SharedRun {
   /** The scenario before the `seed` and `settings` overrides. */
@@ -41,4 +44,22 @@ export interface LinkPayload extends Omit<SharedRun, 'scenario' | 'seed'> {
 export interface UnreadableLink {
   readonly error: string
   readonly story: LinkPayload['story'] | null
+}
+
+/** Reads what follows the scenario, as `link.ts` lays it out. Format 1 has no anchor. */
+export function readRunFields(reader: ByteReader, tables: LogTables, format: 1 | 2) {
+  const seedPlusOne = readVarint(reader)
+  const settings = readObject(reader, tables)
+  const anchorCuePlusOne = format === 1 ? 0 : readVarint(reader)
+  const anchorTime = anchorCuePlusOne === 0 ? 0 : readInstant(reader)
+  const at = anchorTime + readInstant(reader)
+  const cuePlusOne = readVarint(reader)
+  return {
+    seed: seedPlusOne === 0 ? null : seedPlusOne - 1,
+    settings,
+    at,
+    log: readLog(reader, tables, anchorTime),
+    ...(cuePlusOne === 0 ? {} : { cue: cuePlusOne - 1 }),
+    ...(anchorCuePlusOne === 0 ? {} : { anchor: { cue: anchorCuePlusOne - 1, at: anchorTime } }),
+  }
 }

@@ -28,12 +28,19 @@ import { checksum, fromBase64url, writeVarint, readVarint, toBase64url, type Byt
 import { ACTION_SHAPES, OBJECT_SHAPES, TEXTS } from './codebook-2.ts'
 import { ENGINE_VERSION, ID_LIMIT, LINK_LIMIT, LOG_LIMIT } from '../run/limits.ts'
 import { readFormat1 } from './link-1.ts'
-import { writeObject, writeValue, readObject, readValue } from './pack.ts'
-import { writeAction, writeInstant, readInstant, readLog, type LogTables } from './pack-log.ts'
+import { writeObject, writeValue, readValue } from './pack.ts'
+import { writeAction, writeInstant, type LogTables } from './pack-log.ts'
 import type { TimedAction } from '../run/run.ts'
 import { cuesOf, validateStoredScenario, type Scenario } from '../run/scenario.ts'
 import { revisionOf } from './revisions.ts'
-import type { SharedRun, Anchor, ScenarioRef, LinkPayload, UnreadableLink } from './link-payload.ts'
+import {
+  readRunFields,
+  type SharedRun,
+  type Anchor,
+  type ScenarioRef,
+  type LinkPayload,
+  type UnreadableLink,
+} from './link-payload.ts'
 import { toStored } from './stored-scenario.ts'
 
 export type { Anchor, LinkPayload, SharedRun, UnreadableLink } from './link-payload.ts'
@@ -127,23 +134,7 @@ function readFormat2(reader: ByteReader): LinkPayload | UnreadableLink {
   const scenarioSource =
     typeof idOrScenario === 'string' ? { id: idOrScenario, revision: readVarint(reader) } : { whole: idOrScenario }
   if (reader.isMalformed) return { error: 'Ce lien est illisible.', story: null }
-  const seedPlusOne = readVarint(reader)
-  const settings = readObject(reader, tables)
-  const anchorCuePlusOne = readVarint(reader)
-  const anchorTime = anchorCuePlusOne === 0 ? 0 : readInstant(reader)
-  const at = anchorTime + readInstant(reader)
-  const cuePlusOne = readVarint(reader)
-  const log = readLog(reader, tables, anchorTime)
-  return {
-    engine,
-    story: scenarioSource,
-    seed: seedPlusOne === 0 ? null : seedPlusOne - 1,
-    settings,
-    at,
-    log,
-    ...(cuePlusOne === 0 ? {} : { cue: cuePlusOne - 1 }),
-    ...(anchorCuePlusOne === 0 ? {} : { anchor: { cue: anchorCuePlusOne - 1, at: anchorTime } }),
-  }
+  return { engine, story: scenarioSource, ...readRunFields(reader, tables, 2) }
 }
 
 function newTables(): LogTables {
@@ -181,10 +172,7 @@ export function checkLink(link: ReadLink, world: AnyWorld): DecodedLink {
     engine === ENGINE_VERSION
       ? null
       : `Ce lien vient d’une autre version du simulateur (${engine}, ici ${ENGINE_VERSION}) : l’histoire peut se dérouler autrement.`
-  const error =
-    firstIssue(settingsOverridesSchema, run.settings, 'les réglages') ??
-    validateRun(world, playedScenario(run), run.log) ??
-    validatePosition(run)
+  const error = firstIssue(settingsOverridesSchema, run.settings, 'les réglages') ?? validateSharedRun(world, run)
   if (error)
     return {
       ok: false,
@@ -194,7 +182,10 @@ export function checkLink(link: ReadLink, world: AnyWorld): DecodedLink {
   return { ok: true, run, notice }
 }
 
-export function validatePosition({ scenario, at, cue, anchor }: SharedRun): string | null {
+export const validateSharedRun = (world: AnyWorld, run: SharedRun) =>
+  validateRun(world, playedScenario(run), run.log) ?? validatePosition(run)
+
+function validatePosition({ scenario, at, cue, anchor }: SharedRun): string | null {
   const cueCount = cuesOf(scenario).length
   const missingCue = [cue, anchor?.cue].find(index => index !== undefined && index >= cueCount)
   return (

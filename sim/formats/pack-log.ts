@@ -9,7 +9,7 @@
 import type { Micros } from '../kernel/time.ts'
 import { writeVarint, readVarint, type ByteReader } from './bytes.ts'
 import { LOG_LIMIT } from '../run/limits.ts'
-import { writeValue, readFieldNames, readValue, type Tables } from './pack.ts'
+import { writeValue, readValue, readShape, type Tables } from './pack.ts'
 import type { TimedAction } from '../run/run.ts'
 
 /** `actions` holds action shapes (type, then field names), and grows with each new shape in a link. */
@@ -41,18 +41,15 @@ export function writeAction(bytes: number[], action: TimedAction['action'], tabl
     for (const word of shape) writeValue(bytes, word, tables)
     tables.actions.push(shape)
   }
-  const [, ...orderedNames] = shapeIndex < 0 ? [action.type, ...names] : tables.actions[shapeIndex]
+  const orderedNames = shapeIndex < 0 ? names : tables.actions[shapeIndex].slice(1)
   for (const name of orderedNames) writeValue(bytes, action[name], tables)
 }
 
 function readAction(reader: ByteReader, tables: LogTables): TimedAction['action'] {
-  const shapeNumber = readVarint(reader)
-  if (shapeNumber === 0) tables.actions.push(readFieldNames(reader, tables, 0))
-  const shape = tables.actions[shapeNumber === 0 ? tables.actions.length - 1 : shapeNumber - 1]
-  if (shape === undefined || shape.length === 0) reader.isMalformed = true
-  const entries: [string, unknown][] = []
-  for (const name of reader.isMalformed ? [] : shape.slice(1)) entries.push([name, readValue(reader, tables, 1)])
-  return { ...Object.fromEntries(entries), type: reader.isMalformed ? '' : shape[0] }
+  const [type, ...names] = readShape(reader, tables, tables.actions, 0)
+  if (type === undefined) reader.isMalformed = true
+  const entries = names.map(name => [name, readValue(reader, tables, 1)] as const)
+  return { ...Object.fromEntries(entries), type: reader.isMalformed ? '' : type }
 }
 
 /**

@@ -131,21 +131,20 @@ function readList(reader: ByteReader, tables: Tables, depth: number): unknown[] 
   return list
 }
 
-export function readFieldNames(reader: ByteReader, tables: Tables, depth: number): readonly string[] {
-  const names = readList(reader, tables, depth)
-  if (!names.every(name => typeof name === 'string')) reader.isMalformed = true
-  return reader.isMalformed ? [] : (names as string[])
+/** Reads the number of a shape in `shapes`, or a new shape, which is added to them. Empty if malformed. */
+export function readShape(reader: ByteReader, tables: Tables, shapes: Tables['shapes'], depth: number) {
+  const shapeNumber = readVarint(reader)
+  if (shapeNumber === 0) shapes.push(readList(reader, tables, depth) as string[])
+  const shape = shapes.at(shapeNumber - 1)
+  if (!shape?.every(name => typeof name === 'string')) reader.isMalformed = true
+  return reader.isMalformed ? [] : shape!
 }
 
 export function readObject(reader: ByteReader, tables: Tables, depth = 0): Record<string, unknown> {
-  const shapeNumber = readVarint(reader)
-  if (shapeNumber === 0) tables.shapes.push(readFieldNames(reader, tables, depth))
-  const shape = tables.shapes[shapeNumber === 0 ? tables.shapes.length - 1 : shapeNumber - 1]
-  if (shape === undefined || depth >= DEPTH_LIMIT) reader.isMalformed = true
+  const shape = readShape(reader, tables, tables.shapes, depth)
+  if (depth >= DEPTH_LIMIT) reader.isMalformed = true
   const entries: [string, unknown][] = []
-  for (const name of reader.isMalformed ? [] : shape) {
-    if (!reader.isMalformed) entries.push([name, readValue(reader, tables, depth + 1)])
-  }
+  for (const name of shape) if (!reader.isMalformed) entries.push([name, readValue(reader, tables, depth + 1)])
   // `fromEntries` creates even `__proto__` as an own property, which validation then rejects.
   return Object.fromEntries(entries)
 }

@@ -14,7 +14,7 @@ import { baseScenarioSchema, type Scenario } from '../run/scenario.ts'
 import { loadWorld, worldNames } from '../run/worlds.ts'
 import { normalizeAction, normalizeWaits } from './normalize-story.ts'
 import { SETTING_NAMES } from './setting-names.ts'
-import { formatPosition, parseJson, type FileError, type ParsedData, type Path } from './text-file.ts'
+import { parseJson, fieldError, type FileError, type ParsedData, type Path } from './text-file.ts'
 import { fromStored, type StoredScenario } from './stored-scenario.ts'
 
 export const SCENARIO_FILE = /\.(?:json[c5]?|ya?ml)$/i
@@ -49,10 +49,7 @@ export async function toScenario(
   { value, locate }: ParsedData,
   { fileName, play }: ReadOptions = {},
 ): Promise<ReadScenario> {
-  const fail = ({ path, cause }: Issue): FileError => {
-    const position = locate(path)
-    return { ok: false, error: `${formatPosition(position)} : ${cause}`, line: position.line, cause }
-  }
+  const fail = ({ path, cause }: Issue) => fieldError(locate(path), cause)
   const findings: Finding[] = []
   const stored = withDefaults(normalize(baseScenarioSchema, value, { findings }), fileName)
   const baseIssue = findUnknownField(findings) ?? findSchemaIssue(baseScenarioSchema, stored, 'le scénario', [])

@@ -11,7 +11,7 @@ import {
   readPayload,
   validateScenarioRef,
   resolvePayload,
-  type Anchor,
+  anchorOf,
   type DecodedLink,
   type LinkPayload,
   type SharedRun,
@@ -22,7 +22,7 @@ import { withFixedTimes, loadRevisions, revisionOf, type Revision } from './revi
 import { loadWorld } from '../run/worlds.ts'
 import { fromStored, type StoredScenario } from './stored-scenario.ts'
 
-type ScenarioLookup = (id: string) => Scenario | undefined
+export type ScenarioLookup = (id: string) => Scenario | undefined
 
 export interface ResolvedScenario {
   readonly scenario: Scenario
@@ -103,8 +103,8 @@ export function adaptToEngine(run: SharedRun, archived: Revision | null, world: 
   const anchor =
     run.anchor ??
     (archived && seed === archived.scenario.seed && Object.keys(settings).length === 0
-      ? archivedAnchor(archived, log[0]?.at ?? at, at)
-      : null)
+      ? anchorOf(cueTimesOf(archived), log, at)
+      : undefined)
   let playableScenario = scenario
   const replay = openRun(world, playedScenario(run))
   try {
@@ -125,12 +125,4 @@ export function adaptToEngine(run: SharedRun, archived: Revision | null, world: 
   }
 }
 
-function archivedAnchor(
-  { scenario, at: stepTimes }: Revision,
-  firstActionAt: Micros,
-  displayedAt: Micros,
-): Anchor | null {
-  const cueTimes = stepTimes.filter((_, i) => 'cue' in scenario.story[i])
-  const cue = cueTimes.findLastIndex(instant => instant <= Math.min(firstActionAt, displayedAt))
-  return cue < 0 ? null : { cue, at: cueTimes[cue] }
-}
+const cueTimesOf = ({ scenario, at }: Revision) => at.filter((_, i) => 'cue' in scenario.story[i])

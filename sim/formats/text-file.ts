@@ -64,14 +64,7 @@ export function parseJson(text: string, maxValues = VALUE_LIMIT): ParsedFile {
   const root = error ? undefined : parseTree(normalized, [], PARSE_OPTIONS)
   if (error || !root) {
     const issue = error ?? { code: 'ValueExpected', offset: 0 }
-    const position = positionAt(normalized, issue.offset)
-    const cause = causeOf(normalized, issue)
-    return {
-      ok: false,
-      error: `ce n’est pas du JSON : ${formatPosition(position)}, ${cause}`,
-      line: position.line,
-      cause,
-    }
+    return syntaxError('JSON', positionAt(normalized, issue.offset), causeOf(normalized, issue))
   }
   return { ok: true, value: getNodeValue(root), locate: path => locateIn(normalized, root, path) }
 }
@@ -118,6 +111,14 @@ export function positionAt(text: string, offset: number): Position {
 }
 
 export const formatPosition = ({ line, column }: Position) => `ligne ${line}, colonne ${column}`
+
+export function fieldError(position: Position, cause: string): FileError {
+  return { ok: false, error: `${formatPosition(position)} : ${cause}`, line: position.line, cause }
+}
+
+export function syntaxError(format: 'JSON' | 'YAML', position: Position, cause: string): FileError {
+  return { ...fieldError(position, cause), error: `ce n’est pas du ${format} : ${formatPosition(position)}, ${cause}` }
+}
 
 const CAUSES: Readonly<Record<string, string>> = {
   InvalidNumberFormat: 'ce nombre est mal écrit',

@@ -7,19 +7,19 @@
  */
 import * as v from 'valibot'
 import { labelEvent } from '../kernel/labelled-event.ts'
-import { fields, firstIssue, list, text, VALUE_LIMIT, integer } from '../kernel/schema.ts'
+import { fields, firstIssue, text, VALUE_LIMIT, integer } from '../kernel/schema.ts'
 import { hashOf, checkpointOf } from '../kernel/trace.ts'
 import type { Micros } from '../kernel/time.ts'
 import type { AnyWorld } from '../kernel/world.ts'
-import { validateRun } from '../run/validate.ts'
-import { ENGINE_VERSION, ID_LIMIT, LOG_LIMIT } from '../run/limits.ts'
+import { logListOf } from '../run/validate.ts'
+import { ENGINE_VERSION, ID_LIMIT } from '../run/limits.ts'
 import { format1Revision } from './link-1.ts'
-import { playedScenario, validatePosition, settingsOverridesSchema, type SharedRun } from './link.ts'
+import { playedScenario, settingsOverridesSchema, validateSharedRun, type SharedRun } from './link.ts'
 import { rowOf } from '../run/rows.ts'
-import { frameAt, openRun, type Run } from '../run/run.ts'
+import { openRun, seek, type Run } from '../run/run.ts'
 import { readScenario, toScenario, YAML_FILE, type ReadScenario } from './scenario-file.ts'
-import { validateStoredScenario, type Scenario } from '../run/scenario.ts'
-import { adaptToEngine, resolveScenario, type ResolvedScenario } from './share.ts'
+import { validateStoredScenario } from '../run/scenario.ts'
+import { adaptToEngine, resolveScenario, type ResolvedScenario, type ScenarioLookup } from './share.ts'
 import { revisionOf } from './revisions.ts'
 import { loadWorld } from '../run/worlds.ts'
 import { parseJson } from './text-file.ts'
@@ -32,19 +32,14 @@ const EXPORTED_EVENT_LIMIT = 100_000
 /** Maximum number of JSON values in an imported file. An event is one object and up to twelve fields. */
 const TRACE_VALUE_LIMIT = VALUE_LIMIT + 13 * EXPORTED_EVENT_LIMIT
 
-export interface TraceFile {
+export interface TraceFile extends Omit<SharedRun, 'scenario'> {
   readonly format: typeof TRACE_FORMAT
   readonly engine: number
   /** The scenario's id. Format 1 also allows an inline scenario. */
   readonly scenario: string | StoredScenario
   /** A copy of the whole scenario, as it was when the file was written. */
   readonly told?: StoredScenario
-  readonly seed: number
-  readonly settings: SharedRun['settings']
-  readonly log: SharedRun['log']
-  readonly at: Micros
-  readonly cue?: number
-  readonly anchor?: SharedRun['anchor']
+
   /** Hash of all events up to `at`. */
   readonly hash: string
   readonly events?: readonly Readonly<Record<string, unknown>>[]
@@ -59,10 +54,9 @@ export function openShared(run: SharedRun, world: AnyWorld): Run {
   return openRun(world, playedScenario(run), run.log)
 }
 
-/** The hash of all events up to an instant. `frameAt` is called to move `run.player` to that instant. */
+/** The hash of all events up to an instant. */
 export function hashAt(run: Run, at: Micros): string {
-  frameAt(run, at)
-  return hashOf(checkpointOf(run.player.engine.kernel.trace))
+  return hashOf(checkpointOf(seek(run, at).kernel.trace))
 }
 
 export function writeTrace(sharedRun: SharedRun, simulation: Run): string {
@@ -75,8 +69,8 @@ export function writeTrace(sharedRun: SharedRun, simulation: Run): string {
     settings,
     log,
     at,
-    ...(cue === undefined ? {} : { cue }),
-    ...(anchor === undefined ? {} : { anchor }),
+    cue,
+    anchor,
     hash: hashAt(simulation, at),
   }
   // One line for the scenario and one per event, so that the file is easy to search and diff.
@@ -85,7 +79,7 @@ export function writeTrace(sharedRun: SharedRun, simulation: Run): string {
 }
 
 export function eventsOf(run: Run, at: Micros): Readonly<Record<string, unknown>>[] {
-  const { rows } = frameAt(run, at)
+  const rows = seek(run, at).kernel.trace.count
   const first = Math.max(0, rows - EXPORTED_EVENT_LIMIT)
   return Array.from({ length: rows - first }, (_, i) => labelEvent(run.recorder, rowOf(run, first + i)))
 }
@@ -93,7 +87,7 @@ export function eventsOf(run: Run, at: Micros): Readonly<Record<string, unknown>
 /** Parses and validates a trace file or a scenario file. Never rejects: errors are returned as messages. */
 export async function readTrace(
   fileText: string,
-  findScenario: (id: string) => Scenario | undefined,
+  findScenario: ScenarioLookup,
   fileName?: string,
 ): Promise<TraceReadResult> {
   if (YAML_FILE.test(fileName ?? '')) return fromScenario(await readScenario(fileText, { fileName }))
@@ -150,15 +144,16 @@ async function validateAndAdapt(
   } catch (error) {
     return { ok: false, error: (error as Error).message }
   }
-  const issue = validateRun(world, playedScenario(run), run.log) ?? validatePosition(run)
+  const issue = validateSharedRun(world, run)
   if (issue) return unreadableTrace(issue)
   const sorted = { ...run, log: [...run.log].sort((a, b) => a.at - b.at) }
   if (engine === ENGINE_VERSION) return { ok: true, run: sorted, hash, notice: resolved.notice }
+  const engineNotice = `Cette trace vient d’une autre version du simulateur (${engine}, ici ${ENGINE_VERSION}).`
   return {
     ok: true,
     run: adaptToEngine(sorted, resolved.archived, world),
     hash,
-    notice: [resolved.notice, otherEngineNotice(engine)].filter(Boolean).join(' '),
+    notice: [resolved.notice, engineNotice].filter(Boolean).join(' '),
   }
 }
 
@@ -189,20 +184,13 @@ const traceSchema = fields({
   seed: integer(0, 0xffff_ffff),
   settings: settingsOverridesSchema,
   // Actions and instants are validated later, once the world is loaded.
-  log: list(v.unknown(), 0, LOG_LIMIT, {
-    typeMessage: 'est une liste d’actions',
-    above: `compte plus de ${LOG_LIMIT} actions`,
-  }),
+  log: logListOf(v.unknown()),
   at: v.number('est un nombre entier de µs'),
   cue: v.exactOptional(integer(0, 1_000)),
   anchor: v.exactOptional(fields({ cue: integer(0, 1_000), at: v.number('est un nombre entier de µs') })),
   told: v.exactOptional(v.looseObject({}, 'est un scénario')),
   hash: text(ID_LIMIT),
 })
-
-function otherEngineNotice(engine: number): string {
-  return `Cette trace vient d’une autre version du simulateur (${engine}, ici ${ENGINE_VERSION}).`
-}
 
 function unreadableTrace(reason: string): TraceReadResult {
   return { ok: false, error: `Cette trace ne se lit pas : ${reason}.` }

@@ -1,7 +1,7 @@
 /** Parses a YAML file, keeping the position of each value. Import it dynamically: the parser is large. */
 import { isMap, isNode, isSeq, parseDocument, visit, type Document, type ErrorCode } from 'yaml'
 import { joinDecimalCommas } from './decimal-commas.ts'
-import { formatPosition, positionAt, type ParsedFile, type Path } from './text-file.ts'
+import { positionAt, syntaxError, type ParsedFile, type Path } from './text-file.ts'
 
 /** In characters. Enough for a scenario with the maximum number of steps. */
 const MAX_LENGTH = 300_000
@@ -26,19 +26,14 @@ export function parseYaml(source: string): ParsedFile {
   if (source.length > MAX_LENGTH) return { ok: false, error: `il dépasse ${MAX_LENGTH} caractères` }
   // Text pasted from a web page is often indented with no-break spaces.
   const text = source.replace(/\r\n?/g, '\n').replace(/^[ \u00a0]+/gm, indent => ' '.repeat(indent.length))
-  const fail = (offset: number, cause: string): ParsedFile => {
-    const position = positionAt(text, offset)
-    return {
-      ok: false,
-      error: `ce n’est pas du YAML : ${formatPosition(position)}, ${cause}`,
-      line: position.line,
-      cause,
-    }
-  }
+
   try {
     const document = parseDocument(text, { merge: true, prettyErrors: false, logLevel: 'error' })
     const [error] = document.errors
-    if (error) return fail(startOfQuotedText(document, error.pos[0]), causeOfYamlError(error.code))
+    if (error) {
+      const position = positionAt(text, startOfQuotedText(document, error.pos[0]))
+      return syntaxError('YAML', position, causeOfYamlError(error.code))
+    }
     return {
       ok: true,
       value: joinDecimalCommas(document.toJS()),

@@ -4,6 +4,7 @@
  */
 import { visit } from 'jsonc-parser'
 import { parseDocument } from 'yaml'
+import { endOfString } from '../../formats/json.ts'
 import { formatPosition, positionAt } from '../../formats/text-file.ts'
 import { InputError, LIMITS } from './limits.ts'
 
@@ -28,7 +29,7 @@ export function* readJson(text: string): Generator<ParsedValue> {
     const character = text[i]
     if (character === '"') {
       // Skips the string, whose brackets do not count.
-      for (i++; i < text.length && text[i] !== '"'; i++) if (text[i] === '\\') i++
+      i = endOfString(text, i)
     } else if (character === '{' || character === '[') {
       if (++depth > LIMITS.depth) throw errorAt(text, i, TOO_DEEP_MESSAGE)
     } else if ((character === '}' || character === ']') && --depth <= 0) {
