@@ -1,13 +1,5 @@
 /**
- * The simulator's command line:
- *
- *   npm run --silent sim -- list
- *   npm run --silent sim -- schema
- *   npm run --silent sim -- run <id or file> [--seed N] [--until MS]
- *   npm run --silent sim -- console <id or file> [--at MS] [--client NAME] < lines
- *   npm run --silent sim -- audit <files, folder or -> [--json]
- *   npm run --silent sim -- failover --runs N [--pre-vote true|false] [--json]
- *   npm run --silent sim -- fuzz [--world NAME] --seeds A..B --seconds S [--json]
+ * The simulator's command line. `USAGE` lists the commands.
  *
  * `run` prints one JSON event per line, then a summary: the hash of the whole trace, the virtual
  * time, the messages sent and the violations of the world's invariants, checked after every event.
@@ -30,10 +22,10 @@ import { etcd } from './worlds/etcd/world.ts'
 import { sampleFailover } from './worlds/etcd/recorded/failover.ts'
 import { withoutPreVote, withPreVote } from './worlds/etcd/recorded/recorded-failovers.ts'
 import { loadFuzzer, replayCommand, shrinkFuzzCase } from './commands/fuzz.ts'
-import { createEngine, runUntil, type Engine } from './kernel/world.ts'
+import type { Engine } from './kernel/world.ts'
 import { loadWorldWithInvariants } from './commands/tooling.ts'
 import { createRunReport } from './commands/report.ts'
-import { openRun, playStory, recordTo, type Run } from './run/run.ts'
+import { openRun, playStory, recordTo, seek } from './run/run.ts'
 import { SCENARIO_FILE } from './formats/scenario-file.ts'
 import { cuesOf, type Scenario } from './run/scenario.ts'
 import { scenarioSchema } from './commands/json-schema.ts'
@@ -58,13 +50,13 @@ class UsageError extends Error {}
 /** Loaded on demand, because a checkout reads every file of `scenarios/` for it. */
 async function builtInScenarios(): Promise<readonly Scenario[]> {
   const { scenarios, scenarioErrors } = await import('./catalogue/index.ts')
-  for (const error of scenarioErrors) process.stderr.write(`${error}\n`)
+  for (const error of scenarioErrors) warn(error)
   return scenarios
 }
 
 async function listScenarios(): Promise<void> {
   for (const scenario of await builtInScenarios())
-    print({
+    printJson({
       id: scenario.id,
       world: scenario.world,
       seed: scenario.seed,
@@ -73,9 +65,9 @@ async function listScenarios(): Promise<void> {
     })
 }
 
-async function runScenario(args: readonly string[]): Promise<void> {
+async function runScenario(args: string[]): Promise<void> {
   const { values, positionals } = parseArgs({
-    args: [...args],
+    args,
     allowPositionals: true,
     options: { seed: { type: 'string' }, until: { type: 'string' } },
   })
@@ -87,14 +79,16 @@ async function runScenario(args: readonly string[]): Promise<void> {
   const until = parseInteger('--until', values.until, 3_600_000)
   const end = until === undefined ? playStory(simulation) : until * 1_000
   recordTo(simulation, end)
-  printReport(simulation, end)
+  const { events, summary } = createRunReport(simulation, end)
+  for (const event of events()) printJson(event)
+  printJson(summary)
+  if (summary.violations.length > 0) process.exitCode = 1
 }
 
 async function loadScenario(name: string): Promise<Scenario> {
   if (SCENARIO_FILE.test(name)) {
     const result = await loadScenarioFile(name)
-    for (const { path, error } of result.ok ? result.warnings : [])
-      process.stderr.write(`attention : ${path}, ${error}.\n`)
+    for (const { path, error } of result.ok ? result.warnings : []) warn(`attention : ${path}, ${error}.`)
     if (result.ok) return result.scenario
     throw new UsageError(`« ${result.path === resolve(name) ? name : result.path} » ne se lit pas : ${result.error}.`)
   }
@@ -116,56 +110,39 @@ function parseInteger(option: string, text: string | undefined, max: number): nu
   return value
 }
 
-function printReport(simulation: Run, end: number): void {
-  const { events, summary } = createRunReport(simulation, end)
-  for (const event of events()) print(event)
-  print(summary)
-  if (summary.violations.length > 0) process.exitCode = 1
-}
-
 /** Plays the scenario up to `--at` (default: its end), then runs the commands from standard input. */
-async function runConsole(args: readonly string[]): Promise<void> {
+async function runConsole(args: string[]): Promise<void> {
   const { values, positionals } = parseArgs({
-    args: [...args],
+    args,
     allowPositionals: true,
     options: { at: { type: 'string' }, client: { type: 'string' } },
   })
   if (positionals.length !== 1) throw new UsageError(USAGE)
-  const { world, scenario, actions, end } = await playUntil(positionals[0], parseInteger('--at', values.at, 3_600_000))
-  const engine = createEngine(world, scenario.description, { seed: scenario.seed }) as Engine<EtcdState>
-  for (const { at, action } of actions) {
-    if (at > end) break
-    runUntil(engine, at)
-    world.act(engine.state, engine.kernel, action)
-  }
-  runUntil(engine, end)
+  const engine = await playUntil(positionals[0], parseInteger('--at', values.at, 3_600_000))
   const names = engine.state.clients.map(c => c.description.name)
   const client = values.client ?? names[0]
   if (!names.includes(client))
     throw new UsageError(`Client inconnu : « ${client ?? ''} ». Connus : ${names.join(', ')}.`)
   for await (const line of readCommands(createInterface({ input: process.stdin }))) {
-    process.stdout.write(`[${engine.kernel.now / 1_000} ms] $ ${line}\n`)
+    printLine(`[${engine.kernel.now / 1_000} ms] $ ${line}`)
     const { out, err, exit } = runConsoleLine(engine, client, line)
-    for (const text of [...out, ...err]) process.stdout.write(`${text}\n`)
-    if (exit !== 0) process.stdout.write(`[exit ${exit}]\n`)
+    for (const text of [...out, ...err]) printLine(text)
+    if (exit !== 0) printLine(`[exit ${exit}]`)
   }
 }
 
-async function playUntil(name: string, untilMs: number | undefined) {
+async function playUntil(name: string, untilMs: number | undefined): Promise<Engine<EtcdState>> {
   const scenario = await loadScenario(name)
   if (scenario.world !== etcd.id) throw new UsageError(`« ${name} » n’est pas un cluster etcd : il n’a pas de console.`)
-  const world = await loadWorldWithInvariants(scenario.world)
-  const run = openRun(world, scenario)
-  const end = untilMs === undefined ? playStory(run) : untilMs * 1_000
-  recordTo(run, end)
-  return { world, scenario, actions: run.actions, end }
+  const run = openRun(etcd, scenario)
+  return seek(run, untilMs === undefined ? playStory(run) : untilMs * 1_000) as Engine<EtcdState>
 }
 
 /** Exit code 1 means that the cluster does not survive, so every error exits with 2. */
-async function audit(args: readonly string[]): Promise<void> {
+async function audit(args: string[]): Promise<void> {
   try {
     const { values, positionals } = parseArgs({
-      args: [...args],
+      args,
       allowPositionals: true,
       options: {
         'json': { type: 'boolean' },
@@ -214,9 +191,9 @@ async function readDumpFiles(paths: readonly string[]) {
 }
 
 /** Simulates failovers for seeds 1 to N. Prints JSON, or quantiles next to those of sixty real etcd failovers. */
-function failover(args: readonly string[]): void {
+function failover(args: string[]): void {
   const { values } = parseArgs({
-    args: [...args],
+    args,
     options: {
       'runs': { type: 'string' },
       'pre-vote': { type: 'string', default: 'true' },
@@ -227,30 +204,27 @@ function failover(args: readonly string[]): void {
   if (runs === undefined || runs === 0 || !['true', 'false'].includes(values['pre-vote'])) throw new UsageError(USAGE)
   const preVote = values['pre-vote'] === 'true'
   const samples = Array.from({ length: runs }, (_, i) => sampleFailover(i + 1, preVote))
-  if (values.json) {
-    print({ preVote, samples })
-    return
-  }
+  if (values.json) return printJson({ preVote, samples })
   const recorded = preVote ? withPreVote : withoutPreVote
   for (const metric of ['firstCampaignMs', 'electedMs'] as const) {
     const [simulated, measured] = [samples, recorded].map(list => list.map(sample => sample[metric]))
     const { p: pValue } = kolmogorovSmirnov(simulated, measured)
     const formatQuantiles = (name: string, list: readonly number[]) =>
       `${name.padEnd(12)}${[0.1, 0.5, 0.9, 0.99].map(q => `p${q * 100} ${Math.round(quantile(list, q))}`.padStart(10)).join('')}  n = ${list.length}`
-    process.stdout.write(
-      `${metric}\n  ${formatQuantiles('simulated', simulated)}\n  ${formatQuantiles('recorded', measured)}\n  same distribution: p = ${pValue.toFixed(3)} (Kolmogorov–Smirnov)\n`,
+    printLine(
+      `${metric}\n  ${formatQuantiles('simulated', simulated)}\n  ${formatQuantiles('recorded', measured)}\n  same distribution: p = ${pValue.toFixed(3)} (Kolmogorov–Smirnov)`,
     )
   }
   const retried = samples.filter(s => s.campaigns > 1).length
-  process.stdout.write(
-    `more than one campaign: ${((100 * retried) / runs).toFixed(1)} % simulated, ${recorded.filter(s => s.campaigns > 1).length} of ${recorded.length} recorded\n`,
+  printLine(
+    `more than one campaign: ${((100 * retried) / runs).toFixed(1)} % simulated, ${recorded.filter(s => s.campaigns > 1).length} of ${recorded.length} recorded`,
   )
 }
 
 /** Fuzzes seeds A to B. Prints each failure with its replay command and, in text mode, its shrunk actions. */
-async function runFuzz(args: readonly string[]): Promise<void> {
+async function runFuzz(args: string[]): Promise<void> {
   const { values } = parseArgs({
-    args: [...args],
+    args,
     options: {
       world: { type: 'string', default: etcd.id },
       seeds: { type: 'string' },
@@ -276,12 +250,12 @@ async function runFuzz(args: readonly string[]): Promise<void> {
       violations.push({ seed, atMs, property, replay })
       if (!json) printFinding(fuzzCase, result.finding, replay)
     }
-    if (seed % FUZZ_PROGRESS_INTERVAL === 0) process.stderr.write(`seed ${seed}, ${violations.length} violations\n`)
+    if (seed % FUZZ_PROGRESS_INTERVAL === 0) warn(`seed ${seed}, ${violations.length} violations`)
   }
   const seeds = Number(lastSeed) - Number(firstSeed) + 1
-  if (undecided > 0) process.stderr.write(`${undecided} histories too hard to judge\n`)
-  if (json) print({ seeds, virtualSeconds: seeds * seconds, violations })
-  else process.stdout.write(`${seeds} seeds, ${seeds * seconds} virtual seconds, ${violations.length} violations\n`)
+  if (undecided > 0) warn(`${undecided} histories too hard to judge`)
+  if (json) printJson({ seeds, virtualSeconds: seeds * seconds, violations })
+  else printLine(`${seeds} seeds, ${seeds * seconds} virtual seconds, ${violations.length} violations`)
   if (violations.length > 0) process.exitCode = 1
 }
 
@@ -289,16 +263,14 @@ const FUZZ_PROGRESS_INTERVAL = 1_000
 
 function printFinding(fuzzCase: RunnableFuzzCase, finding: FuzzFinding, replay: string): void {
   const { seed, atMs, property, sentence: message } = finding
-  process.stdout.write(
-    `seed ${seed}, ${atMs} ms: ${property}\n  ${message}\n  ${replay}\n  actions needed to reproduce it:\n`,
-  )
+  printLine(`seed ${seed}, ${atMs} ms: ${property}\n  ${message}\n  ${replay}\n  actions needed to reproduce it:`)
   for (const { at, action } of shrinkFuzzCase(fuzzCase, finding))
-    process.stdout.write(`  ${String(at / 1_000).padStart(12)} ms ${JSON.stringify(action)}\n`)
+    printLine(`  ${String(at / 1_000).padStart(12)} ms ${JSON.stringify(action)}`)
 }
 
-function print(value: unknown): void {
-  process.stdout.write(`${JSON.stringify(value)}\n`)
-}
+const printLine = (text: string) => void process.stdout.write(`${text}\n`)
+const printJson = (value: unknown) => printLine(JSON.stringify(value))
+const warn = (text: string) => process.stderr.write(`${text}\n`)
 
 // Exit quietly when the reader closes the pipe (`| head`).
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
@@ -309,8 +281,7 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
 try {
   const [command, ...rest] = process.argv.slice(2)
   if (command === 'list' && rest.length === 0) await listScenarios()
-  else if (command === 'schema' && rest.length === 0)
-    process.stdout.write(`${JSON.stringify(scenarioSchema(), null, 2)}\n`)
+  else if (command === 'schema' && rest.length === 0) printLine(JSON.stringify(scenarioSchema(), null, 2))
   else if (command === 'run') await runScenario(rest)
   else if (command === 'console') await runConsole(rest)
   else if (command === 'audit') await audit(rest)
@@ -318,6 +289,6 @@ try {
   else if (command === 'fuzz') await runFuzz(rest)
   else throw new UsageError(USAGE)
 } catch (error) {
-  process.stderr.write(`${(error as Error).message}\n`)
+  warn((error as Error).message)
   process.exitCode = error instanceof UsageError ? 2 : 1
 }

@@ -2,7 +2,7 @@
  * The `console` command: runs shell lines against a simulated etcd cluster, one after the other, in virtual time.
  * `sleep` advances the clock, and a line that holds a JSON object is applied as an action, such as a crash.
  */
-import type { OperatorCommand, EtcdState } from '../worlds/etcd/state.ts'
+import type { EtcdState } from '../worlds/etcd/state.ts'
 import { isContinued, linesOf } from '../worlds/etcd/console/console-line.ts'
 import { sleepOf } from '../worlds/etcd/console/console-shell.ts'
 import { validateAction } from '../worlds/etcd/schema.ts'
@@ -59,29 +59,28 @@ function runJsonAction(engine: Engine<EtcdState>, line: string): CommandResult {
   } catch (error) {
     return errorResult((error as Error).message)
   }
-  const issue = validateAction(action)
-  return issue === null ? applyAction(engine, action) : errorResult(`${issue}.`)
+  return applyAction(engine, action)
 }
 
 const errorResult = (text: string): CommandResult => ({ out: [], err: [text], exit: 1 })
 
 function applyAction(engine: Engine<EtcdState>, action: unknown): CommandResult {
+  const issue = validateAction(action)
+  if (issue !== null) return errorResult(`${issue}.`)
   const refusal = etcd.act(engine.state, engine.kernel, action as never)
   return refusal ? errorResult(etcd.explainRefusal(refusal)) : { out: [], err: [], exit: 0 }
 }
 
 function runCommand(engine: Engine<EtcdState>, client: string, line: string, timeout: number): CommandResult {
   const { state, kernel } = engine
-  const action = { type: 'etcdctl', client, line }
-  const issue = validateAction(action)
-  if (issue !== null) return errorResult(`${issue}.`)
+
   const firstCommandIndex = state.commands.length
-  const startResult = applyAction(engine, action)
+  const startResult = applyAction(engine, { type: 'etcdctl', client, line })
   if (startResult.exit !== 0) return startResult
   const deadline = kernel.now + timeout
   const isRunning = () => state.commands.slice(firstCommandIndex).some(c => c.endedAt < 0)
   while (isRunning() && kernel.now < deadline) runUntil(engine, kernel.now + POLL_INTERVAL)
   if (isRunning()) applyAction(engine, { type: 'interrupt', client })
-  const commands: readonly OperatorCommand[] = state.commands.slice(firstCommandIndex)
+  const commands = state.commands.slice(firstCommandIndex)
   return { out: commands.flatMap(c => c.out), err: commands.flatMap(c => c.err), exit: commands.at(-1)?.exit ?? 0 }
 }
