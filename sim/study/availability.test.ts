@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { wilsonInterval } from '../check/statistics.ts'
 import { sampleAvailability, acceptsWritesWithout } from './availability.ts'
-import { availabilityOf, LAYOUTS, sitesInMask, nameOf, SITE_AVAILABILITIES, votesWithout } from './layout.ts'
+import { availabilityOf, LAYOUTS, sitesInMask, nameOf, votesWithout } from './layout.ts'
 
 const namedLayouts = LAYOUTS.map(layout => [nameOf(layout), layout] as const)
 
@@ -13,7 +13,7 @@ it.each(namedLayouts)('%s: a write succeeds exactly when the surviving sites hav
   }
 })
 
-describe.each(SITE_AVAILABILITIES)('sampling with a site availability of %d', siteAvailability => {
+describe.each([0.99, 0.999])('sampling with a site availability of %d', siteAvailability => {
   it.each(namedLayouts)('%s: the confidence interval contains the exact availability for most seeds', (_, layout) => {
     const exactAvailability = availabilityOf(layout, siteAvailability)
     const seeds = Array.from({ length: 30 }, (_, seed) => seed)

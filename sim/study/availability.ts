@@ -2,12 +2,13 @@
  * Monte Carlo estimate of the availability of a layout. Each sample fails sites independently at random, lets a
  * simulated cluster elect a leader, and attempts a write. This cross-checks the formula in `layout.ts`.
  */
-import { createEngine, runUntil } from '../kernel/world.ts'
+import { runUntil } from '../kernel/world.ts'
 import { createRandom, happens, streamOf } from '../kernel/random.ts'
 import type { EtcdDescription } from '../worlds/etcd/description.ts'
 import { Outcome } from '../worlds/etcd/state.ts'
 import { etcd } from '../worlds/etcd/world.ts'
 import { sitesInMask, memberCountOf, type Layout } from './layout.ts'
+import { clusterOn, startCluster } from './measurement.ts'
 
 export interface AvailabilityEstimate {
   readonly samples: number
@@ -21,9 +22,8 @@ const WRITE_TIME = 6_000_000
 
 export function acceptsWritesWithout(layout: Layout, lostSites: readonly number[], seed: number): boolean {
   if (memberCountOf(layout) === 0) return false
-  const engine = createEngine(etcd, descriptionOf(layout), { seed })
+  const engine = startCluster(descriptionOf(layout), seed, STARTUP_TIME)
   const { state, kernel } = engine
-  runUntil(engine, STARTUP_TIME)
   // A site without members has nothing to lose.
   for (const siteIndex of lostSites.filter(site => layout[site] > 0))
     etcd.act(state, kernel, { type: 'lose-site', site: siteName(siteIndex) })
@@ -47,13 +47,9 @@ export function sampleAvailability(
     let lostMask = 0
     for (let siteIndex = 0; siteIndex < layout.length; siteIndex++)
       if (!happens(stream, siteAvailability)) lostMask |= 1 << siteIndex
-    let isAccepted = isAcceptedByLostMask.get(lostMask)
-    if (isAccepted === undefined)
-      isAcceptedByLostMask.set(
-        lostMask,
-        (isAccepted = acceptsWritesWithout(layout, sitesInMask(lostMask, layout.length), seed)),
-      )
-    if (isAccepted) successes++
+    if (!isAcceptedByLostMask.has(lostMask))
+      isAcceptedByLostMask.set(lostMask, acceptsWritesWithout(layout, sitesInMask(lostMask, layout.length), seed))
+    if (isAcceptedByLostMask.get(lostMask)) successes++
   }
   return { samples, successes }
 }
@@ -62,9 +58,7 @@ const siteName = (siteIndex: number) => 'ABCDEFGHIJ'[siteIndex]
 
 /** The client is on a separate site that never fails, and knows every member. */
 function descriptionOf(layout: Layout): EtcdDescription {
-  const members = layout
-    .flatMap((count, siteIndex) => Array.from({ length: count }, () => siteName(siteIndex)))
-    .map((site, i) => ({ name: `m${i + 1}`, site }))
+  const { members } = clusterOn(layout.flatMap((count, siteIndex) => Array<string>(count).fill(siteName(siteIndex))))
   return {
     sites: [...layout.map((_, siteIndex) => ({ name: siteName(siteIndex) })), { name: 'clients' }],
     links: [],

@@ -19,8 +19,6 @@ export const LAYOUTS: readonly Layout[] = [
   [2, 2, 1],
 ]
 
-export const SITE_AVAILABILITIES = [0.99, 0.999] as const
-
 export const MINUTES_PER_YEAR = 365 * 24 * 60
 
 export const nameOf = (layout: Layout): string => layout.join('/')

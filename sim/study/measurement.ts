@@ -6,7 +6,8 @@ import { quantile } from '../check/statistics.ts'
 import type { EtcdDescription, EtcdSettings } from '../worlds/etcd/description.ts'
 import { Outcome, type EtcdState, type Member } from '../worlds/etcd/state.ts'
 import { etcd } from '../worlds/etcd/world.ts'
-import { runUntil, type Engine } from '../kernel/world.ts'
+import type { Micros } from '../kernel/time.ts'
+import { runUntil, createEngine, type Engine } from '../kernel/world.ts'
 import { Role } from '../raft/index.ts'
 
 export const MINUTE = 60_000_000
@@ -17,6 +18,20 @@ const TRANSFER_ATTEMPTS = 3
 const TRANSFER_WAIT = 2_000_000
 
 export const msToMicros = (ms: number) => Math.round(ms * 1_000)
+
+/** A cluster without clients, with one member on each item of `memberSites`. */
+export const clusterOn = (memberSites: readonly string[]): EtcdDescription => ({
+  sites: [...new Set(memberSites)].map(name => ({ name })),
+  links: [],
+  clients: [],
+  members: memberSites.map((site, i) => ({ name: `m${i + 1}`, site })),
+})
+
+export function startCluster(description: EtcdDescription, seed: number, until: Micros): Engine<EtcdState> {
+  const engine = createEngine(etcd, description, { seed })
+  runUntil(engine, until)
+  return engine
+}
 
 /**
  * The cluster to measure. Each client prefers the members on its own site.
@@ -85,7 +100,7 @@ export function medianWriteMs(engine: Engine<EtcdState>, site: string): number |
       client: clientOn(site),
       key: 'x',
       value: String(n),
-      ...(leaderOf(state) ? { member: leaderOf(state)!.name } : {}),
+      member: leaderOf(state)?.name,
     })
     runUntil(engine, kernel.now + WRITE_INTERVAL)
     const request = state.requests[state.requests.length - 1]

@@ -74,18 +74,15 @@ export function votesOf({ nodes }: QuorumSystem, { lost, voters }: Pick<QuorumSt
 }
 
 function applyStep(system: QuorumSystem, state: QuorumState, step: QuorumStep): QuorumState {
-  const otherLostZones = step.type === 'wait' ? [] : state.lost.filter(zone => zone !== step.zone)
-  switch (step.type) {
-    case 'lose':
-      return resetDrbdVoters(system, { ...state, lost: [...otherLostZones, step.zone] })
-    case 'restore':
-      return resetDrbdVoters(system, { ...state, lost: otherLostZones })
+  if (step.type === 'wait') {
     // Reconfiguration itself needs a quorum.
-    case 'wait':
-      return state.hasQuorum && system.reconfiguration
-        ? { ...state, voters: RECONFIGURATIONS[system.reconfiguration](system, state) }
-        : state
+    return state.hasQuorum && system.reconfiguration
+      ? { ...state, voters: RECONFIGURATIONS[system.reconfiguration](system, state) }
+      : state
   }
+  const otherLostZones = state.lost.filter(zone => zone !== step.zone)
+  const lost = step.type === 'lose' ? [...otherLostZones, step.zone] : otherLostZones
+  return resetDrbdVoters(system, { ...state, lost })
 }
 
 const liveDataNodes = ({ nodes }: QuorumSystem, { lost }: QuorumState) =>

@@ -4,9 +4,8 @@
  */
 import { quantile } from '../check/statistics.ts'
 import type { EtcdDescription } from '../worlds/etcd/description.ts'
-import type { EtcdState } from '../worlds/etcd/state.ts'
 import { etcd } from '../worlds/etcd/world.ts'
-import { createEngine, runUntil, stepEngine, type Engine } from '../kernel/world.ts'
+import { stepEngine } from '../kernel/world.ts'
 import {
   leaderOf,
   moveLeaderTo,
@@ -15,6 +14,8 @@ import {
   MINUTE,
   sitesWithMembers,
   idleClusterDescription,
+  clusterOn,
+  startCluster,
 } from './measurement.ts'
 
 export interface TimingConditions {
@@ -38,23 +39,14 @@ export interface Timings {
 
 const FAILOVER_COUNT = 31
 
-const TWO_ON_A_ONE_ON_B: EtcdDescription = {
-  sites: [{ name: 'A' }, { name: 'B' }],
-  links: [],
-  clients: [],
-  members: [
-    { name: 'm1', site: 'A' },
-    { name: 'm2', site: 'A' },
-    { name: 'm3', site: 'B' },
-  ],
-}
+const STARTUP_TIME = 2 * MINUTE
 
 export function measureTimings({
   rtt,
   fsync,
   heartbeat,
   election,
-  cluster = TWO_ON_A_ONE_ON_B,
+  cluster = clusterOn(['A', 'A', 'B']),
 }: TimingConditions): Timings {
   const description = idleClusterDescription(cluster, () => rtt, {
     heartbeatInterval: msToMicros(heartbeat),
@@ -70,14 +62,8 @@ export function measureTimings({
   }
 }
 
-function startCluster(description: EtcdDescription, seed: number): Engine<EtcdState> {
-  const engine: Engine<EtcdState> = createEngine(etcd, description, { seed })
-  runUntil(engine, 2 * MINUTE)
-  return engine
-}
-
 function medianWriteMsFrom(description: EtcdDescription, site: string): number | null {
-  const engine = startCluster(description, 1)
+  const engine = startCluster(description, 1, STARTUP_TIME)
   return moveLeaderTo(engine, site) ? medianWriteMs(engine, site) : null
 }
 
@@ -85,7 +71,7 @@ function medianWriteMsFrom(description: EtcdDescription, site: string): number |
 function medianFailoverMs(description: EtcdDescription): number | null {
   const durationsMs: number[] = []
   for (let seed = 1; seed <= FAILOVER_COUNT; seed++) {
-    const engine = startCluster(description, seed)
+    const engine = startCluster(description, seed, STARTUP_TIME)
     const { state, kernel } = engine
     const leader = leaderOf(state)
     if (!leader) continue
@@ -98,8 +84,7 @@ function medianFailoverMs(description: EtcdDescription): number | null {
 }
 
 function countSpuriousElections(description: EtcdDescription): number {
-  const engine: Engine<EtcdState> = createEngine(etcd, description, { seed: 1 })
-  runUntil(engine, MINUTE)
+  const engine = startCluster(description, 1, MINUTE)
   let elections = 0
   let leader = leaderOf(engine.state)
   while (stepEngine(engine, 2 * MINUTE)) {

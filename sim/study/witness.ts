@@ -5,8 +5,16 @@
 import type { EtcdDescription } from '../worlds/etcd/description.ts'
 import type { EtcdState } from '../worlds/etcd/state.ts'
 import { etcd } from '../worlds/etcd/world.ts'
-import { createEngine, runUntil, type Engine } from '../kernel/world.ts'
-import { leaderOf, moveLeaderTo, medianWriteMs, MINUTE, idleClusterDescription } from './measurement.ts'
+import { runUntil, type Engine } from '../kernel/world.ts'
+import {
+  leaderOf,
+  moveLeaderTo,
+  medianWriteMs,
+  MINUTE,
+  idleClusterDescription,
+  clusterOn,
+  startCluster,
+} from './measurement.ts'
 
 export interface WitnessConditions {
   /** Round trip between the third zone and the two others, ms. */
@@ -28,29 +36,14 @@ export interface WitnessTimings {
 
 const POLL_INTERVAL = 100_000
 
-const ONE_PER_ZONE: EtcdDescription = {
-  sites: [{ name: 'A' }, { name: 'B' }, { name: 'C' }],
-  links: [],
-  clients: [],
-  members: [
-    { name: 'm1', site: 'A' },
-    { name: 'm2', site: 'B' },
-    { name: 'm3', site: 'C' },
-  ],
-}
-
 export function measureWitness({
   rtt,
-  cluster = ONE_PER_ZONE,
-  mainZonesRtt: mainZonesRtt = 5,
+  cluster = clusterOn(['A', 'B', 'C']),
+  mainZonesRtt = 5,
 }: WitnessConditions): WitnessTimings {
   const [first, second, third] = cluster.sites.map(s => s.name)
-  const engine: Engine<EtcdState> = createEngine(
-    etcd,
-    idleClusterDescription(cluster, (a, b) => (a === third || b === third ? rtt : mainZonesRtt)),
-    { seed: 1 },
-  )
-  runUntil(engine, MINUTE)
+  const description = idleClusterDescription(cluster, (a, b) => (a === third || b === third ? rtt : mainZonesRtt))
+  const engine = startCluster(description, 1, MINUTE)
   const spuriousElections = countLeaderChanges(engine)
   if (!moveLeaderTo(engine, first)) return { withAllZones: null, withoutB: null, spuriousElections }
   const withAllZones = medianWriteMs(engine, first)
