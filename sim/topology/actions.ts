@@ -15,12 +15,13 @@ import {
 } from '../kernel/network.ts'
 import { ProcessStatus } from '../kernel/process.ts'
 import { refuse } from '../kernel/refusals.ts'
-import { record } from '../kernel/trace.ts'
-import { releaseWaiting, type Kernel, type Refusal } from '../kernel/world.ts'
+import { releaseWaiting, recordEvent, type Kernel, type Refusal } from '../kernel/world.ts'
+
+type MachineActionType = 'crash' | 'restart' | 'pause' | 'resume' | 'isolate' | 'rejoin'
 
 export type TopologyAction<K extends string> =
   /** `isolate` cuts a machine off from all other machines until `rejoin`. Clients can still reach it. */
-  | ({ readonly type: 'crash' | 'restart' | 'pause' | 'resume' | 'isolate' | 'rejoin' } & Readonly<Record<K, string>>)
+  | ({ readonly type: MachineActionType } & Readonly<Record<K, string>>)
   | { readonly type: 'lose-site' | 'restore-site'; readonly site: string }
   | (Link & { readonly type: 'cut' | 'heal' })
   /** One-way delay from now on, µs, between two sites or inside one; both directions unless `oneWay`. */
@@ -81,6 +82,11 @@ export interface Topology<K extends string> {
 
 type DirectedPair = readonly [from: number, to: number]
 
+const bothWays = (a: number, b: number): DirectedPair[] => [
+  [a, b],
+  [b, a],
+]
+
 export function applyTopologyAction<K extends string>(
   topology: Topology<K>,
   action: TopologyAction<K>,
@@ -112,11 +118,7 @@ type AnyTopology = Topology<string>
 const findMachine = ({ kernel, network }: AnyTopology, name: string) =>
   network.endpoints.findIndex((e, i) => i < kernel.processes.length && e.name === name)
 
-function changeMachine(
-  topology: AnyTopology,
-  type: 'crash' | 'restart' | 'pause' | 'resume' | 'isolate' | 'rejoin',
-  name: string,
-): Refusal | null {
+function changeMachine(topology: AnyTopology, type: MachineActionType, name: string): Refusal | null {
   const { kernel } = topology
   const machine = findMachine(topology, name)
   if (machine < 0) return refuse(`unknown-${topology.machine}`, name)
@@ -145,7 +147,7 @@ function changeMachine(
 
 function setPaused({ kernel, codes, firstId }: AnyTopology, machine: number, pause: boolean): void {
   kernel.processes[machine].status = pause ? ProcessStatus.Paused : ProcessStatus.Up
-  record(kernel.trace, kernel.now, pause ? codes.Paused : codes.Resumed, machine + firstId)
+  recordEvent(kernel, pause ? codes.Paused : codes.Resumed, machine + firstId)
   if (!pause) releaseWaiting(kernel, machine)
 }
 
@@ -179,12 +181,7 @@ function changeLink(topology: AnyTopology, { from, to, oneWay }: Link, cut: bool
         : findMachine(topology, name),
   )
   if (fromIndex < 0 || toIndex < 0) return refuse('unknown-link', `${from}–${to}`)
-  const pairs: readonly DirectedPair[] = oneWay
-    ? [[fromIndex, toIndex]]
-    : [
-        [fromIndex, toIndex],
-        [toIndex, fromIndex],
-      ]
+  const pairs = oneWay ? [[fromIndex, toIndex] as const] : bothWays(fromIndex, toIndex)
   return (areSites ? cutSites : cutEndpoints)(topology, pairs, cut)
     ? null
     : refuse(cut ? 'already-cut' : 'not-cut', `${from}–${to}`)
@@ -203,17 +200,14 @@ export function cutSites(
   const changed = pairs.filter(([from, to]) => (network.siteCuts[from * network.sites.length + to] === 1) !== cut)
   for (const [from, to] of changed) {
     setSiteCut(network, kernel.now, from, to, cut)
-    record(kernel.trace, kernel.now, cut ? codes.SitesCut : codes.SitesHealed, from, to)
+    recordEvent(kernel, cut ? codes.SitesCut : codes.SitesHealed, from, to)
   }
   return changed.length > 0
 }
 
 function setIsolated(topology: AnyTopology, machine: number, cut: boolean): Refusal | null {
   const others = [...topology.kernel.processes.keys()].filter(other => other !== machine)
-  const pairs = others.flatMap((other): DirectedPair[] => [
-    [machine, other],
-    [other, machine],
-  ])
+  const pairs = others.flatMap(other => bothWays(machine, other))
   return cutEndpoints(topology, pairs, cut)
     ? null
     : refuse(cut ? 'already-isolated' : 'not-isolated', topology.network.endpoints[machine].name)
@@ -230,7 +224,7 @@ function cutEndpoints(
   )
   for (const [from, to] of changed) {
     setEndpointCut(network, kernel.now, from, to, cut)
-    record(kernel.trace, kernel.now, cut ? codes.LinkCut : codes.LinkHealed, from + firstId, to + firstId)
+    recordEvent(kernel, cut ? codes.LinkCut : codes.LinkHealed, from + firstId, to + firstId)
   }
   return changed.length > 0
 }

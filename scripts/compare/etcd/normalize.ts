@@ -46,8 +46,7 @@ export class OutputNormalizer {
   }
 
   private setName(id: string, name: string): void {
-    const hex = id.replace(/^0+/, '')
-    if (this.nameById.get(hex) !== name) this.nameById.set(hex, name)
+    this.nameById.set(id.replace(/^0+/, ''), name)
   }
 
   normalizeLine(line: string): string {
@@ -55,16 +54,7 @@ export class OutputNormalizer {
       line
         .replace(
           STATUS_ROW,
-          (
-            _,
-            endpoint: string,
-            id: string,
-            isLeader: string,
-            isLearner: string,
-            index: string,
-            applied: string,
-            errors: string,
-          ) =>
+          (_, ...[endpoint, id, isLeader, isLearner, index, applied, errors]: string[]) =>
             `${endpoint}, ${id}, leader ${isLeader}, learner ${isLearner}, ${index === applied ? 'all applied' : 'behind'}, ${errors}`,
         )
         // Any member may have answered.

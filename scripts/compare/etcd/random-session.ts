@@ -31,11 +31,12 @@ const LONG_VALUE = 'v'.repeat(200)
 const machines = ({ setup }: SessionDraft) => Array.from({ length: setup.machines }, (_, i) => `m${i + 1}`)
 const anyMachine = (draft: SessionDraft) => draft.pick(machines(draft))
 const initialMembers = (draft: SessionDraft) => machines(draft).slice(0, draft.setup.members)
+const isRunning = ({ up, paused }: SessionDraft, name: string) => up.has(name) && !paused.has(name)
 const maybe = ({ chance }: SessionDraft, text: string, probability = 0.2) => (chance(probability) ? text : '')
 
 /** The --endpoints flag: usually a running machine, sometimes any machine, sometimes omitted. */
 function endpointsFlag(draft: SessionDraft): string {
-  const running = machines(draft).filter(name => draft.up.has(name) && !draft.paused.has(name))
+  const running = machines(draft).filter(name => isRunning(draft, name))
   if (running.length === 0 || draft.chance(0.1)) return `--endpoints=${anyMachine(draft)}:2379`
   return draft.chance(0.2) && running.length === draft.setup.members ? '' : `--endpoints=${draft.pick(running)}:2379`
 }
@@ -121,7 +122,7 @@ const addAction = (draft: SessionDraft, type: string, member: string) =>
   draft.lines.push(JSON.stringify({ type, member }))
 
 function stop(draft: SessionDraft, name: string, type = 'crash'): void {
-  if (!draft.up.has(name) || draft.paused.has(name)) return
+  if (!isRunning(draft, name)) return
   addAction(draft, type, name)
   draft.up.delete(name)
 }
@@ -139,7 +140,7 @@ function injectFaultOrRepair(draft: SessionDraft): void {
   } else {
     const name = draft.pick(initialMembers(draft))
     if (draft.chance(0.75)) stop(draft, name, draft.pick(['crash', 'crash', 'terminate']))
-    else if (draft.up.has(name) && !draft.paused.has(name)) {
+    else if (isRunning(draft, name)) {
       addAction(draft, 'pause', name)
       draft.paused.add(name)
     }
@@ -199,7 +200,7 @@ function operateOnLearner(draft: SessionDraft): void {
 }
 
 function operateWithoutQuorum(draft: SessionDraft): void {
-  const running = initialMembers(draft).filter(name => draft.up.has(name) && !draft.paused.has(name))
+  const running = initialMembers(draft).filter(name => isRunning(draft, name))
   if (draft.setup.members < 2 || running.length === 0) return
   const survivor = draft.pick(running)
   crashAllExcept(draft, survivor)

@@ -15,6 +15,8 @@ let nextPort = 21_000
 /** A command is interrupted after this many seconds, as in the simulator's console. */
 const COMMAND_TIMEOUT_SECONDS = 60
 
+const ADDRESS = /(?<![\w.-])[a-z][\w-]*:\d{2,5}\b/g
+
 interface Machine {
   readonly name: string
   /** Default start flags, as in a systemd unit; the command line can override them. */
@@ -81,9 +83,8 @@ export class RealCluster implements ClusterDriver {
 
   /** Rewrites host:port addresses to loopback, so that no host name is ever resolved. */
   private async toLoopback(line: string): Promise<string> {
-    const found = [...line.matchAll(/(?<![\w.-])([a-z][\w-]*:\d{2,5})\b/g)].map(match => match[1])
-    for (const address of found) await this.assignPort(address)
-    return line.replace(/(?<![\w.-])([a-z][\w-]*:\d{2,5})\b/g, address => this.loopbackOf(address))
+    for (const [address] of line.matchAll(ADDRESS)) await this.assignPort(address)
+    return line.replace(ADDRESS, address => this.loopbackOf(address))
   }
 
   private restoreAddresses(text: string): string {
@@ -245,7 +246,6 @@ export class RealCluster implements ClusterDriver {
     machine.initialState = 'existing'
   }
 
-  /** "m1: reason" for each process that has exited on its own since the last call. */
   takeExits(): readonly string[] {
     return this.exits.splice(0)
   }

@@ -1,6 +1,7 @@
 /** Runs a scripted etcdctl session on the simulator, so that its output can be compared with real etcd's. */
 import { runConsoleLine } from '../../../sim/commands/console.ts'
 import { readFields } from '../../../sim/kernel/event-table.ts'
+import { SECOND } from '../../../sim/kernel/time.ts'
 import { FATAL_MESSAGES } from '../../../sim/worlds/etcd/errors.ts'
 import { Code, EVENTS } from '../../../sim/worlds/etcd/events/index.ts'
 import { ENUM_NAMES } from '../../../sim/worlds/etcd/events/enums.ts'
@@ -13,7 +14,6 @@ import { createEngine, runUntil, type Engine } from '../../../sim/kernel/world.t
 import { isEndless, WARM_UP_SECONDS, WATCH_SECONDS, type ClusterDriver } from './play.ts'
 import type { ClusterSetup } from './transcript.ts'
 
-const SECOND = 1_000_000
 export const SEED = 17
 const STARTUP_SECONDS = 0.01
 

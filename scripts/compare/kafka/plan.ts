@@ -1,11 +1,11 @@
 /** A plan is a cluster and timed actions, played on both real Kafka and the simulator. Times are seconds. */
+import { SECOND } from '../../../sim/kernel/time.ts'
 import { openRun, playStory } from '../../../sim/run/run.ts'
 import type { Scenario } from '../../../sim/run/scenario.ts'
 import type { KafkaAction } from '../../../sim/worlds/kafka/actions.ts'
 import type { KafkaDescription } from '../../../sim/worlds/kafka/description.ts'
 import { kafka } from '../../../sim/worlds/kafka/world.ts'
 
-export const MICROS_PER_SECOND = 1_000_000
 /** Time after a scenario's last step, enough for a request to time out. */
 const TAIL_SECONDS = 40
 
@@ -35,7 +35,7 @@ export function planScenario(scenario: Scenario): Plan {
   const run = openRun(kafka, scenario)
   playStory(run)
   const actions = run.actions.map(({ at, action }): Step => [Math.round(at / 1_000) / 1_000, action as KafkaAction])
-  const lastSendAt = Math.ceil(Math.max(...[...run.actions, ...run.cues].map(({ at }) => at)) / MICROS_PER_SECOND)
+  const lastSendAt = Math.ceil(Math.max(...[...run.actions, ...run.cues].map(({ at }) => at)) / SECOND)
   return { name: scenario.id, description, actions, lastSendAt, endAt: lastSendAt + TAIL_SECONDS }
 }
 
@@ -53,7 +53,7 @@ export function planChallenge(scenario: Scenario): Plan {
 export function stepsOf({ description, actions, lastSendAt }: Plan): Step[] {
   const steps = [...actions]
   for (const { name, every, from = 0 } of description.producers)
-    for (let at = from; every && at <= lastSendAt * MICROS_PER_SECOND; at += every)
-      steps.push([at / MICROS_PER_SECOND, { type: 'produce', client: name }])
+    for (let at = from; every && at <= lastSendAt * SECOND; at += every)
+      steps.push([at / SECOND, { type: 'produce', client: name }])
   return steps.sort(([a], [b]) => a - b)
 }

@@ -1,7 +1,8 @@
 /** Generates a cluster, two rounds of faults and four topics from a seed. Each topic is one case of the comparison. */
 import { createRandomChoices } from '../../../sim/kernel/random-choices.ts'
+import { SECOND } from '../../../sim/kernel/time.ts'
 import type { KafkaAction } from '../../../sim/worlds/kafka/actions.ts'
-import { MICROS_PER_SECOND, type Plan } from './plan.ts'
+import type { Plan } from './plan.ts'
 
 /** The sites of the controllers, then of the brokers. */
 const LAYOUTS = ['ABC ABC', 'ABC AABB', 'ABB AABB', 'AAB ABB', 'ABB AAB', 'C ABC', 'B AABB']
@@ -55,8 +56,8 @@ export function generatePlan(seed: number): Plan {
     topic,
     acks: pick(['all', 'all', 'all', 'all', 1, 1, 0] as const),
     retries: pick([0, undefined] as const),
-    every: 8 * MICROS_PER_SECOND,
-    from: 2 * MICROS_PER_SECOND,
+    every: 8 * SECOND,
+    from: 2 * SECOND,
   }))
   return {
     name: `random-${seed}`,

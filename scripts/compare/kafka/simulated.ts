@@ -1,10 +1,11 @@
 /** Replays a recording's plan in the simulator, with the replicas that the real controller chose. */
 import { ProcessStatus } from '../../../sim/kernel/process.ts'
+import { SECOND } from '../../../sim/kernel/time.ts'
 import { createEngine, runUntil } from '../../../sim/kernel/world.ts'
 import { activeControllerOf, newestImage } from '../../../sim/worlds/kafka/metadata.ts'
 import { Outcome as Delivery, replicaOf } from '../../../sim/worlds/kafka/state.ts'
 import { kafka } from '../../../sim/worlds/kafka/world.ts'
-import { MICROS_PER_SECOND, stepsOf, type Step } from './plan.ts'
+import { stepsOf, type Step } from './plan.ts'
 import { formatState, type Outcome, type Recording, type TopicHistory } from './recordings.ts'
 
 /** What is left to chance in a real run. */
@@ -28,7 +29,7 @@ export function simulate({ plan, topics, elections }: Recording, variant: Varian
   }
   const engine = createEngine(kafka, description, variant)
   const { state, kernel } = engine
-  const runTo = (at: number) => runUntil(engine, Math.round((variant.startSeconds + at) * MICROS_PER_SECOND))
+  const runTo = (at: number) => runUntil(engine, Math.round((variant.startSeconds + at) * SECOND))
   const nameOf = (process: number) => state.network.endpoints[process]?.name ?? ''
   runTo(0)
   const active = elections.findLast(([at]) => at === 0)![1]

@@ -2,9 +2,10 @@
  * Compares the results of one test case on real Kubernetes and on the simulator. Pod statuses must be equal, and the
  * same changes must occur at nearly the same times.
  */
+import { SECOND } from '../../../sim/kernel/time.ts'
 import { settingsOf } from '../../../sim/worlds/platform/description.ts'
 import { kindOf, subjectOf, timeOf, type Change, type Outcome } from './observation.ts'
-import { MICROS_PER_SECOND, type Plan } from './plan.ts'
+import type { Plan } from './plan.ts'
 
 export interface Difference {
   readonly aspect: 'status' | 'changes' | 'timing'
@@ -66,7 +67,7 @@ function compareChanges(plan: Plan, realChanges: readonly Change[], simulatedCha
 function toleranceSecondsOf([at, kind, subject]: Change, plan: Plan, realChanges: readonly Change[]): number {
   // A stopped process on loopback refuses connections at once, whereas a lost machine lets them time out.
   if (kind === 'kubectl') return subject === 'failed' ? Infinity : LATENCY_SECONDS
-  const monitorPeriod = settingsOf(plan.description).nodeMonitorPeriod / MICROS_PER_SECOND
+  const monitorPeriod = settingsOf(plan.description).nodeMonitorPeriod / SECOND
   // One pass of the node controller marks a node NotReady, and the same pass or the next one taints it.
   const monitorPasses = kind === 'elected' ? 0 : kind === 'node-not-ready' ? 1 : 2
   // 'elected' is the election of a kube-controller-manager leader.

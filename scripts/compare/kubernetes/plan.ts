@@ -4,13 +4,12 @@
  */
 import { openRun, scenarios, type Event, type Scenario } from '../../../sim/index.ts'
 import { fromStored } from '../../../sim/formats/stored-scenario.ts'
+import { SECOND } from '../../../sim/kernel/time.ts'
 import { openRun as openInternalRun, playStory } from '../../../sim/run/run.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
 import type { PlatformAction } from '../../../sim/worlds/platform/actions.ts'
 import type { PlatformDescription } from '../../../sim/worlds/platform/description.ts'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
-
-export const MICROS_PER_SECOND = 1_000_000
 
 const FIRST_CHECKPOINT_SECONDS = 20
 /** Time after a scenario's last step, so that the consequences of that step are compared too. */
@@ -51,19 +50,19 @@ export const kubernetesScenarios = scenarios.filter(
 export async function planScenario(scenario: Scenario): Promise<Plan> {
   const run = openInternalRun(await loadWorld(scenario.world), fromStored(scenario))
   playStory(run)
-  const lastStepSeconds = Math.max(...[...run.actions, ...run.cues].map(({ at }) => at / MICROS_PER_SECOND))
+  const lastStepSeconds = Math.max(...[...run.actions, ...run.cues].map(({ at }) => at / SECOND))
   return {
     name: scenario.id,
     world: scenario.world,
     seed: scenario.seed,
     description: scenario.description as PlatformDescription,
-    actions: run.actions.map(({ at, action }) => ({ at: at / MICROS_PER_SECOND, action: action as PlatformAction })),
+    actions: run.actions.map(({ at, action }) => ({ at: at / SECOND, action: action as PlatformAction })),
     checkpoints: [FIRST_CHECKPOINT_SECONDS, Math.ceil(lastStepSeconds) + TAIL_SECONDS],
   }
 }
 
 export function toScenario({ name, world, seed, description, actions, checkpoints }: Plan): Scenario {
-  const delayMicros = (at: number, step: number) => Math.round((at - (actions[step - 1]?.at ?? 0)) * MICROS_PER_SECOND)
+  const delayMicros = (at: number, step: number) => Math.round((at - (actions[step - 1]?.at ?? 0)) * SECOND)
   // The final caption marks the end.
   const story = [
     ...actions.map(({ at, action }, step) => ({ act: action, plus: delayMicros(at, step) })),

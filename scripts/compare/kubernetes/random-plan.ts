@@ -3,6 +3,7 @@
  * intervenes or the machines return.
  */
 import { createRandomChoices, type RandomChoices } from '../../../sim/kernel/random-choices.ts'
+import { SECOND } from '../../../sim/kernel/time.ts'
 import type { PlatformAction } from '../../../sim/worlds/platform/actions.ts'
 import type { VmDescription, WorkloadDescription } from '../../../sim/worlds/platform/description.ts'
 import type {
@@ -11,7 +12,7 @@ import type {
   Toleration,
   TopologySpreadConstraint,
 } from '../../../sim/worlds/platform/kubernetes/api-types.ts'
-import { MICROS_PER_SECOND, type Plan } from './plan.ts'
+import type { Plan } from './plan.ts'
 import { CONTROL_PLANE_ROLE, HOSTNAME_LABEL } from './real/manifests.ts'
 import { ZONE_LABEL } from './real/storage.ts'
 
@@ -28,9 +29,9 @@ const SETTINGS = {
   ha: false,
   // All kubelets renew their Leases at the same instant.
   leaseSpread: 0,
-  nodeLeaseRenewInterval: 5 * MICROS_PER_SECOND,
-  nodeMonitorPeriod: 2 * MICROS_PER_SECOND,
-  nodeMonitorGracePeriod: 20 * MICROS_PER_SECOND,
+  nodeLeaseRenewInterval: 5 * SECOND,
+  nodeMonitorPeriod: 2 * SECOND,
+  nodeMonitorGracePeriod: 20 * SECOND,
   nodeEvictionRate: 0.2,
   defaultUnreachableTolerationSeconds: 20,
 }
@@ -90,7 +91,7 @@ export function generatePlan(seed: number): Plan {
 }
 
 function generateMachines(random: RandomChoices): VmDescription[] {
-  const boot = 10 * MICROS_PER_SECOND
+  const boot = 10 * SECOND
   // An empty list removes the default control-plane taint.
   const taints = maybe(random, 0.15, [])
   const allocatable = { cpu: '2', memory: '4Gi', pods: '110' }
@@ -138,7 +139,7 @@ function generateWorkload(random: RandomChoices, workloadNumber: number): Worklo
   const commonFields: WorkloadDescription = {
     name,
     kind,
-    start: 3 * MICROS_PER_SECOND,
+    start: 3 * SECOND,
     resources: maybe(random, 0.5, { requests: resourceRequests }),
     nodeSelector: maybe(random, 0.15, random.pick<Record<string, string>>([{ disk: 'ssd' }, { [ZONE_LABEL]: 'A' }])),
     tolerations: maybe(random, 0.4, [random.pick(TOLERATIONS)]),

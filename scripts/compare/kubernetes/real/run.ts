@@ -1,9 +1,10 @@
 /** Plays a test case on a real Kubernetes control plane and records its changes. */
+import { SECOND } from '../../../../sim/kernel/time.ts'
 import type { PlatformAction } from '../../../../sim/worlds/platform/actions.ts'
 import { DEFAULT_STARTUP_DURATION, settingsOf } from '../../../../sim/worlds/platform/description.ts'
 import { InvalidRunError } from '../../command.ts'
 import { summarizePods, type Outcome } from '../observation.ts'
-import { MACHINE_ACTIONS, MICROS_PER_SECOND, type MachinePlan, type MachineStep, type Plan } from '../plan.ts'
+import { MACHINE_ACTIONS, type MachinePlan, type MachineStep, type Plan } from '../plan.ts'
 import { waitFor } from '../../wait.ts'
 import { PATHS } from './api.ts'
 import { Clock } from './clock.ts'
@@ -195,9 +196,9 @@ class RealRun {
     const kubelet = new Kubelet(name, bootedAt, {
       api: this.controlPlane.api,
       observer: this.observer,
-      leaseRenewSeconds: settingsOf(this.plan.description).nodeLeaseRenewInterval / MICROS_PER_SECOND,
+      leaseRenewSeconds: settingsOf(this.plan.description).nodeLeaseRenewInterval / SECOND,
       startupSeconds: workload =>
-        this.clock.now() < 0 ? 0 : (this.findWorkload(workload).start ?? DEFAULT_STARTUP_DURATION) / MICROS_PER_SECOND,
+        this.clock.now() < 0 ? 0 : (this.findWorkload(workload).start ?? DEFAULT_STARTUP_DURATION) / SECOND,
       onRenewal: durationMs => this.checkDelay('a Lease renewal', durationMs),
     })
     this.kubelets.set(name, kubelet)
