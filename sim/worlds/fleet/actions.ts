@@ -5,8 +5,7 @@
 import { createActionSchemas, createActionValidator, text } from '../../kernel/schema.ts'
 import { isCut, setSiteCut } from '../../kernel/network.ts'
 import { refuse } from '../../kernel/refusals.ts'
-import { record } from '../../kernel/trace.ts'
-import type { Kernel, Refusal } from '../../kernel/world.ts'
+import { recordEvent, type Kernel, type Refusal } from '../../kernel/world.ts'
 import { hasVotersElsewhere, updateQuorum } from './hub.ts'
 import { LIMITS } from './description.ts'
 import { Code } from './events.ts'
@@ -76,7 +75,7 @@ function applyAction(state: FleetState, kernel: Kernel, action: FleetAction): Re
         return refuse(cut ? 'already-cut' : 'not-cut', `${action.from}–${action.to}`)
       setSiteCut(state.network, kernel.now, from, to, cut)
       setSiteCut(state.network, kernel.now, to, from, cut)
-      record(kernel.trace, kernel.now, cut ? Code.LinkCut : Code.LinkHealed, from, to)
+      recordEvent(kernel, cut ? Code.LinkCut : Code.LinkHealed, from, to)
       return null
     }
     case 'stop-hub':
@@ -91,7 +90,7 @@ function applyAction(state: FleetState, kernel: Kernel, action: FleetAction): Re
       if (users < 0) return refuse('unknown-users', action.users)
       if (to < 0) return refuse('unknown-site', action.to)
       state.userGroups[users].targetSite = to
-      record(kernel.trace, kernel.now, Code.Routed, users, to)
+      recordEvent(kernel, Code.Routed, users, to)
       return null
     }
     case 'promote':
@@ -111,7 +110,7 @@ function stopSite(state: FleetState, kernel: Kernel, index: number, isPowerLoss:
   site.isUp = false
   if (isPowerLoss) site.isBmcReachable = false
   // Traces call a power cut `dark`.
-  record(kernel.trace, kernel.now, Code.SiteLost, index, enumCode('loss', isPowerLoss ? 'dark' : 'machine'))
+  recordEvent(kernel, Code.SiteLost, index, enumCode('loss', isPowerLoss ? 'dark' : 'machine'))
   const node = nodeAt(state, index)
   // Losing the current primary restarts the measurement of the recovery time.
   if (wasUp && node?.role === 'primary' && node.epoch === state.epoch)
@@ -123,7 +122,7 @@ function restoreSite(state: FleetState, kernel: Kernel, index: number): Refusal 
   const site = state.sites[index]
   if (site.isUp) return refuse('already-up', site.name)
   site.isUp = site.isBmcReachable = true
-  record(kernel.trace, kernel.now, Code.SiteRestored, index)
+  recordEvent(kernel, Code.SiteRestored, index)
   const node = nodeAt(state, index)
   if (!node) return null
   // Backdate contacts past the failure detection timeout: a restarted node has stale information. A primary suspends
@@ -143,10 +142,10 @@ function changeHub(state: FleetState, kernel: Kernel, type: 'stop-hub' | 'start-
   if (type === 'start-hub' && hub.isUp) return refuse('hub-up', 'hub')
   if (type === 'set-policy') {
     hub.policyVersion++
-    record(kernel.trace, kernel.now, Code.PolicySet, hub.policyVersion)
+    recordEvent(kernel, Code.PolicySet, hub.policyVersion)
   } else {
     hub.isUp = type === 'start-hub'
-    record(kernel.trace, kernel.now, hub.isUp ? Code.HubStarted : Code.HubStopped)
+    recordEvent(kernel, hub.isUp ? Code.HubStarted : Code.HubStopped)
   }
   return null
 }
@@ -163,14 +162,14 @@ function changeCluster(
   if (quorumSites(state, target).length === 0) return refuse('no-quorum', cluster)
   if (type === 'deploy') {
     target.revision++
-    record(kernel.trace, kernel.now, Code.Deployed, index, target.revision)
+    recordEvent(kernel, Code.Deployed, index, target.revision)
     return null
   }
   if (!state.hub) return refuse('no-hub', 'hub')
   if (!(state.hub.isUp && state.sites[state.hub.site].isUp)) return refuse('hub-down', 'hub')
   if (target.isRegistered) return refuse('already-registered', cluster)
   target.isRegistered = true
-  record(kernel.trace, kernel.now, Code.Registered, index)
+  recordEvent(kernel, Code.Registered, index)
   return null
 }
 
@@ -200,6 +199,6 @@ function restoreQuorum(state: FleetState, kernel: Kernel, cluster: string, site:
   if (hasVotersElsewhere(state, state.clusters[index], site)) return refuse('others-alive', cluster)
   for (const other of parts) if (other.site !== site) other.voters = 0
   state.clusters[index].wasQuorumRestored = true
-  record(kernel.trace, kernel.now, Code.QuorumRestored, index, site)
+  recordEvent(kernel, Code.QuorumRestored, index, site)
   return null
 }

@@ -3,8 +3,7 @@
  * `copy`) starts a new one, and a primary that learns of a newer epoch steps down. Also determines when a primary may
  * acknowledge writes.
  */
-import { record } from '../../kernel/trace.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { recordEvent, type Kernel } from '../../kernel/world.ts'
 import { FAILOVERS, type Failover } from './description.ts'
 import { Code } from './events.ts'
 import { majorityOf, type FleetState, type DatabaseNode, type EpochOrigin } from './state.ts'
@@ -82,9 +81,8 @@ export function promote(state: FleetState, kernel: Kernel, node: DatabaseNode, s
   })
   node.confirmedSeq = state.nodes.map(() => 0)
   node.lastContactAt = state.nodes.map(() => kernel.now)
-  record(
-    kernel.trace,
-    kernel.now,
+  recordEvent(
+    kernel,
     Code.Promoted,
     node.site,
     state.epoch,
@@ -94,7 +92,7 @@ export function promote(state: FleetState, kernel: Kernel, node: DatabaseNode, s
     oldPrimary?.site ?? node.site,
   )
   if (oldPrimary && state.sites[oldPrimary.site].isUp && !oldPrimary.isSuspended && strategy !== 'arbiter')
-    record(kernel.trace, kernel.now, Code.TwoPrimaries, oldPrimary.site, node.site)
+    recordEvent(kernel, Code.TwoPrimaries, oldPrimary.site, node.site)
 }
 
 /**
@@ -109,7 +107,7 @@ export function adoptEpoch(
   primarySite: number,
 ): void {
   if (node.role === 'primary' && epoch > node.epoch) {
-    record(kernel.trace, kernel.now, Code.Demoted, node.site, node.staleWriteCount)
+    recordEvent(kernel, Code.Demoted, node.site, node.staleWriteCount)
     state.metrics.lostWrites += node.staleWriteCount
     node.role = 'copy'
     node.staleWriteCount = 0

@@ -6,8 +6,7 @@
  *
  * A node's `waitingSince` is when it began to fail over, to fence or to wait for its peers, or -1 if it is not waiting.
  */
-import { record } from '../../kernel/trace.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { recordEvent, type Kernel } from '../../kernel/world.ts'
 import { dropReplica } from './replication.ts'
 import { fence } from './fencing.ts'
 import { Code } from './events.ts'
@@ -44,7 +43,7 @@ function handlePrimaryTimeout(state: FleetState, kernel: Kernel, replica: Databa
   const isFirstTimeout = replica.waitingSince < 0
   if (isFirstTimeout) {
     replica.waitingSince = kernel.now
-    record(kernel.trace, kernel.now, Code.Suspected, replica.site, replica.primarySite)
+    recordEvent(kernel, Code.Suspected, replica.site, replica.primarySite)
   }
   switch (failover) {
     case 'person':

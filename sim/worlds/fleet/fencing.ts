@@ -2,8 +2,7 @@
  * Fencing: before continuing alone, a node powers off its peer through the peer's management controller (BMC). It does
  * not continue without the BMC's confirmation.
  */
-import { record } from '../../kernel/trace.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { recordEvent, type Kernel } from '../../kernel/world.ts'
 import { updateQuorum } from './hub.ts'
 import { dropReplica } from './replication.ts'
 import { Code } from './events.ts'
@@ -13,7 +12,7 @@ import { nodeAt, type Message, type FleetState, type DatabaseNode } from './stat
 
 /** Asks the peer's BMC to power it off. Called again until the BMC answers. */
 export function fence(state: FleetState, kernel: Kernel, node: DatabaseNode, peerSite: number): void {
-  if (node.fenceAttempts++ > 0) record(kernel.trace, kernel.now, Code.FenceFailed, peerSite, node.site)
+  if (node.fenceAttempts++ > 0) recordEvent(kernel, Code.FenceFailed, peerSite, node.site)
   node.waitingSince = kernel.now
   send(state, kernel, 'fence', node.site, peerSite, null)
 }
@@ -23,7 +22,7 @@ export function onFence(state: FleetState, kernel: Kernel, { from, to }: Message
   const site = state.sites[to]
   if (site.isUp) {
     site.isUp = false
-    record(kernel.trace, kernel.now, Code.Fenced, to, from)
+    recordEvent(kernel, Code.Fenced, to, from)
     updateQuorum(state, kernel)
   }
   send(state, kernel, 'fenced', to, from, null)

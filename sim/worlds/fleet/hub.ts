@@ -3,8 +3,7 @@
  * `poll`, like Open Cluster Management's klusterlet, and gets the policy version in an `orders` message. Without the
  * hub, clusters keep their last policy and their own quorum.
  */
-import { record } from '../../kernel/trace.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { recordEvent, type Kernel } from '../../kernel/world.ts'
 import { Code } from './events.ts'
 import { send } from './transport.ts'
 import { quorumSites, type Cluster, type Message, type FleetState } from './state.ts'
@@ -38,7 +37,7 @@ export function onPolicyUpdate(state: FleetState, kernel: Kernel, { to, body }: 
   const cluster = state.clusters[index]
   if (policy <= cluster.policyVersion || !quorumSites(state, cluster).includes(to)) return
   cluster.policyVersion = policy
-  record(kernel.trace, kernel.now, Code.PolicyApplied, index, policy)
+  recordEvent(kernel, Code.PolicyApplied, index, policy)
 }
 
 export function hasVotersElsewhere({ sites }: FleetState, { parts }: Cluster, site: number): boolean {
@@ -55,14 +54,6 @@ export function updateQuorum(state: FleetState, kernel: Kernel): void {
       p => state.sites[p.site].isUp && (!hasQuorum || majoritySites.includes(p.site)),
     )
     const countVoters = (parts: typeof cluster.parts) => parts.reduce((n, p) => n + p.voters, 0)
-    record(
-      kernel.trace,
-      kernel.now,
-      Code.QuorumChanged,
-      i,
-      Number(hasQuorum),
-      countVoters(countedParts),
-      countVoters(cluster.parts),
-    )
+    recordEvent(kernel, Code.QuorumChanged, i, Number(hasQuorum), countVoters(countedParts), countVoters(cluster.parts))
   })
 }

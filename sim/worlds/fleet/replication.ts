@@ -6,8 +6,7 @@
  * Asynchronous writes are acknowledged immediately, so a replica can lack some (RPO > 0). Synchronous writes are
  * acknowledged once every in-sync replica has them.
  */
-import { record } from '../../kernel/trace.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { recordEvent, type Kernel } from '../../kernel/world.ts'
 import { Code } from './events.ts'
 import { sendAnswer, send } from './transport.ts'
 import { adoptEpoch, replicatedSeq, mayServe } from './epochs.ts'
@@ -100,7 +99,7 @@ export function onReplicated(state: FleetState, kernel: Kernel, { from, to, sent
   if (!node.syncReplicas.includes(from) && node.confirmedSeq[peerIndex] >= node.seq) {
     node.syncReplicas = [...node.syncReplicas, from]
     node.isLastInSync = false
-    if (state.description.data.mode === 'sync') record(kernel.trace, kernel.now, Code.CopyBack, from)
+    if (state.description.data.mode === 'sync') recordEvent(kernel, Code.CopyBack, from)
   }
   acknowledgeReplicated(state, kernel, node)
 }
@@ -155,6 +154,6 @@ export function dropReplica(state: FleetState, kernel: Kernel, primary: Database
   if (!primary.syncReplicas.includes(site)) return
   primary.syncReplicas = primary.syncReplicas.filter(s => s !== site)
   primary.isLastInSync = primary.syncReplicas.length === 0
-  record(kernel.trace, kernel.now, Code.CopyDropped, site)
+  recordEvent(kernel, Code.CopyDropped, site)
   acknowledgeReplicated(state, kernel, primary)
 }

@@ -5,8 +5,7 @@
  */
 import { NOBODY } from '../../kernel/queue.ts'
 import { SECOND } from '../../kernel/time.ts'
-import { record } from '../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../kernel/world.ts'
 import { REQUEST_TIMEOUT } from './description.ts'
 import { write } from './replication.ts'
 import { Code } from './events.ts'
@@ -24,7 +23,7 @@ export function sendNextRequest(state: FleetState, kernel: Kernel, index: number
     sentAt: kernel.now,
   }
   state.pendingRequests.push(request)
-  record(kernel.trace, kernel.now, Code.RequestSent, index, request.id, group.targetSite, Number(request.isWrite))
+  recordEvent(kernel, Code.RequestSent, index, request.id, group.targetSite, Number(request.isWrite))
   send(state, kernel, 'request', addressOfUsers(index), group.targetSite, request)
   schedule(kernel, REQUEST_TIMEOUT, ScheduledKind.RequestTimeout, NOBODY, request.id)
 }
@@ -63,9 +62,8 @@ function endRequest(state: FleetState, kernel: Kernel, id: number, result: Reque
   const isServed = result === 'served'
   const kind = request.isWrite ? 'write' : 'read'
   group.consecutiveFailures[kind] = isServed ? 0 : group.consecutiveFailures[kind] + 1
-  record(
-    kernel.trace,
-    kernel.now,
+  recordEvent(
+    kernel,
     Code.RequestEnded,
     request.userGroup,
     id,
@@ -86,6 +84,6 @@ function endRequest(state: FleetState, kernel: Kernel, id: number, result: Reque
   // Both metrics are -1 until set: the primary was lost, and this is the first successful write sent since.
   if (metrics.primaryLostAt >= 0 && metrics.rto < 0 && request.sentAt > metrics.primaryLostAt) {
     metrics.rto = kernel.now - metrics.primaryLostAt
-    record(kernel.trace, kernel.now, Code.Recovered, metrics.rto)
+    recordEvent(kernel, Code.Recovered, metrics.rto)
   }
 }

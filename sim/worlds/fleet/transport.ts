@@ -1,8 +1,7 @@
 /** Carries messages between the simulated sites and user groups. */
 import { isLostInTransit, transmit } from '../../kernel/network.ts'
 import { NOBODY } from '../../kernel/queue.ts'
-import { record } from '../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../kernel/world.ts'
 import { Code } from './events.ts'
 import { ScheduledKind, type Message, type FleetState, type MessageKind, type Request } from './state.ts'
 import { enumCode } from './enums.ts'
@@ -32,7 +31,7 @@ export function send(
   state.messagesInFlight.push({ id, kind, from, to, sentAt: kernel.now, arrivesAt, body })
   // Only messages between sites are traced. Traces call a message's kind `parcel`.
   if (from >= 0 && to >= 0)
-    record(kernel.trace, kernel.now, Code.MessageSent, from, to, enumCode('parcel', kind), arrivesAt - kernel.now)
+    recordEvent(kernel, Code.MessageSent, from, to, enumCode('parcel', kind), arrivesAt - kernel.now)
   schedule(kernel, arrivesAt - kernel.now, ScheduledKind.Message, NOBODY, id)
 }
 

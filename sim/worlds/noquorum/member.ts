@@ -6,8 +6,7 @@
 import { isCut, transmit } from '../../kernel/network.ts'
 import { ANY_INCARNATION, enqueue, NOBODY } from '../../kernel/queue.ts'
 import { randomInt, mix } from '../../kernel/random.ts'
-import { record } from '../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../kernel/world.ts'
 import { Code, MESSAGE_KINDS } from './events.ts'
 import {
   HEARTBEAT_INTERVAL,
@@ -42,7 +41,7 @@ function becomePrimary(state: State, kernel: Kernel, member: Member): void {
   member.isPrimary = true
   member.primaryId = NO_MEMBER
   member.epoch++
-  record(kernel.trace, kernel.now, Code.PrimaryBecame, member.id, member.epoch)
+  recordEvent(kernel, Code.PrimaryBecame, member.id, member.epoch)
   const { queuedRequestIds } = member
   member.queuedRequestIds = []
   for (const requestId of queuedRequestIds) serve(state, kernel, member, requestId)
@@ -55,9 +54,8 @@ function broadcast(state: State, kernel: Kernel, member: Member, message: Messag
 function send(state: State, kernel: Kernel, member: Member, to: number, message: Message): void {
   const arrivesAt = transmit(state.network, kernel.now, networkAddressOf(member.id), networkAddressOf(to))
   if (arrivesAt < 0) return
-  record(
-    kernel.trace,
-    kernel.now,
+  recordEvent(
+    kernel,
     Code.MessageSent,
     member.id,
     to,
@@ -92,7 +90,7 @@ export function receive(state: State, kernel: Kernel, member: Member, { from, me
   }
   const currentPrimary = { epoch: member.epoch, id: member.isPrimary ? member.id : member.primaryId }
   if (from !== currentPrimary.id && !outranks(message.epoch, from, currentPrimary)) return
-  if (member.isPrimary) record(kernel.trace, kernel.now, Code.PrimaryGone, member.id, from, message.epoch)
+  if (member.isPrimary) recordEvent(kernel, Code.PrimaryGone, member.id, from, message.epoch)
   const needsLogMerge = from !== member.primaryId || (message.kind === 'beat' && message.logHash !== logHashOf(member))
   if (from !== member.primaryId) randomizeTimeout(member)
   member.isPrimary = false
@@ -126,7 +124,7 @@ function merge(kernel: Kernel, member: Member, remoteLog: readonly LogEntry[]): 
     const remote = remoteLog.filter(e => e.key === key).reduce((a, b) => (isNewer(b, a) ? b : a))
     if (local === undefined || contains(remoteLog, local) || contains(member.log, remote)) continue
     const [winner, loser] = isNewer(remote, local) ? [remote, local] : [local, remote]
-    record(kernel.trace, kernel.now, Code.Discarded, member.id, loser.requestId, winner.requestId)
+    recordEvent(kernel, Code.Discarded, member.id, loser.requestId, winner.requestId)
   }
   for (const entry of remoteLog) append(member, entry)
 }
@@ -154,7 +152,7 @@ function serve(state: State, kernel: Kernel, member: Member, id: number): void {
       requestId: id,
       epoch: member.epoch,
     }
-    record(kernel.trace, kernel.now, Code.Written, member.id, id, member.epoch)
+    recordEvent(kernel, Code.Written, member.id, id, member.epoch)
     append(member, entry)
     broadcast(state, kernel, member, { kind: 'write', epoch: member.epoch, entry })
   }

@@ -7,8 +7,7 @@ import { createNetwork, isCut, isLostInTransit, transmit } from '../../kernel/ne
 import { ANY_INCARNATION, enqueue, NOBODY, type Scheduled } from '../../kernel/queue.ts'
 import { randomInt, streamOf } from '../../kernel/random.ts'
 import { refuse } from '../../kernel/refusals.ts'
-import { record } from '../../kernel/trace.ts'
-import { schedule, type Kernel, type Refusal, type World } from '../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel, type Refusal, type World } from '../../kernel/world.ts'
 import { linkSettingsBetween } from '../../topology/description.ts'
 import {
   actionSchemas,
@@ -144,7 +143,7 @@ function sendRequest(state: State, kernel: Kernel, name: string, key: string, va
   const id = state.requests.length
   state.requests.push({ id, clientIndex, key, value, sentAt: kernel.now, memberId, answeredAt: -1, foundValue: null })
   const arrivesAt = transmit(state.network, kernel.now, networkAddress, networkAddressOf(memberId))
-  record(kernel.trace, kernel.now, Code.RequestSent, clientIndex, id, memberId, arrivesAt - kernel.now)
+  recordEvent(kernel, Code.RequestSent, clientIndex, id, memberId, arrivesAt - kernel.now)
   enqueue(kernel.queue, arrivesAt, ScheduledKind.Request, NOBODY, ANY_INCARNATION, {
     requestId: id,
     memberId,
@@ -156,8 +155,8 @@ function sendRequest(state: State, kernel: Kernel, name: string, key: string, va
 
 function handle(state: State, kernel: Kernel, scheduled: Scheduled): void {
   if (scheduled.kind === ScheduledKind.Begin) {
-    record(kernel.trace, kernel.now, Code.Began)
-    record(kernel.trace, kernel.now, Code.PrimaryBecame, INITIAL_PRIMARY_ID, INITIAL_EPOCH)
+    recordEvent(kernel, Code.Began)
+    recordEvent(kernel, Code.PrimaryBecame, INITIAL_PRIMARY_ID, INITIAL_EPOCH)
     return
   }
   if (scheduled.kind === ScheduledKind.Heartbeat)
@@ -176,5 +175,5 @@ function handle(state: State, kernel: Kernel, scheduled: Scheduled): void {
     return handleRequest(state, kernel, memberById(state, memberId), requestId)
   const { clientIndex } = state.requests[requestId]
   state.requests[requestId] = { ...state.requests[requestId], answeredAt: kernel.now }
-  record(kernel.trace, kernel.now, Code.RequestEnded, clientIndex, requestId, memberId)
+  recordEvent(kernel, Code.RequestEnded, clientIndex, requestId, memberId)
 }

@@ -4,8 +4,7 @@
  */
 import { nestedKernel, runNested, type Nest } from '../../kernel/nest.ts'
 import { setSiteCut } from '../../kernel/network.ts'
-import { record } from '../../kernel/trace.ts'
-import type { Kernel } from '../../kernel/world.ts'
+import { recordEvent, type Kernel } from '../../kernel/world.ts'
 import { canAcknowledgeWritesVia } from '../etcd/clients/availability.ts'
 import { imageOf, type DiskImage } from '../etcd/member/datadir.ts'
 import type { EtcdState } from '../etcd/state.ts'
@@ -142,7 +141,7 @@ function detectRollback(state: PlatformEtcdState, kernel: Kernel): void {
   platformState.objects = cloneObjects(restored.objects)
   state.platformChangeCount++
   const lostRevisionCount = before - revision
-  record(kernel.trace, kernel.now, Code.WentBack, lostRevisionCount)
+  recordEvent(kernel, Code.WentBack, lostRevisionCount)
   enqueueAll(platformState, kernel)
 }
 

@@ -1,7 +1,6 @@
 /** The actions that can be applied to a platform. */
 import { refuse } from '../../kernel/refusals.ts'
-import { record } from '../../kernel/trace.ts'
-import type { Kernel, Refusal } from '../../kernel/world.ts'
+import { recordEvent, type Kernel, type Refusal } from '../../kernel/world.ts'
 import { takeCopy, recordApiWrite, newestCopy } from './disk-copies.ts'
 import { Code } from './events/index.ts'
 import {
@@ -68,7 +67,7 @@ export type PlatformAction =
 const REQUEST_LIMIT = 10_000
 
 /**
- * Returns why the action is refused, or null once it is applied. `record` logs an event, and `needsRefresh` asks for
+ * Returns why the action is refused, or null once it is applied. `recordEvent` logs an event, and `needsRefresh` asks for
  * API availability and traffic to be recomputed.
  */
 export function act(state: PlatformState, kernel: Kernel, action: PlatformAction): Refusal | null {
@@ -131,7 +130,7 @@ function changeSite(
   if (state.isSiteLost[site] === isLoss) return refuse(isLoss ? 'site-already-lost' : 'site-already-up', name)
   state.isSiteLost[site] = isLoss
   state.needsRefresh = true
-  record(kernel.trace, kernel.now, isLoss ? Code.SiteLost : Code.SiteRestored, site)
+  recordEvent(kernel, isLoss ? Code.SiteLost : Code.SiteRestored, site)
   for (const [i, host] of state.hosts.entries()) {
     if (host.site !== site || host.up !== isLoss) continue
     if (isLoss) loseHost(state, kernel, i)
@@ -196,7 +195,7 @@ function changeLink(
     return refuse(cut ? 'already-cut' : 'not-cut', `${from}–${to}`)
   state.linkCuts[fromSite * siteCount + toSite] = state.linkCuts[toSite * siteCount + fromSite] = cut ? 1 : 0
   state.needsRefresh = true
-  record(kernel.trace, kernel.now, cut ? Code.SitesCut : Code.SitesHealed, fromSite, toSite)
+  recordEvent(kernel, cut ? Code.SitesCut : Code.SitesHealed, fromSite, toSite)
   reactToTopologyChange(state, kernel)
   return null
 }
@@ -267,7 +266,7 @@ function changeRequestRate(state: PlatformState, kernel: Kernel, rate: number): 
   if (state.traffic.rate === rate) return refuse('same-rate', String(rate))
   state.traffic.rate = rate
   state.needsRefresh = true
-  record(kernel.trace, kernel.now, Code.RateChanged, rate)
+  recordEvent(kernel, Code.RateChanged, rate)
   return null
 }
 
@@ -300,7 +299,7 @@ function setOutOfService(state: PlatformState, kernel: Kernel, name: string, isO
   const nodeObject = state.objects.nodes[node]
   if (nodeObject.outOfService === isOutOfService) return refuse(isOutOfService ? 'already-out' : 'not-out', name)
   nodeObject.outOfService = isOutOfService
-  record(kernel.trace, kernel.now, isOutOfService ? Code.OutOfService : Code.InService, node)
+  recordEvent(kernel, isOutOfService ? Code.OutOfService : Code.InService, node)
   recordApiWrite(state, kernel)
   enqueueAll(state, kernel)
   return null
@@ -315,7 +314,7 @@ function deleteNode(state: PlatformState, kernel: Kernel, name: string): Refusal
   nodeObject.registered = false
   nodeObject.outOfService = false
   nodeObject.taintedAt = -1
-  record(kernel.trace, kernel.now, Code.NodeDeleted, node)
+  recordEvent(kernel, Code.NodeDeleted, node)
   recordApiWrite(state, kernel)
   enqueueAll(state, kernel)
   return null

@@ -3,8 +3,7 @@
  * disk itself.
  */
 import { NOBODY } from '../../kernel/queue.ts'
-import { record } from '../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../kernel/world.ts'
 import { Code } from './events/index.ts'
 import type { ApiObjects } from './kubernetes/api-objects.ts'
 import { controlPlanes, dataSites, controlPlanesWithQuorum, areLinked, siteOf } from './reachability.ts'
@@ -65,7 +64,7 @@ export function handleBackup(state: PlatformState, kernel: Kernel, vm: Vm): void
 export function takeCopy(state: PlatformState, kernel: Kernel, vm: Vm, kind: DiskCopy['kind'], site: number): void {
   if (vm.phase !== VmPhase.Running || !areLinked(state, siteOf(state, vm), site)) return
   vm.copies = [...vm.copies.filter(c => c.kind !== kind), createCopy(state, kernel.now, vm, kind, site)]
-  record(kernel.trace, kernel.now, Code.Copied, vm.index, BootSource[kind], site)
+  recordEvent(kernel, Code.Copied, vm.index, BootSource[kind], site)
 }
 
 /** The newest copy of that kind on a surviving site. For a snapshot, the caller checks that the disk is readable. */

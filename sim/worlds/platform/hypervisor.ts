@@ -3,10 +3,9 @@
  * host that can read their disks. An isolated host still writes to the datastore, so it keeps its VMs. Starting a copy
  * on the other site is a manual action. Without HA, a VM waits for its own host to return.
  */
-import { record } from '../../kernel/trace.ts'
 import { NOBODY } from '../../kernel/queue.ts'
 import { ProcessStatus } from '../../kernel/process.ts'
-import { schedule, type Kernel } from '../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../kernel/world.ts'
 import { restoreFromCopy, rpoOf } from './disk-copies.ts'
 import { Code } from './events/index.ts'
 import { enqueueAll } from './kubernetes/work-queue.ts'
@@ -33,7 +32,7 @@ export function loseHost(state: PlatformState, kernel: Kernel, index: number): v
       host.lastHeartbeatAt,
       lastHeartbeatTime(kernel.now) - (DATASTORE_HEARTBEAT_TIMEOUT - NETWORK_HEARTBEAT_TIMEOUT),
     )
-  record(kernel.trace, kernel.now, Code.HostLost, index)
+  recordEvent(kernel, Code.HostLost, index)
   const detectionDelay = Math.max(0, host.lastHeartbeatAt + NETWORK_HEARTBEAT_TIMEOUT - kernel.now)
   for (const vm of state.vms) if (vm.host === index) loseVm(state, kernel, vm, detectionDelay)
   startPrimaryElection(state, kernel, host.lastHeartbeatAt)
@@ -46,7 +45,7 @@ export function isolateHost(state: PlatformState, kernel: Kernel, index: number)
   host.isolated = true
   if (host.lastHeartbeatAt < 0) host.lastHeartbeatAt = lastHeartbeatTime(kernel.now)
   // `HostCut` logs the fault itself. `HostIsolated` follows later, when the host notices it.
-  record(kernel.trace, kernel.now, Code.HostCut, index)
+  recordEvent(kernel, Code.HostCut, index)
   startPrimaryElection(state, kernel, host.lastHeartbeatAt)
   schedule(kernel, host.lastHeartbeatAt + isolationDelay - kernel.now, ScheduledKind.IsolationCheck, NOBODY, {
     host: index,
@@ -68,7 +67,7 @@ export function rejoinHost(state: PlatformState, kernel: Kernel, index: number):
   const host = state.hosts[index]
   host.isolated = false
   if (host.up) host.lastHeartbeatAt = -1
-  record(kernel.trace, kernel.now, Code.HostRejoined, index)
+  recordEvent(kernel, Code.HostRejoined, index)
   startPrimaryElection(state, kernel)
 }
 
@@ -82,8 +81,7 @@ const isStillIsolated = ({ hosts }: PlatformState, { host, lastHeartbeatAt }: He
 
 /** The host detects its own isolation. It leaves its VMs running, since their disks are still available. */
 export function handleIsolation(state: PlatformState, kernel: Kernel, outage: HeartbeatOutage): void {
-  if (state.settings.ha && isStillIsolated(state, outage))
-    record(kernel.trace, kernel.now, Code.HostIsolated, outage.host)
+  if (state.settings.ha && isStillIsolated(state, outage)) recordEvent(kernel, Code.HostIsolated, outage.host)
 }
 
 /**
@@ -100,7 +98,7 @@ export function checkSilentHost(state: PlatformState, kernel: Kernel, outage: He
   for (const vm of state.vms.filter(v => v.host === outage.host && isRunning(v))) {
     const host = findRestartHost(state, vm)
     if (host < 0) continue
-    if (holdsDiskLock(state, vm)) record(kernel.trace, kernel.now, Code.LockHeld, vm.index, outage.host)
+    if (holdsDiskLock(state, vm)) recordEvent(kernel, Code.LockHeld, vm.index, outage.host)
     else bootVm(state, kernel, vm, host, null)
   }
 }
@@ -110,7 +108,7 @@ function loseVm(state: PlatformState, kernel: Kernel, vm: Vm, detectionDelay = N
   if (vm.lostAt < 0) vm.lostAt = kernel.now
   setPhase(state, kernel, vm, VmPhase.Lost)
   vm.containers = []
-  record(kernel.trace, kernel.now, Code.VmLost, vm.index, vm.host)
+  recordEvent(kernel, Code.VmLost, vm.index, vm.host)
   schedule(kernel, detectionDelay, ScheduledKind.HostDeclaredLost, NOBODY, { vm: vm.index, since: vm.phaseStartedAt })
 }
 
@@ -127,7 +125,7 @@ export function restoreHost(state: PlatformState, kernel: Kernel, index: number)
   const host = state.hosts[index]
   host.up = true
   if (!host.isolated) host.lastHeartbeatAt = -1
-  record(kernel.trace, kernel.now, Code.HostRestored, index)
+  recordEvent(kernel, Code.HostRestored, index)
   startPrimaryElection(state, kernel)
 }
 
@@ -161,7 +159,7 @@ function restartVm(state: PlatformState, kernel: Kernel, vm: Vm): void {
   if (host >= 0) return bootVm(state, kernel, vm, host, vm.bootCopy)
   if (vm.phase === VmPhase.Stuck) return
   vm.phase = VmPhase.Stuck
-  record(kernel.trace, kernel.now, Code.VmStuck, vm.index, stuckReason(state, vm))
+  recordEvent(kernel, Code.VmStuck, vm.index, stuckReason(state, vm))
 }
 
 /**
@@ -201,7 +199,7 @@ function stuckReason({ settings }: PlatformState, vm: Vm): number {
 export function migrateVm(state: PlatformState, kernel: Kernel, vm: Vm, host: number): void {
   vm.host = host
   state.needsRefresh = true
-  record(kernel.trace, kernel.now, Code.Migrated, vm.index, host)
+  recordEvent(kernel, Code.Migrated, vm.index, host)
   enqueueAll(state, kernel)
 }
 
@@ -219,9 +217,8 @@ export function bootVm(
   // Snapshots belong to the old disk, even if this boot never completes.
   if (sourceCopy !== null && sourceCopy.kind !== 'snapshot') vm.copies = vm.copies.filter(c => c.kind !== 'snapshot')
   setPhase(state, kernel, vm, VmPhase.Booting)
-  record(
-    kernel.trace,
-    kernel.now,
+  recordEvent(
+    kernel,
     Code.VmBooting,
     vm.index,
     host,
@@ -251,12 +248,11 @@ export function handleBooted(
   if (copy !== null) restoreFromCopy(state, vm, copy)
   setPhase(state, kernel, vm, VmPhase.Running)
   vm.bootCopy = null
-  record(kernel.trace, kernel.now, Code.VmStarted, index, vm.host)
+  recordEvent(kernel, Code.VmStarted, index, vm.host)
   const rto = kernel.now - vm.lostAt
   state.recoveries.push({ vm: index, kind: copy?.kind ?? 'restart', rpo, rto, at: kernel.now })
-  record(
-    kernel.trace,
-    kernel.now,
+  recordEvent(
+    kernel,
     Code.Recovered,
     index,
     vm.host,

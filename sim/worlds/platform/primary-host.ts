@@ -5,8 +5,7 @@
  * long does it take before a host is declared failed?”, 2021).
  */
 import { NOBODY } from '../../kernel/queue.ts'
-import { record } from '../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../kernel/world.ts'
 import { Code } from './events/index.ts'
 import {
   DATASTORE_HEARTBEAT_TIMEOUT,
@@ -54,7 +53,7 @@ export function finishPrimaryElection(state: PlatformState, kernel: Kernel, elec
   const host = bestPrimaryCandidate(state)
   if (host < 0) return false
   state.primaryHost = { host, electedAt: kernel.now }
-  record(kernel.trace, kernel.now, Code.PrimaryHostElected, host)
+  recordEvent(kernel, Code.PrimaryHostElected, host)
   return true
 }
 

@@ -3,8 +3,7 @@
  * the last ones it received. The operator also needs the API to point the database's Service at a new primary.
  */
 import { NOBODY } from '../../kernel/queue.ts'
-import { record } from '../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../kernel/world.ts'
 import { Code } from './events/index.ts'
 import { isTerminating } from './kubernetes/api-objects.ts'
 import { enqueueAll } from './kubernetes/work-queue.ts'
@@ -30,9 +29,8 @@ export function syncEndpoints(state: PlatformState, kernel: Kernel): void {
   if (areSameIds(endpoints, objects.endpoints) && primaryPod === objects.primaryPod) return
   objects.endpoints = endpoints
   objects.primaryPod = primaryPod
-  record(
-    kernel.trace,
-    kernel.now,
+  recordEvent(
+    kernel,
     Code.EndpointsChanged,
     endpoints.length,
     endpoints.filter(id => findReadyContainer(state, id) !== null).length,
@@ -86,7 +84,7 @@ export function runOperatorCheck(state: PlatformState, kernel: Kernel): void {
 
 function promoteNewPrimary(state: PlatformState, kernel: Kernel, site: number): void {
   if (!canReachApi(state, site)) {
-    if (!state.operator.blocked) record(kernel.trace, kernel.now, Code.OperatorBlocked)
+    if (!state.operator.blocked) recordEvent(kernel, Code.OperatorBlocked)
     state.operator.blocked = true
     return
   }
@@ -98,6 +96,6 @@ function promoteNewPrimary(state: PlatformState, kernel: Kernel, site: number): 
   if (candidate === undefined) return
   state.objects.primaryOrdinal = candidate.ordinal
   state.operator = { failureCount: 0, blocked: false }
-  record(kernel.trace, kernel.now, Code.PrimaryChanged, candidate.id, candidate.workload)
+  recordEvent(kernel, Code.PrimaryChanged, candidate.id, candidate.workload)
   enqueueAll(state, kernel)
 }

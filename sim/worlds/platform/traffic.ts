@@ -5,8 +5,7 @@
  * This is a fluid model: rates are integers in 10⁻³ requests per second, and amounts are rate × µs.
  */
 import { NOBODY } from '../../kernel/queue.ts'
-import { record } from '../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../kernel/world.ts'
 import { DEFAULT_REQUEST_TIMEOUT } from './description.ts'
 import { Code } from './events/index.ts'
 import { isRunning, areLinked, siteOf } from './reachability.ts'
@@ -76,9 +75,8 @@ export function refreshTraffic(state: PlatformState, kernel: Kernel): void {
   const flow = flowOf(state, failed)
   if (flow.served === before.served && flow.degraded === before.degraded && flow.failed === before.failed) return
   state.traffic.flow = flow
-  record(
-    kernel.trace,
-    kernel.now,
+  recordEvent(
+    kernel,
     Code.ServiceChanged,
     toRequestsPerSecond(flow.served),
     toRequestsPerSecond(flow.degraded),
@@ -179,8 +177,8 @@ function updateOverload(state: PlatformState, kernel: Kernel): void {
       )
   }
   const after = overloadedSites(state)
-  for (const site of after) if (!before.includes(site)) record(kernel.trace, kernel.now, Code.Overloaded, site)
-  for (const site of before) if (!after.includes(site)) record(kernel.trace, kernel.now, Code.Relieved, site)
+  for (const site of after) if (!before.includes(site)) recordEvent(kernel, Code.Overloaded, site)
+  for (const site of before) if (!after.includes(site)) recordEvent(kernel, Code.Relieved, site)
   traffic.queueTimerId++
   if (nextThresholdDelay < Infinity)
     schedule(kernel, nextThresholdDelay, ScheduledKind.QueueThreshold, NOBODY, traffic.queueTimerId)
@@ -221,7 +219,7 @@ function trackOutage(state: PlatformState, kernel: Kernel): void {
   traffic.totalDowntime += outageDuration
   traffic.longestOutage = Math.max(traffic.longestOutage, outageDuration)
   traffic.downSince = -1
-  record(kernel.trace, kernel.now, Code.ServiceRestored, Math.round(outageDuration / 1_000))
+  recordEvent(kernel, Code.ServiceRestored, Math.round(outageDuration / 1_000))
 }
 
 /** Records the periodic traffic sample, which also paces playback while nothing else happens. */
@@ -229,9 +227,8 @@ export function handleSample(state: PlatformState, kernel: Kernel): void {
   const { sample } = state.settings
   const { flow } = state.traffic
   schedule(kernel, sample, ScheduledKind.Sample, NOBODY, null)
-  record(
-    kernel.trace,
-    kernel.now,
+  recordEvent(
+    kernel,
     Code.Sampled,
     toRequestsPerSecond(flow.served),
     toRequestsPerSecond(flow.degraded),

@@ -3,8 +3,7 @@
  * simulated here: the API is up whenever a majority of control planes is connected. `platform-etcd` adds it.
  */
 import { NOBODY, type Scheduled } from '../../kernel/queue.ts'
-import { record } from '../../kernel/trace.ts'
-import { schedule, type Kernel, type Refusal, type World } from '../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel, type Refusal, type World } from '../../kernel/world.ts'
 import { act as applyAction, type PlatformAction } from './actions.ts'
 import { actionSchemas, validateAction } from './action-schema.ts'
 import { build } from './build.ts'
@@ -110,9 +109,8 @@ export function refreshAvailability(state: PlatformState, kernel: Kernel): void 
     state.apiUp = !state.apiUp
     if (state.apiUp) state.apiRestoredAt = kernel.now
     else state.apiLostAt = kernel.now
-    record(
-      kernel.trace,
-      kernel.now,
+    recordEvent(
+      kernel,
       state.apiUp ? Code.ApiRestored : Code.ApiLost,
       controlPlaneVms.filter(vm => vm.phase === VmPhase.Running).length,
       majorityOf(controlPlaneVms.length),
@@ -180,7 +178,7 @@ function dispatchTimer(state: PlatformState, kernel: Kernel, { kind, owner, body
     case ScheduledKind.PodGc:
       return tickPodGc(state, kernel, body as number)
     case ScheduledKind.LeaderExit:
-      return record(kernel.trace, kernel.now, Code.LeaderLost, owner, body as number)
+      return recordEvent(kernel, Code.LeaderLost, owner, body as number)
     case ScheduledKind.Sample:
       return handleSample(state, kernel)
     default:

@@ -1,7 +1,6 @@
 /** kubectl commands. One that the API cannot serve waits, and still succeeds if the API returns before its timeout. */
 import { NOBODY } from '../../../kernel/queue.ts'
-import { record } from '../../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../../kernel/world.ts'
 import { recordApiWrite } from '../disk-copies.ts'
 import { Code } from '../events/index.ts'
 import { apiEntrySite, canReachApiEndpoint, controlPlanes, areLinked, isRunning, siteOf } from '../reachability.ts'
@@ -24,7 +23,7 @@ export function sendRequest(state: PlatformState, kernel: Kernel, client: number
     endedAt: -1,
     outcome: RequestOutcome.Waiting,
   })
-  record(kernel.trace, kernel.now, Code.RequestSent, client, id)
+  recordEvent(kernel, Code.RequestSent, client, id)
   connect(state, kernel, id)
 }
 
@@ -72,7 +71,7 @@ export function endRequest(state: PlatformState, kernel: Kernel, id: number, out
   const request = state.requests[id]
   request.endedAt = kernel.now
   request.outcome = outcome
-  record(kernel.trace, kernel.now, Code.RequestEnded, request.client, id, outcome)
+  recordEvent(kernel, Code.RequestEnded, request.client, id, outcome)
 }
 
 const clientSite = ({ sites, description }: PlatformState, client: number) =>
@@ -98,7 +97,7 @@ function execute(state: PlatformState, kernel: Kernel, id: number, command: Kube
   if (command.verb === 'get') return
   if (command.verb === 'scale') {
     state.objects.replicas[command.workload] = command.replicas
-    record(kernel.trace, kernel.now, Code.Scaled, command.workload, command.replicas)
+    recordEvent(kernel, Code.Scaled, command.workload, command.replicas)
   } else if (command.verb === 'deploy') {
     state.objects.generations[command.workload]++
   }

@@ -2,8 +2,7 @@
  * The kubelet renews its node's Lease and runs the pods that the API assigns to it. Without the API it keeps its
  * containers running and restarts those that crash, but learns of no change.
  */
-import { record } from '../../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../../kernel/world.ts'
 import { recordApiWrite } from '../disk-copies.ts'
 import { DEFAULT_STARTUP_DURATION } from '../description.ts'
 import { Code } from '../events/index.ts'
@@ -30,7 +29,7 @@ export function renewNodeLease(state: PlatformState, kernel: Kernel, vm: Vm): vo
   if (nodeObject.registered && nodeObject.ready) return
   nodeObject.registered = true
   nodeObject.ready = true
-  record(kernel.trace, kernel.now, Code.NodeReady, vm.node)
+  recordEvent(kernel, Code.NodeReady, vm.node)
   enqueueAll(state, kernel)
 }
 
@@ -70,7 +69,7 @@ export function crashContainer(state: PlatformState, kernel: Kernel, vm: Vm, con
   container.ready = false
   container.startCount++
   state.needsRefresh = true
-  record(kernel.trace, kernel.now, Code.ContainerCrashed, container.pod, container.workload, vm.node)
+  recordEvent(kernel, Code.ContainerCrashed, container.pod, container.workload, vm.node)
   scheduleReadiness(state, kernel, vm, container)
   enqueuePod(state, kernel, { workload: container.workload, node: vm.node })
 }
@@ -85,7 +84,7 @@ function syncPod(state: PlatformState, kernel: Kernel, vm: Vm, pod: Pod, contain
   const ready = container?.ready ?? false
   if (ready === pod.ready || !state.objects.nodes[vm.node].ready) return
   pod.ready = ready
-  if (ready) record(kernel.trace, kernel.now, Code.PodReady, pod.id, pod.workload, vm.node)
+  if (ready) recordEvent(kernel, Code.PodReady, pod.id, pod.workload, vm.node)
   enqueuePod(state, kernel, pod)
 }
 
@@ -94,7 +93,7 @@ function startContainer(state: PlatformState, kernel: Kernel, vm: Vm, pod: Pod):
   pod.pendingReason = mountVolume(state, vm, pod)
   if (pod.pendingReason !== PendingReason.None) {
     if (pod.pendingReason !== previousReason)
-      record(kernel.trace, kernel.now, Code.PodPending, pod.id, pod.workload, pod.pendingReason)
+      recordEvent(kernel, Code.PodPending, pod.id, pod.workload, pod.pendingReason)
     return
   }
   const container: Container = {
@@ -106,7 +105,7 @@ function startContainer(state: PlatformState, kernel: Kernel, vm: Vm, pod: Pod):
   }
   vm.containers.push(container)
   pod.containerStatus = ContainerStatus.Running
-  record(kernel.trace, kernel.now, Code.ContainerStarted, pod.id, pod.workload, vm.node)
+  recordEvent(kernel, Code.ContainerStarted, pod.id, pod.workload, vm.node)
   scheduleReadiness(state, kernel, vm, container)
 }
 
@@ -131,7 +130,7 @@ function scheduleReadiness(
 function stopContainer(state: PlatformState, kernel: Kernel, vm: Vm, container: Container): void {
   vm.containers = vm.containers.filter(other => other !== container)
   state.needsRefresh = true
-  record(kernel.trace, kernel.now, Code.ContainerStopped, container.pod, container.workload, vm.node)
+  recordEvent(kernel, Code.ContainerStopped, container.pod, container.workload, vm.node)
   // Its volume can now be detached.
   enqueueAll(state, kernel)
 }

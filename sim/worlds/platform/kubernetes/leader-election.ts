@@ -4,8 +4,7 @@
  */
 import { NOBODY } from '../../../kernel/queue.ts'
 import { randomInt, streamOf } from '../../../kernel/random.ts'
-import { record } from '../../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../../kernel/world.ts'
 import { Code } from '../events/index.ts'
 import { activeLeader, controlPlanesWithQuorum, isRunning } from '../reachability.ts'
 import { isLeaseExpired } from '../rules.ts'
@@ -86,7 +85,7 @@ function becomeLeader(state: PlatformState, kernel: Kernel, component: number, v
   lease.holder = vm.index
   lease.renewedAt = kernel.now
   const isScheduler = component === ElectedComponent.Scheduler
-  record(kernel.trace, kernel.now, isScheduler ? Code.SchedulerElected : Code.ControllerElected, vm.index)
+  recordEvent(kernel, isScheduler ? Code.SchedulerElected : Code.ControllerElected, vm.index)
   if (!isScheduler) startControllerManager(state, kernel)
   state.needsRefresh = true
   enqueueAll(state, kernel)

@@ -5,8 +5,7 @@
 import { NOBODY } from '../../../kernel/queue.ts'
 import { randomInt, streamOf } from '../../../kernel/random.ts'
 import type { Micros } from '../../../kernel/time.ts'
-import { record } from '../../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../../kernel/world.ts'
 import { Code } from '../events/index.ts'
 import { activeControllerManager, controlPlanes, isRunning } from '../reachability.ts'
 import { ScheduledKind, type PlatformState, type Vm } from '../state.ts'
@@ -37,7 +36,7 @@ export function refreshLoadBalancer(state: PlatformState, kernel: Kernel): void 
 export function dropBackend(state: PlatformState, kernel: Kernel, vmIndex: number): void {
   // The machine has started again since this timer was set.
   if (state.loadBalancer.dropTimes.get(vmIndex) !== kernel.now) return
-  record(kernel.trace, kernel.now, Code.BackendDropped, vmIndex)
+  recordEvent(kernel, Code.BackendDropped, vmIndex)
   state.needsRefresh = true
 }
 

@@ -3,8 +3,7 @@
  * within the grace period, then adds the NoExecute taint at a limited rate per zone. Control planes count like workers.
  */
 import { NOBODY } from '../../../kernel/queue.ts'
-import { record } from '../../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../../kernel/world.ts'
 import { recordApiWrite } from '../disk-copies.ts'
 import { Code } from '../events/index.ts'
 import { activeControllerManager } from '../reachability.ts'
@@ -49,7 +48,7 @@ export function taintQueuedNodes(state: PlatformState, kernel: Kernel): void {
     queue.nodes.delete(node)
     queue.nextTaintAt = kernel.now + interval
     state.objects.nodes[node].taintedAt = kernel.now
-    record(kernel.trace, kernel.now, Code.NodeTainted, node, millisSinceLease(state, kernel, node))
+    recordEvent(kernel, Code.NodeTainted, node, millisSinceLease(state, kernel, node))
     syncEvictions(state, kernel, [node])
     schedule(kernel, interval, ScheduledKind.TaintNodes, NOBODY, null)
   }
@@ -70,7 +69,7 @@ function updateNodeHealth(state: PlatformState, kernel: Kernel, node: number): b
   nodeObject.taintedAt = -1
   if (!isGracePeriodOver(state, kernel.now - nodeLeases[node].observedAt)) return false
   nodeObject.ready = false
-  record(kernel.trace, kernel.now, Code.NodeNotReady, node, millisSinceLease(state, kernel, node))
+  recordEvent(kernel, Code.NodeNotReady, node, millisSinceLease(state, kernel, node))
   recordApiWrite(state, kernel)
   enqueueAll(state, kernel)
   return true
@@ -101,15 +100,7 @@ function updateEvictionRates(
     if (interval === queue.interval) continue
     queue.interval = interval
     queue.taintsLeft = interval === null && !areAllZonesDown ? state.settings.taintsBeforeEvictionsStop : 0
-    if (interval === normalInterval) record(kernel.trace, kernel.now, Code.EvictionsResumed, zone)
-    else
-      record(
-        kernel.trace,
-        kernel.now,
-        interval === null ? Code.EvictionsStopped : Code.EvictionsSlowed,
-        zone,
-        notReady,
-        total,
-      )
+    if (interval === normalInterval) recordEvent(kernel, Code.EvictionsResumed, zone)
+    else recordEvent(kernel, interval === null ? Code.EvictionsStopped : Code.EvictionsSlowed, zone, notReady, total)
   }
 }

@@ -1,6 +1,5 @@
 /** The life of a Pod object: creation, binding, graceful deletion and removal. */
-import { record } from '../../../kernel/trace.ts'
-import type { Kernel } from '../../../kernel/world.ts'
+import { recordEvent, type Kernel } from '../../../kernel/world.ts'
 import { Code } from '../events/index.ts'
 import type { PlatformState } from '../state.ts'
 import { RemovalCause } from '../enums.ts'
@@ -50,7 +49,7 @@ export function forceDeletePod(state: PlatformState, kernel: Kernel, pod: Pod, c
 
 export function removePod(state: PlatformState, kernel: Kernel, pod: Pod, cause: number): void {
   state.objects.pods.splice(findPodIndex(state.objects, pod.id), 1)
-  record(kernel.trace, kernel.now, Code.PodGone, pod.id, pod.workload, cause)
+  recordEvent(kernel, Code.PodGone, pod.id, pod.workload, cause)
   enqueueAll(state, kernel)
 }
 

@@ -4,8 +4,7 @@
  */
 import { NOBODY } from '../../../kernel/queue.ts'
 import { SECOND } from '../../../kernel/time.ts'
-import { record } from '../../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../../kernel/world.ts'
 import { Code } from '../events/index.ts'
 import { activeControllerManager } from '../reachability.ts'
 import { ScheduledKind, type PlatformState } from '../state.ts'
@@ -53,8 +52,8 @@ function evict(state: PlatformState, kernel: Kernel, pod: Pod): void {
   const { ready, taintedAt, outOfService } = state.objects.nodes[node]
   // Logs `PodEvicted` for the unreachable taint (`taintedAt` is -1 without it), and `TaintNotTolerated` for others.
   if (!ready && taintedAt >= 0 && !outOfService)
-    record(kernel.trace, kernel.now, Code.PodEvicted, id, workload, node, millisSinceLease(state, kernel, node))
-  else record(kernel.trace, kernel.now, Code.TaintNotTolerated, id, workload, node)
+    recordEvent(kernel, Code.PodEvicted, id, workload, node, millisSinceLease(state, kernel, node))
+  else recordEvent(kernel, Code.TaintNotTolerated, id, workload, node)
   state.controllerManager.evictionDeadlines.delete(id)
   deletePod(state, kernel, pod)
 }

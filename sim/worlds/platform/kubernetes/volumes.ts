@@ -3,8 +3,7 @@
  * on one site only, and a `single` volume on any. A node, site or time of -1 means none.
  */
 import { NOBODY } from '../../../kernel/queue.ts'
-import { record } from '../../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../../kernel/world.ts'
+import { schedule, recordEvent, type Kernel } from '../../../kernel/world.ts'
 import { Code } from '../events/index.ts'
 import { canKubeletReachApi, isRunning, siteOf, vmOfNode } from '../reachability.ts'
 import { ScheduledKind, type PlatformState, type Volume } from '../state.ts'
@@ -68,15 +67,7 @@ export function syncAttachments(state: PlatformState, kernel: Kernel): void {
 }
 
 export function detachVolume(state: PlatformState, kernel: Kernel, volume: Volume, isForced: boolean): void {
-  record(
-    kernel.trace,
-    kernel.now,
-    Code.VolumeDetached,
-    volume.workload,
-    volume.ordinal,
-    volume.attachedNode,
-    Number(isForced),
-  )
+  recordEvent(kernel, Code.VolumeDetached, volume.workload, volume.ordinal, volume.attachedNode, Number(isForced))
   volume.attachedNode = -1
   volume.releasedAt = -1
   enqueueAll(state, kernel)

@@ -2,8 +2,7 @@
  * The Deployment, StatefulSet and DaemonSet controllers. A Deployment replaces a Terminating pod at once. The other
  * two wait until its object is gone, because its container may still be running. Nothing replaces an ownerless pod.
  */
-import { record } from '../../../kernel/trace.ts'
-import type { Kernel } from '../../../kernel/world.ts'
+import { recordEvent, type Kernel } from '../../../kernel/world.ts'
 import { Code } from '../events/index.ts'
 import type { PlatformState } from '../state.ts'
 import { groupPods, isBound, isTerminating, type Pod } from './api-objects.ts'
@@ -92,6 +91,6 @@ function mayKeepDaemonPod({ objects, nodeSpecs, podSpecs }: PlatformState, pod: 
 
 function addPod(state: PlatformState, kernel: Kernel, workload: number, ordinal: number): void {
   const pod = createPod(state, workload, ordinal)
-  record(kernel.trace, kernel.now, Code.PodCreated, pod.id, workload)
+  recordEvent(kernel, Code.PodCreated, pod.id, workload)
   enqueuePod(state, kernel, pod)
 }

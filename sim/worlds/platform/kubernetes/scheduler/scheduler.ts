@@ -1,7 +1,7 @@
 /** Binds each Pending pod to the best node that passes the filters, or reports why none does. */
 import { NOBODY } from '../../../../kernel/queue.ts'
-import { record, recordLong } from '../../../../kernel/trace.ts'
-import { schedule, type Kernel } from '../../../../kernel/world.ts'
+import { recordLong } from '../../../../kernel/trace.ts'
+import { schedule, recordEvent, type Kernel } from '../../../../kernel/world.ts'
 import { Code } from '../../events/index.ts'
 import { ScheduledKind, type PlatformState } from '../../state.ts'
 import { isBound, PendingReason, type Pod } from '../api-objects.ts'
@@ -31,7 +31,7 @@ export function schedulePods(state: PlatformState, kernel: Kernel, changedWorklo
     const rejections = failures.get(podKey) ?? tryToBind(state, snapshot, pod)
     if (rejections === null) {
       failures.clear()
-      record(kernel.trace, kernel.now, Code.PodBound, pod.id, pod.workload, pod.node)
+      recordEvent(kernel, Code.PodBound, pod.id, pod.workload, pod.node)
       enqueuePod(state, kernel, pod)
     } else {
       failures.set(podKey, rejections)
