@@ -1,8 +1,8 @@
 /**
  * Fuzzing support shared by all worlds. The invariant checker is passed in, because worlds may not import sim/check.
  */
-import type { Engine } from './world.ts'
-import type { Micros } from './time.ts'
+import type { Engine, WorldWithInvariants } from './world.ts'
+import { SECOND, type Micros } from './time.ts'
 
 export interface FuzzFailure {
   readonly at: Micros
@@ -65,23 +65,34 @@ export interface RunnableFuzzCase {
 
 export type FuzzCaseGenerator = (seed: number, seconds: number) => RunnableFuzzCase
 
-/** Plays the cases of `generate` with `fuzz`, so that a failure or a thrown assertion becomes a `FuzzFinding`. */
-export function createFuzzer<Case extends { readonly actions: readonly FuzzAction[] }>(
-  generate: (seed: number, seconds: number) => Case,
-  fuzz: (seed: number, fuzzCase: Case, runAndCheck: CheckedRunner) => FuzzFailure | null,
-  createRunner: () => CheckedRunner,
-): FuzzCaseGenerator {
-  return (seed, seconds) => {
-    const fuzzCase = generate(seed, seconds)
-    return {
-      actions: fuzzCase.actions,
-      play(actions) {
-        try {
-          return toFuzzResult(seed, fuzz(seed, { ...fuzzCase, actions }, createRunner()))
-        } catch (error) {
-          return toFuzzResult(seed, assertionFailure(error as Error, 0))
-        }
-      },
+interface FuzzModule<Case> {
+  generateFuzzCase(seed: number, duration: Micros): Case
+  fuzz(seed: number, fuzzCase: Case, runAndCheck: CheckedRunner): FuzzFailure | null
+}
+
+export type FuzzerLoader = (
+  world: WorldWithInvariants,
+  createCheckedRunner: (world: WorldWithInvariants) => CheckedRunner,
+) => Promise<FuzzCaseGenerator>
+
+/** Plays the cases of a world's `fuzz.ts`, so that a failure or a thrown assertion becomes a `FuzzFinding`. */
+export function createFuzzerLoader<Case extends { readonly actions: readonly FuzzAction[] }>(
+  loadModule: () => Promise<FuzzModule<Case>>,
+): FuzzerLoader {
+  return async (world, createCheckedRunner) => {
+    const { generateFuzzCase, fuzz } = await loadModule()
+    return (seed, seconds) => {
+      const fuzzCase = generateFuzzCase(seed, seconds * SECOND)
+      return {
+        actions: fuzzCase.actions,
+        play(actions) {
+          try {
+            return toFuzzResult(seed, fuzz(seed, { ...fuzzCase, actions }, createCheckedRunner(world)))
+          } catch (error) {
+            return toFuzzResult(seed, assertionFailure(error as Error, 0))
+          }
+        },
+      }
     }
   }
 }

@@ -2,17 +2,15 @@
  * Generates a fuzz case from a seed: a cluster, faults, repairs and client requests. Each seed enables a random subset
  * of the fault kinds. Times and latencies are in µs.
  */
-import { createRandom, randomInt, happens, streamOf } from '../../kernel/random.ts'
 import type { FuzzCaseOf } from '../../kernel/fuzz.ts'
+import { createRandomChoices, type RandomChoices } from '../../kernel/random-choices.ts'
 import type { ElasticAction } from './actions.ts'
 import type { ElasticDescription, Role } from './description.ts'
 
 export type FuzzCase = FuzzCaseOf<ElasticDescription, ElasticAction>
 export type TimedAction = FuzzCase['actions'][number]
 
-type RandomBelow = (bound: number) => number
-
-function randomCluster(randomBelow: RandomBelow, chance: (p: number) => boolean): ElasticDescription {
+function randomCluster({ below: randomBelow, chance, pick }: RandomChoices): ElasticDescription {
   const sites = ['A', 'B', 'C'].slice(0, 1 + randomBelow(3))
   const eligibleCount = 1 + randomBelow(5)
   const nodes = Array.from({ length: eligibleCount + randomBelow(4) }, (_, i) => {
@@ -34,8 +32,8 @@ function randomCluster(randomBelow: RandomBelow, chance: (p: number) => boolean)
   const links = sites.flatMap((a, i) =>
     sites.slice(i).map(b => ({
       between: [a, b] as const,
-      latency: a === b ? 300 : [500, 5_000, 40_000][randomBelow(3)],
-      jitter: [0, 1_000, 20_000][randomBelow(3)],
+      latency: a === b ? 300 : pick([500, 5_000, 40_000]),
+      jitter: pick([0, 1_000, 20_000]),
     })),
   )
   return {
@@ -48,7 +46,7 @@ function randomCluster(randomBelow: RandomBelow, chance: (p: number) => boolean)
     ],
     clients: [0, 1].map(i => ({
       name: `c${i + 1}`,
-      site: sites[randomBelow(sites.length)],
+      site: pick(sites),
       nodes: nodes.map((_, k) => nodes[(k + i) % nodes.length].name),
       timeout: 5_000_000,
     })),
@@ -56,8 +54,8 @@ function randomCluster(randomBelow: RandomBelow, chance: (p: number) => boolean)
       autoShrink: chance(0.8),
       awareness: chance(0.5),
       forcedZones: chance(0.3) ? sites : [],
-      delayedTimeout: [0, 5_000_000, 60_000_000][randomBelow(3)],
-      recovery: [10_000, 500_000, 5_000_000][randomBelow(3)],
+      delayedTimeout: pick([0, 5_000_000, 60_000_000]),
+      recovery: pick([10_000, 500_000, 5_000_000]),
     },
   }
 }
@@ -66,13 +64,13 @@ const FAULT_KINDS = ['crash', 'pause', 'isolate', 'cut-nodes', 'cut-sites', 'los
 
 function randomFault(
   kind: (typeof FAULT_KINDS)[number],
-  randomBelow: RandomBelow,
+  { below: randomBelow, pick }: RandomChoices,
   nodes: readonly string[],
   sites: readonly string[],
 ): readonly [fault: ElasticAction, repair: ElasticAction] {
-  const node = nodes[randomBelow(nodes.length)]
-  const otherNode = nodes[randomBelow(nodes.length)]
-  const [site, otherSite] = [sites[randomBelow(sites.length)], sites[randomBelow(sites.length)]]
+  const node = pick(nodes)
+  const otherNode = pick(nodes)
+  const [site, otherSite] = [pick(sites), pick(sites)]
   const oneWay = randomBelow(2) === 0
   switch (kind) {
     case 'crash':
@@ -111,7 +109,7 @@ function randomFault(
           type: 'delay',
           from: site,
           to: otherSite,
-          latency: [1_000, 100_000, 500_000][randomBelow(3)],
+          latency: pick([1_000, 100_000, 500_000]),
           jitter: 10_000,
         },
         { type: 'delay', from: site, to: otherSite, latency: 1_000 },
@@ -119,30 +117,20 @@ function randomFault(
   }
 }
 
-export function generateFuzzCase(seed: number, seconds: number): FuzzCase {
+export function generateFuzzCase(seed: number, until: number): FuzzCase {
   // The stream's name is part of the seed: renaming it would change every case.
-  const stream = streamOf(createRandom(seed), 'storm')
-  const randomBelow: RandomBelow = bound => randomInt(stream, bound)
-  const chance = (p: number) => happens(stream, p)
-  const description = randomCluster(randomBelow, chance)
+  const random = createRandomChoices(seed, 'storm')
+  const { below: randomBelow, chance, pick } = random
+  const description = randomCluster(random)
   const nodes = description.nodes.map(n => n.name)
   const sites = description.sites.map(s => s.name)
-  const until = seconds * 1_000_000
   const enabledFaultKinds = FAULT_KINDS.filter(() => chance(0.5))
   const actions: TimedAction[] = []
   for (let n = 2 + randomBelow(10); n > 0 && enabledFaultKinds.length > 0; n--) {
-    const [fault, repair] = randomFault(
-      enabledFaultKinds[randomBelow(enabledFaultKinds.length)],
-      randomBelow,
-      nodes,
-      sites,
-    )
+    const [fault, repair] = randomFault(pick(enabledFaultKinds), random, nodes, sites)
     const at = randomBelow(until)
     // Only the longest duration exceeds the time that fault detection needs.
-    actions.push(
-      { at, action: fault },
-      { at: at + [50_000, 2_000_000, 15_000_000, 45_000_000][randomBelow(4)], action: repair },
-    )
+    actions.push({ at, action: fault }, { at: at + pick([50_000, 2_000_000, 15_000_000, 45_000_000]), action: repair })
   }
   for (const { name, startAt } of description.nodes)
     if (startAt === null) actions.push({ at: randomBelow(until), action: { type: 'start', node: name } })

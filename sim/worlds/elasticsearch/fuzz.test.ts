@@ -8,12 +8,18 @@ import { generateFuzzCase } from './fuzz-case.ts'
 import { newestCommittedState } from './view.ts'
 import { elasticsearch } from './verification.ts'
 
-describeFuzzCases({ world: elasticsearch, seeds: 500, seconds: 60, generate: seed => generateFuzzCase(seed, 60), fuzz })
+describeFuzzCases({
+  world: elasticsearch,
+  seeds: 500,
+  seconds: 60,
+  generate: seed => generateFuzzCase(seed, 60_000_000),
+  fuzz,
+})
 
 it('fuzz cases cover even and odd cluster sizes and voting configurations', () => {
   const covered = { eligibleCounts: new Set<number>(), voterCounts: new Set<number>(), shrinksFromEvenSize: 0 }
   for (let seed = 1; seed <= 60; seed++) {
-    const { description, actions, until } = generateFuzzCase(seed, 30)
+    const { description, actions, until } = generateFuzzCase(seed, 30_000_000)
     const engine = createEngine(elasticsearch, description, { seed })
     const { state } = engine
     let previousVoterCount = 0
@@ -42,7 +48,7 @@ it('fuzz cases cover even and odd cluster sizes and voting configurations', () =
  * null.
  */
 const findMutation = (seed: number, immutableProperties = elasticsearch.immutableProperties) => {
-  const { description, actions, until } = generateFuzzCase(seed, 30)
+  const { description, actions, until } = generateFuzzCase(seed, 30_000_000)
   return findSharedMutation(
     createEngine({ ...elasticsearch, immutableProperties }, description, { seed }),
     actions,

@@ -11,6 +11,8 @@ import type { FuzzCase } from './fuzz-case.ts'
 import { newestCommittedState } from './view.ts'
 import { elasticsearch } from './world.ts'
 
+export { generateFuzzCase } from './fuzz-case.ts'
+
 /** Covers fault detection, elections, lag timeouts, allocation delays and recoveries in sequence, µs. */
 const RECOVERY_TIMEOUT = 400_000_000
 const POLL_INTERVAL = 5_000_000

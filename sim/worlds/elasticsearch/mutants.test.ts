@@ -135,7 +135,7 @@ it.each(mutants)(
       invariants: elasticsearch.invariants.filter(({ id }) => id === caughtBy),
     }
     for (let seed = 1; seed <= 300; seed++) {
-      const failure = fuzz(seed, generateFuzzCase(seed, 60), createCheckedRunner(worldWithOneInvariant))
+      const failure = fuzz(seed, generateFuzzCase(seed, 60_000_000), createCheckedRunner(worldWithOneInvariant))
       if (failure?.property === caughtBy) return expect(failure.sentence.length).toBeGreaterThan(10)
     }
     expect.fail(`none of 300 fuzz cases violates ${caughtBy}`)

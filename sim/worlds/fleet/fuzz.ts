@@ -129,41 +129,25 @@ function checkLiveness(engine: Engine<FleetState>, watch: CheckedRunner): FuzzFa
     if (failure) return failure
   }
   const repairedAt = kernel.now
+  const unmet = (property: string, sentence: string): FuzzFailure => ({ at: kernel.now, property, sentence })
   const primaries = state.nodes.filter(n => n.role === 'primary')
   if (primaries.length !== 1 || primaries[0].isSuspended)
-    return {
-      at: kernel.now,
-      property: 'calm/one-primary',
-      sentence: `Après les réparations, ${primaries.length} primaires.`,
-    }
+    return unmet('calm/one-primary', `Après les réparations, ${primaries.length} primaires.`)
   const withoutQuorum = state.clusters.find(c => !c.hasQuorum)
   if (withoutQuorum)
-    return {
-      at: kernel.now,
-      property: 'calm/decides',
-      sentence: `Après les réparations, le cluster ${withoutQuorum.name} ne décide pas.`,
-    }
+    return unmet('calm/decides', `Après les réparations, le cluster ${withoutQuorum.name} ne décide pas.`)
   const outdatedCluster = state.clusters.find(c => c.isRegistered && c.policyVersion !== state.hub?.policyVersion)
   if (outdatedCluster)
-    return {
-      at: kernel.now,
-      property: 'calm/policy',
-      sentence: `Après les réparations, le cluster ${outdatedCluster.name} n’applique pas la dernière règle.`,
-    }
+    return unmet(
+      'calm/policy',
+      `Après les réparations, le cluster ${outdatedCluster.name} n’applique pas la dernière règle.`,
+    )
   const outdatedNode = state.nodes.find(n => n.epoch !== state.epoch)
   if (outdatedNode)
-    return {
-      at: kernel.now,
-      property: 'calm/one-reign',
-      sentence: `${sites[outdatedNode.site].name} suit encore le règne ${outdatedNode.epoch}.`,
-    }
+    return unmet('calm/one-reign', `${sites[outdatedNode.site].name} suit encore le règne ${outdatedNode.epoch}.`)
   const acknowledgedBefore = state.writeAckTimes.length
   runUntil(engine, repairedAt + RECOVERY_TIMEOUT)
   return state.writeAckTimes.length === acknowledgedBefore
-    ? {
-        at: kernel.now,
-        property: 'calm/progress',
-        sentence: 'Après les réparations, aucune écriture n’est plus confirmée.',
-      }
+    ? unmet('calm/progress', 'Après les réparations, aucune écriture n’est plus confirmée.')
     : null
 }

@@ -1,5 +1,4 @@
-import { createFuzzer } from '../../kernel/fuzz.ts'
-import { SECOND } from '../../kernel/time.ts'
+import { createFuzzerLoader } from '../../kernel/fuzz.ts'
 import type { WorldTooling } from '../../kernel/tooling.ts'
 import { actionSchemas } from './actions.ts'
 import { descriptionSchema } from './description.ts'
@@ -7,12 +6,5 @@ import { descriptionSchema } from './description.ts'
 export const tooling: WorldTooling = {
   schemas: { description: descriptionSchema, actions: actionSchemas },
   loadWithInvariants: () => import('./verification.ts'),
-  async loadFuzzer(world, createCheckedRunner) {
-    const { fuzz, generateFuzzCase } = await import('./fuzz.ts')
-    return createFuzzer(
-      (seed, seconds) => generateFuzzCase(seed, seconds * SECOND),
-      fuzz,
-      () => createCheckedRunner(world),
-    )
-  },
+  loadFuzzer: createFuzzerLoader(() => import('./fuzz.ts')),
 }

@@ -14,11 +14,11 @@ describeFuzzCases({ world: kafka, seeds: 600, seconds: 25, generate: generateFuz
 
 // The seeds of the next two tests generate the situations in their titles.
 it('raising min.insync.replicas while an acknowledgement is in flight violates no invariant', () => {
-  expect(fuzz(474, generateFuzzCase(474, 20), createCheckedRunner(kafka))).toBeNull()
+  expect(fuzz(474, generateFuzzCase(474, 20_000_000), createCheckedRunner(kafka))).toBeNull()
 })
 
 it('recovers after the link within a site was delayed', () => {
-  expect(fuzz(347, generateFuzzCase(347, 25), createCheckedRunner(kafka))).toBeNull()
+  expect(fuzz(347, generateFuzzCase(347, 25_000_000), createCheckedRunner(kafka))).toBeNull()
 })
 
 function play(description: KafkaDescription, actions: readonly TimedAction[], until: number, seed: number) {

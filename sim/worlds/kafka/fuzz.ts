@@ -14,6 +14,8 @@ import type { FuzzCase } from './fuzz-case.ts'
 import { kafka } from './world.ts'
 import { newestImage } from './metadata.ts'
 
+export { generateFuzzCase } from './fuzz-case.ts'
+
 /** Time allowed for recovery, µs. Covers a session timeout followed by log catch-up. */
 const RECOVERY_TIMEOUT = 120_000_000
 const LIVENESS_CHECK_INTERVAL = 500_000

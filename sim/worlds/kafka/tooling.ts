@@ -1,4 +1,4 @@
-import { createFuzzer } from '../../kernel/fuzz.ts'
+import { createFuzzerLoader } from '../../kernel/fuzz.ts'
 import type { WorldTooling } from '../../kernel/tooling.ts'
 import { descriptionSchema } from './description.ts'
 import { actionSchemas } from './schema.ts'
@@ -6,9 +6,5 @@ import { actionSchemas } from './schema.ts'
 export const tooling: WorldTooling = {
   schemas: { description: descriptionSchema, actions: actionSchemas },
   loadWithInvariants: () => import('./verification.ts'),
-  async loadFuzzer(world, createCheckedRunner) {
-    const { fuzz } = await import('./fuzz.ts')
-    const { generateFuzzCase } = await import('./fuzz-case.ts')
-    return createFuzzer(generateFuzzCase, fuzz, () => createCheckedRunner(world))
-  },
+  loadFuzzer: createFuzzerLoader(() => import('./fuzz.ts')),
 }

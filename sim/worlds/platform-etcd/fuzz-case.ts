@@ -2,24 +2,19 @@
  * Generates a random platform with etcd from a seed, with failures, repairs and restores of old disks. VMs boot in
  * seconds, so that a short case contains many elections.
  */
-import { randomInt, createRandom, happens, streamOf } from '../../kernel/random.ts'
+import { createRandomChoices } from '../../kernel/random-choices.ts'
+import { SECOND } from '../../kernel/time.ts'
+import type { FuzzCaseOf } from '../../kernel/fuzz.ts'
 import type { PlatformAction } from '../platform/actions.ts'
 import type { Disk, PlatformDescription } from '../platform/description.ts'
 
-export interface FuzzCase {
-  readonly description: PlatformDescription
-  readonly actions: readonly { readonly at: number; readonly action: PlatformAction }[]
-  readonly until: number
-}
+export type FuzzCase = FuzzCaseOf<PlatformDescription, PlatformAction>
 
-const SECOND = 1_000_000
 const DEFAULT_DURATION = 50 * SECOND
 
 export function generateFuzzCase(seed: number, duration = DEFAULT_DURATION): FuzzCase {
-  const stream = streamOf(createRandom(seed), 'storm')
-  const between = (from: number, to: number) => from + randomInt(stream, to - from + 1)
-  const pick = <T>(list: readonly T[]): T => list[randomInt(stream, list.length)]
-  const sites = happens(stream, 0.5) ? ['A', 'B', 'C'] : ['A', 'B']
+  const { below, between, chance, pick } = createRandomChoices(seed, 'storm')
+  const sites = chance(0.5) ? ['A', 'B', 'C'] : ['A', 'B']
   const hosts = sites.flatMap(site =>
     Array.from({ length: between(1, 2) }, (_, i) => ({ name: `h${site}${i + 1}`, site })),
   )
@@ -72,11 +67,11 @@ export function generateFuzzCase(seed: number, duration = DEFAULT_DURATION): Fuz
     singleAction(() => ({ type: 'kubectl', client: 'admin', verb: 'scale', workload: 'web', replicas: between(0, 4) })),
   ]
   // Each seed uses only a subset of the action kinds (swarm testing).
-  const sampledGenerators = generators.filter(() => happens(stream, 0.6))
+  const sampledGenerators = generators.filter(() => chance(0.6))
   const enabledGenerators = sampledGenerators.length > 0 ? sampledGenerators : generators
   const actions = Array.from({ length: between(3, 20) }, () => {
-    const at = randomInt(stream, Math.max(SECOND, duration - 10 * SECOND))
-    return pick(enabledGenerators)().map((action, i) => ({ at: at + i * randomInt(stream, 10 * SECOND), action }))
+    const at = below(Math.max(SECOND, duration - 10 * SECOND))
+    return pick(enabledGenerators)().map((action, i) => ({ at: at + i * below(10 * SECOND), action }))
   })
     .flat()
     .sort((a, b) => a.at - b.at)

@@ -5,9 +5,12 @@
 import { playChecked, type CheckedRunner, type FuzzFailure } from '../../kernel/fuzz.ts'
 import { createEngine, type Engine } from '../../kernel/world.ts'
 import { majorityOf } from '../../raft/index.ts'
+import { repairsOf } from '../platform/verification/fuzz.ts'
 import type { FuzzCase } from './fuzz-case.ts'
 import { platformEtcd } from './world.ts'
 import type { PlatformEtcdState } from './sync.ts'
+
+export { generateFuzzCase } from './fuzz-case.ts'
 
 /** Covers failure detection, a boot, an election and a Lease renewal with a margin, µs. */
 const RECOVERY_TIME = 45_000_000
@@ -24,16 +27,8 @@ export function fuzz(
       restoredVms.add(action.vm)
   })
   if (failure) return failure
-  repairEverything(engine)
+  for (const action of repairsOf(engine.state.platform)) platformEtcd.act(engine.state, engine.kernel, action)
   return advanceAndCheck(engine, until + RECOVERY_TIME) ?? checkRecovery(engine, restoredVms.size)
-}
-
-function repairEverything({ state, kernel }: Engine<PlatformEtcdState>): void {
-  const { sites, hosts } = state.platform
-  for (const site of sites) platformEtcd.act(state, kernel, { type: 'restore-site', site })
-  for (const { name } of hosts) platformEtcd.act(state, kernel, { type: 'restore-host', host: name })
-  for (const [i, from] of sites.entries())
-    for (const to of sites.slice(i + 1)) platformEtcd.act(state, kernel, { type: 'heal', from, to })
 }
 
 /** @param restoredCount number of members started from an old disk, which may have panicked */

@@ -1,5 +1,4 @@
-import { createFuzzer } from '../../kernel/fuzz.ts'
-import { SECOND } from '../../kernel/time.ts'
+import { createFuzzerLoader } from '../../kernel/fuzz.ts'
 import type { WorldTooling } from '../../kernel/tooling.ts'
 import { actionSchemas } from './action-schema.ts'
 import { descriptionSchema } from './description-schema.ts'
@@ -7,13 +6,5 @@ import { descriptionSchema } from './description-schema.ts'
 export const tooling: WorldTooling = {
   schemas: { description: descriptionSchema, actions: actionSchemas },
   loadWithInvariants: () => import('./verification/verification.ts'),
-  async loadFuzzer(world, createCheckedRunner) {
-    const { fuzz } = await import('./verification/fuzz.ts')
-    const { generateFuzzCase } = await import('./verification/fuzz-case.ts')
-    return createFuzzer(
-      (seed, seconds) => generateFuzzCase(seed, seconds * SECOND),
-      fuzz,
-      () => createCheckedRunner(world),
-    )
-  },
+  loadFuzzer: createFuzzerLoader(() => import('./verification/fuzz.ts')),
 }

@@ -4,11 +4,11 @@ import type { Disk, PlatformDescription, VmDescription, WorkloadDescription } fr
 import type { FuzzCaseOf } from '../../../kernel/fuzz.ts'
 import { addSchedulingConstraints } from './fuzz-constraints.ts'
 import { createRandomChoices, type RandomChoices } from '../../../kernel/random-choices.ts'
+import { SECOND } from '../../../kernel/time.ts'
 
 export type FuzzCase = FuzzCaseOf<PlatformDescription, PlatformAction>
 export type TimedAction = FuzzCase['actions'][number]
 
-const SECOND = 1_000_000
 const RECOVERY_WINDOW = 200 * SECOND
 
 export function generateFuzzCase(seed: number, duration = 1_200 * SECOND): FuzzCase {

@@ -7,6 +7,9 @@ import { controlPlanesWithQuorum } from '../reachability.ts'
 import { VmPhase, type PlatformState } from '../state.ts'
 import type { FuzzCase } from './fuzz-case.ts'
 import { platform } from '../world.ts'
+import type { PlatformAction } from '../actions.ts'
+
+export { generateFuzzCase } from './fuzz-case.ts'
 
 /** Covers the grace period, tolerations, forced detach and boots with a margin, µs. */
 const RECOVERY_TIME = 1_200_000_000
@@ -19,7 +22,7 @@ export function fuzz(
   const engine = createEngine(platform, description, { seed })
   const failure = playChecked(engine, actions, until, advanceAndCheck)
   if (failure) return failure
-  repairEverything(engine)
+  for (const action of repairsOf(engine.state)) platform.act(engine.state, engine.kernel, action)
   const recoveryFailure = advanceAndCheck(engine, until + RECOVERY_TIME / 2)
   if (recoveryFailure) return recoveryFailure
   // The API is back by now, so the out-of-service taints can be removed.
@@ -28,14 +31,13 @@ export function fuzz(
   return advanceAndCheck(engine, until + RECOVERY_TIME) ?? checkRecovery(engine)
 }
 
-function repairEverything({ state, kernel }: Engine<PlatformState>): void {
-  const { sites, hosts } = state
-  for (const site of sites) platform.act(state, kernel, { type: 'restore-site', site })
-  for (const { name } of hosts) platform.act(state, kernel, { type: 'restore-host', host: name })
-  for (const { name } of hosts) platform.act(state, kernel, { type: 'rejoin-host', host: name })
-  for (const [i, from] of sites.entries())
-    for (const to of sites.slice(i + 1)) platform.act(state, kernel, { type: 'heal', from, to })
-}
+/** The actions that undo every fault. Those that have nothing to undo are refused. */
+export const repairsOf = ({ sites, hosts }: PlatformState): PlatformAction[] => [
+  ...sites.map(site => ({ type: 'restore-site' as const, site })),
+  ...hosts.map(({ name }) => ({ type: 'restore-host' as const, host: name })),
+  ...hosts.map(({ name }) => ({ type: 'rejoin-host' as const, host: name })),
+  ...sites.flatMap((from, i) => sites.slice(i + 1).map(to => ({ type: 'heal' as const, from, to }))),
+]
 
 /** After repair, all VMs must run, the API must be up, and every workload that can run must do so. */
 function checkRecovery({ state, kernel }: Engine<PlatformState>): FuzzFailure | null {
