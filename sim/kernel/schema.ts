@@ -173,6 +173,8 @@ export function rejectArrays<F extends v.GenericSchema<object>>(schema: F) {
   )
 }
 
+export const optionalFields = <E extends v.ObjectEntries>(entries: E) => v.optional(rejectArrays(fields(entries)))
+
 /** The data that a schema accepts. */
 export type DataOf<Schema extends v.GenericSchema> = DeepReadonly<v.InferOutput<Schema>>
 

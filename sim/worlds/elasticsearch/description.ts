@@ -4,68 +4,24 @@
  * leaves”.
  */
 import * as v from 'valibot'
-import { fields, firstIssue, list, micros, rejectArrays, integer, optionalBoolean } from '../../kernel/schema.ts'
-import { linkFields, validateTopology, nameSchema, type LinkDescription } from '../../topology/description.ts'
+import {
+  fields,
+  firstIssue,
+  list,
+  micros,
+  integer,
+  optionalBoolean,
+  optionalFields,
+  type DataOf,
+} from '../../kernel/schema.ts'
+import { linkFields, validateTopology, nameSchema } from '../../topology/description.ts'
 
-export interface NodeDescription {
-  readonly name: string
-  /** Also used as `node.attr.zone`. */
-  readonly site: string
-  /** `node.roles`. A voting-only node is master-eligible, too. */
-  readonly roles: readonly Role[]
-  /** Start time, µs. Defaults to 0. With null, the node only starts through an action. */
-  readonly startAt?: number | null
-}
-
-export type Role = 'master' | 'voting_only' | 'data'
-
-export interface IndexDescription {
-  readonly name: string
-  /** `index.number_of_shards`. Defaults to 1. */
-  readonly shards?: number
-  /** `index.number_of_replicas`. Defaults to 1. */
-  readonly replicas?: number
-  /** Creation time, µs. Defaults to 2 s. */
-  readonly createdAt?: number
-}
-
-export interface ClientDescription {
-  readonly name: string
-  readonly site: string
-  /** Nodes the client connects to, in order of preference. */
-  readonly nodes: readonly string[]
-  /** `?timeout=` of its writes, µs. */
-  readonly timeout?: number
-}
-
-export interface ElasticSettings {
-  /** cluster.auto_shrink_voting_configuration */
-  readonly autoShrink: boolean
-  /** cluster.routing.allocation.awareness.attributes: zone */
-  readonly awareness: boolean
-  /** cluster.routing.allocation.awareness.force.zone.values; empty: not forced. */
-  readonly forcedZones: readonly string[]
-  /** index.unassigned.node_left.delayed_timeout, µs. */
-  readonly delayedTimeout: number
-  /** Time to copy a shard or open it from disk, µs. Stands for the shard's size; not an Elasticsearch setting. */
-  readonly recovery: number
-  /**
-   * Emulates discovery.zen.minimum_master_nodes, which operators had to set to a majority before version 7. When set,
-   * this number of votes elects and commits regardless of the voting configuration, so split brain is possible.
-   */
-  readonly minimumMasterNodes: number | null
-}
-
-export interface ElasticDescription {
-  readonly sites: readonly { readonly name: string }[]
-  readonly links: readonly LinkDescription[]
-  readonly nodes: readonly NodeDescription[]
-  /** cluster.initial_master_nodes. Defaults to the master-eligible nodes that start automatically. */
-  readonly initialMasterNodes?: readonly string[]
-  readonly indices: readonly IndexDescription[]
-  readonly clients: readonly ClientDescription[]
-  readonly settings?: Partial<ElasticSettings>
-}
+export type ElasticDescription = DataOf<typeof descriptionSchema>
+export type NodeDescription = ElasticDescription['nodes'][number]
+export type Role = NodeDescription['roles'][number]
+export type IndexDescription = ElasticDescription['indices'][number]
+export type ClientDescription = ElasticDescription['clients'][number]
+export type ElasticSettings = Required<NonNullable<ElasticDescription['settings']>>
 
 export function settingsOf({ settings }: ElasticDescription): ElasticSettings {
   return {
@@ -94,29 +50,30 @@ export const LIMITS = {
 
 export const descriptionSchema = fields({
   sites: list(fields({ name: nameSchema }), 1, LIMITS.sites),
-  links: list(
-    fields({
-      ...linkFields,
-    }),
-    0,
-    LIMITS.links,
-  ),
+  links: list(fields(linkFields), 0, LIMITS.links),
   nodes: list(
     fields({
       name: nameSchema,
+      /** Also used as `node.attr.zone`. */
       site: nameSchema,
+      /** Start time, µs. Defaults to 0. With null, the node only starts through an action. */
       startAt: v.optional(v.nullable(micros())),
+      /** `node.roles`. A voting-only node is master-eligible, too. */
       roles: list(v.picklist(['master', 'voting_only', 'data'], 'est « master », « voting_only » ou « data »'), 1, 3),
     }),
     1,
     LIMITS.nodes,
   ),
+  /** cluster.initial_master_nodes. Defaults to the master-eligible nodes that start automatically. */
   initialMasterNodes: v.optional(list(nameSchema, 1, LIMITS.nodes)),
   indices: list(
     fields({
       name: nameSchema,
+      /** `index.number_of_shards`. Defaults to 1. */
       shards: v.optional(integer(1, LIMITS.shards)),
+      /** `index.number_of_replicas`. Defaults to 1. */
       replicas: v.optional(integer(0, LIMITS.replicas)),
+      /** Creation time, µs. Defaults to 2 s. */
       createdAt: v.optional(micros()),
     }),
     0,
@@ -126,24 +83,31 @@ export const descriptionSchema = fields({
     fields({
       name: nameSchema,
       site: nameSchema,
+      /** Nodes the client connects to, in order of preference. */
       nodes: list(nameSchema, 1, LIMITS.nodes),
+      /** `?timeout=` of its writes, µs. */
       timeout: v.optional(micros(1)),
     }),
     0,
     LIMITS.clients,
   ),
-  settings: v.optional(
-    rejectArrays(
-      fields({
-        autoShrink: optionalBoolean,
-        awareness: optionalBoolean,
-        forcedZones: v.optional(list(nameSchema, 0, LIMITS.sites)),
-        delayedTimeout: v.optional(micros()),
-        recovery: v.optional(micros(1)),
-        minimumMasterNodes: v.optional(v.nullable(integer(1, LIMITS.nodes))),
-      }),
-    ),
-  ),
+  settings: optionalFields({
+    /** cluster.auto_shrink_voting_configuration */
+    autoShrink: optionalBoolean,
+    /** cluster.routing.allocation.awareness.attributes: zone */
+    awareness: optionalBoolean,
+    /** cluster.routing.allocation.awareness.force.zone.values; empty: not forced. */
+    forcedZones: v.optional(list(nameSchema, 0, LIMITS.sites)),
+    /** index.unassigned.node_left.delayed_timeout, µs. */
+    delayedTimeout: v.optional(micros()),
+    /** Time to copy a shard or open it from disk, µs. Stands for the shard's size; not an Elasticsearch setting. */
+    recovery: v.optional(micros(1)),
+    /**
+     * Emulates discovery.zen.minimum_master_nodes, which operators had to set to a majority before version 7. When set,
+     * this number of votes elects and commits regardless of the voting configuration, so split brain is possible.
+     */
+    minimumMasterNodes: v.optional(v.nullable(integer(1, LIMITS.nodes))),
+  }),
 })
 
 export function validateDescription(candidate: unknown): string | null {

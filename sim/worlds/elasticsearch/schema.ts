@@ -6,14 +6,10 @@ import { nameSchema } from '../../topology/description.ts'
 
 const requestFields = { client: nameSchema, index: v.optional(nameSchema), node: v.optional(nameSchema) }
 
-/** Fields of each action other than `type`. */
-const fieldsByActionType: Readonly<Record<string, v.ObjectEntries>> = {
+export const actionSchemas = createActionSchemas({
   ...topologyActionFields('node', nameSchema),
   start: { node: nameSchema },
   index: requestFields,
   count: requestFields,
-}
-
-/** Schemas keyed by action type. */
-export const actionSchemas = createActionSchemas(fieldsByActionType)
+})
 export const validateAction = createActionValidator(actionSchemas)

@@ -3,7 +3,7 @@
  * replicated database. A site is a failure domain, so each machine of an edge pair is its own site.
  */
 import * as v from 'valibot'
-import { fields, firstIssue, list, micros, rejectArrays, text, integer, type DataOf } from '../../kernel/schema.ts'
+import { fields, firstIssue, list, micros, text, integer, optionalFields, type DataOf } from '../../kernel/schema.ts'
 import { firstDuplicate } from '../../topology/description.ts'
 
 /**
@@ -45,7 +45,7 @@ export const descriptionSchema = fields({
     LIMITS.clusters,
   ),
   /** `manages` lists the clusters that are registered at the start. */
-  hub: v.optional(rejectArrays(fields({ site: name, manages: list(name, 0, LIMITS.clusters) }))),
+  hub: optionalFields({ site: name, manages: list(name, 0, LIMITS.clusters) }),
   /** Each group sends a request to site `to` every `every` µs. One request in `writes` is a write. */
   users: list(fields({ name, to: name, every: micros(MIN_PERIOD), writes: integer(1, 1_000) }), 0, LIMITS.users),
   /** The database: the sites of its primary and of its replicas (`copies`), and how it fails over. */

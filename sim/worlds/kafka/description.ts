@@ -8,112 +8,20 @@ import {
   firstIssue,
   list,
   micros,
-  rejectArrays,
   fraction,
   text,
   integer,
   optionalBoolean,
+  optionalFields,
+  type DataOf,
 } from '../../kernel/schema.ts'
-import {
-  linkFields,
-  validateTopology,
-  firstDuplicate,
-  nameSchema,
-  NAME_LIMIT,
-  type LinkDescription,
-} from '../../topology/description.ts'
+import { linkFields, validateTopology, firstDuplicate, nameSchema, NAME_LIMIT } from '../../topology/description.ts'
 
-interface KafkaLink extends LinkDescription {
-  /** Bandwidth for record data, in bytes per second. */
-  readonly bandwidth?: number
-}
-
-interface ProcessDescription {
-  readonly name: string
-  readonly site: string
-  /** Cluster name, needed only when there are several clusters. */
-  readonly cluster?: string
-}
-
-export interface BrokerDescription extends ProcessDescription {
-  /** broker.rack. Defaults to the site name. An empty string means that it is not configured. */
-  readonly rack?: string
-}
-
-export interface TopicDescription {
-  readonly name: string
-  readonly cluster?: string
-  readonly partitions?: number
-  readonly replicationFactor?: number
-  /** --replica-assignment, used for every partition, preferred leader first. Defaults to rack-aware placement. */
-  readonly replicas?: readonly string[]
-  readonly minInsyncReplicas?: number
-  readonly uncleanLeaderElection?: boolean
-}
-
-export interface ProducerDescription {
-  readonly name: string
-  readonly site: string
-  readonly topic: string
-  /** 0: no response. 1: the leader has the message. all: every in-sync replica has it. */
-  readonly acks?: 0 | 1 | 'all'
-  /** Interval between messages, µs. If omitted, messages are only sent by the `produce` action. */
-  readonly every?: number
-  /** Time of the first message, µs. */
-  readonly from?: number
-  /** Message size in bytes. Above 16 kB, a message stands for the batches of several producers. */
-  readonly size?: number
-  /** retries=0: an error goes straight to the application. Kafka's default: until delivery.timeout.ms. */
-  readonly retries?: 0
-}
-
-interface ConsumerDescription {
-  readonly name: string
-  readonly site: string
-  readonly topic: string
-}
-
-/** MirrorMaker 2: reads a topic of one cluster, writes what it read to a topic of another. */
-interface MirrorDescription extends ConsumerDescription {
-  readonly into: string
-}
-
-export interface KafkaSettings {
-  /** Kafka version, always in KRaft mode. Affects the ELR default, pre-vote and periodic elections. */
-  readonly version: '3.9' | '4.0' | '4.1' | '4.2' | '4.3' | '4.4'
-  /** eligible.leader.replicas.version=1; the version's default when left out. */
-  readonly eligibleLeaderReplicas: boolean
-  /** replica.lag.time.max.ms, µs. */
-  readonly replicaLagTimeMax: number
-  /** broker.session.timeout.ms and broker.heartbeat.interval.ms, µs. */
-  readonly sessionTimeout: number
-  readonly heartbeatInterval: number
-  /** controller.quorum.fetch.timeout.ms, µs: the election timeout of the controllers. */
-  readonly controllerTimeout: number
-  /** Topic defaults: default.replication.factor, min.insync.replicas, unclean.leader.election.enable. */
-  readonly defaultReplicationFactor: number
-  readonly minInsyncReplicas: number
-  readonly uncleanLeaderElection: boolean
-  /** unclean.leader.election.interval.ms, µs: how often the controller looks for partitions without a leader. */
-  readonly uncleanElectionInterval: number
-  /** leader.imbalance.check.interval.seconds, µs: how often preferred leaders are restored. */
-  readonly leaderImbalanceInterval: number
-  /** request.timeout.ms and delivery.timeout.ms of producers, µs. */
-  readonly requestTimeout: number
-  readonly deliveryTimeout: number
-}
-
-export interface KafkaDescription {
-  readonly sites: readonly { readonly name: string }[]
-  readonly links: readonly KafkaLink[]
-  readonly controllers: readonly ProcessDescription[]
-  readonly brokers: readonly BrokerDescription[]
-  readonly topics: readonly TopicDescription[]
-  readonly producers: readonly ProducerDescription[]
-  readonly consumers: readonly ConsumerDescription[]
-  readonly mirrors?: readonly MirrorDescription[]
-  readonly settings?: Partial<KafkaSettings>
-}
+export type KafkaDescription = DataOf<typeof descriptionSchema>
+export type BrokerDescription = KafkaDescription['brokers'][number]
+export type TopicDescription = KafkaDescription['topics'][number]
+export type ProducerDescription = KafkaDescription['producers'][number]
+export type KafkaSettings = Required<NonNullable<KafkaDescription['settings']>>
 
 const DEFAULT_VERSION = '4.3'
 
@@ -158,26 +66,40 @@ export const LIMITS = {
 const optionalDuration = v.optional(micros(1))
 const optionalCount = (max: number) => v.optional(integer(1, max))
 
-const settingsSchema = fields({
+const settingsSchema = optionalFields({
+  /** Kafka version, always in KRaft mode. Affects the ELR default, pre-vote and periodic elections. */
   version: v.optional(
     v.picklist(['3.9', '4.0', '4.1', '4.2', '4.3', '4.4'], 'n’est pas une version de Kafka connue ici (3.9 à 4.4)'),
   ),
+  /** eligible.leader.replicas.version=1; the version's default when left out. */
   eligibleLeaderReplicas: optionalBoolean,
+  /** replica.lag.time.max.ms, µs. */
   replicaLagTimeMax: optionalDuration,
+  /** broker.session.timeout.ms and broker.heartbeat.interval.ms, µs. */
   sessionTimeout: optionalDuration,
   heartbeatInterval: v.optional(micros(1_000, 'est plus court qu’une milliseconde')),
+  /** controller.quorum.fetch.timeout.ms, µs: the election timeout of the controllers. */
   controllerTimeout: v.optional(micros(10_000, 'est plus court que dix millisecondes')),
+  /** request.timeout.ms and delivery.timeout.ms of producers, µs. */
   requestTimeout: optionalDuration,
   deliveryTimeout: optionalDuration,
+  /** Topic defaults: default.replication.factor, min.insync.replicas, unclean.leader.election.enable. */
   defaultReplicationFactor: optionalCount(LIMITS.brokers),
   minInsyncReplicas: optionalCount(LIMITS.brokers),
   uncleanLeaderElection: optionalBoolean,
+  /** unclean.leader.election.interval.ms, µs: how often the controller looks for partitions without a leader. */
   uncleanElectionInterval: optionalDuration,
+  /** leader.imbalance.check.interval.seconds, µs: how often preferred leaders are restored. */
   leaderImbalanceInterval: optionalDuration,
 })
 
 const clientFields = { name: nameSchema, site: nameSchema, topic: nameSchema }
-const processFields = { name: nameSchema, site: nameSchema, cluster: v.optional(nameSchema) }
+const processFields = {
+  name: nameSchema,
+  site: nameSchema,
+  /** Cluster name, needed only when there are several clusters. */
+  cluster: v.optional(nameSchema),
+}
 
 export const descriptionSchema = fields({
   sites: list(fields({ name: nameSchema }), 1, LIMITS.sites),
@@ -185,19 +107,29 @@ export const descriptionSchema = fields({
     fields({
       ...linkFields,
       loss: v.optional(fraction()),
+      /** Bandwidth for record data, in bytes per second. */
       bandwidth: optionalCount(LIMITS.bytes),
     }),
     0,
     LIMITS.links,
   ),
   controllers: list(fields(processFields), 1, LIMITS.controllers),
-  brokers: list(fields({ ...processFields, rack: v.optional(text(NAME_LIMIT, 0)) }), 1, LIMITS.brokers),
+  brokers: list(
+    fields({
+      ...processFields,
+      /** broker.rack. Defaults to the site name. An empty string means that it is not configured. */
+      rack: v.optional(text(NAME_LIMIT, 0)),
+    }),
+    1,
+    LIMITS.brokers,
+  ),
   topics: list(
     fields({
       name: nameSchema,
       cluster: v.optional(nameSchema),
       partitions: optionalCount(LIMITS.partitions),
       replicationFactor: optionalCount(LIMITS.brokers),
+      /** --replica-assignment, used for every partition, preferred leader first. Defaults to rack-aware placement. */
       replicas: v.optional(list(nameSchema, 1, LIMITS.brokers)),
       minInsyncReplicas: optionalCount(LIMITS.brokers),
       uncleanLeaderElection: optionalBoolean,
@@ -208,18 +140,24 @@ export const descriptionSchema = fields({
   producers: list(
     fields({
       ...clientFields,
+      /** 0: no response. 1: the leader has the message. all: every in-sync replica has it. */
       acks: v.optional(v.picklist([0, 1, 'all'], 'est 0, 1 ou « all »')),
+      /** Interval between messages, µs. If omitted, messages are only sent by the `produce` action. */
       every: v.optional(micros(100_000, 'est plus court qu’un dixième de seconde')),
+      /** Time of the first message, µs. */
       from: v.optional(micros()),
+      /** Message size in bytes. Above 16 kB, a message stands for the batches of several producers. */
       size: optionalCount(LIMITS.bytes),
+      /** retries=0: an error goes straight to the application. Kafka's default: until delivery.timeout.ms. */
       retries: v.optional(v.literal(0, 'ne peut être que 0')),
     }),
     0,
     LIMITS.clients,
   ),
   consumers: list(fields(clientFields), 0, LIMITS.clients),
+  /** MirrorMaker 2: reads a topic of one cluster, writes what it read to a topic of another. */
   mirrors: v.optional(list(fields({ ...clientFields, into: nameSchema }), 0, LIMITS.clients)),
-  settings: v.optional(rejectArrays(settingsSchema)),
+  settings: settingsSchema,
 })
 
 export function validateDescription(candidate: unknown): string | null {

@@ -7,7 +7,7 @@ import { createActionSchemas, createActionValidator, integer, optionalBoolean } 
 import { nameSchema } from '../../topology/description.ts'
 import { LIMITS } from './description.ts'
 
-const fieldsByActionType: Readonly<Record<string, v.ObjectEntries>> = {
+export const actionSchemas = createActionSchemas({
   ...topologyActionFields('machine', nameSchema),
   'burn-site': { site: nameSchema },
   'cut-power': { machine: nameSchema },
@@ -19,7 +19,5 @@ const fieldsByActionType: Readonly<Record<string, v.ObjectEntries>> = {
     uncleanLeaderElection: optionalBoolean,
   },
   'elect-unclean': { topic: nameSchema },
-}
-
-export const actionSchemas = createActionSchemas(fieldsByActionType)
+})
 export const validateAction = createActionValidator(actionSchemas)

@@ -6,11 +6,12 @@ import {
   firstIssue,
   list,
   micros,
-  rejectArrays,
   text,
   integer,
   optionalBoolean,
+  optionalFields,
 } from '../../kernel/schema.ts'
+import { firstDuplicate } from '../../topology/description.ts'
 import { nodeEntries, oneOf, persistentVolumeSchema, podEntries } from './kubernetes/api-schema.ts'
 import { LIMITS, settingsOf, type PlatformDescription, type WorkloadDescription } from './description.ts'
 
@@ -25,13 +26,8 @@ const hostSchema = fields({ name, site: name, capacity: v.optional(rate) })
 const vmSchema = fields({
   name,
   host: name,
-  role: v.picklist(['control-plane', 'node', 'app'], 'est « control-plane », « node » ou « app »'),
-  disk: v.optional(
-    v.picklist(
-      ['local', 'site', 'replicated', 'stretched'],
-      'est « local », « site », « replicated » ou « stretched »',
-    ),
-  ),
+  role: oneOf(['control-plane', 'node', 'app']),
+  disk: v.optional(oneOf(['local', 'site', 'replicated', 'stretched'])),
   boot: v.optional(micros(1)),
   ...nodeEntries,
 })
@@ -43,10 +39,8 @@ const workloadSchema = fields({
   evictionInterval: v.optional(micros()),
   prefer: v.optional(list(name, 0, 10 * LIMITS.replicas)),
   pinned: v.optional(name),
-  volume: v.optional(
-    v.picklist(['none', 'zone', 'shared', 'single'], 'est « none », « zone », « shared » ou « single »'),
-  ),
-  spread: v.optional(v.picklist(['hard', 'honor', 'soft'], 'est « hard », « honor » ou « soft »')),
+  volume: v.optional(oneOf(['none', 'zone', 'shared', 'single'])),
+  spread: v.optional(oneOf(['hard', 'honor', 'soft'])),
   start: v.optional(micros(1)),
   podNames: v.optional(list(text(LIMITS.podName), 0, LIMITS.vms)),
   podManagementPolicy: v.optional(oneOf(['OrderedReady', 'Parallel'])),
@@ -58,23 +52,19 @@ export const descriptionSchema = fields({
   sites: list(fields({ name, subnet: v.optional(name) }), 1, LIMITS.sites),
   hosts: list(hostSchema, 1, LIMITS.hosts),
   vms: list(vmSchema, 1, LIMITS.vms),
-  storage: v.optional(
-    rejectArrays(
-      fields({
-        every: v.optional(
-          dayMicros(
-            MIN_RPO,
-            'ne va pas en dessous de 5 minutes, le plus court RPO de vSphere Replication sans licence de plus',
-          ),
-        ),
-        witness: v.optional(name),
-        preferred: v.optional(name),
-        backup: v.optional(
-          fields({ first: v.optional(dayMicros(1)), every: dayMicros(1_000_000), to: name, restore: dayMicros(1) }),
-        ),
-      }),
+  storage: optionalFields({
+    every: v.optional(
+      dayMicros(
+        MIN_RPO,
+        'ne va pas en dessous de 5 minutes, le plus court RPO de vSphere Replication sans licence de plus',
+      ),
     ),
-  ),
+    witness: v.optional(name),
+    preferred: v.optional(name),
+    backup: v.optional(
+      fields({ first: v.optional(dayMicros(1)), every: dayMicros(1_000_000), to: name, restore: dayMicros(1) }),
+    ),
+  }),
   workloads: v.optional(list(workloadSchema, 0, LIMITS.workloads)),
   service: v.optional(
     fields({
@@ -98,34 +88,26 @@ export const descriptionSchema = fields({
     }),
   ),
   clients: v.optional(list(fields({ name, site: name }), 0, LIMITS.clients)),
-  settings: v.optional(
-    rejectArrays(
-      fields({
-        minor: v.optional(integer(20, 99)),
-        zones: optionalBoolean,
-        leaseSpread: v.optional(micros()),
-        ha: optionalBoolean,
-        sample: v.optional(micros(1_000_000)),
-        startsAt: v.optional(dayMicros()),
-        nodeMonitorPeriod: period,
-        nodeMonitorGracePeriod: period,
-        nodeEvictionRate: v.optional(
-          v.pipe(
-            v.number('est un nombre'),
-            v.minValue(0.001, 'est d’au moins 0,001'),
-            v.maxValue(1_000, 'dépasse 1 000'),
-          ),
-        ),
-        nodeLeaseRenewInterval: period,
-        defaultUnreachableTolerationSeconds: v.optional(integer(0, 86_400, { unit: 'secondes' })),
-        leaderElectLeaseDuration: period,
-        leaderElectRenewDeadline: period,
-        leaderElectRetryPeriod: period,
-        pendingPodRetryDelay: period,
-        taintsBeforeEvictionsStop: v.optional(integer(0, 2)),
-      }),
+  settings: optionalFields({
+    minor: v.optional(integer(20, 99)),
+    zones: optionalBoolean,
+    leaseSpread: v.optional(micros()),
+    ha: optionalBoolean,
+    sample: v.optional(micros(1_000_000)),
+    startsAt: v.optional(dayMicros()),
+    nodeMonitorPeriod: period,
+    nodeMonitorGracePeriod: period,
+    nodeEvictionRate: v.optional(
+      v.pipe(v.number('est un nombre'), v.minValue(0.001, 'est d’au moins 0,001'), v.maxValue(1_000, 'dépasse 1 000')),
     ),
-  ),
+    nodeLeaseRenewInterval: period,
+    defaultUnreachableTolerationSeconds: v.optional(integer(0, 86_400, { unit: 'secondes' })),
+    leaderElectLeaseDuration: period,
+    leaderElectRenewDeadline: period,
+    leaderElectRetryPeriod: period,
+    pendingPodRetryDelay: period,
+    taintsBeforeEvictionsStop: v.optional(integer(0, 2)),
+  }),
 })
 
 export function validateDescription(candidate: unknown): string | null {
@@ -148,7 +130,7 @@ function validateReferences({
   clients = [],
 }: PlatformDescription): string | null {
   const names = [...sites, ...hosts, ...vms, ...workloads, ...clients].map(item => item.name)
-  const duplicate = findDuplicate(names)
+  const duplicate = firstDuplicate(names)
   if (duplicate !== undefined) return `le nom « ${duplicate} » est donné deux fois`
   const exists = (items: readonly { readonly name: string }[], reference: string | undefined) =>
     reference === undefined || items.some(t => t.name === reference)
@@ -196,7 +178,7 @@ function validateKubernetes(description: PlatformDescription): string | null {
     return '« settings.leaderElectLeaseDuration » doit dépasser « leaderElectRenewDeadline »'
   if (settings.leaderElectRenewDeadline <= 1.2 * settings.leaderElectRetryPeriod)
     return '« settings.leaderElectRenewDeadline » doit dépasser 1,2 fois « leaderElectRetryPeriod »'
-  const duplicate = findDuplicate(workloads.flatMap(workload => workload.podNames ?? []))
+  const duplicate = firstDuplicate(workloads.flatMap(workload => workload.podNames ?? []))
   if (duplicate !== undefined) return `le nom « ${duplicate} » est donné deux fois`
   return workloads.map(validateWorkload).find(error => error !== null) ?? null
 }
@@ -204,11 +186,9 @@ function validateKubernetes(description: PlatformDescription): string | null {
 function validateWorkload({ name, kind, replicas, on = [], tolerations = [] }: WorkloadDescription): string | null {
   if (replicas === undefined && (kind === 'deployment' || kind === 'statefulset'))
     return `« workloads.${name}.replicas » manque`
-  if (kind === 'daemonset' && findDuplicate(on) !== undefined)
+  if (kind === 'daemonset' && firstDuplicate(on) !== undefined)
     return `« workloads.${name}.on » nomme deux fois le même nœud`
   if (tolerations.some(({ key, operator }) => !key && operator !== 'Exists'))
     return `« workloads.${name}.tolerations » demande « Exists » quand « key » manque`
   return null
 }
-
-const findDuplicate = (names: readonly string[]) => names.find((name, i) => names.indexOf(name) !== i)

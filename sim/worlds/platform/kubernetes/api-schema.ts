@@ -1,6 +1,6 @@
 /** Validates the Kubernetes fields of a simulated cluster's configuration. */
 import * as v from 'valibot'
-import { fields, list, rejectArrays, text, integer, optionalBoolean } from '../../../kernel/schema.ts'
+import { fields, list, rejectArrays, text, integer, optionalBoolean, optionalFields } from '../../../kernel/schema.ts'
 import { QUANTITY_PATTERN } from './quantity.ts'
 
 const MAX_ITEMS = 64
@@ -10,8 +10,6 @@ export function oneOf<const T extends readonly [string, ...string[]]>(values: T)
   const quoted = values.map(value => `« ${value} »`)
   return v.picklist(values, `est ${quoted.slice(0, -1).join(', ')} ou ${quoted.at(-1)}`)
 }
-
-const optionalFields = <E extends v.ObjectEntries>(entries: E) => v.optional(rejectArrays(fields(entries)))
 
 const optionalList = <S extends v.GenericSchema>(item: S) => v.optional(list(item, 0, MAX_ITEMS))
 
