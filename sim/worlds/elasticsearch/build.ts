@@ -9,7 +9,8 @@ import { nextUint32, streamOf } from '../../kernel/random.ts'
 import { schedule, type Kernel } from '../../kernel/world.ts'
 import { linkSettingsBetween } from '../../topology/description.ts'
 import { settingsOf, type ElasticDescription, type NodeDescription } from './description.ts'
-import { ScheduledKind, Mode, NO_NODE, type ClusterState, type ElasticState, type NodeState } from './state.ts'
+import { ScheduledKind, NO_NODE, type ClusterState, type ElasticState, type NodeState } from './state.ts'
+import { createVolatileState } from './mode.ts'
 
 /** When an index is created unless its description says otherwise, µs. */
 const DEFAULT_CREATED_AT = 2_000_000
@@ -76,32 +77,11 @@ function createNode(
     acceptedState,
     copies: [],
     isPoweredOff: false,
-    mode: Mode.Candidate,
-    leader: NO_NODE,
-    maxTermSeen: 0,
-    appliedState: null,
-    hasJoinedSinceStart: false,
-    joins: [],
-    lastJoin: null,
-    hasWonElection: false,
-    pendingJoiners: [],
-    peers: [],
+    ...createVolatileState(),
     discoveryGeneration: 0,
     electionAttemptCount: 0,
     schedulerGeneration: 0,
-    isSchedulingElections: false,
     preVote: { round: 0, joins: [], isFinished: true },
-    leaderCheck: null,
-    followerChecks: [],
-    publication: null,
-    tasks: [],
-    appliedVersionByNode: [],
-    storedCopiesByNode: [],
-    loggedUnassigned: [],
-    isReconcileScheduled: false,
-    replications: [],
     nextReplicationId: 1,
-    unreachablePeers: [],
-    pendingRequests: [],
   }
 }

@@ -1,6 +1,6 @@
 /** Starts the periodic checks between the master and its followers. */
 import { schedule, type Kernel } from '../../kernel/world.ts'
-import { ScheduledKind, Mode, type ElasticState, type NodeState } from './state.ts'
+import { ScheduledKind, Mode, type ElasticState, type NodeState, type PeerCheck } from './state.ts'
 import { send } from './transport.ts'
 
 /** cluster.fault_detection.{leader_check,follower_check}.{interval,timeout,retry_count}; µs. */
@@ -27,16 +27,23 @@ export interface CheckTimer {
   readonly term: number
 }
 
+/** Schedules `owner`'s next check of a peer, or the timeout of the one just sent. */
+export function scheduleCheck(
+  kernel: Kernel,
+  owner: NodeState,
+  { node, seq }: PeerCheck,
+  kind: `${'Follower' | 'Leader'}Check${'Next' | 'Timeout'}`,
+): void {
+  const delay = kind.endsWith('Next') ? CHECK_SETTINGS.interval : CHECK_SETTINGS.timeout
+  schedule(kernel, delay, ScheduledKind[kind], owner.index, { node, seq, term: owner.term } satisfies CheckTimer)
+}
+
 function checkFollower(state: ElasticState, kernel: Kernel, leader: NodeState, node: number): void {
   const check = leader.followerChecks.find(c => c.node === node)
   if (!check || leader.mode !== Mode.Leader) return
   check.seq++
   send(state, kernel, leader.index, node, 'FollowerCheck', { term: leader.term, seq: check.seq })
-  schedule(kernel, CHECK_SETTINGS.timeout, ScheduledKind.FollowerCheckTimeout, leader.index, {
-    node,
-    seq: check.seq,
-    term: leader.term,
-  } satisfies CheckTimer)
+  scheduleCheck(kernel, leader, check, 'FollowerCheckTimeout')
 }
 
 export function handleFollowerCheckNext(
@@ -51,9 +58,5 @@ export function handleFollowerCheckNext(
 
 export function startLeaderCheck(kernel: Kernel, node: NodeState, leader: number): void {
   node.leaderCheck = { node: leader, seq: (node.leaderCheck?.seq ?? 0) + 1, failureCount: 0 }
-  schedule(kernel, CHECK_SETTINGS.interval, ScheduledKind.LeaderCheckNext, node.index, {
-    node: leader,
-    seq: node.leaderCheck.seq,
-    term: node.term,
-  } satisfies CheckTimer)
+  scheduleCheck(kernel, node, node.leaderCheck, 'LeaderCheckNext')
 }

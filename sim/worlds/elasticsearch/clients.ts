@@ -27,7 +27,7 @@ import {
   type NodeState,
   type Request,
 } from './state.ts'
-import { isUp, send, type Message } from './transport.ts'
+import { isUp, send, createMessage, type Message } from './transport.ts'
 import { EndReason, Msg } from './enums.ts'
 
 /** Extra time a client waits beyond the request's timeout, µs. */
@@ -82,34 +82,12 @@ function sendRequest(state: ElasticState, kernel: Kernel, request: Request, node
       ScheduledKind.Message,
       to,
       ANY_INCARNATION,
-      createMessage(Msg.Request, endpoint, to, kernel.now, request.id),
+      createMessage(kernel, Msg.Request, endpoint, to, { requestId: request.id }),
     )
     return
   }
   recordEvent(kernel, EventCode.NobodyReachable, request.client, request.id)
   endRequest(kernel, request, Outcome.Failed, EndReason.ConnectionLost)
-}
-
-function createMessage(kind: number, from: number, to: number, sentAt: number, requestId: number): Message {
-  return {
-    kind,
-    from,
-    to,
-    sentAt,
-    requestId,
-    term: 0,
-    version: 0,
-    isRefused: false,
-    isMisrouted: false,
-    join: null,
-    state: null,
-    leader: NO_NODE,
-    seq: 0,
-    shardKey: 0,
-    allocationId: 0,
-    docIds: [],
-    storedCopies: [],
-  }
 }
 
 function endRequest(kernel: Kernel, request: Request, outcome: Outcome, reason: number): void {
@@ -182,7 +160,7 @@ function blockReason(state: ElasticState, node: NodeState, request: Request): nu
 export function handlePrimaryOpResponse(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
   const pending = node.pendingRequests.find(c => c.requestId === message.requestId)
   if (!pending || pending.sentTo !== message.from) return
-  if (!message.isRefused) return respond(state, kernel, node, pending, Outcome.Ok, EndReason.None, 0)
+  if (!message.isRefused) return respond(state, kernel, node, pending, Outcome.Ok, EndReason.None)
   // The request is retried with the next cluster state.
   pending.sentTo = NO_NODE
   // This node may already have the latest state, as after a primary handoff, so a timer is needed too.
@@ -201,8 +179,7 @@ export function handlePeerLost(state: ElasticState, kernel: Kernel, node: NodeSt
 /** Reads the shards in turn, where Elasticsearch reads them together. The result is partial if some have no copy. */
 function routeRead(state: ElasticState, kernel: Kernel, node: NodeState, pending: PendingRequest): void {
   const request = state.requests[pending.requestId]
-  if (node.appliedState === null)
-    return respond(state, kernel, node, pending, Outcome.Failed, EndReason.NotRecovered, 0)
+  if (node.appliedState === null) return respond(state, kernel, node, pending, Outcome.Failed, EndReason.NotRecovered)
   const { docCounts } = pending
   if (docCounts.length === state.indices[request.indexId].shards) {
     const counts = docCounts.filter(count => count !== null)
@@ -276,11 +253,11 @@ export function handleRequestTimeout(state: ElasticState, kernel: Kernel, node: 
   const pending = node.pendingRequests.find(c => c.requestId === id)
   if (!pending) return
   if (state.requests[id].kind === 'count')
-    return respond(state, kernel, node, pending, Outcome.Failed, EndReason.Timeout, 0)
+    return respond(state, kernel, node, pending, Outcome.Failed, EndReason.Timeout)
   const reason = blockReason(state, node, state.requests[id])
   // A write that was sent to a primary may have been applied even without a response.
   const outcome = pending.triedNodes.length === 0 ? Outcome.Failed : Outcome.Unknown
-  respond(state, kernel, node, pending, outcome, reason === EndReason.None ? EndReason.Timeout : reason, 0)
+  respond(state, kernel, node, pending, outcome, reason === EndReason.None ? EndReason.Timeout : reason)
 }
 
 function respond(
@@ -290,7 +267,7 @@ function respond(
   pending: PendingRequest,
   outcome: Outcome,
   reason: number,
-  docCount: number,
+  docCount = 0,
 ): void {
   node.pendingRequests = node.pendingRequests.filter(c => c !== pending)
   const { id, client } = state.requests[pending.requestId]
@@ -298,13 +275,14 @@ function respond(
   const arrivesAt = transmit(state.network, kernel.now, node.index, endpoint)
   if (arrivesAt === CUT || arrivesAt === LOST) return
   recordEvent(kernel, EventCode.AnswerSent, node.index + 1, id, outcome, arrivesAt - kernel.now)
-  enqueue(kernel.queue, arrivesAt, ScheduledKind.Message, NO_OWNER, ANY_INCARNATION, {
-    ...createMessage(Msg.Answer, node.index, endpoint, kernel.now, id),
+  const answer = createMessage(kernel, Msg.Answer, node.index, endpoint, {
+    requestId: id,
     // All messages share one shape, so an answer carries its results in these unrelated numeric fields.
     seq: docCount,
     term: outcome,
     version: reason,
   })
+  enqueue(kernel.queue, arrivesAt, ScheduledKind.Message, NO_OWNER, ANY_INCARNATION, answer)
 }
 
 export function handleAnswer(state: ElasticState, kernel: Kernel, message: Message): void {

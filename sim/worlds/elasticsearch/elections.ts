@@ -17,7 +17,15 @@ import { send, type Message } from './transport.ts'
 import { ModeReason } from './enums.ts'
 import { recordPeer, discoveredPeers, scheduleElection } from './discovery.ts'
 import { startFollowerChecks } from './checks.ts'
-import { changeMode, leaveCandidacy, voteOf, joinInTerm, ensureTermAtLeast, updateMaxTermSeen } from './mode.ts'
+import {
+  changeMode,
+  leaveCandidacy,
+  voteOf,
+  joinInTerm,
+  ensureTermAtLeast,
+  updateMaxTermSeen,
+  currentVoteFor,
+} from './mode.ts'
 
 function becomeLeader(state: ElasticState, kernel: Kernel, node: NodeState): void {
   changeMode(kernel, node, Mode.Leader, ModeReason.ElectionWon, node.index)
@@ -139,8 +147,7 @@ export function handlePeersResponse(state: ElasticState, kernel: Kernel, node: N
   recordPeer(state, kernel, node, message.from)
   if (message.leader !== message.from) return
   ensureTermAtLeast(state, kernel, node, message.from, message.term)
-  const { lastJoin } = node
-  const join = lastJoin !== null && lastJoin.to === message.from && lastJoin.term === node.term ? lastJoin : null
+  const join = currentVoteFor(node, message.from)
   send(state, kernel, node.index, message.from, 'Join', { term: node.term, join })
 }
 

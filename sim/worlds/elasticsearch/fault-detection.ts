@@ -6,13 +6,13 @@
  *
  * Sources: Elasticsearch reference, “Cluster fault detection”; Java classes FollowersChecker and LeaderChecker.
  */
-import { schedule, recordEvent, type Kernel } from '../../kernel/world.ts'
+import { recordEvent, type Kernel } from '../../kernel/world.ts'
 import { EventCode } from './events.ts'
 import { markFaulty, submitTasks } from './publication.ts'
-import { ScheduledKind, Mode, type ElasticState, type NodeState } from './state.ts'
+import { Mode, type ElasticState, type NodeState } from './state.ts'
 import { send, type Message } from './transport.ts'
 import { LeaveReason, ModeReason } from './enums.ts'
-import { CHECK_SETTINGS, type CheckTimer } from './checks.ts'
+import { CHECK_SETTINGS, scheduleCheck, type CheckTimer } from './checks.ts'
 import { becomeCandidate, becomeFollower, ensureTermAtLeast, updateMaxTermSeen } from './mode.ts'
 
 export function handleFollowerCheckTimeout(
@@ -34,11 +34,7 @@ function recordFollowerFailure(state: ElasticState, kernel: Kernel, leader: Node
   recordEvent(kernel, EventCode.CheckFailed, leader.index + 1, node + 1, check.failureCount, CHECK_SETTINGS.retries)
   if (check.failureCount >= CHECK_SETTINGS.retries)
     return removeFollower(state, kernel, leader, node, LeaveReason.ChecksFailed)
-  schedule(kernel, CHECK_SETTINGS.interval, ScheduledKind.FollowerCheckNext, leader.index, {
-    node,
-    seq: check.seq,
-    term: leader.term,
-  } satisfies CheckTimer)
+  scheduleCheck(kernel, leader, check, 'FollowerCheckNext')
 }
 
 function removeFollower(state: ElasticState, kernel: Kernel, leader: NodeState, node: number, reason: number): void {
@@ -70,11 +66,7 @@ export function handleFollowerCheckResponse(
   if (!check || check.seq !== message.seq || leader.mode !== Mode.Leader) return
   if (message.isRefused) return recordFollowerFailure(state, kernel, leader, message.from)
   check.failureCount = 0
-  schedule(kernel, CHECK_SETTINGS.interval, ScheduledKind.FollowerCheckNext, leader.index, {
-    node: message.from,
-    seq: check.seq,
-    term: leader.term,
-  } satisfies CheckTimer)
+  scheduleCheck(kernel, leader, check, 'FollowerCheckNext')
 }
 
 function currentLeaderCheck(node: NodeState, { node: leader, seq, term }: CheckTimer) {
@@ -87,10 +79,7 @@ export function handleLeaderCheckNext(state: ElasticState, kernel: Kernel, node:
   if (check === null) return
   check.seq++
   send(state, kernel, node.index, check.node, 'LeaderCheck', { term: node.term, seq: check.seq })
-  schedule(kernel, CHECK_SETTINGS.timeout, ScheduledKind.LeaderCheckTimeout, node.index, {
-    ...timer,
-    seq: check.seq,
-  } satisfies CheckTimer)
+  scheduleCheck(kernel, node, check, 'LeaderCheckTimeout')
 }
 
 export function handleLeaderCheckTimeout(
@@ -109,11 +98,7 @@ function recordLeaderFailure(state: ElasticState, kernel: Kernel, node: NodeStat
   check.seq++
   recordEvent(kernel, EventCode.CheckFailed, node.index + 1, check.node + 1, check.failureCount, CHECK_SETTINGS.retries)
   if (check.failureCount >= CHECK_SETTINGS.retries) return becomeCandidate(state, kernel, node, ModeReason.LeaderFailed)
-  schedule(kernel, CHECK_SETTINGS.interval, ScheduledKind.LeaderCheckNext, node.index, {
-    node: check.node,
-    seq: check.seq,
-    term: node.term,
-  } satisfies CheckTimer)
+  scheduleCheck(kernel, node, check, 'LeaderCheckNext')
 }
 
 export function handleLeaderCheck(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
@@ -136,11 +121,7 @@ export function handleLeaderCheckResponse(
   if (check === null) return
   if (message.isRefused) return recordLeaderFailure(state, kernel, node)
   check.failureCount = 0
-  schedule(kernel, CHECK_SETTINGS.interval, ScheduledKind.LeaderCheckNext, node.index, {
-    node: message.from,
-    seq: check.seq,
-    term: node.term,
-  } satisfies CheckTimer)
+  scheduleCheck(kernel, node, check, 'LeaderCheckNext')
 }
 
 export function handleDisconnected(state: ElasticState, kernel: Kernel, node: NodeState, peer: number): void {

@@ -13,12 +13,6 @@ import { Mode, type ElasticState, type NodeState } from './state.ts'
 import { view, type NodeView } from './view.ts'
 
 const MODE_LABELS = { candidate: 'cherche un master', master: 'master', follower: 'suit' } as const
-const COPY_STATE_LABELS = {
-  STARTED: 'STARTED',
-  RELOCATING: 'RELOCATING',
-  INITIALIZING: 'INITIALIZING',
-  UNASSIGNED: 'données seules',
-} as const
 
 export function inspect(state: ElasticState, kernel: Kernel, subject: Subject): Inspection | null {
   if (subject.kind === 'message') return null
@@ -50,7 +44,7 @@ function inspectNode(state: ElasticState, node: NodeState, nodeView: NodeView): 
           c.index,
           String(c.shard),
           c.prirep,
-          COPY_STATE_LABELS[c.state],
+          c.state === 'UNASSIGNED' ? 'données seules' : c.state,
           String(c.docs),
         ]),
         empty: node.isDataNode ? 'Aucune.' : 'Ce nœud ne porte pas de données.',

@@ -17,6 +17,7 @@ import {
   toShardKey,
   type ClusterState,
   type ElasticState,
+  type Shard,
 } from './state.ts'
 import { newestCommittedState } from './view.ts'
 import { targetShardKeyOf } from './clients.ts'
@@ -163,72 +164,58 @@ const votingConfigIsOdd: ElasticInvariant = {
   },
 }
 
-const redOnlyWithoutCopy: ElasticInvariant = {
-  id: 'red-only-without-copy',
+/** An invariant of each shard in each committed state. */
+const shardInvariant = (id: string, check: (state: ElasticState, shard: Shard) => string | null): ElasticInvariant => ({
+  id,
   start() {
     const takeNewCommits = trackCommittedStates()
     return state => {
       for (const { version, shards } of takeNewCommits(state)) {
         for (const shard of shards) {
-          const startedCopy = shard.copies.find(c => c.status === CopyStatus.Started && c.node !== NO_NODE)
-          if (healthOfShard(shard) === Health.Red && startedCopy)
-            return `state ${version}: ${state.indices[shard.indexId].name}[${shard.shardId}] is red and ${state.nodes[startedCopy.node].name} has a copy in use`
+          const violation = check(state, shard)
+          if (violation !== null) return `state ${version}: ${violation}`
         }
       }
       return null
     }
   },
-}
+})
 
-const copiesAreSpread: ElasticInvariant = {
-  id: 'copies-apart',
-  start() {
-    const takeNewCommits = trackCommittedStates()
-    return state => {
-      const { awareness, forcedZones } = state.settings
-      for (const { version, shards } of takeNewCommits(state)) {
-        for (const { copies, indexId } of shards) {
-          const nodes = copies.map(c => c.node).filter(n => n !== NO_NODE)
-          if (new Set(nodes).size < nodes.length)
-            return `state ${version}: two copies of ${state.indices[indexId].name} on one node`
-          if (!awareness || forcedZones.length === 0) continue
-          for (const site of state.network.sites.keys()) {
-            const copiesInZone = copies.filter(c => !isRelocationTarget(c) && state.nodes[c.node]?.site === site).length
-            if (copiesInZone > Math.ceil((state.indices[indexId].replicas + 1) / forcedZones.length))
-              return `state ${version}: ${copiesInZone} copies of ${state.indices[indexId].name} in zone ${state.network.sites[site]}`
-          }
-        }
-      }
-      return null
-    }
-  },
-}
+const redOnlyWithoutCopy = shardInvariant('red-only-without-copy', (state, shard) => {
+  const startedCopy = shard.copies.find(c => c.status === CopyStatus.Started && c.node !== NO_NODE)
+  if (healthOfShard(shard) === Health.Red && startedCopy)
+    return `${state.indices[shard.indexId].name}[${shard.shardId}] is red and ${state.nodes[startedCopy.node].name} has a copy in use`
+  return null
+})
+
+const copiesAreSpread = shardInvariant('copies-apart', (state, { copies, indexId }) => {
+  const { awareness, forcedZones } = state.settings
+  const nodes = copies.map(c => c.node).filter(n => n !== NO_NODE)
+  if (new Set(nodes).size < nodes.length) return `two copies of ${state.indices[indexId].name} on one node`
+  if (!awareness || forcedZones.length === 0) return null
+  for (const site of state.network.sites.keys()) {
+    const copiesInZone = copies.filter(c => !isRelocationTarget(c) && state.nodes[c.node]?.site === site).length
+    if (copiesInZone > Math.ceil((state.indices[indexId].replicas + 1) / forcedZones.length))
+      return `${copiesInZone} copies of ${state.indices[indexId].name} in zone ${state.network.sites[site]}`
+  }
+  return null
+})
 
 /** A relocation never changes the number of copies or primaries, and its source serves until it completes. */
-const relocationKeepsCopies: ElasticInvariant = {
-  id: 'relocation-keeps-copies',
-  start() {
-    const takeNewCommits = trackCommittedStates()
-    return state => {
-      for (const { version, shards } of takeNewCommits(state)) {
-        for (const shard of shards) {
-          const { name, replicas } = state.indices[shard.indexId]
-          const subject = `state ${version}: ${name}[${shard.shardId}]`
-          const copies = shard.copies.filter(c => !isRelocationTarget(c))
-          const primaryCount = shard.copies.filter(c => c.isPrimary).length
-          if (copies.length !== replicas + 1 || primaryCount !== 1)
-            return `${subject} has ${copies.length} copies and ${primaryCount} primaries`
-          const sources = shard.copies
-            .filter(isRelocationTarget)
-            .map(t => copies.find(c => c.allocationId === t.sourceAllocationId))
-          if (sources.some(source => source?.status !== CopyStatus.Started))
-            return `${subject} relocates a copy that is not started`
-        }
-      }
-      return null
-    }
-  },
-}
+const relocationKeepsCopies = shardInvariant('relocation-keeps-copies', (state, shard) => {
+  const { name, replicas } = state.indices[shard.indexId]
+  const subject = `${name}[${shard.shardId}]`
+  const copies = shard.copies.filter(c => !isRelocationTarget(c))
+  const primaryCount = shard.copies.filter(c => c.isPrimary).length
+  if (copies.length !== replicas + 1 || primaryCount !== 1)
+    return `${subject} has ${copies.length} copies and ${primaryCount} primaries`
+  const sources = shard.copies
+    .filter(isRelocationTarget)
+    .map(t => copies.find(c => c.allocationId === t.sourceAllocationId))
+  if (sources.some(source => source?.status !== CopyStatus.Started))
+    return `${subject} relocates a copy that is not started`
+  return null
+})
 
 const acknowledgedWritesSurvive: ElasticInvariant = {
   id: 'acknowledged-kept',

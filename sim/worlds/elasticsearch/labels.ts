@@ -11,16 +11,14 @@ export function requestLabelOf(
 }
 
 /** Indexed by `EndReason`. Empty on success. */
-export const ERROR_MESSAGES: readonly string[] = Object.values(EndReason).map(
-  reason =>
-    ({
-      [EndReason.NoMaster]: 'cluster_block_exception: blocked by: [SERVICE_UNAVAILABLE/2/no master];',
-      [EndReason.PrimaryInactive]: 'unavailable_shards_exception: primary shard is not active',
-      [EndReason.NotRecovered]:
-        'cluster_block_exception: blocked by: [SERVICE_UNAVAILABLE/1/state not recovered / initialized];',
-      [EndReason.ConnectionLost]: 'connection closed',
-      [EndReason.Timeout]: 'timeout',
-      [EndReason.NoShard]: 'no_shard_available_action_exception',
-      [EndReason.NoIndex]: 'index_not_found_exception',
-    })[reason as number] ?? '',
-)
+export const ERROR_MESSAGES: Readonly<Record<number, string>> = {
+  [EndReason.None]: '',
+  [EndReason.NoMaster]: 'cluster_block_exception: blocked by: [SERVICE_UNAVAILABLE/2/no master];',
+  [EndReason.PrimaryInactive]: 'unavailable_shards_exception: primary shard is not active',
+  [EndReason.NotRecovered]:
+    'cluster_block_exception: blocked by: [SERVICE_UNAVAILABLE/1/state not recovered / initialized];',
+  [EndReason.ConnectionLost]: 'connection closed',
+  [EndReason.Timeout]: 'timeout',
+  [EndReason.NoShard]: 'no_shard_available_action_exception',
+  [EndReason.NoIndex]: 'index_not_found_exception',
+}

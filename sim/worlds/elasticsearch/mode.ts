@@ -47,11 +47,12 @@ export function leaveCandidacy(node: NodeState): void {
   node.peers = []
 }
 
-export function startCoordinator(state: ElasticState, kernel: Kernel, node: NodeState): void {
-  Object.assign(node, {
+/** What a node forgets when it restarts. */
+export const createVolatileState = () =>
+  ({
     mode: Mode.Candidate,
     leader: NO_NODE,
-    maxTermSeen: node.term,
+    maxTermSeen: 0,
     appliedState: null,
     hasJoinedSinceStart: false,
     joins: [],
@@ -71,7 +72,10 @@ export function startCoordinator(state: ElasticState, kernel: Kernel, node: Node
     replications: [],
     unreachablePeers: [],
     pendingRequests: [],
-  } satisfies Partial<NodeState>)
+  }) satisfies Partial<NodeState>
+
+export function startCoordinator(state: ElasticState, kernel: Kernel, node: NodeState): void {
+  Object.assign(node, createVolatileState(), { maxTermSeen: node.term })
   becomeCandidate(state, kernel, node, ModeReason.NodeStarted)
 }
 
@@ -82,6 +86,10 @@ export const voteOf = (node: NodeState, to: number): Join => ({
   acceptedTerm: node.acceptedState.term,
   acceptedVersion: node.acceptedState.version,
 })
+
+/** The node's vote in its current term, if it went to `to`. */
+export const currentVoteFor = ({ lastJoin, term }: NodeState, to: number) =>
+  lastJoin?.to === to && lastJoin.term === term ? lastJoin : null
 
 /** Enters a term and votes for `to`. No other function changes a node's term. */
 export function joinInTerm(state: ElasticState, kernel: Kernel, node: NodeState, to: number, term: number): void {

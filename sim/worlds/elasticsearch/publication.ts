@@ -25,7 +25,7 @@ import {
 import { send, type Message } from './transport.ts'
 import { LeaveReason, ModeReason, Msg } from './enums.ts'
 import { startFollowerChecks } from './checks.ts'
-import { becomeCandidate, becomeFollower, ensureTermAtLeast, updateMaxTermSeen } from './mode.ts'
+import { becomeCandidate, becomeFollower, ensureTermAtLeast, updateMaxTermSeen, currentVoteFor } from './mode.ts'
 
 /** cluster.publish.timeout and cluster.follower_lag.timeout, µs. */
 const PUBLISH_TIMEOUT = 30_000_000
@@ -166,8 +166,7 @@ export function handlePublish(state: ElasticState, kernel: Kernel, node: NodeSta
   }
   node.acceptedState = next
   if (message.from !== node.index) becomeFollower(state, kernel, node, message.from)
-  const { lastJoin } = node
-  const join = lastJoin !== null && lastJoin.to === message.from && lastJoin.term === node.term ? lastJoin : null
+  const join = currentVoteFor(node, message.from)
   send(state, kernel, node.index, message.from, 'PublishResponse', { term: node.term, version: next.version, join })
 }
 

@@ -5,7 +5,7 @@
  * Events number nodes from 1, hence `+ 1`.
  */
 import { CUT, LOST, isLostInTransit, transmit } from '../../kernel/network.ts'
-import { ANY_INCARNATION, enqueue, type Scheduled } from '../../kernel/queue.ts'
+import { ANY_INCARNATION, enqueue, NOBODY, type Scheduled } from '../../kernel/queue.ts'
 import { ProcessStatus } from '../../kernel/process.ts'
 import { recordEvent, type Kernel } from '../../kernel/world.ts'
 import { EventCode } from './events.ts'
@@ -53,6 +53,10 @@ const DEFAULT_FIELDS = {
   storedCopies: [],
 }
 
+export function createMessage({ now }: Kernel, kind: number, from: number, to: number, body: MessageFields): Message {
+  return { ...DEFAULT_FIELDS, ...body, kind, from, to, sentAt: now }
+}
+
 /** Fault detection messages are too frequent to be traced. */
 const isFaultDetection = (kind: number) => kind >= Msg.FollowerCheck && kind <= Msg.LeaderCheckResponse
 
@@ -65,7 +69,7 @@ export function send(
   body: MessageFields = {},
 ): void {
   const kind = Msg[name]
-  const message: Message = { ...DEFAULT_FIELDS, ...body, kind, from, to, sentAt: kernel.now }
+  const message = createMessage(kernel, kind, from, to, body)
   if (from === to) {
     enqueue(kernel.queue, kernel.now, ScheduledKind.Message, to, kernel.processes[to].incarnation, message)
     return
@@ -97,12 +101,10 @@ export function send(
       arrivesAt - kernel.now,
     )
   }
-  const owner = to < state.nodes.length ? to : NO_OWNER
+  // Clients have no process.
+  const owner = to < state.nodes.length ? to : NOBODY
   enqueue(kernel.queue, arrivesAt, ScheduledKind.Message, owner, ANY_INCARNATION, message)
 }
-
-/** Owner of events addressed to clients, which have no process. */
-const NO_OWNER = -1
 
 export function dropIfLinkWasCut(state: ElasticState, kernel: Kernel, { from, to, kind, sentAt }: Message): boolean {
   if (from === to || !isLostInTransit(state.network, from, to, sentAt)) return false

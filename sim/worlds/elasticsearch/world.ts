@@ -166,7 +166,7 @@ function receive(state: ElasticState, kernel: Kernel, message: Message): void {
   state.deliveredMessageCount++
   const node = state.nodes[message.to]
   if (node.unreachablePeers.length > 0) node.unreachablePeers = node.unreachablePeers.filter(p => p !== message.from)
-  handleMessage(state, kernel, node, message)
+  MESSAGE_HANDLERS[message.kind](state, kernel, node, message)
 }
 
 function deliverToClient(state: ElasticState, kernel: Kernel, message: Message): void {
@@ -205,10 +205,6 @@ const MESSAGE_HANDLERS: Readonly<Record<number, Handler>> = {
   [Msg.Read]: handleRead,
   [Msg.ReadResponse]: handleReadResponse,
   [Msg.Request]: handleRequest,
-}
-
-function handleMessage(state: ElasticState, kernel: Kernel, node: NodeState, message: Message): void {
-  MESSAGE_HANDLERS[message.kind](state, kernel, node, message)
 }
 
 function handleConnectionClosed(state: ElasticState, kernel: Kernel, node: NodeState, { from }: Message): void {
