@@ -2,6 +2,7 @@
  * Names of the enumerated values in the fleet world's events. Traces and scenario files store them, so they cannot
  * change.
  */
+import { FAILOVERS } from './description.ts'
 export const ENUM_NAMES: Readonly<Record<string, readonly string[]>> = {
   // How a site was lost. `dark`: a power cut. `machine`: its management controller (BMC) still answers.
   loss: ['dark', 'machine'],
@@ -25,7 +26,6 @@ export const ENUM_NAMES: Readonly<Record<string, readonly string[]>> = {
     'poll',
     'orders',
   ],
-  // What promoted a replica. `person`: a manual action. `probe`: the replica itself, after a timeout.
-  failover: ['person', 'operator', 'probe', 'fencing', 'arbiter'],
+  failover: FAILOVERS,
 }
 export const enumCode = (kind: keyof typeof ENUM_NAMES, valueName: string) => ENUM_NAMES[kind].indexOf(valueName)

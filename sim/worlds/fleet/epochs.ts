@@ -8,6 +8,8 @@ import { FAILOVERS, type Failover } from './description.ts'
 import { Code } from './events.ts'
 import { majorityOf, type FleetState, type DatabaseNode, type EpochOrigin } from './state.ts'
 
+export type LogPosition = Readonly<Pick<DatabaseNode, 'epoch' | 'seq'>>
+
 function countVotes(state: FleetState, kernel: Kernel, primary: DatabaseNode): number {
   const { silence } = state.description.data
   return state.nodes.filter((n, i) => n === primary || kernel.now - primary.lastContactAt[i] <= silence).length
@@ -37,11 +39,7 @@ export function replicatedSeq({ nodes }: FleetState, primary: DatabaseNode): num
  * Sequence number of the last write that two histories share. Like a PostgreSQL timeline, each epoch branches from the
  * last write that its primary had.
  */
-export function lastCommonSeq(
-  epochOrigins: readonly EpochOrigin[],
-  one: { readonly epoch: number; readonly seq: number },
-  other: { readonly epoch: number; readonly seq: number },
-): number {
+export function lastCommonSeq(epochOrigins: readonly EpochOrigin[], one: LogPosition, other: LogPosition): number {
   if (one.epoch === other.epoch) return Math.min(one.seq, other.seq)
   const [older, newer] = one.epoch < other.epoch ? [one, other] : [other, one]
   const { parentEpoch, branchSeq } = epochOrigins[newer.epoch - 1]

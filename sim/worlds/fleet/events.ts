@@ -2,8 +2,9 @@
 import { codesOf, fault, repair, defineEvents, createEventMethods } from '../../kernel/event-table.ts'
 import { spanText } from '../../kernel/durations.ts'
 import type { EventGroup, SlowMotion } from '../../kernel/world.ts'
+import { plural } from '../../kernel/plural.ts'
 import { FAILOVERS } from './description.ts'
-import { countText, narrateRequestEnd, namesOf, narratePromotion, type Names } from './french.ts'
+import { narrateRequestEnd, namesOf, narratePromotion, type Names } from './french.ts'
 import { enumCode, ENUM_NAMES } from './enums.ts'
 
 export const GROUPS: readonly EventGroup[] = [
@@ -250,7 +251,7 @@ export const EVENTS = defineEvents<Names>()({
     importance: 3,
     narrate: (event, names) =>
       event.lost > 0
-        ? `${names.site(event.site)} apprend qu’un autre est primaire et redevient copie : ${countText(event.lost, 'écriture confirmée est perdue', 'écritures confirmées sont perdues')}.`
+        ? `${names.site(event.site)} apprend qu’un autre est primaire et redevient copie : ${plural(event.lost, 'écriture confirmée est perdue', 'écritures confirmées sont perdues')}.`
         : `${names.site(event.site)} apprend qu’un autre est primaire et redevient copie.`,
     landmark: event => ({ kind: 'leadership-ended', owner: event.site }),
   },

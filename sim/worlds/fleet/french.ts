@@ -5,7 +5,8 @@
  */
 import { createExplainer } from '../../kernel/refusals.ts'
 import { spanText } from '../../kernel/durations.ts'
-import type { FAILOVERS } from './description.ts'
+import { plural } from '../../kernel/plural.ts'
+import type { Failover } from './description.ts'
 import type { FleetState } from './state.ts'
 
 export interface Names {
@@ -22,8 +23,6 @@ export const namesOf = ({ sites, clusters, userGroups, epoch }: FleetState): Nam
   epoch,
 })
 
-export const countText = (n: number, one: string, many: string) => `${n} ${n > 1 ? many : one}`
-
 /** Narrates a failed request. Returns null for a successful one, since those are too frequent. */
 export function narrateRequestEnd(result: string, isWrite: boolean, users: string): string | null {
   const subject = isWrite ? 'Une écriture' : 'Une lecture'
@@ -32,16 +31,16 @@ export function narrateRequestEnd(result: string, isWrite: boolean, users: strin
   return result === 'no-primary' ? `${subject} de ${users} est refusée : pas de primaire ici.` : null
 }
 
-export function narratePromotion(site: string, lostWrites: number, rpo: number, strategy: string): string {
+export function narratePromotion(site: string, lostWrites: number, rpo: number, strategy: Failover): string {
   const decision = {
     person: `Quelqu’un décide : ${site} devient primaire`,
     operator: `L’opérateur du cluster, qui décide encore, promeut ${site}`,
     probe: `${site} se promeut seul, sur un silence`,
     fencing: `L’autre est éteint, c’est sûr : ${site} se promeut`,
     arbiter: `Deux voix sur trois : ${site} devient primaire`,
-  }[strategy as (typeof FAILOVERS)[number]]
+  }[strategy]
   return lostWrites > 0
-    ? `${decision}. ${countText(lostWrites, 'écriture confirmée manque', 'écritures confirmées manquent')} à sa copie : ${spanText(rpo)} de travail.`
+    ? `${decision}. ${plural(lostWrites, 'écriture confirmée manque', 'écritures confirmées manquent')} à sa copie : ${spanText(rpo)} de travail.`
     : `${decision}. Sa copie avait tout.`
 }
 

@@ -61,13 +61,11 @@ function clusterSection(
 function databaseSections(
   state: FleetState,
   kernel: Kernel,
-  { lastContactAt, confirmedSeq, syncReplicas, fenceAttempts }: DatabaseNode,
+  node: DatabaseNode,
   { role, epoch, seq, behind, silent, doubts }: DatabaseNodeView,
 ): readonly InspectionSection[] {
-  // Every node but this one, which is recognized by the identity of its `lastContactAt` array.
-  const others = state.nodes.flatMap((other, i) =>
-    i === state.nodes.findIndex(n => n.lastContactAt === lastContactAt) ? [] : [{ other, i }],
-  )
+  const { lastContactAt, confirmedSeq, syncReplicas, fenceAttempts } = node
+  const others = state.nodes.flatMap((other, i) => (other === node ? [] : [{ other, i }]))
   const statusNote = silent
     ? 'muet : il ne sait pas s’il est seul'
     : doubts

@@ -9,13 +9,9 @@
 import { recordEvent, type Kernel } from '../../kernel/world.ts'
 import { Code } from './events.ts'
 import { sendAnswer, send } from './transport.ts'
-import { adoptEpoch, replicatedSeq, mayServe } from './epochs.ts'
+import { adoptEpoch, replicatedSeq, mayServe, type LogPosition } from './epochs.ts'
 import { nodeAt, type Message, type FleetState, type DatabaseNode, type PendingWrite, type Request } from './state.ts'
 
-interface LogPosition {
-  readonly epoch: number
-  readonly seq: number
-}
 interface Heartbeat {
   readonly epoch: number
   readonly sentAt: number
@@ -25,8 +21,6 @@ interface HeartbeatResponse extends Heartbeat {
   readonly primarySite: number
 }
 
-const replicasOf = ({ nodes }: FleetState, primary: DatabaseNode) =>
-  nodes.filter(n => n !== primary && n.role !== 'arbiter')
 const nodeIndexAt = ({ nodes }: FleetState, site: number) => nodes.findIndex(n => n.site === site)
 
 export function write(state: FleetState, kernel: Kernel, site: number, request: Request): void {
@@ -35,8 +29,7 @@ export function write(state: FleetState, kernel: Kernel, site: number, request: 
   const pending: PendingWrite = { request, seq: ++node.seq, epoch: node.epoch, site }
   if (state.description.data.mode === 'async') return acknowledge(state, kernel, node, pending)
   state.pendingWrites.push(pending)
-  for (const replica of replicasOf(state, node))
-    send(state, kernel, 'copy', site, replica.site, { epoch: node.epoch, seq: node.seq } satisfies LogPosition)
+  replicate(state, kernel, node)
   acknowledgeReplicated(state, kernel, node)
 }
 
@@ -55,17 +48,21 @@ function acknowledgeReplicated(state: FleetState, kernel: Kernel, node: Database
   for (const pendingWrite of ready) acknowledge(state, kernel, node, pendingWrite)
 }
 
+function replicate(state: FleetState, kernel: Kernel, primary: DatabaseNode): void {
+  const { site, epoch, seq } = primary
+  for (const node of state.nodes)
+    if (node !== primary && node.role !== 'arbiter')
+      send(state, kernel, 'copy', site, node.site, { epoch, seq } satisfies LogPosition)
+}
+
+const runningPrimaries = ({ nodes, sites }: FleetState) => nodes.filter(n => n.role === 'primary' && sites[n.site].isUp)
+
 export function replicateAll(state: FleetState, kernel: Kernel): void {
-  for (const node of state.nodes) {
-    if (node.role !== 'primary' || !state.sites[node.site].isUp) continue
-    for (const replica of replicasOf(state, node))
-      send(state, kernel, 'copy', node.site, replica.site, { epoch: node.epoch, seq: node.seq } satisfies LogPosition)
-  }
+  for (const node of runningPrimaries(state)) replicate(state, kernel, node)
 }
 
 export function sendHeartbeats(state: FleetState, kernel: Kernel): void {
-  for (const node of state.nodes) {
-    if (node.role !== 'primary' || !state.sites[node.site].isUp) continue
+  for (const node of runningPrimaries(state)) {
     const syncReplicas = node.syncReplicas.filter(site => !node.replicasToDrop.includes(site))
     for (const other of state.nodes)
       if (other !== node)

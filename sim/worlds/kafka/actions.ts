@@ -74,13 +74,8 @@ function topologyOf(state: KafkaState, kernel: Kernel): Topology<'machine'> {
     // A `delay` action keeps the link's jitter and loss unless it sets them.
     delayDefaults: {},
     recordDelay(directions, latency) {
-      for (const direction of directions)
-        recordEvent(
-          kernel,
-          Code.LinkSet,
-          ...(direction.map(i => network.endpoints[i].site) as [number, number]),
-          latency,
-        )
+      for (const [from, to] of directions)
+        recordEvent(kernel, Code.LinkSet, network.endpoints[from].site, network.endpoints[to].site, latency)
     },
   }
 }

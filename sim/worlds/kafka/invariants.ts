@@ -8,7 +8,7 @@ import { codeAt, firstRetainedRow, rowAt } from '../../kernel/trace.ts'
 import type { Invariant, Kernel } from '../../kernel/world.ts'
 import { Code, EVENTS } from './events.ts'
 import { minIsrOf, type Partition } from './image.ts'
-import { deliveryStatusOf } from './losses.ts'
+import { deliveryStatusOf, hasMessage } from './losses.ts'
 import {
   ACKS_ALL,
   brokerOf,
@@ -43,7 +43,6 @@ function checkEachReplica(
 }
 
 const nameOf = (state: KafkaState, partition: number) => state.partitions[partition].name
-const hasMessage = ({ records }: Replica, id: number) => records.some(r => r.messageId === id)
 function survivingReplicas(state: KafkaState, partition: number): readonly Replica[] {
   return state.brokers.filter(b => !b.isDestroyed).flatMap(b => b.replicas.filter(r => r.partition === partition))
 }

@@ -26,7 +26,7 @@ export function leaderOf(
     : null
 }
 
-const hasMessage = ({ records }: Replica, message: number) => records.some(r => r.messageId === message)
+export const hasMessage = ({ records }: Replica, message: number) => records.some(r => r.messageId === message)
 
 export function deliveryStatusOf(state: KafkaState, kernel: Kernel, message: Message): DeliveryStatus {
   if (message.outcome === Outcome.Waiting) return 'waiting'

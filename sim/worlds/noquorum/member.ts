@@ -136,9 +136,7 @@ export function handleRequest(state: State, kernel: Kernel, member: Member, requ
     member.queuedRequestIds = [...member.queuedRequestIds, requestId]
     return
   }
-  const arrivesAt = transmit(state.network, kernel.now, ...route)
-  const body: ClientMessage = { requestId, memberId: member.primaryId, route, sentAt: kernel.now }
-  enqueue(kernel.queue, arrivesAt, ScheduledKind.Request, NOBODY, ANY_INCARNATION, body)
+  sendClientMessage(state, kernel, ScheduledKind.Request, { requestId, memberId: member.primaryId, route })
 }
 
 function serve(state: State, kernel: Kernel, member: Member, id: number): void {
@@ -158,12 +156,18 @@ function serve(state: State, kernel: Kernel, member: Member, id: number): void {
   }
   state.requests[id] = { ...state.requests[id], memberId: member.id, foundValue: member.store.get(key)?.value ?? null }
   const route = [networkAddressOf(member.id), state.clients[clientIndex].networkAddress] as const
-  const arrivesAt = transmit(state.network, kernel.now, ...route)
-  if (arrivesAt < 0) return
-  enqueue(kernel.queue, arrivesAt, ScheduledKind.Answer, NOBODY, ANY_INCARNATION, {
-    requestId: id,
-    memberId: member.id,
-    route,
-    sentAt: kernel.now,
-  } satisfies ClientMessage)
+  sendClientMessage(state, kernel, ScheduledKind.Answer, { requestId: id, memberId: member.id, route })
+}
+
+/** Sends a request or its answer. Returns the arrival time, which is negative if the link is cut. */
+export function sendClientMessage(
+  state: State,
+  kernel: Kernel,
+  kind: number,
+  message: Omit<ClientMessage, 'sentAt'>,
+): number {
+  const arrivesAt = transmit(state.network, kernel.now, ...message.route)
+  if (arrivesAt >= 0)
+    enqueue(kernel.queue, arrivesAt, kind, NOBODY, ANY_INCARNATION, { ...message, sentAt: kernel.now })
+  return arrivesAt
 }

@@ -3,8 +3,8 @@
  * `sim/raft` needs no unsafe mode.
  */
 import { cutSites } from '../../topology/actions.ts'
-import { createNetwork, isCut, isLostInTransit, transmit } from '../../kernel/network.ts'
-import { ANY_INCARNATION, enqueue, NOBODY, type Scheduled } from '../../kernel/queue.ts'
+import { createNetwork, isCut, isLostInTransit } from '../../kernel/network.ts'
+import { NOBODY, type Scheduled } from '../../kernel/queue.ts'
 import { randomInt, streamOf } from '../../kernel/random.ts'
 import { refuse } from '../../kernel/refusals.ts'
 import { schedule, recordEvent, type Kernel, type Refusal, type World } from '../../kernel/world.ts'
@@ -18,7 +18,7 @@ import {
   type Description,
 } from './description.ts'
 import { Code, explainRefusal, modelLimits, GROUPS, MESSAGE_KINDS, eventMethods } from './events.ts'
-import { tick, randomizeTimeout, handleRequest, receive } from './member.ts'
+import { tick, randomizeTimeout, handleRequest, receive, sendClientMessage } from './member.ts'
 import {
   HEARTBEAT_INTERVAL,
   ScheduledKind,
@@ -142,14 +142,9 @@ function sendRequest(state: State, kernel: Kernel, name: string, key: string, va
   if (memberId === undefined) return refuse('out-of-reach', name)
   const id = state.requests.length
   state.requests.push({ id, clientIndex, key, value, sentAt: kernel.now, memberId, answeredAt: -1, foundValue: null })
-  const arrivesAt = transmit(state.network, kernel.now, networkAddress, networkAddressOf(memberId))
+  const route = [networkAddress, networkAddressOf(memberId)] as const
+  const arrivesAt = sendClientMessage(state, kernel, ScheduledKind.Request, { requestId: id, memberId, route })
   recordEvent(kernel, Code.RequestSent, clientIndex, id, memberId, arrivesAt - kernel.now)
-  enqueue(kernel.queue, arrivesAt, ScheduledKind.Request, NOBODY, ANY_INCARNATION, {
-    requestId: id,
-    memberId,
-    route: [networkAddress, networkAddressOf(memberId)],
-    sentAt: kernel.now,
-  } satisfies ClientMessage)
   return null
 }
 

@@ -64,6 +64,8 @@ export type PlatformAction =
       readonly replicas: number
     }
 
+type ActionOf<Type> = Extract<PlatformAction, { type: Type }>
+
 const REQUEST_LIMIT = 10_000
 
 /**
@@ -122,7 +124,7 @@ function withVm(state: PlatformState, name: string, apply: (vm: Vm) => Refusal |
 function changeSite(
   state: PlatformState,
   kernel: Kernel,
-  { type, site: name }: { readonly type: 'lose-site' | 'restore-site'; readonly site: string },
+  { type, site: name }: ActionOf<'lose-site' | 'restore-site'>,
 ): Refusal | null {
   const site = state.sites.indexOf(name)
   const isLoss = type === 'lose-site'
@@ -149,7 +151,7 @@ function reactToTopologyChange(state: PlatformState, kernel: Kernel): void {
 function changeHost(
   state: PlatformState,
   kernel: Kernel,
-  { type, host: name }: { readonly type: 'lose-host' | 'restore-host'; readonly host: string },
+  { type, host: name }: ActionOf<'lose-host' | 'restore-host'>,
 ): Refusal | null {
   const index = state.hosts.findIndex(h => h.name === name)
   const isLoss = type === 'lose-host'
@@ -166,7 +168,7 @@ function changeHost(
 function changeHostIsolation(
   state: PlatformState,
   kernel: Kernel,
-  { type, host: name }: { readonly type: 'isolate-host' | 'rejoin-host'; readonly host: string },
+  { type, host: name }: ActionOf<'isolate-host' | 'rejoin-host'>,
 ): Refusal | null {
   const index = state.hosts.findIndex(h => h.name === name)
   if (index < 0) return refuse('unknown-host', name)
@@ -185,7 +187,7 @@ function changeHostIsolation(
 function changeLink(
   state: PlatformState,
   kernel: Kernel,
-  { type, from, to }: { readonly type: 'cut' | 'heal'; readonly from: string; readonly to: string },
+  { type, from, to }: ActionOf<'cut' | 'heal'>,
 ): Refusal | null {
   const [fromSite, toSite] = [from, to].map(name => state.sites.indexOf(name))
   if (fromSite < 0 || toSite < 0 || fromSite === toSite) return refuse('unknown-link', `${from}–${to}`)
@@ -200,15 +202,15 @@ function changeLink(
   return null
 }
 
-/**
- * Without a simulated etcd (`state.store`), one control plane out of several cannot start from an old disk. `host` is
- * -1 if no host can boot the copy.
- */
+/** Without a simulated etcd (`state.store`), one control plane out of several cannot start from an old disk. */
+const needsEtcdToRestore = (state: PlatformState, vm: Vm) =>
+  vm.role === 'control-plane' && state.store === null && controlPlanes(state).length > 1
+
+/** `host` is -1 if no host can boot the copy. */
 function startFromCopy(state: PlatformState, kernel: Kernel, vm: Vm, kind: 'replica' | 'backup'): Refusal | null {
   if (vm.phase === VmPhase.Running) return refuse('vm-runs', vm.name)
   if (vm.phase === VmPhase.Booting) return refuse('vm-boots', vm.name)
-  if (vm.role === 'control-plane' && state.store === null && controlPlanes(state).length > 1)
-    return refuse('member-of-quorum', vm.name)
+  if (needsEtcdToRestore(state, vm)) return refuse('member-of-quorum', vm.name)
   const copy = newestCopy(state, vm, kind)
   const hasStorage = (site: number) => vm.disk !== 'stretched' || isStretchedStorageAvailable(state, site)
   const host =
@@ -237,8 +239,7 @@ function revertSnapshot(state: PlatformState, kernel: Kernel, vm: Vm): Refusal |
   if (vm.phase === VmPhase.Booting) return refuse('vm-boots', vm.name)
   const snapshot = newestCopy(state, vm, 'snapshot')
   if (snapshot === undefined) return refuse('no-snapshot', vm.name)
-  if (vm.role === 'control-plane' && state.store === null && controlPlanes(state).length > 1)
-    return refuse('member-of-quorum', vm.name)
+  if (needsEtcdToRestore(state, vm)) return refuse('member-of-quorum', vm.name)
   if (state.hosts[vm.host].isolated && isRunning(vm)) return refuse('host-isolated', state.hosts[vm.host].name)
   const host = isRunning(vm) ? vm.host : findRestartHost(state, vm, true)
   if (host < 0) return refuse('snapshot-lost', vm.name)
@@ -323,11 +324,7 @@ function deleteNode(state: PlatformState, kernel: Kernel, name: string): Refusal
 const findNode = ({ objects, vms }: PlatformState, name: string) =>
   objects.nodes.findIndex(node => node.registered && vms[node.vm].name === name)
 
-function runKubectl(
-  state: PlatformState,
-  kernel: Kernel,
-  action: Extract<PlatformAction, { type: 'kubectl' }>,
-): Refusal | null {
+function runKubectl(state: PlatformState, kernel: Kernel, action: ActionOf<'kubectl'>): Refusal | null {
   const client = state.description.clients?.findIndex(c => c.name === action.client) ?? -1
   if (client < 0) return refuse('unknown-client', action.client)
   if (state.requests.length >= REQUEST_LIMIT) return refuse('too-many-requests', action.client)

@@ -26,7 +26,7 @@ import {
 } from './reachability.ts'
 import { majorityOf } from './rules.ts'
 import { findReadyContainer } from './services.ts'
-import { RequestOutcome, VmPhase, type PlatformState, type Vm } from './state.ts'
+import { RequestOutcome, type PlatformState, type Vm } from './state.ts'
 import type { EntryPointView, NodeView, PlatformView, PodView, ServiceView, VmView } from './view.ts'
 
 const READY_CONDITION = { status: 'True', reason: 'KubeletReady' } as const
@@ -85,13 +85,13 @@ export function view(state: PlatformState, kernel: Kernel): PlatformView {
       })),
     // Containers that still run although their Pod object is gone.
     strays: vms
-      .filter(vm => vm.phase === VmPhase.Running)
+      .filter(isRunning)
       .flatMap(vm =>
         vm.containers.filter(c => !podIds.has(c.pod)).map(c => ({ name: state.podNames[c.pod], node: vm.name })),
       ),
     controlPlane: {
       members: controlPlaneVms.length,
-      up: controlPlaneVms.filter(vm => vm.phase === VmPhase.Running).length,
+      up: controlPlaneVms.filter(isRunning).length,
       quorum: majorityOf(controlPlaneVms.length),
       answers,
       downtime: apiDowntime(state, kernel),
@@ -271,7 +271,7 @@ function endpointViews(state: PlatformState): ServiceView['endpoints'] {
   if (service?.vms !== undefined)
     return service.vms.map(name => ({
       name,
-      alive: state.vms.some(vm => vm.name === name && vm.phase === VmPhase.Running),
+      alive: state.vms.some(vm => vm.name === name && isRunning(vm)),
     }))
   const routedPodIds = [
     ...new Set(state.routes.filter((_, site) => !state.isSiteLost[site]).flatMap(r => r.servicePods)),

@@ -6,8 +6,8 @@ import { NOBODY } from '../../kernel/queue.ts'
 import { schedule, recordEvent, type Kernel } from '../../kernel/world.ts'
 import { Code } from './events/index.ts'
 import type { ApiObjects } from './kubernetes/api-objects.ts'
-import { controlPlanes, dataSites, controlPlanesWithQuorum, areLinked, siteOf } from './reachability.ts'
-import { ScheduledKind, VmPhase, type DiskCopy, type PlatformState, type Vm } from './state.ts'
+import { controlPlanes, dataSites, controlPlanesWithQuorum, areLinked, siteOf, isRunning } from './reachability.ts'
+import { ScheduledKind, type DiskCopy, type PlatformState, type Vm } from './state.ts'
 import { BootSource } from './enums.ts'
 
 /** The copy of a sole control plane includes the API objects. With several, no single disk determines them. */
@@ -62,7 +62,7 @@ export function handleBackup(state: PlatformState, kernel: Kernel, vm: Vm): void
 
 /** Replaces the previous copy of that kind: only the newest is ever used. */
 export function takeCopy(state: PlatformState, kernel: Kernel, vm: Vm, kind: DiskCopy['kind'], site: number): void {
-  if (vm.phase !== VmPhase.Running || !areLinked(state, siteOf(state, vm), site)) return
+  if (!isRunning(vm) || !areLinked(state, siteOf(state, vm), site)) return
   vm.copies = [...vm.copies.filter(c => c.kind !== kind), createCopy(state, kernel.now, vm, kind, site)]
   recordEvent(kernel, Code.Copied, vm.index, BootSource[kind], site)
 }

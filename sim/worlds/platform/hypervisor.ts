@@ -47,19 +47,15 @@ export function isolateHost(state: PlatformState, kernel: Kernel, index: number)
   // `HostCut` logs the fault itself. `HostIsolated` follows later, when the host notices it.
   recordEvent(kernel, Code.HostCut, index)
   startPrimaryElection(state, kernel, host.lastHeartbeatAt)
-  schedule(kernel, host.lastHeartbeatAt + isolationDelay - kernel.now, ScheduledKind.IsolationCheck, NOBODY, {
-    host: index,
-    lastHeartbeatAt: host.lastHeartbeatAt,
-  })
+  const { lastHeartbeatAt } = host
+  const outage: HeartbeatOutage = { host: index, lastHeartbeatAt }
+  schedule(kernel, lastHeartbeatAt + isolationDelay - kernel.now, ScheduledKind.IsolationCheck, NOBODY, outage)
   schedule(
     kernel,
-    host.lastHeartbeatAt + DATASTORE_HEARTBEAT_TIMEOUT - kernel.now,
+    lastHeartbeatAt + DATASTORE_HEARTBEAT_TIMEOUT - kernel.now,
     ScheduledKind.SilentHostCheck,
     NOBODY,
-    {
-      host: index,
-      lastHeartbeatAt: host.lastHeartbeatAt,
-    },
+    outage,
   )
 }
 
@@ -72,7 +68,7 @@ export function rejoinHost(state: PlatformState, kernel: Kernel, index: number):
 }
 
 /** A host whose heartbeats stopped. `lastHeartbeatAt` tells this outage from a later one, to ignore stale timers. */
-interface HeartbeatOutage {
+export interface HeartbeatOutage {
   readonly host: number
   readonly lastHeartbeatAt: number
 }

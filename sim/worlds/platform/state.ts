@@ -181,6 +181,7 @@ export interface Recovery {
   readonly kind: 'restart' | DiskCopy['kind']
   readonly rpo: Micros
   readonly rto: Micros
+  /** When the VM finished booting. */
   readonly at: Micros
 }
 

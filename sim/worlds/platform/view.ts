@@ -2,7 +2,7 @@
 import type { AddressKind, Disk, WorkloadDescription } from './description.ts'
 import type { PENDING_REASON_NAMES, KubeEvent } from './kubernetes/api-objects.ts'
 import type { TopologySpreadConstraint } from './kubernetes/api-types.ts'
-import type { KubectlCommand, DiskCopy } from './state.ts'
+import type { KubectlCommand, DiskCopy, Recovery, RequestCounts } from './state.ts'
 
 export interface SiteView {
   readonly name: string
@@ -112,13 +112,7 @@ export interface EventView extends Pick<KubeEvent, 'type' | 'reason' | 'object' 
   readonly last: number
 }
 
-interface FlowView {
-  readonly served: number
-  readonly degraded: number
-  readonly failed: number
-}
-
-export interface ServiceView extends FlowView {
+export interface ServiceView extends RequestCounts {
   readonly name: string
   /** Requests per second sent by users: the sum of `served`, `degraded` and `failed`. */
   readonly rate: number
@@ -228,13 +222,7 @@ export interface PlatformView {
   /** The database operator's workload; empty if none. It is blocked when it cannot reach the API to fail over. */
   readonly operator: string
   readonly operatorBlocked: boolean
-  readonly recoveries: readonly {
-    readonly vm: string
-    readonly kind: 'restart' | DiskCopy['kind']
-    readonly rpo: number
-    readonly rto: number
-    /** When the VM finished booting, µs. */ readonly at: number
-  }[]
+  readonly recoveries: readonly (Omit<Recovery, 'vm'> & { readonly vm: string })[]
   readonly clients: readonly {
     readonly name: string
     readonly site: string

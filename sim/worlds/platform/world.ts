@@ -19,6 +19,7 @@ import {
   handlePrimaryElected,
   handleIsolation,
   checkSilentHost,
+  type HeartbeatOutage,
 } from './hypervisor.ts'
 import { inspect } from './inspect.ts'
 import { tickNodeMonitor, tickPodGc } from './kubernetes/controller-manager.ts'
@@ -31,10 +32,10 @@ import { taintQueuedNodes } from './kubernetes/node-lifecycle.ts'
 import { reconcile } from './kubernetes/reconcile.ts'
 import { syncEvictions } from './kubernetes/taint-eviction.ts'
 import { enqueueAll } from './kubernetes/work-queue.ts'
-import { controlPlanes, isApiUp, isEntryPointDown } from './reachability.ts'
+import { controlPlanes, isApiUp, isEntryPointDown, isRunning } from './reachability.ts'
 import { majorityOf } from './rules.ts'
 import { runOperatorCheck } from './services.ts'
-import { ScheduledKind, RequestOutcome, VmPhase, IMMUTABLE_PROPERTIES, type PlatformState } from './state.ts'
+import { ScheduledKind, RequestOutcome, IMMUTABLE_PROPERTIES, type PlatformState } from './state.ts'
 import { handleSample, handleQueueThreshold, refreshTraffic, accumulateTraffic } from './traffic.ts'
 import { view } from './build-view.ts'
 import type { PlatformView } from './view.ts'
@@ -112,7 +113,7 @@ export function refreshAvailability(state: PlatformState, kernel: Kernel): void 
     recordEvent(
       kernel,
       state.apiUp ? Code.ApiRestored : Code.ApiLost,
-      controlPlaneVms.filter(vm => vm.phase === VmPhase.Running).length,
+      controlPlaneVms.filter(isRunning).length,
       majorityOf(controlPlaneVms.length),
       Number(isEntryPointDown(state)),
     )
@@ -166,9 +167,9 @@ function dispatchTimer(state: PlatformState, kernel: Kernel, { kind, owner, body
     case ScheduledKind.WriteTimeout:
       return endRequest(state, kernel, body as number, RequestOutcome.Failed)
     case ScheduledKind.IsolationCheck:
-      return handleIsolation(state, kernel, body as { host: number; lastHeartbeatAt: number })
+      return handleIsolation(state, kernel, body as HeartbeatOutage)
     case ScheduledKind.SilentHostCheck:
-      return checkSilentHost(state, kernel, body as { host: number; lastHeartbeatAt: number })
+      return checkSilentHost(state, kernel, body as HeartbeatOutage)
     case ScheduledKind.RetryRequests:
       return retryBlockedRequests(state, kernel)
     case ScheduledKind.RequestTimeout:

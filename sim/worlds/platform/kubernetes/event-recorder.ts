@@ -20,18 +20,11 @@ const EVENT_TTL = 3_600_000_000
 /** The UI shows only the latest events, so older ones are dropped to bound the cost of recording. */
 const MAX_EVENTS = 100
 
-const normalEvent = (reason: string, object: string, message: string): NewEvent => ({
-  type: 'Normal',
-  reason,
-  object,
-  message,
-})
-const warningEvent = (reason: string, object: string, message: string): NewEvent => ({
-  type: 'Warning',
-  reason,
-  object,
-  message,
-})
+const eventOfType =
+  (type: NewEvent['type']) =>
+  (reason: string, object: string, message: string): NewEvent => ({ type, reason, object, message })
+const normalEvent = eventOfType('Normal')
+const warningEvent = eventOfType('Warning')
 const podRef = (state: PlatformState, pod: number) => `pod/${state.podNames[pod]}`
 const qualifiedName = (state: PlatformState, { pod, workload }: EventFields<'pod' | 'workload'>) =>
   `${state.podSpecs[workload].namespace}/${state.podNames[pod]}`
