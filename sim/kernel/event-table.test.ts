@@ -49,6 +49,21 @@ test('derives the event methods from a definition and the state’s names', () =
   expect(eventMethods.landmark(['m1', 'm2'], 0, [1])).toEqual({ kind: 'fault', text: 'm2' })
 })
 
+test('names the fields whose kind has a lookup, and keeps their numbers', () => {
+  const events = defineEvents<{ readonly node: (id: number) => string }>()({
+    elected: {
+      fields: [
+        ['leader', 'node'],
+        ['term', 'int'],
+      ],
+      group: 'votes',
+      narrate: ({ leader, term, ids }) => `${leader} (${ids.leader}), mandat ${term}`,
+    },
+  })
+  const { narrate } = createEventMethods(events, () => ({ node: id => `m${id}` }))
+  expect(narrate(null, 0, [2, 7])).toBe('m2 (2), mandat 7')
+})
+
 test('passes field values to callbacks', () => {
   expect([1, 2, 3].map(about => eventMethods.group(1, [about, 9]))).toEqual(['clients', 'copies', 'copies'])
   expect([1, 2, 3].map(about => eventMethods.slowMotionOf(1, [about, 9]))).toEqual([

@@ -13,6 +13,18 @@ type ScreenTime = number | SlowMotion | null
 export type EventFields<Name extends string> = { readonly [K in Name]: number }
 type FieldsOf<Fields extends FieldList> = EventFields<Fields[number][0]>
 
+/**
+ * An event as its texts see it. A field whose kind has a lookup in `Names` holds a name, such as "m1". `ids` has every
+ * field as a number.
+ */
+type NamedEvent<Names, Fields extends FieldList> = {
+  readonly [Field in Fields[number] as Field[0]]: Field[1] extends keyof Names ? string : number
+} & { readonly ids: FieldsOf<Fields> }
+
+/** The fields that a text reads when it is written outside its event's definition. */
+export type NamedFields<Named extends string, Numeric extends string = never> = Readonly<Record<Named, string>> &
+  EventFields<Numeric> & { readonly ids: EventFields<Named> }
+
 /** @typeParam Names lookups from ids to display names, built from the world's state. */
 interface EventDefinition<Names, Fields extends FieldList = FieldList> {
   /** Name and kind of each field: at most ten, all 32-bit integers. */
@@ -23,8 +35,8 @@ interface EventDefinition<Names, Fields extends FieldList = FieldList> {
   /** Priority in the narration. Default: 0, never narrated. */
   readonly importance?: Importance | ((event: FieldsOf<Fields>) => Importance)
   /** A French sentence that gives the event and its cause. */
-  readonly narrate?: (event: FieldsOf<Fields>, names: Names) => string | null
-  readonly landmark?: (event: FieldsOf<Fields>, names: Names) => Landmark | null
+  readonly narrate?: (event: NamedEvent<Names, Fields>, names: Names) => string | null
+  readonly landmark?: (event: NamedEvent<Names, Fields>, names: Names) => Landmark | null
 }
 
 /** Definitions by event name. An event's position is its code, so new events go at the end. */
@@ -79,6 +91,22 @@ export function createEventMethods<S, Names, T extends Record<string, FieldList>
   const screenTimes = definitions.map(({ screenTime = null }) =>
     typeof screenTime === 'function' ? screenTime : toSlowMotion(screenTime),
   )
+
+  function describe<Text>(
+    toText: ((event: never, names: Names) => Text) | undefined,
+    state: S,
+    code: number,
+    fieldValues: PackedFields,
+  ) {
+    if (toText === undefined) return null
+    const names = namesOf(state)
+    const lookups = names as Partial<Record<string, (id: number) => string>>
+    const ids = readFields(definitions[code], fieldValues)
+    const event: Record<string, unknown> = { ids }
+    for (const [name, kind] of definitions[code].fields) event[name] = lookups[kind]?.(ids[name]) ?? ids[name]
+    return toText(event as never, names)
+  }
+
   return {
     eventTypes: Object.keys(events).map((name, code) => ({ name, fields: definitions[code].fields })),
     group(code, fieldValues) {
@@ -93,10 +121,8 @@ export function createEventMethods<S, Names, T extends Record<string, FieldList>
       const { importance = 0 } = definitions[code]
       return typeof importance === 'function' ? importance(views[code](fieldValues)) : importance
     },
-    narrate: (state, code, fieldValues) =>
-      definitions[code].narrate?.(views[code](fieldValues), namesOf(state)) ?? null,
-    landmark: (state, code, fieldValues) =>
-      definitions[code].landmark?.(views[code](fieldValues), namesOf(state)) ?? null,
+    narrate: (state, code, fieldValues) => describe(definitions[code].narrate, state, code, fieldValues),
+    landmark: (state, code, fieldValues) => describe(definitions[code].landmark, state, code, fieldValues),
   }
 }
 
@@ -106,36 +132,33 @@ export const linkLabel = (a: string, b: string) => (a < b ? `${a}–${b}` : `${b
 
 type LinkFields = readonly [readonly ['from', string], readonly ['to', string]]
 
+export const SITE_PAIR_FIELDS = [
+  ['from', 'site'],
+  ['to', 'site'],
+] as const
+
 /**
  * The events for cutting and healing a link, between two processes and between two sites.
  *
  * @param processFields the `from` and `to` fields, with the field kind that the world uses for its processes
  * @param cutScreenTimeMs how long playback pauses on a cut between processes
  */
-export function linkEvents<Names extends { readonly site: (index: number) => string }>(
-  processFields: LinkFields,
-  processName: (names: Names, index: number) => string,
-  cutScreenTimeMs: number,
-) {
-  const siteFields: LinkFields = [
-    ['from', 'site'],
-    ['to', 'site'],
-  ]
-  const processes = { fields: processFields, nameOf: processName, importance: 2 as Importance }
-  const sites: typeof processes = { fields: siteFields, nameOf: (names, index) => names.site(index), importance: 3 }
-  const define = (
-    { fields, nameOf, importance }: typeof processes,
+export function linkEvents<Fields extends LinkFields>(processFields: Fields, cutScreenTimeMs: number) {
+  const define = <PairFields extends LinkFields>(
+    { fields, importance }: { fields: PairFields; importance: Importance },
     toLandmark: (link: string) => Landmark,
     screenTime: ScreenTime,
     describe: (from: string, to: string) => string,
-  ): EventDefinition<Names, LinkFields> => ({
+  ) => ({
     fields,
     group: 'failures',
     screenTime,
     importance,
-    narrate: ({ from, to }, names) => describe(nameOf(names, from), nameOf(names, to)),
-    landmark: ({ from, to }, names) => toLandmark(linkLabel(nameOf(names, from), nameOf(names, to))),
+    narrate: ({ from, to }: NamedFields<'from' | 'to'>) => describe(from, to),
+    landmark: ({ from, to }: NamedFields<'from' | 'to'>) => toLandmark(linkLabel(from, to)),
   })
+  const processes = { fields: processFields, importance: 2 } as const
+  const sites = { fields: SITE_PAIR_FIELDS, importance: 3 } as const
   const cut = (link: string) => fault(`${link} coupé`)
   const healed = (link: string) => repair(`${link} rétabli`)
   return {

@@ -10,12 +10,13 @@ import {
   repair,
   defineEvents,
   createEventMethods,
-  type EventFields,
+  SITE_PAIR_FIELDS,
+  type NamedFields,
 } from '../../kernel/event-table.ts'
 import { plural } from '../../kernel/plural.ts'
 import type { EventGroup, Landmark } from '../../kernel/world.ts'
 import { LEAVE_REASONS, formatMillis, narrateModeChange, namesOf, narrateMessage, type Names } from './french.ts'
-import { MESSAGE_ANIMATION_MS, SHARD_EVENTS } from './shard-events.ts'
+import { MESSAGE_ANIMATION_MS, SHARD_EVENTS, NODE_FIELD } from './shard-events.ts'
 import { Mode } from './state.ts'
 import { Msg, ENUM_NAMES, StopReason } from './enums.ts'
 
@@ -27,14 +28,9 @@ export const EVENT_GROUPS: readonly EventGroup[] = [
   { id: 'failures', title: 'Pannes' },
 ]
 
-const NODE_FIELD = [['node', 'node']] as const
 const NODE_PAIR_FIELDS = [
   ['from', 'node'],
   ['to', 'node'],
-] as const
-const SITE_PAIR_FIELDS = [
-  ['from', 'site'],
-  ['to', 'site'],
 ] as const
 
 /**
@@ -59,19 +55,19 @@ const SECONDARY_MESSAGES: readonly number[] = [
   Msg.RecoveryData,
 ]
 
-function termLandmark(event: EventFields<'node' | 'from' | 'to' | 'term'>, names: Names): Landmark | null {
+function termLandmark(event: NamedFields<'node', 'from' | 'to' | 'term'>): Landmark | null {
   if (event.to === Mode.Leader) {
-    const [term, master] = [event.term, names.node(event.node)]
+    const { term, node: master } = event
     return {
       kind: 'leadership-started',
-      owner: event.node,
+      owner: event.ids.node,
       no: term,
       text: master,
       labels: [`mandat ${term} · ${master}`, `${term} · ${master}`, String(term)],
       screenReaderText: `mandat ${term}, master ${master}`,
     }
   }
-  return event.from === Mode.Leader ? { kind: 'leadership-ended', owner: event.node } : null
+  return event.from === Mode.Leader ? { kind: 'leadership-ended', owner: event.ids.node } : null
 }
 
 const COORDINATION_EVENTS = defineEvents<Names>()({
@@ -81,43 +77,42 @@ const COORDINATION_EVENTS = defineEvents<Names>()({
     group: 'failures',
     screenTime: 400,
     importance: 2,
-    narrate: (event, names) =>
+    narrate: event =>
       event.life === 1
-        ? `${names.node(event.node)} démarre.`
-        : `${names.node(event.node)} redémarre avec son disque : mandat ${event.term}, état ${event.version}.`,
-    landmark: (event, names) => (event.life === 1 ? null : repair(`${names.node(event.node)} redémarré`)),
+        ? `${event.node} démarre.`
+        : `${event.node} redémarre avec son disque : mandat ${event.term}, état ${event.version}.`,
+    landmark: event => (event.life === 1 ? null : repair(`${event.node} redémarré`)),
   },
   'stopped': {
     fields: [...NODE_FIELD, ['why', 'stop']],
     group: 'failures',
     screenTime: 400,
     importance: 3,
-    narrate: (event, names) =>
-      `${names.node(event.node)} s’arrête net${event.why === StopReason.SiteLost ? ', sans courant' : ''}.`,
-    landmark: (event, names) => ({ kind: 'fault', owner: event.node, text: `${names.node(event.node)} arrêté` }),
+    narrate: event => `${event.node} s’arrête net${event.why === StopReason.SiteLost ? ', sans courant' : ''}.`,
+    landmark: event => ({ kind: 'fault', owner: event.ids.node, text: `${event.node} arrêté` }),
   },
   'paused': {
     fields: NODE_FIELD,
     group: 'failures',
     screenTime: 400,
     importance: 3,
-    narrate: (event, names) => `${names.node(event.node)} est figé.`,
-    landmark: (event, names) => fault(`${names.node(event.node)} figé`),
+    narrate: event => `${event.node} est figé.`,
+    landmark: event => fault(`${event.node} figé`),
   },
   'resumed': {
     fields: NODE_FIELD,
     group: 'failures',
     importance: 2,
-    narrate: (event, names) => `${names.node(event.node)} reprend et trouve ce qui l’attendait.`,
-    landmark: (event, names) => repair(`${names.node(event.node)} repris`),
+    narrate: event => `${event.node} reprend et trouve ce qui l’attendait.`,
+    landmark: event => repair(`${event.node} repris`),
   },
-  ...linkEvents<Names>(NODE_PAIR_FIELDS, (names, i) => names.node(i), 400),
+  ...linkEvents(NODE_PAIR_FIELDS, 400),
   'link-set': {
     fields: [...SITE_PAIR_FIELDS, ['latency', 'int'], ['jitter', 'int']],
     group: 'failures',
     importance: 2,
-    narrate: (event, names) =>
-      `Entre les sites ${names.site(event.from)} et ${names.site(event.to)}, un message met désormais ${formatMillis(event.latency)}.`,
+    narrate: event =>
+      `Entre les sites ${event.from} et ${event.to}, un message met désormais ${formatMillis(event.latency)}.`,
   },
   'message-sent': {
     fields: [...NODE_PAIR_FIELDS, ['message', 'message'], ['term', 'int'], ['version', 'int'], ['delay', 'int']],
@@ -135,10 +130,10 @@ const COORDINATION_EVENTS = defineEvents<Names>()({
     fields: [...NODE_PAIR_FIELDS, ['message', 'message'], ['why', 'loss']],
     group: 'failures',
     importance: 1,
-    narrate: (event, names) =>
+    narrate: event =>
       event.message === Msg.PeersRequest || event.message === Msg.PeersResponse
         ? null
-        : `${ENUM_NAMES.message[event.message]} de ${names.node(event.from)} n’atteint pas ${names.node(event.to)} : ${['le lien est coupé', 'le réseau le perd', 'il est arrêté'][event.why]}.`,
+        : `${ENUM_NAMES.message[event.message]} de ${event.from} n’atteint pas ${event.to} : ${['le lien est coupé', 'le réseau le perd', 'il est arrêté'][event.why]}.`,
   },
   'mode-changed': {
     fields: [...NODE_FIELD, ['from', 'mode'], ['to', 'mode'], ['term', 'int'], ['why', 'why'], ['leader', 'node']],
@@ -152,38 +147,36 @@ const COORDINATION_EVENTS = defineEvents<Names>()({
     fields: [...NODE_FIELD, ['attempt', 'int'], ['delay', 'int'], ['window', 'int']],
     group: 'votes',
     importance: 1,
-    narrate: (event, names) =>
+    narrate: event =>
       event.attempt > 1
         ? null
-        : `${names.node(event.node)} se présentera dans ${formatMillis(event.delay)}, tiré au hasard jusqu’à ${formatMillis(event.window)}.`,
+        : `${event.node} se présentera dans ${formatMillis(event.delay)}, tiré au hasard jusqu’à ${formatMillis(event.window)}.`,
   },
   'pre-vote-began': {
     fields: [...NODE_FIELD, ['term', 'int'], ['round', 'int']],
     group: 'votes',
     importance: 1,
-    narrate: (event, names) =>
-      `${names.node(event.node)} sonde les autres avant de se présenter, essai ${event.round}.`,
+    narrate: event => `${event.node} sonde les autres avant de se présenter, essai ${event.round}.`,
   },
   'pre-vote-refused': {
     fields: [...NODE_FIELD, ['candidate', 'node'], ['leader', 'node']],
     group: 'votes',
     importance: 1,
-    narrate: (event, names) =>
-      `${names.node(event.node)} ne voterait pas pour ${names.node(event.candidate)} : il suit déjà ${names.node(event.leader)}.`,
+    narrate: event => `${event.node} ne voterait pas pour ${event.candidate} : il suit déjà ${event.leader}.`,
   },
   'election-began': {
     fields: [...NODE_FIELD, ['term', 'int']],
     group: 'votes',
     importance: 2,
-    narrate: (event, names) => `${names.node(event.node)} gagnerait : il se présente au mandat ${event.term}.`,
-    landmark: (event, names) => ({ kind: 'contest', no: event.term, text: names.node(event.node) }),
+    narrate: event => `${event.node} gagnerait : il se présente au mandat ${event.term}.`,
+    landmark: event => ({ kind: 'contest', no: event.term, text: event.node }),
   },
   'joined': {
     fields: [...NODE_FIELD, ['candidate', 'node'], ['term', 'int']],
     group: 'votes',
     importance: 2,
-    narrate: (event, names) =>
-      `${names.node(event.node)} donne sa voix à ${event.node === event.candidate ? 'lui-même' : names.node(event.candidate)} pour le mandat ${event.term}.`,
+    narrate: event =>
+      `${event.node} donne sa voix à ${event.ids.node === event.ids.candidate ? 'lui-même' : event.candidate} pour le mandat ${event.term}.`,
   },
   // `own` is the term that the node is already in.
   'join-refused': {
@@ -191,36 +184,33 @@ const COORDINATION_EVENTS = defineEvents<Names>()({
     group: 'votes',
     screenTime: 200,
     importance: 2,
-    narrate: (event, names) =>
-      `${names.node(event.node)} refuse sa voix à ${names.node(event.candidate)} pour le mandat ${event.term} : il en est déjà au mandat ${event.own}.`,
+    narrate: event =>
+      `${event.node} refuse sa voix à ${event.candidate} pour le mandat ${event.term} : il en est déjà au mandat ${event.own}.`,
   },
   'votes-counted': {
     fields: [...NODE_FIELD, ['term', 'int'], ['votes', 'int'], ['voters', 'int']],
     group: 'votes',
     importance: 1,
-    narrate: (event, names) =>
-      `${names.node(event.node)} compte ${plural(event.votes, 'voix', 'voix')}, la configuration de vote en compte ${event.voters}.`,
+    narrate: event =>
+      `${event.node} compte ${plural(event.votes, 'voix', 'voix')}, la configuration de vote en compte ${event.voters}.`,
   },
   'vote-discarded': {
     fields: [...NODE_FIELD, ['voter', 'node'], ['term', 'int'], ['why', 'why']],
     group: 'votes',
     importance: 1,
-    narrate: (event, names) =>
-      `${names.node(event.node)} ne compte pas la voix de ${names.node(event.voter)}, dont l’état est plus récent que le sien.`,
+    narrate: event => `${event.node} ne compte pas la voix de ${event.voter}, dont l’état est plus récent que le sien.`,
   },
   'published': {
     fields: [...NODE_FIELD, ['term', 'int'], ['version', 'int'], ['nodes', 'int'], ['voters', 'int']],
     group: 'state',
     importance: 1,
-    narrate: (event, names) =>
-      `${names.node(event.node)} publie l’état ${event.version} à ${plural(event.nodes, 'nœud', 'nœuds')}.`,
+    narrate: event => `${event.node} publie l’état ${event.version} à ${plural(event.nodes, 'nœud', 'nœuds')}.`,
   },
   'publish-refused': {
     fields: [...NODE_FIELD, ['leader', 'node'], ['term', 'int'], ['version', 'int']],
     group: 'state',
     importance: 1,
-    narrate: (event, names) =>
-      `${names.node(event.node)} refuse l’état ${event.version} de ${names.node(event.leader)}.`,
+    narrate: event => `${event.node} refuse l’état ${event.version} de ${event.leader}.`,
   },
   'committed': {
     fields: [...NODE_FIELD, ['term', 'int'], ['version', 'int'], ['votes', 'int'], ['voters', 'int']],
@@ -233,7 +223,7 @@ const COORDINATION_EVENTS = defineEvents<Names>()({
     fields: [...NODE_FIELD, ['term', 'int'], ['version', 'int'], ['why', 'why']],
     group: 'state',
     importance: 2,
-    narrate: (event, names) => `L’état ${event.version} de ${names.node(event.node)} n’est pas commité.`,
+    narrate: event => `L’état ${event.version} de ${event.node} n’est pas commité.`,
   },
   'applied': { fields: [...NODE_FIELD, ['term', 'int'], ['version', 'int'], ['health', 'health']], group: 'state' },
   // `set` is the voting configuration, as a bitmask of node positions.
@@ -250,23 +240,20 @@ const COORDINATION_EVENTS = defineEvents<Names>()({
     fields: [...NODE_FIELD, ['who', 'node'], ['nodes', 'int']],
     group: 'state',
     importance: 2,
-    narrate: (event, names) =>
-      `${names.node(event.who)} entre dans le cluster, ${plural(event.nodes, 'nœud', 'nœuds')}.`,
+    narrate: event => `${event.who} entre dans le cluster, ${plural(event.nodes, 'nœud', 'nœuds')}.`,
   },
   'node-left': {
     fields: [...NODE_FIELD, ['who', 'node'], ['why', 'left'], ['nodes', 'int']],
     group: 'state',
     screenTime: 200,
     importance: 2,
-    narrate: (event, names) =>
-      `${names.node(event.node)} retire ${names.node(event.who)} du cluster : ${LEAVE_REASONS[event.why]}.`,
+    narrate: event => `${event.node} retire ${event.who} du cluster : ${LEAVE_REASONS[event.why]}.`,
   },
   'check-failed': {
     fields: [...NODE_FIELD, ['of', 'node'], ['failures', 'int'], ['needed', 'int']],
     group: 'failures',
     importance: 1,
-    narrate: (event, names) =>
-      `${names.node(event.of)} ne répond pas à ${names.node(event.node)}, ${event.failures} fois sur ${event.needed}.`,
+    narrate: event => `${event.of} ne répond pas à ${event.node}, ${event.failures} fois sur ${event.needed}.`,
   },
 })
 

@@ -3,7 +3,7 @@
  *
  * No-break spaces: U+00A0 before a colon and inside guillemets, U+202F before ; ! ?
  */
-import type { EventFields } from '../../kernel/event-table.ts'
+import type { NamedFields } from '../../kernel/event-table.ts'
 import { plural } from '../../kernel/plural.ts'
 import { createExplainer } from '../../kernel/refusals.ts'
 import { ERROR_MESSAGES, requestLabelOf } from './labels.ts'
@@ -27,28 +27,23 @@ export const namesOf = (state: ElasticState): Names => ({
   request: id => requestLabelOf(state, state.requests[id]),
 })
 
-type Narrator<Field extends string> = (event: EventFields<Field>, names: Names) => string | null
+type Narrator<Named extends string, Numeric extends string> = (event: NamedFields<Named, Numeric>) => string | null
 
 export const formatMillis = (micros: number) => `${String(Math.round(micros / 100) / 10).replace('.', ',')}\u00a0ms`
-export const nameOfShard = (event: EventFields<'index' | 'shard'>, names: Names) =>
-  `${names.index(event.index)}[${event.shard}]`
+export const nameOfShard = (event: NamedFields<'index', 'shard'>) => `${event.index}[${event.shard}]`
 
-const MESSAGE_NARRATORS: Readonly<Record<number, Narrator<'from' | 'to' | 'term'>>> = {
-  [Msg.PreVoteRequest]: (event, names) =>
-    `${names.node(event.from)} demande à ${names.node(event.to)} s’il voterait pour lui.`,
-  [Msg.StartJoin]: (event, names) =>
-    `${names.node(event.from)} demande à ${names.node(event.to)} de le rejoindre au mandat ${event.term}.`,
-  [Msg.Replicate]: (event, names) =>
-    `${names.node(event.from)} envoie l’opération à la copie de ${names.node(event.to)}.`,
+const MESSAGE_NARRATORS: Readonly<Record<number, Narrator<'from' | 'to', 'term'>>> = {
+  [Msg.PreVoteRequest]: event => `${event.from} demande à ${event.to} s’il voterait pour lui.`,
+  [Msg.StartJoin]: event => `${event.from} demande à ${event.to} de le rejoindre au mandat ${event.term}.`,
+  [Msg.Replicate]: event => `${event.from} envoie l’opération à la copie de ${event.to}.`,
 }
 
-export const narrateMessage: Narrator<'from' | 'to' | 'message' | 'term'> = (event, names) =>
-  MESSAGE_NARRATORS[event.message]?.(event, names) ?? null
+export const narrateMessage: Narrator<'from' | 'to', 'message' | 'term'> = event =>
+  MESSAGE_NARRATORS[event.message]?.(event) ?? null
 
-export const narrateModeChange: Narrator<'node' | 'from' | 'to' | 'term' | 'why' | 'leader'> = (event, names) => {
-  const nodeName = names.node(event.node)
-  if (event.to === Mode.Leader) return `${nodeName} a le quorum : il est élu master du mandat ${event.term}.`
-  if (event.to === Mode.Follower) return `${nodeName} suit ${names.node(event.leader)}, master du mandat ${event.term}.`
+export const narrateModeChange: Narrator<'node' | 'leader', 'from' | 'to' | 'term' | 'why'> = event => {
+  if (event.to === Mode.Leader) return `${event.node} a le quorum : il est élu master du mandat ${event.term}.`
+  if (event.to === Mode.Follower) return `${event.node} suit ${event.leader}, master du mandat ${event.term}.`
   if (event.why === ModeReason.NodeStarted) return null
   const reasons: Readonly<Record<number, string>> = {
     [ModeReason.LeaderFailed]: 'trois vérifications du master sans réponse',
@@ -58,7 +53,7 @@ export const narrateModeChange: Narrator<'node' | 'from' | 'to' | 'term' | 'why'
     [ModeReason.PublishTimeout]: 'sa publication n’a pas eu de quorum en 30\u00a0s',
     [ModeReason.StateTransfer]: 'voting-only, il n’a été élu que pour transmettre l’état le plus récent',
   }
-  return `${nodeName} ${event.from === Mode.Leader ? 'n’est plus master' : 'cherche un master'} : ${reasons[event.why] ?? 'il n’en a plus'}.`
+  return `${event.node} ${event.from === Mode.Leader ? 'n’est plus master' : 'cherche un master'} : ${reasons[event.why] ?? 'il n’en a plus'}.`
 }
 
 export const UNASSIGNED_REASONS: Readonly<Record<number, string>> = {
@@ -79,14 +74,17 @@ export const LEAVE_REASONS: Readonly<Record<number, string>> = {
   [LeaveReason.Lagging]: 'en retard de plus de 90\u00a0s',
 }
 
-export const narrateRequestEnd: Narrator<'client' | 'request' | 'outcome' | 'why' | 'docs'> = (event, names) => {
+export const narrateRequestEnd = (
+  event: NamedFields<'client', 'request' | 'outcome' | 'why' | 'docs'>,
+  names: Names,
+) => {
   const requestLabel = names.request(event.request)
   if (event.outcome === Outcome.Ok)
     return requestLabel.startsWith('GET')
-      ? `${names.client(event.client)} lit ${plural(event.docs, 'document', 'documents')}${event.why === EndReason.NoShard ? ' : résultat partiel, un shard manque' : ''}.`
-      : `${names.client(event.client)} reçoit « OK » pour ${requestLabel}.`
+      ? `${event.client} lit ${plural(event.docs, 'document', 'documents')}${event.why === EndReason.NoShard ? ' : résultat partiel, un shard manque' : ''}.`
+      : `${event.client} reçoit « OK » pour ${requestLabel}.`
   const quotedError = `« ${ERROR_MESSAGES[event.why]} »`
-  return `${requestLabel} : ${quotedError}.${event.outcome === Outcome.Unknown ? ` ${names.client(event.client)} ne sait pas si l’écriture a eu lieu.` : ''}`
+  return `${requestLabel} : ${quotedError}.${event.outcome === Outcome.Unknown ? ` ${event.client} ne sait pas si l’écriture a eu lieu.` : ''}`
 }
 
 export const BLOCK_REASONS: Readonly<Record<number, string>> = {

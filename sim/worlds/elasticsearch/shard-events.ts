@@ -1,6 +1,7 @@
 /** Shard and client request events of the Elasticsearch simulation. Node fields are one-based. */
-import { defineEvents } from '../../kernel/event-table.ts'
+import { defineEvents, type NamedFields } from '../../kernel/event-table.ts'
 import { spanText } from '../../kernel/durations.ts'
+import type { Landmark } from '../../kernel/world.ts'
 import {
   BLOCK_REASONS,
   RELOCATION_REASONS,
@@ -12,7 +13,11 @@ import {
 import { Outcome } from './state.ts'
 import { ENUM_NAMES } from './enums.ts'
 
-const NODE_FIELD = [['node', 'node']] as const
+export const NODE_FIELD = [['node', 'node']] as const
+const REQUEST_FIELDS = [
+  ['client', 'client'],
+  ['request', 'int'],
+] as const
 const SHARD_FIELDS = [
   ['index', 'index'],
   ['shard', 'int'],
@@ -20,6 +25,13 @@ const SHARD_FIELDS = [
 
 /** Real time (`playbackMs`, ms) over which playback stretches a message's simulated delay (`virtualDuration`). */
 export const MESSAGE_ANIMATION_MS = 700
+
+const requestLandmark = ({ request, ids }: NamedFields<'client', 'request'>, names: Names): Landmark => ({
+  kind: 'asked',
+  request,
+  by: ids.client,
+  text: names.request(request),
+})
 
 export const SHARD_EVENTS = defineEvents<Names>()({
   'health-changed': {
@@ -33,70 +45,56 @@ export const SHARD_EVENTS = defineEvents<Names>()({
     fields: [...NODE_FIELD, ['index', 'index']],
     group: 'shards',
     importance: 2,
-    narrate: (event, names) => `L’index ${names.index(event.index)} est créé.`,
+    narrate: event => `L’index ${event.index} est créé.`,
   },
   'shard-assigned': {
     fields: [...NODE_FIELD, ...SHARD_FIELDS, ['to', 'node'], ['primary', 'int']],
     group: 'shards',
     screenTime: 200,
     importance: 1,
-    narrate: (event, names) =>
-      `${nameOfShard(event, names)} : ${event.primary === 1 ? 'le primaire' : 'une réplique'} va sur ${names.node(event.to)}.`,
+    narrate: event =>
+      `${nameOfShard(event)} : ${event.primary === 1 ? 'le primaire' : 'une réplique'} va sur ${event.to}.`,
   },
   'shard-started': {
     fields: [...NODE_FIELD, ...SHARD_FIELDS, ['on', 'node'], ['primary', 'int']],
     group: 'shards',
     importance: 1,
-    narrate: (event, names) =>
-      `${nameOfShard(event, names)} : ${event.primary === 1 ? 'le primaire' : 'la réplique'} de ${names.node(event.on)} est en service.`,
+    narrate: event =>
+      `${nameOfShard(event)} : ${event.primary === 1 ? 'le primaire' : 'la réplique'} de ${event.on} est en service.`,
   },
   'shard-promoted': {
     fields: [...NODE_FIELD, ...SHARD_FIELDS, ['on', 'node']],
     group: 'shards',
     screenTime: 400,
     importance: 2,
-    narrate: (event, names) =>
-      `${nameOfShard(event, names)} : la réplique de ${names.node(event.on)} devient primaire.`,
+    narrate: event => `${nameOfShard(event)} : la réplique de ${event.on} devient primaire.`,
   },
   'shard-unassigned': {
     fields: [...NODE_FIELD, ...SHARD_FIELDS, ['was', 'node'], ['primary', 'int'], ['delay', 'int']],
     group: 'shards',
     importance: 2,
-    narrate: (event, names) =>
-      `${nameOfShard(event, names)} : la copie de ${names.node(event.was)} manque${event.delay > 0 ? `, on l’attend ${spanText(event.delay)}` : ''}.`,
+    narrate: event =>
+      `${nameOfShard(event)} : la copie de ${event.was} manque${event.delay > 0 ? `, on l’attend ${spanText(event.delay)}` : ''}.`,
   },
   'shard-kept-unassigned': {
     fields: [...NODE_FIELD, ...SHARD_FIELDS, ['why', 'kept']],
     group: 'shards',
     importance: 2,
-    narrate: (event, names) =>
-      `${nameOfShard(event, names)} : une réplique reste sans nœud, ${UNASSIGNED_REASONS[event.why]}.`,
+    narrate: event => `${nameOfShard(event)} : une réplique reste sans nœud, ${UNASSIGNED_REASONS[event.why]}.`,
   },
   'wrote': {
     fields: [...NODE_FIELD, ...SHARD_FIELDS, ['request', 'int'], ['primary', 'int']],
     group: 'shards',
     importance: 1,
-    narrate: (event, names) =>
-      `${names.node(event.node)} écrit le document ${event.request} dans ${nameOfShard(event, names)}.`,
+    narrate: event => `${event.node} écrit le document ${event.request} dans ${nameOfShard(event)}.`,
   },
   'request-sent': {
-    fields: [
-      ['client', 'client'],
-      ['request', 'int'],
-      ['node', 'node'],
-      ['delay', 'int'],
-    ],
+    fields: [...REQUEST_FIELDS, ['node', 'node'], ['delay', 'int']],
     group: 'clients',
     importance: 2,
     screenTime: event => ({ virtualDuration: event.delay, playbackMs: MESSAGE_ANIMATION_MS }),
-    narrate: (event, names) =>
-      `${names.client(event.client)} demande à ${names.node(event.node)} : ${names.request(event.request)}.`,
-    landmark: (event, names) => ({
-      kind: 'asked',
-      request: event.request,
-      by: event.client,
-      text: names.request(event.request),
-    }),
+    narrate: (event, names) => `${event.client} demande à ${event.node} : ${names.request(event.request)}.`,
+    landmark: requestLandmark,
   },
   'request-blocked': {
     fields: [...NODE_FIELD, ['request', 'int'], ['why', 'ended']],
@@ -104,7 +102,7 @@ export const SHARD_EVENTS = defineEvents<Names>()({
     screenTime: 200,
     importance: 2,
     narrate: (event, names) =>
-      `${names.request(event.request)} attend chez ${names.node(event.node)} : ${BLOCK_REASONS[event.why]}.`,
+      `${names.request(event.request)} attend chez ${event.node} : ${BLOCK_REASONS[event.why]}.`,
   },
   'answer-sent': {
     fields: [...NODE_FIELD, ['request', 'int'], ['outcome', 'outcome'], ['delay', 'int']],
@@ -112,13 +110,7 @@ export const SHARD_EVENTS = defineEvents<Names>()({
     screenTime: event => ({ virtualDuration: event.delay, playbackMs: MESSAGE_ANIMATION_MS }),
   },
   'request-ended': {
-    fields: [
-      ['client', 'client'],
-      ['request', 'int'],
-      ['outcome', 'outcome'],
-      ['why', 'ended'],
-      ['docs', 'int'],
-    ],
+    fields: [...REQUEST_FIELDS, ['outcome', 'outcome'], ['why', 'ended'], ['docs', 'int']],
     group: 'clients',
     screenTime: 400,
     importance: event => (event.outcome === Outcome.Ok ? 2 : 3),
@@ -130,41 +122,31 @@ export const SHARD_EVENTS = defineEvents<Names>()({
     }),
   },
   'nobody-reachable': {
-    fields: [
-      ['client', 'client'],
-      ['request', 'int'],
-    ],
+    fields: REQUEST_FIELDS,
     group: 'clients',
     importance: 3,
-    narrate: (event, names) =>
-      `${names.client(event.client)} ne joint aucun nœud pour ${names.request(event.request)}.`,
-    landmark: (event, names) => ({
-      kind: 'asked',
-      request: event.request,
-      by: event.client,
-      text: names.request(event.request),
-    }),
+    narrate: (event, names) => `${event.client} ne joint aucun nœud pour ${names.request(event.request)}.`,
+    landmark: requestLandmark,
   },
   'shard-relocating': {
     fields: [...NODE_FIELD, ...SHARD_FIELDS, ['from', 'node'], ['to', 'node'], ['why', 'relocation']],
     group: 'shards',
     screenTime: 400,
     importance: 2,
-    narrate: (event, names) =>
-      `${nameOfShard(event, names)} : la copie de ${names.node(event.from)} part vers ${names.node(event.to)}, ${RELOCATION_REASONS[event.why]}.`,
+    narrate: event =>
+      `${nameOfShard(event)} : la copie de ${event.from} part vers ${event.to}, ${RELOCATION_REASONS[event.why]}.`,
   },
   'shard-relocated': {
     fields: [...NODE_FIELD, ...SHARD_FIELDS, ['from', 'node'], ['to', 'node']],
     group: 'shards',
     screenTime: 400,
     importance: 2,
-    narrate: (event, names) =>
-      `${nameOfShard(event, names)} : la copie de ${names.node(event.to)} remplace celle de ${names.node(event.from)}.`,
+    narrate: event => `${nameOfShard(event)} : la copie de ${event.to} remplace celle de ${event.from}.`,
   },
   'shard-relocation-cancelled': {
     fields: [...NODE_FIELD, ...SHARD_FIELDS, ['to', 'node']],
     group: 'shards',
     importance: 2,
-    narrate: (event, names) => `${nameOfShard(event, names)} : le déplacement vers ${names.node(event.to)} est annulé.`,
+    narrate: event => `${nameOfShard(event)} : le déplacement vers ${event.to} est annulé.`,
   },
 })

@@ -1,5 +1,5 @@
 /** The events that the fleet simulation records. */
-import { codesOf, fault, repair, defineEvents, createEventMethods } from '../../kernel/event-table.ts'
+import { codesOf, fault, repair, defineEvents, createEventMethods, SITE_PAIR_FIELDS } from '../../kernel/event-table.ts'
 import { spanText } from '../../kernel/durations.ts'
 import type { EventGroup, SlowMotion } from '../../kernel/world.ts'
 import { plural } from '../../kernel/plural.ts'
@@ -16,7 +16,7 @@ export const GROUPS: readonly EventGroup[] = [
 
 /** A slow motion stretches `virtualDuration` µs of simulated time over `playbackMs` ms on screen. */
 const SHORT_SLOW_MOTION: SlowMotion = { virtualDuration: 5_000, playbackMs: 500 }
-const LONG_SLOW_MOTION: SlowMotion = { virtualDuration: 10_000, playbackMs: 1_400 }
+const MAJOR_EVENT = { screenTime: { virtualDuration: 10_000, playbackMs: 1_400 }, importance: 3 } as const
 
 /** Message kinds (`parcel`) shown in slow motion: replication, fencing, vote request, vote and policy update. */
 const ANIMATED_MESSAGES = ['copy', 'fence', 'ballot', 'voice', 'orders'].map(kind => enumCode('parcel', kind))
@@ -29,58 +29,45 @@ export const EVENTS = defineEvents<Names>()({
       ['how', 'loss'],
     ],
     group: 'faults',
-    screenTime: LONG_SLOW_MOTION,
-    importance: 3,
-    narrate: (event, names) =>
+    ...MAJOR_EVENT,
+    narrate: event =>
       ENUM_NAMES.loss[event.how] === 'dark'
-        ? `${names.site(event.site)} est perdu, machines et alimentation.`
-        : `La machine ${names.site(event.site)} s’arrête ; sa carte de gestion répond encore.`,
-    landmark: (event, names) => ({ kind: 'fault', text: `${names.site(event.site)} perdu`, owner: event.site }),
+        ? `${event.site} est perdu, machines et alimentation.`
+        : `La machine ${event.site} s’arrête ; sa carte de gestion répond encore.`,
+    landmark: event => ({ kind: 'fault', text: `${event.site} perdu`, owner: event.ids.site }),
   },
   'site-restored': {
     fields: [['site', 'site']],
     group: 'faults',
-    screenTime: LONG_SLOW_MOTION,
-    importance: 3,
-    narrate: (event, names) => `${names.site(event.site)} revient, avec les disques qu’il avait.`,
-    landmark: (event, names) => repair(`${names.site(event.site)} revenu`),
+    ...MAJOR_EVENT,
+    narrate: event => `${event.site} revient, avec les disques qu’il avait.`,
+    landmark: event => repair(`${event.site} revenu`),
   },
   'link-cut': {
-    fields: [
-      ['from', 'site'],
-      ['to', 'site'],
-    ],
+    fields: SITE_PAIR_FIELDS,
     group: 'faults',
-    screenTime: LONG_SLOW_MOTION,
-    importance: 3,
-    narrate: (event, names) =>
-      `Le lien entre ${names.site(event.from)} et ${names.site(event.to)} est coupé : chacun ignore si l’autre vit.`,
-    landmark: (event, names) => fault(`${names.site(event.from)}–${names.site(event.to)} coupé`),
+    ...MAJOR_EVENT,
+    narrate: event => `Le lien entre ${event.from} et ${event.to} est coupé : chacun ignore si l’autre vit.`,
+    landmark: event => fault(`${event.from}–${event.to} coupé`),
   },
   'link-healed': {
-    fields: [
-      ['from', 'site'],
-      ['to', 'site'],
-    ],
+    fields: SITE_PAIR_FIELDS,
     group: 'faults',
-    screenTime: LONG_SLOW_MOTION,
-    importance: 3,
-    narrate: (event, names) => `Le lien entre ${names.site(event.from)} et ${names.site(event.to)} est rétabli.`,
-    landmark: (event, names) => repair(`${names.site(event.from)}–${names.site(event.to)} rétabli`),
+    ...MAJOR_EVENT,
+    narrate: event => `Le lien entre ${event.from} et ${event.to} est rétabli.`,
+    landmark: event => repair(`${event.from}–${event.to} rétabli`),
   },
   'hub-stopped': {
     fields: [],
     group: 'faults',
-    screenTime: LONG_SLOW_MOTION,
-    importance: 3,
+    ...MAJOR_EVENT,
     narrate: () => 'Le méta-cluster tombe : plus d’administration, mais rien de ce qui tourne n’en dépend.',
     landmark: () => fault('hub perdu'),
   },
   'hub-started': {
     fields: [],
     group: 'faults',
-    screenTime: LONG_SLOW_MOTION,
-    importance: 3,
+    ...MAJOR_EVENT,
     narrate: () => 'Le méta-cluster revient : les agents lui demanderont ce qui a changé.',
     landmark: () => repair('hub revenu'),
   },
@@ -89,8 +76,7 @@ export const EVENTS = defineEvents<Names>()({
     group: 'clusters',
     screenTime: SHORT_SLOW_MOTION,
     importance: 2,
-    narrate: (event, names) =>
-      `Le cluster ${names.cluster(event.cluster)} est enregistré : son agent interroge désormais le méta-cluster.`,
+    narrate: event => `Le cluster ${event.cluster} est enregistré : son agent interroge désormais le méta-cluster.`,
   },
   'policy-set': {
     fields: [['policy', 'int']],
@@ -107,8 +93,7 @@ export const EVENTS = defineEvents<Names>()({
     group: 'clusters',
     screenTime: SHORT_SLOW_MOTION,
     importance: 2,
-    narrate: (event, names) =>
-      `L’agent du cluster ${names.cluster(event.cluster)} a lu la règle : version ${event.policy} appliquée.`,
+    narrate: event => `L’agent du cluster ${event.cluster} a lu la règle : version ${event.policy} appliquée.`,
   },
   'deployed': {
     fields: [
@@ -118,7 +103,7 @@ export const EVENTS = defineEvents<Names>()({
     group: 'clusters',
     screenTime: SHORT_SLOW_MOTION,
     importance: 2,
-    narrate: (event, names) => `Un déploiement sur le cluster ${names.cluster(event.cluster)} : sa propre API décide.`,
+    narrate: event => `Un déploiement sur le cluster ${event.cluster} : sa propre API décide.`,
   },
   'quorum-changed': {
     fields: [
@@ -130,14 +115,13 @@ export const EVENTS = defineEvents<Names>()({
       ['of', 'int'],
     ],
     group: 'clusters',
-    screenTime: LONG_SLOW_MOTION,
-    importance: 3,
-    narrate: (event, names) =>
+    ...MAJOR_EVENT,
+    narrate: event =>
       event.voices === 0
-        ? `Le cluster ${names.cluster(event.cluster)} ne répond plus : toutes ses voix sont perdues.`
+        ? `Le cluster ${event.cluster} ne répond plus : toutes ses voix sont perdues.`
         : event.decides === 1
-          ? `Le cluster ${names.cluster(event.cluster)} décide : ${event.voices} voix sur ${event.of}.`
-          : `Le cluster ${names.cluster(event.cluster)} ne décide plus : nulle part une majorité de ses ${event.of} voix. Ses pods tournent, figés.`,
+          ? `Le cluster ${event.cluster} décide : ${event.voices} voix sur ${event.of}.`
+          : `Le cluster ${event.cluster} ne décide plus : nulle part une majorité de ses ${event.of} voix. Ses pods tournent, figés.`,
   },
   'quorum-restored': {
     fields: [
@@ -145,10 +129,9 @@ export const EVENTS = defineEvents<Names>()({
       ['site', 'site'],
     ],
     group: 'clusters',
-    screenTime: LONG_SLOW_MOTION,
-    importance: 3,
-    narrate: (event, names) =>
-      `Quelqu’un fait de ${names.site(event.site)} le cluster ${names.cluster(event.cluster)} à lui seul : son API répond de nouveau.`,
+    ...MAJOR_EVENT,
+    narrate: event =>
+      `Quelqu’un fait de ${event.site} le cluster ${event.cluster} à lui seul : son API répond de nouveau.`,
   },
   'request-sent': {
     fields: [
@@ -158,9 +141,9 @@ export const EVENTS = defineEvents<Names>()({
       ['write', 'yes'],
     ],
     group: 'users',
-    landmark: (event, names) =>
+    landmark: event =>
       event.write === 1
-        ? { kind: 'asked', request: event.request, by: event.users, text: `écriture, ${names.users(event.users)}` }
+        ? { kind: 'asked', request: event.request, by: event.ids.users, text: `écriture, ${event.users}` }
         : null,
   },
   'request-ended': {
@@ -175,22 +158,15 @@ export const EVENTS = defineEvents<Names>()({
     ],
     group: 'users',
     importance: event => (event.row === 1 ? 1 : 0),
-    narrate: (event, names) =>
-      event.row === 1
-        ? narrateRequestEnd(ENUM_NAMES.why[event.why], event.write === 1, names.users(event.users))
-        : null,
+    narrate: event =>
+      event.row === 1 ? narrateRequestEnd(ENUM_NAMES.why[event.why], event.write === 1, event.users) : null,
     landmark: event =>
       event.write === 1
         ? { kind: 'ended', request: event.request, outcome: (['ok', 'failed', 'unknown'] as const)[event.outcome] }
         : null,
   },
   'message-sent': {
-    fields: [
-      ['from', 'site'],
-      ['to', 'site'],
-      ['parcel', 'parcel'],
-      ['delay', 'int'],
-    ],
+    fields: [...SITE_PAIR_FIELDS, ['parcel', 'parcel'], ['delay', 'int']],
     group: 'clusters',
     screenTime: event =>
       ANIMATED_MESSAGES.includes(event.parcel)
@@ -203,11 +179,10 @@ export const EVENTS = defineEvents<Names>()({
       ['primary', 'site'],
     ],
     group: 'data',
-    screenTime: LONG_SLOW_MOTION,
-    importance: 3,
-    narrate: (event, names) =>
-      `${names.site(event.site)} n’entend plus ${names.site(event.primary)}. Mort, ou lien coupé ? D’ici, c’est le même silence.`,
-    landmark: (event, names) => ({ kind: 'contest', no: names.epoch + 1, text: `${names.site(event.site)} doute` }),
+    ...MAJOR_EVENT,
+    narrate: event =>
+      `${event.site} n’entend plus ${event.primary}. Mort, ou lien coupé ? D’ici, c’est le même silence.`,
+    landmark: (event, names) => ({ kind: 'contest', no: names.epoch + 1, text: `${event.site} doute` }),
   },
   'promoted': {
     fields: [
@@ -219,15 +194,14 @@ export const EVENTS = defineEvents<Names>()({
       ['old', 'site'],
     ],
     group: 'data',
-    screenTime: LONG_SLOW_MOTION,
-    importance: 3,
-    narrate: (event, names) => narratePromotion(names.site(event.site), event.lost, event.rpo, FAILOVERS[event.by]),
-    landmark: (event, names) => ({
+    ...MAJOR_EVENT,
+    narrate: event => narratePromotion(event.site, event.lost, event.rpo, FAILOVERS[event.by]),
+    landmark: event => ({
       kind: 'leadership-started',
-      owner: event.site,
+      owner: event.ids.site,
       no: event.epoch,
-      text: names.site(event.site),
-      labels: [`primaire ${names.site(event.site)}`, names.site(event.site)],
+      text: event.site,
+      labels: [`primaire ${event.site}`, event.site],
     }),
   },
   'two-primaries': {
@@ -236,10 +210,9 @@ export const EVENTS = defineEvents<Names>()({
       ['new', 'site'],
     ],
     group: 'data',
-    screenTime: LONG_SLOW_MOTION,
-    importance: 3,
-    narrate: (event, names) =>
-      `${names.site(event.old)} vivait encore : deux primaires acceptent des écritures, ${names.site(event.old)} et ${names.site(event.new)}.`,
+    ...MAJOR_EVENT,
+    narrate: event =>
+      `${event.old} vivait encore : deux primaires acceptent des écritures, ${event.old} et ${event.new}.`,
   },
   'demoted': {
     fields: [
@@ -247,13 +220,12 @@ export const EVENTS = defineEvents<Names>()({
       ['lost', 'int'],
     ],
     group: 'data',
-    screenTime: LONG_SLOW_MOTION,
-    importance: 3,
-    narrate: (event, names) =>
+    ...MAJOR_EVENT,
+    narrate: event =>
       event.lost > 0
-        ? `${names.site(event.site)} apprend qu’un autre est primaire et redevient copie : ${plural(event.lost, 'écriture confirmée est perdue', 'écritures confirmées sont perdues')}.`
-        : `${names.site(event.site)} apprend qu’un autre est primaire et redevient copie.`,
-    landmark: event => ({ kind: 'leadership-ended', owner: event.site }),
+        ? `${event.site} apprend qu’un autre est primaire et redevient copie : ${plural(event.lost, 'écriture confirmée est perdue', 'écritures confirmées sont perdues')}.`
+        : `${event.site} apprend qu’un autre est primaire et redevient copie.`,
+    landmark: event => ({ kind: 'leadership-ended', owner: event.ids.site }),
   },
   'fenced': {
     fields: [
@@ -261,11 +233,9 @@ export const EVENTS = defineEvents<Names>()({
       ['by', 'site'],
     ],
     group: 'data',
-    screenTime: LONG_SLOW_MOTION,
-    importance: 3,
-    narrate: (event, names) =>
-      `${names.site(event.by)} fait éteindre ${names.site(event.site)} par sa carte de gestion : il ne peut plus rien écrire.`,
-    landmark: (event, names) => ({ kind: 'fault', text: `${names.site(event.site)} éteint`, owner: event.site }),
+    ...MAJOR_EVENT,
+    narrate: event => `${event.by} fait éteindre ${event.site} par sa carte de gestion : il ne peut plus rien écrire.`,
+    landmark: event => ({ kind: 'fault', text: `${event.site} éteint`, owner: event.ids.site }),
   },
   'fence-failed': {
     fields: [
@@ -273,24 +243,23 @@ export const EVENTS = defineEvents<Names>()({
       ['by', 'site'],
     ],
     group: 'data',
-    screenTime: LONG_SLOW_MOTION,
-    importance: 3,
-    narrate: (event, names) =>
-      `La carte de gestion de ${names.site(event.site)} ne répond pas à ${names.site(event.by)} : sans preuve de sa mort, pas de bascule.`,
+    ...MAJOR_EVENT,
+    narrate: event =>
+      `La carte de gestion de ${event.site} ne répond pas à ${event.by} : sans preuve de sa mort, pas de bascule.`,
   },
   'copy-dropped': {
     fields: [['site', 'site']],
     group: 'data',
     screenTime: SHORT_SLOW_MOTION,
     importance: 2,
-    narrate: (event, names) => `Le primaire n’attend plus la copie de ${names.site(event.site)}, qui ne répond pas.`,
+    narrate: event => `Le primaire n’attend plus la copie de ${event.site}, qui ne répond pas.`,
   },
   'copy-back': {
     fields: [['site', 'site']],
     group: 'data',
     screenTime: SHORT_SLOW_MOTION,
     importance: 1,
-    narrate: (event, names) => `La copie de ${names.site(event.site)} est à jour : le primaire l’attend de nouveau.`,
+    narrate: event => `La copie de ${event.site} est à jour : le primaire l’attend de nouveau.`,
   },
   'routed': {
     fields: [
@@ -298,15 +267,13 @@ export const EVENTS = defineEvents<Names>()({
       ['site', 'site'],
     ],
     group: 'users',
-    screenTime: LONG_SLOW_MOTION,
-    importance: 3,
-    narrate: (event, names) => `Quelqu’un envoie ${names.users(event.users)} vers ${names.site(event.site)}.`,
+    ...MAJOR_EVENT,
+    narrate: event => `Quelqu’un envoie ${event.users} vers ${event.site}.`,
   },
   'recovered': {
     fields: [['rto', 'int']],
     group: 'users',
-    screenTime: LONG_SLOW_MOTION,
-    importance: 3,
+    ...MAJOR_EVENT,
     narrate: event => `Une écriture est de nouveau confirmée, ${spanText(event.rto)} après la panne du primaire.`,
   },
 })

@@ -17,11 +17,9 @@ export const CLIENT_EVENTS = defineEvents<Names>()({
     ],
     group: 'clients',
     importance: 1,
-    narrate: (event, names) =>
-      event.copyOf >= 0
-        ? `${names.endpoint(event.client)} recopie ${messageText(event.copyOf)} vers ${names.partition(event.partition)}.`
-        : null,
-    landmark: event => ({ kind: 'asked', request: event.number, by: event.client, text: `${event.number + 1}` }),
+    narrate: event =>
+      event.copyOf >= 0 ? `${event.client} recopie ${messageText(event.copyOf)} vers ${event.partition}.` : null,
+    landmark: event => ({ kind: 'asked', request: event.number, by: event.ids.client, text: `${event.number + 1}` }),
   },
   'retried': {
     fields: [
@@ -31,8 +29,7 @@ export const CLIENT_EVENTS = defineEvents<Names>()({
     ],
     group: 'clients',
     importance: 2,
-    narrate: (event, names) =>
-      `${names.endpoint(event.client)} réessaiera ${messageText(event.number)} : ${errorText(event.error)}.`,
+    narrate: event => `${event.client} réessaiera ${messageText(event.number)} : ${errorText(event.error)}.`,
   },
   'no-leader': {
     fields: [
@@ -42,8 +39,8 @@ export const CLIENT_EVENTS = defineEvents<Names>()({
     ],
     group: 'clients',
     importance: 2,
-    narrate: (event, names) =>
-      `${capitalizedMessageText(event.number)} de ${names.endpoint(event.client)} attend : ${names.partition(event.partition)} n’a pas de leader joignable.`,
+    narrate: event =>
+      `${capitalizedMessageText(event.number)} de ${event.client} attend : ${event.partition} n’a pas de leader joignable.`,
   },
   'ended': {
     fields: [
@@ -72,8 +69,8 @@ export const CLIENT_EVENTS = defineEvents<Names>()({
     ],
     group: 'clients',
     importance: 1,
-    narrate: (event, names) =>
-      `${names.endpoint(event.client)} lit ${event.count > 1 ? `${event.count} messages` : messageText(event.number)} de ${names.partition(event.partition)}.`,
+    narrate: event =>
+      `${event.client} lit ${event.count > 1 ? `${event.count} messages` : messageText(event.number)} de ${event.partition}.`,
   },
   'unreadable': {
     fields: [
@@ -84,8 +81,7 @@ export const CLIENT_EVENTS = defineEvents<Names>()({
     group: 'clients',
     screenTime: 300,
     importance: 3,
-    narrate: (event, names) =>
-      `${names.endpoint(event.client)} ne peut plus lire ${names.partition(event.partition)} : ${errorText(event.error)}.`,
+    narrate: event => `${event.client} ne peut plus lire ${event.partition} : ${errorText(event.error)}.`,
   },
   'consumer-moved': {
     fields: [
@@ -97,8 +93,8 @@ export const CLIENT_EVENTS = defineEvents<Names>()({
     group: 'clients',
     screenTime: 400,
     importance: 3,
-    narrate: (event, names) =>
-      `${names.endpoint(event.client)} avait lu ${names.partition(event.partition)} jusqu’à ${event.from}, le leader n’a pas cette suite : il reprend à ${event.to}.`,
+    narrate: event =>
+      `${event.client} avait lu ${event.partition} jusqu’à ${event.from}, le leader n’a pas cette suite : il reprend à ${event.to}.`,
   },
   'messages-lost': {
     fields: [
@@ -109,7 +105,7 @@ export const CLIENT_EVENTS = defineEvents<Names>()({
     group: 'clients',
     screenTime: 900,
     importance: 3,
-    narrate: (event, names) =>
-      `${plural(event.count, 'message acquitté', 'messages acquittés')} de ${names.partition(event.partition)} : perdu${event.count > 1 ? 's' : ''}.`,
+    narrate: event =>
+      `${plural(event.count, 'message acquitté', 'messages acquittés')} de ${event.partition} : perdu${event.count > 1 ? 's' : ''}.`,
   },
 })

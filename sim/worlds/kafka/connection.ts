@@ -4,7 +4,7 @@
  *
  * Simplification: looking up a leader and connecting to it take no time.
  */
-import { isCut } from '../../kernel/network.ts'
+import { isOpenBothWays } from '../../kernel/network.ts'
 import { ProcessStatus } from '../../kernel/process.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { isRegistered } from './metadata.ts'
@@ -30,7 +30,7 @@ export function isAnswering(state: KafkaState, kernel: Kernel, client: Client, b
   return (
     kernel.processes[broker].status === ProcessStatus.Up &&
     isRegistered(kernel, brokerOf(state, broker)) &&
-    canReach(state, client, broker)
+    isOpenBothWays(state.network, client.endpoint, broker)
   )
 }
 
@@ -51,10 +51,6 @@ function isClosedBy(state: KafkaState, kernel: Kernel, client: Client, broker: n
   return (
     kernel.processes[broker].status === ProcessStatus.Down &&
     brokerOf(state, broker).hasPower &&
-    canReach(state, client, broker)
+    isOpenBothWays(state.network, client.endpoint, broker)
   )
-}
-
-function canReach({ network }: KafkaState, { endpoint }: Client, process: number): boolean {
-  return !isCut(network, endpoint, process) && !isCut(network, process, endpoint)
 }

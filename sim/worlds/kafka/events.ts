@@ -10,7 +10,8 @@ import {
   repair,
   defineEvents,
   createEventMethods,
-  type EventFields,
+  SITE_PAIR_FIELDS,
+  type NamedFields,
 } from '../../kernel/event-table.ts'
 import { plural } from '../../kernel/plural.ts'
 import type { EventGroup, Landmark } from '../../kernel/world.ts'
@@ -40,10 +41,6 @@ const endpointPairFields = [
   ['from', 'endpoint'],
   ['to', 'endpoint'],
 ] as const
-const sitePairFields = [
-  ['from', 'site'],
-  ['to', 'site'],
-] as const
 const replicaFields = [
   ['broker', 'endpoint'],
   ['partition', 'partition'],
@@ -54,9 +51,9 @@ const FLIGHT_MS = 450
 const REPLICATION_FLIGHT_MS = 600
 const SATURATED_BELOW_KB_PER_SECOND = 1_000
 
-function epochLandmark(event: EventFields<'broker' | 'partition' | 'epoch'>, names: Names): Landmark {
-  const { partition, epoch } = event
-  const leader = names.endpoint(event.broker)
+function epochLandmark(event: NamedFields<'broker' | 'partition', 'epoch'>, names: Names): Landmark {
+  const { broker: leader, epoch } = event
+  const { partition } = event.ids
   const prefix = names.partitionPrefix(partition)
   return {
     kind: 'leadership-started',
@@ -75,10 +72,10 @@ function machineEvent(kind: 'fault' | 'repair', sentence: string, label: string)
     group: 'failures',
     screenTime: kind === 'fault' ? 400 : 300,
     importance: kind === 'fault' ? 3 : 2,
-    narrate: (event: EventFields<'machine'>, names: Names) => `${names.endpoint(event.machine)} ${sentence}`,
-    landmark: (event: EventFields<'machine'>, names: Names) => ({
+    narrate: (event: NamedFields<'machine'>) => `${event.machine} ${sentence}`,
+    landmark: (event: NamedFields<'machine'>) => ({
       kind,
-      text: `${names.endpoint(event.machine)} ${label}`,
+      text: `${event.machine} ${label}`,
     }),
   } as const
 }
@@ -90,40 +87,39 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
     group: 'failures',
     screenTime: event => (event.life === 1 ? null : 300),
     importance: event => (event.life === 1 ? 0 : 2),
-    narrate: (event, names) => (event.life === 1 ? null : `${names.endpoint(event.machine)} redémarre.`),
-    landmark: (event, names) => (event.life === 1 ? null : repair(`${names.endpoint(event.machine)} redémarré`)),
+    narrate: event => (event.life === 1 ? null : `${event.machine} redémarre.`),
+    landmark: event => (event.life === 1 ? null : repair(`${event.machine} redémarré`)),
   },
   'stopped': {
     fields: machineFields,
     group: 'failures',
     screenTime: 400,
     importance: 3,
-    narrate: (event, names) => `${names.endpoint(event.machine)} s’arrête net.`,
-    landmark: (event, names) => fault(`${names.endpoint(event.machine)} arrêté`),
+    narrate: event => `${event.machine} s’arrête net.`,
+    landmark: event => fault(`${event.machine} arrêté`),
   },
   'paused': machineEvent('fault', 'est figé.', 'figé'),
   'resumed': machineEvent('repair', 'reprend.', 'repris'),
   'destroyed': machineEvent('fault', 'est détruit, ses disques avec lui.', 'détruit'),
-  ...linkEvents<Names>(endpointPairFields, (names, i) => names.endpoint(i), 300),
+  ...linkEvents(endpointPairFields, 300),
   /** `rate` is in kB/s. The `latency` of the next event is in µs. */
   'bandwidth-set': {
-    fields: [...sitePairFields, ['rate', 'int']],
+    fields: [...SITE_PAIR_FIELDS, ['rate', 'int']],
     group: 'failures',
     screenTime: 400,
     importance: 3,
-    narrate: (event, names) =>
-      `Du site ${names.site(event.from)} au site ${names.site(event.to)}, il passe désormais ${event.rate} ko par seconde.`,
-    landmark: (event, names) =>
+    narrate: event => `Du site ${event.from} au site ${event.to}, il passe désormais ${event.rate} ko par seconde.`,
+    landmark: event =>
       event.rate < SATURATED_BELOW_KB_PER_SECOND
-        ? fault(`${linkLabel(names.site(event.from), names.site(event.to))} saturé`)
-        : repair(`${linkLabel(names.site(event.from), names.site(event.to))} fluide`),
+        ? fault(`${linkLabel(event.from, event.to)} saturé`)
+        : repair(`${linkLabel(event.from, event.to)} fluide`),
   },
   'link-set': {
-    fields: [...sitePairFields, ['latency', 'int']],
+    fields: [...SITE_PAIR_FIELDS, ['latency', 'int']],
     group: 'failures',
     importance: 2,
-    narrate: (event, names) =>
-      `Du site ${names.site(event.from)} au site ${names.site(event.to)}, un message met désormais ${String(event.latency / 1_000).replace('.', ',')} ms.`,
+    narrate: event =>
+      `Du site ${event.from} au site ${event.to}, un message met désormais ${String(event.latency / 1_000).replace('.', ',')} ms.`,
   },
   'message-sent': {
     fields: [
@@ -146,8 +142,8 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
     fields: [...endpointPairFields, ['message', 'rpc'], ['why', 'loss']],
     group: 'failures',
     importance: 1,
-    narrate: (event, names) =>
-      `Un message de ${names.endpoint(event.from)} à ${names.endpoint(event.to)} se perd : ${['le réseau le perd', 'le lien est coupé', 'personne n’écoute', 'l’envoi s’est interrompu'][event.why]}.`,
+    narrate: event =>
+      `Un message de ${event.from} à ${event.to} se perd : ${['le réseau le perd', 'le lien est coupé', 'personne n’écoute', 'l’envoi s’est interrompu'][event.why]}.`,
   },
   'role-changed': {
     fields: [
@@ -161,8 +157,8 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
     importance: event =>
       event.from === Role.Leader || event.to === Role.Leader ? 3 : event.to === Role.Candidate ? 2 : 0,
     narrate: narrateRoleChange,
-    landmark: (event, names) =>
-      event.to === Role.Candidate ? { kind: 'contest', no: event.term, text: names.endpoint(event.controller) } : null,
+    landmark: event =>
+      event.to === Role.Candidate ? { kind: 'contest', no: event.term, text: event.controller } : null,
   },
   'controller-active': {
     fields: [
@@ -172,7 +168,7 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
     group: 'control',
     screenTime: 400,
     importance: 2,
-    narrate: (event, names) => `${names.endpoint(event.controller)} est le contrôleur actif, époque ${event.term}.`,
+    narrate: event => `${event.controller} est le contrôleur actif, époque ${event.term}.`,
   },
   'registration-refused': {
     fields: [
@@ -182,8 +178,8 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
     ],
     group: 'control',
     importance: 2,
-    narrate: (event, names) =>
-      `${names.endpoint(event.controller)} ne réenregistre pas encore ${names.endpoint(event.broker)} : ${ERROR_NAMES[event.error]}, sa session d’avant court toujours.`,
+    narrate: event =>
+      `${event.controller} ne réenregistre pas encore ${event.broker} : ${ERROR_NAMES[event.error]}, sa session d’avant court toujours.`,
   },
   'registered': {
     fields: [
@@ -192,8 +188,7 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
     ],
     group: 'control',
     importance: 2,
-    narrate: (event, names) =>
-      `${names.endpoint(event.broker)} est réenregistré, et tenu à l’écart tant qu’il n’est pas à jour.`,
+    narrate: event => `${event.broker} est réenregistré, et tenu à l’écart tant qu’il n’est pas à jour.`,
   },
   'fenced': {
     fields: [['broker', 'endpoint']],
@@ -201,21 +196,21 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
     screenTime: 500,
     importance: 2,
     narrate: (event, names) =>
-      `${names.endpoint(event.broker)} n’a pas donné signe de vie depuis ${names.sessionTimeout} : le contrôleur l’écarte.`,
+      `${event.broker} n’a pas donné signe de vie depuis ${names.sessionTimeout} : le contrôleur l’écarte.`,
   },
   'unfenced': {
     fields: [['broker', 'endpoint']],
     group: 'control',
     importance: 2,
-    narrate: (event, names) => `${names.endpoint(event.broker)} est de nouveau admis.`,
+    narrate: event => `${event.broker} est de nouveau admis.`,
   },
   'leader-elected': {
     fields: [...replicaFields, ['epoch', 'int'], ['how', 'how']],
     group: 'copies',
     screenTime: 600,
     importance: 3,
-    narrate: (event, names) =>
-      `${names.endpoint(event.broker)} devient leader de ${names.partition(event.partition)}, époque ${event.epoch} : ${ELECTION_EXPLANATIONS[event.how]}.`,
+    narrate: event =>
+      `${event.broker} devient leader de ${event.partition}, époque ${event.epoch} : ${ELECTION_EXPLANATIONS[event.how]}.`,
   },
   'offline': {
     fields: [
@@ -225,9 +220,8 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
     group: 'copies',
     screenTime: 800,
     importance: 3,
-    narrate: (event, names) =>
-      `${names.partition(event.partition)} n’a plus de leader : aucune réplique sûre n’est là.`,
-    landmark: event => ({ kind: 'leadership-ended', owner: event.partition }),
+    narrate: event => `${event.partition} n’a plus de leader : aucune réplique sûre n’est là.`,
+    landmark: event => ({ kind: 'leadership-ended', owner: event.ids.partition }),
   },
   'isr-left': {
     fields: [...replicaFields, ['size', 'int'], ['why', 'leave']],
@@ -235,29 +229,27 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
     screenTime: 500,
     importance: 3,
     narrate: (event, names) =>
-      `${names.endpoint(event.broker)} sort de l’ISR de ${names.partition(event.partition)} : ${event.why === LeaveReason.Lag ? `plus de ${names.maxReplicaLag} sans avoir tout reçu` : 'il est écarté'}. L’ISR compte ${plural(event.size, 'réplique', 'répliques')}.`,
+      `${event.broker} sort de l’ISR de ${event.partition} : ${event.why === LeaveReason.Lag ? `plus de ${names.maxReplicaLag} sans avoir tout reçu` : 'il est écarté'}. L’ISR compte ${plural(event.size, 'réplique', 'répliques')}.`,
   },
   'isr-joined': {
     fields: [...replicaFields, ['size', 'int']],
     group: 'copies',
     screenTime: 400,
     importance: 2,
-    narrate: (event, names) =>
-      `${names.endpoint(event.broker)} a tout rattrapé : il revient dans l’ISR de ${names.partition(event.partition)}, qui compte ${plural(event.size, 'réplique', 'répliques')}.`,
+    narrate: event =>
+      `${event.broker} a tout rattrapé : il revient dans l’ISR de ${event.partition}, qui compte ${plural(event.size, 'réplique', 'répliques')}.`,
   },
   'elr-joined': {
     fields: [...replicaFields, ['size', 'int']],
     group: 'copies',
     importance: 2,
-    narrate: (event, names) =>
-      `${names.endpoint(event.broker)} reste éligible (ELR) pour ${names.partition(event.partition)} : il a tout ce qui est acquitté.`,
+    narrate: event => `${event.broker} reste éligible (ELR) pour ${event.partition} : il a tout ce qui est acquitté.`,
   },
   'elr-left': {
     fields: [...replicaFields, ['size', 'int']],
     group: 'copies',
     importance: 2,
-    narrate: (event, names) =>
-      `${names.endpoint(event.broker)} n’est plus dans les ELR de ${names.partition(event.partition)}.`,
+    narrate: event => `${event.broker} n’est plus dans les ELR de ${event.partition}.`,
   },
   'configured': {
     fields: [
@@ -268,8 +260,8 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
     group: 'control',
     screenTime: 400,
     importance: 2,
-    narrate: (event, names) =>
-      `${names.topic(event.topic)} : min.insync.replicas ${event.minInsync}, élection « unclean » ${event.unclean === 1 ? 'permise' : 'interdite'}.`,
+    narrate: event =>
+      `${event.topic} : min.insync.replicas ${event.minInsync}, élection « unclean » ${event.unclean === 1 ? 'permise' : 'interdite'}.`,
   },
   'alter-refused': {
     fields: [
@@ -279,55 +271,52 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
     ],
     group: 'control',
     importance: 2,
-    narrate: (event, names) =>
-      `${names.endpoint(event.controller)} refuse de changer l’ISR de ${names.partition(event.partition)} : ${ERROR_NAMES[event.error]}.`,
+    narrate: event =>
+      `${event.controller} refuse de changer l’ISR de ${event.partition} : ${ERROR_NAMES[event.error]}.`,
   },
   'leads': {
     fields: [...replicaFields, ['epoch', 'int'], ['end', 'int'], ['highWatermark', 'int']],
     group: 'copies',
     importance: 1,
-    narrate: (event, names) =>
+    narrate: event =>
       event.epoch === 0
         ? null
-        : `${names.endpoint(event.broker)} dirige ${names.partition(event.partition)} avec ${plural(event.end, 'message', 'messages')}.`,
+        : `${event.broker} dirige ${event.partition} avec ${plural(event.end, 'message', 'messages')}.`,
     landmark: epochLandmark,
   },
   'appended': {
     fields: [...replicaFields, ['offset', 'int'], ['number', 'int'], ['epoch', 'int']],
     group: 'copies',
     importance: 1,
-    narrate: (event, names) =>
-      `${names.endpoint(event.broker)} écrit ${messageText(event.number)} dans ${names.partition(event.partition)}.`,
+    narrate: event => `${event.broker} écrit ${messageText(event.number)} dans ${event.partition}.`,
   },
   'replicated': {
     fields: [...replicaFields, ['offset', 'int'], ['number', 'int'], ['count', 'int']],
     group: 'copies',
     importance: 1,
-    narrate: (event, names) =>
-      `${names.endpoint(event.broker)} a ${names.partition(event.partition)} jusqu’au message ${event.number + 1}.`,
+    narrate: event => `${event.broker} a ${event.partition} jusqu’au message ${event.number + 1}.`,
   },
   'high-watermark': {
     fields: [...replicaFields, ['before', 'int'], ['to', 'int']],
     group: 'copies',
     importance: 1,
-    narrate: (event, names) =>
-      `${names.partition(event.partition)} : toute l’ISR a ${event.to > 1 ? `les ${event.to} premiers messages, ils sont lisibles` : 'le premier message, il est lisible'}.`,
+    narrate: event =>
+      `${event.partition} : toute l’ISR a ${event.to > 1 ? `les ${event.to} premiers messages, ils sont lisibles` : 'le premier message, il est lisible'}.`,
   },
   'truncated': {
     fields: [...replicaFields, ['to', 'int'], ['end', 'int']],
     group: 'copies',
     screenTime: 500,
     importance: 3,
-    narrate: (event, names) =>
-      `${names.endpoint(event.broker)} efface ${plural(event.end - event.to, 'message', 'messages')} de ${names.partition(event.partition)} que son leader n’a jamais eus.`,
+    narrate: event =>
+      `${event.broker} efface ${plural(event.end - event.to, 'message', 'messages')} de ${event.partition} que son leader n’a jamais eus.`,
   },
   'produce-refused': {
     fields: [...replicaFields, ['number', 'int'], ['error', 'error']],
     group: 'clients',
     screenTime: 400,
     importance: 2,
-    narrate: (event, names) =>
-      `${names.endpoint(event.broker)} refuse ${messageText(event.number)} : ${errorText(event.error)}.`,
+    narrate: event => `${event.broker} refuse ${messageText(event.number)} : ${errorText(event.error)}.`,
   },
 })
 
@@ -337,14 +326,14 @@ const RESTART_EVENTS = defineEvents<Names>()({
     fields: [['broker', 'endpoint']],
     group: 'control',
     importance: 3,
-    narrate: (event, names) => `${names.endpoint(event.broker)} n’a pas pu s’enregistrer en une minute : il abandonne.`,
+    narrate: event => `${event.broker} n’a pas pu s’enregistrer en une minute : il abandonne.`,
   },
   'page-cache-lost': {
     fields: [...replicaFields, ['count', 'int']],
     group: 'failures',
     importance: 3,
-    narrate: (event, names) =>
-      `${names.endpoint(event.broker)} perd son cache disque : ${plural(event.count, 'message', 'messages')} de ${names.partition(event.partition)}.`,
+    narrate: event =>
+      `${event.broker} perd son cache disque : ${plural(event.count, 'message', 'messages')} de ${event.partition}.`,
   },
 })
 

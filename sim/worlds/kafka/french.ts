@@ -3,7 +3,7 @@
  *
  * No-break spaces: U+00A0 before a colon and inside guillemets, U+202F before ; ! ?
  */
-import type { EventFields } from '../../kernel/event-table.ts'
+import type { NamedFields } from '../../kernel/event-table.ts'
 import { createExplainer } from '../../kernel/refusals.ts'
 import { spanText } from '../../kernel/durations.ts'
 import { Role } from '../../raft/index.ts'
@@ -37,7 +37,7 @@ export function namesOf({ network, partitions, topics, settings }: KafkaState): 
   }
 }
 
-type Sentence<Field extends string> = (event: EventFields<Field>, names: Names) => string | null
+type Sentence<Named extends string, Numeric extends string> = (event: NamedFields<Named, Numeric>) => string | null
 
 export const messageText = (id: number) => `le message ${id + 1}`
 export const capitalizedMessageText = (id: number) => `Le message ${id + 1}`
@@ -57,29 +57,28 @@ export const errorText = (code: number) => {
   return meaning === undefined ? name : `${name}, ${meaning}`
 }
 
-const SENTENCE_BY_RPC: Partial<Record<number, Sentence<'from' | 'to' | 'partition' | 'number' | 'delay'>>> = {
-  [RPC_CODES.produce]: (event, names) =>
-    `${names.endpoint(event.from)} envoie ${messageText(event.number)} à ${names.endpoint(event.to)}, leader de ${names.partition(event.partition)}.`,
-  [RPC_CODES.fetched]: (event, names) =>
-    `${names.endpoint(event.to)} va chercher chez ${names.endpoint(event.from)} la suite de ${names.partition(event.partition)}, à partir du message ${event.number + 1}${event.delay > 1_000_000 ? ` : ${spanText(event.delay)} de transfert` : ''}.`,
-  [RPC_CODES['alter-partition']]: (event, names) =>
-    `${names.endpoint(event.from)} demande au contrôleur ${names.endpoint(event.to)} de changer l’ISR de ${names.partition(event.partition)}.`,
+const SENTENCE_BY_RPC: Partial<Record<number, Sentence<'from' | 'to' | 'partition', 'number' | 'delay'>>> = {
+  [RPC_CODES.produce]: event =>
+    `${event.from} envoie ${messageText(event.number)} à ${event.to}, leader de ${event.partition}.`,
+  [RPC_CODES.fetched]: event =>
+    `${event.to} va chercher chez ${event.from} la suite de ${event.partition}, à partir du message ${event.number + 1}${event.delay > 1_000_000 ? ` : ${spanText(event.delay)} de transfert` : ''}.`,
+  [RPC_CODES['alter-partition']]: event =>
+    `${event.from} demande au contrôleur ${event.to} de changer l’ISR de ${event.partition}.`,
 }
 
-export const narrateMessage: Sentence<'from' | 'to' | 'message' | 'partition' | 'number' | 'delay'> = (event, names) =>
-  SENTENCE_BY_RPC[event.message]?.(event, names) ?? null
+export const narrateMessage: Sentence<'from' | 'to' | 'partition', 'message' | 'number' | 'delay'> = event =>
+  SENTENCE_BY_RPC[event.message]?.(event) ?? null
 
-const SENTENCE_BY_ROLE: Partial<Record<number, Sentence<'controller' | 'term'>>> = {
-  [Role.Candidate]: (event, names) =>
-    `${names.endpoint(event.controller)} n’entend plus de contrôleur actif : il se présente pour l’époque ${event.term}.`,
-  [Role.Leader]: (event, names) =>
-    `${names.endpoint(event.controller)} a la majorité des contrôleurs : il est élu pour l’époque ${event.term}.`,
+const SENTENCE_BY_ROLE: Partial<Record<number, Sentence<'controller', 'term'>>> = {
+  [Role.Candidate]: event =>
+    `${event.controller} n’entend plus de contrôleur actif : il se présente pour l’époque ${event.term}.`,
+  [Role.Leader]: event => `${event.controller} a la majorité des contrôleurs : il est élu pour l’époque ${event.term}.`,
 }
 
-export const narrateRoleChange: Sentence<'controller' | 'from' | 'to' | 'term'> = (event, names) =>
+export const narrateRoleChange: Sentence<'controller', 'from' | 'to' | 'term'> = event =>
   event.from === Role.Leader
-    ? `${names.endpoint(event.controller)} n’est plus le contrôleur actif.`
-    : (SENTENCE_BY_ROLE[event.to]?.(event, names) ?? null)
+    ? `${event.controller} n’est plus le contrôleur actif.`
+    : (SENTENCE_BY_ROLE[event.to]?.(event) ?? null)
 
 export const ELECTION_EXPLANATIONS = [
   'dans l’ISR, il a tout',
@@ -88,12 +87,11 @@ export const ELECTION_EXPLANATIONS = [
   'élection « unclean » : ce qu’il n’a pas est perdu',
 ]
 
-export const narrateOutcome: Sentence<'client' | 'number' | 'outcome' | 'error'> = (event, names) => {
-  if (event.outcome === Outcome.Acknowledged)
-    return `${names.endpoint(event.client)} : ${messageText(event.number)} est acquitté.`
+export const narrateOutcome: Sentence<'client', 'number' | 'outcome' | 'error'> = event => {
+  if (event.outcome === Outcome.Acknowledged) return `${event.client} : ${messageText(event.number)} est acquitté.`
   if (event.outcome === Outcome.Refused)
-    return `${names.endpoint(event.client)} : ${messageText(event.number)} est refusé (${errorText(event.error)}).`
-  return `${names.endpoint(event.client)} ne sait pas si ${messageText(event.number)} est écrit (${errorText(event.error)}).`
+    return `${event.client} : ${messageText(event.number)} est refusé (${errorText(event.error)}).`
+  return `${event.client} ne sait pas si ${messageText(event.number)} est écrit (${errorText(event.error)}).`
 }
 
 /** Shown next to every run: what is simulated and what is left out. */

@@ -4,6 +4,7 @@ import { ProcessStatus } from '../../kernel/process.ts'
 import { pendingEntries } from '../../kernel/queue.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { majorityOf, Role } from '../../raft/index.ts'
+import { siteNameOf } from '../../kernel/network.ts'
 import { isUnfenced, minIsrOf, type Image, type Partition } from './image.ts'
 import { deliveryStatusOf, leaderOf, type DeliveryStatus } from './losses.ts'
 import {
@@ -180,10 +181,9 @@ export function view(state: KafkaState, kernel: Kernel): KafkaView {
 }
 
 function machineView(state: KafkaState, kernel: Kernel, { index, name, cluster, isDestroyed }: Machine) {
-  const { endpoints, sites } = state.network
   return {
     name,
-    site: sites[endpoints[index].site],
+    site: siteNameOf(state.network, index),
     cluster: state.clusters[cluster].name,
     status: isDestroyed ? ('destroyed' as const) : statusOf(kernel, index),
   }
@@ -281,7 +281,7 @@ function clientView(state: KafkaState, kernel: Kernel, client: Client): ClientVi
   const read = client.positions.flatMap(p => p.readMessageIds)
   return {
     name: client.name,
-    site: state.network.sites[state.network.endpoints[client.endpoint].site],
+    site: siteNameOf(state.network, client.endpoint),
     kind: client.kind,
     acks: client.acks === ACKS_ALL ? 'all' : client.acks === 1 ? '1' : '0',
     canRetry: client.canRetry,

@@ -1,6 +1,6 @@
 /** The events of the simulated store without quorum, which demonstrates split brain. */
 import { createExplainer } from '../../kernel/refusals.ts'
-import { codesOf, fault, repair, defineEvents, createEventMethods } from '../../kernel/event-table.ts'
+import { codesOf, fault, repair, defineEvents, createEventMethods, SITE_PAIR_FIELDS } from '../../kernel/event-table.ts'
 import type { EventGroup } from '../../kernel/world.ts'
 import type { State } from './state.ts'
 
@@ -27,7 +27,7 @@ export function requestLabel({ requests }: State, request: number): string {
 
 /** Resolves the numeric ids in events to names. Member 0 means none. */
 interface Names {
-  readonly member: (memberId: number) => string
+  readonly node: (memberId: number) => string
   readonly site: (index: number) => string
   readonly client: (index: number) => string
   readonly requestPhrase: (id: number) => string
@@ -35,7 +35,7 @@ interface Names {
 }
 
 const namesOf = (state: State): Names => ({
-  member: memberId => state.members[memberId - 1]?.name ?? 'personne',
+  node: memberId => state.members[memberId - 1]?.name ?? 'personne',
   site: index => state.network.sites[index],
   client: index => state.clients[index].name,
   requestPhrase: id => requestPhrase(state, id),
@@ -46,10 +46,6 @@ const memberField = ['member', 'node'] as const
 const memberPairFields = [
   ['from', 'node'],
   ['to', 'node'],
-] as const
-const sitePairFields = [
-  ['from', 'site'],
-  ['to', 'site'],
 ] as const
 
 export const EVENTS = defineEvents<Names>()({
@@ -64,16 +60,16 @@ export const EVENTS = defineEvents<Names>()({
     group: 'primaries',
     screenTime: 600,
     importance: 3,
-    narrate: (event, names) =>
+    narrate: event =>
       event.epoch === 1
-        ? `${names.member(event.member)} est primaire, les autres le suivent.`
-        : `${names.member(event.member)} n’entend plus de primaire\u00a0: il se nomme primaire, sans demander de voix.`,
-    landmark: (event, names) => ({
+        ? `${event.member} est primaire, les autres le suivent.`
+        : `${event.member} n’entend plus de primaire\u00a0: il se nomme primaire, sans demander de voix.`,
+    landmark: event => ({
       kind: 'leadership-started',
-      owner: event.member,
+      owner: event.ids.member,
       no: event.epoch,
-      text: names.member(event.member),
-      labels: [`primaire ${names.member(event.member)}`, names.member(event.member)],
+      text: event.member,
+      labels: [`primaire ${event.member}`, event.member],
     }),
   },
   'primary-gone': {
@@ -81,27 +77,24 @@ export const EVENTS = defineEvents<Names>()({
     group: 'primaries',
     screenTime: 600,
     importance: 3,
-    narrate: (event, names) =>
-      `${names.member(event.member)} rencontre ${names.member(event.to)}, nommé après lui\u00a0: il redevient réplica.`,
-    landmark: event => ({ kind: 'leadership-ended', owner: event.member }),
+    narrate: event => `${event.member} rencontre ${event.to}, nommé après lui\u00a0: il redevient réplica.`,
+    landmark: event => ({ kind: 'leadership-ended', owner: event.ids.member }),
   },
   // A cut or a repair is recorded once per direction. `from < to` keeps a single timeline mark for the pair.
   'sites-cut': {
-    fields: sitePairFields,
+    fields: SITE_PAIR_FIELDS,
     group: 'failures',
     screenTime: 600,
     importance: 3,
-    narrate: (event, names) => `Plus rien ne passe du site ${names.site(event.from)} au site ${names.site(event.to)}.`,
-    landmark: (event, names) =>
-      event.from < event.to ? fault(`${names.site(event.from)}–${names.site(event.to)} coupé`) : null,
+    narrate: event => `Plus rien ne passe du site ${event.from} au site ${event.to}.`,
+    landmark: event => (event.ids.from < event.ids.to ? fault(`${event.from}–${event.to} coupé`) : null),
   },
   'sites-healed': {
-    fields: sitePairFields,
+    fields: SITE_PAIR_FIELDS,
     group: 'failures',
     importance: 3,
-    narrate: (event, names) => `Le lien du site ${names.site(event.from)} au site ${names.site(event.to)} est rétabli.`,
-    landmark: (event, names) =>
-      event.from < event.to ? repair(`${names.site(event.from)}–${names.site(event.to)} rétabli`) : null,
+    narrate: event => `Le lien du site ${event.from} au site ${event.to} est rétabli.`,
+    landmark: event => (event.ids.from < event.ids.to ? repair(`${event.from}–${event.to} rétabli`) : null),
   },
   'message-sent': {
     fields: [...memberPairFields, ['message', 'message'], ['epoch', 'int'], ['delay', 'int']],
@@ -114,8 +107,7 @@ export const EVENTS = defineEvents<Names>()({
     fields: [memberField, ['request', 'int'], ['epoch', 'int']],
     group: 'clients',
     importance: 2,
-    narrate: (event, names) =>
-      `${names.member(event.member)} accepte ${names.requestPhrase(event.request)} sans attendre personne.`,
+    narrate: (event, names) => `${event.member} accepte ${names.requestPhrase(event.request)} sans attendre personne.`,
   },
   // `request` is the write that a log merge discards, and `kept` the newer write that wins.
   'discarded': {
@@ -124,19 +116,18 @@ export const EVENTS = defineEvents<Names>()({
     screenTime: 600,
     importance: 3,
     narrate: (event, names) =>
-      `${names.member(event.member)} jette ${names.requestPhrase(event.request)}, pourtant confirmée\u00a0: ${names.requestPhrase(event.kept)} est plus récente.`,
+      `${event.member} jette ${names.requestPhrase(event.request)}, pourtant confirmée\u00a0: ${names.requestPhrase(event.kept)} est plus récente.`,
   },
   'request-sent': {
     fields: [['client', 'client'], ['request', 'int'], memberField, ['delay', 'int']],
     group: 'clients',
     importance: 2,
     screenTime: event => ({ virtualDuration: event.delay, playbackMs: 800 }),
-    narrate: (event, names) =>
-      `${names.client(event.client)} envoie ${names.requestPhrase(event.request)} à ${names.member(event.member)}.`,
+    narrate: (event, names) => `${event.client} envoie ${names.requestPhrase(event.request)} à ${event.member}.`,
     landmark: (event, names) => ({
       kind: 'asked',
       request: event.request,
-      by: event.client,
+      by: event.ids.client,
       text: names.requestLabel(event.request),
     }),
   },
@@ -145,8 +136,7 @@ export const EVENTS = defineEvents<Names>()({
     group: 'clients',
     screenTime: 300,
     importance: 2,
-    narrate: (event, names) =>
-      `${names.client(event.client)} reçoit «\u00a0OK\u00a0» pour ${names.requestPhrase(event.request)}.`,
+    narrate: (event, names) => `${event.client} reçoit «\u00a0OK\u00a0» pour ${names.requestPhrase(event.request)}.`,
     landmark: event => ({ kind: 'ended', request: event.request, outcome: 'ok' }),
   },
 })

@@ -3,7 +3,7 @@
  * leaders, and Raft-only fields get neutral values. `note` warns the audience that this is not etcd.
  */
 import { linkViews } from '../../topology/view.ts'
-import { isLostInTransit } from '../../kernel/network.ts'
+import { isLostInTransit, siteNameOf } from '../../kernel/network.ts'
 import { pendingEntries } from '../../kernel/queue.ts'
 import type { Kernel } from '../../kernel/world.ts'
 import { requestLabel, SHORT_NOT_ETCD_WARNING } from './events.ts'
@@ -38,7 +38,7 @@ export function view(state: State, kernel: Kernel) {
       const ended = clientRequests.filter(r => r.answeredAt >= 0).length
       return {
         name,
-        site: siteOf(state, networkAddress),
+        site: siteNameOf(state.network, networkAddress),
         stopped: false,
         requests: clientRequests.slice(-MAX_REQUESTS).map(r => requestView(state, r)),
         ok: ended,
@@ -56,13 +56,11 @@ export function view(state: State, kernel: Kernel) {
   }
 }
 
-const siteOf = ({ network }: State, networkAddress: number) => network.sites[network.endpoints[networkAddress].site]
-
 function memberView(state: State, m: Member) {
   const lastIndex = m.log.length
   return {
     name: m.name,
-    site: siteOf(state, networkAddressOf(m.id)),
+    site: siteNameOf(state.network, networkAddressOf(m.id)),
     status: 'up' as const,
     standing: 'voter' as const,
     hasData: true,

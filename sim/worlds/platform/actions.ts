@@ -69,8 +69,8 @@ type ActionOf<Type> = Extract<PlatformAction, { type: Type }>
 const REQUEST_LIMIT = 10_000
 
 /**
- * Returns why the action is refused, or null once it is applied. `recordEvent` logs an event, and `needsRefresh` asks for
- * API availability and traffic to be recomputed.
+ * Returns why the action is refused, or null once it is applied. `recordEvent` logs an event, and `needsRefresh` asks
+ * for API availability and traffic to be recomputed.
  */
 export function act(state: PlatformState, kernel: Kernel, action: PlatformAction): Refusal | null {
   switch (action.type) {

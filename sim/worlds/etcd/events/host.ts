@@ -3,7 +3,14 @@
  *
  * No-break spaces: U+00A0 before a colon and inside guillemets, U+202F before ; ! ?
  */
-import { linkEvents, fault, repair, defineEvents, type EventFields } from '../../../kernel/event-table.ts'
+import {
+  linkEvents,
+  fault,
+  repair,
+  defineEvents,
+  type EventFields,
+  type NamedFields,
+} from '../../../kernel/event-table.ts'
 import { plural } from '../../../kernel/plural.ts'
 import type { Landmark, SlowMotion } from '../../../kernel/world.ts'
 import { MsgType } from '../../../raft/index.ts'
@@ -68,16 +75,16 @@ const pauseIfInjected = ({ why }: EventFields<'why'>) => (why === Loss.Injected 
 
 const exitLandmark =
   (verb: string) =>
-  ({ member }: EventFields<'member'>, names: Names): Landmark => ({
+  ({ member, ids }: NamedFields<'member'>): Landmark => ({
     kind: 'fault',
-    owner: member,
-    text: `${names.member(member)} ${verb}`,
+    owner: ids.member,
+    text: `${member} ${verb}`,
   })
 
-const requestLandmark = (event: EventFields<'client' | 'request'>, names: Names): Landmark => ({
+const requestLandmark = (event: NamedFields<'client', 'request'>, names: Names): Landmark => ({
   kind: 'asked',
   request: event.request,
-  by: event.client,
+  by: event.ids.client,
   text: names.requestLabel(event.request),
 })
 
@@ -92,18 +99,18 @@ export const hostEvents = defineEvents<Names>()({
     group: 'failures',
     screenTime: 400,
     importance: 2,
-    narrate: (event, names) =>
+    narrate: event =>
       event.life === 1
-        ? `${names.member(event.member)} démarre.`
-        : `${names.member(event.member)} redémarre avec son disque : ${plural(event.lastIndex, 'entrée', 'entrées')}, mandat ${event.term}.`,
-    landmark: (event, names) => (event.life === 1 ? null : repair(`${names.member(event.member)} redémarré`)),
+        ? `${event.member} démarre.`
+        : `${event.member} redémarre avec son disque : ${plural(event.lastIndex, 'entrée', 'entrées')}, mandat ${event.term}.`,
+    landmark: event => (event.life === 1 ? null : repair(`${event.member} redémarré`)),
   },
   'stopped': {
     fields: memberField,
     group: 'failures',
     screenTime: 400,
     importance: 3,
-    narrate: (event, names) => `${names.member(event.member)} s’arrête net.`,
+    narrate: event => `${event.member} s’arrête net.`,
     landmark: exitLandmark('arrêté'),
   },
   'paused': {
@@ -111,17 +118,17 @@ export const hostEvents = defineEvents<Names>()({
     group: 'failures',
     screenTime: 400,
     importance: 3,
-    narrate: (event, names) => `${names.member(event.member)} est figé : il ne voit plus passer le temps.`,
-    landmark: (event, names) => fault(`${names.member(event.member)} figé`),
+    narrate: event => `${event.member} est figé : il ne voit plus passer le temps.`,
+    landmark: event => fault(`${event.member} figé`),
   },
   'resumed': {
     fields: memberField,
     group: 'failures',
     importance: 2,
-    narrate: (event, names) => `${names.member(event.member)} reprend et trouve ce qui l’attendait.`,
-    landmark: (event, names) => repair(`${names.member(event.member)} repris`),
+    narrate: event => `${event.member} reprend et trouve ce qui l’attendait.`,
+    landmark: event => repair(`${event.member} repris`),
   },
-  ...linkEvents<Names>(fromToFields, (names, i) => names.member(i), 400),
+  ...linkEvents(fromToFields, 400),
   'message-sent': {
     fields: [
       ...fromToFields,
@@ -147,8 +154,7 @@ export const hostEvents = defineEvents<Names>()({
     screenTime: pauseIfInjected,
     importance: event => (event.why === Loss.Injected ? 2 : isHeartbeat(event.message) ? 0 : 1),
     narrate: narrateLostMessage,
-    landmark: (event, names) =>
-      event.why === Loss.Injected ? fault(`message ${names.member(event.from)}–${names.member(event.to)} perdu`) : null,
+    landmark: event => (event.why === Loss.Injected ? fault(`message ${event.from}–${event.to} perdu`) : null),
   },
   'sync-began': {
     fields: [...memberField, ['entries', 'int'], ['duration', 'int']],
@@ -164,15 +170,14 @@ export const hostEvents = defineEvents<Names>()({
     narrate: (event, names) =>
       event.request < 0
         ? null
-        : `${names.member(event.member)} applique ${names.request(event.request)}, révision ${event.revision}.`,
+        : `${event.member} applique ${names.request(event.request)}, révision ${event.revision}.`,
   },
   'request-sent': {
     fields: [...clientField, ['request', 'int'], ['member', 'node'], ['delay', 'int']],
     group: 'clients',
     screenTime: animate,
     importance: 2,
-    narrate: (event, names) =>
-      `${names.client(event.client)} envoie ${names.request(event.request)} à ${names.member(event.member)}.`,
+    narrate: (event, names) => `${event.client} envoie ${names.request(event.request)} à ${event.member}.`,
     landmark: requestLandmark,
   },
   'request-blocked': {
@@ -180,7 +185,7 @@ export const hostEvents = defineEvents<Names>()({
     group: 'clients',
     importance: 2,
     narrate: (event, names) =>
-      `${names.request(event.request)} attend chez ${names.member(event.member)} : il ne connaît pas de leader.`,
+      `${names.request(event.request)} attend chez ${event.member} : il ne connaît pas de leader.`,
   },
   'request-proposed': { fields: [...memberField, ['request', 'int'], ['leader', 'node']], group: 'clients' },
   'answer-sent': {
@@ -204,8 +209,7 @@ export const hostEvents = defineEvents<Names>()({
     fields: [...clientField, ['request', 'int']],
     group: 'clients',
     importance: 3,
-    narrate: (event, names) =>
-      `${names.client(event.client)} ne joint aucun membre pour ${names.request(event.request)}.`,
+    narrate: (event, names) => `${event.client} ne joint aucun membre pour ${names.request(event.request)}.`,
     landmark: requestLandmark,
   },
   'ticks-advanced': { fields: [...memberField, ['ticks', 'int']], group: 'votes' },
@@ -215,7 +219,7 @@ export const hostEvents = defineEvents<Names>()({
     screenTime: pauseIfInjected,
     importance: 2,
     narrate: (event, names) =>
-      `${names.request(event.request)} n’atteint pas ${names.member(event.member)} : ${describeLoss(event.why)}.`,
+      `${names.request(event.request)} n’atteint pas ${event.member} : ${describeLoss(event.why)}.`,
     landmark: event => (event.why === Loss.Injected ? fault('demande perdue') : null),
   },
   'answer-lost': {
@@ -224,7 +228,7 @@ export const hostEvents = defineEvents<Names>()({
     screenTime: pauseIfInjected,
     importance: 2,
     narrate: (event, names) =>
-      `La réponse de ${names.member(event.member)} pour ${names.request(event.request)} est perdue : ${describeLoss(event.why)}.`,
+      `La réponse de ${event.member} pour ${names.request(event.request)} est perdue : ${describeLoss(event.why)}.`,
     landmark: event => (event.why === Loss.Injected ? fault('réponse perdue') : null),
   },
   'request-retried': {
@@ -232,7 +236,7 @@ export const hostEvents = defineEvents<Names>()({
     group: 'clients',
     importance: 2,
     narrate: (event, names) =>
-      `${names.request(event.request)} : « ${END_REASONS[event.why].text} ». ${names.client(event.client)} réessaie ailleurs.`,
+      `${names.request(event.request)} : « ${END_REASONS[event.why].text} ». ${event.client} réessaie ailleurs.`,
   },
   'members-changed': {
     fields: [
@@ -251,21 +255,20 @@ export const hostEvents = defineEvents<Names>()({
     fields: [...memberField, ['index', 'int'], ['term', 'int'], ['revision', 'int']],
     group: 'log',
     importance: 2,
-    narrate: (event, names) =>
-      `${names.member(event.member)} repart du snapshot reçu : entrée ${event.index}, révision ${event.revision}.`,
+    narrate: event => `${event.member} repart du snapshot reçu : entrée ${event.index}, révision ${event.revision}.`,
   },
   'snapshot-saved': {
     fields: [...memberField, ['index', 'int'], ['term', 'int']],
     group: 'log',
     importance: 1,
-    narrate: (event, names) => `${names.member(event.member)} enregistre un snapshot jusqu’à l’entrée ${event.index}.`,
+    narrate: event => `${event.member} enregistre un snapshot jusqu’à l’entrée ${event.index}.`,
   },
   'panicked': {
     fields: [...memberField, ['commit', 'int'], ['lastIndex', 'int']],
     group: 'failures',
     importance: 3,
-    narrate: (event, names) =>
-      `${names.member(event.member)} s’arrête en panique : « ${FATAL_MESSAGES.outOfRange(event.commit, event.lastIndex)} ».`,
+    narrate: event =>
+      `${event.member} s’arrête en panique : « ${FATAL_MESSAGES.outOfRange(event.commit, event.lastIndex)} ».`,
     landmark: exitLandmark('s’arrête'),
   },
   // The member exits because it was removed from the cluster.
@@ -273,42 +276,40 @@ export const hostEvents = defineEvents<Names>()({
     fields: memberField,
     group: 'failures',
     importance: 3,
-    narrate: (event, names) => `${names.member(event.member)} s’arrête : « ${FATAL_MESSAGES.removed} ».`,
+    narrate: event => `${event.member} s’arrête : « ${FATAL_MESSAGES.removed} ».`,
     landmark: exitLandmark('s’arrête'),
   },
   'leases-extended': {
     fields: [...memberField, ['leases', 'int']],
     group: 'clients',
     importance: 1,
-    narrate: (event, names) =>
-      `${names.member(event.member)}, nouveau leader, rend toute leur durée aux baux (${event.leases}).`,
+    narrate: event => `${event.member}, nouveau leader, rend toute leur durée aux baux (${event.leases}).`,
   },
   'lease-expired': {
     fields: [...memberField, ['lease', 'int']],
     group: 'clients',
     importance: 2,
-    narrate: (event, names) =>
-      `Le bail ${event.lease} a expiré : ${names.member(event.member)} propose de le révoquer.`,
+    narrate: event => `Le bail ${event.lease} a expiré : ${event.member} propose de le révoquer.`,
   },
   'watched': {
     fields: [...clientField, ['watcher', 'int'], ['revision', 'int'], ['events', 'int'], ['member', 'node']],
     group: 'clients',
     importance: 1,
     narrate: (event, names) =>
-      `${names.client(event.client)}, qui observe ${names.watchedKey(event.watcher)}, reçoit la révision ${event.revision} de ${names.member(event.member)}.`,
+      `${event.client}, qui observe ${names.watchedKey(event.watcher)}, reçoit la révision ${event.revision} de ${event.member}.`,
   },
   'watch-cancelled': {
     fields: [...clientField, ['watcher', 'int'], ['why', 'ended'], ['compacted', 'int']],
     group: 'clients',
     importance: 2,
     narrate: (event, names) =>
-      `${names.client(event.client)} n’observe plus ${names.watchedKey(event.watcher)} : « ${END_REASONS[event.why].text} ».`,
+      `${event.client} n’observe plus ${names.watchedKey(event.watcher)} : « ${END_REASONS[event.why].text} ».`,
   },
   'backup-saved': {
     fields: [...memberField, ['backup', 'int'], ['revision', 'int']],
     group: 'clients',
     importance: 2,
-    narrate: (event, names) => `${names.member(event.member)} livre une sauvegarde à la révision ${event.revision}.`,
+    narrate: event => `${event.member} livre une sauvegarde à la révision ${event.revision}.`,
   },
   'data-changed': {
     fields: [...memberField, ['how', 'data'], ['cluster', 'int'], ['index', 'int']],
@@ -320,15 +321,13 @@ export const hostEvents = defineEvents<Names>()({
     fields: [...memberField, ['fsync', 'int'], ['jitter', 'int']],
     group: 'failures',
     importance: 2,
-    narrate: (event, names) =>
-      `Le disque de ${names.member(event.member)} met désormais ${formatMillis(event.fsync)} à écrire.`,
+    narrate: event => `Le disque de ${event.member} met désormais ${formatMillis(event.fsync)} à écrire.`,
   },
   'link-set': {
     fields: [...fromToFields, ['latency', 'int'], ['jitter', 'int']],
     group: 'failures',
     importance: 2,
-    narrate: (event, names) =>
-      `De ${names.member(event.from)} à ${names.member(event.to)}, un message met désormais ${formatMillis(event.latency)}.`,
+    narrate: event => `De ${event.from} à ${event.to}, un message met désormais ${formatMillis(event.latency)}.`,
   },
   'start-refused': {
     fields: [...memberField, ['why', 'refused-start']],
@@ -341,8 +340,7 @@ export const hostEvents = defineEvents<Names>()({
     group: 'clients',
     screenTime: 400,
     importance: 2,
-    narrate: (event, names) =>
-      `${names.client(event.client)} lance : ${truncateCommand(names.command(event.command).line)}`,
+    narrate: (event, names) => `${event.client} lance : ${truncateCommand(names.command(event.command).line)}`,
   },
   'command-ended': {
     fields: [...clientField, ['command', 'int'], ['exit', 'int']],
@@ -354,23 +352,23 @@ export const hostEvents = defineEvents<Names>()({
   'nudged': {
     fields: [...memberField, ['ticks', 'int'], ['later', 'int']],
     group: 'votes',
-    narrate: (event, names) =>
-      `Mise en scène : ${names.member(event.member)} attendra ${event.ticks} battements manqués${event.later > 0 ? `, son horloge décalée de ${formatMillis(event.later)}` : ''}.`,
+    narrate: event =>
+      `Mise en scène : ${event.member} attendra ${event.ticks} battements manqués${event.later > 0 ? `, son horloge décalée de ${formatMillis(event.later)}` : ''}.`,
   },
   'client-stopped': {
     fields: clientField,
     group: 'failures',
     screenTime: 400,
     importance: 3,
-    narrate: (event, names) => `${names.client(event.client)} est arrêté : ce qu’il demandait, il n’en saura rien.`,
-    landmark: (event, names) => fault(`${names.client(event.client)} arrêté`),
+    narrate: event => `${event.client} est arrêté : ce qu’il demandait, il n’en saura rien.`,
+    landmark: event => fault(`${event.client} arrêté`),
   },
   'client-started': {
     fields: clientField,
     group: 'failures',
     screenTime: 400,
     importance: 2,
-    narrate: (event, names) => `${names.client(event.client)} redémarre, caches vides : il relit ce qu’il observait.`,
-    landmark: (event, names) => repair(`${names.client(event.client)} redémarré`),
+    narrate: event => `${event.client} redémarre, caches vides : il relit ce qu’il observait.`,
+    landmark: event => repair(`${event.client} redémarré`),
   },
 })

@@ -9,18 +9,16 @@ export const messageFaultEvents = defineEvents<Names>()({
     group: 'failures',
     screenTime: 400,
     importance: 2,
-    narrate: (event, names) =>
-      `Un message de ${names.member(event.from)} à ${names.member(event.to)} est doublé exprès.`,
-    landmark: (event, names) => fault(`message ${names.member(event.from)}–${names.member(event.to)} doublé`),
+    narrate: event => `Un message de ${event.from} à ${event.to} est doublé exprès.`,
+    landmark: event => fault(`message ${event.from}–${event.to} doublé`),
   },
   'message-delayed': {
     fields: [...fromToFields, ['message', 'message'], ['term', 'int'], ['by', 'int']],
     group: 'failures',
     screenTime: 400,
     importance: 2,
-    narrate: (event, names) =>
-      `Un message de ${names.member(event.from)} à ${names.member(event.to)} est retardé exprès de ${formatDelay(event.by)}.`,
-    landmark: (event, names) => fault(`message ${names.member(event.from)}–${names.member(event.to)} retardé`),
+    narrate: event => `Un message de ${event.from} à ${event.to} est retardé exprès de ${formatDelay(event.by)}.`,
+    landmark: event => fault(`message ${event.from}–${event.to} retardé`),
   },
   // `answer` is 1 if the member's answer is delayed, 0 if the request is. `by` is the delay, µs.
   'request-delayed': {
@@ -30,8 +28,8 @@ export const messageFaultEvents = defineEvents<Names>()({
     importance: 2,
     narrate: (event, names) =>
       event.answer === 1
-        ? `La réponse de ${names.member(event.member)} pour ${names.request(event.request)} est retardée exprès de ${formatDelay(event.by)}.`
-        : `${names.request(event.request)} arrivera chez ${names.member(event.member)} avec ${formatDelay(event.by)} de retard, exprès.`,
+        ? `La réponse de ${event.member} pour ${names.request(event.request)} est retardée exprès de ${formatDelay(event.by)}.`
+        : `${names.request(event.request)} arrivera chez ${event.member} avec ${formatDelay(event.by)} de retard, exprès.`,
     landmark: event => fault(event.answer === 1 ? 'réponse retardée' : 'demande retardée'),
   },
 })

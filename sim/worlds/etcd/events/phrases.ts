@@ -1,9 +1,12 @@
 /** Shared by the event tables: common fields, name lookups and French formatting. */
-import type { EventFields } from '../../../kernel/event-table.ts'
+import type { NamedFields } from '../../../kernel/event-table.ts'
 import { labelOf, type Call } from '../clients/calls.ts'
 import type { EtcdState, OperatorCommand } from '../state.ts'
 
-export type Narrator<Field extends string> = (event: EventFields<Field>, names: Names) => string | null
+export type Narrator<Named extends string, Numeric extends string> = (
+  event: NamedFields<Named, Numeric>,
+  names: Names,
+) => string | null
 
 export const memberField = [['member', 'node']] as const
 export const fromToFields = [
@@ -13,7 +16,7 @@ export const fromToFields = [
 export const clientField = [['client', 'client']] as const
 
 export interface Names {
-  readonly member: (id: number) => string
+  readonly node: (id: number) => string
   readonly client: (index: number) => string
   readonly site: (index: number) => string
   /** A request as the subject of a sentence. */
@@ -25,7 +28,7 @@ export interface Names {
 }
 
 export const namesOf = (state: EtcdState): Names => ({
-  member: id => state.members[id - 1]?.name ?? 'personne',
+  node: id => state.members[id - 1]?.name ?? 'personne',
   client: index => state.clients[index].description.name,
   site: index => state.network.sites[index],
   request: request => describeCall(state.requests[request].call),

@@ -40,13 +40,13 @@ export const CONTROL_PLANE_EVENTS = defineEvents<Names>()({
     fields: VM,
     group: 'machines',
     importance: 2,
-    narrate: (event, names) => `${names.vm(event.vm)} prend le bail des contrôleurs.`,
-    landmark: (event, names) => ({
+    narrate: event => `${event.vm} prend le bail des contrôleurs.`,
+    landmark: event => ({
       kind: 'leadership-started',
       owner: API_PERIOD_OWNER,
-      no: event.vm + 1,
-      text: names.vm(event.vm),
-      labels: [`API : ${names.vm(event.vm)}`, names.vm(event.vm)],
+      no: event.ids.vm + 1,
+      text: event.vm,
+      labels: [`API : ${event.vm}`, event.vm],
     }),
   },
   'request-sent': {
@@ -57,11 +57,11 @@ export const CONTROL_PLANE_EVENTS = defineEvents<Names>()({
     group: 'service',
     screenTime: 250,
     importance: 2,
-    narrate: (event, names) => `${names.client(event.client)} : ${names.request(event.request)}.`,
+    narrate: (event, names) => `${event.client} : ${names.request(event.request)}.`,
     landmark: (event, names) => ({
       kind: 'asked',
       request: event.request,
-      by: event.client,
+      by: event.ids.client,
       text: names.request(event.request),
     }),
   },
@@ -76,8 +76,8 @@ export const CONTROL_PLANE_EVENTS = defineEvents<Names>()({
     importance: 2,
     narrate: (event, names) =>
       event.outcome === RequestOutcome.Ok
-        ? `${names.client(event.client)} a sa réponse.`
-        : `${names.client(event.client)} reçoit une erreur : « ${names.requestError(event.request)} ».`,
+        ? `${event.client} a sa réponse.`
+        : `${event.client} reçoit une erreur : « ${names.requestError(event.request)} ».`,
     landmark: event => ({
       kind: 'ended',
       request: event.request,
@@ -97,19 +97,19 @@ export const CONTROL_PLANE_EVENTS = defineEvents<Names>()({
     fields: VM,
     group: 'machines',
     importance: 1,
-    narrate: (event, names) => `${names.vm(event.vm)} prend le bail du scheduler.`,
+    narrate: event => `${event.vm} prend le bail du scheduler.`,
   },
   'leader-lost': {
     fields: [...VM, ['component', 'component']],
     group: 'machines',
     importance: 2,
-    narrate: (event, names) =>
-      `Sur ${names.vm(event.vm)}, le ${event.component === ElectedComponent.Scheduler ? 'scheduler' : 'controller-manager'} n’a pas pu renouveler son bail : il s’arrête.`,
+    narrate: event =>
+      `Sur ${event.vm}, le ${event.component === ElectedComponent.Scheduler ? 'scheduler' : 'controller-manager'} n’a pas pu renouveler son bail : il s’arrête.`,
   },
   'backend-dropped': {
     fields: VM,
     group: 'machines',
     importance: 2,
-    narrate: (event, names) => `${names.vm(event.vm)} ne répond plus à ses sondes : le répartiteur l’écarte.`,
+    narrate: event => `${event.vm} ne répond plus à ses sondes : le répartiteur l’écarte.`,
   },
 })

@@ -1,5 +1,5 @@
 /** Simulator events about sites, hosts, VMs and their disks. */
-import { fault, repair, defineEvents } from '../../../kernel/event-table.ts'
+import { fault, repair, defineEvents, SITE_PAIR_FIELDS } from '../../../kernel/event-table.ts'
 import { BOOT_SOURCE_TEXTS, durationText, STUCK_REASON_TEXTS, type Names } from '../french.ts'
 import { BootSource } from '../enums.ts'
 import { TRANSFER_ANIMATION } from '../constants.ts'
@@ -11,73 +11,66 @@ export const INFRASTRUCTURE_EVENTS = defineEvents<Names>()({
     group: 'failures',
     screenTime: 500,
     importance: 3,
-    narrate: (event, names) => `Le site ${names.site(event.site)} est perdu.`,
-    landmark: (event, names) => fault(`site ${names.site(event.site)} perdu`),
+    narrate: event => `Le site ${event.site} est perdu.`,
+    landmark: event => fault(`site ${event.site} perdu`),
   },
   'site-restored': {
     fields: [['site', 'site']],
     group: 'failures',
     importance: 3,
-    narrate: (event, names) => `Le site ${names.site(event.site)} est de retour.`,
-    landmark: (event, names) => repair(`site ${names.site(event.site)} revenu`),
+    narrate: event => `Le site ${event.site} est de retour.`,
+    landmark: event => repair(`site ${event.site} revenu`),
   },
   'sites-cut': {
-    fields: [
-      ['from', 'site'],
-      ['to', 'site'],
-    ],
+    fields: SITE_PAIR_FIELDS,
     group: 'failures',
     screenTime: 500,
     importance: 3,
-    narrate: (event, names) => `Le lien entre ${names.site(event.from)} et ${names.site(event.to)} est coupé.`,
-    landmark: (event, names) => fault(`${names.site(event.from)}–${names.site(event.to)} coupé`),
+    narrate: event => `Le lien entre ${event.from} et ${event.to} est coupé.`,
+    landmark: event => fault(`${event.from}–${event.to} coupé`),
   },
   'sites-healed': {
-    fields: [
-      ['from', 'site'],
-      ['to', 'site'],
-    ],
+    fields: SITE_PAIR_FIELDS,
     group: 'failures',
     importance: 3,
-    narrate: (event, names) => `Le lien entre ${names.site(event.from)} et ${names.site(event.to)} est rétabli.`,
-    landmark: (event, names) => repair(`${names.site(event.from)}–${names.site(event.to)} rétabli`),
+    narrate: event => `Le lien entre ${event.from} et ${event.to} est rétabli.`,
+    landmark: event => repair(`${event.from}–${event.to} rétabli`),
   },
   'host-lost': {
     fields: [['host', 'host']],
     group: 'failures',
     screenTime: 500,
     importance: 3,
-    narrate: (event, names) => `L’hôte ${names.host(event.host)} s’arrête, et ses machines avec lui.`,
+    narrate: event => `L’hôte ${event.host} s’arrête, et ses machines avec lui.`,
   },
   'host-restored': {
     fields: [['host', 'host']],
     group: 'failures',
     importance: 3,
-    narrate: (event, names) => `L’hôte ${names.host(event.host)} redémarre.`,
+    narrate: event => `L’hôte ${event.host} redémarre.`,
   },
   'vm-lost': {
     fields: VM_ON_HOST,
     group: 'machines',
     importance: 1,
-    narrate: (event, names) => `${names.vm(event.vm)} s’arrête avec l’hôte ${names.host(event.host)}.`,
+    narrate: event => `${event.vm} s’arrête avec l’hôte ${event.host}.`,
   },
   'vm-stuck': {
     fields: [...VM, ['why', 'stuck']],
     group: 'machines',
     screenTime: 250,
     importance: 3,
-    narrate: (event, names) =>
-      `L’hyperviseur ne redémarre pas ${names.vm(event.vm)} : ${STUCK_REASON_TEXTS[event.why]}.`,
+    narrate: event => `L’hyperviseur ne redémarre pas ${event.vm} : ${STUCK_REASON_TEXTS[event.why]}.`,
   },
   'vm-booting': {
     fields: [...VM_ON_HOST, ['from', 'copy']],
     group: 'machines',
     screenTime: () => TRANSFER_ANIMATION,
     importance: 2,
-    narrate: (event, names) =>
+    narrate: event =>
       event.from === BootSource.Disk
-        ? `${names.vm(event.vm)} redémarre à froid sur ${names.host(event.host)}, avec son disque.`
-        : `${names.vm(event.vm)} redémarre sur ${names.host(event.host)}, à partir ${BOOT_SOURCE_TEXTS[event.from]}.`,
+        ? `${event.vm} redémarre à froid sur ${event.host}, avec son disque.`
+        : `${event.vm} redémarre sur ${event.host}, à partir ${BOOT_SOURCE_TEXTS[event.from]}.`,
   },
   'vm-started': { fields: VM_ON_HOST, group: 'machines' },
   'copied': {
@@ -85,28 +78,28 @@ export const INFRASTRUCTURE_EVENTS = defineEvents<Names>()({
     group: 'machines',
     screenTime: () => TRANSFER_ANIMATION,
     importance: 1,
-    narrate: (event, names) =>
+    narrate: event =>
       event.kind === BootSource.snapshot
-        ? `Snapshot de ${names.vm(event.vm)}, sur ${names.site(event.site)}, avec son disque.`
+        ? `Snapshot de ${event.vm}, sur ${event.site}, avec son disque.`
         : event.kind === BootSource.replica
-          ? `${names.vm(event.vm)} est répliquée sur ${names.site(event.site)}.`
-          : `${names.vm(event.vm)} est sauvegardée sur ${names.site(event.site)}.`,
+          ? `${event.vm} est répliquée sur ${event.site}.`
+          : `${event.vm} est sauvegardée sur ${event.site}.`,
   },
   'recovered': {
     fields: [...VM_ON_HOST, ['from', 'copy'], ['rpo', 'int'], ['rto', 'int']],
     group: 'machines',
     screenTime: 500,
     importance: 3,
-    narrate: (event, names) =>
-      `${names.vm(event.vm)} tourne de nouveau, au bout de ${durationText(event.rto)}${event.from === BootSource.Disk ? ', sans rien perdre' : ` ; ${durationText(event.rpo)} d’écritures sont perdues`}.`,
-    landmark: (event, names) => repair(`${names.vm(event.vm)} reprend`),
+    narrate: event =>
+      `${event.vm} tourne de nouveau, au bout de ${durationText(event.rto)}${event.from === BootSource.Disk ? ', sans rien perdre' : ` ; ${durationText(event.rpo)} d’écritures sont perdues`}.`,
+    landmark: event => repair(`${event.vm} reprend`),
   },
   'migrated': {
     fields: VM_ON_HOST,
     group: 'machines',
     screenTime: 250,
     importance: 2,
-    narrate: (event, names) => `${names.vm(event.vm)} passe sur l’hôte ${names.host(event.host)}, sans s’arrêter.`,
+    narrate: event => `${event.vm} passe sur l’hôte ${event.host}, sans s’arrêter.`,
   },
   // The host's management network is cut. It does not know it yet: see 'host-isolated'.
   'host-cut': {
@@ -114,24 +107,23 @@ export const INFRASTRUCTURE_EVENTS = defineEvents<Names>()({
     group: 'failures',
     screenTime: 500,
     importance: 3,
-    narrate: (event, names) =>
-      `L’hôte ${names.host(event.host)} perd le réseau de l’hyperviseur : ses battements n’arrivent plus, ses machines tournent.`,
-    landmark: (event, names) => fault(`${names.host(event.host)} isolé`),
+    narrate: event =>
+      `L’hôte ${event.host} perd le réseau de l’hyperviseur : ses battements n’arrivent plus, ses machines tournent.`,
+    landmark: event => fault(`${event.host} isolé`),
   },
   'host-rejoined': {
     fields: [['host', 'host']],
     group: 'failures',
     importance: 3,
-    narrate: (event, names) => `L’hôte ${names.host(event.host)} retrouve le réseau de l’hyperviseur.`,
-    landmark: (event, names) => repair(`${names.host(event.host)} rejoint`),
+    narrate: event => `L’hôte ${event.host} retrouve le réseau de l’hyperviseur.`,
+    landmark: event => repair(`${event.host} rejoint`),
   },
   // Some time after 'host-cut', the host detects that it is isolated.
   'host-isolated': {
     fields: [['host', 'host']],
     group: 'failures',
     importance: 2,
-    narrate: (event, names) =>
-      `${names.host(event.host)} n’entend plus aucun hôte : il se sait isolé, et laisse tourner ses machines.`,
+    narrate: event => `${event.host} n’entend plus aucun hôte : il se sait isolé, et laisse tourner ses machines.`,
   },
   // An isolated host still locks the VM's disk, so the VM is not restarted elsewhere.
   'lock-held': {
@@ -139,14 +131,14 @@ export const INFRASTRUCTURE_EVENTS = defineEvents<Names>()({
     group: 'failures',
     screenTime: 500,
     importance: 3,
-    narrate: (event, names) =>
-      `${names.host(event.host)} se tait sur le réseau, et écrit encore sur le stockage : l’hôte primaire le sait vivant, et ne redémarre pas ${names.vm(event.vm)} ailleurs.`,
+    narrate: event =>
+      `${event.host} se tait sur le réseau, et écrit encore sur le stockage : l’hôte primaire le sait vivant, et ne redémarre pas ${event.vm} ailleurs.`,
   },
   'primary-host-elected': {
     fields: [['host', 'host']],
     group: 'failures',
     importance: 2,
-    narrate: (event, names) =>
-      `${names.host(event.host)} est élu hôte primaire : il laisse 25 s aux hôtes muets, puis fait redémarrer leurs machines.`,
+    narrate: event =>
+      `${event.host} est élu hôte primaire : il laisse 25 s aux hôtes muets, puis fait redémarrer leurs machines.`,
   },
 })

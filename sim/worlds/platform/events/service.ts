@@ -30,7 +30,7 @@ export const SERVICE_EVENTS = defineEvents<Names>()({
     group: 'service',
     screenTime: 500,
     importance: 3,
-    narrate: (event, names) => `L’opérateur promeut ${names.pod(event.pod)} : le Service de la base le vise.`,
+    narrate: event => `L’opérateur promeut ${event.pod} : le Service de la base le vise.`,
   },
   'service-changed': {
     fields: RATES,
@@ -51,16 +51,16 @@ export const SERVICE_EVENTS = defineEvents<Names>()({
     group: 'service',
     screenTime: 500,
     importance: 3,
-    narrate: (event, names) =>
-      `${names.site(event.site)} est débordé : la file est plus longue que la patience des utilisateurs, tout échoue.`,
-    landmark: (event, names) => fault(`${names.site(event.site)} débordé`),
+    narrate: event =>
+      `${event.site} est débordé : la file est plus longue que la patience des utilisateurs, tout échoue.`,
+    landmark: event => fault(`${event.site} débordé`),
   },
   'relieved': {
     fields: [['site', 'site']],
     group: 'service',
     importance: 2,
-    narrate: (event, names) => `${names.site(event.site)} a rattrapé sa file.`,
-    landmark: (event, names) => repair(`${names.site(event.site)} soulagé`),
+    narrate: event => `${event.site} a rattrapé sa file.`,
+    landmark: event => repair(`${event.site} soulagé`),
   },
   'service-restored': {
     fields: [['down', 'int']],
