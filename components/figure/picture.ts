@@ -48,7 +48,6 @@ export interface Shape {
   /** A text that is not bold. */
   readonly regular?: boolean
   readonly lines?: readonly TerminalLine[]
-  readonly inside?: string
 }
 
 /** A straight arrow. `from` and `to` are ids, by which a step can remove it. */

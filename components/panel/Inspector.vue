@@ -7,16 +7,13 @@ import type { Inspection } from '../../sim/kernel/world.ts'
 import Panel from './Panel.vue'
 import ScrollArea from './ScrollArea.vue'
 
-const { inspection, missingText = 'Ce message est arrivé, ou perdu.' } = defineProps<{
-  inspection: Inspection | null
-  missingText?: string
-}>()
+defineProps<{ inspection: Inspection | null }>()
 const emit = defineEmits<{ close: [] }>()
 </script>
 
 <template>
   <Panel :title="inspection?.title ?? 'Plus rien à montrer'" closable @close="emit('close')">
-    <p v-if="!inspection">{{ missingText }}</p>
+    <p v-if="!inspection">Ce message est arrivé, ou perdu.</p>
     <ScrollArea v-else :label="inspection.title">
       <table v-for="s in inspection.sections" :key="s.title">
         <caption>

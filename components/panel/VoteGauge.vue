@@ -1,12 +1,6 @@
 <script setup lang="ts">
 /** Gauge of available votes: one box per voter, and a line at the quorum (N/2 + 1). */
-const { present, needed, voters, label } = defineProps<{
-  present: number
-  /** Quorum size. Null hides the line. */
-  needed: number | null
-  voters: number
-  label: string
-}>()
+defineProps<{ present: number; needed: number; voters: number; label: string }>()
 const BOX_WIDTH = 32
 </script>
 
@@ -18,33 +12,22 @@ const BOX_WIDTH = 32
     role="img"
     :aria-label="`Jauge : ${label}`"
   >
-    <rect
-      v-for="n in voters"
-      :key="n"
-      :x="(n - 1) * BOX_WIDTH + 3"
-      y="18"
-      :width="BOX_WIDTH - 4"
-      height="34"
-      rx="5"
-      :class="n <= present ? 'present' : needed !== null && n <= needed ? 'missing' : 'spare'"
-    />
-    <g v-for="n in voters" :key="n">
-      <text v-if="n <= present" :x="(n - 1) * BOX_WIDTH + 2 + BOX_WIDTH / 2 - 1" y="41" class="tick">✓</text>
-      <text
-        v-else-if="needed !== null && n <= needed"
-        :x="(n - 1) * BOX_WIDTH + 2 + BOX_WIDTH / 2 - 1"
-        y="41"
-        class="missing-vote"
-      >
-        ?
-      </text>
+    <g v-for="n in voters" :key="n" :transform="`translate(${(n - 1) * BOX_WIDTH} 0)`">
+      <rect
+        x="3"
+        y="18"
+        :width="BOX_WIDTH - 4"
+        height="34"
+        rx="5"
+        :class="n <= present ? 'present' : n <= needed ? 'missing' : 'spare'"
+      />
+      <text v-if="n <= present" :x="BOX_WIDTH / 2 + 1" y="41" class="tick">✓</text>
+      <text v-else-if="n <= needed" :x="BOX_WIDTH / 2 + 1" y="41" class="missing-vote">?</text>
     </g>
-    <template v-if="needed !== null">
-      <path :d="`M${needed * BOX_WIDTH + 1} 14V56`" class="threshold" />
-      <text :x="needed * BOX_WIDTH + 1" y="12" :text-anchor="needed < 2 ? 'start' : 'end'" class="needed">
-        seuil : {{ needed }}
-      </text>
-    </template>
+    <path :d="`M${needed * BOX_WIDTH + 1} 14V56`" class="threshold" />
+    <text :x="needed * BOX_WIDTH + 1" y="12" class="needed" :style="{ textAnchor: needed < 2 ? 'start' : 'end' }">
+      seuil : {{ needed }}
+    </text>
   </svg>
 </template>
 
@@ -81,12 +64,6 @@ text {
 .missing-vote {
   fill: var(--bad-text);
   font-weight: 700;
-}
-.needed[text-anchor='end'] {
-  text-anchor: end;
-}
-.needed[text-anchor='start'] {
-  text-anchor: start;
 }
 .threshold {
   stroke: var(--ink);

@@ -122,7 +122,6 @@ defineExpose({ openCommandList: interaction.openCommandList })
           :detail="showsDetail"
           :portrait="portrait"
           @open="interaction.openMenu"
-          @inspect="interaction.inspectMessage"
         />
         <ActionMenu
           v-if="interaction.menu && live && interaction.menuItems.length > 0"

@@ -93,7 +93,7 @@ export interface Advice {
 export interface Renderer<V, T> {
   /**
    * Draws a frame as an `<svg class="scene">`. Takes `view` and `SceneProps` (see docs/drawing.md). Emits
-   * `open(target, x, y)`, with x and y as fractions of its size, and `inspect(message)`.
+   * `open(target, x, y)`, with x and y as fractions of its size.
    */
   readonly scene: Component
   /** Props that lay the scene out for half of a slide. Without them it is scaled down. */

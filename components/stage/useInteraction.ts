@@ -147,14 +147,6 @@ export function useInteraction(context: () => InteractionContext) {
     else controller.setViewOptions(item.viewOptions)
   }
 
-  /** Pauses first, since the message would otherwise arrive and disappear. */
-  function inspectMessage(id: number): void {
-    const { layout, controller } = context()
-    if (layout === 'article') return
-    controller.pause()
-    controller.setViewOptions({ subject: { kind: 'message', id } })
-  }
-
   return {
     menu,
     menuItems,
@@ -164,7 +156,6 @@ export function useInteraction(context: () => InteractionContext) {
     openCommandList,
     close,
     choose,
-    inspectMessage,
     verdict,
     outlook,
     spokenVerdict,

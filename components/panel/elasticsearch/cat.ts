@@ -4,7 +4,7 @@ import type { ClusterView, ElasticView } from '../../../sim/worlds/elasticsearch
 export type CatEndpoint = 'health' | 'nodes' | 'shards'
 
 interface CatTable {
-  readonly request: string
+  readonly master: string
   readonly headings: readonly string[]
   readonly rows: readonly (readonly string[])[]
 }
@@ -15,18 +15,9 @@ const COLUMNS: Readonly<Record<CatEndpoint, readonly string[]>> = {
   shards: ['index', 'shard', 'prirep', 'state', 'docs', 'node'],
 }
 
-export function catTables(
-  view: ElasticView,
-  endpoint: CatEndpoint,
-): readonly (CatTable & { readonly master: string })[] {
+export function catTables(view: ElasticView, endpoint: CatEndpoint): readonly CatTable[] {
   const headings = COLUMNS[endpoint]
-  const request = `GET _cat/${endpoint}?v&h=${headings.join(',')}`
-  return view.masters.map(cluster => ({
-    master: cluster.master,
-    request,
-    headings,
-    rows: rowsOf(view, cluster, endpoint),
-  }))
+  return view.masters.map(cluster => ({ master: cluster.master, headings, rows: rowsOf(view, cluster, endpoint) }))
 }
 
 function rowsOf(view: ElasticView, cluster: ClusterView, endpoint: CatEndpoint): readonly (readonly string[])[] {

@@ -114,7 +114,7 @@ describe('<Console>', () => {
     panel.unmount()
   })
 
-  it('stops key propagation and emits focus and blur', async () => {
+  it('stops key propagation, and leaves the field on Escape', async () => {
     const panel = mountConsole(startCluster())
     const propagatedKeys: string[] = []
     document.body.addEventListener('keydown', event => propagatedKeys.push(event.key))
@@ -124,8 +124,7 @@ describe('<Console>', () => {
     press(panel, 'ArrowRight')
     expect(propagatedKeys).toEqual([])
     press(panel, 'Escape')
-    expect(panel.emitted('focus')).toHaveLength(1)
-    expect(panel.emitted('blur')).toHaveLength(1)
+    expect(document.activeElement).not.toBe(input)
     panel.unmount()
   })
 

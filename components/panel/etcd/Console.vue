@@ -33,9 +33,6 @@ const {
 }>()
 const emit = defineEmits<{
   act: [action: { type: 'etcdctl'; client: string; line: string } | { type: 'interrupt'; client: string }]
-  /** Emitted when the input gains or loses focus. Slide shortcuts are inactive in between. */
-  focus: []
-  blur: []
 }>()
 
 const EXAMPLE = 'etcdctl member list'
@@ -135,8 +132,6 @@ function onKey(event: KeyboardEvent): void {
           :readonly="isRunning"
           @keydown="onKey"
           @paste="paste"
-          @focus="emit('focus')"
-          @blur="emit('blur')"
         />
         <button v-if="isRunning" type="button" @pointerdown.prevent @click="interrupt">Ctrl-C</button>
       </form>

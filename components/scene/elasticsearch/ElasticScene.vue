@@ -29,7 +29,7 @@ const {
   // Set on the lab page, where users experiment. Adds the technical details that slides omit.
   detail = false,
 } = defineProps<SceneProps & { view: ElasticView }>()
-const emit = defineEmits<{ open: [target: Target, x: number, y: number]; inspect: [message: number] }>()
+const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
 
 const layout = stableComputed(() => elasticLayout(view, portrait, detail))
 const sites = stableComputed(() => view.sites.map(name => siteHeading(view, name)))

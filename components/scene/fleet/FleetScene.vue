@@ -30,7 +30,7 @@ const {
   // Set on the lab page, where users experiment. Adds the technical details that slides omit.
   detail = false,
 } = defineProps<SceneProps & { view: FleetView }>()
-const emit = defineEmits<{ open: [target: FleetTarget, x: number, y: number]; inspect: [message: number] }>()
+const emit = defineEmits<{ open: [target: FleetTarget, x: number, y: number] }>()
 
 // The `stable*` helpers are computed values that change only when their content does, which avoids rerendering.
 const fleet = stableFields(() => view)

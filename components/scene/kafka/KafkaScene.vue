@@ -28,7 +28,7 @@ import { recordColumns } from './records.ts'
 import { clientHistory, describeClient, isDown, messageProps, partitionText, siteHeading } from './labels.ts'
 
 const { view, at, focus = null, portrait = false, detail = false } = defineProps<SceneProps & { view: KafkaView }>()
-const emit = defineEmits<{ open: [target: Target, x: number, y: number]; inspect: [message: number] }>()
+const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
 
 /** The view without what changes on every frame: messages, and the fraction of a second that lag labels omit. */
 const cluster = stableComputed<KafkaView>(() => ({

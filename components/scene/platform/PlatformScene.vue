@@ -22,7 +22,7 @@ import { isAboutStorage } from './storage-sides.ts'
 import SceneFrame from '../SceneFrame.vue'
 
 const { view, at, focus, portrait = false, detail = false } = defineProps<SceneProps & { view: PlatformView }>()
-const emit = defineEmits<{ open: [target: Target, x: number, y: number]; inspect: [message: number] }>()
+const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
 
 // The `stable*` helpers are computed values that change only when their content does, which avoids rerendering.
 const stableView = stableFields(() => view)
