@@ -6,7 +6,5 @@ export function verdictOf({ present, needed, configured, hasQuorum }: VoteCount,
   const tally = `${present} sur ${configured}`
   if (bet)
     return present === configured ? 'est-ce possible\u202F?' : `${tally}\u00A0: ont-ils le droit de décider\u202F?`
-  return hasQuorum
-    ? `${tally}, il en faut ${needed}\u00A0: quorum atteint.`
-    : `${tally}, il en faut ${needed}\u00A0: quorum perdu.`
+  return `${tally}, il en faut ${needed}\u00A0: quorum ${hasQuorum ? 'atteint' : 'perdu'}.`
 }

@@ -16,6 +16,7 @@ import { exposeToPlayer, revealsLayout } from '../../composables/replay/state.ts
 import { useLive, useSlideContext } from '../../composables/slidev.ts'
 import { useAudienceLayout } from '../../composables/useBoard.ts'
 import { useStudy } from '../../composables/study/useStudy.ts'
+import type { Layout } from '../../sim/study/layout.ts'
 import StudyBar from './StudyBar.vue'
 import SurvivalTile from './SurvivalTile.vue'
 import { downtimeText } from './number-formats.ts'
@@ -46,13 +47,10 @@ function isRevealedNow(name: string): boolean {
 const isInteractive = useLive()
 // Tells the self-guided player when to show the result of a visitor's guess about a layout.
 exposeToPlayer(revealsLayout, () => (isInteractive.value ? isRevealedNow : null))
-const isProposalListed = computed(
-  () => proposedLayout.value !== null && LAYOUTS.some(layout => nameOf(layout) === nameOf(proposedLayout.value!)),
-)
+const isProposed = (layout: Layout) => proposedLayout.value !== null && nameOf(layout) === nameOf(proposedLayout.value)
 const tiles = computed(() =>
-  (proposedLayout.value && !isProposalListed.value ? [...LAYOUTS, proposedLayout.value] : LAYOUTS).map(layout => ({
+  (proposedLayout.value && !LAYOUTS.some(isProposed) ? [...LAYOUTS, proposedLayout.value] : LAYOUTS).map(layout => ({
     layout,
-    isProposed: proposedLayout.value !== null && nameOf(layout) === nameOf(proposedLayout.value),
     downtime: downtimeText((1 - availabilityOf(layout, SITE_AVAILABILITY)) * MINUTES_PER_YEAR),
   })),
 )
@@ -87,7 +85,7 @@ const confirmedCount = computed(
         v-for="(tile, i) in tiles"
         :key="nameOf(tile.layout)"
         :layout="tile.layout"
-        :proposed="tile.isProposed"
+        :proposed="isProposed(tile.layout)"
         :revealed="i < revealedCount"
         :downtime="showsDowntime ? tile.downtime : ''"
       />

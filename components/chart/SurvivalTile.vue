@@ -11,12 +11,7 @@ import KitText from '../scene/kit/KitText.vue'
 import { TILE_WIDTH, tileSites } from './tile-layout.ts'
 import TileSite from './TileSite.vue'
 
-const {
-  layout,
-  revealed,
-  proposed = false,
-  downtime = '',
-} = defineProps<{
+const { layout, revealed } = defineProps<{
   layout: Layout
   /** If false, the indicators show a question mark. */
   revealed: boolean

@@ -4,21 +4,17 @@
  */
 import type { Failover } from '../../sim/study/failovers.ts'
 import { histogramOf } from '../../composables/study/failovers.ts'
+import { briefText } from '../../composables/times.ts'
+import type { Box, Point } from '../scene/kit/layout.ts'
 
 /** `left`, `right` and `top` are margins, and `base` is the y of the axis. */
 export const FRAME = { width: 430, height: 196, left: 6, right: 6, top: 4, base: 162 } as const
 /** Axis start and bin width in ms, and the bin count. The last bin includes all longer times. */
 export const AXIS = { from: 800, width: 100, bins: 20 } as const
 
-export interface Bar {
-  readonly x: number
-  readonly y: number
-  readonly width: number
-  readonly height: number
-}
 export interface Histogram {
-  readonly bars: readonly Bar[]
-  readonly dots: readonly { readonly x: number; readonly y: number }[]
+  readonly bars: readonly Box[]
+  readonly dots: readonly Point[]
   readonly radius: number
   readonly ticks: readonly { readonly x: number; readonly text: string }[]
 }
@@ -26,7 +22,6 @@ export interface Histogram {
 const BIN_PIXELS = (FRAME.width - FRAME.left - FRAME.right) / AXIS.bins
 const MIN_TOP_SHARE = 0.22
 const TICKS_MS = [1_000, 1_500, 2_000, 2_500]
-const tickFormat = new Intl.NumberFormat('fr-FR', { minimumFractionDigits: 1 })
 
 export const xOf = (ms: number): number => FRAME.left + ((ms - AXIS.from) / AXIS.width) * BIN_PIXELS
 
@@ -53,6 +48,6 @@ export function layOutHistogram(recorded: readonly Failover[], simulated: readon
     ),
     // Half as wide as a bar, which stays visible behind.
     radius: Math.min(BIN_PIXELS / 4, dotHeight / 2),
-    ticks: TICKS_MS.map(ms => ({ x: xOf(ms), text: `${tickFormat.format(ms / 1_000)}\u00A0s` })),
+    ticks: TICKS_MS.map(ms => ({ x: xOf(ms), text: briefText(ms * 1_000) })),
   }
 }

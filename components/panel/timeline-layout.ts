@@ -2,6 +2,7 @@
 import type { TimelineData } from '../../composables/run/useTimeline.ts'
 import type { TimelineRequest, LeaderPeriod } from '../../sim/run/timeline.ts'
 import { tickText } from '../../composables/times.ts'
+import { OUTCOMES } from '../scene/request-outcomes.ts'
 
 interface LeaderBar {
   readonly key: string
@@ -57,13 +58,6 @@ const LARGE_CHAR_WIDTH = 10.2
 const LABEL_GAP = 8
 const MIN_TIME_LABEL_GAP_PX = 70
 
-const OUTCOME_LABELS = {
-  ok: 'confirmée',
-  failed: 'refusée',
-  unknown: 'résultat inconnu',
-  waiting: 'en attente',
-} as const
-
 export function layOutTimeline({ axis, timeline, cues, actions }: TimelineData, width: number): TimelineLayout {
   const pxAt = (at: number) => axis.fractionAt(at) * width
   const leaderBars = leaderBarsOf(timeline.leaderPeriods, axis.end, pxAt)
@@ -74,7 +68,7 @@ export function layOutTimeline({ axis, timeline, cues, actions }: TimelineData, 
     left: pxAt(r.from),
     width: Math.max(6, pxAt(r.to ?? axis.end) - pxAt(r.from)),
     outcome: r.outcome,
-    title: `${r.text}\u00A0: ${OUTCOME_LABELS[r.outcome]}`,
+    title: `${r.text}\u00A0: ${OUTCOMES[r.outcome].word}`,
   }))
   const markers: Marker[] = [
     ...timeline.marks.map((m, i) => ({
@@ -133,37 +127,25 @@ export function slimTimeline(layout: TimelineLayout): TimelineLayout {
 
 /** Lays out leadership periods on lane 0. The part of a period that overlaps the next goes on lane 1. */
 function leaderBarsOf(leaderPeriods: readonly LeaderPeriod[], end: number, pxAt: (at: number) => number): LeaderBar[] {
-  return leaderPeriods
-    .map((period, i) => {
-      const next = leaderPeriods[i + 1]
-      const endsAt = period.to ?? end
-      // An overlap means that the old leader does not yet know it was replaced.
-      const overlapsNext = next !== undefined && endsAt > next.from
-      const left = pxAt(period.from)
-      const width = Math.max(3, pxAt(overlapsNext ? next.from : endsAt) - left)
-      const leaderBar = {
-        key: `${period.owner}-${period.term}`,
-        term: period.term,
-        left,
-        width,
-        label: firstThatFits(period.labels, width),
-        lane: 0 as const,
-      }
-      const overlapBars = overlapsNext
-        ? [
-            {
-              key: `${leaderBar.key}-late`,
-              term: period.term,
-              left: pxAt(next.from),
-              width: Math.max(3, pxAt(endsAt) - pxAt(next.from)),
-              label: '',
-              lane: 1 as const,
-            },
-          ]
-        : []
-      return [leaderBar, ...overlapBars]
-    })
-    .flat()
+  return leaderPeriods.flatMap((period, i) => {
+    const next = leaderPeriods[i + 1]
+    const endsAt = period.to ?? end
+    // An overlap means that the old leader does not yet know it was replaced.
+    const overlapsNext = next !== undefined && endsAt > next.from
+    const left = pxAt(period.from)
+    const width = Math.max(3, pxAt(overlapsNext ? next.from : endsAt) - left)
+    const bar: LeaderBar = {
+      key: `${period.owner}-${period.term}`,
+      term: period.term,
+      left,
+      width,
+      label: firstThatFits(period.labels, width),
+      lane: 0,
+    }
+    if (!overlapsNext) return [bar]
+    const overlap = { left: pxAt(next.from), width: Math.max(3, pxAt(endsAt) - pxAt(next.from)) }
+    return [bar, { ...bar, ...overlap, key: `${bar.key}-late`, label: '', lane: 1 }]
+  })
 }
 
 function firstThatFits(texts: readonly string[], width: number): string {

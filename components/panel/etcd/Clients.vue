@@ -2,8 +2,9 @@
 /** Panel showing availability, and each client request as a bar on a time axis that ends at the playhead. */
 import { computed } from 'vue'
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
+import { OUTCOMES } from '../../scene/request-outcomes.ts'
 import { stableItems } from '../../scene/stable.ts'
-import { availabilityOf, durationText, lanesOf, OUTCOMES, axisDurationOf } from './clients.ts'
+import { availabilityOf, durationText, lanesOf, axisDurationOf } from './clients.ts'
 import Panel from '../Panel.vue'
 import ScrollArea from '../ScrollArea.vue'
 

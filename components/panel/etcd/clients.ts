@@ -3,7 +3,7 @@
  * µs.
  */
 import type { ClientView, EtcdView, RequestView } from '../../../sim/worlds/etcd/view/view.ts'
-import { spanText } from '../../../composables/times.ts'
+import { briefText, latencyText, spanText } from '../../../composables/times.ts'
 import { lastActivityAt } from '../../scene/etcd/labels.ts'
 
 const MAX_REQUESTS_PER_CLIENT = 10
@@ -58,26 +58,15 @@ export function lanesOf(clients: readonly ClientView[], at: number): readonly La
 
 const lastActivity = ({ requests }: ClientView) => Math.max(-1, ...requests.map(lastActivityAt))
 
-export const OUTCOMES = {
-  ok: { mark: '✓', word: 'confirmée' },
-  waiting: { mark: '…', word: 'en attente' },
-  unknown: { mark: '?', word: 'résultat inconnu' },
-  failed: { mark: '✕', word: 'refusée' },
-} as const satisfies Record<RequestView['outcome'], { mark: string; word: string }>
-
 /** Whole per cent, rounded down: 100 means all. */
 export const percent = (part: number, total: number) => `${Math.floor((100 * part) / total)}\u00A0%`
 
 /** "3,66 ms", "201 ms", "1,2 s", "2 min 30 s" from µs. */
 export function durationText(micros: number): string {
   if (micros >= 60_000_000) return spanText(micros)
-  if (micros >= 1_000_000) return `${oneDecimal.format(micros / 1_000_000)}\u00A0s`
-  return `${(micros < 10_000 ? twoDecimals : noDecimals).format(micros / 1_000)}\u00A0ms`
+  if (micros >= 1_000_000) return briefText(micros)
+  return latencyText(micros < 10_000 ? micros : Math.round(micros / 1_000) * 1_000)
 }
-
-const twoDecimals = new Intl.NumberFormat('fr-FR', { maximumFractionDigits: 2 })
-const noDecimals = new Intl.NumberFormat('fr-FR', { maximumFractionDigits: 0 })
-const oneDecimal = new Intl.NumberFormat('fr-FR', { maximumFractionDigits: 1, minimumFractionDigits: 1 })
 
 export interface AvailabilityRatio {
   readonly name: string

@@ -26,20 +26,17 @@ export function shortenCommand(line: string): string {
 
 /** Returns the last command's etcd server error, such as "no leader", or '' if there is none. */
 export function lastError(consoles: readonly ConsoleView[]): string {
-  const last = consoles
-    .flatMap(c => c.commands)
-    .sort((a, b) => a.at - b.at)
-    .at(-1)
+  const last = commandsInOrder(consoles).at(-1)
   return /etcdserver: ([^,"]+)/.exec(last?.output.map(line => line.text).join('\n') ?? '')?.[1] ?? ''
 }
 
 export function lastCommands(consoles: readonly ConsoleView[]): readonly string[] {
-  const commands = consoles.flatMap(c => c.commands).sort((a, b) => a.at - b.at)
-  const last = commands.at(-1)
-  return last
-    ? commands
-        .filter(c => last.at - c.at < GROUP_INTERVAL_MICROS)
-        .slice(-MAX_COMMANDS)
-        .map(c => shortenCommand(c.line))
-    : []
+  const commands = commandsInOrder(consoles)
+  return commands
+    .filter(c => commands.at(-1)!.at - c.at < GROUP_INTERVAL_MICROS)
+    .slice(-MAX_COMMANDS)
+    .map(c => shortenCommand(c.line))
 }
+
+const commandsInOrder = (consoles: readonly ConsoleView[]) =>
+  consoles.flatMap(c => c.commands).sort((a, b) => a.at - b.at)

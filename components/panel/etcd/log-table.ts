@@ -28,11 +28,8 @@ function entryAt(member: MemberView, index: number): EntryState {
   return index < member.firstIndex ? 'snapshot' : 'absent'
 }
 
-interface LogColumn {
-  readonly name: string
+interface LogColumn extends Pick<MemberView, 'name' | 'commit' | 'applied'> {
   readonly isDown: boolean
-  readonly commit: number
-  readonly applied: number
   /** The leader's progress record for this member. Null if there is no leader or it does not track the member. */
   readonly progress: ProgressView | null
 }
@@ -56,9 +53,8 @@ export function tableOf(view: Pick<EtcdView, 'members'>): LogTableData {
   return { columns, rows: rowsOf(view), leaderName: leader?.name ?? '' }
 }
 
-function leaderOf({ members }: Pick<EtcdView, 'members'>): MemberView | null {
-  const leaders = members.filter(m => m.role === 'leader' && m.status !== 'down')
-  return leaders.reduce<MemberView | null>((best, m) => (best === null || m.term > best.term ? m : best), null)
+function leaderOf({ members }: Pick<EtcdView, 'members'>): MemberView | undefined {
+  return members.filter(m => m.role === 'leader' && m.status !== 'down').sort((a, b) => b.term - a.term)[0]
 }
 
 export function describeCell(cell: EntryState, applied: number): string {

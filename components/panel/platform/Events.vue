@@ -6,9 +6,6 @@ import { ageText } from './kubectl.ts'
 import KubeTable from './KubeTable.vue'
 
 const { view } = defineProps<{ view: PlatformView }>()
-const TITLE = 'kubectl get events'
-const HEADINGS = ['LAST SEEN', 'TYPE']
-const EXTRA_HEADINGS = ['REASON OBJECT', 'MESSAGE']
 /** `first` and `last` are the ages of the first and last occurrences, µs. */
 const lastSeenText = (e: EventView) =>
   e.count > 1 ? `${ageText(e.last)} (x${e.count} over ${ageText(e.first)})` : ageText(e.last)
@@ -22,5 +19,11 @@ const rows = computed(() =>
 </script>
 
 <template>
-  <KubeTable :view="view" :title="TITLE" :headings="HEADINGS" :extra-headings="EXTRA_HEADINGS" :rows="rows" />
+  <KubeTable
+    :view="view"
+    title="kubectl get events"
+    :headings="['LAST SEEN', 'TYPE']"
+    :extra-headings="['REASON OBJECT', 'MESSAGE']"
+    :rows="rows"
+  />
 </template>

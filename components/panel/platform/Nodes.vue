@@ -8,17 +8,14 @@ const { view } = defineProps<{ view: PlatformView }>()
 const nodes = computed(() =>
   [...view.controlPlaneNodes, ...view.nodes].filter(node => node.registered).sort((a, b) => (a.name < b.name ? -1 : 1)),
 )
-const TITLE = 'kubectl get nodes'
-const HEADINGS = ['NAME', 'STATUS', 'READY']
-const EXTRA_HEADINGS = ['REASON']
 </script>
 
 <template>
   <KubeTable
     :view="view"
-    :title="TITLE"
-    :headings="HEADINGS"
-    :extra-headings="EXTRA_HEADINGS"
+    title="kubectl get nodes"
+    :headings="['NAME', 'STATUS', 'READY']"
+    :extra-headings="['REASON']"
     :rows="
       nodes.map(n => ({
         cells: [n.name, n.ready ? 'Ready' : 'NotReady', n.condition.status],

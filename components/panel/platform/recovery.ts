@@ -70,6 +70,10 @@ export function layOutStrip(
   const margin = (last - first) * MARGIN_FRACTION
   const positionOf = (instant: number) =>
     Math.min(1, Math.max(0, (instant - first + margin) / (last - first + 2 * margin)))
+  const spanBetween = (id: Span['id'], start: number | null, end: number | null, label: string): Span[] =>
+    start === null || end === null
+      ? []
+      : [{ id, from: positionOf(start), to: positionOf(end), text: `${spanText(end - start)} ${label}` }]
   const currentPosition = positionOf(at)
   const instants = { copied: copiedAt, lost: lostAt, back: recoveredAt }
   const [outageStart, outageEnd] = [positionOf(lostAt ?? at), positionOf(recoveredAt ?? at)]
@@ -80,33 +84,12 @@ export function layOutStrip(
         ? []
         : [{ id, position: positionOf(instant), text: `${MARK_LABELS[id]} ${clockText(instant)}` }]
     }),
-    spans: [
-      ...(copiedAt !== null && lostAt !== null
-        ? [
-            {
-              id: 'rpo' as const,
-              from: positionOf(copiedAt),
-              to: positionOf(lostAt),
-              text: `${spanText(lostAt - copiedAt)} perdues`,
-            },
-          ]
-        : []),
-      ...(lostAt !== null && recoveredAt !== null
-        ? [
-            {
-              id: 'rto' as const,
-              from: positionOf(lostAt),
-              to: positionOf(recoveredAt),
-              text: `${spanText(recoveredAt - lostAt)} d’arrêt`,
-            },
-          ]
-        : []),
-    ],
+    spans: [...spanBetween('rpo', copiedAt, lostAt, 'perdues'), ...spanBetween('rto', lostAt, recoveredAt, 'd’arrêt')],
     segments: [
-      { id: 'serves' as const, from: 0, to: outageStart },
+      { id: 'serves', from: 0, to: outageStart },
       ...(lostAt === null ? [] : [{ id: 'out' as const, from: outageStart, to: outageEnd }]),
       ...(recoveredAt === null ? [] : [{ id: 'serves' as const, from: outageEnd, to: currentPosition }]),
-      { id: 'ahead' as const, from: currentPosition, to: 1 },
+      { id: 'ahead', from: currentPosition, to: 1 },
     ],
   }
 }

@@ -23,10 +23,8 @@ const {
   view,
   at,
   focus = null,
-  // A filter on `view.messages`, not the messages themselves.
   messages = 'all',
   portrait = false,
-  // Set on the lab page, where users experiment. Adds the technical details that slides omit.
   detail = false,
 } = defineProps<SceneProps & { view: ElasticView }>()
 const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()

@@ -1,4 +1,5 @@
 /** French labels and screen reader descriptions for the Elasticsearch scene. */
+import { plural } from '../../../composables/plural.ts'
 import type {
   ClientView,
   ClusterView,
@@ -11,6 +12,7 @@ import type {
 import type { SceneText } from '../../stage/renderer.ts'
 import { describeLinkState } from '../topology/labels.ts'
 import type { Tone } from '../kit/tones.ts'
+import { OUTCOMES } from '../request-outcomes.ts'
 
 export function modeLabel(node: NodeView): string {
   if (node.status === 'down') return 'arrêté'
@@ -52,7 +54,7 @@ function statusSentences({ masters, cluster, minimumMasterNodes }: ElasticView):
   return [
     mastersText,
     [quorumText, ...healthTexts].join(' · '),
-    ...(unassignedCount > 0 ? [`${unassignedCount} ${unassignedCount > 1 ? 'copies' : 'copie'} sans nœud`] : []),
+    ...(unassignedCount > 0 ? [`${plural(unassignedCount, 'copie', 'copies')} sans nœud`] : []),
   ]
 }
 
@@ -71,7 +73,7 @@ const COPY_STATE_LABELS = {
 } as const
 
 function describeCopy(copy: CopyView): string {
-  return `${copy.prirep === 'p' ? 'primaire' : 'réplique'} de ${copy.index}[${copy.shard}], ${COPY_STATE_LABELS[copy.state]}${copy.relocatingTo ? ` vers ${copy.relocatingTo}` : ''}, ${copy.docs} ${copy.docs > 1 ? 'documents' : 'document'}`
+  return `${copy.prirep === 'p' ? 'primaire' : 'réplique'} de ${copy.index}[${copy.shard}], ${COPY_STATE_LABELS[copy.state]}${copy.relocatingTo ? ` vers ${copy.relocatingTo}` : ''}, ${plural(copy.docs, 'document', 'documents')}`
 }
 
 /** Returns a node's accessible name, starting with its visible text (WCAG 2.5.3). */
@@ -123,12 +125,7 @@ export function describeMessage(message: MessageView): string {
   return `${messageText(message) || message.type}, ${message.type} de ${message.from} à ${message.to}${message.doomed ? ', n’arrivera pas' : ''}`
 }
 
-export const OUTCOME_LABELS = {
-  ok: { mark: '✓', word: 'confirmée' },
-  waiting: { mark: '…', word: 'en attente' },
-  unknown: { mark: '?', word: 'sans réponse' },
-  failed: { mark: '✕', word: 'refusée' },
-} as const
+export const OUTCOME_LABELS = { ...OUTCOMES, unknown: { mark: '?', word: 'sans réponse' } }
 
 /** "PUT 3 ✓", "GET 2 ✓". */
 export function requestText(request: RequestView): string {

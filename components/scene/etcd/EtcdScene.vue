@@ -31,14 +31,12 @@ import type { Target } from './target.ts'
 const {
   view,
   at,
-  // A filter on `view.messages`: 'all', 'protocol' (no heartbeats or client traffic), or a pair of member names.
   messages = 'all',
   portrait = false,
   // Set on the lab page, where users experiment. Adds the terms, logs and latencies that slides omit.
   detail,
   // The scene shares its slide with another one.
   half,
-  // Set only while playback is paused on a caption. Names the elements that the caption is about.
   focus,
 } = defineProps<SceneProps & { view: EtcdView; half?: boolean }>()
 const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()

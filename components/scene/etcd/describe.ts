@@ -11,8 +11,9 @@ import type {
   RequestView,
 } from '../../../sim/worlds/etcd/view/view.ts'
 import type { SceneText } from '../../stage/renderer.ts'
-import { describeLinkState } from '../topology/labels.ts'
+import { blockedDirection, describeLinkState } from '../topology/labels.ts'
 import { messageText, messageCategory, detailedRoleLabel } from './labels.ts'
+import { OUTCOMES } from '../request-outcomes.ts'
 
 const MEMBER_HEADINGS = [
   'Membre',
@@ -44,33 +45,16 @@ function describeLastEntry(m: MemberView): string {
   return `entrée ${m.lastIndex}${label}${last === undefined || last.durable ? '' : ', pas encore sur disque'}`
 }
 
-function describeLinks(view: EtcdView): string[] {
-  return view.links.filter(l => l.kind === 'site' || l.cut !== 'none').map(describeLink)
-}
-
 function describeLink(l: LinkView): string {
   const ends = l.kind === 'site' ? `Du site ${l.from} au site ${l.to}` : `De ${l.from} à ${l.to}`
-  switch (l.cut) {
-    case 'both':
-      return `${ends} : coupé dans les deux sens.`
-    case 'forward':
-      return `${ends} : coupé de ${l.from} vers ${l.to}, ouvert de ${l.to} vers ${l.from}.`
-    case 'backward':
-      return `${ends} : coupé de ${l.to} vers ${l.from}, ouvert de ${l.from} vers ${l.to}.`
-    case 'none':
-      return `${ends} : ${describeLinkState(l)}.`
-  }
+  const [from, to] = blockedDirection(l) ?? []
+  const state = l.cut === 'both' ? 'coupé dans les deux sens' : describeLinkState(l)
+  return `${ends} : ${state}${from ? `, ouvert de ${to} vers ${from}` : ''}.`
 }
 
 const MAX_REQUESTS = 4
-const OUTCOME_LABELS = {
-  ok: 'confirmée',
-  waiting: 'en attente',
-  unknown: 'sans réponse : résultat inconnu',
-  failed: 'refusée',
-} as const
 
-export function describeClientRequests(c: ClientView): string {
+function describeClientRequests(c: ClientView): string {
   const prefix = `${c.name}, site ${c.site}${c.stopped ? ', arrêté' : ''} : `
   if (c.total === 0) return `${prefix}n’a encore rien demandé.`
   const successCountText = `${c.ok} ${c.ok > 1 ? 'demandes confirmées' : 'demande confirmée'} sur ${c.total}`
@@ -78,11 +62,7 @@ export function describeClientRequests(c: ClientView): string {
 }
 
 const requestText = (r: RequestView) =>
-  `${r.label}${r.member === '' ? '' : ` par ${r.member}`}, ${OUTCOME_LABELS[r.outcome]}`
-
-export function describeMessagesInFlight(view: EtcdView): string[] {
-  return view.messages.filter(m => messageCategory(m) !== 'beat').map(describeMessageInFlight)
-}
+  `${r.label}${r.member === '' ? '' : ` par ${r.member}`}, ${r.outcome === 'unknown' ? 'sans réponse : résultat inconnu' : OUTCOMES[r.outcome].word}`
 
 function describeMessageInFlight(m: MessageView): string {
   return `De ${m.from} à ${m.to} : « ${messageText(m)} »${m.doomed ? ', qui n’arrivera pas' : ''}.`
@@ -100,18 +80,20 @@ export function describeEtcdScene(view: EtcdView): SceneText {
       },
     ],
     lists: [
-      { title: 'Les liens', items: describeLinks(view) },
+      { title: 'Les liens', items: view.links.filter(l => l.kind === 'site' || l.cut !== 'none').map(describeLink) },
       { title: 'Les clients', items: view.clients.map(describeClientRequests) },
-      { title: 'En chemin', items: describeMessagesInFlight(view) },
+      {
+        title: 'En chemin',
+        items: view.messages.filter(m => messageCategory(m) !== 'beat').map(describeMessageInFlight),
+      },
     ],
   }
 }
 
 export function describeClient({ name, site, stopped, requests }: ClientView): string {
   const last = requests.at(-1)
-  const outcome = last && (last.outcome === 'unknown' ? 'résultat inconnu' : OUTCOME_LABELS[last.outcome])
   const summary = last
-    ? `dernière écriture ${last.label}, ${outcome}${last.lost ? ', et perdue' : ''}`
+    ? `dernière écriture ${last.label}, ${OUTCOMES[last.outcome].word}${last.lost ? ', et perdue' : ''}`
     : 'aucune écriture'
   return `Client ${name}${stopped ? ', arrêté' : ''}, site ${site} : ${summary}`
 }

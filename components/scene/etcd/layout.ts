@@ -5,6 +5,8 @@ import {
   inset,
   interiorOf,
   sceneLayout,
+  splitLeft,
+  splitTop,
   type Box,
   type Point,
   type SceneLayout,
@@ -110,8 +112,10 @@ export function layoutOf(placement: Placement, format: Format = 'slide'): Layout
     const isRow = clientShape === CLIENT_ROW
     const clientsWidth = clientsIn(site).length > 0 ? Math.min(clientShape.width, interior.width * 0.4) : 0
     const [memberArea, clientArea] = hasClientsBelow
-      ? splitRows(interior, clientsHeight)
-      : splitColumns(interior, clientsWidth, index === 0 && !portrait)
+      ? splitTop(interior, interior.height - clientsHeight)
+      : index === 0 && !portrait
+        ? splitLeft(interior, clientsWidth).reverse()
+        : splitLeft(interior, interior.width - clientsWidth)
     // The third site is lower than the others, and scaling a full shape down would make its labels too small.
     const shape = usualShape === FULL_SHAPE && memberArea.height < 0.9 * FULL_SHAPE.height ? COMPACT_SHAPE : usualShape
     for (const { name, cell, scale } of packInGrid(membersIn(site), memberArea, {
@@ -128,22 +132,6 @@ export function layoutOf(placement: Placement, format: Format = 'slide'): Layout
     }
   }
   return { ...scene, hasLogs, members: Object.fromEntries(members), clients: Object.fromEntries(clients) }
-}
-
-function splitRows(box: Box, height: number): [rest: Box, row: Box] {
-  const rest = box.height - height
-  return [
-    { ...box, height: rest },
-    { ...box, y: box.y + rest, height },
-  ]
-}
-
-function splitColumns(box: Box, width: number, onLeft: boolean): [rest: Box, column: Box] {
-  const rest = box.width - width
-  return [
-    { ...box, x: box.x + (onLeft ? width : 0), width: rest },
-    { ...box, x: box.x + (onLeft ? 0 : rest), width },
-  ]
 }
 
 function packInGrid(items: readonly SiteOccupant[], area: Box, size: Pick<Box, 'width' | 'height'>) {

@@ -14,9 +14,14 @@ export function isSiteTrafficBlocked(view: EtcdView, from?: string, to?: string)
 /** Finds a site or member link. Undefined for members whose sites are partitioned, as its own state is unknown. */
 export function linkOf(view: EtcdView, from: string, to: string): LinkView | undefined {
   const link = linkBetween(view.links, { from, to })
-  if (link?.kind !== 'member') return link
-  const siteOf = (name: string) => view.members.find(m => m.name === name)?.site
-  return isSiteTrafficBlocked(view, siteOf(from), siteOf(to)) || isSiteTrafficBlocked(view, siteOf(to), siteOf(from))
-    ? undefined
-    : link
+  return link?.kind === 'member' && crossesPartition(view, link) ? undefined : link
 }
+
+/** Whether the sites of two members are cut off from each other, in either direction. */
+export function crossesPartition(view: EtcdView, { from, to }: LinkView): boolean {
+  const [a, b] = [from, to].map(name => view.members.find(m => m.name === name)?.site)
+  return isSiteTrafficBlocked(view, a, b) || isSiteTrafficBlocked(view, b, a)
+}
+
+export const membersReachableFrom = (view: EtcdView, site?: string) =>
+  view.members.filter(m => m.status !== 'down' && !isSiteTrafficBlocked(view, site, m.site))

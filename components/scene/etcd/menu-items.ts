@@ -13,7 +13,7 @@ import {
 } from '../topology/menu-items.ts'
 import { messageItems } from './message-menu-items.ts'
 import { secondaryItems } from './more-menu-items.ts'
-import { isSiteTrafficBlocked, linkOf } from './links.ts'
+import { crossesPartition, linkOf, membersReachableFrom } from './links.ts'
 import type { Target } from './target.ts'
 
 export function titleOf(target: Target): string {
@@ -77,23 +77,19 @@ function clientItems(view: EtcdView, client: string): readonly ActionItem[] {
   if (stopped) return [{ label: `Redémarrer ${client}`, action: { type: 'start-client', client } }]
   return [
     { label: 'Écrire x', action: { type: 'write', client } },
-    ...view.members
-      .filter(m => m.status !== 'down' && !isSiteTrafficBlocked(view, site, m.site))
-      .map(m => ({ label: `Écrire x par ${m.name}`, action: { type: 'write', client, member: m.name } })),
+    ...membersReachableFrom(view, site).map(m => ({
+      label: `Écrire x par ${m.name}`,
+      action: { type: 'write', client, member: m.name },
+    })),
     { label: `Arrêter ${client}`, action: { type: 'stop-client', client } },
   ]
 }
 
 function memberItems(view: EtcdView, member: string): readonly ActionItem[] {
   const status = view.members.find(m => m.name === member)?.status
-  const siteOf = (name: string) => view.members.find(m => m.name === name)?.site
   // Skip links between partitioned sites: the view cannot show whether they are also cut individually.
   const memberLinks = view.links.filter(
-    l =>
-      l.kind === 'member' &&
-      (l.from === member || l.to === member) &&
-      !isSiteTrafficBlocked(view, siteOf(l.from), siteOf(l.to)) &&
-      !isSiteTrafficBlocked(view, siteOf(l.to), siteOf(l.from)),
+    l => l.kind === 'member' && (l.from === member || l.to === member) && !crossesPartition(view, l),
   )
   const isolationItems =
     memberLinks.length === 0

@@ -8,33 +8,20 @@ import type { MenuItem, ActionItem } from '../../stage/renderer.ts'
 const NEVER_DUPLICATED = ['request', 'answer', 'MsgProp', 'MsgSnap']
 
 /** Longer than any randomized election timeout, so a member waiting for the message starts an election. */
-const longDelayMicros = ({ electionTimeout }: EtcdView) => 2 * electionTimeout
-const formatSeconds = (micros: number) =>
-  `${(micros / 1_000_000).toLocaleString('fr', { maximumFractionDigits: 1 })}\u00A0s`
+const DELAY_IN_ELECTION_TIMEOUTS = 2
+
+export const inspectMessageItem = (id: number): MenuItem => ({
+  label: 'Tout savoir de ce message',
+  viewOptions: { subject: { kind: 'message', id } },
+})
 
 export function messageItems(view: EtcdView, id: number): readonly MenuItem[] {
   const message = view.messages.find(m => m.id === id)
   if (message === undefined) return []
-  const inspectItem: MenuItem = {
-    label: 'Tout savoir de ce message',
-    viewOptions: { subject: { kind: 'message', id } },
-  }
-  if (message.doomed) return [inspectItem]
+  if (message.doomed) return [inspectMessageItem(id)]
+  const faults = faultItems(view, selectorOf(view, message), !NEVER_DUPLICATED.includes(message.type))
   // `now` applies an action exactly at the playhead. By the next whole ms, the message may have arrived.
-  const selector = selectorOf(view, message)
-  const delayMicros = longDelayMicros(view)
-  return [
-    { label: 'Perdre', action: { type: 'lose-message', ...selector }, now: true },
-    ...(NEVER_DUPLICATED.includes(message.type)
-      ? []
-      : [{ label: 'Doubler', action: { type: 'double-message', ...selector }, now: true } as const]),
-    {
-      label: `Retarder de ${formatSeconds(delayMicros)}`,
-      action: { type: 'delay-message', ...selector, by: delayMicros },
-      now: true,
-    },
-    inspectItem,
-  ]
+  return [...faults.map((item): ActionItem => ({ ...item, now: true })), inspectMessageItem(id)]
 }
 
 /** Identifies a message for an action: endpoints, type, and rank in send order among similar ones in flight. */
@@ -46,17 +33,20 @@ function selectorOf({ messages }: EtcdView, { id, from, to, type }: MessageView)
 
 /** Targets the sender's next non-heartbeat message, for users who cannot click a moving one. */
 export function nextMessageItems(view: EtcdView, from: string): readonly ActionItem[] {
-  const by = longDelayMicros(view)
-  const nextMessageText = `le prochain message de ${from}`
+  const isMember = view.members.some(m => m.name === from)
+  return faultItems(view, { from }, isMember).map(({ label, action }) => ({
+    label: `${label} le prochain message de ${from}`,
+    action,
+    more: true,
+  }))
+}
+
+function faultItems({ electionTimeout }: EtcdView, selector: object, canDuplicate: boolean): ActionItem[] {
+  const by = DELAY_IN_ELECTION_TIMEOUTS * electionTimeout
+  const seconds = (by / 1_000_000).toLocaleString('fr', { maximumFractionDigits: 1 })
   return [
-    { label: `Perdre ${nextMessageText}`, action: { type: 'lose-message', from }, more: true },
-    ...(view.members.some(m => m.name === from)
-      ? [{ label: `Doubler ${nextMessageText}`, action: { type: 'double-message', from }, more: true } as const]
-      : []),
-    {
-      label: `Retarder de ${formatSeconds(by)} ${nextMessageText}`,
-      action: { type: 'delay-message', from, by },
-      more: true,
-    },
+    { label: 'Perdre', action: { type: 'lose-message', ...selector } },
+    ...(canDuplicate ? [{ label: 'Doubler', action: { type: 'double-message', ...selector } }] : []),
+    { label: `Retarder de ${seconds}\u00A0s`, action: { type: 'delay-message', ...selector, by } },
   ]
 }

@@ -3,7 +3,7 @@ import type { EtcdView, MemberView } from '../../../sim/worlds/etcd/view/view.ts
 import type { ActionItem } from '../../stage/renderer.ts'
 import { delayItems, secondaryItem } from '../topology/menu-items.ts'
 import { nextMessageItems } from './message-menu-items.ts'
-import { isSiteTrafficBlocked, linkOf } from './links.ts'
+import { isSiteTrafficBlocked, linkOf, membersReachableFrom } from './links.ts'
 import type { Target } from './target.ts'
 
 const SLOW_FSYNC_MICROS = 300_000
@@ -28,7 +28,6 @@ export function secondaryItems(view: EtcdView, target: Target): readonly ActionI
 function readItems(view: EtcdView, client: string): readonly ActionItem[] {
   const { site, stopped } = view.clients.find(c => c.name === client) ?? {}
   if (stopped) return []
-  const reachable = view.members.filter(m => m.status !== 'down' && !isSiteTrafficBlocked(view, site, m.site))
   const readAction = (serializable: boolean, member?: string) => ({
     type: 'ask',
     client,
@@ -37,7 +36,9 @@ function readItems(view: EtcdView, client: string): readonly ActionItem[] {
   })
   return [
     secondaryItem('Lire x', readAction(false)),
-    ...reachable.map(m => secondaryItem(`Lire x sur ${m.name} sans demander au leader`, readAction(true, m.name))),
+    ...membersReachableFrom(view, site).map(m =>
+      secondaryItem(`Lire x sur ${m.name} sans demander au leader`, readAction(true, m.name)),
+    ),
     ...nextMessageItems(view, client),
   ]
 }

@@ -24,10 +24,8 @@ const {
   view,
   at,
   focus = null,
-  // A filter on `view.messages`, not the messages themselves.
   messages = 'all',
   portrait = false,
-  // Set on the lab page, where users experiment. Adds the technical details that slides omit.
   detail = false,
 } = defineProps<SceneProps & { view: FleetView }>()
 const emit = defineEmits<{ open: [target: FleetTarget, x: number, y: number] }>()

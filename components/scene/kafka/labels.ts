@@ -1,4 +1,5 @@
 /** French labels and screen reader descriptions for the drawing of a Kafka cluster. */
+import { plural } from '../../../composables/plural.ts'
 import type {
   BrokerView,
   ClientView,
@@ -39,15 +40,13 @@ export function countsText({ counts }: ClientView, maxStatuses = 2): string {
   const presentStatuses = STATUSES_WORST_FIRST.filter(status => counts[status] > 0)
   return presentStatuses
     .slice(0, maxStatuses)
-    .map(
-      status => `${counts[status]} ${counts[status] > 1 ? DELIVERY_LABELS[status].many : DELIVERY_LABELS[status].one}`,
-    )
+    .map(status => plural(counts[status], DELIVERY_LABELS[status].one, DELIVERY_LABELS[status].many))
     .join(', ')
 }
 
 export function readText({ readCount, error }: ClientView): string {
   if (error !== '') return error === 'LEADER_NOT_AVAILABLE' ? 'rien à lire' : 'attend'
-  return readCount > 1 ? `${readCount} lus` : `${readCount} lu`
+  return plural(readCount, 'lu', 'lus')
 }
 
 export function brokerStateText({ status, fenced, replicas }: BrokerView): string {
@@ -70,7 +69,7 @@ export function partitionText({ name, leader, led, isr, replicas, minInsync }: P
 export function describeBroker(broker: BrokerView): string {
   const replicas = broker.replicas.map(
     r =>
-      `${r.partition}, ${r.role === 'leader' ? 'leader' : 'follower'}, ${ISR_STATUS_LABELS[r.standing]}, ${r.end} ${r.end > 1 ? 'messages' : 'message'}`,
+      `${r.partition}, ${r.role === 'leader' ? 'leader' : 'follower'}, ${ISR_STATUS_LABELS[r.standing]}, ${plural(r.end, 'message', 'messages')}`,
   )
   return [`${broker.name} ${brokerStateText(broker)}`.trim(), `broker, site ${broker.site}`, ...replicas].join(' ; ')
 }

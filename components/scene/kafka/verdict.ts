@@ -2,6 +2,7 @@
  * Builds the verdict displayed above a Kafka cluster: whether producers can write, why not, and whether records were
  * lost.
  */
+import { plural } from '../../../composables/plural.ts'
 import type { KafkaView, PartitionView } from '../../../sim/worlds/kafka/view.ts'
 import type { Verdict } from '../../stage/renderer.ts'
 import type { OutcomeLine } from '../kit/text.ts'
@@ -22,7 +23,7 @@ export function verdictOf(view: KafkaView, at: number): Verdict {
       return {
         tone: 'bad',
         headline: outageText,
-        detail: `${inactiveQuorum.up} ${inactiveQuorum.up > 1 ? 'contrôleurs' : 'contrôleur'} sur ${inactiveQuorum.voters}, il en faut ${inactiveQuorum.needed}`,
+        detail: `${plural(inactiveQuorum.up, 'contrôleur', 'contrôleurs')} sur ${inactiveQuorum.voters}, il en faut ${inactiveQuorum.needed}`,
         ...remedyForLostSites(view, inactiveQuorum),
       }
     // An eligible replica is elected automatically. If none is left, an operator must step in.
@@ -99,4 +100,4 @@ function remedyForLostSites(
 }
 
 const isBelowMinIsr = ({ isr, minInsync }: PartitionView) => isr.length < minInsync
-const copiesText = (n: number) => `${n} ${n > 1 ? 'copies' : 'copie'}`
+const copiesText = (n: number) => plural(n, 'copie', 'copies')

@@ -77,6 +77,16 @@ export function inset({ x, y, width, height }: Box, dx: number, dy = dx): Box {
   return { x: x + dx, y: y + dy, width: width - 2 * dx, height: height - 2 * dy }
 }
 
+export const splitTop = (box: Box, height: number): [Box, Box] => [
+  { ...box, height },
+  { ...box, y: box.y + height, height: box.height - height },
+]
+
+export const splitLeft = (box: Box, width: number): [Box, Box] => [
+  { ...box, width },
+  { ...box, x: box.x + width, width: box.width - width },
+]
+
 export function interiorOf(site: Box): Box {
   const top = CHIMNEY_HEIGHT + ROOF_HEIGHT
   return inset({ ...site, y: site.y + top, height: site.height - top }, ROOF_OVERHANG + PADDING, PADDING)

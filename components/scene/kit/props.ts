@@ -6,6 +6,7 @@ export interface SceneProps {
   readonly interactive: boolean
   /** Names of the elements to highlight in gold while playback is paused on a caption. Null otherwise. */
   readonly focus?: readonly string[] | null
+  /** A filter on `view.messages`. */
   readonly messages?: MessageMode
   readonly portrait?: boolean
   /** Adds the technical details that the interactive lab page shows and slides omit. */

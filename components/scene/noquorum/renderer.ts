@@ -6,6 +6,7 @@ import { describeEtcdScene } from '../etcd/describe.ts'
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
 import type { MenuItem, Renderer } from '../../stage/renderer.ts'
 import { titleOf } from '../etcd/menu-items.ts'
+import { inspectMessageItem } from '../etcd/message-menu-items.ts'
 import { panels } from '../etcd/panels.ts'
 import Scene from '../etcd/EtcdScene.vue'
 import { linkTargets, linkItems, namedTargets } from '../topology/menu-items.ts'
@@ -16,8 +17,7 @@ import type { Target } from '../etcd/target.ts'
 type NoQuorumView = EtcdView & { readonly note: string }
 
 function menuItemsFor(view: NoQuorumView, target: Target): readonly MenuItem[] {
-  if (target.kind === 'message')
-    return [{ label: 'Tout savoir de ce message', viewOptions: { subject: { kind: 'message', id: target.id } } }]
+  if (target.kind === 'message') return [inspectMessageItem(target.id)]
   if (target.kind === 'client') {
     return [
       { label: 'Écrire x', action: { type: 'write', client: target.name } },

@@ -5,11 +5,11 @@
  */
 import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
-import { inset, type Box } from '../kit/layout.ts'
+import { inset, splitLeft, splitTop, type Box } from '../kit/layout.ts'
 import { stableComputed, stableItems } from '../stable.ts'
 import { soleSpreadConstraintOf } from './contents.ts'
 import { unscheduledPods } from './pod-display.ts'
-import { packCells, splitLeft, splitTop, type PlatformLayout } from './layout.ts'
+import { packCells, type PlatformLayout } from './layout.ts'
 import type { Target } from './menu-items.ts'
 import { podAppearanceOf } from './pod-appearance.ts'
 import { terminalLines } from './terminal.ts'

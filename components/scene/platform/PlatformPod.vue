@@ -1,8 +1,7 @@
 <script setup lang="ts">
 /** Draws a pod in its box: without text, above a caption, or beside its name and kubectl status. */
 import { computed } from 'vue'
-import { centreOf, type Box } from '../kit/layout.ts'
-import { splitLeft } from './layout.ts'
+import { centreOf, splitLeft, type Box } from '../kit/layout.ts'
 import type { Target } from './menu-items.ts'
 import type { PodAppearance } from './pod-appearance.ts'
 import KitButton from '../kit/KitButton.vue'

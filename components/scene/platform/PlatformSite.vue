@@ -6,11 +6,11 @@
  */
 import { computed } from 'vue'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
-import { inset, type Box } from '../kit/layout.ts'
+import { inset, splitTop, type Box } from '../kit/layout.ts'
 import { stableItems } from '../stable.ts'
 import { podGroupingOf, soleSpreadConstraintOf } from './contents.ts'
 import { podDisplayOf } from './pod-display.ts'
-import { splitTop, type PlatformLayout } from './layout.ts'
+import type { PlatformLayout } from './layout.ts'
 import type { Target } from './menu-items.ts'
 import { podAppearanceOf } from './pod-appearance.ts'
 import { describeNode, nodeStatusText, secondsText } from './labels.ts'

@@ -5,8 +5,7 @@
  */
 import { computed } from 'vue'
 import type { MemberView, VmView } from '../../../sim/worlds/platform/view.ts'
-import { centreOf, inset, type Box } from '../kit/layout.ts'
-import { splitTop } from './layout.ts'
+import { centreOf, inset, splitTop, type Box } from '../kit/layout.ts'
 import type { Target } from './menu-items.ts'
 import { describeMember, describeVm, DISK_LABELS, vmStatusText } from './labels.ts'
 import KitButton from '../kit/KitButton.vue'

@@ -72,7 +72,7 @@ export function apiText({ controlPlane, entryPoint }: PlatformView): string {
   if (memberCount === 0) return ''
   if (entryPoint?.isDown) return 'API\u00A0: répartiteur perdu'
   if (!isApiUp && runningCount >= quorum) return 'API\u00A0: aucun leader'
-  return isApiUp ? `API : répond (${runningCount}/${memberCount})` : `API : muette (${runningCount}/${memberCount})`
+  return `API : ${isApiUp ? 'répond' : 'muette'} (${runningCount}/${memberCount})`
 }
 
 /** @param visibleTexts must start the accessible name (WCAG 2.5.3) */

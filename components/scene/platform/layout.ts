@@ -1,6 +1,17 @@
 /** Computes a box for each VM, node, pod and storage item in the drawing of the Kubernetes cluster. */
 import type { PlatformView, PodView } from '../../../sim/worlds/platform/view.ts'
-import { boxAround, centreOf, grid, inset, interiorOf, sceneLayout, type Box, type SceneLayout } from '../kit/layout.ts'
+import {
+  boxAround,
+  centreOf,
+  grid,
+  inset,
+  interiorOf,
+  sceneLayout,
+  splitLeft,
+  splitTop,
+  type Box,
+  type SceneLayout,
+} from '../kit/layout.ts'
 import {
   siteContentsOf,
   podGroupingOf,
@@ -85,16 +96,6 @@ export const vmBox = ({ siteLayouts }: PlatformLayout, vm: string, site: string)
 
 export const podBox = ({ siteLayouts }: PlatformLayout, pod: string) =>
   siteLayouts.flatMap(siteLayout => siteLayout.pods).find(({ name }) => name === pod)?.box
-
-export const splitTop = (box: Box, height: number): [Box, Box] => [
-  { ...box, height },
-  { ...box, y: box.y + height, height: box.height - height },
-]
-
-export const splitLeft = (box: Box, width: number): [Box, Box] => [
-  { ...box, width },
-  { ...box, x: box.x + width, width: box.width - width },
-]
 
 export function packCells(box: Box, count: number, maxWidth = Infinity): Box[] {
   const cellSizeWith = (columns: number) => Math.min(box.width / columns, box.height / Math.ceil(count / columns))

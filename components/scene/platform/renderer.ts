@@ -1,5 +1,4 @@
 /** Connects the platform scene, panels, menus and descriptions to the simulation player. */
-import { defineAsyncComponent } from 'vue'
 import type { PlatformView } from '../../../sim/worlds/platform/view.ts'
 import { lazyPanel } from '../../stage/lazy-panel.ts'
 import type { Renderer } from '../../stage/renderer.ts'
@@ -19,12 +18,12 @@ export const renderer: Renderer<PlatformView, Target> = {
     lazyPanel('figures', 'Mesures', () => import('../../panel/platform/Figures.vue')),
   ],
   strips: [
-    {
-      id: 'recovery',
-      title: 'Perte et arrêt',
-      component: defineAsyncComponent({ loader: () => import('../../panel/platform/RecoveryStrip.vue'), delay: 0 }),
-      propsOf: ({ frame, controller }) => ({ frame, controller }),
-    },
+    lazyPanel(
+      'recovery',
+      'Perte et arrêt',
+      () => import('../../panel/platform/RecoveryStrip.vue'),
+      ({ frame, controller }) => ({ frame, controller }),
+    ),
   ],
   targetsOf,
   titleOf,
