@@ -21,7 +21,6 @@ const picture = computed(() =>
     return {
       alt,
       size: choose([1168, 500], [600, 810]),
-      zones: [],
       things: [
         box('bar', questions[0], [choose(130, 30), 10, 540, 84], { size: 36 }),
         box('bar', questions[1], [...choose([520, 170], [30, 420]), 540, 84], { size: 36 }),

@@ -2,16 +2,16 @@
  * Illustrates fail-stop (Raft paper §2) in three panels: a member stops, restarts with the same disk, or restarts with
  * an older disk and panics. The log indexes come from the recorded etcd panic message.
  */
-import { fullSlide, inBothOrientations, type Choose } from './orientation.ts'
-import type { Picture, Shape } from './picture.ts'
-import { box, icon, member, text } from './shapes.ts'
+import { inBothOrientations, type Choose, type Draft } from './orientation.ts'
+import type { Shape } from './picture.ts'
+import { box, icon, member, plainZone, text } from './shapes.ts'
 
 const TITLES = ['Il s’arrête', 'Avec le même disque', 'Avec un disque ancien']
 
 export const failStopPicture = (panic: string, alt: string) => inBothOrientations(choose => draw(choose, panic, alt))
 
 /** `choose(a, b)` is `a` on a slide and `b` on an upright phone. */
-function draw(choose: Choose, panic: string, alt: string): Picture {
+function draw(choose: Choose, panic: string, alt: string): Draft {
   const [committed, last] = /tocommit\((\d+)\).*lastIndex\((\d+)\)/.exec(panic)?.slice(1).map(Number) ?? []
   // The panels are columns in landscape and rows in portrait.
   const memberIn = (panel: number, name: string, options?: Partial<Shape>) =>
@@ -29,13 +29,7 @@ function draw(choose: Choose, panic: string, alt: string): Picture {
   }
   return {
     alt,
-    size: fullSlide(choose),
-    zones: TITLES.map((label, i) => ({
-      id: label,
-      label,
-      at: choose([398 * i, 8, 372, 410], [0, 232 * i, 600, 220]),
-      tone: 'plain',
-    })),
+    zones: TITLES.map((label, i) => plainZone(label, choose([398 * i, 8, 372, 410], [0, 232 * i, 600, 220]))),
     things: [
       memberIn(0, 'm3', { state: 'lost' }),
       ...diskIn(0, committed),
@@ -45,7 +39,6 @@ function draw(choose: Choose, panic: string, alt: string): Picture {
       outcomeIn(1, 'il reprend', 'good'),
       memberIn(2, '?', { id: 'restored' }),
     ],
-    arrows: [],
     steps: [
       {
         things: { restored: { label: 'm3', state: 'lost', highlight: true } },

@@ -13,6 +13,10 @@ export const choosePortrait: Choose = <T>(_landscape: T, portrait: T) => portrai
 /** The room under a slide's title. A caption takes the last 60 units, or 70 in portrait. */
 export const fullSlide = (choose: Choose): Picture['size'] => choose([1168, 530], [600, 810])
 
-export function inBothOrientations(draw: (choose: Choose) => Picture): Picture {
-  return { ...draw(chooseLandscape), portrait: draw(choosePortrait) }
+/** By default, a picture fills the slide and has no zones or arrows. */
+export type Draft = Partial<Picture> & Pick<Picture, 'alt' | 'things'>
+
+export function inBothOrientations(draw: (choose: Choose) => Draft): Picture {
+  const drawWith = (choose: Choose) => ({ size: fullSlide(choose), zones: [], arrows: [], ...draw(choose) })
+  return { ...drawWith(chooseLandscape), portrait: drawWith(choosePortrait) }
 }

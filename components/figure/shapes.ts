@@ -42,6 +42,9 @@ export function worker(label: string, x: number, y: number): Shape[] {
   return [box('vm', label, around(x, y, 190, 164)), pod(x, y + 20)]
 }
 
+/** A labelled area that is not a site. */
+export const plainZone = (label: string, at: Bounds): Zone => ({ id: label, label, at, tone: 'plain' })
+
 /** Sites A and B side by side, centred on x = 265 and 903, or 129 and 471 in portrait. */
 export function twoSites(choose: Choose, height: number): Zone[] {
   const width = choose(530, 258)

@@ -6,10 +6,10 @@ import { box, icon, member, pod, siteLink, twoSites } from '../figure/shapes.ts'
 const LOST = { state: 'lost' } as const
 
 /**
- * Shorthands for one orientation, which `choose(landscape, portrait)` selects. A site's contents are in a row in
+ * The pictures in one orientation, which `choose(landscape, portrait)` selects. A site's contents are in a row in
  * landscape and in a column in portrait, each at an `offset` from the site's middle.
  */
-function shapesFor(choose: Choose) {
+function picturesFor(choose: Choose): Record<string, Picture> {
   const height = choose(300, 560)
   /** The x of the middle of sites A and B, and the y of both. */
   const [A, B, Y] = choose([265, 903, 186], [129, 471, 316])
@@ -34,20 +34,6 @@ function shapesFor(choose: Choose) {
     things: [...links, ...things],
     arrows: [],
   })
-  return { choose, height, A, B, Y, podIn, voter, pods, draw }
-}
-
-function picturesFor({
-  choose,
-  height,
-  A,
-  B,
-  Y,
-  podIn,
-  voter,
-  pods,
-  draw,
-}: ReturnType<typeof shapesFor>): Record<string, Picture> {
   const [siteA, siteB] = twoSites(choose, height)
   const middle = (A + B) / 2
   const threeSites: Zone[] = [
@@ -119,8 +105,8 @@ function picturesFor({
   }
 }
 
-const LANDSCAPE = picturesFor(shapesFor(chooseLandscape))
-const PORTRAIT = picturesFor(shapesFor(choosePortrait))
+const LANDSCAPE = picturesFor(chooseLandscape)
+const PORTRAIT = picturesFor(choosePortrait)
 
 export const PICTURE_NAMES = Object.keys(LANDSCAPE)
 

@@ -1,10 +1,9 @@
 /** The setting of the whole talk: two sites on premises, hypervisors, one Kubernetes over both. */
-import { fullSlide, inBothOrientations } from '../orientation.ts'
+import { inBothOrientations } from '../orientation.ts'
 import { box, icon, siteLink, text, twoSites, worker } from '../shapes.ts'
 
 export default inBothOrientations(choose => ({
   alt: 'Le contexte : deux sites reliés par un réseau. Sur chacun, des hyperviseurs qui portent deux VM, des nœuds de Kubernetes. Un seul cluster Kubernetes les réunit, étendu sur les deux sites.',
-  size: fullSlide(choose),
   caption: 'La boutique tourne dans des pods, sur des VM, dans vos murs.',
   zones: twoSites(choose, choose(470, 724)),
   things: [
@@ -25,5 +24,4 @@ export default inBothOrientations(choose => ({
       [129, 471].map(x => text('hyperviseurs', x, 682, 220)),
     ),
   ],
-  arrows: [],
 }))

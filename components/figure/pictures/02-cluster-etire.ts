@@ -1,10 +1,9 @@
 /** The talk's premise, one cluster stretched over two sites. A click shows the alternative of one cluster per site. */
-import { fullSlide, inBothOrientations } from '../orientation.ts'
+import { inBothOrientations } from '../orientation.ts'
 import { box, siteLink, twoSites, worker } from '../shapes.ts'
 
 export default inBothOrientations(choose => ({
   alt: 'Notre hypothèse : un seul Kubernetes, étiré, dont les nœuds sont sur les deux sites. Au clic, l’alternative, gardée pour la fin : un Kubernetes entier par site.',
-  size: fullSlide(choose),
   caption: 'Le cluster étiré : une seule API, en actif/actif sur les deux sites.',
   zones: twoSites(choose, choose(460, 700)),
   things: [
@@ -14,7 +13,6 @@ export default inBothOrientations(choose => ({
       worker(`nœud ${i + 1}`, choose([158, 372, 796, 1010], [129, 129, 471, 471])[i], choose(276, 284 + 232 * (i % 2))),
     ),
   ],
-  arrows: [],
   steps: [
     {
       caption: 'L’alternative : un cluster par zone, chacun avec son API.',

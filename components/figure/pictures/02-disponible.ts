@@ -1,5 +1,5 @@
 /** Yearly downtime for three availability targets, to scale, then the four things that high availability needs. */
-import { fullSlide, inBothOrientations } from '../orientation.ts'
+import { inBothOrientations } from '../orientation.ts'
 import { arrow, box, icon, pod, text } from '../shapes.ts'
 
 const TARGETS = [
@@ -17,8 +17,6 @@ const NEEDS = [
 
 export default inBothOrientations(choose => ({
   alt: 'L’arrêt par an : 3,65 jours à 99 %, 8,76 h à 99,9 %, 52,56 min à 99,99 %. Au clic, ce qu’il faut pour y arriver : redondance, détection, bascule et capacité.',
-  size: fullSlide(choose),
-  zones: [],
   things: [
     icon('smiley', 26, 28, 52, { tone: 'good' }),
     text('disponible', 130, 28, 160),
@@ -33,7 +31,6 @@ export default inBothOrientations(choose => ({
       ]
     }),
   ],
-  arrows: [],
   steps: [
     {
       addThings: NEEDS.flatMap(({ label, symbol }, i) => {

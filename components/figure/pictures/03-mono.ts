@@ -1,10 +1,9 @@
 /** A single control plane VM on site A, with worker nodes on both sites. */
-import { fullSlide, inBothOrientations } from '../orientation.ts'
+import { inBothOrientations } from '../orientation.ts'
 import { arrow, box, icon, twoSites, worker } from '../shapes.ts'
 
 export default inBothOrientations(choose => ({
   alt: 'Un seul control plane, dans une VM du site A : l’API, le scheduler et les contrôleurs. Les nœuds qui portent les applications sont sur les deux sites, et ceux de B reçoivent leurs ordres de A.',
-  size: fullSlide(choose),
   caption: 'Le plus naïf : un seul control plane, dans une VM, sur A.',
   zones: twoSites(choose, choose(476, 734)),
   things: [

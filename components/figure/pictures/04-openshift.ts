@@ -1,26 +1,15 @@
 /** The control plane layouts that OpenShift supports. */
-import { fullSlide, inBothOrientations } from '../orientation.ts'
-import { icon, member, text } from '../shapes.ts'
+import { inBothOrientations } from '../orientation.ts'
+import { icon, member, plainZone, text } from '../shapes.ts'
 
 export default inBothOrientations(choose => ({
   alt: 'Les formes d’OpenShift. Standard : trois control planes. En bare metal : de trois à cinq. SNO : un seul. TNA : deux, et un arbitre sur place. TNF : deux, et l’un éteint l’autre.',
-  size: fullSlide(choose),
   zones: [
-    {
-      id: 'standard',
-      at: choose([0, 4, 520, 240], [0, 0, 600, 192]),
-      label: 'Standard : 3 control planes',
-      tone: 'plain',
-    },
-    { id: 'metal', at: choose([544, 4, 624, 240], [0, 204, 600, 174]), label: 'Bare metal : de 3 à 5', tone: 'plain' },
-    { id: 'sno', at: choose([0, 268, 260, 256], [0, 390, 200, 204]), label: 'SNO : 1', tone: 'plain' },
-    {
-      id: 'tna',
-      at: choose([284, 268, 430, 256], [212, 390, 388, 204]),
-      label: 'TNA : 2 et un arbitre',
-      tone: 'plain',
-    },
-    { id: 'tnf', at: choose([738, 268, 430, 256], [0, 606, 600, 204]), label: 'TNF : 2', tone: 'plain' },
+    plainZone('Standard : 3 control planes', choose([0, 4, 520, 240], [0, 0, 600, 192])),
+    plainZone('Bare metal : de 3 à 5', choose([544, 4, 624, 240], [0, 204, 600, 174])),
+    plainZone('SNO : 1', choose([0, 268, 260, 256], [0, 390, 200, 204])),
+    plainZone('TNA : 2 et un arbitre', choose([284, 268, 430, 256], [212, 390, 388, 204])),
+    plainZone('TNF : 2', choose([738, 268, 430, 256], [0, 606, 600, 204])),
   ],
   things: [
     // Standard, then bare metal

@@ -1,5 +1,5 @@
 /** Each control plane hosts an API server and one etcd member, which stores the shop's objects under `/registry/`. */
-import { fullSlide, inBothOrientations } from '../orientation.ts'
+import { inBothOrientations } from '../orientation.ts'
 import { arrow, box, icon, member, text } from '../shapes.ts'
 
 const KEYS = [
@@ -13,9 +13,7 @@ const VALUES = ['replicas: 3', 'image: boutique:v1', 'port: 443'].map(
 
 export default inBothOrientations(choose => ({
   alt: 'Trois control planes. Chacun héberge un API server et un membre d’etcd, qui garde toute la boutique : une clé par objet, pour son déploiement, ses pods et son service. Au clic, les rôles : m1 est leader, m2 et m3 sont followers et lui transmettent les écritures.',
-  size: fullSlide(choose),
   caption: 'Un membre etcd par control plane ; chacun garde toutes les clés.',
-  zones: [],
   things: [
     ...[0, 1, 2].flatMap(i => {
       const [x, y] = choose([2 + 398 * i, 4], [2, 2 + 164 * i])

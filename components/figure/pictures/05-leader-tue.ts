@@ -1,6 +1,6 @@
 /** The log of a real etcd member after its leader was killed, under a timeline of the same events. */
 import type { TerminalLine } from '../../scene/kit/text.ts'
-import { fullSlide, inBothOrientations } from '../orientation.ts'
+import { inBothOrientations } from '../orientation.ts'
 import { box, icon, member, text } from '../shapes.ts'
 
 const LOG: TerminalLine[] = [
@@ -12,9 +12,7 @@ const LOG: TerminalLine[] = [
 
 export default inBothOrientations(choose => ({
   alt: 'Le journal d’un vrai etcd. À 57,373 s, le leader ne répond plus. Les survivants attendent 1,09 s. À 58,465 s, l’un est candidat ; une milliseconde plus tard, il a deux voix et devient leader.',
-  size: fullSlide(choose),
   caption: 'Basculer, c’est surtout attendre : pendant ce temps, personne n’écrit.',
-  zones: [],
   things: [
     member('tué', ...choose([76, 136], [70, 100]), 56, { state: 'lost', sub: 'leader' }),
     icon('hourglass-medium', ...choose([560, 50], [290, 170]), 72, { tone: 'warning' }),
@@ -24,5 +22,4 @@ export default inBothOrientations(choose => ({
     member('élu', ...choose([1080, 136], [530, 100]), 56, { state: 'leader', highlight: true, sub: 'leader' }),
     box('terminal', '', choose([0, 268, 1168, 196], [0, 374, 600, 350]), { lines: LOG }),
   ],
-  arrows: [],
 }))

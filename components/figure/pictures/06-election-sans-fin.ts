@@ -1,6 +1,6 @@
 /** A real etcd member that has lost both its peers: one mark per recorded election, then what it answers. */
 import type { TerminalLine } from '../../scene/kit/text.ts'
-import { fullSlide, inBothOrientations } from '../orientation.ts'
+import { inBothOrientations } from '../orientation.ts'
 import { box, icon, member, text } from '../shapes.ts'
 
 const ELECTIONS = 35
@@ -13,9 +13,7 @@ const LOG: TerminalLine[] = [
 
 export default inBothOrientations(choose => ({
   alt: 'Un vrai etcd dont deux membres sur trois ont été tués. Le survivant se présente 35 fois en 53 secondes, sans être élu. Son journal le dit candidat, et une écriture finit en délai expiré.',
-  size: fullSlide(choose),
   caption: 'Seul sur trois, il se présente sans fin, et rien ne s’écrit.',
-  zones: [],
   things: [
     member('m1', ...choose([60, 120], [130, 70]), 52, { state: 'lost', sub: 'tué' }),
     member('m2', ...choose([190, 120], [300, 70]), 52, { state: 'lost', sub: 'tué' }),
@@ -28,5 +26,4 @@ export default inBothOrientations(choose => ({
     text(`${ELECTIONS} élections perdues en 53 s`, ...choose([810, 228], [300, 406]), 600, { tone: 'bad', size: 36 }),
     box('terminal', '', choose([0, 290, 1168, 160], [0, 460, 600, 240]), { lines: LOG }),
   ],
-  arrows: [],
 }))

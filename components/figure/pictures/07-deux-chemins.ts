@@ -1,24 +1,13 @@
 /** The two ways to recover from a lost quorum. Both restart from one member. */
-import { fullSlide, inBothOrientations } from '../orientation.ts'
-import { arrow, box, icon, member, text } from '../shapes.ts'
+import { inBothOrientations } from '../orientation.ts'
+import { arrow, box, icon, member, plainZone, text } from '../shapes.ts'
 
 export default inBothOrientations(choose => ({
   alt: 'Si le site A peut revenir, on attend. Sinon, on l’isole. S’il reste un survivant, on copie ses données et on repart de lui : seul son retard est perdu. Sans survivant, on restaure la sauvegarde : tout ce qui l’a suivie est perdu. On retrouve kubectl avec un seul membre, puis kubeadm join rajoute les autres.',
-  size: fullSlide(choose),
   caption: 'Si A peut revenir à temps, on attend : rien n’est perdu.',
   zones: [
-    {
-      id: 'survivor',
-      at: choose([250, 4, 480, 220], [0, 136, 540, 196]),
-      label: 'Depuis le survivant',
-      tone: 'plain',
-    },
-    {
-      id: 'backup',
-      at: choose([250, 244, 480, 220], [60, 344, 540, 196]),
-      label: 'Sinon, depuis la sauvegarde',
-      tone: 'plain',
-    },
+    plainZone('Depuis le survivant', choose([250, 4, 480, 220], [0, 136, 540, 196])),
+    plainZone('Sinon, depuis la sauvegarde', choose([250, 244, 480, 220], [60, 344, 540, 196])),
   ],
   things: [
     // The old members, switched off first

@@ -1,6 +1,6 @@
 /** A restore moves etcd's revision backwards, unless it is bumped. 454 and 355 come from a recorded restore. */
 import type { TerminalLine } from '../../scene/kit/text.ts'
-import { fullSlide, inBothOrientations } from '../orientation.ts'
+import { inBothOrientations } from '../orientation.ts'
 import { arrow, box, icon, text } from '../shapes.ts'
 
 const STAGES = [
@@ -17,8 +17,6 @@ const SCRIPT: TerminalLine[] = [{ text: 'sudo -E /usr/local/bin/quorum-restore.s
 
 export default inBothOrientations(choose => ({
   alt: 'Avant la panne, etcd en est à la révision 454. Restauré tel quel, il revient à 355, et les caches des contrôleurs mentent. Deux options font sauter le compteur d’un milliard et obligent chacun à tout relire. OpenShift fournit un script, à lancer sur le survivant.',
-  size: fullSlide(choose),
-  zones: [],
   things: [
     ...STAGES.flatMap(({ label, revision, tone, sub }, i) => {
       const x = choose([150, 540, 970], [140, 140, 444])[i]

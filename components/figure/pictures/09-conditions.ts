@@ -20,7 +20,6 @@ export default inBothOrientations(choose => {
     box('bar', label, [x - itemWidth / 2, top, itemWidth, barHeight], { size: choose(28, 24), tone })
   return {
     alt: 'Quatre conditions entre les sites A et B. Un aller-retour de moins de 5 ms pour le stockage, 50 ms pour etcd. Une VM garde son adresse d’un site à l’autre. Chaque site garde la moitié de sa capacité libre. Le site C a ses propres liens vers A et vers B : moins de 200 ms pour un témoin vSAN, moins de 10 ms pour un arbitre etcd.',
-    size: fullSlide(choose),
     caption: 'Chaque écriture attend l’autre site : l’aller-retour doit rester court.',
     zones: [
       { id: 'A', at: [0, 0, siteWidth, siteHeight], tone: 'a' },
@@ -36,7 +35,6 @@ export default inBothOrientations(choose => {
       text('pour le stockage (etcd : < 50 ms)', middle, latencyY + choose(30, 46), gap, { regular: true }),
       ...vm(xA),
     ],
-    arrows: [],
     steps: [
       {
         caption: 'Une VM de A repart sur B : il lui faut son adresse, et de la place.',

@@ -1,11 +1,9 @@
 /** The talk's three lessons, then the speakers' decision rule. */
-import { fullSlide, inBothOrientations } from '../orientation.ts'
+import { inBothOrientations } from '../orientation.ts'
 import { box, icon, member, pod, text } from '../shapes.ts'
 
 export default inBothOrientations(choose => ({
   alt: 'Un cluster ne s’étire pas comme une VM ; à deux sites, il y en a un à ne pas perdre ; les applications ont le même problème. Au clic, la règle : si l’hyperviseur relance seul sur B les VM de A, et si le stockage est synchrone, hyperconvergé par exemple, avec un témoin, on peut étirer ; sinon, ce n’est pas recommandé.',
-  size: fullSlide(choose),
-  zones: [],
   things: [
     icon('desktop-tower', ...choose([186, 54, 108], [130, 46, 88])),
     text('Un cluster ne s’étire pas comme une VM', ...choose([186, 142], [440, 46]), 300),
@@ -17,7 +15,6 @@ export default inBothOrientations(choose => ({
     pod(...choose([1030, 54], [178, 238]), { icon: 'database' }),
     text('Les applications ont le même problème', ...choose([982, 142], [440, 238]), 280),
   ],
-  arrows: [],
   steps: [
     {
       addThings: [
