@@ -8,6 +8,7 @@ import { MAX_CONTROL_PLANES, proposedLayout, votesOf, type Board, type Move } fr
 import PointerControls from '../figure/PointerControls.vue'
 import BoardVotes from './BoardVotes.vue'
 import { verdictOf } from './verdict.ts'
+import OutlinedButton from '../panel/OutlinedButton.vue'
 
 const { board, changed, live, bet } = defineProps<{
   board: Board
@@ -31,38 +32,29 @@ const countOn = (site: string) => board.controlPlanes.filter(c => c.site === sit
     <PointerControls v-if="live" class="manual-controls">
       <div v-for="site in board.sites" :key="site" class="site" role="group" :aria-label="siteLabel(site)">
         <b>{{ site }} : {{ countOn(site) }}</b>
-        <button
-          type="button"
+        <OutlinedButton
           :aria-label="`Un control plane de moins sur ${site}`"
           :disabled="countOn(site) === 0 || board.controlPlanes.length === 1"
-          @pointerdown.prevent
           @click="emit('move', { type: 'remove', site })"
         >
           −
-        </button>
-        <button
-          type="button"
+        </OutlinedButton>
+        <OutlinedButton
           :aria-label="`Un control plane de plus sur ${site}`"
           :disabled="board.controlPlanes.length >= MAX_CONTROL_PLANES"
-          @pointerdown.prevent
           @click="emit('move', { type: 'add', site })"
         >
           +
-        </button>
-        <button type="button" class="wide" @pointerdown.prevent @click="emit('move', { type: 'toggle-site', site })">
+        </OutlinedButton>
+        <OutlinedButton class="wide" @click="emit('move', { type: 'toggle-site', site })">
           {{ board.lostSites.includes(site) ? `Rétablir ${site}` : `Perdre ${site}` }}
-        </button>
+        </OutlinedButton>
       </div>
       <div class="more">
-        <button
-          v-if="board.sites.length > 1"
-          type="button"
-          @pointerdown.prevent
-          @click="emit('move', { type: 'third' })"
-        >
+        <OutlinedButton v-if="board.sites.length > 1" @click="emit('move', { type: 'third' })">
           {{ board.sites.length < 3 ? 'Site C' : 'Sans site C' }}
-        </button>
-        <button v-if="changed" type="button" @pointerdown.prevent @click="emit('reset')">Revenir</button>
+        </OutlinedButton>
+        <OutlinedButton v-if="changed" @click="emit('reset')">Revenir</OutlinedButton>
       </div>
     </PointerControls>
   </div>
@@ -115,23 +107,13 @@ button {
   min-width: 36px;
   min-height: 36px;
   padding: 0 10px;
-  border: 2px solid var(--ink);
-  border-radius: 8px;
-  background: var(--surface);
   font-size: 16px;
-  cursor: pointer;
 }
 .wide {
   flex: 1;
 }
-button:hover:enabled,
-button:focus-visible {
-  background: var(--accent-tint);
-  outline: 2px solid var(--accent);
-}
 button:disabled {
   border-color: var(--off);
   color: var(--ink-quiet);
-  cursor: default;
 }
 </style>

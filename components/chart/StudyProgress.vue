@@ -3,6 +3,7 @@
 import { computed } from 'vue'
 import type { Study } from '../../composables/study/useStudy.ts'
 import type { TaskKind } from '../../sim/study/task.ts'
+import OutlinedButton from '../panel/OutlinedButton.vue'
 
 const { studies, interactive, label } = defineProps<{
   studies: readonly Pick<Study<TaskKind>, 'state' | 'progress' | 'start' | 'stop'>[]
@@ -23,11 +24,11 @@ const progress = computed(() => studies.reduce((sum, s) => sum + s.progress.valu
     <template v-if="interactive && state === 'running'">
       <progress :value="progress" max="1" :aria-label="label" />
       <span>{{ label }}…</span>
-      <button type="button" @pointerdown.prevent @click="studies.forEach(s => s.stop())">Annuler</button>
+      <OutlinedButton @click="studies.forEach(s => s.stop())">Annuler</OutlinedButton>
     </template>
     <template v-else-if="interactive && state === 'stopped'">
       <span role="status">Arrêté en route : {{ Math.round(progress * 100) }} %.</span>
-      <button type="button" @pointerdown.prevent @click="studies.forEach(s => s.start())">Reprendre du début</button>
+      <OutlinedButton @click="studies.forEach(s => s.start())">Reprendre du début</OutlinedButton>
     </template>
     <span v-else-if="state === 'failed'" role="alert">La simulation s’est arrêtée : rechargez la page.</span>
   </div>
@@ -62,15 +63,6 @@ progress::-moz-progress-bar {
 button {
   min-height: 36px;
   padding: 0 14px;
-  border: 2px solid var(--ink);
-  border-radius: 8px;
-  background: var(--surface);
   font-size: 16px;
-  cursor: pointer;
-}
-button:hover,
-button:focus-visible {
-  background: var(--accent-tint);
-  outline: 2px solid var(--accent);
 }
 </style>

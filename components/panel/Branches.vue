@@ -2,6 +2,7 @@
 /** Acting on a simulation forks its scripted scenario into a branch. */
 import { plural } from '../../composables/plural.ts'
 import type { Branch } from '../../composables/run/playback.ts'
+import OutlinedButton from './OutlinedButton.vue'
 
 defineProps<{ branches: readonly Branch[]; currentBranch: string }>()
 const emit = defineEmits<{ show: [id: string]; undo: []; back: [] }>()
@@ -10,30 +11,22 @@ const emit = defineEmits<{ show: [id: string]; undo: []; back: [] }>()
 <template>
   <div class="branches">
     <div role="radiogroup" aria-label="Suites">
-      <button
-        type="button"
-        role="radio"
-        :aria-checked="currentBranch === ''"
-        @pointerdown.prevent
-        @click="emit('show', '')"
-      >
+      <OutlinedButton role="radio" :aria-checked="currentBranch === ''" @click="emit('show', '')">
         Scénario
-      </button>
-      <button
+      </OutlinedButton>
+      <OutlinedButton
         v-for="(b, i) in branches"
         :key="b.id"
-        type="button"
         role="radio"
         :aria-checked="currentBranch === b.id"
         :aria-label="`Suite ${i + 1}, ${plural(b.log.length, 'action', 'actions')}`"
-        @pointerdown.prevent
         @click="emit('show', b.id)"
       >
         Suite {{ i + 1 }}
-      </button>
+      </OutlinedButton>
     </div>
-    <button v-if="currentBranch !== ''" type="button" @pointerdown.prevent @click="emit('undo')">Annuler</button>
-    <button type="button" class="back" @pointerdown.prevent @click="emit('back')">Revenir au scénario</button>
+    <OutlinedButton v-if="currentBranch !== ''" @click="emit('undo')">Annuler</OutlinedButton>
+    <OutlinedButton class="back" @click="emit('back')">Revenir au scénario</OutlinedButton>
   </div>
 </template>
 
@@ -51,15 +44,6 @@ const emit = defineEmits<{ show: [id: string]; undo: []; back: [] }>()
 button {
   height: 34px;
   padding: 0 10px;
-  border: 2px solid var(--ink);
-  border-radius: 8px;
-  background: var(--surface);
-  cursor: pointer;
-}
-button:hover,
-button:focus-visible {
-  background: var(--accent-tint);
-  outline: 2px solid var(--accent);
 }
 [aria-checked='true'],
 .back {

@@ -3,6 +3,7 @@
 import { onBeforeUnmount, ref, useTemplateRef } from 'vue'
 import type { ViewOptions, Speed } from '../../composables/run/playback.ts'
 import type { MenuItem } from '../stage/renderer.ts'
+import OutlinedButton from './OutlinedButton.vue'
 
 defineProps<{
   speed: Speed
@@ -49,70 +50,53 @@ const MESSAGES = [
   <div ref="dialog" class="more" role="dialog" aria-label="Plus de commandes" @keydown.esc.stop="emit('close')">
     <div role="radiogroup" aria-label="Vitesse">
       <span aria-hidden="true">Vitesse</span>
-      <button
+      <OutlinedButton
         v-for="[value, label] in SPEEDS"
         :key="value"
-        type="button"
         role="radio"
         :aria-checked="speed === value"
-        @pointerdown.prevent
         @click="emit('speed', value)"
       >
         {{ label }}
-      </button>
+      </OutlinedButton>
     </div>
     <div v-if="filterable" role="radiogroup" aria-label="Messages">
       <span aria-hidden="true">Messages</span>
-      <button v-if="typeof messages !== 'string'" type="button" role="radio" aria-checked="true" @pointerdown.prevent>
+      <OutlinedButton v-if="typeof messages !== 'string'" role="radio" aria-checked="true">
         {{ messages.join('–') }}
-      </button>
-      <button
+      </OutlinedButton>
+      <OutlinedButton
         v-for="[value, label] in MESSAGES"
         :key="value"
-        type="button"
         role="radio"
         :aria-checked="messages === value"
-        @pointerdown.prevent
         @click="emit('messages', value)"
       >
         {{ label }}
-      </button>
+      </OutlinedButton>
     </div>
     <div v-if="panels.length > 1" class="panel-picker" role="radiogroup" aria-label="Panneau">
       <span aria-hidden="true">Panneau</span>
-      <button
+      <OutlinedButton
         v-for="p in panels"
         :key="p.id"
-        type="button"
         role="radio"
         :aria-checked="panel === p.id"
-        @pointerdown.prevent
         @click="emit('panel', p.id)"
       >
         {{ p.title }}
-      </button>
+      </OutlinedButton>
     </div>
     <div>
-      <button type="button" @pointerdown.prevent @click="emit('list')">Toutes les actions <kbd>/</kbd></button>
-      <button
-        v-for="goal in goalItems"
-        :key="goal.label"
-        type="button"
-        @pointerdown.prevent
-        @click="emit('choose', goal)"
-      >
+      <OutlinedButton @click="emit('list')">Toutes les actions <kbd>/</kbd></OutlinedButton>
+      <OutlinedButton v-for="goal in goalItems" :key="goal.label" @click="emit('choose', goal)">
         {{ goal.label }}
-      </button>
-      <button type="button" @pointerdown.prevent @click="emit('share')">Partager…</button>
+      </OutlinedButton>
+      <OutlinedButton @click="emit('share')">Partager…</OutlinedButton>
       <slot />
-      <button
-        type="button"
-        :aria-expanded="modelLimitsOpen"
-        @pointerdown.prevent
-        @click="modelLimitsOpen = !modelLimitsOpen"
-      >
+      <OutlinedButton :aria-expanded="modelLimitsOpen" @click="modelLimitsOpen = !modelLimitsOpen">
         Limites de la simulation
-      </button>
+      </OutlinedButton>
     </div>
     <p v-if="modelLimitsOpen" class="model-limits" role="note">{{ modelLimits }}</p>
   </div>
@@ -148,16 +132,7 @@ span {
 button {
   min-height: 32px;
   padding: 0 9px;
-  border: 2px solid var(--ink);
-  border-radius: 8px;
-  background: var(--surface);
   font-size: 16px;
-  cursor: pointer;
-}
-button:hover,
-button:focus-visible {
-  background: var(--accent-tint);
-  outline: 2px solid var(--accent);
 }
 [aria-checked='true'],
 [aria-checked='true']:hover {

@@ -7,6 +7,7 @@ import { computed } from 'vue'
 import { useSteps } from '../../composables/run/useSteps.ts'
 import type { PlaybackController } from '../../composables/run/usePlaybackController.ts'
 import type { Step } from '../a11y/speech.ts'
+import OutlinedButton from './OutlinedButton.vue'
 
 const { controller, cue, at } = defineProps<{ controller: PlaybackController<unknown>; cue: number; at: number }>()
 const emit = defineEmits<{ step: [step: Step] }>()
@@ -25,26 +26,18 @@ function showStep(targetNumber: number): void {
 
 <template>
   <div v-if="stillFrames.length > 1" class="steps" role="group" aria-label="Étapes jusqu’à ce repère">
-    <button
-      type="button"
-      aria-label="Étape précédente"
-      :aria-disabled="stepNumber <= 1"
-      @pointerdown.prevent
-      @click="showStep(stepNumber - 1)"
-    >
+    <OutlinedButton aria-label="Étape précédente" :aria-disabled="stepNumber <= 1" @click="showStep(stepNumber - 1)">
       <svg viewBox="0 0 20 20" aria-hidden="true"><path d="M14 3 5 10l9 7z" /></svg>
-    </button>
+    </OutlinedButton>
     <span>Étape {{ stepNumber }}/{{ stillFrames.length }}</span>
-    <button
-      type="button"
+    <OutlinedButton
       :aria-label="isLast ? 'Revoir depuis la première étape' : 'Étape suivante'"
-      @pointerdown.prevent
       @click="showStep(isLast ? 1 : stepNumber + 1)"
     >
       <svg viewBox="0 0 20 20" aria-hidden="true">
         <path :d="isLast ? 'M10 3a7 7 0 1 0 7 7h-3a4 4 0 1 1-4-4v3l6-4.5-6-4.5z' : 'M6 3l9 7-9 7z'" />
       </svg>
-    </button>
+    </OutlinedButton>
   </div>
 </template>
 
@@ -62,16 +55,6 @@ button {
   justify-content: center;
   width: 30px;
   height: 34px;
-  padding: 0;
-  border: 2px solid var(--ink);
-  border-radius: 8px;
-  background: var(--surface);
-  cursor: pointer;
-}
-button:hover,
-button:focus-visible {
-  background: var(--accent-tint);
-  outline: 2px solid var(--accent);
 }
 button[aria-disabled='true'] {
   border-color: var(--link);

@@ -4,6 +4,7 @@ import { computed, ref } from 'vue'
 import type { EtcdView } from '../../../sim/worlds/etcd/view/view.ts'
 import type { PlaybackController } from '../../../composables/run/usePlaybackController.ts'
 import Console from './Console.vue'
+import OutlinedButton from '../OutlinedButton.vue'
 
 const { controller, view, interactive } = defineProps<{
   controller: PlaybackController<EtcdView>
@@ -17,17 +18,15 @@ const selected = computed(() => (interactive ? client.value : view.consoles[0]?.
 <template>
   <div class="consoles">
     <div v-if="interactive && view.clients.length > 1" role="radiogroup" aria-label="Console de quel client ?">
-      <button
+      <OutlinedButton
         v-for="c in view.clients"
         :key="c.name"
-        type="button"
         role="radio"
         :aria-checked="c.name === selected"
-        @pointerdown.prevent
         @click="client = c.name"
       >
         {{ c.name }}
-      </button>
+      </OutlinedButton>
     </div>
     <Console
       :key="selected"
@@ -56,20 +55,12 @@ const selected = computed(() => (interactive ? client.value : view.consoles[0]?.
   display: flex;
   gap: 4px;
 }
-button {
+[role='radio'] {
   min-width: 34px;
   height: 30px;
   padding: 0 8px;
-  border: 2px solid var(--ink);
   border-radius: 6px;
-  background: var(--surface);
   font-size: 16px;
-  cursor: pointer;
-}
-button:hover,
-button:focus-visible {
-  background: var(--accent-tint);
-  outline: 2px solid var(--accent);
 }
 [aria-checked='true'] {
   background: var(--ink);
