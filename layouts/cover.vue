@@ -68,9 +68,7 @@ useFittedText(useTemplateRef('cover'), alone)
   gap: 12px;
   align-items: center;
 }
-
 .start-links > :not(nav) {
-  box-sizing: border-box;
   padding: 8px 14px;
   border: 2.5px solid var(--ink);
   border-radius: 10px;

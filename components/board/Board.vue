@@ -93,12 +93,10 @@ function drop(member: string, where: Point): void {
   min-height: 0;
 }
 svg {
-  display: block;
   width: 100%;
   flex: 1 1 0;
   min-height: 0;
   overflow: visible;
-  font-family: inherit;
   touch-action: none;
 }
 .link {

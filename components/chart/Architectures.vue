@@ -75,16 +75,11 @@ const rows = computed(() => (detailed ? ROWS : [{ ...ROWS[1], name: 'Mono-CP, 3/
 </template>
 
 <style scoped>
-.architectures {
-  margin: 0;
-}
 .slidev-page .architectures {
   font-size: 23px;
 }
 .architectures table {
   width: 100%;
-  margin: 0;
-  border-collapse: collapse;
   font-size: 1em;
 }
 .architectures :is(th, td) {

@@ -134,7 +134,6 @@ button {
   background: var(--surface);
   font-size: 16px;
   color: var(--ink);
-  cursor: pointer;
 }
 button[aria-pressed='true'] {
   background: var(--ink);

@@ -68,7 +68,6 @@ const rows = computed(() => [
   line-height: 1.2;
 }
 svg {
-  display: block;
   width: 100%;
 }
 .bar {
@@ -91,17 +90,14 @@ text {
 }
 table {
   width: 100%;
-  border-collapse: collapse;
   font-size: 18.5px;
   line-height: 1.25;
 }
 th,
 td {
   padding: 1px 4px;
-  border: 0;
   text-align: right;
   font-weight: 400;
-  background: none;
 }
 thead th {
   font-size: 18.5px;
@@ -111,9 +107,6 @@ th[scope='row'] {
   text-align: left;
   white-space: nowrap;
   color: var(--ink);
-}
-sup {
-  line-height: 0;
 }
 .key {
   display: inline-block;

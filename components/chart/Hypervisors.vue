@@ -136,7 +136,6 @@ const FIGURE_LABELS = { rpo: 'perdu', rto: 'arrêt' }
 .hypervisors {
   display: flex;
   flex-direction: column;
-  margin: 0;
 }
 .lanes {
   flex: 1 1 auto;

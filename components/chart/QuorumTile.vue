@@ -54,7 +54,6 @@ const sites = computed(() =>
   background: var(--bad-fill);
 }
 .sites {
-  display: block;
   width: 100%;
 }
 </style>

@@ -84,7 +84,6 @@ const rows = computed(() =>
   font-size: 17px;
 }
 table {
-  border-collapse: collapse;
   max-width: 900px;
 }
 caption {

@@ -64,7 +64,6 @@ const safe = computed(() => revealed && sites.value.every(site => site.keepsQuor
 
 <style scoped>
 .tile {
-  box-sizing: border-box;
   padding: 0 6px;
   border: 3px solid var(--rule);
   background: var(--surface);
@@ -104,7 +103,6 @@ strong {
   line-height: 22px;
 }
 svg {
-  display: block;
   width: 100%;
 }
 </style>

@@ -110,10 +110,6 @@ onBeforeUnmount(() => {
 <style scoped>
 .touch {
   outline: none;
-  -webkit-tap-highlight-color: transparent;
-}
-.touch[role='button'] {
-  cursor: pointer;
 }
 .hit {
   fill: transparent;

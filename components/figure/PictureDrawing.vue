@@ -70,10 +70,8 @@ const arrows = computed(() =>
 
 <style scoped>
 .picture-drawing {
-  display: block;
   width: 100%;
   min-height: 0;
   overflow: visible;
-  font-family: inherit;
 }
 </style>

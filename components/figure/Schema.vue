@@ -43,9 +43,7 @@ watchEffect(async () => {
 .schema {
   width: 100%;
 }
-
 .drawing :deep(svg) {
-  display: block;
   max-height: 400px;
   margin-inline: auto;
 }

@@ -33,10 +33,6 @@ import { notices } from '../../composables/notices.ts'
   translate: -50%;
 }
 
-p {
-  margin: 0;
-}
-
 button {
   padding: 3px 12px;
   border: 2px solid var(--ink);

@@ -45,7 +45,6 @@ const emit = defineEmits<{ close: [] }>()
 <style scoped>
 table {
   width: 100%;
-  border-collapse: collapse;
   margin: 0 0 8px;
   font-size: 16px;
 }
@@ -57,11 +56,9 @@ caption {
 th,
 td {
   padding: 2px 8px 2px 0;
-  border: 0;
   border-top: 1px solid var(--off-tint);
   text-align: left;
   vertical-align: top;
-  background: none;
   font-size: 16px;
   line-height: 1.25;
 }

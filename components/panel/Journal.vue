@@ -70,7 +70,6 @@ function choose(id: string): void {
   overflow: hidden;
   padding: 4px 12px 6px;
   height: 100%;
-  box-sizing: border-box;
 }
 .journal > [role='log'] {
   flex: 1;
@@ -91,16 +90,12 @@ function choose(id: string): void {
   line-height: 1.25;
   padding: 4px 0;
   margin: 0;
-  max-width: none;
   border-top: 1px solid var(--off-tint);
   color: var(--ink-soft);
 }
 .journal li:first-child {
   color: var(--ink);
   font-weight: 600;
-}
-.journal li::before {
-  content: none;
 }
 time {
   color: var(--ink-soft);
@@ -127,13 +122,10 @@ time {
 button {
   min-height: 28px;
   padding: 2px 8px;
-  border: 0;
   border-radius: 6px;
-  background: none;
   text-align: left;
   font-size: 16px;
   color: var(--ink);
-  cursor: pointer;
 }
 .filter > button {
   color: var(--ink-soft);

@@ -112,7 +112,6 @@ const MESSAGES = [
   flex-direction: column;
   gap: 8px;
   width: min(640px, 100%);
-  box-sizing: border-box;
   padding: 12px;
   background: var(--surface);
   border: 2px solid var(--ink);

@@ -18,7 +18,6 @@ const emit = defineEmits<{ close: [] }>()
 .panel {
   display: flex;
   flex-direction: column;
-  box-sizing: border-box;
   height: 100%;
   min-height: 0;
   padding: 6px 10px 8px;
@@ -44,16 +43,18 @@ h3 {
   font-weight: 700;
   line-height: 1.3;
 }
+.panel :deep(h4) {
+  font-size: inherit;
+  font-weight: 700;
+}
+.panel :deep(section > h4) {
+  margin-top: 4px;
+}
 button {
   flex: none;
   width: 28px;
   height: 28px;
   border-radius: 6px;
-  background: none;
-  border: 0;
-  cursor: pointer;
-  font-size: 16px;
-  color: var(--ink);
 }
 button:hover,
 button:focus-visible {

@@ -204,7 +204,6 @@ function onKey(event: KeyboardEvent): void {
   border: 2px solid var(--surface);
   border-radius: 50%;
   background: var(--ink);
-  box-sizing: border-box;
 }
 .slim .head::after {
   content: none;
@@ -245,6 +244,5 @@ function onKey(event: KeyboardEvent): void {
   border-radius: 50%;
   background: var(--ink);
   border: 2px solid var(--surface);
-  box-sizing: border-box;
 }
 </style>

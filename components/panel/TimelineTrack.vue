@@ -78,7 +78,6 @@ const percentOf = (px: number) => `${Math.round((px / layout.width) * 1e5) / 1e3
   top: 11px;
   height: 22px;
   overflow: hidden;
-  box-sizing: border-box;
   border-left: 2px solid var(--ink);
   padding-left: 4px;
   white-space: nowrap;
@@ -98,7 +97,6 @@ const percentOf = (px: number) => `${Math.round((px / layout.width) * 1e5) / 1e3
   border-top: 1px solid var(--surface);
 }
 .bar {
-  box-sizing: border-box;
   border: 1.5px solid var(--ink);
   border-radius: 2px;
   background: var(--surface);
@@ -146,7 +144,6 @@ const percentOf = (px: number) => `${Math.round((px / layout.width) * 1e5) / 1e3
   border: 2px solid var(--surface);
   background: var(--ink);
   transform: rotate(45deg);
-  box-sizing: border-box;
 }
 .flag.action {
   top: 6px;

@@ -56,18 +56,15 @@ const isTransposed = computed(() => which === 'health')
 .answer:focus-visible {
   outline: 2px solid var(--accent);
 }
-.answer > p {
-  margin: 4px 0;
-  font-size: 16px;
-}
+.answer > p,
 .none {
   margin: 4px 0;
-  font-size: 16px;
+}
+.none {
   color: var(--bad-text);
   overflow-wrap: anywhere;
 }
 table {
-  border-collapse: collapse;
   font-family: var(--font-code);
   font-size: 16px;
 }
@@ -76,8 +73,6 @@ td {
   padding: 1px 8px 1px 0;
   text-align: left;
   white-space: nowrap;
-  font-weight: 400;
-  border: 0;
 }
 th {
   font-weight: 700;

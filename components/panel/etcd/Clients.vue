@@ -71,7 +71,6 @@ dl > div {
   gap: 0 8px;
 }
 dd {
-  margin: 0;
   font-weight: 700;
   font-variant-numeric: tabular-nums;
 }
@@ -96,11 +95,6 @@ dd {
   color: var(--ink-soft);
   flex: none;
 }
-h4 {
-  margin: 4px 0 0;
-  font-size: 16px;
-  font-weight: 700;
-}
 ol {
   margin: 0;
   padding: 0;
@@ -113,13 +107,8 @@ li {
   align-items: center;
   margin: 0;
   padding: 2px 0;
-  max-width: none;
   border-top: 1px solid var(--off-tint);
-  font-size: 16px;
   line-height: 1.25;
-}
-li::before {
-  content: none;
 }
 .label {
   overflow: hidden;
@@ -138,7 +127,6 @@ li::before {
   top: 1px;
   height: 14px;
   min-width: 7px;
-  box-sizing: border-box;
   border-radius: 3px;
   translate: 0 0;
 }

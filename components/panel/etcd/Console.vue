@@ -180,8 +180,6 @@ function onKey(event: KeyboardEvent): void {
   color: var(--ink);
   border-radius: 8px;
   font-family: var(--font-code);
-  font-size: 16px;
-  line-height: 1.3;
 }
 .prompt {
   order: -1;
@@ -203,7 +201,6 @@ input {
   min-width: 0;
   height: 32px;
   padding: 0 6px;
-  font: inherit;
   color: var(--ink);
   background: var(--surface);
   border: 1.5px solid var(--link);
@@ -216,12 +213,9 @@ button {
   flex: none;
   height: 32px;
   padding: 0 8px;
-  font: inherit;
   color: var(--black);
   background: var(--white);
-  border: 0;
   border-radius: 6px;
-  cursor: pointer;
 }
 button:focus-visible {
   outline: 3px solid var(--gold);
@@ -241,9 +235,7 @@ button:focus-visible {
 }
 p {
   margin: 0;
-  font-size: 16px;
   line-height: 1.3;
-  max-width: none;
 }
 .state {
   color: var(--ink-soft);
@@ -265,11 +257,7 @@ p {
   overflow-wrap: anywhere;
 }
 pre {
-  margin: 0;
-  padding: 0;
   font: inherit;
-  background: none;
-  color: inherit;
   white-space: pre-wrap;
   overflow-wrap: anywhere;
 }

@@ -9,6 +9,7 @@ import { stableComputed } from '../../scene/stable.ts'
 import { abbreviateEntry } from '../../scene/etcd/labels.ts'
 import { describeCell, tableOf, type EntryState } from './log-table.ts'
 import Panel from '../Panel.vue'
+import ScrollArea from '../ScrollArea.vue'
 
 const { view } = defineProps<{ view: EtcdView }>()
 
@@ -27,7 +28,7 @@ const hueOfCell = (cell: EntryState) => (typeof cell === 'string' ? undefined : 
 <template>
   <Panel title="Journaux des membres">
     <p v-if="table.rows.length === 0">Tous les journaux sont vides.</p>
-    <div v-else class="scroll" tabindex="0" role="group" aria-label="Table des journaux">
+    <ScrollArea v-else class="scroll" label="Table des journaux">
       <table>
         <caption>
           <span
@@ -100,27 +101,18 @@ const hueOfCell = (cell: EntryState) => (typeof cell === 'string' ? undefined : 
           </template>
         </tfoot>
       </table>
-    </div>
+    </ScrollArea>
   </Panel>
 </template>
 
 <style scoped>
 .scroll {
-  flex: 1;
-  min-height: 0;
-  overflow: auto;
   display: flex;
   flex-direction: column-reverse;
   justify-content: flex-end;
-  outline-offset: -2px;
-}
-.scroll:focus-visible {
-  outline: 2px solid var(--accent);
 }
 table {
-  border-collapse: collapse;
   width: 100%;
-  margin: 0;
   font-size: 16px;
 }
 caption span {
@@ -139,7 +131,6 @@ caption {
 th,
 td {
   padding: 1px 2px;
-  border: 0;
   text-align: center;
   background: var(--surface);
   font-size: 16px;

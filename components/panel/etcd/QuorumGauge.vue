@@ -75,16 +75,11 @@ ul:focus-visible {
 li {
   margin: 0;
   padding: 3px 0;
-  max-width: none;
   border-top: 1px solid var(--off-tint);
-  font-size: 16px;
   line-height: 1.3;
   display: flex;
   flex-wrap: wrap;
   gap: 0 12px;
-}
-li::before {
-  content: none;
 }
 b {
   flex-basis: 100%;

@@ -26,7 +26,6 @@ const summary = stableComputed(() => briefQuorum(quorumOf(view), view))
 }
 .vote {
   flex: none;
-  box-sizing: border-box;
   height: 40px;
   padding: 0 9px;
   border: 3px dashed var(--bad);

@@ -44,7 +44,6 @@ dl {
   flex: 1;
   min-height: 0;
   overflow: auto;
-  margin: 0;
 }
 div {
   display: flex;
@@ -55,7 +54,6 @@ div {
   border-top: 1px solid var(--off-tint);
 }
 dt {
-  font-size: 16px;
   line-height: 1.2;
   color: var(--ink-soft);
 }

@@ -29,14 +29,8 @@ const MAX_MESSAGES = 12
 </template>
 
 <style scoped>
-h4 {
-  margin: 4px 0 0;
-  font-size: 16px;
-  font-weight: 700;
-}
 p {
   margin: 0 0 4px;
-  font-size: 16px;
   line-height: 1.25;
 }
 ol {
@@ -50,13 +44,8 @@ li {
   gap: 0 8px;
   margin: 0;
   padding: 2px 0;
-  max-width: none;
   border-top: 1px solid var(--off-tint);
-  font-size: 16px;
   line-height: 1.25;
-}
-li::before {
-  content: none;
 }
 .bad,
 .error {

@@ -41,26 +41,16 @@ defineProps<{ view: KafkaView }>()
 </template>
 
 <style scoped>
-h4 {
-  margin: 4px 0 0;
-  font-size: 16px;
-  font-weight: 700;
-}
 p {
   margin: 0;
-  font-size: 16px;
   line-height: 1.25;
 }
 dl {
   display: grid;
   grid-template-columns: auto 1fr;
   gap: 0 8px;
-  margin: 0;
-  font-size: 16px;
-  line-height: 1.3;
 }
 dd {
-  margin: 0;
   text-align: right;
   font-weight: 700;
   font-variant-numeric: tabular-nums;

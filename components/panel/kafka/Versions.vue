@@ -31,7 +31,6 @@ const sources = [...new Set(versions.map(v => v.source))].join(', ')
 <style scoped>
 p {
   margin: 0;
-  font-size: 16px;
   line-height: 1.25;
 }
 .key {
@@ -56,12 +55,7 @@ li {
   grid-template-columns: 6px 27px 8px minmax(0, 1fr);
   gap: 0 5px;
   margin: 0;
-  max-width: none;
-  font-size: 16px;
   line-height: 1.25;
-}
-li::before {
-  content: none;
 }
 li b {
   padding: 1px 0;

@@ -44,17 +44,12 @@ dl {
   margin: 4px 0;
   padding-top: 4px;
   border-top: 1px solid var(--off-tint);
-  font-size: 16px;
-  line-height: 1.3;
 }
 dd {
-  margin: 0;
   text-align: right;
   font-weight: 700;
 }
 h4 {
   margin: 6px 0 0;
-  font-size: 16px;
-  font-weight: 700;
 }
 </style>

@@ -10,6 +10,8 @@ import ScrollArea from '../ScrollArea.vue'
 defineProps<{
   view: PlatformView
   title: string
+  /** A warning above the table. */
+  note?: string
   headings: readonly string[]
   /** Headings of the `extraLines` under each row. */
   extraHeadings?: readonly string[]
@@ -29,7 +31,7 @@ const EMPTY_LIST_MESSAGE = 'No resources found in default namespace.'
     <p v-if="!view.controlPlane.answers" class="note" role="status">
       <span lang="en">{{ view.controlPlane.error }}.</span> Dans etcd, la dernière photo :
     </p>
-    <slot />
+    <div v-if="note" class="note">{{ note }}</div>
     <ScrollArea :label="title">
       <table lang="en" :class="{ wide }">
         <thead>
@@ -57,7 +59,6 @@ const EMPTY_LIST_MESSAGE = 'No resources found in default namespace.'
 <style scoped>
 table {
   width: 100%;
-  border-collapse: collapse;
   font-size: 16px;
   line-height: 1.3;
 }
@@ -65,9 +66,7 @@ table th,
 table td {
   padding: 1px 6px 1px 0;
   text-align: left;
-  border: 0;
   vertical-align: top;
-  background: none;
   font-size: 16px;
 }
 table tr {
@@ -94,7 +93,6 @@ table tbody tr:first-child td {
 .note,
 p {
   margin: 4px 0;
-  font-size: 16px;
   line-height: 1.3;
 }
 .note {

@@ -7,28 +7,16 @@ import KubeTable from './KubeTable.vue'
 
 const { view } = defineProps<{ view: PlatformView }>()
 const HEADINGS = ['NAME', 'READY', 'STATUS', 'NODE']
-const deadPodCount = computed(() => view.pods.filter(isStaleRunning).length)
+const note = computed(() => {
+  const count = view.pods.filter(isStaleRunning).length
+  if (count === 0) return ''
+  return count > 1 ? `${count} pods « Running » ne tournent plus.` : '1 pod « Running » ne tourne plus.'
+})
 const rows = computed(() =>
   view.pods.map(p => ({ cells: [p.name, p.ready, p.status, p.node || '<none>'], isAbnormal: isStaleRunning(p) })),
 )
 </script>
 
 <template>
-  <KubeTable :view="view" title="Pods, vus par l’API" :headings="HEADINGS" :rows="rows" wide>
-    <div v-if="deadPodCount" class="note">
-      {{
-        deadPodCount > 1 ? `${deadPodCount} pods « Running » ne tournent plus.` : '1 pod « Running » ne tourne plus.'
-      }}
-    </div>
-  </KubeTable>
+  <KubeTable :view="view" title="Pods, vus par l’API" :headings="HEADINGS" :rows="rows" :note="note" wide />
 </template>
-
-<style scoped>
-.note {
-  margin: 4px 0;
-  font-size: 16px;
-  line-height: 1.3;
-  color: var(--bad-text);
-  font-weight: 600;
-}
-</style>

@@ -55,7 +55,6 @@ const accessibleText = computed(() =>
   position: absolute;
   top: 26px;
   height: 20px;
-  box-sizing: border-box;
   border: 1.5px solid var(--ink);
 }
 .serves {
@@ -101,7 +100,6 @@ const accessibleText = computed(() =>
   top: 52px;
   height: 34px;
   border-top: 3px solid var(--ink);
-  box-sizing: border-box;
   display: flex;
   justify-content: safe center;
 }
