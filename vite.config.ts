@@ -18,6 +18,7 @@ import { singleFileBuild } from './scripts/build/single-file.ts'
 import { slidevPatches } from './scripts/build/slidev-patches.ts'
 import { compileScenarios } from './scripts/build/scenarios/compile.ts'
 import { watchScenarioFiles } from './scripts/build/scenarios/watch.ts'
+import { bundledWorkers } from './scripts/build/workers.ts'
 
 /** Excluded so that `components/Toc.vue` takes its name. */
 const BUILTIN_TOC = normalizePath(
@@ -35,6 +36,7 @@ export default defineConfig(({ command }) => ({
     frontmatterErrors(),
     bundledLicences(),
     prerenderedSite(),
+    bundledWorkers(),
     singleFileBuild(),
   ],
   css: { postcss: { plugins: [namedBreakpoints] } },

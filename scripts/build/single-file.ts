@@ -1,7 +1,7 @@
 /**
  * Builds the deck as one HTML file: `npm run build -- --single-file`.
  *
- * Browsers load no module, worker or font from `file:`. A Vite plugin inlines assets and the worker, then `inlineDeck`
+ * Browsers load no module, worker or font from `file:`. Vite plugins inline assets and workers, then `inlineDeck`
  * moves the output into the page. Scripts are merged in that second pass, because the CSS order depends on the original
  * chunks: lazily loaded styles must override the earlier ones.
  */
@@ -29,9 +29,6 @@ const LICENCES_LINK_SCRIPT = `addEventListener('click', (event) => {
 
 const FONT = /\.woff2$/
 
-/** Matches the creation of a module worker, and captures its file. */
-const WORKER = /new Worker\(new URL\('(\.\/[\w-]+\.ts)', import\.meta\.url\), \{ type: 'module' \}\)/
-
 export function singleFileBuild(): Plugin {
   return {
     name: 'deck:one-file',
@@ -47,16 +44,6 @@ export function singleFileBuild(): Plugin {
     resolveId: {
       filter: { id: /^\/.*\.\w+$/ },
       handler: id => [join(ROOT, 'public', id)].find(file => existsSync(file)),
-    },
-    transform: {
-      filter: { code: WORKER },
-      handler(code) {
-        const [constructorCall, file] = WORKER.exec(code)!
-        return {
-          code: `import InlineWorker from '${file}?worker&inline'\n${code.replace(constructorCall, 'new InlineWorker()')}`,
-          map: null,
-        }
-      },
     },
   }
 }
