@@ -36,6 +36,8 @@ export function slidevPatches(): Plugin[] {
       ...replaceCode('no-raw-frontmatter', /\.frontmatter$/, /"frontmatterRaw":"(?:[^"\\]|\\.)*",/g, ''),
       apply: 'build',
     },
+    // The dialog shows this logo at 20 px, and the PNG weighs 94 kB.
+    replaceCode('vector-logo', /@slidev\/client\/internals\/InfoDialog\.vue$/, 'assets/logo.png', 'assets/logo.svg'),
     // Templates are compiled at build time.
     redirectImport('no-template-compiler', /\/vue\/dist\/vue\.esm-bundler\.js$/, id =>
       id.replace('vue.esm-bundler', 'vue.runtime.esm-bundler'),

@@ -2,6 +2,7 @@
  * Replaces the modules that read `scenarios/` with their values, so that the browser and the package get plain data and
  * need neither the files nor a YAML parser.
  */
+import { readFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import type { Plugin } from 'vite'
 import { SCENARIO_FILE } from '../../../sim/formats/scenario-file.ts'
@@ -17,6 +18,11 @@ export function compileScenarios(): Plugin {
     name: 'deck:compile-scenarios',
     enforce: 'pre',
     async load(id) {
+      // The revisions of a scenario differ little from each other.
+      if (this.environment.mode === 'build' && id.endsWith('/sim/catalogue/revisions.json')) {
+        const revisions: unknown = JSON.parse(readFileSync(id, 'utf8'))
+        return { code: `${toModule({ revisions })}\nexport default revisions`, moduleType: 'js' }
+      }
       // Node evaluates a module once for each URL.
       if (COMPILED_MODULE.test(id)) return toModule((await import(`${pathToFileURL(id).href}?${edits}`)) as object)
     },
