@@ -14,6 +14,7 @@ import { PDFDocument, PDFName, PDFRawStream } from 'pdf-lib'
 import type { Locator } from 'playwright-chromium'
 import { getDocumentProxy } from 'unpdf'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { SLIDE_CONTENT_SELECTOR } from '../components/handout/slide-content.ts'
 import { launchBrowser } from '../scripts/build/browser.ts'
 import { textsOf } from '../scripts/build/export/print.ts'
 import { runScript } from '../test-support/project.ts'
@@ -68,6 +69,16 @@ it('builds a site under a base path, with warnings', async () => {
   expect(ok, output).toBe(true)
   expect(output).toContain('attention : pages/second.md:1: il manque « minutes »')
   await checkInBrowser(await startDeck(join(root, 'dist'), '/talk/'))
+})
+
+it('does not take a slide that only shows its logo for a loaded one', async () => {
+  const deck = await startDeck(join(root, 'dist'), '/talk/')
+  onTestFinished(deck.close)
+  const page = await deck.browser.newPage()
+  await page.route('**/assets/md-*.js', () => {})
+  await page.goto(`${deck.url}print?print=true`, { waitUntil: 'commit' })
+  await page.locator('.print-slide-container .frame-logos').first().waitFor()
+  expect(await page.locator(SLIDE_CONTENT_SELECTOR).count()).toBe(0)
 })
 
 describe('the export', () => {

@@ -1,7 +1,11 @@
 /** What the handout, the reading page and the export need to know to show a slide as a still picture. */
 
-/** Matches once a slide has loaded, even with a layout such as `none` that has no `.slidev-layout`. */
-export const SLIDE_CONTENT_SELECTOR = '.slidev-layout, .slidev-page > :not([class^="frame-"], .slidev-slide-loading)'
+/**
+ * Matches once a slide has loaded, even with a layout such as `none` that has no `.slidev-layout`. The header, footer
+ * and logos, each with a `frame-` class, are drawn before it.
+ */
+export const SLIDE_CONTENT_SELECTOR =
+  '.slidev-layout, .slidev-page > :not([class^="frame-"], [class*=" frame-"], .slidev-slide-loading)'
 
 /** Slidev clamps a click to the slide's last one. */
 const LAST_CLICK = 999_999

@@ -82,7 +82,7 @@ async function waitForSheets(page: Page, { sheetSelector, readySelector, onProgr
   let mostRendered = 0
   let lastProgressAt = Date.now()
   for (;;) {
-    const states = await page.locator(sheetSelector).evaluateAll(readStates, readySelector)
+    const states = await page.evaluate(readStates, { sheetSelector, readySelector })
     const sheets = states.map(({ id, title }) => ({ ...parseSheetId(id), title }))
     const renderedCount = states.filter(({ isRendered }) => isRendered).length
     onProgress?.(renderedCount, states.length)
@@ -103,9 +103,9 @@ function parseSheetId(id: string): Sheet {
   return match ? { slide: Number(match[1]), click: Number(match[2]) - 1 } : {}
 }
 
-/** Runs in the browser. */
-function readStates(sheets: Element[], readySelector: string) {
-  return sheets.map(sheet => ({
+/** Runs in the browser. It finds and reads the sheets in one step, because a slide adds its clicks when it loads. */
+function readStates({ sheetSelector, readySelector }: Omit<SheetSource, 'url'>) {
+  return [...document.querySelectorAll(sheetSelector)].map(sheet => ({
     id: sheet.id,
     title: sheet.getAttribute('aria-label') ?? undefined,
     isRendered:
