@@ -52,3 +52,15 @@ function reseed(event: Event): void {
     </template>
   </details>
 </template>
+
+<style scoped>
+.timings,
+.witness {
+  display: flex;
+  flex-direction: column;
+  gap: 10px;
+  padding-top: 12px;
+  border-top: 2px solid var(--edge);
+  font-size: 17px;
+}
+</style>

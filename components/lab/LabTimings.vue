@@ -9,6 +9,8 @@ import { useStudy } from '../../composables/study/useStudy.ts'
 import { millisText } from '../chart/number-formats.ts'
 import type { EtcdDescription } from '../../sim/worlds/etcd/description.ts'
 import { timingsOf, placementText, withCurrentValue } from './sliders.ts'
+import DurationSlider from './DurationSlider.vue'
+import StudyResults from './StudyResults.vue'
 
 const { cluster } = defineProps<{ /** The cluster open in the lab. */ cluster: EtcdDescription }>()
 const initial = timingsOf(cluster)
@@ -22,22 +24,15 @@ const PROFILES = [
   { name: 'pour une seule salle', heartbeat: 20, election: 200 },
 ]
 
-/** The position of each control: an index into `RTT_STEPS_MS`, `FSYNC_STEPS_MS` and `PROFILES`. */
-const sliders = reactive({
-  rtt: RTT_STEPS_MS.indexOf(initial.rtt ?? RTT_STEPS_MS[0]),
-  fsync: FSYNC_STEPS_MS.indexOf(initial.fsync),
-  profile: 0,
-})
+const sliders = reactive({ rtt: initial.rtt ?? RTT_STEPS_MS[0], fsync: initial.fsync, profile: 0 })
 const conditions = computed(() => {
   const { heartbeat, election } = PROFILES[sliders.profile]
-  return { rtt: RTT_STEPS_MS[sliders.rtt], fsync: FSYNC_STEPS_MS[sliders.fsync], heartbeat, election }
+  return { rtt: sliders.rtt, fsync: sliders.fsync, heartbeat, election }
 })
 // A study runs many simulations in a worker. This one has a single result.
 const study = computed(() => useStudy<'timings'>({ kind: 'timings', ...conditions.value, cluster }))
 watch(study, current => current.start(), { immediate: true })
 const result = computed(() => study.value.results.value[0])
-const formatResult = (ms: number | null | undefined) =>
-  result.value === undefined ? '…' : ms === null || ms === undefined ? 'jamais' : millisText(ms)
 
 /** Write latency for each site that could host the leader, with placeholders until results arrive. */
 const writes = computed(
@@ -47,6 +42,11 @@ const writes = computed(
       .filter(s => cluster.members.some(m => m.site === s.name && !m.spare))
       .map(s => ({ site: s.name, ms: null })),
 )
+
+const durations = computed(() => ({
+  ...Object.fromEntries(writes.value.map(({ site, ms }) => [`Écrire, leader sur ${site}`, ms])),
+  'Leader perdu, leader élu': result.value?.failover,
+}))
 
 const guideline = computed(() => {
   const { heartbeat, election, rtt } = conditions.value
@@ -67,28 +67,10 @@ const guideline = computed(() => {
 <template>
   <section class="timings" aria-label="Distance et disques">
     <div class="sliders">
-      <label v-if="initial.rtt !== null"
-        >Aller-retour entre sites
-        <input
-          v-model.number="sliders.rtt"
-          type="range"
-          min="0"
-          :max="RTT_STEPS_MS.length - 1"
-          :aria-valuetext="millisText(conditions.rtt)"
-        />
-        <output>{{ millisText(conditions.rtt) }}</output></label
+      <DurationSlider v-if="initial.rtt !== null" v-model="sliders.rtt" :steps="RTT_STEPS_MS"
+        >Aller-retour entre sites</DurationSlider
       >
-      <label
-        >Une écriture sur disque
-        <input
-          v-model.number="sliders.fsync"
-          type="range"
-          min="0"
-          :max="FSYNC_STEPS_MS.length - 1"
-          :aria-valuetext="millisText(conditions.fsync)"
-        />
-        <output>{{ millisText(conditions.fsync) }}</output></label
-      >
+      <DurationSlider v-model="sliders.fsync" :steps="FSYNC_STEPS_MS">Une écriture sur disque</DurationSlider>
       <label
         >Réglages
         <select v-model.number="sliders.profile">
@@ -98,20 +80,7 @@ const guideline = computed(() => {
         </select></label
       >
     </div>
-    <dl :aria-busy="result === undefined">
-      <div v-for="{ site, ms } in writes" :key="site">
-        <dt>Écrire, leader sur {{ site }}</dt>
-        <dd>{{ formatResult(ms) }}</dd>
-      </div>
-      <div>
-        <dt>Leader perdu, leader élu</dt>
-        <dd>{{ formatResult(result?.failover) }}</dd>
-      </div>
-      <div>
-        <dt>Élections pour rien, en une minute</dt>
-        <dd>{{ result?.spuriousElections ?? '…' }}</dd>
-      </div>
-    </dl>
+    <StudyResults :result :durations />
     <p>
       <template v-if="initial.rtt !== null">
         Règle d’etcd pour cet aller-retour : battement de {{ guideline.minHeartbeat }} à {{ guideline.maxHeartbeat }},
@@ -127,14 +96,6 @@ const guideline = computed(() => {
 </template>
 
 <style scoped>
-.timings {
-  display: flex;
-  flex-direction: column;
-  gap: 10px;
-  padding-top: 12px;
-  border-top: 2px solid var(--edge);
-  font-size: 17px;
-}
 .sliders {
   display: flex;
   flex-wrap: wrap;
@@ -148,11 +109,6 @@ label {
   max-width: 100%;
   min-height: 36px;
 }
-input {
-  width: 170px;
-  height: 28px;
-  accent-color: var(--accent-text);
-}
 select {
   height: 36px;
   min-width: 0;
@@ -161,25 +117,6 @@ select {
   border-radius: 6px;
   background: var(--surface);
   font-size: 16px;
-}
-output {
-  min-width: 66px;
-  font-weight: 700;
-}
-dl {
-  display: grid;
-  grid-template-columns: repeat(auto-fit, minmax(220px, 1fr));
-  gap: 10px;
-}
-dl div {
-  padding: 8px 12px;
-  border: 2px solid var(--edge);
-  border-radius: 8px;
-  background: var(--surface);
-}
-dd {
-  font-size: 24px;
-  font-weight: 700;
 }
 strong {
   color: var(--bad-text);

@@ -6,6 +6,8 @@ import { useStudy } from '../../composables/study/useStudy.ts'
 import { millisText } from '../chart/number-formats.ts'
 import type { EtcdDescription } from '../../sim/worlds/etcd/description.ts'
 import { timingsOf, spreadOverThreeZones, placementText, withCurrentValue } from './sliders.ts'
+import DurationSlider from './DurationSlider.vue'
+import StudyResults from './StudyResults.vue'
 
 const { cluster } = defineProps<{
   /** The cluster open in the lab. Its round-trip time is the slider's initial value. */ cluster: EtcdDescription
@@ -20,8 +22,7 @@ const threeZoneCluster = spreadOverThreeZones(cluster)
 const zones = (threeZoneCluster ?? cluster).sites.map(s => s.name)
 const hasAddedZones = threeZoneCluster !== null && threeZoneCluster.sites.length > cluster.sites.length
 const RTT_STEPS_MS = withCurrentValue([1, 5, 9, 20, 49, 100, 150, 200, 300, 400], initial.rtt)
-const sliderIndex = ref(RTT_STEPS_MS.indexOf(initial.rtt ?? DEFAULT_THIRD_ZONE_RTT_MS))
-const rtt = computed(() => RTT_STEPS_MS[sliderIndex.value])
+const rtt = ref(initial.rtt ?? DEFAULT_THIRD_ZONE_RTT_MS)
 // A study runs many simulations in a worker. This one has a single result.
 const study = computed(() =>
   threeZoneCluster
@@ -30,38 +31,17 @@ const study = computed(() =>
 )
 watch(study, current => current?.start(), { immediate: true })
 const result = computed(() => study.value?.results.value[0])
-const formatResult = (ms: number | null | undefined) =>
-  result.value === undefined ? '…' : ms === null || ms === undefined ? 'jamais' : millisText(ms)
+const durations = computed(() => ({
+  [`Écrire, ${zones[0]} et ${zones[1]} présents`]: result.value?.withAllZones,
+  [`Écrire, ${zones[1]} perdu`]: result.value?.withoutB,
+}))
 const budgets = computed(() => BUDGETS.map(budget => ({ ...budget, isMet: isWithinBudget(budget, rtt.value) })))
 </script>
 
 <template>
   <section class="witness" aria-label="Distance de la troisième zone">
-    <label
-      >Aller-retour vers la troisième zone
-      <input
-        v-model.number="sliderIndex"
-        type="range"
-        min="0"
-        :max="RTT_STEPS_MS.length - 1"
-        :aria-valuetext="millisText(rtt)"
-      />
-      <output>{{ millisText(rtt) }}</output></label
-    >
-    <dl v-if="threeZoneCluster" :aria-busy="result === undefined">
-      <div>
-        <dt>Écrire, {{ zones[0] }} et {{ zones[1] }} présents</dt>
-        <dd>{{ formatResult(result?.withAllZones) }}</dd>
-      </div>
-      <div>
-        <dt>Écrire, {{ zones[1] }} perdu</dt>
-        <dd>{{ formatResult(result?.withoutB) }}</dd>
-      </div>
-      <div>
-        <dt>Élections pour rien, en une minute</dt>
-        <dd>{{ result?.spuriousElections ?? '…' }}</dd>
-      </div>
-    </dl>
+    <DurationSlider v-model="rtt" :steps="RTT_STEPS_MS">Aller-retour vers la troisième zone</DurationSlider>
+    <StudyResults v-if="threeZoneCluster" :result :durations />
     <table>
       <caption>
         Ce que demandent les éditeurs
@@ -92,45 +72,6 @@ const budgets = computed(() => BUDGETS.map(budget => ({ ...budget, isMet: isWith
 </template>
 
 <style scoped>
-.witness {
-  display: flex;
-  flex-direction: column;
-  gap: 10px;
-  padding-top: 12px;
-  border-top: 2px solid var(--edge);
-  font-size: 17px;
-}
-label {
-  display: inline-flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: 8px;
-  min-height: 36px;
-}
-input {
-  width: 170px;
-  height: 28px;
-  accent-color: var(--accent-text);
-}
-output {
-  min-width: 66px;
-  font-weight: 700;
-}
-dl {
-  display: grid;
-  grid-template-columns: repeat(auto-fit, minmax(220px, 1fr));
-  gap: 10px;
-}
-dl div {
-  padding: 8px 12px;
-  border: 2px solid var(--edge);
-  border-radius: 8px;
-  background: var(--surface);
-}
-dd {
-  font-size: 24px;
-  font-weight: 700;
-}
 table {
   max-width: 760px;
 }
