@@ -120,9 +120,9 @@ async function runConsole(args: string[]): Promise<void> {
   if (positionals.length !== 1) throw new UsageError(USAGE)
   const engine = await playUntil(positionals[0], parseInteger('--at', values.at, 3_600_000))
   const names = engine.state.clients.map(c => c.description.name)
+  if (names.length === 0) throw new UsageError('Ce scénario n’a aucun client etcd.')
   const client = values.client ?? names[0]
-  if (!names.includes(client))
-    throw new UsageError(`Client inconnu : « ${client ?? ''} ». Connus : ${names.join(', ')}.`)
+  if (!names.includes(client)) throw new UsageError(`Client inconnu : « ${client} ». Connus : ${names.join(', ')}.`)
   for await (const line of readCommands(createInterface({ input: process.stdin }))) {
     printLine(`[${engine.kernel.now / 1_000} ms] $ ${line}`)
     const { out, err, exit } = runConsoleLine(engine, client, line)

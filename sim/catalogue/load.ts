@@ -128,7 +128,7 @@ function readDataFile(path: string): DataFile | LoadError {
 
 function errorAt({ path, locate }: DataFile, fieldPath: Path, cause: string): LoadError {
   const position = locate(fieldPath)
-  return { ok: false, error: `${formatPosition(position)} : ${cause}`, line: position.line, cause, path }
+  return { ok: false, error: `${formatPosition(position)} : ${cause}`, line: position.line, cause, path }
 }
 
 /** The first file that writes a field of the merged data, and the field's path in it. By default, the first file. */

@@ -95,7 +95,7 @@ const CLUSTER_EVENTS = defineEvents<Names>()({
     group: 'failures',
     screenTime: 400,
     importance: 3,
-    narrate: event => `${event.machine} s’arrête net.`,
+    narrate: event => `${event.machine} s’arrête net.`,
     landmark: event => fault(`${event.machine} arrêté`),
   },
   'paused': machineEvent('fault', 'est figé.', 'figé'),
