@@ -1,19 +1,18 @@
 /**
- * `node scripts/test/a11y-tree.ts [--write] [slide[@click]…]`: prints the accessibility tree of slides of the built
+ * `node scripts/test/a11y-tree.ts [--write] [alias[@click]…]`: prints the accessibility tree of slides of the built
  * deck, one role and name per line. The default slides are those of `e2e/a11y-trees.md`, which `--write` updates.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
-import process from 'node:process'
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import type { CDPSession, Page } from 'playwright-chromium'
-import { launchBrowser } from '../build/browser.ts'
-import { serveDist } from '../build/server.ts'
+import { startDeck, waitForSlide, type Deck } from '../../e2e/support.ts'
+import { DIST } from '../build/build.ts'
+import { ROOT } from '../build/deck.ts'
+import { runMain } from '../main.ts'
 
-const DIST = fileURLToPath(new URL('../../dist', import.meta.url))
-const TREES_FILE = fileURLToPath(new URL('../../e2e/a11y-trees.md', import.meta.url))
+const TREES_FILE = join(ROOT, 'e2e/a11y-trees.md')
 /** Matches a tree in the document: a marker comment followed by a code block. */
-const TREE_BLOCK = /(<!-- a11y-tree (\d+)@(\d+) -->\n```text\n)[\s\S]*?(```)/g
+const TREE_BLOCK = /(<!-- a11y-tree (\S+) -->\n```text\n)[\s\S]*?(```)/g
 
 export interface AxNode {
   readonly nodeId: string
@@ -70,50 +69,36 @@ function statesOf({ properties = [] }: AxNode): string {
   return states.length === 0 ? '' : ` (${states.join(', ')})`
 }
 
-async function treeOf(page: Page, session: CDPSession, url: string, slide: number, click: number): Promise<string[]> {
-  await page.goto(`${url}${slide}?clicks=${click}`)
-  await page.locator(`#slideshow .slidev-page-${slide} .slidev-layout`).waitFor()
-  // Wait for the run's first frame, the debounced narration and Slidev's drawing layer.
-  await page.waitForTimeout(4_000)
-  await session.send('Accessibility.enable')
+async function treeOf(deck: Deck, target: string): Promise<string> {
+  const [address, click = '0'] = target.split('@')
+  const slide = deck.slides.find(each => [each.address, String(each.no)].includes(address))
+  if (!slide) throw new Error(`There is no slide “${address}”.`)
+  const { context } = await deck.open()
+  const page = await context.newPage()
+  await page.goto(`${deck.url}${slide.no}?clicks=${click}`)
+  await waitForSlide(page, slide.no, Number(click))
+  // The narration of a run is debounced.
+  if (slide.scenario && !slide.still) await page.locator('.run p[role="status"]:not(:empty)').first().waitFor()
+  const session = await context.newCDPSession(page)
   const { nodes } = await session.send('Accessibility.getFullAXTree')
-  return formatTree(nodes as unknown as AxNode[])
+  return formatTree(nodes as unknown as AxNode[]).join('\n')
 }
 
 async function main(): Promise<void> {
-  const { values, positionals } = parseArgs({
-    options: { write: { type: 'boolean', default: false } },
-    allowPositionals: true,
-  })
-  let text = readFileSync(TREES_FILE, 'utf8')
-  const targets =
-    positionals.length > 0
-      ? positionals
-      : [...text.matchAll(TREE_BLOCK)].map(([, , slide, click]) => `${slide}@${click}`)
-  const server = await serveDist(DIST, { port: 0, base: '/' })
-  const browser = await launchBrowser()
+  const { values, positionals } = parseArgs({ options: { write: { type: 'boolean' } }, allowPositionals: true })
+  const text = readFileSync(TREES_FILE, 'utf8')
+  const targets = positionals.length > 0 ? positionals : [...text.matchAll(TREE_BLOCK)].map(([, , target]) => target)
+  const trees = new Map<string, string>()
+  const deck = await startDeck(DIST, '/', ROOT)
   try {
-    const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' })
-    const session = await page.context().newCDPSession(page)
-    for (const target of targets) {
-      const [slide, click = 0] = target.split('@').map(Number)
-      const tree = (await treeOf(page, session, server.url, slide, click)).join('\n')
-      if (values.write)
-        text = text.replace(TREE_BLOCK, (block, begin: string, no: string, at: string, end: string) =>
-          `${no}@${at}` === `${slide}@${click}` ? `${begin}${tree}\n${end}` : block,
-        )
-      else console.log(`${target}\n${tree}\n`)
-    }
+    for (const target of targets) trees.set(target, await treeOf(deck, target))
   } finally {
-    await browser.close()
-    await server.close()
+    await deck.close()
   }
-  if (values.write) writeFileSync(TREES_FILE, text)
+  const update = (block: string, begin: string, target: string, end: string) =>
+    trees.has(target) ? `${begin}${trees.get(target)}\n${end}` : block
+  if (values.write) writeFileSync(TREES_FILE, text.replace(TREE_BLOCK, update))
+  else for (const [target, tree] of trees) console.log(`${target}\n${tree}\n`)
 }
 
-if (import.meta.main) {
-  await main().catch((error: Error) => {
-    console.error(error.message)
-    process.exitCode = 1
-  })
-}
+if (import.meta.main) await runMain(main)
