@@ -6,14 +6,11 @@
  * leave one core idle.
  */
 import process from 'node:process'
-import { fileURLToPath } from 'node:url'
 import vue from '@vitejs/plugin-vue'
 import { defineConfig } from 'vitest/config'
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 import { frozenScenarios } from './test-support/frozen-scenarios-plugin.ts'
-
-const stub = fileURLToPath(new URL('./test-support/slidev-client.ts', import.meta.url))
-const alias = [{ find: /^@slidev\/client(\/.*)?$/, replacement: stub }]
+import { withoutSlidev } from './test-support/slidev-alias.ts'
 
 const IS_LONG = process.env.DECK_TESTS === 'long'
 
@@ -62,8 +59,10 @@ const BROWSER_TESTS = {
 
 /** The slowest browser tests start first, so that the workers finish together. */
 const LONGEST = [
-  ...['package', 'edited-deck', 'edited-talk', 'public-url', 'single-file', 'rates'].map(name => `${name}.long`),
-  ...['talk', 'lab', 'clicker', 'lockstep'],
+  ...['package', 'edited-deck', 'edited-talk', 'public-url', 'links', 'single-file', 'replay', 'rates'].map(
+    name => `${name}.long`,
+  ),
+  ...['talk', 'clicker', 'lockstep'],
 ]
 
 class LongestFirst extends BaseSequencer {
@@ -82,7 +81,7 @@ export default defineConfig({
     projects: [
       {
         plugins: [frozenScenarios()],
-        resolve: { alias },
+        resolve: withoutSlidev,
         test: {
           ...SHARED,
           ...NATIVE_SIMULATOR,
@@ -97,7 +96,7 @@ export default defineConfig({
       },
       {
         plugins: [vue(), frozenScenarios()],
-        resolve: { alias },
+        resolve: withoutSlidev,
         test: {
           ...SHARED,
           // Some tests mock a module of `sim/run`.

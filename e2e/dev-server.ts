@@ -1,8 +1,10 @@
 /** Serves the fixture deck with Slidev's development server. */
 import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import process from 'node:process'
 import { createServer, type AddressInfo } from 'node:net'
 import type { Browser } from 'playwright-chromium'
+import { expect, vi } from 'vitest'
 import manifest from '../package.json' with { type: 'json' }
 import { launchBrowser } from '../scripts/build/browser.ts'
 import { deckOutline } from '../scripts/editorial/outline.ts'
@@ -21,14 +23,13 @@ export async function startDevDeck(): Promise<Deck> {
     env: { ...process.env, NODE_ENV: 'development' },
     stdio: 'ignore',
   })
-  const stop = () =>
-    new Promise<void>(resolve => {
-      if (server.exitCode !== null) return resolve()
-      server.once('exit', () => resolve())
-      server.kill()
-    })
+  const exit = once(server, 'exit')
+  const stop = async () => {
+    server.kill()
+    await exit
+  }
   try {
-    await waitForServer(url)
+    await vi.waitFor(async () => expect((await fetch(url)).ok).toBe(true), { timeout: 60_000, interval: 500 })
     const browser = await launchBrowser()
     await warmUp(browser, url, rows.find(slide => slide.scenario)!.no)
     return {
@@ -47,29 +48,12 @@ export async function startDevDeck(): Promise<Deck> {
   }
 }
 
-function freePort(): Promise<number> {
-  return new Promise((resolve, reject) => {
-    const probe = createServer()
-    probe.once('error', reject)
-    probe.listen(0, 'localhost', () => {
-      const { port } = probe.address() as AddressInfo
-      probe.close(() => resolve(port))
-    })
-  })
-}
-
-async function waitForServer(url: string): Promise<void> {
-  for (let tries = 0; tries < 120; tries++) {
-    if (
-      await fetch(url).then(
-        r => r.ok,
-        () => false,
-      )
-    )
-      return
-    await new Promise(done => setTimeout(done, 500))
-  }
-  throw new Error(`The development server did not answer at ${url}.`)
+async function freePort(): Promise<number> {
+  const probe = createServer().listen(0, 'localhost')
+  await once(probe, 'listening')
+  const { port } = probe.address() as AddressInfo
+  await once(probe.close(), 'close')
+  return port
 }
 
 /**

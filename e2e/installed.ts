@@ -5,11 +5,10 @@ import { tmpdir } from 'node:os'
 import { delimiter, dirname, join } from 'node:path'
 import process from 'node:process'
 import { createInterface } from 'node:readline'
-import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { expect } from 'vitest'
+import { ROOT } from '../scripts/build/deck.ts'
 
-export const ROOT = fileURLToPath(new URL('..', import.meta.url))
 const folders: string[] = []
 
 export function createTempFolder(): string {

@@ -3,7 +3,8 @@ import { cpSync, mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { FIXTURE_DIST } from '../test-support/project.ts'
-import { runShell, createTempFolder, removeTempFolders, ROOT, checkInstalledPackage } from './installed.ts'
+import { ROOT } from '../scripts/build/deck.ts'
+import { runShell, createTempFolder, removeTempFolders, checkInstalledPackage } from './installed.ts'
 
 afterAll(removeTempFolders)
 

@@ -8,7 +8,8 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { pathToFileURL } from 'node:url'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { runShell, createTempFolder, removeTempFolders, ROOT, checkInstalledPackage } from './installed.ts'
+import { ROOT } from '../scripts/build/deck.ts'
+import { runShell, createTempFolder, removeTempFolders, checkInstalledPackage } from './installed.ts'
 
 const OLDEST_NODE_MAJOR = 20
 let node: string

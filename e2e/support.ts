@@ -165,17 +165,15 @@ export function waitForFrames(page: Page, count: number): Promise<void> {
 }
 
 export async function allDigests(page: Page, count: number): Promise<string[]> {
-  const runs = page.locator('.run')
-  const read = () => runs.evaluateAll(all => all.map(run => (run as HTMLElement).dataset.digest ?? ''))
-  await page.waitForFunction(
+  const digests = await page.waitForFunction(
     expectedCount => {
-      const all = [...document.querySelectorAll<HTMLElement>('.run')]
-      return all.length === expectedCount && all.every(run => run.dataset.digest)
+      const all = [...document.querySelectorAll<HTMLElement>('.run')].map(run => run.dataset.digest)
+      return all.length === expectedCount && all.every(Boolean) && all
     },
     count,
     { timeout: 2 * TIMEOUT_MS },
   )
-  return read()
+  return (await digests.jsonValue()) as string[]
 }
 
 export async function findOverflows(page: Page, no: number): Promise<string[]> {

@@ -25,10 +25,8 @@ import { escapeHtml } from '../../composables/html.ts'
 
 type BrowserSource = 'environment' | 'playwright' | 'system' | 'npm'
 
-interface ResolvedBrowser {
-  executablePath: string
+interface ResolvedBrowser extends Candidate {
   args: string[]
-  env: Record<string, string>
   source: BrowserSource
 }
 
@@ -71,7 +69,7 @@ export async function resolveBrowser(probes: Probes = machineProbes): Promise<Re
   const configuredPath = probes.environment()
   if (configuredPath) {
     const candidate = { executablePath: configuredPath }
-    if (await probes.canStart(candidate)) return toResolvedBrowser(candidate, 'environment')
+    if (await probes.canStart(candidate)) return { ...candidate, args: LAUNCH_FLAGS, source: 'environment' }
     throw new Error(
       `DECK_BROWSER names “${configuredPath}”, which does not start: set it to the path of a Chrome, Chromium or Edge, or unset it.`,
     )
@@ -83,7 +81,7 @@ export async function resolveBrowser(probes: Probes = machineProbes): Promise<Re
   ]
   for (const [source, candidates] of sources) {
     for (const candidate of await candidates()) {
-      if (await probes.canStart(candidate)) return toResolvedBrowser(candidate, source)
+      if (await probes.canStart(candidate)) return { ...candidate, args: LAUNCH_FLAGS, source }
     }
   }
   throw new Error('No browser found: install Chrome, Chromium or Edge, or set DECK_BROWSER to the path of one.')
@@ -96,23 +94,8 @@ export async function launchBrowser(probes: Probes = machineProbes): Promise<Bro
     args,
     // The sandbox is unavailable as root, in containers and on some distributions. Only the deck's pages are opened.
     chromiumSandbox: false,
-    env: { ...definedEnvironment(), ...env },
+    env: { ...process.env, ...env },
   })
-}
-
-function toResolvedBrowser(candidate: Candidate, source: BrowserSource): ResolvedBrowser {
-  return {
-    executablePath: candidate.executablePath,
-    args: LAUNCH_FLAGS,
-    env: candidate.env ?? {},
-    source,
-  }
-}
-
-function definedEnvironment(): Record<string, string> {
-  return Object.fromEntries(
-    Object.entries(process.env).filter((entry): entry is [string, string] => entry[1] !== undefined),
-  )
 }
 
 const machineProbes: Probes = {
@@ -144,6 +127,11 @@ export function systemPaths(platform = process.platform, env = process.env): str
     'microsoft-edge',
     'microsoft-edge-stable',
   ]
+  return pathsOf(names, env)
+}
+
+/** Where programs with these names would be on the PATH. */
+export function pathsOf(names: string[], env = process.env): string[] {
   const folders = (env.PATH ?? '').split(delimiter).filter(folder => folder !== '')
   return names.flatMap(name => folders.map(folder => join(folder, name)))
 }

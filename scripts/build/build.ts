@@ -6,7 +6,6 @@
 import { copyFileSync, cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import process from 'node:process'
-import { fileURLToPath } from 'node:url'
 import { exitWithNpm } from '../exit-with-npm.ts'
 import { selectCut } from './cut.ts'
 import { ROOT } from './deck.ts'
@@ -16,10 +15,10 @@ import { inlineDeck, SINGLE_FILE_OPTIONS, SINGLE_FILE_ENV } from './single-file.
 import { addPreviews } from './site/previews.ts'
 import { runSlidev } from './slidev.ts'
 
-export const DIST = fileURLToPath(new URL('../../dist', import.meta.url))
+export const DIST = join(ROOT, 'dist')
 
 /** Temporary builds stay inside the project, or Vite prints a warning. */
-const CACHE = fileURLToPath(new URL('../../node_modules/.cache/', import.meta.url))
+const CACHE = join(ROOT, 'node_modules/.cache')
 
 const SINGLE_FILE_FLAG = '--single-file'
 

@@ -2,14 +2,10 @@
  * In development, shows errors in the slides in Vite's overlay, with their file and line. Slidev ignores them silently.
  * Ignored keys are reported in the terminal.
  */
-import type { ErrorPayload, Plugin } from 'vite'
-import { formatProblem, readDeck, ROOT, type Problem } from './deck.ts'
+import type { Plugin } from 'vite'
+import { formatProblem, readDeck, ROOT } from './deck.ts'
 import { checkFrontmatterKeys } from './frontmatter-keys.ts'
 import { checkImages } from './images/files.ts'
-
-function overlayOf(problems: readonly Problem[]): ErrorPayload {
-  return { type: 'error', err: { message: problems.map(formatProblem).join('\n'), stack: '' } }
-}
 
 export function frontmatterErrors(root: string = ROOT): Plugin {
   return {
@@ -26,7 +22,8 @@ export function frontmatterErrors(root: string = ROOT): Plugin {
           .map(formatProblem)
         for (const warning of warnings) if (!printedWarnings.includes(warning)) console.warn(`attention : ${warning}`)
         printedWarnings = warnings
-        if (problems.length > 0) ws.send(overlayOf(problems))
+        if (problems.length > 0)
+          ws.send({ type: 'error', err: { message: problems.map(formatProblem).join('\n'), stack: '' } })
         // A fix may cause no hot update, so reload to clear the overlay.
         else if (hadErrors) ws.send({ type: 'full-reload' })
         hadErrors = problems.length > 0

@@ -5,16 +5,14 @@
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import process from 'node:process'
-import { fileURLToPath } from 'node:url'
 import ts from 'typescript'
 import { build } from 'vite'
 import { withBuiltDeck } from './build.ts'
+import { ROOT } from './deck.ts'
 import { exitWithNpm } from '../exit-with-npm.ts'
 import { bundledLicences } from './licences.ts'
 import { compileScenarios } from './scenarios/compile.ts'
 import { checkDeck } from '../editorial/outline.ts'
-
-const ROOT = fileURLToPath(new URL('../..', import.meta.url))
 
 const LIB = join(ROOT, 'lib')
 

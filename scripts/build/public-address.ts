@@ -1,9 +1,9 @@
 /** Reminds the speakers to set the deck's public URL. */
 import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import process from 'node:process'
-import { fileURLToPath } from 'node:url'
-
-const SLIDES_FILE = fileURLToPath(new URL('../../slides.md', import.meta.url))
+import { parseDocument } from 'yaml'
+import { ROOT } from './deck.ts'
 
 /**
  * Returns the warning, or an empty string when a URL is set.
@@ -11,21 +11,13 @@ const SLIDES_FILE = fileURLToPath(new URL('../../slides.md', import.meta.url))
  * @param markdown text of `slides.md`
  */
 export function missingUrlWarning(
-  markdown: string = readFileSync(SLIDES_FILE, 'utf8'),
+  markdown: string = readFileSync(join(ROOT, 'slides.md'), 'utf8'),
   envUrl: string = process.env.DECK_URL ?? '',
 ): string {
   const lines = markdown.split(/\r?\n/)
   const lineIndex = lines.findIndex(line => /^\s*publicUrl\s*:/.test(line))
-  const configuredUrl =
-    lineIndex < 0
-      ? ''
-      : lines[lineIndex]
-          .replace(/^[^:]*:/, '')
-          .replace(/\s#.*$/, '')
-          .trim()
-          .replace(/^(['"])(.*)\1$/, '$2')
-          .trim()
-  if (envUrl.trim() !== '' || configuredUrl !== '') return ''
+  const { publicUrl } = (parseDocument(lines[lineIndex] ?? '').toJS() ?? {}) as { publicUrl?: unknown }
+  if (`${envUrl}${publicUrl ?? ''}`.trim() !== '') return ''
   const location = lineIndex < 0 ? 'slides.md, « themeConfig »' : `slides.md, ligne ${lineIndex + 1}`
   return `La dernière diapositive n’a pas de code à scanner : l’adresse publique manque (${location}, « publicUrl »).`
 }

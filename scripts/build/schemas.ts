@@ -5,11 +5,11 @@
  * source, and a test fails when it is stale.
  */
 import { createHash } from 'node:crypto'
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import type { Page } from 'playwright-chromium'
+import { runMain } from '../main.ts'
 import { launchBrowser } from './browser.ts'
 
 export const DIAGRAMS_FOLDER = fileURLToPath(new URL('../../components/figure/mermaid/', import.meta.url))
@@ -81,7 +81,7 @@ async function renderDiagrams(): Promise<string[]> {
       const source = readFileSync(join(DIAGRAMS_FOLDER, `${name}.mmd`), 'utf8')
       const svg = await renderDiagram(page, name, source)
       const file = join(DIAGRAMS_FOLDER, `${name}.svg`)
-      if (svg !== readIfExists(file)) {
+      if (!existsSync(file) || svg !== readFileSync(file, 'utf8')) {
         writeFileSync(file, svg)
         changed.push(name)
       }
@@ -129,22 +129,9 @@ function roundNumbers(svg: string): string {
   return svg.replace(/-?\d+\.\d{3,}/g, number => String(Math.round(Number(number) * 100) / 100))
 }
 
-function readIfExists(file: string): string | undefined {
-  try {
-    return readFileSync(file, 'utf8')
-  } catch {
-    return undefined
-  }
+async function main(): Promise<void> {
+  const changed = await renderDiagrams()
+  console.log(changed.length === 0 ? 'Every schema is up to date.' : `Drawn: ${changed.join(', ')}.`)
 }
 
-if (import.meta.main) {
-  renderDiagrams().then(
-    changed => {
-      console.log(changed.length === 0 ? 'Every schema is up to date.' : `Drawn: ${changed.join(', ')}.`)
-    },
-    (error: Error) => {
-      console.error(error.message)
-      process.exitCode = 1
-    },
-  )
-}
+if (import.meta.main) await runMain(main)

@@ -2,6 +2,7 @@
  * Serves a built deck on localhost. Paths without an extension get `index.html`, as the history router requires. This
  * file ships in the npm package, so it must not import Slidev.
  */
+import { once } from 'node:events'
 import { existsSync, readFileSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -91,28 +92,16 @@ function usesHashRouter(dir: string): boolean {
 async function listen(server: Server, firstPort: number): Promise<number> {
   const ports = firstPort === 0 ? [0] : Array.from({ length: MAX_PORT_ATTEMPTS }, (_, index) => firstPort + index)
   for (const port of ports) {
-    if (await listenOn(server, port)) return (server.address() as AddressInfo).port
+    try {
+      await once(server.listen(port, 'localhost'), 'listening')
+      return (server.address() as AddressInfo).port
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'EADDRINUSE') throw error
+    }
   }
   throw new Error(
     `The ports ${firstPort} to ${firstPort + MAX_PORT_ATTEMPTS - 1} are all taken: name another with --port.`,
   )
-}
-
-function listenOn(server: Server, port: number): Promise<boolean> {
-  return new Promise((resolve, reject) => {
-    const onListening = (): void => {
-      server.off('error', onError)
-      resolve(true)
-    }
-    const onError = (error: NodeJS.ErrnoException): void => {
-      server.off('listening', onListening)
-      if (error.code === 'EADDRINUSE') resolve(false)
-      else reject(error)
-    }
-    server.once('listening', onListening)
-    server.once('error', onError)
-    server.listen(port, 'localhost')
-  })
 }
 
 export function parsePort(text: string): number {

@@ -1,11 +1,12 @@
 /** Runs Slidev's CLI in the project's folder with the current Node executable. */
 import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { join } from 'node:path'
 import process from 'node:process'
-import { fileURLToPath } from 'node:url'
+import { ROOT } from './deck.ts'
 import { deckUrl } from './site/address.ts'
 
-const root = fileURLToPath(new URL('../..', import.meta.url))
-const slidevBin = fileURLToPath(new URL('../../node_modules/@slidev/cli/bin/slidev.mjs', import.meta.url))
+const slidevBin = join(ROOT, 'node_modules/@slidev/cli/bin/slidev.mjs')
 
 /**
  * Runs `slidev` to completion with inherited output. It is killed if this process exits.
@@ -16,28 +17,15 @@ const slidevBin = fileURLToPath(new URL('../../node_modules/@slidev/cli/bin/slid
 export async function runSlidev(args: string[], env: Record<string, string> = {}): Promise<void> {
   // Validate here: inside Slidev the error would come with a stack trace.
   deckUrl({ ...process.env, ...env })
-  await new Promise<void>((resolve, reject) => {
-    const child = spawn(process.execPath, [slidevBin, ...args], {
-      cwd: root,
-      env: environment(env),
-      // A program that prints JSON cannot share its output with Slidev's banner.
-      stdio: ['ignore', process.argv.includes('--json') ? 'ignore' : 'inherit', 'inherit'],
-    })
-    const stop = (): void => {
-      child.kill()
-    }
-    process.once('exit', stop)
-    child.once('error', reject)
-    child.once('exit', (code, signal) => {
-      process.off('exit', stop)
-      if (code === 0) resolve()
-      else reject(new Error(`“slidev ${args[0]}” ended with ${signal ?? `code ${code}`}.`))
-    })
+  const child = spawn(process.execPath, [slidevBin, ...args], {
+    cwd: ROOT,
+    // A test runner's NODE_ENV would produce a development build.
+    env: { ...process.env, NODE_ENV: undefined, ...env },
+    // A program that prints JSON cannot share its output with Slidev's banner.
+    stdio: ['ignore', process.argv.includes('--json') ? 'ignore' : 'inherit', 'inherit'],
   })
-}
-
-/** Drops NODE_ENV, as a test runner's value would produce a development build. */
-function environment(extraEnv: Record<string, string>): NodeJS.ProcessEnv {
-  const { NODE_ENV: _, ...inherited } = process.env
-  return { ...inherited, ...extraEnv } as NodeJS.ProcessEnv
+  const stop = () => void child.kill()
+  process.once('exit', stop)
+  const [code, signal] = await once(child, 'exit').finally(() => process.off('exit', stop))
+  if (code !== 0) throw new Error(`“slidev ${args[0]}” ended with ${signal ?? `code ${code}`}.`)
 }

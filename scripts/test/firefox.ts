@@ -6,14 +6,16 @@
 import { existsSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { delimiter, join } from 'node:path'
+import { join } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { isDeepStrictEqual } from 'node:util'
 import { launch } from 'puppeteer-core'
 import { fingerprints, playAll, RATES } from '../../e2e/pages/hashes.ts'
 import type * as Entry from '../../e2e/pages/hashes.ts'
+import { pathsOf } from '../build/browser.ts'
 import { exitWithNpm } from '../exit-with-npm.ts'
+import { runMain } from '../main.ts'
 import { checkSingleFile } from './firefox-file.ts'
 import { bundle } from './page.ts'
 
@@ -23,8 +25,6 @@ const ENTRY = fileURLToPath(new URL('../../e2e/pages/hashes.ts', import.meta.url
 /** Fewer than the twenty of `e2e/rates.long.test.ts`, to keep the check short. */
 const SEED_COUNT = 4
 const MAX_REPORTED = 10
-
-const EXECUTABLE_NAMES = ['firefox', 'firefox-esr']
 
 function firefoxPath(): string {
   const configuredPath = process.env.DECK_FIREFOX
@@ -44,7 +44,7 @@ function candidatePaths(): string[] {
       folder ? [join(folder, 'Mozilla Firefox', 'firefox.exe')] : [],
     )
   }
-  return (process.env.PATH ?? '').split(delimiter).flatMap(folder => EXECUTABLE_NAMES.map(name => join(folder, name)))
+  return pathsOf(['firefox', 'firefox-esr'])
 }
 
 function differences(
@@ -57,8 +57,6 @@ function differences(
 }
 
 /**
- * Runs the comparison.
- *
  * @returns the browser's name and version, how many runs were compared, and those that differ
  * @throws Error when there is no Firefox, or the page fails
  */
@@ -108,8 +106,5 @@ async function check(): Promise<void> {
 
 if (import.meta.main) {
   exitWithNpm()
-  check().catch((error: Error) => {
-    console.error(error.message)
-    process.exitCode = 1
-  })
+  await runMain(check)
 }

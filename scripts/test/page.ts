@@ -1,11 +1,10 @@
 /**
  * Runs one module in a browser page, for benchmarks and tests. It is bundled in memory and needs no server or network.
  */
-import { fileURLToPath } from 'node:url'
 import vue from '@vitejs/plugin-vue'
 import { build, type Rolldown } from 'vite'
 import { frozenScenarios } from '../../test-support/frozen-scenarios-plugin.ts'
-
+import { withoutSlidev } from '../../test-support/slidev-alias.ts'
 import type { Browser, Page } from 'playwright-chromium'
 import { namedBreakpoints } from '../build/breakpoints.ts'
 
@@ -40,12 +39,6 @@ export async function openEntry(browser: Browser, entry: string): Promise<Standa
   return { page, browserErrors, close: () => context.close() }
 }
 
-/** There is no deck on this page, so Slidev's client is replaced by the unit tests' stub. */
-const SLIDEV_STUB = {
-  find: /^@slidev\/client(\/.*)?$/,
-  replacement: fileURLToPath(new URL('../../test-support/slidev-client.ts', import.meta.url)),
-}
-
 /** These pages never use the exports missing from the stub, nor a package's `import.meta`. */
 const IGNORED_LOG_CODES = ['SHIMMED_EXPORT', 'EMPTY_IMPORT_META']
 const filterLog: Rolldown.InputOptions['onLog'] = (level, log, defaultHandler) => {
@@ -59,7 +52,7 @@ export async function bundle(entry: string): Promise<string> {
     logLevel: 'warn',
     plugins: [vue(), frozenScenarios()],
     css: { postcss: { plugins: [namedBreakpoints] } },
-    resolve: { alias: [SLIDEV_STUB] },
+    resolve: withoutSlidev,
     define: { 'process.env.NODE_ENV': '"production"' },
     build: {
       write: false,

@@ -3,27 +3,21 @@
  * Editorial checks of the talk only warn, so that speakers can edit it freely; with `--long` they must pass.
  */
 import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 
 const PARALLEL_GROUPS = [['lint', 'typecheck', 'build:fixture', 'build:talk'], ['test:built']]
 
-function runNpmScript(script: string, env: NodeJS.ProcessEnv, streamsOutput: boolean): Promise<boolean> {
-  return new Promise((resolve, reject) => {
-    const child = spawn(`npm run ${script}`, {
-      shell: true,
-      env,
-      stdio: streamsOutput ? 'inherit' : ['ignore', 'pipe', 'pipe'],
-    })
-    const output: Buffer[] = []
-    for (const stream of [child.stdout, child.stderr]) stream?.on('data', (chunk: Buffer) => output.push(chunk))
-    child.once('error', reject)
-    child.once('close', code => {
-      process.stdout.write(Buffer.concat(output))
-      resolve(code === 0)
-    })
-  })
+async function runNpmScript(script: string, env: NodeJS.ProcessEnv, streamsOutput: boolean): Promise<boolean> {
+  const stdio = streamsOutput ? 'inherit' : 'pipe'
+  const child = spawn(`npm run ${script}`, { shell: true, env, stdio })
+  const output: Buffer[] = []
+  for (const stream of [child.stdout, child.stderr]) stream?.on('data', (chunk: Buffer) => output.push(chunk))
+  const [code] = await once(child, 'close')
+  process.stdout.write(Buffer.concat(output))
+  return code === 0
 }
 
 const { values } = parseArgs({ options: { long: { type: 'boolean', default: false } } })
