@@ -8,7 +8,7 @@ import { betOf } from '../sim/run/bet.ts'
 import { scenarios } from '../test-support/scenarios.ts'
 import { expectedDigest, expectedFrame } from './frames.ts'
 import { openPair, slideOf, type Pair } from './pair.ts'
-import { displayedDigest, startDeck, waitForSlide, type Deck } from './support.ts'
+import { displayedDigest, startDeck, waitForFrames, waitForSlide, type Deck } from './support.ts'
 import type { OutlineSlide } from '../scripts/editorial/running-order.ts'
 import { sampleForSuite } from '../test-support/amount.ts'
 
@@ -174,6 +174,21 @@ it.each(['presenter', 'projector'])(
     await pair.settle(target.no, 0)
   },
 )
+
+it('a clicker press moves once, however late its release is seen', async () => {
+  const { context } = await deck.open()
+  const page = await context.newPage()
+  await page.clock.install()
+  await page.goto(`${deck.url}${electionSlide.no}`)
+  await waitForSlide(page, electionSlide.no, 0)
+  await page.keyboard.down('PageDown')
+  await waitForSlide(page, electionSlide.no, 1)
+  await page.clock.fastForward(1_500)
+  await page.keyboard.up('PageDown')
+  await waitForFrames(page, 5)
+  expect(new URL(page.url()).search).toBe('?clicks=1')
+  await context.close()
+})
 
 it('a click during an animation skips to its end and starts the next one, in both windows', async () => {
   const animatedSlide = deck.slides.find(({ scenario }) => scenario === 'three-zones') as OutlineSlide

@@ -61,6 +61,8 @@ export default defineShortcutsSetup((_nav, base) => {
       if (!(name in MOVE_BY_SHORTCUT)) return shortcut
       return {
         ...shortcut,
+        // Slidev repeats on a timer, so a clicker press would count twice if the page stalled before the key went up.
+        autoRepeat: !name.endsWith('page_key'),
         fn: () => {
           if (!endBlackScreen() && !session.value?.requestNavigation(MOVE_BY_SHORTCUT[name])) fn?.()
         },
