@@ -24,6 +24,14 @@ defineProps<{ block: SummaryBlock; online?: boolean }>()
 .comparison :deep(table) {
   white-space: nowrap;
 }
+@media screen {
+  .comparison[tabindex] {
+    font-size: 15px;
+  }
+  .comparison[tabindex] :deep(td:last-child) {
+    white-space: normal;
+  }
+}
 @media screen and (--narrow) {
   .comparison[tabindex] {
     font-size: 12px;
