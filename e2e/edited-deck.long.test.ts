@@ -75,7 +75,7 @@ it('does not take a slide that only shows its logo for a loaded one', async () =
   const deck = await startDeck(join(root, 'dist'), '/talk/')
   onTestFinished(deck.close)
   const page = await deck.browser.newPage()
-  await page.route('**/assets/md-*.js', () => {})
+  await page.route('**/md-*.js', () => {})
   await page.goto(`${deck.url}print?print=true`, { waitUntil: 'commit' })
   await page.locator('.print-slide-container .frame-logos').first().waitFor()
   expect(await page.locator(SLIDE_CONTENT_SELECTOR).count()).toBe(0)
