@@ -23,9 +23,9 @@ const ms = defineModel<number>({ required: true })
 <style scoped>
 label {
   display: inline-flex;
-  flex-wrap: wrap;
   align-items: center;
   gap: 8px;
+  max-width: 100%;
   min-height: 36px;
 }
 input {
