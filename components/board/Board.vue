@@ -17,6 +17,7 @@ const {
   name,
   placings,
   bet = false,
+  versus,
 } = defineProps<{
   /** Boards with the same name share their edits across slides and windows. */
   name: string
@@ -24,13 +25,15 @@ const {
   placings: readonly string[]
   /** Hides the quorum size so the audience can guess. */
   bet?: boolean
+  /** With `bet`, a layout such as "2/1": online visitors bet on whether the placement does better than it. */
+  versus?: string
   alt: string
 }>()
 
 const state = useBoard(name, placings)
 const { board, isOverridden, live, move, reset } = state
 // Lets the self-guided player ask an online visitor for their guess about this board.
-exposeToPlayer(currentBoard, () => (bet && live.value ? state : null))
+exposeToPlayer(currentBoard, () => (bet && live.value ? { ...state, versus } : null))
 const layout = computed(() => boardLayout(board.value, isPortrait.value))
 const hidesAnswer = computed(() => bet && checkedLayout.value !== proposedLayout(board.value).join('/'))
 const svg = useTemplateRef('svg')

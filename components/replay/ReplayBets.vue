@@ -5,7 +5,7 @@
  */
 import { computed } from 'vue'
 import { proposedLayout } from '../../composables/board.ts'
-import { LAYOUT_ANSWERS, settleLayoutBet } from '../../composables/replay/layout-bet.ts'
+import { layoutBetName, layoutBetOf } from '../../composables/replay/layout-bet.ts'
 import { usePreferences } from '../../composables/replay/preferences.ts'
 import { checkedLayout, currentBoard, currentRun as run, revealsLayout } from '../../composables/replay/state.ts'
 import BetBar from '../stage/BetBar.vue'
@@ -14,19 +14,22 @@ import BetChoices from '../stage/BetChoices.vue'
 const preferences = usePreferences()
 /** '' when the slide has no board to bet on. */
 const layout = computed(() => (currentBoard.value ? proposedLayout(currentBoard.value.board.value).join('/') : ''))
+const betName = computed(() => layoutBetName(layout.value, currentBoard.value?.versus))
 /** -1 until the visitor answers. */
-const chosen = computed(() => preferences.value.bets[layout.value] ?? -1)
-const settledLayouts = computed(() => Object.keys(preferences.value.bets).filter(name => revealsLayout.value?.(name)))
+const chosen = computed(() => preferences.value.bets[betName.value] ?? -1)
+const settledBets = computed(() =>
+  Object.keys(preferences.value.bets).filter(name => revealsLayout.value?.(layoutBetOf(name).layout)),
+)
 
 function resultOf(name: string): string {
-  const { rightAnswers, explanation } = settleLayoutBet(name)
+  const { rightAnswers, explanation } = layoutBetOf(name)
   return `${rightAnswers.includes(preferences.value.bets[name]) ? 'Pari gagné' : 'Pari perdu'}\u00A0: ${explanation}`
 }
 
 /** Gives the result at once, and marks as lost on the board a site that breaks quorum, or else A. */
 function check(): void {
   const { board, move } = currentBoard.value!
-  const [site = 'A'] = settleLayoutBet(layout.value).fatalSites
+  const [site = 'A'] = layoutBetOf(betName.value).fatalSites
   if (board.value.lostSites.length === 0) move({ type: 'toggle-site', site })
   checkedLayout.value = layout.value
 }
@@ -44,20 +47,20 @@ function check(): void {
     >
       Pari noté. La réponse est à l’étape suivante.
     </BetBar>
-    <p v-else-if="layout && layout === checkedLayout" role="status">{{ resultOf(layout) }}</p>
+    <p v-else-if="layout && layout === checkedLayout" role="status">{{ resultOf(betName) }}</p>
     <template v-else-if="layout">
       <BetChoices
-        :question="`${layout} tient-il sans un site, n’importe lequel\u202F?`"
-        :answers="LAYOUT_ANSWERS"
+        :question="layoutBetOf(betName).question"
+        :answers="layoutBetOf(betName).answers"
         :chosen="chosen"
-        @choose="preferences.bets[layout] = $event"
+        @choose="preferences.bets[betName] = $event"
       >
         Pari noté. La réponse vient plus loin.
       </BetChoices>
       <button v-if="chosen >= 0" type="button" class="replay-button" @click="check">Vérifier tout de suite</button>
     </template>
-    <div v-else-if="settledLayouts.length > 0" role="status">
-      <p v-for="name in settledLayouts" :key="name">{{ resultOf(name) }}</p>
+    <div v-else-if="settledBets.length > 0" role="status">
+      <p v-for="name in settledBets" :key="name">{{ resultOf(name) }}</p>
     </div>
   </div>
 </template>

@@ -12,7 +12,7 @@ export const usePreferences = createSharedComposable(() =>
     /** Plays the 20-minute version. */
     isShort: false,
     readsAloud: false,
-    /** Index of the answer chosen in the quorum quiz, by layout of control planes, such as "2/1". */
+    /** Index of the answer chosen in the quorum quiz, by `layoutBetName`, such as "2/1". */
     bets: {} as Record<string, number>,
   }),
 )

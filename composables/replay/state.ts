@@ -14,7 +14,7 @@ export const replaySpeed = shallowRef(1)
 
 export const currentRun = shallowRef<SlideRun<unknown> | null>(null)
 /** The current slide's control plane placement figure (board), if it asks the visitor a quiz question. */
-export const currentBoard = shallowRef<BoardOnSlide | null>(null)
+export const currentBoard = shallowRef<(BoardOnSlide & { readonly versus?: string }) | null>(null)
 /** The layout, such as "2/1", whose result the visitor asked for ahead of the slide that gives it. */
 export const checkedLayout = shallowRef('')
 /** Set by a slide that answers that quiz: whether the current click reveals the result of a layout such as "2/1". */
