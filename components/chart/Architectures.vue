@@ -67,7 +67,7 @@ const rows = computed(() => (detailed ? ARCHITECTURES : SLIDE_ARCHITECTURES).map
       {{ durationText(assumed.decision) }}, commandes {{ durationText(assumed.commands) }} ou restauration
       {{ durationText(assumed.restore) }}, démarrage d’une VM {{ durationText(assumed.vmStart) }}, sauvegarde vieille de
       {{ durationText(assumed.backupAge) }}. En 2/1, etcd ne perd que le retard du survivant. Partout, il faut sur B un
-      répartiteur, de la place et un réplica de la base.
+      load balancer, de la place et un réplica de la base.
     </figcaption>
   </figure>
 </template>

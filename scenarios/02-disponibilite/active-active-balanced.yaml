@@ -1,6 +1,6 @@
 # Active/active: one site can absorb the other's load only if each runs below half capacity. The load balancer alone
 # moves the traffic, so there is no shared storage and no witness.
-title: "Actif/actif : deux sites, un répartiteur"
+title: "Actif/actif : deux sites, un load balancer"
 extends: ../commun/boutique-sur-vm.yaml
 
 description:

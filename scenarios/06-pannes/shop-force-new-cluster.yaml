@@ -30,7 +30,7 @@ story:
   - plus: 50ms
     act: { type: etcdctl, client: ops, line: "# site A : éteint, hors du répartiteur" }
   - plus: 20ms
-    cue: "On isole A : éteint pour de bon, et retiré du répartiteur."
+    cue: "On isole A : éteint pour de bon, et retiré du load balancer."
     focus: [m1, m2]
 
   - plus: 50ms

@@ -1,5 +1,5 @@
 # `entry-point-lost` with a load balancer on B too. The API's address is a virtual IP, and the shop's a DNS name.
-title: "Deux répartiteurs : une VIP pour l’API, le DNS pour les clients"
+title: "Deux load balancers : une VIP pour l’API, le DNS pour les clients"
 extends: entry-point-lost.yaml
 
 description:
@@ -9,7 +9,7 @@ description:
 
 story:
   - plus: 25s
-    cue: "Un répartiteur par site. Une VIP pour l’API, le DNS pour les clients."
+    cue: "Un load balancer par site. Une VIP pour l’API, le DNS pour les clients."
     focus: [load-balancer]
 
   - plus: 5.05s

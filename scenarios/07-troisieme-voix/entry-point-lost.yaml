@@ -1,5 +1,5 @@
 # Three zones keep their quorum when A is lost, but kubectl, the kubelets and the customers all entered through A.
-title: "Trois zones, un seul répartiteur : personne n’entre"
+title: "Trois zones, un seul load balancer : personne n’entre"
 extends: ../commun/trois-control-planes.yaml
 
 description:

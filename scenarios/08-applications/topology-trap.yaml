@@ -22,7 +22,7 @@ description:
 
 story:
   - plus: 24s
-    cue: "Chez vous, c’est à vous d’étiqueter les nœuds : un site, une zone."
+    cue: "Chez vous, c’est à vous de poser les labels : un site, une zone."
     focus: [labels]
 
   - plus: 1s

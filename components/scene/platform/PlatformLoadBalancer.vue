@@ -39,10 +39,10 @@ const icon = computed(() => {
   <g class="load-balancer">
     <KitLabelledIcon
       icon="arrows-split"
-      :label="isNarrow ? undefined : 'répartiteur'"
+      :label="isNarrow ? undefined : 'load balancer'"
       v-bind="{ ...icon, lost, highlight }"
     />
-    <KitText v-if="isNarrow" text="répartiteur" :x="centreOf(box).x" :y="icon.y + 54" :size="24" :width="box.width" />
+    <KitText v-if="isNarrow" text="load balancer" :x="centreOf(box).x" :y="icon.y + 54" :size="24" :width="box.width" />
     <KitChip v-for="badge in badges" :key="badge.text" v-bind="badge" :size="24" :tone="lost ? 'bad' : 'good'" round />
   </g>
 </template>

@@ -87,9 +87,9 @@ function entryPointVariants(description: PlatformDescription): readonly Variant[
   if (description.service === undefined || description.sites.length < 2) return []
   const sites = description.sites.slice(0, 2).map(site => site.name)
   const variants = [
-    { id: 'one-load-balancer', title: `Un seul répartiteur, sur ${sites[0]}`, entryPoint: { sites: [sites[0]] } },
-    { id: 'vip', title: 'Deux répartiteurs, une VIP', entryPoint: { sites } },
-    { id: 'dns', title: 'Deux répartiteurs, le DNS', entryPoint: { sites, api: 'dns', service: 'dns' } },
+    { id: 'one-load-balancer', title: `Un seul load balancer, sur ${sites[0]}`, entryPoint: { sites: [sites[0]] } },
+    { id: 'vip', title: 'Deux load balancers, une VIP', entryPoint: { sites } },
+    { id: 'dns', title: 'Deux load balancers, le DNS', entryPoint: { sites, api: 'dns', service: 'dns' } },
   ] as const
   return variants
     .filter(({ entryPoint }) => JSON.stringify(entryPoint) !== JSON.stringify(description.entryPoint))

@@ -59,7 +59,7 @@ export function describeScene(view: PlatformView): SceneText {
         items: [
           ...view.sites.map(s => `${siteLabel(s.name)} : ${s.lost ? 'perdu' : 'debout'}.`),
           ...(view.entryPoint?.sites ?? []).map(
-            site => `Un répartiteur sur ${site}${holdsVip(view, site) ? ', qui porte la VIP' : ''}.`,
+            site => `Un load balancer sur ${site}${holdsVip(view, site) ? ', qui porte la VIP' : ''}.`,
           ),
           ...view.links.map(l => `De ${l.from} à ${l.to} : ${l.cut ? 'coupé' : 'ouvert'}.`),
         ],

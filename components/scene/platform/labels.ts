@@ -46,7 +46,7 @@ const PENDING_REASON_LABELS = {
   'pod-affinity': 'affinité de pod',
   'pod-anti-affinity': 'anti-affinité',
   'volume-attached': 'volume attaché ailleurs',
-  'no-label': 'nœuds sans étiquette de zone',
+  'no-label': 'nœuds sans label de zone',
 } as const
 /** Why the pod cannot be scheduled or started; empty if nothing blocks it. */
 export const pendingReasonText = (pod: PodView) => PENDING_REASON_LABELS[pod.why]
@@ -68,7 +68,7 @@ export const isStarting = (pod: PodView) => pod.status === 'Running' && pod.read
 export function apiText({ controlPlane, entryPoint }: PlatformView): string {
   const { members: memberCount, up: runningCount, quorum, answers: isApiUp } = controlPlane
   if (memberCount === 0) return ''
-  if (entryPoint?.isDown) return 'API\u00A0: répartiteur perdu'
+  if (entryPoint?.isDown) return 'API\u00A0: load balancer perdu'
   if (!isApiUp && runningCount >= quorum) return 'API\u00A0: aucun leader'
   return `API : ${isApiUp ? 'répond' : 'muette'} (${runningCount}/${memberCount})`
 }

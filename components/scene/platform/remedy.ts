@@ -65,7 +65,7 @@ function entryPointRemedy(view: PlatformView): string | undefined {
   const { entryPoint, service } = view
   if (entryPoint === undefined) return undefined
   if (entryPoint.sites.every(site => isSiteLost(view, site)))
-    return `Il ne reste aucun répartiteur : rétablissez ${entryPoint.sites.join(' ou ')}.`
+    return `Il ne reste aucun load balancer : rétablissez ${entryPoint.sites.join(' ou ')}.`
   const { holders, sites } = entryPoint.service
   const isOnIsolatedSide = view.nodes.some(node => node.site === sites[0] && node.running && !node.ready)
   if (holders.length > 1 && isOnIsolatedSide && (service?.failed ?? 0) > 0)

@@ -33,7 +33,7 @@ story:
   - plus: 50ms
     act: { type: etcdctl, client: ops, line: "# site A : éteint, hors du répartiteur" }
   - plus: 20ms
-    cue: "2. Isoler le site A : éteint pour de bon, et retiré du répartiteur."
+    cue: "2. Isoler le site A : éteint pour de bon, et retiré du load balancer."
     focus: [m1, m2]
 
   - plus: 50ms
@@ -89,5 +89,5 @@ story:
   - event: role-changed
     where: { to: leader }
     plus: 500ms
-    cue: "7. Quand A revient, m1 et m2 refont l’ancien cluster. Gardez-les hors du répartiteur, et réinstallez-les."
+    cue: "7. Quand A revient, m1 et m2 refont l’ancien cluster. Gardez-les hors du load balancer, et réinstallez-les."
     focus: [m1, m2]

@@ -32,7 +32,7 @@ story:
   - event: request-ended
     where: { outcome: ok }
     plus: 500ms
-    cue: "cp2 est vite élu, mais le répartiteur essayait cp1 : kubectl a sa réponse après 5 s."
+    cue: "cp2 est vite élu, mais le load balancer essayait cp1 : kubectl a sa réponse après 5 s."
 
   - event: recovered
     where: { vm: cp1 }

@@ -169,7 +169,7 @@ function validateReferences({
       'entryPoint.upstream',
       (entryPoint?.sites ?? []).map(site => ({ name: site })),
       entryPoint?.upstream,
-      'un site à répartiteur',
+      'un site à load balancer',
     ],
     ['storage.witness', sites, storage?.witness, 'un site'],
     ['storage.preferred', sites, storage?.preferred, 'un site'],

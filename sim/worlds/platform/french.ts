@@ -36,8 +36,7 @@ export function namesOf(state: PlatformState): Names {
     pod: i => state.podNames[i],
     client: i => state.description.clients?.[i].name ?? '',
     workload: i => state.workloads[i].name,
-    zone: i =>
-      state.zones[i] !== UNLABELLED_ZONE ? `Zone ${state.zones[i]}` : 'Sans étiquette de zone, une seule zone',
+    zone: i => (state.zones[i] !== UNLABELLED_ZONE ? `Zone ${state.zones[i]}` : 'Sans label de zone, une seule zone'),
     request: i => state.requests[i].text,
     requestError: i => state.requests[i].error,
     defaultTolerationSeconds: state.settings.defaultUnreachableTolerationSeconds,
@@ -54,10 +53,10 @@ export const PENDING_REASON_TEXTS: Readonly<Record<number, string>> = {
   [PendingReason.VolumeZone]: 'son volume ne se lit que dans sa zone',
   [PendingReason.Spread]: 'une zone perdue ou sans worker compte quand même, et l’écart dépasserait maxSkew',
   [PendingReason.Resources]: 'aucun nœud n’a assez de place',
-  [PendingReason.NodeAffinity]: 'aucun nœud disponible ne porte les étiquettes qu’il demande',
+  [PendingReason.NodeAffinity]: 'aucun nœud disponible ne porte les labels qu’il demande',
   [PendingReason.PodAffinity]: 'son affinité le lie à des pods qu’il ne peut pas rejoindre',
   [PendingReason.PodAntiAffinity]: 'une anti-affinité lui interdit les nœuds qui restent',
-  [PendingReason.NoLabel]: 'aucun nœud ne porte l’étiquette de zone que sa contrainte demande',
+  [PendingReason.NoLabel]: 'aucun nœud ne porte le label de zone que sa contrainte demande',
   [PendingReason.VolumeAttached]: 'son volume est encore attaché à un autre nœud',
 }
 
@@ -99,7 +98,7 @@ export const explainRefusal = createExplainer({
   'vm-there': subject => `${subject} : la machine y est déjà.`,
   'disk-elsewhere': subject => `${subject} : cet hôte ne lit pas le disque de la machine.`,
   'must-rule': subject => `Une règle « must » interdit à ${subject} de quitter son site.`,
-  'node-stays': subject => `${subject} est un nœud : l’étiquette de sa zone ne le suivrait pas sur l’autre site.`,
+  'node-stays': subject => `${subject} est un nœud : le label de sa zone ne le suivrait pas sur l’autre site.`,
   'no-service': () => 'Il n’y a pas de service dont changer la charge.',
   'same-rate': subject => `La charge est déjà de ${subject} requêtes par seconde.`,
   'no-replica': subject => `Aucun site debout n’a de réplique de ${subject}.`,
@@ -118,7 +117,7 @@ export const explainRefusal = createExplainer({
 
 const MODELLED =
   'Modélisé : hôtes, battements et redémarrage par l’hyperviseur, disques locaux, répliqués ou étirés avec témoin, resynchronisation, règles de placement, snapshots, baux des kubelets et des contrôleurs, ' +
-  'délai de grâce, taints, tolérance, cadence et arrêt des évictions, Deployments, StatefulSets, DaemonSets, filtres du scheduler, Services, sondes du répartiteur de l’API, ' +
+  'délai de grâce, taints, tolérance, cadence et arrêt des évictions, Deployments, StatefulSets, DaemonSets, filtres du scheduler, Services, sondes du load balancer de l’API, ' +
   'bascule d’une VIP ou du DNS, opérateur de la base, files d’attente des utilisateurs'
 const LEFT_OUT = 'la préemption, les connexions déjà ouvertes vers l’API, le retard d’un réplica de la base.'
 

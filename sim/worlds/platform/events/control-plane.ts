@@ -21,7 +21,7 @@ export const CONTROL_PLANE_EVENTS = defineEvents<Names>()({
     importance: 3,
     narrate: event =>
       event.entryPointDown
-        ? 'L’API ne répond plus : son adresse mène à un répartiteur perdu.'
+        ? 'L’API ne répond plus : son adresse mène à un load balancer perdu.'
         : `L’API ne répond plus : ${plural(event.up, 'control plane debout', 'control planes debout')}, ${event.up < event.quorum ? `il en faut ${event.quorum}` : 'aucun leader qui joigne une majorité'}.`,
     landmark: () => ({ kind: 'leadership-ended', owner: API_PERIOD_OWNER }),
   },
@@ -110,6 +110,6 @@ export const CONTROL_PLANE_EVENTS = defineEvents<Names>()({
     fields: VM,
     group: 'machines',
     importance: 2,
-    narrate: event => `${event.vm} ne répond plus à ses sondes : le répartiteur l’écarte.`,
+    narrate: event => `${event.vm} ne répond plus à ses sondes : le load balancer l’écarte.`,
   },
 })

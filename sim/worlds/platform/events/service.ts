@@ -81,7 +81,7 @@ export const SERVICE_EVENTS = defineEvents<Names>()({
       if (ADDRESS_KINDS[kind] === 'dns')
         return `Le nom DNS ${ownerOf(address)} désigne maintenant ${site} ; les caches suivront au fil du TTL.`
       return holders > 1
-        ? `${site} n’entend plus l’autre répartiteur, et prend aussi la VIP ${ownerOf(address)} : elle est des deux côtés.`
+        ? `${site} n’entend plus l’autre load balancer, et prend aussi la VIP ${ownerOf(address)} : elle est des deux côtés.`
         : `La VIP ${ownerOf(address)} passe sur ${site}.`
     },
   },
