@@ -116,3 +116,13 @@ it('includes the lab, shared links, the reading page and the licences', async ()
   await context.close()
   expect(browserErrors).toEqual([])
 })
+
+it('runs its workers from the page’s own script', async () => {
+  const { context, browserErrors } = await deck.open()
+  const page = await context.newPage()
+  await page.goto(`${deck.url}chez-vous`)
+  await page.getByText('Exemple fictif').first().waitFor()
+  expect(page.workers()).toHaveLength(1)
+  await context.close()
+  expect(browserErrors).toEqual([])
+})

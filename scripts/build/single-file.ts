@@ -1,7 +1,7 @@
 /**
  * Builds the deck as one HTML file: `npm run build -- --single-file`.
  *
- * Browsers load no module, worker or font from `file:`. Vite plugins inline assets and workers, then `inlineDeck`
+ * Browsers load no module, worker or font from `file:`. Vite plugins inline assets, then `inlineDeck`
  * moves the output into the page. Scripts are merged in that second pass, because the CSS order depends on the original
  * chunks: lazily loaded styles must override the earlier ones.
  */
@@ -29,6 +29,24 @@ const LICENCES_LINK_SCRIPT = `addEventListener('click', (event) => {
 
 const FONT = /\.woff2$/
 
+const WORKERS_FOLDER = 'workers'
+
+/**
+ * Gives workers the page's own script, which holds the simulator already. A file cannot start a module worker, so a
+ * function provides the strict mode and the scope of a module.
+ */
+const WORKER_URL_SCRIPT = `let workerUrl
+window.deckWorkerUrl = () => workerUrl ??= URL.createObjectURL(new Blob(
+  ['(async () => {"use strict";', document.getElementById('deck-script').textContent, '\\n})()'],
+  { type: 'text/javascript' },
+))`
+
+/** Where to emit the worker of a source file, and the expression that starts it. */
+export function singleFileWorker(path: string): { fileName: string; creation: string } {
+  const name = `${path.replaceAll(/\W/g, '-')}.js`
+  return { fileName: `${WORKERS_FOLDER}/${name}`, creation: `new Worker(deckWorkerUrl(), { name: '${name}' })` }
+}
+
 export function singleFileBuild(): Plugin {
   return {
     name: 'deck:one-file',
@@ -52,7 +70,7 @@ export async function inlineDeck(folder: string): Promise<void> {
   const read = (name: string): string => readFileSync(join(folder, name), 'utf8')
   const page = read('index.html')
   const [script, entry] = /<script type="module"[^>]* src="\.\/([^"]+)"><\/script>/.exec(page)!
-  const code = escapeScript(await mergeScripts(join(folder, entry))).replaceAll(
+  const code = escapeScript(await mergeScripts(writeEntry(folder, entry))).replaceAll(
     new RegExp(`\\.?/${PUBLISHED_IMAGE.source}`, 'g'),
     path => toDataUrl(join(folder, path)),
   )
@@ -69,7 +87,7 @@ export async function inlineDeck(folder: string): Promise<void> {
     .replace(
       script,
       () =>
-        `<script type="text/plain" id="licences">${escapeScript(read(LICENCES_FILE))}</script>\n<script>${LICENCES_LINK_SCRIPT}</script>\n<script type="module">${code}</script>`,
+        `<script type="text/plain" id="licences">${escapeScript(read(LICENCES_FILE))}</script>\n<script>${LICENCES_LINK_SCRIPT}\n${WORKER_URL_SCRIPT}</script>\n<script type="module" id="deck-script">${code}</script>`,
     )
   // Outside the script, no relative `src`, `href` or CSS `url()` may remain.
   const externalReference = /(?:src|href)="\.\/[^"]*"|url\((?!#)[^)":]*\)/.exec(inlined.replace(code, ''))
@@ -95,11 +113,23 @@ function toDataUrl(file: string): string {
   return `data:${lookup(file) ?? 'application/octet-stream'};base64,${readFileSync(file, 'base64')}`
 }
 
+/** Writes the module that starts the page or, in a worker, the chunk that has the worker's name. Returns its path. */
+function writeEntry(folder: string, pageEntry: string): string {
+  const workers = readdirSync(join(folder, WORKERS_FOLDER)).map(
+    name => `else if (self.name === '${name}') import('./${WORKERS_FOLDER}/${name}')`,
+  )
+  const file = join(folder, 'entry.js')
+  writeFileSync(file, [`if (self.document) import('./${pageEntry}')`, ...workers].join('\n'))
+  return file
+}
+
 async function mergeScripts(entry: string): Promise<string> {
   const { output } = (await build({
     configFile: false,
     publicDir: false,
     logLevel: 'warn',
+    // `import.meta` is a syntax error in a worker. Only Vite's preloading uses it, and one file preloads nothing.
+    define: { 'import.meta': '{}' },
     build: {
       write: false,
       target: 'esnext',

@@ -1,11 +1,12 @@
 /**
  * Builds each Web Worker as a chunk of the deck. Vite would bundle it apart, with its own copy of the simulator, which
- * the browser has already downloaded. A single file cannot load a chunk, so there the worker is inlined.
+ * the browser has already downloaded. A single file cannot load a chunk, so there a worker runs the page's own script.
  */
-import { dirname, join } from 'node:path'
+import { dirname, join, relative } from 'node:path'
 import process from 'node:process'
 import type { Plugin } from 'vite'
-import { SINGLE_FILE_ENV } from './single-file.ts'
+import { ROOT } from './deck.ts'
+import { SINGLE_FILE_ENV, singleFileWorker } from './single-file.ts'
 
 /** Matches the creation of a module worker, and captures its file. */
 const WORKER = /new Worker\(new URL\('(\.\/[\w-]+\.ts)', import\.meta\.url\), \{ type: 'module' \}\)/
@@ -17,13 +18,15 @@ export function bundledWorkers(): Plugin {
     apply: 'build',
     transform: {
       filter: { code: WORKER },
-      handler(source, id) {
+      handler(source, importer) {
         const [call, file] = WORKER.exec(source)!
+        const id = join(dirname(importer), file)
         if (process.env[SINGLE_FILE_ENV]) {
-          const code = `import InlineWorker from '${file}?worker&inline'\n${source.replace(call, 'new InlineWorker()')}`
-          return { code, map: null }
+          const { fileName, creation } = singleFileWorker(relative(ROOT, id))
+          this.emitFile({ type: 'chunk', id, fileName })
+          return { code: source.replace(call, creation), map: null }
         }
-        const chunk = this.emitFile({ type: 'chunk', id: join(dirname(id), file) })
+        const chunk = this.emitFile({ type: 'chunk', id })
         return {
           code: source.replace(call, `new Worker(import.meta.ROLLUP_FILE_URL_${chunk}, { type: 'module' })`),
           map: null,

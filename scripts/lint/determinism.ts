@@ -80,5 +80,9 @@ export const determinism = {
       selector: 'TSEnumDeclaration, TSParameterProperty',
       message: 'Plain Node runs sim/: only types that can be stripped.',
     },
+    {
+      selector: 'VariableDeclarator[init.name="v"]',
+      message: 'Using valibot’s namespace as a value bundles all of it: import the functions by name.',
+    },
   ],
 } as const

@@ -1,5 +1,6 @@
 /** The fields of Kubernetes objects that the audit keeps. It drops all others: annotations, commands, most of env. */
 import * as v from 'valibot'
+import { object, optional } from 'valibot'
 import { QUANTITY_PATTERN } from '../../worlds/platform/kubernetes/quantity.ts'
 
 /** Replaces control and bidirectional characters, which could rewrite a terminal's output. */
@@ -10,7 +11,6 @@ const KEPT_VARIABLES = /^(?:cluster\.name|node\.(?:roles|master|data\w*|voting_o
 /** Host paths that hold sockets, devices, logs or settings, which every node has, and not an application's data. */
 const SYSTEM_PATH_PATTERN = /^\/(?:$|(?:dev|etc|lib|proc|run|sys|var\/(?:log|run))(?:\/|$)|.*\/kubelet(?:\/|$))/
 
-const { object, optional } = v
 const list = <S extends v.GenericSchema>(item: S) => v.nullish(v.array(item), [])
 const text = v.pipe(
   v.union([v.string(), v.number(), v.boolean()]),
