@@ -25,11 +25,12 @@ const {
   focus = null,
   messages = 'all',
   portrait = false,
+  narrow,
   detail = false,
 } = defineProps<SceneProps & { view: ElasticView }>()
 const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
 
-const layout = stableComputed(() => elasticLayout(view, portrait, detail))
+const layout = stableComputed(() => elasticLayout(view, portrait, detail, narrow))
 const sites = stableComputed(() => view.sites.map(name => siteHeading(view, name)))
 const links = stableItems(() => view.links)
 const nodes = stableItems(() => view.nodes)

@@ -15,7 +15,7 @@ export interface NodePlacement {
 export const COPY_ROW_HEIGHT = 44
 const CLIENT_ROW_HEIGHT = 46
 
-export function elasticLayout(view: ElasticView, portrait: boolean, detail: boolean) {
+export function elasticLayout(view: ElasticView, portrait: boolean, detail: boolean, narrow = false) {
   const nodesIn = (site: string) => view.nodes.filter(node => node.site === site)
   const hasLongNames = view.nodes.some(node => node.name.length > 8)
   const columnCount = hasLongNames ? (portrait ? 1 : 2) : 3
@@ -29,6 +29,7 @@ export function elasticLayout(view: ElasticView, portrait: boolean, detail: bool
   const clientsHeight = CLIENT_ROW_HEIGHT * view.clients.length
   const scene = sceneLayout(view.sites, {
     portrait,
+    narrow,
     shareOf: site => (view.sites.length === 2 ? 1 : 0.5 + Math.min(columnCount, nodesIn(site).length)),
     heightOf: site => Math.ceil(nodesIn(site).length / columnCount) * rowHeight(site),
     footer: Math.max(120, 64 + clientsHeight),

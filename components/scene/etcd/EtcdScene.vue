@@ -33,6 +33,7 @@ const {
   at,
   messages = 'all',
   portrait = false,
+  narrow,
   // Set on the lab page, where users experiment. Adds the terms, logs and latencies that slides omit.
   detail,
   // The scene shares its slide with another one.
@@ -41,7 +42,7 @@ const {
 } = defineProps<SceneProps & { view: EtcdView; half?: boolean }>()
 const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
 
-const format = computed(() => (portrait ? 'portrait' : half ? 'half' : detail ? 'detail' : 'slide'))
+const format = computed(() => (narrow ? 'narrow' : portrait ? 'portrait' : half ? 'half' : detail ? 'detail' : 'slide'))
 // `placement` says which site each member and client is on. `layout` turns it into coordinates, and a `place` prop is
 // one element's entry in `layout`.
 const placement = stableComputed(() => placementOf(view))

@@ -26,7 +26,7 @@ export interface Placement {
 }
 
 /** `detail`: the lab page, with terms and logs. `portrait`: a phone. `half`: one of two scenes on a slide. */
-export type Format = 'slide' | 'detail' | 'portrait' | 'half'
+export type Format = 'slide' | 'detail' | 'portrait' | 'half' | 'narrow'
 
 /** A member's size before scaling. `centreY` is from the top of its cell; `stateY` and `valueY` from that centre. */
 const FULL_SHAPE = { radius: 48, centreY: 100, stateY: 78, valueY: 122, height: 270, compact: false }
@@ -40,6 +40,7 @@ const SHAPES = {
   detail: { ...FULL_SHAPE, height: 350 },
   portrait: COMPACT_SHAPE,
   half: COMPACT_SHAPE,
+  narrow: FULL_SHAPE,
 }
 
 export interface MemberPlace extends Point {
@@ -78,8 +79,9 @@ export function placementOf({ sites, members, clients, drawLogs }: Placement): P
 
 export function layoutOf(placement: Placement, format: Format = 'slide'): Layout {
   const portrait = format === 'portrait'
-  const hasClientsBelow = format === 'detail' || format === 'half'
-  const hasLogs = placement.drawLogs === true && placement.clients.length > 0 && !hasClientsBelow
+  const hasClientsBelow = format === 'detail' || format === 'half' || format === 'narrow'
+  const hasLogs =
+    placement.drawLogs === true && placement.clients.length > 0 && (!hasClientsBelow || format === 'narrow')
   const usualShape = hasLogs
     ? LOG_SHAPE
     : format === 'slide' && placement.clients.length === 0
@@ -90,6 +92,7 @@ export function layoutOf(placement: Placement, format: Format = 'slide'): Layout
   const clientsHeight = hasClientsBelow && placement.clients.length > 0 ? CLIENT_ROW.height : 0
   const scene = sceneLayout(placement.sites, {
     portrait,
+    narrow: format === 'narrow',
     gap: 72,
     // Relative width of a site: 1 per member, 0.7 for a column of clients, and 0.15 for margins.
     shareOf: site =>

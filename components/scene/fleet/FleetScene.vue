@@ -26,13 +26,14 @@ const {
   focus = null,
   messages = 'all',
   portrait = false,
+  narrow,
   detail = false,
 } = defineProps<SceneProps & { view: FleetView }>()
 const emit = defineEmits<{ open: [target: FleetTarget, x: number, y: number] }>()
 
 // The `stable*` helpers are computed values that change only when their content does, which avoids rerendering.
 const fleet = stableFields(() => view)
-const layout = stableComputed(() => fleetLayout(fleet, portrait, detail))
+const layout = stableComputed(() => fleetLayout(fleet, portrait, detail, narrow))
 const sites = stableItems(() => fleet.sites)
 const headings = stableComputed(() => sites.value.map(siteHeading))
 const clusters = stableItems(() => fleet.clusters)

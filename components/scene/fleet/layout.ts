@@ -25,7 +25,7 @@ const USERS_HEIGHT = 108
 export const ROW = { controlPlane: 0, app: 1, database: 2 }
 export const rowsOf = (site: Box) => grid(interiorOf(site), 3, 1)
 
-export function fleetLayout({ sites, users }: FleetView, portrait: boolean, detail: boolean) {
+export function fleetLayout({ sites, users }: FleetView, portrait: boolean, detail: boolean, narrow = false) {
   const names = sites.map(site => site.name)
   const hubOnlySite = sites.find(site => site.hub && !site.cluster && !site.holder)?.name
   // Whether to draw the multi-cluster tools (`FleetTools.vue`), which need a hub between two clusters.
@@ -33,6 +33,7 @@ export function fleetLayout({ sites, users }: FleetView, portrait: boolean, deta
     !portrait && sites.length === 3 && names[2] === hubOnlySite && sites.slice(0, 2).every(s => s.cluster)
   const base = sceneLayout(names, {
     portrait,
+    narrow,
     commandWidth: 0,
     gap: sites.length > 3 ? 48 : 100,
     shareOf: site => (sites.length === 3 && site === names[2] ? 0.8 : 1),

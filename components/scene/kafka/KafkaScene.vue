@@ -27,7 +27,14 @@ import type { Target } from './menu-items.ts'
 import { recordColumns } from './records.ts'
 import { clientHistory, describeClient, isDown, messageProps, partitionText, siteHeading } from './labels.ts'
 
-const { view, at, focus = null, portrait = false, detail = false } = defineProps<SceneProps & { view: KafkaView }>()
+const {
+  view,
+  at,
+  focus = null,
+  portrait = false,
+  narrow,
+  detail = false,
+} = defineProps<SceneProps & { view: KafkaView }>()
 const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
 
 /** The view without what changes on every frame: messages, and the fraction of a second that lag labels omit. */
@@ -39,7 +46,7 @@ const cluster = stableComputed<KafkaView>(() => ({
     replicas: broker.replicas.map(replica => ({ ...replica, lag: replica.lag - (replica.lag % SECOND) })),
   })),
 }))
-const layout = stableComputed(() => kafkaLayout(cluster.value, portrait, detail))
+const layout = stableComputed(() => kafkaLayout(cluster.value, portrait, detail, narrow))
 const sites = stableComputed(() =>
   layout.value.siteNames.map(name => ({
     ...siteHeading(cluster.value, name),

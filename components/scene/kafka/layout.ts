@@ -24,13 +24,14 @@ const ISR_LABEL_HEIGHT = 22
 
 type KafkaLayout = ReturnType<typeof kafkaLayout>
 
-export function kafkaLayout(view: KafkaView, portrait: boolean, detail: boolean) {
+export function kafkaLayout(view: KafkaView, portrait: boolean, detail: boolean, narrow = false) {
   const brokersIn = (site: string) => view.brokers.filter(broker => broker.site === site)
   const controllersIn = (site: string) => view.controllers.filter(controller => controller.site === site)
   const siteNames = view.sites.filter(site => brokersIn(site).length + controllersIn(site).length > 0)
   const machines = [...view.brokers, ...view.controllers]
   const dataSites = siteNames.filter(site => brokersIn(site).length > 0)
-  const isCompact = (!portrait && dataSites.length > 2) || machines.some(m => m.name.length > 2 || m.site.length > 2)
+  const isCompact =
+    narrow || (!portrait && dataSites.length > 2) || machines.some(m => m.name.length > 2 || m.site.length > 2)
   const hasControllersOnRoof = !isCompact && siteNames.every(site => controllersIn(site).length <= 3)
   const hasLogLabels = detail || view.partitions.length > 1
   const maxLogsPerBroker = Math.max(1, ...view.brokers.map(broker => broker.replicas.length))
@@ -41,6 +42,7 @@ export function kafkaLayout(view: KafkaView, portrait: boolean, detail: boolean)
   const producers = view.clients.filter(client => client.kind === 'producer')
   const scene = sceneLayout(siteNames, {
     portrait,
+    narrow,
     shareOf: site => (dataSites.includes(site) ? 1 : CONTROLLER_SITE_SHARE),
     heightOf: site =>
       dataSites.includes(site)

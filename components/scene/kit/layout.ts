@@ -27,6 +27,7 @@ export interface LinkPlace {
 
 interface LayoutOptions {
   readonly portrait?: boolean
+  readonly narrow?: boolean
   /** Relative width of a site in landscape. By default the third zone is narrower. */
   readonly shareOf?: (site: string) => number
   /** Height needed inside a site. In landscape the canvas grows if a site needs more than a slide offers. */
@@ -55,6 +56,8 @@ export interface SceneLayout {
 /** The room between a slide's title and its caption. */
 export const CANVAS = { width: 1168, height: 500 } as const
 export const PORTRAIT_WIDTH = 600
+/** On a phone 390 px wide, its text of 24 units is 12 px. */
+export const NARROW_CANVAS = { width: 760, height: 800 } as const
 /** A site is drawn as a building, whose roof is its title bar. */
 export const CHIMNEY_HEIGHT = 14
 export const ROOF_HEIGHT = 48
@@ -127,6 +130,7 @@ export function straightLink(from: Point, to: Point): LinkPlace {
 /** Places up to three sites: the first left (or on top), the second right (or below), the third between them. */
 export function sceneLayout(names: readonly string[], options: LayoutOptions = {}): SceneLayout {
   const order = names.length === 3 ? [names[0], names[2], names[1]] : names
+  if (options.narrow) return narrowLayout(order, options)
   return options.portrait ? portraitLayout(order, options) : landscapeLayout(order, options)
 }
 
@@ -167,6 +171,20 @@ function landscapeLayout(order: readonly string[], options: LayoutOptions): Scen
     footer: row,
     command: { ...row, width: commandWidth },
     result: { ...row, x: resultX, width: row.width - resultX },
+  }
+}
+
+/** Like a slide, but taller, with the command above the result. The gaps between sites have no room for a label. */
+function narrowLayout(order: readonly string[], options: LayoutOptions): SceneLayout {
+  const { footer = 120, commandWidth } = options
+  const aboveResult = commandWidth === 0 || footer === 0 ? 0 : footer + PADDING
+  const gap = order.length > 2 ? 20 : 44
+  const scene = landscapeLayout(order, { ...options, canvas: NARROW_CANVAS, gap, footer: aboveResult + footer })
+  return {
+    ...scene,
+    links: Object.fromEntries(Object.entries(scene.links).map(([name, link]) => [name, { ...link, label: undefined }])),
+    command: { ...scene.footer, height: aboveResult && footer },
+    result: splitTop(scene.footer, aboveResult)[1],
   }
 }
 

@@ -9,6 +9,8 @@ export interface SceneProps {
   /** A filter on `view.messages`. */
   readonly messages?: MessageMode
   readonly portrait?: boolean
+  /** For a phone or half a page, when the whole scene must be in view: the sites stay side by side. */
+  readonly narrow?: boolean
   /** Adds the technical details that the interactive lab page shows and slides omit. */
   readonly detail?: boolean
 }

@@ -21,14 +21,14 @@ import StorageScene from './StorageScene.vue'
 import { isAboutStorage } from './storage-sides.ts'
 import SceneFrame from '../SceneFrame.vue'
 
-const { view, at, focus, portrait = false, detail = false } = defineProps<SceneProps & { view: PlatformView }>()
+const { view, at, focus, portrait = false, narrow, detail = false } = defineProps<SceneProps & { view: PlatformView }>()
 const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
 
 // The `stable*` helpers are computed values that change only when their content does, which avoids rerendering.
 const stableView = stableFields(() => view)
 /** An upright phone has no room for pod names and statistics; the side panels give the same information. */
 const isDetailed = computed(() => detail && !portrait)
-const layout = stableComputed(() => layoutOf(stableView, portrait, isDetailed.value))
+const layout = stableComputed(() => layoutOf(stableView, portrait, isDetailed.value, narrow))
 const links = stableItems(() => stableView.links)
 const highlightedNames = computed(() => focus ?? [])
 
@@ -62,7 +62,7 @@ const openMenu = (target: Target, box: Box) => openMenuAt(target, centreOf(box))
 <template>
   <StorageScene
     v-if="isAboutStorage(view)"
-    v-bind="{ view, at, focus, portrait, interactive }"
+    v-bind="{ view, at, focus, portrait, narrow, interactive }"
     @open="(...args) => emit('open', ...args)"
   />
   <SceneFrame v-else :layout="layout" :portrait="portrait" label="La plateforme, ses sites et ses clients">

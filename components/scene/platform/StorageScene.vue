@@ -14,7 +14,7 @@ import SceneFrame from '../SceneFrame.vue'
 import type { Target } from './menu-items.ts'
 import { storageSidesOf, witnessAnswerOf } from './storage-sides.ts'
 
-const { view, portrait = false } = defineProps<SceneProps & { view: PlatformView }>()
+const { view, portrait = false, narrow } = defineProps<SceneProps & { view: PlatformView }>()
 const emit = defineEmits<{ open: [target: Target, x: number, y: number] }>()
 
 const APPEARANCES = {
@@ -31,7 +31,7 @@ const layout = computed(() =>
   sceneLayout(
     view.sites.map(({ name }) => name),
     // The footer is room for the label of a cut link.
-    { portrait, footer: portrait ? 0 : 8, heightOf: site => (site === witness.value?.name ? 210 : 340) },
+    { portrait, narrow, footer: portrait ? 0 : 8, heightOf: site => (site === witness.value?.name ? 210 : 340) },
   ),
 )
 const openMenu = createMenuOpener<Target>(emit, layout)

@@ -48,6 +48,7 @@ interface LayoutContext {
   readonly view: PlatformView
   readonly grouping: PodGrouping
   readonly portrait: boolean
+  readonly narrow: boolean
   /** Makes room for pod names, statuses and statistics, which slides leave out. */
   readonly detail: boolean
 }
@@ -63,13 +64,14 @@ const WORKLOAD_SIZE = { height: 64, labelWidth: 190 }
 /** Two lines under the footer. */
 const STATISTICS_HEIGHT = 60
 
-export function layoutOf(view: PlatformView, portrait: boolean, detail: boolean): PlatformLayout {
+export function layoutOf(view: PlatformView, portrait: boolean, detail: boolean, narrow = false): PlatformLayout {
   const grouping = detail && view.nodes.length > 0 ? 'node' : podGroupingOf(view)
-  const context = { view, grouping, portrait, detail }
+  const context = { view, grouping, portrait, narrow, detail }
   const contents = new Map(view.sites.map(({ name }) => [name, siteContentsOf(view, name)]))
   const hasTerminalOrTimeline = view.vms.some(vm => vm.role === 'control-plane' || vm.copies.length > 0)
   const scene = sceneLayout([...contents.keys()], {
     portrait,
+    narrow,
     footer: soleSpreadConstraintOf(view) ? (portrait ? 190 : 214) : view.service ? 120 : 140,
     commandWidth: hasTerminalOrTimeline ? 764 : 0,
     heightOf: site => heightOf(contents.get(site)!, context),
