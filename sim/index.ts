@@ -32,6 +32,8 @@ export interface Scenario {
   /** What the world is made of: sites, members, clients, settings. */
   readonly description: unknown
   readonly story: readonly object[]
+  /** Other endings of the story, which the deck offers as buttons. They do not change a run. */
+  readonly choices?: readonly { readonly name: string; readonly label: string }[]
   /** How long the run goes on after its last step, µs. */
   readonly tail?: number
 }

@@ -30,8 +30,14 @@ export type Change = { /** Playback version the author saw. */ readonly baseVers
   | { readonly kind: 'undo'; readonly branch: string; readonly action: string }
   | { readonly kind: 'switch-branch'; readonly branch: string; readonly at: Micros }
   | { readonly kind: 'view-options'; readonly options: Partial<ViewOptions> }
-  /** Discards all user actions and returns to a cue. */
-  | { readonly kind: 'reset'; readonly cue: number; readonly at: Micros }
+  /** Discards all user actions and returns to a cue, of the story or of a choice. With `to`, plays on until then. */
+  | {
+      readonly kind: 'reset'
+      readonly cue: number
+      readonly choice?: string
+      readonly at: Micros
+      readonly to?: Micros
+    }
 )
 
 const MAX_TOMBSTONES = 200
@@ -63,8 +69,9 @@ export function applyChange(before: Playback, change: Change, nowMs: number, win
     case 'reset':
       return {
         ...next,
-        ...paused,
+        ...(change.to === undefined ? paused : { startedAt: nowMs, to: change.to }),
         cue: change.cue,
+        choice: change.choice,
         from: change.at,
         branches: [],
         branch: '',

@@ -35,6 +35,8 @@ export interface Branch {
 export interface Playback {
   /** Index of the current cue, which is also the slide's click count. */
   readonly cue: number
+  /** Name of the scenario's choice that leads to this cue, if one was picked. */
+  readonly choice?: string
   /** Changes on each slide click or reset. Playbacks of the same epoch merge by union. */
   readonly epoch: string
   readonly branches: readonly Branch[]

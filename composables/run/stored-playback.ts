@@ -7,6 +7,7 @@ type StoredPlayback = ReturnType<typeof toStoredPlayback>
 /** A null field accepts any value. */
 const STORED_SHAPE = {
   cue: 0,
+  choice: null,
   epoch: '',
   branches: [{ id: '', born: 0, log: [{ at: 0, id: '', action: {} }] }],
   branch: '',

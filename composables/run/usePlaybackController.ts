@@ -6,6 +6,7 @@ import { computed, ref, shallowRef, watch, type ComputedRef, type Ref, type Shal
 import { usePreferredReducedMotion } from '@vueuse/core'
 import type { Completion, Inspection, Subject, Goal } from '../../sim/kernel/world.ts'
 import { betOf, settleBet } from '../../sim/run/bet.ts'
+import { findChoice, outcomeCueOf, withChoice } from '../../sim/run/choices.ts'
 import { digestOf } from '../../sim/run/digest.ts'
 import { eventAfter, eventBefore } from '../../sim/run/events.ts'
 import { journalOf } from '../../sim/run/journal.ts'
@@ -21,7 +22,7 @@ import {
   type Run,
   type TimedAction,
 } from '../../sim/run/run.ts'
-import { cuesOf, type Bet, type Scenario } from '../../sim/run/scenario.ts'
+import { cuesOf, type Bet, type Choice, type Scenario } from '../../sim/run/scenario.ts'
 import { newId } from '../windows/ids.ts'
 import { actionLogOf, displayedBranchId, type ViewOptions, type Playback, type Speed } from './playback.ts'
 import { playheadAt } from './playhead.ts'
@@ -86,7 +87,15 @@ export interface PlaybackController<V> {
   /** Finds and applies an action that produces the requested outcome, such as a split vote. */
   readonly steerTowards: (goal: Goal) => void
   readonly showBranch: (id: string) => void
-  readonly backToScenario: (cue: number) => void
+  /** Discards the user's actions and pauses at a cue: of the story, or of this choice. */
+  readonly backToScenario: (cue: number, choice?: string) => void
+  readonly choices: ComputedRef<readonly Choice[]>
+  /** Name of the choice being shown, or ''. The story shows the default one at its cue. */
+  readonly choice: ComputedRef<string>
+  /** The caption of that choice while the run is paused on its outcome, otherwise ''. */
+  readonly choiceCaption: ComputedRef<string>
+  /** Plays a choice from the cue where it starts, whatever was played or done before. */
+  readonly choose: (name: string) => void
   readonly journalEntries: (limit: number, group?: string) => readonly JournalEntry[]
   /** Returns up to `limit` sentences for screen readers about the most important events in (`from`, `to`], µs. */
   readonly narrate: (from: number, to: number, limit: number) => readonly NarratedEvent[]
@@ -104,6 +113,9 @@ export interface PlaybackController<V> {
   /** Stops drawing for good. Call it on unmount. */
   readonly stop: () => void
 }
+
+/** Time budget for playing a choice where no speech sets one. */
+const CHOICE_SECONDS = 8
 
 const NOTHING_AHEAD = 'Rien ne se passe dans les dix secondes qui suivent, hors les battements.'
 const GOAL_UNREACHABLE = 'Aucun tirage possible n’y mène d’ici : arrêtez d’abord le leader, puis réessayez.'
@@ -129,7 +141,8 @@ export function usePlaybackController<V>({
   let animationFrameId = 0
   let isStopped = false
 
-  const run = (): Run => runOf(scenario.value!, playback.value ? actionLogOf(playback.value) : [])
+  const playedScenario = computed(() => scenario.value && withChoice(scenario.value, playback.value?.choice))
+  const run = (): Run => runOf(playedScenario.value!, playback.value ? actionLogOf(playback.value) : [])
 
   /**
    * Returns the run with its engine positioned at the displayed frame. Runs are cached and shared, so another
@@ -173,7 +186,7 @@ export function usePlaybackController<V>({
       currentRun,
       current,
       wallClockMs,
-      1_000 * (clickDurations?.[current.cue] ?? Infinity),
+      1_000 * (clickDurations?.[current.cue] ?? (current.choice ? CHOICE_SECONDS : Infinity)),
     )
     // Simulates up to the playhead, and returns an earlier time if the run stops first.
     const recordedUntil = recordAhead(currentRun, at)
@@ -262,6 +275,25 @@ export function usePlaybackController<V>({
     return runAtFrame().cues[cue]?.at === frame.value.at
   }
 
+  const choices = computed(() => scenario.value?.choices ?? [])
+  const choice = computed(() => {
+    const { cue, choice: name } = playback.value ?? {}
+    return choices.value.find(each => (name ? each.name === name : each.default && outcomeCueOf(each) === cue))
+  })
+  const captions = computed(() => (playedScenario.value ? cuesOf(playedScenario.value) : []))
+  const instantOf = (cue: number, name?: string) => cueInstant(runOf(withChoice(scenario.value!, name), []), cue)
+
+  function choose(name: string): void {
+    const chosen = scenario.value && findChoice(scenario.value, name)
+    if (!chosen || !ready.value) return
+    captureErrors(() => {
+      const cue = outcomeCueOf(chosen)
+      const to = instantOf(cue, name)
+      const movement = reducedMotion.value ? { at: to } : { at: instantOf(cue - 1, name), to }
+      requestChange({ kind: 'reset', cue, choice: name, ...movement })
+    })
+  }
+
   function undo(): void {
     const current = playback.value
     const lastAction = current && actionLogOf(current).at(-1)
@@ -296,9 +328,16 @@ export function usePlaybackController<V>({
     seek: at => requestChange({ kind: 'seek', at }),
     setSpeed: speed => requestChange({ kind: 'speed', speed, at: playhead() }),
     showBranch: branch => requestChange({ kind: 'switch-branch', branch, at: playhead() }),
-    backToScenario(cue) {
-      captureErrors(() => requestChange({ kind: 'reset', cue, at: cueInstant(runOf(scenario.value!, []), cue) }))
+    backToScenario(cue, name) {
+      captureErrors(() => requestChange({ kind: 'reset', cue, choice: name, at: instantOf(cue, name) }))
     },
+    choices,
+    choice: computed(() => choice.value?.name ?? ''),
+    choiceCaption: computed(() => {
+      const cue = choice.value ? outcomeCueOf(choice.value) : -1
+      return cue > 0 && isPausedAtCue(cue) ? captions.value[cue] : ''
+    }),
+    choose,
     journalEntries: (limit, group) =>
       frame.value && scenario.value ? journalOf(runAtFrame(), frame.value.rows, limit, group || undefined) : [],
     narrate: (from, to, limit) => (scenario.value ? narrationOf(runAtFrame(), from, to, limit) : []),
@@ -311,11 +350,11 @@ export function usePlaybackController<V>({
       } = runAtFrame()
       return world.inspect?.(engine.state, engine.kernel, subject) ?? null
     },
-    captions: computed(() => (scenario.value ? cuesOf(scenario.value) : [])),
+    captions,
     isPausedAtCue,
     focusAt: cue => (isPausedAtCue(cue) ? run().cues[cue].focus : null),
     betAt(cue) {
-      const bet = scenario.value && betOf(scenario.value, cue)
+      const bet = playedScenario.value && betOf(playedScenario.value, cue)
       return bet && { bet, answer: () => settleBet(run(), cue) }
     },
     complete(line) {

@@ -4,6 +4,9 @@ import { linkName } from '../../components/scene/kit/layout.ts'
 import { locateScenarioField } from '../../sim/catalogue/load.ts'
 import { isFields } from '../../sim/catalogue/merge.ts'
 import { suggestName } from '../../sim/kernel/nearest-name.ts'
+import { outcomeCueOf, outcomeOf, withChoice } from '../../sim/run/choices.ts'
+import { StoppedRun } from '../../sim/run/run.ts'
+import type { Scenario } from '../../sim/run/scenario.ts'
 import type { Problem, SourceSlide } from '../build/deck.ts'
 import { scenarioPathOf } from '../build/scenarios/resolve.ts'
 import { runOf, viewAtClick } from './played-run.ts'
@@ -32,19 +35,47 @@ export async function checkFocusNames(slides: readonly SourceSlide[], root: stri
 async function checkScenario(slide: SourceSlide, key: 'scenario' | 'beside', root: string): Promise<Problem[]> {
   const scenario = slide.scenarios?.[key]
   if (!scenario) return []
-  const run = await runOf(scenario)
   const cues = scenario.story.filter(step => 'cue' in step)
-  return cues.flatMap(({ focus = [] }, click) => {
-    const known = focus.length > 0 ? focusNamesOf(scenario.world, viewAtClick(run, click)) : []
-    return focus.flatMap((name, position) => {
-      if (known.includes(name)) return []
+  const captions = [
+    ...cues.map(({ focus = [] }, click) => ({
+      played: scenario,
+      click,
+      focus,
+      place: `au clic ${click}`,
+      pathIn: (data: unknown) => ['story', stepOfClick(data, click)],
+    })),
+    ...(scenario.choices ?? []).map((choice, index) => ({
+      played: withChoice(scenario, choice.name),
+      click: outcomeCueOf(choice),
+      focus: (choice.story && outcomeOf(scenario, choice).focus) ?? [],
+      place: `après le choix ${choice.name}`,
+      pathIn: () => ['choices', index, 'story', choice.story!.length - 1],
+    })),
+  ]
+  const problems: Problem[] = []
+  for (const { played, click, focus, place, pathIn } of captions.filter(each => each.focus.length > 0)) {
+    const known = await focusNamesAt(played, click)
+    for (const [position, name] of focus.entries()) {
+      if (!known || known.includes(name)) continue
       const path = scenarioPathOf(String(slide.frontmatter[key]), join(root, slide.file), root)!
-      return {
-        ...locateScenarioField(path, root, data => ['story', stepOfClick(data, click), 'focus', position]),
-        message: `« ${name} », sous « focus », ne désigne rien au clic ${click}${suggestName(name, known)}`,
-      }
-    })
-  })
+      problems.push({
+        ...locateScenarioField(path, root, data => [...pathIn(data), 'focus', position]),
+        message: `« ${name} », sous « focus », ne désigne rien ${place}${suggestName(name, known)}`,
+      })
+    }
+  }
+  return problems
+}
+
+/** Null if the run stops before that click, which `stated-results.ts` reports. */
+async function focusNamesAt(scenario: Scenario, click: number): Promise<string[] | null> {
+  const run = await runOf(scenario)
+  try {
+    return focusNamesOf(scenario.world, viewAtClick(run, click))
+  } catch (error) {
+    if (error instanceof StoppedRun) return null
+    throw error
+  }
 }
 
 /** Counted in the file's own story, from which `adjust` may have removed steps. */

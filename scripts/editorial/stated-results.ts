@@ -1,13 +1,14 @@
 /**
  * Checks the results that the speech quotes. They are stated under `expect`: on a scenario's cue, or in a slide's
- * frontmatter, by click or by the name of a scenario that the slide draws on.
+ * frontmatter, by click or by the name of a choice or of a scenario that the slide draws on.
  */
 import { join } from 'node:path'
 import { isFields, merge } from '../../sim/catalogue/merge.ts'
 import { spanText } from '../../sim/kernel/durations.ts'
 import { suggestName } from '../../sim/kernel/nearest-name.ts'
 import { parseDuration } from '../../sim/kernel/parse-duration.ts'
-import { cuesOf, type Scenario } from '../../sim/run/scenario.ts'
+import { findChoice, outcomeCueOf, withChoice } from '../../sim/run/choices.ts'
+import { cuesOf, type Choice, type Scenario } from '../../sim/run/scenario.ts'
 import type { Problem, SourceSlide } from '../build/deck.ts'
 import { resolveScenarios } from '../build/scenarios/resolve.ts'
 import { runOf, viewAtClick } from './played-run.ts'
@@ -99,11 +100,14 @@ async function checkSlide({ file, frontmatter, scenarios }: SourceSlide, root: s
     if (actual !== undefined) corrected = merge(corrected, { [key]: { [path]: actual } })
   }
   for (const each of scenario ? await checkCues(scenario, stated) : []) report(String(each.click), each)
+  for (const choice of scenario?.choices ?? [])
+    for (const each of await checkChoice(scenario!, choice, stated[choice.name])) report(choice.name, each)
   // The slide's `expect` does not apply to this one, so it is corrected in its file.
   for (const each of beside ? await checkCues(beside, {}) : [])
     report(String(each.click), { ...each, actual: undefined })
   for (const [key, results] of Object.entries(stated)) {
     if (/^\d+$/.test(key) && scenario && Number(key) < cuesOf(scenario).length) continue
+    if (scenario && findChoice(scenario, key)) continue
     const { scenario: other, errors } = await resolveScenarios({ scenario: key }, join(root, file), root)
     if (other) for (const each of await checkCues(other, { [cuesOf(other).length - 1]: results })) report(key, each)
     else messages.push(errors[0]?.message ?? `« ${key} », sous « expect », n’est ni un de ses clics ni un scénario`)
@@ -113,6 +117,20 @@ async function checkSlide({ file, frontmatter, scenarios }: SourceSlide, root: s
   return [
     `${messages.join(' ; ')}. Corrigez légendes, notes et texte à lire, puis écrivez dans l’en-tête cette seule ligne :\n${line}`,
   ]
+}
+
+/** The cues before a choice, and the default's own, are checked with the story. */
+async function checkChoice(scenario: Scenario, choice: Choice, overrides: unknown): Promise<Mismatch[]> {
+  if (!choice.story && overrides === undefined) return []
+  const click = outcomeCueOf(choice)
+  try {
+    const played = withChoice(scenario, choice.name)
+    // A choice without `expect` must still reach its cue.
+    viewAtClick(await runOf(played), click)
+    return (await checkCues(played, { [click]: overrides })).filter(mismatch => mismatch.click === click)
+  } catch (error) {
+    return [{ click, path: '', message: (error as Error).message.replace(/^Scénario .*?\s: |\.$/g, '') }]
+  }
 }
 
 /** @param overrides results by click, merged into those of the cues */

@@ -34,7 +34,7 @@ export type Durations = v.InferOutput<typeof durationsSchema>
 /** For a file written before these durations existed. */
 export const DEFAULT_DURATIONS = { appFailover: 8 * 60 * SECOND, appRestore: 353 * 60 * SECOND }
 
-const TEXT_FIELDS = ['title', 'cue', 'question', 'text']
+const TEXT_FIELDS = ['title', 'cue', 'label', 'question', 'text']
 
 /** Writes each `$name` of a text as a French duration. Other names are left as they are. */
 export function fillText(text: string, durations: Durations): string {

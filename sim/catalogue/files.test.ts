@@ -112,3 +112,17 @@ it('compiles scenarios to a module that gives them back, and is shorter than the
   expect((await import(`data:text/javascript,${encodeURIComponent(code)}`)).scenarios).toEqual(scenarios)
   expect(code.length).toBeLessThan(0.8 * JSON.stringify(scenarios).length)
 })
+
+it('inherits choices with the story that they branch off, and changes them by name', async () => {
+  const choice = (name: string) => `{ name: ${name}, label: $vmStart, story: [{ plus: $vmStart, cue: Fin. }] }`
+  const { scenarios: loaded, errors } = await load({
+    'commun/base.yaml': `${BASE}choices: [${choice('un')}, ${choice('deux')}]`,
+    '01/a.yaml': `${EXTENDS}choices: { un: null }`,
+    '01/b.yaml': `${EXTENDS}story: [{ cue: Autre. }]`,
+  })
+  expect(errors).toEqual([])
+  expect(loaded.map(({ choices }) => choices)).toEqual([
+    [{ name: 'deux', label: '2\u00A0min', story: [{ delay: 120_000_000, cue: 'Fin.' }] }],
+    undefined,
+  ])
+})

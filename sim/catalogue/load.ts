@@ -127,7 +127,15 @@ function readWithBases(path: string, descendants: readonly string[] = []): DataF
   if (!existsSync(basePath)) return fail(`cite un fichier introuvable depuis ce dossier : ${reference}`)
   if ([...descendants, path].includes(basePath)) return fail(`tourne en rond : ${reference} ramène à ce fichier`)
   const bases = readWithBases(basePath, [...descendants, path])
-  return Array.isArray(bases) ? [{ ...file, value }, ...bases] : bases
+  if (!Array.isArray(bases)) return bases
+  return [{ ...file, value }, ...('story' in value ? bases.map(withoutChoices) : bases)]
+}
+
+/** A base's choices branch off its own story, so they go when that story is replaced. */
+function withoutChoices(file: DataFile): DataFile {
+  if (!isFields(file.value)) return file
+  const { choices: _choices, ...value } = file.value
+  return { ...file, value }
 }
 
 function readDataFile(path: string): DataFile | LoadError {

@@ -25,6 +25,7 @@ const UNEXPRESSED_RULES: readonly string[] = [
   'A client named by `through` exists and has no `through` itself.',
   'A pair of sites has one link at most.',
   'heartbeatInterval × electionTicks is at most 50 s.',
+  'Choices have unique names and start from a cue of the story. One at most is the default; the others end with their only cue.',
   'Checked during playback: awaited events, fields and values exist, and the world accepts each action.',
 ]
 
@@ -44,12 +45,14 @@ export function scenarioSchema(): Json {
         ...withoutDialect(convert(source, type, descriptions)),
       })),
     }
+    const story = { items: { properties: { act: { $ref: `#/$defs/${id}-action` } } } }
     return {
       if: { properties: { world: { const: id } } },
       then: {
         properties: {
           description: { $ref: `#/$defs/${id}-description` },
-          story: { items: { properties: { act: { $ref: `#/$defs/${id}-action` } } } },
+          story,
+          choices: { items: { properties: { story } } },
         },
       },
     }

@@ -30,6 +30,7 @@ import { ENGINE_VERSION, ID_LIMIT, LINK_LIMIT, LOG_LIMIT } from '../run/limits.t
 import { readFormat1 } from './link-1.ts'
 import { writeObject, writeValue, readValue } from './pack.ts'
 import { writeAction, writeInstant, type LogTables } from './pack-log.ts'
+import { withoutChoices } from '../run/choices.ts'
 import type { TimedAction } from '../run/run.ts'
 import { cuesOf, validateStoredScenario, type Scenario } from '../run/scenario.ts'
 import { revisionOf } from './revisions.ts'
@@ -80,7 +81,7 @@ export function encodeLink(run: SharedRun, { whole: inlineScenario = false, engi
   const tables = newTables()
   const bytes: number[] = []
   writeVarint(bytes, engine)
-  writeValue(bytes, inlineScenario ? toStored(scenario) : scenario.id, tables)
+  writeValue(bytes, inlineScenario ? toStored(withoutChoices(scenario)) : scenario.id, tables)
   if (!inlineScenario) writeVarint(bytes, revisionOf(scenario))
   writeVarint(bytes, seed === scenario.seed ? 0 : seed + 1)
   writeObject(bytes, settings, tables)

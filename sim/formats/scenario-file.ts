@@ -8,9 +8,10 @@ import { normalize, type Finding } from '../kernel/normalize.ts'
 import { firstValidationErrorWithPath, formatError } from '../kernel/schema.ts'
 import { MS, SECOND } from '../kernel/time.ts'
 import { createEngine, type AnyWorld } from '../kernel/world.ts'
+import { findChoiceIssue, stepsBefore, withChoice } from '../run/choices.ts'
 import { ID_LIMIT } from '../run/limits.ts'
 import { openRun, playStory } from '../run/run.ts'
-import { baseScenarioSchema, type Scenario } from '../run/scenario.ts'
+import { baseScenarioSchema, type Scenario, type Step } from '../run/scenario.ts'
 import { loadWorld, worldNames } from '../run/worlds.ts'
 import { normalizeAction, normalizeWaits } from './normalize-story.ts'
 import { SETTING_NAMES } from './setting-names.ts'
@@ -55,6 +56,8 @@ export async function toScenario(
   const baseIssue = findUnknownField(findings) ?? findSchemaIssue(baseScenarioSchema, stored, 'le scénario', [])
   if (baseIssue) return fail(baseIssue)
   const candidate = fromStored(stored as StoredScenario)
+  const choiceIssue = findChoiceIssue(candidate)
+  if (choiceIssue) return fail({ path: ['choices', choiceIssue.index], cause: choiceIssue.cause })
 
   let world: AnyWorld
   try {
@@ -68,19 +71,43 @@ export async function toScenario(
   }
   const at = (...path: Path) => ({ aliases: SETTING_NAMES[world.id] ?? {}, findings, path })
   const description = normalize(world.schemas?.description ?? v.unknown(), candidate.description, at('description'))
-  const steps = candidate.story.map((step, i) => normalizeAction(world, step, at('story', i, 'act')))
+  const withActions = mapSteps(candidate, (step, path) => normalizeAction(world, step, at(...path, 'act')))
   const worldIssue =
-    findUnknownField(findings) ?? findDescriptionIssue(world, description) ?? findActionIssue(world, steps)
+    findUnknownField(findings) ?? findDescriptionIssue(world, description) ?? findActionIssue(world, withActions)
   if (worldIssue) return fail(worldIssue)
 
   const { state } = createEngine(world, description, { seed: candidate.seed, keepTrace: false })
-  const story = steps.map(step => normalizeWaits(world, state, step))
-  const scenario = { ...candidate, world: world.id, description, story }
+  const scenario = {
+    ...mapSteps(withActions, step => normalizeWaits(world, state, step)),
+    world: world.id,
+    description,
+  }
   const playIssue = play && findPlayIssue(world, scenario)
   if (playIssue) return fail(playIssue)
-  const issues = [...findBareDurations(findings, fileName), ...findActionsAtCue(story, fileName)]
+  const issues = [...findBareDurations(findings, fileName), ...findActionsAtCue(scenario, fileName)]
   const warnings = issues.map(issue => ({ ...issue, line: locate(issue.path).line }))
   return { ok: true, scenario, ...(warnings.length > 0 && { warnings }) }
+}
+
+/** Replaces each step of the story and of the choices. `path` is the step's place in the file. */
+function mapSteps(scenario: Scenario, replace: (step: Step, path: Path) => Step): Scenario {
+  const story = scenario.story.map((step, i) => replace(step, ['story', i]))
+  const choices = scenario.choices?.map((choice, index) =>
+    choice.story
+      ? { ...choice, story: choice.story.map((step, i) => replace(step, ['choices', index, 'story', i])) }
+      : choice,
+  )
+  return { ...scenario, story, ...(choices && { choices }) }
+}
+
+/** The steps of the story, then those of the choices, each with its place in the file. */
+function locatedSteps({ story, choices = [] }: Scenario): { step: Step; path: Path; followsCue: boolean }[] {
+  return [
+    ...story.map((step, i) => ({ step, path: ['story', i], followsCue: i > 0 && 'cue' in story[i - 1] })),
+    ...choices.flatMap(({ story: steps = [] }, index) =>
+      steps.map((step, i) => ({ step, path: ['choices', index, 'story', i], followsCue: i === 0 })),
+    ),
+  ]
 }
 
 /** Reported before validation, which would only say that the field with the right spelling is missing. */
@@ -108,12 +135,10 @@ function findBareDurations(findings: readonly Finding[], fileName = ''): Issue[]
 }
 
 /** A cue's frame includes what happens at the same instant. Programs, which write JSON, may intend that. */
-function findActionsAtCue(story: Scenario['story'], fileName = ''): Issue[] {
+function findActionsAtCue(scenario: Scenario, fileName = ''): Issue[] {
   const cause = 'sans délai, cette action se voit dès le clic précédent : ajoutez-lui « plus: 500ms »'
-  return story.flatMap((step, i) =>
-    YAML_FILE.test(fileName) && i > 0 && 'cue' in story[i - 1] && 'act' in step && !step.event && !step.delay
-      ? [{ path: ['story', i], cause }]
-      : [],
+  return locatedSteps(scenario).flatMap(({ step, path, followsCue }) =>
+    YAML_FILE.test(fileName) && followsCue && 'act' in step && !step.event && !step.delay ? [{ path, cause }] : [],
   )
 }
 
@@ -156,11 +181,11 @@ function findPaths(value: unknown, searchedText: string, path: Path): Path[] {
   )
 }
 
-function findActionIssue(world: AnyWorld, steps: Scenario['story']): Issue | null {
+function findActionIssue(world: AnyWorld, scenario: Scenario): Issue | null {
   const schemas = world.schemas?.actions ?? {}
-  for (const [index, step] of steps.entries()) {
+  for (const { step, path: stepPath } of locatedSteps(scenario)) {
     if (!('act' in step)) continue
-    const path = ['story', index, 'act']
+    const path = [...stepPath, 'act']
     const isKnown = Object.hasOwn(schemas, step.act.type)
     const issue = isKnown && findSchemaIssue(schemas[step.act.type], step.act, 'l’action', path)
     if (issue) return issue
@@ -171,11 +196,24 @@ function findActionIssue(world: AnyWorld, steps: Scenario['story']): Issue | nul
 }
 
 function findPlayIssue(world: AnyWorld, scenario: Scenario): Issue | null {
+  const failure = findFailedStep(world, scenario)
+  if (failure) return { path: ['story', failure.index], cause: failure.cause }
+  for (const [index, choice] of (scenario.choices ?? []).entries()) {
+    const failure = choice.story && findFailedStep(world, withChoice(scenario, choice.name))
+    if (!failure) continue
+    const stepIndex = failure.index - stepsBefore(scenario, choice).length
+    const cause = failure.cause.replace(/étape \d+/, `choix « ${choice.name} », étape ${stepIndex + 1}`)
+    return { path: ['choices', index, 'story', stepIndex], cause }
+  }
+  return null
+}
+
+function findFailedStep(world: AnyWorld, scenario: Scenario): { index: number; cause: string } | null {
   const run = openRun(world, scenario)
   try {
     playStory(run)
     return null
   } catch (error) {
-    return { path: ['story', run.stepIndex], cause: (error as Error).message }
+    return { index: run.stepIndex, cause: (error as Error).message }
   }
 }

@@ -14,6 +14,9 @@ export const CAPTION_LIMIT = 300
 export const CONDITION_LIMIT = 20
 export const CONDITION_VALUE_LIMIT = 100
 export const ANSWER_LIMIT = 6
+/** Choices in a scenario, and characters on a choice's button. */
+export const CHOICE_LIMIT = 6
+export const LABEL_LIMIT = 30
 /** Increment when the same scenario, seed and log give a different trace. Links and trace files store it. */
 export const ENGINE_VERSION = 9
 /** Characters in a share link's URL fragment. */

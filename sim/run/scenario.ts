@@ -11,7 +11,9 @@ import type { Micros } from '../kernel/time.ts'
 import {
   ANSWER_LIMIT,
   CAPTION_LIMIT,
+  CHOICE_LIMIT,
   ID_LIMIT,
+  LABEL_LIMIT,
   STEP_LIMIT,
   TITLE_LIMIT,
   CONDITION_LIMIT,
@@ -47,6 +49,19 @@ export type Step = Wait &
     | { readonly act: { readonly type: string } & Readonly<Record<string, unknown>> }
   )
 
+/** Another ending of the story, which a speaker or a reader may pick (`choices.ts`). */
+export interface Choice {
+  readonly name: string
+  /** The text of its button. */
+  readonly label: string
+  /** Index of the cue that it starts from. Default: 0. */
+  readonly from?: number
+  /** Its steps, of which only the last is a cue. The default choice has none. */
+  readonly story?: readonly Step[]
+  /** The choice is the story's own next cue, which a click plays. */
+  readonly default?: boolean
+}
+
 export interface Scenario {
   readonly id: string
   readonly title: string
@@ -54,6 +69,7 @@ export interface Scenario {
   readonly seed: number
   readonly description: unknown
   readonly story: readonly Step[]
+  readonly choices?: readonly Choice[]
   /** How long the run continues after its last step. Default: 1 s. */
   readonly tail?: Micros
 }
@@ -135,6 +151,43 @@ const stepSchema = (delayField: 'delay' | 'plus') =>
     }),
   )
 
+const storySchema = (delayField: 'delay' | 'plus') =>
+  v.pipe(
+    list(stepSchema(delayField), 0, STEP_LIMIT, {
+      typeMessage: 'est une liste d’étapes',
+      above: `compte plus de ${STEP_LIMIT} étapes`,
+    }),
+    v.check(story => story.some(step => step.cue !== undefined), 'n’a aucun repère (« cue »)'),
+    v.metadata({ contains: { required: ['cue'] } }),
+  )
+
+const choiceSchema = (delayField: 'delay' | 'plus') =>
+  v.pipe(
+    fields({
+      // A slide's `captions` and `expect` take a click's number or a choice's name, so a name starts with a letter.
+      name: v.pipe(
+        v.string('doit être un texte'),
+        v.regex(
+          /^[a-z][a-z0-9-]{0,39}$/,
+          's’écrit en minuscules sans accent, chiffres et tirets, comme « eteindre-a »',
+        ),
+      ),
+      label: text(LABEL_LIMIT),
+      from: v.optional(integer(0, STEP_LIMIT)),
+      story: v.optional(storySchema(delayField)),
+      default: v.optional(v.boolean('vaut true ou false')),
+    }),
+    v.check(
+      choice => (choice.story === undefined) === (choice.default === true),
+      'a soit ses étapes (« story »), soit « default: true » pour jouer la suite du scénario',
+    ),
+    v.check(
+      ({ story = [] }) => story.slice(0, -1).every(step => step.cue === undefined),
+      'n’a qu’un repère (« cue »), sa dernière étape',
+    ),
+    v.metadata({ anyOf: [{ required: ['story'] }, { required: ['default'] }] }),
+  )
+
 /** The world-independent schema. Each world validates its own description and actions. */
 const scenarioSchema = (delayField: 'delay' | 'plus') =>
   fields({
@@ -143,14 +196,8 @@ const scenarioSchema = (delayField: 'delay' | 'plus') =>
     world: text(ID_LIMIT),
     seed: integer(0, 0xffff_ffff),
     description: v.unknown(),
-    story: v.pipe(
-      list(stepSchema(delayField), 0, STEP_LIMIT, {
-        typeMessage: 'est une liste d’étapes',
-        above: `compte plus de ${STEP_LIMIT} étapes`,
-      }),
-      v.check(story => story.some(step => step.cue !== undefined), 'n’a aucun repère (« cue »)'),
-      v.metadata({ contains: { required: ['cue'] } }),
-    ),
+    story: storySchema(delayField),
+    choices: v.optional(list(choiceSchema(delayField), 0, CHOICE_LIMIT)),
     tail: v.optional(micros()),
   })
 

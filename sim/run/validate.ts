@@ -5,6 +5,7 @@
 import type { GenericSchema } from 'valibot'
 import { dayMicros, fields, firstIssue, list, text } from '../kernel/schema.ts'
 import type { AnyWorld } from '../kernel/world.ts'
+import { findChoiceIssue } from './choices.ts'
 import { ID_LIMIT, LOG_LIMIT } from './limits.ts'
 import { validateScenario, actionSchema, type Scenario } from './scenario.ts'
 
@@ -21,6 +22,7 @@ export function validateForWorld(world: AnyWorld, candidate: unknown): string | 
   if (worldId !== world.id) return `« world » nomme « ${worldId} », et non « ${world.id} »`
   return (
     world.validateDescription(description) ??
+    findChoiceIssue(candidate as Scenario)?.cause ??
     validateActions(
       world,
       story.map(step => ('act' in step ? step.act : undefined)),

@@ -5,6 +5,7 @@ import { joinDecimalCommas } from '../../../sim/formats/decimal-commas.ts'
 import { toScenario } from '../../../sim/formats/scenario-file.ts'
 import { toStored } from '../../../sim/formats/stored-scenario.ts'
 import type { AnyWorld } from '../../../sim/kernel/world.ts'
+import { outcomeCueOf, stepsBefore, withChoice } from '../../../sim/run/choices.ts'
 import { openRun, playStory, stepTimesOf } from '../../../sim/run/run.ts'
 import { cuesOf, withFixedDelay, type Scenario } from '../../../sim/run/scenario.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
@@ -13,8 +14,12 @@ export interface Adjusted {
   readonly scenario: Scenario
   /** Why a click no longer plays as written, by click. */
   readonly changedClicks: ReadonlyMap<number, string>
+  /** Why a choice no longer plays as written, by name. */
+  readonly changedChoices: ReadonlyMap<string, string>
   readonly warnings: readonly string[]
 }
+
+type Playable = Pick<Adjusted, 'scenario' | 'changedClicks'>
 
 /** The deck is parsed again at every edit, and an adjusted scenario is played several times. */
 const cache = new Map<string, Adjusted | string>()
@@ -37,11 +42,13 @@ async function adjust(original: Scenario, changes: unknown, durations: Durations
   const [before, read] = await Promise.all([readAsYaml(stored), readAsYaml({ ...stored, seed, description })])
   if (!read.ok) return (read.cause ?? read.error) + namedListHint(original, fields)
   const scenario = durations ? withVmStart(read.scenario, durations) : read.scenario
-  const playable = keepPlayable(await loadWorld(scenario.world), original, scenario)
+  const world = await loadWorld(scenario.world)
+  const playable = keepPlayable(world, original, scenario)
+  if (typeof playable === 'string') return playable
   // The original's durations are already numbers, which would all be reported as lacking a unit.
   const known = new Set(before.ok ? before.warnings?.map(({ cause }) => cause) : [])
   const warnings = (read.warnings ?? []).map(({ cause }) => cause).filter(cause => !known.has(cause))
-  return typeof playable === 'string' ? playable : { ...playable, warnings }
+  return { ...playable, ...keepChoicesPlayable(world, original, playable.scenario), warnings }
 }
 
 const readAsYaml = (value: unknown) =>
@@ -60,7 +67,7 @@ function namedListHint({ description }: Scenario, fields: Readonly<Record<string
  * Another setting may give other events, yet the slide should show the same failures. So a step whose event no longer
  * comes waits as long as it did in the original, and an action that is now refused is left out.
  */
-function keepPlayable(world: AnyWorld, original: Scenario, adjusted: Scenario): Omit<Adjusted, 'warnings'> | string {
+function keepPlayable(world: AnyWorld, original: Scenario, adjusted: Scenario): Playable | string {
   const originalRun = openRun(world, original)
   playStory(originalRun)
   const delays = stepTimesOf(originalRun).map((at, i, times) => at - (times[i - 1] ?? 0))
@@ -82,4 +89,24 @@ function keepPlayable(world: AnyWorld, original: Scenario, adjusted: Scenario): 
       if (!changedClicks.has(click)) changedClicks.set(click, reason)
     }
   }
+}
+
+/** Applies the rule of `keepPlayable` to each choice. One that still cannot be played is left out. */
+function keepChoicesPlayable(
+  world: AnyWorld,
+  original: Scenario,
+  adjusted: Scenario,
+): Pick<Adjusted, 'scenario' | 'changedChoices'> {
+  const changedChoices = new Map<string, string>()
+  const choices = adjusted.choices?.flatMap(choice => {
+    if (!choice.story) return choice
+    // The adjusted story may have lost steps, so the original steps are played again.
+    const before = withChoice(original, choice.name)
+    const playable = keepPlayable(world, before, { ...withChoice(adjusted, choice.name), story: before.story })
+    const reason = typeof playable === 'string' ? playable : playable.changedClicks.get(outcomeCueOf(choice))
+    if (reason) changedChoices.set(choice.name, reason)
+    if (typeof playable === 'string') return []
+    return { ...choice, story: playable.scenario.story.slice(stepsBefore(playable.scenario, choice).length) }
+  })
+  return { scenario: { ...adjusted, ...(choices && { choices }) }, changedChoices }
 }

@@ -5,6 +5,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { loadCatalogue } from '../../../sim/catalogue/files.ts'
 import { findRevision, type Revision, type StoredRevision } from '../../../sim/formats/revisions.ts'
 import { fromStored, toStored } from '../../../sim/formats/stored-scenario.ts'
+import { withoutChoices } from '../../../sim/run/choices.ts'
 import { openRun, playStory, stepTimesOf } from '../../../sim/run/run.ts'
 import type { Scenario } from '../../../sim/run/scenario.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
@@ -14,7 +15,7 @@ export async function archiveRevisions(scenarios: readonly Scenario[], archivePa
   const stored = JSON.parse(readFileSync(archivePath, 'utf8')) as StoredRevision[]
   const revisions = stored.map(({ at, scenario }): Revision => ({ at, scenario: fromStored(scenario) }))
   const before = structuredClone(revisions)
-  for (const scenario of scenarios) {
+  for (const scenario of scenarios.map(withoutChoices)) {
     const archived = findRevision(revisions, scenario)
     if (!archived) revisions.push({ at: await playSteps(scenario), scenario })
     else if (!isDeepStrictEqual(archived.scenario, scenario))

@@ -12,8 +12,9 @@ import { cataloguePaths, loadCatalogue } from '../../../sim/catalogue/files.ts'
 import { loadScenarioFile, locateError, type LocatedError } from '../../../sim/catalogue/load.ts'
 import { SCENARIO_FILE } from '../../../sim/formats/scenario-file.ts'
 import { firstIssue, text } from '../../../sim/kernel/schema.ts'
+import { findChoice, outcomeCueOf, outcomeOf } from '../../../sim/run/choices.ts'
 import { CAPTION_LIMIT } from '../../../sim/run/limits.ts'
-import { cuesOf, type Scenario } from '../../../sim/run/scenario.ts'
+import { cuesOf, type Scenario, type Step } from '../../../sim/run/scenario.ts'
 import { adjustScenario } from './adjust.ts'
 import { durationsOf } from './slide-durations.ts'
 
@@ -68,12 +69,12 @@ export async function resolveScenarios(
     else if (adjusted) {
       scenario = { ...adjusted.scenario, id: variantId(original.id, changes) }
       resolved.warnings.push(...adjusted.warnings.map(message => ({ key: adjustKey, message })))
-      for (const [click, reason] of adjusted.changedClicks)
-        if (!(captions as Record<number, unknown>)[click])
+      for (const [captionName, reason] of [...adjusted.changedClicks, ...adjusted.changedChoices])
+        if (!(captions as Record<string, unknown>)[captionName])
           resolved.warnings.push({
             key: adjustKey,
             message:
-              `la légende du clic ${click}, « ${cuesOf(original)[click]} », n’est sans doute plus vraie : ` +
+              `la légende ${describeCaption(original, captionName)}, n’est sans doute plus vraie : ` +
               `écrivez la vôtre sous « ${captionKey} ». Avec ces réglages, ${reason}`,
           })
     }
@@ -83,6 +84,13 @@ export async function resolveScenarios(
     if (scenario !== original) resolved.custom.push(scenario)
   }
   return resolved
+}
+
+/** @param name a click's number or a choice's name */
+function describeCaption(scenario: Scenario, name: number | string): string {
+  return typeof name === 'number'
+    ? `du clic ${name}, « ${cuesOf(scenario)[name]} »`
+    : `du choix ${name}, « ${outcomeOf(scenario, findChoice(scenario, name)!).cue} »`
 }
 
 async function resolveId(
@@ -134,7 +142,7 @@ async function resolveFile(
   return { ...result.scenario, id: `${name}-${shortHash(file)}` }
 }
 
-/** @param captions texts by click number, as a map or a list; an empty entry keeps the original caption */
+/** @param captions texts by click or choice, as a map or a list; an empty entry keeps the original caption */
 function overrideCaptions(
   scenario: Scenario,
   captions: NonNullable<unknown>,
@@ -144,7 +152,7 @@ function overrideCaptions(
     report('chaque légende suit le numéro de son clic, comme { 0: "Ma légende" }')
     return scenario
   }
-  const overrides = new Map<number, string>()
+  const overrides = new Map<number | string, string>()
   const lastClick = cuesOf(scenario).length - 1
   for (const [click, value] of Object.entries<unknown>(captions as Record<string, unknown>)) {
     if (value === null) continue
@@ -153,18 +161,23 @@ function overrideCaptions(
       .trim()
     const subject = `la légende « ${click} »`
     const textError = firstIssue(text(CAPTION_LIMIT), caption, subject)
-    if (!/^\d+$/.test(click) || Number(click) > lastClick)
+    const choice = findChoice(scenario, click)
+    if (!choice && (!/^\d+$/.test(click) || Number(click) > lastClick))
       report(`${subject} n’a pas de clic : ils vont de 0 à ${lastClick}`)
     else if (typeof value === 'object') report(`${subject} s’écrit entre guillemets droits`)
     else if (textError) report(textError)
+    else if (choice) overrides.set(choice.story ? choice.name : outcomeCueOf(choice), caption)
     else overrides.set(Number(click), caption)
   }
   if (overrides.size === 0) return scenario
   let click = 0
-  const story = scenario.story.map(step =>
-    'cue' in step ? { ...step, cue: overrides.get(click++) ?? step.cue } : step,
+  const recaption = (steps: readonly Step[], nextName: () => number | string) =>
+    steps.map(step => ('cue' in step ? { ...step, cue: overrides.get(nextName()) ?? step.cue } : step))
+  const story = recaption(scenario.story, () => click++)
+  const choices = scenario.choices?.map(choice =>
+    choice.story ? { ...choice, story: recaption(choice.story, () => choice.name) } : choice,
   )
-  return { ...scenario, id: variantId(scenario.id, [...overrides]), story }
+  return { ...scenario, id: variantId(scenario.id, [...overrides]), story, ...(choices && { choices }) }
 }
 
 const variantId = (id: string, changes: unknown) => `${id}~${shortHash(JSON.stringify(changes))}`

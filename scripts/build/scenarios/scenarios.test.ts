@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { injectPreparserExtensionLoader, load } from '@slidev/parser/fs'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { stringify } from 'yaml'
+import { CHOICES_YAML } from '../../../test-support/choices.ts'
 import { frozenScenario, scenarios } from '../../../test-support/scenarios.ts'
 import { readScenario } from '../../../sim/formats/scenario-file.ts'
 import { frameAt, openRun, playStory } from '../../../sim/run/run.ts'
@@ -236,4 +237,33 @@ it('writes the assumed durations into a slide, except in its code', async () => 
   injectPreparserExtensionLoader((_roots, _headmatter, entry) => Promise.resolve([scenarioPreparser(entry)]))
   onTestFinished(() => injectPreparserExtensionLoader(() => Promise.resolve([])))
   expect((await load({ roots: [root], userRoot: root }, join(root, 'slides.md'))).slides[0]).toMatchObject(filled)
+})
+
+describe('the choices of a scenario', () => {
+  const messagesOf = async (frontmatter: string, yaml = CHOICES_YAML) =>
+    (await deckOutline(createDeck(`scenario: ./cas.yaml\n${frontmatter}`, yaml))).problems
+      .map(({ message }) => message)
+      .filter(message => message.includes('stop-m2'))
+
+  it('have their results and focus checked', async () => {
+    expect(await messagesOf('')).toEqual([])
+    const wrong = CHOICES_YAML.replace('members.m1.status', 'members.m2.status')
+    expect(await messagesOf('', wrong)).toEqual([expect.stringContaining('members.m2.status est annoncé à up')])
+    expect(await messagesOf('', CHOICES_YAML.replace('[m2]', '[m22]'))).toEqual([expect.stringContaining('m22')])
+  })
+
+  it('take a result from the slide, by name', async () => {
+    expect(await messagesOf('expect: { stop-m2: { members.length: 3 } }')).toEqual([])
+    expect(await messagesOf('expect: { stop-m2: { members.length: 4 } }')).toHaveLength(1)
+  })
+
+  it('ask for a caption when an adjustment refuses their action, and take it by name', async () => {
+    const adjust = 'adjust: { members: { m2: null, m4: { site: A } } }'
+    const yaml = CHOICES_YAML.replace('focus: [m2], ', '')
+    expect(await messagesOf(adjust, yaml)).toEqual([expect.stringContaining('captions')])
+    const recaptioned = `${adjust}\ncaptions: { stop-m2: Rien. }`
+    expect(await messagesOf(recaptioned, yaml)).toEqual([])
+    const [slide] = (await readDeck(createDeck(`scenario: ./cas.yaml\n${recaptioned}`, yaml))).slides
+    expect(slide.scenarios?.scenario?.choices?.[1].story).toMatchObject([{ cue: 'Rien.' }])
+  })
 })

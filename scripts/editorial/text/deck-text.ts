@@ -4,7 +4,8 @@ import { join, relative } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { PASSAGE_MARK } from '../../../components/speaker/passages.ts'
 import { scenarios } from '../../../sim/catalogue/index.ts'
-import { cuesOf } from '../../../sim/run/scenario.ts'
+import { choiceTextsOf } from '../../../sim/run/choices.ts'
+import { cuesOf, type Scenario } from '../../../sim/run/scenario.ts'
 import { readDeck, ROOT, type SourceSlide } from '../../build/deck.ts'
 import { FRAME_LINE } from '../../build/reading/written.ts'
 import { lineOf } from '../running-order.ts'
@@ -20,7 +21,8 @@ const QUOTED_KEY = /(?<=«\s)[\w.\uFFFC-]+(?::\s\w+)?(?=\s»)/g
 /** A quoted document title in `source:`. Most are English, which frontmatter cannot mark. */
 const QUOTED_TITLE = /(«\s)[^»]+(\s»)/g
 
-const BUILT_IN_CAPTIONS = new Set(scenarios.flatMap(cuesOf))
+const textsOf = (scenario: Scenario) => [...cuesOf(scenario), ...choiceTextsOf(scenario)]
+const BUILT_IN_CAPTIONS = new Set(scenarios.flatMap(textsOf))
 
 export type TextKind =
   | 'title'
@@ -84,9 +86,9 @@ async function slideText(slide: SourceSlide, root: string): Promise<SlideText> {
   const contentLine = slide.line + linesBefore(raw, content)
   for (const { kind, line, text, words } of markdownPieces(content)) add(kind, contentLine + line, text, words)
   if (typeof frontmatter.question === 'string') add('label', keyLine('question'), inlineText(frontmatter.question))
-  // `cuesOf` lists a simulation scenario's captions. `interfaceTexts` collects the built-in ones.
+  // `interfaceTexts` collects the captions of the built-in scenarios.
   for (const scenario of [slide.scenarios?.scenario, slide.scenarios?.beside])
-    for (const caption of scenario ? cuesOf(scenario) : [])
+    for (const caption of scenario ? textsOf(scenario) : [])
       if (!BUILT_IN_CAPTIONS.has(caption)) add('interface', keyLine('scenario'), caption)
   // These get the kind 'alt', which is checked but does not count as words on the slide.
   for (const key of ['title', 'info', 'chapter', 'chapterTitle'].filter(key => typeof frontmatter[key] === 'string'))
@@ -197,7 +199,7 @@ export function interfaceTexts(root: string = ROOT): DeckText[] {
         return text ? [interfaceText({ file: 'docs/glossaire.md', line: index + 1 }, term, text)] : []
       }),
     ...scenarios.flatMap(scenario =>
-      [scenario.title, ...cuesOf(scenario)].map(text =>
+      [scenario.title, ...textsOf(scenario)].map(text =>
         interfaceText(locateCaption(text, catalogue), scenario.id, text),
       ),
     ),
