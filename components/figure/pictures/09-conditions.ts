@@ -1,72 +1,121 @@
-/** What stretching asks of the infrastructure. */
-import { fullSlide, inBothOrientations } from '../orientation.ts'
-import { arrow, box, icon, text } from '../shapes.ts'
+/** What to check before stretching: the link, the rules for two sites, those for three zones, and what only A has. */
+import { fullSlide, inBothOrientations, type Choose } from '../orientation.ts'
+import type { Step, Zone } from '../picture.ts'
+import { arrow, box, icon, member, pod, text } from '../shapes.ts'
 
 export default inBothOrientations(choose => {
-  const [width] = fullSlide(choose)
-  const [siteWidth, siteHeight, middle] = [choose(260, 160), choose(470, 730), width / 2]
-  const gap = width - 2 * siteWidth
-  const [xA, xB] = [siteWidth / 2, width - siteWidth / 2]
-  const [latencyY, addressY, capacityY, thirdSiteY] = choose([106, 222, 298, 300], [140, 320, 440, 500])
-  const thirdSiteWidth = choose(380, 200)
-  const [itemWidth, barHeight] = [siteWidth - choose(50, 28), choose(76, 134)]
-  const link = (left: number, y: number, length: number) => box('link', '', [left - 8, y - 4, length + 16, 8])
-  const thirdLinkLength = (gap - thirdSiteWidth) / 2
-  const vm = (x: number) => [
-    box('vm', 'VM', [x - itemWidth / 2, addressY - 54, itemWidth, 100]),
-    text('10.0.0.12', x, addressY + 16, itemWidth, { size: choose(30, 24) }),
-  ]
-  const bar = (label: string, x: number, top: number, tone: 'good' | 'quiet') =>
-    box('bar', label, [x - itemWidth / 2, top, itemWidth, barHeight], { size: choose(28, 24), tone })
+  const { width, siteWidth, gap, xA, xB, height, sites } = sideBySide(choose)
+  const y = height / 2 + 30
   return {
-    alt: 'Quatre conditions entre les sites A et B. Un aller-retour de moins de 5 ms pour le stockage, 10 ms pour etcd. Une VM garde son adresse d’un site à l’autre. Chaque site garde la moitié de sa capacité libre. Le site C a ses propres liens vers A et vers B : moins de 200 ms pour un témoin vSAN, moins de 10 ms pour un membre etcd.',
-    caption: 'Chaque écriture attend l’autre site : l’aller-retour doit rester court.',
-    zones: [
-      { id: 'A', at: [0, 0, siteWidth, siteHeight], tone: 'a' },
-      { id: 'B', at: [width - siteWidth, 0, siteWidth, siteHeight], tone: 'b' },
-    ],
+    alt: 'Quatre vérifications. Le lien : moins de 5 ms d’aller-retour entre A et B. Sur deux sites : le site préféré du stockage est celui qui a deux voix, et les règles de placement disent « should », car avec « must » les VM ne repartent pas sur B. Sur trois zones : un volume reste dans sa zone, donc la base se réplique elle-même, et il faut au lien entre A et B un second chemin ou une règle. Enfin, le registre d’images, l’annuaire et le DNS ne vivent parfois que sur A : éteignez A pour de vrai.',
+    caption: 'Le lien : chaque écriture attend l’autre site.',
+    zones: sites,
     things: [
-      link(siteWidth, latencyY, gap),
-      ...[xA, xB].flatMap(x => [
-        icon('hard-drive', x, latencyY + 6, 84),
-        bar('en service', x, capacityY + barHeight + 4, 'quiet'),
-      ]),
-      text('aller-retour < 5 ms', middle, latencyY - 36, gap, { size: choose(44, 28) }),
-      text('pour le stockage (etcd : < 10 ms)', middle, latencyY + choose(30, 46), gap, { regular: true }),
-      ...vm(xA),
+      ...[xA, xB].map(x => icon('hard-drive', x, y, choose(150, 100))),
+      text('moins de 5 ms', width / 2, y - choose(90, 110), gap, { size: choose(64, 44) }),
+      text('aller-retour', width / 2, y + 76, gap, { size: 36, regular: true }),
     ],
-    steps: [
-      {
-        caption: 'Une VM de A repart sur B : il lui faut son adresse, et de la place.',
-        addThings: [
-          ...vm(xB),
-          text('même adresse', middle, addressY - 8, gap, { size: choose(36, 30) }),
-          ...[xA, xB].map(x => bar('50 % libres', x, capacityY, 'good')),
-        ],
-        addArrows: [arrow(siteWidth + 16, addressY + 26, width - siteWidth - 16, addressY + 26)],
-      },
-      {
-        caption: 'C a ses propres liens : s’il passait par A, il tomberait avec lui.',
-        addZones: [
-          {
-            id: 'C',
-            at: [middle - thirdSiteWidth / 2, thirdSiteY, thirdSiteWidth, siteHeight - thirdSiteY],
-            tone: 'c',
-          },
-        ],
-        addThings: [
-          ...[siteWidth, middle + thirdSiteWidth / 2].flatMap(x => [
-            link(x, thirdSiteY + 130, thirdLinkLength),
-            ...choose([text('lien direct', x + thirdLinkLength / 2, thirdSiteY + 104, 130, { size: 24 })], []),
-          ]),
-          text('témoin vSAN : < 200 ms', middle, thirdSiteY + choose(96, 106), thirdSiteWidth - 24, {
-            size: choose(28, 24),
-          }),
-          text('membre etcd : < 10 ms', middle, thirdSiteY + choose(138, 182), thirdSiteWidth - 24, {
-            size: choose(28, 24),
-          }),
-        ],
-      },
+    arrows: [
+      arrow(siteWidth + 12, y - 20, width - siteWidth - 12, y - 20),
+      arrow(width - siteWidth - 12, y + 24, siteWidth + 12, y + 24),
     ],
+    steps: [twoSiteRules(choose), threeZoneRules(choose), onlyOnA(choose)],
   }
 })
+
+function sideBySide(choose: Choose) {
+  const [width] = fullSlide(choose)
+  const [siteWidth, height] = choose([330, 460], [170, 720])
+  const sites: Zone[] = [
+    { id: 'A', at: [0, 0, siteWidth, height], tone: 'a' },
+    { id: 'B', at: [width - siteWidth, 0, siteWidth, height], tone: 'b' },
+  ]
+  return { width, siteWidth, height, sites, gap: width - 2 * siteWidth, xA: siteWidth / 2, xB: width - siteWidth / 2 }
+}
+
+function twoSiteRules(choose: Choose): Step {
+  const { width, siteWidth, gap, xA, xB, sites } = sideBySide(choose)
+  const [shouldY, mustY, diskY] = choose([170, 350, 320], [200, 470, 500])
+  const rule = (name: string, result: string, y: number, tone: 'good' | 'bad') => [
+    text(name, width / 2, y - 48, gap, { size: choose(60, 44), tone }),
+    text(result, width / 2, y + choose(40, 56), gap - 16, { size: choose(32, 28), regular: true }),
+  ]
+  return {
+    clears: true,
+    caption: 'Deux sites : VMware groupe même ses control planes sur un seul.',
+    addZones: sites,
+    addThings: [
+      member('cp1', xA - choose(66, 0), shouldY, 52),
+      member('cp2', xA + choose(66, 0), shouldY + choose(0, 130), 52),
+      member('cp3', xB, shouldY, 52),
+      icon('hard-drive', xA, diskY, 96, { highlight: true }),
+      icon('hard-drive', xB, diskY, 96),
+      text('site préféré', xA, diskY + choose(96, 110), siteWidth - 24, { size: choose(40, 30) }),
+      ...rule('« should »', 'les VM repartent sur B', shouldY, 'good'),
+      ...rule('« must »', 'elles restent éteintes', mustY, 'bad'),
+      box('bar', '', [siteWidth + 12, mustY - 4, gap / 2 - 44, 8], { tone: 'bad' }),
+      icon('x-circle', width / 2, mustY + 2, 44, { tone: 'bad' }),
+    ],
+    addArrows: [{ ...arrow(siteWidth + 12, shouldY, width - siteWidth - 12, shouldY), tone: 'good' }],
+  }
+}
+
+function threeZoneRules(choose: Choose): Step {
+  const { width, height } = sideBySide(choose)
+  const [siteWidth, thirdHeight, databaseY, volumeY, linkY] = choose(
+    [250, 320, 126, 232, 420],
+    [160, 440, 160, 300, 640],
+  )
+  const xs = [siteWidth / 2, width / 2, width - siteWidth / 2]
+  const gap = width - 2 * siteWidth
+  const replication = (from: number, to: number) => ({
+    ...arrow(from + 60, databaseY, to - 60, databaseY),
+    label: choose('se réplique', ''),
+  })
+  return {
+    clears: true,
+    caption: 'Trois zones : un volume reste dans sa zone, sauf si on le réplique.',
+    addZones: (['A', 'C', 'B'] as const).map((id, i) => ({
+      id,
+      at: [xs[i] - siteWidth / 2, 0, siteWidth, id === 'C' ? thirdHeight : height],
+      tone: (['a', 'c', 'b'] as const)[i],
+    })),
+    addThings: [
+      ...xs.flatMap(x => [
+        pod(x, databaseY, { icon: 'database' }),
+        icon('hard-drive', x, volumeY, 64, { label: 'volume', highlight: true }),
+      ]),
+      box('link', '', [siteWidth - 8, linkY - 4, gap + 16, 8]),
+      box('link', '', [siteWidth - 8, linkY + 18, gap + 16, 8]),
+      text('un second chemin, ou une règle', width / 2, linkY - choose(40, 64), gap - 12, { size: choose(40, 30) }),
+    ],
+    addArrows: [replication(xs[0], xs[1]), replication(xs[1], xs[2])],
+  }
+}
+
+function onlyOnA(choose: Choose): Step {
+  const { width, gap, xA, xB, height, sites } = sideBySide(choose)
+  const services = [
+    ['package', 'registre'],
+    ['user', 'annuaire'],
+    ['globe', 'DNS'],
+  ] as const
+  const [firstY, spacing] = choose([132, 128], [150, 200])
+  return {
+    clears: true,
+    caption: 'Cherchez ce qui ne vit que sur A, un jour où vous êtes tous là.',
+    addZones: sites,
+    addThings: [
+      ...services.flatMap(([name, label], i) => {
+        const y = firstY + i * spacing
+        return [
+          icon(name, xA - choose(90, 0), y, 76, { highlight: true }),
+          text(label, xA + choose(54, 0), y + choose(0, 76), choose(180, 150), { size: choose(38, 30) }),
+          icon('question', xB, y, 84, { tone: 'bad' }),
+        ]
+      }),
+      icon('lightning-slash', width / 2, height / 2 - 70, 130, { tone: 'bad' }),
+      text('Éteignez A pour\u00A0de\u00A0vrai', width / 2, height / 2 + 80, gap - 16, { size: choose(60, 38) }),
+    ],
+  }
+}
