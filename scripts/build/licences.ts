@@ -8,6 +8,12 @@ import type { Plugin, Rolldown } from 'vite'
 
 export const LICENCES_FILE = 'licences.txt'
 
+/** No package stands for it in the bundle, so its notice is written here. */
+const RAFT_NOTICE = `etcd-io/raft (Apache-2.0)
+
+Le Raft du simulateur (sim/raft) suit la conception de etcd-io/raft, https://github.com/etcd-io/raft.
+Copyright The etcd Authors. Licence\u00A0: https://www.apache.org/licenses/LICENSE-2.0`
+
 interface Manifest {
   name: string
   version: string
@@ -64,7 +70,7 @@ export function bundledLicences(): Plugin {
       root = config.root
     },
     generateBundle(_, bundle) {
-      const notices = licencesOf(packagesOf(bundle, root))
+      const notices = [RAFT_NOTICE, ...licencesOf(packagesOf(bundle, root))]
       // The byte order mark declares UTF-8 when the server does not.
       const source = `\uFEFFCette présentation contient des parties des logiciels et des polices qui suivent, chacun sous sa licence.\nLes logos sont des marques de leurs propriétaires. Celui d’Apache Kafka (Apache Software Foundation) est sous licence Apache-2.0, https://www.apache.org/licenses/LICENSE-2.0.\n\n${notices.join(`\n\n${'-'.repeat(72)}\n\n`)}\n`
       this.emitFile({ type: 'asset', fileName: LICENCES_FILE, source })
