@@ -25,6 +25,7 @@ declare module 'virtual:deck-reading' {
     readonly html: string
     /** What each figure shows, in words. */
     readonly alts: readonly string[]
+    readonly uprightRatio?: number
   }
 
   /** Consecutive steps of a procedure. `label` says when to take them, and may be empty. */
@@ -56,6 +57,9 @@ declare module 'virtual:deck-reading' {
     readonly crop: 'run' | 'drawing' | 'slide'
     readonly captionHtml: string
     readonly alt: string
+    readonly choices: readonly { readonly name: string; readonly label: string; readonly caption: string }[]
+    /** Width over height of an illustration's upright version. */
+    readonly uprightRatio?: number
   }
 
   /** The part of the text that one slide provides. */

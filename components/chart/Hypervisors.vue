@@ -5,7 +5,7 @@
  */
 import { computed, shallowRef, watch } from 'vue'
 import { loadRecoveries, type Recovery } from '../../composables/study/recoveries.ts'
-import { isPortrait } from '../../composables/replay/state.ts'
+import { usePortrait } from '../../composables/replay/state.ts'
 import { useNav, useSlideContext, useIsDisplayed } from '../../composables/slidev.ts'
 import KitIcon from '../scene/kit/KitIcon.vue'
 import KitText from '../scene/kit/KitText.vue'
@@ -37,6 +37,7 @@ watch(
   { immediate: true },
 )
 
+const isPortrait = usePortrait()
 const frame = computed(() => (isPortrait.value ? PORTRAIT_FRAME : FRAME))
 const drawing = computed(() => (measured.value.length > 0 ? layOutRecoveries(measured.value, frame.value) : null))
 const rows = computed(() =>

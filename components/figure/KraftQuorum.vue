@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Who votes for Kafka on two sites. It opens on ZooKeeper; click 1 replaces it with KRaft, click 2 loses site A. */
 import { computed } from 'vue'
-import { isPortrait } from '../../composables/replay/state.ts'
+import { usePortrait } from '../../composables/replay/state.ts'
 import { useSlideContext } from '../../composables/slidev.ts'
 import KitHighlight from '../scene/kit/KitHighlight.vue'
 import KitSiteMap from '../scene/kit/KitSiteMap.vue'
@@ -61,6 +61,7 @@ const settings = computed((): TerminalLine[] => [
 ])
 const isLost = (site: string) => step.value === 2 && site === 'A'
 const sites = computed(() => ['A', 'B'].map(name => ({ name, lost: isLost(name) })))
+const isPortrait = usePortrait()
 const geometry = computed(() => (isPortrait.value ? PORTRAIT : LANDSCAPE))
 const layout = computed(() => geometry.value.layout)
 const voters = computed(() => VOTER_SITES.map((site, i) => ({ id: i + 1, site, ...geometry.value.voters[i] })))

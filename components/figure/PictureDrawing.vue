@@ -5,7 +5,7 @@
  * The slide's `captions` replace its own.
  */
 import { computed } from 'vue'
-import { isPortrait } from '../../composables/replay/state.ts'
+import { usePortrait } from '../../composables/replay/state.ts'
 import { useSlideContext } from '../../composables/slidev.ts'
 import KitArrow from '../scene/kit/KitArrow.vue'
 import KitSite from '../scene/kit/KitSite.vue'
@@ -25,6 +25,7 @@ const ownCaptions = computed(() => [picture, ...(picture.steps ?? [])].map(({ ca
 const caption = computed(() => captionAt(click, ownCaptions.value, $frontmatter))
 const addsCaption = computed(() => !ownCaptions.value.some(Boolean) && captionAt(Infinity, [], $frontmatter) !== '')
 
+const isPortrait = usePortrait()
 const portrait = computed(() => (isPortrait.value ? picture.portrait : undefined))
 const width = computed(() => portrait.value?.size[0] ?? CANVAS.width)
 const scale = computed(() => (portrait.value ? 1 : CANVAS.width / picture.size[0]))

@@ -1,82 +1,52 @@
 <script setup lang="ts">
-/**
- * A frame in the talk's text, with its caption. Its box has its size before scripts run, so that no text moves. The
- * frame of a run gives way to the player on request.
- */
-import { computed, defineAsyncComponent, onMounted, ref, useTemplateRef } from 'vue'
-import { useElementSize, useIntersectionObserver } from '@vueuse/core'
+/** A figure of the article: a run that plays, or else a still picture of the slide, drawn once it is near. */
+import { computed, defineAsyncComponent, ref, useTemplateRef } from 'vue'
+import { useElementSize, whenever } from '@vueuse/core'
 import type { FrameBlock, Section } from 'virtual:deck-reading'
-import { loadPlayback } from '../../composables/run/persisted-runs.ts'
 import { SLIDE_CONTENT_SELECTOR } from '../handout/slide-content.ts'
+import RunFigure from './RunFigure.vue'
 import { drawnUpTo } from './usePrinting.ts'
+import { useIsNearViewport, useIsUpright } from './viewport.ts'
 
-const { frame, section, storageKey } = defineProps<{ frame: FrameBlock; section: Section; storageKey: string }>()
+const { frame, section } = defineProps<{ frame: FrameBlock; section: Section; storageKey: string }>()
 
 const Still = defineAsyncComponent(() => import('./Still.vue'))
-const InlineRun = defineAsyncComponent(() => import('./InlineRun.vue'))
 
-const root = useTemplateRef('root')
-const { width } = useElementSize(useTemplateRef('still'))
+const still = useTemplateRef('still')
+const { width } = useElementSize(still)
+const isUpright = useIsUpright()
 const wasNearViewport = ref(false)
-useIntersectionObserver(root, entries => (wasNearViewport.value ||= entries.some(entry => entry.isIntersecting)), {
-  rootMargin: '100% 0px',
-})
+whenever(useIsNearViewport(still), () => (wasNearViewport.value = true))
 const isDrawn = computed(() => wasNearViewport.value || section.no <= drawnUpTo.value)
-
-/** 'resumed' if the reader had started this player before a reload. */
-const player = ref<'closed' | 'started' | 'resumed'>('closed')
-onMounted(() => {
-  if (section.runs === 'single' && loadPlayback(storageKey)) player.value = 'resumed'
-})
 </script>
 
 <!-- eslint-disable vue/no-v-html -- the deck's own text, rendered when it is built -->
 <template>
-  <figure ref="root" class="lire-frame" :class="{ playing: player !== 'closed' }">
-    <div
-      v-if="player !== 'closed'"
-      class="player screen-only"
-      role="group"
-      :aria-label="`Simulation : ${section.title}`"
-    >
-      <InlineRun
-        v-if="wasNearViewport"
-        :slide-no="section.no"
-        :storage-key="storageKey"
-        :first-cue="player === 'started' ? Math.max(1, frame.click) : undefined"
-      />
-    </div>
+  <RunFigure v-if="section.runs === 'single'" v-bind="{ frame, section, storageKey }" />
+  <figure class="lire-frame" :class="{ 'print-only': section.runs === 'single' }">
     <div
       ref="still"
       class="still"
-      :class="`crop-${frame.crop}`"
+      :class="[`crop-${frame.crop}`, { 'has-ratio': frame.uprightRatio }]"
       role="img"
       :aria-label="frame.alt"
-      :style="width ? { '--screen-width': width } : undefined"
+      :style="{ '--screen-width': width || undefined, '--upright-ratio': frame.uprightRatio }"
       :data-waitfor="isDrawn ? SLIDE_CONTENT_SELECTOR : undefined"
     >
-      <Still v-if="isDrawn" :slide-no="section.no" :click="frame.click" />
+      <Still
+        v-if="isDrawn"
+        :slide-no="section.no"
+        :click="frame.click"
+        :upright="isUpright && frame.crop === 'drawing'"
+      />
     </div>
-    <figcaption>
-      <span v-html="frame.captionHtml" />
-      <button
-        v-if="section.runs === 'single'"
-        type="button"
-        class="screen-only"
-        :aria-label="`Jouer : ${section.title}`"
-        @click="player = 'started'"
-      >
-        Jouer
-      </button>
-    </figcaption>
+    <figcaption v-if="frame.captionHtml" v-html="frame.captionHtml" />
   </figure>
 </template>
 
 <style scoped>
 .lire-frame {
-  margin: 0.8em 0;
   break-inside: avoid;
-  overflow-anchor: none;
 }
 /* Sizes are in pixels of the slide. Without containment, Chromium shrinks every page to fit a slide's hidden overflow. */
 .still {
@@ -97,42 +67,23 @@ onMounted(() => {
   outline: 1px solid var(--edge);
 }
 figcaption {
-  display: flex;
-  gap: 12px;
-  align-items: center;
-  justify-content: space-between;
   color: var(--ink-quiet);
   font-size: 0.92em;
   line-height: 1.3;
 }
-button {
-  flex: none;
-  min-height: 44px;
-  padding: 0 16px;
-  border-radius: 22px;
-  background: var(--ink);
-  color: var(--surface);
-  font-weight: 600;
-}
-button::before {
-  content: '▶\FE0E\A0';
-  font-size: 0.85em;
-}
-/* A height independent of the content, so the text below never shifts. */
-.player {
-  height: clamp(280px, 100svh - 104px, 450px);
-}
-@media screen {
-  .playing :is(.still, figcaption) {
-    display: none;
-  }
-}
+/* A drawing takes its upright layout. The build knows the shape of an illustration, but not that of a chart. */
 @media screen and (--portrait) {
-  .player {
-    height: clamp(420px, 100svh - 104px, 660px);
-  }
   .still {
-    margin: 0 -16px 4px;
+    margin: 0 -12px 4px;
+  }
+  .crop-drawing {
+    min-height: 420px;
+    aspect-ratio: auto;
+    contain: inline-size layout;
+  }
+  .crop-drawing.has-ratio {
+    min-height: auto;
+    aspect-ratio: var(--upright-ratio);
   }
 }
 @media print {
@@ -147,7 +98,6 @@ button::before {
     content: 'Image absente : utilisez le bouton « Imprimer » de la page. ' attr(aria-label);
   }
   figcaption {
-    justify-content: center;
     text-align: center;
   }
 }

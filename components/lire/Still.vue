@@ -1,20 +1,28 @@
 <script setup lang="ts">
 /** A static picture of a slide at one click, as in Slidev's overview, without what the text around it already says. */
 import { defineAsyncComponent } from 'vue'
+import { providePortrait } from '../../composables/replay/state.ts'
 import { createFixedClicks, loadSlide, useNav } from '../../composables/slidev.ts'
 
-const { slideNo, click } = defineProps<{ slideNo: number; click: number }>()
+const { slideNo, click, upright } = defineProps<{
+  slideNo: number
+  click: number
+  /** Lays a drawing out for an upright phone, instead of scaling it down. */
+  upright?: boolean
+}>()
+providePortrait(() => upright)
 const Slide = defineAsyncComponent(loadSlide)
 const route = useNav().slides.value[slideNo - 1]
 const clicks = createFixedClicks(route, click)
 </script>
 
 <template>
-  <div class="scaled" aria-hidden="true" inert>
+  <div :class="upright ? 'upright-figure' : 'scaled'" aria-hidden="true" inert>
     <Slide :clicks-context="clicks" render-context="overview" :route="route" />
   </div>
 </template>
 
+<style src="../replay/portrait-figures.css"></style>
 <style>
 /* `LireFrame.vue` sets the sizes. */
 .still .scaled {
@@ -27,6 +35,28 @@ const clicks = createFixedClicks(route, click)
   height: calc(var(--height) * 1px);
   transform: scale(var(--scale));
   transform-origin: 0 0;
+}
+/* Slidev gives a slide a fixed size and takes it out of the flow. */
+.still .upright-figure :is(.slidev-page, .slidev-layout) {
+  position: static;
+  width: 100%;
+  height: auto;
+  padding: 0;
+  overflow: visible;
+  font-size: 16px;
+  overflow-wrap: normal;
+}
+.still .upright-figure .slidev-layout > * {
+  flex: none;
+  margin: 0 !important;
+}
+.still .upright-figure .slidev-layout > :is(h2, p) {
+  font-size: 16px;
+}
+.still .upright-figure .slidev-layout :is(th, td) {
+  padding: 5px 8px 5px 0;
+  font-size: 14px;
+  white-space: normal;
 }
 .still:not(.crop-slide) .slidev-page {
   background: none;

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
  * Plays a run: verdict, scene, menus, side panel, caption and controls. It knows neither clicks nor URLs: `SlideRun`,
- * `PairRun`, `Lab` and `InlineRun` connect it to their page.
+ * `PairRun` and `Lab` connect it to their page.
  */
 import { computed, defineAsyncComponent, reactive, ref, shallowRef, useTemplateRef, watch } from 'vue'
 import type { Frame } from '../../sim/run/run.ts'
@@ -33,7 +33,6 @@ const {
   caption,
   cue,
   live,
-  narrated = null,
   panel = 'none',
 } = defineProps<{
   layout: PlayerLayout
@@ -43,8 +42,6 @@ const {
   caption: string
   cue: number
   live: boolean
-  /** Whether screen readers hear the run. By default, while it is live. */
-  narrated?: boolean | null
   portrait?: boolean
   panel?: string
   /** Keeps room for a strip that only some clicks show. */
@@ -178,16 +175,10 @@ defineExpose({ openCommandList: interaction.openCommandList })
         <SlideCaption :text="spokenCaption" :cues="controller.hasBranches.value ? [] : controller.captions.value" />
       </slot>
       <slot v-if="!hasSidePanel" name="beside" />
-      <PlayerChoices
-        v-if="live && layout !== 'article'"
-        :controller="controller"
-        :cue="cue"
-        :bet-only="isPhone"
-        @revert="emit('revert')"
-      />
+      <PlayerChoices v-if="live" :controller="controller" :cue="cue" :bet-only="isPhone" @revert="emit('revert')" />
     </div>
     <Narration
-      :enabled="narrated ?? live"
+      :enabled="live"
       :playing="controller.playing.value"
       :at="frame.at"
       :caption="spokenCaption"
@@ -196,7 +187,7 @@ defineExpose({ openCommandList: interaction.openCommandList })
       :narrate="controller.narrate"
     />
     <SceneDescription
-      v-if="live && layout !== 'article'"
+      v-if="live"
       :describe-scene="renderer.describeScene"
       :view="frame.view"
       :at="frame.at"

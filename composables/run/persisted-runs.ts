@@ -16,9 +16,10 @@ export function loadPlayback(slide: string): Playback | null {
   }
 }
 
-/** Storage errors are ignored: the state then lasts only until the page is closed. */
-export function savePlayback(slide: string, playback: Playback): void {
+/** Null forgets it. Storage errors are ignored: the state then lasts only until the page is closed. */
+export function savePlayback(slide: string, playback: Playback | null): void {
   try {
-    sessionStorage.setItem(storageKey(slide), JSON.stringify(toStoredPlayback(playback)))
+    if (playback) sessionStorage.setItem(storageKey(slide), JSON.stringify(toStoredPlayback(playback)))
+    else sessionStorage.removeItem(storageKey(slide))
   } catch {}
 }

@@ -1,148 +1,173 @@
 /**
- * Plays a simulation embedded in the talk's reading page. It pauses at each cue, so the reader sets the pace. A user
- * action starts a branch, kept until `revert`. Only one simulation on the page plays at a time.
+ * Plays a simulation embedded in the article. Its story goes from the first cue to a later one, with a stop at each for the
+ * caption to be read. The reader may interrupt it with a choice or an action of their own, which a reload keeps.
  */
-import { computed, onScopeDispose, ref, watch, type ComputedRef } from 'vue'
-import { useDocumentVisibility, useEventListener } from '@vueuse/core'
+import { computed, onScopeDispose, ref, watch, type ComputedRef, type Ref } from 'vue'
+import { useDocumentVisibility, useEventListener, useTimeoutFn } from '@vueuse/core'
 import { cueInstant } from '../../sim/run/run.ts'
 import { cuesOf, type Scenario } from '../../sim/run/scenario.ts'
-import { savePlayback, loadPlayback } from './persisted-runs.ts'
-import { pausedAtCue } from './playhead.ts'
+import { loadPlayback, savePlayback } from './persisted-runs.ts'
+import { pausedAtCue, playingToCue } from './playhead.ts'
+import { recordInSlices } from './replay.ts'
 import { loadWorldOf, runOf } from './runs.ts'
 import { usePlaybackController, type Action, type PlaybackController } from './usePlaybackController.ts'
+import { useTurnToPlay } from './useTurnToPlay.ts'
 
 const WINDOW_ID = 'texte'
 /** How far to skip ahead to show an action's outcome without animation, µs. */
 const SKIP_AHEAD = 4_000_000
+const MAX_TRANSITION_SECONDS = 5
+const FIRST_STOP_MS = 1_200
+const STOP_MS = 2_400
 
-/** Pauses the simulation that started playing last, so that only one plays at a time. */
-let pauseActiveRun = () => {}
-
-interface InlineRun extends PlaybackController<unknown> {
-  readonly cue: ComputedRef<number>
-  /** The current cue's caption. Empty between cues and on a user's branch. */
-  readonly caption: ComputedRef<string>
-  readonly isFinished: ComputedRef<boolean>
-  readonly goTo: (cue: number) => void
-  readonly playOrPause: () => void
-  readonly revert: () => void
-  readonly showLatestBranch: () => void
+interface InlineRunOptions {
+  /** The cue at which the story ends. */
+  readonly keyCue: number
+  readonly storageKey: string
+  readonly isInView: Readonly<Ref<boolean>>
+  /** Whether the story has started before, or the reader has acted. It then no longer starts by itself. */
+  readonly hasPlayed: Ref<boolean>
 }
 
-/** @param slide the slide's anchor, used as the storage key */
-export function useInlineRun(scenario: Scenario, slide: string): InlineRun {
+export interface InlineRun extends PlaybackController<unknown> {
+  readonly cue: ComputedRef<number>
+  /** Empty between cues and after an action of the reader's. */
+  readonly caption: ComputedRef<string>
+  /** Also true while the story stops at a cue. */
+  readonly isActive: ComputedRef<boolean>
+  readonly playOrPause: () => void
+  readonly reset: () => void
+}
+
+export function useInlineRun(scenario: Scenario, options: InlineRunOptions): InlineRun {
+  const { keyCue, storageKey, isInView, hasPlayed } = options
   const ready = ref(false)
-  const captions = cuesOf(scenario)
   const controller = usePlaybackController<unknown>({
     scenario: ref(scenario),
     ready,
     live: ready,
+    clickDurations: cuesOf(scenario).map(() => MAX_TRANSITION_SECONDS),
     windowId: () => WINDOW_ID,
   })
-  const { playback, frame, playing, reducedMotion } = controller
+  const { playback, frame, playing, reducedMotion, branch, captureErrors } = controller
 
-  function restoreOrStart(): void {
-    ready.value = true
-    const saved = loadPlayback(slide)
-    try {
-      if (saved) return controller.setPlayback({ ...saved, startedAt: null, to: null })
-    } catch {
-      // The playback was saved by an incompatible version of the deck, so start over.
-    }
-    controller.captureErrors(() => controller.setPlayback(pausedAtCue(runOf(scenario, []), 0, 1, WINDOW_ID)))
-  }
-  loadWorldOf(scenario).then(restoreOrStart, controller.showError)
-
+  const isTellingStory = ref(false)
+  const isActive = computed(() => isTellingStory.value || playing.value)
+  const isScripted = computed(() => branch.value === '' && !playback.value?.choice)
   const cue = computed(() => Math.max(0, frame.value?.cue ?? 0))
-  // With a single cue, the caption invites the reader to act, so it stays visible during playback.
-  const caption = computed(() =>
-    (captions.length === 1 && controller.branch.value === '') || controller.isPausedAtCue(cue.value)
-      ? captions[cue.value]
-      : '',
-  )
-  const isFinished = computed(
-    () => controller.branch.value === '' && captions.length > 1 && cue.value === captions.length - 1,
-  )
+  const caption = computed(() => (controller.isPausedAtCue(cue.value) ? controller.captions.value[cue.value] : ''))
 
-  /** Plays the scripted run up to a cue, from time `from` (µs) or else the previous cue. Keeps the user's branches. */
-  function playToCue(targetCue: number, from?: number): void {
-    controller.captureErrors(() => {
-      // Carries over the view options, the undone actions and the id of this history.
-      const { version, viewOptions, branches, tombstones, epoch } = playback.value!
-      const scriptedRun = runOf(scenario, [])
-      const target = {
-        ...pausedAtCue(scriptedRun, targetCue, version + 1, WINDOW_ID),
-        viewOptions,
-        branches,
-        tombstones,
-        epoch,
-      }
-      const startedAt = reducedMotion.value ? null : Date.now()
-      // A scenario with a single cue plays without pausing.
-      const movement =
-        targetCue > 0 && startedAt !== null
-          ? { from: from ?? cueInstant(scriptedRun, targetCue - 1), startedAt, to: target.from }
-          : { startedAt: captions.length > 1 ? null : startedAt }
-      controller.refusal.value = ''
-      controller.setPlayback({ ...target, ...movement })
-    })
+  const scriptedRun = () => runOf(scenario, [])
+  const nextVersion = () => (playback.value?.version ?? 0) + 1
+
+  function showCue(shownCue: number): void {
+    controller.refusal.value = ''
+    captureErrors(() => controller.setPlayback(pausedAtCue(scriptedRun(), shownCue, nextVersion(), WINDOW_ID)))
+  }
+
+  const stopAtCue = useTimeoutFn(playToNextCue, () => (cue.value === 0 ? FIRST_STOP_MS : STOP_MS), {
+    immediate: false,
+  })
+  function playToNextCue(): void {
+    captureErrors(() =>
+      controller.setPlayback(playingToCue(scriptedRun(), cue.value + 1, Date.now(), nextVersion(), WINDOW_ID)),
+    )
+  }
+  watch([isTellingStory, playing, playback], () => {
+    stopAtCue.stop()
+    if (!isTellingStory.value || playing.value) return
+    if (cue.value >= keyCue) isTellingStory.value = false
+    else stopAtCue.start()
+  })
+
+  function tellStory(): void {
+    hasPlayed.value = true
+    if (reducedMotion.value) return showCue(keyCue)
+    if (!isScripted.value || cue.value >= keyCue) showCue(0)
+    else if (caption.value === '') controller.resume(cueInstant(scriptedRun(), cue.value + 1))
+    isTellingStory.value = true
+  }
+
+  function endStory(): void {
+    hasPlayed.value = true
+    isTellingStory.value = false
+  }
+
+  function pause(): void {
+    endStory()
+    controller.pause()
+  }
+
+  /** The time of the last cue of the choice that is shown. */
+  const endOfChoice = () => cueInstant(controller.run(), playback.value!.cue)
+
+  /** Stops on a frame that has a caption, for a reader who comes back to it. */
+  function finish(): void {
+    if (!isActive.value) return
+    pause()
+    if (isScripted.value) showCue(keyCue)
+    else if (branch.value === '') controller.seek(endOfChoice())
   }
 
   function playOrPause(): void {
-    if (playing.value) controller.pause()
-    else if (isFinished.value) playToCue(1)
-    else if (controller.branch.value === '' && captions.length > 1) playToCue(cue.value + 1, frame.value!.at)
-    else if (reducedMotion.value) controller.seek(frame.value!.at + SKIP_AHEAD)
-    else controller.toggle()
+    if (isActive.value) pause()
+    else if (branch.value !== '' && reducedMotion.value) controller.seek(frame.value!.at + SKIP_AHEAD)
+    else if (branch.value !== '') controller.resume(null)
+    else if (!isScripted.value && caption.value === '') controller.resume(endOfChoice())
+    else tellStory()
   }
 
   function act(action: Action, exactly?: boolean): void {
+    endStory()
     controller.act(action, exactly)
     if (reducedMotion.value && controller.refusal.value === '') controller.seek(frame.value!.at + SKIP_AHEAD)
   }
 
-  function showLatestBranch(): void {
-    const latestBranch = playback.value?.branches.at(-1)
-    if (!latestBranch) return
-    controller.showBranch(latestBranch.id)
-    controller.seek(latestBranch.log.at(-1)!.at + SKIP_AHEAD)
+  function choose(name: string): void {
+    endStory()
+    controller.choose(name)
   }
 
-  watch(playing, isPlaying => {
-    if (!isPlaying) return
-    if (pauseActiveRun !== controller.pause) pauseActiveRun()
-    pauseActiveRun = controller.pause
-  })
-  // Playback follows the wall clock, so it would advance unseen in a hidden tab.
-  watch(useDocumentVisibility(), visibility => {
-    if (visibility === 'hidden') controller.pause()
-  })
-
-  const save = () => {
-    if (playback.value && frame.value)
-      savePlayback(slide, { ...playback.value, from: frame.value.at, startedAt: null, to: null })
+  function reset(): void {
+    endStory()
+    showCue(0)
   }
-  watch(
-    () => [playback.value?.version, playing.value],
-    () => {
-      if (!playing.value) save()
-    },
-  )
+
+  function restoreOrStart(): void {
+    ready.value = true
+    const saved = loadPlayback(storageKey)
+    try {
+      if (saved) return (controller.setPlayback(saved), endStory())
+    } catch {
+      // The playback was saved by an incompatible version of the deck, so start over.
+    }
+    showCue(hasPlayed.value || reducedMotion.value ? keyCue : 0)
+  }
+
+  const loading = new AbortController()
+  loadWorldOf(scenario)
+    .then(() => recordInSlices(scriptedRun(), ['end'], loading.signal))
+    .then(() => loading.signal.aborted || restoreOrStart(), controller.showError)
+
+  const isFree = useTurnToPlay(() => isActive.value, finish)
+  const isTabShown = useDocumentVisibility()
+  const isWatched = computed(() => isInView.value && isTabShown.value === 'visible')
+  watch([ready, isWatched, isFree], () => {
+    if (ready.value && isWatched.value && isFree.value && !hasPlayed.value) tellStory()
+  })
+  watch(isWatched, watched => watched || finish())
+
+  function save(): void {
+    if (!playback.value || !frame.value) return
+    const paused = { ...playback.value, from: frame.value.at, startedAt: null, to: null }
+    savePlayback(storageKey, isScripted.value ? null : paused)
+  }
   useEventListener(window, 'pagehide', save)
   onScopeDispose(() => {
+    loading.abort()
     save()
     controller.stop()
   })
 
-  return {
-    ...controller,
-    act,
-    cue,
-    caption,
-    isFinished,
-    playOrPause,
-    goTo: playToCue,
-    revert: () => controller.backToScenario(cue.value),
-    showLatestBranch,
-  }
+  return { ...controller, act, choose, pause, cue, caption, isActive, playOrPause, reset }
 }

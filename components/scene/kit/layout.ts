@@ -174,17 +174,17 @@ function landscapeLayout(order: readonly string[], options: LayoutOptions): Scen
   }
 }
 
-/** Like a slide, but taller, with the command above the result. The gaps between sites have no room for a label. */
+/** Like a slide, but taller, with the command under the result. The gaps between sites have no room for a label. */
 function narrowLayout(order: readonly string[], options: LayoutOptions): SceneLayout {
   const { footer = 120, commandWidth } = options
-  const aboveResult = commandWidth === 0 || footer === 0 ? 0 : footer + PADDING
+  const belowResult = commandWidth === 0 || footer === 0 ? 0 : footer + PADDING
   const gap = order.length > 2 ? 20 : 44
-  const scene = landscapeLayout(order, { ...options, canvas: NARROW_CANVAS, gap, footer: aboveResult + footer })
+  const scene = landscapeLayout(order, { ...options, canvas: NARROW_CANVAS, gap, footer: footer + belowResult })
   return {
     ...scene,
     links: Object.fromEntries(Object.entries(scene.links).map(([name, link]) => [name, { ...link, label: undefined }])),
-    command: { ...scene.footer, height: aboveResult && footer },
-    result: splitTop(scene.footer, aboveResult)[1],
+    command: { ...scene.footer, y: scene.footer.y + belowResult, height: belowResult && footer },
+    result: { ...scene.footer, height: footer },
   }
 }
 

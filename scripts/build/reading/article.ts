@@ -6,6 +6,7 @@ import { keyClickOf } from '../../../components/handout/slide-content.ts'
 import { createTermFinder, linkTerms, textOf } from '../../../components/lire/markup.ts'
 import { escapeHtml } from '../../../composables/html.ts'
 import { applyLabels, parseLabels } from '../../../composables/wording/labels.ts'
+import { outcomeOf } from '../../../sim/run/choices.ts'
 import { cuesOf } from '../../../sim/run/scenario.ts'
 import { renamerOf } from '../application.ts'
 import type { SourceDeck, SourceSlide } from '../deck.ts'
@@ -18,7 +19,7 @@ import { speechByClick, splitAtFrames } from './written.ts'
 type Block = Section['blocks'][number]
 
 /** `captions` are those of the slide's runs, by click. */
-type SlideText = ReadingSlide & { captions: readonly string[] }
+type SlideText = ReadingSlide & Pick<FrameBlock, 'choices'> & { captions: readonly string[] }
 
 const SOURCE_PARAGRAPH = /^<p>(?=Sources?\s*:)/
 
@@ -47,7 +48,7 @@ export function articleOf(
       title: texts[i].title,
       role: slide.written === '' ? 'omitted' : isOpening ? 'opening' : 'titled',
       runs: slide.scenarios?.beside ? 'pair' : slide.scenarios?.scenario ? 'single' : 'none',
-      blocks: slideBlocks(slide, { ...texts[i], captions: runCaptions(slide, rename) }, hasNotes).map(block =>
+      blocks: slideBlocks(slide, { ...texts[i], ...runTexts(slide, rename) }, hasNotes).map(block =>
         block.kind === 'text' ? { ...block, html: addLinks(block.html) } : block,
       ),
     }
@@ -107,18 +108,28 @@ const markdownBlocks = (markdown: string): Block[] =>
 const hasImage = ({ content, frontmatter: { themeConfig: _, ...frontmatter } }: SourceSlide): boolean =>
   listImages(content, frontmatter).length > 0 || /<img\b|!\[|^```mermaid/m.test(content)
 
-/** By click, as the slide draws them. */
-function runCaptions({ scenarios, frontmatter }: SourceSlide, rename: (text: string) => string): string[] {
+/** In the slide's own words. */
+function runTexts(
+  { scenarios, frontmatter }: SourceSlide,
+  rename: (text: string) => string,
+): Pick<SlideText, 'captions' | 'choices'> {
   const labels = parseLabels(frontmatter.labels ?? {}, rename)
-  const [right, left] = [scenarios?.scenario, scenarios?.beside].map(run =>
-    run ? cuesOf(run).map(cue => applyLabels(rename(cue), labels)) : [],
-  )
-  return right.map((cue, click) => (left[click] ? `À gauche\u00A0: ${left[click]} À droite\u00A0: ${cue}` : cue))
+  const reword = (text: string) => applyLabels(rename(text), labels)
+  const main = scenarios?.scenario
+  const [right, left] = [main, scenarios?.beside].map(run => (run ? cuesOf(run).map(reword) : []))
+  return {
+    captions: right.map((cue, click) => (left[click] ? `À gauche\u00A0: ${left[click]} À droite\u00A0: ${cue}` : cue)),
+    choices: (main?.choices ?? []).map(choice => ({
+      name: choice.name,
+      label: reword(choice.label),
+      caption: reword(outcomeOf(main!, choice).cue),
+    })),
+  }
 }
 
 function frameOf(
   slide: SourceSlide,
-  { title, html, alts, captions }: SlideText,
+  { title, html, alts, captions, choices, uprightRatio }: SlideText,
   click = keyClickOf(slide.frontmatter),
   caption = '',
 ): FrameBlock {
@@ -127,7 +138,9 @@ function frameOf(
   const isDrawing = alts.length > 0 && !hasImage(slide)
   return {
     kind: 'frame',
-    click,
+    click: captions.length > 0 ? Math.min(click, captions.length - 1) : click,
+    choices,
+    uprightRatio,
     crop: slide.scenarios?.scenario ? 'run' : isDrawing ? 'drawing' : 'slide',
     captionHtml: caption ? inlineHtml(escapePlaceholders(caption)) : escapeHtml(runCaption),
     alt: [runCaption, ...alts].join(' ').trim() || `${title}. ${textOf(html).replaceAll(/\s+/g, ' ')}`.trim(),

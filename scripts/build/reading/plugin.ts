@@ -27,6 +27,7 @@ export async function readingOf(root: string): Promise<Reading> {
       title: plainTitle(title?.includes('configs.title') ? String(deck.headmatter.title) : title, index + 1),
       html: slideHtml(content),
       alts: [...(await pictureAlts(content)).map(rename), ...componentAlts(content)],
+      uprightRatio: await uprightRatioOf(content),
     })),
   )
   // This option of `slidev build` reaches no Vite plugin.
@@ -36,6 +37,12 @@ export async function readingOf(root: string): Promise<Reading> {
 
 async function pictureAlts(content: string): Promise<string[]> {
   return (await picturesOf(content)).flatMap(({ picture, hasAlt }) => (hasAlt ? [] : [picture.alt]))
+}
+
+async function uprightRatioOf(content: string): Promise<number | undefined> {
+  const [first] = await picturesOf(content)
+  const [width, height] = (first?.picture.portrait ?? first?.picture)?.size ?? []
+  return first && width! / height!
 }
 
 export function readingPage(): Plugin {

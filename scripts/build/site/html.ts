@@ -7,7 +7,8 @@ export const DEFAULT_PREVIEW = 'apercu.png'
 
 /** Replaces each frame by its description, which for a run is already its caption, and hides the controls. */
 const WITHOUT_SCRIPTS = `<noscript><style>
-.still { aspect-ratio: auto !important; contain: none !important; margin: 0 !important }
+.still { min-height: 0 !important; aspect-ratio: auto !important; contain: none !important; margin: 0 !important }
+.run-figure .drawing { display: none }
 .still:not(.crop-run)::before { content: attr(aria-label); font-style: italic }
 .site-page :is(button, .lire-search) { display: none !important }
 </style></noscript>`
