@@ -12,7 +12,7 @@ import { slideImages } from './scripts/build/images/plugin.ts'
 import { bundledLicences } from './scripts/build/licences.ts'
 import { readingPage } from './scripts/build/reading/plugin.ts'
 import { windowRelay } from './scripts/build/relay.ts'
-import { deckUrl } from './scripts/build/site/address.ts'
+import { buildConstants } from './scripts/build/site/constants.ts'
 import { prerenderedSite } from './scripts/build/site/plugin.ts'
 import { VUE_OPTIONS } from './scripts/build/site/renderer.ts'
 import { singleFileBuild } from './scripts/build/single-file.ts'
@@ -49,8 +49,7 @@ export default defineConfig(({ command }) => ({
     components: { globsExclude: ['components/**/*.ts', ...REPLACED_BUILTINS] },
     vue: VUE_OPTIONS,
   },
-  // The public URL of this build, used in PDFs and shared links.
-  define: { 'import.meta.env.DECK_URL': JSON.stringify(deckUrl()) },
+  define: buildConstants(),
   // Serves the fonts when `node_modules` is a symlink, as in the copies of the project that tests use.
   server: { fs: { allow: [realpathSync(join(import.meta.dirname, 'node_modules'))] } },
   // Keeps the list of built files out of the output of `npm start`.

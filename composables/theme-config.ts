@@ -1,7 +1,7 @@
 /** What speakers write under `themeConfig` in `slides.md`. Any value may be missing or a list. */
 import { configs } from './slidev.ts'
 
-type Key = 'speakers' | 'company' | 'contact' | 'feedbackUrl' | 'logos' | 'facts' | 'font'
+type Key = 'speakers' | 'company' | 'contact' | 'event' | 'feedbackUrl' | 'logos' | 'facts' | 'font'
 
 export function themeList(key: Key): string[] {
   const value: unknown = configs.themeConfig?.[key]

@@ -22,7 +22,7 @@ it('works under a base path with hash routing, and says when it was built withou
     expect(await page.locator('.lire header').textContent()).toContain('sans les notes')
     expect(await page.locator('.lire').getByText('Bonjour à toutes').count()).toBe(0)
     expect(await page.locator('.lire-slide').count()).toBe(slides.length)
-    await page.locator('.toc summary').click()
+    await page.locator('.lire-menu summary').click()
     await page.locator(`details a[href="#${thirdAnchor}"]`).click()
     expect(new URL(page.url()).hash).toBe(`#/lire#${thirdAnchor}`)
     // The anchor works in a new tab, and the scroll position survives a reload.
@@ -31,8 +31,7 @@ it('works under a base path with hash routing, and says when it was built withou
     await expect.poll(() => newTab.evaluate(() => document.activeElement?.id)).toBe(thirdAnchor)
     await newTab.close()
     await page.reload()
-    await expect.poll(() => page.locator('.lire-search .where').textContent()).toContain('3 sur ')
-    await page.getByRole('link', { name: 'Voir la diapositive 3', exact: true }).click()
+    await page.locator(`.lire-menu a[href$="/${slides[2].address}?replay=1"]`).click()
     await page.locator('#slideshow .slidev-page-3 .slidev-layout').waitFor()
   })
 })

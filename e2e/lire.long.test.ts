@@ -47,9 +47,9 @@ it('has every slide in order, under its chapter, with headings in order and its 
   expect(levels.filter(level => level === 1)).toEqual([1])
   expect(levels[0]).toBe(1)
   expect(levels.filter((level, i) => i > 0 && level > levels[i - 1] + 1)).toEqual([])
-  // One h2 per chapter, plus the summary sheet and the glossary.
+  // One h2 per chapter, plus the summary sheet, the glossary and the sources.
   expect(levels.filter(level => level === 2)).toHaveLength(
-    new Set(deck.slides.map(outlineSlide => outlineSlide.chapter)).size + 2,
+    new Set(deck.slides.map(outlineSlide => outlineSlide.chapter)).size + 3,
   )
   for (const landmark of ['main', 'nav[aria-label]', '[role=search][aria-label]', 'header', '.skip'])
     expect(await page.locator(`.lire ${landmark}`).count(), landmark).toBeGreaterThan(0)
@@ -68,46 +68,55 @@ it('shows the speech of a slide without a written version, without private notes
   await context.close()
 })
 
-it('links each run to the lab, and each slide to the slideshow', async () => {
+it('follows the reader with its address and its links to the lab and to the player', async () => {
   const { context } = await deck.open()
   const page = await context.newPage()
   await openReadingPage(page)
-  for (const outlineSlide of deck.slides) {
-    const slide = page.locator(`#diapositive-${outlineSlide.address}`).locator('xpath=..')
-    const replay = slide.locator('a.replay')
-    expect(await replay.count(), `slide ${outlineSlide.no}`).toBe(outlineSlide.scenario ? 1 : 0)
-    if (!outlineSlide.scenario) continue
-    await expect.poll(() => replay.getAttribute('href')).toContain('#')
-    const [path, fragment] = ((await replay.getAttribute('href')) ?? '').split('#')
+  const menu = page.locator('.lire-menu')
+  const lab = menu.getByRole('link', { name: /^Labo/ })
+  const titled = deck.slides.filter(slide => slide.no > 1)
+  const [still, ...runs] = [
+    titled.find(slide => !slide.scenario)!,
+    ...titled.filter(slide => slide.scenario).slice(0, 3),
+  ]
+  for (const { address, scenario } of [still, ...runs]) {
+    await page.locator(`#diapositive-${address}`).evaluate(heading => heading.scrollIntoView())
+    await expect.poll(() => new URL(page.url()).hash).toBe(`#diapositive-${address}`)
+    expect(await lab.count()).toBe(scenario ? 1 : 0)
+    if (!scenario) continue
+    const [path, fragment] = (await lab.getAttribute('href'))!.split('#')
     expect(path).toBe('/labo')
     expect(readLink(fragment, id => scenarios.find(s => s.id === id))).toMatchObject({
       ok: true,
-      run: { at: 0, cue: 0, log: [], scenario: { id: outlineSlide.scenario } },
+      run: { at: 0, cue: 0, log: [], scenario: { id: scenario } },
     })
   }
-  await page
-    .locator(`#diapositive-${deck.slides[2].address}`)
-    .locator('xpath=..')
-    .getByRole('link', { name: 'Voir la diapositive 3', exact: true })
-    .click()
-  await page.locator('#slideshow .slidev-page-3 .slidev-layout').waitFor()
+  await menu.getByRole('link', { name: /^Diapositive/ }).click()
+  await page.locator(`html[data-replay] #slideshow .slidev-page-${runs.at(-1)!.no} .slidev-layout`).waitFor()
   await context.close()
 })
 
-it('links the first use of a term on each slide to the glossary', async () => {
+it('shows a source in place, and leads the keyboard to its note', async () => {
   const { context } = await deck.open()
   const page = await context.newPage()
   await openReadingPage(page)
-  const hrefs = await page.locator('.lire-slide a.term').evaluateAll(all =>
-    all.map(a => ({
-      slide: a.closest('article')!.querySelector('.anchor')!.id,
-      href: a.getAttribute('href') as string,
-    })),
-  )
-  expect(hrefs.length).toBeGreaterThan(deck.slides.length)
-  expect(new Set(hrefs.map(({ slide, href }) => slide + href)).size).toBe(hrefs.length)
+  const call = page.getByRole('link', { name: 'Source 2', exact: true }).first()
+  await call.click()
+  expect(await page.locator('.term-card').textContent()).toContain(await page.locator('#source-2').textContent())
+  await call.press('Enter')
+  await expect.poll(() => page.evaluate(() => document.activeElement?.id)).toBe('source-2')
+  await context.close()
+})
+
+it('links each term of the glossary at most once', async () => {
+  const { context } = await deck.open()
+  const page = await context.newPage()
+  await openReadingPage(page)
+  const hrefs = await page.locator('.lire a.term').evaluateAll(all => all.map(a => a.getAttribute('href')!))
+  expect(hrefs.length).toBeGreaterThan(10)
+  expect(new Set(hrefs).size).toBe(hrefs.length)
   const ids = await page.locator('.lire-glossary dt').evaluateAll(all => all.map(each => `#${each.id}`))
-  expect(hrefs.filter(({ href }) => !ids.includes(href))).toEqual([])
+  expect(hrefs.filter(href => !ids.includes(href))).toEqual([])
   await context.close()
 })
 
@@ -191,16 +200,12 @@ it('restores the scroll position after a reload and on return from the lab or gl
   await waitForSavedPosition(page, () =>
     slide.evaluate(each => scrollTo(0, each.getBoundingClientRect().top + scrollY + 150)),
   )
-  // `.where` shows the reading position, as slide 21 of N.
-  await expect.poll(() => page.locator('.lire-search .where').textContent()).toContain('21 sur ')
+  await expect.poll(() => page.locator('.lire-menu summary').textContent()).toContain(`${deck.slides[20].chapter} · `)
   const expectSamePosition = () => expect.poll(async () => Math.abs((await top()) + 150)).toBeLessThan(20)
   await page.reload()
   await page.locator('.interactive').waitFor()
   await expectSamePosition()
-  await page
-    .locator('a.replay')
-    .first()
-    .evaluate(link => (link as HTMLElement).click())
+  await page.locator('.site-links a[href="/labo"]').evaluate(link => (link as HTMLElement).click())
   await page.waitForURL(/labo/)
   await page.goBack()
   await page.locator('.interactive').waitFor()
@@ -212,36 +217,34 @@ it('restores the scroll position after a reload and on return from the lab or gl
   await context.close()
 })
 
-it('searches regardless of case and accents, highlights and counts matches, and clears on Escape', async () => {
+it('searches regardless of case and accents, leads to what it found, and clears on Escape', async () => {
   const { context, browserErrors } = await deck.open()
   const page = await context.newPage()
   await openReadingPage(page)
   await page.evaluate(() => document.querySelectorAll('.lire-slide')[19].scrollIntoView())
   await page.keyboard.press('/')
-  expect(await page.evaluate(() => document.activeElement?.id)).toBe('lire-recherche')
+  await expect.poll(() => page.evaluate(() => document.activeElement?.id)).toBe('lire-recherche')
   await page.keyboard.type('MAJORITE ecriture')
-  await expect.poll(() => page.locator('.lire-slide').count()).toBeLessThan(deck.slides.length)
-  const slides = page.locator('.lire-slide')
-  const count = await slides.count()
-  expect(
-    await slides.first().evaluate(slide => slide.getBoundingClientRect().top >= 0),
-    'what is found is in view',
-  ).toBe(true)
-  expect(count).toBeGreaterThan(0)
-  expect(await page.locator('.lire output[role=status]').textContent()).toBe(
-    count === 1 ? '1 section' : `${count} sections`,
-  )
-  for (let i = 0; i < count; i++) {
-    const marks = (await slides.nth(i).locator('mark').allTextContents()).map(mark => mark.toLowerCase())
-    expect(marks).toContain('majorité')
-    expect(marks).toContain('écriture')
-  }
+  const results = page.locator('.lire-menu .results a')
+  const status = page.locator('.lire-search [role=status]')
+  await expect.poll(() => page.locator('.lire-slide mark').allTextContents()).toContain('écriture')
+  expect(await status.textContent()).toMatch(new RegExp(`^${await results.count()}\\s`))
+  const href = (await results.first().getAttribute('href'))!
+  await page.keyboard.press('Enter')
+  await expect.poll(() => page.evaluate(() => `#${document.activeElement?.id}`)).toBe(href)
+  expect(await results.first().isVisible()).toBe(false)
+  const marks = await page.locator(`.lire-slide:has(${href}) mark`).allTextContents()
+  expect(marks.map(mark => mark.toLowerCase())).toEqual(expect.arrayContaining(['majorité', 'écriture']))
+
+  await page.keyboard.press('/')
+  await page.locator('#lire-recherche').fill('fencing')
+  await expect.poll(() => results.first().getAttribute('href')).toBe('#terme-isoler-un-site')
   await page.locator('#lire-recherche').fill('zzzz')
-  await expect.poll(() => slides.count()).toBe(0)
-  expect(await page.locator('.lire output[role=status]').textContent()).toBe('aucune section')
-  await page.locator('#lire-recherche').press('Escape')
-  await expect.poll(() => slides.count()).toBe(deck.slides.length)
-  expect(await page.locator('mark').count()).toBe(0)
+  await expect.poll(() => status.textContent()).toBe('aucun résultat')
+  await page.locator('#lire-recherche').fill('quorum')
+  await page.locator('.lire-slide mark').first().waitFor()
+  await page.keyboard.press('Escape')
+  await expect.poll(() => page.locator('mark').count()).toBe(0)
   await context.close()
   expect(browserErrors).toEqual([])
 })
@@ -312,7 +315,7 @@ describe.each(
           .filter(
             each =>
               each.checkVisibility() &&
-              !each.closest('p:not(.go, .ways), .summary-text, .sheet, .skip') &&
+              !each.closest('p:not(.ways), h2, h3, .summary-text, .sheet, .skip') &&
               each.getBoundingClientRect().height < 24,
           )
           .map(each => each.outerHTML.slice(0, 120)),

@@ -6,15 +6,18 @@ declare module 'virtual:deck-reading' {
     /** The term's anchor in the page. */
     readonly id: string
     readonly term: string
+    /** Empty if the term needs no translation. */
     readonly english: string
     /** HTML. */
     readonly definition: string
-    /** Spellings of the term to look for in a text, in the singular. */
+    /** Spellings of the term, in the singular. */
     readonly forms: readonly string[]
   }
 
   export interface GlossaryGroup {
     readonly title: string
+    /** Whether the text links to these terms by itself. */
+    readonly isLinked: boolean
     readonly terms: readonly GlossaryTerm[]
   }
 
@@ -68,8 +71,11 @@ declare module 'virtual:deck-reading' {
     /** The slide's alias, then its former ones. */
     readonly aliases: readonly string[]
     readonly title: string
-    /** An `opening` has its chapter's heading. Of an `omitted` section, only the anchor remains. */
-    readonly role: 'titled' | 'opening' | 'omitted'
+    /**
+     * An `opening` has its chapter's heading, and a `continued` section that of the previous one. Of an `omitted`
+     * section, only the anchor remains.
+     */
+    readonly role: 'titled' | 'opening' | 'continued' | 'omitted'
     readonly blocks: readonly (SummaryBlock | FrameBlock)[]
     /** A `single` run can be played in the page. */
     readonly runs: 'none' | 'single' | 'pair'
@@ -82,6 +88,8 @@ declare module 'virtual:deck-reading' {
     readonly shortAnswer: Section['blocks']
     /** Whether a slide has neither a written version nor its notes, which the build left out. */
     readonly lacksSpeech: boolean
+    /** The notes that the text calls, as HTML. The first has the number 1. */
+    readonly sources: readonly string[]
     readonly chapters: readonly { readonly no: number; readonly label: string; readonly sections: readonly Section[] }[]
   }
 

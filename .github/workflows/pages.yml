@@ -31,7 +31,7 @@ jobs:
       - run: npm ci
       - uses: actions/configure-pages@v6
         id: pages
-      - run: npm run build -- --base "${BASE_PATH%/}/"
+      - run: npm run build -- --with-pdfs --base "${BASE_PATH%/}/"
         env:
           # Empty at the root of a domain, else a path such as /deck.
           BASE_PATH: ${{ steps.pages.outputs.base_path }}

@@ -15,7 +15,7 @@ const LiveCluster = defineAsyncComponent(() => import('./LiveCluster.vue'))
 const { narrow } = defineProps<{
   live: boolean
   alone: boolean
-  /** Leaves out the third zone, for phones. */
+  /** A tighter layout, for phones. */
   narrow?: boolean
 }>()
 const emit = defineEmits<{ verdict: [verdict: Verdict | null] }>()
@@ -39,13 +39,13 @@ const isSimulationLoaded = ref(false)
     :width="layout.width"
     height="318"
     :role="alone ? 'group' : 'img'"
-    :aria-label="`Deux sites reliés : m1 et m2 sur le site A, m3 sur le site B. m1 est leader.${narrow ? '' : ' Entre eux, en pointillé, une troisième zone, absente.'}`"
+    aria-label="Deux sites reliés : m1 et m2 sur le site A, m3 sur le site B. m1 est leader. Entre eux, en pointillé, une troisième zone, absente."
   >
     <path :d="`M${layout.sites.A.x + 20} 270H${layout.sites.B.x + 20}`" stroke="var(--link)" stroke-width="8" />
-    <g v-if="!narrow" class="zone">
-      <path d="M504 124V236H656V124M498 124V84H662V124Z" />
-      <KitText text="3ᵉ zone" :x="580" :y="104" :size="24" tone="quiet" />
-      <KitText text="?" :x="580" :y="180" :size="64" tone="quiet" />
+    <g class="zone" :transform="`translate(${layout.zoneX} 0)`">
+      <path d="M-76 124V236H76V124M-82 124V84H82V124Z" />
+      <KitText text="3ᵉ zone" :x="0" :y="104" :size="24" tone="quiet" />
+      <KitText text="?" :x="0" :y="180" :size="64" tone="quiet" />
     </g>
     <KitSite v-for="(box, name, i) in layout.sites" :key="name" :name="name" :index="i" :box="box" />
     <g v-if="!isSimulationLoaded">

@@ -1,20 +1,49 @@
 <script setup lang="ts">
-/** The table of contents of the talk's text. Sections have their slide's number, by which they are found on paper. */
-import { anchorOf, article } from './reading.ts'
+/** The table of contents of the talk's text. */
+import { anchorOf, article, BACK_MATTER } from './reading.ts'
+
+defineProps<{ currentId?: string }>()
 </script>
 
 <template>
-  <ol class="chapters">
+  <ol class="lire-contents">
     <li v-for="chapter in article.chapters" :key="chapter.no">
       <a :href="`#chapitre-${chapter.no}`">{{ chapter.label }}</a>
       <ol>
         <li v-for="section in chapter.sections.filter(({ role }) => role === 'titled')" :key="section.no">
-          <a :href="`#${anchorOf(section)}`"
-            ><span>{{ section.no }}</span> {{ section.title }}</a
-          >
+          <a :href="`#${anchorOf(section)}`" :aria-current="anchorOf(section) === currentId ? 'location' : undefined">{{
+            section.title
+          }}</a>
         </li>
       </ol>
     </li>
-    <li><a href="#fiche">Fiche pratique</a><a href="#glossaire">Glossaire</a></li>
+    <li v-for="{ id, label } in BACK_MATTER" :key="id">
+      <a :href="`#${id}`">{{ label }}</a>
+    </li>
   </ol>
 </template>
+
+<style scoped>
+.lire-contents {
+  columns: 17em 2;
+  column-gap: 2em;
+}
+.lire-contents > li {
+  padding-bottom: 0.6em;
+  break-inside: avoid;
+}
+.lire-contents > li > a {
+  font-weight: 700;
+}
+a {
+  display: flex;
+  padding: var(--link-padding, 6px) 0;
+  line-height: 1.3;
+}
+a:hover {
+  text-decoration: underline;
+}
+a[aria-current] {
+  background: var(--warning-tint);
+}
+</style>

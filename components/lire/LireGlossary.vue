@@ -1,32 +1,25 @@
 <script setup lang="ts">
-/** The glossary that ends the reading page: each term, its English equivalent and its definition. */
-import { glossary } from './reading.ts'
+/** The glossary, in alphabetical order: each term, its English equivalent if it differs, and its definition. */
+import { withDeckLinks } from './deck-links.ts'
+import { terms } from './reading.ts'
 </script>
 
 <!-- eslint-disable vue/no-v-html -- docs/glossaire.md, rendered when the deck is built -->
 <template>
   <section class="lire-glossary" aria-labelledby="glossaire">
-    <h2 id="glossaire" tabindex="-1">Glossaire</h2>
-    <template v-for="group in glossary" :key="group.title">
-      <h3>{{ group.title }}</h3>
-      <dl>
-        <div v-for="entry in group.terms" :key="entry.id">
-          <dt :id="entry.id" tabindex="-1">
-            {{ entry.term }} <span lang="en">{{ entry.english }}</span>
-          </dt>
-          <dd v-html="entry.definition" />
-        </div>
-      </dl>
-    </template>
+    <h2 id="glossaire" tabindex="-1"><a class="heading-link" href="#glossaire">Glossaire</a></h2>
+    <dl>
+      <div v-for="{ id, term, english, definition } in terms" :key="id">
+        <dt :id="id" tabindex="-1">
+          {{ term }} <span v-if="english" lang="en">{{ english }}</span>
+        </dt>
+        <dd v-html="withDeckLinks(definition)" />
+      </div>
+    </dl>
   </section>
 </template>
 
 <style scoped>
-h3 {
-  margin: 28px 0 10px;
-  font-size: 1.15em;
-  font-weight: 700;
-}
 dl div {
   padding: 0.35em 0;
   break-inside: avoid;
@@ -34,10 +27,9 @@ dl div {
 }
 dt {
   font-weight: 700;
-  scroll-margin-top: 104px;
+  scroll-margin-top: 60px;
 }
 dt span {
-  margin-left: 0.5em;
   font-weight: 400;
   font-style: italic;
   color: var(--ink-soft);
@@ -50,17 +42,18 @@ dd {
     columns: 2;
     column-gap: 6mm;
     font-size: 10pt;
-    line-height: 1.2;
+    line-height: 1.15;
   }
   dl div {
-    padding: 0.2em 0;
+    padding: 0 0 0.3em;
+    border: 0;
   }
   dt,
   dd {
     display: inline;
   }
   dd {
-    margin-left: 0.4em;
+    margin-left: 0.3em;
   }
 }
 </style>

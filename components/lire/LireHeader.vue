@@ -8,15 +8,19 @@ import { slidesTitle } from '../../composables/slidev.ts'
 import { themeText } from '../../composables/theme-config.ts'
 import Logos from '../frame/Logos.vue'
 import Speakers from '../frame/Speakers.vue'
+import { PUBLISHED_PDFS } from '../site/pages.ts'
 import LireBlocks from './LireBlocks.vue'
 import LireCover from './LireCover.vue'
-import { article, readingMinutesOf, sections } from './reading.ts'
+import { article, readingMinutesFrom, sections } from './reading.ts'
 
 defineProps<{ isPreparing: boolean }>()
 defineEmits<{ print: [] }>()
 const resumeLink = useResumeLink()
 const isMounted = useMounted()
 
+const pdfs = import.meta.env.DECK_PDFS ? PUBLISHED_PDFS : []
+const pdfHref = (file: string) => import.meta.env.BASE_URL + file
+const event = themeText('event')
 const facts = themeText('facts')
 </script>
 
@@ -28,6 +32,7 @@ const facts = themeText('facts')
       ><p>{{ article.description }}</p></LireCover
     >
     <Speakers />
+    <p v-if="event" class="event">{{ event }}</p>
     <section v-if="article.shortAnswer.length > 0" id="reponse" class="short-answer" tabindex="-1">
       <h2>La réponse courte</h2>
       <LireBlocks :blocks="article.shortAnswer" :section="sections[0]" :search-terms="[]" />
@@ -39,9 +44,12 @@ const facts = themeText('facts')
         {{ isPreparing ? 'Patientez…' : 'Imprimer' }}
       </button>
     </p>
+    <p v-if="pdfs.length > 0" class="ways screen-only">
+      En PDF : <a v-for="{ file, label } in pdfs" :key="file" :href="pdfHref(file)" download>{{ label }}</a>
+    </p>
     <p class="screen-only">
-      À lire en {{ readingMinutesOf(sections) }} minutes environ. Les simulations se jouent, et un mot souligné de
-      points s’explique.
+      À lire en {{ readingMinutesFrom(1) }} minutes environ. Les simulations se jouent, et un mot souligné de points
+      s’explique.
     </p>
     <p v-if="siteLegend()">Sites : {{ siteLegend() }}.</p>
     <p v-if="article.lacksSpeech">
@@ -57,6 +65,9 @@ const facts = themeText('facts')
 </template>
 
 <style scoped>
+.event {
+  color: var(--ink-soft);
+}
 .facts {
   color: var(--ink-soft);
   font-size: 10pt;

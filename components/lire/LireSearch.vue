@@ -1,55 +1,60 @@
 <script setup lang="ts">
-/**
- * The reading page's sticky bar: progress and search. `/` focuses the field and Escape clears it. The number of matches
- * is announced to screen readers.
- */
-import { ref } from 'vue'
-import { onSlashKey } from '../../composables/focus.ts'
+/** The search field and its results, whose number is announced to screen readers. The slot shows while it is empty. */
+import { computed, useTemplateRef } from 'vue'
+import { escapeHtml } from '../../composables/html.ts'
 import { plural } from '../../composables/plural.ts'
+import { highlight } from './markup.ts'
+import { search } from './search.ts'
 
 const query = defineModel<string>({ required: true })
-defineProps<{ matchCount: number; isSearching: boolean; progressText: string }>()
-const field = ref<HTMLInputElement>()
+const { searchTerms } = defineProps<{ searchTerms: readonly string[] }>()
 
-onSlashKey(() => {
-  field.value?.focus()
-  field.value?.select()
+const results = computed(() => search(searchTerms))
+const status = computed(() => {
+  if (searchTerms.length === 0) return ''
+  return results.value.length === 0 ? 'aucun résultat' : plural(results.value.length, 'résultat', 'résultats')
 })
+const marked = (text: string) => highlight(escapeHtml(text), searchTerms)
+
+const field = useTemplateRef('field')
+const list = useTemplateRef('list')
+defineExpose({ focus: () => (field.value?.focus({ preventScroll: true }), field.value?.select()) })
 </script>
 
+<!-- eslint-disable vue/no-v-html -- escaped above -->
 <template>
-  <div class="lire-search">
-    <form role="search" aria-label="Dans le texte" @submit.prevent>
-      <label for="lire-recherche">Chercher</label>
-      <input
-        id="lire-recherche"
-        ref="field"
-        v-model="query"
-        type="search"
-        autocomplete="off"
-        spellcheck="false"
-        aria-keyshortcuts="/"
-        @keydown.esc="query = ''"
-      />
-      <output class="found" for="lire-recherche" role="status">{{
-        !isSearching ? '' : matchCount === 0 ? 'aucune section' : plural(matchCount, 'section', 'sections')
-      }}</output>
-    </form>
-    <p v-if="progressText && !isSearching" class="where">{{ progressText }}</p>
-  </div>
+  <form
+    class="lire-search"
+    role="search"
+    aria-label="Dans le texte"
+    @submit.prevent="list?.querySelector('a')?.click()"
+  >
+    <label for="lire-recherche">Chercher</label>
+    <input
+      id="lire-recherche"
+      ref="field"
+      v-model="query"
+      type="search"
+      autocomplete="off"
+      spellcheck="false"
+      aria-keyshortcuts="/"
+    />
+    <output for="lire-recherche" role="status">{{ status }}</output>
+  </form>
+  <ul v-if="searchTerms.length > 0" ref="list" class="results">
+    <li v-for="{ id, title, excerpt } in results" :key="id">
+      <a :href="`#${id}`"><strong v-html="marked(title)" /> <span v-html="marked(excerpt)" /></a>
+    </li>
+  </ul>
+  <slot v-else />
 </template>
 
 <style scoped>
-.lire-search {
+form {
   position: sticky;
   top: 0;
-  z-index: 1;
-  margin: 0 -16px;
-  padding: 8px 16px;
+  padding: 12px 0;
   background: var(--paper);
-  border-bottom: 1px solid var(--rule);
-}
-form {
   display: flex;
   flex-wrap: wrap;
   gap: 4px 12px;
@@ -59,7 +64,7 @@ label {
   font-weight: 600;
 }
 input {
-  flex: 1;
+  flex: 1 1 8em;
   min-width: 0;
   height: 44px;
   padding: 0 12px;
@@ -68,31 +73,19 @@ input {
   background: var(--surface);
   font: inherit;
 }
-.found {
-  min-width: 8.5em;
+output,
+.results span {
   color: var(--ink-soft);
 }
-.found:empty {
-  display: none;
+.results :is(a, strong) {
+  display: block;
 }
-/* Out of the flow, so that showing it does not shift the text. */
-.where {
-  position: absolute;
-  left: 0;
-  right: 0;
-  top: 100%;
-  padding: 2px 16px 4px;
-  overflow: hidden;
-  background: var(--paper);
-  border-bottom: 1px solid var(--rule);
-  color: var(--ink-soft);
-  font-size: 0.9rem;
-  white-space: nowrap;
-  text-overflow: ellipsis;
+.results a {
+  padding: 8px 0;
+  border-top: 1px solid var(--rule);
+  line-height: 1.35;
 }
-@media (--narrow) {
-  .found {
-    flex-basis: 100%;
-  }
+.results a:hover strong {
+  text-decoration: underline;
 }
 </style>

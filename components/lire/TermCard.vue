@@ -1,19 +1,23 @@
 <script setup lang="ts">
 /**
- * A popup with a glossary term's definition, next to its link. It closes on a tap elsewhere, on Escape, when the link
+ * A popup with a term's definition or a source, next to its link. It closes on a tap elsewhere, on Escape, when the link
  * scrolls out of view, or after enough time to read it.
  */
 import { computed, nextTick, onBeforeUnmount, ref, useTemplateRef } from 'vue'
 import { useEventListener } from '@vueuse/core'
 import { textOf } from './markup.ts'
-import { glossary } from './reading.ts'
+import { withDeckLinks } from './deck-links.ts'
+import { article, terms } from './reading.ts'
 
 /** Enough for slow readers. The card also stays open while it is hovered or focused. */
 const MS_PER_WORD = 400
 const MIN_OPEN_MS = 5_000
 const GAP_PX = 8
 
-const termsById = new Map(glossary.flatMap(group => group.terms.map(term => [term.id, term] as const)))
+const termsById = new Map<string, { term: string; definition: string }>([
+  ...terms.map(term => [term.id, term] as const),
+  ...article.sources.map((html, i) => [`source-${i + 1}`, { term: `Source ${i + 1}`, definition: html }] as const),
+])
 const card = useTemplateRef('card')
 const openTermId = ref('')
 const term = computed(() => termsById.get(openTermId.value))
@@ -25,7 +29,7 @@ let closeTimer: ReturnType<typeof setTimeout> | undefined
 /**
  * Opens the definition at a link, or closes it if it is already open there.
  *
- * @returns whether the glossary has the term
+ * @returns whether the link leads to a term or a source
  */
 async function toggle(link: HTMLElement, fromKeyboard: boolean): Promise<boolean> {
   const termId = link.getAttribute('href')?.slice(1) ?? ''
@@ -115,9 +119,9 @@ defineExpose({ toggle })
       <template v-if="term">
         <p class="name">
           <strong>{{ term.term }}</strong>
-          <button type="button" aria-label="Fermer la définition" @click="close">×</button>
+          <button type="button" aria-label="Fermer" @click="close">×</button>
         </p>
-        <p v-html="term.definition" />
+        <p v-html="withDeckLinks(term.definition)" />
       </template>
     </div>
     <!-- Always mounted: a live region inserted together with its text is not announced. -->
@@ -138,6 +142,10 @@ defineExpose({ toggle })
   box-shadow: 0 6px 18px #1b1f2a33;
   font-size: 1.0625rem;
   line-height: 1.45;
+}
+.term-card :deep(a) {
+  color: var(--accent-text);
+  text-decoration: underline;
 }
 .name {
   display: flex;

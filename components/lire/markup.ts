@@ -49,6 +49,18 @@ export function highlight(html: string, searchTerms: readonly string[]): string 
   })
 }
 
+/** Gives « A », « B » and « C » the colour of their site in the figures. A `span` holds code or English. */
+export function colourSites(html: string): string {
+  return mapTextNodes(html, (text, enclosingTags) =>
+    enclosingTags.some(tag => ['a', 'code', 'pre', 'span'].includes(tag))
+      ? text
+      : text.replaceAll(
+          /(?<![\p{L}\p{N}[-])[ABC](?![\p{L}\p{N}’'+#-])/gu,
+          site => `<span class="site-${site.toLowerCase()}">${site}</span>`,
+        ),
+  )
+}
+
 /** Matches glossary terms, singular or plural, in any case. */
 export interface TermFinder {
   /** Has one capture group per spelling of a term. */

@@ -1,6 +1,7 @@
 /**
  * Tracks the reading position and saves it in the history entry, to restore it after a reload, Back or a rotation. It
- * is a paragraph and an offset rather than pixels, because the layout may have changed by then.
+ * is a paragraph and an offset rather than pixels, because the layout may have changed by then. The address names the
+ * section being read, so that it can be shared at any time.
  */
 import { nextTick, onMounted, ref, type Ref } from 'vue'
 import { useDebounceFn, useEventListener, useThrottleFn } from '@vueuse/core'
@@ -18,8 +19,8 @@ interface ReadingPosition {
 
 /** A heading counts as passed once it is this close to the top of the window. */
 const HEADING_PASSED_PX = 160
-/** The reading line is just under the search bar. */
-const READING_LINE_PX = 100
+/** The reading line is just under the chapter menu. */
+const READING_LINE_PX = 60
 const BLOCK_SELECTOR = 'h2, h3, p, li, tr, dt, dd, figure'
 
 /** The blocks of a heading's section, including the heading and collapsed blocks. */
@@ -27,6 +28,11 @@ const blocksOf = (heading: Element): Element[] =>
   [...heading.closest('article, section')!.querySelectorAll(BLOCK_SELECTOR)].filter(
     block => !block.parentElement!.closest('figure'),
   )
+
+/** The page's URL with this anchor, or without any if `id` is empty. With hash routing, the `#/lire` part is kept. */
+export function addressOf(id: string): string {
+  return location.href.replace(/#(?!\/).*$|(?<=#\/.*)#.*$/, '') + (id && `#${id}`)
+}
 
 /** @param scrollToAnchor called on load when no position is saved */
 export function useReadingPosition(scrollToAnchor: () => void): {
@@ -38,7 +44,9 @@ export function useReadingPosition(scrollToAnchor: () => void): {
   let lastPosition: ReadingPosition | null = null
 
   function measurePosition(): ReadingPosition | null {
-    const headings = [...document.querySelectorAll<HTMLElement>('.lire main :is(h2[id], .summary, h3.anchor)')]
+    const headings = [
+      ...document.querySelectorAll<HTMLElement>('.lire main :is(h2[id], .summary, .lire-slide > .anchor)'),
+    ]
     const heading = headings.findLast(element => element.getBoundingClientRect().top < HEADING_PASSED_PX)
     headingId.value = heading?.id ?? ''
     return (lastPosition = heading ? { id: heading.id, ...positionUnder(heading) } : null)
@@ -46,6 +54,7 @@ export function useReadingPosition(scrollToAnchor: () => void): {
 
   function positionUnder(heading: HTMLElement): Omit<ReadingPosition, 'id'> {
     const blocks = blocksOf(heading)
+    if (!blocks.some(isRendered)) return { line: 0, read: 0 }
     const firstUnreadIndex = blocks.findIndex(
       element => isRendered(element) && element.getBoundingClientRect().bottom > READING_LINE_PX,
     )
@@ -56,7 +65,9 @@ export function useReadingPosition(scrollToAnchor: () => void): {
 
   /** Must be debounced: browsers allow only about a hundred history updates in 30 seconds. */
   function savePosition(): void {
-    history.replaceState({ ...history.state, reading: measurePosition() }, '')
+    // With hash routing, a delayed call can come after the reader has left for another page.
+    if (!document.querySelector('.lire')) return
+    history.replaceState({ ...history.state, reading: measurePosition() }, '', addressOf(headingId.value))
   }
 
   function scrollToPosition(position: ReadingPosition | null): void {

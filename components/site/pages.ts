@@ -10,3 +10,10 @@ export const SITE_PAGES = {
 export type SitePage = keyof typeof SITE_PAGES
 
 export const pageTitle = (page: SitePage, deckTitle: string): string => `${deckTitle} · ${SITE_PAGES[page].label}`
+
+/** The files that `npm run build -- --with-pdfs` adds to the site. `format` is that of `npm run export`. */
+export const PUBLISHED_PDFS = [
+  { format: 'handout', file: 'livret.pdf', label: 'le livret' },
+  { format: 'summary', file: 'fiche.pdf', label: 'la fiche' },
+  { format: 'pdf-per-slide', file: 'diapositives.pdf', label: 'les diapositives' },
+] as const

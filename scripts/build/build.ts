@@ -1,7 +1,7 @@
 /**
  * `npm run build`: checks the slides, then builds the static deck into `dist/`.
  *
- * `--cut` and `--single-file` are handled here. Other options, such as `--base /talk/`, go to `slidev build`.
+ * `--cut`, `--single-file` and `--with-pdfs` are handled here. Other options, such as `--base /talk/`, go to `slidev build`.
  */
 import { copyFileSync, cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
@@ -12,6 +12,8 @@ import { ROOT } from './deck.ts'
 import { runMain } from '../main.ts'
 import { checkDeck } from '../editorial/outline.ts'
 import { inlineDeck, SINGLE_FILE_OPTIONS, SINGLE_FILE_ENV } from './single-file.ts'
+import { PDFS_ENV } from './site/constants.ts'
+import { addPdfs } from './site/pdfs.ts'
 import { addPreviews } from './site/previews.ts'
 import { runSlidev } from './slidev.ts'
 
@@ -21,6 +23,7 @@ export const DIST = join(ROOT, 'dist')
 const CACHE = join(ROOT, 'node_modules/.cache')
 
 const SINGLE_FILE_FLAG = '--single-file'
+const PDFS_FLAG = '--with-pdfs'
 
 /**
  * Builds the deck into a folder.
@@ -29,9 +32,12 @@ const SINGLE_FILE_FLAG = '--single-file'
  * @throws Error naming a failed build, or options that exclude each other
  */
 async function buildTo(folder: string, args: string[]): Promise<void> {
-  if (!args.includes(SINGLE_FILE_FLAG)) return runSlidev(['build', ...args, '--out', folder])
+  if (!args.includes(SINGLE_FILE_FLAG)) {
+    const slidevArgs = args.filter(arg => arg !== PDFS_FLAG)
+    return runSlidev(['build', ...slidevArgs, '--out', folder], args.includes(PDFS_FLAG) ? { [PDFS_ENV]: '1' } : {})
+  }
   const rest = args.filter(arg => arg !== SINGLE_FILE_FLAG)
-  const conflictingOption = rest.find(arg => /^--(?:base|router-mode)(?:=|$)/.test(arg))
+  const conflictingOption = rest.find(arg => /^--(?:base|router-mode|with-pdfs)(?:=|$)/.test(arg))
   if (conflictingOption)
     throw new Error(
       `${SINGLE_FILE_FLAG} goes without ${conflictingOption.split('=')[0]}: a file has no address of its own.`,
@@ -82,16 +88,22 @@ export async function buildDeck(args: string[]): Promise<void> {
   const { value: out, rest } = takeOption(args, '--out', '-o')
   if (out !== undefined) {
     if (args.includes(SINGLE_FILE_FLAG)) return writeSingleFile(resolve(out), rest)
-    await runSlidev(['build', ...args])
-    return addPreviews(resolve(ROOT, out))
+    await buildTo(out, rest)
+    return addRenderedFiles(resolve(ROOT, out), args)
   }
   await withBuiltDeck(args, async folder => {
-    await addPreviews(folder)
+    await addRenderedFiles(folder, args)
     // Keep `.git`, as Vite does: `dist/` may be a checkout of a publishing branch.
     const oldEntries = existsSync(DIST) ? readdirSync(DIST).filter(name => name !== '.git') : []
     for (const name of oldEntries) rmSync(join(DIST, name), { recursive: true, force: true })
     cpSync(folder, DIST, { recursive: true })
   })
+}
+
+/** Adds what a browser draws from the built site. */
+async function addRenderedFiles(folder: string, args: string[]): Promise<void> {
+  if (args.includes(PDFS_FLAG)) await addPdfs(folder)
+  await addPreviews(folder)
 }
 
 /** Extracts `--name value` or `--name=value`. `parseArgs` cannot, as the other options are Slidev's. */

@@ -46,6 +46,7 @@ const THEME_KEYS = [
   'speakers',
   'company',
   'contact',
+  'event',
   'application',
   'sites',
   'colors',

@@ -1,16 +1,32 @@
 import { expect, it } from 'vitest'
 import type { SourceSlide } from '../deck.ts'
 import { articleOf } from './article.ts'
+import { glossaryOf } from './glossary.ts'
+
+const GLOSSARY = glossaryOf(`## Mots
+| a | b | c |
+|---|---|---|
+| majorité, quorum | — | Plus de la moitié. |
+| journal | log | Une liste. |
+## Sigles (sans lien)
+| a | b | c |
+|---|---|---|
+| API | — | Une interface. |`)
 
 function articleWith(slides: Partial<SourceSlide>[], hasNotes = true) {
   const deck = slides.map(slide => ({ file: '', line: 1, raw: '', content: '<Picture />', frontmatter: {}, ...slide }))
   const texts = deck.map(() => ({ title: 'Titre', html: '', alts: ['Un dessin.'] }))
-  return articleOf({ slides: deck, cutSlides: [], headmatter: {}, problems: [] }, texts, [], hasNotes)
+  return articleOf({ slides: deck, cutSlides: [], headmatter: {}, problems: [] }, texts, GLOSSARY, hasNotes)
 }
 
 const contentOf = (slide: Partial<SourceSlide>, hasNotes = true) =>
   articleWith([slide], hasNotes).chapters[0].sections[0].blocks.map(block =>
     block.kind === 'frame' ? [block.click, block.captionHtml] : 'html' in block ? block.html.trim() : block,
+  )
+
+const htmlOf = ({ chapters }: ReturnType<typeof articleWith>) =>
+  chapters.flatMap(({ sections }) =>
+    sections.map(({ blocks }) => blocks.map(block => ('html' in block ? block.html.trim() : '')).join('')),
   )
 
 it('places the frames that the written version names, and not the speech', () => {
@@ -30,10 +46,54 @@ it('falls back on the key frame and the speech, one paragraph per turn, without 
   expect(contentOf(slide, false)).toEqual([[1, '']])
 })
 
-it('prints the full reference instead of the short one', () => {
-  const frontmatter = { source: 'Court' }
-  expect(contentOf({ written: 'Sources : long.', frontmatter })).toEqual(['<p class="source">Sources : long.</p>'])
-  expect(contentOf({ written: 'Texte.', frontmatter }).at(-1)).toMatch(/class="source".*Court/)
+it('turns sources into notes, the full reference instead of the short one, with one number for equal notes', () => {
+  const frontmatter = { source: 'court <ID>' }
+  const article = articleWith([
+    { written: 'Un.\n\n> À retenir.\n\nSources : etcd, <https://etcd.io>.', frontmatter },
+    { written: '- Deux.\n\n[image]', frontmatter },
+    { written: '[image]', frontmatter },
+  ])
+  expect(article.sources).toEqual(['etcd, <a href="https://etcd.io">https://etcd.io</a>.', 'Court &lt;ID&gt;'])
+  expect(htmlOf(article).map(html => /([^>]*)<sup><a [^>]*href="#(.*?)"/.exec(html)?.slice(1))).toEqual([
+    ['Un.', 'source-1'],
+    ['Deux.', 'source-2'],
+    ['Source', 'source-2'],
+  ])
+})
+
+it('links a term once in the whole text: where it first appears, unless it is linked by hand', () => {
+  const texts = ['Le quorum, l’API, le journal télévisé.', 'La majorité, le [journal](#terme-journal), le journal.']
+  expect(htmlOf(articleWith(texts.map(written => ({ written }))))).toEqual([
+    '<p>Le <a class="term" href="#terme-majorite-quorum">quorum</a>, l’API, le journal télévisé.</p>',
+    '<p>La majorité, le <a class="term" href="#terme-journal">journal</a>, le journal.</p>',
+  ])
+})
+
+it('continues a section only right after it, in its chapter', () => {
+  const slide = (routeAlias: string, written: string, chapter = 'Un') => ({
+    written,
+    frontmatter: { routeAlias, chapter },
+  })
+  const article = articleWith([
+    slide('a', 'Texte.'),
+    slide('b', '[suite a]\r\n\r\nTexte.'),
+    slide('c', ''),
+    slide('d', '[suite b]\nTexte.'),
+    slide('e', '[suite coupee]\nTexte.'),
+    slide('f', '[suite]\nTexte.'),
+    slide('g', '[suite a]\nTexte.'),
+    slide('h', '[suite]\nTexte.', 'Deux'),
+  ])
+  expect(article.chapters.flatMap(({ sections }) => sections.map(({ role }) => role)).join(' ')).toBe(
+    'titled continued omitted continued titled continued titled titled',
+  )
+  expect(new Set(htmlOf(article))).toEqual(new Set(['<p>Texte.</p>', '']))
+})
+
+it('colours the letters that name a site, and no other', () => {
+  expect(contentOf({ written: 'C’est A–B, pas `A`, A4 ni TLS-C.' })[0]).toMatch(
+    /^<p>C’est <span class="site-a">A<\/span>–<span class="site-b">B<\/span>, (?!.*site-)/,
+  )
 })
 
 it('describes an image file instead of linking to it', () => {

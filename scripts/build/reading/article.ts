@@ -1,9 +1,9 @@
 /** Builds the talk's text: each slide's written version, or else its key frame and its speech. */
 import type { Article, FrameBlock, GlossaryGroup, ReadingSlide, Section } from 'virtual:deck-reading'
-import { assignChapters, chapterLabel } from '../../../components/frame/chapters.ts'
+import { assignChapters, chapterLabel, type Chapter } from '../../../components/frame/chapters.ts'
 import { escapePlaceholders } from '../../../components/handout/notes.ts'
 import { keyClickOf } from '../../../components/handout/slide-content.ts'
-import { createTermFinder, linkTerms, textOf } from '../../../components/lire/markup.ts'
+import { colourSites, textOf } from '../../../components/lire/markup.ts'
 import { escapeHtml } from '../../../composables/html.ts'
 import { applyLabels, parseLabels } from '../../../composables/wording/labels.ts'
 import { outcomeOf } from '../../../sim/run/choices.ts'
@@ -12,16 +12,16 @@ import { renamerOf } from '../application.ts'
 import type { SourceDeck, SourceSlide } from '../deck.ts'
 import { listImages } from '../images/references.ts'
 import { blocksOf } from '../summary.ts'
-import { aliasesBySlide, resolveSlideLinks } from './links.ts'
+import { createTermLinker } from './glossary.ts'
+import { aliasesBySlide, resolveSlideLinks, type Aliases } from './links.ts'
 import { asSectionText, inlineHtml, plainText } from './slide-html.ts'
-import { speechByClick, splitAtFrames } from './written.ts'
+import { withSourceCalls } from './sources.ts'
+import { CONTINUATION_LINE, speechByClick, splitAtFrames } from './written.ts'
 
 type Block = Section['blocks'][number]
 
 /** `captions` are those of the slide's runs, by click. */
 type SlideText = ReadingSlide & Pick<FrameBlock, 'choices'> & { captions: readonly string[] }
-
-const SOURCE_PARAGRAPH = /^<p>(?=Sources?\s*:)/
 
 /** @param texts what each slide of the deck shows */
 export function articleOf(
@@ -33,24 +33,21 @@ export function articleOf(
   const rename = renamerOf(headmatter.themeConfig)
   const chapters = assignChapters(slides)
   const aliases = aliasesBySlide(slides)
-  const finder = createTermFinder(glossary.flatMap(({ terms }) => terms))
+  const roles = rolesOf(slides, chapters, aliases)
+  const linkTerms = createTermLinker(glossary, slides.map(({ written }) => written ?? '').join('\n'))
+  const sources: string[] = []
 
   const sections = slides.map((slide, i): Section => {
-    const linkedTermIds = new Set<string>()
-    const addLinks = (html: string) =>
-      SOURCE_PARAGRAPH.test(html)
-        ? html.replace(SOURCE_PARAGRAPH, '<p class="source">')
-        : linkTerms(resolveSlideLinks(html, aliases), finder, linkedTermIds)
-    const isOpening = slide.frontmatter.layout === 'chapter' && slide.title === chapters[i].title
+    const ownBlocks = slideBlocks(slide, { ...texts[i], ...runTexts(slide, rename) }, hasNotes)
+    const linkedBlocks = mapHtml(ownBlocks, html => resolveSlideLinks(html, aliases))
+    const blocks = withSourceCalls(linkedBlocks, String(slide.frontmatter.source ?? ''), sources)
     return {
       no: i + 1,
       aliases: aliases[i],
       title: texts[i].title,
-      role: slide.written === '' ? 'omitted' : isOpening ? 'opening' : 'titled',
+      role: roles[i],
       runs: slide.scenarios?.beside ? 'pair' : slide.scenarios?.scenario ? 'single' : 'none',
-      blocks: slideBlocks(slide, { ...texts[i], ...runTexts(slide, rename) }, hasNotes).map(block =>
-        block.kind === 'text' ? { ...block, html: addLinks(block.html) } : block,
-      ),
+      blocks: mapHtml(blocks, html => colourSites(linkTerms(html))),
     }
   })
   const hasShortAnswer = slides[0]?.frontmatter.layout === 'cover' && Boolean(slides[0].written)
@@ -59,6 +56,7 @@ export function articleOf(
   return {
     description: plainText(String(headmatter.info ?? '')),
     shortAnswer,
+    sources,
     lacksSpeech: !hasNotes && slides.some(({ written }) => written === undefined),
     chapters: [...new Set(chapters)].map(chapter => ({
       no: chapter.no,
@@ -68,18 +66,31 @@ export function articleOf(
   }
 }
 
+/** A slide keeps its heading when the section that it would continue was cut, hidden or moved. */
+function rolesOf(slides: readonly SourceSlide[], chapters: readonly Chapter[], aliases: Aliases): Section['role'][] {
+  /** Of the slides under the current heading. */
+  let openAliases: string[] = []
+  return slides.map(({ written, frontmatter, title }, i) => {
+    if (chapters[i] !== chapters[i - 1]) openAliases = []
+    if (written === '') return 'omitted'
+    const [mark, target = openAliases[0]] = CONTINUATION_LINE.exec(written ?? '') ?? []
+    if (mark && openAliases.includes(target)) {
+      openAliases.push(...aliases[i])
+      return 'continued'
+    }
+    openAliases = frontmatter.layout === 'cover' ? [] : [...aliases[i]]
+    return frontmatter.layout === 'chapter' && title === chapters[i].title ? 'opening' : 'titled'
+  })
+}
+
+const mapHtml = (blocks: readonly Block[], transform: (html: string) => string): Block[] =>
+  blocks.map(block => (block.kind === 'text' ? { ...block, html: transform(block.html) } : block))
+
 function slideBlocks(slide: SourceSlide, text: SlideText, hasNotes: boolean): Block[] {
-  const { written, frontmatter } = slide
-  if (written === '') return []
-  const blocks =
-    written === undefined
-      ? spokenBlocks(slide, text, hasNotes)
-      : splitAtFrames(written).flatMap(part =>
-          typeof part === 'string' ? markdownBlocks(part) : frameOf(slide, text, part.click, part.caption),
-        )
-  const hasSource = blocks.some(block => block.kind === 'text' && SOURCE_PARAGRAPH.test(block.html))
-  if (hasSource || !frontmatter.source) return blocks
-  return [...blocks, { kind: 'text', html: `<p>Source\u00A0: ${escapeHtml(String(frontmatter.source))}</p>` }]
+  if (slide.written === undefined) return spokenBlocks(slide, text, hasNotes)
+  return splitAtFrames(slide.written.replace(CONTINUATION_LINE, '')).flatMap(part =>
+    typeof part === 'string' ? markdownBlocks(part) : frameOf(slide, text, part.click, part.caption),
+  )
 }
 
 /** The slide's own text, then its speech. Each frame comes before the speech of its click; a lone one comes first. */

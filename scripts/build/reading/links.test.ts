@@ -10,7 +10,7 @@ it('leads the summary’s links to the reading page, and drops those to slides t
   expect(linkSummary(parseSummary(LINKS), ALIASES)[0][0].blocks).toEqual([
     {
       kind: 'text',
-      html: '<p><a href="/lire#diapositive-ici">a</a> b c <a href="/ici">d</a> <a href="/lire#glossaire">e</a> <a href="/labo">f</a></p>\n',
+      html: '<p><a href="/lire#diapositive-ici">a</a> b c <a href="/ici?replay=1">d</a> <a href="/lire#glossaire">e</a> <a href="/labo">f</a></p>\n',
     },
   ])
 })

@@ -24,7 +24,7 @@ export const RESERVED_ALIASES = [
 ]
 
 /** The anchors of the reading page that are not slides. */
-const OTHER_ANCHOR = /^(?:fiche|glossaire|reponse|chapitre-\d+|terme-.*)$/
+const OTHER_ANCHOR = /^(?:fiche|glossaire|reponse|notes-et-sources|(?:chapitre|source)-\d+|terme-.*)$/
 const READING_ANCHOR = /^(?:\/lire)?#(?:diapositive-)?(.+)$/
 const SLIDE_PATH = /^\/?([^/.:?#]+)\/?(?:\?.*)?$/
 
@@ -37,14 +37,15 @@ export function linkedAlias(target: string): string | undefined {
 }
 
 /** By slide. Its own alias comes first; without one, it is the slide's number. */
-type Aliases = readonly (readonly string[])[]
+export type Aliases = readonly (readonly string[])[]
 
 export function aliasesBySlide(slides: readonly SourceSlide[]): Aliases {
   return slides.map(({ frontmatter }, i) => aliasesOf({ routeAlias: i + 1, ...frontmatter }))
 }
 
 /**
- * Points `#alias` to its slide's section. A link to a slide that this version leaves out becomes plain text.
+ * Points `#alias` to its slide's section, and `/alias` to the slide in the replay player. A link to a slide that this
+ * version leaves out becomes plain text.
  *
  * @param page the path of the reading page, for HTML that is also shown elsewhere
  */
@@ -55,6 +56,8 @@ export function resolveSlideLinks(html: string, aliases: Aliases, page = ''): st
       const alias = linkedAlias(href) ?? /^#(\d+)$/.exec(href)?.[1]
       const target = aliases.find(names => alias !== undefined && names.includes(alias))
       if (alias !== undefined && !target) return label
+      if (SLIDE_PATH.test(href) && (target || /^\/\d+\b/.test(href)) && !href.includes('replay='))
+        return `<a href="${href}${href.includes('?') ? '&amp;' : '?'}replay=1"${rest}>${label}</a>`
       if (!href.startsWith('#')) return link
       return `<a href="${page}${target ? `#diapositive-${target[0]}` : href}"${rest}>${label}</a>`
     },
@@ -62,9 +65,9 @@ export function resolveSlideLinks(html: string, aliases: Aliases, page = ''): st
 }
 
 export function linkGlossary(groups: readonly GlossaryGroup[], aliases: Aliases): GlossaryGroup[] {
-  return groups.map(({ title, terms }) => ({
-    title,
-    terms: terms.map(term => ({ ...term, definition: resolveSlideLinks(term.definition, aliases) })),
+  return groups.map(group => ({
+    ...group,
+    terms: group.terms.map(term => ({ ...term, definition: resolveSlideLinks(term.definition, aliases) })),
   }))
 }
 

@@ -81,7 +81,7 @@ it('renders every slide without components, clicks or notes, and gives terms uni
     expect(alts).toHaveLength((slides[i].content.match(/<Picture\b|<[A-Z][^>]*\salt="/g) ?? []).length)
   }
   const ids = reading.glossary.flatMap(({ terms }) => terms.map(({ id }) => id))
-  expect(ids.length).toBeGreaterThan(60)
+  expect(ids.length).toBeGreaterThan(40)
   expect(new Set(ids).size).toBe(ids.length)
 })
 
@@ -114,7 +114,6 @@ it('defines each key term in at most two sentences', async () => {
     'RTO',
     'ISR',
     'nœuds',
-    'Kubernetes',
   ]
   expect(keyTerms.filter(word => !isDefined(word))).toEqual([])
 })

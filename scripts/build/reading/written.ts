@@ -7,6 +7,9 @@ const MARKER = /^::[ \t]*texte[ \t]*::[ \t]*$/gim
 /** `[image 2] Caption` on a line of its own. Without a number, it is the slide's key frame. */
 export const FRAME_LINE = /^\[image(?:\s+(\d+))?\](?![(:])[ \t]*(.*)$/gim
 
+/** `[suite alias]` as the first line: the text goes on under the heading of that slide, or of the previous one. */
+export const CONTINUATION_LINE = /^\[suite(?:[ \t]+([^\]\s]+))?\][ \t]*(?=\r?\n|$)/i
+
 /** A paragraph that is wholly in italics or in parentheses. */
 const STAGE_DIRECTION = /^(?:\*[^*]+\*|_[^_]+_|\([^()]+\))\.?$/
 

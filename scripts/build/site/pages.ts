@@ -57,7 +57,7 @@ export async function sitePages({ slides, headmatter }: SourceDeck, base: string
       .filter(name => name !== 'talk')
       .map(name => {
         const module = MODULES[name]
-        const { description } = SITE_PAGES[name]
+        const description = [name === 'lire' ? article.description : '', SITE_PAGES[name].description].join(' ').trim()
         return {
           path: name,
           title: pageTitle(name, deckTitle),
@@ -77,7 +77,7 @@ export async function sitePages({ slides, headmatter }: SourceDeck, base: string
 /** The first paragraphs, cut after a word. */
 function describe(blocks: Section['blocks']): string {
   const html = blocks.map(block => (block.kind === 'text' && block.html.startsWith('<p>') ? block.html : '')).join('')
-  const text = unescapeHtml(html.replaceAll(/<[^>]+>/g, ''))
+  const text = unescapeHtml(html.replaceAll(/<sup>.*?<\/sup>|<[^>]+>/g, ''))
     .replaceAll('\n', ' ')
     .trim()
   return text.length <= MAX_DESCRIPTION_LENGTH ? text : text.slice(0, MAX_DESCRIPTION_LENGTH).replace(/ [^ ]*$/, '…')

@@ -6,7 +6,7 @@ import { renameInMarkup } from '../application.ts'
 import { ROOT, type SourceDeck } from '../deck.ts'
 import { readingPage } from '../reading/plugin.ts'
 import { compileScenarios } from '../scenarios/compile.ts'
-import { deckUrl } from './address.ts'
+import { buildConstants } from './constants.ts'
 
 /** @param module a component, relative to the project's folder */
 export type Render = (module: string, props?: Record<string, unknown>) => Promise<string>
@@ -34,7 +34,7 @@ export async function withRenderer(deck: SourceDeck, base: string, use: (render:
     logLevel: 'warn',
     server: { middlewareMode: true, ws: false, watch: null },
     optimizeDeps: { noDiscovery: true },
-    define: { 'import.meta.env.DECK_URL': JSON.stringify(deckUrl()) },
+    define: buildConstants(),
     plugins: [
       {
         name: 'deck:without-browser',

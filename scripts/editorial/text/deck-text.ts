@@ -7,7 +7,7 @@ import { scenarios } from '../../../sim/catalogue/index.ts'
 import { choiceTextsOf } from '../../../sim/run/choices.ts'
 import { cuesOf, type Scenario } from '../../../sim/run/scenario.ts'
 import { readDeck, ROOT, type SourceSlide } from '../../build/deck.ts'
-import { FRAME_LINE } from '../../build/reading/written.ts'
+import { CONTINUATION_LINE, FRAME_LINE } from '../../build/reading/written.ts'
 import { lineOf } from '../running-order.ts'
 import { stringsOf, vueTexts, type CodeText } from './code-text.ts'
 import { countProseWords, inlineText, markdownPieces, MASK, newlinesOf } from './markdown-text.ts'
@@ -107,7 +107,9 @@ async function slideText(slide: SourceSlide, root: string): Promise<SlideText> {
   }
 
   const writtenLine = slide.line + linesBefore(raw, slide.written?.split(/[\n$]/)[0] ?? '')
-  for (const { line, text, words } of markdownPieces(slide.written?.replaceAll(FRAME_LINE, '$2') ?? ''))
+  for (const { line, text, words } of markdownPieces(
+    slide.written?.replace(CONTINUATION_LINE, '').replaceAll(FRAME_LINE, '$2') ?? '',
+  ))
     add('written', writtenLine + line, text, words)
 
   const noteLine = slide.line + linesBefore(raw, slide.uncutNote ?? '')

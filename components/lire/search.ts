@@ -1,0 +1,49 @@
+/** Searches the talk's text, the summary and the glossary. */
+import reading from 'virtual:deck-reading'
+import { textOf } from './markup.ts'
+import { findMatches, normalizeForSearch } from './normalize.ts'
+import { anchorOf, blockText, sections, terms } from './reading.ts'
+
+export interface SearchResult {
+  /** The anchor to go to. */
+  readonly id: string
+  readonly title: string
+  /** Plain text: a whole definition, or the words around the first match. */
+  readonly excerpt: string
+}
+
+const EXCERPT_LENGTH = 130
+const LENGTH_BEFORE_MATCH = 40
+
+/** The entries that hold every search term, in any order. Terms that are defined come first. */
+export function search(searchTerms: readonly string[]): SearchResult[] {
+  if (searchTerms.length === 0) return []
+  const matches = (text: string) => {
+    const normalized = normalizeForSearch(text)
+    return searchTerms.every(word => normalized.includes(word))
+  }
+  const definitions = terms
+    .filter(({ term, english }) => matches(`${term} ${english}`))
+    .map(({ id, term, english, definition }) => ({
+      id,
+      title: `Glossaire · ${term}${matches(term) ? '' : ` (${english})`}`,
+      excerpt: textOf(definition),
+    }))
+  const passages = [
+    ...sections
+      .filter(({ role }) => role !== 'omitted')
+      .map(section => ({ id: anchorOf(section), title: section.title, blocks: section.blocks })),
+    { id: 'fiche', title: 'Fiche pratique', blocks: reading.summary.flat().flatMap(({ blocks }) => blocks) },
+  ].flatMap(({ id, title, blocks }) => {
+    const text = blocks.map(blockText).join(' ')
+    return matches(`${title} ${text}`) ? [{ id, title, excerpt: excerptOf(text, searchTerms) }] : []
+  })
+  return [...definitions, ...passages]
+}
+
+function excerptOf(text: string, searchTerms: readonly string[]): string {
+  const matchAt = findMatches(text, searchTerms)[0]?.from ?? 0
+  const from = matchAt > LENGTH_BEFORE_MATCH ? text.lastIndexOf(' ', matchAt - LENGTH_BEFORE_MATCH) + 1 : 0
+  const to = text.indexOf(' ', from + EXCERPT_LENGTH)
+  return `${from > 0 ? '… ' : ''}${to < 0 ? text.slice(from) : `${text.slice(from, to)}…`}`
+}

@@ -1,0 +1,15 @@
+/** What the pages know about their build, both in the browser and when they are prerendered. */
+import process from 'node:process'
+import { deckUrl } from './address.ts'
+
+/** Set by `--with-pdfs`, for Slidev's process. */
+export const PDFS_ENV = 'DECK_PDFS'
+
+/** Vite's `define` option. */
+export function buildConstants(): Record<string, string> {
+  return {
+    // The public URL, used in PDFs and shared links.
+    'import.meta.env.DECK_URL': JSON.stringify(deckUrl()),
+    'import.meta.env.DECK_PDFS': JSON.stringify(Boolean(process.env[PDFS_ENV])),
+  }
+}

@@ -1,0 +1,14 @@
+/** Adds to a built site the PDFs that its reading page offers. None has the private cues. */
+import { existsSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { PUBLISHED_PDFS } from '../../../components/site/pages.ts'
+import { ROOT } from '../deck.ts'
+import { renderDocument } from '../export/documents.ts'
+
+/** @throws Error when a PDF cannot be made, since the site would have a dead link */
+export async function addPdfs(folder: string): Promise<void> {
+  if (!existsSync(join(folder, 'lire/index.html')))
+    throw new Error('--with-pdfs goes without hash routing or a relative --base: use “npm run export” for the PDFs.')
+  for (const { format, file } of PUBLISHED_PDFS)
+    writeFileSync(join(folder, file), await renderDocument(folder, ROOT, format, undefined))
+}
