@@ -136,6 +136,9 @@ export const drawingEnabled = ref(false)
 export const drawingState = reactive<Record<number, string | undefined>>({})
 export const useDrawings = () => ({ drawingEnabled, drawingState })
 
+/** Whether the overview of the slides is open. */
+export const showOverview = ref(false)
+
 /** Whether the context menu is open. */
 export const contextMenu = ref(false)
 export const closeContextMenu = (): void => {

@@ -124,6 +124,7 @@ declare module '@slidev/client/state/storage.ts' {
   /** Keys held down, by their name in lower case; any name can be asked for. */
   export const magicKeys: Record<string, Ref<boolean>>
   export const showGotoDialog: Ref<boolean>
+  export const showOverview: Ref<boolean>
 }
 
 declare module '@slidev/client/constants.ts' {

@@ -2,6 +2,7 @@
  * Builds the playlist of the self-guided talk: each slide's chapter, and the spoken text and duration of each click.
  */
 import type { SlideRoute } from '../../composables/slidev.ts'
+import { noteForChoice } from '../speaker/choice-passages.ts'
 import { noteForSlides } from '../speaker/passages.ts'
 import type { Chapter } from '../frame/chapters.ts'
 import { splitNotesByClick } from '../handout/notes.ts'
@@ -31,19 +32,23 @@ export interface ReplaySlide {
   readonly steps: readonly Step[]
 }
 
-/** @param isShort whether the speech is that of the short version */
-export function buildPlaylist(routes: readonly SlideRoute[], isShort = false): ReplaySlide[] {
+/**
+ * @param isShort whether the speech is that of the short version
+ * @param choice the choice that the visitor is playing; otherwise the speech is that of the default one
+ */
+export function buildPlaylist(routes: readonly SlideRoute[], isShort = false, choice = ''): ReplaySlide[] {
   const plan = planOf(routes)
   const cutSlides = slidesCutFrom(plan, SHORT_MINUTES)
   const shownAliases = new Set(plan.filter(slide => !isShort || !cutSlides.includes(slide)).map(({ alias }) => alias))
   return plan.map((slide, index) => {
     const { frontmatter, noteHTML } = routes[index].meta.slide
+    const notes = noteForChoice(noteHTML ?? '', choice || (frontmatter.defaultChoice as string | undefined))
     return {
       no: slide.no,
       alias: slide.alias,
       chapter: slide.chapter,
       isInShortVersion: !cutSlides.includes(slide),
-      steps: splitSteps(noteForSlides(noteHTML ?? '', shownAliases), frontmatter),
+      steps: splitSteps(noteForSlides(notes, shownAliases), frontmatter),
     }
   })
 }

@@ -1,6 +1,7 @@
 /** The visitor's position in the chosen version of the talk. Slidev still does the navigation. */
 import { computed, reactive, watch } from 'vue'
 import { usePreferences } from '../../composables/replay/preferences.ts'
+import { currentRun } from '../../composables/replay/state.ts'
 import { skipSlides } from '../../composables/slide-order.ts'
 import { useNav } from '../../composables/slidev.ts'
 import { buildPlaylist, neighbourOf, secondsFrom, SILENT_STEP, spokenText } from './playlist.ts'
@@ -11,7 +12,8 @@ export function usePosition() {
   const nav = useNav()
   const { currentSlideNo: no, clicks: click } = nav
   const preferences = usePreferences()
-  const allSlides = computed(() => buildPlaylist(nav.slides.value, preferences.value.isShort))
+  const choice = computed(() => currentRun.value?.playback.value?.choice ?? '')
+  const allSlides = computed(() => buildPlaylist(nav.slides.value, preferences.value.isShort, choice.value))
   const slides = computed(() => allSlides.value.filter(each => each.isInShortVersion || !preferences.value.isShort))
   const slide = computed(() => allSlides.value[no.value - 1])
   const part = computed(() => slides.value.filter(each => each.chapter.appendix === slide.value.chapter.appendix))
@@ -40,7 +42,7 @@ export function usePosition() {
     chapters,
     isAtEnd,
     /** Changes at each step. */
-    key: computed(() => `${no.value}/${click.value}`),
+    key: computed(() => `${no.value}/${click.value}/${choice.value}`),
     step: computed(() => slide.value.steps[click.value] ?? SILENT_STEP),
     secondsLeft: computed(() => secondsFrom(part.value, no.value, click.value)),
     skippedCount: computed(() => no.value - 1 - (neighbourOf(slides.value, no.value, -1)?.no ?? 0)),

@@ -3,12 +3,16 @@
  * minutes. Animations are paced to fit in that time.
  */
 import { isBulletNote, withoutPrivateNotes } from '../handout/notes.ts'
+import { noteForChoice } from './choice-passages.ts'
 
 export const WORDS_PER_MINUTE = 145
 
-/** Counts spoken words, ignoring click and speaker markers, private notes, markup and lone punctuation. */
+/**
+ * Counts spoken words, ignoring click and speaker markers, private notes, markup and lone punctuation. Among a slide's
+ * choices, only the longest counts.
+ */
 export function countWords(note: string): number {
-  return withoutPrivateNotes(note)
+  return noteForChoice(withoutPrivateNotes(note))
     .replace(/\[(?:click(?::\d+)?|[AB])\]/g, ' ')
     .replace(/<[^>]*>/g, ' ')
     .split(/\s+/)

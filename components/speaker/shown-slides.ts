@@ -1,8 +1,11 @@
 /** Follows which slides the room sees during the talk, and words the notes accordingly. */
 import { computed, type ComputedRef } from 'vue'
+import { escapeHtml } from '../../composables/html.ts'
 import { slideAlias } from '../../composables/place.ts'
+import { currentRun } from '../../composables/replay/state.ts'
 import { slides } from '../../composables/slidev.ts'
 import { withVoices } from '../../composables/voices.ts'
+import { choiceTitle, replaceChoicePassages } from './choice-passages.ts'
 import { noteForSlides } from './passages.ts'
 import { useVisitLog, type VisitLog } from '../../composables/speaker/visits.ts'
 
@@ -22,6 +25,17 @@ export function shownAliases(aliases: readonly string[], { visits, skipped = [] 
 export function useSpokenNote(noteHtml: () => string | undefined): ComputedRef<string> {
   const visitLog = useVisitLog()
   return computed(() =>
-    withVoices(noteForSlides(noteHtml() ?? '', shownAliases(slides.value.map(slideAlias), visitLog.value))),
+    withVoices(
+      markChoices(noteForSlides(noteHtml() ?? '', shownAliases(slides.value.map(slideAlias), visitLog.value))),
+    ),
   )
+}
+
+/** Every choice keeps its passage, since the room may ask for another. Styled in `styles/presenter.css`. */
+function markChoices(html: string): string {
+  return replaceChoicePassages(html, ({ name, speaker, text }) => {
+    const { choices, choice } = currentRun.value ?? {}
+    const title = `<b class="choice-title">${escapeHtml(choiceTitle(name, choices?.value))}</b>`
+    return `<span class="choice-passage" aria-current="${name === choice?.value}">${title} ${speaker}${text}</span>`
+  })
 }

@@ -2,16 +2,19 @@
 /**
  * A simulation on a slide: each click plays it to its next caption. In the frontmatter, `scenario:` selects the script,
  * `panel:` adds a panel, and `panelAt:` limits it to certain clicks. With `still: true`, clicks are not animated.
+ * `choices: true` offers the scenario's choices, whose outcomes are printed side by side.
  */
 import { computed, defineAsyncComponent, ref, useTemplateRef, watch } from 'vue'
 import { useMediaQuery } from '@vueuse/core'
 import { useRun } from '../../composables/run/useRun.ts'
-import { useSlideContext } from '../../composables/slidev.ts'
+import { useNav, useSlideContext } from '../../composables/slidev.ts'
 import { onSimulationShortcut } from '../../composables/speaker/key-actions.ts'
 import { BREAKPOINTS } from '../../composables/breakpoints.ts'
 import { isPortrait } from '../../composables/replay/state.ts'
 import RunPrintLink from '../share/RunPrintLink.vue'
+import ChoiceOutcomes from './ChoiceOutcomes.vue'
 import Player from './Player.vue'
+import SlideChoices from './SlideChoices.vue'
 import StillView from './StillView.vue'
 import { useRenderer } from './worlds.ts'
 
@@ -19,7 +22,7 @@ const RunShare = defineAsyncComponent(() => import('../share/RunShare.vue'))
 const LabLink = defineAsyncComponent(() => import('../share/LabLink.vue'))
 const PhonePrompt = defineAsyncComponent(() => import('../share/PhonePrompt.vue'))
 
-const { $frontmatter } = useSlideContext()
+const { $frontmatter, $renderContext } = useSlideContext()
 const still = $frontmatter.still === true
 const run = useRun()
 const { frame, error, caption, live, isViewed, step, digest } = run
@@ -29,6 +32,10 @@ const panel = computed(() => {
 })
 const renderer = useRenderer(() => run.world, run.showError)
 const reservesStrip = computed(() => renderer.value?.strips?.some(({ id }) => id === $frontmatter.panel))
+const offersChoices = $frontmatter.choices === true && !still
+const { isPrintMode } = useNav()
+const isOnPaper = computed(() => isPrintMode.value || $renderContext.value === 'overview')
+const showsOutcomes = computed(() => offersChoices && isOnPaper.value && run.choice.value !== '')
 const player = useTemplateRef('player')
 const isSharing = ref(false)
 const isPhone = useMediaQuery(BREAKPOINTS.phone)
@@ -53,6 +60,7 @@ onSimulationShortcut('actions', () => player.value?.openCommandList())
   >
     <p v-if="error" class="run-error" role="alert">{{ error }}</p>
     <p v-else-if="!frame || !renderer" class="run-loading" role="status">Chargement de la simulation…</p>
+    <ChoiceOutcomes v-else-if="showsOutcomes" :scenario-id="frame.scenario" :renderer="renderer" />
     <StillView
       v-else-if="still"
       :renderer="renderer"
@@ -83,6 +91,7 @@ onSimulationShortcut('actions', () => player.value?.openCommandList())
       <template #more><LabLink :controller="run" /></template>
       <template #beside><RunPrintLink :scenario-id="frame.scenario" :click="step" /></template>
     </Player>
+    <SlideChoices v-if="offersChoices && frame && renderer && !error && !showsOutcomes" :run="run" />
     <RunShare v-if="isSharing && live && renderer" :renderer="renderer" :controller="run" @close="isSharing = false" />
     <PhonePrompt
       v-if="isPhone && live && frame && !isPhonePromptDismissed && !isPortrait"

@@ -3,7 +3,8 @@
  * playing it.
  */
 import { encodeLink } from '../../sim/formats/link.ts'
-import { cueInstant } from '../../sim/run/run.ts'
+import { outcomeCueOf, withChoice } from '../../sim/run/choices.ts'
+import { cueInstant, frameAt } from '../../sim/run/run.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
 import { loadWorldOf, runOf, scenarioOf, startOf } from './runs.ts'
 
@@ -35,4 +36,16 @@ export function captionsOf(scenarioId: unknown, besideId?: unknown): readonly st
   return captions.map((caption, cue) =>
     leftCaptions[cue] ? `À gauche : ${leftCaptions[cue]} À droite : ${caption}` : caption,
   )
+}
+
+/** What each choice of a scenario ends on. Call `loadWorldOf` first. */
+export function choiceOutcomesOf(scenarioId: unknown) {
+  const scenario = scenarioOf(scenarioId)
+  if (typeof scenario === 'string') throw new Error(scenario)
+  return (scenario.choices ?? []).map(choice => {
+    const run = runOf(withChoice(scenario, choice.name), [])
+    const frame = frameAt<unknown>(run, cueInstant(run, outcomeCueOf(choice)))
+    const { caption, focus } = run.cues[outcomeCueOf(choice)]
+    return { name: choice.name, label: choice.label, caption, focus, frame }
+  })
 }

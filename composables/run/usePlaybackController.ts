@@ -114,8 +114,8 @@ export interface PlaybackController<V> {
   readonly stop: () => void
 }
 
-/** Time budget for playing a choice where no speech sets one. */
-const CHOICE_SECONDS = 8
+/** Time budget for playing a choice: whoever picked it is waiting for the outcome. */
+export const CHOICE_SECONDS = 8
 
 const NOTHING_AHEAD = 'Rien ne se passe dans les dix secondes qui suivent, hors les battements.'
 const GOAL_UNREACHABLE = 'Aucun tirage possible n’y mène d’ici : arrêtez d’abord le leader, puis réessayez.'

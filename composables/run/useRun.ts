@@ -6,6 +6,7 @@
  * the click's cue.
  */
 import { computed, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue'
+import { withChoice } from '../../sim/run/choices.ts'
 import { cueInstant } from '../../sim/run/run.ts'
 import { slideAlias } from '../place.ts'
 import { currentRun, exposeToPlayer, replaySpeed } from '../replay/state.ts'
@@ -15,13 +16,13 @@ import { clickCountOf, loadWorldOf, runOf, scenarioOf } from './runs.ts'
 import { useSession } from '../windows/session.ts'
 import { useLive, useSlideContext } from '../slidev.ts'
 import { onSimulationShortcut } from '../speaker/key-actions.ts'
-import { usePlaybackController } from './usePlaybackController.ts'
+import { CHOICE_SECONDS, usePlaybackController } from './usePlaybackController.ts'
 import type { SlideRun } from './slide-run.ts'
 
 /** Version of a local-only playback. Any playback from another window supersedes it. */
 const UNPUBLISHED = 0
 
-/** Reads `scenario`, `still` and `clickDurations` in the slide's frontmatter (`setup/preparser.ts`). */
+/** Reads `scenario`, `choices`, `still` and `clickDurations` in the slide's frontmatter (`setup/preparser.ts`). */
 export function useRun<V = unknown>(): SlideRun<V> {
   const { $clicksContext, $frontmatter, $page } = useSlideContext()
   const isStill = $frontmatter.still === true
@@ -44,11 +45,17 @@ export function useRun<V = unknown>(): SlideRun<V> {
     scenario,
     ready,
     live,
-    clickDurations: $frontmatter.clickDurations as readonly number[] | undefined,
+    clickDurations: ($frontmatter.clickDurations as readonly number[] | undefined)?.map(seconds =>
+      $frontmatter.choices ? Math.min(seconds, CHOICE_SECONDS) : seconds,
+    ),
     transitionRate: () => replaySpeed.value,
     windowId,
     latestVersion,
-    publish,
+    publish(playback) {
+      publish(playback)
+      // A choice stands for the click that leads to its outcome, so that the next click moves on.
+      if (playback.choice && playback.cue !== step.value) $clicksContext.current += playback.cue - step.value
+    },
     // If a presenter's window is open, it applies the change and broadcasts the result.
     defer: change => session.value?.requestChange(key, change) ?? false,
   })
@@ -82,7 +89,7 @@ export function useRun<V = unknown>(): SlideRun<V> {
     controller.stop()
   })
 
-  const scriptedRun = () => runOf(scenario.value!, [])
+  const scriptedRun = (choice?: string) => runOf(withChoice(scenario.value!, choice), [])
   const pauseAtStep = () => setPlayback(pausedAtCue(scriptedRun(), step.value, UNPUBLISHED, windowId()))
 
   function start(): void {
@@ -124,13 +131,16 @@ export function useRun<V = unknown>(): SlideRun<V> {
       return setPlayback(remote)
     const version = live.value ? Math.max(playback.value?.version ?? 0, latestVersion()) + 1 : UNPUBLISHED
     const animates = live.value && cue === previousCue + 1 && !reducedMotion.value
+    // A choice lasts as long as its click. It is published again, in case another window has played the default.
+    const choice = playback.value?.cue === cue ? playback.value.choice : undefined
     const scripted = animates
-      ? playingToCue(scriptedRun(), cue, Date.now(), version, windowId())
-      : pausedAtCue(scriptedRun(), cue, version, windowId())
+      ? playingToCue(scriptedRun(choice), cue, Date.now(), version, windowId())
+      : pausedAtCue(scriptedRun(choice), cue, version, windowId())
     // Keep the open panel. Keep the poll answer (`bet`, -1 for none) only for the next cue, which reveals the result.
     const viewOptions = playback.value?.viewOptions ?? DEFAULT_VIEW_OPTIONS
     const next = {
       ...scripted,
+      choice,
       viewOptions: {
         ...viewOptions,
         subject: null,
@@ -168,7 +178,7 @@ export function useRun<V = unknown>(): SlideRun<V> {
   const caption = computed(() => (controller.isPausedAtCue(step.value) ? controller.captions.value[step.value] : ''))
 
   function finishStep(): void {
-    const cueTime = cueInstant(scriptedRun(), step.value)
+    const cueTime = cueInstant(scriptedRun(playback.value?.choice), step.value)
     if (!controller.playing.value && (controller.frame.value?.at ?? cueTime) < cueTime) controller.resume(cueTime)
   }
 
@@ -179,7 +189,7 @@ export function useRun<V = unknown>(): SlideRun<V> {
     step,
     live,
     isViewed,
-    revert: () => controller.backToScenario(step.value),
+    revert: () => controller.backToScenario(step.value, playback.value?.choice),
     restartStep: () => captureErrors(() => moveTo(step.value, Math.max(0, step.value - 1))),
     finishStep: () => captureErrors(finishStep),
   }

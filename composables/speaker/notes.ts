@@ -4,16 +4,19 @@
  */
 import { nextTick, watch } from 'vue'
 import { useEventListener, useResizeObserver } from '@vueuse/core'
+import { currentRun } from '../replay/state.ts'
 import { useNav } from '../slidev.ts'
 import { useVisitLog } from './visits.ts'
 
 /** Navigation keys that would also scroll the notes after a click on them. */
 const SCROLL_KEYS = new Set(['PageDown', 'PageUp', ' '])
 
+const PLAYED_CHOICE = '.choice-passage[aria-current="true"]'
+
 const findNotes = () => document.querySelector<HTMLElement>('.slidev-presenter .slidev-note')
 
 function scrollToCurrentClick(note: HTMLElement): void {
-  const mark = note.querySelector('.slidev-note-click-mark-active')
+  const mark = note.querySelector(PLAYED_CHOICE) ?? note.querySelector('.slidev-note-click-mark-active')
   if (mark) mark.scrollIntoView({ block: 'center', behavior: 'instant' })
   else note.scrollTo({ top: 0, behavior: 'instant' })
 }
@@ -31,13 +34,15 @@ function markPrivateReminders(note: HTMLElement): void {
 export function keepNotesInView(): void {
   const { clicks, currentSlideNo } = useNav()
   watch(
-    // Shortening the talk may reword the notes.
-    [currentSlideNo, clicks, useVisitLog()],
+    // Shortening the talk, or playing a choice, may reword the notes.
+    [currentSlideNo, clicks, useVisitLog(), () => currentRun.value?.choice.value],
     ([, click]) => {
       const note = findNotes()
       if (!note) return
       markPrivateReminders(note)
       if (click === 0) scrollToCurrentClick(note)
+      // After Slidev has scrolled to the click's mark.
+      else if (note.querySelector(PLAYED_CHOICE)) requestAnimationFrame(() => scrollToCurrentClick(note))
     },
     { flush: 'post', immediate: true },
   )

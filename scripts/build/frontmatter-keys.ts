@@ -32,6 +32,7 @@ const SLIDE_KEYS = [
 ]
 const REQUIRED_KEY: Record<string, string> = {
   adjust: 'scenario',
+  choices: 'scenario',
   still: 'scenario',
   panel: 'scenario',
   handoutCues: 'scenario',

@@ -7,6 +7,7 @@ import { parseArgs } from 'node:util'
 import { timingOf } from '../../components/speaker/cut.ts'
 import { loadCatalogue } from '../../sim/catalogue/files.ts'
 import { cuesOf } from '../../sim/run/scenario.ts'
+import { checkChoices } from './choices.ts'
 import { measureClickTimings, type ClickTiming } from './click-timings.ts'
 import { selectCut, selectedCut } from '../build/cut.ts'
 import { formatProblem, readDeck, ROOT, type Problem, type SourceDeck } from '../build/deck.ts'
@@ -52,6 +53,7 @@ async function outlineOf(deck: SourceDeck, root: string, cut: number | undefined
     ...checkImages(slides, root),
     ...keyProblems,
     ...checkTransitions(deck),
+    ...checkChoices(deck.slides),
     ...(await checkStatedResults(slides, root)),
     ...(await checkFocusNames(slides, root)),
     ...(await checkIcons(slides)),

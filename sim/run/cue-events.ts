@@ -13,6 +13,8 @@ const TOP_IMPORTANCE: Importance = 3
 interface KeyMoments {
   readonly mainEventAt: Micros
   readonly narratedTimes: readonly Micros[]
+  /** The times of the narrated events that do not repeat an earlier one, as a cut-off member's pre-votes do. */
+  readonly firstTimes: readonly Micros[]
 }
 
 interface MarkedAction {
@@ -32,6 +34,7 @@ export function keyMomentsOf(run: Run, from: Micros, to: Micros): KeyMoments {
     .filter(({ at }) => at > from && at <= to)
     .map(({ at }): MarkedAction => ({ at, kinds: new Set() }))
   const narratedTimes: Micros[] = []
+  const firstTimeByEvent = new Map<string, Micros>()
   let firstSlowedEventAt = to
   let firstTopEventAt = to
   for (const { at, code, fields } of rowsAfter(run, from)) {
@@ -40,11 +43,17 @@ export function keyMomentsOf(run: Run, from: Micros, to: Micros): KeyMoments {
     if (world.slowMotionOf(code, fields)) firstSlowedEventAt = Math.min(firstSlowedEventAt, at)
     if (importance === TOP_IMPORTANCE) firstTopEventAt = Math.min(firstTopEventAt, at)
     if (importance > 0 && narratedTimes.at(-1) !== at) narratedTimes.push(at)
+    const event = importance > 0 && `${code} ${String(fields)}`
+    if (event && !firstTimeByEvent.has(event)) firstTimeByEvent.set(event, at)
     const kind = world.landmark(recorder.state, code, fields)?.kind
     if (kind) actions.find(action => action.at === at)?.kinds.add(kind)
   }
   const main = mainAction(actions)
-  return { mainEventAt: main && actions[0].at <= firstTopEventAt ? main.at : firstSlowedEventAt, narratedTimes }
+  return {
+    mainEventAt: main && actions[0].at <= firstTopEventAt ? main.at : firstSlowedEventAt,
+    narratedTimes,
+    firstTimes: [...new Set(firstTimeByEvent.values())],
+  }
 }
 
 /** Skips repairs that only set up a fault, such as restoring one site before losing another. */

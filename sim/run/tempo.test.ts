@@ -220,3 +220,10 @@ describe('the shortened tempo between two cues', () => {
     expect(playbackMsAt(shortenedTempoBetween(run, from, to, Infinity), to - 1)).toBeCloseTo(35 + 400 + 3_000, 6)
   })
 })
+
+it('does not wait for each pre-vote of a cut-off member when time is short', () => {
+  const run = idleRun([{ at: 4_000_000, id: 'cut', action: { type: 'cut', from: 'A', to: 'B' } }])
+  recordTo(run, 200_000_000)
+  expect(keyMomentsOf(run, 3_000_000, 200_000_000).narratedTimes.length).toBeGreaterThan(50)
+  expect(playbackLengthMs(shortenedTempoBetween(run, 3_000_000, 200_000_000, 8_000))).toBeLessThan(8_000)
+})

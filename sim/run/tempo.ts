@@ -83,21 +83,26 @@ export function fullTempoBetween(run: Run, from: Micros, to: Micros, minImportan
  * Like `fullTempoBetween`, but tries to fit in `budgetMs`. Used when the presenter clicks to advance a slide.
  *
  * It shortens the wait for the main event (usually the fault being shown, see `keyMomentsOf`) and the waits between
- * later events. Then it stops slowing down for events, least important first. Events of the highest importance, such as
+ * later events. Then it stops slowing down for events, least important first, and last of all waiting for repeated ones. Events of the highest importance, such as
  * a new leader, keep their time even if that exceeds the budget.
  */
 export function shortenedTempoBetween(run: Run, from: Micros, to: Micros, budgetMs: number): Tempo {
-  const { mainEventAt, narratedTimes } = keyMomentsOf(run, from, to)
-  const keyTimes = [mainEventAt, ...narratedTimes.filter(at => at > mainEventAt && at < to), to]
-  const tempoWithoutEventsBelow = (minImportance: Importance) =>
-    shortenWaits(fullTempoBetween(run, from, to, minImportance), keyTimes)
+  const { mainEventAt, narratedTimes, firstTimes } = keyMomentsOf(run, from, to)
+  const tempoWithoutEventsBelow = (minImportance: Importance, times = narratedTimes) =>
+    shortenWaits(fullTempoBetween(run, from, to, minImportance), [
+      mainEventAt,
+      ...times.filter(at => at > mainEventAt && at < to),
+      to,
+    ])
   let shortest = tempoWithoutEventsBelow(0)
   for (const minImportance of [1, 2, 3] as const) {
     if (playbackLengthMs(shortest) <= budgetMs) break
     const tempo = tempoWithoutEventsBelow(minImportance)
     if (playbackLengthMs(tempo) < playbackLengthMs(shortest)) shortest = tempo
   }
-  return shortest
+  if (playbackLengthMs(shortest) <= budgetMs) return shortest
+  const withoutRepeats = tempoWithoutEventsBelow(3, firstTimes)
+  return playbackLengthMs(withoutRepeats) < playbackLengthMs(shortest) ? withoutRepeats : shortest
 }
 
 /**

@@ -7,6 +7,7 @@
 import PptxGenJS from 'pptxgenjs'
 import type { Browser } from 'playwright-chromium'
 import { escapePlaceholders } from '../../../components/handout/notes.ts'
+import { withChoiceTitles } from '../../../components/speaker/choice-passages.ts'
 import type { SourceDeck } from '../deck.ts'
 import { plainText, plainTitle } from '../reading/slide-html.ts'
 import { notesByClick } from '../reading/written.ts'
@@ -42,7 +43,7 @@ export function renderPptx(browser: Browser, source: SheetSource, deck: SourceDe
         .addNotes(
           plainText(
             escapePlaceholders(
-              notesByClick(slide.note ?? '')
+              notesByClick(withChoiceTitles(slide.note ?? '', slide.scenarios?.scenario?.choices))
                 .slice(from, to + 1)
                 .join(''),
             ),

@@ -4,6 +4,7 @@ import { assignChapters, chapterLabel, type Chapter } from '../../../components/
 import { escapePlaceholders } from '../../../components/handout/notes.ts'
 import { keyClickOf } from '../../../components/handout/slide-content.ts'
 import { colourSites, textOf } from '../../../components/lire/markup.ts'
+import { withChoiceTitles } from '../../../components/speaker/choice-passages.ts'
 import { escapeHtml } from '../../../composables/html.ts'
 import { applyLabels, parseLabels } from '../../../composables/wording/labels.ts'
 import { outcomeOf } from '../../../sim/run/choices.ts'
@@ -97,7 +98,7 @@ function slideBlocks(slide: SourceSlide, text: SlideText, hasNotes: boolean): Bl
 function spokenBlocks(slide: SourceSlide, text: SlideText, hasNotes: boolean): Block[] {
   const { frontmatter, content, note = '' } = slide
   const { handoutCues, layout } = frontmatter
-  const speech = speechByClick(hasNotes ? note : '')
+  const speech = speechByClick(hasNotes ? withChoiceTitles(note, slide.scenarios?.scenario?.choices) : '')
   const hasPicture = hasImage(slide) || (layout !== 'cover' && /<(?!AskedTitle|VClick|VAfter)[A-Z]/.test(content))
   const listed: number[] = Array.isArray(handoutCues) && handoutCues.length > 1 ? handoutCues : []
   const clicks = Array.from({ length: Math.max(speech.length, ...listed.map(click => click + 1)) }, (_, click) => click)

@@ -35,6 +35,8 @@ export function scenarioPreparser(entry: string): SlidevPreparserExtension {
 async function embedScenarios(frontmatter: Record<string, unknown>, markdownPath: string, root: string): Promise<void> {
   const { scenario, beside, custom, errors } = await resolveScenarios(frontmatter, markdownPath, root)
   if (scenario) frontmatter.clicks ??= cuesOf(scenario).length - 1
+  // The player words the notes before the scenario is loaded.
+  if (frontmatter.choices) frontmatter.defaultChoice = scenario?.choices?.find(choice => choice.default)?.name
   if (errors.length > 0) {
     const [{ location, message }] = errors
     frontmatter.scenarioError = location ? `${location.file}:${location.line}: ${message}` : message

@@ -12,6 +12,7 @@ import { frameAt, openRun, playStory } from '../../../sim/run/run.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
 import { readDeck } from '../deck.ts'
 import { cuesOf } from '../../../sim/run/scenario.ts'
+import { checkChoices } from '../../editorial/choices.ts'
 import { deckOutline } from '../../editorial/outline.ts'
 import { scenarioPreparser } from './preparser.ts'
 import { toStored } from '../../../sim/formats/stored-scenario.ts'
@@ -266,4 +267,25 @@ describe('the choices of a scenario', () => {
     const [slide] = (await readDeck(createDeck(`scenario: ./cas.yaml\n${recaptioned}`, yaml))).slides
     expect(slide.scenarios?.scenario?.choices?.[1].story).toMatchObject([{ cue: 'Rien.' }])
   })
+})
+
+it.each([
+  ['[choix stop-m1] Un. [/choix]\n\n[choix stop-m2] Deux. [/choix]', []],
+  ['[choix stop-m1] Un. [/choix]', ['ne disent rien du choix']],
+  ['[choix stop-m1] Un. [/choix] [choix stop-m2] Deux.', ['est seul', 'ne disent rien du choix']],
+  ['[choix stop-m1] Un.\n\nEncore. [/choix] [choix stop-m2] Deux. [/choix]', ['un paragraphe']],
+  ['[choix stop-m1] Un. [/choix] [choix stop-n2] Deux. [/choix]', ['ne propose pas', 'ne disent rien du choix']],
+])('checks the notes of a slide with choices: %j', async (note, causes) => {
+  const root = createDeck('scenario: ./cas.yaml\nchoices: true', CHOICES_YAML.replace(/^.*then-m3.*\n/m, ''))
+  const { slides } = await readDeck(root)
+  const messages = checkChoices([{ ...slides[0], note }]).map(({ message }) => message)
+  expect(messages).toEqual(causes.map(cause => expect.stringContaining(cause)))
+})
+
+it.each([
+  [CHOICES_YAML, 'même repère'],
+  [CHOICES_YAML.replace(/^.*default.*\n/m, ''), 'default: true'],
+])('refuses to offer choices that a click cannot stand for: %#', async (yaml, cause) => {
+  const { slides } = await readDeck(createDeck('scenario: ./cas.yaml\nchoices: true', yaml))
+  expect(checkChoices(slides)).toMatchObject([{ message: expect.stringContaining(cause) }])
 })

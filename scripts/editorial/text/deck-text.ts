@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { CHOICE_MARK } from '../../../components/speaker/choice-passages.ts'
 import { PASSAGE_MARK } from '../../../components/speaker/passages.ts'
 import { scenarios } from '../../../sim/catalogue/index.ts'
 import { choiceTextsOf } from '../../../sim/run/choices.ts'
@@ -117,7 +118,8 @@ async function slideText(slide: SourceSlide, root: string): Promise<SlideText> {
   const note =
     slide.uncutNote
       ?.replaceAll(/(?<=\S\[\/(?:min|max|si|sans)\])(?=\[(?:min|max|si|sans)\s)/g, ' ')
-      .replaceAll(PASSAGE_MARK, '') ?? ''
+      .replaceAll(PASSAGE_MARK, '')
+      .replaceAll(CHOICE_MARK, '') ?? ''
   for (const { kind, line, text, words } of notePieces(note)) add(kind, noteLine + line, text, words)
   return { file, line: slide.line, title, frontmatter, texts }
 }

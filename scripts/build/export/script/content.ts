@@ -1,5 +1,6 @@
 /** What the script says about each slide: its place in the talk, the time left, and the words of each click. */
 import { assignChapters, chapterLabel } from '../../../../components/frame/chapters.ts'
+import { withChoiceTitles } from '../../../../components/speaker/choice-passages.ts'
 import { speakerLabels, splitSpeakers } from '../../../../composables/speaker-names.ts'
 import { runningOrder, secondsOf } from '../../../editorial/running-order.ts'
 import type { SourceDeck } from '../../deck.ts'
@@ -55,7 +56,7 @@ export function scriptOf({ slides, headmatter }: SourceDeck, sheets: readonly Sh
       chapter: plainText(chapterLabel(chapters[index])),
       secondsLeft: chapters[index].appendix ? undefined : secondsOf(timings.slice(index)),
       ...rowsOf(
-        passagesOf(slide.note ?? ''),
+        passagesOf(withChoiceTitles(slide.note ?? '', slide.scenarios?.scenario?.choices)),
         sheets.flatMap((sheet, page) => (sheet.slide === index + 1 ? page : [])),
       ),
     })),
